@@ -51,16 +51,56 @@ func (b *Books) KeepOn(end int64) {
 		return
 	}
 	for m := range b.Sums {
-		rates := b.standing[m]
-		if rates[ledger.Running] != 0 {
+		if b.standing[m][ledger.Running] != 0 {
 			panic("report: the books of a run that still runs jobs cannot be kept on")
 		}
-		rates[ledger.NoDemand] += rates[ledger.Terminating]
-		rates[ledger.Terminating] = 0
+		rates := b.standing[m].AfterEnd()
 		for a := range b.Sums[m] {
 			b.Sums[m][a].AddProduct(uint64(rates[a]), dt)
 		}
 	}
+}
+
+// totals is the ledger of one period over all GPU models, in milli-GPU x ns.
+type totals struct {
+	accounts [ledger.NumAccounts]ledger.Uint128
+	reserved ledger.Uint128
+	stalls   sim.Stalls
+}
+
+func (b *Books) totals() totals {
+	t := totals{reserved: b.Reserved}
+	for m := range b.Sums {
+		for a := range t.accounts {
+			t.accounts[a].Add(b.Sums[m][a])
+		}
+	}
+	return t
+}
+
+func (t *totals) sum(include func(ledger.Account) bool) (sum ledger.Uint128) {
+	for a := range ledger.NumAccounts {
+		if include(a) {
+			sum.Add(t.accounts[a])
+		}
+	}
+	return sum
+}
+
+func (t *totals) capacity() ledger.Uint128 { return t.sum(func(ledger.Account) bool { return true }) }
+
+func (t *totals) idle() ledger.Uint128 { return t.sum(ledger.Account.Idle) }
+
+func (t *totals) wasted() ledger.Uint128 {
+	return t.sum(func(a ledger.Account) bool { return a.Idle() && a != ledger.NoDemand })
+}
+
+func (t *totals) utilisation() (float64, bool) {
+	capacity := t.capacity()
+	if capacity.IsZero() {
+		return 0, false
+	}
+	return t.accounts[ledger.Useful].Float64() / capacity.Float64(), true
 }
 
 // hours converts milli-GPU x ns to GPU-hours. Whole hours are exact; sums are far below

@@ -25,9 +25,10 @@ type Document struct {
 type Run struct {
 	Policy     string    `json:"policy"` // the label of the choice, unique within a document
 	Seed       uint64    `json:"seed"`
-	Digest     string    `json:"digest"`          // 16 hex digits
-	EndSeconds float64   `json:"end_seconds"`     // the run's own end
-	Tiers      []string  `json:"tiers,omitempty"` // levels above the host, lowest first, where there is a fabric
+	Digest     string    `json:"digest"`           // 16 hex digits
+	EndSeconds float64   `json:"end_seconds"`      // the run's own end
+	Tiers      []string  `json:"tiers,omitempty"`  // levels above the host, lowest first, where there is a fabric
+	Window     string    `json:"window,omitempty"` // the rule of the measurement window: arrivals, own or fixed
 	Metrics    Values    `json:"metrics"`
 	Verdicts   []Verdict `json:"verdicts"`
 }
@@ -43,7 +44,7 @@ type Verdict struct {
 // NewRun measures a run. Nil books are the run's own; see Measure.
 func NewRun(label string, r *sim.Result, b *Books) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: hexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
-		Tiers: tiersOf(r), Metrics: Measure(r, b), Verdicts: verdicts(r)}
+		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: Measure(r, b), Verdicts: verdicts(r)}
 }
 
 func hexDigest(d sim.Digest) string { return fmt.Sprintf("%016x", uint64(d)) }

@@ -14,10 +14,8 @@ const shortestWork = 10 * int64(1e9)
 
 // facts are what the metrics of one run are computed from.
 type facts struct {
-	run      *sim.Result
-	books    *Books
-	accounts [ledger.NumAccounts]ledger.Uint128 // over all GPU models
-	capacity ledger.Uint128
+	run           *sim.Result
+	whole, window totals
 
 	submitted, finished, failed, deactivated int
 	requeues                                 int
@@ -49,8 +47,8 @@ func gather(r *sim.Result, b *Books) *facts {
 	if b == nil {
 		b = OwnBooks(r)
 	}
-	f := &facts{run: r, books: b}
-	f.addBooks()
+	f := &facts{run: r, whole: b.totals(), window: totals{r.Window.Accounts, r.Window.Reserved, r.Window.Stalls}}
+	f.whole.stalls = r.Stalls
 	for j := range r.Jobs {
 		row := &r.Jobs[j]
 		f.addDisturbances(row)
@@ -64,17 +62,6 @@ func gather(r *sim.Result, b *Books) *facts {
 	}
 	slices.Sort(f.bounded.values) // every quantile sorts, and is quick when there is nothing to do
 	return f
-}
-
-func (f *facts) addBooks() {
-	for m := range f.books.Sums {
-		for a := range f.accounts {
-			f.accounts[a].Add(f.books.Sums[m][a])
-		}
-	}
-	for a := range f.accounts {
-		f.capacity.Add(f.accounts[a])
-	}
 }
 
 func (f *facts) addDisturbances(row *sim.JobRow) {
@@ -150,21 +137,13 @@ func (f *facts) makespan() (float64, bool) {
 	return float64(last) / 1e9, last >= 0
 }
 
-func (f *facts) idle() ledger.Uint128 {
-	var sum ledger.Uint128
-	for a := range ledger.NumAccounts {
-		if a.Idle() {
-			sum.Add(f.accounts[a])
-		}
+// heldAtEnd returns the GPUs that ready pods of incomplete gangs hold at the run's own end.
+func (f *facts) heldAtEnd() (float64, bool) {
+	var milli int64
+	for m := 0; f.run.Books != nil && m < f.run.Books.Models(); m++ {
+		milli += f.run.Books.Rates(m)[ledger.Held]
 	}
-	return sum
-}
-
-func (f *facts) utilisation() (float64, bool) {
-	if f.capacity.IsZero() {
-		return 0, false
-	}
-	return f.accounts[ledger.Useful].Float64() / f.capacity.Float64(), true
+	return float64(milli) / 1000, true
 }
 
 // weighted is a sample of ratios, each with a weight. Nil weights weigh one each.

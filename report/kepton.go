@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"math/big"
+	"strings"
 
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -25,11 +26,10 @@ func (s *Summary) KeptOn(endNanos int64) (Values, error) {
 		}
 	}
 	b.KeepOn(endNanos)
-	f := &facts{run: &sim.Result{}, books: b}
+	f := &facts{run: &sim.Result{}, whole: b.totals()}
 	if f.run.AtRisk, err = wide(s.AtRisk); err != nil {
 		return nil, err
 	}
-	f.addBooks()
 	values := make(Values, len(s.Metrics))
 	for i, v := range s.Metrics {
 		if m, known := LookupMetric(v.Name); known && m.ofBooks() {
@@ -41,12 +41,18 @@ func (s *Summary) KeptOn(endNanos int64) (Values, error) {
 	return values, nil
 }
 
-// ofBooks reports whether a metric is a function of the books alone.
-func (m *Metric) ofBooks() bool { return m.Unit == "GPU-hours" || m.Name == "utilisation" }
+// ofBooks reports whether extending a run changes the metric. Stalls do not grow after the end.
+func (m *Metric) ofBooks() bool {
+	fixed := strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, "gpu_hours.stall_")
+	return m.Unit == "GPU-hours" && !fixed || m.Name == "utilisation"
+}
 
 // books reads the books of a summary.
 func (s *Summary) books() (*Books, error) {
 	b := &Books{End: s.EndNanos, reserved: s.Taken}
+	if unfinished, ok := s.Metrics.Get("jobs.unfinished"); ok && unfinished == 0 && s.Window == "" {
+		b.reserved = 0 // a summary without a window counts the quota of the job that finished last
+	}
 	var err error
 	if b.Reserved, err = wide(s.Reserved); err != nil {
 		return nil, err

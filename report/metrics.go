@@ -40,7 +40,7 @@ type Metric struct {
 // quantile lands on a job that did not get there.
 func (m *Metric) Text(v float64, ok bool) string {
 	switch {
-	case !ok && m.Better == Lower && !strings.HasSuffix(m.Name, "mean") && !strings.HasSuffix(m.Name, "mean_seconds"):
+	case !ok && m.Infinite(nil):
 		return "never"
 	case !ok:
 		return nothing
@@ -54,6 +54,26 @@ func (m *Metric) Text(v float64, ok bool) string {
 		return grouped(v, 3)
 	}
 	return raw(v)
+}
+
+// Infinite reports whether a null value of the metric means "never": a quantile that lands on a
+// job that did not start or finish. Any other null is a statistic of no jobs. The other metrics of
+// the run, which may be nil, tell the two apart where the run has no such job.
+func (m *Metric) Infinite(run Values) bool {
+	family, statistic, _ := strings.Cut(m.Name, ".")
+	missing := "jobs.unfinished"
+	switch family {
+	case "wait", "admission_wait":
+		missing = "jobs.unstarted"
+	case "jct", "bounded_slowdown", "makespan_seconds":
+	default:
+		return false
+	}
+	if size, _, ok := strings.Cut(statistic, "."); ok {
+		missing = "jobs." + size
+	}
+	n, known := run.Get(missing)
+	return !strings.HasPrefix(statistic, "mean") && (n > 0 || !known)
 }
 
 // Metrics returns the registry in the order in which metrics are shown. It must not be
@@ -88,17 +108,23 @@ var registry = slices.Concat(
 		[]int{50, 95}, func(f *facts) *weighted { return &f.contention }),
 	slowdownMetrics("step_slowdown", "training step time over the ideal one; over started jobs that have an all-reduce, weighted by GPU-time",
 		[]int{50, 95}, func(f *facts) *weighted { return &f.step }),
-	gpuHourMetrics(),
+	accountMetrics(wholeRun),
 	[]Metric{
-		{"quota_reserved_unused", "GPU-hours", Lower, true, "quota taken by admitted jobs beyond what their bound pods hold",
-			func(f *facts) (float64, bool) { return hours(f.books.Reserved), true }},
+		hoursMetric("gpu_hours.idle", Lower, "held, starting, terminating, all blocked and no_demand together",
+			func(f *facts) ledger.Uint128 { return f.whole.idle() }),
+		hoursMetric("gpu_hours.at_risk", Neutral, "running time since the last safe point at the end of the ledger; it counts as kept",
+			func(f *facts) ledger.Uint128 { return f.run.AtRisk }),
+		reservedMetric(wholeRun),
 		{"gpus.stranded", "GPUs", Lower, true, "free GPUs at the end on hosts where no waiting pod fits; 0 when nobody waits",
 			func(f *facts) (float64, bool) { return float64(f.run.Last.Stranded()) / 1000, true }},
 	},
 	fragmentationMetrics,
 	verdictMetrics(),
 	[]Metric{{"utilisation", "ratio", Higher, true, "gpu_hours.useful over gpu_hours.capacity, 0 to 1",
-		func(f *facts) (float64, bool) { return f.utilisation() }}},
+		func(f *facts) (float64, bool) { return f.whole.utilisation() }}},
+	// New metrics go last, so that the columns of CSV reports keep their positions.
+	windowMetrics(),
+	[]Metric{{"gpus.held", "GPUs", Neutral, true, "GPUs in the account held at the run's own end", (*facts).heldAtEnd}},
 )
 
 // position finds a metric in the registry by name.
@@ -110,10 +136,9 @@ var position = func() map[string]int {
 	return at
 }()
 
-// Jobs are counted over those submitted in the measured window; jobs carried into it
-// from before are not among them.
+// Job counts and waits cover the whole run, whatever its measurement window is.
 var jobMetrics = []Metric{
-	count("jobs.submitted", "jobs", Neutral, "jobs submitted in the measured window", func(f *facts) int { return f.submitted }),
+	count("jobs.submitted", "jobs", Neutral, "jobs submitted during the run; carried jobs are not counted", func(f *facts) int { return f.submitted }),
 	count("jobs.finished", "jobs", Higher, "of these, jobs that did all their work", func(f *facts) int { return f.finished }),
 	count("jobs.unstarted", "jobs", Lower, "of these, jobs whose start barrier never held", func(f *facts) int { return f.wait.Missing() }),
 	count("jobs.unfinished", "jobs", Lower, "of these, jobs that did not finish, for whatever reason", func(f *facts) int { return f.jct.Missing() }),
@@ -192,13 +217,13 @@ var accountDocs = [ledger.NumAccounts]struct {
 	ledger.Useful:              {Higher, "work at ideal speed that was kept"},
 	ledger.StallLocality:       {Lower, "running, lost to a placement that communicates slower than the best one"},
 	ledger.StallContention:     {Lower, "running, lost to other jobs on the same links"},
-	ledger.Starting:            {Lower, "held by pods that are bound and not ready"},
+	ledger.Starting:            {Lower, "allocated to pods that are bound and not ready"},
 	ledger.Held:                {Lower, "held by ready pods whose start barrier does not hold"},
 	ledger.Lost:                {Lower, "ran, and the progress was thrown away"},
-	ledger.Checkpoint:          {Lower, "held while checkpoints were written"},
-	ledger.Terminating:         {Lower, "held by pods that are going away"},
+	ledger.Checkpoint:          {Lower, "allocated while checkpoints were written"},
+	ledger.Terminating:         {Lower, "allocated to terminating pods"},
 	ledger.Down:                {Neutral, "on nodes that were down"},
-	ledger.BlockedReserved:     {Lower, "free, held back by a reservation of the policy"},
+	ledger.BlockedReserved:     {Lower, "free, reserved by the policy"},
 	ledger.BlockedBackoff:      {Lower, "free, wanted by jobs in backoff"},
 	ledger.BlockedGate:         {Lower, "free, wanted by jobs behind a gate"},
 	ledger.BlockedOrder:        {Lower, "free, wanted by jobs that are not head of their StrictFIFO queue"},
@@ -211,20 +236,29 @@ var accountDocs = [ledger.NumAccounts]struct {
 	ledger.NoDemand:            {Neutral, "free, wanted by nobody"},
 }
 
-// gpuHourMetrics declares the accounts of the ledger, over all GPU models.
-func gpuHourMetrics() []Metric {
-	gpu := func(name string, better Direction, doc string, of func(f *facts) ledger.Uint128) Metric {
-		return Metric{"gpu_hours." + name, "GPU-hours", better, true, doc,
-			func(f *facts) (float64, bool) { return hours(of(f)), true }}
-	}
-	ms := []Metric{gpu("capacity", Neutral, "all GPUs times the length of the run", func(f *facts) ledger.Uint128 { return f.capacity })}
+// period selects the totals that a metric reads: of the whole run or of its measurement window.
+type period func(f *facts) *totals
+
+func wholeRun(f *facts) *totals { return &f.whole }
+
+func hoursMetric(name string, better Direction, doc string, of func(f *facts) ledger.Uint128) Metric {
+	return Metric{name, "GPU-hours", better, true, doc, func(f *facts) (float64, bool) { return hours(of(f)), true }}
+}
+
+// accountMetrics declares the accounts of the ledger, over all GPU models.
+func accountMetrics(in period) []Metric {
+	ms := []Metric{hoursMetric("gpu_hours.capacity", Neutral, "all GPUs times the length of the run",
+		func(f *facts) ledger.Uint128 { return in(f).capacity() })}
 	for a := range ledger.NumAccounts {
-		ms = append(ms, gpu(a.String(), accountDocs[a].better, accountDocs[a].doc, func(f *facts) ledger.Uint128 { return f.accounts[a] }))
+		ms = append(ms, hoursMetric("gpu_hours."+a.String(), accountDocs[a].better, accountDocs[a].doc,
+			func(f *facts) ledger.Uint128 { return in(f).accounts[a] }))
 	}
-	return append(append(ms, placeMetrics()...),
-		gpu("idle", Lower, "held, starting, terminating, all blocked and no_demand together", func(f *facts) ledger.Uint128 { return f.idle() }),
-		gpu("at_risk", Neutral, "running time since the last safe point at the end of the ledger; it counts as kept",
-			func(f *facts) ledger.Uint128 { return f.run.AtRisk }))
+	return append(ms, placeMetrics(in)...)
+}
+
+func reservedMetric(in period) Metric {
+	return hoursMetric("quota_reserved_unused", Lower, "quota taken by admitted jobs beyond what their bound pods hold",
+		func(f *facts) ledger.Uint128 { return in(f).reserved })
 }
 
 func verdictMetrics() []Metric {

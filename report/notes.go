@@ -24,6 +24,7 @@ func (p *printer) notes(d *Document) {
 			p.hanging("  "+d.Runs[i].Policy+strings.Repeat(" ", labels-utf8.RuneCountInString(d.Runs[i].Policy))+" ", s.text())
 		}
 	}
+	p.list("notes", readingNotes(d.Runs))
 	p.list("assumed", d.Assumptions)
 	p.list("warnings", d.Warnings)
 }

@@ -28,30 +28,30 @@ func places() []sim.Place {
 }
 
 // placeMetrics declares both stalls by place; those of one stall add up to its account.
-func placeMetrics() []Metric {
+func placeMetrics(in period) []Metric {
 	var ms []Metric
 	for _, a := range stallAccounts {
 		for _, p := range places() {
 			ms = append(ms, Metric{"gpu_hours." + a.String() + "." + p.String(), "GPU-hours", Lower, true,
 				"of gpu_hours." + a.String() + ", what was bound " + placeDocs[p],
-				func(f *facts) (float64, bool) { return hours(stallsOf(f.run, a)[p]), true }})
+				func(f *facts) (float64, bool) { return hours(in(f).stallsOf(a)[p]), true }})
 		}
 	}
 	return ms
 }
 
-func stallsOf(r *sim.Result, a ledger.Account) [sim.NumPlaces]ledger.Uint128 {
+func (t *totals) stallsOf(a ledger.Account) [sim.NumPlaces]ledger.Uint128 {
 	if a == ledger.StallLocality {
-		return r.Stalls.Locality
+		return t.stalls.Locality
 	}
-	return r.Stalls.Contention
+	return t.stalls.Contention
 }
 
 // placeRows are the rows under a stall.
 func placeRows(a ledger.Account) []row {
 	var rows []row
 	for _, p := range places() {
-		r := named("  at "+p.String(), "gpu_hours."+a.String()+"."+p.String(), writeHours).onlyIfAny()
+		r := named("  at "+p.String(), "window.gpu_hours."+a.String()+"."+p.String(), writeHours).onlyIfAny()
 		r.better = Neutral // the sum above has the arrow
 		rows = append(rows, r)
 	}

@@ -33,16 +33,17 @@ type context struct {
 
 // comparison is the table, from what happened to why.
 var comparison = []group{
+	{"measurement window", windowRows()},
 	{"outcome", outcomeRows()},
 	{"waits", waitRows()},
-	{"GPU-hours", gpuHourRows()},
+	{"GPU-hours in the window", gpuHourRows()},
 	{"speed of running jobs", []row{
 		times("all-reduce slowdown, mean", "allreduce_slowdown.mean"),
 		times("all-reduce slowdown, p95", "allreduce_slowdown.p95"),
 		neutral(times("  by placement, mean", "locality_slowdown.mean")),
-		neutral(times("  by neighbours, mean", "contention_slowdown.mean")),
-		named("step slowdown, mean", "step_slowdown.mean", writeFineTimes),
-		named("step slowdown, p95", "step_slowdown.p95", writeFineTimes),
+		neutral(times("  by contention, mean", "contention_slowdown.mean")),
+		named("step slowdown, mean", "step_slowdown.mean", writeFineTimes).onlyIfAny(),
+		named("step slowdown, p95", "step_slowdown.p95", writeFineTimes).onlyIfAny(),
 	}},
 }
 
@@ -85,10 +86,10 @@ func waitRows() []row {
 	})
 }
 
-// gpuHourRows is the four-way split (useful, held idle, free but unusable, free), each
+// gpuHourRows is the four-way split (useful, allocated but idle, free but blocked, free), each
 // part with its causes under it, and what running time and capacity it leaves out.
 func gpuHourRows() []row {
-	heldIdle := []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating}
+	allocated := []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating}
 	var blocked []ledger.Account
 	for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
 		blocked = append(blocked, a)
@@ -100,16 +101,15 @@ func gpuHourRows() []row {
 			rows = append(rows, placeRows(a)...)
 		}
 	}
-	rows = append(rows, accountsRow("held, idle", heldIdle))
-	rows = append(rows, causes(heldIdle)...)
-	rows = append(rows, accountsRow("free, unusable for who waits", blocked))
+	rows = append(rows, accountsRow("allocated, idle", allocated))
+	rows = append(rows, causes(allocated)...)
+	rows = append(rows, accountsRow("free, jobs blocked", blocked))
 	rows = append(rows, causes(blocked)...)
 	return append(rows,
-		account("free, nobody waits", ledger.NoDemand),
+		account("free, no demand", ledger.NoDemand),
 		account("down", ledger.Down).onlyIfAny(),
-		row{"capacity", Neutral, false, metric("gpu_hours.capacity"), writeAmount},
-		row{"idle in all: held or free", Lower, false, metric("gpu_hours.idle"), writeHours},
-		row{"quota taken, not bound", Lower, true, metric("quota_reserved_unused"), writeHours},
+		row{"capacity", Neutral, false, metric("window.gpu_hours.capacity"), writeAmount},
+		row{"quota reserved, unused", Lower, true, metric("window.quota_reserved_unused"), writeHours},
 	)
 }
 
@@ -119,7 +119,7 @@ func causes(accounts []ledger.Account) []row {
 	for i, a := range accounts {
 		label := strings.TrimPrefix(a.String(), "blocked_")
 		if a == ledger.Held {
-			label = "gang incomplete"
+			label = "held, gang incomplete"
 		}
 		rows[i] = account("  "+label, a).onlyIfAny()
 		rows[i].better = Neutral // the sum above has the arrow
@@ -144,10 +144,10 @@ func named(label, name string, write func(*context, float64, bool, Values) strin
 
 func plain(label, name string) row    { return named(label, name, writeCount) }
 func duration(label, name string) row { return named(label, name, writeWait) }
-func times(label, name string) row    { return named(label, name, writeTimes) }
+func times(label, name string) row    { return named(label, name, writeTimes).onlyIfAny() }
 
 func account(label string, a ledger.Account) row {
-	return named(label, "gpu_hours."+a.String(), writeHours)
+	return named(label, "window.gpu_hours."+a.String(), writeHours)
 }
 
 // accountsRow sums some accounts.
@@ -155,7 +155,7 @@ func accountsRow(label string, accounts []ledger.Account) row {
 	return row{label, Lower, false, func(vs Values) (float64, bool) {
 		var sum float64
 		for _, a := range accounts {
-			v, _ := vs.Get("gpu_hours." + a.String())
+			v, _ := vs.Get("window.gpu_hours." + a.String())
 			sum += v
 		}
 		return sum, true
@@ -220,7 +220,7 @@ func writeHours(c *context, v float64, _ bool, vs Values) string {
 	if v == 0 {
 		return "0" + strings.Repeat(" ", shareWidth)
 	}
-	capacity, _ := vs.Get("gpu_hours.capacity")
+	capacity, _ := vs.Get("window.gpu_hours.capacity")
 	return grouped(v, c.decimals) + padLeft(share(v, capacity), shareWidth)
 }
 
@@ -249,7 +249,7 @@ func newContext(runs []Run) *context {
 	c := &context{decimals: 2}
 	largest := 0.0
 	for i := range runs {
-		v, _ := runs[i].Metrics.Get("gpu_hours.capacity")
+		v, _ := runs[i].Metrics.Get("window.gpu_hours.capacity")
 		largest = max(largest, v)
 		if len(runs[i].Tiers) > len(c.tiers) {
 			c.tiers = runs[i].Tiers
@@ -272,10 +272,16 @@ type line struct {
 
 // comparisonLines writes the comparison of some runs out.
 func comparisonLines(runs []Run) []line {
+	runs = slices.Clone(runs)
+	for i := range runs {
+		runs[i].Metrics = runs[i].WindowMetrics()
+	}
 	c := newContext(runs)
 	var lines []line
 	for _, g := range comparison {
-		lines = append(lines, line{label: g.title})
+		if slices.ContainsFunc(g.rows, func(r row) bool { return r.visible(runs) }) {
+			lines = append(lines, line{label: g.title})
+		}
 		for i := range g.rows {
 			if r := &g.rows[i]; r.visible(runs) {
 				l := line{label: "  " + c.withTiers(r.label), arrow: r.better.Arrow()}
@@ -305,11 +311,11 @@ func identityLines(runs []Run) []line {
 	return []line{seed, digest}
 }
 
-// metricLines writes every metric out by its name.
+// metricLines writes every metric out by its name, those of the measurement window first.
 func metricLines(runs []Run) []line {
 	var lines []line
 	for i := range registry {
-		m := &registry[i]
+		m := &registry[(position["window.utilisation"]+i)%len(registry)]
 		l := line{label: m.Name + " (" + m.Unit + ")", arrow: m.Better.Arrow()}
 		for k := range runs {
 			v, ok := runs[k].Metrics.Get(m.Name)

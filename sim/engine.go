@@ -75,6 +75,7 @@ type Engine struct {
 	left       []int64
 	parts      []part
 
+	window windowMeter
 	stalls Stalls
 	bounds []Bounds // by job; nil without a fabric
 }
@@ -121,6 +122,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 		looks = policy.Looks(looks)
 	}
 	e.bind = driver{controller: policy.Binder, cost: cfg.Timing.cycle(looks), wakeKind: evBinderWake, wakeAt: Never}
+	e.window.Window = resolveWindow(cfg)
 	e.newSampler()
 	e.newTimeline()
 	policy.Admitter.Reset(e.tx.View)
@@ -201,9 +203,15 @@ func (e *Engine) over() bool {
 		e.deeds == 0 && (e.spinning >= e.spinLimit() && e.running == 0 || e.spinning >= 2*e.spinLimit())
 }
 
-// advanceTo brings the books to t. When the present instant had a transition, the books
-// at its end are kept: should nothing happen any more, the run ended here.
+// advanceTo brings the ledger to t.
 func (e *Engine) advanceTo(t int64) {
+	e.passWindowEdges(t)
+	e.moveClock(t)
+}
+
+// moveClock brings the books to t. When the present instant had a transition, the books
+// at its end are kept: should nothing happen any more, the run ended here.
+func (e *Engine) moveClock(t int64) {
 	if t > e.now {
 		e.closeCounts()
 		e.sampleUntil(t)

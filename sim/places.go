@@ -94,9 +94,13 @@ func (e *Engine) settlePlaces(j int32, p *part, kept bool) {
 	}
 	local, shared := p.Wall-p.Unshared, p.Unshared-p.Useful
 	b.Stalled[p.idlePlace].AddProduct(uint64(p.Milli), uint64(local))
-	e.stalls.Locality[p.idlePlace].AddProduct(uint64(p.Milli), uint64(local))
 	addAt(&b.Stalled, p.sharedPlace, p.Milli, shared)
-	addAt(&e.stalls.Contention, p.sharedPlace, p.Milli, shared)
+	e.stalls.add(p)
+}
+
+func (s *Stalls) add(p *part) {
+	s.Locality[p.idlePlace].AddProduct(uint64(p.Milli), uint64(p.Wall-p.Unshared))
+	addAt(&s.Contention, p.sharedPlace, p.Milli, p.Unshared-p.Useful)
 }
 
 // addAt adds milli x ns at a place. Contention can be -1 ns, by a fraction that was carried

@@ -168,6 +168,10 @@ func (e *Engine) settle(j int32) {
 		e.timeline.Settle(accountLane(p.model), &p.Stretch)
 		e.jobs[j].settled.Settle(&p.Stretch)
 		e.settlePlaces(j, p, true)
+		if e.window.contains(&p.Stretch) {
+			e.window.spent.Settle(&p.Stretch)
+			e.window.stalls.add(p)
+		}
 	}
 }
 
@@ -180,6 +184,9 @@ func (e *Engine) lose(j int32) {
 		e.timeline.Lose(accountLane(p.model), &p.Stretch)
 		e.jobs[j].settled.Lose(&p.Stretch)
 		e.settlePlaces(j, p, false)
+		if e.window.contains(&p.Stretch) {
+			e.window.spent.Lose(&p.Stretch)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // JobRow is what became of one job. Times that never came are -1; slowdowns are parts
@@ -42,7 +43,7 @@ type Result struct {
 	Books        *ledger.Ledger
 	AtRisk       ledger.Uint128 // milli-GPU x ns that were at risk at the end and settled as kept
 	Reserved     ledger.Uint128 // milli-GPU x ns of quota taken beyond what was bound
-	ReservedRate int64          // milli-GPU of quota taken beyond what is bound at the end
+	ReservedRate int64          // milli-GPU of quota that stays reserved for unbound pods after the end
 	Beyond       bool           // something was due later than int64 nanoseconds can say
 	Last         Sample         // how free GPUs lie at the end
 	Samples      []Sample       // the same every Config.SampleEvery, from time 0
@@ -50,6 +51,7 @@ type Result struct {
 	Timeline     *ledger.Timeline // see Account and Queue
 	Stalls       Stalls           // the two stalls by what bound
 	Bounds       []Bounds         // the same by job; nil without a fabric
+	Window       WindowTotals
 }
 
 // Finish ends the run at its own end: settles what is at risk, checks the books and
@@ -59,7 +61,7 @@ func (e *Engine) Finish() *Result {
 	e.sampleUntil(e.now + 1)
 	e.findStuck()
 	r := &Result{Config: e.cfg, Policy: e.policy.Name, Seed: e.cfg.Seed, End: e.now, Books: e.books,
-		Beyond: e.events.beyond, Reserved: e.reservedIdle, ReservedRate: e.reservedRate}
+		Beyond: e.events.beyond, Reserved: e.reservedIdle, ReservedRate: e.reservedAfterEnd()}
 	r.Last, r.Samples = e.lastSample(), e.samplesTo(r.End)
 	for j := range e.jobs {
 		if jb := &e.jobs[j]; jb.running {
@@ -74,7 +76,7 @@ func (e *Engine) Finish() *Result {
 	r.Timeline = e.timeline
 	e.must(e.books.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsAdd(), "the stalls by place do not add up to the accounts")
-	r.Stalls, r.Bounds = e.stalls, e.bounds
+	r.Stalls, r.Bounds, r.Window = e.stalls, e.bounds, e.closeWindow()
 	r.Jobs = make([]JobRow, len(e.jobs))
 	for j := range e.jobs {
 		r.Jobs[j] = e.row(int32(j))
@@ -82,6 +84,19 @@ func (e *Engine) Finish() *Result {
 	e.explain(r.Jobs)
 	r.Digest, r.Findings = e.digest, e.findings
 	return r
+}
+
+// reservedAfterEnd is the quota, in milli-GPU, that admitted jobs hold for unbound pods. It leaves
+// out finished and evicted jobs, whose quota the control plane is about to release.
+func (e *Engine) reservedAfterEnd() (milli int64) {
+	for _, j := range e.active {
+		if jb := &e.jobs[j]; jb.charged {
+			for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
+				milli += int64(e.sets[s].count-e.sets[s].bound) * e.sets[s].request[topology.GPU]
+			}
+		}
+	}
+	return milli
 }
 
 // noteLast remembers, while a run may be at its own end, how free GPUs lie there. It is not

@@ -44,6 +44,7 @@ type File struct {
 	PodCreation          string                `yaml:"podCreation"` // burst, slow-start or interleaved
 	Starvation           *Starvation           `yaml:"starvation"`
 	Until                Duration              `yaml:"until,positive,or=horizon"`
+	Window               Measurement           `yaml:"window"`
 	Sample               Duration              `yaml:"sample,positive"` // how often to look how free GPUs lie
 	NotModelled          []string              `yaml:"notModelled"`     // what the real cluster has and the scenario cannot say
 	Seed                 *uint64               `yaml:"seed"`            // 1 if nil

@@ -43,6 +43,7 @@ type identity struct {
 	Notice              sim.Notice
 	Creation            sim.Creation
 	Starvation, Horizon int64
+	Window              sim.Window
 }
 
 // demand is the part of it that says what there is to be scheduled, and where. In which
@@ -69,7 +70,7 @@ func (r *resolver) identify() *identity {
 		Levels: c.Cluster.Levels, Nodes: c.Cluster.Nodes, Queues: c.Queues, Cohorts: c.Cohorts, Flavors: c.Flavors, Locals: c.Locals, Usage: c.Usage, Check: c.Check, Actions: c.Actions, Timing: c.Timing,
 		Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation, Starvation: c.StarvationAfter, Horizon: c.Until,
 		JobGPUs: r.jobNodes.Capacity()[topology.GPU], NodeGPUs: r.nodeGPUs(),
-		Load: max(r.Scale.Load, r.File.Workload.Scale.Load),
+		Load: max(r.Scale.Load, r.File.Workload.Scale.Load), Window: c.Window,
 	}
 	if c.Fabric != nil {
 		profile := c.Fabric.Profile()

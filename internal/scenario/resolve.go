@@ -92,6 +92,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		r.checkLevels()
 		r.resolveWorkload()
 		r.resolveEvents()
+		r.resolveWindow()
 	}
 	if err := r.errs.err(r.name); err != nil {
 		return nil, err

@@ -67,6 +67,15 @@ func (a Account) Idle() bool {
 // Rates are the milli-GPU standing in each account, and in Running.
 type Rates [NumAccounts + 1]int64
 
+// AfterEnd returns the rates with which a run is extended past its own end. Terminating pods are
+// gone. Only a livelock ends a run early while jobs are running, so their time is lost.
+func (r Rates) AfterEnd() Rates {
+	r[NoDemand] += r[Terminating]
+	r[Lost] += r[Running]
+	r[Terminating], r[Running] = 0, 0
+	return r
+}
+
 // Ledger integrates the rates of every GPU model. Models are dense indexes.
 type Ledger struct {
 	now    int64

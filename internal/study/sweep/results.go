@@ -146,7 +146,7 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 }
 
 // usual are the metrics that are shown if a study does not say which.
-var usual = []string{"wait.p95_seconds", "gpu_hours.idle", "jobs.unfinished"}
+var usual = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}
 
 func (p *Plan) shown() []string {
 	if len(p.study.Metrics) > 0 {

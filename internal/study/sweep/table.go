@@ -95,6 +95,13 @@ func (s *Sweep) title(over int) string {
 	if over >= 0 {
 		parts = append(parts, "median (least – most) of "+seeds(s.rows(over)))
 	}
+	metrics := make([]report.Values, len(s.Cells))
+	for i := range s.Cells {
+		metrics[i] = s.Cells[i].Metrics
+	}
+	if period := report.Period(metrics...); period != "" {
+		parts = append(parts, "window: "+period)
+	}
 	return strings.Join(parts, " · ")
 }
 
@@ -133,14 +140,18 @@ func (s *Sweep) rows(over int) [][]*Cell {
 }
 
 // spread shows a metric of some cells: the median, and the least and the most if they
-// differ. A value that is not there is more than any other.
+// differ. "Never" is more than any other value; a statistic of no jobs is left out.
 func spread(m *report.Metric, cells []*Cell) string {
-	values := make([]float64, len(cells))
-	for i, c := range cells {
-		v, ok := c.Metrics.Get(m.Name)
-		if values[i] = v; !ok {
-			values[i] = math.Inf(1)
+	var values []float64
+	for _, c := range cells {
+		if v, ok := c.Metrics.Get(m.Name); ok {
+			values = append(values, v)
+		} else if m.Infinite(c.Metrics) {
+			values = append(values, math.Inf(1))
 		}
+	}
+	if len(values) == 0 {
+		return "–"
 	}
 	text := func(x float64) string { return m.Text(x, !math.IsInf(x, 1)) }
 	least, median, most := text(slices.Min(values)), text(stats.Median(values)), text(slices.Max(values))

@@ -1,0 +1,37 @@
+package scenario
+
+import "github.com/gangplan/gangplan/sim"
+
+// Measurement is the measurement window: a rule, or the times from and to.
+type Measurement struct {
+	Rule string    `yaml:"rule,short"` // auto, arrivals or own
+	From *Duration `yaml:"from"`
+	To   Duration  `yaml:"to,positive"`
+}
+
+// resolveWindow reads the measurement window. It needs the jobs, because an empty window would
+// report zero idle GPU-hours for every policy.
+func (r *resolver) resolveWindow() {
+	w, c := r.Window, r.out.Config
+	if w.From == nil && w.To == 0 {
+		c.Window.Kind = word(r, at("window", "rule"), w.Rule, []string{"auto", "arrivals", "own"},
+			sim.WindowAuto, sim.WindowArrivals, sim.WindowOwn)
+		if n := len(c.Jobs); c.Window.Kind == sim.WindowArrivals && n > 0 && c.Jobs[0].Submit == c.Jobs[n-1].Submit {
+			r.fail(at("window"), "arrivals: all jobs are submitted at %s, so the window is empty: use own, or from and to",
+				Duration(c.Jobs[0].Submit))
+		}
+		return
+	}
+	from := or(w.From, 0)
+	c.Window = sim.Window{Kind: sim.WindowFixed, From: int64(from), To: int64(w.To)}
+	switch {
+	case w.Rule != "":
+		r.fail(at("window", "rule"), "from or to is given too: expected a rule or times, not both")
+	case w.To != 0 && w.To <= from:
+		r.fail(at("window", "to"), "%s: expected a time after from, %s", w.To, from)
+	case r.Until != 0 && w.To > r.Until:
+		r.fail(at("window", "to"), "%s: the run stops at until, %s: end the window earlier or raise until", w.To, r.Until)
+	case r.Until != 0 && from >= r.Until:
+		r.fail(at("window", "from"), "%s: the run stops at until, %s: start the window earlier or raise until", from, r.Until)
+	}
+}

@@ -1,0 +1,122 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// windowPrefix begins the names of the metrics that cover the measurement window.
+const windowPrefix = "window."
+
+// windowMetrics declares the headline figures and the ledger inside the measurement window.
+func windowMetrics() []Metric {
+	seconds := func(name, doc string, of func(w sim.Window) int64) Metric {
+		return Metric{windowPrefix + name, "s", Neutral, true, doc,
+			func(f *facts) (float64, bool) { return float64(of(f.run.Window.Window)) / 1e9, true }}
+	}
+	ms := []Metric{
+		{"window.utilisation", "ratio", Higher, true, "useful GPU-hours over capacity in the measurement window, 0 to 1",
+			func(f *facts) (float64, bool) { return f.window.utilisation() }},
+		hoursMetric("window.idle_gpu_hours", Lower, "GPU-hours in the measurement window that were free, or allocated to jobs that did not run",
+			func(f *facts) ledger.Uint128 { return f.window.idle() }),
+		hoursMetric("window.wasted_gpu_hours", Lower, "idle GPU-hours in the measurement window, less those that no job asked for",
+			func(f *facts) ledger.Uint128 { return f.window.wasted() }),
+		seconds("seconds", "length of the measurement window", func(w sim.Window) int64 { return w.To - w.From }),
+		seconds("from_seconds", "start of the measurement window", func(w sim.Window) int64 { return w.From }),
+		seconds("to_seconds", "end of the measurement window", func(w sim.Window) int64 { return w.To }),
+	}
+	inWindow := func(f *facts) *totals { return &f.window }
+	for _, m := range append(accountMetrics(inWindow), reservedMetric(inWindow)) {
+		m.Name, m.Doc = windowPrefix+m.Name, m.Name+" in the measurement window"
+		ms = append(ms, m)
+	}
+	return ms
+}
+
+// WindowMetrics returns the metrics of the run with those of its measurement window. A run that
+// was stored without a window gets the one that its totals cover: from 0 to its end.
+func (r *Run) WindowMetrics() Values {
+	if _, ok := r.Metrics.Get("window.seconds"); ok {
+		return r.Metrics
+	}
+	idle, _ := r.Metrics.Get("gpu_hours.idle")
+	noDemand, _ := r.Metrics.Get("gpu_hours.no_demand")
+	values := append(slices.Clone(r.Metrics),
+		Value{Name: "window.idle_gpu_hours", Number: idle}, Value{Name: "window.wasted_gpu_hours", Number: idle - noDemand},
+		Value{Name: "window.seconds", Number: r.EndSeconds},
+		Value{Name: "window.from_seconds"}, Value{Name: "window.to_seconds", Number: r.EndSeconds})
+	for _, v := range r.Metrics {
+		v.Name = windowPrefix + v.Name
+		if _, ok := LookupMetric(v.Name); ok {
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+// Period names the measurement windows of some runs, as "0s to 2d" if they are equal and as
+// "differs by run, 1h to 10h long" if not. It returns "" if no run has a window.
+func Period(runs ...Values) string {
+	var periods []string
+	var lengths []float64
+	for _, vs := range runs {
+		from, _ := vs.Get("window.from_seconds")
+		if to, ok := vs.Get("window.to_seconds"); ok {
+			periods, lengths = append(periods, Span(from)+" to "+Span(to)), append(lengths, to-from)
+		}
+	}
+	if periods = slices.Compact(periods); len(periods) <= 1 {
+		return strings.Join(periods, "")
+	}
+	ends := slices.Compact([]string{Span(slices.Min(lengths)), Span(slices.Max(lengths))})
+	return "differs by run, " + strings.Join(ends, " to ") + " long"
+}
+
+// windowRows are the headline of the comparison table.
+func windowRows() []row {
+	return []row{
+		named("period", "window.seconds", func(_ *context, _ float64, _ bool, vs Values) string { return Period(vs) }),
+		named("utilisation", "window.utilisation", writeUtilisation),
+		named("idle GPU-hours", "window.idle_gpu_hours", writeHours),
+		named("wasted GPU-hours", "window.wasted_gpu_hours", writeHours),
+	}
+}
+
+func writeUtilisation(_ *context, v float64, ok bool, _ Values) string {
+	if !ok {
+		return nothing
+	}
+	return share(v, 1)
+}
+
+// readingNotes tell the reader what the table covers and what it cannot show.
+func readingNotes(runs []Run) []string {
+	var notes []string
+	var ends []float64
+	slowdowns, started := false, false
+	for i := range runs {
+		r := &runs[i]
+		to, _ := r.Metrics.Get("window.to_seconds")
+		ends = append(ends, to)
+		if held, _ := r.Metrics.Get("gpus.held"); held > 0 && r.Window == sim.WindowOwn.String() {
+			notes = append(notes, r.Policy+" ends at "+Span(r.EndSeconds)+" with GPUs still held by incomplete gangs ("+
+				raw(held)+"); the time after that is not counted")
+		}
+		_, slowdown := r.Metrics.Get("allreduce_slowdown.mean")
+		_, start := r.Metrics.Get("wait.mean_seconds")
+		slowdowns, started = slowdowns || slowdown, started || start
+	}
+	if len(slices.Compact(ends)) > 1 || len(notes) > 0 {
+		notes = append(notes, "each window ends with its run; set until or window in the scenario to measure a fixed period")
+	}
+	if len(runs) > 0 && runs[0].Window == sim.WindowArrivals.String() {
+		notes = append(notes, "the window is the first to the last submission; outcome and waits cover the whole run")
+	}
+	if started && !slowdowns {
+		notes = append(notes, "no all-reduce slowdown: it needs fabric and workload.models in the scenario, and multi-GPU jobs")
+	}
+	return notes
+}
