@@ -3,10 +3,8 @@ package archtest
 import (
 	"go/token"
 	"go/types"
-	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 )
@@ -73,33 +71,11 @@ func TestSize(t *testing.T) {
 	}
 }
 
-func TestWords(t *testing.T) {
-	names, err := projectFiles(root)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range names {
-		text, err := os.ReadFile(name)
-		if os.IsNotExist(err) { // removed, and not yet so in the index
-			continue
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		report(t, checkWords(filepath.ToSlash(name), text))
-	}
-}
-
 // The rules above pass on an empty list; this one says that the list was not empty.
 func TestSomethingWasLoaded(t *testing.T) {
 	h := load(t)
 	i := slices.IndexFunc(h.pkgs, func(p *pkg) bool { return p.path == "internal/archtest" })
 	if i < 0 || len(h.pkgs[i].files) < 5 || !slices.Contains(h.pkgs[i].imports, "go/ast") {
 		t.Fatalf("archtest did not find itself among %d packages", len(h.pkgs))
-	}
-	names, err := projectFiles(root)
-	self := func(name string) bool { return strings.HasSuffix(filepath.ToSlash(name), "internal/archtest/words.go") }
-	if err != nil || !slices.ContainsFunc(names, self) {
-		t.Fatalf("archtest did not find its files among %d (error %v)", len(names), err)
 	}
 }

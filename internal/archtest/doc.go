@@ -1,6 +1,6 @@
 // Package archtest holds the rules of the house as tests: who may import whom, what the
-// deterministic core may not do, how long a function or a file may be, and which words do
-// not belong in the project. `go test ./internal/archtest` runs them on the whole module.
+// deterministic core may not do, and how long a function or a file may be.
+// `go test ./internal/archtest` runs them on the whole module.
 //
 // Read table.go first: it is the architecture as data, and the only file a change of the
 // architecture edits. load.go lists, parses and type-checks the module. Every other file is

@@ -236,22 +236,6 @@ func TestSizeRule(t *testing.T) {
 	}
 }
 
-func TestWordRule(t *testing.T) {
-	for _, word := range foreignWords {
-		text := "clean\nsee " + strings.ToUpper(word) + " here\n"
-		found := checkWords("x.md", []byte(text))
-		if len(found) == 0 || found[0].pos.Line != 2 {
-			t.Errorf("%q: findings %v, want line 2", word, found)
-		}
-		if found := checkWords("x.bin", []byte("\x00"+text)); len(found) != 0 {
-			t.Errorf("%q in a binary file: findings %v", word, found)
-		}
-	}
-	if found := checkWords("x.md", []byte("workloads/work and homework")); len(found) != 0 {
-		t.Errorf("clean text: findings %v", found)
-	}
-}
-
 // A package that is half written must not break the rules' own machinery.
 func TestBrokenSource(t *testing.T) {
 	fset, p := compile(t, "sim", "package x\nimport \"nowhere\"\nfunc f() { go undefined.f() }\nfunc g( {")

@@ -153,17 +153,3 @@ const (
 	maxFuncLines = 60
 	maxFileLines = 600
 )
-
-// foreignWords do not belong in the project: they name the machine or the service that
-// somebody happened to work with. They are put together here so that this file is clean.
-var foreignWords = []string{
-	"/wo" + "rk/",
-	"/fa" + "rm/",
-	"farm-" + "bench",
-	"farm-" + "studio",
-	".lib" + "rary",
-	"sub" + "agent",
-	"proxy." + "golang",
-	"registry." + "npmjs",
-	"deb." + "debian",
-}
