@@ -9,10 +9,11 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// Options say what is compared. The zero value is right for a table.
+// Options say what is compared.
 type Options struct {
 	Metrics    []string // names, prefixes that end in a point or a star, or all; nil: Usual
 	Confidence float64  // of intervals, and 1 less the level of tests; 0 is 0.95
+	Threshold  Threshold
 }
 
 // Usual are the metrics compared if nobody says which. They are few, because each one more
@@ -30,6 +31,7 @@ type Comparison struct {
 	A          SideNote  `json:"a"`
 	B          SideNote  `json:"b"`
 	Confidence float64   `json:"confidence"`
+	Threshold  Threshold `json:"threshold"`
 	Groups     []Group   `json:"groups"`
 	Warnings   []Warning `json:"warnings"`
 
@@ -75,7 +77,7 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	}
 	nameA, nameB := p.names()
 	c := &Comparison{A: SideNote{a.Path, nameA, len(a.runs)}, B: SideNote{b.Path, nameB, len(b.runs)},
-		Confidence: o.Confidence, Warnings: []Warning{}, pairing: p, metrics: metrics}
+		Confidence: o.Confidence, Threshold: o.Threshold, Warnings: []Warning{}, pairing: p, metrics: metrics}
 	for i := range p.groups {
 		if err := c.add(&p.groups[i], o.Metrics != nil); err != nil {
 			return nil, err
@@ -130,6 +132,9 @@ func (c *Comparison) add(g *group, asked bool) error {
 		out.Rows, out.Jobs = append(out.Rows, rows...), &count
 	}
 	adjust(out.Rows, 1-c.Confidence)
+	for i := range out.Rows {
+		c.Threshold.apply(&out.Rows[i])
+	}
 	c.Groups = append(c.Groups, out)
 	return nil
 }

@@ -95,7 +95,8 @@ func (c *Comparison) level() string {
 }
 
 // marks are the verdicts as the table has them.
-var marks = map[Verdict]string{Same: "=", Better: "better", Worse: "worse", Changed: "changed", Unclear: "~", Single: "one seed"}
+var marks = map[Verdict]string{Same: "=", Better: "better", Worse: "worse", Changed: "changed", Unclear: "~",
+	Single: "one seed", Negligible: "≈", Mixed: "mixed"}
 
 // cells is a row of the table.
 func (r *Row) cells() []string {

@@ -13,14 +13,17 @@ type Verdict string
 // Same is equal in every pair. Better, Worse and, where neither is the case, Changed are a
 // significant difference, or an exact one of a single pair. Unclear is one that may be
 // chance; Single one of a single pair in a statistic of a sample, of which nothing can be
-// said.
+// said. Negligible is significant or exact, but below the Threshold. Mixed is significant,
+// but the medians of the sides and the median of the pairs do not both show it.
 const (
-	Same    Verdict = "same"
-	Better  Verdict = "better"
-	Worse   Verdict = "worse"
-	Changed Verdict = "changed"
-	Unclear Verdict = "unclear"
-	Single  Verdict = "single"
+	Same       Verdict = "same"
+	Better     Verdict = "better"
+	Worse      Verdict = "worse"
+	Changed    Verdict = "changed"
+	Unclear    Verdict = "unclear"
+	Single     Verdict = "single"
+	Negligible Verdict = "negligible"
+	Mixed      Verdict = "mixed"
 )
 
 // The tests a row may rest on.
@@ -53,6 +56,7 @@ type Row struct {
 
 	metric   *report.Metric
 	a, b, d  float64         // with infinities, as the interval
+	largest  float64         // absolute difference of any pair
 	interval *stats.Interval // nil if there is none
 }
 
@@ -71,6 +75,7 @@ func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
 	r := rowOf(m, a, b, stats.Median(ds))
 	r.Pairs = len(ds)
 	for _, d := range ds {
+		r.largest = max(r.largest, math.Abs(d))
 		r.Lower += one(d < 0)
 		r.Higher += one(d > 0)
 	}
@@ -122,10 +127,13 @@ func one(b bool) int {
 	return 0
 }
 
+// isLower reports whether the pairs have B below A.
+func (r *Row) isLower() bool { return r.d < 0 || r.d == 0 && r.Lower > r.Higher }
+
 // direction says whether B is better or worse: by the median difference, or, where that is
 // zero, by the side on which more pairs are.
 func (r *Row) direction() Verdict {
-	lower := r.d < 0 || r.d == 0 && r.Lower > r.Higher
+	lower := r.isLower()
 	higher := r.d > 0 || r.d == 0 && r.Higher > r.Lower
 	switch {
 	case r.metric.Better == report.Lower && lower, r.metric.Better == report.Higher && higher:

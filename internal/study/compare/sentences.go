@@ -45,6 +45,7 @@ func (c *Comparison) sentences(g *Group) []string {
 			}
 		}
 	}
+	out = append(out, c.unjudged(g)...)
 	if unclear := named(g.Rows, Unclear); len(unclear) > 0 {
 		out = append(out, fmt.Sprintf("No significant difference%s in %s.", g.where(), strings.Join(unclear, ", ")))
 	}
@@ -102,7 +103,7 @@ func (c *Comparison) sentence(g *Group, r *Row) string {
 
 // phrase says by how much B is lower or higher.
 func (r *Row) phrase() string {
-	lower := r.d < 0 || r.d == 0 && r.Lower > r.Higher
+	lower := r.isLower()
 	size := strings.TrimPrefix(r.metric.Text(math.Abs(r.d), true), "-")
 	switch {
 	case r.d == 0 && lower:

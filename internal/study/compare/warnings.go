@@ -68,12 +68,14 @@ func (c *Comparison) warnOfFewSeeds(g *Group, n int, level float64) {
 			tested++
 		}
 	}
+	// More seeds can make more metrics differ, so the advice allows for all of them.
+	enough := seedsFor(level / float64(len(c.metrics)+len(jobMetrics)))
 	least := stats.LeastSignedRankP(n)
 	if least >= level {
-		c.note("few-seeds", "%d seeds%s: no p can be below %.2g, so nothing can be significant at %.2g; %d seeds can", n, g.where(), least, level, seedsFor(level))
+		c.note("few-seeds", "%d seeds%s: no p can be below %.2g, so nothing can be significant at %.2g; %d seeds can", n, g.where(), least, level, enough)
 	} else if least*float64(tested) >= level {
 		c.note("few-seeds", "%d seeds%s: with %s no p can be below %.2g after Holm's correction; %d seeds or fewer metrics can",
-			n, g.where(), report.Count(tested, "metric"), min(1, least*float64(tested)), seedsFor(level/float64(tested)))
+			n, g.where(), report.Count(tested, "metric"), min(1, least*float64(tested)), enough)
 	}
 }
 
