@@ -73,10 +73,17 @@ func (e *Engine) mainSet() int32 {
 	return best
 }
 
+// sampleGuard is a Recorder that may abandon a run between two instants, where any number of
+// samples can be due. due counts those after time 0 and before the next instant.
+type sampleGuard interface{ BeforeSample(due int64) }
+
 // sampleUntil takes the samples that are due before t: all that happens until then has
 // happened.
 func (e *Engine) sampleUntil(t int64) {
 	for s := &e.sampler; s.next < t; s.next += e.cfg.SampleEvery {
+		if g, ok := e.recorder.(sampleGuard); ok {
+			g.BeforeSample((t - 1) / e.cfg.SampleEvery)
+		}
 		s.taken = append(s.taken, e.sample(s.next))
 	}
 }

@@ -5,11 +5,14 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/limits"
 )
 
 const (
 	// MaxNodes bounds a cluster. It is ten times the largest published GPU cluster, and
 	// small enough that a typing error ends in a message instead of a full memory.
+	// The command changes the bound with --max-nodes.
 	MaxNodes = 1_000_000
 	// MaxLevels bounds the depth of the tree. Kueue's Topology allows 16.
 	MaxLevels = 16
@@ -246,8 +249,8 @@ func checkNodes(levels []string, nodes []Node) error {
 	if len(nodes) == 0 {
 		return &FieldError{"nodes", "at least one node is needed"}
 	}
-	if len(nodes) > MaxNodes {
-		return &FieldError{"nodes", fmt.Sprintf("at most %d nodes are allowed, got %d", MaxNodes, len(nodes))}
+	if len(nodes) > limits.Nodes.Int() {
+		return &FieldError{"nodes", "the cluster would have " + limits.Nodes.Exceeded().Error()}
 	}
 	var sum Resources
 	seen := make(map[string]int, len(nodes))

@@ -234,7 +234,7 @@ func TestBuildErrors(t *testing.T) {
 		{"level twice", []string{"host", "host"}, nodesAt("r/a"), `levels: "host" is named twice`},
 		{"too many levels", make([]string, 17), nodesAt("a"), "levels: at most 16 levels are allowed, got 17"},
 		{"no nodes", rack, nil, "nodes: at least one node is needed"},
-		{"too many nodes", rack, make([]Node, MaxNodes+1), "nodes: at most 1000000 nodes are allowed, got 1000001"},
+		{"too many nodes", rack, make([]Node, MaxNodes+1), "nodes: the cluster would have more than 1000000 nodes: raise the limit with --max-nodes"},
 		{"no name", rack, with(func(n *Node) { n.Name = "" }), `node 1 (""): name: a node needs a name`},
 		{"same name", rack, with(func(n *Node) { n.Name = "a" }), `node 1 ("a"): name: node 0 has the same name`},
 		{"short path", rack, with(func(n *Node) { n.Path = nil }),

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"math"
 	"strconv"
+
+	"github.com/gangplan/gangplan/internal/limits"
 )
 
 // What a node offers where nothing is said: 16 cores and 128 GiB for each GPU, and the
@@ -92,8 +94,8 @@ func (s Synthetic) totals() ([]int, error) {
 		if n < 1 {
 			return nil, &FieldError{s.Levels[l], fmt.Sprintf("expected at least 1, got %d", n)}
 		}
-		if n > MaxNodes/total {
-			return nil, &FieldError{s.Levels[l], fmt.Sprintf("the cluster would have more than %d nodes", MaxNodes)}
+		if n > limits.Nodes.Int()/total {
+			return nil, &FieldError{s.Levels[l], "the cluster would have " + limits.Nodes.Exceeded().Error()}
 		}
 		total *= n
 		totals[l] = total
@@ -172,8 +174,8 @@ func Multiply(nodes []Node, y float64) ([]Node, error) {
 	if total < 1 {
 		return nil, &FieldError{"scale", fmt.Sprintf("%v of %d nodes is none", y, len(nodes))}
 	}
-	if total > MaxNodes {
-		return nil, &FieldError{"scale", fmt.Sprintf("the cluster would have more than %d nodes", MaxNodes)}
+	if total > float64(limits.Nodes.Int()) {
+		return nil, &FieldError{"scale", "the cluster would have " + limits.Nodes.Exceeded().Error()}
 	}
 	out := make([]Node, int(total))
 	for i := range out {

@@ -84,11 +84,11 @@ func TestSyntheticErrors(t *testing.T) {
 		{"zero", Synthetic{Levels: threeLevels, Counts: []int{1, 0, 3}}, "rack: expected at least 1, got 0"},
 		{"negative", Synthetic{Levels: threeLevels, Counts: []int{1, 2, -3}}, "host: expected at least 1, got -3"},
 		{"a node too many", Synthetic{Levels: threeLevels, Counts: []int{1, 1, MaxNodes + 1}},
-			"host: the cluster would have more than 1000000 nodes"},
+			"host: the cluster would have more than 1000000 nodes: raise the limit with --max-nodes"},
 		{"product too large", Synthetic{Levels: threeLevels, Counts: []int{1000, 1000, 2}},
-			"host: the cluster would have more than 1000000 nodes"},
+			"host: the cluster would have more than 1000000 nodes: raise the limit with --max-nodes"},
 		{"product overflows", Synthetic{Levels: threeLevels, Counts: []int{big, big, big}},
-			"zone: the cluster would have more than 1000000 nodes"},
+			"zone: the cluster would have more than 1000000 nodes: raise the limit with --max-nodes"},
 		{"negative GPUs", Synthetic{Levels: threeLevels, Counts: []int{1, 1, 1}, GPUs: -8},
 			"gpus: expected 0 to 1024 per host, got -8"},
 		{"absurd GPUs", Synthetic{Levels: threeLevels, Counts: []int{1, 1, 1}, GPUs: big},
@@ -174,7 +174,7 @@ func TestMultiplyErrors(t *testing.T) {
 		{math.NaN(), "scale: expected a number above 0, got NaN"},
 		{math.Inf(1), "scale: expected a number above 0, got +Inf"},
 		{0.49, "scale: 0.49 of 2 nodes is none"},
-		{1e300, "scale: the cluster would have more than 1000000 nodes"},
+		{1e300, "scale: the cluster would have more than 1000000 nodes: raise the limit with --max-nodes"},
 	}
 	for _, tt := range tests {
 		if out, err := Multiply(nodes, tt.y); err == nil || err.Error() != tt.want || out != nil {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -16,7 +17,7 @@ func looksLikeCSV(head []byte) bool { return headerHas(head, "submit_seconds") }
 
 // readCSV reads gangplan's own CSV.
 func readCSV(src *source, o Options) ([]job, error) {
-	t, err := newCSVTable(src, slotNames)
+	t, err := newCSVTable(src, slotNames, limits.Jobs)
 	if err != nil {
 		return nil, err
 	}

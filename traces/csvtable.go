@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
@@ -20,8 +21,11 @@ type csvTable struct {
 }
 
 // newCSVTable reads the header and refuses names that are empty, given twice or not among
-// the known.
-func newCSVTable(src *source, known []string) (*csvTable, error) {
+// the known, and a table with more rows than a limit.
+func newCSVTable(src *source, known []string, rows *limits.Limit) (*csvTable, error) {
+	if err := src.limitRows(rows, true); err != nil {
+		return nil, err
+	}
 	t := &csvTable{src: src, r: csv.NewReader(src)}
 	t.r.ReuseRecord = true
 	record, err := t.next()

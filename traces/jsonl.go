@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -24,6 +25,9 @@ func looksLikeJSONL(head []byte) bool { return head[0] == '{' }
 
 // readJSONL reads gangplan's own JSON lines. Blank lines do not count.
 func readJSONL(src *source, o Options) ([]job, error) {
+	if err := src.limitRows(limits.Jobs, false); err != nil {
+		return nil, err
+	}
 	c := newContext(o)
 	var jobs []job
 	for line := 1; ; line++ {

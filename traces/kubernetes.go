@@ -4,14 +4,12 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/traces/kube"
 )
-
-// maxObjects is the size of a file of Kubernetes objects, in bytes. Such a file is held in
-// memory, and may be one line.
-const maxObjects = 1 << 28
 
 // looksLikeKubernetes tells objects by their first fields, in YAML or JSON.
 func looksLikeKubernetes(head []byte) bool {
@@ -21,7 +19,7 @@ func looksLikeKubernetes(head []byte) bool {
 // readKubernetes reads the objects that make pods as jobs: Workloads of Kueue if there are
 // some, since they say what happened, else Pods, Jobs and controllers of replicas.
 func readKubernetes(src *source, o Options) ([]job, error) {
-	src.limit.most = maxObjects
+	src.limit.most = math.MaxInt // a dump may be one line
 	d := &kube.Dump{}
 	if err := d.Add(src.name, src); err != nil {
 		return nil, objectError(err)
@@ -39,6 +37,9 @@ func readKubernetes(src *source, o Options) ([]job, error) {
 			return nil, objectError(err)
 		}
 		jobs, src.budgets, src.warnings = m.Jobs, m.Budgets, append(src.warnings, m.Warnings...)
+	}
+	if err := limits.Jobs.Check(int64(len(jobs))); err != nil {
+		return nil, src.errorAt(0, 0, "", "the objects make %v", err)
 	}
 	src.warnings = append(src.warnings, leftOut(d)...)
 	return jobs, nil

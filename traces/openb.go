@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -134,7 +135,7 @@ func (p *OpenbPod) job(forever bool) job {
 
 func readOpenbPods(src *source) ([]OpenbPod, error) {
 	var pods []OpenbPod
-	err := eachOpenbRow(src, openbPodColumns, openbPodRequired, func(r *openbRow) error {
+	err := eachOpenbRow(src, limits.Jobs, openbPodColumns, openbPodRequired, func(r *openbRow) error {
 		p := OpenbPod{Name: r.text("name"), Row: int64(len(pods)) + 1,
 			CPU: r.number("cpu_milli", workloads.MaxQuantity), Memory: r.number("memory_mib", workloads.MaxQuantity>>20) << 20,
 			GPUs: int32(r.number("num_gpu", workloads.MaxGPUs)), Milli: int32(min(topology.Milli, r.number("gpu_milli", 1<<20))),
@@ -159,7 +160,7 @@ const openbPodsPerNode = 1001
 
 func readOpenbNodes(src *source) ([]topology.Node, error) {
 	var nodes []topology.Node
-	err := eachOpenbRow(src, openbNodeRequired, openbNodeRequired, func(r *openbRow) error {
+	err := eachOpenbRow(src, limits.Nodes, openbNodeRequired, openbNodeRequired, func(r *openbRow) error {
 		nodes = append(nodes, topology.Node{Name: r.text("sn"), GPUModel: r.text("model"), Allocatable: topology.Resources{
 			topology.GPU: r.number("gpu", workloads.MaxGPUs) * topology.Milli, topology.CPU: r.number("cpu_milli", workloads.MaxQuantity),
 			topology.Memory: r.number("memory_mib", workloads.MaxQuantity>>20) << 20, topology.Pods: openbPodsPerNode}})
@@ -177,8 +178,8 @@ type openbRow struct {
 	err    error
 }
 
-func eachOpenbRow(src *source, known, required []string, f func(*openbRow) error) error {
-	t, err := newCSVTable(src, known)
+func eachOpenbRow(src *source, rows *limits.Limit, known, required []string, f func(*openbRow) error) error {
+	t, err := newCSVTable(src, known, rows)
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 	_ "time/tzdata" // the zone of Philly, wherever gangplan runs
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -41,7 +42,7 @@ func readPhilly(src *source, o Options) ([]job, error) {
 			return nil, err
 		}
 	}
-	t, err := newCSVTable(src, phillyColumns)
+	t, err := newCSVTable(src, phillyColumns, limits.Jobs)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -69,7 +70,7 @@ func newSource(r io.Reader, name string) (*source, error) {
 	} else {
 		r = src.Reader
 	}
-	src.limit = &lineLimit{r: r, src: src, line: 1, most: maxLine}
+	src.limit = &lineLimit{r: limits.InputBytes.Reader(r), src: src, line: 1, most: maxLine}
 	src.Reader = bufio.NewReaderSize(src.limit, 64<<10)
 	if bytes.HasPrefix(src.head(), []byte("\xef\xbb\xbf")) {
 		src.Discard(3)

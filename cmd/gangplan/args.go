@@ -111,7 +111,7 @@ func flagNames(cmd *cobra.Command) (names []string) {
 // expectedValue says what a flag takes; the library would tell of its parser.
 func expectedValue(f *pflag.Flag, err error) string {
 	switch f.Value.(type) {
-	case *count:
+	case *count, limitFlag:
 		return err.Error()
 	}
 	switch f.Value.Type() {
@@ -121,6 +121,8 @@ func expectedValue(f *pflag.Flag, err error) string {
 		return "expected a whole number"
 	case "uint64":
 		return "expected a whole number, 0 or more"
+	case "duration":
+		return "expected a duration such as 30s or 5m"
 	case "float64":
 		return "expected a number"
 	}

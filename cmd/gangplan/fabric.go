@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/spf13/cobra"
@@ -67,6 +68,9 @@ func (c *collectiveFlags) run(op fabric.Collective, w io.Writer) error {
 	p, err := c.platform()
 	if err != nil {
 		return err
+	}
+	if err := limits.Nodes.Check(int64(c.nodes)); err != nil {
+		return fmt.Errorf("--nodes %d: %w", c.nodes, err)
 	}
 	if c.gpus == 0 {
 		c.gpus = p.HostGPUs()

@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
@@ -25,6 +27,8 @@ type runFlags struct {
 	strict    bool
 	trade     bool
 	format    string
+
+	meter *progress.Meter // nil shows nothing
 }
 
 func newRun() *cobra.Command {
@@ -44,6 +48,8 @@ they make the command exit with 1.`,
 			if f.file == "" {
 				return fmt.Errorf("run: expected -f scenario.yaml")
 			}
+			f.meter = progress.Start(cmd.ErrOrStderr(), "loading")
+			defer f.meter.Stop()
 			s, err := load(f.file, cmd.InOrStdin())
 			if err != nil {
 				return err
@@ -80,9 +86,9 @@ func load(file string, in io.Reader) (*scenario.Scenario, error) {
 	if file != "-" {
 		return scenario.Load(file)
 	}
-	data, err := io.ReadAll(io.LimitReader(in, scenario.MaxFileSize+1))
+	data, err := scenario.ReadText(in)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("standard input: %w", err)
 	}
 	return parse("-", data)
 }
@@ -118,6 +124,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if f.trade {
 		document.Trades = study.Trades(outcomes)
 	}
+	f.meter.Stop()
 	if err := report.Render(cmd.OutOrStdout(), f.format, document); err != nil {
 		return err
 	}
@@ -143,8 +150,11 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 		return nil, fmt.Errorf("--decisions: %w", err)
 	}
 	choices := study.Choices(s)
+	options.Progress = func(share float64) {
+		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, report.Count(len(choices), "run")))
+	}
 	if f.out == "" {
-		return study.Run(ctx, s.Config, choices, study.Options{})
+		return study.Run(ctx, s.Config, choices, study.Options{Progress: options.Progress})
 	}
 	if err := report.CheckRunDirs(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
 		return nil, err
@@ -156,6 +166,8 @@ func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warning
 	if f.out == "" {
 		return nil, nil
 	}
+	defer staging.Hold()()
+	f.meter.Set(1, "writing")
 	return study.Save(f.out, *study.Manifest(version(), s), outcomes)
 }
 

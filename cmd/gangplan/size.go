@@ -19,7 +19,7 @@ type sizeFlags struct {
 	policies          []string
 	seeds             string
 	confidence, share float64
-	all               bool
+	all, neverFits    bool
 	parallel          int
 	format            string
 }
@@ -36,6 +36,7 @@ FIELD is the path of a field, as in waitForPodsReady.timeout, or nodes, which re
 cuts the cluster. Several --vary move together. A metric that is null meets no target.
 With several seeds a value has to meet the targets in so many of them that, with the
 confidence asked for, more than the share asked for of all seeds would.
+A value at which jobs never fit is no answer while another value in the range fits them.
 
 Exits with 1 if some policy has no such value.`,
 		Example: `  gangplan size -f scenario.yaml --vary nodes=4..32 --target 'wait.p95_seconds<=30m'
@@ -53,6 +54,8 @@ Exits with 1 if some policy has no such value.`,
 	flags.Float64Var(&f.confidence, "confidence", 0.95, "with which several seeds have to say it")
 	flags.Float64Var(&f.share, "share", 0.5, "of all seeds, more than which has to meet the targets")
 	flags.BoolVar(&f.all, "all", false, "look at every value")
+	flags.BoolVar(&f.neverFits, "allow-never-fits", false,
+		"accept a value at which jobs never fit, although another value fits them")
 	countVar(flags, &f.parallel, "parallel", 0, 0, "runs at a time; 0 is one per processor")
 	flags.StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(size.Formats(), ", "))
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(size.Formats())))
@@ -60,14 +63,17 @@ Exits with 1 if some policy has no such value.`,
 }
 
 func (f *sizeFlags) run(cmd *cobra.Command) error {
+	meter := progress.Start(cmd.ErrOrStderr(), "loading")
+	defer meter.Stop()
 	q, err := f.question(cmd.InOrStdin())
 	if err != nil {
 		return err
 	}
-	bar := progress.New(cmd.ErrOrStderr(), "runs")
-	q.Progress = func(done, begun int) { bar.Set(done, begun, 0) }
+	q.Progress = func(done float64, begun int) {
+		meter.Set(done/float64(begun), fmt.Sprintf("%.2f of %d runs planned so far", done, begun))
+	}
 	answer, err := size.Find(cmd.Context(), q)
-	bar.Clear()
+	meter.Stop()
 	if err != nil {
 		return err
 	}
@@ -107,7 +113,7 @@ func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
 		return nil, err
 	}
 	q.Labels, q.Seeds, q.Confidence, q.Share = f.policies, seeds, f.confidence, f.share
-	q.All, q.Parallel = f.all, f.parallel
+	q.All, q.Parallel, q.AllowNeverFits = f.all, f.parallel, f.neverFits
 	return q, nil
 }
 
@@ -117,9 +123,9 @@ func readScenario(command, file string, in io.Reader) (*scenario.File, error) {
 	case "":
 		return nil, fmt.Errorf("%s: expected -f scenario.yaml", command)
 	case "-":
-		data, err := io.ReadAll(io.LimitReader(in, scenario.MaxFileSize+1))
+		data, err := scenario.ReadText(in)
 		if err != nil {
-			return nil, err
+			return nil, fmt.Errorf("standard input: %w", err)
 		}
 		return scenario.Parse("-", data)
 	}

@@ -8,7 +8,8 @@ const module = "github.com/gangplan/gangplan"
 // imports are free; an import of "x" permits the subtree of x. Test files are free, as long
 // as Go accepts them: the arrows say what a package needs to be understood and built.
 var arrows = map[string][]string{
-	"topology":          {},
+	"topology":          {"internal/limits"},
+	"internal/limits":   {},
 	"sim/quota":         {},
 	"internal/rng":      {},
 	"internal/stats":    {"internal/rng"},
@@ -18,7 +19,7 @@ var arrows = map[string][]string{
 	"internal/staging":  {},
 
 	"workloads":    {"topology", "internal/rng", "internal/stats"},
-	"traces":       {"workloads", "topology", "sim/quota", "internal/columnar", "internal/suggest"},
+	"traces":       {"workloads", "topology", "sim/quota", "internal/limits", "internal/columnar", "internal/suggest"},
 	"sim/capacity": {"topology", "sim/devices"},
 	"sim/ledger":   {},
 	"sim/order":    {},
@@ -40,7 +41,7 @@ var arrows = map[string][]string{
 // everythingBelowCmd is what the packages that put runs together may use: study and verify
 // build on scenario. The testdata package embeds the files that the commands ship.
 var everythingBelowCmd = []string{
-	"internal/scenario", "topology", "workloads", "traces", "sim", "policies", "report",
+	"internal/scenario", "topology", "workloads", "traces", "sim", "policies", "report", "internal/limits",
 	"internal/rng", "internal/stats", "internal/columnar", "internal/suggest", "internal/staging", "testdata",
 }
 

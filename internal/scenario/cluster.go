@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -211,7 +212,7 @@ func (r *resolver) listedNodes(entries []Node, levels []string, blame func(entry
 	var entryOf []int
 	list.blame = func(node int, field, msg string) { blame(entryOf[node], field, msg) }
 	if i := overfull(entries); i >= 0 {
-		blame(i, "count", fmt.Sprintf("the cluster would have more than %d nodes", topology.MaxNodes))
+		blame(i, "count", "the cluster would have "+limits.Nodes.Exceeded().Error())
 		return list
 	}
 	for i := range entries {
@@ -234,7 +235,7 @@ func (r *resolver) listedNodes(entries []Node, levels []string, blame func(entry
 
 // overfull returns the first entry that makes the cluster too large, or -1.
 func overfull(entries []Node) int {
-	room := topology.MaxNodes
+	room := limits.Nodes.Int()
 	for i := range entries {
 		if room -= max(1, entries[i].Count); room < 0 {
 			return i

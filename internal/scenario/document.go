@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"fmt"
-	"os"
 	"reflect"
 )
 
@@ -17,7 +16,7 @@ type Document struct {
 // those of File. kind is what the file must be, and expected says so in errors: "a corpus
 // with apiVersion, kind and scenarios". The error is an Errors.
 func LoadDocument(name, kind, expected string, v any) (*Document, error) {
-	data, err := os.ReadFile(name)
+	data, err := readFile(name)
 	if err != nil {
 		return nil, Errors{{File: name, Msg: "cannot be read: " + reason(err)}}
 	}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/limits"
 )
 
 // Hostile files end in a message, quickly and without much memory.
@@ -45,8 +47,8 @@ func bomb() string {
 }
 
 func TestFileTooLarge(t *testing.T) {
-	const want = "larger than 64 MiB: expected a scenario; large workloads belong in a trace"
-	if _, err := Parse("s.yaml", make([]byte, MaxFileSize+1)); err == nil || err.Error() != "s.yaml: "+want {
+	const want = "more than 67108864 bytes: raise the limit with --max-scenario-bytes"
+	if _, err := Parse("s.yaml", make([]byte, limits.ScenarioBytes.Max()+1)); err == nil || err.Error() != "s.yaml: the file has "+want {
 		t.Errorf("got %v", err)
 	}
 	name := filepath.Join(t.TempDir(), "large.yaml")
@@ -56,7 +58,7 @@ func TestFileTooLarge(t *testing.T) {
 	if err := os.Truncate(name, 1<<40); err != nil {
 		t.Skip("no sparse files:", err)
 	}
-	if _, err := Load(name); err == nil || err.Error() != name+": "+want {
+	if _, err := Load(name); err == nil || err.Error() != name+": cannot be read: "+want {
 		t.Errorf("got %v", err)
 	}
 }

@@ -23,14 +23,10 @@ func (r *resolver) checkJobs(list jobList) {
 	for _, m := range r.cluster.Models {
 		c.models[m] = true
 	}
-	var pods int64
 	for i := range list.jobs {
 		j := &list.jobs[i]
 		if field, problem := c.check(j); problem != "" {
 			list.blame(i, field, problem)
-		} else if pods += int64(j.Pods()); pods > MaxPods {
-			r.fail(at("workload"), "the jobs have more than %d pods", MaxPods)
-			return
 		}
 		if r.errs.full() {
 			return

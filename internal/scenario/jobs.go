@@ -15,6 +15,9 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 		r.fail(p, "the list is empty: expected at least one job")
 	}
 	var list jobList
+	if !r.limitListed(p, entries) {
+		return list
+	}
 	var entryOf []int
 	list.blame = func(job int, field, msg string) {
 		i := entryOf[job]
@@ -22,7 +25,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	}
 	ids := map[string]bool{}
 	for i := range entries {
-		if r.errs.full() || !r.checkCount(p.to(i), &entries[i], len(list.jobs)) {
+		if r.errs.full() || !r.checkCount(p.to(i), &entries[i]) {
 			break
 		}
 		for _, job := range r.jobsOf(p.to(i), &entries[i], len(list.jobs)) {
@@ -53,13 +56,10 @@ func (r *resolver) jobsOf(p path, entry *Job, before int) []workloads.Job {
 	return jobs
 }
 
-// checkCount bounds what an entry stands for, so that neither jobs nor times overflow.
-func (r *resolver) checkCount(p path, j *Job, jobs int) bool {
+// checkCount bounds what an entry stands for, so that times do not overflow.
+func (r *resolver) checkCount(p path, j *Job) bool {
 	count := int64(max(1, j.Count))
 	switch {
-	case count > int64(MaxPods-jobs):
-		r.fail(p.to("count"), "the workload would have more than %d jobs", MaxPods)
-		return false
 	case j.SubmitEvery != 0 && j.Count == 0:
 		r.fail(p.to("submitEvery"), "expected count beside it")
 	case int64(j.SubmitEvery) > workloads.MaxTime/count:

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/policies"
 	"gopkg.in/yaml.v3"
@@ -16,12 +17,6 @@ import (
 // StudyKind is the kind of a file with a study: one scenario and a matrix of what is
 // varied in it.
 const StudyKind = "Study"
-
-// Bounds of a study, so that a typo does not run for a week.
-const (
-	maxPoints = 10_000
-	maxCells  = 100_000
-)
 
 // Study is a study as it is written, its ranges written out. docs/sweeps.md has the
 // format.
@@ -122,8 +117,8 @@ func (r *studyReader) read(metrics []string) {
 	for i := range r.Exclude {
 		r.step("exclude", func() { r.step(i, func() { r.readHole(target(r.Exclude[i].node)) }) })
 	}
-	if len(r.errs.list) == 0 && r.count() > maxCells {
-		r.fail(r.Matrix.node, "more than %d cells", maxCells)
+	if len(r.errs.list) == 0 && r.count() > limits.Runs.Max() {
+		r.fail(r.Matrix.node, "%v", limits.Runs.Exceeded())
 	} else if len(r.errs.list) == 0 && len(r.Cells()) == 0 {
 		r.failAtPath(at("exclude"), "no cell is left")
 	}
@@ -281,8 +276,8 @@ func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 	switch {
 	case len(a.Points) == 0:
 		r.fail(n, "expected at least one value")
-	case len(a.Points) > maxPoints:
-		r.fail(n, "%d values: expected at most %d", len(a.Points), maxPoints)
+	case len(a.Points) > limits.Values.Int():
+		r.fail(n, "%v", limits.Values.Exceeded())
 		return
 	}
 	seen := map[string]bool{}
@@ -401,11 +396,11 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 	return i
 }
 
-// count returns how many cells there are, or something above maxCells.
-func (s *Study) count() int {
-	n := 1
+// count returns how many cells there are, or something above limits.Runs.
+func (s *Study) count() int64 {
+	n := int64(1)
 	for i := range s.Axes {
-		if n *= len(s.Axes[i].Points); n > maxCells {
+		if n *= int64(len(s.Axes[i].Points)); n > limits.Runs.Max() {
 			break
 		}
 	}

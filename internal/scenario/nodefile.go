@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/internal/limits"
 )
 
 // nodesFrom reads a CSV of nodes: the columns name and gpus, and as wanted count,
@@ -20,7 +20,7 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 	word(r, at("cluster", "from", "format"), from.Format, []string{"csv"}, true)
 	list := nodeList{}
 	r.input(at("cluster", "from"), from.File, from.SHA256, func(shown string, in io.Reader) {
-		f := &nodeFile{name: shown, in: csv.NewReader(in), errs: &r.errs, gpus: from.GPUs}
+		f := &nodeFile{name: shown, in: csv.NewReader(limits.InputBytes.Reader(in)), errs: &r.errs, gpus: from.GPUs}
 		entries := f.read()
 		if len(r.errs.list) > 0 && entries == nil {
 			return
@@ -89,8 +89,8 @@ func (f *nodeFile) read() []Node {
 	}
 	entries := []Node{}
 	for record := f.record(); record != nil && !f.errs.full(); record = f.record() {
-		if len(entries) == topology.MaxNodes {
-			f.fail(f.line(0), 1, "", "more than %d nodes", topology.MaxNodes)
+		if len(entries) == limits.Nodes.Int() {
+			f.fail(f.line(0), 1, "", "the file has %v", limits.Nodes.Exceeded())
 			return nil
 		}
 		entries = append(entries, f.entry(record))

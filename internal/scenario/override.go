@@ -133,10 +133,10 @@ func (f *File) With(overrides ...Override) (*File, error) {
 		}
 	}}
 	out.root = whole.copy(f.root)
-	d := newDecoder(out)
+	d, laid := newDecoder(out), map[*yaml.Node]bool{}
 	for _, last := range []bool{false, true} {
 		for i := range overrides {
-			if l := (&layer{decoder: d, given: &overrides[i]}); last == (l.given.Path.String() == policyPath) {
+			if l := (&layer{decoder: d, given: &overrides[i], laid: laid}); last == (l.given.Path.String() == policyPath) {
 				l.lay()
 			}
 		}

@@ -22,7 +22,8 @@ const (
 type layer struct {
 	*decoder
 	given *Override
-	value *yaml.Node // its value, a copy that belongs to the file
+	laid  map[*yaml.Node]bool // the nodes of all overrides so far
+	value *yaml.Node          // its value, a copy that belongs to the file
 }
 
 // wrong adds a mistake of the override's path.
@@ -33,6 +34,7 @@ func (l *layer) wrong(format string, args ...any) {
 
 func (l *layer) lay() {
 	l.value = l.adopt(l.given.Value)
+	each(l.value, func(n *yaml.Node) { l.laid[n] = true })
 	if l.given.Path.String() == policyPath {
 		l.layPolicy()
 		return
@@ -43,6 +45,40 @@ func (l *layer) lay() {
 		return
 	}
 	l.descend(&l.file.root, reflect.TypeFor[File](), nil, steps)
+	l.dropOtherLoad(steps)
+}
+
+// dropOtherLoad makes an override of the load replace the scenario's, which may be written as
+// scale.load or as workload.scale.load. Two overrides of the load still conflict.
+func (l *layer) dropOtherLoad(steps []step) {
+	places := [2]path{at("scale", "load"), at("workload", "scale", "load")}
+	for i, own := range places {
+		leadsThere := len(steps) <= len(own) &&
+			slices.EqualFunc(steps, own[:len(steps)], func(s step, name any) bool { return s.name == name })
+		if !leadsThere || len(steps) < len(own) && fieldAt(l.file.root, own) == nil {
+			continue
+		}
+		other := places[1-i]
+		if n := fieldAt(l.file.root, other); n != nil && !l.laid[n] {
+			l.value = l.made(yaml.ScalarNode, "!!null", "null")
+			way, _ := cutPath(other.String())
+			l.descend(&l.file.root, reflect.TypeFor[File](), nil, way)
+		}
+	}
+}
+
+// fieldAt returns the value at a path of field names, or nil.
+func fieldAt(n *yaml.Node, p path) *yaml.Node {
+	if len(p) == 0 {
+		return n
+	}
+	n = target(n)
+	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
+		if n.Content[i].Value == p[0] {
+			return fieldAt(n.Content[i+1], p[1:])
+		}
+	}
+	return nil
 }
 
 // adopt copies a value into the file.

@@ -3,7 +3,6 @@ package scenario
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -12,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"gopkg.in/yaml.v3"
 )
@@ -21,9 +21,6 @@ const MaxFileSize = 64 << 20
 
 // Parse decodes a scenario. name stands in errors. The error is an Errors.
 func Parse(name string, data []byte) (*File, error) {
-	if len(data) > MaxFileSize {
-		return nil, Errors{{File: name, Msg: fmt.Sprintf("larger than %d MiB: expected a scenario; large workloads belong in a trace", MaxFileSize>>20)}}
-	}
 	root, err := document(name, data, "a scenario")
 	if err != nil {
 		return nil, err
@@ -64,18 +61,18 @@ func LoadFile(name string) (*File, error) {
 	return Parse(name, data)
 }
 
-// readFile reads a file, or just enough of it to see that it is too large.
+// readFile reads a file with ReadText.
 func readFile(name string) ([]byte, error) {
 	r, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer r.Close()
-	if info, err := r.Stat(); err == nil && info.Size() > MaxFileSize {
-		return make([]byte, MaxFileSize+1), nil
-	}
-	return io.ReadAll(io.LimitReader(r, MaxFileSize+1))
+	return ReadText(r)
 }
+
+// ReadText reads the text of a scenario or a study. It fails past limits.ScenarioBytes.
+func ReadText(r io.Reader) ([]byte, error) { return io.ReadAll(limits.ScenarioBytes.Reader(r)) }
 
 // reason is an error of a file without its name, which stands beside it.
 func reason(err error) string {
@@ -87,6 +84,12 @@ func reason(err error) string {
 
 // document returns the only YAML document of a text.
 func document(name string, data []byte, expected string) (*yaml.Node, error) {
+	if err := limits.ScenarioBytes.Check(int64(len(data))); err != nil {
+		return nil, Errors{{File: name, Msg: "the file has " + err.Error()}}
+	}
+	if err := limits.CheckYAML(string(data)); err != nil {
+		return nil, Errors{{File: name, Msg: err.Error()}}
+	}
 	d := yaml.NewDecoder(bytes.NewReader(data))
 	var doc, next yaml.Node
 	if err := d.Decode(&doc); err == io.EOF || err == nil && len(doc.Content) == 0 {
@@ -180,7 +183,7 @@ func (f *File) find(p path) *yaml.Node {
 // IsScenario reports whether a file says that it is a scenario. One that cannot be read says
 // nothing.
 func IsScenario(path string) bool {
-	data, err := os.ReadFile(path)
+	data, err := readFile(path)
 	if err != nil {
 		return false
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"gopkg.in/yaml.v3"
 )
 
@@ -95,8 +96,8 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 		v.fail(target(nodes[1]), "%s: expected at least %s, where the range begins", quote(texts[1]), texts[0])
 		return nil
 	}
-	if count := uint64(to-from)/uint64(step) + 1; from < 0 && to > math.MaxInt64+from || count > maxPoints {
-		v.fail(n, "more than %d values", maxPoints)
+	if count := uint64(to-from)/uint64(step) + 1; from < 0 && to > math.MaxInt64+from || count > uint64(limits.Values.Max()) {
+		v.fail(n, "%v", limits.Values.Exceeded())
 		return nil
 	}
 	if last := to - (to-from)%step; last < to {

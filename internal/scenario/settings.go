@@ -109,8 +109,8 @@ func (r *resolver) resolveLimits() {
 	r.out.Config.Until = int64(r.Until)
 	if r.out.Config.SampleEvery = int64(r.Sample); r.Sample != 0 && r.Sample < shortestSample {
 		r.fail(at("sample"), "%s: expected at least %s", r.Sample, shortestSample)
-	} else if r.Sample != 0 && r.Until/r.Sample > mostSamples {
-		r.fail(at("sample"), "%s: expected at most %d samples until %s", r.Sample, mostSamples, r.Until)
+	} else if r.Sample != 0 {
+		r.limitSamplesUntil(r.Until)
 	}
 	r.out.Config.StarvationAfter = sim.DefaultStarvationAfter
 	if r.Starvation != nil {
@@ -118,8 +118,5 @@ func (r *resolver) resolveLimits() {
 	}
 }
 
-// shortestSample and mostSamples keep the rows of a long run within reason.
-const (
-	shortestSample = Duration(1e9)
-	mostSamples    = 2_000_000
-)
+// shortestSample is the least time between two samples.
+const shortestSample = Duration(1e9)

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"reflect"
@@ -35,7 +36,7 @@ func Steps(path, from, to, step string, most int) ([]string, error) {
 	case by <= 0:
 		return nil, fmt.Errorf("a step of %s: expected more than 0", step)
 	case lo < 0 && hi > math.MaxInt64+lo || (hi-lo)/by >= int64(most):
-		return nil, fmt.Errorf("more than %d values: expected a larger step", most)
+		return nil, fmt.Errorf("more than %d values: %w", most, ErrTooManySteps)
 	}
 	var values []string
 	for k := range (hi-lo)/by + 1 {
@@ -51,3 +52,6 @@ func Steps(path, from, to, step string, most int) ([]string, error) {
 // NumberOf returns what number a value of the field at a path is, in seconds or bytes where
 // it has such a unit; false if it is none.
 func NumberOf(path, value string) (float64, bool) { return numberOf(typeAt(path), value) }
+
+// ErrTooManySteps is wrapped by the error of Steps for a range with too many values.
+var ErrTooManySteps = errors.New("expected a larger step")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
@@ -29,11 +30,8 @@ type Seeds struct {
 	Count int   `yaml:"count,required,positive"`
 }
 
-// Bounds of a study, so that a typo does not run for a week.
-const (
-	maxSeeds = 10_000
-	maxLoad  = 10
-)
+// maxLoad bounds the load of a study, so that a typo does not run for a week.
+const maxLoad = 10
 
 // LoadFragmentation reads a study file; scorers are the names it may use.
 func LoadFragmentation(name string, scorers []string) (*Fragmentation, error) {
@@ -75,8 +73,8 @@ func (f *Fragmentation) check(d *Document, scorers []string) {
 			d.Fail(at("scorers", i), "unknown scorer %s: expected one of %s%s", quote(s), strings.Join(scorers, ", "), suggest.Hint(s, scorers))
 		}
 	}
-	if f.Seeds.Count > maxSeeds {
-		d.Fail(at("seeds", "count"), "%d: expected at most %d", f.Seeds.Count, maxSeeds)
+	if err := limits.Values.Check(int64(f.Seeds.Count)); err != nil {
+		d.Fail(at("seeds", "count"), "%v", err)
 	}
 	if f.Load > maxLoad {
 		d.Fail(at("load"), "%v: expected at most %d", f.Load, maxLoad)

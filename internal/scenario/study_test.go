@@ -59,7 +59,7 @@ func TestFragmentationMistakes(t *testing.T) {
 		{"no workloads", head + "workloads: []\nscorers: [fgd]\nseeds: {count: 1}", "workloads: the list is empty"},
 		{"a path", head + "workloads: [../x]\nscorers: [fgd]\nseeds: {count: 1}", "expected the NAME of a file"},
 		{"no seeds", head + "workloads: [a]\nscorers: [fgd]\nseeds: {count: 0}", "expected more than 0"},
-		{"many seeds", head + "workloads: [a]\nscorers: [fgd]\nseeds: {count: 1000000}", "expected at most 10000"},
+		{"many seeds", head + "workloads: [a]\nscorers: [fgd]\nseeds: {count: 1000000}", "more than 10000 values"},
 		{"load", head + rest + "load: -1", "expected 0 or more"},
 		{"huge load", head + rest + "load: 130", "expected at most 10"},
 	} {

@@ -7,14 +7,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// MaxPods bounds the pods of all jobs of a scenario together.
-const MaxPods = 10_000_000
 
 // jobList is a workload before its jobs are checked. Its positions are those of blame.
 type jobList struct {
@@ -61,7 +59,7 @@ func (r *resolver) redraw(seed uint64) ([]workloads.Job, error) {
 
 // finish scales, checks and sorts the jobs.
 func (r *resolver) finish(list jobList) {
-	if !r.scaleLoad(list.jobs) {
+	if !r.limitPods(list.jobs) || !r.scaleLoad(list.jobs) {
 		return
 	}
 	r.assignModels(list.jobs)
@@ -71,6 +69,7 @@ func (r *resolver) finish(list jobList) {
 	if r.File.Workload.Trace != nil {
 		r.checkEnd(list.jobs)
 	}
+	r.limitSamples(list.jobs)
 	workloads.Sort(list.jobs)
 	r.out.Config.Jobs, r.out.Config.Stable = list.jobs, stableIDs(list.jobs)
 }
@@ -181,6 +180,9 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 	}
 	if len(r.jobNodes.Models) == 0 {
 		r.fail(p, "the cluster has no GPUs: expected some, for which a load can be drawn")
+		return jobList{}
+	}
+	if !r.within(p.to("jobs"), limits.Jobs, int64(given.Jobs)) {
 		return jobList{}
 	}
 	jobs, err := workloads.Synthetic{

@@ -70,3 +70,20 @@ func (t *turn) Err() error {
 	}
 	return nil
 }
+
+// Shares returns a function by which n concurrent tasks report what share of each is done. It
+// passes their mean to progress, one call at a time. progress may be nil.
+func Shares(n int, progress func(mean float64)) func(task int, share float64) {
+	if progress == nil {
+		return func(int, float64) {}
+	}
+	var mu sync.Mutex
+	shares, sum := make([]float64, n), 0.0
+	return func(task int, share float64) {
+		mu.Lock()
+		defer mu.Unlock()
+		sum += share - shares[task]
+		shares[task] = share
+		progress(sum / float64(n))
+	}
+}

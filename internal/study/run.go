@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -29,11 +30,18 @@ type Options struct {
 	Record     bool // keep every transition: 32 bytes each
 	RecordMost int  // drop those of a run that has more; 0 keeps any number
 	Parallel   int  // runs at a time; 0, or more than that, is GOMAXPROCS
+
+	// Progress, if not nil, is told now and then what share of all runs is done, from 0 to 1.
+	// Calls do not overlap.
+	Progress func(share float64)
 }
 
 // stepsPerLook is how many instants are played between two looks at the context: a few
 // milliseconds.
 const stepsPerLook = 4096
+
+// stepsPerReport is how many instants lie between two reports of progress.
+const stepsPerReport = 256
 
 // Run plays every choice over one configuration and returns the outcomes in the order of
 // the choices. The configuration must not change meanwhile.
@@ -43,8 +51,11 @@ const stepsPerLook = 4096
 // the configuration. Runs behind one that failed are given up.
 func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) ([]Outcome, error) {
 	outcomes := make([]Outcome, len(choices))
+	report := Shares(len(choices), opts.Progress)
 	err := Each(ctx, len(choices), opts.Parallel, func(ctx context.Context, i int) (err error) {
-		outcomes[i], err = play(ctx, cfg, choices[i], opts)
+		own := opts
+		own.Progress = func(share float64) { report(i, share) }
+		outcomes[i], err = play(ctx, cfg, choices[i], own)
 		return err
 	})
 	if err != nil {
@@ -59,6 +70,8 @@ func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options) (out Out
 	defer func() {
 		if p := recover(); p == errCancelled {
 			err = ctx.Err()
+		} else if past, ok := p.(*limits.Error); ok {
+			err = fmt.Errorf("%s: sample: the run takes %w, sample less often, or set `until`", c.Label, past)
 		} else if p != nil {
 			err = broken(c.Label, cfg.Seed, t, p)
 		}
@@ -71,9 +84,13 @@ func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options) (out Out
 		if steps%stepsPerLook == 0 && ctx.Err() != nil {
 			return Outcome{}, ctx.Err()
 		}
+		if steps%stepsPerReport == 0 {
+			opts.Progress(t.share(cfg))
+		}
 		more = e.Step()
 	}
 	r := e.Finish()
+	opts.Progress(1)
 	if r.Beyond && cfg.Until == 0 {
 		return Outcome{}, fmt.Errorf("%s: something is due after 292 years, the end of time: give the scenario an `until`, or shorter times", c.Label)
 	}
@@ -85,12 +102,13 @@ var errCancelled any = errors.New("cancelled")
 
 // tape records transitions, or only how far the run has come.
 type tape struct {
-	keep bool
-	most int // 0: any number
-	ctx  context.Context
-	seen int
-	all  sim.Transitions
-	last sim.Transition
+	keep  bool
+	most  int // 0: any number
+	ctx   context.Context
+	seen  int
+	ended int // jobs
+	all   sim.Transitions
+	last  sim.Transition
 }
 
 // Record takes a transition.
@@ -99,10 +117,33 @@ func (t *tape) Record(x sim.Transition) {
 		panic(errCancelled) // from within an instant, which may be long
 	}
 	t.last = x
+	if x.Kind == sim.Finish || x.Kind == sim.Fail || x.Kind == sim.Deactivate {
+		t.ended++
+	}
 	if t.keep && t.most > 0 && len(t.all) == t.most {
 		t.keep, t.all = false, nil
 	}
 	if t.keep {
 		t.all = append(t.all, x)
 	}
+}
+
+// BeforeSample abandons a run that is cancelled or would take too many samples.
+func (t *tape) BeforeSample(due int64) {
+	if err := limits.Samples.Check(due); err != nil {
+		panic(err)
+	}
+	if t.ctx.Err() != nil {
+		panic(errCancelled)
+	}
+}
+
+// share estimates how much of a run is done: by the jobs that ended, or by the time if that is
+// further along.
+func (t *tape) share(cfg *sim.Config) float64 {
+	share := float64(t.ended) / float64(max(1, len(cfg.Jobs)))
+	if cfg.Until > 0 {
+		share = max(share, float64(t.last.Time)/float64(cfg.Until))
+	}
+	return min(share, 1)
 }

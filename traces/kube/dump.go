@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"gopkg.in/yaml.v3"
 )
 
@@ -36,6 +37,7 @@ type Dump struct {
 	text    string    // the file that is being read
 	latest  time.Time // the last time at which something happened that the objects tell of
 	errs    Errors
+	objects int64 // read so far
 }
 
 // first is an object whose name was not there before.
@@ -81,14 +83,31 @@ func (d *Dump) Add(name string, r io.Reader) error {
 
 // all reads a text whole. It asks a file how large it is: a dump may be a quarter of a gigabyte.
 func all(r io.Reader) (string, error) {
-	var b strings.Builder
+	limited := limits.InputBytes.Reader(r)
 	if f, ok := r.(interface{ Stat() (fs.FileInfo, error) }); ok {
 		if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
+			if err := limits.InputBytes.Check(info.Size()); err != nil {
+				return "", err
+			}
+			var b strings.Builder
 			b.Grow(int(info.Size()))
+			_, err := io.Copy(&b, limited)
+			return b.String(), err
 		}
 	}
-	_, err := io.Copy(&b, r)
-	return b.String(), err
+	// Parts are joined at the end: a growing buffer would take several times the limit.
+	var parts []string
+	buffer := make([]byte, 64<<10)
+	for {
+		n, err := limited.Read(buffer)
+		parts = append(parts, string(buffer[:n]))
+		if err == io.EOF {
+			return strings.Join(parts, ""), nil
+		}
+		if err != nil {
+			return "", err
+		}
+	}
 }
 
 // wrong takes a mistake in, if there are not too many already.
@@ -121,6 +140,10 @@ var versions = []string{"v1beta1", "v1beta2"}
 func (d *Dump) add(o *Object) error {
 	if len(d.errs) >= MaxErrors {
 		return errTooMany
+	}
+	d.objects++
+	if err := limits.Objects.Check(d.objects); err != nil {
+		return o.Fail(nil, "the dump has %v", err)
 	}
 	group, known := groups[o.Kind]
 	switch {

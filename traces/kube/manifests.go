@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -47,10 +48,11 @@ type Manifests struct {
 	Budgets  []workloads.Budget
 	Warnings []string // sentences
 
-	dump    *Dump
-	options ManifestOptions
-	created []time.Time // per job; zero if the object does not say
-	endless int
+	dump     *Dump
+	options  ManifestOptions
+	created  []time.Time // per job; zero if the object does not say
+	endless  int
+	replicas int64 // of all controllers so far
 }
 
 // ManifestOptions say what manifests do not.
@@ -186,6 +188,11 @@ func (m *Manifests) service(o *Object) error {
 	if c.Spec.Replicas != nil {
 		replicas = *c.Spec.Replicas
 	}
+	m.replicas += int64(max(0, replicas))
+	if err := cmp.Or(limits.Replicas.Check(m.replicas), limits.Jobs.Check(m.replicas)); err != nil {
+		return o.Fail(specPath.To("replicas"), "the manifests have %v", err)
+	}
+	m.Jobs = slices.Grow(m.Jobs, int(max(0, replicas)))
 	one, err := m.job(o, templatePath, &c.Metadata, &c.Spec.Template, 1)
 	if err != nil {
 		return err

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"gopkg.in/yaml.v3"
 )
 
@@ -118,6 +119,9 @@ func textual(name, text string) error {
 }
 
 func isYAML(text string) error {
+	if err := limits.CheckYAML(text); err != nil {
+		return err
+	}
 	d := yaml.NewDecoder(strings.NewReader(text))
 	for {
 		if err := d.Decode(&yaml.Node{}); err == io.EOF {
@@ -129,6 +133,9 @@ func isYAML(text string) error {
 }
 
 func readYAML(name, text string, each func(*yaml.Node) error) error {
+	if err := limits.CheckYAML(text); err != nil {
+		return &Error{File: name, Line: 1, Msg: err.Error()}
+	}
 	d := yaml.NewDecoder(strings.NewReader(text))
 	for {
 		var doc yaml.Node

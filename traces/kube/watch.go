@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
@@ -138,7 +139,7 @@ func unpacked(name string, r io.Reader) (io.Reader, error) {
 	if head, _ := b.Peek(3); string(head) == "\xef\xbb\xbf" {
 		b.Discard(3)
 	}
-	return b, nil
+	return limits.InputBytes.Reader(b), nil
 }
 
 // maxDepth bounds the nesting of lists in lists.

@@ -62,12 +62,17 @@ func (b *Bar) Set(done, all, reused int) {
 // barWidth is the width of the bar itself.
 const barWidth = 24
 
+// blocks draws the bar with some of its cells filled.
+func blocks(full int) string {
+	return strings.Repeat("█", full) + strings.Repeat("░", barWidth-full)
+}
+
 func (b *Bar) line(done, all int, spent time.Duration) string {
 	full := barWidth
 	if all > 0 {
 		full = barWidth * done / all
 	}
-	line := fmt.Sprintf("%s%s %d of %d %s", strings.Repeat("█", full), strings.Repeat("░", barWidth-full), done, all, b.what)
+	line := fmt.Sprintf("%s %d of %d %s", blocks(full), done, all, b.what)
 	if b.reused > 0 {
 		line += fmt.Sprintf(", %d reused", b.reused)
 	}

@@ -103,6 +103,7 @@ func (s *search) found() *Found {
 	}
 	f.conclude(s.q)
 	s.warn(f)
+	s.warnOfNeverFits(f)
 	return f
 }
 

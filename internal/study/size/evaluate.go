@@ -2,9 +2,11 @@ package size
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/study"
@@ -22,9 +24,12 @@ type Seed struct {
 	OfferedLoad *float64      `json:"offered_load"` // nil if all jobs arrive at one instant, or the cluster has no GPUs
 	Split       Split         `json:"share_of_capacity"`
 	Metrics     report.Values `json:"metrics"`
+	Undone      Undone        `json:"undone"`
 
-	demand demand
-	each   []bool // whether each target holds
+	demand   demand
+	each     []bool // whether each target holds
+	neverFit []int  // positions of the jobs that never fit, ascending
+	arrived  int    // jobs submitted before the run ended
 }
 
 // Split is where the GPU-hours of a run went, each as a share of capacity. What is missing
@@ -77,6 +82,9 @@ func (s *shared) take() (*scenario.Scenario, error) {
 // evaluate runs a policy with some of the values, each under every seed.
 func (s *search) evaluate(values []int) error {
 	n := max(1, len(s.q.Seeds))
+	if err := limits.Runs.Check(int64(s.begun) + int64(n)*int64(len(values))); err != nil {
+		return fmt.Errorf("--vary and --seeds make %w", err)
+	}
 	var tasks []task
 	for _, i := range values {
 		s.points[i] = &Point{Values: s.q.Values[i], Seeds: make([]Seed, n)}
@@ -85,18 +93,15 @@ func (s *search) evaluate(values []int) error {
 			tasks = append(tasks, task{of, k, &s.points[i].Seeds[k]})
 		}
 	}
+	before := s.begun
 	s.begun += len(tasks)
-	var counting sync.Mutex
+	progress := study.Shares(len(tasks), func(mean float64) {
+		if s.q.Progress != nil {
+			s.q.Progress(float64(before)+mean*float64(len(tasks)), s.begun)
+		}
+	})
 	err := study.Each(s.ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
-		if err := s.play(ctx, &tasks[i]); err != nil {
-			return err
-		}
-		counting.Lock()
-		defer counting.Unlock()
-		if s.done++; s.q.Progress != nil {
-			s.q.Progress(s.done, s.begun)
-		}
-		return nil
+		return s.play(ctx, &tasks[i], func(share float64) { progress(i, share) })
 	})
 	if err != nil {
 		return err
@@ -104,11 +109,12 @@ func (s *search) evaluate(values []int) error {
 	for _, i := range values {
 		s.points[i].sum(s.need)
 	}
+	s.judge()
 	return nil
 }
 
 // play makes one run.
-func (s *search) play(ctx context.Context, t *task) error {
+func (s *search) play(ctx context.Context, t *task, progress func(share float64)) error {
 	sc, err := t.of.take()
 	if err != nil {
 		return err
@@ -124,7 +130,7 @@ func (s *search) play(ctx context.Context, t *task) error {
 		}
 		own = *seeded
 	}
-	outcomes, err := study.Run(ctx, own.Config, study.Choices(&own), study.Options{Parallel: 1})
+	outcomes, err := study.Run(ctx, own.Config, study.Choices(&own), study.Options{Parallel: 1, Progress: progress})
 	if err != nil {
 		return err
 	}
@@ -138,6 +144,7 @@ func (q *Question) measure(r *sim.Result) Seed {
 	d := demandOf(r)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true, Split: splitOf(run.Metrics),
 		Metrics: pick(run.Metrics, q.metrics()), demand: d, OfferedLoad: d.load(r)}
+	out.measureUndone(r)
 	for _, t := range q.Targets {
 		holds := t.Meets(run.Metrics)
 		out.Met, out.each = out.Met && holds, append(out.each, holds)

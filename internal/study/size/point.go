@@ -10,8 +10,10 @@ import (
 // Point is one value that was looked at. Of several seeds its numbers are medians, a metric
 // that is null counting as infinite; Low and High are the smallest and the largest.
 type Point struct {
-	Values      []string      `json:"values"` // one per field that moves
-	Met         bool          `json:"met"`    // enough seeds meet all targets
+	Values      []string      `json:"values"`   // one per field that moves
+	Met         bool          `json:"met"`      // enough seeds meet all targets, and it is not excluded
+	Excluded    bool          `json:"excluded"` // jobs never fit that fit at another value
+	Undone      Undone        `json:"undone"`
 	SeedsMet    int           `json:"seeds_met"`
 	OfferedLoad *float64      `json:"offered_load"`
 	Split       Split         `json:"share_of_capacity"`
@@ -20,17 +22,19 @@ type Point struct {
 	High        report.Values `json:"high,omitempty"`
 	Seeds       []Seed        `json:"seeds"`
 
-	each []bool // whether enough seeds meet each target
+	each       []bool // whether enough seeds meet each target
+	passedOver bool   // excluded, although the targets hold
 }
 
 // sum makes the point's numbers out of those of its seeds.
 func (p *Point) sum(need int) {
 	for i := range p.Seeds {
+		p.Undone.Unfinished.raiseTo(p.Seeds[i].Undone.Unfinished)
+		p.Undone.NeverFits.raiseTo(p.Seeds[i].Undone.NeverFits)
 		if p.Seeds[i].Met {
 			p.SeedsMet++
 		}
 	}
-	p.Met = p.SeedsMet >= need
 	for t := range p.Seeds[0].each {
 		p.each = append(p.each, p.meeting(t) >= need)
 	}
@@ -103,9 +107,11 @@ func valueOf(name string, x float64) report.Value {
 	return report.Value{Name: name, Number: x}
 }
 
-// same reports whether a metric of two points differs by no more than 1 % of the first's.
+// same reports whether a metric of two points differs by no more than 1 % of the first's,
+// with as many jobs that never fit.
 func same(metric string, a, b *Point) bool {
 	x, okX := a.Metrics.Get(metric)
 	y, okY := b.Metrics.Get(metric)
-	return okX == okY && math.Abs(x-y) <= math.Abs(x)/100
+	return okX == okY && math.Abs(x-y) <= math.Abs(x)/100 &&
+		a.Undone.NeverFits.Jobs == b.Undone.NeverFits.Jobs
 }

@@ -2,12 +2,14 @@ package size
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sort"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/report"
@@ -28,7 +30,11 @@ type Question struct {
 
 	SeedVaries bool // it is what is varied
 
-	Progress func(done, begun int) // if not nil, it hears of every finished run, one call at a time
+	// AllowNeverFits accepts a value at which jobs never fit, although another value fits them.
+	AllowNeverFits bool
+
+	// Progress, if not nil, is told how many runs are done, counting parts of runs. Calls do not overlap.
+	Progress func(done float64, begun int)
 
 	// With several seeds a value meets the targets if enough of them do: so many that, with
 	// this confidence, more than this share of all seeds would.
@@ -57,7 +63,10 @@ func ParseSeeds(s string) ([]uint64, error) {
 	lo, hi, isRange := strings.Cut(s, "..")
 	if isRange {
 		var err error
-		if texts, err = scenario.Steps("seed", lo, hi, "", maxSeeds); err != nil {
+		if texts, err = scenario.Steps("seed", lo, hi, "", limits.Values.Int()); err != nil {
+			if errors.Is(err, scenario.ErrTooManySteps) {
+				err = limits.Values.Exceeded()
+			}
 			return nil, fmt.Errorf("--seeds %s: %w", s, err)
 		}
 	}
@@ -77,8 +86,6 @@ func ParseSeeds(s string) ([]uint64, error) {
 	}
 	return seeds, nil
 }
-
-const maxSeeds = 10_000
 
 // check refuses what cannot be answered, and returns how many seeds must meet the targets.
 func (q *Question) check() (need int, err error) {
@@ -140,9 +147,9 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	a := newAnswer(q, first, need)
 	done := 0
 	for _, p := range first.Policies {
-		s := &search{ctx: ctx, q: q, label: p.Label, need: need, points: make([]*Point, len(q.Values)), done: done, begun: done}
+		s := &search{ctx: ctx, q: q, label: p.Label, need: need, points: make([]*Point, len(q.Values)), begun: done}
 		found, err := s.run()
-		done = s.done
+		done = s.begun
 		if err != nil {
 			return nil, err
 		}

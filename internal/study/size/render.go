@@ -72,12 +72,22 @@ func (a *Answer) columns() []column {
 			all = append(all, column{"range", func(p *Point) string { return p.ends(name) }})
 		}
 	}
+	if a.leavesWork() {
+		all = append(all, column{"undone", func(p *Point) string { return percent(p.Undone.Unfinished.Share) }})
+	}
 	return append(all,
 		column{"load", func(p *Point) string { return loadText(p.OfferedLoad) }},
 		shareColumn("useful", func(s Split) float64 { return s.Useful }),
 		shareColumn("held", func(s Split) float64 { return s.HeldIdle }),
 		shareColumn("blocked", func(s Split) float64 { return s.Unusable }),
 		shareColumn("free", func(s Split) float64 { return s.Free }))
+}
+
+// leavesWork reports whether any run has an unfinished job.
+func (a *Answer) leavesWork() bool {
+	return slices.ContainsFunc(a.Policies, func(f Found) bool {
+		return slices.ContainsFunc(f.Curve, func(p Point) bool { return p.Undone.Unfinished.Jobs > 0 })
+	})
 }
 
 // heads are the titles of the usual columns; others have the name of the metric.
@@ -130,6 +140,9 @@ func (a *Answer) row(p *Point, columns []column) []string {
 
 // metText says whether a value meets the targets: of several seeds, how many do.
 func (a *Answer) metText(p *Point) string {
+	if p.passedOver {
+		return "no fit"
+	}
 	mark := map[bool]string{false: "no", true: "yes"}[p.Met]
 	if len(p.Seeds) > 1 {
 		return fmt.Sprintf("%s %d/%d", mark, p.SeedsMet, len(p.Seeds))
@@ -182,6 +195,7 @@ func (a *Answer) sheet() *report.Grid {
 	for _, name := range names {
 		g.Header = append(g.Header, name, name+".low", name+".high")
 	}
+	g.Header = append(g.Header, "excluded", "undone_gpu_hours", "never_fits_jobs", "never_fits_gpu_hours")
 	for i := range a.Policies {
 		for k := range a.Policies[i].Curve {
 			p := &a.Policies[i].Curve[k]
@@ -190,6 +204,8 @@ func (a *Answer) sheet() *report.Grid {
 			for _, name := range names {
 				row = append(row, valueText(p.Metrics, name), valueText(p.Low, name), valueText(p.High, name))
 			}
+			row = append(row, strconv.FormatBool(p.Excluded), decimal(&p.Undone.Unfinished.GPUHours),
+				strconv.Itoa(p.Undone.NeverFits.Jobs), decimal(&p.Undone.NeverFits.GPUHours))
 			g.Rows = append(g.Rows, row)
 		}
 	}

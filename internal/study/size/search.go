@@ -24,7 +24,7 @@ type search struct {
 	points   []*Point
 	warnings []string
 
-	done, begun int // runs, those of policies before included
+	begun int // runs, those of policies before included
 }
 
 // run scans the values, narrows down where the targets begin to hold by bisection, looks at
@@ -81,11 +81,17 @@ func (s *search) first() int {
 // before it, until they are neighbours. Where no value meets them all it does so for each
 // target by itself: together they may hold between two values of the scan only.
 func (s *search) narrow() error {
+	fits := func(p *Point) bool { return p != nil && !p.Excluded }
+	if yes := slices.IndexFunc(s.points, fits); yes > 0 && s.first() < 0 {
+		if err := s.bisect(s.before(yes), yes, fits); err != nil {
+			return err
+		}
+	}
 	for t := range s.q.Targets {
 		if s.first() >= 0 {
 			break
 		}
-		holds := func(p *Point) bool { return p.each[t] }
+		holds := func(p *Point) bool { return p.each[t] && !p.Excluded }
 		yes := slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && holds(p) })
 		if yes < 0 {
 			return nil // one that never holds

@@ -2,6 +2,7 @@ package size
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -41,6 +42,9 @@ func (q *Question) at(p *Point) string {
 		}
 		parts = append(parts, text)
 	}
+	if p.passedOver {
+		parts = append(parts, report.Count(p.Undone.NeverFits.Jobs, "job")+" can never fit")
+	}
 	return strings.Join(parts, "; ")
 }
 
@@ -61,6 +65,7 @@ func (f *Found) sentences(q *Question) []string {
 	if !f.Monotone {
 		all = append(all, f.doubtText(q))
 	}
+	all = append(all, f.undoneSentences()...)
 	if len(f.Curve) > 1 {
 		for i := range f.Levels {
 			all = append(all, f.levelText(&f.Levels[i]))
@@ -86,16 +91,20 @@ func (f *Found) levelText(l *Level) string {
 
 func (f *Found) answerText(q *Question) string {
 	span := fmt.Sprintf("%s to %s", label(q.Values[0]), label(q.Values[len(q.Values)-1]))
+	condition := q.condition()
+	if slices.ContainsFunc(f.Curve, func(p Point) bool { return p.passedOver }) {
+		condition += " and fits the jobs that other values fit"
+	}
 	if f.answer < 0 {
 		last := &f.Curve[len(f.Curve)-1]
 		at := label(last.Values)
 		if len(last.Seeds) > 1 {
 			at += "," // a number follows
 		}
-		return fmt.Sprintf("No value of %s from %s meets %s; at %s %s.", q.Field, span, q.condition(), at, q.at(last))
+		return fmt.Sprintf("No value of %s from %s meets %s; at %s %s.", q.Field, span, condition, at, q.at(last))
 	}
 	best := &f.Curve[f.answer]
-	text := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), q.Extreme, span, q.condition(), q.at(best))
+	text := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), q.Extreme, span, condition, q.at(best))
 	if len(best.Seeds) > 1 {
 		text += fmt.Sprintf(" With confidence %s more than %s of all seeds meet it.", percent(f.Confidence), percent(q.Share))
 	}

@@ -1,0 +1,35 @@
+package limits
+
+import (
+	"fmt"
+	"io"
+	"strings"
+)
+
+// Reader returns a reader that fails with an *Error once r has more bytes than the limit.
+func (l *Limit) Reader(r io.Reader) io.Reader { return &reader{r: r, limit: l} }
+
+type reader struct {
+	r     io.Reader
+	limit *Limit
+	read  int64
+}
+
+func (r *reader) Read(p []byte) (int, error) {
+	n, err := r.r.Read(p)
+	r.read += int64(n)
+	if past := r.limit.Check(r.read); past != nil {
+		return 0, past
+	}
+	return n, err
+}
+
+// CheckYAML applies YAMLEntries to a text before it is parsed: the parser needs hundreds of bytes
+// for each entry and cannot be stopped within a document.
+func CheckYAML(text string) error {
+	entries := strings.Count(text, "\n") + strings.Count(text, ",")
+	if err := YAMLEntries.Check(int64(entries)); err != nil {
+		return fmt.Errorf("the YAML has %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,65 @@
+package scenario
+
+import (
+	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// within reports whether an amount of the workload is within a limit, and fails at p otherwise.
+func (r *resolver) within(p path, limit *limits.Limit, n int64) bool {
+	err := limit.Check(n)
+	if err != nil {
+		r.fail(p, "the workload would have %v", err)
+	}
+	return err == nil
+}
+
+// limitListed applies the limits to a list of entries before any is expanded into jobs.
+func (r *resolver) limitListed(p path, entries []Job) bool {
+	var jobs int64
+	for i := range entries {
+		jobs += min(int64(max(1, entries[i].Count)), limits.Off-jobs)
+		count := p.to(i, "count")
+		if !r.within(count, limits.Jobs, jobs) || !r.within(count, limits.Pods, jobs) {
+			return false
+		}
+	}
+	return true
+}
+
+// limitPods applies the limit on the pods of all jobs.
+func (r *resolver) limitPods(jobs []workloads.Job) bool {
+	var pods int64
+	for i := range jobs {
+		// checkJobs has a more precise error for a job that is too large by itself.
+		if n := jobs[i].Pods(); n > 0 && n <= workloads.MaxPods {
+			pods += int64(n)
+		}
+	}
+	return r.within(at("workload"), limits.Pods, pods)
+}
+
+// limitSamples refuses a run without `until` that takes too many samples even if no job waits.
+// A run that queueing makes too long is stopped when it reaches the limit.
+func (r *resolver) limitSamples(jobs []workloads.Job) {
+	if r.Until > 0 || r.Sample < shortestSample {
+		return
+	}
+	var end int64
+	capacity := r.cluster.Capacity()[topology.GPU]
+	for i := range jobs {
+		j := &jobs[i]
+		end = max(end, j.Submit)
+		if j.TimeLimit == 0 && j.AdmittedLimit == 0 && j.TotalGPUs() <= capacity && len(r.Events) == 0 {
+			end = max(end, j.Submit+j.Duration)
+		}
+	}
+	r.limitSamplesUntil(Duration(end))
+}
+
+func (r *resolver) limitSamplesUntil(end Duration) {
+	if err := limits.Samples.Check(int64(end / r.Sample)); err != nil {
+		r.fail(at("sample"), "every %s until %s is %v, or sample less often", r.Sample, end, err)
+	}
+}
