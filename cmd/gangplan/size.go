@@ -41,7 +41,7 @@ A value at which jobs never fit is no answer while another value in the range fi
 Exits with 1 if some policy has no such value.`,
 		Example: `  gangplan size -f scenario.yaml --vary nodes=4..32 --target 'wait.p95_seconds<=30m'
   gangplan size -f scenario.yaml --vary scale.load=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
-  gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'utilisation>=70%'`,
+  gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,
 		Args: noArguments("the scenario is given as -f"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}

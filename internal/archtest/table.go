@@ -31,7 +31,7 @@ var arrows = map[string][]string{
 	"internal/scenario":      everythingBelowCmd,
 	"internal/study":         everythingBelowCmd,
 	"internal/clusterimport": everythingBelowCmd,
-	"internal/plots":         {"report", "internal/study", "sim", "internal/stats", "internal/columnar", "internal/suggest", "internal/staging"},
+	"internal/plots":         {"report", "internal/study", "sim", "policies", "internal/stats", "internal/columnar", "internal/suggest", "internal/staging"},
 	"internal/fragmentation": {"topology", "traces", "policies/stage", "sim/devices", "internal/rng"},
 	"internal/record":        everythingBelowCmd,
 	"internal/verify":        append([]string{"internal/fragmentation", "internal/study", "internal/record"}, everythingBelowCmd...),

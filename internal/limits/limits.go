@@ -41,7 +41,7 @@ var (
 	InputBytes = &Limit{Flag: "max-input-bytes", Default: 1 << 30,
 		Unit: "bytes", Scope: "in a data file, after decompression"}
 	ScenarioBytes = &Limit{Flag: "max-scenario-bytes", Default: 64 << 20, always: true,
-		Unit: "bytes", Scope: "in a scenario or study file"}
+		Unit: "bytes", Scope: "in a scenario, study or node list"}
 	YAMLEntries = &Limit{Flag: "max-yaml-entries", Default: 8_000_000,
 		Unit: "entries", Scope: "(lines and commas) in a YAML file"}
 	Values = &Limit{Flag: "max-values", Default: 10_000, always: true,

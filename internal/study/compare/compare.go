@@ -19,6 +19,7 @@ type Options struct {
 // Usual are the metrics compared if nobody says which. They are few, because each one more
 // makes Holm's correction harder on all.
 var Usual = []string{
+	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held",
 	"jobs.finished", "makespan_seconds", "requeues", "preemptions",
 	"wait.mean_seconds", "wait.p50_seconds", "wait.p95_seconds", "wait.max_seconds",
 	"jct.mean_seconds", "jct.p95_seconds", "bounded_slowdown.p95", "allreduce_slowdown.mean",
@@ -48,10 +49,11 @@ type SideNote struct {
 
 // Group is one comparison: of runs that stand at the same place on both sides.
 type Group struct {
-	Of        []Dimension `json:"of"`     // what its runs have in common and those of other groups have not
-	Paired    bool        `json:"paired"` // by seed
-	Seeds     []uint64    `json:"seeds"`  // of the pairs, those of A
-	Jobs      *JobPairs   `json:"jobs"`   // null if nothing is known of jobs
+	Of        []Dimension `json:"of"`               // what its runs have in common and those of other groups have not
+	Paired    bool        `json:"paired"`           // by seed
+	Seeds     []uint64    `json:"seeds"`            // of the pairs, those of A
+	Jobs      *JobPairs   `json:"jobs"`             // null if nothing is known of jobs
+	Window    string      `json:"window,omitempty"` // the period of the window.* metrics, in words
 	Rows      []Row       `json:"rows"`
 	Sentences []string    `json:"sentences"`
 
@@ -85,7 +87,7 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	}
 	c.warn()
 	for i := range c.Groups {
-		c.Groups[i].Sentences = c.sentences(&c.Groups[i])
+		c.Groups[i].Sentences = c.sentences(c.Groups[i].shown())
 	}
 	return c, nil
 }
@@ -117,10 +119,19 @@ func (c *Comparison) add(g *group, asked bool) error {
 	for _, p := range g.pairs {
 		out.Seeds = append(out.Seeds, p[0].Manifest.Seed)
 	}
+	var missing []string
 	for _, m := range c.metrics {
+		if !v.stored(m.Name) {
+			missing = append(missing, m.Name)
+			continue
+		}
 		if row, ok := v.row(m, c.Confidence); ok && (asked || !row.empty()) {
 			out.Rows = append(out.Rows, row)
 		}
+	}
+	if len(missing) > 0 {
+		c.note("metrics-missing", "some runs were stored without %s: left out; run them again to compare these",
+			strings.Join(missing, ", "))
 	}
 	rows, count, err := g.jobRows(c.Confidence)
 	switch {
@@ -135,6 +146,7 @@ func (c *Comparison) add(g *group, asked bool) error {
 	for i := range out.Rows {
 		c.Threshold.apply(&out.Rows[i])
 	}
+	c.applyWindow(&out, asked)
 	c.Groups = append(c.Groups, out)
 	return nil
 }
@@ -159,7 +171,7 @@ func (v *values) row(m *report.Metric, confidence float64) (Row, bool) {
 // empty reports whether nothing of the kind happened on either side.
 func (r *Row) empty() bool { return r.a == 0 && r.b == 0 && r.Verdict == Same }
 
-// chosen looks metrics up, in the order of the registry.
+// chosen looks metrics up, those of the window first, else in the order of the registry.
 func chosen(words []string) ([]*report.Metric, error) {
 	if words == nil {
 		words = Usual
@@ -174,6 +186,7 @@ func chosen(words []string) ([]*report.Metric, error) {
 			out = append(out, m)
 		}
 	}
+	slices.SortStableFunc(out, func(a, b *report.Metric) int { return one(inWindow(b)) - one(inWindow(a)) })
 	return out, nil
 }
 

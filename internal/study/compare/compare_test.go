@@ -35,7 +35,7 @@ wait.p95_seconds ↓      one seed     1h58m     1h1m        −57m  −48.3%
 	if r := c.rowOfMetric(t, "wait.by_job_seconds"); r.Pairs != 4 || r.Lower != 2 || r.Higher != 1 || *r.Difference != -44*60 {
 		t.Errorf("by job: %+v", r)
 	}
-	if c.Groups[0].Jobs.Paired != 4 || c.codes() != "one-seed dependent-jobs" || c.Worsened() {
+	if c.Groups[0].Jobs.Paired != 4 || c.codes() != "windows-differ one-seed dependent-jobs" || c.Worsened() {
 		t.Errorf("%+v; warnings %q; worsened %v", c.Groups[0].Jobs, c.codes(), c.Worsened())
 	}
 }
@@ -136,10 +136,10 @@ func TestWarnings(t *testing.T) {
 		{"other seeds", base, gangs("v1.0.0", []uint64{11, 12, 13, 14}), "unpaired"},
 		{"few other seeds", one("1"), gangs("v1.0.0", []uint64{11, 12}), "unpaired few-seeds"},
 		{"some seeds more", base, gangs("v1.0.0", upTo(7)), "no-partner identical"},
-		{"one seed, another seed", one("1"), one("2"), "seeds-differ one-seed jobs-differ dependent-jobs"},
+		{"one seed, another seed", one("1"), one("2"), "windows-differ seeds-differ one-seed jobs-differ dependent-jobs"},
 		{"another load", base, gangs("v1.0.0", upTo(6), "load: 1", "load: 2"), "few-seeds scenarios-differ jobs-differ"},
-		{"more jobs", one("1"), filepath.Join(gangs("v1.0.0", upTo(1), "jobs: 24", "jobs: 28"), "1"), "one-seed scenarios-differ jobs-without-partner jobs-differ dependent-jobs"},
-		{"an until", one("1"), filepath.Join(write(t, t.TempDir(), other, "v1.0.0", upTo(1)), "1"), "one-seed scenarios-differ until-differs identical"},
+		{"more jobs", one("1"), filepath.Join(gangs("v1.0.0", upTo(1), "jobs: 24", "jobs: 28"), "1"), "windows-differ one-seed scenarios-differ jobs-without-partner jobs-differ dependent-jobs"},
+		{"an until", one("1"), filepath.Join(write(t, t.TempDir(), other, "v1.0.0", upTo(1)), "1"), "windows-differ one-seed scenarios-differ until-differs identical"},
 	} {
 		got := compared(t, c.a, c.b, Options{})
 		if got.codes() != c.want {
@@ -250,7 +250,7 @@ func TestWithoutTables(t *testing.T) {
 		}
 	}
 	c := compared(t, dir+"/policy=strict", dir+"/policy=lookahead", Options{})
-	if c.codes() != "no-jobs one-seed" || c.Groups[0].Jobs != nil || len(c.Groups[0].Rows) < 8 {
+	if c.codes() != "no-jobs windows-differ one-seed" || c.Groups[0].Jobs != nil || len(c.Groups[0].Rows) < 8 {
 		t.Errorf("%q, %+v", c.codes(), c.Groups[0].Jobs)
 	}
 }
@@ -303,7 +303,7 @@ func TestSentences(t *testing.T) {
 		t.Errorf("%s: no sentence %q in\n%s", r.Verdict, want, text)
 	}
 	same := compared(t, dir+"/policy=gang", dir+"/policy=gang", Options{})
-	if got := strings.Join(same.Groups[0].Sentences, "\n"); got != "A and B do not differ in any of 12 metrics." {
+	if got := strings.Join(same.Groups[0].Sentences, "\n"); got != "A and B do not differ in any of 13 metrics." {
 		t.Error(got)
 	}
 }

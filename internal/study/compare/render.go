@@ -54,9 +54,10 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 
 // grid is one group as a table.
 func (c *Comparison) grid(g *Group) *report.Grid {
-	t := &report.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"}, Sentences: g.Sentences}
-	for i := range g.Rows {
-		t.Rows = append(t.Rows, g.Rows[i].cells())
+	t := &report.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"},
+		Sentences: append(g.periods(), g.Sentences...)}
+	for _, r := range g.shown().Rows {
+		t.Rows = append(t.Rows, r.cells())
 	}
 	if basis := c.basis(g); basis != "" {
 		t.Sentences = append(slices.Clone(t.Sentences), basis)

@@ -57,6 +57,7 @@ type Row struct {
 	metric   *report.Metric
 	a, b, d  float64         // with infinities, as the interval
 	largest  float64         // absolute difference of any pair
+	hidden   bool            // left out of tables and sentences
 	interval *stats.Interval // nil if there is none
 }
 

@@ -29,6 +29,10 @@ var phrases = map[string][2]string{
 	"gpu_hours.idle":          {"leaves %s GPU-hours less idle", "leaves %s GPU-hours more idle"},
 	"utilisation":             {"has a utilisation that is %s lower", "has a utilisation that is %s higher"},
 	"allreduce_slowdown.mean": {"slows all-reduces by %s less", "slows all-reduces by %s more"},
+	"window.utilisation":      {"has a utilisation in the window that is %s lower", "has a utilisation in the window that is %s higher"},
+	"window.idle_gpu_hours":   {"leaves %s fewer GPU-hours idle in the window", "leaves %s more GPU-hours idle in the window"},
+	"window.wasted_gpu_hours": {"wastes %s fewer GPU-hours in the window", "wastes %s more GPU-hours in the window"},
+	"window.gpu_hours.held":   {"holds %s fewer GPU-hours for incomplete gangs in the window", "holds %s more GPU-hours for incomplete gangs in the window"},
 	"verdicts.deadlock":       {"deadlocks %s times less", "deadlocks %s times more"},
 }
 

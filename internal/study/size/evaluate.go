@@ -21,8 +21,9 @@ type Seed struct {
 	Seed        uint64        `json:"seed"`
 	Digest      string        `json:"digest"`
 	Met         bool          `json:"met"`
-	OfferedLoad *float64      `json:"offered_load"` // nil if all jobs arrive at one instant, or the cluster has no GPUs
-	Split       Split         `json:"share_of_capacity"`
+	OfferedLoad *float64      `json:"offered_load"`      // nil if all jobs arrive at one instant, or the cluster has no GPUs
+	Split       Split         `json:"share_of_capacity"` // from 0 to the end of the run
+	WindowSplit Split         `json:"window_share_of_capacity"`
 	Metrics     report.Values `json:"metrics"`
 	Undone      Undone        `json:"undone"`
 
@@ -142,7 +143,8 @@ func (s *search) play(ctx context.Context, t *task, progress func(share float64)
 func (q *Question) measure(r *sim.Result) Seed {
 	run := report.NewRun("", r, nil)
 	d := demandOf(r)
-	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true, Split: splitOf(run.Metrics),
+	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
+		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
 		Metrics: pick(run.Metrics, q.metrics()), demand: d, OfferedLoad: d.load(r)}
 	out.measureUndone(r)
 	for _, t := range q.Targets {
@@ -191,14 +193,15 @@ func (d *demand) load(r *sim.Result) *float64 {
 	return new(d.work.Float64() / float64(capacity*window))
 }
 
-func splitOf(vs report.Values) Split {
+// splitOf sums the accounts whose metrics begin with a prefix.
+func splitOf(vs report.Values, prefix string) Split {
 	var s Split
 	add := func(to *float64, accounts ...string) {
 		for _, a := range accounts {
-			v, _ := vs.Get("gpu_hours." + a)
+			v, _ := vs.Get(prefix + "gpu_hours." + a)
 			*to += v
 		}
-		if capacity, _ := vs.Get("gpu_hours.capacity"); capacity > 0 {
+		if capacity, _ := vs.Get(prefix + "gpu_hours.capacity"); capacity > 0 {
 			*to /= capacity
 		}
 	}

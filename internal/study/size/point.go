@@ -16,7 +16,8 @@ type Point struct {
 	Undone      Undone        `json:"undone"`
 	SeedsMet    int           `json:"seeds_met"`
 	OfferedLoad *float64      `json:"offered_load"`
-	Split       Split         `json:"share_of_capacity"`
+	Split       Split         `json:"share_of_capacity"` // from 0 to the end of the run
+	WindowSplit Split         `json:"window_share_of_capacity"`
 	Metrics     report.Values `json:"metrics"`
 	Low         report.Values `json:"low,omitempty"`
 	High        report.Values `json:"high,omitempty"`
@@ -38,12 +39,8 @@ func (p *Point) sum(need int) {
 	for t := range p.Seeds[0].each {
 		p.each = append(p.each, p.meeting(t) >= need)
 	}
-	p.Split = Split{
-		Useful:   p.median(func(s *Seed) float64 { return s.Split.Useful }),
-		HeldIdle: p.median(func(s *Seed) float64 { return s.Split.HeldIdle }),
-		Unusable: p.median(func(s *Seed) float64 { return s.Split.Unusable }),
-		Free:     p.median(func(s *Seed) float64 { return s.Split.Free }),
-	}
+	p.Split = p.medianSplit(func(s *Seed) Split { return s.Split })
+	p.WindowSplit = p.medianSplit(func(s *Seed) Split { return s.WindowSplit })
 	load := p.median(func(s *Seed) float64 {
 		if s.OfferedLoad == nil {
 			return math.Inf(1)
@@ -61,6 +58,15 @@ func (p *Point) sum(need int) {
 			p.Low = append(p.Low, valueOf(v.Name, low))
 			p.High = append(p.High, valueOf(v.Name, high))
 		}
+	}
+}
+
+func (p *Point) medianSplit(of func(s *Seed) Split) Split {
+	return Split{
+		Useful:   p.median(func(s *Seed) float64 { return of(s).Useful }),
+		HeldIdle: p.median(func(s *Seed) float64 { return of(s).HeldIdle }),
+		Unusable: p.median(func(s *Seed) float64 { return of(s).Unusable }),
+		Free:     p.median(func(s *Seed) float64 { return of(s).Free }),
 	}
 }
 

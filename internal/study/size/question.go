@@ -169,7 +169,8 @@ func union(a, b []string) []string {
 }
 
 // Shown are the metrics of every point, beside those that the targets are about.
-var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds", "utilisation", "jobs.unfinished"}
+var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds", "utilisation", "jobs.unfinished",
+	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.from_seconds", "window.to_seconds"}
 
 // asked lists the metrics that the targets are about, each once.
 func (q *Question) asked() []string {

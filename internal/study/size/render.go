@@ -78,7 +78,7 @@ func (a *Answer) columns() []column {
 	return append(all,
 		column{"load", func(p *Point) string { return loadText(p.OfferedLoad) }},
 		shareColumn("useful", func(s Split) float64 { return s.Useful }),
-		shareColumn("held", func(s Split) float64 { return s.HeldIdle }),
+		shareColumn("bound", func(s Split) float64 { return s.HeldIdle }),
 		shareColumn("blocked", func(s Split) float64 { return s.Unusable }),
 		shareColumn("free", func(s Split) float64 { return s.Free }))
 }
@@ -102,7 +102,7 @@ func metricColumn(name string) column {
 }
 
 func shareColumn(head string, of func(s Split) float64) column {
-	return column{head, func(p *Point) string { return strconv.FormatFloat(100*of(p.Split), 'f', 0, 64) + "%" }}
+	return column{head, func(p *Point) string { return strconv.FormatFloat(100*of(p.WindowSplit), 'f', 0, 64) + "%" }}
 }
 
 func loadText(load *float64) string {
@@ -115,11 +115,24 @@ func loadText(load *float64) string {
 // grid is the curve of one policy with what follows from it.
 func (a *Answer) grid(f *Found) *report.Grid {
 	columns := a.columns()
-	g := &report.Grid{Title: a.title(f), Header: a.head(columns), Sentences: f.Sentences}
+	g := &report.Grid{Title: a.title(f), Header: a.head(columns),
+		Sentences: append(slices.Clone(f.Sentences), f.period())}
 	for i := range f.Curve {
 		g.Rows = append(g.Rows, a.row(&f.Curve[i], columns))
 	}
 	return g
+}
+
+// period names the time that the shares of capacity cover.
+func (f *Found) period() string {
+	var runs []report.Values
+	for i := range f.Curve {
+		for k := range f.Curve[i].Seeds {
+			runs = append(runs, f.Curve[i].Seeds[k].Metrics)
+		}
+	}
+	return "useful, bound (allocated, idle), blocked and free are shares of the window: " +
+		report.Period(runs...) + "."
 }
 
 func (a *Answer) head(columns []column) []string {

@@ -97,21 +97,23 @@ func TestBurstsCurve(t *testing.T) {
 	}
 	const want = `bursts · gang · seed 1 · 240 jobs in 1d
 
-count  met  p50 wait    p90  p95    max  load  useful  held  blocked  free
-──────────────────────────────────────────────────────────────────────────
-4      no         3h  5h30m   6h  6h30m  1.25    100%    0%       0%    0%
-5      yes        0s    30m  30m    30m  1.00    100%    0%       0%    0%
-6      yes        0s    30m  30m    30m  0.83     83%    0%       0%   17%
-7      yes        0s    30m  30m    30m  0.71     71%    0%       0%   29%
-8      yes        0s    30m  30m    30m  0.62     62%    0%       0%   38%
-9      yes        0s     0s  30m    30m  0.56     56%    0%       0%   44%
-10     yes        0s     0s   0s     0s  0.50     51%    0%       0%   49%
+count  met  p50 wait    p90  p95    max  load  useful  bound  blocked  free
+───────────────────────────────────────────────────────────────────────────
+4      no         3h  5h30m   6h  6h30m  1.25    100%     0%       0%    0%
+5      yes        0s    30m  30m    30m  1.00    100%     0%       0%    0%
+6      yes        0s    30m  30m    30m  0.83     83%     0%       0%   17%
+7      yes        0s    30m  30m    30m  0.71     71%     0%       0%   29%
+8      yes        0s    30m  30m    30m  0.62     62%     0%       0%   38%
+9      yes        0s     0s  30m    30m  0.56     56%     0%       0%   44%
+10     yes        0s     0s   0s     0s  0.50     50%     0%       0%   50%
 
 cluster.nodes[0].count = 5 is the smallest from 4 to 10 that meets wait.p95_seconds <= 30m:
 wait.p95_seconds is 30m.
 wait.p95_seconds <= 30m is met exactly: with < instead of <= it would not be.
+Work left undone at 5: none, every submitted job finishes.
 wait.p95_seconds: from 5 to 9 it stays 30m; it changes up to the last value, 10.
 Looked at all 7 values.
+useful, bound (allocated, idle), blocked and free are shares of the window: 0s to 23h.
 `
 	if got, _, _ := strings.Cut(b.String(), "\nassumed\n"); got != want {
 		t.Errorf("\n%s\nwant\n%s", got, want)
@@ -447,11 +449,11 @@ func TestCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	q := ask(t, "bursts.yaml", []string{"nodes=4..60"}, "wait.p95_seconds<=30m")
 	var runs atomic.Int64
-	q.Parallel, q.Progress = 1, func(n, begun int) {
+	q.Parallel, q.Progress = 1, func(done float64, begun int) {
 		if begun != scanned {
 			t.Errorf("%d runs begun", begun)
 		}
-		if runs.Store(int64(n)); n == 3 {
+		if runs.Store(int64(done + 1e-9)); runs.Load() == 3 {
 			cancel()
 		}
 	}
@@ -467,7 +469,7 @@ func TestFormats(t *testing.T) {
 		"csv": `policy,nodes,met,seeds_met,seeds,offered_load,useful,held_idle,free_unusable,free,wait.p95_seconds,wait.p95_seconds.low,wait.p95_seconds.high,wait.p50_seconds,`,
 		"markdown": `**bursts · gang · seed 1 · 240 jobs in 1d**
 
-| nodes | met | p50 wait | p90 | p95 | max | load | useful | held | blocked | free |
+| nodes | met | p50 wait | p90 | p95 | max | load | useful | bound | blocked | free |
 |:--|:--|--:|--:|--:|--:|--:|--:|--:|--:|--:|
 | 4 | no | 3h | 5h30m | 6h | 6h30m | 1.25 | 100% | 0% | 0% | 0% |
 `,

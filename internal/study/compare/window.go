@@ -1,0 +1,75 @@
+package compare
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/report"
+)
+
+func inWindow(m *report.Metric) bool { return strings.HasPrefix(m.Name, "window.") }
+
+// extended are the usual metrics that count up to the later end of two runs. A table shows their
+// counterparts in the measurement window instead.
+var extended = []string{"gpu_hours.held", "gpu_hours.idle", "utilisation"}
+
+// stored reports whether every run has a metric, null or not. An older run may lack one, which
+// must not be read as a time that never came.
+func (v *values) stored(metric string) bool {
+	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
+		return !slices.ContainsFunc(vs, func(x report.Value) bool { return x.Name == metric })
+	})
+}
+
+// windowsDiffer reports whether the runs of some pair are measured over different periods.
+func (v *values) windowsDiffer() bool {
+	return v.paired && slices.ContainsFunc([]string{"window.from_seconds", "window.to_seconds"},
+		func(bound string) bool {
+			a, _ := numbers(v.a, bound)
+			b, _ := numbers(v.b, bound)
+			return !slices.Equal(a, b)
+		})
+}
+
+// applyWindow names the period of a group and chooses between the rows that have two periods.
+// asked is whether the user chose the metrics.
+func (c *Comparison) applyWindow(g *Group, asked bool) {
+	v := g.values
+	if !v.stored("window.seconds") {
+		return
+	}
+	g.Window = report.Period(slices.Concat(v.a, v.b)...)
+	differ := v.windowsDiffer()
+	for i := range g.Rows {
+		r := &g.Rows[i]
+		// A row that sets the exit code is always shown.
+		r.hidden = !asked && slices.Contains(extended, r.Metric) && r.Verdict != Worse
+		// A run that deadlocks early has few idle hours only because its window is short.
+		if differ && inWindow(r.metric) && r.Unit == "GPU-hours" && (r.Verdict == Better || r.Verdict == Worse) {
+			r.Verdict = Changed
+			c.note("windows-differ", "the measurement windows%s differ, so GPU-hours in them are not "+
+				"judged: set the same `until` or `window` on both sides", g.where())
+		}
+	}
+}
+
+// shown returns the group with the rows that tables and sentences cover.
+func (g *Group) shown() *Group {
+	out := *g
+	out.Rows = slices.DeleteFunc(slices.Clone(g.Rows), func(r Row) bool { return r.hidden })
+	return &out
+}
+
+// periods names what time the rows of a table cover.
+func (g *Group) periods() []string {
+	var out []string
+	if g.Window != "" {
+		out = append(out, "Measurement window: "+g.Window+".")
+	}
+	if slices.ContainsFunc(g.Rows, func(r Row) bool {
+		return !r.hidden && !inWindow(r.metric) && (r.Unit == "GPU-hours" || r.Metric == "utilisation")
+	}) {
+		out = append(out, "utilisation and gpu_hours.* count from 0s to the later end of the runs compared.")
+	}
+	return out
+}
