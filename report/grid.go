@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"encoding/csv"
 	"fmt"
 	"io"
 	"slices"
@@ -45,7 +44,7 @@ func (g *Grid) Write(w io.Writer, format string) error {
 		}
 		return out.err
 	case "csv":
-		return csv.NewWriter(w).WriteAll(append([][]string{g.Header}, g.Rows...))
+		return writeRecords(w, append([][]string{g.Header}, g.Rows...), g.words())
 	case "markdown":
 		if g.Title != "" {
 			out.printf("**%s**\n\n", markdownText(g.Title))

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"encoding/csv"
 	"fmt"
 	"io"
 	"strconv"
@@ -48,12 +47,11 @@ func writeCSV(w io.Writer, d *Document) error {
 	for i := range registry {
 		header = append(header, registry[i].Name)
 	}
-	out := csv.NewWriter(w)
 	records := [][]string{header}
 	for i := range d.Runs {
 		records = append(records, d.Runs[i].record())
 	}
-	return out.WriteAll(records)
+	return writeRecords(w, records, 1)
 }
 
 func (r *Run) record() []string {
@@ -72,13 +70,13 @@ func writeMarkdown(w io.Writer, d *Document) error {
 	out.markdownRow(header)
 	out.printf("|:--|:-:|%s\n", strings.Repeat("--:|", len(d.Runs)))
 	for _, l := range comparisonLines(d.Runs) {
+		cells := markdownCells(l.row(len(header)))
 		if l.cells == nil {
-			l.label = "**" + l.label + "**"
+			cells[0] = "**" + cells[0] + "**"
+		} else if strings.HasPrefix(l.label, "    ") {
+			cells[0] = "&emsp;" + cells[0]
 		}
-		if rest, isCause := strings.CutPrefix(l.label, "    "); isCause {
-			l.label = "&emsp;" + rest
-		}
-		out.markdownRow(l.row(len(header)))
+		out.escapedRow(cells)
 	}
 	out.markdownTrades(d.Trades)
 	var notes []string
@@ -88,6 +86,7 @@ func writeMarkdown(w io.Writer, d *Document) error {
 		}
 	}
 	out.markdownList("Verdicts", notes)
+	out.markdownList("Notes", readingNotes(d.Runs))
 	out.markdownList("Assumed", d.Assumptions)
 	out.markdownList("Warnings", d.Warnings)
 	return out.err
@@ -102,15 +101,14 @@ func (p *printer) markdownList(title string, sentences []string) {
 	}
 }
 
-func (p *printer) markdownRow(cells []string) {
-	p.printf("|")
-	for _, c := range cells {
-		p.printf(" %s |", markdownText(strings.Join(strings.Fields(c), " ")))
-	}
-	p.printf("\n")
-}
+func (p *printer) markdownRow(cells []string) { p.escapedRow(markdownCells(cells)) }
 
-// markdownText escapes what would end a cell or start other markup.
-func markdownText(s string) string {
-	return strings.NewReplacer("|", `\|`, "<", "&lt;", "`", "\\`", "\n", " ").Replace(s)
+func (p *printer) escapedRow(cells []string) { p.printf("| %s |\n", strings.Join(cells, " | ")) }
+
+func markdownCells(cells []string) []string {
+	escaped := make([]string, len(cells))
+	for i, c := range cells {
+		escaped[i] = markdownInline(strings.Join(strings.Fields(c), " "))
+	}
+	return escaped
 }

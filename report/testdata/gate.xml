@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="gangplan check corpus" tests="19" failures="7">
-  <testsuite name="equal/gang" tests="2" failures="0" file="corpus/equal.yaml">
+<testsuites name="gangplan check corpus" tests="19" failures="7" errors="0">
+  <testsuite name="equal/gang" tests="2" failures="0" errors="0" file="corpus/equal.yaml">
     <testcase classname="equal.gang" name="digest, seed 1">
       <system-out><![CDATA[01]]></system-out>
     </testcase>
@@ -8,7 +8,7 @@
       <system-out><![CDATA[requeues is 2, baseline 2, limit equal]]></system-out>
     </testcase>
   </testsuite>
-  <testsuite name="worse/gang" tests="11" failures="5" file="corpus/worse.yaml">
+  <testsuite name="worse/gang" tests="11" failures="5" errors="0" file="corpus/worse.yaml">
     <testcase classname="worse.gang" name="digest, seed 1">
       <system-out><![CDATA[baseline 0000000000000abc, now 0000000000000def]]></system-out>
     </testcase>
@@ -59,12 +59,12 @@
       why                   ≠  waited: shape
 ]]></system-out>
   </testsuite>
-  <testsuite name="worse/gone" tests="1" failures="1" file="corpus/worse.yaml">
+  <testsuite name="worse/gone" tests="1" failures="1" errors="0" file="corpus/worse.yaml">
     <testcase classname="worse.gone" name="baseline">
       <failure message="the baseline has this policy, the scenario does not" type="failed"></failure>
     </testcase>
   </testsuite>
-  <testsuite name="seeds/gang|topology" tests="4" failures="0" file="corpus/seeds.yaml">
+  <testsuite name="seeds/gang|topology" tests="4" failures="0" errors="0" file="corpus/seeds.yaml">
     <testcase classname="seeds.gang|topology" name="digest, seed 1">
       <system-out><![CDATA[baseline 01, now 02]]></system-out>
     </testcase>
@@ -78,7 +78,7 @@
       <system-out><![CDATA[wait.p99_seconds is 5, baseline 10, limit ≤ 10.1 (-50.0%)]]></system-out>
     </testcase>
   </testsuite>
-  <testsuite name="fresh" tests="1" failures="1" file="corpus/fresh.yaml">
+  <testsuite name="fresh" tests="1" failures="1" errors="0" file="corpus/fresh.yaml">
     <testcase classname="fresh" name="baseline">
       <failure message="there is no baseline; gangplan check corpus --update takes it as it is now" type="failed"></failure>
     </testcase>
