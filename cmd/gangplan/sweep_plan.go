@@ -47,7 +47,7 @@ func (f *planFlags) addJob(cmd *cobra.Command) {
 	countVar(flags, &j.CPUs, "parallel", 1, 1, "runs at a time, and processors, of each shard")
 	countVar(flags, &j.Retry, "retry", 3, 0, "how many more times a shard that fails is tried")
 	flags.StringVar(&j.Name, "name", "", "name of the job; default that of the study")
-	flags.StringVar(&j.Image, "image", "gangplan", "indexed-job: image of the container")
+	flags.StringVar(&j.Image, "image", "gangplan", "indexed-job: image, as built from the Containerfile")
 	flags.StringVar(&j.Memory, "memory", "2Gi", "indexed-job: memory of each shard")
 	flags.StringVar(&j.Claim, "claim", "gangplan", "indexed-job: volume claim that holds the study and gets the results")
 	flags.StringVar(&j.Queue, "queue-name", "default", "indexed-job: LocalQueue of Kueue; empty for none")
@@ -81,5 +81,8 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	}
 	f.job.Study, f.job.Name = f.file, cmp.Or(f.job.Name, launch.Name(p.Name()))
 	f.job.Module, f.job.Version = module, version()
+	if warning := f.job.Warning(f.format); warning != "" {
+		fmt.Fprintf(cmd.ErrOrStderr(), "gangplan: warning: %s\n", warning)
+	}
 	return f.job.Write(cmd.OutOrStdout(), f.format)
 }

@@ -6,6 +6,7 @@ package launch
 
 import (
 	"bytes"
+	"cmp"
 	"embed"
 	"encoding/json"
 	"fmt"
@@ -13,7 +14,6 @@ import (
 	"slices"
 	"strings"
 	"text/template"
-	"unicode"
 
 	"github.com/gangplan/gangplan/internal/suggest"
 )
@@ -42,8 +42,14 @@ type Job struct {
 var files embed.FS
 
 // engines are the launchers and their templates.
-var engines = []struct{ name, file string }{
-	{"indexed-job", "indexed-job.yaml.tmpl"}, {"slurm", "slurm.sh.tmpl"}, {"xargs", "xargs.sh.tmpl"}, {"github-matrix", "github-matrix.yaml.tmpl"},
+var engines = []struct {
+	name, file string
+	check      func(*Job) error
+}{
+	{"indexed-job", "indexed-job.yaml.tmpl", (*Job).checkKubernetes},
+	{"slurm", "slurm.sh.tmpl", (*Job).checkSlurm},
+	{"xargs", "xargs.sh.tmpl", func(*Job) error { return nil }},
+	{"github-matrix", "github-matrix.yaml.tmpl", (*Job).checkGitHub},
 }
 
 // Formats are the names of the engines.
@@ -68,11 +74,11 @@ func (j *Job) Write(w io.Writer, format string) error {
 	if err := CheckFormat(format); err != nil {
 		return err
 	}
-	if err := j.check(); err != nil {
+	engine := engines[slices.Index(Formats(), format)]
+	if err := cmp.Or(j.check(), j.checkText(), engine.check(j)); err != nil {
 		return err
 	}
-	file := engines[slices.Index(Formats(), format)].file
-	t := template.Must(template.New(file).Funcs(functions).ParseFS(files, file))
+	t := template.Must(template.New(engine.file).Funcs(functions).ParseFS(files, engine.file))
 	var b bytes.Buffer // nothing is written of a launcher that fails half way
 	if err := t.Execute(&b, j); err != nil {
 		return err
@@ -92,8 +98,8 @@ func (j *Job) check() error {
 		return fmt.Errorf("%d shards at a time: expected at least 1", j.Workers)
 	case j.Retry < 0:
 		return fmt.Errorf("%d retries: expected 0 or more", j.Retry)
-	case strings.ContainsFunc(j.Study+j.Out+j.Claim, unicode.IsControl):
-		return fmt.Errorf("%q, %q, %q: expected names without control characters", j.Study, j.Out, j.Claim)
+	case j.Study == "-":
+		return fmt.Errorf("-f -: shards cannot read the study from standard input; name a file")
 	case j.Namespace != "" && Name(j.Namespace) != j.Namespace:
 		return fmt.Errorf("the namespace %q: expected small letters, digits and dashes", j.Namespace)
 	case Name(j.Name) != j.Name:
@@ -119,11 +125,21 @@ func Name(study string) string {
 }
 
 // Shard is the command line of a shard that finds out itself which one it is.
-func (j *Job) Shard() []string { return j.ShardOf("auto") }
+func (j *Job) Shard() []string { return append(j.sweep(), j.shardFlags("auto")...) }
 
-// ShardOf is the command line of the shard of an index, which an engine may fill in.
-func (j *Job) ShardOf(index string) []string {
-	return []string{"gangplan", "sweep", "-f", j.Study, "--out", j.Out, "--shard", fmt.Sprintf("%s/%d", index, j.Shards), "--parallel", fmt.Sprint(j.CPUs)}
+// ShardLine is a shard's command for a shell. index is an expression of the engine, and unlike
+// the user's paths it is not quoted.
+func (j *Job) ShardLine(index string) string {
+	return shellLine(j.sweep()) + " " + strings.Join(j.shardFlags(index), " ")
+}
+
+func (j *Job) sweep() []string {
+	return []string{"gangplan", "sweep", "-f", j.Study, "--out", j.Out}
+}
+
+func (j *Job) shardFlags(index string) []string {
+	shard := fmt.Sprintf("%s/%d", index, j.Shards)
+	return []string{"--shard", shard, "--parallel", fmt.Sprint(j.CPUs)}
 }
 
 // Tag is the version as `go install` takes it: a build without one is taken for the latest.
@@ -145,13 +161,22 @@ var functions = template.FuncMap{
 	"line":    shellLine,
 	"last":    func(n int) int { return n - 1 },
 	"indices": indices,
-	"runs":    func(j *Job, command []string) any { return pod{j, command} },
+	"runs":    newPod,
 }
 
 // pod is a job and what its container runs.
 type pod struct {
 	*Job
 	Command []string
+}
+
+// newPod doubles dollar signs, because the kubelet expands $(NAME) and reduces $$ in a command.
+func newPod(j *Job, command []string) pod {
+	p := pod{Job: j}
+	for _, word := range command {
+		p.Command = append(p.Command, strings.ReplaceAll(word, "$", "$$"))
+	}
+	return p
 }
 
 func indices(n int) string {
@@ -171,12 +196,10 @@ func quoteYAML(v any) (string, error) {
 	return strings.TrimSpace(b.String()), err
 }
 
-// quoteShell quotes a word for a shell unless it needs none. What an engine fills in,
-// $1 or ${{ }}, is left to it.
+// quoteShell quotes a word for a shell unless it needs none.
 func quoteShell(s string) string {
 	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,@%+"
-	rest := strings.NewReplacer("$1", "", "${{ matrix.shard }}", "").Replace(s)
-	if s != "" && strings.Trim(rest, plain) == "" {
+	if s != "" && strings.Trim(s, plain) == "" {
 		return s
 	}
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
