@@ -47,5 +47,13 @@ for (const cell of index.cells) {
   check(`${cell.values}: finished`, row?.finished, cell.metrics['jobs.finished'])
 }
 
+// The join that docs/sweeps.md shows finds the run of every job, once.
+const jobs = `read_parquet('${join(dir, 'data/**/jobs.parquet')}', filename = true)`
+const [all] = await rows(`select count(*) as jobs from ${jobs}`)
+const [joined] = await rows(`select count(*) as jobs from ${jobs} as jobs
+  join '${join(dir, 'runs.parquet')}' as runs
+  on runs.data_dir = regexp_extract(jobs.filename, '.*/data/(.*)/', 1)`)
+check('jobs joined by data_dir', joined.jobs, all.jobs)
+
 console.log(`duckdb: ${checks} checks of a sweep of ${index.cells.length} cells, ${failures} failed`)
 process.exit(failures > 0 ? 1 : 0)

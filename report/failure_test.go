@@ -55,23 +55,6 @@ func TestWriteRunsIntoAnImpossibleFolder(t *testing.T) {
 	}
 }
 
-// A run that could not be put back is kept, and its new place told.
-func TestPutBackFails(t *testing.T) {
-	s := staged(t)
-	write(t, filepath.Join(s.path, "old-gang", "manifest.json"), "old")
-	write(t, filepath.Join(s.dir, "gang", "in the way"), "")
-	err := s.putBack(filepath.Join(s.path, "old-gang"), filepath.Join(s.dir, "gang"))
-	if err == nil || !strings.Contains(err.Error(), filepath.Join(s.path, "old-gang")) {
-		t.Errorf("error %v", err)
-	}
-	if err := s.close(); err != nil {
-		t.Fatal(err)
-	}
-	if files(t, s.path)["old-gang/manifest.json"] != "old" {
-		t.Error("the earlier run was cleaned away")
-	}
-}
-
 func TestReadManifestOfStrangers(t *testing.T) {
 	for content, want := range map[string]string{
 		`{`: "unexpected end", `[]`: "is no manifest of a run", `{"kind": "Run", "inputs": 3}`: "damaged: json: cannot unmarshal",

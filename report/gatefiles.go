@@ -8,9 +8,10 @@ import (
 	"github.com/gangplan/gangplan/internal/staging"
 )
 
-// SaveJUnit writes the gate as JUnit XML into a file, whole or not at all.
+// SaveJUnit writes the gate as JUnit XML into a file, whole or not at all. An existing file is
+// an error unless it is empty or an earlier report.
 func (g *Gate) SaveJUnit(path string) error {
-	return staging.WriteFile(path, g.WriteJUnit)
+	return staging.WriteFile(path, staging.JUnit, g.WriteJUnit)
 }
 
 // AppendSummary appends the gate as Markdown to a file, which is made if need be. The file

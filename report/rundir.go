@@ -26,10 +26,10 @@ type Record struct {
 }
 
 // WriteRuns writes each run to its own folder of dir, named after its label. Everything
-// is written beside first and moved into place at the end, so that no folder is ever half
-// of a run: after an error all is as it was, unless the moving itself failed, and then
-// every folder is either the old or the new run. Earlier runs of the same label are
-// replaced; anything else in the way is an error.
+// is staged first and moved into place at the end: after an error all is as it was, unless
+// the moving itself failed, and then OpenRun refuses a folder that is half replaced. The files
+// of an earlier run of the same label are replaced and other files in its folder stay; anything
+// else in the way is an error.
 //
 // The files are listed in manifest.go; what is in them is a function of
 // the records. Warnings are about what could not be written on this machine.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -32,7 +33,7 @@ func mustWrite(t *testing.T, dir string, records ...Record) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(warnings) > 0 {
+	if len(warnings) > 0 && strconv.IntSize == 32 {
 		t.Skip(warnings[0]) // nothing of what follows can be read on 32 bits
 	}
 }

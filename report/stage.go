@@ -2,7 +2,6 @@ package report
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,7 +15,6 @@ type stage struct {
 	dir  string // where the runs go
 	made bool   // dir did not exist before
 	path string
-	keep bool // an earlier run is still in it
 
 	beside *staging.Folder // at path
 }
@@ -29,7 +27,7 @@ func newStage(dir string) (*stage, error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, err
 	}
-	if s.beside, err = staging.New(dir, ".gangplan-"); err != nil {
+	if s.beside, err = staging.New(dir, staging.Prefix); err != nil {
 		return nil, err
 	}
 	s.path = s.beside.Path
@@ -38,9 +36,6 @@ func newStage(dir string) (*stage, error) {
 
 // close takes the folder away, and dir too if it was made for nothing.
 func (s *stage) close() error {
-	if s.keep {
-		return nil
-	}
 	err := s.beside.Remove()
 	if s.made {
 		_ = os.Remove(s.dir) // succeeds only if it is empty
@@ -48,40 +43,52 @@ func (s *stage) close() error {
 	return err
 }
 
-// publish moves the staged runs into place, each in the place of an earlier one if there
-// is one. Directories cannot be exchanged in one step everywhere, so the earlier run is
-// moved aside first, and back if the new one cannot take its place.
+// publish moves the staged runs into place: in one step where no folder is, else file by file.
 func (s *stage) publish(names []string) error {
 	for _, name := range names {
-		final, aside := filepath.Join(s.dir, name), filepath.Join(s.path, "old-"+name)
-		moved, err := moveIfThere(final, aside)
+		final := filepath.Join(s.dir, name)
+		err := os.Rename(filepath.Join(s.path, name), final)
+		if _, gone := os.Lstat(filepath.Join(s.path, name)); err != nil && gone == nil {
+			err = s.replace(name)
+		}
 		if err != nil {
 			return s.beside.Named(final, err)
 		}
-		if err := os.Rename(filepath.Join(s.path, name), final); err != nil {
-			err = s.beside.Named(final, err)
-			if moved {
-				err = errors.Join(err, s.putBack(aside, final))
-			}
-			return err
+	}
+	return nil
+}
+
+// replace exchanges the files of an earlier run and keeps all others. The summary is removed
+// first and published last, so that OpenRun refuses a folder in which the exchange was cut short.
+func (s *stage) replace(name string) error {
+	if err := checkRunFiles(filepath.Join(s.dir, name)); err != nil {
+		return err
+	}
+	var staged []string
+	stale := []string{filepath.Join(name, summaryFile)}
+	for _, file := range runFiles(name) {
+		if _, err := os.Lstat(filepath.Join(s.path, file)); err == nil {
+			staged = append(staged, file)
+		} else {
+			stale = append(stale, file)
 		}
 	}
-	return nil
+	if err := staging.Remove(s.dir, stale...); err != nil {
+		return err
+	}
+	return staging.Publish(s.path, s.dir, staged...)
 }
 
-// putBack undoes moving an earlier run aside. If that fails too, the run stays where it is.
-func (s *stage) putBack(aside, final string) error {
-	if err := os.Rename(aside, final); err != nil {
-		s.keep = true
-		return fmt.Errorf("the earlier run is kept in %s: %w", aside, err)
+// runFiles lists the files that a run in a folder can have, the manifest first, the summary last.
+func runFiles(folder string) []string {
+	files := []string{filepath.Join(folder, manifestFile)}
+	for i := range tables {
+		files = append(files, filepath.Join(folder, tables[i].File))
 	}
-	return nil
+	return append(files, filepath.Join(folder, summaryFile))
 }
 
-func moveIfThere(from, to string) (moved bool, err error) {
-	err = os.Rename(from, to)
-	if errors.Is(err, fs.ErrNotExist) {
-		return false, nil
-	}
-	return err == nil, err
+// checkRunFiles returns an error if a file of the user has the name of a file of the run.
+func checkRunFiles(path string) error {
+	return staging.Check(filepath.Dir(path), runFiles(filepath.Base(path))...)
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -21,7 +22,7 @@ func write(t *testing.T, path, content string) {
 	}
 }
 
-// An earlier run of the same label is replaced as a whole, others stay.
+// An earlier run of the same label is replaced; other runs and the files of the user stay.
 func TestWriteRunsReplacesRuns(t *testing.T) {
 	dir := t.TempDir()
 	old, other := recordOf(t, "gang", "per-pod"), recordOf(t, "other", "gang")
@@ -37,8 +38,8 @@ func TestWriteRunsReplacesRuns(t *testing.T) {
 	if m, err := ReadManifest(filepath.Join(dir, "gang")); err != nil || m.Policy != "gang" {
 		t.Errorf("the old run is still there: %+v %v", m, err)
 	}
-	if _, there := after["gang/plot.svg"]; there {
-		t.Error("a file of the old run is left in the new one")
+	if _, there := after["gang/plot.svg"]; !there {
+		t.Error("a file of the user is gone")
 	}
 	if after["other/summary.json"] != before["other/summary.json"] {
 		t.Error("a run that was not written changed")
@@ -95,7 +96,7 @@ func TestWriteRunsIsAllOrNothing(t *testing.T) {
 	good, bad := recordOf(t, "good", "gang"), recordOf(t, "bad", "gang")
 	bad.Result.Config.Jobs[0].ID = "\xff not UTF-8"
 	if warnings, err := WriteRuns(dir, []Record{good, bad}); err == nil {
-		if len(warnings) > 0 {
+		if len(warnings) > 0 && strconv.IntSize == 32 {
 			t.Skip(warnings[0])
 		}
 		t.Fatal("an id that is no text was written")
@@ -119,8 +120,8 @@ func TestNoStageIsLeft(t *testing.T) {
 	}
 }
 
-// If the new run cannot take its place, the earlier one is put back.
-func TestPublishPutsBack(t *testing.T) {
+// If the new run cannot take its place, the earlier one stays.
+func TestFailedPublishKeepsTheEarlierRun(t *testing.T) {
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "gang", "manifest.json"), "old")
 	s, err := newStage(dir)

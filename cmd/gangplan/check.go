@@ -3,9 +3,12 @@ package main
 import (
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study/check"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/suggest"
@@ -62,6 +65,9 @@ func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
 		return fmt.Errorf("unknown output format %q, expected one of %s%s", f.format,
 			strings.Join(report.GateFormats(), ", "), suggest.Hint(f.format, report.GateFormats()))
 	}
+	if err := f.checkFiles(); err != nil {
+		return err
+	}
 	bar := progress.New(cmd.ErrOrStderr(), "runs")
 	f.options.Progress = func(done, all int) { bar.Set(done, all, 0) }
 	g, err := check.Run(cmd.Context(), dir, f.options)
@@ -76,6 +82,23 @@ func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
 		return errFailed
 	}
 	return nil
+}
+
+// dataEndings are those of inputs and results, which appended Markdown would damage.
+var dataEndings = []string{
+	".yaml", ".yml", ".json", ".jsonl", ".csv", ".gz", ".parquet", ".xml", ".svg", ".png", ".pdf",
+}
+
+// checkFiles refuses, before any run, reports that would damage another file.
+func (f *checkFlags) checkFiles() error {
+	if info, err := os.Stat(f.summary); err == nil && info.Size() > 0 &&
+		slices.Contains(dataEndings, strings.ToLower(filepath.Ext(f.summary))) {
+		return &staging.Conflict{Path: f.summary, Reason: "is not Markdown, which --summary appends"}
+	}
+	if f.junit == "" {
+		return nil
+	}
+	return staging.CheckFile(f.junit, staging.JUnit)
 }
 
 // write writes the files first: they are for those who do not see the output.

@@ -63,6 +63,11 @@ func (f *fragmentationFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+	if f.plots != "" {
+		if err := checkCurvePlots(f.plots, study.Workloads); err != nil {
+			return err
+		}
+	}
 	c := curves{title: file.Title()}
 	if c.ours, err = study.Play(cmd.Context(), f.data); err != nil {
 		return err

@@ -48,6 +48,19 @@ func jsonOf(c *fragmentation.Curve) curveJSON {
 	return out
 }
 
+// checkCurvePlots returns an error if a file of the user is where plot would put a picture.
+func checkCurvePlots(folder string, workloads []string) error {
+	var names []string
+	for _, workload := range workloads {
+		for _, column := range curveColumns {
+			for _, format := range figure.Formats() {
+				names = append(names, workload+"-"+column.name+"."+format)
+			}
+		}
+	}
+	return staging.Check(folder, names...)
+}
+
 // plot draws a picture of each column of each workload.
 func (c *curves) plot(folder string) error {
 	if err := os.MkdirAll(folder, 0o777); err != nil {
@@ -99,7 +112,8 @@ func (c *curves) plotColumn(folder string, from, to, column int) error {
 // put behind.
 func writeFigure(name string, c *figure.Chart) error {
 	for _, format := range figure.Formats() {
-		if err := staging.WriteFile(name+"."+format, func(w io.Writer) error { return c.Write(w, format) }); err != nil {
+		draw := func(w io.Writer) error { return c.Write(w, format) }
+		if err := staging.WriteFile(name+"."+format, staging.Format(format), draw); err != nil {
 			return err
 		}
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -97,10 +98,21 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 			return err
 		}
 	}
-	if f.out == "-" {
-		return chart.Write(cmd.OutOrStdout(), format)
+	return f.write(cmd.OutOrStdout(), chart, format)
+}
+
+// write gives standard output the same bytes as a file.
+func (f *plotFlags) write(stdout io.Writer, chart *figure.Chart, format string) error {
+	draw := func(w io.Writer) error { return chart.Write(w, format) }
+	if f.out != "-" {
+		return staging.WriteFile(f.out, staging.Format(format), draw)
 	}
-	return staging.WriteFile(f.out, func(w io.Writer) error { return chart.Write(w, format) })
+	var b bytes.Buffer
+	if err := draw(&b); err != nil {
+		return err
+	}
+	_, err := stdout.Write(staging.Format(format).Stamp(b.Bytes()))
+	return err
 }
 
 // check looks at the flags before anything is read.

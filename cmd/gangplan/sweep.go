@@ -121,7 +121,11 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	return sweep.NewPlan(cmd.Context(), s, version(), f.parallel)
+	p, err := sweep.NewPlan(cmd.Context(), s, version(), f.parallel)
+	if err == nil && f.plots {
+		err = p.CheckPlots(f.out)
+	}
+	return p, err
 }
 
 func (f *sweepFlags) run(cmd *cobra.Command) error {

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
@@ -17,52 +18,43 @@ import (
 // ScenarioFile is the name of the scenario that an import writes.
 const ScenarioFile = "scenario.yaml"
 
+// traceNote begins the comment in which the scenario records the checksum of its trace. JSON
+// Lines has no comments, so the trace cannot carry a stamp itself.
+const traceNote = "# " + TraceFile + " sha256:"
+
 // Save writes the scenario and its trace into a folder, which is made if need be, and returns
-// their paths. Both are written beside their places before either is moved there: after an
-// error they are what they were before.
+// their paths. It replaces an earlier import only if the user has edited neither file. After an
+// error both are what they were before.
 func (im *Import) Save(dir string) (paths []string, err error) {
 	text, err := im.File.Text()
 	if err != nil {
 		return nil, err
 	}
-	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return nil, fmt.Errorf("%s: %w", dir, cause(err))
-	}
-	files := []savedFile{{filepath.Join(dir, ScenarioFile), text}}
+	// Release 1e7e850 wrote the same text without comments.
+	files := []staging.File{{Name: ScenarioFile, Data: text, Replaces: []string{staging.Checksum(text)}}}
 	if len(im.Jobs) > 0 {
-		files = append([]savedFile{{filepath.Join(dir, TraceFile), im.trace}}, files...)
+		files[0].Data = fmt.Appendf(text, "%s%s\n", traceNote, staging.Checksum(im.trace))
+		trace := staging.File{Name: TraceFile, Data: im.trace, Replaces: recordedTrace(dir)}
+		files = []staging.File{trace, files[0]}
+	}
+	if err := staging.WriteFiles(dir, files); err != nil {
+		return nil, err
 	}
 	for _, f := range files {
-		defer os.Remove(f.beside()) // gone already where all went well
-		if err := f.write(); err != nil {
-			return nil, err
-		}
-	}
-	for _, f := range files {
-		if err := os.Rename(f.beside(), f.path); err != nil {
-			return nil, fmt.Errorf("%s: %w", f.path, cause(err))
-		}
-		paths = append(paths, f.path)
+		paths = append(paths, filepath.Join(dir, f.Name))
 	}
 	return paths, nil
 }
 
-type savedFile struct {
-	path string
-	data []byte
-}
-
-func (f *savedFile) beside() string { return f.path + ".tmp" }
-
-// write writes a file beside its place, if that can be a file.
-func (f *savedFile) write() error {
-	if info, err := os.Stat(f.path); err == nil && !info.Mode().IsRegular() {
-		return fmt.Errorf("%s is there and is no file", f.path)
+// recordedTrace returns the checksum of the trace that an earlier import wrote, if there is one.
+func recordedTrace(dir string) []string {
+	text, err := os.ReadFile(filepath.Join(dir, ScenarioFile))
+	_, note, found := bytes.Cut(text, []byte("\n"+traceNote))
+	if err != nil || !found {
+		return nil
 	}
-	if err := os.WriteFile(f.beside(), f.data, 0o666); err != nil {
-		return fmt.Errorf("%s: %w", f.path, cause(err))
-	}
-	return nil
+	checksum, _, _ := bytes.Cut(note, []byte("\n"))
+	return []string{string(checksum)}
 }
 
 // writeTrace writes the jobs as the file that the scenario names.

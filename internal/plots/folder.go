@@ -2,57 +2,38 @@ package plots
 
 import (
 	"bytes"
-	"os"
-	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
+// folderStage begins the folders that release 1e7e850 left behind if it was killed while drawing.
 const folderStage = ".plots-"
 
 // WriteUsual draws, for every metric that a sweep shows, its curve along an axis and, if
 // there is a second one, its heat map: METRIC-curve.svg and METRIC-heat.svg in the folder
-// plots of the sweep's. What cannot be drawn of this sweep is left out. The folder is
-// replaced as a whole, and there is none if nothing can be drawn.
+// plots of the sweep's. A plot that cannot be drawn is left out, and an earlier one of its name
+// removed.
 func WriteUsual(dir string, s *sweep.Sweep) error {
 	if err := staging.SweepAway(dir, folderStage); err != nil {
 		return err
 	}
-	stage, err := staging.New(dir, folderStage)
-	if err != nil {
-		return err
-	}
-	defer stage.Remove()
-	made, final := filepath.Join(stage.Path, sweep.PlotsDir), filepath.Join(dir, sweep.PlotsDir)
-	if err := os.Mkdir(made, 0o777); err != nil {
-		return stage.Named(final, err)
-	}
-	drawn, err := drawUsual(made, s)
-	switch {
-	case err != nil:
-		return stage.Named(final, err)
-	case drawn == 0:
-		return os.RemoveAll(final)
-	}
-	return stage.Named(final, staging.Replace(made, final))
-}
-
-// drawUsual draws what can be drawn of a sweep into a folder, and counts it.
-func drawUsual(dir string, s *sweep.Sweep) (drawn int, err error) {
-	for _, metric := range s.Shown {
-		for _, kind := range []string{"curve", "heat"} {
-			picture := usual(s, "sweep-"+kind, metric)
-			if picture == nil {
-				continue
-			}
-			drawn++
-			if err := os.WriteFile(filepath.Join(dir, metric+"-"+kind+".svg"), picture, 0o666); err != nil {
-				return drawn, err
+	var drawn []staging.File
+	var stale []string
+	for _, metric := range sweep.Plotted(s.Shown) {
+		for _, kind := range sweep.PlotKinds() {
+			name := sweep.PlotFile(metric, kind)
+			if picture := usual(s, "sweep-"+kind, metric); picture != nil {
+				drawn = append(drawn, staging.File{Name: name, Data: picture})
+			} else {
+				stale = append(stale, name)
 			}
 		}
 	}
-	return drawn, nil
+	if err := staging.WriteFiles(dir, drawn); err != nil {
+		return err
+	}
+	return staging.Remove(dir, stale...)
 }
 
 // usual draws a kind, or returns nil: not every sweep has the axes for every kind.

@@ -29,7 +29,7 @@ func listing(t *testing.T, dir string) string {
 // sweep, and nothing of an interrupted try is left.
 func TestWriteUsual(t *testing.T) {
 	dir := t.TempDir()
-	left, old := filepath.Join(dir, folderStage+"1"), time.Now().Add(-48*time.Hour)
+	left, old := filepath.Join(dir, folderStage+"0000000a-1"), time.Now().Add(-48*time.Hour)
 	if err := errors.Join(os.Mkdir(left, 0o777), os.Chtimes(left, old, old)); err != nil {
 		t.Fatal(err)
 	}

@@ -1,14 +1,17 @@
-// Package staging writes files and folders beside the place where they go and then moves
-// them there, so that what is in place is whole, whatever ends the process. It also takes
-// away what processes that were ended left beside, and nothing that one is still writing.
+// Package staging is how every command writes files. A file is written beside its place and then
+// renamed, so it is whole whatever ends the process.
+//
+// A file is replaced or removed only if its content shows that gangplan wrote it: results have a
+// signature, and pictures and scenarios, which users edit, a stamp with their checksum. No list
+// of files is kept, so concurrent processes share no state and older folders need no migration.
 package staging
 
 import (
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
 )
@@ -70,6 +73,9 @@ var errHeld = errors.New("held by another process")
 // sooner: nobody takes as long between two writes, and no two clocks differ so much.
 const abandoned = 24 * time.Hour
 
+// stagedName matches what New puts behind a prefix. A user's folder may share the prefix.
+var stagedName = regexp.MustCompile(`^[0-9a-f]{8}-[0-9]+$`)
+
 // SweepAway removes the folders with a prefix in another that nobody writes to any more.
 func SweepAway(parent, prefix string) error {
 	entries, err := os.ReadDir(parent)
@@ -78,7 +84,7 @@ func SweepAway(parent, prefix string) error {
 	}
 	for _, e := range entries {
 		rest, ok := strings.CutPrefix(e.Name(), prefix)
-		if !ok {
+		if !ok || !e.IsDir() || !stagedName.MatchString(rest) {
 			continue
 		}
 		local := strings.HasPrefix(rest, machine()+"-")
@@ -120,37 +126,6 @@ func newest(path string) time.Time {
 		return nil
 	})
 	return last
-}
-
-// Replace moves a file or a folder to its place, in which something may be. If another
-// process puts something there meanwhile, the later one stays.
-func Replace(from, to string) error {
-	for try := 1; ; try++ {
-		err := os.RemoveAll(to)
-		if err == nil {
-			err = os.Rename(from, to)
-		}
-		if err == nil || !errors.Is(err, fs.ErrExist) || try == tries {
-			return err
-		}
-	}
-}
-
-// WriteFile writes a file that is there whole or not at all; one that was there before
-// stays until then.
-func WriteFile(path string, fill func(w io.Writer) error) error {
-	tmp, err := os.CreateTemp(filepath.Dir(path), ".gangplan-*")
-	if err != nil {
-		return named(filepath.Dir(path), path, err)
-	}
-	err = errors.Join(fill(tmp), tmp.Chmod(0o644), tmp.Close())
-	if err == nil {
-		err = os.Rename(tmp.Name(), path)
-	}
-	if err != nil {
-		return errors.Join(named(tmp.Name(), path, err), os.Remove(tmp.Name()))
-	}
-	return nil
 }
 
 // Named is an error about what was written beside, by the name that it would have had: the

@@ -119,27 +119,28 @@ func aged(t *testing.T, path string, age time.Duration, withFile bool) {
 func TestSweepAwayByAge(t *testing.T) {
 	dir, own := t.TempDir(), ".new-"+machine()+"-"
 	if f, err := lock(dir); err != nil {
-		own = ".new-other-old-" // is taken away by its age
+		own = ".new-0000000b-" // is taken away by its age
 	} else {
 		f.Close()
 	}
-	aged(t, filepath.Join(dir, ".new-other-1"), 23*time.Hour, true)
-	aged(t, filepath.Join(dir, ".new-other-2"), 25*time.Hour, true)
+	aged(t, filepath.Join(dir, ".new-0000000a-1"), 23*time.Hour, true)
+	aged(t, filepath.Join(dir, ".new-0000000a-2"), 25*time.Hour, true)
 	aged(t, filepath.Join(dir, own+"1"), 25*time.Hour, false)
 	aged(t, filepath.Join(dir, own+"2"), 25*time.Hour, true)
-	if own != ".new-other-old-" {
+	if own != ".new-0000000b-" {
 		aged(t, filepath.Join(dir, own+"3"), 0, false)
 	}
 	aged(t, filepath.Join(dir, "cell"), 99*time.Hour, true)
+	aged(t, filepath.Join(dir, ".new-ideas"), 99*time.Hour, true)
 	// An old folder in which something is still written.
-	aged(t, filepath.Join(dir, ".new-other-3"), 99*time.Hour, true)
-	if err := os.WriteFile(filepath.Join(dir, ".new-other-3", "half"), nil, 0o666); err != nil {
+	aged(t, filepath.Join(dir, ".new-0000000a-3"), 99*time.Hour, true)
+	if err := os.WriteFile(filepath.Join(dir, ".new-0000000a-3", "half"), nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
 	if err := SweepAway(dir, ".new-"); err != nil {
 		t.Fatal(err)
 	}
-	if got, want := names(t, dir), ".new-other-1 .new-other-3 cell"; got != want {
+	if got, want := names(t, dir), ".new-0000000a-1 .new-0000000a-3 .new-ideas cell"; got != want {
 		t.Errorf("left are %s, expected %s", got, want)
 	}
 	if err := SweepAway(filepath.Join(dir, "absent"), ".new-"); !errors.Is(err, fs.ErrNotExist) {
@@ -161,57 +162,27 @@ func TestRemove(t *testing.T) {
 	}
 }
 
-// Several that put a folder in the same place get along: in the end one of them is there,
-// whole.
-func TestReplaceAtTheSameTime(t *testing.T) {
-	dir := t.TempDir()
-	to := filepath.Join(dir, "data")
-	var all sync.WaitGroup
-	for i := range 8 {
-		from := filepath.Join(dir, fmt.Sprint("from-", i))
-		for k := range 20 {
-			name := filepath.Join(from, fmt.Sprint(k), "file")
-			if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, nil, 0o666)); err != nil {
-				t.Fatal(err)
-			}
-		}
-		all.Go(func() {
-			if err := Replace(from, to); err != nil {
-				t.Error(err)
-			}
-		})
-	}
-	all.Wait()
-	files, err := filepath.Glob(filepath.Join(to, "*", "file"))
-	if err != nil || len(files) != 20 {
-		t.Errorf("%d files, %v", len(files), err)
-	}
-	if err := Replace(filepath.Join(dir, "absent"), to); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("of nothing: %v", err)
-	}
-}
-
 // A file is there whole or as it was before, and nobody hears of the name beside it.
 func TestWriteFile(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "a.svg")
 	whole := func(w io.Writer) error { _, err := io.WriteString(w, "whole"); return err }
-	if err := WriteFile(path, whole); err != nil {
+	if err := WriteFile(path, SVG, whole); err != nil {
 		t.Fatal(err)
 	}
 	broken := errors.New("no axis")
-	err := WriteFile(path, func(w io.Writer) error { _, _ = io.WriteString(w, "ha"); return broken })
+	err := WriteFile(path, SVG, func(w io.Writer) error { _, _ = io.WriteString(w, "ha"); return broken })
 	if text, _ := os.ReadFile(path); !errors.Is(err, broken) || string(text) != "whole" || names(t, dir) != "a.svg" {
 		t.Errorf("%v, %q, files %s", err, text, names(t, dir))
 	}
 	absent := filepath.Join(dir, "absent", "a.svg")
-	if err := WriteFile(absent, whole); err == nil || err.Error() != "write "+absent+": no such file or directory" {
+	if err := WriteFile(absent, SVG, whole); err == nil || err.Error() != "write "+absent+": no such file or directory" {
 		t.Errorf("into a folder that there is not: %v", err)
 	}
 	if err := os.Mkdir(filepath.Join(dir, "taken"), 0o777); err != nil {
 		t.Fatal(err)
 	}
-	if err := WriteFile(filepath.Join(dir, "taken"), whole); err == nil || strings.Contains(err.Error(), ".gangplan-") {
+	if err := WriteFile(filepath.Join(dir, "taken"), SVG, whole); err == nil || strings.Contains(err.Error(), ".gangplan-") {
 		t.Errorf("over a folder: %v", err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report"
@@ -120,7 +121,8 @@ func list(dir string) (names, orphans []string, err error) {
 		return nil, nil, fmt.Errorf("%s: holds no scenario: expected files NAME%s", dir, scenarioSuffix)
 	}
 	for _, b := range baselines {
-		if !slices.Contains(names, b) {
+		// A file that only has the name of a baseline is the user's.
+		if !slices.Contains(names, b) && staging.Check(dir, b+baselineSuffix) == nil {
 			orphans = append(orphans, b)
 		}
 	}

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 
@@ -20,6 +18,11 @@ const stagePrefix = ".gangplan-update-"
 // update makes what is measured now the baseline. Everything is written beside first; a
 // file is then moved into place, so that each is always the old one or the new one.
 func (c *corpus) update(ctx context.Context, o Options) (g *report.Gate, err error) {
+	for _, e := range c.entries {
+		if err := staging.Check(c.dir, e.name+baselineSuffix, e.name+recordSuffix); err != nil {
+			return nil, err
+		}
+	}
 	s, err := newStage(c.dir)
 	if err != nil {
 		return nil, err
@@ -37,13 +40,13 @@ func (c *corpus) update(ctx context.Context, o Options) (g *report.Gate, err err
 		g.Scenarios = append(g.Scenarios, row)
 	}
 	for _, name := range c.orphans {
-		s.gone = append(s.gone, filepath.Join(c.dir, name+baselineSuffix), filepath.Join(c.dir, name+recordSuffix))
+		s.gone = append(s.gone, name+baselineSuffix, name+recordSuffix)
 		g.Scenarios = append(g.Scenarios, report.GateScenario{Name: name, File: slash(filepath.Join(c.dir, name+baselineSuffix)), Baseline: "removed"})
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return g, s.publish()
+	return g, s.publish(c.dir)
 }
 
 // update stages the files of a scenario that are not as they were, and says what changed.
@@ -99,7 +102,7 @@ func (e *entry) pack() []byte {
 // stage is a folder with files that wait for being moved into place.
 type stage struct {
 	beside *staging.Folder
-	files  []string // where they go, in this order
+	files  []string // their names, in this order
 	gone   []string // what is removed at last
 }
 
@@ -119,7 +122,7 @@ func (s *stage) add(file string, content []byte) error {
 		return s.beside.Named(file, err)
 	}
 	_, err = f.Write(content)
-	s.files = append(s.files, file)
+	s.files = append(s.files, filepath.Base(file))
 	return s.beside.Named(file, errors.Join(err, f.Sync(), f.Close()))
 }
 
@@ -128,16 +131,9 @@ func (s *stage) place(file string) string { return filepath.Join(s.beside.Path, 
 
 // publish moves all files into place. The record of a scenario goes before its baseline: a
 // record of other runs is noticed, and no verdict depends on it.
-func (s *stage) publish() error {
-	for i, file := range s.files {
-		if err := os.Rename(s.place(file), file); err != nil {
-			return fmt.Errorf("%w (%d of %d files were replaced before)", s.beside.Named(file, err), i, len(s.files))
-		}
+func (s *stage) publish(dir string) error {
+	if err := staging.Publish(s.beside.Path, dir, s.files...); err != nil {
+		return err
 	}
-	for _, file := range s.gone {
-		if err := os.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
-	}
-	return nil
+	return staging.Remove(dir, s.gone...)
 }

@@ -20,13 +20,13 @@ func TestUpdateAfterAKill(t *testing.T) {
 	run(t, dir, Options{Update: true})
 	after := contents(t, dir)
 	put(t, dir, "a.baseline.yaml", before["a.baseline.yaml"])
-	if err := os.Mkdir(filepath.Join(dir, stagePrefix+"1234"), 0o777); err != nil {
+	if err := os.Mkdir(filepath.Join(dir, stagePrefix+"0000000a-1234"), 0o777); err != nil {
 		t.Fatal(err)
 	}
-	put(t, filepath.Join(dir, stagePrefix+"1234"), "a.baseline.yaml", "half a bas")
+	put(t, filepath.Join(dir, stagePrefix+"0000000a-1234"), "a.baseline.yaml", "half a bas")
 	old := time.Now().Add(-48 * time.Hour)
 	for _, path := range []string{"a.baseline.yaml", ""} {
-		if err := os.Chtimes(filepath.Join(dir, stagePrefix+"1234", path), old, old); err != nil {
+		if err := os.Chtimes(filepath.Join(dir, stagePrefix+"0000000a-1234", path), old, old); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -41,7 +41,7 @@ func TestUpdateAfterAKill(t *testing.T) {
 	}
 }
 
-// A file that cannot be replaced is an error that names it; what was replaced before is said,
+// A file that cannot be replaced is an error that names it; no other is replaced,
 // and nothing is left behind.
 func TestUpdateThatCannotReplace(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
@@ -53,7 +53,7 @@ func TestUpdateThatCannotReplace(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := Run(t.Context(), dir, Options{Update: true})
-	if err == nil || !strings.Contains(err.Error(), "b.transitions.gz") || !strings.Contains(err.Error(), "(2 of 4 files were replaced before)") {
+	if err == nil || !strings.Contains(err.Error(), "b.transitions.gz") {
 		t.Errorf("error %v", err)
 	}
 	for name := range contents(t, dir) {
@@ -61,7 +61,7 @@ func TestUpdateThatCannotReplace(t *testing.T) {
 			t.Errorf("%s is left behind", name)
 		}
 	}
-	says(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, true)
+	says(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false)
 }
 
 // A folder in which nothing can be made is noticed before anything is run.

@@ -38,18 +38,27 @@ type sealed struct {
 
 const sealKind = "Cell"
 
-// newSeal reads all files of a folder. O(bytes).
-func newSeal(dir, id string, key json.RawMessage) ([]byte, error) {
-	s := seal{APIVersion: apiVersion, Kind: sealKind, ID: id, Key: key, Files: []sealed{}}
-	entries, err := os.ReadDir(dir) // by name
+// sealedNames lists the files that a cell's seal covers. Other files in its folder are the user's.
+func sealedNames(dir string) (names []string, err error) {
+	text, err := os.ReadFile(filepath.Join(dir, sealFile))
 	if err != nil {
 		return nil, err
 	}
-	for _, e := range entries {
-		if e.Name() == sealFile {
-			continue
-		}
-		f, err := sealOf(dir, e.Name())
+	var s seal
+	if err := json.Unmarshal(text, &s); err != nil {
+		return nil, fmt.Errorf("%s: %w", sealFile, err)
+	}
+	for _, f := range s.Files {
+		names = append(names, filepath.Base(f.Name))
+	}
+	return names, nil
+}
+
+// newSeal reads the named files of a folder. O(bytes).
+func newSeal(dir string, names []string, id string, key json.RawMessage) ([]byte, error) {
+	s := seal{APIVersion: apiVersion, Kind: sealKind, ID: id, Key: key, Files: []sealed{}}
+	for _, name := range names {
+		f, err := sealOf(dir, name)
 		if err != nil {
 			return nil, err
 		}
@@ -90,7 +99,11 @@ func (t *task) verify(cells string) error {
 	if err != nil {
 		return damaged(dir, err)
 	}
-	want, err := newSeal(dir, t.id, t.key)
+	names, err := sealedNames(dir)
+	if err != nil {
+		return damaged(dir, err)
+	}
+	want, err := newSeal(dir, names, t.id, t.key)
 	if err != nil {
 		return damaged(dir, err)
 	}
@@ -117,7 +130,7 @@ func damaged(dir string, err error) error {
 }
 
 // write makes a task's folder of its outcome: beside first, then in place, whole or not
-// at all. What was in its place, damaged, is thrown away. Nothing waits for the disk here:
+// at all. The files of a damaged cell are replaced. Nothing waits for the disk here:
 // what a power failure takes from a folder in place is found by its seal.
 func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
 	tmp, err := staging.New(cells, tempPrefix)
@@ -138,38 +151,36 @@ func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
 	if err != nil {
 		return err
 	}
-	text, err := newSeal(dir, t.id, t.key)
+	names, err := staging.List(dir, ".")
+	if err != nil {
+		return err
+	}
+	text, err := newSeal(dir, names, t.id, t.key)
 	if err != nil {
 		return err
 	}
 	if err := os.WriteFile(filepath.Join(dir, sealFile), text, 0o666); err != nil {
 		return err
 	}
-	return t.place(dir, cells, tmp)
-}
-
-// place moves a finished folder into place. If another process was faster, its folder is
-// as good.
-func (t *task) place(dir, cells, tmp string) error {
-	final := filepath.Join(cells, t.id)
-	for try := 1; ; try++ {
-		err := os.Rename(dir, final)
-		if err == nil || t.verify(cells) == nil {
-			return nil
-		}
-		if try == placeTries {
-			return err
-		}
-		// It may be another process that moves the damaged one away.
-		err = os.Rename(final, filepath.Join(tmp, fmt.Sprint("old-", try)))
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
-		}
+	if err := os.Rename(dir, filepath.Join(tmp, t.id)); err != nil {
+		return err
 	}
+	return t.place(tmp, cells)
 }
 
-// placeTries bounds how often two processes get into each other's way.
-const placeTries = 5
+// place moves a task's finished folder from tmp into place. If another process was faster, its
+// folder is as good. A damaged cell is repaired file by file, so that the user's files in it stay.
+func (t *task) place(tmp, cells string) error {
+	err := os.Rename(filepath.Join(tmp, t.id), filepath.Join(cells, t.id))
+	if err == nil || t.verify(cells) == nil {
+		return nil
+	}
+	names, err := staging.List(tmp, t.id)
+	if err != nil {
+		return err
+	}
+	return staging.Repair(tmp, cells, names...)
+}
 
 // tempPrefix begins the names of folders that are being written.
 const tempPrefix = ".new-"

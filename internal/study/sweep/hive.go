@@ -9,6 +9,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/columnar"
+	"github.com/gangplan/gangplan/internal/staging"
 )
 
 // layOut lays the tables of all cells out as a Hive data set: a folder AXIS=VALUE for each
@@ -16,27 +19,38 @@ import (
 func (s *Sweep) layOut(dir string) error {
 	for i := range s.Cells {
 		c := &s.Cells[i]
-		tables, err := filepath.Glob(filepath.Join(c.Dir, "*.parquet"))
-		if err != nil {
-			return err
-		}
-		if len(tables) == 0 {
-			continue
-		}
-		to := dir
-		for a := range s.Axes {
-			to = filepath.Join(to, hiveName(s.Axes[a].Name)+"="+hiveName(c.Values[a]))
-		}
-		if err := os.MkdirAll(to, 0o777); err != nil {
-			return err
-		}
-		for _, from := range tables {
-			if err := link(from, filepath.Join(to, filepath.Base(from))); err != nil {
+		to := filepath.Join(dir, partition(s.Axes, c.Values))
+		for _, table := range tableFiles {
+			from := filepath.Join(c.Dir, table)
+			_, err := os.Stat(from)
+			_, users := errors.AsType[*staging.Conflict](staging.Check(c.Dir, table))
+			if users || errors.Is(err, os.ErrNotExist) {
+				continue
+			}
+			if err := os.MkdirAll(to, 0o777); err != nil {
+				return err
+			}
+			if err := link(from, filepath.Join(to, table)); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// partitionColumn joins runs.parquet with the data set. The axes cannot: a folder has a value as
+// it was written, 1m, where runs.parquet has the number, 60.
+var partitionColumn = columnar.Column{
+	Name: "data_dir", Doc: "the folder of the run's tables in data", Kind: columnar.String,
+}
+
+// partition returns the folder of a cell in the data set, with forward slashes.
+func partition(axes []Axis, values []string) string {
+	folders := make([]string, len(axes))
+	for a := range axes {
+		folders[a] = hiveName(axes[a].Name) + "=" + hiveName(values[a])
+	}
+	return strings.Join(folders, "/")
 }
 
 // longestName keeps the names of folders within what file systems take.

@@ -55,6 +55,7 @@ type merger struct {
 	byID    map[string]*task
 	found   []foundCell
 	foreign []string // what is wrong with cells that are not of the study
+	earlier []string // the same for cells of another version that this sweep supersedes
 }
 
 type foundCell struct {
@@ -62,7 +63,8 @@ type foundCell struct {
 	dir  string // the folder of cells it is in
 }
 
-// list notes the cells in a folder; what interrupted processes left there is none.
+// list notes the cells in a folder; other files there are passed over. A folder that was used
+// before keeps cells of earlier versions, which matter only if a cell is missing.
 func (m *merger) list(cells string) error {
 	entries, err := os.ReadDir(cells)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -71,14 +73,18 @@ func (m *merger) list(cells string) error {
 	if err != nil {
 		return err
 	}
+	reused := cells == m.cells ||
+		slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return m.byID[e.Name()] != nil })
 	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), tempPrefix) {
-			continue
-		}
-		if t := m.byID[e.Name()]; t != nil {
+		dir := filepath.Join(cells, e.Name())
+		switch t := m.byID[e.Name()]; {
+		case t != nil:
 			m.found = append(m.found, foundCell{t, cells})
-		} else {
-			m.foreign = append(m.foreign, m.plan.foreign(filepath.Join(cells, e.Name())))
+		case !isID(e.Name()):
+		case reused && m.plan.ofAnotherVersion(dir):
+			m.earlier = append(m.earlier, m.plan.foreign(dir))
+		default:
+			m.foreign = append(m.foreign, m.plan.foreign(dir))
 		}
 	}
 	return nil
@@ -101,6 +107,10 @@ func (m *merger) refuse(ctx context.Context, parallel int) error {
 		if c := &m.plan.cells[i]; !there[c.task] {
 			missing = append(missing, m.plan.describe(c))
 		}
+	}
+	if len(missing) > 0 && len(m.earlier) > 0 {
+		return fmt.Errorf("%d of %s missing; run their shards with this version:\n%s\n%s",
+			len(missing), report.Count(len(m.plan.cells), "cell"), few(missing), few(m.earlier))
 	}
 	if len(missing) > 0 {
 		return fmt.Errorf("%d of %s missing:\n%s", len(missing), report.Count(len(m.plan.cells), "cell"), few(missing))
@@ -133,37 +143,50 @@ func (m *merger) take(f foundCell) (err error) {
 	}
 	defer func() { err = errors.Join(err, tmp.Remove()) }()
 	copied := filepath.Join(tmp.Path, f.task.id)
-	if err := copyFolder(filepath.Join(f.dir, f.task.id), copied); err != nil {
+	if err := copyCell(filepath.Join(f.dir, f.task.id), copied); err != nil {
 		return tmp.Named(filepath.Join(m.cells, f.task.id), err)
 	}
-	return tmp.Named(filepath.Join(m.cells, f.task.id), f.task.place(copied, m.cells, tmp.Path))
+	return tmp.Named(filepath.Join(m.cells, f.task.id), f.task.place(tmp.Path, m.cells))
 }
 
-func copyFolder(from, to string) error {
+func copyCell(from, to string) error {
 	if err := os.Mkdir(to, 0o777); err != nil {
 		return err
 	}
-	entries, err := os.ReadDir(from)
+	names, err := sealedNames(from)
 	if err != nil {
 		return err
 	}
-	for _, e := range entries {
-		if err := copyFile(filepath.Join(from, e.Name()), filepath.Join(to, e.Name())); err != nil {
+	for _, name := range append(names, sealFile) {
+		if err := copyFile(filepath.Join(from, name), filepath.Join(to, name)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// foreign says what is known of a cell that is not of the study.
-func (p *Plan) foreign(dir string) string {
+// sealedManifest returns the manifest in a cell's seal, or nil if the seal is missing or damaged.
+func sealedManifest(dir string) *report.Manifest {
 	text, err := os.ReadFile(filepath.Join(dir, sealFile))
 	var s seal
 	var id identity
 	if err != nil || json.Unmarshal(text, &s) != nil || json.Unmarshal(s.Key, &id) != nil || !s.matches(filepath.Base(dir)) {
+		return nil
+	}
+	return &id.Manifest
+}
+
+func (p *Plan) ofAnotherVersion(dir string) bool {
+	m := sealedManifest(dir)
+	return m != nil && m.Version != p.version
+}
+
+// foreign says what is known of a cell that is not of the study.
+func (p *Plan) foreign(dir string) string {
+	m := sealedManifest(dir)
+	if m == nil {
 		return dir + ": no cell of any study, or damaged"
 	}
-	m := &id.Manifest
 	of := "a scenario without a name"
 	if m.Scenario.Name != "" {
 		of = fmt.Sprintf("scenario %q", m.Scenario.Name)

@@ -113,7 +113,7 @@ func TestMergeSweepsAway(t *testing.T) {
 	p := planOf(t, "matrix: {policy: [gang]}\n")
 	want, dir := finished(t, p, 0), t.TempDir()
 	run(t, p, Options{Dir: dir})
-	for _, left := range []string{cellsDir + "/" + tempPrefix + "123/gang/summary.json", cellsDir + "/" + tempPrefix + "x/y", stagePrefix + "9/data/z"} {
+	for _, left := range []string{cellsDir + "/" + tempPrefix + "0000000a-123/gang/summary.json", cellsDir + "/" + tempPrefix + "0000000a-4/y", stagePrefix + "0000000a-9/data/z"} {
 		leave(t, dir, filepath.FromSlash(left))
 	}
 	if _, err := p.Merge(context.Background(), dir, nil, 0); err != nil {

@@ -3,7 +3,6 @@ package sweep
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -41,7 +40,7 @@ func (p *Plan) Finish(dir string) (*Sweep, error) {
 	if err := s.fill(stage.Path); err != nil {
 		return nil, stage.Named(dir, err)
 	}
-	return s, stage.Named(dir, publish(stage.Path, dir))
+	return s, stage.Named(dir, publishResults(stage.Path, dir))
 }
 
 // fill writes the results into a folder.
@@ -67,39 +66,6 @@ func writeDurable(path string, data []byte) error {
 	}
 	_, err = f.Write(data)
 	return errors.Join(err, f.Sync(), f.Close())
-}
-
-// publish moves results into place. While it does there is no index: a sweep without one
-// is not finished.
-func publish(stage, dir string) error {
-	for _, name := range []string{indexFile, PlotsDir} {
-		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
-			return err
-		}
-	}
-	for _, name := range []string{dataDir, runsFile, indexFile} {
-		err := staging.Replace(filepath.Join(stage, name), filepath.Join(dir, name))
-		if err != nil && !errors.Is(err, fs.ErrNotExist) { // 32-bit builds write no tables
-			return err
-		}
-	}
-	return nil
-}
-
-// withdraw takes away results that are not those of this study, the index first: from here
-// on nobody is to take them for its own. What is being published by another process of the
-// same study stays, and so do all cells.
-func (p *Plan) withdraw(dir string) error {
-	s, err := Read(dir)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && p.made(s) {
-		return nil
-	}
-	for _, name := range []string{indexFile, PlotsDir, dataDir, runsFile} {
-		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // made reports whether results are what this plan would make.
@@ -190,10 +156,12 @@ func (s *Sweep) runsTable() *columnar.Table {
 	for _, m := range report.Metrics() {
 		columns = append(columns, columnar.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: columnar.Float64})
 	}
+	columns = append(columns, partitionColumn)
 	t := columnar.NewTable(columns...)
 	for i := range s.Cells {
 		c := &s.Cells[i]
 		s.appendValues(t, c)
+		t.AppendString(len(columns)-1, partition(s.Axes, c.Values))
 		t.AppendString(of, c.Policy)
 		t.AppendString(of+1, fmt.Sprint(c.Seed))
 		t.AppendString(of+2, c.ID)
@@ -217,6 +185,7 @@ func (s *Sweep) axisColumns() []columnar.Column {
 	for _, m := range report.Metrics() {
 		taken[m.Name] = true
 	}
+	taken[partitionColumn.Name] = true
 	var columns []columnar.Column
 	for i := range s.Axes {
 		a := &s.Axes[i]

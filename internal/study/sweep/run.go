@@ -62,6 +62,9 @@ func (p *Plan) Run(ctx context.Context, o Options) (Progress, error) {
 // before hours are spent on what cannot be kept. Then it takes away what interrupted
 // processes left there, and results that are not of this study.
 func (p *Plan) prepare(dir string) error {
+	if err := p.checkResults(dir); err != nil {
+		return err
+	}
 	cells := filepath.Join(dir, cellsDir)
 	if err := os.MkdirAll(cells, 0o777); err != nil {
 		return err
@@ -76,7 +79,7 @@ func (p *Plan) prepare(dir string) error {
 	if err := staging.SweepAway(cells, tempPrefix); err != nil {
 		return err
 	}
-	return p.withdraw(dir)
+	return p.removeOutdated(dir)
 }
 
 // runner is what the workers of one Run share.

@@ -17,6 +17,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/columnar"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -206,7 +207,8 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 		{base, "v1.0.0", true, nil},
 	} {
 		dir := finished(t, planOf(t, base), 0)
-		if err := os.Mkdir(filepath.Join(dir, PlotsDir), 0o777); err != nil {
+		plot := staging.File{Name: PlotFile(planOf(t, base).shown()[0], "curve"), Data: []byte("<svg></svg>")}
+		if err := staging.WriteFiles(dir, []staging.File{plot}); err != nil {
 			t.Fatal(err)
 		}
 		if c.spoil {
@@ -230,13 +232,6 @@ func TestDamage(t *testing.T) {
 	p := planOf(t, matrix)
 	want := finished(t, p, 0)
 	cell := func(dir string) string { return filepath.Join(dir, cellsDir, p.tasks[0].id) }
-	write := func(name, text string) func(t *testing.T, dir string) {
-		return func(t *testing.T, dir string) {
-			if err := os.WriteFile(filepath.Join(cell(dir), name), []byte(text), 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
 	change := func(name string, how func(b []byte) []byte) func(t *testing.T, dir string) {
 		return func(t *testing.T, dir string) { spoil(t, filepath.Join(cell(dir), name), how) }
 	}
@@ -248,18 +243,11 @@ func TestDamage(t *testing.T) {
 		"half a seal":          change(sealFile, cut),
 		"the seal of another":  change(sealFile, func(b []byte) []byte { return bytesReplace(b, `"seed": 1`, `"seed": 2`) }),
 		"a digit of the index": change("manifest.json", func(b []byte) []byte { return bytesReplace(b, `"seed": 1`, `"seed": 2`) }),
-		"one file too many":    write("more.txt", "x"),
 		"no seal":              func(t *testing.T, dir string) { remove(t, filepath.Join(cell(dir), sealFile)) },
 		"no table":             func(t *testing.T, dir string) { remove(t, filepath.Join(cell(dir), "jobs.parquet")) },
 		"nothing": func(t *testing.T, dir string) {
 			remove(t, cell(dir))
 			if err := os.Mkdir(cell(dir), 0o777); err != nil {
-				t.Fatal(err)
-			}
-		},
-		"a file in its place": func(t *testing.T, dir string) {
-			remove(t, cell(dir))
-			if err := os.WriteFile(cell(dir), nil, 0o666); err != nil {
 				t.Fatal(err)
 			}
 		},
@@ -351,8 +339,10 @@ func TestTables(t *testing.T) {
 		t.Fatal(err)
 	}
 	runs, _, err := columnar.OpenParquet(filepath.Join(dir, runsFile))
-	if err != nil {
+	if errors.Is(err, columnar.ErrUnsupported) {
 		t.Skip(err)
+	} else if err != nil {
+		t.Fatal(err)
 	}
 	if runs.Rows() != len(s.Cells) {
 		t.Fatalf("%d rows for %d cells", runs.Rows(), len(s.Cells))
@@ -370,6 +360,9 @@ func TestTables(t *testing.T) {
 			}
 		}
 		jobs := filepath.Join(dir, dataDir, "policy="+c.Values[0], "racks="+c.Values[1], "seed="+c.Values[2], "jobs.parquet")
+		if key := runs.Strings(runs.Index("data_dir"))[i]; filepath.Join(dir, dataDir, key) != filepath.Dir(jobs) {
+			t.Errorf("row %d: data_dir is %s, the jobs are in %s", i, key, jobs)
+		}
 		table, _, err := columnar.OpenParquet(jobs)
 		if err != nil {
 			t.Fatal(err)

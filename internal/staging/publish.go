@@ -1,0 +1,167 @@
+package staging
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// Prefix begins the names of staged files and folders unless a caller has its own.
+const Prefix = ".gangplan-"
+
+// Publish moves files from one folder to the same names in another, in the order given. It moves
+// none if Check refuses one. Other files in the folder stay.
+func Publish(from, to string, names ...string) error {
+	if err := Check(to, names...); err != nil {
+		return err
+	}
+	return move(from, to, names)
+}
+
+// Repair is Publish for damaged files whose path proves that they are gangplan's, because it
+// holds a hash that gangplan chose. Regular files are replaced whatever their content.
+func Repair(from, to string, names ...string) error {
+	for _, name := range names {
+		if err := checkFolders(to, name); err != nil {
+			return err
+		}
+		if err := checkType(filepath.Join(to, name), 0); err != nil {
+			return err
+		}
+	}
+	return move(from, to, names)
+}
+
+func move(from, to string, names []string) (err error) {
+	for _, name := range names {
+		final := filepath.Join(to, name)
+		for range tries { // another process may remove the folder while it is empty
+			if err = os.MkdirAll(filepath.Dir(final), 0o777); err == nil {
+				err = os.Rename(filepath.Join(from, name), final)
+			}
+			if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrExist) {
+				break
+			}
+		}
+		if err != nil {
+			return named(from, final, err)
+		}
+	}
+	return nil
+}
+
+// Remove removes those of the named files that gangplan wrote, and the folders below dir that
+// this leaves empty. Any other file stays, without an error.
+func Remove(dir string, names ...string) error {
+	for _, name := range names {
+		path := filepath.Join(dir, name)
+		err := Check(dir, name)
+		if _, users := errors.AsType[*Conflict](err); users {
+			continue
+		} else if err != nil {
+			return err
+		}
+		if info, err := os.Lstat(path); err != nil || info.Size() == 0 {
+			continue // nothing shows who made an empty file
+		}
+		if err := unlessAbsent(os.Remove(path)); err != nil {
+			return err
+		}
+		parent := filepath.Dir(name)
+		for parent != "." && os.Remove(filepath.Join(dir, parent)) == nil {
+			parent = filepath.Dir(parent)
+		}
+	}
+	return nil
+}
+
+// List returns the regular files below the folder sub of dir, sorted and relative to dir.
+// Folders that are absent or may not be read count as empty.
+func List(dir, sub string) (names []string, err error) {
+	err = filepath.WalkDir(filepath.Join(dir, sub), func(path string, e fs.DirEntry, err error) error {
+		if errors.Is(err, fs.ErrPermission) {
+			return nil
+		}
+		if err != nil || !e.Type().IsRegular() {
+			return unlessAbsent(err)
+		}
+		name, err := filepath.Rel(dir, path)
+		names = append(names, name)
+		return err
+	})
+	return names, err
+}
+
+// File is a file for WriteFiles.
+type File struct {
+	Name     string // relative to the folder; it decides the Format
+	Data     []byte
+	Replaces []string // checksums of earlier contents that the caller knows to be gangplan's
+}
+
+// WriteFiles stamps files and writes them into a folder, which is made if need be. All are staged
+// before any is moved into place, and after a *Conflict nothing is written. A file that already
+// has the content to be written is no conflict.
+func WriteFiles(dir string, files []File) (err error) {
+	names := make([]string, len(files))
+	for i, f := range files {
+		names[i] = f.Name
+		known := append(slices.Clone(f.Replaces), Checksum(f.Data))
+		if err := checkIn(dir, f.Name, known); err != nil {
+			return err
+		}
+	}
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+	if err := SweepAway(dir, Prefix); err != nil {
+		return err
+	}
+	stage, err := New(dir, Prefix)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, stage.Remove()) }()
+	for _, f := range files {
+		path := filepath.Join(stage.Path, f.Name)
+		if err = os.MkdirAll(filepath.Dir(path), 0o777); err == nil {
+			err = os.WriteFile(path, formatOf(f.Name).Stamp(f.Data), 0o666)
+		}
+		if err != nil {
+			return stage.Named(filepath.Join(dir, f.Name), err)
+		}
+	}
+	return move(stage.Path, dir, names)
+}
+
+// WriteFile stamps and writes a file that the user names, whole or not at all. The error is a
+// *Conflict if the path holds anything but an earlier output in the same format.
+func WriteFile(path string, format Format, fill func(w io.Writer) error) error {
+	var b bytes.Buffer
+	if err := fill(&b); err != nil {
+		return err
+	}
+	data := format.Stamp(b.Bytes())
+	if isStream(path) {
+		return os.WriteFile(path, data, 0o666)
+	}
+	if err := checkContent(path, format, []string{Checksum(b.Bytes())}); err != nil {
+		return err
+	}
+	tmp, err := os.CreateTemp(filepath.Dir(path), Prefix+"*")
+	if err != nil {
+		return named(filepath.Dir(path), path, err)
+	}
+	_, err = tmp.Write(data)
+	if err = errors.Join(err, tmp.Chmod(0o644), tmp.Close()); err == nil {
+		err = os.Rename(tmp.Name(), path)
+	}
+	if err != nil {
+		return errors.Join(named(tmp.Name(), path, err), os.Remove(tmp.Name()))
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package staging
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"slices"
+)
+
+const stampPrefix = "written by gangplan, sha256:"
+
+var stampPattern = regexp.MustCompile(stampPrefix + `([0-9a-f]{64})`)
+
+// Checksum returns the SHA-256 of data in hexadecimal.
+func Checksum(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
+
+// Stamp adds a comment with its checksum to a picture or a scenario, so that a later command can
+// tell whether the user has edited it. Other formats are returned as they are.
+func (f Format) Stamp(data []byte) []byte {
+	at := -1
+	switch f {
+	case scenario:
+		at = len(data)
+	case SVG:
+		at = bytes.LastIndex(data, []byte("</svg>"))
+	case PDF:
+		at = bytes.LastIndex(data, []byte("startxref")) // behind every recorded offset
+	case PNG:
+		at = bytes.LastIndex(data, []byte("\x00\x00\x00\x00IEND"))
+	}
+	if at < 0 {
+		return data
+	}
+	return slices.Concat(data[:at], f.comment(Checksum(data)), data[at:])
+}
+
+// comment returns the stamp of a checksum, or nil if the format has no stamps.
+func (f Format) comment(checksum string) []byte {
+	text := stampPrefix + checksum
+	switch f {
+	case scenario:
+		return []byte("# " + text + "\n")
+	case SVG:
+		return []byte("<!-- " + text + " -->\n")
+	case PDF:
+		return []byte("% " + text + "\n")
+	case PNG:
+		chunk := []byte("tEXtComment\x00" + text)
+		length := binary.BigEndian.AppendUint32(nil, uint32(len(chunk)-len("tEXt")))
+		return binary.BigEndian.AppendUint32(append(length, chunk...), crc32.ChecksumIEEE(chunk))
+	}
+	return nil
+}
+
+// readStamp reports whether data has a stamp, and whether it is unchanged since it was stamped.
+func (f Format) readStamp(data []byte) (stamped, unchanged bool) {
+	found := stampPattern.FindSubmatch(data)
+	if found == nil {
+		return false, false
+	}
+	checksum := string(found[1])
+	return true, Checksum(bytes.Replace(data, f.comment(checksum), nil, 1)) == checksum
+}

@@ -1,0 +1,116 @@
+package sweep
+
+import (
+	"errors"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// tableFiles are the tables that a cell can have.
+var tableFiles = []string{
+	"decisions.parquet", "jobs.parquet", "ledger.parquet", "queues.parquet", "series.parquet",
+}
+
+// PlotKinds returns the kinds of plot that a sweep draws of each metric that it shows.
+func PlotKinds() []string { return []string{"curve", "heat"} }
+
+// PlotFile returns the name of a plot, relative to the sweep's folder.
+func PlotFile(metric, kind string) string {
+	return filepath.Join(PlotsDir, metric+"-"+kind+".svg")
+}
+
+// Plotted expands the names and patterns that a sweep shows into distinct metrics. It passes over
+// names that this version does not know.
+func Plotted(shown []string) (metrics []string) {
+	for _, pattern := range shown {
+		if some, err := study.ChooseMetrics([]string{pattern}); err == nil {
+			metrics = append(metrics, some...)
+		}
+	}
+	slices.Sort(metrics)
+	return slices.Compact(metrics)
+}
+
+func plotFiles(shown []string) (names []string) {
+	for _, metric := range Plotted(shown) {
+		for _, kind := range PlotKinds() {
+			names = append(names, PlotFile(metric, kind))
+		}
+	}
+	return names
+}
+
+// CheckPlots returns an error if a file of the user is where the sweep would put a plot.
+func (p *Plan) CheckPlots(dir string) error { return staging.Check(dir, plotFiles(p.shown())...) }
+
+// checkResults returns an error if a file of the user is where the sweep would put a result.
+func (p *Plan) checkResults(dir string) error {
+	names := []string{indexFile, runsFile}
+	if p.study.Keep != "summary" {
+		for i := range p.cells {
+			folder := partition(p.Axes, p.cells[i].values)
+			for _, table := range tableFiles {
+				names = append(names, filepath.Join(dataDir, folder, table))
+			}
+		}
+	}
+	return staging.Check(dir, names...)
+}
+
+// publishResults moves staged results into place and removes tables of earlier studies. The index
+// is removed first and published last, because a sweep without one counts as unfinished.
+func publishResults(stage, dir string) error {
+	names, err := staging.List(stage, ".")
+	if err != nil {
+		return err
+	}
+	stale, err := storedTables(dir)
+	if err != nil {
+		return err
+	}
+	slices.Sort(names)
+	stale = slices.DeleteFunc(stale, func(name string) bool {
+		_, staged := slices.BinarySearch(names, name)
+		return staged
+	})
+	if err := staging.Remove(dir, append([]string{indexFile}, stale...)...); err != nil {
+		return err
+	}
+	names = slices.DeleteFunc(names, func(name string) bool { return name == indexFile })
+	return staging.Publish(stage, dir, append(names, indexFile)...)
+}
+
+// removeOutdated removes the results of another study, the index first, so that nobody takes them
+// for those of this one. Cells stay, and so do results that another process is publishing.
+func (p *Plan) removeOutdated(dir string) error {
+	shown := p.shown()
+	switch s, err := Read(dir); {
+	case errors.Is(err, fs.ErrNotExist) || err == nil && p.made(s):
+		return nil
+	case err == nil:
+		shown = s.Shown
+	}
+	tables, err := storedTables(dir)
+	if err != nil {
+		return err
+	}
+	return staging.Remove(dir, slices.Concat([]string{indexFile}, plotFiles(shown), tables)...)
+}
+
+// storedTables lists the paths in a folder at which some sweep may have put a table. A copy that
+// the user keeps under another name or in another folder is not among them.
+func storedTables(dir string) ([]string, error) {
+	names, err := staging.List(dir, dataDir)
+	names = slices.DeleteFunc(names, func(name string) bool {
+		parts := strings.Split(filepath.ToSlash(name), "/")
+		last := len(parts) - 1
+		return last < 2 || !slices.Contains(tableFiles, parts[last]) ||
+			slices.ContainsFunc(parts[1:last], func(s string) bool { return !strings.Contains(s, "=") })
+	})
+	return append(names, runsFile), err
+}
