@@ -60,6 +60,7 @@ func (e *Engine) Finish() *Result {
 	e.windToEnd()
 	e.sampleUntil(e.now + 1)
 	e.findStuck()
+	e.findNotRetried()
 	r := &Result{Config: e.cfg, Policy: e.policy.Name, Seed: e.cfg.Seed, End: e.now, Books: e.books,
 		Beyond: e.events.beyond, Reserved: e.reservedIdle, ReservedRate: e.reservedAfterEnd()}
 	r.Last, r.Samples = e.lastSample(), e.samplesTo(r.End)
@@ -123,9 +124,23 @@ func (e *Engine) windToEnd() {
 		e.advanceTo(e.cfg.Until)
 	case e.now > e.lastTransition:
 		e.wound = true
+		e.keepFinalReasons()
 		e.books.CopyFrom(&e.closing)
 		e.reservedIdle = e.closingReserved
 		e.now = e.lastTransition
+	}
+}
+
+// keepFinalReasons books the GPUs that are free at the run's own end by the reasons that hold once
+// the control plane has caught up. A run is extended with these, not with a passing latency.
+func (e *Engine) keepFinalReasons() {
+	for m := range e.books.Models() {
+		final, free := e.books.Rates(m), e.closing.Clear(int32(m))
+		for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
+			milli := min(free, final[a])
+			e.closing.Move(int32(m), ledger.NoDemand, a, milli)
+			free -= milli
+		}
 	}
 }
 

@@ -205,6 +205,36 @@ func (e *Engine) findStuck() {
 	}
 }
 
+// findNotRetried gives the verdict, at the end, on queued jobs that only lack an attempt while
+// none is due and no job of their cohort holds quota whose release would cause one.
+func (e *Engine) findNotRetried() {
+	attemptDue := e.changePending()
+	if e.cfg.Until > 0 {
+		attemptDue = e.policy.Admitter.NextWake() != Never
+	}
+	if attemptDue || e.resting || e.admit.unfinished() {
+		return
+	}
+	releases := make([]bool, e.quota.Nodes())
+	for j := range e.jobs {
+		if jb := &e.jobs[j]; jb.charged {
+			releases[e.quota.Root(jb.queue)] = true
+		}
+	}
+	var jobs []int32
+	for j := range int32(len(e.jobs)) {
+		jb := &e.jobs[j]
+		if jb.state == Queued && jb.visible && !jb.neverFits && !releases[e.quota.Root(jb.queue)] &&
+			e.policy.Admitter.Why(e.tx.View, j) == ReasonLatency {
+			jobs = append(jobs, j)
+		}
+	}
+	if len(jobs) > 0 {
+		e.find(Finding{Kind: Starvation, Time: e.now, Jobs: jobs,
+			Detail: "would fit, but is not retried: only a release in its own cohort requeues it; put queues that share nodes into one cohort"})
+	}
+}
+
 func (e *Engine) stuckBehind(j, blocker int32) bool {
 	jb := &e.jobs[j]
 	if jb.state == Queued {
