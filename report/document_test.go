@@ -192,7 +192,7 @@ func TestSeedsAreShownWhenTheyDiffer(t *testing.T) {
 
 func TestDecimalsFollowTheCluster(t *testing.T) {
 	for capacity, want := range map[float64]int{10: 2, 100: 1, 99_999: 1, 100_000: 0} {
-		c := newContext([]Run{{Metrics: Values{{Name: "gpu_hours.capacity", Number: capacity}}}})
+		c := newContext([]Run{{Metrics: Values{{Name: "window.gpu_hours.capacity", Number: capacity}}}})
 		if c.decimals != want {
 			t.Errorf("%v GPU-hours with %d decimals, want %d", capacity, c.decimals, want)
 		}

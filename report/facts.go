@@ -16,6 +16,7 @@ const shortestWork = 10 * int64(1e9)
 type facts struct {
 	run           *sim.Result
 	whole, window totals
+	span          sim.Window
 
 	submitted, finished, failed, deactivated int
 	requeues                                 int
@@ -47,7 +48,8 @@ func gather(r *sim.Result, b *Books) *facts {
 	if b == nil {
 		b = OwnBooks(r)
 	}
-	f := &facts{run: r, whole: b.totals(), window: totals{r.Window.Accounts, r.Window.Reserved, r.Window.Stalls}}
+	f := &facts{run: r, whole: b.totals()}
+	f.span, f.window = windowOf(r)
 	f.whole.stalls = r.Stalls
 	for j := range r.Jobs {
 		row := &r.Jobs[j]

@@ -74,7 +74,7 @@ func outcomeRows() []row {
 
 func waitRows() []row {
 	return slices.Concat([]row{
-		duration("wait, mean of started", "wait.mean_seconds"),
+		named("wait, mean of started", "wait.mean_seconds", writeSpan),
 		duration("wait, p50", "wait.p50_seconds"),
 		duration("wait, p95", "wait.p95_seconds"),
 	}, sizeRows(), []row{

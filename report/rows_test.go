@@ -47,18 +47,19 @@ func TestTableOfNothing(t *testing.T) {
 	wantLine(t, table, "capacity", "0.00 0.00")
 }
 
-// Nothing has started, so there is no slowdown of running jobs that could be "never".
 func TestTableOfSlowdownsWithoutAllReduce(t *testing.T) {
 	r := handmade(2, 8)
 	finished(&r.Jobs[0], 1, 2)
 	finished(&r.Jobs[1], 1, 2)
-	wantLine(t, tableOf(t, r), "all-reduce slowdown, mean", "↓ –")
+	if table := tableOf(t, r); strings.Contains(table, "slowdown, mean") || !strings.Contains(table, "it needs fabric") {
+		t.Errorf("want one note in place of the rows of slowdowns:\n%s", table)
+	}
 }
 
 // Causes that nobody met are not shown; one that a single policy met is shown for all.
 func TestRareRows(t *testing.T) {
 	quiet, disturbed := handmade(1, 8), handmade(1, 8)
-	labels := []string{"jobs deactivated", "evictions: node", "evictions: pods not ready in time", "stall, contention", "lost", "backoff", "topology", "down", "quota taken"}
+	labels := []string{"jobs deactivated", "evictions: node", "evictions: pods not ready in time", "stall, contention", "lost", "backoff", "topology", "down", "quota reserved"}
 	for _, label := range labels {
 		if got, shown := lineOf(tableOf(t, quiet), label); shown {
 			t.Errorf("%s %s: shown without need", label, got)
@@ -97,7 +98,7 @@ func TestTableAccountsForEverything(t *testing.T) {
 	for _, g := range comparison {
 		for i := range g.rows {
 			row := &g.rows[i]
-			if g.title != "GPU-hours" || strings.HasPrefix(row.label, "  ") || row.label == "capacity" ||
+			if g.title != "GPU-hours in the window" || strings.HasPrefix(row.label, "  ") || row.label == "capacity" ||
 				strings.HasPrefix(row.label, "idle") || strings.HasPrefix(row.label, "quota") {
 				continue
 			}
@@ -120,11 +121,11 @@ func TestCausesSumToTheirPart(t *testing.T) {
 	r.Books.Move(0, ledger.NoDemand, ledger.BlockedShape, 11_000)
 	r.Books.Advance(10 * hour)
 	table := tableOf(t, r)
-	wantLine(t, table, "held, idle", "↓ 100.0 15.6%")
-	wantLine(t, table, "gang incomplete", "20.0 3.1%")
-	wantLine(t, table, "free, unusable for who waits", "↓ 180.0 28.1%")
-	wantLine(t, table, "free, nobody waits", "360.0 56.2%")
-	wantLine(t, table, "idle in all: held or free", "↓ 640.0 100.0%")
+	wantLine(t, table, "allocated, idle", "↓ 100.0 15.6%")
+	wantLine(t, table, "held, gang incomplete", "20.0 3.1%")
+	wantLine(t, table, "free, jobs blocked", "↓ 180.0 28.1%")
+	wantLine(t, table, "free, no demand", "360.0 56.2%")
+	wantLine(t, table, "idle GPU-hours", "↓ 640.0 100.0%")
 }
 
 // Every row of the table reads metrics that there are.

@@ -11,11 +11,22 @@ import (
 // windowPrefix begins the names of the metrics that cover the measurement window.
 const windowPrefix = "window."
 
+// windowOf returns the measurement window of a run and its totals. A Result that a program built
+// without the engine has none, and is measured from 0 to its end.
+func windowOf(r *sim.Result) (sim.Window, totals) {
+	if w := &r.Window; w.Kind != sim.WindowAuto {
+		return w.Window, totals{w.Accounts, w.Reserved, w.Stalls}
+	}
+	t := OwnBooks(r).totals()
+	t.stalls = r.Stalls
+	return sim.Window{Kind: sim.WindowFixed, To: r.End}, t
+}
+
 // windowMetrics declares the headline figures and the ledger inside the measurement window.
 func windowMetrics() []Metric {
 	seconds := func(name, doc string, of func(w sim.Window) int64) Metric {
 		return Metric{windowPrefix + name, "s", Neutral, true, doc,
-			func(f *facts) (float64, bool) { return float64(of(f.run.Window.Window)) / 1e9, true }}
+			func(f *facts) (float64, bool) { return float64(of(f.span)) / 1e9, true }}
 	}
 	ms := []Metric{
 		{"window.utilisation", "ratio", Higher, true, "useful GPU-hours over capacity in the measurement window, 0 to 1",

@@ -53,16 +53,16 @@ func bandsOf(all []amounts) []band {
 	stalls, held := figure.Shades(sky, 2), figure.Shades(orange, 3)
 	bands := []band{
 		{"useful", blue, []ledger.Account{ledger.Useful}},
-		{"stall, placement", stalls[0], []ledger.Account{ledger.StallLocality}},
-		{"stall, neighbours", stalls[1], []ledger.Account{ledger.StallContention}},
+		{"stall, locality", stalls[0], []ledger.Account{ledger.StallLocality}},
+		{"stall, contention", stalls[1], []ledger.Account{ledger.StallContention}},
 		{"checkpoints", green, []ledger.Account{ledger.Checkpoint}},
-		{"work thrown away", red, []ledger.Account{ledger.Lost}},
+		{"lost work", red, []ledger.Account{ledger.Lost}},
 		{"held, gang incomplete", held[0], []ledger.Account{ledger.Held}},
-		{"held, starting", held[1], []ledger.Account{ledger.Starting}},
-		{"held, terminating", held[2], []ledger.Account{ledger.Terminating}},
+		{"starting", held[1], []ledger.Account{ledger.Starting}},
+		{"terminating", held[2], []ledger.Account{ledger.Terminating}},
 	}
 	bands = append(bands, blockedBands(all)...)
-	bands = append(bands, band{"free, nobody waits", light, []ledger.Account{ledger.NoDemand}}, band{"down", dark, []ledger.Account{ledger.Down}})
+	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}}, band{"down", dark, []ledger.Account{ledger.Down}})
 	return slices.DeleteFunc(bands, func(b band) bool {
 		return !slices.ContainsFunc(all, func(a amounts) bool { return b.of(&a) > 0 })
 	})
@@ -101,17 +101,26 @@ func blockedBands(all []amounts) []band {
 	return large
 }
 
-// booksOf returns the GPU-hours of a run by account, kept on to an end as the tables do. It
-// reports false, and gives those at the run's own end, if it still ran jobs then.
-func booksOf(r *Run, endNanos int64) (hours amounts, kept bool) {
-	metrics, err := r.Summary.KeptOn(endNanos)
-	if err != nil {
-		metrics = r.Summary.Metrics
-	}
+// windowHours returns the GPU-hours of a run's measurement window by account.
+func windowHours(r *Run) (hours amounts) {
+	metrics := r.Summary.WindowMetrics()
 	for a := range ledger.NumAccounts {
-		hours[a], _ = metrics.Get("gpu_hours." + a.String())
+		hours[a], _ = metrics.Get("window.gpu_hours." + a.String())
 	}
-	return hours, err == nil
+	return hours
+}
+
+// windowCaption names the measurement window, of each run if they differ.
+func windowCaption(runs []Run) string {
+	var periods, labelled []string
+	for _, r := range runs {
+		period := report.Period(r.Summary.WindowMetrics())
+		periods, labelled = append(periods, period), append(labelled, period+" under "+r.Label)
+	}
+	if len(slices.Compact(periods)) == 1 {
+		labelled = periods[:1]
+	}
+	return "Measurement window: " + strings.Join(labelled, ", ") + "."
 }
 
 // accountNamed is the inverse of Account.String; -1 for a name that there is not.
@@ -124,23 +133,17 @@ func accountNamed(name string) int {
 	return -1
 }
 
-// heldIdle is what is held and does not run.
-func heldIdle(a *amounts) float64 { return a[ledger.Held] + a[ledger.Starting] + a[ledger.Terminating] }
+// allocatedIdle sums the accounts of GPUs that are allocated to jobs that do not run.
+func allocatedIdle(a *amounts) float64 {
+	return a[ledger.Held] + a[ledger.Starting] + a[ledger.Terminating]
+}
 
 // ledgerBars draws one bar per run.
 func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
-	end := int64(0)
-	for i := range in.Runs {
-		end = max(end, in.Runs[i].Summary.EndNanos)
-	}
 	all := make([]amounts, len(in.Runs))
 	bars := &figure.Bars{}
-	var short []string
 	for i := range in.Runs {
-		var kept bool
-		if all[i], kept = booksOf(&in.Runs[i], end); !kept {
-			short = append(short, in.Runs[i].Label)
-		}
+		all[i] = windowHours(&in.Runs[i])
 		bars.Categories = append(bars.Categories, in.Runs[i].Label)
 	}
 	for _, b := range bandsOf(all) {
@@ -151,26 +154,37 @@ func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
 		}
 		bars.Layers = append(bars.Layers, layer)
 	}
-	c := &figure.Chart{Title: ledgerTitle(in.Runs, all), Height: 2 + float64(0.62*float64(max(3, len(all)))),
-		Caption: "All GPU-hours of the cluster up to " + report.Span(float64(end)/1e9) + ", each in one account.",
+	c := &figure.Chart{Title: ledgerTitle(in.Runs), Height: 2 + float64(0.62*float64(max(3, len(all)))),
+		Caption: "Every GPU-hour is in one account. " + windowCaption(in.Runs),
 		Panels:  []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}}
-	if len(short) > 0 {
-		c.Caption += " Up to an end of its own, at which jobs still ran: " + joined(short) + "."
-	}
 	return c, nil
 }
 
-// ledgerTitle tells what part is useful, and what part is held idle.
-func ledgerTitle(runs []Run, all []amounts) string {
-	var useful, held []said
-	for i := range all {
-		capacity := all[i].sum()
-		if capacity == 0 {
-			return "No GPU-hours"
+// ledgerTitle states utilisation and idle GPU-hours as the tables have them.
+func ledgerTitle(runs []Run) string {
+	var idle []said
+	for _, r := range runs {
+		metrics := r.Summary.WindowMetrics()
+		if _, ok := metrics.Get("window.utilisation"); ok {
+			v, _ := metrics.Get("window.idle_gpu_hours")
+			idle = append(idle, said{r.Label, number(v), v})
 		}
-		u, h := all[i][ledger.Useful]/capacity, heldIdle(&all[i])/capacity
-		useful = append(useful, said{runs[i].Label, percent(u), -u})
-		held = append(held, said{runs[i].Label, percent(h), h})
 	}
-	return fmt.Sprintf("Useful: %s. Held by jobs that do not run: %s", telling(useful), telling(held))
+	if len(idle) == 0 {
+		return utilisationTitle(runs)
+	}
+	return fmt.Sprintf("%s. Idle GPU-hours: %s", utilisationTitle(runs), telling(idle))
+}
+
+func utilisationTitle(runs []Run) string {
+	var told []said
+	for _, r := range runs {
+		if u, ok := r.Summary.WindowMetrics().Get("window.utilisation"); ok {
+			told = append(told, said{r.Label, percent(u), -u})
+		}
+	}
+	if len(told) == 0 {
+		return "No GPU-hours"
+	}
+	return "Utilisation: " + telling(told)
 }

@@ -153,7 +153,7 @@ func waitTitle(all []waits) string {
 		}
 		return "Jobs that ever start: " + telling(told)
 	}
-	return "95% of jobs start within " + telling(told)
+	return "Wait, p95: " + telling(told)
 }
 
 // partsTitle names the part that waits longest, by its 95th percentile.
@@ -171,7 +171,7 @@ func partsTitle(all []waits, parts [][]waits) string {
 		}
 		told[i] = said{all[i].name, waited(worst.quantile(95)) + " (" + worst.name + ")", worst.quantile(95)}
 	}
-	return "Who waits longest, by the time within which 95% start: " + telling(told)
+	return "Longest p95 wait: " + telling(told)
 }
 
 // waitCaption says what is counted, and which jobs are missing above the lines.

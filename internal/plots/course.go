@@ -1,10 +1,8 @@
 package plots
 
 import (
-	"cmp"
-	"fmt"
 	"math"
-	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -150,7 +148,7 @@ func ledgerTime(in *Input, _ *Options) (*figure.Chart, error) {
 			}
 		}
 	}
-	c := &figure.Chart{Title: peakTitle(in.Runs, courses), Columns: grid(len(in.Runs)), Caption: averaged(courses) + " Every GPU is in one account at any time."}
+	c := &figure.Chart{Title: allocatedTitle(in.Runs), Columns: grid(len(in.Runs)), Caption: timeCaption(in.Runs, courses)}
 	bands := bandsOf(totals)
 	for i := range courses {
 		p := figure.Panel{X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}, Stack: stackOf(courses[i], bands)}
@@ -175,17 +173,19 @@ func stackOf(c *course[amounts], bands []band) *figure.Stack {
 	return s
 }
 
-// peakTitle tells how many GPUs were held at most by jobs that do not run.
-func peakTitle(runs []Run, courses []*course[amounts]) string {
+// allocatedTitle states a total and not a peak: the plot shows averages, which hide short peaks.
+func allocatedTitle(runs []Run) string {
 	told := make([]said, len(runs))
-	for i, c := range courses {
-		peak := 0.0
-		for k := range c.values {
-			peak = max(peak, heldIdle(&c.values[k])*3600/c.seconds(k))
-		}
-		told[i] = said{runs[i].Label, number(math.Round(peak)), peak}
+	for i := range runs {
+		hours := windowHours(&runs[i])
+		told[i] = said{runs[i].Label, number(allocatedIdle(&hours)), allocatedIdle(&hours)}
 	}
-	return "Most GPUs held at once by jobs that do not run: " + telling(told)
+	return "GPU-hours allocated but idle: " + telling(told)
+}
+
+// timeCaption says which period the title covers; the axis shows the whole run.
+func timeCaption(runs []Run, courses []*course[amounts]) string {
+	return strings.TrimSpace(averaged(courses) + " The title covers the window only. " + windowCaption(runs))
 }
 
 // utilisation draws how much of the cluster does useful work, and what waits meanwhile.
@@ -196,7 +196,6 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 		{Title: "jobs that wait: not admitted, or without all their pods", X: timeAxis(end), Y: figure.Axis{Label: "jobs", Format: number}},
 		{Title: "GPUs of pods without a node", X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}},
 	}
-	var told, waiting []said
 	var courses []*course[amounts]
 	for i := range in.Runs {
 		name := in.Runs[i].Label
@@ -217,21 +216,7 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 		for k := range panels {
 			panels[k].Lines = append(panels[k].Lines, lines[k])
 		}
-		if u, ok := in.Runs[i].Summary.Metrics.Get("utilisation"); ok {
-			told = append(told, said{name, percent(u), -u})
-		}
-		longest := peak(lines[1])
-		waiting = append(waiting, said{name, number(longest), longest})
 	}
-	c := &figure.Chart{Panels: panels, Caption: averaged(courses), Title: fmt.Sprintf("Utilisation: %s. Most jobs waiting: %s", telling(told), telling(waiting))}
+	c := &figure.Chart{Panels: panels, Caption: timeCaption(in.Runs, courses), Title: utilisationTitle(in.Runs)}
 	return labelBelow(c), nil
-}
-
-// peak is the highest point of a line, rounded up.
-func peak(l figure.Line) float64 {
-	if len(l.Points) == 0 {
-		return 0
-	}
-	top := slices.MaxFunc(l.Points, func(a, b figure.Point) int { return cmp.Compare(a.Y, b.Y) })
-	return math.Ceil(top.Y)
 }

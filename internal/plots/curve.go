@@ -36,6 +36,9 @@ func axisOf(label, unit string, least, most float64) figure.Axis {
 // title of a metric as a person would say it: "wait, p95", "idle GPU-hours".
 func title(m *report.Metric) string {
 	name := strings.TrimSuffix(m.Name, "_seconds")
+	if m.Unit != "s" {
+		name = strings.Replace(strings.TrimPrefix(name, "window."), "_gpu_hours", " GPU-hours", 1)
+	}
 	of, what, parts := strings.Cut(name, ".")
 	switch {
 	case parts && of == "gpu_hours":
@@ -214,7 +217,7 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 			p.Lines[i].Band = nil
 		}
 	}
-	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: doc(t.metric) + over.say(true) + notDrawn(never)}, nil
+	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.say(true) + notDrawn(never)}, nil
 }
 
 // curve is the line of some cells; missing names the places at which it is infinite.
@@ -261,16 +264,18 @@ func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
 	}
 	scaleHeat(t.metric, c.Panels)
 	c.Title = top.title(t.Axes[x].Name + " and " + t.Axes[y].Name)
-	c.Caption = doc(t.metric) + over.say(false)
-	if slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return slices.ContainsFunc(p.Heat.Values, holes) }) {
-		c.Caption += " Crossed: never, or not run."
+	c.Caption = t.caption() + over.say(false)
+	if anyCell(c.Panels, func(v float64) bool { return math.IsInf(v, 1) }) {
+		c.Caption += " Red: never, which is worse than any number."
+	}
+	if anyCell(c.Panels, math.IsNaN) {
+		c.Caption += " Crossed: no value, or not run."
 	}
 	return labelBelow(c), nil
 }
 
-// holes reports whether some value is none.
-func holes(row []float64) bool {
-	return slices.ContainsFunc(row, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
+func anyCell(panels []figure.Panel, is func(float64) bool) bool {
+	return slices.ContainsFunc(panels, func(p figure.Panel) bool { return slices.ContainsFunc(slices.Concat(p.Heat.Values...), is) })
 }
 
 // heat is the map of some cells.

@@ -48,7 +48,7 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 		values = append(values, of.y)
 	}
 	p.Y = metricAxis(t.metric, values)
-	caption := "Rings: nothing else is both no dearer and better. " + doc(t.metric) + over.say(false) + notDrawn(never)
+	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.say(false) + notDrawn(never)
 	return &figure.Chart{Title: t.frontierTitle(offers), Panels: []figure.Panel{p}, Caption: caption}, nil
 }
 
@@ -117,17 +117,20 @@ func (t *table) offersOf(name string, cells []*sweep.Cell, size func(*sweep.Cell
 // sized is sizeOf; tests put another in its place.
 var sized = sizeOf
 
-// sizeOf is how many GPUs a cell's cluster has, on average over the run if that changes.
+// sizeOf is how many GPUs a cell's cluster has, nodes that are down included.
 func sizeOf(c *sweep.Cell) (float64, error) {
 	r, err := report.OpenRun(c.Dir)
 	if err != nil {
 		return 0, err
 	}
-	capacity, _ := r.Summary.Metrics.Get("gpu_hours.capacity")
-	if r.Summary.EndSeconds == 0 {
-		return 0, fmt.Errorf("%s: a run of no time has no size", c.Dir)
+	var milli int64
+	for _, m := range r.Summary.Models {
+		milli += m.Running
+		for _, a := range m.Accounts {
+			milli += a.Held
+		}
 	}
-	return math.Round(1000*capacity/(r.Summary.EndSeconds/3600)) / 1000, nil
+	return float64(milli) / 1000, nil
 }
 
 // sizeAxes are the axes along which the number of GPUs varies while the others stand.

@@ -19,7 +19,7 @@ func TestWaitCDF(t *testing.T) {
 		ran("per-pod", lasting(30), lasting(30), lasting(90), lasting(120), lasting(7200)),
 	}}
 	c := drawn(t, "wait-cdf", in, Options{})
-	wants(t, "title", c.Title, "95% of jobs start within 2h under per-pod, never under gang")
+	wants(t, "title", c.Title, "Wait, p95: 2h under per-pod, never under gang")
 	wants(t, "caption", c.Caption, "Over all 5 jobs, from submit until all pods of the job run. Never started, so that the line ends below 100%: 1 under gang.")
 	wants(t, "gang", points(&c.Panels[0], "gang"), "0:0 0:20 60:60 3600:80 8640:80")
 	wants(t, "per-pod", points(&c.Panels[0], "per-pod"), "30:0 30:40 90:60 120:80 7200:100 8640:100")
@@ -59,7 +59,7 @@ func TestWaitCDFByGang(t *testing.T) {
 		small = append(small, j)
 	}
 	c := drawn(t, "wait-cdf", &Input{Runs: []Run{ran("gang", small...), ran("per-pod", small[:3]...)}}, Options{By: "gang"})
-	wants(t, "title", c.Title, "Who waits longest, by the time within which 95% start: 20s (8 GPUs) under per-pod, 30s (64 GPUs) under gang")
+	wants(t, "title", c.Title, "Longest p95 wait: 20s (8 GPUs) under per-pod, 30s (64 GPUs) under gang")
 	wants(t, "lines", fmt.Sprint(names(&c.Panels[0]), names(&c.Panels[1])), "[1 GPU 8 GPUs 64 GPUs] [1 GPU 8 GPUs]")
 	wants(t, "one GPU", points(&c.Panels[0], "1 GPU"), "0:0 0:50 10:100 36:100")
 	if !c.Panels[0].Ordered || c.Panels[0].X.Label != "" || c.Panels[1].X.Label == "" || c.Panels[1].Title != "per-pod" {

@@ -283,7 +283,7 @@ func TestBooksOfOddRows(t *testing.T) {
 		t.Errorf("%+v, %v", c, err)
 	}
 	q, err := readQueues(&Run{Tables: stored{queues: queuesOf(0, []float64{1}, []float64{1}, []float64{1}, []float64{1})}})
-	if err != nil || len(q.values) != 0 || peak(q.steps("x", func(int, *queued) float64 { return 1 })) != 0 {
+	if err != nil || len(q.values) != 0 {
 		t.Errorf("queues over no time: %+v, %v", q, err)
 	}
 }

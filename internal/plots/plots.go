@@ -2,9 +2,9 @@
 // kind of plot reads the columns it needs, says in its title what is to be seen in them,
 // and in its caption how they were counted and what is left out.
 //
-// Numbers are those of docs/measurement.md: quantiles are nearest-rank over all jobs of the
-// measured window, a job that never started counting as infinite, and runs of unequal length
-// are compared as the tables compare them.
+// Numbers are those of docs/measurement.md: quantiles are nearest-rank over all jobs of a
+// run, a job that never started counts as infinite, and GPU-hours and utilisation are those of
+// the run's measurement window.
 package plots
 
 import (
@@ -111,6 +111,7 @@ func (k *Kind) Draw(in *Input, o Options) (*figure.Chart, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", k.Name, err)
 	}
+	applyStyles(c)
 	return c, nil
 }
 

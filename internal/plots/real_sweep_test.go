@@ -2,9 +2,7 @@ package plots
 
 import (
 	"encoding/xml"
-	"errors"
 	"io"
-	"io/fs"
 	"math"
 	"os"
 	"path/filepath"
@@ -159,10 +157,9 @@ func TestRealFrontier(t *testing.T) {
 func TestRealCells(t *testing.T) {
 	in, _ := realSweep(t)
 	where := []string{"cluster=2", "timeout=1m", "seed=1", "seed=2"}
+	skipWithoutParquet(t)
 	c, err := try("wait-cdf", in, Options{Where: where})
-	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip("no tables here: ", err)
-	} else if err != nil {
+	if err != nil {
 		t.Fatal(err)
 	}
 	wants(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "gang, seed 1; gang, seed 2; per-pod, seed 1; per-pod, seed 2")

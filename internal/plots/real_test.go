@@ -79,9 +79,7 @@ func realRuns(t *testing.T) (*Input, map[string]*sim.Result) {
 	if len(p.in.Runs) != len(results) {
 		t.Fatalf("%d runs of %d", len(p.in.Runs), len(results))
 	}
-	if _, err := p.in.Runs[0].Tables.Jobs("state"); err != nil {
-		t.Skip("no tables here: ", err)
-	}
+	skipWithoutParquet(t)
 	return p.in, results
 }
 

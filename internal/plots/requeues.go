@@ -51,7 +51,7 @@ func byRun(in *Input, names []string, of func(category, run int) int64, trim boo
 	}
 	b.Layers = make([]figure.Layer, len(in.Runs))
 	for i := range in.Runs {
-		b.Layers[i] = figure.Layer{Name: in.Runs[i].Label, Color: figure.Style(i), Texts: []string{}}
+		b.Layers[i] = figure.Layer{Name: in.Runs[i].Label, Texts: []string{}}
 	}
 	for k := 0; k <= last; k++ {
 		if trim && !any(k) {

@@ -31,8 +31,8 @@ func newTable(in *Input, o *Options) (*table, error) {
 	name := o.Metric
 	if name == "" {
 		name = usualMetric
-		if len(t.Shown) > 0 {
-			name = t.Shown[0]
+		if shown, err := study.ChooseMetrics(t.Shown); err == nil && len(shown) > 0 {
+			name = shown[0]
 		}
 	}
 	var ok bool
@@ -51,7 +51,21 @@ func newTable(in *Input, o *Options) (*table, error) {
 	if len(t.cells) == 0 {
 		return nil, fmt.Errorf("no cell of the sweep is as asked for: %s", strings.Join(o.Where, ", "))
 	}
+	if strings.HasPrefix(name, "window.") && sweep.Window(t.cells) == "" {
+		return nil, fmt.Errorf("the sweep was stored without %s: run it again, or choose another --metric", name)
+	}
 	return t, nil
+}
+
+// caption defines the metric and names the period that it covers.
+func (t *table) caption() string {
+	if strings.HasPrefix(t.metric.Name, "window.") {
+		return doc(t.metric) + " Window: " + sweep.Window(t.cells) + "."
+	}
+	if note := t.ExtensionNote(t.metric.Name); note != "" {
+		return doc(t.metric) + " The metric " + note + "."
+	}
+	return doc(t.metric)
 }
 
 // drawing is a table over some axes: the cells that have the rest of their values in common
@@ -220,8 +234,7 @@ func (t *table) value(c *sweep.Cell) float64 {
 	if ok {
 		return v
 	}
-	of, what, _ := strings.Cut(t.metric.Name, ".")
-	if strings.HasPrefix(what, "mean") || !slices.Contains([]string{"wait", "admission_wait", "jct", "bounded_slowdown"}, of) {
+	if !t.metric.Infinite(c.Metrics) {
 		return math.NaN()
 	}
 	return math.Inf(1)

@@ -58,6 +58,7 @@ func split(useful, held, blocked, free float64) (a amounts) {
 func summary(end int64, a amounts) *report.Summary {
 	s := &report.Summary{EndNanos: end}
 	s.EndSeconds = float64(end) / 1e9
+	s.Metrics = report.Values{{Name: "gpu_hours.idle", Number: a.sum() - a[ledger.Useful]}}
 	model := report.ModelBooks{Model: "h100"}
 	for account := range ledger.NumAccounts {
 		s.Metrics = append(s.Metrics, report.Value{Name: "gpu_hours." + account.String(), Number: a[account]})
@@ -84,10 +85,10 @@ func TestLedgerTime(t *testing.T) {
 		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: booked(2*hourNanos, split(10, 0, 0, 6))}},
 	}}
 	c := drawn(t, "ledger-time", in, Options{})
-	wants(t, "title", c.Title, "Most GPUs held at once by jobs that do not run: 0 under per-pod, 4 under gang")
-	wants(t, "caption", c.Caption, "Averages over intervals of 2h. Every GPU is in one account at any time.")
-	wants(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, nobody waits [3 0]")
-	wants(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, nobody waits [3]")
+	wants(t, "title", c.Title, "GPU-hours allocated but idle: 0 under per-pod, 8 under gang")
+	wants(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under gang, 0s to 2h under per-pod.")
+	wants(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
+	wants(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
 	wants(t, "edges", fmt.Sprint(c.Panels[0].Stack.Edges, c.Panels[1].X.Max), "[0 7200 14400] 14400")
 }
 
@@ -119,26 +120,22 @@ func TestUtilisation(t *testing.T) {
 	tables := stored{ledger: booked(hourNanos, split(6, 0, 0, 2), split(2, 2, 4, 0)),
 		queues: queuesOf(hourNanos, []float64{0, 2}, []float64{3, 3}, []float64{2, 1.5}, []float64{0, 16})}
 	c := drawn(t, "utilisation", &Input{Runs: []Run{{Label: "gang", Summary: summary(2*hourNanos, split(8, 2, 4, 2)), Tables: tables}}}, Options{})
-	wants(t, "title", c.Title, "Utilisation: 50% under gang. Most jobs waiting: 7 under gang")
+	wants(t, "title", c.Title, "Utilisation: 50% under gang")
 	wants(t, "useful", points(&c.Panels[0], "gang"), "0:75 3600:25 7200:25")
 	wants(t, "jobs", points(&c.Panels[1], "gang"), "0:2 3600:7 7200:7")
 	wants(t, "GPUs", points(&c.Panels[2], "gang"), "0:0 3600:32 7200:32")
 }
 
-// Bars are of equal length where the shorter run was kept on.
+// A run that was stored without a window is drawn from 0 to its own end.
 func TestLedgerBars(t *testing.T) {
 	short := summary(hourNanos, split(6, 0, 0, 2))
 	short.Models[0].Accounts[ledger.NoDemand].Held = 8000
 	in := &Input{Runs: []Run{{Label: "gang", Summary: short}, {Label: "per-pod", Summary: summary(2*hourNanos, split(8, 2, 4, 2))}}}
 	c := drawn(t, "ledger", in, Options{})
-	wants(t, "title", c.Title, "Useful: 50% under per-pod, 38% under gang. Held by jobs that do not run: 0% under gang, 12% under per-pod")
-	wants(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, nobody waits [10 2]")
-	wants(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[62% 12%]")
-	wants(t, "caption", c.Caption, "All GPU-hours of the cluster up to 2h, each in one account.")
-	short.Models[0].Running = 1000
-	c = drawn(t, "ledger", in, Options{})
-	wants(t, "still running", heights(c.Panels[0].Bars.Layers[3:]), "free, nobody waits [2 2]")
-	wants(t, "caption", c.Caption, "All GPU-hours of the cluster up to 2h, each in one account. Up to an end of its own, at which jobs still ran: gang.")
+	wants(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Idle GPU-hours: 2 under gang, 8 under per-pod")
+	wants(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
+	wants(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
+	wants(t, "caption", c.Caption, "Every GPU-hour is in one account. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
 }
 
 // Whatever the amounts, the bands hold all of them, and few are of what is blocked.

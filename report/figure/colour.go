@@ -16,6 +16,9 @@ var (
 	soft  = rgb(95, 95, 95)    // captions
 	faint = rgb(228, 228, 228) // grid
 	paper = rgb(255, 255, 255)
+
+	// offScale fills infinite cells of a heat map. It is dark, because light means low.
+	offScale = rgb(120, 20, 10)
 )
 
 // palette is that of Okabe and Ito ("Color Universal Design", 2008), which colour-blind

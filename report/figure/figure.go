@@ -123,7 +123,7 @@ type Bars struct {
 }
 
 // Heat is a number per pair of categories, drawn as a colour that gets darker with it. A
-// number that there is not (NaN) leaves its cell white and crossed.
+// number that there is not (NaN) leaves its cell white and crossed; +Inf is dark red.
 type Heat struct {
 	Columns, Rows []string // the first row is on top
 	Values        [][]float64

@@ -2,6 +2,7 @@ package figure
 
 import (
 	"image/color"
+	"math"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -100,12 +101,16 @@ func (m heatMark) room(width func(string) vg.Length, w, h vg.Length) bool {
 }
 
 func (m heatMark) cell(c draw.Canvas, box vg.Rectangle, v float64) (colour color.RGBA) {
-	if !number(v) {
+	switch {
+	case math.IsInf(v, 1):
+		colour = offScale
+	case number(v):
+		colour = ramp(m.shade.axis.Norm(v), blues)
+	default:
 		c.StrokeLines(draw.LineStyle{Color: faint, Width: vg.Points(0.8)},
 			outline(box), []vg.Point{box.Min, box.Max}, []vg.Point{{X: box.Min.X, Y: box.Max.Y}, {X: box.Max.X, Y: box.Min.Y}})
 		return paper
 	}
-	colour = ramp(m.shade.axis.Norm(v), blues)
 	fill(c, box, colour)
 	c.StrokeLines(draw.LineStyle{Color: paper, Width: vg.Points(0.8)}, outline(box))
 	return colour

@@ -10,6 +10,7 @@ runs:
     seed: 1
     digest: "0123456789abcdef"
     end_seconds: 36000
+    window: "auto"
     metrics:
       jobs.submitted: 8
       jobs.finished: 5
@@ -125,6 +126,45 @@ runs:
       verdicts.starvation: 0
       verdicts.never_fits: 0
       utilisation: 0.4
+      window.utilisation: 0.4
+      window.idle_gpu_hours: 320
+      window.wasted_gpu_hours: 240
+      window.seconds: 36000
+      window.from_seconds: 0
+      window.to_seconds: 36000
+      window.gpu_hours.capacity: 640
+      window.gpu_hours.useful: 256
+      window.gpu_hours.stall_locality: 64
+      window.gpu_hours.stall_contention: 0
+      window.gpu_hours.starting: 0
+      window.gpu_hours.held: 200
+      window.gpu_hours.lost: 0
+      window.gpu_hours.checkpoint: 0
+      window.gpu_hours.terminating: 0
+      window.gpu_hours.down: 0
+      window.gpu_hours.blocked_reserved: 0
+      window.gpu_hours.blocked_backoff: 0
+      window.gpu_hours.blocked_gate: 0
+      window.gpu_hours.blocked_order: 0
+      window.gpu_hours.blocked_latency: 0
+      window.gpu_hours.blocked_preemption: 0
+      window.gpu_hours.blocked_insufficient: 40
+      window.gpu_hours.blocked_quota: 0
+      window.gpu_hours.blocked_shape: 0
+      window.gpu_hours.blocked_topology: 0
+      window.gpu_hours.no_demand: 80
+      window.gpu_hours.stall_locality.nvlink: 0
+      window.gpu_hours.stall_locality.nic: 0
+      window.gpu_hours.stall_locality.tier1: 0
+      window.gpu_hours.stall_locality.tier2: 0
+      window.gpu_hours.stall_locality.tier3: 0
+      window.gpu_hours.stall_contention.nvlink: 0
+      window.gpu_hours.stall_contention.nic: 0
+      window.gpu_hours.stall_contention.tier1: 0
+      window.gpu_hours.stall_contention.tier2: 0
+      window.gpu_hours.stall_contention.tier3: 0
+      window.quota_reserved_unused: 0
+      gpus.held: 20
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -139,6 +179,7 @@ runs:
     seed: 1
     digest: "fedcba9876543210"
     end_seconds: 32400
+    window: "auto"
     metrics:
       jobs.submitted: 8
       jobs.finished: 8
@@ -254,6 +295,45 @@ runs:
       verdicts.starvation: 0
       verdicts.never_fits: 1
       utilisation: 0.5625
+      window.utilisation: 0.5625
+      window.idle_gpu_hours: 240
+      window.wasted_gpu_hours: 170
+      window.seconds: 32400
+      window.from_seconds: 0
+      window.to_seconds: 32400
+      window.gpu_hours.capacity: 640
+      window.gpu_hours.useful: 360
+      window.gpu_hours.stall_locality: 40
+      window.gpu_hours.stall_contention: 0
+      window.gpu_hours.starting: 0
+      window.gpu_hours.held: 50
+      window.gpu_hours.lost: 0
+      window.gpu_hours.checkpoint: 0
+      window.gpu_hours.terminating: 0
+      window.gpu_hours.down: 0
+      window.gpu_hours.blocked_reserved: 0
+      window.gpu_hours.blocked_backoff: 90
+      window.gpu_hours.blocked_gate: 0
+      window.gpu_hours.blocked_order: 0
+      window.gpu_hours.blocked_latency: 0
+      window.gpu_hours.blocked_preemption: 0
+      window.gpu_hours.blocked_insufficient: 0
+      window.gpu_hours.blocked_quota: 30
+      window.gpu_hours.blocked_shape: 0
+      window.gpu_hours.blocked_topology: 0
+      window.gpu_hours.no_demand: 70
+      window.gpu_hours.stall_locality.nvlink: 0
+      window.gpu_hours.stall_locality.nic: 0
+      window.gpu_hours.stall_locality.tier1: 0
+      window.gpu_hours.stall_locality.tier2: 0
+      window.gpu_hours.stall_locality.tier3: 0
+      window.gpu_hours.stall_contention.nvlink: 0
+      window.gpu_hours.stall_contention.nic: 0
+      window.gpu_hours.stall_contention.tier1: 0
+      window.gpu_hours.stall_contention.tier2: 0
+      window.gpu_hours.stall_contention.tier3: 0
+      window.quota_reserved_unused: 0
+      gpus.held: 5
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -274,6 +354,7 @@ runs:
     seed: 1
     digest: "0000000000000001"
     end_seconds: 28800
+    window: "auto"
     metrics:
       jobs.submitted: 8
       jobs.finished: 8
@@ -389,4 +470,43 @@ runs:
       verdicts.starvation: 0
       verdicts.never_fits: 0
       utilisation: 0.78125
+      window.utilisation: 0.78125
+      window.idle_gpu_hours: 140
+      window.wasted_gpu_hours: 20
+      window.seconds: 28800
+      window.from_seconds: 0
+      window.to_seconds: 28800
+      window.gpu_hours.capacity: 640
+      window.gpu_hours.useful: 500
+      window.gpu_hours.stall_locality: 0
+      window.gpu_hours.stall_contention: 0
+      window.gpu_hours.starting: 0
+      window.gpu_hours.held: 0
+      window.gpu_hours.lost: 0
+      window.gpu_hours.checkpoint: 0
+      window.gpu_hours.terminating: 0
+      window.gpu_hours.down: 0
+      window.gpu_hours.blocked_reserved: 0
+      window.gpu_hours.blocked_backoff: 0
+      window.gpu_hours.blocked_gate: 0
+      window.gpu_hours.blocked_order: 0
+      window.gpu_hours.blocked_latency: 0
+      window.gpu_hours.blocked_preemption: 0
+      window.gpu_hours.blocked_insufficient: 0
+      window.gpu_hours.blocked_quota: 0
+      window.gpu_hours.blocked_shape: 0
+      window.gpu_hours.blocked_topology: 20
+      window.gpu_hours.no_demand: 120
+      window.gpu_hours.stall_locality.nvlink: 0
+      window.gpu_hours.stall_locality.nic: 0
+      window.gpu_hours.stall_locality.tier1: 0
+      window.gpu_hours.stall_locality.tier2: 0
+      window.gpu_hours.stall_locality.tier3: 0
+      window.gpu_hours.stall_contention.nvlink: 0
+      window.gpu_hours.stall_contention.nic: 0
+      window.gpu_hours.stall_contention.tier1: 0
+      window.gpu_hours.stall_contention.tier2: 0
+      window.gpu_hours.stall_contention.tier3: 0
+      window.quota_reserved_unused: 0
+      gpus.held: 0
     verdicts: []

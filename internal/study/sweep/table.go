@@ -58,7 +58,8 @@ func (s *Sweep) seedAxis() int {
 
 // grid shows some metrics, with one row for the cells that differ only on one axis.
 func (s *Sweep) grid(over int, shown []string) *report.Grid {
-	g := &report.Grid{Title: s.title(over), Verdicts: s.verdicts(), Assumptions: s.Assumptions, Warnings: s.Warnings}
+	shown, notes := s.leadWithWindow(shown)
+	g := &report.Grid{Title: s.title(over), Verdicts: s.verdicts(), Assumptions: s.Assumptions, Warnings: append(notes, s.Warnings...)}
 	for a := range s.Axes {
 		if a != over {
 			g.Header = append(g.Header, s.Axes[a].Name)
@@ -95,11 +96,7 @@ func (s *Sweep) title(over int) string {
 	if over >= 0 {
 		parts = append(parts, "median (least – most) of "+seeds(s.rows(over)))
 	}
-	metrics := make([]report.Values, len(s.Cells))
-	for i := range s.Cells {
-		metrics[i] = s.Cells[i].Metrics
-	}
-	if period := report.Period(metrics...); period != "" {
+	if period := Window(slices.Concat(s.rows(over)...)); period != "" {
 		parts = append(parts, "window: "+period)
 	}
 	return strings.Join(parts, " · ")

@@ -1,0 +1,62 @@
+package sweep
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/report"
+)
+
+// Window names the measurement window of some cells; "" if they were stored without one.
+func Window(cells []*Cell) string {
+	metrics := make([]report.Values, len(cells))
+	for i, c := range cells {
+		metrics[i] = c.Metrics
+	}
+	return report.Period(metrics...)
+}
+
+// inWindow returns the metric that measures the same as a whole-run metric, but in the window.
+func inWindow(name string) (string, bool) {
+	if name == "gpu_hours.idle" {
+		name = "idle_gpu_hours"
+	}
+	_, ok := report.LookupMetric("window." + name)
+	return "window." + name, ok
+}
+
+// ExtensionNote names the period of a whole-run metric, which depends on the other cells. It
+// returns "" for other metrics, and where that period is the window of every cell.
+func (s *Sweep) ExtensionNote(name string) string {
+	windowed, ok := inWindow(name)
+	latest, differs := 0.0, false
+	for i := range s.Cells {
+		c := &s.Cells[i]
+		whole, _ := c.Metrics.Get("gpu_hours.capacity")
+		window, _ := c.Metrics.Get("window.gpu_hours.capacity")
+		from, _ := c.Metrics.Get("window.from_seconds")
+		latest, differs = max(latest, c.EndSeconds), differs || whole != window || from != 0
+	}
+	if !ok || !differs {
+		return ""
+	}
+	period := "0s to " + report.Span(latest) + ", the end of the slowest run"
+	if s.Axis("until") >= 0 {
+		period = "0s to until"
+	}
+	return name + " covers " + period + "; " + windowed + " does not depend on other runs"
+}
+
+// leadWithWindow puts the windowed form of every extended metric first, and notes the periods.
+func (s *Sweep) leadWithWindow(shown []string) (metrics, notes []string) {
+	for _, name := range shown {
+		note := s.ExtensionNote(name)
+		if note == "" {
+			continue
+		}
+		notes = append(notes, note)
+		if windowed, _ := inWindow(name); !slices.Contains(shown, windowed) {
+			metrics = append(metrics, windowed)
+		}
+	}
+	return append(metrics, shown...), notes
+}
