@@ -45,10 +45,16 @@ func (e *Engine) termination(j int32) int64 {
 // releaseDelay is how long an evicted job keeps its quota: a batch Job until the control
 // plane has seen that it is suspended, plain pods until they are gone.
 func (e *Engine) releaseDelay(j int32) int64 {
-	if e.cfg.Jobs[j].PlainPods {
-		return e.grace(j)
+	if !e.cfg.Jobs[j].PlainPods {
+		return e.cfg.Timing.EvictRelease
 	}
-	return e.cfg.Timing.EvictRelease
+	delay := e.cfg.Timing.EvictStop // a pod without containers is gone as soon as it is deleted
+	for i := range e.slots.all {
+		if s := &e.slots.all[i]; s.job == j && s.node >= 0 {
+			delay = max(delay, s.goneAt-e.now)
+		}
+	}
+	return min(delay, e.grace(j))
 }
 
 // releaseLater gives a job's quota back after a delay.

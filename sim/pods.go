@@ -87,6 +87,7 @@ type slot struct {
 	pod     int32 // as which it ran; it may be another's by now
 	preempt bool  // to make room for a more important one
 	node    int32 // -1 once the pod is gone
+	goneAt  int64
 	gpus    devices.Mask
 	milli   int32 // of each
 	request topology.Resources
@@ -179,6 +180,7 @@ func (e *Engine) unstarted(j int32, grace int64) int64 {
 }
 
 func (e *Engine) terminate(s slot, grace int64) {
+	s.goneAt = e.now + grace
 	id := int32(len(e.slots.all))
 	if n := len(e.slots.free); n > 0 {
 		id = e.slots.free[n-1]
@@ -189,7 +191,7 @@ func (e *Engine) terminate(s slot, grace int64) {
 	}
 	e.slots.live++
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Plus(s.request)
-	e.events.push(e.now+grace, evPodGone, id, 0)
+	e.events.push(s.goneAt, evPodGone, id, 0)
 }
 
 // podGone ends a terminating pod, unless its node took it down before.
