@@ -12,9 +12,12 @@ import (
 // freed. With SchedulingEquivalenceHashing its equals go with it, and those that come later
 // join them. Without, every job is tried by itself: who comes later may find what was freed
 // before those aside are woken, and the next of its equals somebody to preempt whom the same
-// cycle admitted. When a cycle changes nothing they are refused alike, and set aside at once:
-// Kueue would take a cycle for each, and some might find what later heads of other queues
-// changed, which is left out. So every class has a twin: one of the two may be parked.
+// cycle admitted. More than fewEquals are set aside at once when a cycle changes nothing.
+// That is an approximation: Kueue would take a cycle for each, and some might find what later
+// heads changed. So every class has a twin: one of the two may be parked.
+
+// fewEquals bounds the cycles spent on one class of inadmissible jobs whenever quota is freed.
+const fewEquals = 8
 
 // twin returns the class beside a class.
 func (k *kueue) twin(q *clusterQueue, class int32) int32 {
@@ -49,7 +52,8 @@ func (k *kueue) noteMoves(v sim.View, entries []*admission.Entry) {
 
 // setAside parks a refused job, and its equals if they go with it.
 func (k *kueue) setAside(q *clusterQueue, j int32, why sim.Reason) {
-	if class := q.waiting.Class(j); k.rules.Hashing || !k.trees[q.tree].moves {
+	class := q.waiting.Class(j)
+	if k.rules.Hashing || !k.trees[q.tree].moves && q.waiting.Size(class) > fewEquals {
 		k.parkEquals(q, class, why)
 		return
 	}
