@@ -37,9 +37,10 @@ type kueue struct {
 	arrived []int32          // jobs queued since the last cycle
 	changes []sim.Signal     // evictions and releases since the last cycle, in order
 	heads   []int32
-	epoch   int64   // grows when anything but what heads remember changes
-	usages  usages  // of LocalQueues
-	repair  *repair // of assignments whose node fails; nil: nothing moves
+	entries []*admission.Entry // of the last cycle
+	epoch   int64              // grows when anything but what heads remember changes
+	usages  usages             // of LocalQueues
+	repair  *repair            // of assignments whose node fails; nil: nothing moves
 	gate    gate
 }
 
@@ -164,7 +165,8 @@ func (k *kueue) Cycle(tx *sim.Tx) bool {
 		return true
 	}
 	k.room.tx = tx
-	k.applyAll(tx, k.kernel.Cycle(k.heads))
+	k.entries = k.kernel.Cycle(k.heads)
+	k.applyAll(tx, k.entries)
 	return true
 }
 

@@ -8,7 +8,7 @@ import "embed"
 //go:embed scenarios/demo.yaml
 var Demo []byte
 
-// Scenarios are the hand-derived scenarios with exact expected numbers, one a line.
+// Scenarios are the model-derived scenarios with exact expected numbers, one a line.
 //
 //go:embed conformance/scenarios.jsonl
 var Scenarios []byte

@@ -18,7 +18,9 @@ func newVerify() *cobra.Command {
 		Use:   "verify --suite NAME",
 		Short: "Compare the simulator with recorded answers",
 		Long: `Compare the simulator with recorded answers of real schedulers, of independent tools and
-of hand-derived scenarios. Exits with 1 if any case is outside its tolerance.
+of model-derived scenarios. Exits with 1 if any case is outside its tolerance or unreadable,
+and with 2 if no case can be read. A case is marked fitted if a constant of the model was
+chosen from its answer, and independent otherwise.
 
 Suites:
 ` + listSuites(),
@@ -99,7 +101,7 @@ func writeVerification(w io.Writer, format string, r *verify.Report) error {
 		if c.Reason != "" {
 			line += ": " + c.Reason
 		}
-		fmt.Fprintln(&b, line)
+		fmt.Fprintf(&b, "%s [%s]\n", line, c.Basis)
 	}
 	for _, m := range r.Mismatches {
 		if m.Want == nil && m.Got == nil {
@@ -107,7 +109,8 @@ func writeVerification(w io.Writer, format string, r *verify.Report) error {
 		}
 		fmt.Fprintf(&b, "\n%s\n  want %v\n  got  %v\n", m.ID, m.Want, m.Got)
 	}
-	fmt.Fprintf(&b, "\n%s: %d cases, %d exact, %d within, %d outside, %d skipped\n", r.Suite, r.Cases, r.Exact, r.Within, r.Outside, r.Skipped)
+	fmt.Fprintf(&b, "\ncompared: %d independent, %d fitted\n", r.Independent, r.Fitted)
+	fmt.Fprintf(&b, "%s: %d cases, %d exact, %d within, %d outside, %d skipped\n", r.Suite, r.Cases, r.Exact, r.Within, r.Outside, r.Skipped)
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -60,10 +60,14 @@ func (o *observer) collect(c collection) {
 func (o *observer) act(a *sim.Action) {
 	switch a.Do {
 	case sim.DoDeactivate:
-		o.jobs[a.Job].byHand = true
+		if jb := &o.jobs[a.Job]; !jb.deactivated {
+			jb.byHand = true
+		}
 		return
 	case sim.DoActivate:
-		o.jobs[a.Job].byHand, o.jobs[a.Job].deactivated = false, false
+		if jb := &o.jobs[a.Job]; jb.byHand { // a job that Kueue deactivated stays out
+			jb.byHand, jb.deactivated = false, false
+		}
 		return
 	}
 	node := a.Node

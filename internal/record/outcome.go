@@ -32,14 +32,21 @@ func (s Slot) MarshalJSON() ([]byte, error) { return json.Marshal([]any{s.Node, 
 
 // Outcome returns what came of the jobs.
 func (r *Record) Outcome() *Outcome {
-	o := &Outcome{Decisions: r.Decisions, End: map[string]State{}, MaxBound: map[string]int32{}, FinalBound: map[string]int32{},
+	o := &Outcome{Decisions: slices.Clone(r.Decisions), End: map[string]State{}, MaxBound: map[string]int32{}, FinalBound: map[string]int32{},
 		Requeues: map[string][]*int32{}, Topology: map[string][][][]Slot{}, Counts: map[string][][]int32{},
 		Nodes: map[string][]Slot{}, Ranked: map[string][][2]string{}, Created: map[string]int32{}, Attempts: map[string]int32{}}
-	var admissions, completions, evictions marks
+	var admissions, replacements, completions, evictions marks
 	for i := range r.Jobs {
 		j := &r.Jobs[i]
 		for _, a := range j.Admissions {
 			admissions = append(admissions, mark{a.At, j.Name})
+		}
+		for _, a := range j.Replacements {
+			replacements = append(replacements, mark{a.At, j.Name})
+		}
+		written := slices.Concat(j.Admissions, j.Replacements)
+		slices.SortStableFunc(written, func(a, b Admission) int { return cmp.Compare(a.At, b.At) })
+		for _, a := range written {
 			o.Counts[j.Name] = append(o.Counts[j.Name], a.Counts)
 		}
 		for _, e := range j.Evictions {
@@ -51,6 +58,14 @@ func (r *Record) Outcome() *Outcome {
 		o.add(j)
 	}
 	o.Admissions, o.Completions, o.Evictions = admissions.inOrder(), completions.inOrder(), evictions.inOrder()
+	// Kueue replaces a node in a second pass of its scheduler, which counts as a decision.
+	for i, name := range replacements.inOrder() {
+		earlier := 0
+		for earlier < len(admissions) && admissions[earlier].at <= replacements[i].at {
+			earlier++
+		}
+		o.Decisions = slices.Insert(o.Decisions, min(earlier+i, len(o.Decisions)), name)
+	}
 	return o
 }
 
@@ -109,7 +124,7 @@ type mark struct {
 
 type marks []mark
 
-// inOrder returns what there was, by time.
+// inOrder sorts the marks by time and returns what there was.
 func (m marks) inOrder() []string {
 	list := []string{}
 	slices.SortStableFunc(m, func(a, b mark) int { return cmp.Compare(a.at, b.at) })

@@ -21,6 +21,7 @@ type Job struct {
 	WorkloadCreated int64 // Never without a queue
 	Admissions      []Admission
 	Assignments     []Assignment // each topology assignment, those that replace nodes of it too
+	Replacements    []Admission  // Kueue replaced a failed node of the assignment; known of runs only
 	Cleared         []int64      // the admission was taken back: its quota is free
 	Unsuspended     []int64
 	Suspended       []int64

@@ -264,6 +264,8 @@ func (o *observer) assign(s sim.Sight) {
 	if n == 0 || jb.Assignments[n-1].At != s.Time {
 		if !jb.admitted {
 			clear(jb.assigned)
+		} else if last := len(jb.Admissions) - 1; last >= 0 {
+			jb.Replacements = append(jb.Replacements, Admission{s.Time, jb.Admissions[last].Counts})
 		}
 		jb.Assignments = append(jb.Assignments, Assignment{At: s.Time})
 		n++

@@ -9,7 +9,7 @@ import (
 
 const msec = int64(time.Millisecond)
 
-// sample is what a cluster does with the scenario of testdata/watch, made by hand after what
+// sample is what a cluster does with the scenario of testdata/watch, model-derived from what
 // recorded ones do: a step takes some milliseconds more or less than in the simulator, and the
 // timeouts fall on whole seconds of the clock.
 func sample() *Record {

@@ -21,6 +21,7 @@ func (j Job) since(base int64) Job {
 		*list = shifted(*list, func(at *int64) { *at -= base })
 	}
 	j.Admissions = shifted(j.Admissions, func(a *Admission) { a.At -= base })
+	j.Replacements = shifted(j.Replacements, func(a *Admission) { a.At -= base })
 	j.Assignments = shifted(j.Assignments, func(a *Assignment) { a.At -= base })
 	j.Evictions = shifted(j.Evictions, func(e *Eviction) { e.At -= base })
 	j.Created = shifted(j.Created, func(e *PodEvent) { e.At -= base })

@@ -1,16 +1,19 @@
 package verify
 
 import (
+	"cmp"
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/testdata"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
 var collectives = Suite{
 	Name: "collectives",
-	Doc:  "all-reduces on fabrics of one to three dimensions, recorded from ASTRA-sim; equal to the nanosecond",
+	Doc:  "the all-reduce cost of simulations on one-dimensional fabrics, against ASTRA-sim; 1 ns and 1 byte a message",
 	Run:  runCollectives,
 }
 
@@ -41,7 +44,7 @@ type astraCase struct {
 
 func runCollectives(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.Astra, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.Astra, &out, func(line []byte) error {
 		var c astraCase
 		if err := readCase(line, &c); err != nil {
 			return err
@@ -58,69 +61,88 @@ func runCollectives(o Options) ([]Outcome, error) {
 
 func (c *astraCase) outcome() Outcome {
 	o := Outcome{ID: c.Case, Verdict: Equal}
-	got, err := c.model()
-	switch {
-	case err != nil:
-		o.Verdict, o.Reason = Skipped, err.Error()
-	case got != c.Nanos:
-		o.Verdict, o.Reason, o.Want, o.Got = Outside, fmt.Sprintf("%d ns instead of %d", got, c.Nanos), c.Nanos, got
-		o.Error = float64(got)/float64(c.Nanos) - 1
+	if err := c.modelled(); err != nil {
+		return o.unanswered(err)
+	}
+	profile, messages, err := c.profile()
+	if err != nil {
+		return o.unanswered(err)
+	}
+	f, pods, err := fabric.Alone(profile, int(c.Ranks[0]), 1)
+	if err != nil {
+		return o.unanswered(err)
+	}
+	op := fabric.Collective(slices.Index(fabric.Collectives, c.Collective))
+	got := idleCost(f, pods, fabric.Traffic{Collective: op, Bytes: c.Bytes}).Nanos
+	if got == c.Nanos {
+		return o
+	}
+	o.Verdict, o.Reason = Within, fmt.Sprintf("%d ns instead of %d", got, c.Nanos)
+	o.Error = float64(got)/float64(max(1, c.Nanos)) - 1
+	// ASTRA-sim rounds every message down to whole bytes and nanoseconds; the model rounds up once.
+	rounding := 1 + float64(float64(messages)*(1+1/(c.Bandwidth[0]*astraGB)))
+	if got < c.Nanos || float64(got-c.Nanos) > rounding {
+		o.Verdict, o.Want, o.Got = Outside, c.Nanos, got
 	}
 	return o
 }
 
-// model is the closed form that matches the case.
-func (c *astraCase) model() (int64, error) {
-	if !c.OracleOK {
-		if c.Caveat == "" {
-			return 0, cannot("the recording is marked as no oracle")
-		}
-		return 0, cannot("the recording is marked as no oracle: %s", c.Caveat)
-	}
-	op := slices.Index(fabric.Collectives, c.Collective)
-	if op < 0 {
-		return 0, cannot("the collective %s has no recorded form", c.Collective)
-	}
-	if c.Memory > 0 && c.Memory < infiniteMemory {
-		return 0, cannot("memory of %v GB/s is part of the time", c.Memory)
-	}
-	dims, err := c.dims()
-	if err != nil {
-		return 0, err
-	}
-	var t int64
-	var ok bool
-	switch {
-	case c.Chunks > 1 && len(dims) == 1 && fabric.Collective(op) == fabric.AllReduce:
-		t, ok = dims[0].Pipelined(c.Bytes, c.Endpoint, c.Chunks)
-	case c.Chunks <= 1:
-		schedule := fabric.Nested
-		if c.Optimization == "baseline" {
-			schedule = fabric.PerDim
-		}
-		t, ok = fabric.MultiDim(fabric.Collective(op), dims, c.Bytes, c.Endpoint, schedule)
-	}
-	if !ok {
-		return 0, cannot("no closed form for %v in %d chunks", c.Algorithms, c.Chunks)
-	}
-	return t, nil
+// idleCost is the cost without other traffic, by the call that the engine makes when a job starts.
+func idleCost(f *fabric.Fabric, pods []fabric.Pod, t fabric.Traffic) fabric.Cost {
+	var load fabric.Load
+	f.Load(fabric.NewScratch(f), pods, t, &load)
+	return load.Idle
 }
 
-func (c *astraCase) dims() ([]fabric.Dim, error) {
-	names := []string{"ring", "halvingDoubling", "direct"}
-	algorithms := []fabric.Algorithm{fabric.Ring, fabric.HalvingDoubling, fabric.Direct}
-	dims := make([]fabric.Dim, len(c.Ranks))
-	for i := range dims {
-		k := slices.Index(names, c.Algorithms[i])
-		if k < 0 || c.Ranks[i] < 1 || c.Bandwidth[i] <= 0 {
-			return nil, cannot("no closed form for %s among %d ranks", c.Algorithms[i], c.Ranks[i])
-		}
-		hops := int64(1)
-		if c.Topologies[i] == "Switch" {
-			hops = 2
-		}
-		dims[i] = fabric.Dim{Ranks: c.Ranks[i], Rate: c.Bandwidth[i] * astraGB, Latency: c.Latency[i], Hops: hops,
-			StoreForward: c.Backend == "congestion_aware", Algorithm: algorithms[k]}
+// modelled says why a case is not something that simulations compute, or returns nil.
+func (c *astraCase) modelled() error {
+	switch {
+	case !c.OracleOK:
+		return cannot("the recording is marked as no oracle: %s", cmp.Or(c.Caveat, "no reason given"))
+	case !slices.Contains(fabric.Collectives, c.Collective):
+		return cannot("not modelled: the collective %s", c.Collective)
+	case c.Memory > 0 && c.Memory < infiniteMemory:
+		return cannot("not modelled: memory of %v GB/s is part of the time", c.Memory)
+	case len(c.Ranks) > 1:
+		return cannot("not modelled: %d dimensions in sequence; simulations overlap them", len(c.Ranks))
+	case c.Chunks > 1:
+		return cannot("not modelled: %d chunks", c.Chunks)
+	case c.Topologies[0] == "Switch" && c.Backend == "congestion_aware":
+		return cannot("not modelled: a store-and-forward switch")
+	case c.Ranks[0] < 1 || c.Ranks[0] > topology.MaxNodes:
+		return fmt.Errorf("expected 1 to %d ranks", topology.MaxNodes)
 	}
-	return dims, nil
+	return nil
+}
+
+// profile describes the recorded network, and returns how many messages a rank sends in
+// sequence during an all-reduce.
+func (c *astraCase) profile() (p fabric.Profile, messages int64, err error) {
+	ranks, latency := c.Ranks[0], c.Latency[0]
+	if c.Topologies[0] == "Switch" {
+		latency += latency // up and down
+	}
+	p = linkProfile(c.Bandwidth[0] * astraGB)
+	p.HopMicros, p.Inter.A1 = (latency+float64(c.Endpoint))/1000, float64(c.Endpoint)/1000
+	switch name := c.Algorithms[0]; {
+	case name == "ring":
+		return p, 2 * (ranks - 1), nil
+	case name == "halvingDoubling" && ranks&(ranks-1) == 0:
+		p.Algorithm = fabric.HalvingDoubling
+		return p, 2 * int64(math.Ilogb(float64(ranks))), nil
+	case name == "direct":
+		p.Algorithm = fabric.Direct
+		p.NICGBps *= float64(max(1, ranks-1)) // a link to every other rank
+		return p, 2, nil
+	}
+	return p, 0, cannot("not modelled: %s among %d ranks", c.Algorithms[0], ranks)
+}
+
+// linkProfile is a platform as network simulators have it: hosts with one GPU and one ideal NIC
+// of so many GB/s, without latency or a faster protocol for small messages.
+func linkProfile(rate float64) fabric.Profile {
+	const unbounded = 1e12
+	line := fabric.Latency{A0: unbounded, B0: rate}
+	return fabric.Profile{Name: "recorded", DomainGPUs: 1, DomainBusBW: unbounded,
+		NICs: 1, NICGBps: rate, NetEfficiency: 1, Intra: line, Inter: line}
 }

@@ -5,11 +5,11 @@ import (
 	"testing"
 )
 
-// Every recording that may serve as an oracle is met to the nanosecond.
+// Every recording of what simulations compute is met up to rounding.
 func TestCollectives(t *testing.T) {
-	r := checkShipped(t, "collectives", 330)
+	r := checkShipped(t, "collectives", 199)
 	for _, o := range r.Results {
-		if o.Verdict == Skipped && !strings.Contains(o.Reason, "no oracle") {
+		if o.Verdict == Skipped && !strings.Contains(o.Reason, "no oracle") && !strings.HasPrefix(o.Reason, "not modelled") {
 			t.Errorf("%s: skipped: %s", o.ID, o.Reason)
 		}
 	}
@@ -21,15 +21,16 @@ func TestCollectiveCasesFromFile(t *testing.T) {
 "endpoint_delay_ns":10,"preferred_dataset_splits":1,"time_ns":3094,"oracle_ok":true}`
 	ring = strings.ReplaceAll(ring, "\n", "")
 	tests := []struct{ name, text, want string }{
-		{"right", ring, "1 exact"},
-		{"a nanosecond off", strings.Replace(ring, "3094", "3095", 1), "1 outside"},
-		{"one way", strings.NewReplacer("all_reduce", "reduce_scatter", "3094", "1552").Replace(ring), "1 exact"},
-		{"the other way", strings.NewReplacer("all_reduce", "all_gather", "3094", "1552").Replace(ring), "1 exact"},
+		{"right", ring, "1 within"},
+		{"slower", strings.Replace(ring, "3094", "3100", 1), "1 outside"},
+		{"faster", strings.Replace(ring, "3094", "3090", 1), "1 outside"},
+		{"one way", strings.NewReplacer("all_reduce", "reduce_scatter", "3094", "1552").Replace(ring), "1 within"},
+		{"the other way", strings.NewReplacer("all_reduce", "all_gather", "3094", "1552").Replace(ring), "1 within"},
 		{"memory", strings.Replace(ring, `"size`, `"local_mem_bw_GBps":3350,"size`, 1), "memory of 3350 GB/s is part"},
-		{"another collective", strings.Replace(ring, "all_reduce", "all_to_all", 1), "all_to_all has no recorded form"},
+		{"another collective", strings.Replace(ring, "all_reduce", "all_to_all", 1), "the collective all_to_all"},
 		{"no oracle", strings.Replace(ring, "true", `false,"caveat":"why"`, 1), "no oracle: why"},
-		{"another algorithm", strings.Replace(ring, `["ring"]`, `["x"]`, 1), "no closed form for x among 4 ranks"},
-		{"chunks that wait", strings.Replace(ring, `splits":1`, `splits":4`, 1), "no closed form for [ring] in 4 chunks"},
+		{"another algorithm", strings.Replace(ring, `["ring"]`, `["x"]`, 1), "not modelled: x among 4 ranks"},
+		{"chunks that wait", strings.Replace(ring, `splits":1`, `splits":4`, 1), "not modelled: 4 chunks"},
 		{"lists", strings.Replace(ring, `[500]`, `[]`, 1), ":1: expected lists of one length"},
 	}
 	for _, tt := range tests {

@@ -31,6 +31,7 @@ type effect struct {
 	Low       float64 `json:"low"`
 	High      float64 `json:"high"`
 	Claim     string  `json:"claim"`
+	Fitted    bool    `json:"fitted"` // a figure of the scenario was chosen to give the effect
 	Source    string  `json:"source"`
 }
 
@@ -47,16 +48,16 @@ type shown struct {
 }
 
 func runEffects(o Options) ([]Outcome, error) {
-	rows, err := showEffects(o)
-	out := make([]Outcome, len(rows))
+	var out []Outcome
+	rows, err := showEffects(o, &out)
 	for i := range rows {
-		out[i] = rows[i].outcome()
+		out = append(out, rows[i].outcome())
 	}
 	return out, err
 }
 
 // showEffects plays every effect. Scenarios stand beside the file of cases.
-func showEffects(o Options) ([]shown, error) {
+func showEffects(o Options, unreadable *[]Outcome) ([]shown, error) {
 	files, shipped := fs.FS(testdata.Effects), mustRead("effects/effects.jsonl")
 	folder := "effects"
 	if o.Cases != "" {
@@ -64,7 +65,7 @@ func showEffects(o Options) ([]shown, error) {
 	}
 	p := player{files: files, folder: folder, runs: map[jobRef]*sim.Result{}}
 	var rows []shown
-	err := eachLine(o.Cases, shipped, func(line []byte) error {
+	err := eachCase(o.Cases, shipped, unreadable, func(line []byte) error {
 		row := shown{}
 		if err := readCase(line, &row.effect); err != nil {
 			return err
@@ -156,7 +157,7 @@ func (p *player) nanos(ref jobRef, measure string) (float64, error) {
 }
 
 func (s *shown) outcome() Outcome {
-	o := Outcome{ID: s.ID, Verdict: Within, Error: s.model/s.Published - 1,
+	o := Outcome{ID: s.ID, Verdict: Within, Basis: basisOf(s.Fitted), Error: s.model/s.Published - 1,
 		Reason: fmt.Sprintf("%.2f, published %.2f, claimed %s", s.model, s.Published, s.Claim)}
 	if !(s.model >= s.Low && s.model <= s.High) {
 		o.Verdict, o.Want, o.Got = Outside, s.Published, s.model
@@ -166,19 +167,20 @@ func (s *shown) outcome() Outcome {
 
 // EffectsTable writes what the suite effects compares as Markdown.
 func EffectsTable(o Options) (string, error) {
-	rows, err := showEffects(o)
+	rows, err := showEffects(o, nil)
 	if err != nil {
 		return "", err
 	}
 	var b strings.Builder
-	b.WriteString("| published effect | published | model | claimed | scenario |\n|---|---|---|---|---|\n")
+	b.WriteString("| published effect | published | model | claimed | basis | scenario |\n|---|---|---|---|---|---|\n")
 	for i := range rows {
 		s := &rows[i]
 		file := s.Job.Scenario
 		if s.Over.Scenario != file {
 			file += ", " + s.Over.Scenario
 		}
-		fmt.Fprintf(&b, "| %s | %.2f | %.2f | %s | %s |\n", s.What, s.Published, s.model, s.Claim, file)
+		fmt.Fprintf(&b, "| %s | %.2f | %.2f | %s | %s | %s |\n", s.What, s.Published, s.model, s.Claim,
+			basisOf(s.Fitted), file)
 	}
 	return b.String(), nil
 }

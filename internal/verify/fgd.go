@@ -33,18 +33,21 @@ type fgdCase struct {
 }
 
 // fgdCases reads a file of published runs, or those shipped.
-func fgdCases(file string) (cases []fgdCase, err error) {
-	err = eachLine(file, testdata.FGD, func(line []byte) error {
+func fgdCases(file string, unreadable *[]Outcome) (cases []fgdCase, err error) {
+	err = eachCase(file, testdata.FGD, unreadable, func(line []byte) error {
 		var c fgdCase
 		err := readCase(line, &c)
-		cases = append(cases, c)
+		if err == nil {
+			cases = append(cases, c)
+		}
 		return err
 	})
 	return cases, err
 }
 
 func runFGD(o Options) ([]Outcome, error) {
-	cases, err := fgdCases(o.Cases)
+	var unreadable []Outcome
+	cases, err := fgdCases(o.Cases, &unreadable)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +60,7 @@ func runFGD(o Options) ([]Outcome, error) {
 	outcomes := make([]Outcome, len(cases))
 	fragmentation.Parallel(len(cases), func(i int) { outcomes[i] = s.check(&cases[i]) })
 	s.checkMeans(cases, outcomes)
-	return outcomes, nil
+	return append(unreadable, outcomes...), nil
 }
 
 // study holds the workloads of a folder, and why one is skipped.

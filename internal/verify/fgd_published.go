@@ -11,7 +11,7 @@ import (
 // seeds. A workload under a policy for which a seed is not known, or that was published
 // with another load, has a curve without points.
 func PublishedFGD(s *fragmentation.Study) ([]fragmentation.Curve, error) {
-	cases, err := fgdCases("")
+	cases, err := fgdCases("", nil)
 	if err != nil {
 		return nil, err
 	}

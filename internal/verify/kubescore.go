@@ -64,7 +64,7 @@ var kubeProfiles = map[string]func() *stage.Profile{
 
 func runKubeScore(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.KubeScore, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.KubeScore, &out, func(line []byte) error {
 		outcome, err := checkKubeScore(line)
 		out = append(out, outcome)
 		return err
@@ -91,7 +91,7 @@ func checkKubeScore(line []byte) (Outcome, error) {
 	got, want := scheduleKube(&c, profile()), c.Expected
 	difference := kubeDifference(&want, &got)
 	if difference == "" {
-		return Outcome{ID: c.ID, Verdict: Equal}, nil
+		return c.checkBinder()
 	}
 	return Outcome{ID: c.ID, Verdict: Outside, Reason: difference, Want: want, Got: got}, nil
 }
@@ -125,7 +125,8 @@ func asJSON(v any) string {
 	return string(b)
 }
 
-// scheduleKube does what one scheduling cycle does, without choosing among the best.
+// scheduleKube calls the plugins one by one, for the reasons and the scores per plugin, which
+// the Binder does not keep.
 func scheduleKube(c *kubeCase, p *stage.Profile) kubeAnswer {
 	answer := kubeAnswer{Feasible: []string{}}
 	demand := stage.NewDemand(c.Pod.resources(1))

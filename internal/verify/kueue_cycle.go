@@ -2,13 +2,12 @@ package verify
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
-	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
 
@@ -37,7 +36,7 @@ const (
 
 func runKueueCycle(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.KueueCycle, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.KueueCycle, &out, func(line []byte) error {
 		var c cycleCase
 		if err := readCase(line, &c); err != nil {
 			return err
@@ -52,77 +51,46 @@ func runKueueCycle(o Options) ([]Outcome, error) {
 }
 
 func (c *cycleCase) outcome() Outcome {
-	w, err := c.build(c.Pending)
+	r, err := c.run()
 	if err != nil {
-		return Outcome{ID: c.ID, Verdict: Skipped, Reason: err.Error()}
+		return Outcome{ID: c.ID}.unanswered(err)
 	}
-	r := &cycleRun{kueueWorld: w, case_: c, texts: make([]string, len(w.Work)), stops: map[int32]int{}, causes: map[int32]admission.Cause{}}
-	r.fillQueues()
-	end := "limit"
-	for n := 1; n <= mostCycles; n++ {
-		row := r.cycle(n)
-		if n > len(c.Cycles) {
-			return Outcome{ID: c.ID, Verdict: Outside, Reason: "it goes on", Want: map[string]any{"end": c.End}, Got: row}
-		}
-		if o := compareFields(c.ID, r.normal(c.Cycles[n-1]), r.normal(row)); o.Verdict == Outside {
-			o.Reason = fmt.Sprintf("cycle %d %s", n, o.Reason)
+	for i, row := range r.rows[:min(len(r.rows), len(c.Cycles))] {
+		if o := compareFields(c.ID, r.normal(c.Cycles[i]), r.normal(row)); o.Verdict == Outside {
+			o.Reason = fmt.Sprintf("cycle %d %s", i+1, o.Reason)
 			return o
 		}
-		if end = r.ended(); end != "" {
-			break
-		}
-		end = "limit"
 	}
-	got := map[string]any{"end": end, "cycles": r.n}
+	got := map[string]any{"end": r.end, "cycles": len(r.rows)}
 	return compareFields(c.ID, map[string]any{"end": c.End, "cycles": len(c.Cycles)}, got)
 }
 
-// cycleRun plays a sequence: the scheduler's cycles, and between them what the controllers
-// do.
-type cycleRun struct {
-	*kueueWorld
-	case_    *cycleCase
-	n        int
-	waiting  []admission.Queue
-	texts    []string      // the status text each workload was last given
-	stops    map[int32]int // victims on their way out, and the cycle after which they are gone
-	causes   map[int32]admission.Cause
-	quiet    int
-	changed  bool
-	previous string
-}
-
-func (r *cycleRun) fillQueues() {
-	arena := order.NewArena(len(r.Work))
-	for i := range r.case_.Queues {
-		r.waiting = append(r.waiting, admission.NewQueue(arena, r.tree.Queue(int32(i)).Strategy))
-	}
-	for _, given := range r.case_.Pending {
-		j := r.index[given.Name]
-		r.Push(&r.waiting[r.Work[j].Queue], j)
-	}
-	for _, given := range r.case_.Admitted {
-		if given.Evicted {
-			r.stops[r.index[given.Name]] = r.case_.StopCycles
-			r.causes[r.index[given.Name]] = admission.InClusterQueue
-		}
-	}
-}
-
-// cycle plays one and returns it as it is recorded.
-func (r *cycleRun) cycle(n int) map[string]any {
-	r.n, r.changed = n, false
-	var heads []int32
-	for q := range r.waiting {
-		if j := r.waiting[q].Head(); j != order.None {
-			heads = append(heads, j)
-		}
-	}
-	entries := r.Cycle(heads)
+// cycle lets the Admitter make one cycle and writes it down as the recordings do.
+func (r *cycleRun) cycle(tx *sim.Tx) map[string]any {
+	n := len(r.rows) + 1
+	entries, unchanged := r.admitter.CycleAll(tx)
 	row := map[string]any{"n": n, "order": r.orderOf(entries), "entries": r.entries(entries, n)}
-	row["admitted"], row["preempted"] = r.apply(entries, n)
-	row["stopped"] = r.stop(n)
-	row["after"] = r.after()
+	var admitted, preempted []any
+	for _, e := range entries {
+		before, name := len(admitted)+len(preempted), r.workloads[e.Workload].Name
+		if tx.State(e.Workload) == sim.Admitted {
+			admitted = append(admitted, name)
+		} else {
+			r.tell(e)
+		}
+		for _, t := range e.Targets {
+			_, known := r.causes[t.Workload]
+			if !known && e.Status != admission.Skipped && tx.State(t.Workload) == sim.Backoff {
+				r.causes[t.Workload] = t.Cause
+				preempted = append(preempted, r.targets([]admission.Target{t})...)
+			}
+		}
+		if len(admitted)+len(preempted) > before && slices.Contains(unchanged, tx.Queue(e.Workload)) {
+			row["decided in a cycle that simulations leave out"] = name
+		}
+	}
+	r.changed = len(admitted)+len(preempted) > 0
+	row["admitted"], row["preempted"] = admitted, byName(preempted)
 	return row
 }
 
@@ -139,7 +107,7 @@ func (r *cycleRun) orderOf(entries []*admission.Entry) map[string]any {
 
 // entries writes the entries down in the order of their queues.
 func (r *cycleRun) entries(entries []*admission.Entry, n int) []any {
-	out := make([]any, len(r.waiting))
+	out := make([]any, r.tree.Len())
 	for _, e := range entries {
 		given := &r.workloads[e.Workload]
 		row := map[string]any{"workload": given.Name, "cluster_queue": given.Queue, "mode": e.Mode.String(),
@@ -196,7 +164,9 @@ func (r *cycleRun) messageOf(e *admission.Entry) string {
 	if e.Status == admission.Skipped {
 		return e.Skipped
 	}
-	message := e.Message(r.names(e.Workload))
+	names := r.names(e.Workload)
+	names.Amount = func(res int, n int64) string { return quantity(res, n/engineUnit(res)) }
+	message := e.Message(names)
 	if e.Requeue == admission.PendingPreemption {
 		message += admission.Pending(len(e.Targets))
 	}
@@ -216,36 +186,6 @@ func (r *cycleRun) recordedMessages(n int, name string) any {
 	return nil
 }
 
-// apply does what the controllers do after a cycle: admitted workloads hold quota, victims
-// are on their way out, the others are back in their queues.
-func (r *cycleRun) apply(entries []*admission.Entry, n int) (admitted, preempted []any) {
-	for _, e := range entries {
-		q := &r.waiting[r.Work[e.Workload].Queue]
-		if e.Status == admission.Assumed {
-			q.Remove(e.Workload)
-			r.tree.UseAll(r.Work[e.Workload].Queue, e.Usage)
-			r.Hold(e.Workload, r.case_.Epoch+int64(n), e.Usage)
-			admitted = append(admitted, r.workloads[e.Workload].Name)
-			continue
-		}
-		r.Return(q, e)
-		r.tell(e)
-		if e.Requeue != admission.PendingPreemption {
-			continue
-		}
-		for _, t := range e.Targets {
-			if _, leaving := r.stops[t.Workload]; !leaving {
-				r.stops[t.Workload] = n + r.case_.StopCycles - 1
-				r.causes[t.Workload] = t.Cause
-				preempted = append(preempted, r.targets([]admission.Target{t})...)
-				r.Evict(t.Workload)
-			}
-		}
-	}
-	r.changed = len(admitted)+len(preempted) > 0
-	return admitted, byName(preempted)
-}
-
 // tell updates a waiting workload's status. Where that is noticed, the queue holds a fresh
 // object then, which remembers nothing.
 func (r *cycleRun) tell(e *admission.Entry) {
@@ -256,50 +196,31 @@ func (r *cycleRun) tell(e *admission.Entry) {
 	r.texts[e.Workload] = message
 }
 
-// stop ends the victims whose time has come: they are back in their queues, and everybody
-// in their tree is looked at again.
-func (r *cycleRun) stop(n int) []any {
-	var out []any
-	for _, j := range slices.Sorted(maps.Keys(r.stops)) {
-		if r.stops[j] > n {
-			continue
+// stopped lists the victims that have returned to their queues since the last cycle.
+func (r *cycleRun) stopped(v sim.View) (names []any) {
+	for _, j := range r.nameOrder {
+		if _, victim := r.causes[j]; victim && v.State(j) == sim.Queued {
+			delete(r.causes, j)
+			r.texts[j], r.changed = "", true
+			names = append(names, r.workloads[j].Name)
 		}
-		delete(r.stops, j)
-		delete(r.causes, j)
-		q := r.Work[j].Queue
-		r.tree.FreeAll(q, r.Holding(j))
-		r.Drop(j)
-		r.texts[j] = ""
-		r.Push(&r.waiting[q], j)
-		r.wake(r.tree.Root(q))
-		out = append(out, r.workloads[j].Name)
-		r.changed = true
 	}
-	return out
+	return names
 }
 
-func (r *cycleRun) wake(root int32) {
-	for q := range r.waiting {
-		if r.tree.Root(int32(q)) == root {
-			r.Wake(&r.waiting[q])
-		}
+// after writes down who waits and who holds quota, and whether no queue has a head.
+func (r *cycleRun) after(v sim.View) (queues []any, empty bool) {
+	empty = true
+	for q := range int32(r.tree.Len()) {
+		holding := slices.DeleteFunc(slices.Clone(r.nameOrder), func(j int32) bool {
+			return v.Queue(j) != q || !r.Holds(j)
+		})
+		active, inadmissible := r.admitter.Waiting(v, q)
+		empty = empty && len(active) == 0
+		queues = append(queues, map[string]any{"cluster_queue": r.tree.Name(q), "heap": r.namesOf(active),
+			"inadmissible": r.namesOf(inadmissible), "holding": r.namesOf(holding)})
 	}
-}
-
-// after writes down who waits and who holds quota.
-func (r *cycleRun) after() []any {
-	holding := make([][]any, len(r.waiting))
-	for j := range r.Work {
-		if r.Holds(int32(j)) {
-			holding[r.Work[j].Queue] = append(holding[r.Work[j].Queue], r.workloads[j].Name)
-		}
-	}
-	out := []any{}
-	for q := range r.waiting {
-		out = append(out, map[string]any{"cluster_queue": r.tree.Name(int32(q)), "heap": r.namesOf(r.waiting[q].Active()),
-			"inadmissible": r.namesOf(r.waiting[q].Aside()), "holding": append([]any{}, holding[q]...)})
-	}
-	return out
+	return queues, empty
 }
 
 func (r *cycleRun) namesOf(list []int32) []any {
@@ -311,20 +232,21 @@ func (r *cycleRun) namesOf(list []int32) []any {
 }
 
 // ended says how a sequence ends after the present cycle, or "".
-func (r *cycleRun) ended() string {
-	state, _ := json.Marshal(r.after())
-	if r.changed || string(state) != r.previous {
+func (r *cycleRun) ended(queues []any, empty bool) string {
+	state := asJSON(queues)
+	if r.changed || state != r.previous {
 		r.quiet = 0
 	} else {
 		r.quiet++
 	}
-	r.previous = string(state)
-	empty := !slices.ContainsFunc(r.waiting, func(q admission.Queue) bool { return q.Head() != order.None })
+	r.previous = state
 	switch {
-	case empty && len(r.stops) == 0:
+	case empty && len(r.causes) == 0:
 		return "empty"
 	case r.quiet == quietCycles:
 		return "quiet"
+	case len(r.rows) == mostCycles:
+		return "limit"
 	}
 	return ""
 }

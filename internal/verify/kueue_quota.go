@@ -25,7 +25,7 @@ type quotaCase struct {
 
 func runKueueQuota(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.KueueQuota, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.KueueQuota, &out, func(line []byte) error {
 		var c quotaCase
 		if err := readCase(line, &c); err != nil {
 			return err
@@ -42,7 +42,7 @@ func runKueueQuota(o Options) ([]Outcome, error) {
 func (c *quotaCase) outcome() Outcome {
 	w, err := c.build([]kueueWorkload{c.Incoming})
 	if err != nil {
-		return Outcome{ID: c.ID, Verdict: Skipped, Reason: err.Error()}
+		return Outcome{ID: c.ID}.unanswered(err)
 	}
 	got := map[string]any{
 		"shares":       w.shares(c.Expected["shares"]),

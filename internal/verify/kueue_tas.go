@@ -102,7 +102,7 @@ type tasDomain struct {
 
 func runKueueTAS(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.KueueTAS, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.KueueTAS, &out, func(line []byte) error {
 		var c tasCase
 		if err := readCase(line, &c); err != nil {
 			return err
@@ -119,8 +119,12 @@ func runKueueTAS(o Options) ([]Outcome, error) {
 		if err != nil {
 			return err
 		}
-		out = append(out, compareTAS(c.ID, &c.Expected, got))
-		return nil
+		outcome := compareTAS(c.ID, &c.Expected, got)
+		if outcome.Verdict == Equal && c.Assigned == nil {
+			outcome, err = w.checkAdmitter(&c.tasCluster, c.Requests, &c.Expected)
+		}
+		out = append(out, outcome)
+		return err
 	})
 	return out, err
 }
@@ -165,6 +169,9 @@ type tasWorld struct {
 }
 
 func newTASWorld(c *tasCluster) (*tasWorld, error) {
+	if len(c.Levels) == 0 {
+		return nil, fmt.Errorf("expected at least one level")
+	}
 	levels, hosts := c.Levels, c.Levels[len(c.Levels)-1] == hostLabel
 	if !hosts {
 		levels = append(slices.Clone(levels), hostLabel)

@@ -17,6 +17,14 @@ var tasOperators = map[string]topology.Operator{"In": topology.In, "NotIn": topo
 
 // filterOf judges every node for a PodSet.
 func (w *tasWorld) filterOf(r *tasRequest) (*stage.Verdicts, error) {
+	f, err := r.filter()
+	if err != nil {
+		return nil, err
+	}
+	return f.Apply(w.cluster), nil
+}
+
+func (r *tasRequest) filter() (*stage.Filter, error) {
 	f := stage.Filter{Tolerations: r.Tolerations}
 	for _, key := range slices.Sorted(maps.Keys(r.Selector)) {
 		f.Selector = append(f.Selector, stage.Requirement{Key: key, Operator: stage.In, Values: []string{r.Selector[key]}})
@@ -32,7 +40,7 @@ func (w *tasWorld) filterOf(r *tasRequest) (*stage.Verdicts, error) {
 		}
 		f.Affinity.Required = append(f.Affinity.Required, term)
 	}
-	return f.Apply(w.cluster), nil
+	return &f, nil
 }
 
 // repair answers for the replacement of a failed node in the assignment of the only PodSet.

@@ -27,7 +27,7 @@ type tasStep struct {
 
 func runKueueTASSequences(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.KueueTASSequences, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.KueueTASSequences, &out, func(line []byte) error {
 		var c tasSequence
 		if err := readCase(line, &c); err != nil {
 			return err
@@ -62,9 +62,15 @@ func (w *tasWorld) play(c *tasSequence) (Outcome, error) {
 			if err != nil {
 				return result, err
 			}
-			if o := compareTAS(fmt.Sprintf("step %d", i), &step.Expected, got); o.Verdict == Outside {
+			o := compareTAS(c.ID, &step.Expected, got)
+			if o.Verdict == Equal {
+				if o, err = w.checkAdmitter(&c.tasCluster, step.Requests, &step.Expected); err != nil {
+					return result, err
+				}
+			}
+			if o.Verdict == Outside {
 				result.Verdict, result.Want, result.Got = Outside, o.Want, o.Got
-				result.Reason = o.ID + " (" + step.Job + "): " + o.Reason
+				result.Reason = fmt.Sprintf("step %d (%s): %s", i, step.Job, o.Reason)
 				return result, nil
 			}
 			requests[step.Job] = step.Requests

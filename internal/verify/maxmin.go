@@ -14,13 +14,13 @@ const flowTolerance = 1e-6
 
 var maxMin = Suite{
 	Name: "maxmin",
-	Doc:  "finish times of flows that share links by max-min, recorded from SimGrid; relative 1e-6",
+	Doc:  "contention: flow; finish times of flows that share links by max-min, recorded from SimGrid; relative 1e-6",
 	Run:  runMaxMin,
 }
 
 var ringJobs = Suite{
 	Name: "ring-jobs",
-	Doc:  "ends of the iterations of training jobs that share a fabric, recorded from SimGrid; relative 1e-6",
+	Doc:  "contention: flow; ends of the iterations of training jobs that share a fabric, recorded from SimGrid; relative 1e-6",
 	Run:  runRingJobs,
 }
 
@@ -43,7 +43,7 @@ type flowCase struct {
 
 func runMaxMin(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.SimGrid, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.SimGrid, &out, func(line []byte) error {
 		var c flowCase
 		if err := readCase(line, &c); err != nil {
 			return err
@@ -74,9 +74,11 @@ type jobsCase struct {
 }
 
 type recordedJob struct {
-	Compute    float64 `json:"compute_s"`
-	Start      float64 `json:"start_s"`
-	Iterations int     `json:"iterations"`
+	Hosts      []string `json:"hosts"` // in rank order
+	Bytes      int64    `json:"allreduce_bytes"`
+	Compute    float64  `json:"compute_s"`
+	Start      float64  `json:"start_s"`
+	Iterations int      `json:"iterations"`
 	Flows      []struct {
 		Bytes int64   `json:"size_B"`
 		Route []int32 `json:"route"`
@@ -86,7 +88,7 @@ type recordedJob struct {
 
 func runRingJobs(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.SimGridJobs, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.SimGridJobs, &out, func(line []byte) error {
 		var c jobsCase
 		if err := readCase(line, &c); err != nil {
 			return err

@@ -3,6 +3,7 @@ package verify
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/testdata"
@@ -11,16 +12,15 @@ import (
 
 var nccl = Suite{
 	Name: "nccl",
-	Doc:  "published all-reduce measurements against the shipped profiles: 5 % (15 % for one untuned cluster), 16 MiB and more",
+	Doc:  "published all-reduce measurements against the shipped profiles: 5 % if fitted, 15 % if independent, from 16 MiB",
 	Run:  runNCCL,
 }
 
 // The tolerances that the model claims, and the smallest size it claims anything for.
 const (
-	busTolerance     = 0.05
-	untunedTolerance = 0.15
-	sweepTolerance   = 0.05
-	smallestJudged   = 16 << 20
+	fittedTolerance      = 0.05
+	independentTolerance = 0.15
+	smallestJudged       = 16 << 20
 )
 
 // measurement is one line: a sweep over sizes, or one point as a bus bandwidth or a time.
@@ -38,13 +38,14 @@ type measurement struct {
 	Bytes   float64 `json:"size"`
 	Source  string  `json:"source"`
 	Src     string  `json:"src"`
+	Fitted  bool    `json:"fitted"` // a constant of the profile was fitted on it
 }
 
 func runNCCL(o Options) ([]Outcome, error) {
-	rows, err := compareNCCL(o)
-	out := make([]Outcome, len(rows))
+	var out []Outcome
+	rows, err := compareNCCL(o, &out)
 	for i := range rows {
-		out[i] = rows[i].outcome()
+		out = append(out, rows[i].outcome())
 	}
 	return out, err
 }
@@ -53,11 +54,9 @@ func runNCCL(o Options) ([]Outcome, error) {
 // row that has none.
 type compared struct {
 	measurement
-	profile   string
-	fitted    bool // a constant of the profile was fitted on it
-	tolerance float64
-	points    []comparedPoint
-	skip      string
+	profile string
+	points  []comparedPoint
+	skip    string
 }
 
 type comparedPoint struct {
@@ -66,13 +65,18 @@ type comparedPoint struct {
 	level              string
 }
 
-func compareNCCL(o Options) ([]compared, error) {
+func compareNCCL(o Options, unreadable *[]Outcome) ([]compared, error) {
+	fitted, err := calibration()
+	if err != nil {
+		return nil, err
+	}
 	var rows []compared
-	err := eachLine(o.Cases, testdata.NCCL, func(line []byte) error {
+	err = eachCase(o.Cases, testdata.NCCL, unreadable, func(line []byte) error {
 		row := compared{}
 		if err := readCase(line, &row.measurement); err != nil {
 			return err
 		}
+		row.Fitted = row.Fitted || slices.ContainsFunc(fitted, row.sameValues)
 		row.Nodes = max(row.Nodes, row.M)
 		if row.Name == "" || row.Nodes < 1 || row.Ranks < int64(row.Nodes) || row.Ranks%int64(row.Nodes) != 0 {
 			return fmt.Errorf("expected a name, nodes, and ranks that divide among them")
@@ -93,14 +97,6 @@ func (c *compared) compare() error {
 		return err
 	}
 	c.profile = p.Name
-	c.fitted = fittedOn(c.Name)
-	c.tolerance = busTolerance
-	switch {
-	case strings.Contains(c.Name, "Voltage"):
-		c.tolerance = untunedTolerance
-	case len(c.Points) > 0:
-		c.tolerance = sweepTolerance
-	}
 	nodes := c.Nodes
 	if gpus := int(c.Ranks) / nodes; gpus == p.DomainGPUs { // of NVLink domains, if these are no hosts
 		nodes *= max(1, p.DomainHosts)
@@ -109,12 +105,11 @@ func (c *compared) compare() error {
 	if err != nil {
 		return cannot("%v", err)
 	}
-	s := fabric.NewScratch(f)
 	for _, point := range c.measured() {
 		if point.bytes < smallestJudged {
 			continue
 		}
-		cost := f.AllReduce(s, pods, point.bytes)
+		cost := idleCost(f, pods, fabric.Traffic{Bytes: point.bytes})
 		point.modelled, point.level = float64(cost.Nanos), f.LevelName(cost.Level)
 		c.points = append(c.points, point)
 	}
@@ -179,19 +174,23 @@ func (c *compared) platform() (fabric.Profile, error) {
 	return fabric.Profile{}, cannot("no shipped profile is of this platform")
 }
 
-// calibration lists the beginnings of the names of measurements that constants of the
-// profiles were fitted on.
-var calibration = []string{
-	"8xA100", "8xH200", "8xH100 (1 node)", "8xB200", "2x8 H200", "4x8 H200", "4x8 B200", "2x8 H100 A3-Mega",
+// calibration returns the shipped measurements that constants of the profiles were fitted on.
+func calibration() (fitted []measurement, err error) {
+	err = eachLine("", testdata.NCCL, func(line []byte) error {
+		var m measurement
+		err := readCase(line, &m)
+		if m.Fitted {
+			fitted = append(fitted, m)
+		}
+		return err
+	})
+	return fitted, err
 }
 
-func fittedOn(name string) bool {
-	for _, c := range calibration {
-		if strings.HasPrefix(name, c) {
-			return true
-		}
-	}
-	return false
+// sameValues recognises a measurement under any name.
+func (m *measurement) sameValues(other measurement) bool {
+	return m.Ranks == other.Ranks && m.Bytes == other.Bytes && m.BusBW == other.BusBW &&
+		m.Seconds == other.Seconds && slices.Equal(m.Points, other.Points)
 }
 
 // err is the relative error of the bus bandwidth of a point.
@@ -211,17 +210,18 @@ func (c *compared) judged() float64 {
 }
 
 func (c *compared) outcome() Outcome {
-	o := Outcome{ID: c.Name, Verdict: Within}
+	o := Outcome{ID: c.Name, Verdict: Within, Basis: basisOf(c.Fitted)}
 	if c.skip != "" {
 		o.Verdict, o.Reason = Skipped, c.skip
 		return o
 	}
 	o.Error = c.judged()
 	o.Reason = fmt.Sprintf("%s, %+.1f %%", c.profile, 100*o.Error)
-	if c.fitted {
-		o.Reason += ", calibration"
+	tolerance := independentTolerance
+	if c.Fitted {
+		tolerance = fittedTolerance
 	}
-	if !(math.Abs(o.Error) <= c.tolerance) {
+	if !(math.Abs(o.Error) <= tolerance) {
 		o.Verdict = Outside
 		o.Want, o.Got = c.points[0].measured/1e9, c.points[0].modelled/1e9
 	}

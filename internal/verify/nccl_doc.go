@@ -9,12 +9,12 @@ import (
 
 // ValidationTable writes what the suite nccl compares as Markdown: measured, model, error.
 func ValidationTable(o Options) (string, error) {
-	rows, err := compareNCCL(o)
+	rows, err := compareNCCL(o, nil)
 	if err != nil {
 		return "", err
 	}
 	var b strings.Builder
-	b.WriteString("| measurement | profile | size | measured busbw GB/s | model GB/s | error | bottleneck | fitted on it |\n|---|---|---|---|---|---|---|---|\n")
+	b.WriteString("| measurement | profile | size | measured busbw GB/s | model GB/s | error | bottleneck | basis |\n|---|---|---|---|---|---|---|---|\n")
 	for i := range rows {
 		rows[i].write(&b)
 	}
@@ -31,10 +31,7 @@ func (c *compared) write(b *strings.Builder) {
 	if c.skip != "" {
 		return
 	}
-	fitted := "no"
-	if c.fitted {
-		fitted = "calibration"
-	}
+	fitted := basisOf(c.Fitted)
 	factor := fabric.BusFactor(fabric.AllReduce, c.Ranks)
 	for _, p := range c.points {
 		size := factor * float64(p.bytes)

@@ -57,7 +57,8 @@ func TestPlatforms(t *testing.T) {
 	tests := []struct{ name, text, want string }{
 		{"right", row("2x8 H200", `"n":16,"m":2,"busbw_GBps":486.8,`+big), "1 within"},
 		{"wrong", row("2x8 H200", `"n":16,"m":2,"busbw_GBps":300,`+big), "1 outside"},
-		{"untuned", row("4x8 H100 Voltage Park", `"n":32,"m":4,"busbw_GBps":330.9,`+big), "1 within"},
+		{"fitted, 12 % off", row("4x8 H100 Voltage Park", `"fitted":true,"n":32,"m":4,"busbw_GBps":330.9,`+big), "1 outside"},
+		{"independent, 12 % off", row("4x8 H100", `"n":32,"m":4,"busbw_GBps":330.9,`+big), "1 within"},
 		{"as a time", row("2x8 H100 x", `"n":16,"nodes":2,"time_s":0.067,`+big), "1 within"},
 		{"a sweep", row("2x8 H100 x", `"n":16,"nodes":2,"points":[{"size_bytes":17179869184,"time_us":67000},{"size_bytes":8,"time_us":1}]`), "1 within"},
 		{"half hosts", row("2x4 H100", `"n":8,"m":2,"busbw_GBps":486.8,`+big), "hosts of 4 GPUs"},

@@ -101,7 +101,7 @@ func TestSteadyScenario(t *testing.T) {
 	}
 }
 
-// The batches' estimates, on runs written down by hand: of four jobs on two nodes, in hours,
+// The batches' estimates, on model-derived runs: of four jobs on two nodes, in hours,
 // those of the second batch arrive from 2 on.
 func TestBatchMeasures(t *testing.T) {
 	var c scenarioCase

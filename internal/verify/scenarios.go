@@ -13,12 +13,12 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// scenarios are small hand-derived scenarios with exact expected numbers. One converter
+// scenarios are small model-derived scenarios with exact expected numbers. One converter
 // turns each into a scenario file per policy; what it cannot express is skipped, and it
 // says why.
 var scenarios = Suite{
 	Name: "scenarios",
-	Doc:  "hand-derived scenarios with exact numbers, from public reports and documented semantics",
+	Doc:  "model-derived scenarios with exact numbers, from public reports and documented semantics",
 	Run:  runScenarios,
 }
 
@@ -43,7 +43,7 @@ func cannot(format string, args ...any) error { return inexpressible(fmt.Sprintf
 
 func runScenarios(o Options) ([]Outcome, error) {
 	var out []Outcome
-	err := eachLine(o.Cases, testdata.Scenarios, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.Scenarios, &out, func(line []byte) error {
 		var c scenarioCase
 		if err := readCase(line, &c); err != nil {
 			return err

@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/record"
-	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
 
@@ -31,21 +29,30 @@ type timelineCase struct {
 	Varies        map[string]any            `json:"varies"`        // a list of values with how many had each; or "random"
 	Timings       map[string]map[string]any `json:"timings_min_med_max_s"`
 
-	scenario *timelineScenario
-	phases   []conditions
-	known    bool // the conditions are those of the repetitions
-	shapes   shapes
-	farthest distance
+	// Fitted is true unless given: the timing preset has the medians of these recordings.
+	Fitted *bool `json:"fitted"`
+
+	scenario    *timelineScenario
+	phases      []conditions
+	known       bool // the conditions are those of the repetitions
+	shapes      shapes
+	unsupported string // a feature that it needs and the simulator lacks
+	farthest    distance
 }
 
 func runTimelines(o Options) ([]Outcome, error) {
-	cases, err := readTimelines(o)
+	var out []Outcome
+	cases, err := readTimelines(o, &out)
 	if err != nil {
 		return nil, err
 	}
-	var out []Outcome
 	for _, c := range cases {
-		out = append(out, c.outcome())
+		result := Outcome{ID: c.ID}
+		if err := catchPanic(func() { result = c.outcome() }); err != nil {
+			result = result.unanswered(err)
+		}
+		result.Basis = basisOf(c.Fitted == nil || *c.Fitted)
+		out = append(out, result)
 	}
 	return out, nil
 }
@@ -53,10 +60,11 @@ func runTimelines(o Options) ([]Outcome, error) {
 // writeTimelines writes each case as it is played: under the conditions of its first
 // repetition where these are known.
 func writeTimelines(o Options, dir string) error {
-	cases, err := readTimelines(o)
+	cases, err := readTimelines(o, nil)
 	if err != nil {
 		return err
 	}
+	cases = slices.DeleteFunc(cases, func(c *timelineCase) bool { return c.unsupported != "" })
 	texts := make([][]byte, len(cases))
 	for i, c := range cases {
 		if texts[i], err = c.text(); err != nil {
@@ -118,6 +126,7 @@ func (c *timelineCase) check(others map[string]*timelineCase) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.ID, err)
 	}
+	c.unsupported = s.unsupported()
 	for i := range s.Jobs {
 		if j := &s.Jobs[i]; j.Pods < 0 || !duration(j.Duration) || !duration(j.Submit) {
 			return fmt.Errorf("%s: job %s: expected pods, submit_s and duration_s of at least 0, and times of at most 100 years", c.ID, j.Name)
@@ -131,10 +140,10 @@ func duration(seconds float64) bool { return seconds >= 0 && seconds <= 100*365*
 
 // readTimelines reads the cases, and the conditions of their repetitions from a file beside
 // them if there is one.
-func readTimelines(o Options) ([]*timelineCase, error) {
+func readTimelines(o Options, unreadable *[]Outcome) ([]*timelineCase, error) {
 	var cases []*timelineCase
 	byID := map[string]*timelineCase{}
-	err := eachLine(o.Cases, testdata.Timelines, func(line []byte) error {
+	err := eachCase(o.Cases, testdata.Timelines, unreadable, func(line []byte) error {
 		c := &timelineCase{}
 		if err := readCase(line, c); err != nil {
 			return err
@@ -193,107 +202,4 @@ func (r *repetition) conditions() conditions {
 		of.submit[name] = d.Submit
 	}
 	return of
-}
-
-// How many seeds are tried: of a race up to most until one gives a recorded outcome, and at
-// least some to say how rare it is.
-const (
-	mostSeeds = 300
-	someSeeds = 20
-)
-
-// outcome plays a scenario under the conditions of every repetition; where these are not
-// known, at ten places of a second until one does.
-func (c *timelineCase) outcome() Outcome {
-	if err := c.read(); err != nil {
-		return Outcome{ID: c.ID, Verdict: Outside, Reason: err.Error()}
-	}
-	var all trial
-	for _, phase := range c.phases {
-		t, err := c.play(phase)
-		if err != nil {
-			return Outcome{ID: c.ID, Verdict: Outside, Reason: err.Error()}
-		}
-		if all.tried, all.fit = all.tried+t.tried, all.fit+t.fit; t.fit == 0 && all.first == nil {
-			all.first = t.first
-		}
-		if t.fit > 0 && !c.known {
-			all.first = nil
-			break
-		}
-	}
-	return c.verdict(&all)
-}
-
-// trial is what came of seeds that were tried: how many of them fit what was recorded, and
-// what did not where none did.
-type trial struct {
-	tried, fit int
-	first      *difference
-}
-
-// difference is the first thing that is not as recorded.
-type difference struct {
-	what      string
-	want, got any
-}
-
-func (c *timelineCase) verdict(t *trial) Outcome {
-	switch {
-	case t.first != nil:
-		return Outcome{ID: c.ID, Verdict: Outside, Reason: t.first.what, Want: t.first.want, Got: t.first.got}
-	case c.races():
-		return Outcome{ID: c.ID, Verdict: Within, Reason: fmt.Sprintf("a race: %d of %d seeds give a recorded outcome", t.fit, t.tried)}
-	}
-	return Outcome{ID: c.ID, Verdict: Equal}
-}
-
-// play tries seeds under some conditions: one, and of a race more.
-func (c *timelineCase) play(of conditions) (t trial, err error) {
-	p, err := c.scenario.prepare(of)
-	if err != nil {
-		return t, err
-	}
-	least, most := 1, 1
-	if c.races() {
-		least, most = someSeeds, mostSeeds
-	}
-	for t.tried < least || t.tried < most && t.fit == 0 {
-		t.tried++
-		r, err := p.run(uint64(t.tried))
-		if err != nil {
-			return t, err
-		}
-		if d := c.compare(r); d == nil {
-			t.fit++
-		} else if t.first == nil {
-			d.what = fmt.Sprintf("begun %g ms into a second: %s", of.offset, d.what)
-			t.first = d
-		}
-	}
-	return t, nil
-}
-
-// prepared is a scenario that is ready to run with any seed.
-type prepared struct {
-	config *sim.Config
-	policy scenario.PolicyChoice
-}
-
-func (s *timelineScenario) prepare(of conditions) (*prepared, error) {
-	file, err := s.convert(of)
-	if err != nil {
-		return nil, err
-	}
-	ready, err := file.Resolve("")
-	if err != nil {
-		return nil, fmt.Errorf("not a valid scenario: %w", err)
-	}
-	return &prepared{ready.Config, ready.Policies[0]}, nil
-}
-
-func (p *prepared) run(seed uint64) (*record.Record, error) {
-	config := *p.config
-	config.Seed = seed
-	return record.FromRun(&config, p.policy.Declaration.New(p.policy.Params))
 }

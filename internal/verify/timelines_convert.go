@@ -259,7 +259,7 @@ func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
 	if j.Priority != 0 && j.PodPriority != 0 {
 		return nil, cannot("a priority of the Workload and another of its pods")
 	}
-	if p := cmp.Or(j.Replacement, j.ReplaceWhen); p != "" && p != "TerminatingOrFailed" && p != "Failed" {
+	if p := cmp.Or(j.Replacement, j.ReplaceWhen, j.ReplacePods); p != "" && p != "TerminatingOrFailed" && p != "Failed" {
 		return nil, cannot("the podReplacementPolicy %q", p)
 	}
 	out := &scenario.Job{ID: j.Name, Duration: seconds(j.Duration), Queue: j.Queue, Priority: cmp.Or(j.Priority, j.PodPriority),
@@ -349,6 +349,11 @@ func level(key string) string {
 }
 
 func (j *timelineJob) convertAffinity(out *scenario.Job) error {
+	for _, s := range j.Spread {
+		term := s.convert(0)
+		out.Spread = append(out.Spread, scenario.Spread{Level: term.Level, LabelSelector: term.LabelSelector,
+			MaxSkew: s.MaxSkew, MinDomains: s.MinDomains, WhenUnsatisfiable: s.WhenUnsatisfiable})
+	}
 	if j.Affinity == nil {
 		return nil
 	}

@@ -14,9 +14,13 @@ func timelinesTable(cases []*timelineCase, outcomes []Outcome) string {
 	for i, c := range cases {
 		says := string(outcomes[i].Verdict)
 		if reason := outcomes[i].Reason; reason != "" {
-			says = strings.TrimPrefix(reason, "a race: ")
+			says += ", " + reason
 		}
-		fmt.Fprintf(&b, "| %s: %s | %s | %s | %s |\n", c.ID, strings.ReplaceAll(c.Title, "|", "/"), c.did(), says, c.farthest)
+		farthest := c.farthest.String()
+		if outcomes[i].Seeds.Fit == 0 {
+			farthest = ""
+		}
+		fmt.Fprintf(&b, "| %s: %s | %s | %s | %s |\n", c.ID, strings.ReplaceAll(c.Title, "|", "/"), c.did(), says, farthest)
 	}
 	return b.String()
 }

@@ -14,7 +14,7 @@ import (
 // shippedTimelines reads the cases with their scenarios.
 func shippedTimelines(t *testing.T) []*timelineCase {
 	t.Helper()
-	cases, err := readTimelines(Options{})
+	cases, err := readTimelines(Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestConditionsOfRepetitions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	cases, err := readTimelines(Options{Cases: filepath.Join(dir, "timelines.jsonl")})
+	cases, err := readTimelines(Options{Cases: filepath.Join(dir, "timelines.jsonl")}, nil)
 	if err != nil || len(cases) != 1 {
 		t.Fatal(cases, err)
 	}

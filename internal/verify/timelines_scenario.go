@@ -169,10 +169,30 @@ type timelineJob struct {
 	Completions int32             `json:"completions"`
 	Replacement string            `json:"podReplacementPolicy"` // makes no difference to when quota is back
 	ReplaceWhen string            `json:"pod_replacement_policy"`
+	ReplacePods string            `json:"pod_replacement"`
+	Stagger     float64           `json:"stagger_s"` // between the ends of its pods
+	Spread      []timelineSpread  `json:"topologySpreadConstraints"`
 	Scheduler   string            `json:"schedulerName"`
 	Selector    map[string]string `json:"nodeSelector"`
 	Topology    map[string]any    `json:"topology"` // annotations
 	Affinity    *timelineAffinity `json:"affinity"`
+}
+
+// unsupported names a feature that the scenario needs and the simulator lacks, or returns "".
+func (s *timelineScenario) unsupported() string {
+	for i := range s.Jobs {
+		if s.Jobs[i].Stagger != 0 {
+			return "pods of one job that finish at different times (stagger_s)"
+		}
+	}
+	return ""
+}
+
+type timelineSpread struct {
+	timelineTerm
+	MaxSkew           int32  `json:"maxSkew"`
+	MinDomains        int32  `json:"minDomains"`
+	WhenUnsatisfiable string `json:"whenUnsatisfiable"`
 }
 
 type timelineAffinity struct {

@@ -15,14 +15,14 @@ import (
 // Every recorded scenario is equal or within, and the table of docs/validation.md is what
 // the suite says today.
 func TestTimelines(t *testing.T) {
-	cases, err := readTimelines(Options{})
-	if err != nil || len(cases) < 57 {
+	cases, err := readTimelines(Options{}, nil)
+	if err != nil || len(cases) < 65 {
 		t.Fatal(len(cases), err)
 	}
 	outcomes := make([]Outcome, len(cases))
 	for i, c := range cases {
 		outcomes[i] = c.outcome()
-		if o := &outcomes[i]; o.Verdict != Equal && o.Verdict != Within {
+		if o := &outcomes[i]; o.Verdict == Outside {
 			t.Errorf("%s: %s", o.ID, o.Reason)
 		}
 	}
@@ -32,6 +32,9 @@ func TestTimelines(t *testing.T) {
 // Every recorded scenario is a scenario file that reads back, and says the same.
 func TestTimelinesAsFiles(t *testing.T) {
 	for _, c := range shippedTimelines(t) {
+		if err := c.read(); err != nil {
+			t.Fatal(err)
+		}
 		file, err := c.scenario.convert(c.phases[0])
 		if err != nil {
 			t.Errorf("%s: %v", c.ID, err)
@@ -54,7 +57,7 @@ func TestFalsifiedTimelines(t *testing.T) {
 		{"pods created", `"pods_created_total": {"a": 8`, `"pods_created_total": {"a": 9`, "pods_created_total"},
 		{"attempts", `"sched_attempts_total": {"a": 8, "b": 8}`, `"sched_attempts_total": {"a": 8, "b": 9}`, "sched_attempts_total"},
 		{"a time", `"admitted_s": [[7.292`, `"admitted_s": [[0, 0, 0], [7.292`, "b.admitted_s: want 2 times, got 1"},
-		{"a later time", `"admitted_s": [[7.292, 7.363, 7.393]]`, `"admitted_s": [[9.292, 9.363, 9.393]]`, "b.admitted_s: want 8.11 to 10.58 s, got 7."},
+		{"a later time", `"admitted_s": [[7.292, 7.363, 7.393]]`, `"admitted_s": [[9.292, 9.363, 9.393]]`, "b.admitted_s: want 8.29 to 10.39 s, got 7."},
 		{"a missing field", `"admission_order": ["a", "b"], `, ``, `admission_order: want none, got ["a","b"]`},
 	} {
 		changed := strings.Replace(line, tt.old, tt.new, 1)
@@ -226,6 +229,7 @@ func TestTimesWithin(t *testing.T) {
 		{`[[1, 2, 3]]`, nil, "want 1 times, got 0"},
 		{`null`, []int64{1}, "want 0 times, got 1"},
 		{`null`, nil, ""},
+		{`[[60, 60, 60]]`, []int64{61.1e9}, "want 59.00 to 61.00 s"},
 		{`[0.5, 0.7]`, []int64{0.6e9}, ""},
 		{`[0.5, 0.7]`, []int64{2e9}, "want 0.20 to 1.02 s, got 2.00"},
 		{`{"lengths": [3, 0]}`, nil, ""},
@@ -268,9 +272,9 @@ func TestTimelinesRefuse(t *testing.T) {
 		if err := os.WriteFile(path, []byte(good+"\n"+bad+"\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, err := runTimelines(Options{Cases: path})
-		if err == nil || !strings.Contains(err.Error(), "cases.jsonl:2: "+tt.want) {
-			t.Errorf("%s: %v, want line 2 and %s", tt.new, err, tt.want)
+		got, err := runTimelines(Options{Cases: path})
+		if err != nil || len(got) != 2 || got[1].Verdict != Equal || !strings.Contains(got[0].Reason, "cases.jsonl:2: "+tt.want) {
+			t.Errorf("%s: %+v, %v, want line 2 and %s", tt.new, got, err, tt.want)
 		}
 		if err := writeTimelines(Options{Cases: path}, out); err == nil {
 			t.Errorf("%s: written", tt.new)

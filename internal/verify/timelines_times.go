@@ -7,12 +7,9 @@ import (
 	"github.com/gangplan/gangplan/internal/record"
 )
 
-// The tolerance of times: what was recorded from least to most, widened by a part of the
-// time and by a step of the slowest watch.
-const (
-	timePart  = 0.1
-	timeSlack = 0.25 // s
-)
+// allowance is how many seconds a time may lie outside the recorded range: 1 s, and less in
+// the first 7.5 s, where a whole second would hide a missing step of the control plane.
+func allowance(recorded float64) float64 { return min(1, 0.25+recorded/10) }
 
 // compareTimes compares the times of a job, each occurrence with that of the repetitions.
 func (c *timelineCase) compareTimes(j *record.Job) *difference {
@@ -82,7 +79,7 @@ func compareTimesOf(what string, recorded any, times []int64) *difference {
 		return differs("want %d times, got %d", len(ranges), len(times))
 	}
 	for i, r := range ranges {
-		low, high := float64(r[0]*(1-timePart))-timeSlack, float64(r[1]*(1+timePart))+timeSlack
+		low, high := r[0]-allowance(r[0]), r[1]+allowance(r[1])
 		if at := sec(times[i]); at < low || at > high {
 			return differs("want %.2f to %.2f s, got %.2f", low, high, at)
 		}

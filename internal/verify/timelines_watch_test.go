@@ -38,7 +38,7 @@ func watched(t *testing.T, c *timelineCase, r *recordedRun) *record.Watched {
 // What a user does with the own cluster, done with the recorded one: a run of the scenario beside
 // a single repetition, with one seed. What is outside then is chance, or a machine that was busy.
 func TestRecordedRunsAsAUserWouldCheckThem(t *testing.T) {
-	cases, err := readTimelines(Options{})
+	cases, err := readTimelines(Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,21 +1,10 @@
 // Package verify compares gangplan with recorded answers: of the real schedulers, of
-// independent tools, of hand-derived scenarios. Each suite is one file that turns cases
+// independent tools, of model-derived scenarios. Each suite is one file that turns cases
 // into outcomes; this file counts and renders them.
 package verify
 
 import (
-	"bufio"
-	"bytes"
-	"compress/gzip"
-	"encoding/json"
-	"fmt"
-	"io"
-	"maps"
-	"os"
-	"reflect"
-	"slices"
-
-	"github.com/gangplan/gangplan/internal/suggest"
+	"cmp"
 )
 
 // Verdict says how an answer compares with the recorded one.
@@ -30,12 +19,38 @@ const (
 	Skipped Verdict = "skipped"
 )
 
+// Basis says whether agreement with a case is evidence that the model predicts.
+type Basis string
+
+// A case is Fitted if a constant of the model or of its scenario was chosen from its recorded
+// answer, and Independent otherwise.
+const (
+	Fitted      Basis = "fitted"
+	Independent Basis = "independent"
+)
+
+func basisOf(fitted bool) Basis {
+	if fitted {
+		return Fitted
+	}
+	return Independent
+}
+
+// Seeds counts the runs of a case with random draws, and those that agree with the recording.
+type Seeds struct {
+	Tried int     `json:"tried"`
+	Fit   int     `json:"fit"`
+	Share float64 `json:"share"` // Fit / Tried
+}
+
 // Outcome is one case compared.
 type Outcome struct {
 	ID      string  `json:"id"`
 	Verdict Verdict `json:"verdict"`
 	Error   float64 `json:"error,omitempty"`  // relative error, where one is defined
 	Reason  string  `json:"reason,omitempty"` // why skipped, or the first difference
+	Basis   Basis   `json:"basis"`
+	Seeds   Seeds   `json:"seeds,omitzero"`
 	Want    any     `json:"-"`
 	Got     any     `json:"-"`
 }
@@ -49,14 +64,16 @@ type Mismatch struct {
 
 // Report is a whole suite compared. Cases = Exact + Within + Outside + Skipped.
 type Report struct {
-	Suite      string     `json:"suite"`
-	Cases      int        `json:"cases"`
-	Exact      int        `json:"exact"`
-	Within     int        `json:"within"`
-	Outside    int        `json:"outside"`
-	Skipped    int        `json:"skipped"`
-	Mismatches []Mismatch `json:"mismatches"`
-	Results    []Outcome  `json:"results"`
+	Suite       string     `json:"suite"`
+	Cases       int        `json:"cases"`
+	Exact       int        `json:"exact"`
+	Within      int        `json:"within"`
+	Outside     int        `json:"outside"`
+	Skipped     int        `json:"skipped"`
+	Fitted      int        `json:"fitted"`      // of the cases that are not skipped
+	Independent int        `json:"independent"` // likewise
+	Mismatches  []Mismatch `json:"mismatches"`
+	Results     []Outcome  `json:"results"`
 }
 
 // Options are the inputs of a suite: Cases is a file of cases, empty for those the
@@ -79,7 +96,7 @@ type Suite struct {
 
 // suites in the order they are shown. A new suite is one file and one line here.
 var suites = []Suite{scenarios, kubeScore, fgd, kueueQuota, kueueCycle, kueueTAS, kueueTASSequences, timelines,
-	maxMin, ringJobs, collectives, nccl, effects}
+	maxMin, ringJobs, fluid, collectives, nccl, effects}
 
 // Suites returns every suite.
 func Suites() []Suite { return suites }
@@ -101,7 +118,14 @@ func (s Suite) Check(o Options) (*Report, error) {
 		return nil, err
 	}
 	r := &Report{Suite: s.Name, Cases: len(outcomes), Mismatches: []Mismatch{}, Results: outcomes}
-	for _, c := range outcomes {
+	for i := range outcomes {
+		c := &outcomes[i]
+		c.Basis = cmp.Or(c.Basis, Independent)
+		if c.Verdict != Skipped && c.Basis == Fitted {
+			r.Fitted++
+		} else if c.Verdict != Skipped {
+			r.Independent++
+		}
 		switch c.Verdict {
 		case Equal:
 			r.Exact++
@@ -115,87 +139,4 @@ func (s Suite) Check(o Options) (*Report, error) {
 		}
 	}
 	return r, nil
-}
-
-// byteOrderMark is what editors of some systems begin UTF-8 with.
-var byteOrderMark = []byte("\ufeff")
-
-// eachLine calls f with every line of JSON of a file, plain or gzipped; shipped is used
-// when path is empty. Errors carry file and line.
-func eachLine(path string, shipped []byte, f func(line []byte) error) error {
-	name, data := path, shipped
-	if path == "" {
-		name = "shipped cases"
-	} else {
-		var err error
-		if data, err = os.ReadFile(path); err != nil {
-			return err
-		}
-	}
-	r, err := maybeGunzip(data)
-	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
-	}
-	scan := bufio.NewScanner(r)
-	scan.Buffer(nil, 64<<20)
-	n := 0
-	for scan.Scan() {
-		line := scan.Bytes()
-		if n++; n == 1 {
-			line = bytes.TrimPrefix(line, byteOrderMark)
-		}
-		if len(bytes.TrimSpace(line)) == 0 {
-			continue
-		}
-		if !json.Valid(line) {
-			return fmt.Errorf("%s:%d: expected one JSON object a line", name, n)
-		}
-		if err := f(line); err != nil {
-			return fmt.Errorf("%s:%d: %w", name, n, err)
-		}
-	}
-	if err := scan.Err(); err != nil {
-		return fmt.Errorf("%s:%d: %w", name, n+1, err)
-	}
-	if n == 0 {
-		return fmt.Errorf("%s: no cases", name)
-	}
-	return nil
-}
-
-func maybeGunzip(data []byte) (io.Reader, error) {
-	if len(data) > 2 && data[0] == 0x1f && data[1] == 0x8b {
-		return gzip.NewReader(bytes.NewReader(data))
-	}
-	return bytes.NewReader(data), nil
-}
-
-// readCase reads the fields of a line that a suite needs. Recordings have others beside them,
-// as remarks; one whose name is nearly that of a field that is missing is refused.
-func readCase(line []byte, into any) error {
-	if err := json.Unmarshal(line, into); err != nil {
-		return err
-	}
-	var fields map[string]json.RawMessage
-	if err := json.Unmarshal(line, &fields); err != nil {
-		return err
-	}
-	known := fieldNames(reflect.TypeOf(into).Elem())
-	missing := slices.DeleteFunc(slices.Clone(known), func(name string) bool { return fields[name] != nil })
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		if hint := suggest.Hint(name, missing); hint != "" && !slices.Contains(known, name) {
-			return fmt.Errorf("unknown field %q%s", name, hint)
-		}
-	}
-	return nil
-}
-
-// fieldNames are the names that a struct, and what it embeds, has in JSON.
-func fieldNames(t reflect.Type) (names []string) {
-	for _, f := range reflect.VisibleFields(t) {
-		if name := f.Tag.Get("json"); name != "" {
-			names = append(names, name)
-		}
-	}
-	return names
 }

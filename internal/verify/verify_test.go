@@ -189,13 +189,9 @@ func TestEachLineErrors(t *testing.T) {
 // A case of any suite whose field has a typo is refused with its line: what it says would be
 // passed over. Remarks are.
 func TestUnknownFields(t *testing.T) {
-	shipped := map[string][]byte{"scenarios": testdata.Scenarios, "kube-score": testdata.KubeScore, "fgd": testdata.FGD,
-		"kueue-quota": testdata.KueueQuota, "kueue-cycle": testdata.KueueCycle, "kueue-tas": testdata.KueueTAS,
-		"kueue-tas-sequences": testdata.KueueTASSequences, "timelines": testdata.Timelines, "maxmin": testdata.SimGrid,
-		"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": mustRead("effects/effects.jsonl")}
 	for _, s := range Suites() {
 		path := filepath.Join(t.TempDir(), "cases.jsonl")
-		line := append([]byte("\n"), firstLine(t, shipped[s.Name])...)
+		line := append([]byte("\n"), firstLine(t, shippedCases[s.Name])...)
 		name, _, _ := bytes.Cut(line[bytes.IndexByte(line, '"')+1:], []byte(`"`))
 		typo := bytes.Replace(line, name, append(name[:len(name):len(name)], 'q'), 1)
 		if err := os.WriteFile(path, typo, 0o600); err != nil {

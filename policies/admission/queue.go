@@ -7,6 +7,8 @@ import (
 
 // Queue is the waiting side of a ClusterQueue: those in the running, and those set aside
 // as inadmissible until something changes.
+//
+// Deprecated: no policy uses it. The Admitter keeps waiting jobs in stage.Classes.
 type Queue struct {
 	Strategy quota.Strategy
 	heap     order.List

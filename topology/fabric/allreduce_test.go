@@ -10,7 +10,7 @@ import (
 )
 
 // Two racks of four hosts, rack uplinks 4:1, so 4 x 40 / 4 = 40 GB/s, as much as one
-// host's NICs. S is 1e9 bytes, and every time is worked out by hand.
+// host's NICs. S is 1e9 bytes, and every time is model-derived.
 func TestAllReduceByHand(t *testing.T) {
 	const rack, host = 0, 1
 	tests := []struct {

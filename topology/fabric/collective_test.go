@@ -66,7 +66,7 @@ func TestHopsOfCollectives(t *testing.T) {
 	}
 }
 
-// By hand: four ranks, 4000 bytes at 10 bytes/ns, 100 ns a link, 10 ns an endpoint.
+// Model-derived: four ranks, 4000 bytes at 10 bytes/ns, 100 ns a link, 10 ns an endpoint.
 func TestMultiDimByHand(t *testing.T) {
 	dim := func(n, hops int64, alg Algorithm) Dim {
 		return Dim{Ranks: n, Rate: 10, Latency: 100, Hops: hops, Algorithm: alg}

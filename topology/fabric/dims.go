@@ -1,7 +1,7 @@
 package fabric
 
 // Dim is one dimension of a regular fabric: groups of Ranks joined by equal links. It is
-// what analytical simulators of collectives work with, and serves to be compared with them.
+// what analytical simulators of collectives work with. Simulations do not use it.
 type Dim struct {
 	Ranks        int64
 	Rate         float64 // of a link, bytes per ns
@@ -26,6 +26,8 @@ const (
 // size is that of the whole array. Every message costs its link time, truncated to a
 // nanosecond, and the delay of the endpoint; and so does every phase. It reports false for an
 // algorithm that has no such form: ring, direct and halving-doubling (powers of two) have.
+//
+// Deprecated: simulations do not use this form. Their cost is [Fabric.Collect].
 func MultiDim(op Collective, dims []Dim, bytes, endpoint int64, schedule Schedule) (int64, bool) {
 	total, ok := int64(0), true
 	phase := func(d *Dim, op Collective, size int64) {
@@ -99,6 +101,8 @@ func (d *Dim) hop(bytes int64) int64 { return int64(d.Latency + float64(bytes)/d
 // the next is on the first, so each link is busy without a pause: every chunk's part of
 // every step once, then the way of the last one. It reports false when there are too few
 // chunks to keep the links busy, or another algorithm.
+//
+// Deprecated: simulations do not use this form. Their cost is [Fabric.Collect].
 func (d *Dim) Pipelined(bytes, endpoint, chunks int64) (int64, bool) {
 	busy := int64(float64(bytes/d.Ranks/chunks) / d.Rate)
 	lap := d.Hops*(busy+int64(d.Latency)) + endpoint

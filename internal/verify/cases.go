@@ -1,0 +1,168 @@
+package verify
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"reflect"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/suggest"
+)
+
+// byteOrderMark is what editors of some systems begin UTF-8 with.
+var byteOrderMark = []byte("\ufeff")
+
+// eachLine calls f with every line of JSON of a file, plain or gzipped; shipped is used
+// when path is empty. Errors carry file and line.
+func eachLine(path string, shipped []byte, f func(line []byte) error) error {
+	return scanLines(path, shipped, func(where string, line []byte) error {
+		return readLine(where, line, f)
+	})
+}
+
+// eachCase is eachLine for a suite: a line that f refuses, or panics on, adds one failed case
+// to out, and the other lines are still read. A file without any readable case is an error.
+// With a nil out, so is the first unreadable line.
+func eachCase(path string, shipped []byte, out *[]Outcome, f func(line []byte) error) error {
+	if out == nil {
+		return eachLine(path, shipped, f)
+	}
+	var first error
+	readable := false
+	err := scanLines(path, shipped, func(where string, line []byte) error {
+		before := len(*out)
+		var err error
+		crash := catchPanic(func() { err = readLine(where, line, f) })
+		first, readable = cmp.Or(first, err), readable || err == nil
+		if crash != nil {
+			err = fmt.Errorf("%s: %w", where, crash)
+		}
+		if err != nil {
+			failed := Outcome{ID: cmp.Or(caseID(line), where), Verdict: Outside, Reason: err.Error()}
+			*out = append((*out)[:before], failed)
+		}
+		return nil
+	})
+	if err == nil && !readable {
+		return first
+	}
+	return err
+}
+
+// catchPanic turns a panic of f into an error. Cases reach the engine without the validation
+// that scenarios get, so an inconsistent one can violate its invariants.
+func catchPanic(f func()) (err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("the case could not be run: %v", p)
+		}
+	}()
+	f()
+	return nil
+}
+
+// caseID returns the name that a line gives its case, or "".
+func caseID(line []byte) string {
+	var c struct{ ID, Case, Name string }
+	if json.Unmarshal(line, &c) != nil {
+		return ""
+	}
+	return cmp.Or(c.ID, c.Case, c.Name)
+}
+
+func readLine(where string, line []byte, f func(line []byte) error) error {
+	if !json.Valid(line) {
+		return fmt.Errorf("%s: expected one JSON object a line", where)
+	}
+	if err := f(line); err != nil {
+		return fmt.Errorf("%s: %w", where, err)
+	}
+	return nil
+}
+
+// scanLines calls f with every line that is not blank, and its position as file:line.
+func scanLines(path string, shipped []byte, f func(where string, line []byte) error) error {
+	name, data := path, shipped
+	if path == "" {
+		name = "shipped cases"
+	} else {
+		var err error
+		if data, err = os.ReadFile(path); err != nil {
+			return err
+		}
+	}
+	r, err := maybeGunzip(data)
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	scan := bufio.NewScanner(r)
+	scan.Buffer(nil, 64<<20)
+	n, empty := 0, true
+	for scan.Scan() {
+		line := scan.Bytes()
+		if n++; n == 1 {
+			line = bytes.TrimPrefix(line, byteOrderMark)
+		}
+		if len(bytes.TrimSpace(line)) == 0 {
+			continue
+		}
+		empty = false
+		if err := f(fmt.Sprintf("%s:%d", name, n), line); err != nil {
+			return err
+		}
+	}
+	if err := scan.Err(); err != nil {
+		return fmt.Errorf("%s:%d: %w", name, n+1, err)
+	}
+	if empty {
+		return fmt.Errorf("%s: no cases", name)
+	}
+	return nil
+}
+
+func maybeGunzip(data []byte) (io.Reader, error) {
+	if len(data) > 2 && data[0] == 0x1f && data[1] == 0x8b {
+		return gzip.NewReader(bytes.NewReader(data))
+	}
+	return bytes.NewReader(data), nil
+}
+
+// readCase reads the fields of a line that a suite needs. Recordings have others beside them,
+// as remarks; one whose name is nearly that of a field that is missing is refused.
+func readCase(line []byte, into any) error {
+	if err := json.Unmarshal(line, into); err != nil {
+		return err
+	}
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(line, &fields); err != nil {
+		return err
+	}
+	known := fieldNames(reflect.TypeOf(into).Elem())
+	missing := slices.DeleteFunc(slices.Clone(known), func(name string) bool { return fields[name] != nil })
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		if hint := suggest.Hint(name, missing); hint != "" && !slices.Contains(known, name) {
+			return fmt.Errorf("unknown field %q%s", name, hint)
+		}
+	}
+	if len(missing) == len(known) {
+return fmt.Errorf("expected a case, with fields such as %q", known[0])
+}
+	return nil
+}
+
+// fieldNames are the names that a struct, and what it embeds, has in JSON.
+func fieldNames(t reflect.Type) (names []string) {
+	for _, f := range reflect.VisibleFields(t) {
+		if name := f.Tag.Get("json"); name != "" {
+			names = append(names, name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,44 @@
+package verify
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/gangplan/gangplan/testdata"
+)
+
+var shippedCases = map[string][]byte{"scenarios": testdata.Scenarios, "kube-score": testdata.KubeScore, "fgd": testdata.FGD,
+	"kueue-quota": testdata.KueueQuota, "kueue-cycle": testdata.KueueCycle, "kueue-tas": testdata.KueueTAS,
+	"kueue-tas-sequences": testdata.KueueTASSequences, "timelines": testdata.Timelines, "maxmin": testdata.SimGrid,
+	"fluid":     testdata.SimGridJobs,
+	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": mustRead("effects/effects.jsonl")}
+
+func TestUnreadableCaseFailsAlone(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, testdata.Effects); err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(dir, "effects", "cases.jsonl")
+	for _, s := range Suites() {
+		lines := "{cut off\n" + string(firstLine(t, shippedCases[s.Name])) + "\n[1]\n{}\n"
+		if err := os.WriteFile(path, []byte(lines), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		r, err := s.Check(Options{Cases: path})
+		if err != nil {
+			t.Fatalf("%s: %v", s.Name, err)
+		}
+		if r.Cases != 4 || r.Outside != 3 || r.Mismatches[0].ID != path+":1" {
+			t.Errorf("%s: want lines 1, 3 and 4 outside, got %+v", s.Name, r.Results)
+		}
+	}
+}
+
+func TestFittedCasesAreCounted(t *testing.T) {
+	for suite, want := range map[string][2]int{"nccl": {9, 1}, "effects": {6, 7}, "collectives": {0, 199}} {
+		if r := checkShipped(t, suite, 1); [2]int{r.Fitted, r.Independent} != want {
+			t.Errorf("%s: %d fitted, %d independent, want %v", suite, r.Fitted, r.Independent, want)
+		}
+	}
+}

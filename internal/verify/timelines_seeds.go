@@ -1,0 +1,121 @@
+package verify
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+)
+
+const (
+	someSeeds = 20  // runs for each recorded repetition
+	mostSeeds = 300 // a race goes on to so many for each start, until one fits
+
+	// leastShare of the seeds must fit a case whose repetitions all had the same outcome.
+	leastShare = 0.2
+)
+
+// outcome runs a scenario under the conditions of every repetition, each of which must be
+// reproduced. Where these are not known, the seeds are spread over ten offsets within a second.
+func (c *timelineCase) outcome() Outcome {
+	o := Outcome{ID: c.ID, Verdict: Outside}
+	if err := c.read(); err != nil {
+		o.Reason = err.Error()
+		return o
+	}
+	if c.unsupported != "" {
+		return o.unanswered(cannot("not modelled: %s", c.unsupported))
+	}
+	together := len(c.phases)
+	if c.known {
+		together = 1
+	}
+	var first, failed *difference
+	for phases := range slices.Chunk(c.phases, together) {
+		fit := o.Seeds.Fit
+		d, err := c.play(phases, &o.Seeds)
+		if err != nil {
+			o.Reason = err.Error()
+			return o
+		}
+		if first = cmp.Or(first, d); o.Seeds.Fit == fit {
+			failed = cmp.Or(failed, d)
+		}
+	}
+	o.Seeds.Share = float64(o.Seeds.Fit) / float64(o.Seeds.Tried)
+	if !c.races() && o.Seeds.Share < leastShare {
+		failed = cmp.Or(failed, first)
+	}
+	o.Reason = fmt.Sprintf("%d of %d seeds fit (%.3g %%)", o.Seeds.Fit, o.Seeds.Tried, 100*o.Seeds.Share)
+	switch {
+	case failed != nil:
+		o.Reason, o.Want, o.Got = failed.what+"; "+o.Reason, failed.want, failed.got
+	case c.races():
+		o.Verdict, o.Reason = Within, "a race: "+o.Reason
+	case first != nil:
+		o.Verdict = Within
+	default:
+		o.Verdict = Equal
+	}
+	return o
+}
+
+// difference is the first thing that is not as recorded.
+type difference struct {
+	what      string
+	want, got any
+}
+
+// play runs further seeds, taking the conditions in turn, and adds them to the counts. It
+// returns the difference of the first run that does not fit.
+func (c *timelineCase) play(phases []conditions, seeds *Seeds) (first *difference, err error) {
+	runs := make([]*prepared, len(phases))
+	for i, of := range phases {
+		if runs[i], err = c.scenario.prepare(of); err != nil {
+			return nil, err
+		}
+	}
+	fit := seeds.Fit
+	for n := 0; n < someSeeds || seeds.Fit == fit && n < mostSeeds*len(runs) && c.races(); n++ {
+		seeds.Tried++
+		i := n % len(runs)
+		r, err := runs[i].run(uint64(seeds.Tried))
+		if err != nil {
+			return nil, err
+		}
+		if d := c.compare(r); d == nil {
+			seeds.Fit++
+		} else if first == nil {
+			d.what = fmt.Sprintf("begun %g ms into a second: %s", phases[i].offset, d.what)
+			first = d
+		}
+	}
+	return first, nil
+}
+
+// prepared is a scenario that is ready to run with any seed.
+type prepared struct {
+	config *sim.Config
+	policy scenario.PolicyChoice
+}
+
+func (s *timelineScenario) prepare(of conditions) (*prepared, error) {
+	file, err := s.convert(of)
+	if err != nil {
+		return nil, err
+	}
+	ready, err := file.Resolve("")
+	if err != nil {
+		return nil, fmt.Errorf("not a valid scenario: %w", err)
+	}
+	return &prepared{ready.Config, ready.Policies[0]}, nil
+}
+
+func (p *prepared) run(seed uint64) (*record.Record, error) {
+	config := *p.config
+	config.Seed = seed
+	return record.FromRun(&config, p.policy.Declaration.New(p.policy.Params))
+}
