@@ -42,6 +42,7 @@ type kueue struct {
 	usages  usages             // of LocalQueues
 	repair  *repair            // of assignments whose node fails; nil: nothing moves
 	gate    gate
+	stale   staleReasons
 }
 
 type clusterQueue struct {
@@ -55,6 +56,8 @@ type clusterQueue struct {
 	tried   int32        // the last head that was refused and stays head, or order.None
 	reasons []sim.Reason // per class, of its last refusal
 	round   round
+
+	checkedAt []int64 // per class: the epoch in which its reason was last checked
 }
 
 // cohortTree is what can lend to each other: the queues below a root cohort, or a queue
@@ -65,6 +68,8 @@ type cohortTree struct {
 	moves  bool  // the present cycle admits or preempts somebody
 	freed  bool  // quota came back since the last cycle
 	wakeAt int64 // when the heads that stayed are looked at again
+
+	missedRelease bool // another tree freed nodes, which requeues nothing in this one
 }
 
 // Reset implements sim.Controller.
@@ -74,6 +79,9 @@ func (k *kueue) Reset(v sim.View) {
 	k.classes, k.ever = k.classify(v), map[everKey]bool{}
 	for q := range k.queues {
 		k.queues[q].reasons = make([]sim.Reason, 2*k.classes*k.queues[q].slots)
+		if k.placer != nil && len(k.trees) > 1 {
+			k.queues[q].checkedAt = make([]int64, len(k.queues[q].reasons))
+		}
 	}
 	k.gate.reset(v)
 	k.changes, k.arrived = k.changes[:0], k.arrived[:0]
@@ -139,7 +147,7 @@ func (k *kueue) Signals(batch []sim.Signal) {
 
 // freed notes that the queues of a tree may admit again.
 func (k *kueue) freed(tree int32) {
-	k.trees[tree].freed = true
+	k.trees[tree].freed, k.trees[tree].missedRelease = true, false
 	for _, q := range k.trees[tree].queues {
 		k.queues[q].freed = true
 	}
@@ -148,6 +156,7 @@ func (k *kueue) freed(tree int32) {
 // Cycle implements sim.Controller: one round of heads of the trees where something
 // changed.
 func (k *kueue) Cycle(tx *sim.Tx) bool {
+	k.stale.idle = false
 	k.takeIn(tx.View)
 	if k.repair != nil && k.repair.cycle(tx, k.placer) {
 		k.epoch++
@@ -158,6 +167,7 @@ func (k *kueue) Cycle(tx *sim.Tx) bool {
 		return k.goOn(tx)
 	}
 	if k.collectHeads(tx.View); len(k.heads) == 0 {
+		k.stale.idle = true
 		return false
 	}
 	if k.passThrough {
@@ -228,6 +238,8 @@ func (k *kueue) note(v sim.View, s sim.Signal) {
 	for t := range k.trees {
 		if int32(t) == k.queues[s.Place].tree || k.wakeAll && k.placer != nil {
 			k.freed(int32(t))
+		} else if k.placer != nil {
+			k.trees[t].missedRelease = true
 		}
 	}
 }
@@ -481,5 +493,5 @@ func (k *kueue) Why(v sim.View, j int32) sim.Reason {
 	case q.flushAt != sim.Never, !q.waiting.Parked(class) && (q.tried != j || k.trees[q.tree].wakeAt != sim.Never):
 		return sim.ReasonLatency
 	}
-	return q.reasons[class]
+	return k.currentReason(v, q, class, j)
 }
