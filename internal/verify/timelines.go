@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/testdata"
 )
 
@@ -65,21 +66,14 @@ func writeTimelines(o Options, dir string) error {
 		return err
 	}
 	cases = slices.DeleteFunc(cases, func(c *timelineCase) bool { return c.unsupported != "" })
-	texts := make([][]byte, len(cases))
+	files := make([]staging.File, len(cases))
 	for i, c := range cases {
-		if texts[i], err = c.text(); err != nil {
+		files[i].Name = c.ID + ".yaml"
+		if files[i].Data, err = c.text(); err != nil {
 			return fmt.Errorf("%s: %w", c.ID, err)
 		}
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return err
-	}
-	for i, c := range cases {
-		if err := os.WriteFile(filepath.Join(dir, c.ID+".yaml"), texts[i], 0o644); err != nil {
-			return err
-		}
-	}
-	return nil
+	return staging.WriteFiles(dir, files)
 }
 
 func (c *timelineCase) text() ([]byte, error) {
