@@ -115,7 +115,7 @@ func TestOpenbPublished(t *testing.T) {
 	data := filepath.Join(shared, "traces", "openb-v2023")
 	pods, err := OpenOpenbPods(filepath.Join(data, "openb_pod_list_default.csv"))
 	if errors.Is(err, fs.ErrNotExist) {
-		t.Skip(err)
+		t.Fatal(err)
 	} else if err != nil {
 		t.Fatal(err)
 	}

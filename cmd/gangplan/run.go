@@ -150,16 +150,16 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 		return nil, fmt.Errorf("--decisions: %w", err)
 	}
 	choices := study.Choices(s)
-	options.Progress = func(share float64) {
+	show := func(share float64) {
 		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, report.Count(len(choices), "run")))
 	}
 	if f.out == "" {
-		return study.Run(ctx, s.Config, choices, study.Options{Progress: options.Progress})
+		return study.RunWithProgress(ctx, s.Config, choices, study.Options{}, show)
 	}
 	if err := report.CheckRunDirs(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
 		return nil, err
 	}
-	return study.Run(ctx, s.Config, choices, options)
+	return study.RunWithProgress(ctx, s.Config, choices, options, show)
 }
 
 func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warnings []string, err error) {

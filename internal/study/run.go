@@ -30,10 +30,6 @@ type Options struct {
 	Record     bool // keep every transition: 32 bytes each
 	RecordMost int  // drop those of a run that has more; 0 keeps any number
 	Parallel   int  // runs at a time; 0, or more than that, is GOMAXPROCS
-
-	// Progress, if not nil, is told now and then what share of all runs is done, from 0 to 1.
-	// Calls do not overlap.
-	Progress func(share float64)
 }
 
 // stepsPerLook is how many instants are played between two looks at the context: a few
@@ -50,12 +46,17 @@ const stepsPerReport = 256
 // broke an invariant or panicked, ctx's error if it was cancelled, else what is wrong with
 // the configuration. Runs behind one that failed are given up.
 func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) ([]Outcome, error) {
+	return RunWithProgress(ctx, cfg, choices, opts, nil)
+}
+
+// RunWithProgress is Run that tells progress, unless it is nil, what share of all runs is done,
+// from 0 to 1. Calls do not overlap.
+func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options,
+	progress func(share float64)) ([]Outcome, error) {
 	outcomes := make([]Outcome, len(choices))
-	report := Shares(len(choices), opts.Progress)
+	report := Shares(len(choices), progress)
 	err := Each(ctx, len(choices), opts.Parallel, func(ctx context.Context, i int) (err error) {
-		own := opts
-		own.Progress = func(share float64) { report(i, share) }
-		outcomes[i], err = play(ctx, cfg, choices[i], own)
+		outcomes[i], err = play(ctx, cfg, choices[i], opts, func(share float64) { report(i, share) })
 		return err
 	})
 	if err != nil {
@@ -65,7 +66,8 @@ func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) (
 }
 
 // play runs one choice to its end.
-func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options) (out Outcome, err error) {
+func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
+	progress func(share float64)) (out Outcome, err error) {
 	t := &tape{keep: opts.Record, most: opts.RecordMost, ctx: ctx}
 	defer func() {
 		if p := recover(); p == errCancelled {
@@ -85,12 +87,12 @@ func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options) (out Out
 			return Outcome{}, ctx.Err()
 		}
 		if steps%stepsPerReport == 0 {
-			opts.Progress(t.share(cfg))
+			progress(t.share(cfg))
 		}
 		more = e.Step()
 	}
 	r := e.Finish()
-	opts.Progress(1)
+	progress(1)
 	if r.Beyond && cfg.Until == 0 {
 		return Outcome{}, fmt.Errorf("%s: something is due after 292 years, the end of time: give the scenario an `until`, or shorter times", c.Label)
 	}

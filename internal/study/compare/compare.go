@@ -126,6 +126,10 @@ func (c *Comparison) add(g *group, asked bool) error {
 			continue
 		}
 		if row, ok := v.row(m, c.Confidence); ok && (asked || !row.empty()) {
+			if v.undefined(m) {
+				c.note("metric-undefined", "%s has nothing to measure in some runs%s: left out", m.Name, out.where())
+				continue
+			}
 			out.Rows = append(out.Rows, row)
 		}
 	}

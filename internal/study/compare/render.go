@@ -40,6 +40,9 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 			}
 		}
 		g := c.grid(&c.Groups[i])
+		if format == "table" {
+			dropPercentages(g)
+		}
 		if i == len(c.Groups)-1 {
 			for _, warning := range c.Warnings {
 				g.Warnings = append(g.Warnings, warning.Text)
@@ -63,6 +66,27 @@ func (c *Comparison) grid(g *Group) *report.Grid {
 		t.Sentences = append(slices.Clone(t.Sentences), basis)
 	}
 	return t
+}
+
+// dropPercentages removes the relative differences, which the sentences repeat, from a table that
+// would otherwise be too wide for one block.
+func dropPercentages(t *report.Grid) {
+	const column, gap, pageWidth = 5, 2, 100
+	total := -gap
+	for i, head := range t.Header {
+		width := len([]rune(head))
+		for _, row := range t.Rows {
+			width = max(width, len([]rune(row[i])))
+		}
+		total += width + gap
+	}
+	if total <= pageWidth {
+		return
+	}
+	t.Header = slices.Delete(t.Header, column, column+1)
+	for i := range t.Rows {
+		t.Rows[i] = slices.Delete(t.Rows[i], column, column+1)
+	}
 }
 
 // title says what is compared with what.

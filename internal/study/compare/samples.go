@@ -3,6 +3,7 @@ package compare
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/report"
 )
@@ -72,6 +73,15 @@ func numbers(runs []report.Values, metric string) (all []float64, known bool) {
 		all = append(all, x)
 	}
 	return all, known
+}
+
+// undefined reports whether a metric is null in some run for want of anything to measure, as a
+// slowdown is without a fabric. Such a null is not infinite, and cannot be compared.
+func (v *values) undefined(m *report.Metric) bool {
+	return slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
+		_, ok := vs.Get(m.Name)
+		return !ok && !m.Infinite(vs)
+	})
 }
 
 // minus is the difference of two values; two that never came do not differ.

@@ -51,6 +51,8 @@ func (t Threshold) apply(r *Row) {
 	agree := (gap < 0) == r.isLower()
 	switch {
 	case paired && medians && agree:
+	case r.d == 0 && medians && agree && r.Lower+r.Higher > 0 && min(r.Lower, r.Higher) == 0:
+		// Most pairs are equal, and all the others move as the medians do.
 	case countsOutcomes(r.metric) && (gap == 0 || agree): // deadlocks in a minority of seeds
 	case paired || medians || r.d == 0 && t.matters(r, r.largest):
 		r.Verdict = Mixed

@@ -98,7 +98,7 @@ func (s *search) evaluate(values []int) error {
 	s.begun += len(tasks)
 	progress := study.Shares(len(tasks), func(mean float64) {
 		if s.q.Progress != nil {
-			s.q.Progress(float64(before)+mean*float64(len(tasks)), s.begun)
+			s.q.Progress(float64(before)+float64(mean*float64(len(tasks))), s.begun)
 		}
 	})
 	err := study.Each(s.ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
@@ -131,7 +131,7 @@ func (s *search) play(ctx context.Context, t *task, progress func(share float64)
 		}
 		own = *seeded
 	}
-	outcomes, err := study.Run(ctx, own.Config, study.Choices(&own), study.Options{Parallel: 1, Progress: progress})
+	outcomes, err := study.RunWithProgress(ctx, own.Config, study.Choices(&own), study.Options{Parallel: 1}, progress)
 	if err != nil {
 		return err
 	}

@@ -94,11 +94,7 @@ func (a *Answer) leavesWork() bool {
 var heads = map[string]string{"wait.p50_seconds": "p50 wait", "wait.p90_seconds": "p90", "wait.p95_seconds": "p95", "wait.max_seconds": "max"}
 
 func metricColumn(name string) column {
-	m, _ := report.LookupMetric(name)
-	return column{cmp.Or(heads[name], name), func(p *Point) string {
-		v, ok := p.Metrics.Get(name)
-		return m.Text(v, ok)
-	}}
+	return column{cmp.Or(heads[name], name), func(p *Point) string { return p.text(name) }}
 }
 
 func shareColumn(head string, of func(s Split) float64) column {

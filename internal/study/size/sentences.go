@@ -22,9 +22,15 @@ func (q *Question) condition() string {
 }
 
 // text writes a metric of a point.
-func (p *Point) text(metric string) string {
+func (p *Point) text(metric string) string { return metricText(p.Metrics, metric) }
+
+// metricText writes a metric, with a dash if the run has nothing for it to measure.
+func metricText(vs report.Values, metric string) string {
 	m, _ := report.LookupMetric(metric)
-	v, ok := p.Metrics.Get(metric)
+	v, ok := vs.Get(metric)
+	if !ok && !m.Infinite(vs) {
+		return "–"
+	}
 	return m.Text(v, ok)
 }
 
@@ -50,10 +56,7 @@ func (q *Question) at(p *Point) string {
 
 // ends writes between which ends a metric lies over the seeds.
 func (p *Point) ends(metric string) string {
-	m, _ := report.LookupMetric(metric)
-	low, okLow := p.Low.Get(metric)
-	high, okHigh := p.High.Get(metric)
-	return m.Text(low, okLow) + "–" + m.Text(high, okHigh)
+	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
 // sentences says in words what was found.

@@ -83,6 +83,9 @@ func (t *Target) read(unit string) error {
 			return fmt.Errorf("a percentage of %s has no meaning: expected a number of %s", t.Metric, unit)
 		}
 		t.Of = whole
+		if unit == "GPU-hours" && strings.HasPrefix(t.Metric, "window.") {
+			t.Of = "window." + whole
+		}
 		if t.Value, err = strconv.ParseFloat(strings.TrimSpace(percent), 64); err != nil || isEndless(t.Value) {
 			return fmt.Errorf("%q: expected a percentage such as 95%%", t.text)
 		}
