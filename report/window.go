@@ -106,12 +106,9 @@ func writeUtilisation(_ *context, v float64, ok bool, _ Values) string {
 // readingNotes tell the reader what the table covers and what it cannot show.
 func readingNotes(runs []Run) []string {
 	var notes []string
-	var ends []float64
 	slowdowns, started := false, false
 	for i := range runs {
 		r := &runs[i]
-		to, _ := r.Metrics.Get("window.to_seconds")
-		ends = append(ends, to)
 		if held, _ := r.Metrics.Get("gpus.held"); held > 0 && r.Window == sim.WindowOwn.String() {
 			notes = append(notes, r.Policy+" ends at "+Span(r.EndSeconds)+" with GPUs still held by incomplete gangs ("+
 				raw(held)+"); the time after that is not counted")
@@ -120,14 +117,26 @@ func readingNotes(runs []Run) []string {
 		_, start := r.Metrics.Get("wait.mean_seconds")
 		slowdowns, started = slowdowns || slowdown, started || start
 	}
-	if len(slices.Compact(ends)) > 1 || len(notes) > 0 {
+	if differ(runs, "window.to_seconds") || len(notes) > 0 {
 		notes = append(notes, "each window ends with its run; set until or window in the scenario to measure a fixed period")
 	}
 	if len(runs) > 0 && runs[0].Window == sim.WindowArrivals.String() {
 		notes = append(notes, "the window is the first to the last submission; outcome and waits cover the whole run")
 	}
+	if !differ(runs, "window.idle_gpu_hours") && differ(runs, "window.wasted_gpu_hours") {
+		notes = append(notes, "every policy does the same work in the window, so idle is equal; wasted is idle less no demand")
+	}
 	if started && !slowdowns {
 		notes = append(notes, "no all-reduce slowdown: it needs fabric and workload.models in the scenario, and multi-GPU jobs")
 	}
 	return notes
+}
+
+// differ reports whether a metric has more than one value among the runs.
+func differ(runs []Run, name string) bool {
+	values := make([]float64, len(runs))
+	for i := range runs {
+		values[i], _ = runs[i].Metrics.Get(name)
+	}
+	return len(slices.Compact(values)) > 1
 }

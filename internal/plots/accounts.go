@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -155,25 +154,29 @@ func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
 		bars.Layers = append(bars.Layers, layer)
 	}
 	c := &figure.Chart{Title: ledgerTitle(in.Runs), Height: 2 + float64(0.62*float64(max(3, len(all)))),
-		Caption: "Every GPU-hour is in one account. " + windowCaption(in.Runs),
+		Caption: "Idle GPU-hours (wasted, or without demand): " + windowValues(in.Runs, "window.idle_gpu_hours") + ". " + windowCaption(in.Runs),
 		Panels:  []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}}
 	return c, nil
 }
 
-// ledgerTitle states utilisation and idle GPU-hours as the tables have them.
+// ledgerTitle states utilisation and wasted GPU-hours as the tables have them.
 func ledgerTitle(runs []Run) string {
-	var idle []said
-	for _, r := range runs {
-		metrics := r.Summary.WindowMetrics()
-		if _, ok := metrics.Get("window.utilisation"); ok {
-			v, _ := metrics.Get("window.idle_gpu_hours")
-			idle = append(idle, said{r.Label, number(v), v})
-		}
+	title := utilisationTitle(runs)
+	if title == noHours {
+		return title
 	}
-	if len(idle) == 0 {
-		return utilisationTitle(runs)
+	return title + ". Wasted GPU-hours: " + windowValues(runs, "window.wasted_gpu_hours")
+}
+
+const noHours = "No GPU-hours"
+
+func windowValues(runs []Run, metric string) string {
+	told := make([]said, len(runs))
+	for i, r := range runs {
+		v, _ := r.Summary.WindowMetrics().Get(metric)
+		told[i] = said{r.Label, number(v), v}
 	}
-	return fmt.Sprintf("%s. Idle GPU-hours: %s", utilisationTitle(runs), telling(idle))
+	return telling(told)
 }
 
 func utilisationTitle(runs []Run) string {
@@ -184,7 +187,7 @@ func utilisationTitle(runs []Run) string {
 		}
 	}
 	if len(told) == 0 {
-		return "No GPU-hours"
+		return noHours
 	}
 	return "Utilisation: " + telling(told)
 }

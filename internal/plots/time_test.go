@@ -132,10 +132,10 @@ func TestLedgerBars(t *testing.T) {
 	short.Models[0].Accounts[ledger.NoDemand].Held = 8000
 	in := &Input{Runs: []Run{{Label: "gang", Summary: short}, {Label: "per-pod", Summary: summary(2*hourNanos, split(8, 2, 4, 2))}}}
 	c := drawn(t, "ledger", in, Options{})
-	wants(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Idle GPU-hours: 2 under gang, 8 under per-pod")
+	wants(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Wasted GPU-hours: 0 under gang, 6 under per-pod")
 	wants(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
 	wants(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
-	wants(t, "caption", c.Caption, "Every GPU-hour is in one account. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
+	wants(t, "caption", c.Caption, "Idle GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
 }
 
 // Whatever the amounts, the bands hold all of them, and few are of what is blocked.

@@ -66,7 +66,7 @@ func checkHeadline(t *testing.T, body string) {
 		}
 		utilisation, _ := alone.Get("window.utilisation")
 		idle, _ := alone.Get("window.idle_gpu_hours")
-		for _, c := range [][2]string{{bars.Title, percent(utilisation)}, {bars.Title, number(idle)}, {overTime.Title, percent(utilisation)}} {
+		for _, c := range [][2]string{{bars.Title, percent(utilisation)}, {bars.Caption, number(idle)}, {overTime.Title, percent(utilisation)}} {
 			if !strings.Contains(c[0], c[1]+" under "+beside.Policy) {
 				t.Errorf("title %q lacks %s under %s", c[0], c[1], beside.Policy)
 			}
