@@ -245,11 +245,9 @@ func replaceable(path string) error {
 		return nil
 	case err != nil:
 		return err
-	case len(entries) == 0:
-		return nil
 	}
-	if is, _ := isRun(path); is {
-		return nil
+	if is, _ := isRun(path); is || len(entries) == 0 {
+		return checkRunFiles(path)
 	}
 	return fmt.Errorf("%s: exists and is no run of gangplan; not overwritten", path)
 }

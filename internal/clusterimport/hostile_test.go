@@ -167,12 +167,12 @@ func TestSaveAllOrNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out := folder(t, map[string]string{TraceFile: "old", ScenarioFile + "/x": ""})
-	if _, err := im.Save(out); err == nil || !strings.HasSuffix(err.Error(), ScenarioFile+" is there and is no file") {
+	out := folder(t, map[string]string{TraceFile: "", ScenarioFile + "/x": ""})
+	if _, err := im.Save(out); err == nil || !strings.Contains(err.Error(), ScenarioFile+": exists and is not a file") {
 		t.Errorf("%v", err)
 	}
 	entries, err := os.ReadDir(out)
-	if old, _ := os.ReadFile(filepath.Join(out, TraceFile)); err != nil || len(entries) != 2 || string(old) != "old" {
+	if old, _ := os.ReadFile(filepath.Join(out, TraceFile)); err != nil || len(entries) != 2 || len(old) != 0 {
 		t.Errorf("%v are there, and the trace is %q", entries, old)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -206,7 +207,7 @@ func TestUsualPlotsOfARealSweep(t *testing.T) {
 					t.Fatal(err)
 				}
 				var b strings.Builder
-				if err := drawn(t, kind, in, Options{Metric: metric}).Write(&b, "svg"); err != nil || b.String() != string(text) {
+				if err := drawn(t, kind, in, Options{Metric: metric}).Write(&b, "svg"); err != nil || string(staging.Format("svg").Stamp([]byte(b.String()))) != string(text) {
 					t.Errorf("%s is another picture than the command draws, %v", file, err)
 				}
 				now[file] = string(text)
