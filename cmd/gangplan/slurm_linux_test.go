@@ -49,13 +49,14 @@ func TestSlurm(t *testing.T) {
 	}
 	shards, merge := submitted[1], submitted[2]
 
-	kept := c.killShard(3, c.cellsOf(3))
+	// The last task has the job id of the whole array, and must still requeue only itself.
+	kept := c.killShard(5, c.cellsOf(5))
 	c.until("the killed shard is to be tried again", func() bool {
-		return c.run("squeue", "-h", "-t", "PENDING", "-o", "%r", "-j", shards+"_3") == "BeginTime"
+		return c.run("squeue", "-h", "-t", "PENDING", "-o", "%r", "-j", shards+"_5") == "BeginTime"
 	})
 	// Slurm waits two minutes. Within the second of the kill slurmd would refuse to start the job:
 	// it goes by when a job was revoked, in whole seconds.
-	c.run("scontrol", "update", "JobId="+shards+"_3", "StartTime=now+3")
+	c.run("scontrol", "update", "JobId="+shards+"_5", "StartTime=now+3")
 	c.until("all jobs have ended", func() bool { return c.run("squeue", "-h") == "" })
 
 	if got := c.state(merge); got != "COMPLETED" {
@@ -63,7 +64,7 @@ func TestSlurm(t *testing.T) {
 	}
 	for i := range 6 {
 		restarts := "0"
-		if i == 3 {
+		if i == 5 {
 			restarts = "1"
 		}
 		if shown := c.run("scontrol", "show", "job", fmt.Sprintf("%s_%d", shards, i)); !strings.Contains(shown, "Restarts="+restarts+" ") {
