@@ -2,7 +2,6 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
@@ -213,7 +212,7 @@ func loadStudy(cmd *cobra.Command, file string) (*scenario.Study, error) {
 	if file != "-" {
 		return scenario.LoadStudy(file, study.MetricNames())
 	}
-	data, err := io.ReadAll(io.LimitReader(cmd.InOrStdin(), scenario.MaxFileSize+1))
+	data, err := scenario.ReadText(cmd.InOrStdin())
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/internal/suggest"
@@ -80,7 +81,7 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 		return p.Cells(f.job.Shards).Write(cmd.OutOrStdout(), f.format)
 	}
 	f.job.Study, f.job.Name = f.file, cmp.Or(f.job.Name, launch.Name(p.Name()))
-	f.job.Module, f.job.Version = module, version()
+	f.job.Module, f.job.Version, f.job.Flags = module, version(), limits.Args()
 	if warning := f.job.Warning(f.format); warning != "" {
 		fmt.Fprintf(cmd.ErrOrStderr(), "gangplan: warning: %s\n", warning)
 	}

@@ -16,9 +16,6 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// MaxFileSize bounds a scenario file, in bytes. Large workloads belong in a trace.
-const MaxFileSize = 64 << 20
-
 // Parse decodes a scenario. name stands in errors. The error is an Errors.
 func Parse(name string, data []byte) (*File, error) {
 	root, err := document(name, data, "a scenario")

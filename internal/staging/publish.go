@@ -107,6 +107,7 @@ type File struct {
 // before any is moved into place, and after a *Conflict nothing is written. A file that already
 // has the content to be written is no conflict.
 func WriteFiles(dir string, files []File) (err error) {
+	defer Hold()()
 	names := make([]string, len(files))
 	for i, f := range files {
 		names[i] = f.Name
@@ -152,6 +153,7 @@ func WriteFile(path string, format Format, fill func(w io.Writer) error) error {
 	if err := checkContent(path, format, []string{Checksum(b.Bytes())}); err != nil {
 		return err
 	}
+	defer Hold()()
 	tmp, err := os.CreateTemp(filepath.Dir(path), Prefix+"*")
 	if err != nil {
 		return named(filepath.Dir(path), path, err)

@@ -132,6 +132,7 @@ func (s *stage) place(file string) string { return filepath.Join(s.beside.Path, 
 // publish moves all files into place. The record of a scenario goes before its baseline: a
 // record of other runs is noticed, and no verdict depends on it.
 func (s *stage) publish(dir string) error {
+	defer staging.Hold()()
 	if err := staging.Publish(s.beside.Path, dir, s.files...); err != nil {
 		return err
 	}

@@ -55,3 +55,13 @@ func TestLaunchersKeepUserText(t *testing.T) {
 		}
 	}
 }
+
+func TestFlagsReachShardsAndMerge(t *testing.T) {
+	j := six()
+	j.Flags = []string{"--max-rows=7"}
+	for _, format := range Formats() {
+		if text := written(t, j, format); strings.Count(text, j.Flags[0]) != 2 {
+			t.Errorf("%s: expected the flag twice in\n%s", format, text)
+		}
+	}
+}

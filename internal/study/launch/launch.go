@@ -24,8 +24,9 @@ type Job struct {
 	Study  string // the study's file, as the shards find it
 	Out    string // the folder the shards share
 	Shards int
-	CPUs   int // runs at a time in each shard
-	Retry  int // how many more times a shard is tried
+	CPUs   int      // runs at a time in each shard
+	Retry  int      // how many more times a shard is tried
+	Flags  []string // further arguments of the shards and the merge
 
 	Image     string // Kubernetes: the container's image
 	Memory    string // Kubernetes: of a shard, a quantity
@@ -134,7 +135,7 @@ func (j *Job) ShardLine(index string) string {
 }
 
 func (j *Job) sweep() []string {
-	return []string{"gangplan", "sweep", "-f", j.Study, "--out", j.Out}
+	return append([]string{"gangplan", "sweep", "-f", j.Study, "--out", j.Out}, j.Flags...)
 }
 
 func (j *Job) shardFlags(index string) []string {
@@ -152,7 +153,7 @@ func (j *Job) Tag() string {
 
 // Merge is the command line that puts the results together.
 func (j *Job) Merge() []string {
-	return []string{"gangplan", "sweep", "merge", "-f", j.Study, "--out", j.Out}
+	return append([]string{"gangplan", "sweep", "merge", "-f", j.Study, "--out", j.Out}, j.Flags...)
 }
 
 var functions = template.FuncMap{

@@ -133,6 +133,7 @@ func damaged(dir string, err error) error {
 // at all. The files of a damaged cell are replaced. Nothing waits for the disk here:
 // what a power failure takes from a folder in place is found by its seal.
 func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
+	defer staging.Hold()()
 	tmp, err := staging.New(cells, tempPrefix)
 	if err != nil {
 		return err

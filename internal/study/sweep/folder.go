@@ -88,6 +88,7 @@ func publishResults(stage, dir string) error {
 // removeOutdated removes the results of another study, the index first, so that nobody takes them
 // for those of this one. Cells stay, and so do results that another process is publishing.
 func (p *Plan) removeOutdated(dir string) error {
+	defer staging.Hold()()
 	shown := p.shown()
 	switch s, err := Read(dir); {
 	case errors.Is(err, fs.ErrNotExist) || err == nil && p.made(s):

@@ -134,6 +134,7 @@ func few(lines []string) string {
 
 // take brings a copy of a cell that is elsewhere.
 func (m *merger) take(f foundCell) (err error) {
+	defer staging.Hold()()
 	if f.dir == m.cells || f.task.verify(m.cells) == nil {
 		return nil
 	}

@@ -32,6 +32,7 @@ func (p *Plan) Finish(dir string) (*Sweep, error) {
 	if err := staging.SweepAway(dir, stagePrefix); err != nil {
 		return nil, err
 	}
+	defer staging.Hold()()
 	stage, err := staging.New(dir, stagePrefix)
 	if err != nil {
 		return nil, err
