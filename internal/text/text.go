@@ -1,0 +1,51 @@
+package text
+
+import (
+	"strconv"
+	"strings"
+)
+
+// Plural returns one if n is 1, and many otherwise.
+func Plural(n int, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
+}
+
+// Count writes n with a noun whose plural ends in s: "1 job", "1,200 jobs".
+func Count(n int, noun string) string { return CountOf(n, noun, noun+"s") }
+
+// CountOf writes n with the singular or the plural form.
+func CountOf(n int, one, many string) string {
+	return Group(strconv.Itoa(n)) + " " + Plural(n, one, many)
+}
+
+// Number writes v with a fixed number of decimals and grouped digits.
+func Number(v float64, decimals int) string { return Group(strconv.FormatFloat(v, 'f', decimals, 64)) }
+
+// Group puts commas between the thousands of a decimal number.
+func Group(number string) string {
+	whole, _, _ := strings.Cut(number, ".")
+	for i := len(whole) - 3; i > 0 && number[i-1] >= '0' && number[i-1] <= '9'; i -= 3 {
+		number = number[:i] + "," + number[i:]
+	}
+	return number
+}
+
+// List writes "a, b and c".
+func List(words []string) string {
+	last := len(words) - 1
+	if last < 1 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}
+
+// Few writes at most limit words and counts the rest: "a, b and 3 more".
+func Few(words []string, limit int) string {
+	if len(words) <= limit {
+		return strings.Join(words, ", ")
+	}
+	return strings.Join(words[:limit], ", ") + " and " + Group(strconv.Itoa(len(words)-limit)) + " more"
+}
