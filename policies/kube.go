@@ -85,7 +85,7 @@ func (k *kube) Cycle(tx *sim.Tx) bool {
 		return false
 	}
 	if k.queue == nil {
-		tx.Tried(pod, tx.Now())
+		tx.ReportAttempt(pod, tx.Now())
 	}
 	if node := k.pick(tx.View, pod); node >= 0 {
 		k.bind(tx, pod, node)

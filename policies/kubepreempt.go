@@ -43,7 +43,7 @@ func (k *kube) awaitsVictims(v sim.View, pod int32) (waits bool) {
 	if n < 0 || !k.fleet.Resolvable(k.want(v, pod), n) {
 		return false
 	}
-	v.EachLeaving(func(l *sim.Leaving) {
+	v.EachTerminating(func(l *sim.TerminatingPod) {
 		waits = waits || l.Node == n && l.Preempted && v.Job(l.Job).Priority < k.priorityOf(pod)
 	})
 	return waits
@@ -146,7 +146,7 @@ func (k *kube) resolvable(v sim.View, pod int32) (nodes []int32) {
 	a, w := k.askOf(v, pod), k.want(v, pod)
 	first, last := span(v, pod)
 	for n := first; n < last; n++ {
-		if !v.Closed(n) && k.fleet.Resolvable(w, n) && (a == nil || k.near(v.JobOf(pod), n, a)) {
+		if !v.Unschedulable(n) && k.fleet.Resolvable(w, n) && (a == nil || k.near(v.JobOf(pod), n, a)) {
 			nodes = append(nodes, n)
 		}
 	}
@@ -214,7 +214,7 @@ func (k *kube) lessImportant(v sim.View, pod int32) (lower []stage.Victim) {
 				Request: *v.PodRequest(v.SetOf(p)), GPUs: v.GPUsOf(p), Milli: v.Ask(v.SetOf(p)).Milli})
 		}
 	}
-	v.EachLeaving(func(l *sim.Leaving) {
+	v.EachTerminating(func(l *sim.TerminatingPod) {
 		if p := v.Job(l.Job).Priority; p < priority {
 			lower = append(lower, stage.Victim{Pod: l.Pod, Job: l.Job, Node: l.Node, Priority: p, Started: k.started[l.Pod], Leaving: true,
 				Request: l.Request, GPUs: l.GPUs, Milli: l.Milli})

@@ -56,8 +56,8 @@ func (k *kube) resetWaiting(v sim.View) {
 	} else {
 		k.queue = stage.NewQueue(v.Pods(), pace)
 		k.waiting = k.queue
-		if v.Watched() {
-			k.queue.Trace(v.Tried)
+		if v.Observed() {
+			k.queue.Trace(v.ReportAttempt)
 		}
 	}
 	k.signals, k.seq = k.signals[:0], 0
@@ -98,7 +98,7 @@ func (k *kube) heed(v sim.View) {
 			k.drop(v, s.Pod, s.At)
 		case sim.PodBound:
 			k.came(v, s.Job, s.Place, s.At)
-		case sim.PodLeaving:
+		case sim.PodTerminating:
 			k.left(v, s)
 		case sim.NodeFreed:
 			k.ended(v, s)

@@ -301,7 +301,7 @@ func (k *kube) having(v sim.View, pod int32) []int32 {
 	if bytes == 0 || k.scorer != "" || k.profile.Weights[stage.ImageLocality] == 0 {
 		return nil
 	}
-	return v.Having(image)
+	return v.NodesWithImage(image)
 }
 
 // addImages adds the score of ImageLocality.

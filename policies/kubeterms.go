@@ -176,7 +176,7 @@ func (k *kube) left(v sim.View, s sim.Signal) {
 	}
 	k.count(v, s.Job, s.Place, -1, s.At, func(y *census) bool {
 		switch {
-		case s.Kind == sim.PodLeaving:
+		case s.Kind == sim.PodTerminating:
 			return y.spread
 		case s.Pod < 0: // it was told to end before
 			return !y.spread

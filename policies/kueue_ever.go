@@ -58,7 +58,7 @@ func (k *kueue) choicesOf(v sim.View, j, s int32, request quota.Amounts) (count 
 		if v.Flavors() == 0 {
 			flavors = 1
 		}
-		if coveredEver(v, v.Queue(j), v.Quota().AppendWith(nil, v.Queue(j), request, flavors)) && v.Room(sim.Empty, s, v.Given(s)) >= int64(least(v, s)) &&
+		if coveredEver(v, v.Queue(j), v.Quota().AppendWith(nil, v.Queue(j), request, flavors)) && v.Room(sim.Empty, s, v.AssignedFlavors(s)) >= int64(least(v, s)) &&
 			(k.placer == nil || k.placer.canEverHave(v, j, s)) {
 			count, choice = count+1, flavors
 		}

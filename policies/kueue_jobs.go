@@ -61,7 +61,7 @@ func grant(tx *sim.Tx, a *admission.Assignment, j int32) {
 			tx.Reduce(s, n)
 		}
 		if tx.Flavors() > 0 {
-			tx.Give(s, flavorsOf(&a.Sets[i]))
+			tx.AssignFlavors(s, flavorsOf(&a.Sets[i]))
 		}
 	}
 }

@@ -33,8 +33,8 @@ func (r *room) StillFits(j int32) bool {
 }
 
 // Leave and Return implement admission.Room.
-func (r *room) Leave(j int32)  { r.tx.Imagine(j, true) }
-func (r *room) Return(j int32) { r.tx.Imagine(j, false) }
+func (r *room) Leave(j int32)  { r.tx.SimulateRemoval(j, true) }
+func (r *room) Return(j int32) { r.tx.SimulateRemoval(j, false) }
 
 // Take implements admission.Room.
 func (r *room) Take(j int32, a *admission.Assignment) {

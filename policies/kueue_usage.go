@@ -15,7 +15,7 @@ import (
 
 // usages is what every LocalQueue consumed.
 type usages struct {
-	rules  *sim.UsageFairness
+	rules  *sim.AdmissionFairSharing
 	locals []localUsage
 	entry  float64 // share of a sample in the average
 
@@ -33,7 +33,7 @@ type localUsage struct {
 }
 
 func (u *usages) reset(v sim.View) {
-	*u = usages{rules: v.UsageFairness()}
+	*u = usages{rules: v.AdmissionFairSharing()}
 	u.entry = 1 - half(u.rules.Interval, u.rules.HalfLife)
 	u.members = make([][]int32, v.Quota().Len())
 	if u.rules.Interval > 0 {

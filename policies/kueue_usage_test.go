@@ -31,7 +31,7 @@ func turnsConfig(t fataler, weightA int64, halfLife int64) *sim.Config {
 	cfg := &sim.Config{Cluster: pool(t, 8), Seed: 1,
 		Queues: []quota.Queue{{Name: "q", Groups: []quota.Group{g}, UsageBased: true}},
 		Locals: []quota.LocalQueue{{Name: "a", ClusterQueue: "q", Weight: quota.Max(weightA)}, {Name: "b", ClusterQueue: "q"}},
-		Usage:  sim.UsageFairness{HalfLife: halfLife * 1e9, Interval: 10e9, Weights: [4]float64{1, 0, 0, 0}}}
+		Usage:  sim.AdmissionFairSharing{HalfLife: halfLife * 1e9, Interval: 10e9, Weights: [4]float64{1, 0, 0, 0}}}
 	for i := range 12 {
 		j := job(strings.Repeat("a", i+1), 0, 1, 1, 1)
 		j.Duration, j.Queue, j.Row = 100e9, "a", int64(i)

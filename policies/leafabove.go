@@ -22,7 +22,7 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, s, leader int32, r *sta
 	pod := v.PodRequest(s)
 	first, last := v.Cluster().DomainsAt(p.search.LeafLevel())
 	for d := first; d < last; d++ {
-		room := p.roomIn(v, plane, d, s, v.Given(s))
+		room := p.roomIn(v, plane, d, s, v.AssignedFlavors(s))
 		beside := int32(-1)
 		p.leaves.Pods = append(p.leaves.Pods, count(pod, &room))
 		if leader >= 0 {

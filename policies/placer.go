@@ -92,10 +92,10 @@ func (p *placer) places(v sim.View, to []place, workers, leader int32) []place {
 		base = v.Cluster().HostDomain(0)
 	}
 	for _, slot := range p.search.Slots {
-		to = append(to, place{base + slot.Leaf, workers, slot.Count, v.Given(workers), 1})
+		to = append(to, place{base + slot.Leaf, workers, slot.Count, v.AssignedFlavors(workers), 1})
 	}
 	if leader >= 0 && p.search.Leader >= 0 {
-		to = append(to, place{base + p.search.Leader, leader, 1, v.Given(leader), 1})
+		to = append(to, place{base + p.search.Leader, leader, 1, v.AssignedFlavors(leader), 1})
 	}
 	return to
 }
@@ -287,7 +287,7 @@ func (p *placer) explain(v sim.View, j int32) string {
 		return "the number of pods is not a multiple of the slice size"
 	}
 	return p.search.Message(&stage.Why{Topology: cmp.Or(v.Cluster().Name, "default"), Free: p.freeOf(v), Pod: v.PodRequest(workers), Filter: p.filterOf(v, j, workers),
-		Down: func(n int32) bool { return v.Closed(n) || !v.Offers(n, workers, v.Given(workers)) }})
+		Down: func(n int32) bool { return v.Unschedulable(n) || !v.Offers(n, workers, v.AssignedFlavors(workers)) }})
 }
 
 // filterOf judges every node for a PodSet.

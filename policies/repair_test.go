@@ -13,7 +13,7 @@ func fault(c *topology.Cluster, at int64, up bool, names ...string) (list []sim.
 	for _, name := range names {
 		for n := range c.Nodes {
 			if c.Nodes[n].Name == name {
-				list = append(list, sim.Action{Time: at * sec, Node: int32(n), Do: map[bool]sim.Deed{true: sim.DoUp}[up]})
+				list = append(list, sim.Action{Time: at * sec, Node: int32(n), Do: map[bool]sim.ActionKind{true: sim.DoUp}[up]})
 			}
 		}
 	}

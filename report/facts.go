@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/uint128"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -79,7 +80,7 @@ func (f *facts) addSpeed(row *sim.JobRow) {
 	if row.AllReduce <= 0 {
 		return
 	}
-	weight := stats.Product(uint64(row.GPUs), uint64(row.RunNanos))
+	weight := uint128.Product(uint64(row.GPUs), uint64(row.RunNanos))
 	f.allReduce.add(float64(row.AllReduce)/1e6, weight)
 	f.locality.add(float64(row.Locality)/1e6, weight)
 	f.contention.add(contention(row), weight)
@@ -151,10 +152,10 @@ func (f *facts) heldAtEnd() (float64, bool) {
 // weighted is a sample of ratios, each with a weight. Nil weights weigh one each.
 type weighted struct {
 	values  []float64
-	weights []stats.Uint128
+	weights []uint128.Uint128
 }
 
-func (w *weighted) add(value float64, weight stats.Uint128) {
+func (w *weighted) add(value float64, weight uint128.Uint128) {
 	w.values = append(w.values, value)
 	w.weights = append(w.weights, weight)
 }

@@ -10,18 +10,18 @@ import (
 // stallAccounts are the accounts that are split by what bound the exchange of a step.
 var stallAccounts = []ledger.Account{ledger.StallLocality, ledger.StallContention}
 
-var placeDocs = [sim.NumPlaces]string{
-	sim.PlaceNVLink: "inside the NVLink domain",
-	sim.PlaceNIC:    "at the NICs",
-	sim.PlaceTier1:  "at uplinks of the first level above the host",
-	sim.PlaceTier2:  "at uplinks of the second level above the host",
-	sim.PlaceTier3:  "at uplinks of the third level above the host and beyond",
+var placeDocs = [sim.NumBottlenecks]string{
+	sim.BottleneckNVLink: "inside the NVLink domain",
+	sim.BottleneckNIC:    "at the NICs",
+	sim.BottleneckTier1:  "at uplinks of the first level above the host",
+	sim.BottleneckTier2:  "at uplinks of the second level above the host",
+	sim.BottleneckTier3:  "at uplinks of the third level above the host and beyond",
 }
 
 // places are those that can bind; nothing can be lost at none.
-func places() []sim.Place {
-	var list []sim.Place
-	for p := sim.PlaceNVLink; p < sim.NumPlaces; p++ {
+func places() []sim.Bottleneck {
+	var list []sim.Bottleneck
+	for p := sim.BottleneckNVLink; p < sim.NumBottlenecks; p++ {
 		list = append(list, p)
 	}
 	return list
@@ -40,7 +40,7 @@ func placeMetrics(in period) []Metric {
 	return ms
 }
 
-func (t *totals) stallsOf(a ledger.Account) [sim.NumPlaces]ledger.Uint128 {
+func (t *totals) stallsOf(a ledger.Account) [sim.NumBottlenecks]ledger.Uint128 {
 	if a == ledger.StallLocality {
 		return t.stalls.Locality
 	}
@@ -65,7 +65,7 @@ func tiersOf(r *sim.Result) []string {
 	}
 	var tiers []string
 	levels := r.Config.Cluster.Levels
-	for p := sim.PlaceTier1; p < sim.NumPlaces && len(tiers) < len(levels)-1; p++ {
+	for p := sim.BottleneckTier1; p < sim.NumBottlenecks && len(tiers) < len(levels)-1; p++ {
 		tiers = append(tiers, p.Name(levels))
 	}
 	return tiers
@@ -74,7 +74,7 @@ func tiersOf(r *sim.Result) []string {
 // withTiers names the level in a label that speaks of a tier.
 func (c *context) withTiers(label string) string {
 	for i, level := range c.tiers {
-		tier := (sim.PlaceTier1 + sim.Place(i)).String()
+		tier := (sim.BottleneckTier1 + sim.Bottleneck(i)).String()
 		if before, ok := strings.CutSuffix(label, tier); ok {
 			return before + level + " uplinks"
 		}

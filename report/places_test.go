@@ -54,7 +54,7 @@ func TestStallsByPlace(t *testing.T) {
 		whole, parts := get(t, vs, "gpu_hours."+a.String()), 0.0
 		for _, p := range places() {
 			v := get(t, vs, "gpu_hours."+a.String()+"."+p.String())
-			if parts += v; v > 0 != (p == sim.PlaceTier1 || p == sim.PlaceNIC && a == ledger.StallLocality) {
+			if parts += v; v > 0 != (p == sim.BottleneckTier1 || p == sim.BottleneckNIC && a == ledger.StallLocality) {
 				t.Errorf("%s at %s is %v", a, p, v)
 			}
 		}

@@ -9,7 +9,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -161,7 +160,7 @@ func TestHours(t *testing.T) {
 			t.Fatalf("%d hours are %v", whole, got)
 		}
 		u.Add(ledger.Uint128{Lo: rapid.Uint64Range(0, milliNanosPerHour-1).Draw(t, "rest")})
-		if got, near := hours(u), stats.Uint128(u).Float64()/float64(milliNanosPerHour); math.Abs(got-near) > 4e-16*near {
+		if got, near := hours(u), u.Float64()/float64(milliNanosPerHour); math.Abs(got-near) > 4e-16*near {
 			t.Fatalf("%v is %v hours, about %v", u, got, near)
 		}
 	})

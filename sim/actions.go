@@ -5,14 +5,14 @@ import "github.com/gangplan/gangplan/workloads"
 // Action is something that is done to the cluster, to pods or to a job from outside.
 type Action struct {
 	Time int64
-	Do   Deed
+	Do   ActionKind
 	Node int32 // -1: where the pod of Job with Rank is by then
 	Job  int32 // -1 for none
 	Rank int32 // of the pod; workloads.AllPods: those of Job on Node
 }
 
-// Deed is what an Action does.
-type Deed uint8
+// ActionKind is what an Action does.
+type ActionKind uint8
 
 // The deeds. A node that goes down takes its pods with it. What the control plane notices
 // of it, and when, depends: of a node that goes down its condition, after a while; of one
@@ -20,7 +20,7 @@ type Deed uint8
 // at once, but its pods only once they are collected as garbage. A cordoned node keeps its
 // pods and takes no others.
 const (
-	DoDown Deed = iota
+	DoDown ActionKind = iota
 	DoUp
 	DoUnreachable
 	DoDelete
@@ -44,12 +44,12 @@ func (a *Action) kind() eventKind {
 	return evTakeDown
 }
 
-// countDeed counts the actions that are still to come: a run does not end before those that
+// countAction counts the actions that are still to come: a run does not end before those that
 // can change how it ends.
-func (e *Engine) countDeed(a *Action, by int) {
-	e.deeds += by
+func (e *Engine) countAction(a *Action, by int) {
+	e.pendingActions += by
 	if a.Do == DoActivate {
-		e.activations += by
+		e.pendingActivations += by
 	}
 }
 
@@ -67,7 +67,7 @@ func (e *Engine) act(a *Action) {
 		e.deleteJob(a.Job)
 		return
 	case DoDeactivate:
-		e.deactivateByHand(a.Job)
+		e.deactivateByUser(a.Job)
 		return
 	case DoActivate:
 		e.activate(a.Job)
@@ -78,7 +78,7 @@ func (e *Engine) act(a *Action) {
 	}
 }
 
-func (e *Engine) changeNode(do Deed, node int32) {
+func (e *Engine) changeNode(do ActionKind, node int32) {
 	switch do {
 	case DoUp:
 		e.nodeUp(node)
@@ -157,9 +157,9 @@ func (e *Engine) withdraw(j int32, state JobState) {
 	}
 }
 
-// deactivateByHand is a user who takes a job's Workload out of its queue, for the time
+// deactivateByUser is a user who takes a job's Workload out of its queue, for the time
 // being.
-func (e *Engine) deactivateByHand(j int32) {
+func (e *Engine) deactivateByUser(j int32) {
 	switch jb := &e.jobs[j]; jb.state {
 	case Admitted:
 		e.deactivate(j, CauseDeactivated)

@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-func newWorld(cfg *Config, blind bool) (*world, error) {
+func newClusterState(cfg *Config, blind bool) (*clusterState, error) {
 	if len(cfg.Jobs) > 0 && len(cfg.Queues) == 0 {
 		return nil, fmt.Errorf("there are jobs but no queue")
 	}
@@ -21,8 +21,8 @@ func newWorld(cfg *Config, blind bool) (*world, error) {
 			return nil, fmt.Errorf("job %q is submitted before the one it follows: jobs must be sorted by submission", cfg.Jobs[j].ID)
 		}
 	}
-	w := &world{cfg: cfg, quota: quota.NewTree(cfg.Queues, cfg.Cohorts), shapes: map[shapeKey]capacity.Shape{},
-		barredBy: map[string]int32{}, barred: [][]bool{nil}, believed: [][]bool{nil}, blind: blind}
+	w := &clusterState{cfg: cfg, quota: quota.NewTree(cfg.Queues, cfg.Cohorts), shapes: map[shapeKey]capacity.Shape{},
+		filterIDs: map[string]int32{}, excluded: [][]bool{nil}, excludedAtAdmission: [][]bool{nil}, ignoresAffinity: blind}
 	w.buildNodes()
 	if err := w.buildFlavors(); err != nil {
 		return nil, err
@@ -34,14 +34,14 @@ func newWorld(cfg *Config, blind bool) (*world, error) {
 	w.queued, w.unbound = order.NewList(w.waitArena), order.NewList(w.waitArena)
 	w.unalloc = cfg.Cluster.GPUsByModel()
 	w.reserved = make([]int64, len(w.unalloc))
-	w.books = ledger.New(w.unalloc)
+	w.ledger = ledger.New(w.unalloc)
 	return w, nil
 }
 
-func (w *world) buildNodes() {
+func (w *clusterState) buildNodes() {
 	c := w.cfg.Cluster
 	n := len(c.Nodes)
-	w.unasked = make([][2]int32, n)
+	w.withoutRequests = make([][2]int32, n)
 	w.nodes = nodes{down: make([]bool, n), cordoned: make([]bool, n), cordonGen: make([]uint32, n), releasing: make([]topology.Resources, n), nominated: make([]topology.Resources, n),
 		pipelined: make([][]placed, n), images: make([][]int32, n)}
 	for p := range w.nodes.planes {
@@ -54,7 +54,7 @@ func (w *world) buildNodes() {
 	}
 }
 
-func (w *world) buildJobs() error {
+func (w *clusterState) buildJobs() error {
 	queues, err := w.queueNames()
 	if err != nil {
 		return err
@@ -87,7 +87,7 @@ func (w *world) buildJobs() error {
 		w.jobs[i].slots = int32(len(w.pods)) - w.jobs[i].podBase
 		w.jobs[i].pods = w.jobs[i].slots
 	}
-	w.nodes.having = make([]holders, len(images))
+	w.nodes.imageNodes = make([]holders, len(images))
 	return nil
 }
 
@@ -96,7 +96,7 @@ type queueName struct{ queue, local int32 }
 
 // queueNames indexes the queues by name. The first ClusterQueue is that of jobs that name
 // none.
-func (w *world) queueNames() (map[string]queueName, error) {
+func (w *clusterState) queueNames() (map[string]queueName, error) {
 	names := map[string]queueName{}
 	for i := range w.cfg.Queues {
 		names[w.cfg.Queues[i].Name] = queueName{int32(i), -1}
@@ -116,7 +116,7 @@ func (w *world) queueNames() (map[string]queueName, error) {
 }
 
 // nodeNames indexes the nodes by name if any job is pinned to one.
-func (w *world) nodeNames() map[string]int32 {
+func (w *clusterState) nodeNames() map[string]int32 {
 	names := map[string]int32{}
 	for i := range w.cfg.Cluster.Nodes {
 		names[w.cfg.Cluster.Nodes[i].Name] = int32(i)
@@ -124,7 +124,7 @@ func (w *world) nodeNames() map[string]int32 {
 	return names
 }
 
-func (w *world) buildSets(j int32, nodeIndex map[string]int32) error {
+func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32) error {
 	spec := &w.cfg.Jobs[j]
 	for k := range spec.PodSets {
 		ps := &spec.PodSets[k]
@@ -163,7 +163,7 @@ func (w *world) buildSets(j int32, nodeIndex map[string]int32) error {
 
 // modelMask turns GPU model names into a bit set; a model the cluster does not have is
 // kept as an impossible bit, so that the job never fits instead of fitting anywhere.
-func (w *world) modelMask(id string, models []string) (uint64, error) {
+func (w *clusterState) modelMask(id string, models []string) (uint64, error) {
 	var mask uint64
 	if len(w.cfg.Cluster.Models) > 63 {
 		return 0, fmt.Errorf("the cluster has %d GPU models, at most 63 are supported", len(w.cfg.Cluster.Models))
@@ -180,7 +180,7 @@ func (w *world) modelMask(id string, models []string) (uint64, error) {
 	return mask, nil
 }
 
-func (w *world) slotOf(mask uint64) int32 {
+func (w *clusterState) slotOf(mask uint64) int32 {
 	for i, m := range w.maskOf {
 		if m == mask {
 			return int32(i)
@@ -194,16 +194,16 @@ func (w *world) slotOf(mask uint64) int32 {
 
 // shapeOf registers a pod shape with the index of every plane; the planes number shapes
 // alike.
-func (w *world) shapeOf(request topology.Resources, models uint64, filter int32) capacity.Shape {
+func (w *clusterState) shapeOf(request topology.Resources, models uint64, filter int32) capacity.Shape {
 	key := shapeKey{request, models, filter}
 	if s, ok := w.shapes[key]; ok {
 		return s
 	}
 	var s capacity.Shape
 	for p := range w.nodes.planes {
-		barred := w.barred[filter]
-		if w.blind && (Plane(p) == Assigned || Plane(p) == Vacant) {
-			barred = w.believed[filter]
+		barred := w.excluded[filter]
+		if w.ignoresAffinity && (Plane(p) == Assigned || Plane(p) == Vacant) {
+			barred = w.excludedAtAdmission[filter]
 		}
 		s = w.nodes.planes[p].index.RegisterBarred(request, models, barred)
 	}
@@ -211,8 +211,8 @@ func (w *world) shapeOf(request topology.Resources, models uint64, filter int32)
 	return s
 }
 
-// asksOf writes down what a PodSet asks of nodes beside room.
-func (w *world) asksOf(ps *workloads.PodSet) string {
+// filterKey writes down what a PodSet asks of nodes beside room.
+func (w *clusterState) filterKey(ps *workloads.PodSet) string {
 	text := ""
 	if ps.NodeSelector != nil || ps.Tolerations != nil || ps.NodeAffinity.Required != nil {
 		text = fmt.Sprintf("%#v %#v %#v", ps.NodeSelector, ps.Tolerations, ps.NodeAffinity.Required)
@@ -225,12 +225,12 @@ func (w *world) asksOf(ps *workloads.PodSet) string {
 
 // filterOf numbers what a PodSet asks of nodes beside room, alone or with flavors, and works
 // out once which nodes that bars: the wrong labels, or a taint it does not tolerate.
-func (w *world) filterOf(ps *workloads.PodSet, choice uint64) int32 {
-	text := w.asksOf(ps)
+func (w *clusterState) filterOf(ps *workloads.PodSet, choice uint64) int32 {
+	text := w.filterKey(ps)
 	if choice != 0 {
 		text += fmt.Sprintf(" %x", choice)
 	}
-	if f, ok := w.barredBy[text]; ok {
+	if f, ok := w.filterIDs[text]; ok {
 		return f
 	}
 	flavors := w.flavorsOf(choice)
@@ -248,10 +248,10 @@ func (w *world) filterOf(ps *workloads.PodSet, choice uint64) int32 {
 	}
 	f := int32(0)
 	if some {
-		f = int32(len(w.barred))
-		w.barred, w.believed = append(w.barred, barred), append(w.believed, believed)
+		f = int32(len(w.excluded))
+		w.excluded, w.excludedAtAdmission = append(w.excluded, barred), append(w.excludedAtAdmission, believed)
 	}
-	w.barredBy[text] = f
+	w.filterIDs[text] = f
 	return f
 }
 

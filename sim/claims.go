@@ -22,9 +22,9 @@ func (e *Engine) claim() {
 	copy(e.perModel, e.reserved)
 	e.currentReservations(e.perModel)
 	for m := range e.unalloc {
-		left := e.books.Clear(int32(m))
+		left := e.ledger.Clear(int32(m))
 		if r := min(left, e.perModel[m]); r > 0 {
-			e.books.Move(int32(m), ledger.NoDemand, ledger.BlockedReserved, r)
+			e.ledger.Move(int32(m), ledger.NoDemand, ledger.BlockedReserved, r)
 			left -= r
 		}
 		e.left[m] = left
@@ -53,7 +53,7 @@ func (e *Engine) claimUnbound() {
 // claimJob lets an admitted job claim.
 func (e *Engine) claimJob(j int32) {
 	jb := &e.jobs[j]
-	jb.refuse(e.sharpen(j, e.whyUnbound(j)))
+	jb.refuse(e.refineReason(j, e.whyUnbound(j)))
 	account := accountOf[jb.waited]
 	for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
 		e.claimFor(e.sets[s].models, e.sets[s].unbound(), account)
@@ -69,9 +69,9 @@ func (e *Engine) refuseWaiting(j int32) {
 	switch {
 	case !e.waitArena.Contains(j):
 	case jb.state == Admitted:
-		jb.refuse(e.sharpen(j, e.whyUnbound(j)))
+		jb.refuse(e.refineReason(j, e.whyUnbound(j)))
 	default:
-		jb.refuse(e.sharpen(j, e.whyQueued(j)))
+		jb.refuse(e.refineReason(j, e.whyQueued(j)))
 	}
 }
 
@@ -83,9 +83,9 @@ func (jb *job) refuse(why Reason) {
 	}
 }
 
-// sharpen puts too few free GPUs before what an attempt was refused for: whatever it
+// refineReason puts too few free GPUs before what an attempt was refused for: whatever it
 // was, an attempt now would be refused for that first.
-func (e *Engine) sharpen(j int32, r Reason) Reason {
+func (e *Engine) refineReason(j int32, r Reason) Reason {
 	if r != ReasonQuota && r != ReasonShape && r != ReasonTopology {
 		return r
 	}
@@ -123,7 +123,7 @@ func (e *Engine) whyUnbound(j int32) Reason {
 func (e *Engine) claimQueued() {
 	for j := e.queued.First(); j >= 0 && e.anyLeft(); j = e.queued.Next(j) {
 		jb := &e.jobs[j]
-		jb.refuse(e.sharpen(j, e.whyQueued(j)))
+		jb.refuse(e.refineReason(j, e.whyQueued(j)))
 		account := accountOf[jb.waited]
 		for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
 			st := &e.sets[s]
@@ -154,7 +154,7 @@ func (e *Engine) claimFor(models uint64, want int64, to ledger.Account) {
 		if take := min(want, e.left[m]); take > 0 {
 			e.left[m] -= take
 			want -= take
-			e.books.Move(int32(m), ledger.NoDemand, to, take)
+			e.ledger.Move(int32(m), ledger.NoDemand, to, take)
 		}
 	}
 }
@@ -180,7 +180,7 @@ func (e *Engine) anyLeft() bool {
 }
 
 // freeGPUs is the milli-GPU on nodes that are up, unallocated and of an accepted model.
-func (w *world) freeGPUs(models uint64) int64 {
+func (w *clusterState) freeGPUs(models uint64) int64 {
 	var n int64
 	if models == 0 {
 		for _, f := range w.unalloc {

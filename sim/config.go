@@ -24,7 +24,7 @@ type Config struct {
 	Timing    Timing
 	Budgets   []workloads.Budget // pod disruption budgets
 	PodsReady PodsReady
-	Usage     UsageFairness
+	Usage     AdmissionFairSharing
 	Check     QuotaCheck
 	Notice    Notice
 	Creation  Creation
@@ -95,10 +95,10 @@ type QuotaCheck struct {
 	Excluded        [quota.Resources]bool // excludeResourcePrefixes: needs none
 }
 
-// UsageFairness is Kueue's admission fair sharing: of the LocalQueues of a ClusterQueue that
+// AdmissionFairSharing is Kueue's admission fair sharing: of the LocalQueues of a ClusterQueue that
 // asks for it, the one that used least goes first. Usage is sampled, and what was used
 // counts half after the half-life.
-type UsageFairness struct {
+type AdmissionFairSharing struct {
 	HalfLife int64 // ns; 0 forgets all but the present
 	Interval int64 // between two samples, ns
 	Weights  [quota.Resources]float64

@@ -39,10 +39,10 @@ const (
 	PodDeleted                       // Pod waits no more
 	NodeFreed                        // something on Place was freed; a bound pod of Job is gone, if there is one: Pod, unless it left before
 	NodeUp
-	NodeDown   // Place is lost: the pods of Job on it are given up, or of all if it is -1
-	HoldEnded  // Pod's hold ran out and its node was given back
-	PodBound   // Pod was bound to Place
-	PodLeaving // Pod was told to end, and holds Place for its grace
+	NodeDown       // Place is lost: the pods of Job on it are given up, or of all if it is -1
+	HoldEnded      // Pod's hold ran out and its node was given back
+	PodBound       // Pod was bound to Place
+	PodTerminating // Pod was told to end, and holds Place for its grace
 )
 
 // Signal is one change since a controller's last cycle. Subjects that do not apply are -1.

@@ -93,7 +93,7 @@ func (e *Engine) unsuspend(j int32) {
 	at := e.now
 	if e.policy.Readiness {
 		at = e.reconcile(j, e.cfg.Timing.Unsuspend, stepUnsuspend)
-		e.seeJob(SawUnsuspended, j, at)
+		e.observeJob(ObservedJobUnsuspended, j, at)
 	}
 	e.firstWave(j, at-e.now)
 }
@@ -161,7 +161,7 @@ func (e *Engine) makePod(p int32) {
 	pd := &e.pods[p]
 	pd.state, pd.lifted = PodPending, false
 	pd.gen++
-	e.see(SawCreated, p, -1)
+	e.observePod(ObservedPodCreated, p, -1)
 	if pd.assigned && e.cfg.Timing.Ungate > 0 {
 		e.events.push(e.now+e.cfg.Timing.Ungate, evPodVisible, pd.job, e.jobs[pd.job].gen)
 		return

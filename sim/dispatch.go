@@ -40,10 +40,10 @@ func (e *Engine) alive(ev *event) bool {
 func (e *Engine) handleAlive(ev event) {
 	switch ev.kind {
 	case evBringUp, evTakeDown, evConfigure:
-		e.countDeed(&e.cfg.Actions[ev.id], -1)
+		e.countAction(&e.cfg.Actions[ev.id], -1)
 		e.act(&e.cfg.Actions[ev.id])
 	case evAdmitterWake:
-		e.woken++
+		e.idleWakes++
 		e.admit.woken(e.now)
 	case evBinderWake:
 		e.bind.woken(e.now)
@@ -72,13 +72,13 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	case evArrival:
 		e.arrive(j)
 	case evVisible:
-		e.show(j)
+		e.enqueue(j)
 	case evPodWave:
 		e.createNow = append(e.createNow, turn{j, e.jobs[j].gen})
 	case evPodVisible:
 		e.showPods(j)
 	case evPodsReadySeen:
-		e.seeReady(j)
+		e.markPodsReady(j)
 	case evJobFinish:
 		e.finishDue(j)
 	case evCheckpointStart:
@@ -100,7 +100,7 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	case evBudget:
 		e.deactivate(j, CauseDeadline)
 	case evStarvation:
-		e.starving--
+		e.starvationTimers--
 		e.checkStarvation(j)
 	}
 }

@@ -9,10 +9,10 @@ import (
 // barrier, readiness, eviction, termination, accounting and digest; the policy owns the
 // decisions. An Engine is used once.
 type Engine struct {
-	*world
+	*clusterState
 	policy   Policy
 	recorder Recorder
-	witness  Witness // the recorder, if it is one
+	observer Observer // the recorder, if it is one
 	events   eventQueue
 	tx       Tx
 
@@ -25,38 +25,38 @@ type Engine struct {
 
 	reconciled int64 // when Kueue's controller for Jobs has done what it has to do
 
-	digest         Digest
-	lastTransition int64
-	closing        ledger.Ledger // the books at the last transition, if time went on since
-	resting        bool          // a livelock within the instant: controllers wait for the next event
-	arrived, ended int
-	woken          int // wakes of the Admitter since the last transition
-	deeds          int // actions that are still to come
-	activations    int // of them, those that activate a job
+	digest             Digest
+	lastTransition     int64
+	closing            ledger.Ledger // the books at the last transition, if time went on since
+	controllersPaused  bool          // a livelock within the instant: controllers wait for the next event
+	arrived, ended     int
+	idleWakes          int // wakes of the Admitter since the last transition
+	pendingActions     int // actions that are still to come
+	pendingActivations int // of them, those that activate a job
 
-	sinking         bool // a node goes down, and its pods with it
-	running         int  // jobs whose barrier holds
-	startingPods    int  // pods with a start-up that ends
-	holding         int  // jobs that hold GPUs behind an open barrier
-	holdingSet      uint64
-	finishedAt      int64 // last finish of any job
-	safeAt          int64 // last time any job made progress safe
-	starving        int   // starvation timers outstanding
-	spinning        int   // evictions since anybody got anywhere
-	spinMark        int64 // when the last of spinLimit of them began
-	spinUntil       int   // evictions when they are over
-	starts          startCounter
-	waitingLong     [][]int32 // per queue: jobs past their starvation time that are not started
-	findings        []Finding
-	deadlocks       []uint64
-	livelocked      []bool
-	reservedIdle    ledger.Uint128 // quota taken beyond what is bound, milli-GPU x ns
-	reservedRate    int64
-	closingReserved ledger.Uint128
-	closingLast     Sample
-	wound           bool // the clock was moved back to the last transition
-	intervals       []Interval
-	fitKnown        map[uint64]bool // per jobShape
+	nodeFailing      bool // a node goes down, and its pods with it
+	running          int  // jobs whose barrier holds
+	startingPods     int  // pods with a start-up that ends
+	holding          int  // jobs that hold GPUs behind an open barrier
+	holdingSet       uint64
+	finishedAt       int64 // last finish of any job
+	safeAt           int64 // last time any job made progress safe
+	starvationTimers int   // starvation timers outstanding
+	futileEvictions  int   // evictions since anybody got anywhere
+	futileSince      int64 // when the last of spinLimit of them began
+	futileCheckAt    int   // evictions when they are over
+	starts           startCounter
+	waitingLong      [][]int32 // per queue: jobs past their starvation time that are not started
+	findings         []Finding
+	deadlocks        []uint64
+	livelocked       []bool
+	reservedIdle     ledger.Uint128 // quota taken beyond what is bound, milli-GPU x ns
+	reservedRate     int64
+	closingReserved  ledger.Uint128
+	closingLast      Sample
+	rewound          bool // the clock was moved back to the last transition
+	intervals        []Interval
+	fitKnown         map[uint64]bool // per jobShape
 
 	timeline      *ledger.Timeline
 	counts        []queueCount
@@ -93,14 +93,14 @@ type driver struct {
 
 // New prepares a run. The recorder may be nil.
 func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
-	w, err := newWorld(cfg, policy.Blind)
+	w, err := newClusterState(cfg, policy.Blind)
 	if err != nil {
 		return nil, err
 	}
 	if err := w.shareGPUs(policy.GPUs); err != nil {
 		return nil, err
 	}
-	e := &Engine{world: w, policy: policy, recorder: recorder, digest: NewDigest,
+	e := &Engine{clusterState: w, policy: policy, recorder: recorder, digest: NewDigest,
 		finishedAt: -1, safeAt: -1,
 		fitKnown: map[uint64]bool{}, perModel: make([]int64, len(cfg.Cluster.Models)),
 		livelocked:  make([]bool, len(cfg.Jobs)),
@@ -108,7 +108,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 		waitingLong: make([][]int32, len(cfg.Queues)),
 		left:        make([]int64, len(cfg.Cluster.Models)),
 	}
-	e.witness, _ = recorder.(Witness)
+	e.observer, _ = recorder.(Observer)
 	if cfg.Fabric != nil {
 		e.scratch = fabric.NewScratch(cfg.Fabric)
 		e.sharing = newSharing(cfg)
@@ -129,7 +129,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	policy.Binder.Reset(e.tx.View)
 	for i := range cfg.Actions {
 		e.events.push(cfg.Actions[i].Time, cfg.Actions[i].kind(), int32(i), 0)
-		e.countDeed(&cfg.Actions[i], 1)
+		e.countAction(&cfg.Actions[i], 1)
 	}
 	for j := range cfg.Jobs {
 		for i := range cfg.Jobs[j].Restarts {
@@ -152,11 +152,11 @@ func (e *Engine) Run() *Result {
 // Step plays one instant and reports whether there is another.
 func (e *Engine) Step() bool {
 	t := e.events.peek()
-	if t == Never || e.cfg.Until > 0 && t > e.cfg.Until || e.over() {
+	if t == Never || e.cfg.Until > 0 && t > e.cfg.Until || e.done() {
 		return false
 	}
 	e.advanceTo(t)
-	e.resting = false
+	e.controllersPaused = false
 	for {
 		progress := e.runController(&e.admit)
 		e.drain()
@@ -178,29 +178,31 @@ func (e *Engine) Step() bool {
 // used how much does while a job hangs, before the run looks whether anything can change.
 const wakeLimit = 10_000
 
-// leastSpins, and so many for every job that has not ended, are the evictions in a row, with
+// minFutileEvictions, and so many for every job that has not ended, are the evictions in a row, with
 // nobody starting for the first time, finishing or making progress safe, that show that a run
 // without `until` goes in circles: if nobody runs, or after as many again if nobody ran
 // throughout.
-const leastSpins, spinsPerJob = 1000, 10
+const minFutileEvictions, futileEvictionsPerJob = 1000, 10
 
-func (e *Engine) spinLimit() int { return max(leastSpins, spinsPerJob*(len(e.jobs)-e.ended)) }
+func (e *Engine) futileLimit() int {
+	return max(minFutileEvictions, futileEvictionsPerJob*(len(e.jobs)-e.ended))
+}
 
-// over reports whether the run has come to its own end although timers are left: every
+// done reports whether the run has come to its own end although timers are left: every
 // job has ended and none can be activated again, or the rest can only wait, or is evicted
 // and comes back for ever, whatever else will be done. With `until` the books stay open
 // until then.
-func (e *Engine) over() bool {
+func (e *Engine) done() bool {
 	if e.cfg.Until > 0 || e.arrived < len(e.jobs) {
 		return false
 	}
-	if e.woken >= wakeLimit {
-		if e.woken = 0; e.starving == 0 && !e.changePending() {
+	if e.idleWakes >= wakeLimit {
+		if e.idleWakes = 0; e.starvationTimers == 0 && !e.changePending() {
 			return true
 		}
 	}
-	return e.ended == len(e.jobs) && e.activations == 0 || len(e.events.heap) == e.starving ||
-		e.deeds == 0 && (e.spinning >= e.spinLimit() && e.running == 0 || e.spinning >= 2*e.spinLimit())
+	return e.ended == len(e.jobs) && e.pendingActivations == 0 || len(e.events.heap) == e.starvationTimers ||
+		e.pendingActions == 0 && (e.futileEvictions >= e.futileLimit() && e.running == 0 || e.futileEvictions >= 2*e.futileLimit())
 }
 
 // advanceTo brings the ledger to t.
@@ -216,13 +218,13 @@ func (e *Engine) moveClock(t int64) {
 		e.closeCounts()
 		e.sampleUntil(t)
 		if e.lastTransition == e.now {
-			e.closing.CopyFrom(e.books)
+			e.closing.CopyFrom(e.ledger)
 			e.closingReserved = e.reservedIdle
 			e.noteLast()
 		}
 		e.turnTimeline(t)
 		e.reservedIdle.AddProduct(uint64(e.reservedRate), uint64(t-e.now))
-		e.books.Advance(t)
+		e.ledger.Advance(t)
 		e.now = t
 	}
 }
@@ -239,7 +241,7 @@ func (e *Engine) drain() {
 func (e *Engine) runController(d *driver) (progress bool) {
 	for {
 		e.drain()
-		if e.resting || e.now < d.busyUntil {
+		if e.controllersPaused || e.now < d.busyUntil {
 			return progress
 		}
 		if len(d.signals) > 0 {
@@ -313,7 +315,7 @@ func (e *Engine) emit(k TransitionKind, j, rank, place, count int32) {
 func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32) {
 	t := Transition{Time: e.now, Kind: k, Job: j, Rank: rank, Place: place, Count: count, Why: why}
 	e.digest = e.digest.Add(t)
-	e.lastTransition, e.woken = e.now, 0
+	e.lastTransition, e.idleWakes = e.now, 0
 	if e.recorder != nil {
 		e.recorder.Record(t)
 	}

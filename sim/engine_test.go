@@ -262,7 +262,7 @@ func (s *story) fault(t *testing.T, d *datadriven.TestData) string {
 			}
 			for _, up := range []bool{false, true} {
 				if at := l.get(map[bool]string{false: "down", true: "up"}[up], ""); at != "" {
-					s.cfg.Actions = append(s.cfg.Actions, sim.Action{Time: l.duration(at), Node: int32(n), Do: map[bool]sim.Deed{true: sim.DoUp}[up]})
+					s.cfg.Actions = append(s.cfg.Actions, sim.Action{Time: l.duration(at), Node: int32(n), Do: map[bool]sim.ActionKind{true: sim.DoUp}[up]})
 				}
 			}
 		}
@@ -275,7 +275,7 @@ func (s *story) fault(t *testing.T, d *datadriven.TestData) string {
 // action is what is done to nodes, pods and jobs: one line each, the deed, then at= and what
 // it is done to.
 func (s *story) action(t *testing.T, d *datadriven.TestData) string {
-	deeds := map[string]sim.Deed{"down": sim.DoDown, "up": sim.DoUp, "unreachable": sim.DoUnreachable, "delete": sim.DoDelete, "cordon": sim.DoCordon, "uncordon": sim.DoUncordon,
+	deeds := map[string]sim.ActionKind{"down": sim.DoDown, "up": sim.DoUp, "unreachable": sim.DoUnreachable, "delete": sim.DoDelete, "cordon": sim.DoCordon, "uncordon": sim.DoUncordon,
 		"delete-pod": sim.DoDeletePod, "fail-pod": sim.DoFailPod, "delete-job": sim.DoDeleteJob, "deactivate": sim.DoDeactivate, "activate": sim.DoActivate}
 	s.cfg.Actions = nil
 	for _, l := range inputLines(t, d) {
@@ -453,7 +453,7 @@ func (w *words) String() string { return strings.Join(w.out, "; ") }
 func (s *story) places(t *testing.T, d *datadriven.TestData) string {
 	var b strings.Builder
 	r := s.result
-	for p := range sim.NumPlaces {
+	for p := range sim.NumBottlenecks {
 		for _, x := range []struct {
 			account ledger.Account
 			sum     ledger.Uint128
@@ -466,7 +466,7 @@ func (s *story) places(t *testing.T, d *datadriven.TestData) string {
 	for j := range r.Bounds {
 		most, ok := r.Bounds[j].Bottleneck()
 		fmt.Fprintf(&b, "%s %s %v", s.cfg.Jobs[j].ID, most.Name(s.cfg.Cluster.Levels), ok)
-		for p := range sim.NumPlaces {
+		for p := range sim.NumBottlenecks {
 			if ran := r.Bounds[j].Ran[p]; !ran.IsZero() {
 				fmt.Fprintf(&b, ", at %s ran %s stalled %s", p.Name(s.cfg.Cluster.Levels), gpuSeconds(ran), gpuSeconds(r.Bounds[j].Stalled[p]))
 			}

@@ -8,7 +8,7 @@ func (e *Engine) evict(j int32, c Cause) {
 	jb.evictions[c]++
 	e.emitFor(c.why(), Evict, j, -1, -1, jb.pods)
 	e.interrupt(j)
-	e.dismiss(j, Backoff)
+	e.stopAdmission(j, Backoff)
 	jb.queueTime = jb.created
 	if c == CausePodsReady && !e.cfg.PodsReady.FromCreation {
 		jb.queueTime = e.cfg.Timing.clock(e.now)
@@ -26,8 +26,8 @@ func (e *Engine) evict(j int32, c Cause) {
 	}
 }
 
-// dismiss ends an admission that did not come to its end, with the grace pods get.
-func (e *Engine) dismiss(j int32, state JobState) {
+// stopAdmission ends an admission that did not come to its end, with the grace pods get.
+func (e *Engine) stopAdmission(j int32, state JobState) {
 	e.leaveAdmitted(j, state, e.grace(j))
 	e.signalJob(JobEvicted, j)
 }
@@ -74,7 +74,7 @@ func (e *Engine) releaseQuota(j int32) {
 	e.uncharge(j)
 	e.unassign(j)
 	e.grantAll(j)
-	e.see(SawReleased, jb.podBase, -1)
+	e.observePod(ObservedQuotaReleased, jb.podBase, -1)
 	e.signal(Signal{Kind: QuotaFreed, Job: j, Pod: -1, Place: jb.queue})
 	if jb.state == Backoff {
 		e.returnLater(j)
@@ -97,7 +97,7 @@ func (e *Engine) requeue(j int32) {
 	jb.state = Queued
 	jb.requeues++
 	e.emit(Requeue, j, -1, jb.queue, jb.pods)
-	e.show(j)
+	e.enqueue(j)
 }
 
 // readyTimeout is the end of a gang's patience: it backs off, or gives up when it has
@@ -119,7 +119,7 @@ func (e *Engine) deactivate(j int32, c Cause) {
 	jb.evictions[c]++
 	e.emitFor(c.why(), Deactivate, j, -1, -1, jb.pods)
 	e.interrupt(j)
-	e.dismiss(j, Deactivated)
+	e.stopAdmission(j, Deactivated)
 	e.ended++
 	e.noteEviction(j)
 	e.releaseLater(j, e.releaseDelay(j))

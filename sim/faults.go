@@ -9,11 +9,11 @@ import (
 )
 
 // nodeDown takes a node and everything on it away. Its GPUs are down, whatever they did.
-func (e *Engine) nodeDown(node int32, do Deed) {
+func (e *Engine) nodeDown(node int32, do ActionKind) {
 	if e.nodes.down[node] {
 		return
 	}
-	e.sinking = true
+	e.nodeFailing = true
 	for _, j := range e.jobsOn(node) {
 		e.podsOn(j, node)
 		l := e.lossOf(j, do)
@@ -23,7 +23,7 @@ func (e *Engine) nodeDown(node int32, do Deed) {
 		}
 	}
 	e.sinkTerminating(node)
-	e.sinking = false
+	e.nodeFailing = false
 	e.nodes.down[node] = true
 	e.refreshAll(node)
 	e.allocate(node, e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
@@ -39,7 +39,7 @@ func (e *Engine) nodeDown(node int32, do Deed) {
 type loss struct{ shown, known int64 }
 
 // lossOf is when the loss of a job's pods on a node that goes is known.
-func (e *Engine) lossOf(j int32, do Deed) loss {
+func (e *Engine) lossOf(j int32, do ActionKind) loss {
 	t := &e.cfg.Timing
 	if do == DoDelete {
 		return loss{e.now + t.PodGC, e.now + t.PodGC}
@@ -56,7 +56,7 @@ func (e *Engine) lossOf(j int32, do Deed) loss {
 
 // condition is how long it takes until a node's condition says that it is gone. Whoever
 // sets the condition by hand, as DoUnreachable is, does not mark its pods as not ready.
-func (e *Engine) condition(do Deed) int64 {
+func (e *Engine) condition(do ActionKind) int64 {
 	if do == DoUnreachable {
 		return 0
 	}
@@ -161,12 +161,12 @@ func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods[p].node, 1)
 		e.removePod(p, grace)
 	}
-	e.mendGang(j, e.lost, l)
+	e.recoverGang(j, e.lost, l)
 }
 
-// mendGang lets a job that lost pods wait for others in their place. The control plane
+// recoverGang lets a job that lost pods wait for others in their place. The control plane
 // knows of the loss at times that may lie ahead.
-func (e *Engine) mendGang(j int32, lost []int32, l loss) {
+func (e *Engine) recoverGang(j int32, lost []int32, l loss) {
 	e.noteHolding(j)
 	at := e.replaceLost(j, lost, l.known)
 	switch {

@@ -32,7 +32,7 @@ type variantKey struct {
 }
 
 // buildFlavors checks the flavors and lists, per queue, the choices it offers.
-func (w *world) buildFlavors() error {
+func (w *clusterState) buildFlavors() error {
 	if len(w.cfg.Flavors) == 0 {
 		return nil
 	}
@@ -76,11 +76,11 @@ func times(choices []uint64, g *quota.Group) []uint64 {
 }
 
 // flavorSet prepares a PodSet for all flavors it could be admitted with.
-func (w *world) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
+func (w *clusterState) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
 	if w.choices == nil {
 		return
 	}
-	key := variantKey{shape: s.shape, asks: w.asksOf(ps), queue: queue}
+	key := variantKey{shape: s.shape, asks: w.filterKey(ps), queue: queue}
 	if _, ok := w.variants[key]; !ok {
 		var list []variant
 		for _, c := range w.choices[queue] {
@@ -100,7 +100,7 @@ func (w *world) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
 
 // suits reports whether a PodSet could be admitted with a choice of flavors: one for each
 // resource it asks for that its queue has quota for, and none it cannot have.
-func (w *world) suits(s *set, queue int32, choice uint64) bool {
+func (w *clusterState) suits(s *set, queue int32, choice uint64) bool {
 	if choice&(s.tainted|s.mismatched) != 0 {
 		return false
 	}
@@ -124,13 +124,13 @@ func (e *Engine) offered(st *set, node int32) bool {
 	}
 	return slices.ContainsFunc(st.suited, func(i int32) bool {
 		filter := st.variants[i].filter
-		return filter == 0 || !e.barred[filter][node]
+		return filter == 0 || !e.excluded[filter][node]
 	})
 }
 
 // refusals returns the flavors of a queue that a PodSet cannot have: it does not tolerate
 // them, or asks for other labels.
-func (w *world) refusals(ps *workloads.PodSet, queue int32) (tainted, mismatched uint64) {
+func (w *clusterState) refusals(ps *workloads.PodSet, queue int32) (tainted, mismatched uint64) {
 	tolerations := ps.Tolerated()
 	for _, g := range w.quota.Groups(queue) {
 		known := map[string]bool{}
@@ -154,7 +154,7 @@ func (w *world) refusals(ps *workloads.PodSet, queue int32) (tainted, mismatched
 }
 
 // flavorsOf returns the flavors of a bit set.
-func (w *world) flavorsOf(choice uint64) []*topology.Flavor {
+func (w *clusterState) flavorsOf(choice uint64) []*topology.Flavor {
 	var out []*topology.Flavor
 	for f := range w.cfg.Flavors {
 		if choice>>f&1 == 1 {
@@ -164,8 +164,8 @@ func (w *world) flavorsOf(choice uint64) []*topology.Flavor {
 	return out
 }
 
-// give restricts the pods of a PodSet to the nodes of some flavors, 0 for all nodes.
-func (e *Engine) give(s int32, flavors uint64) {
+// assignFlavors restricts the pods of a PodSet to the nodes of some flavors, 0 for all nodes.
+func (e *Engine) assignFlavors(s int32, flavors uint64) {
 	st := &e.sets[s]
 	st.flavors = flavors
 	for i := range st.variants {

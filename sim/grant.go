@@ -31,7 +31,7 @@ func (e *Engine) grantAll(j int32) {
 			e.grant(s, all, least)
 		}
 		if st.flavors != 0 {
-			e.give(s, 0)
+			e.assignFlavors(s, 0)
 		}
 	}
 }

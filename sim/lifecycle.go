@@ -19,7 +19,7 @@ func (e *Engine) arrive(j int32) {
 	if e.policy.Readiness { // a Workload stands for it
 		created := e.reconcile(j, e.cfg.Timing.Workload, stepWorkload)
 		jb.created = e.cfg.Timing.clock(created)
-		e.seeJob(SawQueued, j, created)
+		e.observeJob(ObservedWorkloadCreated, j, created)
 		visible = created - e.now + e.cfg.Timing.JobVisible
 	}
 	jb.queueTime = jb.created
@@ -29,11 +29,11 @@ func (e *Engine) arrive(j int32) {
 	e.countPending(j, 1)
 	if !e.fitsEmpty(j) || !e.policy.Admitter.CanEver(e.tx.View, j) {
 		jb.neverFits = true
-		e.find(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: "asks for more than the empty cluster or the whole quota can give"})
+		e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: "asks for more than the empty cluster or the whole quota can give"})
 	}
 	e.joinWaiting(j, &e.queued)
 	e.after(visible, evVisible, j)
-	e.starving++
+	e.starvationTimers++
 	e.events.push(e.now+e.starvationAfter(), evStarvation, j, 0)
 }
 
@@ -90,8 +90,8 @@ func (e *Engine) countWaiting(j int32, by int32) {
 	}
 }
 
-// show makes a queued job known to the Admitter.
-func (e *Engine) show(j int32) {
+// enqueue makes a queued job known to the Admitter.
+func (e *Engine) enqueue(j int32) {
 	e.jobs[j].visible = true
 	e.signalJob(JobQueued, j)
 }
@@ -206,15 +206,15 @@ func (e *Engine) watchStatus(j int32) {
 	jb := &e.jobs[j]
 	switch {
 	case e.cfg.Timing.ReadyLag == 0:
-		e.seeReady(j)
+		e.markPodsReady(j)
 	case !jb.watched:
 		jb.watched = true
 		e.events.push(e.now+e.cfg.Timing.ReadyLag, evPodsReadySeen, j, jb.gen)
 	}
 }
 
-// seeReady stops the readiness clock of a gang that is whole.
-func (e *Engine) seeReady(j int32) {
+// markPodsReady stops the readiness clock of a gang that is whole.
+func (e *Engine) markPodsReady(j int32) {
 	jb := &e.jobs[j]
 	jb.watched = false
 	if jb.ready != jb.pods || jb.seenReady {
@@ -233,7 +233,7 @@ func (e *Engine) barrier(j int32) {
 	if jb.firstStart < 0 {
 		jb.firstStart = e.now
 		e.countStart(j)
-		e.spinning = 0
+		e.futileEvictions = 0
 	}
 	if limit := e.cfg.Jobs[j].TimeLimit; limit > 0 && !jb.started {
 		jb.limitAt = e.now + limit
@@ -276,11 +276,11 @@ func (e *Engine) finish(j int32) {
 	e.settle(j)
 	e.stopRunning(j, ledger.Held)
 	e.finishedAt = e.now
-	e.spinning = 0
+	e.futileEvictions = 0
 	e.emit(Finish, j, -1, -1, jb.pods)
 	e.end(j, Finished, 0)
 	lag := e.finishLag(jb.pods)
-	e.seeJob(SawFinished, j, e.now+lag)
+	e.observeJob(ObservedJobComplete, j, e.now+lag)
 	e.releaseLater(j, lag)
 }
 

@@ -47,7 +47,7 @@ func (e *Engine) pull(p int32) int64 {
 	if e.cfg.Timing.PullBytesSec > 0 {
 		took = mulDiv(spec.ImageBytes, 1e9, e.cfg.Timing.PullBytesSec)
 	}
-	e.nodes.having[image].add(node, e.now+e.cfg.Timing.Bind+took)
+	e.nodes.imageNodes[image].add(node, e.now+e.cfg.Timing.Bind+took)
 	return took
 }
 
@@ -160,13 +160,13 @@ func (e *Engine) unbind(p int32, grace int64) {
 		e.reservedRate += gpus
 	}
 	if grace == 0 {
-		e.see(SawGone, p, pd.node)
+		e.observePod(ObservedPodTerminated, p, pd.node)
 		e.allocate(pd.node, -gpus, from)
 		e.returnGPUs(pd.node, pd.gpus, st.ask.Milli)
 		e.freeNode(pd.job, p, pd.node, st.request)
 		return
 	}
-	e.signalPod(PodLeaving, p)
+	e.signalPod(PodTerminating, p)
 	e.transfer(pd.node, gpus, from, ledger.Terminating)
 	e.terminate(slot{job: pd.job, pod: p, preempt: e.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
 }
@@ -205,7 +205,7 @@ func (e *Engine) podGone(id int32) {
 // endTerminating gives the resources of a terminating pod back.
 func (e *Engine) endTerminating(id int32) {
 	s := e.slots.all[id]
-	e.see(SawGone, s.pod, s.node)
+	e.observePod(ObservedPodTerminated, s.pod, s.node)
 	e.slots.all[id].node = -1
 	e.slots.live--
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Minus(s.request)

@@ -34,20 +34,20 @@ type progress struct {
 	parts     []part // of it, what was done on other GPUs than the gang has now
 
 	// What the fabric made of it, weighted by running time. Costs are ppm of the ideal.
-	idealAllReduce int64 // ns; 0 until known
-	idleAllReduce  int64 // ns where it stands, without neighbours
-	allReduce      int64 // ns now
-	idleLevel      int8  // what binds it without neighbours, as fabric.Cost has it
-	idlePlace      Place // the same as a place, and now
-	place          Place
-	sharedPlace    Place // where it was the last time that neighbours slowed it
-	allReducePPM   int64
-	localityPPM    int64
-	stepPPM        int64
-	runNanos       int64
-	allReduceSum   ledger.Uint128
-	localitySum    ledger.Uint128
-	stepSum        ledger.Uint128
+	idealAllReduce   int64      // ns; 0 until known
+	idleAllReduce    int64      // ns where it stands, without neighbours
+	allReduce        int64      // ns now
+	idleLevel        int8       // what binds it without neighbours, as fabric.Cost has it
+	idleBottleneck   Bottleneck // the same as a place, and now
+	bottleneck       Bottleneck
+	sharedBottleneck Bottleneck // where it was the last time that neighbours slowed it
+	allReducePPM     int64
+	localityPPM      int64
+	stepPPM          int64
+	runNanos         int64
+	allReduceSum     ledger.Uint128
+	localitySum      ledger.Uint128
+	stepSum          ledger.Uint128
 
 	settled ledger.Spent // what is settled of the running time
 }
@@ -119,9 +119,9 @@ func (jb *job) advance(now int64) {
 // part is a stretch of running time at risk, on the GPUs of one model that did it, and where
 // the fabric bound it.
 type part struct {
-	model            int32
-	idlePlace, place Place
-	sharedPlace      Place
+	model                      int32
+	idleBottleneck, bottleneck Bottleneck
+	sharedBottleneck           Bottleneck
 	ledger.Stretch
 }
 
@@ -133,7 +133,7 @@ func (e *Engine) closeParts(j int32, parts []part) []part {
 	unshared, sRest := jb.unsharedU.Shr32()
 	for m, milli := range e.runningGPUs(j) {
 		if milli > 0 {
-			parts = append(parts, part{int32(m), jb.idlePlace, jb.place, jb.sharedPlace, ledger.Stretch{From: jb.stretchFrom, Wall: jb.wall, Milli: milli, Useful: useful, Unshared: unshared}})
+			parts = append(parts, part{int32(m), jb.idleBottleneck, jb.bottleneck, jb.sharedBottleneck, ledger.Stretch{From: jb.stretchFrom, Wall: jb.wall, Milli: milli, Useful: useful, Unshared: unshared}})
 		}
 	}
 	jb.useful, jb.unsharedU = ledger.Uint128{Lo: uRest}, ledger.Uint128{Lo: sRest}
@@ -164,10 +164,10 @@ func (e *Engine) settle(j int32) {
 	parts := e.atRisk(j)
 	for i := range parts {
 		p := &parts[i]
-		e.books.Settle(p.model, &p.Stretch)
+		e.ledger.Settle(p.model, &p.Stretch)
 		e.timeline.Settle(accountLane(p.model), &p.Stretch)
 		e.jobs[j].settled.Settle(&p.Stretch)
-		e.settlePlaces(j, p, true)
+		e.settleBottlenecks(j, p, true)
 		if e.window.contains(&p.Stretch) {
 			e.window.spent.Settle(&p.Stretch)
 			e.window.stalls.add(p)
@@ -180,10 +180,10 @@ func (e *Engine) lose(j int32) {
 	parts := e.atRisk(j)
 	for i := range parts {
 		p := &parts[i]
-		e.books.Lose(p.model, &p.Stretch)
+		e.ledger.Lose(p.model, &p.Stretch)
 		e.timeline.Lose(accountLane(p.model), &p.Stretch)
 		e.jobs[j].settled.Lose(&p.Stretch)
-		e.settlePlaces(j, p, false)
+		e.settleBottlenecks(j, p, false)
 		if e.window.contains(&p.Stretch) {
 			e.window.spent.Lose(&p.Stretch)
 		}
@@ -256,7 +256,7 @@ func (e *Engine) endCheckpoint(j int32) {
 	e.settle(j)
 	jb.safe = jb.remaining
 	e.safeAt = e.now
-	e.spinning = 0
+	e.futileEvictions = 0
 	e.scheduleWork(j)
 }
 
@@ -285,7 +285,7 @@ func (e *Engine) setRates(j int32) {
 		jb.idealAllReduce = e.idealAllReduce(j, gang)
 	}
 	if jb.idealAllReduce <= 0 {
-		e.bound(j, PlaceNone, PlaceNone)
+		e.setBottlenecks(j, BottleneckNone, BottleneckNone)
 		return
 	}
 	e.cfg.Fabric.Load(e.scratch, gang, TrafficOf(model), &e.load)
@@ -296,14 +296,14 @@ func (e *Engine) setRates(j int32) {
 
 // setRate sets the rates of a job whose all-reduce takes so long, and what binds it.
 func (e *Engine) setRate(j int32, allReduce int64, level int8) {
-	e.bound(j, e.placeOf(e.jobs[j].idleLevel), e.placeOf(level))
+	e.setBottlenecks(j, e.bottleneckOf(e.jobs[j].idleLevel), e.bottleneckOf(level))
 	jb, model := &e.jobs[j], e.cfg.Jobs[j].Model
 	jb.allReduce = allReduce
 	idealStep, step := model.StepNanos(jb.idealAllReduce), model.StepNanos(allReduce)
 	jb.rate = ratio32(idealStep, step)
 	jb.unshared = ratio32(idealStep, model.StepNanos(jb.idleAllReduce))
 	if jb.rate < jb.unshared {
-		jb.sharedPlace = jb.place
+		jb.sharedBottleneck = jb.bottleneck
 	}
 	jb.allReducePPM = mulDiv(allReduce, ppm, jb.idealAllReduce)
 	jb.localityPPM = mulDiv(jb.idleAllReduce, ppm, jb.idealAllReduce)

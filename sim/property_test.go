@@ -265,7 +265,7 @@ func (a *auditor) sink(node int32) {
 }
 
 // done reports whether something is done to a job now, or to a pod of it.
-func (a *auditor) done(do sim.Deed, job, rank, node int32) bool {
+func (a *auditor) done(do sim.ActionKind, job, rank, node int32) bool {
 	return slices.ContainsFunc(a.cfg.Actions, func(x sim.Action) bool {
 		return x.Time == a.now && x.Do == do && x.Job == job && (rank < 0 || x.Rank == rank || x.Rank == workloads.AllPods && x.Node == node)
 	})
@@ -763,7 +763,7 @@ func (s *scene) drawActions(t *rapid.T) {
 	node := rapid.IntRange(0, len(s.cfg.Cluster.Nodes)-1)
 	for i := range rapid.SampledFrom([]int{0, 1, 2, 4, 12}).Draw(t, "actions") {
 		a := sim.Action{Time: drawTime(t, "action", 0, 150) + int64(i+1)*7, Node: -1, Job: -1, Rank: workloads.AllPods,
-			Do: rapid.SampledFrom([]sim.Deed{sim.DoUnreachable, sim.DoDelete, sim.DoCordon, sim.DoUncordon, sim.DoDeletePod, sim.DoFailPod,
+			Do: rapid.SampledFrom([]sim.ActionKind{sim.DoUnreachable, sim.DoDelete, sim.DoCordon, sim.DoUncordon, sim.DoDeletePod, sim.DoFailPod,
 				sim.DoDeleteJob, sim.DoDeactivate, sim.DoActivate}).Draw(t, "do")}
 		if a.Do < sim.DoDeleteJob {
 			a.Node = int32(node.Draw(t, "node"))
@@ -787,10 +787,12 @@ func (s *scene) newPolicy() sim.Policy {
 	return d.New(s.params)
 }
 
-// play runs the scene and audits it.
-func (s *scene) play(t tb) (sim.Transitions, *sim.Result) { return s.playWith(t, s.newPolicy()) }
+// simulate runs the scene and audits it.
+func (s *scene) simulate(t tb) (sim.Transitions, *sim.Result) {
+	return s.simulateWith(t, s.newPolicy())
+}
 
-func (s *scene) playWith(t tb, p sim.Policy) (sim.Transitions, *sim.Result) {
+func (s *scene) simulateWith(t tb, p sim.Policy) (sim.Transitions, *sim.Result) {
 	t.Helper()
 	var trace sim.Transitions
 	e, err := sim.New(&s.cfg, p, &trace)
@@ -831,7 +833,7 @@ func drawScene(t *rapid.T, o options) *scene {
 	}
 	workloads.Sort(s.cfg.Jobs)
 	s.cfg.Actions = rapid.SliceOfN(rapid.Custom(func(t *rapid.T) sim.Action {
-		return sim.Action{Time: drawTime(t, "fault", 0, 150), Node: int32(rapid.IntRange(0, len(s.cfg.Cluster.Nodes)-1).Draw(t, "node")), Do: rapid.SampledFrom([]sim.Deed{sim.DoDown, sim.DoUp}).Draw(t, "do")}
+		return sim.Action{Time: drawTime(t, "fault", 0, 150), Node: int32(rapid.IntRange(0, len(s.cfg.Cluster.Nodes)-1).Draw(t, "node")), Do: rapid.SampledFrom([]sim.ActionKind{sim.DoDown, sim.DoUp}).Draw(t, "do")}
 	}), 0, 4).Draw(t, "faults")
 	s.drawActions(t)
 	slices.SortStableFunc(s.cfg.Actions, compareTimes)
@@ -986,11 +988,11 @@ func TestDeterminismAndSoundness(t *testing.T) {
 	defer func() { wantVariety(t, seen) }()
 	rapid.Check(t, func(t *rapid.T) {
 		s := drawScene(t, options{})
-		first, a := s.play(t)
+		first, a := s.simulate(t)
 		for _, x := range first {
 			seen[verb(x)]++
 		}
-		second, b := s.play(t)
+		second, b := s.simulate(t)
 		if d := cmp.Diff(first, second); d != "" || a.Digest != b.Digest {
 			t.Fatalf("the second run differs:\n%s", d)
 		}
@@ -1017,7 +1019,7 @@ func TestParkingEqualsDoesNotShow(t *testing.T) {
 		if s.policy == "gang-topology" {
 			s.params["gates"] = "wakeTopology=true"
 		}
-		before, _ := s.play(t)
+		before, _ := s.simulate(t)
 		for i := range s.cfg.Jobs {
 			for k := range s.cfg.Jobs[i].PodSets {
 				if r := &s.cfg.Jobs[i].PodSets[k].Topology; r.Mode == workloads.TopologyNone {
@@ -1025,7 +1027,7 @@ func TestParkingEqualsDoesNotShow(t *testing.T) {
 				}
 			}
 		}
-		after, _ := s.play(t)
+		after, _ := s.simulate(t)
 		if d := cmp.Diff(before, after); d != "" {
 			t.Fatalf("parking equal jobs together shows:\n%s", d)
 		}
@@ -1036,9 +1038,9 @@ func TestParkingEqualsDoesNotShow(t *testing.T) {
 func TestRelabellingChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := drawScene(t, options{deterministic: true})
-		before, _ := s.play(t)
+		before, _ := s.simulate(t)
 		s.relabel(t)
-		after, _ := s.play(t)
+		after, _ := s.simulate(t)
 		if d := cmp.Diff(before, after); d != "" {
 			t.Fatalf("names matter:\n%s", d)
 		}
@@ -1084,10 +1086,10 @@ func TestScalingTimeScalesTheRun(t *testing.T) {
 			s.cfg.Jobs[i].Duration = s.cfg.Jobs[i].Duration / 500 * (9 * 7 * 11)
 			s.cfg.Jobs[i].CheckpointInterval = s.cfg.Jobs[i].CheckpointInterval / 500 * (9 * 7 * 11)
 		}
-		before, a := s.play(t)
+		before, a := s.simulate(t)
 		k := rapid.Int64Range(2, 7).Draw(t, "k")
 		s.scale(k)
-		after, b := s.play(t)
+		after, b := s.simulate(t)
 		for i := range before { // but for work in parts of a nanosecond
 			if before[i].Time *= k; i < len(after) && max(before[i].Time-after[i].Time, after[i].Time-before[i].Time) < 3*k {
 				before[i].Time = after[i].Time
@@ -1126,7 +1128,7 @@ func (s *scene) scale(k int64) {
 func TestUnusedNodesAndQueuesChangeNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := drawScene(t, options{fullModels: true})
-		before, a := s.play(t)
+		before, a := s.simulate(t)
 		nodes := slices.Clone(s.cfg.Cluster.Nodes)
 		extra := topology.Node{Name: "zz", GPUModel: "zz", Allocatable: topology.DefaultAllocatable(1)}
 		if len(s.cfg.Cluster.Levels) > 1 {
@@ -1137,7 +1139,7 @@ func TestUnusedNodesAndQueuesChangeNothing(t *testing.T) {
 			t.Fatalf("%v", err)
 		}
 		s.cfg.Cluster, s.cfg.Queues = c, append(slices.Clone(s.cfg.Queues), quota.Queue{Name: "zz"})
-		after, b := s.play(t)
+		after, b := s.simulate(t)
 		if d := cmp.Diff(before, after); d != "" {
 			t.Fatalf("an unused node and queue matter:\n%s", d)
 		}
@@ -1156,12 +1158,12 @@ func TestUnusedNodesAndQueuesChangeNothing(t *testing.T) {
 func TestRollbackRestoresTheView(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := drawScene(t, options{})
-		before, _ := s.play(t)
+		before, _ := s.simulate(t)
 		p := s.newPolicy()
 		try := &tryer{t: t, seed: rapid.Uint64().Draw(t, "tries")}
 		p.Admitter = &tryingAdmitter{Admitter: p.Admitter, try: try}
 		p.Binder = &tryingBinder{Binder: p.Binder, try: try}
-		after, _ := s.playWith(t, p)
+		after, _ := s.simulateWith(t, p)
 		if d := cmp.Diff(before, after); d != "" {
 			t.Fatalf("what was rolled back changed the run:\n%s", d)
 		}

@@ -57,11 +57,11 @@ type Result struct {
 // Finish ends the run at its own end: settles what is at risk, checks the books and
 // collects the rows.
 func (e *Engine) Finish() *Result {
-	e.windToEnd()
+	e.moveToEnd()
 	e.sampleUntil(e.now + 1)
 	e.findStuck()
 	e.findNotRetried()
-	r := &Result{Config: e.cfg, Policy: e.policy.Name, Seed: e.cfg.Seed, End: e.now, Books: e.books,
+	r := &Result{Config: e.cfg, Policy: e.policy.Name, Seed: e.cfg.Seed, End: e.now, Books: e.ledger,
 		Beyond: e.events.beyond, Reserved: e.reservedIdle, ReservedRate: e.reservedAfterEnd()}
 	r.Last, r.Samples = e.lastSample(), e.samplesTo(r.End)
 	for j := range e.jobs {
@@ -75,7 +75,7 @@ func (e *Engine) Finish() *Result {
 	}
 	e.closeTimeline()
 	r.Timeline = e.timeline
-	e.must(e.books.Balanced(), "the accounts do not sum to capacity x time")
+	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsAdd(), "the stalls by place do not add up to the accounts")
 	r.Stalls, r.Bounds, r.Window = e.stalls, e.bounds, e.closeWindow()
 	r.Jobs = make([]JobRow, len(e.jobs))
@@ -103,29 +103,29 @@ func (e *Engine) reservedAfterEnd() (milli int64) {
 // noteLast remembers, while a run may be at its own end, how free GPUs lie there. It is not
 // while a job will finish or a pod get ready.
 func (e *Engine) noteLast() {
-	if e.arrived == len(e.jobs) && e.running == 0 && (e.startingPods == 0 || e.spinning >= e.spinLimit()) {
+	if e.arrived == len(e.jobs) && e.running == 0 && (e.startingPods == 0 || e.futileEvictions >= e.futileLimit()) {
 		e.closingLast = e.sample(e.now)
 		e.noteCounts()
 	}
 }
 
 func (e *Engine) lastSample() Sample {
-	if e.wound {
+	if e.rewound {
 		return e.closingLast
 	}
 	return e.sample(e.now)
 }
 
-// windToEnd moves the clock and the books to the run's own end: `until` if it is given,
+// moveToEnd moves the clock and the books to the run's own end: `until` if it is given,
 // else the last transition, which may lie before the last instant that was looked at.
-func (e *Engine) windToEnd() {
+func (e *Engine) moveToEnd() {
 	switch {
 	case e.cfg.Until > 0:
 		e.advanceTo(e.cfg.Until)
 	case e.now > e.lastTransition:
-		e.wound = true
+		e.rewound = true
 		e.keepFinalReasons()
-		e.books.CopyFrom(&e.closing)
+		e.ledger.CopyFrom(&e.closing)
 		e.reservedIdle = e.closingReserved
 		e.now = e.lastTransition
 	}
@@ -134,8 +134,8 @@ func (e *Engine) windToEnd() {
 // keepFinalReasons books the GPUs that are free at the run's own end by the reasons that hold once
 // the control plane has caught up. A run is extended with these, not with a passing latency.
 func (e *Engine) keepFinalReasons() {
-	for m := range e.books.Models() {
-		final, free := e.books.Rates(m), e.closing.Clear(int32(m))
+	for m := range e.ledger.Models() {
+		final, free := e.ledger.Rates(m), e.closing.Clear(int32(m))
 		for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
 			milli := min(free, final[a])
 			e.closing.Move(int32(m), ledger.NoDemand, a, milli)

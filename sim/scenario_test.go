@@ -545,7 +545,7 @@ func TestLivelockFromZero(t *testing.T) {
 func broken(t *testing.T, cfg sim.Config, s *script) (what string) {
 	t.Helper()
 	defer func() {
-		b, ok := recover().(*sim.Broken)
+		b, ok := recover().(*sim.InvariantError)
 		if !ok {
 			t.Error("no invariant was broken")
 			return
@@ -636,8 +636,8 @@ func TestNewRefuses(t *testing.T) {
 			t.Errorf("got %v, want %s", err, c.want)
 		}
 	}
-	var b error = &sim.Broken{What: "x"}
-	if !errors.As(b, new(*sim.Broken)) {
+	var b error = &sim.InvariantError{What: "x"}
+	if !errors.As(b, new(*sim.InvariantError)) {
 		t.Error("a broken invariant is no error")
 	}
 }
@@ -732,7 +732,7 @@ func TestQueuesAgainstADumbSimulator(t *testing.T) {
 			if policy == "gang-topology" {
 				s.params = map[string]string{"mode": "unconstrained", "gates": "wakeTopology=true"} // the dumb one looks at all queues
 			}
-			_, r := s.play(t)
+			_, r := s.simulate(t)
 			compareDumb(t, policy, want, r)
 		}
 	})
@@ -824,7 +824,7 @@ func TestPodsAgainstADumbSimulator(t *testing.T) {
 		want := drawDumb(t, 1)
 		s := &scene{policy: "per-pod", params: map[string]string{"preemption": "off"}, cfg: sim.Config{Cluster: hosts(slices.Repeat([]int64{1}, nodes)...), Queues: queues, Jobs: toJobs(want, queues), Creation: creation}}
 		binds, stuck := dumbPods(want, nodes, creation)
-		trace, r := s.play(t)
+		trace, r := s.simulate(t)
 		var got [][4]int
 		for _, x := range trace {
 			if x.Kind == sim.Bind {

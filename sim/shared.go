@@ -24,7 +24,7 @@ func kindOf(mask devices.Mask, milli int32) int {
 
 // shareGPUs prepares the state if the policy wants it or any PodSet asks for a part of a
 // GPU.
-func (w *world) shareGPUs(shared bool) error {
+func (w *clusterState) shareGPUs(shared bool) error {
 	for s := range w.sets {
 		r := w.sets[s].request[topology.GPU]
 		ask, ok := devices.NewAsk(r)

@@ -35,15 +35,15 @@ type plane struct {
 
 // nodes is the state of all nodes, as arrays over the node index.
 type nodes struct {
-	down      []bool
-	cordoned  []bool
-	cordonGen []uint32
-	planes    [numPlanes]plane
-	releasing []topology.Resources // held by terminating pods, comes back by itself
-	nominated []topology.Resources // promised to pods that wait for a victim
-	pipelined [][]placed           // pods placed on releasing resources, in order
-	images    [][]int32            // container images present
-	having    []holders            // per image
+	down       []bool
+	cordoned   []bool
+	cordonGen  []uint32
+	planes     [numPlanes]plane
+	releasing  []topology.Resources // held by terminating pods, comes back by itself
+	nominated  []topology.Resources // promised to pods that wait for a victim
+	pipelined  [][]placed           // pods placed on releasing resources, in order
+	images     [][]int32            // container images present
+	imageNodes []holders            // per image
 
 	// inDomain is what is held of domains above the host, of no node in particular: per
 	// plane, by domain. nil until something is.
@@ -179,36 +179,36 @@ type set struct {
 }
 
 // World is the state of a run; View and Tx give policies their window on it.
-type world struct {
-	cfg     *Config
-	now     int64
-	nodes   nodes
-	gpus    []devices.Set      // free of each GPU, per node; nil: nobody asks for a part of one
-	gpuPods [][gpuKinds]uint16 // pods with GPUs by kind, per node, with gpus
-	unasked [][2]int32         // pods that ask for no CPU and for no memory, per node
-	jobs    []job
-	sets    []set
-	pods    []pod
-	quota   *quota.Tree
+type clusterState struct {
+	cfg             *Config
+	now             int64
+	nodes           nodes
+	gpus            []devices.Set      // free of each GPU, per node; nil: nobody asks for a part of one
+	gpuPods         [][gpuKinds]uint16 // pods with GPUs by kind, per node, with gpus
+	withoutRequests [][2]int32         // pods that ask for no CPU and for no memory, per node
+	jobs            []job
+	sets            []set
+	pods            []pod
+	quota           *quota.Tree
 
-	books     *ledger.Ledger
-	unalloc   []int64 // free milli-GPU on nodes that are up, per model
-	reserved  []int64 // of those, held by the policy (assumed pods, placeholders, reservations)
-	maskOf    []uint64
-	waiting   []int32 // waiting jobs per slot of maskOf
-	imageOf   []int32 // per job: a dense number of its image
-	waitArena *order.Arena
-	queued    order.List  // jobs with GPUs in a queue or backoff
-	unbound   order.List  // admitted jobs with unbound GPU pods
-	podless   podlessJobs // of these
-	shapes    map[shapeKey]capacity.Shape
-	flavored  []uint64   // per node: the flavors it is of, as a bit set; nil without flavors
-	choices   [][]uint64 // per queue, the choices of flavors it offers; nil without flavors
-	variants  map[variantKey][]variant
-	barredBy  map[string]int32 // filters by what they ask, in barred
-	barred    [][]bool         // by filter: the nodes it bars; filter 0 bars none
-	believed  [][]bool         // the same, but for node affinity
-	blind     bool             // Policy.Blind
+	ledger              *ledger.Ledger
+	unalloc             []int64 // free milli-GPU on nodes that are up, per model
+	reserved            []int64 // of those, held by the policy (assumed pods, placeholders, reservations)
+	maskOf              []uint64
+	waiting             []int32 // waiting jobs per slot of maskOf
+	imageOf             []int32 // per job: a dense number of its image
+	waitArena           *order.Arena
+	queued              order.List  // jobs with GPUs in a queue or backoff
+	unbound             order.List  // admitted jobs with unbound GPU pods
+	podless             podlessJobs // of these
+	shapes              map[shapeKey]capacity.Shape
+	flavored            []uint64   // per node: the flavors it is of, as a bit set; nil without flavors
+	choices             [][]uint64 // per queue, the choices of flavors it offers; nil without flavors
+	variants            map[variantKey][]variant
+	filterIDs           map[string]int32 // filters by what they ask, in barred
+	excluded            [][]bool         // by filter: the nodes it bars; filter 0 bars none
+	excludedAtAdmission [][]bool         // the same, but for node affinity
+	ignoresAffinity     bool             // Policy.Blind
 }
 
 type shapeKey struct {
@@ -218,32 +218,32 @@ type shapeKey struct {
 }
 
 // take changes what is used of a node in a plane; negative quantities give back.
-func (w *world) take(p Plane, node int32, r topology.Resources) {
+func (w *clusterState) take(p Plane, node int32, r topology.Resources) {
 	pl := &w.nodes.planes[p]
 	pl.used[node] = pl.used[node].Plus(r)
 	if p == Physical {
-		w.countUnasked(node, &r)
+		w.countWithoutRequests(node, &r)
 	}
 	w.refresh(p, node)
 }
 
-// countUnasked counts the pods that are taken into account with r, or given back, and ask
+// countWithoutRequests counts the pods that are taken into account with r, or given back, and ask
 // for no CPU or no memory: schedulers count a default for them.
-func (w *world) countUnasked(node int32, r *topology.Resources) {
+func (w *clusterState) countWithoutRequests(node int32, r *topology.Resources) {
 	if r[topology.CPU] == 0 {
-		w.unasked[node][0] += int32(r[topology.Pods])
+		w.withoutRequests[node][0] += int32(r[topology.Pods])
 	}
 	if r[topology.Memory] == 0 {
-		w.unasked[node][1] += int32(r[topology.Pods])
+		w.withoutRequests[node][1] += int32(r[topology.Pods])
 	}
 }
 
-// closed reports whether a node takes no pods: it is down or cordoned.
-func (n *nodes) closed(node int32) bool { return n.down[node] || n.cordoned[node] }
+// unschedulable reports whether a node takes no pods: it is down or cordoned.
+func (n *nodes) unschedulable(node int32) bool { return n.down[node] || n.cordoned[node] }
 
-func (w *world) refresh(p Plane, node int32) {
+func (w *clusterState) refresh(p Plane, node int32) {
 	pl := &w.nodes.planes[p]
-	if w.nodes.closed(node) && p != Empty {
+	if w.nodes.unschedulable(node) && p != Empty {
 		pl.free[node] = topology.Resources{}
 	} else {
 		pl.free[node] = w.cfg.Cluster.Nodes[node].Allocatable.Minus(pl.used[node])
@@ -253,21 +253,21 @@ func (w *world) refresh(p Plane, node int32) {
 
 // allocate moves GPUs of a node from unallocated into an account, and back with a
 // negative amount.
-func (w *world) allocate(node int32, milli int64, to ledger.Account) {
+func (w *clusterState) allocate(node int32, milli int64, to ledger.Account) {
 	if m := w.cfg.Cluster.Nodes[node].Model; m >= 0 && milli != 0 {
 		w.unalloc[m] -= milli
-		w.books.Move(m, ledger.NoDemand, to, milli)
+		w.ledger.Move(m, ledger.NoDemand, to, milli)
 	}
 }
 
 // transfer moves GPUs on a node between two accounts that are not unallocated.
-func (w *world) transfer(node int32, milli int64, from, to ledger.Account) {
+func (w *clusterState) transfer(node int32, milli int64, from, to ledger.Account) {
 	if m := w.cfg.Cluster.Nodes[node].Model; m >= 0 && milli != 0 {
-		w.books.Move(m, from, to, milli)
+		w.ledger.Move(m, from, to, milli)
 	}
 }
 
-func (w *world) stableID(j int32) uint64 {
+func (w *clusterState) stableID(j int32) uint64 {
 	if w.cfg.Stable != nil {
 		return w.cfg.Stable[j]
 	}
@@ -275,7 +275,7 @@ func (w *world) stableID(j int32) uint64 {
 }
 
 // serial orders jobs that queued at the same time, see View.Serial.
-func (w *world) serial(j int32) int64 {
+func (w *clusterState) serial(j int32) int64 {
 	if !w.cfg.Timing.WholeSeconds {
 		return int64(j)
 	}
@@ -283,4 +283,4 @@ func (w *world) serial(j int32) int64 {
 }
 
 // total is what all pods of a job ask for.
-func (w *world) total(j int32) topology.Resources { return w.jobs[j].request }
+func (w *clusterState) total(j int32) topology.Resources { return w.jobs[j].request }

@@ -56,7 +56,7 @@ func (e *Engine) newTimeline() {
 func accountLane(model int32) int { return int(model) * int(ledger.NumAccounts) }
 
 func (e *Engine) queueLane(q int32, lane QueueLane) int {
-	return accountLane(int32(e.books.Models())) + int(q)*int(NumQueueLanes) + int(lane)
+	return accountLane(int32(e.ledger.Models())) + int(q)*int(NumQueueLanes) + int(lane)
 }
 
 // count changes what stands in a lane of a job's queue.
@@ -105,11 +105,11 @@ func (e *Engine) borrowed(queue int32) (sum int64) {
 func (e *Engine) turnTimeline(t int64) {
 	for e.timeline.Turns(t) {
 		at := e.timeline.End()
-		e.books.Advance(at)
+		e.ledger.Advance(at)
 		for q := range e.counts {
 			e.counts[q].advance(at)
 		}
-		e.recordBooks()
+		e.recordLedger()
 		for q := range e.counts {
 			for lane, sum := range e.counts[q].sums {
 				e.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
@@ -119,12 +119,12 @@ func (e *Engine) turnTimeline(t int64) {
 	}
 }
 
-// recordBooks records the accounts that GPUs stand in; the others are settled.
-func (e *Engine) recordBooks() {
-	for m := range e.books.Models() {
+// recordLedger records the accounts that GPUs stand in; the others are settled.
+func (e *Engine) recordLedger() {
+	for m := range e.ledger.Models() {
 		for a := range ledger.NumAccounts {
 			if !a.Settled() {
-				e.timeline.Record(accountLane(int32(m))+int(a), e.books.Sum(m, a))
+				e.timeline.Record(accountLane(int32(m))+int(a), e.ledger.Sum(m, a))
 			}
 		}
 	}
@@ -141,11 +141,11 @@ func (e *Engine) noteCounts() {
 
 // closeTimeline ends it at the run's own end.
 func (e *Engine) closeTimeline() {
-	if !e.wound {
+	if !e.rewound {
 		e.noteCounts()
 	}
 	e.timeline.Close(e.now)
-	e.recordBooks()
+	e.recordLedger()
 	for q := range e.closingCounts {
 		for lane, sum := range e.closingCounts[q] {
 			e.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)

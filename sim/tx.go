@@ -11,9 +11,9 @@ import (
 // verbs committed or rolled back.
 type Tx struct {
 	View
-	ops       []op
-	imagined  int64              // jobs that are imagined gone
-	pretended topology.Resources // by View.Pretend, and not given back
+	ops               []op
+	simulatedRemovals int64              // jobs that are imagined gone
+	simulatedUsage    topology.Resources // by View.Pretend, and not given back
 }
 
 // Mark is a savepoint.
@@ -31,7 +31,7 @@ type opKind uint8
 const (
 	opAdmit opKind = iota
 	opReduce
-	opGive
+	opAssignFlavors
 	opAssign
 	opAssume
 	opHold
@@ -74,13 +74,13 @@ func (tx *Tx) Reduce(set, n int32) {
 	tx.e.grant(set, n, n)
 }
 
-// Give admits, with the Admit that follows, a PodSet of a queued job with flavors, as a bit
+// AssignFlavors admits, with the Admit that follows, a PodSet of a queued job with flavors, as a bit
 // set: its pods then go to nodes of these only.
-func (tx *Tx) Give(set int32, flavors uint64) {
+func (tx *Tx) AssignFlavors(set int32, flavors uint64) {
 	st := &tx.e.sets[set]
 	tx.e.must(tx.e.jobs[st.job].state == Queued, "give flavors to a PodSet that is not queued")
-	tx.do(op{kind: opGive, a: set, at: int64(st.flavors)})
-	tx.e.give(set, flavors)
+	tx.do(op{kind: opAssignFlavors, a: set, at: int64(st.flavors)})
+	tx.e.assignFlavors(set, flavors)
 }
 
 // AdmitFree admits a queued job without quota, as plain Kubernetes does.
@@ -131,7 +131,7 @@ func (tx *Tx) HoldUntil(pod int32, t int64) {
 // eviction will free: nodes, assignment and quota.
 func (tx *Tx) Evict(j int32, c Cause) {
 	tx.e.must(tx.e.jobs[j].state == Admitted, "evict a job that is not admitted")
-	tx.e.pretendGone(j, -1)
+	tx.e.simulateEviction(j, -1)
 	tx.do(op{kind: opEvict, a: j, b: int32(c)})
 }
 
@@ -139,7 +139,7 @@ func (tx *Tx) do(o op) { tx.ops = append(tx.ops, o) }
 
 // mustBeClean catches a cycle that left verbs neither committed nor rolled back.
 func (tx *Tx) mustBeClean() {
-	tx.e.must(len(tx.ops) == 0 && tx.imagined == 0 && tx.pretended == topology.Resources{}, "a cycle ended with an open transaction")
+	tx.e.must(len(tx.ops) == 0 && tx.simulatedRemovals == 0 && tx.simulatedUsage == topology.Resources{}, "a cycle ended with an open transaction")
 }
 
 // undo takes one tentative change back.
@@ -151,15 +151,15 @@ func (e *Engine) undo(o op) {
 		}
 	case opReduce:
 		e.grant(o.a, o.b, int32(o.at))
-	case opGive:
-		e.give(o.a, uint64(o.at))
+	case opAssignFlavors:
+		e.assignFlavors(o.a, uint64(o.at))
 	case opAssign:
 		e.unassignPod(o.a)
 	case opAssume:
 		e.unassume(o.a)
 		e.pods[o.a].state = PodPending
 	case opEvict:
-		e.pretendGone(o.a, 1)
+		e.simulateEviction(o.a, 1)
 	}
 }
 
@@ -176,13 +176,13 @@ func (tx *Tx) Commit() {
 		case opAdmit:
 			e.admitted(o.a)
 		case opAssign:
-			e.see(SawAssigned, o.a, e.pods[o.a].pin)
+			e.observePod(ObservedAssignment, o.a, e.pods[o.a].pin)
 		case opAssume:
 			if !e.pods[o.a].held {
 				e.bindAssumed(o.a)
 			}
 		case opEvict:
-			e.pretendGone(o.a, 1)
+			e.simulateEviction(o.a, 1)
 			e.evict(o.a, Cause(o.b))
 		}
 	}
@@ -226,7 +226,7 @@ func (e *Engine) assumeGPUs(p, node int32, gpus devices.Mask) {
 	e.giveGPUs(p, node, gpus)
 	r := e.sets[pd.set].request
 	e.take(Physical, node, r)
-	e.must(!e.overfull(node), "a node was given more than it has")
+	e.must(!e.oversubscribed(node), "a node was given more than it has")
 	e.reserve(node, r[topology.GPU])
 }
 
@@ -238,11 +238,11 @@ func (e *Engine) unassume(p int32) {
 	e.take(Physical, pd.node, topology.Resources{}.Minus(r))
 	e.returnGPUs(pd.node, pd.gpus, e.sets[pd.set].ask.Milli)
 	pd.node = -1
-	e.letGo(pd)
+	e.clearHold(pd)
 }
 
-// letGo ends a hold, if the pod is held.
-func (e *Engine) letGo(pd *pod) {
+// clearHold ends a hold, if the pod is held.
+func (e *Engine) clearHold(pd *pod) {
 	if pd.held {
 		pd.held = false
 		e.sets[pd.set].held--
@@ -255,61 +255,22 @@ func (e *Engine) reserve(node int32, milli int64) {
 	}
 }
 
-func (e *Engine) overfull(node int32) bool {
+func (e *Engine) oversubscribed(node int32) bool {
 	for _, f := range e.nodes.planes[Physical].free[node] {
 		if f < 0 {
 			return true
 		}
 	}
-	return e.nodes.closed(node)
+	return e.nodes.unschedulable(node)
 }
 
 func (e *Engine) bindAssumed(p int32) {
 	pd := &e.pods[p]
 	node := pd.node
-	e.must(!e.overfull(node), "a node was given more than it has")
-	e.letGo(pd)
+	e.must(!e.oversubscribed(node), "a node was given more than it has")
+	e.clearHold(pd)
 	e.reserve(node, -e.sets[pd.set].request[topology.GPU])
 	e.bindPod(p, node)
-}
-
-// Imagine frees in the view what a job's pods and assignment hold of nodes, or takes it
-// again. Unlike Evict it leaves quota alone, and whoever imagines takes everything back
-// before the cycle ends: a search for victims does, in any order.
-func (tx *Tx) Imagine(j int32, gone bool) {
-	by := int64(1)
-	if gone {
-		by = -1
-	}
-	tx.imagined -= by
-	tx.e.pretendPlaces(j, by)
-}
-
-// pretendGone frees, or with by = 1 takes again, what evicting a job frees.
-func (e *Engine) pretendGone(j int32, by int64) {
-	e.pretendPlaces(j, by)
-	switch jb := &e.jobs[j]; {
-	case !jb.charged:
-	case by < 0:
-		e.quota.FreeAll(jb.queue, jb.holds)
-	default:
-		e.quota.UseAll(jb.queue, jb.holds)
-	}
-}
-
-func (e *Engine) pretendPlaces(j int32, by int64) {
-	jb := &e.jobs[j]
-	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		pd := &e.pods[p]
-		r := e.sets[pd.set].request.Times(by)
-		if pd.node >= 0 {
-			e.take(Physical, pd.node, r)
-			e.returnGPUs(pd.node, pd.gpus, -e.sets[pd.set].ask.Milli*int32(by))
-		}
-		if pd.assigned {
-			e.takeAssigned(pd, r)
-		}
-	}
 }
 
 // unassign ends the topology assignment of a job.
@@ -351,12 +312,12 @@ func (e *Engine) takeWithin(p Plane, domain int32, r topology.Resources) {
 // report with seed, digest, time and a command to reproduce.
 func (e *Engine) must(ok bool, what string) {
 	if !ok {
-		panic(&Broken{What: what, Seed: e.cfg.Seed, Digest: e.digest, Time: e.now, Policy: e.policy.Name})
+		panic(&InvariantError{What: what, Seed: e.cfg.Seed, Digest: e.digest, Time: e.now, Policy: e.policy.Name})
 	}
 }
 
-// Broken is the panic of a broken invariant.
-type Broken struct {
+// InvariantError is the panic of a broken invariant.
+type InvariantError struct {
 	What   string
 	Seed   uint64
 	Digest Digest
@@ -365,4 +326,4 @@ type Broken struct {
 }
 
 // Error returns what was broken.
-func (b *Broken) Error() string { return "invariant broken: " + b.What }
+func (b *InvariantError) Error() string { return "invariant broken: " + b.What }

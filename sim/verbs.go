@@ -54,16 +54,16 @@ func (e *Engine) nominate(p, node int32) {
 	}
 	r := e.sets[pd.set].request
 	if pd.nominated >= 0 {
-		e.promise(pd.nominated, topology.Resources{}.Minus(r))
+		e.addNominated(pd.nominated, topology.Resources{}.Minus(r))
 	}
 	pd.nominated = node
 	if node >= 0 {
-		e.promise(node, r)
+		e.addNominated(node, r)
 	}
 }
 
-// promise changes what is promised of a node, and lets View.Changes know.
-func (e *Engine) promise(node int32, r topology.Resources) {
+// addNominated changes what is promised of a node, and lets View.Changes know.
+func (e *Engine) addNominated(node int32, r topology.Resources) {
 	e.nodes.nominated[node] = e.nodes.nominated[node].Plus(r)
 	e.nodes.planes[Physical].index.Touch(node)
 }
@@ -106,7 +106,7 @@ func (e *Engine) bindPipelined(node int32) {
 	for len(queue) > 0 {
 		p := queue[0].pod
 		if pd := &e.pods[p]; pd.state == PodPending && pd.gen == queue[0].gen {
-			if r := e.sets[pd.set].request; e.nodes.closed(node) || !r.FitsIn(&e.nodes.planes[Physical].free[node]) ||
+			if r := e.sets[pd.set].request; e.nodes.unschedulable(node) || !r.FitsIn(&e.nodes.planes[Physical].free[node]) ||
 				e.gpus != nil && !e.gpus[node].Fits(e.sets[pd.set].ask) {
 				break
 			}
@@ -149,11 +149,11 @@ func (tx *Tx) Preempt(pod int32) {
 	grace := e.termination(j)
 	e.removePod(pod, grace)
 	e.preempting = false
-	e.mendGang(j, e.lost, loss{shown: e.now, known: e.endOf(grace)})
+	e.recoverGang(j, e.lost, loss{shown: e.now, known: e.endOf(grace)})
 }
 
-// Leaving is a pod that was told to end and still holds its node.
-type Leaving struct {
+// TerminatingPod is a pod that was told to end and still holds its node.
+type TerminatingPod struct {
 	Job, Pod  int32 // as which it ran; Pod may be bound again elsewhere
 	Node      int32
 	Preempted bool // to make room for a more important one
@@ -162,11 +162,11 @@ type Leaving struct {
 	Milli     int32 // of each of GPUs
 }
 
-// EachLeaving calls f with every pod that is on its way out.
-func (v View) EachLeaving(f func(l *Leaving)) {
+// EachTerminating calls f with every pod that is on its way out.
+func (v View) EachTerminating(f func(l *TerminatingPod)) {
 	for i := range v.e.slots.all {
 		if s := &v.e.slots.all[i]; s.node >= 0 {
-			f(&Leaving{s.job, s.pod, s.node, s.preempt, s.request, s.gpus, s.milli})
+			f(&TerminatingPod{s.job, s.pod, s.node, s.preempt, s.request, s.gpus, s.milli})
 		}
 	}
 }
@@ -182,7 +182,7 @@ func (tx *Tx) Reassign(pod, node int32) {
 	e.take(Assigned, pd.pin, topology.Resources{}.Minus(r))
 	e.take(Assigned, node, r)
 	pd.pin = node
-	e.see(SawAssigned, pod, node)
+	e.observePod(ObservedAssignment, pod, node)
 	if pd.visible {
 		e.signalPod(PodDeleted, pod)
 		e.signalPod(PodCreated, pod)
@@ -237,10 +237,3 @@ func (e *Engine) current(iv Interval) bool { return iv.From <= e.now && e.now < 
 func (e *Engine) reservedBy(iv Interval) int64 {
 	return int64(iv.Pods) * e.sets[iv.Set].request[topology.GPU]
 }
-
-// Defer states why a job or its unbound pods were refused. The reason is kept until the
-// next: it is what View.Deferred, the ledger and explanations go by.
-func (tx *Tx) Defer(j int32, r Reason) { tx.e.jobs[j].deferred = r }
-
-// Deferred returns the reason a job was last deferred for.
-func (v View) Deferred(j int32) Reason { return v.e.jobs[j].deferred }

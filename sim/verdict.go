@@ -9,8 +9,8 @@ import (
 // burstLimit is how often a job may be evicted within one instant.
 const burstLimit = 16
 
-// find records a verdict.
-func (e *Engine) find(f Finding) {
+// addVerdict records a verdict.
+func (e *Engine) addVerdict(f Finding) {
 	e.findings = append(e.findings, f)
 	first := int32(-1)
 	if len(f.Jobs) > 0 {
@@ -33,7 +33,7 @@ func (e *Engine) detectDeadlock() {
 			jobs = append(jobs, int32(j))
 		}
 	}
-	e.find(Finding{Kind: Deadlock, Time: e.now, Jobs: jobs, Detail: "these jobs hold GPUs, none has all its pods, and nothing is due that could change it"})
+	e.addVerdict(Finding{Kind: Deadlock, Time: e.now, Jobs: jobs, Detail: "these jobs hold GPUs, none has all its pods, and nothing is due that could change it"})
 }
 
 // changePending reports whether an event that can free a GPU is scheduled and alive.
@@ -54,36 +54,36 @@ func (e *Engine) noteEviction(j int32) {
 		jb.burst, jb.burstAt = 0, e.now
 	}
 	jb.burst++
-	e.spin()
+	e.countFutileEviction()
 	jb.evictedAt = [3]int64{jb.evictedAt[1], jb.evictedAt[2], e.now}
 	switch {
 	case jb.burst >= burstLimit:
-		e.resting = true
+		e.controllersPaused = true
 		e.livelock(j, "evicted sixteen times within one instant")
 	case jb.evictedAt[0] >= 0 && e.stuckSince(jb.evictedAt[0]):
 		e.livelock(j, "evicted three times while no job finished, made progress safe or ran throughout")
 	}
 }
 
-// spin counts an eviction. A job that runs throughout as many as are allowed is getting
+// countFutileEviction counts an eviction. A job that runs throughout as many as are allowed is getting
 // somewhere.
-func (e *Engine) spin() {
-	if e.spinning == 0 {
-		e.spinMark, e.spinUntil = e.now, e.spinLimit()
+func (e *Engine) countFutileEviction() {
+	if e.futileEvictions == 0 {
+		e.futileSince, e.futileCheckAt = e.now, e.futileLimit()
 	}
-	if e.spinning++; e.spinning < e.spinUntil {
+	if e.futileEvictions++; e.futileEvictions < e.futileCheckAt {
 		return
 	}
-	if !e.stuckSince(e.spinMark) {
-		e.spinning = 0
+	if !e.stuckSince(e.futileSince) {
+		e.futileEvictions = 0
 	}
-	e.spinMark, e.spinUntil = e.now, e.spinning+e.spinLimit()
+	e.futileSince, e.futileCheckAt = e.now, e.futileEvictions+e.futileLimit()
 }
 
 func (e *Engine) livelock(j int32, detail string) {
 	if !e.livelocked[j] {
 		e.livelocked[j] = true
-		e.find(Finding{Kind: Livelock, Time: e.now, Jobs: []int32{j}, Detail: detail})
+		e.addVerdict(Finding{Kind: Livelock, Time: e.now, Jobs: []int32{j}, Detail: detail})
 	}
 }
 
@@ -109,7 +109,7 @@ type startCounter struct {
 	total []int32
 }
 
-func newStartCounter(w *world) startCounter {
+func newStartCounter(w *clusterState) startCounter {
 	c := startCounter{local: make([]int32, len(w.jobs)), trees: make([][]int32, w.quota.Len()), total: make([]int32, w.quota.Len())}
 	sizes := make([]int32, w.quota.Len())
 	for j := range w.jobs {
@@ -182,7 +182,7 @@ func (e *Engine) starved(j int32) bool {
 	if e.starts.after(jb.queue, j) < starvedBehind {
 		return false
 	}
-	e.find(Finding{Kind: Starvation, Time: e.now, Jobs: []int32{j}, Detail: "not started while a hundred later jobs of its queue were"})
+	e.addVerdict(Finding{Kind: Starvation, Time: e.now, Jobs: []int32{j}, Detail: "not started while a hundred later jobs of its queue were"})
 	return true
 }
 
@@ -200,7 +200,7 @@ func (e *Engine) findStuck() {
 	}
 	for _, jobs := range stuck {
 		if len(jobs) > 0 {
-			e.find(Finding{Kind: Starvation, Time: e.now, Jobs: jobs, Detail: "waits behind a job that never fits"})
+			e.addVerdict(Finding{Kind: Starvation, Time: e.now, Jobs: jobs, Detail: "waits behind a job that never fits"})
 		}
 	}
 }
@@ -212,7 +212,7 @@ func (e *Engine) findNotRetried() {
 	if e.cfg.Until > 0 {
 		attemptDue = e.policy.Admitter.NextWake() != Never
 	}
-	if attemptDue || e.resting || e.admit.unfinished() {
+	if attemptDue || e.controllersPaused || e.admit.unfinished() {
 		return
 	}
 	releases := make([]bool, e.quota.Nodes())
@@ -230,7 +230,7 @@ func (e *Engine) findNotRetried() {
 		}
 	}
 	if len(jobs) > 0 {
-		e.find(Finding{Kind: Starvation, Time: e.now, Jobs: jobs,
+		e.addVerdict(Finding{Kind: Starvation, Time: e.now, Jobs: jobs,
 			Detail: "would fit, but is not retried: only a release in its own cohort requeues it; put queues that share nodes into one cohort"})
 	}
 }

@@ -50,8 +50,8 @@ func (v View) LocalQueues() []quota.LocalQueue { return v.e.cfg.Locals }
 // QuotaCheck says which resources need quota.
 func (v View) QuotaCheck() *QuotaCheck { return &v.e.cfg.Check }
 
-// UsageFairness is admission fair sharing as configured.
-func (v View) UsageFairness() *UsageFairness { return &v.e.cfg.Usage }
+// AdmissionFairSharing is admission fair sharing as configured.
+func (v View) AdmissionFairSharing() *AdmissionFairSharing { return &v.e.cfg.Usage }
 
 // QueueTime returns the time that orders a job within its queue.
 func (v View) QueueTime(j int32) int64 { return v.e.jobs[j].queueTime }
@@ -113,19 +113,19 @@ func (v View) Models(set int32) uint64 { return v.e.sets[set].models }
 
 // Filters returns how many distinct filters of nodes PodSets have: selectors and
 // tolerations that bar the same nodes may be two. Filter 0 bars none.
-func (v View) Filters() int32 { return int32(len(v.e.barred)) }
+func (v View) Filters() int32 { return int32(len(v.e.excluded)) }
 
 // Filter returns the filter of a PodSet.
 func (v View) Filter(set int32) int32 { return v.e.sets[set].filter }
 
-// Bars reports whether a filter keeps pods off a node: the wrong labels, or a taint.
-func (v View) Bars(filter, node int32) bool { return filter != 0 && v.e.barred[filter][node] }
+// Excludes reports whether a filter keeps pods off a node: the wrong labels, or a taint.
+func (v View) Excludes(filter, node int32) bool { return filter != 0 && v.e.excluded[filter][node] }
 
 // Flavors returns how many flavors quota is given for; 0 if nobody tells them apart.
 func (v View) Flavors() int { return len(v.e.cfg.Flavors) }
 
-// Given returns the flavors a PodSet is given, as a bit set.
-func (v View) Given(set int32) uint64 { return v.e.sets[set].flavors }
+// AssignedFlavors returns the flavors a PodSet is given, as a bit set.
+func (v View) AssignedFlavors(set int32) uint64 { return v.e.sets[set].flavors }
 
 // Offers reports whether a node is of some flavors, 0 for any, and has GPUs that a PodSet
 // accepts. Its own labels and taints are another matter.
@@ -154,9 +154,9 @@ func (v View) AnyChoice(set int32, f func(flavors uint64) bool) bool {
 		return f(0)
 	}
 	before := st.flavors
-	defer v.e.give(set, before)
+	defer v.e.assignFlavors(set, before)
 	for _, i := range st.suited {
-		if v.e.give(set, st.variants[i].flavors); f(st.flavors) {
+		if v.e.assignFlavors(set, st.variants[i].flavors); f(st.flavors) {
 			return true
 		}
 	}
@@ -225,8 +225,8 @@ func (v View) Serial(j int32) int64 { return v.e.serial(j) }
 
 // Down reports whether a node is down, Closed whether it takes no pods: it is down or
 // cordoned.
-func (v View) Down(node int32) bool   { return v.e.nodes.down[node] }
-func (v View) Closed(node int32) bool { return v.e.nodes.closed(node) }
+func (v View) Down(node int32) bool          { return v.e.nodes.down[node] }
+func (v View) Unschedulable(node int32) bool { return v.e.nodes.unschedulable(node) }
 
 // Free returns what is free on each node in a plane. The slice is the engine's own.
 func (v View) Free(p Plane) []topology.Resources { return v.e.nodes.planes[p].free }
@@ -243,9 +243,9 @@ func (v View) Index(p Plane) *capacity.Index { return v.e.nodes.planes[p].index 
 // Total returns how many pods of a shape fit over all hosts.
 func (v View) Total(p Plane, s capacity.Shape) int64 { return v.e.nodes.planes[p].index.Total(s) }
 
-// Unasked returns how many pods on a node ask for no CPU, and how many for no memory.
-func (v View) Unasked(node int32) (cpu, memory int64) {
-	u := v.e.unasked[node]
+// PodsWithoutRequests returns how many pods on a node ask for no CPU, and how many for no memory.
+func (v View) PodsWithoutRequests(node int32) (cpu, memory int64) {
+	u := v.e.withoutRequests[node]
 	return int64(u[0]), int64(u[1])
 }
 
@@ -261,25 +261,13 @@ func (v View) Active() []int32 { return v.e.active }
 // NominatedNode returns the node promised to a pod, or -1.
 func (v View) NominatedNode(pod int32) int32 { return v.e.pods[pod].nominated }
 
-// Pretend takes resources, in a plane, of a host or another domain, or gives them back where
-// they are negative. Whoever asks what would be if leaves the plane as it was, by the end of
-// the question or of the cycle.
-func (v View) Pretend(p Plane, domain int32, r topology.Resources) {
-	v.e.tx.pretended = v.e.tx.pretended.Plus(r)
-	if host := v.Cluster().HostDomain(0); domain >= host {
-		v.e.take(p, domain-host, r)
-	} else {
-		v.e.takeWithin(p, domain, r)
-	}
-}
-
 // Image returns a number of a job's container image and its size in bytes, 0 if it has none.
 func (v View) Image(j int32) (image int32, bytes int64) {
 	return v.e.imageOf[j], v.e.cfg.Jobs[j].ImageBytes
 }
 
-// Having returns the nodes that have pulled an image, in the order they did.
-func (v View) Having(image int32) []int32 { return v.e.nodes.having[image].at(v.e.now) }
+// NodesWithImage returns the nodes that have pulled an image, in the order they did.
+func (v View) NodesWithImage(image int32) []int32 { return v.e.nodes.imageNodes[image].at(v.e.now) }
 
 // Budgets returns the pod disruption budgets.
 func (v View) Budgets() []workloads.Budget { return v.e.cfg.Budgets }

@@ -121,11 +121,11 @@ func (e *Engine) readLedger(t int64) ledgerReading {
 	r := ledgerReading{reserved: e.reservedIdle}
 	after := uint64(t - e.now)
 	r.reserved.AddProduct(uint64(e.reservedAfterEnd()), after)
-	for m := range e.books.Models() {
-		rates := e.books.Rates(m).AfterEnd()
+	for m := range e.ledger.Models() {
+		rates := e.ledger.Rates(m).AfterEnd()
 		for a := range ledger.NumAccounts {
 			if !a.Settled() {
-				r.accounts[a].Add(e.books.Sum(m, a))
+				r.accounts[a].Add(e.ledger.Sum(m, a))
 			}
 			r.accounts[a].AddProduct(uint64(rates[a]), after)
 		}

@@ -42,7 +42,7 @@ func TestWindowRules(t *testing.T) {
 				s.cfg.Jobs = append(s.cfg.Jobs, j)
 				useful.AddProduct(1000, uint64(max(0, min(c.want.To, j.Submit+j.Duration)-max(c.want.From, j.Submit))))
 			}
-			_, r := s.play(t)
+			_, r := s.simulate(t)
 			if got := r.Window.Accounts[ledger.Useful]; r.Window.Window != c.want || got != useful {
 				t.Errorf("window %v with %s useful GPU-s, want %v with %s", r.Window.Window, gpuSeconds(got), c.want, gpuSeconds(useful))
 			}
@@ -56,9 +56,9 @@ func TestAdjacentWindowsAddUp(t *testing.T) {
 		s := drawScene(t, options{})
 		cut := rapid.Int64Range(1, 300).Draw(t, "cut") * sec
 		s.cfg.Window = sim.Window{Kind: sim.WindowFixed, From: cut}
-		_, after := s.play(t)
+		_, after := s.simulate(t)
 		s.cfg.Window = sim.Window{Kind: sim.WindowFixed, To: min(cut, after.End)}
-		_, before := s.play(t)
+		_, before := s.simulate(t)
 		if before.Digest != after.Digest {
 			t.Fatalf("the window changed the digest")
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/uint128"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -124,10 +124,10 @@ func knownModel(name string) *ModelProfile {
 
 // span returns the time, in ms, in which ClusterGPUs x Load offer what the jobs ask for.
 func (s Synthetic) span(jobs []Job) (uint64, error) {
-	var work stats.Uint128 // GPU x ms
+	var work uint128.Uint128 // GPU x ms
 	for i := range jobs {
 		gpus, ms := jobs[i].TotalGPUs()/topology.Milli, jobs[i].Duration/1e6
-		work = work.Plus(stats.Product(uint64(gpus), uint64(ms)))
+		work.AddProduct(uint64(gpus), uint64(ms))
 	}
 	span := math.Round(work.Float64() / float64(float64(s.ClusterGPUs)*s.Load))
 	if !(span <= float64(MaxTime/1e6)) {

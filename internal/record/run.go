@@ -228,37 +228,37 @@ func reasonOf(w sim.Why) string {
 }
 
 // See implements sim.Witness.
-func (o *observer) See(s sim.Sight) {
-	if s.Kind < sim.SawQueued { // those that follow are told ahead
+func (o *observer) See(s sim.Observation) {
+	if s.Kind < sim.ObservedWorkloadCreated { // those that follow are told ahead
 		o.advance(s.Time)
 	}
 	jb := &o.jobs[s.Job]
 	switch s.Kind {
-	case sim.SawCreated:
+	case sim.ObservedPodCreated:
 		jb.Created = append(jb.Created, PodEvent{At: s.Time, Rank: s.Rank})
-	case sim.SawAttempt:
+	case sim.ObservedAttempt:
 		jb.Attempts++
-	case sim.SawGone:
+	case sim.ObservedPodTerminated:
 		jb.on[s.Node]--
 		jb.step(s.Time, -1)
-	case sim.SawQueued:
+	case sim.ObservedWorkloadCreated:
 		jb.WorkloadCreated = s.Time
-	case sim.SawUnsuspended:
+	case sim.ObservedJobUnsuspended:
 		jb.Unsuspended = append(jb.Unsuspended, s.Time)
-	case sim.SawFinished:
+	case sim.ObservedJobComplete:
 		jb.finishedAt = s.Time
-	case sim.SawReleased:
+	case sim.ObservedQuotaReleased:
 		if !jb.done {
 			jb.Cleared = append(jb.Cleared, s.Time)
 		}
-	case sim.SawAssigned:
+	case sim.ObservedAssignment:
 		o.assign(s)
 	}
 }
 
 // assign notes a node of a topology assignment. Those of a moment are one assignment; that of
 // an admission comes before it, and others replace a part of that.
-func (o *observer) assign(s sim.Sight) {
+func (o *observer) assign(s sim.Observation) {
 	jb := &o.jobs[s.Job]
 	n := len(jb.Assignments)
 	if n == 0 || jb.Assignments[n-1].At != s.Time {

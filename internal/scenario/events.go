@@ -23,7 +23,7 @@ type Event struct {
 var deedNames = []string{"down", "up", "add", "delete", "unreachable", "cordon", "uncordon",
 	"deletePod", "failPod", "deleteJob", "deactivate", "activate"}
 
-var deeds = []sim.Deed{sim.DoDown, sim.DoUp, sim.DoUp, sim.DoDelete, sim.DoUnreachable, sim.DoCordon, sim.DoUncordon,
+var deeds = []sim.ActionKind{sim.DoDown, sim.DoUp, sim.DoUp, sim.DoDelete, sim.DoUnreachable, sim.DoCordon, sim.DoUncordon,
 	sim.DoDeletePod, sim.DoFailPod, sim.DoDeleteJob, sim.DoDeactivate, sim.DoActivate}
 
 // resolveEvents reads what is done to nodes, pods and jobs from outside.
@@ -120,7 +120,7 @@ func (r *resolver) checkPod(p path, a *sim.Action) {
 }
 
 // checkSubject refuses an event that is not about what its deed is done to.
-func (r *resolver) checkSubject(p path, e *Event, do sim.Deed) {
+func (r *resolver) checkSubject(p path, e *Event, do sim.ActionKind) {
 	node, job, pod := e.Node != "", e.Job != "", e.Pod != nil
 	switch do {
 	case sim.DoDeletePod, sim.DoFailPod:

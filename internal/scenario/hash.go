@@ -34,7 +34,7 @@ type identity struct {
 	Cohorts             []quota.Cohort
 	Flavors             []topology.Flavor
 	Locals              []quota.LocalQueue
-	Usage               sim.UsageFairness
+	Usage               sim.AdmissionFairSharing
 	Check               sim.QuotaCheck
 	Actions             []sim.Action
 	Timing              sim.Timing

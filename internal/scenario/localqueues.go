@@ -56,7 +56,7 @@ func (r *resolver) resolveUsageFairness() {
 	if f == nil {
 		return
 	}
-	u := sim.UsageFairness{HalfLife: int64(or(f.UsageHalfLifeTime, defaultHalfLife)), Interval: defaultSampling, Weights: [quota.Resources]float64{1, 1, 1, 1}}
+	u := sim.AdmissionFairSharing{HalfLife: int64(or(f.UsageHalfLifeTime, defaultHalfLife)), Interval: defaultSampling, Weights: [quota.Resources]float64{1, 1, 1, 1}}
 	if f.UsageSamplingInterval > 0 {
 		u.Interval = int64(f.UsageSamplingInterval)
 	}

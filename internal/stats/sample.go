@@ -3,6 +3,8 @@ package stats
 import (
 	"math/bits"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/uint128"
 )
 
 // Sample is a collection of int64 values of one unit, usually nanoseconds, some of which
@@ -55,18 +57,20 @@ func (s *Sample) Mean() (float64, bool) {
 	if n == 0 {
 		return 0, false
 	}
-	var sum Uint128 // two's complement
+	var sum uint128.Uint128 // two's complement
 	for _, v := range s.values {
-		sum = sum.Plus(Uint128{Hi: uint64(v >> 63), Lo: uint64(v)})
+		sum.Add(uint128.Uint128{Hi: uint64(v >> 63), Lo: uint64(v)})
 	}
 	if sum.Hi>>63 == 1 {
-		return -sum.negated().over(n), true
+		var magnitude uint128.Uint128
+		magnitude.Sub(sum)
+		return -divide(magnitude, n), true
 	}
-	return sum.over(n), true
+	return divide(sum, n), true
 }
 
-// over returns u / n for a quotient below 2^64, that is u.Hi < n.
-func (u Uint128) over(n uint64) float64 {
+// divide returns u / n for a quotient below 2^64, that is u.Hi < n.
+func divide(u uint128.Uint128, n uint64) float64 {
 	quotient, rest := bits.Div64(u.Hi, u.Lo, n)
 	return float64(quotient) + float64(rest)/float64(n)
 }

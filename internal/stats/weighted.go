@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/uint128"
 )
 
 // WeightedQuantile returns the nearest-rank quantile of p percent, 1 to 100, of values
@@ -13,17 +15,17 @@ import (
 // values or nothing weighs anything.
 //
 // It panics if the lengths differ or a value is NaN. O(n log n).
-func WeightedQuantile(values []float64, weights []Uint128, p int) (float64, bool) {
+func WeightedQuantile(values []float64, weights []uint128.Uint128, p int) (float64, bool) {
 	checkPercent(p)
 	points := ascending(values, weights)
-	rank := total(points).percent(uint64(p))
+	rank := total(points).Scale(uint64(p), 100, true)
 	if rank.IsZero() {
 		return 0, false
 	}
-	var below Uint128
+	var below uint128.Uint128
 	for _, x := range points {
-		below = below.Plus(x.weight)
-		if below.Compare(rank) >= 0 {
+		below.Add(x.weight)
+		if !below.Less(rank) {
 			return x.value, !math.IsInf(x.value, 1)
 		}
 	}
@@ -35,7 +37,7 @@ func WeightedQuantile(values []float64, weights []Uint128, p int) (float64, bool
 // value and weight, so that the order given does not change the last bit.
 //
 // It panics if the lengths differ or a value is NaN. O(n log n).
-func WeightedMean(values []float64, weights []Uint128) (float64, bool) {
+func WeightedMean(values []float64, weights []uint128.Uint128) (float64, bool) {
 	points := ascending(values, weights)
 	present := points
 	for len(present) > 0 && math.IsInf(present[len(present)-1].value, 1) {
@@ -55,12 +57,12 @@ func WeightedMean(values []float64, weights []Uint128) (float64, bool) {
 // point is a value with its weight.
 type point struct {
 	value  float64
-	weight Uint128
+	weight uint128.Uint128
 }
 
 // ascending pairs values with weights and sorts them by (value, weight). Points that are
 // equal in both are the same point, so there is nothing left to break ties between.
-func ascending(values []float64, weights []Uint128) []point {
+func ascending(values []float64, weights []uint128.Uint128) []point {
 	if weights != nil && len(weights) != len(values) {
 		panic("stats: slice length mismatch")
 	}
@@ -69,21 +71,21 @@ func ascending(values []float64, weights []Uint128) []point {
 		if math.IsNaN(v) {
 			panic("stats: a value is NaN")
 		}
-		points[i] = point{v, Uint128{Lo: 1}}
+		points[i] = point{v, uint128.Uint128{Lo: 1}}
 		if weights != nil {
 			points[i].weight = weights[i]
 		}
 	}
 	slices.SortStableFunc(points, func(a, b point) int {
-		return cmp.Or(cmp.Compare(a.value, b.value), a.weight.Compare(b.weight))
+		return cmp.Or(cmp.Compare(a.value, b.value), cmp.Compare(a.weight.Hi, b.weight.Hi), cmp.Compare(a.weight.Lo, b.weight.Lo))
 	})
 	return points
 }
 
-func total(points []point) Uint128 {
-	var sum Uint128
+func total(points []point) uint128.Uint128 {
+	var sum uint128.Uint128
 	for _, x := range points {
-		sum = sum.Plus(x.weight)
+		sum.Add(x.weight)
 	}
 	return sum
 }

@@ -3,12 +3,14 @@ package stats
 import (
 	"math"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/uint128"
 )
 
 var inf = math.Inf(1)
 
-func weigh(weights ...uint64) []Uint128 {
-	w := make([]Uint128, len(weights))
+func weigh(weights ...uint64) []uint128.Uint128 {
+	w := make([]uint128.Uint128, len(weights))
 	for i, x := range weights {
 		w[i].Lo = x
 	}
@@ -16,11 +18,11 @@ func weigh(weights ...uint64) []Uint128 {
 }
 
 func TestWeightedQuantile(t *testing.T) {
-	huge := []Uint128{{Hi: 1 << 62}, {Hi: 1 << 62}, {Lo: 1}}
+	huge := []uint128.Uint128{{Hi: 1 << 62}, {Hi: 1 << 62}, {Lo: 1}}
 	cases := []struct {
 		name    string
 		values  []float64
-		weights []Uint128
+		weights []uint128.Uint128
 		p       int
 		want    float64
 		present bool
@@ -51,12 +53,12 @@ func TestWeightedQuantile(t *testing.T) {
 func TestWeightedQuantileOfCopies(t *testing.T) {
 	values := []float64{9, 4, 7, 1, 4, 8, 2}
 	var plain Sample
-	var weights []Uint128
+	var weights []uint128.Uint128
 	for i, v := range values {
 		for range i + 1 {
 			plain.Add(int64(v))
 		}
-		weights = append(weights, Uint128{Lo: uint64(i) + 1})
+		weights = append(weights, uint128.Uint128{Lo: uint64(i) + 1})
 	}
 	for p := 1; p <= 100; p++ {
 		got, _ := WeightedQuantile(values, weights, p)
@@ -70,7 +72,7 @@ func TestWeightedMean(t *testing.T) {
 	cases := []struct {
 		name    string
 		values  []float64
-		weights []Uint128
+		weights []uint128.Uint128
 		want    float64
 		present bool
 	}{
@@ -80,7 +82,7 @@ func TestWeightedMean(t *testing.T) {
 		{"all missing", []float64{inf}, nil, 0, false},
 		{"weightless", []float64{1}, weigh(0), 0, false},
 		{"empty", nil, nil, 0, false},
-		{"128 bits", []float64{1, 2}, []Uint128{{Hi: 1 << 40}, {Hi: 3 << 40}}, 1.75, true},
+		{"128 bits", []float64{1, 2}, []uint128.Uint128{{Hi: 1 << 40}, {Hi: 3 << 40}}, 1.75, true},
 	}
 	for _, c := range cases {
 		got, present := WeightedMean(c.values, c.weights)

@@ -28,7 +28,7 @@ func (b *Broken) Error() string {
 // that of the fault.
 func broken(label string, seed uint64, t *tape, panicked any) *Broken {
 	b := &Broken{Label: label, Seed: seed, Time: t.last.Time, What: fmt.Sprint(panicked), Stack: debug.Stack()}
-	var invariant *sim.Broken
+	var invariant *sim.InvariantError
 	if err, ok := panicked.(error); ok && errors.As(err, &invariant) {
 		b.Digest, b.Time, b.What = invariant.Digest, invariant.Time, invariant.What
 		return b

@@ -114,7 +114,7 @@ func (f *Fleet) addKind(v sim.View, node int32, likings []Liking) int32 {
 	n := &v.Cluster().Nodes[node]
 	bars := make([]byte, (v.Filters()+7)/8)
 	for filter := range v.Filters() {
-		if v.Bars(filter, node) {
+		if v.Excludes(filter, node) {
 			bars[filter/8] |= 1 << (filter % 8)
 		}
 	}
@@ -149,11 +149,11 @@ func (f *Fleet) file(v sim.View, n int32) {
 	if i := slices.Index(f.aside, n); i >= 0 {
 		f.aside, f.states = slices.Delete(f.aside, i, i+1), slices.Delete(f.states, i, i+1)
 	}
-	if v.Closed(n) {
+	if v.Unschedulable(n) {
 		f.groups.Drop(n)
 		return
 	}
-	noCPU, noMemory := v.Unasked(n)
+	noCPU, noMemory := v.PodsWithoutRequests(n)
 	s := NodeState{kind: f.kindOf[n], real: v.Used(sim.Physical)[n], noCPU: int32(noCPU), noMemory: int32(noMemory)}
 	if gpus := v.GPUs(); gpus != nil {
 		s.gpus, s.gpuPods = gpus[n], v.GPUPods(n)

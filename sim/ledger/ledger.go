@@ -8,6 +8,14 @@
 // Lose instead.
 package ledger
 
+import "github.com/gangplan/gangplan/internal/uint128"
+
+// Uint128 is an unsigned 128-bit integer with the fields Hi and Lo. Its method Float64 converts it.
+type Uint128 = uint128.Uint128
+
+// Shl32 returns n x 2^32.
+func Shl32(n int64) Uint128 { return Uint128{Hi: uint64(n) >> 32, Lo: uint64(n) << 32} }
+
 // Account says what a GPU was doing.
 type Account uint8
 

@@ -122,8 +122,8 @@ func TestLedgerAgainstBig(t *testing.T) {
 		}
 		for m := range sums {
 			for a := range sums[m] {
-				if got := l.Sum(m, Account(a)); got.big().Cmp(&sums[m][a]) != 0 {
-					t.Fatalf("seed %d: %v is %v, want %v", seed, Account(a), got.big(), &sums[m][a])
+				if got := l.Sum(m, Account(a)); toBig(got).Cmp(&sums[m][a]) != 0 {
+					t.Fatalf("seed %d: %v is %v, want %v", seed, Account(a), toBig(got), &sums[m][a])
 				}
 			}
 		}
@@ -222,4 +222,9 @@ func TestAddSigned(t *testing.T) {
 	if want := (Uint128{Hi: 0, Lo: 1<<64 - 1}); u != want {
 		t.Errorf("got %v, want %v", u, want)
 	}
+}
+
+func toBig(u Uint128) *big.Int {
+	b := new(big.Int).SetUint64(u.Hi)
+	return b.Lsh(b, 64).Or(b, new(big.Int).SetUint64(u.Lo))
 }

@@ -153,7 +153,7 @@ func bucketOf(l *Timeline, b int) (sums [NumAccounts]big.Int) {
 
 // signed reads a difference that may lie below zero.
 func signed(u Uint128) *big.Int {
-	b := u.big()
+	b := toBig(u)
 	if u.Hi>>63 == 1 {
 		b.Sub(b, wrap)
 	}

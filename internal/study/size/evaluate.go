@@ -8,8 +8,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/uint128"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -45,7 +45,7 @@ type Split struct {
 // demand is what the jobs ask for, whatever they get.
 type demand struct {
 	jobs        int
-	work        stats.Uint128 // milli-GPU x ns
+	work        uint128.Uint128 // milli-GPU x ns
 	first, last int64
 	instants    int
 }
@@ -170,7 +170,7 @@ func demandOf(r *sim.Result) demand {
 		}
 		d.jobs++
 		d.last = row.Submit
-		d.work = d.work.Plus(stats.Product(uint64(row.GPUs), uint64(row.Work)))
+		d.work.AddProduct(uint64(row.GPUs), uint64(row.Work))
 	}
 	return d
 }

@@ -1,4 +1,4 @@
-package ledger
+package uint128
 
 import (
 	"math"
@@ -104,8 +104,8 @@ func TestUint128ShiftsAgainstBig(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 1))
 	for range 5000 {
 		n := int64(anyLength(r) >> 1)
-		up := Shl32(n)
-		check(t, "Shl32", up, new(big.Int).Lsh(big.NewInt(n), 32))
+		up := Product(uint64(n), 1<<32)
+		check(t, "Product", up, new(big.Int).Lsh(big.NewInt(n), 32))
 		up.Add(Uint128{0, uint64(r.Uint32())})
 		q, rest := up.Shr32()
 		if q != n || rest != up.Lo&math.MaxUint32 {

@@ -17,7 +17,7 @@ type diary struct {
 	lines []string
 }
 
-func (d *diary) See(s sim.Sight) {
+func (d *diary) See(s sim.Observation) {
 	names := []string{"created", "attempt", "assigned", "gone", "released", "queued", "unsuspended", "finished"}
 	d.lines = append(d.lines, fmt.Sprintf("%d %s %d/%d %d", s.Time/sec, names[s.Kind], s.Job, s.Rank, s.Node))
 }

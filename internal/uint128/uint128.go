@@ -1,4 +1,4 @@
-package ledger
+package uint128
 
 import (
 	"math"
@@ -24,10 +24,7 @@ func (u *Uint128) Sub(o Uint128) {
 }
 
 // AddProduct adds a x b.
-func (u *Uint128) AddProduct(a, b uint64) {
-	hi, lo := bits.Mul64(a, b)
-	u.Add(Uint128{hi, lo})
-}
+func (u *Uint128) AddProduct(a, b uint64) { u.Add(Product(a, b)) }
 
 // AddSigned adds a x b.
 func (u *Uint128) AddSigned(a uint64, b int64) {
@@ -35,8 +32,7 @@ func (u *Uint128) AddSigned(a uint64, b int64) {
 		u.AddProduct(a, uint64(b))
 		return
 	}
-	hi, lo := bits.Mul64(a, uint64(-b))
-	u.Sub(Uint128{hi, lo})
+	u.Sub(Product(a, uint64(-b)))
 }
 
 // SubProduct subtracts a x b and stops at zero.
@@ -75,11 +71,6 @@ func (u Uint128) Shr32() (q int64, rest uint64) {
 	return int64(u.Hi<<32 | u.Lo>>32), u.Lo & (1<<32 - 1)
 }
 
-// Shl32 returns n x 2^32.
-func Shl32(n int64) Uint128 {
-	return Uint128{Hi: uint64(n) >> 32, Lo: uint64(n) << 32}
-}
-
 // Float64 returns the nearest float, for reports.
 func (u Uint128) Float64() float64 {
 	return float64(float64(u.Hi)*(1<<64)) + float64(u.Lo)
@@ -99,4 +90,10 @@ func (u Uint128) Scale(a, b uint64, up bool) Uint128 {
 		out.Add(Uint128{Lo: 1})
 	}
 	return out
+}
+
+// Product returns a x b.
+func Product(a, b uint64) Uint128 {
+	hi, lo := bits.Mul64(a, b)
+	return Uint128{hi, lo}
 }
