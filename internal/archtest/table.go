@@ -33,9 +33,9 @@ var arrows = map[string][]string{
 	"internal/clusterimport": everythingBelowCmd,
 	"internal/plots":         {"report", "internal/study", "sim", "policies", "internal/stats", "internal/columnar", "internal/suggest", "internal/staging"},
 	"internal/fragmentation": {"topology", "traces", "policies/stage", "sim/devices", "internal/rng"},
-	"internal/record":        everythingBelowCmd,
-	"internal/verify":        append([]string{"internal/fragmentation", "internal/study", "internal/record"}, everythingBelowCmd...),
-	"cmd":                    append([]string{"internal/study", "internal/verify", "internal/record", "internal/fragmentation", "internal/plots", "internal/clusterimport"}, everythingBelowCmd...),
+	"internal/watch":         everythingBelowCmd,
+	"internal/verify":        append([]string{"internal/fragmentation", "internal/study", "internal/watch"}, everythingBelowCmd...),
+	"cmd":                    append([]string{"internal/study", "internal/verify", "internal/watch", "internal/fragmentation", "internal/plots", "internal/clusterimport"}, everythingBelowCmd...),
 }
 
 // everythingBelowCmd is what the packages that put runs together may use: study and verify

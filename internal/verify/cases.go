@@ -152,8 +152,8 @@ func readCase(line []byte, into any) error {
 		}
 	}
 	if len(missing) == len(known) {
-return fmt.Errorf("expected a case, with fields such as %q", known[0])
-}
+		return fmt.Errorf("expected a case, with fields such as %q", known[0])
+	}
 	return nil
 }
 

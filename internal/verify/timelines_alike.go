@@ -4,12 +4,12 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 )
 
 // renamings are the ways in which jobs that are alike can stand for one another so that one
 // of the recorded orders comes out: one per recorded value of the order that decides.
-func (c *timelineCase) renamings(r *record.Record) (out []map[string]string) {
+func (c *timelineCase) renamings(r *watch.Record) (out []map[string]string) {
 	classes := c.alike()
 	if len(classes) == len(c.scenario.Jobs) {
 		return nil
@@ -76,7 +76,7 @@ func firstSeen(class []string, list any) (out []string) {
 }
 
 // renamed is a record in which jobs have other names.
-func renamed(r *record.Record, names map[string]string) *record.Record {
+func renamed(r *watch.Record, names map[string]string) *watch.Record {
 	out := *r
 	out.Jobs, out.Decisions = nil, nil
 	for _, j := range r.Jobs {

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 )
 
 // outcomeFields are the fields of an outcome, the most telling first.
@@ -49,7 +49,7 @@ func (c *timelineCase) races() bool {
 // compare returns the first difference to what was recorded, nil without one. Jobs that are
 // alike and came at the same time may stand for one another: the names by which equals are
 // told apart are drawn.
-func (c *timelineCase) compare(r *record.Record) *difference {
+func (c *timelineCase) compare(r *watch.Record) *difference {
 	first := c.compareAs(r)
 	if first == nil {
 		c.note(r)
@@ -64,7 +64,7 @@ func (c *timelineCase) compare(r *record.Record) *difference {
 	return first
 }
 
-func (c *timelineCase) compareAs(r *record.Record) *difference {
+func (c *timelineCase) compareAs(r *watch.Record) *difference {
 	got := fieldsOf(r.Outcome())
 	for _, field := range outcomeFields {
 		if d := c.compareField(field, got[field], r); d != nil {
@@ -80,7 +80,7 @@ func (c *timelineCase) compareAs(r *record.Record) *difference {
 }
 
 // fieldsOf writes an outcome as the recorded cases do.
-func fieldsOf(o *record.Outcome) map[string]any {
+func fieldsOf(o *watch.Outcome) map[string]any {
 	b, err := json.Marshal(o)
 	var fields map[string]any
 	if err == nil {
@@ -92,7 +92,7 @@ func fieldsOf(o *record.Outcome) map[string]any {
 	return fields
 }
 
-func (c *timelineCase) compareField(field string, got any, r *record.Record) *difference {
+func (c *timelineCase) compareField(field string, got any, r *watch.Record) *difference {
 	if want, ok := c.Deterministic[field]; ok {
 		if reflect.DeepEqual(want, got) {
 			return nil
@@ -143,7 +143,7 @@ func isBlank(v any) bool {
 }
 
 // among reports whether a varying field is as in one repetition.
-func (c *timelineCase) among(field string, values []any, got any, r *record.Record) bool {
+func (c *timelineCase) among(field string, values []any, got any, r *watch.Record) bool {
 	switch field {
 	case admissionOrder, evictionOrder, completionOrder:
 		return slices.ContainsFunc(values, func(want any) bool { return sameOrder(want, got, timesOf(field, r)) })
@@ -192,7 +192,7 @@ func sameOrder(want, got any, times []int64) bool {
 }
 
 // timesOf returns the times of the entries of an order.
-func timesOf(field string, r *record.Record) (times []int64) {
+func timesOf(field string, r *watch.Record) (times []int64) {
 	for i := range r.Jobs {
 		j := &r.Jobs[i]
 		switch field {

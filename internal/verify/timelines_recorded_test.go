@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 )
 
 // recordedRun is one repetition of a recorded scenario.
@@ -40,7 +40,7 @@ type derivedJob struct {
 	RunComplete []float64        `json:"run_complete_s"`
 	JobComplete []float64        `json:"job_complete_s"`
 	Finished    []float64        `json:"finished_s"`
-	End         record.State     `json:"end_state"`
+	End         watch.State      `json:"end_state"`
 }
 
 type derivedReason struct {
@@ -55,7 +55,7 @@ type derivedRequeue struct {
 }
 
 // slotPair is a node and its pods, as the recorder writes them.
-type slotPair record.Slot
+type slotPair watch.Slot
 
 func (s *slotPair) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(b, &[]any{&s.Node, &s.Pods})
@@ -71,8 +71,8 @@ func allNanos(list []float64) (out []int64) {
 }
 
 // record returns what the recorder saw of a scenario's jobs, in their order.
-func (r *recordedRun) record(names []string) (*record.Record, error) {
-	out := &record.Record{}
+func (r *recordedRun) record(names []string) (*watch.Record, error) {
+	out := &watch.Record{}
 	for _, name := range names {
 		d, ok := r.Derived[name]
 		if !ok {
@@ -87,8 +87,8 @@ func (r *recordedRun) record(names []string) (*record.Record, error) {
 	return out, nil
 }
 
-func (d *derivedJob) job(name string) (record.Job, error) {
-	j := record.Job{Name: name, Submit: nanos(d.Submit), WorkloadCreated: record.Never, State: d.End,
+func (d *derivedJob) job(name string) (watch.Job, error) {
+	j := watch.Job{Name: name, Submit: nanos(d.Submit), WorkloadCreated: watch.Never, State: d.End,
 		Cleared: allNanos(d.Cleared), Unsuspended: allNanos(d.Unsuspended), Suspended: allNanos(d.Suspended), Deactivated: allNanos(d.Deactivated),
 		AllReady: allNanos(d.AllReady), BarrierLost: allNanos(d.BarrierLost), RunComplete: allNanos(d.RunComplete),
 		JobComplete: allNanos(d.JobComplete), Finished: allNanos(d.Finished)}
@@ -96,14 +96,14 @@ func (d *derivedJob) job(name string) (record.Job, error) {
 		j.WorkloadCreated = nanos(*d.Workload)
 	}
 	for _, e := range d.Evictions {
-		j.Evictions = append(j.Evictions, record.Eviction{At: nanos(e.At), Reason: e.Reason})
+		j.Evictions = append(j.Evictions, watch.Eviction{At: nanos(e.At), Reason: e.Reason})
 	}
 	for _, q := range d.Requeue {
-		until := record.Never
+		until := watch.Never
 		if q.Until != nil {
 			until = nanos(*q.Until)
 		}
-		j.Requeues = append(j.Requeues, record.Requeue{At: nanos(q.At), Until: until, Count: q.Count})
+		j.Requeues = append(j.Requeues, watch.Requeue{At: nanos(q.At), Until: until, Count: q.Count})
 	}
 	for _, n := range d.Attempts {
 		j.Attempts += n
@@ -114,19 +114,19 @@ func (d *derivedJob) job(name string) (record.Job, error) {
 	return j, d.pods(&j)
 }
 
-func (d *derivedJob) admissions(j *record.Job) error {
+func (d *derivedJob) admissions(j *watch.Job) error {
 	if len(d.Admitted) != len(d.Counts) {
 		return fmt.Errorf("%d admissions, counts of %d", len(d.Admitted), len(d.Counts))
 	}
 	for i, at := range d.Admitted {
-		j.Admissions = append(j.Admissions, record.Admission{At: nanos(at), Counts: d.Counts[i]})
+		j.Admissions = append(j.Admissions, watch.Admission{At: nanos(at), Counts: d.Counts[i]})
 	}
 	for _, sets := range d.Topology {
-		a := record.Assignment{At: record.Never} // the recorder did not keep the time
+		a := watch.Assignment{At: watch.Never} // the recorder did not keep the time
 		for _, slots := range sets {
-			var list []record.Slot
+			var list []watch.Slot
 			for _, s := range slots {
-				list = append(list, record.Slot(s))
+				list = append(list, watch.Slot(s))
 			}
 			a.Slots = append(a.Slots, list)
 		}
@@ -135,7 +135,7 @@ func (d *derivedJob) admissions(j *record.Job) error {
 	return nil
 }
 
-func (d *derivedJob) pods(j *record.Job) error {
+func (d *derivedJob) pods(j *watch.Job) error {
 	for _, c := range d.Created {
 		e, err := podEvent(c[0], c[1], "")
 		if err != nil {
@@ -151,17 +151,17 @@ func (d *derivedJob) pods(j *record.Job) error {
 		j.Bound = append(j.Bound, e)
 	}
 	for _, s := range d.BoundSteps {
-		j.Steps = append(j.Steps, record.Step{At: nanos(s[0]), N: int32(s[1])})
+		j.Steps = append(j.Steps, watch.Step{At: nanos(s[0]), N: int32(s[1])})
 	}
 	return nil
 }
 
 // podEvent reads a pod by its name, which ends with its rank.
-func podEvent(at, pod any, node string) (record.PodEvent, error) {
+func podEvent(at, pod any, node string) (watch.PodEvent, error) {
 	name := text(pod)
 	rank, err := strconv.ParseInt(name[strings.LastIndexByte(name, '-')+1:], 10, 32)
 	if err != nil {
-		return record.PodEvent{}, fmt.Errorf("a pod %v: expected a name that ends with its rank", pod)
+		return watch.PodEvent{}, fmt.Errorf("a pod %v: expected a name that ends with its rank", pod)
 	}
-	return record.PodEvent{At: nanos(number(at)), Rank: int32(rank), Node: node}, nil
+	return watch.PodEvent{At: nanos(number(at)), Rank: int32(rank), Node: node}, nil
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/record"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/watch"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -114,8 +114,8 @@ func (s *timelineScenario) prepare(of conditions) (*prepared, error) {
 	return &prepared{ready.Config, ready.Policies[0]}, nil
 }
 
-func (p *prepared) run(seed uint64) (*record.Record, error) {
+func (p *prepared) run(seed uint64) (*watch.Record, error) {
 	config := *p.config
 	config.Seed = seed
-	return record.FromRun(&config, p.policy.Declaration.New(p.policy.Params))
+	return watch.FromRun(&config, p.policy.Declaration.New(p.policy.Params))
 }

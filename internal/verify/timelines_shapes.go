@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 )
 
 // Where kube-scheduler draws among equal nodes, repetitions differ in their placements. What
@@ -68,7 +68,7 @@ func (c *timelineCase) given(names []string) map[string]int {
 		c.shapes.of = map[string]map[string]int{}
 		p, err := c.scenario.prepare(c.phases[0])
 		for seed := uint64(1); err == nil && seed <= shapeSeeds; seed++ {
-			var r *record.Record
+			var r *watch.Record
 			if r, err = p.run(seed); err == nil {
 				c.shapes.add(fieldsOf(r.Outcome())[placementNodes])
 			}

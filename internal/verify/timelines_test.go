@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 	"github.com/gangplan/gangplan/testdata"
 )
 
@@ -195,7 +195,7 @@ func TestAlikeJobsAreInterchangeable(t *testing.T) {
 	if len(classes) != 1 || len(classes[0]) != 6 {
 		t.Fatalf("classes %q, want one of six", classes)
 	}
-	r := &record.Record{Decisions: []string{"l0", "l1", "l2", "l3", "l4", "l5"}}
+	r := &watch.Record{Decisions: []string{"l0", "l1", "l2", "l3", "l4", "l5"}}
 	for i, names := range c.renamings(r) {
 		if i >= len(values) {
 			break

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 )
 
 // allowance is how many seconds a time may lie outside the recorded range: 1 s, and less in
@@ -12,7 +12,7 @@ import (
 func allowance(recorded float64) float64 { return min(1, 0.25+recorded/10) }
 
 // compareTimes compares the times of a job, each occurrence with that of the repetitions.
-func (c *timelineCase) compareTimes(j *record.Job) *difference {
+func (c *timelineCase) compareTimes(j *watch.Job) *difference {
 	recorded, ok := c.Timings[j.Name]
 	if !ok {
 		return nil
@@ -39,9 +39,9 @@ type fieldTimes struct {
 }
 
 // timesByField are the times of a job under the names of the recorded cases.
-func timesByField(j *record.Job) []fieldTimes {
+func timesByField(j *watch.Job) []fieldTimes {
 	var created, admitted, evicted, bound []int64
-	if j.WorkloadCreated != record.Never {
+	if j.WorkloadCreated != watch.Never {
 		created = []int64{j.WorkloadCreated}
 	}
 	for _, a := range j.Admissions {
@@ -107,7 +107,7 @@ func (d distance) String() string {
 
 // note keeps the farthest time of the runs that fit. Less than a twentieth of a second is
 // inside: the recorder's watches were not closer to each other.
-func (c *timelineCase) note(r *record.Record) {
+func (c *timelineCase) note(r *watch.Record) {
 	for i := range r.Jobs {
 		j := &r.Jobs[i]
 		for _, of := range timesByField(j) {

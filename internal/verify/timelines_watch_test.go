@@ -5,14 +5,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/record"
+	"github.com/gangplan/gangplan/internal/watch"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
 
 // watched is a recorded repetition as a user's record of a cluster, times of receipt and all.
-func watched(t *testing.T, c *timelineCase, r *recordedRun) *record.Watched {
+func watched(t *testing.T, c *timelineCase, r *recordedRun) *watch.Watched {
 	t.Helper()
 	var names []string
 	for i := range c.scenario.Jobs {
@@ -22,12 +22,12 @@ func watched(t *testing.T, c *timelineCase, r *recordedRun) *record.Watched {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &record.Watched{Record: *of, Second: map[string]int64{}}
+	w := &watch.Watched{Record: *of, Second: map[string]int64{}}
 	w.Begin = time.Date(2026, 3, 1, 12, 0, 0, int(r.Offset*1e6), time.UTC)
 	w.End = nanos(c.scenario.Observe)
 	for i := range w.Jobs {
 		j := &w.Jobs[i]
-		if w.Second[j.Name] = -1; j.WorkloadCreated != record.Never {
+		if w.Second[j.Name] = -1; j.WorkloadCreated != watch.Never {
 			w.Second[j.Name] = w.Begin.Add(time.Duration(j.WorkloadCreated)).Unix()
 		}
 	}
@@ -66,11 +66,11 @@ func TestRecordedRunsAsAUserWouldCheckThem(t *testing.T) {
 		}
 		d, _ := policies.Lookup(s.Policies[0].Name)
 		w := watched(t, c, r)
-		run, err := w.Replay(s.Config, record.DefaultTolerance, func(cfg *sim.Config) (*record.Record, error) { return record.FromRun(cfg, d.New(s.Policies[0].Params)) })
+		run, err := w.Replay(s.Config, watch.DefaultTolerance, func(cfg *sim.Config) (*watch.Record, error) { return watch.FromRun(cfg, d.New(s.Policies[0].Params)) })
 		if err != nil {
 			return err
 		}
-		if runs++; w.Compare(run, record.DefaultTolerance).Outside == 0 {
+		if runs++; w.Compare(run, watch.DefaultTolerance).Outside == 0 {
 			fit++
 		} else {
 			t.Logf("%s: something is outside", r.ID)

@@ -155,7 +155,7 @@ func bucketOf(l *Timeline, b int) (sums [NumAccounts]big.Int) {
 func signed(u Uint128) *big.Int {
 	b := toBig(u)
 	if u.Hi>>63 == 1 {
-		b.Sub(b, wrap)
+		b.Sub(b, new(big.Int).Lsh(big.NewInt(1), 128))
 	}
 	return b
 }

@@ -1,0 +1,97 @@
+package cli
+
+import (
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// inReleasedFiles makes a copy of testdata/compat the working directory, with the cluster that
+// was imported in dump.
+func inReleasedFiles(t *testing.T) {
+	t.Helper()
+	if strconv.IntSize == 32 {
+		t.Skip("32-bit builds read no Parquet")
+	}
+	dir := t.TempDir()
+	for from, to := range map[string]string{"compat": dir, "cluster": dir + "/dump"} {
+		if err := os.CopyFS(to, os.DirFS("../../../testdata/"+from)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Chdir(dir)
+}
+
+// expectCommand runs a command line, and wants an exit code and a text in what it prints.
+func expectCommand(t *testing.T, line string, code int, text string) {
+	t.Helper()
+	var out strings.Builder
+	got := execute(t.Context(), strings.Fields(line), strings.NewReader(""), &out, &out)
+	if got != code || !strings.Contains(out.String(), text) {
+		t.Errorf("gangplan %s: exit code %d, want %d and %q in\n%s", line, got, code, text, &out)
+	}
+}
+
+func TestReleasedFilesAreRead(t *testing.T) {
+	inReleasedFiles(t)
+	expectCommand(t, "run -f scenario.yaml --out new", exitOK, "per-pod")
+	expectCommand(t, "sweep -f study.yaml --out newsweep", exitOK, "2 cells")
+	expectCommand(t, "diff runs/gang runs/per-pod", exitFailed, "in common")
+	for line, text := range map[string]string{
+		"diff runs/gang new/gang":                   "The runs are equal",
+		"compare runs/gang new/gang":                "wait",
+		"compare sweep newsweep":                    "wait",
+		"compare sweep/timeout=1m sweep/timeout=5m": "wait",
+		"sweep show sweep":                          "59m",
+		"sweep show sweep --metric all -o wide":     "makespan_seconds",
+		"sweep show sweep -o csv":                   ",3540,",
+		"sweep show sweep -o json":                  `"wait.p95_seconds": 3540`,
+		"sweep plan -f study.yaml":                  "2 cells",
+		"check corpus":                              "passed",
+		"run -f imported/scenario.yaml":             "imported",
+		"cluster inspect imported/scenario.yaml":    "H100",
+	} {
+		expectCommand(t, line, exitOK, text)
+	}
+	for _, plot := range []string{
+		"runs --kind ledger", "runs --kind ledger-time", "runs --kind utilisation",
+		"runs --kind wait-cdf", "sweep --kind sweep-curve", "runs/per-pod new/gang --kind ledger",
+	} {
+		expectCommand(t, "plot "+plot+" --format svg -o -", exitOK, "</svg>")
+	}
+}
+
+func TestReleasedFoldersAreRerun(t *testing.T) {
+	inReleasedFiles(t)
+	for _, step := range [][2]string{
+		{"run -f scenario.yaml --out runs --seed 2", "per-pod"},
+		{"plot runs --kind wait-cdf -o ledger.png", ""},
+		{"plot runs --kind wait-cdf -o ledger.pdf", ""},
+		{"sweep -f study.yaml --out sweep", "59m"},
+		{"sweep -f study.yaml --out partial --shard 0/2", "1 run done"},
+		{"sweep -f study.yaml --out partial --shard 1/2", "1 run done"},
+		{"sweep merge -f study.yaml --out merged partial", "59m"},
+		{"sweep merge -f study.yaml --out partial", "59m"},
+		{"check corpus --update", "1 scenario"},
+		{"check corpus", "passed"},
+		{"cluster import dump --out imported", "wrote"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
+
+func TestBaselineWithoutNewerMetricsPasses(t *testing.T) {
+	inReleasedFiles(t)
+	const path = "corpus/small.baseline.yaml"
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text = regexp.MustCompile(`(?m)^    wait\..*\n`).ReplaceAll(text, nil)
+	if err := os.WriteFile(path, text, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	expectCommand(t, "check corpus -o json", exitOK, `"verdict": "new"`)
+}

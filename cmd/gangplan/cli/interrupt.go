@@ -1,0 +1,30 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/staging"
+)
+
+// interruptGrace is the time that a command has to stop by itself and say what it kept.
+const interruptGrace = time.Second
+
+// interruptible returns a context that SIGINT and SIGTERM cancel. Parsers and blocked reads do not
+// watch a context, so a command that goes on is ended, as soon as it is not writing files.
+func interruptible() (context.Context, context.CancelFunc) {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, func() {
+		for range time.Tick(interruptGrace) {
+			staging.IfIdle(func() {
+				fmt.Fprintln(os.Stderr, "\ngangplan: interrupted")
+				os.Exit(exitInterrupted)
+			})
+		}
+	})
+	return ctx, stop
+}

@@ -1,0 +1,56 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/spf13/pflag"
+)
+
+// addLimits puts every limit at its default and adds the flag that changes it.
+func addLimits(flags *pflag.FlagSet) {
+	for _, l := range limits.All() {
+		l.Set(l.Default)
+		flags.Var(limitFlag{l}, l.Flag, "limit on "+l.Unit+" "+l.Scope)
+	}
+}
+
+// limitFlag is the flag of one limit.
+type limitFlag struct{ limit *limits.Limit }
+
+func (f limitFlag) isSize() bool { return f.limit.Unit == "bytes" }
+
+// String returns the limit as Set reads it.
+func (f limitFlag) String() string {
+	n := f.limit.Max()
+	if f.isSize() && n%(1<<20) == 0 {
+		return fmt.Sprintf("%dMiB", n>>20)
+	}
+	return strconv.FormatInt(n, 10)
+}
+
+// Set changes the limit.
+func (f limitFlag) Set(text string) error {
+	n, err := strconv.ParseInt(text, 10, 32)
+	if f.isSize() {
+		if n, err = parseSize(text); err != nil {
+			return errors.New("expected a number of bytes, such as 4096 or 2GiB")
+		}
+	}
+	if err != nil || n < 1 {
+		return fmt.Errorf("expected a whole number from 1 to %d", math.MaxInt32)
+	}
+	f.limit.Set(n)
+	return nil
+}
+
+// Type is what help calls the value.
+func (f limitFlag) Type() string {
+	if f.isSize() {
+		return "size"
+	}
+	return "int"
+}

@@ -1,0 +1,169 @@
+package cli
+
+import (
+	"errors"
+	"image/png"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+const (
+	rerun    = "run -f scenario.yaml --out runs"
+	resweep  = "sweep -f study.yaml --out sweep"
+	reimport = "cluster import dump --out imported"
+	usersOwn = "the user's own\n"
+)
+
+// putUserFile replaces whatever is at a path, without writing through a hard link.
+func putUserFile(t *testing.T, path, text string) {
+	t.Helper()
+	err := errors.Join(os.RemoveAll(path), os.MkdirAll(filepath.Dir(path), 0o777),
+		os.WriteFile(path, []byte(text), 0o666))
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// workingFiles returns the content of each file below the working directory, and the type of
+// every other entry.
+func workingFiles(t *testing.T) map[string]string {
+	t.Helper()
+	files := map[string]string{}
+	err := fs.WalkDir(os.DirFS("."), ".", func(path string, e fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		data := []byte(e.Type().String())
+		if e.Type().IsRegular() {
+			data, err = os.ReadFile(path)
+		}
+		files[path] = string(data)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+func expectRefusal(t *testing.T, line, path string) {
+	t.Helper()
+	before := workingFiles(t)
+	expectCommand(t, line, exitUsage, filepath.FromSlash(path)+": ")
+	if !maps.Equal(before, workingFiles(t)) {
+		t.Errorf("gangplan %s changed files although %s is in the way", line, path)
+	}
+}
+
+func TestUserFilesAndLinksInTheWayAreRefused(t *testing.T) {
+	for _, c := range [][2]string{
+		{rerun, "runs/per-pod"},
+		{rerun, "runs/per-pod/jobs.parquet"},
+		{rerun, "runs/per-pod/summary.json"},
+		{resweep, "sweep/sweep.json"},
+		{resweep, "sweep/runs.parquet"},
+		{resweep, "sweep/data"},
+		{resweep, "sweep/data/policy=gang/timeout=5m/jobs.parquet"},
+		{resweep, "sweep/plots"},
+		{resweep, "sweep/plots/wait.p95_seconds-curve.svg"},
+		{reimport, "imported/scenario.yaml"},
+		{reimport, "imported/workloads.jsonl"},
+		{"check corpus --update", "corpus/small.transitions.gz"},
+		{"check corpus --junit study.yaml", "study.yaml"},
+		{"check corpus --summary study.yaml", "study.yaml"},
+		{"plot runs --kind ledger --size 4x3 -o ledger.png", "ledger.png"},
+		{"plot runs --kind ledger --format svg -o jobs.csv", "jobs.csv"},
+	} {
+		t.Run(c[1], func(t *testing.T) {
+			inReleasedFiles(t)
+			line, path := c[0], c[1]
+			target, err := filepath.Abs("moved")
+			if err := errors.Join(err, os.Rename(path, target), os.Symlink(target, path)); err != nil {
+				t.Fatal(err)
+			}
+			expectRefusal(t, line, path)
+			putUserFile(t, path, usersOwn)
+			expectRefusal(t, line, path)
+		})
+	}
+}
+
+func TestUserFilesBesideResultsAreKept(t *testing.T) {
+	inReleasedFiles(t)
+	expectCommand(t, "sweep -f study.yaml --out .", exitOK, "")
+	cells, err := filepath.Glob("cells/*")
+	if err != nil || len(cells) != 2 {
+		t.Fatal(cells, err)
+	}
+	stored := workingFiles(t)
+	kept := map[string]string{
+		"data/backup/jobs.parquet":   stored["runs/gang/jobs.parquet"],
+		"runs/gang/jobs-old.parquet": stored["runs/gang/jobs.parquet"],
+		"plots/copy.svg":             stored["plots/wait.p95_seconds-curve.svg"],
+	}
+	for _, path := range []string{
+		"data/jobs.csv", "data/year=2026/jobs.parquet", "data/policy=gang/timeout=1m/a/b.txt",
+		"plots/review.png", "cells/notes.txt", cells[0] + "/a/b.txt", cells[1] + "/mine.parquet",
+		"runs/gang/a/b/notes.txt", "imported/scenario.yaml.tmp",
+		"corpus/mine.baseline.yaml", "corpus/mine.transitions.gz",
+	} {
+		kept[filepath.ToSlash(path)] = usersOwn
+	}
+	for path, text := range kept {
+		putUserFile(t, path, text)
+	}
+	putUserFile(t, cells[0]+"/summary.json", "{") // the cell is repaired around the user's file
+	putUserFile(t, "other.yaml", strings.Replace(stored["study.yaml"], "1m, 5m", "2m, 3m", 1))
+	for _, line := range []string{
+		"sweep -f study.yaml --out .", "sweep merge -f study.yaml --out .",
+		"sweep -f other.yaml --out .", rerun + " --decisions never", reimport, "check corpus --update",
+	} {
+		expectCommand(t, line, exitOK, "")
+	}
+	after := workingFiles(t)
+	for path, text := range kept {
+		if after[path] != text {
+			t.Errorf("%s was removed or changed", path)
+		}
+	}
+	for _, path := range []string{
+		"runs/gang/decisions.parquet", "data/policy=gang/timeout=5m",
+		"data/policy=gang/timeout=1m/jobs.parquet",
+	} {
+		if _, left := after[path]; left {
+			t.Errorf("the outdated %s is left", path)
+		}
+	}
+}
+
+func TestOutputsAreReplacedUntilEdited(t *testing.T) {
+	inReleasedFiles(t)
+	expectCommand(t, reimport, exitOK, "")
+	dump := workingFiles(t)["dump/workloads.json"]
+	putUserFile(t, "dump/workloads.json", strings.ReplaceAll(dump, "job-train", "job-other"))
+	const plot = "plot runs --size 4x3 --kind ledger -o "
+	for _, c := range []struct{ first, second, path string }{
+		{reimport, reimport, "imported/workloads.jsonl"},
+		{reimport, reimport, "imported/scenario.yaml"},
+		{plot + "a.svg", plot + "a.svg --title new", "a.svg"},
+		{plot + "a.pdf", plot + "a.pdf --title new", "a.pdf"},
+		{plot + "a.png", plot + "a.png --title new", "a.png"},
+	} {
+		expectCommand(t, c.first, exitOK, "")
+		expectCommand(t, c.second, exitOK, "")
+		written := workingFiles(t)[c.path]
+		putUserFile(t, c.path, written+"\n")
+		expectRefusal(t, c.first, c.path)
+		putUserFile(t, c.path, written)
+	}
+	if _, err := png.Decode(strings.NewReader(workingFiles(t)["a.png"])); err != nil {
+		t.Errorf("the stamp damaged the picture: %v", err)
+	}
+	putUserFile(t, "junit.xml", "") // as mktemp leaves it
+	expectCommand(t, "check corpus --junit junit.xml", exitOK, "")
+	expectCommand(t, "check ./corpus/ --junit junit.xml", exitOK, "")
+}
