@@ -1,0 +1,77 @@
+package kueueversion
+
+import "time"
+
+// Version is one minor version of Kueue.
+type Version struct {
+	Minor            string        // such as "0.19"
+	Release          string        // the patch release that is modelled, such as "v0.19.2"
+	PodsReadyTimeout time.Duration // default of waitForPodsReady.timeout
+	features         Feature
+}
+
+// All lists the versions, oldest first. The last is the default.
+var All = []Version{
+	{"0.13", "v0.13.4", 5 * time.Minute, BlockAdmission | StopsAtFull | UsagePerResource},
+	{"0.17", "v0.17.0", 5 * time.Minute, since017 | UsagePerResource},
+	{"0.19", "v0.19.2", 30 * time.Minute, since019},
+}
+
+const (
+	since017 = RecoveryTimeout | BatchedFlush | NodeReplacement | PreemptWithinNominal |
+		NonBorrowingFirst | StickyPreemptor | PreemptAllResources | ProfileMixed | NodeAffinity
+	since019 = since017 | CandidatesRequired | EquivalenceHashing | RecomputeAssignment |
+		MultiLayer | LeaderHosts | SetsTakePods
+)
+
+// Feature is a behaviour that only some versions have.
+type Feature uint64
+
+// The features. Most set the field of admission.Rules or tas.Preset that documents them.
+const (
+	RecoveryTimeout Feature = 1 << iota // waitForPodsReady.recoveryTimeout defaults to the timeout
+	BlockAdmission                      // waitForPodsReady.blockAdmission defaults to true
+	BatchedFlush                        // inadmissible Workloads are requeued in batches
+	NodeReplacement                     // failed nodes are replaced, failing fast
+	PreemptWithinNominal
+	NonBorrowingFirst
+	CandidatesRequired
+	StickyPreemptor
+	EquivalenceHashing
+	PreemptAllResources
+	RecomputeAssignment
+	ProfileMixed
+	MultiLayer
+	LeaderHosts
+	SetsTakePods
+	UsagePerResource
+	NodeAffinity
+	StopsAtFull
+)
+
+// Has reports whether the version has a feature by default.
+func (v Version) Has(f Feature) bool { return v.features&f != 0 }
+
+// Default returns the newest version.
+func Default() Version { return All[len(All)-1] }
+
+// Lookup finds a version by its minor or release name. The empty name is the default.
+func Lookup(name string) (Version, bool) {
+	if name == "" {
+		return Default(), true
+	}
+	for _, v := range All {
+		if name == v.Minor || name == v.Release {
+			return v, true
+		}
+	}
+	return Version{}, false
+}
+
+// Minors returns the minor names, oldest first.
+func Minors() (names []string) {
+	for _, v := range All {
+		names = append(names, v.Minor)
+	}
+	return names
+}
