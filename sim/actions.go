@@ -47,9 +47,9 @@ func (a *Action) kind() eventKind {
 // countAction counts the actions that are still to come: a run does not end before those that
 // can change how it ends.
 func (e *Engine) countAction(a *Action, by int) {
-	e.pendingActions += by
+	e.activity.actions += by
 	if a.Do == DoActivate {
-		e.pendingActivations += by
+		e.activity.activations += by
 	}
 }
 
@@ -98,14 +98,14 @@ func (e *Engine) endPods(a *Action) {
 	if jb.state != Admitted {
 		return
 	}
-	lost := e.lost[:0]
+	lost := e.buf.lost[:0]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		bound := e.pods[p].state == PodStarting || e.pods[p].state == PodReady
 		if bound && (p == jb.podBase+a.Rank || a.Rank == workloads.AllPods && e.pods[p].node == a.Node) {
 			lost = append(lost, p)
 		}
 	}
-	if e.lost = lost; len(lost) == 0 {
+	if e.buf.lost = lost; len(lost) == 0 {
 		return
 	}
 	grace := int64(0)
@@ -151,7 +151,7 @@ func (e *Engine) withdraw(j int32, state JobState) {
 	e.countPending(j, -1)
 	jb.state, jb.finishedAt, jb.visible = state, e.now, false
 	jb.gen++
-	e.ended++
+	e.activity.ended++
 	if known {
 		e.signalJob(JobWithdrawn, j)
 	}
@@ -179,7 +179,7 @@ func (e *Engine) activate(j int32) {
 		return
 	}
 	jb.paused, jb.finishedAt, jb.backoffs = false, -1, 0
-	e.ended--
+	e.activity.ended--
 	e.countPending(j, 1)
 	jb.queueTime = jb.created
 	jb.state, jb.requeueAt = Backoff, e.now

@@ -86,10 +86,10 @@ func (e *Engine) setBottlenecks(j int32, idle, now Bottleneck) {
 // have a nanosecond of contention, a fraction that was carried over: it belongs to where they
 // did so last.
 func (e *Engine) settleBottlenecks(j int32, p *part, kept bool) {
-	if e.bounds == nil {
+	if e.network.bounds == nil {
 		return
 	}
-	b := &e.bounds[j]
+	b := &e.network.bounds[j]
 	b.Ran[p.bottleneck].AddProduct(uint64(p.Milli), uint64(p.Wall))
 	if !kept {
 		return
@@ -97,7 +97,7 @@ func (e *Engine) settleBottlenecks(j int32, p *part, kept bool) {
 	local, shared := p.Wall-p.Unshared, p.Unshared-p.Useful
 	b.Stalled[p.idleBottleneck].AddProduct(uint64(p.Milli), uint64(local))
 	addAt(&b.Stalled, p.sharedBottleneck, p.Milli, shared)
-	e.stalls.add(p)
+	e.network.stalls.add(p)
 }
 
 func (s *Stalls) add(p *part) {
@@ -135,8 +135,8 @@ func (e *Engine) stallsAdd() bool {
 		want[1].Add(e.ledger.Sum(m, ledger.StallContention))
 	}
 	for p := range NumBottlenecks {
-		got[0].Add(e.stalls.Locality[p])
-		got[1].Add(e.stalls.Contention[p])
+		got[0].Add(e.network.stalls.Locality[p])
+		got[1].Add(e.network.stalls.Contention[p])
 	}
 	return want == got
 }

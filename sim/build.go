@@ -22,7 +22,7 @@ func newClusterState(cfg *Config, blind bool) (*clusterState, error) {
 		}
 	}
 	w := &clusterState{cfg: cfg, quota: quota.NewTree(cfg.Queues, cfg.Cohorts), shapes: map[shapeKey]capacity.Shape{},
-		filterIDs: map[string]int32{}, excluded: [][]bool{nil}, excludedAtAdmission: [][]bool{nil}, ignoresAffinity: blind}
+		fitKnown: map[uint64]bool{}, filterIDs: map[string]int32{}, excluded: [][]bool{nil}, excludedAtAdmission: [][]bool{nil}, ignoresAffinity: blind}
 	w.buildNodes()
 	if err := w.buildFlavors(); err != nil {
 		return nil, err

@@ -19,15 +19,15 @@ var accountOf = [...]ledger.Account{
 // nobody claims has no demand. The walk ends when no model that a waiter accepts is left.
 func (e *Engine) claim() {
 	var free int64
-	copy(e.perModel, e.reserved)
-	e.currentReservations(e.perModel)
+	copy(e.buf.perModel, e.reserved)
+	e.currentReservations(e.buf.perModel)
 	for m := range e.unalloc {
 		left := e.ledger.Clear(int32(m))
-		if r := min(left, e.perModel[m]); r > 0 {
+		if r := min(left, e.buf.perModel[m]); r > 0 {
 			e.ledger.Move(int32(m), ledger.NoDemand, ledger.BlockedReserved, r)
 			left -= r
 		}
-		e.left[m] = left
+		e.buf.unclaimed[m] = left
 		free += left
 	}
 	if free > 0 {
@@ -144,15 +144,15 @@ func (e *Engine) whyQueued(j int32) Reason {
 
 // claimFor takes up to want milli-GPU of accepted models, in cluster order.
 func (e *Engine) claimFor(models uint64, want int64, to ledger.Account) {
-	for m := range e.left {
+	for m := range e.buf.unclaimed {
 		if want <= 0 {
 			return
 		}
 		if models != 0 && models>>m&1 == 0 {
 			continue
 		}
-		if take := min(want, e.left[m]); take > 0 {
-			e.left[m] -= take
+		if take := min(want, e.buf.unclaimed[m]); take > 0 {
+			e.buf.unclaimed[m] -= take
 			want -= take
 			e.ledger.Move(int32(m), ledger.NoDemand, to, take)
 		}
@@ -171,7 +171,7 @@ func (e *Engine) anyLeft() bool {
 			accepted |= e.maskOf[slot]
 		}
 	}
-	for m, n := range e.left {
+	for m, n := range e.buf.unclaimed {
 		if n > 0 && accepted>>m&1 == 1 {
 			return true
 		}

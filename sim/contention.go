@@ -8,6 +8,15 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
+// network is the fabric state of a run; it is zero without a fabric.
+type network struct {
+	scratch *fabric.Scratch
+	load    fabric.Load
+	sharing sharing
+	stalls  Stalls
+	bounds  []Bounds // by job
+}
+
 // sharing is what the jobs on the fabric do to each other. It is worked out once per
 // instant, after the last cycle, and only if a job came, went or moved.
 type sharing struct {
@@ -28,17 +37,17 @@ func newSharing(cfg *Config) sharing {
 func (e *Engine) joinFabric(j int32) {
 	switch e.cfg.Sharing {
 	case Fluid:
-		e.sharing.fluid.Add(j, &e.load, e.stepOf(j))
+		e.network.sharing.fluid.Add(j, &e.network.load, e.stepOf(j))
 	case Flow:
-		e.sharing.talkers = append(e.sharing.talkers, j)
+		e.network.sharing.talkers = append(e.network.sharing.talkers, j)
 	}
-	e.sharing.moved = true
+	e.network.sharing.moved = true
 }
 
 // leaveFabric takes a job off that stops running. Time that passes for a checkpoint is not
 // taken out: placements alone change what is shared.
 func (e *Engine) leaveFabric(j int32) {
-	s := &e.sharing
+	s := &e.network.sharing
 	if s.fluid != nil && s.fluid.Has(j) {
 		s.fluid.Remove(j)
 		s.moved = true
@@ -65,7 +74,7 @@ func (e *Engine) stepOf(j int32) fabric.Step {
 
 // shareLinks brings every rate up to who is on the fabric now.
 func (e *Engine) shareLinks() {
-	s := &e.sharing
+	s := &e.network.sharing
 	for _, j := range s.resized {
 		e.reshape(j)
 	}
@@ -88,8 +97,8 @@ func (e *Engine) shareLinks() {
 
 // resizes notes that a running job's gang is about to change, which changes its ring.
 func (e *Engine) resizes(j int32) {
-	if e.cfg.Fabric != nil && e.cfg.Jobs[j].Model != nil && !slices.Contains(e.sharing.resized, j) {
-		e.sharing.resized = append(e.sharing.resized, j)
+	if e.cfg.Fabric != nil && e.cfg.Jobs[j].Model != nil && !slices.Contains(e.network.sharing.resized, j) {
+		e.network.sharing.resized = append(e.network.sharing.resized, j)
 	}
 }
 
@@ -133,22 +142,22 @@ const flowSteps = 64
 // and takes the mean step of each.
 func (e *Engine) flowRates() {
 	links := e.cfg.Fabric.Links()
-	jobs := make([]flow.Job, len(e.sharing.talkers))
+	jobs := make([]flow.Job, len(e.network.sharing.talkers))
 	loads := make([]fabric.Load, len(jobs))
 	horizon := int64(0)
-	for i, j := range e.sharing.talkers {
+	for i, j := range e.network.sharing.talkers {
 		step := e.stepOf(j)
 		var edges []flow.Edge
 		gang := e.gangOf(j)
 		traffic := TrafficOf(e.cfg.Jobs[j].Model)
-		e.cfg.Fabric.Load(e.scratch, gang, traffic, &loads[i])
-		edges, links = e.cfg.Fabric.Edges(e.scratch, gang, traffic, &loads[i], links)
+		e.cfg.Fabric.Load(e.network.scratch, gang, traffic, &loads[i])
+		edges, links = e.cfg.Fabric.Edges(e.network.scratch, gang, traffic, &loads[i], links)
 		jobs[i] = loads[i].FlowJob(step, edges)
 		horizon = max(horizon, step.Nanos(loads[i].Idle.Nanos))
 	}
 	horizon = min(horizon, Never/flow.Nano/flowSteps) * flowSteps * flow.Nano
 	for i, ends := range flow.Iterations(links, jobs, horizon) {
-		j := e.sharing.talkers[i]
+		j := e.network.sharing.talkers[i]
 		mean := horizon / flow.Nano
 		if n := int64(len(ends)); n > 0 {
 			mean = flow.CeilNanos(ends[n-1]) / n

@@ -7,6 +7,16 @@ import (
 	"github.com/gangplan/gangplan/internal/rng"
 )
 
+// controlPlane is the state of the controllers that create and delete pods.
+type controlPlane struct {
+	createNow   []turn // jobs whose pods are created before the next Binder cycle
+	waveNow     []creation
+	limits      limiters
+	reconciled  int64 // when Kueue's Job reconciler has emptied its work queue
+	nodeFailing bool  // the pods being removed go down with their node
+	preempting  bool  // the pod being removed is a victim
+}
+
 // creation is one pod about to be created, with what orders it among the others of the
 // instant.
 type creation struct {
@@ -22,20 +32,20 @@ type turn struct {
 
 // createPods creates the pods of every job whose turn it is, in the configured order.
 func (e *Engine) createPods() {
-	if len(e.createNow) == 0 {
+	if len(e.control.createNow) == 0 {
 		return
 	}
-	e.waveNow = e.waveNow[:0]
-	for turn, c := range e.createNow {
+	e.control.waveNow = e.control.waveNow[:0]
+	for turn, c := range e.control.createNow {
 		if e.jobs[c.job].gen == c.gen { // not evicted since
 			e.collectWave(c.job, int32(turn))
 		}
 	}
-	e.createNow = e.createNow[:0]
+	e.control.createNow = e.control.createNow[:0]
 	if e.cfg.Creation != Burst {
-		slices.SortStableFunc(e.waveNow, compareCreation)
+		slices.SortStableFunc(e.control.waveNow, compareCreation)
 	}
-	for _, c := range e.waveNow {
+	for _, c := range e.control.waveNow {
 		e.createPod(c.pod)
 	}
 }
@@ -75,7 +85,7 @@ func (e *Engine) collectWave(j, turn int32) {
 		case SlowStart:
 			c.first, c.second = int32(bits.Len32(uint32(rank+1))), turn
 		}
-		e.waveNow = append(e.waveNow, c)
+		e.control.waveNow = append(e.control.waveNow, c)
 	}
 	jb.podStep = end
 }
@@ -83,8 +93,8 @@ func (e *Engine) collectWave(j, turn int32) {
 // reconcile is one piece of work of Kueue's controller for Jobs, which does one after
 // another. It returns when that is done.
 func (e *Engine) reconcile(j int32, median int64, step uint64) int64 {
-	e.reconciled = max(e.reconciled, e.now) + e.jitter(j, median, step)
-	return e.reconciled
+	e.control.reconciled = max(e.control.reconciled, e.now) + e.jitter(j, median, step)
+	return e.control.reconciled
 }
 
 // unsuspend lets the Job controller create the pods of a job that was admitted. A job
@@ -147,7 +157,7 @@ func (e *Engine) scatterWave(j, end int32, length int64) {
 
 // createPod lets the Job controller create a pod, when its client lets it.
 func (e *Engine) createPod(p int32) {
-	at := e.limits.jobs.next(e.now)
+	at := e.control.limits.jobs.next(e.now)
 	if at > e.now {
 		e.events.push(at, evPodCreate, p, e.jobs[e.pods[p].job].gen)
 		return
@@ -184,7 +194,7 @@ func (e *Engine) showPods(j int32) {
 			continue
 		}
 		pd.lifted = true
-		if at := e.limits.kueue.next(e.now); at > e.now {
+		if at := e.control.limits.kueue.next(e.now); at > e.now {
 			e.events.push(at, evPodShow, p, jb.gen)
 		} else {
 			e.showPod(p)

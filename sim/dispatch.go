@@ -20,7 +20,7 @@ func (e *Engine) alive(ev *event) bool {
 	case evUntaint:
 		return e.nodes.cordonGen[ev.id] == ev.gen
 	case evPodGone:
-		return e.slots.all[ev.id].node >= 0
+		return e.terminating.all[ev.id].node >= 0
 	case evReplace, evPodCreate, evPodShow:
 		return e.jobs[e.pods[ev.id].job].gen == ev.gen
 	case evPodReady, evHoldEnd:
@@ -43,7 +43,7 @@ func (e *Engine) handleAlive(ev event) {
 		e.countAction(&e.cfg.Actions[ev.id], -1)
 		e.act(&e.cfg.Actions[ev.id])
 	case evAdmitterWake:
-		e.idleWakes++
+		e.activity.idleWakes++
 		e.admit.woken(e.now)
 	case evBinderWake:
 		e.bind.woken(e.now)
@@ -74,7 +74,7 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	case evVisible:
 		e.enqueue(j)
 	case evPodWave:
-		e.createNow = append(e.createNow, turn{j, e.jobs[j].gen})
+		e.control.createNow = append(e.control.createNow, turn{j, e.jobs[j].gen})
 	case evPodVisible:
 		e.showPods(j)
 	case evPodsReadySeen:
@@ -100,7 +100,7 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	case evBudget:
 		e.deactivate(j, CauseDeadline)
 	case evStarvation:
-		e.starvationTimers--
+		e.starvation.timers--
 		e.checkStarvation(j)
 	}
 }

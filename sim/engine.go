@@ -1,83 +1,48 @@
 package sim
 
 import (
-	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// Engine runs one policy over one configuration. It owns time, feasibility, life-cycle,
-// barrier, readiness, eviction, termination, accounting and digest; the policy owns the
-// decisions. An Engine is used once.
+// Engine runs one policy on one configuration. The policy makes the decisions; the engine owns
+// time, the life cycle of jobs and pods, and the accounting. An Engine is used once.
 type Engine struct {
 	*clusterState
-	policy   Policy
-	recorder Recorder
-	observer Observer // the recorder, if it is one
-	events   eventQueue
-	tx       Tx
-
+	policy      Policy
 	admit, bind driver
-	active      []int32 // admitted jobs, in no order
-	createNow   []turn  // jobs whose pods come into being before the next Binder cycle
-	waveNow     []creation
-	slots       slots    // terminating pods
-	limits      limiters // of calls of the API server
+	tx          Tx
+	events      eventQueue
+	control     controlPlane
+	network     network
 
-	reconciled int64 // when Kueue's controller for Jobs has done what it has to do
+	recorder       Recorder
+	observer       Observer // the recorder, if it is one
+	digest         Digest
+	lastTransition int64
 
-	digest             Digest
-	lastTransition     int64
-	closing            ledger.Ledger // the books at the last transition, if time went on since
-	controllersPaused  bool          // a livelock within the instant: controllers wait for the next event
-	arrived, ended     int
-	idleWakes          int // wakes of the Admitter since the last transition
-	pendingActions     int // actions that are still to come
-	pendingActivations int // of them, those that activate a job
+	deadlock   deadlockDetector
+	livelock   livelockDetector
+	starvation starvationDetector
+	findings   []Finding
 
-	nodeFailing      bool // a node goes down, and its pods with it
-	running          int  // jobs whose barrier holds
-	startingPods     int  // pods with a start-up that ends
-	holding          int  // jobs that hold GPUs behind an open barrier
-	holdingSet       uint64
-	finishedAt       int64 // last finish of any job
-	safeAt           int64 // last time any job made progress safe
-	starvationTimers int   // starvation timers outstanding
-	futileEvictions  int   // evictions since anybody got anywhere
-	futileSince      int64 // when the last of spinLimit of them began
-	futileCheckAt    int   // evictions when they are over
-	starts           startCounter
-	waitingLong      [][]int32 // per queue: jobs past their starvation time that are not started
-	findings         []Finding
-	deadlocks        []uint64
-	livelocked       []bool
-	reservedIdle     ledger.Uint128 // quota taken beyond what is bound, milli-GPU x ns
-	reservedRate     int64
-	closingReserved  ledger.Uint128
-	closingLast      Sample
-	rewound          bool // the clock was moved back to the last transition
-	intervals        []Interval
-	fitKnown         map[uint64]bool // per jobShape
+	unusedQuota unusedQuota
+	series      series
+	sampler     sampler
+	window      windowMeter
 
-	timeline      *ledger.Timeline
-	counts        []queueCount
-	recounted     []int32                         // queues that changed in this instant
-	closingCounts [][NumQueueLanes]ledger.Uint128 // by queue: the sums at the last transition
+	activity activity
+	atEnd    endSnapshot
+	buf      buffers
+}
 
-	sampler    sampler
-	scratch    *fabric.Scratch
-	load       fabric.Load
-	sharing    sharing
-	gang       []fabric.Pod
-	gpuScratch []int32
-	preempting bool // the pod that is removed makes room for another
-	perModel   []int64
-	lost       []int32
-	left       []int64
-	parts      []part
-
-	window windowMeter
-	stalls Stalls
-	bounds []Bounds // by job; nil without a fabric
+// buffers are reused, so that a step allocates nothing.
+type buffers struct {
+	gang      []fabric.Pod
+	gpus      []int32
+	lost      []int32
+	parts     []part
+	perModel  []int64
+	unclaimed []int64 // free milli-GPU per model during Engine.claim
 }
 
 // driver runs one controller: its pending signals, and the time it is busy until.
@@ -101,20 +66,17 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 		return nil, err
 	}
 	e := &Engine{clusterState: w, policy: policy, recorder: recorder, digest: NewDigest,
-		finishedAt: -1, safeAt: -1,
-		fitKnown: map[uint64]bool{}, perModel: make([]int64, len(cfg.Cluster.Models)),
-		livelocked:  make([]bool, len(cfg.Jobs)),
-		starts:      newStartCounter(w),
-		waitingLong: make([][]int32, len(cfg.Queues)),
-		left:        make([]int64, len(cfg.Cluster.Models)),
+		livelock:   livelockDetector{finishedAt: -1, safeAt: -1, reported: make([]bool, len(cfg.Jobs))},
+		starvation: starvationDetector{starts: newStartCounter(w), overdue: make([][]int32, len(cfg.Queues))},
+		buf:        buffers{perModel: make([]int64, len(cfg.Cluster.Models)), unclaimed: make([]int64, len(cfg.Cluster.Models))},
 	}
 	e.observer, _ = recorder.(Observer)
 	if cfg.Fabric != nil {
-		e.scratch = fabric.NewScratch(cfg.Fabric)
-		e.sharing = newSharing(cfg)
-		e.bounds = make([]Bounds, len(cfg.Jobs))
+		e.network.scratch = fabric.NewScratch(cfg.Fabric)
+		e.network.sharing = newSharing(cfg)
+		e.network.bounds = make([]Bounds, len(cfg.Jobs))
 	}
-	e.limits = newLimiters(&cfg.Timing.Clients)
+	e.control.limits = newLimiters(&cfg.Timing.Clients)
 	e.tx.e, e.tx.View.e = e, e
 	e.admit = driver{controller: policy.Admitter, cost: cfg.Timing.AdmitterCycle, wakeKind: evAdmitterWake, wakeAt: Never}
 	looks := len(cfg.Cluster.Nodes)
@@ -156,7 +118,7 @@ func (e *Engine) Step() bool {
 		return false
 	}
 	e.advanceTo(t)
-	e.controllersPaused = false
+	e.livelock.paused = false
 	for {
 		progress := e.runController(&e.admit)
 		e.drain()
@@ -174,37 +136,6 @@ func (e *Engine) Step() bool {
 	return true
 }
 
-// wakeLimit is how often in a row the Admitter can wake for nothing, as one that samples who
-// used how much does while a job hangs, before the run looks whether anything can change.
-const wakeLimit = 10_000
-
-// minFutileEvictions, and so many for every job that has not ended, are the evictions in a row, with
-// nobody starting for the first time, finishing or making progress safe, that show that a run
-// without `until` goes in circles: if nobody runs, or after as many again if nobody ran
-// throughout.
-const minFutileEvictions, futileEvictionsPerJob = 1000, 10
-
-func (e *Engine) futileLimit() int {
-	return max(minFutileEvictions, futileEvictionsPerJob*(len(e.jobs)-e.ended))
-}
-
-// done reports whether the run has come to its own end although timers are left: every
-// job has ended and none can be activated again, or the rest can only wait, or is evicted
-// and comes back for ever, whatever else will be done. With `until` the books stay open
-// until then.
-func (e *Engine) done() bool {
-	if e.cfg.Until > 0 || e.arrived < len(e.jobs) {
-		return false
-	}
-	if e.idleWakes >= wakeLimit {
-		if e.idleWakes = 0; e.starvationTimers == 0 && !e.changePending() {
-			return true
-		}
-	}
-	return e.ended == len(e.jobs) && e.pendingActivations == 0 || len(e.events.heap) == e.starvationTimers ||
-		e.pendingActions == 0 && (e.futileEvictions >= e.futileLimit() && e.running == 0 || e.futileEvictions >= 2*e.futileLimit())
-}
-
 // advanceTo brings the ledger to t.
 func (e *Engine) advanceTo(t int64) {
 	e.passWindowEdges(t)
@@ -218,12 +149,12 @@ func (e *Engine) moveClock(t int64) {
 		e.closeCounts()
 		e.sampleUntil(t)
 		if e.lastTransition == e.now {
-			e.closing.CopyFrom(e.ledger)
-			e.closingReserved = e.reservedIdle
+			e.atEnd.ledger.CopyFrom(e.ledger)
+			e.atEnd.reserved = e.unusedQuota.sum
 			e.noteLast()
 		}
 		e.turnTimeline(t)
-		e.reservedIdle.AddProduct(uint64(e.reservedRate), uint64(t-e.now))
+		e.unusedQuota.sum.AddProduct(uint64(e.unusedQuota.rate), uint64(t-e.now))
 		e.ledger.Advance(t)
 		e.now = t
 	}
@@ -241,7 +172,7 @@ func (e *Engine) drain() {
 func (e *Engine) runController(d *driver) (progress bool) {
 	for {
 		e.drain()
-		if e.controllersPaused || e.now < d.busyUntil {
+		if e.livelock.paused || e.now < d.busyUntil {
 			return progress
 		}
 		if len(d.signals) > 0 {
@@ -315,8 +246,18 @@ func (e *Engine) emit(k TransitionKind, j, rank, place, count int32) {
 func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32) {
 	t := Transition{Time: e.now, Kind: k, Job: j, Rank: rank, Place: place, Count: count, Why: why}
 	e.digest = e.digest.Add(t)
-	e.lastTransition, e.idleWakes = e.now, 0
+	e.lastTransition, e.activity.idleWakes = e.now, 0
 	if e.recorder != nil {
 		e.recorder.Record(t)
 	}
+}
+
+// addVerdict records a verdict.
+func (e *Engine) addVerdict(f Finding) {
+	e.findings = append(e.findings, f)
+	first := int32(-1)
+	if len(f.Jobs) > 0 {
+		first = f.Jobs[0]
+	}
+	e.emit(Verdict, first, -1, -1, int32(f.Kind))
 }

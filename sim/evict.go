@@ -49,8 +49,8 @@ func (e *Engine) releaseDelay(j int32) int64 {
 		return e.cfg.Timing.EvictRelease
 	}
 	delay := e.cfg.Timing.EvictStop // a pod without containers is gone as soon as it is deleted
-	for i := range e.slots.all {
-		if s := &e.slots.all[i]; s.job == j && s.node >= 0 {
+	for i := range e.terminating.all {
+		if s := &e.terminating.all[i]; s.job == j && s.node >= 0 {
 			delay = max(delay, s.goneAt-e.now)
 		}
 	}
@@ -120,7 +120,7 @@ func (e *Engine) deactivate(j int32, c Cause) {
 	e.emitFor(c.why(), Deactivate, j, -1, -1, jb.pods)
 	e.interrupt(j)
 	e.stopAdmission(j, Deactivated)
-	e.ended++
+	e.activity.ended++
 	e.noteEviction(j)
 	e.releaseLater(j, e.releaseDelay(j))
 }

@@ -13,7 +13,7 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 	if e.nodes.down[node] {
 		return
 	}
-	e.nodeFailing = true
+	e.control.nodeFailing = true
 	for _, j := range e.jobsOn(node) {
 		e.podsOn(j, node)
 		l := e.lossOf(j, do)
@@ -23,7 +23,7 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 		}
 	}
 	e.sinkTerminating(node)
-	e.nodeFailing = false
+	e.control.nodeFailing = false
 	e.nodes.down[node] = true
 	e.refreshAll(node)
 	e.allocate(node, e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
@@ -129,8 +129,8 @@ func (e *Engine) jobsOn(node int32) []int32 {
 
 // sinkTerminating ends the pods that terminate on a node that goes down.
 func (e *Engine) sinkTerminating(node int32) {
-	for id := range e.slots.all {
-		if e.slots.all[id].node == node {
+	for id := range e.terminating.all {
+		if e.terminating.all[id].node == node {
 			e.endTerminating(int32(id))
 		}
 	}
@@ -152,16 +152,16 @@ func (e *Engine) refreshAll(node int32) {
 	e.refresh(Assigned, node)
 }
 
-// losePods takes the pods in e.lost from a job. Work stops if the barrier no longer holds;
+// losePods takes the pods in e.buf.lost from a job. Work stops if the barrier no longer holds;
 // the Job controller replaces what was lost.
 func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 	jb := &e.jobs[j]
-	e.breakBarrier(j, e.lost)
-	for _, p := range e.lost {
+	e.breakBarrier(j, e.buf.lost)
+	for _, p := range e.buf.lost {
 		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods[p].node, 1)
 		e.removePod(p, grace)
 	}
-	e.recoverGang(j, e.lost, l)
+	e.recoverGang(j, e.buf.lost, l)
 }
 
 // recoverGang lets a job that lost pods wait for others in their place. The control plane
@@ -179,14 +179,14 @@ func (e *Engine) recoverGang(j int32, lost []int32, l loss) {
 
 // podsOn lists the job's pods that hold resources of a node. The slice is reused.
 func (e *Engine) podsOn(j, node int32) []int32 {
-	e.lost = e.lost[:0]
+	e.buf.lost = e.buf.lost[:0]
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if e.pods[p].node == node {
-			e.lost = append(e.lost, p)
+			e.buf.lost = append(e.buf.lost, p)
 		}
 	}
-	return e.lost
+	return e.buf.lost
 }
 
 // breakBarrier stops a running job that cannot do without the pods it is about to lose,

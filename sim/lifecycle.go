@@ -10,7 +10,7 @@ import (
 func (e *Engine) arrive(j int32) {
 	spec := &e.cfg.Jobs[j]
 	jb := &e.jobs[j]
-	e.arrived++
+	e.activity.arrived++
 	if int(j)+1 < len(e.jobs) {
 		e.events.push(e.cfg.Jobs[j+1].Submit, evArrival, j+1, 0)
 	}
@@ -33,7 +33,7 @@ func (e *Engine) arrive(j int32) {
 	}
 	e.joinWaiting(j, &e.queued)
 	e.after(visible, evVisible, j)
-	e.starvationTimers++
+	e.starvation.timers++
 	e.events.push(e.now+e.starvationAfter(), evStarvation, j, 0)
 }
 
@@ -146,14 +146,14 @@ func (e *Engine) bindPod(p, node int32) {
 	st.bound++
 	jb.bound++
 	if jb.charged {
-		e.reservedRate -= st.request[topology.GPU]
+		e.unusedQuota.rate -= st.request[topology.GPU]
 	}
 	if jb.bound == jb.pods {
 		e.leaveWaiting(pd.job, &e.unbound)
 	}
 	e.noteHolding(pd.job)
 	if p-jb.podBase-st.first < st.count-st.neverReady {
-		e.startingPods++
+		e.activity.startingPods++
 		e.startPod(p)
 	}
 }
@@ -174,7 +174,7 @@ func (e *Engine) podReady(p int32) {
 	j := pd.job
 	jb := &e.jobs[j]
 	st := &e.sets[pd.set]
-	e.startingPods--
+	e.activity.startingPods--
 	e.emit(Ready, j, p-jb.podBase, pd.node, 1)
 	to := ledger.Held
 	if jb.running {
@@ -233,7 +233,7 @@ func (e *Engine) barrier(j int32) {
 	if jb.firstStart < 0 {
 		jb.firstStart = e.now
 		e.countStart(j)
-		e.futileEvictions = 0
+		e.livelock.futile = 0
 	}
 	if limit := e.cfg.Jobs[j].TimeLimit; limit > 0 && !jb.started {
 		jb.limitAt = e.now + limit
@@ -254,12 +254,12 @@ func (e *Engine) noteHolding(j int32) {
 	}
 	jb.holding = holds
 	jb.noticeGen++
-	e.holdingSet ^= mix(uint64(j))
+	e.deadlock.holdingSet ^= mix(uint64(j))
 	if !holds {
-		e.holding--
+		e.deadlock.holding--
 		return
 	}
-	e.holding++
+	e.deadlock.holding++
 	if e.cfg.Notice.After > 0 {
 		e.events.push(e.now+e.cfg.Notice.After, evNotice, j, jb.noticeGen)
 	}
@@ -275,8 +275,8 @@ func (e *Engine) finish(j int32) {
 	}
 	e.settle(j)
 	e.stopRunning(j, ledger.Held)
-	e.finishedAt = e.now
-	e.futileEvictions = 0
+	e.livelock.finishedAt = e.now
+	e.livelock.futile = 0
 	e.emit(Finish, j, -1, -1, jb.pods)
 	e.end(j, Finished, 0)
 	lag := e.finishLag(jb.pods)
@@ -289,7 +289,7 @@ func (e *Engine) finish(j int32) {
 func (e *Engine) finishLag(pods int32) int64 {
 	t := &e.cfg.Timing
 	seen := e.now + min(t.ReadyLag, t.FinishLag)
-	return t.FinishLag + e.limits.jobs.all(pods, seen) - seen
+	return t.FinishLag + e.control.limits.jobs.all(pods, seen) - seen
 }
 
 // fail ends a job for good, short of its work.
@@ -306,7 +306,7 @@ func (e *Engine) fail(j int32, c Cause) {
 func (e *Engine) end(j int32, state JobState, grace int64) {
 	e.leaveAdmitted(j, state, grace)
 	e.jobs[j].finishedAt = e.now
-	e.ended++
+	e.activity.ended++
 }
 
 // leaveAdmitted takes an admitted job's pods away and makes the timers of this life dead.

@@ -34,7 +34,7 @@ const (
 
 // observePod shows a witness something about a pod.
 func (e *Engine) observePod(kind ObservationKind, p, node int32) {
-	if e.observer != nil && !(e.nodeFailing && kind == ObservedPodTerminated) {
+	if e.observer != nil && !(e.control.nodeFailing && kind == ObservedPodTerminated) {
 		j := e.pods[p].job
 		e.observer.See(Observation{Time: e.now, Kind: kind, Job: j, Rank: p - e.jobs[j].podBase, Node: node})
 	}

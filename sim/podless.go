@@ -84,7 +84,7 @@ func (e *Engine) roomForUnbound() bool {
 			want += e.sets[s].unbound()
 		}
 	}
-	for _, left := range e.left {
+	for _, left := range e.buf.unclaimed {
 		if left <= want {
 			return false
 		}

@@ -15,7 +15,7 @@ func (e *Engine) startUp(p int32) int64 {
 	pd := &e.pods[p]
 	spec := &e.cfg.Jobs[pd.job]
 	t := &e.cfg.Timing
-	held := e.limits.scheduler.next(e.now) - e.now // until the scheduler's client lets it bind
+	held := e.control.limits.scheduler.next(e.now) - e.now // until the scheduler's client lets it bind
 	d := t.Bind + e.pull(p) + held
 	if spec.Startup >= 0 {
 		return spec.Startup + held
@@ -145,7 +145,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	if pd.state == PodStarting {
 		from = ledger.Starting
 		if p-jb.podBase-st.first < st.count-st.neverReady {
-			e.startingPods--
+			e.activity.startingPods--
 			grace = e.unstarted(pd.job, grace)
 		}
 	} else {
@@ -157,7 +157,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	e.count(pd.job, WantedGPUs, gpus)
 	e.count(pd.job, BoundGPUs, -gpus)
 	if jb.charged {
-		e.reservedRate += gpus
+		e.unusedQuota.rate += gpus
 	}
 	if grace == 0 {
 		e.observePod(ObservedPodTerminated, p, pd.node)
@@ -168,7 +168,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	}
 	e.signalPod(PodTerminating, p)
 	e.transfer(pd.node, gpus, from, ledger.Terminating)
-	e.terminate(slot{job: pd.job, pod: p, preempt: e.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
+	e.terminate(slot{job: pd.job, pod: p, preempt: e.control.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
 }
 
 // unstarted is the grace of a pod that still starts.
@@ -181,33 +181,33 @@ func (e *Engine) unstarted(j int32, grace int64) int64 {
 
 func (e *Engine) terminate(s slot, grace int64) {
 	s.goneAt = e.now + grace
-	id := int32(len(e.slots.all))
-	if n := len(e.slots.free); n > 0 {
-		id = e.slots.free[n-1]
-		e.slots.free = e.slots.free[:n-1]
-		e.slots.all[id] = s
+	id := int32(len(e.terminating.all))
+	if n := len(e.terminating.free); n > 0 {
+		id = e.terminating.free[n-1]
+		e.terminating.free = e.terminating.free[:n-1]
+		e.terminating.all[id] = s
 	} else {
-		e.slots.all = append(e.slots.all, s)
+		e.terminating.all = append(e.terminating.all, s)
 	}
-	e.slots.live++
+	e.terminating.live++
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Plus(s.request)
 	e.events.push(s.goneAt, evPodGone, id, 0)
 }
 
 // podGone ends a terminating pod, unless its node took it down before.
 func (e *Engine) podGone(id int32) {
-	if e.slots.all[id].node >= 0 {
+	if e.terminating.all[id].node >= 0 {
 		e.endTerminating(id)
 	}
-	e.slots.free = append(e.slots.free, id)
+	e.terminating.free = append(e.terminating.free, id)
 }
 
 // endTerminating gives the resources of a terminating pod back.
 func (e *Engine) endTerminating(id int32) {
-	s := e.slots.all[id]
+	s := e.terminating.all[id]
 	e.observePod(ObservedPodTerminated, s.pod, s.node)
-	e.slots.all[id].node = -1
-	e.slots.live--
+	e.terminating.all[id].node = -1
+	e.terminating.live--
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Minus(s.request)
 	e.allocate(s.node, -s.request[topology.GPU], ledger.Terminating)
 	e.returnGPUs(s.node, s.gpus, s.milli)

@@ -59,7 +59,7 @@ func (e *Engine) run(j int32) {
 	jb := &e.jobs[j]
 	jb.running = true
 	jb.settledAt, jb.runningSince, jb.stretchFrom = e.now, e.now, e.now
-	e.running++
+	e.activity.running++
 	e.count(j, RunningJobs, 1)
 	e.setRates(j)
 	e.moveRunning(j, ledger.Held, ledger.Running)
@@ -145,9 +145,9 @@ func (e *Engine) closeParts(j int32, parts []part) []part {
 // reused.
 func (e *Engine) atRisk(j int32) []part {
 	jb := &e.jobs[j]
-	e.parts = e.closeParts(j, append(e.parts[:0], jb.parts...))
+	e.buf.parts = e.closeParts(j, append(e.buf.parts[:0], jb.parts...))
 	jb.parts = jb.parts[:0]
-	return e.parts
+	return e.buf.parts
 }
 
 // resize prepares a running job for a change of its gang: what it did so far it did on the
@@ -165,7 +165,7 @@ func (e *Engine) settle(j int32) {
 	for i := range parts {
 		p := &parts[i]
 		e.ledger.Settle(p.model, &p.Stretch)
-		e.timeline.Settle(accountLane(p.model), &p.Stretch)
+		e.series.timeline.Settle(accountLane(p.model), &p.Stretch)
 		e.jobs[j].settled.Settle(&p.Stretch)
 		e.settleBottlenecks(j, p, true)
 		if e.window.contains(&p.Stretch) {
@@ -181,7 +181,7 @@ func (e *Engine) lose(j int32) {
 	for i := range parts {
 		p := &parts[i]
 		e.ledger.Lose(p.model, &p.Stretch)
-		e.timeline.Lose(accountLane(p.model), &p.Stretch)
+		e.series.timeline.Lose(accountLane(p.model), &p.Stretch)
 		e.jobs[j].settled.Lose(&p.Stretch)
 		e.settleBottlenecks(j, p, false)
 		if e.window.contains(&p.Stretch) {
@@ -210,7 +210,7 @@ func (e *Engine) stopRunning(j int32, to ledger.Account) {
 	jb.running, jb.checkpointing = false, false
 	jb.runGen++
 	jb.finishGen++
-	e.running--
+	e.activity.running--
 	e.count(j, RunningJobs, -1)
 	e.leaveFabric(j)
 }
@@ -226,16 +226,16 @@ func (jb *job) runAccount() ledger.Account {
 // runningGPUs returns, per model, the milli-GPU of the job's ready pods. The slice is
 // reused.
 func (e *Engine) runningGPUs(j int32) []int64 {
-	clear(e.perModel)
+	clear(e.buf.perModel)
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if e.pods[p].state == PodReady {
 			if m := e.cfg.Cluster.Nodes[e.pods[p].node].Model; m >= 0 {
-				e.perModel[m] += e.sets[e.pods[p].set].request[0]
+				e.buf.perModel[m] += e.sets[e.pods[p].set].request[0]
 			}
 		}
 	}
-	return e.perModel
+	return e.buf.perModel
 }
 
 func (e *Engine) startCheckpoint(j int32) {
@@ -255,8 +255,8 @@ func (e *Engine) endCheckpoint(j int32) {
 	e.moveRunning(j, ledger.Checkpoint, ledger.Running)
 	e.settle(j)
 	jb.safe = jb.remaining
-	e.safeAt = e.now
-	e.futileEvictions = 0
+	e.livelock.safeAt = e.now
+	e.livelock.futile = 0
 	e.scheduleWork(j)
 }
 
@@ -288,8 +288,8 @@ func (e *Engine) setRates(j int32) {
 		e.setBottlenecks(j, BottleneckNone, BottleneckNone)
 		return
 	}
-	e.cfg.Fabric.Load(e.scratch, gang, TrafficOf(model), &e.load)
-	jb.idleAllReduce, jb.idleLevel = max(jb.idealAllReduce, e.load.Idle.Nanos), e.load.Idle.Level
+	e.cfg.Fabric.Load(e.network.scratch, gang, TrafficOf(model), &e.network.load)
+	jb.idleAllReduce, jb.idleLevel = max(jb.idealAllReduce, e.network.load.Idle.Nanos), e.network.load.Idle.Level
 	e.setRate(j, jb.idleAllReduce, jb.idleLevel)
 	e.joinFabric(j)
 }
@@ -311,23 +311,23 @@ func (e *Engine) setRate(j int32, allReduce int64, level int8) {
 }
 
 func (e *Engine) idealAllReduce(j int32, gang []fabric.Pod) int64 {
-	e.gpuScratch = e.gpuScratch[:0]
+	e.buf.gpus = e.buf.gpus[:0]
 	for i := range gang {
-		e.gpuScratch = append(e.gpuScratch, gang[i].GPUs)
+		e.buf.gpus = append(e.buf.gpus, gang[i].GPUs)
 	}
-	return e.cfg.Fabric.Best(e.scratch, e.gpuScratch, TrafficOf(e.cfg.Jobs[j].Model)).Nanos
+	return e.cfg.Fabric.Best(e.network.scratch, e.buf.gpus, TrafficOf(e.cfg.Jobs[j].Model)).Nanos
 }
 
 // gangOf lists the GPU pods of a job that are ready, in rank order. The slice is reused.
 func (e *Engine) gangOf(j int32) []fabric.Pod {
-	e.gang = e.gang[:0]
+	e.buf.gang = e.buf.gang[:0]
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if g := e.sets[e.pods[p].set].request[0]; g > 0 && e.pods[p].state == PodReady {
-			e.gang = append(e.gang, fabric.Pod{Node: e.pods[p].node, GPUs: int32(g)})
+			e.buf.gang = append(e.buf.gang, fabric.Pod{Node: e.pods[p].node, GPUs: int32(g)})
 		}
 	}
-	return e.gang
+	return e.buf.gang
 }
 
 // ratio32 is max(1, floor(2^32 x a / b)) for 0 < a <= b.

@@ -1322,7 +1322,7 @@ func look(v sim.View) *looked {
 		l.resources("quota", v.Quota().Used(q))
 	}
 	for j := range int32(v.Jobs()) {
-		l.note("job", int64(v.State(j)), v.QueueTime(j), int64(v.Deferred(j)), v.ExpectedEnd(j))
+		l.note("job", int64(v.State(j)), v.QueueTime(j), v.ExpectedEnd(j))
 	}
 	for p := range int32(v.Pods()) {
 		l.note("pod", int64(v.PodState(p)), int64(v.NodeOf(p)), int64(v.Pin(p)), int64(v.Attempt(p)))

@@ -10,14 +10,14 @@ import (
 // safe is lost. Where waitForPodsReady has a recovery timeout its clock starts.
 func (e *Engine) restart(j int32, r *workloads.Restart) {
 	jb := &e.jobs[j]
-	failed := e.lost[:0]
+	failed := e.buf.lost[:0]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		up := e.pods[p].state == PodReady || e.pods[p].state == PodStarting
 		if up && (r.Rank == workloads.AllPods || p == jb.podBase+r.Rank) {
 			failed = append(failed, p)
 		}
 	}
-	if e.lost = failed; len(failed) == 0 {
+	if e.buf.lost = failed; len(failed) == 0 {
 		return
 	}
 	e.breakBarrier(j, failed)
@@ -38,7 +38,7 @@ func (e *Engine) restartPod(p int32, ready int64) {
 	if pd.state == PodReady {
 		e.unready(p)
 		e.account(p, ledger.Held, ledger.Starting)
-		e.startingPods++
+		e.activity.startingPods++
 	}
 	pd.state = PodStarting
 	pd.gen++

@@ -2,7 +2,6 @@ package sim
 
 import (
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // JobRow is what became of one job. Times that never came are -1; slowdowns are parts
@@ -62,7 +61,7 @@ func (e *Engine) Finish() *Result {
 	e.findStuck()
 	e.findNotRetried()
 	r := &Result{Config: e.cfg, Policy: e.policy.Name, Seed: e.cfg.Seed, End: e.now, Books: e.ledger,
-		Beyond: e.events.beyond, Reserved: e.reservedIdle, ReservedRate: e.reservedAfterEnd()}
+		Beyond: e.events.beyond, Reserved: e.unusedQuota.sum, ReservedRate: e.reservedAfterEnd()}
 	r.Last, r.Samples = e.lastSample(), e.samplesTo(r.End)
 	for j := range e.jobs {
 		if jb := &e.jobs[j]; jb.running {
@@ -74,10 +73,10 @@ func (e *Engine) Finish() *Result {
 		}
 	}
 	e.closeTimeline()
-	r.Timeline = e.timeline
+	r.Timeline = e.series.timeline
 	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsAdd(), "the stalls by place do not add up to the accounts")
-	r.Stalls, r.Bounds, r.Window = e.stalls, e.bounds, e.closeWindow()
+	r.Stalls, r.Bounds, r.Window = e.network.stalls, e.network.bounds, e.closeWindow()
 	r.Jobs = make([]JobRow, len(e.jobs))
 	for j := range e.jobs {
 		r.Jobs[j] = e.row(int32(j))
@@ -85,63 +84,6 @@ func (e *Engine) Finish() *Result {
 	e.explain(r.Jobs)
 	r.Digest, r.Findings = e.digest, e.findings
 	return r
-}
-
-// reservedAfterEnd is the quota, in milli-GPU, that admitted jobs hold for unbound pods. It leaves
-// out finished and evicted jobs, whose quota the control plane is about to release.
-func (e *Engine) reservedAfterEnd() (milli int64) {
-	for _, j := range e.active {
-		if jb := &e.jobs[j]; jb.charged {
-			for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
-				milli += int64(e.sets[s].count-e.sets[s].bound) * e.sets[s].request[topology.GPU]
-			}
-		}
-	}
-	return milli
-}
-
-// noteLast remembers, while a run may be at its own end, how free GPUs lie there. It is not
-// while a job will finish or a pod get ready.
-func (e *Engine) noteLast() {
-	if e.arrived == len(e.jobs) && e.running == 0 && (e.startingPods == 0 || e.futileEvictions >= e.futileLimit()) {
-		e.closingLast = e.sample(e.now)
-		e.noteCounts()
-	}
-}
-
-func (e *Engine) lastSample() Sample {
-	if e.rewound {
-		return e.closingLast
-	}
-	return e.sample(e.now)
-}
-
-// moveToEnd moves the clock and the books to the run's own end: `until` if it is given,
-// else the last transition, which may lie before the last instant that was looked at.
-func (e *Engine) moveToEnd() {
-	switch {
-	case e.cfg.Until > 0:
-		e.advanceTo(e.cfg.Until)
-	case e.now > e.lastTransition:
-		e.rewound = true
-		e.keepFinalReasons()
-		e.ledger.CopyFrom(&e.closing)
-		e.reservedIdle = e.closingReserved
-		e.now = e.lastTransition
-	}
-}
-
-// keepFinalReasons books the GPUs that are free at the run's own end by the reasons that hold once
-// the control plane has caught up. A run is extended with these, not with a passing latency.
-func (e *Engine) keepFinalReasons() {
-	for m := range e.ledger.Models() {
-		final, free := e.ledger.Rates(m), e.closing.Clear(int32(m))
-		for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
-			milli := min(free, final[a])
-			e.closing.Move(int32(m), ledger.NoDemand, a, milli)
-			free -= milli
-		}
-	}
 }
 
 // explain asks the Admitter about the jobs that are still queued.

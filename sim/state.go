@@ -191,6 +191,11 @@ type clusterState struct {
 	pods            []pod
 	quota           *quota.Tree
 
+	active       []int32 // admitted jobs, unordered
+	terminating  slots
+	reservations []Interval
+	fitKnown     map[uint64]bool // by jobShape: whether the job fits the empty cluster
+
 	ledger              *ledger.Ledger
 	unalloc             []int64 // free milli-GPU on nodes that are up, per model
 	reserved            []int64 // of those, held by the policy (assumed pods, placeholders, reservations)

@@ -6,8 +6,13 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// The books and the queues over time. Both are sums that grow, cut into the same buckets by
-// ledger.Timeline: its lanes are the accounts of every GPU model, then those of every queue.
+// series records the ledger and the queues over time. The lanes of the timeline are the accounts
+// of every GPU model, then the QueueLanes of every queue.
+type series struct {
+	timeline *ledger.Timeline
+	queues   []queueCount
+	changed  []int32 // queues that changed in this instant
+}
 
 // QueueLane is something that is counted of a queue, and summed over time.
 type QueueLane uint8
@@ -47,9 +52,9 @@ func (q *queueCount) advance(t int64) {
 }
 
 func (e *Engine) newTimeline() {
-	e.counts = make([]queueCount, len(e.cfg.Queues))
-	e.recounted = make([]int32, 0, len(e.counts))
-	e.timeline = ledger.NewTimeline(e.queueLane(int32(len(e.counts)), 0))
+	e.series.queues = make([]queueCount, len(e.cfg.Queues))
+	e.series.changed = make([]int32, 0, len(e.series.queues))
+	e.series.timeline = ledger.NewTimeline(e.queueLane(int32(len(e.series.queues)), 0))
 }
 
 // accountLane is the first lane of a model's accounts, queueLane a lane of a queue.
@@ -61,11 +66,11 @@ func (e *Engine) queueLane(q int32, lane QueueLane) int {
 
 // count changes what stands in a lane of a job's queue.
 func (e *Engine) count(j int32, lane QueueLane, by int64) {
-	q := &e.counts[e.jobs[j].queue]
+	q := &e.series.queues[e.jobs[j].queue]
 	q.present[lane] += by
 	if !q.changed {
 		q.changed = true
-		e.recounted = append(e.recounted, e.jobs[j].queue)
+		e.series.changed = append(e.series.changed, e.jobs[j].queue)
 	}
 }
 
@@ -84,13 +89,13 @@ func (e *Engine) countAdmitted(j int32, by int64) {
 
 // closeCounts ends an instant for the queues that changed in it.
 func (e *Engine) closeCounts() {
-	for _, queue := range e.recounted {
-		q := &e.counts[queue]
+	for _, queue := range e.series.changed {
+		q := &e.series.queues[queue]
 		q.advance(e.now)
 		q.present[BorrowedGPUs] = e.borrowed(queue)
 		q.before, q.changed = q.present, false
 	}
-	e.recounted = e.recounted[:0]
+	e.series.changed = e.series.changed[:0]
 }
 
 // borrowed is the milli-GPU that a queue uses beyond its own quota of each flavor.
@@ -103,19 +108,19 @@ func (e *Engine) borrowed(queue int32) (sum int64) {
 
 // turnTimeline records the buckets that end before t.
 func (e *Engine) turnTimeline(t int64) {
-	for e.timeline.Turns(t) {
-		at := e.timeline.End()
+	for e.series.timeline.Turns(t) {
+		at := e.series.timeline.End()
 		e.ledger.Advance(at)
-		for q := range e.counts {
-			e.counts[q].advance(at)
+		for q := range e.series.queues {
+			e.series.queues[q].advance(at)
 		}
 		e.recordLedger()
-		for q := range e.counts {
-			for lane, sum := range e.counts[q].sums {
-				e.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
+		for q := range e.series.queues {
+			for lane, sum := range e.series.queues[q].sums {
+				e.series.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
 			}
 		}
-		e.timeline.Turn()
+		e.series.timeline.Turn()
 	}
 }
 
@@ -124,7 +129,7 @@ func (e *Engine) recordLedger() {
 	for m := range e.ledger.Models() {
 		for a := range ledger.NumAccounts {
 			if !a.Settled() {
-				e.timeline.Record(accountLane(int32(m))+int(a), e.ledger.Sum(m, a))
+				e.series.timeline.Record(accountLane(int32(m))+int(a), e.ledger.Sum(m, a))
 			}
 		}
 	}
@@ -132,23 +137,23 @@ func (e *Engine) recordLedger() {
 
 // noteCounts remembers what the queues have summed while the run may be at its own end.
 func (e *Engine) noteCounts() {
-	e.closingCounts = e.closingCounts[:0]
-	for q := range e.counts {
-		e.counts[q].advance(e.now)
-		e.closingCounts = append(e.closingCounts, e.counts[q].sums)
+	e.atEnd.counts = e.atEnd.counts[:0]
+	for q := range e.series.queues {
+		e.series.queues[q].advance(e.now)
+		e.atEnd.counts = append(e.atEnd.counts, e.series.queues[q].sums)
 	}
 }
 
 // closeTimeline ends it at the run's own end.
 func (e *Engine) closeTimeline() {
-	if !e.rewound {
+	if !e.atEnd.rewound {
 		e.noteCounts()
 	}
-	e.timeline.Close(e.now)
+	e.series.timeline.Close(e.now)
 	e.recordLedger()
-	for q := range e.closingCounts {
-		for lane, sum := range e.closingCounts[q] {
-			e.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
+	for q := range e.atEnd.counts {
+		for lane, sum := range e.atEnd.counts[q] {
+			e.series.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -189,11 +190,17 @@ func (tx *Tx) Commit() {
 	tx.ops = tx.ops[:0]
 }
 
+// unusedQuota is quota that is reserved for pods that are not bound.
+type unusedQuota struct {
+	rate int64          // milli-GPU
+	sum  ledger.Uint128 // milli-GPU x ns
+}
+
 func (e *Engine) charge(j int32) {
 	jb := &e.jobs[j]
 	jb.charged = true
 	e.quota.UseAll(jb.queue, jb.holds)
-	e.reservedRate += e.total(j)[topology.GPU]
+	e.unusedQuota.rate += e.total(j)[topology.GPU]
 	jb.chargedPods = jb.pods
 	e.count(j, ChargedGPUs, jb.charge())
 }
@@ -202,7 +209,7 @@ func (e *Engine) uncharge(j int32) {
 	jb := &e.jobs[j]
 	jb.charged = false
 	e.quota.FreeAll(jb.queue, jb.holds)
-	e.reservedRate -= e.total(j)[topology.GPU] + int64(jb.chargedPods-jb.pods)*e.sets[jb.setBase].request[topology.GPU]
+	e.unusedQuota.rate -= e.total(j)[topology.GPU] + int64(jb.chargedPods-jb.pods)*e.sets[jb.setBase].request[topology.GPU]
 	e.count(j, ChargedGPUs, -jb.charge())
 }
 

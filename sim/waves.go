@@ -18,7 +18,7 @@ func (e *Engine) nextWave(j int32) bool {
 	}
 	e.settle(j)
 	e.stopRunning(j, ledger.Held)
-	e.safeAt, e.futileEvictions = e.now, 0
+	e.livelock.safeAt, e.livelock.futile = e.now, 0
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if e.pods[p].state == PodReady || e.pods[p].state == PodStarting {
 			e.emit(Evict, j, p-jb.podBase, e.pods[p].node, 1)
@@ -60,7 +60,7 @@ func (e *Engine) reclaim(j int32) {
 		it.Amount -= less
 		e.quota.Free(jb.queue, it.FR, less)
 	}
-	e.reservedRate -= int64(before-jb.pods) * e.sets[jb.setBase].request[topology.GPU]
+	e.unusedQuota.rate -= int64(before-jb.pods) * e.sets[jb.setBase].request[topology.GPU]
 	jb.chargedPods = jb.pods
 	e.signal(Signal{Kind: QuotaReclaimed, Job: j, Pod: -1, Place: jb.queue})
 }

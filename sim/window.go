@@ -118,7 +118,7 @@ func (e *Engine) passWindowEdges(t int64) {
 
 // readLedger returns the sums at t, which is now or, once the run has ended, later.
 func (e *Engine) readLedger(t int64) ledgerReading {
-	r := ledgerReading{reserved: e.reservedIdle}
+	r := ledgerReading{reserved: e.unusedQuota.sum}
 	after := uint64(t - e.now)
 	r.reserved.AddProduct(uint64(e.reservedAfterEnd()), after)
 	for m := range e.ledger.Models() {

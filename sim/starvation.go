@@ -1,104 +1,10 @@
 package sim
 
-import (
-	"slices"
-
-	"github.com/gangplan/gangplan/internal/rng"
-)
-
-// burstLimit is how often a job may be evicted within one instant.
-const burstLimit = 16
-
-// addVerdict records a verdict.
-func (e *Engine) addVerdict(f Finding) {
-	e.findings = append(e.findings, f)
-	first := int32(-1)
-	if len(f.Jobs) > 0 {
-		first = f.Jobs[0]
-	}
-	e.emit(Verdict, first, -1, -1, int32(f.Kind))
-}
-
-// detectDeadlock looks, after an instant's last cycle, whether some job holds GPUs while
-// nothing runs, starts, terminates or is due that could free them.
-func (e *Engine) detectDeadlock() {
-	if e.holding == 0 || e.running > 0 || e.startingPods > 0 || e.slots.live > 0 ||
-		slices.Contains(e.deadlocks, e.holdingSet) || e.admit.unfinished() || e.bind.unfinished() || e.policy.Binder.Undecided() || e.changePending() {
-		return
-	}
-	e.deadlocks = append(e.deadlocks, e.holdingSet)
-	var jobs []int32
-	for j := range e.jobs {
-		if e.jobs[j].holding {
-			jobs = append(jobs, int32(j))
-		}
-	}
-	e.addVerdict(Finding{Kind: Deadlock, Time: e.now, Jobs: jobs, Detail: "these jobs hold GPUs, none has all its pods, and nothing is due that could change it"})
-}
-
-// changePending reports whether an event that can free a GPU is scheduled and alive.
-func (e *Engine) changePending() bool {
-	for i := range e.events.heap {
-		if ev := &e.events.heap[i]; !ev.kind.passive() && e.alive(ev) {
-			return true
-		}
-	}
-	return false
-}
-
-// noteEviction looks for the two kinds of livelock: sixteen evictions within an instant,
-// or three during which nobody got anywhere.
-func (e *Engine) noteEviction(j int32) {
-	jb := &e.jobs[j]
-	if jb.burstAt != e.now {
-		jb.burst, jb.burstAt = 0, e.now
-	}
-	jb.burst++
-	e.countFutileEviction()
-	jb.evictedAt = [3]int64{jb.evictedAt[1], jb.evictedAt[2], e.now}
-	switch {
-	case jb.burst >= burstLimit:
-		e.controllersPaused = true
-		e.livelock(j, "evicted sixteen times within one instant")
-	case jb.evictedAt[0] >= 0 && e.stuckSince(jb.evictedAt[0]):
-		e.livelock(j, "evicted three times while no job finished, made progress safe or ran throughout")
-	}
-}
-
-// countFutileEviction counts an eviction. A job that runs throughout as many as are allowed is getting
-// somewhere.
-func (e *Engine) countFutileEviction() {
-	if e.futileEvictions == 0 {
-		e.futileSince, e.futileCheckAt = e.now, e.futileLimit()
-	}
-	if e.futileEvictions++; e.futileEvictions < e.futileCheckAt {
-		return
-	}
-	if !e.stuckSince(e.futileSince) {
-		e.futileEvictions = 0
-	}
-	e.futileSince, e.futileCheckAt = e.now, e.futileEvictions+e.futileLimit()
-}
-
-func (e *Engine) livelock(j int32, detail string) {
-	if !e.livelocked[j] {
-		e.livelocked[j] = true
-		e.addVerdict(Finding{Kind: Livelock, Time: e.now, Jobs: []int32{j}, Detail: detail})
-	}
-}
-
-// stuckSince reports whether no job finished or made progress safe since t and none ran
-// throughout.
-func (e *Engine) stuckSince(t int64) bool {
-	if e.finishedAt > t || e.safeAt > t {
-		return false
-	}
-	if e.running == 0 {
-		return true
-	}
-	return !slices.ContainsFunc(e.active, func(j int32) bool {
-		return e.jobs[j].running && e.jobs[j].runningSince <= t
-	})
+// starvationDetector finds jobs that later jobs keep overtaking.
+type starvationDetector struct {
+	timers  int // pending evStarvation events
+	starts  startCounter
+	overdue [][]int32 // by queue: unstarted jobs past their starvation time
 }
 
 // startCounter counts, per queue, how many jobs after a given one have started: a
@@ -147,14 +53,14 @@ const starvedBehind = 100
 // countStart notes a first start, and gives the verdict on those it starves.
 func (e *Engine) countStart(j int32) {
 	q := e.jobs[j].queue
-	e.starts.add(q, j)
+	e.starvation.starts.add(q, j)
 	e.examine(q)
 }
 
 // checkStarvation looks at a job that has waited its time.
 func (e *Engine) checkStarvation(j int32) {
 	if jb := &e.jobs[j]; jb.firstStart < 0 && !jb.gone() {
-		e.waitingLong[jb.queue] = append(e.waitingLong[jb.queue], j)
+		e.starvation.overdue[jb.queue] = append(e.starvation.overdue[jb.queue], j)
 		e.examine(jb.queue)
 	}
 }
@@ -163,7 +69,7 @@ func (e *Engine) checkStarvation(j int32) {
 // older job has at least as many started ones behind it as a newer, so the first that is
 // not starved ends the walk.
 func (e *Engine) examine(q int32) {
-	list := e.waitingLong[q]
+	list := e.starvation.overdue[q]
 	for len(list) > 0 {
 		jb := &e.jobs[list[0]]
 		if jb.firstStart < 0 && !jb.gone() && !e.starved(list[0]) {
@@ -171,7 +77,7 @@ func (e *Engine) examine(q int32) {
 		}
 		list = list[1:]
 	}
-	e.waitingLong[q] = list
+	e.starvation.overdue[q] = list
 }
 
 func (jb *job) gone() bool { return jb.state >= Finished }
@@ -179,7 +85,7 @@ func (jb *job) gone() bool { return jb.state >= Finished }
 // starved gives the verdict once a hundred later jobs of the queue have started.
 func (e *Engine) starved(j int32) bool {
 	jb := &e.jobs[j]
-	if e.starts.after(jb.queue, j) < starvedBehind {
+	if e.starvation.starts.after(jb.queue, j) < starvedBehind {
 		return false
 	}
 	e.addVerdict(Finding{Kind: Starvation, Time: e.now, Jobs: []int32{j}, Detail: "not started while a hundred later jobs of its queue were"})
@@ -212,7 +118,7 @@ func (e *Engine) findNotRetried() {
 	if e.cfg.Until > 0 {
 		attemptDue = e.policy.Admitter.NextWake() != Never
 	}
-	if attemptDue || e.controllersPaused || e.admit.unfinished() {
+	if attemptDue || e.livelock.paused || e.admit.unfinished() {
 		return
 	}
 	releases := make([]bool, e.quota.Nodes())
@@ -259,5 +165,3 @@ func (e *Engine) firstNeverFitting() []int32 {
 	}
 	return first
 }
-
-func mix(x uint64) uint64 { return rng.ID2(x, 0x9e3779b97f4a7c15) }

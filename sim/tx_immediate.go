@@ -125,8 +125,8 @@ func (tx *Tx) Move(pod, node int32) {
 	e := tx.e
 	j := e.pods[pod].job
 	e.must(e.pods[pod].state == PodStarting || e.pods[pod].state == PodReady, "move a pod that is not bound")
-	e.lost = append(e.lost[:0], pod)
-	e.breakBarrier(j, e.lost)
+	e.buf.lost = append(e.buf.lost[:0], pod)
+	e.breakBarrier(j, e.buf.lost)
 	e.removePod(pod, 0)
 	e.pods[pod].state = PodPending
 	e.assume(pod, node)
@@ -141,15 +141,15 @@ func (tx *Tx) Preempt(pod int32) {
 	pd := &e.pods[pod]
 	j := pd.job
 	e.must(pd.state == PodStarting || pd.state == PodReady, "preempt a pod that is not bound")
-	e.lost = append(e.lost[:0], pod)
-	e.breakBarrier(j, e.lost)
+	e.buf.lost = append(e.buf.lost[:0], pod)
+	e.breakBarrier(j, e.buf.lost)
 	e.emitFor(CausePreempted.why(), Evict, j, pod-e.jobs[j].podBase, pd.node, 1)
 	e.jobs[j].evictions[CausePreempted]++
-	e.preempting = true
+	e.control.preempting = true
 	grace := e.termination(j)
 	e.removePod(pod, grace)
-	e.preempting = false
-	e.recoverGang(j, e.lost, loss{shown: e.now, known: e.endOf(grace)})
+	e.control.preempting = false
+	e.recoverGang(j, e.buf.lost, loss{shown: e.now, known: e.endOf(grace)})
 }
 
 // TerminatingPod is a pod that was told to end and still holds its node.
@@ -164,8 +164,8 @@ type TerminatingPod struct {
 
 // EachTerminating calls f with every pod that is on its way out.
 func (v View) EachTerminating(f func(l *TerminatingPod)) {
-	for i := range v.e.slots.all {
-		if s := &v.e.slots.all[i]; s.node >= 0 {
+	for i := range v.e.terminating.all {
+		if s := &v.e.terminating.all[i]; s.node >= 0 {
 			f(&TerminatingPod{s.job, s.pod, s.node, s.preempt, s.request, s.gpus, s.milli})
 		}
 	}
@@ -200,29 +200,29 @@ type Interval struct {
 // Reserve plans pods of a PodSet onto a node for an interval. While it is current, free
 // GPUs it covers are held: nobody else is given them by a policy that respects
 // View.Reservations, and the ledger calls them reserved.
-func (tx *Tx) Reserve(iv Interval) { tx.e.intervals = append(tx.e.intervals, iv) }
+func (tx *Tx) Reserve(iv Interval) { tx.e.reservations = append(tx.e.reservations, iv) }
 
 // Unreserve drops every reservation of a job.
 func (tx *Tx) Unreserve(j int32) {
-	kept := tx.e.intervals[:0]
-	for _, iv := range tx.e.intervals {
+	kept := tx.e.reservations[:0]
+	for _, iv := range tx.e.reservations {
 		if iv.Job != j {
 			kept = append(kept, iv)
 		}
 	}
-	tx.e.intervals = kept
+	tx.e.reservations = kept
 }
 
 // Reservations returns every interval reserved, in the order of reserving.
-func (v View) Reservations() []Interval { return v.e.intervals }
+func (v View) Reservations() []Interval { return v.e.reservations }
 
 // currentReservations adds, per model, the milli-GPU that current intervals hold of what
 // is free: on each node no more than is free there.
 func (e *Engine) currentReservations(reserved []int64) {
-	for i, iv := range e.intervals {
+	for i, iv := range e.reservations {
 		if m := e.cfg.Cluster.Nodes[iv.Node].Model; m >= 0 && e.current(iv) {
 			free := max(0, e.nodes.planes[Physical].free[iv.Node][topology.GPU])
-			for _, before := range e.intervals[:i] {
+			for _, before := range e.reservations[:i] {
 				if before.Node == iv.Node && e.current(before) {
 					free -= e.reservedBy(before)
 				}

@@ -1,0 +1,43 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/rng"
+)
+
+// deadlockDetector tracks the jobs that have GPUs and do not run.
+type deadlockDetector struct {
+	holding    int
+	holdingSet uint64   // XOR of the hashes of these jobs
+	reported   []uint64 // sets that have their verdict
+}
+
+// detectDeadlock looks, after an instant's last cycle, whether some job holds GPUs while
+// nothing runs, starts, terminates or is due that could free them.
+func (e *Engine) detectDeadlock() {
+	if e.deadlock.holding == 0 || e.activity.running > 0 || e.activity.startingPods > 0 || e.terminating.live > 0 ||
+		slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) || e.admit.unfinished() || e.bind.unfinished() || e.policy.Binder.Undecided() || e.changePending() {
+		return
+	}
+	e.deadlock.reported = append(e.deadlock.reported, e.deadlock.holdingSet)
+	var jobs []int32
+	for j := range e.jobs {
+		if e.jobs[j].holding {
+			jobs = append(jobs, int32(j))
+		}
+	}
+	e.addVerdict(Finding{Kind: Deadlock, Time: e.now, Jobs: jobs, Detail: "these jobs hold GPUs, none has all its pods, and nothing is due that could change it"})
+}
+
+// changePending reports whether an event that can free a GPU is scheduled and alive.
+func (e *Engine) changePending() bool {
+	for i := range e.events.heap {
+		if ev := &e.events.heap[i]; !ev.kind.passive() && e.alive(ev) {
+			return true
+		}
+	}
+	return false
+}
+
+func mix(x uint64) uint64 { return rng.ID2(x, 0x9e3779b97f4a7c15) }

@@ -1,0 +1,104 @@
+package sim
+
+import (
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// activity counts the work that keeps a run going.
+type activity struct {
+	arrived, ended int // jobs
+	running        int // jobs whose barrier holds
+	startingPods   int // pods that will become ready
+	actions        int // actions that are not due yet
+	activations    int // those of the actions that activate a job
+	idleWakes      int // Admitter wake-ups since the last transition
+}
+
+// endSnapshot is the state at the last transition. The engine learns only later that no other
+// follows, and then rewinds to it.
+type endSnapshot struct {
+	ledger   ledger.Ledger
+	reserved ledger.Uint128
+	sample   Sample
+	counts   [][NumQueueLanes]ledger.Uint128 // by queue
+	rewound  bool
+}
+
+// wakeLimit is how often in a row the Admitter can wake for nothing, as one that samples who
+// used how much does while a job hangs, before the run looks whether anything can change.
+const wakeLimit = 10_000
+
+// done reports whether the run has come to its own end although timers are left: every
+// job has ended and none can be activated again, or the rest can only wait, or is evicted
+// and comes back for ever, whatever else will be done. With `until` the books stay open
+// until then.
+func (e *Engine) done() bool {
+	if e.cfg.Until > 0 || e.activity.arrived < len(e.jobs) {
+		return false
+	}
+	if e.activity.idleWakes >= wakeLimit {
+		if e.activity.idleWakes = 0; e.starvation.timers == 0 && !e.changePending() {
+			return true
+		}
+	}
+	return e.activity.ended == len(e.jobs) && e.activity.activations == 0 || len(e.events.heap) == e.starvation.timers ||
+		e.activity.actions == 0 && (e.livelock.futile >= e.futileLimit() && e.activity.running == 0 || e.livelock.futile >= 2*e.futileLimit())
+}
+
+// reservedAfterEnd is the quota, in milli-GPU, that admitted jobs hold for unbound pods. It leaves
+// out finished and evicted jobs, whose quota the control plane is about to release.
+func (e *Engine) reservedAfterEnd() (milli int64) {
+	for _, j := range e.active {
+		if jb := &e.jobs[j]; jb.charged {
+			for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
+				milli += int64(e.sets[s].count-e.sets[s].bound) * e.sets[s].request[topology.GPU]
+			}
+		}
+	}
+	return milli
+}
+
+// noteLast remembers, while a run may be at its own end, how free GPUs lie there. It is not
+// while a job will finish or a pod get ready.
+func (e *Engine) noteLast() {
+	if e.activity.arrived == len(e.jobs) && e.activity.running == 0 && (e.activity.startingPods == 0 || e.livelock.futile >= e.futileLimit()) {
+		e.atEnd.sample = e.sample(e.now)
+		e.noteCounts()
+	}
+}
+
+func (e *Engine) lastSample() Sample {
+	if e.atEnd.rewound {
+		return e.atEnd.sample
+	}
+	return e.sample(e.now)
+}
+
+// moveToEnd moves the clock and the books to the run's own end: `until` if it is given,
+// else the last transition, which may lie before the last instant that was looked at.
+func (e *Engine) moveToEnd() {
+	switch {
+	case e.cfg.Until > 0:
+		e.advanceTo(e.cfg.Until)
+	case e.now > e.lastTransition:
+		e.atEnd.rewound = true
+		e.keepFinalReasons()
+		e.ledger.CopyFrom(&e.atEnd.ledger)
+		e.unusedQuota.sum = e.atEnd.reserved
+		e.now = e.lastTransition
+	}
+}
+
+// keepFinalReasons books the GPUs that are free at the run's own end by the reasons that hold once
+// the control plane has caught up. A run is extended with these, not with a passing latency.
+func (e *Engine) keepFinalReasons() {
+	for m := range e.ledger.Models() {
+		final, free := e.ledger.Rates(m), e.atEnd.ledger.Clear(int32(m))
+		for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
+			milli := min(free, final[a])
+			e.atEnd.ledger.Move(int32(m), ledger.NoDemand, a, milli)
+			free -= milli
+		}
+	}
+}
