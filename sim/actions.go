@@ -2,23 +2,21 @@ package sim
 
 import "github.com/gangplan/gangplan/workloads"
 
-// Action is something that is done to the cluster, to pods or to a job from outside.
+// Action is an external change to a node, to pods or to a job.
 type Action struct {
 	Time int64
 	Do   ActionKind
-	Node int32 // -1: where the pod of Job with Rank is by then
+	Node int32 // -1: the node of the pod that Job and Rank name
 	Job  int32 // -1 for none
-	Rank int32 // of the pod; workloads.AllPods: those of Job on Node
+	Rank int32 // workloads.AllPods: every pod of Job on Node
 }
 
 // ActionKind is what an Action does.
 type ActionKind uint8
 
-// The deeds. A node that goes down takes its pods with it. What the control plane notices
-// of it, and when, depends: of a node that goes down its condition, after a while; of one
-// that is unreachable the condition stands already; a Node object that is deleted is seen
-// at once, but its pods only once they are collected as garbage. A cordoned node keeps its
-// pods and takes no others.
+// The action kinds. The node failures differ in detection: DoDown changes the node
+// condition after a delay, DoUnreachable changes it at once, and DoDelete is seen at once while the
+// pods wait for garbage collection. A cordoned node keeps its pods.
 const (
 	DoDown ActionKind = iota
 	DoUp
@@ -26,14 +24,14 @@ const (
 	DoDelete
 	DoCordon
 	DoUncordon
-	DoDeletePod // pods are told to end
-	DoFailPod   // their containers fail, for good
+	DoDeletePod // graceful deletion
+	DoFailPod   // the containers fail permanently
 	DoDeleteJob
 	DoDeactivate
 	DoActivate
 )
 
-// kind is when in its instant an action comes.
+// kind returns the event kind, which orders the action within its instant.
 func (a *Action) kind() eventKind {
 	switch a.Do {
 	case DoUp, DoUncordon:
@@ -44,8 +42,7 @@ func (a *Action) kind() eventKind {
 	return evTakeDown
 }
 
-// countAction counts the actions that are still to come: a run does not end before those that
-// can change how it ends.
+// countAction counts pending actions, because they can change how a run ends.
 func (e *Engine) countAction(a *Action, by int) {
 	e.activity.actions += by
 	if a.Do == DoActivate {
@@ -53,7 +50,7 @@ func (e *Engine) countAction(a *Action, by int) {
 	}
 }
 
-// act carries out an action, if there is still anything to do it to.
+// act applies an action if its target still exists.
 func (e *Engine) act(a *Action) {
 	node := a.Node
 	if node < 0 && a.Job >= 0 && a.Rank >= 0 {
@@ -91,8 +88,7 @@ func (e *Engine) changeNode(do ActionKind, node int32) {
 	}
 }
 
-// endPods ends bound pods of a job, which lives on and replaces them. One that is told to
-// end holds its node for its grace, one whose containers failed does not.
+// endPods removes bound pods, which the job then replaces. Only deleted pods get a grace period.
 func (e *Engine) endPods(a *Action) {
 	jb := &e.jobs[a.Job]
 	if jb.state != Admitted {
@@ -115,9 +111,8 @@ func (e *Engine) endPods(a *Action) {
 	e.losePods(a.Job, CauseFailure, grace, loss{shown: e.now, known: e.endOf(grace)})
 }
 
-// endOf is when, to the Job controller, a pod ended that was told to. The controller looks
-// at it only after its batch: a pod that is gone by then ended when it went, one that still
-// terminates when it was told to.
+// endOf returns the finish time that the Job controller sees for a deleted pod: its exit if it
+// exits within the controller's batch period, and else its deletion.
 func (e *Engine) endOf(grace int64) int64 {
 	if grace <= e.cfg.Timing.ReadyLag {
 		return e.now + grace
@@ -125,8 +120,7 @@ func (e *Engine) endOf(grace int64) int64 {
 	return e.now
 }
 
-// deleteJob takes a job away for good. Its quota comes back at once; its pods terminate. One
-// that a user took out of its queue has nothing to give back, and cannot be activated again.
+// deleteJob releases the quota at once and terminates the pods. The job cannot be activated again.
 func (e *Engine) deleteJob(j int32) {
 	switch jb := &e.jobs[j]; jb.state {
 	case Admitted:
@@ -143,7 +137,7 @@ func (e *Engine) deleteJob(j int32) {
 	}
 }
 
-// withdraw ends a job that waits.
+// withdraw removes a pending job from its queue.
 func (e *Engine) withdraw(j int32, state JobState) {
 	jb := &e.jobs[j]
 	known := jb.state == Queued && jb.visible
@@ -157,8 +151,7 @@ func (e *Engine) withdraw(j int32, state JobState) {
 	}
 }
 
-// deactivateByUser is a user who takes a job's Workload out of its queue, for the time
-// being.
+// deactivateByUser sets the Workload's spec.active to false.
 func (e *Engine) deactivateByUser(j int32) {
 	switch jb := &e.jobs[j]; jb.state {
 	case Admitted:
@@ -171,8 +164,8 @@ func (e *Engine) deactivateByUser(j int32) {
 	}
 }
 
-// activate lets a job come back that a user took out of its queue. One that gave up after
-// too many timeouts stays out, as in every version of Kueue up to 0.19.2.
+// activate reverses deactivateByUser. A Workload that exceeded backoffLimitCount stays inactive, as
+// in every Kueue up to 0.19.2.
 func (e *Engine) activate(j int32) {
 	jb := &e.jobs[j]
 	if jb.state != Deactivated || !jb.paused {
@@ -185,6 +178,6 @@ func (e *Engine) activate(j int32) {
 	jb.state, jb.requeueAt = Backoff, e.now
 	e.joinWaiting(j, &e.queued)
 	if !jb.charged {
-		e.returnLater(j)
+		e.requeueLater(j)
 	}
 }

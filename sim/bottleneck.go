@@ -5,13 +5,13 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// Bottleneck is where what a job exchanges in a step is bound.
+// Bottleneck is the kind of link that limits a job's communication.
 type Bottleneck uint8
 
-// The places, from the GPU outwards: the NVLink domain, the NICs, and the uplinks of the
-// levels above the host, of which the third stands for all that are above it as well.
+// The bottlenecks from the GPU outwards. Tiers are the uplinks of the levels above the host; the
+// third includes all higher ones.
 const (
-	BottleneckNone Bottleneck = iota // nothing is exchanged
+	BottleneckNone Bottleneck = iota // no communication
 	BottleneckNVLink
 	BottleneckNIC
 	BottleneckTier1
@@ -22,11 +22,10 @@ const (
 
 var bottleneckNames = [NumBottlenecks]string{"none", "nvlink", "nic", "tier1", "tier2", "tier3"}
 
-// String returns the place's name in metrics.
+// String returns the name used in metrics.
 func (p Bottleneck) String() string { return bottleneckNames[p] }
 
-// Name is what a place is called in a cluster whose levels are given, from the highest down
-// to the host.
+// Name returns the bottleneck's name in a cluster with the given levels, highest first.
 func (p Bottleneck) Name(levels []string) string {
 	if at := len(levels) - 1 - int(p-BottleneckNIC); p > BottleneckNIC && at >= 0 {
 		return levels[at]
@@ -34,7 +33,6 @@ func (p Bottleneck) Name(levels []string) string {
 	return p.String()
 }
 
-// bottleneckOf is the place of a level that a cost names.
 func (e *Engine) bottleneckOf(level int8) Bottleneck {
 	switch {
 	case level == fabric.NoLevel:
@@ -46,14 +44,14 @@ func (e *Engine) bottleneckOf(level int8) Bottleneck {
 	return min(BottleneckTier3, BottleneckNIC+Bottleneck(above))
 }
 
-// Bounds is what bound what a job exchanges, in milli-GPU x ns.
+// Bounds splits one job's GPU-time by bottleneck, in milli-GPU x ns.
 type Bounds struct {
 	Ran     [NumBottlenecks]ledger.Uint128 // running time, lost progress included
-	Stalled [NumBottlenecks]ledger.Uint128 // what was lost of the time that was kept: both stalls
+	Stalled [NumBottlenecks]ledger.Uint128 // locality and contention stalls
 }
 
-// Bottleneck is the place that bound the job for most of its running time, the innermost of
-// equals; false for a job that exchanges nothing or never ran.
+// Bottleneck returns the link that limited the job longest, the innermost at a tie. It returns
+// false for a job that never communicated.
 func (b *Bounds) Bottleneck() (Bottleneck, bool) {
 	most := Bottleneck(0)
 	for p := range NumBottlenecks {
@@ -64,13 +62,12 @@ func (b *Bounds) Bottleneck() (Bottleneck, bool) {
 	return most, most != BottleneckNone
 }
 
-// Stalls are the accounts stall_locality and stall_contention by the place that bound.
+// Stalls splits the accounts stall_locality and stall_contention by bottleneck.
 type Stalls struct {
 	Locality, Contention [NumBottlenecks]ledger.Uint128
 }
 
-// setBottlenecks notes where a running job is bound from now on. What it ran so far is a stretch of
-// its own if that was elsewhere, so that each stretch has one place for either stall.
+// setBottlenecks starts a new stretch if a bottleneck changes, so that each stall has one.
 func (e *Engine) setBottlenecks(j int32, idle, now Bottleneck) {
 	jb := &e.jobs[j]
 	if idle == jb.idleBottleneck && now == jb.bottleneck {
@@ -82,9 +79,8 @@ func (e *Engine) setBottlenecks(j int32, idle, now Bottleneck) {
 	jb.idleBottleneck, jb.bottleneck = idle, now
 }
 
-// settleBottlenecks books a stretch by its places. One in which neighbours slowed nothing can still
-// have a nanosecond of contention, a fraction that was carried over: it belongs to where they
-// did so last.
+// settleBottlenecks attributes a stretch to its bottlenecks. A nanosecond of contention that was
+// carried over belongs to the last contended link.
 func (e *Engine) settleBottlenecks(j int32, p *part, kept bool) {
 	if e.network.bounds == nil {
 		return
@@ -105,9 +101,8 @@ func (s *Stalls) add(p *part) {
 	addAt(&s.Contention, p.sharedBottleneck, p.Milli, p.Unshared-p.Useful)
 }
 
-// addAt adds milli x ns at a place. Contention can be -1 ns, by a fraction that was carried
-// over from a stretch before, perhaps elsewhere (see ledger.Stretch): what the place has not
-// got is taken from the others.
+// addAt adds milli x ns to a bottleneck. ns can be -1 (see ledger.Stretch); the other bottlenecks
+// then cover what this one lacks.
 func addAt(sums *[NumBottlenecks]ledger.Uint128, at Bottleneck, milli, ns int64) {
 	if ns >= 0 {
 		sums[at].AddProduct(uint64(milli), uint64(ns))
@@ -127,8 +122,8 @@ func addAt(sums *[NumBottlenecks]ledger.Uint128, at Bottleneck, milli, ns int64)
 	}
 }
 
-// stallsAdd reports whether the stalls by place add up to the accounts.
-func (e *Engine) stallsAdd() bool {
+// stallsBalanced reports whether the stalls by bottleneck sum to their accounts.
+func (e *Engine) stallsBalanced() bool {
 	var want, got [2]ledger.Uint128
 	for m := range e.ledger.Models() {
 		want[0].Add(e.ledger.Sum(m, ledger.StallLocality))

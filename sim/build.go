@@ -91,11 +91,10 @@ func (w *clusterState) buildJobs() error {
 	return nil
 }
 
-// queueName is what the name of a queue stands for: a ClusterQueue, or a LocalQueue of one.
+// queueName resolves a name to a ClusterQueue and, optionally, one of its LocalQueues.
 type queueName struct{ queue, local int32 }
 
-// queueNames indexes the queues by name. The first ClusterQueue is that of jobs that name
-// none.
+// queueNames indexes the queues by name. The first ClusterQueue is the default.
 func (w *clusterState) queueNames() (map[string]queueName, error) {
 	names := map[string]queueName{}
 	for i := range w.cfg.Queues {
@@ -115,7 +114,6 @@ func (w *clusterState) queueNames() (map[string]queueName, error) {
 	return names, nil
 }
 
-// nodeNames indexes the nodes by name if any job is pinned to one.
 func (w *clusterState) nodeNames() map[string]int32 {
 	names := map[string]int32{}
 	for i := range w.cfg.Cluster.Nodes {
@@ -153,7 +151,7 @@ func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32) error {
 			w.pods = append(w.pods, pod{job: j, set: int32(len(w.sets)), node: -1, pin: s.pinned, within: -1, nominated: -1})
 		}
 		if s.min == 0 {
-			w.jobs[j].setsReady++ // an empty PodSet keeps nobody waiting
+			w.jobs[j].setsReady++ // an empty PodSet does not block the barrier
 		}
 		w.jobs[j].request = w.jobs[j].request.Plus(s.request.Times(int64(s.count)))
 		w.sets = append(w.sets, s)
@@ -192,8 +190,7 @@ func (w *clusterState) slotOf(mask uint64) int32 {
 	return int32(len(w.maskOf) - 1)
 }
 
-// shapeOf registers a pod shape with the index of every plane; the planes number shapes
-// alike.
+// shapeOf registers a pod shape in every plane, under the same number.
 func (w *clusterState) shapeOf(request topology.Resources, models uint64, filter int32) capacity.Shape {
 	key := shapeKey{request, models, filter}
 	if s, ok := w.shapes[key]; ok {
@@ -211,7 +208,7 @@ func (w *clusterState) shapeOf(request topology.Resources, models uint64, filter
 	return s
 }
 
-// filterKey writes down what a PodSet asks of nodes beside room.
+// filterKey serialises a PodSet's node selector, tolerations and required node affinity.
 func (w *clusterState) filterKey(ps *workloads.PodSet) string {
 	text := ""
 	if ps.NodeSelector != nil || ps.Tolerations != nil || ps.NodeAffinity.Required != nil {
@@ -223,8 +220,8 @@ func (w *clusterState) filterKey(ps *workloads.PodSet) string {
 	return text
 }
 
-// filterOf numbers what a PodSet asks of nodes beside room, alone or with flavors, and works
-// out once which nodes that bars: the wrong labels, or a taint it does not tolerate.
+// filterOf interns the node filter of a PodSet with a flavor choice, and caches the nodes that it
+// excludes by label or taint.
 func (w *clusterState) filterOf(ps *workloads.PodSet, choice uint64) int32 {
 	text := w.filterKey(ps)
 	if choice != 0 {

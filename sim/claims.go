@@ -14,9 +14,9 @@ var accountOf = [...]ledger.Account{
 	ReasonShape: ledger.BlockedShape, ReasonTopology: ledger.BlockedTopology,
 }
 
-// claim says, once per instant, why free GPUs are free. They are claimed by what the
-// policy reserves, then by unbound pods of admitted jobs, then by queued jobs; what
-// nobody claims has no demand. The walk ends when no model that a waiter accepts is left.
+// claim attributes the free GPUs to reasons, once per instant. Reservations claim first, then
+// unbound pods, then queued jobs; the rest is no_demand. The walk stops when no pending job accepts
+// a GPU model that is left.
 func (e *Engine) claim() {
 	var free int64
 	copy(e.buf.perModel, e.reserved)
@@ -50,41 +50,38 @@ func (e *Engine) claimUnbound() {
 	}
 }
 
-// claimJob lets an admitted job claim.
 func (e *Engine) claimJob(j int32) {
 	jb := &e.jobs[j]
-	jb.refuse(e.refineReason(j, e.whyUnbound(j)))
+	jb.setReason(e.refineReason(j, e.whyUnbound(j)))
 	account := accountOf[jb.waited]
 	for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
 		e.claimFor(e.sets[s].models, e.sets[s].unbound(), account)
 	}
 }
 
-// unbound is the milli-GPU that the pods of a PodSet want which are neither bound nor held.
+// unbound returns the milli-GPU of the pods that are neither bound nor assumed.
 func (s *set) unbound() int64 { return int64(s.count-s.bound-s.held) * s.request[topology.GPU] }
 
-// refuseWaiting notes, at the end of a run, why a job still waits, whether GPUs are free or not.
-func (e *Engine) refuseWaiting(j int32) {
+// setFinalReason records why a job is pending at the end, whether or not GPUs are free.
+func (e *Engine) setFinalReason(j int32) {
 	jb := &e.jobs[j]
 	switch {
 	case !e.waitArena.Contains(j):
 	case jb.state == Admitted:
-		jb.refuse(e.refineReason(j, e.whyUnbound(j)))
+		jb.setReason(e.refineReason(j, e.whyUnbound(j)))
 	default:
-		jb.refuse(e.refineReason(j, e.whyQueued(j)))
+		jb.setReason(e.refineReason(j, e.whyQueued(j)))
 	}
 }
 
-// refuse notes why free GPUs do not help a job.
-func (jb *job) refuse(why Reason) {
+func (jb *job) setReason(why Reason) {
 	jb.waited = why
 	if why != ReasonNone && why != ReasonLatency {
 		jb.refusal = why
 	}
 }
 
-// refineReason puts too few free GPUs before what an attempt was refused for: whatever it
-// was, an attempt now would be refused for that first.
+// refineReason prefers ReasonInsufficient, because an attempt now would fail on that first.
 func (e *Engine) refineReason(j int32, r Reason) Reason {
 	if r != ReasonQuota && r != ReasonShape && r != ReasonTopology {
 		return r
@@ -111,7 +108,7 @@ func (e *Engine) refineReason(j int32, r Reason) Reason {
 	return r
 }
 
-// whyUnbound asks the Binder, unless it cannot know the pods yet.
+// whyUnbound asks the Binder, unless the pods do not exist yet.
 func (e *Engine) whyUnbound(j int32) Reason {
 	jb := &e.jobs[j]
 	if jb.podStep == 0 {
@@ -123,7 +120,7 @@ func (e *Engine) whyUnbound(j int32) Reason {
 func (e *Engine) claimQueued() {
 	for j := e.queued.First(); j >= 0 && e.anyLeft(); j = e.queued.Next(j) {
 		jb := &e.jobs[j]
-		jb.refuse(e.refineReason(j, e.whyQueued(j)))
+		jb.setReason(e.refineReason(j, e.whyQueued(j)))
 		account := accountOf[jb.waited]
 		for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
 			st := &e.sets[s]

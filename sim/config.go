@@ -7,19 +7,18 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Config is everything a run depends on besides its policy. It is not changed by a run,
-// so that the runs of several policies share one.
+// Config is the input of a run, apart from its policy. Runs only read it, so they can share one.
 type Config struct {
 	Cluster *topology.Cluster
 	Fabric  *fabric.Fabric // nil: communication costs nothing
-	Sharing Sharing        // what jobs on the same links do to each other
+	Sharing Sharing        // the contention model
 	Jobs    []workloads.Job
 	Stable  []uint64 // stable id of every job, for randomness
 	Queues  []quota.Queue
 	Cohorts []quota.Cohort
 	Locals  []quota.LocalQueue
-	Flavors []topology.Flavor // what quota is given for; none: one that all nodes have
-	Actions []Action          // in the order of time
+	Flavors []topology.Flavor // ResourceFlavors; empty: one that matches all nodes
+	Actions []Action          // sorted by time
 
 	Timing    Timing
 	Budgets   []workloads.Budget // pod disruption budgets
@@ -31,28 +30,26 @@ type Config struct {
 
 	StarvationAfter int64 // 0 means DefaultStarvationAfter
 	Until           int64 // 0: the run ends with its last transition
-	SampleEvery     int64 // between two samples of how free GPUs lie; 0: none are taken
+	SampleEvery     int64 // ns between fragmentation samples; 0: none
 	Window          Window
 	Seed            uint64
 }
 
-// DefaultStarvationAfter is how long a job waits while others pass it until the run calls
-// it starved: 7 days.
+// DefaultStarvationAfter is the wait, in ns, after which an overtaken job is starved: 7 days.
 const DefaultStarvationAfter = 7 * 24 * 3600 * int64(1e9)
 
-// Sharing is how jobs that use the same links slow each other down.
+// Sharing selects the model of contention between jobs on the same links.
 type Sharing uint8
 
-// NoSharing leaves every job alone. Fluid takes averages: each job meets the others as
-// often as they are on the network. Flow simulates every message with phases aligned
-// whenever a placement changes; it is for small studies.
+// NoSharing ignores contention. Fluid shares links by the average duty of each job. Flow simulates
+// every message, with phases aligned whenever a placement changes; it suits small studies only.
 const (
 	NoSharing Sharing = iota
 	Fluid
 	Flow
 )
 
-// Creation is the order in which pods of jobs that start together come into being.
+// Creation is the order in which the pods of simultaneous jobs are created.
 type Creation uint8
 
 // Burst creates job after job. SlowStart creates waves of 1, 2, 4, ... pods as the Job
@@ -63,20 +60,20 @@ const (
 	Interleaved
 )
 
-// PodsReady is Kueue's waitForPodsReady. It governs the jobs of policies whose Admitter
-// is Kueue.
+// PodsReady is Kueue's waitForPodsReady, with times in ns. It applies where Policy.Readiness is
+// set.
 type PodsReady struct {
 	Enabled         bool
 	Timeout         int64
 	RecoveryTimeout int64 // 0: a gang that loses a pod later is not evicted
-	BlockAdmission  bool  // nobody is admitted while a gang that is admitted is not ready
+	BlockAdmission  bool  // admit nothing while an admitted gang is not ready
 	FromCreation    bool  // requeuingStrategy.timestamp: Creation instead of Eviction
 	BackoffBase     int64
 	BackoffMax      int64
-	BackoffLimit    int32 // negative: for ever
+	BackoffLimit    int32 // negative: unlimited
 }
 
-// backoff returns the wait before the return after the n-th timeout (n from 1).
+// backoff returns the requeue delay after the n-th timeout, n from 1.
 func (p *PodsReady) backoff(n int32) int64 {
 	d := min(p.BackoffBase, p.BackoffMax)
 	for ; n > 1 && d < p.BackoffMax; n-- {
@@ -88,23 +85,21 @@ func (p *PodsReady) backoff(n int32) int64 {
 	return d
 }
 
-// QuotaCheck is what Kueue's configuration says of resources: which of those that a job asks
-// for need quota.
+// QuotaCheck is the resources section of Kueue's configuration: which requests need quota.
 type QuotaCheck struct {
-	BlockUndeclared bool                  // quotaCheckStrategy: a ClusterQueue gives nobody what it does not list
-	Excluded        [quota.Resources]bool // excludeResourcePrefixes: needs none
+	BlockUndeclared bool                  // quotaCheckStrategy: refuse resources that the queue lacks
+	Excluded        [quota.Resources]bool // excludeResourcePrefixes
 }
 
-// AdmissionFairSharing is Kueue's admission fair sharing: of the LocalQueues of a ClusterQueue that
-// asks for it, the one that used least goes first. Usage is sampled, and what was used
-// counts half after the half-life.
+// AdmissionFairSharing configures Kueue's feature of that name: the LocalQueue with the lowest
+// decayed usage goes first.
 type AdmissionFairSharing struct {
-	HalfLife int64 // ns; 0 forgets all but the present
+	HalfLife int64 // ns; 0 keeps only the latest sample
 	Interval int64 // between two samples, ns
 	Weights  [quota.Resources]float64
 }
 
-// NoticeAction is what the human does who finds a hung job.
+// NoticeAction is what an operator does with a hung job.
 type NoticeAction uint8
 
 // Kill ends the job as failed, Restart sends it back to its queue.
@@ -113,9 +108,9 @@ const (
 	Restart
 )
 
-// Notice is the human who finds jobs that hold GPUs behind an incomplete barrier.
+// Notice models an operator who finds jobs that hold GPUs without running.
 type Notice struct {
-	After  int64 // 0: nobody looks
+	After  int64 // ns; 0 disables it
 	Action NoticeAction
 }
 
@@ -129,39 +124,39 @@ type Timing struct {
 	Unsuspend    int64 // admitted -> Job unsuspended
 	PodCreate    int64 // unsuspended, or created without a queue -> first pod created
 	PodWave      int64 // between the waves of the Job controller
-	Jitter       int64 // thousandths: one of a hundred of these steps but JobVisible takes more than so many times its median
+	Jitter       int64 // p99 over median of these steps except JobVisible, in thousandths
 	Ungate       int64 // pod with a topology assignment created -> schedulable
 	Bind         int64 // pod bound -> kubelet acts on it
-	ReadyLag     int64 // first pod ready, or lost, since the Job was last looked at -> its status says so
+	ReadyLag     int64 // pod becomes ready or is lost -> the Job's status shows it
 	FinishLag    int64 // last pod exits -> quota released
 	EvictStop    int64 // evicted -> pods get SIGTERM
 	EvictRelease int64 // evicted -> quota released
 	Termination  int64 // SIGTERM -> pod gone
-	EndStarting  bool  // a pod that still starts when it is told to end has no container to stop, and ends
-	PodEnd       int64 // by how much the ends of pods of a job that end together lie apart, for each of them
-	Flush        int64 // quota freed -> parked BestEffortFIFO jobs are looked at again
-	StrictWake   int64 // quota freed -> a StrictFIFO head is looked at again
+	EndStarting  bool  // a pod deleted while starting has no container and exits at once
+	PodEnd       int64 // spread, per pod, of the exits of pods that are deleted together
+	Flush        int64 // quota freed -> inadmissible BestEffortFIFO jobs are requeued
+	StrictWake   int64 // quota freed -> a StrictFIFO head is retried
 	Requeue      int64 // backoff over -> back in the queue
 	DeadlineLag  int64 // readiness timeout -> evicted
 	Replace      int64 // pod lost -> its replacement; doubles with every pod lost, up to ReplaceMax
 	ReplaceMax   int64
-	FrozenStatus bool // the Job's status stands still until then: a bug of Kubernetes 1.32 to 1.34.4
+	FrozenStatus bool // no Job status updates meanwhile: a bug of Kubernetes 1.32 to 1.34.4
 
 	NodeDetect int64 // node down -> its condition says so
 	NodeTaint  int64 // condition -> taint NoExecute
-	Tolerate   int64 // taint -> its pods are deleted, where they do not say
+	Tolerate   int64 // taint -> pods deleted: the default tolerationSeconds
 	Untaint    int64 // node uncordoned -> the taint of cordoned nodes is gone
-	NodeGone   int64 // Node object deleted -> the topology-aware queue knows
-	PodGC      int64 // Node object deleted -> its pods are
-	SecondPass int64 // node lost -> the queue looks for another for its assignment
+	NodeGone   int64 // Node object deleted -> Kueue sees it
+	PodGC      int64 // Node object deleted -> its pods are deleted
+	SecondPass int64 // node lost -> Kueue looks for a replacement node
 
-	WholeSeconds bool  // condition clocks are truncated to the second, and equal seconds come in an order of their own
-	SecondOffset int64 // how far time 0 lies in a second of the clock
+	WholeSeconds bool  // timestamps are truncated to seconds, and ties are broken at random
+	SecondOffset int64 // offset of time 0 within a wall-clock second
 
 	AdmitterCycle int64 // cost of one Admitter cycle
 	BinderCycle   int64 // cost of one Binder cycle that looks at up to FewNodes nodes
-	BinderNode    int64 // what each node more adds
-	PodBackoff    int64 // from a pod's first failed attempt until kube-scheduler tries it in its turn again; doubles
+	BinderNode    int64 // added for each further node
+	PodBackoff    int64 // initial backoff of an unschedulable pod; doubles
 	PodBackoffMax int64
 
 	Clients      Clients
@@ -228,7 +223,7 @@ var Kubernetes = Timing{
 // FewNodes is the size of the clusters on which cycles were recorded.
 const FewNodes = 16
 
-// cycle is the cost of a Binder cycle that looks at so many nodes.
+// cycle returns the cost of a Binder cycle that evaluates the given number of nodes.
 func (t *Timing) cycle(nodes int) int64 {
 	return t.BinderCycle + t.BinderNode*int64(max(0, nodes-FewNodes))
 }

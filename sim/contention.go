@@ -17,13 +17,12 @@ type network struct {
 	bounds  []Bounds // by job
 }
 
-// sharing is what the jobs on the fabric do to each other. It is worked out once per
-// instant, after the last cycle, and only if a job came, went or moved.
+// sharing is the contention state. It is solved at the end of an instant that changed a placement.
 type sharing struct {
-	fluid   *fabric.Contention // nil unless links are shared on average
-	talkers []int32            // jobs on the fabric in flow mode, in the order they came
-	moved   bool
-	resized []int32 // running jobs that got or lost pods in this instant
+	fluid    *fabric.Contention // nil unless the model is Fluid
+	flowJobs []int32            // jobs on the fabric under Flow, in order of arrival
+	moved    bool
+	resized  []int32 // running jobs that got or lost pods in this instant
 }
 
 func newSharing(cfg *Config) sharing {
@@ -33,32 +32,31 @@ func newSharing(cfg *Config) sharing {
 	return sharing{}
 }
 
-// joinFabric puts a job that begins to run on the fabric, with the load at hand.
+// joinFabric adds a job to the fabric with the load in e.network.load.
 func (e *Engine) joinFabric(j int32) {
 	switch e.cfg.Sharing {
 	case Fluid:
 		e.network.sharing.fluid.Add(j, &e.network.load, e.stepOf(j))
 	case Flow:
-		e.network.sharing.talkers = append(e.network.sharing.talkers, j)
+		e.network.sharing.flowJobs = append(e.network.sharing.flowJobs, j)
 	}
 	e.network.sharing.moved = true
 }
 
-// leaveFabric takes a job off that stops running. Time that passes for a checkpoint is not
-// taken out: placements alone change what is shared.
+// leaveFabric removes a job that stops running. A job that writes a checkpoint stays.
 func (e *Engine) leaveFabric(j int32) {
 	s := &e.network.sharing
 	if s.fluid != nil && s.fluid.Has(j) {
 		s.fluid.Remove(j)
 		s.moved = true
 	}
-	if i := slices.Index(s.talkers, j); i >= 0 {
-		s.talkers = slices.Delete(s.talkers, i, i+1)
+	if i := slices.Index(s.flowJobs, j); i >= 0 {
+		s.flowJobs = slices.Delete(s.flowJobs, i, i+1)
 		s.moved = true
 	}
 }
 
-// TrafficOf is what a step of training a model exchanges.
+// TrafficOf returns the traffic of one training step of a model.
 func TrafficOf(m *workloads.ModelProfile) fabric.Traffic {
 	t := fabric.Traffic{Bytes: m.GradientBytes, Tensor: m.Tensor, Pipeline: m.Pipeline}
 	if m.FullyShard {
@@ -72,7 +70,7 @@ func (e *Engine) stepOf(j int32) fabric.Step {
 	return fabric.Step{Compute: m.Compute, Hidden: m.Hidden()}
 }
 
-// shareLinks brings every rate up to who is on the fabric now.
+// shareLinks updates the rates of all jobs on the fabric.
 func (e *Engine) shareLinks() {
 	s := &e.network.sharing
 	for _, j := range s.resized {
@@ -90,7 +88,7 @@ func (e *Engine) shareLinks() {
 		}
 		return
 	}
-	if len(s.talkers) > 0 {
+	if len(s.flowJobs) > 0 {
 		e.flowRates()
 	}
 }
@@ -102,8 +100,7 @@ func (e *Engine) resizes(j int32) {
 	}
 }
 
-// reshape puts a job that runs on with other pods on the fabric anew. Its ideal is that of
-// the gang it is now.
+// reshape recomputes the load and the ideal time of a running job whose gang changed.
 func (e *Engine) reshape(j int32) {
 	jb := &e.jobs[j]
 	if !jb.running {
@@ -118,8 +115,7 @@ func (e *Engine) reshape(j int32) {
 	}
 }
 
-// rerate changes the speed of a running job. Its finish is planned anew only if it comes
-// closer; else the event that is planned finds work left.
+// rerate changes a job's speed. Only an earlier finish is rescheduled; see finishDue.
 func (e *Engine) rerate(j int32, allReduce int64, level int8) {
 	jb := &e.jobs[j]
 	allReduce = max(jb.idleAllReduce, allReduce)
@@ -134,18 +130,17 @@ func (e *Engine) rerate(j int32, allReduce int64, level int8) {
 	}
 }
 
-// flowSteps is how many idle steps of the slowest job are simulated to know the speed of
-// all of them.
+// flowSteps is the length of a flow simulation, in uncontended steps of the slowest job.
 const flowSteps = 64
 
 // flowRates simulates every message of every job on the fabric, all beginning a step now,
 // and takes the mean step of each.
 func (e *Engine) flowRates() {
 	links := e.cfg.Fabric.Links()
-	jobs := make([]flow.Job, len(e.network.sharing.talkers))
+	jobs := make([]flow.Job, len(e.network.sharing.flowJobs))
 	loads := make([]fabric.Load, len(jobs))
 	horizon := int64(0)
-	for i, j := range e.network.sharing.talkers {
+	for i, j := range e.network.sharing.flowJobs {
 		step := e.stepOf(j)
 		var edges []flow.Edge
 		gang := e.gangOf(j)
@@ -157,7 +152,7 @@ func (e *Engine) flowRates() {
 	}
 	horizon = min(horizon, Never/flow.Nano/flowSteps) * flowSteps * flow.Nano
 	for i, ends := range flow.Iterations(links, jobs, horizon) {
-		j := e.network.sharing.talkers[i]
+		j := e.network.sharing.flowJobs[i]
 		mean := horizon / flow.Nano
 		if n := int64(len(ends)); n > 0 {
 			mean = flow.CeilNanos(ends[n-1]) / n

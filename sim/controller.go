@@ -1,11 +1,9 @@
 package sim
 
-// Reason says why GPUs that somebody waits for stay free, or why a job was refused. The
-// ledger and every explanation are built on it.
+// Reason says why a job is pending. The ledger attributes free GPUs by it.
 type Reason uint8
 
-// The reasons of the contract. The policy states one whenever it refuses; backoff is the
-// engine's own.
+// The reasons. The engine gives ReasonBackoff; the policy gives the others in Controller.Why.
 const (
 	ReasonNone Reason = iota
 	ReasonBackoff
@@ -19,7 +17,7 @@ const (
 	ReasonTopology
 )
 
-// String returns the reason's name as the ledger has it behind blocked_, "" for none.
+// String returns the account's name without the prefix blocked_, "" for ReasonNone.
 func (r Reason) String() string { return reasonNames[r] }
 
 var reasonNames = [...]string{"", "backoff", "gate", "order", "latency", "preemption", "insufficient", "quota", "shape", "topology"}
@@ -27,22 +25,22 @@ var reasonNames = [...]string{"", "backoff", "gate", "order", "latency", "preemp
 // SignalKind names what changed.
 type SignalKind uint8
 
-// What controllers are told. Both get every signal and take what concerns them.
+// The signals. Both controllers receive all of them.
 const (
-	JobQueued      SignalKind = iota // Job is in its queue, new or returned
-	JobReady                         // every pod of Job is ready, and it was noticed
+	JobQueued      SignalKind = iota // Job was submitted or requeued
+	JobReady                         // Job's Workload became PodsReady
 	JobEvicted                       // Job lost its admission
-	JobWithdrawn                     // Job left its queue for good, or for now
-	QuotaFreed                       // quota of Job came back to its queue, Place
-	QuotaReclaimed                   // part of the quota of Job, which goes on, came back to its queue, Place
+	JobWithdrawn                     // pending Job was deleted or deactivated
+	QuotaFreed                       // Job released its quota in queue Place
+	QuotaReclaimed                   // running Job released part of its quota in queue Place
 	PodCreated                       // Pod waits for a node
-	PodDeleted                       // Pod waits no more
-	NodeFreed                        // something on Place was freed; a bound pod of Job is gone, if there is one: Pod, unless it left before
+	PodDeleted                       // Pod is no longer pending
+	NodeFreed                        // resources of Place were freed, by Pod of Job if known
 	NodeUp
-	NodeDown       // Place is lost: the pods of Job on it are given up, or of all if it is -1
-	HoldEnded      // Pod's hold ran out and its node was given back
+	NodeDown       // Place is lost to Job, or to all jobs if Job is -1
+	HoldEnded      // Pod's hold expired and its node was released
 	PodBound       // Pod was bound to Place
-	PodTerminating // Pod was told to end, and holds Place for its grace
+	PodTerminating // Pod was deleted and keeps Place for its grace period
 )
 
 // Signal is one change since a controller's last cycle. Subjects that do not apply are -1.
@@ -55,20 +53,20 @@ type Signal struct {
 	At    int64 // when it happened: earlier than the cycle if the controller was busy
 }
 
-// Controller is one of the two reactive halves of a policy. It keeps state of its own,
-// reads the view in Tx and changes the world only through Tx's verbs.
+// Controller is one half of a policy. It keeps its own state and changes the cluster only through
+// Tx.
 type Controller interface {
-	// Reset forgets everything and prepares for a run over the view.
+	// Reset discards all state and prepares for a run.
 	Reset(v View)
-	// Signals tells what changed, in order. It must not look at the view.
+	// Signals delivers the changes since the last cycle, in order. It must not read the View.
 	Signals(batch []Signal)
-	// Cycle makes one decision: one head per queue, one pod, one gang. It reports
-	// whether it did anything; the engine calls again until it did not.
+	// Cycle makes one decision, such as one head per queue or one pod, and reports progress. The
+	// engine calls it until it returns false.
 	Cycle(tx *Tx) bool
-	// NextWake is when the controller wants a cycle although nothing happens, or Never.
+	// NextWake returns the time in ns at which the controller needs a cycle, or Never.
 	NextWake() int64
-	// Why says why a job waits: a queued one to the Admitter, the unbound pods of an
-	// admitted one to the Binder. It must not take longer than a look-up.
+	// Why returns the reason that a queued job (Admitter) or its unbound pods (Binder) wait. The
+	// engine calls it for many jobs in every instant, so it must be cheap.
 	Why(v View, job int32) Reason
 }
 
@@ -80,33 +78,27 @@ type Admitter interface {
 	CanEver(v View, job int32) bool
 }
 
-// Explainer is an Admitter that can say, in the words of the real scheduler, why queued
-// jobs have no place.
+// Explainer is an Admitter that gives the real scheduler's message for a pending job.
 type Explainer interface {
-	// Explain calls say with the jobs of the list that it has something to say of. It is
-	// for people, at the end of a run, and leaves the transaction as it was.
+	// Explain calls say for each job that has a message. It runs once, at the end, and must leave
+	// the transaction unchanged.
 	Explain(tx *Tx, jobs []int32, say func(job int32, message string))
 }
 
 // Binder decides which nodes pods get.
 type Binder interface {
 	Controller
-	// Undecided reports whether an attempt is ahead that may succeed, although nothing
-	// happens before: nobody is deadlocked until it was made.
+	// Undecided reports whether a pending retry may succeed, which defers a deadlock verdict.
 	Undecided() bool
 }
 
-// Policy is two controllers put together. Readiness says that the Admitter is Kueue: a
-// Workload stands for every job, suspended until it is admitted, and waitForPodsReady governs
-// it. GPUs says that the policy looks at every GPU of a node, Blind that the Admitter's
-// assignments do not heed node affinity, which the Binder's nodes do. Looks is how many nodes
-// a cycle of the Binder looks at, of so many; nil: at all.
+// Policy combines an Admitter and a Binder. It has state and serves one run.
 type Policy struct {
 	Name      string
 	Admitter  Admitter
 	Binder    Binder
-	Readiness bool
-	GPUs      bool
-	Blind     bool
-	Looks     func(nodes int) int
+	Readiness bool                // jobs have Workloads, start suspended, and obey waitForPodsReady
+	GPUs      bool                // track individual devices
+	Blind     bool                // topology assignment ignores node affinity; binding does not
+	Looks     func(nodes int) int // numFeasibleNodesToFind, for the cycle cost; nil: all nodes
 }

@@ -17,14 +17,13 @@ type controlPlane struct {
 	preempting  bool  // the pod being removed is a victim
 }
 
-// creation is one pod about to be created, with what orders it among the others of the
-// instant.
+// creation is a pod about to be created, with its sort key within the instant.
 type creation struct {
 	first, second int32
 	pod           int32
 }
 
-// turn is a job that creates pods before the next Binder cycle, in this life of it.
+// turn is a generation of a job that creates pods before the next Binder cycle.
 type turn struct {
 	job int32
 	gen uint32
@@ -57,11 +56,10 @@ func compareCreation(a, b creation) int {
 	return int(a.second - b.second)
 }
 
-// collectWave lists the pods a job creates now: all of them, or the next wave when
-// waves take time.
+// collectWave lists the pods to create now: all, or the next slow-start batch.
 func (e *Engine) collectWave(j, turn int32) {
 	jb := &e.jobs[j]
-	e.getPods(j)
+	e.leavePodless(j)
 	end := jb.slots
 	slow := e.cfg.Creation == SlowStart
 	if slow && e.cfg.Timing.PodWave > 0 {
@@ -90,15 +88,13 @@ func (e *Engine) collectWave(j, turn int32) {
 	jb.podStep = end
 }
 
-// reconcile is one piece of work of Kueue's controller for Jobs, which does one after
-// another. It returns when that is done.
+// reconcile queues one item for Kueue's serial Job reconciler and returns its completion time.
 func (e *Engine) reconcile(j int32, median int64, step uint64) int64 {
 	e.control.reconciled = max(e.control.reconciled, e.now) + e.jitter(j, median, step)
 	return e.control.reconciled
 }
 
-// unsuspend lets the Job controller create the pods of a job that was admitted. A job
-// without a queue was never suspended.
+// unsuspend starts pod creation for an admitted job. A job outside Kueue was never suspended.
 func (e *Engine) unsuspend(j int32) {
 	at := e.now
 	if e.policy.Readiness {
@@ -108,8 +104,7 @@ func (e *Engine) unsuspend(j int32) {
 	e.firstWave(j, at-e.now)
 }
 
-// firstWave begins the creation of a job's pods after a delay, once its backoff for lost ones
-// is over.
+// firstWave schedules pod creation after a delay and after any pod failure backoff.
 func (e *Engine) firstWave(j int32, d int64) {
 	d += e.jitter(j, e.cfg.Timing.PodCreate, stepPods)
 	if jb := &e.jobs[j]; jb.lossKnown <= e.now {
@@ -118,7 +113,7 @@ func (e *Engine) firstWave(j int32, d int64) {
 	e.after(d, evPodWave, j)
 }
 
-// The steps whose times vary, for draws. Waves count on from the last.
+// The steps with random durations. Pod creation waves are numbered on from the last.
 const (
 	stepWorkload uint64 = iota
 	stepUnsuspend
@@ -127,7 +122,7 @@ const (
 	stepWave
 )
 
-// jitter draws how long a step takes in this life of a job, around its median.
+// jitter draws the duration of a step around its median.
 func (e *Engine) jitter(j int32, median int64, step uint64) int64 {
 	if e.cfg.Timing.Jitter <= 1000 || median == 0 {
 		return median
@@ -137,13 +132,13 @@ func (e *Engine) jitter(j int32, median int64, step uint64) int64 {
 	return rng.QuantiseMicros(rng.LogNormal(e.draw(j, step, 0), m, long))
 }
 
-// draw is the hash for a step in this life of a job, or of a pod of it.
+// draw returns the hash for a step of a job or pod in its current admission.
 func (e *Engine) draw(j int32, step uint64, rank int32) uint64 {
 	life := rng.ID2(e.stableID(j), uint64(e.jobs[j].gen))
 	return rng.Hash(e.cfg.Seed, rng.Latency, rng.ID2(life, step), uint64(rank))
 }
 
-// scatterWave creates the next pods of a job, each at a moment of its own within the wave.
+// scatterWave spreads the creation of the next pods over the length of a wave.
 func (e *Engine) scatterWave(j, end int32, length int64) {
 	jb := &e.jobs[j]
 	for rank := jb.podStep; rank < end; rank++ {
@@ -155,7 +150,7 @@ func (e *Engine) scatterWave(j, end int32, length int64) {
 	jb.podStep = end
 }
 
-// createPod lets the Job controller create a pod, when its client lets it.
+// createPod creates a pod within the Job controller's rate limit.
 func (e *Engine) createPod(p int32) {
 	at := e.control.limits.jobs.next(e.now)
 	if at > e.now {
@@ -165,11 +160,10 @@ func (e *Engine) createPod(p int32) {
 	e.makePod(p)
 }
 
-// makePod makes a pod exist. The Binder learns of a pod with a topology assignment when its
-// gate is lifted.
+// makePod creates a pod. One with a topology assignment has a scheduling gate at first.
 func (e *Engine) makePod(p int32) {
 	pd := &e.pods[p]
-	pd.state, pd.lifted = PodPending, false
+	pd.state, pd.ungated = PodPending, false
 	pd.gen++
 	e.observePod(ObservedPodCreated, p, -1)
 	if pd.assigned && e.cfg.Timing.Ungate > 0 {
@@ -184,32 +178,30 @@ func (e *Engine) showPod(p int32) {
 	e.signalPod(PodCreated, p)
 }
 
-// showPods lifts the gate of every pod of a job that was created long enough ago, as Kueue's
-// client lets it.
-func (e *Engine) showPods(j int32) {
+// ungatePods removes the scheduling gates that are due, within Kueue's rate limit.
+func (e *Engine) ungatePods(j int32) {
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.podStep; p++ {
 		pd := &e.pods[p]
-		if pd.state != PodPending || pd.visible || pd.lifted {
+		if pd.state != PodPending || pd.visible || pd.ungated {
 			continue
 		}
-		pd.lifted = true
+		pd.ungated = true
 		if at := e.control.limits.kueue.next(e.now); at > e.now {
-			e.events.push(at, evPodShow, p, jb.gen)
+			e.events.push(at, evPodUngate, p, jb.gen)
 		} else {
 			e.showPod(p)
 		}
 	}
 }
 
-// called is a call of the API server whose time has come: it was held up, or scattered over a
-// wave.
-func (e *Engine) called(kind eventKind, p int32) {
+// completeCall completes an API call that was throttled or spread over a wave.
+func (e *Engine) completeCall(kind eventKind, p int32) {
 	pd := &e.pods[p]
 	switch {
 	case kind == evPodCreate && pd.state == PodAbsent:
 		e.makePod(p)
-	case kind == evPodShow && pd.state == PodPending && !pd.visible:
+	case kind == evPodUngate && pd.state == PodPending && !pd.visible:
 		e.showPod(p)
 	}
 }

@@ -13,8 +13,7 @@ type deadlockDetector struct {
 	reported   []uint64 // sets that have their verdict
 }
 
-// detectDeadlock looks, after an instant's last cycle, whether some job holds GPUs while
-// nothing runs, starts, terminates or is due that could free them.
+// detectDeadlock reports jobs that hold GPUs while nothing runs, starts, terminates or is due.
 func (e *Engine) detectDeadlock() {
 	if e.deadlock.holding == 0 || e.activity.running > 0 || e.activity.startingPods > 0 || e.terminating.live > 0 ||
 		slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) || e.admit.unfinished() || e.bind.unfinished() || e.policy.Binder.Undecided() || e.changePending() {

@@ -3,6 +3,8 @@
 package sim_test
 
 import (
+	"testing"
+
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -28,3 +30,12 @@ var (
 	_ func(*ledger.Uint128, ledger.Uint128)                    = (*ledger.Uint128).Add
 	_ func(int64) ledger.Uint128                               = ledger.Shl32
 )
+
+func TestDeferStoresItsReason(t *testing.T) {
+	var got sim.Reason
+	onPendingPod(t, func(tx *sim.Tx) {
+		tx.Defer(0, sim.ReasonTopology)
+		got = tx.Deferred(0)
+	})
+	same(t, "reason", got, sim.ReasonTopology)
+}

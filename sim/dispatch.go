@@ -1,27 +1,27 @@
 package sim
 
-// handle dispatches an event to what it does, by its subject, if that still lives that life.
+// handle dispatches an event unless it is stale.
 func (e *Engine) handle(ev event) {
 	switch {
 	case ev.kind == evPodGone:
-		e.podGone(ev.id) // also where a node took the pod down: until now its slot was taken
+		e.podGone(ev.id) // also after a node failure, to free the slot
 	case e.alive(&ev):
 		e.handleAlive(ev)
 	}
 }
 
-// alive reports whether an event's subject still lives the life it was scheduled for.
+// alive reports whether the event's subject still has the event's generation.
 func (e *Engine) alive(ev *event) bool {
 	switch ev.kind {
 	case evBringUp, evTakeDown, evConfigure, evArrival, evStarvation, evAdmitterWake, evBinderWake, evNodeNoticed, evQuotaRelease:
-		return true // these come whatever became of it
+		return true // these have no generation
 	case evPodRestart:
 		return e.jobs[ev.id].state == Admitted
 	case evUntaint:
 		return e.nodes.cordonGen[ev.id] == ev.gen
 	case evPodGone:
 		return e.terminating.all[ev.id].node >= 0
-	case evReplace, evPodCreate, evPodShow:
+	case evReplace, evPodCreate, evPodUngate:
 		return e.jobs[e.pods[ev.id].job].gen == ev.gen
 	case evPodReady, evHoldEnd:
 		return e.pods[ev.id].gen == ev.gen
@@ -57,8 +57,8 @@ func (e *Engine) handleAlive(ev event) {
 		e.endHold(ev.id)
 	case evReplace:
 		e.replace(ev.id)
-	case evPodCreate, evPodShow:
-		e.called(ev.kind, ev.id)
+	case evPodCreate, evPodUngate:
+		e.completeCall(ev.kind, ev.id)
 	case evPodRestart:
 		e.restart(ev.id, &e.cfg.Jobs[ev.id].Restarts[ev.gen])
 	default:
@@ -66,7 +66,6 @@ func (e *Engine) handleAlive(ev event) {
 	}
 }
 
-// handleJob dispatches what comes to a job as a whole.
 func (e *Engine) handleJob(kind eventKind, j int32) {
 	switch kind {
 	case evArrival:
@@ -76,7 +75,7 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	case evPodWave:
 		e.control.createNow = append(e.control.createNow, turn{j, e.jobs[j].gen})
 	case evPodVisible:
-		e.showPods(j)
+		e.ungatePods(j)
 	case evPodsReadySeen:
 		e.markPodsReady(j)
 	case evJobFinish:

@@ -25,14 +25,12 @@ type endSnapshot struct {
 	rewound  bool
 }
 
-// wakeLimit is how often in a row the Admitter can wake for nothing, as one that samples who
-// used how much does while a job hangs, before the run looks whether anything can change.
+// wakeLimit is the number of idle Admitter wake-ups after which the engine checks whether anything
+// can still change. Usage sampling would otherwise keep a deadlocked run alive.
 const wakeLimit = 10_000
 
-// done reports whether the run has come to its own end although timers are left: every
-// job has ended and none can be activated again, or the rest can only wait, or is evicted
-// and comes back for ever, whatever else will be done. With `until` the books stay open
-// until then.
+// done reports whether a run without `until` has ended although timers remain: all jobs have ended
+// permanently, or the rest can only wait or is in a livelock.
 func (e *Engine) done() bool {
 	if e.cfg.Until > 0 || e.activity.arrived < len(e.jobs) {
 		return false
@@ -59,12 +57,11 @@ func (e *Engine) reservedAfterEnd() (milli int64) {
 	return milli
 }
 
-// noteLast remembers, while a run may be at its own end, how free GPUs lie there. It is not
-// while a job will finish or a pod get ready.
-func (e *Engine) noteLast() {
+// snapshotEnd snapshots fragmentation and queue totals if this instant can be the run's own end.
+func (e *Engine) snapshotEnd() {
 	if e.activity.arrived == len(e.jobs) && e.activity.running == 0 && (e.activity.startingPods == 0 || e.livelock.futile >= e.futileLimit()) {
 		e.atEnd.sample = e.sample(e.now)
-		e.noteCounts()
+		e.snapshotCounts()
 	}
 }
 
@@ -75,8 +72,7 @@ func (e *Engine) lastSample() Sample {
 	return e.sample(e.now)
 }
 
-// moveToEnd moves the clock and the books to the run's own end: `until` if it is given,
-// else the last transition, which may lie before the last instant that was looked at.
+// moveToEnd moves the clock and the ledger to `until`, or back to the last transition.
 func (e *Engine) moveToEnd() {
 	switch {
 	case e.cfg.Until > 0:

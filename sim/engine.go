@@ -56,7 +56,7 @@ type driver struct {
 	again      bool  // its last cycle made progress
 }
 
-// New prepares a run. The recorder may be nil.
+// New prepares a run. The recorder may be nil. The error names an inconsistency in cfg.
 func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	w, err := newClusterState(cfg, policy.Blind)
 	if err != nil {
@@ -104,14 +104,14 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	return e, nil
 }
 
-// Run plays the scenario to its own end.
+// Run simulates to the run's own end. It panics with an *InvariantError if an invariant breaks.
 func (e *Engine) Run() *Result {
 	for e.Step() {
 	}
 	return e.Finish()
 }
 
-// Step plays one instant and reports whether there is another.
+// Step simulates one instant. It returns false, and does nothing, once the run has ended.
 func (e *Engine) Step() bool {
 	t := e.events.peek()
 	if t == Never || e.cfg.Until > 0 && t > e.cfg.Until || e.done() {
@@ -136,14 +136,12 @@ func (e *Engine) Step() bool {
 	return true
 }
 
-// advanceTo brings the ledger to t.
 func (e *Engine) advanceTo(t int64) {
 	e.passWindowEdges(t)
 	e.moveClock(t)
 }
 
-// moveClock brings the books to t. When the present instant had a transition, the books
-// at its end are kept: should nothing happen any more, the run ended here.
+// moveClock integrates up to t. It snapshots an instant with a transition, which may be the last.
 func (e *Engine) moveClock(t int64) {
 	if t > e.now {
 		e.closeCounts()
@@ -151,7 +149,7 @@ func (e *Engine) moveClock(t int64) {
 		if e.lastTransition == e.now {
 			e.atEnd.ledger.CopyFrom(e.ledger)
 			e.atEnd.reserved = e.unusedQuota.sum
-			e.noteLast()
+			e.snapshotEnd()
 		}
 		e.turnTimeline(t)
 		e.unusedQuota.sum.AddProduct(uint64(e.unusedQuota.rate), uint64(t-e.now))
@@ -160,7 +158,7 @@ func (e *Engine) moveClock(t int64) {
 	}
 }
 
-// drain handles every event of the present instant, those that handling causes included.
+// drain handles the events of this instant, including those that they cause.
 func (e *Engine) drain() {
 	for e.events.peek() == e.now {
 		e.handle(e.events.pop())
@@ -189,8 +187,7 @@ func (e *Engine) runController(d *driver) (progress bool) {
 	}
 }
 
-// plan schedules the controller's next cycle: when its cost is over if there is more to
-// do, or when it asks for one.
+// plan schedules the next cycle: at the end of the busy period if work is left, or at NextWake.
 func (e *Engine) plan(d *driver) {
 	at := d.controller.NextWake()
 	if at <= e.now {
@@ -214,7 +211,6 @@ func (d *driver) woken(now int64) {
 	}
 }
 
-// signal tells both controllers.
 func (e *Engine) signal(s Signal) {
 	s.At = e.now
 	e.admit.signals = append(e.admit.signals, s)
@@ -237,12 +233,11 @@ func (e *Engine) signalPod(k SignalKind, p int32) {
 	e.signal(Signal{Kind: k, Job: e.pods[p].job, Pod: p, Place: e.pods[p].node})
 }
 
-// emit records a transition of which there is nothing to explain.
 func (e *Engine) emit(k TransitionKind, j, rank, place, count int32) {
 	e.emitFor(0, k, j, rank, place, count)
 }
 
-// emitFor records a transition and why it came.
+// emitFor adds a transition to the digest and passes it to the recorder.
 func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32) {
 	t := Transition{Time: e.now, Kind: k, Job: j, Rank: rank, Place: place, Count: count, Why: why}
 	e.digest = e.digest.Add(t)
@@ -252,7 +247,6 @@ func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32)
 	}
 }
 
-// addVerdict records a verdict.
 func (e *Engine) addVerdict(f Finding) {
 	e.findings = append(e.findings, f)
 	first := int32(-1)

@@ -1,33 +1,32 @@
 package sim
 
-// Never is a time that does not come.
+// Never is later than every time.
 const Never = 1<<63 - 1
 
 // eventKind names what happens. Within one instant the rank of a kind decides, then the
 // order in which events were scheduled.
 type eventKind uint8
 
-// The order of an instant. Each rank has one reason:
+// The event kinds with their ranks:
 //
-//	1 what ends, ends: a job that finishes, or a pod that is ready, at the very moment
-//	  of its timeout wins, and what it frees is there for everyone else
-//	2 capacity comes before 3 capacity goes, so that a replacement finds it
-//	4 configuration changes before the jobs that arrive under it
-//	5 arrivals before timers, so that a timer sees the whole queue
+//	1 completions, so that they win against a timeout and free resources first
+//	2 capacity is added before 3 capacity is removed, so that a replacement finds it
+//	4 configuration changes, before the jobs that arrive under them
+//	5 arrivals, so that a timer sees the whole queue
 //	6 all other timers
 //
-// Controllers run after all of these and samples after the controllers.
+// Controllers run after all of these, and samples after the controllers.
 const (
 	evPodReady        eventKind = iota // 1: a pod's start-up ends
 	evJobFinish                        // 1
 	evCheckpointEnd                    // 1
 	evPodGone                          // 1: a terminating pod is gone
 	evQuotaRelease                     // 1
-	evReclaim                          // 1: quota of pods that are needed no more comes back
-	evPodsReadySeen                    // 1: the readiness of a gang is noticed
+	evReclaim                          // 1: reclaimable pods release their quota
+	evPodsReadySeen                    // 1: a Workload becomes PodsReady
 	evBringUp                          // 2: an action that gives capacity
 	evUntaint                          // 2: a node that was uncordoned takes pods
-	evTakeDown                         // 3: an action that takes some, or pods
+	evTakeDown                         // 3: an action that removes capacity or pods
 	evPodRestart                       // 3: containers of a job fail and start again
 	evConfigure                        // 4: an action on a job
 	evArrival                          // 5
@@ -35,14 +34,14 @@ const (
 	evBackoffEnd                       // 6
 	evVisible                          // 6: a queued job reaches the Admitter
 	evPodWave                          // 6: pods are created
-	evPodCreate                        // 6: a pod comes into being within its wave, or whose creator was held up
+	evPodCreate                        // 6: a delayed pod creation
 	evPodVisible                       // 6: a job's created pods reach the Binder
-	evPodShow                          // 6: one of them does, whose gate was held up
-	evReplace                          // 6: a pod is created by itself: again, where it was lost, or at its moment in a wave
+	evPodUngate                        // 6: a throttled removal of a scheduling gate
+	evReplace                          // 6: a lost pod is replaced
 	evNodeNoticed                      // 6: the control plane sees that a node is down
 	evCheckpointStart                  // 6
 	evTimeLimit                        // 6
-	evBudget                           // 6: a job has been admitted for as long as it may
+	evBudget                           // 6: maximumExecutionTimeSeconds is reached
 	evNotice                           // 6
 	evHoldEnd                          // 6
 	evStarvation                       // 6
@@ -54,19 +53,17 @@ const (
 var rankOf = [numEventKinds]uint8{
 	evPodReady: 1, evJobFinish: 1, evCheckpointEnd: 1, evPodGone: 1, evQuotaRelease: 1, evReclaim: 1, evPodsReadySeen: 1,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evConfigure: 4, evArrival: 5,
-	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodShow: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
+	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
 	evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
 }
 
-// passive events do not keep a run alive and cannot end a deadlock: arrivals may queue
-// behind it, controllers may look again, but nothing is freed.
+// passive reports whether the kind frees nothing, and so cannot end a deadlock.
 func (k eventKind) passive() bool {
 	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival
 }
 
-// event is a value: what happens to which subject, and for which of its lives. An event
-// whose generation is not the subject's any more is dead and does nothing, which is
-// cheaper than finding and removing it.
+// event is a scheduled change. It is ignored once its subject has a newer generation, which is
+// cheaper than removing it from the heap.
 type event struct {
 	time int64
 	seq  uint64 // rank in the high byte, then the order of scheduling
@@ -86,7 +83,7 @@ func (e *event) before(o *event) bool {
 type eventQueue struct {
 	heap   []event
 	seq    uint64
-	beyond bool // an event was due beyond the end of time and is not there
+	beyond bool // an event was dropped because its time overflowed
 }
 
 // push schedules an event. A time that int64 cannot hold has wrapped below zero.

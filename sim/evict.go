@@ -1,8 +1,7 @@
 package sim
 
-// evict takes a job's admission away: its progress since the last safe point is lost,
-// its pods terminate, its quota comes back as its kind of job does it, and it returns to
-// its queue when that is done and its backoff is over.
+// evict ends an admission. Progress since the last checkpoint is lost and the pods terminate. The
+// job is requeued once its quota is released and its backoff has passed.
 func (e *Engine) evict(j int32, c Cause) {
 	jb := &e.jobs[j]
 	jb.evictions[c]++
@@ -22,11 +21,11 @@ func (e *Engine) evict(j int32, c Cause) {
 	if jb.charged {
 		e.releaseLater(j, e.releaseDelay(j))
 	} else {
-		e.returnLater(j)
+		e.requeueLater(j)
 	}
 }
 
-// stopAdmission ends an admission that did not come to its end, with the grace pods get.
+// stopAdmission terminates the pods of an admitted job gracefully.
 func (e *Engine) stopAdmission(j int32, state JobState) {
 	e.leaveAdmitted(j, state, e.grace(j))
 	e.signalJob(JobEvicted, j)
@@ -37,7 +36,7 @@ func (e *Engine) grace(j int32) int64 {
 	return e.cfg.Timing.EvictStop + e.termination(j)
 }
 
-// termination is how long a pod of a job takes to end when it is told to.
+// termination is the time from SIGTERM to a pod's exit.
 func (e *Engine) termination(j int32) int64 {
 	return e.cfg.Jobs[j].Termination.Or(e.cfg.Timing.Termination)
 }
@@ -57,7 +56,6 @@ func (e *Engine) releaseDelay(j int32) int64 {
 	return min(delay, e.grace(j))
 }
 
-// releaseLater gives a job's quota back after a delay.
 func (e *Engine) releaseLater(j int32, delay int64) {
 	switch {
 	case !e.jobs[j].charged:
@@ -68,7 +66,7 @@ func (e *Engine) releaseLater(j int32, delay int64) {
 	}
 }
 
-// releaseQuota gives back the quota of a job and the assignment that came with it.
+// releaseQuota releases a job's quota and its topology assignment.
 func (e *Engine) releaseQuota(j int32) {
 	jb := &e.jobs[j]
 	e.uncharge(j)
@@ -77,12 +75,12 @@ func (e *Engine) releaseQuota(j int32) {
 	e.observePod(ObservedQuotaReleased, jb.podBase, -1)
 	e.signal(Signal{Kind: QuotaFreed, Job: j, Pod: -1, Place: jb.queue})
 	if jb.state == Backoff {
-		e.returnLater(j)
+		e.requeueLater(j)
 	}
 }
 
-// returnLater schedules the return of an evicted job whose quota is back.
-func (e *Engine) returnLater(j int32) {
+// requeueLater schedules the requeue of an evicted job that has released its quota.
+func (e *Engine) requeueLater(j int32) {
 	jb := &e.jobs[j]
 	at := jb.requeueAt
 	if at > e.now {
@@ -91,7 +89,6 @@ func (e *Engine) returnLater(j int32) {
 	e.events.push(max(at, e.now), evBackoffEnd, j, jb.gen)
 }
 
-// requeue returns an evicted job to its queue.
 func (e *Engine) requeue(j int32) {
 	jb := &e.jobs[j]
 	jb.state = Queued
@@ -100,8 +97,7 @@ func (e *Engine) requeue(j int32) {
 	e.enqueue(j)
 }
 
-// readyTimeout is the end of a gang's patience: it backs off, or gives up when it has
-// done so too often.
+// readyTimeout evicts a gang that is not ready, or deactivates it at backoffLimitCount.
 func (e *Engine) readyTimeout(j int32) {
 	jb := &e.jobs[j]
 	limit := e.cfg.PodsReady.BackoffLimit
@@ -113,7 +109,6 @@ func (e *Engine) readyTimeout(j int32) {
 	e.evict(j, CausePodsReady)
 }
 
-// deactivate takes a job's admission away for good: its queue gives it up.
 func (e *Engine) deactivate(j int32, c Cause) {
 	jb := &e.jobs[j]
 	jb.evictions[c]++
@@ -125,7 +120,7 @@ func (e *Engine) deactivate(j int32, c Cause) {
 	e.releaseLater(j, e.releaseDelay(j))
 }
 
-// noticed is the moment a human finds the job hanging.
+// noticed applies the operator's action to a hung job.
 func (e *Engine) noticed(j int32) {
 	if e.cfg.Notice.Action == Kill {
 		e.fail(j, CauseNotice)

@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// nodeDown takes a node and everything on it away. Its GPUs are down, whatever they did.
+// nodeDown removes a node and its pods, and moves all its GPUs to the account down.
 func (e *Engine) nodeDown(node int32, do ActionKind) {
 	if e.nodes.down[node] {
 		return
@@ -22,7 +22,7 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 			e.noticeLater(node, j, l.known)
 		}
 	}
-	e.sinkTerminating(node)
+	e.dropTerminating(node)
 	e.control.nodeFailing = false
 	e.nodes.down[node] = true
 	e.refreshAll(node)
@@ -34,11 +34,9 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 	}
 }
 
-// loss is what the control plane knows of pods that a job lost: when their readiness is
-// gone, and when, to the Job controller, they ended. Never is for ever.
+// loss holds when lost pods show as not ready, and when the Job controller sees them end, or Never.
 type loss struct{ shown, known int64 }
 
-// lossOf is when the loss of a job's pods on a node that goes is known.
 func (e *Engine) lossOf(j int32, do ActionKind) loss {
 	t := &e.cfg.Timing
 	if do == DoDelete {
@@ -54,8 +52,8 @@ func (e *Engine) lossOf(j int32, do ActionKind) loss {
 	return loss{e.now + e.condition(do), gone}
 }
 
-// condition is how long it takes until a node's condition says that it is gone. Whoever
-// sets the condition by hand, as DoUnreachable is, does not mark its pods as not ready.
+// condition returns the delay until the node is NotReady. DoUnreachable sets the condition
+// directly, which does not mark the pods as not ready.
 func (e *Engine) condition(do ActionKind) int64 {
 	if do == DoUnreachable {
 		return 0
@@ -63,14 +61,12 @@ func (e *Engine) condition(do ActionKind) int64 {
 	return e.cfg.Timing.NodeDetect
 }
 
-// toleration is how long a job's pods stay on a node that has the taint NoExecute; for ever
-// from workloads.MaxTime on.
+// toleration returns the pods' tolerationSeconds in ns; workloads.MaxTime and above is unlimited.
 func (e *Engine) toleration(j int32) int64 {
 	return e.cfg.Jobs[j].Tolerate.Or(e.cfg.Timing.Tolerate)
 }
 
-// noticeLater tells the controllers at a time that a node is lost: to one job whose pods
-// are given up by then, or to all.
+// noticeLater schedules noticeDown.
 func (e *Engine) noticeLater(node, j int32, at int64) {
 	switch at {
 	case e.now:
@@ -81,15 +77,13 @@ func (e *Engine) noticeLater(node, j int32, at int64) {
 	}
 }
 
-// cordon closes a node to pods that are not there yet.
 func (e *Engine) cordon(node int32) {
 	e.nodes.cordonGen[node]++
 	e.nodes.cordoned[node] = true
 	e.refreshAll(node)
 }
 
-// uncordon opens a node again. Schedulers look at once, in vain: the node has a taint until
-// the node controller takes it away.
+// uncordon wakes the schedulers at once, although the taint stays until the node controller acts.
 func (e *Engine) uncordon(node int32) {
 	if !e.nodes.cordoned[node] {
 		return
@@ -108,7 +102,6 @@ func (e *Engine) untaint(node int32) {
 	e.signalUp(node)
 }
 
-// signalUp says that pods may find room on a node, if it is up.
 func (e *Engine) signalUp(node int32) {
 	if !e.nodes.down[node] {
 		e.signalPlace(NodeUp, node)
@@ -127,8 +120,8 @@ func (e *Engine) jobsOn(node int32) []int32 {
 	return jobs
 }
 
-// sinkTerminating ends the pods that terminate on a node that goes down.
-func (e *Engine) sinkTerminating(node int32) {
+// dropTerminating ends the pods that terminate on a node that goes down.
+func (e *Engine) dropTerminating(node int32) {
 	for id := range e.terminating.all {
 		if e.terminating.all[id].node == node {
 			e.endTerminating(int32(id))
@@ -152,8 +145,7 @@ func (e *Engine) refreshAll(node int32) {
 	e.refresh(Assigned, node)
 }
 
-// losePods takes the pods in e.buf.lost from a job. Work stops if the barrier no longer holds;
-// the Job controller replaces what was lost.
+// losePods removes the pods in e.buf.lost, which stops the job if its barrier breaks.
 func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 	jb := &e.jobs[j]
 	e.breakBarrier(j, e.buf.lost)
@@ -164,8 +156,7 @@ func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 	e.recoverGang(j, e.buf.lost, l)
 }
 
-// recoverGang lets a job that lost pods wait for others in their place. The control plane
-// knows of the loss at times that may lie ahead.
+// recoverGang schedules replacements for lost pods. The times in the loss may be in the future.
 func (e *Engine) recoverGang(j int32, lost []int32, l loss) {
 	e.noteHolding(j)
 	at := e.replaceLost(j, lost, l.known)
@@ -189,8 +180,7 @@ func (e *Engine) podsOn(j, node int32) []int32 {
 	return e.buf.lost
 }
 
-// breakBarrier stops a running job that cannot do without the pods it is about to lose,
-// and resizes one that can.
+// breakBarrier stops a running job that needs the lost pods, and resizes one that does not.
 func (e *Engine) breakBarrier(j int32, lost []int32) {
 	jb := &e.jobs[j]
 	if !jb.running {
@@ -247,8 +237,7 @@ func (e *Engine) replaceLost(j int32, lost []int32, known int64) (at int64) {
 	return at
 }
 
-// replace creates a lost pod again, unless others were lost since: there is one backoff for
-// all pods of a job.
+// replace recreates a lost pod, unless a later loss extended the backoff that all pods share.
 func (e *Engine) replace(p int32) {
 	if e.pods[p].state != PodAbsent {
 		return
@@ -260,8 +249,7 @@ func (e *Engine) replace(p int32) {
 	e.createPod(p)
 }
 
-// noticeDown tells the controllers of a node that is down: one job's pods on it are given
-// up, or with -1 everybody's.
+// noticeDown signals that a node is lost to one job, or to all if j is -1.
 func (e *Engine) noticeDown(node, j int32) {
 	if e.nodes.down[node] {
 		e.signal(Signal{Kind: NodeDown, Job: j, Pod: -1, Place: node})

@@ -2,11 +2,9 @@ package sim
 
 import "github.com/gangplan/gangplan/topology"
 
-// fitsEmpty reports whether the pods a job needs may fit on the empty cluster with every
-// node up. It says no only when that is certain: a PodSet that has no room by itself, or
-// all together asking for more than there is. Whether PodSets that have room each and in
-// sum also fit beside each other is a packing problem that nobody solves at a submission.
-// Answers are kept per shape of job.
+// fitsEmpty reports whether a job may fit the empty cluster. It returns false only if one PodSet or
+// the total request does not fit, because packing PodSets together is too costly to decide at
+// submission. Answers are cached by job shape.
 func (e *Engine) fitsEmpty(j int32) bool {
 	key := e.jobShape(j)
 	fit, known := e.fitKnown[key]
@@ -30,7 +28,7 @@ func (e *Engine) mayFit(j int32) bool {
 	return need.FitsIn(&capacity)
 }
 
-// capacityFor is what the nodes have that some pod of the job may go to.
+// capacityFor sums the nodes that are eligible for some pod of the job.
 func (e *Engine) capacityFor(j int32) topology.Resources {
 	jb := &e.jobs[j]
 	var sum topology.Resources
@@ -45,15 +43,13 @@ func (e *Engine) capacityFor(j int32) topology.Resources {
 	return sum
 }
 
-// eligible reports whether pods of a set may go to a node at all.
 func (e *Engine) eligible(s, node int32) bool {
 	st := &e.sets[s]
 	m := e.cfg.Cluster.Nodes[node].Model
 	return e.offered(st, node) && (st.filter == 0 || !e.excluded[st.filter][node]) && (st.pinned < 0 || st.pinned == node) && (st.models == 0 || m >= 0 && st.models>>m&1 == 1)
 }
 
-// placeEmpty reports whether the pods that a PodSet cannot do without have room when
-// nothing else is there.
+// placeEmpty reports whether the minimum count of a PodSet fits the empty cluster.
 func (e *Engine) placeEmpty(s int32) bool {
 	st := &e.sets[s]
 	left := int64(st.min)

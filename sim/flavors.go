@@ -10,24 +10,21 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Flavors restrict the nodes of the pods that are admitted with them. What a PodSet asks of
-// nodes therefore has variants: without a flavor while its job waits, and one for every
-// choice of a flavor per resource group of its queue. All are known before the run begins.
-
 // maxVariants bounds the choices of flavors that one queue offers.
 const maxVariants = 256
 
-// variant is what a PodSet asks of nodes with a choice of flavors, as a bit set.
+// variant is a PodSet's node filter under one choice of a flavor per resource group, or under none
+// while the job is pending. All variants are built before the run.
 type variant struct {
 	flavors uint64
 	filter  int32
 	shape   capacity.Shape
 }
 
-// variantKey identifies PodSets that ask for the same of the same queue.
+// variantKey identifies PodSets with the same constraints and queue.
 type variantKey struct {
 	shape capacity.Shape
-	asks  string // of labels and taints, which a shape says the outcome of
+	asks  string // the filterKey
 	queue int32
 }
 
@@ -54,7 +51,7 @@ func (w *clusterState) buildFlavors() error {
 	for q := range w.choices {
 		w.choices[q] = []uint64{0}
 		for _, g := range w.quota.Groups(int32(q)) {
-			w.choices[q] = times(w.choices[q], &g)
+			w.choices[q] = crossFlavors(w.choices[q], &g)
 		}
 		if n := len(w.choices[q]); n > maxVariants {
 			return fmt.Errorf("queue %q offers %d choices of flavors, at most %d are supported", w.cfg.Queues[q].Name, n, maxVariants)
@@ -63,9 +60,8 @@ func (w *clusterState) buildFlavors() error {
 	return nil
 }
 
-// times adds the choice of no flavor of a group, where a PodSet asks for none of its
-// resources, or of one of them.
-func times(choices []uint64, g *quota.Group) []uint64 {
+// crossFlavors extends the choices by each flavor of a group, and by none for PodSets that do not use it.
+func crossFlavors(choices []uint64, g *quota.Group) []uint64 {
 	out := choices
 	for _, f := range g.Flavors {
 		for _, c := range choices {
@@ -98,8 +94,7 @@ func (w *clusterState) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
 	}
 }
 
-// suits reports whether a PodSet could be admitted with a choice of flavors: one for each
-// resource it asks for that its queue has quota for, and none it cannot have.
+// suits reports whether a choice has an acceptable flavor for every covered resource requested.
 func (w *clusterState) suits(s *set, queue int32, choice uint64) bool {
 	if choice&(s.tainted|s.mismatched) != 0 {
 		return false
@@ -117,7 +112,7 @@ func (w *clusterState) suits(s *set, queue int32, choice uint64) bool {
 	return true
 }
 
-// offered reports whether a node is of flavors that a PodSet could be admitted with.
+// offered reports whether a node matches a flavor choice that suits the PodSet.
 func (e *Engine) offered(st *set, node int32) bool {
 	if st.variants == nil || !e.policy.Readiness {
 		return true
@@ -128,8 +123,7 @@ func (e *Engine) offered(st *set, node int32) bool {
 	})
 }
 
-// refusals returns the flavors of a queue that a PodSet cannot have: it does not tolerate
-// them, or asks for other labels.
+// refusals returns the flavors that a PodSet cannot use because of taints or labels.
 func (w *clusterState) refusals(ps *workloads.PodSet, queue int32) (tainted, mismatched uint64) {
 	tolerations := ps.Tolerated()
 	for _, g := range w.quota.Groups(queue) {
@@ -153,7 +147,6 @@ func (w *clusterState) refusals(ps *workloads.PodSet, queue int32) (tainted, mis
 	return tainted, mismatched
 }
 
-// flavorsOf returns the flavors of a bit set.
 func (w *clusterState) flavorsOf(choice uint64) []*topology.Flavor {
 	var out []*topology.Flavor
 	for f := range w.cfg.Flavors {

@@ -9,14 +9,13 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// The fragmentation measure of Weng et al. (USENIX ATC 2023): what is free on a node is a
-// fragment for a pod that cannot use it, and pods come with the frequencies of the
-// workload. Frequencies are counts of pods, so that the whole measure is in integers.
+// The fragmentation measure of Weng et al. (USENIX ATC 2023): the free GPUs of a node that a pod
+// cannot use, weighted by pod frequency. Frequencies are counts, which keeps it in integers.
 
-// typicalPercent of all pods are of the types that are measured with, as in the study.
+// typicalPercent is the share of pods that the measured types cover, as in the study.
 const typicalPercent = 95
 
-// podKey is what makes pods of one type: memory is not part of it.
+// podKey identifies a pod type. Memory is not part of it.
 type podKey struct {
 	cpu, gpu int64
 	models   uint64
@@ -27,8 +26,7 @@ type podType struct {
 	pods int64 // of all jobs
 }
 
-// typicalPods returns the most frequent types of pods, as many as it takes for 95 % of
-// them all. Ties go to the larger.
+// typicalPods returns the most frequent types up to typicalPercent, larger ones first at ties.
 func (e *Engine) typicalPods() []podType {
 	seen := map[podKey]int{}
 	var types []podType
@@ -87,15 +85,13 @@ func (e *Engine) fragment() int64 {
 	return f
 }
 
-// mayUse reports whether a pod of the type wants GPUs of a node and has the CPU for them.
-// Pods without GPUs waste them all.
+// mayUse reports whether the pod type requests this node's GPUs and finds enough CPU.
 func (t *podType) mayUse(free *topology.Resources, model int32) bool {
 	return t.gpu > 0 && (t.models == 0 || model >= 0 && t.models>>model&1 == 1) && free[topology.CPU] >= t.cpu
 }
 
-// usable is what of a node's free milli-GPU an ask can have: nothing if there are too few
-// GPUs that are free enough for it, else all that is free of those that are. Where GPUs are
-// not kept apart all that is free is whole.
+// usable returns the free milli-GPU on devices that can serve the request, or 0 if they are too
+// few.
 func (e *Engine) usable(node int32, left int64, ask devices.Ask) int64 {
 	if e.gpus == nil {
 		if left < ask.Total() {

@@ -16,7 +16,7 @@ func (e *Engine) arrive(j int32) {
 	}
 	jb.state, jb.created = Queued, e.cfg.Timing.clock(e.now)
 	visible := int64(0)
-	if e.policy.Readiness { // a Workload stands for it
+	if e.policy.Readiness { // Kueue creates a Workload
 		created := e.reconcile(j, e.cfg.Timing.Workload, stepWorkload)
 		jb.created = e.cfg.Timing.clock(created)
 		e.observeJob(ObservedWorkloadCreated, j, created)
@@ -44,7 +44,7 @@ func (e *Engine) starvationAfter() int64 {
 	return DefaultStarvationAfter
 }
 
-// after schedules a step of a job's life, or takes it at once when it takes no time.
+// after schedules an event of a job, or handles it at once if d is 0.
 func (e *Engine) after(d int64, kind eventKind, j int32) {
 	ev := event{time: e.now + d, kind: kind, id: j, gen: e.jobs[j].gen}
 	if d == 0 {
@@ -54,8 +54,7 @@ func (e *Engine) after(d int64, kind eventKind, j int32) {
 	e.events.push(ev.time, kind, j, ev.gen)
 }
 
-// joinWaiting puts a job among those that may claim free GPUs, if it wants any and could
-// ever have them.
+// joinWaiting lets a job claim free GPUs, unless it requests none or never fits.
 func (e *Engine) joinWaiting(j int32, l *order.List) {
 	if !e.jobs[j].neverFits && e.total(j)[topology.GPU] > 0 && !e.waitArena.Contains(j) {
 		l.Insert(j, e.waitKey(j))
@@ -70,7 +69,6 @@ func (e *Engine) waitKey(j int32) order.Key {
 	return order.Key{Priority: e.cfg.Jobs[j].Priority, Time: e.jobs[j].queueTime, Seq: e.serial(j)}
 }
 
-// leaveWaiting takes a job out of the list of claimants it is in, if any.
 func (e *Engine) leaveWaiting(j int32, l *order.List) {
 	if e.waitArena.Contains(j) {
 		l.Remove(j)
@@ -96,7 +94,7 @@ func (e *Engine) enqueue(j int32) {
 	e.signalJob(JobQueued, j)
 }
 
-// admitted starts a life of a job: its pods will be created, its readiness clock runs.
+// admitted starts a new generation of a job: pod creation and the readiness timeout.
 func (e *Engine) admitted(j int32) {
 	jb := &e.jobs[j]
 	e.leaveWaiting(j, &e.queued)
@@ -107,7 +105,7 @@ func (e *Engine) admitted(j int32) {
 	jb.activeAt = int32(len(e.active))
 	e.active = append(e.active, j)
 	jb.admittedAt, jb.limitAt = e.now, Never
-	jb.podStep, jb.started, jb.seenReady, jb.watched = 0, false, false, false
+	jb.podStep, jb.started, jb.podsReady, jb.statusDue = 0, false, false, false
 	e.stretch(j)
 	if jb.firstAdmit < 0 {
 		jb.firstAdmit = e.now
@@ -130,7 +128,6 @@ func (e *Engine) startDeadline(j int32, at int64) {
 	e.events.push(max(e.now, at+e.cfg.Timing.DeadlineLag), evReadyDeadline, j, jb.deadlineGen)
 }
 
-// bindPod puts a pod on a node for good and starts it.
 func (e *Engine) bindPod(p, node int32) {
 	pd := &e.pods[p]
 	jb := &e.jobs[pd.job]
@@ -200,32 +197,31 @@ func (e *Engine) account(p int32, from, to ledger.Account) {
 	e.transfer(pd.node, e.sets[pd.set].request[topology.GPU], from, to)
 }
 
-// watchStatus lets the Job controller look at a job of which a pod became ready. It does so
-// in batches: what becomes ready before it looks is seen together.
+// watchStatus schedules a Job status update. The Job controller batches pod changes.
 func (e *Engine) watchStatus(j int32) {
 	jb := &e.jobs[j]
 	switch {
 	case e.cfg.Timing.ReadyLag == 0:
 		e.markPodsReady(j)
-	case !jb.watched:
-		jb.watched = true
+	case !jb.statusDue:
+		jb.statusDue = true
 		e.events.push(e.now+e.cfg.Timing.ReadyLag, evPodsReadySeen, j, jb.gen)
 	}
 }
 
-// markPodsReady stops the readiness clock of a gang that is whole.
+// markPodsReady cancels the readiness timeout once all pods are ready.
 func (e *Engine) markPodsReady(j int32) {
 	jb := &e.jobs[j]
-	jb.watched = false
-	if jb.ready != jb.pods || jb.seenReady {
+	jb.statusDue = false
+	if jb.ready != jb.pods || jb.podsReady {
 		return
 	}
-	jb.seenReady = true
+	jb.podsReady = true
 	jb.deadlineGen++
 	e.signalJob(JobReady, j)
 }
 
-// barrier lets a job whose start barrier holds work.
+// barrier starts a job whose PodSets all have their minimum of ready pods.
 func (e *Engine) barrier(j int32) {
 	jb := &e.jobs[j]
 	e.emit(Barrier, j, -1, -1, jb.ready)
@@ -244,8 +240,7 @@ func (e *Engine) barrier(j int32) {
 	e.noteHolding(j)
 }
 
-// noteHolding keeps count of the jobs that hold GPUs behind an open barrier, and starts
-// or stops the clock of the human who finds them.
+// noteHolding tracks the jobs that have GPUs and do not run, and their notice timers.
 func (e *Engine) noteHolding(j int32) {
 	jb := &e.jobs[j]
 	holds := jb.bound > 0 && !jb.running && e.total(j)[topology.GPU] > 0
@@ -265,8 +260,7 @@ func (e *Engine) noteHolding(j int32) {
 	}
 }
 
-// finish ends a job whose work is done. Its pods exit at once; the quota comes back when
-// the control plane has seen it.
+// finish completes a job. Its pods exit at once; its quota is released after finishLag.
 func (e *Engine) finish(j int32) {
 	jb := &e.jobs[j]
 	jb.advance(e.now)
@@ -284,15 +278,13 @@ func (e *Engine) finish(j int32) {
 	e.releaseLater(j, lag)
 }
 
-// finishLag is how long after the last of its pods exited a job's quota is back. The Job
-// controller looks at them after its batch, and takes the finalizer of each away.
+// finishLag covers the Job controller's batch period and its removal of each pod's finalizer.
 func (e *Engine) finishLag(pods int32) int64 {
 	t := &e.cfg.Timing
 	seen := e.now + min(t.ReadyLag, t.FinishLag)
 	return t.FinishLag + e.control.limits.jobs.all(pods, seen) - seen
 }
 
-// fail ends a job for good, short of its work.
 func (e *Engine) fail(j int32, c Cause) {
 	jb := &e.jobs[j]
 	e.interrupt(j)
@@ -302,14 +294,13 @@ func (e *Engine) fail(j int32, c Cause) {
 	e.releaseLater(j, e.releaseDelay(j))
 }
 
-// end closes the life of a job for good.
 func (e *Engine) end(j int32, state JobState, grace int64) {
 	e.leaveAdmitted(j, state, grace)
 	e.jobs[j].finishedAt = e.now
 	e.activity.ended++
 }
 
-// leaveAdmitted takes an admitted job's pods away and makes the timers of this life dead.
+// leaveAdmitted removes an admitted job's pods and invalidates the timers of this generation.
 func (e *Engine) leaveAdmitted(j int32, state JobState, grace int64) {
 	jb := &e.jobs[j]
 	e.removePods(j, grace)

@@ -16,18 +16,16 @@ type livelockDetector struct {
 // burstLimit is how often a job may be evicted within one instant.
 const burstLimit = 16
 
-// minFutileEvictions, and so many for every job that has not ended, are the evictions in a row, with
-// nobody starting for the first time, finishing or making progress safe, that show that a run
-// without `until` goes in circles: if nobody runs, or after as many again if nobody ran
-// throughout.
+// A run without `until` ends after futileLimit evictions with no first start, finish or checkpoint,
+// or twice as many while jobs run. The limit grows with the unfinished jobs, because a thousand
+// jobs that are each preempted once are no livelock.
 const minFutileEvictions, futileEvictionsPerJob = 1000, 10
 
 func (e *Engine) futileLimit() int {
 	return max(minFutileEvictions, futileEvictionsPerJob*(len(e.jobs)-e.activity.ended))
 }
 
-// noteEviction looks for the two kinds of livelock: sixteen evictions within an instant,
-// or three during which nobody got anywhere.
+// noteEviction detects burstLimit evictions in one instant, or three without any job's progress.
 func (e *Engine) noteEviction(j int32) {
 	jb := &e.jobs[j]
 	if jb.burstAt != e.now {
@@ -41,12 +39,11 @@ func (e *Engine) noteEviction(j int32) {
 		e.livelock.paused = true
 		e.reportLivelock(j, "evicted sixteen times within one instant")
 	case jb.evictedAt[0] >= 0 && e.stuckSince(jb.evictedAt[0]):
-		e.reportLivelock(j, "evicted three times while no job finished, made progress safe or ran throughout")
+		e.reportLivelock(j, "evicted three times while no job finished, completed a checkpoint or ran throughout")
 	}
 }
 
-// countFutileEviction counts an eviction. A job that runs throughout as many as are allowed is getting
-// somewhere.
+// countFutileEviction counts an eviction. A job that runs throughout a batch counts as progress.
 func (e *Engine) countFutileEviction() {
 	if e.livelock.futile == 0 {
 		e.livelock.since, e.livelock.checkAt = e.now, e.futileLimit()
@@ -67,8 +64,7 @@ func (e *Engine) reportLivelock(j int32, detail string) {
 	}
 }
 
-// stuckSince reports whether no job finished or made progress safe since t and none ran
-// throughout.
+// stuckSince reports whether, since t, no job finished, checkpointed or ran throughout.
 func (e *Engine) stuckSince(t int64) bool {
 	if e.livelock.finishedAt > t || e.livelock.safeAt > t {
 		return false

@@ -1,13 +1,12 @@
 package sim
 
-// Observer is a Recorder that also sees what is no transition: it changes nothing that is
-// counted, but shows in an API server. Nothing of it is in the digest.
+// Observer is a Recorder that also receives API events, which the digest excludes.
 type Observer interface {
 	Recorder
 	See(s Observation)
 }
 
-// Observation is one such thing. Rank is -1 where it is of a whole job, Node -1 without one.
+// Observation is one API event. Rank is -1 for a whole job, and Node is -1 if there is none.
 type Observation struct {
 	Time int64
 	Kind ObservationKind
@@ -16,23 +15,22 @@ type Observation struct {
 	Node int32
 }
 
-// ObservationKind says what was seen.
+// ObservationKind identifies an API event.
 type ObservationKind uint8
 
-// The kinds. A pod that is Gone is terminal: its containers have ended, and somebody said
-// so. One whose node is lost is not: nobody is there who could.
+// The kinds. A pod on a lost node is not observed to terminate, because no kubelet reports it. The
+// last three are delivered in advance, with a Time in the future.
 const (
-	ObservedPodCreated      ObservationKind = iota // a pod came into being
-	ObservedAttempt                                // a scheduler tried to place a pod
-	ObservedAssignment                             // a pod was assigned a node by its topology assignment
-	ObservedPodTerminated                          // a pod that was bound has ended
-	ObservedQuotaReleased                          // a job's quota is back
-	ObservedWorkloadCreated                        // a job's Workload exists; told when that is known, of a time ahead
-	ObservedJobUnsuspended                         // a Job is unsuspended; told in the same way
-	ObservedJobComplete                            // a job whose work is done is complete; told in the same way
+	ObservedPodCreated ObservationKind = iota
+	ObservedAttempt                    // a scheduler tried to place a pod
+	ObservedAssignment                 // a pod was assigned a node by its topology assignment
+	ObservedPodTerminated
+	ObservedQuotaReleased
+	ObservedWorkloadCreated
+	ObservedJobUnsuspended
+	ObservedJobComplete
 )
 
-// observePod shows a witness something about a pod.
 func (e *Engine) observePod(kind ObservationKind, p, node int32) {
 	if e.observer != nil && !(e.control.nodeFailing && kind == ObservedPodTerminated) {
 		j := e.pods[p].job
@@ -40,18 +38,16 @@ func (e *Engine) observePod(kind ObservationKind, p, node int32) {
 	}
 }
 
-// observeJob shows a witness something about a job, at a time that may lie ahead.
 func (e *Engine) observeJob(kind ObservationKind, j int32, at int64) {
 	if e.observer != nil {
 		e.observer.See(Observation{Time: at, Kind: kind, Job: j, Rank: -1, Node: -1})
 	}
 }
 
-// Observed reports whether a witness is there.
+// Observed reports whether the run has an Observer.
 func (v View) Observed() bool { return v.e.observer != nil }
 
-// ReportAttempt tells the witness, if one is there, that a scheduler tried to place a pod. It may be
-// told later than it happened.
+// ReportAttempt passes a scheduling attempt, possibly a past one, to the Observer if there is one.
 func (v View) ReportAttempt(pod int32, at int64) {
 	if v.e.observer != nil {
 		j := v.e.pods[pod].job
@@ -59,6 +55,6 @@ func (v View) ReportAttempt(pod int32, at int64) {
 	}
 }
 
-// Settler is a controller that does things in arrears: those whose outcome is known. Settle
-// makes it do, for who counts them, what it would have done before a time.
+// Settler is a controller that skips attempts with a known outcome. Settle reports those before the
+// given time to the Observer.
 type Settler interface{ Settle(to int64) }

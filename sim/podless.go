@@ -1,26 +1,22 @@
 package sim
 
-// Under a timing in which the control plane takes its time, thousands of admitted jobs may
-// have no pods yet. All of them wait for the same, and where there is room for everybody's
-// unbound pods it makes no difference in which order they claim: so they claim at once.
-
-// podlessJobs are the unbound jobs, those without pods apart from the others.
+// podlessJobs separates admitted jobs without pods from other unbound jobs. A slow control plane
+// can leave thousands of them. They share one reason, so they claim as one while all claims fit.
 type podlessJobs struct {
 	jobs, others []int32 // in no order
 	wants        []int64 // milli-GPU of jobs, per slot of maskOf
-	claims       int64   // how often all of jobs claimed at once
+	claims       int64   // number of joint claims so far
 }
 
-// unboundPlace is where a job is among them.
+// unboundPlace is a job's position in podlessJobs.
 type unboundPlace struct {
 	isPodless bool
 	unboundAt int32
-	claimsWas int64 // claims when it came
+	claimsWas int64 // podlessJobs.claims when the job joined
 }
 
 func (p *podlessJobs) any() bool { return len(p.jobs) > 0 }
 
-// list returns the list that a job is in.
 func (p *podlessJobs) list(jb *job) *[]int32 {
 	if jb.isPodless {
 		return &p.jobs
@@ -28,7 +24,6 @@ func (p *podlessJobs) list(jb *job) *[]int32 {
 	return &p.others
 }
 
-// joinUnbound notes a job whose pods have to be bound.
 func (e *Engine) joinUnbound(j int32) { e.placeUnbound(j, e.jobs[j].podStep == 0) }
 
 func (e *Engine) placeUnbound(j int32, podless bool) {
@@ -40,11 +35,11 @@ func (e *Engine) placeUnbound(j int32, podless bool) {
 	e.wantPodless(jb, 1)
 }
 
-// leaveUnbound takes a job out. What it claimed with all others it is told now.
+// leaveUnbound removes a job and applies the reason of the joint claims that it took part in.
 func (e *Engine) leaveUnbound(j int32) {
 	jb, p := &e.jobs[j], &e.podless
 	if jb.isPodless && p.claims > jb.claimsWas {
-		jb.refuse(ReasonLatency)
+		jb.setReason(ReasonLatency)
 	}
 	e.wantPodless(jb, -1)
 	list := p.list(jb)
@@ -54,8 +49,8 @@ func (e *Engine) leaveUnbound(j int32) {
 	jb.isPodless = false
 }
 
-// getPods notes that a job has pods from now on, or has a place held for one.
-func (e *Engine) getPods(j int32) {
+// leavePodless records that a job now has a pod or a hold.
+func (e *Engine) leavePodless(j int32) {
 	if e.jobs[j].isPodless {
 		e.leaveUnbound(j)
 		e.placeUnbound(j, false)
@@ -72,7 +67,7 @@ func (e *Engine) wantPodless(jb *job, sign int64) {
 	}
 }
 
-// roomForUnbound reports whether every model has GPUs for all unbound pods, and some over.
+// roomForUnbound reports whether every model has more GPUs left than all unbound pods request.
 func (e *Engine) roomForUnbound() bool {
 	var want int64
 	for _, w := range e.podless.wants {
@@ -92,7 +87,6 @@ func (e *Engine) roomForUnbound() bool {
 	return true
 }
 
-// claimPodless lets the jobs without pods claim.
 func (e *Engine) claimPodless() {
 	e.podless.claims++
 	for slot, want := range e.podless.wants {

@@ -15,7 +15,7 @@ func (e *Engine) startUp(p int32) int64 {
 	pd := &e.pods[p]
 	spec := &e.cfg.Jobs[pd.job]
 	t := &e.cfg.Timing
-	held := e.control.limits.scheduler.next(e.now) - e.now // until the scheduler's client lets it bind
+	held := e.control.limits.scheduler.next(e.now) - e.now // the scheduler's rate limit
 	d := t.Bind + e.pull(p) + held
 	if spec.Startup >= 0 {
 		return spec.Startup + held
@@ -31,8 +31,7 @@ func (e *Engine) startUp(p int32) int64 {
 	return d
 }
 
-// pull is the time to fetch the job's image unless the node has it; it has it from then
-// on.
+// pull returns the time to fetch the job's image, and records it on the node.
 func (e *Engine) pull(p int32) int64 {
 	spec := &e.cfg.Jobs[e.pods[p].job]
 	if spec.ImageBytes == 0 {
@@ -74,9 +73,8 @@ func (h *holders) at(now int64) []int32 {
 	return h.nodes[:n]
 }
 
-// slots are the terminating pods: they outlive the pod they come from, whose rank may be
-// created again meanwhile.
-type slots struct {
+// terminatingPods holds terminating pods separately, because a rank may be recreated before its pod exits.
+type terminatingPods struct {
 	all  []slot
 	free []int32
 	live int
@@ -84,16 +82,15 @@ type slots struct {
 
 type slot struct {
 	job     int32
-	pod     int32 // as which it ran; it may be another's by now
-	preempt bool  // to make room for a more important one
+	pod     int32 // its index, which may be reused by now
+	preempt bool  // it is a victim
 	node    int32 // -1 once the pod is gone
 	goneAt  int64
 	gpus    devices.Mask
-	milli   int32 // of each
+	milli   int32 // per GPU
 	request topology.Resources
 }
 
-// removePods takes every pod of a job away. Bound ones terminate for the grace.
 func (e *Engine) removePods(j int32, grace int64) {
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
@@ -102,8 +99,7 @@ func (e *Engine) removePods(j int32, grace int64) {
 	e.noteHolding(j)
 }
 
-// spread is how much later than the first of its job a pod ends that ends together with the
-// others: each does so by itself.
+// spread returns a pod's delay behind the first of the pods that are deleted with it.
 func (e *Engine) spread(p int32) int64 {
 	pd := &e.pods[p]
 	jb := &e.jobs[pd.job]
@@ -162,7 +158,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	if grace == 0 {
 		e.observePod(ObservedPodTerminated, p, pd.node)
 		e.allocate(pd.node, -gpus, from)
-		e.returnGPUs(pd.node, pd.gpus, st.ask.Milli)
+		e.releaseGPUs(pd.node, pd.gpus, st.ask.Milli)
 		e.freeNode(pd.job, p, pd.node, st.request)
 		return
 	}
@@ -171,7 +167,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	e.terminate(slot{job: pd.job, pod: p, preempt: e.control.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
 }
 
-// unstarted is the grace of a pod that still starts.
+// unstarted returns the grace period of a pod that is not ready yet.
 func (e *Engine) unstarted(j int32, grace int64) int64 {
 	if !e.cfg.Timing.EndStarting {
 		return grace
@@ -202,7 +198,6 @@ func (e *Engine) podGone(id int32) {
 	e.terminating.free = append(e.terminating.free, id)
 }
 
-// endTerminating gives the resources of a terminating pod back.
 func (e *Engine) endTerminating(id int32) {
 	s := e.terminating.all[id]
 	e.observePod(ObservedPodTerminated, s.pod, s.node)
@@ -210,12 +205,11 @@ func (e *Engine) endTerminating(id int32) {
 	e.terminating.live--
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Minus(s.request)
 	e.allocate(s.node, -s.request[topology.GPU], ledger.Terminating)
-	e.returnGPUs(s.node, s.gpus, s.milli)
+	e.releaseGPUs(s.node, s.gpus, s.milli)
 	e.freeNode(s.job, -1, s.node, s.request)
 }
 
-// freeNode returns what a pod of a job had of a node and says so; pods in line for it come
-// first.
+// freeNode releases a pod's resources and signals it. Pipelined pods bind first.
 func (e *Engine) freeNode(j, pod, node int32, r topology.Resources) {
 	e.take(Physical, node, topology.Resources{}.Minus(r))
 	e.bindPipelined(node)

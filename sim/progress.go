@@ -7,22 +7,20 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// fullSpeed is the rate of a job that runs at ideal speed: rates are 32-bit binary
-// fractions of it.
+// fullSpeed is the ideal rate; rates are 32-bit binary fractions of it.
 const fullSpeed = 1 << 32
 
-// progress is how far a job is. Work is kept in 2^-32 ns of ideal time, so that a rate
-// change settles it exactly.
+// progress tracks a job's work in 2^-32 ns of ideal time, so that a rate change is exact.
 type progress struct {
 	running       bool
 	checkpointing bool
 	started       bool   // the barrier has held in this admission
 	runGen        uint32 // grows when work starts or stops; checkpoint events carry it
-	finishGen     uint32 // grows when a finish is planned anew or not planned any more
-	rate          uint64 // r of the contract
-	unshared      uint64 // s: the rate without neighbours, never below rate
+	finishGen     uint32 // grows when the finish is rescheduled or cancelled
+	rate          uint64 // fraction of fullSpeed
+	unshared      uint64 // the rate without contention, never below rate
 	settledAt     int64
-	stretchFrom   int64 // when the stretch began of which wall is the length
+	stretchFrom   int64 // start of the stretch that wall measures
 	runningSince  int64
 	remaining     ledger.Uint128
 	safe          ledger.Uint128 // remaining work at the last safe point
@@ -31,16 +29,16 @@ type progress struct {
 	wall      int64
 	useful    ledger.Uint128
 	unsharedU ledger.Uint128
-	parts     []part // of it, what was done on other GPUs than the gang has now
+	parts     []part // earlier stretches that are still at risk
 
-	// What the fabric made of it, weighted by running time. Costs are ppm of the ideal.
-	idealAllReduce   int64      // ns; 0 until known
-	idleAllReduce    int64      // ns where it stands, without neighbours
-	allReduce        int64      // ns now
-	idleLevel        int8       // what binds it without neighbours, as fabric.Cost has it
-	idleBottleneck   Bottleneck // the same as a place, and now
+	// Communication cost. Slowdowns are ppm of the ideal; sums are weighted by running time.
+	idealAllReduce   int64 // ns; 0 until known
+	idleAllReduce    int64 // ns at this placement without contention
+	allReduce        int64 // ns now
+	idleLevel        int8  // fabric.Cost.Level without contention
+	idleBottleneck   Bottleneck
 	bottleneck       Bottleneck
-	sharedBottleneck Bottleneck // where it was the last time that neighbours slowed it
+	sharedBottleneck Bottleneck // the last contended link
 	allReducePPM     int64
 	localityPPM      int64
 	stepPPM          int64
@@ -49,7 +47,7 @@ type progress struct {
 	localitySum      ledger.Uint128
 	stepSum          ledger.Uint128
 
-	settled ledger.Spent // what is settled of the running time
+	settled ledger.Spent
 }
 
 const ppm = 1_000_000
@@ -66,7 +64,7 @@ func (e *Engine) run(j int32) {
 	e.scheduleWork(j)
 }
 
-// scheduleWork plans the end of the remaining work and the next checkpoint.
+// scheduleWork schedules the finish and the next checkpoint.
 func (e *Engine) scheduleWork(j int32) {
 	jb := &e.jobs[j]
 	jb.runGen++
@@ -76,7 +74,6 @@ func (e *Engine) scheduleWork(j int32) {
 	}
 }
 
-// scheduleFinish plans the end of the remaining work at the present rate.
 func (e *Engine) scheduleFinish(j int32) {
 	jb := &e.jobs[j]
 	jb.finishGen++
@@ -87,8 +84,8 @@ func (e *Engine) scheduleFinish(j int32) {
 	e.events.push(e.now+d, evJobFinish, j, jb.finishGen)
 }
 
-// finishDue ends a job whose work is done. A job that was slowed down since its finish was
-// planned has work left and is planned again: so neighbours that come move no event.
+// finishDue finishes a job, or reschedules it if it was slowed down. New contention therefore costs
+// no heap operation.
 func (e *Engine) finishDue(j int32) {
 	jb := &e.jobs[j]
 	jb.advance(e.now)
@@ -116,8 +113,7 @@ func (jb *job) advance(now int64) {
 	jb.stepSum.AddProduct(uint64(dt), uint64(jb.stepPPM))
 }
 
-// part is a stretch of running time at risk, on the GPUs of one model that did it, and where
-// the fabric bound it.
+// part is a stretch of running time at risk, for one GPU model and one set of bottlenecks.
 type part struct {
 	model                      int32
 	idleBottleneck, bottleneck Bottleneck
@@ -125,8 +121,7 @@ type part struct {
 	ledger.Stretch
 }
 
-// closeParts turns the time at risk into parts, one per GPU model, before the gang's GPUs
-// or what binds it change, or before it is booked. The fractions of a nanosecond carry over.
+// closeParts ends the current stretch, one part per GPU model. Fractions of a ns carry over.
 func (e *Engine) closeParts(j int32, parts []part) []part {
 	jb := &e.jobs[j]
 	useful, uRest := jb.useful.Shr32()
@@ -141,8 +136,7 @@ func (e *Engine) closeParts(j int32, parts []part) []part {
 	return parts
 }
 
-// atRisk returns everything at risk since the last safe point and forgets it. The slice is
-// reused.
+// atRisk returns and clears the parts since the last checkpoint. The slice is reused.
 func (e *Engine) atRisk(j int32) []part {
 	jb := &e.jobs[j]
 	e.buf.parts = e.closeParts(j, append(e.buf.parts[:0], jb.parts...))
@@ -150,8 +144,7 @@ func (e *Engine) atRisk(j int32) []part {
 	return e.buf.parts
 }
 
-// resize prepares a running job for a change of its gang: what it did so far it did on the
-// GPUs it had.
+// resize ends the current stretch before the gang's GPUs change.
 func (e *Engine) resize(j int32) {
 	jb := &e.jobs[j]
 	jb.advance(e.now)
@@ -159,7 +152,7 @@ func (e *Engine) resize(j int32) {
 	e.resizes(j)
 }
 
-// settle books the time at risk as kept.
+// settle records the time at risk as useful or stalled.
 func (e *Engine) settle(j int32) {
 	parts := e.atRisk(j)
 	for i := range parts {
@@ -175,7 +168,7 @@ func (e *Engine) settle(j int32) {
 	}
 }
 
-// lose books it as lost.
+// lose records the time at risk as lost.
 func (e *Engine) lose(j int32) {
 	parts := e.atRisk(j)
 	for i := range parts {
@@ -190,7 +183,7 @@ func (e *Engine) lose(j int32) {
 	}
 }
 
-// interrupt stops a job's work and throws away what was at risk.
+// interrupt stops a job and discards its progress since the last checkpoint.
 func (e *Engine) interrupt(j int32) {
 	jb := &e.jobs[j]
 	if !jb.running {
@@ -203,7 +196,7 @@ func (e *Engine) interrupt(j int32) {
 	e.stopRunning(j, ledger.Held)
 }
 
-// stopRunning moves the job's running pods into an account and forgets planned ends.
+// stopRunning moves the job's ready pods to an account and cancels its finish and checkpoints.
 func (e *Engine) stopRunning(j int32, to ledger.Account) {
 	jb := &e.jobs[j]
 	e.moveRunning(j, jb.runAccount(), to)
@@ -215,7 +208,6 @@ func (e *Engine) stopRunning(j int32, to ledger.Account) {
 	e.leaveFabric(j)
 }
 
-// runAccount is where the pods of a running job stand.
 func (jb *job) runAccount() ledger.Account {
 	if jb.checkpointing {
 		return ledger.Checkpoint
@@ -270,8 +262,8 @@ func (e *Engine) moveRunning(j int32, from, to ledger.Account) {
 	}
 }
 
-// setRates asks the fabric how fast the job runs where it stands, and puts it there. The
-// floats of the fabric end in whole nanoseconds; everything after is integer.
+// setRates adds a job to the fabric and sets its speed. The fabric's floats are rounded to whole
+// nanoseconds, so that all later arithmetic is integer.
 func (e *Engine) setRates(j int32) {
 	jb := &e.jobs[j]
 	jb.rate, jb.unshared = fullSpeed, fullSpeed
@@ -294,7 +286,7 @@ func (e *Engine) setRates(j int32) {
 	e.joinFabric(j)
 }
 
-// setRate sets the rates of a job whose all-reduce takes so long, and what binds it.
+// setRate derives a job's rates from its all-reduce time and the level of its bottleneck.
 func (e *Engine) setRate(j int32, allReduce int64, level int8) {
 	e.setBottlenecks(j, e.bottleneckOf(e.jobs[j].idleLevel), e.bottleneckOf(level))
 	jb, model := &e.jobs[j], e.cfg.Jobs[j].Model

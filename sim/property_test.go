@@ -837,7 +837,7 @@ func drawScene(t *rapid.T, o options) *scene {
 	}), 0, 4).Draw(t, "faults")
 	s.drawActions(t)
 	slices.SortStableFunc(s.cfg.Actions, compareTimes)
-	drawPatience(t, &s.cfg)
+	drawTimeouts(t, &s.cfg)
 	return s
 }
 
@@ -964,8 +964,8 @@ func drawPodSet(t *rapid.T, cfg *sim.Config, o options) workloads.PodSet {
 	return ps
 }
 
-// drawPatience draws readiness, notice and an end that every such scenario comes to.
-func drawPatience(t *rapid.T, cfg *sim.Config) {
+// drawTimeouts draws readiness, notice and an end that every such scenario comes to.
+func drawTimeouts(t *rapid.T, cfg *sim.Config) {
 	cfg.Until = rapid.SampledFrom([]int64{0, 300 * sec, 1000 * sec}).Draw(t, "until")
 	if maybe(t, "readiness", 50) {
 		cfg.PodsReady = sim.PodsReady{Enabled: true, Timeout: drawTime(t, "timeout", 3, 60), RecoveryTimeout: drawTime(t, "recovery", 0, 30),

@@ -5,9 +5,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// restart lets containers of a job fail and start again on their nodes. They hold their
-// GPUs meanwhile; work stops if the barrier does not hold without them, and what was not
-// safe is lost. Where waitForPodsReady has a recovery timeout its clock starts.
+// restart restarts containers in place. They keep their GPUs. If the barrier breaks, progress since
+// the last checkpoint is lost and the recovery timeout starts.
 func (e *Engine) restart(j int32, r *workloads.Restart) {
 	jb := &e.jobs[j]
 	failed := e.buf.lost[:0]
@@ -47,7 +46,6 @@ func (e *Engine) restartPod(p int32, ready int64) {
 	}
 }
 
-// unready takes a pod out of the count of those that are ready.
 func (e *Engine) unready(p int32) {
 	jb, st := &e.jobs[e.pods[p].job], &e.sets[e.pods[p].set]
 	jb.ready--
@@ -57,14 +55,13 @@ func (e *Engine) unready(p int32) {
 	}
 }
 
-// startRecovery starts the clock of a gang that was whole and is not any more, at the time
-// when its Workload says so.
+// startRecovery starts recoveryTimeout at the time that the Workload loses PodsReady.
 func (e *Engine) startRecovery(j int32, shown int64) {
 	jb := &e.jobs[j]
-	if !jb.seenReady || shown == Never {
+	if !jb.podsReady || shown == Never {
 		return
 	}
-	jb.seenReady = false
+	jb.podsReady = false
 	if r := e.cfg.PodsReady.RecoveryTimeout; r > 0 && e.policy.Readiness && e.cfg.PodsReady.Enabled {
 		e.startDeadline(j, e.cfg.Timing.clock(shown)+r)
 	}

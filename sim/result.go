@@ -4,14 +4,13 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// JobRow is what became of one job. Times that never came are -1; slowdowns are parts
-// per million of the ideal, averaged over the job's running time, 0 for a job that has no
-// all-reduce or never ran.
+// JobRow is the outcome of one job. Times are ns, -1 if not reached. Slowdowns are ppm of the
+// ideal, averaged over the running time, and 0 for a job without an all-reduce.
 type JobRow struct {
 	State      JobState
 	Queue      int32
 	Pods       int32
-	Admitted   int32 // of these, in its last admission; fewer when it was admitted in part
+	Admitted   int32 // pods in the last admission; fewer under partial admission
 	GPUs       int64 // milli-GPU of all pods
 	Submit     int64
 	FirstAdmit int64
@@ -22,13 +21,13 @@ type JobRow struct {
 	Requeues   int32
 	RunNanos   int64
 	AllReduce  int64
-	Locality   int64 // the part of AllReduce that the placement alone makes
+	Locality   int64 // the factor of AllReduce that is due to placement
 	Step       int64
-	Spent      ledger.Spent // running time by what it was, milli-GPU x ns
-	Refusal    Reason       // why it waited when it last claimed GPUs that were free, or waits at the end
+	Spent      ledger.Spent // running time by account, milli-GPU x ns
+	Refusal    Reason       // reason of its last claim, or why it is pending at the end
 	NeverFits  bool
-	Carried    bool   // ran before the measured window: outside wait statistics
-	Message    string // why a job that is still queued has no place, in the scheduler's words; "" if there is nothing to add
+	Carried    bool   // running before the trace window; not in wait statistics
+	Message    string // the scheduler's message for a job still queued, or ""
 }
 
 // Result is a finished run.
@@ -39,22 +38,21 @@ type Result struct {
 	Digest       Digest
 	End          int64 // the run's own end
 	Jobs         []JobRow
-	Books        *ledger.Ledger
+	Books        *ledger.Ledger // the ledger from 0 to End
 	AtRisk       ledger.Uint128 // milli-GPU x ns that were at risk at the end and settled as kept
 	Reserved     ledger.Uint128 // milli-GPU x ns of quota taken beyond what was bound
 	ReservedRate int64          // milli-GPU of quota that stays reserved for unbound pods after the end
-	Beyond       bool           // something was due later than int64 nanoseconds can say
-	Last         Sample         // how free GPUs lie at the end
+	Beyond       bool           // an event's time overflowed int64 nanoseconds
+	Last         Sample         // fragmentation at the end
 	Samples      []Sample       // the same every Config.SampleEvery, from time 0
 	Findings     []Finding
 	Timeline     *ledger.Timeline // see Account and Queue
-	Stalls       Stalls           // the two stalls by what bound
+	Stalls       Stalls           // stalls by bottleneck
 	Bounds       []Bounds         // the same by job; nil without a fabric
 	Window       WindowTotals
 }
 
-// Finish ends the run at its own end: settles what is at risk, checks the books and
-// collects the rows.
+// Finish settles the time at risk, checks the ledger and returns the result. Call it once.
 func (e *Engine) Finish() *Result {
 	e.moveToEnd()
 	e.sampleUntil(e.now + 1)
@@ -75,7 +73,7 @@ func (e *Engine) Finish() *Result {
 	e.closeTimeline()
 	r.Timeline = e.series.timeline
 	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
-	e.must(e.stallsAdd(), "the stalls by place do not add up to the accounts")
+	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Bounds, r.Window = e.network.stalls, e.network.bounds, e.closeWindow()
 	r.Jobs = make([]JobRow, len(e.jobs))
 	for j := range e.jobs {
@@ -102,7 +100,7 @@ func (e *Engine) explain(rows []JobRow) {
 }
 
 func (e *Engine) row(j int32) JobRow {
-	e.refuseWaiting(j)
+	e.setFinalReason(j)
 	jb := &e.jobs[j]
 	spec := &e.cfg.Jobs[j]
 	r := JobRow{State: jb.state, Queue: jb.queue, Pods: jb.slots, Admitted: jb.granted, GPUs: spec.TotalGPUs(), Submit: spec.Submit,

@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Sample says how the free GPUs lie at one time, after the last cycle of its instant, in
-// milli-GPU. Levels are the cluster's; Largest has one more, the cluster as a whole.
+// Sample measures fragmentation at the end of an instant, in milli-GPU. Slices are indexed by
+// level; Largest has one more entry for the whole cluster.
 type Sample struct {
 	Time     int64
 	Free     int64
@@ -17,12 +17,12 @@ type Sample struct {
 	// Largest is the largest gang of the workload's main pod shape that fits into one
 	// domain of each level.
 	Largest []int64
-	// Unusable is what is free in domains of each level that hold no waiting gang whole;
-	// on hosts, that hold no pod of one. It is 0 when nobody waits.
+	// Unusable is the free GPUs in domains that fit no pending gang, or on hosts that fit no
+	// pending pod. It is 0 if no job is pending.
 	Unusable []int64
 }
 
-// Stranded is what is free on hosts where no waiting pod fits.
+// Stranded returns the free milli-GPU on hosts that fit no pending pod.
 func (s *Sample) Stranded() int64 {
 	if len(s.Unusable) == 0 {
 		return 0
@@ -30,8 +30,8 @@ func (s *Sample) Stranded() int64 {
 	return s.Unusable[len(s.Unusable)-1]
 }
 
-// sampler takes samples. Nothing happens between two instants, so a sample between them is
-// taken late, when the next one begins: sampling needs no events and changes no run.
+// sampler takes the samples between two instants when the later one begins. It needs no events and
+// so cannot change a run.
 type sampler struct {
 	next    int64 // time of the next sample, or Never
 	gang    int32 // a PodSet of the shape that measures gangs, or -1
@@ -39,7 +39,7 @@ type sampler struct {
 	usable  []bool               // by domain
 	need    []int32              // by shape: pods of the smallest waiting gang, 0 if none waits
 	waiting []capacity.Shape     // shapes with a need
-	singles int                  // of these, by a single pod
+	singles int                  // shapes whose need is one pod
 	free    []topology.Resources // of every node
 	taken   []Sample
 }
@@ -57,8 +57,7 @@ func (e *Engine) newSampler() {
 	s.free = e.nodes.planes[Physical].free
 }
 
-// mainSet returns a PodSet of the shape that asks for most GPUs over all jobs, the first
-// in the trace among equals; -1 if none asks for any.
+// mainSet returns the first PodSet of the shape that requests most GPUs in total, or -1.
 func (e *Engine) mainSet() int32 {
 	demand := make([]int64, len(e.shapes))
 	for i := range e.sets {
@@ -77,8 +76,7 @@ func (e *Engine) mainSet() int32 {
 // samples can be due. due counts those after time 0 and before the next instant.
 type sampleGuard interface{ BeforeSample(due int64) }
 
-// sampleUntil takes the samples that are due before t: all that happens until then has
-// happened.
+// sampleUntil takes the samples that are due before t.
 func (e *Engine) sampleUntil(t int64) {
 	for s := &e.sampler; s.next < t; s.next += e.cfg.SampleEvery {
 		if g, ok := e.recorder.(sampleGuard); ok {
@@ -88,8 +86,7 @@ func (e *Engine) sampleUntil(t int64) {
 	}
 }
 
-// samplesTo returns the samples up to the run's own end, which may lie before the last
-// instant that was looked at.
+// samplesTo drops the samples after the run's own end.
 func (e *Engine) samplesTo(end int64) []Sample {
 	taken := e.sampler.taken
 	for len(taken) > 0 && taken[len(taken)-1].Time > end {
@@ -98,7 +95,6 @@ func (e *Engine) samplesTo(end int64) []Sample {
 	return taken
 }
 
-// sample measures the present state.
 func (e *Engine) sample(at int64) Sample {
 	levels := len(e.cfg.Cluster.Levels)
 	arena := make([]int64, 2*levels+1)
@@ -127,7 +123,6 @@ func (e *Engine) largest(by []int64) {
 	by[len(by)-1] = index.Total(set.shape) * gpus
 }
 
-// unusable fills in what is free where nothing that waits fits.
 func (e *Engine) unusable(by []int64) {
 	if e.queued.Len() == 0 && e.unbound.Len() == 0 {
 		return
@@ -148,8 +143,7 @@ func (e *Engine) unusable(by []int64) {
 	}
 }
 
-// collectNeeds notes, per shape, the smallest gang that waits. When a single pod of every shape
-// does, nobody else matters.
+// collectNeeds finds the smallest pending gang per shape, and stops once all are single pods.
 func (e *Engine) collectNeeds() {
 	s := &e.sampler
 	for _, shape := range s.waiting {

@@ -46,6 +46,7 @@ func gang(id string, pods int32, gpus, work int64) workloads.Job {
 // script is a policy whose Admitter lets every job in at once and whose Binder does what a
 // test says, when it says it.
 type script struct {
+	reason  sim.Reason // the answer of the Binder's Why
 	steps   []step
 	charge  bool // admit against quota
 	waiting []int32
@@ -118,7 +119,7 @@ func (b *scriptBinder) NextWake() int64 {
 }
 
 func (b *scriptBinder) Why(v sim.View, j int32) sim.Reason {
-	if r := v.Deferred(j); r != sim.ReasonNone {
+	if r := b.reason; r != sim.ReasonNone {
 		return r
 	}
 	return sim.ReasonShape
@@ -131,8 +132,8 @@ type stage struct {
 	r     *sim.Result
 }
 
-// playScript runs a script until 100 s.
-func playScript(t *testing.T, cfg sim.Config, s *script) *stage {
+// runScript runs a script until 100 s.
+func runScript(t *testing.T, cfg sim.Config, s *script) *stage {
 	t.Helper()
 	if cfg.Queues == nil {
 		cfg.Queues = []quota.Queue{{Name: "default", Nominal: quota.Amounts{1 << 40}, Covers: [4]bool{true}}}
@@ -210,7 +211,7 @@ func TestAssumeRollbackCommit(t *testing.T) {
 		same(t, "free on n1 after the commit", freeGPUs(tx, 1), 0)
 		same(t, "unallocated GPUs", tx.FreeGPUs(0), 4000)
 	})
-	st := playScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
+	st := runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 	st.wantTrace(t, "0s submit A; admit A; bind+ready A.0-1@n1; barrier A(2)", "10s finish A")
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.NoDemand: "760"})
 }
@@ -239,7 +240,7 @@ func TestHold(t *testing.T) {
 		tx.Assume(2, 0)
 		tx.Commit()
 	})
-	st := playScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 3, 1, 10)}}, s)
+	st := runScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 3, 1, 10)}}, s)
 	st.wantTrace(t, "0s submit A; admit A", "5s bind+ready A.0@n0", "20s bind+ready A.1-2@n0; barrier A(3)", "30s finish A")
 	var ended []int32
 	for i, x := range s.seen {
@@ -275,7 +276,7 @@ func TestEvictionEndsHolds(t *testing.T) {
 		tx.Commit()
 		same(t, "free on n0", freeGPUs(tx, 0), 4000)
 	}).then(6, func(tx *sim.Tx) {})
-	playScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 4, 10)}}, s)
+	runScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 4, 10)}}, s)
 	if !slices.ContainsFunc(s.seen, func(x sim.Signal) bool { return x.Kind == sim.NodeFreed && x.Place == 0 }) {
 		t.Errorf("no signal says that n0 was freed: %v", s.seen)
 	}
@@ -296,7 +297,7 @@ func TestNominate(t *testing.T) {
 		same(t, "promised of n0 in the end", tx.Nominated(0), topology.Resources{})
 		same(t, "promised of n1 in the end", tx.Nominated(1), topology.Resources{})
 	})
-	playScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
+	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
 
 // A promise is one to a pending pod: it ends when the pod is bound, and when it is gone.
@@ -312,7 +313,7 @@ func TestPromisesEnd(t *testing.T) {
 		tx.Commit()
 		same(t, "promised of n1 to a pod that is gone", tx.Nominated(1), topology.Resources{})
 	})
-	playScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
+	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
 
 // A placeholder takes the node of a pod and does no work until a pod of the same PodSet
@@ -335,7 +336,7 @@ func TestPlaceholderSwap(t *testing.T) {
 		tx.Assume(1, 1)
 		tx.Commit()
 	})
-	st := playScript(t, sim.Config{Cluster: hosts(2, 1, 1), Jobs: []workloads.Job{gang("A", 3, 1, 10), gang("B", 1, 1, 20)}}, s)
+	st := runScript(t, sim.Config{Cluster: hosts(2, 1, 1), Jobs: []workloads.Job{gang("A", 3, 1, 10), gang("B", 1, 1, 20)}}, s)
 	st.wantTrace(t, "0s submit A B; admit A B; bind+ready B.0@n2; barrier B(1)", "5s bind+ready A.0@n0",
 		"10s bind+ready A.2@n0 A.1@n1; barrier A(3)", "20s finish B A")
 	same(t, "reserved", gpuSeconds(st.r.Books.Sum(0, ledger.BlockedReserved)), "15")
@@ -369,7 +370,7 @@ func TestPlaceOnReleasing(t *testing.T) {
 		tx.Assume(3, 1)
 		tx.Commit()
 	})
-	st := playScript(t, cfg, s)
+	st := runScript(t, cfg, s)
 	st.wantTrace(t, "0s submit A B C D; admit A B C D; bind+ready A.0@n0; barrier A(1); bind+ready B.0@n0; barrier B(1)",
 		"10s evict A; bind+ready D.0@n1; barrier D(1); requeue A; admit A", "20s finish D", "40s bind+ready C.0@n0; barrier C(1)",
 		"50s finish C", "60s finish B")
@@ -387,7 +388,7 @@ func TestPlaceOnReleasingTakesWhatComesFirst(t *testing.T) {
 		tx.Commit()
 		tx.PlaceOnReleasing(2, 0)
 	})
-	st := playScript(t, cfg, s)
+	st := runScript(t, cfg, s)
 	same(t, "start of C", seconds(st.r.Jobs[2].FirstStart), "20s")
 }
 
@@ -408,7 +409,7 @@ func TestPlaceOnReleasingEndsWithThePod(t *testing.T) {
 		tx.Evict(2, sim.CausePreempted)
 		tx.Commit()
 	})
-	st := playScript(t, cfg, s)
+	st := runScript(t, cfg, s)
 	same(t, "start of C", st.r.Jobs[2].FirstStart, -1)
 }
 
@@ -427,7 +428,7 @@ func TestExpectedEnd(t *testing.T) {
 		same(t, "the end of B, by its limit", seconds(tx.ExpectedEnd(1)), "20s")
 		same(t, "the end of C", tx.ExpectedEnd(2), sim.Never)
 	})
-	playScript(t, cfg, s)
+	runScript(t, cfg, s)
 }
 
 // Moving a pod that its job needs costs the progress since the last safe point; moving one
@@ -444,7 +445,7 @@ func TestMove(t *testing.T) {
 		same(t, "free on n0", freeGPUs(tx, 0), 3000)
 	})
 	cfg := sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 1, 20)}}
-	st := playScript(t, cfg, s)
+	st := runScript(t, cfg, s)
 	st.wantTrace(t, "0s submit A; admit A; bind+ready A.0-1@n0; barrier A(2)", "5s bind+ready A.1@n1; barrier A(2)", "25s finish A")
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.Lost: "10", ledger.NoDemand: "750"})
 
@@ -455,31 +456,30 @@ func TestMove(t *testing.T) {
 		tx.Assume(1, 0)
 		tx.Commit()
 	}).then(5, func(tx *sim.Tx) { tx.Move(1, 1) })
-	st = playScript(t, cfg, s)
+	st = runScript(t, cfg, s)
 	st.wantTrace(t, "0s submit A; admit A; bind+ready A.0@n0; barrier A(1); bind+ready A.1@n0", "5s bind+ready A.1@n1", "20s finish A")
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.NoDemand: "760"})
 }
 
 // A reservation takes nothing, but while it is current the free GPUs it covers are the
 // policy's: three of n0's four from 10 to 30 s, and again from 40 s until it is dropped at
-// 45 s. The pod that waits claims the rest, for the reason it was deferred for.
-func TestReserveAndDefer(t *testing.T) {
+// 45 s. The pod that waits claims the rest, for the Binder's reason.
+func TestReserve(t *testing.T) {
 	nothing := func(*sim.Tx) {}
-	s := new(script).then(0, func(tx *sim.Tx) {
+	s := new(script)
+	s.then(0, func(tx *sim.Tx) {
 		tx.Reserve(sim.Interval{Job: 0, Node: 0, Pods: 3, Set: 0, From: 10 * sec, To: 30 * sec})
 		tx.Reserve(sim.Interval{Job: 0, Node: 0, Pods: 3, Set: 0, From: 40 * sec, To: 90 * sec})
 		same(t, "intervals", len(tx.Reservations()), 2)
 		same(t, "free on n0", freeGPUs(tx, 0), 4000)
-		tx.Defer(0, sim.ReasonTopology)
-		same(t, "the reason", tx.Deferred(0), sim.ReasonTopology)
+		s.reason = sim.ReasonTopology
 	}).then(10, nothing).then(30, nothing).then(40, func(tx *sim.Tx) {
-		same(t, "the reason, later", tx.Deferred(0), sim.ReasonTopology)
-		tx.Defer(0, sim.ReasonPreemption)
+		s.reason = sim.ReasonPreemption
 	}).then(45, func(tx *sim.Tx) {
 		tx.Unreserve(0)
 		same(t, "intervals left", len(tx.Reservations()), 0)
 	})
-	st := playScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 4, 1, 10)}, Until: 50 * sec}, s)
+	st := runScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 4, 1, 10)}, Until: 50 * sec}, s)
 	st.wantLedger(t, map[ledger.Account]string{
 		ledger.BlockedReserved:   "75",  // 3 x (20 + 5)
 		ledger.BlockedTopology:   "100", // 4 x (10 + 10) + 1 x 20
@@ -494,7 +494,7 @@ func TestReserveWhatIsTaken(t *testing.T) {
 		tx.Commit()
 		tx.Reserve(sim.Interval{Job: 0, Node: 0, Pods: 1, Set: 0, From: 0, To: 50 * sec})
 	}).then(50, func(*sim.Tx) {})
-	st := playScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 3, 10)}, Until: 50 * sec}, s)
+	st := runScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 3, 10)}, Until: 50 * sec}, s)
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "30", ledger.BlockedReserved: "130", ledger.NoDemand: "40"})
 }
 
@@ -522,7 +522,7 @@ func TestEvictWhatIf(t *testing.T) {
 		same(t, "the victim", tx.State(0), sim.Backoff)
 		same(t, "the winner", before.PodState(1), sim.PodReady)
 	})
-	st := playScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 4, 50), gang("B", 1, 4, 10)}}, s)
+	st := runScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 4, 50), gang("B", 1, 4, 10)}}, s)
 	st.wantTrace(t, "0s submit A B; admit A B; bind+ready A.0@n0; barrier A(1)",
 		"5s evict A; bind+ready B.0@n0; barrier B(1); requeue A; admit A", "15s finish B")
 	same(t, "preemptions", st.r.Jobs[0].Evictions[sim.CausePreempted], 1)
@@ -535,7 +535,7 @@ func TestLivelockFromZero(t *testing.T) {
 		tx.Evict(0, sim.CausePreempted)
 		tx.Commit()
 	}
-	st := playScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 4, 50)}}, new(script).then(0, evict).then(10, evict).then(20, evict))
+	st := runScript(t, sim.Config{Cluster: hosts(4), Jobs: []workloads.Job{gang("A", 1, 4, 50)}}, new(script).then(0, evict).then(10, evict).then(20, evict))
 	if len(st.r.Findings) != 1 || st.r.Findings[0].Kind != sim.Livelock || st.r.Findings[0].Time != 20*sec {
 		t.Errorf("findings %v, want a livelock at 20 s", st.r.Findings)
 	}
@@ -556,7 +556,7 @@ func broken(t *testing.T, cfg sim.Config, s *script) (what string) {
 		}
 	}()
 	cfg.Seed = 7
-	playScript(t, cfg, s)
+	runScript(t, cfg, s)
 	return ""
 }
 

@@ -27,9 +27,9 @@ func (tx *Tx) SimulateUsage(p Plane, domain int32, r topology.Resources) {
 	}
 }
 
-// SimulateRemoval frees in the view what a job's pods and assignment hold of nodes, or takes it
-// again. Unlike Evict it leaves quota alone, and whoever imagines takes everything back
-// before the cycle ends: a search for victims does, in any order.
+// SimulateRemoval removes a job's pods and assignment from the nodes, or restores them, for a
+// victim search. Unlike Evict it leaves quota alone. The caller restores every job, in any order,
+// before the cycle ends.
 func (tx *Tx) SimulateRemoval(j int32, gone bool) {
 	by := int64(1)
 	if gone {
@@ -39,7 +39,7 @@ func (tx *Tx) SimulateRemoval(j int32, gone bool) {
 	tx.e.simulatePodRemoval(j, by)
 }
 
-// simulateEviction frees, or with by = 1 takes again, what evicting a job frees.
+// simulateEviction releases a job's nodes and quota if by is -1, and restores them if it is 1.
 func (e *Engine) simulateEviction(j int32, by int64) {
 	e.simulatePodRemoval(j, by)
 	switch jb := &e.jobs[j]; {
@@ -58,7 +58,7 @@ func (e *Engine) simulatePodRemoval(j int32, by int64) {
 		r := e.sets[pd.set].request.Times(by)
 		if pd.node >= 0 {
 			e.take(Physical, pd.node, r)
-			e.returnGPUs(pd.node, pd.gpus, -e.sets[pd.set].ask.Milli*int32(by))
+			e.releaseGPUs(pd.node, pd.gpus, -e.sets[pd.set].ask.Milli*int32(by))
 		}
 		if pd.assigned {
 			e.takeAssigned(pd, r)

@@ -50,25 +50,22 @@ func (c *startCounter) after(queue, j int32) int32 {
 // starvedBehind is how many later jobs must have started for a waiting one to be starved.
 const starvedBehind = 100
 
-// countStart notes a first start, and gives the verdict on those it starves.
 func (e *Engine) countStart(j int32) {
 	q := e.jobs[j].queue
 	e.starvation.starts.add(q, j)
-	e.examine(q)
+	e.checkOverdue(q)
 }
 
-// checkStarvation looks at a job that has waited its time.
 func (e *Engine) checkStarvation(j int32) {
 	if jb := &e.jobs[j]; jb.firstStart < 0 && !jb.gone() {
 		e.starvation.overdue[jb.queue] = append(e.starvation.overdue[jb.queue], j)
-		e.examine(jb.queue)
+		e.checkOverdue(jb.queue)
 	}
 }
 
-// examine goes through the jobs of a queue that have waited their time, oldest first. An
-// older job has at least as many started ones behind it as a newer, so the first that is
-// not starved ends the walk.
-func (e *Engine) examine(q int32) {
+// checkOverdue checks the overdue jobs of a queue, oldest first. A newer job cannot have been overtaken
+// more often, so the first that is not starved ends the walk.
+func (e *Engine) checkOverdue(q int32) {
 	list := e.starvation.overdue[q]
 	for len(list) > 0 {
 		jb := &e.jobs[list[0]]
@@ -92,8 +89,7 @@ func (e *Engine) starved(j int32) bool {
 	return true
 }
 
-// findStuck gives the verdict, at the end, on jobs behind one that never fits: behind it in
-// a queue, or without nodes because it holds some for ever.
+// findStuck reports, at the end, jobs whose queue or nodes are blocked by a job that never fits.
 func (e *Engine) findStuck() {
 	blockers := e.firstNeverFitting()
 	stuck := make([][]int32, len(blockers))
@@ -149,8 +145,7 @@ func (e *Engine) stuckBehind(j, blocker int32) bool {
 	return jb.state == Admitted && jb.bound < jb.pods && e.jobs[blocker].holding
 }
 
-// firstNeverFitting returns, per queue, the job that comes first of those that never fit
-// and still wait, or -1.
+// firstNeverFitting returns, per queue, the first pending job that never fits, or -1.
 func (e *Engine) firstNeverFitting() []int32 {
 	first := make([]int32, e.quota.Len())
 	for q := range first {

@@ -10,14 +10,12 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Plane is one way of counting what is free on nodes.
+// Plane is one way of counting free resources.
 type Plane uint8
 
-// Physical counts what pods hold, terminating ones included. Assigned counts what the
-// topology assignments of jobs with quota hold: it is what the Admitter of a
-// topology-aware queue believes, and it comes back with the quota. Vacant is the nodes that
-// are up with nothing on them. Empty is the cluster with every node up and nothing on it; it
-// never changes.
+// Physical counts pods, terminating ones included. Assigned counts topology assignments, as Kueue's
+// cache does; they are released with the quota. Vacant has the schedulable nodes with no pods, and
+// Empty has all nodes with no pods.
 const (
 	Physical Plane = iota
 	Assigned
@@ -26,8 +24,7 @@ const (
 	numPlanes
 )
 
-// plane holds, per node, what is used and what is free. A node that is down or cordoned has
-// nothing free.
+// plane holds used and free resources by node. An unschedulable node has none free.
 type plane struct {
 	used, free []topology.Resources
 	index      *capacity.Index
@@ -39,24 +36,24 @@ type nodes struct {
 	cordoned   []bool
 	cordonGen  []uint32
 	planes     [numPlanes]plane
-	releasing  []topology.Resources // held by terminating pods, comes back by itself
-	nominated  []topology.Resources // promised to pods that wait for a victim
+	releasing  []topology.Resources // requests of terminating pods
+	nominated  []topology.Resources // requests of nominated pods
 	pipelined  [][]placed           // pods placed on releasing resources, in order
 	images     [][]int32            // container images present
 	imageNodes []holders            // per image
 
-	// inDomain is what is held of domains above the host, of no node in particular: per
-	// plane, by domain. nil until something is.
+	// inDomain is the usage assigned to domains above the host, by plane and domain; allocated
+	// lazily.
 	inDomain [numPlanes][]topology.Resources
 }
 
-// placed is a pod in line for a node, in this life of it.
+// placed is a generation of a pod that is pipelined onto a node.
 type placed struct {
 	pod int32
 	gen uint32
 }
 
-// JobState is where a job stands in its life.
+// JobState is the phase of a job.
 type JobState uint8
 
 // The states of a job.
@@ -76,19 +73,19 @@ type job struct {
 	queue   int32
 	local   int32        // its LocalQueue, -1 for none
 	visible bool         // its Workload reached the Admitter
-	charged bool         // its quota is taken
-	holds   []quota.Item // what is charged
-	gen     uint32       // grows with every admission and eviction; events of an earlier life are dead
+	charged bool         // it has reserved quota
+	holds   []quota.Item // that quota
+	gen     uint32       // grows with every admission and eviction, to invalidate events
 
 	request            topology.Resources // of all its pods
 	activeAt           int32              // position in Engine.active while admitted
 	podBase, slots     int32              // its part of the array of pods
-	pods               int32              // of these, in its present admission; all of them while it waits
+	pods               int32              // admitted count, or slots while pending
 	setBase, sets      int32
 	podStep            int32 // pods created so far in this admission
 	granted            int32 // pods of its last admission
-	completed          int32 // pods that ran to their end, of a job with completions
-	chargedPods        int32 // whose quota is taken
+	completed          int32 // succeeded pods of a job with completions
+	chargedPods        int32 // pods that have quota
 	bound, ready       int32
 	setsReady          int32
 	holding, neverFits bool
@@ -102,8 +99,8 @@ type job struct {
 	firstAdmit  int64
 	firstStart  int64
 	finishedAt  int64
-	seenReady   bool // its Workload is PodsReady
-	watched     bool // a look at its status is due
+	podsReady   bool // its Workload is PodsReady
+	statusDue   bool // a status update is scheduled
 	deadlineGen uint32
 	noticeGen   uint32
 	backoffs    int32 // requeueState.count
@@ -112,19 +109,19 @@ type job struct {
 	evictedAt   [3]int64 // the last three evictions, oldest first
 	burst       int32    // evictions within the present instant
 	burstAt     int64
-	deferred    Reason // why it was last refused
-	waited      Reason // for what its last claim of free GPUs went, since its admission or barrier
-	refusal     Reason // why free GPUs did not help it when it last waited
+	deferred    Reason // set by the deprecated Tx.Defer
+	waited      Reason // reason of its last claim since admission or the barrier
+	refusal     Reason // the last reason other than latency
 	lostPods    int32  // pods lost since one succeeded, for the replacement backoff
-	noPodsUntil int64  // its end,
-	lossKnown   int64  // if the loss is known by then
+	noPodsUntil int64  // end of that backoff
+	lossKnown   int64  // when the Job controller sees the loss
 	paused      bool   // deactivated by a user
 	unboundPlace
 
 	progress
 }
 
-// PodState is where a pod stands.
+// PodState is the phase of a pod.
 type PodState uint8
 
 // The states of a pod. Assumed pods hold a node but are not bound: a hold, a placeholder
@@ -140,7 +137,7 @@ const (
 // pod is the state of one rank of a job.
 type pod struct {
 	job, set  int32
-	node      int32 // where it is, or -1
+	node      int32 // -1 if none
 	pin       int32 // the only node it may go to, or -1
 	gen       uint32
 	attempt   uint32
@@ -148,9 +145,9 @@ type pod struct {
 	assigned  bool         // the pin, or within, is a topology assignment of this admission
 	within    int32        // the domain above the host that it is assigned to, or -1
 	held      bool         // assumed beyond its cycle
-	nominated int32        // node promised to it, or -1
+	nominated int32        // nominated node, or -1
 	visible   bool         // the Binder knows it
-	lifted    bool         // its gate is, or will be as soon as the client lets it
+	ungated   bool         // its scheduling gate is removed, or the call is queued
 	gpus      devices.Mask // of its node, where GPUs are shared
 }
 
@@ -158,32 +155,32 @@ type pod struct {
 type set struct {
 	job        int32
 	first      int32 // rank of its first pod
-	full       int32 // its pods; count of them are in the present admission
-	count, min int32 // the barrier wants min ready
+	full       int32 // requested pods
+	count, min int32 // admitted pods, and ready pods that the barrier needs
 	request    topology.Resources
 	models     uint64
 	maskSlot   int32
 	shape      capacity.Shape
-	filter     int32 // of nodes; 0 bars none
-	held       int32 // of its pods: assumed beyond a cycle
+	filter     int32 // 0 excludes no node
+	held       int32 // pods assumed beyond a cycle
 	ask        devices.Ask
 	bound      int32
 	ready      int32
 	neverReady int32
-	flavors    uint64 // it is admitted with, a bit set
+	flavors    uint64 // assigned flavors, as a bit set
 	variants   []variant
-	suited     []int32 // of the variants: with which it could be admitted
-	tainted    uint64  // flavors it cannot have: it does not tolerate them,
-	mismatched uint64  // or asks for other labels
+	suited     []int32 // variants with which it can be admitted
+	tainted    uint64  // flavors whose taints it does not tolerate
+	mismatched uint64  // flavors whose labels do not match
 	pinned     int32
 }
 
-// World is the state of a run; View and Tx give policies their window on it.
+// clusterState is the state that View reads and Tx changes.
 type clusterState struct {
 	cfg             *Config
 	now             int64
 	nodes           nodes
-	gpus            []devices.Set      // free of each GPU, per node; nil: nobody asks for a part of one
+	gpus            []devices.Set      // by node; nil if devices are not tracked
 	gpuPods         [][gpuKinds]uint16 // pods with GPUs by kind, per node, with gpus
 	withoutRequests [][2]int32         // pods that ask for no CPU and for no memory, per node
 	jobs            []job
@@ -192,7 +189,7 @@ type clusterState struct {
 	quota           *quota.Tree
 
 	active       []int32 // admitted jobs, unordered
-	terminating  slots
+	terminating  terminatingPods
 	reservations []Interval
 	fitKnown     map[uint64]bool // by jobShape: whether the job fits the empty cluster
 
@@ -203,16 +200,16 @@ type clusterState struct {
 	waiting             []int32 // waiting jobs per slot of maskOf
 	imageOf             []int32 // per job: a dense number of its image
 	waitArena           *order.Arena
-	queued              order.List  // jobs with GPUs in a queue or backoff
-	unbound             order.List  // admitted jobs with unbound GPU pods
-	podless             podlessJobs // of these
+	queued              order.List // jobs with GPUs in a queue or backoff
+	unbound             order.List // admitted jobs with unbound GPU pods
+	podless             podlessJobs
 	shapes              map[shapeKey]capacity.Shape
-	flavored            []uint64   // per node: the flavors it is of, as a bit set; nil without flavors
+	flavored            []uint64   // by node: its flavors as a bit set; nil without flavors
 	choices             [][]uint64 // per queue, the choices of flavors it offers; nil without flavors
 	variants            map[variantKey][]variant
-	filterIDs           map[string]int32 // filters by what they ask, in barred
-	excluded            [][]bool         // by filter: the nodes it bars; filter 0 bars none
-	excludedAtAdmission [][]bool         // the same, but for node affinity
+	filterIDs           map[string]int32 // index into excluded, by filterKey
+	excluded            [][]bool         // by filter and node
+	excludedAtAdmission [][]bool         // the same, ignoring node affinity
 	ignoresAffinity     bool             // Policy.Blind
 }
 
@@ -222,7 +219,7 @@ type shapeKey struct {
 	filter  int32
 }
 
-// take changes what is used of a node in a plane; negative quantities give back.
+// take adds r, which may be negative, to a node's usage in a plane.
 func (w *clusterState) take(p Plane, node int32, r topology.Resources) {
 	pl := &w.nodes.planes[p]
 	pl.used[node] = pl.used[node].Plus(r)
@@ -232,8 +229,7 @@ func (w *clusterState) take(p Plane, node int32, r topology.Resources) {
 	w.refresh(p, node)
 }
 
-// countWithoutRequests counts the pods that are taken into account with r, or given back, and ask
-// for no CPU or no memory: schedulers count a default for them.
+// countWithoutRequests counts pods without a CPU or memory request, which score with a default.
 func (w *clusterState) countWithoutRequests(node int32, r *topology.Resources) {
 	if r[topology.CPU] == 0 {
 		w.withoutRequests[node][0] += int32(r[topology.Pods])
@@ -287,5 +283,4 @@ func (w *clusterState) serial(j int32) int64 {
 	return int64(rng.Hash(w.cfg.Seed, rng.Identity, w.stableID(j), 0) >> 1)
 }
 
-// total is what all pods of a job ask for.
 func (w *clusterState) total(j int32) topology.Resources { return w.jobs[j].request }

@@ -14,24 +14,22 @@ type series struct {
 	changed  []int32 // queues that changed in this instant
 }
 
-// QueueLane is something that is counted of a queue, and summed over time.
+// QueueLane is a quantity of a queue that is integrated over time.
 type QueueLane uint8
 
-// What is counted: jobs, then milli-GPU. A job waits for admission from its submission, and
-// again when it is evicted.
+// The lanes: jobs, then milli-GPU. An evicted job is pending again.
 const (
 	PendingJobs  QueueLane = iota // wait for admission
 	AdmittedJobs                  // admitted, those that run included
 	RunningJobs                   // their barrier holds
 	WantedGPUs                    // of pods without a node, of jobs that are pending or admitted
 	BoundGPUs                     // of pods that are bound, until they terminate
-	ChargedGPUs                   // quota taken
-	BorrowedGPUs                  // of it, beyond the queue's nominal quota
+	ChargedGPUs                   // reserved quota
+	BorrowedGPUs                  // reserved quota above nominal
 	NumQueueLanes
 )
 
-// queueCount is what stands in the lanes of a queue. An instant changes present as often as
-// it likes; when time goes on, what was before has stood until then.
+// queueCount integrates the lanes of a queue. before holds their values up to this instant.
 type queueCount struct {
 	present, before [NumQueueLanes]int64
 	since           int64
@@ -39,7 +37,6 @@ type queueCount struct {
 	sums            [NumQueueLanes]ledger.Uint128 // count x ns
 }
 
-// advance sums what stood up to t.
 func (q *queueCount) advance(t int64) {
 	if t > q.since {
 		for lane, n := range q.before {
@@ -64,7 +61,6 @@ func (e *Engine) queueLane(q int32, lane QueueLane) int {
 	return accountLane(int32(e.ledger.Models())) + int(q)*int(NumQueueLanes) + int(lane)
 }
 
-// count changes what stands in a lane of a job's queue.
 func (e *Engine) count(j int32, lane QueueLane, by int64) {
 	q := &e.series.queues[e.jobs[j].queue]
 	q.present[lane] += by
@@ -74,14 +70,12 @@ func (e *Engine) count(j int32, lane QueueLane, by int64) {
 	}
 }
 
-// countPending counts a job that waits for admission, and what it asks for.
 func (e *Engine) countPending(j int32, by int64) {
 	e.count(j, PendingJobs, by)
 	e.count(j, WantedGPUs, by*e.cfg.Jobs[j].TotalGPUs())
 }
 
-// countAdmitted counts one that is admitted, and what it was granted; bound pods are taken
-// off when they are bound.
+// countAdmitted counts an admitted job and its granted GPUs; bindPod subtracts bound ones.
 func (e *Engine) countAdmitted(j int32, by int64) {
 	e.count(j, AdmittedJobs, by)
 	e.count(j, WantedGPUs, by*e.total(j)[topology.GPU])
@@ -124,7 +118,7 @@ func (e *Engine) turnTimeline(t int64) {
 	}
 }
 
-// recordLedger records the accounts that GPUs stand in; the others are settled.
+// recordLedger records the accounts that are not settled afterwards.
 func (e *Engine) recordLedger() {
 	for m := range e.ledger.Models() {
 		for a := range ledger.NumAccounts {
@@ -135,8 +129,8 @@ func (e *Engine) recordLedger() {
 	}
 }
 
-// noteCounts remembers what the queues have summed while the run may be at its own end.
-func (e *Engine) noteCounts() {
+// snapshotCounts snapshots the queue totals for a possible end of the run.
+func (e *Engine) snapshotCounts() {
 	e.atEnd.counts = e.atEnd.counts[:0]
 	for q := range e.series.queues {
 		e.series.queues[q].advance(e.now)
@@ -144,10 +138,9 @@ func (e *Engine) noteCounts() {
 	}
 }
 
-// closeTimeline ends it at the run's own end.
 func (e *Engine) closeTimeline() {
 	if !e.atEnd.rewound {
-		e.noteCounts()
+		e.snapshotCounts()
 	}
 	e.series.timeline.Close(e.now)
 	e.recordLedger()
@@ -158,8 +151,8 @@ func (e *Engine) closeTimeline() {
 	}
 }
 
-// Account returns the milli-GPU x ns of an account within a bucket of Result.Timeline.
-// Useful, lost and stalls stand when the time passed, not when it was known what it was.
+// Account returns the milli-GPU x ns of an account in a bucket of Result.Timeline. Running time is
+// in the bucket in which it passed, not in which it was settled.
 func (r *Result) Account(bucket, model int, a ledger.Account) ledger.Uint128 {
 	return r.Timeline.Amount(bucket, accountLane(int32(model))+int(a))
 }

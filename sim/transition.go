@@ -1,9 +1,9 @@
 package sim
 
-// TransitionKind numbers what the digest is made of.
+// TransitionKind identifies a state change.
 type TransitionKind uint8
 
-// The kinds and numbers of the contract.
+// The kinds. Their numbers are part of the digest.
 const (
 	Submit     TransitionKind = 1
 	Admit      TransitionKind = 2
@@ -48,17 +48,16 @@ func (t Transition) Same(o Transition) bool {
 	return t == o
 }
 
-// Why says why a transition came, where that is known: of Evict, Fail and Deactivate the
-// cause, of Admit and Bind the reason for which the job, or its pods, waited when it last
-// claimed free GPUs. 0 is that it did not wait, or that nothing was free that it could claim.
+// Why is the Cause of an Evict, Fail or Deactivate, or the Reason of the last claim before an Admit
+// or Bind. It is 0 if the job claimed no free GPUs.
 type Why uint8
 
-// firstCause is where the causes begin; the reasons stand below.
+// firstCause separates reasons, which are lower, from causes.
 const firstCause Why = 32
 
 func (c Cause) why() Why { return firstCause + Why(c) }
 
-// WhyNamed is the inverse of String; 0 for a name that there is not.
+// WhyNamed is the inverse of String; it returns 0 for an unknown name.
 func WhyNamed(name string) Why {
 	for w := range firstCause + Why(NumCauses) {
 		if w.String() == name {
@@ -123,7 +122,7 @@ func (d Digest) Add(t Transition) Digest {
 // VerdictKind says how a run, or a job in it, went wrong.
 type VerdictKind uint8
 
-// The verdicts, with the numbers that stand in the digest.
+// The verdicts. Their numbers are part of the digest.
 const (
 	Deadlock   VerdictKind = 1
 	Livelock   VerdictKind = 2
@@ -147,7 +146,7 @@ type Finding struct {
 // Cause says why a job was evicted.
 type Cause uint8
 
-// The causes of the contract, in the order of the metrics evictions.<cause>.
+// The causes, in the order of the metrics evictions.<cause>.
 const (
 	CausePodsReady Cause = iota
 	CausePreempted

@@ -7,14 +7,14 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Tx is how a policy changes the world. Its verbs take effect in the view at once and
-// can be undone down to a savepoint; Commit makes them real. A cycle ends with all its
-// verbs committed or rolled back.
+// Tx is the transaction through which a policy changes the cluster. Operations show in the View at
+// once and take effect on Commit. A cycle must commit or roll back all of them. Misuse panics with
+// an *InvariantError.
 type Tx struct {
 	View
 	ops               []op
-	simulatedRemovals int64              // jobs that are imagined gone
-	simulatedUsage    topology.Resources // by View.Pretend, and not given back
+	simulatedRemovals int64              // open SimulateRemoval calls
+	simulatedUsage    topology.Resources // sum of open SimulateUsage calls
 }
 
 // Mark is a savepoint.
@@ -42,7 +42,7 @@ const (
 // Savepoint marks the present state of the transaction.
 func (tx *Tx) Savepoint() Mark { return Mark(len(tx.ops)) }
 
-// Rollback undoes every verb since the mark, newest first.
+// Rollback undoes every operation since the mark, newest first.
 func (tx *Tx) Rollback(m Mark) {
 	for i := len(tx.ops) - 1; i >= int(m); i-- {
 		tx.e.undo(tx.ops[i])
@@ -50,15 +50,14 @@ func (tx *Tx) Rollback(m Mark) {
 	tx.ops = tx.ops[:m]
 }
 
-// Admit charges a queued job's whole request to its queue's quota, of the first flavors.
+// Admit reserves quota for a queued job's whole request, in each group's first flavor.
 func (tx *Tx) Admit(j int32) {
 	jb := &tx.e.jobs[j]
 	jb.holds = tx.e.quota.AppendFirst(jb.holds[:0], jb.queue, tx.e.total(j))
 	tx.AdmitUsing(j, jb.holds)
 }
 
-// AdmitUsing charges a queued job what it is given: of which flavors how much. The list
-// must not change while the job holds quota.
+// AdmitUsing reserves the given quota. usage must not change while the job holds it.
 func (tx *Tx) AdmitUsing(j int32, usage []quota.Item) {
 	tx.e.must(tx.e.jobs[j].state == Queued, "admit a job that is not queued")
 	tx.e.jobs[j].holds = usage
@@ -66,8 +65,7 @@ func (tx *Tx) AdmitUsing(j int32, usage []quota.Item) {
 	tx.do(op{kind: opAdmit, a: j})
 }
 
-// Reduce admits, with the Admit that follows, only the first n pods of a PodSet of a queued
-// job: partial admission. Its barrier then wants just these.
+// Reduce limits the next Admit and the barrier to n pods of a PodSet: partial admission.
 func (tx *Tx) Reduce(set, n int32) {
 	st := &tx.e.sets[set]
 	tx.e.must(tx.e.jobs[st.job].state == Queued && n > 0 && n <= st.full, "reduce a PodSet that cannot be")
@@ -75,8 +73,7 @@ func (tx *Tx) Reduce(set, n int32) {
 	tx.e.grant(set, n, n)
 }
 
-// AssignFlavors admits, with the Admit that follows, a PodSet of a queued job with flavors, as a bit
-// set: its pods then go to nodes of these only.
+// AssignFlavors restricts a PodSet, in the next Admit, to the nodes of a bit set of flavors.
 func (tx *Tx) AssignFlavors(set int32, flavors uint64) {
 	st := &tx.e.sets[set]
 	tx.e.must(tx.e.jobs[st.job].state == Queued, "give flavors to a PodSet that is not queued")
@@ -101,9 +98,7 @@ func (tx *Tx) Assign(pod, node int32) {
 	tx.do(op{kind: opAssign, a: pod, b: node})
 }
 
-// AssignWithin gives a pod of a queued job a domain above the host: it may go to any node
-// of it. What it asks for is held of the domain, of no node in particular, as long as the
-// job has quota.
+// AssignWithin is Assign to a domain above the host. The pod may bind to any node in it.
 func (tx *Tx) AssignWithin(pod, domain int32) {
 	e := tx.e
 	pd := &e.pods[pod]
@@ -128,8 +123,7 @@ func (tx *Tx) HoldUntil(pod int32, t int64) {
 	tx.do(op{kind: opHold, a: pod, at: t})
 }
 
-// Evict takes an admitted job away. Until Commit it only frees, in the view, what the
-// eviction will free: nodes, assignment and quota.
+// Evict evicts an admitted job on Commit. Its nodes and quota show as free until then.
 func (tx *Tx) Evict(j int32, c Cause) {
 	tx.e.must(tx.e.jobs[j].state == Admitted, "evict a job that is not admitted")
 	tx.e.simulateEviction(j, -1)
@@ -138,12 +132,10 @@ func (tx *Tx) Evict(j int32, c Cause) {
 
 func (tx *Tx) do(o op) { tx.ops = append(tx.ops, o) }
 
-// mustBeClean catches a cycle that left verbs neither committed nor rolled back.
 func (tx *Tx) mustBeClean() {
 	tx.e.must(len(tx.ops) == 0 && tx.simulatedRemovals == 0 && tx.simulatedUsage == topology.Resources{}, "a cycle ended with an open transaction")
 }
 
-// undo takes one tentative change back.
 func (e *Engine) undo(o op) {
 	switch o.kind {
 	case opAdmit:
@@ -164,7 +156,7 @@ func (e *Engine) undo(o op) {
 	}
 }
 
-// Commit makes every verb of the transaction real, in order.
+// Commit applies the operations in order.
 func (tx *Tx) Commit() {
 	e := tx.e
 	for _, o := range tx.ops {
@@ -223,14 +215,13 @@ func (jb *job) charge() (sum int64) {
 	return sum
 }
 
-// assume takes a node for a pod without binding it; the GPUs are reserved, not
-// allocated.
+// assume reserves a node's resources for a pod without binding it.
 func (e *Engine) assume(p, node int32) { e.assumeGPUs(p, node, 0) }
 
 func (e *Engine) assumeGPUs(p, node int32, gpus devices.Mask) {
 	pd := &e.pods[p]
 	pd.state, pd.node = PodAssumed, node
-	e.giveGPUs(p, node, gpus)
+	e.allocateGPUs(p, node, gpus)
 	r := e.sets[pd.set].request
 	e.take(Physical, node, r)
 	e.must(!e.oversubscribed(node), "a node was given more than it has")
@@ -243,12 +234,11 @@ func (e *Engine) unassume(p int32) {
 	r := e.sets[pd.set].request
 	e.reserve(pd.node, -r[topology.GPU])
 	e.take(Physical, pd.node, topology.Resources{}.Minus(r))
-	e.returnGPUs(pd.node, pd.gpus, e.sets[pd.set].ask.Milli)
+	e.releaseGPUs(pd.node, pd.gpus, e.sets[pd.set].ask.Milli)
 	pd.node = -1
 	e.clearHold(pd)
 }
 
-// clearHold ends a hold, if the pod is held.
 func (e *Engine) clearHold(pd *pod) {
 	if pd.held {
 		pd.held = false
@@ -298,7 +288,7 @@ func (e *Engine) unassignPod(p int32) {
 	pd.assigned, pd.pin, pd.within = false, st.pinned, -1
 }
 
-// takeAssigned changes what a pod's topology assignment holds, of a node or of a domain.
+// takeAssigned adds r to the node or domain of a pod's topology assignment.
 func (e *Engine) takeAssigned(pd *pod, r topology.Resources) {
 	if pd.within >= 0 {
 		e.takeWithin(Assigned, pd.within, r)
@@ -323,7 +313,7 @@ func (e *Engine) must(ok bool, what string) {
 	}
 }
 
-// InvariantError is the panic of a broken invariant.
+// InvariantError is the value with which the engine panics when an invariant breaks.
 type InvariantError struct {
 	What   string
 	Seed   uint64
@@ -332,5 +322,5 @@ type InvariantError struct {
 	Policy string
 }
 
-// Error returns what was broken.
+// Error names the invariant.
 func (b *InvariantError) Error() string { return "invariant broken: " + b.What }

@@ -5,9 +5,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file holds the verbs beside admitting, binding and evicting: what policies other
-// than a plain binder use to wait with resources in hand, to plan ahead and to rearrange.
-// They act at once and are not undone by Rollback.
+// The operations in this file take effect at once. Rollback does not undo them.
 
 // Bind binds a pod that was held.
 func (tx *Tx) Bind(pod int32) {
@@ -24,7 +22,7 @@ func (tx *Tx) Release(pod int32) {
 
 func (e *Engine) hold(p int32, until int64) {
 	pd := &e.pods[p]
-	e.getPods(pd.job)
+	e.leavePodless(pd.job)
 	pd.held = true
 	e.sets[pd.set].held++
 	pd.gen++
@@ -43,8 +41,7 @@ func (e *Engine) endHold(p int32) {
 	e.signalFreed(-1, -1, node)
 }
 
-// Nominate promises a node to a pending pod whose victims are leaving; node -1 withdraws
-// the promise. It takes nothing: View.Nominated shows it.
+// Nominate sets a pending pod's nominated node, or clears it if node is -1. It reserves nothing.
 func (tx *Tx) Nominate(pod, node int32) { tx.e.nominate(pod, node) }
 
 func (e *Engine) nominate(p, node int32) {
@@ -62,14 +59,13 @@ func (e *Engine) nominate(p, node int32) {
 	}
 }
 
-// addNominated changes what is promised of a node, and lets View.Changes know.
+// addNominated changes a node's nominated requests and reports the node to View.Changes.
 func (e *Engine) addNominated(node int32, r topology.Resources) {
 	e.nodes.nominated[node] = e.nodes.nominated[node].Plus(r)
 	e.nodes.planes[Physical].index.Touch(node)
 }
 
-// Placeholder makes a pending pod's placeholder take a node: it holds the resources but
-// does no work, until Swap.
+// Placeholder reserves a node's resources for a pending pod until Swap.
 func (tx *Tx) Placeholder(pod, node int32) {
 	tx.e.must(tx.e.pods[pod].state == PodPending, "a placeholder for a pod that is not pending")
 	tx.e.assume(pod, node)
@@ -90,8 +86,7 @@ func (tx *Tx) Swap(placeholder, pod int32) {
 	e.bindAssumed(pod)
 }
 
-// PlaceOnReleasing lets a pending pod wait for what terminating pods hold of a node; the
-// engine binds it as soon as it fits there.
+// PlaceOnReleasing pipelines a pending pod: the engine binds it once terminating pods make room.
 func (tx *Tx) PlaceOnReleasing(pod, node int32) {
 	e := tx.e
 	e.must(e.pods[pod].state == PodPending, "place a pod that is not pending")
@@ -99,8 +94,7 @@ func (tx *Tx) PlaceOnReleasing(pod, node int32) {
 	e.bindPipelined(node)
 }
 
-// bindPipelined binds the pods that wait for a node, in order, while they fit. Pods that
-// found another way are forgotten.
+// bindPipelined binds a node's pipelined pods in order while they fit, and drops stale ones.
 func (e *Engine) bindPipelined(node int32) {
 	queue := e.nodes.pipelined[node]
 	for len(queue) > 0 {
@@ -134,8 +128,7 @@ func (tx *Tx) Move(pod, node int32) {
 	e.noteHolding(j)
 }
 
-// Preempt deletes a bound pod to make room for a more important one, as kube-scheduler
-// does: it terminates for its grace, and the controller of its job creates it again.
+// Preempt deletes a bound pod gracefully, as kube-scheduler does. Its Job controller replaces it.
 func (tx *Tx) Preempt(pod int32) {
 	e := tx.e
 	pd := &e.pods[pod]
@@ -152,17 +145,17 @@ func (tx *Tx) Preempt(pod int32) {
 	e.recoverGang(j, e.buf.lost, loss{shown: e.now, known: e.endOf(grace)})
 }
 
-// TerminatingPod is a pod that was told to end and still holds its node.
+// TerminatingPod is a deleted pod that still uses its node.
 type TerminatingPod struct {
-	Job, Pod  int32 // as which it ran; Pod may be bound again elsewhere
+	Job, Pod  int32 // Pod may already be recreated elsewhere
 	Node      int32
-	Preempted bool // to make room for a more important one
+	Preempted bool
 	Request   topology.Resources
 	GPUs      devices.Mask
-	Milli     int32 // of each of GPUs
+	Milli     int32 // per device in GPUs
 }
 
-// EachTerminating calls f with every pod that is on its way out.
+// EachTerminating calls f with every terminating pod.
 func (v View) EachTerminating(f func(l *TerminatingPod)) {
 	for i := range v.e.terminating.all {
 		if s := &v.e.terminating.all[i]; s.node >= 0 {
@@ -171,9 +164,8 @@ func (v View) EachTerminating(f func(l *TerminatingPod)) {
 	}
 }
 
-// Reassign gives a pod of an admitted job another node in its topology assignment, where
-// the one it had is lost. The pod must not be bound: it is absent, or pending and learnt
-// of anew by the Binder.
+// Reassign replaces the lost node in a pod's topology assignment. The pod must not be bound; a
+// pending one is signalled to the Binder again.
 func (tx *Tx) Reassign(pod, node int32) {
 	e := tx.e
 	pd := &e.pods[pod]
@@ -197,9 +189,8 @@ type Interval struct {
 	From, To  int64
 }
 
-// Reserve plans pods of a PodSet onto a node for an interval. While it is current, free
-// GPUs it covers are held: nobody else is given them by a policy that respects
-// View.Reservations, and the ledger calls them reserved.
+// Reserve reserves room for pods on a node. During the interval the ledger counts its free GPUs as
+// blocked_reserved. The engine does not enforce it: policies read View.Reservations.
 func (tx *Tx) Reserve(iv Interval) { tx.e.reservations = append(tx.e.reservations, iv) }
 
 // Unreserve drops every reservation of a job.
@@ -216,8 +207,7 @@ func (tx *Tx) Unreserve(j int32) {
 // Reservations returns every interval reserved, in the order of reserving.
 func (v View) Reservations() []Interval { return v.e.reservations }
 
-// currentReservations adds, per model, the milli-GPU that current intervals hold of what
-// is free: on each node no more than is free there.
+// currentReservations adds the reserved milli-GPU per model, capped at what each node has free.
 func (e *Engine) currentReservations(reserved []int64) {
 	for i, iv := range e.reservations {
 		if m := e.cfg.Cluster.Nodes[iv.Node].Model; m >= 0 && e.current(iv) {

@@ -5,12 +5,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A job with completions is a batch Job of Kubernetes: so many pods have to run to their
-// end, as many at a time as it has, one wave after the other. When fewer are left than it
-// was admitted with, the rest is reclaimed: their quota comes back while the job runs.
+// A job with completions runs its pods in waves, as a batch Job does. If the last wave is smaller,
+// the spare pods are reclaimable and release their quota.
 
-// nextWave begins the next wave of a job whose pods have all done their work, and reports
-// whether there is one. What a wave did is done.
+// nextWave saves the progress of a finished wave and starts the next, if there is one.
 func (e *Engine) nextWave(j int32) bool {
 	jb, spec := &e.jobs[j], &e.cfg.Jobs[j]
 	if jb.completed += jb.ready; jb.completed >= spec.Completions {
@@ -47,7 +45,7 @@ func (e *Engine) unassignFrom(j, n int32) {
 	}
 }
 
-// reclaim gives back the quota of the pods that an admitted job needs no more.
+// reclaim releases the quota of reclaimable pods.
 func (e *Engine) reclaim(j int32) {
 	jb := &e.jobs[j]
 	if !jb.charged || jb.chargedPods <= jb.pods {
@@ -65,7 +63,7 @@ func (e *Engine) reclaim(j int32) {
 	e.signal(Signal{Kind: QuotaReclaimed, Job: j, Pod: -1, Place: jb.queue})
 }
 
-// pending returns how many pods of a PodSet are still to run to their end at once.
+// pending returns the size of the next wave.
 func (e *Engine) pending(j, full int32) int32 {
 	if n := e.cfg.Jobs[j].Completions; n > 0 {
 		return min(full, n-e.jobs[j].completed)

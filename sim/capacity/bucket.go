@@ -2,9 +2,8 @@ package capacity
 
 import "math/bits"
 
-// Levels with few domains are scanned: a scan of 64 counts costs no more than a look-up.
-// Counts beyond mostBuckets are of pods so small that nobody packs them by topology; a
-// level where one occurs is scanned too, from then on.
+// Levels with few domains are scanned, which costs no more than a look-up. So is a level with a
+// count above mostBuckets, because pods that small are rarely placed by topology.
 const (
 	fewDomains  = 64
 	mostBuckets = 1 << 13

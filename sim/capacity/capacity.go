@@ -1,17 +1,3 @@
-// Package capacity answers "how many pods of this shape fit here" for every domain of
-// the topology, and "which is the smallest domain that still fits", without looking at
-// every node: the counts of a shape are kept per domain, the domains of a level are
-// bucketed by count, and a shape that is asked for catches up with the nodes that
-// changed since it was asked last.
-//
-// Cost. A change of a node is one append, whatever the number of shapes. A question costs
-// first the catching up: per changed node three divisions and, if its count changed, one
-// move between buckets per level. Then it is a look-up. Undoing a change is changing
-// again; it costs the same.
-//
-// Memory, per active shape: four bytes a domain, and one bit a domain for every distinct
-// count that occurs at its level. A shape that nobody asks about while as many nodes
-// change as the cluster has gives its memory back; asked again, it is counted anew.
 package capacity
 
 import (
@@ -32,7 +18,7 @@ type Index struct {
 	parent  []int32 // by domain
 	rank    []int32 // by domain: its place among its level's names
 	byRank  []int32 // by start of the level + rank: the domain
-	most    int64   // pods of a host beyond this do not count, so that sums fit
+	most    int64   // cap on a host's count, so that sums do not overflow
 	shapes  []shape
 	log     []int32       // nodes changed, oldest first
 	gpus    []devices.Set // free of each GPU, per node, where pods share GPUs; else nil
@@ -47,10 +33,10 @@ type shape struct {
 	barred  []bool // nodes that pods of the shape may not go to; nil: none
 	counts
 	total int64
-	seen  int // position in the history up to which counts are right; -1: never
+	seen  int // log position up to which counts are valid; -1: none
 }
 
-// counts is what is kept per domain. A shape that was aged out has none.
+// counts is empty for a shape that was dropped.
 type counts struct {
 	of     []int32  // by domain
 	levels []bucket // by level
@@ -75,7 +61,7 @@ func (x *Index) Register(request topology.Resources, models uint64) Shape {
 	return x.RegisterBarred(request, models, nil)
 }
 
-// RegisterBarred adds a shape that fits on no node of those that are barred.
+// RegisterBarred adds a shape that does not fit on the nodes marked in barred.
 func (x *Index) RegisterBarred(request topology.Resources, models uint64, barred []bool) Shape {
 	ask, _ := devices.NewAsk(request[topology.GPU])
 	x.shapes = append(x.shapes, shape{request: request, ask: ask, models: models, barred: barred, seen: -1})
@@ -94,8 +80,8 @@ func (x *Index) Touch(node int32) {
 	x.log = append(x.log, node)
 }
 
-// Since returns the nodes touched since a moment of the history, with repeats, and the
-// present moment; ok is false where the history does not reach back.
+// Since returns the nodes touched since a log position, with repeats, and the current position. ok
+// is false if the log no longer reaches back.
 func (x *Index) Since(moment int) (nodes []int32, now int, ok bool) {
 	now = x.base + len(x.log)
 	if moment < x.base {
@@ -104,8 +90,7 @@ func (x *Index) Since(moment int) (nodes []int32, now int, ok bool) {
 	return x.log[moment-x.base:], now, true
 }
 
-// forget drops the older half of the log. A shape that has not seen it must be counted
-// anew if it is ever asked for, so it needs no memory until then.
+// forget drops the older half of the log, and the counts of shapes that have not replayed it.
 func (x *Index) forget() {
 	half := len(x.log) / 2
 	x.base += half
@@ -123,8 +108,7 @@ func (x *Index) Total(s Shape) int64 {
 	return x.sync(s).total
 }
 
-// Counts returns the number of pods of the shape that fit into each domain, by domain
-// id. The slice is the index's own and is right until the next change.
+// Counts returns the pods that fit, by domain id. The slice is valid until the next change.
 func (x *Index) Counts(s Shape) []int32 {
 	return x.sync(s).of
 }
@@ -146,7 +130,7 @@ func (x *Index) sync(s Shape) *shape {
 	return sh
 }
 
-// rebuild counts a shape anew: hosts first, then level by level up.
+// rebuild recounts a shape from the hosts up.
 func (x *Index) rebuild(sh *shape) {
 	x.provide(sh)
 	clear(sh.of)
@@ -186,7 +170,7 @@ func (x *Index) provide(sh *shape) {
 	}
 }
 
-// update counts one node anew and carries the difference up the tree.
+// update recounts one node and propagates the difference.
 func (x *Index) update(sh *shape, node int32) {
 	d := x.cluster.HostDomain(node)
 	delta := x.fit(sh, node) - sh.of[d]

@@ -26,8 +26,8 @@ func (x *Index) Largest(s Shape, level int32) int32 {
 	return d
 }
 
-// Cursor walks the domains of a level that have room for a shape in the order of their
-// counts; of equal ones the first by name comes first. It is right until the next change.
+// Cursor walks the domains of a level that have room, by count and then by name. It is valid until
+// the next change.
 type Cursor struct {
 	x     *Index
 	sh    *shape

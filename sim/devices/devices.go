@@ -1,6 +1,3 @@
-// Package devices keeps what is free of every GPU of a node. A pod asks for whole GPUs or
-// for a part of one; parts are not put together from several GPUs, so that a node may have
-// free what no pod can use.
 package devices
 
 import "math/bits"
@@ -11,14 +8,12 @@ const (
 	Whole = 1000
 )
 
-// Ask is so many GPUs, each to so many milli. Count is 1 unless Milli is Whole; the zero
-// Ask is that of a pod without GPUs.
+// Ask requests Milli of each of Count GPUs. Count is at most 1 unless Milli is Whole.
 type Ask struct {
 	Count, Milli int32
 }
 
-// NewAsk returns the ask of a total in milli: a part of one GPU below Whole, else whole
-// GPUs. ok is false for whole GPUs and a part, which no pod can ask for.
+// NewAsk converts milli-GPU to a request. ok is false for a fraction above one GPU.
 func NewAsk(total int64) (a Ask, ok bool) {
 	if total < Whole {
 		return Ask{min(1, int32(total)), int32(total)}, total >= 0
@@ -32,7 +27,7 @@ func (a Ask) Total() int64 { return int64(a.Count) * int64(a.Milli) }
 // Mask is a set of GPUs of a node, a bit each.
 type Mask uint16
 
-// Set is the free milli of each GPU of a node. The zero Set has no GPU. Sets compare with ==.
+// Set is the free milli of each GPU of a node. The zero Set has no GPU. Sets are comparable.
 type Set struct {
 	free [Max]int16
 	n    int16
@@ -71,7 +66,7 @@ func (s *Set) TotalOf(m Mask) int64 {
 	return total
 }
 
-// FullyFree returns the number of GPUs of which everything is free.
+// FullyFree returns the number of unused GPUs.
 func (s *Set) FullyFree() int {
 	n := 0
 	for _, f := range s.free[:s.n] {
@@ -82,7 +77,7 @@ func (s *Set) FullyFree() int {
 	return n
 }
 
-// With returns the GPUs that have at least so many milli free.
+// With returns the GPUs that have at least milli free.
 func (s *Set) With(milli int32) Mask {
 	var m Mask
 	for i, f := range s.free[:s.n] {
@@ -105,8 +100,7 @@ func (s *Set) CountOf(a Ask) int64 {
 	return n / int64(a.Count)
 }
 
-// Best returns the GPUs an ask that fits is given: for a part the one with the least free
-// that suffices, for whole GPUs those that are free; the first of equals.
+// Best returns the first best-fitting GPUs for a request that fits.
 func (s *Set) Best(a Ask) Mask {
 	if a.Count == 0 {
 		return 0

@@ -1,11 +1,3 @@
-// Package ledger keeps the books: every GPU-nanosecond of capacity is in exactly one
-// account, in milli-GPU x ns and 128-bit integers, so that the accounts sum to
-// capacity x time to the unit.
-//
-// GPUs are held in an account at a rate (milli-GPU) and the rate is integrated over
-// time. Running GPUs are the exception: what they did is known only when their job
-// reaches a safe point or loses its progress, so their time is settled by Settle and
-// Lose instead.
 package ledger
 
 import "github.com/gangplan/gangplan/internal/uint128"
@@ -19,8 +11,7 @@ func Shl32(n int64) Uint128 { return Uint128{Hi: uint64(n) >> 32, Lo: uint64(n) 
 // Account says what a GPU was doing.
 type Account uint8
 
-// The accounts, in the order of the contract: allocated, down, unallocated. Running is
-// no account of its own: it is where GPUs stand whose time is still at risk.
+// The accounts: allocated, down, unallocated. Running only holds GPUs whose time is at risk.
 const (
 	Useful Account = iota
 	StallLocality
@@ -60,19 +51,17 @@ func (a Account) String() string { return names[a] }
 // Unallocated reports whether the account is one of free GPUs.
 func (a Account) Unallocated() bool { return a > Down && a < NumAccounts }
 
-// Settled reports whether the account takes running time, whose use is known only later; all
-// others are what GPUs stand in.
+// Settled reports whether the account is filled by Settle or Lose instead of by a rate.
 func (a Account) Settled() bool {
 	return a == Useful || a == StallLocality || a == StallContention || a == Lost
 }
 
-// Idle reports whether the account is part of gpu_hours.idle, the headline: held,
-// starting, terminating, everything blocked, and no demand.
+// Idle reports whether the account is held, starting, terminating, blocked or no_demand.
 func (a Account) Idle() bool {
 	return a == Held || a == Starting || a == Terminating || a.Unallocated()
 }
 
-// Rates are the milli-GPU standing in each account, and in Running.
+// Rates are the current milli-GPU in each account, and in Running.
 type Rates [NumAccounts + 1]int64
 
 // AfterEnd returns the rates with which a run is extended past its own end. Terminating pods are
@@ -92,8 +81,7 @@ type Ledger struct {
 	opened []int64 // capacity of each model when the ledger was opened
 }
 
-// New opens a ledger at time zero in which every milli-GPU of every model stands in
-// NoDemand.
+// New returns a ledger at time zero with each model's capacity, in milli-GPU, in NoDemand.
 func New(capacity []int64) *Ledger {
 	l := &Ledger{
 		rates:  make([]Rates, len(capacity)),
@@ -139,18 +127,16 @@ func (l *Ledger) Clear(model int32) int64 {
 	return r[NoDemand]
 }
 
-// Stretch is running time that is settled: a number of GPUs that ran from a time on, without
-// a break. On their own the job would have made Unshared ns of progress in it, so the rest of
-// the wall time is the placement's fault; it made Useful ns, so the rest of Unshared is the
-// neighbours'. That rest may be -1: fractions of both carry over from one stretch of the job
-// to the next, and those of Useful may be the first to make a whole.
+// Stretch is uninterrupted running time on Milli milli-GPU, in ns. Wall - Unshared is the locality
+// stall and Unshared - Useful the contention stall. The latter may be -1, because fractions of a
+// nanosecond carry over between stretches.
 type Stretch struct {
 	From, Wall       int64
 	Milli            int64
 	Useful, Unshared int64
 }
 
-// Spent is running time by what it turned out to be, in milli-GPU x ns.
+// Spent is settled running time by account, in milli-GPU x ns.
 type Spent struct{ Useful, StallLocality, StallContention, Lost Uint128 }
 
 // Settle adds a stretch that was kept.
@@ -167,7 +153,7 @@ func (t *Spent) Kept() Uint128 {
 // Lose adds a stretch whose progress was thrown away.
 func (t *Spent) Lose(s *Stretch) { t.Lost.AddProduct(uint64(s.Milli), uint64(s.Wall)) }
 
-// Settle books running time that was kept.
+// Settle records running time whose progress was kept.
 func (l *Ledger) Settle(model int32, s *Stretch) {
 	sums := &l.sums[model]
 	s.settle(&sums[Useful], &sums[StallLocality], &sums[StallContention])
@@ -179,7 +165,7 @@ func (s *Stretch) settle(useful, locality, contention *Uint128) {
 	locality.AddProduct(uint64(s.Milli), uint64(s.Wall-s.Unshared))
 }
 
-// Lose books running time whose progress was thrown away.
+// Lose records running time whose progress was discarded.
 func (l *Ledger) Lose(model int32, s *Stretch) {
 	l.sums[model][Lost].AddProduct(uint64(s.Milli), uint64(s.Wall))
 }
@@ -187,7 +173,7 @@ func (l *Ledger) Lose(model int32, s *Stretch) {
 // Models returns the number of GPU models.
 func (l *Ledger) Models() int { return len(l.rates) }
 
-// Rates returns what stands where now.
+// Rates returns the current rates of a model.
 func (l *Ledger) Rates(model int) Rates { return l.rates[model] }
 
 // Sum returns an account of one model in milli-GPU x ns.
@@ -217,5 +203,5 @@ func (l *Ledger) CopyFrom(o *Ledger) {
 	l.opened = append(l.opened[:0], o.opened...)
 }
 
-// Now returns the time up to which the books are kept.
+// Now returns the time, in ns, up to which the rates are integrated.
 func (l *Ledger) Now() int64 { return l.now }

@@ -5,21 +5,19 @@ import (
 	"math/bits"
 )
 
-// Timeline cuts what is summed over a run into equal buckets of time, lane by lane, so that
-// the buckets of a lane add up to its sum to the unit. Nobody knows beforehand how long a run
-// will be: buckets begin at a second, and when there would be more than the limit, some
-// neighbours become one, so that their width is always the next that people think in.
+// Timeline splits sums into equal time buckets, so that the buckets of each lane add up exactly.
+// The length of a run is unknown, so buckets start at one second and merge to the next round width
+// when there would be too many. Merging gives what wider buckets would have held.
 //
-// A lane is either recorded, from a sum that the caller keeps, at the end of every bucket;
-// or spread, when it becomes known later what was done in a stretch of time. What a bucket
-// holds depends only on its width: merging gives what wider buckets would have held.
+// A lane is either recorded from a running sum at the end of each bucket, or filled afterwards by
+// Settle and Lose.
 type Timeline struct {
 	lanes, limit int
 	width        int64     // of a bucket, ns
-	open         int       // the bucket that time is in
-	end          int64     // of that bucket, math.MaxInt64 if that is beyond time
+	open         int       // the current bucket
+	end          int64     // its end, or math.MaxInt64 on overflow
 	amounts      []Uint128 // bucket x lane
-	recorded     []Uint128 // by lane: what all its buckets hold
+	recorded     []Uint128 // by lane: the sum of its buckets
 }
 
 // MaxBuckets is how many buckets a timeline has at most; one of many lanes has fewer, down to
@@ -55,7 +53,7 @@ func (l *Timeline) Turns(t int64) bool {
 	return t > l.end
 }
 
-// index is the bucket that ends at t or goes on then.
+// index returns the bucket (from, to] that contains t.
 func (l *Timeline) index(t int64) int64 { return max(0, t-1) / l.width }
 
 // End returns the end of the open bucket.
@@ -104,7 +102,7 @@ func (l *Timeline) row(bucket int) []Uint128 {
 	return l.amounts[bucket*l.lanes : (bucket+1)*l.lanes]
 }
 
-// Record puts into the open bucket what a lane's sum has grown by since it was last recorded.
+// Record adds the growth of a lane's sum since the last call to the open bucket.
 func (l *Timeline) Record(lane int, sum Uint128) {
 	by := sum
 	by.Sub(l.recorded[lane])
@@ -112,9 +110,8 @@ func (l *Timeline) Record(lane int, sum Uint128) {
 	l.amounts[l.open*l.lanes+lane].Add(by)
 }
 
-// Close ends the timeline at a time that may lie before what was recorded: buckets behind
-// it are dropped, and what the open one holds too much is taken back when each recorded
-// lane is recorded once more, at its sum at that time.
+// Close ends the timeline and drops later buckets. The caller then records each lane once more with
+// its sum at that time, which corrects the last bucket.
 func (l *Timeline) Close(end int64) {
 	l.open = int(min(int64(l.open), l.index(end)))
 	l.end = end
@@ -126,8 +123,7 @@ func (l *Timeline) Close(end int64) {
 	}
 }
 
-// Buckets returns how many buckets there are: at least one, unless the timeline is the zero
-// value.
+// Buckets returns the number of buckets: at least one, except in the zero Timeline.
 func (l *Timeline) Buckets() int {
 	if l.lanes == 0 {
 		return 0
@@ -135,8 +131,7 @@ func (l *Timeline) Buckets() int {
 	return l.open + 1
 }
 
-// Span returns the times, in ns, between which a bucket lies. The last ends where the
-// timeline was closed.
+// Span returns the start and end of a bucket in ns. The last ends at the time of Close.
 func (l *Timeline) Span(bucket int) (from, to int64) {
 	from = int64(bucket) * l.width
 	if bucket == l.open {
@@ -148,9 +143,8 @@ func (l *Timeline) Span(bucket int) (from, to int64) {
 // Amount returns what a bucket of a lane holds.
 func (l *Timeline) Amount(bucket, lane int) Uint128 { return l.amounts[bucket*l.lanes+lane] }
 
-// Settle books a stretch that was kept, as Ledger.Settle does, into the lanes of a model's
-// accounts, the first of which is given. Useful time and both stalls are spread evenly over
-// the stretch, which is as they were unless the job's speed changed within it.
+// Settle is Ledger.Settle for the accounts that begin at lane. It spreads useful time and stalls
+// evenly, which is exact unless the job's speed changed within the stretch.
 func (l *Timeline) Settle(lane int, s *Stretch) {
 	stalled, local := s.Wall-s.Useful, s.Wall-s.Unshared
 	rest := max(0, local-stalled) // see Stretch
@@ -170,8 +164,8 @@ func (l *Timeline) Settle(lane int, s *Stretch) {
 	}
 }
 
-// moveBack moves milli x ns from a lane to another in the latest bucket, up to the given one,
-// that has it: the neighbours of a stretch that owes them a nanosecond may have been earlier.
+// moveBack moves milli x ns between lanes in the latest bucket that has it, because the contention
+// that a carried nanosecond corrects may be in an earlier bucket.
 func (l *Timeline) moveBack(bucket, from, to int, milli, ns int64) {
 	var owed Uint128
 	owed.AddProduct(uint64(milli), uint64(ns))
@@ -185,11 +179,11 @@ func (l *Timeline) moveBack(bucket, from, to int, milli, ns int64) {
 		row[to].Add(part)
 		owed.Sub(part)
 	}
-	l.row(bucket)[from].Sub(owed) // nothing, if what is owed was ever there
+	l.row(bucket)[from].Sub(owed) // zero unless the amount was never recorded
 	l.row(bucket)[to].Add(owed)
 }
 
-// Lose books a stretch whose progress was thrown away, when it was made.
+// Lose records a stretch as lost, in the buckets in which it ran.
 func (l *Timeline) Lose(lane int, s *Stretch) {
 	for done := int64(0); done < s.Wall; {
 		b, next := l.cut(s, done)
@@ -198,8 +192,7 @@ func (l *Timeline) Lose(lane int, s *Stretch) {
 	}
 }
 
-// cut returns the bucket in which a stretch goes on after some ns, and after how many it
-// leaves it.
+// cut returns the bucket at an offset into a stretch, and the offset at which that bucket ends.
 func (l *Timeline) cut(s *Stretch, done int64) (bucket int, next int64) {
 	bucket = int((s.From + done) / l.width)
 	if bucket >= l.open {
@@ -208,7 +201,7 @@ func (l *Timeline) cut(s *Stretch, done int64) (bucket int, next int64) {
 	return bucket, min(s.Wall, int64(bucket+1)*l.width-s.From)
 }
 
-// share is floor(n x part / whole) for 0 <= part <= whole, and 0 of nothing.
+// share is floor(n x part / whole) for 0 <= part <= whole, and 0 if whole is 0.
 func share(n, part, whole int64) int64 {
 	if whole == 0 {
 		return 0

@@ -1,8 +1,3 @@
-// Package quota keeps what ClusterQueues and cohorts may use and use: the quota tree. It
-// is a pure leaf: integers in, integers out. Names and arithmetic are Kueue's
-// (docs/admission.md).
-//
-// This file is the short way in, for callers that know one flavor and no cohorts.
 package quota
 
 // Used returns what a queue's admitted jobs are charged, over all flavors.
@@ -13,11 +8,10 @@ func (t *Tree) Used(q int32) (sum Amounts) {
 	return sum
 }
 
-// Fits reports whether a request is within what a queue can take, of each group's first
-// flavor.
+// Fits reports whether a queue has quota available for a request in each group's first flavor.
 func (t *Tree) Fits(q int32, req Amounts) bool { return t.within(q, req, t.Available) }
 
-// Lists reports whether a queue has quota of a resource, be it zero: whether a group covers it.
+// Lists reports whether a resource group of the queue covers the resource.
 func (t *Tree) Lists(q int32, resource int) bool {
 	for i := range t.groups[q] {
 		if t.groups[q][i].Covers[resource] {
@@ -27,8 +21,7 @@ func (t *Tree) Lists(q int32, resource int) bool {
 	return false
 }
 
-// AppendWith appends what a request takes of a choice of flavors (a bit set): of every group
-// it takes all from the flavor in the choice.
+// AppendWith appends the usage of a request under a choice of flavors, given as a bit set.
 func (t *Tree) AppendWith(items []Item, q int32, req Amounts, choice uint64) []Item {
 	for _, g := range t.groups[q] {
 		for _, f := range g.Flavors {

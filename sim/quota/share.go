@@ -2,8 +2,7 @@ package quota
 
 import "cmp"
 
-// Share is a node's dominant resource share: the largest, over the resources, of what it
-// borrows in all flavors over what its parent could lend it.
+// Share is a node's dominant resource share: the largest ratio of borrowed to lendable quota.
 type Share struct {
 	Borrowed, Lendable int64 // of the dominant resource
 	Weight             int64 // in thousandths
@@ -17,8 +16,7 @@ var nameOrder = [Resources]int{2, 0, 1, 3}
 // Share returns the share of a node. A root has none.
 func (t *Tree) Share(node int32) Share { return t.shareWith(node, nil, 0) }
 
-// ShareWithout returns the share that a node would have with less of something it uses, and
-// ShareWith with more.
+// ShareWithout and ShareWith return a node's share with some usage removed or added.
 func (t *Tree) ShareWithout(node int32, less []Item) Share { return t.shareWith(node, less, -1) }
 func (t *Tree) ShareWith(node int32, more []Item) Share    { return t.shareWith(node, more, 1) }
 
@@ -84,9 +82,7 @@ func (s *Share) Compare(o *Share) int {
 	return cmp.Compare(s.weighted(), o.weighted())
 }
 
-// ratio is thousandths of what could be lent, and weighted that by the weight: in the
-// floating-point numbers of Kueue, which are the same on every machine. Their roundings may
-// part shares that are equal where weights differ.
+// ratio uses float64, as Kueue does: its rounding can separate equal shares of different weights.
 func (s *Share) ratio() float64    { return ratio(s.Borrowed, s.Lendable) }
 func (s *Share) weighted() float64 { return s.ratio() / (float64(s.Weight) / 1000) }
 

@@ -26,7 +26,7 @@ type Item struct {
 // Strategy is a ClusterQueue's queueing strategy.
 type Strategy uint8
 
-// Kueue's queueing strategies: a blocked head lets later jobs pass, or nobody.
+// Kueue's queueing strategies. Under StrictFIFO an inadmissible head blocks the queue.
 const (
 	BestEffortFIFO Strategy = iota
 	StrictFIFO
@@ -40,7 +40,7 @@ func (s Strategy) String() string {
 	return "BestEffortFIFO"
 }
 
-// Limit is a number that may be left out; the zero value is left out.
+// Limit is an optional number; the zero value is unset.
 type Limit struct {
 	N   int64
 	Set bool
@@ -61,14 +61,13 @@ type FlavorQuota struct {
 	Quota  [Resources]Quota
 }
 
-// Group is a resource group: its resources are all taken from one flavor, the first in
-// order that will do.
+// Group is a resource group: all its resources come from one flavor, tried in order.
 type Group struct {
 	Covers  [Resources]bool
 	Flavors []FlavorQuota
 }
 
-// Policy says which workloads preemption may take.
+// Policy selects the workloads that may be victims.
 type Policy uint8
 
 // Kueue's preemption policies.
@@ -81,14 +80,13 @@ const (
 
 // Preemption holds a ClusterQueue's preemption policies.
 type Preemption struct {
-	Within      Policy // of its own queue
-	Reclaim     Policy // of those who borrow its cohort's quota
+	Within      Policy // withinClusterQueue
+	Reclaim     Policy // reclaimWithinCohort
 	WhileBorrow bool   // borrowWithinCohort: LowerPriority
 	Threshold   Limit  // borrowWithinCohort.maxPriorityThreshold
 }
 
-// Fungibility says when the search for a flavor goes on behind one that would do. The
-// zero value is Kueue's default.
+// Fungibility is Kueue's flavorFungibility. The zero value is Kueue's default.
 type Fungibility struct {
 	BorrowTriesNext bool // whenCanBorrow: TryNextFlavor
 	PreemptStops    bool // whenCanPreempt: MayStopSearch
@@ -110,7 +108,7 @@ type Queue struct {
 	Weight      Limit       `json:",omitzero"` // fair-sharing weight in thousandths, 1000 if not set
 	Preemption  Preemption  `json:",omitzero"`
 	Fungibility Fungibility `json:",omitzero"`
-	UsageBased  bool        `json:",omitzero"` // admissionScope: its LocalQueues take turns by what they used
+	UsageBased  bool        `json:",omitzero"` // admissionScope: UsageBasedAdmissionFairSharing
 }
 
 // LocalQueue is a name under which jobs are sent to a ClusterQueue, as a team has one.

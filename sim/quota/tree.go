@@ -23,7 +23,7 @@ type Tree struct {
 
 	parent, height []int32
 	weight         []int64
-	kids           [][]int32 // child cohorts of a node, by name
+	childCohorts   [][]int32 // child cohorts of a node, by name
 	leaves         [][]int32 // child queues of a node, by name
 
 	nominal, subtree, local, limit, potential []int64
@@ -107,7 +107,7 @@ func (t *Tree) link() {
 		index[t.cohorts[c].Name] = int32(len(t.queues) + c)
 	}
 	t.parent, t.height, t.weight = make([]int32, n), make([]int32, n), make([]int64, n)
-	t.kids, t.leaves = make([][]int32, n), make([][]int32, n)
+	t.childCohorts, t.leaves = make([][]int32, n), make([][]int32, n)
 	for q := range t.queues {
 		t.parent[q], t.weight[q] = index[t.queues[q].Cohort], weightOf(t.queues[q].Weight)
 		if p := t.parent[q]; p != None {
@@ -118,12 +118,12 @@ func (t *Tree) link() {
 		node := index[t.cohorts[c].Name]
 		t.parent[node], t.weight[node] = index[t.cohorts[c].Parent], weightOf(t.cohorts[c].Weight)
 		if p := t.parent[node]; p != None {
-			t.kids[p] = append(t.kids[p], node)
+			t.childCohorts[p] = append(t.childCohorts[p], node)
 		}
 	}
 	byName := func(a, b int32) int { return strings.Compare(t.Name(a), t.Name(b)) }
-	for node := range t.kids {
-		slices.SortStableFunc(t.kids[node], byName)
+	for node := range t.childCohorts {
+		slices.SortStableFunc(t.childCohorts[node], byName)
 		slices.SortStableFunc(t.leaves[node], byName)
 	}
 }
@@ -166,7 +166,7 @@ func (t *Tree) fill() {
 	}
 }
 
-// own writes down a node's own quota.
+// own records a node's own quota.
 func (t *Tree) own(node int32, groups []Group, lending []int64) {
 	for _, g := range groups {
 		for _, f := range g.Flavors {
@@ -201,7 +201,7 @@ func (t *Tree) gather(node int32, lending []int64) {
 			t.subtree[at+fr] += t.subtree[from+fr] - t.local[from+fr]
 		}
 	}
-	for _, child := range t.kids[node] {
+	for _, child := range t.childCohorts[node] {
 		collect(child)
 		t.height[node] = max(t.height[node], t.height[child]+1)
 	}
@@ -215,8 +215,7 @@ func (t *Tree) gather(node int32, lending []int64) {
 	}
 }
 
-// spread computes what a node could have if nothing were used, and what its parent could
-// lend it.
+// spread computes a node's potential quota and its parent's lendable quota.
 func (t *Tree) spread(node int32) {
 	at, parent := t.at(node, 0), t.parent[node]
 	for fr := range t.frs {
@@ -232,7 +231,7 @@ func (t *Tree) spread(node int32) {
 		}
 		t.lendable[node*Resources+fr%Resources] += above
 	}
-	for _, child := range t.kids[node] {
+	for _, child := range t.childCohorts[node] {
 		t.spread(child)
 	}
 	for _, child := range t.leaves[node] {
@@ -265,7 +264,7 @@ func (t *Tree) Name(node int32) string {
 // Parent returns the cohort above a node, or None.
 func (t *Tree) Parent(node int32) int32 { return t.parent[node] }
 
-// Root returns the node above which there is none.
+// Root returns the root of a node's cohort tree.
 func (t *Tree) Root(node int32) int32 {
 	for t.parent[node] != None {
 		node = t.parent[node]
@@ -274,7 +273,7 @@ func (t *Tree) Root(node int32) int32 {
 }
 
 // Cohorts returns the child cohorts of a node, Leaves its child queues, both by name.
-func (t *Tree) Cohorts(node int32) []int32 { return t.kids[node] }
+func (t *Tree) Cohorts(node int32) []int32 { return t.childCohorts[node] }
 func (t *Tree) Leaves(node int32) []int32  { return t.leaves[node] }
 
 // Height returns the distance from a node to its furthest queue; 0 for a queue.
@@ -283,8 +282,7 @@ func (t *Tree) Height(node int32) int32 { return t.height[node] }
 // Weight returns the fair-sharing weight of a node in thousandths.
 func (t *Tree) Weight(node int32) int64 { return t.weight[node] }
 
-// Additive reports whether what counts at a cohort is the sum of what its children use: all
-// of them are queues, and none keeps quota from it.
+// Additive reports whether all children are queues without local quota, so that usage is their sum.
 func (t *Tree) Additive(node int32) bool {
 	for _, q := range t.leaves[node] {
 		at := t.at(q, 0)
@@ -294,5 +292,5 @@ func (t *Tree) Additive(node int32) bool {
 			}
 		}
 	}
-	return len(t.kids[node]) == 0 && len(t.leaves[node]) > 0
+	return len(t.childCohorts[node]) == 0 && len(t.leaves[node]) > 0
 }

@@ -45,7 +45,7 @@ func (t *Tree) FreeAll(node int32, items []Item) {
 	}
 }
 
-// touch notes a node whose usage changes for good, not in a simulation.
+// touch records a usage change outside a simulation.
 func (t *Tree) touch(node int32) {
 	if t.open == 0 && !t.isTouched[node] {
 		t.isTouched[node] = true
@@ -53,8 +53,7 @@ func (t *Tree) touch(node int32) {
 	}
 }
 
-// EachTouched calls f once for every node that was charged or given back something outside
-// simulations since the last call. Cohorts above it are not mentioned.
+// EachTouched calls f once for each node touched since the last call, but not for its ancestors.
 func (t *Tree) EachTouched(f func(node int32)) {
 	for _, node := range t.touched {
 		t.isTouched[node] = false

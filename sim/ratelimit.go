@@ -1,10 +1,9 @@
 package sim
 
-// Clients are the rate limits of those who call the API server. The zero value of one has
-// no limit.
+// Clients holds the API rate limits of the controllers. A zero Client is unlimited.
 type Clients struct {
-	JobController Client // creates pods, and takes the finalizers of those that ended away
-	Kueue         Client // lifts the gates of pods with a topology assignment
+	JobController Client // creates pods and removes their finalizers
+	Kueue         Client // removes scheduling gates
 	Scheduler     Client // binds pods
 }
 
@@ -17,7 +16,7 @@ type limiter struct {
 	full int64
 }
 
-// next takes a token and returns when there is one for a call that is due at a time.
+// next takes a token for a call due at the given time and returns when the call can be made.
 func (l *limiter) next(at int64) int64 {
 	if l.QPS <= 0 {
 		return at
@@ -27,7 +26,7 @@ func (l *limiter) next(at int64) int64 {
 	return max(at, l.full-max(1, l.Burst)*token)
 }
 
-// all takes n tokens from a time on, and returns when the last is there.
+// all takes n tokens and returns the time of the last call.
 func (l *limiter) all(n int32, at int64) int64 {
 	last := at
 	for range n {
@@ -36,7 +35,6 @@ func (l *limiter) all(n int32, at int64) int64 {
 	return last
 }
 
-// limiters are those of a run.
 type limiters struct{ jobs, kueue, scheduler limiter }
 
 func newLimiters(c *Clients) limiters {

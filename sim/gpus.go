@@ -7,12 +7,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file keeps which GPUs of a node its pods have, in scenarios where some pod asks for
-// a part of one or the policy rates nodes by their GPUs. In all others a node's free
-// milli-GPU say everything, and there is no state here.
+// Individual GPUs are tracked only if a pod requests a fraction of one or the policy scores
+// devices. Otherwise a node's free milli-GPU suffice.
 
-// gpuKinds is the number of kinds of GPU pods: those with a part of a GPU, then by the
-// number of GPUs.
+// gpuKinds counts the kinds of GPU pods: fractional, then by number of GPUs.
 const gpuKinds = devices.Max + 1
 
 func kindOf(mask devices.Mask, milli int32) int {
@@ -54,9 +52,8 @@ func (w *clusterState) shareGPUs(shared bool) error {
 	return nil
 }
 
-// giveGPUs gives a pod GPUs of a node; 0 lets the engine choose those with the least free
-// that suffice.
-func (e *Engine) giveGPUs(p, node int32, mask devices.Mask) {
+// allocateGPUs allocates devices to a pod; mask 0 selects the best fit.
+func (e *Engine) allocateGPUs(p, node int32, mask devices.Mask) {
 	if e.gpus == nil {
 		return
 	}
@@ -66,12 +63,12 @@ func (e *Engine) giveGPUs(p, node int32, mask devices.Mask) {
 		mask = free.Best(ask)
 	}
 	e.must(mask.Len() == int(ask.Count) && free.With(ask.Milli)&mask == mask, "a pod was given GPUs that are not free")
-	e.returnGPUs(node, mask, -ask.Milli)
+	e.releaseGPUs(node, mask, -ask.Milli)
 	e.pods[p].gpus = mask
 }
 
-// returnGPUs gives so many milli of each GPU of a mask back, or takes them again.
-func (e *Engine) returnGPUs(node int32, mask devices.Mask, milli int32) {
+// releaseGPUs frees milli of each device in a mask; a negative amount allocates.
+func (e *Engine) releaseGPUs(node int32, mask devices.Mask, milli int32) {
 	if e.gpus == nil || mask == 0 {
 		return
 	}
@@ -83,8 +80,7 @@ func (e *Engine) returnGPUs(node int32, mask devices.Mask, milli int32) {
 	}
 }
 
-// AssumeGPUs is Assume with the GPUs of the node that the pod gets, for scenarios that
-// share GPUs; Assume alone takes those with the least free that suffice.
+// AssumeGPUs is Assume with a choice of devices. Assume selects the best fit.
 func (tx *Tx) AssumeGPUs(pod, node int32, gpus devices.Mask) {
 	e := tx.e
 	e.must(e.pods[pod].state == PodPending, "assume a pod that is not pending")
@@ -95,12 +91,12 @@ func (tx *Tx) AssumeGPUs(pod, node int32, gpus devices.Mask) {
 // Ask returns the GPUs one pod of a PodSet asks for.
 func (v View) Ask(set int32) devices.Ask { return v.e.sets[set].ask }
 
-// GPUs returns what is free of each GPU, by node; nil where no pod asks for a part of one.
-// The slice is the engine's own. It does not know of nodes that are down.
+// GPUs returns the free share of each device by node, down nodes included, or nil if devices are
+// not tracked. The caller must not modify it.
 func (v View) GPUs() []devices.Set { return v.e.gpus }
 
-// GPUPods returns the kinds of pods with GPUs on a node, a bit each: bit 0 for a part of a
-// GPU, bit n for n GPUs. It is 0 where GPUs are not kept apart.
+// GPUPods returns a bit set of the GPU pods on a node: bit 0 for fractional pods, bit n for pods of
+// n GPUs. It is 0 if devices are not tracked.
 func (v View) GPUPods(node int32) (kinds uint32) {
 	if v.e.gpuPods == nil {
 		return 0

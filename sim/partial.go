@@ -4,11 +4,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// An admission may grant a PodSet fewer pods than it asks for: the first ranks of it. The
-// job then does the same work more slowly. What is left of it counts in time of the gang
-// that was granted, so that rates and books need not know.
+// Partial admission grants the first ranks of a PodSet, and the job runs longer. Remaining work is
+// converted to time of the smaller gang, so that rates and the ledger need no special case.
 
-// grant sets how many pods of a PodSet are admitted, and how many its barrier wants.
+// grant sets the admitted count of a PodSet and the minimum for its barrier.
 func (e *Engine) grant(s, count, least int32) {
 	st := &e.sets[s]
 	jb := &e.jobs[st.job]
@@ -42,18 +41,18 @@ func (e *Engine) granted(p int32) bool {
 	return p-e.jobs[st.job].podBase-st.first < st.count
 }
 
-// stretch restates the work that is left in time of the gang that was just admitted.
+// stretch converts the remaining work to time of the admitted gang.
 func (e *Engine) stretch(j int32) {
 	jb := &e.jobs[j]
 	if whole, part := e.shareOf(j); part < whole {
 		jb.remaining, jb.safe = jb.remaining.Scale(whole, part, true), jb.safe.Scale(whole, part, true)
 	}
 	if jb.pods != jb.granted {
-		jb.granted, jb.idealAllReduce = jb.pods, 0 // another gang, another best placement
+		jb.granted, jb.idealAllReduce = jb.pods, 0 // the best placement depends on the gang
 	}
 }
 
-// unstretch restates it in time of the whole gang. Rounding down makes it the inverse.
+// unstretch converts it back. Rounding down makes it the inverse of stretch.
 func (e *Engine) unstretch(j int32) {
 	jb := &e.jobs[j]
 	if whole, part := e.shareOf(j); part < whole {
@@ -61,7 +60,7 @@ func (e *Engine) unstretch(j int32) {
 	}
 }
 
-// shareOf returns what a job asks for and what it was granted: GPUs, or pods if it has none.
+// shareOf returns the requested and the granted GPUs, or pods for a job without GPUs.
 func (e *Engine) shareOf(j int32) (whole, part uint64) {
 	jb := &e.jobs[j]
 	if jb.pods == jb.slots || e.cfg.Jobs[j].Completions > 0 {
