@@ -1,0 +1,48 @@
+package gangplan
+
+import (
+	"context"
+	"errors"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Scenario is a validated scenario with its jobs. Runs only read it, so they may be concurrent.
+type Scenario struct{ loaded scenario.Scenario }
+
+// Load reads a scenario file and the files that it names, relative to its folder. The error lists
+// each problem with its file, line and column.
+func Load(path string) (*Scenario, error) {
+	s, err := scenario.Load(path)
+	if err != nil {
+		return nil, err
+	}
+	return &Scenario{*s}, nil
+}
+
+// Config returns the engine's input, for sim.New or policytest.Check. Do not modify it.
+func (s *Scenario) Config() *sim.Config { return s.loaded.Config }
+
+// Run simulates the scenario under the named policies, or under its own if none is named. A name
+// is a label of the scenario or a registered policy. Verdicts such as a deadlock are part of the
+// result. Run fails on an unknown name, if ctx ends, or if a policy panics or breaks an invariant.
+func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document, error) {
+	if s == nil || s.Config() == nil {
+		return nil, errors.New("gangplan: Run needs a scenario from Load")
+	}
+	selected := s.loaded
+	if len(policies) > 0 {
+		if err := selected.Select(policies); err != nil {
+			return nil, err
+		}
+	}
+	outcomes, err := study.Run(ctx, selected.Config, study.Choices(&selected), study.Options{})
+	if err != nil {
+		return nil, err
+	}
+	header := report.Document{Scenario: selected.Name, Assumptions: selected.Assumptions, Warnings: selected.Warnings}
+	return study.Compare(header, outcomes), nil
+}
