@@ -10,13 +10,16 @@ COUNT ?= 1
 FUZZTIME ?= 10s
 export GO FUZZTIME
 
-.PHONY: help build demo test race lint check e2e bench golden fuzz cover
+.PHONY: help build dist demo test race lint check e2e bench golden fuzz cover
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9]+:.*## / { printf "%-8s %s\n", $$1, $$2 }' Makefile
 
 build: ## build bin/gangplan
 	$(GO) build -o bin/ ./cmd/...
+
+dist: ## build archives for Linux, macOS and Windows, with checksums, into dist/
+	.ci/dist
 
 demo: ## replay the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
@@ -32,17 +35,17 @@ lint: ## golangci-lint if installed, else go vet and staticcheck; then the rules
 
 check: gofmt build lint apidiff corpus verbose cross rerun ## what CI runs first: gofmt, build, lint, apidiff, the corpus, test, vet for 386 and arm64, determinism on one processor
 
-e2e: ## what takes long or needs more than Go: the same bytes on 386, arm64, amd64-v3, one processor, with -race; run directories read by DuckDB; a sweep on Slurm
+e2e: ## slow checks that need more than Go: the same bytes on 386, arm64, amd64-v3, one processor, with -race; run directories read by DuckDB; a sweep on Slurm; the release archive
 	.ci/cross
 	.ci/duckdb
 	.ci/slurm
-	@packages=$$($(GO) list ./internal/study/... 2> /dev/null); \
-	if [ -n "$$packages" ]; then $(GO) test -race $$packages; else echo "e2e: no internal/study to race yet"; fi
+	.ci/archive
+	$(GO) test -race ./internal/study/...
 
 bench: ## run the benchmarks (BENCH=Queue COUNT=10), kept in bench.txt for benchstat
 	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem -count $(COUNT) $(PKGS) | tee bench.txt
 
-golden: ## write the expected outputs of the golden tests anew
+golden: ## rewrite golden files, generated docs and baselines
 	.ci/golden
 
 fuzz: ## fuzz every target for FUZZTIME (10s)
@@ -52,7 +55,7 @@ cover: ## statement coverage of the whole module, by function in cover.out
 	$(GO) test -coverpkg=./... -coverprofile=cover.out ./...
 	$(GO) tool cover -func=cover.out | tail -n 1
 
-# The steps of check that nobody needs to call by name.
+# The steps of check.
 .PHONY: gofmt apidiff corpus verbose cross rerun
 
 gofmt:

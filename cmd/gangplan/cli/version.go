@@ -11,11 +11,24 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// module is what `go install` builds this command from.
-const module = "github.com/gangplan/gangplan/cmd/gangplan"
+// module is the package that `go install` builds this command from: the main package of another
+// module if that module embeds the command tree.
+var module = func() string {
+	const own = "github.com/gangplan/gangplan"
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path != "" && info.Main.Path != own {
+		return info.Path
+	}
+	return own + "/cmd/gangplan"
+}()
 
-// version is the module's version as the build recorded it, or devel.
+// releaseVersion is set by the linker in `make dist`.
+var releaseVersion string
+
+// version returns the release, else the main module's recorded version, or devel.
 func version() string {
+	if releaseVersion != "" {
+		return releaseVersion
+	}
 	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
 		return info.Main.Version
 	}
