@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -138,7 +139,7 @@ func checkCSV(j *job, texts []string) error {
 	}
 	for slot, s := range texts {
 		if s != strings.TrimSpace(s) {
-			return unwritable(j, slotNames[slot]+": CSV cannot keep the blanks around "+quote(s))
+			return unwritable(j, slotNames[slot]+": CSV cannot keep the blanks around "+decode.Quote(s))
 		}
 	}
 	return checkReadBack(j, texts)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 )
@@ -61,7 +62,7 @@ func quoteOdd(name string) string {
 	if len(name) <= 40 && strings.Trim(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-") == "" {
 		return name
 	}
-	return quote(name)
+	return decode.Quote(name)
 }
 
 // next returns the fields of the next row that is not blank, valid until the next call,

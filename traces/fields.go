@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -104,10 +105,10 @@ func (c *context) name(s string) (string, error) {
 		return known, nil
 	}
 	if !utf8.ValidString(s) {
-		return "", fmt.Errorf("%s is not UTF-8", quote(s))
+		return "", fmt.Errorf("%s is not UTF-8", decode.Quote(s))
 	}
 	if strings.ContainsFunc(s, unicode.IsControl) {
-		return "", fmt.Errorf("%s has a control character: expected one line of text", quote(s))
+		return "", fmt.Errorf("%s has a control character: expected one line of text", decode.Quote(s))
 	}
 	s = strings.Clone(s)
 	const maxNames = 1 << 16 // beyond, it is not a few names that repeat
@@ -219,7 +220,7 @@ func getGPUs(j *job) string {
 func setPriority(_ *context, j *job, s string) error {
 	n, err := strconv.ParseInt(s, 10, 32)
 	if err != nil {
-		return fmt.Errorf("%s is no priority: expected a whole number from -2147483648 to 2147483647", quote(s))
+		return fmt.Errorf("%s is no priority: expected a whole number from -2147483648 to 2147483647", decode.Quote(s))
 	}
 	j.Priority = int32(n)
 	return nil
@@ -228,7 +229,7 @@ func setPriority(_ *context, j *job, s string) error {
 func setModel(c *context, j *job, s string) error {
 	m, ok := c.Model(s)
 	if !ok {
-		return fmt.Errorf("%s is not a known model%s", quote(s), suggest.Hint(s, c.ModelNames))
+		return fmt.Errorf("%s is not a known model%s", decode.Quote(s), suggest.Hint(s, c.ModelNames))
 	}
 	j.Model = m
 	return nil
@@ -274,7 +275,7 @@ func delay(name string, at func(*job) *workloads.Delay) field[job] {
 func truth(name string, at func(*job) *bool) field[job] {
 	set := func(_ *context, j *job, s string) error {
 		if s != "true" && s != "false" {
-			return fmt.Errorf("%s is neither true nor false", quote(s))
+			return fmt.Errorf("%s is neither true nor false", decode.Quote(s))
 		}
 		*at(j) = s == "true"
 		return nil
@@ -305,7 +306,7 @@ func setModels(c *context, p *podSet, s string) error {
 	p.Models = nil
 	for m := range strings.SplitSeq(s, "|") {
 		if m = strings.TrimSpace(m); m == "" {
-			return fmt.Errorf("%s names an empty GPU model: expected names such as A100|H100", quote(s))
+			return fmt.Errorf("%s names an empty GPU model: expected names such as A100|H100", decode.Quote(s))
 		}
 		m, err := c.name(m)
 		if err != nil {
@@ -330,12 +331,12 @@ func setTopology(c *context, p *podSet, s string) error {
 	i := slices.Index(topologyModes[:], mode)
 	if i <= 0 {
 		return fmt.Errorf("%s is no topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only%s",
-			quote(s), suggest.Hint(mode, topologyModes[1:]))
+			decode.Quote(s), suggest.Hint(mode, topologyModes[1:]))
 	}
 	p.Topology.Mode = workloads.TopologyMode(i)
 	needsLevel := p.Topology.Mode == workloads.TopologyPreferred || p.Topology.Mode == workloads.TopologyRequired
 	if hasLevel != needsLevel || hasLevel && level == "" {
-		return fmt.Errorf("%s: expected required:LEVEL or preferred:LEVEL with the name of a level, or unconstrained or slice-only without", quote(s))
+		return fmt.Errorf("%s: expected required:LEVEL or preferred:LEVEL with the name of a level, or unconstrained or slice-only without", decode.Quote(s))
 	}
 	var err error
 	p.Topology.Level, err = c.name(level)
@@ -355,15 +356,15 @@ func setSlices(c *context, p *podSet, s string) error {
 	layer := 0
 	for part := range strings.SplitSeq(s, "|") {
 		if layer == workloads.MaxSliceLayers {
-			return fmt.Errorf("%s: expected at most %d layers of slices", quote(s), workloads.MaxSliceLayers)
+			return fmt.Errorf("%s: expected at most %d layers of slices", decode.Quote(s), workloads.MaxSliceLayers)
 		}
 		colon := strings.LastIndexByte(part, ':')
 		if colon <= 0 {
-			return fmt.Errorf("%s is no layer of slices: expected LEVEL:SIZE such as rack:4", quote(part))
+			return fmt.Errorf("%s is no layer of slices: expected LEVEL:SIZE such as rack:4", decode.Quote(part))
 		}
 		size, err := pods.parse(part[colon+1:])
 		if err == nil && size == 0 {
-			err = fmt.Errorf("%s: expected slices of at least one pod", quote(part))
+			err = fmt.Errorf("%s: expected slices of at least one pod", decode.Quote(part))
 		}
 		if err != nil {
 			return err

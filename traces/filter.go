@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -13,7 +14,7 @@ func setNodeSelector(c *context, p *podSet, s string) error {
 	for part := range strings.SplitSeq(s, "|") {
 		key, value, ok := strings.Cut(part, "=")
 		if !ok || key == "" {
-			return fmt.Errorf("%s is no label: expected KEY=VALUE such as pool=spot", quote(part))
+			return fmt.Errorf("%s is no label: expected KEY=VALUE such as pool=spot", decode.Quote(part))
 		}
 		key, err := c.name(key)
 		if err == nil {
@@ -46,10 +47,10 @@ func setTolerations(c *context, p *podSet, s string) error {
 		rest, effect, hasEffect := strings.Cut(part, ":")
 		key, value, hasValue := strings.Cut(rest, "=")
 		if key == "" || hasEffect && effect == "" || key == everyTaint && hasValue {
-			return fmt.Errorf("%s is no toleration: expected KEY=VALUE:EFFECT, KEY:EFFECT, KEY or *", quote(part))
+			return fmt.Errorf("%s is no toleration: expected KEY=VALUE:EFFECT, KEY:EFFECT, KEY or *", decode.Quote(part))
 		}
 		if hasEffect && effect != "NoSchedule" && effect != "NoExecute" && effect != "PreferNoSchedule" {
-			return fmt.Errorf("%s: expected the effect NoSchedule, NoExecute or PreferNoSchedule", quote(part))
+			return fmt.Errorf("%s: expected the effect NoSchedule, NoExecute or PreferNoSchedule", decode.Quote(part))
 		}
 		t := topology.Toleration{Effect: effect, Exists: !hasValue}
 		var err error

@@ -66,7 +66,7 @@ func objectError(err error) error {
 		err = list[0]
 	}
 	if e, ok := errors.AsType[*kube.Error](err); ok {
-		return &Error{e.File, e.Line, e.Column, e.Field, e.Msg}
+		return (*Error)(e)
 	}
 	return err
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -36,7 +37,7 @@ func (u unit) parse(s string) (int64, error) {
 	whole, fraction, ok := decimal(strings.TrimPrefix(s, "-"))
 	switch {
 	case !ok:
-		return 0, fmt.Errorf("%s is not a number: expected %s as digits, such as %s", quote(s), u.name, u.example())
+		return 0, fmt.Errorf("%s is not a number: expected %s as digits, such as %s", decode.Quote(s), u.name, u.example())
 	case s[0] == '-' && whole+fraction != "":
 		return 0, fmt.Errorf("%s is negative: expected 0 or more %s", s, u.name)
 	}
@@ -46,7 +47,7 @@ func (u unit) parse(s string) (int64, error) {
 	}
 	part, ok := u.fraction(fraction)
 	if !ok {
-		return 0, fmt.Errorf("%s is finer than %s", quote(s), u.step)
+		return 0, fmt.Errorf("%s is finer than %s", decode.Quote(s), u.step)
 	}
 	if value > u.max-part {
 		return 0, u.tooLarge(s)
@@ -110,7 +111,7 @@ func power10(n int) uint64 {
 }
 
 func (u unit) tooLarge(s string) error {
-	return fmt.Errorf("%s is too large: expected at most %s %s", quote(s), u.format(u.max), u.name)
+	return fmt.Errorf("%s is too large: expected at most %s %s", decode.Quote(s), u.format(u.max), u.name)
 }
 
 // example is a number as it may stand in a trace.
@@ -152,7 +153,7 @@ func parseMemory(s string) (int64, error) {
 	}
 	known = known[1:]
 	return 0, fmt.Errorf("%s is no amount of memory: expected %s or bytes without a unit%s",
-		quote(s), strings.Join(known, ", "), suggest.Hint(suffix, known))
+		decode.Quote(s), strings.Join(known, ", "), suggest.Hint(suffix, known))
 }
 
 // formatMemory writes an amount in the largest unit that gives a whole number.
@@ -164,13 +165,4 @@ func formatMemory(v int64) string {
 		}
 	}
 	return strconv.FormatInt(v/best.bytes, 10) + best.suffix
-}
-
-// quote is %q of at most the first 40 bytes: input can be anything.
-func quote(s string) string {
-	const most = 40
-	if len(s) > most {
-		return fmt.Sprintf("%q...", s[:most])
-	}
-	return strconv.Quote(s)
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -223,7 +224,7 @@ func (r *openbRow) number(field string, most int64) int64 {
 	s := strings.TrimSpace(r.record[r.t.column(field)])
 	n, err := strconv.ParseInt(s, 10, 64)
 	if err != nil || n < 0 || n > most {
-		r.fail(field, "%s: expected a whole number from 0 to %d", quote(s), most)
+		r.fail(field, "%s: expected a whole number from 0 to %d", decode.Quote(s), most)
 		return 0
 	}
 	return n

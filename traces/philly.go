@@ -6,6 +6,7 @@ import (
 	"time"
 	_ "time/tzdata" // the zone of Philly, wherever gangplan runs
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -112,7 +113,7 @@ func fromEarliest(jobs []job) []job {
 func localTime(s string, zone *time.Location) (int64, error) {
 	wall, err := time.Parse(time.DateTime, s)
 	if err != nil || len(s) != len(time.DateTime) {
-		return 0, fmt.Errorf("%s is not a time: expected one such as 2017-10-09 07:01:55", quote(s))
+		return 0, fmt.Errorf("%s is not a time: expected one such as 2017-10-09 07:01:55", decode.Quote(s))
 	}
 	if y := wall.Year(); y < phillyFirstYear || y > phillyLastYear {
 		return 0, fmt.Errorf("%s: expected a year from %d to %d", s, phillyFirstYear, phillyLastYear)

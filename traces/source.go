@@ -7,35 +7,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Error is bad input, with its place. Line and Column count from 1, columns in bytes; 0
-// is not known. Field is the column or key, if one is to blame.
-type Error struct {
-	File         string
-	Line, Column int
-	Field        string
-	Msg          string // what was expected, and a suggestion if there is one
-}
+// Error is invalid input with its position. Its fields are File, Line and Column (from 1, columns
+// in bytes; 0 if unknown), Field (the column or key, if known) and Msg. It is distinct from
+// kube.Error, so that a type switch can list both.
+type Error decode.Error
 
-// Error returns "file:line:column: field: message" without the parts that are not known.
-func (e *Error) Error() string {
-	var b strings.Builder
-	b.WriteString(e.File)
-	for _, n := range []int{e.Line, e.Column} {
-		if n > 0 {
-			fmt.Fprintf(&b, ":%d", n)
-		}
-	}
-	if e.Field != "" {
-		b.WriteString(": " + e.Field)
-	}
-	return b.String() + ": " + e.Msg
-}
+// Error returns "file:line:column: field: message", omitting unknown parts.
+func (e *Error) Error() string { return (*decode.Error)(e).Error() }
 
 // fieldError is a mistake in the value of a field, before its place is known.
 type fieldError struct{ field, msg string }

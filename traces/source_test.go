@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"github.com/gangplan/gangplan/internal/decode"
 )
 
 func readAll(t *testing.T, r io.Reader) (string, error) {
@@ -94,8 +96,8 @@ func TestQuotesStayShortAndOnOneLine(t *testing.T) {
 		"abc": `"abc"`, "a\nb": `"a\nb"`, strings.Repeat("x", 40): `"` + strings.Repeat("x", 40) + `"`,
 		strings.Repeat("x", 41): `"` + strings.Repeat("x", 40) + `"...`,
 	} {
-		if got := quote(in); got != want {
-			t.Errorf("quote(%q) = %s", in, got)
+		if got := decode.Quote(in); got != want {
+			t.Errorf("decode.Quote(%q) = %s", in, got)
 		}
 	}
 	for in, want := range map[string]string{"num_gpus": "num_gpus", "a-B9": "a-B9", "a b": `"a b"`, "é": `"é"`, "": ""} {

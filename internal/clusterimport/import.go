@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
@@ -93,7 +94,7 @@ func insteadOf(d *kube.Dump) string {
 	if len(have) == 0 {
 		return ", which have no objects"
 	}
-	return ", which have " + kube.Few(have)
+	return ", which have " + text.Few(have, maxListed)
 }
 
 func (im *importer) wrong(e *kube.Error) { im.errs = append(im.errs, e) }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // Inspection is what a cluster has, and what does not add up in it.
@@ -160,7 +160,7 @@ func (in *Inspection) several(names []string, one, many string) {
 	case 1:
 		in.problem(one, names[0])
 	default:
-		in.problem("%d "+many, len(names), kube.Few(names))
+		in.problem("%d "+many, len(names), text.Few(names, maxListed))
 	}
 }
 
@@ -179,7 +179,7 @@ func (in *Inspection) findUnreachable(s *scenario.Scenario, flavors []topology.F
 		}
 	}
 	if milli > 0 {
-		in.problem("no queue can reach %s GPUs on %s", Amount(topology.GPU, milli), kube.Few(names))
+		in.problem("no queue can reach %s GPUs on %s", Amount(topology.GPU, milli), text.Few(names, maxListed))
 	}
 }
 

@@ -5,8 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/text"
 )
+
+// maxListed is how many names a note lists before it counts the rest.
+const maxListed = 3
 
 // note is a sentence, or one about several things of which there may be thousands.
 type note struct {
@@ -44,7 +47,7 @@ func (im *importer) sentences() (list []string) {
 			list = append(list, n.text)
 			continue
 		}
-		list = append(list, strings.Replace(kube.Count(len(n.names), n.one, n.many), "%s", kube.Few(n.names), 1))
+		list = append(list, strings.Replace(text.CountOf(len(n.names), n.one, n.many), "%s", text.Few(n.names, maxListed), 1))
 	}
 	return list
 }

@@ -2,11 +2,11 @@ package clusterimport
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -21,13 +21,7 @@ type place struct {
 // from notes where a part of the scenario comes from: a field of it, and positions and fields
 // within.
 func (im *importer) from(o *kube.Object, path kube.Path, field string, steps ...any) {
-	for _, s := range steps {
-		if i, ok := s.(int); ok {
-			field += "[" + strconv.Itoa(i) + "]"
-		} else {
-			field += fmt.Sprint(".", s)
-		}
-	}
+	field = decode.Dotted(kube.At(field).To(steps...))
 	im.places = append(im.places, place{field, o, path})
 }
 

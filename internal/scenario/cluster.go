@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
@@ -78,7 +79,7 @@ func (r *resolver) build(list nodeList) *topology.Cluster {
 	if e, ok := errors.AsType[*topology.NodeError](err); ok {
 		msg := e.Problem
 		if e.Field == "name" && e.Name != "" {
-			msg = quote(e.Name) + " is the name of another node too"
+			msg = decode.Quote(e.Name) + " is the name of another node too"
 		}
 		list.blame(e.Index, e.Field, msg)
 	} else if e, ok := errors.AsType[*topology.FieldError](err); ok {
@@ -103,7 +104,7 @@ func (r *resolver) nodeList() (nodeList, bool) {
 	case "nodes":
 		p := at("cluster", "nodes")
 		list = r.listedNodes(c.Nodes, cmpOr(c.Levels, levelsOf(c.Nodes)), func(entry int, field, msg string) {
-			r.fail(p.to(entry, field), "%s", msg)
+			r.fail(p.To(entry, field), "%s", msg)
 		})
 	case "from":
 		list = r.nodesFrom(c.From)
@@ -137,7 +138,7 @@ func (r *resolver) syntheticNodes(given *Synthetic) nodeList {
 	for _, name := range slices.Sorted(maps.Keys(given.Counts)) {
 		if !slices.Contains(words, name) {
 			known := append(slices.Clone(words), "gpus", "gpuModel", "cpu", "memory", "nvlinkHosts")
-			r.fail(p.to(name), "unknown field: expected some of %s%s", strings.Join(known, ", "), suggest.Hint(name, known))
+			r.fail(p.To(name), "unknown field: expected some of %s%s", strings.Join(known, ", "), suggest.Hint(name, known))
 		}
 	}
 	s := topology.Synthetic{Levels: levels, GPUs: given.GPUs, GPUModel: given.GPUModel, CPU: int64(given.CPU), Memory: int64(given.Memory),
@@ -145,7 +146,7 @@ func (r *resolver) syntheticNodes(given *Synthetic) nodeList {
 	for i, name := range words {
 		n, ok := given.Counts[name]
 		if i == len(words)-1 && !ok {
-			r.fail(p.to(name), "missing: expected how many there are in each %s", aboveHost(levels))
+			r.fail(p.To(name), "missing: expected how many there are in each %s", aboveHost(levels))
 		}
 		s.Counts = append(s.Counts, cmp.Or(n, 1))
 	}
@@ -156,7 +157,7 @@ func (r *resolver) syntheticNodes(given *Synthetic) nodeList {
 	if e, ok := errors.AsType[*topology.FieldError](err); ok {
 		r.fail(r.syntheticPath(levels, e.Field), "%s", e.Problem)
 	}
-	return nodeList{levels, nodes, func(_ int, field, msg string) { r.fail(p.to(field), "%s", msg) }}
+	return nodeList{levels, nodes, func(_ int, field, msg string) { r.fail(p.To(field), "%s", msg) }}
 }
 
 // aboveHost names the domains that hosts are counted in.
@@ -320,5 +321,5 @@ func noNode(name string, c *topology.Cluster) string {
 	for i := range c.Nodes[:min(len(c.Nodes), 10_000)] {
 		known = append(known, c.Nodes[i].Name)
 	}
-	return quote(name) + ": expected the name of a node" + suggest.Hint(name, known)
+	return decode.Quote(name) + ": expected the name of a node" + suggest.Hint(name, known)
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -16,12 +17,12 @@ func (r *resolver) resolveSharing(p path, given *Queue, q *quota.Queue) {
 	}
 	if given.ResourceGroups == nil && (given.BorrowingLimit != nil || given.LendingLimit != nil) {
 		if l := given.LendingLimit; l != nil && exceeds(l, given.Quota) {
-			r.fail(p.to("lendingLimit"), "it is more than the quota")
+			r.fail(p.To("lendingLimit"), "it is more than the quota")
 		}
 		q.Groups = []quota.Group{r.limited(p, q.Nominal, q.Covers, given.BorrowingLimit, given.LendingLimit)}
 	}
 	if given.Preemption != nil {
-		q.Preemption = r.resolvePreemption(p.to("preemption"), given.Preemption)
+		q.Preemption = r.resolvePreemption(p.To("preemption"), given.Preemption)
 	}
 }
 
@@ -34,10 +35,10 @@ func weightOf(given *float64) quota.Limit {
 
 func (r *resolver) refuseLimits(p path, whose string, borrowing, lending *Quota) {
 	if borrowing != nil {
-		r.fail(p.to("borrowingLimit"), "%s has nobody to borrow from", whose)
+		r.fail(p.To("borrowingLimit"), "%s has nobody to borrow from", whose)
 	}
 	if lending != nil {
-		r.fail(p.to("lendingLimit"), "%s has nobody to lend to", whose)
+		r.fail(p.To("lendingLimit"), "%s has nobody to lend to", whose)
 	}
 }
 
@@ -51,11 +52,11 @@ func (r *resolver) limited(p path, nominal quota.Amounts, covers [4]bool, borrow
 		if given == nil {
 			return
 		}
-		amounts, has := r.resolveQuota(p.to(field), given)
+		amounts, has := r.resolveQuota(p.To(field), given)
 		for i := range amounts {
 			switch {
 			case has[i] && !covers[i]:
-				r.fail(p.to(field), "it limits a resource that the quota does not cover")
+				r.fail(p.To(field), "it limits a resource that the quota does not cover")
 			case has[i]:
 				put(&g.Flavors[0].Quota[i], amounts[i])
 			}
@@ -77,13 +78,13 @@ func exceeds(limit, of *Quota) bool {
 }
 
 func (r *resolver) resolvePreemption(p path, given *Preemption) (out quota.Preemption) {
-	out.Within = word(r, p.to("withinClusterQueue"), given.WithinClusterQueue,
+	out.Within = word(r, p.To("withinClusterQueue"), given.WithinClusterQueue,
 		[]string{"Never", "LowerPriority", "LowerOrNewerEqualPriority"}, quota.Never, quota.LowerPriority, quota.LowerOrNewerEqual)
-	out.Reclaim = word(r, p.to("reclaimWithinCohort"), given.ReclaimWithinCohort,
+	out.Reclaim = word(r, p.To("reclaimWithinCohort"), given.ReclaimWithinCohort,
 		[]string{"Never", "LowerPriority", "Any"}, quota.Never, quota.LowerPriority, quota.Any)
 	if b := given.BorrowWithinCohort; b != nil {
-		at := p.to("borrowWithinCohort")
-		out.WhileBorrow = word(r, at.to("policy"), b.Policy, []string{"Never", "LowerPriority"}, false, true)
+		at := p.To("borrowWithinCohort")
+		out.WhileBorrow = word(r, at.To("policy"), b.Policy, []string{"Never", "LowerPriority"}, false, true)
 		if b.MaxPriorityThreshold != nil {
 			out.Threshold = quota.Max(*b.MaxPriorityThreshold)
 		}
@@ -100,7 +101,7 @@ func (r *resolver) resolveCohorts() {
 	for i := range r.Cohorts {
 		c, p := &r.Cohorts[i], at("cohorts", i)
 		if slices.ContainsFunc(r.Cohorts[:i], func(o Cohort) bool { return o.Name == c.Name }) {
-			r.fail(p.to("name"), "%s is the name of another cohort too", quote(c.Name))
+			r.fail(p.To("name"), "%s is the name of another cohort too", decode.Quote(c.Name))
 		}
 		parents[c.Name] = c.Parent
 		r.out.Config.Cohorts = append(r.out.Config.Cohorts, r.resolveCohort(p, c))
@@ -110,7 +111,7 @@ func (r *resolver) resolveCohorts() {
 		name := r.Cohorts[i].Parent
 		for steps := 0; name != "" && steps <= len(r.Cohorts); steps++ {
 			if name == r.Cohorts[i].Name {
-				r.fail(at, "cohort %s is above itself", quote(name))
+				r.fail(at, "cohort %s is above itself", decode.Quote(name))
 				return
 			}
 			name = parents[name]
@@ -125,16 +126,16 @@ func (r *resolver) resolveCohort(p path, given *Cohort) quota.Cohort {
 	}
 	if given.ResourceGroups != nil {
 		r.noShortForm(p, "resourceGroups", given.Quota, given.BorrowingLimit, given.LendingLimit)
-		c.Groups = r.resolveGroups(p.to("resourceGroups"), given.ResourceGroups, owner{given.Parent == "", false})
+		c.Groups = r.resolveGroups(p.To("resourceGroups"), given.ResourceGroups, owner{given.Parent == "", false})
 		return c
 	}
 	if given.Quota == nil {
 		return c
 	}
 	if len(r.Flavors) > 0 {
-		r.fail(p.to("quota"), "expected resourceGroups: the scenario has flavors, and quota is given for each of them")
+		r.fail(p.To("quota"), "expected resourceGroups: the scenario has flavors, and quota is given for each of them")
 	}
-	nominal, covers := r.resolveQuota(p.to("quota"), given.Quota)
+	nominal, covers := r.resolveQuota(p.To("quota"), given.Quota)
 	c.Groups = []quota.Group{r.limited(p, nominal, covers, given.BorrowingLimit, given.LendingLimit)}
 	return c
 }

@@ -63,18 +63,17 @@ func TestDocsComplete(t *testing.T) {
 		all.WriteString(example)
 	}
 	prose := yamlBlock.ReplaceAllString(string(text), "")
-	d := &decoder{shapes: map[reflect.Type]*shape{}}
 	var check func(typ reflect.Type)
 	check = func(typ reflect.Type) {
-		for _, f := range d.shapeOf(typ).fields {
+		for _, f := range shapeOf(typ).fields {
 			if !regexp.MustCompile("`[{]?([a-zA-Z]+[.])*" + f.name + "[`.:]").MatchString(prose) {
 				t.Errorf("%s is not documented", f.name)
 			}
 			if typ != reflect.TypeFor[Timing]() && !regexp.MustCompile(`\b`+f.name+`:`).MatchString(all.String()) {
 				t.Errorf("%s has no example", f.name)
 			}
-			if f.under != nil {
-				check(f.under)
+			if structUnder(f.typ) != nil {
+				check(structUnder(f.typ))
 			}
 		}
 	}

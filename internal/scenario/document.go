@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"fmt"
 	"reflect"
 )
 
@@ -43,11 +42,7 @@ func ParseDocument(name string, data []byte, kind, expected string, v any) (*Doc
 // Fail adds a mistake of the value that steps lead to: names of fields, and positions in
 // lists.
 func (d *Document) Fail(steps []any, format string, args ...any) {
-	e := &Error{File: d.file.name, Field: path(steps).String(), Msg: fmt.Sprintf(format, args...)}
-	if n := d.file.find(steps); n != nil {
-		e.File, e.Line, e.Column = d.file.nameOf(n), n.Line, n.Column
-	}
-	d.errs.add(e)
+	d.errs.add(d.file.errorAt(steps, format, args...))
 }
 
 // Err returns the mistakes as Errors, or nil if there are none.

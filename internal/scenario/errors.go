@@ -2,48 +2,19 @@ package scenario
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strconv"
-	"strings"
+
+	"github.com/gangplan/gangplan/internal/decode"
 )
 
-// Error is one mistake in a scenario or in a file it names. Line and Column count from 1;
-// 0 is not known. Field is the path of the value, as in workload.jobs[3].queue.
-type Error struct {
-	File         string
-	Line, Column int
-	Field        string
-	Msg          string // what was expected, and a suggestion if there is one
-}
+// Error and Errors report invalid input in a scenario or in a file that it names.
+type (
+	Error  = decode.Error
+	Errors = decode.Errors
+)
 
-// Error returns "file:line:column: field: message" without the parts that are not known.
-func (e *Error) Error() string {
-	place := e.File
-	for _, n := range []int{e.Line, e.Column} {
-		if n > 0 {
-			place += ":" + strconv.Itoa(n)
-		}
-	}
-	parts := slices.DeleteFunc([]string{place, e.Field, e.Msg}, func(s string) bool { return s == "" })
-	return strings.Join(parts, ": ")
-}
-
-// Errors is what is wrong with a scenario: at least one mistake, in the order of their
-// places, and at most MaxErrors.
-type Errors []*Error
-
-// MaxErrors bounds the mistakes that are reported at once.
-const MaxErrors = 10
-
-// Error returns one mistake per line.
-func (e Errors) Error() string {
-	lines := make([]string, len(e))
-	for i := range e {
-		lines[i] = e[i].Error()
-	}
-	return strings.Join(lines, "\n")
-}
+// MaxErrors bounds the number of errors reported at once.
+const MaxErrors = decode.MaxErrors
 
 // problems collects mistakes. Many more are kept than are shown, because the first by
 // place need not be the first to be found; a million equal ones are not.
@@ -80,36 +51,15 @@ func (p *problems) err(file string) error {
 	return p.list[:min(len(p.list), MaxErrors)]
 }
 
-// path leads from the top of a file to a value: field names and positions in lists.
-type path []any
+type path = decode.Path
 
-// at makes a path.
 func at(steps ...any) path { return steps }
 
-// to returns the path of something below.
-func (p path) to(steps ...any) path { return append(slices.Clip(p), steps...) }
-
-// String writes the path as in a.b[3].c.
-func (p path) String() string {
-	var b strings.Builder
-	for _, step := range p {
-		if i, ok := step.(int); ok {
-			fmt.Fprintf(&b, "[%d]", i)
-			continue
-		}
-		if b.Len() > 0 {
-			b.WriteByte('.')
-		}
-		fmt.Fprint(&b, step)
+// errorAt returns an error at the value of p. It has no position if f was built by a program.
+func (f *File) errorAt(p path, format string, args ...any) *Error {
+	e := decode.Errorf(f.name, 0, 0, decode.Dotted(p), format, args...)
+	if n := decode.Find(f.root, p); n != nil {
+		e.File, e.Line, e.Column = f.nameOf(n), n.Line, n.Column
 	}
-	return b.String()
-}
-
-// quote is %q of at most the first 40 bytes: input can be anything.
-func quote(s string) string {
-	const most = 40
-	if len(s) > most {
-		return fmt.Sprintf("%q...", s[:most])
-	}
-	return strconv.Quote(s)
+	return e
 }

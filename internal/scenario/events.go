@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -64,11 +65,11 @@ func (r *resolver) jobIndex() map[string]int32 {
 
 // action resolves one event.
 func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Action {
-	a := sim.Action{Time: int64(e.At), Do: word(r, p.to("do"), e.Do, deedNames, deeds...), Node: -1, Job: -1, Rank: workloads.AllPods}
+	a := sim.Action{Time: int64(e.At), Do: word(r, p.To("do"), e.Do, deedNames, deeds...), Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Node != "" {
 		n, ok := nodes[e.Node]
 		if !ok {
-			r.fail(p.to("node"), "%s", noNode(e.Node, r.cluster))
+			r.fail(p.To("node"), "%s", noNode(e.Node, r.cluster))
 		}
 		a.Node = n
 	}
@@ -92,7 +93,7 @@ func (r *resolver) eventJob(p path, e *Event, jobs map[string]int32) int32 {
 			names = append(names, name)
 		}
 		slices.Sort(names)
-		r.fail(p.to("job"), "there is no job %s%s", quote(e.Job), suggest.Hint(e.Job, names))
+		r.fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), suggest.Hint(e.Job, names))
 		return -1
 	}
 	return j
@@ -105,7 +106,7 @@ func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
 		return
 	}
 	if submit := Duration(r.out.Config.Jobs[job].Submit); e.At <= submit {
-		r.fail(p.to("at"), "%s: expected a time after job %s is submitted, at %s", e.At, quote(e.Job), submit)
+		r.fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
 	}
 }
 
@@ -113,9 +114,9 @@ func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
 func (r *resolver) checkPod(p path, a *sim.Action) {
 	switch {
 	case a.Job < 0:
-		r.fail(p.to("pod"), "expected job beside it")
+		r.fail(p.To("pod"), "expected job beside it")
 	case a.Rank < 0 || a.Rank >= r.out.Config.Jobs[a.Job].Pods():
-		r.fail(p.to("pod"), "%d: the job has pods 0 to %d", a.Rank, r.out.Config.Jobs[a.Job].Pods()-1)
+		r.fail(p.To("pod"), "%d: the job has pods 0 to %d", a.Rank, r.out.Config.Jobs[a.Job].Pods()-1)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -71,7 +72,7 @@ func (r *resolver) profile() (fabric.Profile, bool) {
 	case !ok:
 		names := append(fabric.Names(), customProfile)
 		r.fail(at("fabric", "profile"), "unknown profile %s: expected one of %s%s",
-			quote(f.Profile), strings.Join(names, ", "), suggest.Hint(f.Profile, names))
+			decode.Quote(f.Profile), strings.Join(names, ", "), suggest.Hint(f.Profile, names))
 		return p, false
 	}
 	if !word(r, at("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
@@ -124,10 +125,10 @@ func (r *resolver) uplinks() (map[string]fabric.Level, bool) {
 		p, up := at("fabric", "levels", name), r.Fabric.Levels[name].filled()
 		r.checkLevel(p, name)
 		if up.Oversubscription < 1 {
-			r.fail(p.to("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)
+			r.fail(p.To("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)
 		}
 		if up.Efficiency > 1 {
-			r.fail(p.to("efficiency"), "%v: expected a number of at most 1", up.Efficiency)
+			r.fail(p.To("efficiency"), "%v: expected a number of at most 1", up.Efficiency)
 		}
 		levels[name] = fabric.Level{Oversubscription: up.Oversubscription, Efficiency: up.Efficiency, HostGBps: up.HostGBps,
 			LatencyMicros: micros(up.Latency)}

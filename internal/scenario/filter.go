@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -17,7 +18,7 @@ var effects = []string{"NoSchedule", "NoExecute", "PreferNoSchedule"}
 func taintsOf(given []Taint) (taints []topology.Taint, problem string) {
 	for _, t := range given {
 		if !slices.Contains(effects, t.Effect) {
-			return nil, quote(t.Effect) + ": expected the effect NoSchedule, NoExecute or PreferNoSchedule" + suggest.Hint(t.Effect, effects)
+			return nil, decode.Quote(t.Effect) + ": expected the effect NoSchedule, NoExecute or PreferNoSchedule" + suggest.Hint(t.Effect, effects)
 		}
 		taints = append(taints, topology.Taint(t))
 	}
@@ -34,15 +35,15 @@ func selector(given map[string]string) (list []topology.Requirement) {
 
 func (r *resolver) tolerations(p path, given []Toleration) (list []topology.Toleration) {
 	for i, t := range given {
-		at := p.to(i)
-		exists := word(r, at.to("operator"), t.Operator, []string{"Equal", "Exists"}, false, true)
+		at := p.To(i)
+		exists := word(r, at.To("operator"), t.Operator, []string{"Equal", "Exists"}, false, true)
 		switch {
 		case t.Effect != "" && !slices.Contains(effects, t.Effect):
-			r.fail(at.to("effect"), "%s: expected NoSchedule, NoExecute or PreferNoSchedule%s", quote(t.Effect), suggest.Hint(t.Effect, effects))
+			r.fail(at.To("effect"), "%s: expected NoSchedule, NoExecute or PreferNoSchedule%s", decode.Quote(t.Effect), suggest.Hint(t.Effect, effects))
 		case exists && t.Value != "":
-			r.fail(at.to("value"), "expected none where the operator is Exists")
+			r.fail(at.To("value"), "expected none where the operator is Exists")
 		case !exists && t.Key == "":
-			r.fail(at.to("key"), "missing: expected the key of a taint, or the operator Exists to tolerate all")
+			r.fail(at.To("key"), "missing: expected the key of a taint, or the operator Exists to tolerate all")
 		}
 		list = append(list, topology.Toleration{Key: t.Key, Value: t.Value, Effect: t.Effect, Exists: exists})
 	}
@@ -63,16 +64,16 @@ func (r *resolver) nodeAffinity(p path, given *NodeAffinity) (a topology.NodeAff
 	for i := range given.Required {
 		t := &given.Required[i]
 		if t.Weight != 0 {
-			r.fail(p.to("required", i, "weight"), "expected none: only preferred terms have a weight")
+			r.fail(p.To("required", i, "weight"), "expected none: only preferred terms have a weight")
 		}
-		a.Required = append(a.Required, r.nodeTerm(p.to("required", i, "matchExpressions"), t))
+		a.Required = append(a.Required, r.nodeTerm(p.To("required", i, "matchExpressions"), t))
 	}
 	for i := range given.Preferred {
 		t := &given.Preferred[i]
 		if t.Weight < 1 || t.Weight > maxWeight {
-			r.fail(p.to("preferred", i, "weight"), "expected a weight from 1 to %d", maxWeight)
+			r.fail(p.To("preferred", i, "weight"), "expected a weight from 1 to %d", maxWeight)
 		}
-		a.Preferred = append(a.Preferred, topology.PreferredTerm{Weight: t.Weight, Term: r.nodeTerm(p.to("preferred", i, "matchExpressions"), t)})
+		a.Preferred = append(a.Preferred, topology.PreferredTerm{Weight: t.Weight, Term: r.nodeTerm(p.To("preferred", i, "matchExpressions"), t)})
 	}
 	return a
 }
@@ -82,7 +83,7 @@ func (r *resolver) nodeTerm(p path, t *NodeTerm) (term topology.Term) {
 		r.fail(p, "the list is empty: expected at least one")
 	}
 	for i, e := range t.MatchExpressions {
-		if q, ok := r.requirement(p.to(i), &e); ok {
+		if q, ok := r.requirement(p.To(i), &e); ok {
 			term = append(term, q)
 		}
 	}
@@ -93,12 +94,12 @@ func (r *resolver) nodeTerm(p path, t *NodeTerm) (term topology.Term) {
 func (r *resolver) requirement(p path, e *Expression) (q topology.Requirement, ok bool) {
 	op := slices.Index(operators, e.Operator)
 	if op < 0 {
-		r.fail(p.to("operator"), "%s: expected one of %s%s", quote(e.Operator), strings.Join(operators, ", "), suggest.Hint(e.Operator, operators))
+		r.fail(p.To("operator"), "%s: expected one of %s%s", decode.Quote(e.Operator), strings.Join(operators, ", "), suggest.Hint(e.Operator, operators))
 		return q, false
 	}
 	q = topology.Requirement{Key: e.Key, Operator: topology.Operator(op), Values: e.Values}
 	if field, problem := q.Problem(); problem != "" {
-		r.fail(p.to(field), "%s", problem)
+		r.fail(p.To(field), "%s", problem)
 	}
 	return q, true
 }

@@ -3,6 +3,7 @@ package scenario
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -50,19 +51,19 @@ func (r *resolver) resolveFlavors() {
 	for i := range r.Flavors {
 		f, p := &r.Flavors[i], at("flavors", i)
 		if slices.ContainsFunc(r.Flavors[:i], func(o Flavor) bool { return o.Name == f.Name }) {
-			r.fail(p.to("name"), "%s is the name of another flavor too", quote(f.Name))
+			r.fail(p.To("name"), "%s is the name of another flavor too", decode.Quote(f.Name))
 		}
 		taints, problem := taintsOf(f.NodeTaints)
 		if problem != "" {
-			r.fail(p.to("nodeTaints"), "%s", problem)
+			r.fail(p.To("nodeTaints"), "%s", problem)
 		}
 		for k, model := range f.GPUModels {
 			if !slices.Contains(r.cluster.Models, model) {
-				r.fail(p.to("gpuModels", k), "%s: the cluster has no such GPUs%s", quote(model), suggest.Hint(model, r.cluster.Models))
+				r.fail(p.To("gpuModels", k), "%s: the cluster has no such GPUs%s", decode.Quote(model), suggest.Hint(model, r.cluster.Models))
 			}
 		}
 		out := topology.Flavor{Name: f.Name, Labels: f.NodeLabels, Models: f.GPUModels, Taints: taints,
-			Tolerations: r.tolerations(p.to("tolerations"), f.Tolerations)}
+			Tolerations: r.tolerations(p.To("tolerations"), f.Tolerations)}
 		if !slices.ContainsFunc(r.cluster.Nodes, func(n topology.Node) bool { return out.Has(&n) }) {
 			r.warn("flavor %s has no nodes: what is admitted with it is never bound", f.Name)
 		}
@@ -82,10 +83,10 @@ func (r *resolver) resolveGroups(p path, given []ResourceGroup, whose owner) (gr
 	var covered [quota.Resources]bool
 	used := map[int32]bool{}
 	for i := range given {
-		g := r.resolveGroup(p.to(i), &given[i], whose, used)
+		g := r.resolveGroup(p.To(i), &given[i], whose, used)
 		for k := range covered {
 			if covered[k] && g.Covers[k] {
-				r.fail(p.to(i), "%s is covered by another group too", topology.Resource(k))
+				r.fail(p.To(i), "%s is covered by another group too", topology.Resource(k))
 			}
 			covered[k] = covered[k] || g.Covers[k]
 		}
@@ -96,21 +97,21 @@ func (r *resolver) resolveGroups(p path, given []ResourceGroup, whose owner) (gr
 
 func (r *resolver) resolveGroup(p path, given *ResourceGroup, whose owner, used map[int32]bool) (g quota.Group) {
 	for i := range given.Flavors {
-		f, p := &given.Flavors[i], p.to("flavors", i)
-		index := r.flavorIndex(p.to("name"), f.Name)
+		f, p := &given.Flavors[i], p.To("flavors", i)
+		index := r.flavorIndex(p.To("name"), f.Name)
 		if used[index] {
-			r.fail(p.to("name"), "flavor %s has its quota already", quote(f.Name))
+			r.fail(p.To("name"), "flavor %s has its quota already", decode.Quote(f.Name))
 		}
 		used[index] = true
 		if whose.alone {
 			r.refuseLimits(p, "without a cohort it", f.BorrowingLimit, f.LendingLimit)
 		}
 		if whose.queue && f.LendingLimit != nil && exceeds(f.LendingLimit, f.Quota) {
-			r.fail(p.to("lendingLimit"), "it is more than the quota")
+			r.fail(p.To("lendingLimit"), "it is more than the quota")
 		}
-		nominal, covers := r.resolveQuota(p.to("quota"), f.Quota)
+		nominal, covers := r.resolveQuota(p.To("quota"), f.Quota)
 		if i > 0 && covers != g.Covers {
-			r.fail(p.to("quota"), "expected the resources of the flavor before it: a job takes them all from one flavor")
+			r.fail(p.To("quota"), "expected the resources of the flavor before it: a job takes them all from one flavor")
 		}
 		g.Covers = covers
 		limited := r.limited(p, nominal, covers, f.BorrowingLimit, f.LendingLimit).Flavors[0]
@@ -127,7 +128,7 @@ func (r *resolver) flavorIndex(p path, name string) int32 {
 	}
 	i := slices.Index(names, name)
 	if i < 0 {
-		r.fail(p, "%s: there is no such flavor%s", quote(name), suggest.Hint(name, names))
+		r.fail(p, "%s: there is no such flavor%s", decode.Quote(name), suggest.Hint(name, names))
 		return 0
 	}
 	return int32(i)
@@ -137,8 +138,8 @@ func (r *resolver) fungibility(p path, given *FlavorFungibility) (out quota.Fung
 	if given == nil {
 		return out
 	}
-	out.BorrowTriesNext = word(r, p.to("whenCanBorrow"), given.WhenCanBorrow, []string{"MayStopSearch", "TryNextFlavor"}, false, true)
-	out.PreemptStops = word(r, p.to("whenCanPreempt"), given.WhenCanPreempt, []string{"TryNextFlavor", "MayStopSearch"}, false, true)
-	out.LevelFirst = word(r, p.to("preference"), given.Preference, []string{"BorrowingOverPreemption", "PreemptionOverBorrowing"}, false, true)
+	out.BorrowTriesNext = word(r, p.To("whenCanBorrow"), given.WhenCanBorrow, []string{"MayStopSearch", "TryNextFlavor"}, false, true)
+	out.PreemptStops = word(r, p.To("whenCanPreempt"), given.WhenCanPreempt, []string{"TryNextFlavor", "MayStopSearch"}, false, true)
+	out.LevelFirst = word(r, p.To("preference"), given.Preference, []string{"BorrowingOverPreemption", "PreemptionOverBorrowing"}, false, true)
 	return out
 }

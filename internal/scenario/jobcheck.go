@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -167,7 +169,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 		for _, q := range c.r.out.Config.Locals {
 			known = append(known, q.Name)
 		}
-		return "queue", fmt.Sprintf("unknown queue %s: expected one of %s%s", quote(j.Queue), strings.Join(known, ", "), suggest.Hint(j.Queue, known))
+		return "queue", fmt.Sprintf("unknown queue %s: expected one of %s%s", decode.Quote(j.Queue), strings.Join(known, ", "), suggest.Hint(j.Queue, known))
 	}
 	return "", ""
 }
@@ -175,18 +177,12 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 // warn tells of what is no mistake but may not be meant.
 func (c *jobChecker) warn() {
 	if len(c.unnamed) > 0 {
-		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", few(c.unnamed), defaultQueue)
+		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unnamed, maxListed), defaultQueue)
 	}
 	if len(c.strange) > 0 {
-		c.r.warn("jobs ask for GPU models that no node has: %s", few(c.strange))
+		c.r.warn("jobs ask for GPU models that no node has: %s", text.Few(c.strange, maxListed))
 	}
 }
 
-// few lists the first of many names.
-func few(names []string) string {
-	const most = 5
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	}
-	return strings.Join(names, ", ")
-}
+// maxListed is how many names a message lists before it counts the rest.
+const maxListed = 5

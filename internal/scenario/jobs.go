@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -21,16 +22,16 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	var entryOf []int
 	list.blame = func(job int, field, msg string) {
 		i := entryOf[job]
-		r.fail(p.to(i).to(entries[i].fieldPath(field, msg)...), "%s", msg)
+		r.fail(p.To(i).To(entries[i].fieldPath(field, msg)...), "%s", msg)
 	}
 	ids := map[string]bool{}
 	for i := range entries {
-		if r.errs.full() || !r.checkCount(p.to(i), &entries[i]) {
+		if r.errs.full() || !r.checkCount(p.To(i), &entries[i]) {
 			break
 		}
-		for _, job := range r.jobsOf(p.to(i), &entries[i], len(list.jobs)) {
+		for _, job := range r.jobsOf(p.To(i), &entries[i], len(list.jobs)) {
 			if ids[job.ID] {
-				r.fail(p.to(i, "id"), "%s is the id of another job too", quote(job.ID))
+				r.fail(p.To(i, "id"), "%s is the id of another job too", decode.Quote(job.ID))
 				break
 			}
 			ids[job.ID] = true
@@ -61,9 +62,9 @@ func (r *resolver) checkCount(p path, j *Job) bool {
 	count := int64(max(1, j.Count))
 	switch {
 	case j.SubmitEvery != 0 && j.Count == 0:
-		r.fail(p.to("submitEvery"), "expected count beside it")
+		r.fail(p.To("submitEvery"), "expected count beside it")
 	case int64(j.SubmitEvery) > workloads.MaxTime/count:
-		r.fail(p.to("submitEvery"), "%s: the last of %d jobs would be submitted after more than 100 years", j.SubmitEvery, count)
+		r.fail(p.To("submitEvery"), "%s: the last of %d jobs would be submitted after more than 100 years", j.SubmitEvery, count)
 		return false
 	}
 	return true
@@ -120,7 +121,7 @@ func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
 		job.CheckpointInterval, job.CheckpointCost = int64(c.Interval), int64(c.Cost)
 	}
 	job.Restarts, job.Completions, job.PlainPods = restarts(j.Restarts), j.Completions, j.PlainPods
-	job.Model = r.model(p.to("model"), j.Model)
+	job.Model = r.model(p.To("model"), j.Model)
 	r.onGPU(&job)
 	r.setWork(p, j, &job)
 	return job, len(r.errs.list) == before
@@ -148,14 +149,14 @@ func (r *resolver) podSets(p path, j *Job) []workloads.PodSet {
 		return r.shapedSets(p, j)
 	}
 	if field := setField(&j.Pods, true); field != "" {
-		r.fail(p.to(field), "it belongs into each of podSets")
+		r.fail(p.To(field), "it belongs into each of podSets")
 	}
 	var sets []workloads.PodSet
 	for i := range j.PodSets {
-		sets = append(sets, r.podSet(p.to("podSets", i), j.PodSets[i].Name, &j.PodSets[i].Pods))
+		sets = append(sets, r.podSet(p.To("podSets", i), j.PodSets[i].Name, &j.PodSets[i].Pods))
 	}
 	if len(sets) == 0 {
-		r.fail(p.to("podSets"), "the list is empty: expected at least one")
+		r.fail(p.To("podSets"), "the list is empty: expected at least one")
 	}
 	return sets
 }
@@ -163,13 +164,13 @@ func (r *resolver) podSets(p path, j *Job) []workloads.PodSet {
 // shapedSets divides a total of GPUs into pods.
 func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
 	if field := setField(&j.Pods, false); field != "" {
-		r.fail(p.to(field), "expected pods and gpusPerPod beside it, in place of gpus")
+		r.fail(p.To(field), "expected pods and gpusPerPod beside it, in place of gpus")
 	}
 	r.assume("job shapes from GPU totals: pods of %d", r.nodeGPUs())
 	r.assumePods()
 	sets := workloads.Shape(*j.GPUs, r.nodeGPUs(), workloads.PerGPU())
-	ask, tolerations := r.topology(p.to("topology"), j.Pods.Topology), r.tolerations(p.to("tolerations"), j.Pods.Tolerations)
-	affinity := r.nodeAffinity(p.to("nodeAffinity"), j.Pods.NodeAffinity)
+	ask, tolerations := r.topology(p.To("topology"), j.Pods.Topology), r.tolerations(p.To("tolerations"), j.Pods.Tolerations)
+	affinity := r.nodeAffinity(p.To("nodeAffinity"), j.Pods.NodeAffinity)
 	for i := range sets {
 		sets[i].Node, sets[i].Models, sets[i].Topology = j.Pods.Node, j.Pods.GPUModels, ask
 		sets[i].NodeSelector, sets[i].NodeAffinity, sets[i].Tolerations = selector(j.Pods.NodeSelector), affinity, tolerations
@@ -198,13 +199,13 @@ func setField(s *Pods, all bool) string {
 
 func (r *resolver) podSet(p path, name string, s *Pods) workloads.PodSet {
 	if s.GPUsPerPod == nil {
-		r.fail(p.to("gpusPerPod"), "missing: expected the GPUs of each pod, or 0")
+		r.fail(p.To("gpusPerPod"), "missing: expected the GPUs of each pod, or 0")
 		return workloads.PodSet{}
 	}
 	out := workloads.PodSet{Name: name, Count: max(1, s.Pods), MinCount: s.MinPods, Models: s.GPUModels, Node: s.Node,
-		NeverReady: int32(s.NeverReady), Topology: r.topology(p.to("topology"), s.Topology),
-		NodeSelector: selector(s.NodeSelector), NodeAffinity: r.nodeAffinity(p.to("nodeAffinity"), s.NodeAffinity),
-		Tolerations: r.tolerations(p.to("tolerations"), s.Tolerations)}
+		NeverReady: int32(s.NeverReady), Topology: r.topology(p.To("topology"), s.Topology),
+		NodeSelector: selector(s.NodeSelector), NodeAffinity: r.nodeAffinity(p.To("nodeAffinity"), s.NodeAffinity),
+		Tolerations: r.tolerations(p.To("tolerations"), s.Tolerations)}
 	if s.NeverReady == AllPods {
 		out.NeverReady = out.Count
 	}

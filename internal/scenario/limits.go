@@ -20,7 +20,7 @@ func (r *resolver) limitListed(p path, entries []Job) bool {
 	var jobs int64
 	for i := range entries {
 		jobs += min(int64(max(1, entries[i].Count)), limits.Off-jobs)
-		count := p.to(i, "count")
+		count := p.To(i, "count")
 		if !r.within(count, limits.Jobs, jobs) || !r.within(count, limits.Pods, jobs) {
 			return false
 		}

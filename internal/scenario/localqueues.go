@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -41,10 +42,10 @@ func (r *resolver) resolveLocalQueues() {
 	for i := range r.LocalQueues {
 		l, p := &r.LocalQueues[i], at("localQueues", i)
 		if !slices.Contains(names, l.ClusterQueue) {
-			r.fail(p.to("clusterQueue"), "%s: there is no such queue%s", quote(l.ClusterQueue), suggest.Hint(l.ClusterQueue, names))
+			r.fail(p.To("clusterQueue"), "%s: there is no such queue%s", decode.Quote(l.ClusterQueue), suggest.Hint(l.ClusterQueue, names))
 		}
 		if slices.Contains(names, l.Name) || slices.ContainsFunc(r.LocalQueues[:i], func(o LocalQueue) bool { return o.Name == l.Name }) {
-			r.fail(p.to("name"), "%s is the name of another queue too", quote(l.Name))
+			r.fail(p.To("name"), "%s is the name of another queue too", decode.Quote(l.Name))
 		}
 		r.out.Config.Locals = append(r.out.Config.Locals, quota.LocalQueue{Name: l.Name, ClusterQueue: l.ClusterQueue, Weight: weightOf(l.FairWeight)})
 	}

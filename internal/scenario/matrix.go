@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/policies"
@@ -30,9 +30,9 @@ type Study struct {
 	Metrics    []string `yaml:"metrics"` // to be shown
 	Keep       string   `yaml:"keep"`    // one of Keeps
 
-	Base  *File  `yaml:"-"` // the scenario
-	Dir   string `yaml:"-"` // where the files are that it names
-	Axes  []Axis `yaml:"-"`
+	Base  *File  // the scenario
+	Dir   string // where the files are that it names
+	Axes  []Axis
 	holes [][][]int
 }
 
@@ -66,7 +66,7 @@ func LoadStudy(name string, metrics []string) (*Study, error) {
 	if err != nil {
 		return nil, Errors{{File: name, Msg: "cannot be read: " + reason(err)}}
 	}
-	return ParseStudy(name, data, folder(name), metrics)
+	return ParseStudy(name, data, filepath.Dir(name), metrics)
 }
 
 const studyIs = "a study with apiVersion, kind, scenario and matrix"
@@ -74,18 +74,13 @@ const studyIs = "a study with apiVersion, kind, scenario and matrix"
 // ParseStudy is LoadStudy of a text. name stands in errors, and dir is where the scenario
 // is found.
 func ParseStudy(name string, data []byte, dir string, metrics []string) (*Study, error) {
-	root, err := document(name, data, studyIs)
+	s := &Study{Dir: dir}
+	doc, err := ParseDocument(name, data, StudyKind, studyIs, s)
 	if err != nil {
 		return nil, err
 	}
-	s := &Study{Dir: dir}
-	r := &studyReader{decoder: newDecoder(&File{name: name, root: root}), Study: s}
-	if r.checkHeader(root, StudyKind, studyIs); len(r.errs.list) == 0 {
-		r.decode(root, reflect.ValueOf(s).Elem())
-	}
-	if len(r.errs.list) == 0 {
-		r.read(metrics)
-	}
+	r := &studyReader{decoder: newDecoder(doc.file), Study: s}
+	r.read(metrics)
 	if err := r.errs.err(name); err != nil {
 		return nil, err
 	}
@@ -101,24 +96,24 @@ type studyReader struct {
 func (r *studyReader) read(metrics []string) {
 	for i, m := range r.Metrics {
 		if !slices.Contains(metrics, m) {
-			r.failAtPath(at("metrics", i), "unknown metric %s%s", quote(m), suggest.Hint(m, metrics))
+			r.failAtPath(at("metrics", i), "unknown metric %s%s", decode.Quote(m), suggest.Hint(m, metrics))
 		}
 	}
 	if r.Keep = cmp.Or(r.Keep, Keeps[0]); !slices.Contains(Keeps, r.Keep) {
-		r.failAtPath(at("keep"), "%s: expected one of %s%s", quote(r.Keep), strings.Join(Keeps, ", "), suggest.Hint(r.Keep, Keeps))
+		r.failAtPath(at("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), suggest.Hint(r.Keep, Keeps))
 	}
-	r.step("scenario", r.readScenario)
-	r.step("matrix", r.readMatrix)
+	r.Step("scenario", r.readScenario)
+	r.Step("matrix", r.readMatrix)
 	if len(r.errs.list) > 0 {
 		return
 	}
 	r.addPolicies()
 	r.nameAxes()
 	for i := range r.Exclude {
-		r.step("exclude", func() { r.step(i, func() { r.readHole(target(r.Exclude[i].node)) }) })
+		r.Step("exclude", func() { r.Step(i, func() { r.readHole(decode.Resolve(r.Exclude[i].node)) }) })
 	}
 	if len(r.errs.list) == 0 && r.count() > limits.Runs.Max() {
-		r.fail(r.Matrix.node, "%v", limits.Runs.Exceeded())
+		r.Fail(r.Matrix.node, "%v", limits.Runs.Exceeded())
 	} else if len(r.errs.list) == 0 && len(r.Cells()) == 0 {
 		r.failAtPath(at("exclude"), "no cell is left")
 	}
@@ -126,13 +121,12 @@ func (r *studyReader) read(metrics []string) {
 
 // failAtPath adds a mistake at the value of a path.
 func (r *studyReader) failAtPath(p path, format string, args ...any) {
-	n := r.file.find(p)
-	r.errs.add(&Error{r.file.name, n.Line, n.Column, p.String(), fmt.Sprintf(format, args...)})
+	r.errs.add(r.file.errorAt(p, format, args...))
 }
 
 // readScenario parses the scenario. One that is written out in the study needs no header.
 func (r *studyReader) readScenario() {
-	n := target(r.Scenario.node)
+	n := decode.Resolve(r.Scenario.node)
 	var err error
 	switch {
 	case n.Kind == yaml.MappingNode:
@@ -144,13 +138,13 @@ func (r *studyReader) readScenario() {
 		}
 		data, unreadable := readFile(name)
 		if unreadable != nil {
-			r.fail(n, "%s cannot be read: %s", quote(n.Value), reason(unreadable))
+			r.Fail(n, "%s cannot be read: %s", decode.Quote(n.Value), reason(unreadable))
 			return
 		}
-		r.Dir = folder(name)
+		r.Dir = filepath.Dir(name)
 		r.Base, err = Parse(name, data)
 	default:
-		r.fail(n, "expected the name of a scenario file, or a scenario, got %s", kindOf(n))
+		r.Fail(n, "expected the name of a scenario file, or a scenario, got %s", decode.Describe(n))
 	}
 	if err != nil {
 		r.errs.list = append(r.errs.list, err.(Errors)...)
@@ -160,7 +154,7 @@ func (r *studyReader) readScenario() {
 func (r *studyReader) inline(n *yaml.Node) (*File, error) {
 	whole := *n
 	for _, h := range [][2]string{{"apiVersion", APIVersion}, {"kind", Kind}} {
-		if child(n, h[0]) == nil {
+		if decode.Child(n, h[0]) == nil {
 			key, value := *n, *n
 			key.Kind, key.Tag, key.Style, key.Content, key.Value = yaml.ScalarNode, "!!str", 0, nil, h[0]
 			value = key
@@ -177,13 +171,13 @@ func (r *studyReader) inline(n *yaml.Node) (*File, error) {
 
 // readMatrix reads the axes in the order in which they are written.
 func (r *studyReader) readMatrix() {
-	n := target(r.Matrix.node)
+	n := decode.Resolve(r.Matrix.node)
 	switch {
 	case n.Kind != yaml.MappingNode:
-		r.fail(n, "expected a mapping of fields and their values, got %s", kindOf(n))
+		r.Fail(n, "expected a mapping of fields and their values, got %s", decode.Describe(n))
 		return
 	case len(n.Content) == 0:
-		r.fail(n, "the mapping is empty: expected at least one field and its values, as in seed: 1..3")
+		r.Fail(n, "the mapping is empty: expected at least one field and its values, as in seed: 1..3")
 		return
 	}
 	setBy := map[string]string{}
@@ -191,7 +185,7 @@ func (r *studyReader) readMatrix() {
 		a := r.axis(key, value)
 		for _, p := range a.Paths {
 			if other, ok := setBy[p]; ok {
-				r.fail(key, "%s is set by the axis %s already", p, other)
+				r.Fail(key, "%s is set by the axis %s already", p, other)
 			}
 			setBy[p] = key.Value
 		}
@@ -234,9 +228,9 @@ func (r *studyReader) refusePolicies() {
 		for _, p := range r.Axes[i].Points {
 			for _, o := range p.Set {
 				if o.Path.String() == "policies" {
-					r.step("matrix", func() {
-						r.step(r.Axes[i].Name, func() {
-							r.fail(o.Path.node, "the list of policies does not say which of them plays in a cell: expected an axis policy, as in policy: [gang, per-pod]")
+					r.Step("matrix", func() {
+						r.Step(r.Axes[i].Name, func() {
+							r.Fail(o.Path.node, "the list of policies does not say which of them plays in a cell: expected an axis policy, as in policy: [gang, per-pod]")
 						})
 					})
 					return
@@ -250,12 +244,12 @@ func (r *studyReader) refusePolicies() {
 // fields that move together.
 func (r *studyReader) axis(key, n *yaml.Node) Axis {
 	a := Axis{Name: key.Value, Paths: []string{key.Value}}
-	n = target(n)
+	n = decode.Resolve(n)
 	before := len(r.errs.list)
 	switch v := (axisValues{r, key, typeAt(key.Value)}); {
 	case n.Kind == yaml.SequenceNode:
 		for i, c := range n.Content {
-			r.step(i, func() { a.Points = append(a.Points, v.points(c)...) })
+			r.Step(i, func() { a.Points = append(a.Points, v.points(c)...) })
 		}
 	case n.Kind == yaml.MappingNode && key.Value != policyPath && isGroups(n):
 		a.Points, a.Paths = r.groups(n)
@@ -275,15 +269,15 @@ func (r *studyReader) axis(key, n *yaml.Node) Axis {
 func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 	switch {
 	case len(a.Points) == 0:
-		r.fail(n, "expected at least one value")
+		r.Fail(n, "expected at least one value")
 	case len(a.Points) > limits.Values.Int():
-		r.fail(n, "%v", limits.Values.Exceeded())
+		r.Fail(n, "%v", limits.Values.Exceeded())
 		return
 	}
 	seen := map[string]bool{}
 	for _, p := range a.Points {
 		if seen[p.Label] {
-			r.fail(n, "%s is listed twice%s", quote(p.Label), ownName(a, p.Label))
+			r.Fail(n, "%s is listed twice%s", decode.Quote(p.Label), ownName(a, p.Label))
 		}
 		seen[p.Label] = true
 	}
@@ -303,7 +297,7 @@ func ownName(a *Axis, label string) string {
 // isGroups tells names for groups of fields from a range: they lead to mappings.
 func isGroups(n *yaml.Node) bool {
 	for i := 1; i < len(n.Content); i += 2 {
-		if target(n.Content[i]).Kind == yaml.MappingNode {
+		if decode.Resolve(n.Content[i]).Kind == yaml.MappingNode {
 			return true
 		}
 	}
@@ -314,8 +308,8 @@ func isGroups(n *yaml.Node) bool {
 func (r *studyReader) groups(n *yaml.Node) (points []Point, paths []string) {
 	r.eachField(n, func(label, group *yaml.Node) {
 		p := pointOf(label.Value, nil)
-		if group = target(group); group.Kind != yaml.MappingNode {
-			r.fail(group, "expected a mapping of fields and their values, got %s", kindOf(group))
+		if group = decode.Resolve(group); group.Kind != yaml.MappingNode {
+			r.Fail(group, "expected a mapping of fields and their values, got %s", decode.Describe(group))
 			return
 		}
 		r.eachField(group, func(key, value *yaml.Node) {
@@ -349,7 +343,7 @@ func (r *studyReader) nameAxes() {
 // readHole reads which cells are left out: those that have all of some values.
 func (r *studyReader) readHole(n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
-		r.fail(n, "expected a mapping of axes and their values: a cell that has all of them is left out")
+		r.Fail(n, "expected a mapping of axes and their values: a cell that has all of them is left out")
 		return
 	}
 	hole := make([][]int, len(r.Axes)) // nil: every value
@@ -357,11 +351,11 @@ func (r *studyReader) readHole(n *yaml.Node) {
 		i := slices.IndexFunc(r.Axes, func(a Axis) bool { return a.Name == key.Value || slices.Equal(a.Paths, []string{key.Value}) })
 		if i < 0 {
 			names := r.axisNames()
-			r.fail(key, "there is no such axis: expected one of %s%s", strings.Join(names, ", "), suggest.Hint(key.Value, names))
+			r.Fail(key, "there is no such axis: expected one of %s%s", strings.Join(names, ", "), suggest.Hint(key.Value, names))
 			return
 		}
 		list := []*yaml.Node{value}
-		if value = target(value); value.Kind == yaml.SequenceNode {
+		if value = decode.Resolve(value); value.Kind == yaml.SequenceNode {
 			list = value.Content
 		}
 		for _, v := range list {
@@ -391,7 +385,7 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 		if isDecimal(label) {
 			hint = "" // every digit is one typo away
 		}
-		r.fail(n, "%s is no value of the axis: expected one of %s%s", quote(label), strings.Join(labels, ", "), hint)
+		r.Fail(n, "%s is no value of the axis: expected one of %s%s", decode.Quote(label), strings.Join(labels, ", "), hint)
 	}
 	return i
 }

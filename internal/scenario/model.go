@@ -5,6 +5,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -21,7 +22,7 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 	if m.Name != "" {
 		known, ok := workloads.LookupModel(m.Name)
 		if !ok {
-			r.fail(p, "unknown model %s: expected one of %s%s", quote(m.Name),
+			r.fail(p, "unknown model %s: expected one of %s%s", decode.Quote(m.Name),
 				strings.Join(workloads.ModelNames(), ", "), suggest.Hint(m.Name, workloads.ModelNames()))
 			return nil
 		}
@@ -52,13 +53,13 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 func (r *resolver) checkModel(p path, m *Model) bool {
 	switch {
 	case m.Overlap != nil && !(*m.Overlap >= 0 && *m.Overlap <= 1):
-		r.fail(p.to("overlap"), "%v: expected a number from 0 to 1", *m.Overlap)
+		r.fail(p.To("overlap"), "%v: expected a number from 0 to 1", *m.Overlap)
 	case m.GradientGB > 1e6:
-		r.fail(p.to("gradientGB"), "%v: expected at most a million", m.GradientGB)
+		r.fail(p.To("gradientGB"), "%v: expected at most a million", m.GradientGB)
 	case m.Tensor > workloads.MaxGPUs:
-		r.fail(p.to("tensor"), "%d: expected at most %d", m.Tensor, workloads.MaxGPUs)
+		r.fail(p.To("tensor"), "%d: expected at most %d", m.Tensor, workloads.MaxGPUs)
 	case m.Pipeline > workloads.MaxGPUs:
-		r.fail(p.to("pipeline"), "%d: expected at most %d", m.Pipeline, workloads.MaxGPUs)
+		r.fail(p.To("pipeline"), "%d: expected at most %d", m.Pipeline, workloads.MaxGPUs)
 	default:
 		return true
 	}
@@ -68,11 +69,11 @@ func (r *resolver) checkModel(p path, m *Model) bool {
 // missing reports whether a mapping of the file has no such field. Files that were not
 // parsed miss nothing.
 func (r *resolver) missing(p path, field string) bool {
-	n := r.find(p)
+	n := decode.Find(r.root, p)
 	if n != nil && n.Kind == yaml.AliasNode {
 		n = n.Alias
 	}
-	return n != nil && r.find(p.to(field)) == n
+	return n != nil && decode.Find(r.root, p.To(field)) == n
 }
 
 // setWork sets the work of a job that is given in steps at ideal speed.
@@ -80,17 +81,17 @@ func (r *resolver) setWork(p path, j *Job, job *workloads.Job) {
 	switch {
 	case j.Steps == 0:
 		if j.Duration == 0 && r.missing(p, "duration") {
-			r.fail(p.to("duration"), "missing: expected a duration such as 90, 5m, 1h30m or 7d")
+			r.fail(p.To("duration"), "missing: expected a duration such as 90, 5m, 1h30m or 7d")
 		}
 	case j.Duration != 0:
-		r.fail(p.to("steps"), "there is duration already: expected one of them")
+		r.fail(p.To("steps"), "there is duration already: expected one of them")
 	case j.Model == nil:
-		r.fail(p.to("steps"), "expected model beside it")
+		r.fail(p.To("steps"), "expected model beside it")
 	case job.Model == nil: // it was said what is wrong with it
 	default:
 		step := job.Model.StepNanos(r.idealAllReduce(job))
 		if step > workloads.MaxTime/j.Steps {
-			r.fail(p.to("steps"), "%d steps of %s take more than 100 years", j.Steps, Duration(step))
+			r.fail(p.To("steps"), "%d steps of %s take more than 100 years", j.Steps, Duration(step))
 			return
 		}
 		job.Duration = step * j.Steps

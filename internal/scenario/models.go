@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -21,7 +22,7 @@ func (r *resolver) assignModels(jobs []workloads.Job) {
 		return
 	}
 	before := len(r.errs.list)
-	choices := r.modelChoices(p.to(kind), m)
+	choices := r.modelChoices(p.To(kind), m)
 	if len(r.errs.list) > before {
 		return
 	}
@@ -34,7 +35,7 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 	if m.Mix != "" {
 		choices, ok := workloads.MixModels(m.Mix)
 		if !ok {
-			r.fail(p, "%s: expected one of %s%s", quote(m.Mix), strings.Join(workloads.Mixes(), ", "), suggest.Hint(m.Mix, workloads.Mixes()))
+			r.fail(p, "%s: expected one of %s%s", decode.Quote(m.Mix), strings.Join(workloads.Mixes(), ", "), suggest.Hint(m.Mix, workloads.Mixes()))
 		}
 		return choices
 	}
@@ -43,15 +44,15 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 	}
 	var choices []workloads.ModelChoice
 	for i, c := range m.ByGPUs {
-		at := p.to(i)
+		at := p.To(i)
 		if last := len(choices) - 1; c.UpTo == 0 && i+1 < len(m.ByGPUs) {
-			r.fail(at.to("upTo"), "missing: only the last entry is for any number of GPUs")
+			r.fail(at.To("upTo"), "missing: only the last entry is for any number of GPUs")
 		} else if last >= 0 && c.UpTo != 0 && c.UpTo <= choices[last].MaxGPUs {
-			r.fail(at.to("upTo"), "%d: expected more than the %d of the entry before", c.UpTo, choices[last].MaxGPUs)
+			r.fail(at.To("upTo"), "%d: expected more than the %d of the entry before", c.UpTo, choices[last].MaxGPUs)
 		}
 		choice := workloads.ModelChoice{MaxGPUs: c.UpTo}
 		for k := range c.Of {
-			choice.Models = append(choice.Models, r.model(at.to("of", k), &c.Of[k]))
+			choice.Models = append(choice.Models, r.model(at.To("of", k), &c.Of[k]))
 		}
 		choices = append(choices, choice)
 	}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 )
 
@@ -42,7 +43,7 @@ type nodeFile struct {
 }
 
 func (f *nodeFile) fail(line, column int, field, format string, args ...any) {
-	f.errs.add(&Error{f.name, line, column, field, fmt.Sprintf(format, args...)})
+	f.errs.add(decode.Errorf(f.name, line, column, field, format, args...))
 }
 
 // nodeColumns sets the fields of a Node that have a column of their own.
@@ -69,7 +70,7 @@ var nodeColumns = map[string]func(n *Node, s string) error{
 func setCount(to *int, s string, least int) error {
 	n, err := strconv.ParseUint(s, 10, 31)
 	if err != nil || int(n) < least {
-		return fmt.Errorf("%s: expected a whole number of at least %d", quote(s), least)
+		return fmt.Errorf("%s: expected a whole number of at least %d", decode.Quote(s), least)
 	}
 	*to = int(n)
 	return nil
@@ -113,7 +114,7 @@ func (f *nodeFile) headerIsGood(readable bool) bool {
 	}
 	for i, name := range f.header {
 		if f.header[i] = strings.TrimSpace(name); f.header[i] == "" || slices.Contains(f.header[:i], f.header[i]) {
-			f.fail(1, 1, quote(name), "expected a name that no other column has")
+			f.fail(1, 1, decode.Quote(name), "expected a name that no other column has")
 			return false
 		}
 	}

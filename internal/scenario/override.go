@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -32,17 +33,15 @@ type Value struct {
 // ParseValue reads one YAML value from somewhere without lines, such as a flag. origin
 // stands in errors. The error is an Errors.
 func ParseValue(origin, text string) (Value, error) {
-	var doc yaml.Node
-	if err := yaml.Unmarshal([]byte(text), &doc); err != nil {
-		e := syntaxError(origin, err)
-		e.Line = 0
-		return Value{}, Errors{e}
+	for doc, err := range decode.Documents(origin, text) {
+		if err != nil {
+			err.Line, err.Column = 0, 0
+			return Value{}, Errors{err}
+		}
+		each(doc, func(n *yaml.Node) { n.Line, n.Column = 0, 0 })
+		return Value{origin, doc.Content[0]}, nil
 	}
-	if len(doc.Content) == 0 {
-		return Value{}, Errors{{File: origin, Msg: "empty: expected a value"}}
-	}
-	each(doc.Content[0], func(n *yaml.Node) { n.Line, n.Column = 0, 0 })
-	return Value{origin, doc.Content[0]}, nil
+	return Value{}, Errors{{File: origin, Msg: "empty: expected a value"}}
 }
 
 // Set makes an override of two texts from one origin, such as a flag.
@@ -71,7 +70,7 @@ func each(n *yaml.Node, do func(n *yaml.Node)) {
 
 // String returns the value on one line: a text as it is, without quotes.
 func (v Value) String() string {
-	n := target(v.node)
+	n := decode.Resolve(v.node)
 	if n.Kind == yaml.ScalarNode {
 		return n.Value
 	}
@@ -82,17 +81,9 @@ func (v Value) String() string {
 	})
 	b, err := yaml.Marshal(flat)
 	if err != nil {
-		return kindOf(n)
+		return decode.Describe(n)
 	}
 	return strings.Join(strings.Fields(string(b)), " ")
-}
-
-// target returns what an alias stands for, else the node itself.
-func target(n *yaml.Node) *yaml.Node {
-	if n.Kind == yaml.AliasNode {
-		return n.Alias
-	}
-	return n
 }
 
 // copier copies nodes, each once. An alias leads to the copy of what it led to.

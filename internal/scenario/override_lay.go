@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/policies"
 	"gopkg.in/yaml.v3"
@@ -29,7 +30,7 @@ type layer struct {
 // wrong adds a mistake of the override's path.
 func (l *layer) wrong(format string, args ...any) {
 	n := l.given.Path.node
-	l.errs.add(&Error{l.given.Path.file, n.Line, n.Column, l.given.Path.String(), fmt.Sprintf(format, args...)})
+	l.errs.add(decode.Errorf(l.given.Path.file, n.Line, n.Column, l.given.Path.String(), format, args...))
 }
 
 func (l *layer) lay() {
@@ -51,34 +52,20 @@ func (l *layer) lay() {
 // dropOtherLoad makes an override of the load replace the scenario's, which may be written as
 // scale.load or as workload.scale.load. Two overrides of the load still conflict.
 func (l *layer) dropOtherLoad(steps []step) {
-	places := [2]path{at("scale", "load"), at("workload", "scale", "load")}
+	places := [2][]string{{"scale", "load"}, {"workload", "scale", "load"}}
 	for i, own := range places {
 		leadsThere := len(steps) <= len(own) &&
-			slices.EqualFunc(steps, own[:len(steps)], func(s step, name any) bool { return s.name == name })
-		if !leadsThere || len(steps) < len(own) && fieldAt(l.file.root, own) == nil {
+			slices.EqualFunc(steps, own[:len(steps)], func(s step, name string) bool { return s.name == name })
+		if !leadsThere || len(steps) < len(own) && decode.Child(l.file.root, own...) == nil {
 			continue
 		}
 		other := places[1-i]
-		if n := fieldAt(l.file.root, other); n != nil && !l.laid[n] {
+		if n := decode.Child(l.file.root, other...); n != nil && !l.laid[n] {
 			l.value = l.made(yaml.ScalarNode, "!!null", "null")
-			way, _ := cutPath(other.String())
+			way, _ := cutPath(strings.Join(other, "."))
 			l.descend(&l.file.root, reflect.TypeFor[File](), nil, way)
 		}
 	}
-}
-
-// fieldAt returns the value at a path of field names, or nil.
-func fieldAt(n *yaml.Node, p path) *yaml.Node {
-	if len(p) == 0 {
-		return n
-	}
-	n = target(n)
-	for i := 0; n.Kind == yaml.MappingNode && i+1 < len(n.Content); i += 2 {
-		if n.Content[i].Value == p[0] {
-			return fieldAt(n.Content[i+1], p[1:])
-		}
-	}
-	return nil
 }
 
 // adopt copies a value into the file.
@@ -132,19 +119,16 @@ func (l *layer) descend(at **yaml.Node, t reflect.Type, above path, steps []step
 		}
 		return
 	}
-	for t.Kind() == reflect.Pointer {
-		t = t.Elem()
-	}
 	if n := *at; n != nil && (n.Kind == yaml.AliasNode || n.Anchor != "") {
-		*at = l.own(target(n)) // others may stand for the same
+		*at = l.own(decode.Resolve(n)) // others may stand for the same
 	}
-	switch v := reflect.New(t).Elem(); {
-	case isTextual(v) || !isCompound(v):
-		l.wrong("there is nothing below %s: it is %s", above, l.expected(v))
+	switch t = decode.Indirect(t); {
+	case decode.KindFor(t) == yaml.ScalarNode:
+		l.wrong("there is nothing below %s: it is %s", above, expected(t))
 	case t.Kind() == reflect.Slice:
 		l.entryOf(*at, t, above, steps)
 	case l.openMapping(at, t, above) && t.Kind() == reflect.Struct:
-		l.fieldOf(*at, l.shapeOf(t), t, above, steps)
+		l.fieldOf(*at, shapeOf(t), above, steps)
 	case *at != nil && (*at).Kind == yaml.MappingNode:
 		l.below(*at, steps[0].name, t.Elem(), above, steps)
 	}
@@ -163,7 +147,7 @@ func (l *layer) own(n *yaml.Node) *yaml.Node {
 func (l *layer) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
 	var short *field
 	if t.Kind() == reflect.Struct {
-		short = l.shapeOf(t).short
+		short = shapeOf(t).short
 	}
 	switch n := *at; {
 	case n == nil:
@@ -172,7 +156,7 @@ func (l *layer) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
 	case n.Kind == yaml.ScalarNode && short != nil:
 		*at = l.made(yaml.MappingNode, "!!map", "", l.made(yaml.ScalarNode, "!!str", short.name), n)
 	default:
-		l.wrong("%s is %s here: expected a mapping", above, kindOf(n))
+		l.wrong("%s is %s here: expected a mapping", above, decode.Describe(n))
 		return false
 	}
 	return true
@@ -180,7 +164,7 @@ func (l *layer) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
 
 // fieldOf goes on in a field of a struct. One that there is not is put there all the same:
 // the decoder knows what to say of it.
-func (l *layer) fieldOf(n *yaml.Node, s *shape, t reflect.Type, above path, steps []step) {
+func (l *layer) fieldOf(n *yaml.Node, s *shape, above path, steps []step) {
 	name := steps[0].name
 	i := s.lookup(name)
 	switch {
@@ -190,9 +174,9 @@ func (l *layer) fieldOf(n *yaml.Node, s *shape, t reflect.Type, above path, step
 				name = n.Content[k].Value // as it is called in the file
 			}
 		}
-		l.below(n, name, t.FieldByIndex(s.fields[i].index).Type, above, steps)
+		l.below(n, name, s.fields[i].typ, above, steps)
 	case s.rest != nil:
-		l.below(n, name, t.FieldByIndex(s.rest.index).Type.Elem(), above, steps)
+		l.below(n, name, s.rest.typ.Elem(), above, steps)
 	default:
 		l.below(n, name, nil, above, steps[:1])
 	}
@@ -204,13 +188,13 @@ func (l *layer) below(n *yaml.Node, key string, t reflect.Type, above path, step
 		if n.Content[i].Value != key {
 			continue
 		}
-		if l.descend(&n.Content[i+1], t, above.to(key), steps[1:]); n.Content[i+1] == nil {
+		if l.descend(&n.Content[i+1], t, above.To(key), steps[1:]); n.Content[i+1] == nil {
 			n.Content = slices.Delete(n.Content, i, i+2)
 		}
 		return
 	}
 	var value *yaml.Node
-	if l.descend(&value, t, above.to(key), steps[1:]); value != nil {
+	if l.descend(&value, t, above.To(key), steps[1:]); value != nil {
 		n.Content = append(n.Content, l.made(yaml.ScalarNode, "!!str", key), value)
 	}
 }
@@ -242,7 +226,7 @@ func (l *layer) entryOf(n *yaml.Node, t reflect.Type, above path, steps []step) 
 		l.wrong("%s has no entry %s: expected %s%s", above, name, entries(names), hint)
 		return
 	}
-	if l.descend(&n.Content[i], t.Elem(), above.to(i), steps[1:]); n.Content[i] == nil {
+	if l.descend(&n.Content[i], t.Elem(), above.To(i), steps[1:]); n.Content[i] == nil {
 		n.Content = slices.Delete(n.Content, i, i+1)
 	}
 }
@@ -265,13 +249,13 @@ func entries(names []string) string {
 
 // entryName returns the name by which an entry of a list is known, or nothing.
 func entryName(n *yaml.Node) string {
-	n = target(n)
+	n = decode.Resolve(n)
 	if n.Kind == yaml.ScalarNode {
 		return n.Value
 	}
 	for _, field := range []string{"as", "name", "id"} {
-		if v := child(n, field); v != nil {
-			return target(v).Value
+		if v := decode.Child(n, field); v != nil {
+			return v.Value
 		}
 	}
 	return ""
@@ -281,12 +265,12 @@ func entryName(n *yaml.Node) string {
 // name, some of the registry with their defaults, new ones.
 func (l *layer) layPolicy() {
 	given := []*yaml.Node{l.value}
-	if v := target(l.value); v.Kind == yaml.SequenceNode {
+	if v := decode.Resolve(l.value); v.Kind == yaml.SequenceNode {
 		given = v.Content
 	}
 	list := l.made(yaml.SequenceNode, "!!seq", "")
 	for _, n := range given {
-		if v := target(n); v.Kind == yaml.ScalarNode {
+		if v := decode.Resolve(n); v.Kind == yaml.ScalarNode {
 			n = l.namedPolicy(v)
 		}
 		if n == nil {
@@ -308,13 +292,13 @@ func (l *layer) layPolicy() {
 func (l *layer) namedPolicy(v *yaml.Node) *yaml.Node {
 	var labels []string
 	var called []*yaml.Node
-	if list := child(l.file.root, "policies"); list != nil {
-		for _, p := range target(list).Content {
+	if list := decode.Child(l.file.root, "policies"); list != nil {
+		for _, p := range list.Content {
 			labels = append(labels, entryName(p))
 			if entryName(p) == v.Value {
 				return p
 			}
-			if name := child(target(p), "name"); name != nil && target(name).Value == v.Value {
+			if name := decode.Child(p, "name"); name != nil && name.Value == v.Value {
 				called = append(called, p)
 			}
 		}
@@ -323,14 +307,14 @@ func (l *layer) namedPolicy(v *yaml.Node) *yaml.Node {
 	_, registered := policies.Lookup(v.Value)
 	switch {
 	case len(called) > 1:
-		l.wrong("%s stands for %d policies of the scenario: expected one of %s", quote(v.Value), len(called), strings.Join(labels, ", "))
+		l.wrong("%s stands for %d policies of the scenario: expected one of %s", decode.Quote(v.Value), len(called), strings.Join(labels, ", "))
 	case len(called) == 1:
 		return called[0]
 	case registered:
 		return v
 	default:
-		l.errs.add(&Error{l.given.Value.file, v.Line, v.Column, policyPath, fmt.Sprintf("unknown policy %s: expected one of %s%s",
-			quote(v.Value), strings.Join(known, ", "), suggest.Hint(v.Value, known))})
+		l.errs.add(decode.Errorf(l.given.Value.file, v.Line, v.Column, policyPath, "unknown policy %s: expected one of %s%s",
+			decode.Quote(v.Value), strings.Join(known, ", "), suggest.Hint(v.Value, known)))
 	}
 	return nil
 }

@@ -1,16 +1,14 @@
 package scenario
 
 import (
-	"bytes"
 	"errors"
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"reflect"
-	"regexp"
-	"strconv"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"gopkg.in/yaml.v3"
@@ -46,7 +44,7 @@ func Load(name string) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return f.Resolve(folder(name))
+	return f.Resolve(filepath.Dir(name))
 }
 
 // LoadFile reads a scenario file. The error is an Errors.
@@ -87,94 +85,39 @@ func document(name string, data []byte, expected string) (*yaml.Node, error) {
 	if err := limits.CheckYAML(string(data)); err != nil {
 		return nil, Errors{{File: name, Msg: err.Error()}}
 	}
-	d := yaml.NewDecoder(bytes.NewReader(data))
-	var doc, next yaml.Node
-	if err := d.Decode(&doc); err == io.EOF || err == nil && len(doc.Content) == 0 {
+	var root *yaml.Node
+	for doc, err := range decode.Documents(name, string(data)) {
+		if err == nil && root != nil {
+			err = decode.Errorf(name, doc.Line, doc.Column, "", "a second document: expected only one")
+		}
+		if err != nil {
+			return nil, Errors{err}
+		}
+		root = doc.Content[0]
+	}
+	if root == nil {
 		return nil, Errors{{File: name, Msg: "the file is empty: expected " + expected}}
-	} else if err != nil {
-		return nil, Errors{syntaxError(name, err)}
 	}
-	switch err := d.Decode(&next); {
-	case err == nil:
-		return nil, Errors{{File: name, Line: next.Line, Column: next.Column, Msg: "a second document: expected nothing behind the first"}}
-	case err != io.EOF:
-		return nil, Errors{syntaxError(name, err)}
-	}
-	return doc.Content[0], nil
-}
-
-var yamlLine = regexp.MustCompile(`^line (\d+): `)
-
-// syntaxError takes the line out of an error of the YAML library, which leaves it out for
-// the first line and for unknown anchors.
-func syntaxError(name string, err error) *Error {
-	msg := strings.TrimPrefix(err.Error(), "yaml: ")
-	e := &Error{File: name, Line: 1}
-	if m := yamlLine.FindStringSubmatch(msg); m != nil {
-		e.Line, _ = strconv.Atoi(m[1])
-		msg = msg[len(m[0]):]
-	} else if strings.HasPrefix(msg, "unknown anchor") {
-		e.Line = 0
-	}
-	e.Msg = "not valid YAML: " + msg
-	return e
+	return root, nil
 }
 
 // checkHeader looks at apiVersion and kind before all else: what is wrong with a file of
 // another kind is that it is of another kind.
 func (d *decoder) checkHeader(root *yaml.Node, kind, expected string) {
 	if root.Kind != yaml.MappingNode {
-		d.fail(root, "expected %s, got %s", expected, kindOf(root))
+		d.Fail(root, "expected %s, got %s", expected, decode.Describe(root))
 		return
 	}
 	for _, want := range [...]struct{ field, value string }{{"apiVersion", APIVersion}, {"kind", kind}} {
-		n := child(root, want.field)
+		n := decode.Child(root, want.field)
 		if n == nil {
-			d.failAt(root, want.field, "missing: expected %s", want.value)
+			d.Missing(root, want.field, want.value)
 		} else if n.Value != want.value {
-			d.failAt(n, want.field, "%s: expected %s%s", quote(n.Value), want.value, suggest.Hint(n.Value, []string{want.value}))
+			d.Step(want.field, func() {
+				d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), want.value, suggest.Hint(n.Value, []string{want.value}))
+			})
 		}
 	}
-}
-
-// child returns the value of a field of a mapping, or nil.
-func child(n *yaml.Node, field string) *yaml.Node {
-	if n.Kind != yaml.MappingNode {
-		return nil
-	}
-	for i := 0; i+1 < len(n.Content); i += 2 {
-		if n.Content[i].Value == field {
-			return n.Content[i+1]
-		}
-	}
-	return nil
-}
-
-// find returns the value at a path, or what is nearest above it. It is nil only in a file
-// that was not parsed.
-func (f *File) find(p path) *yaml.Node {
-	n := f.root
-	for _, step := range p {
-		if n != nil && n.Kind == yaml.AliasNode {
-			n = n.Alias
-		}
-		var next *yaml.Node
-		switch step := step.(type) {
-		case string:
-			if n != nil {
-				next = child(n, step)
-			}
-		case int:
-			if n != nil && n.Kind == yaml.SequenceNode && step < len(n.Content) {
-				next = n.Content[step]
-			}
-		}
-		if next == nil {
-			return n
-		}
-		n = next
-	}
-	return n
 }
 
 // IsScenario reports whether a file says that it is a scenario. One that cannot be read says

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"gopkg.in/yaml.v3"
 )
@@ -20,7 +21,7 @@ type axisValues struct {
 
 // point sets the field to a value.
 func (v *axisValues) point(n *yaml.Node) Point {
-	null := target(n).ShortTag() == "!!null" // leaves the field out
+	null := decode.Resolve(n).ShortTag() == "!!null" // leaves the field out
 	if v.of != nil && (!null || v.key.Value == seedPath) {
 		v.decode(n, reflect.New(v.of).Elem())
 	}
@@ -36,7 +37,7 @@ func pointOf(label string, t reflect.Type) Point {
 
 // labelOf returns the name of a value: for a mapping its own if it has one.
 func labelOf(n *yaml.Node) string {
-	switch n = target(n); {
+	switch n = decode.Resolve(n); {
 	case n.ShortTag() == "!!null":
 		return "none"
 	case n.Kind == yaml.MappingNode && entryName(n) != "":
@@ -47,8 +48,8 @@ func labelOf(n *yaml.Node) string {
 
 // points returns the point of a value, or the points of a range such as 1..10.
 func (v *axisValues) points(n *yaml.Node) []Point {
-	from, to, found := strings.Cut(target(n).Value, "..")
-	if target(n).Kind != yaml.ScalarNode || !found || unitOf(v.of) != "" || !isNumber(v.of) {
+	from, to, found := strings.Cut(decode.Resolve(n).Value, "..")
+	if decode.Resolve(n).Kind != yaml.ScalarNode || !found || unitOf(v.of) != "" || !isNumber(v.of) {
 		return []Point{v.point(n)}
 	}
 	return v.between(n, [3]string{from, to, "1"}, [3]*yaml.Node{n, n, n})
@@ -64,7 +65,7 @@ type span struct {
 // stepped returns the points of a range that is written out.
 func (v *axisValues) stepped(n *yaml.Node) []Point {
 	if !isNumber(v.of) {
-		v.fail(n, "expected a list of values: ranges are for numbers, durations and amounts")
+		v.Fail(n, "expected a list of values: ranges are for numbers, durations and amounts")
 		return nil
 	}
 	var s span
@@ -72,7 +73,7 @@ func (v *axisValues) stepped(n *yaml.Node) []Point {
 	if v.decode(n, reflect.ValueOf(&s).Elem()); len(v.errs.list) > before {
 		return nil
 	}
-	return v.between(n, [3]string{s.From, s.To, s.Step}, [3]*yaml.Node{child(n, "from"), child(n, "to"), child(n, "step")})
+	return v.between(n, [3]string{s.From, s.To, s.Step}, [3]*yaml.Node{decode.Child(n, "from"), decode.Child(n, "to"), decode.Child(n, "step")})
 }
 
 // between returns the points from, from+step and so on, to `to`, which has to be one of them: a
@@ -83,26 +84,26 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 	for i := range texts {
 		var err error
 		if amounts[i], err = s.parse(texts[i]); err != nil {
-			v.fail(target(nodes[i]), "%v", err)
+			v.Fail(decode.Resolve(nodes[i]), "%v", err)
 			return nil
 		}
 	}
 	from, to, step := amounts[0], amounts[1], amounts[2]
 	switch {
 	case step <= 0:
-		v.fail(target(nodes[2]), "%s: expected more than 0", quote(texts[2]))
+		v.Fail(decode.Resolve(nodes[2]), "%s: expected more than 0", decode.Quote(texts[2]))
 		return nil
 	case from > to:
-		v.fail(target(nodes[1]), "%s: expected at least %s, where the range begins", quote(texts[1]), texts[0])
+		v.Fail(decode.Resolve(nodes[1]), "%s: expected at least %s, where the range begins", decode.Quote(texts[1]), texts[0])
 		return nil
 	}
 	if count := uint64(to-from)/uint64(step) + 1; from < 0 && to > math.MaxInt64+from || count > uint64(limits.Values.Max()) {
-		v.fail(n, "%v", limits.Values.Exceeded())
+		v.Fail(n, "%v", limits.Values.Exceeded())
 		return nil
 	}
 	if last := to - (to-from)%step; last < to {
-		v.fail(target(nodes[1]), "%s: steps of %s from %s do not lead there: expected %s, the last before it, or %s",
-			quote(texts[1]), texts[2], texts[0], s.write(last), s.write(last+step))
+		v.Fail(decode.Resolve(nodes[1]), "%s: steps of %s from %s do not lead there: expected %s, the last before it, or %s",
+			decode.Quote(texts[1]), texts[2], texts[0], s.write(last), s.write(last+step))
 		return nil
 	}
 	var points []Point
@@ -120,32 +121,25 @@ func typeAt(p string) reflect.Type {
 	if !ok {
 		return nil
 	}
-	d := newDecoder(nil)
 	t := reflect.TypeFor[File]()
 	for _, s := range steps {
-		for t.Kind() == reflect.Pointer {
-			t = t.Elem()
-		}
-		switch v := reflect.New(t).Elem(); {
-		case isTextual(v) || !isCompound(v):
+		switch t = decode.Indirect(t); {
+		case decode.KindFor(t) == yaml.ScalarNode:
 			return nil
 		case t.Kind() != reflect.Struct:
 			t = t.Elem()
 		default:
-			shape := d.shapeOf(t)
+			shape := shapeOf(t)
 			if i := shape.lookup(s.name); i >= 0 {
-				t = t.FieldByIndex(shape.fields[i].index).Type
+				t = shape.fields[i].typ
 			} else if shape.rest != nil {
-				t = t.FieldByIndex(shape.rest.index).Type.Elem()
+				t = shape.rest.typ.Elem()
 			} else {
 				return nil
 			}
 		}
 	}
-	for t.Kind() == reflect.Pointer {
-		t = t.Elem()
-	}
-	return t
+	return decode.Indirect(t)
 }
 
 // isNumber reports whether values of a type are numbers, with or without a unit.
@@ -213,7 +207,6 @@ func (s scale) parse(text string) (int64, error) {
 		err := t.fromText(text)
 		return v.Elem().Int(), err
 	}
-	d := newDecoder(nil)
 	unscaled := text
 	if s.of.Kind() == reflect.Float64 {
 		whole, fraction, _ := strings.Cut(text, ".")
@@ -221,7 +214,7 @@ func (s scale) parse(text string) (int64, error) {
 	}
 	n, err := strconv.ParseInt(unscaled, 10, 64)
 	if err != nil || !setScalar(v.Elem(), text) {
-		return 0, unitError(quote(text) + ": expected " + d.expected(v.Elem()))
+		return 0, unitError(decode.Quote(text) + ": expected " + expected(s.of))
 	}
 	return n, nil
 }

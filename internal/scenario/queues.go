@@ -3,6 +3,7 @@ package scenario
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -26,7 +27,7 @@ func (r *resolver) resolveQueues() {
 	for i := range r.Queues {
 		p := at("queues", i)
 		if slices.ContainsFunc(r.Queues[:i], func(q Queue) bool { return q.Name == r.Queues[i].Name }) {
-			r.fail(p.to("name"), "%s is the name of another queue too", quote(r.Queues[i].Name))
+			r.fail(p.To("name"), "%s is the name of another queue too", decode.Quote(r.Queues[i].Name))
 		}
 		r.out.Config.Queues = append(r.out.Config.Queues, r.resolveQueue(p, &r.Queues[i]))
 	}
@@ -39,23 +40,23 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 	switch {
 	case given.ResourceGroups != nil:
 		r.noShortForm(p, "resourceGroups", given.Quota, given.BorrowingLimit, given.LendingLimit)
-		q.Groups = r.resolveGroups(p.to("resourceGroups"), given.ResourceGroups, owner{given.Cohort == "", true})
+		q.Groups = r.resolveGroups(p.To("resourceGroups"), given.ResourceGroups, owner{given.Cohort == "", true})
 	case len(r.Flavors) > 0:
-		r.fail(p.to("resourceGroups"), "missing: the scenario has flavors, and quota is given for each of them")
+		r.fail(p.To("resourceGroups"), "missing: the scenario has flavors, and quota is given for each of them")
 	case given.Quota != nil:
-		q.Nominal, q.Covers = r.resolveQuota(p.to("quota"), given.Quota)
+		q.Nominal, q.Covers = r.resolveQuota(p.To("quota"), given.Quota)
 	case len(r.Queues) == 1:
 		q = r.wholeCluster(given.Name)
 	default:
-		r.fail(p.to("quota"), "missing: of several queues each needs a quota")
+		r.fail(p.To("quota"), "missing: of several queues each needs a quota")
 	}
 	r.resolveSharing(p, given, &q)
-	q.UsageBased = word(r, p.to("admissionMode"), given.AdmissionMode, []string{"NoAdmissionFairSharing", usageBased}, false, true)
+	q.UsageBased = word(r, p.To("admissionMode"), given.AdmissionMode, []string{"NoAdmissionFairSharing", usageBased}, false, true)
 	if q.UsageBased && r.AdmissionFairSharing == nil {
-		r.fail(p.to("admissionMode"), "expected admissionFairSharing in the scenario, which says how usage is counted")
+		r.fail(p.To("admissionMode"), "expected admissionFairSharing in the scenario, which says how usage is counted")
 	}
-	q.Fungibility = r.fungibility(p.to("flavorFungibility"), given.FlavorFungibility)
-	q.Strategy = word(r, p.to("strategy"), given.Strategy, []string{"BestEffortFIFO", "StrictFIFO"}, quota.BestEffortFIFO, quota.StrictFIFO)
+	q.Fungibility = r.fungibility(p.To("flavorFungibility"), given.FlavorFungibility)
+	q.Strategy = word(r, p.To("strategy"), given.Strategy, []string{"BestEffortFIFO", "StrictFIFO"}, quota.BestEffortFIFO, quota.StrictFIFO)
 	return q
 }
 
@@ -63,7 +64,7 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 func (r *resolver) noShortForm(p path, long string, given ...*Quota) {
 	for i, name := range []string{"quota", "borrowingLimit", "lendingLimit"} {
 		if given[i] != nil {
-			r.fail(p.to(name), "expected it in each flavor of %s", long)
+			r.fail(p.To(name), "expected it in each flavor of %s", long)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package scenario
 import (
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -34,7 +35,7 @@ func (r *resolver) resolveQuotaCheck() {
 	}
 	for i, prefix := range given.ExcludeResourcePrefixes {
 		if !r.exclude(prefix) {
-			r.fail(at("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s%s", quote(prefix),
+			r.fail(at("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s%s", decode.Quote(prefix),
 				strings.Join(quotaNames, ", "), suggest.Hint(prefix, quotaNames))
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -44,9 +45,6 @@ func (f *File) ResolveFS(fsys fs.FS, dir string) (*Scenario, error) {
 		return name, r, err
 	}, nil)
 }
-
-// folder is where the files are that a scenario file names.
-func folder(name string) string { return filepath.Dir(name) }
 
 // opener opens a file by the name a scenario gives it and returns the name it has for us.
 type opener func(name string) (string, io.ReadCloser, error)
@@ -104,11 +102,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 
 // fail adds a mistake at the value of a path.
 func (r *resolver) fail(p path, format string, args ...any) {
-	e := &Error{File: r.name, Field: p.String(), Msg: fmt.Sprintf(format, args...)}
-	if n := r.find(p); n != nil {
-		e.File, e.Line, e.Column = r.nameOf(n), n.Line, n.Column
-	}
-	r.errs.add(e)
+	r.errs.add(r.errorAt(p, format, args...))
 }
 
 func (r *resolver) warn(format string, args ...any) {
@@ -127,7 +121,7 @@ func word[T any](r *resolver, p path, got string, names []string, values ...T) T
 	if i := slices.Index(names, cmp.Or(got, names[0])); i >= 0 {
 		return values[i]
 	}
-	r.fail(p, "%s: expected %s%s", quote(got), strings.Join(names, " or "), suggest.Hint(got, names))
+	r.fail(p, "%s: expected %s%s", decode.Quote(got), strings.Join(names, " or "), suggest.Hint(got, names))
 	return values[0]
 }
 
@@ -141,7 +135,7 @@ func (r *resolver) oneOf(p path, names []string, given ...bool) (string, bool) {
 	}
 	for i := first + 1; i < len(given); i++ {
 		if given[i] {
-			r.fail(p.to(names[i]), "there is %s already: expected one of %s", names[first], strings.Join(names, ", "))
+			r.fail(p.To(names[i]), "there is %s already: expected one of %s", names[first], strings.Join(names, ", "))
 			return "", false
 		}
 	}
@@ -153,7 +147,7 @@ func (r *resolver) oneOf(p path, names []string, given ...bool) (string, bool) {
 func (r *resolver) input(p path, name, checksum string, read func(shown string, in io.Reader)) {
 	shown, file, err := r.open(name)
 	if err != nil {
-		r.fail(p.to("file"), "%s cannot be read: %s", quote(name), reason(err))
+		r.fail(p.To("file"), "%s cannot be read: %s", decode.Quote(name), reason(err))
 		return
 	}
 	defer file.Close()
@@ -164,13 +158,13 @@ func (r *resolver) input(p path, name, checksum string, read func(shown string, 
 		return
 	}
 	if _, err := io.Copy(io.Discard, in); err != nil {
-		r.fail(p.to("file"), "%s cannot be read: %s", quote(name), reason(err))
+		r.fail(p.To("file"), "%s cannot be read: %s", decode.Quote(name), reason(err))
 		return
 	}
 	got := hex.EncodeToString(sum.Sum(nil))
 	if problem := compareChecksums(name, checksum, got); problem != "" {
 		r.errs.list = r.errs.list[:before] // what is wrong in a file that is not the one meant
-		r.fail(p.to("sha256"), "%s", problem)
+		r.fail(p.To("sha256"), "%s", problem)
 		return
 	}
 	r.out.Inputs = append(r.out.Inputs, Input{name, got})
@@ -184,7 +178,7 @@ func compareChecksums(name, want, got string) string {
 	case want == "" || strings.TrimPrefix(want, "sha256:") == got:
 		return ""
 	case !hexSHA256.MatchString(want):
-		return quote(want) + ": expected the 64 hexadecimal digits that sha256sum prints"
+		return decode.Quote(want) + ": expected the 64 hexadecimal digits that sha256sum prints"
 	}
-	return fmt.Sprintf("%s has the checksum %s: it is not the file that is meant, or not all of it", quote(name), got)
+	return fmt.Sprintf("%s has the checksum %s: it is not the file that is meant, or not all of it", decode.Quote(name), got)
 }

@@ -18,7 +18,7 @@ import (
 // are equal, whatever it is: no field is lost, mixed up or changed on the way.
 func TestRoundTrip(t *testing.T) {
 	for seed := range uint64(300) {
-		g := &writer{rand: rand.New(rand.NewPCG(seed, 0)), d: &decoder{shapes: map[reflect.Type]*shape{}}}
+		g := &writer{rand: rand.New(rand.NewPCG(seed, 0))}
 		want := &File{}
 		g.fill(reflect.ValueOf(want).Elem(), &field{})
 		want.APIVersion, want.Kind = APIVersion, Kind
@@ -49,7 +49,6 @@ func TestRoundTrip(t *testing.T) {
 // writer fills values at random and writes them as YAML.
 type writer struct {
 	rand *rand.Rand
-	d    *decoder
 }
 
 // fill sets v to something that the field f can hold and that is written.
@@ -80,7 +79,7 @@ func (g *writer) fill(v reflect.Value, f *field) {
 }
 
 func (g *writer) fillStruct(v reflect.Value) {
-	s := g.d.shapeOf(v.Type())
+	s := shapeOf(v.Type())
 	for i := range s.fields {
 		if f := &s.fields[i]; f.required || g.rand.IntN(2) == 0 {
 			g.fill(v.FieldByIndex(f.index), f)
@@ -176,7 +175,7 @@ func (g *writer) textOf(v reflect.Value) string {
 
 // fieldTexts writes the fields of a struct that are set, in any order.
 func (g *writer) fieldTexts(v reflect.Value) []string {
-	s := g.d.shapeOf(v.Type())
+	s := shapeOf(v.Type())
 	var texts []string
 	for _, f := range s.fields {
 		value := v.FieldByIndex(f.index)
@@ -288,7 +287,7 @@ func TestPathString(t *testing.T) {
 		{at("a"), "a"},
 		{at("a", 3, "b"), "a[3].b"},
 		{at("a", 3, 4), "a[3][4]"},
-		{at("a").to("b").to(0), "a.b[0]"},
+		{at("a").To("b").To(0), "a.b[0]"},
 	}
 	for _, tt := range tests {
 		if got := tt.path.String(); got != tt.want {
@@ -296,7 +295,7 @@ func TestPathString(t *testing.T) {
 		}
 	}
 	above := at("a")
-	one, two := above.to("b"), above.to("c")
+	one, two := above.To("b"), above.To("c")
 	if one.String() != "a.b" || two.String() != "a.c" {
 		t.Errorf("paths from one place share their steps: %s, %s", one, two)
 	}

@@ -83,7 +83,7 @@ func (r *resolver) readTrace(p path, given *Trace, format string, zone *time.Loc
 	r.input(p, given.File, given.SHA256, func(shown string, in io.Reader) {
 		t, err := traces.Read(in, shown, format, traces.Options{Location: zone, ArrivalsOnly: given.ArrivalsOnly, Duration: int64(given.Duration)})
 		if err != nil {
-			r.traceError(p.to("file"), err)
+			r.traceError(p.To("file"), err)
 			return
 		}
 		out = t

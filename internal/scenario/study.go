@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 )
@@ -65,12 +66,12 @@ func (f *Fragmentation) check(d *Document, scorers []string) {
 	d.distinct("scorers", f.Scorers)
 	for i, w := range f.Workloads {
 		if w == "" || strings.ContainsAny(w, `/\`) {
-			d.Fail(at("workloads", i), "%s: expected the NAME of a file openb_pod_list_NAME.csv", quote(w))
+			d.Fail(at("workloads", i), "%s: expected the NAME of a file openb_pod_list_NAME.csv", decode.Quote(w))
 		}
 	}
 	for i, s := range f.Scorers {
 		if !slices.Contains(scorers, s) {
-			d.Fail(at("scorers", i), "unknown scorer %s: expected one of %s%s", quote(s), strings.Join(scorers, ", "), suggest.Hint(s, scorers))
+			d.Fail(at("scorers", i), "unknown scorer %s: expected one of %s%s", decode.Quote(s), strings.Join(scorers, ", "), suggest.Hint(s, scorers))
 		}
 	}
 	if err := limits.Values.Check(int64(f.Seeds.Count)); err != nil {
@@ -88,7 +89,7 @@ func (d *Document) distinct(field string, list []string) {
 	}
 	for i := range list {
 		if slices.Contains(list[:i], list[i]) {
-			d.Fail(at(field, i), "%s is listed twice", quote(list[i]))
+			d.Fail(at(field, i), "%s is listed twice", decode.Quote(list[i]))
 		}
 	}
 }

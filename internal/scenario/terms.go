@@ -12,41 +12,41 @@ const maxWeight = 100
 // checked here: an unknown one is unknown to every policy.
 func (r *resolver) terms(p path, j *Job, to *workloads.Job) {
 	to.Namespace, to.Labels = j.Namespace, j.Labels
-	to.NoPreempt = word(r, p.to("preemptionPolicy"), j.PreemptionPolicy, []string{"PreemptLowerPriority", "Never"}, false, true)
-	to.Affinity = r.podTerms(p.to("podAffinity"), j.PodAffinity)
-	to.AntiAffinity = r.podTerms(p.to("podAntiAffinity"), j.PodAntiAffinity)
+	to.NoPreempt = word(r, p.To("preemptionPolicy"), j.PreemptionPolicy, []string{"PreemptLowerPriority", "Never"}, false, true)
+	to.Affinity = r.podTerms(p.To("podAffinity"), j.PodAffinity)
+	to.AntiAffinity = r.podTerms(p.To("podAntiAffinity"), j.PodAntiAffinity)
 	for i := range j.Spread {
-		to.Spread = append(to.Spread, r.spread(p.to("topologySpreadConstraints", i), &j.Spread[i]))
+		to.Spread = append(to.Spread, r.spread(p.To("topologySpreadConstraints", i), &j.Spread[i]))
 	}
 }
 
 func (r *resolver) spread(p path, s *Spread) workloads.SpreadConstraint {
-	r.checkLevel(p.to("level"), s.Level)
+	r.checkLevel(p.To("level"), s.Level)
 	out := workloads.SpreadConstraint{Level: s.Level, MaxSkew: max(1, s.MaxSkew), MinDomains: s.MinDomains,
-		Soft:     word(r, p.to("whenUnsatisfiable"), s.WhenUnsatisfiable, []string{"DoNotSchedule", "ScheduleAnyway"}, false, true),
-		AllNodes: word(r, p.to("nodeAffinityPolicy"), s.NodeAffinityPolicy, []string{"Honor", "Ignore"}, false, true),
-		Taints:   word(r, p.to("nodeTaintsPolicy"), s.NodeTaintsPolicy, []string{"Ignore", "Honor"}, false, true)}
+		Soft:     word(r, p.To("whenUnsatisfiable"), s.WhenUnsatisfiable, []string{"DoNotSchedule", "ScheduleAnyway"}, false, true),
+		AllNodes: word(r, p.To("nodeAffinityPolicy"), s.NodeAffinityPolicy, []string{"Honor", "Ignore"}, false, true),
+		Taints:   word(r, p.To("nodeTaintsPolicy"), s.NodeTaintsPolicy, []string{"Ignore", "Honor"}, false, true)}
 	if s.LabelSelector != nil {
-		out.Of = &workloads.PodSelector{Match: r.labelSelector(p.to("labelSelector"), s.LabelSelector)}
+		out.Of = &workloads.PodSelector{Match: r.labelSelector(p.To("labelSelector"), s.LabelSelector)}
 	}
 	if out.MinDomains > 0 && out.Soft {
-		r.fail(p.to("minDomains"), "expected DoNotSchedule beside it")
+		r.fail(p.To("minDomains"), "expected DoNotSchedule beside it")
 	}
 	return out
 }
 
 func (r *resolver) podTerms(p path, given []PodTerm) (terms []workloads.PodTerm) {
 	for i, t := range given {
-		r.checkLevel(p.to(i, "level"), t.Level)
+		r.checkLevel(p.To(i, "level"), t.Level)
 		if t.Weight > maxWeight {
-			r.fail(p.to(i, "weight"), "%d: expected at most %d, or no weight for a term that is required", t.Weight, maxWeight)
+			r.fail(p.To(i, "weight"), "%d: expected at most %d, or no weight for a term that is required", t.Weight, maxWeight)
 		}
 		out := workloads.PodTerm{Level: t.Level, Weight: t.Weight}
 		switch {
 		case t.LabelSelector != nil:
-			out.Of = &workloads.PodSelector{Namespaces: t.Namespaces, Match: r.labelSelector(p.to(i, "labelSelector"), t.LabelSelector)}
+			out.Of = &workloads.PodSelector{Namespaces: t.Namespaces, Match: r.labelSelector(p.To(i, "labelSelector"), t.LabelSelector)}
 		case t.Namespaces != nil:
-			r.fail(p.to(i, "namespaces"), "expected labelSelector beside it: without one the pods of the job are meant")
+			r.fail(p.To(i, "namespaces"), "expected labelSelector beside it: without one the pods of the job are meant")
 		}
 		terms = append(terms, out)
 	}
@@ -57,9 +57,9 @@ func (r *resolver) podTerms(p path, given []PodTerm) (terms []workloads.PodTerm)
 func (r *resolver) labelSelector(p path, s *LabelSelector) []topology.Requirement {
 	list := selector(s.MatchLabels)
 	for i, e := range s.MatchExpressions {
-		at := p.to("matchExpressions", i)
+		at := p.To("matchExpressions", i)
 		if e.Operator == "Gt" || e.Operator == "Lt" {
-			r.fail(at.to("operator"), "%s: labels of pods are compared with In, NotIn, Exists or DoesNotExist only", e.Operator)
+			r.fail(at.To("operator"), "%s: labels of pods are compared with In, NotIn, Exists or DoesNotExist only", e.Operator)
 			continue
 		}
 		if q, ok := r.requirement(at, &e); ok {
@@ -78,7 +78,7 @@ func (r *resolver) resolveBudgets() {
 			continue
 		}
 		out := workloads.Budget{Name: b.Name, Namespace: b.Namespace, UseMax: kind == "maxUnavailable",
-			Of: workloads.PodSelector{Match: r.labelSelector(p.to("selector"), b.Selector)}}
+			Of: workloads.PodSelector{Match: r.labelSelector(p.To("selector"), b.Selector)}}
 		if n := int32(or(b.MinAvailable, or(b.MaxUnavailable, 0))); n < 0 {
 			out.N, out.Percent = -n, true
 		} else {

@@ -18,7 +18,7 @@ func (r *resolver) topology(p path, t *Topology) workloads.TopologyRequest {
 		return out
 	}
 	out.Group = t.Group
-	r.slices(p.to("slices"), t, &out)
+	r.slices(p.To("slices"), t, &out)
 	given := []bool{t.Required != "", t.Preferred != "", t.Unconstrained, t.SliceOnly}
 	if t.Group != "" && t.Slices == nil && !slices.Contains(given, true) {
 		return out

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -52,7 +53,7 @@ func (s *Share) fromText(text string) error {
 	}
 	n, err := strconv.ParseInt(number, 10, 64)
 	if err != nil || n < 0 || n > most || !isDecimal(number) {
-		return fmt.Errorf("%s: expected %s", quote(text), s.what())
+		return fmt.Errorf("%s: expected %s", decode.Quote(text), s.what())
 	}
 	if *s = Share(n); percent {
 		*s = -*s
@@ -109,13 +110,13 @@ func ParseDuration(s string) (Duration, error) {
 func (d *Duration) explain(s, unit string, err error) error {
 	switch err {
 	case errTooLarge:
-		return fmt.Errorf("%s is too long: expected at most 100 years", quote(s))
+		return fmt.Errorf("%s is too long: expected at most 100 years", decode.Quote(s))
 	case errTooFine:
-		return fmt.Errorf("%s is no whole number of nanoseconds", quote(s))
+		return fmt.Errorf("%s is no whole number of nanoseconds", decode.Quote(s))
 	case errNegative:
-		return fmt.Errorf("%s is negative: expected 0 or more", quote(s))
+		return fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}
-	return fmt.Errorf("%s: expected %s%s", quote(s), d.what(), unitHint(unit, timeUnits))
+	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.what(), unitHint(unit, timeUnits))
 }
 
 // String writes the duration in its largest units.
@@ -147,7 +148,7 @@ func (b *Bytes) fromText(s string) error {
 	const mebi = 1 << 20
 	n, err := quantity(s, 1, b.what(), "a byte")
 	if err == nil && n > 0 && n < mebi {
-		err = fmt.Errorf("%s is no more than %d B: expected a unit, as in 96Gi", quote(s), n)
+		err = fmt.Errorf("%s is no more than %d B: expected a unit, as in 96Gi", decode.Quote(s), n)
 	}
 	*b = Bytes(n)
 	return err
@@ -164,7 +165,7 @@ func (n *NeverReady) fromText(s string) error {
 	}
 	v, err := strconv.ParseUint(s, 10, 31)
 	if err != nil {
-		return fmt.Errorf("%s: expected %s", quote(s), n.what())
+		return fmt.Errorf("%s: expected %s", decode.Quote(s), n.what())
 	}
 	*n = NeverReady(v)
 	return nil
@@ -181,13 +182,13 @@ func quantity(s string, base int64, what, step string) (int64, error) {
 	case nil:
 		return n, nil
 	case errTooLarge:
-		return 0, fmt.Errorf("%s is too large", quote(s))
+		return 0, fmt.Errorf("%s is too large", decode.Quote(s))
 	case errTooFine:
-		return 0, fmt.Errorf("%s is finer than %s", quote(s), step)
+		return 0, fmt.Errorf("%s is finer than %s", decode.Quote(s), step)
 	case errNegative:
-		return 0, fmt.Errorf("%s is negative: expected 0 or more", quote(s))
+		return 0, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}
-	return 0, fmt.Errorf("%s: expected %s%s", quote(s), what, unitHint(unit, quantityUnits))
+	return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), what, unitHint(unit, quantityUnits))
 }
 
 // split cuts a text into a number, the letters that follow it, and the rest.

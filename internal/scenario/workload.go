@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/topology"
@@ -81,7 +82,7 @@ func (r *resolver) checkEnd(jobs []workloads.Job) {
 	}
 	for i := range jobs {
 		if jobs[i].Duration >= workloads.MaxTime {
-			r.fail(at("until"), "missing: expected a time, since job %s never ends", quote(jobs[i].ID))
+			r.fail(at("until"), "missing: expected a time, since job %s never ends", decode.Quote(jobs[i].ID))
 			return
 		}
 	}
@@ -111,13 +112,13 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 	p := at("workload", "trace")
 	var jobs []workloads.Job
 	list := jobList{blame: func(i int, field, msg string) {
-		r.fail(p, "job %s (row %d): %s: %s", quote(jobs[i].ID), jobs[i].Row, podField(field, msg), msg)
+		r.fail(p, "job %s (row %d): %s: %s", decode.Quote(jobs[i].ID), jobs[i].Row, podField(field, msg), msg)
 	}}
-	zone := r.zone(p.to("timezone"), given.Timezone)
+	zone := r.zone(p.To("timezone"), given.Timezone)
 	formats := append([]string{"auto"}, traces.Formats()...)
-	format := word(r, p.to("format"), given.Format, formats, formats...)
+	format := word(r, p.To("format"), given.Format, formats, formats...)
 	if t := r.trace(p, given, format, zone); t != nil {
-		jobs = r.window(p.to("window"), given.Window, t.Jobs)
+		jobs = r.window(p.To("window"), given.Window, t.Jobs)
 		r.out.Warnings = append(r.out.Warnings, t.Warnings...)
 		r.out.Config.Budgets = append(r.out.Config.Budgets, t.Budgets...)
 	}
@@ -130,7 +131,7 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 // traceError passes on an error of a trace, which has a place of its own.
 func (r *resolver) traceError(p path, err error) {
 	if e, ok := err.(*traces.Error); ok {
-		r.errs.add(&Error{e.File, e.Line, e.Column, e.Field, e.Msg})
+		r.errs.add((*Error)(e))
 		return
 	}
 	r.fail(p, "%v", err)
@@ -144,7 +145,7 @@ func (r *resolver) zone(p path, name string) *time.Location {
 	}
 	zone, err := time.LoadLocation(name)
 	if err != nil || name == "Local" {
-		r.fail(p, "%s: expected the name of a time zone such as America/Los_Angeles", quote(name))
+		r.fail(p, "%s: expected the name of a time zone such as America/Los_Angeles", decode.Quote(name))
 	}
 	return zone
 }
@@ -155,9 +156,9 @@ func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.J
 		return jobs
 	}
 	from, to := int64(w.From), cmp.Or(int64(w.To), math.MaxInt64)
-	carry := word(r, p.to("carry"), w.Carry, []string{"none", "running"}, workloads.CarryNone, workloads.CarryRunning)
+	carry := word(r, p.To("carry"), w.Carry, []string{"none", "running"}, workloads.CarryNone, workloads.CarryRunning)
 	if from >= to {
-		r.fail(p.to("to"), "%s: expected more than from, %s", w.To, w.From)
+		r.fail(p.To("to"), "%s: expected more than from, %s", w.To, w.From)
 		return nil
 	}
 	kept := workloads.Window(jobs, from, to, carry)
@@ -175,14 +176,14 @@ func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.J
 func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 	p := at("workload", "synthetic")
 	if mixes := workloads.Mixes(); !slices.Contains(mixes, given.Mix) {
-		r.fail(p.to("mix"), "%s: expected one of %s%s", quote(given.Mix), strings.Join(mixes, ", "), suggest.Hint(given.Mix, mixes))
+		r.fail(p.To("mix"), "%s: expected one of %s%s", decode.Quote(given.Mix), strings.Join(mixes, ", "), suggest.Hint(given.Mix, mixes))
 		return jobList{}
 	}
 	if len(r.jobNodes.Models) == 0 {
 		r.fail(p, "the cluster has no GPUs: expected some, for which a load can be drawn")
 		return jobList{}
 	}
-	if !r.within(p.to("jobs"), limits.Jobs, int64(given.Jobs)) {
+	if !r.within(p.To("jobs"), limits.Jobs, int64(given.Jobs)) {
 		return jobList{}
 	}
 	jobs, err := workloads.Synthetic{
@@ -194,13 +195,13 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 		if field == "start_hour" {
 			field = "startHour"
 		}
-		r.fail(p.to(field), "%s", e.Problem)
+		r.fail(p.To(field), "%s", e.Problem)
 	} else if err != nil {
 		r.fail(p, "%v", err)
 	}
 	r.assume("job shapes from GPU totals: pods of %d", r.nodeGPUs())
 	r.assumePods()
 	return jobList{jobs, func(i int, field, msg string) {
-		r.fail(p, "job %s: %s: %s", quote(jobs[i].ID), podField(field, msg), msg)
+		r.fail(p, "job %s: %s: %s", decode.Quote(jobs[i].ID), podField(field, msg), msg)
 	}}
 }

@@ -14,9 +14,8 @@ import (
 // Text writes the file as YAML that Parse reads again: fields in the order of the format,
 // entries of lists on a line each.
 func (f *File) Text() ([]byte, error) {
-	w := &textWriter{shapes: &decoder{shapes: map[reflect.Type]*shape{}}}
 	v := reflect.ValueOf(f).Elem()
-	top := w.mapping(v)
+	top := encodeStruct(v)
 	var b strings.Builder
 	e := yaml.NewEncoder(&b)
 	e.SetIndent(2)
@@ -26,21 +25,18 @@ func (f *File) Text() ([]byte, error) {
 	return []byte(b.String()), e.Close()
 }
 
-// textWriter turns values into YAML nodes.
-type textWriter struct{ shapes *decoder }
-
-func (w *textWriter) node(v reflect.Value) *yaml.Node {
+func encodeValue(v reflect.Value) *yaml.Node {
 	switch {
 	case v.Kind() == reflect.Pointer:
-		return w.node(v.Elem())
+		return encodeValue(v.Elem())
 	case isTextual(v):
 		return &yaml.Node{Kind: yaml.ScalarNode, Value: textOf(v)}
 	case v.Kind() == reflect.Struct:
-		return w.mapping(v)
+		return encodeStruct(v)
 	case v.Kind() == reflect.Slice:
 		n := &yaml.Node{Kind: yaml.SequenceNode}
 		for i := range v.Len() {
-			n.Content = append(n.Content, flow(w.node(v.Index(i))))
+			n.Content = append(n.Content, flow(encodeValue(v.Index(i))))
 		}
 		if v.Type().Elem().Kind() != reflect.Struct {
 			return flow(n)
@@ -48,7 +44,7 @@ func (w *textWriter) node(v reflect.Value) *yaml.Node {
 		return n
 	case v.Kind() == reflect.Map:
 		n := &yaml.Node{Kind: yaml.MappingNode}
-		w.entries(n, v)
+		encodeEntries(n, v)
 		return flow(n)
 	}
 	return scalarOf(v)
@@ -74,18 +70,18 @@ func scalarOf(v reflect.Value) *yaml.Node {
 }
 
 // mapping writes the fields of a struct that are set.
-func (w *textWriter) mapping(v reflect.Value) *yaml.Node {
-	s := w.shapes.shapeOf(v.Type())
+func encodeStruct(v reflect.Value) *yaml.Node {
+	s := shapeOf(v.Type())
 	n := &yaml.Node{Kind: yaml.MappingNode}
 	for i := range s.fields {
 		value := v.FieldByIndex(s.fields[i].index)
 		if value.IsZero() && !s.fields[i].required {
 			continue
 		}
-		n.Content = append(n.Content, nameNode(s.fields[i].name), w.node(value))
+		n.Content = append(n.Content, nameNode(s.fields[i].name), encodeValue(value))
 	}
 	if s.rest != nil {
-		w.entries(n, v.FieldByIndex(s.rest.index))
+		encodeEntries(n, v.FieldByIndex(s.rest.index))
 	}
 	return n
 }
@@ -97,7 +93,7 @@ func nameNode(name string) *yaml.Node {
 }
 
 // entries writes a map, by the names of its entries.
-func (w *textWriter) entries(n *yaml.Node, m reflect.Value) {
+func encodeEntries(n *yaml.Node, m reflect.Value) {
 	byName := map[string]reflect.Value{}
 	for _, k := range m.MapKeys() {
 		v := reflect.New(m.Type().Elem()).Elem() // entries of maps have no address
@@ -105,7 +101,7 @@ func (w *textWriter) entries(n *yaml.Node, m reflect.Value) {
 		byName[k.String()] = v
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		n.Content = append(n.Content, nameNode(name), w.node(byName[name]))
+		n.Content = append(n.Content, nameNode(name), encodeValue(byName[name]))
 	}
 }
 

@@ -7,183 +7,117 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"gopkg.in/yaml.v3"
 )
 
-// decoder fills Go values from the nodes of an object by the tags of their types, which say
-// what the schema of Kubernetes says: see schema.go. It finds all that is wrong.
+// decoder applies the Kubernetes schema rules in the struct tags (see schema.go) to one object.
 type decoder struct {
-	o       *Object
-	strict  bool // a field that nobody knows is a mistake
-	served  bool // an API server printed it, so it took it: what is not known is of a newer version
-	unknown *fieldSet
-	wrong   func(*Error)
-	path    Path // of the value at hand
-	budget  int  // values that may still be reached through aliases
-	aliases int  // on the way to the value at hand
+	decode.Walker
+	dump   *Dump
+	o      *Object
+	strict bool // unknown fields are errors
+	served bool // an API server accepted the object, so unknown fields are from a newer version
 }
 
-// decode fills a struct from an object. Mistakes go to wrong. Fields that exist and that
-// gangplan does not model are noted in unknown as Kind.path, once each.
-func (o *Object) decode(into any, unknown *fieldSet, wrong func(*Error)) {
-	d := &decoder{o: o, unknown: unknown, wrong: wrong, budget: maxAliased}
-	d.served = scalar(child(child(o.node, "metadata"), "uid")) != ""
-	d.strict = !d.served && strings.HasSuffix(o.group(), "kueue.x-k8s.io") || o.Kind == "Configuration"
-	d.value(o.node, reflect.ValueOf(into).Elem(), &field{})
-}
-
-// fail adds a mistake at a node, of the value at hand.
-func (d *decoder) fail(n *yaml.Node, format string, args ...any) {
-	e := d.o.Fail(nil, format, args...)
-	e.Line, e.Column = n.Line, n.Column
-	if len(d.path) > 0 {
-		e.Field += " " + d.path.String()
+// decode fills a struct from an object and returns all errors. Fields that exist but are not
+// modelled are recorded for NotModelled.
+func (d *Dump) decode(o *Object, into any) (errs Errors) {
+	w := &decoder{dump: d, o: o, served: scalar(decode.Child(o.node, "metadata", "uid")) != ""}
+	w.strict = !w.served && strings.HasSuffix(o.group(), kueueGroup) || o.Kind == "Configuration"
+	w.Report = func(n *yaml.Node, msg string) {
+		errs = append(errs, decode.Errorf(o.File, n.Line, n.Column, o.fieldName(w.Path), "%s", msg))
 	}
-	d.wrong(e)
+	w.value(o.node, reflect.ValueOf(into).Elem(), &field{})
+	return errs
 }
 
-// step does something one step further down the path.
-func (d *decoder) step(to any, do func()) {
-	d.path = append(d.path, to)
-	do()
-	d.path = d.path[:len(d.path)-1]
-}
-
-// value sets v from n. Null is as good as nothing.
-func (d *decoder) value(at *yaml.Node, v reflect.Value, f *field) {
-	n := resolved(at)
-	if n != at {
-		d.aliases++
-		defer func() { d.aliases-- }()
-	}
-	if d.aliases > 0 {
-		if d.budget--; d.budget < 0 {
-			if d.budget == -1 {
-				d.fail(at, "it stands for more than %d values by aliases", maxAliased)
-			}
-			return
+// value sets v from n. Null counts as absent.
+func (d *decoder) value(n *yaml.Node, v reflect.Value, f *field) {
+	d.Value(n, v, func(n *yaml.Node, v reflect.Value) {
+		switch {
+		case decode.IsNull(n) || v.Kind() == reflect.Interface:
+		case n.Kind != decode.KindFor(v.Type()):
+			d.Fail(n, "expected %s, got %s", f.expected(v.Type()), decode.Describe(n))
+		case v.Kind() == reflect.Struct:
+			d.structure(n, v)
+		case v.Kind() == reflect.Slice:
+			d.list(n, v, f)
+		case v.Kind() == reflect.Map:
+			d.table(n, v, f)
+		default:
+			d.scalar(n, v, f)
 		}
-	}
-	if isNull(n) || v.Kind() == reflect.Interface {
-		return
-	}
-	if v.Kind() == reflect.Pointer {
-		v.Set(reflect.New(v.Type().Elem()))
-		v = v.Elem()
-	}
-	switch v.Kind() {
-	case reflect.Struct:
-		d.structure(n, v)
-	case reflect.Slice:
-		d.list(n, v, f)
-	case reflect.Map:
-		d.table(n, v, f)
-	default:
-		d.scalar(n, v, f)
-	}
-}
-
-// is reports whether n is of a kind, and fails otherwise.
-func (d *decoder) is(n *yaml.Node, kind yaml.Kind, expected string) bool {
-	if n.Kind != kind {
-		d.fail(n, "expected %s, got %s", expected, kindOf(n))
-	}
-	return n.Kind == kind
-}
-
-// kindOf names what is written.
-func kindOf(n *yaml.Node) string {
-	switch {
-	case n.Kind == yaml.MappingNode:
-		return "a mapping"
-	case n.Kind == yaml.SequenceNode:
-		return "a list"
-	case n.Kind == yaml.ScalarNode && n.ShortTag() == "!!str" && n.Style != 0:
-		return "the text " + quote(n.Value)
-	}
-	return quote(n.Value)
+	})
 }
 
 func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
-	if !d.is(n, yaml.MappingNode, "a mapping") {
-		return
-	}
 	s := schemaOf(v.Type())
 	seen, meant := map[string]*yaml.Node{}, []string(nil)
-	for _, m := range members(n) {
-		name := m.key.Value
+	for _, m := range decode.Members(n) {
+		name := m.Key.Value
 		if first := seen[name]; first != nil {
-			d.step(name, func() { d.fail(m.key, "given a second time: the first is in line %d", first.Line) })
+			d.Step(name, func() { d.Duplicate(m.Key, first) })
 			continue
 		}
-		seen[name] = m.key
+		seen[name] = m.Key
 		f := s.field(name)
-		d.step(name, func() {
+		d.Step(name, func() {
 			switch {
 			case f == nil:
 				meant = append(meant, d.unknownField(s, m))
 			case !f.is(d.o.version()):
-				d.fail(m.key, "unknown field in %s%s", d.o.version(), f.elsewhere())
+				d.Fail(m.Key, "unknown field in %s%s", d.o.version(), f.elsewhere())
 			default:
-				d.value(m.value, v.FieldByIndex(f.index), f)
-				d.noteWhole(f, m.value)
+				d.value(m.Value, v.FieldByIndex(f.index), f)
+				if f.whole {
+					d.note(m.Value)
+				}
 			}
 		})
 	}
 	for i := range s.fields {
-		if f := &s.fields[i]; f.need && f.is(d.o.version()) && missing(seen[f.name], n) && !slices.Contains(meant, f.name) {
-			d.step(f.name, func() { d.fail(n, "missing: expected %s", f.expected(v.FieldByIndex(f.index).Type())) })
+		if f := &s.fields[i]; f.need && f.is(d.o.version()) && decode.IsNull(decode.Child(n, f.name)) && !slices.Contains(meant, f.name) {
+			d.Missing(n, f.name, f.expected(v.FieldByIndex(f.index).Type()))
 		}
 	}
 }
 
-// missing reports whether a mapping has no such key, or null under it.
-func missing(key, n *yaml.Node) bool {
-	return key == nil || child(n, key.Value) == nil || isNull(child(n, key.Value))
-}
-
 // unknownField notes a field that is not modelled, and refuses one that there is not. It
 // returns which may have been meant.
-func (d *decoder) unknownField(s *schema, m member) (meant string) {
-	name := m.key.Value
+func (d *decoder) unknownField(s *schema, m decode.Member) (meant string) {
+	name := m.Key.Value
 	switch {
 	case slices.Contains(s.quiet, name), slices.Contains(s.quiet, "*"):
 	case slices.Contains(s.also, name) || d.served:
-		d.note(m.value)
+		d.note(m.Value)
 	case d.strict && !s.core, near(name, s.names()):
-		d.fail(m.key, "unknown field%s", hintOrSome(name, s.names()))
+		d.Fail(m.Key, "unknown field%s", hintOrSome(name, s.names()))
 		meant, _ = suggest.Closest(name, s.names())
 	default:
-		d.note(m.value)
+		d.note(m.Value)
 	}
 	return meant
 }
 
 // note lists the field at hand as not modelled, unless it says nothing.
 func (d *decoder) note(n *yaml.Node) {
-	if empty(resolved(n)) {
+	if empty(decode.Resolve(n)) {
 		return
 	}
 	text := d.o.Kind
-	for _, step := range d.path {
+	for _, step := range d.Path {
 		if name, ok := step.(string); ok {
-			text += "." + oneLine(name)
+			text += "." + decode.Printable(name)
 		}
 	}
-	d.unknown.add(text)
-}
-
-// noteWhole lists a field of which only the names are checked.
-func (d *decoder) noteWhole(f *field, n *yaml.Node) {
-	if f.whole {
-		d.note(n)
-	}
+	d.dump.unknown.add(text)
 }
 
 // empty reports a value that says nothing: null, an empty list, mapping or text, or false.
 func empty(n *yaml.Node) bool {
-	return n.Kind == yaml.ScalarNode && (isNull(n) || n.Value == "" || n.Value == "false") ||
+	return n.Kind == yaml.ScalarNode && (decode.IsNull(n) || n.Value == "" || n.Value == "false") ||
 		n.Kind != yaml.ScalarNode && len(n.Content) == 0
 }
 
@@ -207,73 +141,54 @@ func hintOrSome(name string, known []string) string {
 }
 
 func (d *decoder) list(n *yaml.Node, v reflect.Value, f *field) {
-	if !d.is(n, yaml.SequenceNode, "a list") {
-		return
-	}
-	d.size(n, len(n.Content), f, "entries")
-	v.Set(reflect.MakeSlice(v.Type(), len(n.Content), len(n.Content)))
-	for i, c := range n.Content {
-		if d.budget < 0 {
-			return
+	d.size(n, len(n.Content), f)
+	item := f.item()
+	d.List(n, v, func(n *yaml.Node, v reflect.Value) {
+		if d.value(n, v, item); decode.IsNull(n) {
+			d.Fail(n, "empty: expected %s", item.expected(v.Type()))
 		}
-		d.step(i, func() {
-			if d.value(c, v.Index(i), f.item()); isNull(resolved(c)) {
-				d.fail(c, "empty: expected %s", f.item().expected(v.Type().Elem()))
-			}
-		})
-	}
+	})
 }
 
 // size checks how many entries a list or mapping has.
-func (d *decoder) size(n *yaml.Node, have int, f *field, what string) {
+func (d *decoder) size(n *yaml.Node, have int, f *field) {
 	if f.least != nil && int64(have) < *f.least || f.most != nil && int64(have) > *f.most {
-		d.fail(n, "%d %s: expected %s", have, what, f.bounds())
+		d.Fail(n, "%d entries: expected %s", have, f.bounds())
 	}
 }
 
 func (d *decoder) table(n *yaml.Node, v reflect.Value, f *field) {
-	if !d.is(n, yaml.MappingNode, "a mapping") {
-		return
-	}
-	list := members(n)
-	d.size(n, len(list), f, "entries")
+	list, item := decode.Members(n), f.item()
+	d.size(n, len(list), f)
 	v.Set(reflect.MakeMapWithSize(v.Type(), len(list)))
 	for _, m := range list {
-		d.step(m.key.Value, func() {
-			key := reflect.ValueOf(strings.Clone(m.key.Value))
-			if v.MapIndex(key).IsValid() {
-				d.fail(m.key, "given a second time")
-				return
-			}
-			if f.keys != nil {
-				d.check(m.key, f.keys)
-			}
-			value := reflect.New(v.Type().Elem()).Elem()
-			if d.value(m.value, value, f.item()); !isNull(resolved(m.value)) || value.Kind() == reflect.String {
-				v.SetMapIndex(key, value)
-			}
+		d.Step(m.Key.Value, func() {
+			d.Entry(m.Key, v, func(value reflect.Value) bool {
+				if f.keys != nil {
+					d.check(m.Key, f.keys)
+				}
+				d.value(m.Value, value, item)
+				return value.Kind() == reflect.String || !decode.IsNull(m.Value)
+			})
 		})
 	}
 }
 
 // check applies a form to the text of a node.
 func (d *decoder) check(n *yaml.Node, f *form) {
-	if !f.ok(n.Value) {
-		d.fail(n, "%s: expected %s", quote(n.Value), f.what)
+	if !d.dump.valid.matches(f, n.Value) {
+		d.Fail(n, "%s: expected %s", decode.Quote(n.Value), f.what)
 	}
 }
 
 func (d *decoder) scalar(n *yaml.Node, v reflect.Value, f *field) {
-	if !d.is(n, yaml.ScalarNode, f.expected(v.Type())) {
-		return
-	}
 	switch {
 	case v.Kind() == reflect.String:
 		d.text(n, v, f)
 	case !setScalar(n, v):
-		d.fail(n, "expected %s, got %s%s", f.expected(v.Type()), kindOf(n), rangeHint(n, v))
+		d.Fail(n, "expected %s, got %s%s", f.expected(v.Type()), decode.Describe(n), rangeHint(n, v))
 	case v.CanInt() && f.least != nil && v.Int() < *f.least, v.CanInt() && f.most != nil && v.Int() > *f.most:
-		d.fail(n, "%d: expected %s", v.Int(), f.bounds())
+		d.Fail(n, "%d: expected %s", v.Int(), f.bounds())
 	}
 }
 
@@ -283,7 +198,7 @@ func (d *decoder) text(n *yaml.Node, v reflect.Value, f *field) {
 	case n.Value == "" && !f.need:
 	case len(f.words) > 0:
 		if words := f.allowed(d.o.version()); !slices.Contains(words, n.Value) {
-			d.fail(n, "%s: expected %s%s", quote(n.Value), orList(words), suggest.Hint(n.Value, words))
+			d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), orList(words), suggest.Hint(n.Value, words))
 		}
 	case f.form != nil:
 		d.check(n, f.form)

@@ -3,7 +3,6 @@ package kube
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"maps"
@@ -11,7 +10,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/text"
 	"gopkg.in/yaml.v3"
 )
 
@@ -33,6 +34,7 @@ type Dump struct {
 
 	made    []Object // that Manifests reads; they count as ignored until it does
 	unknown fieldSet
+	valid   formatCache
 	seen    map[string]*first
 	text    string    // the file that is being read
 	latest  time.Time // the last time at which something happened that the objects tell of
@@ -173,7 +175,7 @@ func (d *Dump) readable(o *Object) bool {
 	if alpha || !strings.HasPrefix(v, "v1alpha") && v != "" {
 		return true
 	}
-	d.wrong(o.Fail(At("apiVersion"), "%s: expected version %s", quote(o.APIVersion), orList(versions)))
+	d.wrong(o.Fail(At("apiVersion"), "%s: expected version %s", decode.Quote(o.APIVersion), orList(versions)))
 	return false
 }
 
@@ -201,7 +203,7 @@ func (d *Dump) again(o *Object) (again, named bool) {
 		if o.Name == "" {
 			at = nil
 		}
-		d.wrong(o.Fail(at, "given a second time, with other %s: the first is at %s", oneLine(Few(names)), f.Place()))
+		d.wrong(o.Fail(at, "given a second time, with other %s: the first is at %s", decode.Printable(text.Few(names, maxListed)), f.Place()))
 		return true, true
 	}
 	o.node = nil
@@ -218,7 +220,7 @@ type part struct {
 // partsOf tells what an object says: all but the bookkeeping of the API server, and of its
 // status what is read. Two dumps of a cluster, a while apart, say the same of a node.
 func partsOf(n *yaml.Node) (parts []part) {
-	budget := maxAliased
+	budget := decode.MaxAliased
 	add := func(name string, value *yaml.Node) {
 		if value != nil && !empty(value) {
 			parts = append(parts, part{strings.Clone(name), fingerprint(value, &budget)})
@@ -228,21 +230,19 @@ func partsOf(n *yaml.Node) (parts []part) {
 		if n == nil || n.Kind != yaml.MappingNode {
 			return
 		}
-		for _, m := range members(n) {
-			if !slices.Contains(without, m.key.Value) {
-				add(prefix+m.key.Value, resolved(m.value))
+		for _, m := range decode.Members(n) {
+			if !slices.Contains(without, m.Key.Value) {
+				add(prefix+m.Key.Value, decode.Resolve(m.Value))
 			}
 		}
 	}
 	each("", n, "status", "metadata", "spec", "apiVersion")
-	each("metadata.", child(n, "metadata"), "managedFields", "resourceVersion", "generation", "selfLink")
-	each("spec.", child(n, "spec"))
-	status := child(n, "status")
-	add("status.allocatable", child(status, "allocatable"))
-	if list := child(status, "conditions"); list != nil && list.Kind == yaml.SequenceNode {
-		for _, c := range list.Content {
-			each("status.conditions."+scalar(child(c, "type"))+".", resolved(c), "lastHeartbeatTime", "message", "observedGeneration", "reason")
-		}
+	each("metadata.", decode.Child(n, "metadata"), "managedFields", "resourceVersion", "generation", "selfLink")
+	each("spec.", decode.Child(n, "spec"))
+	status := decode.Child(n, "status")
+	add("status.allocatable", decode.Child(status, "allocatable"))
+	for _, c := range decode.Items(decode.Child(status, "conditions")) {
+		each("status.conditions."+scalar(decode.Child(c, "type"))+".", decode.Resolve(c), "lastHeartbeatTime", "message", "observedGeneration", "reason")
 	}
 	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(a.name, b.name) })
 	return parts
@@ -268,7 +268,7 @@ func differing(a, b []part) (names []string) {
 
 // ignore counts an object of a kind that is not read.
 func (d *Dump) ignore(kind string) {
-	kind = oneLine(kind)
+	kind = decode.Printable(kind)
 	i := slices.IndexFunc(d.Ignored, func(k Kind) bool { return k.Name == kind })
 	if i < 0 {
 		i = len(d.Ignored)
@@ -313,12 +313,15 @@ func (d *Dump) take(o *Object) {
 func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 	item := Item[T]{Object: *o}
 	d.noteTimes(o)
-	var list Errors
-	o.decode(&item.T, &d.unknown, func(e *Error) { list = append(list, e) })
+	list := d.decode(o, &item.T)
 	if c, ok := any(&item.T).(checked); ok {
 		bySchema := len(list)
 		c.check(&checker{o, func(e *Error) {
-			if !slices.ContainsFunc(list[:bySchema], e.follows) {
+			// A rule violation at, inside or around a schema error may only be its consequence.
+			overlaps := func(earlier *Error) bool {
+				return strings.HasPrefix(e.Field, earlier.Field) || strings.HasPrefix(earlier.Field, e.Field)
+			}
+			if !slices.ContainsFunc(list[:bySchema], overlaps) {
 				list = append(list, e)
 			}
 		}})
@@ -330,7 +333,7 @@ func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 		}
 		return false
 	}
-	switch budget := maxAliased; o.Kind {
+	switch budget := decode.MaxAliased; o.Kind {
 	case "Node": // there are too many to keep what they are made of
 		item.node = nil
 	case "Workload": // until it is a job
@@ -356,13 +359,9 @@ func (d *Dump) takeWorkload(w *Item[Workload]) {
 
 // noteTimes remembers the last time at which something happened to an object.
 func (d *Dump) noteTimes(o *Object) {
-	list := child(child(o.node, "status"), "conditions")
-	if list == nil || list.Kind != yaml.SequenceNode {
-		return
-	}
-	for _, c := range list.Content {
+	for _, c := range decode.Items(decode.Child(o.node, "status", "conditions")) {
 		for _, field := range []string{"lastTransitionTime", "lastHeartbeatTime"} {
-			if t := clockOf(scalar(child(c, field))); t.After(d.latest) {
+			if t := clockOf(scalar(decode.Child(c, field))); t.After(d.latest) {
 				d.latest = t
 			}
 		}
@@ -374,14 +373,14 @@ const configKey = "controller_manager_config.yaml"
 
 // addConfigMap reads Kueue's configuration out of a ConfigMap.
 func (d *Dump) addConfigMap(o *Object) {
-	text := child(child(o.node, "data"), configKey)
+	text := decode.Child(o.node, "data", configKey)
 	if text == nil {
 		d.ignore(o.Kind)
 		return
 	}
 	err := read(o.File, text.Value, func(inner *Object) error {
 		if inner.group() != configGroup {
-			return o.Fail(At("data", configKey), "expected %s of %s, got %s", "Configuration", configGroup, quote(inner.APIVersion+" "+inner.Kind))
+			return o.Fail(At("data", configKey), "expected %s of %s, got %s", "Configuration", configGroup, decode.Quote(inner.APIVersion+" "+inner.Kind))
 		}
 		d.moveInto(inner.node, text)
 		inner.Line, inner.Column = inner.node.Line, inner.node.Column
@@ -391,7 +390,7 @@ func (d *Dump) addConfigMap(o *Object) {
 		if e.Field == "" { // of the text
 			inner := &yaml.Node{Kind: yaml.ScalarNode, Line: e.Line, Column: max(1, e.Column)}
 			d.moveInto(inner, text)
-			e = &Error{o.File, inner.Line, inner.Column, fmt.Sprintf("%s %s", o, At("data", configKey)), e.Msg}
+			e.Line, e.Column, e.Field = inner.Line, inner.Column, o.fieldName(At("data", configKey))
 		}
 		d.wrong(e)
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/validation"
 )
 
 // form is what the text of a field must look like.
@@ -14,10 +15,10 @@ type form struct {
 }
 
 var forms = map[string]*form{
-	"name":      {isName, "a name of lower-case letters, digits, - and ."},
-	"label":     {isDNSLabel, "a name of at most 63 lower-case letters, digits and -"},
-	"key":       {isKey, "a name such as cpu or example.com/rack"},
-	"value":     {isLabelValue, "a value of at most 63 letters, digits, -, _ and ."},
+	"name":      {passes(validation.IsDNS1123Subdomain), "a name of lower-case letters, digits, - and ."},
+	"label":     {passes(validation.IsDNS1123Label), "a name of at most 63 lower-case letters, digits and -"},
+	"key":       {passes(validation.IsQualifiedName), "a name such as cpu or example.com/rack"},
+	"value":     {passes(validation.IsValidLabelValue), "a value of at most 63 letters, digits, -, _ and ."},
 	"quantity":  {isQuantity, "a quantity such as 8, 500m or 96Gi"},
 	"amount":    {isAmount, "a quantity of at least 0, such as 8, 500m or 96Gi"},
 	"duration":  {isDuration, "a duration such as 90s or 1h30m"},
@@ -27,51 +28,28 @@ var forms = map[string]*form{
 	"intorpart": {isCountOrShare, "a number of pods or a percentage"},
 }
 
-func isLower(c byte) bool { return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' }
-func isAlnum(c byte) bool { return isLower(c) || c >= 'A' && c <= 'Z' }
-
-func isDNSLabel(s string) bool {
-	for i := range len(s) {
-		if !isLower(s[i]) && s[i] != '-' {
-			return false
-		}
-	}
-	return s != "" && len(s) <= 63 && s[0] != '-' && s[len(s)-1] != '-'
+// passes adapts a validator of apimachinery, which returns a list of violations.
+func passes(validate func(string) []string) func(string) bool {
+	return func(s string) bool { return len(validate(s)) == 0 }
 }
 
-// isName reports whether a text can be the name of an object: a domain name.
-func isName(s string) bool {
-	for part := range strings.SplitSeq(s, ".") {
-		for i := range len(part) {
-			if !isLower(part[i]) && part[i] != '-' {
-				return false
-			}
-		}
-		if part == "" || part[0] == '-' || part[len(part)-1] == '-' {
-			return false
-		}
-	}
-	return len(s) <= 253
-}
+// formatCache maps strings to a format that they match. The validators use regular expressions,
+// and a dump repeats the same labels on every node.
+type formatCache map[string]*form
 
-// isKey reports whether a text can be the key of a label or the name of a resource.
-func isKey(s string) bool {
-	if i := strings.IndexByte(s, '/'); i >= 0 {
-		if !isName(s[:i]) {
-			return false
-		}
-		s = s[i+1:]
+func (c *formatCache) matches(f *form, s string) bool {
+	const maxEntries = 4096
+	if (*c)[s] == f {
+		return true
 	}
-	return s != "" && isLabelValue(s)
-}
-
-func isLabelValue(s string) bool {
-	for i := range len(s) {
-		if !isAlnum(s[i]) && strings.IndexByte("-_.", s[i]) < 0 {
-			return false
-		}
+	if !f.ok(s) {
+		return false
 	}
-	return s == "" || len(s) <= 63 && isAlnum(s[0]) && isAlnum(s[len(s)-1])
+	if *c == nil || len(*c) == maxEntries {
+		*c = formatCache{}
+	}
+	(*c)[strings.Clone(s)] = f
+	return true
 }
 
 func isQuantity(s string) bool {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -96,7 +98,7 @@ func (b *jobMaker) setPriority(w *Item[Workload], job *workloads.Job) {
 	if w.T.Spec.PriorityClassName == "" {
 		p = specPath.To("priorityClassRef", "name")
 	}
-	b.wrong(w.Fail(p, "%s: expected priority beside it, or the class among the objects", quote(class)))
+	b.wrong(w.Fail(p, "%s: expected priority beside it, or the class among the objects", decode.Quote(class)))
 }
 
 // setDuration tells how long a Workload worked; negative where nobody knows.
@@ -156,7 +158,7 @@ func median(list []int64) int64 {
 func (b *jobMaker) notes() (notes []string) {
 	add := func(names []string, one, many string) {
 		if n := len(names); n > 0 {
-			notes = append(notes, strings.Replace(Count(n, one, many), "%s", Few(names), 1))
+			notes = append(notes, strings.Replace(text.CountOf(n, one, many), "%s", text.Few(names, maxListed), 1))
 		}
 	}
 	length := "the median of the others, " + written(b.median)
@@ -171,7 +173,7 @@ func (b *jobMaker) notes() (notes []string) {
 	add(b.inactive, "Workload is deactivated (%s): here it waits like the others", "Workloads are deactivated (%s): here they wait like the others")
 	add(b.noPods, "Workload has no pods (%s): it is left out", "Workloads have no pods (%s): they are left out")
 	if b.silent > 0 {
-		notes = append(notes, Count(b.silent, "PodSet asks for no CPU or no memory and needs none, as in the cluster", "PodSets ask for no CPU or no memory and need none, as in the cluster"))
+		notes = append(notes, text.CountOf(b.silent, "PodSet asks for no CPU or no memory and needs none, as in the cluster", "PodSets ask for no CPU or no memory and need none, as in the cluster"))
 	}
 	return notes
 }
@@ -187,22 +189,8 @@ func written(d time.Duration) string {
 	return text
 }
 
-// Count writes a number of things.
-func Count(n int, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %s", n, many)
-}
-
-// Few lists the first names, and how many more there are.
-func Few(names []string) string {
-	const most = 3
-	if len(names) <= most {
-		return strings.Join(names, ", ")
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-}
+// maxListed is how many names a message lists before it counts the rest.
+const maxListed = 3
 
 // nameLevels puts the names of levels in the place of labels. Terms between pods whose key is
 // no level of the cluster are left out, and noted.
@@ -248,7 +236,7 @@ func (b *jobMaker) nameRequests(w *Item[Workload], j *workloads.Job) {
 			}
 			name, ok := b.levels[*level]
 			if !ok {
-				b.wrong(w.placeOf(*level, "%s: no Topology has a level of this label", quote(*level)))
+				b.wrong(w.placeOf(*level, "%s: no Topology has a level of this label", decode.Quote(*level)))
 			}
 			*level = name
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -104,7 +105,7 @@ func (j *jsonReader) seen() string {
 		return "the end of the file"
 	}
 	word, _, _ := strings.Cut(j.text[j.pos:min(len(j.text), j.pos+20)], "\n")
-	return quote(word)
+	return decode.Quote(word)
 }
 
 func (j *jsonReader) node(kind yaml.Kind, tag, value string, at int) *yaml.Node {
@@ -252,7 +253,7 @@ func (j *jsonReader) str() (string, error) {
 			}
 			var s string
 			if json.Unmarshal([]byte(raw), &s) != nil {
-				return "", j.fail("%s has an escape that there is not", quote(raw))
+				return "", j.fail("%s has an escape that there is not", decode.Quote(raw))
 			}
 			j.pos = i + 1
 			return s, nil
@@ -275,35 +276,9 @@ func (j *jsonReader) number() (*yaml.Node, error) {
 	if strings.ContainsAny(text, ".eE") {
 		tag = "!!float"
 	}
-	if !isNumber(text) {
+	if !json.Valid([]byte(text)) {
 		j.pos = at
-		return nil, j.fail("%s is no number", quote(text))
+		return nil, j.fail("%s is no number", decode.Quote(text))
 	}
 	return j.node(yaml.ScalarNode, tag, text, at), nil
-}
-
-// isNumber reports whether a text is a number of JSON.
-func isNumber(s string) bool {
-	digits := func() bool {
-		n := len(s)
-		s = strings.TrimLeft(s, "0123456789")
-		return len(s) < n
-	}
-	s = strings.TrimPrefix(s, "-")
-	whole := s
-	if !digits() || whole[0] == '0' && len(whole)-len(s) > 1 {
-		return false
-	}
-	if rest, ok := strings.CutPrefix(s, "."); ok {
-		if s = rest; !digits() {
-			return false
-		}
-	}
-	if s != "" && (s[0] == 'e' || s[0] == 'E') {
-		if s = s[1:]; s != "" && (s[0] == '+' || s[0] == '-') {
-			s = s[1:]
-		}
-		return digits() && s == ""
-	}
-	return s == ""
 }

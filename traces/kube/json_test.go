@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"gopkg.in/yaml.v3"
 	"pgregory.net/rapid"
 )
@@ -100,7 +101,7 @@ func TestJSONList(t *testing.T) {
 ], "kind": "NodeList"}`
 	var told []string
 	err := read("t", text, func(o *Object) error {
-		told = append(told, fmt.Sprint(o, " ", o.Line, ":", o.Column, " ", child(child(o.node, "metadata"), "managedFields") == nil, child(child(o.node, "status"), "images") == nil))
+		told = append(told, fmt.Sprint(o, " ", o.Line, ":", o.Column, " ", decode.Child(decode.Child(o.node, "metadata"), "managedFields") == nil, decode.Child(decode.Child(o.node, "status"), "images") == nil))
 		return nil
 	})
 	if want := "[Node/a 2:2 true true Node/b 3:2 true true]"; err != nil || fmt.Sprint(told) != want {

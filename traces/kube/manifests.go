@@ -110,9 +110,7 @@ var templatePath = specPath.To("template")
 
 // decode reads an object. The error is its first mistake.
 func (m *Manifests) decode(o *Object, into any) error {
-	var list Errors
-	o.decode(into, &m.dump.unknown, func(e *Error) { list = append(list, e) })
-	if len(list) > 0 {
+	if list := m.dump.decode(o, into); len(list) > 0 {
 		return list[0]
 	}
 	return nil

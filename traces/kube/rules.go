@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/topology"
 	"k8s.io/apimachinery/pkg/api/resource"
 )
@@ -39,9 +41,9 @@ func (n *Node) check(c *checker) {
 		if at := At("status", "allocatable", name); ResourceOf(name) != topology.GPU || !ok {
 			continue
 		} else if milli > topology.MaxGPUsPerHost*topology.Milli {
-			c.fail(at, "%s: expected at most %d", quote(text), topology.MaxGPUsPerHost)
+			c.fail(at, "%s: expected at most %d", decode.Quote(text), topology.MaxGPUsPerHost)
 		} else if milli%topology.Milli != 0 {
-			c.fail(at, "%s: expected a whole number", quote(text))
+			c.fail(at, "%s: expected a whole number", decode.Quote(text))
 		}
 	}
 }
@@ -81,7 +83,7 @@ func (c *checker) admissionChecks(q *ClusterQueue) {
 	for i := range s.Checks {
 		for k, name := range s.Checks[i].OnFlavors {
 			if !slices.Contains(flavors, name) {
-				c.fail(specPath.To("admissionChecksStrategy", "admissionChecks", i, "onFlavors", k), "%s: the queue has no such flavor%s", quote(name), suggest.Hint(name, flavors))
+				c.fail(specPath.To("admissionChecksStrategy", "admissionChecks", i, "onFlavors", k), "%s: the queue has no such flavor%s", decode.Quote(name), suggest.Hint(name, flavors))
 			}
 		}
 	}
@@ -95,7 +97,7 @@ func (q *Cohort) check(c *checker) {
 		if q.Spec.ParentName == "" {
 			field = "parent"
 		}
-		c.fail(specPath.To(field), "cohort %s is above itself", quote(c.o.Name))
+		c.fail(specPath.To(field), "cohort %s is above itself", decode.Quote(c.o.Name))
 	}
 }
 
@@ -107,7 +109,7 @@ func (c *checker) groups(groups []ResourceGroup, shares bool, with string, lends
 	resources, flavors := map[string]Path{}, map[string]Path{}
 	twice := func(seen map[string]Path, name, what string, at Path) {
 		if first, ok := seen[name]; ok {
-			c.fail(at, "%s: the %s is in %s already", quote(name), what, first)
+			c.fail(at, "%s: the %s is in %s already", decode.Quote(name), what, first)
 			return
 		}
 		seen[name] = at
@@ -140,12 +142,12 @@ func (c *checker) groups(groups []ResourceGroup, shares bool, with string, lends
 // quotas checks what a flavor has: the resources that the group covers, in their order.
 func (c *checker) quotas(p Path, covered []string, given []ResourceQuota, shares bool, with string, lendsOwn bool) {
 	if len(given) != len(covered) {
-		c.fail(p.To("resources"), "%s: expected those of coveredResources, which are %d", Count(len(given), "resource", "resources"), len(covered))
+		c.fail(p.To("resources"), "%s: expected those of coveredResources, which are %d", text.CountOf(len(given), "resource", "resources"), len(covered))
 	}
 	for i := range min(len(given), len(covered)) {
 		q, at := &given[i], p.To("resources", i)
 		if q.Name != covered[i] {
-			c.fail(at.To("name"), "%s: expected %s, since flavors have the resources of coveredResources in their order", quote(q.Name), covered[i])
+			c.fail(at.To("name"), "%s: expected %s, since flavors have the resources of coveredResources in their order", decode.Quote(q.Name), covered[i])
 		}
 		for _, limit := range []struct{ field, text, from string }{{"borrowingLimit", q.BorrowingLimit, "borrow from"}, {"lendingLimit", q.LendingLimit, "lend to"}} {
 			if limit.text != "" && !shares {
@@ -233,7 +235,7 @@ func (t *Topology) check(c *checker) {
 	for i := range levels {
 		label, at := levels[i].NodeLabel, specPath.To("levels", i, "nodeLabel")
 		if k, ok := seen[label]; ok {
-			c.fail(at, "%s is the label of levels[%d] already", quote(label), k)
+			c.fail(at, "%s is the label of levels[%d] already", decode.Quote(label), k)
 		}
 		seen[label] = i
 		if label == hostname && i < len(levels)-1 {
@@ -287,7 +289,7 @@ func (c *checker) resources(f *Configuration) {
 	seen := map[string]int{}
 	for i, t := range r.Transformations {
 		if k, ok := seen[t.Input]; ok {
-			c.fail(at.To("transformations", i, "input"), "%s is the input of transformations[%d] already", quote(t.Input), k)
+			c.fail(at.To("transformations", i, "input"), "%s is the input of transformations[%d] already", decode.Quote(t.Input), k)
 		}
 		seen[t.Input] = i
 	}

@@ -3,9 +3,12 @@ package kube
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/gangplan/gangplan/internal/decode"
 )
 
 // The tags of the types say what the API server and Kueue's webhooks want of a field by itself:
@@ -46,34 +49,22 @@ func schemaOf(t reflect.Type) *schema {
 		return s.(*schema)
 	}
 	s := &schema{}
-	s.collect(t, nil)
+	for _, f := range decode.Fields(t) {
+		tag := f.Tag.Get
+		s.also = append(s.also, strings.Fields(tag("also"))...)
+		s.quiet = append(s.quiet, strings.Fields(tag("quiet"))...)
+		s.core = s.core || tag("core") != ""
+		if f.Key != "" {
+			s.fields = append(s.fields, field{
+				name: f.Key, index: f.Index, in: strings.Fields(tag("in")), now: tag("now"),
+				need: tag("need") != "", whole: tag("whole") != "",
+				form: forms[tag("is")], keys: forms[tag("keys")], words: strings.Fields(tag("one")),
+				least: numberOf(tag("min")), most: numberOf(tag("max")),
+			})
+		}
+	}
 	schemas.Store(t, s)
 	return s
-}
-
-// collect reads the tags of a struct whose index in the whole is given.
-func (s *schema) collect(t reflect.Type, index []int) {
-	for i := range t.NumField() {
-		tag, at := t.Field(i).Tag, append(index[:len(index):len(index)], i)
-		if t.Field(i).Name == "_" {
-			s.also = append(s.also, strings.Fields(tag.Get("also"))...)
-			s.quiet = append(s.quiet, strings.Fields(tag.Get("quiet"))...)
-			s.core = s.core || tag.Get("core") != ""
-			continue
-		}
-		name, option, _ := strings.Cut(tag.Get("yaml"), ",")
-		if name+option == "" {
-			continue
-		}
-		if option == "inline" {
-			s.collect(t.Field(i).Type, at)
-			continue
-		}
-		s.fields = append(s.fields, field{
-			name: name, index: at, in: strings.Fields(tag.Get("in")), now: tag.Get("now"), need: tag.Get("need") != "", whole: tag.Get("whole") != "",
-			form: forms[tag.Get("is")], keys: forms[tag.Get("keys")], words: strings.Fields(tag.Get("one")), least: numberOf(tag.Get("min")), most: numberOf(tag.Get("max")),
-		})
-	}
 }
 
 func numberOf(s string) *int64 {
@@ -113,12 +104,7 @@ func hasVersion(list []string, version string) bool {
 	if version == "v1beta1" || strings.HasPrefix(version, "v1alpha") {
 		like = "v1beta1"
 	}
-	for _, v := range list {
-		if v == like {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(list, like)
 }
 
 // elsewhere says what a field of another version is called in this.
@@ -159,26 +145,11 @@ func (f *field) item() *field { return &field{form: f.form, words: f.words, need
 
 // expected says what is to be written for a type.
 func (f *field) expected(t reflect.Type) string {
-	for t.Kind() == reflect.Pointer {
-		t = t.Elem()
-	}
-	switch {
-	case f.form != nil && t.Kind() == reflect.String:
+	switch isString := decode.Indirect(t).Kind() == reflect.String; {
+	case isString && f.form != nil:
 		return f.form.what
-	case len(f.words) > 0:
+	case isString && len(f.words) > 0:
 		return orList(f.words)
 	}
-	switch t.Kind() {
-	case reflect.Struct, reflect.Map:
-		return "a mapping"
-	case reflect.Slice:
-		return "a list"
-	case reflect.String, reflect.Interface:
-		return "a text"
-	case reflect.Bool:
-		return "true or false"
-	case reflect.Float64:
-		return "a number"
-	}
-	return "a whole number"
+	return decode.Expected(t)
 }

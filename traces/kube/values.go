@@ -7,7 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/decode"
 )
 
 // maxValue is the length of one JSON value of a stream, in bytes: a list of many objects. It
@@ -137,7 +140,7 @@ func (v value) decode(into any, what string) error {
 		return v.fail(int(syntax.Offset)-1, what, "not valid JSON: %v", syntax)
 	}
 	if t, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return v.fail(v.begins(int(t.Offset)), what, "%s: expected %s, not %s", fieldPath(t.Field), inWords(t.Type.Kind().String()), given(t.Value))
+		return v.fail(v.begins(int(t.Offset)), what, "%s: expected %s, not %s", fieldPath(t.Field), jsonType(t.Type), given(t.Value))
 	}
 	if err != nil {
 		return v.fail(0, what, "%v", err)
@@ -163,26 +166,14 @@ func (v value) begins(offset int) int {
 	return i
 }
 
-// inWords is what Go expects, as JSON has it.
-func inWords(kind string) string {
-	switch kind {
-	case "string":
-		return "a text"
-	case "slice":
-		return "a list"
-	case "bool":
-		return "true or false"
-	case "struct", "map":
-		return "an object"
-	}
-	return "a whole number"
+// jsonType names the JSON form of a Go type.
+func jsonType(t reflect.Type) string {
+	return strings.Replace(decode.Expected(t), "a mapping", "an object", 1)
 }
 
 // given is what stands there instead, in the same words. Of a number it says which.
 func given(value string) string {
 	switch value {
-	case "string":
-		return "a text"
 	case "array":
 		return "a list"
 	case "object":

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
 )
@@ -132,7 +133,7 @@ func unpacked(name string, r io.Reader) (io.Reader, error) {
 	if head, _ := b.Peek(2); bytes.Equal(head, []byte("\x1f\x8b")) {
 		z, err := gzip.NewReader(b)
 		if err != nil {
-			return nil, &Error{name, 1, 1, "", "cannot be unpacked: " + err.Error()}
+			return nil, decode.Errorf(name, 1, 1, "", "cannot be unpacked: %v", err)
 		}
 		b = bufio.NewReader(z)
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/decode"
 )
 
 const (
@@ -43,7 +45,7 @@ func TestWatchInEveryForm(t *testing.T) {
 	z.Close()
 	for name, text := range map[string]string{
 		"as they are":         pod + "\n" + job + "\n" + event + "\n",
-		"on one line each":    oneLine(pod) + "\n" + oneLine(job) + "\r\n" + oneLine(event),
+		"on one line each":    decode.Printable(pod) + "\n" + decode.Printable(job) + "\r\n" + decode.Printable(event),
 		"one after the other": pod + job + event,
 		"a list":              list,
 		"an array":            "[" + pod + "," + job + "," + event + "]",

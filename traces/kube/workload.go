@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -40,7 +41,7 @@ func (w *Workload) check(c *checker) {
 		s, at := &w.Spec.PodSets[i], specPath.To("podSets", i)
 		name := cmp.Or(s.Name, "main")
 		if k, ok := names[name]; ok {
-			c.fail(at.To("name"), "%s is the name of podSets[%d] already", quote(name), k)
+			c.fail(at.To("name"), "%s is the name of podSets[%d] already", decode.Quote(name), k)
 		}
 		names[name] = i
 		if s.MinCount != nil && minimal >= 0 {
@@ -59,7 +60,7 @@ func (w *Workload) check(c *checker) {
 	for i := range w.Status.Conditions {
 		name := w.Status.Conditions[i].Type
 		if k, ok := types[name]; ok {
-			c.fail(At("status", "conditions", i, "type"), "%s is the type of conditions[%d] already", quote(name), k)
+			c.fail(At("status", "conditions", i, "type"), "%s is the type of conditions[%d] already", decode.Quote(name), k)
 		}
 		types[name] = i
 	}

@@ -1,0 +1,23 @@
+package kube
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/text"
+)
+
+// Count formats n with the singular or the plural noun.
+//
+// Deprecated: this is a formatting helper unrelated to Kubernetes; use fmt.
+func Count(n int, one, many string) string { return fmt.Sprint(n, " ", text.Plural(n, one, many)) }
+
+// Few lists the first three names and counts the rest.
+//
+// Deprecated: this is a formatting helper unrelated to Kubernetes; use strings.Join.
+func Few(names []string) string {
+	if len(names) <= maxListed {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", Few(names[:maxListed]), len(names)-maxListed)
+}
