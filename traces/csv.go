@@ -11,8 +11,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The csv format has a header and one job a row, with the columns of fields.go in any
-// order. An empty cell is a field that is not given. Blanks around values do not count.
+// The csv format has a header and one job per row, with the columns of fields.go in any order. An
+// empty cell leaves a field unset. Whitespace around values is ignored.
 
 func looksLikeCSV(head []byte) bool { return headerHas(head, "submit_seconds") }
 
@@ -41,8 +41,7 @@ func readCSV(src *source, o Options) ([]job, error) {
 	}
 }
 
-// bind returns the slot of each column, and an error if none of the ways to say how many
-// GPUs a job asks for is there.
+// bind returns the slot of each column, or an error if a required column is missing.
 func bind(t *csvTable) ([]int, error) {
 	required := []string{"id", "submit_seconds", "duration_seconds", "gpus"}
 	if t.column("pods") >= 0 && t.column("gpus_per_pod") >= 0 {
@@ -58,7 +57,6 @@ func bind(t *csvTable) ([]int, error) {
 	return columns, nil
 }
 
-// readRow makes a job of a record.
 func readRow(c *context, record []string, columns []int, row int64) (job, error) {
 	d := newDraft(row)
 	for i, s := range record {
@@ -86,7 +84,7 @@ func WriteCSV(w io.Writer, jobs []workloads.Job) error {
 	for i, slot := range columns {
 		record[i] = slotNames[slot]
 	}
-	out.Write(record) // an error stays with out until the end
+	out.Write(record) // out.Error reports write errors
 	for i := range jobs {
 		texts := csvTexts(&jobs[i])
 		for k, slot := range columns {
@@ -132,7 +130,7 @@ func csvTexts(j *job) []string {
 	return texts
 }
 
-// checkCSV returns an error unless the cells say everything of the job.
+// checkCSV returns an error unless the cells represent the job exactly.
 func checkCSV(j *job, texts []string) error {
 	if len(j.PodSets) > 1 {
 		return unwritable(j, fmt.Sprintf("a row of CSV holds one PodSet, the job has %d: write jsonl", len(j.PodSets)))

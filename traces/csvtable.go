@@ -21,8 +21,7 @@ type csvTable struct {
 	line   int // of the last record
 }
 
-// newCSVTable reads the header and refuses names that are empty, given twice or not among
-// the known, and a table with more rows than a limit.
+// newCSVTable reads the header. It rejects empty, duplicate and unknown names, and too many rows.
 func newCSVTable(src *source, known []string, rows *limits.Limit) (*csvTable, error) {
 	if err := src.limitRows(rows, true); err != nil {
 		return nil, err
@@ -49,7 +48,7 @@ func newCSVTable(src *source, known []string, rows *limits.Limit) (*csvTable, er
 	return t, nil
 }
 
-// hintOrAll returns the known name that was probably meant, or else all of them.
+// hintOrAll suggests the closest known name, or lists them all.
 func hintOrAll(got string, known []string) string {
 	if hint := suggest.Hint(got, known); hint != "" {
 		return hint
@@ -114,8 +113,7 @@ func (t *csvTable) errorAt(column int, field, format string, args ...any) error 
 	return t.src.errorAt(line, at, field, format, args...)
 }
 
-// place gives a *fieldError about the last row its place: the field's, or the row's if
-// the file has no such column.
+// place positions a *fieldError at its column in the last row, or else at the start of that row.
 func (t *csvTable) place(err error) error {
 	e, ok := errors.AsType[*fieldError](err)
 	if !ok {

@@ -1,6 +1,7 @@
-// Package traces reads and writes job traces, one file of code per format. Read traces.go
-// first, then fields.go: the table of what gangplan's own CSV and JSONL can say of a job.
+// Package traces reads and writes job traces: gangplan's own CSV and JSONL, Microsoft's Philly,
+// Alibaba's openb, and Kubernetes objects.
 //
-// Nothing is guessed and nothing is read by halves: a reader returns all jobs, or an Error
-// with the place of the first thing it does not understand.
+// Read detects the format and calls its reader, one file per format. The table in fields.go drives
+// both reading and writing of CSV and JSONL. A reader returns either all jobs or an Error at the
+// first invalid value. A writer reads each job back first, so that no field is lost silently.
 package traces

@@ -9,9 +9,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A slot is the position of a field among all: jobFields, then podFields.
+// A slot is the index of a field in jobFields followed by podFields.
 
-// slotNames are the names of all fields, by slot, and slots the way back.
+// slotNames maps slots to names, and slots maps names to slots.
 var slotNames, slots = nameSlots()
 
 // firstPodSlot is the slot of podFields[0].
@@ -39,11 +39,11 @@ func formAt(slot int) form {
 	return podFields[slot-firstPodSlot].form
 }
 
-// draft is a job while its fields are read.
+// draft is a partially read job.
 type draft struct {
 	job  job
-	pod  podSet   // the pods whose fields are being read
-	sets []podSet // those that have been read
+	pod  podSet   // the PodSet being read
+	sets []podSet // completed PodSets
 	seen uint64   // a bit per slot with a value
 }
 
@@ -54,12 +54,10 @@ func newDraft(row int64) draft {
 	return draft{job: workloads.NewJob("", row), pod: emptyPodSet()}
 }
 
-// emptyPodSet is a PodSet before its fields are read.
 func emptyPodSet() podSet {
 	return podSet{Name: workloads.WorkersPodSet, Request: topology.Resources{topology.Pods: 1}}
 }
 
-// has reports whether a field has been given.
 func (d *draft) has(name string) bool { return d.seen&(1<<slots[name]) != 0 }
 
 // put sets a field from its text, which must not be empty. The error is a *fieldError.
@@ -87,8 +85,7 @@ func (d *draft) require(names ...string) error {
 	return nil
 }
 
-// closePodSet adds the pods whose fields were read to the job and begins anew. The error
-// is a *fieldError.
+// closePodSet completes the current PodSet and starts a new one. The error is a *fieldError.
 func (d *draft) closePodSet() error {
 	if err := d.require("pods", "gpus_per_pod"); err != nil {
 		return err
@@ -99,8 +96,7 @@ func (d *draft) closePodSet() error {
 	return nil
 }
 
-// finish returns the job once all its fields are read, if they make sense together. The
-// error is a *fieldError.
+// finish validates and returns the job. The error is a *fieldError.
 func (d *draft) finish() (job, error) {
 	if err := d.require("id", "submit_seconds", "duration_seconds"); err != nil {
 		return job{}, err
@@ -123,8 +119,7 @@ func (d *draft) finish() (job, error) {
 	return d.job, nil
 }
 
-// inOurWords turns an error of workloads.Validate, which names a job's fields as scenario
-// files do, into one that names the field of a trace.
+// inOurWords renames the field of a workloads.Validate error to its trace column.
 func inOurWords(err error) error {
 	e, ok := err.(*workloads.FieldError)
 	if !ok {
@@ -148,7 +143,7 @@ func inOurWords(err error) error {
 	return &fieldError{name, e.Problem}
 }
 
-// requestField names the field of the resource with which the problem of a request begins.
+// requestField returns the column for the resource that a request error begins with.
 func requestField(problem string) string {
 	resource, _, _ := strings.Cut(problem, ":")
 	switch resource {
@@ -178,9 +173,9 @@ func writePods(texts []string, p *podSet) {
 	}
 }
 
-// checkReadBack returns an error if the job that a reader would make of its texts is not
-// the job itself, so that a job which a format cannot express is never written as another.
-// The texts are its own fields, then one slice per PodSet unless the first has them too.
+// checkReadBack returns an error unless parsing texts reproduces the job, so that a writer never
+// loses data. texts holds the job's fields, then one slice per PodSet that the first does not
+// include.
 func checkReadBack(j *job, texts ...[]string) error {
 	back, err := readBack(j, texts)
 	if err != nil {
@@ -219,7 +214,7 @@ func unwritable(j *job, why string) error {
 	return fmt.Errorf("job %q (row %d) cannot be written: %s", j.ID, j.Row, why)
 }
 
-// plain returns a job without the differences that mean nothing.
+// plain normalises equivalent representations of a job.
 func plain(j job) job {
 	if j.Startup < 0 {
 		j.Startup = workloads.StartupFromTiming

@@ -25,8 +25,8 @@ const (
 	flag               // true
 )
 
-// field is one thing that CSV and JSONL can say of a T. set takes a text that is not
-// empty; get returns an empty text where the field need not be written.
+// field is one CSV column or JSONL key of a T. set receives a non-empty string; get returns "" to
+// omit the field.
 type field[T any] struct {
 	name string
 	form form
@@ -71,8 +71,7 @@ var jobFields = []field[job]{
 	truth("plain_pods", func(j *job) *bool { return &j.PlainPods }),
 }
 
-// podFields are the fields of equal pods. Where a job has one PodSet they stand beside
-// jobFields.
+// podFields are the fields of a PodSet. A job with one PodSet has them at the top level.
 var podFields = []field[podSet]{
 	count("pods", func(p *podSet) *int32 { return &p.Count }),
 	always(quantity("gpus_per_pod", devices, func(p *podSet) *int64 { return &p.Request[topology.GPU] })),
@@ -91,15 +90,15 @@ var podFields = []field[podSet]{
 	count("never_ready", func(p *podSet) *int32 { return &p.NeverReady }),
 }
 
-// context is what the fields of all rows of a trace share.
+// context is the state shared by all rows of a trace.
 type context struct {
 	Options
-	names map[string]string // one copy of every name that many jobs repeat
+	names map[string]string // interned names
 }
 
 func newContext(o Options) *context { return &context{o, map[string]string{}} }
 
-// name checks a name and returns the trace's copy of it: s may be part of a longer text.
+// name validates and interns a name, since s may be a slice of a longer string.
 func (c *context) name(s string) (string, error) {
 	if known, ok := c.names[s]; ok {
 		return known, nil
@@ -111,7 +110,7 @@ func (c *context) name(s string) (string, error) {
 		return "", fmt.Errorf("%s has a control character: expected one line of text", decode.Quote(s))
 	}
 	s = strings.Clone(s)
-	const maxNames = 1 << 16 // beyond, it is not a few names that repeat
+	const maxNames = 1 << 16 // more names than this are unlikely to repeat
 	if len(c.names) < maxNames {
 		c.names[s] = s
 	}
@@ -142,7 +141,7 @@ func quantity[T any](name string, u unit, at func(*T) *int64) field[T] {
 	return field[T]{name, number, set, get}
 }
 
-// always makes a field of numbers be written where it is zero.
+// always makes a numeric field write zero instead of omitting it.
 func always[T any](f field[T]) field[T] {
 	get := f.get
 	f.get = func(v *T) string {
@@ -154,7 +153,7 @@ func always[T any](f field[T]) field[T] {
 	return f
 }
 
-// orNone makes of a zero that is written one that is meant: the pods ask for none of a resource.
+// orNone distinguishes an explicit zero request from a missing one.
 func orNone(r topology.Resource, f field[podSet]) field[podSet] {
 	set, get := f.set, f.get
 	f.set = func(c *context, p *podSet, s string) error {
@@ -209,7 +208,7 @@ func setGPUs(_ *context, j *job, s string) error {
 	return err
 }
 
-// getGPUs writes the total where the job has one, or has nothing else to say.
+// getGPUs omits a zero total if the job has PodSets.
 func getGPUs(j *job) string {
 	if j.GPUs == 0 && len(j.PodSets) > 0 {
 		return ""
@@ -255,7 +254,7 @@ func getStartup(j *job) string {
 	return seconds.format(j.Startup)
 }
 
-// delay is a field that holds a time which the timing gives where there is none.
+// delay is a duration field that defaults to the timing's value.
 func delay(name string, at func(*job) *workloads.Delay) field[job] {
 	set := func(_ *context, j *job, s string) error {
 		n, err := seconds.parse(s)
@@ -271,7 +270,7 @@ func delay(name string, at func(*job) *workloads.Delay) field[job] {
 	return field[job]{name, number, set, get}
 }
 
-// truth is a field that holds true or false; false is not written.
+// truth is a boolean field; false is omitted.
 func truth(name string, at func(*job) *bool) field[job] {
 	set := func(_ *context, j *job, s string) error {
 		if s != "true" && s != "false" {
@@ -317,7 +316,7 @@ func setModels(c *context, p *podSet, s string) error {
 	return nil
 }
 
-// topologyModes are the words for the modes, by mode.
+// topologyModes is indexed by workloads.TopologyMode.
 var topologyModes = [...]string{
 	workloads.TopologyNone:          "",
 	workloads.TopologyUnconstrained: "unconstrained",

@@ -36,11 +36,10 @@ func getNodeSelector(p *podSet) string {
 	return strings.Join(parts, "|")
 }
 
-// everyTaint stands for the key of a toleration of them all.
+// everyTaint is the wildcard toleration key.
 const everyTaint = "*"
 
-// setTolerations reads tolerations, KEY=VALUE or KEY whatever the value, with :EFFECT if
-// it is only of one; * is every key.
+// setTolerations parses KEY=VALUE, KEY (any value) or * (any key), each with an optional :EFFECT.
 func setTolerations(c *context, p *podSet, s string) error {
 	p.Tolerations = nil
 	for part := range strings.SplitSeq(s, "|") {

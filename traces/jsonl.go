@@ -15,9 +15,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The jsonl format has one object a line, with the fields of fields.go as keys. A job with
-// several PodSets has them as a list of objects under podSetsKey, each with the keys of
-// podFields, and none of these keys beside it. null is a field that is not given.
+// The jsonl format has one object per line, keyed by the fields of fields.go. A job with several
+// PodSets lists them under podSetsKey and has no podFields at the top level. null leaves a field
+// unset.
 
 const podSetsKey = "podsets"
 
@@ -48,8 +48,8 @@ func readJSONL(src *source, o Options) ([]job, error) {
 	}
 }
 
-// parser reads the object of one line, token by token, so that it knows the place of
-// whatever it does not like. encoding/json's own decoding does not tell.
+// parser reads one line token by token, because json.Unmarshal does not report the positions of
+// values.
 type parser struct {
 	context *context
 	src     *source
@@ -57,12 +57,11 @@ type parser struct {
 	line    int
 	dec     *json.Decoder
 	at      int   // where the last token began, in bytes
-	keys    []int // by slot: 1 + where its value began, 0 if it is not there
+	keys    []int // by slot: 1 + the offset of its value, or 0 if absent
 	sets    int   // where the list of PodSets began, or the one being read, or -1
 	draft   draft
 }
 
-// parseLine makes a job of a line.
 func parseLine(c *context, src *source, text []byte, line int, row int64) (job, error) {
 	p := &parser{context: c, src: src, text: text, line: line, dec: json.NewDecoder(bytes.NewReader(text)),
 		keys: make([]int, len(slotNames)), sets: -1, draft: newDraft(row)}
@@ -92,7 +91,7 @@ func (p *parser) object(member func(key string) error) error {
 		if err != nil {
 			return err
 		}
-		if err := member(key.(string)); err != nil { // the decoder knows that keys are strings
+		if err := member(key.(string)); err != nil { // the decoder guarantees string keys
 			return err
 		}
 	}
@@ -129,7 +128,6 @@ func (p *parser) unknown(key string, known []string) error {
 	return p.wrong(quoteOdd(key), "unknown field%s", hintOrAll(key, known))
 }
 
-// podSets reads the list of PodSets.
 func (p *parser) podSets() error {
 	if p.sets >= 0 {
 		return p.wrong(podSetsKey, "the field is there twice")
@@ -156,7 +154,6 @@ func (p *parser) podSets() error {
 	return err
 }
 
-// member reads the value of a field.
 func (p *parser) member(key string, slot int) error {
 	if p.keys[slot] > 0 {
 		return p.wrong(key, "the field is there twice")
@@ -172,7 +169,7 @@ func (p *parser) member(key string, slot int) error {
 	return p.place(p.draft.put(p.context, slot, s))
 }
 
-// expectations say what a value of each form looks like.
+// expectations holds the type mismatch message for each form.
 var expectations = [...]string{
 	text:   `expected text in quotes`,
 	number: `expected a number without quotes`,
@@ -266,8 +263,7 @@ func (p *parser) wrong(field, format string, args ...any) error {
 	return p.src.errorAt(p.line, p.at+1, field, format, args...)
 }
 
-// place gives a *fieldError its place: where the field's value began, or else what should
-// have held it.
+// place positions a *fieldError at the field's value, or else at its enclosing object.
 func (p *parser) place(err error) error {
 	e, ok := errors.AsType[*fieldError](err)
 	if !ok {
@@ -296,13 +292,13 @@ func WriteJSONL(w io.Writer, jobs []workloads.Job) error {
 	}
 	out := bufio.NewWriter(w)
 	for i := range jobs {
-		out.Write(appendJSON(nil, jsonTexts(&jobs[i]))) // an error stays with out until Flush
+		out.Write(appendJSON(nil, jsonTexts(&jobs[i]))) // Flush reports write errors
 	}
 	return out.Flush()
 }
 
-// jsonTexts returns the texts of a job's fields by slot: those of its own together with
-// its only PodSet's, or first its own and then one slice per PodSet.
+// jsonTexts returns a job's field texts by slot. A single PodSet shares the job's slice; several
+// get one slice each.
 func jsonTexts(j *job) [][]string {
 	all := [][]string{written(j)}
 	if len(j.PodSets) == 1 {
@@ -374,7 +370,7 @@ func appendValue(b []byte, f form, s string) []byte {
 func appendText(b []byte, s string) []byte {
 	quoted, err := json.Marshal(s)
 	if err != nil {
-		panic(err) // strings have no other form
+		panic(err) // marshalling a string cannot fail
 	}
 	return append(b, quoted...)
 }

@@ -11,13 +11,12 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// looksLikeKubernetes tells objects by their first fields, in YAML or JSON.
 func looksLikeKubernetes(head []byte) bool {
 	return bytes.Contains(head, []byte("apiVersion:")) || bytes.Contains(head, []byte(`"apiVersion":`))
 }
 
-// readKubernetes reads the objects that make pods as jobs: Workloads of Kueue if there are
-// some, since they say what happened, else Pods, Jobs and controllers of replicas.
+// readKubernetes converts Kueue Workloads if there are any, since they record actual times, and
+// otherwise Pods, Jobs and replica controllers.
 func readKubernetes(src *source, o Options) ([]job, error) {
 	src.limit.most = math.MaxInt // a dump may be one line
 	d := &kube.Dump{}
@@ -45,7 +44,7 @@ func readKubernetes(src *source, o Options) ([]job, error) {
 	return jobs, nil
 }
 
-// leftOut says what the objects have that nobody reads, once each.
+// leftOut returns warnings for unmodelled fields and ignored kinds.
 func leftOut(d *kube.Dump) (warnings []string) {
 	if list := d.NotModelled(); len(list) > 0 {
 		warnings = append(warnings, "not modelled: "+strings.Join(list, ", "))
@@ -60,7 +59,7 @@ func leftOut(d *kube.Dump) (warnings []string) {
 	return warnings
 }
 
-// objectError makes an error about objects one of traces, the first where there are several.
+// objectError converts the first error of package kube to an *Error.
 func objectError(err error) error {
 	if list, ok := errors.AsType[kube.Errors](err); ok {
 		err = list[0]

@@ -9,9 +9,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file reads and writes node affinity: terms with | between them, each of conditions
-// with & between them, as in zone=a;b&gen>8|!spot. A term with :WEIGHT at its end is
-// preferred, the others are required.
+// Node affinity joins requirements with & and terms with |, as in zone=a;b&gen>8|!spot. A term that
+// ends in :WEIGHT is preferred; the others are required.
 
 func setNodeAffinity(c *context, p *podSet, s string) error {
 	p.NodeAffinity = topology.NodeAffinity{}
@@ -53,7 +52,7 @@ func nodeTerm(c *context, text string) (term topology.Term, err error) {
 	return term, nil
 }
 
-// requirement reads one condition; its mistakes show in what it says.
+// requirement parses one requirement without validating it.
 func requirement(s string) topology.Requirement {
 	at := strings.IndexAny(s, "=<>")
 	switch {

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// unit says how a decimal number in a trace is stored as an integer, exactly.
+// unit describes how a decimal number is stored exactly as an integer.
 type unit struct {
 	name string // in the plural
 	size int64  // one unit in stored units
@@ -31,8 +31,7 @@ var (
 	rows    = unit{"rows", 1, "one row", 1<<63 - 1}
 )
 
-// parse reads digits, a point and digits. No float is involved: what the text says is
-// what is stored, or an error.
+// parse converts a decimal without floating point, so the result is exact or an error.
 func (u unit) parse(s string) (int64, error) {
 	whole, fraction, ok := decimal(strings.TrimPrefix(s, "-"))
 	switch {
@@ -55,8 +54,7 @@ func (u unit) parse(s string) (int64, error) {
 	return value + part, nil
 }
 
-// decimal splits a number into its digits before and after the point, without the zeros
-// that mean nothing.
+// decimal splits a number at the point and trims insignificant zeros.
 func decimal(s string) (whole, fraction string, ok bool) {
 	whole, fraction, point := strings.Cut(s, ".")
 	if !digits(whole) || point && !digits(fraction) {
@@ -87,8 +85,7 @@ func (u unit) whole(s string) (int64, bool) {
 // fits a word. No unit needs more.
 const maxFraction = 18
 
-// fraction returns the digits after the point in stored units, or false if they are no
-// whole number of them.
+// fraction converts fractional digits to stored units, and reports whether that is exact.
 func (u unit) fraction(s string) (int64, bool) {
 	if s == "" {
 		return 0, true
@@ -96,7 +93,7 @@ func (u unit) fraction(s string) (int64, bool) {
 	if len(s) > maxFraction {
 		return 0, false
 	}
-	n, _ := strconv.ParseUint(s, 10, 64) // digits, and few enough
+	n, _ := strconv.ParseUint(s, 10, 64) // validated above
 	hi, lo := bits.Mul64(n, uint64(u.size))
 	quotient, rest := bits.Div64(hi, lo, power10(len(s)))
 	return int64(quotient), rest == 0
@@ -114,7 +111,6 @@ func (u unit) tooLarge(s string) error {
 	return fmt.Errorf("%s is too large: expected at most %s %s", decode.Quote(s), u.format(u.max), u.name)
 }
 
-// example is a number as it may stand in a trace.
 func (u unit) example() string {
 	if u.size == 1 {
 		return "8"

@@ -13,9 +13,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The openb formats are the two kinds of CSV of Alibaba's cluster-trace-gpu-v2023: pods,
-// of which each is a job of its own, and nodes. Four of the pod lists have no times, and
-// no columns beyond gpu_milli.
+// The openb formats are the pod and node CSVs of Alibaba's cluster-trace-gpu-v2023. Each pod is one
+// job. Four of the pod lists have no times and no columns after gpu_milli.
 
 var (
 	openbPodRequired  = []string{"name", "cpu_milli", "memory_mib", "num_gpu", "gpu_milli"}
@@ -37,7 +36,7 @@ type OpenbPod struct {
 	Spec    string // GPU models it accepts, with | between them; empty accepts all
 	QoS     string
 	Phase   string // at the end of the trace
-	Created int64  // seconds from the start of the trace, or Unknown, as the two below
+	Created int64  // seconds since the trace began, or Unknown; likewise Deleted and Bound
 	Deleted int64
 	Bound   int64 // Unknown: never scheduled
 }
@@ -63,8 +62,8 @@ func OpenOpenbPods(path string) ([]OpenbPod, error) {
 	return pods, err
 }
 
-// OpenOpenbNodes reads a node list, in its order. Nodes have a path of no domains and take
-// openbPodsPerNode pods.
+// OpenOpenbNodes reads a node list in file order. The nodes have an empty Path and a limit of 1001
+// pods.
 func OpenOpenbNodes(path string) ([]topology.Node, error) {
 	var nodes []topology.Node
 	err := readOpenbFile(path, func(src *source) (err error) {
@@ -89,9 +88,8 @@ func readOpenbFile(path string, read func(*source) error) error {
 
 func looksLikeOpenb(head []byte) bool { return headerHas(head, openbPodRequired...) }
 
-// readOpenb reads a pod list as jobs of one pod each. A pod runs from when it was
-// scheduled until it was deleted; the rows never scheduled have no run time and are left
-// out. With ArrivalsOnly all rows stay, and run for good.
+// readOpenb reads each pod as a job that runs from scheduling to deletion, and skips pods that were
+// never scheduled. With ArrivalsOnly it keeps all pods, and they never end.
 func readOpenb(src *source, o Options) ([]job, error) {
 	rows, err := readOpenbPods(src)
 	if err != nil {
@@ -114,7 +112,7 @@ func readOpenb(src *source, o Options) ([]job, error) {
 	return jobs, nil
 }
 
-// job is the pod as a job. Where there are no times the rows come a second apart.
+// job converts the pod. Rows without times arrive one second apart.
 func (p *OpenbPod) job(forever bool) job {
 	const second = int64(1e9)
 	j := workloads.NewJob(p.Name, p.Row)
@@ -170,8 +168,7 @@ func readOpenbNodes(src *source) ([]topology.Node, error) {
 	return nodes, err
 }
 
-// openbRow is the row that is being read. Its readers return zero values once one failed;
-// err is the first failure.
+// openbRow reads the cells of the current row and keeps the first error.
 type openbRow struct {
 	t      *csvTable
 	c      *context

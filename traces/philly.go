@@ -4,21 +4,21 @@ import (
 	"fmt"
 	"strings"
 	"time"
-	_ "time/tzdata" // the zone of Philly, wherever gangplan runs
+	_ "time/tzdata" // the host may lack a time zone database
 
 	"github.com/gangplan/gangplan/internal/decode"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The philly format is the CSV into which the Pollux and Sia authors put Microsoft's
-// Philly trace: "timestamp,duration,num_gpus,gpu_time,cluster". Rows are not sorted, and
-// equal rows are kept: nothing tells a duplicate from a twin.
+// The philly format is the Pollux and Sia authors' CSV of Microsoft's Philly trace:
+// "timestamp,duration,num_gpus,gpu_time,cluster". Rows are unsorted. Identical rows are kept, since
+// they may be distinct jobs.
 
-// phillyZone is where the cluster stood: timestamps are its wall clock, without an offset.
+// phillyZone is the cluster's time zone; timestamps are local and have no offset.
 const phillyZone = "America/Los_Angeles"
 
-// Years outside these are mistakes; within them no two jobs are workloads.MaxTime apart.
+// The valid years, chosen so that no two jobs are workloads.MaxTime apart.
 const (
 	phillyFirstYear = 1970
 	phillyLastYear  = 2069
@@ -108,8 +108,8 @@ func fromEarliest(jobs []job) []job {
 	return jobs
 }
 
-// localTime reads a wall-clock time of a zone as seconds since 1970. Of an hour that a
-// change of the clocks repeats it takes the first; an hour that is left out is an error.
+// localTime converts a local time to Unix seconds. An hour repeated by daylight saving resolves to
+// its first occurrence; a skipped hour is an error.
 func localTime(s string, zone *time.Location) (int64, error) {
 	wall, err := time.Parse(time.DateTime, s)
 	if err != nil || len(s) != len(time.DateTime) {

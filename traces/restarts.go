@@ -9,8 +9,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Failures of containers that start again in place are AT+READY of all pods, or
-// AT+READY@RANK of one, in seconds: 7200+60@3.
+// A container restart is AT+READY for all pods or AT+READY@RANK for one, in seconds: 7200+60@3.
 
 func setRestarts(_ *context, j *job, s string) error {
 	for part := range strings.SplitSeq(s, "|") {

@@ -21,7 +21,7 @@ type Error decode.Error
 // Error returns "file:line:column: field: message", omitting unknown parts.
 func (e *Error) Error() string { return (*decode.Error)(e).Error() }
 
-// fieldError is a mistake in the value of a field, before its place is known.
+// fieldError is an error in a field whose position is not yet known.
 type fieldError struct{ field, msg string }
 
 func (e *fieldError) Error() string { return e.field + ": " + e.msg }
@@ -29,20 +29,19 @@ func (e *fieldError) Error() string { return e.field + ": " + e.msg }
 // headSize is how much of a source the formats see to recognise it, in bytes.
 const headSize = 4096
 
-// maxLine is the length of the longest line that is read, in bytes. Longer ones are not
-// traces, and would be held in memory.
+// maxLine bounds a line in bytes, since each line is held in memory.
 const maxLine = 1 << 20
 
 // source is the text of a trace: without compression and byte order mark.
 type source struct {
 	*bufio.Reader
 	name     string
-	warnings []string // what the reader found that a user should know
+	warnings []string // for Trace.Warnings
 	budgets  []workloads.Budget
 	limit    *lineLimit
 }
 
-// newSource begins to read. It refuses what is not text.
+// newSource decompresses r if needed and rejects binary input.
 func newSource(r io.Reader, name string) (*source, error) {
 	src := &source{Reader: bufio.NewReader(&sticky{r: r}), name: name}
 	if bytes.HasPrefix(src.head(), []byte("\x1f\x8b")) {
@@ -65,18 +64,17 @@ func newSource(r io.Reader, name string) (*source, error) {
 	return src, nil
 }
 
-// head returns the bytes to come, headSize at most.
+// head peeks at up to headSize bytes.
 func (s *source) head() []byte {
 	b, _ := s.Peek(headSize)
 	return b
 }
 
-// errorAt returns an *Error of this source.
 func (s *source) errorAt(line, column int, field, format string, args ...any) error {
 	return &Error{s.name, line, column, field, fmt.Sprintf(format, args...)}
 }
 
-// broken returns the error of a source that could not be read on at a line.
+// broken positions a read error at a line.
 func (s *source) broken(line int, err error) error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e
@@ -84,7 +82,7 @@ func (s *source) broken(line int, err error) error {
 	return s.errorAt(line, 0, "", "cannot be read: %v", err)
 }
 
-// sticky repeats the first error of a reader for ever, since head throws one away.
+// sticky repeats a reader's first error, because head discards errors.
 type sticky struct {
 	r   io.Reader
 	err error
@@ -97,11 +95,11 @@ func (s *sticky) Read(p []byte) (n int, err error) {
 	return n, s.err
 }
 
-// lineLimit passes bytes on until a line is longer than most.
+// lineLimit is a reader that fails on an overlong line.
 type lineLimit struct {
 	r            io.Reader
 	src          *source
-	line, length int // of the bytes passed on so far
+	line, length int // the current line and its bytes so far
 	most         int
 }
 

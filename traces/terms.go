@@ -12,12 +12,10 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// This file reads and writes what kube-scheduler knows of pods beside what they need: their
-// labels, whether they preempt, and what they ask of other pods. Terms are LEVEL or
-// LEVEL:WEIGHT for affinity, LEVEL:SKEW with options for spreading, each with @SELECTOR at
-// its end where other pods are meant than those of the job. A selector is conditions as in
-// node affinity, with NAMESPACE;NAMESPACE# before them where others are meant than the own;
-// *# is all. @- is no pod at all.
+// An affinity term is LEVEL or LEVEL:WEIGHT, and a spread constraint is LEVEL:SKEW with options.
+// Both apply to the job's own pods unless @SELECTOR follows. A selector uses the node affinity
+// syntax, optionally prefixed by NAMESPACE;NAMESPACE# or by *# for all namespaces. @- selects no
+// pod.
 
 func setLabels(c *context, j *job, s string) error {
 	j.Labels = map[string]string{}
@@ -107,7 +105,6 @@ func podTerm(c *context, item string) (t workloads.PodTerm, err error) {
 	return t, err
 }
 
-// podSelector reads which pods a term means.
 func podSelector(c *context, s string) (*workloads.PodSelector, error) {
 	out := &workloads.PodSelector{}
 	namespaces, conditions, named := strings.Cut(s, "#")

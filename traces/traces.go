@@ -16,24 +16,23 @@ import (
 
 // Options adjust how a trace is read. The zero value is each format's own default.
 type Options struct {
-	// Location is the zone of times that name none. nil is the format's default;
-	// the zone of the host is never used.
+	// Location applies to times without an offset. nil selects the format's default, never the
+	// host's zone.
 	Location *time.Location
 
-	// Model finds the profile of a model named in a trace, and ModelNames are those to
-	// suggest when it does not. nil are those of workloads.
+	// Model looks up a model named in the trace, and ModelNames supplies suggestions. A nil Model
+	// selects the profiles of package workloads.
 	Model      func(name string) (*workloads.ModelProfile, bool)
 	ModelNames []string
 
-	// ArrivalsOnly reads jobs that never end, of formats that allow it (openb).
+	// ArrivalsOnly makes the jobs of an openb trace run forever.
 	ArrivalsOnly bool
 
-	// Duration is that of the work of jobs which do not say, in ns, of formats whose jobs may
-	// not (kubernetes); 0 makes that a mistake.
+	// Duration is the default run time of kubernetes objects, in ns. With 0, an object without a
+	// run time is an error.
 	Duration int64
 }
 
-// withDefaults returns the options with workloads' models unless others are given.
 func (o Options) withDefaults() Options {
 	if o.Model == nil {
 		o.Model, o.ModelNames = workloads.LookupModel, workloads.ModelNames()
@@ -45,8 +44,8 @@ func (o Options) withDefaults() Options {
 // the 1-based row of data in the source unless the source carries a row of its own.
 type Trace struct {
 	Jobs     []workloads.Job
-	Budgets  []workloads.Budget // of formats that have some (kubernetes)
-	Warnings []string           // what a user should know; each is one sentence
+	Budgets  []workloads.Budget // kubernetes format only
+	Warnings []string           // one sentence each
 	Source   string             // the name it was read under
 	Format   string             // one of Formats
 }
@@ -54,12 +53,12 @@ type Trace struct {
 // format is one kind of trace. Its reader returns jobs in the order of the source.
 type format struct {
 	name       string
-	extensions []string               // of files taken for this format if nothing matches
-	matches    func(head []byte) bool // whether a file that begins so is surely of this format
+	extensions []string               // used if no format matches the content
+	matches    func(head []byte) bool // recognises the start of a file
 	read       func(*source, Options) ([]workloads.Job, error)
 }
 
-// formats are all formats, the more particular before the more general.
+// formats is ordered from most to least specific.
 var formats = []format{
 	{"kubernetes", nil, looksLikeKubernetes, readKubernetes},
 	{"jsonl", []string{".jsonl", ".ndjson"}, looksLikeJSONL, readJSONL},
@@ -88,9 +87,8 @@ func Open(path, format string, o Options) (*Trace, error) {
 	return Read(f, path, format, o)
 }
 
-// Read reads a trace, plain or compressed with gzip. name stands in errors, and its
-// extension helps to tell the format if format is "" or "auto". The error is an *Error,
-// except for an unknown format.
+// Read reads a plain or gzipped trace. name appears in errors, and its extension helps detection if
+// format is "" or "auto". The error is an *Error, except for an unknown format.
 func Read(r io.Reader, name, format string, o Options) (*Trace, error) {
 	if err := checkFormat(format); err != nil {
 		return nil, err
@@ -125,8 +123,7 @@ func checkFormat(name string) error {
 		name, strings.Join(known, ", "), suggest.Hint(name, known))
 }
 
-// pick returns the named format, or the one that the beginning of the source or the
-// extension of its name tell.
+// pick selects the format by name, then by content, then by file extension.
 func pick(src *source, name string) (format, error) {
 	head := bytes.TrimLeft(src.head(), " \t\r\n")
 	if len(head) == 0 {
@@ -149,8 +146,8 @@ func pick(src *source, name string) (format, error) {
 		strings.Join(Formats(), ", "))
 }
 
-// disorder warns of rows submitted before a row above them: harmless, since jobs are
-// sorted, but news to whoever thinks that rows are in the order of time.
+// disorder warns about rows that are out of submission order. Jobs are sorted anyway, but the user
+// may assume that the file is.
 func disorder(jobs []workloads.Job) []string {
 	latest, rows, most := jobs[0].Submit, 0, int64(0)
 	for i := range jobs {
@@ -166,7 +163,7 @@ func disorder(jobs []workloads.Job) []string {
 		rows, len(jobs), span(most))}
 }
 
-// span writes a time in ns for reading: in days, rounded, from two days on.
+// span formats ns for messages, rounded to days from two days on.
 func span(ns int64) string {
 	const day = 24 * time.Hour
 	if d := time.Duration(ns); d < 2*day {

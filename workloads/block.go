@@ -6,8 +6,8 @@ import (
 	"github.com/gangplan/gangplan/internal/rng"
 )
 
-// block is what is drawn for blockJobs consecutive jobs together: a function of the mix,
-// the seed and the block's number only.
+// block holds the draws for blockJobs consecutive jobs. It depends only on the mix, the seed and
+// the block's index.
 type block struct {
 	order     [blockJobs]uint16 // the slot of each job
 	durations [blockJobs]int64  // by slot, in ns
@@ -40,9 +40,8 @@ func (b *block) shuffle(seed, k uint64) {
 	}
 }
 
-// duration draws the duration of the k-th job of a class, in ns. The quantiles of a class
-// are an additive recurrence, u + k times the golden ratio modulo 1: any number of
-// consecutive ones lie evenly between 0 and 1.
+// duration draws the duration of job k of a class, in ns. Quantiles follow the additive recurrence
+// u + k * golden ratio mod 1, so any consecutive run is evenly spread over [0, 1).
 func (c *class) duration(seed uint64, index, k int) int64 {
 	const goldenRatio = 0x9e3779b97f4a7c15 // of 2^64
 	h := rng.Hash(seed, rng.Duration, uint64(index), 0) + uint64(k)*goldenRatio

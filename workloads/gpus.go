@@ -4,11 +4,11 @@ import "strings"
 
 // gpu is a GPU model and its peak in dense 16-bit TFLOP/s, by its maker's data sheet.
 type gpu struct {
-	word string // what is in the names that clusters have for it, in lower case
+	word string // lower-case substring of the product name
 	peak int64  // in 0.1 TFLOP/s
 }
 
-// gpus are in such an order that of several words in a name the right one comes first.
+// gpus is searched in order, so "gb200" must precede "b200".
 var gpus = [...]gpu{
 	{"gb300", 25_000}, {"gb200", 25_000}, {"b300", 22_500}, {"b200", 22_500},
 	{"gh200", 9_890}, {"h200", 9_890}, {"h100", 9_890}, {"h800", 9_890}, {"h20", 1_480},
@@ -27,10 +27,9 @@ func lookupGPU(name string) *gpu {
 	return nil
 }
 
-// On returns what is known of the model on a GPU, by any name that contains the model's, as
-// NVIDIA-H100-80GB-HBM3: what was published, or the computation scaled by the peak of the
-// two GPUs, which is an estimate and makes scaled true. A GPU that nothing is known of, or a
-// profile that does not say what it was found on, leaves the profile as it is.
+// On returns the profile for a GPU product name such as NVIDIA-H100-80GB-HBM3. It uses a published
+// compute time if there is one; otherwise it scales by peak FLOP/s and reports scaled. It returns p
+// unchanged if either GPU is unknown.
 func (p *ModelProfile) On(name string) (profile *ModelProfile, scaled bool) {
 	to, from := lookupGPU(name), lookupGPU(p.GPU)
 	if to == nil || from == nil || to == from {

@@ -13,8 +13,8 @@ type mix struct {
 	gangsThird bool // gangs have a third of every block's GPU-hours, see block.balance
 }
 
-// class is the jobs of one size. Of every block of blockJobs jobs it has exactly slots.
-// Durations are log-normal, given by median and 99th percentile in seconds.
+// class describes the jobs of one size, which fill exactly slots places in each block. Durations
+// are log-normal, with median and 99th percentile in seconds.
 type class struct {
 	gpus        int32 // a power of two, so that halving it to fit a cluster stays exact
 	slots       int
@@ -108,14 +108,13 @@ func Mixes() []string {
 	return names
 }
 
-// ModelChoice is the models that jobs of up to so many GPUs train; 0 is any number.
+// ModelChoice lists the models for jobs of up to MaxGPUs GPUs; 0 means unbounded.
 type ModelChoice struct {
 	MaxGPUs int32
 	Models  []*ModelProfile
 }
 
-// MixModels returns which models jobs of a mix train, in ascending order of MaxGPUs, the last
-// for any number.
+// MixModels returns the model choices of a mix by ascending MaxGPUs. The last is unbounded.
 func MixModels(name string) ([]ModelChoice, bool) {
 	m := lookupMix(name)
 	if m == nil {
@@ -132,10 +131,9 @@ func MixModels(name string) ([]ModelChoice, bool) {
 	return choices, true
 }
 
-// AssignModels gives every job of more than one GPU that names no model one of the models of
-// the first choice for its size, drawn by the job's stable id, and returns how many it gave
-// one. A model that is cut over more than half of a job's GPUs is not drawn: there would be
-// no second copy to exchange gradients with; a job too small for all of them gets none.
+// AssignModels draws a model, keyed by StableID, for each multi-GPU job without one, and returns
+// the number assigned. It uses the first choice that covers the job's size. A model is eligible
+// only if two replicas fit, since one replica exchanges no gradients; a job may therefore get none.
 func AssignModels(jobs []Job, seed uint64, choices []ModelChoice) int {
 	given := 0
 	for i := range jobs {
@@ -154,7 +152,7 @@ func AssignModels(jobs []Job, seed uint64, choices []ModelChoice) int {
 	return given
 }
 
-// fitting lists the models of a size of which two copies fit into so many GPUs.
+// fitting returns the eligible models for a job size.
 func fitting(choices []ModelChoice, gpus int64) []*ModelProfile {
 	var fit []*ModelProfile
 	for _, c := range choices {
@@ -191,8 +189,8 @@ func (m *mix) class(slot int) *class {
 	panic("workloads: the slots of a mix do not fill a block")
 }
 
-// modelsFor returns the names of the models that jobs of a size train; none for one GPU,
-// which has nobody to communicate with.
+// modelsFor returns the model names for a job size. Single-GPU jobs do not communicate and get
+// none.
 func (m *mix) modelsFor(gpus int32) []string {
 	if gpus == 1 {
 		return nil

@@ -63,8 +63,7 @@ var profiles = [...]ModelProfile{
 	},
 }
 
-// LookupModel returns the profile of a model by its exact name. The profile is shared by
-// all who ask: copy it to change it.
+// LookupModel returns the profile with the exact name. It is shared: copy it before modifying it.
 func LookupModel(name string) (*ModelProfile, bool) {
 	for i := range profiles {
 		if profiles[i].Name == name {

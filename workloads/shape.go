@@ -2,14 +2,13 @@ package workloads
 
 import "github.com/gangplan/gangplan/topology"
 
-// What a pod asks for beside GPUs where a trace does not say. These are assumptions, to
-// be printed as such with every result that rests on them: three quarters of an assumed
-// node of 16 CPU and 128 GiB per GPU, so that pods which fill a node's GPUs fit it.
+// Default pod requests, reported as assumptions with every result that uses them. They are three
+// quarters of a default node's 16 CPUs and 128 GiB per GPU, so that pods can fill a node's GPUs.
 const (
 	PodCPUPerGPU    = 12 * topology.Milli // milli-cores
 	PodMemoryPerGPU = 96 * topology.GiB   // bytes
 	CPUPodCPU       = 1 * topology.Milli  // milli-cores of the pod of a job without GPUs
-	CPUPodMemory    = 8 * topology.GiB    // bytes of the same
+	CPUPodMemory    = 8 * topology.GiB    // bytes of that pod
 )
 
 // DefaultNodeGPUs is the node size that shapes jobs when the cluster has no GPUs.
@@ -21,7 +20,7 @@ const (
 	RestPodSet    = "rest"
 )
 
-// PerGPU returns what a pod asks for per GPU by default, the GPU itself included.
+// PerGPU returns the default requests per GPU, including the GPU.
 func PerGPU() topology.Resources {
 	return topology.Resources{
 		topology.GPU:    topology.Milli,

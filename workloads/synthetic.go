@@ -11,18 +11,16 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Synthetic describes a workload to be drawn from a seed. Whatever is drawn for job i is
-// a function of the seed and i. The number of jobs, the load and the start hour decide
-// only when jobs are submitted, the node size only how GPUs are divided into pods; the
-// cluster's size decides submissions and caps the size of jobs.
+// Synthetic describes a generated workload. The draws for job i depend only on Seed and i. Jobs,
+// Load and StartHour affect only submission times, and NodeGPUs only pod shapes. ClusterGPUs
+// affects submission times and caps job sizes.
 //
-// The jobs are more even than independent draws would be, so that short workloads are
-// not ruled by luck: they come in blocks of 1024 whose composition is the mix's, exactly,
-// and whose durations spread evenly over their distributions.
+// Sampling is stratified to reduce the variance of short workloads: each block of 1024 jobs has the
+// exact composition of the mix, with durations spread evenly over their distributions.
 type Synthetic struct {
 	Mix         string  // one of Mixes
 	Jobs        int     // 1 to MaxSyntheticJobs
-	Load        float64 // offered load: GPU-time asked for / GPU-time there is while jobs arrive
+	Load        float64 // offered load: requested / available GPU-time during arrivals
 	ClusterGPUs int64   // whole GPUs of the cluster
 	NodeGPUs    int64   // whole GPUs of a node, see Shape; 0 means DefaultNodeGPUs
 	Seed        uint64
@@ -32,14 +30,12 @@ type Synthetic struct {
 // MaxSyntheticJobs bounds the jobs of a synthetic workload.
 const MaxSyntheticJobs = 10_000_000
 
-// Generate draws the jobs, ordered by submission. Their ids are j-000001 and so on, their
-// rows 1 and so on.
+// Generate returns the jobs in submission order, with IDs from j-000001 and rows from 1.
 //
-// Arrivals are a Poisson process with a daily rhythm, given the number of jobs: unit
-// exponential gaps are scaled to the span in which the cluster's GPUs times the load
-// offer exactly the jobs' GPU-time, to the millisecond, then warped by the inverse of the
-// cumulative rate. No job larger than half the cluster is drawn: its size becomes the
-// largest power of two that is not, and its duration grows so that its GPU-time stays.
+// Arrivals are a diurnal Poisson process conditioned on the number of jobs. Exponential gaps are
+// scaled to the span that gives exactly Load, to the millisecond, and mapped through the inverse
+// cumulative rate. A job larger than half the cluster shrinks to the largest power of two within
+// that bound and keeps its GPU-time.
 //
 // It fails if a field is out of range or the span would exceed MaxTime.
 func (s Synthetic) Generate() ([]Job, error) {
@@ -122,7 +118,7 @@ func knownModel(name string) *ModelProfile {
 	return m
 }
 
-// span returns the time, in ms, in which ClusterGPUs x Load offer what the jobs ask for.
+// span returns the arrival period in ms that gives the offered load.
 func (s Synthetic) span(jobs []Job) (uint64, error) {
 	var work uint128.Uint128 // GPU x ms
 	for i := range jobs {
@@ -157,7 +153,7 @@ func (s Synthetic) arrive(jobs []Job, span uint64) {
 	}
 }
 
-// gap draws the gap before job i, at least one unit, so that it adds up to more than 0.
+// gap draws the gap before job i. It is at least 1, so that the sum is positive.
 func (s Synthetic) gap(i int) uint64 {
 	return 1 + uint64(float64(rng.Exp(rng.Hash(s.Seed, rng.Arrival, uint64(i), 0))*gapUnit))
 }

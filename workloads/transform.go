@@ -8,9 +8,8 @@ import (
 	"slices"
 )
 
-// Sort puts jobs in the order in which a simulation takes them: by (submit, row), carried
-// jobs before the others of their instant. Jobs equal in all keep their order. Sorted
-// jobs cost one pass; otherwise a second copy of them is held for a while.
+// Sort stably orders jobs by (submit, row), with carried jobs first within an instant. Sorted input
+// costs one pass; other input needs a temporary copy.
 func Sort(jobs []Job) {
 	order := make([]place, len(jobs))
 	for i := range jobs {
@@ -26,8 +25,7 @@ func Sort(jobs []Job) {
 	}
 }
 
-// place is what decides a job's position, the last key being where it stood before.
-// Sorting places moves fewer bytes than sorting jobs.
+// place holds a job's sort fields and original index. It is cheaper to move than a Job.
 type place struct {
 	submit int64
 	fresh  bool // not carried
@@ -45,11 +43,10 @@ func (a place) compare(b place) int {
 	return cmp.Or(cmp.Compare(a.submit, b.submit), cmp.Compare(a.row, b.row), cmp.Compare(a.index, b.index))
 }
 
-// Carry says what Window does with the jobs that were running when the window began.
+// Carry selects how Window treats jobs that are running when the window begins.
 type Carry uint8
 
-// The choices: leave them out, so that the cluster starts empty, or carry their
-// remainder into the window.
+// CarryNone drops running jobs, so the cluster starts empty; CarryRunning keeps their remainder.
 const (
 	CarryNone Carry = iota
 	CarryRunning
@@ -83,7 +80,7 @@ func (j *Job) runsAt(t int64) bool {
 	return ran < j.Duration && (j.TimeLimit == 0 || ran < j.TimeLimit)
 }
 
-// remainder returns what is left at t of a job that runs at t.
+// remainder returns the unfinished part of a job that is running at t.
 func (j Job) remainder(t int64) Job {
 	ran := t - j.Submit
 	j.Submit, j.Carried = 0, true
@@ -98,13 +95,11 @@ func (j Job) remainder(t int64) Job {
 // factor written in decimals means exactly that.
 const loadScale = 1e9
 
-// ScaleLoad divides the times between arrivals by x; durations stay. Every submission
-// becomes submit / x, rounded to the nearest ns, halves up, computed in integers with x
-// to nine decimals. Submissions that rounding brings together are in no new order: call
-// Sort afterwards.
+// ScaleLoad divides submission times by x and keeps durations. It uses integers, with x to nine
+// decimals, and rounds half up to the ns. Rounding can create ties: call Sort afterwards.
 //
-// It fails, changing nothing, unless x lies in [1e-9, 1e9] and every submission lies
-// between 0 and MaxTime before and after.
+// It fails without changes unless x is in [1e-9, 1e9] and every submission is in [0, MaxTime]
+// before and after.
 func ScaleLoad(jobs []Job, x float64) error {
 	if !(x >= 1/loadScale && x <= loadScale) {
 		return fmt.Errorf("load scale is %v: expected a number from 1e-9 to 1e9", x)
@@ -125,8 +120,7 @@ func ScaleLoad(jobs []Job, x float64) error {
 	return nil
 }
 
-// divide returns round(t x 1e9 / divisor), and false if t or the result lies outside
-// [0, MaxTime].
+// divide returns round(t x 1e9 / divisor), and false if t or the result is outside [0, MaxTime].
 func divide(t int64, divisor uint64) (int64, bool) {
 	if t < 0 || t > MaxTime {
 		return 0, false

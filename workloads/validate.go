@@ -7,9 +7,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// The limits of what a job may say. They keep every sum of two times below 2^63 and a
-// job's work (milli-GPU x ns) below 2^92, so that the 128-bit accounts of 2^35 such jobs
-// cannot overflow. Nothing real comes near them.
+// Bounds on a job's values. They keep the sum of two times below 2^63 and a job's work (milli-GPU x
+// ns) below 2^92, so that a 128-bit ledger of 2^35 jobs cannot overflow.
 const (
 	MaxTime     = 100 * 365 * 24 * 3600 * int64(1e9) // ns, of any one time: 100 years
 	MaxGPUs     = 1_000_000                          // whole GPUs of one job
@@ -19,8 +18,7 @@ const (
 	MaxGradient = 1 << 50                            // bytes all-reduced in one step
 )
 
-// FieldError says which field of a job is wrong, named as in a scenario file, and what
-// was expected. A reader adds where the job came from.
+// FieldError reports an invalid job field. The caller adds the job's position.
 type FieldError struct {
 	Field   string
 	Problem string
@@ -29,14 +27,12 @@ type FieldError struct {
 // Error returns "field: problem".
 func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 
-// wrong returns a *FieldError as an error.
 func wrong(field, format string, args ...any) error {
 	return &FieldError{field, fmt.Sprintf(format, args...)}
 }
 
-// Validate returns a *FieldError if no simulation could run the job: a time, count or
-// quantity that is negative or beyond the limits, no pods, more required than there are,
-// or a contradiction. A job without PodSets is judged by its GPUs; Shape comes later.
+// Validate returns a *FieldError if a value is out of range, the job has no pods, or its fields
+// contradict each other. A job without PodSets is checked by its GPUs, before Shape.
 func Validate(j *Job) error {
 	if err := validateNumbers(j); err != nil {
 		return err
@@ -71,8 +67,7 @@ func validateRestarts(j *Job) error {
 	return nil
 }
 
-// maxCheckpoints bounds the checkpoints a job's work can take: more are a mistake, and
-// each is an event.
+// maxCheckpoints bounds the checkpoints of a job, since each is an event.
 const maxCheckpoints = 1_000_000
 
 func validateNumbers(j *Job) error {
@@ -89,7 +84,7 @@ func validateNumbers(j *Job) error {
 	)
 }
 
-// limit is a field's value and the range it must lie in.
+// limit is a field's value with its valid range.
 type limit struct {
 	field          string
 	value, low, up int64
@@ -159,8 +154,7 @@ var requestLimits = topology.Resources{
 	topology.Pods:   MaxQuantity,
 }
 
-// addRequests adds what the pods of a set ask for to the job's total, unless that would
-// be negative or pass a limit.
+// addRequests adds a PodSet's requests to total. It fails if one is negative or exceeds a limit.
 func addRequests(field string, total *topology.Resources, p *PodSet) error {
 	for r := range topology.NumResources {
 		request, left := p.Request[r], requestLimits[r]-total[r]

@@ -26,8 +26,8 @@ func validateTopology(field string, p *PodSet) error {
 	return nil
 }
 
-// validateSlices wants layers without gaps, each with a level of its own and a size that
-// divides the one before. Which level is below which, the cluster knows.
+// validateSlices requires contiguous layers, each with a level and a size that divides the previous
+// size. The order of levels is checked later, against the cluster.
 func validateSlices(field string, layers *[MaxSliceLayers]Slice) error {
 	for i, s := range layers {
 		at := fmt.Sprintf("%s[%d]", field, i)
@@ -47,8 +47,8 @@ func validateSlices(field string, layers *[MaxSliceLayers]Slice) error {
 	return nil
 }
 
-// validateGroups wants two PodSets in each group, the smaller of a single pod, the leader.
-// They share one search, so they must ask for the same; only the workers have slices.
+// validateGroups requires each group to be a one-pod leader and a worker PodSet. They are placed
+// together, so their mode and level must match.
 func validateGroups(sets []PodSet) error {
 	for i := range sets {
 		t := &sets[i].Topology

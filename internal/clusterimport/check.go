@@ -8,9 +8,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// This file checks what objects say of each other.
-
-// checkNames looks up what objects name.
+// checkNames validates the references between objects.
 func (im *importer) checkNames() {
 	im.checkTopologies()
 	flavors := known(namesOf(im.dump.Flavors))
@@ -34,7 +32,7 @@ func namesOf[T any](list []kube.Item[T]) []string {
 	return names
 }
 
-// names are those that objects of a kind have, to be looked up and to be suggested.
+// names holds the object names of one kind, for lookups and suggestions.
 type names struct {
 	list []string
 	has  map[string]bool
@@ -58,7 +56,7 @@ func (im *importer) checkTopologies() {
 	}
 }
 
-// noSuch is a mistake of a name that no object has.
+// noSuch reports a dangling reference.
 func (im *importer) noSuch(o *kube.Object, p kube.Path, kind, resource, name string, among *names) {
 	if len(among.list) == 0 {
 		im.wrong(o.Fail(p, "%q: there is no %s: expected the output of `kubectl get %s` among the files", name, kind, resource))
@@ -77,8 +75,8 @@ func (im *importer) checkFlavors(o *kube.Object, groups []kube.ResourceGroup, fl
 	}
 }
 
-// checkLocalQueues looks the ClusterQueues up. A cluster may have LocalQueues of one that was
-// deleted, which admit nothing.
+// checkLocalQueues validates clusterQueue references. A live cluster can have LocalQueues whose
+// ClusterQueue was deleted; they admit nothing and are skipped.
 func (im *importer) checkLocalQueues() {
 	queues := known(namesOf(im.dump.Queues))
 	var kept []kube.Item[kube.LocalQueue]
@@ -96,7 +94,7 @@ func (im *importer) checkLocalQueues() {
 	im.dump.LocalQueues = kept
 }
 
-// checkCycles refuses cohorts that are above themselves.
+// checkCycles rejects cycles in the cohort tree.
 func (im *importer) checkCycles() {
 	parents := map[string]string{}
 	for i := range im.dump.Cohorts {
@@ -122,8 +120,8 @@ func parentOf(c *kube.Item[kube.Cohort]) kube.Path {
 	return kube.At("spec", "parent")
 }
 
-// inQueues returns the jobs that are in a LocalQueue. A Workload whose queue is not there waits
-// for good in a cluster; in a file that nobody served it is a mistake.
+// inQueues returns the jobs whose LocalQueue exists. A dangling reference is skipped in a live
+// cluster, where the Workload stays pending, and is an error in a manifest without a UID.
 func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 	var list []string
 	for i := range im.dump.LocalQueues {

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// readConfiguration reads Kueue's own configuration.
 func (im *importer) readConfiguration() {
 	c := im.dump.Configuration
 	if c == nil {
@@ -18,7 +17,7 @@ func (im *importer) readConfiguration() {
 	im.readReadiness(c)
 	if a := c.T.AdmissionFairSharing; a != nil {
 		out := scenario.AdmissionFairSharing{UsageSamplingInterval: duration(a.UsageSamplingInterval)}
-		out.UsageHalfLifeTime = new(duration(a.UsageHalfLifeTime)) // Kueue forgets at once where there is none
+		out.UsageHalfLifeTime = new(duration(a.UsageHalfLifeTime)) // Kueue's default of 0 keeps no history
 		for _, name := range sorted(a.ResourceWeights) {
 			if kube.ResourceOf(name) == kube.NoUnit {
 				im.once("resource weight is not modelled: %s", "resource weights are not modelled: %s", name)
@@ -37,7 +36,7 @@ func (im *importer) hasUsageFairness() bool {
 	return im.dump.Configuration != nil && im.dump.Configuration.T.AdmissionFairSharing != nil
 }
 
-// isOld reports whether a configuration is of v1beta1, in which things have to be switched on.
+// isOld reports whether a configuration is v1beta1, where features need `enable: true`.
 func isOld(c *kube.Item[kube.Configuration]) bool {
 	return strings.HasSuffix(c.APIVersion, "/v1beta1")
 }
@@ -75,7 +74,7 @@ func wide(n *int32) *int64 {
 	return new(int64(*n))
 }
 
-// duration reads a duration as Go writes it; it has been checked.
+// duration parses an already validated Go duration.
 func duration(text string) scenario.Duration {
 	d, _ := time.ParseDuration(text)
 	return scenario.Duration(d)

@@ -12,7 +12,7 @@ import (
 // instanceType is the label with the cloud's name of a machine.
 const instanceType = "node.kubernetes.io/instance-type"
 
-// platforms are the profiles of machines, by how their types begin.
+// platforms maps instance type prefixes to fabric profiles.
 var platforms = []struct{ prefix, profile string }{
 	{"p4d.", "aws-p4d"}, {"p4de.", "aws-p4d"}, {"p5.", "h100-efa"}, {"p5e.", "h100-efa"}, {"p5en.", "h100-efa"},
 	{"p6-b200.", "b200-400g"}, {"p6-b300.", "b300-800g"}, {"p6e-gb200.", "gb200-nvl72"}, {"u-p6e-gb200", "gb200-nvl72"},
@@ -21,7 +21,7 @@ var platforms = []struct{ prefix, profile string }{
 	{"Standard_ND96isr_H100_v5", "h100-ndr"}, {"Standard_ND96isr_H200_v5", "h100-ndr"}, {"Standard_ND128isr_NDR_GB200_v6", "gb200-nvl72"},
 }
 
-// readFabric gives the scenario the fabric of its machines, if they are all of one platform.
+// readFabric sets the fabric if all GPU nodes map to the same profile.
 func (im *importer) readFabric() {
 	found := ""
 	for i := range im.dump.Nodes {
@@ -43,8 +43,7 @@ func (im *importer) readFabric() {
 	}
 }
 
-// dropFabric takes the fabric away where the cluster's tree cannot have it, and reports
-// whether that was what is wrong.
+// dropFabric removes the inferred fabric if it caused err, and reports whether it did.
 func (im *importer) dropFabric(err error) bool {
 	list, ok := errors.AsType[scenario.Errors](err)
 	if !ok || im.file.Fabric == nil || !strings.HasPrefix(list[0].Field, "fabric") {

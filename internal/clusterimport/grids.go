@@ -8,8 +8,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Grids are the tables of an inspection: the levels, the GPU models, and the flavors with
-// what does not add up.
+// Grids returns the tables of levels, GPU models and flavors, with the problems as warnings.
 func (in *Inspection) Grids() []*report.Grid {
 	levels := &report.Grid{Title: "levels", Words: 1, Header: []string{"level", "domains", "fewest GPUs", "most GPUs"}}
 	for _, l := range in.Levels {
@@ -27,7 +26,7 @@ func (in *Inspection) Grids() []*report.Grid {
 	return []*report.Grid{levels, models, flavors}
 }
 
-// rows has a line for every resource that anybody has quota for.
+// rows returns one row per resource with quota.
 func (f *Flavor) rows() (rows [][]string) {
 	for r, covered := range f.Covered {
 		if !covered {

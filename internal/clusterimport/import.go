@@ -1,5 +1,3 @@
-// Package clusterimport turns what kubectl prints of a cluster, nodes, Kueue's objects and
-// Workloads, into a scenario, and says what does not add up in it.
 package clusterimport
 
 import (
@@ -19,34 +17,32 @@ import (
 // TraceFile is the file of jobs that an imported scenario names.
 const TraceFile = "workloads.jsonl"
 
-// Import is what came of a dump.
+// Import is the result of importing a dump.
 type Import struct {
 	File     *scenario.File
-	Jobs     []workloads.Job // of the Workloads, for TraceFile; none: the scenario has a synthetic workload
+	Jobs     []workloads.Job // from the Workloads; empty if the workload is synthetic
 	Scenario *scenario.Scenario
 
-	Notes []string // what was left out or assumed; each is one sentence
+	Notes []string // omissions and assumptions, one sentence each
 
-	trace []byte // what TraceFile has
+	trace []byte // content of TraceFile
 }
 
-// importer is the state of one Import.
 type importer struct {
 	dump   *kube.Dump
 	file   scenario.File
 	levels map[string]string // name of a level by its node label
-	labels []string          // of the levels, from the outermost
-	given  []LevelLabel      // levels that the user says, in place of a Topology's
-	keys   map[string]bool   // labels of nodes that somebody asks for
-	places []place           // of what the file has, for errors
+	labels []string          // node label of each level, outermost first
+	given  []LevelLabel      // user-supplied levels, which override a Topology
+	keys   map[string]bool   // node labels used by any selector or flavor
+	places []place           // source objects of scenario fields, for errors
 	notes  []*note
 	errs   kube.Errors
 	Import
 }
 
-// New imports a dump. Without levels they are those of a Topology, or what the labels of the
-// nodes say. The error is a kube.Errors, or a scenario.Errors whose places are those of the
-// objects.
+// New imports a dump. Levels default to those of a Topology, or are inferred from node labels.
+// Validation errors are a kube.Errors positioned in the source objects.
 func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	im := &importer{dump: d, levels: map[string]string{}, keys: map[string]bool{}, given: levels}
 	im.file = scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: name}
@@ -74,7 +70,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	return im.finish()
 }
 
-// insteadOf says what a dump has that has no nodes.
+// insteadOf summarises the objects of a dump without nodes.
 func insteadOf(d *kube.Dump) string {
 	var have []string
 	for _, list := range []struct {
@@ -99,7 +95,7 @@ func insteadOf(d *kube.Dump) string {
 
 func (im *importer) wrong(e *kube.Error) { im.errs = append(im.errs, e) }
 
-// finish checks that the file and its trace are a scenario.
+// finish resolves the generated scenario to validate it.
 func (im *importer) finish() (*Import, error) {
 	im.file.NotModelled = im.dump.NotModelled()
 	if err := im.writeTrace(); err != nil {
@@ -116,7 +112,7 @@ func (im *importer) finish() (*Import, error) {
 	return &im.Import, nil
 }
 
-// readJobs turns the Workloads into jobs, and notes which labels they ask for.
+// readJobs converts the Workloads and records the node labels that they select.
 func (im *importer) readJobs() {
 	jobs, notes, err := im.dump.Jobs(im.levels)
 	if list, ok := err.(kube.Errors); ok {
@@ -140,7 +136,7 @@ func (im *importer) readJobs() {
 	}
 }
 
-// inventJobs gives a cluster without Workloads something to do.
+// inventJobs supplies a placeholder workload for a dump without Workloads.
 func (im *importer) inventJobs() {
 	if slices.ContainsFunc(im.dump.Nodes, func(n kube.Item[kube.Node]) bool { return im.takesPods(&n) && im.hasGPUs(&n) }) {
 		im.note("there are no Workloads: the workload is a synthetic mix")
@@ -163,7 +159,6 @@ func (im *importer) want(set *workloads.PodSet) {
 	}
 }
 
-// readFlavors reads the ResourceFlavors.
 func (im *importer) readFlavors() {
 	for i := range im.dump.Flavors {
 		f := &im.dump.Flavors[i]
@@ -182,7 +177,7 @@ func (im *importer) readFlavors() {
 	}
 }
 
-// readPolicies compares what the cluster has with plain Kubernetes.
+// readPolicies lists the cluster's Kueue configuration, with plain kube-scheduler for comparison.
 func (im *importer) readPolicies() {
 	params := map[string]string{}
 	if c := im.dump.Configuration; c != nil {
@@ -195,7 +190,7 @@ func (im *importer) readPolicies() {
 	}
 }
 
-// needQueues leaves out what means nothing without ClusterQueues.
+// needQueues drops flavors and cohorts if there is no ClusterQueue.
 func (im *importer) needQueues() {
 	if len(im.dump.Queues) > 0 {
 		return
@@ -206,7 +201,7 @@ func (im *importer) needQueues() {
 	im.file.Flavors, im.file.Cohorts = nil, nil
 }
 
-// noteObjects says which objects were left out, and which were there again.
+// noteObjects adds notes for ignored and duplicate objects.
 func (im *importer) noteObjects() {
 	for _, k := range im.dump.Ignored {
 		im.about("kind of objects says nothing that is modelled: %s", "kinds of objects say nothing that is modelled: %s", fmt.Sprintf("%d %s", k.Count, k.Name))

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Inspection is what a cluster has, and what does not add up in it.
+// Inspection summarises a cluster's capacity, quota and inconsistencies.
 type Inspection struct {
 	Levels   []Level
 	Models   []Model
@@ -21,7 +21,7 @@ type Inspection struct {
 type Level struct {
 	Name    string
 	Domains int
-	Least   int64 // milli-GPU of the domain that has least, and of that which has most
+	Least   int64 // milli-GPUs of the smallest and the largest domain
 	Most    int64
 }
 
@@ -32,16 +32,16 @@ type Model struct {
 	Milli int64
 }
 
-// Flavor is a kind of nodes: what it has, and what quota is given of it in all.
+// Flavor is the capacity and total nominal quota of a ResourceFlavor.
 type Flavor struct {
 	Name     string
 	Nodes    int
 	Capacity topology.Resources
 	Quota    topology.Resources
-	Covered  [quota.Resources]bool // resources that anybody has quota for
+	Covered  [quota.Resources]bool // resources with quota in any queue or cohort
 }
 
-// Inspect looks at the cluster and the queues of a scenario.
+// Inspect summarises the cluster and queues of a scenario.
 func Inspect(s *scenario.Scenario) *Inspection {
 	c := s.Config.Cluster
 	in := &Inspection{Levels: levelsOf(c), Models: modelsOf(c)}
@@ -123,8 +123,8 @@ func modelsOf(c *topology.Cluster) []Model {
 	return out
 }
 
-// findProblems names what does not add up: flavors without nodes, quota beyond capacity, and
-// GPUs that no queue can reach.
+// findProblems reports flavors without nodes, quota beyond capacity, GPUs that no queue can reach
+// and ClusterQueues without a LocalQueue.
 func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flavor) {
 	var empty, closed []string
 	for i := range in.Flavors {
@@ -153,7 +153,7 @@ func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flav
 	in.several(closed, "queue %s has no LocalQueue: nobody can send it jobs", "queues have no LocalQueue (%s): nobody can send them jobs")
 }
 
-// several is a problem of one thing, or of many.
+// several adds one problem for all names, in the singular or plural.
 func (in *Inspection) several(names []string, one, many string) {
 	switch len(names) {
 	case 0:
@@ -187,7 +187,7 @@ func (in *Inspection) problem(format string, args ...any) {
 	in.Problems = append(in.Problems, fmt.Sprintf(format, args...))
 }
 
-// Amount writes a quantity of a resource as people do.
+// Amount formats a quantity in GiB, GPUs, cores or pods.
 func Amount(r topology.Resource, n int64) string {
 	switch {
 	case r == topology.Memory && n%topology.GiB != 0:

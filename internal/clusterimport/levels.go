@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The labels of nodes that Kubernetes itself gives.
+// Well-known Kubernetes node labels.
 const (
 	hostname = "kubernetes.io/hostname"
 	zone     = "topology.kubernetes.io/zone"
@@ -36,9 +36,8 @@ func ParseLevels(text string) ([]LevelLabel, error) {
 	return levels, nil
 }
 
-// knownLevels are the labels by which clouds and topology discovery say where a node stands
-// in the network, each set from the outermost. The first of which every node with GPUs has
-// all is the cluster's, if there is no Topology.
+// knownLevels are the network topology labels of clouds and discovery tools, outermost first.
+// Without a Topology, the first set present on every GPU node is used.
 var knownLevels = [][]LevelLabel{
 	{{"layer1", "topology.k8s.aws/network-node-layer-1"}, {"layer2", "topology.k8s.aws/network-node-layer-2"}, {"layer3", "topology.k8s.aws/network-node-layer-3"}},
 	{{"block", "cloud.google.com/gce-topology-block"}, {"subblock", "cloud.google.com/gce-topology-subblock"}},
@@ -49,7 +48,7 @@ var knownLevels = [][]LevelLabel{
 	{{"zone", zone}},
 }
 
-// foundLevels returns the levels that the labels of the nodes say.
+// foundLevels infers the levels from node labels.
 func (im *importer) foundLevels() []LevelLabel {
 	for _, set := range knownLevels {
 		if im.haveAll(set) {
@@ -76,8 +75,8 @@ func (im *importer) hasGPUs(n *kube.Item[kube.Node]) bool {
 	return im.dump.Allocatable(n)[topology.GPU] > 0
 }
 
-// nameLevels names the levels of the topologies: host for the hostname, and else the last
-// part of the label, or all of it where two would be called the same.
+// nameLevels names each level after the last part of its label, or the whole label on a collision.
+// The hostname label becomes host.
 func (im *importer) nameLevels() {
 	taken := map[string]bool{"host": true}
 	im.levels[hostname] = "host"
@@ -98,8 +97,7 @@ func (im *importer) nameLevels() {
 	}
 }
 
-// readLevels chooses the levels of the cluster: those that are given, else those of the
-// topology that most flavors name, else those that the labels of the nodes say.
+// readLevels uses the given levels, else the Topology that most flavors name, else the node labels.
 func (im *importer) readLevels() {
 	levels := im.given
 	if t := im.mainTopology(); len(levels) == 0 && t != nil {
@@ -141,8 +139,7 @@ func (im *importer) mainTopology() *kube.Item[kube.Topology] {
 	return best
 }
 
-// fitLevels takes away what jobs ask of levels that the cluster is not modelled with: those of
-// other topologies.
+// fitLevels drops a job's constraints on levels of other Topologies.
 func (im *importer) fitLevels(j *workloads.Job) {
 	has := func(level string) bool { return level == "" || slices.Contains(im.file.Cluster.Levels, level) }
 	fits := true

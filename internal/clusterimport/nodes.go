@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// readNodes reads the nodes that take pods.
+// readNodes imports the schedulable nodes.
 func (im *importer) readNodes() error {
 	for i := range im.dump.Nodes {
 		n := &im.dump.Nodes[i]
@@ -33,12 +33,11 @@ func (im *importer) readNodes() error {
 	return nil
 }
 
-// takesPods reports whether a node is one of the cluster's.
 func (im *importer) takesPods(n *kube.Item[kube.Node]) bool {
 	return !n.T.Spec.Unschedulable && ready(&n.T)
 }
 
-// ready reports whether a node says that it is, or says nothing.
+// ready treats a node without a Ready condition as ready.
 func ready(n *kube.Node) bool {
 	for _, c := range n.Status.Conditions {
 		if c.Type == "Ready" {
@@ -81,8 +80,8 @@ func (im *importer) node(n *kube.Item[kube.Node]) scenario.Node {
 	return out
 }
 
-// pathOf returns the domains of a node. One that lacks the label of a level is in a domain of
-// its own there: Kueue would not place pods on it by topology.
+// pathOf returns a node's domains. A node without a level's label gets its own domain, since Kueue
+// would exclude it from topology-aware placement.
 func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
 	var path []string
 	for _, label := range im.labels {

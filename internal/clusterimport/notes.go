@@ -11,14 +11,14 @@ import (
 // maxListed is how many names a note lists before it counts the rest.
 const maxListed = 3
 
-// note is a sentence, or one about several things of which there may be thousands.
+// note is a fixed sentence, or a summary of possibly thousands of objects.
 type note struct {
 	text      string
-	one, many string // what is said of one thing, or of many, with %s where their names go
+	one, many string // singular and plural templates, with %s for the names
 	names     []string
 }
 
-// note adds a sentence about what is not as in the cluster, once.
+// note records a difference from the real cluster, once.
 func (im *importer) note(format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	for _, n := range im.notes {
@@ -29,7 +29,7 @@ func (im *importer) note(format string, args ...any) {
 	im.notes = append(im.notes, &note{text: text})
 }
 
-// about adds a thing to a note about things of its kind.
+// about adds a name to the summary with the given templates.
 func (im *importer) about(one, many, name string) {
 	for _, n := range im.notes {
 		if n.many == many {
@@ -40,7 +40,7 @@ func (im *importer) about(one, many, name string) {
 	im.notes = append(im.notes, &note{one: one, many: many, names: []string{name}})
 }
 
-// sentences writes the notes in the order in which they came up.
+// sentences formats the notes in order of creation.
 func (im *importer) sentences() (list []string) {
 	for _, n := range im.notes {
 		if n.names == nil {
@@ -52,7 +52,7 @@ func (im *importer) sentences() (list []string) {
 	return list
 }
 
-// once is about, but for a thing that may come up again.
+// once adds a name to a summary unless it is already listed.
 func (im *importer) once(one, many, name string) {
 	for _, n := range im.notes {
 		if n.many == many && slices.Contains(n.names, name) {

@@ -11,27 +11,26 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// place is where a part of the scenario comes from.
+// place links a scenario field to its source object.
 type place struct {
 	field string
 	from  *kube.Object
 	path  kube.Path
 }
 
-// from notes where a part of the scenario comes from: a field of it, and positions and fields
-// within.
+// from records the source of the scenario value at field and steps.
 func (im *importer) from(o *kube.Object, path kube.Path, field string, steps ...any) {
 	field = decode.Dotted(kube.At(field).To(steps...))
 	im.places = append(im.places, place{field, o, path})
 }
 
-// ours are fields of a scenario that objects have under another name.
+// ours maps scenario fields to object fields with a different name.
 var ours = map[string]kube.Path{
 	"strategy": kube.At("spec", "queueingStrategy"), "admissionMode": kube.At("spec", "admissionScope", "admissionMode"),
 	"fairWeight": kube.At("spec", "fairSharing", "weight"), "name": kube.At("metadata", "name"), "parent": kube.At("spec", "parentName"),
 }
 
-// locate gives the mistakes of a scenario the places of the objects they come from.
+// locate repositions scenario errors in their source objects.
 func (im *importer) locate(err error) error {
 	list, ok := errors.AsType[scenario.Errors](err)
 	if !ok {
@@ -45,7 +44,7 @@ func (im *importer) locate(err error) error {
 	return list
 }
 
-// placeOf finds the place that says most of a field.
+// placeOf positions an error using the longest matching field prefix.
 func (im *importer) placeOf(e *scenario.Error) (*kube.Error, bool) {
 	var best *place
 	for i := range im.places {
@@ -76,7 +75,7 @@ func (im *importer) placeOf(e *scenario.Error) (*kube.Error, bool) {
 
 var jobRow = regexp.MustCompile(`^job ".*" \(row (\d+)\): `)
 
-// placeOfJob finds the Workload that a mistake of the trace is about.
+// placeOfJob positions a trace error at its Workload.
 func (im *importer) placeOfJob(e *scenario.Error) (*kube.Error, bool) {
 	m := jobRow.FindStringSubmatch(e.Msg)
 	if m == nil {

@@ -58,8 +58,7 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 	im.file.Queues = append(im.file.Queues, q)
 }
 
-// without gives a queue that has quota of nothing that is counted a quota of nothing: it admits
-// no jobs.
+// without gives zero quota to a queue that covers no modelled resource, so that it admits nothing.
 func (im *importer) without(c *kube.Item[kube.ClusterQueue], q *scenario.Queue) {
 	im.about("ClusterQueue has no quota of GPUs, CPU, memory or pods (%s): it admits nothing", "ClusterQueues have no quota of GPUs, CPU, memory or pods (%s): they admit nothing", c.Name)
 	nothing := &scenario.Quota{GPU: new(scenario.Milli), CPU: new(scenario.Milli), Memory: new(scenario.Bytes)}
@@ -112,8 +111,7 @@ func weight(given *kube.FairSharing) *float64 {
 	return new(float64(milli) / 1000)
 }
 
-// groups reads resource groups. Resources that gangplan does not count are left out, and a
-// group of nothing else with them.
+// groups converts resource groups, dropping unmodelled resources and groups that become empty.
 func (im *importer) groups(o *kube.Object, field string, index int, given []kube.ResourceGroup) (out []scenario.ResourceGroup) {
 	for i, g := range given {
 		var group scenario.ResourceGroup
@@ -137,7 +135,7 @@ func (im *importer) groups(o *kube.Object, field string, index int, given []kube
 	return out
 }
 
-// amount adds one quantity of a quota or limit to what is counted as the same resource.
+// amount adds a quantity to a quota. GPUs of different vendors are summed.
 func (im *importer) amount(name, text string, to **scenario.Quota) {
 	r := kube.ResourceOf(name)
 	if text == "" {
@@ -163,7 +161,7 @@ func (im *importer) amount(name, text string, to **scenario.Quota) {
 	}
 }
 
-// plus adds to a number that may not be there.
+// plus adds n to an optional value.
 func plus[T ~int64](to *T, n T) *T {
 	if to != nil {
 		n += *to

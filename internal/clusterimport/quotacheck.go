@@ -11,9 +11,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// readQuotaCheck says what becomes of jobs that ask for what their ClusterQueue does not list.
-// Kueue blocks them where nothing else is said; but who was admitted shows that something was.
-// Jobs that were made up ask for what their maker thought of, and are not blocked.
+// readQuotaCheck chooses the strategy for resources that a ClusterQueue does not cover. Kueue
+// blocks by default, but an admitted Workload with such a request shows that this cluster does not.
+// Synthetic jobs have arbitrary requests and are never blocked.
 func (im *importer) readQuotaCheck() {
 	if len(im.Jobs) == 0 || len(im.dump.Queues) == 0 {
 		return
@@ -41,10 +41,9 @@ func (im *importer) readQuotaCheck() {
 	}
 }
 
-// quotaCheckGate is the feature gate without which Kueue blocks whatever the configuration says.
+// quotaCheckGate must be enabled for Kueue to honour quotaCheckStrategy.
 const quotaCheckGate = "QuotaCheckStrategy"
 
-// readResources reads what the configuration says of resources.
 func (im *importer) readResources(c *kube.Configuration) {
 	if c.Resources == nil {
 		return
@@ -61,16 +60,15 @@ func (im *importer) readResources(c *kube.Configuration) {
 	}
 }
 
-// counted are the resources that need quota by themselves.
+// counted are the resources that always need quota.
 var counted = []topology.Resource{topology.GPU, topology.CPU, topology.Memory}
 
-// want is a job and a resource.
 type want struct {
 	job      *workloads.Job
 	resource string
 }
 
-// undeclared returns what jobs ask for and their ClusterQueue does not list.
+// undeclared returns the requests that a job's ClusterQueue does not cover.
 func (im *importer) undeclared() (list []want) {
 	covers := map[string][quota.Resources]bool{}
 	for i := range im.file.Queues {
@@ -103,7 +101,7 @@ func (im *importer) admitted() map[string]bool {
 	return ids
 }
 
-// covered tells the resources of which a queue has quota.
+// covered returns the resources for which a queue has quota.
 func covered(q *scenario.Queue) (has [quota.Resources]bool) {
 	for _, g := range q.ResourceGroups {
 		for _, f := range g.Flavors {

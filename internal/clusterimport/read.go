@@ -12,9 +12,9 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// Read reads what kubectl printed: a file, or all files of a folder that end in .yaml, .yml or
-// .json, in the order of their names. Links to files are followed; what begins with a dot is
-// not looked at. The error is a kube.Errors or says what cannot be read.
+// Read reads kubectl output from a file, or from all .yaml, .yml and .json files under a directory
+// in name order. It follows links to files and skips dotfiles. The error is a kube.Errors or a read
+// error.
 func Read(path string) (*kube.Dump, error) {
 	names := []string{path}
 	info, err := os.Stat(path)
@@ -53,7 +53,6 @@ func readFile(d *kube.Dump, name string) error {
 	return d.Add(name, f)
 }
 
-// endings are those of the files that are read.
 var endings = []string{".yaml", ".yml", ".json"}
 
 func filesOf(dir string) (names []string, err error) {
@@ -66,8 +65,7 @@ func filesOf(dir string) (names []string, err error) {
 	return names, nil
 }
 
-// walk lists the files of a folder and of those in it. Links to folders are not followed: they
-// may lead back.
+// walk lists files recursively. It skips links to directories, which can form cycles.
 func walk(dir string, names *[]string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -88,8 +86,7 @@ func walk(dir string, names *[]string) error {
 	return nil
 }
 
-// isFile reports whether an entry is a file or a link to one, or to nothing: that is said when
-// it is opened.
+// isFile accepts regular files, links to them, and broken links, which are reported when opened.
 func isFile(path string, e fs.DirEntry) bool {
 	if e.Type()&fs.ModeSymlink == 0 {
 		return e.Type().IsRegular()

@@ -1,9 +1,3 @@
-// Package limits is the table of input sizes that gangplan accepts. A limit turns an input that
-// would exhaust memory into an error; it never changes the result of an accepted input.
-//
-// Limits apply to the whole process, like the memory that they protect. The command sets them
-// from its flags. A program that imports the public packages has no such flags, so most limits
-// are off until they are set.
 package limits
 
 import (
@@ -24,7 +18,7 @@ type Limit struct {
 	value  atomic.Int64 // 0 until it is set
 }
 
-// The limits. docs/limits.md lists them for users.
+// The limits. docs/reference/limits.md lists them for users.
 var (
 	Jobs = &Limit{Flag: "max-jobs", Default: 2_000_000,
 		Unit: "jobs", Scope: "in a workload, or rows in a trace"}

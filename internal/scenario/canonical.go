@@ -8,18 +8,16 @@ import (
 	"strconv"
 )
 
-// canonical returns a value in a form that means the same in every version of gangplan:
-// fields stand by name, in the order of names, and those with the zero value are left out.
-// So a field that is added to a type, and that no scenario sets, changes no hash. A pointer
-// to a zero is written, as it is not nil; unexported fields are no part of a value.
+// canonical encodes a value identically in every version of gangplan. Exported fields are sorted by
+// name and zero values are omitted, so adding an unused field changes no hash. A pointer to zero is
+// not nil and is encoded.
 func canonical(v any) []byte {
 	c := canon{fields: map[reflect.Type][]canonField{}}
 	c.write(reflect.ValueOf(v))
 	return c.b
 }
 
-// canon writes values. It keeps the fields of the types it has seen, as a scenario has many
-// jobs.
+// canon caches the field order of each type, because a scenario has many jobs.
 type canon struct {
 	b      []byte
 	fields map[reflect.Type][]canonField
@@ -66,7 +64,7 @@ func (c *canon) writeScalar(v reflect.Value) {
 	}
 }
 
-// blank reports whether a value is as if it were not there.
+// blank reports whether v is zero or empty.
 func blank(v reflect.Value) bool {
 	if k := v.Kind(); k == reflect.Slice || k == reflect.Map {
 		return v.Len() == 0
@@ -115,7 +113,7 @@ func (c *canon) writeMap(v reflect.Value) {
 	c.b = append(c.b, '}')
 }
 
-// writeList leaves out the zeros at the end of an array, whose length is that of a type.
+// writeList omits an array's trailing zeros, so that growing the array type changes no hash.
 func (c *canon) writeList(v reflect.Value) {
 	n := v.Len()
 	for v.Kind() == reflect.Array && n > 0 && blank(v.Index(n-1)) {

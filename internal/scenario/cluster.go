@@ -14,8 +14,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// The names of levels that need no declaration, from the highest, and the levels of a
-// synthetic cluster that names none.
+// The level names that need no declaration, highest first, and the default levels of a synthetic
+// cluster.
 var (
 	usualLevels     = []string{"zone", "block", "rack", "host"}
 	syntheticLevels = []string{"zone", "rack", "host"}
@@ -23,15 +23,15 @@ var (
 
 const hostLevel = "host"
 
-// nodeList is a cluster before it is built.
+// nodeList holds the nodes before the topology is built, with a callback that positions their
+// errors.
 type nodeList struct {
 	levels []string
 	nodes  []topology.Node
-	blame  func(node int, field, msg string) // adds a mistake of a node
+	blame  func(node int, field, msg string)
 }
 
-// resolveCluster builds the cluster, and the one before scaling. It reports whether there
-// is one.
+// resolveCluster builds the cluster before and after scaling, and reports success.
 func (r *resolver) resolveCluster() bool {
 	list, ok := r.nodeList()
 	if !ok {
@@ -69,7 +69,7 @@ func (r *resolver) scaleCluster(list nodeList, y float64) {
 	r.cluster = r.build(list)
 }
 
-// build makes the tree, nil if that is impossible.
+// build returns the topology tree, or nil after an error.
 func (r *resolver) build(list nodeList) *topology.Cluster {
 	c, err := topology.Build(list.levels, list.nodes)
 	if err == nil {
@@ -118,7 +118,7 @@ func cmpOr[T any](lists ...[]T) []T {
 	return lists[max(i, 0)]
 }
 
-// plural returns the word by which a synthetic cluster counts the domains of a level.
+// plural returns the field name under which a synthetic cluster counts the domains of a level.
 func plural(level string) string {
 	for _, end := range []string{"s", "x", "z", "ch", "sh"} {
 		if strings.HasSuffix(level, end) {
@@ -168,7 +168,7 @@ func aboveHost(levels []string) string {
 	return levels[len(levels)-2]
 }
 
-// syntheticPath leads to the field that package topology calls by another name.
+// syntheticPath maps a field name of package topology to its path in the scenario.
 func (r *resolver) syntheticPath(levels []string, field string) path {
 	switch {
 	case field == "levels":
@@ -184,8 +184,8 @@ func (r *resolver) assumeNodes() {
 		topology.DefaultCPUPerGPU/topology.Milli, topology.DefaultMemoryPerGPU/topology.GiB)
 }
 
-// levelsOf tells the levels of nodes from what they say: the usual levels that any of
-// them names, or as many as the longest path needs.
+// levelsOf infers the levels from the longest node path, or else from the standard levels that the
+// nodes name.
 func levelsOf(nodes []Node) []string {
 	named := map[string]bool{hostLevel: true}
 	deepest := 0
@@ -207,7 +207,7 @@ func levelsOf(nodes []Node) []string {
 	return slices.DeleteFunc(slices.Clone(usualLevels), func(l string) bool { return !named[l] })
 }
 
-// listedNodes makes the nodes of a list of entries; blame adds a mistake of an entry.
+// listedNodes expands entries into nodes and passes the errors of an entry to the callback.
 func (r *resolver) listedNodes(entries []Node, levels []string, blame func(entry int, field, msg string)) nodeList {
 	list := nodeList{levels: levels}
 	var entryOf []int
@@ -245,8 +245,8 @@ func overfull(entries []Node) int {
 	return -1
 }
 
-// numbered returns the name of the k-th of count things, padded so that the order of
-// names is that of numbers. Count 0 is a single thing without a number.
+// numbered returns the name of copy k, zero-padded so that names sort numerically. With count 0 the
+// name has no number.
 func numbered(name string, k, count int) string {
 	if count == 0 {
 		return name
@@ -254,7 +254,7 @@ func numbered(name string, k, count int) string {
 	return fmt.Sprintf("%s-%0*d", name, len(fmt.Sprint(count-1)), k)
 }
 
-// nodeOf makes a node of an entry. An empty problem means that there is none.
+// nodeOf converts an entry to a node. problem is empty on success.
 func nodeOf(n *Node, levels []string) (node topology.Node, field, problem string) {
 	if n.GPUs < 0 || n.GPUs > topology.MaxGPUsPerHost {
 		return node, "gpus", fmt.Sprintf("%d: expected 0 to %d", n.GPUs, topology.MaxGPUsPerHost)
@@ -305,7 +305,6 @@ func pathOf(n *Node, levels []string) (names []string, field, problem string) {
 	return names, "", ""
 }
 
-// nodeIndex returns the positions of nodes by name.
 func nodeIndex(c *topology.Cluster) map[string]int32 {
 	index := make(map[string]int32, len(c.Nodes))
 	for i := range c.Nodes {
@@ -314,8 +313,8 @@ func nodeIndex(c *topology.Cluster) map[string]int32 {
 	return index
 }
 
-// noNode says that a cluster has no such node. A suggestion is not worth its time in a
-// cluster that is very large.
+// noNode returns the message for an unknown node. It bounds the search for a suggestion, which is
+// slow in a very large cluster.
 func noNode(name string, c *topology.Cluster) string {
 	var known []string
 	for i := range c.Nodes[:min(len(c.Nodes), 10_000)] {

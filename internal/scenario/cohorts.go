@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// resolveSharing reads what a queue shares with others: cohort, limits, weight and
-// preemption. A queue that has none of it keeps the short form of its quota.
+// resolveSharing reads a queue's cohort, limits, weight and preemption. A queue without limits
+// keeps the short form of its quota.
 func (r *resolver) resolveSharing(p path, given *Queue, q *quota.Queue) {
 	q.Cohort, q.Weight = given.Cohort, weightOf(given.FairWeight)
 	if given.Cohort == "" {
@@ -42,7 +42,7 @@ func (r *resolver) refuseLimits(p path, whose string, borrowing, lending *Quota)
 	}
 }
 
-// limited is the one group of a queue or cohort with limits.
+// limited builds the single resource group of a queue or cohort that has limits.
 func (r *resolver) limited(p path, nominal quota.Amounts, covers [4]bool, borrowing, lending *Quota) quota.Group {
 	g := quota.Group{Covers: covers, Flavors: []quota.FlavorQuota{{}}}
 	for i := range nominal {
@@ -95,7 +95,7 @@ func (r *resolver) resolvePreemption(p path, given *Preemption) (out quota.Preem
 	return out
 }
 
-// resolveCohorts reads the cohorts. One that is its own ancestor is refused.
+// resolveCohorts reads the cohorts and rejects cycles.
 func (r *resolver) resolveCohorts() {
 	parents := map[string]string{}
 	for i := range r.Cohorts {

@@ -81,7 +81,6 @@ func expected(t reflect.Type) string {
 	return decode.Expected(t)
 }
 
-// structure decodes a mapping into a struct, or a text into the field that it is short for.
 func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 	s := shapeOf(v.Type())
 	seen, meant := make([]*yaml.Node, len(s.fields)), []string(nil)
@@ -141,8 +140,8 @@ func (d *decoder) field(f *field, n *yaml.Node, v reflect.Value) {
 	}
 }
 
-// restField decodes a field whose name the format does not know into the map for such
-// fields. If that fails, its name may be a mistake.
+// restField decodes an undeclared key into the struct's rest map. On failure it suggests a declared
+// field, since the key may be a typo.
 func (d *decoder) restField(s *shape, key, n *yaml.Node, m reflect.Value) {
 	before := len(d.errs.list)
 	d.entry(key, n, m, s.rest)
@@ -158,8 +157,7 @@ func (d *decoder) entry(key, n *yaml.Node, m reflect.Value, f *field) {
 	})
 }
 
-// scalar decodes a single value. Its text is what the file says, whatever type YAML sees
-// in it: a job may be called 007.
+// scalar decodes the literal text regardless of its YAML type, so that a job can be named 007.
 func (d *decoder) scalar(n *yaml.Node, v reflect.Value) {
 	if t, ok := v.Addr().Interface().(textual); ok {
 		if err := t.fromText(n.Value); err != nil {
@@ -187,7 +185,7 @@ func scalarHint(n *yaml.Node, v reflect.Value, plain bool) string {
 	return ""
 }
 
-// setScalar sets v from a text and reports whether that is possible.
+// setScalar parses s into v and reports success.
 func setScalar(v reflect.Value, s string) bool {
 	switch {
 	case v.Kind() == reflect.String:

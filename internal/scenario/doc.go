@@ -1,11 +1,17 @@
-// Package scenario turns a scenario file, YAML or JSON, into a runnable simulation.
+// Package scenario turns a YAML or JSON scenario into a runnable simulation, and a study into a
+// matrix of scenarios.
 //
-// It works in two steps. Parse decodes a file into a File, the form in which programs
-// build scenarios too; it knows the names and types of all fields and the place of every
-// value. Resolve gives a File its meaning: it builds the cluster, reads the trace, shapes
-// the jobs, fills in defaults and checks everything that one value means for another. The
-// result is a Scenario, whose Config the runs of all policies share.
+// Parse decodes a file strictly into a File, which programs can also build directly. File.With
+// applies overrides. File.Resolve builds the cluster, reads the trace, fills in defaults and
+// validates fields against each other. The result is a Scenario, whose Config is shared by the runs
+// of all policies. Invalid input yields an Errors with positions.
 //
-// Read file.go first: it is the format. Whatever is wrong with a file is an Errors with
-// the place of each mistake, never a panic and never a guess.
+// The types in file.go define the format. Queues, cohorts and flavors mirror Kueue's API; taints,
+// affinity and spread constraints mirror the Kubernetes pod API. The options of a yaml tag are:
+//
+// # TAGS
+//
+// An omitted field is zero or nil and selects the default. TestReference generates
+// docs/reference/scenario.md and the JSON Schemas from the comments of those types. A field comment
+// has the form "meaning; one of a, b; default x", with each part optional.
 package scenario

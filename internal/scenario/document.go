@@ -4,16 +4,15 @@ import (
 	"reflect"
 )
 
-// Document is a file of another kind than a scenario, decoded by the same rules: strictly,
-// and with the place of every value.
+// Document is a non-scenario file that is decoded by the same strict rules and keeps its positions.
 type Document struct {
 	file *File
 	errs problems
 }
 
-// LoadDocument reads a file and decodes it into the struct that v points to. Its tags are
-// those of File. kind is what the file must be, and expected says so in errors: "a corpus
-// with apiVersion, kind and scenarios". The error is an Errors.
+// LoadDocument decodes a file of the given kind into the struct that v points to, tagged like File.
+// expected describes the file in errors, as in "a corpus with apiVersion, kind and scenarios". The
+// error is an Errors.
 func LoadDocument(name, kind, expected string, v any) (*Document, error) {
 	data, err := readFile(name)
 	if err != nil {
@@ -22,7 +21,7 @@ func LoadDocument(name, kind, expected string, v any) (*Document, error) {
 	return ParseDocument(name, data, kind, expected, v)
 }
 
-// ParseDocument is LoadDocument of a text. name stands in errors.
+// ParseDocument is like LoadDocument for data in memory. name appears in errors.
 func ParseDocument(name string, data []byte, kind, expected string, v any) (*Document, error) {
 	root, err := document(name, data, expected)
 	if err != nil {
@@ -39,11 +38,10 @@ func ParseDocument(name string, data []byte, kind, expected string, v any) (*Doc
 	return &Document{file: f}, nil
 }
 
-// Fail adds a mistake of the value that steps lead to: names of fields, and positions in
-// lists.
+// Fail records an error at a path of field names and list indexes.
 func (d *Document) Fail(steps []any, format string, args ...any) {
 	d.errs.add(d.file.errorAt(steps, format, args...))
 }
 
-// Err returns the mistakes as Errors, or nil if there are none.
+// Err returns the recorded errors as an Errors, or nil.
 func (d *Document) Err() error { return d.errs.err(d.file.name) }

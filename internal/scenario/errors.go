@@ -16,8 +16,7 @@ type (
 // MaxErrors bounds the number of errors reported at once.
 const MaxErrors = decode.MaxErrors
 
-// problems collects mistakes. Many more are kept than are shown, because the first by
-// place need not be the first to be found; a million equal ones are not.
+// problems collects errors. It keeps more than are shown, because they are not found in file order.
 type problems struct{ list Errors }
 
 const maxProblems = 10 * MaxErrors
@@ -28,11 +27,9 @@ func (p *problems) add(e *Error) {
 	}
 }
 
-// full reports whether it is pointless to look for more.
 func (p *problems) full() bool { return len(p.list) >= maxProblems }
 
-// err returns the mistakes as Errors, or nil if there are none. Those in other files come
-// first, as they were found.
+// err returns the first MaxErrors by position, or nil. Errors in other files come first.
 func (p *problems) err(file string) error {
 	if len(p.list) == 0 {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Event is something that is done to a node, to pods or to a job. A node is named, or is
-// where a pod of a job is by then; pods are one of a job, or those of a job on a node.
+// Event is an external action. Node actions take node, or job and pod for the node running that
+// pod. Pod actions take job with pod or node. Actions that no longer apply are skipped.
 type Event struct {
 	At   Duration `yaml:"at,required"`
 	Do   string   `yaml:"do,required"` // one of deedNames
@@ -20,14 +20,14 @@ type Event struct {
 	Pod  *int32   `yaml:"pod"` // its rank
 }
 
-// deedNames are the words for what an event does. A node that is added is not there before.
+// deedNames are the values of an event's do field.
 var deedNames = []string{"down", "up", "add", "delete", "unreachable", "cordon", "uncordon",
 	"deletePod", "failPod", "deleteJob", "deactivate", "activate"}
 
 var deeds = []sim.ActionKind{sim.DoDown, sim.DoUp, sim.DoUp, sim.DoDelete, sim.DoUnreachable, sim.DoCordon, sim.DoUncordon,
 	sim.DoDeletePod, sim.DoFailPod, sim.DoDeleteJob, sim.DoDeactivate, sim.DoActivate}
 
-// resolveEvents reads what is done to nodes, pods and jobs from outside.
+// resolveEvents orders the events by time. A node whose first event is add starts out deleted.
 func (r *resolver) resolveEvents() {
 	if len(r.Events) == 0 {
 		return
@@ -53,8 +53,7 @@ func (r *resolver) resolveEvents() {
 	r.out.Config.Actions = append(absent, list...)
 }
 
-// jobIndex finds jobs by name. Events come after the workload, so that jobs have their
-// places.
+// jobIndex maps job IDs to indexes. The workload must already be resolved and sorted.
 func (r *resolver) jobIndex() map[string]int32 {
 	jobs := map[string]int32{}
 	for j := range r.out.Config.Jobs {
@@ -63,7 +62,6 @@ func (r *resolver) jobIndex() map[string]int32 {
 	return jobs
 }
 
-// action resolves one event.
 func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Action {
 	a := sim.Action{Time: int64(e.At), Do: word(r, p.To("do"), e.Do, deedNames, deeds...), Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Node != "" {
@@ -99,8 +97,8 @@ func (r *resolver) eventJob(p path, e *Event, jobs map[string]int32) int32 {
 	return j
 }
 
-// checkSubmitted refuses an event on a job that is not there yet. What is done from outside
-// comes before the jobs of its moment.
+// checkSubmitted rejects an event on a job that does not exist yet. Events precede submissions at
+// the same instant.
 func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
 	if job < 0 {
 		return
@@ -110,7 +108,6 @@ func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
 	}
 }
 
-// checkPod refuses a pod that its job does not have.
 func (r *resolver) checkPod(p path, a *sim.Action) {
 	switch {
 	case a.Job < 0:
@@ -120,7 +117,7 @@ func (r *resolver) checkPod(p path, a *sim.Action) {
 	}
 }
 
-// checkSubject refuses an event that is not about what its deed is done to.
+// checkSubject rejects an event whose target does not suit its action.
 func (r *resolver) checkSubject(p path, e *Event, do sim.ActionKind) {
 	node, job, pod := e.Node != "", e.Job != "", e.Pod != nil
 	switch do {

@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// filled returns the uplink with the defaults of a full one.
+// filled returns the uplink with non-blocking defaults for unset fields.
 func (u Uplink) filled() Uplink {
 	return Uplink{cmp.Or(u.Oversubscription, 1), cmp.Or(u.Efficiency, 1), u.HostGBps, u.Latency}
 }
@@ -20,7 +20,6 @@ func (u Uplink) filled() Uplink {
 // customProfile is the name of a profile that the scenario describes.
 const customProfile = "custom"
 
-// resolveFabric compiles the fabric for the cluster.
 func (r *resolver) resolveFabric() {
 	if r.Fabric == nil {
 		return
@@ -52,7 +51,7 @@ func (r *resolver) resolveFabric() {
 	}
 }
 
-// profile returns the shipped profile with what the scenario says differently.
+// profile returns the built-in profile with the scenario's overrides.
 func (r *resolver) profile() (fabric.Profile, bool) {
 	before := len(r.errs.list)
 	f := r.Fabric
@@ -84,7 +83,7 @@ func (r *resolver) profile() (fabric.Profile, bool) {
 	return p, len(r.errs.list) == before
 }
 
-// noSmallLine is a rate at which the line for small messages is slower than the other.
+// noSmallLine is a bandwidth so low that the small-message cost model is never chosen.
 const noSmallLine = 1e-9
 
 func (r *resolver) overrideProfile(p *fabric.Profile) {
@@ -116,8 +115,7 @@ func (r *resolver) overrideProfile(p *fabric.Profile) {
 
 func micros(d Duration) float64 { return float64(d) / 1000 }
 
-// uplinks reads what is special of the levels' uplinks, and reports whether all of it can
-// be.
+// uplinks reads the per-level uplink overrides and reports whether they are valid.
 func (r *resolver) uplinks() (map[string]fabric.Level, bool) {
 	before := len(r.errs.list)
 	levels := map[string]fabric.Level{}

@@ -11,10 +11,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// effects are those of taints; the last only asks to prefer other nodes.
 var effects = []string{"NoSchedule", "NoExecute", "PreferNoSchedule"}
 
-// taintsOf reads the taints of a node. An empty problem means that there is none.
+// taintsOf converts taints. problem is empty on success.
 func taintsOf(given []Taint) (taints []topology.Taint, problem string) {
 	for _, t := range given {
 		if !slices.Contains(effects, t.Effect) {
@@ -25,7 +24,7 @@ func taintsOf(given []Taint) (taints []topology.Taint, problem string) {
 	return taints, ""
 }
 
-// selector reads labels that a node must have, in the order of their names.
+// selector converts required labels to requirements, sorted by key.
 func selector(given map[string]string) (list []topology.Requirement) {
 	for _, key := range slices.Sorted(maps.Keys(given)) {
 		list = append(list, topology.Requirement{Key: key, Operator: topology.In, Values: []string{given[key]}})
@@ -50,10 +49,9 @@ func (r *resolver) tolerations(p path, given []Toleration) (list []topology.Tole
 	return list
 }
 
-// operators are those of node affinity, in the order of topology.Operator.
+// operators is indexed by topology.Operator.
 var operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
 
-// nodeAffinity reads what pods ask of the labels of nodes beyond a selector.
 func (r *resolver) nodeAffinity(p path, given *NodeAffinity) (a topology.NodeAffinity) {
 	if given == nil {
 		return a
@@ -90,7 +88,6 @@ func (r *resolver) nodeTerm(p path, t *NodeTerm) (term topology.Term) {
 	return term
 }
 
-// requirement reads one condition on a label.
 func (r *resolver) requirement(p path, e *Expression) (q topology.Requirement, ok bool) {
 	op := slices.Index(operators, e.Operator)
 	if op < 0 {
@@ -104,11 +101,11 @@ func (r *resolver) requirement(p path, e *Expression) (q topology.Requirement, o
 	return q, true
 }
 
-// lost is the taint that the node controller puts on nodes it lost.
+// lost is the taint that the node lifecycle controller puts on unreachable nodes.
 var lost = topology.Taint{Key: "node.kubernetes.io/unreachable", Effect: "NoExecute"}
 
-// tolerate returns how long all pods of a job stay on a node that is lost: the least that
-// one of its tolerations of the taint says, the timing's where none speaks of it.
+// tolerate returns how long a job's pods stay on an unreachable node: the shortest matching
+// toleration, or zero for the timing's default.
 func tolerate(j *Job) workloads.Delay {
 	lists := [][]Toleration{j.Pods.Tolerations}
 	for i := range j.PodSets {

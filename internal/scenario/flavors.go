@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Flavor is a kind of nodes that quota is given for: a ResourceFlavor.
+// Flavor is a ResourceFlavor. Pods admitted with it run only on its nodes.
 type Flavor struct {
 	Name        string            `yaml:"name,required"`
 	NodeLabels  map[string]string `yaml:"nodeLabels"`
@@ -18,8 +18,7 @@ type Flavor struct {
 	Tolerations []Toleration      `yaml:"tolerations"`
 }
 
-// ResourceGroup is quota for some resources: a job takes them all from one of the flavors,
-// the first in order that will do. Each names the same resources.
+// ResourceGroup is quota for resources that a job takes from one flavor.
 type ResourceGroup struct {
 	Flavors []FlavorQuota `yaml:"flavors,required"`
 }
@@ -32,7 +31,7 @@ type FlavorQuota struct {
 	LendingLimit   *Quota `yaml:"lendingLimit"`
 }
 
-// FlavorFungibility says when the search for a flavor goes on behind one that would do.
+// FlavorFungibility controls when the flavor search continues past a usable flavor.
 type FlavorFungibility struct {
 	WhenCanBorrow  string `yaml:"whenCanBorrow"`  // MayStopSearch or TryNextFlavor
 	WhenCanPreempt string `yaml:"whenCanPreempt"` // TryNextFlavor or MayStopSearch
@@ -42,7 +41,6 @@ type FlavorFungibility struct {
 // maxFlavors is how many flavors fit the bit sets of the engine.
 const maxFlavors = 64
 
-// resolveFlavors reads the flavors.
 func (r *resolver) resolveFlavors() {
 	if len(r.Flavors) > maxFlavors {
 		r.fail(at("flavors"), "there are %d flavors, at most %d are supported", len(r.Flavors), maxFlavors)
@@ -71,10 +69,10 @@ func (r *resolver) resolveFlavors() {
 	}
 }
 
-// owner is who has resource groups, as far as that limits their limits.
+// owner describes the queue or cohort whose limits are validated.
 type owner struct {
-	alone bool // nobody borrows from it or lends to it
-	queue bool // it lends of its own quota only; a cohort lends its children's too
+	alone bool // it has no cohort or parent to borrow from or lend to
+	queue bool // a queue lends only its own quota; a cohort also lends its children's
 }
 
 // resolveGroups reads the resource groups of a queue or cohort. No two of them may share a

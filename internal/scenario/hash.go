@@ -12,9 +12,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// identity is all that decides a run beside its policy and its seed. Jobs of a trace are
-// represented by the file's hash and what is done with them, synthetic ones by their
-// parameters.
+// identity holds every input of a run except its policy and seed. A trace is represented by its
+// checksum and options, and a synthetic workload by its parameters. Field names are hashed too.
 type identity struct {
 	Levels []string
 	Nodes  []topology.Node
@@ -28,7 +27,7 @@ type identity struct {
 	Gang                *Gang
 	Models              *Models
 	Synthetic           *SyntheticJobs
-	JobGPUs, NodeGPUs   int64 // of the cluster the jobs are made for
+	JobGPUs, NodeGPUs   int64 // before scale.cluster
 	Load                float64
 	Queues              []quota.Queue
 	Cohorts             []quota.Cohort
@@ -46,8 +45,7 @@ type identity struct {
 	Window              sim.Window
 }
 
-// demand is the part of it that says what there is to be scheduled, and where. In which
-// queues the listed jobs wait is no part of it.
+// demand returns only the nodes and jobs, without the queues of listed jobs.
 func (id *identity) demand() *identity {
 	jobs := slices.Clone(id.Jobs)
 	for i := range jobs {
@@ -57,13 +55,11 @@ func (id *identity) demand() *identity {
 		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load}
 }
 
-// hash returns the hash of an identity.
 func (id *identity) hash() string {
 	sum := sha256.Sum256(canonical(*id))
 	return hex.EncodeToString(sum[:])
 }
 
-// identify describes the scenario.
 func (r *resolver) identify() *identity {
 	c := r.out.Config
 	id := &identity{
@@ -83,7 +79,7 @@ func (r *resolver) identify() *identity {
 	return id
 }
 
-// identifyJobs fills in what is said of the jobs, in one form for each meaning.
+// identifyJobs adds the workload, normalising equivalent spellings.
 func (r *resolver) identifyJobs(id *identity) {
 	w := &r.File.Workload
 	id.Gang, id.Models, id.Synthetic = w.Gang, w.Models, w.Synthetic

@@ -37,19 +37,17 @@ func (r *resolver) checkJobs(list jobList) {
 	c.warn()
 }
 
-// jobChecker holds what jobs are checked against.
 type jobChecker struct {
 	r       *resolver
 	nodes   map[string]int32
 	queues  map[string]bool
 	models  map[string]bool
-	ignored map[string]bool // queues that are not there, and models that no node has
-	strange []string        // of those models, in the order of the jobs
-	unnamed []string        // of those queues
+	ignored map[string]bool // unknown queues and GPU models already recorded
+	strange []string        // in job order
+	unnamed []string        // in job order
 }
 
-// check checks one job and puts it into its queue. An empty problem means that there is
-// none.
+// check validates a job and assigns its queue. problem is empty on success.
 func (c *jobChecker) check(j *workloads.Job) (field, problem string) {
 	c.nameLevels(j)
 	if err := workloads.Validate(j); err != nil {
@@ -69,8 +67,8 @@ func (c *jobChecker) check(j *workloads.Job) (field, problem string) {
 	return c.assignQueue(j)
 }
 
-// nameLevels puts the names of levels in the place of topology keys, as objects of Kubernetes
-// have them. Constraints that kube-scheduler adds by itself fall away where there is no level.
+// nameLevels replaces Kubernetes topology keys with level names. It drops kube-scheduler's default
+// spread constraints for levels that the cluster lacks.
 func (c *jobChecker) nameLevels(j *workloads.Job) {
 	cluster := c.r.cluster
 	name := func(level *string) bool {
@@ -100,9 +98,8 @@ func (c *jobChecker) nameLevels(j *workloads.Job) {
 	}
 }
 
-// levelOfKey returns the level that a label of nodes tells, or an empty text: the host for the
-// host's name, else the one whose name is the end of the key, as that of
-// topology.kubernetes.io/zone or cloud.provider.com/topology-rack.
+// levelOfKey returns the level for a node label, or "". Apart from the hostname label, the key's
+// suffix names the level, as in topology.kubernetes.io/zone or cloud.provider.com/topology-rack.
 func levelOfKey(c *topology.Cluster, key string) string {
 	if key == "kubernetes.io/hostname" {
 		return c.Levels[c.HostLevel()]
@@ -114,7 +111,7 @@ func levelOfKey(c *topology.Cluster, key string) string {
 	return ""
 }
 
-// checkTerms looks the levels up that pods name when they ask something of each other.
+// checkTerms checks the levels of affinity terms and spread constraints.
 func (c *jobChecker) checkTerms(j *workloads.Job) (problem string) {
 	check := func(level string) {
 		if c.r.cluster.Level(level) < 0 && problem == "" {
@@ -158,7 +155,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 			c.unnamed = append(c.unnamed, j.Queue)
 		}
 		j.Queue = defaultQueue
-	case len(c.queues) == 0: // which is a mistake of its own
+	case len(c.queues) == 0: // reported by resolveQueues
 	case j.Queue == "":
 		j.Queue = c.r.out.Config.Queues[0].Name
 	case !c.queues[j.Queue]:
@@ -174,7 +171,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 	return "", ""
 }
 
-// warn tells of what is no mistake but may not be meant.
+// warn reports input that is valid but probably unintended.
 func (c *jobChecker) warn() {
 	if len(c.unnamed) > 0 {
 		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unnamed, maxListed), defaultQueue)

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// listedJobs makes the jobs of a list of entries. Their rows are 1, 2 and so on.
+// listedJobs expands workload.jobs. Rows are numbered from 1.
 func (r *resolver) listedJobs(entries []Job) jobList {
 	p := at("workload", "jobs")
 	if len(entries) == 0 {
@@ -41,8 +41,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	return list
 }
 
-// jobsOf makes the jobs that an entry stands for; their rows follow those of the jobs
-// before.
+// jobsOf expands one entry. Its rows continue after those of earlier entries.
 func (r *resolver) jobsOf(p path, entry *Job, before int) []workloads.Job {
 	job, ok := r.listedJob(p, entry)
 	if !ok {
@@ -57,7 +56,7 @@ func (r *resolver) jobsOf(p path, entry *Job, before int) []workloads.Job {
 	return jobs
 }
 
-// checkCount bounds what an entry stands for, so that times do not overflow.
+// checkCount checks that the submission times of an entry do not overflow.
 func (r *resolver) checkCount(p path, j *Job) bool {
 	count := int64(max(1, j.Count))
 	switch {
@@ -70,7 +69,7 @@ func (r *resolver) checkCount(p path, j *Job) bool {
 	return true
 }
 
-// fieldPath leads to a field of an entry that an error of package workloads names.
+// fieldPath maps the field of a workloads.FieldError to its path within the entry.
 func (j *Job) fieldPath(field, msg string) path {
 	var k int
 	if _, err := fmt.Sscanf(field, "podsets[%d]", &k); err == nil && j.PodSets != nil {
@@ -79,8 +78,7 @@ func (j *Job) fieldPath(field, msg string) path {
 	return at(podField(field, msg))
 }
 
-// podField turns the name of a field in an error of package workloads into the one it has
-// here, without the PodSet.
+// podField maps the field of a workloads.FieldError to its scenario name, without the PodSet.
 func podField(field, msg string) string {
 	if strings.Contains(field, ".topology") {
 		return "topology"
@@ -135,7 +133,7 @@ func restarts(given []Restart) []workloads.Restart {
 	return out
 }
 
-// podSets makes the PodSets of a job, whichever of the three ways it says its shape.
+// podSets builds a job's PodSets from gpus, pods or podSets.
 func (r *resolver) podSets(p path, j *Job) []workloads.PodSet {
 	pods := j.Pods.Pods != 0 || j.Pods.GPUsPerPod != nil
 	kind, ok := r.oneOf(p, []string{"gpus", "pods", "podSets"}, j.GPUs != nil, pods, j.PodSets != nil)
@@ -178,8 +176,8 @@ func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
 	return sets
 }
 
-// setField returns the name of a field that only means something beside a number of pods,
-// or with all true also of one that speaks of every pod of a job, if there is one.
+// setField returns the first set field that requires a pod count, or "". With all it also considers
+// the placement fields.
 func setField(s *Pods, all bool) string {
 	for _, f := range []struct {
 		name string

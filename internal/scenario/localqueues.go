@@ -12,14 +12,14 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// LocalQueue is a name under which jobs are sent to a ClusterQueue.
+// LocalQueue is a name under which jobs are submitted to a ClusterQueue.
 type LocalQueue struct {
 	Name         string   `yaml:"name,required"`
 	ClusterQueue string   `yaml:"clusterQueue,required"`
 	FairWeight   *float64 `yaml:"fairWeight"` // 1 if nil
 }
 
-// AdmissionFairSharing orders the LocalQueues of a ClusterQueue by what they used.
+// AdmissionFairSharing orders the LocalQueues of a ClusterQueue by past usage, lowest first.
 type AdmissionFairSharing struct {
 	UsageHalfLifeTime     *Duration          `yaml:"usageHalfLifeTime"`
 	UsageSamplingInterval Duration           `yaml:"usageSamplingInterval,positive"`
@@ -28,7 +28,7 @@ type AdmissionFairSharing struct {
 
 const usageBased = "UsageBasedAdmissionFairSharing"
 
-// Kueue's sampling interval; a week is what its documentation sets as the half-life.
+// Kueue's sampling interval, and the half-life that its documentation uses.
 const (
 	defaultSampling = 300e9
 	defaultHalfLife = 168 * 3600e9

@@ -14,12 +14,10 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// StudyKind is the kind of a file with a study: one scenario and a matrix of what is
-// varied in it.
+// StudyKind is the kind of a study file.
 const StudyKind = "Study"
 
-// Study is a study as it is written, its ranges written out. docs/sweeps.md has the
-// format.
+// Study runs one scenario for every combination of the values in a matrix.
 type Study struct {
 	APIVersion string   `yaml:"apiVersion,required"`
 	Kind       string   `yaml:"kind,required"`
@@ -31,27 +29,24 @@ type Study struct {
 	Keep       string   `yaml:"keep"`    // one of Keeps
 
 	Base  *File  // the scenario
-	Dir   string // where the files are that it names
+	Dir   string // base directory of the scenario's files
 	Axes  []Axis
 	holes [][][]int
 }
 
-// Keeps are what is kept of every cell: the summary; its tables too, the default; or also
-// every decision.
+// Keeps lists the values of Study.Keep, with the default first.
 var Keeps = []string{"tables", "summary", "decisions"}
 
-// Axis is one axis of a study. Its name is unique among the axes: the last part of the
-// path if that is enough. There is always one of policies: if no axis sets them, the first
-// has those of the scenario.
+// Axis is one dimension of a study. Name is the last part of its path, or the whole path if that is
+// ambiguous. If no axis sets the policy, an axis of the scenario's policies comes first.
 type Axis struct {
 	Name   string
 	Paths  []string // the fields it sets
-	Unit   string   // of the numbers: "s", "B" or none
+	Unit   string   // "s", "B" or ""
 	Points []Point
 }
 
-// Point is one value of an axis: what it sets, the name it goes by, and what number it is
-// if it is one.
+// Point is one value of an axis and the overrides that apply it.
 type Point struct {
 	Label   string
 	Number  float64
@@ -59,8 +54,8 @@ type Point struct {
 	Set     []Override
 }
 
-// LoadStudy reads a study and the scenario it names, which is found from the study's
-// folder. metrics are the names it may use. The error is an Errors.
+// LoadStudy reads a study and its scenario, whose path is relative to the study. metrics lists the
+// valid metric names. The error is an Errors.
 func LoadStudy(name string, metrics []string) (*Study, error) {
 	data, err := readFile(name)
 	if err != nil {
@@ -71,8 +66,8 @@ func LoadStudy(name string, metrics []string) (*Study, error) {
 
 const studyIs = "a study with apiVersion, kind, scenario and matrix"
 
-// ParseStudy is LoadStudy of a text. name stands in errors, and dir is where the scenario
-// is found.
+// ParseStudy is like LoadStudy for data in memory. name appears in errors, and the scenario's path
+// is relative to dir.
 func ParseStudy(name string, data []byte, dir string, metrics []string) (*Study, error) {
 	s := &Study{Dir: dir}
 	doc, err := ParseDocument(name, data, StudyKind, studyIs, s)
@@ -87,7 +82,7 @@ func ParseStudy(name string, data []byte, dir string, metrics []string) (*Study,
 	return s, nil
 }
 
-// studyReader gives a decoded study its meaning.
+// studyReader validates a decoded study and expands its axes.
 type studyReader struct {
 	*decoder
 	*Study
@@ -119,12 +114,11 @@ func (r *studyReader) read(metrics []string) {
 	}
 }
 
-// failAtPath adds a mistake at the value of a path.
 func (r *studyReader) failAtPath(p path, format string, args ...any) {
 	r.errs.add(r.file.errorAt(p, format, args...))
 }
 
-// readScenario parses the scenario. One that is written out in the study needs no header.
+// readScenario parses the scenario. An inline one needs no apiVersion or kind.
 func (r *studyReader) readScenario() {
 	n := decode.Resolve(r.Scenario.node)
 	var err error
@@ -193,8 +187,7 @@ func (r *studyReader) readMatrix() {
 	})
 }
 
-// addPolicies puts an axis of the scenario's policies before the others, unless one of them
-// sets the policies.
+// addPolicies prepends an axis of the scenario's policies, unless an axis sets the policy.
 func (r *studyReader) addPolicies() {
 	for i := range r.Axes {
 		if slices.Contains(r.Axes[i].Paths, policyPath) {
@@ -221,8 +214,8 @@ func (r *studyReader) addPolicies() {
 	r.Axes = slices.Insert(r.Axes, 0, a)
 }
 
-// refusePolicies wants an axis that sets the list of policies to stand beside one that says which
-// of them plays: a cell is a run of one, and that would be one of the scenario's own list.
+// refusePolicies rejects a `policies` axis without a `policy` axis: each cell would otherwise run a
+// policy from the scenario's original list.
 func (r *studyReader) refusePolicies() {
 	for i := range r.Axes {
 		for _, p := range r.Axes[i].Points {
@@ -240,8 +233,7 @@ func (r *studyReader) refusePolicies() {
 	}
 }
 
-// axis reads the values of one axis: a list, a range, one value, or names for groups of
-// fields that move together.
+// axis reads a list, a range, a single value, or named groups of fields that vary together.
 func (r *studyReader) axis(key, n *yaml.Node) Axis {
 	a := Axis{Name: key.Value, Paths: []string{key.Value}}
 	n = decode.Resolve(n)
@@ -264,8 +256,7 @@ func (r *studyReader) axis(key, n *yaml.Node) Axis {
 	return a
 }
 
-// checkAxis wants an axis to have some values, each once, and finds out what unit they
-// have.
+// checkAxis requires distinct values, at least one, and sets the unit.
 func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 	switch {
 	case len(a.Points) == 0:
@@ -286,7 +277,7 @@ func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 	}
 }
 
-// ownName says how two policies are told apart.
+// ownName returns the remedy for a duplicate policy label.
 func ownName(a *Axis, label string) string {
 	if a.Name != policyPath {
 		return ""
@@ -294,7 +285,7 @@ func ownName(a *Axis, label string) string {
 	return fmt.Sprintf(": give one of them a name of its own, as in {name: %s, as: my-name}", label)
 }
 
-// isGroups tells names for groups of fields from a range: they lead to mappings.
+// isGroups distinguishes named groups, whose values are mappings, from a range.
 func isGroups(n *yaml.Node) bool {
 	for i := 1; i < len(n.Content); i += 2 {
 		if decode.Resolve(n.Content[i]).Kind == yaml.MappingNode {
@@ -323,7 +314,7 @@ func (r *studyReader) groups(n *yaml.Node) (points []Point, paths []string) {
 	return points, paths
 }
 
-// nameAxes shortens the paths to what tells the axes apart.
+// nameAxes shortens each name to the last part of its path if that is unique.
 func (r *studyReader) nameAxes() {
 	short := make([]string, len(r.Axes))
 	for i := range r.Axes {
@@ -340,7 +331,7 @@ func (r *studyReader) nameAxes() {
 	}
 }
 
-// readHole reads which cells are left out: those that have all of some values.
+// readHole reads one entry of exclude, which removes the cells that match all its axes.
 func (r *studyReader) readHole(n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
 		r.Fail(n, "expected a mapping of axes and their values: a cell that has all of them is left out")
@@ -390,7 +381,7 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 	return i
 }
 
-// count returns how many cells there are, or something above limits.Runs.
+// count returns the number of cells before exclusions. It stops once past limits.Runs.
 func (s *Study) count() int64 {
 	n := int64(1)
 	for i := range s.Axes {
@@ -401,8 +392,7 @@ func (s *Study) count() int64 {
 	return n
 }
 
-// Cells returns the cells: for each the positions of its values on the axes. The last
-// axis changes fastest.
+// Cells returns each cell as one point index per axis. The last axis changes fastest.
 func (s *Study) Cells() [][]int {
 	var cells [][]int
 	at := make([]int, len(s.Axes))

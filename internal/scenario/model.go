@@ -12,8 +12,7 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// model returns the model that a job trains: a known one, with what is said differently,
-// or one of the scenario's own.
+// model returns a built-in model with the scenario's overrides, or a custom model.
 func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 	if m == nil {
 		return nil
@@ -66,8 +65,8 @@ func (r *resolver) checkModel(p path, m *Model) bool {
 	return false
 }
 
-// missing reports whether a mapping of the file has no such field. Files that were not
-// parsed miss nothing.
+// missing reports whether the mapping at p lacks a field. It is false for a File built by a
+// program.
 func (r *resolver) missing(p path, field string) bool {
 	n := decode.Find(r.root, p)
 	if n != nil && n.Kind == yaml.AliasNode {
@@ -87,7 +86,7 @@ func (r *resolver) setWork(p path, j *Job, job *workloads.Job) {
 		r.fail(p.To("steps"), "there is duration already: expected one of them")
 	case j.Model == nil:
 		r.fail(p.To("steps"), "expected model beside it")
-	case job.Model == nil: // it was said what is wrong with it
+	case job.Model == nil: // the model's error is already reported
 	default:
 		step := job.Model.StepNanos(r.idealAllReduce(job))
 		if step > workloads.MaxTime/j.Steps {
@@ -98,8 +97,7 @@ func (r *resolver) setWork(p path, j *Job, job *workloads.Job) {
 	}
 }
 
-// idealAllReduce is what an all-reduce of the job takes at its best place; nothing without
-// a fabric.
+// idealAllReduce returns the all-reduce time in ns at the best placement, or 0 without a fabric.
 func (r *resolver) idealAllReduce(job *workloads.Job) int64 {
 	f := r.out.Config.Fabric
 	if f == nil {

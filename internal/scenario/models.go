@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// assignModels gives jobs that name no model one of those the scenario lists for their size.
+// assignModels draws a model from workload.models for each job that has none.
 func (r *resolver) assignModels(jobs []workloads.Job) {
 	m := r.File.Workload.Models
 	if m == nil {
@@ -59,14 +59,13 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 	return choices
 }
 
-// onGPUs gives the models of jobs the computation they have on the cluster's GPUs.
+// onGPUs adjusts the compute time of each job's model to the cluster's GPU type.
 func (r *resolver) onGPUs(jobs []workloads.Job) {
 	for i := range jobs {
 		r.onGPU(&jobs[i])
 	}
 }
 
-// modelOn is a model on a GPU.
 type modelOn struct {
 	model *workloads.ModelProfile
 	gpu   string
@@ -91,8 +90,7 @@ func (r *resolver) onGPU(j *workloads.Job) {
 	j.Model = r.models[key]
 }
 
-// gpuOf returns the GPU model of a job: of those it accepts the one that the cluster has
-// most of.
+// gpuOf returns the cluster's most common GPU model among those that a job accepts.
 func (r *resolver) gpuOf(j *workloads.Job) string {
 	if r.gpus == nil {
 		r.gpus = make([]int64, len(r.jobNodes.Models))
@@ -117,8 +115,8 @@ func (r *resolver) gpuOf(j *workloads.Job) string {
 	return best
 }
 
-// checkCopies warns of jobs that hold less than a copy of their model: there is nobody to
-// exchange gradients with, which is rarely meant.
+// checkCopies warns about jobs smaller than one model replica. They exchange no gradients, which is
+// rarely intended.
 func (r *resolver) checkCopies(jobs []workloads.Job) {
 	if r.out.Config.Fabric == nil {
 		return

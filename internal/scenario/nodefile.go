@@ -13,10 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/limits"
 )
 
-// nodesFrom reads a CSV of nodes: the columns name and gpus, and as wanted count,
-// gpuModel, cpu, memory and pods. A table of switches, which knows no GPUs and calls nodes
-// by their ip, is read too if the scenario says the GPUs of a node. Every other column is a level, named by the header; the
-// levels stand in its order unless the scenario names them.
+// nodesFrom reads a node CSV; NodesFrom describes the format.
 func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 	word(r, at("cluster", "from", "format"), from.Format, []string{"csv"}, true)
 	list := nodeList{}
@@ -32,14 +29,13 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 	return list
 }
 
-// nodeFile is a CSV of nodes while it is read.
 type nodeFile struct {
 	name   string
 	in     *csv.Reader
 	errs   *problems
-	gpus   int // of nodes that do not say; 0 if they must
+	gpus   int // default GPUs per node; 0 makes the column required
 	header []string
-	lines  []int // of the entries
+	lines  []int // line of each entry
 }
 
 func (f *nodeFile) fail(line, column int, field, format string, args ...any) {
@@ -81,7 +77,7 @@ func (f *nodeFile) levels() []string {
 	return slices.DeleteFunc(slices.Clone(f.header), func(name string) bool { return nodeColumns[name] != nil })
 }
 
-// read returns the entries, or nil if the file is no list of nodes.
+// read returns the entries, or nil if the file is not a node list.
 func (f *nodeFile) read() []Node {
 	before := len(f.errs.list)
 	f.header = slices.Clone(f.record())
@@ -103,8 +99,7 @@ func (f *nodeFile) read() []Node {
 	return entries
 }
 
-// headerIsGood checks the header. If there is none, the file is empty, or could not be
-// read, which is known already.
+// headerIsGood validates the header. If readable is false, the read error is already reported.
 func (f *nodeFile) headerIsGood(readable bool) bool {
 	if f.header == nil {
 		if readable {
@@ -134,7 +129,7 @@ func (f *nodeFile) headerIsGood(readable bool) bool {
 	return true
 }
 
-// record returns the next row, or nil at the end and after a mistake.
+// record returns the next row, or nil at the end or after an error.
 func (f *nodeFile) record() []string {
 	record, err := f.in.Read()
 	if e, ok := errors.AsType[*csv.ParseError](err); ok {
@@ -153,7 +148,7 @@ func (f *nodeFile) line(column int) int {
 	return line
 }
 
-// entry makes a Node of a row. Empty cells are fields that are not given.
+// entry converts a row. Empty cells leave fields unset.
 func (f *nodeFile) entry(record []string) Node {
 	n := Node{GPUs: f.gpus}
 	for i, name := range f.header {

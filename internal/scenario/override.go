@@ -11,27 +11,25 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// Override lays a value over one field of a scenario before it is decoded, so that what is
-// wrong with it is said as of any other value, with its own place.
+// Override replaces one field of a scenario before decoding, so that its value is validated like
+// any other and errors point to its origin.
 //
-// Path is that of the errors: names joined by dots and positions in lists in brackets, as
-// in cluster.synthetic.racks or workload.jobs[0].gpus. In brackets there may also be the
-// name of an entry, as in queues[research].quota.gpu, or a key that has dots in it.
-// Mappings on the way are made where they are missing; entries of lists are not. The value
-// null leaves the field out. The path `policy` stands for the policies to be run, one or a
-// list: labels or names of the scenario's, or mappings with their parameters.
+// Path uses dots and brackets, as in workload.jobs[0].gpus. Brackets may also hold the name of a
+// list entry, as in queues[research].quota.gpu, or a key that contains dots. Missing mappings are
+// created; list entries are not. The value null removes the field. The path `policy` selects the
+// policies to run: one or a list of labels, names or mappings with parameters.
 type Override struct {
-	Path, Value Value // the path is a text
+	Path, Value Value // Path is a scalar
 }
 
-// Value is a value as it is written in YAML, and where.
+// Value is an undecoded YAML value with its position.
 type Value struct {
 	file string
 	node *yaml.Node
 }
 
-// ParseValue reads one YAML value from somewhere without lines, such as a flag. origin
-// stands in errors. The error is an Errors.
+// ParseValue parses YAML from a source without lines, such as a flag. origin appears in errors. The
+// error is an Errors.
 func ParseValue(origin, text string) (Value, error) {
 	for doc, err := range decode.Documents(origin, text) {
 		if err != nil {
@@ -44,13 +42,13 @@ func ParseValue(origin, text string) (Value, error) {
 	return Value{}, Errors{{File: origin, Msg: "empty: expected a value"}}
 }
 
-// Set makes an override of two texts from one origin, such as a flag.
+// Set parses an override from a source such as a flag.
 func Set(origin, path, value string) (Override, error) {
 	v, err := ParseValue(origin, value)
 	return Override{Value{origin, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: path}}, v}, err
 }
 
-// Join makes one override of several of one field, whose value is the list of theirs.
+// Join merges overrides of the same field into one whose value lists theirs.
 func Join(overrides []Override) Override {
 	first := overrides[0]
 	list := &yaml.Node{Kind: yaml.SequenceNode, Tag: "!!seq", Line: first.Value.node.Line, Column: first.Value.node.Column}
@@ -68,7 +66,7 @@ func each(n *yaml.Node, do func(n *yaml.Node)) {
 	}
 }
 
-// String returns the value on one line: a text as it is, without quotes.
+// String returns the value on one line. A scalar is not quoted.
 func (v Value) String() string {
 	n := decode.Resolve(v.node)
 	if n.Kind == yaml.ScalarNode {
@@ -86,10 +84,10 @@ func (v Value) String() string {
 	return strings.Join(strings.Fields(string(b)), " ")
 }
 
-// copier copies nodes, each once. An alias leads to the copy of what it led to.
+// copier deep-copies nodes, each once, so that aliases point to the copied anchors.
 type copier struct {
 	done map[*yaml.Node]*yaml.Node
-	note func(from, to *yaml.Node) // if not nil, it hears of each copy
+	note func(from, to *yaml.Node) // optional; called for each copy
 }
 
 func (c *copier) copy(n *yaml.Node) *yaml.Node {
@@ -112,9 +110,8 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 	return &to
 }
 
-// With returns the file under some overrides, each laid over what those before it made;
-// those of the policies to be run come last. f must have been parsed; it does not change.
-// The error is an Errors.
+// With returns a copy of a parsed file with the overrides applied in order, `policy` last. The
+// error is an Errors.
 func (f *File) With(overrides ...Override) (*File, error) {
 	out := &File{name: f.name, foreign: map[*yaml.Node]string{}}
 	maps.Copy(out.foreign, f.foreign)
@@ -138,9 +135,8 @@ func (f *File) With(overrides ...Override) (*File, error) {
 	return out, nil
 }
 
-// Fingerprint returns the SHA-256, in hex, of all that the file says but for its name, its
-// policies and its seed. It is finer than a Scenario's Hash: files that differ in what makes
-// no difference differ here too, and nothing that may make one is left out.
+// Fingerprint returns the hex SHA-256 of every field except name, policies and seed. It is stricter
+// than Scenario.Hash: equivalent files can differ, but no field is overlooked.
 func (f *File) Fingerprint() string {
 	said := *f
 	said.Name, said.Policies, said.Seed = "", nil, nil
@@ -152,7 +148,6 @@ func (f *File) Fingerprint() string {
 	return hex.EncodeToString(sum[:])
 }
 
-// nameOf returns the file that a node stands in.
 func (f *File) nameOf(n *yaml.Node) string {
 	if name, ok := f.foreign[n]; ok {
 		return name

@@ -13,13 +13,13 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// The path that stands for the policies to be run, and that of the seed.
+// Override paths with special handling.
 const (
 	policyPath = "policy"
 	seedPath   = "seed"
 )
 
-// layer lays one override over the nodes of a file.
+// layer applies one override to the nodes of a file.
 type layer struct {
 	*decoder
 	given *Override
@@ -27,7 +27,7 @@ type layer struct {
 	value *yaml.Node          // its value, a copy that belongs to the file
 }
 
-// wrong adds a mistake of the override's path.
+// wrong records an error in the override's path.
 func (l *layer) wrong(format string, args ...any) {
 	n := l.given.Path.node
 	l.errs.add(decode.Errorf(l.given.Path.file, n.Line, n.Column, l.given.Path.String(), format, args...))
@@ -74,7 +74,7 @@ func (l *layer) adopt(v Value) *yaml.Node {
 	return c.copy(v.node)
 }
 
-// made is a new node at the place of the path.
+// made returns a new node positioned at the override's path.
 func (l *layer) made(kind yaml.Kind, tag, value string, content ...*yaml.Node) *yaml.Node {
 	at := l.given.Path.node
 	n := &yaml.Node{Kind: kind, Tag: tag, Value: value, Content: content, Line: at.Line, Column: at.Column}
@@ -82,13 +82,13 @@ func (l *layer) made(kind yaml.Kind, tag, value string, content ...*yaml.Node) *
 	return n
 }
 
-// step is one step of a path: a name, or what stands in brackets.
+// step is one element of an override path.
 type step struct {
 	name    string
 	bracket bool
 }
 
-// cutPath takes a path apart. Its first step is a name.
+// cutPath splits an override path, which must begin with a name.
 func cutPath(s string) (steps []step, ok bool) {
 	for rest := s; rest != ""; {
 		if inside, found := strings.CutPrefix(rest, "["); found {
@@ -110,8 +110,7 @@ func cutPath(s string) (steps []step, ok bool) {
 	return steps, len(steps) > 0 && !steps[0].bracket && !strings.HasPrefix(s, ".") && !slices.ContainsFunc(steps, empty)
 }
 
-// descend puts the value where the steps lead to from a place whose type is known. above
-// is the way to it.
+// descend follows steps from the node *at, of type t and path above, and stores the value.
 func (l *layer) descend(at **yaml.Node, t reflect.Type, above path, steps []step) {
 	if len(steps) == 0 {
 		if *at = l.value; l.value.ShortTag() == "!!null" {
@@ -120,7 +119,7 @@ func (l *layer) descend(at **yaml.Node, t reflect.Type, above path, steps []step
 		return
 	}
 	if n := *at; n != nil && (n.Kind == yaml.AliasNode || n.Anchor != "") {
-		*at = l.own(decode.Resolve(n)) // others may stand for the same
+		*at = l.own(decode.Resolve(n)) // aliases may share the node
 	}
 	switch t = decode.Indirect(t); {
 	case decode.KindFor(t) == yaml.ScalarNode:
@@ -142,8 +141,7 @@ func (l *layer) own(n *yaml.Node) *yaml.Node {
 	return n
 }
 
-// openMapping makes a mapping of what is at a place: a new one of nothing, and the long
-// form of a short one.
+// openMapping ensures that *at is a mapping, creating it or expanding a short form.
 func (l *layer) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
 	var short *field
 	if t.Kind() == reflect.Struct {
@@ -162,8 +160,7 @@ func (l *layer) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
 	return true
 }
 
-// fieldOf goes on in a field of a struct. One that there is not is put there all the same:
-// the decoder knows what to say of it.
+// fieldOf descends into a struct field. It inserts an unknown field too, for the decoder to report.
 func (l *layer) fieldOf(n *yaml.Node, s *shape, above path, steps []step) {
 	name := steps[0].name
 	i := s.lookup(name)
@@ -171,7 +168,7 @@ func (l *layer) fieldOf(n *yaml.Node, s *shape, above path, steps []step) {
 	case i >= 0:
 		for k := 0; k < len(n.Content); k += 2 {
 			if s.lookup(n.Content[k].Value) == i {
-				name = n.Content[k].Value // as it is called in the file
+				name = n.Content[k].Value // keep the file's spelling
 			}
 		}
 		l.below(n, name, s.fields[i].typ, above, steps)
@@ -182,7 +179,7 @@ func (l *layer) fieldOf(n *yaml.Node, s *shape, above path, steps []step) {
 	}
 }
 
-// below goes on in the value of a key, which is added if there is none.
+// below descends into the value of a key, adding the key if needed.
 func (l *layer) below(n *yaml.Node, key string, t reflect.Type, above path, steps []step) {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value != key {
@@ -199,7 +196,7 @@ func (l *layer) below(n *yaml.Node, key string, t reflect.Type, above path, step
 	}
 }
 
-// entryOf goes on in an entry of a list.
+// entryOf descends into a list entry.
 func (l *layer) entryOf(n *yaml.Node, t reflect.Type, above path, steps []step) {
 	if n == nil || n.Kind != yaml.SequenceNode {
 		l.wrong("there is no list %s in the scenario", above)
@@ -220,7 +217,7 @@ func (l *layer) entryOf(n *yaml.Node, t reflect.Type, above path, steps []step) 
 	}
 	hint := suggest.Hint(name, names)
 	if err == nil {
-		hint = "" // a position
+		hint = "" // an index
 	}
 	if i < 0 || i >= len(n.Content) {
 		l.wrong("%s has no entry %s: expected %s%s", above, name, entries(names), hint)
@@ -231,7 +228,7 @@ func (l *layer) entryOf(n *yaml.Node, t reflect.Type, above path, steps []step) 
 	}
 }
 
-// entries says what can stand in brackets.
+// entries describes the valid indexes and names of a list.
 func entries(names []string) string {
 	const few = 8
 	known := slices.DeleteFunc(slices.Clone(names), func(s string) bool { return s == "" })
@@ -247,7 +244,7 @@ func entries(names []string) string {
 	return strings.Join(append([]string{positions}, known...), " or ")
 }
 
-// entryName returns the name by which an entry of a list is known, or nothing.
+// entryName returns the name that addresses a list entry, or "".
 func entryName(n *yaml.Node) string {
 	n = decode.Resolve(n)
 	if n.Kind == yaml.ScalarNode {
@@ -261,8 +258,8 @@ func entryName(n *yaml.Node) string {
 	return ""
 }
 
-// layPolicy leaves one policy, or a list of them: some of the scenario by their label or
-// name, some of the registry with their defaults, new ones.
+// layPolicy replaces the policy list with the override's selection of scenario policies, registered
+// policies and new mappings.
 func (l *layer) layPolicy() {
 	given := []*yaml.Node{l.value}
 	if v := decode.Resolve(l.value); v.Kind == yaml.SequenceNode {
@@ -288,7 +285,7 @@ func (l *layer) layPolicy() {
 	root.Content = append(root.Content, l.made(yaml.ScalarNode, "!!str", "policies"), list)
 }
 
-// namedPolicy returns the policy that a label or a name stands for, or nil.
+// namedPolicy returns the policy with a label or name, or nil after an error.
 func (l *layer) namedPolicy(v *yaml.Node) *yaml.Node {
 	var labels []string
 	var called []*yaml.Node

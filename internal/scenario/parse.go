@@ -14,7 +14,7 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// Parse decodes a scenario. name stands in errors. The error is an Errors.
+// Parse decodes a scenario. name appears in errors. The error is an Errors.
 func Parse(name string, data []byte) (*File, error) {
 	root, err := document(name, data, "a scenario")
 	if err != nil {
@@ -27,7 +27,7 @@ func Parse(name string, data []byte) (*File, error) {
 	return f, nil
 }
 
-// decodeWith fills a file from its nodes. The decoder may know of mistakes already.
+// decodeWith fills f from its nodes. d may already hold errors.
 func (f *File) decodeWith(d *decoder) error {
 	before := len(d.errs.list)
 	d.scenario = true
@@ -37,8 +37,7 @@ func (f *File) decodeWith(d *decoder) error {
 	return d.errs.err(f.name)
 }
 
-// Load reads and resolves a scenario file. The files it names are found from its folder.
-// The error is an Errors.
+// Load reads and resolves a scenario, with paths relative to its directory. The error is an Errors.
 func Load(name string) (*Scenario, error) {
 	f, err := LoadFile(name)
 	if err != nil {
@@ -56,7 +55,6 @@ func LoadFile(name string) (*File, error) {
 	return Parse(name, data)
 }
 
-// readFile reads a file with ReadText.
 func readFile(name string) ([]byte, error) {
 	r, err := os.Open(name)
 	if err != nil {
@@ -69,7 +67,7 @@ func readFile(name string) ([]byte, error) {
 // ReadText reads the text of a scenario or a study. It fails past limits.ScenarioBytes.
 func ReadText(r io.Reader) ([]byte, error) { return io.ReadAll(limits.ScenarioBytes.Reader(r)) }
 
-// reason is an error of a file without its name, which stands beside it.
+// reason returns the message of a file error without the path, which the caller prints.
 func reason(err error) string {
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err.Error()
@@ -101,8 +99,8 @@ func document(name string, data []byte, expected string) (*yaml.Node, error) {
 	return root, nil
 }
 
-// checkHeader looks at apiVersion and kind before all else: what is wrong with a file of
-// another kind is that it is of another kind.
+// checkHeader checks apiVersion and kind first, so that a file of another kind gets one clear
+// error.
 func (d *decoder) checkHeader(root *yaml.Node, kind, expected string) {
 	if root.Kind != yaml.MappingNode {
 		d.Fail(root, "expected %s, got %s", expected, decode.Describe(root))
@@ -120,8 +118,7 @@ func (d *decoder) checkHeader(root *yaml.Node, kind, expected string) {
 	}
 }
 
-// IsScenario reports whether a file says that it is a scenario. One that cannot be read says
-// nothing.
+// IsScenario reports whether a file is readable and has gangplan's apiVersion.
 func IsScenario(path string) bool {
 	data, err := readFile(path)
 	if err != nil {

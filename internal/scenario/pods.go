@@ -9,18 +9,18 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// mostPerGPU bounds what a gang asks for per GPU, so that no product overflows.
+// mostPerGPU bounds per-GPU requests so that no product overflows.
 const mostPerGPU = 1 << 40
 
-// cut is how totals of GPUs are divided into pods.
+// cut describes how a GPU total is divided into pods.
 type cut struct {
 	size   int64              // GPUs of a pod
-	pods   int32              // of every job; 0 divides the job's own total
-	perGPU topology.Resources // what a pod asks for beside each GPU
-	usual  bool               // perGPU was not stated
+	pods   int32              // pods per job; 0 derives them from the job's total
+	perGPU topology.Resources // requests per GPU
+	usual  bool               // perGPU includes a default
 }
 
-// cutOf reads how the jobs of a trace are cut: by node size, unless a gang says otherwise.
+// cutOf returns the split for trace jobs: by node size, unless workload.gang overrides it.
 func (r *resolver) cutOf(gang *Gang) cut {
 	c := cut{size: r.nodeGPUs(), perGPU: workloads.PerGPU(), usual: true}
 	if gang == nil {
@@ -40,7 +40,7 @@ func (r *resolver) cutOf(gang *Gang) cut {
 	return c
 }
 
-// shape gives jobs that have only a total of GPUs their pods.
+// shape builds PodSets for jobs that have only a GPU total.
 func (r *resolver) shape(jobs []workloads.Job) {
 	c, shaped := r.cutOf(r.File.Workload.Gang), 0
 	for i := range jobs {
@@ -69,7 +69,7 @@ func (r *resolver) nodeGPUs() int64 {
 	return cmp.Or(r.jobNodes.DominantNodeGPUs(), workloads.DefaultNodeGPUs)
 }
 
-// fillPods gives pods whose trace is silent about CPU or memory the usual amount.
+// fillPods sets default CPU and memory requests where the trace gives none.
 func (r *resolver) fillPods(jobs []workloads.Job) {
 	for i := range jobs {
 		for k := range jobs[i].PodSets {
@@ -85,7 +85,7 @@ func (r *resolver) fillPods(jobs []workloads.Job) {
 	}
 }
 
-// usualPod is what a pod of so many milli-GPU asks for if nobody says.
+// usualPod returns the default requests of a pod with the given milli-GPUs.
 func usualPod(gpus int64) topology.Resources {
 	if gpus <= 0 {
 		return topology.Resources{topology.CPU: workloads.CPUPodCPU, topology.Memory: workloads.CPUPodMemory}
@@ -100,7 +100,7 @@ func usualPod(gpus int64) topology.Resources {
 	}
 }
 
-// assumePods notes what pods ask for by default, and warns if nodes offer less.
+// assumePods records the default requests as an assumption, and warns if nodes offer less.
 func (r *resolver) assumePods() {
 	s := fmt.Sprintf("pods without CPU or memory: %d CPU and %d GiB per GPU, %d CPU and %d GiB without GPUs",
 		workloads.PodCPUPerGPU/topology.Milli, workloads.PodMemoryPerGPU/topology.GiB,

@@ -16,7 +16,7 @@ import (
 type axisValues struct {
 	*studyReader
 	key *yaml.Node
-	of  reflect.Type // of the field; nil if it is not known
+	of  reflect.Type // the field's type; nil if unknown
 }
 
 // point sets the field to a value.
@@ -35,7 +35,7 @@ func pointOf(label string, t reflect.Type) Point {
 	return Point{Label: label, Number: number, Numeric: ok}
 }
 
-// labelOf returns the name of a value: for a mapping its own if it has one.
+// labelOf returns a value's label. A mapping uses its name if it has one.
 func labelOf(n *yaml.Node) string {
 	switch n = decode.Resolve(n); {
 	case n.ShortTag() == "!!null":
@@ -55,14 +55,14 @@ func (v *axisValues) points(n *yaml.Node) []Point {
 	return v.between(n, [3]string{from, to, "1"}, [3]*yaml.Node{n, n, n})
 }
 
-// span is a range as it is written out.
+// span is the long form of a range.
 type span struct {
 	From string `yaml:"from,required"`
 	To   string `yaml:"to,required"`
 	Step string `yaml:"step,required"`
 }
 
-// stepped returns the points of a range that is written out.
+// stepped expands {from, to, step}.
 func (v *axisValues) stepped(n *yaml.Node) []Point {
 	if !isNumber(v.of) {
 		v.Fail(n, "expected a list of values: ranges are for numbers, durations and amounts")
@@ -76,8 +76,8 @@ func (v *axisValues) stepped(n *yaml.Node) []Point {
 	return v.between(n, [3]string{s.From, s.To, s.Step}, [3]*yaml.Node{decode.Child(n, "from"), decode.Child(n, "to"), decode.Child(n, "step")})
 }
 
-// between returns the points from, from+step and so on, to `to`, which has to be one of them: a
-// range that ended before would be taken for one that does not.
+// between expands from, to and step. The steps must reach the end exactly, or a truncated range
+// could pass for a complete one.
 func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node) []Point {
 	s := newScale(v.of, texts[:])
 	var amounts [3]int64
@@ -161,8 +161,7 @@ func unitOf(t reflect.Type) string {
 	return ""
 }
 
-// numberOf returns what number a text is: in seconds, bytes, GPUs or cores for what is
-// written with units.
+// numberOf parses a numeric label. Quantities are in seconds, bytes, GPUs or cores.
 func numberOf(t reflect.Type, text string) (float64, bool) {
 	if !isNumber(t) {
 		x, err := strconv.ParseFloat(text, 64)
@@ -173,14 +172,14 @@ func numberOf(t reflect.Type, text string) (float64, bool) {
 	return float64(n) / s.perUnit, err == nil
 }
 
-// scale turns the texts of a type into whole numbers and back, exactly.
+// scale converts between the text of a numeric type and integers, exactly.
 type scale struct {
 	of       reflect.Type
-	decimals int     // of plain numbers
-	perUnit  float64 // what 1 is
+	decimals int     // for float fields
+	perUnit  float64 // the integer that represents 1
 }
 
-// newScale makes a scale on which some texts are whole.
+// newScale returns a scale with enough decimals for all texts.
 func newScale(t reflect.Type, texts []string) scale {
 	s := scale{of: t, perUnit: 1}
 	switch t {

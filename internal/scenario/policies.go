@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// resolvePolicies looks the policies up; all of the registry's if none is named.
+// resolvePolicies looks up the listed policies, or all registered ones if none is listed.
 func (r *resolver) resolvePolicies() {
 	if r.File.Policies == nil {
 		for _, d := range policies.All() {
@@ -50,7 +50,6 @@ func (r *resolver) resolvePolicy(p path, given *Policy) {
 	r.out.Policies = append(r.out.Policies, c)
 }
 
-// checkParam checks one parameter of a policy.
 func (r *resolver) checkParam(p path, d *policies.Declaration, name, value string) {
 	known := []string{"as"}
 	for _, param := range d.Params {
@@ -67,8 +66,7 @@ func (r *resolver) checkParam(p path, d *policies.Declaration, name, value strin
 	r.fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), suggest.Hint(name, known))
 }
 
-// checkLevels checks the parameters that name a level of the cluster. The level of
-// requests is not below the lowest of the topology.
+// checkLevels checks parameters that name a level. The requested level must not be below the leaf.
 func (r *resolver) checkLevels() {
 	for i, c := range r.out.Policies {
 		before := len(r.errs.list)
@@ -90,7 +88,6 @@ func (r *resolver) checkLevel(p path, level string) {
 	}
 }
 
-// noLevel says that a cluster has no such level.
 func noLevel(level string, c *topology.Cluster) string {
 	return decode.Quote(level) + ": expected a level of the cluster, one of " + strings.Join(c.Levels, ", ") + suggest.Hint(level, c.Levels)
 }

@@ -60,7 +60,7 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 	return q
 }
 
-// noShortForm refuses the short form of a quota beside the long one.
+// noShortForm rejects quota and its limits next to resourceGroups.
 func (r *resolver) noShortForm(p path, long string, given ...*Quota) {
 	for i, name := range []string{"quota", "borrowingLimit", "lendingLimit"} {
 		if given[i] != nil {
@@ -85,7 +85,7 @@ func (r *resolver) resolveQuota(p path, given *Quota) (nominal quota.Amounts, co
 	return nominal, covers
 }
 
-// wholeCluster is a queue whose quota is what all nodes offer.
+// wholeCluster returns a queue whose quota is the cluster's capacity.
 func (r *resolver) wholeCluster(name string) quota.Queue {
 	r.assume("queue %s: the quota is all GPUs, CPU and memory of the cluster", name)
 	q := quota.Queue{Name: name, Nominal: quota.Amounts(r.cluster.Capacity())}

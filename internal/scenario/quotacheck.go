@@ -8,8 +8,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Resources says, as Kueue's configuration does, which of the resources that jobs ask for
-// need quota.
+// Resources selects which requests need quota, as in Kueue's Configuration.
 type Resources struct {
 	QuotaCheckStrategy      string   `yaml:"quotaCheckStrategy"` // BlockUndeclared or IgnoreUndeclared
 	ExcludeResourcePrefixes []string `yaml:"excludeResourcePrefixes"`
@@ -21,8 +20,8 @@ const (
 	BlockUndeclared  = "BlockUndeclared"
 )
 
-// resolveQuotaCheck reads resources. A ClusterQueue of a scenario gives quota of what matters
-// to its author; Kueue's default holds where it is asked for.
+// resolveQuotaCheck reads resources. Scenarios usually list only the quota of interest, so Kueue's
+// default, BlockUndeclared, is opt-in.
 func (r *resolver) resolveQuotaCheck() {
 	given := r.Resources
 	if given == nil {
@@ -41,12 +40,10 @@ func (r *resolver) resolveQuotaCheck() {
 	}
 }
 
-// quotaNames are the resources of which jobs need quota by themselves. Pods count only where
-// a queue lists them.
+// quotaNames are the resources that always need quota. Pods count only if a queue lists them.
 var quotaNames = []string{topology.GPU.String(), topology.CPU.String(), topology.Memory.String()}
 
-// exclude takes out the resources whose name starts with a prefix, or the GPUs by their short
-// name, and reports whether there are any.
+// exclude exempts the resources that match a prefix, or "gpu", and reports whether any did.
 func (r *resolver) exclude(prefix string) (any bool) {
 	for k, name := range quotaNames {
 		if prefix != "" && (strings.HasPrefix(name, prefix) || prefix == "gpu" && topology.Resource(k) == topology.GPU) {

@@ -21,12 +21,10 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Resolve makes a scenario of a file. The files it names are found from the folder dir.
-// The error is an Errors.
+// Resolve builds the scenario, with paths relative to dir. The error is an Errors.
 func (f *File) Resolve(dir string) (*Scenario, error) { return f.ResolveSharing(dir, nil) }
 
-// ResolveSharing is Resolve of one of several scenarios of a folder, which share the traces
-// that they read.
+// ResolveSharing is like Resolve but reads traces through the cache t.
 func (f *File) ResolveSharing(dir string, t *Traces) (*Scenario, error) {
 	return f.resolve(func(name string) (string, io.ReadCloser, error) {
 		if !filepath.IsAbs(name) {
@@ -37,7 +35,7 @@ func (f *File) ResolveSharing(dir string, t *Traces) (*Scenario, error) {
 	}, t)
 }
 
-// ResolveFS is Resolve with the folder dir of a file system, such as an embedded one.
+// ResolveFS is like Resolve but reads from fsys.
 func (f *File) ResolveFS(fsys fs.FS, dir string) (*Scenario, error) {
 	return f.resolve(func(name string) (string, io.ReadCloser, error) {
 		name = slashpath.Join(dir, name)
@@ -46,19 +44,18 @@ func (f *File) ResolveFS(fsys fs.FS, dir string) (*Scenario, error) {
 	}, nil)
 }
 
-// opener opens a file by the name a scenario gives it and returns the name it has for us.
+// opener opens a file that a scenario names and returns its path for messages.
 type opener func(name string) (string, io.ReadCloser, error)
 
-// resolver is the state of one Resolve.
 type resolver struct {
 	*File
 	open   opener
-	traces *Traces // nil: every trace is read
+	traces *Traces // nil disables caching
 	errs   problems
 	out    Scenario
 
-	// jobNodes is the cluster before scale.cluster: what is said in terms of the cluster,
-	// as a load or the shape of jobs is, must not change when the cluster grows.
+	// jobNodes is the cluster before scale.cluster. Load and job shapes derive from it, so that
+	// jobs do not change when the cluster grows.
 	jobNodes *topology.Cluster
 	cluster  *topology.Cluster
 
@@ -100,7 +97,6 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 	return &r.out, nil
 }
 
-// fail adds a mistake at the value of a path.
 func (r *resolver) fail(p path, format string, args ...any) {
 	r.errs.add(r.errorAt(p, format, args...))
 }
@@ -116,7 +112,7 @@ func (r *resolver) assume(format string, args ...any) {
 	}
 }
 
-// word looks up a word in a table of all there are. Empty is the first of them.
+// word maps an enumerated name to its value. An empty name selects the first.
 func word[T any](r *resolver, p path, got string, names []string, values ...T) T {
 	if i := slices.Index(names, cmp.Or(got, names[0])); i >= 0 {
 		return values[i]
@@ -142,8 +138,7 @@ func (r *resolver) oneOf(p path, names []string, given ...bool) (string, bool) {
 	return names[first], true
 }
 
-// input opens the file of a value that has a file and may have its checksum, and hands it to
-// read, which gets the name for errors. What it read is listed among the inputs.
+// input passes a file to read, verifies its optional checksum and adds it to Scenario.Inputs.
 func (r *resolver) input(p path, name, checksum string, read func(shown string, in io.Reader)) {
 	shown, file, err := r.open(name)
 	if err != nil {
@@ -163,7 +158,7 @@ func (r *resolver) input(p path, name, checksum string, read func(shown string, 
 	}
 	got := hex.EncodeToString(sum.Sum(nil))
 	if problem := compareChecksums(name, checksum, got); problem != "" {
-		r.errs.list = r.errs.list[:before] // what is wrong in a file that is not the one meant
+		r.errs.list = r.errs.list[:before] // errors in the wrong file would mislead
 		r.fail(p.To("sha256"), "%s", problem)
 		return
 	}
@@ -172,7 +167,7 @@ func (r *resolver) input(p path, name, checksum string, read func(shown string, 
 
 var hexSHA256 = regexp.MustCompile("^(sha256:)?[0-9a-f]{64}$")
 
-// compareChecksums says what is wrong with the checksum of a file, "" if nothing is.
+// compareChecksums returns an error message, or "" if want is empty or matches.
 func compareChecksums(name, want, got string) string {
 	switch {
 	case want == "" || strings.TrimPrefix(want, "sha256:") == got:

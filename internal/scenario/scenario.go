@@ -17,23 +17,23 @@ type Scenario struct {
 	Config   *sim.Config
 	Policies []PolicyChoice
 
-	Warnings    []string // what a user should know; each is one sentence
-	Assumptions []string // what the results rest on that nobody stated
+	Warnings    []string // one sentence each
+	Assumptions []string // defaults and estimates that the results depend on
 	Inputs      []Input  // the files the scenario names
 
-	// Hash is the SHA-256, in hex, of all that decides a run beside its policy and its
-	// seed. It does not depend on how the scenario is written or where its files lie.
+	// Hash is the hex SHA-256 of every input of a run except its policy and seed. It does not
+	// depend on the scenario's formatting or on file locations.
 	Hash string
 
-	// Demand is the same of the nodes and the jobs alone. Runs of scenarios that have it in
-	// common can be compared transition by transition.
+	// Demand hashes only the nodes and jobs. Runs with equal Demand can be compared transition by
+	// transition.
 	Demand string
 
-	kueue  string                                     // the version of Kueue its policies have; "" leaves it to them
+	kueue  string                                     // Kueue version for the policies; "" keeps their default
 	redraw func(seed uint64) ([]workloads.Job, error) // nil if the jobs do not depend on the seed
 }
 
-// Input is a file that a scenario names, as it names it.
+// Input is a file that a scenario reads, with its name as written there.
 type Input struct {
 	Name, SHA256 string
 }
@@ -45,9 +45,8 @@ type PolicyChoice struct {
 	Declaration *policies.Declaration
 }
 
-// Select keeps the named policies, in the order given. A name is a label of the scenario,
-// else the name of a policy: then it stands for all of the scenario's choices of it, or
-// for the policy with its defaults if there is none.
+// Select keeps the named policies, in the order given. A name matches a label first, then every
+// choice of that policy, and finally the registered policy with its defaults.
 func (s *Scenario) Select(labels []string) error {
 	var chosen []PolicyChoice
 	for _, label := range labels {
@@ -68,7 +67,7 @@ func (s *Scenario) Select(labels []string) error {
 	return nil
 }
 
-// named returns the choices that a label or a name of a policy stands for.
+// named returns the choices that match a label or policy name.
 func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 	var found []PolicyChoice
 	for _, c := range s.Policies {
@@ -90,7 +89,7 @@ func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 	return []PolicyChoice{{Label: label, Name: label, Params: withVersion(s.kueue, d, nil), Declaration: d}}, nil
 }
 
-// policyNames returns the labels, then the policies that are no labels.
+// policyNames returns the labels, followed by the other registered names.
 func (s *Scenario) policyNames() []string {
 	var names []string
 	for _, c := range s.Policies {
@@ -104,8 +103,8 @@ func (s *Scenario) policyNames() []string {
 	return names
 }
 
-// WithSeed returns the scenario with another seed: its synthetic jobs are drawn anew. All
-// else is shared with s, which does not change. The error is an Errors.
+// WithSeed returns a copy with another seed and regenerated synthetic jobs. Everything else is
+// shared with s. The error is an Errors.
 func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 	out, config := *s, *s.Config
 	out.Policies = slices.Clone(s.Policies)
@@ -120,7 +119,7 @@ func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 	return &out, nil
 }
 
-// stableIDs returns what identifies each job in random draws.
+// stableIDs returns each job's key for random draws.
 func stableIDs(jobs []workloads.Job) []uint64 {
 	ids := make([]uint64, len(jobs))
 	for i := range jobs {

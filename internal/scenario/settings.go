@@ -14,7 +14,7 @@ const (
 	defaultBackoffMax     = 3600 // s
 )
 
-// resolveTiming takes the preset and lays over it what is given beside.
+// resolveTiming applies the scenario's overrides to the timing preset.
 func (r *resolver) resolveTiming() {
 	c := r.out.Config
 	c.Timing = word(r, at("timing", "preset"), r.Timing.Preset, []string{"instant", "kubernetes"}, sim.Instant, sim.Kubernetes)
@@ -59,7 +59,6 @@ func overlay(dst, src reflect.Value) bool {
 	return changed
 }
 
-// resolveReadiness reads waitForPodsReady and the notice.
 func (r *resolver) resolveReadiness() {
 	if w := r.WaitForPodsReady; w != nil {
 		p := &r.out.Config.PodsReady
@@ -103,8 +102,7 @@ func (r *resolver) seconds(field string, n int64) int64 {
 	return n * 1e9
 }
 
-// resolveLimits reads when a run ends and when a job starves. Endless sources of work
-// would be refused here unless there is an until; there are none so far.
+// resolveLimits reads until, sample and starvation.
 func (r *resolver) resolveLimits() {
 	r.out.Config.Until = int64(r.Until)
 	if r.out.Config.SampleEvery = int64(r.Sample); r.Sample != 0 && r.Sample < shortestSample {
@@ -118,5 +116,4 @@ func (r *resolver) resolveLimits() {
 	}
 }
 
-// shortestSample is the least time between two samples.
 const shortestSample = Duration(1e9)

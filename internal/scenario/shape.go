@@ -10,8 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// unknown says what may have been meant by a field that does not exist: one that exists
-// elsewhere, or one with a similar name.
+// unknown returns a hint for an unknown field: its correct location, or a similar name.
 func (d *decoder) unknown(s *shape, name string) string {
 	top := shapeOf(reflect.TypeFor[File]())
 	if place := elsewhere(top, nil, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
@@ -23,7 +22,7 @@ func (d *decoder) unknown(s *shape, name string) string {
 	return ": expected some of " + strings.Join(s.names(), ", ")
 }
 
-// elsewhere returns the path of the first field of a name, those further up first.
+// elsewhere returns the shortest path to a field with the given name, or nil.
 func elsewhere(s *shape, above path, name string) path {
 	if i := s.lookup(name); i >= 0 {
 		return above.To(s.fields[i].name)
@@ -46,7 +45,7 @@ func elsewhere(s *shape, above path, name string) path {
 	return nearest
 }
 
-// shape is what the tags of a struct say.
+// shape holds the parsed tags of a struct.
 type shape struct {
 	fields      []field
 	rest, short *field

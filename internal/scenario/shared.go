@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Traces keeps the traces that several scenarios of a folder read, so that each is read
-// and hashed once. It can be used by several goroutines.
+// Traces caches traces for the scenarios of one directory, so that each file is read and hashed
+// once. It is safe for concurrent use.
 type Traces struct {
 	mu   sync.Mutex
 	read map[traceKey]*sharedTrace
@@ -68,7 +68,7 @@ func (r *resolver) trace(p path, given *Trace, format string, zone *time.Locatio
 	return &own
 }
 
-// ownJobs copies jobs as deep as a scenario changes them.
+// ownJobs copies the parts of jobs that Resolve modifies.
 func ownJobs(jobs []workloads.Job) []workloads.Job {
 	own := slices.Clone(jobs)
 	for i := range own {

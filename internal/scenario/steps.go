@@ -9,9 +9,9 @@ import (
 	"slices"
 )
 
-// Steps lists the values of the field at a path from one to another, both written as in a
-// scenario, every step: down if from is the greater. An empty step is 1 for whole numbers.
-// A path of no field stands for a number. There are at most `most` values.
+// Steps lists the values of the field at path in an inclusive range, descending if from is greater
+// than to. Bounds and step use scenario syntax; an empty step is 1 for integers. An unknown path is
+// treated as a plain number. More than most values is an error.
 func Steps(path, from, to, step string, most int) ([]string, error) {
 	of := typeAt(path)
 	if of == nil {
@@ -49,8 +49,8 @@ func Steps(path, from, to, step string, most int) ([]string, error) {
 	return slices.Clip(values), nil
 }
 
-// NumberOf returns what number a value of the field at a path is, in seconds or bytes where
-// it has such a unit; false if it is none.
+// NumberOf parses a value of the field at path, in seconds or bytes where those units apply. It
+// reports false if the value is not numeric.
 func NumberOf(path, value string) (float64, bool) { return numberOf(typeAt(path), value) }
 
 // ErrTooManySteps is wrapped by the error of Steps for a range with too many values.

@@ -13,8 +13,8 @@ import (
 // FragmentationKind is the kind of a file with a fragmentation study.
 const FragmentationKind = "FragmentationStudy"
 
-// Fragmentation is a fragmentation study as it is written: every workload is played under
-// every scorer from every seed. docs/fragmentation.md says what is done.
+// Fragmentation is a fragmentation study, which runs every combination of workload, scorer and
+// seed. See docs/concepts/fragmentation.md.
 type Fragmentation struct {
 	APIVersion string   `yaml:"apiVersion,required"`
 	Kind       string   `yaml:"kind,required"`
@@ -22,10 +22,10 @@ type Fragmentation struct {
 	Workloads  []string `yaml:"workloads,required"` // files are openb_pod_list_NAME.csv
 	Scorers    []string `yaml:"scorers,required"`
 	Seeds      Seeds    `yaml:"seeds,required"`
-	Load       float64  `yaml:"load"` // GPUs asked for over those there are; 0: as in the file
+	Load       float64  `yaml:"load"` // requested GPUs / cluster GPUs; 0 keeps the file's load
 }
 
-// Seeds are Count numbers from First on.
+// Seeds is a range of consecutive seeds.
 type Seeds struct {
 	First int64 `yaml:"first"`
 	Count int   `yaml:"count,required,positive"`
@@ -41,7 +41,7 @@ func LoadFragmentation(name string, scorers []string) (*Fragmentation, error) {
 	return f.checked(d, err, scorers)
 }
 
-// ParseFragmentation decodes a study. name stands in errors. The error is an Errors.
+// ParseFragmentation decodes a study. name appears in errors. The error is an Errors.
 func ParseFragmentation(name string, data []byte, scorers []string) (*Fragmentation, error) {
 	f := &Fragmentation{}
 	d, err := ParseDocument(name, data, FragmentationKind, fragmentationIs, f)
@@ -82,7 +82,7 @@ func (f *Fragmentation) check(d *Document, scorers []string) {
 	}
 }
 
-// distinct wants a list to have entries, each once.
+// distinct requires a non-empty list without duplicates.
 func (d *Document) distinct(field string, list []string) {
 	if len(list) == 0 {
 		d.Fail(at(field), "the list is empty: expected at least one")

@@ -8,8 +8,8 @@ import (
 // maxWeight is Kubernetes' bound on the weight of a preferred term.
 const maxWeight = 100
 
-// terms reads who the pods of a job are to others and what they ask of them. Levels are
-// checked here: an unknown one is unknown to every policy.
+// terms reads a job's labels, pod affinity and spread constraints. Levels are checked here because
+// they do not depend on the policy.
 func (r *resolver) terms(p path, j *Job, to *workloads.Job) {
 	to.Namespace, to.Labels = j.Namespace, j.Labels
 	to.NoPreempt = word(r, p.To("preemptionPolicy"), j.PreemptionPolicy, []string{"PreemptLowerPriority", "Never"}, false, true)
@@ -53,7 +53,6 @@ func (r *resolver) podTerms(p path, given []PodTerm) (terms []workloads.PodTerm)
 	return terms
 }
 
-// labelSelector reads which labels pods must have, in the order of their names.
 func (r *resolver) labelSelector(p path, s *LabelSelector) []topology.Requirement {
 	list := selector(s.MatchLabels)
 	for i, e := range s.MatchExpressions {
@@ -69,7 +68,6 @@ func (r *resolver) labelSelector(p path, s *LabelSelector) []topology.Requiremen
 	return list
 }
 
-// resolveBudgets reads the pod disruption budgets.
 func (r *resolver) resolveBudgets() {
 	for i := range r.Budgets {
 		b, p := &r.Budgets[i], at("podDisruptionBudgets", i)

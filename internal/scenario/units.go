@@ -33,7 +33,7 @@ const AllPods NeverReady = -1
 // Share is a number of pods, or, below zero, a percentage of them. It is written as 2 or 50%.
 type Share int32
 
-// textual is what is written as one text or number.
+// textual is a type that is parsed from one scalar.
 type textual interface {
 	what() string // with an article and an example
 	fromText(s string) error
@@ -77,7 +77,7 @@ var quantityUnits = []suffix{
 	{"Ki", 1 << 10, 1}, {"Mi", 1 << 20, 1}, {"Gi", 1 << 30, 1}, {"Ti", 1 << 40, 1}, {"Pi", 1 << 50, 1}, {"Ei", 1 << 60, 1},
 }
 
-// maxText bounds the length of a number: longer ones say nothing that fits.
+// maxText bounds the length of a number; longer ones cannot fit an int64.
 const maxText = 64
 
 func (d *Duration) fromText(s string) error {
@@ -100,7 +100,7 @@ func (d *Duration) fromText(s string) error {
 	return nil
 }
 
-// ParseDuration reads a duration as a scenario has it.
+// ParseDuration parses the syntax described at Duration.
 func ParseDuration(s string) (Duration, error) {
 	var d Duration
 	err := d.fromText(s)
@@ -143,7 +143,7 @@ func (m *Milli) fromText(s string) error {
 	return err
 }
 
-// fromText refuses bytes without a unit where they are surely meant to be something else.
+// fromText rejects amounts below 1Mi, which indicate a forgotten unit.
 func (b *Bytes) fromText(s string) error {
 	const mebi = 1 << 20
 	n, err := quantity(s, 1, b.what(), "a byte")
@@ -246,8 +246,8 @@ func isDecimal(s string) bool {
 	return len(s) <= maxText && isDigits(whole) && (!point || isDigits(fraction))
 }
 
-// unitHint suggests a unit for one that is not known. Any letter is one typo away from any
-// other: of single letters only the case can be wrong.
+// unitHint suggests a unit. A single letter is one edit from any other, so only its case is
+// corrected.
 func unitHint(unit string, units []suffix) string {
 	var names []string
 	for _, u := range units {

@@ -15,13 +15,12 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// jobList is a workload before its jobs are checked. Its positions are those of blame.
+// jobList holds unvalidated jobs, with a callback that positions the errors of the job at an index.
 type jobList struct {
 	jobs  []workloads.Job
-	blame func(job int, field, msg string) // adds a mistake of a job
+	blame func(job int, field, msg string)
 }
 
-// resolveWorkload makes the jobs.
 func (r *resolver) resolveWorkload() {
 	w := &r.File.Workload
 	kind, ok := r.oneOf(at("workload"), []string{"trace", "jobs", "synthetic"}, w.Trace != nil, w.Jobs != nil, w.Synthetic != nil)
@@ -75,7 +74,7 @@ func (r *resolver) finish(list jobList) {
 	r.out.Config.Jobs, r.out.Config.Stable = list.jobs, stableIDs(list.jobs)
 }
 
-// checkEnd wants an end of the run where jobs of a trace have none: services, and pods without departures.
+// checkEnd requires until if the trace has jobs that never end, such as services.
 func (r *resolver) checkEnd(jobs []workloads.Job) {
 	if r.Until > 0 {
 		return
@@ -88,7 +87,6 @@ func (r *resolver) checkEnd(jobs []workloads.Job) {
 	}
 }
 
-// scaleLoad divides the times between arrivals.
 func (r *resolver) scaleLoad(jobs []workloads.Job) bool {
 	p, x := at("scale", "load"), r.Scale.Load
 	if inner := r.File.Workload.Scale.Load; inner != 0 {
@@ -128,7 +126,7 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 	return list
 }
 
-// traceError passes on an error of a trace, which has a place of its own.
+// traceError records a trace error, keeping its own position if it has one.
 func (r *resolver) traceError(p path, err error) {
 	if e, ok := err.(*traces.Error); ok {
 		r.errs.add((*Error)(e))
@@ -137,8 +135,8 @@ func (r *resolver) traceError(p path, err error) {
 	r.fail(p, "%v", err)
 }
 
-// zone looks up a time zone by its name; nil is the default of the trace's format. The
-// zone of the machine has no name.
+// zone looks up a time zone; nil selects the format's default. "Local" is rejected because results
+// must not depend on the host.
 func (r *resolver) zone(p path, name string) *time.Location {
 	if name == "" {
 		return nil
@@ -150,7 +148,6 @@ func (r *resolver) zone(p path, name string) *time.Location {
 	return zone
 }
 
-// window cuts the window out of the jobs of a trace.
 func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.Job {
 	if w == nil {
 		return jobs

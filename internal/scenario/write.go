@@ -11,8 +11,8 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// Text writes the file as YAML that Parse reads again: fields in the order of the format,
-// entries of lists on a line each.
+// Text encodes the file as YAML for Parse, with fields in declaration order and one list entry per
+// line.
 func (f *File) Text() ([]byte, error) {
 	v := reflect.ValueOf(f).Elem()
 	top := encodeStruct(v)
@@ -69,7 +69,7 @@ func scalarOf(v reflect.Value) *yaml.Node {
 	return n
 }
 
-// mapping writes the fields of a struct that are set.
+// encodeStruct encodes the fields that are set or required.
 func encodeStruct(v reflect.Value) *yaml.Node {
 	s := shapeOf(v.Type())
 	n := &yaml.Node{Kind: yaml.MappingNode}
@@ -92,11 +92,11 @@ func nameNode(name string) *yaml.Node {
 	return n
 }
 
-// entries writes a map, by the names of its entries.
+// encodeEntries appends the entries of a map, sorted by key.
 func encodeEntries(n *yaml.Node, m reflect.Value) {
 	byName := map[string]reflect.Value{}
 	for _, k := range m.MapKeys() {
-		v := reflect.New(m.Type().Elem()).Elem() // entries of maps have no address
+		v := reflect.New(m.Type().Elem()).Elem() // map entries are not addressable
 		v.Set(m.MapIndex(k))
 		byName[k.String()] = v
 	}
@@ -105,7 +105,6 @@ func encodeEntries(n *yaml.Node, m reflect.Value) {
 	}
 }
 
-// textOf writes what is one text.
 func textOf(v reflect.Value) string {
 	switch x := v.Addr().Interface().(type) {
 	case *Duration:
@@ -129,7 +128,7 @@ func textOf(v reflect.Value) string {
 	return fmt.Sprint(v.Int())
 }
 
-// bytesText writes an amount in the largest unit of which it is a whole number.
+// bytesText formats n in the largest unit, up to Ti, that divides it.
 func bytesText(n int64) string {
 	for _, u := range []suffix{{"Ti", 1 << 40, 1}, {"Gi", 1 << 30, 1}, {"Mi", 1 << 20, 1}, {"Ki", 1 << 10, 1}} {
 		if n > 0 && n%u.num == 0 {

@@ -1,4 +1,3 @@
-// Package suggest finds the word somebody probably meant.
 package suggest
 
 import (
@@ -6,16 +5,15 @@ import (
 	"strings"
 )
 
-// maxTypos is the most single-letter changes between a word and its suggestion. In words
-// of up to shortWord letters only one: two changes make any of them into any other.
+// maxTypos is the largest edit distance of a suggestion. Words of up to shortWord letters allow one
+// edit, since two would match almost any short word.
 const (
 	maxTypos  = 2
 	shortWord = 3
 )
 
-// Closest returns the known word nearest to got: the one with the fewest typos, else one
-// that got begins or that begins got. Case does not count, and the earlier of two equally
-// near words wins. It reports false if no word is near.
+// Closest returns the known word with the smallest edit distance to got, or else the longest prefix
+// match. It ignores case, prefers the earlier word in a tie, and reports false if no word is near.
 func Closest(got string, known []string) (string, bool) {
 	best, typos := "", allowed(got)+1
 	for _, k := range known {

@@ -84,8 +84,8 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 	}
 }
 
-// unknownField notes a field that is not modelled, and refuses one that there is not. It
-// returns which may have been meant.
+// unknownField records an unmodelled field, or rejects a nonexistent one and returns the closest
+// known name.
 func (d *decoder) unknownField(s *schema, m decode.Member) (meant string) {
 	name := m.Key.Value
 	switch {
@@ -101,7 +101,7 @@ func (d *decoder) unknownField(s *schema, m decode.Member) (meant string) {
 	return meant
 }
 
-// note lists the field at hand as not modelled, unless it says nothing.
+// note records the current field as not modelled, unless it is empty.
 func (d *decoder) note(n *yaml.Node) {
 	if empty(decode.Resolve(n)) {
 		return
@@ -115,20 +115,20 @@ func (d *decoder) note(n *yaml.Node) {
 	d.dump.unknown.add(text)
 }
 
-// empty reports a value that says nothing: null, an empty list, mapping or text, or false.
+// empty reports whether n is null, false, or an empty list, mapping or string.
 func empty(n *yaml.Node) bool {
 	return n.Kind == yaml.ScalarNode && (decode.IsNull(n) || n.Value == "" || n.Value == "false") ||
 		n.Kind != yaml.ScalarNode && len(n.Content) == 0
 }
 
-// near reports whether a name that is not known is a known one with a letter or two changed.
+// near reports whether name is within two edits of a known name.
 func near(name string, known []string) bool {
 	const typos = 2
 	word, ok := suggest.Closest(name, known)
 	return ok && len(word)-len(name) <= typos && len(name)-len(word) <= typos
 }
 
-// hintOrSome names what was meant, or what there is.
+// hintOrSome suggests the closest name, or lists the names if they are few.
 func hintOrSome(name string, known []string) string {
 	if hint := suggest.Hint(name, known); hint != "" {
 		return hint
@@ -150,7 +150,6 @@ func (d *decoder) list(n *yaml.Node, v reflect.Value, f *field) {
 	})
 }
 
-// size checks how many entries a list or mapping has.
 func (d *decoder) size(n *yaml.Node, have int, f *field) {
 	if f.least != nil && int64(have) < *f.least || f.most != nil && int64(have) > *f.most {
 		d.Fail(n, "%d entries: expected %s", have, f.bounds())
@@ -174,7 +173,6 @@ func (d *decoder) table(n *yaml.Node, v reflect.Value, f *field) {
 	}
 }
 
-// check applies a form to the text of a node.
 func (d *decoder) check(n *yaml.Node, f *form) {
 	if !d.dump.valid.matches(f, n.Value) {
 		d.Fail(n, "%s: expected %s", decode.Quote(n.Value), f.what)
@@ -214,7 +212,7 @@ func orList(words []string) string {
 	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
-// setScalar sets a number or truth value from a node that is one.
+// setScalar sets a number or boolean and reports whether n has that type.
 func setScalar(n *yaml.Node, v reflect.Value) bool {
 	switch tag := n.ShortTag(); {
 	case v.Kind() == reflect.Bool:
@@ -231,7 +229,7 @@ func setScalar(n *yaml.Node, v reflect.Value) bool {
 	return err == nil
 }
 
-// rangeHint says of a whole number that is none for v how large it may be.
+// rangeHint gives the upper bound if n is an integer that overflows v.
 func rangeHint(n *yaml.Node, v reflect.Value) string {
 	if n.ShortTag() == "!!int" && v.CanInt() && strings.Trim(n.Value, "-0123456789") == "" {
 		return fmt.Sprintf(": at most %d", int64(1)<<(v.Type().Bits()-1)-1)

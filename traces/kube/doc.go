@@ -1,7 +1,9 @@
-// Package kube reads Kubernetes and Kueue objects as `kubectl get ... -o yaml|json` prints
-// them: documents, lists, and files of several documents.
+// Package kube reads Kubernetes and Kueue objects as `kubectl get -o yaml|json` prints them.
 //
-// It decodes with small structs of its own what gangplan models, and lists once, by kind and
-// field, what a cluster has and gangplan does not model. Objects of kinds that say nothing
-// about scheduling are counted and left alone.
+// Dump.Add splits documents and lists into objects and decodes the modelled fields into small
+// structs. Their tags mirror the API server's schema validation, and rules.go mirrors Kueue's
+// webhooks. Unmodelled fields are listed once each, and unrelated kinds are only counted. Dump.Jobs
+// converts Workloads to jobs, and Dump.Manifests converts Pods, Jobs and replica controllers.
+//
+// ReadWatch reads the event stream of `kubectl get --watch`.
 package kube

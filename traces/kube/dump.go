@@ -16,8 +16,8 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// Dump is what the files of a cluster say, in the order they were read. An object that is
-// there again counts once if it says the same, and is a mistake if not.
+// Dump holds the objects of a cluster in reading order. An identical duplicate counts once; a
+// conflicting one is an error.
 type Dump struct {
 	Nodes           []Item[Node]
 	Flavors         []Item[ResourceFlavor]
@@ -29,26 +29,26 @@ type Dump struct {
 	Workloads       []Item[Workload]
 	Configuration   *Item[Configuration]
 
-	Ignored []Kind   // kinds that say nothing about scheduling, or that gangplan does not model
-	Copies  []Object // objects that were there again, saying the same
+	Ignored []Kind   // kinds that are unrelated to scheduling or not modelled
+	Copies  []Object // identical duplicates
 
-	made    []Object // that Manifests reads; they count as ignored until it does
+	made    []Object // input of Manifests; counted as ignored until then
 	unknown fieldSet
 	valid   formatCache
 	seen    map[string]*first
 	text    string    // the file that is being read
-	latest  time.Time // the last time at which something happened that the objects tell of
+	latest  time.Time // the latest time in any condition
 	errs    Errors
 	objects int64 // read so far
 }
 
-// first is an object whose name was not there before.
+// first is the first occurrence of an object name.
 type first struct {
-	Error // its place
+	Error // position only
 	parts []part
 }
 
-// Item is an object with its place.
+// Item is a decoded object with its position.
 type Item[T any] struct {
 	Object
 	T T
@@ -60,11 +60,10 @@ type Kind struct {
 	Count int
 }
 
-// NotModelled lists what the objects say that gangplan does not model, as Kind.path, once
-// each.
+// NotModelled lists the fields that are set but not modelled, once each, as Kind.path.
 func (d *Dump) NotModelled() []string { return d.unknown.list }
 
-// Add reads a file of objects. The error is an Errors: what is wrong in this file.
+// Add reads a file of objects. The error is an Errors for this file only.
 func (d *Dump) Add(name string, r io.Reader) error {
 	var err error
 	if d.text, err = all(r); err != nil {
@@ -83,7 +82,7 @@ func (d *Dump) Add(name string, r io.Reader) error {
 	return nil
 }
 
-// all reads a text whole. It asks a file how large it is: a dump may be a quarter of a gigabyte.
+// all reads r to the end. It preallocates for regular files, since a dump can be 250 MB.
 func all(r io.Reader) (string, error) {
 	limited := limits.InputBytes.Reader(r)
 	if f, ok := r.(interface{ Stat() (fs.FileInfo, error) }); ok {
@@ -112,23 +111,22 @@ func all(r io.Reader) (string, error) {
 	}
 }
 
-// wrong takes a mistake in, if there are not too many already.
 func (d *Dump) wrong(e *Error) {
 	if len(d.errs) < MaxErrors {
 		d.errs = append(d.errs, e)
 	}
 }
 
-// errTooMany ends the reading of a file in which much is wrong.
+// errTooMany stops reading a file after MaxErrors.
 var errTooMany = errors.New("too many mistakes")
 
-// The groups of the API of which gangplan reads objects.
+// Kueue's API groups.
 const (
 	kueueGroup  = "kueue.x-k8s.io"
 	configGroup = "config.kueue.x-k8s.io"
 )
 
-// groups are those of the kinds that are read. Other groups have kinds of the same names.
+// groups maps each supported kind to its API group, since other groups reuse these kind names.
 var groups = map[string]string{
 	"ResourceFlavor": kueueGroup, "ClusterQueue": kueueGroup, "Cohort": kueueGroup, "LocalQueue": kueueGroup, "Topology": kueueGroup,
 	"WorkloadPriorityClass": kueueGroup, "Workload": kueueGroup, "Configuration": configGroup,
@@ -136,7 +134,7 @@ var groups = map[string]string{
 	"Deployment": "apps", "ReplicaSet": "apps", "StatefulSet": "apps", "PodDisruptionBudget": "policy",
 }
 
-// versions are those of Kueue that are read.
+// versions are the supported API versions of Kueue's objects.
 var versions = []string{"v1beta1", "v1beta2"}
 
 func (d *Dump) add(o *Object) error {
@@ -167,8 +165,7 @@ func (d *Dump) add(o *Object) error {
 	return nil
 }
 
-// readable refuses versions of Kueue's objects that are not read: those before v1beta1, but
-// for the alpha of what came later.
+// readable rejects alpha API versions, except for Cohort and Topology, which reached beta later.
 func (d *Dump) readable(o *Object) bool {
 	v := o.version()
 	alpha := v == "v1alpha1" && (o.Kind == "Cohort" || o.Kind == "Topology")
@@ -179,8 +176,8 @@ func (d *Dump) readable(o *Object) bool {
 	return false
 }
 
-// again reports whether an object is there already, which must say the same, and whether it
-// has a name.
+// again reports whether o is a duplicate and whether it has a name. It records an error for a
+// conflicting duplicate.
 func (d *Dump) again(o *Object) (again, named bool) {
 	if o.Name == "" && o.Kind != "Configuration" {
 		if makers[o.Kind] != nil {
@@ -211,14 +208,14 @@ func (d *Dump) again(o *Object) (again, named bool) {
 	return true, true
 }
 
-// part is a field of an object, and a number for what it says.
+// part is a field name with a hash of its value.
 type part struct {
 	name  string
 	print uint64
 }
 
-// partsOf tells what an object says: all but the bookkeeping of the API server, and of its
-// status what is read. Two dumps of a cluster, a while apart, say the same of a node.
+// partsOf hashes the fields of an object. It skips API server bookkeeping and unread status, so
+// that a node is equal in two dumps taken at different times.
 func partsOf(n *yaml.Node) (parts []part) {
 	budget := decode.MaxAliased
 	add := func(name string, value *yaml.Node) {
@@ -309,7 +306,7 @@ func (d *Dump) take(o *Object) {
 	}
 }
 
-// put decodes an object into a list and checks it. One with a mistake is left out.
+// put decodes and validates an object, and appends it to a list if it is valid.
 func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 	item := Item[T]{Object: *o}
 	d.noteTimes(o)
@@ -334,9 +331,9 @@ func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 		return false
 	}
 	switch budget := decode.MaxAliased; o.Kind {
-	case "Node": // there are too many to keep what they are made of
+	case "Node": // too numerous to keep their YAML
 		item.node = nil
-	case "Workload": // until it is a job
+	case "Workload": // released after conversion to a job
 	default:
 		item.node = detached(o.node, &budget)
 	}
@@ -344,7 +341,6 @@ func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 	return true
 }
 
-// takeWorkload makes the job of a Workload that has just been put.
 func (d *Dump) takeWorkload(w *Item[Workload]) {
 	for _, p := range []Path{At("metadata", "creationTimestamp"), specPath.To("queueName"), specPath.To("priorityClassName"), specPath.To("priorityClassRef", "name")} {
 		w.mark(p)
@@ -357,7 +353,7 @@ func (d *Dump) takeWorkload(w *Item[Workload]) {
 	w.node, w.T.Spec.PodSets = nil, nil
 }
 
-// noteTimes remembers the last time at which something happened to an object.
+// noteTimes advances d.latest to the object's condition times.
 func (d *Dump) noteTimes(o *Object) {
 	for _, c := range decode.Items(decode.Child(o.node, "status", "conditions")) {
 		for _, field := range []string{"lastTransitionTime", "lastHeartbeatTime"} {
@@ -387,7 +383,7 @@ func (d *Dump) addConfigMap(o *Object) {
 		return d.add(inner)
 	})
 	if e, ok := errors.AsType[*Error](err); ok {
-		if e.Field == "" { // of the text
+		if e.Field == "" { // a syntax error in the embedded text
 			inner := &yaml.Node{Kind: yaml.ScalarNode, Line: e.Line, Column: max(1, e.Column)}
 			d.moveInto(inner, text)
 			e.Line, e.Column, e.Field = inner.Line, inner.Column, o.fieldName(At("data", configKey))
@@ -396,8 +392,8 @@ func (d *Dump) addConfigMap(o *Object) {
 	}
 }
 
-// moveInto gives nodes of a text within a file the places that they have in the file: those of
-// a literal block are known, all others are where the text is.
+// moveInto translates positions in an embedded document to the enclosing file. Only a literal block
+// has exact positions; otherwise every node gets the position of the string.
 func (d *Dump) moveInto(n, text *yaml.Node) {
 	if n.Kind == yaml.AliasNode {
 		return

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// form is what the text of a field must look like.
+// form is a string format with its description for messages.
 type form struct {
 	ok   func(string) bool
 	what string

@@ -7,10 +7,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// This file reads what pods are to each other: labels, affinity, spreading.
-
-// friends fills in who the pods of a template, which is at a path, are to others and what they
-// ask of them. Levels are topology keys as they are written.
+// friends copies the labels, pod affinity and spread constraints of the template at p to a job.
+// Levels remain topology keys.
 func (d *Dump) friends(o *Object, p Path, t *PodTemplate, j *workloads.Job) (err error) {
 	if len(t.Metadata.Labels) > 0 {
 		j.Labels = t.Metadata.Labels
@@ -56,8 +54,8 @@ func podTerms(o *Object, p Path, a *PodAffinity) (terms []workloads.PodTerm, err
 	return terms, nil
 }
 
-// meant returns the pods that a term means. A selector of namespaces by their labels can only
-// be the empty one, which means all: namespaces are not read.
+// meant returns a term's pod selector. Namespaces are not read, so only an empty namespaceSelector,
+// which matches all, is supported.
 func meant(o *Object, p Path, t *PodTerm) (*workloads.PodSelector, error) {
 	out := &workloads.PodSelector{Namespaces: t.Namespaces}
 	if s := t.NamespaceSelector; s != nil {
@@ -69,7 +67,7 @@ func meant(o *Object, p Path, t *PodTerm) (*workloads.PodSelector, error) {
 	return out, selected(o, p.To("labelSelector"), t.LabelSelector, out)
 }
 
-// selected fills in what a selector asks of labels. Without one no pod is meant.
+// selected converts a label selector. A nil selector matches no pod.
 func selected(o *Object, p Path, s *LabelSelector, out *workloads.PodSelector) (err error) {
 	if out.None = s == nil; s != nil {
 		out.Match, err = requirements(o, p, s)

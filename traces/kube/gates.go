@@ -2,8 +2,8 @@ package kube
 
 import "strings"
 
-// kueueGates are the feature gates of Kueue from 0.10 to 0.19. There may be newer ones: a name
-// that is not among them is a mistake only where it is nearly one of them.
+// kueueGates are the known names of Kueue's feature gates, modelled or not. Newer releases add
+// gates, so an unknown name is an error only if it is a near miss.
 var kueueGates = strings.Fields(`
 AdmissionCheckValidationRules AdmissionFairSharing AdmissionGatedBy AssignQueueLabelsForPods CleanupProvisioningRequestsOnEviction
 ConcurrentAdmission ConfigurableResourceTransformations CustomMetricLabels DRAExtendedResources DeferRayServiceFinalizationForRedisCleanup

@@ -12,13 +12,12 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Jobs turns the Workloads of a dump into jobs, in the order of their creation, from which
-// times count. levels are the names of the cluster's levels by label; nil leaves the labels.
+// Jobs converts the Workloads to jobs in creation order; time 0 is the first creation. levels maps
+// node labels to level names; nil keeps the labels.
 //
-// A finished Workload worked from when its pods were ready, else from its admission, to its
-// end. Of one that is not finished, or whose times are none, nobody knows how long it works:
-// it gets the median of the others. Notes are sentences that say for which Workloads what was
-// done. The error is an Errors.
+// A job's duration runs from PodsReady, or else Admitted, to Finished. Workloads that are
+// unfinished or have inconsistent times get the median duration of the others. The notes describe
+// such adjustments. The error is an Errors.
 func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
 	b := &jobMaker{dump: d, levels: levels}
 	for i := range d.Workloads {
@@ -42,7 +41,6 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 	return jobs, b.notes(), nil
 }
 
-// jobMaker is the state of one Jobs.
 type jobMaker struct {
 	dump   *Dump
 	levels map[string]string
@@ -50,7 +48,7 @@ type jobMaker struct {
 	errs   Errors
 
 	noPods, unfinished, odd, early, future, inactive []string // names of Workloads
-	silent                                           int      // PodSets that ask for no CPU or no memory
+	silent                                           int      // PodSets without a CPU or memory request
 	median                                           time.Duration
 }
 
@@ -82,7 +80,7 @@ func (b *jobMaker) take(w *Item[Workload]) {
 	b.rows = append(b.rows, row{job, w})
 }
 
-// setPriority looks the class of a Workload up that does not say its priority itself.
+// setPriority uses the priority class of a Workload that has no explicit priority.
 func (b *jobMaker) setPriority(w *Item[Workload], job *workloads.Job) {
 	class := w.T.trace.class
 	if w.T.Spec.Priority != nil || class == "" {
@@ -101,7 +99,7 @@ func (b *jobMaker) setPriority(w *Item[Workload], job *workloads.Job) {
 	b.wrong(w.Fail(p, "%s: expected priority beside it, or the class among the objects", decode.Quote(class)))
 }
 
-// setDuration tells how long a Workload worked; negative where nobody knows.
+// setDuration sets the observed duration, and leaves it negative if unknown.
 func (b *jobMaker) setDuration(w *Item[Workload], job *workloads.Job) {
 	created, admitted, ready, end := w.T.trace.created, w.T.Since("Admitted"), w.T.Since("PodsReady"), w.T.Since("Finished")
 	if b.dump.latest.After(time.Time{}) && created.Sub(b.dump.latest) > aheadOfDump {
@@ -124,8 +122,8 @@ func (b *jobMaker) setDuration(w *Item[Workload], job *workloads.Job) {
 	}
 }
 
-// aheadOfDump is how long after all that a dump tells of a Workload may be created: it was
-// printed a little later than the others, and had not been looked at yet.
+// aheadOfDump is how far a Workload's creation may follow the dump's latest condition without a
+// note: it may have been printed later, before any controller saw it.
 const aheadOfDump = time.Hour
 
 // setLengths gives jobs of unknown length the median of the others.
@@ -145,7 +143,7 @@ func (b *jobMaker) setLengths() {
 	}
 }
 
-// median returns the nearest-rank median, an hour of nothing.
+// median returns the nearest-rank median, or one hour for an empty list.
 func median(list []int64) int64 {
 	if len(list) == 0 {
 		return int64(time.Hour)
@@ -154,7 +152,7 @@ func median(list []int64) int64 {
 	return list[(len(list)+1)/2-1]
 }
 
-// notes says what was done with Workloads that do not say all, or strange things.
+// notes describes how incomplete or inconsistent Workloads were handled.
 func (b *jobMaker) notes() (notes []string) {
 	add := func(names []string, one, many string) {
 		if n := len(names); n > 0 {
@@ -178,7 +176,7 @@ func (b *jobMaker) notes() (notes []string) {
 	return notes
 }
 
-// written is a time as in 30m, without parts that are zero at its end.
+// written formats a duration without trailing zero units, as in 30m.
 func written(d time.Duration) string {
 	text := d.Round(time.Second).String()
 	for _, zero := range []string{"m0s", "h0m"} {
@@ -192,8 +190,8 @@ func written(d time.Duration) string {
 // maxListed is how many names a message lists before it counts the rest.
 const maxListed = 3
 
-// nameLevels puts the names of levels in the place of labels. Terms between pods whose key is
-// no level of the cluster are left out, and noted.
+// nameLevels replaces node labels with level names. Affinity terms and spread constraints on other
+// labels are dropped and listed as not modelled.
 func (b *jobMaker) nameLevels(w *Item[Workload], j *workloads.Job) {
 	if b.levels == nil {
 		return
@@ -225,7 +223,7 @@ func (b *jobMaker) nameLevels(w *Item[Workload], j *workloads.Job) {
 	j.Spread = kept
 }
 
-// nameRequests names the levels that PodSets ask for, each of which must be there.
+// nameRequests replaces the labels in topology requests; each must be a level.
 func (b *jobMaker) nameRequests(w *Item[Workload], j *workloads.Job) {
 	j.PodSets = slices.Clone(j.PodSets)
 	for i := range j.PodSets {
@@ -243,7 +241,7 @@ func (b *jobMaker) nameRequests(w *Item[Workload], j *workloads.Job) {
 	}
 }
 
-// placeOf is a mistake of a level that a topology request names.
+// placeOf returns an error positioned at a level in a topology request.
 func (o *Object) placeOf(level, format string, args ...any) *Error {
 	e := o.Fail(nil, format, args...)
 	for _, m := range o.marks {

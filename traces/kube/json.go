@@ -9,26 +9,24 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// jsonReader makes of JSON the nodes that the YAML library would make, ten times as fast and an
-// item at a time: a dump of ten thousand nodes is a quarter of a gigabyte.
+// jsonReader parses JSON into yaml.v3 nodes, ten times faster than the library and one list item at
+// a time: a dump of 10,000 nodes is about 250 MB.
 type jsonReader struct {
 	name string
 	text string
-	dry  bool // only looks whether it is JSON
+	dry  bool // validate only; build no nodes
 
-	pos, line, begin int // begin is where the line begins
+	pos, line, begin int // begin is the offset of the current line
 	depth            int
 	each             func(*yaml.Node) error // gets every document, and every item of a list
 }
 
 const maxNesting = 1000
 
-// unread are the lists that make up most of what an API server prints of an object, and of
-// which nobody reads anything.
+// unread names the lists that dominate API server output and are never used.
 var unread = map[string]bool{"managedFields": true, "images": true}
 
-// isJSON returns what is wrong with a text that is no JSON, else nil. Documents may follow
-// each other, with --- between them or not.
+// isJSON returns the first syntax error, or nil. Documents may be separated by ---.
 func isJSON(name, text string) *Error {
 	j := &jsonReader{name: name, text: text, dry: true, line: 1}
 	if err := j.documents(); err != nil {
@@ -37,7 +35,7 @@ func isJSON(name, text string) *Error {
 	return nil
 }
 
-// readJSON calls each with what the text has.
+// readJSON calls each for every document and top-level list item.
 func readJSON(name, text string, each func(*yaml.Node) error) error {
 	j := &jsonReader{name: name, text: text, line: 1, each: each}
 	return j.documents()
@@ -47,7 +45,6 @@ func (j *jsonReader) fail(format string, args ...any) error {
 	return &Error{File: j.name, Line: j.line, Column: j.pos - j.begin + 1, Msg: "not JSON: " + fmt.Sprintf(format, args...)}
 }
 
-// space skips what is between values.
 func (j *jsonReader) space() {
 	for ; j.pos < len(j.text); j.pos++ {
 		switch j.text[j.pos] {
@@ -99,7 +96,7 @@ func (j *jsonReader) emit(n *yaml.Node) error {
 	return j.each(n)
 }
 
-// seen shows what is next, for errors.
+// seen quotes the upcoming input for a message.
 func (j *jsonReader) seen() string {
 	if j.pos >= len(j.text) {
 		return "the end of the file"
@@ -119,7 +116,7 @@ func (j *jsonReader) node(kind yaml.Kind, tag, value string, at int) *yaml.Node 
 	return n
 }
 
-// value reads a value. Items of the list of a document are not kept but handed on.
+// value parses a value. The items of a document are emitted rather than kept.
 func (j *jsonReader) value(document bool) (*yaml.Node, error) {
 	at := j.pos
 	switch c := j.peek(); {
@@ -142,7 +139,6 @@ func (j *jsonReader) value(document bool) (*yaml.Node, error) {
 	return nil, j.fail("expected a value, got %s", j.seen())
 }
 
-// enter counts the nesting.
 func (j *jsonReader) enter() error {
 	j.pos++
 	if j.depth++; j.depth > maxNesting {
@@ -203,7 +199,7 @@ func (j *jsonReader) object(document bool) (*yaml.Node, error) {
 	}
 }
 
-// member reads the value of a field; nil if nobody reads it.
+// member parses the value of a field, or skips it and returns nil.
 func (j *jsonReader) member(name string, document bool) (*yaml.Node, error) {
 	isList := j.peek() == '['
 	if isList && document && name == "items" {
@@ -218,7 +214,7 @@ func (j *jsonReader) member(name string, document bool) (*yaml.Node, error) {
 	return j.value(false)
 }
 
-// list reads a list, whose items are handed on where they are documents.
+// list parses a list. If its items are documents, they are emitted rather than kept.
 func (j *jsonReader) list(documents bool) (*yaml.Node, error) {
 	n := j.node(yaml.SequenceNode, "!!seq", "", j.pos)
 	if err := j.enter(); err != nil {
@@ -240,7 +236,7 @@ func (j *jsonReader) list(documents bool) (*yaml.Node, error) {
 	}
 }
 
-// str reads a text in quotes.
+// str parses a string.
 func (j *jsonReader) str() (string, error) {
 	escaped := false
 	for i := j.pos + 1; i < len(j.text); i++ {

@@ -12,18 +12,15 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// This file makes jobs of what people write: Pods, Jobs, and controllers that keep replicas.
-
-// The annotations that say what a manifest cannot: how long the work of an object takes,
-// when it is submitted, and how long its pods take to become ready. They are Go's durations,
-// such as 1h30m.
+// Annotations for an object's run time, submission time and pod start-up time, which manifests
+// cannot otherwise express. Values are Go durations such as 1h30m.
 const (
 	DurationAnnotation = "gangplan.io/duration"
 	SubmitAnnotation   = "gangplan.io/submit"
 	StartupAnnotation  = "gangplan.io/startup"
 )
 
-// The labels and annotations of Kueue that say where and how a job is queued.
+// Kueue's labels and annotations for queueing and topology.
 const (
 	queueLabel    = "kueue.x-k8s.io/queue-name"
 	classLabel    = "kueue.x-k8s.io/priority-class"
@@ -35,14 +32,14 @@ const (
 	sliceSize     = "kueue.x-k8s.io/podset-slice-size"
 )
 
-// makers are the kinds that make pods, and the budget that protects some.
+// makers maps each manifest kind to its converter.
 var makers = map[string]func(*Manifests, *Object) error{
 	"Pod": (*Manifests).pod, "Job": (*Manifests).batchJob,
 	"Deployment": (*Manifests).service, "ReplicaSet": (*Manifests).service, "StatefulSet": (*Manifests).service,
 	"ReplicationController": (*Manifests).service, "PodDisruptionBudget": (*Manifests).budget,
 }
 
-// Manifests is what the manifests of a dump make.
+// Manifests holds the jobs and budgets converted from a dump's manifests.
 type Manifests struct {
 	Jobs     []workloads.Job // in the order of submission, then of the files
 	Budgets  []workloads.Budget
@@ -50,23 +47,22 @@ type Manifests struct {
 
 	dump     *Dump
 	options  ManifestOptions
-	created  []time.Time // per job; zero if the object does not say
+	created  []time.Time // per job; zero without a creationTimestamp
 	endless  int
 	replicas int64 // of all controllers so far
 }
 
-// ManifestOptions say what manifests do not.
+// ManifestOptions supplies defaults for Dump.Manifests.
 type ManifestOptions struct {
-	Duration int64 // of the work of objects that do not say, in ns; 0: that is a mistake
+	Duration int64 // default run time in ns; with 0, an object without one is an error
 }
 
-// Manifests makes jobs of the dump's Pods, batch Jobs, Deployments, ReplicaSets, StatefulSets
-// and ReplicationControllers, and budgets of its PodDisruptionBudgets.
+// Manifests converts the dump's Pods, batch Jobs, Deployments, ReplicaSets, StatefulSets,
+// ReplicationControllers and PodDisruptionBudgets.
 //
-// A batch Job is a gang of its parallelism; with more completions its pods do several rounds
-// of its work. Of the kinds that keep replicas every replica is a job of its own, which runs
-// for good, since nobody waits for the others. Levels are topology keys as they are written.
-// The error is an *Error.
+// A batch Job is a gang of size parallelism that runs several rounds if it has more completions.
+// Replicas are independent, so each is a separate job, endless by default. Levels remain topology
+// keys. The error is an *Error.
 func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	m := &Manifests{dump: d, options: o}
 	for i := range d.made {
@@ -83,8 +79,8 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	return m, nil
 }
 
-// submit sets when jobs are submitted, unless an annotation says it: when they were created,
-// from the first on.
+// submit defaults each submission to the creation time, relative to the earliest, and sorts the
+// jobs.
 func (m *Manifests) submit() {
 	var first time.Time
 	for _, t := range m.created {
@@ -105,10 +101,9 @@ func (m *Manifests) submit() {
 	})
 }
 
-// templatePath is where controllers have their pods.
 var templatePath = specPath.To("template")
 
-// decode reads an object. The error is its first mistake.
+// decode decodes an object and returns its first error.
 func (m *Manifests) decode(o *Object, into any) error {
 	if list := m.dump.decode(o, into); len(list) > 0 {
 		return list[0]
@@ -169,14 +164,14 @@ func (m *Manifests) batchJob(o *Object) error {
 	return m.add(o, &c.Metadata, j)
 }
 
-// clockOf reads a time; the zero time where there is none.
+// clockOf parses RFC 3339, or returns the zero time.
 func clockOf(text string) time.Time {
 	t, _ := time.Parse(time.RFC3339, text)
 	return t
 }
 
-// service makes a job of every replica. Pods that nothing spreads are spread by
-// kube-scheduler's defaults: softly, over hosts and zones.
+// service creates one job per replica. Pods without spread constraints get kube-scheduler's
+// defaults: soft spreading over hosts and zones.
 func (m *Manifests) service(o *Object) error {
 	var c Controller
 	if err := m.decode(o, &c); err != nil {
@@ -220,14 +215,12 @@ func (m *Manifests) service(o *Object) error {
 	return nil
 }
 
-// endure makes a job run for good.
 func (m *Manifests) endure(j *workloads.Job) {
 	j.Duration = workloads.MaxTime
 	m.endless++
 }
 
-// job makes a job of so many pods of a template, which is at a path, with a negative duration
-// and submission where nothing says them.
+// job converts the pod template at p. Duration and Submit are negative unless annotated.
 func (m *Manifests) job(o *Object, p Path, meta *Metadata, t *PodTemplate, pods int32) (j workloads.Job, err error) {
 	j = workloads.NewJob(cmp.Or(meta.Name, meta.GenerateName+strconv.Itoa(len(m.Jobs)+1)), 0)
 	j.Namespace = cmp.Or(meta.Namespace, "default")
@@ -259,7 +252,7 @@ func (m *Manifests) job(o *Object, p Path, meta *Metadata, t *PodTemplate, pods 
 	return j, m.dump.friends(o, p, t, &j)
 }
 
-// annotated reads a duration from an annotation; -1 if it is not there.
+// annotated returns the duration in an annotation, or -1 if it is absent.
 func annotated(o *Object, meta *Metadata, name string) (int64, error) {
 	text, ok := meta.Annotations[name]
 	if !ok {
@@ -272,8 +265,8 @@ func annotated(o *Object, meta *Metadata, name string) (int64, error) {
 	return int64(d), nil
 }
 
-// setPriority looks up how important the pods are. A WorkloadPriorityClass is for Kueue alone;
-// it stands where the pods have no class of their own.
+// setPriority resolves the priority. Kueue's WorkloadPriorityClass applies only to pods without
+// their own class.
 func (m *Manifests) setPriority(j *workloads.Job, meta *Metadata, spec *PodSpec) {
 	names := []string{spec.PriorityClassName, meta.Labels[classLabel]}
 	j.NoPreempt = spec.PreemptionPolicy == "Never"
@@ -300,7 +293,7 @@ func (m *Manifests) warn(text string) {
 	}
 }
 
-// add takes a job in. One whose length nobody says is a mistake.
+// add appends a job. It fails if neither the job nor the options give a duration.
 func (m *Manifests) add(o *Object, meta *Metadata, j workloads.Job) error {
 	if j.Duration < 0 {
 		if j.Duration = m.options.Duration; j.Duration == 0 {
@@ -313,7 +306,6 @@ func (m *Manifests) add(o *Object, meta *Metadata, j workloads.Job) error {
 	return nil
 }
 
-// budget reads a PodDisruptionBudget.
 func (m *Manifests) budget(o *Object) error {
 	var b Budget
 	if err := m.decode(o, &b); err != nil {

@@ -19,9 +19,8 @@ func scalar(n *yaml.Node) string {
 	return n.Value
 }
 
-// fingerprint is a number that two values share if they say the same, in whatever order their
-// fields are, and with or without null. Values that cannot be told from all others, since
-// they are too deep or stand for too much, share theirs.
+// fingerprint hashes a value, ignoring field order and null fields. Values past the budget all hash
+// to 0.
 func fingerprint(n *yaml.Node, budget *int) uint64 {
 	n = decode.Resolve(n)
 	if *budget--; *budget < 0 || n == nil {
@@ -47,8 +46,8 @@ func fingerprint(n *yaml.Node, budget *int) uint64 {
 	return h.Sum64()
 }
 
-// detached is a copy without status and without what keeps the text alive that it is from. Of
-// what stands for too much there is only a part.
+// detached copies n without status, managedFields or references to the input text. The copy is
+// truncated at the budget.
 func detached(n *yaml.Node, budget *int) *yaml.Node {
 	n = decode.Resolve(n)
 	if *budget--; *budget < 0 {

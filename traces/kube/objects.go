@@ -9,7 +9,7 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// Object is one object. Lists are taken apart.
+// Object identifies a single Kubernetes object and its position in a file.
 type Object struct {
 	File                              string
 	Line, Column                      int
@@ -19,7 +19,7 @@ type Object struct {
 	marks []mark
 }
 
-// mark is the place of a value of an object whose nodes are no longer held.
+// mark is the saved position of a value whose YAML node has been released.
 type mark struct {
 	path, value  string
 	line, column int
@@ -36,7 +36,7 @@ func (o *Object) String() string {
 	return o.Kind + "/" + decode.Printable(o.Name)
 }
 
-// Fail is a mistake of the value that a path leads to, or what is nearest above it.
+// Fail returns an error positioned at p, or at its nearest existing ancestor.
 func (o *Object) Fail(p Path, format string, args ...any) *Error {
 	e := decode.Errorf(o.File, o.Line, o.Column, o.fieldName(p), format, args...)
 	text := p.String()
@@ -56,14 +56,13 @@ func (o *Object) fieldName(p Path) string {
 	return strings.TrimSuffix(o.String()+" "+p.String(), " ")
 }
 
-// mark keeps the place of a value for when the nodes are gone.
+// mark saves the position of the value at p.
 func (o *Object) mark(p Path) {
 	if n := decode.Resolve(decode.Find(o.node, p)); n != nil {
 		o.marks = append(o.marks, mark{p.String(), strings.Clone(n.Value), n.Line, n.Column})
 	}
 }
 
-// group and version of the API that an object is of.
 func (o *Object) group() string {
 	group, _, ok := strings.Cut(o.APIVersion, "/")
 	if !ok {
@@ -77,13 +76,13 @@ func (o *Object) version() string { return o.APIVersion[strings.IndexByte(o.APIV
 // maxLists bounds the nesting of lists in lists.
 const maxLists = 16
 
-// read hands every object of a file of YAML or JSON documents on. An empty file has none. The
-// error is an *Error, or what each returns.
+// read calls each for every object in YAML or JSON documents. The error is an *Error or the one
+// that each returned.
 func read(name, text string, each func(*Object) error) error {
 	c := &collector{name, each, maxAliasedObjects}
 	document := func(n *yaml.Node) error { return c.collect(n, 0, false) }
 	if strings.HasPrefix(text, "\xfe\xff") || strings.HasPrefix(text, "\xff\xfe") {
-		return readYAML(name, text, document) // which knows UTF-16
+		return readYAML(name, text, document) // yaml.v3 decodes UTF-16
 	}
 	text = strings.TrimPrefix(text, "\xef\xbb\xbf")
 	if err := textual(name, text); err != nil {
@@ -103,7 +102,7 @@ func read(name, text string, each func(*Object) error) error {
 	return readYAML(name, text, document)
 }
 
-// textual refuses what is no text.
+// textual rejects NUL bytes and invalid UTF-8.
 func textual(name, text string) error {
 	bad := strings.IndexByte(text, 0)
 	if bad < 0 && utf8.ValidString(text) {
@@ -134,12 +133,11 @@ func readYAML(name, text string, each func(*yaml.Node) error) error {
 	return nil
 }
 
-// collector takes documents apart. What aliases stand for is counted, so that a small file
-// cannot be a huge one.
+// collector splits documents into objects and bounds alias expansion.
 type collector struct {
 	name   string
 	each   func(*Object) error
-	budget int // objects by aliases
+	budget int // aliased objects still allowed
 }
 
 // maxAliasedObjects bounds the objects of a file that are reached through aliases.
@@ -149,7 +147,7 @@ func (c *collector) wrong(at *yaml.Node, format string, args ...any) error {
 	return decode.Errorf(c.name, at.Line, at.Column, "", "expected a Kubernetes object, with apiVersion and kind: "+format, args...)
 }
 
-// collect hands on the objects of a document: itself, or the items of a list.
+// collect emits a document, or its items if it is a list.
 func (c *collector) collect(at *yaml.Node, depth int, aliased bool) error {
 	n := decode.Resolve(at)
 	if aliased = aliased || n != at; aliased {
@@ -183,7 +181,7 @@ func (c *collector) collect(at *yaml.Node, depth int, aliased bool) error {
 	return c.each(o)
 }
 
-// named returns the text of a field, as a copy: what it is part of may be large.
+// named returns a copy of a string field, so that the large input text can be freed.
 func named(n *yaml.Node, field string) string { return strings.Clone(scalar(decode.Child(n, field))) }
 
 // namespaced are the kinds of Kueue's objects that live in a namespace.

@@ -7,10 +7,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// ask fills in what a pod with the spec asks for, as the scheduler counts it: its containers
-// and sidecars together, or an init container beside the sidecars before it where that is
-// more; in their place what the pod asks for as a whole; and the overhead. It counts as one
-// pod. What it does not ask for it does not need.
+// ask computes a pod's effective requests as kube-scheduler does: the maximum of all containers
+// plus sidecars and of each init container plus earlier sidecars. Pod-level resources replace that
+// value, and overhead is added. A missing request means zero, not a default.
 func (d *Dump) ask(o *Object, spec *PodSpec, set *workloads.PodSet) {
 	var running, most topology.Resources
 	for i := range spec.InitContainers {
@@ -27,7 +26,7 @@ func (d *Dump) ask(o *Object, spec *PodSpec, set *workloads.PodSet) {
 	sum := larger(most, running)
 	whole := spec.Resources.asked()
 	for _, name := range sortedKeys(whole) {
-		if r := ResourceOf(name); r == topology.CPU || r == topology.Memory { // and no others
+		if r := ResourceOf(name); r == topology.CPU || r == topology.Memory { // the only pod-level resources
 			sum[r], _ = Quantity(r, whole[name])
 		}
 	}
@@ -45,7 +44,7 @@ func larger(a, b topology.Resources) topology.Resources {
 	return a
 }
 
-// asked are the requests, and the limits where there are none.
+// asked returns the requests, defaulted from the limits.
 func (r *Resources) asked() Amounts {
 	asked := maps.Clone(r.Limits)
 	if asked == nil {
@@ -59,7 +58,7 @@ func (d *Dump) container(o *Object, c *Container) topology.Resources {
 	return c.Resources.asked().resources(o.Kind+".resources", &d.unknown)
 }
 
-// place fills in where pods with the spec, which is at a path, may go.
+// place copies the node selector, tolerations and node affinity of the spec at p.
 func place(o *Object, p Path, spec *PodSpec, set *workloads.PodSet) error {
 	for _, key := range sortedKeys(spec.NodeSelector) {
 		set.NodeSelector = append(set.NodeSelector, topology.Requirement{Key: key, Operator: topology.In, Values: []string{spec.NodeSelector[key]}})
@@ -89,7 +88,7 @@ func place(o *Object, p Path, spec *PodSpec, set *workloads.PodSet) error {
 	return nil
 }
 
-// TolerationsOf turns tolerations into those of topology.
+// TolerationsOf converts tolerations to package topology's type.
 func TolerationsOf(given []Toleration) (list []topology.Toleration) {
 	for _, t := range given {
 		list = append(list, topology.Toleration{Key: t.Key, Value: t.Value, Effect: t.Effect, Exists: t.Operator == "Exists"})
@@ -97,7 +96,7 @@ func TolerationsOf(given []Toleration) (list []topology.Toleration) {
 	return list
 }
 
-// operators are those of node affinity, in the order of topology.Operator.
+// operators is indexed by topology.Operator.
 var operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
 
 func termOf(o *Object, p Path, given *NodeTerm) (term topology.Term, err error) {

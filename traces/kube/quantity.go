@@ -14,8 +14,7 @@ type Amounts map[string]string
 // NoUnit is a resource that gangplan does not count.
 const NoUnit = topology.NumResources
 
-// ResourceOf returns what gangplan counts a resource as, or NoUnit: GPUs of any vendor, CPU,
-// memory and pods.
+// ResourceOf maps a resource name to GPU (any vendor), CPU, memory, pods or NoUnit.
 func ResourceOf(name string) topology.Resource {
 	switch {
 	case strings.HasSuffix(name, "/gpu"):
@@ -30,7 +29,7 @@ func ResourceOf(name string) topology.Resource {
 	return NoUnit
 }
 
-// unlimited is what larger quantities are read as: 8 PiB, or as many thousandths of a GPU.
+// unlimited caps quantities: 8 PiB, or as many milli-GPUs.
 const unlimited = 1 << 53
 
 // Quantity returns a quantity in gangplan's units: thousandths of GPUs and cores, bytes, pods.
@@ -43,16 +42,15 @@ func Quantity(r topology.Resource, text string) (int64, bool) {
 	if r == topology.GPU || r == topology.CPU {
 		scale = resource.Milli
 	}
-	// Numbers that nobody has, such as 2^63-1 for no limit, become one that nobody has either,
-	// of which the sum over a thousand queues stays in range.
+	// Cap placeholders such as 2^63-1, so that the sum over a thousand queues does not overflow.
 	if most := resource.NewScaledQuantity(unlimited, scale); q.Cmp(*most) > 0 {
 		q = *most
 	}
 	return q.ScaledValue(scale), true
 }
 
-// resources sums what a list says of the resources that gangplan counts. The others' names go
-// to unknown, unless nobody schedules by them.
+// resources sums the modelled resources and records the others in unknown, except for huge pages
+// and ephemeral storage.
 func (a Amounts) resources(path string, unknown *fieldSet) (sum topology.Resources) {
 	for _, name := range sortedKeys(a) {
 		r := ResourceOf(name)
@@ -65,7 +63,7 @@ func (a Amounts) resources(path string, unknown *fieldSet) (sum topology.Resourc
 	return sum
 }
 
-// Allocatable returns what a node offers to pods.
+// Allocatable returns a node's allocatable resources.
 func (d *Dump) Allocatable(n *Item[Node]) topology.Resources {
 	return n.T.Status.Allocatable.resources("Node.allocatable", &d.unknown)
 }

@@ -12,11 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// checked is an object with rules that a schema cannot say: those of Kueue's webhooks, and of
-// the expressions in its schemas.
+// checked is an object with cross-field rules, from Kueue's webhooks and CEL validations.
 type checked interface{ check(c *checker) }
 
-// checker collects what is wrong with an object by its rules.
+// checker reports the rule violations of one object.
 type checker struct {
 	o     *Object
 	wrong func(*Error)
@@ -26,14 +25,14 @@ func (c *checker) fail(p Path, format string, args ...any) { c.wrong(c.o.Fail(p,
 
 var specPath = At("spec")
 
-// The most of what a ClusterQueue or Cohort has in all.
+// Kueue's size limits for a ClusterQueue or Cohort.
 const (
 	maxFlavorsInAll   = 256
 	maxResourcesInAll = 256
 	maxPairsInGroup   = 512
 )
 
-// check of a node: what Kubernetes says of extended resources, and what there is.
+// check requires a whole number of GPUs, as for any extended resource, up to the per-host limit.
 func (n *Node) check(c *checker) {
 	for _, name := range sortedKeys(n.Status.Allocatable) {
 		text := n.Status.Allocatable[name]
@@ -65,7 +64,7 @@ func (q *ClusterQueue) check(c *checker) {
 	c.admissionChecks(q)
 }
 
-// admissionChecks are not modelled, but may only speak of flavors that there are.
+// admissionChecks validates the flavor references of admission checks, which are not modelled.
 func (c *checker) admissionChecks(q *ClusterQueue) {
 	s := q.Spec.ChecksStrategy
 	if s == nil {
@@ -103,7 +102,7 @@ func (q *Cohort) check(c *checker) {
 
 func (l *LocalQueue) check(c *checker) { c.weight(l.Spec.FairSharing) }
 
-// groups checks resource groups, whose limits need somebody to borrow from and lend to.
+// groups validates resource groups. Borrowing and lending limits require a cohort or parent.
 func (c *checker) groups(groups []ResourceGroup, shares bool, with string, lendsOwn bool) {
 	p := specPath.To("resourceGroups")
 	resources, flavors := map[string]Path{}, map[string]Path{}
@@ -139,7 +138,7 @@ func (c *checker) groups(groups []ResourceGroup, shares bool, with string, lends
 	}
 }
 
-// quotas checks what a flavor has: the resources that the group covers, in their order.
+// quotas checks that a flavor lists the group's covered resources, in order.
 func (c *checker) quotas(p Path, covered []string, given []ResourceQuota, shares bool, with string, lendsOwn bool) {
 	if len(given) != len(covered) {
 		c.fail(p.To("resources"), "%s: expected those of coveredResources, which are %d", text.CountOf(len(given), "resource", "resources"), len(covered))
@@ -160,7 +159,7 @@ func (c *checker) quotas(p Path, covered []string, given []ResourceQuota, shares
 	}
 }
 
-// exceeds reports whether a quantity is above another. One that is none is not.
+// exceeds reports whether a > b. It is false if either is not a quantity.
 func exceeds(a, b string) bool {
 	x, bad := resource.ParseQuantity(a)
 	y, worse := resource.ParseQuantity(b)
@@ -177,7 +176,6 @@ func (c *checker) weight(f *FairSharing) {
 	}
 }
 
-// selector checks the expressions of a label selector.
 func (c *checker) selector(p Path, s *LabelSelector) {
 	for i := range s.MatchExpressions {
 		e, at := &s.MatchExpressions[i], p.To("matchExpressions", i)
@@ -207,7 +205,7 @@ func (f *ResourceFlavor) check(c *checker) {
 	}
 	c.tolerations(specPath.To("tolerations"), f.Spec.Tolerations)
 	for i, t := range f.Spec.Tolerations {
-		if t.Operator == "Lt" || t.Operator == "Gt" { // which are newer than Kueue's flavors
+		if t.Operator == "Lt" || t.Operator == "Gt" { // not accepted on Kueue's flavors
 			c.fail(specPath.To("tolerations", i, "operator"), "%s: expected Equal or Exists", t.Operator)
 		}
 	}
@@ -245,13 +243,13 @@ func (t *Topology) check(c *checker) {
 }
 
 func (p *PriorityClass) check(c *checker) {
-	const most = 1_000_000_000 // above are those of Kubernetes itself
+	const most = 1_000_000_000 // higher values are reserved for system classes
 	if c.o.Kind == "PriorityClass" && p.Value > most && !strings.HasPrefix(c.o.Name, "system-") {
 		c.fail(At("value"), "%d: expected at most %d", p.Value, most)
 	}
 }
 
-// strategySets are the lists of strategies that Kueue takes.
+// strategySets are the preemption strategy lists that Kueue accepts.
 var strategySets = []string{"[LessThanOrEqualToFinalShare]", "[LessThanInitialShare]", "[LessThanOrEqualToFinalShare LessThanInitialShare]"}
 
 func (f *Configuration) check(c *checker) {

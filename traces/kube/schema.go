@@ -11,20 +11,13 @@ import (
 	"github.com/gangplan/gangplan/internal/decode"
 )
 
-// The tags of the types say what the API server and Kueue's webhooks want of a field by itself:
+// schema holds the per-field validation of the API server and Kueue's webhooks, from struct tags:
 //
-//	yaml:"name"     its name; ",inline" for the fields of a struct within
-//	in:"v1beta1"    the versions that have it, if not all do; now:"name" is what others call it, or a sentence
-//	need:"yes"      it must be there
-//	is:"duration"   the form of its text, of the entries of a list, or of the values of a mapping
-//	keys:"key"      the form of the keys of a mapping
-//	one:"A B C"     the words there are; C@v1beta1 is one of that version only
-//	min:"1" max:"8" the least and most of a number, or of the entries of a list or mapping
-//	whole:"yes"     it is not modelled, only the names of its fields are checked
+// # TAGS
 //
-// A field _ has lists of names: also:"..." of fields that exist and are not modelled, and
-// quiet:"..." of those of them that say nothing about scheduling, or * for all others. core:"yes" is on the types of
-// Kubernetes itself, of which new fields are not refused.
+// On a blank field, also:"..." lists existing fields that are reported as not modelled, and
+// quiet:"..." lists those irrelevant to scheduling (* for all others). core:"yes" marks Kubernetes
+// types, which may have newer fields.
 type schema struct {
 	fields      []field
 	also, quiet []string
@@ -42,7 +35,7 @@ type field struct {
 	least, most *int64
 }
 
-var schemas sync.Map // of reflect.Type to *schema
+var schemas sync.Map // reflect.Type to *schema
 
 func schemaOf(t reflect.Type) *schema {
 	if s, ok := schemas.Load(t); ok {
@@ -92,13 +85,12 @@ func (s *schema) names() []string {
 	return append(append(names, s.also...), s.quiet...)
 }
 
-// is reports whether a version of the API has the field. A newer one has what v1beta2 has.
+// is reports whether the field exists in an API version.
 func (f *field) is(version string) bool {
 	return len(f.in) == 0 || hasVersion(f.in, version)
 }
 
-// hasVersion looks a version up. Those of alpha are as v1beta1, which followed them, and those
-// after v1beta2 as v1beta2.
+// hasVersion looks up an API version, treating alpha as v1beta1 and newer versions as v1beta2.
 func hasVersion(list []string, version string) bool {
 	like := "v1beta2"
 	if version == "v1beta1" || strings.HasPrefix(version, "v1alpha") {
@@ -107,7 +99,7 @@ func hasVersion(list []string, version string) bool {
 	return slices.Contains(list, like)
 }
 
-// elsewhere says what a field of another version is called in this.
+// elsewhere returns a hint for a field that belongs to another API version.
 func (f *field) elsewhere() string {
 	switch {
 	case f.now == "":
@@ -118,7 +110,7 @@ func (f *field) elsewhere() string {
 	return ": it is called " + f.now
 }
 
-// allowed are the words of a version.
+// allowed returns the enum values of an API version.
 func (f *field) allowed(version string) (words []string) {
 	for _, w := range f.words {
 		word, only, limited := strings.Cut(w, "@")
@@ -129,7 +121,7 @@ func (f *field) allowed(version string) (words []string) {
 	return words
 }
 
-// bounds says how much a number may be, or how many entries there may be.
+// bounds describes the valid range, for messages.
 func (f *field) bounds() string {
 	switch {
 	case f.most == nil:
@@ -140,10 +132,10 @@ func (f *field) bounds() string {
 	return fmt.Sprintf("%d to %d", *f.least, *f.most)
 }
 
-// item is the field as it is for the entries of a list or mapping.
+// item returns the rules for the entries of a list or mapping.
 func (f *field) item() *field { return &field{form: f.form, words: f.words, need: true} }
 
-// expected says what is to be written for a type.
+// expected describes the valid values, for messages.
 func (f *field) expected(t reflect.Type) string {
 	switch isString := decode.Indirect(t).Kind() == reflect.String; {
 	case isString && f.form != nil:

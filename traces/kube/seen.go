@@ -9,41 +9,39 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file has what a watch shows of each kind.
-
-// SeenPod is what was seen of a pod.
+// SeenPod is the state of a pod in a watch event.
 type SeenPod struct {
-	Node  string    // empty while it has none
+	Node  string    // empty until bound
 	Phase string    // Pending, Running, Succeeded, Failed
-	Ended time.Time // its last container exited, to the second; zero if it did not
+	Ended time.Time // exit of the last container, to the second; zero if none exited
 	Rank  int32     // its index among the pods of its Job, or -1
 	Job   string    // the name of its batch Job, or ""
-	Group string    // the name of Kueue's pod group that it is in, or ""
+	Group string    // the name of its Kueue pod group, or ""
 }
 
-// SeenJob is what was seen of a batch Job.
+// SeenJob is the state of a batch Job in a watch event.
 type SeenJob struct {
 	Suspended   bool
 	Parallelism int32 // pods at a time
-	Completions int32 // pods in all; 0: as many as at a time
+	Completions int32 // total pods; 0 means Parallelism
 	Queue       string
 	Active      int32
-	Started     time.Time // zero while it was not
+	Started     time.Time // zero until started
 }
 
-// SeenWorkload is what was seen of Kueue's Workload.
+// SeenWorkload is the state of a Kueue Workload in a watch event.
 type SeenWorkload struct {
-	Pods        []int32 // that its PodSets want
+	Pods        []int32 // requested count per PodSet
 	Active      bool
-	Assignments []Assignment // of its PodSets while it has quota
-	Requeues    int32        // how often it was put back, 0 if it does not say
-	RequeueAt   time.Time    // zero if it does not wait
+	Assignments []Assignment // per PodSet, while quota is reserved
+	Requeues    int32        // status.requeueState.count
+	RequeueAt   time.Time    // zero outside backoff
 }
 
-// Assignment is what a PodSet was admitted with.
+// Assignment is the admission of one PodSet.
 type Assignment struct {
 	Pods  int32
-	Hosts []Host // nil without a topology assignment, or of one that does not go down to hosts
+	Hosts []Host // nil unless a topology assignment reaches the host level
 }
 
 // Host is a number of pods on a host.
@@ -52,24 +50,23 @@ type Host struct {
 	Pods int32
 }
 
-// SeenNode is what was seen of a node.
+// SeenNode is the state of a node in a watch event.
 type SeenNode struct {
 	Hostname    string
 	Cordoned    bool
 	Allocatable Amounts
 }
 
-// The labels by which Kubernetes and Kueue tell whose a pod is. Each has an older name.
+// The labels that identify a pod's owner, index and host.
 const (
 	jobLabel    = "batch.kubernetes.io/job-name"
 	jobLabelOld = "job-name"
-	indexLabel  = "batch.kubernetes.io/job-completion-index" // a label since 1.28, an annotation before and since
+	indexLabel  = "batch.kubernetes.io/job-completion-index" // an annotation, and since 1.28 also a label
 	groupLabel  = "kueue.x-k8s.io/pod-group-name"
 	groupIndex  = "kueue.x-k8s.io/pod-group-pod-index"
 	hostLabel   = "kubernetes.io/hostname"
 )
 
-// podText is what is read of a pod.
 type podText struct {
 	Metadata Metadata
 	Spec     struct{ NodeName string }
@@ -150,8 +147,7 @@ func readJob(v value, s *Sighting) (err error) {
 	return err
 }
 
-// seenAssignment is a PodSet's assignment: in v1beta1 the domains stand one by one, in
-// v1beta2 in slices that share what they have in common.
+// seenAssignment is a PodSetAssignment. v1beta1 lists domains; v1beta2 compresses them into slices.
 type seenAssignment struct {
 	Count              *int32
 	TopologyAssignment *struct {
@@ -175,7 +171,6 @@ type topologySlice struct {
 	UniversalPodCount *int32
 }
 
-// workloadText is what is read of a Workload.
 type workloadText struct {
 	Metadata Metadata
 	Spec     struct {
@@ -251,8 +246,8 @@ func (s *Sighting) assignments(v value, list []seenAssignment) error {
 	return nil
 }
 
-// hosts returns the domains of a slice, and whether it has as many as it says. A name that
-// all share can be that of one host only.
+// hosts expands a slice and reports whether it matches its domainCount. A universal value can name
+// only one host.
 func (t *topologySlice) hosts() (hosts []Host, ok bool) {
 	n := int(t.DomainCount)
 	if len(t.ValuesPerLevel) == 0 || t.UniversalPodCount == nil && len(t.PodCounts) != n {

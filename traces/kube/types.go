@@ -1,10 +1,9 @@
 package kube
 
-// The fields of the objects that gangplan models, in the versions v1beta1 and v1beta2 of
-// Kueue and v1 of Kubernetes, with what their schemas ask of them; schema.go says how to read
-// the tags. Where a field was renamed, both names are here.
+// These types hold the modelled fields of Kubernetes v1 and Kueue v1beta1 and v1beta2 objects.
+// schema.go explains the tags. A renamed field appears under both names.
 
-// Metadata of an object.
+// Metadata mirrors ObjectMeta.
 type Metadata struct {
 	Name              string            `yaml:"name" is:"name"`
 	GenerateName      string            `yaml:"generateName"`
@@ -15,14 +14,14 @@ type Metadata struct {
 	UID               string            `yaml:"uid"`
 	ResourceVersion   string            `yaml:"resourceVersion"`
 	OwnerReferences   []Owner           `yaml:"ownerReferences"`
-	DeletionTimestamp string            `yaml:"deletionTimestamp" is:"time"` // when its grace is over
+	DeletionTimestamp string            `yaml:"deletionTimestamp" is:"time"` // end of the grace period
 
 	DeletionGracePeriodSeconds *int64 `yaml:"deletionGracePeriodSeconds"`
 
 	_ struct{} `core:"yes" quiet:"selfLink generation finalizers managedFields"`
 }
 
-// Owner of an object.
+// Owner mirrors OwnerReference.
 type Owner struct {
 	Kind       string `yaml:"kind"`
 	Name       string `yaml:"name"`
@@ -32,7 +31,7 @@ type Owner struct {
 	_ struct{} `core:"yes" quiet:"apiVersion blockOwnerDeletion"`
 }
 
-// Head of an object: what is told apart before it is decoded.
+// Head holds the fields common to all objects.
 type Head struct {
 	_ struct{} `quiet:"apiVersion kind status"`
 }
@@ -111,7 +110,7 @@ type Budget struct {
 	} `yaml:"spec"`
 }
 
-// Controller is what makes pods of a template: batch Job, or a kind that keeps replicas.
+// Controller is a batch Job or a replica controller such as a Deployment.
 type Controller struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
@@ -124,7 +123,7 @@ type Controller struct {
 		Completions    *int32 `yaml:"completions" min:"0"`
 		ActiveDeadline *int64 `yaml:"activeDeadlineSeconds" min:"0"`
 
-		// What says nothing about where pods go, or when; suspend is until the queue admits it.
+		// Irrelevant to scheduling; suspend lasts only until admission.
 		_ struct{} `core:"yes" quiet:"suspend backoffLimit ttlSecondsAfterFinished completionMode manualSelector podReplacementPolicy strategy revisionHistoryLimit progressDeadlineSeconds serviceName updateStrategy podManagementPolicy"`
 		_ struct{} `also:"podFailurePolicy successPolicy backoffLimitPerIndex maxFailedIndexes managedBy minReadySeconds paused volumeClaimTemplates persistentVolumeClaimRetentionPolicy ordinals"`
 	} `yaml:"spec"`

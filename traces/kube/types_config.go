@@ -1,7 +1,7 @@
 package kube
 
-// Configuration is Kueue's own: what its manager is started with. It is read strictly, as the
-// manager does.
+// Configuration is the Kueue manager's configuration. Like the manager, gangplan decodes it
+// strictly.
 type Configuration struct {
 	_ struct{} `quiet:"apiVersion kind metadata"`
 
@@ -66,7 +66,7 @@ type Configuration struct {
 		_ struct{} `quiet:"groupKindConcurrency cacheSyncTimeout"`
 	} `yaml:"controller" whole:"yes"`
 
-	// What says nothing about scheduling, and what does.
+	// Unmodelled fields; the quiet ones are irrelevant to scheduling.
 	_ struct{} `quiet:"namespace webhook leaderElection metrics health pprofBindAddress tls internalCertManagement queueVisibility visibilityServer syncPeriod cacheNamespace gracefulShutDown"`
 	_ struct{} `also:"manageJobsWithoutQueueName managedJobsNamespaceSelector"`
 }

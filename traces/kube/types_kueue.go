@@ -1,8 +1,6 @@
 package kube
 
-// The types of Kueue.
-
-// ResourceFlavor is a kind of nodes that quota is given for.
+// ResourceFlavor is a class of nodes with its own quota.
 type ResourceFlavor struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
@@ -41,7 +39,7 @@ type FairSharing struct {
 	Weight string `yaml:"weight" is:"amount"`
 }
 
-// ClusterQueue is Kueue's.
+// ClusterQueue is a pool of quota with its queueing and preemption policies.
 type ClusterQueue struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
@@ -72,7 +70,7 @@ type ClusterQueue struct {
 	} `yaml:"spec"`
 }
 
-// QueuePreemption says whom the jobs of a queue push off.
+// QueuePreemption mirrors ClusterQueuePreemption.
 type QueuePreemption struct {
 	WithinClusterQueue  string `yaml:"withinClusterQueue" one:"Never LowerPriority LowerOrNewerEqualPriority"`
 	ReclaimWithinCohort string `yaml:"reclaimWithinCohort" one:"Never LowerPriority Any"`
@@ -82,7 +80,7 @@ type QueuePreemption struct {
 	} `yaml:"borrowWithinCohort"`
 }
 
-// FlavorFungibility says when the search for a flavor goes on.
+// FlavorFungibility controls when the flavor search continues past a usable flavor.
 type FlavorFungibility struct {
 	WhenCanBorrow  string `yaml:"whenCanBorrow" one:"MayStopSearch TryNextFlavor Borrow@v1beta1"`
 	WhenCanPreempt string `yaml:"whenCanPreempt" one:"TryNextFlavor MayStopSearch Preempt@v1beta1"`
@@ -92,12 +90,12 @@ type FlavorFungibility struct {
 // CohortName returns the cohort in whichever version it is given.
 func (c *ClusterQueue) CohortName() string { return c.Spec.Cohort + c.Spec.CohortName }
 
-// Cohort is Kueue's.
+// Cohort is an inner node of the quota tree.
 type Cohort struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
 	Spec     struct {
-		Parent         string          `yaml:"parent" is:"name" in:"v1beta1" now:"parentName"` // of alpha
+		Parent         string          `yaml:"parent" is:"name" in:"v1beta1" now:"parentName"` // v1alpha1
 		ParentName     string          `yaml:"parentName" is:"name"`
 		ResourceGroups []ResourceGroup `yaml:"resourceGroups" max:"16"`
 		FairSharing    *FairSharing    `yaml:"fairSharing"`
@@ -112,7 +110,7 @@ func (c *Cohort) ParentName() string {
 	return c.Spec.Parent
 }
 
-// LocalQueue is Kueue's.
+// LocalQueue points a namespace to a ClusterQueue.
 type LocalQueue struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
@@ -125,7 +123,7 @@ type LocalQueue struct {
 	} `yaml:"spec"`
 }
 
-// Topology is Kueue's.
+// Topology lists the node labels that form the levels of a cluster.
 type Topology struct {
 	Head     `yaml:",inline"`
 	Metadata Metadata `yaml:"metadata"`
@@ -136,7 +134,7 @@ type Topology struct {
 	} `yaml:"spec" need:"yes"`
 }
 
-// Workload is Kueue's.
+// Workload is Kueue's unit of admission.
 type Workload struct {
 	trace trace
 
@@ -165,7 +163,7 @@ type Workload struct {
 	} `yaml:"status"`
 }
 
-// ClassRef names a class of priorities.
+// ClassRef names a priority class.
 type ClassRef struct {
 	Group string `yaml:"group" need:"yes" one:"kueue.x-k8s.io scheduling.k8s.io"`
 	Kind  string `yaml:"kind" need:"yes" one:"WorkloadPriorityClass PriorityClass"`

@@ -1,6 +1,6 @@
 package kube
 
-// PodTemplate is what the pods of a controller are made of.
+// PodTemplate mirrors PodTemplateSpec.
 type PodTemplate struct {
 	Metadata Metadata `yaml:"metadata"`
 	Spec     PodSpec  `yaml:"spec"`
@@ -8,11 +8,11 @@ type PodTemplate struct {
 	_ struct{} `core:"yes"`
 }
 
-// PodSpec is what a pod asks for.
+// PodSpec holds a pod's requests and scheduling constraints.
 type PodSpec struct {
 	Containers     []Container       `yaml:"containers"`
 	InitContainers []Container       `yaml:"initContainers"`
-	Resources      Resources         `yaml:"resources"` // of the pod as a whole: in place of its containers'
+	Resources      Resources         `yaml:"resources"` // pod-level; replaces the containers' sum
 	Overhead       Amounts           `yaml:"overhead" keys:"key" is:"amount"`
 	NodeSelector   map[string]string `yaml:"nodeSelector" keys:"key" is:"value"`
 	Tolerations    []Toleration      `yaml:"tolerations"`
@@ -44,13 +44,12 @@ type PodSpec struct {
 	PreemptionPolicy  string             `yaml:"preemptionPolicy" one:"PreemptLowerPriority Never"`
 	RestartPolicy     string             `yaml:"restartPolicy" one:"Always OnFailure Never"`
 
-	// What says nothing about where a pod may go, or when.
+	// Irrelevant to scheduling.
 	_ struct{} `core:"yes" quiet:"dnsPolicy securityContext terminationGracePeriodSeconds serviceAccountName serviceAccount volumes imagePullSecrets schedulerName subdomain hostname hostNetwork enableServiceLinks automountServiceAccountToken hostPID hostIPC shareProcessNamespace dnsConfig hostAliases setHostnameAsFQDN os hostUsers hostnameOverride"`
 	_ struct{} `also:"ephemeralContainers activeDeadlineSeconds readinessGates runtimeClassName schedulingGates resourceClaims"`
 }
 
-// Resources are what a container or pod asks for. Requests that are missing are the limits, as
-// the API server fills them in.
+// Resources mirrors ResourceRequirements. As in the API server, requests default to limits.
 type Resources struct {
 	Requests Amounts `yaml:"requests" keys:"key" is:"amount"`
 	Limits   Amounts `yaml:"limits" keys:"key" is:"amount"`
@@ -58,7 +57,7 @@ type Resources struct {
 	_ struct{} `core:"yes" also:"claims"`
 }
 
-// Container is what one container asks for.
+// Container holds one container's resources.
 type Container struct {
 	Name          string    `yaml:"name"`
 	Resources     Resources `yaml:"resources"`
@@ -67,7 +66,7 @@ type Container struct {
 	_ struct{} `core:"yes" quiet:"image command args env envFrom ports volumeMounts volumeDevices imagePullPolicy workingDir securityContext terminationMessagePath terminationMessagePolicy readinessProbe livenessProbe startupProbe lifecycle stdin stdinOnce tty resizePolicy restartPolicyRules"`
 }
 
-// PodAffinity is what a pod asks of other pods.
+// PodAffinity holds the terms of pod affinity or anti-affinity.
 type PodAffinity struct {
 	Required  []PodTerm `yaml:"requiredDuringSchedulingIgnoredDuringExecution"`
 	Preferred []struct {
@@ -90,7 +89,7 @@ type PodTerm struct {
 	_ struct{} `core:"yes" also:"matchLabelKeys mismatchLabelKeys"`
 }
 
-// LabelSelector means what has all of these labels.
+// LabelSelector matches objects that satisfy all its labels and expressions.
 type LabelSelector struct {
 	MatchLabels      map[string]string `yaml:"matchLabels" keys:"key" is:"value"`
 	MatchExpressions []Expression      `yaml:"matchExpressions"`

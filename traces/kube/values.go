@@ -13,31 +13,29 @@ import (
 	"github.com/gangplan/gangplan/internal/decode"
 )
 
-// maxValue is the length of one JSON value of a stream, in bytes: a list of many objects. It
-// is held in memory.
+// maxValue bounds one JSON value in bytes. It can be a large list and is held in memory.
 const maxValue = 1 << 28
 
-// value is one JSON object or array of a stream, with its place.
+// value is one JSON object or array with its position.
 type value struct {
 	file         string
 	line, column int
 	text         []byte
 }
 
-// values takes a stream of JSON objects and arrays apart: one after the other, on one line
-// each or on many. A library's decoder does the same, but does not say where it is.
+// values splits a stream into JSON objects and arrays. Unlike json.Decoder it tracks lines.
 type values struct {
 	r            *bufio.Reader
 	file         string
-	line, column int // of the byte that comes next
+	line, column int // position of the next byte
 }
 
 func newValues(file string, r io.Reader) *values {
 	return &values{r: bufio.NewReaderSize(r, 64<<10), file: file, line: 1, column: 1}
 }
 
-// next returns the next value, or io.EOF. What it returns is a value as far as brackets and
-// quotes go. The error is an *Error.
+// next returns the next value, or io.EOF. It checks only brackets and quotes. Other errors are
+// *Error.
 func (v *values) next() (value, error) {
 	c, err := v.begin()
 	if err != nil {
@@ -72,8 +70,7 @@ func (v *values) next() (value, error) {
 	return out, nil
 }
 
-// begin skips what is between values and returns the first byte of the next one, which is
-// not stepped over.
+// begin skips whitespace and returns the next byte, leaving the position at that byte.
 func (v *values) begin() (byte, error) {
 	for {
 		c, err := v.r.ReadByte()
@@ -95,7 +92,7 @@ func (v *values) step(c byte) {
 	}
 }
 
-// unreadable is the error of a value whose rest cannot be read.
+// unreadable positions a read error at the start of the value.
 func (v value) unreadable(err error) error {
 	if errors.Is(err, io.EOF) {
 		return v.fail(0, "", "the object that begins here does not end: the file was cut off")
@@ -103,7 +100,7 @@ func (v value) unreadable(err error) error {
 	return v.fail(0, "", "cannot be read on: %v", err)
 }
 
-// at returns the place of a byte of the value.
+// at converts a byte offset to a position.
 func (v value) at(offset int) (line, column int) {
 	before := v.text[:min(max(offset, 0), len(v.text))]
 	if n := bytes.Count(before, []byte("\n")); n > 0 {
@@ -112,21 +109,21 @@ func (v value) at(offset int) (line, column int) {
 	return v.line, v.column + len(before)
 }
 
-// fail is a mistake at a byte of the value.
+// fail returns an error at a byte offset.
 func (v value) fail(offset int, field, format string, args ...any) error {
 	e := &Error{File: v.file, Field: field, Msg: fmt.Sprintf(format, args...)}
 	e.Line, e.Column = v.at(offset)
 	return e
 }
 
-// part returns a value within the value, whose text it is.
+// part returns the nested value with the given text.
 func (v value) part(text []byte) value {
 	p := value{file: v.file, text: text}
 	p.line, p.column = v.at(bytes.Index(v.text, text))
 	return p
 }
 
-// after returns what follows a part of the value.
+// after returns the text that follows part.
 func (v value) after(part value) value {
 	rest := value{file: v.file, text: v.text[bytes.Index(v.text, part.text)+len(part.text):]}
 	rest.line, rest.column = part.at(len(part.text))
@@ -148,8 +145,7 @@ func (v value) decode(into any, what string) error {
 	return nil
 }
 
-// begins returns where a text, a number or a word begins that the byte before offset ends. Of an
-// object or a list that is its bracket.
+// begins returns the start of the scalar or bracket that ends at offset.
 func (v value) begins(offset int) int {
 	i := min(offset, len(v.text)) - 1
 	switch {
@@ -171,7 +167,7 @@ func jsonType(t reflect.Type) string {
 	return strings.Replace(decode.Expected(t), "a mapping", "an object", 1)
 }
 
-// given is what stands there instead, in the same words. Of a number it says which.
+// given rephrases json.UnmarshalTypeError.Value for messages.
 func given(value string) string {
 	switch value {
 	case "array":
@@ -182,7 +178,7 @@ func given(value string) string {
 	return "a " + value
 }
 
-// fieldPath is a path of Go's names as JSON has it: metadata.name of Metadata.Name.
+// fieldPath converts a path of Go names such as Metadata.Name to metadata.name.
 func fieldPath(path string) string {
 	parts := strings.Split(path, ".")
 	for i, p := range parts {

@@ -19,23 +19,20 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// This file reads what kubectl prints while it watches: objects as they were, again and
-// again.
-
-// Sighting is an object as it was seen once.
+// Sighting is one observed state of an object.
 type Sighting struct {
 	File         string
 	Line, Column int
-	Received     time.Time // when kubectl printed it; zero if nobody noted that
-	Gone         bool      // it was deleted, and this is the last of it
+	Received     time.Time // when kubectl printed it; zero if not recorded
+	Gone         bool      // a DELETED event, with the final state
 	Kind         string
 	Metadata
-	Version    uint64    // grows with every change of any object; 0 if it is not known
+	Version    uint64    // resourceVersion, increasing across all objects; 0 if unknown
 	Created    time.Time // to the second
-	Terminated time.Time // when its deletion was asked for, to the second; zero if it was not
+	Terminated time.Time // when deletion was requested, to the second, or zero
 
 	Conditions []SeenCondition
-	Pod        *SeenPod // one of the four, as Kind says
+	Pod        *SeenPod // Kind determines which of these four is set
 	Job        *SeenJob
 	Workload   *SeenWorkload
 	Node       *SeenNode
@@ -46,7 +43,7 @@ func (s *Sighting) String() string {
 	return (&Object{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}).String()
 }
 
-// Controller returns the owner that made the object, or nil.
+// Controller returns the controlling owner reference, or nil.
 func (s *Sighting) Controller() *Owner {
 	for i := range s.OwnerReferences {
 		if o := &s.OwnerReferences[i]; o.Controller {
@@ -72,8 +69,7 @@ func (s *Sighting) Is(name string) bool {
 	return c != nil && c.True
 }
 
-// SeenCondition is a condition and since when it is so, to the second; zero if that is not
-// known.
+// SeenCondition is a status condition. Since is its lastTransitionTime, or zero if unknown.
 type SeenCondition struct {
 	Type   string
 	True   bool
@@ -81,12 +77,11 @@ type SeenCondition struct {
 	Since  time.Time
 }
 
-// The types of the events of a watch. Bookmarks say that nothing happened; an error that the
-// server ended the watch.
+// The watch event types. BOOKMARK carries no change; ERROR means that the server ended the watch.
 var eventTypes = []string{"ADDED", "MODIFIED", "DELETED", "BOOKMARK", "ERROR"}
 
-// entry is what stands at the top of a stream: an object, a list of some, or an event with
-// its object. The time of receipt is not kubectl's; a filter adds it.
+// entry is a top-level value of the stream: an object, a list or an event. At, the time of receipt,
+// is added by a filter outside kubectl.
 type entry struct {
 	At         json.RawMessage
 	Type       string
@@ -96,17 +91,15 @@ type entry struct {
 	Items      []json.RawMessage
 }
 
-// watchReader is the state of ReadWatch.
 type watchReader struct {
 	each    func(*Sighting) error
 	ignored []Kind
 }
 
-// ReadWatch reads what `kubectl get --watch -o json` prints, and what `--output-watch-events`
-// and a filter that adds the time of receipt as "at" make of it: JSON values one after the
-// other, which may be objects, lists and events of any kinds in any order. A file may be
-// compressed with gzip. Every Pod, batch Job, Kueue Workload and Node is handed on; other
-// kinds are counted. The error is an *Error or that of each.
+// ReadWatch reads the output of `kubectl get --watch -o json`, optionally gzipped, with or without
+// `--output-watch-events` and a time of receipt in "at". Objects, lists and events may come in any
+// order. It calls each for every Pod, batch Job, Kueue Workload and Node, and counts other kinds.
+// The error is an *Error or the one that each returned.
 func ReadWatch(name string, r io.Reader, each func(*Sighting) error) (ignored []Kind, err error) {
 	plain, err := unpacked(name, r)
 	if err != nil {
@@ -146,7 +139,7 @@ func unpacked(name string, r io.Reader) (io.Reader, error) {
 // maxDepth bounds the nesting of lists in lists.
 const maxDepth = 4
 
-// value takes one value: an array as what is in it.
+// value handles one JSON value, flattening arrays and lists.
 func (w *watchReader) value(v value, received time.Time, depth int) error {
 	if depth > maxDepth {
 		return v.fail(0, "", "expected a Kubernetes object, not lists in lists in lists")
@@ -177,7 +170,7 @@ func (w *watchReader) value(v value, received time.Time, depth int) error {
 }
 
 func (w *watchReader) items(v value, items []json.RawMessage, received time.Time, depth int) error {
-	rest := v // what follows the last item: a long list is gone through once
+	rest := v // the text after the previous item, so that a long list is scanned once
 	for _, text := range items {
 		item := rest.part(text)
 		rest = rest.after(item)
@@ -191,7 +184,6 @@ func (w *watchReader) items(v value, items []json.RawMessage, received time.Time
 	return nil
 }
 
-// event takes an event of a watch.
 func (w *watchReader) event(v value, e *entry, received time.Time) error {
 	if !slices.Contains(eventTypes, e.Type) {
 		return v.fail(bytes.Index(v.text, []byte(`"type"`)), "type", "%q: expected one of %s%s", e.Type,
@@ -221,8 +213,8 @@ func (w *watchReader) ignore(kind string) {
 	w.ignored[i].Count++
 }
 
-// received reads a time of receipt: seconds since 1970, as jq's now, or a time as Kubernetes
-// writes it, with or without a fraction. Without one it is that of the list around.
+// received parses a time of receipt: Unix seconds, as from jq's now, or RFC 3339. It defaults to
+// the time of the enclosing list.
 func (v value) received(text json.RawMessage, around time.Time) (time.Time, error) {
 	if text == nil {
 		return around, nil
@@ -238,7 +230,6 @@ func (v value) received(text json.RawMessage, around time.Time) (time.Time, erro
 	return around, v.fail(bytes.Index(v.text, text), "at", "%s: expected a time of receipt: seconds since 1970, or such as 2025-06-01T12:00:00.123Z", text)
 }
 
-// object takes one object.
 func (w *watchReader) object(v value, e *entry, received time.Time, gone bool) error {
 	group, _, _ := strings.Cut(e.APIVersion, "/")
 	read := readers[e.Kind+"."+group]
@@ -258,7 +249,7 @@ var readers = map[string]func(value, *Sighting) error{
 	"Pod.v1": readPod, "Job.batch": readJob, "Workload.kueue.x-k8s.io": readWorkload, "Node.v1": readNode,
 }
 
-// head fills in what all kinds have.
+// head fills the fields common to all kinds.
 func (s *Sighting) head(v value, m *Metadata, conditions []Condition) (err error) {
 	s.Metadata = *m
 	if m.Name == "" {

@@ -11,10 +11,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// This file makes a job of a Workload, while its nodes are there to point at.
-
-// trace is what a Workload is as a job, but for what other objects say: the names of levels,
-// whose place labels hold, and the priority of its class.
+// trace is the job of a Workload before level names and the priority class, which depend on other
+// objects, are resolved.
 type trace struct {
 	job     workloads.Job
 	created time.Time
@@ -66,7 +64,7 @@ func (w *Workload) check(c *checker) {
 	}
 }
 
-// count is 1 unless it is said.
+// count defaults to 1.
 func (s *PodSet) count() int32 {
 	if s.Count == nil {
 		return 1
@@ -74,7 +72,7 @@ func (s *PodSet) count() int32 {
 	return *s.Count
 }
 
-// reserved refuses requests of what Kueue counts itself.
+// reserved rejects requests for the pods resource, which Kueue counts itself.
 func (c *checker) reserved(p Path, s *PodSpec) {
 	for _, list := range []struct {
 		field      string
@@ -94,7 +92,7 @@ func (c *checker) reserved(p Path, s *PodSpec) {
 	}
 }
 
-// topologyRequest checks that one place is asked for, and slices of a size.
+// topologyRequest checks that at most one mode is set and that slices have a size.
 func (c *checker) topologyRequest(p Path, t *TopologyRequest) {
 	if t == nil {
 		return
@@ -121,7 +119,8 @@ func (c *checker) topologyRequest(p Path, t *TopologyRequest) {
 	}
 }
 
-// makeJob fills in the job of a Workload that has no mistake. Levels are the labels of nodes.
+// makeJob converts a valid Workload while its YAML nodes can still position errors. Levels remain
+// node labels.
 func (d *Dump) makeJob(w *Item[Workload]) error {
 	s, t := &w.T.Spec, &w.T.trace
 	t.created = clockOf(w.T.Metadata.CreationTimestamp)
@@ -138,7 +137,7 @@ func (d *Dump) makeJob(w *Item[Workload]) error {
 	if s.MaximumExecutionTime != nil {
 		j.AdmittedLimit = int64(*s.MaximumExecutionTime) * int64(time.Second)
 	}
-	var from []int // the PodSet of the Workload, by that of the job
+	var from []int // index of each job PodSet in the Workload
 	for i := range s.PodSets {
 		if s.PodSets[i].count() == 0 {
 			continue
@@ -159,7 +158,7 @@ func (d *Dump) makeJob(w *Item[Workload]) error {
 	return validJob(&w.Object, j, from)
 }
 
-// validJob checks the numbers of a job, whose PodSets are those of a Workload.
+// validJob runs workloads.Validate and positions its error in the Workload.
 func validJob(o *Object, j *workloads.Job, from []int) error {
 	sound := *j
 	sound.Duration = 0 // it may not be known yet
@@ -196,7 +195,7 @@ func (d *Dump) podSet(o *Object, p Path, given *PodSet) (set workloads.PodSet, e
 	return set, nil
 }
 
-// topologyOf turns a topology request into one whose levels are labels, and keeps their places.
+// topologyOf converts a topology request and saves the positions of its levels.
 func topologyOf(o *Object, p Path, given *TopologyRequest) (t workloads.TopologyRequest) {
 	if given == nil {
 		return t
@@ -225,7 +224,7 @@ func topologyOf(o *Object, p Path, given *TopologyRequest) (t workloads.Topology
 	return t
 }
 
-// loneGroups takes PodSets out of groups whose others have no pods.
+// loneGroups dissolves PodSet groups whose other members have no pods.
 func loneGroups(sets []workloads.PodSet) {
 	members := map[string]int{}
 	for i := range sets {
