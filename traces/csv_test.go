@@ -25,7 +25,7 @@ func TestCSV(t *testing.T) {
 	}
 }
 
-// request is what one pod asks for, in whole GPUs, milli-cores and bytes.
+// request builds one pod's resources from milli-GPUs, milli-cores and bytes.
 func request(milliGPU, milliCPU, memory int64) topology.Resources {
 	return topology.Resources{topology.GPU: milliGPU, topology.CPU: milliCPU, topology.Memory: memory, topology.Pods: 1}
 }
@@ -86,7 +86,7 @@ func TestCSVHeaderErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"id,submit_seconds,duration,gpus\n":                   "t:1:19: duration: unknown column (did you mean duration_seconds?)",
 		"id,submit_seconds,runtime,gpus\n":                    "t:1:19: runtime: unknown column: expected some of " + strings.Join(slotNames, ", "),
-		"id,submit_seconds,duration_seconds,gpus,id\n":        "t:1:41: id: the column is there twice",
+		"id,submit_seconds,duration_seconds,gpus,id\n":        "t:1:41: id: the column is duplicated",
 		"id,submit_seconds,,duration_seconds\n":               "t:1:19: a column without a name: expected one of " + strings.Join(slotNames, ", "),
 		"id,submit_seconds,gpus\n":                            "t:1:1: duration_seconds: missing column: the header has id, submit_seconds, gpus",
 		"\nid,submit_seconds,duration_seconds,pods\n":         "t:2:1: gpus: missing column: the header has id, submit_seconds, duration_seconds, pods",
@@ -116,24 +116,23 @@ func TestCSVRowErrors(t *testing.T) {
 		{more + "a,0,1,,2,,,,,,,,,,\n", "t:2:10: gpus_per_pod: missing"},
 		{more + "a,0,1,,,1,,,,,,,,,\n", "t:2:8: pods: missing"},
 		{more + "a,0,1,8,,,,96GiB,,,,,,,\n", "t:2:9: pods: missing"},
-		{more + "a,0,1,8,2,2,,,,,,,,,\n", "t:2:7: gpus: 8 contradicts the pods, which ask for 4"},
-		{more + "a,0,1,,2,1,,96G,,,,,,,\n", `t:2:13: memory_per_pod: "96G" is no amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit`},
-		{more + "a,0,1,,2,1,,,requird:rack,,,,,,\n", `t:2:14: topology: "requird:rack" is no topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only (did you mean required?)`},
+		{more + "a,0,1,8,2,2,,,,,,,,,\n", "t:2:7: gpus: 8 contradicts the pods, which request 4"},
+		{more + "a,0,1,,2,1,,96G,,,,,,,\n", `t:2:13: memory_per_pod: "96G" is not an amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit`},
+		{more + "a,0,1,,2,1,,,requird:rack,,,,,,\n", `t:2:14: topology: "requird:rack" is not a topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only (did you mean required?)`},
 		{more + "a,0,1,,2,1,,,required,,,,,,\n", `t:2:14: topology: "required": expected required:LEVEL or preferred:LEVEL with the name of a level, or unconstrained or slice-only without`},
 		{more + "a,0,1,,2,1,,,unconstrained:rack,,,,,,\n", `t:2:14: topology: "unconstrained:rack": expected required:LEVEL or preferred:LEVEL with the name of a level, or unconstrained or slice-only without`},
-		{more + "a,0,1,,2,1,,,:rack,,,,,,\n", `t:2:14: topology: ":rack" is no topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only`},
+		{more + "a,0,1,,2,1,,,:rack,,,,,,\n", `t:2:14: topology: ":rack" is not a topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only`},
 		{more + "a,0,1,,2,1,,,,A100||H100,,,,,\n", `t:2:15: gpu_models: "A100||H100" names an empty GPU model: expected names such as A100|H100`},
 		{more + "a,0,1,1,,,,,,,resnet50,,,,\n", `t:2:15: model: "resnet50" is not a known model (did you mean resnet-50?)`},
-		{more + "a,0,1,1,,,,,,,,high,,,\n", `t:2:16: priority: "high" is no priority: expected a whole number from -2147483648 to 2147483647`},
-		{more + "a,0,1,1,,,,,,,,2147483648,,,\n", `t:2:16: priority: "2147483648" is no priority: expected a whole number from -2147483648 to 2147483647`},
+		{more + "a,0,1,1,,,,,,,,high,,,\n", `t:2:16: priority: "high" is not a priority: expected a whole number from -2147483648 to 2147483647`},
+		{more + "a,0,1,1,,,,,,,,2147483648,,,\n", `t:2:16: priority: "2147483648" is not a priority: expected a whole number from -2147483648 to 2147483647`},
 		{more + "a,0,1,1,,,,,,,,,yes,,\n", `t:2:17: carried: "yes" is neither true nor false`},
 	} {
 		wantError(t, c.text, "csv", c.want)
 	}
 }
 
-// TestContradictionsAreFoundAtTheirColumn covers what workloads.Validate finds: the
-// message is its own.
+// Errors of workloads.Validate keep their message and get the position of the column.
 func TestContradictionsAreFoundAtTheirColumn(t *testing.T) {
 	const columns = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,min_pods,never_ready,cpus_per_pod,memory_per_pod\n"
 	for row, want := range map[string]string{
@@ -189,7 +188,7 @@ notebook,3,60.5,1800.000000001,1,research,vision,-5
 	}
 }
 
-func TestWriteCSVRefusesWhatItCannotSay(t *testing.T) {
+func TestWriteCSVRejectsLossyJobs(t *testing.T) {
 	one := func() workloads.Job {
 		j := workloads.NewJob("x", 3)
 		j.PodSets = []workloads.PodSet{{Name: "workers", Count: 1, Request: request(1000, 0, 0)}}
@@ -200,8 +199,8 @@ func TestWriteCSVRefusesWhatItCannotSay(t *testing.T) {
 		`queue: CSV cannot keep the blanks around " q"`:             func(j *workloads.Job) { j.Queue = " q" },
 		`tenant: "a\nb" has a control character`:                    func(j *workloads.Job) { j.Tenant = "a\nb" },
 		`id: missing`:                                               func(j *workloads.Job) { j.ID = "" },
-		`it has more than the format can say`:                       func(j *workloads.Job) { j.PodSets[0].Models = []string{"A|B"} },
-		`gpus: 2 contradicts the pods, which ask for 1`:             func(j *workloads.Job) { j.GPUs = 2 },
+		`the format cannot represent all its fields`:                func(j *workloads.Job) { j.PodSets[0].Models = []string{"A|B"} },
+		`gpus: 2 contradicts the pods, which request 1`:             func(j *workloads.Job) { j.GPUs = 2 },
 		`is not a number`:                                           func(j *workloads.Job) { j.Submit = -1 },
 		`duration_seconds: "4000000000" is too large`:               func(j *workloads.Job) { j.Duration = 4e18 },
 		`cannot be written: min_pods: 2`:                            func(j *workloads.Job) { j.PodSets[0].MinCount = 2 },

@@ -40,20 +40,12 @@ func newCSVTable(src *source, known []string, rows *limits.Limit) (*csvTable, er
 		case name == "":
 			return nil, t.errorAt(i, "", "a column without a name: expected one of %s", strings.Join(known, ", "))
 		case slices.Index(t.header, name) < i:
-			return nil, t.errorAt(i, quoteOdd(name), "the column is there twice")
+			return nil, t.errorAt(i, quoteOdd(name), "the column is duplicated")
 		case !slices.Contains(known, name):
-			return nil, t.errorAt(i, quoteOdd(name), "unknown column%s", hintOrAll(name, known))
+			return nil, t.errorAt(i, quoteOdd(name), "unknown column%s", suggest.HintOrList(name, known))
 		}
 	}
 	return t, nil
-}
-
-// hintOrAll suggests the closest known name, or lists them all.
-func hintOrAll(got string, known []string) string {
-	if hint := suggest.Hint(got, known); hint != "" {
-		return hint
-	}
-	return ": expected some of " + strings.Join(known, ", ")
 }
 
 // quoteOdd quotes a name from the input unless it is a plain word.

@@ -114,7 +114,7 @@ func (d *draft) finish() (job, error) {
 		return job{}, inOurWords(err)
 	}
 	if total := d.job.TotalGPUs(); d.sets != nil && d.has("gpus") && total != topology.Milli*int64(d.job.GPUs) {
-		return job{}, &fieldError{"gpus", fmt.Sprintf("%d contradicts the pods, which ask for %s", d.job.GPUs, devices.format(total))}
+		return job{}, &fieldError{"gpus", fmt.Sprintf("%d contradicts the pods, which request %s", d.job.GPUs, devices.format(total))}
 	}
 	return d.job, nil
 }
@@ -182,7 +182,7 @@ func checkReadBack(j *job, texts ...[]string) error {
 		return unwritable(j, err.Error())
 	}
 	if !reflect.DeepEqual(back, plain(*j)) {
-		return unwritable(j, "it has more than the format can say")
+		return unwritable(j, "the format cannot represent all its fields")
 	}
 	return nil
 }

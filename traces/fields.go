@@ -219,7 +219,7 @@ func getGPUs(j *job) string {
 func setPriority(_ *context, j *job, s string) error {
 	n, err := strconv.ParseInt(s, 10, 32)
 	if err != nil {
-		return fmt.Errorf("%s is no priority: expected a whole number from -2147483648 to 2147483647", decode.Quote(s))
+		return fmt.Errorf("%s is not a priority: expected a whole number from -2147483648 to 2147483647", decode.Quote(s))
 	}
 	j.Priority = int32(n)
 	return nil
@@ -329,7 +329,7 @@ func setTopology(c *context, p *podSet, s string) error {
 	mode, level, hasLevel := strings.Cut(s, ":")
 	i := slices.Index(topologyModes[:], mode)
 	if i <= 0 {
-		return fmt.Errorf("%s is no topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only%s",
+		return fmt.Errorf("%s is not a topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only%s",
 			decode.Quote(s), suggest.Hint(mode, topologyModes[1:]))
 	}
 	p.Topology.Mode = workloads.TopologyMode(i)
@@ -359,7 +359,7 @@ func setSlices(c *context, p *podSet, s string) error {
 		}
 		colon := strings.LastIndexByte(part, ':')
 		if colon <= 0 {
-			return fmt.Errorf("%s is no layer of slices: expected LEVEL:SIZE such as rack:4", decode.Quote(part))
+			return fmt.Errorf("%s is not a layer of slices: expected LEVEL:SIZE such as rack:4", decode.Quote(part))
 		}
 		size, err := pods.parse(part[colon+1:])
 		if err == nil && size == 0 {

@@ -12,8 +12,7 @@ import (
 // lookup is the context of a trace whose only model is resnet-50.
 func lookup() *context { return newContext(Options{}.withDefaults()) }
 
-// TestEveryFieldReadsAndWrites says for each field what it reads and how it writes it
-// again. An empty writing is one that is left out.
+// Each case gives a field's input and its written form, which is empty if the field is omitted.
 func TestEveryFieldReadsAndWrites(t *testing.T) {
 	cases := []struct{ field, text, written string }{
 		{"id", "job 1", "job 1"},
@@ -34,7 +33,7 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"time_limit_seconds", "3600", "3600"},
 		{"checkpoint_interval_seconds", "1800", "1800"},
 		{"checkpoint_cost_seconds", "0.25", "0.25"},
-		{"startup_seconds", "0", "0"}, // not the same as nothing: the timing's
+		{"startup_seconds", "0", "0"}, // differs from unset, which uses the timing
 		{"startup_seconds", "90", "90"},
 		{"image", "registry/train:v1", "registry/train:v1"},
 		{"image_size", "8589934592", "8GiB"},
@@ -54,14 +53,14 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"pods", "8", "8"},
 		{"gpus_per_pod", "0", "0"},
 		{"gpus_per_pod", "0.125", "0.125"},
-		{"podset", "workers", ""}, // the name by default
+		{"podset", "workers", ""}, // the default name
 		{"podset", "launcher", "launcher"},
 		{"cpus_per_pod", "1.50", "1.5"},
-		{"cpus_per_pod", "0", "0"}, // none, and not unknown
+		{"cpus_per_pod", "0", "0"}, // explicit zero, not unknown
 		{"memory_per_pod", "0.5GiB", "512MiB"},
 		{"memory_per_pod", "0GiB", "0"},
 		{"maximum_execution_seconds", "90.5", "90.5"},
-		{"termination_seconds", "0", "0"}, // at once, and not the timing's
+		{"termination_seconds", "0", "0"}, // immediate, not the timing's default
 		{"termination_seconds", "30", "30"},
 		{"lost_node_seconds", "300.5", "300.5"},
 		{"restarts", "7200+60@3|0.5+1", "7200+60@3|0.5+1"},
@@ -135,7 +134,7 @@ func TestFieldNamesAreDistinctWords(t *testing.T) {
 
 func TestNamesAreSharedBetweenJobs(t *testing.T) {
 	c := lookup()
-	line := "research,vision" // as a record of CSV: cells are parts of one text
+	line := "research,vision" // CSV cells are slices of one string
 	first, err := c.name(line[:8])
 	if err != nil {
 		t.Fatal(err)
@@ -160,7 +159,7 @@ func TestNamesThatDoNotRepeatAreNotKept(t *testing.T) {
 	}
 }
 
-func TestDraftWantsItsFields(t *testing.T) {
+func TestDraftRequiredFields(t *testing.T) {
 	given := map[string]string{"id": "a", "submit_seconds": "0", "duration_seconds": "1", "pods": "2", "gpus_per_pod": "1"}
 	read := func(without string) error {
 		d := newDraft(1)
@@ -185,7 +184,7 @@ func TestDraftWantsItsFields(t *testing.T) {
 	}
 }
 
-func TestErrorsOfValidateNameOurFields(t *testing.T) {
+func TestValidationErrorsNameColumns(t *testing.T) {
 	for theirs, ours := range map[string]string{
 		"podsets[0].count": "pods", "podsets": "pods", "podsets[2].min_count": "min_pods", "podsets[1].name": "podset",
 		"image_bytes": "image_size", "podsets[0].topology": "topology", "gpus": "gpus", "podsets[0].never_ready": "never_ready",
@@ -211,11 +210,11 @@ func TestErrorsOfValidateNameOurFields(t *testing.T) {
 	}
 }
 
-func TestMistakesOfTopologies(t *testing.T) {
+func TestTopologyErrors(t *testing.T) {
 	for field, texts := range map[string]map[string]string{
-		"node_selector": {"": `"" is no label`, "pool": "expected KEY=VALUE", "=a": "is no label", "a=b|": `"" is no label`, "a=\x00": "control character"},
+		"node_selector": {"": `"" is not a label`, "pool": "expected KEY=VALUE", "=a": "is no label", "a=b|": `"" is not a label`, "a=\x00": "control character"},
 		"node_affinity": {"": "key: missing", "!": "key: missing", "a&": `"" is no condition`, "=a": "key: missing", "a:0": "weight from 1 to 100",
-			"gen>x": `"gen>x" is no condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its values: "x": expected one whole number`, "a=\x00": "control character"},
+			"gen>x": `"gen>x" is not a condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its values: "x": expected one whole number`, "a=\x00": "control character"},
 		"tolerations": {"": "is no toleration", "=v": "is no toleration", "k:": "is no toleration", "*=v": "is no toleration",
 			"k:NoSched": "expected the effect NoSchedule", "k=v:NoSchedule:x": "expected the effect", "k|": "is no toleration"},
 		"topology": {
@@ -225,14 +224,14 @@ func TestMistakesOfTopologies(t *testing.T) {
 			"none":            "is no topology request",
 		},
 		"slices": {
-			"4":                         `"4" is no layer of slices: expected LEVEL:SIZE`,
+			"4":                         `"4" is not a layer of slices: expected LEVEL:SIZE`,
 			":4":                        "is no layer",
 			"rack":                      "is no layer",
 			"rack:":                     "",
 			"rack:x":                    "",
 			"rack:0":                    "slices of at least one pod",
 			"rack:-1":                   "",
-			"rack:4||host:2":            `"" is no layer`,
+			"rack:4||host:2":            `"" is not a layer`,
 			"a:16|b:8|c:4|d:2":          "expected at most 3 layers",
 			"rack:99999999999999":       "",
 			"rack\x00:4":                "control character",

@@ -14,7 +14,7 @@ func setNodeSelector(c *context, p *podSet, s string) error {
 	for part := range strings.SplitSeq(s, "|") {
 		key, value, ok := strings.Cut(part, "=")
 		if !ok || key == "" {
-			return fmt.Errorf("%s is no label: expected KEY=VALUE such as pool=spot", decode.Quote(part))
+			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as pool=spot", decode.Quote(part))
 		}
 		key, err := c.name(key)
 		if err == nil {
@@ -46,7 +46,7 @@ func setTolerations(c *context, p *podSet, s string) error {
 		rest, effect, hasEffect := strings.Cut(part, ":")
 		key, value, hasValue := strings.Cut(rest, "=")
 		if key == "" || hasEffect && effect == "" || key == everyTaint && hasValue {
-			return fmt.Errorf("%s is no toleration: expected KEY=VALUE:EFFECT, KEY:EFFECT, KEY or *", decode.Quote(part))
+			return fmt.Errorf("%s is not a toleration: expected KEY=VALUE:EFFECT, KEY:EFFECT, KEY or *", decode.Quote(part))
 		}
 		if hasEffect && effect != "NoSchedule" && effect != "NoExecute" && effect != "PreferNoSchedule" {
 			return fmt.Errorf("%s: expected the effect NoSchedule, NoExecute or PreferNoSchedule", decode.Quote(part))

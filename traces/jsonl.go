@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -110,7 +111,7 @@ func (p *parser) jobKey(key string) error {
 		return p.unknown(key, known)
 	}
 	if slot >= firstPodSlot && p.sets >= 0 {
-		return p.wrong(key, "fields of pods belong into %s, where there is one", podSetsKey)
+		return p.wrong(key, "pod fields belong in %s when it is present", podSetsKey)
 	}
 	return p.member(key, slot)
 }
@@ -125,15 +126,15 @@ func (p *parser) podSetKey(key string) error {
 }
 
 func (p *parser) unknown(key string, known []string) error {
-	return p.wrong(quoteOdd(key), "unknown field%s", hintOrAll(key, known))
+	return p.wrong(quoteOdd(key), "unknown field%s", suggest.HintOrList(key, known))
 }
 
 func (p *parser) podSets() error {
 	if p.sets >= 0 {
-		return p.wrong(podSetsKey, "the field is there twice")
+		return p.wrong(podSetsKey, "the field is duplicated")
 	}
 	if p.draft.seen&podSlots != 0 {
-		return p.wrong(podSetsKey, "fields of pods stand beside it: expected them inside, or no %s", podSetsKey)
+		return p.wrong(podSetsKey, "pod fields are also at the top level: expected them inside, or no %s", podSetsKey)
 	}
 	if err := p.open('[', podSetsKey, "expected a list of objects in brackets"); err != nil {
 		return err
@@ -156,7 +157,7 @@ func (p *parser) podSets() error {
 
 func (p *parser) member(key string, slot int) error {
 	if p.keys[slot] > 0 {
-		return p.wrong(key, "the field is there twice")
+		return p.wrong(key, "the field is duplicated")
 	}
 	s, err := p.value(key, formAt(slot))
 	if err != nil {
@@ -171,10 +172,10 @@ func (p *parser) member(key string, slot int) error {
 
 // expectations holds the type mismatch message for each form.
 var expectations = [...]string{
-	text:   `expected text in quotes`,
+	text:   `expected a quoted string`,
 	number: `expected a number without quotes`,
 	memory: `expected bytes as a number, or text such as "96GiB"`,
-	list:   `expected a list of texts such as ["A100", "H100"]`,
+	list:   `expected a list of strings such as ["A100", "H100"]`,
 	flag:   `expected true or false`,
 }
 

@@ -45,9 +45,9 @@ func TestJSONLErrors(t *testing.T) {
 		{`{'id':1}`, `t:1:2: not JSON: invalid character '\''`},
 		{`{"id":nope}`, `t:1:7: not JSON: invalid character 'o' in literal null (expecting 'u')`},
 		{"{\"id\":\"\xff\"}", "t:1:1: the line is not UTF-8"},
-		{`{"id":17}`, "t:1:7: id: expected text in quotes"},
-		{`{"id":{}}`, "t:1:7: id: expected text in quotes"},
-		{`{"id":"a","id":"b"}`, "t:1:11: id: the field is there twice"},
+		{`{"id":17}`, "t:1:7: id: expected a quoted string"},
+		{`{"id":{}}`, "t:1:7: id: expected a quoted string"},
+		{`{"id":"a","id":"b"}`, "t:1:11: id: the field is duplicated"},
 		{`{"id":"a","submit_seconds":"0"}`, "t:1:28: submit_seconds: expected a number without quotes"},
 		{`{"id":"a","submit_seconds":1e3}`, `t:1:28: submit_seconds: "1e3" is not a number: expected seconds as digits, such as 0.5`},
 		{`{"id":"a","submit_seconds": -1}`, `t:1:29: submit_seconds: -1 is negative: expected 0 or more seconds`},
@@ -58,10 +58,10 @@ func TestJSONLErrors(t *testing.T) {
 		{begin + `"gpus":-8}`, "t:1:58: gpus: -8 is negative: expected 0 or more GPUs"},
 		{begin + `"queue":"q"}`, "t:1:1: gpus: missing: expected gpus, or pods and gpus_per_pod"},
 		{begin + `"pods":2}`, "t:1:1: gpus_per_pod: missing"},
-		{begin + `"pods":2,"gpus_per_pod":2,"gpus":8}`, "t:1:84: gpus: 8 contradicts the pods, which ask for 4"},
-		{begin + `"pods":2,"gpus_per_pod":1,"gpu_models":["A",7]}`, `t:1:95: gpu_models: expected a list of texts such as ["A100", "H100"], none empty or with a |`},
-		{begin + `"pods":2,"gpus_per_pod":1,"gpu_models":"A"}`, `t:1:90: gpu_models: expected a list of texts such as ["A100", "H100"]`},
-		{begin + `"pods":2,"gpus_per_pod":1,"memory_per_pod":"1Gi"}`, `t:1:94: memory_per_pod: "1Gi" is no amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit (did you mean GiB?)`},
+		{begin + `"pods":2,"gpus_per_pod":2,"gpus":8}`, "t:1:84: gpus: 8 contradicts the pods, which request 4"},
+		{begin + `"pods":2,"gpus_per_pod":1,"gpu_models":["A",7]}`, `t:1:95: gpu_models: expected a list of strings such as ["A100", "H100"], none empty or with a |`},
+		{begin + `"pods":2,"gpus_per_pod":1,"gpu_models":"A"}`, `t:1:90: gpu_models: expected a list of strings such as ["A100", "H100"]`},
+		{begin + `"pods":2,"gpus_per_pod":1,"memory_per_pod":"1Gi"}`, `t:1:94: memory_per_pod: "1Gi" is not an amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit (did you mean GiB?)`},
 		{begin + `"pods":2,"gpus_per_pod":1,"memory_per_pod":true}`, `t:1:94: memory_per_pod: expected bytes as a number, or text such as "96GiB"`},
 		{begin + `"gpus":1,"carried":"true"}`, "t:1:70: carried: expected true or false"},
 		{begin + `"podsets":{}}`, "t:1:61: podsets: expected a list of objects in brackets"},
@@ -69,11 +69,11 @@ func TestJSONLErrors(t *testing.T) {
 		{begin + `"podsets":[]}`, "t:1:1: gpus: missing: expected gpus, or pods and gpus_per_pod"},
 		{begin + `"podsets":[{"pods":1}]}`, "t:1:62: gpus_per_pod: missing"},
 		{begin + `"podsets":[{"queue":"q"}]}`, "t:1:63: queue: unknown field: expected some of " + inPods},
-		{begin + `"podsets":[{"pods":1,"pods":1}]}`, "t:1:72: pods: the field is there twice"},
+		{begin + `"podsets":[{"pods":1,"pods":1}]}`, "t:1:72: pods: the field is duplicated"},
 		{begin + `"podsets":[{"pods":1,"gpus_per_pod":1},{"pods":2,"gpus_per_pod":1}]}`, `t:1:61: podset: "workers" is the name of podsets[0] too`},
-		{begin + `"podsets":[{"pods":1,"gpus_per_pod":1}],"podsets":[]}`, "t:1:91: podsets: the field is there twice"},
-		{begin + `"podsets":[{"pods":1,"gpus_per_pod":1}],"node":"n"}`, "t:1:91: node: fields of pods belong into podsets, where there is one"},
-		{begin + `"node":"n","podsets":[{"pods":1,"gpus_per_pod":1}]}`, "t:1:62: podsets: fields of pods stand beside it: expected them inside, or no podsets"},
+		{begin + `"podsets":[{"pods":1,"gpus_per_pod":1}],"podsets":[]}`, "t:1:91: podsets: the field is duplicated"},
+		{begin + `"podsets":[{"pods":1,"gpus_per_pod":1}],"node":"n"}`, "t:1:91: node: pod fields belong in podsets when it is present"},
+		{begin + `"node":"n","podsets":[{"pods":1,"gpus_per_pod":1}]}`, "t:1:62: podsets: pod fields are also at the top level: expected them inside, or no podsets"},
 	} {
 		wantError(t, c.text, "jsonl", c.want)
 	}
@@ -81,7 +81,7 @@ func TestJSONLErrors(t *testing.T) {
 
 func TestJSONLCountsLines(t *testing.T) {
 	good := `{"id":"a","submit_seconds":0,"duration_seconds":1,"gpus":1}`
-	wantError(t, good+"\r\n\r\n  \n"+good+"\n{\"id\":1}\n", "jsonl", "t:5:7: id: expected text in quotes")
+	wantError(t, good+"\r\n\r\n  \n"+good+"\n{\"id\":1}\n", "jsonl", "t:5:7: id: expected a quoted string")
 	if got := len(mustRead(t, good+"\r\n\n"+good, "jsonl").Jobs); got != 2 {
 		t.Errorf("%d jobs, want 2", got)
 	}
@@ -101,17 +101,17 @@ func TestWriteJSONL(t *testing.T) {
 	}
 }
 
-func TestWriteJSONLRefusesWhatItCannotSay(t *testing.T) {
+func TestWriteJSONLRejectsLossyJobs(t *testing.T) {
 	j := mustOpen(t, "testdata/podsets.jsonl").Jobs[2]
 	j.PodSets[1].Models = []string{" A100"}
 	var b bytes.Buffer
 	err := WriteJSONL(&b, []workloads.Job{j})
-	if err == nil || err.Error() != `job "mpi" (row 1) cannot be written: it has more than the format can say` || b.Len() > 0 {
+	if err == nil || err.Error() != `job "mpi" (row 1) cannot be written: the format cannot represent all its fields` || b.Len() > 0 {
 		t.Errorf("error %v, written %q", err, &b)
 	}
 }
 
-// everyField is a job that uses all there is of a job and a PodSet.
+// everyField returns a job with every Job and PodSet field set.
 func everyField() workloads.Job {
 	m, _ := workloads.LookupModel(workloads.ModelNames()[0])
 	return workloads.Job{
@@ -145,7 +145,7 @@ func TestEveryFieldIsExpressed(t *testing.T) {
 	checkRoundTrip(t, []workloads.Job{j}, WriteJSONL, "jsonl")
 }
 
-func TestWritingForgivesDifferencesThatMeanNothing(t *testing.T) {
+func TestWriteAcceptsEquivalentJobs(t *testing.T) {
 	j := everyField()
 	j.Startup = -77
 	j.PodSets[0].Models = []string{}
@@ -158,7 +158,7 @@ func TestWritingForgivesDifferencesThatMeanNothing(t *testing.T) {
 	}
 }
 
-// anyName is a name as clusters have them, and as they do not.
+// anyName draws both ordinary names and names with special characters.
 var anyName = rapid.OneOf(rapid.StringMatching(`[a-z0-9-]{0,12}`), rapid.StringMatching(`[ -~é€"',:|\\]{0,8}`))
 
 // anyPodSet draws pods that ask for GPUs, CPU and memory.
@@ -178,7 +178,7 @@ func anyPodSet(name string) *rapid.Generator[workloads.PodSet] {
 	})
 }
 
-// anySlices draws layers of slices, of which those with a mode of slices only have one.
+// anySlices draws slice layers, at least one in slice-only mode.
 func anySlices(t *rapid.T, p *workloads.PodSet) {
 	layers := rapid.IntRange(0, workloads.MaxSliceLayers).Draw(t, "layers")
 	if p.Topology.Mode == workloads.TopologySliceOnly {
@@ -218,7 +218,7 @@ func anyJob(maxSets int) *rapid.Generator[workloads.Job] {
 	})
 }
 
-func TestWhatIsWrittenIsReadBack(t *testing.T) {
+func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		jobs := rapid.SliceOfN(anyJob(3), 1, 5).Draw(t, "jobs")
 		workloads.Sort(jobs)

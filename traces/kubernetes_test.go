@@ -16,8 +16,8 @@ metadata: {name: p, annotations: {gangplan.io/duration: 10m}}
 spec: {restartPolicy: Never, containers: [{name: c, resources: {limits: {nvidia.com/gpu: 1}}}]}
 `
 
-// Objects are recognised in YAML and JSON, also in one long line, and what is not modelled is
-// said once.
+// Objects are recognised in YAML and JSON, even on one line, and unmodelled fields are reported
+// once.
 func TestKubernetesObjects(t *testing.T) {
 	long := `{"apiVersion":"v1","kind":"List","items":[{"apiVersion":"v1","kind":"Pod","metadata":{"name":"p","annotations":{"gangplan.io/duration":"10m","x":"` +
 		strings.Repeat("x", 2*maxLine) + `"}},"spec":{"containers":[]}},{"apiVersion":"v1","kind":"Event","metadata":{"name":"e"}}]}`
@@ -33,11 +33,11 @@ func TestKubernetesObjects(t *testing.T) {
 	}
 }
 
-func TestKubernetesMistakes(t *testing.T) {
+func TestKubernetesErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{strings.Replace(aPod, "10m", "long", 1), `t:3:57: Pod/p metadata.annotations[gangplan.io/duration]: "long": expected a duration`},
 		{strings.Replace(aPod, "kind: Pod", "kind: Service", 1), "no jobs in the trace"},
-		{aPod + " x: [", "not YAML or JSON"},
+		{aPod + " x: [", "not valid YAML"},
 	} {
 		if _, err := Read(strings.NewReader(c.text), "t", "kubernetes", Options{}); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v, want %q", err, c.want)
@@ -45,7 +45,7 @@ func TestKubernetesMistakes(t *testing.T) {
 	}
 }
 
-// Manifests without times get the duration that is said for all, and budgets come along.
+// Manifests without times get the default duration, and budgets are kept.
 func TestKubernetesOptions(t *testing.T) {
 	text := strings.Replace(aPod, ", annotations: {gangplan.io/duration: 10m}", "", 1) + `---
 apiVersion: policy/v1
@@ -62,8 +62,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: x}}}
 	}
 }
 
-// Workloads are a trace by themselves: levels are labels, which a cluster knows, and what pods
-// do not ask for they do not need.
+// In a trace of Workloads, levels remain labels and missing requests are zero.
 func TestWorkloadsAsTrace(t *testing.T) {
 	file, err := os.Open("../testdata/cluster/workloads.json")
 	if err != nil {
@@ -89,8 +88,8 @@ func TestWorkloadsAsTrace(t *testing.T) {
 	}
 }
 
-// Of several mistakes a trace has the first.
-func TestWorkloadMistakes(t *testing.T) {
+// A trace reports only its first error.
+func TestWorkloadErrors(t *testing.T) {
 	const text = "apiVersion: kueue.x-k8s.io/v1beta1\nkind: Workload\nmetadata: {name: w, namespace: n}\nspec: {podSets: [{count: two}]}\n"
 	_, err := Read(strings.NewReader(text), "w.yaml", "", Options{})
 	if e, ok := err.(*Error); !ok || e.Line != 3 || !strings.Contains(err.Error(), "w.yaml:3:11: Workload/n/w metadata.creationTimestamp: missing") {

@@ -18,7 +18,7 @@ func setNodeAffinity(c *context, p *podSet, s string) error {
 		text, weight, weighted := strings.Cut(item, ":")
 		n, ok := within(weight, 100)
 		if weighted && !ok {
-			return fmt.Errorf("%s is no term of node affinity: expected a weight from 1 to 100 after the colon", decode.Quote(item))
+			return fmt.Errorf("%s is not a term of node affinity: expected a weight from 1 to 100 after the colon", decode.Quote(item))
 		}
 		term, err := nodeTerm(c, text)
 		if err != nil {
@@ -37,7 +37,7 @@ func nodeTerm(c *context, text string) (term topology.Term, err error) {
 	for part := range strings.SplitSeq(text, "&") {
 		r := requirement(part)
 		if field, problem := r.Problem(); problem != "" {
-			return nil, fmt.Errorf("%s is no condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its %s: %s", decode.Quote(part), field, problem)
+			return nil, fmt.Errorf("%s is not a condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its %s: %s", decode.Quote(part), field, problem)
 		}
 		if r.Key, err = c.name(r.Key); err != nil {
 			return nil, err

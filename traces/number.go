@@ -148,7 +148,7 @@ func parseMemory(s string) (int64, error) {
 		known = append(known, m.suffix)
 	}
 	known = known[1:]
-	return 0, fmt.Errorf("%s is no amount of memory: expected %s or bytes without a unit%s",
+	return 0, fmt.Errorf("%s is not an amount of memory: expected %s or bytes without a unit%s",
 		decode.Quote(s), strings.Join(known, ", "), suggest.Hint(suffix, known))
 }
 

@@ -19,7 +19,7 @@ func TestParseIsExact(t *testing.T) {
 		{seconds, "0", 0},
 		{seconds, "1", 1e9},
 		{seconds, "66.0", 66e9},
-		{seconds, "0.1", 1e8}, // no binary fraction says this
+		{seconds, "0.1", 1e8}, // not exact in binary
 		{seconds, "0.000000001", 1},
 		{seconds, "1800.000000001", 1_800_000_000_001},
 		{seconds, "007.50", 7_500_000_000},
@@ -67,7 +67,7 @@ func TestParseRefuses(t *testing.T) {
 		{seconds, "3153600000.000000001", `"3153600000.000000001" is too large: expected at most 3153600000 seconds`},
 		{seconds, "9223372037", `"9223372037" is too large: expected at most 3153600000 seconds`},
 		{seconds, "18446744074", `"18446744074" is too large: expected at most 3153600000 seconds`},
-		{seconds, "99999999999999999999999999999999999999999999", `"9999999999999999999999999999999999999999"... is too large: expected at most 3153600000 seconds`},
+		{seconds, "99999999999999999999999999999999999999999999", `"99999999999999999999999999999999999999999999" is too large: expected at most 3153600000 seconds`},
 		{rows, "9223372036854775808", `"9223372036854775808" is too large: expected at most 9223372036854775807 rows`},
 	} {
 		got, err := c.unit.parse(c.text)
@@ -120,8 +120,8 @@ func TestMemory(t *testing.T) {
 
 func TestMemoryRefuses(t *testing.T) {
 	for text, want := range map[string]string{
-		"96Gi":       `"96Gi" is no amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit (did you mean GiB?)`,
-		"96 apples":  `"96 apples" is no amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit`,
+		"96Gi":       `"96Gi" is not an amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit (did you mean GiB?)`,
+		"96 apples":  `"96 apples" is not an amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit`,
 		"-1GiB":      `-1 is negative: expected 0 or more GiB`,
 		"0.3KiB":     `"0.3" is finer than a byte`,
 		"1048577TiB": `"1048577" is too large: expected at most 1048576 TiB`,

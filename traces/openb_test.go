@@ -15,7 +15,7 @@ import (
 
 const openbHeader = "name,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,qos,pod_phase,creation_time,deletion_time,scheduled_time\n"
 
-// Rows as they are in the published list, but for the last.
+// Rows of the published list, except the last.
 const openbRows = openbHeader +
 	"openb-pod-0000,12000,16384,1,1000,,LS,Running,0,12537496,0\n" +
 	"openb-pod-0001,6000,12288,1,460,V100M16|V100M32|V100M32,LS,Running,427061,12902960,427063\n" +

@@ -25,7 +25,7 @@ func TestPhilly(t *testing.T) {
 	if got := tr.Jobs[2]; fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("job\n got %+v\nwant %+v", got, want)
 	}
-	// The clocks went back at 02:00: between 00:30 and 03:00 lie three and a half hours.
+	// The clocks went back at 02:00, so 00:30 to 03:00 is three and a half hours.
 	if got := tr.Jobs[3].Submit; got != int64(3*time.Hour+30*time.Minute) {
 		t.Errorf("the last job was submitted after %v", time.Duration(got))
 	}
@@ -56,12 +56,12 @@ func TestLocalTimeWhereClocksChange(t *testing.T) {
 	}{
 		{pacific, "2017-10-09 07:01:55", "2017-10-09T14:01:55Z"},
 		{pacific, "2017-11-05 00:59:59", "2017-11-05T07:59:59Z"},
-		{pacific, "2017-11-05 01:00:00", "2017-11-05T08:00:00Z"}, // comes twice: the first
+		{pacific, "2017-11-05 01:00:00", "2017-11-05T08:00:00Z"}, // ambiguous: the first occurrence
 		{pacific, "2017-11-05 01:59:59", "2017-11-05T08:59:59Z"}, // likewise
 		{pacific, "2017-11-05 02:00:00", "2017-11-05T10:00:00Z"},
 		{pacific, "2017-03-12 01:59:59", "2017-03-12T09:59:59Z"},
 		{pacific, "2017-03-12 03:00:00", "2017-03-12T10:00:00Z"},
-		{sydney, "2017-04-02 02:30:00", "2017-04-01T15:30:00Z"}, // comes twice: the first
+		{sydney, "2017-04-02 02:30:00", "2017-04-01T15:30:00Z"}, // ambiguous: the first occurrence
 		{time.UTC, "2017-11-05 01:30:00", "2017-11-05T01:30:00Z"},
 	} {
 		got, err := localTime(c.wall, c.zone)
@@ -92,7 +92,7 @@ func TestPhillyErrors(t *testing.T) {
 		{"timestamp,duration,gpus\n", "t:1:20: gpus: unknown column: expected some of timestamp, duration, num_gpus, cluster, gpu_time"},
 		{"timestamp,duration,num_gpu,cluster\n", "t:1:20: num_gpu: unknown column (did you mean num_gpus?)"},
 		{"timestamp,duration,num_gpus\n", "t:1:1: cluster: missing column: the header has timestamp, duration, num_gpus"},
-		{"timestamp,duration,num_gpus,cluster,duration\n", "t:1:37: duration: the column is there twice"},
+		{"timestamp,duration,num_gpus,cluster,duration\n", "t:1:37: duration: the column is duplicated"},
 		{phillyHeader + good + "2017-10-09 07:01:55,66.0,1\n", "t:3:1: 3 fields: expected 5 as in the header"},
 		{phillyHeader + good + "2017-10-09 07:01:55,-66.0,1,66.0,vc\n", "t:3:21: duration: -66.0 is negative: expected 0 or more seconds"},
 		{phillyHeader + good + "2017-10-09 07:01:55,nan,1,66.0,vc\n", `t:3:21: duration: "nan" is not a number: expected seconds as digits, such as 0.5`},
@@ -183,8 +183,7 @@ func FuzzPhilly(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) { checkInput(t, data, "philly") })
 }
 
-// checkInput reads arbitrary bytes: jobs that can be simulated come out, sorted, or an
-// error with a line.
+// checkInput requires arbitrary bytes to yield valid sorted jobs or an error with a line.
 func checkInput(t *testing.T, data []byte, format string) *Trace {
 	tr, err := Read(strings.NewReader(string(data)), "t", format, Options{})
 	if err != nil {

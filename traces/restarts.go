@@ -16,7 +16,7 @@ func setRestarts(_ *context, j *job, s string) error {
 		when, rank, one := strings.Cut(part, "@")
 		at, ready, ok := strings.Cut(when, "+")
 		if !ok {
-			return fmt.Errorf("%s is no restart: expected AT+READY or AT+READY@RANK in seconds, such as 7200+60@3", decode.Quote(part))
+			return fmt.Errorf("%s is not a restart: expected AT+READY or AT+READY@RANK in seconds, such as 7200+60@3", decode.Quote(part))
 		}
 		r := workloads.Restart{Rank: workloads.AllPods}
 		var err error
@@ -29,7 +29,7 @@ func setRestarts(_ *context, j *job, s string) error {
 		if one {
 			n, err := strconv.ParseInt(rank, 10, 32)
 			if err != nil || n < 0 {
-				return fmt.Errorf("%s is no rank: expected the number of a pod, from 0", decode.Quote(rank))
+				return fmt.Errorf("%s is not a rank: expected the number of a pod, from 0", decode.Quote(rank))
 			}
 			r.Rank = int32(n)
 		}

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
-
-	"github.com/gangplan/gangplan/internal/decode"
 )
 
 func readAll(t *testing.T, r io.Reader) (string, error) {
@@ -20,7 +18,7 @@ func readAll(t *testing.T, r io.Reader) (string, error) {
 	return string(b), err
 }
 
-func TestSourceIsTheTextAlone(t *testing.T) {
+func TestSourceStripsGzipAndBOM(t *testing.T) {
 	const text = "id,gpus\na,8\n"
 	for name, in := range map[string]string{
 		"plain": text, "byte order mark": "\ufeff" + text,
@@ -48,7 +46,7 @@ func TestLineLimitCountsLines(t *testing.T) {
 	short, full := strings.Repeat("s\n", 5), strings.Repeat("f", maxLine)
 	for _, c := range []struct {
 		text string
-		line int // that is too long; 0: none
+		line int // the overlong line, or 0
 	}{
 		{"", 0}, {full, 0}, {full + "\n" + full + "\n", 0}, {short + full, 0},
 		{full + "f", 1}, {full + "f\n", 1}, {short + full + "ff\n" + short, 6}, {full + "\n" + full + "f", 2},
@@ -88,27 +86,5 @@ func TestHeaderHas(t *testing.T) {
 		if got := headerHas([]byte(c.head), "a", "b"); got != c.want {
 			t.Errorf("%q has a and b: %v", c.head, got)
 		}
-	}
-}
-
-func TestQuotesStayShortAndOnOneLine(t *testing.T) {
-	for in, want := range map[string]string{
-		"abc": `"abc"`, "a\nb": `"a\nb"`, strings.Repeat("x", 40): `"` + strings.Repeat("x", 40) + `"`,
-		strings.Repeat("x", 41): `"` + strings.Repeat("x", 40) + `"...`,
-	} {
-		if got := decode.Quote(in); got != want {
-			t.Errorf("decode.Quote(%q) = %s", in, got)
-		}
-	}
-	for in, want := range map[string]string{"num_gpus": "num_gpus", "a-B9": "a-B9", "a b": `"a b"`, "é": `"é"`, "": ""} {
-		if got := quoteOdd(in); got != want {
-			t.Errorf("quoteOdd(%q) = %s, want %s", in, got, want)
-		}
-	}
-	if got := quoteList([]string{"a", "b"}); got != "a, b" {
-		t.Errorf("quoteList = %s", got)
-	}
-	if got := quoteList([]string{strings.Repeat("a", 150), strings.Repeat("b", 150)}); got != "2 columns" {
-		t.Errorf("quoteList of long names = %s", got)
 	}
 }

@@ -22,7 +22,7 @@ func setLabels(c *context, j *job, s string) error {
 	for part := range strings.SplitSeq(s, "|") {
 		key, value, ok := strings.Cut(part, "=")
 		if !ok || key == "" {
-			return fmt.Errorf("%s is no label: expected KEY=VALUE such as app=web", decode.Quote(part))
+			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as app=web", decode.Quote(part))
 		}
 		key, err := c.name(key)
 		if err != nil {
@@ -51,7 +51,7 @@ const (
 
 func setPreemption(_ *context, j *job, s string) error {
 	if s != preempts && s != never {
-		return fmt.Errorf("%s is no preemption policy: expected %s or %s", decode.Quote(s), preempts, never)
+		return fmt.Errorf("%s is not a preemption policy: expected %s or %s", decode.Quote(s), preempts, never)
 	}
 	j.NoPreempt = s == never
 	return nil
@@ -96,7 +96,7 @@ func podTerm(c *context, item string) (t workloads.PodTerm, err error) {
 	level, weight, weighted := strings.Cut(text, ":")
 	n, ok := within(weight, 100)
 	if level == "" || weighted && !ok {
-		return t, fmt.Errorf("%s is no term of pod affinity: expected LEVEL, or LEVEL:WEIGHT with a weight from 1 to 100", decode.Quote(item))
+		return t, fmt.Errorf("%s is not a term of pod affinity: expected LEVEL, or LEVEL:WEIGHT with a weight from 1 to 100", decode.Quote(item))
 	}
 	t.Weight = n
 	if t.Level, err = c.name(level); err == nil && selects {
@@ -171,7 +171,7 @@ func spreadConstraint(c *context, item string) (out workloads.SpreadConstraint, 
 		ok = ok && spreadOption(&out, option)
 	}
 	if !ok {
-		return out, fmt.Errorf("%s is no topology spread constraint: expected LEVEL:SKEW, with :soft, :min=DOMAINS, :taints or :all-nodes after it", decode.Quote(item))
+		return out, fmt.Errorf("%s is not a topology spread constraint: expected LEVEL:SKEW, with :soft, :min=DOMAINS, :taints or :all-nodes after it", decode.Quote(item))
 	}
 	if out.Level, err = c.name(parts[0]); err == nil && selects {
 		out.Of, err = podSelector(c, of)

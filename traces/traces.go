@@ -142,7 +142,7 @@ func pick(src *source, name string) (format, error) {
 			return formats[i], nil
 		}
 	}
-	return format{}, src.errorAt(1, 1, "", "the beginning is that of no known format: expected %s, or name the format",
+	return format{}, src.errorAt(1, 1, "", "the format is not recognised: expected %s, or name the format",
 		strings.Join(Formats(), ", "))
 }
 

@@ -99,7 +99,7 @@ func TestUnknownFormatListsTheKnown(t *testing.T) {
 
 func TestUnrecognisedTextAsksForTheFormat(t *testing.T) {
 	wantError(t, "hello\nworld\n", "",
-		"t:1:1: the beginning is that of no known format: expected csv, jsonl, kubernetes, openb, philly, or name the format")
+		"t:1:1: the format is not recognised: expected csv, jsonl, kubernetes, openb, philly, or name the format")
 }
 
 func TestExtensionDecidesWhereTheTextDoesNot(t *testing.T) {
@@ -122,7 +122,7 @@ func TestMissingFile(t *testing.T) {
 	}
 }
 
-func TestGzipIsReadAsIfItWereNotThere(t *testing.T) {
+func TestGzipIsTransparent(t *testing.T) {
 	for _, name := range []string{"small.csv", "podsets.jsonl", "philly.csv"} {
 		plain, err := os.ReadFile(filepath.Join("testdata", name))
 		if err != nil {
@@ -223,7 +223,7 @@ func TestJobsAreSortedBySubmissionThenRow(t *testing.T) {
 	}
 }
 
-func TestDisorderIsAWarning(t *testing.T) {
+func TestUnsortedRowsWarn(t *testing.T) {
 	for _, c := range []struct{ submits, want string }{
 		{"0 1 1 2", ""},
 		{"5", ""},

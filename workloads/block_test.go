@@ -6,10 +6,10 @@ import (
 	"testing"
 )
 
-func TestDealIsAFunctionOfSeedAndNumber(t *testing.T) {
+func TestBlockDependsOnSeedAndIndex(t *testing.T) {
 	m := lookupMix("llm")
 	var a, again, next, other block
-	next.deal(m, 1, 5) // what was dealt before does not matter
+	next.deal(m, 1, 5) // independent of the previous block
 	again.deal(m, 1, 9)
 	a.deal(m, 1, 4)
 	again.deal(m, 1, 4)
@@ -35,7 +35,7 @@ func TestShuffleIsAPermutation(t *testing.T) {
 	}
 }
 
-// Each slot is as likely in each place: where slot 0 lands, over many blocks.
+// The position of slot 0 is uniform over many blocks.
 func TestShuffleIsFair(t *testing.T) {
 	var b block
 	var sum float64
@@ -50,8 +50,7 @@ func TestShuffleIsFair(t *testing.T) {
 	}
 }
 
-// The quantiles of consecutive jobs of a class are even: of any 100, 50 give or take two
-// lie below the median.
+// Of any 100 consecutive jobs of a class, 50 ± 2 are below the median.
 func TestDurationsAreEven(t *testing.T) {
 	c := class{8, 100, 900, 250_000}
 	for seed := range uint64(20) {
@@ -100,8 +99,8 @@ func TestBalanceIsExact(t *testing.T) {
 	}
 }
 
-// The factor keeps gangs about as long as their classes say.
-func TestBalanceIsGentle(t *testing.T) {
+// Balancing keeps gang durations close to those of their classes.
+func TestBalanceFactorIsNearOne(t *testing.T) {
 	m := lookupMix("llm")
 	plain := *m
 	plain.gangsThird = false

@@ -22,7 +22,7 @@ func TestModelOnGPU(t *testing.T) {
 		{"llama-3-8b", "A100-SXM4", 1797, "a100", true}, // not an A10
 		{"llama-3-8b", "H20", 3788, "h20", true},        // not an H200
 		{"bert-large", "h100", 41, "h100", true},
-		{"bert-large", "gpu", 132, "a100", false}, // nothing is known of it
+		{"bert-large", "gpu", 132, "a100", false}, // unknown GPU
 		{"bert-large", "", 132, "a100", false},
 	}
 	for _, tt := range tests {
@@ -40,7 +40,7 @@ func TestModelOnGPU(t *testing.T) {
 	}
 }
 
-func TestEveryModelSaysItsGPU(t *testing.T) {
+func TestEveryModelNamesItsGPU(t *testing.T) {
 	for _, name := range ModelNames() {
 		m, _ := LookupModel(name)
 		if g := lookupGPU(m.GPU); g == nil || g.word != m.GPU {
@@ -54,7 +54,7 @@ func TestEveryModelSaysItsGPU(t *testing.T) {
 	}
 }
 
-// Models are drawn by id, so that a slice of the jobs draws the same; about as often each.
+// Models are drawn uniformly and keyed by ID, so a subset of jobs gets the same models.
 func TestAssignModels(t *testing.T) {
 	choices, ok := MixModels("llm")
 	if !ok {
@@ -73,7 +73,7 @@ func TestAssignModels(t *testing.T) {
 		want []string
 	}{
 		{1, nil}, {2, []string{"bert-large", "gpt-2-large", "llama-3-8b"}}, {32, []string{"llama-3-8b", "t5-11b"}},
-		{48, []string{"llama-3-8b"}}, // 70b is cut over 32
+		{48, []string{"llama-3-8b"}}, // one 70b replica needs 32 GPUs
 		{64, []string{"llama-3-8b", "llama-3-70b"}}, {127, []string{"llama-3-70b"}}, {128, []string{"llama-3-70b", "gpt-3-175b"}},
 		{4096, []string{"llama-3-70b", "gpt-3-175b", "llama-3-405b"}},
 	}

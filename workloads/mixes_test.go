@@ -96,7 +96,7 @@ func TestGangsExpectAThirdOfTheGPUHours(t *testing.T) {
 	}
 }
 
-// What the comment on mixes says of deep-learning.
+// The deep-learning mix has its documented statistics.
 func TestDeepLearningStatistics(t *testing.T) {
 	var one, node, gpus int
 	m := lookupMix("deep-learning")

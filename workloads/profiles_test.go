@@ -30,7 +30,7 @@ func TestLookupModel(t *testing.T) {
 	}
 }
 
-func TestEveryProfileIsValidAndSaysItsSource(t *testing.T) {
+func TestProfilesAreValidAndSourced(t *testing.T) {
 	for _, name := range ModelNames() {
 		m, _ := LookupModel(name)
 		if err := validateModel(m); err != nil {

@@ -60,7 +60,7 @@ func TestShapeRequests(t *testing.T) {
 	}
 }
 
-// perGPU says what comes with a GPU; how many GPUs that is, is not its business.
+// Shape ignores the GPU entry of perGPU.
 func TestShapeTakesCPUAndMemoryFromPerGPU(t *testing.T) {
 	got := Shape(2, 8, topology.Resources{topology.CPU: 500, topology.GPU: 7, topology.Pods: 9})[0].Request
 	want := topology.Resources{topology.GPU: 2000, topology.CPU: 1000, topology.Pods: 1}

@@ -45,7 +45,7 @@ func gpuSeconds(jobs []Job, atLeast int32) (all, large float64) {
 	return all, large
 }
 
-// The first jobs of a seed, for whoever changes the generator by accident.
+// The first jobs of a seed guard against accidental changes to the generator.
 func TestGenerateGolden(t *testing.T) {
 	var b strings.Builder
 	for _, j := range generate(t, llm(8)) {
@@ -134,7 +134,7 @@ func TestLoadChangesOnlySubmissions(t *testing.T) {
 	sameButSubmit(t, base, generate(t, late))
 }
 
-// And however many are drawn, the first ones are the same.
+// The first jobs do not depend on the number of jobs.
 func TestMoreJobsKeepTheFirstOnes(t *testing.T) {
 	sameButSubmit(t, generate(t, llm(1500)), generate(t, llm(4000))[:1500])
 }
@@ -192,8 +192,7 @@ func TestOfferedLoadIsExact(t *testing.T) {
 	}
 }
 
-// A third of the GPU-hours, 33 % within 2, in gangs of 32 to 512 GPUs: whatever the seed,
-// from 5000 jobs on.
+// From 5000 jobs on, gangs of 32 to 512 GPUs have 33 ± 2 % of the GPU-hours for any seed.
 func TestGangShare(t *testing.T) {
 	for seed := range uint64(12) {
 		for _, n := range []int{5000, 6500} {
@@ -225,7 +224,7 @@ func TestGangsFillWholeHosts(t *testing.T) {
 	}
 }
 
-// On a small cluster gangs shrink to half of it and run longer: their work stays.
+// On a small cluster, gangs shrink to half its size and keep their GPU-time.
 func TestGangsAreCappedToHalfTheCluster(t *testing.T) {
 	whole := generate(t, llm(5000))
 	for _, c := range []struct {
@@ -265,7 +264,7 @@ func TestDeepLearningDurations(t *testing.T) {
 	}
 }
 
-// As many jobs arrive from 10:00 to 22:00 as the weights say.
+// The share of arrivals from 10:00 to 22:00 matches the weights.
 func TestArrivalsFollowTheDay(t *testing.T) {
 	var dayShare float64
 	for h := 10; h < 22; h++ {

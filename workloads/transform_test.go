@@ -42,7 +42,7 @@ func TestSortBySubmitThenRow(t *testing.T) {
 	}
 }
 
-func TestSortKeepsEqualsInOrder(t *testing.T) {
+func TestSortIsStable(t *testing.T) {
 	jobs := []Job{at("z", 1, 2, 1), at("a", 1, 1, 1), at("c", 1, 1, 1), at("b", 1, 1, 1)}
 	Sort(jobs)
 	if got, want := line(jobs), "a@1+1 c@1+1 b@1+1 z@2+1"; got != want {
@@ -50,7 +50,7 @@ func TestSortKeepsEqualsInOrder(t *testing.T) {
 	}
 }
 
-// The order of the input does not show when rows are unique.
+// With unique rows, the input order does not affect the result.
 func TestSortIsIndependentOfTheInputOrder(t *testing.T) {
 	var jobs []Job
 	for i := range int64(300) {
@@ -105,9 +105,8 @@ func TestWindow(t *testing.T) {
 	}
 }
 
-// A job's limit counts from its start: what ran before the window is used up, and a job
-// that had met its limit is not running.
-func TestWindowCarriesWhatIsLeftOfTheLimit(t *testing.T) {
+// Time run before the window counts against the limit, and a job past its limit is not carried.
+func TestWindowCarriesRemainingLimit(t *testing.T) {
 	limited := at("limited", 1, 0, 100)
 	limited.TimeLimit = 50
 	jobs := []Job{limited}
@@ -120,7 +119,7 @@ func TestWindowCarriesWhatIsLeftOfTheLimit(t *testing.T) {
 	}
 }
 
-// Cutting a window out of a window is cutting it out of the whole.
+// Nested windows equal the corresponding window of the whole trace.
 func TestWindowOfAWindow(t *testing.T) {
 	var jobs []Job
 	for i := range int64(200) {

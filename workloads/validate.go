@@ -3,6 +3,7 @@ package workloads
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/topology"
 )
@@ -111,7 +112,7 @@ func validatePodSets(sets []PodSet) error {
 		if err := validatePodSet(field, &sets[i]); err != nil {
 			return err
 		}
-		if k := indexOf(sets[:i], sets[i].Name); k >= 0 {
+		if k := slices.IndexFunc(sets[:i], func(s PodSet) bool { return s.Name == sets[i].Name }); k >= 0 {
 			return wrong(field+".name", "%q is the name of podsets[%d] too", sets[i].Name, k)
 		}
 		if err := addRequests(field, &total, &sets[i]); err != nil {
@@ -123,15 +124,6 @@ func validatePodSets(sets []PodSet) error {
 		return err
 	}
 	return validateGroups(sets)
-}
-
-func indexOf(sets []PodSet, name string) int {
-	for i := range sets {
-		if sets[i].Name == name {
-			return i
-		}
-	}
-	return -1
 }
 
 func validatePodSet(field string, p *PodSet) error {

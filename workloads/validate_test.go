@@ -149,7 +149,7 @@ func TestValidateGroups(t *testing.T) {
 			PodSet{Name: "a", Count: 1, Topology: rack}, PodSet{Name: "b", Count: 1}),
 		`podsets[0].topology.group: "g" has PodSets of 3 and 2 pods: expected one of a single pod`: pair(
 			PodSet{Name: "a", Count: 3, Topology: rack}, PodSet{Name: "b", Count: 2, Topology: rack}),
-		`podsets[0].topology: the PodSets of group "g" ask for different topologies: expected the same`: pair(
+		`podsets[0].topology: the PodSets of group "g" request different topologies: expected the same`: pair(
 			PodSet{Name: "a", Count: 3, Topology: rack}, PodSet{Name: "b", Count: 1, Topology: block}),
 		`podsets[0].topology.group: "g": expected no PodSet that is pinned to a node`: pair(
 			PodSet{Name: "a", Count: 3, Topology: rack}, PodSet{Name: "b", Count: 1, Topology: rack, Node: "n"}),

@@ -84,7 +84,7 @@ func validatePair(field string, a, b *PodSet) error {
 	case leader.Count != 1:
 		return wrong(field+".group", "%q has PodSets of %d and %d pods: expected one of a single pod", a.Topology.Group, a.Count, b.Count)
 	case a.Topology.Mode != b.Topology.Mode || a.Topology.Level != b.Topology.Level:
-		return wrong(field, "the PodSets of group %q ask for different topologies: expected the same", a.Topology.Group)
+		return wrong(field, "the PodSets of group %q request different topologies: expected the same", a.Topology.Group)
 	case a.Node != "" || b.Node != "":
 		return wrong(field+".group", "%q: expected no PodSet that is pinned to a node", a.Topology.Group)
 	}

@@ -86,7 +86,7 @@ func (im *importer) checkLocalQueues() {
 		case queues.has[name]:
 			kept = append(kept, *l)
 		case l.T.Metadata.UID != "":
-			im.about("LocalQueue is of a ClusterQueue that is not there (%s): it is left out", "LocalQueues are of ClusterQueues that are not there (%s): they are left out", l.Namespace+"/"+l.Name)
+			im.about("LocalQueue names a missing ClusterQueue (%s): it is left out", "LocalQueues name missing ClusterQueues (%s): they are left out", l.Namespace+"/"+l.Name)
 		default:
 			im.noSuch(&l.Object, kube.At("spec", "clusterQueue"), "ClusterQueue", "clusterqueues", name, queues)
 		}
@@ -106,7 +106,7 @@ func (im *importer) checkCycles() {
 		for name := parents[c.Name]; name != "" && len(chain) <= len(parents); name = parents[name] {
 			chain = append(chain, name)
 			if name == c.Name {
-				im.wrong(c.Fail(parentOf(c), "the cohort is above itself: %s", strings.Join(chain, " is below ")))
+				im.wrong(c.Fail(parentOf(c), "the cohort is its own ancestor: %s", strings.Join(chain, " is below ")))
 				return
 			}
 		}
@@ -141,7 +141,7 @@ func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 		case j.Queue == "":
 			im.about("Workload names no queue (%s): it is left out", "Workloads name no queue (%s): they are left out", j.ID)
 		case w.T.Metadata.UID != "" && len(list) > 0:
-			im.about("Workload names a LocalQueue that is not there (%s): it is left out", "Workloads name LocalQueues that are not there (%s): they are left out", j.ID)
+			im.about("Workload names a missing LocalQueue (%s): it is left out", "Workloads name missing LocalQueues (%s): they are left out", j.ID)
 		default:
 			im.noSuch(&w.Object, kube.At("spec", "queueName"), "LocalQueue", "localqueues -A", j.Queue, queues)
 		}

@@ -1,6 +1,7 @@
 package clusterimport
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
@@ -99,10 +100,7 @@ func (im *importer) gates(c *kube.Configuration, params map[string]string) {
 		if name == quotaCheckGate {
 			continue
 		}
-		text := name + "=false"
-		if c.FeatureGates[name] {
-			text = name + "=true"
-		}
+		text := name + "=" + strconv.FormatBool(c.FeatureGates[name])
 		if d.Check("gates", text) != nil {
 			im.once("feature gate is not modelled: %s", "feature gates are not modelled: %s", name)
 			continue

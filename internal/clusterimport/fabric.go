@@ -39,7 +39,7 @@ func (im *importer) readFabric() {
 	}
 	if _, ok := fabric.Lookup(found); ok {
 		im.file.Fabric = &scenario.Fabric{Profile: found}
-		im.note("the fabric is %s by the type of the machines; jobs communicate once workload.models says what they train", found)
+		im.note("the fabric is %s, inferred from the instance type; set workload.models to make jobs communicate", found)
 	}
 }
 

@@ -18,7 +18,7 @@ const (
 	yamlNode = "apiVersion: v1\nkind: Node\nmetadata:\n  name: n\nstatus:\n  allocatable: {cpu: 128, memory: 1Ti, nvidia.com/gpu: 8}\n"
 )
 
-// folder makes a folder of files, some of which may be in folders.
+// folder writes files, possibly nested, to a temporary directory.
 func folder(t *testing.T, files map[string]string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -50,8 +50,8 @@ func asUTF16(text string) string {
 	return string(b)
 }
 
-// Files as editors, shells and tools of all kinds leave them.
-func TestFilesOfAllKinds(t *testing.T) {
+// The encodings and line endings of common editors and shells are accepted.
+func TestFileEncodings(t *testing.T) {
 	second := strings.Replace(jsonNode, `"n"`, `"m"`, 1)
 	for name, c := range map[string]struct {
 		files map[string]string
@@ -77,8 +77,8 @@ func TestFilesOfAllKinds(t *testing.T) {
 	}
 }
 
-// What cannot be read as objects ends in a message that says where and why.
-func TestHostileFolders(t *testing.T) {
+// Invalid input produces an error with a position and a cause.
+func TestMalformedDumps(t *testing.T) {
 	list := func(n int) string {
 		return strings.Repeat(`{"apiVersion":"v1","kind":"List","items":[`, n) + jsonNode + strings.Repeat("]}", n)
 	}
@@ -88,15 +88,15 @@ func TestHostileFolders(t *testing.T) {
 		"empty":             {"a.yaml", "", "no nodes: expected the output of `kubectl get nodes -o json` among the files, which have no objects"},
 		"what kubectl says": {"a.yaml", "No resources found\n", `a.yaml:1:1: expected a Kubernetes object, with apiVersion and kind: got "No resources found"`},
 		"other kinds":       {"a.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\n", "among the files, which have 1 Pod"},
-		"a tab":             {"a.yaml", "apiVersion: v1\nkind: Node\nmetadata:\n\tname: n\n", "a.yaml:4:1: not YAML: a tab before the first word of the line: expected spaces"},
-		"no YAML":           {"a.yaml", "a: [b\nc: d", "a.yaml:1: not YAML or JSON: did not find expected ',' or ']'"},
+		"a tab":             {"a.yaml", "apiVersion: v1\nkind: Node\nmetadata:\n\tname: n\n", "a.yaml:4:1: not valid YAML: a tab in the indentation: expected spaces"},
+		"no YAML":           {"a.yaml", "a: [b\nc: d", "a.yaml:1: not valid YAML: did not find expected ',' or ']'"},
 		"bytes":             {"a.yaml", "apiVersion: v1\n\x00\x01", "a.yaml:2:1: not text: expected YAML or JSON, in UTF-8"},
 		"Latin":             {"a.yaml", yamlNode + "# caf\xe9\n", "a.yaml:7:6: not text: expected YAML or JSON, in UTF-8"},
-		"half a file":       {"a.json", jsonNode[:100], "a.json:1:95: not JSON: a text in quotes that does not end"},
+		"half a file":       {"a.json", jsonNode[:100], "a.json:1:95: not JSON: unterminated string"},
 		"deep":              {"a.json", strings.Repeat(`{"a":`, 5000), "a.json:1:5002: not JSON: nested more than 1000 times"},
-		"deeper":            {"a.yaml", "a: " + strings.Repeat("[", 100_000), "a.yaml:1: not YAML or JSON"},
-		"deep lists":        {"a.json", list(40), "lists in lists, more than 16 deep"},
-		"itself":            {"a.yaml", "apiVersion: v1\nkind: List\nitems: &x\n- {apiVersion: v1, kind: List, items: *x}\n", "lists in lists, more than 16 deep"},
+		"deeper":            {"a.yaml", "a: " + strings.Repeat("[", 100_000), "a.yaml:1: not valid YAML"},
+		"deep lists":        {"a.json", list(40), "lists nested more than 16 deep"},
+		"itself":            {"a.yaml", "apiVersion: v1\nkind: List\nitems: &x\n- {apiVersion: v1, kind: List, items: *x}\n", "lists nested more than 16 deep"},
 		"a bomb of items": {"a.yaml", "- &a " + jsonNode + "\n- &b [" + aliases("a", 500) + "]\n- [" + aliases("b", 500) + "]\n",
 			"the file stands for more than 10000 by aliases"},
 		"a bomb of values": {"a.yaml", "apiVersion: kueue.x-k8s.io/v1beta1\nkind: ClusterQueue\nmetadata: {name: q}\nspec:\n  resourceGroups: [{coveredResources: &c [" + strings.TrimSuffix(strings.Repeat("cpu, ", 500), ", ") +
@@ -110,8 +110,8 @@ func TestHostileFolders(t *testing.T) {
 	}
 }
 
-// Of much that is wrong ten are said, of whichever files.
-func TestManyMistakes(t *testing.T) {
+// At most ten errors are reported across all files.
+func TestManyErrors(t *testing.T) {
 	bad := strings.Replace(jsonNode, `"cpu":"128"`, `"cpu":"x","pods":"y"`, 1)
 	files := map[string]string{"z.yaml": "["}
 	for i := range 8 {
@@ -123,7 +123,7 @@ func TestManyMistakes(t *testing.T) {
 	}
 }
 
-// Links to files are followed, links to folders are not, and what cannot be read is said.
+// Links to files are followed, links to directories are not, and broken links are reported.
 func TestLinks(t *testing.T) {
 	dir := folder(t, map[string]string{"..data/nodes.json": jsonNode, "notes.txt": "x"})
 	link := func(to, name string) {
@@ -161,7 +161,7 @@ func TestUnreadable(t *testing.T) {
 	}
 }
 
-// Where one of the files cannot be written, neither is.
+// If either file cannot be written, neither is.
 func TestSaveAllOrNothing(t *testing.T) {
 	im, err := New(mustRead(t, "../../testdata/cluster"), "x")
 	if err != nil {
@@ -231,7 +231,7 @@ func FuzzImport(f *testing.F) {
 	})
 }
 
-// readBack checks that what an import writes is the scenario that it is.
+// readBack checks that the saved files load as the imported scenario.
 func readBack(t *testing.T, im *Import) {
 	text, err := im.File.Text()
 	if err != nil {

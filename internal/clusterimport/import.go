@@ -143,7 +143,7 @@ func (im *importer) inventJobs() {
 		im.file.Workload.Synthetic = &scenario.SyntheticJobs{Mix: "deep-learning", Jobs: 1000, Load: 0.8}
 		return
 	}
-	im.note("there are no Workloads, and no GPUs of which a mix could be drawn: the workload is one job, for you to change")
+	im.note("there are no Workloads, and no GPUs for a synthetic mix: the workload is one placeholder job")
 	im.file.Workload.Jobs = []scenario.Job{{ID: "example", Duration: scenario.Duration(time.Hour), Pods: scenario.Pods{Pods: 1, GPUsPerPod: new(scenario.Milli)}}}
 }
 
@@ -204,10 +204,10 @@ func (im *importer) needQueues() {
 // noteObjects adds notes for ignored and duplicate objects.
 func (im *importer) noteObjects() {
 	for _, k := range im.dump.Ignored {
-		im.about("kind of objects says nothing that is modelled: %s", "kinds of objects say nothing that is modelled: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
+		im.about("kind of object is not modelled: %s", "kinds of object are not modelled: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
 	}
 	for i := range im.dump.Copies {
-		im.about("object is there again, alike (%s): it counts once", "objects are there again, alike (%s): they count once", im.dump.Copies[i].String())
+		im.about("object is an identical duplicate (%s): it counts once", "objects are identical duplicates (%s): they count once", im.dump.Copies[i].String())
 	}
 }
 

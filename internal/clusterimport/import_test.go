@@ -15,8 +15,8 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// The files of testdata say what is made of some objects: the scenario, or what is wrong with
-// them. A node and a LocalQueue that every cluster needs are added where there is none.
+// Each case in testdata gives objects and the expected scenario or errors. A node and a LocalQueue
+// are added if missing.
 func TestImport(t *testing.T) {
 	datadriven.Walk(t, "testdata/cases", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
@@ -80,7 +80,7 @@ func show(t *testing.T, what string, im *Import) string {
 	return b.String()
 }
 
-// The sample cluster becomes a scenario that runs, whatever way its files are cut.
+// The sample cluster imports and runs however its objects are split into files.
 func TestSampleCluster(t *testing.T) {
 	dump, err := Read("../../testdata/cluster")
 	if err != nil {
@@ -114,8 +114,8 @@ func TestSampleCluster(t *testing.T) {
 	}
 }
 
-// What cannot be read or written is said, and nothing half is left.
-func TestFilesThatCannotBe(t *testing.T) {
+// Read and write failures are reported and leave no partial output.
+func TestFileErrors(t *testing.T) {
 	if _, err := Read(filepath.Join(t.TempDir(), "none")); err == nil || !strings.Contains(err.Error(), "cannot be read") {
 		t.Error(err)
 	}

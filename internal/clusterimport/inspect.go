@@ -139,7 +139,7 @@ func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flav
 			}
 		}
 	}
-	in.several(empty, "flavor %s has no nodes: what is admitted with it is never bound", "flavors have no nodes (%s): what is admitted with them is never bound")
+	in.several(empty, "flavor %s has no nodes: jobs admitted with it are never bound", "flavors have no nodes (%s): jobs admitted with them are never bound")
 	in.findUnreachable(s, flavors)
 	open := map[string]bool{}
 	for _, l := range s.Config.Locals {
@@ -150,7 +150,7 @@ func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flav
 			closed = append(closed, name)
 		}
 	}
-	in.several(closed, "queue %s has no LocalQueue: nobody can send it jobs", "queues have no LocalQueue (%s): nobody can send them jobs")
+	in.several(closed, "queue %s has no LocalQueue: it cannot receive jobs", "queues have no LocalQueue (%s): they cannot receive jobs")
 }
 
 // several adds one problem for all names, in the singular or plural.

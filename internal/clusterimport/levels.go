@@ -109,7 +109,7 @@ func (im *importer) readLevels() {
 		im.file.Cluster.Topology = t.Name
 		im.from(&t.Object, kube.At("spec", "levels"), "cluster.levels")
 		if len(im.dump.Topologies) > 1 {
-			im.note("of %d topologies the cluster has the levels of %s", len(im.dump.Topologies), t.Name)
+			im.note("there are %d Topologies: the cluster uses the levels of %s", len(im.dump.Topologies), t.Name)
 		}
 	} else if len(levels) == 0 {
 		levels = im.foundLevels()
@@ -157,7 +157,7 @@ func (im *importer) fitLevels(j *workloads.Job) {
 	before := len(j.Spread)
 	j.Spread = slices.DeleteFunc(slices.Clone(j.Spread), func(s workloads.SpreadConstraint) bool { return !has(s.Level) })
 	if !fits || len(j.Spread) < before {
-		im.about("Workload asks for levels that the cluster is not modelled with (%s): it is placed without them",
-			"Workloads ask for levels that the cluster is not modelled with (%s): they are placed without them", j.ID)
+		im.about("Workload requests levels outside the modelled topology (%s): it is placed without them",
+			"Workloads request levels outside the modelled topology (%s): they are placed without them", j.ID)
 	}
 }

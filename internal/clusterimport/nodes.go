@@ -28,7 +28,7 @@ func (im *importer) readNodes() error {
 		im.file.Cluster.Nodes = append(im.file.Cluster.Nodes, im.node(n))
 	}
 	if len(im.file.Cluster.Nodes) == 0 {
-		return fmt.Errorf("no node of %d takes pods: all are cordoned or not ready", len(im.dump.Nodes))
+		return fmt.Errorf("no node of %d is schedulable: all are cordoned or not ready", len(im.dump.Nodes))
 	}
 	return nil
 }
@@ -53,7 +53,7 @@ var gpuLabels = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-acceler
 func (im *importer) node(n *kube.Item[kube.Node]) scenario.Node {
 	have := im.dump.Allocatable(n)
 	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
-		im.about("node says nothing of its CPU or memory (%s): it is taken to have what is usual", "nodes say nothing of their CPU or memory (%s): they are taken to have what is usual", n.Name)
+		im.about("node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
 	}
 	out := scenario.Node{Name: n.Name, GPUs: int(have[topology.GPU] / topology.Milli), CPU: scenario.Milli(have[topology.CPU]),
 		Memory: scenario.Bytes(have[topology.Memory]), Pods: have[topology.Pods], NVLinkDomain: n.T.Metadata.Labels["nvidia.com/gpu.clique"]}

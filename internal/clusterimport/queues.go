@@ -48,11 +48,11 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 	im.stopped(&c.Object, spec.StopPolicy)
 	switch s := spec.NamespaceSelector; {
 	case s == nil:
-		im.about("ClusterQueue has no namespaceSelector (%s): Kueue admits nothing in it, here it takes the jobs of its LocalQueues",
-			"ClusterQueues have no namespaceSelector (%s): Kueue admits nothing in them, here they take the jobs of their LocalQueues", c.Name)
+		im.about("ClusterQueue has no namespaceSelector (%s): Kueue admits nothing in it, but the simulation admits the jobs of its LocalQueues",
+			"ClusterQueues have no namespaceSelector (%s): Kueue admits nothing in them, but the simulation admits the jobs of their LocalQueues", c.Name)
 	case len(s.MatchLabels)+len(s.MatchExpressions) > 0:
-		im.about("ClusterQueue takes only some namespaces (%s): here it takes the jobs of its LocalQueues",
-			"ClusterQueues take only some namespaces (%s): here they take the jobs of their LocalQueues", c.Name)
+		im.about("ClusterQueue selects only some namespaces (%s): the simulation admits the jobs of its LocalQueues",
+			"ClusterQueues select only some namespaces (%s): the simulation admits the jobs of their LocalQueues", c.Name)
 	}
 	im.from(&c.Object, nil, "queues", i)
 	im.file.Queues = append(im.file.Queues, q)
@@ -60,7 +60,7 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 
 // without gives zero quota to a queue that covers no modelled resource, so that it admits nothing.
 func (im *importer) without(c *kube.Item[kube.ClusterQueue], q *scenario.Queue) {
-	im.about("ClusterQueue has no quota of GPUs, CPU, memory or pods (%s): it admits nothing", "ClusterQueues have no quota of GPUs, CPU, memory or pods (%s): they admit nothing", c.Name)
+	im.about("ClusterQueue has no quota for GPUs, CPU, memory or pods (%s): it admits nothing", "ClusterQueues have no quota for GPUs, CPU, memory or pods (%s): they admit nothing", c.Name)
 	nothing := &scenario.Quota{GPU: new(scenario.Milli), CPU: new(scenario.Milli), Memory: new(scenario.Bytes)}
 	if len(im.file.Flavors) == 0 {
 		q.Quota = nothing
@@ -99,7 +99,7 @@ func fungibility(f *kube.FlavorFungibility) *scenario.FlavorFungibility {
 
 func (im *importer) stopped(o *kube.Object, policy string) {
 	if policy != "" && policy != "None" {
-		im.about(o.Kind+" is stopped (%s): here it admits jobs", o.Kind+"s are stopped (%s): here they admit jobs", strings.TrimPrefix(o.String(), o.Kind+"/")+": "+policy)
+		im.about(o.Kind+" is stopped (%s): it is simulated as active", o.Kind+"s are stopped (%s): they are simulated as active", strings.TrimPrefix(o.String(), o.Kind+"/")+": "+policy)
 	}
 }
 

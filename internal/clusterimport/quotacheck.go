@@ -28,15 +28,15 @@ func (im *importer) readQuotaCheck() {
 	undeclared, admitted := im.undeclared(), im.admitted()
 	for _, u := range undeclared {
 		if admitted[u.job.ID] {
-			im.once("resource was not counted (%s): Workloads were admitted that ask for it, though their ClusterQueue has no quota of it",
-				"resources were not counted (%s): Workloads were admitted that ask for them, though their ClusterQueue has no quota of them", u.resource)
+			im.once("resource was not counted (%s): admitted Workloads request it, though their ClusterQueue has no quota for it",
+				"resources were not counted (%s): admitted Workloads request them, though their ClusterQueue has no quota for them", u.resource)
 			im.file.Resources = &scenario.Resources{QuotaCheckStrategy: scenario.IgnoreUndeclared}
 		}
 	}
 	if im.file.Resources.QuotaCheckStrategy == scenario.BlockUndeclared {
 		for _, u := range undeclared {
-			im.about("Workload asks for "+u.resource+", of which its ClusterQueue has no quota (%s): it is not admitted",
-				"Workloads ask for "+u.resource+", of which their ClusterQueues have no quota (%s): they are not admitted", u.job.ID)
+			im.about("Workload requests "+u.resource+", for which its ClusterQueue has no quota (%s): it is not admitted",
+				"Workloads request "+u.resource+", for which their ClusterQueues have no quota (%s): they are not admitted", u.job.ID)
 		}
 	}
 }

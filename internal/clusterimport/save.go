@@ -9,10 +9,10 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // ScenarioFile is the name of the scenario that an import writes.
@@ -22,9 +22,9 @@ const ScenarioFile = "scenario.yaml"
 // Lines has no comments, so the trace cannot carry a stamp itself.
 const traceNote = "# " + TraceFile + " sha256:"
 
-// Save writes the scenario and its trace into a folder, which is made if need be, and returns
-// their paths. It replaces an earlier import only if the user has edited neither file. After an
-// error both are what they were before.
+// Save writes the scenario and its trace to dir, creating it if needed, and returns their paths. It
+// replaces an earlier import only if the user has edited neither file. After an error both are
+// unchanged.
 func (im *Import) Save(dir string) (paths []string, err error) {
 	text, err := im.File.Text()
 	if err != nil {
@@ -65,10 +65,9 @@ func (im *importer) writeTrace() error {
 	return err
 }
 
-// traceFS is a file system with a trace, and nothing else.
+// traceFS is an fs.FS that contains only TraceFile.
 type traceFS []byte
 
-// Open opens the trace.
 func (t traceFS) Open(name string) (fs.File, error) {
 	if name != TraceFile {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
@@ -81,18 +80,18 @@ type traceFile struct{ *bytes.Reader }
 func (t *traceFile) Stat() (fs.FileInfo, error) { return nil, fs.ErrInvalid }
 func (t *traceFile) Close() error               { return nil }
 
-// Summary says in sentences what was imported.
+// Summary returns the counts of imported objects, as lines of text.
 func (im *Import) Summary() []string {
 	c := im.Scenario.Config
-	tree := quota.NewTree(c.Queues, c.Cohorts) // with cohorts that only queues name
-	lines := []string{fmt.Sprintf("%s with %s GPUs, %s, %s, %s, %s", kube.Count(len(c.Cluster.Nodes), "node", "nodes"), Amount(topology.GPU, c.Cluster.Capacity()[topology.GPU]),
-		kube.Count(len(c.Flavors), "flavor", "flavors"), kube.Count(len(c.Queues), "ClusterQueue", "ClusterQueues"),
-		kube.Count(tree.Nodes()-tree.Len(), "cohort", "cohorts"), kube.Count(len(c.Locals), "LocalQueue", "LocalQueues"))}
+	tree := quota.NewTree(c.Queues, c.Cohorts) // includes implicit cohorts
+	lines := []string{fmt.Sprintf("%s with %s GPUs, %s, %s, %s, %s", text.Count(len(c.Cluster.Nodes), "node"), Amount(topology.GPU, c.Cluster.Capacity()[topology.GPU]),
+		text.Count(len(c.Flavors), "flavor"), text.Count(len(c.Queues), "ClusterQueue"),
+		text.Count(tree.Nodes()-tree.Len(), "cohort"), text.Count(len(c.Locals), "LocalQueue"))}
 	if len(im.Jobs) > 0 {
-		lines = append(lines, fmt.Sprintf("%s over %s", kube.Count(len(im.Jobs), "Workload", "Workloads"), span(im.Jobs[len(im.Jobs)-1].Submit)))
+		lines = append(lines, fmt.Sprintf("%s over %s", text.Count(len(im.Jobs), "Workload"), span(im.Jobs[len(im.Jobs)-1].Submit)))
 	}
 	return lines
 }
 
-// span writes a stretch of time in whole seconds.
+// span formats ns in whole seconds.
 func span(ns int64) string { return scenario.Duration(ns - ns%1e9).String() }

@@ -29,26 +29,16 @@ type canonField struct {
 }
 
 func (c *canon) write(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Pointer:
+	switch {
+	case v.Kind() == reflect.Pointer:
 		c.b = append(c.b, '&')
 		c.write(v.Elem())
-		return
-	case reflect.Struct:
+	case v.Kind() == reflect.Struct:
 		c.writeStruct(v)
-		return
-	case reflect.Map:
+	case v.Kind() == reflect.Map:
 		c.writeMap(v)
-		return
-	case reflect.Slice, reflect.Array:
+	case v.Kind() == reflect.Slice, v.Kind() == reflect.Array:
 		c.writeList(v)
-		return
-	}
-	c.writeScalar(v)
-}
-
-func (c *canon) writeScalar(v reflect.Value) {
-	switch {
 	case v.Kind() == reflect.String:
 		c.b = strconv.AppendQuote(c.b, v.String())
 	case v.Kind() == reflect.Bool:

@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-// A type that got fields since, further up, longer arrays, and another order of fields.
+// Two versions of a type; the later one has more fields, longer arrays and another field order.
 type (
 	oldShape struct {
 		Name    string
@@ -36,7 +36,7 @@ type (
 
 func form(v any) string { return string(canonical(v)) }
 
-// What a later version adds to a type, and nobody sets, does not show.
+// Unset fields added by a later version do not change the encoding.
 func TestCanonicalOfLaterTypes(t *testing.T) {
 	zero := 0.0
 	was := oldShape{Name: "a\"b", Request: [2]int64{1, 2}, Inner: []oldInner{{1, true}, {}}, Weight: &zero, Labels: map[string]string{"y": "1", "x": ""}}
@@ -47,8 +47,8 @@ func TestCanonicalOfLaterTypes(t *testing.T) {
 	}
 }
 
-// What can be told apart is.
-func TestCanonicalTellsApart(t *testing.T) {
+// Different values have different encodings.
+func TestCanonicalDistinguishesValues(t *testing.T) {
 	zero, one := 0.0, 1.0
 	seen := map[string]int{}
 	for i, v := range []newShape{{}, {Weight: &zero}, {Weight: &one}, {Added: 1}, {Request: [4]int64{0, 1}}, {Request: [4]int64{1}}, {Extra: []string{""}},
@@ -60,7 +60,7 @@ func TestCanonicalTellsApart(t *testing.T) {
 	}
 }
 
-func TestCanonicalOfNoValue(t *testing.T) {
+func TestCanonicalRejectsUnsupportedTypes(t *testing.T) {
 	defer func() {
 		if recover() == nil {
 			t.Error("a function has a form")

@@ -14,9 +14,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// TestCases runs the cases of testdata/cases. A case is a command, a text and what is
-// expected: the mistakes in the text, or a view of the scenario that it makes. The files
-// that scenarios name are in testdata/files.
+// TestCases runs testdata/cases. Each case has a command, an input, and the expected errors or view
+// of the scenario. Referenced files are in testdata/files.
 func TestCases(t *testing.T) {
 	datadriven.Walk(t, "testdata/cases", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, runCase)
@@ -106,8 +105,7 @@ func showSelection(b *strings.Builder, d *datadriven.TestData, s *Scenario) {
 	showPolicies(b, s)
 }
 
-// resolveText resolves a text to which the parts of a scenario that it lacks are added at
-// the end, so that places are those in the text.
+// resolveText resolves a partial scenario.
 func resolveText(text string) (*Scenario, error) {
 	f, err := Parse("s.yaml", []byte(withHeader(text)))
 	if err != nil {
@@ -116,7 +114,7 @@ func resolveText(text string) (*Scenario, error) {
 	return f.Resolve("testdata/files")
 }
 
-// withHeader adds what a text lacks to be a scenario.
+// withHeader appends missing required fields, so that positions in text stay the same.
 func withHeader(text string) string {
 	parts := []struct{ field, text string }{
 		{"apiVersion", "apiVersion: gangplan/v1alpha1"},

@@ -17,7 +17,7 @@ func (r *resolver) resolveSharing(p path, given *Queue, q *quota.Queue) {
 	}
 	if given.ResourceGroups == nil && (given.BorrowingLimit != nil || given.LendingLimit != nil) {
 		if l := given.LendingLimit; l != nil && exceeds(l, given.Quota) {
-			r.fail(p.To("lendingLimit"), "it is more than the quota")
+			r.fail(p.To("lendingLimit"), "the limit exceeds the quota")
 		}
 		q.Groups = []quota.Group{r.limited(p, q.Nominal, q.Covers, given.BorrowingLimit, given.LendingLimit)}
 	}
@@ -35,10 +35,10 @@ func weightOf(given *float64) quota.Limit {
 
 func (r *resolver) refuseLimits(p path, whose string, borrowing, lending *Quota) {
 	if borrowing != nil {
-		r.fail(p.To("borrowingLimit"), "%s has nobody to borrow from", whose)
+		r.fail(p.To("borrowingLimit"), "%s cannot borrow", whose)
 	}
 	if lending != nil {
-		r.fail(p.To("lendingLimit"), "%s has nobody to lend to", whose)
+		r.fail(p.To("lendingLimit"), "%s cannot lend", whose)
 	}
 }
 
@@ -56,7 +56,7 @@ func (r *resolver) limited(p path, nominal quota.Amounts, covers [4]bool, borrow
 		for i := range amounts {
 			switch {
 			case has[i] && !covers[i]:
-				r.fail(p.To(field), "it limits a resource that the quota does not cover")
+				r.fail(p.To(field), "the limit is on a resource that the quota does not cover")
 			case has[i]:
 				put(&g.Flavors[0].Quota[i], amounts[i])
 			}
@@ -89,7 +89,7 @@ func (r *resolver) resolvePreemption(p path, given *Preemption) (out quota.Preem
 			out.Threshold = quota.Max(*b.MaxPriorityThreshold)
 		}
 		if out.WhileBorrow && out.Reclaim == quota.Never {
-			r.fail(at, "it needs reclaimWithinCohort, which is Never")
+			r.fail(at, "requires reclaimWithinCohort, which is Never")
 		}
 	}
 	return out
@@ -111,7 +111,7 @@ func (r *resolver) resolveCohorts() {
 		name := r.Cohorts[i].Parent
 		for steps := 0; name != "" && steps <= len(r.Cohorts); steps++ {
 			if name == r.Cohorts[i].Name {
-				r.fail(at, "cohort %s is above itself", decode.Quote(name))
+				r.fail(at, "cohort %s is its own ancestor", decode.Quote(name))
 				return
 			}
 			name = parents[name]

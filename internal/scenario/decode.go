@@ -132,7 +132,7 @@ func (d *decoder) field(f *field, n *yaml.Node, v reflect.Value) {
 	v, n = reflect.Indirect(v), decode.Resolve(n)
 	switch {
 	case v.Kind() == reflect.String && f.required && v.Len() == 0:
-		d.Fail(n, "expected a text that is not empty")
+		d.Fail(n, "expected a non-empty string")
 	case v.CanInt() && f.positive && v.Int() < 1, v.Kind() == reflect.Float64 && f.positive && v.Float() <= 0:
 		d.Fail(n, "%s: expected more than 0", decode.Quote(n.Value))
 	case v.CanInt() && !f.signed && v.Int() < 0 && !isTextual(v), v.Kind() == reflect.Float64 && v.Float() < 0:

@@ -9,7 +9,12 @@
 // The types in file.go define the format. Queues, cohorts and flavors mirror Kueue's API; taints,
 // affinity and spread constraints mirror the Kubernetes pod API. The options of a yaml tag are:
 //
-// # TAGS
+//	required   the field must be present
+//	positive   the value must be above 0
+//	signed     the value may be negative
+//	or=NAME    an alias of the field
+//	short      a scalar in place of the mapping sets this field
+//	rest       the map receives all undeclared keys
 //
 // An omitted field is zero or nil and selects the default. TestReference generates
 // docs/reference/scenario.md and the JSON Schemas from the comments of those types. A field comment

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/decode"
@@ -86,11 +87,7 @@ func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Ac
 func (r *resolver) eventJob(p path, e *Event, jobs map[string]int32) int32 {
 	j, ok := jobs[e.Job]
 	if !ok {
-		names := make([]string, 0, len(jobs))
-		for name := range jobs {
-			names = append(names, name)
-		}
-		slices.Sort(names)
+		names := slices.Sorted(maps.Keys(jobs))
 		r.fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), suggest.Hint(e.Job, names))
 		return -1
 	}

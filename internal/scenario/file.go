@@ -178,7 +178,7 @@ type Trace struct {
 	Window   *Window `yaml:"window"`
 	Timezone string  `yaml:"timezone"`
 
-	ArrivalsOnly bool     `yaml:"arrivalsOnly" json:",omitzero"` // of openb: jobs run for good
+	ArrivalsOnly bool     `yaml:"arrivalsOnly" json:",omitzero"` // of openb: jobs never end
 	Duration     Duration `yaml:"duration,positive" json:",omitzero"`
 }
 

@@ -63,7 +63,7 @@ func (r *resolver) resolveFlavors() {
 		out := topology.Flavor{Name: f.Name, Labels: f.NodeLabels, Models: f.GPUModels, Taints: taints,
 			Tolerations: r.tolerations(p.To("tolerations"), f.Tolerations)}
 		if !slices.ContainsFunc(r.cluster.Nodes, func(n topology.Node) bool { return out.Has(&n) }) {
-			r.warn("flavor %s has no nodes: what is admitted with it is never bound", f.Name)
+			r.warn("flavor %s has no nodes: jobs admitted with it are never bound", f.Name)
 		}
 		r.out.Config.Flavors = append(r.out.Config.Flavors, out)
 	}
@@ -102,10 +102,10 @@ func (r *resolver) resolveGroup(p path, given *ResourceGroup, whose owner, used 
 		}
 		used[index] = true
 		if whose.alone {
-			r.refuseLimits(p, "without a cohort it", f.BorrowingLimit, f.LendingLimit)
+			r.refuseLimits(p, "quota outside a cohort", f.BorrowingLimit, f.LendingLimit)
 		}
 		if whose.queue && f.LendingLimit != nil && exceeds(f.LendingLimit, f.Quota) {
-			r.fail(p.To("lendingLimit"), "it is more than the quota")
+			r.fail(p.To("lendingLimit"), "the limit exceeds the quota")
 		}
 		nominal, covers := r.resolveQuota(p.To("quota"), f.Quota)
 		if i > 0 && covers != g.Covers {

@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/limits"
 )
 
-// Hostile files end in a message, quickly and without much memory.
-func TestHostile(t *testing.T) {
+// Malformed and oversized files produce an error.
+func TestMalformedInput(t *testing.T) {
 	const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n"
 	tests := []struct{ name, text, want string }{
 		{"a bomb of aliases", header + bomb(), "the file stands for too much: expected at most 100000 values by aliases"},
@@ -21,7 +21,7 @@ func TestHostile(t *testing.T) {
 		{"deep mappings", header + strings.Repeat("{a: ", 9000), "not valid YAML"},
 		{"a long number", header + "until: " + strings.Repeat("9", 1<<20), "expected a duration"},
 		{"a long name", header + "name: " + strings.Repeat("x", 1<<20) + "\n" + strings.Repeat("y", 1000) + ": 1", "unknown field"},
-		{"many mistakes", header + "workload: {jobs: [" + strings.Repeat("{a: 1},", 50_000) + "]}", "workload.jobs[0].id: missing"},
+		{"many errors", header + "workload: {jobs: [" + strings.Repeat("{a: 1},", 50_000) + "]}", "workload.jobs[0].id: missing"},
 		{"a long list of nothing", header + "workload: {jobs: [" + strings.Repeat("~,", 50_000) + "]}", "workload.jobs[0]: empty"},
 		{"bytes", "\x00\x01\x02", "not valid YAML"},
 		{"not UTF-8", "name: \xff\xfe", "not valid YAML"},

@@ -177,7 +177,7 @@ func (c *jobChecker) warn() {
 		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unnamed, maxListed), defaultQueue)
 	}
 	if len(c.strange) > 0 {
-		c.r.warn("jobs ask for GPU models that no node has: %s", text.Few(c.strange, maxListed))
+		c.r.warn("jobs request GPU models that no node has: %s", text.Few(c.strange, maxListed))
 	}
 }
 

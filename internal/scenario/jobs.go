@@ -147,7 +147,7 @@ func (r *resolver) podSets(p path, j *Job) []workloads.PodSet {
 		return r.shapedSets(p, j)
 	}
 	if field := setField(&j.Pods, true); field != "" {
-		r.fail(p.To(field), "it belongs into each of podSets")
+		r.fail(p.To(field), "set this field in each entry of podSets")
 	}
 	var sets []workloads.PodSet
 	for i := range j.PodSets {

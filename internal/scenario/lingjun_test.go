@@ -9,9 +9,8 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// The published table of Lingjun's switches is a cluster with a fabric: switches of the lowest
-// level are told apart by the whole path, 119 groups of one to eight hosts, although there
-// are only 48 names.
+// In Lingjun's published switch table a leaf is identified by its whole path: 48 names form 119
+// groups of one to eight hosts.
 func TestLingjunSwitches(t *testing.T) {
 	shared := os.Getenv("GANGPLAN_SHARED")
 	if shared == "" {
@@ -53,7 +52,7 @@ fabric: {profile: a100-hdr, levels: {ASW: {oversubscription: 2}, PSW: {oversubsc
 	if len(names) != 48 {
 		t.Errorf("%d names of switches, want 48", len(names))
 	}
-	// A gang of two groups under different switches of the middle level leaves both.
+	// A gang that spans two middle-level switches uses the uplinks of both.
 	psw, _ := c.DomainsAt(1)
 	pods := []fabric.Pod{{Node: c.Domains[psw].First, GPUs: 8000}, {Node: c.Domains[psw+1].First, GPUs: 8000}}
 	cost := s.Config.Fabric.AllReduce(fabric.NewScratch(s.Config.Fabric), pods, 1e9)

@@ -221,11 +221,9 @@ func (r *studyReader) refusePolicies() {
 		for _, p := range r.Axes[i].Points {
 			for _, o := range p.Set {
 				if o.Path.String() == "policies" {
-					r.Step("matrix", func() {
-						r.Step(r.Axes[i].Name, func() {
-							r.Fail(o.Path.node, "the list of policies does not say which of them plays in a cell: expected an axis policy, as in policy: [gang, per-pod]")
-						})
-					})
+					r.Path = at("matrix", r.Axes[i].Name)
+					r.Fail(o.Path.node, "a cell runs one policy of the list: expected an axis policy, as in policy: [gang, per-pod]")
+					r.Path = nil
 					return
 				}
 			}
@@ -376,7 +374,7 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 		if isDecimal(label) {
 			hint = "" // every digit is one typo away
 		}
-		r.Fail(n, "%s is no value of the axis: expected one of %s%s", decode.Quote(label), strings.Join(labels, ", "), hint)
+		r.Fail(n, "%s is not a value of the axis: expected one of %s%s", decode.Quote(label), strings.Join(labels, ", "), hint)
 	}
 	return i
 }

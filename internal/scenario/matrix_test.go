@@ -8,8 +8,8 @@ import (
 
 var someMetrics = []string{"wait.p95_seconds", "gpu_hours.idle"}
 
-// showStudy reads a study, to which what it lacks is added at the end, and shows axes,
-// cells and what the first and the last cell set.
+// showStudy completes a partial study and prints its axes, cells, and the overrides of the first
+// and last cell.
 func showStudy(text string) string {
 	parts := []struct{ field, text string }{
 		{"apiVersion", "apiVersion: gangplan/v1alpha1"},
@@ -100,7 +100,7 @@ func TestRangesAreExact(t *testing.T) {
 		for _, p := range s.Axes[1].Points {
 			got = append(got, p.Label)
 			if !p.Numeric {
-				t.Errorf("%s: %s is no number", c.path, p.Label)
+				t.Errorf("%s: %s is not a number", c.path, p.Label)
 			}
 		}
 		if strings.Join(got, " ") != c.want {

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
-	"gopkg.in/yaml.v3"
 )
 
 // model returns a built-in model with the scenario's overrides, or a custom model.
@@ -69,10 +68,7 @@ func (r *resolver) checkModel(p path, m *Model) bool {
 // program.
 func (r *resolver) missing(p path, field string) bool {
 	n := decode.Find(r.root, p)
-	if n != nil && n.Kind == yaml.AliasNode {
-		n = n.Alias
-	}
-	return n != nil && decode.Find(r.root, p.To(field)) == n
+	return n != nil && decode.Child(n, field) == nil
 }
 
 // setWork sets the work of a job that is given in steps at ideal speed.

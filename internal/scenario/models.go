@@ -84,7 +84,7 @@ func (r *resolver) onGPU(j *workloads.Job) {
 		r.models[key] = on
 		r.models[modelOn{on, key.gpu}] = on
 		if scaled && r.out.Config.Fabric != nil {
-			r.assume("computation of models that was found on other GPUs scaled by peak FLOP/s")
+			r.assume("compute times from other GPU types are scaled by peak FLOP/s")
 		}
 	}
 	j.Model = r.models[key]

@@ -304,7 +304,7 @@ func (l *layer) namedPolicy(v *yaml.Node) *yaml.Node {
 	_, registered := policies.Lookup(v.Value)
 	switch {
 	case len(called) > 1:
-		l.wrong("%s stands for %d policies of the scenario: expected one of %s", decode.Quote(v.Value), len(called), strings.Join(labels, ", "))
+		l.wrong("%s matches %d policies of the scenario: expected one of %s", decode.Quote(v.Value), len(called), strings.Join(labels, ", "))
 	case len(called) == 1:
 		return called[0]
 	case registered:

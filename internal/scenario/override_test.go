@@ -7,7 +7,7 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// overrides reads a mapping of paths and values as overrides that stand in study.yaml.
+// overrides parses a mapping of paths to values, positioned in study.yaml.
 func overrides(t *testing.T, text string) []Override {
 	root, err := document("study.yaml", []byte(text), "overrides")
 	if err != nil {
@@ -20,7 +20,7 @@ func overrides(t *testing.T, text string) []Override {
 	return list
 }
 
-// with lays the first part of a text over the second and returns what the file says then.
+// with applies the overrides in the first part of text to the scenario in the second.
 func with(t *testing.T, text string) string {
 	given, scenario, _ := strings.Cut(text, "===\n")
 	f, err := Parse("s.yaml", []byte(withHeader(scenario)))
@@ -41,7 +41,7 @@ func with(t *testing.T, text string) string {
 	return written(t, changed)
 }
 
-// written is a file without what withHeader adds.
+// written formats a file without the fields that withHeader adds.
 func written(t *testing.T, f *File) string {
 	b, err := yaml.Marshal(f.root)
 	if err != nil {
@@ -56,7 +56,7 @@ func written(t *testing.T, f *File) string {
 	return strings.Join(kept, "")
 }
 
-// What an override says is what the file would say.
+// An override hashes like the same value written in the file.
 func TestWithHash(t *testing.T) {
 	resolve := func(text string, set ...[2]string) *Scenario {
 		t.Helper()
@@ -90,7 +90,7 @@ func TestWithHash(t *testing.T) {
 	}
 }
 
-// A fingerprint depends on what a file says, however it is written, and not on who plays it.
+// A fingerprint depends on the content, but not on formatting or policies.
 func TestFingerprint(t *testing.T) {
 	of := func(text string) string {
 		t.Helper()
@@ -137,7 +137,7 @@ func TestValueString(t *testing.T) {
 	}
 }
 
-// Nothing that can be written as a path or a value makes With panic or accept nonsense.
+// No path or value makes With panic or accept invalid input.
 func FuzzWith(f *testing.F) {
 	f.Add("waitForPodsReady.timeout", "5m")
 	f.Add("workload.jobs[a].gpus", "16")

@@ -60,7 +60,7 @@ func (r *resolver) shape(jobs []workloads.Job) {
 			r.assumePods()
 		}
 	case r.File.Workload.Gang != nil && len(jobs) > 0:
-		r.warn("workload.gang changes nothing: the trace says the shape of all its jobs")
+		r.warn("workload.gang changes nothing: every job in the trace has a shape")
 	}
 }
 
@@ -113,7 +113,7 @@ func (r *resolver) assumePods() {
 		have := &r.jobNodes.Nodes[i].Allocatable
 		need := usualPod(have[topology.GPU])
 		if have[topology.GPU] > 0 && (have[topology.CPU] < need[topology.CPU] || have[topology.Memory] < need[topology.Memory]) {
-			r.warn("node %s offers less CPU or memory per GPU than is assumed of pods: it cannot use all its GPUs unless pods say what they need",
+			r.warn("node %s offers less CPU or memory per GPU than pods request by default: it cannot use all its GPUs unless pods set their requests",
 				r.jobNodes.Nodes[i].Name)
 			return
 		}

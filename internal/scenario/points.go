@@ -102,7 +102,7 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 		return nil
 	}
 	if last := to - (to-from)%step; last < to {
-		v.Fail(decode.Resolve(nodes[1]), "%s: steps of %s from %s do not lead there: expected %s, the last before it, or %s",
+		v.Fail(decode.Resolve(nodes[1]), "%s: steps of %s from %s do not reach it: expected %s, the last before it, or %s",
 			decode.Quote(texts[1]), texts[2], texts[0], s.write(last), s.write(last+step))
 		return nil
 	}

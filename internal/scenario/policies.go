@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -38,12 +39,9 @@ func (r *resolver) resolvePolicy(p path, given *Policy) {
 		r.checkParam(p, d, name, given.Params[name])
 	}
 	if name, profile := d.Unheeded(given.Params); name != "" {
-		r.fail(p.To(name), "it is heeded with profile: %s only", profile)
+		r.fail(p.To(name), "applies with profile: %s only", profile)
 	}
-	c := PolicyChoice{Label: given.As, Name: d.Name, Params: withVersion(r.out.kueue, d, given.Params), Declaration: d}
-	if c.Label == "" {
-		c.Label = d.Name
-	}
+	c := PolicyChoice{Label: cmp.Or(given.As, d.Name), Name: d.Name, Params: withVersion(r.out.kueue, d, given.Params), Declaration: d}
 	if slices.ContainsFunc(r.out.Policies, func(o PolicyChoice) bool { return o.Label == c.Label }) {
 		r.fail(p, "another policy is shown as %s already: give one of them a name of its own, as in {name: %s, as: my-name}", decode.Quote(c.Label), d.Name)
 	}

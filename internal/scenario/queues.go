@@ -48,12 +48,12 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 	case len(r.Queues) == 1:
 		q = r.wholeCluster(given.Name)
 	default:
-		r.fail(p.To("quota"), "missing: of several queues each needs a quota")
+		r.fail(p.To("quota"), "missing: each queue needs a quota when there are several")
 	}
 	r.resolveSharing(p, given, &q)
 	q.UsageBased = word(r, p.To("admissionMode"), given.AdmissionMode, []string{"NoAdmissionFairSharing", usageBased}, false, true)
 	if q.UsageBased && r.AdmissionFairSharing == nil {
-		r.fail(p.To("admissionMode"), "expected admissionFairSharing in the scenario, which says how usage is counted")
+		r.fail(p.To("admissionMode"), "expected admissionFairSharing in the scenario, which defines how usage is counted")
 	}
 	q.Fungibility = r.fungibility(p.To("flavorFungibility"), given.FlavorFungibility)
 	q.Strategy = word(r, p.To("strategy"), given.Strategy, []string{"BestEffortFIFO", "StrictFIFO"}, quota.BestEffortFIFO, quota.StrictFIFO)

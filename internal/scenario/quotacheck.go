@@ -44,11 +44,11 @@ func (r *resolver) resolveQuotaCheck() {
 var quotaNames = []string{topology.GPU.String(), topology.CPU.String(), topology.Memory.String()}
 
 // exclude exempts the resources that match a prefix, or "gpu", and reports whether any did.
-func (r *resolver) exclude(prefix string) (any bool) {
+func (r *resolver) exclude(prefix string) (matched bool) {
 	for k, name := range quotaNames {
 		if prefix != "" && (strings.HasPrefix(name, prefix) || prefix == "gpu" && topology.Resource(k) == topology.GPU) {
-			r.out.Config.Check.Excluded[k], any = true, true
+			r.out.Config.Check.Excluded[k], matched = true, true
 		}
 	}
-	return any
+	return matched
 }

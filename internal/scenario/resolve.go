@@ -73,13 +73,14 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		r.assume("not modelled: %s", what)
 	}
 	r.resolveTiming()
-	r.resolveReadiness()
+	kueue := r.kueueVersion()
+	if r.Kueue != "" {
+		r.out.kueue = kueue.Minor
+	}
+	r.resolveReadiness(kueue)
 	r.resolveQuotaCheck()
 	r.resolveBudgets()
 	r.resolveLimits()
-	if i := r.kueueVersion(); r.Kueue != "" {
-		r.out.kueue = kueueVersions[i].version
-	}
 	r.resolvePolicies()
 	if r.resolveCluster() {
 		r.resolveFabric()
@@ -175,5 +176,5 @@ func compareChecksums(name, want, got string) string {
 	case !hexSHA256.MatchString(want):
 		return decode.Quote(want) + ": expected the 64 hexadecimal digits that sha256sum prints"
 	}
-	return fmt.Sprintf("%s has the checksum %s: it is not the file that is meant, or not all of it", decode.Quote(name), got)
+	return fmt.Sprintf("%s has the checksum %s: the file is different or truncated", decode.Quote(name), got)
 }

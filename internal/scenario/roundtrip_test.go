@@ -11,11 +11,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/decode"
 	"gopkg.in/yaml.v3"
 )
 
-// What a program puts into a File and what it gets back from the file that says the same
-// are equal, whatever it is: no field is lost, mixed up or changed on the way.
+// A random File survives encoding and parsing unchanged.
 func TestRoundTrip(t *testing.T) {
 	for seed := range uint64(300) {
 		g := &writer{rand: rand.New(rand.NewPCG(seed, 0))}
@@ -51,7 +51,7 @@ type writer struct {
 	rand *rand.Rand
 }
 
-// fill sets v to something that the field f can hold and that is written.
+// fill sets v to a random non-zero value that is valid for f.
 func (g *writer) fill(v reflect.Value, f *field) {
 	switch {
 	case isTextual(v):
@@ -148,7 +148,7 @@ func (g *writer) text(v reflect.Value) string {
 	return fmt.Sprint(v.Interface())
 }
 
-// textOf writes what is written as one text, in different ways.
+// textOf formats a unit value in a randomly chosen notation.
 func (g *writer) textOf(v reflect.Value) string {
 	switch x := v.Addr().Interface().(type) {
 	case *Duration:
@@ -198,7 +198,7 @@ func (g *writer) fieldTexts(v reflect.Value) []string {
 func (g *writer) entryTexts(m reflect.Value) []string {
 	var texts []string
 	for _, k := range m.MapKeys() {
-		v := reflect.New(m.Type().Elem()).Elem() // entries of maps have no address
+		v := reflect.New(m.Type().Elem()).Elem() // map entries are not addressable
 		v.Set(m.MapIndex(k))
 		texts = append(texts, k.String()+": "+g.text(v))
 	}
@@ -206,9 +206,8 @@ func (g *writer) entryTexts(m reflect.Value) []string {
 	return texts
 }
 
-// A mistake anywhere is reported at its place: every value of the documentation's examples
-// in turn is replaced by one that cannot be.
-func TestPlaces(t *testing.T) {
+// Each value of the examples is made invalid in turn, and the error must point to it.
+func TestErrorPositions(t *testing.T) {
 	replaced := 0
 	for _, example := range slices.Sorted(maps.Values(examples(t))) {
 		var doc yaml.Node
@@ -230,7 +229,7 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// values returns the single values below a node.
+// values returns the scalar values below a node.
 func values(n *yaml.Node, found []*yaml.Node) []*yaml.Node {
 	for i, c := range n.Content {
 		switch {
@@ -251,7 +250,7 @@ func replaceAt(text string, n *yaml.Node) string {
 	return strings.Join(lines, "\n")
 }
 
-// The place of a value is that of the value itself, or of what is nearest above it.
+// A missing value gets the position of its nearest ancestor.
 func TestFind(t *testing.T) {
 	f, err := Parse("s.yaml", []byte(withHeader("queues:\n- {name: a, quota: {gpu: 8}}\n- &b\n  name: b\n  quota: {gpu: 8}\npolicies: [gang]")))
 	if err != nil {
@@ -272,7 +271,7 @@ func TestFind(t *testing.T) {
 		{nil, 1, 1},
 	}
 	for _, tt := range tests {
-		if n := f.find(tt.path); n.Line != tt.line || n.Column != tt.column {
+		if n := decode.Find(f.root, tt.path); n.Line != tt.line || n.Column != tt.column {
 			t.Errorf("%s is at %d:%d, want %d:%d", tt.path, n.Line, n.Column, tt.line, tt.column)
 		}
 	}

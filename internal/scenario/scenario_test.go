@@ -24,8 +24,7 @@ func mustResolve(t *testing.T, text string) *Scenario {
 	return s
 }
 
-// What is written differently but means the same has the same hash; so have scenarios
-// that differ in their name, policies and seed.
+// The hash ignores equivalent spellings, the name, the policies and the seed.
 func TestHashSame(t *testing.T) {
 	base := "until: 1h\ncluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}"
 	tests := []struct{ name, a, b string }{
@@ -59,7 +58,7 @@ func TestHashSame(t *testing.T) {
 	}
 }
 
-// Everything that a run depends on beside its policy and seed changes the hash.
+// Every input of a run except its policy and seed changes the hash.
 func TestHashDiffers(t *testing.T) {
 	texts := []string{
 		"",
@@ -104,7 +103,7 @@ func TestHashDiffers(t *testing.T) {
 	}
 }
 
-// What is to be scheduled is the nodes and the jobs, however they are treated.
+// Demand depends only on the nodes and jobs.
 func TestDemand(t *testing.T) {
 	plain := mustResolve(t, "")
 	for text, same := range map[string]bool{
@@ -188,7 +187,7 @@ func TestInputs(t *testing.T) {
 	}
 }
 
-// A scenario built in Go is the scenario of the file that says the same.
+// A File built in Go resolves like the equivalent YAML.
 func TestProgram(t *testing.T) {
 	f := &File{
 		Cluster: Cluster{Nodes: []Node{{Name: "n1", GPUs: 4}, {Name: "n2", GPUs: 4}}},
@@ -219,7 +218,7 @@ until: 1h`)
 	}
 }
 
-// Mistakes of a scenario without a file have no place, but a field.
+// Errors in a File built in Go have a field but no position.
 func TestProgramErrors(t *testing.T) {
 	f := &File{
 		Cluster:  Cluster{Nodes: []Node{{Name: "n1", GPUs: -1}}},
@@ -354,15 +353,15 @@ func TestDurationRoundTrip(t *testing.T) {
 	}
 }
 
-func TestNodeDefaultsAreTopologys(t *testing.T) {
+func TestNodeDefaultsMatchTopology(t *testing.T) {
 	s := mustResolve(t, "cluster: {nodes: [{name: a, gpus: 4}]}")
 	if got := s.Config.Cluster.Nodes[0].Allocatable; got != topology.DefaultAllocatable(4) {
 		t.Errorf("got %v", got)
 	}
 }
 
-// Manifests become jobs; their topology keys are levels of the cluster, and what
-// kube-scheduler adds for a zone that is none falls away.
+// Topology keys in manifests become levels, and the default zone constraint is dropped if there are
+// no zones.
 func TestManifests(t *testing.T) {
 	const rest = "cluster: {levels: [rack, host], synthetic: {racks: 2, hosts: 4, gpus: 8}}\nworkload: {trace: {file: manifests.yaml, duration: 2h}}\n"
 	s := mustResolve(t, rest+"until: 1d")

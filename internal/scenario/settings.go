@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 
+	"github.com/gangplan/gangplan/internal/kueueversion"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -59,17 +60,16 @@ func overlay(dst, src reflect.Value) bool {
 	return changed
 }
 
-func (r *resolver) resolveReadiness() {
+func (r *resolver) resolveReadiness(kueue kueueversion.Version) {
 	if w := r.WaitForPodsReady; w != nil {
 		p := &r.out.Config.PodsReady
 		p.Enabled = true
-		preset := &kueueVersions[r.kueueVersion()]
-		p.Timeout = cmp.Or(int64(w.Timeout), preset.timeout)
-		if preset.recovery {
+		p.Timeout = cmp.Or(int64(w.Timeout), int64(kueue.PodsReadyTimeout))
+		if kueue.Has(kueueversion.RecoveryTimeout) {
 			p.RecoveryTimeout = p.Timeout
 		}
 		p.RecoveryTimeout = int64(or(w.RecoveryTimeout, Duration(p.RecoveryTimeout)))
-		p.BlockAdmission = or(w.BlockAdmission, preset.block)
+		p.BlockAdmission = or(w.BlockAdmission, kueue.Has(kueueversion.BlockAdmission))
 		p.FromCreation = word(r, at("waitForPodsReady", "requeuingStrategy", "timestamp"), w.RequeuingStrategy.Timestamp,
 			[]string{"Eviction", "Creation"}, false, true)
 		p.BackoffBase = r.seconds("backoffBaseSeconds", or(w.RequeuingStrategy.BackoffBaseSeconds, defaultBackoffSeconds))

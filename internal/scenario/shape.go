@@ -16,10 +16,7 @@ func (d *decoder) unknown(s *shape, name string) string {
 	if place := elsewhere(top, nil, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
 		return " here: it belongs at " + decode.Dotted(place)
 	}
-	if hint := suggest.Hint(name, s.names()); hint != "" {
-		return hint
-	}
-	return ": expected some of " + strings.Join(s.names(), ", ")
+	return suggest.HintOrList(name, s.names())
 }
 
 // elsewhere returns the shortest path to a field with the given name, or nil.

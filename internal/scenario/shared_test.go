@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// A shared trace is read once, and what one scenario does to its jobs no other sees.
+// A shared trace is read once, and scenarios do not see each other's changes to its jobs.
 func TestSharedTrace(t *testing.T) {
 	dir := t.TempDir()
 	data, err := os.ReadFile("testdata/files/jobs.csv")
@@ -58,7 +58,7 @@ func TestSharedTrace(t *testing.T) {
 	wg.Wait()
 }
 
-// A trace that cannot be read is an error for everybody.
+// Every scenario that shares an unreadable trace gets the error.
 func TestSharedTraceError(t *testing.T) {
 	base, err := Parse("s.yaml", []byte(withHeader("workload: {trace: broken.csv}")))
 	if err != nil {

@@ -18,7 +18,7 @@ func Steps(path, from, to, step string, most int) ([]string, error) {
 		of = reflect.TypeFor[float64]()
 	}
 	if !isNumber(of) {
-		return nil, fmt.Errorf("%s is no number: expected values with commas between them", path)
+		return nil, fmt.Errorf("%s is not a number: expected values with commas between them", path)
 	}
 	s := newScale(of, []string{from, to, step})
 	if step == "" && (s.decimals > 0 || unitOf(of) != "") {

@@ -35,7 +35,7 @@ func TestStepsErrors(t *testing.T) {
 		{"scale.load", "0.5", "2", "", "expected a step, as in 0.5..2:STEP"},
 		{"waitForPodsReady.timeout", "1m", "2m", "", "expected a step, as in 1m..2m:STEP"},
 		{"waitForPodsReady.timeout", "1x", "2m", "1m", `"1x": expected a duration such as`},
-		{"podCreation", "a", "b", "", "podCreation is no number: expected values with commas between them"},
+		{"podCreation", "a", "b", "", "podCreation is not a number: expected values with commas between them"},
 		{"cluster.synthetic.hosts", "1.5", "2", "1", `expected a whole number`},
 	} {
 		_, err := Steps(c.path, c.from, c.to, c.step, 100)

@@ -44,7 +44,7 @@ func TestLoadFragmentation(t *testing.T) {
 	}
 }
 
-func TestFragmentationMistakes(t *testing.T) {
+func TestFragmentationErrors(t *testing.T) {
 	const head = "apiVersion: gangplan/v1alpha1\nkind: FragmentationStudy\n"
 	const rest = "workloads: [default]\nscorers: [fgd]\nseeds: {count: 1}\n"
 	for _, c := range []struct{ name, text, want string }{

@@ -46,7 +46,7 @@ func (r *resolver) podTerms(p path, given []PodTerm) (terms []workloads.PodTerm)
 		case t.LabelSelector != nil:
 			out.Of = &workloads.PodSelector{Namespaces: t.Namespaces, Match: r.labelSelector(p.To(i, "labelSelector"), t.LabelSelector)}
 		case t.Namespaces != nil:
-			r.fail(p.To(i, "namespaces"), "expected labelSelector beside it: without one the pods of the job are meant")
+			r.fail(p.To(i, "namespaces"), "expected labelSelector beside it: without one the term selects the job's own pods")
 		}
 		terms = append(terms, out)
 	}

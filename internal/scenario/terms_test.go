@@ -27,7 +27,7 @@ func TestTerms(t *testing.T) {
 	}
 }
 
-// Selectors mean pods of other jobs, in the order of the names of their labels.
+// Selectors match pods of other jobs; requirements are sorted by label.
 func TestSelectors(t *testing.T) {
 	s := mustResolve(t, aCluster+`namespace: ml, labels: {app: train}, preemptionPolicy: Never,
   podAffinity: [{level: rack, labelSelector: {matchLabels: {tier: a, app: cache}, matchExpressions: [{key: old, operator: DoesNotExist}]}, namespaces: ["*"]}],
@@ -57,7 +57,7 @@ podDisruptionBudgets:
 	}
 }
 
-func TestBudgetMistakes(t *testing.T) {
+func TestBudgetErrors(t *testing.T) {
 	for _, c := range []struct{ budget, want string }{
 		{"{selector: {}}", "podDisruptionBudgets[0]: missing: expected one of minAvailable, maxUnavailable"},
 		{"{selector: {}, minAvailable: 1, maxUnavailable: 1}", "there is minAvailable already"},
@@ -72,7 +72,7 @@ func TestBudgetMistakes(t *testing.T) {
 	}
 }
 
-func TestTermMistakes(t *testing.T) {
+func TestTermErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"podAffinity: [{level: rac}]", `podAffinity[0].level: "rac": expected a level of the cluster, one of zone, rack, host (did you mean rack?)`},
 		{"podAffinity: [{weight: 5}]", "podAffinity[0].level: missing"},

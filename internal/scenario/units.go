@@ -112,7 +112,7 @@ func (d *Duration) explain(s, unit string, err error) error {
 	case errTooLarge:
 		return fmt.Errorf("%s is too long: expected at most 100 years", decode.Quote(s))
 	case errTooFine:
-		return fmt.Errorf("%s is no whole number of nanoseconds", decode.Quote(s))
+		return fmt.Errorf("%s is not a whole number of nanoseconds", decode.Quote(s))
 	case errNegative:
 		return fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}

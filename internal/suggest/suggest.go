@@ -1,6 +1,7 @@
 package suggest
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -33,6 +34,11 @@ func Hint(got string, known []string) string {
 		return fmt.Sprintf(" (did you mean %s?)", word)
 	}
 	return ""
+}
+
+// HintOrList returns Hint, or else ": expected some of" and the known words.
+func HintOrList(got string, known []string) string {
+	return cmp.Or(Hint(got, known), ": expected some of "+strings.Join(known, ", "))
 }
 
 // allowed is the number of typos tolerated in a word.

@@ -130,14 +130,11 @@ func near(name string, known []string) bool {
 
 // hintOrSome suggests the closest name, or lists the names if they are few.
 func hintOrSome(name string, known []string) string {
-	if hint := suggest.Hint(name, known); hint != "" {
-		return hint
+	const maxNames = 12
+	if len(known) > maxNames {
+		return suggest.Hint(name, known)
 	}
-	const most = 12
-	if len(known) > most {
-		return ""
-	}
-	return ": expected some of " + strings.Join(known, ", ")
+	return suggest.HintOrList(name, known)
 }
 
 func (d *decoder) list(n *yaml.Node, v reflect.Value, f *field) {

@@ -71,10 +71,8 @@ func (d *Dump) Add(name string, r io.Reader) error {
 	}
 	before := len(d.errs)
 	defer func() { d.text, d.errs = "", d.errs[:before] }()
-	if err = read(name, d.text, d.add); err != nil {
-		if e, ok := errors.AsType[*Error](err); ok {
-			d.wrong(e)
-		}
+	if e, ok := errors.AsType[*Error](read(name, d.text, d.add)); ok {
+		d.wrong(e)
 	}
 	if list := slices.Clone(d.errs[before:]); len(list) > 0 {
 		return list
@@ -118,7 +116,7 @@ func (d *Dump) wrong(e *Error) {
 }
 
 // errTooMany stops reading a file after MaxErrors.
-var errTooMany = errors.New("too many mistakes")
+var errTooMany = errors.New("too many errors")
 
 // Kueue's API groups.
 const (
@@ -263,15 +261,16 @@ func differing(a, b []part) (names []string) {
 	return names
 }
 
-// ignore counts an object of a kind that is not read.
-func (d *Dump) ignore(kind string) {
-	kind = decode.Printable(kind)
-	i := slices.IndexFunc(d.Ignored, func(k Kind) bool { return k.Name == kind })
+func (d *Dump) ignore(kind string) { d.Ignored = countKind(d.Ignored, decode.Printable(kind)) }
+
+// countKind increments the count of a kind, appending it if it is new.
+func countKind(kinds []Kind, name string) []Kind {
+	i := slices.IndexFunc(kinds, func(k Kind) bool { return k.Name == name })
 	if i < 0 {
-		i = len(d.Ignored)
-		d.Ignored = append(d.Ignored, Kind{Name: kind})
+		return append(kinds, Kind{name, 1})
 	}
-	d.Ignored[i].Count++
+	kinds[i].Count++
+	return kinds
 }
 
 // take decodes an object into the list of its kind.
@@ -345,10 +344,8 @@ func (d *Dump) takeWorkload(w *Item[Workload]) {
 	for _, p := range []Path{At("metadata", "creationTimestamp"), specPath.To("queueName"), specPath.To("priorityClassName"), specPath.To("priorityClassRef", "name")} {
 		w.mark(p)
 	}
-	if err := d.makeJob(w); err != nil {
-		if e, ok := errors.AsType[*Error](err); ok {
-			d.wrong(e)
-		}
+	if e, ok := errors.AsType[*Error](d.makeJob(w)); ok {
+		d.wrong(e)
 	}
 	w.node, w.T.Spec.PodSets = nil, nil
 }

@@ -32,9 +32,8 @@ spec:
       preferred: example.com/rack
 `
 
-// A Workload is a job once it is read. What is wrong with it beside others is still said at its
-// place, though what it was made of is gone.
-func TestPlacesOfWorkloads(t *testing.T) {
+// Cross-object errors keep their position after a Workload's YAML has been released.
+func TestWorkloadErrorPositions(t *testing.T) {
 	d := dumpOf(t, aWorkload)
 	if w := &d.Workloads[0]; w.node != nil || w.T.Spec.PodSets != nil {
 		t.Error("it is kept whole")
@@ -53,8 +52,8 @@ func TestPlacesOfWorkloads(t *testing.T) {
 	}
 }
 
-// The order of fields, the notation and a later dump make no other object.
-func TestCopies(t *testing.T) {
+// Field order, notation and the time of the dump do not affect duplicate detection.
+func TestDuplicates(t *testing.T) {
 	const node = "apiVersion: v1\nkind: Node\nmetadata: {name: n, resourceVersion: %q, labels: {a: b, c: d}}\nspec: {podCIDR: 10.0.0.0/24}\n" +
 		"status: {allocatable: {cpu: 8}, images: [{names: [a]}], conditions: [{type: Ready, status: %q, lastHeartbeatTime: %q, message: x}]}\n"
 	first := fmt.Sprintf(node, "1", "True", "2025-06-01T12:00:00Z")
@@ -71,8 +70,8 @@ func TestCopies(t *testing.T) {
 	}
 }
 
-// Objects that make pods are compared too; those of which the API server makes up the name are not.
-func TestCopiesOfManifests(t *testing.T) {
+// Manifests are deduplicated too, unless they use generateName.
+func TestDuplicateManifests(t *testing.T) {
 	if err := (&Dump{}).Add("m", strings.NewReader(aTask+"---"+strings.Replace(aTask, "parallelism: 2", "parallelism: 3", 1))); err == nil || !strings.Contains(err.Error(), "with other spec.parallelism: the first is at m:2:1") {
 		t.Errorf("%v", err)
 	}
@@ -82,8 +81,8 @@ func TestCopiesOfManifests(t *testing.T) {
 	}
 }
 
-// A text in a text is where it is in the file, in a block; else the text is.
-func TestPlacesInConfigMaps(t *testing.T) {
+// Errors in an embedded literal block have exact positions; other errors point to the string.
+func TestConfigMapErrorPositions(t *testing.T) {
 	const config = "apiVersion: config.kueue.x-k8s.io/v1beta2\nkind: Configuration\n\nwaitForPodsReady:\n    timeout: never\n"
 	head := "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: c\ndata:\n  controller_manager_config.yaml: "
 	indented := "\n" + strings.ReplaceAll("\n"+config, "\n", "\n      ")[1:] + "\n"

@@ -31,7 +31,7 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 		r := &b.rows[i]
 		r.job.Row, r.job.Submit = int64(i)+1, int64(r.of.T.trace.created.Sub(b.rows[0].of.T.trace.created))
 		if r.job.Submit > workloads.MaxTime || r.job.Duration > workloads.MaxTime {
-			b.wrong(r.of.Fail(At("metadata", "creationTimestamp"), "more than 100 years after the first, or at work for as long"))
+			b.wrong(r.of.Fail(At("metadata", "creationTimestamp"), "more than 100 years after the first, or running for as long"))
 		}
 		jobs = append(jobs, r.job)
 	}
@@ -161,17 +161,17 @@ func (b *jobMaker) notes() (notes []string) {
 	}
 	length := "the median of the others, " + written(b.median)
 	if len(b.unfinished)+len(b.odd) == len(b.rows) {
-		length = written(b.median) + ", since none tells"
+		length = written(b.median) + ", since no duration is known"
 	}
 	all := fmt.Sprintf("of %d Workloads ", len(b.rows))
-	add(b.unfinished, all+"is not finished (%s): it is taken to need "+length, all+"are not finished (%s): they are taken to need "+length)
-	add(b.odd, "Workload finished before it was admitted, or never was (%s): it is taken to need "+length, "Workloads finished before they were admitted, or never were (%s): they are taken to need "+length)
+	add(b.unfinished, all+"is not finished (%s): its duration is assumed to be "+length, all+"are not finished (%s): their duration is assumed to be "+length)
+	add(b.odd, "Workload finished before it was admitted, or never was (%s): its duration is assumed to be "+length, "Workloads finished before they were admitted, or never were (%s): their duration is assumed to be "+length)
 	add(b.early, "Workload was admitted before it was created (%s): it is submitted when it was created", "Workloads were admitted before they were created (%s): they are submitted when they were created")
-	add(b.future, "Workload was created after all else that the dump tells of (%s): it is submitted then all the same", "Workloads were created after all else that the dump tells of (%s): they are submitted then all the same")
-	add(b.inactive, "Workload is deactivated (%s): here it waits like the others", "Workloads are deactivated (%s): here they wait like the others")
+	add(b.future, "Workload was created after every other timestamp in the dump (%s): its creation time is kept", "Workloads were created after every other timestamp in the dump (%s): their creation times are kept")
+	add(b.inactive, "Workload is deactivated (%s): it is simulated as active", "Workloads are deactivated (%s): they are simulated as active")
 	add(b.noPods, "Workload has no pods (%s): it is left out", "Workloads have no pods (%s): they are left out")
 	if b.silent > 0 {
-		notes = append(notes, text.CountOf(b.silent, "PodSet asks for no CPU or no memory and needs none, as in the cluster", "PodSets ask for no CPU or no memory and need none, as in the cluster"))
+		notes = append(notes, text.CountOf(b.silent, "PodSet has no CPU or no memory request: it counts as zero, as in the cluster", "PodSets have no CPU or no memory request: it counts as zero, as in the cluster"))
 	}
 	return notes
 }

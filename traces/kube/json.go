@@ -249,7 +249,7 @@ func (j *jsonReader) str() (string, error) {
 			}
 			var s string
 			if json.Unmarshal([]byte(raw), &s) != nil {
-				return "", j.fail("%s has an escape that there is not", decode.Quote(raw))
+				return "", j.fail("%s has an invalid escape", decode.Quote(raw))
 			}
 			j.pos = i + 1
 			return s, nil
@@ -257,10 +257,10 @@ func (j *jsonReader) str() (string, error) {
 			escaped = true
 			i++
 		case c < ' ':
-			return "", j.fail("a text in quotes that does not end in its line")
+			return "", j.fail("unterminated string at the end of the line")
 		}
 	}
-	return "", j.fail("a text in quotes that does not end")
+	return "", j.fail("unterminated string")
 }
 
 func (j *jsonReader) number() (*yaml.Node, error) {
@@ -274,7 +274,7 @@ func (j *jsonReader) number() (*yaml.Node, error) {
 	}
 	if !json.Valid([]byte(text)) {
 		j.pos = at
-		return nil, j.fail("%s is no number", decode.Quote(text))
+		return nil, j.fail("%s is not a number", decode.Quote(text))
 	}
 	return j.node(yaml.ScalarNode, tag, text, at), nil
 }

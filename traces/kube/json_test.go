@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// treeOf writes a tree with the places of its values. Columns are the YAML library's: in letters.
+// treeOf formats a tree with positions. Columns count runes, as in yaml.v3.
 func treeOf(n *yaml.Node) string {
 	text := fmt.Sprintf("%d:%d %d %s %q", n.Line, n.Column, n.Kind, n.ShortTag(), n.Value)
 	for _, c := range n.Content {
@@ -19,7 +19,7 @@ func treeOf(n *yaml.Node) string {
 	return text
 }
 
-// JSON is YAML: both readers see the same values at the same places.
+// The JSON and YAML readers produce the same values and positions.
 func TestJSONIsReadAsYAML(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := drawObject(t, 3)
@@ -68,15 +68,15 @@ func drawValue(t *rapid.T, depth int) string {
 	return "[" + strings.Join(items, ", ") + "]"
 }
 
-// What is no JSON is said with its place.
+// Syntax errors have a position.
 func TestBadJSON(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{`{"a": 1`, `t:1:8: not JSON: expected a comma or }, got the end of the file`},
 		{"{\n  \"a\": }", `t:2:8: not JSON: expected a value, got "}"`},
 		{"{\"a\" 1}", `t:1:6: not JSON: expected a colon, got "1}"`},
-		{"{\"a\": 1,\n\"b\": 01}", `t:2:6: not JSON: "01" is no number`},
-		{"{\"a\": \"x\ny\"}", `t:1:7: not JSON: a text in quotes that does not end in its line`},
-		{`{"a": "\q"}`, `t:1:7: not JSON: "\"\\q\"" has an escape that there is not`},
+		{"{\"a\": 1,\n\"b\": 01}", `t:2:6: not JSON: "01" is not a number`},
+		{"{\"a\": \"x\ny\"}", `t:1:7: not JSON: unterminated string at the end of the line`},
+		{`{"a": "\q"}`, `t:1:7: not JSON: "\"\\q\"" has an invalid escape`},
 		{`{"a": [1 2]}`, `t:1:10: not JSON: expected a comma or ], got "2]}"`},
 		{`{"a": 1} {"b": nul}`, `t:1:16: not JSON: expected a value, got "nul}"`},
 		{`{"a": 1} 7`, `t:1:10: not JSON: expected an object in braces, got "7"`},
@@ -93,7 +93,7 @@ func TestBadJSON(t *testing.T) {
 	}
 }
 
-// Items of a list are handed on as they are read, and what nobody reads is skipped.
+// List items are emitted as they are read, and unused fields are skipped.
 func TestJSONList(t *testing.T) {
 	const text = `{"apiVersion": "v1", "items": [
 	{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a", "managedFields": [{"x": ["]"]}]}},

@@ -74,7 +74,7 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	d.made = nil
 	m.submit()
 	if m.endless > 0 {
-		m.Warnings = append(m.Warnings, fmt.Sprintf("%d pods of services run for good", m.endless))
+		m.Warnings = append(m.Warnings, fmt.Sprintf("%d pods of services never end", m.endless))
 	}
 	return m, nil
 }
@@ -140,7 +140,7 @@ func (m *Manifests) batchJob(o *Object) error {
 		pods = min(pods, completions)
 	}
 	if pods < 1 {
-		return o.Fail(specPath.To("parallelism"), "expected pods: a job without any never does anything")
+		return o.Fail(specPath.To("parallelism"), "expected at least one pod")
 	}
 	j, err := m.job(o, templatePath, &c.Metadata, &c.Spec.Template, pods)
 	if err != nil {
@@ -283,7 +283,7 @@ func (m *Manifests) setPriority(j *workloads.Job, meta *Metadata, spec *PodSpec)
 		}
 	}
 	if name := cmp.Or(names[0], names[1]); name != "" {
-		m.warn(fmt.Sprintf("priority class %s is not there: priority 0", name))
+		m.warn(fmt.Sprintf("priority class %s does not exist: using priority 0", name))
 	}
 }
 
@@ -297,7 +297,7 @@ func (m *Manifests) warn(text string) {
 func (m *Manifests) add(o *Object, meta *Metadata, j workloads.Job) error {
 	if j.Duration < 0 {
 		if j.Duration = m.options.Duration; j.Duration == 0 {
-			return o.Fail(nil, "nothing says how long it runs: expected the annotation %s, or a duration for all", DurationAnnotation)
+			return o.Fail(nil, "the duration is unknown: expected the annotation %s, or a default duration", DurationAnnotation)
 		}
 	}
 	j.Row = int64(len(m.Jobs)) + 1

@@ -129,7 +129,7 @@ spec:
 	}
 }
 
-// Replicas are jobs of their own, softly spread over hosts and zones unless they say how.
+// Each replica is a job, by default softly spread over hosts and zones.
 func TestServices(t *testing.T) {
 	m, d := mustMake(t, `
 apiVersion: v1
@@ -168,7 +168,7 @@ items:
 	if want := []Kind{{"Service", 1}}; !slices.Equal(d.Ignored, want) || !slices.Equal(d.NotModelled(), []string{"Deployment.spec.template.spec.containers.gpus"}) {
 		t.Errorf("ignored %v, not modelled %v", d.Ignored, d.NotModelled())
 	}
-	if !slices.Contains(m.Warnings, "2 pods of services run for good") {
+	if !slices.Contains(m.Warnings, "2 pods of services never end") {
 		t.Error(m.Warnings)
 	}
 }
@@ -187,7 +187,7 @@ func TestSubmissions(t *testing.T) {
 	}
 }
 
-// What happened is believed before a default: a finished Job took so long.
+// The observed duration of a finished Job overrides the default.
 func TestFinishedJob(t *testing.T) {
 	m, _ := mustMake(t, strings.Replace(aTask, ", annotations: {gangplan.io/duration: 1h30m}", "", 1)+
 		"status: {startTime: \"2026-01-01T10:00:00Z\", completionTime: \"2026-01-01T10:20:00Z\"}\n", ManifestOptions{Duration: hour})
@@ -196,10 +196,10 @@ func TestFinishedJob(t *testing.T) {
 	}
 }
 
-func TestManifestMistakes(t *testing.T) {
+func TestManifestErrors(t *testing.T) {
 	swap := func(old, new string) string { return strings.Replace(aTask, old, new, 1) }
 	for _, c := range []struct{ name, text, want string }{
-		{"no duration", swap("{gangplan.io/duration: 1h30m}", "{}"), "m.yaml:2:1: Job/ml/a: nothing says how long it runs"},
+		{"no duration", swap("{gangplan.io/duration: 1h30m}", "{}"), "m.yaml:2:1: Job/ml/a: the duration is unknown"},
 		{"bad duration", swap("1h30m", "soon"), `"soon": expected a duration such as 90s`},
 		{"no pods", swap("parallelism: 2", "parallelism: 0"), "spec.parallelism: expected pods"},
 		{"a text for a number", swap("parallelism: 2", "parallelism: two"), "m.yaml:5:21: Job/ml/a spec.parallelism: expected a whole number, got \"two\""},

@@ -152,14 +152,14 @@ func (c *collector) collect(at *yaml.Node, depth int, aliased bool) error {
 	n := decode.Resolve(at)
 	if aliased = aliased || n != at; aliased {
 		if c.budget--; c.budget < 0 {
-			return c.wrong(at, "the file stands for more than %d by aliases", maxAliasedObjects)
+			return c.wrong(at, "aliases expand to more than %d objects", maxAliasedObjects)
 		}
 	}
 	switch {
 	case decode.IsNull(n):
 		return nil
 	case depth > maxLists:
-		return c.wrong(at, "lists in lists, more than %d deep", maxLists)
+		return c.wrong(at, "lists nested more than %d deep", maxLists)
 	case n.Kind == yaml.SequenceNode:
 		return c.list(n, depth, aliased)
 	case n.Kind != yaml.MappingNode:

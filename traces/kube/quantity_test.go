@@ -6,8 +6,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Quantities are Kubernetes' own; what is larger than anything there is, is the largest that
-// a scenario knows, and never wraps.
+// Quantities parse as in Kubernetes, and huge ones saturate instead of overflowing.
 func TestQuantity(t *testing.T) {
 	for _, c := range []struct {
 		resource topology.Resource

@@ -96,7 +96,7 @@ func (q *Cohort) check(c *checker) {
 		if q.Spec.ParentName == "" {
 			field = "parent"
 		}
-		c.fail(specPath.To(field), "cohort %s is above itself", decode.Quote(c.o.Name))
+		c.fail(specPath.To(field), "cohort %s is its own ancestor", decode.Quote(c.o.Name))
 	}
 }
 
@@ -150,7 +150,7 @@ func (c *checker) quotas(p Path, covered []string, given []ResourceQuota, shares
 		}
 		for _, limit := range []struct{ field, text, from string }{{"borrowingLimit", q.BorrowingLimit, "borrow from"}, {"lendingLimit", q.LendingLimit, "lend to"}} {
 			if limit.text != "" && !shares {
-				c.fail(at.To(limit.field), "without a %s there is nobody to %s", with, limit.from)
+				c.fail(at.To(limit.field), "requires a %s to %s", with, limit.from)
 			}
 		}
 		if lendsOwn && q.LendingLimit != "" && exceeds(q.LendingLimit, q.NominalQuota) {
@@ -194,7 +194,7 @@ func (c *checker) selector(p Path, s *LabelSelector) {
 
 func (f *ResourceFlavor) check(c *checker) {
 	if f.Spec.TopologyName != "" && len(f.Spec.NodeLabels) == 0 {
-		c.fail(specPath.To("topologyName"), "expected nodeLabels beside it, which say whose topology it is")
+		c.fail(specPath.To("topologyName"), "expected nodeLabels beside it, which select the topology's nodes")
 	}
 	seen := map[[2]string]int{}
 	for i, t := range f.Spec.NodeTaints {

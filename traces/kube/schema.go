@@ -13,7 +13,14 @@ import (
 
 // schema holds the per-field validation of the API server and Kueue's webhooks, from struct tags:
 //
-// # TAGS
+//	yaml:"name"     the field name, or ",inline"
+//	in:"v1beta1"    the API versions that have the field; now:"..." is its other name, or a hint
+//	need:"yes"      required
+//	is:"duration"   the format of a string, of list items or of map values
+//	keys:"key"      the format of map keys
+//	one:"A B C"     enum values; C@v1beta1 restricts one to an API version
+//	min:"1" max:"8" bounds on a number or on the count of entries
+//	whole:"yes"     not modelled; only nested field names are checked
 //
 // On a blank field, also:"..." lists existing fields that are reported as not modelled, and
 // quiet:"..." lists those irrelevant to scheduling (* for all others). core:"yes" marks Kubernetes

@@ -13,8 +13,8 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 )
 
-// Every field that Kubernetes has is known: none is taken for a misspelt one. The same types
-// say of ours that they are there.
+// The structs list exactly the fields of the Kubernetes API types, so no valid field is reported as
+// a typo.
 func TestEveryFieldOfKubernetesIsKnown(t *testing.T) {
 	for _, c := range []struct{ ours, theirs any }{
 		{PodSpec{}, corev1.PodSpec{}}, {Container{}, corev1.Container{}}, {Resources{}, corev1.ResourceRequirements{}}, {PodTemplate{}, corev1.PodTemplateSpec{}},
@@ -25,7 +25,7 @@ func TestEveryFieldOfKubernetesIsKnown(t *testing.T) {
 	} {
 		compareFields(t, reflect.TypeOf(c.ours), fieldsOfAPI(c.theirs), true)
 	}
-	// One type of ours stands for several of theirs.
+	// Controller covers several API types.
 	for _, theirs := range []any{batchv1.JobSpec{}, appsv1.DeploymentSpec{}, appsv1.StatefulSetSpec{}, appsv1.ReplicaSetSpec{}, corev1.ReplicationControllerSpec{}} {
 		compareFields(t, reflect.TypeOf(Controller{}.Spec), fieldsOfAPI(theirs), false)
 	}
@@ -56,8 +56,8 @@ func compareFields(t *testing.T, ours reflect.Type, theirs []string, both bool) 
 	}
 }
 
-// No type names a field twice, and tags name forms that there are.
-func TestTagsAreSound(t *testing.T) {
+// No type lists a field twice, and every format in a tag exists.
+func TestTagsAreValid(t *testing.T) {
 	for _, v := range []any{Node{}, ResourceFlavor{}, ClusterQueue{}, Cohort{}, LocalQueue{}, Topology{}, PriorityClass{}, Workload{}, Configuration{}, Controller{}, Pod{}, Budget{}} {
 		checkTags(t, reflect.TypeOf(v), map[reflect.Type]bool{})
 	}
@@ -84,13 +84,13 @@ func checkTags(t *testing.T, typ reflect.Type, seen map[reflect.Type]bool) {
 	}
 	names := schemaOf(typ).names()
 	for i, name := range names {
-		if slices.Contains(names[:i], name) && name != "status" { // which the head of all objects has too
+		if slices.Contains(names[:i], name) && name != "status" { // also listed by Head
 			t.Errorf("%v names %s twice", typ, name)
 		}
 	}
 }
 
-func TestForms(t *testing.T) {
+func TestFormats(t *testing.T) {
 	for _, c := range []struct{ form, good, bad string }{
 		{"name", "a a-1 a.b-c.d 0", "|A|a_b|-a|a-|a..b|.a|" + strings.Repeat("a", 254)},
 		{"label", "a a-1", "a.b|A|" + strings.Repeat("a", 64)},

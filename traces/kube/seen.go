@@ -57,14 +57,13 @@ type SeenNode struct {
 	Allocatable Amounts
 }
 
-// The labels that identify a pod's owner, index and host.
+// The labels that identify a pod's owner and index.
 const (
 	jobLabel    = "batch.kubernetes.io/job-name"
 	jobLabelOld = "job-name"
 	indexLabel  = "batch.kubernetes.io/job-completion-index" // an annotation, and since 1.28 also a label
 	groupLabel  = "kueue.x-k8s.io/pod-group-name"
 	groupIndex  = "kueue.x-k8s.io/pod-group-pod-index"
-	hostLabel   = "kubernetes.io/hostname"
 )
 
 type podText struct {
@@ -226,7 +225,7 @@ func (s *Sighting) assignments(v value, list []seenAssignment) error {
 		case i < len(s.Workload.Pods):
 			a.Pods = s.Workload.Pods[i]
 		}
-		if t := list[i].TopologyAssignment; t != nil && len(t.Levels) > 0 && t.Levels[len(t.Levels)-1] == hostLabel {
+		if t := list[i].TopologyAssignment; t != nil && len(t.Levels) > 0 && t.Levels[len(t.Levels)-1] == hostname {
 			for _, d := range t.Domains {
 				if len(d.Values) == 0 {
 					return v.fail(0, s.String(), "topologyAssignment.domains: a domain has no values")
@@ -289,7 +288,7 @@ func readNode(v value, s *Sighting) error {
 	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Node = &SeenNode{Hostname: s.Labels[hostLabel], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
+	s.Node = &SeenNode{Hostname: s.Labels[hostname], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
 	for _, name := range sortedKeys(o.Status.Allocatable) {
 		if text, ok := o.Status.Allocatable[name].(string); ok && strings.HasSuffix(name, "/gpu") {
 			s.Node.Allocatable[name] = text

@@ -97,7 +97,7 @@ func (v value) unreadable(err error) error {
 	if errors.Is(err, io.EOF) {
 		return v.fail(0, "", "the object that begins here does not end: the file was cut off")
 	}
-	return v.fail(0, "", "cannot be read on: %v", err)
+	return v.fail(0, "", "cannot be read: %v", err)
 }
 
 // at converts a byte offset to a position.

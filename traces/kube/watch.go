@@ -126,7 +126,7 @@ func unpacked(name string, r io.Reader) (io.Reader, error) {
 	if head, _ := b.Peek(2); bytes.Equal(head, []byte("\x1f\x8b")) {
 		z, err := gzip.NewReader(b)
 		if err != nil {
-			return nil, decode.Errorf(name, 1, 1, "", "cannot be unpacked: %v", err)
+			return nil, decode.Errorf(name, 1, 1, "", "cannot be decompressed: %v", err)
 		}
 		b = bufio.NewReader(z)
 	}
@@ -142,7 +142,7 @@ const maxDepth = 4
 // value handles one JSON value, flattening arrays and lists.
 func (w *watchReader) value(v value, received time.Time, depth int) error {
 	if depth > maxDepth {
-		return v.fail(0, "", "expected a Kubernetes object, not lists in lists in lists")
+		return v.fail(0, "", "expected a Kubernetes object, not lists nested more than %d deep", maxDepth)
 	}
 	if v.text[0] == '[' {
 		var items []json.RawMessage
@@ -190,7 +190,7 @@ func (w *watchReader) event(v value, e *entry, received time.Time) error {
 			strings.Join(eventTypes, ", "), suggest.Hint(e.Type, eventTypes))
 	}
 	if e.Type == "BOOKMARK" || e.Type == "ERROR" {
-		w.ignore(strings.ToLower(e.Type))
+		w.ignored = countKind(w.ignored, strings.ToLower(e.Type))
 		return nil
 	}
 	object := v.part(e.Object)
@@ -202,15 +202,6 @@ func (w *watchReader) event(v value, e *entry, received time.Time) error {
 		return object.fail(0, "object", "expected a Kubernetes object: apiVersion or kind is missing")
 	}
 	return w.object(object, &inner, received, e.Type == "DELETED")
-}
-
-func (w *watchReader) ignore(kind string) {
-	i := slices.IndexFunc(w.ignored, func(k Kind) bool { return k.Name == kind })
-	if i < 0 {
-		i = len(w.ignored)
-		w.ignored = append(w.ignored, Kind{Name: kind})
-	}
-	w.ignored[i].Count++
 }
 
 // received parses a time of receipt: Unix seconds, as from jq's now, or RFC 3339. It defaults to
@@ -234,7 +225,7 @@ func (w *watchReader) object(v value, e *entry, received time.Time, gone bool) e
 	group, _, _ := strings.Cut(e.APIVersion, "/")
 	read := readers[e.Kind+"."+group]
 	if read == nil {
-		w.ignore(e.Kind)
+		w.ignored = countKind(w.ignored, e.Kind)
 		return nil
 	}
 	s := &Sighting{File: v.file, Line: v.line, Column: v.column, Received: received, Gone: gone, Kind: e.Kind}
@@ -274,7 +265,7 @@ func (s *Sighting) head(v value, m *Metadata, conditions []Condition) (err error
 				return err
 			}
 		} else if s.Received.IsZero() {
-			return v.fail(0, s.String(), "status.conditions: %s has no lastTransitionTime, and nobody noted the time of receipt", cmp.Or(c.Type, "a condition"))
+			return v.fail(0, s.String(), "status.conditions: %s has no lastTransitionTime, and the event has no time of receipt", cmp.Or(c.Type, "a condition"))
 		}
 		s.Conditions = append(s.Conditions, seen)
 	}

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/gangplan/gangplan/internal/decode"
 )
 
 const (
@@ -24,7 +22,7 @@ const (
 	list  = `{"apiVersion": "v1", "kind": "List", "items": [` + pod + "," + job + "," + event + `]}`
 )
 
-func sightings(t *testing.T, text string) (all []*Sighting, ignored []Kind) {
+func watchEvents(t *testing.T, text string) (all []*Sighting, ignored []Kind) {
 	t.Helper()
 	ignored, err := ReadWatch("w", strings.NewReader(text), func(s *Sighting) error {
 		all = append(all, s)
@@ -36,7 +34,7 @@ func sightings(t *testing.T, text string) (all []*Sighting, ignored []Kind) {
 	return all, ignored
 }
 
-// However the objects are printed, they are the same.
+// Every output format yields the same events.
 func TestWatchInEveryForm(t *testing.T) {
 	oneLine := func(s string) string { return strings.ReplaceAll(s, "\n", "") }
 	var packed bytes.Buffer
@@ -45,7 +43,7 @@ func TestWatchInEveryForm(t *testing.T) {
 	z.Close()
 	for name, text := range map[string]string{
 		"as they are":         pod + "\n" + job + "\n" + event + "\n",
-		"on one line each":    decode.Printable(pod) + "\n" + decode.Printable(job) + "\r\n" + decode.Printable(event),
+		"on one line each":    oneLine(pod) + "\n" + oneLine(job) + "\r\n" + oneLine(event),
 		"one after the other": pod + job + event,
 		"a list":              list,
 		"an array":            "[" + pod + "," + job + "," + event + "]",
@@ -53,9 +51,9 @@ func TestWatchInEveryForm(t *testing.T) {
 		"a mark before them":  "\xef\xbb\xbf" + list,
 		"compressed":          packed.String(),
 	} {
-		all, ignored := sightings(t, text)
+		all, ignored := watchEvents(t, text)
 		if len(all) != 2 || len(ignored) != 1 || ignored[0] != (Kind{"Event", 1}) {
-			t.Fatalf("%s: %d sightings, ignored %v", name, len(all), ignored)
+			t.Fatalf("%s: %d watchEvents, ignored %v", name, len(all), ignored)
 		}
 		p, j := all[0], all[1]
 		if p.String() != "Pod/ml/train-0-abcde" || p.Version != 41 || p.Controller().UID != "u0" || !p.Is("Ready") || p.Is("Initialized") ||
@@ -68,7 +66,7 @@ func TestWatchInEveryForm(t *testing.T) {
 	}
 }
 
-// A time of receipt stands beside the event, the object or the list, as jq or a person writes it.
+// The time of receipt may be on the event, object or list, in Unix seconds or RFC 3339.
 func TestTimesOfReceipt(t *testing.T) {
 	want := time.Date(2026, 3, 1, 12, 0, 2, 123456e3, time.UTC)
 	for _, text := range []string{
@@ -78,12 +76,12 @@ func TestTimesOfReceipt(t *testing.T) {
 		`{"at":1772366402.123456,` + pod[1:],
 		`{"at":1772366402.123456,` + list[1:],
 	} {
-		all, _ := sightings(t, text)
+		all, _ := watchEvents(t, text)
 		if !all[0].Received.Equal(want) || all[0].Gone != strings.Contains(text, "DELETED") {
 			t.Errorf("received %v, gone %v: %.80s", all[0].Received, all[0].Gone, text)
 		}
 	}
-	if all, ignored := sightings(t, `{"type":"BOOKMARK","object":{}}{"type":"ERROR","object":{"kind":"Status"}}`); len(all) != 0 || len(ignored) != 2 {
+	if all, ignored := watchEvents(t, `{"type":"BOOKMARK","object":{}}{"type":"ERROR","object":{"kind":"Status"}}`); len(all) != 0 || len(ignored) != 2 {
 		t.Errorf("bookmarks and errors: %v, ignored %v", all, ignored)
 	}
 }
@@ -92,7 +90,7 @@ const workload = `{"apiVersion": "kueue.x-k8s.io/VERSION", "kind": "Workload", "
  "spec": {"active": false, "podSets": [{"name": "main", "count": 5}, {"name": "other"}]},
  "status": {"requeueState": {"count": 2, "requeueAt": "2026-03-01T12:00:09Z"}, "admission": {"podSetAssignments": [{"name": "main", "count": 3, "topologyAssignment": TOPOLOGY}, {"name": "other"}]}}}`
 
-// Both versions of Kueue's API say where the pods go, in their ways.
+// Topology assignments are read in both API versions.
 func TestTopologyAssignments(t *testing.T) {
 	hosts := []Host{{"h-1", 2}, {"h-22", 1}}
 	for _, c := range []struct {
@@ -105,7 +103,7 @@ func TestTopologyAssignments(t *testing.T) {
 			{"domainCount": 1, "valuesPerLevel": [{"roots": ["h-2"], "suffix": "2"}], "universalPodCount": 1}]}`, hosts},
 		{"v1beta2", `{"levels": ["rack"], "slices": [{"domainCount": 1, "valuesPerLevel": [{"universalValue": "r"}], "universalPodCount": 3}]}`, nil},
 	} {
-		all, _ := sightings(t, strings.NewReplacer("VERSION", c.version, "TOPOLOGY", c.topology).Replace(workload))
+		all, _ := watchEvents(t, strings.NewReplacer("VERSION", c.version, "TOPOLOGY", c.topology).Replace(workload))
 		w := all[0].Workload
 		if !slices.Equal(w.Assignments[0].Hosts, c.want) || w.Assignments[0].Pods != 3 || w.Assignments[1].Pods != 1 || w.Active || w.Requeues != 2 || w.RequeueAt.Second() != 9 {
 			t.Errorf("%s %s: %+v", c.version, c.topology, w)
@@ -113,33 +111,32 @@ func TestTopologyAssignments(t *testing.T) {
 	}
 }
 
-// What is wrong is said with its place.
-func TestWatchMistakes(t *testing.T) {
+func TestWatchErrors(t *testing.T) {
 	change := func(old, new string) string { return "\n\n" + strings.Replace(pod, old, new, 1) }
 	for _, c := range []struct{ text, want string }{
 		{"name: train\n", `w:1:1: expected a JSON object, as kubectl get -o json prints it, but this begins with 'n'`},
 		{pod + "\n  17", `w:6:3: expected a JSON object, as kubectl get -o json prints it, but this begins with '1'`},
 		{pod + "\n" + pod[:300], `w:6:1: the object that begins here does not end: the file was cut off`},
 		{change(`"nodeName": "h-4"`, `"nodeName": h-4`), `w:6:23: not valid JSON: invalid character 'h' looking for beginning of value`},
-		{change(`"nodeName": "h-4"`, `"nodeName": 4`), `w:6:23: Pod: spec.nodeName: expected a text, not a number`},
-		{change(`"nodeName": "h-4"`, `"nodeName": -4.5e3`), `w:6:23: Pod: spec.nodeName: expected a text, not a number`},
-		{change(`"nodeName": "h-4"`, `"nodeName": {"a": 1}`), `w:6:23: Pod: spec.nodeName: expected a text, not an object`},
+		{change(`"nodeName": "h-4"`, `"nodeName": 4`), `w:6:23: Pod: spec.nodeName: expected a string, not a number`},
+		{change(`"nodeName": "h-4"`, `"nodeName": -4.5e3`), `w:6:23: Pod: spec.nodeName: expected a string, not a number`},
+		{change(`"nodeName": "h-4"`, `"nodeName": {"a": 1}`), `w:6:23: Pod: spec.nodeName: expected a string, not an object`},
 		{change(`"phase": "Running", "conditions": [`, `"conditions": "none", "other": [`), `w:7:27: Pod: status.conditions: expected a list, not a text`},
 		{change(`"kind": "Pod", `, ``), `w:3:1: expected a Kubernetes object, with apiVersion and kind, or an event of a watch, with type and object`},
 		{change(`"name": "train-0-abcde", `, ``), `w:3:1: Pod: metadata.name is missing`},
 		{change(`"creationTimestamp": "2026-03-01T12:00:02Z", `, ``), `w:3:1: Pod/ml/train-0-abcde: metadata.creationTimestamp is missing: expected a time such as 2025-06-01T12:00:00Z`},
 		{change(`2026-03-01T12:00:02Z`, `yesterday`), `w:4:24: Pod/ml/train-0-abcde: metadata.creationTimestamp "yesterday": expected a time such as 2025-06-01T12:00:00Z`},
-		{change(`, "lastTransitionTime": "2026-03-01T12:00:04Z"`, ``), `w:3:1: Pod/ml/train-0-abcde: status.conditions: Ready has no lastTransitionTime, and nobody noted the time of receipt`},
+		{change(`, "lastTransitionTime": "2026-03-01T12:00:04Z"`, ``), `w:3:1: Pod/ml/train-0-abcde: status.conditions: Ready has no lastTransitionTime, and the event has no time of receipt`},
 		{`{"type": "ADED", "object": ` + pod + `}`, `w:1:2: type: "ADED": expected one of ADDED, MODIFIED, DELETED, BOOKMARK, ERROR (did you mean ADDED?)`},
 		{`{"type": "ADDED", "object": {"kind": "Pod"}}`, `w:1:29: object: expected a Kubernetes object: apiVersion or kind is missing`},
 		{`{"type": "ADDED", "object":` + "\n" + strings.Replace(pod, "12:00:02", "25:00:02", 1) + "}", `w:3:24: Pod/ml/train-0-abcde: metadata.creationTimestamp "2026-03-01T25:00:02Z": expected`},
 		{`{"at": "noon", "type": "ADDED", "object": ` + pod + `}`, `w:1:8: at: "noon": expected a time of receipt: seconds since 1970, or such as 2025-06-01T12:00:00.123Z`},
 		{`{"at": -5, "type": "ADDED", "object": ` + pod + `}`, `w:1:8: at: -5: expected`},
 		{`{"apiVersion": "v1", "kind": "List", "items": [3]}`, `w:1:48: expected a Kubernetes object`},
-		{strings.Repeat("[", 9) + strings.Repeat("]", 9), `w:1:6: expected a Kubernetes object, not lists in lists in lists`},
+		{strings.Repeat("[", 9) + strings.Repeat("]", 9), `w:1:6: expected a Kubernetes object, not lists nested more than 4 deep`},
 		{strings.NewReplacer("VERSION", "v1beta2", "TOPOLOGY", `{"levels": ["kubernetes.io/hostname"], "slices": [{"domainCount": 3, "valuesPerLevel": [{"roots": ["a"]}], "universalPodCount": 1}]}`).Replace(workload),
 			`w:1:1: Workload/job-train-1: topologyAssignment.slices[0]: not as many values or pod counts as its domainCount, 3`},
-		{"\x1f\x8bnot really", `w:1:1: cannot be unpacked`},
+		{"\x1f\x8bnot really", `w:1:1: cannot be decompressed`},
 	} {
 		_, err := ReadWatch("w", strings.NewReader(c.text), func(*Sighting) error { return nil })
 		if e, ok := errors.AsType[*Error](err); !ok || !strings.HasPrefix(e.Error(), c.want) {
@@ -165,9 +162,9 @@ func FuzzWatch(f *testing.F) {
 	})
 }
 
-// Objects that are alike have places of their own, on lines and in columns.
-func TestWatchPlacesOfItems(t *testing.T) {
-	all, _ := sightings(t, `{"apiVersion": "v1", "kind": "List", "items": [`+"\n  "+job+",\n\n"+job+", "+job+`]}`)
+// Identical items have distinct positions.
+func TestWatchItemPositions(t *testing.T) {
+	all, _ := watchEvents(t, `{"apiVersion": "v1", "kind": "List", "items": [`+"\n  "+job+",\n\n"+job+", "+job+`]}`)
 	var places [][2]int
 	for _, s := range all {
 		places = append(places, [2]int{s.Line, s.Column})
