@@ -35,7 +35,7 @@ func readCSV(src *source, o Options) ([]job, error) {
 		}
 		j, err := readRow(c, record, columns, int64(len(jobs))+1)
 		if err != nil {
-			return nil, t.place(err)
+			return nil, t.locate(err)
 		}
 		jobs = append(jobs, j)
 	}
@@ -123,7 +123,7 @@ func usedColumns(jobs []job) ([]int, error) {
 
 // csvTexts returns the cells of a job by slot.
 func csvTexts(j *job) []string {
-	texts := written(j)
+	texts := jobTexts(j)
 	if len(j.PodSets) > 0 {
 		writePods(texts, &j.PodSets[0])
 	}

@@ -40,16 +40,16 @@ func newCSVTable(src *source, known []string, rows *limits.Limit) (*csvTable, er
 		case name == "":
 			return nil, t.errorAt(i, "", "a column without a name: expected one of %s", strings.Join(known, ", "))
 		case slices.Index(t.header, name) < i:
-			return nil, t.errorAt(i, quoteOdd(name), "the column is duplicated")
+			return nil, t.errorAt(i, quoteName(name), "the column is duplicated")
 		case !slices.Contains(known, name):
-			return nil, t.errorAt(i, quoteOdd(name), "unknown column%s", suggest.HintOrList(name, known))
+			return nil, t.errorAt(i, quoteName(name), "unknown column%s", suggest.HintOrList(name, known))
 		}
 	}
 	return t, nil
 }
 
-// quoteOdd quotes a name from the input unless it is a plain word.
-func quoteOdd(name string) string {
+// quoteName quotes a name from the input unless it is a plain word.
+func quoteName(name string) string {
 	if len(name) <= 40 && strings.Trim(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-") == "" {
 		return name
 	}
@@ -69,7 +69,7 @@ func (t *csvTable) next() ([]string, error) {
 	}
 	p, ok := errors.AsType[*csv.ParseError](err)
 	if !ok {
-		return nil, t.src.broken(t.line+1, err)
+		return nil, t.src.readError(t.line+1, err)
 	}
 	if p.Err == csv.ErrFieldCount {
 		return nil, t.src.errorAt(p.StartLine, 1, "", "%d fields: expected %d as in the header", len(record), len(t.header))
@@ -105,8 +105,8 @@ func (t *csvTable) errorAt(column int, field, format string, args ...any) error 
 	return t.src.errorAt(line, at, field, format, args...)
 }
 
-// place positions a *fieldError at its column in the last row, or else at the start of that row.
-func (t *csvTable) place(err error) error {
+// locate positions a *fieldError at its column in the last row, or else at the start of that row.
+func (t *csvTable) locate(err error) error {
 	e, ok := errors.AsType[*fieldError](err)
 	if !ok {
 		return err

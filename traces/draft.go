@@ -111,7 +111,7 @@ func (d *draft) finish() (job, error) {
 	}
 	d.job.PodSets = d.sets
 	if err := workloads.Validate(&d.job); err != nil {
-		return job{}, inOurWords(err)
+		return job{}, toColumnError(err)
 	}
 	if total := d.job.TotalGPUs(); d.sets != nil && d.has("gpus") && total != topology.Milli*int64(d.job.GPUs) {
 		return job{}, &fieldError{"gpus", fmt.Sprintf("%d contradicts the pods, which request %s", d.job.GPUs, devices.format(total))}
@@ -119,8 +119,8 @@ func (d *draft) finish() (job, error) {
 	return d.job, nil
 }
 
-// inOurWords renames the field of a workloads.Validate error to its trace column.
-func inOurWords(err error) error {
+// toColumnError renames the field of a workloads.Validate error to its trace column.
+func toColumnError(err error) error {
 	e, ok := err.(*workloads.FieldError)
 	if !ok {
 		return &fieldError{"", err.Error()}
@@ -157,8 +157,8 @@ func requestField(problem string) string {
 	return "pods"
 }
 
-// written returns the texts of a job's own fields, by slot.
-func written(j *job) []string {
+// jobTexts returns the texts of a job's own fields, by slot.
+func jobTexts(j *job) []string {
 	texts := make([]string, len(slotNames))
 	for i := range jobFields {
 		texts[i] = jobFields[i].get(j)
@@ -181,7 +181,7 @@ func checkReadBack(j *job, texts ...[]string) error {
 	if err != nil {
 		return unwritable(j, err.Error())
 	}
-	if !reflect.DeepEqual(back, plain(*j)) {
+	if !reflect.DeepEqual(back, normalize(*j)) {
 		return unwritable(j, "the format cannot represent all its fields")
 	}
 	return nil
@@ -214,8 +214,8 @@ func unwritable(j *job, why string) error {
 	return fmt.Errorf("job %q (row %d) cannot be written: %s", j.ID, j.Row, why)
 }
 
-// plain normalises equivalent representations of a job.
-func plain(j job) job {
+// normalize normalises equivalent representations of a job.
+func normalize(j job) job {
 	if j.Startup < 0 {
 		j.Startup = workloads.StartupFromTiming
 	}

@@ -41,14 +41,14 @@ type (
 
 // jobFields are the fields of a job, in the order in which they are written.
 var jobFields = []field[job]{
-	word("id", func(j *job) *string { return &j.ID }),
+	nameField("id", func(j *job) *string { return &j.ID }),
 	always(quantity("row", rows, func(j *job) *int64 { return &j.Row })),
 	always(quantity("submit_seconds", seconds, func(j *job) *int64 { return &j.Submit })),
 	always(quantity("duration_seconds", seconds, func(j *job) *int64 { return &j.Duration })),
 	{"gpus", number, setGPUs, getGPUs},
-	word("queue", func(j *job) *string { return &j.Queue }),
-	word("tenant", func(j *job) *string { return &j.Tenant }),
-	word("namespace", func(j *job) *string { return &j.Namespace }),
+	nameField("queue", func(j *job) *string { return &j.Queue }),
+	nameField("tenant", func(j *job) *string { return &j.Tenant }),
+	nameField("namespace", func(j *job) *string { return &j.Namespace }),
 	{"labels", list, setLabels, getLabels},
 	{"priority", number, setPriority, func(j *job) string { return nonZero(int64(j.Priority)) }},
 	{"preemption_policy", text, setPreemption, getPreemption},
@@ -60,15 +60,15 @@ var jobFields = []field[job]{
 	{"startup_seconds", number, setStartup, getStartup},
 	delay("termination_seconds", func(j *job) *workloads.Delay { return &j.Termination }),
 	delay("lost_node_seconds", func(j *job) *workloads.Delay { return &j.Tolerate }),
-	word("image", func(j *job) *string { return &j.Image }),
+	nameField("image", func(j *job) *string { return &j.Image }),
 	bytesField("image_size", func(j *job) *int64 { return &j.ImageBytes }),
-	truth("carried", func(j *job) *bool { return &j.Carried }),
+	boolField("carried", func(j *job) *bool { return &j.Carried }),
 	affinity("pod_affinity", func(j *job) *[]workloads.PodTerm { return &j.Affinity }),
 	affinity("pod_anti_affinity", func(j *job) *[]workloads.PodTerm { return &j.AntiAffinity }),
 	{"topology_spread", list, setSpread, getSpread},
 	{"restarts", list, setRestarts, getRestarts},
 	{"completions", number, setCompletions, getCompletions},
-	truth("plain_pods", func(j *job) *bool { return &j.PlainPods }),
+	boolField("plain_pods", func(j *job) *bool { return &j.PlainPods }),
 }
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.
@@ -76,17 +76,17 @@ var podFields = []field[podSet]{
 	count("pods", func(p *podSet) *int32 { return &p.Count }),
 	always(quantity("gpus_per_pod", devices, func(p *podSet) *int64 { return &p.Request[topology.GPU] })),
 	{"podset", text, setPodSetName, getPodSetName},
-	orNone(topology.CPU, quantity("cpus_per_pod", cores, func(p *podSet) *int64 { return &p.Request[topology.CPU] })),
-	orNone(topology.Memory, bytesField("memory_per_pod", func(p *podSet) *int64 { return &p.Request[topology.Memory] })),
+	explicitZero(topology.CPU, quantity("cpus_per_pod", cores, func(p *podSet) *int64 { return &p.Request[topology.CPU] })),
+	explicitZero(topology.Memory, bytesField("memory_per_pod", func(p *podSet) *int64 { return &p.Request[topology.Memory] })),
 	count("min_pods", func(p *podSet) *int32 { return &p.MinCount }),
 	{"gpu_models", list, setModels, func(p *podSet) string { return strings.Join(p.Models, "|") }},
 	{"topology", text, setTopology, getTopology},
 	{"slices", list, setSlices, getSlices},
-	word("group", func(p *podSet) *string { return &p.Topology.Group }),
+	nameField("group", func(p *podSet) *string { return &p.Topology.Group }),
 	{"node_selector", list, setNodeSelector, getNodeSelector},
 	{"node_affinity", list, setNodeAffinity, getNodeAffinity},
 	{"tolerations", list, setTolerations, getTolerations},
-	word("node", func(p *podSet) *string { return &p.Node }),
+	nameField("node", func(p *podSet) *string { return &p.Node }),
 	count("never_ready", func(p *podSet) *int32 { return &p.NeverReady }),
 }
 
@@ -98,8 +98,8 @@ type context struct {
 
 func newContext(o Options) *context { return &context{o, map[string]string{}} }
 
-// name validates and interns a name, since s may be a slice of a longer string.
-func (c *context) name(s string) (string, error) {
+// intern validates and interns a name, since s may be a slice of a longer string.
+func (c *context) intern(s string) (string, error) {
 	if known, ok := c.names[s]; ok {
 		return known, nil
 	}
@@ -117,10 +117,10 @@ func (c *context) name(s string) (string, error) {
 	return s, nil
 }
 
-// word is a field that holds a name.
-func word[T any](name string, at func(*T) *string) field[T] {
+// nameField is a field that holds a name.
+func nameField[T any](name string, at func(*T) *string) field[T] {
 	set := func(c *context, v *T, s string) (err error) {
-		*at(v), err = c.name(s)
+		*at(v), err = c.intern(s)
 		return err
 	}
 	return field[T]{name, text, set, func(v *T) string { return *at(v) }}
@@ -153,8 +153,8 @@ func always[T any](f field[T]) field[T] {
 	return f
 }
 
-// orNone distinguishes an explicit zero request from a missing one.
-func orNone(r topology.Resource, f field[podSet]) field[podSet] {
+// explicitZero distinguishes an explicit zero request from a missing one.
+func explicitZero(r topology.Resource, f field[podSet]) field[podSet] {
 	set, get := f.set, f.get
 	f.set = func(c *context, p *podSet, s string) error {
 		err := set(c, p, s)
@@ -270,8 +270,8 @@ func delay(name string, at func(*job) *workloads.Delay) field[job] {
 	return field[job]{name, number, set, get}
 }
 
-// truth is a boolean field; false is omitted.
-func truth(name string, at func(*job) *bool) field[job] {
+// boolField is a boolean field; false is omitted.
+func boolField(name string, at func(*job) *bool) field[job] {
 	set := func(_ *context, j *job, s string) error {
 		if s != "true" && s != "false" {
 			return fmt.Errorf("%s is neither true nor false", decode.Quote(s))
@@ -289,7 +289,7 @@ func truth(name string, at func(*job) *bool) field[job] {
 }
 
 func setPodSetName(c *context, p *podSet, s string) (err error) {
-	p.Name, err = c.name(s)
+	p.Name, err = c.intern(s)
 	return err
 }
 
@@ -307,7 +307,7 @@ func setModels(c *context, p *podSet, s string) error {
 		if m = strings.TrimSpace(m); m == "" {
 			return fmt.Errorf("%s names an empty GPU model: expected names such as A100|H100", decode.Quote(s))
 		}
-		m, err := c.name(m)
+		m, err := c.intern(m)
 		if err != nil {
 			return err
 		}
@@ -338,7 +338,7 @@ func setTopology(c *context, p *podSet, s string) error {
 		return fmt.Errorf("%s: expected required:LEVEL or preferred:LEVEL with the name of a level, or unconstrained or slice-only without", decode.Quote(s))
 	}
 	var err error
-	p.Topology.Level, err = c.name(level)
+	p.Topology.Level, err = c.intern(level)
 	return err
 }
 
@@ -369,7 +369,7 @@ func setSlices(c *context, p *podSet, s string) error {
 			return err
 		}
 		slice := workloads.Slice{Size: int32(size)}
-		if slice.Level, err = c.name(part[:colon]); err != nil {
+		if slice.Level, err = c.intern(part[:colon]); err != nil {
 			return err
 		}
 		p.Topology.Slices[layer] = slice

@@ -92,7 +92,7 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 			t.Errorf("%s %q: %v", c.field, c.text, err)
 			continue
 		}
-		texts := written(&d.job)
+		texts := jobTexts(&d.job)
 		writePods(texts, &d.pod)
 		if got := texts[slots[c.field]]; got != c.written {
 			t.Errorf("%s %q was written %q, want %q", c.field, c.text, got, c.written)
@@ -107,13 +107,13 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 
 func TestAFieldChangesNothingElse(t *testing.T) {
 	empty := newDraft(1)
-	want := written(&empty.job)
+	want := jobTexts(&empty.job)
 	for _, c := range []struct{ field, text string }{{"queue", "q"}, {"priority", "3"}, {"startup_seconds", "4"}, {"carried", "true"}} {
 		d := newDraft(1)
 		if err := d.put(lookup(), slots[c.field], c.text); err != nil {
 			t.Fatal(err)
 		}
-		got := written(&d.job)
+		got := jobTexts(&d.job)
 		got[slots[c.field]] = want[slots[c.field]]
 		if !slices.Equal(got, want) {
 			t.Errorf("%s changed other fields too: %q", c.field, got)
@@ -126,7 +126,7 @@ func TestFieldNamesAreDistinctWords(t *testing.T) {
 		t.Fatalf("%d names for %d fields: want as many, and at most 64", len(slots), len(slotNames))
 	}
 	for _, name := range slotNames {
-		if name == podSetsKey || quoteOdd(name) != name || name != strings.ToLower(name) {
+		if name == podSetsKey || quoteName(name) != name || name != strings.ToLower(name) {
 			t.Errorf("%q is no plain name of a field", name)
 		}
 	}
@@ -135,12 +135,12 @@ func TestFieldNamesAreDistinctWords(t *testing.T) {
 func TestNamesAreSharedBetweenJobs(t *testing.T) {
 	c := lookup()
 	line := "research,vision" // CSV cells are slices of one string
-	first, err := c.name(line[:8])
+	first, err := c.intern(line[:8])
 	if err != nil {
 		t.Fatal(err)
 	}
 	for range 3 {
-		again, _ := c.name(strings.Clone("research"))
+		again, _ := c.intern(strings.Clone("research"))
 		if again != first || len(c.names) != 1 {
 			t.Errorf("%q was kept %d times", again, len(c.names))
 		}
@@ -150,7 +150,7 @@ func TestNamesAreSharedBetweenJobs(t *testing.T) {
 func TestNamesThatDoNotRepeatAreNotKept(t *testing.T) {
 	c := lookup()
 	for i := range 1<<16 + 10 {
-		if _, err := c.name(fmt.Sprint(i)); err != nil {
+		if _, err := c.intern(fmt.Sprint(i)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -189,7 +189,7 @@ func TestValidationErrorsNameColumns(t *testing.T) {
 		"podsets[0].count": "pods", "podsets": "pods", "podsets[2].min_count": "min_pods", "podsets[1].name": "podset",
 		"image_bytes": "image_size", "podsets[0].topology": "topology", "gpus": "gpus", "podsets[0].never_ready": "never_ready",
 	} {
-		got := inOurWords(&workloads.FieldError{Field: theirs, Problem: "bad"})
+		got := toColumnError(&workloads.FieldError{Field: theirs, Problem: "bad"})
 		if got.Error() != ours+": bad" {
 			t.Errorf("%s became %q, want %s", theirs, got, ours)
 		}
@@ -200,12 +200,12 @@ func TestValidationErrorsNameColumns(t *testing.T) {
 	for problem, ours := range map[string]string{
 		"nvidia.com/gpu: bad": "gpus_per_pod", "cpu: bad": "cpus_per_pod", "memory: bad": "memory_per_pod", "pods: bad": "pods",
 	} {
-		got := inOurWords(&workloads.FieldError{Field: "podsets[0].request", Problem: problem})
+		got := toColumnError(&workloads.FieldError{Field: "podsets[0].request", Problem: problem})
 		if got.Error() != ours+": "+problem {
 			t.Errorf("%s became %q, want %s", problem, got, ours)
 		}
 	}
-	if got := inOurWords(fmt.Errorf("odd")).(*fieldError); got.field != "" || got.msg != "odd" {
+	if got := toColumnError(fmt.Errorf("odd")).(*fieldError); got.field != "" || got.msg != "odd" {
 		t.Errorf("an error of another kind became %+v", got)
 	}
 }

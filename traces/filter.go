@@ -16,9 +16,9 @@ func setNodeSelector(c *context, p *podSet, s string) error {
 		if !ok || key == "" {
 			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as pool=spot", decode.Quote(part))
 		}
-		key, err := c.name(key)
+		key, err := c.intern(key)
 		if err == nil {
-			value, err = c.name(value)
+			value, err = c.intern(value)
 		}
 		if err != nil {
 			return err
@@ -54,10 +54,10 @@ func setTolerations(c *context, p *podSet, s string) error {
 		t := topology.Toleration{Effect: effect, Exists: !hasValue}
 		var err error
 		if key != everyTaint {
-			t.Key, err = c.name(key)
+			t.Key, err = c.intern(key)
 		}
 		if err == nil {
-			t.Value, err = c.name(value)
+			t.Value, err = c.intern(value)
 		}
 		if err != nil {
 			return err

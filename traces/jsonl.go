@@ -34,7 +34,7 @@ func readJSONL(src *source, o Options) ([]job, error) {
 	for line := 1; ; line++ {
 		b, err := src.ReadBytes('\n')
 		if err != nil && err != io.EOF {
-			return nil, src.broken(line, err)
+			return nil, src.readError(line, err)
 		}
 		if len(bytes.TrimSpace(b)) > 0 {
 			j, err := parseLine(c, src, b, line, int64(len(jobs))+1)
@@ -75,10 +75,10 @@ func parseLine(c *context, src *source, text []byte, line int, row int64) (job, 
 	}
 	p.at = p.start()
 	if _, err := p.dec.Token(); err != io.EOF {
-		return job{}, p.wrong("", "something after the object: expected one object a line")
+		return job{}, p.fail("", "something after the object: expected one object a line")
 	}
 	j, err := p.draft.finish()
-	return j, p.place(err)
+	return j, p.locate(err)
 }
 
 // object reads an object, its opening brace included, and hands every key to member,
@@ -111,7 +111,7 @@ func (p *parser) jobKey(key string) error {
 		return p.unknown(key, known)
 	}
 	if slot >= firstPodSlot && p.sets >= 0 {
-		return p.wrong(key, "pod fields belong in %s when it is present", podSetsKey)
+		return p.fail(key, "pod fields belong in %s when it is present", podSetsKey)
 	}
 	return p.member(key, slot)
 }
@@ -126,15 +126,15 @@ func (p *parser) podSetKey(key string) error {
 }
 
 func (p *parser) unknown(key string, known []string) error {
-	return p.wrong(quoteOdd(key), "unknown field%s", suggest.HintOrList(key, known))
+	return p.fail(quoteName(key), "unknown field%s", suggest.HintOrList(key, known))
 }
 
 func (p *parser) podSets() error {
 	if p.sets >= 0 {
-		return p.wrong(podSetsKey, "the field is duplicated")
+		return p.fail(podSetsKey, "the field is duplicated")
 	}
 	if p.draft.seen&podSlots != 0 {
-		return p.wrong(podSetsKey, "pod fields are also at the top level: expected them inside, or no %s", podSetsKey)
+		return p.fail(podSetsKey, "pod fields are also at the top level: expected them inside, or no %s", podSetsKey)
 	}
 	if err := p.open('[', podSetsKey, "expected a list of objects in brackets"); err != nil {
 		return err
@@ -146,7 +146,7 @@ func (p *parser) podSets() error {
 			return err
 		}
 		if err := p.draft.closePodSet(); err != nil {
-			return p.place(err)
+			return p.locate(err)
 		}
 		clear(p.keys[firstPodSlot:])
 	}
@@ -157,7 +157,7 @@ func (p *parser) podSets() error {
 
 func (p *parser) member(key string, slot int) error {
 	if p.keys[slot] > 0 {
-		return p.wrong(key, "the field is duplicated")
+		return p.fail(key, "the field is duplicated")
 	}
 	s, err := p.value(key, formAt(slot))
 	if err != nil {
@@ -167,7 +167,7 @@ func (p *parser) member(key string, slot int) error {
 	if s == "" {
 		return nil
 	}
-	return p.place(p.draft.put(p.context, slot, s))
+	return p.locate(p.draft.put(p.context, slot, s))
 }
 
 // expectations holds the type mismatch message for each form.
@@ -205,7 +205,7 @@ func (p *parser) value(key string, f form) (string, error) {
 			return p.list(key)
 		}
 	}
-	return "", p.wrong(key, "%s", expectations[f])
+	return "", p.fail(key, "%s", expectations[f])
 }
 
 // list reads a list of texts after its opening bracket and joins them as in CSV.
@@ -219,7 +219,7 @@ func (p *parser) list(key string) (string, error) {
 		}
 		s, ok := t.(string)
 		if !ok || s == "" || strings.Contains(s, "|") {
-			return "", p.wrong(key, "%s, none empty or with a |", expectations[list])
+			return "", p.fail(key, "%s, none empty or with a |", expectations[list])
 		}
 		items = append(items, s)
 	}
@@ -232,7 +232,7 @@ func (p *parser) list(key string) (string, error) {
 func (p *parser) open(d json.Delim, key, expected string) error {
 	t, err := p.token()
 	if err == nil && t != d {
-		return p.wrong(key, "%s", expected)
+		return p.fail(key, "%s", expected)
 	}
 	return err
 }
@@ -242,10 +242,10 @@ func (p *parser) token() (json.Token, error) {
 	p.at = p.start()
 	t, err := p.dec.Token()
 	if err == io.EOF || err == io.ErrUnexpectedEOF {
-		return nil, p.wrong("", "the line ends inside the object")
+		return nil, p.fail("", "the line ends inside the object")
 	}
 	if err != nil {
-		return nil, p.wrong("", "not JSON: %v", err)
+		return nil, p.fail("", "not JSON: %v", err)
 	}
 	return t, nil
 }
@@ -259,13 +259,13 @@ func (p *parser) start() int {
 	return i
 }
 
-// wrong returns an error at the last token.
-func (p *parser) wrong(field, format string, args ...any) error {
+// fail returns an error at the last token.
+func (p *parser) fail(field, format string, args ...any) error {
 	return p.src.errorAt(p.line, p.at+1, field, format, args...)
 }
 
-// place positions a *fieldError at the field's value, or else at its enclosing object.
-func (p *parser) place(err error) error {
+// locate positions a *fieldError at the field's value, or else at its enclosing object.
+func (p *parser) locate(err error) error {
 	e, ok := errors.AsType[*fieldError](err)
 	if !ok {
 		return err
@@ -279,7 +279,7 @@ func (p *parser) place(err error) error {
 	default:
 		p.at = 0
 	}
-	return p.wrong(e.field, "%s", e.msg)
+	return p.fail(e.field, "%s", e.msg)
 }
 
 // WriteJSONL writes jobs so that reading them back gives equal jobs, if they are in the
@@ -301,7 +301,7 @@ func WriteJSONL(w io.Writer, jobs []workloads.Job) error {
 // jsonTexts returns a job's field texts by slot. A single PodSet shares the job's slice; several
 // get one slice each.
 func jsonTexts(j *job) [][]string {
-	all := [][]string{written(j)}
+	all := [][]string{jobTexts(j)}
 	if len(j.PodSets) == 1 {
 		writePods(all[0], &j.PodSets[0])
 		return all

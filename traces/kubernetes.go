@@ -40,12 +40,12 @@ func readKubernetes(src *source, o Options) ([]job, error) {
 	if err := limits.Jobs.Check(int64(len(jobs))); err != nil {
 		return nil, src.errorAt(0, 0, "", "the objects make %v", err)
 	}
-	src.warnings = append(src.warnings, leftOut(d)...)
+	src.warnings = append(src.warnings, ignoredWarnings(d)...)
 	return jobs, nil
 }
 
-// leftOut returns warnings for unmodelled fields and ignored kinds.
-func leftOut(d *kube.Dump) (warnings []string) {
+// ignoredWarnings returns warnings for unmodelled fields and ignored kinds.
+func ignoredWarnings(d *kube.Dump) (warnings []string) {
 	if list := d.NotModelled(); len(list) > 0 {
 		warnings = append(warnings, "not modelled: "+strings.Join(list, ", "))
 	}

@@ -39,11 +39,11 @@ func nodeTerm(c *context, text string) (term topology.Term, err error) {
 		if field, problem := r.Problem(); problem != "" {
 			return nil, fmt.Errorf("%s is not a condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its %s: %s", decode.Quote(part), field, problem)
 		}
-		if r.Key, err = c.name(r.Key); err != nil {
+		if r.Key, err = c.intern(r.Key); err != nil {
 			return nil, err
 		}
 		for i := range r.Values {
-			if r.Values[i], err = c.name(r.Values[i]); err != nil {
+			if r.Values[i], err = c.intern(r.Values[i]); err != nil {
 				return nil, err
 			}
 		}

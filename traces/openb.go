@@ -190,7 +190,7 @@ func eachOpenbRow(src *source, rows *limits.Limit, known, required []string, f f
 			return err
 		}
 		if err := f(&r); err != nil {
-			return t.place(err)
+			return t.locate(err)
 		}
 	}
 }
@@ -208,7 +208,7 @@ func (r *openbRow) text(field string) string {
 	if at < 0 {
 		return ""
 	}
-	s, err := r.c.name(strings.TrimSpace(r.record[at]))
+	s, err := r.c.intern(strings.TrimSpace(r.record[at]))
 	if err != nil {
 		r.fail(field, "%v", err)
 	} else if s == "" && (field == "name" || field == "sn") {

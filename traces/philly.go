@@ -59,7 +59,7 @@ func readPhilly(src *source, o Options) ([]job, error) {
 		}
 		j, err := phillyRow(c, zone, record, columns, int64(len(jobs))+1)
 		if err != nil {
-			return nil, t.place(err)
+			return nil, t.locate(err)
 		}
 		jobs = append(jobs, j)
 	}
@@ -83,7 +83,7 @@ func phillyRow(c *context, zone *time.Location, record []string, columns [4]int,
 		func(s string) (err error) { j.Submit, err = localTime(s, zone); return err },
 		func(s string) (err error) { j.Duration, err = seconds.parse(s); return err },
 		func(s string) (err error) { n, err = gpus.parse(s); return err },
-		func(s string) (err error) { j.Tenant, err = c.name(s); return err },
+		func(s string) (err error) { j.Tenant, err = c.intern(s); return err },
 	} {
 		if err := parse(strings.TrimSpace(record[columns[i]])); err != nil {
 			return job{}, &fieldError{phillyRequired[i], err.Error()}

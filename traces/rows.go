@@ -27,7 +27,7 @@ func (s *source) limitRows(limit *limits.Limit, isCSV bool) error {
 			return s.errorAt(c.line, 1, "rows", "the file has %v", limit.Exceeded())
 		}
 		if _, past := errors.AsType[*limits.Error](err); past {
-			return s.broken(c.line, err)
+			return s.readError(c.line, err)
 		}
 		parts = append(parts, bytes.NewReader(bytes.Clone(buffer[:n])))
 		if err != nil {

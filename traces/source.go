@@ -47,7 +47,7 @@ func newSource(r io.Reader, name string) (*source, error) {
 	if bytes.HasPrefix(src.head(), []byte("\x1f\x8b")) {
 		z, err := gzip.NewReader(src.Reader)
 		if err != nil {
-			return nil, src.broken(1, err)
+			return nil, src.readError(1, err)
 		}
 		r = z
 	} else {
@@ -74,8 +74,8 @@ func (s *source) errorAt(line, column int, field, format string, args ...any) er
 	return &Error{s.name, line, column, field, fmt.Sprintf(format, args...)}
 }
 
-// broken positions a read error at a line.
-func (s *source) broken(line int, err error) error {
+// readError positions a read error at a line.
+func (s *source) readError(line int, err error) error {
 	if e, ok := errors.AsType[*Error](err); ok {
 		return e
 	}

@@ -24,11 +24,11 @@ func setLabels(c *context, j *job, s string) error {
 		if !ok || key == "" {
 			return fmt.Errorf("%s is not a label: expected KEY=VALUE such as app=web", decode.Quote(part))
 		}
-		key, err := c.name(key)
+		key, err := c.intern(key)
 		if err != nil {
 			return err
 		}
-		if j.Labels[key], err = c.name(value); err != nil {
+		if j.Labels[key], err = c.intern(value); err != nil {
 			return err
 		}
 	}
@@ -99,7 +99,7 @@ func podTerm(c *context, item string) (t workloads.PodTerm, err error) {
 		return t, fmt.Errorf("%s is not a term of pod affinity: expected LEVEL, or LEVEL:WEIGHT with a weight from 1 to 100", decode.Quote(item))
 	}
 	t.Weight = n
-	if t.Level, err = c.name(level); err == nil && selects {
+	if t.Level, err = c.intern(level); err == nil && selects {
 		t.Of, err = podSelector(c, of)
 	}
 	return t, err
@@ -112,7 +112,7 @@ func podSelector(c *context, s string) (*workloads.PodSelector, error) {
 		namespaces, conditions = "", s
 	}
 	for n := range strings.SplitSeq(namespaces, ";") {
-		n, err := c.name(n)
+		n, err := c.intern(n)
 		if err != nil {
 			return nil, err
 		}
@@ -173,7 +173,7 @@ func spreadConstraint(c *context, item string) (out workloads.SpreadConstraint, 
 	if !ok {
 		return out, fmt.Errorf("%s is not a topology spread constraint: expected LEVEL:SKEW, with :soft, :min=DOMAINS, :taints or :all-nodes after it", decode.Quote(item))
 	}
-	if out.Level, err = c.name(parts[0]); err == nil && selects {
+	if out.Level, err = c.intern(parts[0]); err == nil && selects {
 		out.Of, err = podSelector(c, of)
 	}
 	return out, err

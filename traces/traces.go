@@ -108,7 +108,7 @@ func Read(r io.Reader, name, format string, o Options) (*Trace, error) {
 	if len(jobs) == 0 {
 		return nil, src.errorAt(1, 1, "", "no jobs in the trace: expected rows after the header")
 	}
-	t := &Trace{Jobs: jobs, Source: name, Format: f.name, Budgets: src.budgets, Warnings: append(src.warnings, disorder(jobs)...)}
+	t := &Trace{Jobs: jobs, Source: name, Format: f.name, Budgets: src.budgets, Warnings: append(src.warnings, unsortedWarning(jobs)...)}
 	workloads.Sort(t.Jobs)
 	return t, nil
 }
@@ -128,7 +128,7 @@ func pick(src *source, name string) (format, error) {
 	head := bytes.TrimLeft(src.head(), " \t\r\n")
 	if len(head) == 0 {
 		if _, err := src.Peek(1); err != nil && err != io.EOF {
-			return format{}, src.broken(1, err)
+			return format{}, src.readError(1, err)
 		}
 		return format{}, src.errorAt(1, 1, "", "no jobs in the trace: the file is empty")
 	}
@@ -146,9 +146,9 @@ func pick(src *source, name string) (format, error) {
 		strings.Join(Formats(), ", "))
 }
 
-// disorder warns about rows that are out of submission order. Jobs are sorted anyway, but the user
+// unsortedWarning warns about rows that are out of submission order. Jobs are sorted anyway, but the user
 // may assume that the file is.
-func disorder(jobs []workloads.Job) []string {
+func unsortedWarning(jobs []workloads.Job) []string {
 	latest, rows, most := jobs[0].Submit, 0, int64(0)
 	for i := range jobs {
 		if back := latest - jobs[i].Submit; back > 0 {

@@ -13,8 +13,8 @@ type block struct {
 	durations [blockJobs]int64  // by slot, in ns
 }
 
-// deal draws the k-th block.
-func (b *block) deal(m *mix, seed uint64, k int) {
+// draw draws the k-th block.
+func (b *block) draw(m *mix, seed uint64, k int) {
 	b.shuffle(seed, uint64(k))
 	slot := 0
 	for index := range m.classes {

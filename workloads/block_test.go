@@ -9,11 +9,11 @@ import (
 func TestBlockDependsOnSeedAndIndex(t *testing.T) {
 	m := lookupMix("llm")
 	var a, again, next, other block
-	next.deal(m, 1, 5) // independent of the previous block
-	again.deal(m, 1, 9)
-	a.deal(m, 1, 4)
-	again.deal(m, 1, 4)
-	other.deal(m, 2, 4)
+	next.draw(m, 1, 5) // independent of the previous block
+	again.draw(m, 1, 9)
+	a.draw(m, 1, 4)
+	again.draw(m, 1, 4)
+	other.draw(m, 2, 4)
 	if a != again {
 		t.Error("the same block was dealt differently")
 	}
@@ -84,7 +84,7 @@ func TestBalanceIsExact(t *testing.T) {
 	m := lookupMix("llm")
 	var b block
 	for k := range 20 {
-		b.deal(m, 3, k)
+		b.draw(m, 3, k)
 		var gangs, all int64 // GPU x ms
 		for slot, d := range b.durations {
 			work := int64(m.class(slot).gpus) * (d / 1e6)
@@ -106,8 +106,8 @@ func TestBalanceFactorIsNearOne(t *testing.T) {
 	plain.gangsThird = false
 	var b, before block
 	for k := range 50 {
-		b.deal(m, 4, k)
-		before.deal(&plain, 4, k)
+		b.draw(m, 4, k)
+		before.draw(&plain, 4, k)
 		if b.order != before.order {
 			t.Fatal("balancing changed the order")
 		}

@@ -54,11 +54,11 @@ func (s Synthetic) Generate() ([]Job, error) {
 func (s Synthetic) check() error {
 	switch {
 	case lookupMix(s.Mix) == nil:
-		return wrong("mix", "%q: expected %s", s.Mix, strings.Join(Mixes(), " or "))
+		return fieldError("mix", "%q: expected %s", s.Mix, strings.Join(Mixes(), " or "))
 	case !(s.Load > 0) || math.IsInf(s.Load, 0):
-		return wrong("load", "%v: expected a finite number above 0", s.Load)
+		return fieldError("load", "%v: expected a finite number above 0", s.Load)
 	}
-	return firstWrong(
+	return checkRanges(
 		limit{"jobs", int64(s.Jobs), 1, MaxSyntheticJobs, "jobs"},
 		limit{"cluster_gpus", s.ClusterGPUs, 1, math.MaxInt32, "GPUs"},
 		limit{"node_gpus", s.NodeGPUs, 0, math.MaxInt32, "GPUs"},
@@ -72,7 +72,7 @@ func (s Synthetic) draw(m *mix) []Job {
 	var b block
 	for i := range jobs {
 		if i%blockJobs == 0 {
-			b.deal(m, s.Seed, i/blockJobs)
+			b.draw(m, s.Seed, i/blockJobs)
 		}
 		jobs[i] = s.job(m, &b, i)
 	}
@@ -127,7 +127,7 @@ func (s Synthetic) span(jobs []Job) (uint64, error) {
 	}
 	span := math.Round(work.Float64() / float64(float64(s.ClusterGPUs)*s.Load))
 	if !(span <= float64(MaxTime/1e6)) {
-		return 0, wrong("load", "%v: the jobs would arrive over more than 100 years; expected more load or fewer jobs", s.Load)
+		return 0, fieldError("load", "%v: the jobs would arrive over more than 100 years; expected more load or fewer jobs", s.Load)
 	}
 	return uint64(max(1, span)), nil
 }
@@ -142,7 +142,7 @@ func (s Synthetic) arrive(jobs []Job, span uint64) {
 	for i := range len(jobs) + 1 {
 		end += s.gap(i)
 	}
-	day := rhythm{s.StartHour}
+	day := diurnal{s.StartHour}
 	whole := day.cumulative(span)
 	var at uint64
 	for i := range jobs {

@@ -11,29 +11,29 @@ import (
 // Sort stably orders jobs by (submit, row), with carried jobs first within an instant. Sorted input
 // costs one pass; other input needs a temporary copy.
 func Sort(jobs []Job) {
-	order := make([]place, len(jobs))
+	order := make([]sortKey, len(jobs))
 	for i := range jobs {
-		order[i] = place{jobs[i].Submit, !jobs[i].Carried, jobs[i].Row, i}
+		order[i] = sortKey{jobs[i].Submit, !jobs[i].Carried, jobs[i].Row, i}
 	}
-	if slices.IsSortedFunc(order, place.compare) {
+	if slices.IsSortedFunc(order, sortKey.compare) {
 		return
 	}
-	slices.SortStableFunc(order, place.compare)
+	slices.SortStableFunc(order, sortKey.compare)
 	old := slices.Clone(jobs)
 	for i, p := range order {
 		jobs[i] = old[p.index]
 	}
 }
 
-// place holds a job's sort fields and original index. It is cheaper to move than a Job.
-type place struct {
+// sortKey holds a job's sort fields and original index. It is cheaper to move than a Job.
+type sortKey struct {
 	submit int64
 	fresh  bool // not carried
 	row    int64
 	index  int
 }
 
-func (a place) compare(b place) int {
+func (a sortKey) compare(b sortKey) int {
 	if a.submit == b.submit && a.fresh != b.fresh {
 		if a.fresh {
 			return 1

@@ -28,7 +28,7 @@ type FieldError struct {
 // Error returns "field: problem".
 func (e *FieldError) Error() string { return e.Field + ": " + e.Problem }
 
-func wrong(field, format string, args ...any) error {
+func fieldError(field, format string, args ...any) error {
 	return &FieldError{field, fmt.Sprintf(format, args...)}
 }
 
@@ -39,13 +39,13 @@ func Validate(j *Job) error {
 		return err
 	}
 	if j.CheckpointInterval > 0 && j.Duration/j.CheckpointInterval > maxCheckpoints {
-		return wrong("checkpoint.interval", "%d ns means more than a million checkpoints", j.CheckpointInterval)
+		return fieldError("checkpoint.interval", "%d ns means more than a million checkpoints", j.CheckpointInterval)
 	}
 	if err := validatePodSets(j.PodSets); err != nil {
 		return err
 	}
 	if n := j.Pods(); j.Completions != 0 && (len(j.PodSets) != 1 || j.Completions < n || int64(j.Completions)/int64(max(n, 1)) > maxCheckpoints) {
-		return wrong("completions", "%d: expected one PodSet, and at least its %d pods", j.Completions, n)
+		return fieldError("completions", "%d: expected one PodSet, and at least its %d pods", j.Completions, n)
 	}
 	if err := validateRestarts(j); err != nil {
 		return err
@@ -56,7 +56,7 @@ func Validate(j *Job) error {
 func validateRestarts(j *Job) error {
 	for i, r := range j.Restarts {
 		field := fmt.Sprintf("restarts[%d]", i)
-		err := firstWrong(
+		err := checkRanges(
 			limit{field + ".time", r.Time, 0, MaxTime, "ns"},
 			limit{field + ".ready", r.Ready, 0, MaxTime, "ns"},
 			limit{field + ".rank", int64(r.Rank), AllPods, int64(j.Pods()) - 1, "of a pod"},
@@ -72,7 +72,7 @@ func validateRestarts(j *Job) error {
 const maxCheckpoints = 1_000_000
 
 func validateNumbers(j *Job) error {
-	return firstWrong(
+	return checkRanges(
 		limit{"submit", j.Submit, 0, MaxTime, "ns"},
 		limit{"duration", j.Duration, 0, MaxTime, "ns"},
 		limit{"gpus", int64(j.GPUs), 0, MaxGPUs, "GPUs"},
@@ -92,10 +92,10 @@ type limit struct {
 	unit           string
 }
 
-func firstWrong(limits ...limit) error {
+func checkRanges(limits ...limit) error {
 	for _, l := range limits {
 		if l.value < l.low || l.value > l.up {
-			return wrong(l.field, "%d %s: expected %d to %d", l.value, l.unit, l.low, l.up)
+			return fieldError(l.field, "%d %s: expected %d to %d", l.value, l.unit, l.low, l.up)
 		}
 	}
 	return nil
@@ -113,21 +113,21 @@ func validatePodSets(sets []PodSet) error {
 			return err
 		}
 		if k := slices.IndexFunc(sets[:i], func(s PodSet) bool { return s.Name == sets[i].Name }); k >= 0 {
-			return wrong(field+".name", "%q is the name of podsets[%d] too", sets[i].Name, k)
+			return fieldError(field+".name", "%q is the name of podsets[%d] too", sets[i].Name, k)
 		}
 		if err := addRequests(field, &total, &sets[i]); err != nil {
 			return err
 		}
 		pods += int64(sets[i].Count)
 	}
-	if err := firstWrong(limit{"podsets", pods, 1, MaxPods, "pods"}); err != nil {
+	if err := checkRanges(limit{"podsets", pods, 1, MaxPods, "pods"}); err != nil {
 		return err
 	}
 	return validateGroups(sets)
 }
 
 func validatePodSet(field string, p *PodSet) error {
-	err := firstWrong(
+	err := checkRanges(
 		limit{field + ".count", int64(p.Count), 0, MaxPods, "pods"},
 		limit{field + ".min_count", int64(p.MinCount), 0, int64(p.Count), "pods"},
 		limit{field + ".never_ready", int64(p.NeverReady), 0, int64(p.Count), "pods"},
@@ -151,10 +151,10 @@ func addRequests(field string, total *topology.Resources, p *PodSet) error {
 	for r := range topology.NumResources {
 		request, left := p.Request[r], requestLimits[r]-total[r]
 		if request < 0 {
-			return wrong(field+".request", "%s: %d: expected 0 or more", r, request)
+			return fieldError(field+".request", "%s: %d: expected 0 or more", r, request)
 		}
 		if p.Count > 0 && request > left/int64(p.Count) {
-			return wrong(field+".request", "%s: %d for each of %d pods: expected at most %d for all pods of a job",
+			return fieldError(field+".request", "%s: %d for each of %d pods: expected at most %d for all pods of a job",
 				r, request, p.Count, requestLimits[r])
 		}
 		total[r] += request * int64(p.Count)
@@ -166,7 +166,7 @@ func validateModel(m *ModelProfile) error {
 	if m == nil {
 		return nil
 	}
-	return firstWrong(
+	return checkRanges(
 		limit{"model.gradient_bytes", m.GradientBytes, 0, MaxGradient, "bytes"},
 		limit{"model.compute", m.Compute, 1, MaxStep, "ns"},
 		limit{"model.overlap", m.OverlapMilli, 0, 1000, "thousandths"},

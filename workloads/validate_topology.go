@@ -7,21 +7,21 @@ func validateTopology(field string, p *PodSet) error {
 	needsLevel := t.Mode == TopologyPreferred || t.Mode == TopologyRequired
 	switch {
 	case t.Mode > TopologySliceOnly:
-		return wrong(field+".topology", "mode %d: expected 0 to %d", t.Mode, TopologySliceOnly)
+		return fieldError(field+".topology", "mode %d: expected 0 to %d", t.Mode, TopologySliceOnly)
 	case needsLevel && t.Level == "":
-		return wrong(field+".topology", "a required or preferred topology names a level")
+		return fieldError(field+".topology", "a required or preferred topology names a level")
 	case !needsLevel && t.Level != "":
-		return wrong(field+".topology", "level %q: expected none unless the topology is required or preferred", t.Level)
+		return fieldError(field+".topology", "level %q: expected none unless the topology is required or preferred", t.Level)
 	case t.Mode == TopologySliceOnly && t.Slices[0].Size == 0:
-		return wrong(field+".topology.slices", "a topology of slices only needs a slice")
+		return fieldError(field+".topology.slices", "a topology of slices only needs a slice")
 	case t.Mode == TopologyNone && t.Slices[0].Size > 0:
-		return wrong(field+".topology.slices", "expected none without a topology")
+		return fieldError(field+".topology.slices", "expected none without a topology")
 	}
 	if err := validateSlices(field+".topology.slices", &t.Slices); err != nil {
 		return err
 	}
 	if z := t.Slices[0].Size; z > 0 && p.Count%z != 0 {
-		return wrong(field+".topology.slices[0].size", "%d: expected a divisor of the %d pods", z, p.Count)
+		return fieldError(field+".topology.slices[0].size", "%d: expected a divisor of the %d pods", z, p.Count)
 	}
 	return nil
 }
@@ -35,13 +35,13 @@ func validateSlices(field string, layers *[MaxSliceLayers]Slice) error {
 		case s == Slice{}:
 			continue
 		case i > 0 && layers[i-1].Size == 0:
-			return wrong(at, "expected a layer before it")
+			return fieldError(at, "expected a layer before it")
 		case s.Level == "":
-			return wrong(at+".level", "a slice names a level")
+			return fieldError(at+".level", "a slice names a level")
 		case s.Size < 1 || s.Size > MaxPods:
-			return wrong(at+".size", "%d pods: expected 1 to %d", s.Size, MaxPods)
+			return fieldError(at+".size", "%d pods: expected 1 to %d", s.Size, MaxPods)
 		case i > 0 && layers[i-1].Size%s.Size != 0:
-			return wrong(at+".size", "%d pods: expected a divisor of the %d of the layer before", s.Size, layers[i-1].Size)
+			return fieldError(at+".size", "%d pods: expected a divisor of the %d of the layer before", s.Size, layers[i-1].Size)
 		}
 	}
 	return nil
@@ -66,7 +66,7 @@ func validateGroups(sets []PodSet) error {
 			}
 		}
 		if members != 2 {
-			return wrong(field+".group", "%q has %d PodSets: expected a leader and its workers", t.Group, members)
+			return fieldError(field+".group", "%q has %d PodSets: expected a leader and its workers", t.Group, members)
 		}
 		if err := validatePair(field, &sets[i], &sets[other]); err != nil {
 			return err
@@ -82,11 +82,11 @@ func validatePair(field string, a, b *PodSet) error {
 	}
 	switch {
 	case leader.Count != 1:
-		return wrong(field+".group", "%q has PodSets of %d and %d pods: expected one of a single pod", a.Topology.Group, a.Count, b.Count)
+		return fieldError(field+".group", "%q has PodSets of %d and %d pods: expected one of a single pod", a.Topology.Group, a.Count, b.Count)
 	case a.Topology.Mode != b.Topology.Mode || a.Topology.Level != b.Topology.Level:
-		return wrong(field, "the PodSets of group %q request different topologies: expected the same", a.Topology.Group)
+		return fieldError(field, "the PodSets of group %q request different topologies: expected the same", a.Topology.Group)
 	case a.Node != "" || b.Node != "":
-		return wrong(field+".group", "%q: expected no PodSet that is pinned to a node", a.Topology.Group)
+		return fieldError(field+".group", "%q: expected no PodSet that is pinned to a node", a.Topology.Group)
 	}
 	return nil
 }

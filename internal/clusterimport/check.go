@@ -51,25 +51,25 @@ func (im *importer) checkTopologies() {
 	for i := range im.dump.Flavors {
 		f := &im.dump.Flavors[i]
 		if name := f.T.Spec.TopologyName; name != "" && !topologies.has[name] {
-			im.noSuch(&f.Object, kube.At("spec", "topologyName"), "Topology", "topologies", name, topologies)
+			im.missingReference(&f.Object, kube.At("spec", "topologyName"), "Topology", "topologies", name, topologies)
 		}
 	}
 }
 
-// noSuch reports a dangling reference.
-func (im *importer) noSuch(o *kube.Object, p kube.Path, kind, resource, name string, among *names) {
+// missingReference reports a dangling reference.
+func (im *importer) missingReference(o *kube.Object, p kube.Path, kind, resource, name string, among *names) {
 	if len(among.list) == 0 {
-		im.wrong(o.Fail(p, "%q: there is no %s: expected the output of `kubectl get %s` among the files", name, kind, resource))
+		im.report(o.Fail(p, "%q: there is no %s: expected the output of `kubectl get %s` among the files", name, kind, resource))
 		return
 	}
-	im.wrong(o.Fail(p, "%q: there is no such %s%s", name, kind, suggest.Hint(name, among.list)))
+	im.report(o.Fail(p, "%q: there is no such %s%s", name, kind, suggest.Hint(name, among.list)))
 }
 
 func (im *importer) checkFlavors(o *kube.Object, groups []kube.ResourceGroup, flavors *names) {
 	for i := range groups {
 		for k := range groups[i].Flavors {
 			if name := groups[i].Flavors[k].Name; !flavors.has[name] {
-				im.noSuch(o, kube.At("spec", "resourceGroups", i, "flavors", k, "name"), "ResourceFlavor", "resourceflavors", name, flavors)
+				im.missingReference(o, kube.At("spec", "resourceGroups", i, "flavors", k, "name"), "ResourceFlavor", "resourceflavors", name, flavors)
 			}
 		}
 	}
@@ -86,9 +86,9 @@ func (im *importer) checkLocalQueues() {
 		case queues.has[name]:
 			kept = append(kept, *l)
 		case l.T.Metadata.UID != "":
-			im.about("LocalQueue names a missing ClusterQueue (%s): it is left out", "LocalQueues name missing ClusterQueues (%s): they are left out", l.Namespace+"/"+l.Name)
+			im.noteName("LocalQueue names a missing ClusterQueue (%s): it is left out", "LocalQueues name missing ClusterQueues (%s): they are left out", l.Namespace+"/"+l.Name)
 		default:
-			im.noSuch(&l.Object, kube.At("spec", "clusterQueue"), "ClusterQueue", "clusterqueues", name, queues)
+			im.missingReference(&l.Object, kube.At("spec", "clusterQueue"), "ClusterQueue", "clusterqueues", name, queues)
 		}
 	}
 	im.dump.LocalQueues = kept
@@ -106,7 +106,7 @@ func (im *importer) checkCycles() {
 		for name := parents[c.Name]; name != "" && len(chain) <= len(parents); name = parents[name] {
 			chain = append(chain, name)
 			if name == c.Name {
-				im.wrong(c.Fail(parentOf(c), "the cohort is its own ancestor: %s", strings.Join(chain, " is below ")))
+				im.report(c.Fail(parentOf(c), "the cohort is its own ancestor: %s", strings.Join(chain, " is below ")))
 				return
 			}
 		}
@@ -139,11 +139,11 @@ func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 		case queues.has[j.Queue]:
 			kept = append(kept, *j)
 		case j.Queue == "":
-			im.about("Workload names no queue (%s): it is left out", "Workloads name no queue (%s): they are left out", j.ID)
+			im.noteName("Workload names no queue (%s): it is left out", "Workloads name no queue (%s): they are left out", j.ID)
 		case w.T.Metadata.UID != "" && len(list) > 0:
-			im.about("Workload names a missing LocalQueue (%s): it is left out", "Workloads name missing LocalQueues (%s): they are left out", j.ID)
+			im.noteName("Workload names a missing LocalQueue (%s): it is left out", "Workloads name missing LocalQueues (%s): they are left out", j.ID)
 		default:
-			im.noSuch(&w.Object, kube.At("spec", "queueName"), "LocalQueue", "localqueues -A", j.Queue, queues)
+			im.missingReference(&w.Object, kube.At("spec", "queueName"), "LocalQueue", "localqueues -A", j.Queue, queues)
 		}
 	}
 	return kept

@@ -15,13 +15,13 @@ func (im *importer) readConfiguration() {
 	if c == nil {
 		return
 	}
-	im.readReadiness(c)
+	im.readPodsReady(c)
 	if a := c.T.AdmissionFairSharing; a != nil {
 		out := scenario.AdmissionFairSharing{UsageSamplingInterval: duration(a.UsageSamplingInterval)}
 		out.UsageHalfLifeTime = new(duration(a.UsageHalfLifeTime)) // Kueue's default of 0 keeps no history
 		for _, name := range sorted(a.ResourceWeights) {
 			if kube.ResourceOf(name) == kube.NoUnit {
-				im.once("resource weight is not modelled: %s", "resource weights are not modelled: %s", name)
+				im.noteNameOnce("resource weight is not modelled: %s", "resource weights are not modelled: %s", name)
 				continue
 			}
 			if out.ResourceWeights == nil {
@@ -33,26 +33,26 @@ func (im *importer) readConfiguration() {
 	}
 }
 
-func (im *importer) hasUsageFairness() bool {
+func (im *importer) hasAdmissionFairSharing() bool {
 	return im.dump.Configuration != nil && im.dump.Configuration.T.AdmissionFairSharing != nil
 }
 
-// isOld reports whether a configuration is v1beta1, where features need `enable: true`.
-func isOld(c *kube.Item[kube.Configuration]) bool {
+// isV1beta1 reports whether a configuration is v1beta1, where features need `enable: true`.
+func isV1beta1(c *kube.Item[kube.Configuration]) bool {
 	return strings.HasSuffix(c.APIVersion, "/v1beta1")
 }
 
-// readReadiness reads waitForPodsReady, with the defaults of its version.
-func (im *importer) readReadiness(c *kube.Item[kube.Configuration]) {
+// readPodsReady reads waitForPodsReady, with the defaults of its version.
+func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 	w := c.T.WaitForPodsReady
-	if w == nil || isOld(c) && !w.Enable {
+	if w == nil || isV1beta1(c) && !w.Enable {
 		return
 	}
 	out := scenario.WaitForPodsReady{Timeout: duration(w.Timeout), BlockAdmission: w.BlockAdmission}
-	if isOld(c) {
-		const usual = scenario.Duration(5 * time.Minute)
+	if isV1beta1(c) {
+		const defaultTimeout = scenario.Duration(5 * time.Minute)
 		if w.Timeout == "" {
-			out.Timeout = usual
+			out.Timeout = defaultTimeout
 		}
 		if w.BlockAdmission == nil {
 			out.BlockAdmission = new(true)
@@ -83,7 +83,7 @@ func duration(text string) scenario.Duration {
 
 func (im *importer) fairSharing(c *kube.Item[kube.Configuration], params map[string]string) {
 	f := c.T.FairSharing
-	if f == nil || isOld(c) && !f.Enable {
+	if f == nil || isV1beta1(c) && !f.Enable {
 		return
 	}
 	params["fairSharing"] = "on"
@@ -102,7 +102,7 @@ func (im *importer) gates(c *kube.Configuration, params map[string]string) {
 		}
 		text := name + "=" + strconv.FormatBool(c.FeatureGates[name])
 		if d.Check("gates", text) != nil {
-			im.once("feature gate is not modelled: %s", "feature gates are not modelled: %s", name)
+			im.noteNameOnce("feature gate is not modelled: %s", "feature gates are not modelled: %s", name)
 			continue
 		}
 		known = append(known, text)

@@ -29,15 +29,15 @@ type Import struct {
 }
 
 type importer struct {
-	dump   *kube.Dump
-	file   scenario.File
-	levels map[string]string // name of a level by its node label
-	labels []string          // node label of each level, outermost first
-	given  []LevelLabel      // user-supplied levels, which override a Topology
-	keys   map[string]bool   // node labels used by any selector or flavor
-	places []place           // source objects of scenario fields, for errors
-	notes  []*note
-	errs   kube.Errors
+	dump    *kube.Dump
+	file    scenario.File
+	levels  map[string]string // name of a level by its node label
+	labels  []string          // node label of each level, outermost first
+	given   []LevelLabel      // user-supplied levels, which override a Topology
+	keys    map[string]bool   // node labels used by any selector or flavor
+	origins []origin          // source objects of scenario fields, for errors
+	notes   []*note
+	errs    kube.Errors
 	Import
 }
 
@@ -47,7 +47,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	im := &importer{dump: d, levels: map[string]string{}, keys: map[string]bool{}, given: levels}
 	im.file = scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: name}
 	if len(d.Nodes) == 0 {
-		return nil, fmt.Errorf("no nodes: expected the output of `kubectl get nodes -o json` among the files%s", insteadOf(d))
+		return nil, fmt.Errorf("no nodes: expected the output of `kubectl get nodes -o json` among the files%s", describeObjects(d))
 	}
 	im.checkNames()
 	im.nameLevels()
@@ -70,8 +70,8 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	return im.finish()
 }
 
-// insteadOf summarises the objects of a dump without nodes.
-func insteadOf(d *kube.Dump) string {
+// describeObjects summarises the objects of a dump without nodes.
+func describeObjects(d *kube.Dump) string {
 	var have []string
 	for _, list := range []struct {
 		kind  string
@@ -93,7 +93,7 @@ func insteadOf(d *kube.Dump) string {
 	return ", which have " + text.Few(have, maxListed)
 }
 
-func (im *importer) wrong(e *kube.Error) { im.errs = append(im.errs, e) }
+func (im *importer) report(e *kube.Error) { im.errs = append(im.errs, e) }
 
 // finish resolves the generated scenario to validate it.
 func (im *importer) finish() (*Import, error) {
@@ -124,21 +124,21 @@ func (im *importer) readJobs() {
 	}
 	im.Jobs = im.inQueues(jobs)
 	if len(im.Jobs) == 0 {
-		im.inventJobs()
+		im.placeholderWorkload()
 		return
 	}
 	im.file.Workload.Trace = &scenario.Trace{File: TraceFile}
 	for i := range im.Jobs {
 		im.fitLevels(&im.Jobs[i])
 		for s := range im.Jobs[i].PodSets {
-			im.want(&im.Jobs[i].PodSets[s])
+			im.recordLabelKeys(&im.Jobs[i].PodSets[s])
 		}
 	}
 }
 
-// inventJobs supplies a placeholder workload for a dump without Workloads.
-func (im *importer) inventJobs() {
-	if slices.ContainsFunc(im.dump.Nodes, func(n kube.Item[kube.Node]) bool { return im.takesPods(&n) && im.hasGPUs(&n) }) {
+// placeholderWorkload supplies a placeholder workload for a dump without Workloads.
+func (im *importer) placeholderWorkload() {
+	if slices.ContainsFunc(im.dump.Nodes, func(n kube.Item[kube.Node]) bool { return im.schedulable(&n) && im.hasGPUs(&n) }) {
 		im.note("there are no Workloads: the workload is a synthetic mix")
 		im.file.Workload.Synthetic = &scenario.SyntheticJobs{Mix: "deep-learning", Jobs: 1000, Load: 0.8}
 		return
@@ -147,7 +147,7 @@ func (im *importer) inventJobs() {
 	im.file.Workload.Jobs = []scenario.Job{{ID: "example", Duration: scenario.Duration(time.Hour), Pods: scenario.Pods{Pods: 1, GPUsPerPod: new(scenario.Milli)}}}
 }
 
-func (im *importer) want(set *workloads.PodSet) {
+func (im *importer) recordLabelKeys(set *workloads.PodSet) {
 	terms := append([]topology.Term{set.NodeSelector}, set.NodeAffinity.Required...)
 	for _, t := range set.NodeAffinity.Preferred {
 		terms = append(terms, t.Term)
@@ -172,7 +172,7 @@ func (im *importer) readFlavors() {
 		for _, t := range f.T.Spec.Tolerations {
 			out.Tolerations = append(out.Tolerations, scenario.Toleration{Key: t.Key, Operator: t.Operator, Value: t.Value, Effect: t.Effect})
 		}
-		im.from(&f.Object, nil, "flavors", i)
+		im.recordOrigin(&f.Object, nil, "flavors", i)
 		im.file.Flavors = append(im.file.Flavors, out)
 	}
 }
@@ -204,10 +204,10 @@ func (im *importer) needQueues() {
 // noteObjects adds notes for ignored and duplicate objects.
 func (im *importer) noteObjects() {
 	for _, k := range im.dump.Ignored {
-		im.about("kind of object is not modelled: %s", "kinds of object are not modelled: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
+		im.noteName("kind of object is not modelled: %s", "kinds of object are not modelled: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
 	}
 	for i := range im.dump.Copies {
-		im.about("object is an identical duplicate (%s): it counts once", "objects are identical duplicates (%s): they count once", im.dump.Copies[i].String())
+		im.noteName("object is an identical duplicate (%s): it counts once", "objects are identical duplicates (%s): they count once", im.dump.Copies[i].String())
 	}
 }
 

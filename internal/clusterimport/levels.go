@@ -48,8 +48,8 @@ var knownLevels = [][]LevelLabel{
 	{{"zone", zone}},
 }
 
-// foundLevels infers the levels from node labels.
-func (im *importer) foundLevels() []LevelLabel {
+// inferLevels infers the levels from node labels.
+func (im *importer) inferLevels() []LevelLabel {
 	for _, set := range knownLevels {
 		if im.haveAll(set) {
 			return set
@@ -107,12 +107,12 @@ func (im *importer) readLevels() {
 			}
 		}
 		im.file.Cluster.Topology = t.Name
-		im.from(&t.Object, kube.At("spec", "levels"), "cluster.levels")
+		im.recordOrigin(&t.Object, kube.At("spec", "levels"), "cluster.levels")
 		if len(im.dump.Topologies) > 1 {
 			im.note("there are %d Topologies: the cluster uses the levels of %s", len(im.dump.Topologies), t.Name)
 		}
 	} else if len(levels) == 0 {
-		levels = im.foundLevels()
+		levels = im.inferLevels()
 	}
 	for _, l := range levels {
 		im.labels, im.levels[l.Label] = append(im.labels, l.Label), l.Name
@@ -157,7 +157,7 @@ func (im *importer) fitLevels(j *workloads.Job) {
 	before := len(j.Spread)
 	j.Spread = slices.DeleteFunc(slices.Clone(j.Spread), func(s workloads.SpreadConstraint) bool { return !has(s.Level) })
 	if !fits || len(j.Spread) < before {
-		im.about("Workload requests levels outside the modelled topology (%s): it is placed without them",
+		im.noteName("Workload requests levels outside the modelled topology (%s): it is placed without them",
 			"Workloads request levels outside the modelled topology (%s): they are placed without them", j.ID)
 	}
 }

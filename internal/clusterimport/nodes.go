@@ -17,14 +17,14 @@ func (im *importer) readNodes() error {
 	for i := range im.dump.Nodes {
 		n := &im.dump.Nodes[i]
 		if n.T.Spec.Unschedulable {
-			im.about("node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
+			im.noteName("node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
 			continue
 		}
 		if !ready(&n.T) {
-			im.about("node is not ready (%s): it is left out", "nodes are not ready (%s): they are left out", n.Name)
+			im.noteName("node is not ready (%s): it is left out", "nodes are not ready (%s): they are left out", n.Name)
 			continue
 		}
-		im.from(&n.Object, nil, "cluster.nodes", len(im.file.Cluster.Nodes))
+		im.recordOrigin(&n.Object, nil, "cluster.nodes", len(im.file.Cluster.Nodes))
 		im.file.Cluster.Nodes = append(im.file.Cluster.Nodes, im.node(n))
 	}
 	if len(im.file.Cluster.Nodes) == 0 {
@@ -33,7 +33,7 @@ func (im *importer) readNodes() error {
 	return nil
 }
 
-func (im *importer) takesPods(n *kube.Item[kube.Node]) bool {
+func (im *importer) schedulable(n *kube.Item[kube.Node]) bool {
 	return !n.T.Spec.Unschedulable && ready(&n.T)
 }
 
@@ -53,7 +53,7 @@ var gpuLabels = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-acceler
 func (im *importer) node(n *kube.Item[kube.Node]) scenario.Node {
 	have := im.dump.Allocatable(n)
 	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
-		im.about("node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
+		im.noteName("node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
 	}
 	out := scenario.Node{Name: n.Name, GPUs: int(have[topology.GPU] / topology.Milli), CPU: scenario.Milli(have[topology.CPU]),
 		Memory: scenario.Bytes(have[topology.Memory]), Pods: have[topology.Pods], NVLinkDomain: n.T.Metadata.Labels["nvidia.com/gpu.clique"]}
@@ -87,7 +87,7 @@ func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
 	for _, label := range im.labels {
 		value := n.T.Metadata.Labels[label]
 		if value == "" {
-			im.about("node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
+			im.noteName("node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
 			value = "without-label-" + n.Name
 		}
 		path = append(path, value)

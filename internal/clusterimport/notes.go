@@ -29,8 +29,8 @@ func (im *importer) note(format string, args ...any) {
 	im.notes = append(im.notes, &note{text: text})
 }
 
-// about adds a name to the summary with the given templates.
-func (im *importer) about(one, many, name string) {
+// noteName adds a name to the summary with the given templates.
+func (im *importer) noteName(one, many, name string) {
 	for _, n := range im.notes {
 		if n.many == many {
 			n.names = append(n.names, name)
@@ -52,12 +52,12 @@ func (im *importer) sentences() (list []string) {
 	return list
 }
 
-// once adds a name to a summary unless it is already listed.
-func (im *importer) once(one, many, name string) {
+// noteNameOnce adds a name to a summary unless it is already listed.
+func (im *importer) noteNameOnce(one, many, name string) {
 	for _, n := range im.notes {
 		if n.many == many && slices.Contains(n.names, name) {
 			return
 		}
 	}
-	im.about(one, many, name)
+	im.noteName(one, many, name)
 }

@@ -17,13 +17,13 @@ func (im *importer) readQueues() {
 		c := &im.dump.Cohorts[i]
 		out := scenario.Cohort{Name: c.Name, Parent: c.T.ParentName(), FairWeight: weight(c.T.Spec.FairSharing)}
 		out.ResourceGroups = im.groups(&c.Object, "cohorts", i, c.T.Spec.ResourceGroups)
-		im.from(&c.Object, nil, "cohorts", i)
+		im.recordOrigin(&c.Object, nil, "cohorts", i)
 		im.file.Cohorts = append(im.file.Cohorts, out)
 	}
 	for i := range im.dump.LocalQueues {
 		l := &im.dump.LocalQueues[i]
 		im.stopped(&l.Object, l.T.Spec.StopPolicy)
-		im.from(&l.Object, nil, "localQueues", i)
+		im.recordOrigin(&l.Object, nil, "localQueues", i)
 		im.file.LocalQueues = append(im.file.LocalQueues, scenario.LocalQueue{Name: l.Namespace + "/" + l.Name,
 			ClusterQueue: l.T.Spec.ClusterQueue, FairWeight: weight(l.T.Spec.FairSharing)})
 	}
@@ -33,34 +33,34 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 	spec := &c.T.Spec
 	q := scenario.Queue{Name: c.Name, Strategy: spec.QueueingStrategy, Cohort: c.T.CohortName(), FairWeight: weight(spec.FairSharing)}
 	if q.ResourceGroups = im.groups(&c.Object, "queues", i, spec.ResourceGroups); q.ResourceGroups == nil {
-		im.without(c, &q)
+		im.setZeroQuota(c, &q)
 	}
 	q.Preemption = preemption(&spec.Preemption)
 	q.FlavorFungibility = fungibility(&spec.FlavorFungibility)
 	if s := spec.AdmissionScope; s != nil {
 		q.AdmissionMode = s.AdmissionMode
 	}
-	if !im.hasUsageFairness() && q.AdmissionMode == "UsageBasedAdmissionFairSharing" {
-		im.about("ClusterQueue has an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration",
+	if !im.hasAdmissionFairSharing() && q.AdmissionMode == "UsageBasedAdmissionFairSharing" {
+		im.noteName("ClusterQueue has an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration",
 			"ClusterQueues have an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration", c.Name)
 		q.AdmissionMode = ""
 	}
 	im.stopped(&c.Object, spec.StopPolicy)
 	switch s := spec.NamespaceSelector; {
 	case s == nil:
-		im.about("ClusterQueue has no namespaceSelector (%s): Kueue admits nothing in it, but the simulation admits the jobs of its LocalQueues",
+		im.noteName("ClusterQueue has no namespaceSelector (%s): Kueue admits nothing in it, but the simulation admits the jobs of its LocalQueues",
 			"ClusterQueues have no namespaceSelector (%s): Kueue admits nothing in them, but the simulation admits the jobs of their LocalQueues", c.Name)
 	case len(s.MatchLabels)+len(s.MatchExpressions) > 0:
-		im.about("ClusterQueue selects only some namespaces (%s): the simulation admits the jobs of its LocalQueues",
+		im.noteName("ClusterQueue selects only some namespaces (%s): the simulation admits the jobs of its LocalQueues",
 			"ClusterQueues select only some namespaces (%s): the simulation admits the jobs of their LocalQueues", c.Name)
 	}
-	im.from(&c.Object, nil, "queues", i)
+	im.recordOrigin(&c.Object, nil, "queues", i)
 	im.file.Queues = append(im.file.Queues, q)
 }
 
-// without gives zero quota to a queue that covers no modelled resource, so that it admits nothing.
-func (im *importer) without(c *kube.Item[kube.ClusterQueue], q *scenario.Queue) {
-	im.about("ClusterQueue has no quota for GPUs, CPU, memory or pods (%s): it admits nothing", "ClusterQueues have no quota for GPUs, CPU, memory or pods (%s): they admit nothing", c.Name)
+// setZeroQuota gives zero quota to a queue that covers no modelled resource, so that it admits nothing.
+func (im *importer) setZeroQuota(c *kube.Item[kube.ClusterQueue], q *scenario.Queue) {
+	im.noteName("ClusterQueue has no quota for GPUs, CPU, memory or pods (%s): it admits nothing", "ClusterQueues have no quota for GPUs, CPU, memory or pods (%s): they admit nothing", c.Name)
 	nothing := &scenario.Quota{GPU: new(scenario.Milli), CPU: new(scenario.Milli), Memory: new(scenario.Bytes)}
 	if len(im.file.Flavors) == 0 {
 		q.Quota = nothing
@@ -99,7 +99,7 @@ func fungibility(f *kube.FlavorFungibility) *scenario.FlavorFungibility {
 
 func (im *importer) stopped(o *kube.Object, policy string) {
 	if policy != "" && policy != "None" {
-		im.about(o.Kind+" is stopped (%s): it is simulated as active", o.Kind+"s are stopped (%s): they are simulated as active", strings.TrimPrefix(o.String(), o.Kind+"/")+": "+policy)
+		im.noteName(o.Kind+" is stopped (%s): it is simulated as active", o.Kind+"s are stopped (%s): they are simulated as active", strings.TrimPrefix(o.String(), o.Kind+"/")+": "+policy)
 	}
 }
 
@@ -123,12 +123,12 @@ func (im *importer) groups(o *kube.Object, field string, index int, given []kube
 				im.amount(r.Name, r.LendingLimit, &fq.LendingLimit)
 			}
 			if fq.Quota != nil {
-				im.from(o, kube.At("spec", "resourceGroups", i, "flavors", k), field, index, "resourceGroups", len(out), "flavors", len(group.Flavors))
+				im.recordOrigin(o, kube.At("spec", "resourceGroups", i, "flavors", k), field, index, "resourceGroups", len(out), "flavors", len(group.Flavors))
 				group.Flavors = append(group.Flavors, fq)
 			}
 		}
 		if len(group.Flavors) > 0 {
-			im.from(o, kube.At("spec", "resourceGroups", i), field, index, "resourceGroups", len(out))
+			im.recordOrigin(o, kube.At("spec", "resourceGroups", i), field, index, "resourceGroups", len(out))
 			out = append(out, group)
 		}
 	}
@@ -142,7 +142,7 @@ func (im *importer) amount(name, text string, to **scenario.Quota) {
 		return
 	}
 	if r == kube.NoUnit {
-		im.once("resource with quota is not modelled: %s", "resources with quota are not modelled: %s", name)
+		im.noteNameOnce("resource with quota is not modelled: %s", "resources with quota are not modelled: %s", name)
 		return
 	}
 	n, _ := kube.Quantity(r, text)

@@ -28,14 +28,14 @@ func (im *importer) readQuotaCheck() {
 	undeclared, admitted := im.undeclared(), im.admitted()
 	for _, u := range undeclared {
 		if admitted[u.job.ID] {
-			im.once("resource was not counted (%s): admitted Workloads request it, though their ClusterQueue has no quota for it",
+			im.noteNameOnce("resource was not counted (%s): admitted Workloads request it, though their ClusterQueue has no quota for it",
 				"resources were not counted (%s): admitted Workloads request them, though their ClusterQueue has no quota for them", u.resource)
 			im.file.Resources = &scenario.Resources{QuotaCheckStrategy: scenario.IgnoreUndeclared}
 		}
 	}
 	if im.file.Resources.QuotaCheckStrategy == scenario.BlockUndeclared {
 		for _, u := range undeclared {
-			im.about("Workload requests "+u.resource+", for which its ClusterQueue has no quota (%s): it is not admitted",
+			im.noteName("Workload requests "+u.resource+", for which its ClusterQueue has no quota (%s): it is not admitted",
 				"Workloads request "+u.resource+", for which their ClusterQueues have no quota (%s): they are not admitted", u.job.ID)
 		}
 	}
@@ -49,8 +49,8 @@ func (im *importer) readResources(c *kube.Configuration) {
 		return
 	}
 	out := im.file.Resources
-	heeded, said := c.FeatureGates[quotaCheckGate]
-	if c.Resources.QuotaCheckStrategy == scenario.IgnoreUndeclared && (heeded || !said) {
+	enabled, set := c.FeatureGates[quotaCheckGate]
+	if c.Resources.QuotaCheckStrategy == scenario.IgnoreUndeclared && (enabled || !set) {
 		out.QuotaCheckStrategy = scenario.IgnoreUndeclared
 	}
 	for _, prefix := range c.Resources.ExcludeResourcePrefixes {
@@ -63,13 +63,13 @@ func (im *importer) readResources(c *kube.Configuration) {
 // counted are the resources that always need quota.
 var counted = []topology.Resource{topology.GPU, topology.CPU, topology.Memory}
 
-type want struct {
+type jobRequest struct {
 	job      *workloads.Job
 	resource string
 }
 
 // undeclared returns the requests that a job's ClusterQueue does not cover.
-func (im *importer) undeclared() (list []want) {
+func (im *importer) undeclared() (list []jobRequest) {
 	covers := map[string][quota.Resources]bool{}
 	for i := range im.file.Queues {
 		covers[im.file.Queues[i].Name] = covered(&im.file.Queues[i])
@@ -82,8 +82,8 @@ func (im *importer) undeclared() (list []want) {
 		has, known := covers[of[im.Jobs[i].Queue]]
 		for _, r := range counted {
 			excluded := slices.ContainsFunc(im.file.Resources.ExcludeResourcePrefixes, func(prefix string) bool { return strings.HasPrefix(r.String(), prefix) })
-			if known && !has[r] && !excluded && asks(&im.Jobs[i], r) {
-				list = append(list, want{&im.Jobs[i], r.String()})
+			if known && !has[r] && !excluded && requests(&im.Jobs[i], r) {
+				list = append(list, jobRequest{&im.Jobs[i], r.String()})
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func covered(q *scenario.Queue) (has [quota.Resources]bool) {
 	return has
 }
 
-func asks(j *workloads.Job, r topology.Resource) bool {
+func requests(j *workloads.Job, r topology.Resource) bool {
 	for i := range j.PodSets {
 		if j.PodSets[i].Request[r] > 0 {
 			return true

@@ -53,7 +53,7 @@ func readFile(d *kube.Dump, name string) error {
 	return d.Add(name, f)
 }
 
-var endings = []string{".yaml", ".yml", ".json"}
+var extensions = []string{".yaml", ".yml", ".json"}
 
 func filesOf(dir string) (names []string, err error) {
 	if err := walk(dir, &names); err != nil {
@@ -79,7 +79,7 @@ func walk(dir string, names *[]string) error {
 			if err := walk(path, names); err != nil {
 				return err
 			}
-		case slices.Contains(endings, strings.ToLower(filepath.Ext(path))) && isFile(path, e):
+		case slices.Contains(extensions, strings.ToLower(filepath.Ext(path))) && isFile(path, e):
 			*names = append(*names, path)
 		}
 	}

@@ -12,23 +12,23 @@ import (
 // name and zero values are omitted, so adding an unused field changes no hash. A pointer to zero is
 // not nil and is encoded.
 func canonical(v any) []byte {
-	c := canon{fields: map[reflect.Type][]canonField{}}
+	c := canonicalEncoder{fields: map[reflect.Type][]canonicalField{}}
 	c.write(reflect.ValueOf(v))
 	return c.b
 }
 
-// canon caches the field order of each type, because a scenario has many jobs.
-type canon struct {
+// canonicalEncoder caches the field order of each type, because a scenario has many jobs.
+type canonicalEncoder struct {
 	b      []byte
-	fields map[reflect.Type][]canonField
+	fields map[reflect.Type][]canonicalField
 }
 
-type canonField struct {
+type canonicalField struct {
 	name string
 	at   int
 }
 
-func (c *canon) write(v reflect.Value) {
+func (c *canonicalEncoder) write(v reflect.Value) {
 	switch {
 	case v.Kind() == reflect.Pointer:
 		c.b = append(c.b, '&')
@@ -54,18 +54,18 @@ func (c *canon) write(v reflect.Value) {
 	}
 }
 
-// blank reports whether v is zero or empty.
-func blank(v reflect.Value) bool {
+// isEmpty reports whether v is zero or empty.
+func isEmpty(v reflect.Value) bool {
 	if k := v.Kind(); k == reflect.Slice || k == reflect.Map {
 		return v.Len() == 0
 	}
 	return v.IsZero()
 }
 
-func (c *canon) writeStruct(v reflect.Value) {
+func (c *canonicalEncoder) writeStruct(v reflect.Value) {
 	c.b = append(c.b, '{')
 	for _, f := range c.fieldsOf(v.Type()) {
-		if value := v.Field(f.at); !blank(value) {
+		if value := v.Field(f.at); !isEmpty(value) {
 			c.b = append(append(c.b, f.name...), ':')
 			c.write(value)
 			c.b = append(c.b, ',')
@@ -75,22 +75,22 @@ func (c *canon) writeStruct(v reflect.Value) {
 }
 
 // fieldsOf returns a type's own exported fields in the order of their names.
-func (c *canon) fieldsOf(t reflect.Type) []canonField {
+func (c *canonicalEncoder) fieldsOf(t reflect.Type) []canonicalField {
 	fields, known := c.fields[t]
 	if known {
 		return fields
 	}
 	for i := range t.NumField() {
 		if f := t.Field(i); f.IsExported() {
-			fields = append(fields, canonField{f.Name, i})
+			fields = append(fields, canonicalField{f.Name, i})
 		}
 	}
-	slices.SortFunc(fields, func(a, b canonField) int { return cmp.Compare(a.name, b.name) })
+	slices.SortFunc(fields, func(a, b canonicalField) int { return cmp.Compare(a.name, b.name) })
 	c.fields[t] = fields
 	return fields
 }
 
-func (c *canon) writeMap(v reflect.Value) {
+func (c *canonicalEncoder) writeMap(v reflect.Value) {
 	keys := v.MapKeys()
 	slices.SortStableFunc(keys, func(a, b reflect.Value) int { return cmp.Compare(a.String(), b.String()) })
 	c.b = append(c.b, '{')
@@ -104,9 +104,9 @@ func (c *canon) writeMap(v reflect.Value) {
 }
 
 // writeList omits an array's trailing zeros, so that growing the array type changes no hash.
-func (c *canon) writeList(v reflect.Value) {
+func (c *canonicalEncoder) writeList(v reflect.Value) {
 	n := v.Len()
-	for v.Kind() == reflect.Array && n > 0 && blank(v.Index(n-1)) {
+	for v.Kind() == reflect.Array && n > 0 && isEmpty(v.Index(n-1)) {
 		n--
 	}
 	c.b = append(c.b, '[')

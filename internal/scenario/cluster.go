@@ -17,7 +17,7 @@ import (
 // The level names that need no declaration, highest first, and the default levels of a synthetic
 // cluster.
 var (
-	usualLevels     = []string{"zone", "block", "rack", "host"}
+	standardLevels  = []string{"zone", "block", "rack", "host"}
 	syntheticLevels = []string{"zone", "rack", "host"}
 )
 
@@ -28,7 +28,7 @@ const hostLevel = "host"
 type nodeList struct {
 	levels []string
 	nodes  []topology.Node
-	blame  func(node int, field, msg string)
+	report func(node int, field, msg string)
 }
 
 // resolveCluster builds the cluster before and after scaling, and reports success.
@@ -45,9 +45,9 @@ func (r *resolver) resolveCluster() bool {
 	if r.cluster == nil {
 		return false
 	}
-	const mostModels = 63
-	if n := len(r.cluster.Models); n > mostModels {
-		r.fail(at("cluster"), "%d GPU models: expected at most %d", n, mostModels)
+	const maxModels = 63
+	if n := len(r.cluster.Models); n > maxModels {
+		r.fail(at("cluster"), "%d GPU models: expected at most %d", n, maxModels)
 	}
 	r.out.Config.Cluster = r.cluster
 	return true
@@ -64,8 +64,8 @@ func (r *resolver) scaleCluster(list nodeList, y float64) {
 		r.fail(at("scale", "cluster"), "%s", msg)
 		return
 	}
-	blame := list.blame
-	list.blame = func(node int, field, msg string) { blame(node%count, field, msg) }
+	report := list.report
+	list.report = func(node int, field, msg string) { report(node%count, field, msg) }
 	r.cluster = r.build(list)
 }
 
@@ -81,7 +81,7 @@ func (r *resolver) build(list nodeList) *topology.Cluster {
 		if e.Field == "name" && e.Name != "" {
 			msg = decode.Quote(e.Name) + " is the name of another node too"
 		}
-		list.blame(e.Index, e.Field, msg)
+		list.report(e.Index, e.Field, msg)
 	} else if e, ok := errors.AsType[*topology.FieldError](err); ok {
 		r.fail(at("cluster", e.Field), "%s", e.Problem)
 	} else {
@@ -103,7 +103,7 @@ func (r *resolver) nodeList() (nodeList, bool) {
 		list = r.syntheticNodes(c.Synthetic)
 	case "nodes":
 		p := at("cluster", "nodes")
-		list = r.listedNodes(c.Nodes, cmpOr(c.Levels, levelsOf(c.Nodes)), func(entry int, field, msg string) {
+		list = r.listedNodes(c.Nodes, firstNonNil(c.Levels, levelsOf(c.Nodes)), func(entry int, field, msg string) {
 			r.fail(p.To(entry, field), "%s", msg)
 		})
 	case "from":
@@ -112,8 +112,8 @@ func (r *resolver) nodeList() (nodeList, bool) {
 	return list, len(r.errs.list) == before
 }
 
-// cmpOr returns the first list that is not nil.
-func cmpOr[T any](lists ...[]T) []T {
+// firstNonNil returns the first list that is not nil.
+func firstNonNil[T any](lists ...[]T) []T {
 	i := slices.IndexFunc(lists, func(l []T) bool { return l != nil })
 	return lists[max(i, 0)]
 }
@@ -129,7 +129,7 @@ func plural(level string) string {
 }
 
 func (r *resolver) syntheticNodes(given *Synthetic) nodeList {
-	levels := cmpOr(r.File.Cluster.Levels, syntheticLevels)
+	levels := firstNonNil(r.File.Cluster.Levels, syntheticLevels)
 	p := at("cluster", "synthetic")
 	words := make([]string, len(levels))
 	for i, l := range levels {
@@ -202,25 +202,25 @@ func levelsOf(nodes []Node) []string {
 	case 2:
 		return syntheticLevels
 	default:
-		return usualLevels
+		return standardLevels
 	}
-	return slices.DeleteFunc(slices.Clone(usualLevels), func(l string) bool { return !named[l] })
+	return slices.DeleteFunc(slices.Clone(standardLevels), func(l string) bool { return !named[l] })
 }
 
 // listedNodes expands entries into nodes and passes the errors of an entry to the callback.
-func (r *resolver) listedNodes(entries []Node, levels []string, blame func(entry int, field, msg string)) nodeList {
+func (r *resolver) listedNodes(entries []Node, levels []string, report func(entry int, field, msg string)) nodeList {
 	list := nodeList{levels: levels}
 	var entryOf []int
-	list.blame = func(node int, field, msg string) { blame(entryOf[node], field, msg) }
-	if i := overfull(entries); i >= 0 {
-		blame(i, "count", "the cluster would have "+limits.Nodes.Exceeded().Error())
+	list.report = func(node int, field, msg string) { report(entryOf[node], field, msg) }
+	if i := firstOverNodeLimit(entries); i >= 0 {
+		report(i, "count", "the cluster would have "+limits.Nodes.Exceeded().Error())
 		return list
 	}
 	for i := range entries {
 		n := &entries[i]
 		node, field, problem := nodeOf(n, levels)
 		if problem != "" {
-			blame(i, field, problem)
+			report(i, field, problem)
 			continue
 		}
 		if n.CPU == 0 || n.Memory == 0 {
@@ -234,8 +234,8 @@ func (r *resolver) listedNodes(entries []Node, levels []string, blame func(entry
 	return list
 }
 
-// overfull returns the first entry that makes the cluster too large, or -1.
-func overfull(entries []Node) int {
+// firstOverNodeLimit returns the first entry that makes the cluster too large, or -1.
+func firstOverNodeLimit(entries []Node) int {
 	room := limits.Nodes.Int()
 	for i := range entries {
 		if room -= max(1, entries[i].Count); room < 0 {
@@ -313,9 +313,9 @@ func nodeIndex(c *topology.Cluster) map[string]int32 {
 	return index
 }
 
-// noNode returns the message for an unknown node. It bounds the search for a suggestion, which is
+// unknownNode returns the message for an unknown node. It bounds the search for a suggestion, which is
 // slow in a very large cluster.
-func noNode(name string, c *topology.Cluster) string {
+func unknownNode(name string, c *topology.Cluster) string {
 	var known []string
 	for i := range c.Nodes[:min(len(c.Nodes), 10_000)] {
 		known = append(known, c.Nodes[i].Name)

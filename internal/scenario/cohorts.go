@@ -19,7 +19,7 @@ func (r *resolver) resolveSharing(p path, given *Queue, q *quota.Queue) {
 		if l := given.LendingLimit; l != nil && exceeds(l, given.Quota) {
 			r.fail(p.To("lendingLimit"), "the limit exceeds the quota")
 		}
-		q.Groups = []quota.Group{r.limited(p, q.Nominal, q.Covers, given.BorrowingLimit, given.LendingLimit)}
+		q.Groups = []quota.Group{r.groupWithLimits(p, q.Nominal, q.Covers, given.BorrowingLimit, given.LendingLimit)}
 	}
 	if given.Preemption != nil {
 		q.Preemption = r.resolvePreemption(p.To("preemption"), given.Preemption)
@@ -33,17 +33,17 @@ func weightOf(given *float64) quota.Limit {
 	return quota.Max(int64(math.Round(*given * 1000)))
 }
 
-func (r *resolver) refuseLimits(p path, whose string, borrowing, lending *Quota) {
+func (r *resolver) refuseLimits(p path, owner string, borrowing, lending *Quota) {
 	if borrowing != nil {
-		r.fail(p.To("borrowingLimit"), "%s cannot borrow", whose)
+		r.fail(p.To("borrowingLimit"), "%s cannot borrow", owner)
 	}
 	if lending != nil {
-		r.fail(p.To("lendingLimit"), "%s cannot lend", whose)
+		r.fail(p.To("lendingLimit"), "%s cannot lend", owner)
 	}
 }
 
-// limited builds the single resource group of a queue or cohort that has limits.
-func (r *resolver) limited(p path, nominal quota.Amounts, covers [4]bool, borrowing, lending *Quota) quota.Group {
+// groupWithLimits builds the single resource group of a queue or cohort that has limits.
+func (r *resolver) groupWithLimits(p path, nominal quota.Amounts, covers [4]bool, borrowing, lending *Quota) quota.Group {
 	g := quota.Group{Covers: covers, Flavors: []quota.FlavorQuota{{}}}
 	for i := range nominal {
 		g.Flavors[0].Quota[i].Nominal = nominal[i]
@@ -78,13 +78,13 @@ func exceeds(limit, of *Quota) bool {
 }
 
 func (r *resolver) resolvePreemption(p path, given *Preemption) (out quota.Preemption) {
-	out.Within = word(r, p.To("withinClusterQueue"), given.WithinClusterQueue,
+	out.Within = enum(r, p.To("withinClusterQueue"), given.WithinClusterQueue,
 		[]string{"Never", "LowerPriority", "LowerOrNewerEqualPriority"}, quota.Never, quota.LowerPriority, quota.LowerOrNewerEqual)
-	out.Reclaim = word(r, p.To("reclaimWithinCohort"), given.ReclaimWithinCohort,
+	out.Reclaim = enum(r, p.To("reclaimWithinCohort"), given.ReclaimWithinCohort,
 		[]string{"Never", "LowerPriority", "Any"}, quota.Never, quota.LowerPriority, quota.Any)
 	if b := given.BorrowWithinCohort; b != nil {
 		at := p.To("borrowWithinCohort")
-		out.WhileBorrow = word(r, at.To("policy"), b.Policy, []string{"Never", "LowerPriority"}, false, true)
+		out.WhileBorrow = enum(r, at.To("policy"), b.Policy, []string{"Never", "LowerPriority"}, false, true)
 		if b.MaxPriorityThreshold != nil {
 			out.Threshold = quota.Max(*b.MaxPriorityThreshold)
 		}
@@ -126,7 +126,7 @@ func (r *resolver) resolveCohort(p path, given *Cohort) quota.Cohort {
 	}
 	if given.ResourceGroups != nil {
 		r.noShortForm(p, "resourceGroups", given.Quota, given.BorrowingLimit, given.LendingLimit)
-		c.Groups = r.resolveGroups(p.To("resourceGroups"), given.ResourceGroups, owner{given.Parent == "", false})
+		c.Groups = r.resolveGroups(p.To("resourceGroups"), given.ResourceGroups, quotaOwner{given.Parent == "", false})
 		return c
 	}
 	if given.Quota == nil {
@@ -136,6 +136,6 @@ func (r *resolver) resolveCohort(p path, given *Cohort) quota.Cohort {
 		r.fail(p.To("quota"), "expected resourceGroups: the scenario has flavors, and quota is given for each of them")
 	}
 	nominal, covers := r.resolveQuota(p.To("quota"), given.Quota)
-	c.Groups = []quota.Group{r.limited(p, nominal, covers, given.BorrowingLimit, given.LendingLimit)}
+	c.Groups = []quota.Group{r.groupWithLimits(p, nominal, covers, given.BorrowingLimit, given.LendingLimit)}
 	return c
 }

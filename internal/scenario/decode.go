@@ -18,7 +18,7 @@ type decoder struct {
 	decode.Walker
 	file     *File
 	scenario bool // false for other kinds of file
-	errs     problems
+	errs     errorList
 }
 
 func newDecoder(f *File) *decoder {
@@ -44,8 +44,8 @@ func (d *decoder) set(n *yaml.Node, v reflect.Value) {
 	switch t := v.Type(); {
 	case decode.IsNull(n):
 		d.Fail(n, "empty: expected %s, or leave the field out", expected(t))
-	case n.Kind == yaml.ScalarNode && t.Kind() == reflect.Struct && shapeOf(t).short != nil:
-		short := shapeOf(t).short
+	case n.Kind == yaml.ScalarNode && t.Kind() == reflect.Struct && schemaOf(t).short != nil:
+		short := schemaOf(t).short
 		d.Step(short.name, func() { d.decode(n, v.FieldByIndex(short.index)) })
 	case n.Kind != decode.KindFor(t):
 		d.Fail(n, "expected %s, got %s", expected(t), decode.Describe(n))
@@ -73,26 +73,26 @@ func expected(t reflect.Type) string {
 	const maxListed = 7
 	t = decode.Indirect(t)
 	if unit, ok := reflect.New(t).Interface().(textual); ok {
-		return unit.what()
+		return unit.description()
 	}
-	if t.Kind() == reflect.Struct && len(shapeOf(t).fields) <= maxListed {
-		return "a mapping with some of " + strings.Join(shapeOf(t).names(), ", ")
+	if t.Kind() == reflect.Struct && len(schemaOf(t).fields) <= maxListed {
+		return "a mapping with some of " + strings.Join(schemaOf(t).names(), ", ")
 	}
 	return decode.Expected(t)
 }
 
 func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
-	s := shapeOf(v.Type())
-	seen, meant := make([]*yaml.Node, len(s.fields)), []string(nil)
+	s := schemaOf(v.Type())
+	seen, suggested := make([]*yaml.Node, len(s.fields)), []string(nil)
 	d.eachField(n, func(key, value *yaml.Node) {
 		i := s.lookup(key.Value)
 		switch {
 		case i < 0 && s.rest != nil:
 			d.restField(s, key, value, v.FieldByIndex(s.rest.index))
 		case i < 0:
-			d.Fail(key, "unknown field%s", d.unknown(s, key.Value))
+			d.Fail(key, "unknown field%s", d.unknownFieldHint(s, key.Value))
 			word, _ := suggest.Closest(key.Value, s.names())
-			meant = append(meant, word)
+			suggested = append(suggested, word)
 		case seen[i] != nil:
 			d.Duplicate(key, seen[i])
 		default:
@@ -101,7 +101,7 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 		}
 	})
 	for i := range s.fields {
-		if s.fields[i].required && seen[i] == nil && !slices.Contains(meant, s.fields[i].name) {
+		if s.fields[i].required && seen[i] == nil && !slices.Contains(suggested, s.fields[i].name) {
 			d.Missing(n, s.fields[i].name, expected(s.fields[i].typ))
 		}
 	}
@@ -142,7 +142,7 @@ func (d *decoder) field(f *field, n *yaml.Node, v reflect.Value) {
 
 // restField decodes an undeclared key into the struct's rest map. On failure it suggests a declared
 // field, since the key may be a typo.
-func (d *decoder) restField(s *shape, key, n *yaml.Node, m reflect.Value) {
+func (d *decoder) restField(s *structSchema, key, n *yaml.Node, m reflect.Value) {
 	before := len(d.errs.list)
 	d.entry(key, n, m, s.rest)
 	if len(d.errs.list) > before {

@@ -65,7 +65,7 @@ func TestDocsComplete(t *testing.T) {
 	prose := yamlBlock.ReplaceAllString(string(text), "")
 	var check func(typ reflect.Type)
 	check = func(typ reflect.Type) {
-		for _, f := range shapeOf(typ).fields {
+		for _, f := range schemaOf(typ).fields {
 			if !regexp.MustCompile("`[{]?([a-zA-Z]+[.])*" + f.name + "[`.:]").MatchString(prose) {
 				t.Errorf("%s is not documented", f.name)
 			}

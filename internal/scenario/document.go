@@ -7,7 +7,7 @@ import (
 // Document is a non-scenario file that is decoded by the same strict rules and keeps its positions.
 type Document struct {
 	file *File
-	errs problems
+	errs errorList
 }
 
 // LoadDocument decodes a file of the given kind into the struct that v points to, tagged like File.

@@ -16,21 +16,21 @@ type (
 // MaxErrors bounds the number of errors reported at once.
 const MaxErrors = decode.MaxErrors
 
-// problems collects errors. It keeps more than are shown, because they are not found in file order.
-type problems struct{ list Errors }
+// errorList collects errors. It keeps more than are shown, because they are not found in file order.
+type errorList struct{ list Errors }
 
-const maxProblems = 10 * MaxErrors
+const maxCollected = 10 * MaxErrors
 
-func (p *problems) add(e *Error) {
+func (p *errorList) add(e *Error) {
 	if !p.full() {
 		p.list = append(p.list, e)
 	}
 }
 
-func (p *problems) full() bool { return len(p.list) >= maxProblems }
+func (p *errorList) full() bool { return len(p.list) >= maxCollected }
 
 // err returns the first MaxErrors by position, or nil. Errors in other files come first.
-func (p *problems) err(file string) error {
+func (p *errorList) err(file string) error {
 	if len(p.list) == 0 {
 		return nil
 	}

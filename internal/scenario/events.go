@@ -21,11 +21,11 @@ type Event struct {
 	Pod  *int32   `yaml:"pod"` // its rank
 }
 
-// deedNames are the values of an event's do field.
-var deedNames = []string{"down", "up", "add", "delete", "unreachable", "cordon", "uncordon",
+// actionNames are the values of an event's do field.
+var actionNames = []string{"down", "up", "add", "delete", "unreachable", "cordon", "uncordon",
 	"deletePod", "failPod", "deleteJob", "deactivate", "activate"}
 
-var deeds = []sim.ActionKind{sim.DoDown, sim.DoUp, sim.DoUp, sim.DoDelete, sim.DoUnreachable, sim.DoCordon, sim.DoUncordon,
+var actionKinds = []sim.ActionKind{sim.DoDown, sim.DoUp, sim.DoUp, sim.DoDelete, sim.DoUnreachable, sim.DoCordon, sim.DoUncordon,
 	sim.DoDeletePod, sim.DoFailPod, sim.DoDeleteJob, sim.DoDeactivate, sim.DoActivate}
 
 // resolveEvents orders the events by time. A node whose first event is add starts out deleted.
@@ -64,11 +64,11 @@ func (r *resolver) jobIndex() map[string]int32 {
 }
 
 func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Action {
-	a := sim.Action{Time: int64(e.At), Do: word(r, p.To("do"), e.Do, deedNames, deeds...), Node: -1, Job: -1, Rank: workloads.AllPods}
+	a := sim.Action{Time: int64(e.At), Do: enum(r, p.To("do"), e.Do, actionNames, actionKinds...), Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Node != "" {
 		n, ok := nodes[e.Node]
 		if !ok {
-			r.fail(p.To("node"), "%s", noNode(e.Node, r.cluster))
+			r.fail(p.To("node"), "%s", unknownNode(e.Node, r.cluster))
 		}
 		a.Node = n
 	}
@@ -80,7 +80,7 @@ func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Ac
 		a.Rank = *e.Pod
 		r.checkPod(p, &a)
 	}
-	r.checkSubject(p, e, a.Do)
+	r.checkTarget(p, e, a.Do)
 	return a
 }
 
@@ -114,8 +114,8 @@ func (r *resolver) checkPod(p path, a *sim.Action) {
 	}
 }
 
-// checkSubject rejects an event whose target does not suit its action.
-func (r *resolver) checkSubject(p path, e *Event, do sim.ActionKind) {
+// checkTarget rejects an event whose target does not suit its action.
+func (r *resolver) checkTarget(p path, e *Event, do sim.ActionKind) {
 	node, job, pod := e.Node != "", e.Job != "", e.Pod != nil
 	switch do {
 	case sim.DoDeletePod, sim.DoFailPod:

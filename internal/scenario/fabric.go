@@ -12,8 +12,8 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// filled returns the uplink with non-blocking defaults for unset fields.
-func (u Uplink) filled() Uplink {
+// withDefaults returns the uplink with non-blocking defaults for unset fields.
+func (u Uplink) withDefaults() Uplink {
 	return Uplink{cmp.Or(u.Oversubscription, 1), cmp.Or(u.Efficiency, 1), u.HostGBps, u.Latency}
 }
 
@@ -38,7 +38,7 @@ func (r *resolver) resolveFabric() {
 		return
 	}
 	r.out.Config.Fabric = compiled
-	r.out.Config.Sharing = word(r, at("fabric", "contention"), r.Fabric.Contention,
+	r.out.Config.Sharing = enum(r, at("fabric", "contention"), r.Fabric.Contention,
 		[]string{"fluid", "flow", "none"}, sim.Fluid, sim.Flow, sim.NoSharing)
 	if profile.Order == fabric.Random && r.out.Config.Sharing == sim.Flow {
 		r.fail(at("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
@@ -59,7 +59,7 @@ func (r *resolver) profile() (fabric.Profile, bool) {
 	switch {
 	case f.Profile == customProfile:
 		p = fabric.Profile{Name: customProfile, NetEfficiency: 1}
-		p.Intra.B0, p.Inter.B0 = noSmallLine, noSmallLine
+		p.Intra.B0, p.Inter.B0 = disabledSmallMessageGBps, disabledSmallMessageGBps
 		for _, needed := range []struct {
 			field string
 			value float64
@@ -74,17 +74,17 @@ func (r *resolver) profile() (fabric.Profile, bool) {
 			decode.Quote(f.Profile), strings.Join(names, ", "), suggest.Hint(f.Profile, names))
 		return p, false
 	}
-	if !word(r, at("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
+	if !enum(r, at("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
 		p = p.WithoutNVLS()
 	}
-	p.Mesh = word(r, at("fabric", "domainLinks"), f.DomainLinks, []string{"switch", "mesh"}, false, true)
-	p.Order = word(r, at("fabric", "rankOrder"), f.RankOrder, fabric.Orders, fabric.ByPod, fabric.ByTopology, fabric.Random)
+	p.Mesh = enum(r, at("fabric", "domainLinks"), f.DomainLinks, []string{"switch", "mesh"}, false, true)
+	p.Order = enum(r, at("fabric", "rankOrder"), f.RankOrder, fabric.Orders, fabric.ByPod, fabric.ByTopology, fabric.Random)
 	r.overrideProfile(&p)
 	return p, len(r.errs.list) == before
 }
 
-// noSmallLine is a bandwidth so low that the small-message cost model is never chosen.
-const noSmallLine = 1e-9
+// disabledSmallMessageGBps is a bandwidth so low that the small-message cost model is never chosen.
+const disabledSmallMessageGBps = 1e-9
 
 func (r *resolver) overrideProfile(p *fabric.Profile) {
 	f := r.Fabric
@@ -101,7 +101,7 @@ func (r *resolver) overrideProfile(p *fabric.Profile) {
 		for i := range known {
 			known[i] = fabric.Algorithm(i)
 		}
-		p.Algorithm = word(r, at("fabric", "algorithm"), f.Algorithm, fabric.Algorithms, known...)
+		p.Algorithm = enum(r, at("fabric", "algorithm"), f.Algorithm, fabric.Algorithms, known...)
 	}
 	for _, l := range []struct {
 		given *Latency
@@ -120,7 +120,7 @@ func (r *resolver) uplinks() (map[string]fabric.Level, bool) {
 	before := len(r.errs.list)
 	levels := map[string]fabric.Level{}
 	for _, name := range slices.Sorted(maps.Keys(r.Fabric.Levels)) {
-		p, up := at("fabric", "levels", name), r.Fabric.Levels[name].filled()
+		p, up := at("fabric", "levels", name), r.Fabric.Levels[name].withDefaults()
 		r.checkLevel(p, name)
 		if up.Oversubscription < 1 {
 			r.fail(p.To("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)

@@ -35,7 +35,7 @@ func selector(given map[string]string) (list []topology.Requirement) {
 func (r *resolver) tolerations(p path, given []Toleration) (list []topology.Toleration) {
 	for i, t := range given {
 		at := p.To(i)
-		exists := word(r, at.To("operator"), t.Operator, []string{"Equal", "Exists"}, false, true)
+		exists := enum(r, at.To("operator"), t.Operator, []string{"Equal", "Exists"}, false, true)
 		switch {
 		case t.Effect != "" && !slices.Contains(effects, t.Effect):
 			r.fail(at.To("effect"), "%s: expected NoSchedule, NoExecute or PreferNoSchedule%s", decode.Quote(t.Effect), suggest.Hint(t.Effect, effects))
@@ -101,12 +101,12 @@ func (r *resolver) requirement(p path, e *Expression) (q topology.Requirement, o
 	return q, true
 }
 
-// lost is the taint that the node lifecycle controller puts on unreachable nodes.
-var lost = topology.Taint{Key: "node.kubernetes.io/unreachable", Effect: "NoExecute"}
+// unreachableTaint is the taint that the node lifecycle controller puts on unreachable nodes.
+var unreachableTaint = topology.Taint{Key: "node.kubernetes.io/unreachable", Effect: "NoExecute"}
 
-// tolerate returns how long a job's pods stay on an unreachable node: the shortest matching
+// unreachableToleration returns how long a job's pods stay on an unreachable node: the shortest matching
 // toleration, or zero for the timing's default.
-func tolerate(j *Job) workloads.Delay {
+func unreachableToleration(j *Job) workloads.Delay {
 	lists := [][]Toleration{j.Pods.Tolerations}
 	for i := range j.PodSets {
 		lists = append(lists, j.PodSets[i].Pods.Tolerations)
@@ -115,7 +115,7 @@ func tolerate(j *Job) workloads.Delay {
 	for _, list := range lists {
 		for _, t := range list {
 			mine := topology.Toleration{Key: t.Key, Value: t.Value, Effect: t.Effect, Exists: t.Operator == "Exists"}
-			if !mine.Tolerates(&lost) {
+			if !mine.Tolerates(&unreachableTaint) {
 				continue
 			}
 			d := workloads.DelayOf(workloads.MaxTime)

@@ -69,19 +69,19 @@ func (r *resolver) resolveFlavors() {
 	}
 }
 
-// owner describes the queue or cohort whose limits are validated.
-type owner struct {
-	alone bool // it has no cohort or parent to borrow from or lend to
+// quotaOwner describes the queue or cohort whose limits are validated.
+type quotaOwner struct {
+	root  bool // it has no cohort or parent to borrow from or lend to
 	queue bool // a queue lends only its own quota; a cohort also lends its children's
 }
 
 // resolveGroups reads the resource groups of a queue or cohort. No two of them may share a
 // resource or a flavor.
-func (r *resolver) resolveGroups(p path, given []ResourceGroup, whose owner) (groups []quota.Group) {
+func (r *resolver) resolveGroups(p path, given []ResourceGroup, owner quotaOwner) (groups []quota.Group) {
 	var covered [quota.Resources]bool
 	used := map[int32]bool{}
 	for i := range given {
-		g := r.resolveGroup(p.To(i), &given[i], whose, used)
+		g := r.resolveGroup(p.To(i), &given[i], owner, used)
 		for k := range covered {
 			if covered[k] && g.Covers[k] {
 				r.fail(p.To(i), "%s is covered by another group too", topology.Resource(k))
@@ -93,7 +93,7 @@ func (r *resolver) resolveGroups(p path, given []ResourceGroup, whose owner) (gr
 	return groups
 }
 
-func (r *resolver) resolveGroup(p path, given *ResourceGroup, whose owner, used map[int32]bool) (g quota.Group) {
+func (r *resolver) resolveGroup(p path, given *ResourceGroup, owner quotaOwner, used map[int32]bool) (g quota.Group) {
 	for i := range given.Flavors {
 		f, p := &given.Flavors[i], p.To("flavors", i)
 		index := r.flavorIndex(p.To("name"), f.Name)
@@ -101,10 +101,10 @@ func (r *resolver) resolveGroup(p path, given *ResourceGroup, whose owner, used 
 			r.fail(p.To("name"), "flavor %s has its quota already", decode.Quote(f.Name))
 		}
 		used[index] = true
-		if whose.alone {
+		if owner.root {
 			r.refuseLimits(p, "quota outside a cohort", f.BorrowingLimit, f.LendingLimit)
 		}
-		if whose.queue && f.LendingLimit != nil && exceeds(f.LendingLimit, f.Quota) {
+		if owner.queue && f.LendingLimit != nil && exceeds(f.LendingLimit, f.Quota) {
 			r.fail(p.To("lendingLimit"), "the limit exceeds the quota")
 		}
 		nominal, covers := r.resolveQuota(p.To("quota"), f.Quota)
@@ -112,7 +112,7 @@ func (r *resolver) resolveGroup(p path, given *ResourceGroup, whose owner, used 
 			r.fail(p.To("quota"), "expected the resources of the flavor before it: a job takes them all from one flavor")
 		}
 		g.Covers = covers
-		limited := r.limited(p, nominal, covers, f.BorrowingLimit, f.LendingLimit).Flavors[0]
+		limited := r.groupWithLimits(p, nominal, covers, f.BorrowingLimit, f.LendingLimit).Flavors[0]
 		limited.Flavor = index
 		g.Flavors = append(g.Flavors, limited)
 	}
@@ -136,8 +136,8 @@ func (r *resolver) fungibility(p path, given *FlavorFungibility) (out quota.Fung
 	if given == nil {
 		return out
 	}
-	out.BorrowTriesNext = word(r, p.To("whenCanBorrow"), given.WhenCanBorrow, []string{"MayStopSearch", "TryNextFlavor"}, false, true)
-	out.PreemptStops = word(r, p.To("whenCanPreempt"), given.WhenCanPreempt, []string{"TryNextFlavor", "MayStopSearch"}, false, true)
-	out.LevelFirst = word(r, p.To("preference"), given.Preference, []string{"BorrowingOverPreemption", "PreemptionOverBorrowing"}, false, true)
+	out.BorrowTriesNext = enum(r, p.To("whenCanBorrow"), given.WhenCanBorrow, []string{"MayStopSearch", "TryNextFlavor"}, false, true)
+	out.PreemptStops = enum(r, p.To("whenCanPreempt"), given.WhenCanPreempt, []string{"TryNextFlavor", "MayStopSearch"}, false, true)
+	out.LevelFirst = enum(r, p.To("preference"), given.Preference, []string{"BorrowingOverPreemption", "PreemptionOverBorrowing"}, false, true)
 	return out
 }

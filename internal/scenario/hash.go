@@ -72,7 +72,7 @@ func (r *resolver) identify() *identity {
 		profile := c.Fabric.Profile()
 		id.Fabric, id.Uplinks, id.Sharing = &profile, map[string]Uplink{}, c.Sharing
 		for name, up := range r.Fabric.Levels {
-			id.Uplinks[name] = up.filled()
+			id.Uplinks[name] = up.withDefaults()
 		}
 	}
 	r.identifyJobs(id)

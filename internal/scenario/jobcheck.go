@@ -28,7 +28,7 @@ func (r *resolver) checkJobs(list jobList) {
 	for i := range list.jobs {
 		j := &list.jobs[i]
 		if field, problem := c.check(j); problem != "" {
-			list.blame(i, field, problem)
+			list.report(i, field, problem)
 		}
 		if r.errs.full() {
 			return
@@ -38,13 +38,13 @@ func (r *resolver) checkJobs(list jobList) {
 }
 
 type jobChecker struct {
-	r       *resolver
-	nodes   map[string]int32
-	queues  map[string]bool
-	models  map[string]bool
-	ignored map[string]bool // unknown queues and GPU models already recorded
-	strange []string        // in job order
-	unnamed []string        // in job order
+	r             *resolver
+	nodes         map[string]int32
+	queues        map[string]bool
+	models        map[string]bool
+	ignored       map[string]bool // unknown queues and GPU models already recorded
+	unknownModels []string        // in job order
+	unknownQueues []string        // in job order
 }
 
 // check validates a job and assigns its queue. problem is empty on success.
@@ -115,7 +115,7 @@ func levelOfKey(c *topology.Cluster, key string) string {
 func (c *jobChecker) checkTerms(j *workloads.Job) (problem string) {
 	check := func(level string) {
 		if c.r.cluster.Level(level) < 0 && problem == "" {
-			problem = noLevel(level, c.r.cluster)
+			problem = unknownLevel(level, c.r.cluster)
 		}
 	}
 	for _, t := range j.Affinity {
@@ -132,7 +132,7 @@ func (c *jobChecker) checkTerms(j *workloads.Job) (problem string) {
 
 func (c *jobChecker) checkSet(s *workloads.PodSet) (field, problem string) {
 	if _, ok := c.nodes[s.Node]; !ok && s.Node != "" {
-		return "node", noNode(s.Node, c.r.cluster)
+		return "node", unknownNode(s.Node, c.r.cluster)
 	}
 	if problem := checkTopology(&s.Topology, c.r.cluster); problem != "" {
 		return "topology", problem
@@ -140,7 +140,7 @@ func (c *jobChecker) checkSet(s *workloads.PodSet) (field, problem string) {
 	for _, m := range s.Models {
 		if !c.models[m] && !c.ignored["model "+m] {
 			c.ignored["model "+m] = true
-			c.strange = append(c.strange, m)
+			c.unknownModels = append(c.unknownModels, m)
 		}
 	}
 	return "", ""
@@ -152,7 +152,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 	case c.r.Queues == nil:
 		if j.Queue != "" && j.Queue != defaultQueue && !c.ignored["queue "+j.Queue] {
 			c.ignored["queue "+j.Queue] = true
-			c.unnamed = append(c.unnamed, j.Queue)
+			c.unknownQueues = append(c.unknownQueues, j.Queue)
 		}
 		j.Queue = defaultQueue
 	case len(c.queues) == 0: // reported by resolveQueues
@@ -173,11 +173,11 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 
 // warn reports input that is valid but probably unintended.
 func (c *jobChecker) warn() {
-	if len(c.unnamed) > 0 {
-		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unnamed, maxListed), defaultQueue)
+	if len(c.unknownQueues) > 0 {
+		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, maxListed), defaultQueue)
 	}
-	if len(c.strange) > 0 {
-		c.r.warn("jobs request GPU models that no node has: %s", text.Few(c.strange, maxListed))
+	if len(c.unknownModels) > 0 {
+		c.r.warn("jobs request GPU models that no node has: %s", text.Few(c.unknownModels, maxListed))
 	}
 }
 

@@ -20,7 +20,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 		return list
 	}
 	var entryOf []int
-	list.blame = func(job int, field, msg string) {
+	list.report = func(job int, field, msg string) {
 		i := entryOf[job]
 		r.fail(p.To(i).To(entries[i].fieldPath(field, msg)...), "%s", msg)
 	}
@@ -113,7 +113,7 @@ func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
 	if j.Termination != nil {
 		job.Termination = workloads.DelayOf(int64(*j.Termination))
 	}
-	job.Tolerate = tolerate(j)
+	job.Tolerate = unreachableToleration(j)
 	r.terms(p, j, &job)
 	if c := j.Checkpoint; c != nil {
 		job.CheckpointInterval, job.CheckpointCost = int64(c.Interval), int64(c.Cost)
@@ -167,10 +167,10 @@ func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
 	r.assume("job shapes from GPU totals: pods of %d", r.nodeGPUs())
 	r.assumePods()
 	sets := workloads.Shape(*j.GPUs, r.nodeGPUs(), workloads.PerGPU())
-	ask, tolerations := r.topology(p.To("topology"), j.Pods.Topology), r.tolerations(p.To("tolerations"), j.Pods.Tolerations)
+	request, tolerations := r.topology(p.To("topology"), j.Pods.Topology), r.tolerations(p.To("tolerations"), j.Pods.Tolerations)
 	affinity := r.nodeAffinity(p.To("nodeAffinity"), j.Pods.NodeAffinity)
 	for i := range sets {
-		sets[i].Node, sets[i].Models, sets[i].Topology = j.Pods.Node, j.Pods.GPUModels, ask
+		sets[i].Node, sets[i].Models, sets[i].Topology = j.Pods.Node, j.Pods.GPUModels, request
 		sets[i].NodeSelector, sets[i].NodeAffinity, sets[i].Tolerations = selector(j.Pods.NodeSelector), affinity, tolerations
 	}
 	return sets
@@ -207,7 +207,7 @@ func (r *resolver) podSet(p path, name string, s *Pods) workloads.PodSet {
 	if s.NeverReady == AllPods {
 		out.NeverReady = out.Count
 	}
-	out.Request = usualPod(int64(*s.GPUsPerPod))
+	out.Request = defaultRequests(int64(*s.GPUsPerPod))
 	out.Request[topology.GPU], out.Request[topology.Pods] = int64(*s.GPUsPerPod), 1
 	if s.CPUPerPod == nil || s.MemoryPerPod == nil {
 		r.assumePods()

@@ -15,7 +15,7 @@ func (r *resolver) kueueVersion() kueueversion.Version {
 	for _, v := range slices.Backward(kueueversion.All) {
 		names, versions = append(names, v.Release, v.Minor), append(versions, v, v)
 	}
-	return word(r, at("kueue"), r.Kueue, names, versions...)
+	return enum(r, at("kueue"), r.Kueue, names, versions...)
 }
 
 // withVersion defaults the version parameter of a policy that has one, unless version is empty.

@@ -49,10 +49,10 @@ func (r *resolver) resolveLocalQueues() {
 		}
 		r.out.Config.Locals = append(r.out.Config.Locals, quota.LocalQueue{Name: l.Name, ClusterQueue: l.ClusterQueue, Weight: weightOf(l.FairWeight)})
 	}
-	r.resolveUsageFairness()
+	r.resolveAdmissionFairSharing()
 }
 
-func (r *resolver) resolveUsageFairness() {
+func (r *resolver) resolveAdmissionFairSharing() {
 	f := r.AdmissionFairSharing
 	if f == nil {
 		return

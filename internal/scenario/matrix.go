@@ -28,10 +28,10 @@ type Study struct {
 	Metrics    []string `yaml:"metrics"` // to be shown
 	Keep       string   `yaml:"keep"`    // one of Keeps
 
-	Base  *File  // the scenario
-	Dir   string // base directory of the scenario's files
-	Axes  []Axis
-	holes [][][]int
+	Base       *File  // the scenario
+	Dir        string // base directory of the scenario's files
+	Axes       []Axis
+	exclusions [][][]int
 }
 
 // Keeps lists the values of Study.Keep, with the default first.
@@ -64,13 +64,13 @@ func LoadStudy(name string, metrics []string) (*Study, error) {
 	return ParseStudy(name, data, filepath.Dir(name), metrics)
 }
 
-const studyIs = "a study with apiVersion, kind, scenario and matrix"
+const expectedStudy = "a study with apiVersion, kind, scenario and matrix"
 
 // ParseStudy is like LoadStudy for data in memory. name appears in errors, and the scenario's path
 // is relative to dir.
 func ParseStudy(name string, data []byte, dir string, metrics []string) (*Study, error) {
 	s := &Study{Dir: dir}
-	doc, err := ParseDocument(name, data, StudyKind, studyIs, s)
+	doc, err := ParseDocument(name, data, StudyKind, expectedStudy, s)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +105,7 @@ func (r *studyReader) read(metrics []string) {
 	r.addPolicies()
 	r.nameAxes()
 	for i := range r.Exclude {
-		r.Step("exclude", func() { r.Step(i, func() { r.readHole(decode.Resolve(r.Exclude[i].node)) }) })
+		r.Step("exclude", func() { r.Step(i, func() { r.readExclusion(decode.Resolve(r.Exclude[i].node)) }) })
 	}
 	if len(r.errs.list) == 0 && r.count() > limits.Runs.Max() {
 		r.Fail(r.Matrix.node, "%v", limits.Runs.Exceeded())
@@ -194,7 +194,7 @@ func (r *studyReader) addPolicies() {
 			return
 		}
 	}
-	r.refusePolicies()
+	r.rejectPoliciesAxis()
 	labels := policies.Names()
 	if r.Base.Policies != nil {
 		labels = nil
@@ -214,9 +214,9 @@ func (r *studyReader) addPolicies() {
 	r.Axes = slices.Insert(r.Axes, 0, a)
 }
 
-// refusePolicies rejects a `policies` axis without a `policy` axis: each cell would otherwise run a
+// rejectPoliciesAxis rejects a `policies` axis without a `policy` axis: each cell would otherwise run a
 // policy from the scenario's original list.
-func (r *studyReader) refusePolicies() {
+func (r *studyReader) rejectPoliciesAxis() {
 	for i := range r.Axes {
 		for _, p := range r.Axes[i].Points {
 			for _, o := range p.Set {
@@ -266,7 +266,7 @@ func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 	seen := map[string]bool{}
 	for _, p := range a.Points {
 		if seen[p.Label] {
-			r.Fail(n, "%s is listed twice%s", decode.Quote(p.Label), ownName(a, p.Label))
+			r.Fail(n, "%s is listed twice%s", decode.Quote(p.Label), duplicatePolicyHint(a, p.Label))
 		}
 		seen[p.Label] = true
 	}
@@ -275,8 +275,8 @@ func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 	}
 }
 
-// ownName returns the remedy for a duplicate policy label.
-func ownName(a *Axis, label string) string {
+// duplicatePolicyHint returns the remedy for a duplicate policy label.
+func duplicatePolicyHint(a *Axis, label string) string {
 	if a.Name != policyPath {
 		return ""
 	}
@@ -329,13 +329,13 @@ func (r *studyReader) nameAxes() {
 	}
 }
 
-// readHole reads one entry of exclude, which removes the cells that match all its axes.
-func (r *studyReader) readHole(n *yaml.Node) {
+// readExclusion reads one entry of exclude, which removes the cells that match all its axes.
+func (r *studyReader) readExclusion(n *yaml.Node) {
 	if n.Kind != yaml.MappingNode || len(n.Content) == 0 {
 		r.Fail(n, "expected a mapping of axes and their values: a cell that has all of them is left out")
 		return
 	}
-	hole := make([][]int, len(r.Axes)) // nil: every value
+	exclusion := make([][]int, len(r.Axes)) // nil: every value
 	r.eachField(n, func(key, value *yaml.Node) {
 		i := slices.IndexFunc(r.Axes, func(a Axis) bool { return a.Name == key.Value || slices.Equal(a.Paths, []string{key.Value}) })
 		if i < 0 {
@@ -348,10 +348,10 @@ func (r *studyReader) readHole(n *yaml.Node) {
 			list = value.Content
 		}
 		for _, v := range list {
-			hole[i] = append(hole[i], r.pointNamed(&r.Axes[i], v))
+			exclusion[i] = append(exclusion[i], r.pointNamed(&r.Axes[i], v))
 		}
 	})
-	r.holes = append(r.holes, hole)
+	r.exclusions = append(r.exclusions, exclusion)
 }
 
 func (r *studyReader) axisNames() []string {
@@ -409,8 +409,8 @@ func (s *Study) Cells() [][]int {
 }
 
 func (s *Study) excluded(at []int) bool {
-	return slices.ContainsFunc(s.holes, func(hole [][]int) bool {
-		for i, values := range hole {
+	return slices.ContainsFunc(s.exclusions, func(exclusion [][]int) bool {
+		for i, values := range exclusion {
 			if values != nil && !slices.Contains(values, at[i]) {
 				return false
 			}

@@ -84,7 +84,7 @@ func (r *resolver) onGPU(j *workloads.Job) {
 		r.models[key] = on
 		r.models[modelOn{on, key.gpu}] = on
 		if scaled && r.out.Config.Fabric != nil {
-			r.assume("compute times from other GPU types are scaled by peak FLOP/s")
+			r.assume("computation of models that was found on other GPUs scaled by peak FLOP/s")
 		}
 	}
 	j.Model = r.models[key]
@@ -115,9 +115,9 @@ func (r *resolver) gpuOf(j *workloads.Job) string {
 	return best
 }
 
-// checkCopies warns about jobs smaller than one model replica. They exchange no gradients, which is
+// checkReplicas warns about jobs smaller than one model replica. They exchange no gradients, which is
 // rarely intended.
-func (r *resolver) checkCopies(jobs []workloads.Job) {
+func (r *resolver) checkReplicas(jobs []workloads.Job) {
 	if r.out.Config.Fabric == nil {
 		return
 	}

@@ -15,7 +15,7 @@ import (
 
 // nodesFrom reads a node CSV; NodesFrom describes the format.
 func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
-	word(r, at("cluster", "from", "format"), from.Format, []string{"csv"}, true)
+	enum(r, at("cluster", "from", "format"), from.Format, []string{"csv"}, true)
 	list := nodeList{}
 	r.input(at("cluster", "from"), from.File, from.SHA256, func(shown string, in io.Reader) {
 		f := &nodeFile{name: shown, in: csv.NewReader(limits.ScenarioBytes.Reader(in)), errs: &r.errs, gpus: from.GPUs}
@@ -23,7 +23,7 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 		if len(r.errs.list) > 0 && entries == nil {
 			return
 		}
-		levels := cmpOr(r.File.Cluster.Levels, append(f.levels(), hostLevel))
+		levels := firstNonNil(r.File.Cluster.Levels, append(f.levels(), hostLevel))
 		list = r.listedNodes(entries, levels, func(entry int, field, msg string) { f.fail(f.lines[entry], 1, field, "%s", msg) })
 	})
 	return list
@@ -32,7 +32,7 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 type nodeFile struct {
 	name   string
 	in     *csv.Reader
-	errs   *problems
+	errs   *errorList
 	gpus   int // default GPUs per node; 0 makes the column required
 	header []string
 	lines  []int // line of each entry
@@ -81,7 +81,7 @@ func (f *nodeFile) levels() []string {
 func (f *nodeFile) read() []Node {
 	before := len(f.errs.list)
 	f.header = slices.Clone(f.record())
-	if !f.headerIsGood(len(f.errs.list) == before) {
+	if !f.checkHeader(len(f.errs.list) == before) {
 		return nil
 	}
 	entries := []Node{}
@@ -99,8 +99,8 @@ func (f *nodeFile) read() []Node {
 	return entries
 }
 
-// headerIsGood validates the header. If readable is false, the read error is already reported.
-func (f *nodeFile) headerIsGood(readable bool) bool {
+// checkHeader validates the header. If readable is false, the read error is already reported.
+func (f *nodeFile) checkHeader(readable bool) bool {
 	if f.header == nil {
 		if readable {
 			f.fail(1, 1, "", "no header: expected a CSV with the columns name and gpus")

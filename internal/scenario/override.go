@@ -36,7 +36,7 @@ func ParseValue(origin, text string) (Value, error) {
 			err.Line, err.Column = 0, 0
 			return Value{}, Errors{err}
 		}
-		each(doc, func(n *yaml.Node) { n.Line, n.Column = 0, 0 })
+		visit(doc, func(n *yaml.Node) { n.Line, n.Column = 0, 0 })
 		return Value{origin, doc.Content[0]}, nil
 	}
 	return Value{}, Errors{{File: origin, Msg: "empty: expected a value"}}
@@ -58,11 +58,11 @@ func Join(overrides []Override) Override {
 	return Override{first.Path, Value{first.Value.file, list}}
 }
 
-// each visits a node and all below it; aliases are not followed.
-func each(n *yaml.Node, do func(n *yaml.Node)) {
+// visit visits a node and all below it; aliases are not followed.
+func visit(n *yaml.Node, do func(n *yaml.Node)) {
 	do(n)
 	for _, c := range n.Content {
-		each(c, do)
+		visit(c, do)
 	}
 }
 
@@ -73,7 +73,7 @@ func (v Value) String() string {
 		return n.Value
 	}
 	flat := (&copier{}).copy(n)
-	each(flat, func(n *yaml.Node) {
+	visit(flat, func(n *yaml.Node) {
 		n.Style |= yaml.FlowStyle
 		n.HeadComment, n.LineComment, n.FootComment = "", "", ""
 	})
@@ -86,8 +86,8 @@ func (v Value) String() string {
 
 // copier deep-copies nodes, each once, so that aliases point to the copied anchors.
 type copier struct {
-	done map[*yaml.Node]*yaml.Node
-	note func(from, to *yaml.Node) // optional; called for each copy
+	done   map[*yaml.Node]*yaml.Node
+	onCopy func(from, to *yaml.Node) // optional; called for each copy
 }
 
 func (c *copier) copy(n *yaml.Node) *yaml.Node {
@@ -99,8 +99,8 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 	}
 	to := *n
 	c.done[n] = &to
-	if c.note != nil {
-		c.note(n, &to)
+	if c.onCopy != nil {
+		c.onCopy(n, &to)
 	}
 	to.Alias = c.copy(n.Alias)
 	to.Content = make([]*yaml.Node, len(n.Content))
@@ -115,17 +115,17 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 func (f *File) With(overrides ...Override) (*File, error) {
 	out := &File{name: f.name, foreign: map[*yaml.Node]string{}}
 	maps.Copy(out.foreign, f.foreign)
-	whole := copier{note: func(from, to *yaml.Node) {
+	whole := copier{onCopy: func(from, to *yaml.Node) {
 		if name, ok := f.foreign[from]; ok {
 			out.foreign[to] = name
 		}
 	}}
 	out.root = whole.copy(f.root)
-	d, laid := newDecoder(out), map[*yaml.Node]bool{}
+	d, applied := newDecoder(out), map[*yaml.Node]bool{}
 	for _, last := range []bool{false, true} {
 		for i := range overrides {
-			if l := (&layer{decoder: d, given: &overrides[i], laid: laid}); last == (l.given.Path.String() == policyPath) {
-				l.lay()
+			if l := (&overrider{decoder: d, given: &overrides[i], applied: applied}); last == (l.given.Path.String() == policyPath) {
+				l.apply()
 			}
 		}
 	}
@@ -138,9 +138,9 @@ func (f *File) With(overrides ...Override) (*File, error) {
 // Fingerprint returns the hex SHA-256 of every field except name, policies and seed. It is stricter
 // than Scenario.Hash: equivalent files can differ, but no field is overlooked.
 func (f *File) Fingerprint() string {
-	said := *f
-	said.Name, said.Policies, said.Seed = "", nil, nil
-	text, err := json.Marshal(&said)
+	content := *f
+	content.Name, content.Policies, content.Seed = "", nil, nil
+	text, err := json.Marshal(&content)
 	if err != nil {
 		panic("scenario: a file cannot be written: " + err.Error())
 	}

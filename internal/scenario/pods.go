@@ -9,40 +9,40 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// mostPerGPU bounds per-GPU requests so that no product overflows.
-const mostPerGPU = 1 << 40
+// maxPerGPU bounds per-GPU requests so that no product overflows.
+const maxPerGPU = 1 << 40
 
-// cut describes how a GPU total is divided into pods.
-type cut struct {
-	size   int64              // GPUs of a pod
-	pods   int32              // pods per job; 0 derives them from the job's total
-	perGPU topology.Resources // requests per GPU
-	usual  bool               // perGPU includes a default
+// podSplit describes how a GPU total is divided into pods.
+type podSplit struct {
+	size      int64              // GPUs of a pod
+	pods      int32              // pods per job; 0 derives them from the job's total
+	perGPU    topology.Resources // requests per GPU
+	defaulted bool               // perGPU includes a default
 }
 
-// cutOf returns the split for trace jobs: by node size, unless workload.gang overrides it.
-func (r *resolver) cutOf(gang *Gang) cut {
-	c := cut{size: r.nodeGPUs(), perGPU: workloads.PerGPU(), usual: true}
+// podSplitOf returns the split for trace jobs: by node size, unless workload.gang overrides it.
+func (r *resolver) podSplitOf(gang *Gang) podSplit {
+	c := podSplit{size: r.nodeGPUs(), perGPU: workloads.PerGPU(), defaulted: true}
 	if gang == nil {
 		return c
 	}
 	if gang.Pods != 0 && gang.GPUsPerPod == 0 {
 		r.fail(at("workload", "gang"), "gpusPerPod is missing: expected it beside pods")
 	}
-	if gang.CPUPerGPU > mostPerGPU || gang.MemoryPerGPU > mostPerGPU {
+	if gang.CPUPerGPU > maxPerGPU || gang.MemoryPerGPU > maxPerGPU {
 		r.fail(at("workload", "gang"), "cpuPerGPU or memoryPerGPU is too large")
 		return c
 	}
 	c.size, c.pods = cmp.Or(int64(gang.GPUsPerPod), c.size), gang.Pods
 	c.perGPU[topology.CPU] = cmp.Or(int64(gang.CPUPerGPU), c.perGPU[topology.CPU])
 	c.perGPU[topology.Memory] = cmp.Or(int64(gang.MemoryPerGPU), c.perGPU[topology.Memory])
-	c.usual = gang.CPUPerGPU == 0 || gang.MemoryPerGPU == 0
+	c.defaulted = gang.CPUPerGPU == 0 || gang.MemoryPerGPU == 0
 	return c
 }
 
 // shape builds PodSets for jobs that have only a GPU total.
 func (r *resolver) shape(jobs []workloads.Job) {
-	c, shaped := r.cutOf(r.File.Workload.Gang), 0
+	c, shaped := r.podSplitOf(r.File.Workload.Gang), 0
 	for i := range jobs {
 		if jobs[i].PodSets != nil {
 			continue
@@ -56,7 +56,7 @@ func (r *resolver) shape(jobs []workloads.Job) {
 	switch {
 	case shaped > 0:
 		r.assume("job shapes from GPU totals: pods of %d", c.size)
-		if c.usual {
+		if c.defaulted {
 			r.assumePods()
 		}
 	case r.File.Workload.Gang != nil && len(jobs) > 0:
@@ -74,7 +74,7 @@ func (r *resolver) fillPods(jobs []workloads.Job) {
 	for i := range jobs {
 		for k := range jobs[i].PodSets {
 			request := &jobs[i].PodSets[k].Request
-			usual := usualPod(request[topology.GPU])
+			usual := defaultRequests(request[topology.GPU])
 			for _, resource := range []topology.Resource{topology.CPU, topology.Memory} {
 				if request[resource] == 0 && !jobs[i].PodSets[k].None[resource] {
 					request[resource] = usual[resource]
@@ -85,8 +85,8 @@ func (r *resolver) fillPods(jobs []workloads.Job) {
 	}
 }
 
-// usualPod returns the default requests of a pod with the given milli-GPUs.
-func usualPod(gpus int64) topology.Resources {
+// defaultRequests returns the default requests of a pod with the given milli-GPUs.
+func defaultRequests(gpus int64) topology.Resources {
 	if gpus <= 0 {
 		return topology.Resources{topology.CPU: workloads.CPUPodCPU, topology.Memory: workloads.CPUPodMemory}
 	}
@@ -111,7 +111,7 @@ func (r *resolver) assumePods() {
 	r.assume("%s", s)
 	for i := range r.jobNodes.Nodes {
 		have := &r.jobNodes.Nodes[i].Allocatable
-		need := usualPod(have[topology.GPU])
+		need := defaultRequests(have[topology.GPU])
 		if have[topology.GPU] > 0 && (have[topology.CPU] < need[topology.CPU] || have[topology.Memory] < need[topology.Memory]) {
 			r.warn("node %s offers less CPU or memory per GPU than pods request by default: it cannot use all its GPUs unless pods set their requests",
 				r.jobNodes.Nodes[i].Name)

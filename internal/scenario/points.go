@@ -55,8 +55,8 @@ func (v *axisValues) points(n *yaml.Node) []Point {
 	return v.between(n, [3]string{from, to, "1"}, [3]*yaml.Node{n, n, n})
 }
 
-// span is the long form of a range.
-type span struct {
+// rangeSpec is the long form of a range.
+type rangeSpec struct {
 	From string `yaml:"from,required"`
 	To   string `yaml:"to,required"`
 	Step string `yaml:"step,required"`
@@ -68,7 +68,7 @@ func (v *axisValues) stepped(n *yaml.Node) []Point {
 		v.Fail(n, "expected a list of values: ranges are for numbers, durations and amounts")
 		return nil
 	}
-	var s span
+	var s rangeSpec
 	before := len(v.errs.list)
 	if v.decode(n, reflect.ValueOf(&s).Elem()); len(v.errs.list) > before {
 		return nil
@@ -117,7 +117,7 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 
 // typeAt returns the type of the field at a path, or nil.
 func typeAt(p string) reflect.Type {
-	steps, ok := cutPath(p)
+	steps, ok := splitPath(p)
 	if !ok {
 		return nil
 	}
@@ -129,7 +129,7 @@ func typeAt(p string) reflect.Type {
 		case t.Kind() != reflect.Struct:
 			t = t.Elem()
 		default:
-			shape := shapeOf(t)
+			shape := schemaOf(t)
 			if i := shape.lookup(s.name); i >= 0 {
 				t = shape.fields[i].typ
 			} else if shape.rest != nil {

@@ -82,10 +82,10 @@ func (r *resolver) checkLevels() {
 
 func (r *resolver) checkLevel(p path, level string) {
 	if r.cluster.Level(level) < 0 {
-		r.fail(p, "%s", noLevel(level, r.cluster))
+		r.fail(p, "%s", unknownLevel(level, r.cluster))
 	}
 }
 
-func noLevel(level string, c *topology.Cluster) string {
+func unknownLevel(level string, c *topology.Cluster) string {
 	return decode.Quote(level) + ": expected a level of the cluster, one of " + strings.Join(c.Levels, ", ") + suggest.Hint(level, c.Levels)
 }

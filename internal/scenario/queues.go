@@ -40,7 +40,7 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 	switch {
 	case given.ResourceGroups != nil:
 		r.noShortForm(p, "resourceGroups", given.Quota, given.BorrowingLimit, given.LendingLimit)
-		q.Groups = r.resolveGroups(p.To("resourceGroups"), given.ResourceGroups, owner{given.Cohort == "", true})
+		q.Groups = r.resolveGroups(p.To("resourceGroups"), given.ResourceGroups, quotaOwner{given.Cohort == "", true})
 	case len(r.Flavors) > 0:
 		r.fail(p.To("resourceGroups"), "missing: the scenario has flavors, and quota is given for each of them")
 	case given.Quota != nil:
@@ -51,12 +51,12 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 		r.fail(p.To("quota"), "missing: each queue needs a quota when there are several")
 	}
 	r.resolveSharing(p, given, &q)
-	q.UsageBased = word(r, p.To("admissionMode"), given.AdmissionMode, []string{"NoAdmissionFairSharing", usageBased}, false, true)
+	q.UsageBased = enum(r, p.To("admissionMode"), given.AdmissionMode, []string{"NoAdmissionFairSharing", usageBased}, false, true)
 	if q.UsageBased && r.AdmissionFairSharing == nil {
 		r.fail(p.To("admissionMode"), "expected admissionFairSharing in the scenario, which defines how usage is counted")
 	}
 	q.Fungibility = r.fungibility(p.To("flavorFungibility"), given.FlavorFungibility)
-	q.Strategy = word(r, p.To("strategy"), given.Strategy, []string{"BestEffortFIFO", "StrictFIFO"}, quota.BestEffortFIFO, quota.StrictFIFO)
+	q.Strategy = enum(r, p.To("strategy"), given.Strategy, []string{"BestEffortFIFO", "StrictFIFO"}, quota.BestEffortFIFO, quota.StrictFIFO)
 	return q
 }
 

@@ -28,7 +28,7 @@ func (r *resolver) resolveQuotaCheck() {
 		return
 	}
 	check := &r.out.Config.Check
-	check.BlockUndeclared = word(r, at("resources", "quotaCheckStrategy"), given.QuotaCheckStrategy, []string{IgnoreUndeclared, BlockUndeclared}, false, true)
+	check.BlockUndeclared = enum(r, at("resources", "quotaCheckStrategy"), given.QuotaCheckStrategy, []string{IgnoreUndeclared, BlockUndeclared}, false, true)
 	if given.QuotaCheckStrategy == IgnoreUndeclared && len(given.ExcludeResourcePrefixes) > 0 {
 		r.fail(at("resources", "excludeResourcePrefixes"), "expected none beside quotaCheckStrategy %s, as in Kueue", IgnoreUndeclared)
 	}

@@ -51,7 +51,7 @@ type resolver struct {
 	*File
 	open   opener
 	traces *Traces // nil disables caching
-	errs   problems
+	errs   errorList
 	out    Scenario
 
 	// jobNodes is the cluster before scale.cluster. Load and job shapes derive from it, so that
@@ -69,15 +69,15 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 	if f.Seed != nil {
 		r.out.Config.Seed = *f.Seed
 	}
-	for _, what := range r.NotModelled {
-		r.assume("not modelled: %s", what)
+	for _, description := range r.NotModelled {
+		r.assume("not modelled: %s", description)
 	}
 	r.resolveTiming()
 	kueue := r.kueueVersion()
 	if r.Kueue != "" {
 		r.out.kueue = kueue.Minor
 	}
-	r.resolveReadiness(kueue)
+	r.resolvePodsReady(kueue)
 	r.resolveQuotaCheck()
 	r.resolveBudgets()
 	r.resolveLimits()
@@ -106,15 +106,16 @@ func (r *resolver) warn(format string, args ...any) {
 	r.out.Warnings = append(r.out.Warnings, fmt.Sprintf(format, args...))
 }
 
-// assume notes an assumption, once.
+// assume records an assumption once. Its text is hashed into the keys of sweep cells, so rewording
+// it invalidates stored cells.
 func (r *resolver) assume(format string, args ...any) {
 	if s := fmt.Sprintf(format, args...); !slices.Contains(r.out.Assumptions, s) {
 		r.out.Assumptions = append(r.out.Assumptions, s)
 	}
 }
 
-// word maps an enumerated name to its value. An empty name selects the first.
-func word[T any](r *resolver, p path, got string, names []string, values ...T) T {
+// enum maps an enumerated name to its value. An empty name selects the first.
+func enum[T any](r *resolver, p path, got string, names []string, values ...T) T {
 	if i := slices.Index(names, cmp.Or(got, names[0])); i >= 0 {
 		return values[i]
 	}

@@ -79,7 +79,7 @@ func (g *writer) fill(v reflect.Value, f *field) {
 }
 
 func (g *writer) fillStruct(v reflect.Value) {
-	s := shapeOf(v.Type())
+	s := schemaOf(v.Type())
 	for i := range s.fields {
 		if f := &s.fields[i]; f.required || g.rand.IntN(2) == 0 {
 			g.fill(v.FieldByIndex(f.index), f)
@@ -175,7 +175,7 @@ func (g *writer) textOf(v reflect.Value) string {
 
 // fieldTexts writes the fields of a struct that are set, in any order.
 func (g *writer) fieldTexts(v reflect.Value) []string {
-	s := shapeOf(v.Type())
+	s := schemaOf(v.Type())
 	var texts []string
 	for _, f := range s.fields {
 		value := v.FieldByIndex(f.index)
@@ -183,8 +183,8 @@ func (g *writer) fieldTexts(v reflect.Value) []string {
 			continue
 		}
 		name := f.name
-		if f.other != "" && g.rand.IntN(2) == 0 {
-			name = f.other
+		if f.alias != "" && g.rand.IntN(2) == 0 {
+			name = f.alias
 		}
 		texts = append(texts, name+": "+g.text(value))
 	}

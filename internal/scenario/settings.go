@@ -18,7 +18,7 @@ const (
 // resolveTiming applies the scenario's overrides to the timing preset.
 func (r *resolver) resolveTiming() {
 	c := r.out.Config
-	c.Timing = word(r, at("timing", "preset"), r.Timing.Preset, []string{"instant", "kubernetes"}, sim.Instant, sim.Kubernetes)
+	c.Timing = enum(r, at("timing", "preset"), r.Timing.Preset, []string{"instant", "kubernetes"}, sim.Instant, sim.Kubernetes)
 	changed := overlay(reflect.ValueOf(&c.Timing).Elem(), reflect.ValueOf(r.Timing))
 	if s := c.Timing.Start; s.InitMin > s.InitMax {
 		r.fail(at("timing", "start"), "initMin is %s: expected at most initMax, %s", Duration(s.InitMin), Duration(s.InitMax))
@@ -34,7 +34,7 @@ func (r *resolver) resolveTiming() {
 	if c.Timing.Name == sim.Kubernetes.Name {
 		preset = creations[1]
 	}
-	c.Creation = word(r, at("podCreation"), cmp.Or(r.PodCreation, preset), creations, sim.Burst, sim.SlowStart, sim.Interleaved)
+	c.Creation = enum(r, at("podCreation"), cmp.Or(r.PodCreation, preset), creations, sim.Burst, sim.SlowStart, sim.Interleaved)
 	if changed {
 		c.Timing.Name += " (changed)"
 	}
@@ -60,7 +60,7 @@ func overlay(dst, src reflect.Value) bool {
 	return changed
 }
 
-func (r *resolver) resolveReadiness(kueue kueueversion.Version) {
+func (r *resolver) resolvePodsReady(kueue kueueversion.Version) {
 	if w := r.WaitForPodsReady; w != nil {
 		p := &r.out.Config.PodsReady
 		p.Enabled = true
@@ -70,7 +70,7 @@ func (r *resolver) resolveReadiness(kueue kueueversion.Version) {
 		}
 		p.RecoveryTimeout = int64(or(w.RecoveryTimeout, Duration(p.RecoveryTimeout)))
 		p.BlockAdmission = or(w.BlockAdmission, kueue.Has(kueueversion.BlockAdmission))
-		p.FromCreation = word(r, at("waitForPodsReady", "requeuingStrategy", "timestamp"), w.RequeuingStrategy.Timestamp,
+		p.FromCreation = enum(r, at("waitForPodsReady", "requeuingStrategy", "timestamp"), w.RequeuingStrategy.Timestamp,
 			[]string{"Eviction", "Creation"}, false, true)
 		p.BackoffBase = r.seconds("backoffBaseSeconds", or(w.RequeuingStrategy.BackoffBaseSeconds, defaultBackoffSeconds))
 		p.BackoffMax = r.seconds("backoffMaxSeconds", or(w.RequeuingStrategy.BackoffMaxSeconds, defaultBackoffMax))
@@ -79,7 +79,7 @@ func (r *resolver) resolveReadiness(kueue kueueversion.Version) {
 	if n := r.Notice; n != nil {
 		r.out.Config.Notice = sim.Notice{
 			After:  int64(n.After),
-			Action: word(r, at("notice", "action"), n.Action, []string{"kill", "restart"}, sim.Kill, sim.Restart),
+			Action: enum(r, at("notice", "action"), n.Action, []string{"kill", "restart"}, sim.Kill, sim.Restart),
 		}
 	}
 }

@@ -12,7 +12,7 @@ const maxWeight = 100
 // they do not depend on the policy.
 func (r *resolver) terms(p path, j *Job, to *workloads.Job) {
 	to.Namespace, to.Labels = j.Namespace, j.Labels
-	to.NoPreempt = word(r, p.To("preemptionPolicy"), j.PreemptionPolicy, []string{"PreemptLowerPriority", "Never"}, false, true)
+	to.NoPreempt = enum(r, p.To("preemptionPolicy"), j.PreemptionPolicy, []string{"PreemptLowerPriority", "Never"}, false, true)
 	to.Affinity = r.podTerms(p.To("podAffinity"), j.PodAffinity)
 	to.AntiAffinity = r.podTerms(p.To("podAntiAffinity"), j.PodAntiAffinity)
 	for i := range j.Spread {
@@ -23,9 +23,9 @@ func (r *resolver) terms(p path, j *Job, to *workloads.Job) {
 func (r *resolver) spread(p path, s *Spread) workloads.SpreadConstraint {
 	r.checkLevel(p.To("level"), s.Level)
 	out := workloads.SpreadConstraint{Level: s.Level, MaxSkew: max(1, s.MaxSkew), MinDomains: s.MinDomains,
-		Soft:     word(r, p.To("whenUnsatisfiable"), s.WhenUnsatisfiable, []string{"DoNotSchedule", "ScheduleAnyway"}, false, true),
-		AllNodes: word(r, p.To("nodeAffinityPolicy"), s.NodeAffinityPolicy, []string{"Honor", "Ignore"}, false, true),
-		Taints:   word(r, p.To("nodeTaintsPolicy"), s.NodeTaintsPolicy, []string{"Ignore", "Honor"}, false, true)}
+		Soft:     enum(r, p.To("whenUnsatisfiable"), s.WhenUnsatisfiable, []string{"DoNotSchedule", "ScheduleAnyway"}, false, true),
+		AllNodes: enum(r, p.To("nodeAffinityPolicy"), s.NodeAffinityPolicy, []string{"Honor", "Ignore"}, false, true),
+		Taints:   enum(r, p.To("nodeTaintsPolicy"), s.NodeTaintsPolicy, []string{"Ignore", "Honor"}, false, true)}
 	if s.LabelSelector != nil {
 		out.Of = &workloads.PodSelector{Match: r.labelSelector(p.To("labelSelector"), s.LabelSelector)}
 	}

@@ -35,15 +35,15 @@ type Share int32
 
 // textual is a type that is parsed from one scalar.
 type textual interface {
-	what() string // with an article and an example
+	description() string // with an article and an example
 	fromText(s string) error
 }
 
-func (*Duration) what() string   { return "a duration such as 90, 5m, 1h30m or 7d" }
-func (*Milli) what() string      { return "a quantity such as 8, 0.5 or 500m" }
-func (*Bytes) what() string      { return "an amount of memory such as 96Gi" }
-func (*NeverReady) what() string { return "true or a number of pods" }
-func (*Share) what() string      { return "a number of pods or a percentage such as 50%" }
+func (*Duration) description() string   { return "a duration such as 90, 5m, 1h30m or 7d" }
+func (*Milli) description() string      { return "a quantity such as 8, 0.5 or 500m" }
+func (*Bytes) description() string      { return "an amount of memory such as 96Gi" }
+func (*NeverReady) description() string { return "true or a number of pods" }
+func (*Share) description() string      { return "a number of pods or a percentage such as 50%" }
 
 func (s *Share) fromText(text string) error {
 	number, percent := strings.CutSuffix(text, "%")
@@ -53,7 +53,7 @@ func (s *Share) fromText(text string) error {
 	}
 	n, err := strconv.ParseInt(number, 10, 64)
 	if err != nil || n < 0 || n > most || !isDecimal(number) {
-		return fmt.Errorf("%s: expected %s", decode.Quote(text), s.what())
+		return fmt.Errorf("%s: expected %s", decode.Quote(text), s.description())
 	}
 	if *s = Share(n); percent {
 		*s = -*s
@@ -116,7 +116,7 @@ func (d *Duration) explain(s, unit string, err error) error {
 	case errNegative:
 		return fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}
-	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.what(), unitHint(unit, timeUnits))
+	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.description(), unitHint(unit, timeUnits))
 }
 
 // String writes the duration in its largest units.
@@ -138,7 +138,7 @@ func (d Duration) String() string {
 }
 
 func (m *Milli) fromText(s string) error {
-	n, err := quantity(s, 1000, m.what(), "a thousandth")
+	n, err := quantity(s, 1000, m.description(), "a thousandth")
 	*m = Milli(n)
 	return err
 }
@@ -146,7 +146,7 @@ func (m *Milli) fromText(s string) error {
 // fromText rejects amounts below 1Mi, which indicate a forgotten unit.
 func (b *Bytes) fromText(s string) error {
 	const mebi = 1 << 20
-	n, err := quantity(s, 1, b.what(), "a byte")
+	n, err := quantity(s, 1, b.description(), "a byte")
 	if err == nil && n > 0 && n < mebi {
 		err = fmt.Errorf("%s is no more than %d B: expected a unit, as in 96Gi", decode.Quote(s), n)
 	}
@@ -165,14 +165,14 @@ func (n *NeverReady) fromText(s string) error {
 	}
 	v, err := strconv.ParseUint(s, 10, 31)
 	if err != nil {
-		return fmt.Errorf("%s: expected %s", decode.Quote(s), n.what())
+		return fmt.Errorf("%s: expected %s", decode.Quote(s), n.description())
 	}
 	*n = NeverReady(v)
 	return nil
 }
 
 // quantity reads a Kubernetes quantity in units of 1/base, exactly.
-func quantity(s string, base int64, what, step string) (int64, error) {
+func quantity(s string, base int64, description, step string) (int64, error) {
 	number, unit, tail := split(s)
 	if tail != "" {
 		number, unit = "", ""
@@ -188,7 +188,7 @@ func quantity(s string, base int64, what, step string) (int64, error) {
 	case errNegative:
 		return 0, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}
-	return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), what, unitHint(unit, quantityUnits))
+	return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(unit, quantityUnits))
 }
 
 // split cuts a text into a number, the letters that follow it, and the rest.

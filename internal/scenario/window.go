@@ -14,7 +14,7 @@ type Measurement struct {
 func (r *resolver) resolveWindow() {
 	w, c := r.Window, r.out.Config
 	if w.From == nil && w.To == 0 {
-		c.Window.Kind = word(r, at("window", "rule"), w.Rule, []string{"auto", "arrivals", "own"},
+		c.Window.Kind = enum(r, at("window", "rule"), w.Rule, []string{"auto", "arrivals", "own"},
 			sim.WindowAuto, sim.WindowArrivals, sim.WindowOwn)
 		if n := len(c.Jobs); c.Window.Kind == sim.WindowArrivals && n > 0 && c.Jobs[0].Submit == c.Jobs[n-1].Submit {
 			r.fail(at("window"), "arrivals: all jobs are submitted at %s, so the window is empty: use own, or from and to",

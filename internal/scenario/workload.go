@@ -17,8 +17,8 @@ import (
 
 // jobList holds unvalidated jobs, with a callback that positions the errors of the job at an index.
 type jobList struct {
-	jobs  []workloads.Job
-	blame func(job int, field, msg string)
+	jobs   []workloads.Job
+	report func(job int, field, msg string)
 }
 
 func (r *resolver) resolveWorkload() {
@@ -64,7 +64,7 @@ func (r *resolver) finish(list jobList) {
 	}
 	r.assignModels(list.jobs)
 	r.onGPUs(list.jobs)
-	r.checkCopies(list.jobs)
+	r.checkReplicas(list.jobs)
 	r.checkJobs(list)
 	if r.File.Workload.Trace != nil {
 		r.checkEnd(list.jobs)
@@ -109,12 +109,12 @@ func (r *resolver) scaleLoad(jobs []workloads.Job) bool {
 func (r *resolver) traceJobs(given *Trace) jobList {
 	p := at("workload", "trace")
 	var jobs []workloads.Job
-	list := jobList{blame: func(i int, field, msg string) {
+	list := jobList{report: func(i int, field, msg string) {
 		r.fail(p, "job %s (row %d): %s: %s", decode.Quote(jobs[i].ID), jobs[i].Row, podField(field, msg), msg)
 	}}
 	zone := r.zone(p.To("timezone"), given.Timezone)
 	formats := append([]string{"auto"}, traces.Formats()...)
-	format := word(r, p.To("format"), given.Format, formats, formats...)
+	format := enum(r, p.To("format"), given.Format, formats, formats...)
 	if t := r.trace(p, given, format, zone); t != nil {
 		jobs = r.window(p.To("window"), given.Window, t.Jobs)
 		r.out.Warnings = append(r.out.Warnings, t.Warnings...)
@@ -153,7 +153,7 @@ func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.J
 		return jobs
 	}
 	from, to := int64(w.From), cmp.Or(int64(w.To), math.MaxInt64)
-	carry := word(r, p.To("carry"), w.Carry, []string{"none", "running"}, workloads.CarryNone, workloads.CarryRunning)
+	carry := enum(r, p.To("carry"), w.Carry, []string{"none", "running"}, workloads.CarryNone, workloads.CarryRunning)
 	if from >= to {
 		r.fail(p.To("to"), "%s: expected more than from, %s", w.To, w.From)
 		return nil

@@ -71,7 +71,7 @@ func scalarOf(v reflect.Value) *yaml.Node {
 
 // encodeStruct encodes the fields that are set or required.
 func encodeStruct(v reflect.Value) *yaml.Node {
-	s := shapeOf(v.Type())
+	s := schemaOf(v.Type())
 	n := &yaml.Node{Kind: yaml.MappingNode}
 	for i := range s.fields {
 		value := v.FieldByIndex(s.fields[i].index)

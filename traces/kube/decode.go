@@ -67,8 +67,8 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 			switch {
 			case f == nil:
 				meant = append(meant, d.unknownField(s, m))
-			case !f.is(d.o.version()):
-				d.Fail(m.Key, "unknown field in %s%s", d.o.version(), f.elsewhere())
+			case !f.existsIn(d.o.version()):
+				d.Fail(m.Key, "unknown field in %s%s", d.o.version(), f.versionHint())
 			default:
 				d.value(m.Value, v.FieldByIndex(f.index), f)
 				if f.whole {
@@ -78,7 +78,7 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 		})
 	}
 	for i := range s.fields {
-		if f := &s.fields[i]; f.need && f.is(d.o.version()) && decode.IsNull(decode.Child(n, f.name)) && !slices.Contains(meant, f.name) {
+		if f := &s.fields[i]; f.required && f.existsIn(d.o.version()) && decode.IsNull(decode.Child(n, f.name)) && !slices.Contains(meant, f.name) {
 			d.Missing(n, f.name, f.expected(v.FieldByIndex(f.index).Type()))
 		}
 	}
@@ -92,8 +92,8 @@ func (d *decoder) unknownField(s *schema, m decode.Member) (meant string) {
 	case slices.Contains(s.quiet, name), slices.Contains(s.quiet, "*"):
 	case slices.Contains(s.also, name) || d.served:
 		d.note(m.Value)
-	case d.strict && !s.core, near(name, s.names()):
-		d.Fail(m.Key, "unknown field%s", hintOrSome(name, s.names()))
+	case d.strict && !s.core, isTypo(name, s.names()):
+		d.Fail(m.Key, "unknown field%s", fieldHint(name, s.names()))
 		meant, _ = suggest.Closest(name, s.names())
 	default:
 		d.note(m.Value)
@@ -121,15 +121,15 @@ func empty(n *yaml.Node) bool {
 		n.Kind != yaml.ScalarNode && len(n.Content) == 0
 }
 
-// near reports whether name is within two edits of a known name.
-func near(name string, known []string) bool {
+// isTypo reports whether name is within two edits of a known name.
+func isTypo(name string, known []string) bool {
 	const typos = 2
 	word, ok := suggest.Closest(name, known)
 	return ok && len(word)-len(name) <= typos && len(name)-len(word) <= typos
 }
 
-// hintOrSome suggests the closest name, or lists the names if they are few.
-func hintOrSome(name string, known []string) string {
+// fieldHint suggests the closest name, or lists the names if they are few.
+func fieldHint(name string, known []string) string {
 	const maxNames = 12
 	if len(known) > maxNames {
 		return suggest.Hint(name, known)
@@ -170,9 +170,9 @@ func (d *decoder) table(n *yaml.Node, v reflect.Value, f *field) {
 	}
 }
 
-func (d *decoder) check(n *yaml.Node, f *form) {
+func (d *decoder) check(n *yaml.Node, f *stringFormat) {
 	if !d.dump.valid.matches(f, n.Value) {
-		d.Fail(n, "%s: expected %s", decode.Quote(n.Value), f.what)
+		d.Fail(n, "%s: expected %s", decode.Quote(n.Value), f.description)
 	}
 }
 
@@ -190,13 +190,13 @@ func (d *decoder) scalar(n *yaml.Node, v reflect.Value, f *field) {
 func (d *decoder) text(n *yaml.Node, v reflect.Value, f *field) {
 	v.SetString(strings.Clone(n.Value))
 	switch {
-	case n.Value == "" && !f.need:
-	case len(f.words) > 0:
+	case n.Value == "" && !f.required:
+	case len(f.enum) > 0:
 		if words := f.allowed(d.o.version()); !slices.Contains(words, n.Value) {
 			d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), orList(words), suggest.Hint(n.Value, words))
 		}
-	case f.form != nil:
-		d.check(n, f.form)
+	case f.format != nil:
+		d.check(n, f.format)
 	}
 }
 

@@ -21,3 +21,33 @@ func Few(names []string) string {
 	}
 	return fmt.Sprintf("%s and %d more", Few(names[:maxListed]), len(names)-maxListed)
 }
+
+// Sighting is the former name of WatchEvent.
+//
+// Deprecated: use [WatchEvent].
+type Sighting = WatchEvent
+
+// SeenPod is the former name of PodState.
+//
+// Deprecated: use [PodState].
+type SeenPod = PodState
+
+// SeenJob is the former name of JobState.
+//
+// Deprecated: use [JobState].
+type SeenJob = JobState
+
+// SeenWorkload is the former name of WorkloadState.
+//
+// Deprecated: use [WorkloadState].
+type SeenWorkload = WorkloadState
+
+// SeenNode is the former name of NodeState.
+//
+// Deprecated: use [NodeState].
+type SeenNode = NodeState
+
+// SeenCondition is the former name of ConditionState.
+//
+// Deprecated: use [ConditionState].
+type SeenCondition = ConditionState

@@ -32,20 +32,20 @@ type Dump struct {
 	Ignored []Kind   // kinds that are unrelated to scheduling or not modelled
 	Copies  []Object // identical duplicates
 
-	made    []Object // input of Manifests; counted as ignored until then
-	unknown fieldSet
-	valid   formatCache
-	seen    map[string]*first
-	text    string    // the file that is being read
-	latest  time.Time // the latest time in any condition
-	errs    Errors
-	objects int64 // read so far
+	manifests []Object // input of Manifests; counted as ignored until then
+	unknown   fieldSet
+	valid     formatCache
+	seen      map[string]*occurrence
+	text      string    // the file that is being read
+	latest    time.Time // the latest time in any condition
+	errs      Errors
+	objects   int64 // read so far
 }
 
-// first is the first occurrence of an object name.
-type first struct {
+// occurrence is the first occurrence of an object name.
+type occurrence struct {
 	Error // position only
-	parts []part
+	parts []fieldHash
 }
 
 // Item is a decoded object with its position.
@@ -66,13 +66,13 @@ func (d *Dump) NotModelled() []string { return d.unknown.list }
 // Add reads a file of objects. The error is an Errors for this file only.
 func (d *Dump) Add(name string, r io.Reader) error {
 	var err error
-	if d.text, err = all(r); err != nil {
+	if d.text, err = readAll(r); err != nil {
 		return Errors{{File: name, Msg: "cannot be read: " + err.Error()}}
 	}
 	before := len(d.errs)
 	defer func() { d.text, d.errs = "", d.errs[:before] }()
 	if e, ok := errors.AsType[*Error](read(name, d.text, d.add)); ok {
-		d.wrong(e)
+		d.report(e)
 	}
 	if list := slices.Clone(d.errs[before:]); len(list) > 0 {
 		return list
@@ -80,8 +80,8 @@ func (d *Dump) Add(name string, r io.Reader) error {
 	return nil
 }
 
-// all reads r to the end. It preallocates for regular files, since a dump can be 250 MB.
-func all(r io.Reader) (string, error) {
+// readAll reads r to the end. It preallocates for regular files, since a dump can be 250 MB.
+func readAll(r io.Reader) (string, error) {
 	limited := limits.InputBytes.Reader(r)
 	if f, ok := r.(interface{ Stat() (fs.FileInfo, error) }); ok {
 		if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
@@ -109,7 +109,7 @@ func all(r io.Reader) (string, error) {
 	}
 }
 
-func (d *Dump) wrong(e *Error) {
+func (d *Dump) report(e *Error) {
 	if len(d.errs) < MaxErrors {
 		d.errs = append(d.errs, e)
 	}
@@ -151,46 +151,46 @@ func (d *Dump) add(o *Object) error {
 	case group != o.group():
 		d.ignore(o.Kind + " of " + o.APIVersion)
 		return nil
-	case strings.HasSuffix(group, kueueGroup) && !d.readable(o):
+	case strings.HasSuffix(group, kueueGroup) && !d.checkAPIVersion(o):
 		return nil
 	case o.Kind == "ConfigMap":
 		d.addConfigMap(o)
 		return nil
 	}
-	if again, named := d.again(o); !again && named {
-		d.take(o)
+	if again, named := d.checkDuplicate(o); !again && named {
+		d.store(o)
 	}
 	return nil
 }
 
-// readable rejects alpha API versions, except for Cohort and Topology, which reached beta later.
-func (d *Dump) readable(o *Object) bool {
+// checkAPIVersion rejects alpha API versions, except for Cohort and Topology, which reached beta later.
+func (d *Dump) checkAPIVersion(o *Object) bool {
 	v := o.version()
 	alpha := v == "v1alpha1" && (o.Kind == "Cohort" || o.Kind == "Topology")
 	if alpha || !strings.HasPrefix(v, "v1alpha") && v != "" {
 		return true
 	}
-	d.wrong(o.Fail(At("apiVersion"), "%s: expected version %s", decode.Quote(o.APIVersion), orList(versions)))
+	d.report(o.Fail(At("apiVersion"), "%s: expected version %s", decode.Quote(o.APIVersion), orList(versions)))
 	return false
 }
 
-// again reports whether o is a duplicate and whether it has a name. It records an error for a
+// checkDuplicate reports whether o is a duplicate and whether it has a name. It records an error for a
 // conflicting duplicate.
-func (d *Dump) again(o *Object) (again, named bool) {
+func (d *Dump) checkDuplicate(o *Object) (checkDuplicate, named bool) {
 	if o.Name == "" && o.Kind != "Configuration" {
-		if makers[o.Kind] != nil {
+		if converters[o.Kind] != nil {
 			return false, true // generateName
 		}
-		d.wrong(o.Fail(At("metadata"), "name is missing"))
+		d.report(o.Fail(At("metadata"), "name is missing"))
 		return false, false
 	}
 	if d.seen == nil {
-		d.seen = map[string]*first{}
+		d.seen = map[string]*occurrence{}
 	}
-	key, parts := o.Kind+"/"+o.Namespace+"/"+o.Name, partsOf(o.node)
+	key, parts := o.Kind+"/"+o.Namespace+"/"+o.Name, hashFields(o.node)
 	f := d.seen[key]
 	if f == nil {
-		d.seen[key] = &first{Error{File: o.File, Line: o.Line, Column: o.Column}, parts}
+		d.seen[key] = &occurrence{Error{File: o.File, Line: o.Line, Column: o.Column}, parts}
 		return false, true
 	}
 	if names := differing(f.parts, parts); len(names) > 0 {
@@ -198,7 +198,7 @@ func (d *Dump) again(o *Object) (again, named bool) {
 		if o.Name == "" {
 			at = nil
 		}
-		d.wrong(o.Fail(at, "given a second time, with other %s: the first is at %s", decode.Printable(text.Few(names, maxListed)), f.Place()))
+		d.report(o.Fail(at, "given a second time, with other %s: the first is at %s", decode.Printable(text.Few(names, maxListed)), f.Place()))
 		return true, true
 	}
 	o.node = nil
@@ -206,19 +206,19 @@ func (d *Dump) again(o *Object) (again, named bool) {
 	return true, true
 }
 
-// part is a field name with a hash of its value.
-type part struct {
-	name  string
-	print uint64
+// fieldHash is a field name with a hash of its value.
+type fieldHash struct {
+	name string
+	hash uint64
 }
 
-// partsOf hashes the fields of an object. It skips API server bookkeeping and unread status, so
+// hashFields hashes the fields of an object. It skips API server bookkeeping and unread status, so
 // that a node is equal in two dumps taken at different times.
-func partsOf(n *yaml.Node) (parts []part) {
+func hashFields(n *yaml.Node) (parts []fieldHash) {
 	budget := decode.MaxAliased
 	add := func(name string, value *yaml.Node) {
 		if value != nil && !empty(value) {
-			parts = append(parts, part{strings.Clone(name), fingerprint(value, &budget)})
+			parts = append(parts, fieldHash{strings.Clone(name), fingerprint(value, &budget)})
 		}
 	}
 	each := func(prefix string, n *yaml.Node, without ...string) {
@@ -239,12 +239,12 @@ func partsOf(n *yaml.Node) (parts []part) {
 	for _, c := range decode.Items(decode.Child(status, "conditions")) {
 		each("status.conditions."+scalar(decode.Child(c, "type"))+".", decode.Resolve(c), "lastHeartbeatTime", "message", "observedGeneration", "reason")
 	}
-	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(a.name, b.name) })
+	slices.SortStableFunc(parts, func(a, b fieldHash) int { return cmp.Compare(a.name, b.name) })
 	return parts
 }
 
 // differing names the parts in which two objects differ.
-func differing(a, b []part) (names []string) {
+func differing(a, b []fieldHash) (names []string) {
 	for len(a)+len(b) > 0 {
 		switch {
 		case len(b) == 0 || len(a) > 0 && a[0].name < b[0].name:
@@ -252,7 +252,7 @@ func differing(a, b []part) (names []string) {
 		case len(a) == 0 || b[0].name < a[0].name:
 			names, b = append(names, b[0].name), b[1:]
 		default:
-			if a[0].print != b[0].print {
+			if a[0].hash != b[0].hash {
 				names = append(names, a[0].name)
 			}
 			a, b = a[1:], b[1:]
@@ -273,8 +273,8 @@ func countKind(kinds []Kind, name string) []Kind {
 	return kinds
 }
 
-// take decodes an object into the list of its kind.
-func (d *Dump) take(o *Object) {
+// store decodes an object into the list of its kind.
+func (d *Dump) store(o *Object) {
 	switch o.Kind {
 	case "Node":
 		put(d, &d.Nodes, o)
@@ -292,7 +292,7 @@ func (d *Dump) take(o *Object) {
 		put(d, &d.PriorityClasses, o)
 	case "Workload":
 		if put(d, &d.Workloads, o) {
-			d.takeWorkload(&d.Workloads[len(d.Workloads)-1])
+			d.convertWorkload(&d.Workloads[len(d.Workloads)-1])
 		}
 	case "Configuration":
 		var list []Item[Configuration]
@@ -300,7 +300,7 @@ func (d *Dump) take(o *Object) {
 			d.Configuration = &list[0]
 		}
 	default:
-		d.made = append(d.made, *o)
+		d.manifests = append(d.manifests, *o)
 		d.ignore(o.Kind)
 	}
 }
@@ -325,7 +325,7 @@ func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 	if len(list) > 0 {
 		slices.SortStableFunc(list, func(a, b *Error) int { return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Column, b.Column)) })
 		for _, e := range list {
-			d.wrong(e)
+			d.report(e)
 		}
 		return false
 	}
@@ -340,12 +340,12 @@ func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 	return true
 }
 
-func (d *Dump) takeWorkload(w *Item[Workload]) {
+func (d *Dump) convertWorkload(w *Item[Workload]) {
 	for _, p := range []Path{At("metadata", "creationTimestamp"), specPath.To("queueName"), specPath.To("priorityClassName"), specPath.To("priorityClassRef", "name")} {
 		w.mark(p)
 	}
 	if e, ok := errors.AsType[*Error](d.makeJob(w)); ok {
-		d.wrong(e)
+		d.report(e)
 	}
 	w.node, w.T.Spec.PodSets = nil, nil
 }
@@ -354,7 +354,7 @@ func (d *Dump) takeWorkload(w *Item[Workload]) {
 func (d *Dump) noteTimes(o *Object) {
 	for _, c := range decode.Items(decode.Child(o.node, "status", "conditions")) {
 		for _, field := range []string{"lastTransitionTime", "lastHeartbeatTime"} {
-			if t := clockOf(scalar(decode.Child(c, field))); t.After(d.latest) {
+			if t := parseTime(scalar(decode.Child(c, field))); t.After(d.latest) {
 				d.latest = t
 			}
 		}
@@ -375,23 +375,23 @@ func (d *Dump) addConfigMap(o *Object) {
 		if inner.group() != configGroup {
 			return o.Fail(At("data", configKey), "expected %s of %s, got %s", "Configuration", configGroup, decode.Quote(inner.APIVersion+" "+inner.Kind))
 		}
-		d.moveInto(inner.node, text)
+		d.reposition(inner.node, text)
 		inner.Line, inner.Column = inner.node.Line, inner.node.Column
 		return d.add(inner)
 	})
 	if e, ok := errors.AsType[*Error](err); ok {
 		if e.Field == "" { // a syntax error in the embedded text
 			inner := &yaml.Node{Kind: yaml.ScalarNode, Line: e.Line, Column: max(1, e.Column)}
-			d.moveInto(inner, text)
+			d.reposition(inner, text)
 			e.Line, e.Column, e.Field = inner.Line, inner.Column, o.fieldName(At("data", configKey))
 		}
-		d.wrong(e)
+		d.report(e)
 	}
 }
 
-// moveInto translates positions in an embedded document to the enclosing file. Only a literal block
+// reposition translates positions in an embedded document to the enclosing file. Only a literal block
 // has exact positions; otherwise every node gets the position of the string.
-func (d *Dump) moveInto(n, text *yaml.Node) {
+func (d *Dump) reposition(n, text *yaml.Node) {
 	if n.Kind == yaml.AliasNode {
 		return
 	}
@@ -403,7 +403,7 @@ func (d *Dump) moveInto(n, text *yaml.Node) {
 		n.Line, n.Column = text.Line, text.Column
 	}
 	for _, c := range n.Content {
-		d.moveInto(c, text)
+		d.reposition(c, text)
 	}
 }
 

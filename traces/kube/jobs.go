@@ -19,11 +19,11 @@ import (
 // unfinished or have inconsistent times get the median duration of the others. The notes describe
 // such adjustments. The error is an Errors.
 func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
-	b := &jobMaker{dump: d, levels: levels}
+	b := &jobBuilder{dump: d, levels: levels}
 	for i := range d.Workloads {
-		b.take(&d.Workloads[i])
+		b.add(&d.Workloads[i])
 	}
-	b.setLengths()
+	b.defaultDurations()
 	slices.SortStableFunc(b.rows, func(a, c row) int {
 		return cmp.Or(a.of.T.trace.created.Compare(c.of.T.trace.created), cmp.Compare(a.job.ID, c.job.ID))
 	})
@@ -31,7 +31,7 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 		r := &b.rows[i]
 		r.job.Row, r.job.Submit = int64(i)+1, int64(r.of.T.trace.created.Sub(b.rows[0].of.T.trace.created))
 		if r.job.Submit > workloads.MaxTime || r.job.Duration > workloads.MaxTime {
-			b.wrong(r.of.Fail(At("metadata", "creationTimestamp"), "more than 100 years after the first, or running for as long"))
+			b.report(r.of.Fail(At("metadata", "creationTimestamp"), "more than 100 years after the first, or running for as long"))
 		}
 		jobs = append(jobs, r.job)
 	}
@@ -41,15 +41,15 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 	return jobs, b.notes(), nil
 }
 
-type jobMaker struct {
+type jobBuilder struct {
 	dump   *Dump
 	levels map[string]string
 	rows   []row
 	errs   Errors
 
-	noPods, unfinished, odd, early, future, inactive []string // names of Workloads
-	silent                                           int      // PodSets without a CPU or memory request
-	median                                           time.Duration
+	noPods, unfinished, inconsistent, early, future, inactive []string // names of Workloads
+	withoutRequests                                           int      // PodSets without a CPU or memory request
+	median                                                    time.Duration
 }
 
 type row struct {
@@ -57,9 +57,9 @@ type row struct {
 	of  *Item[Workload]
 }
 
-func (b *jobMaker) wrong(e *Error) { b.errs = append(b.errs, e) }
+func (b *jobBuilder) report(e *Error) { b.errs = append(b.errs, e) }
 
-func (b *jobMaker) take(w *Item[Workload]) {
+func (b *jobBuilder) add(w *Item[Workload]) {
 	t := &w.T.trace
 	if len(t.job.PodSets) == 0 {
 		b.noPods = append(b.noPods, t.job.ID)
@@ -74,14 +74,14 @@ func (b *jobMaker) take(w *Item[Workload]) {
 	}
 	for i := range job.PodSets {
 		if job.PodSets[i].None != [len(job.PodSets[i].None)]bool{} {
-			b.silent++
+			b.withoutRequests++
 		}
 	}
 	b.rows = append(b.rows, row{job, w})
 }
 
 // setPriority uses the priority class of a Workload that has no explicit priority.
-func (b *jobMaker) setPriority(w *Item[Workload], job *workloads.Job) {
+func (b *jobBuilder) setPriority(w *Item[Workload], job *workloads.Job) {
 	class := w.T.trace.class
 	if w.T.Spec.Priority != nil || class == "" {
 		return
@@ -96,13 +96,13 @@ func (b *jobMaker) setPriority(w *Item[Workload], job *workloads.Job) {
 	if w.T.Spec.PriorityClassName == "" {
 		p = specPath.To("priorityClassRef", "name")
 	}
-	b.wrong(w.Fail(p, "%s: expected priority beside it, or the class among the objects", decode.Quote(class)))
+	b.report(w.Fail(p, "%s: expected priority beside it, or the class among the objects", decode.Quote(class)))
 }
 
 // setDuration sets the observed duration, and leaves it negative if unknown.
-func (b *jobMaker) setDuration(w *Item[Workload], job *workloads.Job) {
+func (b *jobBuilder) setDuration(w *Item[Workload], job *workloads.Job) {
 	created, admitted, ready, end := w.T.trace.created, w.T.Since("Admitted"), w.T.Since("PodsReady"), w.T.Since("Finished")
-	if b.dump.latest.After(time.Time{}) && created.Sub(b.dump.latest) > aheadOfDump {
+	if b.dump.latest.After(time.Time{}) && created.Sub(b.dump.latest) > maxCreationSkew {
 		b.future = append(b.future, job.ID)
 	}
 	if !admitted.IsZero() && admitted.Before(created) {
@@ -116,18 +116,18 @@ func (b *jobMaker) setDuration(w *Item[Workload], job *workloads.Job) {
 	case end.IsZero():
 		b.unfinished = append(b.unfinished, job.ID)
 	case begin.IsZero() || begin.After(end):
-		b.odd = append(b.odd, job.ID)
+		b.inconsistent = append(b.inconsistent, job.ID)
 	default:
 		job.Duration = int64(end.Sub(begin))
 	}
 }
 
-// aheadOfDump is how far a Workload's creation may follow the dump's latest condition without a
+// maxCreationSkew is how far a Workload's creation may follow the dump's latest condition without a
 // note: it may have been printed later, before any controller saw it.
-const aheadOfDump = time.Hour
+const maxCreationSkew = time.Hour
 
-// setLengths gives jobs of unknown length the median of the others.
-func (b *jobMaker) setLengths() {
+// defaultDurations gives jobs of unknown length the median of the others.
+func (b *jobBuilder) defaultDurations() {
 	var known []int64
 	for i := range b.rows {
 		if d := b.rows[i].job.Duration; d >= 0 {
@@ -153,31 +153,31 @@ func median(list []int64) int64 {
 }
 
 // notes describes how incomplete or inconsistent Workloads were handled.
-func (b *jobMaker) notes() (notes []string) {
+func (b *jobBuilder) notes() (notes []string) {
 	add := func(names []string, one, many string) {
 		if n := len(names); n > 0 {
 			notes = append(notes, strings.Replace(text.CountOf(n, one, many), "%s", text.Few(names, maxListed), 1))
 		}
 	}
-	length := "the median of the others, " + written(b.median)
-	if len(b.unfinished)+len(b.odd) == len(b.rows) {
-		length = written(b.median) + ", since no duration is known"
+	length := "the median of the others, " + formatDuration(b.median)
+	if len(b.unfinished)+len(b.inconsistent) == len(b.rows) {
+		length = formatDuration(b.median) + ", since no duration is known"
 	}
 	all := fmt.Sprintf("of %d Workloads ", len(b.rows))
 	add(b.unfinished, all+"is not finished (%s): its duration is assumed to be "+length, all+"are not finished (%s): their duration is assumed to be "+length)
-	add(b.odd, "Workload finished before it was admitted, or never was (%s): its duration is assumed to be "+length, "Workloads finished before they were admitted, or never were (%s): their duration is assumed to be "+length)
+	add(b.inconsistent, "Workload finished before it was admitted, or never was (%s): its duration is assumed to be "+length, "Workloads finished before they were admitted, or never were (%s): their duration is assumed to be "+length)
 	add(b.early, "Workload was admitted before it was created (%s): it is submitted when it was created", "Workloads were admitted before they were created (%s): they are submitted when they were created")
 	add(b.future, "Workload was created after every other timestamp in the dump (%s): its creation time is kept", "Workloads were created after every other timestamp in the dump (%s): their creation times are kept")
 	add(b.inactive, "Workload is deactivated (%s): it is simulated as active", "Workloads are deactivated (%s): they are simulated as active")
 	add(b.noPods, "Workload has no pods (%s): it is left out", "Workloads have no pods (%s): they are left out")
-	if b.silent > 0 {
-		notes = append(notes, text.CountOf(b.silent, "PodSet has no CPU or no memory request: it counts as zero, as in the cluster", "PodSets have no CPU or no memory request: it counts as zero, as in the cluster"))
+	if b.withoutRequests > 0 {
+		notes = append(notes, text.CountOf(b.withoutRequests, "PodSet has no CPU or no memory request: it counts as zero, as in the cluster", "PodSets have no CPU or no memory request: it counts as zero, as in the cluster"))
 	}
 	return notes
 }
 
-// written formats a duration without trailing zero units, as in 30m.
-func written(d time.Duration) string {
+// formatDuration formats a duration without trailing zero units, as in 30m.
+func formatDuration(d time.Duration) string {
 	text := d.Round(time.Second).String()
 	for _, zero := range []string{"m0s", "h0m"} {
 		if rest, ok := strings.CutSuffix(text, zero); ok {
@@ -192,7 +192,7 @@ const maxListed = 3
 
 // nameLevels replaces node labels with level names. Affinity terms and spread constraints on other
 // labels are dropped and listed as not modelled.
-func (b *jobMaker) nameLevels(w *Item[Workload], j *workloads.Job) {
+func (b *jobBuilder) nameLevels(w *Item[Workload], j *workloads.Job) {
 	if b.levels == nil {
 		return
 	}
@@ -224,7 +224,7 @@ func (b *jobMaker) nameLevels(w *Item[Workload], j *workloads.Job) {
 }
 
 // nameRequests replaces the labels in topology requests; each must be a level.
-func (b *jobMaker) nameRequests(w *Item[Workload], j *workloads.Job) {
+func (b *jobBuilder) nameRequests(w *Item[Workload], j *workloads.Job) {
 	j.PodSets = slices.Clone(j.PodSets)
 	for i := range j.PodSets {
 		t := &j.PodSets[i].Topology
@@ -234,15 +234,15 @@ func (b *jobMaker) nameRequests(w *Item[Workload], j *workloads.Job) {
 			}
 			name, ok := b.levels[*level]
 			if !ok {
-				b.wrong(w.placeOf(*level, "%s: no Topology has a level of this label", decode.Quote(*level)))
+				b.report(w.levelError(*level, "%s: no Topology has a level of this label", decode.Quote(*level)))
 			}
 			*level = name
 		}
 	}
 }
 
-// placeOf returns an error positioned at a level in a topology request.
-func (o *Object) placeOf(level, format string, args ...any) *Error {
+// levelError returns an error positioned at a level in a topology request.
+func (o *Object) levelError(level, format string, args ...any) *Error {
 	e := o.Fail(nil, format, args...)
 	for _, m := range o.marks {
 		if m.value == level && strings.Contains(m.path, "topologyRequest") {

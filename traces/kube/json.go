@@ -12,9 +12,9 @@ import (
 // jsonReader parses JSON into yaml.v3 nodes, ten times faster than the library and one list item at
 // a time: a dump of 10,000 nodes is about 250 MB.
 type jsonReader struct {
-	name string
-	text string
-	dry  bool // validate only; build no nodes
+	name         string
+	text         string
+	validateOnly bool // validate only; build no nodes
 
 	pos, line, begin int // begin is the offset of the current line
 	depth            int
@@ -23,12 +23,12 @@ type jsonReader struct {
 
 const maxNesting = 1000
 
-// unread names the lists that dominate API server output and are never used.
-var unread = map[string]bool{"managedFields": true, "images": true}
+// skippedLists names the lists that dominate API server output and are never used.
+var skippedLists = map[string]bool{"managedFields": true, "images": true}
 
-// isJSON returns the first syntax error, or nil. Documents may be separated by ---.
-func isJSON(name, text string) *Error {
-	j := &jsonReader{name: name, text: text, dry: true, line: 1}
+// checkJSON returns the first syntax error, or nil. Documents may be separated by ---.
+func checkJSON(name, text string) *Error {
+	j := &jsonReader{name: name, text: text, validateOnly: true, line: 1}
 	if err := j.documents(); err != nil {
 		return err.(*Error)
 	}
@@ -77,7 +77,7 @@ func (j *jsonReader) documents() error {
 			return nil
 		}
 		if c := j.peek(); c != '{' && c != '[' {
-			return j.fail("expected an object in braces, got %s", j.seen())
+			return j.fail("expected an object in braces, got %s", j.upcoming())
 		}
 		n, err := j.value(true)
 		if err != nil {
@@ -90,14 +90,14 @@ func (j *jsonReader) documents() error {
 }
 
 func (j *jsonReader) emit(n *yaml.Node) error {
-	if j.dry {
+	if j.validateOnly {
 		return nil
 	}
 	return j.each(n)
 }
 
-// seen quotes the upcoming input for a message.
-func (j *jsonReader) seen() string {
+// upcoming quotes the upcoming input for a message.
+func (j *jsonReader) upcoming() string {
 	if j.pos >= len(j.text) {
 		return "the end of the file"
 	}
@@ -106,7 +106,7 @@ func (j *jsonReader) seen() string {
 }
 
 func (j *jsonReader) node(kind yaml.Kind, tag, value string, at int) *yaml.Node {
-	if j.dry {
+	if j.validateOnly {
 		return nil
 	}
 	n := &yaml.Node{Kind: kind, Tag: tag, Value: value, Line: j.line, Column: at - j.begin + 1}
@@ -136,7 +136,7 @@ func (j *jsonReader) value(document bool) (*yaml.Node, error) {
 			return j.node(yaml.ScalarNode, word.tag, word.text, at), nil
 		}
 	}
-	return nil, j.fail("expected a value, got %s", j.seen())
+	return nil, j.fail("expected a value, got %s", j.upcoming())
 }
 
 func (j *jsonReader) enter() error {
@@ -159,7 +159,7 @@ func (j *jsonReader) next(first bool, closing byte) (bool, error) {
 		return true, nil
 	}
 	if j.peek() != ',' {
-		return false, j.fail("expected a comma or %c, got %s", closing, j.seen())
+		return false, j.fail("expected a comma or %c, got %s", closing, j.upcoming())
 	}
 	j.pos++
 	j.space()
@@ -176,7 +176,7 @@ func (j *jsonReader) object(document bool) (*yaml.Node, error) {
 			return n, err
 		}
 		if j.peek() != '"' {
-			return nil, j.fail("expected the name of a field in quotes, got %s", j.seen())
+			return nil, j.fail("expected the name of a field in quotes, got %s", j.upcoming())
 		}
 		at := j.pos
 		name, err := j.str()
@@ -185,7 +185,7 @@ func (j *jsonReader) object(document bool) (*yaml.Node, error) {
 		}
 		key := j.node(yaml.ScalarNode, "!!str", name, at)
 		if j.space(); j.peek() != ':' {
-			return nil, j.fail("expected a colon, got %s", j.seen())
+			return nil, j.fail("expected a colon, got %s", j.upcoming())
 		}
 		j.pos++
 		j.space()
@@ -205,10 +205,10 @@ func (j *jsonReader) member(name string, document bool) (*yaml.Node, error) {
 	if isList && document && name == "items" {
 		return j.list(true)
 	}
-	if isList && unread[name] && !j.dry {
-		j.dry = true
+	if isList && skippedLists[name] && !j.validateOnly {
+		j.validateOnly = true
 		_, err := j.value(false)
-		j.dry = false
+		j.validateOnly = false
 		return nil, err
 	}
 	return j.value(false)

@@ -23,7 +23,7 @@ func treeOf(n *yaml.Node) string {
 func TestJSONIsReadAsYAML(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := drawObject(t, 3)
-		if bad := isJSON("t", text); bad != nil {
+		if bad := checkJSON("t", text); bad != nil {
 			t.Fatalf("%v in %s", bad, text)
 		}
 		var ours, theirs []string
@@ -82,12 +82,12 @@ func TestBadJSON(t *testing.T) {
 		{`{"a": 1} 7`, `t:1:10: not JSON: expected an object in braces, got "7"`},
 		{strings.Repeat(`{"a":`, 2000), `t:1:5002: not JSON: nested more than 1000 times`},
 	} {
-		if err := isJSON("t", c.text); err == nil || err.Error() != c.want {
+		if err := checkJSON("t", c.text); err == nil || err.Error() != c.want {
 			t.Errorf("%.40s: %v, want %s", c.text, err, c.want)
 		}
 	}
 	for _, text := range []string{"{}", "{}{}", "{}\n---\n{}", "[{}]\n", "", " \n", `{"a":-0.5E+7}`} {
-		if err := isJSON("t", text); err != nil {
+		if err := checkJSON("t", text); err != nil {
 			t.Errorf("%q: %v", text, err)
 		}
 	}
@@ -112,7 +112,7 @@ func TestJSONList(t *testing.T) {
 func FuzzJSON(f *testing.F) {
 	f.Add(`{"apiVersion":"v1","kind":"List","items":[{"a":[1,2.5e-3,"\u00e9",null,true]}]}`)
 	f.Fuzz(func(t *testing.T, text string) {
-		if isJSON("t", text) != nil {
+		if checkJSON("t", text) != nil {
 			return
 		}
 		if err := readJSON("t", text, func(*yaml.Node) error { return nil }); err != nil {

@@ -32,8 +32,8 @@ const (
 	sliceSize     = "kueue.x-k8s.io/podset-slice-size"
 )
 
-// makers maps each manifest kind to its converter.
-var makers = map[string]func(*Manifests, *Object) error{
+// converters maps each manifest kind to its converter.
+var converters = map[string]func(*Manifests, *Object) error{
 	"Pod": (*Manifests).pod, "Job": (*Manifests).batchJob,
 	"Deployment": (*Manifests).service, "ReplicaSet": (*Manifests).service, "StatefulSet": (*Manifests).service,
 	"ReplicationController": (*Manifests).service, "PodDisruptionBudget": (*Manifests).budget,
@@ -65,13 +65,13 @@ type ManifestOptions struct {
 // keys. The error is an *Error.
 func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	m := &Manifests{dump: d, options: o}
-	for i := range d.made {
-		if err := makers[d.made[i].Kind](m, &d.made[i]); err != nil {
+	for i := range d.manifests {
+		if err := converters[d.manifests[i].Kind](m, &d.manifests[i]); err != nil {
 			return nil, err
 		}
 	}
-	d.Ignored = slices.DeleteFunc(d.Ignored, func(k Kind) bool { return makers[k.Name] != nil })
-	d.made = nil
+	d.Ignored = slices.DeleteFunc(d.Ignored, func(k Kind) bool { return converters[k.Name] != nil })
+	d.manifests = nil
 	m.submit()
 	if m.endless > 0 {
 		m.Warnings = append(m.Warnings, fmt.Sprintf("%d pods of services never end", m.endless))
@@ -121,7 +121,7 @@ func (m *Manifests) pod(o *Object) error {
 		return err
 	}
 	if j.Duration < 0 && cmp.Or(p.Spec.RestartPolicy, "Always") == "Always" {
-		m.endure(&j)
+		m.runForever(&j)
 	}
 	return m.add(o, &p.Metadata, j)
 }
@@ -149,7 +149,7 @@ func (m *Manifests) batchJob(o *Object) error {
 	if c.Spec.ActiveDeadline != nil {
 		j.TimeLimit = *c.Spec.ActiveDeadline * int64(time.Second)
 	}
-	if begin, end := clockOf(c.Status.StartTime), clockOf(c.Status.CompletionTime); j.Duration < 0 && !begin.IsZero() && !end.IsZero() {
+	if begin, end := parseTime(c.Status.StartTime), parseTime(c.Status.CompletionTime); j.Duration < 0 && !begin.IsZero() && !end.IsZero() {
 		j.Duration = max(0, int64(end.Sub(begin)))
 	} else if j.Duration > 0 && completions > pods {
 		j.Duration *= int64((completions + pods - 1) / pods)
@@ -164,8 +164,8 @@ func (m *Manifests) batchJob(o *Object) error {
 	return m.add(o, &c.Metadata, j)
 }
 
-// clockOf parses RFC 3339, or returns the zero time.
-func clockOf(text string) time.Time {
+// parseTime parses RFC 3339, or returns the zero time.
+func parseTime(text string) time.Time {
 	t, _ := time.Parse(time.RFC3339, text)
 	return t
 }
@@ -191,7 +191,7 @@ func (m *Manifests) service(o *Object) error {
 		return err
 	}
 	if one.Duration < 0 {
-		m.endure(&one)
+		m.runForever(&one)
 		m.endless += int(replicas) - 1
 	}
 	if len(one.Spread) == 0 && c.Spec.Selector != nil {
@@ -215,7 +215,7 @@ func (m *Manifests) service(o *Object) error {
 	return nil
 }
 
-func (m *Manifests) endure(j *workloads.Job) {
+func (m *Manifests) runForever(j *workloads.Job) {
 	j.Duration = workloads.MaxTime
 	m.endless++
 }
@@ -240,16 +240,16 @@ func (m *Manifests) job(o *Object, p Path, meta *Metadata, t *PodTemplate, pods 
 		j.Startup = startup
 	}
 	set := workloads.PodSet{Name: workloads.WorkersPodSet, Count: pods, Node: t.Spec.NodeName}
-	m.dump.ask(o, &t.Spec, &set)
-	if err := place(o, p.To("spec"), &t.Spec, &set); err != nil {
+	m.dump.setRequests(o, &t.Spec, &set)
+	if err := setNodeConstraints(o, p.To("spec"), &t.Spec, &set); err != nil {
 		return j, err
 	}
-	if set.Topology, err = askedTopology(o, p.To("metadata", "annotations"), &t.Metadata); err != nil {
+	if set.Topology, err = annotatedTopology(o, p.To("metadata", "annotations"), &t.Metadata); err != nil {
 		return j, err
 	}
 	j.PodSets = []workloads.PodSet{set}
 	m.setPriority(&j, meta, &t.Spec)
-	return j, m.dump.friends(o, p, t, &j)
+	return j, m.dump.setPodAffinity(o, p, t, &j)
 }
 
 // annotated returns the duration in an annotation, or -1 if it is absent.
@@ -302,7 +302,7 @@ func (m *Manifests) add(o *Object, meta *Metadata, j workloads.Job) error {
 	}
 	j.Row = int64(len(m.Jobs)) + 1
 	m.Jobs = append(m.Jobs, j)
-	m.created = append(m.created, clockOf(meta.CreationTimestamp))
+	m.created = append(m.created, parseTime(meta.CreationTimestamp))
 	return nil
 }
 
@@ -331,8 +331,8 @@ func (m *Manifests) budget(o *Object) error {
 	return nil
 }
 
-// askedTopology reads the topology request that Kueue takes from a template's annotations.
-func askedTopology(o *Object, p Path, meta *Metadata) (t workloads.TopologyRequest, err error) {
+// annotatedTopology reads the topology request that Kueue takes from a template's annotations.
+func annotatedTopology(o *Object, p Path, meta *Metadata) (t workloads.TopologyRequest, err error) {
 	a := meta.Annotations
 	switch {
 	case a[required] != "":

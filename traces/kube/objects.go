@@ -85,11 +85,11 @@ func read(name, text string, each func(*Object) error) error {
 		return readYAML(name, text, document) // yaml.v3 decodes UTF-16
 	}
 	text = strings.TrimPrefix(text, "\xef\xbb\xbf")
-	if err := textual(name, text); err != nil {
+	if err := checkText(name, text); err != nil {
 		return err
 	}
 	if first := strings.TrimLeft(text, " \t\r\n"); first != "" && (first[0] == '{' || first[0] == '[') {
-		bad := isJSON(name, text)
+		bad := checkJSON(name, text)
 		if bad == nil {
 			return readJSON(name, text, document)
 		}
@@ -102,8 +102,8 @@ func read(name, text string, each func(*Object) error) error {
 	return readYAML(name, text, document)
 }
 
-// textual rejects NUL bytes and invalid UTF-8.
-func textual(name, text string) error {
+// checkText rejects NUL bytes and invalid UTF-8.
+func checkText(name, text string) error {
 	bad := strings.IndexByte(text, 0)
 	if bad < 0 && utf8.ValidString(text) {
 		return nil
@@ -143,7 +143,7 @@ type collector struct {
 // maxAliasedObjects bounds the objects of a file that are reached through aliases.
 const maxAliasedObjects = 10_000
 
-func (c *collector) wrong(at *yaml.Node, format string, args ...any) error {
+func (c *collector) fail(at *yaml.Node, format string, args ...any) error {
 	return decode.Errorf(c.name, at.Line, at.Column, "", "expected a Kubernetes object, with apiVersion and kind: "+format, args...)
 }
 
@@ -152,37 +152,39 @@ func (c *collector) collect(at *yaml.Node, depth int, aliased bool) error {
 	n := decode.Resolve(at)
 	if aliased = aliased || n != at; aliased {
 		if c.budget--; c.budget < 0 {
-			return c.wrong(at, "aliases expand to more than %d objects", maxAliasedObjects)
+			return c.fail(at, "aliases expand to more than %d objects", maxAliasedObjects)
 		}
 	}
 	switch {
 	case decode.IsNull(n):
 		return nil
 	case depth > maxLists:
-		return c.wrong(at, "lists nested more than %d deep", maxLists)
+		return c.fail(at, "lists nested more than %d deep", maxLists)
 	case n.Kind == yaml.SequenceNode:
 		return c.list(n, depth, aliased)
 	case n.Kind != yaml.MappingNode:
-		return c.wrong(at, "got %s", decode.Describe(n))
+		return c.fail(at, "got %s", decode.Describe(n))
 	}
 	o := &Object{File: c.name, Line: at.Line, Column: at.Column, node: n}
-	o.APIVersion, o.Kind = named(n, "apiVersion"), named(n, "kind")
+	o.APIVersion, o.Kind = stringField(n, "apiVersion"), stringField(n, "kind")
 	if o.APIVersion == "" || o.Kind == "" {
-		return c.wrong(at, "%s is missing", map[bool]string{true: "apiVersion", false: "kind"}[o.APIVersion == ""])
+		return c.fail(at, "%s is missing", map[bool]string{true: "apiVersion", false: "kind"}[o.APIVersion == ""])
 	}
 	if items := decode.Child(n, "items"); items != nil && strings.HasSuffix(o.Kind, "List") {
 		return c.list(items, depth, aliased)
 	}
 	meta := decode.Child(n, "metadata")
-	o.Name, o.Namespace = named(meta, "name"), named(meta, "namespace")
+	o.Name, o.Namespace = stringField(meta, "name"), stringField(meta, "namespace")
 	if o.Namespace == "" && namespaced[o.Kind] {
 		o.Namespace = "default"
 	}
 	return c.each(o)
 }
 
-// named returns a copy of a string field, so that the large input text can be freed.
-func named(n *yaml.Node, field string) string { return strings.Clone(scalar(decode.Child(n, field))) }
+// stringField returns a copy of a string field, so that the large input text can be freed.
+func stringField(n *yaml.Node, field string) string {
+	return strings.Clone(scalar(decode.Child(n, field)))
+}
 
 // namespaced are the kinds of Kueue's objects that live in a namespace.
 var namespaced = map[string]bool{"LocalQueue": true, "Workload": true}

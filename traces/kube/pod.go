@@ -7,10 +7,10 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// ask computes a pod's effective requests as kube-scheduler does: the maximum of all containers
+// setRequests computes a pod's effective requests as kube-scheduler does: the maximum of all containers
 // plus sidecars and of each init container plus earlier sidecars. Pod-level resources replace that
 // value, and overhead is added. A missing request means zero, not a default.
-func (d *Dump) ask(o *Object, spec *PodSpec, set *workloads.PodSet) {
+func (d *Dump) setRequests(o *Object, spec *PodSpec, set *workloads.PodSet) {
 	var running, most topology.Resources
 	for i := range spec.InitContainers {
 		r := d.container(o, &spec.InitContainers[i])
@@ -24,7 +24,7 @@ func (d *Dump) ask(o *Object, spec *PodSpec, set *workloads.PodSet) {
 		running = running.Plus(d.container(o, &spec.Containers[i]))
 	}
 	sum := larger(most, running)
-	whole := spec.Resources.asked()
+	whole := spec.Resources.requests()
 	for _, name := range sortedKeys(whole) {
 		if r := ResourceOf(name); r == topology.CPU || r == topology.Memory { // the only pod-level resources
 			sum[r], _ = Quantity(r, whole[name])
@@ -44,22 +44,22 @@ func larger(a, b topology.Resources) topology.Resources {
 	return a
 }
 
-// asked returns the requests, defaulted from the limits.
-func (r *Resources) asked() Amounts {
-	asked := maps.Clone(r.Limits)
-	if asked == nil {
-		asked = Amounts{}
+// requests returns the requests, defaulted from the limits.
+func (r *Resources) requests() Amounts {
+	requests := maps.Clone(r.Limits)
+	if requests == nil {
+		requests = Amounts{}
 	}
-	maps.Copy(asked, r.Requests)
-	return asked
+	maps.Copy(requests, r.Requests)
+	return requests
 }
 
 func (d *Dump) container(o *Object, c *Container) topology.Resources {
-	return c.Resources.asked().resources(o.Kind+".resources", &d.unknown)
+	return c.Resources.requests().resources(o.Kind+".resources", &d.unknown)
 }
 
-// place copies the node selector, tolerations and node affinity of the spec at p.
-func place(o *Object, p Path, spec *PodSpec, set *workloads.PodSet) error {
+// setNodeConstraints copies the node selector, tolerations and node affinity of the spec at p.
+func setNodeConstraints(o *Object, p Path, spec *PodSpec, set *workloads.PodSet) error {
 	for _, key := range sortedKeys(spec.NodeSelector) {
 		set.NodeSelector = append(set.NodeSelector, topology.Requirement{Key: key, Operator: topology.In, Values: []string{spec.NodeSelector[key]}})
 	}

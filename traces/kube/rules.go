@@ -17,11 +17,11 @@ type checked interface{ check(c *checker) }
 
 // checker reports the rule violations of one object.
 type checker struct {
-	o     *Object
-	wrong func(*Error)
+	o      *Object
+	report func(*Error)
 }
 
-func (c *checker) fail(p Path, format string, args ...any) { c.wrong(c.o.Fail(p, format, args...)) }
+func (c *checker) fail(p Path, format string, args ...any) { c.report(c.o.Fail(p, format, args...)) }
 
 var specPath = At("spec")
 
@@ -269,7 +269,7 @@ func (f *Configuration) check(c *checker) {
 		}
 	}
 	for _, name := range sortedKeys(f.FeatureGates) {
-		if !slices.Contains(kueueGates, name) && near(name, kueueGates) {
+		if !slices.Contains(kueueGates, name) && isTypo(name, kueueGates) {
 			c.fail(At("featureGates", name), "there is no such feature gate%s", suggest.Hint(name, kueueGates))
 		}
 	}

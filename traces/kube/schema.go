@@ -32,14 +32,14 @@ type schema struct {
 }
 
 type field struct {
-	name        string
-	index       []int
-	in          []string
-	now         string
-	need, whole bool
-	form, keys  *form
-	words       []string
-	least, most *int64
+	name            string
+	index           []int
+	in              []string
+	now             string
+	required, whole bool
+	format, keys    *stringFormat
+	enum            []string
+	least, most     *int64
 }
 
 var schemas sync.Map // reflect.Type to *schema
@@ -57,8 +57,8 @@ func schemaOf(t reflect.Type) *schema {
 		if f.Key != "" {
 			s.fields = append(s.fields, field{
 				name: f.Key, index: f.Index, in: strings.Fields(tag("in")), now: tag("now"),
-				need: tag("need") != "", whole: tag("whole") != "",
-				form: forms[tag("is")], keys: forms[tag("keys")], words: strings.Fields(tag("one")),
+				required: tag("need") != "", whole: tag("whole") != "",
+				format: formats[tag("is")], keys: formats[tag("keys")], enum: strings.Fields(tag("one")),
 				least: numberOf(tag("min")), most: numberOf(tag("max")),
 			})
 		}
@@ -92,8 +92,8 @@ func (s *schema) names() []string {
 	return append(append(names, s.also...), s.quiet...)
 }
 
-// is reports whether the field exists in an API version.
-func (f *field) is(version string) bool {
+// existsIn reports whether the field exists in an API version.
+func (f *field) existsIn(version string) bool {
 	return len(f.in) == 0 || hasVersion(f.in, version)
 }
 
@@ -106,8 +106,8 @@ func hasVersion(list []string, version string) bool {
 	return slices.Contains(list, like)
 }
 
-// elsewhere returns a hint for a field that belongs to another API version.
-func (f *field) elsewhere() string {
+// versionHint returns a hint for a field that belongs to another API version.
+func (f *field) versionHint() string {
 	switch {
 	case f.now == "":
 		return ": it is one of " + strings.Join(f.in, " and ")
@@ -119,7 +119,7 @@ func (f *field) elsewhere() string {
 
 // allowed returns the enum values of an API version.
 func (f *field) allowed(version string) (words []string) {
-	for _, w := range f.words {
+	for _, w := range f.enum {
 		word, only, limited := strings.Cut(w, "@")
 		if !limited || hasVersion([]string{only}, version) {
 			words = append(words, word)
@@ -140,15 +140,15 @@ func (f *field) bounds() string {
 }
 
 // item returns the rules for the entries of a list or mapping.
-func (f *field) item() *field { return &field{form: f.form, words: f.words, need: true} }
+func (f *field) item() *field { return &field{format: f.format, enum: f.enum, required: true} }
 
 // expected describes the valid values, for messages.
 func (f *field) expected(t reflect.Type) string {
 	switch isString := decode.Indirect(t).Kind() == reflect.String; {
-	case isString && f.form != nil:
-		return f.form.what
-	case isString && len(f.words) > 0:
-		return orList(f.words)
+	case isString && f.format != nil:
+		return f.format.description
+	case isString && len(f.enum) > 0:
+		return orList(f.enum)
 	}
 	return decode.Expected(t)
 }

@@ -74,7 +74,7 @@ func checkTags(t *testing.T, typ reflect.Type, seen map[reflect.Type]bool) {
 	for i := range typ.NumField() {
 		f := typ.Field(i)
 		for _, tag := range []string{"is", "keys"} {
-			if form := f.Tag.Get(tag); form != "" && forms[form] == nil {
+			if form := f.Tag.Get(tag); form != "" && formats[form] == nil {
 				t.Errorf("%v.%s: there is no form %s", typ, f.Name, form)
 			}
 		}
@@ -105,17 +105,17 @@ func TestFormats(t *testing.T) {
 		{"intorpart", "0 5 50%", "|%|-1|5.5|a"},
 	} {
 		for good := range strings.FieldsSeq(c.good) {
-			if !forms[c.form].ok(good) {
+			if !formats[c.form].ok(good) {
 				t.Errorf("%s: %q is refused", c.form, good)
 			}
 		}
 		for bad := range strings.SplitSeq(c.bad, "|") {
-			if forms[c.form].ok(bad) {
+			if formats[c.form].ok(bad) {
 				t.Errorf("%s: %q is taken", c.form, bad)
 			}
 		}
 	}
-	if !forms["value"].ok("") {
+	if !formats["value"].ok("") {
 		t.Error("a label may be empty")
 	}
 }

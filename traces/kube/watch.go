@@ -19,8 +19,8 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// Sighting is one observed state of an object.
-type Sighting struct {
+// WatchEvent is one observed state of an object.
+type WatchEvent struct {
 	File         string
 	Line, Column int
 	Received     time.Time // when kubectl printed it; zero if not recorded
@@ -31,20 +31,20 @@ type Sighting struct {
 	Created    time.Time // to the second
 	Terminated time.Time // when deletion was requested, to the second, or zero
 
-	Conditions []SeenCondition
-	Pod        *SeenPod // Kind determines which of these four is set
-	Job        *SeenJob
-	Workload   *SeenWorkload
-	Node       *SeenNode
+	Conditions []ConditionState
+	Pod        *PodState // Kind determines which of these four is set
+	Job        *JobState
+	Workload   *WorkloadState
+	Node       *NodeState
 }
 
 // String names the object as kubectl does.
-func (s *Sighting) String() string {
+func (s *WatchEvent) String() string {
 	return (&Object{Kind: s.Kind, Namespace: s.Namespace, Name: s.Name}).String()
 }
 
 // Controller returns the controlling owner reference, or nil.
-func (s *Sighting) Controller() *Owner {
+func (s *WatchEvent) Controller() *Owner {
 	for i := range s.OwnerReferences {
 		if o := &s.OwnerReferences[i]; o.Controller {
 			return o
@@ -54,7 +54,7 @@ func (s *Sighting) Controller() *Owner {
 }
 
 // Condition returns a condition of the object, or nil.
-func (s *Sighting) Condition(name string) *SeenCondition {
+func (s *WatchEvent) Condition(name string) *ConditionState {
 	for i := range s.Conditions {
 		if c := &s.Conditions[i]; c.Type == name {
 			return c
@@ -64,13 +64,13 @@ func (s *Sighting) Condition(name string) *SeenCondition {
 }
 
 // Is reports whether a condition of the object holds.
-func (s *Sighting) Is(name string) bool {
+func (s *WatchEvent) Is(name string) bool {
 	c := s.Condition(name)
 	return c != nil && c.True
 }
 
-// SeenCondition is a status condition. Since is its lastTransitionTime, or zero if unknown.
-type SeenCondition struct {
+// ConditionState is a status condition. Since is its lastTransitionTime, or zero if unknown.
+type ConditionState struct {
 	Type   string
 	True   bool
 	Reason string
@@ -92,7 +92,7 @@ type entry struct {
 }
 
 type watchReader struct {
-	each    func(*Sighting) error
+	each    func(*WatchEvent) error
 	ignored []Kind
 }
 
@@ -100,8 +100,8 @@ type watchReader struct {
 // `--output-watch-events` and a time of receipt in "at". Objects, lists and events may come in any
 // order. It calls each for every Pod, batch Job, Kueue Workload and Node, and counts other kinds.
 // The error is an *Error or the one that each returned.
-func ReadWatch(name string, r io.Reader, each func(*Sighting) error) (ignored []Kind, err error) {
-	plain, err := unpacked(name, r)
+func ReadWatch(name string, r io.Reader, each func(*WatchEvent) error) (ignored []Kind, err error) {
+	plain, err := decompress(name, r)
 	if err != nil {
 		return nil, err
 	}
@@ -120,8 +120,8 @@ func ReadWatch(name string, r io.Reader, each func(*Sighting) error) (ignored []
 	}
 }
 
-// unpacked returns the text of a file without compression and byte order mark.
-func unpacked(name string, r io.Reader) (io.Reader, error) {
+// decompress returns the text of a file without compression and byte order mark.
+func decompress(name string, r io.Reader) (io.Reader, error) {
 	b := bufio.NewReader(r)
 	if head, _ := b.Peek(2); bytes.Equal(head, []byte("\x1f\x8b")) {
 		z, err := gzip.NewReader(b)
@@ -228,7 +228,7 @@ func (w *watchReader) object(v value, e *entry, received time.Time, gone bool) e
 		w.ignored = countKind(w.ignored, e.Kind)
 		return nil
 	}
-	s := &Sighting{File: v.file, Line: v.line, Column: v.column, Received: received, Gone: gone, Kind: e.Kind}
+	s := &WatchEvent{File: v.file, Line: v.line, Column: v.column, Received: received, Gone: gone, Kind: e.Kind}
 	if err := read(v, s); err != nil {
 		return err
 	}
@@ -236,12 +236,12 @@ func (w *watchReader) object(v value, e *entry, received time.Time, gone bool) e
 }
 
 // readers are the kinds that are read, by kind and API group.
-var readers = map[string]func(value, *Sighting) error{
+var readers = map[string]func(value, *WatchEvent) error{
 	"Pod.v1": readPod, "Job.batch": readJob, "Workload.kueue.x-k8s.io": readWorkload, "Node.v1": readNode,
 }
 
 // head fills the fields common to all kinds.
-func (s *Sighting) head(v value, m *Metadata, conditions []Condition) (err error) {
+func (s *WatchEvent) head(v value, m *Metadata, conditions []Condition) (err error) {
 	s.Metadata = *m
 	if m.Name == "" {
 		return v.fail(0, s.Kind, "metadata.name is missing")
@@ -259,7 +259,7 @@ func (s *Sighting) head(v value, m *Metadata, conditions []Condition) (err error
 		}
 	}
 	for _, c := range conditions {
-		seen := SeenCondition{Type: c.Type, True: c.Status == "True", Reason: c.Reason}
+		seen := ConditionState{Type: c.Type, True: c.Status == "True", Reason: c.Reason}
 		if c.LastTransitionTime != "" {
 			if seen.Since, err = v.time(s, "status.conditions: "+c.Type, c.LastTransitionTime); err != nil {
 				return err
@@ -273,7 +273,7 @@ func (s *Sighting) head(v value, m *Metadata, conditions []Condition) (err error
 }
 
 // time reads a time of an object.
-func (v value) time(s *Sighting, field, text string) (time.Time, error) {
+func (v value) time(s *WatchEvent, field, text string) (time.Time, error) {
 	t, err := time.Parse(time.RFC3339, text)
 	if err == nil {
 		return t, nil

@@ -22,9 +22,9 @@ const (
 	list  = `{"apiVersion": "v1", "kind": "List", "items": [` + pod + "," + job + "," + event + `]}`
 )
 
-func watchEvents(t *testing.T, text string) (all []*Sighting, ignored []Kind) {
+func watchEvents(t *testing.T, text string) (all []*WatchEvent, ignored []Kind) {
 	t.Helper()
-	ignored, err := ReadWatch("w", strings.NewReader(text), func(s *Sighting) error {
+	ignored, err := ReadWatch("w", strings.NewReader(text), func(s *WatchEvent) error {
 		all = append(all, s)
 		return nil
 	})
@@ -57,10 +57,10 @@ func TestWatchInEveryForm(t *testing.T) {
 		}
 		p, j := all[0], all[1]
 		if p.String() != "Pod/ml/train-0-abcde" || p.Version != 41 || p.Controller().UID != "u0" || !p.Is("Ready") || p.Is("Initialized") ||
-			*p.Pod != (SeenPod{Node: "h-4", Phase: "Running", Rank: 3, Job: "train"}) || p.Created.Second() != 2 {
+			*p.Pod != (PodState{Node: "h-4", Phase: "Running", Rank: 3, Job: "train"}) || p.Created.Second() != 2 {
 			t.Errorf("%s: the pod is %+v", name, p.Pod)
 		}
-		if *j.Job != (SeenJob{Suspended: true, Parallelism: 8, Completions: 16}) || j.Gone || !j.Received.IsZero() {
+		if *j.Job != (JobState{Suspended: true, Parallelism: 8, Completions: 16}) || j.Gone || !j.Received.IsZero() {
 			t.Errorf("%s: the job is %+v", name, j.Job)
 		}
 	}
@@ -138,7 +138,7 @@ func TestWatchErrors(t *testing.T) {
 			`w:1:1: Workload/job-train-1: topologyAssignment.slices[0]: not as many values or pod counts as its domainCount, 3`},
 		{"\x1f\x8bnot really", `w:1:1: cannot be decompressed`},
 	} {
-		_, err := ReadWatch("w", strings.NewReader(c.text), func(*Sighting) error { return nil })
+		_, err := ReadWatch("w", strings.NewReader(c.text), func(*WatchEvent) error { return nil })
 		if e, ok := errors.AsType[*Error](err); !ok || !strings.HasPrefix(e.Error(), c.want) {
 			t.Errorf("%.60q:\n got %v\nwant %s", c.text, err, c.want)
 		}
@@ -150,7 +150,7 @@ func FuzzWatch(f *testing.F) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		_, err := ReadWatch("w", strings.NewReader(text), func(s *Sighting) error {
+		_, err := ReadWatch("w", strings.NewReader(text), func(s *WatchEvent) error {
 			if s.Name == "" || s.Created.IsZero() && s.CreationTimestamp == "" || s.Line < 1 || s.Column < 1 {
 				t.Errorf("a sighting that is none: %+v", s)
 			}

@@ -23,7 +23,7 @@ type trace struct {
 func (w *Workload) Since(condition string) time.Time {
 	for _, c := range w.Status.Conditions {
 		if c.Type == condition && c.Status == "True" {
-			return clockOf(c.LastTransitionTime)
+			return parseTime(c.LastTransitionTime)
 		}
 	}
 	return time.Time{}
@@ -123,7 +123,7 @@ func (c *checker) topologyRequest(p Path, t *TopologyRequest) {
 // node labels.
 func (d *Dump) makeJob(w *Item[Workload]) error {
 	s, t := &w.T.Spec, &w.T.trace
-	t.created = clockOf(w.T.Metadata.CreationTimestamp)
+	t.created = parseTime(w.T.Metadata.CreationTimestamp)
 	t.class = cmp.Or(s.PriorityClassName, s.PriorityClassRef.Name)
 	j := &t.job
 	*j = workloads.NewJob(w.Namespace+"/"+w.Name, 0)
@@ -151,8 +151,8 @@ func (d *Dump) makeJob(w *Item[Workload]) error {
 	if len(from) == 0 {
 		return nil
 	}
-	loneGroups(j.PodSets)
-	if err := d.friends(&w.Object, specPath.To("podSets", from[0], "template"), &s.PodSets[from[0]].Template, j); err != nil {
+	dropSingletonGroups(j.PodSets)
+	if err := d.setPodAffinity(&w.Object, specPath.To("podSets", from[0], "template"), &s.PodSets[from[0]].Template, j); err != nil {
 		return err
 	}
 	return validJob(&w.Object, j, from)
@@ -187,8 +187,8 @@ func (d *Dump) podSet(o *Object, p Path, given *PodSet) (set workloads.PodSet, e
 	if given.MinCount != nil {
 		set.MinCount = *given.MinCount
 	}
-	d.ask(o, &given.Template.Spec, &set)
-	if err := place(o, p.To("template", "spec"), &given.Template.Spec, &set); err != nil {
+	d.setRequests(o, &given.Template.Spec, &set)
+	if err := setNodeConstraints(o, p.To("template", "spec"), &given.Template.Spec, &set); err != nil {
 		return set, err
 	}
 	set.Topology = topologyOf(o, p.To("topologyRequest"), given.TopologyRequest)
@@ -224,8 +224,8 @@ func topologyOf(o *Object, p Path, given *TopologyRequest) (t workloads.Topology
 	return t
 }
 
-// loneGroups dissolves PodSet groups whose other members have no pods.
-func loneGroups(sets []workloads.PodSet) {
+// dropSingletonGroups dissolves PodSet groups whose other members have no pods.
+func dropSingletonGroups(sets []workloads.PodSet) {
 	members := map[string]int{}
 	for i := range sets {
 		members[sets[i].Topology.Group]++

@@ -11,21 +11,21 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// place links a scenario field to its source object.
-type place struct {
+// origin links a scenario field to its source object.
+type origin struct {
 	field string
 	from  *kube.Object
 	path  kube.Path
 }
 
-// from records the source of the scenario value at field and steps.
-func (im *importer) from(o *kube.Object, path kube.Path, field string, steps ...any) {
+// recordOrigin records the source of the scenario value at field and steps.
+func (im *importer) recordOrigin(o *kube.Object, path kube.Path, field string, steps ...any) {
 	field = decode.Dotted(kube.At(field).To(steps...))
-	im.places = append(im.places, place{field, o, path})
+	im.origins = append(im.origins, origin{field, o, path})
 }
 
-// ours maps scenario fields to object fields with a different name.
-var ours = map[string]kube.Path{
+// renamedFields maps scenario fields to object fields with a different name.
+var renamedFields = map[string]kube.Path{
 	"strategy": kube.At("spec", "queueingStrategy"), "admissionMode": kube.At("spec", "admissionScope", "admissionMode"),
 	"fairWeight": kube.At("spec", "fairSharing", "weight"), "name": kube.At("metadata", "name"), "parent": kube.At("spec", "parentName"),
 }
@@ -37,29 +37,29 @@ func (im *importer) locate(err error) error {
 		return err
 	}
 	for _, e := range list {
-		if at, ok := im.placeOf(e); ok {
+		if at, ok := im.originOf(e); ok {
 			e.File, e.Line, e.Column, e.Field = at.File, at.Line, at.Column, at.Field
 		}
 	}
 	return list
 }
 
-// placeOf positions an error using the longest matching field prefix.
-func (im *importer) placeOf(e *scenario.Error) (*kube.Error, bool) {
-	var best *place
-	for i := range im.places {
-		p := &im.places[i]
+// originOf positions an error using the longest matching field prefix.
+func (im *importer) originOf(e *scenario.Error) (*kube.Error, bool) {
+	var best *origin
+	for i := range im.origins {
+		p := &im.origins[i]
 		if rest, ok := strings.CutPrefix(e.Field, p.field); ok && (rest == "" || rest[0] == '.' || rest[0] == '[') && (best == nil || len(p.field) > len(best.field)) {
 			best = p
 		}
 	}
 	if best == nil {
-		return im.placeOfJob(e)
+		return im.originOfJob(e)
 	}
 	path := best.path
 	for i, step := range strings.FieldsFunc(e.Field[len(best.field):], func(r rune) bool { return r == '.' || r == '[' || r == ']' }) {
 		n, bad := strconv.Atoi(step)
-		switch other, ok := ours[step]; {
+		switch other, ok := renamedFields[step]; {
 		case bad == nil:
 			path = path.To(n)
 		case ok && i == 0 && path == nil:
@@ -75,8 +75,8 @@ func (im *importer) placeOf(e *scenario.Error) (*kube.Error, bool) {
 
 var jobRow = regexp.MustCompile(`^job ".*" \(row (\d+)\): `)
 
-// placeOfJob positions a trace error at its Workload.
-func (im *importer) placeOfJob(e *scenario.Error) (*kube.Error, bool) {
+// originOfJob positions a trace error at its Workload.
+func (im *importer) originOfJob(e *scenario.Error) (*kube.Error, bool) {
 	m := jobRow.FindStringSubmatch(e.Msg)
 	if m == nil {
 		return nil, false

@@ -15,12 +15,12 @@ const (
 	dayWeight  = 24_000 * hourMillis // cumulative rate of a whole day
 )
 
-// rhythm is the daily arrival pattern, with time zero at startHour (0 to 23).
-type rhythm struct{ startHour int }
+// diurnal is the daily arrival pattern, with time zero at startHour (0 to 23).
+type diurnal struct{ startHour int }
 
 // cumulative returns the rate summed over the first ms milliseconds, in thousandths of
 // the mean x ms. It grows strictly and is piecewise linear.
-func (r rhythm) cumulative(ms uint64) uint64 {
+func (r diurnal) cumulative(ms uint64) uint64 {
 	sum, rest := ms/dayMillis*dayWeight, ms%dayMillis
 	for hour := r.startHour; rest > 0; hour++ {
 		step := min(rest, hourMillis)
@@ -32,7 +32,7 @@ func (r rhythm) cumulative(ms uint64) uint64 {
 
 // inverse returns the last millisecond whose cumulative rate is at most rate. It maps uniform
 // arrivals to diurnal ones.
-func (r rhythm) inverse(rate uint64) uint64 {
+func (r diurnal) inverse(rate uint64) uint64 {
 	ms, rest := rate/dayWeight*dayMillis, rate%dayWeight
 	for hour := r.startHour; ; hour++ {
 		weight := hourWeights[hour%24]

@@ -10,17 +10,17 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// unknown returns a hint for an unknown field: its correct location, or a similar name.
-func (d *decoder) unknown(s *shape, name string) string {
-	top := shapeOf(reflect.TypeFor[File]())
-	if place := elsewhere(top, nil, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
+// unknownFieldHint returns a hint for an unknown field: its correct location, or a similar name.
+func (d *decoder) unknownFieldHint(s *structSchema, name string) string {
+	top := schemaOf(reflect.TypeFor[File]())
+	if place := findField(top, nil, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
 		return " here: it belongs at " + decode.Dotted(place)
 	}
 	return suggest.HintOrList(name, s.names())
 }
 
-// elsewhere returns the shortest path to a field with the given name, or nil.
-func elsewhere(s *shape, above path, name string) path {
+// findField returns the shortest path to a field with the given name, or nil.
+func findField(s *structSchema, above path, name string) path {
 	if i := s.lookup(name); i >= 0 {
 		return above.To(s.fields[i].name)
 	}
@@ -34,7 +34,7 @@ func elsewhere(s *shape, above path, name string) path {
 		if f.typ.Kind() == reflect.Slice {
 			next += "[]"
 		}
-		p := elsewhere(shapeOf(structUnder(f.typ)), above.To(next), name)
+		p := findField(schemaOf(structUnder(f.typ)), above.To(next), name)
 		if p != nil && (nearest == nil || len(p) < len(nearest)) {
 			nearest = p
 		}
@@ -42,20 +42,20 @@ func elsewhere(s *shape, above path, name string) path {
 	return nearest
 }
 
-// shape holds the parsed tags of a struct.
-type shape struct {
+// structSchema holds the parsed tags of a struct.
+type structSchema struct {
 	fields      []field
 	rest, short *field
 }
 
 type field struct {
-	name, other                string
+	name, alias                string
 	index                      []int
 	required, positive, signed bool
 	typ                        reflect.Type
 }
 
-func (s *shape) names() []string {
+func (s *structSchema) names() []string {
 	names := make([]string, len(s.fields))
 	for i := range s.fields {
 		names[i] = s.fields[i].name
@@ -63,24 +63,24 @@ func (s *shape) names() []string {
 	return names
 }
 
-func (s *shape) lookup(name string) int {
-	return slices.IndexFunc(s.fields, func(f field) bool { return f.name == name || f.other == name && name != "" })
+func (s *structSchema) lookup(name string) int {
+	return slices.IndexFunc(s.fields, func(f field) bool { return f.name == name || f.alias == name && name != "" })
 }
 
-var shapes sync.Map // reflect.Type to *shape
+var schemas sync.Map // reflect.Type to *shape
 
-func shapeOf(t reflect.Type) *shape {
-	if s, ok := shapes.Load(t); ok {
-		return s.(*shape)
+func schemaOf(t reflect.Type) *structSchema {
+	if s, ok := schemas.Load(t); ok {
+		return s.(*structSchema)
 	}
-	s := &shape{}
+	s := &structSchema{}
 	for _, tagged := range decode.Fields(t) {
 		has := func(option string) bool { return slices.Contains(tagged.Options, option) }
 		f := field{name: tagged.Key, index: tagged.Index, typ: tagged.Type,
 			required: has("required"), positive: has("positive"), signed: has("signed")}
 		for _, o := range tagged.Options {
 			if other, ok := strings.CutPrefix(o, "or="); ok {
-				f.other = other
+				f.alias = other
 			}
 		}
 		if has("short") {
@@ -92,7 +92,7 @@ func shapeOf(t reflect.Type) *shape {
 			s.fields = append(s.fields, f)
 		}
 	}
-	shapes.Store(t, s)
+	schemas.Store(t, s)
 	return s
 }
 

@@ -7,9 +7,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// friends copies the labels, pod affinity and spread constraints of the template at p to a job.
+// setPodAffinity copies the labels, pod affinity and spread constraints of the template at p to a job.
 // Levels remain topology keys.
-func (d *Dump) friends(o *Object, p Path, t *PodTemplate, j *workloads.Job) (err error) {
+func (d *Dump) setPodAffinity(o *Object, p Path, t *PodTemplate, j *workloads.Job) (err error) {
 	if len(t.Metadata.Labels) > 0 {
 		j.Labels = t.Metadata.Labels
 	}
@@ -36,7 +36,7 @@ func podTerms(o *Object, p Path, a *PodAffinity) (terms []workloads.PodTerm, err
 	}
 	add := func(p Path, t *PodTerm, weight int32) error {
 		out := workloads.PodTerm{Level: t.TopologyKey, Weight: weight}
-		out.Of, err = meant(o, p, t)
+		out.Of, err = termSelector(o, p, t)
 		terms = append(terms, out)
 		return err
 	}
@@ -54,9 +54,9 @@ func podTerms(o *Object, p Path, a *PodAffinity) (terms []workloads.PodTerm, err
 	return terms, nil
 }
 
-// meant returns a term's pod selector. Namespaces are not read, so only an empty namespaceSelector,
+// termSelector returns a term's pod selector. Namespaces are not read, so only an empty namespaceSelector,
 // which matches all, is supported.
-func meant(o *Object, p Path, t *PodTerm) (*workloads.PodSelector, error) {
+func termSelector(o *Object, p Path, t *PodTerm) (*workloads.PodSelector, error) {
 	out := &workloads.PodSelector{Namespaces: t.Namespaces}
 	if s := t.NamespaceSelector; s != nil {
 		if len(s.MatchLabels)+len(s.MatchExpressions) > 0 {
@@ -64,11 +64,11 @@ func meant(o *Object, p Path, t *PodTerm) (*workloads.PodSelector, error) {
 		}
 		out.Namespaces = []string{workloads.AllNamespaces}
 	}
-	return out, selected(o, p.To("labelSelector"), t.LabelSelector, out)
+	return out, setLabelSelector(o, p.To("labelSelector"), t.LabelSelector, out)
 }
 
-// selected converts a label selector. A nil selector matches no pod.
-func selected(o *Object, p Path, s *LabelSelector, out *workloads.PodSelector) (err error) {
+// setLabelSelector converts a label selector. A nil selector matches no pod.
+func setLabelSelector(o *Object, p Path, s *LabelSelector, out *workloads.PodSelector) (err error) {
 	if out.None = s == nil; s != nil {
 		out.Match, err = requirements(o, p, s)
 	}
@@ -104,5 +104,5 @@ func spread(o *Object, p Path, s *SpreadConstraint) (out workloads.SpreadConstra
 		out.MinDomains = *s.MinDomains
 	}
 	out.Of = &workloads.PodSelector{}
-	return out, selected(o, p.To("labelSelector"), s.LabelSelector, out.Of)
+	return out, setLabelSelector(o, p.To("labelSelector"), s.LabelSelector, out.Of)
 }

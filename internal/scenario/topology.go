@@ -52,12 +52,12 @@ func (r *resolver) slices(p path, t *Topology, out *workloads.TopologyRequest) {
 // checkTopology checks the levels of a request against those of the cluster: slices are
 // not above the level that all pods share, and each layer is below the one before.
 func checkTopology(t *workloads.TopologyRequest, c *topology.Cluster) (problem string) {
-	above, what := int32(-1), ""
+	above, description := int32(-1), ""
 	if t.Level != "" {
 		if above = c.Level(t.Level); above < 0 {
-			return noLevel(t.Level, c)
+			return unknownLevel(t.Level, c)
 		}
-		above, what = above-1, t.Level // slices may be of the level itself
+		above, description = above-1, t.Level // slices may be of the level itself
 	}
 	for i, s := range t.Slices {
 		if s.Size == 0 {
@@ -66,13 +66,13 @@ func checkTopology(t *workloads.TopologyRequest, c *topology.Cluster) (problem s
 		level := c.Level(s.Level)
 		switch {
 		case level < 0:
-			return "slices: " + noLevel(s.Level, c)
+			return "slices: " + unknownLevel(s.Level, c)
 		case level <= above && i == 0:
-			return fmt.Sprintf("slices of a %s are above the %s that all pods are to share", s.Level, what)
+			return fmt.Sprintf("slices of a %s are above the %s that all pods are to share", s.Level, description)
 		case level <= above:
-			return fmt.Sprintf("slices of a %s: expected a level below %s, the layer before", s.Level, what)
+			return fmt.Sprintf("slices of a %s: expected a level below %s, the layer before", s.Level, description)
 		}
-		above, what = level, s.Level
+		above, description = level, s.Level
 	}
 	return ""
 }

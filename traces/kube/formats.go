@@ -8,13 +8,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// form is a string format with its description for messages.
-type form struct {
-	ok   func(string) bool
-	what string
+// stringFormat is a string format with its description for messages.
+type stringFormat struct {
+	ok          func(string) bool
+	description string
 }
 
-var forms = map[string]*form{
+var formats = map[string]*stringFormat{
 	"name":      {passes(validation.IsDNS1123Subdomain), "a name of lower-case letters, digits, - and ."},
 	"label":     {passes(validation.IsDNS1123Label), "a name of at most 63 lower-case letters, digits and -"},
 	"key":       {passes(validation.IsQualifiedName), "a name such as cpu or example.com/rack"},
@@ -22,10 +22,10 @@ var forms = map[string]*form{
 	"quantity":  {isQuantity, "a quantity such as 8, 500m or 96Gi"},
 	"amount":    {isAmount, "a quantity of at least 0, such as 8, 500m or 96Gi"},
 	"duration":  {isDuration, "a duration such as 90s or 1h30m"},
-	"span":      {isSpan, "a duration of at least 0, such as 90s or 1h30m"},
-	"longer":    {isLonger, "a duration of more than 0, such as 90s or 1h30m"},
+	"span":      {isNonNegativeDuration, "a duration of at least 0, such as 90s or 1h30m"},
+	"longer":    {isPositiveDuration, "a duration of more than 0, such as 90s or 1h30m"},
 	"time":      {isTime, "a time such as 2025-06-01T12:00:00Z"},
-	"intorpart": {isCountOrShare, "a number of pods or a percentage"},
+	"intorpart": {isIntOrPercent, "a number of pods or a percentage"},
 }
 
 // passes adapts a validator of apimachinery, which returns a list of violations.
@@ -35,9 +35,9 @@ func passes(validate func(string) []string) func(string) bool {
 
 // formatCache maps strings to a format that they match. The validators use regular expressions,
 // and a dump repeats the same labels on every node.
-type formatCache map[string]*form
+type formatCache map[string]*stringFormat
 
-func (c *formatCache) matches(f *form, s string) bool {
+func (c *formatCache) matches(f *stringFormat, s string) bool {
 	const maxEntries = 4096
 	if (*c)[s] == f {
 		return true
@@ -67,12 +67,12 @@ func isDuration(s string) bool {
 	return err == nil
 }
 
-func isSpan(s string) bool {
+func isNonNegativeDuration(s string) bool {
 	d, err := time.ParseDuration(s)
 	return err == nil && d >= 0
 }
 
-func isLonger(s string) bool {
+func isPositiveDuration(s string) bool {
 	d, err := time.ParseDuration(s)
 	return err == nil && d > 0
 }
@@ -82,7 +82,7 @@ func isTime(s string) bool {
 	return err == nil
 }
 
-func isCountOrShare(s string) bool {
+func isIntOrPercent(s string) bool {
 	s = strings.TrimSuffix(s, "%")
 	return s != "" && strings.Trim(s, "0123456789") == ""
 }

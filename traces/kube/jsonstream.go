@@ -137,7 +137,7 @@ func (v value) decode(into any, what string) error {
 		return v.fail(int(syntax.Offset)-1, what, "not valid JSON: %v", syntax)
 	}
 	if t, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return v.fail(v.begins(int(t.Offset)), what, "%s: expected %s, not %s", fieldPath(t.Field), jsonType(t.Type), given(t.Value))
+		return v.fail(v.begins(int(t.Offset)), what, "%s: expected %s, not %s", fieldPath(t.Field), jsonType(t.Type), describeJSON(t.Value))
 	}
 	if err != nil {
 		return v.fail(0, what, "%v", err)
@@ -167,8 +167,8 @@ func jsonType(t reflect.Type) string {
 	return strings.Replace(decode.Expected(t), "a mapping", "an object", 1)
 }
 
-// given rephrases json.UnmarshalTypeError.Value for messages.
-func given(value string) string {
+// describeJSON rephrases json.UnmarshalTypeError.Value for messages.
+func describeJSON(value string) string {
 	switch value {
 	case "array":
 		return "a list"

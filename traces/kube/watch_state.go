@@ -9,8 +9,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// SeenPod is the state of a pod in a watch event.
-type SeenPod struct {
+// PodState is the state of a pod in a watch event.
+type PodState struct {
 	Node  string    // empty until bound
 	Phase string    // Pending, Running, Succeeded, Failed
 	Ended time.Time // exit of the last container, to the second; zero if none exited
@@ -19,8 +19,8 @@ type SeenPod struct {
 	Group string    // the name of its Kueue pod group, or ""
 }
 
-// SeenJob is the state of a batch Job in a watch event.
-type SeenJob struct {
+// JobState is the state of a batch Job in a watch event.
+type JobState struct {
 	Suspended   bool
 	Parallelism int32 // pods at a time
 	Completions int32 // total pods; 0 means Parallelism
@@ -29,8 +29,8 @@ type SeenJob struct {
 	Started     time.Time // zero until started
 }
 
-// SeenWorkload is the state of a Kueue Workload in a watch event.
-type SeenWorkload struct {
+// WorkloadState is the state of a Kueue Workload in a watch event.
+type WorkloadState struct {
 	Pods        []int32 // requested count per PodSet
 	Active      bool
 	Assignments []Assignment // per PodSet, while quota is reserved
@@ -50,8 +50,8 @@ type Host struct {
 	Pods int32
 }
 
-// SeenNode is the state of a node in a watch event.
-type SeenNode struct {
+// NodeState is the state of a node in a watch event.
+type NodeState struct {
 	Hostname    string
 	Cordoned    bool
 	Allocatable Amounts
@@ -66,7 +66,7 @@ const (
 	groupIndex  = "kueue.x-k8s.io/pod-group-pod-index"
 )
 
-type podText struct {
+type podJSON struct {
 	Metadata Metadata
 	Spec     struct{ NodeName string }
 	Status   struct {
@@ -80,15 +80,15 @@ type podText struct {
 	}
 }
 
-func readPod(v value, s *Sighting) error {
-	var o podText
+func readPod(v value, s *WatchEvent) error {
+	var o podJSON
 	if err := v.decode(&o, "Pod"); err != nil {
 		return err
 	}
 	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Pod = &SeenPod{Node: o.Spec.NodeName, Phase: o.Status.Phase, Rank: s.rank(), Job: cmp.Or(s.Labels[jobLabel], s.Labels[jobLabelOld]), Group: s.Labels[groupLabel]}
+	s.Pod = &PodState{Node: o.Spec.NodeName, Phase: o.Status.Phase, Rank: s.rank(), Job: cmp.Or(s.Labels[jobLabel], s.Labels[jobLabelOld]), Group: s.Labels[groupLabel]}
 	for _, c := range o.Status.ContainerStatuses {
 		if c.State.Terminated == nil || c.State.Terminated.FinishedAt == "" {
 			continue
@@ -105,7 +105,7 @@ func readPod(v value, s *Sighting) error {
 }
 
 // rank returns a pod's index, -1 if it has none.
-func (s *Sighting) rank() int32 {
+func (s *WatchEvent) rank() int32 {
 	for _, text := range []string{s.Labels[indexLabel], s.Annotations[indexLabel], s.Labels[groupIndex]} {
 		if n, err := strconv.ParseInt(text, 10, 32); err == nil && n >= 0 {
 			return int32(n)
@@ -114,7 +114,7 @@ func (s *Sighting) rank() int32 {
 	return -1
 }
 
-func readJob(v value, s *Sighting) (err error) {
+func readJob(v value, s *WatchEvent) (err error) {
 	var o struct {
 		Metadata Metadata
 		Spec     struct {
@@ -133,7 +133,7 @@ func readJob(v value, s *Sighting) (err error) {
 	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Job = &SeenJob{Suspended: o.Spec.Suspend, Parallelism: 1, Active: o.Status.Active, Queue: s.Labels[queueLabel]}
+	s.Job = &JobState{Suspended: o.Spec.Suspend, Parallelism: 1, Active: o.Status.Active, Queue: s.Labels[queueLabel]}
 	if o.Spec.Parallelism != nil {
 		s.Job.Parallelism = *o.Spec.Parallelism
 	}
@@ -146,8 +146,8 @@ func readJob(v value, s *Sighting) (err error) {
 	return err
 }
 
-// seenAssignment is a PodSetAssignment. v1beta1 lists domains; v1beta2 compresses them into slices.
-type seenAssignment struct {
+// podSetAssignment is a PodSetAssignment. v1beta1 lists domains; v1beta2 compresses them into slices.
+type podSetAssignment struct {
 	Count              *int32
 	TopologyAssignment *struct {
 		Levels  []string
@@ -170,7 +170,7 @@ type topologySlice struct {
 	UniversalPodCount *int32
 }
 
-type workloadText struct {
+type workloadJSON struct {
 	Metadata Metadata
 	Spec     struct {
 		Active  *bool
@@ -178,7 +178,7 @@ type workloadText struct {
 	}
 	Status struct {
 		Conditions   []Condition
-		Admission    *struct{ PodSetAssignments []seenAssignment }
+		Admission    *struct{ PodSetAssignments []podSetAssignment }
 		RequeueState *struct {
 			Count     int32
 			RequeueAt string
@@ -186,15 +186,15 @@ type workloadText struct {
 	}
 }
 
-func readWorkload(v value, s *Sighting) (err error) {
-	var o workloadText
+func readWorkload(v value, s *WatchEvent) (err error) {
+	var o workloadJSON
 	if err := v.decode(&o, "Workload"); err != nil {
 		return err
 	}
 	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Workload = &SeenWorkload{Active: o.Spec.Active == nil || *o.Spec.Active}
+	s.Workload = &WorkloadState{Active: o.Spec.Active == nil || *o.Spec.Active}
 	for _, set := range o.Spec.PodSets {
 		pods := int32(1)
 		if set.Count != nil {
@@ -216,7 +216,7 @@ func readWorkload(v value, s *Sighting) (err error) {
 	return err
 }
 
-func (s *Sighting) assignments(v value, list []seenAssignment) error {
+func (s *WatchEvent) assignments(v value, list []podSetAssignment) error {
 	for i := range list {
 		var a Assignment
 		switch {
@@ -273,7 +273,7 @@ func (t *topologySlice) hosts() (hosts []Host, ok bool) {
 	return hosts, true
 }
 
-func readNode(v value, s *Sighting) error {
+func readNode(v value, s *WatchEvent) error {
 	var o struct {
 		Metadata Metadata
 		Spec     struct{ Unschedulable bool }
@@ -288,7 +288,7 @@ func readNode(v value, s *Sighting) error {
 	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Node = &SeenNode{Hostname: s.Labels[hostname], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
+	s.Node = &NodeState{Hostname: s.Labels[hostname], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
 	for _, name := range sortedKeys(o.Status.Allocatable) {
 		if text, ok := o.Status.Allocatable[name].(string); ok && strings.HasSuffix(name, "/gpu") {
 			s.Node.Allocatable[name] = text
@@ -298,6 +298,6 @@ func readNode(v value, s *Sighting) error {
 }
 
 // GPUs returns the GPUs that a node offers, in thousandths.
-func (n *SeenNode) GPUs() int64 {
+func (n *NodeState) GPUs() int64 {
 	return n.Allocatable.resources("", &fieldSet{})[topology.GPU]
 }

@@ -34,7 +34,7 @@ func TestCumulative(t *testing.T) {
 		{17, 3 * dayMillis, 3 * dayWeight},
 	}
 	for _, c := range cases {
-		if got := (rhythm{c.startHour}).cumulative(c.ms); got != c.want {
+		if got := (diurnal{c.startHour}).cumulative(c.ms); got != c.want {
 			t.Errorf("from %d:00, after %d ms: %d, want %d", c.startHour, c.ms, got, c.want)
 		}
 	}
@@ -43,7 +43,7 @@ func TestCumulative(t *testing.T) {
 // inverse(rate) is the last millisecond whose cumulative rate is at most rate.
 func TestInverseInvertsCumulative(t *testing.T) {
 	for startHour := range 24 {
-		r := rhythm{startHour}
+		r := diurnal{startHour}
 		for ms := uint64(0); ms < 3*dayMillis; ms += 1_234_567 {
 			at := r.cumulative(ms)
 			if got := r.inverse(at); got != ms {

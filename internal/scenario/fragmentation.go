@@ -37,18 +37,18 @@ const maxLoad = 10
 // LoadFragmentation reads a study file; scorers are the names it may use.
 func LoadFragmentation(name string, scorers []string) (*Fragmentation, error) {
 	f := &Fragmentation{}
-	d, err := LoadDocument(name, FragmentationKind, fragmentationIs, f)
+	d, err := LoadDocument(name, FragmentationKind, expectedFragmentation, f)
 	return f.checked(d, err, scorers)
 }
 
 // ParseFragmentation decodes a study. name appears in errors. The error is an Errors.
 func ParseFragmentation(name string, data []byte, scorers []string) (*Fragmentation, error) {
 	f := &Fragmentation{}
-	d, err := ParseDocument(name, data, FragmentationKind, fragmentationIs, f)
+	d, err := ParseDocument(name, data, FragmentationKind, expectedFragmentation, f)
 	return f.checked(d, err, scorers)
 }
 
-const fragmentationIs = "a fragmentation study with apiVersion, kind, workloads and scorers"
+const expectedFragmentation = "a fragmentation study with apiVersion, kind, workloads and scorers"
 
 func (f *Fragmentation) checked(d *Document, err error, scorers []string) (*Fragmentation, error) {
 	if err == nil {

@@ -64,12 +64,12 @@ func (r *resolver) trace(p path, given *Trace, format string, zone *time.Locatio
 		r.out.Inputs = append(r.out.Inputs, s.input)
 	}
 	own := *s.trace
-	own.Jobs = ownJobs(s.trace.Jobs)
+	own.Jobs = cloneJobs(s.trace.Jobs)
 	return &own
 }
 
-// ownJobs copies the parts of jobs that Resolve modifies.
-func ownJobs(jobs []workloads.Job) []workloads.Job {
+// cloneJobs copies the parts of jobs that Resolve modifies.
+func cloneJobs(jobs []workloads.Job) []workloads.Job {
 	own := slices.Clone(jobs)
 	for i := range own {
 		own[i].PodSets = slices.Clone(own[i].PodSets)

@@ -19,30 +19,30 @@ const (
 	seedPath   = "seed"
 )
 
-// layer applies one override to the nodes of a file.
-type layer struct {
+// overrider applies one override to the nodes of a file.
+type overrider struct {
 	*decoder
-	given *Override
-	laid  map[*yaml.Node]bool // the nodes of all overrides so far
-	value *yaml.Node          // its value, a copy that belongs to the file
+	given   *Override
+	applied map[*yaml.Node]bool // the nodes of all overrides so far
+	value   *yaml.Node          // its value, a copy that belongs to the file
 }
 
-// wrong records an error in the override's path.
-func (l *layer) wrong(format string, args ...any) {
+// failPath records an error in the override's path.
+func (l *overrider) failPath(format string, args ...any) {
 	n := l.given.Path.node
 	l.errs.add(decode.Errorf(l.given.Path.file, n.Line, n.Column, l.given.Path.String(), format, args...))
 }
 
-func (l *layer) lay() {
+func (l *overrider) apply() {
 	l.value = l.adopt(l.given.Value)
-	each(l.value, func(n *yaml.Node) { l.laid[n] = true })
+	visit(l.value, func(n *yaml.Node) { l.applied[n] = true })
 	if l.given.Path.String() == policyPath {
-		l.layPolicy()
+		l.applyPolicy()
 		return
 	}
-	steps, ok := cutPath(l.given.Path.String())
+	steps, ok := splitPath(l.given.Path.String())
 	if !ok {
-		l.wrong("expected the path of a field, such as waitForPodsReady.timeout or workload.jobs[0].gpus")
+		l.failPath("expected the path of a field, such as waitForPodsReady.timeout or workload.jobs[0].gpus")
 		return
 	}
 	l.descend(&l.file.root, reflect.TypeFor[File](), nil, steps)
@@ -51,7 +51,7 @@ func (l *layer) lay() {
 
 // dropOtherLoad makes an override of the load replace the scenario's, which may be written as
 // scale.load or as workload.scale.load. Two overrides of the load still conflict.
-func (l *layer) dropOtherLoad(steps []step) {
+func (l *overrider) dropOtherLoad(steps []step) {
 	places := [2][]string{{"scale", "load"}, {"workload", "scale", "load"}}
 	for i, own := range places {
 		leadsThere := len(steps) <= len(own) &&
@@ -60,22 +60,22 @@ func (l *layer) dropOtherLoad(steps []step) {
 			continue
 		}
 		other := places[1-i]
-		if n := decode.Child(l.file.root, other...); n != nil && !l.laid[n] {
-			l.value = l.made(yaml.ScalarNode, "!!null", "null")
-			way, _ := cutPath(strings.Join(other, "."))
+		if n := decode.Child(l.file.root, other...); n != nil && !l.applied[n] {
+			l.value = l.newNode(yaml.ScalarNode, "!!null", "null")
+			way, _ := splitPath(strings.Join(other, "."))
 			l.descend(&l.file.root, reflect.TypeFor[File](), nil, way)
 		}
 	}
 }
 
 // adopt copies a value into the file.
-func (l *layer) adopt(v Value) *yaml.Node {
-	c := copier{note: func(_, to *yaml.Node) { l.file.foreign[to] = v.file }}
+func (l *overrider) adopt(v Value) *yaml.Node {
+	c := copier{onCopy: func(_, to *yaml.Node) { l.file.foreign[to] = v.file }}
 	return c.copy(v.node)
 }
 
-// made returns a new node positioned at the override's path.
-func (l *layer) made(kind yaml.Kind, tag, value string, content ...*yaml.Node) *yaml.Node {
+// newNode returns a new node positioned at the override's path.
+func (l *overrider) newNode(kind yaml.Kind, tag, value string, content ...*yaml.Node) *yaml.Node {
 	at := l.given.Path.node
 	n := &yaml.Node{Kind: kind, Tag: tag, Value: value, Content: content, Line: at.Line, Column: at.Column}
 	l.file.foreign[n] = l.given.Path.file
@@ -88,8 +88,8 @@ type step struct {
 	bracket bool
 }
 
-// cutPath splits an override path, which must begin with a name.
-func cutPath(s string) (steps []step, ok bool) {
+// splitPath splits an override path, which must begin with a name.
+func splitPath(s string) (steps []step, ok bool) {
 	for rest := s; rest != ""; {
 		if inside, found := strings.CutPrefix(rest, "["); found {
 			var name string
@@ -111,7 +111,7 @@ func cutPath(s string) (steps []step, ok bool) {
 }
 
 // descend follows steps from the node *at, of type t and path above, and stores the value.
-func (l *layer) descend(at **yaml.Node, t reflect.Type, above path, steps []step) {
+func (l *overrider) descend(at **yaml.Node, t reflect.Type, above path, steps []step) {
 	if len(steps) == 0 {
 		if *at = l.value; l.value.ShortTag() == "!!null" {
 			*at = nil
@@ -119,49 +119,49 @@ func (l *layer) descend(at **yaml.Node, t reflect.Type, above path, steps []step
 		return
 	}
 	if n := *at; n != nil && (n.Kind == yaml.AliasNode || n.Anchor != "") {
-		*at = l.own(decode.Resolve(n)) // aliases may share the node
+		*at = l.unshare(decode.Resolve(n)) // aliases may share the node
 	}
 	switch t = decode.Indirect(t); {
 	case decode.KindFor(t) == yaml.ScalarNode:
-		l.wrong("there is nothing below %s: it is %s", above, expected(t))
+		l.failPath("there is nothing below %s: it is %s", above, expected(t))
 	case t.Kind() == reflect.Slice:
-		l.entryOf(*at, t, above, steps)
+		l.descendEntry(*at, t, above, steps)
 	case l.openMapping(at, t, above) && t.Kind() == reflect.Struct:
-		l.fieldOf(*at, shapeOf(t), above, steps)
+		l.descendField(*at, schemaOf(t), above, steps)
 	case *at != nil && (*at).Kind == yaml.MappingNode:
-		l.below(*at, steps[0].name, t.Elem(), above, steps)
+		l.descendKey(*at, steps[0].name, t.Elem(), above, steps)
 	}
 }
 
-// own copies a node of the file.
-func (l *layer) own(n *yaml.Node) *yaml.Node {
-	c := copier{note: func(from, to *yaml.Node) { l.file.foreign[to] = l.file.nameOf(from) }}
+// unshare copies a node of the file.
+func (l *overrider) unshare(n *yaml.Node) *yaml.Node {
+	c := copier{onCopy: func(from, to *yaml.Node) { l.file.foreign[to] = l.file.nameOf(from) }}
 	n = c.copy(n)
 	n.Anchor = ""
 	return n
 }
 
 // openMapping ensures that *at is a mapping, creating it or expanding a short form.
-func (l *layer) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
+func (l *overrider) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
 	var short *field
 	if t.Kind() == reflect.Struct {
-		short = shapeOf(t).short
+		short = schemaOf(t).short
 	}
 	switch n := *at; {
 	case n == nil:
-		*at = l.made(yaml.MappingNode, "!!map", "")
+		*at = l.newNode(yaml.MappingNode, "!!map", "")
 	case n.Kind == yaml.MappingNode:
 	case n.Kind == yaml.ScalarNode && short != nil:
-		*at = l.made(yaml.MappingNode, "!!map", "", l.made(yaml.ScalarNode, "!!str", short.name), n)
+		*at = l.newNode(yaml.MappingNode, "!!map", "", l.newNode(yaml.ScalarNode, "!!str", short.name), n)
 	default:
-		l.wrong("%s is %s here: expected a mapping", above, decode.Describe(n))
+		l.failPath("%s is %s here: expected a mapping", above, decode.Describe(n))
 		return false
 	}
 	return true
 }
 
-// fieldOf descends into a struct field. It inserts an unknown field too, for the decoder to report.
-func (l *layer) fieldOf(n *yaml.Node, s *shape, above path, steps []step) {
+// descendField descends into a struct field. It inserts an unknown field too, for the decoder to report.
+func (l *overrider) descendField(n *yaml.Node, s *structSchema, above path, steps []step) {
 	name := steps[0].name
 	i := s.lookup(name)
 	switch {
@@ -171,16 +171,16 @@ func (l *layer) fieldOf(n *yaml.Node, s *shape, above path, steps []step) {
 				name = n.Content[k].Value // keep the file's spelling
 			}
 		}
-		l.below(n, name, s.fields[i].typ, above, steps)
+		l.descendKey(n, name, s.fields[i].typ, above, steps)
 	case s.rest != nil:
-		l.below(n, name, s.rest.typ.Elem(), above, steps)
+		l.descendKey(n, name, s.rest.typ.Elem(), above, steps)
 	default:
-		l.below(n, name, nil, above, steps[:1])
+		l.descendKey(n, name, nil, above, steps[:1])
 	}
 }
 
-// below descends into the value of a key, adding the key if needed.
-func (l *layer) below(n *yaml.Node, key string, t reflect.Type, above path, steps []step) {
+// descendKey descends into the value of a key, adding the key if needed.
+func (l *overrider) descendKey(n *yaml.Node, key string, t reflect.Type, above path, steps []step) {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value != key {
 			continue
@@ -192,19 +192,19 @@ func (l *layer) below(n *yaml.Node, key string, t reflect.Type, above path, step
 	}
 	var value *yaml.Node
 	if l.descend(&value, t, above.To(key), steps[1:]); value != nil {
-		n.Content = append(n.Content, l.made(yaml.ScalarNode, "!!str", key), value)
+		n.Content = append(n.Content, l.newNode(yaml.ScalarNode, "!!str", key), value)
 	}
 }
 
-// entryOf descends into a list entry.
-func (l *layer) entryOf(n *yaml.Node, t reflect.Type, above path, steps []step) {
+// descendEntry descends into a list entry.
+func (l *overrider) descendEntry(n *yaml.Node, t reflect.Type, above path, steps []step) {
 	if n == nil || n.Kind != yaml.SequenceNode {
-		l.wrong("there is no list %s in the scenario", above)
+		l.failPath("there is no list %s in the scenario", above)
 		return
 	}
 	name := steps[0].name
 	if !steps[0].bracket {
-		l.wrong("%s is a list: expected the position or the name of an entry in brackets, as in %s[0].%s", above, above, name)
+		l.failPath("%s is a list: expected the position or the name of an entry in brackets, as in %s[0].%s", above, above, name)
 		return
 	}
 	names := make([]string, len(n.Content))
@@ -220,7 +220,7 @@ func (l *layer) entryOf(n *yaml.Node, t reflect.Type, above path, steps []step) 
 		hint = "" // an index
 	}
 	if i < 0 || i >= len(n.Content) {
-		l.wrong("%s has no entry %s: expected %s%s", above, name, entries(names), hint)
+		l.failPath("%s has no entry %s: expected %s%s", above, name, entries(names), hint)
 		return
 	}
 	if l.descend(&n.Content[i], t.Elem(), above.To(i), steps[1:]); n.Content[i] == nil {
@@ -258,14 +258,14 @@ func entryName(n *yaml.Node) string {
 	return ""
 }
 
-// layPolicy replaces the policy list with the override's selection of scenario policies, registered
+// applyPolicy replaces the policy list with the override's selection of scenario policies, registered
 // policies and new mappings.
-func (l *layer) layPolicy() {
+func (l *overrider) applyPolicy() {
 	given := []*yaml.Node{l.value}
 	if v := decode.Resolve(l.value); v.Kind == yaml.SequenceNode {
 		given = v.Content
 	}
-	list := l.made(yaml.SequenceNode, "!!seq", "")
+	list := l.newNode(yaml.SequenceNode, "!!seq", "")
 	for _, n := range given {
 		if v := decode.Resolve(n); v.Kind == yaml.ScalarNode {
 			n = l.namedPolicy(v)
@@ -282,11 +282,11 @@ func (l *layer) layPolicy() {
 			return
 		}
 	}
-	root.Content = append(root.Content, l.made(yaml.ScalarNode, "!!str", "policies"), list)
+	root.Content = append(root.Content, l.newNode(yaml.ScalarNode, "!!str", "policies"), list)
 }
 
 // namedPolicy returns the policy with a label or name, or nil after an error.
-func (l *layer) namedPolicy(v *yaml.Node) *yaml.Node {
+func (l *overrider) namedPolicy(v *yaml.Node) *yaml.Node {
 	var labels []string
 	var called []*yaml.Node
 	if list := decode.Child(l.file.root, "policies"); list != nil {
@@ -304,7 +304,7 @@ func (l *layer) namedPolicy(v *yaml.Node) *yaml.Node {
 	_, registered := policies.Lookup(v.Value)
 	switch {
 	case len(called) > 1:
-		l.wrong("%s matches %d policies of the scenario: expected one of %s", decode.Quote(v.Value), len(called), strings.Join(labels, ", "))
+		l.failPath("%s matches %d policies of the scenario: expected one of %s", decode.Quote(v.Value), len(called), strings.Join(labels, ", "))
 	case len(called) == 1:
 		return called[0]
 	case registered:
