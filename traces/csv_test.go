@@ -205,7 +205,7 @@ func TestWriteCSVRejectsLossyJobs(t *testing.T) {
 		`duration_seconds: "4000000000" is too large`:               func(j *workloads.Job) { j.Duration = 4e18 },
 		`cannot be written: min_pods: 2`:                            func(j *workloads.Job) { j.PodSets[0].MinCount = 2 },
 		`"required": expected required:LEVEL`:                       func(j *workloads.Job) { j.PodSets[0].Topology.Mode = workloads.TopologyRequired },
-		`job "x" (row 3) cannot be written: it has more than`:       func(j *workloads.Job) { j.PodSets[0].Request[topology.Pods] = 2 },
+		`job "x" (row 3) cannot be written: the format cannot represent`:       func(j *workloads.Job) { j.PodSets[0].Request[topology.Pods] = 2 },
 	} {
 		j := one()
 		change(&j)

@@ -212,21 +212,21 @@ func TestValidationErrorsNameColumns(t *testing.T) {
 
 func TestTopologyErrors(t *testing.T) {
 	for field, texts := range map[string]map[string]string{
-		"node_selector": {"": `"" is not a label`, "pool": "expected KEY=VALUE", "=a": "is no label", "a=b|": `"" is not a label`, "a=\x00": "control character"},
-		"node_affinity": {"": "key: missing", "!": "key: missing", "a&": `"" is no condition`, "=a": "key: missing", "a:0": "weight from 1 to 100",
+		"node_selector": {"": `"" is not a label`, "pool": "expected KEY=VALUE", "=a": "is not a label", "a=b|": `"" is not a label`, "a=\x00": "control character"},
+		"node_affinity": {"": "key: missing", "!": "key: missing", "a&": `"" is not a condition`, "=a": "key: missing", "a:0": "weight from 1 to 100",
 			"gen>x": `"gen>x" is not a condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its values: "x": expected one whole number`, "a=\x00": "control character"},
-		"tolerations": {"": "is no toleration", "=v": "is no toleration", "k:": "is no toleration", "*=v": "is no toleration",
-			"k:NoSched": "expected the effect NoSchedule", "k=v:NoSchedule:x": "expected the effect", "k|": "is no toleration"},
+		"tolerations": {"": "is not a toleration", "=v": "is no toleration", "k:": "is no toleration", "*=v": "is no toleration",
+			"k:NoSched": "expected the effect NoSchedule", "k=v:NoSchedule:x": "expected the effect", "k|": "is not a toleration"},
 		"topology": {
 			"required":        "with the name of a level",
 			"slice-only:rack": "slice-only without",
-			"slices":          "is no topology request",
-			"none":            "is no topology request",
+			"slices":          "is not a topology request",
+			"none":            "is not a topology request",
 		},
 		"slices": {
 			"4":                         `"4" is not a layer of slices: expected LEVEL:SIZE`,
-			":4":                        "is no layer",
-			"rack":                      "is no layer",
+			":4":                        "is not a layer",
+			"rack":                      "is not a layer",
 			"rack:":                     "",
 			"rack:x":                    "",
 			"rack:0":                    "slices of at least one pod",

@@ -98,7 +98,7 @@ func TestMalformedDumps(t *testing.T) {
 		"deep lists":        {"a.json", list(40), "lists nested more than 16 deep"},
 		"itself":            {"a.yaml", "apiVersion: v1\nkind: List\nitems: &x\n- {apiVersion: v1, kind: List, items: *x}\n", "lists nested more than 16 deep"},
 		"a bomb of items": {"a.yaml", "- &a " + jsonNode + "\n- &b [" + aliases("a", 500) + "]\n- [" + aliases("b", 500) + "]\n",
-			"the file stands for more than 10000 by aliases"},
+			"aliases expand to more than 10000 objects"},
 		"a bomb of values": {"a.yaml", "apiVersion: kueue.x-k8s.io/v1beta1\nkind: ClusterQueue\nmetadata: {name: q}\nspec:\n  resourceGroups: [{coveredResources: &c [" + strings.TrimSuffix(strings.Repeat("cpu, ", 500), ", ") +
 			"], flavors: []}, " + strings.TrimSuffix(strings.Repeat("{coveredResources: *c}, ", 500), ", ") + "]\n", "spec.resourceGroups: 501 entries: expected at most 16"},
 		"itself in a value": {"a.yaml", "apiVersion: v1\nkind: Node\nmetadata: {name: n}\nstatus: &s {allocatable: *s}\n", "a.yaml:4:9: Node/n status.allocatable.allocatable: expected a quantity"},

@@ -6,7 +6,7 @@
 // validates fields against each other. The result is a Scenario, whose Config is shared by the runs
 // of all policies. Invalid input yields an Errors with positions.
 //
-// The types in file.go define the format. Queues, cohorts and flavors mirror Kueue's API; taints,
+// File and its parts define the format. Queues, cohorts and flavors mirror Kueue's API; taints,
 // affinity and spread constraints mirror the Kubernetes pod API. The options of a yaml tag are:
 //
 //	required   the field must be present
@@ -18,5 +18,6 @@
 //
 // An omitted field is zero or nil and selects the default. TestReference generates
 // docs/reference/scenario.md and the JSON Schemas from the comments of those types. A field comment
-// has the form "meaning; one of a, b; default x", with each part optional.
+// has the form "meaning; one of a, b; default x", with each part optional. The first listed value
+// is the default unless another is stated.
 package scenario

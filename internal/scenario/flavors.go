@@ -13,14 +13,14 @@ import (
 type Flavor struct {
 	Name        string            `yaml:"name,required"`
 	NodeLabels  map[string]string `yaml:"nodeLabels"`
-	GPUModels   []string          `yaml:"gpuModels"`
-	NodeTaints  []Taint           `yaml:"nodeTaints"`
-	Tolerations []Toleration      `yaml:"tolerations"`
+	GPUModels   []string          `yaml:"gpuModels"`   // default all
+	NodeTaints  []Taint           `yaml:"nodeTaints"`  // jobs must tolerate them
+	Tolerations []Toleration      `yaml:"tolerations"` // added to admitted pods
 }
 
 // ResourceGroup is quota for resources that a job takes from one flavor.
 type ResourceGroup struct {
-	Flavors []FlavorQuota `yaml:"flavors,required"`
+	Flavors []FlavorQuota `yaml:"flavors,required"` // tried in order, all with the same resources
 }
 
 // FlavorQuota is the quota of one flavor.
@@ -33,9 +33,10 @@ type FlavorQuota struct {
 
 // FlavorFungibility controls when the flavor search continues past a usable flavor.
 type FlavorFungibility struct {
-	WhenCanBorrow  string `yaml:"whenCanBorrow"`  // MayStopSearch or TryNextFlavor
-	WhenCanPreempt string `yaml:"whenCanPreempt"` // TryNextFlavor or MayStopSearch
-	Preference     string `yaml:"preference"`     // BorrowingOverPreemption or PreemptionOverBorrowing
+	WhenCanBorrow  string `yaml:"whenCanBorrow"`  // one of MayStopSearch, TryNextFlavor
+	WhenCanPreempt string `yaml:"whenCanPreempt"` // one of TryNextFlavor, MayStopSearch
+	// one of BorrowingOverPreemption, PreemptionOverBorrowing
+	Preference string `yaml:"preference"`
 }
 
 // maxFlavors is how many flavors fit the bit sets of the engine.

@@ -16,14 +16,17 @@ import (
 type LocalQueue struct {
 	Name         string   `yaml:"name,required"`
 	ClusterQueue string   `yaml:"clusterQueue,required"`
-	FairWeight   *float64 `yaml:"fairWeight"` // 1 if nil
+	FairWeight   *float64 `yaml:"fairWeight"` // default 1
 }
 
 // AdmissionFairSharing orders the LocalQueues of a ClusterQueue by past usage, lowest first.
 type AdmissionFairSharing struct {
-	UsageHalfLifeTime     *Duration          `yaml:"usageHalfLifeTime"`
-	UsageSamplingInterval Duration           `yaml:"usageSamplingInterval,positive"`
-	ResourceWeights       map[string]float64 `yaml:"resourceWeights"`
+	// 0 keeps no history; default 168h
+	UsageHalfLifeTime     *Duration `yaml:"usageHalfLifeTime"`
+	UsageSamplingInterval Duration  `yaml:"usageSamplingInterval,positive"` // default 5m
+	// per gpu, cpu, memory and pods. Memory counts in bytes, so it dominates unless weighted;
+	// default 1 each
+	ResourceWeights map[string]float64 `yaml:"resourceWeights"`
 }
 
 const usageBased = "UsageBasedAdmissionFairSharing"

@@ -14,7 +14,7 @@ import (
 func TestMalformedInput(t *testing.T) {
 	const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n"
 	tests := []struct{ name, text, want string }{
-		{"a bomb of aliases", header + bomb(), "the file stands for too much: expected at most 100000 values by aliases"},
+		{"a bomb of aliases", header + bomb(), "aliases expand to more than 100000 values"},
 		{"an alias of itself", header + "workload: &w\n  jobs: [&j {id: a, podSets: [*j, *j]}]\n", "workload.jobs[0].podSets[0].id: unknown field"},
 		{"deep lists", header + "workload: " + strings.Repeat("[", 5000) + strings.Repeat("]", 5000), "expected a mapping"},
 		{"deeper lists", strings.Repeat("[", 100_000), "not valid YAML"},

@@ -19,14 +19,17 @@ const StudyKind = "Study"
 
 // Study runs one scenario for every combination of the values in a matrix.
 type Study struct {
-	APIVersion string   `yaml:"apiVersion,required"`
-	Kind       string   `yaml:"kind,required"`
-	Name       string   `yaml:"name"`
-	Scenario   Value    `yaml:"scenario,required"` // the name of a file, or a scenario
-	Matrix     Value    `yaml:"matrix,required"`
-	Exclude    []Value  `yaml:"exclude"`
-	Metrics    []string `yaml:"metrics"` // to be shown
-	Keep       string   `yaml:"keep"`    // one of Keeps
+	APIVersion string `yaml:"apiVersion,required"`
+	Kind       string `yaml:"kind,required"`
+	Name       string `yaml:"name"`
+	// a file, or inline with optional apiVersion and kind
+	Scenario Value `yaml:"scenario,required"`
+	Matrix   Value `yaml:"matrix,required"` // axes with their values
+	// axis values. A cell matching a whole entry is skipped
+	Exclude []Value  `yaml:"exclude"`
+	Metrics []string `yaml:"metrics"` // shown in the table, named as in summary.json
+	// stored per cell; one of tables, summary, decisions
+	Keep string `yaml:"keep"`
 
 	Base       *File  // the scenario
 	Dir        string // base directory of the scenario's files

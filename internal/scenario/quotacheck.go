@@ -10,7 +10,10 @@ import (
 
 // Resources selects which requests need quota, as in Kueue's Configuration.
 type Resources struct {
-	QuotaCheckStrategy      string   `yaml:"quotaCheckStrategy"` // BlockUndeclared or IgnoreUndeclared
+	// both work with every version. Kueue and imported clusters block by default; one of
+	// IgnoreUndeclared, BlockUndeclared
+	QuotaCheckStrategy string `yaml:"quotaCheckStrategy"`
+	// `gpu`, or prefixes of `nvidia.com/gpu`, `cpu`, `memory`
 	ExcludeResourcePrefixes []string `yaml:"excludeResourcePrefixes"`
 }
 

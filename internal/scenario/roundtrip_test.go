@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"fmt"
-	"maps"
 	"math"
 	"math/rand/v2"
 	"reflect"
@@ -209,7 +208,7 @@ func (g *writer) entryTexts(m reflect.Value) []string {
 // Each value of the examples is made invalid in turn, and the error must point to it.
 func TestErrorPositions(t *testing.T) {
 	replaced := 0
-	for _, example := range slices.Sorted(maps.Values(examples(t))) {
+	for _, example := range examples(t) {
 		var doc yaml.Node
 		if err := yaml.Unmarshal([]byte(example), &doc); err != nil {
 			t.Fatal(err)

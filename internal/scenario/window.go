@@ -4,7 +4,7 @@ import "github.com/gangplan/gangplan/sim"
 
 // Measurement is the measurement window: a rule, or the times from and to.
 type Measurement struct {
-	Rule string    `yaml:"rule,short"` // auto, arrivals or own
+	Rule string    `yaml:"rule,short"` // one of auto, arrivals, own
 	From *Duration `yaml:"from"`
 	To   Duration  `yaml:"to,positive"`
 }

@@ -119,3 +119,13 @@ func TestFormats(t *testing.T) {
 		t.Error("a label may be empty")
 	}
 }
+
+// A string cached for one format must still be checked against another.
+func TestFormatCacheSeparatesFormats(t *testing.T) {
+	var cache formatCache
+	for range 2 {
+		if !cache.matches(formats["key"], "a/b") || cache.matches(formats["value"], "a/b") {
+			t.Error("a/b must be a valid label key and an invalid label value")
+		}
+	}
+}

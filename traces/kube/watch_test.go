@@ -121,7 +121,7 @@ func TestWatchErrors(t *testing.T) {
 		{change(`"nodeName": "h-4"`, `"nodeName": 4`), `w:6:23: Pod: spec.nodeName: expected a string, not a number`},
 		{change(`"nodeName": "h-4"`, `"nodeName": -4.5e3`), `w:6:23: Pod: spec.nodeName: expected a string, not a number`},
 		{change(`"nodeName": "h-4"`, `"nodeName": {"a": 1}`), `w:6:23: Pod: spec.nodeName: expected a string, not an object`},
-		{change(`"phase": "Running", "conditions": [`, `"conditions": "none", "other": [`), `w:7:27: Pod: status.conditions: expected a list, not a text`},
+		{change(`"phase": "Running", "conditions": [`, `"conditions": "none", "other": [`), `w:7:27: Pod: status.conditions: expected a list, not a string`},
 		{change(`"kind": "Pod", `, ``), `w:3:1: expected a Kubernetes object, with apiVersion and kind, or an event of a watch, with type and object`},
 		{change(`"name": "train-0-abcde", `, ``), `w:3:1: Pod: metadata.name is missing`},
 		{change(`"creationTimestamp": "2026-03-01T12:00:02Z", `, ``), `w:3:1: Pod/ml/train-0-abcde: metadata.creationTimestamp is missing: expected a time such as 2025-06-01T12:00:00Z`},

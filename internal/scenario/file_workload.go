@@ -1,0 +1,251 @@
+package scenario
+
+// Workload takes exactly one of trace, jobs and synthetic, with at most 10,000,000 pods. A GPU
+// total is split into pods of the node size holding most GPUs, plus a remainder pod. Jobs that
+// never fit get a verdict.
+type Workload struct {
+	Trace     *Trace         `yaml:"trace"`
+	Jobs      []Job          `yaml:"jobs"`
+	Synthetic *SyntheticJobs `yaml:"synthetic"`
+	Scale     LoadScale      `yaml:"scale"`
+	Gang      *Gang          `yaml:"gang"`
+	Models    *Models        `yaml:"models"`
+}
+
+// Models draws, by seed and job ID, a model for each multi-GPU job without one. Two replicas must
+// fit the job.
+type Models struct {
+	Mix    string        `yaml:"mix,short"` // default none
+	ByGPUs []ModelChoice `yaml:"byGPUs"`    // ascending, instead of mix
+}
+
+// ModelChoice covers a range of job sizes.
+type ModelChoice struct {
+	UpTo int32   `yaml:"upTo,positive"` // GPUs, optional in the last entry
+	Of   []Model `yaml:"of,required"`
+}
+
+// Trace is a trace file, optionally gzipped.
+type Trace struct {
+	File     string  `yaml:"file,required,short"`
+	SHA256   string  `yaml:"sha256"` // of the file as stored
+	Format   string  `yaml:"format"`
+	Window   *Window `yaml:"window"`
+	Timezone string  `yaml:"timezone"` // for times without an offset; default the format's
+
+	// openb: jobs never end, requires until
+	ArrivalsOnly bool `yaml:"arrivalsOnly" json:",omitzero"`
+	// kubernetes: for objects without one
+	Duration Duration `yaml:"duration,positive" json:",omitzero"`
+}
+
+// Window keeps trace jobs submitted in [from, to).
+type Window struct {
+	From Duration `yaml:"from"`        // becomes time 0; default 0
+	To   Duration `yaml:"to,positive"` // default the end
+	// adds the remainder of jobs running at from, assuming no wait; one of none, running
+	Carry string `yaml:"carry"`
+}
+
+// SyntheticJobs is generated from the seed.
+type SyntheticJobs struct {
+	// mostly small jobs, or a third of GPU-hours in gangs of 32 to 512
+	Mix  string `yaml:"mix,required"`
+	Jobs int    `yaml:"jobs,required,positive"`
+	// requested / available GPU-time during arrivals, before scale.cluster
+	Load      float64 `yaml:"load,required,positive"`
+	StartHour int     `yaml:"startHour"` // hour of day at time 0; default 0
+}
+
+// Gang reshapes trace jobs that have only a GPU total.
+type Gang struct {
+	Pods         int32 `yaml:"pods,positive"`         // for every job, requires gpusPerPod
+	GPUsPerPod   int32 `yaml:"gpusPerPod,positive"`   // default the node size
+	CPUPerGPU    Milli `yaml:"cpuPerGPU,positive"`    // default 12
+	MemoryPerGPU Bytes `yaml:"memoryPerGPU,positive"` // default 96Gi
+}
+
+// LoadScale is an alternative to scale.load.
+type LoadScale struct {
+	Load float64 `yaml:"load,positive"` // default 1
+}
+
+// Scale leaves job sizes, durations and explicit quotas unchanged.
+type Scale struct {
+	Load float64 `yaml:"load,positive"` // divides interarrival times; default 1
+	// 0.5 keeps the first half of the nodes, 2 copies every rack; default 1
+	Cluster float64 `yaml:"cluster,positive"`
+}
+
+// Job takes one of gpus, gpusPerPod and podSets. Only policies that bind with kube-scheduler honour
+// preemptionPolicy and inter-pod constraints.
+type Job struct {
+	ID          string   `yaml:"id,required"`
+	Count       int      `yaml:"count,positive"` // copies, named like `a-00`
+	Submit      Duration `yaml:"submit"`         // default 0
+	SubmitEvery Duration `yaml:"submitEvery"`    // between copies; default 0
+	Duration    Duration `yaml:"duration"`       // at ideal speed, required without steps
+	Steps       int64    `yaml:"steps,positive"` // training steps, requires model
+	// ClusterQueue or LocalQueue; default the first queue
+	Queue    string `yaml:"queue"`
+	Priority int32  `yaml:"priority,signed"` // may be negative; default 0
+	Tenant   string `yaml:"tenant"`
+
+	GPUs    *int32   `yaml:"gpus"` // total
+	Pods    Pods     `yaml:",inline"`
+	PodSets []PodSet `yaml:"podSets"`
+
+	Namespace        string            `yaml:"namespace"`
+	Labels           map[string]string `yaml:"labels"`
+	PreemptionPolicy string            `yaml:"preemptionPolicy"` // one of PreemptLowerPriority, Never
+
+	PodAffinity     []PodTerm `yaml:"podAffinity"`
+	PodAntiAffinity []PodTerm `yaml:"podAntiAffinity"`
+	Spread          []Spread  `yaml:"topologySpreadConstraints"`
+
+	Model *Model `yaml:"model"` // default no communication
+	// bound to ready; default from timing
+	Startup       *Duration `yaml:"startup"`
+	TimeLimit     Duration  `yaml:"timeLimit,positive"`            // maximum running time
+	AdmittedLimit Duration  `yaml:"maximumExecutionTime,positive"` // over all admissions
+	// SIGTERM to gone; default from timing
+	Termination *Duration `yaml:"termination"`
+	Restarts    []Restart `yaml:"restarts"`
+	// pods that must finish, `pods` at a time. Unneeded quota is released
+	Completions int32 `yaml:"completions,positive"`
+	// evicted pods hold quota until gone
+	PlainPods bool `yaml:"plainPods"`
+	// default interruptions lose all progress
+	Checkpoint *Checkpoint `yaml:"checkpoint"`
+	Image      string      `yaml:"image"`
+	ImageSize  Bytes       `yaml:"imageSize"` // pulled at timing.pullBytesSec
+}
+
+// Restart restarts containers in place.
+type Restart struct {
+	At         Duration `yaml:"at,required"`
+	Pod        *int32   `yaml:"pod"` // rank; default all
+	ReadyAfter Duration `yaml:"readyAfter,required"`
+}
+
+// Model needs name, which supplies the defaults, or gradientGB and compute.
+type Model struct {
+	Name       string   `yaml:"name,short"`          // default none
+	GradientGB float64  `yaml:"gradientGB,positive"` // all-reduced per rank and step
+	Compute    Duration `yaml:"compute,positive"`    // per step
+	// share of the backward pass (2/3 of compute) that hides communication; default 0.5
+	Overlap  *float64 `yaml:"overlap"`
+	Tensor   int32    `yaml:"tensor,positive"`   // parallel degree; default 1
+	Pipeline int32    `yaml:"pipeline,positive"` // parallel degree; default 1
+	FSDP     *bool    `yaml:"fsdp"`              // two all-gathers and a reduce-scatter per step
+}
+
+// PodTerm is a pod affinity term.
+type PodTerm struct {
+	Level         string         `yaml:"level,required,or=topologyKey"`
+	Weight        int32          `yaml:"weight,positive"` // 1 to 100 makes it preferred
+	LabelSelector *LabelSelector `yaml:"labelSelector"`   // default the job's pods
+	Namespaces    []string       `yaml:"namespaces"`      // `"*"` is all; default the job's
+}
+
+// LabelSelector matches all pods if empty.
+type LabelSelector struct {
+	MatchLabels      map[string]string `yaml:"matchLabels"`
+	MatchExpressions []Expression      `yaml:"matchExpressions"`
+}
+
+// Spread is a topology spread constraint within the job's namespace.
+type Spread struct {
+	Level   string `yaml:"level,required,or=topologyKey"`
+	MaxSkew int32  `yaml:"maxSkew,positive"` // default 1
+	// one of DoNotSchedule, ScheduleAnyway
+	WhenUnsatisfiable  string         `yaml:"whenUnsatisfiable"`
+	MinDomains         int32          `yaml:"minDomains,positive"` // with fewer, the minimum is 0
+	NodeAffinityPolicy string         `yaml:"nodeAffinityPolicy"`  // one of Honor, Ignore
+	NodeTaintsPolicy   string         `yaml:"nodeTaintsPolicy"`    // one of Ignore, Honor
+	LabelSelector      *LabelSelector `yaml:"labelSelector"`       // default the job's pods
+}
+
+// Budget is a PodDisruptionBudget, honoured by kube-scheduler preemption where possible.
+type Budget struct {
+	Name           string         `yaml:"name"`
+	Namespace      string         `yaml:"namespace"`
+	Selector       *LabelSelector `yaml:"selector,required"`
+	MinAvailable   *Share         `yaml:"minAvailable"`
+	MaxUnavailable *Share         `yaml:"maxUnavailable"` // instead of minAvailable
+}
+
+// PodSet is a named part of a job.
+type PodSet struct {
+	Name string `yaml:"name,required"`
+	Pods Pods   `yaml:",inline"`
+}
+
+// Pods describes identical pods. Fields from node onwards also combine with a job's gpus.
+type Pods struct {
+	Pods         int32      `yaml:"pods,positive"`    // default 1
+	GPUsPerPod   *Milli     `yaml:"gpusPerPod"`       // required without gpus or podSets
+	CPUPerPod    *Milli     `yaml:"cpuPerPod"`        // default 12 per GPU, 1 without
+	MemoryPerPod *Bytes     `yaml:"memoryPerPod"`     // default 96Gi per GPU, 8Gi without
+	MinPods      int32      `yaml:"minPods,positive"` // for partial admission; default all
+	NeverReady   NeverReady `yaml:"neverReady"`       // the last pods, or `true` for all
+	Node         string     `yaml:"node"`             // pins every pod
+	GPUModels    []string   `yaml:"gpuModels"`        // default all
+	Topology     *Topology  `yaml:"topology"`         // default the policy's
+
+	NodeSelector map[string]string `yaml:"nodeSelector"`
+	NodeAffinity *NodeAffinity     `yaml:"nodeAffinity"`
+	Tolerations  []Toleration      `yaml:"tolerations"`
+}
+
+// NodeAffinity needs one required term to match. Preferred terms add to the score.
+type NodeAffinity struct {
+	Required  []NodeTerm `yaml:"required"`
+	Preferred []NodeTerm `yaml:"preferred"`
+}
+
+// NodeTerm needs all expressions to match.
+type NodeTerm struct {
+	Weight           int32        `yaml:"weight,positive"` // 1 to 100, preferred terms only
+	MatchExpressions []Expression `yaml:"matchExpressions,required"`
+}
+
+// Expression is a label requirement. Gt and Lt apply only to nodes.
+type Expression struct {
+	Key      string   `yaml:"key,required"`
+	Operator string   `yaml:"operator,required"`
+	Values   []string `yaml:"values"`
+}
+
+// Toleration is a Kubernetes toleration.
+type Toleration struct {
+	Key      string `yaml:"key"`      // empty with Exists matches all
+	Operator string `yaml:"operator"` // one of Equal, Exists
+	Value    string `yaml:"value"`
+	Effect   string `yaml:"effect"` // one of NoSchedule, NoExecute, PreferNoSchedule; default all
+
+	// for `node.kubernetes.io/unreachable`, overriding timing.tolerate; default forever
+	TolerationSeconds *int64 `yaml:"tolerationSeconds"`
+}
+
+// Topology takes one of its first four fields, or only group.
+type Topology struct {
+	Required      string  `yaml:"required"`  // level of one domain for all pods
+	Preferred     string  `yaml:"preferred"` // the same, if possible
+	Unconstrained bool    `yaml:"unconstrained"`
+	SliceOnly     bool    `yaml:"sliceOnly"` // constrains only slices
+	Slices        []Slice `yaml:"slices"`    // up to 3 layers, outermost first
+	Group         string  `yaml:"group"`     // places a one-pod leader with its workers
+}
+
+// Slice keeps each `size` consecutive pods in one domain.
+type Slice struct {
+	Level string `yaml:"level,required"`
+	Size  int32  `yaml:"size,required,positive"`
+}
+
+// Checkpoint saves progress periodically.
+type Checkpoint struct {
+	Interval Duration `yaml:"interval,required,positive"`
+	Cost     Duration `yaml:"cost"` // default 0
+}

@@ -1,0 +1,320 @@
+package scenario
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"maps"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/policies"
+	"github.com/santhosh-tekuri/jsonschema/v6"
+	"gopkg.in/yaml.v3"
+)
+
+// object is a JSON Schema, or a map of them.
+type object = map[string]any
+
+func encodeJSON(t *testing.T, schema object) string {
+	data, err := json.MarshalIndent(schema, "", "  ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data) + "\n"
+}
+
+func ref(name string) object { return object{"$ref": "#/$defs/" + name} }
+
+func requires(names ...string) object { return object{"required": names} }
+
+func exactlyOne(names ...string) (options []object) {
+	for _, name := range names {
+		options = append(options, requires(name))
+	}
+	return options
+}
+
+// onlyKeys restricts a mapping to the declared fields of T and some extra keys.
+func onlyKeys[T any](extra ...string) object {
+	for _, f := range schemaOf(reflect.TypeFor[T]()).fields {
+		extra = append(extra, strings.Fields(f.name+" "+f.alias)...)
+	}
+	return object{"propertyNames": object{"enum": extra}}
+}
+
+func unitPattern(units []suffix) string {
+	var names []string
+	for _, u := range units {
+		names = append(names, u.name)
+	}
+	return decimalPattern + "(" + strings.Join(names, "|") + ")"
+}
+
+const decimalPattern = `[0-9]+(\.[0-9]+)?`
+
+// definitions returns the schemas of all named types in a scenario.
+func (c comments) definitions() map[string]object {
+	unit := func(pattern string, types ...string) object {
+		return object{"type": append(types, "string"), "minimum": 0, "pattern": "^(" + pattern + ")$"}
+	}
+	defs := map[string]object{
+		"Duration":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+", "number"),
+		"Milli":      unit(unitPattern(quantityUnits), "number"),
+		"Bytes":      unit(unitPattern(quantityUnits), "integer"),
+		"Share":      unit("[0-9]+%?", "integer"),
+		"NeverReady": unit("[0-9]+|true|false", "integer", "boolean"),
+		"String":     {"type": []string{"string", "number", "boolean"}}, // scalars are taken literally
+	}
+	for _, t := range structsUnder(reflect.TypeFor[File](), nil) {
+		defs[t.Name()] = c.structSchema(t)
+	}
+	delete(defs, "Pods") // only used inline
+
+	// Other modules can register policies, so only the parameters of known names are checked.
+	var known []object
+	for _, d := range policies.All() {
+		var params []string
+		for _, p := range d.Params {
+			params = append(params, p.Name)
+		}
+		named := object{"properties": object{"name": object{"const": d.Name}}}
+		known = append(known, object{"if": named, "then": onlyKeys[Policy](params...)})
+	}
+	defs["Policy"]["allOf"] = known
+	return defs
+}
+
+func (c comments) structSchema(t reflect.Type) object {
+	s, properties := schemaOf(t), object{}
+	out := object{"type": "object", "description": c[t.Name()], "properties": properties, "additionalProperties": false}
+	var required []string
+	var aliases []object
+	for _, f := range s.fields {
+		properties[f.name] = fieldSchema(f.typ, &f, c.field(t, &f))
+		if f.alias != "" {
+			properties[f.alias] = properties[f.name]
+		}
+		switch {
+		case f.alias != "" && f.required:
+			aliases = append(aliases, object{"oneOf": exactlyOne(f.name, f.alias)})
+		case f.alias != "":
+			aliases = append(aliases, object{"not": requires(f.name, f.alias)})
+		case f.required:
+			required = append(required, f.name)
+		}
+	}
+	if required != nil {
+		out["required"] = required
+	}
+	if aliases != nil {
+		out["allOf"] = aliases
+	}
+	if s.rest != nil {
+		out["additionalProperties"] = fieldSchema(s.rest.typ.Elem(), s.rest, c.field(t, s.rest))
+	}
+	if s.short != nil {
+		return object{"anyOf": []any{properties[s.short.name], out}}
+	}
+	return out
+}
+
+func fieldSchema(t reflect.Type, f *field, doc fieldDoc) object {
+	out := typeSchema(t)
+	if doc.enum != nil {
+		var values []any
+		for _, v := range doc.enum {
+			if values = append(values, v); isDecimal(v) {
+				values = append(values, json.Number(v)) // kueue: 0.19 needs no quotes
+			}
+		}
+		out = object{"enum": values}
+	}
+	if f.signed || f.positive {
+		delete(out, "minimum")
+	}
+	if f.positive {
+		out["exclusiveMinimum"] = 0
+	}
+	if doc.defaultValue != "" {
+		doc.meaning = joinParts(doc.meaning, "default: "+doc.defaultValue)
+	}
+	if doc.meaning != "" {
+		out["description"] = doc.meaning
+	}
+	return out
+}
+
+func typeSchema(t reflect.Type) object {
+	switch t = decode.Indirect(t); {
+	case t == reflect.TypeFor[Value]():
+		return object{}
+	case t.PkgPath() != "":
+		return ref(t.Name())
+	case t.Kind() == reflect.Slice:
+		return object{"type": "array", "items": typeSchema(t.Elem())}
+	case t.Kind() == reflect.Map:
+		return object{"type": "object", "additionalProperties": typeSchema(t.Elem())}
+	case t.Kind() == reflect.String:
+		return ref("String")
+	case t.Kind() == reflect.Bool:
+		return object{"type": "boolean"}
+	}
+	return object{"type": typeName(t), "minimum": 0}
+}
+
+func rootSchema(title string, root object, defs map[string]object) object {
+	root["$schema"] = "https://json-schema.org/draft/2020-12/schema"
+	root["title"], root["$defs"] = title, defs
+	return root
+}
+
+// scenarioSchema adds cross-field rules. The scenario of a study is exempt from them, because its
+// matrix can supply fields.
+func (c comments) scenarioSchema() object {
+	defs := c.definitions()
+	defs["Workload"]["oneOf"] = exactlyOne("trace", "jobs", "synthetic")
+	var counts []string
+	for _, level := range syntheticLevels {
+		counts = append(counts, plural(level))
+	}
+	maps.Copy(defs["Cluster"], object{
+		"oneOf": exactlyOne("synthetic", "nodes", "from"),
+		"if":    requires("levels"),
+		"else": object{"properties": object{
+			"synthetic": onlyKeys[Synthetic](counts...),
+			"nodes":     object{"items": onlyKeys[Node](slices.Clone(standardLevels[:len(standardLevels)-1])...)},
+		}},
+	})
+	root := defs["File"]
+	delete(defs, "File")
+	return rootSchema("gangplan scenario", root, defs)
+}
+
+func (c comments) studySchema() object {
+	defs, root := c.definitions(), c.structSchema(reflect.TypeFor[Study]())
+	defs["File"]["required"] = []string{"cluster", "workload"}
+	paths := "^(" + policyPath + "|" + pathPattern(reflect.TypeFor[File]()) + ")$"
+	group := object{"type": "object", "propertyNames": object{"pattern": paths}}
+	for name, rules := range map[string]object{
+		"scenario": {"anyOf": []object{{"type": "string"}, ref("File")}},
+		"exclude":  {"items": object{"type": "object", "minProperties": 1}},
+		"matrix": {
+			"type": "object", "minProperties": 1, "patternProperties": object{paths: true},
+			"additionalProperties": object{"type": "object", "additionalProperties": group},
+		},
+	} {
+		maps.Copy(root["properties"].(object)[name].(object), rules)
+	}
+	return rootSchema("gangplan study", root, defs)
+}
+
+// pathPattern matches the override paths into a struct, up to the first bracket or free-form key.
+func pathPattern(t reflect.Type) string {
+	if t.Kind() != reflect.Struct || schemaOf(t).rest != nil {
+		return ".+"
+	}
+	var options []string
+	for _, f := range schemaOf(t).fields {
+		option := f.name
+		if f.alias != "" {
+			option = "(" + f.name + "|" + regexp.QuoteMeta(f.alias) + ")"
+		}
+		switch inner := decode.Indirect(f.typ); decode.KindFor(inner) {
+		case yaml.SequenceNode:
+			option += `(\[.+)?`
+		case yaml.MappingNode:
+			option += `(\[.+|\.(` + pathPattern(inner) + "))?"
+		}
+		options = append(options, option)
+	}
+	return strings.Join(options, "|")
+}
+
+// newValidator returns a function that checks YAML against the committed schema of its kind.
+func newValidator(t *testing.T) func(text string) error {
+	compiler := jsonschema.NewCompiler()
+	scenario := compiler.MustCompile(referenceDir + "scenario.schema.json")
+	study := compiler.MustCompile(referenceDir + "study.schema.json")
+	return func(text string) error {
+		var doc object
+		if err := yaml.Unmarshal([]byte(text), &doc); err != nil {
+			t.Fatal(err)
+		}
+		if doc["kind"] == StudyKind {
+			return study.Validate(doc)
+		}
+		return scenario.Validate(doc)
+	}
+}
+
+func TestSchemasAcceptShippedFiles(t *testing.T) {
+	validate, count := newValidator(t), map[string]int{}
+	header := regexp.MustCompile(`(?m)^\W*kind"?: "?(Scenario|Study)\b`)
+	for _, dir := range []string{"../../testdata", "../../cmd", "../../internal"} {
+		err := filepath.WalkDir(dir, func(name string, _ fs.DirEntry, err error) error {
+			if err != nil || filepath.Ext(name) != ".yaml" || filepath.Base(name) == "examples.yaml" {
+				return err
+			}
+			text := readText(t, name)
+			if m := header.FindStringSubmatch(text); m != nil {
+				count[m[1]]++
+				if err := validate(text); err != nil {
+					t.Errorf("%s: %v", name, err)
+				}
+			}
+			return nil
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if count[Kind] < 30 || count[StudyKind] < 4 {
+		t.Errorf("too few files: %v", count)
+	}
+}
+
+// Each case is valid. With one substitution, both the schema and the loader must reject it.
+func TestSchemasRejectTypos(t *testing.T) {
+	const study = "apiVersion: gangplan/v1alpha1\nkind: Study\n" +
+		"scenario: {cluster: {nodes: [{name: a, gpus: 8}]}, workload: {trace: jobs.csv}}\n"
+	validate := newValidator(t)
+	for _, c := range []struct{ text, old, typo string }{
+		{"until: 1d", "until", "untill"},
+		{"horizon: 1h30m", "30m", "30min"},
+		{"horizon: 1d\nseed: 2", "seed", "until"},
+		{"seed: 2", "2", "-2"},
+		{"name: 7", "7", ""},
+		{"kueue: 0.17", "17", "71"},
+		{"fabric: h100-ndr", "ndr", "nrd"},
+		{"timing: {bind: &d 1s, flush: *d}", "flush", "flash"},
+		{"queues: [{name: q, quota: {nvidia.com/gpu: 8, memory: 1Ti}}]", "Ti", "TB"},
+		{"queues: [{name: q, strategy: StrictFIFO}]", "FIFO", "Fifo"},
+		{"policies: [per-pod, {name: gang, strategy: StrictFIFO}]", "strategy", "stratgy"},
+		{"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8, model: h100}}", "racks", "rakcs"},
+		{"cluster: {nodes: [{name: a, gpus: 8, rack: r}]}", "rack", "rakc"},
+		{"cluster: {levels: [row, host], nodes: [{name: a, gpus: 8, row: r}]}", "gpus", "gpu"},
+		{"workload: {jobs: [{id: a, duration: 1, gpus: 1, podAffinity: [{topologyKey: rack}]}]}", "topologyKey: rack", ""},
+		{study + "matrix: {seed: 1..2}", "matrix", "matrx"},
+		{study + "matrix: {seed: 1..2}", "trace", "trase"},
+		{study + "matrix: {waitForPodsReady.timeout: [1m]}", "timeout", "timout"},
+		{study + "matrix: {size: {big: {scale.cluster: 2}}}", "scale", "scael"},
+		{study + "matrix: {seed: 1}\nkeep: summary", "summary", "sumary"},
+	} {
+		good, bad := c.text, strings.Replace(c.text, c.old, c.typo, 1)
+		if !strings.HasPrefix(good, study) {
+			good, bad = withHeader(good), withHeader(bad)
+		}
+		if err := errors.Join(validate(good), loadText(good)); err != nil {
+			t.Errorf("%s: %v", c.text, err)
+		}
+		if schema, loader := validate(bad), loadText(bad); schema == nil || loader == nil {
+			t.Errorf("%s\nschema: %v\nloader: %v", bad, schema, loader)
+		}
+	}
+}

@@ -1,0 +1,269 @@
+package scenario
+
+import (
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/topology/fabric"
+	"github.com/gangplan/gangplan/traces"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+const referenceDir = "../../docs/reference/"
+
+// TestReference compares the field reference and the JSON Schemas with the code.
+// GANGPLAN_UPDATE=1 rewrites them.
+func TestReference(t *testing.T) {
+	docs := readComments(t)
+	page := strings.NewReplacer(
+		"{{scenario}}", docs.markdown(reflect.TypeFor[File]()),
+		"{{study}}", docs.markdown(reflect.TypeFor[Study]()),
+	).Replace(readText(t, "testdata/reference.md.tmpl"))
+	for name, want := range map[string]string{
+		"scenario.md":          page,
+		"scenario.schema.json": encodeJSON(t, docs.scenarioSchema()),
+		"study.schema.json":    encodeJSON(t, docs.studySchema()),
+	} {
+		if os.Getenv("GANGPLAN_UPDATE") != "" {
+			if err := os.WriteFile(referenceDir+name, []byte(want), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if readText(t, referenceDir+name) != want {
+			t.Errorf("%s is stale: rerun this test with GANGPLAN_UPDATE=1", name)
+		}
+	}
+}
+
+// comments maps "Type" and "Type.Field" to their Go comments.
+type comments map[string]string
+
+func readComments(t *testing.T) comments {
+	names, _ := filepath.Glob("*.go")
+	docs := comments{}
+	add := func(key, text string) { docs[key] = strings.Join(strings.Fields(text), " ") }
+	for _, name := range names {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, decl := range file.Decls {
+			d, ok := decl.(*ast.GenDecl)
+			if !ok || d.Tok != token.TYPE {
+				continue
+			}
+			spec := d.Specs[0].(*ast.TypeSpec)
+			add(spec.Name.Name, d.Doc.Text())
+			for n := range ast.Preorder(spec) {
+				if f, ok := n.(*ast.Field); ok && f.Tag != nil {
+					add(spec.Name.Name+"."+f.Names[0].Name, f.Doc.Text()+f.Comment.Text())
+				}
+			}
+		}
+	}
+	return docs
+}
+
+// enumTables returns the values of the fields that are checked against a table in the code.
+func enumTables() map[string][]string {
+	var kueue []string
+	for _, v := range slices.Backward(kueueversion.All) {
+		kueue = append(kueue, v.Release, v.Minor)
+	}
+	return map[string][]string{
+		"File.APIVersion":     {APIVersion},
+		"File.Kind":           {Kind},
+		"File.Kueue":          kueue,
+		"Study.APIVersion":    {APIVersion},
+		"Study.Kind":          {StudyKind},
+		"Study.Keep":          Keeps,
+		"Fabric.Profile":      append(fabric.Names(), customProfile),
+		"Fabric.Algorithm":    fabric.Algorithms,
+		"Models.Mix":          workloads.Mixes(),
+		"SyntheticJobs.Mix":   workloads.Mixes(),
+		"Model.Name":          workloads.ModelNames(),
+		"Trace.Format":        append([]string{"auto"}, traces.Formats()...),
+		"Expression.Operator": operators,
+		"Event.Do":            actionNames,
+	}
+}
+
+// fieldDoc is a parsed field comment; the package comment gives the syntax.
+type fieldDoc struct {
+	meaning, defaultValue string
+	enum                  []string
+}
+
+func (c comments) field(t reflect.Type, f *field) fieldDoc {
+	name := t.FieldByIndex(f.index).Name
+	if len(f.index) > 1 {
+		t = t.Field(f.index[0]).Type // an inline struct
+	}
+	key := t.Name() + "." + name
+	doc := fieldDoc{enum: enumTables()[key]}
+	for part := range strings.SplitSeq(c[key], "; ") {
+		if value, ok := strings.CutPrefix(part, "default "); ok {
+			doc.defaultValue = value
+		} else if list, ok := strings.CutPrefix(part, "one of "); !ok {
+			doc.meaning = joinParts(doc.meaning, part)
+		} else if doc.enum == nil {
+			doc.enum = strings.Split(list, ", ")
+		}
+	}
+	if doc.defaultValue == "" && doc.enum != nil && !f.required {
+		doc.defaultValue = doc.enum[0]
+	}
+	return doc
+}
+
+func joinParts(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "; ")
+}
+
+// structsUnder appends the struct types of the format that are reachable from t, depth first.
+func structsUnder(t reflect.Type, found []reflect.Type) []reflect.Type {
+	if t.Kind() == reflect.Map {
+		t = t.Elem()
+	}
+	if t = structUnder(t); t == nil || t == reflect.TypeFor[Value]() || slices.Contains(found, t) {
+		return found
+	}
+	found = append(found, t)
+	for f := range t.Fields() {
+		if f.Tag != "" {
+			found = structsUnder(f.Type, found)
+		}
+	}
+	return found
+}
+
+func (c comments) markdown(root reflect.Type) string {
+	var b strings.Builder
+	for _, t := range structsUnder(root, nil) {
+		if t != root {
+			fmt.Fprintf(&b, "\n### %s\n\n%s\n", t.Name(), c[t.Name()])
+		}
+		b.WriteString("\n|Field|Type|Default|Meaning|\n|---|---|---|---|\n")
+		s := schemaOf(t)
+		for _, f := range s.fields {
+			if len(f.index) == 1 {
+				b.WriteString(c.row(t, &f))
+			} else if f.index[1] == 0 {
+				fmt.Fprintf(&b, "|*inline*|%s||all its fields|\n", typeName(t.Field(f.index[0]).Type))
+			}
+		}
+		if s.rest != nil {
+			doc := c.field(t, s.rest)
+			fmt.Fprintf(&b, "|*other keys*|%s|%s|%s|\n", typeName(s.rest.typ.Elem()), doc.defaultValue, doc.meaning)
+		}
+		if t == reflect.TypeFor[WaitForPodsReady]() {
+			b.WriteString(versionDefaults())
+		}
+	}
+	return b.String()
+}
+
+func (c comments) row(t reflect.Type, f *field) string {
+	doc, name, typ := c.field(t, f), "`"+f.name+"`", typeName(f.typ)
+	if f.alias != "" {
+		name += " or `" + f.alias + "`"
+	}
+	if short := schemaOf(t).short; short != nil && short.name == f.name {
+		doc.meaning = joinParts("*short form*", doc.meaning)
+	}
+	if doc.enum != nil {
+		typ = "`" + strings.Join(doc.enum, "`, `") + "`"
+	}
+	if f.required {
+		doc.defaultValue = "required"
+	}
+	return fmt.Sprintf("|%s|%s|%s|%s|\n", name, typ, doc.defaultValue, doc.meaning)
+}
+
+func versionDefaults() string {
+	table := "\n|`kueue`|`timeout`|`recoveryTimeout`|`blockAdmission`|\n|---|---|---|---|\n"
+	for _, v := range kueueversion.All {
+		recovery := "off"
+		if v.Has(kueueversion.RecoveryTimeout) {
+			recovery = "the timeout"
+		}
+		table += fmt.Sprintf("|%s|%s|%s|%t|\n",
+			v.Release, Duration(v.PodsReadyTimeout), recovery, v.Has(kueueversion.BlockAdmission))
+	}
+	return table
+}
+
+var scalarNames = map[string]string{
+	"Duration": "duration", "Milli": "quantity", "Bytes": "bytes", "Share": "share",
+	"Value": "YAML", "string": "string", "bool": "boolean", "float64": "number",
+}
+
+func typeName(t reflect.Type) string {
+	switch t = decode.Indirect(t); {
+	case scalarNames[t.Name()] != "":
+		return scalarNames[t.Name()]
+	case t.Kind() == reflect.Slice:
+		return typeName(t.Elem()) + " list"
+	case t.Kind() == reflect.Map:
+		return typeName(t.Elem()) + " map"
+	case t.Kind() == reflect.Struct:
+		return fmt.Sprintf("[%s](#%s)", t.Name(), strings.ToLower(t.Name()))
+	}
+	return "integer"
+}
+
+// Resolve lists the valid values when it rejects one. They must be those of the field's comment.
+func TestDocumentedEnumsMatchResolver(t *testing.T) {
+	docs, checked := readComments(t), map[string]bool{"File.apiVersion": true, "File.kind": true}
+	listed := regexp.MustCompile(`"\?\?\?\?": expected (?:one of |the effect )?(.*)`)
+	for _, example := range examples(t) {
+		file, err := Parse("s.yaml", []byte(example))
+		if err != nil {
+			t.Fatal(err)
+		}
+		eachString(reflect.ValueOf(file), func(owner reflect.Type, f *field, v reflect.Value) {
+			key, want, old := owner.Name()+"."+f.name, docs.field(owner, f).enum, v.String()
+			if want == nil || checked[key] {
+				return
+			}
+			checked[key] = true
+			v.SetString("????")
+			_, err := file.Resolve("testdata/files")
+			v.SetString(old)
+			m := listed.FindStringSubmatch(fmt.Sprint(err))
+			if m == nil || strings.ReplaceAll(m[1], " or ", ", ") != strings.Join(want, ", ") {
+				t.Errorf("%s is documented as %v, but Resolve returns: %v", key, want, err)
+			}
+		})
+	}
+	if len(checked) < 30 {
+		t.Errorf("only %d enums were checked", len(checked))
+	}
+}
+
+func eachString(v reflect.Value, do func(owner reflect.Type, f *field, v reflect.Value)) {
+	switch v = reflect.Indirect(v); v.Kind() {
+	case reflect.Slice:
+		for i := range v.Len() {
+			eachString(v.Index(i), do)
+		}
+	case reflect.Struct:
+		for _, f := range schemaOf(v.Type()).fields {
+			if f.typ.Kind() == reflect.String {
+				do(v.Type(), &f, v.FieldByIndex(f.index))
+			}
+			eachString(v.FieldByIndex(f.index), do)
+		}
+	}
+}

@@ -1,0 +1,230 @@
+# Scenario fragments that together use every field. Tests add the missing required fields.
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}
+workload: {synthetic: {mix: llm, jobs: 200, load: 0.9}}
+---
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+name: everything at once
+cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}
+fabric: h100-ndr
+workload: {synthetic: {mix: llm, jobs: 200, load: 0.9}}
+policies: [per-pod, gang, gang-topology]
+waitForPodsReady: {timeout: 10m}
+notice: {after: 2h}
+timing: kubernetes
+podCreation: interleaved
+starvation: {after: 3d}
+until: 30d
+window: {rule: auto}
+sample: 10m
+seed: 7
+---
+cluster:
+  topology: gpu-fabric
+  levels: [zone, block, rack, host]
+  synthetic: {zones: 2, blocks: 2, racks: 4, hosts: 8, gpus: 8, gpuModel: h100, cpu: 128, memory: 1Ti}
+---
+cluster: {synthetic: {racks: 8, hosts: 18, gpus: 4, gpuModel: gb200, nvlinkHosts: 18}}
+---
+cluster:
+  nodes:
+  - {name: n1, gpus: 4, model: a100, cpu: 64, memory: 512Gi, zone: z0, rack: r0, labels: {pool: spot}, taints: [{key: spot, value: cheap, effect: NoSchedule}]}
+  - {name: big, gpus: 8, gpuModel: h100, path: [z0, r1], count: 500, pods: 250}
+  - {name: tray, gpus: 4, gpuModel: gb200, path: [z0, r2], count: 18, nvlinkDomain: r2}
+---
+cluster: {from: {file: nodes.csv, sha256: c3c74a32cdb0fbbac8dce90f53c06b89f334ca00455879752b4f711f225539d9}}
+---
+cluster: {from: {file: switches.csv, gpus: 8}}
+---
+fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4, efficiency: 0.9}}}
+---
+fabric:
+  profile: custom
+  domainBusGBps: 400
+  nics: 8
+  nicGBps: 50
+  netEfficiency: 0.95
+  nvls: off
+  domainLinks: mesh
+  rankOrder: topology
+  algorithm: hierarchical
+  intra: {a0: 18us, b0: 132, a1: 69us}
+  inter: {a0: 60us, b0: 20, a1: 250us}
+  hop: 2us
+  contention: none
+  levels: {rack: {hostGBps: 12.5}, zone: {latency: 500us}}
+---
+workload:
+  trace: {file: jobs.csv, format: csv, window: {from: 1h, to: 2d, carry: running}, timezone: UTC}
+  scale: {load: 1.5}
+---
+workload: {trace: {file: manifests.yaml, duration: 2h}}
+until: 7d
+---
+workload: {trace: {file: openb.csv, arrivalsOnly: true}}
+until: 1d
+---
+workload: {trace: {file: jobs.csv, sha256: d284a95b372576902197699b76ed6cb4328bfaa41c6a06ece5569b8c7811effc}, gang: {gpusPerPod: 1, cpuPerGPU: 8, memoryPerGPU: 64Gi}}
+---
+workload: {trace: jobs.csv, models: llm}
+---
+workload:
+  trace: {file: jobs.csv}
+  models:
+    byGPUs:
+    - {upTo: 8, of: [resnet-50, bert-large]}
+    - {of: [llama-3-8b, {name: llama-3-70b, tensor: 8, pipeline: 4}]}
+---
+workload: {synthetic: {mix: deep-learning, jobs: 500, load: 0.8, startHour: 9}}
+---
+podDisruptionBudgets:
+- {name: web, namespace: online, selector: {matchLabels: {app: web}}, minAvailable: 2}
+- {selector: {matchExpressions: [{key: tier, operator: In, values: [a, b]}]}, maxUnavailable: 50%}
+workload:
+  jobs:
+  - id: web
+    duration: 7d
+    pods: 3
+    gpusPerPod: 1
+    namespace: online
+    labels: {app: web, tier: a}
+    preemptionPolicy: Never
+    podAntiAffinity: [{level: host, labelSelector: {matchLabels: {app: web}}}]
+    podAffinity: [{level: rack, weight: 50, labelSelector: {matchLabels: {app: cache}}, namespaces: [online, shared]}]
+    topologySpreadConstraints:
+    - {level: rack, maxSkew: 1, minDomains: 2, nodeTaintsPolicy: Honor, nodeAffinityPolicy: Ignore, labelSelector: {matchLabels: {app: web}}}
+---
+workload:
+  jobs:
+  - {id: A, duration: 10m, pods: 8, gpusPerPod: 1, queue: default, topology: {unconstrained: true}}
+  - {id: small, count: 100, submit: 5m, submitEvery: 30s, duration: 1h, gpus: 4, gpuModels: [h100], priority: -1, tenant: nlp}
+  - id: train
+    submit: 1h
+    duration: 2d
+    pods: 16
+    gpusPerPod: 8
+    cpuPerPod: 96
+    memoryPerPod: 768Gi
+    minPods: 12
+    neverReady: 1
+    topology: {preferred: rack}
+    model: llama-3-8b
+    startup: 90s
+    timeLimit: 3d
+    maximumExecutionTime: 5d
+    restarts: [{at: 5h, pod: 3, readyAfter: 2m}, {at: 20h, readyAfter: 10m}]
+    checkpoint: {interval: 30m, cost: 30s}
+    image: pytorch
+    imageSize: 10Gi
+  - {id: tasks, completions: 100, pods: 16, gpusPerPod: 1, duration: 20m, plainPods: true}
+  - id: mpi
+    duration: 1h
+    podAffinity: [{level: rack}, {topologyKey: zone, weight: 50}]
+    podAntiAffinity: [{level: host, weight: 10}]
+    topologySpreadConstraints: [{level: rack, maxSkew: 4, whenUnsatisfiable: ScheduleAnyway}]
+    podSets:
+    - {name: launcher, gpusPerPod: 0, cpuPerPod: 2, memoryPerPod: 4Gi, node: host-00}
+    - {name: workers, pods: 4, gpusPerPod: 8, topology: {required: rack}}
+  - id: pipeline
+    duration: 1h
+    podSets:
+    - {name: leader, gpusPerPod: 0, topology: {preferred: zone, group: pipeline}}
+    - {name: workers, pods: 8, gpusPerPod: 8, topology: {preferred: zone, group: pipeline, slices: [{level: rack, size: 4}]}}
+  - {id: cheap, duration: 1h, gpus: 8, tolerations: [{key: spot, operator: Equal, value: cheap, effect: NoSchedule}, {operator: Exists}]}
+  - {id: hasty, duration: 1h, gpus: 8, termination: 5s, tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}]}
+  - {id: chosen, duration: 1h, gpus: 8, nodeSelector: {pool: spot}}
+  - id: recent
+    duration: 1h
+    gpus: 8
+    nodeAffinity:
+      required: [{matchExpressions: [{key: generation, operator: Gt, values: [8]}, {key: zone, operator: NotIn, values: [b, c]}]}]
+      preferred: [{weight: 50, matchExpressions: [{key: pool, operator: Exists}]}]
+  - {id: replicas, duration: 1h, pods: 8, gpusPerPod: 4, topology: {sliceOnly: true, slices: [{level: host, size: 2}]}}
+  - id: own
+    steps: 1000
+    gpus: 32
+    model: {name: llama-3-8b, gradientGB: 8, compute: 400ms, overlap: 0.3}
+  - {id: sharded, duration: 1h, gpus: 64, model: {name: llama-3-8b, fsdp: true}}
+---
+scale: {load: 1.5, cluster: 2}
+---
+queues:
+- {name: research, quota: {gpu: 64, cpu: 1000, memory: 10Ti}}
+- {name: prod, strategy: StrictFIFO, quota: {gpu: 448, pods: 500}}
+---
+resources: {quotaCheckStrategy: BlockUndeclared, excludeResourcePrefixes: [memory]}
+---
+queues:
+- name: research
+  cohort: lab
+  quota: {gpu: 32}
+  borrowingLimit: {gpu: 16}
+  lendingLimit: {gpu: 8}
+  fairWeight: 2
+  preemption:
+    withinClusterQueue: LowerPriority
+    reclaimWithinCohort: Any
+    borrowWithinCohort: {policy: LowerPriority, maxPriorityThreshold: 100}
+- {name: students, cohort: lab, quota: {gpu: 8}}
+cohorts:
+- {name: lab, parent: company, quota: {gpu: 8}, borrowingLimit: {gpu: 8}, lendingLimit: {gpu: 4}, fairWeight: 1}
+---
+flavors:
+- {name: on-demand, nodeLabels: {pool: on-demand}}
+- name: spot
+  nodeLabels: {pool: spot}
+  nodeTaints: [{key: spot, effect: NoSchedule}]
+  tolerations: [{key: spot, operator: Exists}]
+  gpuModels: [gpu]
+queues:
+- name: research
+  cohort: lab
+  resourceGroups:
+  - flavors:
+    - {name: on-demand, quota: {gpu: 32}, borrowingLimit: {gpu: 16}, lendingLimit: {gpu: 8}}
+    - {name: spot, quota: {gpu: 64}}
+  flavorFungibility: {whenCanBorrow: TryNextFlavor, whenCanPreempt: MayStopSearch, preference: PreemptionOverBorrowing}
+---
+queues:
+- {name: research, quota: {gpu: 64}, admissionMode: UsageBasedAdmissionFairSharing}
+localQueues:
+- {name: vision, clusterQueue: research, fairWeight: 2}
+- {name: speech, clusterQueue: research}
+admissionFairSharing: {usageHalfLifeTime: 24h, usageSamplingInterval: 5m, resourceWeights: {gpu: 1, cpu: 0, memory: 0, pods: 0}}
+---
+policies:
+- per-pod
+- {name: gang, strategy: StrictFIFO, as: strict}
+- {name: gang-topology, mode: required, level: rack}
+- name: per-pod
+  as: nearly-full-first
+  profile: custom
+  fit: RequestedToCapacityRatio
+  resources: gpu=5,cpu=1
+  shape: 0=0,80=10,100=5
+  weights: PodTopologySpread=5
+---
+kueue: v0.17.0
+notModelled: [ClusterQueue.spec.admissionChecks]
+waitForPodsReady:
+  timeout: 10m
+  blockAdmission: true
+  recoveryTimeout: 3m
+  requeuingStrategy: {timestamp: Creation, backoffBaseSeconds: 30, backoffMaxSeconds: 600, backoffLimitCount: 5}
+---
+notice: {after: 2h, action: restart}
+---
+events:
+- {at: 10m, node: host-00, do: down}
+- {at: 1h, node: host-00, do: up}
+- {at: 20m, node: host-01, do: cordon}
+- {at: 30m, job: train, pod: 3, do: deletePod}
+- {at: 40m, job: train, node: host-01, do: failPod}
+- {at: 50m, job: train, pod: 0, do: delete}
+- {at: 2h, job: train, do: deactivate}
+workload: {jobs: [{id: train, pods: 4, gpusPerPod: 8, duration: 1h}]}
+---
+timing: {preset: kubernetes, termination: 30s, start: {median: 5s, p99: 20s, initMin: 0s, initMax: 1m}, wholeSeconds: false, pullBytesSec: 100M,
+         clients: {jobController: {qps: 20, burst: 30}, kueue: {qps: 20, burst: 30}, scheduler: {qps: 50, burst: 100}}}
