@@ -195,17 +195,17 @@ func TestWriteCSVRejectsLossyJobs(t *testing.T) {
 		return j
 	}
 	for want, change := range map[string]func(j *workloads.Job){
-		"a row of CSV holds one PodSet, the job has 2: write jsonl": func(j *workloads.Job) { j.PodSets = append(j.PodSets, j.PodSets[0]) },
-		`queue: CSV cannot keep the blanks around " q"`:             func(j *workloads.Job) { j.Queue = " q" },
-		`tenant: "a\nb" has a control character`:                    func(j *workloads.Job) { j.Tenant = "a\nb" },
-		`id: missing`:                                               func(j *workloads.Job) { j.ID = "" },
-		`the format cannot represent all its fields`:                func(j *workloads.Job) { j.PodSets[0].Models = []string{"A|B"} },
-		`gpus: 2 contradicts the pods, which request 1`:             func(j *workloads.Job) { j.GPUs = 2 },
-		`is not a number`:                                           func(j *workloads.Job) { j.Submit = -1 },
-		`duration_seconds: "4000000000" is too large`:               func(j *workloads.Job) { j.Duration = 4e18 },
-		`cannot be written: min_pods: 2`:                            func(j *workloads.Job) { j.PodSets[0].MinCount = 2 },
-		`"required": expected required:LEVEL`:                       func(j *workloads.Job) { j.PodSets[0].Topology.Mode = workloads.TopologyRequired },
-		`job "x" (row 3) cannot be written: the format cannot represent`:       func(j *workloads.Job) { j.PodSets[0].Request[topology.Pods] = 2 },
+		"a row of CSV holds one PodSet, the job has 2: write jsonl":      func(j *workloads.Job) { j.PodSets = append(j.PodSets, j.PodSets[0]) },
+		`queue: CSV cannot keep the blanks around " q"`:                  func(j *workloads.Job) { j.Queue = " q" },
+		`tenant: "a\nb" has a control character`:                         func(j *workloads.Job) { j.Tenant = "a\nb" },
+		`id: missing`:                                                    func(j *workloads.Job) { j.ID = "" },
+		`the format cannot represent all its fields`:                     func(j *workloads.Job) { j.PodSets[0].Models = []string{"A|B"} },
+		`gpus: 2 contradicts the pods, which request 1`:                  func(j *workloads.Job) { j.GPUs = 2 },
+		`is not a number`:                                                func(j *workloads.Job) { j.Submit = -1 },
+		`duration_seconds: "4000000000" is too large`:                    func(j *workloads.Job) { j.Duration = 4e18 },
+		`cannot be written: min_pods: 2`:                                 func(j *workloads.Job) { j.PodSets[0].MinCount = 2 },
+		`"required": expected required:LEVEL`:                            func(j *workloads.Job) { j.PodSets[0].Topology.Mode = workloads.TopologyRequired },
+		`job "x" (row 3) cannot be written: the format cannot represent`: func(j *workloads.Job) { j.PodSets[0].Request[topology.Pods] = 2 },
 	} {
 		j := one()
 		change(&j)

@@ -215,7 +215,7 @@ func TestTopologyErrors(t *testing.T) {
 		"node_selector": {"": `"" is not a label`, "pool": "expected KEY=VALUE", "=a": "is not a label", "a=b|": `"" is not a label`, "a=\x00": "control character"},
 		"node_affinity": {"": "key: missing", "!": "key: missing", "a&": `"" is not a condition`, "=a": "key: missing", "a:0": "weight from 1 to 100",
 			"gen>x": `"gen>x" is not a condition on a label: expected KEY=A;B, KEY!=A;B, KEY>N, KEY<N, KEY or !KEY: its values: "x": expected one whole number`, "a=\x00": "control character"},
-		"tolerations": {"": "is not a toleration", "=v": "is no toleration", "k:": "is no toleration", "*=v": "is no toleration",
+		"tolerations": {"": "is not a toleration", "=v": "is not a toleration", "k:": "is not a toleration", "*=v": "is not a toleration",
 			"k:NoSched": "expected the effect NoSchedule", "k=v:NoSchedule:x": "expected the effect", "k|": "is not a toleration"},
 		"topology": {
 			"required":        "with the name of a level",

@@ -58,7 +58,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: x}}}
 		t.Errorf("%+v, %v", tr, err)
 	}
 	if tr.Jobs[0].Duration == workloads.MaxTime {
-		t.Error("a pod that is not restarted runs for good")
+		t.Error("a pod that is not restarted never ends")
 	}
 }
 

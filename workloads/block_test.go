@@ -61,7 +61,7 @@ func TestDurationsAreEven(t *testing.T) {
 			}
 		}
 		if short < 48 || short > 52 {
-			t.Errorf("seed %d: %d of 100 durations lie below the median", seed, short)
+			t.Errorf("seed %d: %d of 100 durations are below the median", seed, short)
 		}
 	}
 }

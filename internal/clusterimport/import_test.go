@@ -107,7 +107,7 @@ func TestSampleCluster(t *testing.T) {
 		t.Errorf("a pod that asks for a GPU and nothing else asks for %v; assumed %q", bare, s.Assumptions)
 	}
 	if !scenario.IsScenario(filepath.Join(dir, ScenarioFile)) || scenario.IsScenario("../../testdata/cluster/nodes.yaml") {
-		t.Error("a scenario is not told from a dump")
+		t.Error("a scenario is not distinguished from a dump")
 	}
 	if len(Inspect(s).Problems) != len(Inspect(im.Scenario).Problems) {
 		t.Error("what was written does not add up as what was read")

@@ -86,7 +86,7 @@ func TestMalformedDumps(t *testing.T) {
 	for name, c := range map[string]struct{ file, text, want string }{
 		"nothing":           {"a.txt", "", "has no files that end in .yaml, .yml or .json"},
 		"empty":             {"a.yaml", "", "no nodes: expected the output of `kubectl get nodes -o json` among the files, which have no objects"},
-		"what kubectl says": {"a.yaml", "No resources found\n", `a.yaml:1:1: expected a Kubernetes object, with apiVersion and kind: got "No resources found"`},
+		"a kubectl message": {"a.yaml", "No resources found\n", `a.yaml:1:1: expected a Kubernetes object, with apiVersion and kind: got "No resources found"`},
 		"other kinds":       {"a.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: p}\n", "among the files, which have 1 Pod"},
 		"a tab":             {"a.yaml", "apiVersion: v1\nkind: Node\nmetadata:\n\tname: n\n", "a.yaml:4:1: not valid YAML: a tab in the indentation: expected spaces"},
 		"no YAML":           {"a.yaml", "a: [b\nc: d", "a.yaml:1: not valid YAML: did not find expected ',' or ']'"},

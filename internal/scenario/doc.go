@@ -18,6 +18,6 @@
 //
 // An omitted field is zero or nil and selects the default. TestReference generates
 // docs/reference/scenario.md and the JSON Schemas from the comments of those types. A field comment
-// has the form "meaning; one of a, b; default x", with each part optional. The first listed value
+// has the form "meaning; one of a, b; default: x"; each part is optional. The first listed value
 // is the default unless another is stated.
 package scenario

@@ -15,37 +15,37 @@ type File struct {
 	Name       string `yaml:"name"` // shown with results
 
 	Cluster  Cluster  `yaml:"cluster,required"`
-	Fabric   *Fabric  `yaml:"fabric"` // default free communication
+	Fabric   *Fabric  `yaml:"fabric"` // the network; default: free communication
 	Workload Workload `yaml:"workload,required"`
 	Scale    Scale    `yaml:"scale"`
-	// default one queue, `default`, with the whole cluster and every job
+	// ClusterQueues; default: one queue, `default`, with the whole cluster and every job
 	Queues      []Queue      `yaml:"queues"`
 	Cohorts     []Cohort     `yaml:"cohorts"` // needed only for a parent or own quota
 	Flavors     []Flavor     `yaml:"flavors"` // at most 64
 	LocalQueues []LocalQueue `yaml:"localQueues"`
-	Policies    []Policy     `yaml:"policies"` // default all built-in
+	Policies    []Policy     `yaml:"policies"` // default: all built-in
 	Kueue       string       `yaml:"kueue"`    // version for policy and waitForPodsReady defaults
 
 	Budgets []Budget `yaml:"podDisruptionBudgets"`
-	// `{}` enables it; default off
+	// Kueue's readiness timeout, which `{}` enables; default: off
 	WaitForPodsReady     *WaitForPodsReady     `yaml:"waitForPodsReady"`
 	AdmissionFairSharing *AdmissionFairSharing `yaml:"admissionFairSharing"`
 	Resources            *Resources            `yaml:"resources"`
 	Notice               *Notice               `yaml:"notice"`
 	Events               []Event               `yaml:"events"`
-	Timing               Timing                `yaml:"timing"` // default instant
+	Timing               Timing                `yaml:"timing"` // default: instant
 	// pod order across jobs: job by job, waves of 1, 2, 4..., or round-robin; one of burst,
-	// slow-start, interleaved; default burst (kubernetes timing: slow-start)
+	// slow-start, interleaved; default: burst (kubernetes timing: slow-start)
 	PodCreation string      `yaml:"podCreation"`
-	Starvation  *Starvation `yaml:"starvation"` // default after 7d
-	// default the last transition
+	Starvation  *Starvation `yaml:"starvation"` // default: after 7d
+	// end of every run; default: the last transition
 	Until  Duration    `yaml:"until,positive,or=horizon"`
 	Window Measurement `yaml:"window"`
 	// fragmentation sampling interval, at least 1s, at most 2,000,000 samples
 	Sample Duration `yaml:"sample,positive"`
-	// listed among the assumptions
+	// features of the real cluster, listed among the assumptions
 	NotModelled []string `yaml:"notModelled"`
-	// below 2^64; default 1
+	// for all random draws, below 2^64; default: 1
 	Seed *uint64 `yaml:"seed"`
 
 	name string     // for errors
@@ -57,24 +57,24 @@ type File struct {
 // Cluster takes exactly one of synthetic, nodes and from, with at most 1,000,000 nodes and 63 GPU
 // models.
 type Cluster struct {
-	// highest first, host last, at most 16; default [zone, rack, host] if synthetic, else inferred
+	// highest first, host last, at most 16; default: [zone, rack, host] if synthetic, else inferred
 	Levels    []string   `yaml:"levels"`
 	Synthetic *Synthetic `yaml:"synthetic"`
 	Nodes     []Node     `yaml:"nodes"`
 	From      *NodesFrom `yaml:"from"`
-	Topology  string     `yaml:"topology"` // name in Kueue's messages; default `default`
+	Topology  string     `yaml:"topology"` // name in Kueue's messages; default: `default`
 }
 
 // Synthetic is a regular cluster, with domains numbered like `rack-07`.
 type Synthetic struct {
-	// plural level name (`racks`): count per parent, required for the lowest; default 1
+	// plural level name (`racks`): count per parent, required for the lowest; default: 1
 	Counts   map[string]int `yaml:",rest,positive"`
 	GPUs     int            `yaml:"gpus,required"`     // per host, 0 to 1024
-	GPUModel string         `yaml:"gpuModel,or=model"` // default gpu
-	CPU      Milli          `yaml:"cpu,positive"`      // default as for Node
-	Memory   Bytes          `yaml:"memory,positive"`   // default as for Node
+	GPUModel string         `yaml:"gpuModel,or=model"` // default: gpu
+	CPU      Milli          `yaml:"cpu,positive"`      // default: as for Node
+	Memory   Bytes          `yaml:"memory,positive"`   // default: as for Node
 
-	// consecutive hosts per NVLink domain, dividing the hosts per parent; default 1
+	// consecutive hosts per NVLink domain, dividing the hosts per parent; default: 1
 	NVLinkHosts int `yaml:"nvlinkHosts,positive"`
 }
 
@@ -84,17 +84,17 @@ type Node struct {
 	Name     string            `yaml:"name,required"`
 	Count    int               `yaml:"count,positive"`    // copies, named like `n-000`
 	GPUs     int               `yaml:"gpus,required"`     // 0 to 1024
-	GPUModel string            `yaml:"gpuModel,or=model"` // default gpu
-	CPU      Milli             `yaml:"cpu,positive"`      // default 16 per GPU, at least 16
-	Memory   Bytes             `yaml:"memory,positive"`   // default 128Gi per GPU, at least 128Gi
-	Pods     int64             `yaml:"pods,positive"`     // default 110
+	GPUModel string            `yaml:"gpuModel,or=model"` // default: gpu
+	CPU      Milli             `yaml:"cpu,positive"`      // default: 16 per GPU, 16 without
+	Memory   Bytes             `yaml:"memory,positive"`   // default: 128Gi per GPU, 128Gi without
+	Pods     int64             `yaml:"pods,positive"`     // default: 110
 	Path     []string          `yaml:"path"`              // domains, highest first
 	Domains  map[string]string `yaml:",rest"`             // level name: its domain, instead of path
 	Labels   map[string]string `yaml:"labels"`
 	Taints   []Taint           `yaml:"taints"`
 
 	// must stay within one parent domain. Labels `nvlink-domain` and `nvidia.com/gpu.clique` also
-	// set it; default its own
+	// set it; default: its own
 	NVLinkDomain string `yaml:"nvlinkDomain"`
 }
 
@@ -125,7 +125,7 @@ type Fabric struct {
 	DomainBusGBps float64 `yaml:"domainBusGBps,positive"` // NVLink bus bandwidth per GPU
 	NICs          int     `yaml:"nics,positive"`          // backend NICs per host
 	NICGBps       float64 `yaml:"nicGBps,positive"`       // per NIC
-	// achievable share of NIC bandwidth; default 1 if custom
+	// achievable share of NIC bandwidth; default: 1 if custom
 	Efficiency float64 `yaml:"netEfficiency,positive"`
 	// part of a mesh gets part of its bandwidth; one of switch, mesh
 	DomainLinks string `yaml:"domainLinks"`
@@ -135,7 +135,7 @@ type Fabric struct {
 	NVLS  string   `yaml:"nvls"`
 	Intra *Latency `yaml:"intra"` // within NVLink domains
 	Inter *Latency `yaml:"inter"` // between them
-	Hop   Duration `yaml:"hop"`   // latency per inter-domain step; default 0
+	Hop   Duration `yaml:"hop"`   // latency per inter-domain step; default: 0
 
 	// uplink sharing, averaged or per message; one of fluid, flow, none
 	Contention string `yaml:"contention"`
@@ -150,21 +150,21 @@ type Latency struct {
 
 // Uplink applies to every domain of a level.
 type Uplink struct {
-	// member / uplink bandwidth, at least 1; default 1
+	// member / uplink bandwidth, at least 1; default: 1
 	Oversubscription float64 `yaml:"oversubscription,positive"`
-	// achievable share, at most 1; default 1
+	// achievable share, at most 1; default: 1
 	Efficiency float64 `yaml:"efficiency,positive"`
 	HostGBps   float64 `yaml:"hostGBps,positive"` // egress cap per host
 
-	// paid 2 log2 m times by an all-reduce over m NVLink domains; default 0
+	// paid 2 log2 m times by an all-reduce over m NVLink domains; default: 0
 	Latency Duration `yaml:"latency"`
 }
 
-// Queue is a ClusterQueue.
+// Queue is a ClusterQueue. Once queues are listed, a job that names an unknown one is an error.
 type Queue struct {
 	Name     string `yaml:"name,required"`
 	Strategy string `yaml:"strategy"` // one of BestEffortFIFO, StrictFIFO
-	Quota    *Quota `yaml:"quota"`    // required with several queues; default the cluster
+	Quota    *Quota `yaml:"quota"`    // required with several queues; default: the cluster
 
 	// with flavors, replaces quota and limits
 	ResourceGroups    []ResourceGroup    `yaml:"resourceGroups"`
@@ -173,9 +173,9 @@ type Queue struct {
 	AdmissionMode string `yaml:"admissionMode"`
 
 	Cohort         string      `yaml:"cohort"`
-	BorrowingLimit *Quota      `yaml:"borrowingLimit"` // default unlimited
-	LendingLimit   *Quota      `yaml:"lendingLimit"`   // default all
-	FairWeight     *float64    `yaml:"fairWeight"`     // default 1
+	BorrowingLimit *Quota      `yaml:"borrowingLimit"` // default: unlimited
+	LendingLimit   *Quota      `yaml:"lendingLimit"`   // default: all
+	FairWeight     *float64    `yaml:"fairWeight"`     // default: 1
 	Preemption     *Preemption `yaml:"preemption"`
 }
 
@@ -196,7 +196,7 @@ type Preemption struct {
 	WithinClusterQueue string `yaml:"withinClusterQueue"`
 	// one of Never, LowerPriority, Any
 	ReclaimWithinCohort string              `yaml:"reclaimWithinCohort"`
-	BorrowWithinCohort  *BorrowWithinCohort `yaml:"borrowWithinCohort"` // default Never
+	BorrowWithinCohort  *BorrowWithinCohort `yaml:"borrowWithinCohort"` // default: Never
 }
 
 // BorrowWithinCohort allows preempting while borrowing.
@@ -216,16 +216,16 @@ type Quota struct {
 // Policy selects a policy from `gangplan policies`.
 type Policy struct {
 	Name   string            `yaml:"name,required,short"`
-	As     string            `yaml:"as"`    // unique label in results; default the name
+	As     string            `yaml:"as"`    // unique label in results; default: the name
 	Params map[string]string `yaml:",rest"` // policy parameter
 }
 
 // WaitForPodsReady evicts admitted jobs whose pods are not ready in time.
 type WaitForPodsReady struct {
-	Timeout Duration `yaml:"timeout,positive"` // default by version
-	// after losing a pod, 0 disables; default by version
+	Timeout Duration `yaml:"timeout,positive"` // default: by version
+	// after losing a pod, 0 disables; default: by version
 	RecoveryTimeout *Duration `yaml:"recoveryTimeout"`
-	// an unready job stalls every queue; default by version
+	// an unready job stalls every queue; default: by version
 	BlockAdmission    *bool             `yaml:"blockAdmission"`
 	RequeuingStrategy RequeuingStrategy `yaml:"requeuingStrategy"`
 }
@@ -233,9 +233,9 @@ type WaitForPodsReady struct {
 // RequeuingStrategy applies after a timeout.
 type RequeuingStrategy struct {
 	Timestamp          string `yaml:"timestamp"`          // queue order; one of Eviction, Creation
-	BackoffBaseSeconds *int64 `yaml:"backoffBaseSeconds"` // doubles per eviction; default 60
-	BackoffMaxSeconds  *int64 `yaml:"backoffMaxSeconds"`  // default 3600
-	// requeues before permanent deactivation; default unlimited
+	BackoffBaseSeconds *int64 `yaml:"backoffBaseSeconds"` // doubles per eviction; default: 60
+	BackoffMaxSeconds  *int64 `yaml:"backoffMaxSeconds"`  // default: 3600
+	// requeues before permanent deactivation; default: unlimited
 	BackoffLimitCount *int32 `yaml:"backoffLimitCount"`
 }
 

@@ -15,7 +15,7 @@ type Workload struct {
 // Models draws, by seed and job ID, a model for each multi-GPU job without one. Two replicas must
 // fit the job.
 type Models struct {
-	Mix    string        `yaml:"mix,short"` // default none
+	Mix    string        `yaml:"mix,short"` // default: none
 	ByGPUs []ModelChoice `yaml:"byGPUs"`    // ascending, instead of mix
 }
 
@@ -31,7 +31,7 @@ type Trace struct {
 	SHA256   string  `yaml:"sha256"` // of the file as stored
 	Format   string  `yaml:"format"`
 	Window   *Window `yaml:"window"`
-	Timezone string  `yaml:"timezone"` // for times without an offset; default the format's
+	Timezone string  `yaml:"timezone"` // for times without an offset; default: the format's
 
 	// openb: jobs never end, requires until
 	ArrivalsOnly bool `yaml:"arrivalsOnly" json:",omitzero"`
@@ -41,8 +41,8 @@ type Trace struct {
 
 // Window keeps trace jobs submitted in [from, to).
 type Window struct {
-	From Duration `yaml:"from"`        // becomes time 0; default 0
-	To   Duration `yaml:"to,positive"` // default the end
+	From Duration `yaml:"from"`        // becomes time 0; default: 0
+	To   Duration `yaml:"to,positive"` // default: the end
 	// adds the remainder of jobs running at from, assuming no wait; one of none, running
 	Carry string `yaml:"carry"`
 }
@@ -54,26 +54,26 @@ type SyntheticJobs struct {
 	Jobs int    `yaml:"jobs,required,positive"`
 	// requested / available GPU-time during arrivals, before scale.cluster
 	Load      float64 `yaml:"load,required,positive"`
-	StartHour int     `yaml:"startHour"` // hour of day at time 0; default 0
+	StartHour int     `yaml:"startHour"` // hour of day at time 0; default: 0
 }
 
 // Gang reshapes trace jobs that have only a GPU total.
 type Gang struct {
 	Pods         int32 `yaml:"pods,positive"`         // for every job, requires gpusPerPod
-	GPUsPerPod   int32 `yaml:"gpusPerPod,positive"`   // default the node size
-	CPUPerGPU    Milli `yaml:"cpuPerGPU,positive"`    // default 12
-	MemoryPerGPU Bytes `yaml:"memoryPerGPU,positive"` // default 96Gi
+	GPUsPerPod   int32 `yaml:"gpusPerPod,positive"`   // default: the node size
+	CPUPerGPU    Milli `yaml:"cpuPerGPU,positive"`    // default: 12
+	MemoryPerGPU Bytes `yaml:"memoryPerGPU,positive"` // default: 96Gi
 }
 
 // LoadScale is an alternative to scale.load.
 type LoadScale struct {
-	Load float64 `yaml:"load,positive"` // default 1
+	Load float64 `yaml:"load,positive"` // default: 1
 }
 
 // Scale leaves job sizes, durations and explicit quotas unchanged.
 type Scale struct {
-	Load float64 `yaml:"load,positive"` // divides interarrival times; default 1
-	// 0.5 keeps the first half of the nodes, 2 copies every rack; default 1
+	Load float64 `yaml:"load,positive"` // divides interarrival times; default: 1
+	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1
 	Cluster float64 `yaml:"cluster,positive"`
 }
 
@@ -82,13 +82,13 @@ type Scale struct {
 type Job struct {
 	ID          string   `yaml:"id,required"`
 	Count       int      `yaml:"count,positive"` // copies, named like `a-00`
-	Submit      Duration `yaml:"submit"`         // default 0
-	SubmitEvery Duration `yaml:"submitEvery"`    // between copies; default 0
+	Submit      Duration `yaml:"submit"`         // default: 0
+	SubmitEvery Duration `yaml:"submitEvery"`    // between copies; default: 0
 	Duration    Duration `yaml:"duration"`       // at ideal speed, required without steps
 	Steps       int64    `yaml:"steps,positive"` // training steps, requires model
-	// ClusterQueue or LocalQueue; default the first queue
+	// ClusterQueue or LocalQueue; default: the first queue
 	Queue    string `yaml:"queue"`
-	Priority int32  `yaml:"priority,signed"` // may be negative; default 0
+	Priority int32  `yaml:"priority,signed"` // may be negative; default: 0
 	Tenant   string `yaml:"tenant"`
 
 	GPUs    *int32   `yaml:"gpus"` // total
@@ -103,19 +103,19 @@ type Job struct {
 	PodAntiAffinity []PodTerm `yaml:"podAntiAffinity"`
 	Spread          []Spread  `yaml:"topologySpreadConstraints"`
 
-	Model *Model `yaml:"model"` // default no communication
-	// bound to ready; default from timing
+	Model *Model `yaml:"model"` // default: no communication
+	// bound to ready; default: from timing
 	Startup       *Duration `yaml:"startup"`
 	TimeLimit     Duration  `yaml:"timeLimit,positive"`            // maximum running time
 	AdmittedLimit Duration  `yaml:"maximumExecutionTime,positive"` // over all admissions
-	// SIGTERM to gone; default from timing
+	// SIGTERM to gone; default: from timing
 	Termination *Duration `yaml:"termination"`
 	Restarts    []Restart `yaml:"restarts"`
 	// pods that must finish, `pods` at a time. Unneeded quota is released
 	Completions int32 `yaml:"completions,positive"`
 	// evicted pods hold quota until gone
 	PlainPods bool `yaml:"plainPods"`
-	// default interruptions lose all progress
+	// default: interruptions lose all progress
 	Checkpoint *Checkpoint `yaml:"checkpoint"`
 	Image      string      `yaml:"image"`
 	ImageSize  Bytes       `yaml:"imageSize"` // pulled at timing.pullBytesSec
@@ -124,19 +124,19 @@ type Job struct {
 // Restart restarts containers in place.
 type Restart struct {
 	At         Duration `yaml:"at,required"`
-	Pod        *int32   `yaml:"pod"` // rank; default all
+	Pod        *int32   `yaml:"pod"` // rank; default: all
 	ReadyAfter Duration `yaml:"readyAfter,required"`
 }
 
 // Model needs name, which supplies the defaults, or gradientGB and compute.
 type Model struct {
-	Name       string   `yaml:"name,short"`          // default none
+	Name       string   `yaml:"name,short"`          // default: none
 	GradientGB float64  `yaml:"gradientGB,positive"` // all-reduced per rank and step
 	Compute    Duration `yaml:"compute,positive"`    // per step
-	// share of the backward pass (2/3 of compute) that hides communication; default 0.5
+	// share of the backward pass (2/3 of compute) that hides communication; default: 0.5
 	Overlap  *float64 `yaml:"overlap"`
-	Tensor   int32    `yaml:"tensor,positive"`   // parallel degree; default 1
-	Pipeline int32    `yaml:"pipeline,positive"` // parallel degree; default 1
+	Tensor   int32    `yaml:"tensor,positive"`   // parallel degree; default: 1
+	Pipeline int32    `yaml:"pipeline,positive"` // parallel degree; default: 1
 	FSDP     *bool    `yaml:"fsdp"`              // two all-gathers and a reduce-scatter per step
 }
 
@@ -144,8 +144,8 @@ type Model struct {
 type PodTerm struct {
 	Level         string         `yaml:"level,required,or=topologyKey"`
 	Weight        int32          `yaml:"weight,positive"` // 1 to 100 makes it preferred
-	LabelSelector *LabelSelector `yaml:"labelSelector"`   // default the job's pods
-	Namespaces    []string       `yaml:"namespaces"`      // `"*"` is all; default the job's
+	LabelSelector *LabelSelector `yaml:"labelSelector"`   // default: the job's pods
+	Namespaces    []string       `yaml:"namespaces"`      // `"*"` is all; default: the job's
 }
 
 // LabelSelector matches all pods if empty.
@@ -157,13 +157,13 @@ type LabelSelector struct {
 // Spread is a topology spread constraint within the job's namespace.
 type Spread struct {
 	Level   string `yaml:"level,required,or=topologyKey"`
-	MaxSkew int32  `yaml:"maxSkew,positive"` // default 1
+	MaxSkew int32  `yaml:"maxSkew,positive"` // default: 1
 	// one of DoNotSchedule, ScheduleAnyway
 	WhenUnsatisfiable  string         `yaml:"whenUnsatisfiable"`
 	MinDomains         int32          `yaml:"minDomains,positive"` // with fewer, the minimum is 0
 	NodeAffinityPolicy string         `yaml:"nodeAffinityPolicy"`  // one of Honor, Ignore
 	NodeTaintsPolicy   string         `yaml:"nodeTaintsPolicy"`    // one of Ignore, Honor
-	LabelSelector      *LabelSelector `yaml:"labelSelector"`       // default the job's pods
+	LabelSelector      *LabelSelector `yaml:"labelSelector"`       // default: the job's pods
 }
 
 // Budget is a PodDisruptionBudget, honoured by kube-scheduler preemption where possible.
@@ -183,15 +183,15 @@ type PodSet struct {
 
 // Pods describes identical pods. Fields from node onwards also combine with a job's gpus.
 type Pods struct {
-	Pods         int32      `yaml:"pods,positive"`    // default 1
+	Pods         int32      `yaml:"pods,positive"`    // default: 1
 	GPUsPerPod   *Milli     `yaml:"gpusPerPod"`       // required without gpus or podSets
-	CPUPerPod    *Milli     `yaml:"cpuPerPod"`        // default 12 per GPU, 1 without
-	MemoryPerPod *Bytes     `yaml:"memoryPerPod"`     // default 96Gi per GPU, 8Gi without
-	MinPods      int32      `yaml:"minPods,positive"` // for partial admission; default all
+	CPUPerPod    *Milli     `yaml:"cpuPerPod"`        // default: 12 per GPU, 1 without
+	MemoryPerPod *Bytes     `yaml:"memoryPerPod"`     // default: 96Gi per GPU, 8Gi without
+	MinPods      int32      `yaml:"minPods,positive"` // for partial admission; default: all
 	NeverReady   NeverReady `yaml:"neverReady"`       // the last pods, or `true` for all
 	Node         string     `yaml:"node"`             // pins every pod
-	GPUModels    []string   `yaml:"gpuModels"`        // default all
-	Topology     *Topology  `yaml:"topology"`         // default the policy's
+	GPUModels    []string   `yaml:"gpuModels"`        // default: all
+	Topology     *Topology  `yaml:"topology"`         // default: the policy's
 
 	NodeSelector map[string]string `yaml:"nodeSelector"`
 	NodeAffinity *NodeAffinity     `yaml:"nodeAffinity"`
@@ -222,9 +222,9 @@ type Toleration struct {
 	Key      string `yaml:"key"`      // empty with Exists matches all
 	Operator string `yaml:"operator"` // one of Equal, Exists
 	Value    string `yaml:"value"`
-	Effect   string `yaml:"effect"` // one of NoSchedule, NoExecute, PreferNoSchedule; default all
+	Effect   string `yaml:"effect"` // one of NoSchedule, NoExecute, PreferNoSchedule; default: all
 
-	// for `node.kubernetes.io/unreachable`, overriding timing.tolerate; default forever
+	// for `node.kubernetes.io/unreachable`, overriding timing.tolerate; default: forever
 	TolerationSeconds *int64 `yaml:"tolerationSeconds"`
 }
 
@@ -247,5 +247,5 @@ type Slice struct {
 // Checkpoint saves progress periodically.
 type Checkpoint struct {
 	Interval Duration `yaml:"interval,required,positive"`
-	Cost     Duration `yaml:"cost"` // default 0
+	Cost     Duration `yaml:"cost"` // default: 0
 }

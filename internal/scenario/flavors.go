@@ -13,7 +13,7 @@ import (
 type Flavor struct {
 	Name        string            `yaml:"name,required"`
 	NodeLabels  map[string]string `yaml:"nodeLabels"`
-	GPUModels   []string          `yaml:"gpuModels"`   // default all
+	GPUModels   []string          `yaml:"gpuModels"`   // default: all
 	NodeTaints  []Taint           `yaml:"nodeTaints"`  // jobs must tolerate them
 	Tolerations []Toleration      `yaml:"tolerations"` // added to admitted pods
 }

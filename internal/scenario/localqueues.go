@@ -16,16 +16,16 @@ import (
 type LocalQueue struct {
 	Name         string   `yaml:"name,required"`
 	ClusterQueue string   `yaml:"clusterQueue,required"`
-	FairWeight   *float64 `yaml:"fairWeight"` // default 1
+	FairWeight   *float64 `yaml:"fairWeight"` // default: 1
 }
 
 // AdmissionFairSharing orders the LocalQueues of a ClusterQueue by past usage, lowest first.
 type AdmissionFairSharing struct {
-	// 0 keeps no history; default 168h
+	// 0 keeps no history; default: 168h
 	UsageHalfLifeTime     *Duration `yaml:"usageHalfLifeTime"`
-	UsageSamplingInterval Duration  `yaml:"usageSamplingInterval,positive"` // default 5m
+	UsageSamplingInterval Duration  `yaml:"usageSamplingInterval,positive"` // default: 5m
 	// per gpu, cpu, memory and pods. Memory counts in bytes, so it dominates unless weighted;
-	// default 1 each
+	// default: 1 each
 	ResourceWeights map[string]float64 `yaml:"resourceWeights"`
 }
 

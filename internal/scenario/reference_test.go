@@ -113,7 +113,7 @@ func (c comments) field(t reflect.Type, f *field) fieldDoc {
 	key := t.Name() + "." + name
 	doc := fieldDoc{enum: enumTables()[key]}
 	for part := range strings.SplitSeq(c[key], "; ") {
-		if value, ok := strings.CutPrefix(part, "default "); ok {
+		if value, ok := strings.CutPrefix(part, "default: "); ok {
 			doc.defaultValue = value
 		} else if list, ok := strings.CutPrefix(part, "one of "); !ok {
 			doc.meaning = joinParts(doc.meaning, part)

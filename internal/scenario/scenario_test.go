@@ -44,7 +44,7 @@ func TestHashSame(t *testing.T) {
 		{"trace", "workload: {trace: jobs.csv}", "workload: {trace: {file: ./jobs.csv, format: auto, window: {from: 0s, carry: none}}, scale: {load: 1}}"},
 		{"checksum of a trace", "workload: {trace: jobs.csv}",
 			"workload: {trace: {file: jobs.csv, sha256: d284a95b372576902197699b76ed6cb4328bfaa41c6a06ece5569b8c7811effc}}"},
-		{"where the load is said", "scale: {load: 2}\nworkload: {trace: jobs.csv}", "workload: {trace: jobs.csv, scale: {load: 2}}"},
+		{"either load field", "scale: {load: 2}\nworkload: {trace: jobs.csv}", "workload: {trace: jobs.csv, scale: {load: 2}}"},
 		{"full uplinks", "fabric: h100-ndr", "fabric: {profile: h100-ndr}"},
 		{"seed of a synthetic workload", "seed: 1\nworkload: {synthetic: {mix: llm, jobs: 9, load: 0.9}}",
 			"seed: 2\nworkload: {synthetic: {mix: llm, jobs: 9, load: 0.9}}"},

@@ -54,7 +54,7 @@ func (d *decoder) value(n *yaml.Node, v reflect.Value, f *field) {
 
 func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 	s := schemaOf(v.Type())
-	seen, meant := map[string]*yaml.Node{}, []string(nil)
+	seen, suggested := map[string]*yaml.Node{}, []string(nil)
 	for _, m := range decode.Members(n) {
 		name := m.Key.Value
 		if first := seen[name]; first != nil {
@@ -66,7 +66,7 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 		d.Step(name, func() {
 			switch {
 			case f == nil:
-				meant = append(meant, d.unknownField(s, m))
+				suggested = append(suggested, d.unknownField(s, m))
 			case !f.existsIn(d.o.version()):
 				d.Fail(m.Key, "unknown field in %s%s", d.o.version(), f.versionHint())
 			default:
@@ -78,7 +78,7 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 		})
 	}
 	for i := range s.fields {
-		if f := &s.fields[i]; f.required && f.existsIn(d.o.version()) && decode.IsNull(decode.Child(n, f.name)) && !slices.Contains(meant, f.name) {
+		if f := &s.fields[i]; f.required && f.existsIn(d.o.version()) && decode.IsNull(decode.Child(n, f.name)) && !slices.Contains(suggested, f.name) {
 			d.Missing(n, f.name, f.expected(v.FieldByIndex(f.index).Type()))
 		}
 	}
@@ -86,7 +86,7 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 
 // unknownField records an unmodelled field, or rejects a nonexistent one and returns the closest
 // known name.
-func (d *decoder) unknownField(s *schema, m decode.Member) (meant string) {
+func (d *decoder) unknownField(s *schema, m decode.Member) (suggested string) {
 	name := m.Key.Value
 	switch {
 	case slices.Contains(s.quiet, name), slices.Contains(s.quiet, "*"):
@@ -94,11 +94,11 @@ func (d *decoder) unknownField(s *schema, m decode.Member) (meant string) {
 		d.note(m.Value)
 	case d.strict && !s.core, isTypo(name, s.names()):
 		d.Fail(m.Key, "unknown field%s", fieldHint(name, s.names()))
-		meant, _ = suggest.Closest(name, s.names())
+		suggested, _ = suggest.Closest(name, s.names())
 	default:
 		d.note(m.Value)
 	}
-	return meant
+	return suggested
 }
 
 // note records the current field as not modelled, unless it is empty.

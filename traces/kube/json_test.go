@@ -99,13 +99,13 @@ func TestJSONList(t *testing.T) {
 	{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a", "managedFields": [{"x": ["]"]}]}},
 	{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "b", "labels": {"images": "x"}}, "status": {"images": [{"names": ["}"]}]}}
 ], "kind": "NodeList"}`
-	var told []string
+	var listed []string
 	err := read("t", text, func(o *Object) error {
-		told = append(told, fmt.Sprint(o, " ", o.Line, ":", o.Column, " ", decode.Child(decode.Child(o.node, "metadata"), "managedFields") == nil, decode.Child(decode.Child(o.node, "status"), "images") == nil))
+		listed = append(listed, fmt.Sprint(o, " ", o.Line, ":", o.Column, " ", decode.Child(decode.Child(o.node, "metadata"), "managedFields") == nil, decode.Child(decode.Child(o.node, "status"), "images") == nil))
 		return nil
 	})
-	if want := "[Node/a 2:2 true true Node/b 3:2 true true]"; err != nil || fmt.Sprint(told) != want {
-		t.Errorf("%v %v, want %s", told, err, want)
+	if want := "[Node/a 2:2 true true Node/b 3:2 true true]"; err != nil || fmt.Sprint(listed) != want {
+		t.Errorf("%v %v, want %s", listed, err, want)
 	}
 }
 

@@ -149,13 +149,13 @@ items:
   metadata: {name: web}
   spec: {maxUnavailable: 50%, selector: {matchLabels: {app: web}}}
 `, ManifestOptions{})
-	var told []string
+	var listed []string
 	for _, j := range m.Jobs {
-		told = append(told, j.ID+" "+time.Duration(j.Duration).String())
+		listed = append(listed, j.ID+" "+time.Duration(j.Duration).String())
 	}
 	endless := time.Duration(workloads.MaxTime).String()
-	if want := []string{"web-0 " + endless, "web-1 " + endless, "db-0 5m0s"}; !slices.Equal(told, want) {
-		t.Errorf("%v, want %v", told, want)
+	if want := []string{"web-0 " + endless, "web-1 " + endless, "db-0 5m0s"}; !slices.Equal(listed, want) {
+		t.Errorf("%v, want %v", listed, want)
 	}
 	web, db := m.Jobs[0].Spread, m.Jobs[2].Spread
 	if len(web) != 2 || web[0].Level != "kubernetes.io/hostname" || web[0].MaxSkew != 3 || !web[0].Soft || !web[1].Default || web[1].MaxSkew != 5 || len(db) != 1 || db[0].Default {
@@ -178,12 +178,12 @@ func TestSubmissions(t *testing.T) {
 		return strings.Replace(strings.Replace(aTask, "name: a,", "name: "+name+", creationTimestamp: \""+created+"\",", 1), "namespace: ml, ", "", 1)
 	}
 	m, _ := mustMake(t, at("late", "2026-01-01T10:00:00Z")+"---"+at("first", "2026-01-01T09:00:00Z")+"---"+aTask, ManifestOptions{})
-	var told []string
+	var listed []string
 	for _, j := range m.Jobs {
-		told = append(told, j.ID+" "+time.Duration(j.Submit).String())
+		listed = append(listed, j.ID+" "+time.Duration(j.Submit).String())
 	}
-	if want := []string{"first 0s", "ml/a 0s", "late 1h0m0s"}; !slices.Equal(told, want) {
-		t.Errorf("%v, want %v", told, want)
+	if want := []string{"first 0s", "ml/a 0s", "late 1h0m0s"}; !slices.Equal(listed, want) {
+		t.Errorf("%v, want %v", listed, want)
 	}
 }
 
