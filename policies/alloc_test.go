@@ -28,14 +28,14 @@ func TestStepsDoNotAllocate(t *testing.T) {
 				set.NeverReady = 1
 			}
 		}
-		for _, d := range All() {
+		for _, d := range Builtin() {
 			t.Run(timing.Name+"/"+d.Name, func(t *testing.T) { stepsDoNotAllocate(t, d, cfg, warm, measured) })
 		}
 	}
 }
 
 func stepsDoNotAllocate(t *testing.T, d *Declaration, cfg *sim.Config, warm, measured int) {
-	var done tally
+	var done transitionCounts
 	e := engine(t, d, cfg, &done)
 	steps := func(n int) {
 		for range n {
@@ -45,7 +45,7 @@ func stepsDoNotAllocate(t *testing.T, d *Declaration, cfg *sim.Config, warm, mea
 		}
 	}
 	steps(warm)
-	done = tally{}
+	done = transitionCounts{}
 	if n := testing.AllocsPerRun(1, func() { steps(measured) }); n != 0 {
 		t.Errorf("%v allocations in %d steps", n, measured)
 	}

@@ -70,12 +70,12 @@ func steady(t testing.TB, nodes, jobs, load int, r *rand.Rand) *sim.Config {
 	return cfg
 }
 
-// tally counts transitions by kind, without keeping them.
-type tally [sim.Verdict + 1]int
+// transitionCounts counts transitions by kind, without keeping them.
+type transitionCounts [sim.Verdict + 1]int
 
-func (n *tally) Record(t sim.Transition) { n[t.Kind]++ }
+func (n *transitionCounts) Record(t sim.Transition) { n[t.Kind]++ }
 
-func (n *tally) sum() (all int) {
+func (n *transitionCounts) sum() (all int) {
 	for _, k := range n {
 		all += k
 	}
@@ -94,7 +94,7 @@ func engine(t testing.TB, d *Declaration, cfg *sim.Config, r sim.Recorder) *sim.
 // BenchmarkStep is one instant of a warm run of 64 nodes.
 func BenchmarkStep(b *testing.B) {
 	cfg := steady(b, 64, 20_000, 90, rand.New(rand.NewPCG(1, 1)))
-	for _, d := range All() {
+	for _, d := range Builtin() {
 		b.Run(d.Name, func(b *testing.B) {
 			e := engine(b, d, cfg, nil)
 			b.ReportAllocs()
@@ -113,14 +113,14 @@ func BenchmarkStep(b *testing.B) {
 func BenchmarkRun(b *testing.B) {
 	for _, nodes := range []int{64, 512} {
 		cfg := steady(b, nodes, 200_000, 90, rand.New(rand.NewPCG(1, 1)))
-		for _, d := range All() {
+		for _, d := range Builtin() {
 			b.Run(fmt.Sprintf("nodes=%d/%s", nodes, d.Name), func(b *testing.B) { runAll(b, cfg, d) })
 		}
 	}
 }
 
 func runAll(b *testing.B, cfg *sim.Config, d *Declaration) {
-	var done tally
+	var done transitionCounts
 	var steps, jobs int
 	b.ReportAllocs()
 	for b.Loop() {

@@ -1,50 +1,78 @@
-// Package policies holds the scheduling policies. Each is one file: two controllers put
-// together from the stages, and one declaration that feeds the registry, the listing,
-// validation, completion and the docs.
 package policies
 
 import (
+	"errors"
 	"fmt"
-	"strings"
-
-	"github.com/gangplan/gangplan/sim"
+	"regexp"
+	"slices"
+	"sync"
 )
 
-// Declaration is all the rest of gangplan knows of a policy.
-type Declaration struct {
-	Name   string
-	Doc    string // one sentence
-	Params []Param
-	build  func(s Settings) sim.Policy
+var (
+	mu       sync.RWMutex
+	registry = Builtin()
+
+	policyName = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
+	paramName  = regexp.MustCompile(`^[a-zA-Z][\w-]*$`)
+)
+
+// Builtin returns gangplan's own policies, which a scenario runs if it lists none.
+func Builtin() []*Declaration { return []*Declaration{&perPod, &gang, &gangTopology} }
+
+// Register makes a policy available by name. Call it before loading a scenario or building the
+// command tree. It returns an error if the name is taken or the declaration is invalid.
+func Register(d Declaration) error {
+	resolved, err := d.resolve()
+	if err == nil {
+		err = resolved.validate()
+	}
+	if err != nil {
+		return fmt.Errorf("register policy %q: %w", d.Name, err)
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	if slices.ContainsFunc(registry, func(o *Declaration) bool { return o.Name == d.Name }) {
+		return fmt.Errorf("register policy %q: the name is already registered", d.Name)
+	}
+	registry = append(registry, resolved)
+	return nil
 }
 
-// New makes the policy for one run. Parameters that are not given have their defaults.
-func (d *Declaration) New(given map[string]string) sim.Policy {
-	p := d.build(Settings{d, given})
-	p.Name = d.Name
-	return p
+func (d *Declaration) validate() (err error) {
+	if !policyName.MatchString(d.Name) {
+		return errors.New("expected a name of lower-case letters, digits and hyphens, such as my-policy")
+	}
+	_, hasProfile := d.Complete(nil)["profile"]
+	taken := map[string]bool{"name": true, "as": true} // keys of a scenario's policy entry
+	for _, p := range d.Params {
+		switch err := p.check(p.Default); {
+		case !paramName.MatchString(p.Name):
+			return fmt.Errorf("parameter %q: expected a letter, then letters, digits, - or _", p.Name)
+		case taken[p.Name]:
+			return fmt.Errorf("parameter %q is reserved, inherited or declared twice", p.Name)
+		case p.Only != "" && !hasProfile:
+			return fmt.Errorf("parameter %q sets Only, which needs a parameter named profile", p.Name)
+		case err != nil:
+			return fmt.Errorf("invalid default: %w", err)
+		}
+		taken[p.Name] = true
+	}
+	if d.Configure != nil {
+		_, err = d.assemble(nil)
+	}
+	return err
 }
 
-// Param is one setting of a policy.
-type Param struct {
-	Name, Doc string
-	Values    []string // what it may be; empty for a text of its own kind, or a level
-	Level     bool     // it names a level of the cluster
-	Default   string
-	Syntax    string // of a text of its own kind
-	Only      string // the profile that heeds it; empty: all
-	parse     func(value string) error
+// All returns the built-in policies, then the others in order of registration.
+func All() []*Declaration {
+	mu.RLock()
+	defer mu.RUnlock()
+	return slices.Clone(registry)
 }
 
-// all lists the declarations in the order they are shown.
-var all = []*Declaration{&perPod, &gang, &gangTopology}
-
-// All returns every policy.
-func All() []*Declaration { return all }
-
-// Lookup returns the policy of a name.
+// Lookup returns the policy with a name.
 func Lookup(name string) (*Declaration, bool) {
-	for _, d := range all {
+	for _, d := range All() {
 		if d.Name == name {
 			return d, true
 		}
@@ -52,77 +80,10 @@ func Lookup(name string) (*Declaration, bool) {
 	return nil, false
 }
 
-// Names returns the names of all policies.
-func Names() []string {
-	names := make([]string, len(all))
-	for i, d := range all {
-		names[i] = d.Name
+// Names returns the names of All.
+func Names() (names []string) {
+	for _, d := range All() {
+		names = append(names, d.Name)
 	}
 	return names
-}
-
-// Check reports whether a parameter exists and may have the value.
-func (d *Declaration) Check(name, value string) error {
-	for _, p := range d.Params {
-		if p.Name == name {
-			return p.check(value)
-		}
-	}
-	return fmt.Errorf("policy %s has no parameter %q", d.Name, name)
-}
-
-func (p *Param) check(value string) error {
-	if p.parse != nil {
-		if err := p.parse(value); err != nil {
-			return fmt.Errorf("%s: %w", p.Name, err)
-		}
-	}
-	if len(p.Values) == 0 {
-		return nil
-	}
-	for _, v := range p.Values {
-		if v == value {
-			return nil
-		}
-	}
-	return fmt.Errorf("%s is %q, expected one of %s", p.Name, value, strings.Join(p.Values, ", "))
-}
-
-// Unheeded returns the name of a parameter, of those given, that the profile chosen does
-// not heed, and the profile that would.
-func (d *Declaration) Unheeded(given map[string]string) (name, profile string) {
-	for _, p := range d.Params {
-		if _, ok := given[p.Name]; ok && p.Only != "" && p.Only != (Settings{d, given}).Get("profile") {
-			return p.Name, p.Only
-		}
-	}
-	return "", ""
-}
-
-// Settings are the parameters of one policy, defaults filled in.
-type Settings struct {
-	d     *Declaration
-	given map[string]string
-}
-
-// Get returns a declared parameter.
-func (s Settings) Get(name string) string {
-	if v, ok := s.given[name]; ok {
-		return v
-	}
-	for _, p := range s.d.Params {
-		if p.Name == name {
-			return p.Default
-		}
-	}
-	panic("policies: " + s.d.Name + " declares no parameter " + name)
-}
-
-// Complete returns the parameters with the defaults of those not given.
-func (d *Declaration) Complete(given map[string]string) map[string]string {
-	all := make(map[string]string, len(d.Params))
-	for _, p := range d.Params {
-		all[p.Name] = Settings{d, given}.Get(p.Name)
-	}
-	return all
 }

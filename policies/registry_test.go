@@ -10,7 +10,7 @@ import (
 
 func TestEveryPolicyIsDeclaredWhole(t *testing.T) {
 	seen := map[string]bool{}
-	for _, d := range All() {
+	for _, d := range Builtin() {
 		if d.Name == "" || d.Name != strings.ToLower(d.Name) || strings.ContainsAny(d.Name, " _") || seen[d.Name] {
 			t.Errorf("%q is no name for a policy, or taken", d.Name)
 		}
@@ -89,7 +89,7 @@ func TestSettingsHaveDefaults(t *testing.T) {
 
 // Every value of every parameter makes a policy that plays a small scenario to its end.
 func TestEveryParameterValueRuns(t *testing.T) {
-	for _, d := range All() {
+	for _, d := range Builtin() {
 		for _, p := range d.Params {
 			for _, v := range p.Values {
 				cfg := steady(t, 64, 200, 60, nil)
@@ -113,7 +113,7 @@ func finishedAll(r *sim.Result) bool {
 // A policy is made anew for each run: two runs of two policies from one declaration do
 // not meet.
 func TestPoliciesShareNothing(t *testing.T) {
-	for _, d := range All() {
+	for _, d := range Builtin() {
 		cfg := steady(t, 64, 300, 90, nil)
 		want := engine(t, d, cfg, nil).Run().Digest
 		a, b := engine(t, d, cfg, nil), engine(t, d, cfg, nil)

@@ -36,9 +36,9 @@ func job(id string, submit int64, pods int32, gpus int64, duration int64) worklo
 		Request: topology.Resources{gpus * 1000, gpus * 12000, gpus * 96 << 30, 1}}}}
 }
 
-// play runs jobs under a policy for at most a day. Its ClusterQueue has the quota given,
+// runPolicy runs jobs under a policy for at most a day. Its ClusterQueue has the quota given,
 // in GPUs.
-func play(t testing.TB, name string, params map[string]string, cfg sim.Config, gpus int64) (sim.Transitions, *sim.Result) {
+func runPolicy(t testing.TB, name string, params map[string]string, cfg sim.Config, gpus int64) (sim.Transitions, *sim.Result) {
 	t.Helper()
 	d, ok := Lookup(name)
 	if !ok {
@@ -73,7 +73,7 @@ func TestProfiles(t *testing.T) {
 	cfg := sim.Config{Cluster: cluster(t, 8, 8), Jobs: []workloads.Job{job("A", 0, 1, 2, 10), job("B", 1, 1, 2, 10)}}
 	for profile, want := range map[string][]int32{"spread": {0, 1}, "pack": {0, 0}} {
 		for _, policy := range []string{"per-pod", "gang"} {
-			trace, _ := play(t, policy, map[string]string{"profile": profile}, cfg, 16)
+			trace, _ := runPolicy(t, policy, map[string]string{"profile": profile}, cfg, 16)
 			if got := nodesOf(trace); !slices.Equal(got, want) {
 				t.Errorf("%s, %s: nodes %v, want %v", policy, profile, got, want)
 			}
@@ -94,7 +94,7 @@ func TestRandomTies(t *testing.T) {
 	run := func(policy string, seed uint64, jobs []workloads.Job) []int32 {
 		c := cfg
 		c.Seed, c.Jobs = seed, jobs
-		trace, _ := play(t, policy, random, c, nodes)
+		trace, _ := runPolicy(t, policy, random, c, nodes)
 		return nodesOf(trace)
 	}
 	first := run("per-pod", 1, cfg.Jobs)
@@ -127,7 +127,7 @@ func TestStartUpIsCommonToAllPolicies(t *testing.T) {
 	}
 	type pod struct{ job, rank int32 }
 	draws := func(policy string) map[pod]int64 {
-		trace, _ := play(t, policy, nil, cfg, 8)
+		trace, _ := runPolicy(t, policy, nil, cfg, 8)
 		took := map[pod]int64{}
 		for _, x := range trace {
 			switch p := (pod{x.Job, x.Rank}); x.Kind {
@@ -143,7 +143,7 @@ func TestStartUpIsCommonToAllPolicies(t *testing.T) {
 	if len(want) != 24 {
 		t.Fatalf("%d pods, want 24", len(want))
 	}
-	for _, d := range All()[1:] {
+	for _, d := range Builtin()[1:] {
 		got := draws(d.Name)
 		for p, w := range want {
 			if got[p] != w {
@@ -158,7 +158,7 @@ func TestStrategyOverridesTheQueues(t *testing.T) {
 	cfg := sim.Config{Cluster: cluster(t, 8), Jobs: []workloads.Job{job("A", 0, 6, 1, 100), job("B", 1, 8, 1, 100), job("C", 2, 2, 1, 100)}}
 	for strategy, want := range map[string]int64{"queue": 2, "BestEffortFIFO": 2, "StrictFIFO": 200} {
 		for _, policy := range []string{"gang", "gang-topology"} {
-			_, r := play(t, policy, map[string]string{"strategy": strategy}, cfg, 8)
+			_, r := runPolicy(t, policy, map[string]string{"strategy": strategy}, cfg, 8)
 			if got := r.Jobs[2].FirstStart / sec; got != want {
 				t.Errorf("%s, %s: C starts at %d s, want %d s", policy, strategy, got, want)
 			}

@@ -2,7 +2,7 @@ package fragmentation
 
 import (
 	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim/devices"
 )
 
@@ -14,7 +14,7 @@ func Policies() []string {
 // Run plays the workload under a policy and returns what was sampled after every pod.
 func (w *Workload) Run(policy string, seed int64, ratio float64) *Samples {
 	arrivals, ranks := w.sequence(seed, ratio)
-	r := newRun(w, stage.LookupDeviceScorer(policy, w.largest, w.measure), uint64(seed), ranks)
+	r := newRun(w, plugins.LookupDeviceScorer(policy, w.largest, w.measure), uint64(seed), ranks)
 	out := &Samples{capacity: w.capacity, rows: make([]sample, 0, len(arrivals))}
 	var arrived, used int64
 	for i, k := range arrivals {
@@ -33,7 +33,7 @@ func (w *Workload) Run(policy string, seed int64, ratio float64) *Samples {
 
 // site is what decides about the fit and the score of a kind of pod on a node.
 type site struct {
-	stage.Site
+	plugins.NodeInfo
 	memory int64
 }
 
@@ -41,13 +41,13 @@ type site struct {
 // nodes of equal state share their scores.
 type run struct {
 	w         *Workload
-	scorer    stage.DeviceScorer // nil: any node that fits, at random
+	scorer    plugins.DeviceScorer // nil: any node that fits, at random
 	seed      uint64
 	nodes     []site
 	amounts   []float64 // fragments of each node
 	blocks    []float64 // sums of amounts, a block of nodes each
 	fragments float64   // of all
-	groups    *stage.Groups[site]
+	groups    *plugins.Groups[site]
 	scores    [][]score // by kind, then class
 	byName    []int32
 }
@@ -58,13 +58,13 @@ type score struct {
 	value int32
 }
 
-func newRun(w *Workload, scorer stage.DeviceScorer, seed uint64, ranks []int) *run {
+func newRun(w *Workload, scorer plugins.DeviceScorer, seed uint64, ranks []int) *run {
 	r := &run{w: w, scorer: scorer, seed: seed, nodes: make([]site, len(w.nodes)), amounts: make([]float64, len(w.nodes)),
-		groups: stage.NewGroups[site](len(w.nodes)), scores: make([][]score, len(w.kinds)), byName: make([]int32, len(w.nodes))}
+		groups: plugins.NewGroups[site](len(w.nodes)), scores: make([][]score, len(w.kinds)), byName: make([]int32, len(w.nodes))}
 	for i := range w.nodes {
 		at := ranks[i]
 		r.byName[i] = int32(at)
-		r.nodes[at] = site{w.nodes[i].Site, w.nodes[i].memory}
+		r.nodes[at] = site{w.nodes[i].NodeInfo, w.nodes[i].memory}
 	}
 	r.blocks = make([]float64, (len(r.nodes)+block-1)/block)
 	for n := range r.nodes {
@@ -81,7 +81,7 @@ const block = 32
 // adding differences, which would drift.
 func (r *run) refresh(n int32) {
 	r.groups.File(n, r.nodes[n])
-	r.amounts[n] = r.w.measure.Amount(&r.nodes[n].Site)
+	r.amounts[n] = r.w.measure.Amount(&r.nodes[n].NodeInfo)
 	b := int(n) / block
 	r.blocks[b] = sum(r.amounts[b*block : min(len(r.amounts), (b+1)*block)])
 	r.fragments = sum(r.blocks)
@@ -139,12 +139,12 @@ func (r *run) compute(row []score, k, class int32) int32 {
 func (r *run) rate(k int32, s *site) int32 {
 	kd := &r.w.kinds[k]
 	switch {
-	case kd.memory > s.memory || !kd.Fits(&s.Site):
+	case kd.memory > s.memory || !kd.Fits(&s.NodeInfo):
 		return -1
 	case r.scorer == nil:
 		return 0
 	}
-	return int32(r.scorer.Score(&kd.Guest, &s.Site))
+	return int32(r.scorer.Score(&kd.PodInfo, &s.NodeInfo))
 }
 
 // chooseAny draws one of the nodes that fit, in the order of names.
@@ -183,7 +183,7 @@ func (r *run) place(n, k int32, i int) {
 
 func (r *run) pick(s *site, kd *kind, i int) devices.Mask {
 	if r.scorer != nil {
-		return r.scorer.Pick(&kd.Guest, &s.Site)
+		return r.scorer.Pick(&kd.PodInfo, &s.NodeInfo)
 	}
 	if kd.Ask.Count == 0 || kd.Ask.Milli == devices.Whole {
 		return s.GPUs.Best(kd.Ask)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 )
@@ -49,7 +49,7 @@ func invented(t testing.TB, nodes, pods int, seed int64) *Workload {
 // oracle runs a workload node by node, without classes, sharing or memory of scores.
 func oracle(w *Workload, policy string, seed int64, ratio float64) (rows []sample) {
 	arrivals, ranks := w.sequence(seed, ratio)
-	scorer := stage.LookupDeviceScorer(policy, w.largest, w.measure)
+	scorer := plugins.LookupDeviceScorer(policy, w.largest, w.measure)
 	nodes := make([]node, len(w.nodes))
 	for i := range w.nodes {
 		nodes[ranks[i]] = w.nodes[i]
@@ -60,21 +60,21 @@ func oracle(w *Workload, policy string, seed int64, ratio float64) (rows []sampl
 		s.arrived += kd.Ask.Total()
 		best, at := int64(-1), -1
 		for n := range nodes {
-			if kd.memory <= nodes[n].memory && kd.Fits(&nodes[n].Site) {
-				if score := scorer.Score(&kd.Guest, &nodes[n].Site); score > best {
+			if kd.memory <= nodes[n].memory && kd.Fits(&nodes[n].NodeInfo) {
+				if score := scorer.Score(&kd.PodInfo, &nodes[n].NodeInfo); score > best {
 					best, at = score, n
 				}
 			}
 		}
 		if at >= 0 {
 			n := &nodes[at]
-			n.GPUs.Take(scorer.Pick(&kd.Guest, &n.Site), kd.Ask.Milli)
+			n.GPUs.Take(scorer.Pick(&kd.PodInfo, &n.NodeInfo), kd.Ask.Milli)
 			n.CPU, n.memory, n.Classes = n.CPU-kd.CPU, n.memory-kd.memory, n.Classes|kd.Class()
 			s.used += kd.Ask.Total()
 		}
 		s.fragments = 0
 		for n := range nodes {
-			s.fragments += w.measure.Amount(&nodes[n].Site)
+			s.fragments += w.measure.Amount(&nodes[n].NodeInfo)
 		}
 		rows = append(rows, s)
 	}
@@ -168,7 +168,7 @@ func TestPublishedSequence(t *testing.T) {
 		}
 	}
 	types := w.types()
-	if typical := stage.TypicalOf(types); len(types) != 91 || len(typical) != 35 {
+	if typical := plugins.TypicalOf(types); len(types) != 91 || len(typical) != 35 {
 		t.Errorf("%d types, %d of them typical, want 91 and 35", len(types), len(typical))
 	}
 	for policy, want := range map[string]int{"dot-product": 2874, "gpu-clustering": 2797, "gpu-packing": 2794, "best-fit": 2676, "fgd": 2532} {

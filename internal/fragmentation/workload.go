@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
@@ -18,18 +18,18 @@ type Workload struct {
 	names    []string // of the nodes, sorted
 	pods     []int32  // kind of each pod, in the order of names
 	kinds    []kind
-	measure  *stage.Fragments
+	measure  *plugins.Fragments
 	capacity int64 // milli-GPU of all nodes
-	largest  stage.Largest
+	largest  plugins.Largest
 }
 
 type node struct {
-	stage.Site
+	plugins.NodeInfo
 	memory int64
 }
 
 type kind struct {
-	stage.Guest
+	plugins.PodInfo
 	memory int64
 	spec   string
 	typ    int32 // kinds that differ in memory only are of one type
@@ -45,7 +45,7 @@ func NewWorkload(nodes []topology.Node, pods []traces.OpenbPod) (*Workload, erro
 	if err := w.addPods(pods, models); err != nil {
 		return nil, err
 	}
-	w.measure = stage.NewFragments(w.types())
+	w.measure = plugins.NewFragments(w.types())
 	return w, nil
 }
 
@@ -71,7 +71,7 @@ func (w *Workload) addNodes(nodes []topology.Node) (models []string, err error) 
 		w.largest.CPU = max(w.largest.CPU, n.Allocatable[topology.CPU])
 		w.largest.GPU = max(w.largest.GPU, gpus*topology.Milli)
 		w.capacity += gpus * topology.Milli
-		w.nodes = append(w.nodes, node{memory: n.Allocatable[topology.Memory], Site: stage.Site{
+		w.nodes = append(w.nodes, node{memory: n.Allocatable[topology.Memory], NodeInfo: plugins.NodeInfo{
 			CPU: n.Allocatable[topology.CPU], Model: int32(model), GPUs: devices.NewSet(int(gpus))}})
 	}
 	if len(models) > 63 {
@@ -109,7 +109,7 @@ func (w *Workload) addPods(pods []traces.OpenbPod, models []string) error {
 		if !ok {
 			at = int32(len(w.kinds))
 			kinds[k] = at
-			w.kinds = append(w.kinds, kind{memory: p.Memory, spec: spec, typ: types[t], Guest: stage.Guest{CPU: p.CPU,
+			w.kinds = append(w.kinds, kind{memory: p.Memory, spec: spec, typ: types[t], PodInfo: plugins.PodInfo{CPU: p.CPU,
 				Ask: devices.Ask{Count: p.GPUs, Milli: p.Milli}, Models: maskOf(p.Models(), models)}})
 		}
 		w.pods = append(w.pods, at)
@@ -134,15 +134,15 @@ func maskOf(accepted, models []string) (mask uint64) {
 }
 
 // types counts the pods of each type: memory does not count in what is typical.
-func (w *Workload) types() []stage.Typical {
-	var out []stage.Typical
+func (w *Workload) types() []plugins.Typical {
+	var out []plugins.Typical
 	for _, k := range w.pods {
 		kd := &w.kinds[k]
 		for int(kd.typ) >= len(out) {
-			out = append(out, stage.Typical{})
+			out = append(out, plugins.Typical{})
 		}
 		t := &out[kd.typ]
-		t.Guest, t.Spec = kd.Guest, kd.spec
+		t.Guest, t.Spec = kd.PodInfo, kd.spec
 		t.Count++
 	}
 	return out

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -57,9 +57,9 @@ type kubeRated struct {
 	Plugins map[string]int64 `json:"plugins"`
 }
 
-var kubeProfiles = map[string]func() *stage.Profile{
-	"default":            stage.SpreadProfile,
-	"most-allocated-gpu": stage.PackProfile,
+var kubeProfiles = map[string]func() *plugins.Profile{
+	"default":            plugins.SpreadProfile,
+	"most-allocated-gpu": plugins.PackProfile,
 }
 
 func runKubeScore(o Options) ([]Outcome, error) {
@@ -127,12 +127,12 @@ func asJSON(v any) string {
 
 // scheduleKube calls the plugins one by one, for the reasons and the scores per plugin, which
 // the Binder does not keep.
-func scheduleKube(c *kubeCase, p *stage.Profile) kubeAnswer {
+func scheduleKube(c *kubeCase, p *plugins.Profile) kubeAnswer {
 	answer := kubeAnswer{Feasible: []string{}}
-	demand := stage.NewDemand(c.Pod.resources(1))
+	demand := plugins.NewDemand(c.Pod.resources(1))
 	var feasible []*kubeNode
-	var loads []stage.Load
-	var refusals []stage.Refusal
+	var loads []plugins.Load
+	var refusals []plugins.FilterStatus
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		load := n.load()
@@ -149,7 +149,7 @@ func scheduleKube(c *kubeCase, p *stage.Profile) kubeAnswer {
 	}
 	slices.Sort(answer.Feasible)
 	if len(feasible) == 0 {
-		answer.Err = stage.Explain(len(c.Nodes), refusals)
+		answer.Err = plugins.Explain(len(c.Nodes), refusals)
 		return answer
 	}
 	answer.rate(p, &demand, feasible, loads)
@@ -157,28 +157,28 @@ func scheduleKube(c *kubeCase, p *stage.Profile) kubeAnswer {
 }
 
 // rate fills in the scores of the feasible nodes and which are best.
-func (a *kubeAnswer) rate(p *stage.Profile, d *stage.Demand, nodes []*kubeNode, loads []stage.Load) {
+func (a *kubeAnswer) rate(p *plugins.Profile, d *plugins.Demand, nodes []*kubeNode, loads []plugins.Load) {
 	a.Scores = map[string]kubeRated{}
 	taints := make([]int64, len(nodes))
 	for i, n := range nodes {
-		taints[i] = stage.SoftTaints(n.taints(), nil)
+		taints[i] = plugins.SoftTaints(n.taints(), nil)
 	}
-	stage.NormalizeTaints(taints)
+	plugins.NormalizeTaints(taints)
 	var highest int64
 	for i, n := range nodes {
-		plugins := map[string]int64{
-			stage.TaintToleration.String():  p.Weights[stage.TaintToleration] * taints[i],
-			stage.NodeResourcesFit.String(): p.Weights[stage.NodeResourcesFit] * p.Fit.Score(d, &loads[i]),
-			stage.ImageLocality.String():    0,
+		byPlugin := map[string]int64{
+			plugins.TaintToleration.String():  p.Weights[plugins.TaintToleration] * taints[i],
+			plugins.NodeResourcesFit.String(): p.Weights[plugins.NodeResourcesFit] * p.Fit.Score(d, &loads[i]),
+			plugins.ImageLocality.String():    0,
 		}
 		if !p.Balanced.Skips(d) {
-			plugins[stage.BalancedAllocation.String()] = p.Weights[stage.BalancedAllocation] * p.Balanced.Score(d, &loads[i])
+			byPlugin[plugins.BalancedAllocation.String()] = p.Weights[plugins.BalancedAllocation] * p.Balanced.Score(d, &loads[i])
 		}
 		var total int64
-		for _, s := range plugins {
+		for _, s := range byPlugin {
 			total += s
 		}
-		a.Scores[n.Name] = kubeRated{total, plugins}
+		a.Scores[n.Name] = kubeRated{total, byPlugin}
 		if total > highest || a.Best == nil {
 			highest, a.Best = total, nil
 		}
@@ -193,10 +193,10 @@ func (r kubePod) resources(pods int64) topology.Resources {
 	return topology.Resources{topology.GPU: r.GPU * topology.Milli, topology.CPU: r.CPU, topology.Memory: r.Memory << 20, topology.Pods: pods}
 }
 
-func (n *kubeNode) load() stage.Load {
-	l := stage.Load{Offers: n.Alloc.resources(n.PodsCap)}
+func (n *kubeNode) load() plugins.Load {
+	l := plugins.Load{Offers: n.Alloc.resources(n.PodsCap)}
 	for _, e := range n.Existing {
-		d := stage.NewDemand(e.resources(1))
+		d := plugins.NewDemand(e.resources(1))
 		l.Add(&d)
 	}
 	return l
@@ -210,12 +210,12 @@ func (n *kubeNode) taints() []topology.Taint {
 }
 
 // filter runs the filter plugins in order, until one refuses.
-func (n *kubeNode) filter(d *stage.Demand, l *stage.Load) stage.Refusal {
+func (n *kubeNode) filter(d *plugins.Demand, l *plugins.Load) plugins.FilterStatus {
 	if n.Unschedulable {
-		return stage.NodeUnschedulable
+		return plugins.NodeUnschedulable
 	}
-	if _, hard := stage.HardTaint(n.taints()); hard {
-		return stage.NodeTaint
+	if _, hard := plugins.HardTaint(n.taints()); hard {
+		return plugins.NodeTaint
 	}
-	return stage.FilterResources(d, l)
+	return plugins.FilterResources(d, l)
 }

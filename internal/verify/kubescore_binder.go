@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -13,10 +13,10 @@ import (
 // binderProfiles are the policy's names of the recorded profiles.
 var binderProfiles = map[string]string{"default": "spread", "most-allocated-gpu": "pack"}
 
-// inspectedBinder is the Binder of the policies; see policies/inspect.go.
+// inspectedBinder is the Binder of the policies; see policies/kubescheduler.
 type inspectedBinder interface {
 	sim.Binder
-	Scores(v sim.View, pod int32) []stage.Candidate
+	Scores(v sim.View, pod int32) []plugins.Candidate
 }
 
 // checkBinder gives the pod to the per-pod policy in the engine. The two ways to break ties
@@ -50,7 +50,7 @@ func (c *kubeCase) checkBinder() (Outcome, error) {
 
 // totals are the scores of the feasible nodes, without TaintToleration if all have the same.
 func (a *kubeAnswer) totals() map[string]int64 {
-	plugin := stage.TaintToleration.String()
+	plugin := plugins.TaintToleration.String()
 	distinct, totals := map[int64]bool{}, map[string]int64{}
 	for _, s := range a.Scores {
 		distinct[s.Plugins[plugin]] = true
@@ -99,8 +99,8 @@ func (r *binderRun) Cycle(tx *sim.Tx) bool {
 	if tx.State(0) != sim.Admitted || r.totals != nil {
 		return false
 	}
-	r.occupy(tx.View, 1)
-	defer r.occupy(tx.View, -1)
+	r.occupy(tx, 1)
+	defer r.occupy(tx, -1)
 	r.totals = map[string]int64{}
 	for _, c := range r.Scores(tx.View, 0) {
 		r.totals[r.nodes[c.Node].Name] = c.Rating
@@ -119,10 +119,10 @@ func (r *binderRun) Signals(batch []sim.Signal) {
 	r.inspectedBinder.Signals(batch)
 }
 
-func (r *binderRun) occupy(v sim.View, sign int64) {
+func (r *binderRun) occupy(tx *sim.Tx, sign int64) {
 	for i := range r.nodes {
 		for _, pod := range r.nodes[i].Existing {
-			v.Pretend(sim.Physical, v.Cluster().HostDomain(int32(i)), pod.resources(1).Times(sign))
+			tx.SimulateUsage(sim.Physical, tx.Cluster().HostDomain(int32(i)), pod.resources(1).Times(sign))
 		}
 	}
 }

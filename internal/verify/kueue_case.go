@@ -92,7 +92,7 @@ type kueuePodSet struct {
 
 // kueueWorld is a case ready to run: the kernel, and names to find things by.
 type kueueWorld struct {
-	*admission.Kernel
+	*admission.Scheduler
 	tree      *quota.Tree
 	case_     *kueueCase
 	workloads []kueueWorkload // by name, which is the order of Kueue's UIDs here
@@ -131,7 +131,7 @@ func (c *kueueCase) build(waiting []kueueWorkload) (*kueueWorld, error) {
 			return nil, err
 		}
 	}
-	w.Kernel = admission.New(rules, w.tree, work)
+	w.Scheduler = admission.New(rules, w.tree, work)
 	return w, w.admitAll()
 }
 

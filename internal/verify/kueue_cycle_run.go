@@ -15,10 +15,10 @@ import (
 
 const oneSecond = int64(time.Second)
 
-// inspectedAdmitter is the Admitter of the policies; see policies/inspect.go.
+// inspectedAdmitter is the Admitter of the policies; see policies/kueue/inspect.go.
 type inspectedAdmitter interface {
 	sim.Admitter
-	Kernel() *admission.Kernel
+	Scheduler() *admission.Scheduler
 	Restore(tx *sim.Tx, job int32, at int64, usage []quota.Item)
 	Sync(v sim.View)
 	CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged []int32)
@@ -80,7 +80,7 @@ func (p pacedAdmitter) Cycle(tx *sim.Tx) bool {
 // restore admits the workloads that hold quota before the first cycle.
 func (r *cycleRun) restore(tx *sim.Tx) {
 	r.admitter.Sync(tx.View)
-	r.Kernel, r.tree, r.restored = r.admitter.Kernel(), tx.Quota(), true
+	r.Scheduler, r.tree, r.restored = r.admitter.Scheduler(), tx.Quota(), true
 	for rank, j := range r.nameOrder {
 		r.Work[j].Rank = int64(rank) // the recorded UIDs are the names
 	}

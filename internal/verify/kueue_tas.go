@@ -1,13 +1,14 @@
 package verify
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -143,11 +144,8 @@ func compareTAS(id string, want, got *tasAnswer) Outcome {
 
 // preset is the version of a case, 0.17 unless it says 0.19, with its gates: "default", or a
 // list of those that are not as by default.
-func (c *tasCluster) preset() stage.Preset {
-	p := stage.Kueue017
-	if strings.HasPrefix(c.Kueue, "v0.19.") {
-		p = stage.Kueue019
-	}
+func (c *tasCluster) preset() tas.Preset {
+	p, _ := tas.Version(cmp.Or(c.Kueue, "0.17"))
 	p.MultiLayer = p.MultiLayer || strings.Contains(c.Gates, "TASMultiLayerTopology=true")
 	p.Balanced = strings.Contains(c.Gates, "TASBalancedPlacement=true")
 	p.Mixed = !strings.Contains(c.Gates, "TASProfileMixed=false")
@@ -163,9 +161,9 @@ type tasWorld struct {
 	leaf    int32
 	free    []topology.Resources
 	down    []bool
-	search  *stage.Search
-	preset  stage.Preset
-	leaves  stage.Leaves
+	search  *tas.Search
+	preset  tas.Preset
+	leaves  tas.Leaves
 }
 
 func newTASWorld(c *tasCluster) (*tasWorld, error) {
@@ -198,7 +196,7 @@ func newTASWorld(c *tasCluster) (*tasWorld, error) {
 			w.free[i] = cluster.Nodes[i].Allocatable
 		}
 	}
-	w.search, w.preset = stage.NewSearch(cluster, w.leaf), c.preset()
+	w.search, w.preset = tas.NewSearch(cluster, w.leaf), c.preset()
 	w.takeUsed(c.Nodes)
 	return w, nil
 }
@@ -274,7 +272,7 @@ func (w *tasWorld) placeGroup(g []tasRequest, placed map[string]tasPodSet) (reas
 	if err != nil {
 		return "", err
 	}
-	r, bad := stage.Resolve(&spec, workers.Count, w.cluster, w.leaf, &w.preset)
+	r, bad := tas.Resolve(&spec, workers.Count, w.cluster, w.leaf, &w.preset)
 	if bad != nil {
 		return bad.Error(), nil
 	}
@@ -296,14 +294,14 @@ func (w *tasWorld) placeGroup(g []tasRequest, placed map[string]tasPodSet) (reas
 }
 
 // search1 makes one search and returns why it found nothing.
-func (w *tasWorld) search1(r *stage.Request, pod, lead *topology.Resources, filter *stage.Verdicts) string {
+func (w *tasWorld) search1(r *tas.Request, pod, lead *topology.Resources, filter *tas.Verdicts) string {
 	skip := filter.Skip
 	if w.leaf < w.cluster.HostLevel() {
 		skip = nil
 	}
 	w.leaves.Fill(w.cluster, w.leaf, w.free, pod, lead, skip)
 	if !w.search.Place(r, &w.leaves) && !w.search.Failure.Contradiction {
-		return w.search.Message(&stage.Why{Topology: "default", Free: w.free, Pod: pod, Filter: filter, Down: func(n int32) bool { return w.down[n] }})
+		return w.search.Message(&tas.FailureContext{Topology: "default", Free: w.free, Pod: pod, Filter: filter, Down: func(n int32) bool { return w.down[n] }})
 	}
 	return ""
 }

@@ -27,12 +27,9 @@ func (w *tasWorld) checkAdmitter(c *tasCluster, requests []tasRequest, recorded 
 			cfg.Actions = append(cfg.Actions, sim.Action{Do: sim.DoDown, Node: int32(n), Job: -1})
 		}
 	}
-	params := map[string]string{"version": "0.17", "leaf": w.cluster.Levels[w.leaf],
+	params := map[string]string{"version": w.preset.Name, "leaf": w.cluster.Levels[w.leaf],
 		"gates": fmt.Sprintf("TASMultiLayerTopology=%t,TASBalancedPlacement=%t,TASProfileMixed=%t",
 			w.preset.MultiLayer, w.preset.Balanced, w.preset.Mixed)}
-	if strings.HasPrefix(c.Kueue, "v0.19.") {
-		params["version"] = "0.19"
-	}
 	p := newPolicy("gang-topology", params)
 	run := &tasRun{Admitter: p.Admitter, world: w}
 	p.Admitter, p.Binder = run, noBinder{}
@@ -86,8 +83,8 @@ func (r *tasRun) Cycle(tx *sim.Tx) bool {
 	if tx.Now() == 0 || tx.State(0) != sim.Queued {
 		return false
 	}
-	r.occupy(tx.View, 1)
-	defer r.occupy(tx.View, -1)
+	r.occupy(tx, 1)
+	defer r.occupy(tx, -1)
 	if r.Admitter.Cycle(tx); tx.State(0) != sim.Admitted {
 		return false
 	}
@@ -101,13 +98,13 @@ func (r *tasRun) Cycle(tx *sim.Tx) bool {
 	return false
 }
 
-func (r *tasRun) occupy(v sim.View, sign int64) {
+func (r *tasRun) occupy(tx *sim.Tx, sign int64) {
 	w := r.world
 	for n, free := range w.free {
 		used := free.Times(-1)
 		if !w.down[n] {
 			used = used.Plus(w.cluster.Nodes[n].Allocatable)
 		}
-		v.Pretend(sim.Assigned, w.cluster.DomainOf(int32(n), w.leaf), used.Times(sign))
+		tx.SimulateUsage(sim.Assigned, w.cluster.DomainOf(int32(n), w.leaf), used.Times(sign))
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -16,7 +16,7 @@ var tasOperators = map[string]topology.Operator{"In": topology.In, "NotIn": topo
 	"DoesNotExist": topology.DoesNotExist, "Gt": topology.Gt, "Lt": topology.Lt}
 
 // filterOf judges every node for a PodSet.
-func (w *tasWorld) filterOf(r *tasRequest) (*stage.Verdicts, error) {
+func (w *tasWorld) filterOf(r *tasRequest) (*tas.Verdicts, error) {
 	f, err := r.filter()
 	if err != nil {
 		return nil, err
@@ -24,10 +24,10 @@ func (w *tasWorld) filterOf(r *tasRequest) (*stage.Verdicts, error) {
 	return f.Apply(w.cluster), nil
 }
 
-func (r *tasRequest) filter() (*stage.Filter, error) {
-	f := stage.Filter{Tolerations: r.Tolerations}
+func (r *tasRequest) filter() (*tas.Filter, error) {
+	f := tas.Filter{Tolerations: r.Tolerations}
 	for _, key := range slices.Sorted(maps.Keys(r.Selector)) {
-		f.Selector = append(f.Selector, stage.Requirement{Key: key, Operator: stage.In, Values: []string{r.Selector[key]}})
+		f.Selector = append(f.Selector, topology.Requirement{Key: key, Operator: topology.In, Values: []string{r.Selector[key]}})
 	}
 	for _, list := range r.Affinity {
 		var term topology.Term
@@ -36,7 +36,7 @@ func (r *tasRequest) filter() (*stage.Filter, error) {
 			if !ok {
 				return nil, fmt.Errorf("podset %s: operator %q is not known", r.Name, e.Operator)
 			}
-			term = append(term, stage.Requirement{Key: e.Key, Operator: op, Values: e.Values})
+			term = append(term, topology.Requirement{Key: e.Key, Operator: op, Values: e.Values})
 		}
 		f.Affinity.Required = append(f.Affinity.Required, term)
 	}
@@ -46,7 +46,7 @@ func (r *tasRequest) filter() (*stage.Filter, error) {
 // repair answers for the replacement of a failed node in the assignment of the only PodSet.
 func (w *tasWorld) repair(requests []tasRequest, assigned []tasDomain, failed string) (*tasAnswer, error) {
 	q := &requests[0]
-	var kept []stage.Slot
+	var kept []tas.Slot
 	var missing int32
 	for _, d := range assigned {
 		leaf := w.leafOf(d.Values)
@@ -56,7 +56,7 @@ func (w *tasWorld) repair(requests []tasRequest, assigned []tasDomain, failed st
 		case leaf < 0 || w.down[leaf]:
 			return &tasAnswer{Fail: q.Name, Reason: "Cannot replace the node, because the existing topologyAssignment is invalid, as it contains the stale domain " + d.Values[0]}, nil
 		default:
-			kept = append(kept, stage.Slot{Leaf: leaf, Count: d.Count})
+			kept = append(kept, tas.Slot{Leaf: leaf, Count: d.Count})
 			w.take(leaf, podOf(q).Times(int64(d.Count)))
 		}
 	}
@@ -64,7 +64,7 @@ func (w *tasWorld) repair(requests []tasRequest, assigned []tasDomain, failed st
 	if err != nil {
 		return nil, err
 	}
-	r, err := stage.Resolve(&spec, q.Count, w.cluster, w.leaf, &w.preset)
+	r, err := tas.Resolve(&spec, q.Count, w.cluster, w.leaf, &w.preset)
 	if err != nil {
 		return nil, err
 	}
@@ -85,9 +85,9 @@ func (w *tasWorld) repair(requests []tasRequest, assigned []tasDomain, failed st
 }
 
 // merge adds the slots found to those that were kept.
-func (w *tasWorld) merge(kept []stage.Slot) []tasDomain {
+func (w *tasWorld) merge(kept []tas.Slot) []tasDomain {
 	for _, s := range w.search.Slots {
-		if i := slices.IndexFunc(kept, func(k stage.Slot) bool { return k.Leaf == s.Leaf }); i >= 0 {
+		if i := slices.IndexFunc(kept, func(k tas.Slot) bool { return k.Leaf == s.Leaf }); i >= 0 {
 			kept[i].Count += s.Count
 		} else {
 			kept = append(kept, s)
@@ -101,7 +101,7 @@ func (w *tasWorld) merge(kept []stage.Slot) []tasDomain {
 	return out
 }
 
-func (w *tasWorld) sortByPath(slots []stage.Slot) {
-	rank := func(s stage.Slot) int32 { return w.cluster.Domains[w.cluster.LevelStart[w.leaf]+s.Leaf].NameRank }
-	slices.SortStableFunc(slots, func(a, b stage.Slot) int { return int(rank(a) - rank(b)) })
+func (w *tasWorld) sortByPath(slots []tas.Slot) {
+	rank := func(s tas.Slot) int32 { return w.cluster.Domains[w.cluster.LevelStart[w.leaf]+s.Leaf].NameRank }
+	slices.SortStableFunc(slots, func(a, b tas.Slot) int { return int(rank(a) - rank(b)) })
 }

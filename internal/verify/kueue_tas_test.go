@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/gangplan/gangplan/policies/stage"
+	"github.com/gangplan/gangplan/policies/tas"
 )
 
 // TestKueueTASExact wants every recorded topology assignment to the letter.
@@ -56,10 +56,11 @@ func TestKueueTASGates(t *testing.T) {
 	if r.Exact != 1000 || r.Cases != 1000 {
 		t.Errorf("%d exact of %d, want 1000 of 1000: %+v", r.Exact, r.Cases, r.Mismatches[:min(3, len(r.Mismatches))])
 	}
-	flat, layered := stage.Kueue017, stage.Kueue017
+	base, _ := tas.Version("0.17")
+	flat, layered := base, base
 	flat.Mixed, layered.MultiLayer = false, true
-	for gates, want := range map[string]stage.Preset{
-		"default":                    stage.Kueue017,
+	for gates, want := range map[string]tas.Preset{
+		"default":                    base,
 		"TASProfileMixed=false":      flat,
 		"TASMultiLayerTopology=true": layered,
 	} {

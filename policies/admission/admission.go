@@ -1,11 +1,3 @@
-// Package admission is one cycle of Kueue's scheduler as a pure function of a state: which
-// of the ClusterQueues' heads are admitted, which preempt whom, which wait and why. The
-// policies drive it with the engine's jobs, verification with recorded ones.
-//
-// A cycle (cycle.go) nominates every head against the same state (flavor.go, partial.go,
-// and for victims preempt.go or fair.go), orders the entries (order.go, tournament.go) and
-// processes them one by one, each seeing what those before it took. Where a head goes that
-// was not admitted is decided in queue.go. docs/admission.md says it in words.
 package admission
 
 import (
@@ -13,8 +5,7 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// PodSet is what the admission knows of one: how many pods, what each asks for, and which
-// flavors it may not use.
+// PodSet holds a pod count, the request of one pod and the flavors that the pods cannot use.
 type PodSet struct {
 	Count, Min int32 // Min 0: no fewer than Count
 	Request    quota.Amounts
@@ -22,36 +13,34 @@ type PodSet struct {
 	Mismatched uint64 // bit set of flavors whose labels its selector does not match
 }
 
-// Workload is a job in Kueue's eyes.
+// Workload is Kueue's view of a job.
 type Workload struct {
 	Queue    int32
 	Priority int32
-	Time     int64 // orders it in its queue
+	Time     int64 // queue order timestamp
 	Rank     int64 // breaks all ties, as Kueue's UID does
 	Sets     []PodSet
 
-	Evicted    bool // it holds quota, but is on its way out
+	Evicted    bool // evicted, but still holding quota
 	reservedAt int64
-	holds      []quota.Item // what it is charged, nil when it holds nothing
-	memory     memory
+	holds      []quota.Item // reserved quota
+	last       lastAssignment
 }
 
-// memory is what a workload remembers of its last nomination: per PodSet and resource the
-// flavor after which the search goes on.
-type memory struct {
+// lastAssignment holds the last tried flavor index per PodSet and resource.
+type lastAssignment struct {
 	tried      [][quota.Resources]int8
 	generation int64 // of the queue, when it was written
 	valid      bool
 }
 
-// untried marks a resource that has no flavor in the memory.
+// untried marks a resource without a last tried flavor.
 const untried = -2
 
-// Mode says how a request can be had.
+// Mode is Kueue's FlavorAssignmentMode.
 type Mode uint8
 
-// NoFit is not even by preemption. Preempt needs victims, of whom there may be none. Fit
-// is unused quota.
+// NoFit fails even with preemption. Preempt needs victims, which may not exist. Fit needs none.
 const (
 	NoFit Mode = iota
 	Preempt
@@ -77,13 +66,13 @@ func (c Cause) String() string {
 	return [...]string{"InClusterQueue", "InCohortReclamation", "InCohortFairSharing", "InCohortReclaimWhileBorrowing"}[c]
 }
 
-// Target is a workload that must go.
+// Target is a workload to preempt.
 type Target struct {
 	Workload int32
 	Cause    Cause
 }
 
-// SetAssignment is what one PodSet is given. Flavor is -1 where it has none.
+// SetAssignment holds a PodSet's flavors by resource; -1 means none.
 type SetAssignment struct {
 	Count  int32
 	Flavor [quota.Resources]int8
@@ -101,8 +90,7 @@ func (s *SetAssignment) Assigned() bool {
 	return false
 }
 
-// Assignment is the outcome of a nomination. Sets ends with the first PodSet that got
-// nothing. Everything in it is reused by the next cycle.
+// Assignment is a nomination, valid for one cycle. Sets ends at the first unassigned PodSet.
 type Assignment struct {
 	Mode    Mode
 	Level   int32 // 0, or the height of the cohort that is borrowed from
@@ -112,48 +100,43 @@ type Assignment struct {
 	Reasons []Reason
 }
 
-// Room is what quota does not know: whether the pods of a workload have places in the
-// topology. Without one, quota decides alone. The places found for a head are its own until
-// places are sought for it again.
-type Room interface {
-	// Fits seeks places for the assigned pods on what is free, FitsEmpty as if nobody held
-	// any. They return the first PodSet that has none, or -1.
+// Topology finds topology assignments. A head's assignment lasts until its next search.
+type Topology interface {
+	// Fits searches the free capacity, FitsEmpty all. They return the PodSet that fails, or -1.
 	Fits(w int32, a *Assignment) int32
 	FitsEmpty(w int32, a *Assignment) int32
-	// StillFits reports whether a head's places, those and no others, have room but for pod
-	// slots, which Kueue does not look at again.
+	// StillFits rechecks a head's assignment. Like Kueue, it ignores pod slots.
 	StillFits(w int32) bool
-	// Leave pretends that a holder's places are free, Return undoes it.
+	// Leave simulates the removal of an admitted workload, and Return undoes it.
 	Leave(w int32)
 	Return(w int32)
-	// Take takes a head's places, and Clear gives back all that were taken.
+	// Take reserves a head's assignment, and Clear releases all reservations.
 	Take(w int32, a *Assignment)
 	Clear()
 }
 
-// Locals tells the LocalQueues of a ClusterQueue apart under admission fair sharing.
-type Locals interface {
-	// Turns reports whether the LocalQueues of a queue are told apart.
+// LocalQueues provides the usage of LocalQueues under admission fair sharing.
+type LocalQueues interface {
+	// Turns reports whether a ClusterQueue orders its LocalQueues by usage.
 	Turns(queue int32) bool
 	// Of returns the LocalQueue of a workload, or -1.
 	Of(w int32) int32
-	// Used returns what a LocalQueue used, by its weight.
+	// Used returns a LocalQueue's usage divided by its weight.
 	Used(local int32) float64
 }
 
-// Kernel holds the state of a scheduler: the tree with what is used, the workloads, and who
-// holds quota in which queue.
-type Kernel struct {
+// Scheduler holds the quota tree and the workloads. If Room is nil, quota alone decides.
+type Scheduler struct {
 	Rules  Rules
 	Tree   *quota.Tree
 	Work   []Workload
-	Room   Room
-	Locals Locals // nil without admission fair sharing
+	Room   Topology
+	Locals LocalQueues // nil without admission fair sharing
 
-	names      []int32 // per queue: its place in the order of names
-	generation []int64 // per queue: grows with every change of its holders
-	arena      *order.Arena
-	live, gone []order.List // per queue: holders, and evicted holders, in the order of victims
+	names         []int32 // per queue: its rank by name
+	generation    []int64 // per queue: counts changes of its admitted workloads
+	arena         *order.Arena
+	live, evicted []order.List // per queue: admitted workloads in victim order
 
 	additive  []bool // per node: its children are queues that keep no quota for themselves
 	ranks     rankings
@@ -167,22 +150,22 @@ type Kernel struct {
 	isVictim  []bool    // per workload
 	entries   []Entry
 	done      []*Entry // processed, in order
-	taken     int      // entries that took places so far in the cycle
-	shown     bool     // searches see what was taken so far
+	taken     int      // entries that reserved domains in this cycle
+	shown     bool     // rankings include this cycle's simulated usage
 	again     []SetAssignment
-	pinned    []SetAssignment // again, while a second nomination keeps to its flavors; else nil
+	pinned    []SetAssignment // the flavors that a second nomination must keep; else nil
 	ordered   []int32
 	bracket   bracket
 }
 
-// New makes a kernel over a tree and workloads, of which none holds quota.
-func New(rules Rules, tree *quota.Tree, work []Workload) *Kernel {
-	k := &Kernel{Rules: rules, Tree: tree, Work: work, names: rankNames(tree), arena: order.NewArena(len(work)),
-		generation: make([]int64, tree.Len()), live: make([]order.List, tree.Len()), gone: make([]order.List, tree.Len())}
+// New returns a Scheduler in which no workload holds quota.
+func New(rules Rules, tree *quota.Tree, work []Workload) *Scheduler {
+	k := &Scheduler{Rules: rules, Tree: tree, Work: work, names: rankNames(tree), arena: order.NewArena(len(work)),
+		generation: make([]int64, tree.Len()), live: make([]order.List, tree.Len()), evicted: make([]order.List, tree.Len())}
 	for q := range k.live {
-		k.live[q], k.gone[q] = order.NewList(k.arena), order.NewList(k.arena)
+		k.live[q], k.evicted[q] = order.NewList(k.arena), order.NewList(k.arena)
 	}
-	k.makeRoom()
+	k.preallocate()
 	k.victimsIn, k.isVictim = make([][]int32, tree.Nodes()), make([]bool, len(work))
 	k.additive = make([]bool, tree.Nodes())
 	for node := range k.additive {
@@ -195,9 +178,8 @@ func New(rules Rules, tree *quota.Tree, work []Workload) *Kernel {
 	return k
 }
 
-// makeRoom gives every workload space for what it will hold and remember, so that cycles
-// do not allocate.
-func (k *Kernel) makeRoom() {
+// preallocate sizes the buffers of every workload, so that cycles do not allocate.
+func (k *Scheduler) preallocate() {
 	items, sets := 0, 0
 	for i := range k.Work {
 		n := len(k.Work[i].Sets)
@@ -209,55 +191,53 @@ func (k *Kernel) makeRoom() {
 		wl := &k.Work[i]
 		n := min(len(wl.Sets)*quota.Resources, k.Tree.FRs())
 		wl.holds, holds = holds[:0:n], holds[n:]
-		wl.memory.tried, tried = tried[:0:len(wl.Sets)], tried[len(wl.Sets):]
+		wl.last.tried, tried = tried[:0:len(wl.Sets)], tried[len(wl.Sets):]
 	}
 }
 
-// victimKey sorts the holders of a queue as victims: low priority first, then the newest
-// reservation.
-func (k *Kernel) victimKey(w int32) order.Key {
+// victimKey orders victims: lowest priority first, then the newest reservation.
+func (k *Scheduler) victimKey(w int32) order.Key {
 	wl := &k.Work[w]
 	return order.Key{Priority: ^wl.Priority, Time: -wl.reservedAt, Seq: wl.Rank}
 }
 
-// changed notes that the holders of a queue are others, or hold something else.
-func (k *Kernel) changed(q int32) {
+// changed records a change in a queue's admitted workloads or their usage.
+func (k *Scheduler) changed(q int32) {
 	k.generation[q]++
 	k.ranks.touch(q)
 }
 
-// Hold notes that a workload was admitted at a time with a usage. The caller charges the
-// tree.
-func (k *Kernel) Hold(w int32, at int64, usage []quota.Item) {
+// Hold records a workload's quota reservation. The caller charges the tree.
+func (k *Scheduler) Hold(w int32, at int64, usage []quota.Item) {
 	wl := &k.Work[w]
 	wl.reservedAt = at
 	wl.holds = append(wl.holds[:0], usage...)
-	wl.memory.valid = false
+	wl.last.valid = false
 	list := &k.live[wl.Queue]
 	if wl.Evicted {
-		list = &k.gone[wl.Queue]
+		list = &k.evicted[wl.Queue]
 	}
 	list.Insert(w, k.victimKey(w))
 	k.changed(wl.Queue)
 }
 
-// Evict notes that a holder is on its way out; it stays charged.
-func (k *Kernel) Evict(w int32) {
+// Evict marks an admitted workload as evicted. It keeps its quota.
+func (k *Scheduler) Evict(w int32) {
 	wl := &k.Work[w]
 	if wl.Evicted {
 		return
 	}
 	k.live[wl.Queue].Remove(w)
 	wl.Evicted = true
-	k.gone[wl.Queue].Insert(w, k.victimKey(w))
+	k.evicted[wl.Queue].Insert(w, k.victimKey(w))
 	k.changed(wl.Queue)
 }
 
-// Drop notes that a holder is gone. The caller takes its usage off the tree.
-func (k *Kernel) Drop(w int32) {
+// Drop removes a workload's reservation. The caller releases its usage in the tree.
+func (k *Scheduler) Drop(w int32) {
 	wl := &k.Work[w]
 	if wl.Evicted {
-		k.gone[wl.Queue].Remove(w)
+		k.evicted[wl.Queue].Remove(w)
 	} else {
 		k.live[wl.Queue].Remove(w)
 	}
@@ -266,24 +246,22 @@ func (k *Kernel) Drop(w int32) {
 	k.changed(wl.Queue)
 }
 
-// Shrunk notes that a holder was given up a part of what it holds, which the caller took off
-// the list and the tree.
-func (k *Kernel) Shrunk(w int32) { k.changed(k.Work[w].Queue) }
+// Shrunk records that the caller released part of a workload's usage, in Holding and the tree.
+func (k *Scheduler) Shrunk(w int32) { k.changed(k.Work[w].Queue) }
 
-// Holds reports whether a workload is charged, Holding what.
-func (k *Kernel) Holds(w int32) bool           { return k.arena.Contains(w) }
-func (k *Kernel) Holding(w int32) []quota.Item { return k.Work[w].holds }
+// Holds reports whether a workload has reserved quota, and Holding returns that quota.
+func (k *Scheduler) Holds(w int32) bool           { return k.arena.Contains(w) }
+func (k *Scheduler) Holding(w int32) []quota.Item { return k.Work[w].holds }
 
-// Forget drops what a workload remembers of its last nomination.
-func (k *Kernel) Forget(w int32) { k.Work[w].memory.valid = false }
+// Forget clears a workload's last tried flavors.
+func (k *Scheduler) Forget(w int32) { k.Work[w].last.valid = false }
 
-// Tried returns what a workload remembers: per PodSet and resource the flavor after which the
-// next search goes on. It is good until the next cycle.
-func (k *Kernel) Tried(w int32) [][quota.Resources]int8 { return k.Work[w].memory.tried }
+// Tried returns the last tried flavor index per PodSet and resource, valid until the next cycle.
+func (k *Scheduler) Tried(w int32) [][quota.Resources]int8 { return k.Work[w].last.tried }
 
-// Pending reports whether a workload remembers flavors it has not tried yet.
-func (k *Kernel) Pending(w int32) bool {
-	m := &k.Work[w].memory
+// Pending reports whether a workload's last nomination left flavors untried.
+func (k *Scheduler) Pending(w int32) bool {
+	m := &k.Work[w].last
 	if !m.valid {
 		return false
 	}

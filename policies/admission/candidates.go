@@ -7,16 +7,15 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// asks is what a search wants: usage for a queue, by preempting on contested
-// flavor-resources.
-type asks struct {
+// preemptor holds a workload's usage and the flavor-resources that need preemption (contested).
+type preemptor struct {
 	w, queue  int32
 	usage     []quota.Item
 	contested []quota.FR
 }
 
-// allowed reports whether a policy lets the asking workload preempt a holder.
-func (k *Kernel) allowed(a *asks, p quota.Policy, victim int32) bool {
+// allowed reports whether a policy lets the preemptor evict a workload.
+func (k *Scheduler) allowed(a *preemptor, p quota.Policy, victim int32) bool {
 	me, other := &k.Work[a.w], &k.Work[victim]
 	switch p {
 	case quota.Any:
@@ -29,8 +28,8 @@ func (k *Kernel) allowed(a *asks, p quota.Policy, victim int32) bool {
 	return false
 }
 
-// uses reports whether a holder has any of some flavor-resources.
-func (k *Kernel) uses(w int32, frs []quota.FR) bool {
+// uses reports whether a workload holds any of the flavor-resources.
+func (k *Scheduler) uses(w int32, frs []quota.FR) bool {
 	for _, it := range k.Work[w].holds {
 		for _, fr := range frs {
 			if it.FR == fr {
@@ -42,7 +41,7 @@ func (k *Kernel) uses(w int32, frs []quota.FR) bool {
 }
 
 // policyFor returns the policy that governs victims of a queue.
-func (k *Kernel) policyFor(a *asks, queue int32) quota.Policy {
+func (k *Scheduler) policyFor(a *preemptor, queue int32) quota.Policy {
 	p := &k.Tree.Queue(a.queue).Preemption
 	if queue == a.queue {
 		return p.Within
@@ -50,26 +49,25 @@ func (k *Kernel) policyFor(a *asks, queue int32) quota.Policy {
 	return p.Reclaim
 }
 
-// cursor walks the holders of one list that a preemptor may take, in the order of victims. It
-// stops where priorities become too high, so that candidates nobody needs are never looked
-// at. Where the LocalQueues of a queue take turns, holders of who used more come first.
+// cursor iterates lazily over a list's candidates in victim order, up to the priority limit. Under
+// admission fair sharing, LocalQueues with higher usage come first.
 type cursor struct {
-	list   *order.List
-	policy quota.Policy
-	turns  bool
-	used   float64 // of the LocalQueues whose holders it is at
-	item   int32   // order.None at the end
+	list    *order.List
+	policy  quota.Policy
+	byUsage bool
+	used    float64 // usage of the current LocalQueues
+	item    int32   // order.None at the end
 }
 
 // start returns a cursor at the first candidate of a queue's list.
-func (k *Kernel) start(a *asks, queue int32, list *order.List) cursor {
+func (k *Scheduler) start(a *preemptor, queue int32, list *order.List) cursor {
 	c := cursor{list: list, policy: k.policyFor(a, queue), item: order.None}
 	if c.policy == quota.Never || list.First() == order.None {
 		return c
 	}
 	if k.Locals != nil && k.Locals.Turns(queue) {
-		c.turns, c.used = true, math.Inf(1)
-		k.nextTurn(a, &c, true)
+		c.byUsage, c.used = true, math.Inf(1)
+		k.nextLocalQueue(a, &c, true)
 		return c
 	}
 	c.item = k.eligible(a, &c, list.First())
@@ -77,21 +75,21 @@ func (k *Kernel) start(a *asks, queue int32, list *order.List) cursor {
 }
 
 // step moves a cursor to the next candidate.
-func (k *Kernel) step(a *asks, c *cursor) {
+func (k *Scheduler) step(a *preemptor, c *cursor) {
 	c.item = k.eligible(a, c, c.list.Next(c.item))
-	if c.turns && c.item == order.None {
-		k.nextTurn(a, c, false)
+	if c.byUsage && c.item == order.None {
+		k.nextLocalQueue(a, c, false)
 	}
 }
 
 // eligible returns the first candidate of a cursor's list at or behind an item.
-func (k *Kernel) eligible(a *asks, c *cursor, item int32) int32 {
+func (k *Scheduler) eligible(a *preemptor, c *cursor, item int32) int32 {
 	limit := k.ceilingOf(a, c.policy)
 	for ; item != order.None; item = c.list.Next(item) {
 		if int64(k.Work[item].Priority) > limit {
 			return order.None
 		}
-		if (!c.turns || k.usedBy(item) == c.used) && k.allowed(a, c.policy, item) && k.uses(item, a.contested) {
+		if (!c.byUsage || k.usedBy(item) == c.used) && k.allowed(a, c.policy, item) && k.uses(item, a.contested) {
 			return item
 		}
 	}
@@ -99,7 +97,7 @@ func (k *Kernel) eligible(a *asks, c *cursor, item int32) int32 {
 }
 
 // ceilingOf returns the highest priority that a policy allows a victim.
-func (k *Kernel) ceilingOf(a *asks, p quota.Policy) int64 {
+func (k *Scheduler) ceilingOf(a *preemptor, p quota.Policy) int64 {
 	switch p {
 	case quota.Any:
 		return math.MaxInt64
@@ -109,12 +107,11 @@ func (k *Kernel) ceilingOf(a *asks, p quota.Policy) int64 {
 	return int64(k.Work[a.w].Priority)
 }
 
-// usedBy returns what the LocalQueue of a holder used.
-func (k *Kernel) usedBy(w int32) float64 { return k.Locals.Used(k.Locals.Of(w)) }
+// usedBy returns the usage of a workload's LocalQueue.
+func (k *Scheduler) usedBy(w int32) float64 { return k.Locals.Used(k.Locals.Of(w)) }
 
-// nextTurn moves a cursor to the first candidate of the LocalQueues that used most, or most
-// after those it was at.
-func (k *Kernel) nextTurn(a *asks, c *cursor, first bool) {
+// nextLocalQueue moves a cursor to the LocalQueues with the highest, or next highest, usage.
+func (k *Scheduler) nextLocalQueue(a *preemptor, c *cursor, first bool) {
 	for c.item = order.None; c.item == order.None; first = false {
 		next, any := 0.0, false
 		for w := c.list.First(); w != order.None; w = c.list.Next(w) {
@@ -139,12 +136,11 @@ type source struct {
 	key order.Key // of the next candidate
 }
 
-// stream merges the candidates of several queues. Queues of others are looked at in the
-// order of their first holders, and not before it is their turn.
+// stream merges the candidates of several queues. It opens each queue lazily, in ranking order.
 type stream struct {
 	kind    rank
-	class   standpoint
-	ranked  []int32 // queues not looked at yet
+	class   relation
+	ranked  []int32 // unopened queues
 	sources []source
 	heap    []int32 // of sources that are not exhausted
 }
@@ -153,7 +149,7 @@ type stream struct {
 func (s *search) rewind(st *stream) {
 	st.sources, st.heap = st.sources[:0], st.heap[:0]
 	if st.class == own {
-		s.k.addSource(st, &s.asks, source{queue: s.queue, ceiling: quota.None})
+		s.k.addSource(st, &s.preemptor, source{queue: s.queue, ceiling: quota.None})
 		return
 	}
 	st.ranked = nil
@@ -179,7 +175,7 @@ func (s *search) top(st *stream) *source {
 			continue
 		}
 		if ceiling := s.ceiling(q); s.class[ceiling] == st.class && s.k.Tree.Exceeds(q, s.contested) {
-			s.k.addSource(st, &s.asks, source{queue: q, ceiling: ceiling, hier: st.class == hierarchical})
+			s.k.addSource(st, &s.preemptor, source{queue: q, ceiling: ceiling, hier: st.class == hierarchical})
 		}
 	}
 	if len(st.heap) == 0 {
@@ -188,14 +184,13 @@ func (s *search) top(st *stream) *source {
 	return &st.sources[st.heap[0]]
 }
 
-// tooHigh reports whether a holder's priority, and that of all behind it, is more than the
-// policy allows in other queues.
+// tooHigh reports whether a key, and so every later one, exceeds reclaimWithinCohort's priority.
 func (s *search) tooHigh(first *order.Key) bool {
-	return int64(^first.Priority) > s.k.ceilingOf(&s.asks, s.k.Tree.Queue(s.queue).Preemption.Reclaim)
+	return int64(^first.Priority) > s.k.ceilingOf(&s.preemptor, s.k.Tree.Queue(s.queue).Preemption.Reclaim)
 }
 
 // addSource adds a queue, unless it has no candidate.
-func (k *Kernel) addSource(st *stream, a *asks, src source) {
+func (k *Scheduler) addSource(st *stream, a *preemptor, src source) {
 	src.cursor = k.start(a, src.queue, k.listOf(st.kind, src.queue))
 	if src.item == order.None {
 		return
@@ -209,7 +204,7 @@ func (k *Kernel) addSource(st *stream, a *asks, src source) {
 }
 
 // advance moves the top source on to its next candidate.
-func (k *Kernel) advance(st *stream, a *asks) {
+func (k *Scheduler) advance(st *stream, a *preemptor) {
 	src := &st.sources[st.heap[0]]
 	k.step(a, &src.cursor)
 	if src.item == order.None {

@@ -4,11 +4,10 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// Status is how far an entry came in its cycle.
+// Status is the outcome of an entry.
 type Status uint8
 
-// Waiting was not admitted, Skipped lost to an earlier entry after a nomination that could
-// have been, Assumed is admitted.
+// Waiting is not admitted, Skipped lost its nomination to an earlier entry, Assumed is admitted.
 const (
 	Waiting Status = iota
 	Skipped
@@ -21,8 +20,7 @@ func (s Status) String() string { return [...]string{"", "skipped", "assumed"}[s
 // Requeue says why an entry goes back to its queue.
 type Requeue uint8
 
-// Kueue's reasons of requeueing. Those named here put it back at the head; the others
-// set it aside, if the queue is BestEffortFIFO.
+// Kueue's requeue reasons. Generic makes a workload inadmissible under BestEffortFIFO.
 const (
 	Generic Requeue = iota
 	FailedAfterNomination
@@ -34,7 +32,7 @@ func (r Requeue) String() string {
 	return [...]string{"", "FailedAfterNomination", "PendingPreemption"}[r]
 }
 
-// Entry is a head and what a cycle made of it.
+// Entry is a head and its outcome in a cycle.
 type Entry struct {
 	Workload int32
 	Assignment
@@ -44,7 +42,7 @@ type Entry struct {
 	noPlace bool   // it no longer fits because of the topology alone
 }
 
-// Blocked reports an entry that would preempt but found nobody to.
+// Blocked reports whether the entry needs preemption but has no targets.
 func (e *Entry) Blocked() bool { return e.Mode == Preempt && len(e.Targets) == 0 }
 
 // LacksPlace reports an entry that quota allows and the topology does not.
@@ -55,11 +53,10 @@ func (e *Entry) LacksPlace() bool {
 	return true
 }
 
-// Cycle decides about one head of every queue. The entries are in the order they were
-// processed, and valid until the next cycle. The tree is as it was before: the caller
-// charges what is admitted and evicts the targets, which stay charged until they are gone.
-func (k *Kernel) Cycle(heads []int32) []*Entry {
-	k.search.parades.forget()
+// Cycle schedules one head per queue and returns the entries in processing order, valid until the
+// next cycle. It leaves the tree unchanged: the caller charges admissions and evicts targets.
+func (k *Scheduler) Cycle(heads []int32) []*Entry {
+	k.search.orders.forget()
 	k.nominateAll(heads)
 	mark := k.Tree.Mark()
 	k.done = k.done[:0]
@@ -75,7 +72,7 @@ func (k *Kernel) Cycle(heads []int32) []*Entry {
 }
 
 // nominateAll makes entries of the heads, each nominated against the same state.
-func (k *Kernel) nominateAll(heads []int32) {
+func (k *Scheduler) nominateAll(heads []int32) {
 	for len(k.entries) < len(heads) {
 		k.entries = append(k.entries, Entry{})
 	}
@@ -84,14 +81,14 @@ func (k *Kernel) nominateAll(heads []int32) {
 		e := &k.entries[i]
 		e.Workload, e.Status, e.Requeue, e.Skipped, e.noPlace = w, Waiting, Generic, "", false
 		k.nominate(w, &e.Assignment)
-		k.remember(e)
+		k.saveLastAssignment(e)
 	}
 }
 
-// remember writes the workload's memory.
-func (k *Kernel) remember(e *Entry) {
+// saveLastAssignment stores an entry's last tried flavors.
+func (k *Scheduler) saveLastAssignment(e *Entry) {
 	wl := &k.Work[e.Workload]
-	m := &wl.memory
+	m := &wl.last
 	m.valid, m.generation = true, k.generation[wl.Queue]
 	m.tried = m.tried[:0]
 	for i := range e.Sets {
@@ -99,8 +96,8 @@ func (k *Kernel) remember(e *Entry) {
 	}
 }
 
-// process decides about one entry, given what those before it took.
-func (k *Kernel) process(e *Entry) {
+// process decides an entry, given the usage of the earlier ones.
+func (k *Scheduler) process(e *Entry) {
 	k.done = append(k.done, e)
 	q := k.Work[e.Workload].Queue
 	fits := k.stillFits(e, q)
@@ -123,38 +120,36 @@ func (k *Kernel) process(e *Entry) {
 	}
 }
 
-// nominateAgain nominates an entry against what is left, with the flavors it has: its quota
-// is there but its places were taken. It may need victims now.
-func (k *Kernel) nominateAgain(e *Entry) {
+// nominateAgain renominates, in the same flavors, an entry that lost its domains. It may preempt.
+func (k *Scheduler) nominateAgain(e *Entry) {
 	k.showSimulation()
 	k.again = append(k.again[:0], e.Sets...)
 	k.pinned = k.again
 	k.Forget(e.Workload)
 	k.nominate(e.Workload, &e.Assignment)
-	k.remember(e)
+	k.saveLastAssignment(e)
 	k.pinned = nil
 }
 
-// showSimulation lets searches see what the earlier entries took; endSimulation, that it is
-// given back.
-func (k *Kernel) showSimulation() {
+// showSimulation invalidates the rankings that earlier entries changed.
+func (k *Scheduler) showSimulation() {
 	k.shown = true
 	for _, e := range k.done {
 		k.ranks.touch(k.Work[e.Workload].Queue)
 	}
 }
 
-func (k *Kernel) endSimulation() {
+func (k *Scheduler) endSimulation() {
 	if k.shown {
 		k.showSimulation()
 		k.shown = false
 	}
 }
 
-// reserve keeps capacity from later entries of the cycle for a head that waits: up to the
-// nominal quota, or the borrowing limit if it borrows. In a queue beyond its limit that is less
-// than nothing, and taken off the queue's own usage alone: what its cohort lent it stays lent.
-func (k *Kernel) reserve(e *Entry, q int32) {
+// reserve withholds a blocked head's usage from later entries, up to the nominal quota or, if it
+// borrows, the borrowing limit. Beyond the limit the amount is negative, which lowers the queue's
+// usage but not the cohort's.
+func (k *Scheduler) reserve(e *Entry, q int32) {
 	for _, it := range e.Usage {
 		v, used := it.Amount, k.Tree.Usage(q, it.FR)
 		limit := k.Tree.BorrowingLimit(q, it.FR)
@@ -166,12 +161,11 @@ func (k *Kernel) reserve(e *Entry, q int32) {
 		}
 		k.Tree.Use(q, it.FR, v)
 	}
-	k.takePlaces(e)
+	k.reserveDomains(e)
 }
 
-// takePlaces takes an entry's places for those after it. A head that waits for victims it
-// does not have takes those it would have on the empty topology, held or not.
-func (k *Kernel) takePlaces(e *Entry) {
+// reserveDomains withholds an entry's domains; for a blocked head, those of the empty topology.
+func (k *Scheduler) reserveDomains(e *Entry) {
 	if k.Room != nil && len(k.done) < len(k.entries) {
 		k.taken++
 		k.Room.Take(e.Workload, &e.Assignment)
@@ -179,7 +173,7 @@ func (k *Kernel) takePlaces(e *Entry) {
 }
 
 // overlaps reports whether an earlier entry has one of the targets already.
-func (k *Kernel) overlaps(e *Entry) bool {
+func (k *Scheduler) overlaps(e *Entry) bool {
 	for _, t := range e.Targets {
 		if k.isVictim[t.Workload] {
 			return true
@@ -188,12 +182,12 @@ func (k *Kernel) overlaps(e *Entry) bool {
 	return false
 }
 
-func (k *Kernel) addVictim(w int32) {
+func (k *Scheduler) addVictim(w int32) {
 	root := k.Tree.Root(k.Work[w].Queue)
 	k.victims, k.victimsIn[root], k.isVictim[w] = append(k.victims, w), append(k.victimsIn[root], w), true
 }
 
-func (k *Kernel) clearVictims() {
+func (k *Scheduler) clearVictims() {
 	for _, w := range k.victims {
 		k.isVictim[w] = false
 		root := k.Tree.Root(k.Work[w].Queue)
@@ -202,26 +196,24 @@ func (k *Kernel) clearVictims() {
 	k.victims = k.victims[:0]
 }
 
-func (k *Kernel) skip(e *Entry, why string) {
+func (k *Scheduler) skip(e *Entry, why string) {
 	e.Status, e.Requeue, e.Skipped = Skipped, FailedAfterNomination, why
 	k.Forget(e.Workload)
 }
 
-// stillFits reports whether an entry that could be admitted fits when its targets and those
-// of all earlier entries are gone, and all earlier entries are there; noPlace, whether it has
-// the quota and lacks the places only.
-func (k *Kernel) stillFits(e *Entry, q int32) bool {
+// stillFits rechecks an entry with the earlier entries admitted and all their targets and its own
+// removed. It sets noPlace if only the topology fails.
+func (k *Scheduler) stillFits(e *Entry, q int32) bool {
 	if e.noPlace = false; e.Mode == NoFit || e.Blocked() {
 		return false
 	}
 	fits := k.stillHasQuota(e, q)
-	e.noPlace = fits && !k.stillHasRoom(e)
+	e.noPlace = fits && !k.stillHasDomains(e)
 	return fits && !e.noPlace
 }
 
-// stillHasQuota looks at the victims of earlier entries only if it must: those of its own
-// cohort tree can help.
-func (k *Kernel) stillHasQuota(e *Entry, q int32) bool {
+// stillHasQuota removes the earlier victims of the entry's cohort tree only if it has to.
+func (k *Scheduler) stillHasQuota(e *Entry, q int32) bool {
 	mark := k.Tree.Mark()
 	for _, t := range e.Targets {
 		if !k.isVictim[t.Workload] {
@@ -239,7 +231,7 @@ func (k *Kernel) stillHasQuota(e *Entry, q int32) bool {
 	return fits
 }
 
-func (k *Kernel) covers(e *Entry, q int32) bool {
+func (k *Scheduler) covers(e *Entry, q int32) bool {
 	for _, it := range e.Usage {
 		if it.Amount > k.Tree.Available(q, it.FR) {
 			return false
@@ -248,9 +240,8 @@ func (k *Kernel) covers(e *Entry, q int32) bool {
 	return true
 }
 
-// stillHasRoom reports whether the entry's places are still there. They are if nobody took
-// any since the nomination.
-func (k *Kernel) stillHasRoom(e *Entry) bool {
+// stillHasDomains reports whether earlier entries left the entry's topology assignment free.
+func (k *Scheduler) stillHasDomains(e *Entry) bool {
 	if k.taken == 0 {
 		return true
 	}
@@ -260,11 +251,11 @@ func (k *Kernel) stillHasRoom(e *Entry) bool {
 	return fits
 }
 
-// free takes what a holder uses off the tree.
-func (k *Kernel) free(w int32) { k.Tree.FreeAll(k.Work[w].Queue, k.Work[w].holds) }
+// free removes a workload's usage from the tree.
+func (k *Scheduler) free(w int32) { k.Tree.FreeAll(k.Work[w].Queue, k.Work[w].holds) }
 
 // eachVictim calls f for the victims of all earlier entries and of this one, each once.
-func (k *Kernel) eachVictim(e *Entry, f func(int32)) {
+func (k *Scheduler) eachVictim(e *Entry, f func(int32)) {
 	for _, v := range k.victims {
 		f(v)
 	}
@@ -275,14 +266,13 @@ func (k *Kernel) eachVictim(e *Entry, f func(int32)) {
 	}
 }
 
-// accept takes the entry's usage and places for the rest of the cycle. A preemptor gets no
-// more than that: it has to win again when its victims are gone.
-func (k *Kernel) accept(e *Entry, q int32) {
+// accept reserves an entry's quota and domains for this cycle only; a preemptor competes again.
+func (k *Scheduler) accept(e *Entry, q int32) {
 	k.Tree.UseAll(q, e.Usage)
 	for _, t := range e.Targets {
 		k.addVictim(t.Workload)
 	}
-	k.takePlaces(e)
+	k.reserveDomains(e)
 	if e.Mode == Preempt {
 		e.Requeue = PendingPreemption
 		k.Forget(e.Workload)

@@ -5,12 +5,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // heads draws one waiting workload per queue.
-func heads(k *Kernel) (out []int32) {
+func heads(k *Scheduler) (out []int32) {
 	seen := make([]bool, k.Tree.Len())
 	for _, w := range k.waiting() {
 		if q := k.Work[w].Queue; !seen[q] {
@@ -70,7 +69,7 @@ func summary(entries []*Entry) (out []row) {
 }
 
 // sameByTree compares summaries tree by tree: across trees there is no order.
-func sameByTree(k *Kernel, a, b []row) bool {
+func sameByTree(k *Scheduler, a, b []row) bool {
 	by := func(x, y row) int {
 		return int(k.Tree.Root(k.Work[x.w].Queue) - k.Tree.Root(k.Work[y.w].Queue))
 	}
@@ -81,7 +80,7 @@ func sameByTree(k *Kernel, a, b []row) bool {
 }
 
 // soundEntries replays a cycle's decisions and returns how many were admitted.
-func soundEntries(t *testing.T, k *Kernel, entries []*Entry) (admitted int) {
+func soundEntries(t *testing.T, k *Scheduler, entries []*Entry) (admitted int) {
 	t.Helper()
 	mark := k.Tree.Mark()
 	defer k.Tree.Undo(mark)
@@ -115,7 +114,7 @@ func reserved(entries []*Entry) bool {
 	return slices.ContainsFunc(entries, func(e *Entry) bool { return e.Blocked() })
 }
 
-func one(queue quota.Queue, work ...Workload) *Kernel {
+func one(queue quota.Queue, work ...Workload) *Scheduler {
 	rules, _ := Version("")
 	return New(rules, quota.NewTree([]quota.Queue{queue}, nil), work)
 }
@@ -144,48 +143,6 @@ func TestPartialAdmission(t *testing.T) {
 				t.Errorf("%d pods, at least %d: %v with %d, want %d", count, least, a.Mode, a.Sets[0].Count, want)
 			}
 		}
-	}
-}
-
-// The head of a BestEffortFIFO queue that cannot be admitted is set aside until a wake-up;
-// that of a StrictFIFO queue stays.
-func TestReturn(t *testing.T) {
-	for _, s := range []quota.Strategy{quota.BestEffortFIFO, quota.StrictFIFO} {
-		k := one(gpus(4), wants(9, 0), wants(1, 0))
-		k.Work[1].Rank = 1
-		q := NewQueue(order.NewArena(2), s)
-		k.Push(&q, 0)
-		k.Push(&q, 1)
-		k.Return(&q, k.Cycle([]int32{q.Head()})[0])
-		if strict := s == quota.StrictFIFO; (q.Head() == 0) != strict || (len(q.Aside()) == 0) != strict {
-			t.Errorf("%s: the head is %d, %v set aside", s, q.Head(), q.Aside())
-		}
-		if k.Wake(&q); q.Head() != 0 || len(q.Active()) != 2 {
-			t.Errorf("%s: after the wake-up %v", s, q.Active())
-		}
-	}
-}
-
-// A preemptor keeps the head of its queue, also when it was set aside in between.
-func TestSticky(t *testing.T) {
-	k := one(gpus(4), wants(1, 0), wants(1, 0))
-	k.Work[0].Priority, k.Work[1].Rank = 5, 1
-	q := NewQueue(order.NewArena(2), quota.BestEffortFIFO)
-	k.Push(&q, 0)
-	k.Push(&q, 1)
-	k.Return(&q, &Entry{Workload: 1, Requeue: PendingPreemption})
-	if q.Head() != 1 {
-		t.Error("the preemptor lost its turn")
-	}
-	k.Return(&q, &Entry{Workload: 1})
-	if q.Head() != 0 {
-		t.Error("a preemptor that was set aside is still head")
-	}
-	if k.Wake(&q); q.Head() != 1 {
-		t.Error("the preemptor is forgotten")
-	}
-	if q.Remove(1); q.Head() != 0 {
-		t.Error("an admitted preemptor is still head")
 	}
 }
 

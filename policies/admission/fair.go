@@ -5,44 +5,43 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// Preemption under fair sharing: victims are taken from whoever has the largest share, as
-// long as that is fair by the strategies. The usage of the preemptor counts throughout.
+// fairSearch implements fair-sharing preemption. It takes victims from the queue with the largest
+// share while the strategies allow it. The preemptor's usage counts throughout.
 type fairSearch struct {
-	k *Kernel
+	k *Scheduler
 	*search
 	tree *quota.Tree
 
-	above    []bool  // per node: an ancestor of the preemptor
-	pruned   []int64 // per node: the last round in which it yielded no more candidates
-	round    int64
-	count    int64 // of searches
-	second   bool  // the second strategy is tried, on what the first refused
-	refusals int   // of the first strategy, but where all of a cohort were refused for its share
-	fields   []field
-	asked    leap // last, from the start of a ranking, and the answer
-	answer   int
-	inUse    []int32 // cohorts with fields in use
-	lists    []candidateList
-	touched  []int32 // queues with lists in use, each once
-	within   bool    // the preemptor stays within its nominal quota
+	above     []bool  // per node: an ancestor of the preemptor
+	pruned    []int64 // per node: the last round in which it yielded no more candidates
+	round     int64
+	count     int64 // of searches
+	second    bool  // the second strategy is running
+	refusals  int   // by the first strategy, not counting pruned cohorts
+	children  []childQueues
+	lastQuery skipQuery // the last query from the start of a ranking
+	answer    int
+	inUse     []int32 // cohorts whose childQueues are in use
+	lists     []candidateList
+	touched   []int32 // queues with lists in use, each once
+	within    bool    // the preemptor stays within its nominal quota
 }
 
-// candidateList yields the candidates of one queue in order: those on their way out, then
-// the live ones.
+// candidateList yields a queue's candidates in order, evicted ones first.
 type candidateList struct {
-	standing // of the next one
+	rankKey // of the next one
 	cursor
 	refused int32 // the first that the first strategy refused, or order.None
-	search  int64 // the last that looked at it
+	search  int64 // the last search that opened it
 }
 
-func (f *fairSearch) reset(k *Kernel) {
+func (f *fairSearch) reset(k *Scheduler) {
 	t := k.Tree
 	*f = fairSearch{k: k, search: &k.search, tree: t, above: make([]bool, t.Nodes()), pruned: make([]int64, t.Nodes()),
-		fields: make([]field, t.Nodes()), lists: make([]candidateList, t.Len())}
+		children: make([]childQueues, t.Nodes()), lists: make([]candidateList, t.Len())}
 }
 
-// run searches victims for what the kernel's search asks.
+// run searches for victims and reports whether the preemptor fits.
 func (f *fairSearch) run() bool {
 	s := f.search
 	f.begin()
@@ -69,7 +68,6 @@ func (f *fairSearch) run() bool {
 	return found
 }
 
-// begin prepares for a search.
 func (f *fairSearch) begin() {
 	f.k.ranks.refresh(f.root())
 	for node := f.tree.Parent(f.queue); node != quota.None; node = f.tree.Parent(node) {
@@ -80,8 +78,7 @@ func (f *fairSearch) begin() {
 	f.second, f.refusals = false, 0
 }
 
-// staysWithin reports whether the preemptor's queue, with it, uses no more than its nominal
-// quota of everything contested.
+// staysWithin reports whether the preemptor's queue is within nominal quota on contested resources.
 func (f *fairSearch) staysWithin() bool {
 	for _, fr := range f.contested {
 		if f.tree.Usage(f.queue, fr) > f.tree.Nominal(f.queue, fr) {
@@ -96,26 +93,26 @@ func (f *fairSearch) open(q int32) *candidateList {
 	l := &f.lists[q]
 	l.search, l.refused, l.live, l.own = f.count, order.None, false, q == f.queue
 	f.touched = append(f.touched, q)
-	l.cursor = f.k.start(&f.asks, q, &f.k.gone[q])
+	l.cursor = f.k.start(&f.preemptor, q, &f.k.evicted[q])
 	f.goLive(q)
 	return l
 }
 
-// goLive moves a list that has no more evicted holders on to the live ones.
+// goLive advances a list from the evicted workloads to the others once the former run out.
 func (f *fairSearch) goLive(q int32) {
 	if l := &f.lists[q]; l.item == order.None && !l.live {
 		l.live = true
-		l.cursor = f.k.start(&f.asks, q, &f.k.live[q])
+		l.cursor = f.k.start(&f.preemptor, q, &f.k.live[q])
 	}
 }
 
-// peek returns the next candidate of a queue that was looked at, or order.None.
+// peek returns the next candidate of an opened queue, or order.None.
 func (f *fairSearch) peek(q int32) int32 { return f.lists[q].item }
 
 func (f *fairSearch) pop(q int32) int32 {
 	l := &f.lists[q]
 	item := l.item
-	f.k.step(&f.asks, &l.cursor)
+	f.k.step(&f.preemptor, &l.cursor)
 	f.goLive(q)
 	return item
 }
@@ -128,10 +125,10 @@ func (f *fairSearch) refuse(q, item int32) {
 	}
 }
 
-// forget leaves no trace of this search for the next.
+// forget clears the state of the search.
 func (f *fairSearch) forget() {
 	for _, node := range f.inUse {
-		f.fields[node].used = false
+		f.children[node].used = false
 	}
 	f.touched, f.inUse = f.touched[:0], f.inUse[:0]
 	for node := f.tree.Parent(f.queue); node != quota.None; node = f.tree.Parent(node) {
@@ -153,15 +150,14 @@ func (f *fairSearch) first(strategy Strategy) bool {
 		} else if f.takeFair(q, strategy) {
 			return true
 		}
-		f.settle(q)
+		f.reposition(q)
 	}
 	return false
 }
 
-// takeFair takes the first candidate of a queue that the strategy allows, and reports
-// whether the preemptor fits then.
+// takeFair takes a queue's first allowed candidate and reports whether the preemptor then fits.
 func (f *fairSearch) takeFair(q int32, strategy Strategy) bool {
-	mine, other := f.rivals(q)
+	mine, other := f.almostLCAs(q)
 	share, old := f.tree.Share(mine), f.tree.Share(other)
 	if share.Compare(&old) > 0 {
 		f.prune(f.tree.Parent(other))
@@ -194,13 +190,12 @@ func (f *fairSearch) fair(strategy Strategy, mine, old *quota.Share, item, other
 	return mine.Compare(&left) <= 0
 }
 
-// startSecond begins the second round: over the first candidate that was refused of every
-// queue. Where nobody was asked because shares forbade it, that is the next one.
+// startSecond rewinds each queue to its first refused candidate, if it has one.
 func (f *fairSearch) startSecond() {
 	f.round++
 	f.second = true
 	for _, node := range f.inUse {
-		f.fields[node].heap, f.fields[node].at = f.fields[node].heap[:0], 0
+		f.children[node].heap, f.children[node].at = f.children[node].heap[:0], 0
 	}
 	for _, q := range f.touched {
 		l := &f.lists[q]
@@ -213,10 +208,10 @@ func (f *fairSearch) startSecond() {
 	}
 }
 
-// trySecond applies the second strategy, once per queue, to what the first refused.
+// trySecond applies the second strategy to one candidate per queue.
 func (f *fairSearch) trySecond() bool {
 	for q := f.target(); q != quota.None; q = f.target() {
-		mine, other := f.rivals(q)
+		mine, other := f.almostLCAs(q)
 		share, theirs := f.tree.Share(mine), f.tree.Share(other)
 		if share.Compare(&theirs) < 0 {
 			if f.take(f.peek(q), InCohortFairSharing) {
@@ -225,7 +220,7 @@ func (f *fairSearch) trySecond() bool {
 		} else if f.spent(mine) {
 			f.prune(f.tree.Parent(other))
 		}
-		f.fields[f.tree.Parent(q)].drop(f)
+		f.children[f.tree.Parent(q)].drop(f)
 	}
 	return false
 }
@@ -233,9 +228,8 @@ func (f *fairSearch) trySecond() bool {
 // spent reports whether a side of the preemptor has no more candidates in this round.
 func (f *fairSearch) spent(mine int32) bool { return mine == f.queue || f.pruned[mine] == f.round }
 
-// rivals returns the two nodes, just below the lowest common ancestor of the preemptor and
-// another queue, that they belong to.
-func (f *fairSearch) rivals(q int32) (mine, other int32) {
+// almostLCAs returns the children of the lowest common ancestor that lead to the preemptor and q.
+func (f *fairSearch) almostLCAs(q int32) (mine, other int32) {
 	other = q
 	for !f.above[f.tree.Parent(other)] {
 		other = f.tree.Parent(other)

@@ -2,77 +2,69 @@ package admission
 
 import "github.com/gangplan/gangplan/sim/quota"
 
-// grade is how good a flavor is for a request: how it can be had, finer than Mode, and from
-// how far up it is borrowed.
-type grade struct {
-	way   way
-	level int32
+// granularMode ranks a flavor for a request by preemption mode and borrowing level.
+type granularMode struct {
+	preemption preemptionMode
+	level      int32
 }
 
-// way orders, from worst to best, how a request can be had of a flavor: not, by preemption
-// with nobody to preempt, with victims in the own queue, with victims in other queues only,
-// from unused quota.
-type way uint8
+// preemptionMode refines Mode, worst first. modeReclaim has victims in other queues only.
+type preemptionMode uint8
 
 const (
-	wayNoFit way = iota
-	wayNoCandidates
-	wayPreempt
-	wayReclaim
-	wayFit
+	modeNoFit preemptionMode = iota
+	modeNoCandidates
+	modePreempt
+	modeReclaim
+	modeFit
 )
 
-func (w way) mode() Mode {
+func (w preemptionMode) mode() Mode {
 	switch w {
-	case wayNoFit:
+	case modeNoFit:
 		return NoFit
-	case wayFit:
+	case modeFit:
 		return Fit
 	}
 	return Preempt
 }
 
-// better reports whether grade a is preferred to b under a queue's preference. With
-// LevelFirst a flavor that lacks quota but borrows nothing is better than one that fits by
-// borrowing, and so the worst grade of several resources may be a fit although one of them
-// lacks quota. That is what Kueue does.
-func (k *Kernel) better(a, b grade, levelFirst bool) bool {
+// better reports whether a is preferred to b. With levelFirst, preemption without borrowing beats
+// borrowing, so, as in Kueue, the worst of several resources may be a fit while one lacks quota.
+func (k *Scheduler) better(a, b granularMode, levelFirst bool) bool {
 	switch {
-	case a.way == wayNoFit || b.way == wayNoFit:
-		return a.way != wayNoFit
-	case k.Rules.CandidatesRequired && (a.way == wayNoCandidates) != (b.way == wayNoCandidates):
-		return b.way == wayNoCandidates
+	case a.preemption == modeNoFit || b.preemption == modeNoFit:
+		return a.preemption != modeNoFit
+	case k.Rules.CandidatesRequired && (a.preemption == modeNoCandidates) != (b.preemption == modeNoCandidates):
+		return b.preemption == modeNoCandidates
 	case levelFirst && a.level != b.level:
 		return a.level < b.level
-	case a.way != b.way:
-		return a.way > b.way
+	case a.preemption != b.preemption:
+		return a.preemption > b.preemption
 	}
 	return a.level < b.level
 }
 
-// goesOn reports whether the search for a flavor looks at those behind one of this grade.
-func goesOn(g grade, f quota.Fungibility) bool {
+func shouldTryNextFlavor(g granularMode, f quota.Fungibility) bool {
 	switch {
-	case g.way <= wayNoCandidates:
+	case g.preemption <= modeNoCandidates:
 		return true
-	case g.way < wayFit && !f.PreemptStops:
+	case g.preemption < modeFit && !f.PreemptStops:
 		return true
 	}
 	return g.level > 0 && f.BorrowTriesNext
 }
 
-// offer is a flavor that was looked at: per resource of the group how it could be had.
-type offer struct {
+// flavorResult is an evaluated flavor, with the mode of each resource.
+type flavorResult struct {
 	flavor int32
-	grade  grade
+	worst  granularMode
 	mode   [quota.Resources]Mode
 	level  int32
 }
 
-// assign gives every PodSet of a workload its flavors, with the given counts or, when nil,
-// with all pods. Earlier PodSets' usage counts for later ones; the first that gets nothing
-// ends it.
-func (k *Kernel) assign(w int32, counts []int32, a *Assignment) {
+// assign assigns flavors to PodSets in order, until one fails. nil counts mean all pods.
+func (k *Scheduler) assign(w int32, counts []int32, a *Assignment) {
 	a.clear()
 	wl := &k.Work[w]
 	for s := range wl.Sets {
@@ -85,7 +77,7 @@ func (k *Kernel) assign(w int32, counts []int32, a *Assignment) {
 		}
 	}
 	a.Mode = a.worst()
-	k.checkRoom(w, a)
+	k.checkTopology(w, a)
 }
 
 func (a *Assignment) clear() {
@@ -93,9 +85,8 @@ func (a *Assignment) clear() {
 	a.Sets, a.Usage, a.Targets, a.Reasons = a.Sets[:0], a.Usage[:0], a.Targets[:0], a.Reasons[:0]
 }
 
-// assignSet finds flavors for the resource groups of one PodSet. If one group has none, the
-// PodSet gets nothing.
-func (k *Kernel) assignSet(w, s, count int32, a *Assignment) bool {
+// assignSet assigns a flavor to every resource group of a PodSet, or to none.
+func (k *Scheduler) assignSet(w, s, count int32, a *Assignment) bool {
 	wl := &k.Work[w]
 	set := SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried}
 	first := len(a.Reasons)
@@ -108,7 +99,7 @@ func (k *Kernel) assignSet(w, s, count int32, a *Assignment) bool {
 	groups := k.Tree.Groups(wl.Queue)
 	for g := range groups {
 		start := len(a.Reasons)
-		resource := asksFor(&wl.Sets[s], &groups[g])
+		resource := firstRequested(&wl.Sets[s], &groups[g])
 		if resource < 0 {
 			continue
 		}
@@ -118,7 +109,7 @@ func (k *Kernel) assignSet(w, s, count int32, a *Assignment) bool {
 			a.Sets = append(a.Sets, SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried})
 			return false
 		}
-		if best.grade.way == wayFit {
+		if best.worst.preemption == modeFit {
 			a.Reasons = a.Reasons[:start]
 		}
 		set.take(&wl.Sets[s], &groups[g], &best, tried)
@@ -128,9 +119,8 @@ func (k *Kernel) assignSet(w, s, count int32, a *Assignment) bool {
 	return true
 }
 
-// undeclared returns the first resource by name that a PodSet asks for and that blocks it,
-// because its queue does not list it, or -1. Pods are counted only where they are listed.
-func (k *Kernel) undeclared(w, s int32) int {
+// undeclared returns the first requested resource, pods aside, that the queue does not list, or -1.
+func (k *Scheduler) undeclared(w, s int32) int {
 	if !k.Rules.BlockUndeclared {
 		return -1
 	}
@@ -147,8 +137,8 @@ var (
 	noneTried = [quota.Resources]int8{untried, untried, untried, untried}
 )
 
-// asksFor returns the first resource of a group that a PodSet asks for, or -1.
-func asksFor(set *PodSet, g *quota.Group) int {
+// firstRequested returns the first resource of a group that a PodSet asks for, or -1.
+func firstRequested(set *PodSet, g *quota.Group) int {
 	for r, covered := range g.Covers {
 		if covered && set.Request[r] != 0 {
 			return r
@@ -158,7 +148,7 @@ func asksFor(set *PodSet, g *quota.Group) int {
 }
 
 // take notes the flavor of a group's resources.
-func (s *SetAssignment) take(set *PodSet, g *quota.Group, best *offer, tried int8) {
+func (s *SetAssignment) take(set *PodSet, g *quota.Group, best *flavorResult, tried int8) {
 	for r, covered := range g.Covers {
 		if covered && set.Request[r] != 0 {
 			s.Flavor[r], s.Mode[r], s.Tried[r] = int8(best.flavor), best.mode[r], tried
@@ -187,7 +177,7 @@ func (a *Assignment) use(fr quota.FR, v int64) {
 	a.Usage = append(a.Usage, quota.Item{FR: fr, Amount: v})
 }
 
-// used returns what earlier PodSets take of a flavor-resource.
+// used returns the earlier PodSets' usage of a flavor-resource.
 func (a *Assignment) used(fr quota.FR) int64 {
 	for _, it := range a.Usage {
 		if it.FR == fr {
@@ -197,8 +187,7 @@ func (a *Assignment) used(fr quota.FR) int64 {
 	return 0
 }
 
-// worst returns the mode of the PodSet that is worst off. One without a reason fits,
-// whatever its resources say.
+// worst returns the lowest mode of any PodSet. A PodSet without a reason counts as Fit.
 func (a *Assignment) worst() Mode {
 	mode := Fit
 	for s := range a.Sets {
@@ -228,10 +217,9 @@ func (a *Assignment) modeOf(s int32) Mode {
 	return mode
 }
 
-// findFlavor walks a group's flavors, from behind the one the workload remembers, to the
-// first that is good enough, or takes the best it saw. Tried is where the next search goes
-// on, or -1 if this one reached the end.
-func (k *Kernel) findFlavor(w, s, count int32, resource int, g *quota.Group, a *Assignment) (best offer, tried int8, found bool) {
+// findFlavor returns the first acceptable flavor after the last tried one, or else the best. tried
+// is the last index evaluated, or -1 at the end of the list.
+func (k *Scheduler) findFlavor(w, s, count int32, resource int, g *quota.Group, a *Assignment) (best flavorResult, tried int8, found bool) {
 	wl := &k.Work[w]
 	spec := k.Tree.Queue(wl.Queue)
 	last := -1
@@ -245,12 +233,12 @@ func (k *Kernel) findFlavor(w, s, count int32, resource int, g *quota.Group, a *
 			a.Reasons = append(a.Reasons, Reason{Kind: *refused, Set: s, FR: quota.Of(f, 0)})
 			continue
 		}
-		o := k.look(w, s, count, f, g, a)
-		if !goesOn(o.grade, spec.Fungibility) {
+		o := k.evaluateFlavor(w, s, count, f, g, a)
+		if !shouldTryNextFlavor(o.worst, spec.Fungibility) {
 			best, found = o, true
 			break
 		}
-		if o.grade.way != wayNoFit && (!found || k.better(o.grade, best.grade, spec.Fungibility.LevelFirst)) {
+		if o.worst.preemption != modeNoFit && (!found || k.better(o.worst, best.worst, spec.Fungibility.LevelFirst)) {
 			best, found = o, true
 		}
 	}
@@ -261,8 +249,8 @@ func (k *Kernel) findFlavor(w, s, count int32, resource int, g *quota.Group, a *
 }
 
 // resume returns the index of the first flavor to look at.
-func (k *Kernel) resume(w, s int32, resource int) int {
-	m := &k.Work[w].memory
+func (k *Scheduler) resume(w, s int32, resource int) int {
+	m := &k.Work[w].last
 	if !m.valid || int(s) >= len(m.tried) || m.tried[s][resource] == untried {
 		return 0
 	}
@@ -285,60 +273,56 @@ func (s *PodSet) refuses(flavor int32) *Refusal {
 	return nil
 }
 
-// look grades a flavor for a PodSet: the worst grade over the resources. The first resource
-// that cannot be had ends it.
-func (k *Kernel) look(w, s, count, f int32, g *quota.Group, a *Assignment) offer {
+// evaluateFlavor returns a flavor's worst mode over a PodSet's resources. It stops at NoFit.
+func (k *Scheduler) evaluateFlavor(w, s, count, f int32, g *quota.Group, a *Assignment) flavorResult {
 	wl := &k.Work[w]
 	levelFirst := k.Tree.Queue(wl.Queue).Fungibility.LevelFirst
-	o := offer{flavor: f, grade: grade{wayFit, 0}}
+	o := flavorResult{flavor: f, worst: granularMode{modeFit, 0}}
 	for r, covered := range g.Covers {
 		if !covered || wl.Sets[s].Request[r] == 0 {
 			continue
 		}
 		fr := quota.Of(f, r)
-		how := k.gradeOf(w, s, fr, a.used(fr), wl.Sets[s].Request[r]*int64(count), a)
+		how := k.fitsResourceQuota(w, s, fr, a.used(fr), wl.Sets[s].Request[r]*int64(count), a)
 		o.level = max(o.level, how.level)
-		if k.better(o.grade, how, levelFirst) {
-			o.grade = how
+		if k.better(o.worst, how, levelFirst) {
+			o.worst = how
 		}
-		if o.grade.way == wayNoFit {
+		if o.worst.preemption == modeNoFit {
 			break
 		}
-		o.mode[r] = how.way.mode()
+		o.mode[r] = how.preemption.mode()
 	}
 	return o
 }
 
-// gradeOf says how an amount of one flavor-resource can be had, on top of what earlier
-// PodSets of the workload take of it. Preemption is simulated for this flavor-resource
-// alone.
-func (k *Kernel) gradeOf(w, s int32, fr quota.FR, prior, amount int64, a *Assignment) grade {
+// fitsResourceQuota evaluates prior + amount, simulating preemption for this flavor-resource alone.
+func (k *Scheduler) fitsResourceQuota(w, s int32, fr quota.FR, prior, amount int64, a *Assignment) granularMode {
 	q := k.Work[w].Queue
 	v := prior + amount
 	if most := k.Tree.Potential(q, fr); v > most {
 		a.Reasons = append(a.Reasons, Reason{OverCapacity, s, fr, prior, amount, most})
-		return grade{wayNoFit, 0}
+		return granularMode{modeNoFit, 0}
 	}
 	level, below := k.Tree.BorrowLevel(q, fr, v)
 	free := k.Tree.Available(q, fr)
 	if v <= free {
-		return grade{wayFit, level}
+		return granularMode{modeFit, level}
 	}
 	a.Reasons = append(a.Reasons, Reason{Kind: Lacking, Set: s, FR: fr, Amount: v - free})
 	if k.Tree.Nominal(q, fr) >= v || below || k.mayPreemptWhileBorrowing(q) {
 		return k.simulate(w, fr, v)
 	}
-	return grade{wayNoFit, level}
+	return granularMode{modeNoFit, level}
 }
 
-func (k *Kernel) mayPreemptWhileBorrowing(q int32) bool {
+func (k *Scheduler) mayPreemptWhileBorrowing(q int32) bool {
 	p := &k.Tree.Queue(q).Preemption
 	return p.WhileBorrow || k.Rules.FairSharing && p.Reclaim != quota.Never
 }
 
-// checkRoom asks the topology about what quota allows. A workload without places needs
-// victims; one that would have none even if nobody held any is beyond help.
-func (k *Kernel) checkRoom(w int32, a *Assignment) {
+// checkTopology lowers the mode to Preempt if the pods do not fit now, to NoFit if they never do.
+func (k *Scheduler) checkTopology(w int32, a *Assignment) {
 	if k.Room == nil || a.Mode == NoFit {
 		return
 	}
@@ -362,7 +346,7 @@ func (k *Kernel) checkRoom(w int32, a *Assignment) {
 	}
 }
 
-// contest marks everything a PodSet is assigned as in need of victims.
+// contest marks all resources of a PodSet as needing preemption.
 func (s *SetAssignment) contest() {
 	for r := range s.Mode {
 		s.Mode[r] = Preempt

@@ -74,10 +74,10 @@ type naiveFair struct {
 	targets []Target
 }
 
-func newNaiveFair(k *Kernel, w int32, usage []quota.Item, contested []quota.FR) *naiveFair {
+func newNaiveFair(k *Scheduler, w int32, usage []quota.Item, contested []quota.FR) *naiveFair {
 	f := &naiveFair{naiveSearch: naiveSearch{k: k, w: w, q: k.Work[w].Queue, usage: usage, contested: contested},
 		lists: map[int32][]int32{}, refused: map[int32][]int32{}}
-	a := &asks{w: w, queue: f.q, usage: usage, contested: contested}
+	a := &preemptor{w: w, queue: f.q, usage: usage, contested: contested}
 	for v := range int32(len(k.Work)) {
 		q := k.Work[v].Queue
 		if !k.Holds(v) || !k.uses(v, contested) || !k.allowed(a, k.policyFor(a, q), v) {

@@ -15,7 +15,7 @@ import (
 // from the start for every entry. It reads the kernel's state and keeps only what workloads
 // remember of their last flavors.
 type naive struct {
-	k      *Kernel
+	k      *Scheduler
 	memory map[int32]naiveMemory
 }
 
@@ -26,16 +26,16 @@ type naiveMemory struct {
 
 // naivePair is how good a flavor is for a request.
 type naivePair struct {
-	way   way
+	way   preemptionMode
 	level int32
 }
 
 // better is the preference of a queue, as B8 and B16 have it.
 func (n *naive) better(q int32, a, b naivePair) bool {
-	if a.way == wayNoFit || b.way == wayNoFit {
+	if a.way == modeNoFit || b.way == modeNoFit {
 		return a.way > b.way
 	}
-	if n.k.Rules.CandidatesRequired && (a.way == wayNoCandidates) != (b.way == wayNoCandidates) {
+	if n.k.Rules.CandidatesRequired && (a.way == modeNoCandidates) != (b.way == modeNoCandidates) {
 		return a.way > b.way
 	}
 	byWay, byLevel := cmp.Compare(b.way, a.way), cmp.Compare(a.level, b.level)
@@ -54,22 +54,22 @@ func (n *naive) grade(w, s int32, fr quota.FR, prior, amount int64) (pair naiveP
 	case v > t.Potential(q, fr):
 		return naivePair{}, []Reason{{OverCapacity, s, fr, prior, amount, t.Potential(q, fr)}}
 	case v <= t.Available(q, fr):
-		return naivePair{wayFit, level}, nil
+		return naivePair{modeFit, level}, nil
 	}
 	lacks = []Reason{{Kind: Lacking, Set: s, FR: fr, Amount: v - t.Available(q, fr)}}
 	if v > t.Nominal(q, fr) && !below && !p.WhileBorrow && !(n.k.Rules.FairSharing && p.Reclaim != quota.Never) {
-		return naivePair{wayNoFit, level}, lacks
+		return naivePair{modeNoFit, level}, lacks
 	}
 	targets := n.search(w, []quota.Item{{FR: fr, Amount: v}}, []quota.FR{fr})
 	if len(targets) == 0 {
-		return naivePair{wayNoCandidates, level}, lacks
+		return naivePair{modeNoCandidates, level}, lacks
 	}
-	pair = naivePair{way: wayReclaim}
+	pair = naivePair{way: modeReclaim}
 	mark := t.Mark()
 	for _, target := range targets {
 		n.k.free(target.Workload)
 		if n.k.Work[target.Workload].Queue == q {
-			pair.way = wayPreempt
+			pair.way = modePreempt
 		}
 	}
 	pair.level, _ = t.BorrowLevel(q, fr, v)
@@ -81,12 +81,12 @@ func (n *naive) grade(w, s int32, fr quota.FR, prior, amount int64) (pair naiveP
 type naiveChoice struct {
 	naivePair
 	flavor  int32
-	ways    map[int]way
+	ways    map[int]preemptionMode
 	highest int32
 }
 
 func (n *naive) look(w, s, flavor int32, amounts map[int]int64, used map[quota.FR]int64) (c naiveChoice, lacks []Reason) {
-	c = naiveChoice{naivePair: naivePair{way: wayFit}, flavor: flavor, ways: map[int]way{}}
+	c = naiveChoice{naivePair: naivePair{way: modeFit}, flavor: flavor, ways: map[int]preemptionMode{}}
 	for r := range quota.Resources {
 		if amounts[r] == 0 {
 			continue
@@ -98,7 +98,7 @@ func (n *naive) look(w, s, flavor int32, amounts map[int]int64, used map[quota.F
 		if n.better(n.k.Work[w].Queue, c.naivePair, pair) {
 			c.naivePair = pair
 		}
-		if c.way == wayNoFit {
+		if c.way == modeNoFit {
 			return c, lacks
 		}
 		c.ways[r] = pair.way
@@ -109,8 +109,8 @@ func (n *naive) look(w, s, flavor int32, amounts map[int]int64, used map[quota.F
 // stops reports whether no flavor behind one is looked at.
 func (n *naive) stops(q int32, p naivePair) bool {
 	f := n.k.Tree.Queue(q).Fungibility
-	return p.way == wayFit && (p.level == 0 || !f.BorrowTriesNext) ||
-		(p.way == wayPreempt || p.way == wayReclaim) && f.PreemptStops && (p.level == 0 || !f.BorrowTriesNext)
+	return p.way == modeFit && (p.level == 0 || !f.BorrowTriesNext) ||
+		(p.way == modePreempt || p.way == modeReclaim) && f.PreemptStops && (p.level == 0 || !f.BorrowTriesNext)
 }
 
 // pick walks the flavors of a group.
@@ -130,7 +130,7 @@ func (n *naive) pick(w, s int32, g *quota.Group, amounts map[int]int64, used map
 		}
 		c, lacks := n.look(w, s, f, amounts, used)
 		reasons = append(reasons, lacks...)
-		if stop := n.stops(q, c.naivePair); stop || c.way != wayNoFit && (best == nil || n.better(q, c.naivePair, best.naivePair)) {
+		if stop := n.stops(q, c.naivePair); stop || c.way != modeNoFit && (best == nil || n.better(q, c.naivePair, best.naivePair)) {
 			best = &c
 			if stop {
 				break
@@ -211,7 +211,7 @@ func (n *naive) assignSet(w, s, count int32, used map[quota.FR]int64, e *Entry) 
 			e.Sets, e.Reasons = append(e.Sets, SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried}), append(e.Reasons, no...)
 			return false
 		}
-		if level = max(level, best.highest); best.way != wayFit {
+		if level = max(level, best.highest); best.way != modeFit {
 			reasons = append(reasons, no...)
 		}
 		for r := range amounts {
@@ -399,7 +399,7 @@ func TestCyclesAgainstNaive(t *testing.T) {
 	}
 }
 
-func sameEntries(t *testing.T, k *Kernel, seed uint64, got []*Entry, want []*Entry) {
+func sameEntries(t *testing.T, k *Scheduler, seed uint64, got []*Entry, want []*Entry) {
 	t.Helper()
 	root := func(w int32) int32 { return k.Tree.Root(k.Work[w].Queue) }
 	got = slices.Clone(got)
@@ -417,7 +417,7 @@ func sameEntries(t *testing.T, k *Kernel, seed uint64, got []*Entry, want []*Ent
 }
 
 // count notes what happened.
-func count(k *Kernel, seen map[string]int, entries []*Entry) {
+func count(k *Scheduler, seen map[string]int, entries []*Entry) {
 	note := func(what string, is bool) {
 		if is {
 			seen[what]++
@@ -445,7 +445,7 @@ func count(k *Kernel, seen map[string]int, entries []*Entry) {
 }
 
 // proceed makes a cycle real, and lets some holders go.
-func (k *Kernel) proceed(r *rand.Rand, entries []*Entry) {
+func (k *Scheduler) proceed(r *rand.Rand, entries []*Entry) {
 	for _, e := range entries {
 		if e.Status == Assumed && r.IntN(4) > 0 {
 			k.Hold(e.Workload, 5+int64(r.IntN(5)), e.Usage)

@@ -8,7 +8,7 @@ import (
 )
 
 // inOrder processes every entry, in order.
-func (k *Kernel) inOrder() {
+func (k *Scheduler) inOrder() {
 	if k.Rules.FairSharing {
 		k.tournament()
 		return
@@ -23,9 +23,8 @@ func (k *Kernel) inOrder() {
 	}
 }
 
-// classical compares two entries: who borrows from less far up, higher priority, earlier,
-// queue by name. No two entries are equal, as each is of another queue.
-func (k *Kernel) classical(i, j int32) int {
+// classical orders entries by borrowing level, priority, timestamp and queue name.
+func (k *Scheduler) classical(i, j int32) int {
 	a, b := &k.entries[i], &k.entries[j]
 	if c := cmp.Compare(a.Level, b.Level); c != 0 {
 		return c
@@ -33,7 +32,7 @@ func (k *Kernel) classical(i, j int32) int {
 	return k.byPriority(a.Workload, b.Workload)
 }
 
-func (k *Kernel) byPriority(a, b int32) int {
+func (k *Scheduler) byPriority(a, b int32) int {
 	wa, wb := &k.Work[a], &k.Work[b]
 	if wa.Priority != wb.Priority && !k.Rules.AgeFirst {
 		return cmp.Compare(wb.Priority, wa.Priority)
@@ -47,7 +46,7 @@ func (k *Kernel) byPriority(a, b int32) int {
 	return cmp.Compare(wa.Rank, wb.Rank)
 }
 
-// rankNames returns the place of every queue in the order of names.
+// rankNames returns each queue's rank by name.
 func rankNames(t *quota.Tree) []int32 {
 	queues := make([]int32, t.Len())
 	for q := range queues {

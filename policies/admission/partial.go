@@ -1,25 +1,22 @@
 package admission
 
-// nominate finds what a workload could be given in the present state: its flavors, and the
-// victims it needs. With fewer pods if it allows that and all of them neither fit nor find
-// victims.
-func (k *Kernel) nominate(w int32, a *Assignment) {
+// nominate finds a workload's flavors and victims, and falls back to partial admission.
+func (k *Scheduler) nominate(w int32, a *Assignment) {
 	wl := &k.Work[w]
-	if wl.memory.valid && k.generation[wl.Queue] > wl.memory.generation {
-		wl.memory.valid = false
+	if wl.last.valid && k.generation[wl.Queue] > wl.last.generation {
+		wl.last.valid = false
 	}
 	whole := k.try(w, nil, a)
 	if !whole {
 		k.reduce(w, a)
 	}
 	if k.Room != nil && (!whole || a.Mode == Preempt) {
-		k.settle(w, a)
+		k.assignTopology(w, a)
 	}
 }
 
-// settle seeks the places that go with an outcome. The search for victims and for fewer pods
-// left others behind, or none.
-func (k *Kernel) settle(w int32, a *Assignment) {
+// assignTopology recomputes the final topology assignment, which the searches overwrote.
+func (k *Scheduler) assignTopology(w int32, a *Assignment) {
 	switch {
 	case a.Mode == NoFit:
 	case a.Mode == Preempt && len(a.Targets) == 0:
@@ -31,15 +28,14 @@ func (k *Kernel) settle(w int32, a *Assignment) {
 	}
 }
 
-func (k *Kernel) leaveAll(targets []Target, f func(int32)) {
+func (k *Scheduler) leaveAll(targets []Target, f func(int32)) {
 	for _, t := range targets {
 		f(t.Workload)
 	}
 }
 
-// try assigns and, if need be, searches victims. It reports whether the workload could be
-// admitted now or after preemption.
-func (k *Kernel) try(w int32, counts []int32, a *Assignment) bool {
+// try reports whether a workload can be admitted with the counts, now or after preemption.
+func (k *Scheduler) try(w int32, counts []int32, a *Assignment) bool {
 	k.assign(w, counts, a)
 	switch a.Mode {
 	case Fit:
@@ -50,9 +46,8 @@ func (k *Kernel) try(w int32, counts []int32, a *Assignment) bool {
 	return false
 }
 
-// reduce searches, by bisection, the smallest reduction of the pod counts with which the
-// workload could be admitted, and takes it.
-func (k *Kernel) reduce(w int32, a *Assignment) {
+// reduce bisects for the smallest reduction of pod counts that admits the workload.
+func (k *Scheduler) reduce(w int32, a *Assignment) {
 	total := k.reducible(w)
 	if total == 0 {
 		return
@@ -77,9 +72,8 @@ func (k *Kernel) reduce(w int32, a *Assignment) {
 	}
 }
 
-// reducible returns by how many pods a workload may shrink in all, and notes by how many
-// each PodSet may.
-func (k *Kernel) reducible(w int32) (total int64) {
+// reducible stores how many pods each PodSet can drop and returns the total.
+func (k *Scheduler) reducible(w int32) (total int64) {
 	k.counts, k.deltas = k.counts[:0], k.deltas[:0]
 	for i := range k.Work[w].Sets {
 		s := &k.Work[w].Sets[i]
@@ -101,8 +95,8 @@ func (a *Assignment) copyFrom(b *Assignment) {
 	a.Reasons = append(a.Reasons[:0], b.Reasons...)
 }
 
-// Nominate finds what one workload could be given in the present state.
-func (k *Kernel) Nominate(w int32, a *Assignment) {
-	k.search.parades.forget()
+// Nominate computes one workload's assignment in the current state.
+func (k *Scheduler) Nominate(w int32, a *Assignment) {
+	k.search.orders.forget()
 	k.nominate(w, a)
 }

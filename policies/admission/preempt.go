@@ -5,86 +5,82 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// Classical preemption: candidates are taken in a fixed order until the workload fits, and
-// those that turn out not to be needed are left alone. The order is: on their way out
-// before live; of each, those over whom the preemptor has a hierarchical advantage, then
-// others of the cohort, then its own queue's.
+// Classical preemption removes candidates until the workload fits, then restores unneeded ones.
 
-// standpoint is where a candidate stands to the preemptor.
-type standpoint uint8
+// relation is a candidate's position relative to the preemptor.
+type relation uint8
 
 const (
-	apart        standpoint = iota // in another cohort tree, or it may not be taken at all
-	hierarchical                   // the preemptor has the hierarchical advantage over it
-	prior                          // elsewhere in the cohort
-	own                            // in the preemptor's queue
-	standpoints
+	unrelated    relation = iota // in another cohort tree, or not preemptible
+	hierarchical                 // the preemptor has the hierarchical advantage over it
+	sameCohort                   // elsewhere in the cohort
+	own                          // in the preemptor's queue
+	numRelations
 )
 
 // sequence is the order of the streams.
 var sequence = [...]stream{
-	{kind: goneRank, class: hierarchical}, {kind: goneRank, class: prior}, {kind: goneRank, class: own},
-	{kind: liveRank, class: hierarchical}, {kind: liveRank, class: prior}, {kind: liveRank, class: own},
+	{kind: evictedRank, class: hierarchical}, {kind: evictedRank, class: sameCohort}, {kind: evictedRank, class: own},
+	{kind: liveRank, class: hierarchical}, {kind: liveRank, class: sameCohort}, {kind: liveRank, class: own},
 }
 
 // search is the state of one search for victims.
 type search struct {
-	k *Kernel
-	asks
+	k *Scheduler
+	preemptor
 	streams [len(sequence)]stream
 	root    int32
 	targets []Target
 	rest    []quota.Item // of the request, on the way up
 
-	class    []standpoint      // per node above the queue: of whom it has in common with the preemptor
-	hasClass [standpoints]bool // of those nodes
+	class    []relation         // per ancestor: the relation of queues with that lowest common ancestor
+	hasClass [numRelations]bool // of those nodes
 
-	parades  parades
-	several  []quota.FR
-	onlyOne  [1]quota.FR
-	oneUsage [1]quota.Item
-	room     bool // ask the topology too
-	forRoom  *Assignment
+	orders       orderCache
+	several      []quota.FR
+	onlyOne      [1]quota.FR
+	oneUsage     [1]quota.Item
+	withTopology bool // the topology must fit too
+	assignment   *Assignment
 }
 
-func (s *search) reset(k *Kernel) {
-	s.k, s.streams, s.class = k, sequence, make([]standpoint, k.Tree.Nodes())
+func (s *search) reset(k *Scheduler) {
+	s.k, s.streams, s.class = k, sequence, make([]relation, k.Tree.Nodes())
 }
 
-// simulate says whether preemption could free an amount of one flavor-resource, whom it
-// would take, and from how far up the amount would be borrowed then.
-func (k *Kernel) simulate(w int32, fr quota.FR, v int64) grade {
+// simulate mirrors the preemption oracle: the mode and borrowing level for one flavor-resource.
+func (k *Scheduler) simulate(w int32, fr quota.FR, v int64) granularMode {
 	s := &k.search
 	q := k.Work[w].Queue
 	s.onlyOne[0], s.oneUsage[0] = fr, quota.Item{FR: fr, Amount: v}
 	s.begin(w, s.oneUsage[:], s.onlyOne[:], false)
 	if !k.find() {
 		level, _ := k.Tree.BorrowLevel(q, fr, v)
-		return grade{wayNoCandidates, level}
+		return granularMode{modeNoCandidates, level}
 	}
 	mark := k.Tree.Mark()
-	way := wayReclaim
+	way := modeReclaim
 	for _, t := range s.targets {
 		k.Tree.FreeAll(k.Work[t.Workload].Queue, k.Work[t.Workload].holds)
 		if k.Work[t.Workload].Queue == q {
-			way = wayPreempt
+			way = modePreempt
 		}
 	}
 	level, _ := k.Tree.BorrowLevel(q, fr, v)
 	k.Tree.Undo(mark)
-	return grade{way, level}
+	return granularMode{way, level}
 }
 
 // findTargets searches the victims of an assignment that needs some. They are in
 // a.Targets.
-func (k *Kernel) findTargets(w int32, a *Assignment) bool {
+func (k *Scheduler) findTargets(w int32, a *Assignment) bool {
 	s := &k.search
 	if s.answers(w, a) && k.Room == nil {
 		a.Targets = append(a.Targets[:0], s.targets...)
 		return len(a.Targets) > 0
 	}
 	s.begin(w, a.Usage, s.several[:0], k.Room != nil)
-	s.forRoom = a
+	s.assignment = a
 	for i := range a.Sets {
 		for r, f := range a.Sets[i].Flavor {
 			if f >= 0 && a.Sets[i].Mode[r] == Preempt {
@@ -99,14 +95,13 @@ func (k *Kernel) findTargets(w int32, a *Assignment) bool {
 	return true
 }
 
-// answers reports whether the last search was the simulation of the only flavor-resource
-// of an assignment, whose answer is the assignment's.
+// answers reports whether the last simulation covered the whole assignment and can be reused.
 func (s *search) answers(w int32, a *Assignment) bool {
 	return len(a.Usage) == 1 && len(s.usage) == 1 && s.w == w && s.usage[0] == a.Usage[0] && s.contested[0] == a.Usage[0].FR && len(a.Sets) == 1
 }
 
 func (s *search) begin(w int32, usage []quota.Item, contested []quota.FR, room bool) {
-	s.w, s.queue, s.usage, s.contested, s.room = w, s.k.Work[w].Queue, usage, contested, room
+	s.w, s.queue, s.usage, s.contested, s.withTopology = w, s.k.Work[w].Queue, usage, contested, room
 	s.targets = s.targets[:0]
 }
 
@@ -120,23 +115,21 @@ func (s *search) contest(fr quota.FR) {
 	s.several = s.contested
 }
 
-// find runs the search that the rules ask for.
-func (k *Kernel) find() bool {
+func (k *Scheduler) find() bool {
 	if k.Rules.FairSharing {
 		return k.fair.run()
 	}
 	return k.search.run()
 }
 
-// run makes the attempts that apply, in order, until one succeeds: with borrowing, where
-// candidates that may be taken only without are passed over; or without.
+// run tries with and without borrowing, in Kueue's order, until an attempt succeeds.
 func (s *search) run() bool {
-	s.lookUp()
-	defer s.lookAway()
+	s.classifyAncestors()
+	defer s.clearAncestors()
 	switch whileBorrow := s.k.Tree.Queue(s.queue).Preemption.WhileBorrow; {
 	case whileBorrow:
 		return s.attempt(true) || s.attempt(false)
-	case !s.underNominal(), !s.has(hierarchical) && !s.has(prior):
+	case !s.underNominal(), !s.has(hierarchical) && !s.has(sameCohort):
 		return s.attempt(true)
 	case !s.has(hierarchical):
 		return s.attempt(false) || s.attempt(true)
@@ -144,8 +137,7 @@ func (s *search) run() bool {
 	return s.attempt(true) || s.attempt(false)
 }
 
-// underNominal reports whether the queue uses less than its nominal quota of everything
-// contested.
+// underNominal reports whether the queue is below nominal quota on all contested resources.
 func (s *search) underNominal() bool {
 	for _, fr := range s.contested {
 		if s.k.Tree.Usage(s.queue, fr) >= s.k.Tree.Nominal(s.queue, fr) {
@@ -155,19 +147,18 @@ func (s *search) underNominal() bool {
 	return true
 }
 
-// lookUp finds how the queues below each cohort above the preemptor stand to it. Once a
-// subtree on the way has quota for the request, all who are outside it are under a
-// hierarchical advantage.
-func (s *search) lookUp() {
+// classifyAncestors sets the relation of each cohort above the preemptor. Once a subtree's quota
+// covers the request, the preemptor has the hierarchical advantage over all queues outside it.
+func (s *search) classifyAncestors() {
 	t := s.k.Tree
 	s.root = t.Root(s.queue)
 	s.k.ranks.refresh(s.root)
-	s.hasClass = [standpoints]bool{own: true}
+	s.hasClass = [numRelations]bool{own: true}
 	if t.Queue(s.queue).Preemption.Reclaim == quota.Never || t.Parent(s.queue) == quota.None {
 		return
 	}
 	s.rest = append(s.rest[:0], s.usage...)
-	class := prior
+	class := sameCohort
 	for node := s.queue; ; {
 		if t.Covers(node, s.rest) {
 			class = hierarchical
@@ -180,30 +171,27 @@ func (s *search) lookUp() {
 	}
 }
 
-// lookAway forgets what lookUp found.
-func (s *search) lookAway() {
+func (s *search) clearAncestors() {
 	for node := s.k.Tree.Parent(s.queue); node != quota.None; node = s.k.Tree.Parent(node) {
-		s.class[node] = apart
+		s.class[node] = unrelated
 	}
 }
 
-// ceiling returns the lowest cohort that a queue has in common with the preemptor, which is
-// not its own.
+// ceiling returns the lowest common ancestor of the preemptor and another queue.
 func (s *search) ceiling(q int32) int32 {
 	node := s.k.Tree.Parent(q)
-	for s.class[node] == apart {
+	for s.class[node] == unrelated {
 		node = s.k.Tree.Parent(node)
 	}
 	return node
 }
 
-// has reports whether there are candidates of a class, in queues and cohorts that exceed
-// their quota of something contested.
-func (s *search) has(class standpoint) bool {
+// has reports whether a relation has candidates in subtrees that borrow a contested resource.
+func (s *search) has(class relation) bool {
 	if !s.hasClass[class] {
 		return false
 	}
-	for _, kind := range [...]rank{goneRank, liveRank} {
+	for _, kind := range [...]rank{evictedRank, liveRank} {
 		for _, q := range s.k.ranks.queues(kind, s.root) {
 			if q == s.queue {
 				continue
@@ -212,7 +200,7 @@ func (s *search) has(class standpoint) bool {
 			if s.class[ceiling] != class || !s.exceeds(q, ceiling) {
 				continue
 			}
-			if c := s.k.start(&s.asks, q, s.k.listOf(kind, q)); c.item != order.None {
+			if c := s.k.start(&s.preemptor, q, s.k.listOf(kind, q)); c.item != order.None {
 				return true
 			}
 		}
@@ -220,8 +208,7 @@ func (s *search) has(class standpoint) bool {
 	return false
 }
 
-// exceeds reports whether a node, and those above it and below a ceiling, exceed their quota
-// of something contested. The preemptor's own queue need not.
+// exceeds reports whether node is the preemptor's queue, or borrows at every level below ceiling.
 func (s *search) exceeds(node, ceiling int32) bool {
 	if node == s.queue {
 		return true
@@ -237,11 +224,11 @@ func (s *search) exceeds(node, ceiling int32) bool {
 // attempt removes candidates until the request fits, then puts back those it can.
 func (s *search) attempt(borrow bool) bool {
 	s.targets = s.targets[:0]
-	if s.hopeless(borrow) {
+	if s.exceedsOwnLimit(borrow) {
 		return false
 	}
-	if !borrow && s.foreseen() {
-		if found, sure := s.foresee(); sure {
+	if !borrow && s.canUseCache() {
+		if found, sure := s.attemptCached(); sure {
 			return found
 		}
 	}
@@ -262,19 +249,19 @@ func (s *search) takeUntilFits(borrow bool) bool {
 	onlyWithout := borrow && !s.k.Tree.Queue(s.queue).Preemption.WhileBorrow
 	for c := range s.streams {
 		stream := &s.streams[c]
-		if onlyWithout && stream.class == prior {
+		if onlyWithout && stream.class == sameCohort {
 			continue
 		}
 		s.rewind(stream)
 		for src := s.top(stream); src != nil; src = s.top(stream) {
 			item := src.item
 			cause := s.causeOf(item, src)
-			without := borrow && stream.class == prior && cause == InCohortReclamation
-			if !s.exceeds(src.queue, src.ceiling) || without && !src.turns {
-				stream.drop() // nobody behind it of its queue may be taken: usage only falls, and priorities only rise
+			without := borrow && stream.class == sameCohort && cause == InCohortReclamation
+			if !s.exceeds(src.queue, src.ceiling) || without && !src.byUsage {
+				stream.drop() // no later candidate qualifies: usage only falls, priorities only rise
 				continue
 			}
-			if s.k.advance(stream, &s.asks); without {
+			if s.k.advance(stream, &s.preemptor); without {
 				continue
 			}
 			s.remove(item, cause)
@@ -286,16 +273,15 @@ func (s *search) takeUntilFits(borrow bool) bool {
 	return false
 }
 
-// hopeless reports a request beyond what the preemptor's queue may have by its own quota and
-// limit, even without all of its own candidates: what other queues hold does not count there.
-func (s *search) hopeless(borrow bool) bool {
+// exceedsOwnLimit reports whether the request exceeds its queue's limit even without candidates.
+func (s *search) exceedsOwnLimit(borrow bool) bool {
 	for _, it := range s.usage {
 		limit := quota.Max(0)
 		if borrow && s.k.Tree.Parent(s.queue) != quota.None {
 			limit = s.k.Tree.BorrowingLimit(s.queue, it.FR)
 		}
 		if !limit.Set || borrow && it.Amount == 0 {
-			continue // nothing fits into what is less than nothing
+			continue // a zero request fits even beyond the limit
 		}
 		most := s.k.Tree.Subtree(s.queue, it.FR) + limit.N
 		if over := s.k.Tree.Usage(s.queue, it.FR) + it.Amount - most; it.Amount > most || over > 0 && !s.ownHold(it.FR, over) {
@@ -305,10 +291,10 @@ func (s *search) hopeless(borrow bool) bool {
 	return false
 }
 
-// ownHold reports whether the candidates in the preemptor's queue hold so much in all.
+// ownHold reports whether the candidates in the preemptor's queue hold at least v.
 func (s *search) ownHold(fr quota.FR, v int64) bool {
-	for _, kind := range [...]rank{goneRank, liveRank} {
-		for c := s.k.start(&s.asks, s.queue, s.k.listOf(kind, s.queue)); c.item != order.None; s.k.step(&s.asks, &c) {
+	for _, kind := range [...]rank{evictedRank, liveRank} {
+		for c := s.k.start(&s.preemptor, s.queue, s.k.listOf(kind, s.queue)); c.item != order.None; s.k.step(&s.preemptor, &c) {
 			for _, it := range s.k.Work[c.item].holds {
 				if it.FR == fr {
 					v -= it.Amount
@@ -347,21 +333,21 @@ func (s *search) remove(item int32, cause Cause) {
 
 func (s *search) leave(item int32) {
 	s.k.Tree.FreeAll(s.k.Work[item].Queue, s.k.Work[item].holds)
-	if s.room {
+	if s.withTopology {
 		s.k.Room.Leave(item)
 	}
 }
 
-func (s *search) comeBack(item int32) {
+func (s *search) restore(item int32) {
 	s.k.Tree.UseAll(s.k.Work[item].Queue, s.k.Work[item].holds)
-	if s.room {
+	if s.withTopology {
 		s.k.Room.Return(item)
 	}
 }
 
-// returnAll gives the targets their places back; the tree was restored by its log.
+// returnAll restores the targets in the topology. The tree has its own undo log.
 func (s *search) returnAll() {
-	if !s.room {
+	if !s.withTopology {
 		return
 	}
 	for i := len(s.targets) - 1; i >= 0; i-- {
@@ -379,7 +365,7 @@ func (s *search) fits(borrow bool) bool {
 			return false
 		}
 	}
-	return !s.room || s.k.Room.Fits(s.w, s.forRoom) < 0
+	return !s.withTopology || s.k.Room.Fits(s.w, s.assignment) < 0
 }
 
 // unlist drops a target. The last of the list takes its place.
@@ -389,12 +375,11 @@ func (s *search) unlist(i int) {
 	s.targets = s.targets[:last]
 }
 
-// fillBack drops targets that are not needed, newest first but for the last. A dropped one
-// is replaced by the last of the list, which shows in the order of victims.
+// fillBack restores unneeded targets in reverse. Its swap-removal determines the victim order.
 func (s *search) fillBack(borrow bool) {
 	for i := len(s.targets) - 2; i >= 0; i-- {
 		item := s.targets[i].Workload
-		s.comeBack(item)
+		s.restore(item)
 		if s.fits(borrow) {
 			s.unlist(i)
 		} else {

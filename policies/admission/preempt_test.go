@@ -11,7 +11,7 @@ import (
 // naiveSearch is classical preemption as one would write it down first: all candidates
 // collected and sorted, every one looked at again before it is taken.
 type naiveSearch struct {
-	k         *Kernel
+	k         *Scheduler
 	w, q      int32
 	usage     []quota.Item
 	contested []quota.FR
@@ -26,7 +26,7 @@ type naiveCandidate struct {
 func (n *naiveSearch) candidates() []naiveCandidate {
 	var out []naiveCandidate
 	p := n.k.Tree.Queue(n.q).Preemption
-	a := &asks{w: n.w, queue: n.q, usage: n.usage, contested: n.contested}
+	a := &preemptor{w: n.w, queue: n.q, usage: n.usage, contested: n.contested}
 	for w := range int32(len(n.k.Work)) {
 		if !n.k.Holds(w) || !n.k.uses(w, n.contested) || !n.k.allowed(a, n.k.policyFor(a, n.k.Work[w].Queue), w) {
 			continue
@@ -90,7 +90,7 @@ func (n *naiveSearch) fits(borrow bool) bool {
 func (n *naiveSearch) attempt(all []naiveCandidate, borrow bool) (targets []Target) {
 	mark := n.k.Tree.Mark()
 	defer n.k.Tree.Undo(mark)
-	s := &search{k: n.k, asks: asks{w: n.w, queue: n.q, usage: n.usage, contested: n.contested}}
+	s := &search{k: n.k, preemptor: preemptor{w: n.w, queue: n.q, usage: n.usage, contested: n.contested}}
 	for _, c := range all {
 		cause := s.causeOf(c.w, &source{queue: n.k.Work[c.w].Queue, hier: c.class == 0})
 		if c.class != 2 && (!n.exceedsUpTo(n.k.Work[c.w].Queue, c.ceiling) || borrow && c.class == 1 && cause == InCohortReclamation) {
@@ -197,7 +197,7 @@ func BenchmarkPreemption(b *testing.B) {
 }
 
 // replace takes a holder's quota and charges it again.
-func (k *Kernel) replace(w int32) int32 {
+func (k *Scheduler) replace(w int32) int32 {
 	k.free(w)
 	k.Tree.UseAll(k.Work[w].Queue, k.Work[w].holds)
 	k.Drop(w)

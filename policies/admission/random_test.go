@@ -12,7 +12,7 @@ import (
 // random draws a kernel: a forest of cohorts, queues with every kind of policy, holders,
 // some on their way out, and waiting workloads. Quotas are small, so that everything
 // happens.
-func random(r *rand.Rand, fair bool) *Kernel {
+func random(r *rand.Rand, fair bool) *Scheduler {
 	flavors := 1 + r.IntN(3)
 	cohorts := make([]quota.Cohort, 1+r.IntN(4))
 	for c := range cohorts {
@@ -113,7 +113,7 @@ func randomGroup(r *rand.Rand, first, flavors int, resources []int, limits bool)
 	return g
 }
 
-func (k *Kernel) holdRandom(r *rand.Rand, w int32, flavors int) {
+func (k *Scheduler) holdRandom(r *rand.Rand, w int32, flavors int) {
 	var usage []quota.Item
 	flavor := int32(r.IntN(flavors))
 	for res := range 2 {
@@ -147,7 +147,7 @@ func (l *randomLocals) Used(local int32) float64 {
 }
 
 // drawLocals lets LocalQueues take turns in half of the kernels.
-func (k *Kernel) drawLocals(r *rand.Rand) {
+func (k *Scheduler) drawLocals(r *rand.Rand) {
 	if r.IntN(2) == 0 {
 		return
 	}
@@ -168,7 +168,7 @@ func (k *Kernel) drawLocals(r *rand.Rand) {
 }
 
 // waiting lists the workloads that hold nothing.
-func (k *Kernel) waiting() (out []int32) {
+func (k *Scheduler) waiting() (out []int32) {
 	for w := range k.Work {
 		if !k.Holds(int32(w)) {
 			out = append(out, int32(w))
@@ -193,7 +193,7 @@ func sameTargets(a, b []Target) bool { return slices.Equal(a, b) }
 // randomFlat draws a kernel of one cohort, in which nobody keeps quota to himself and small
 // jobs abound: who wants more than a job or two of its queue holds needs several victims, and
 // many queues borrow alike.
-func randomFlat(r *rand.Rand, fair bool) *Kernel {
+func randomFlat(r *rand.Rand, fair bool) *Scheduler {
 	queues := make([]quota.Queue, 4+r.IntN(40))
 	for q := range queues {
 		g := quota.Group{Covers: [4]bool{true, r.IntN(3) == 0}, Flavors: []quota.FlavorQuota{{}}}

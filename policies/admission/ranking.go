@@ -7,51 +7,46 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// A search for victims looks at other queues in an order that does not depend on who
-// searches: by their first holders, and under fair sharing by their shares before that. The
-// rankings keep the queues that borrow in this order from search to search. A queue whose
-// holders or usage changed is stale; it is placed anew when the next search of its cohort
-// tree begins.
+// rankings caches the order of borrowing queues across preemption searches: by share under fair
+// sharing, then by first candidate. The next search in a cohort tree re-ranks its stale queues.
 type rankings struct {
-	k       *Kernel
-	ranked  [ranks][][]int32  // per node: queues in order
-	lefts   [][]quota.Share   // per cohort, of blocks of its queues
-	fresh   [ranks][][]int32  // per node: queues that are being placed
-	of      [ranks][]standing // per queue
-	staleOf [][]int32         // per root
+	k       *Scheduler
+	ranked  [ranks][][]int32 // per node: queues in order
+	lefts   [][]quota.Share  // per cohort, of blocks of its queues
+	fresh   [ranks][][]int32 // per node: queues to re-rank
+	of      [ranks][]rankKey // per queue
+	staleOf [][]int32        // per root
 	stale   []bool
-	version []int64 // per root: grows whenever something was placed
+	version []int64 // per root: counts refreshes
 	spare   []int32
-	nodes   []int32 // with something fresh
+	nodes   []int32 // nodes with queues to re-rank
 }
 
-// rank is one of the orders: of evicted holders and of live ones, per cohort tree; or of
-// shares, per cohort.
+// rank selects a ranking: by evicted or live workloads per cohort tree, or by share per cohort.
 type rank uint8
 
 const (
-	goneRank rank = iota
+	evictedRank rank = iota
 	liveRank
 	shareRank
 	ranks
 )
 
-// standing is what a queue is ranked by.
-type standing struct {
+// rankKey is the sort key of a queue.
+type rankKey struct {
 	listed bool
 	own    bool // the preemptor's, which comes after others of the same share
-	live   bool // it has no evicted holder, who would come first
+	live   bool // no evicted workload, which would come first
 	share  quota.Share
-	left   quota.Share // of shares, at most that when one of its holders is gone
-	key    order.Key   // of its first holder
+	left   quota.Share // upper bound of the share after one preemption
+	key    order.Key   // of its first candidate
 }
 
-// block is how many queues of a ranking by shares are looked at at once, and mostHolders how
-// many holders of one.
-const block, mostHolders = 32, 64
+// block is the number of queues per summary. leftOf scans at most maxScanned workloads.
+const block, maxScanned = 32, 64
 
 // before reports whether a queue comes before another one.
-func (s *standing) before(o *standing) bool {
+func (s *rankKey) before(o *rankKey) bool {
 	if c := s.share.Compare(&o.share); c != 0 {
 		return c > 0
 	}
@@ -64,18 +59,18 @@ func (s *standing) before(o *standing) bool {
 	return s.key.Less(o.key)
 }
 
-func (r *rankings) reset(k *Kernel) {
+func (r *rankings) reset(k *Scheduler) {
 	t := k.Tree
 	*r = rankings{k: k, staleOf: make([][]int32, t.Nodes()), version: make([]int64, t.Nodes()), lefts: make([][]quota.Share, t.Nodes()), stale: make([]bool, t.Len())}
 	for kind := range r.ranked {
-		r.ranked[kind], r.fresh[kind], r.of[kind] = make([][]int32, t.Nodes()), make([][]int32, t.Nodes()), make([]standing, t.Len())
+		r.ranked[kind], r.fresh[kind], r.of[kind] = make([][]int32, t.Nodes()), make([][]int32, t.Nodes()), make([]rankKey, t.Len())
 	}
 	for q := range int32(t.Len()) {
 		r.touch(q)
 	}
 }
 
-// touch notes that a queue's place is not known any more.
+// touch marks a queue as stale.
 func (r *rankings) touch(q int32) {
 	if !r.stale[q] && r.k.Tree.Parent(q) != quota.None {
 		r.stale[q] = true
@@ -84,10 +79,10 @@ func (r *rankings) touch(q int32) {
 	}
 }
 
-// queues returns those of a node in order. The slice is good until the next refresh.
+// queues returns a node's ranking, valid until the next refresh.
 func (r *rankings) queues(kind rank, node int32) []int32 { return r.ranked[kind][node] }
 
-// refresh places the stale queues of a cohort tree.
+// refresh re-ranks the stale queues of a cohort tree.
 func (r *rankings) refresh(root int32) {
 	r.k.Tree.EachTouched(r.touch)
 	if len(r.staleOf[root]) == 0 {
@@ -97,7 +92,7 @@ func (r *rankings) refresh(root int32) {
 	if r.k.Rules.FairSharing {
 		r.place(shareRank, root)
 	} else {
-		r.place(goneRank, root)
+		r.place(evictedRank, root)
 		r.place(liveRank, root)
 	}
 	for _, q := range r.staleOf[root] {
@@ -124,13 +119,13 @@ func (r *rankings) place(kind rank, root int32) {
 	}
 }
 
-// merge puts the fresh queues of a node where they belong.
+// merge merges a node's re-ranked queues into its ranking.
 func (r *rankings) merge(kind rank, node int32) {
 	of, fresh := r.of[kind], r.fresh[kind][node]
 	kept := slices.DeleteFunc(r.ranked[kind][node], func(q int32) bool { return r.stale[q] })
 	n := 0
 	for _, q := range fresh {
-		if of[q] = r.stand(kind, q); of[q].listed {
+		if of[q] = r.keyOf(kind, q); of[q].listed {
 			fresh[n] = q
 			n++
 		}
@@ -156,7 +151,7 @@ func (r *rankings) merge(kind rank, node int32) {
 }
 
 // firstBehind returns how many of some sorted queues come before another.
-func firstBehind(sorted []int32, of []standing, q int32) int {
+func firstBehind(sorted []int32, of []rankKey, q int32) int {
 	low, high := 0, len(sorted)
 	for low < high {
 		if mid := (low + high) / 2; of[sorted[mid]].before(&of[q]) {
@@ -168,14 +163,13 @@ func firstBehind(sorted []int32, of []standing, q int32) int {
 	return low
 }
 
-// stand returns the standing of a queue. One that borrows nothing, or that nobody of a kind
-// holds anything in, is not listed.
-func (r *rankings) stand(kind rank, q int32) standing {
-	s := standing{share: r.k.Tree.Share(q)}
+// keyOf returns a queue's key. Only borrowing queues with candidates are listed.
+func (r *rankings) keyOf(kind rank, q int32) rankKey {
+	s := rankKey{share: r.k.Tree.Share(q)}
 	if !s.share.Borrowing {
 		return s
 	}
-	first := r.k.gone[q].First()
+	first := r.k.evicted[q].First()
 	if kind == liveRank || kind == shareRank && first == order.None {
 		first, s.live = r.k.live[q].First(), true
 	}
@@ -190,10 +184,10 @@ func (r *rankings) stand(kind rank, q int32) standing {
 	return s
 }
 
-// leftOf returns the largest share that a queue may have without one of its holders.
+// leftOf returns an upper bound of a queue's share after one preemption.
 func (r *rankings) leftOf(q int32, share *quota.Share) (most quota.Share) {
-	gone, live := &r.k.gone[q], &r.k.live[q]
-	if gone.Len()+live.Len() > mostHolders {
+	gone, live := &r.k.evicted[q], &r.k.live[q]
+	if gone.Len()+live.Len() > maxScanned {
 		return *share
 	}
 	for _, list := range [...]*order.List{gone, live} {
@@ -206,8 +200,8 @@ func (r *rankings) leftOf(q int32, share *quota.Share) (most quota.Share) {
 	return most
 }
 
-// unfair returns how many queues of a cohort, from a place on, have at least a share, or
-// more than it, and would fall below it without any one of their holders; or fewer.
+// unfair returns a lower bound on the run of queues, starting at from, whose share is above the
+// given one but would fall below it after any preemption.
 func (r *rankings) unfair(cohort int32, from int, share *quota.Share, orEqual bool) int {
 	queues, of := r.ranked[shareRank][cohort], r.of[shareRank]
 	above := func(q int32) bool {
@@ -240,10 +234,10 @@ func (r *rankings) summarize(cohort int32) {
 // noShare ranks all alike.
 var noShare = quota.Share{Lendable: 1, Weight: 1}
 
-// listOf returns the holders of a queue of one kind.
-func (k *Kernel) listOf(kind rank, q int32) *order.List {
-	if kind == goneRank {
-		return &k.gone[q]
+// listOf returns a queue's evicted or live workloads.
+func (k *Scheduler) listOf(kind rank, q int32) *order.List {
+	if kind == evictedRank {
+		return &k.evicted[q]
 	}
 	return &k.live[q]
 }

@@ -48,7 +48,7 @@ func TestRankingsAgainstScratch(t *testing.T) {
 }
 
 // disturb changes a holder or two: admits, evicts, drops, or shrinks what one uses.
-func (k *Kernel) disturb(r *rand.Rand) {
+func (k *Scheduler) disturb(r *rand.Rand) {
 	for range 1 + r.IntN(3) {
 		w := r.Int32N(int32(len(k.Work)))
 		switch q := k.Work[w].Queue; {
@@ -79,14 +79,14 @@ func TestRankingByShare(t *testing.T) {
 		list := k.ranks.queues(shareRank, k.Tree.Root(0))
 		for i, q := range list {
 			share := k.Tree.Share(q)
-			if !share.Borrowing || k.live[q].First() == order.None && k.gone[q].First() == order.None {
+			if !share.Borrowing || k.live[q].First() == order.None && k.evicted[q].First() == order.None {
 				t.Fatalf("queue %d has nothing to give", q)
 			}
 			if i == 0 {
 				continue
 			}
 			last := k.Tree.Share(list[i-1])
-			if c := last.Compare(&share); c < 0 || c == 0 && k.gone[list[i-1]].First() == order.None && k.gone[q].First() != order.None {
+			if c := last.Compare(&share); c < 0 || c == 0 && k.evicted[list[i-1]].First() == order.None && k.evicted[q].First() != order.None {
 				t.Fatalf("queue %d before %d: shares %v and %v", list[i-1], q, last, share)
 			}
 		}
@@ -95,7 +95,7 @@ func TestRankingByShare(t *testing.T) {
 
 // What is left of a share without any one holder is found, or bounded where holders are many.
 func TestLeftOf(t *testing.T) {
-	for _, holders := range []int{1, 3, mostHolders, mostHolders + 1} {
+	for _, holders := range []int{1, 3, maxScanned, maxScanned + 1} {
 		work := make([]Workload, holders)
 		for w := range work {
 			work[w] = Workload{Rank: int64(w), Sets: []PodSet{{Count: int32(1 + w%3), Request: quota.Amounts{1}}}}
@@ -112,7 +112,7 @@ func TestLeftOf(t *testing.T) {
 		}
 		share := k.Tree.Share(0)
 		want := share.Borrowed - 1
-		if holders > mostHolders {
+		if holders > maxScanned {
 			want = share.Borrowed
 		}
 		if left := k.ranks.leftOf(0, &share); left.Borrowed != want {

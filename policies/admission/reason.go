@@ -15,13 +15,13 @@ type Refusal uint8
 const (
 	Untolerated Refusal = iota
 	NoAffinity
-	OverCapacity // more than there could ever be: Prior of earlier PodSets, Amount, Limit
+	OverCapacity // Prior (earlier PodSets) + Amount exceeds the maximum capacity, Limit
 	Lacking      // Amount more needed
-	NoPlace      // the topology has no place
+	NoPlace      // no topology assignment
 	Undeclared   // the queue does not list the resource
 )
 
-// Reason is one refusal, in numbers; Message puts it into words.
+// Reason is one refusal. Assignment.Message formats it.
 type Reason struct {
 	Kind                 Refusal
 	Set                  int32
@@ -29,7 +29,7 @@ type Reason struct {
 	Prior, Amount, Limit int64
 }
 
-// Names tells Message what things are called, and how amounts are written.
+// Names formats the names and amounts in a message.
 type Names struct {
 	Flavor   func(flavor int32) string
 	Resource func(resource int) string
@@ -38,7 +38,7 @@ type Names struct {
 	Set      func(set int32) string
 }
 
-// Message words all reasons of an assignment as Kueue does.
+// Message returns Kueue's message for the reasons of an assignment.
 func (a *Assignment) Message(n *Names) string {
 	var out []string
 	for s := range a.Sets {
@@ -75,7 +75,7 @@ func (r *Reason) text(n *Names) string {
 	return "insufficient unused quota for " + n.Resource(res) + " in flavor " + flavor + ", " + n.Amount(res, r.Amount) + " more needed"
 }
 
-// Pending words how many victims a preemptor waits for.
+// Pending returns Kueue's message suffix for a preemptor that awaits victims.
 func Pending(victims int) string {
 	return ". Pending the preemption of " + strconv.Itoa(victims) + " workload(s)"
 }

@@ -1,48 +1,48 @@
 package admission
 
+import (
+	"github.com/gangplan/gangplan/internal/kueueversion"
+)
+
 // Strategy is a rule by which fair sharing lets a workload be preempted.
 type Strategy uint8
 
-// FinalShare lets the preemptor's share reach the victim's remaining one, InitialShare stay
-// below what the victim's was.
+// FinalShare is Kueue's LessThanOrEqualToFinalShare, InitialShare its LessThanInitialShare.
 const (
 	FinalShare Strategy = iota
 	InitialShare
 )
 
-// Rules are the switches of the scheduler: configuration, and what changed between
-// versions.
+// Rules holds the scheduler's configuration and its version-dependent behaviour.
 type Rules struct {
 	FairSharing bool
 	AgeFirst    bool       // entries of a cycle by age, whatever their priority
 	Strategies  []Strategy // of fair sharing; empty: both, in that order
 
-	PreemptWithinNominal bool // fair sharing: below nominal quota shares are not asked
+	PreemptWithinNominal bool // fair sharing: the strategies do not apply within nominal quota
 	NonBorrowingFirst    bool // fair sharing: entries that borrow nothing they ask for come first
 	CandidatesRequired   bool // a flavor without candidates loses to every other one
 	Sticky               bool // a preemptor stays at the head of its queue
-	Hashing              bool // a parked workload parks its equals
-	BlockUndeclared      bool // a workload may not ask for what its queue does not list
+	Hashing              bool // an inadmissible workload parks its equivalence class
+	BlockUndeclared      bool // reject requests for resources that the queue does not list
 
-	// What the topology has to do with it. With ContestAll victims are sought in everything a
-	// workload asks for once it has quota but no places: places may lack what quota has. With
-	// PlaceAgain an entry whose places an earlier one took is nominated again.
+	// ContestAll preempts on all requested resources under a topology, as domains may lack a
+	// resource that has quota. PlaceAgain renominates an entry whose domains an earlier one took.
 	ContestAll, PlaceAgain bool
 }
 
-// Version returns the rules of a version of Kueue, and whether it is one of those known:
-// v0.13.4, v0.17.0 and v0.19.2.
+// Version returns the rules of a Kueue version, such as v0.19.2, and whether it is known.
 func Version(name string) (Rules, bool) {
-	switch name {
-	case "v0.13.4":
-		return Rules{}, true
-	case "v0.17.0":
-		return Rules{PreemptWithinNominal: true, NonBorrowingFirst: true, Sticky: true, ContestAll: true}, true
-	case "v0.19.2", "":
-		return Rules{PreemptWithinNominal: true, NonBorrowingFirst: true, Sticky: true,
-			CandidatesRequired: true, Hashing: true, ContestAll: true, PlaceAgain: true}, true
-	}
-	return Rules{}, false
+	v, ok := kueueversion.Lookup(name)
+	return Rules{
+		PreemptWithinNominal: v.Has(kueueversion.PreemptWithinNominal),
+		NonBorrowingFirst:    v.Has(kueueversion.NonBorrowingFirst),
+		CandidatesRequired:   v.Has(kueueversion.CandidatesRequired),
+		Sticky:               v.Has(kueueversion.StickyPreemptor),
+		Hashing:              v.Has(kueueversion.EquivalenceHashing),
+		ContestAll:           v.Has(kueueversion.PreemptAllResources),
+		PlaceAgain:           v.Has(kueueversion.RecomputeAssignment),
+	}, ok
 }
 
 func (r *Rules) strategies() []Strategy {

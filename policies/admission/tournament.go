@@ -6,44 +6,40 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// The order of entries under fair sharing is a tournament that is played again after every
-// entry: in each cohort the best entries of its children meet, and are compared by what
-// their child's share would be with the entry admitted. Processing an entry changes the
-// shares of its queue and of the cohorts above alone, so only their matches are played again.
+// bracket is the fair-sharing tournament. Each cohort compares its children's best entries by the
+// child's share with the entry admitted. Processing an entry reruns only its ancestors' matches.
 type bracket struct {
 	seeds  []seeding   // per cohort: the entries of its queues
 	in     []bool      // per node: there are entries below it
-	seeded []int32     // nodes that are in
+	seeded []int32     // nodes with entries
 	best   []contender // per cohort
 	leads  []int32     // per root: where the first entry of its tree is ordered, from 1
 }
 
-// seeding is the entries of a cohort's own queues, best first. Their order does not change:
-// the share of a queue is its own affair.
+// seeding holds the entries of a cohort's queues, best first. Their shares are independent.
 type seeding struct {
 	entries []contender
 	next    int
 }
 
-// contender is the best entry below a node, or -1, and its standing in the cohort above.
+// contender is the best entry below a node, or -1, and its key in the parent cohort.
 type contender struct {
 	entry int32
 	round
 }
 
-// round is an entry's standing in the matches of one cohort.
+// round is an entry's sort key in one cohort.
 type round struct {
 	share   quota.Share
-	borrows bool // of what the entry asks for
+	borrows bool // on a requested resource
 }
 
 func (b *bracket) reset(t *quota.Tree) {
 	*b = bracket{seeds: make([]seeding, t.Nodes()), in: make([]bool, t.Nodes()), best: make([]contender, t.Nodes()), leads: make([]int32, t.Nodes())}
 }
 
-// tournament processes every entry. Different trees do not meet: they come in the order of
-// their first entries.
-func (k *Kernel) tournament() {
+// tournament processes every entry, tree by tree, in the order of each tree's first entry.
+func (k *Scheduler) tournament() {
 	b := &k.bracket
 	b.seeded, k.ordered = b.seeded[:0], k.ordered[:0]
 	for i := range k.entries {
@@ -62,13 +58,13 @@ func (k *Kernel) tournament() {
 			k.process(&k.entries[i])
 			continue
 		}
-		k.playAll(root)
+		k.processTree(root)
 		k.finish(root)
 	}
 }
 
 // enroll adds an entry to the cohort of its queue.
-func (k *Kernel) enroll(i int32) {
+func (k *Scheduler) enroll(i int32) {
 	b, q := &k.bracket, k.Work[k.entries[i].Workload].Queue
 	if cohort := k.Tree.Parent(q); cohort != quota.None {
 		b.seeds[cohort].entries = append(b.seeds[cohort].entries, contender{i, k.firstRound(&k.entries[i])})
@@ -80,7 +76,7 @@ func (k *Kernel) enroll(i int32) {
 }
 
 // lead keeps the first entry of every tree.
-func (k *Kernel) lead(i int32) {
+func (k *Scheduler) lead(i int32) {
 	switch at := &k.bracket.leads[k.Tree.Root(k.Work[k.entries[i].Workload].Queue)]; {
 	case *at == 0:
 		k.ordered = append(k.ordered, i)
@@ -91,36 +87,36 @@ func (k *Kernel) lead(i int32) {
 }
 
 // seed sorts the entries of a cohort's queues.
-func (k *Kernel) seed(cohort int32) {
+func (k *Scheduler) seed(cohort int32) {
 	b := &k.bracket
 	slices.SortStableFunc(b.seeds[cohort].entries, func(x, y contender) int { return k.compare(&x, &y) })
 }
 
-// playAll processes the entries of a tree, winner by winner.
-func (k *Kernel) playAll(root int32) {
-	k.playBelow(root)
+// processTree processes the entries of a tree, winner by winner.
+func (k *Scheduler) processTree(root int32) {
+	k.runSubtree(root)
 	for winner := k.bracket.best[root].entry; winner >= 0; winner = k.bracket.best[root].entry {
 		k.process(&k.entries[winner])
 		node := k.Tree.Parent(k.Work[k.entries[winner].Workload].Queue)
 		k.bracket.seeds[node].next++
 		for ; node != quota.None; node = k.Tree.Parent(node) {
-			k.play(node)
+			k.runMatch(node)
 		}
 	}
 }
 
-// playBelow plays the matches of a cohort and of all below it.
-func (k *Kernel) playBelow(cohort int32) {
+// runSubtree runs the matches of a cohort and its descendants.
+func (k *Scheduler) runSubtree(cohort int32) {
 	for _, c := range k.Tree.Cohorts(cohort) {
 		if k.bracket.in[c] {
-			k.playBelow(c)
+			k.runSubtree(c)
 		}
 	}
-	k.play(cohort)
+	k.runMatch(cohort)
 }
 
-// play finds the best entry below a cohort, and how it stands in the cohort above.
-func (k *Kernel) play(cohort int32) {
+// runMatch finds a cohort's best entry and its key in the parent cohort.
+func (k *Scheduler) runMatch(cohort int32) {
 	b := &k.bracket
 	best := contender{entry: -1}
 	if s := &b.seeds[cohort]; s.next < len(s.entries) {
@@ -132,13 +128,13 @@ func (k *Kernel) play(cohort int32) {
 		}
 	}
 	if best.entry >= 0 {
-		best.round = k.standing(&k.entries[best.entry], cohort)
+		best.round = k.roundAbove(&k.entries[best.entry], cohort)
 	}
 	b.best[cohort] = best
 }
 
-// firstRound is standing in the cohort of the entry's own queue.
-func (k *Kernel) firstRound(e *Entry) (r round) {
+// firstRound returns an entry's key in its queue's cohort.
+func (k *Scheduler) firstRound(e *Entry) (r round) {
 	q := k.Work[e.Workload].Queue
 	for _, it := range e.Usage {
 		r.borrows = r.borrows || it.Amount > 0 && k.Tree.BorrowsWith(q, it.FR, it.Amount)
@@ -147,8 +143,8 @@ func (k *Kernel) firstRound(e *Entry) (r round) {
 	return r
 }
 
-// standing returns how an entry stands in the cohort above a node that it is below.
-func (k *Kernel) standing(e *Entry, node int32) round {
+// roundAbove returns an entry's key in the parent of node.
+func (k *Scheduler) roundAbove(e *Entry, node int32) round {
 	if k.Tree.Parent(node) == quota.None {
 		return round{}
 	}
@@ -160,7 +156,7 @@ func (k *Kernel) standing(e *Entry, node int32) round {
 }
 
 // compare orders two entries in the matches of a cohort.
-func (k *Kernel) compare(a, b *contender) int {
+func (k *Scheduler) compare(a, b *contender) int {
 	if k.Rules.NonBorrowingFirst && a.borrows != b.borrows {
 		if a.borrows {
 			return 1
@@ -174,7 +170,7 @@ func (k *Kernel) compare(a, b *contender) int {
 }
 
 // finish clears the bracket of a tree whose entries are all processed.
-func (k *Kernel) finish(node int32) {
+func (k *Scheduler) finish(node int32) {
 	b := &k.bracket
 	b.seeds[node].entries, b.seeds[node].next, b.in[node] = b.seeds[node].entries[:0], 0, false
 	for _, c := range k.Tree.Cohorts(node) {

@@ -1,0 +1,5 @@
+// Package admission mirrors one cycle of Kueue's scheduler, flavor assigner and preemptor,
+// independent of the engine. [Scheduler.Cycle] nominates every ClusterQueue's head against the same
+// state, orders the entries, and processes each against the usage of the earlier ones. Package
+// kueue owns the queues and applies the outcome.
+package admission

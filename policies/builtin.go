@@ -1,0 +1,65 @@
+package policies
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/policies/kubescheduler"
+	"github.com/gangplan/gangplan/policies/kueue"
+	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/sim"
+)
+
+var perPod = Declaration{
+	Name: "per-pod",
+	Doc:  "default kube-scheduler: pods are scheduled one by one, without quota, gangs or timeout",
+	Params: slices.Concat(binderParams, []Param{{Name: "preemption", Values: []string{"on", "off"},
+		Default: "on", Doc: "whether an unschedulable pod preempts pods of lower priority"}}),
+	Configure: func(s Settings, o *Options) {
+		o.Kueue.PassThrough, o.Scheduler = true, binderOptions(s)
+		o.Scheduler.Preemption = s.Get("preemption") == "on"
+	},
+}
+
+var gang = Declaration{
+	Name:   "gang",
+	Doc:    "Kueue: a job is admitted whole against its quota; its pods are then bound one by one, which can fail",
+	Params: slices.Concat([]Param{versionParam}, kueueParams, binderParams),
+	Configure: func(s Settings, o *Options) {
+		o.Kueue, o.Scheduler = kueueOptions(s), binderOptions(s)
+	},
+}
+
+var gangTopology = Declaration{
+	Name:   "gang-topology",
+	Doc:    "Kueue with topology-aware scheduling: a job is admitted whole and only with a node for every pod",
+	Params: slices.Concat(topologyParams, kueueParams, binderParams),
+	Configure: func(s Settings, o *Options) {
+		gang.Configure(s, o)
+		o.Kueue.Topology = topologyOptions(s)
+		if _, set := o.Kueue.Gates["TASBalancedPlacement"]; !set {
+			o.Kueue.Gates["TASBalancedPlacement"] = s.Get("balanced") == "on"
+		}
+	},
+}
+
+// Options configures a policy that consists of the Kueue Admitter and the kube-scheduler Binder.
+type Options struct {
+	Kueue     kueue.Options
+	Scheduler kubescheduler.Options
+}
+
+// Policy builds both controllers for one run, or returns an error if the options are invalid.
+func (o Options) Policy() (sim.Policy, error) {
+	admitter, err := kueue.New(o.Kueue)
+	binder, binderErr := kubescheduler.New(o.Scheduler)
+	version, _ := kueueversion.Lookup(o.Kueue.Version)
+	p := sim.Policy{Admitter: admitter, Binder: binder,
+		Readiness: !o.Kueue.PassThrough, GPUs: o.Scheduler.DeviceScorer != "",
+		Blind: o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity)}
+	if !o.Scheduler.NoSampling {
+		p.Looks = plugins.SampleSize
+	}
+	return p, errors.Join(err, binderErr)
+}

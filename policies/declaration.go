@@ -1,0 +1,150 @@
+package policies
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Declaration describes a policy. It needs either Build or Configure. Both are called for every
+// run, possibly concurrently, so runs must not share mutable state.
+type Declaration struct {
+	Name   string // lower-case letters, digits and hyphens
+	Doc    string // one sentence
+	Params []Param
+
+	// Build constructs a policy with controllers of its own.
+	Build func(s Settings) sim.Policy
+	// Configure edits the options of the built-in controllers: those of Base, or zero without one.
+	Configure func(s Settings, o *Options)
+	// Base names a registered policy, such as "gang", whose parameters and options are inherited.
+	Base string
+}
+
+// New builds the policy for one run. It may panic if Register or Check would return an error.
+func (d *Declaration) New(given map[string]string) (p sim.Policy) {
+	d = must(d.resolve())
+	if d.Build != nil {
+		p = d.Build(Settings{d, given})
+	} else {
+		p = must(d.assemble(given))
+	}
+	p.Name = d.Name
+	return p
+}
+
+func (d *Declaration) assemble(given map[string]string) (sim.Policy, error) {
+	var o Options
+	d.Configure(Settings{d, given}, &o)
+	return o.Policy()
+}
+
+// resolve returns a copy of the declaration with its base merged in.
+func (d Declaration) resolve() (*Declaration, error) {
+	if (d.Build == nil) == (d.Configure == nil) {
+		return nil, errors.New("set exactly one of Build and Configure")
+	}
+	if d.Base == "" {
+		return &d, nil
+	}
+	base, ok := Lookup(d.Base)
+	if !ok {
+		return nil, fmt.Errorf("unknown base %q: expected one of %s", d.Base, strings.Join(Names(), ", "))
+	}
+	configure := d.Configure
+	if configure == nil || base.Configure == nil {
+		return nil, errors.New("a policy and its base must both use Configure, not Build")
+	}
+	d.Base, d.Params = "", slices.Concat(base.Params, d.Params)
+	d.Configure = func(s Settings, o *Options) {
+		base.Configure(s, o)
+		configure(s, o)
+	}
+	return &d, nil
+}
+
+// Param declares a parameter. One named version defaults to the scenario's Kueue version, if any.
+type Param struct {
+	Name, Doc string
+	Values    []string // allowed values; empty for free text or a level
+	Level     bool     // the value names a topology level
+	Default   string
+	Syntax    string // describes free text, for help
+	Only      string // the only value of the parameter profile under which it applies
+
+	Validate func(value string) error // optional; also applied to Default
+}
+
+func (p *Param) check(value string) error {
+	if p.Validate != nil {
+		if err := p.Validate(value); err != nil {
+			return fmt.Errorf("%s: %w", p.Name, err)
+		}
+	}
+	if len(p.Values) > 0 && !slices.Contains(p.Values, value) {
+		return fmt.Errorf("%s is %q, expected one of %s", p.Name, value, strings.Join(p.Values, ", "))
+	}
+	return nil
+}
+
+func validator[T any](parse func(string) (T, error)) func(string) error {
+	return func(value string) error { _, err := parse(value); return err }
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic("policies: " + err.Error())
+	}
+	return v
+}
+
+// Check returns an error if a parameter is unknown or its value is invalid.
+func (d *Declaration) Check(name, value string) error {
+	for _, p := range d.Params {
+		if p.Name == name {
+			return p.check(value)
+		}
+	}
+	return fmt.Errorf("policy %s has no parameter %q", d.Name, name)
+}
+
+// Ignored returns a given parameter that the chosen profile ignores, and the profile that uses it.
+func (d *Declaration) Ignored(given map[string]string) (name, profile string) {
+	for _, p := range d.Params {
+		if _, ok := given[p.Name]; ok && p.Only != "" && p.Only != (Settings{d, given}).Get("profile") {
+			return p.Name, p.Only
+		}
+	}
+	return "", ""
+}
+
+// Complete returns all parameters, with defaults for those not given.
+func (d *Declaration) Complete(given map[string]string) map[string]string {
+	all := make(map[string]string, len(d.Params))
+	for _, p := range d.Params {
+		all[p.Name] = Settings{d, given}.Get(p.Name)
+	}
+	return all
+}
+
+// Settings holds the parameter values of one policy.
+type Settings struct {
+	d     *Declaration
+	given map[string]string
+}
+
+// Get returns a parameter's value or default. It panics if the parameter is not declared.
+func (s Settings) Get(name string) string {
+	if v, ok := s.given[name]; ok {
+		return v
+	}
+	for _, p := range s.d.Params {
+		if p.Name == name {
+			return p.Default
+		}
+	}
+	panic("policies: " + s.d.Name + " declares no parameter " + name)
+}

@@ -1,0 +1,154 @@
+package kubescheduler
+
+import (
+	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/policies/queue"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// binder implements sim.Binder and sim.Settler.
+type binder struct {
+	customScore func(v sim.View, pod, node int32) int64
+	profile     *plugins.Profile
+	scorer      string // device scorer that replaces the profile, or empty
+	randomTies  bool
+	preempts    bool
+	sampling    bool
+	early       bool // pop from the backoff queue when the active queue is empty
+
+	fleet    *plugins.Fleet
+	requests []plugins.PodRequest // per shape
+	order    []int32              // node search order, round-robin over zones
+	zones    bool                 // order differs from the cluster's
+	nodeIDs  []uint64             // stable, for random ties
+	start    int                  // position in order where the next search starts
+
+	preferencesOf []int32 // per PodSet: index of its node preferences
+
+	view     sim.View
+	current  int32   // the pod being scheduled
+	nominees []int32 // pods that have, or had, a nominated node
+	from, to int32   // node range of the current pod
+	cuts     []int32 // bounds of ranges whose nodes differ only by class
+	list     []plugins.Candidate
+	sampled  bool     // list holds every feasible node found, not one per class
+	marks    []uint64 // bit set of nodes
+	scratch  []int64
+	softs    []plugins.SpreadTerm
+
+	waiting podList
+	queue   *queue.Queue // waiting, if attempts or backoffs take time; else nil
+	signals []sim.Signal // since the last cycle
+	seq     int64
+	classes []podClass
+	classOf map[classKey]int32
+	spare   []int32 // reusable class numbers
+
+	freed  []uint32 // per domain: the last round that freed capacity in it
+	round  uint32
+	helped func(class int32) bool
+
+	started       []int64 // when each pod was bound, for preemption
+	lastNominated []int32 // per pod: its last nominated node
+	allowed       []int32 // per disruption budget: disruptions allowed
+	remaining     []int32
+
+	counters *counters // nil if no job has affinity terms or spread constraints
+	fewest   []int32   // per spread constraint of the current pod: the global minimum
+	listed   []int32
+}
+
+// Reset implements sim.Controller.
+func (k *binder) Reset(v sim.View) {
+	k.resetWaiting(v)
+	k.start = 0
+	k.started, k.lastNominated = make([]int64, v.Pods()), make([]int32, v.Pods())
+	k.resetSearch(v)
+	k.counters = newCounters(v)
+}
+
+// Signals implements sim.Controller.
+func (k *binder) Signals(batch []sim.Signal) { k.signals = append(k.signals, batch...) }
+
+// Cycle implements sim.Controller. It makes one scheduling attempt.
+func (k *binder) Cycle(tx *sim.Tx) bool {
+	k.handleSignals(tx.View)
+	pod := k.head(tx.Now())
+	if pod == order.None {
+		return false
+	}
+	if k.queue == nil {
+		tx.ReportAttempt(pod, tx.Now())
+	}
+	if node := k.pick(tx.View, pod); node >= 0 {
+		k.bind(tx, pod, node)
+	} else {
+		k.handleFailure(tx, pod)
+	}
+	return true
+}
+
+func (k *binder) bind(tx *sim.Tx, pod, node int32) {
+	gpus := k.fleet.GPUsFor(k.request(tx.View, pod), node)
+	k.bound(tx.View, pod)
+	k.started[pod] = tx.Now()
+	tx.AssumeGPUs(pod, node, gpus)
+	tx.Commit()
+}
+
+// handleFailure tries preemption and parks the pod's class. A nominated pod gets its own class.
+func (k *binder) handleFailure(tx *sim.Tx, pod int32) {
+	skipDeletions, kept := !k.lacksResources(tx.View, pod), k.rejectingPlugins(tx.View, pod, k.termsOf(tx.View, pod))
+	reason := k.refusal(tx.View, pod)
+	if k.preempts {
+		made, waits := k.tryPreempt(tx, pod)
+		if made {
+			k.reclass(tx.View, pod)
+		}
+		if waits {
+			reason = sim.ReasonPreemption
+		}
+	}
+	k.failed(pod, tx.Now(), reason, skipDeletions, kept)
+}
+
+// lacksResources reports whether NodeResourcesFit rejects a node that the pod could otherwise use.
+// That plugin's queueing hint then requeues the pod when any other pod ends.
+func (k *binder) lacksResources(v sim.View, pod int32) bool {
+	if k.queue == nil {
+		return true // only the timed queue uses hints
+	}
+	first, last := span(v, pod)
+	return k.fleet.Full(k.request(v, pod), first, last)
+}
+
+// refusal returns the first ledger reason that applies to an unschedulable pod.
+func (k *binder) refusal(v sim.View, pod int32) sim.Reason {
+	set := v.SetOf(pod)
+	unbound := int64(v.Unbound(set))
+	switch {
+	case v.FreeGPUs(v.Models(set)) < unbound*v.PodRequest(set)[topology.GPU]:
+		return sim.ReasonInsufficient
+	case (domainOf(v, pod) >= 0 || k.termsOf(v, pod) != nil) && v.Total(sim.Physical, v.Shape(set)) >= unbound:
+		return sim.ReasonTopology
+	}
+	return sim.ReasonShape
+}
+
+// Why implements sim.Controller. It returns the reason of the job's first pending pod.
+func (k *binder) Why(v sim.View, j int32) sim.Reason {
+	first, last := v.PodsOf(j)
+	for p := first; p < last; p++ {
+		if !k.waiting.Contains(p) {
+			continue
+		}
+		class := k.waiting.Class(p)
+		if k.waiting.Parked(class) || k.queue != nil && !k.queue.Waits(p) {
+			return k.classes[class].reason
+		}
+		return sim.ReasonLatency
+	}
+	return sim.ReasonLatency
+}

@@ -1,0 +1,179 @@
+package kubescheduler
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+)
+
+// pairCounts counts matching pods per topology pair, that is, per domain of a level.
+type pairCounts struct {
+	counterKey
+	count   []int32 // per domain, from the level's first
+	total   int32
+	touched []int32 // domains with a count, in no order
+	at      []int32 // per domain: index in touched
+	waiting []reader
+}
+
+// reader is a class of pending pods that depends on a counter.
+type reader struct {
+	class int32
+	kind  termKind
+}
+
+// termKind is the kind of term through which a class reads a counter.
+type termKind uint8
+
+const (
+	affinityTerm termKind = iota
+	antiAffinityTerm
+	spreadTerm
+	preferredTerm // affects scores only
+)
+
+// counters holds all topology pair counts of a run.
+type counters struct {
+	*termIndex
+	all   []pairCounts
+	own   [][]int32 // per job: its own counters, while it has pods
+	idle  [][]int32 // per level: reusable counters
+	spare [][]int32 // reusable lists for own
+	in    map[scopeLevel][]int32
+}
+
+type scopeLevel struct{ scope, level int32 }
+
+// newCounters returns nil if no job has terms.
+func newCounters(v sim.View) *counters {
+	f := newTermIndex(v)
+	if f == nil {
+		return nil
+	}
+	t := &counters{termIndex: f, own: make([][]int32, v.Jobs()), idle: make([][]int32, len(v.Cluster().Levels)), in: map[scopeLevel][]int32{}}
+	for _, k := range f.keys {
+		t.add(k)
+	}
+	return t
+}
+
+// add creates a counter and returns its index.
+func (t *counters) add(k counterKey) int32 {
+	first, last := t.v.Cluster().DomainsAt(k.level)
+	t.all = append(t.all, pairCounts{counterKey: k, count: make([]int32, last-first), at: make([]int32, last-first)})
+	return int32(len(t.all) - 1)
+}
+
+// get resolves a job's reference.
+func (t *counters) get(j int32, r ref) *pairCounts {
+	if r < 0 {
+		return &t.all[t.own[j][^r]]
+	}
+	return &t.all[r]
+}
+
+// open creates the counters of a job's own pods, unless they exist.
+func (t *counters) open(j int32) {
+	keys := t.of[j].own
+	if len(keys) == 0 || t.own[j] != nil {
+		return
+	}
+	var list []int32
+	if n := len(t.spare); n > 0 {
+		list, t.spare = t.spare[n-1], t.spare[:n-1]
+	}
+	for _, k := range keys {
+		var n int32
+		if idle := t.idle[k.level]; len(idle) > 0 {
+			n, t.idle[k.level] = idle[len(idle)-1], idle[:len(idle)-1]
+			t.all[n].counterKey = k
+		} else {
+			n = t.add(k)
+		}
+		list = append(list, n)
+	}
+	t.own[j] = list
+}
+
+// close recycles a job's own counters once they are zero and unread, which bounds memory.
+func (t *counters) close(j int32) {
+	list := t.own[j]
+	if list == nil || slices.ContainsFunc(list, func(n int32) bool { return t.all[n].total > 0 || len(t.all[n].waiting) > 0 }) {
+		return
+	}
+	for _, n := range list {
+		level := t.all[n].level
+		t.idle[level] = append(t.idle[level], n)
+	}
+	t.spare, t.own[j] = append(t.spare, list[:0]), nil
+}
+
+// change adds by (1 or -1) to a domain and reports whether the node is in scope.
+func (t *pairCounts) change(node, domain int32, by int32, scopes []scope) bool {
+	if in := scopes[t.scope]; in != nil && !in[node] {
+		return false
+	}
+	t.total += by
+	switch t.count[domain] += by; {
+	case by > 0 && t.count[domain] == by:
+		t.at[domain] = int32(len(t.touched))
+		t.touched = append(t.touched, domain)
+	case t.count[domain] == 0:
+		last := t.touched[len(t.touched)-1]
+		t.touched[t.at[domain]], t.at[last] = last, t.at[domain]
+		t.touched = t.touched[:len(t.touched)-1]
+	}
+	return true
+}
+
+// domain returns the index of a node's domain within the counter's level.
+func (t *counters) domain(y *pairCounts, node int32) int32 {
+	c := t.v.Cluster()
+	return c.DomainOf(node, y.level) - c.LevelStart[y.level]
+}
+
+// on returns the count of a node's domain.
+func (t *counters) on(y *pairCounts, node int32) int32 { return y.count[t.domain(y, node)] }
+
+// domainsIn returns the indexes of a level's domains with a node in scope, or all = true.
+func (t *counters) domainsIn(scope, level int32) (list []int32, all bool) {
+	if t.scopes[scope] == nil {
+		return nil, true
+	}
+	key := scopeLevel{scope, level}
+	list, ok := t.in[key]
+	if !ok {
+		c := t.v.Cluster()
+		first, last := c.DomainsAt(level)
+		for d := first; d < last; d++ {
+			if slices.Contains(t.scopes[scope][c.Domains[d].First:c.Domains[d].Last], true) {
+				list = append(list, d-first)
+			}
+		}
+		t.in[key] = list
+	}
+	return list, false
+}
+
+// fewest returns a constraint's global minimum over the eligible domains in [from, to).
+func (t *counters) fewest(y *pairCounts, s *spreadConstraint, from, to int32) int32 {
+	list, all := t.domainsIn(s.scope, s.level)
+	if all {
+		if to-from < s.minDomains || y.total < to-from {
+			return 0
+		}
+		return slices.Min(y.count[from:to])
+	}
+	least, domains := int32(0), int32(0)
+	for _, d := range list {
+		if d >= from && d < to {
+			if domains++; domains == 1 || y.count[d] < least {
+				least = y.count[d]
+			}
+		}
+	}
+	if domains < s.minDomains {
+		return 0
+	}
+	return least
+}

@@ -1,0 +1,7 @@
+// Package kubescheduler is the Binder that mirrors kube-scheduler. Each cycle filters and scores
+// nodes for one pod with package plugins, then binds the pod or tries preemption. It does not know
+// gangs: affinity terms and spread constraints count only the pods that are already bound.
+//
+// When a pod is unschedulable, its equivalence class is parked until an event can help it. If
+// attempts and backoffs take no time, pods wait in a queue.Classes; otherwise in a queue.Queue.
+package kubescheduler

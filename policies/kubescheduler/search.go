@@ -1,0 +1,390 @@
+package kubescheduler
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// resetSearch prepares the search for a run.
+func (k *binder) resetSearch(v sim.View) {
+	nodes := v.Cluster().Nodes
+	var scorer plugins.DeviceScorer
+	if k.scorer != "" {
+		scorer = plugins.LookupDeviceScorer(k.scorer, largest(nodes), plugins.NewFragments(kindsOfPods(v)))
+	}
+	k.fleet = plugins.NewFleet(v, k.profile, scorer, k.resetRequests(v))
+	k.fleet.Promised = k.nominatedUsage
+	k.order, k.zones = nodeOrder(v.Cluster()), v.Cluster().Level("zone") >= 0
+	k.nodeIDs = make([]uint64, len(nodes))
+	for n := range nodes {
+		k.nodeIDs[n] = rng.StableID(nodes[n].Name, 0)
+	}
+	k.view, k.nominees = v, k.nominees[:0]
+	k.marks = make([]uint64, (len(nodes)+63)/64)
+}
+
+// resetRequests computes the request of every pod shape and returns the distinct preferences.
+func (k *binder) resetRequests(v sim.View) (preferences []plugins.NodePreferences) {
+	k.requests, k.preferencesOf = make([]plugins.PodRequest, v.Shapes()), make([]int32, v.PodSets())
+	known := map[string]int32{}
+	for j := range int32(v.Jobs()) {
+		first, last := v.SetsOf(j)
+		for set := first; set < last; set++ {
+			request := *v.PodRequest(set)
+			v.EachShape(set, func(shape capacity.Shape, filter int32) {
+				k.requests[shape] = plugins.PodRequest{Shape: shape, Filter: filter, Demand: plugins.NewDemand(request), Guest: podInfoOf(v, set)}
+			})
+			ps := &v.Job(j).PodSets[set-first]
+			preference := plugins.NodePreferences{Tolerations: ps.Tolerated(), Affinity: topology.NodeAffinity{Preferred: ps.NodeAffinity.Preferred}}
+			text := fmt.Sprintf("%+v", preference)
+			n, ok := known[text]
+			if !ok {
+				n = int32(len(preferences))
+				known[text], preferences = n, append(preferences, preference)
+			}
+			k.preferencesOf[set] = n
+		}
+	}
+	return preferences
+}
+
+func podInfoOf(v sim.View, set int32) plugins.PodInfo {
+	return plugins.PodInfo{CPU: v.PodRequest(set)[topology.CPU], Ask: v.Ask(set), Models: v.Models(set)}
+}
+
+func largest(nodes []topology.Node) plugins.Largest {
+	l := plugins.Largest{CPU: 1, GPU: 1}
+	for i := range nodes {
+		l.CPU, l.GPU = max(l.CPU, nodes[i].Allocatable[topology.CPU]), max(l.GPU, nodes[i].Allocatable[topology.GPU])
+	}
+	return l
+}
+
+// kindsOfPods counts the pods of the trace by kind, for the fragmentation measure.
+func kindsOfPods(v sim.View) []plugins.Typical {
+	type key struct {
+		plugins.PodInfo
+		spec string
+	}
+	at := map[key]int{}
+	var kinds []plugins.Typical
+	for j := range int32(v.Jobs()) {
+		first, last := v.SetsOf(j)
+		for s := first; s < last; s++ {
+			k := key{podInfoOf(v, s), strings.Join(v.Job(j).PodSets[s-first].Models, "|")}
+			if _, ok := at[k]; !ok {
+				at[k] = len(kinds)
+				kinds = append(kinds, plugins.Typical{Guest: k.PodInfo, Spec: k.spec})
+			}
+			kinds[at[k]].Count += int64(v.Count(s))
+		}
+	}
+	return kinds
+}
+
+// nodeOrder returns kube-scheduler's node order: round-robin over the level named zone, if any.
+func nodeOrder(c *topology.Cluster) []int32 {
+	order := make([]int32, 0, len(c.Nodes))
+	level := c.Level("zone")
+	if level < 0 {
+		for n := range c.Nodes {
+			order = append(order, int32(n))
+		}
+		return order
+	}
+	first, last := c.DomainsAt(level)
+	for turn := int32(0); len(order) < len(c.Nodes); turn++ {
+		for d := first; d < last; d++ {
+			if n := c.Domains[d].First + turn; n < c.Domains[d].Last {
+				order = append(order, n)
+			}
+		}
+	}
+	return order
+}
+
+// request returns a pod's request. It is valid until the next call.
+func (k *binder) request(v sim.View, pod int32) *plugins.PodRequest {
+	set := v.SetOf(pod)
+	w := &k.requests[v.Shape(set)]
+	w.Liking = k.preferencesOf[set]
+	return w
+}
+
+// pick returns the best node for a pod, or -1.
+func (k *binder) pick(v sim.View, pod int32) int32 {
+	a := k.begin(v, pod)
+	if node := v.NominatedNode(pod); node >= 0 && k.fits(v, pod, node, a) {
+		return node
+	}
+	if node := v.Pin(pod); node >= 0 {
+		if k.fits(v, pod, node, a) {
+			return node
+		}
+		return -1
+	}
+	enough := len(k.order)
+	if k.sampling {
+		enough = plugins.SampleSize(len(k.order))
+	}
+	if k.customScore != nil {
+		return k.pickCustom(v, pod, a, enough)
+	}
+	domain := v.Within(pod)
+	nodesWithImage := k.nodesWithImage(v, pod)
+	roundRobin := domain < 0 && (enough < len(k.order) || k.randomTies)
+	alone := domain < 0 && a == nil && nodesWithImage == nil && !k.fleet.Compares(k.request(v, pod)) // no score needs normalising
+	switch {
+	case roundRobin && alone:
+		return k.sampleBest(v, pod, enough)
+	case roundRobin:
+		k.sample(v, pod, a, enough)
+	case alone:
+		return k.fleet.First(k.request(v, pod))
+	default:
+		k.scanRanges(v, pod, a, nodesWithImage)
+	}
+	k.addImages(v, pod, nodesWithImage)
+	return k.best(v, pod, a)
+}
+
+// pickCustom scores node by node, because a custom score may differ within a node class.
+func (k *binder) pickCustom(v sim.View, pod int32, a *podTerms, enough int) int32 {
+	if v.Within(pod) < 0 {
+		k.sample(v, pod, a, enough)
+	} else {
+		k.list = k.list[:0]
+		for node, last := span(v, pod); node < last; node++ {
+			if k.fits(v, pod, node, a) {
+				k.list = append(k.list, plugins.Candidate{Node: node})
+			}
+		}
+	}
+	for i := range k.list {
+		k.list[i].Rating = k.customScore(v, pod, k.list[i].Node)
+	}
+	return k.best(v, pod, a)
+}
+
+// begin prepares the search for a pod and returns its terms.
+func (k *binder) begin(v sim.View, pod int32) *podTerms {
+	k.fleet.Sync(v)
+	k.current = pod
+	if len(k.nominees) > 0 {
+		k.nominees = slices.DeleteFunc(k.nominees, func(p int32) bool { return v.NominatedNode(p) < 0 })
+	}
+	a := k.termsOf(v, pod)
+	k.preFilter(v, pod, a)
+	return a
+}
+
+// fits reports whether a node can take a pod.
+func (k *binder) fits(v sim.View, pod, node int32, a *podTerms) bool {
+	return k.fleet.Score(k.request(v, pod), node) != plugins.NotFeasible && k.allows(v, pod, node, a)
+}
+
+// sample filters nodes from where the last search ended until enough are feasible.
+func (k *binder) sample(v sim.View, pod int32, a *podTerms, enough int) {
+	k.list, k.sampled = k.list[:0], true
+	w, at, looked := k.request(v, pod), k.start, 0
+	for ; looked < len(k.order) && len(k.list) < enough; looked++ {
+		node := k.order[at]
+		if at++; at == len(k.order) {
+			at = 0
+		}
+		if c, ok := k.fleet.Candidate(w, node); ok && k.allows(v, pod, node, a) {
+			k.list = append(k.list, c)
+		}
+	}
+	k.start = at
+	if a != nil {
+		k.scoreTerms(v, pod, a)
+	}
+}
+
+// sampleBest combines sample and best for scores that need no normalising.
+func (k *binder) sampleBest(v sim.View, pod int32, enough int) int32 {
+	w := k.request(v, pod)
+	if !k.randomTies && !k.zones {
+		if node, next, ok := k.fleet.Sample(w, int32(k.start), enough); ok {
+			k.start = int(next)
+			return node
+		}
+	}
+	best, node, tieBreak := int32(plugins.NotFeasible), int32(-1), uint64(0)
+	at, found := k.start, 0
+	for looked := 0; looked < len(k.order) && found < enough; looked++ {
+		n := k.order[at]
+		if at++; at == len(k.order) {
+			at = 0
+		}
+		score := k.fleet.Score(w, n)
+		if score == plugins.NotFeasible {
+			continue
+		}
+		if found++; score < best {
+			continue
+		}
+		drawn := uint64(n)
+		if k.randomTies {
+			drawn = k.tieBreak(v, pod, n)
+		}
+		if score > best || drawn < tieBreak {
+			best, node, tieBreak = score, n, drawn
+		}
+	}
+	k.start = at
+	return node
+}
+
+// scanRanges covers all nodes that a pod may use. It splits them into ranges that terms and images
+// do not distinguish, and lists the first node of each class in each range.
+func (k *binder) scanRanges(v sim.View, pod int32, a *podTerms, nodesWithImage []int32) {
+	k.cutAt(v, pod, a)
+	for _, node := range nodesWithImage {
+		k.cut(node, node+1)
+	}
+	k.sortCuts()
+	k.list, k.sampled = k.list[:0], false
+	w := k.request(v, pod)
+	for i := 1; i < len(k.cuts); i++ {
+		first, last := k.cuts[i-1], k.cuts[i]
+		if !k.allows(v, pod, first, a) {
+			continue
+		}
+		if last-first == 1 {
+			if c, ok := k.fleet.Candidate(w, first); ok {
+				k.list = append(k.list, c)
+			}
+			continue
+		}
+		k.list = k.fleet.Between(w, first, last, k.list)
+	}
+	if a != nil {
+		k.scoreTerms(v, pod, a)
+	}
+}
+
+// span returns the node range of a pod's assigned domain, or all nodes.
+func span(v sim.View, pod int32) (first, last int32) {
+	if domain := domainOf(v, pod); domain >= 0 {
+		d := &v.Cluster().Domains[domain]
+		return d.First, d.Last
+	}
+	return 0, int32(len(v.Cluster().Nodes))
+}
+
+// cutAt splits a pod's node range wherever one of its counters can change.
+func (k *binder) cutAt(v sim.View, pod int32, a *podTerms) {
+	k.from, k.to = span(v, pod)
+	k.cuts = append(k.cuts[:0], k.from, k.to)
+	if a == nil {
+		return
+	}
+	c := v.Cluster()
+	for _, r := range a.reads {
+		y := k.counters.get(v.JobOf(pod), r)
+		for _, d := range y.touched {
+			at := &c.Domains[c.LevelStart[y.level]+d]
+			k.cut(at.First, at.Last)
+		}
+	}
+	k.sortCuts()
+}
+
+func (k *binder) cut(first, last int32) {
+	for _, at := range [...]int32{first, last} {
+		if at > k.from && at < k.to {
+			k.cuts = append(k.cuts, at)
+		}
+	}
+}
+
+func (k *binder) sortCuts() {
+	slices.Sort(k.cuts)
+	k.cuts = slices.Compact(k.cuts)
+}
+
+// nodesWithImage returns the nodes that have a pod's image, or nil if ImageLocality is off.
+func (k *binder) nodesWithImage(v sim.View, pod int32) []int32 {
+	image, bytes := v.Image(v.JobOf(pod))
+	if bytes == 0 || k.scorer != "" || k.profile.Weights[plugins.ImageLocality] == 0 {
+		return nil
+	}
+	return v.NodesWithImage(image)
+}
+
+// addImages adds the score of ImageLocality.
+func (k *binder) addImages(v sim.View, pod int32, nodesWithImage []int32) {
+	if len(nodesWithImage) == 0 {
+		return
+	}
+	_, bytes := v.Image(v.JobOf(pod))
+	share := float64(len(nodesWithImage)) / float64(len(k.order))
+	score := k.profile.Weights[plugins.ImageLocality] * plugins.ImageScore(int64(float64(bytes)*share), 1)
+	if score == 0 {
+		return
+	}
+	for _, n := range nodesWithImage {
+		k.marks[n>>6] |= 1 << (n & 63)
+	}
+	for i := range k.list {
+		if n := k.list[i].Node; k.marks[n>>6]>>(n&63)&1 == 1 {
+			k.list[i].Rating += score
+		}
+	}
+	for _, n := range nodesWithImage {
+		k.marks[n>>6] = 0
+	}
+}
+
+// best returns the listed node with the highest score, or -1. Ties go by index or at random.
+func (k *binder) best(v sim.View, pod int32, a *podTerms) int32 {
+	if len(k.list) == 0 {
+		return -1
+	}
+	if k.scorer == "" && k.customScore == nil && (a != nil || k.fleet.Compares(k.request(v, pod))) {
+		k.scratch = k.profile.Compare(k.list, k.scratch)
+	}
+	best, tieBreak := &k.list[0], uint64(0)
+	if k.randomTies {
+		tieBreak = k.tieBreak(v, pod, best.Node)
+	}
+	for i := 1; i < len(k.list); i++ {
+		c := &k.list[i]
+		if c.Rating < best.Rating {
+			continue
+		}
+		drawn := uint64(0)
+		if k.randomTies {
+			drawn = k.tieBreak(v, pod, c.Node)
+		}
+		if c.Rating > best.Rating || drawn < tieBreak || drawn == tieBreak && c.Node < best.Node {
+			best, tieBreak = c, drawn
+		}
+	}
+	return best.Node
+}
+
+// tieBreak returns a node's random number for this pod and attempt. The smallest wins.
+func (k *binder) tieBreak(v sim.View, pod, node int32) uint64 {
+	first, _ := v.PodsOf(v.JobOf(pod))
+	id := rng.ID2(v.Stable(v.JobOf(pod)), uint64(pod-first))
+	return rng.Hash(v.Seed(), rng.Tie, rng.ID2(id, k.nodeIDs[node]), uint64(v.Attempt(pod)))
+}
+
+// Scores is for the conformance suite. It returns every feasible node of a pod with the total that the Binder chooses by. A
+// plugin that normalises its scores is left out where it gives all nodes the same.
+func (k *binder) Scores(v sim.View, pod int32) []plugins.Candidate {
+	a := k.begin(v, pod)
+	k.sample(v, pod, a, len(k.order))
+	k.best(v, pod, a)
+	return slices.Clone(k.list)
+}

@@ -1,0 +1,77 @@
+package kueue
+
+import (
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// everKey identifies the jobs for which CanEver gives the same result.
+type everKey struct{ queue, class int32 }
+
+// CanEver implements sim.Admitter. It returns false only if admission is certainly impossible.
+func (k *admitter) CanEver(v sim.View, j int32) bool {
+	if k.passThrough {
+		return true
+	}
+	key := everKey{v.Queue(j), k.classOf[j]}
+	can, known := k.ever[key]
+	if !known {
+		can = k.canEver(v, j) && (k.placer == nil || k.placer.canEver(v, j))
+		k.ever[key] = can
+	}
+	return can
+}
+
+// canEver reports whether, on an empty cluster, each PodSet has flavors with quota and nodes for
+// its minimum count, and the PodSets with only one choice of flavors fit the quota together.
+func (k *admitter) canEver(v sim.View, j int32) bool {
+	var all []quota.Item
+	first, last := v.SetsOf(j)
+	for s := first; s < last; s++ {
+		n := v.Count(s)
+		if k.partial {
+			n = minPods(v, s)
+		}
+		one := counted(v, quota.Amounts(*v.PodRequest(s)))
+		if !listed(v, v.Queue(j), &one) {
+			return false
+		}
+		request := quota.Amounts(topology.Resources(one).Times(int64(n)))
+		choices, choice := k.choicesOf(v, j, s, request)
+		if choices == 0 {
+			return false
+		}
+		if choices == 1 {
+			all = v.Quota().AppendWith(all, v.Queue(j), request, choice)
+		}
+	}
+	return coveredEver(v, v.Queue(j), all)
+}
+
+// choicesOf counts a PodSet's feasible choices of flavors, up to 2, and returns the last. A job may
+// run with fewer pods than it needs quota for.
+func (k *admitter) choicesOf(v sim.View, j, s int32, request quota.Amounts) (count int, choice uint64) {
+	v.AnyChoice(s, func(flavors uint64) bool {
+		if v.Flavors() == 0 {
+			flavors = 1
+		}
+		if coveredEver(v, v.Queue(j), v.Quota().AppendWith(nil, v.Queue(j), request, flavors)) && v.Room(sim.Empty, s, v.AssignedFlavors(s)) >= int64(minPods(v, s)) &&
+			(k.placer == nil || k.placer.canEverHave(v, j, s)) {
+			count, choice = count+1, flavors
+		}
+		return count == 2
+	})
+	return count, choice
+}
+
+// coveredEver reports whether the items fit a queue when no quota is in use.
+func coveredEver(v sim.View, q int32, items []quota.Item) bool {
+	sums := make([]int64, v.Quota().FRs())
+	for _, it := range items {
+		if sums[it.FR] += it.Amount; sums[it.FR] > v.Quota().Potential(q, it.FR) {
+			return false
+		}
+	}
+	return true
+}

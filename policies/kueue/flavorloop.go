@@ -1,0 +1,33 @@
+package kueue
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+// flavorLoop detects a livelock of a head that is retried at once because it has untried flavors.
+// With several PodSets, some restart at their first flavor when another reaches its last, and Kueue
+// retries forever. The loop would repeat unchanged, so the head waits for a change instead.
+type flavorLoop struct {
+	job   int32
+	epoch int64 // admitter.epoch at the start
+	tried [][quota.Resources]int8
+	steps int // attempts since tried was saved
+	until int // attempts after which tried is replaced
+}
+
+// closes reports whether a head's last tried flavors repeat within an epoch (Brent's algorithm).
+func (r *flavorLoop) closes(job int32, epoch int64, tried [][quota.Resources]int8) bool {
+	if r.job != job || r.epoch != epoch || r.until == 0 {
+		*r = flavorLoop{job: job, epoch: epoch, tried: append(r.tried[:0], tried...), until: 1}
+		return false
+	}
+	if slices.Equal(r.tried, tried) {
+		return true
+	}
+	if r.steps++; r.steps == r.until {
+		r.tried, r.steps, r.until = append(r.tried[:0], tried...), 0, 2*r.until
+	}
+	return false
+}

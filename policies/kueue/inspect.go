@@ -1,0 +1,63 @@
+package kueue
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+// These methods let the conformance suites load and read a recorded state. They are not API.
+
+// Scheduler returns the state of the scheduling cycle.
+func (k *admitter) Scheduler() *admission.Scheduler { return k.scheduler }
+
+// Restore admits a queued job with a given usage, as if it had reserved quota at a time.
+func (k *admitter) Restore(tx *sim.Tx, j int32, at int64, usage []quota.Item) {
+	k.queues[tx.Queue(j)].waiting.Remove(j)
+	k.scheduler.Hold(j, at, usage)
+	tx.AdmitUsing(j, k.scheduler.Holding(j))
+	tx.Commit()
+}
+
+// Sync handles the pending signals, as the next cycle would before it takes the heads.
+func (k *admitter) Sync(v sim.View) {
+	k.handleSignals(v)
+	k.flush(v)
+}
+
+// CycleAll makes a cycle over every cohort tree, as Kueue does. It returns the entries, and
+// the queues that Cycle alone would have left out because nothing changed in their tree.
+func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged []int32) {
+	k.Sync(tx.View)
+	for t := range k.trees {
+		if !k.trees[t].dirty {
+			unchanged = append(unchanged, k.trees[t].queues...)
+		}
+		k.trees[t].dirty = true
+	}
+	k.entries = nil
+	k.Cycle(tx)
+	return k.entries, unchanged
+}
+
+// Waiting returns the active and the inadmissible jobs of a ClusterQueue, in queue order.
+func (k *admitter) Waiting(v sim.View, queue int32) (active, inadmissible []int32) {
+	q := &k.queues[queue]
+	for j := range int32(v.Jobs()) {
+		if v.Queue(j) != queue || !q.waiting.Contains(j) {
+			continue
+		}
+		list := &active
+		if q.waiting.Parked(q.waiting.Class(j)) {
+			list = &inadmissible
+		}
+		at := 0
+		for j != q.sticky && at < len(*list) && ((*list)[at] == q.sticky || q.waiting.Before((*list)[at], j)) {
+			at++
+		}
+		*list = slices.Insert(*list, at, j)
+	}
+	return active, inadmissible
+}

@@ -1,0 +1,295 @@
+package kueue
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/policies/tas"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// placer computes the topology assignment of a job before its admission.
+type placer struct {
+	fallback workloads.TopologyRequest // for jobs that carry no request
+	forced   *tas.Algorithm            // overrides the choice by request when not nil
+	preset   tas.Preset
+	by       tas.Placement
+	leaf     string // the lowest level of the topology; empty is the host
+	search   *tas.Search
+	leaves   tas.Leaves
+	kept     []tas.Slot         // surviving slots of a job that lost a node
+	found    []domainAssignment // scratch
+	partial  bool               // jobs may be admitted with fewer pods
+	fewest   bool               // search for the minimum pod counts
+}
+
+// reset prepares for a run. A request without a level means the one above the host.
+func (p *placer) reset(v sim.View) {
+	leaf := v.Cluster().HostLevel()
+	if l := v.Cluster().Level(p.leaf); l >= 0 {
+		leaf = l
+	}
+	p.search = tas.NewSearch(v.Cluster(), leaf)
+	needsLevel := p.fallback.Mode == workloads.TopologyPreferred || p.fallback.Mode == workloads.TopologyRequired
+	if p.fallback.Level == "" && needsLevel {
+		p.fallback.Level = v.Cluster().Levels[max(0, leaf-1)]
+	}
+}
+
+// domainAssignment is a number of pods of a PodSet on a host or a higher leaf.
+type domainAssignment struct {
+	domain, set, count int32
+	flavors            uint64 // bit set
+	times              int32  // how often the cycle reserves it; see tas.Preset.TakesPerResource
+}
+
+// findAssignment places a job's PodSets in order, each on the capacity that the earlier ones leave.
+// It returns the domains by PodSet and rank, and the index of the PodSet that failed, or -1.
+func (p *placer) findAssignment(tx *sim.Tx, plane sim.Plane, j int32, to []domainAssignment) ([]domainAssignment, int32) {
+	first, last := tx.SetsOf(j)
+	failed := int32(-1)
+	to = to[:0]
+	for s := first; s < last && failed < 0; s++ {
+		workers, leader := p.group(tx.View, j, s)
+		if workers < 0 {
+			continue
+		}
+		if !p.place(tx.View, plane, j, workers, leader) {
+			failed = s - first
+			break
+		}
+		before := len(to)
+		if to = p.appendResult(tx.View, to, workers, leader); last-first > 1 {
+			p.assume(tx, plane, to[before:], 1)
+		}
+	}
+	if last-first > 1 {
+		p.assume(tx, plane, to, -1)
+	}
+	return to, failed
+}
+
+// assume reserves domains against the job's later PodSets, or releases them if by is -1.
+func (p *placer) assume(tx *sim.Tx, plane sim.Plane, list []domainAssignment, by int64) {
+	for _, t := range list {
+		r := *tx.PodRequest(t.set)
+		if !p.preset.SetsTakePods {
+			r[topology.Pods] = 0
+		}
+		tx.SimulateUsage(plane, t.domain, r.Times(by*int64(t.count)))
+	}
+}
+
+// appendResult appends the last search result for a PodSet and its leader (-1 for none).
+func (p *placer) appendResult(v sim.View, to []domainAssignment, workers, leader int32) []domainAssignment {
+	base, _ := v.Cluster().DomainsAt(p.search.LeafLevel())
+	if v.PinnedNode(workers) >= 0 {
+		base = v.Cluster().HostDomain(0)
+	}
+	for _, slot := range p.search.Slots {
+		to = append(to, domainAssignment{base + slot.Leaf, workers, slot.Count, v.AssignedFlavors(workers), 1})
+	}
+	if leader >= 0 && p.search.Leader >= 0 {
+		to = append(to, domainAssignment{base + p.search.Leader, leader, 1, v.AssignedFlavors(leader), 1})
+	}
+	return to
+}
+
+// simulateUsage reserves domains in a plane, or releases them if by is -1.
+func simulateUsage(tx *sim.Tx, plane sim.Plane, list []domainAssignment, by int64) {
+	for _, t := range list {
+		tx.SimulateUsage(plane, t.domain, tx.PodRequest(t.set).Times(by*int64(t.count)*int64(t.times)))
+	}
+}
+
+// assign assigns the pods of a queued job to domains in rank order.
+func assign(tx *sim.Tx, list []domainAssignment) {
+	host, set, pod := tx.Cluster().HostDomain(0), int32(-1), int32(0)
+	for _, t := range list {
+		if t.set != set {
+			set, pod = t.set, tx.FirstPod(t.set)
+		}
+		for range t.count {
+			if t.domain >= host {
+				tx.Assign(pod, t.domain-host)
+			} else {
+				tx.AssignWithin(pod, t.domain)
+			}
+			pod++
+		}
+	}
+}
+
+// stillFits reports whether every domain still has capacity for its pods, ignoring pod slots.
+func (p *placer) stillFits(v sim.View, list []domainAssignment) bool {
+	host := v.Cluster().HostDomain(0)
+	return !slices.ContainsFunc(list, func(t domainAssignment) bool {
+		request := *v.PodRequest(t.set)
+		request[topology.Pods] = 0
+		if t.domain >= host {
+			return request.CountIn(&v.Free(sim.Assigned)[t.domain-host]) < int64(t.count)
+		}
+		room := p.freeInLeaf(v, sim.Assigned, t.domain, t.set, t.flavors)
+		return request.CountIn(&room) < int64(t.count)
+	})
+}
+
+// group returns the workers and the leader (or -1) of a PodSet's group, or -1, -1 if the group was
+// placed with an earlier PodSet.
+func (p *placer) group(v sim.View, j, s int32) (workers, leader int32) {
+	first, last := v.SetsOf(j)
+	sets := v.Job(j).PodSets
+	name := sets[s-first].Topology.Group
+	if name == "" {
+		return s, -1
+	}
+	for o := first; o < last; o++ {
+		if o == s || sets[o-first].Topology.Group != name {
+			continue
+		}
+		if o < s {
+			return -1, -1
+		}
+		if v.Count(o) > v.Count(s) {
+			return o, s
+		}
+		return s, o
+	}
+	return s, -1
+}
+
+// request resolves a PodSet's topology request.
+func (p *placer) request(v sim.View, j, s int32) (tas.Request, error) {
+	first, _ := v.SetsOf(j)
+	t := &v.Job(j).PodSets[s-first].Topology
+	if t.Mode == workloads.TopologyNone {
+		t = &p.fallback
+	}
+	r, err := tas.Resolve(t, p.count(v, s), v.Cluster(), p.search.LeafLevel(), &p.preset)
+	if p.forced != nil {
+		r.Algo = *p.forced
+	}
+	return r, err
+}
+
+// count returns the number of pods to place.
+func (p *placer) count(v sim.View, s int32) int32 {
+	if p.fewest {
+		return minPods(v, s)
+	}
+	return v.Count(s)
+}
+
+// place searches a plane for a PodSet and its leader (-1 for none). A result without the leader,
+// which older versions can give, is a failure.
+func (p *placer) place(v sim.View, plane sim.Plane, j, s, leader int32) bool {
+	shape := v.Shape(s)
+	if pin := v.PinnedNode(s); pin >= 0 {
+		p.search.Slots = append(p.search.Slots[:0], tas.Slot{Leaf: pin, Count: p.count(v, s)})
+		p.search.Leader = -1
+		return leader < 0 && v.Counts(plane, shape)[v.Cluster().HostDomain(pin)] >= p.count(v, s)
+	}
+	r, err := p.request(v, j, s)
+	if err != nil || r.Count%max(1, r.Layers[0].Size) != 0 {
+		return false
+	}
+	if p.aboveHosts(v) {
+		return p.placeAbove(v, plane, s, leader, &r)
+	}
+	if leader < 0 {
+		return p.search.PlaceBy(p.by, &r, v.Index(plane), shape, v.Counts(sim.Empty, shape))
+	}
+	r.Leader = true
+	p.fill(v, plane, s, leader)
+	return p.search.Place(&r, &p.leaves) && p.search.Leader >= 0 && p.search.Pods() == r.Count
+}
+
+// fill counts the pods that fit on each host beside a leader.
+func (p *placer) fill(v sim.View, plane sim.Plane, s, leader int32) {
+	counts := v.Counts(plane, v.Shape(s))[v.Cluster().HostDomain(0):]
+	hosts := v.Counts(plane, v.Shape(leader))[v.Cluster().HostDomain(0):]
+	free, lead, pod := v.Free(plane), v.PodRequest(leader), v.PodRequest(s)
+	p.leaves.Pods = counts
+	p.leaves.Beside = p.leaves.Beside[:0]
+	for n := range counts {
+		beside := int32(-1)
+		if hosts[n] > 0 {
+			room := free[n].Minus(*lead)
+			beside = min(counts[n], int32(min(pod.CountIn(&room), topology.NoLimit/2)))
+		}
+		p.leaves.Beside = append(p.leaves.Beside, beside)
+	}
+}
+
+// lacksHosts reports whether the hosts of an entry's flavors fit too few pods in total.
+func (p *placer) lacksHosts(v sim.View, e *admission.Entry) bool {
+	first, _ := v.SetsOf(e.Workload)
+	plane := sim.Assigned
+	if p.aboveHosts(v) {
+		plane = sim.Physical // assignments do not name hosts
+	}
+	for i := range e.Sets {
+		s := first + int32(i)
+		if v.Room(plane, s, flavorsOf(&e.Sets[i])) < int64(p.count(v, s)) {
+			return true
+		}
+	}
+	return false
+}
+
+// canEverHave reports whether a PodSet alone fits the empty cluster. canEver checks groups.
+func (p *placer) canEverHave(v sim.View, j, s int32) bool {
+	if workers, leader := p.group(v, j, s); workers != s || leader >= 0 {
+		return true
+	}
+	p.fewest = p.partial
+	defer func() { p.fewest = false }()
+	return p.place(v, sim.Empty, j, s, -1)
+}
+
+// canEver reports whether all PodSets of a job fit the empty cluster together.
+func (p *placer) canEver(v sim.View, j int32) bool {
+	failed := int32(-1)
+	p.fewest = p.partial
+	v.DryRun(func(tx *sim.Tx) { p.found, failed = p.findAssignment(tx, sim.Empty, j, p.found) })
+	p.fewest = false
+	return failed < 0
+}
+
+// explain returns Kueue's message for a job's first PodSet that does not fit, or "". It is slow.
+func (p *placer) explain(tx *sim.Tx, j int32) string {
+	list, failed := p.findAssignment(tx, sim.Assigned, j, p.found)
+	if p.found = list; failed < 0 {
+		return ""
+	}
+	p.assume(tx, sim.Assigned, list, 1)
+	defer p.assume(tx, sim.Assigned, list, -1)
+	first, _ := tx.SetsOf(j)
+	workers, leader := p.group(tx.View, j, first+failed)
+	if p.place(tx.View, sim.Assigned, j, workers, leader); tx.PinnedNode(workers) >= 0 {
+		return "the node it is pinned to has no room"
+	}
+	r, err := p.request(tx.View, j, workers)
+	if err != nil {
+		return err.Error()
+	}
+	if z := max(1, r.Layers[0].Size); r.Count%z != 0 {
+		return "the number of pods is not a multiple of the slice size"
+	}
+	return p.search.Message(&tas.FailureContext{Topology: cmp.Or(tx.Cluster().Name, "default"), Free: p.freeOf(tx.View), Pod: tx.PodRequest(workers), Filter: p.filterOf(tx.View, j, workers),
+		Down: func(n int32) bool { return tx.Unschedulable(n) || !tx.Offers(n, workers, tx.AssignedFlavors(workers)) }})
+}
+
+// filterOf applies a PodSet's node filter to every node.
+func (p *placer) filterOf(v sim.View, j, s int32) *tas.Verdicts {
+	first, _ := v.SetsOf(j)
+	set := &v.Job(j).PodSets[s-first]
+	f := tas.Filter{Selector: set.NodeSelector, Tolerations: set.Tolerated()}
+	if p.preset.Affinity {
+		f.Affinity = set.NodeAffinity
+	}
+	return f.Apply(v.Cluster())
+}

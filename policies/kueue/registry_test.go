@@ -1,0 +1,14 @@
+package kueue_test
+
+import (
+	"github.com/gangplan/gangplan/policies"
+	"github.com/gangplan/gangplan/policies/kueue"
+	"github.com/gangplan/gangplan/sim"
+)
+
+func init() {
+	kueue.NewPolicy = func(name string, params map[string]string) sim.Policy {
+		d, _ := policies.Lookup(name)
+		return d.New(params)
+	}
+}

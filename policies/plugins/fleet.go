@@ -1,0 +1,273 @@
+package plugins
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Fleet filters and scores a cluster's nodes by equivalence class, and caches the scores per pod
+// shape. A decision costs one lookup per class and allocates nothing. Nominated nodes are scored
+// individually, because their free capacity depends on the pod's priority.
+type Fleet struct {
+	profile *Profile
+	devices DeviceScorer // instead of the profile, if not nil
+
+	// Promised sums the nominations that count against the current pod. Preemption needs it.
+	Promised func(node int32) topology.Resources
+
+	groups    *Groups[NodeState]
+	kinds     []nodeKind
+	kindOf    []int32
+	rawScores [][]preferenceScore // per kind and NodePreferences
+	plain     []bool              // per NodePreferences: all nodes score the same
+	nominated []int32
+	states    []NodeState // parallel to nominated
+	seen      int         // position in the plane's change log
+
+	rows  [][]cachedScore // of shapes, by class
+	rowOf []int32         // shape -> row or -1
+	owner []int32         // row -> shape
+	next  int             // next row to evict
+
+	sampled []sampled
+}
+
+// NodeState is the key of a node's equivalence class.
+type NodeState struct {
+	kind            int32
+	real            topology.Resources
+	noCPU, noMemory int32 // pods without that request
+	gpuPods         uint32
+	gpus            devices.Set
+}
+
+// nodeKind holds the immutable properties of a node.
+type nodeKind struct {
+	offers    topology.Resources
+	model     int32
+	excluded  string // bit set of the filters that exclude the node
+	rawScores string // raw preference scores, as text
+}
+
+// NodePreferences holds a pod's tolerations of PreferNoSchedule and its preferred node affinity.
+type NodePreferences struct {
+	Tolerations []topology.Toleration
+	Affinity    topology.NodeAffinity
+}
+
+// preferenceScore holds a node's raw TaintToleration and NodeAffinity scores.
+type preferenceScore struct{ taints, preference int64 }
+
+func (l *NodePreferences) of(n *topology.Node) preferenceScore {
+	return preferenceScore{SoftTaints(n.Taints, l.Tolerations), l.Affinity.Score(n.Labels)}
+}
+
+// cachedScore is valid while age equals the age of its class.
+type cachedScore struct {
+	age   uint32
+	value int32 // NotFeasible, or the part of the score that no other node influences
+}
+
+// NotFeasible is the score of a node that fails the filters.
+const NotFeasible = -1
+
+// PodRequest describes the pod to schedule. Liking indexes the preferences given to NewFleet.
+type PodRequest struct {
+	Shape  capacity.Shape
+	Filter int32 // index of the shape's label and taint filter
+	Liking int32
+	Demand Demand
+	Guest  PodInfo // for device scorers
+}
+
+// NewFleet returns a Fleet that scores with d, or with p if d is nil.
+func NewFleet(v sim.View, p *Profile, d DeviceScorer, preferences []NodePreferences) *Fleet {
+	n := len(v.Cluster().Nodes)
+	f := &Fleet{profile: p, devices: d, groups: NewGroups[NodeState](n), kindOf: make([]int32, n), seen: -1,
+		rowOf: make([]int32, v.Shapes()), plain: make([]bool, len(preferences))}
+	for s := range f.rowOf {
+		f.rowOf[s] = -1
+	}
+	for i := range n {
+		f.kindOf[i] = f.addKind(v, int32(i), preferences)
+	}
+	for l := range preferences {
+		f.plain[l] = !slices.ContainsFunc(f.rawScores, func(k []preferenceScore) bool { return k[l] != f.rawScores[0][l] })
+	}
+	return f
+}
+
+func (f *Fleet) addKind(v sim.View, node int32, preferences []NodePreferences) int32 {
+	n := &v.Cluster().Nodes[node]
+	excluded := make([]byte, (v.Filters()+7)/8)
+	for filter := range v.Filters() {
+		if v.Excludes(filter, node) {
+			excluded[filter/8] |= 1 << (filter % 8)
+		}
+	}
+	rawScores := make([]preferenceScore, len(preferences))
+	for l := range preferences {
+		rawScores[l] = preferences[l].of(n)
+	}
+	k := nodeKind{offers: n.Allocatable, model: n.Model, excluded: string(excluded), rawScores: fmt.Sprint(rawScores)}
+	if i := slices.Index(f.kinds, k); i >= 0 {
+		return int32(i)
+	}
+	f.kinds, f.rawScores = append(f.kinds, k), append(f.rawScores, rawScores)
+	return int32(len(f.kinds) - 1)
+}
+
+// Sync applies the node changes since the last call.
+func (f *Fleet) Sync(v sim.View) {
+	nodes, now, ok := v.Changes(sim.Physical, f.seen)
+	if !ok {
+		for n := range f.kindOf {
+			f.classify(v, int32(n))
+		}
+	}
+	for _, n := range nodes {
+		f.classify(v, n)
+	}
+	f.seen = now
+}
+
+// classify updates a node's class. Unschedulable and nominated nodes have none.
+func (f *Fleet) classify(v sim.View, n int32) {
+	if i := slices.Index(f.nominated, n); i >= 0 {
+		f.nominated, f.states = slices.Delete(f.nominated, i, i+1), slices.Delete(f.states, i, i+1)
+	}
+	if v.Unschedulable(n) {
+		f.groups.Drop(n)
+		return
+	}
+	noCPU, noMemory := v.PodsWithoutRequests(n)
+	s := NodeState{kind: f.kindOf[n], real: v.Used(sim.Physical)[n], noCPU: int32(noCPU), noMemory: int32(noMemory)}
+	if gpus := v.GPUs(); gpus != nil {
+		s.gpus, s.gpuPods = gpus[n], v.GPUPods(n)
+	}
+	if v.Nominated(n) != (topology.Resources{}) {
+		f.groups.Drop(n)
+		f.nominated, f.states = append(f.nominated, n), append(f.states, s)
+		return
+	}
+	f.groups.File(n, s)
+}
+
+// Resolvable reports whether a pod would fit on a node if the node were empty.
+func (f *Fleet) Resolvable(w *PodRequest, node int32) bool {
+	k := &f.kinds[f.kindOf[node]]
+	return !k.refuses(w) && w.Demand.Real.FitsIn(&k.offers)
+}
+
+// Refuses reports whether a node's labels, taints or model keep a pod off.
+func (f *Fleet) Refuses(w *PodRequest, node int32) bool { return f.kinds[f.kindOf[node]].refuses(w) }
+
+// Score returns NotFeasible, or the part of a node's score that needs no normalising.
+func (f *Fleet) Score(w *PodRequest, node int32) int32 {
+	if class := f.groups.Of(node); class >= 0 {
+		return f.scoreClass(f.row(w.Shape), w, class)
+	}
+	if i := slices.Index(f.nominated, node); i >= 0 {
+		return f.scoreNominated(w, i)
+	}
+	return NotFeasible
+}
+
+// scoreNominated scores the i-th nominated node.
+func (f *Fleet) scoreNominated(w *PodRequest, i int) int32 {
+	s := f.states[i]
+	s.real = s.real.Plus(f.Promised(f.nominated[i]))
+	return f.compute(w, &s)
+}
+
+// scoreClass returns a class's score, from the cache if possible.
+func (f *Fleet) scoreClass(row []cachedScore, w *PodRequest, class int32) int32 {
+	if known := row[class]; known.age == f.groups.Age(class) {
+		return known.value
+	}
+	value := f.compute(w, f.groups.Key(class))
+	row[class] = cachedScore{f.groups.Age(class), value}
+	return value
+}
+
+func (f *Fleet) compute(w *PodRequest, s *NodeState) int32 {
+	k := &f.kinds[s.kind]
+	load := Load{Offers: k.offers, Real: s.real, NonZero: s.real}
+	load.NonZero[topology.CPU] += int64(s.noCPU) * nonZeroCPU
+	load.NonZero[topology.Memory] += int64(s.noMemory) * nonZeroMemory
+	if k.refuses(w) || FilterResources(&w.Demand, &load) != 0 || s.gpus.Len() > 0 && !s.gpus.Fits(w.Guest.Ask) {
+		return NotFeasible
+	}
+	if f.devices == nil {
+		return int32(f.profile.Resources(&w.Demand, &load))
+	}
+	nodeInfo := s.nodeInfo(k)
+	return int32(f.devices.Score(&w.Guest, &nodeInfo))
+}
+
+func (s *NodeState) nodeInfo(k *nodeKind) NodeInfo {
+	return NodeInfo{CPU: k.offers[topology.CPU] - s.real[topology.CPU], Model: max(0, k.model), Classes: s.gpuPods, GPUs: s.gpus}
+}
+
+// refuses checks labels, taints and the GPU model.
+func (k *nodeKind) refuses(w *PodRequest) bool {
+	if w.Filter != 0 && k.excluded[w.Filter/8]>>(w.Filter%8)&1 == 1 {
+		return true
+	}
+	return w.Guest.Models != 0 && (k.model < 0 || w.Guest.Models>>k.model&1 == 0)
+}
+
+// maxRows limits the score cache to about 64 MiB.
+func (f *Fleet) maxRows() int { return max(16, 64<<20/(8*f.groups.Most())) }
+
+// row returns the cached scores of a shape. It evicts another row if the cache is full.
+func (f *Fleet) row(s capacity.Shape) []cachedScore {
+	if at := f.rowOf[s]; at >= 0 {
+		return f.rows[at]
+	}
+	if len(f.rows) < f.maxRows() {
+		f.rows = append(f.rows, make([]cachedScore, f.groups.Most()))
+		f.owner = append(f.owner, int32(s))
+		f.rowOf[s] = int32(len(f.rows) - 1)
+		return f.rows[len(f.rows)-1]
+	}
+	at := f.next
+	f.next = (f.next + 1) % len(f.rows)
+	f.rowOf[f.owner[at]] = -1
+	f.owner[at], f.rowOf[s] = int32(s), int32(at)
+	clear(f.rows[at])
+	return f.rows[at]
+}
+
+// First returns the first node with the highest Score, or -1 if none is feasible.
+func (f *Fleet) First(w *PodRequest) int32 {
+	row := f.row(w.Shape)
+	best, node := int32(NotFeasible), int32(-1)
+	for _, class := range f.groups.Live() {
+		if value := f.scoreClass(row, w, class); value > best || value == best && value != NotFeasible && f.groups.First(class) < node {
+			best, node = value, f.groups.First(class)
+		}
+	}
+	for i, n := range f.nominated {
+		if value := f.scoreNominated(w, i); value > best || value == best && value != NotFeasible && n < node {
+			best, node = value, n
+		}
+	}
+	return node
+}
+
+// GPUsFor returns the GPUs of a node that a pod gets; 0 leaves the choice to the engine.
+func (f *Fleet) GPUsFor(w *PodRequest, node int32) devices.Mask {
+	class := f.groups.Of(node)
+	if f.devices == nil || class < 0 {
+		return 0
+	}
+	s := f.groups.Key(class)
+	nodeInfo := s.nodeInfo(&f.kinds[s.kind])
+	return f.devices.Pick(&w.Guest, &nodeInfo)
+}

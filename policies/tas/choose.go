@@ -1,0 +1,182 @@
+package tas
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// chooseLevel (phase 2a) picks the starting domains. A preferred request moves up until one fits.
+func (s *Search) chooseLevel() (level int32, ok bool) {
+	for level = s.r.Level; ; level-- {
+		s.poolLevel(level)
+		if s.chooseOne() {
+			return level, true
+		}
+		switch {
+		case s.r.Mode == workloads.TopologyRequired:
+			return level, s.fail(level, s.bestOfPool())
+		case level == 0 || s.r.Mode != workloads.TopologyPreferred:
+			return level, s.chooseMany(level)
+		}
+	}
+}
+
+// poolLevel fills the pool with the domains of a level, those that can host the leader first.
+func (s *Search) poolLevel(level int32) {
+	first, last := s.cluster.DomainsAt(level)
+	s.pool = s.pool[:0]
+	for d := first; d < last; d++ {
+		s.pool = append(s.pool, d)
+	}
+	s.sortForLeader(s.pool)
+}
+
+// chooseOne picks one domain that fits the whole request. LeastFreeCapacity takes the first that
+// fits the slices; before 0.19 it ignores the leader.
+func (s *Search) chooseOne() bool {
+	need, leaders := s.need(), s.leaders()
+	top := s.pool[0]
+	if s.r.Algo == LeastFreeCapacity {
+		for _, d := range s.pool {
+			if s.st[d].slices >= need && !(s.r.Hosts && leaders > 0 && !s.holds(d, need, leaders)) {
+				s.chosen = append(s.chosen, d)
+				return true
+			}
+		}
+	} else if s.holds(top, need, leaders) {
+		top = s.tightestSlices(s.pool, need, leaders)
+	}
+	s.top = top
+	if s.holds(top, need, leaders) {
+		s.chosen = append(s.chosen, top)
+		return true
+	}
+	return false
+}
+
+// holds reports whether a domain holds slices beside a leader.
+func (s *Search) holds(d, slices, leaders int32) bool {
+	return s.st[d].slicesL >= slices && s.st[d].leader >= leaders
+}
+
+// bestOfPool returns the slice count that a failed required request reports. With a leader it is
+// that of the tightest domain beside the leader, even if the leader does not fit there.
+func (s *Search) bestOfPool() int32 {
+	if s.r.Algo == LeastFreeCapacity {
+		return s.st[s.pool[len(s.pool)-1]].pods
+	}
+	return s.st[s.top].slices
+}
+
+// chooseMany picks several domains of the pool: first for the leader, then by capacity.
+func (s *Search) chooseMany(level int32) bool {
+	need, leaders := s.need(), s.leaders()
+	left, taken := need, 0
+	s.leaderFirst(s.pool, amount{need, leaders, s.size, true})
+	for ; leaders > 0 && taken < len(s.pool) && s.st[s.pool[taken]].leader > 0; taken++ {
+		d := s.pool[taken]
+		if s.r.Algo == BestFit && s.st[d].slicesL >= left {
+			d = s.tightestSlices(s.pool[taken:], left, leaders)
+		}
+		s.chosen = append(s.chosen, d)
+		leaders -= s.st[d].leader
+		left -= s.st[d].slicesL
+	}
+	if leaders > 0 {
+		return s.fail(level, s.leaders()-leaders)
+	}
+	rest := s.pool[taken:]
+	s.sortByCapacity(rest)
+	for i := 0; left > 0 && i < len(rest); i++ {
+		d := rest[i]
+		if s.r.Stops && s.st[d].slices == 0 {
+			break
+		}
+		if s.r.Algo == BestFit && s.st[d].slices >= left {
+			d = s.tightestSlices(rest[i:], left, 0)
+		}
+		s.chosen = append(s.chosen, d)
+		left -= s.st[d].slices
+	}
+	if left > 0 {
+		return s.fail(level, need-left)
+	}
+	return true
+}
+
+// tightestSlices returns the domain with the fewest slices that suffice, beside any leader.
+func (s *Search) tightestSlices(list []int32, need, leaders int32) int32 {
+	if leaders > 0 {
+		return s.tightest(list, need, leaders, func(d *domainState) int32 { return d.slicesL })
+	}
+	return s.tightest(list, need, 0, func(d *domainState) int32 { return d.slices })
+}
+
+// tightestPods is the same over pods.
+func (s *Search) tightestPods(list []int32, need, leaders int32) int32 {
+	if leaders > 0 {
+		return s.tightest(list, need, leaders, func(d *domainState) int32 { return d.podsL })
+	}
+	return s.tightest(list, need, 0, func(d *domainState) int32 { return d.pods })
+}
+
+// tightest returns the first domain with the least sufficient capacity, or list[0] if none is
+// tighter. Since 0.19 the leaders must fit too.
+func (s *Search) tightest(list []int32, need, leaders int32, avail func(*domainState) int32) int32 {
+	best := list[0]
+	for _, d := range list {
+		if s.r.Hosts && s.st[d].leader < leaders {
+			continue
+		}
+		if n := avail(&s.st[d]); n >= need && n < avail(&s.st[best]) {
+			best = d
+		}
+	}
+	return best
+}
+
+// sortForLeader orders by whether a leader fits, then by slices beside it, most first
+// (least first for LeastFreeCapacity), then the fewest pods beside it, then by name.
+func (s *Search) sortForLeader(list []int32) {
+	sign := s.sign()
+	slices.SortStableFunc(list, func(a, b int32) int {
+		x, y := &s.st[a], &s.st[b]
+		switch {
+		case x.leader != y.leader:
+			return int(y.leader - x.leader)
+		case x.slicesL != y.slicesL:
+			return sign * (int(x.slicesL) - int(y.slicesL))
+		case x.podsL != y.podsL:
+			return int(x.podsL) - int(y.podsL)
+		}
+		return s.byName(a, b)
+	})
+}
+
+// sortByCapacity orders by slices, descending (ascending for LeastFreeCapacity), then by fewest
+// pods, then by name. Below the slice level all slice counts are 0, so the fullest come first.
+func (s *Search) sortByCapacity(list []int32) {
+	sign := s.sign()
+	slices.SortStableFunc(list, func(a, b int32) int {
+		x, y := &s.st[a], &s.st[b]
+		switch {
+		case x.slices != y.slices:
+			return sign * (int(x.slices) - int(y.slices))
+		case x.pods != y.pods:
+			return int(x.pods) - int(y.pods)
+		}
+		return s.byName(a, b)
+	})
+}
+
+func (s *Search) sign() int {
+	if s.r.Algo == LeastFreeCapacity {
+		return 1
+	}
+	return -1
+}
+
+func (s *Search) byName(a, b int32) int {
+	return int(s.rank[a] - s.rank[b])
+}
