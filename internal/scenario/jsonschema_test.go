@@ -78,7 +78,7 @@ func (c comments) definitions() map[string]object {
 
 	// Other modules can register policies, so only the parameters of known names are checked.
 	var known []object
-	for _, d := range policies.All() {
+	for _, d := range policies.Builtin() {
 		var params []string
 		for _, p := range d.Params {
 			params = append(params, p.Name)

@@ -198,9 +198,11 @@ func (r *studyReader) addPolicies() {
 		}
 	}
 	r.rejectPoliciesAxis()
-	labels := policies.Names()
-	if r.Base.Policies != nil {
-		labels = nil
+	var labels []string
+	if r.Base.Policies == nil {
+		for _, d := range policies.Builtin() {
+			labels = append(labels, d.Name)
+		}
 	}
 	for _, p := range r.Base.Policies {
 		labels = append(labels, cmp.Or(p.As, p.Name))

@@ -12,10 +12,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// resolvePolicies looks up the listed policies, or all registered ones if none is listed.
+// resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
 func (r *resolver) resolvePolicies() {
 	if r.File.Policies == nil {
-		for _, d := range policies.All() {
+		for _, d := range policies.Builtin() {
 			r.out.Policies = append(r.out.Policies, PolicyChoice{Label: d.Name, Name: d.Name, Params: withVersion(r.out.kueue, d, nil), Declaration: d})
 		}
 		return
@@ -38,7 +38,7 @@ func (r *resolver) resolvePolicy(p path, given *Policy) {
 	for _, name := range slices.Sorted(maps.Keys(given.Params)) {
 		r.checkParam(p, d, name, given.Params[name])
 	}
-	if name, profile := d.Unheeded(given.Params); name != "" {
+	if name, profile := d.Ignored(given.Params); name != "" {
 		r.fail(p.To(name), "applies with profile: %s only", profile)
 	}
 	c := PolicyChoice{Label: cmp.Or(given.As, d.Name), Name: d.Name, Params: withVersion(r.out.kueue, d, given.Params), Declaration: d}
