@@ -18,5 +18,5 @@ func TestFluid(t *testing.T) {
 		}
 		table += fmt.Sprintf("| %s | %g | %.1f %% | %.1f %% |\n", name, n, 100*sum/n, 100*worst)
 	}
-	sameSection(t, "fluid", table)
+	sameSection(t, validationPage, "fluid", table)
 }

@@ -13,22 +13,25 @@ func TestNCCL(t *testing.T) {
 	}
 }
 
-const validation = "../../docs/validation.md"
+const (
+	validationPage = "../../docs/validation.md"
+	resultsPage    = "../../testdata/conformance/results.md"
+)
 
-// The table of docs/validation.md is what the suite says today.
+// The table of resultsPage is what the suite says today.
 func TestValidationDoc(t *testing.T) {
 	table, err := ValidationTable(Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	sameSection(t, "nccl", table)
+	sameSection(t, resultsPage, "nccl", table)
 }
 
-// sameSection compares a section of docs/validation.md with what a suite writes, or writes
+// sameSection compares a section of a page with what a suite writes, or writes
 // it where GANGPLAN_UPDATE says so.
-func sameSection(t *testing.T, suite, table string) {
+func sameSection(t *testing.T, page, suite, table string) {
 	t.Helper()
-	text, err := os.ReadFile(validation)
+	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,16 +39,16 @@ func sameSection(t *testing.T, suite, table string) {
 	before, rest, ok1 := strings.Cut(string(text), from)
 	_, after, ok2 := strings.Cut(rest, to)
 	if !ok1 || !ok2 {
-		t.Fatalf("%s: no section between %q and %q", validation, from, to)
+		t.Fatalf("%s: no section between %q and %q", page, from, to)
 	}
 	want := before + from + table + to + after
 	if want == string(text) {
 		return
 	}
 	if os.Getenv("GANGPLAN_UPDATE") == "" {
-		t.Fatalf("%s is stale: run the tests with GANGPLAN_UPDATE=1", validation)
+		t.Fatalf("%s is stale: run the tests with GANGPLAN_UPDATE=1", page)
 	}
-	if err := os.WriteFile(validation, []byte(want), 0o644); err != nil {
+	if err := os.WriteFile(page, []byte(want), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -14,13 +14,13 @@ func TestEffects(t *testing.T) {
 	}
 }
 
-// The table of docs/validation.md is what the suite says today.
+// The table of resultsPage is what the suite says today.
 func TestEffectsDoc(t *testing.T) {
 	table, err := EffectsTable(Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	sameSection(t, "effects", table)
+	sameSection(t, resultsPage, "effects", table)
 }
 
 // A file of effects brings its scenarios; what is outside, or cannot be played, is said.

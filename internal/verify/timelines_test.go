@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// Every recorded scenario is equal or within, and the table of docs/validation.md is what
+// Every recorded scenario is equal or within, and the table of resultsPage is what
 // the suite says today.
 func TestTimelines(t *testing.T) {
 	cases, err := readTimelines(Options{}, nil)
@@ -26,7 +26,7 @@ func TestTimelines(t *testing.T) {
 			t.Errorf("%s: %s", o.ID, o.Reason)
 		}
 	}
-	sameSection(t, "timelines", timelinesTable(cases, outcomes))
+	sameSection(t, resultsPage, "timelines", timelinesTable(cases, outcomes))
 }
 
 // Every recorded scenario is a scenario file that reads back, and says the same.

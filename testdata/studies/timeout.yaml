@@ -14,4 +14,4 @@ matrix:
   waitForPodsReady.timeout: [1m, 5m, 15m]
   scale.load: [1, 1.5]
   seed: 1..3
-metrics: [wait.p95_seconds, gpu_hours.idle, requeues]
+metrics: [wait.p95_seconds, window.wasted_gpu_hours, requeues]
