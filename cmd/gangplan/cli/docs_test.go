@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -11,38 +10,49 @@ import (
 	"testing"
 )
 
-// TestDocs runs every command of a console block in the README and in docs, and compares
-// what it prints. `| tail -1` keeps the last line and `| grep -E WORDS` the lines with one
-// of the words, as a reader would. `# exits with 1` says that the command does, and a
-// backslash that it goes on. Files are found from the top of the repository; what commands
-// write goes to a folder that those of one file share. With GANGPLAN_UPDATE=1 the blocks are
-// written anew.
-func TestDocs(t *testing.T) {
-	files, err := filepath.Glob("../../../docs/*.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	ran := 0
-	for _, file := range append(files, "../../../README.md") {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
+// pages returns the text of every page of the manual by its path.
+func pages(t *testing.T) map[string]string {
+	t.Helper()
+	found := map[string]string{}
+	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md"} {
+		files, err := filepath.Glob("../../../" + pattern)
+		if err != nil || len(files) == 0 {
+			t.Fatalf("no page matches %s: %v", pattern, err)
 		}
-		folder := ""
-		for _, block := range consoleBlocks(string(text)) {
-			if ran++; folder == "" {
-				folder = likeTheTop(t)
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
 			}
+			found[file] = string(text)
+		}
+	}
+	return found
+}
+
+// TestDocs runs every command of a console block and compares its output. It understands
+// `| tail -1`, `| grep -E PATTERN`, `# exits with N` and continuation lines. The commands of a page
+// share a folder that has the repository's testdata and the files that the page says to save.
+// GANGPLAN_UPDATE=1 rewrites the blocks.
+func TestDocs(t *testing.T) {
+	ran := 0
+	for file, text := range pages(t) {
+		folder := scratchCheckout(t)
+		for _, m := range savedFile.FindAllStringSubmatch(text, -1) {
+			write(t, filepath.Join(folder, m[1]), m[2])
+		}
+		for _, block := range consoleBlocks(text) {
+			ran++
 			t.Run(filepath.Base(file)+"/"+block.command, func(t *testing.T) { block.check(t, file, folder) })
 		}
 	}
 	if ran == 0 {
-		t.Error("no console block was found: nothing was tested")
+		t.Error("no console block was found")
 	}
 }
 
-// likeTheTop makes a folder that looks like the top of the repository and can be written to.
-func likeTheTop(t *testing.T) string {
+// scratchCheckout returns a writable folder with links to the repository's files.
+func scratchCheckout(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
 	for _, name := range []string{"testdata", "docs", "README.md"} {
@@ -132,73 +142,41 @@ func (b consoleBlock) rewrite(t *testing.T, file, got string) {
 		t.Fatal(err)
 	}
 	head := "$ " + b.command + "\n"
-	blank := cmp.Or(b.want[len(strings.TrimRight(b.want, "\n")):], "\n")
+	blank := b.want[len(strings.TrimRight(b.want, "\n")):]
+	if b.want == "" {
+		blank = "\n"
+	}
 	fresh := strings.Replace(string(text), head+b.want, head+trimRight(got)+blank, 1)
 	if err := os.WriteFile(file, []byte(fresh), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// TestReadmeScenarios runs what the README says about one's own cluster: every scenario with
-// the trace under it, and then every gangplan command of the same section.
-func TestReadmeScenarios(t *testing.T) {
-	text, err := os.ReadFile("../../../README.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	ran := 0
-	for _, section := range strings.Split(string(text), "\n## ") {
-		blocks := map[string]string{}
-		for _, m := range fence.FindAllStringSubmatch(section, -1) {
-			blocks[m[1]] += m[2]
+func TestDocsLinks(t *testing.T) {
+	link := regexp.MustCompile(`\]\(([^):#]+)(?:#([^)]+))?\)`)
+	all := pages(t)
+	for file, text := range all {
+		for _, m := range link.FindAllStringSubmatch(text, -1) {
+			target := filepath.Join(filepath.Dir(file), m[1])
+			heading := regexp.MustCompile(`(?im)^#+ ` + strings.ReplaceAll(m[2], "-", "[ -]") + `$`)
+			if _, err := os.Stat(target); err != nil || m[2] != "" && !heading.MatchString(all[target]) {
+				t.Errorf("%s: broken link %s", file, m[0])
+			}
 		}
-		if blocks["yaml"] == "" {
-			continue
-		}
-		ran++
-		title, _, _ := strings.Cut(section, "\n")
-		t.Run(title, func(t *testing.T) { followReadme(t, blocks) })
-	}
-	if ran == 0 {
-		t.Error("no scenario was found: nothing was tested")
 	}
 }
 
 var (
 	fence     = regexp.MustCompile("(?ms)^```([a-z]*)\n(.*?)^```$")
-	traceFile = regexp.MustCompile(`file: ([\w.]+)`)
+	savedFile = regexp.MustCompile("as `(\\w+\\.\\w+)`.*\n\n```[a-z]+\n([^`]*)```")
 )
 
-// followReadme does in an empty folder what a reader would.
-func followReadme(t *testing.T, blocks map[string]string) {
-	t.Chdir(t.TempDir())
-	write(t, "scenario.yaml", blocks["yaml"])
-	if m := traceFile.FindStringSubmatch(blocks["yaml"]); m != nil {
-		write(t, m[1], blocks["csv"])
-	}
-	commands := 0
-	for line := range strings.Lines(blocks[""]) {
-		line, _, _ = strings.Cut(line, "#")
-		args := strings.Fields(line)
-		if len(args) == 0 || args[0] != "gangplan" {
-			continue
-		}
-		commands++
-		var out, errOut bytes.Buffer
-		code := execute(t.Context(), args[1:], strings.NewReader(""), &out, &errOut)
-		if different := args[1] == "diff" && code == exitFailed; code != exitOK && !different || out.Len() == 0 {
-			t.Errorf("%s: exit code %d: %s", line, code, errOut.String())
-		}
-	}
-	if commands == 0 {
-		t.Error("no command was found")
-	}
-}
+
 
 func write(t *testing.T, name, text string) {
 	t.Helper()
 	if text == "" {
-		t.Fatalf("the README does not say what %s is", name)
+		t.Fatalf("no content for %s", name)
 	}
 	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
