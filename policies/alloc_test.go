@@ -7,10 +7,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A run in a steady state allocates nothing, whatever the policy: the promise behind its
-// speed. The workload repeats itself and leaves room, so that after the warm-up every
-// buffer has been as full as it ever gets. One job in sixteen has a pod that never gets
-// ready: it is evicted, comes back, and is given up, or found by a human.
+// No policy allocates in a steady state. The workload is periodic, so every buffer reaches its size
+// during the warm-up. One job in sixteen never gets ready, to cover eviction and failure.
 func TestStepsDoNotAllocate(t *testing.T) {
 	const jobs, warm, measured = 9600, 14_000, 1500
 	for _, timing := range []sim.Timing{sim.Instant, sim.Kubernetes} {

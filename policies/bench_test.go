@@ -11,8 +11,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// mix is what the jobs of a steady workload look like: how many pods of how many GPUs,
-// and hours of work. The mean is 9.1 GPUs.
+// mix lists the jobs of a steady workload: pods, GPUs per pod and hours. The mean is 9.1 GPUs.
 var mix = []struct {
 	pods  int32
 	gpus  int64
@@ -22,7 +21,7 @@ var mix = []struct {
 	{1, 1, 2}, {4, 8, 4}, {1, 2, 11}, {1, 1, 4}, {8, 4, 6}, {1, 8, 3}, {1, 2, 8}, {4, 2, 12},
 }
 
-// gpuHours is what one round of the mix needs.
+// gpuHours returns the demand of one round of the mix.
 func gpuHours() (sum int64) {
 	for _, m := range mix {
 		sum += int64(m.pods) * m.gpus * m.hours
@@ -44,9 +43,8 @@ func racks(t testing.TB, nodes int) *topology.Cluster {
 	return c
 }
 
-// steady is a workload that keeps the cluster busy to a load in percent. With a source of
-// randomness jobs come and last at random; without, the mix comes round and round at even
-// distances, so that nothing grows once a round has passed.
+// steady returns a workload with a load in percent. With r, arrivals and durations are random.
+// Without it the mix repeats at fixed intervals, so no buffer grows after the first round.
 func steady(t testing.TB, nodes, jobs, load int, r *rand.Rand) *sim.Config {
 	t.Helper()
 	c := racks(t, nodes)

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-func TestCustomMistakes(t *testing.T) {
+func TestCustomProfileErrors(t *testing.T) {
 	d, _ := Lookup("gang")
 	for _, c := range [][3]string{
 		{"resources", "", "at least one"},
@@ -34,7 +34,7 @@ func TestCustomMistakes(t *testing.T) {
 	}
 }
 
-func TestUnheeded(t *testing.T) {
+func TestIgnored(t *testing.T) {
 	d, _ := Lookup("gang-topology")
 	for _, c := range []struct {
 		given map[string]string
@@ -66,8 +66,7 @@ func TestGatesAreChecked(t *testing.T) {
 	}
 }
 
-// A shape that likes half-full nodes best: the third job of two GPUs joins neither the
-// empty node nor the full one.
+// With a shape that peaks at 50%, the third job joins neither the empty nor the fullest node.
 func TestShapeDecides(t *testing.T) {
 	jobs := []workloads.Job{job("full", 0, 1, 6, 100), job("half", 1, 1, 2, 100), job("third", 2, 1, 2, 100)}
 	c := cluster(t, 8, 8, 8)

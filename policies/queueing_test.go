@@ -27,8 +27,7 @@ func arrivals(r *rand.Rand, n int, between float64, serve func(*rand.Rand) float
 	return jobs
 }
 
-// meanWait runs jobs on so many GPUs and returns their mean wait in seconds, without the
-// first quarter, which met an empty cluster.
+// meanWait returns the mean wait in seconds, without the first quarter of the jobs (warm-up).
 func meanWait(t *testing.T, policy string, gpus int, jobs []workloads.Job) float64 {
 	t.Helper()
 	d, _ := Lookup(policy)
@@ -48,12 +47,12 @@ func meanWait(t *testing.T, policy string, gpus int, jobs []workloads.Job) float
 	return sum / float64(len(jobs)-warm)
 }
 
-// checkWait compares the mean of independent runs with what theory says: within 3.5
-// standard errors, and the error small enough for that to mean something.
+// checkWait requires the mean of independent runs to be within 3.5 standard errors of theory, and
+// the standard error to be small.
 func checkWait(t *testing.T, name, policy string, gpus int, load, want float64, serve func(*rand.Rand) float64) {
 	t.Helper()
 	const runs = 10
-	jobs := 2000 + int(400/(1-load)) // a busy queue forgets its beginning slowly
+	jobs := 2000 + int(400/(1-load)) // a busy queue needs a longer warm-up
 	var sum, squares float64
 	for seed := range uint64(runs) {
 		r := rand.New(rand.NewPCG(seed, math.Float64bits(load)))
@@ -95,7 +94,7 @@ func TestWaitsOfMMc(t *testing.T) {
 	for _, c := range []int{1, 3, 8} {
 		for _, load := range []float64{0.3, 0.5, 0.7, 0.8, 0.9} {
 			if c == 8 && load < 0.5 {
-				continue // hardly anybody waits: the error is large
+				continue // few jobs wait, so the relative error is large
 			}
 			policy := []string{"per-pod", "gang"}[c%2]
 			checkWait(t, fmt.Sprintf("M/M/%d under %s", c, policy), policy, c, load, erlangC(c, load), exponential)

@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-func TestEveryPolicyIsDeclaredWhole(t *testing.T) {
+func TestDeclarationsAreComplete(t *testing.T) {
 	seen := map[string]bool{}
 	for _, d := range Builtin() {
 		if d.Name == "" || d.Name != strings.ToLower(d.Name) || strings.ContainsAny(d.Name, " _") || seen[d.Name] {
@@ -87,7 +87,7 @@ func TestSettingsHaveDefaults(t *testing.T) {
 	s.Get("c")
 }
 
-// Every value of every parameter makes a policy that plays a small scenario to its end.
+// Every value of every parameter gives a policy that finishes a small scenario.
 func TestEveryParameterValueRuns(t *testing.T) {
 	for _, d := range Builtin() {
 		for _, p := range d.Params {
@@ -110,8 +110,7 @@ func finishedAll(r *sim.Result) bool {
 	return !slices.ContainsFunc(r.Jobs, func(j sim.JobRow) bool { return j.State != sim.Finished })
 }
 
-// A policy is made anew for each run: two runs of two policies from one declaration do
-// not meet.
+// Interleaved runs of one declaration share no state.
 func TestPoliciesShareNothing(t *testing.T) {
 	for _, d := range Builtin() {
 		cfg := steady(t, 64, 300, 90, nil)

@@ -11,7 +11,7 @@ func Policies() []string {
 	return []string{"random", "dot-product", "gpu-clustering", "gpu-packing", "best-fit", "fgd"}
 }
 
-// Run plays the workload under a policy and returns what was sampled after every pod.
+// Run simulates the workload under a policy and takes a sample after every pod.
 func (w *Workload) Run(policy string, seed int64, ratio float64) *Samples {
 	arrivals, ranks := w.sequence(seed, ratio)
 	r := newRun(w, plugins.LookupDeviceScorer(policy, w.largest, w.measure), uint64(seed), ranks)
@@ -31,40 +31,33 @@ func (w *Workload) Run(policy string, seed int64, ratio float64) *Samples {
 	return out
 }
 
-// site is what decides about the fit and the score of a kind of pod on a node.
-type site struct {
-	plugins.NodeInfo
-	memory int64
-}
-
-// run is the state of a run. Nodes are numbered by their rank, and filed by their state:
-// nodes of equal state share their scores.
+// run numbers nodes by their tie-break rank. Nodes in equal states share cached scores.
 type run struct {
 	w         *Workload
 	scorer    plugins.DeviceScorer // nil: any node that fits, at random
 	seed      uint64
-	nodes     []site
+	nodes     []node
 	amounts   []float64 // fragments of each node
 	blocks    []float64 // sums of amounts, a block of nodes each
 	fragments float64   // of all
-	groups    *plugins.Groups[site]
+	groups    *plugins.Groups[node]
 	scores    [][]score // by kind, then class
 	byName    []int32
 }
 
-// score is a score of a class, if age is the class's. -1: does not fit.
+// score is valid while age equals the age of its class. -1 means infeasible.
 type score struct {
 	age   uint32
 	value int32
 }
 
 func newRun(w *Workload, scorer plugins.DeviceScorer, seed uint64, ranks []int) *run {
-	r := &run{w: w, scorer: scorer, seed: seed, nodes: make([]site, len(w.nodes)), amounts: make([]float64, len(w.nodes)),
-		groups: plugins.NewGroups[site](len(w.nodes)), scores: make([][]score, len(w.kinds)), byName: make([]int32, len(w.nodes))}
+	r := &run{w: w, scorer: scorer, seed: seed, nodes: make([]node, len(w.nodes)), amounts: make([]float64, len(w.nodes)),
+		groups: plugins.NewGroups[node](len(w.nodes)), scores: make([][]score, len(w.kinds)), byName: make([]int32, len(w.nodes))}
 	for i := range w.nodes {
 		at := ranks[i]
 		r.byName[i] = int32(at)
-		r.nodes[at] = site{w.nodes[i].NodeInfo, w.nodes[i].memory}
+		r.nodes[at] = w.nodes[i]
 	}
 	r.blocks = make([]float64, (len(r.nodes)+block-1)/block)
 	for n := range r.nodes {
@@ -73,12 +66,10 @@ func newRun(w *Workload, scorer plugins.DeviceScorer, seed uint64, ranks []int) 
 	return r
 }
 
-// block is the number of nodes whose fragments are summed together: about the square root
-// of their number, so that one change costs little.
+// block is the number of nodes per partial sum, about the square root of the cluster size.
 const block = 32
 
-// refresh files a node whose state has changed and sums the fragments anew: never by
-// adding differences, which would drift.
+// refresh reclassifies a changed node and recomputes the sums, as adding deltas would drift.
 func (r *run) refresh(n int32) {
 	r.groups.File(n, r.nodes[n])
 	r.amounts[n] = r.w.measure.Amount(&r.nodes[n].NodeInfo)
@@ -114,7 +105,7 @@ func (r *run) choose(k int32, i int) int32 {
 	return node
 }
 
-// row returns the scores known of a kind, by class.
+// row returns a kind's cached scores, by class.
 func (r *run) row(k int32) []score {
 	if r.scores[k] == nil {
 		r.scores[k] = make([]score, r.groups.Most())
@@ -122,7 +113,7 @@ func (r *run) row(k int32) []score {
 	return r.scores[k]
 }
 
-// score returns how a kind rates a class, or -1 if it does not fit there.
+// score returns the score of a class for a kind of pod, or -1 if the pod does not fit.
 func (r *run) score(row []score, k, class int32) int32 {
 	if known := row[class]; known.age == r.groups.Age(class) {
 		return known.value
@@ -132,11 +123,11 @@ func (r *run) score(row []score, k, class int32) int32 {
 
 func (r *run) compute(row []score, k, class int32) int32 {
 	s := r.groups.Key(class)
-	row[class] = score{r.groups.Age(class), r.rate(k, s)}
+	row[class] = score{r.groups.Age(class), r.scoreNode(k, s)}
 	return row[class].value
 }
 
-func (r *run) rate(k int32, s *site) int32 {
+func (r *run) scoreNode(k int32, s *node) int32 {
 	kd := &r.w.kinds[k]
 	switch {
 	case kd.memory > s.memory || !kd.Fits(&s.NodeInfo):
@@ -181,7 +172,7 @@ func (r *run) place(n, k int32, i int) {
 	r.refresh(n)
 }
 
-func (r *run) pick(s *site, kd *kind, i int) devices.Mask {
+func (r *run) pick(s *node, kd *kind, i int) devices.Mask {
 	if r.scorer != nil {
 		return r.scorer.Pick(&kd.PodInfo, &s.NodeInfo)
 	}

@@ -13,8 +13,7 @@ import (
 	"github.com/gangplan/gangplan/traces"
 )
 
-// invented makes a workload that has some of everything: models, shares, whole GPUs, pods
-// without, pods that only some nodes take.
+// invented returns a workload with GPU models, shared and whole GPUs, and CPU-only pods.
 func invented(t testing.TB, nodes, pods int, seed int64) *Workload {
 	t.Helper()
 	r := rand.New(rand.NewSource(seed))
@@ -46,7 +45,7 @@ func invented(t testing.TB, nodes, pods int, seed int64) *Workload {
 	return w
 }
 
-// oracle runs a workload node by node, without classes, sharing or memory of scores.
+// oracle runs a workload node by node, without classes or cached scores.
 func oracle(w *Workload, policy string, seed int64, ratio float64) (rows []sample) {
 	arrivals, ranks := w.sequence(seed, ratio)
 	scorer := plugins.LookupDeviceScorer(policy, w.largest, w.measure)

@@ -2,21 +2,20 @@ package fragmentation
 
 import "math"
 
-// Samples are what was measured after every pod of a run.
+// Samples holds one measurement per pod of a run.
 type Samples struct {
-	Dropped  int // pods that found no place
+	Dropped  int // pods that fit on no node
 	rows     []sample
 	capacity int64
 }
 
-// sample: milli-GPU asked for so far, used, and fragments of what is free.
+// sample holds the requested, used and fragmented milli-GPU.
 type sample struct {
 	arrived, used int64
 	fragments     float64
 }
 
-// Point is the mean of the samples at a percentage of the cluster's GPUs asked for: how
-// much of the GPUs is used, how much of them a fragment, how much of the free ones.
+// Point is the mean of the samples at which Arrived percent of the GPUs had been requested.
 type Point struct {
 	Arrived        int
 	Allocated      float64 // percent of all GPUs
@@ -27,8 +26,7 @@ type Point struct {
 // Arrived is the number of percentages of a published table, from 0.
 const Arrived = 131
 
-// Points makes the published table of the samples: the mean at every percentage from 0 to
-// 130, of the neighbours where there is no sample, and nothing where they have none.
+// Points returns the means from 0 to 130%. A percentage without samples uses its neighbours'.
 func (s *Samples) Points() []Point {
 	var at [Arrived + 1][]sample
 	for _, r := range s.rows {
@@ -50,7 +48,7 @@ func (s *Samples) Points() []Point {
 	return out
 }
 
-// percent divides twice, as published, so that the digits come out.
+// percent divides twice to match the published digits.
 func (s *Samples) percent(milli int64) float64 {
 	return float64(milli) / (float64(s.capacity) / 1000) / 10
 }
@@ -78,11 +76,7 @@ func mean(x []float64) float64 { return pairwise(x) / float64(len(x)) }
 func pairwise(x []float64) float64 {
 	n := len(x)
 	if n < 8 {
-		sum := 0.0
-		for _, v := range x {
-			sum += v
-		}
-		return sum
+		return sum(x)
 	}
 	if n > 128 {
 		half := n / 2

@@ -42,8 +42,7 @@ type Curve struct {
 	Points           []Point
 }
 
-// Play plays a study on the lists of a folder, on all processors. Curves are in the order
-// of the workloads, then the policies.
+// Play runs the study on a folder's lists in parallel. Curves are ordered by workload, then policy.
 func (s *Study) Play(ctx context.Context, folder string) ([]Curve, error) {
 	workloads := make([]*Workload, len(s.Workloads))
 	for i, name := range s.Workloads {
@@ -67,7 +66,7 @@ func (s *Study) Play(ctx context.Context, folder string) ([]Curve, error) {
 	return curves, ctx.Err()
 }
 
-// Means is the mean of some runs at every percentage at which a run has numbers.
+// Means averages the runs at every percentage that any of them has.
 func Means(runs [][]Point) []Point {
 	var sums [Arrived]Point
 	var counts [Arrived]int

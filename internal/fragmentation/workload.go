@@ -35,7 +35,7 @@ type kind struct {
 	typ    int32 // kinds that differ in memory only are of one type
 }
 
-// NewWorkload prepares a study of pods on nodes. It refuses what the study cannot express.
+// NewWorkload returns an error if there are no pods or GPUs, or too many GPUs or models.
 func NewWorkload(nodes []topology.Node, pods []traces.OpenbPod) (*Workload, error) {
 	w := &Workload{}
 	models, err := w.addNodes(nodes)
@@ -120,8 +120,7 @@ func (w *Workload) addPods(pods []traces.OpenbPod, models []string) error {
 	return nil
 }
 
-// maskOf is the bit set of the accepted models; a model that no node has is a bit that no
-// node has.
+// maskOf returns the bit set of accepted models. Bit 63 stands for models that no node has.
 func maskOf(accepted, models []string) (mask uint64) {
 	for _, m := range accepted {
 		at := slices.Index(models, m)
@@ -133,7 +132,7 @@ func maskOf(accepted, models []string) (mask uint64) {
 	return mask
 }
 
-// types counts the pods of each type: memory does not count in what is typical.
+// types counts the pods of each type. Types ignore memory.
 func (w *Workload) types() []plugins.Typical {
 	var out []plugins.Typical
 	for _, k := range w.pods {
@@ -148,11 +147,9 @@ func (w *Workload) types() []plugins.Typical {
 	return out
 }
 
-// sequence returns the kinds of the pods in the order of arrival, and the rank of each
-// node, by name, among equally good ones. Requests add up to about ratio times the GPUs.
-//
-// The draws and their order are those of the published study, discarded ones included.
-// The generator is Go's math/rand, which is frozen.
+// sequence returns the pod kinds in arrival order, totalling about ratio times the GPUs, and each
+// node's tie-break rank. It repeats the published study's draws, discarded ones included, with the
+// frozen generator of math/rand.
 func (w *Workload) sequence(seed int64, ratio float64) (arrivals []int32, ranks []int) {
 	r := rand.New(rand.NewSource(seed))
 	r.Int()
@@ -173,9 +170,8 @@ func ranksOf(r *rand.Rand, nodes int) []int {
 	return r.Perm(nodes)
 }
 
-// tune brings what the pods request to a target: it appends pods drawn from the sorted
-// list, or takes pods away. The test before appending looks at the milli of one GPU only,
-// as published, so that a pod with several may pass the target.
+// tune adds or removes random pods until their requests reach a target. As published, it checks
+// only one GPU of a new pod, so a multi-GPU pod may overshoot.
 func (w *Workload) tune(r *rand.Rand, pods []int32, target float64) []int32 {
 	var requested int64
 	for _, k := range w.pods {

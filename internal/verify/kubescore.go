@@ -17,7 +17,7 @@ var kubeScore = Suite{
 	Run:  runKubeScore,
 }
 
-// kubeCase is one pod and the nodes kube-scheduler was asked about.
+// kubeCase is a recorded scheduling attempt for one pod.
 type kubeCase struct {
 	ID       string     `json:"id"`
 	Kube     string     `json:"kube"`
@@ -36,23 +36,23 @@ type kubeNode struct {
 	Unschedulable bool      `json:"unschedulable"`
 }
 
-// kubePod is a request, or what a node offers.
+// kubePod is a request or a node's allocatable resources.
 type kubePod struct {
 	CPU    int64 `json:"cpu_m"`
 	Memory int64 `json:"mem_mi"`
 	GPU    int64 `json:"gpu"`
 }
 
-// kubeAnswer is what kube-scheduler says: Err only if no node is feasible.
+// kubeAnswer is the result of an attempt. Err is set only if no node is feasible.
 type kubeAnswer struct {
-	Feasible   []string             `json:"feasible"`
-	Infeasible map[string][]string  `json:"infeasible,omitempty"`
-	Scores     map[string]kubeRated `json:"scores,omitempty"`
-	Best       []string             `json:"best,omitempty"`
-	Err        string               `json:"err,omitempty"`
+	Feasible   []string                 `json:"feasible"`
+	Infeasible map[string][]string      `json:"infeasible,omitempty"`
+	Scores     map[string]kubeNodeScore `json:"scores,omitempty"`
+	Best       []string                 `json:"best,omitempty"`
+	Err        string                   `json:"err,omitempty"`
 }
 
-type kubeRated struct {
+type kubeNodeScore struct {
 	Total   int64            `json:"total"`
 	Plugins map[string]int64 `json:"plugins"`
 }
@@ -72,8 +72,7 @@ func runKubeScore(o Options) ([]Outcome, error) {
 	return out, err
 }
 
-// checkKubeScore compares one case. A field that is not modelled makes it skipped: the
-// answer might hang on it.
+// checkKubeScore compares one case. It skips cases with unknown fields, which could matter.
 func checkKubeScore(line []byte) (Outcome, error) {
 	var c kubeCase
 	if err := readCase(line, &c); err != nil {
@@ -125,8 +124,7 @@ func asJSON(v any) string {
 	return string(b)
 }
 
-// scheduleKube calls the plugins one by one, for the reasons and the scores per plugin, which
-// the Binder does not keep.
+// scheduleKube calls each plugin directly, as the Binder keeps no reasons or scores per plugin.
 func scheduleKube(c *kubeCase, p *plugins.Profile) kubeAnswer {
 	answer := kubeAnswer{Feasible: []string{}}
 	demand := plugins.NewDemand(c.Pod.resources(1))
@@ -152,13 +150,13 @@ func scheduleKube(c *kubeCase, p *plugins.Profile) kubeAnswer {
 		answer.Err = plugins.Explain(len(c.Nodes), refusals)
 		return answer
 	}
-	answer.rate(p, &demand, feasible, loads)
+	answer.score(p, &demand, feasible, loads)
 	return answer
 }
 
-// rate fills in the scores of the feasible nodes and which are best.
-func (a *kubeAnswer) rate(p *plugins.Profile, d *plugins.Demand, nodes []*kubeNode, loads []plugins.Load) {
-	a.Scores = map[string]kubeRated{}
+// score sets the scores of the feasible nodes and lists the best.
+func (a *kubeAnswer) score(p *plugins.Profile, d *plugins.Demand, nodes []*kubeNode, loads []plugins.Load) {
+	a.Scores = map[string]kubeNodeScore{}
 	taints := make([]int64, len(nodes))
 	for i, n := range nodes {
 		taints[i] = plugins.SoftTaints(n.taints(), nil)
@@ -178,7 +176,7 @@ func (a *kubeAnswer) rate(p *plugins.Profile, d *plugins.Demand, nodes []*kubeNo
 		for _, s := range byPlugin {
 			total += s
 		}
-		a.Scores[n.Name] = kubeRated{total, byPlugin}
+		a.Scores[n.Name] = kubeNodeScore{total, byPlugin}
 		if total > highest || a.Best == nil {
 			highest, a.Best = total, nil
 		}

@@ -11,8 +11,7 @@ import (
 	"testing"
 )
 
-// plainKube answers a case from the words of kube-scheduler's documentation, node by node and
-// plugin by plugin, without a line of the code that is tested.
+// plainKube is an independent reference, written from kube-scheduler's documentation.
 func plainKube(c *kubeCase) kubeAnswer {
 	out := kubeAnswer{Feasible: []string{}}
 	counts := map[string]int{}
@@ -71,7 +70,7 @@ func plainReasons(n kubeNode, pod kubePod) (why []string) {
 }
 
 func plainScores(c *kubeCase, nodes []kubeNode, out *kubeAnswer) {
-	out.Scores = map[string]kubeRated{}
+	out.Scores = map[string]kubeNodeScore{}
 	soft := 0
 	for _, n := range nodes {
 		if n.Taint == "PreferNoSchedule" {
@@ -91,7 +90,7 @@ func plainScores(c *kubeCase, nodes []kubeNode, out *kubeAnswer) {
 		for _, s := range plugins {
 			total += s
 		}
-		out.Scores[n.Name] = kubeRated{total, plugins}
+		out.Scores[n.Name] = kubeNodeScore{total, plugins}
 		if total > best {
 			best, out.Best = total, nil
 		}
@@ -157,8 +156,8 @@ func plainBalance(c *kubeCase, n kubeNode) int64 {
 	return int64((1 - math.Abs((f[0]-f[1])/2)) * 100)
 }
 
-// randomCase draws what the recorded cases have, and more of the odd: nodes without CPU or
-// memory, pods that ask for nothing, nodes full to the last pod.
+// randomCase draws a case with many edge values: nodes without CPU, memory or free pod slots, and
+// pods without requests.
 func randomCase(r *rand.Rand, id int) kubeCase {
 	one := func(list ...int64) int64 { return list[r.IntN(len(list))] }
 	pod := func() kubePod {
@@ -181,7 +180,7 @@ func randomCase(r *rand.Rand, id int) kubeCase {
 
 func TestKubeScoreRandomCases(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 9))
-	nobody, several := 0, 0
+	infeasible, several := 0, 0
 	for i := range 700 {
 		c := randomCase(r, i)
 		c.Expected = plainKube(&c)
@@ -194,12 +193,12 @@ func TestKubeScoreRandomCases(t *testing.T) {
 			t.Fatalf("%s\n%s %s, %v", line, o.Verdict, o.Reason, err)
 		}
 		if c.Expected.Err != "" {
-			nobody++
+			infeasible++
 		} else if len(c.Expected.Best) > 1 {
 			several++
 		}
 	}
-	if nobody < 20 || several < 20 {
-		t.Errorf("%d cases without a feasible node, %d with several best: the test is too easy", nobody, several)
+	if infeasible < 20 || several < 20 {
+		t.Errorf("%d cases without a feasible node, %d with several best: the test is too easy", infeasible, several)
 	}
 }

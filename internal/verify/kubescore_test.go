@@ -11,7 +11,7 @@ func TestKubeScoreShippedCases(t *testing.T) {
 	checkAllEqual(t, kubeScore, Options{}, 225)
 }
 
-// checkAllEqual runs a suite and wants so many cases, all of them exact.
+// checkAllEqual requires a suite to have the given number of cases, all exact.
 func checkAllEqual(t *testing.T, s Suite, o Options, cases int) {
 	t.Helper()
 	r, err := s.Check(o)
@@ -28,7 +28,7 @@ func checkAllEqual(t *testing.T, s Suite, o Options, cases int) {
 	}
 }
 
-// A suite must notice a wrong answer, or its exact ones mean nothing.
+// The suite must detect a wrong result.
 func TestKubeScoreFindsDifferences(t *testing.T) {
 	const right = `{"id":"a","profile":"default","nodes":[{"name":"n0","alloc":{"cpu_m":4000,"mem_mi":4096,"gpu":1},"pods_cap":110},` +
 		`{"name":"n1","alloc":{"cpu_m":1000,"mem_mi":4096,"gpu":0},"pods_cap":110}],` +
@@ -63,7 +63,7 @@ func TestKubeScoreFindsDifferences(t *testing.T) {
 	}
 }
 
-func TestKubeScoreNobodyFits(t *testing.T) {
+func TestKubeScoreNoFeasibleNode(t *testing.T) {
 	got := scheduleKube(&kubeCase{
 		Nodes: []kubeNode{
 			{Name: "a", Alloc: kubePod{1000, 1024, 0}, PodsCap: 1, Existing: []kubePod{{}}},

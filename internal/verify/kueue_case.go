@@ -90,7 +90,7 @@ type kueuePodSet struct {
 	Tolerate string            `json:"tolerate"`
 }
 
-// kueueWorld is a case ready to run: the kernel, and names to find things by.
+// kueueWorld is a case's scheduler state, with indexes by name.
 type kueueWorld struct {
 	*admission.Scheduler
 	tree      *quota.Tree
@@ -102,8 +102,7 @@ type kueueWorld struct {
 	flavors   map[string]int32
 }
 
-// build makes the world of a case, with the workloads that hold quota and those that do
-// not.
+// build loads a case's admitted workloads and the given pending ones.
 func (c *kueueCase) build(waiting []kueueWorkload) (*kueueWorld, error) {
 	w := &kueueWorld{case_: c, index: map[string]int32{}, queues: map[string]int32{}, nodes: map[string]int32{}, flavors: map[string]int32{}}
 	rules, known := admission.Version(c.Kueue)
@@ -270,7 +269,7 @@ func (w *kueueWorld) refuse(set *admission.PodSet, ps *kueuePodSet, groups []quo
 	}
 }
 
-// admitAll charges those that hold quota from the start.
+// admitAll charges the workloads that are admitted at the start.
 func (w *kueueWorld) admitAll() error {
 	for _, given := range w.case_.Admitted {
 		j := w.index[given.Name]
@@ -300,7 +299,7 @@ func (w *kueueWorld) usageOf(given *kueueWorkload) ([]quota.Item, error) {
 	return out, nil
 }
 
-// names words reasons as Kueue does.
+// names formats reasons as Kueue does.
 func (w *kueueWorld) names(j int32) *admission.Names {
 	return &admission.Names{
 		Flavor:   func(f int32) string { return w.case_.Flavors[f].Name },
@@ -313,8 +312,7 @@ func (w *kueueWorld) names(j int32) *admission.Names {
 
 func resourceName(r int) string { return topology.Resource(r).String() }
 
-// quantity writes an amount as Kubernetes does: CPU in cores, others as they are, with a
-// decimal suffix where nothing is lost by it.
+// quantity formats a Kubernetes quantity: CPU in cores, with a decimal suffix where it is exact.
 func quantity(resource int, n int64) string {
 	if resource == int(topology.CPU) {
 		if n%1000 != 0 {

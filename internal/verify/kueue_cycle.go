@@ -11,10 +11,9 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// kueueCycle is how Kueue schedules several queues, cycle by cycle, until nothing changes.
 var kueueCycle = Suite{
 	Name: "kueue-cycle",
-	Doc:  "queues with pending workloads, cycle by cycle: order, admissions, preemptions, who is set aside, as Kueue v0.17.0 did",
+	Doc:  "queues with pending workloads, cycle by cycle: order, admissions, preemptions, inadmissible workloads, as in Kueue v0.17.0",
 	Run:  runKueueCycle,
 }
 
@@ -28,10 +27,10 @@ type cycleCase struct {
 	End          string           `json:"end"`
 }
 
-// Limits of a recorded sequence: it ends after so many cycles without a change, or in all.
+// A recording ends after quietCycles without a change, or after maxCycles.
 const (
 	quietCycles = 3
-	mostCycles  = 40
+	maxCycles   = 40
 )
 
 func runKueueCycle(o Options) ([]Outcome, error) {
@@ -65,7 +64,7 @@ func (c *cycleCase) outcome() Outcome {
 	return compareFields(c.ID, map[string]any{"end": c.End, "cycles": len(c.Cycles)}, got)
 }
 
-// cycle lets the Admitter make one cycle and writes it down as the recordings do.
+// cycle runs one cycle and returns it in the format of the recordings.
 func (r *cycleRun) cycle(tx *sim.Tx) map[string]any {
 	n := len(r.rows) + 1
 	entries, unchanged := r.admitter.CycleAll(tx)
@@ -76,7 +75,7 @@ func (r *cycleRun) cycle(tx *sim.Tx) map[string]any {
 		if tx.State(e.Workload) == sim.Admitted {
 			admitted = append(admitted, name)
 		} else {
-			r.tell(e)
+			r.updateStatus(e)
 		}
 		for _, t := range e.Targets {
 			_, known := r.causes[t.Workload]
@@ -105,7 +104,7 @@ func (r *cycleRun) orderOf(entries []*admission.Entry) map[string]any {
 	return out
 }
 
-// entries writes the entries down in the order of their queues.
+// entries formats the entries in queue order.
 func (r *cycleRun) entries(entries []*admission.Entry, n int) []any {
 	out := make([]any, r.tree.Len())
 	for _, e := range entries {
@@ -131,8 +130,7 @@ func byName(targets []any) []any {
 	return targets
 }
 
-// reasons corrects the reasons of victims to those on record: none for a skipped entry's,
-// and the first one for who is on its way out already.
+// reasons matches the recordings: skipped entries give no reason, evicted victims keep their first.
 func (r *cycleRun) reasons(targets []any, skipped bool) []any {
 	for _, t := range targets {
 		row := t.(map[string]any)
@@ -186,9 +184,8 @@ func (r *cycleRun) recordedMessages(n int, name string) any {
 	return nil
 }
 
-// tell updates a waiting workload's status. Where that is noticed, the queue holds a fresh
-// object then, which remembers nothing.
-func (r *cycleRun) tell(e *admission.Entry) {
+// updateStatus sets a pending workload's message. A status event resets its last tried flavors.
+func (r *cycleRun) updateStatus(e *admission.Entry) {
 	message := r.messageOf(e)
 	if r.case_.StatusEvents && r.texts[e.Workload] != message {
 		r.Forget(e.Workload)
@@ -208,7 +205,7 @@ func (r *cycleRun) stopped(v sim.View) (names []any) {
 	return names
 }
 
-// after writes down who waits and who holds quota, and whether no queue has a head.
+// after lists the pending and admitted workloads, and reports whether no queue has a head.
 func (r *cycleRun) after(v sim.View) (queues []any, empty bool) {
 	empty = true
 	for q := range int32(r.tree.Len()) {
@@ -245,14 +242,13 @@ func (r *cycleRun) ended(queues []any, empty bool) string {
 		return "empty"
 	case r.quiet == quietCycles:
 		return "quiet"
-	case len(r.rows) == mostCycles:
+	case len(r.rows) == maxCycles:
 		return "limit"
 	}
 	return ""
 }
 
-// normal sorts what is compared regardless of the order across trees: the admitted, tree
-// by tree.
+// normal groups the admitted workloads by cohort tree, as the order across trees is undefined.
 func (r *cycleRun) normal(row map[string]any) map[string]any {
 	list, _ := row["admitted"].([]any)
 	list = slices.Clone(list)

@@ -3,7 +3,6 @@ package verify
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/policies/admission"
@@ -46,7 +45,7 @@ type cycleRun struct {
 	end  string
 }
 
-// pacedAdmitter leaves all to the Admitter but when its cycles are made.
+// pacedAdmitter overrides only the timing of the Admitter's cycles.
 type pacedAdmitter struct {
 	sim.Admitter
 	run *cycleRun
@@ -101,7 +100,7 @@ func (c *cycleCase) run() (*cycleRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	params := map[string]string{"version": c.Kueue[1:strings.LastIndex(c.Kueue, ".")]}
+	params := map[string]string{"version": c.Kueue}
 	if c.FairSharing {
 		params["fairSharing"] = "on"
 	}
@@ -118,7 +117,7 @@ func (c *cycleCase) run() (*cycleRun, error) {
 }
 
 func (r *cycleRun) config() (cfg *sim.Config, err error) {
-	cfg = &sim.Config{Jobs: r.jobs(), Until: r.next + mostCycles*oneSecond}
+	cfg = &sim.Config{Jobs: r.jobs(), Until: r.next + maxCycles*oneSecond}
 	cfg.Timing.EvictRelease = int64(r.case_.StopCycles)*oneSecond - oneSecond/2
 	if cfg.Queues, cfg.Cohorts, err = r.specs(); err != nil {
 		return nil, err

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// kueueQuota is how Kueue nominates one workload: flavors, mode, victims, shares.
 var kueueQuota = Suite{
 	Name: "kueue-quota",
 	Doc:  "one workload against admitted ones: flavors, mode, victims and shares as Kueue v0.17.0 decided",
@@ -87,7 +86,7 @@ func unionOfKeys(a, b map[string]any) []string {
 	return slices.Compact(keys)
 }
 
-// sameJSON compares what two values look like as JSON; what is empty may also be absent.
+// sameJSON compares two values as JSON. Empty and absent values are equal.
 func sameJSON(a, b any) bool {
 	ja, errA := json.Marshal(a)
 	jb, errB := json.Marshal(b)
@@ -105,7 +104,7 @@ func oneOf(text string, recorded any) any {
 	return []any{text}
 }
 
-// rows answers every row of a recorded table; a row names what it is about.
+// rows computes gangplan's version of every row of a recorded table.
 func rows(recorded any, answer func(row map[string]any) map[string]any) any {
 	list, _ := recorded.([]any)
 	out := make([]any, 0, len(list))

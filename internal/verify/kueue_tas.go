@@ -1,13 +1,13 @@
 package verify
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/kueueversion"
 	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology"
@@ -20,8 +20,7 @@ var kueueTAS = Suite{
 	Run:  runKueueTAS,
 }
 
-// tasCase is one line of the table: a cluster and the PodSets of one workload. Where the
-// only PodSet is assigned already, a node is replaced: the first of those that are down.
+// tasCase is a cluster and one workload. With Assigned, the case replaces the first node of Down.
 type tasCase struct {
 	tasCluster
 	Requests []tasRequest `json:"requests"`
@@ -32,7 +31,7 @@ type tasCase struct {
 // tasCluster is the part of a case that describes the cluster.
 type tasCluster struct {
 	ID      string    `json:"id"`
-	Kueue   string    `json:"kueue"` // the version that answered
+	Kueue   string    `json:"kueue"` // the recorded version
 	Gates   string    `json:"gates"`
 	Levels  []string  `json:"levels"`
 	PodsCap int64     `json:"pods_cap"`
@@ -82,7 +81,7 @@ type tasLayer struct {
 	Size  int32  `json:"size"`
 }
 
-// tasAnswer is what Kueue said, and what gangplan says.
+// tasAnswer is a topology assignment or a failure.
 type tasAnswer struct {
 	Fits    bool        `json:"fits"`
 	PodSets []tasPodSet `json:"podsets,omitempty"`
@@ -114,7 +113,7 @@ func runKueueTAS(o Options) ([]Outcome, error) {
 		}
 		answer := w.place
 		if c.Assigned != nil {
-			answer = func(requests []tasRequest) (*tasAnswer, error) { return w.repair(requests, c.Assigned, c.Down[0]) }
+			answer = func(requests []tasRequest) (*tasAnswer, error) { return w.replaceNode(requests, c.Assigned, c.Down[0]) }
 		}
 		got, err := answer(c.Requests)
 		if err != nil {
@@ -142,10 +141,14 @@ func compareTAS(id string, want, got *tasAnswer) Outcome {
 	return o
 }
 
-// preset is the version of a case, 0.17 unless it says 0.19, with its gates: "default", or a
-// list of those that are not as by default.
+// preset returns the preset of a case's minor version, by default 0.17, with the case's gates.
 func (c *tasCluster) preset() tas.Preset {
-	p, _ := tas.Version(cmp.Or(c.Kueue, "0.17"))
+	p, _ := tas.Version("0.17")
+	for _, minor := range kueueversion.Minors() {
+		if strings.HasPrefix(c.Kueue, "v"+minor+".") {
+			p, _ = tas.Version(minor)
+		}
+	}
 	p.MultiLayer = p.MultiLayer || strings.Contains(c.Gates, "TASMultiLayerTopology=true")
 	p.Balanced = strings.Contains(c.Gates, "TASBalancedPlacement=true")
 	p.Mixed = !strings.Contains(c.Gates, "TASProfileMixed=false")
@@ -155,7 +158,7 @@ func (c *tasCluster) preset() tas.Preset {
 // hostLabel is the lowest level of topologies that go down to the node.
 const hostLabel = "kubernetes.io/hostname"
 
-// tasWorld is the cluster of a case, with what is free on it.
+// tasWorld is the cluster of a case and its free capacity.
 type tasWorld struct {
 	cluster *topology.Cluster
 	leaf    int32
@@ -201,9 +204,7 @@ func newTASWorld(c *tasCluster) (*tasWorld, error) {
 	return w, nil
 }
 
-// takeUsed takes what admitted workloads use. It is booked on leaves, not on nodes: where
-// leaves are above the host, what was used of a node that left still counts against the
-// leaf, as long as the leaf has another node.
+// takeUsed charges admitted usage to leaves, so a removed node's usage still counts above the host.
 func (w *tasWorld) takeUsed(nodes []tasNode) {
 	for _, n := range nodes {
 		if leaf := w.leafOf(n.Path); leaf >= 0 {
@@ -212,15 +213,13 @@ func (w *tasWorld) takeUsed(nodes []tasNode) {
 	}
 }
 
-// take takes pods of a leaf, from its first node: where leaves are above the host only
-// their sums count.
+// take charges a leaf's first node, as only the sum over the leaf matters.
 func (w *tasWorld) take(leaf int32, r topology.Resources) {
 	node := w.cluster.Domains[w.cluster.LevelStart[w.leaf]+leaf].First
 	w.free[node] = w.free[node].Minus(r)
 }
 
-// place answers for the PodSets of one workload: group by group in the order of their
-// first PodSets, each seeing the GPUs the ones before took. The cluster is left as it was.
+// place assigns a workload's PodSet groups in order, and then restores the free capacity.
 func (w *tasWorld) place(requests []tasRequest) (*tasAnswer, error) {
 	before := slices.Clone(w.free)
 	defer func() { w.free = before }()
@@ -286,15 +285,15 @@ func (w *tasWorld) placeGroup(g []tasRequest, placed map[string]tasPodSet) (reas
 	if err != nil {
 		return "", err
 	}
-	if reason := w.search1(&r, &pod, lead, filter); reason != "" {
+	if reason := w.searchOnce(&r, &pod, lead, filter); reason != "" {
 		return reason, nil
 	}
 	w.answer(placed, workers, leader)
 	return "", nil
 }
 
-// search1 makes one search and returns why it found nothing.
-func (w *tasWorld) search1(r *tas.Request, pod, lead *topology.Resources, filter *tas.Verdicts) string {
+// searchOnce returns the failure message of one search, or "".
+func (w *tasWorld) searchOnce(r *tas.Request, pod, lead *topology.Resources, filter *tas.Verdicts) string {
 	skip := filter.Skip
 	if w.leaf < w.cluster.HostLevel() {
 		skip = nil
@@ -306,7 +305,7 @@ func (w *tasWorld) search1(r *tas.Request, pod, lead *topology.Resources, filter
 	return ""
 }
 
-// assume takes pods of a leaf for the PodSets that follow.
+// assume reserves pods on a leaf against the later PodSets.
 func (w *tasWorld) assume(leaf int32, r *tasRequest, count int32) {
 	pod := podOf(r)
 	if !w.preset.SetsTakePods {
@@ -315,7 +314,7 @@ func (w *tasWorld) assume(leaf int32, r *tasRequest, count int32) {
 	w.take(leaf, pod.Times(int64(count)))
 }
 
-// answer writes the search's answer down and takes its places.
+// answer records the search result and reserves its leaves.
 func (w *tasWorld) answer(placed map[string]tasPodSet, workers, leader *tasRequest) {
 	pods := tasPodSet{Name: workers.Name, Levels: w.shownLevels(), Domains: []tasDomain{}}
 	for _, s := range w.search.Slots {

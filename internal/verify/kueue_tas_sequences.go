@@ -36,16 +36,15 @@ func runKueueTASSequences(o Options) ([]Outcome, error) {
 		if err != nil {
 			return err
 		}
-		outcome, err := w.play(&c)
+		outcome, err := w.runSequence(&c)
 		out = append(out, outcome)
 		return err
 	})
 	return out, err
 }
 
-// play goes through a sequence. It is equal only if every step is; the first that is not
-// is told.
-func (w *tasWorld) play(c *tasSequence) (Outcome, error) {
+// runSequence compares every step and reports the first difference.
+func (w *tasWorld) runSequence(c *tasSequence) (Outcome, error) {
 	result := Outcome{ID: c.ID, Verdict: Equal}
 	held := map[string][]*tasAnswer{}
 	requests := map[string][]tasRequest{}
@@ -54,7 +53,7 @@ func (w *tasWorld) play(c *tasSequence) (Outcome, error) {
 		switch step.Op {
 		case "release":
 			for _, a := range held[step.Job] {
-				w.book(a, requests[step.Job], -1)
+				w.charge(a, requests[step.Job], -1)
 			}
 			delete(held, step.Job)
 		case "place":
@@ -75,7 +74,7 @@ func (w *tasWorld) play(c *tasSequence) (Outcome, error) {
 			}
 			requests[step.Job] = step.Requests
 			held[step.Job] = append(held[step.Job], got)
-			w.book(got, step.Requests, 1)
+			w.charge(got, step.Requests, 1)
 		default:
 			return result, fmt.Errorf("step %d: op %q is not known", i, step.Op)
 		}
@@ -83,9 +82,8 @@ func (w *tasWorld) play(c *tasSequence) (Outcome, error) {
 	return result, nil
 }
 
-// book takes what an admitted workload holds, or with by = -1 gives it back: the pods'
-// requests and a pod slot each.
-func (w *tasWorld) book(a *tasAnswer, requests []tasRequest, by int64) {
+// charge adds a workload's requests and pod slots to its leaves, or removes them if by is -1.
+func (w *tasWorld) charge(a *tasAnswer, requests []tasRequest, by int64) {
 	for i, p := range a.PodSets {
 		pod := podOf(&requests[i])
 		for _, d := range p.Domains {

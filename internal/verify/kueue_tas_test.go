@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/policies/tas"
 )
 
-// TestKueueTASExact wants every recorded topology assignment to the letter.
+// Every recorded topology assignment must match exactly.
 func TestKueueTASExact(t *testing.T) {
 	for _, name := range []string{"kueue-tas", "kueue-tas-sequences"} {
 		s, ok := Lookup(name)
@@ -32,9 +32,8 @@ func TestKueueTASExact(t *testing.T) {
 	}
 }
 
-// TestKueueTASVersions wants the same of what Kueue 0.19.2 and 0.17.0 answered: leaders and
-// balanced placement (0.19), taints, selectors and node affinity, layers of slices, and a node
-// of an assignment replaced, with another down in some.
+// Recordings of Kueue 0.17.0 and 0.19.2 cover leaders, balanced placement, taints, selectors, node
+// affinity, slice layers and node replacement.
 func TestKueueTASVersions(t *testing.T) {
 	r, err := kueueTAS.Check(Options{Cases: filepath.Join("..", "..", "testdata", "conformance", "kueue_tas_versions.jsonl.gz")})
 	if err != nil {
@@ -45,8 +44,7 @@ func TestKueueTASVersions(t *testing.T) {
 	}
 }
 
-// TestKueueTASGates wants the same of cases that Kueue 0.17.0 answered with other gates:
-// slices beside leaders, several layers of slices, and BestFit for everything.
+// Recordings of Kueue 0.17.0 with other gates cover slices with leaders, slice layers and BestFit.
 func TestKueueTASGates(t *testing.T) {
 	path := filepath.Join("..", "..", "testdata", "conformance", "kueue_tas_gates.jsonl.gz")
 	r, err := kueueTAS.Check(Options{Cases: path})

@@ -5,16 +5,14 @@ import (
 	"testing"
 )
 
-// Every recorded decision is reproduced, and none is passed over.
+// Every recorded decision is reproduced, and none is skipped.
 func TestKueueExact(t *testing.T) {
 	exactly(t, "kueue-quota", Options{})
 	exactly(t, "kueue-cycle", Options{})
 }
 
-// So are those of corners that the shipped tables touch rarely: lending limits at several levels
-// of deep trees, cohorts with quota of their own, weights of 0 and of halves, more flavors and
-// groups, priority thresholds, fewer pods of several PodSets. They were drawn at random and
-// answered by the code of Kueue v0.17.0.
+// Random cases recorded from Kueue v0.17.0 cover rare settings: nested lending limits, cohort
+// quota, zero and fractional weights, many flavors, priority thresholds and partial admission.
 func TestKueueCorners(t *testing.T) {
 	exactly(t, "kueue-quota", Options{Cases: "../../testdata/conformance/kueue_quota_corners.jsonl.gz"})
 	exactly(t, "kueue-cycle", Options{Cases: "../../testdata/conformance/kueue_cycle_corners.jsonl.gz"})

@@ -20,10 +20,8 @@ func heads(k *Scheduler) (out []int32) {
 	return out
 }
 
-// Whatever the tree and the rules: a cycle decides about every head once, leaves the tree
-// as it was, takes no victim twice and none that holds nothing, and admits nothing that
-// would not fit if the earlier admissions were there and the cycle's victims were gone. The
-// order of the heads does not matter.
+// A cycle decides each head once, in any input order, and leaves the tree unchanged. Victims are
+// distinct and admitted. Each admission fits beside the earlier ones once the victims are gone.
 func TestCyclesAreSound(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 3))
 	admitted, preempted, skipped := 0, 0, 0

@@ -24,7 +24,7 @@ func TestReturn(t *testing.T) {
 		k.Push(&q, 1)
 		k.Return(&q, k.Cycle([]int32{q.Head()})[0])
 		if strict := s == quota.StrictFIFO; (q.Head() == 0) != strict || (len(q.Aside()) == 0) != strict {
-			t.Errorf("%s: the head is %d, %v set aside", s, q.Head(), q.Aside())
+			t.Errorf("%s: the head is %d, %v inadmissible", s, q.Head(), q.Aside())
 		}
 		if k.Wake(&q); q.Head() != 0 || len(q.Active()) != 2 {
 			t.Errorf("%s: after the wake-up %v", s, q.Active())
@@ -45,7 +45,7 @@ func TestSticky(t *testing.T) {
 	}
 	k.Return(&q, &Entry{Workload: 1})
 	if q.Head() != 0 {
-		t.Error("a preemptor that was set aside is still head")
+		t.Error("a preemptor that is inadmissible is still head")
 	}
 	if k.Wake(&q); q.Head() != 1 {
 		t.Error("the preemptor is forgotten")

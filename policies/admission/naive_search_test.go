@@ -33,9 +33,8 @@ func (n *naiveSearch) compareVictims(a, b int32) int {
 		cmp.Compare(wa.Priority, wb.Priority), cmp.Compare(wb.reservedAt, wa.reservedAt), cmp.Compare(wa.Rank, wb.Rank))
 }
 
-// inOrder sorts candidates: evicted before live, class by class, and within a class the first
-// of every queue meet. Where the LocalQueues of a queue take turns there is no order of all
-// that agrees with that of every queue: so the queues keep theirs and are merged.
+// inOrder sorts candidates: evicted first, then by class. Under admission fair sharing no total
+// order agrees with every queue's, so the queues' lists are merged.
 func (n *naiveSearch) inOrder(all []naiveCandidate) (out []naiveCandidate) {
 	for len(all) > 0 {
 		best := -1
@@ -50,7 +49,7 @@ func (n *naiveSearch) inOrder(all []naiveCandidate) (out []naiveCandidate) {
 	return out
 }
 
-// isFirst reports whether nobody of a candidate's queue comes before it.
+// isFirst reports whether a candidate is the first of its queue.
 func (n *naiveSearch) isFirst(all []naiveCandidate, i int) bool {
 	return !slices.ContainsFunc(all, func(c naiveCandidate) bool {
 		return n.k.Work[c.w].Queue == n.k.Work[all[i].w].Queue && n.compareVictims(c.w, all[i].w) < 0
@@ -64,8 +63,7 @@ func (n *naiveSearch) compareFirsts(a, b naiveCandidate) int {
 	return n.compareVictims(a.w, b.w)
 }
 
-// naiveFair is preemption under fair sharing: all candidates of every queue in lists, and
-// for every victim the whole tree is looked at.
+// naiveFair is reference fair-sharing preemption. It scans the whole tree for every victim.
 type naiveFair struct {
 	naiveSearch
 	lists   map[int32][]int32
@@ -140,7 +138,7 @@ func (f *naiveFair) leads(node int32) bool {
 	return !f.pruned[node] && (share.Borrowing || f.above(node))
 }
 
-// larger reports whether it goes to a node rather than to another, which was seen before.
+// larger reports whether a node is preferred to the best so far.
 func (f *naiveFair) larger(node, best int32) bool {
 	a, b := f.k.Tree.Share(node), f.k.Tree.Share(best)
 	if c := a.Compare(&b); c != 0 {
@@ -165,7 +163,7 @@ func (f *naiveFair) take(v int32, cause Cause) bool {
 	return f.fits(true)
 }
 
-// sides returns the shares of both sides of the lowest common cohort, with a holder gone.
+// sides returns the shares on both sides of the lowest common cohort, without one workload.
 func (f *naiveFair) sides(q, without int32) (mine, other quota.Share) {
 	t := f.k.Tree
 	common, _ := f.common(q)
@@ -289,7 +287,7 @@ func (n *naive) byPriority(a, b *Entry) int {
 	return cmp.Or(priority, cmp.Compare(wa.Time, wb.Time), cmp.Compare(n.k.Tree.Name(wa.Queue), n.k.Tree.Name(wb.Queue)), cmp.Compare(wa.Rank, wb.Rank))
 }
 
-// winner plays the tournament of a cohort.
+// winner runs the tournament of a cohort.
 func (n *naive) winner(entries []*Entry, cohort int32) (best *Entry) {
 	t := n.k.Tree
 	var bestChild int32
@@ -314,7 +312,7 @@ func (n *naive) entryBelow(entries []*Entry, node int32) *Entry {
 	return nil
 }
 
-// beats compares two entries by what the children they come from would use with them.
+// beats compares two entries by their subtrees' shares after admission.
 func (n *naive) beats(a *Entry, childA int32, b *Entry, childB int32) bool {
 	stand := func(e *Entry, child int32) (quota.Share, bool) {
 		mark := n.k.Tree.Mark()

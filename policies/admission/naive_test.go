@@ -10,10 +10,8 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// naive is the scheduler as one would write it down first: nothing is kept from search to
-// search, whoever might be a victim is collected and sorted anew, the tournament is played
-// from the start for every entry. It reads the kernel's state and keeps only what workloads
-// remember of their last flavors.
+// naive is a reference scheduler without caches. It sorts all candidates for every search and
+// reruns the tournament for every entry. Its only state is the last tried flavors.
 type naive struct {
 	k      *Scheduler
 	memory map[int32]naiveMemory
@@ -30,7 +28,7 @@ type naivePair struct {
 	level int32
 }
 
-// better is the preference of a queue, as B8 and B16 have it.
+// better applies a queue's flavor preference.
 func (n *naive) better(q int32, a, b naivePair) bool {
 	if a.way == modeNoFit || b.way == modeNoFit {
 		return a.way > b.way
@@ -45,7 +43,7 @@ func (n *naive) better(q int32, a, b naivePair) bool {
 	return cmp.Or(byWay, byLevel) < 0
 }
 
-// grade says how an amount of one flavor-resource can be had, and what it lacks.
+// grade returns the mode for an amount of one flavor-resource, and the reasons if it does not fit.
 func (n *naive) grade(w, s int32, fr quota.FR, prior, amount int64) (pair naivePair, lacks []Reason) {
 	t, q, v := n.k.Tree, n.k.Work[w].Queue, prior+amount
 	p := &t.Queue(q).Preemption
@@ -77,7 +75,7 @@ func (n *naive) grade(w, s int32, fr quota.FR, prior, amount int64) (pair naiveP
 	return pair, lacks
 }
 
-// naiveChoice is a flavor that was looked at for the resources of a group.
+// naiveChoice is an evaluated flavor of a resource group.
 type naiveChoice struct {
 	naivePair
 	flavor  int32
@@ -106,7 +104,7 @@ func (n *naive) look(w, s, flavor int32, amounts map[int]int64, used map[quota.F
 	return c, lacks
 }
 
-// stops reports whether no flavor behind one is looked at.
+// stops reports whether the flavor search ends at this result.
 func (n *naive) stops(q int32, p naivePair) bool {
 	f := n.k.Tree.Queue(q).Fungibility
 	return p.way == modeFit && (p.level == 0 || !f.BorrowTriesNext) ||
@@ -247,7 +245,7 @@ func (n *naive) try(w int32, counts []int32) (e Entry, ok bool) {
 	return e, len(e.Targets) > 0
 }
 
-// nominate tries all pods, and if need be the fewest fewer.
+// nominate tries all pods, then the smallest reduction.
 func (n *naive) nominate(w int32) Entry {
 	if m, ok := n.memory[w]; ok && n.k.generation[n.k.Work[w].Queue] > m.generation {
 		delete(n.memory, w)
@@ -367,9 +365,8 @@ func (n *naive) fitsAfter(e *Entry, victims []int32) bool {
 	return !slices.ContainsFunc(e.Usage, func(it quota.Item) bool { return it.Amount > n.k.Tree.Available(n.k.Work[e.Workload].Queue, it.FR) })
 }
 
-// The kernel decides as the naive scheduler does, in every word: on random
-// trees with several flavors and groups, taints, partial admission and what workloads
-// remember of earlier cycles, in sequences of cycles with others admitted, evicted and gone.
+// The Scheduler must match the reference exactly over sequences of cycles on random trees, with
+// several flavors and groups, taints, partial admission, evictions and departures.
 func TestCyclesAgainstNaive(t *testing.T) {
 	seen := map[string]int{}
 	for seed := range uint64(1600) {
@@ -416,7 +413,7 @@ func sameEntries(t *testing.T, k *Scheduler, seed uint64, got []*Entry, want []*
 	}
 }
 
-// count notes what happened.
+// count tallies the outcomes.
 func count(k *Scheduler, seen map[string]int, entries []*Entry) {
 	note := func(what string, is bool) {
 		if is {
@@ -444,7 +441,7 @@ func count(k *Scheduler, seen map[string]int, entries []*Entry) {
 	}
 }
 
-// proceed makes a cycle real, and lets some holders go.
+// proceed applies a cycle and removes some admitted workloads.
 func (k *Scheduler) proceed(r *rand.Rand, entries []*Entry) {
 	for _, e := range entries {
 		if e.Status == Assumed && r.IntN(4) > 0 {

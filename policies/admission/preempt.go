@@ -1,6 +1,8 @@
 package admission
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -106,13 +108,10 @@ func (s *search) begin(w int32, usage []quota.Item, contested []quota.FR, room b
 }
 
 func (s *search) contest(fr quota.FR) {
-	for _, have := range s.contested {
-		if have == fr {
-			return
-		}
+	if !slices.Contains(s.contested, fr) {
+		s.contested = append(s.contested, fr)
+		s.several = s.contested
 	}
-	s.contested = append(s.contested, fr)
-	s.several = s.contested
 }
 
 func (k *Scheduler) find() bool {

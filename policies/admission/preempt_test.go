@@ -8,8 +8,7 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// naiveSearch is classical preemption as one would write it down first: all candidates
-// collected and sorted, every one looked at again before it is taken.
+// naiveSearch is reference classical preemption: it sorts all candidates and rechecks each one.
 type naiveSearch struct {
 	k         *Scheduler
 	w, q      int32
@@ -130,8 +129,7 @@ func (n *naiveSearch) run() []Target {
 	return nil
 }
 
-// The search that merges sorted lists lazily finds the victims, the order and the causes
-// that the one which sorts everything finds.
+// The lazy merge finds the same victims, order and causes as the reference.
 func TestPreemptionAgainstNaive(t *testing.T) {
 	r := rand.New(rand.NewPCG(11, 1))
 	found, several := 0, 0
@@ -161,7 +159,7 @@ func TestPreemptionAgainstNaive(t *testing.T) {
 	}
 }
 
-// One decision among a thousand holders takes microseconds: only the victims are looked at.
+// BenchmarkPreemption measures one decision among a thousand admitted workloads.
 func BenchmarkPreemption(b *testing.B) {
 	for _, fair := range []bool{false, true} {
 		queues := make([]quota.Queue, 10)
@@ -187,7 +185,7 @@ func BenchmarkPreemption(b *testing.B) {
 		b.Run(map[bool]string{false: "classical", true: "fair"}[fair], func(b *testing.B) {
 			var a Assignment
 			for b.Loop() {
-				k.Hold(k.replace(999), 999, []quota.Item{{FR: 0, Amount: 1}, {FR: 1, Amount: 4}}) // something always changed
+				k.Hold(k.replace(999), 999, []quota.Item{{FR: 0, Amount: 1}, {FR: 1, Amount: 4}}) // invalidates the caches
 				if k.Nominate(1000, &a); len(a.Targets) != 10 {
 					b.Fatalf("%d victims", len(a.Targets))
 				}
@@ -196,7 +194,7 @@ func BenchmarkPreemption(b *testing.B) {
 	}
 }
 
-// replace takes a holder's quota and charges it again.
+// replace releases a workload's quota and charges it again.
 func (k *Scheduler) replace(w int32) int32 {
 	k.free(w)
 	k.Tree.UseAll(k.Work[w].Queue, k.Work[w].holds)

@@ -9,9 +9,8 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// random draws a kernel: a forest of cohorts, queues with every kind of policy, holders,
-// some on their way out, and waiting workloads. Quotas are small, so that everything
-// happens.
+// random draws a Scheduler with a forest of cohorts, all preemption policies, and admitted, evicted
+// and pending workloads. Quotas are small, so that every outcome occurs.
 func random(r *rand.Rand, fair bool) *Scheduler {
 	flavors := 1 + r.IntN(3)
 	cohorts := make([]quota.Cohort, 1+r.IntN(4))
@@ -129,7 +128,7 @@ func (k *Scheduler) holdRandom(r *rand.Rand, w int32, flavors int) {
 	k.Tree.UseAll(k.Work[w].Queue, usage)
 }
 
-// randomLocals tells LocalQueues apart: four of a ClusterQueue that takes turns.
+// randomLocals implements LocalQueues with four per ClusterQueue.
 type randomLocals struct {
 	of    []int32
 	used  []float64
@@ -146,7 +145,7 @@ func (l *randomLocals) Used(local int32) float64 {
 	return l.used[local]
 }
 
-// drawLocals lets LocalQueues take turns in half of the kernels.
+// drawLocals enables admission fair sharing in half of the cases.
 func (k *Scheduler) drawLocals(r *rand.Rand) {
 	if r.IntN(2) == 0 {
 		return
@@ -177,7 +176,7 @@ func (k *Scheduler) waiting() (out []int32) {
 	return out
 }
 
-// usage copies every number of the tree.
+// usageOf copies the usage of the whole tree.
 func usageOf(t *quota.Tree) []int64 {
 	var out []int64
 	for node := range int32(t.Nodes()) {
@@ -190,9 +189,8 @@ func usageOf(t *quota.Tree) []int64 {
 
 func sameTargets(a, b []Target) bool { return slices.Equal(a, b) }
 
-// randomFlat draws a kernel of one cohort, in which nobody keeps quota to himself and small
-// jobs abound: who wants more than a job or two of its queue holds needs several victims, and
-// many queues borrow alike.
+// randomFlat draws one cohort without lending limits and with many small jobs, so that preemptors
+// need several victims and many queues have equal shares.
 func randomFlat(r *rand.Rand, fair bool) *Scheduler {
 	queues := make([]quota.Queue, 4+r.IntN(40))
 	for q := range queues {

@@ -2,6 +2,7 @@ package admission
 
 import (
 	"slices"
+	"sort"
 
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -138,7 +139,7 @@ func (r *rankings) merge(kind rank, node int32) {
 	})
 	out := r.spare[:0]
 	for _, q := range fresh[:n] {
-		at := firstBehind(kept, of, q)
+		at := sort.Search(len(kept), func(i int) bool { return !of[kept[i]].before(&of[q]) })
 		out = append(append(out, kept[:at]...), q)
 		kept = kept[at:]
 	}
@@ -148,19 +149,6 @@ func (r *rankings) merge(kind rank, node int32) {
 	if kind == shareRank {
 		r.summarize(node)
 	}
-}
-
-// firstBehind returns how many of some sorted queues come before another.
-func firstBehind(sorted []int32, of []rankKey, q int32) int {
-	low, high := 0, len(sorted)
-	for low < high {
-		if mid := (low + high) / 2; of[sorted[mid]].before(&of[q]) {
-			low = mid + 1
-		} else {
-			high = mid
-		}
-	}
-	return low
 }
 
 // keyOf returns a queue's key. Only borrowing queues with candidates are listed.

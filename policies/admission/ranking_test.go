@@ -9,8 +9,7 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// Whatever happened to holders and usage since, the rankings hold who a ranking from
-// scratch holds, in its order.
+// After any changes, the cached rankings equal rankings computed from scratch.
 func TestRankingsAgainstScratch(t *testing.T) {
 	ranked := 0
 	for seed := range uint64(200) {
@@ -47,7 +46,7 @@ func TestRankingsAgainstScratch(t *testing.T) {
 	}
 }
 
-// disturb changes a holder or two: admits, evicts, drops, or shrinks what one uses.
+// disturb admits, evicts, drops or shrinks one or two workloads.
 func (k *Scheduler) disturb(r *rand.Rand) {
 	for range 1 + r.IntN(3) {
 		w := r.Int32N(int32(len(k.Work)))
@@ -93,10 +92,10 @@ func TestRankingByShare(t *testing.T) {
 	}
 }
 
-// What is left of a share without any one holder is found, or bounded where holders are many.
+// leftOf is exact for few workloads and an upper bound for many.
 func TestLeftOf(t *testing.T) {
-	for _, holders := range []int{1, 3, maxScanned, maxScanned + 1} {
-		work := make([]Workload, holders)
+	for _, admitted := range []int{1, 3, maxScanned, maxScanned + 1} {
+		work := make([]Workload, admitted)
 		for w := range work {
 			work[w] = Workload{Rank: int64(w), Sets: []PodSet{{Count: int32(1 + w%3), Request: quota.Amounts{1}}}}
 		}
@@ -112,11 +111,11 @@ func TestLeftOf(t *testing.T) {
 		}
 		share := k.Tree.Share(0)
 		want := share.Borrowed - 1
-		if holders > maxScanned {
+		if admitted > maxScanned {
 			want = share.Borrowed
 		}
 		if left := k.ranks.leftOf(0, &share); left.Borrowed != want {
-			t.Errorf("%d holders of %d: %d left, want %d", holders, share.Borrowed, left.Borrowed, want)
+			t.Errorf("%d admitted of %d: %d left, want %d", admitted, share.Borrowed, left.Borrowed, want)
 		}
 	}
 }

@@ -6,10 +6,9 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// A head that waits in a queue beyond its borrowing limit reserves less than nothing (B4d has
-// no floor at 0), and that gives nothing to the cohort. The cohort has 6 + 2 GPUs. q holds 5,
-// though it may have 3, so there are 3 left. Its head reserves min(1, 2 + 1 - 5) = -2; then
-// the head of o takes the 3, and that of p, which asks for 2, finds none.
+// A blocked head beyond its borrowing limit reserves a negative amount, which must not free cohort
+// quota. The cohort has 6 + 2 GPUs. q holds 5 with a limit of 3, so 3 are left. Its head reserves
+// min(1, 2 + 1 - 5) = -2. The head of o then takes the 3, and that of p, which needs 2, gets none.
 func TestReservationBeyondTheLimit(t *testing.T) {
 	group := func(nominal int64, borrowing quota.Limit) []quota.Group {
 		g := quota.Group{Covers: [4]bool{true}, Flavors: []quota.FlavorQuota{{}}}

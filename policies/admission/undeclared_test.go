@@ -15,9 +15,8 @@ var plainNames = &Names{
 	Set:      func(s int32) string { return [...]string{"main", "side"}[s] },
 }
 
-// What a queue does not list is blocked with Kueue's words, if the rules say so: of several
-// resources the first by name is named. Pods that are not listed, and resources that nobody
-// asks for, block nobody.
+// BlockUndeclared gives Kueue's message for the first undeclared resource by name. Pod counts and
+// unrequested resources never block.
 func TestUndeclaredResources(t *testing.T) {
 	for _, c := range []struct {
 		request quota.Amounts

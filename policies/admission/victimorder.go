@@ -120,8 +120,8 @@ func (s *search) giveBackOthers(p *victimOrder, f *victimList) {
 		s.move(p, f, from, to, s.k.Tree.Use)
 		s.dropBefore(to - from)
 		if to = from - 1; to >= 0 {
-			who := f.workloads[to]
-			s.keepBefore(Target{who, s.causeOf(who, &source{queue: s.k.Work[who].Queue, hier: hier})})
+			victim := f.workloads[to]
+			s.keepBefore(Target{victim, s.causeOf(victim, &source{queue: s.k.Work[victim].Queue, hier: hier})})
 		}
 	}
 }

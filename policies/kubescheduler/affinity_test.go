@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// simulatedRemovals are pods that are looked away from, to see what would be without them.
+// simulatedRemovals are the pods that the reference checks ignore.
 var simulatedRemovals = map[int32]bool{}
 
 // boundPods calls f with every bound pod, its job and its node.
@@ -32,7 +32,7 @@ func sameDomain(v sim.View, a, b int32, level string) bool {
 	return v.Cluster().DomainOf(a, at) == v.Cluster().DomainOf(b, at)
 }
 
-// selects reports whether a term of job j means the pods of job q.
+// selects reports whether a term of job j selects the pods of job q.
 func selects(v sim.View, of *workloads.PodSelector, j, q int32) bool {
 	if of == nil {
 		return j == q
@@ -50,7 +50,7 @@ func selectsAll(v sim.View, j, q int32) bool {
 	return true
 }
 
-// inScope reports whether a constraint is about a node.
+// inScope reports whether a constraint includes a node.
 func inScope(v sim.View, set *workloads.PodSet, s *workloads.SpreadConstraint, node int32) bool {
 	n := &v.Cluster().Nodes[node]
 	if !s.AllNodes && (!topology.MatchAll(set.NodeSelector, n.Labels) || !set.NodeAffinity.Allows(n.Labels)) {
@@ -59,8 +59,7 @@ func inScope(v sim.View, set *workloads.PodSet, s *workloads.SpreadConstraint, n
 	return !s.Taints || topology.Untolerated(n.Taints, set.Tolerated()) == nil
 }
 
-// spreadCount counts the pods that a constraint means in the domain of a node, on the nodes
-// that it is about.
+// spreadCount counts a constraint's matching pods on the included nodes of a node's domain.
 func spreadCount(v sim.View, pod, node int32, s *workloads.SpreadConstraint, scoped bool) (n int64) {
 	j := v.JobOf(pod)
 	boundPods(v, func(_, q, at int32) {
@@ -76,7 +75,7 @@ func podSetOf(v sim.View, pod int32) *workloads.PodSet {
 	return &v.Job(v.JobOf(pod)).PodSets[v.SetOf(pod)-first]
 }
 
-// termsHold judges a node from the words of the documentation.
+// termsHold is a reference filter, written from kube-scheduler's documentation.
 func termsHold(v sim.View, pod, node int32) bool {
 	me := v.JobOf(pod)
 	j := v.Job(me)
@@ -98,7 +97,7 @@ func termsHold(v sim.View, pod, node int32) bool {
 		}
 	})
 	for i := range j.Spread {
-		pinned := v.Pin(pod) >= 0 && !j.Spread[i].AllNodes // the only domain there is compared with nothing
+		pinned := v.Pin(pod) >= 0 && !j.Spread[i].AllNodes // a single domain has no skew
 		holds = holds && (j.Spread[i].Soft || pinned || evenEnough(v, pod, node, &j.Spread[i]))
 	}
 	return holds
@@ -207,7 +206,7 @@ func (w *watched) imageScore(v sim.View, pod, node int32) int64 {
 	return plugins.ImageScore(int64(float64(j.ImageBytes)*(float64(nodesWithImage)/float64(len(v.Cluster().Nodes)))), 1)
 }
 
-// withTerms gives some jobs something to ask of their pods.
+// withTerms gives some jobs terms about their own pods.
 func withTerms(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
 	level := func() string { return []string{"zone", "host"}[r.IntN(2)] }
 	weight := func() int32 { return []int32{0, 1, 10, 100}[r.IntN(4)] }
@@ -229,7 +228,7 @@ func withTerms(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
 	return jobs
 }
 
-// withSelectors gives all jobs namespaces and labels, and lets some ask things of others.
+// withSelectors gives all jobs namespaces and labels, and some of them terms about other jobs.
 func withSelectors(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
 	one := func(list ...string) string { return list[r.IntN(len(list))] }
 	selector := func() *workloads.PodSelector {
@@ -321,7 +320,7 @@ func TestTermsAgainstScan(t *testing.T) {
 	}
 }
 
-// zoned is a cluster of zones with so many nodes each, of 8 GPUs.
+// zoned returns a cluster with the given number of 8-GPU nodes per zone.
 func zoned(t *testing.T, zones ...int) *topology.Cluster {
 	t.Helper()
 	var nodes []topology.Node
@@ -341,9 +340,9 @@ func zoned(t *testing.T, zones ...int) *topology.Cluster {
 // nodesByRank runs one job and returns where its pods are bound, by rank, 0 to n-1.
 func nodesByRank(t *testing.T, c *topology.Cluster, j workloads.Job) string {
 	t.Helper()
-	story, _ := bindings(t, c, []workloads.Job{j}, sim.Timing{}, nil)
+	events, _ := bindings(t, c, []workloads.Job{j}, sim.Timing{}, nil)
 	var nodes []string
-	for _, event := range strings.Split(story, "; ") {
+	for _, event := range strings.Split(events, "; ") {
 		if _, node, ok := strings.Cut(event, "@"); ok && strings.Contains(event, " bind ") {
 			nodes = append(nodes, node)
 		}
@@ -387,13 +386,13 @@ func TestTermsWakeAndDoNotBlockOthers(t *testing.T) {
 	picky.Affinity = []workloads.PodTerm{{Level: "zone"}}
 	other := job("B", 0, 2, 8, 50)
 	// A's second pod has no place beside the first; B's equal pods take the other zone.
-	story, r := bindings(t, zoned(t, 1, 2), []workloads.Job{picky, other}, sim.Timing{}, nil)
+	events, r := bindings(t, zoned(t, 1, 2), []workloads.Job{picky, other}, sim.Timing{}, nil)
 	want := "0s bind A.0@0; 0s bind B.0@1; 0s bind B.1@2; 50s finish B"
-	if story != want {
-		t.Errorf("%s, want %s", story, want)
+	if events != want {
+		t.Errorf("%s, want %s", events, want)
 	}
 	if !slices.ContainsFunc(r.Findings, func(f sim.Finding) bool { return f.Kind == sim.Deadlock }) {
-		t.Error("A holds a node for ever, and nobody calls it a deadlock")
+		t.Error("A holds a node for ever, but no deadlock is reported")
 	}
 	mixed := workloads.Job{ID: "M", Duration: 10 * sec, Spread: []workloads.SpreadConstraint{{Level: "zone", MaxSkew: 1}}, PodSets: []workloads.PodSet{
 		{Name: "big", Count: 2, Request: topology.Resources{8000, 8000, 1 << 30, 1}, Models: []string{"gpu"}},
@@ -404,15 +403,14 @@ func TestTermsWakeAndDoNotBlockOthers(t *testing.T) {
 	full := job("F", 0, 1, 8, 100)
 	full.PodSets[0].Node = "z1-0"
 	full.PodSets[0].Request[topology.CPU], full.PodSets[0].Request[topology.Memory] = 1000, 1<<30
-	story, _ = bindings(t, c, []workloads.Job{full, mixed}, sim.Timing{}, nil)
-	if !strings.Contains(story, "0s bind M.0@0; 0s bind M.2@3; 0s bind M.1@1") || !strings.Contains(story, "10s finish M") {
-		t.Errorf("%s", story)
+	events, _ = bindings(t, c, []workloads.Job{full, mixed}, sim.Timing{}, nil)
+	if !strings.Contains(events, "0s bind M.0@0; 0s bind M.2@3; 0s bind M.1@1") || !strings.Contains(events, "10s finish M") {
+		t.Errorf("%s", events)
 	}
 }
 
-// A pod that is on its way out still keeps others away, but does not count as spread: it is
-// told to end at 10 s and gone at 40.
-func TestTermsOfPodsThatLeave(t *testing.T) {
+// A terminating pod (from 10 s to 40 s) counts for anti-affinity but not for topology spread.
+func TestTermsOfTerminatingPods(t *testing.T) {
 	slow := sim.Timing{Termination: 30 * sec}
 	app := &workloads.PodSelector{Match: []topology.Requirement{{Key: "app", Operator: topology.In, Values: []string{"x"}}}}
 	labelled := func(j workloads.Job) workloads.Job {
@@ -435,20 +433,20 @@ func TestTermsOfPodsThatLeave(t *testing.T) {
 		{"anti-affinity", shy, "40s bind shy.0@1"},
 		{"spread", even, "12s bind even.0@1"},
 	} {
-		story, _ := bindings(t, zoned(t, 2), []workloads.Job{low, high, c.last}, slow, nil)
-		if !strings.Contains(story, c.want) {
-			t.Errorf("%s: %s, want %s", c.name, story, c.want)
+		events, _ := bindings(t, zoned(t, 2), []workloads.Job{low, high, c.last}, slow, nil)
+		if !strings.Contains(events, c.want) {
+			t.Errorf("%s: %s, want %s", c.name, events, c.want)
 		}
 	}
 }
 
-// The pods of a job that spreads its own end one after another, but nobody counts any more when
-// the last of them was told to: then there is nothing to count them out of when they are gone.
-func TestSpreadOfOwnPodsThatLeave(t *testing.T) {
+// A job's own spread counters are recycled once all its pods are terminating. The later deletions
+// must not touch them.
+func TestSpreadOfOwnTerminatingPods(t *testing.T) {
 	low := job("low", 0, 2, 4, 49)
 	low.Spread = []workloads.SpreadConstraint{{Level: "zone", MaxSkew: 1}}
-	story, _ := bindings(t, zoned(t, 1), []workloads.Job{low, job("next", 1, 1, 8, 5)}, sim.Kubernetes, nil)
-	if want := "bind next.0@0"; !strings.Contains(story, want) {
-		t.Errorf("%s, want %s", story, want)
+	events, _ := bindings(t, zoned(t, 1), []workloads.Job{low, job("next", 1, 1, 8, 5)}, sim.Kubernetes, nil)
+	if want := "bind next.0@0"; !strings.Contains(events, want) {
+		t.Errorf("%s, want %s", events, want)
 	}
 }

@@ -12,8 +12,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// bench is a kube Binder that, once the cluster is filled, decides over and over: takes in
-// the change of one node, searches, assumes and takes it back.
+// bench repeats one decision on a filled cluster: sync a node, search, assume and roll back.
 type bench struct {
 	*binder
 	tx   *sim.Tx
@@ -37,9 +36,7 @@ func (b *bench) decide(i int) int32 {
 	return node
 }
 
-// filled is a cluster in which 16 shapes of nodes, by what is used of them, come up
-// equally often. The pods that are decided about have not been placed yet; ask says what
-// their jobs ask.
+// filled returns a cluster with 16 equally frequent node states. asks edits the pending jobs.
 func filled(t testing.TB, nodes int, settings map[string]string, asks func(*workloads.Job)) *bench {
 	t.Helper()
 	var in []topology.Node
@@ -105,16 +102,16 @@ func BenchmarkKubeDecision(b *testing.B) {
 	off := map[string]string{"sampling": "off"}
 	run("sampling=off", off, nil)
 	run("sampling=kube", nil, nil)
-	for _, name := range slices.Sorted(maps.Keys(asking)) {
-		run("sampling=off/"+name, off, asking[name])
+	for _, name := range slices.Sorted(maps.Keys(constraints)) {
+		run("sampling=off/"+name, off, constraints[name])
 	}
 }
 
-// db means the pods of 150 jobs on 5,000 nodes.
+// db selects the pods of 150 jobs on 5,000 nodes.
 var db = &workloads.PodSelector{Match: []topology.Requirement{{Key: "app", Operator: topology.In, Values: []string{"db"}}}}
 
-// asking are things that jobs ask of others or of nodes.
-var asking = map[string]func(*workloads.Job){
+// constraints add pod or node constraints to a job.
+var constraints = map[string]func(*workloads.Job){
 	"apart from each other": func(j *workloads.Job) { j.AntiAffinity = []workloads.PodTerm{{Level: "host"}} },
 	"in racks of others": func(j *workloads.Job) {
 		j.Affinity = []workloads.PodTerm{{Level: "rack", Of: db}}
@@ -149,7 +146,7 @@ func TestKubeDecisionDoesNotAllocate(t *testing.T) {
 	for _, settings := range []map[string]string{off, {"sampling": "kube"}, {"ties": "random"}, {"profile": "fgd"}} {
 		check("plain", settings, nil)
 	}
-	for name, asks := range asking {
+	for name, asks := range constraints {
 		check(name, off, asks)
 		check(name, nil, asks)
 	}

@@ -60,7 +60,6 @@ type binder struct {
 	listed   []int32
 }
 
-// Reset implements sim.Controller.
 func (k *binder) Reset(v sim.View) {
 	k.resetWaiting(v)
 	k.start = 0
@@ -69,7 +68,6 @@ func (k *binder) Reset(v sim.View) {
 	k.counters = newCounters(v)
 }
 
-// Signals implements sim.Controller.
 func (k *binder) Signals(batch []sim.Signal) { k.signals = append(k.signals, batch...) }
 
 // Cycle implements sim.Controller. It makes one scheduling attempt.

@@ -1,6 +1,7 @@
 package kubescheduler
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/rng"
@@ -212,10 +213,7 @@ func (k *binder) lowerPriorityPods(v sim.View, pod int32) (lower []plugins.Victi
 		}
 	})
 	slices.SortStableFunc(lower, func(a, b plugins.Victim) int {
-		if a.Node != b.Node {
-			return int(a.Node - b.Node)
-		}
-		return int(a.Pod - b.Pod)
+		return int(cmp.Or(a.Node-b.Node, a.Pod-b.Pod))
 	})
 	return lower
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// bindings runs jobs per pod and tells binds and evictions as "12s bind A.0@1".
+// bindings runs per-pod and formats bindings and evictions as "12s bind A.0@1".
 func bindings(t *testing.T, c *topology.Cluster, jobs []workloads.Job, timing sim.Timing, settings map[string]string) (string, *sim.Result) {
 	t.Helper()
 	cfg := &sim.Config{Cluster: c, Jobs: jobs, Timing: timing, Queues: []quota.Queue{{Name: "default"}}, Until: 10_000 * sec}
@@ -26,13 +26,13 @@ func bindings(t *testing.T, c *topology.Cluster, jobs []workloads.Job, timing si
 		t.Fatal(err)
 	}
 	r := e.Run()
-	var told []string
+	var lines []string
 	for _, x := range tr {
 		if x.Kind == sim.Bind || x.Kind == sim.Evict || x.Kind == sim.Finish {
-			told = append(told, strings.TrimSuffix(fmt.Sprintf("%ds %s %s.%d@%d", x.Time/sec, x.Kind, jobs[x.Job].ID, x.Rank, x.Place), ".-1@-1"))
+			lines = append(lines, strings.TrimSuffix(fmt.Sprintf("%ds %s %s.%d@%d", x.Time/sec, x.Kind, jobs[x.Job].ID, x.Rank, x.Place), ".-1@-1"))
 		}
 	}
-	return strings.Join(told, "; "), r
+	return strings.Join(lines, "; "), r
 }
 
 func withPriority(j workloads.Job, priority int32) workloads.Job {
@@ -55,10 +55,10 @@ func TestPreemption(t *testing.T) {
 		settings map[string]string
 		want     string
 	}{
-		{"the more important pod pushes the other off, which starts again after it", []int64{4},
+		{"the higher-priority pod preempts the other, which restarts after it", []int64{4},
 			[]workloads.Job{job("low", 0, 1, 4, 100), withPriority(job("high", 10, 1, 4, 50), 5)}, sim.Timing{}, nil,
 			"0s bind low.0@0; 10s evict low.0@0; 10s bind high.0@0; 60s finish high; 60s bind low.0@0; 160s finish low"},
-		{"it waits until the other has terminated, and nobody takes its place", []int64{4},
+		{"it waits until the other has terminated, and no other pod takes its node", []int64{4},
 			[]workloads.Job{job("low", 0, 1, 4, 100), withPriority(job("high", 10, 1, 4, 50), 5), job("small", 20, 1, 1, 5)}, slow, nil,
 			"0s bind low.0@0; 10s evict low.0@0; 40s bind high.0@0; 90s finish high; 90s bind low.0@0; 190s finish low; 190s bind small.0@0; 195s finish small"},
 		{"equal priority waits", []int64{4},
@@ -73,7 +73,7 @@ func TestPreemption(t *testing.T) {
 		{"equal pods each make room for themselves, at once", []int64{4, 4},
 			[]workloads.Job{job("a", 0, 1, 4, 100), job("b", 0, 1, 4, 100), withPriority(job("high", 10, 2, 4, 50), 5)}, slow, nil,
 			"0s bind a.0@0; 0s bind b.0@1; 10s evict a.0@0; 10s evict b.0@1; 40s bind high.0@0; 40s bind high.1@1; 90s finish high; 90s bind a.0@0; 90s bind b.0@1; 190s finish a; 190s finish b"},
-		{"who is more important yet is promised the room that was made for another", []int64{4},
+		{"a pod of still higher priority takes over the nominated node", []int64{4},
 			[]workloads.Job{job("low", 0, 1, 4, 100), withPriority(job("mid", 10, 1, 4, 50), 5), withPriority(job("top", 20, 1, 4, 5), 9)}, slow, nil,
 			"0s bind low.0@0; 10s evict low.0@0; 40s bind top.0@0; 45s finish top; 45s bind mid.0@0; 95s finish mid; 95s bind low.0@0; 195s finish low"},
 		{"or takes what of it is free, which others may not", []int64{4},
@@ -91,16 +91,15 @@ func TestPreemption(t *testing.T) {
 	}
 }
 
-// preempting is a kube Binder whose every preemption is compared with a search that tries
-// all, and counts everything anew every time.
+// preempting is a Binder that compares every preemption with an exhaustive, uncached search.
 type preempting struct {
 	*binder
-	t                        *testing.T
-	made, violations, nobody int
+	t                            *testing.T
+	made, violations, infeasible int
 }
 
-// offer is whom a node could give up.
-type offer struct {
+// candidate is a node and its victims.
+type candidate struct {
 	node       int32
 	gone       []int32
 	violations int
@@ -119,7 +118,7 @@ func (w *preempting) Cycle(tx *sim.Tx) bool {
 	if tx.NodeOf(pod) >= 0 {
 		return progress // it found a node; whether it should is tested elsewhere
 	}
-	got := offer{node: tx.NominatedNode(pod)}
+	got := candidate{node: tx.NominatedNode(pod)}
 	for _, q := range bound {
 		if s := tx.PodState(q); s != sim.PodStarting && s != sim.PodReady {
 			got.gone = append(got.gone, q)
@@ -129,12 +128,12 @@ func (w *preempting) Cycle(tx *sim.Tx) bool {
 	return progress
 }
 
-func (w *preempting) compare(tx *sim.Tx, pod int32, got offer, want *offer) {
+func (w *preempting) compare(tx *sim.Tx, pod int32, got candidate, want *candidate) {
 	if want == nil {
 		if len(got.gone) > 0 {
-			w.t.Fatalf("pod %d preempts %v, want nobody", pod, got.gone)
+			w.t.Fatalf("pod %d preempts %v, want no victims", pod, got.gone)
 		}
-		w.nobody++
+		w.infeasible++
 		return
 	}
 	slices.Sort(want.gone)
@@ -145,8 +144,8 @@ func (w *preempting) compare(tx *sim.Tx, pod int32, got offer, want *offer) {
 	w.violations += want.violations
 }
 
-// roomOn reports whether a pod fits on a node without those that are imagined gone.
-func roomOn(v sim.View, pod, node int32) bool {
+// fitsOn reports whether a pod fits on a node without simulatedRemovals.
+func fitsOn(v sim.View, pod, node int32) bool {
 	set, n := podSetOf(v, pod), &v.Cluster().Nodes[node]
 	free := n.Allocatable
 	boundPods(v, func(q, _, at int32) {
@@ -167,12 +166,11 @@ func roomOn(v sim.View, pod, node int32) bool {
 		termsHold(v, pod, node)
 }
 
-// choose returns the best offer of all nodes, nil if the pod has a place or nobody's leaving
-// helps.
-func (w *preempting) choose(v sim.View, pod int32) (best *offer) {
+// choose returns the best candidate, or nil if the pod fits or preemption cannot help.
+func (w *preempting) choose(v sim.View, pod int32) (best *candidate) {
 	clear(simulatedRemovals)
 	for n := range int32(len(v.Cluster().Nodes)) {
-		if roomOn(v, pod, n) {
+		if fitsOn(v, pod, n) {
 			return nil
 		}
 	}
@@ -180,15 +178,15 @@ func (w *preempting) choose(v sim.View, pod int32) (best *offer) {
 		return nil
 	}
 	for n := range int32(len(v.Cluster().Nodes)) {
-		if o := w.offerOf(v, pod, n); o != nil && (best == nil || w.hurtsLess(v, o, best)) {
+		if o := w.candidateOn(v, pod, n); o != nil && (best == nil || w.cheaper(v, o, best)) {
 			best = o
 		}
 	}
 	return best
 }
 
-// offerOf takes all less important pods off a node and puts them back one by one.
-func (w *preempting) offerOf(v sim.View, pod, node int32) *offer {
+// candidateOn removes all lower-priority pods from a node and reprieves them one by one.
+func (w *preempting) candidateOn(v sim.View, pod, node int32) *candidate {
 	var lower []int32
 	boundPods(v, func(q, j, at int32) {
 		if at == node && v.Job(j).Priority < v.Job(v.JobOf(pod)).Priority {
@@ -201,16 +199,16 @@ func (w *preempting) offerOf(v sim.View, pod, node int32) *offer {
 		simulatedRemovals[q] = true
 	}
 	defer clear(simulatedRemovals)
-	if !roomOn(v, pod, node) || !nearEnough(v, pod, node) {
+	if !fitsOn(v, pod, node) || !nearEnough(v, pod, node) {
 		return nil
 	}
-	o := &offer{node: node}
+	o := &candidate{node: node}
 	for _, first := range []bool{true, false} {
 		for _, q := range lower {
 			if violating[q] != first {
 				continue
 			}
-			if delete(simulatedRemovals, q); roomOn(v, pod, node) {
+			if delete(simulatedRemovals, q); fitsOn(v, pod, node) {
 				continue
 			}
 			simulatedRemovals[q] = true
@@ -227,7 +225,7 @@ func (w *preempting) offerOf(v sim.View, pod, node int32) *offer {
 	return o
 }
 
-// nearEnough is what no victim can change: the pods it must be near are there now.
+// nearEnough checks required affinity before any removal, as preemption cannot satisfy it.
 func nearEnough(v sim.View, pod, node int32) bool {
 	now := maps.Clone(simulatedRemovals)
 	clear(simulatedRemovals)
@@ -235,7 +233,7 @@ func nearEnough(v sim.View, pod, node int32) bool {
 	return nearOnly(v, pod, node)
 }
 
-// nearOnly judges required affinity alone.
+// nearOnly checks only required affinity.
 func nearOnly(v sim.View, pod, node int32) bool {
 	me := v.JobOf(pod)
 	anyMeant := false
@@ -258,7 +256,7 @@ func (w *preempting) importance(v sim.View, a, b int32) int {
 	return cmp.Or(cmp.Compare(pb, pa), cmp.Compare(w.started[a], w.started[b]), cmp.Compare(a, b))
 }
 
-// violating tells which of some pods, in this order, would be one too many for a budget.
+// violating returns the pods that, in this order, would exceed a budget.
 func (w *preempting) violating(v sim.View, pods []int32) map[int32]bool {
 	out := map[int32]bool{}
 	for i := range v.Budgets() {
@@ -287,16 +285,16 @@ func covered(b *workloads.Budget, j *workloads.Job) bool {
 	return j.Namespace == b.Namespace && len(b.Of.Match) > 0 && len(j.Labels) > 0 && topology.MatchAll(b.Of.Match, j.Labels)
 }
 
-// hurtsLess is the list of the documentation.
-func (w *preempting) hurtsLess(v sim.View, a, b *offer) bool {
-	highest := func(o *offer) int32 { return v.Job(v.JobOf(o.gone[0])).Priority }
-	sum := func(o *offer) (n int64) {
+// cheaper applies the criteria of kube-scheduler's documentation.
+func (w *preempting) cheaper(v sim.View, a, b *candidate) bool {
+	highest := func(o *candidate) int32 { return v.Job(v.JobOf(o.gone[0])).Priority }
+	sum := func(o *candidate) (n int64) {
 		for _, p := range o.gone {
 			n += int64(v.Job(v.JobOf(p)).Priority) + 1<<31
 		}
 		return n
 	}
-	earliest := func(o *offer) int64 {
+	earliest := func(o *candidate) int64 {
 		at := int64(math.MaxInt64)
 		for _, p := range o.gone {
 			if v.Job(v.JobOf(p)).Priority == highest(o) {
@@ -310,7 +308,7 @@ func (w *preempting) hurtsLess(v sim.View, a, b *offer) bool {
 }
 
 func TestPreemptionAgainstScan(t *testing.T) {
-	made, violations, nobody := 0, 0, 0
+	made, violations, infeasible := 0, 0, 0
 	for seed := range uint64(12) {
 		r := rand.New(rand.NewPCG(seed, 77))
 		c := mixedCluster(t, r, 4+r.IntN(14))
@@ -335,16 +333,15 @@ func TestPreemptionAgainstScan(t *testing.T) {
 			t.Fatal(err)
 		}
 		e.Run()
-		made, violations, nobody = made+w.made, violations+w.violations, nobody+w.nobody
+		made, violations, infeasible = made+w.made, violations+w.violations, infeasible+w.infeasible
 	}
-	if made < 50 || violations < 5 || nobody < 50 {
-		t.Errorf("%d preemptions with %d violations, %d times none: the test is too easy", made, violations, nobody)
+	if made < 50 || violations < 5 || infeasible < 50 {
+		t.Errorf("%d preemptions with %d violations, %d times none: the test is too easy", made, violations, infeasible)
 	}
-	t.Logf("%d preemptions with %d violations, %d times none", made, violations, nobody)
+	t.Logf("%d preemptions with %d violations, %d times none", made, violations, infeasible)
 }
 
-// Preemption is blind to gangs: one important pod breaks a gang of eight, and the seven
-// others hold their GPUs for nothing.
+// Preemption ignores gangs: it evicts one pod of eight, and the other seven hold idle GPUs.
 func TestPreemptionBreaksGangs(t *testing.T) {
 	_, r := bindings(t, cluster(t, 4, 4), []workloads.Job{job("gang", 0, 8, 1, 1000), withPriority(job("high", 100, 1, 1, 50), 1)}, sim.Timing{}, nil)
 	if r.Jobs[0].Evictions[sim.CausePreempted] != 1 {
@@ -355,8 +352,7 @@ func TestPreemptionBreaksGangs(t *testing.T) {
 	}
 }
 
-// Whatever happens: important pods are never pushed off by less important ones, all books
-// close, and the run is the same again.
+// Victims always have lower priority, the ledger balances and the run is deterministic.
 func TestDeterminismOfPreemption(t *testing.T) {
 	for seed := range uint64(6) {
 		var digests [2]sim.Digest

@@ -118,9 +118,9 @@ func (k *binder) drop(v sim.View, p int32, at int64) {
 	}
 	class := k.waiting.Class(p)
 	k.waiting.Remove(p)
-	promised := k.classes[class].pod >= 0
+	nominated := k.classes[class].pod >= 0
 	k.release(class)
-	if promised {
+	if nominated {
 		k.freedOn(v, k.lastNominated[p], v.Job(v.JobOf(p)).Priority, at)
 	}
 }
@@ -257,7 +257,6 @@ func (k *binder) release(class int32) {
 	k.spare = append(k.spare, class)
 }
 
-// NextWake implements sim.Controller.
 func (k *binder) NextWake() int64 {
 	if k.queue == nil {
 		return sim.Never

@@ -15,7 +15,7 @@ import (
 // paced is a control plane in which nothing takes time but kube-scheduler's queue.
 var paced = sim.Timing{BinderCycle: sec / 1000, PodBackoff: sec, PodBackoffMax: 10 * sec}
 
-// millis tells binds only, as "A.0@1 12.003s".
+// millis formats the bindings of a run as "A.0@1 12.003s".
 func millis(t *testing.T, c *topology.Cluster, jobs []workloads.Job, timing sim.Timing, settings map[string]string) string {
 	t.Helper()
 	var tr sim.Transitions
@@ -25,13 +25,13 @@ func millis(t *testing.T, c *topology.Cluster, jobs []workloads.Job, timing sim.
 		t.Fatal(err)
 	}
 	e.Run()
-	var told []string
+	var lines []string
 	for _, x := range tr {
 		if x.Kind == sim.Bind {
-			told = append(told, fmt.Sprintf("%s.%d@%d %d.%03ds", jobs[x.Job].ID, x.Rank, x.Place, x.Time/sec, x.Time%sec/1e6))
+			lines = append(lines, fmt.Sprintf("%s.%d@%d %d.%03ds", jobs[x.Job].ID, x.Rank, x.Place, x.Time/sec, x.Time%sec/1e6))
 		}
 	}
-	return strings.Join(told, "; ")
+	return strings.Join(lines, "; ")
 }
 
 func TestQueueInTime(t *testing.T) {
@@ -47,7 +47,7 @@ func TestQueueInTime(t *testing.T) {
 		settings map[string]string
 		want     string
 	}{
-		{"every end of a pod is an attempt, and no backoff delays it when nobody else waits", []int64{4},
+		{"every end of a pod is an attempt, and no backoff delays it when no other pod waits", []int64{4},
 			[]workloads.Job{job("a", 0, 1, 1, 3), job("b", 0, 1, 1, 5), job("c", 0, 1, 1, 7), job("d", 0, 1, 1, 9), job("big", 1, 1, 4, 5)}, nil,
 			"a.0@0 0.000s; b.0@0 0.001s; c.0@0 0.002s; d.0@0 0.003s; big.0@0 9.003s"},
 		{"each of the pods before takes its time, although one would do to know that none has a place", []int64{4},
@@ -62,7 +62,7 @@ func TestQueueInTime(t *testing.T) {
 		{"early: it is popped at once", []int64{4},
 			[]workloads.Job{job("a", 0, 1, 4, 4), at(job("b", 0, 1, 4, 5), 35)}, nil,
 			"a.0@0 0.000s; b.0@0 4.000s"},
-		{"late: who comes at 4.2 s takes the place of the more important one that backs off", []int64{4},
+		{"late: a pod created at 4.2 s overtakes a higher-priority pod in backoff", []int64{4},
 			[]workloads.Job{job("a", 0, 1, 4, 4), withPriority(at(job("b", 0, 1, 4, 5), 35), 9), at(job("c", 0, 1, 4, 5), 42)},
 			map[string]string{"backoff": "late", "preemption": "off"},
 			"a.0@0 0.000s; c.0@0 4.200s; b.0@0 9.200s"},
@@ -76,7 +76,7 @@ func TestQueueInTime(t *testing.T) {
 	}
 }
 
-// A pod that no node's labels let in is not tried again when other pods end.
+// A pod that matches no node's labels is not retried when other pods end.
 func TestQueueHints(t *testing.T) {
 	stranger := job("stranger", 1, 300, 1, 5)
 	stranger.PodSets[0].Models = []string{"other"}
@@ -86,7 +86,6 @@ func TestQueueHints(t *testing.T) {
 	}
 }
 
-// A run with backoffs is the same again.
 func TestDeterminismOfQueues(t *testing.T) {
 	for seed := range uint64(4) {
 		r := rand.New(rand.NewPCG(seed, 6))

@@ -15,14 +15,13 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// watched is a kube Binder whose every decision is compared with a scan of all nodes that
-// knows neither classes nor what was worked out before.
+// watched is a Binder that compares every decision with a scan without classes or caches.
 type watched struct {
 	*binder
 	t         *testing.T
 	decisions int
 	refused   int
-	images    map[string]bool // "node image", as pods came
+	images    map[string]bool // keyed by "node image"
 }
 
 func (w *watched) Cycle(tx *sim.Tx) bool {
@@ -46,8 +45,7 @@ func (w *watched) Cycle(tx *sim.Tx) bool {
 	return progress
 }
 
-// scan is what kube-scheduler does: look at node after node from where it ended until
-// enough are feasible, rate them, take the best.
+// scan filters nodes from the last position until enough are feasible, and returns the best.
 func (w *watched) scan(v sim.View, pod int32) (best int32, start int) {
 	n := len(w.order)
 	enough := n
@@ -127,7 +125,7 @@ func tieBreakOf(v sim.View, pod, node int32) uint64 {
 	return rng.Hash(v.Seed(), rng.Tie, rng.ID2(id, rng.StableID(v.Cluster().Nodes[node].Name, 0)), uint64(v.Attempt(pod)))
 }
 
-// score counts the pods of a node anew.
+// score recomputes a node's score from its pods.
 func (w *watched) score(v sim.View, pod, node int32) int64 {
 	l := plugins.Load{Offers: v.Cluster().Nodes[node].Allocatable}
 	for p := range int32(v.Pods()) {
@@ -232,7 +230,7 @@ func TestKubeAgainstScan(t *testing.T) {
 	}
 }
 
-func TestZonesInTurn(t *testing.T) {
+func TestNodeOrder(t *testing.T) {
 	var nodes []topology.Node
 	for i, zone := range []string{"a", "a", "a", "b", "c", "c"} {
 		nodes = append(nodes, topology.Node{Name: fmt.Sprint(i), Path: []string{zone}, Allocatable: topology.DefaultAllocatable(1)})
@@ -284,8 +282,7 @@ func runWatchedFree(t *testing.T, c *topology.Cluster, jobs []workloads.Job, set
 	return e.Run()
 }
 
-// The scorers of the study serve in ordinary runs, with departures: every job ends, and
-// the run is the same again.
+// Device scorers also work with departures: every job ends, and the run is deterministic.
 func TestDeterminismOfDeviceScorers(t *testing.T) {
 	for _, profile := range []string{"random", "dot-product", "gpu-clustering", "gpu-packing", "best-fit", "fgd"} {
 		var digests [2]sim.Digest

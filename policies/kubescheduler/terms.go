@@ -183,8 +183,8 @@ func (f *termIndex) requiredMatcher(j *workloads.Job) int32 {
 		}
 		if t.Of == nil {
 			own = true
-		} else if s := withNamespace(t.Of, j); true {
-			all = append(all, s)
+		} else {
+			all = append(all, withNamespace(t.Of, j))
 		}
 	}
 	switch {

@@ -2,7 +2,7 @@ package kubescheduler
 
 import "testing"
 
-// A version decides what the parameters for single changes leave to it.
+// The version sets the defaults of backoff and balance.
 func TestKubernetesVersions(t *testing.T) {
 	for _, c := range []struct {
 		params          map[string]string

@@ -1,6 +1,7 @@
 package kueue
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
@@ -66,7 +67,6 @@ type cohortTree struct {
 	missedRelease bool // another tree freed nodes, which requeues nothing in this one
 }
 
-// Reset implements sim.Controller.
 func (k *admitter) Reset(v sim.View) {
 	k.usages.reset(v)
 	k.resetTrees(v)
@@ -122,7 +122,6 @@ func (k *admitter) resetTrees(v sim.View) {
 	}
 }
 
-// Signals implements sim.Controller.
 func (k *admitter) Signals(batch []sim.Signal) {
 	for _, s := range batch {
 		switch s.Kind {
@@ -328,16 +327,10 @@ func (k *admitter) passAll(tx *sim.Tx) {
 
 // orderHeads sorts the heads of a cycle by priority, then by time, then by queue.
 func (k *admitter) orderHeads(v sim.View) {
-	before := func(a, b int32) bool {
-		ka := order.Key{Priority: v.Job(a).Priority, Time: v.QueueTime(a), Seq: int64(v.Queue(a))}
-		kb := order.Key{Priority: v.Job(b).Priority, Time: v.QueueTime(b), Seq: int64(v.Queue(b))}
-		return ka.Less(kb)
-	}
-	for i := 1; i < len(k.heads); i++ {
-		for n := i; n > 0 && before(k.heads[n], k.heads[n-1]); n-- {
-			k.heads[n], k.heads[n-1] = k.heads[n-1], k.heads[n]
-		}
-	}
+	slices.SortStableFunc(k.heads, func(a, b int32) int {
+		return cmp.Or(cmp.Compare(v.Job(b).Priority, v.Job(a).Priority),
+			cmp.Compare(v.QueueTime(a), v.QueueTime(b)), cmp.Compare(v.Queue(a), v.Queue(b)))
+	})
 }
 
 // apply commits an entry's outcome.
@@ -404,7 +397,6 @@ func (k *admitter) keepAtHead(q *clusterQueue, j int32, why sim.Reason) {
 	q.reasons[q.waiting.Class(j)] = why
 }
 
-// NextWake implements sim.Controller.
 func (k *admitter) NextWake() int64 {
 	at := int64(sim.Never)
 	for q := range k.queues {

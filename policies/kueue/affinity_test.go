@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// generations labels the hosts of racks with the generation that a digit per host says.
+// generations labels each host with one digit as its generation.
 func generations(t testing.TB, digits string, racks ...string) *topology.Cluster {
 	c := rows(t, racks...)
 	for i, g := range strings.ReplaceAll(digits, " ", "") {
@@ -86,8 +86,8 @@ func TestMessageOfNodeAffinity(t *testing.T) {
 	}
 }
 
-// Kueue 0.13 does not look at node affinity when it assigns: the pod gets a host on which the
-// scheduler will not have it, and waits there until the readiness timeout. Since 0.15 it does.
+// Kueue before 0.15 ignores node affinity, so the pod is assigned to a host that kube-scheduler
+// rejects and waits for the readiness timeout.
 func TestAffinityIsNotSeenByOldVersions(t *testing.T) {
 	c := generations(t, "78", "4 4")
 	a := affine(job("A", 0, 1, 4, 10), topology.Requirement{Key: "gen", Operator: topology.In, Values: []string{"8"}})
@@ -119,9 +119,7 @@ func TestLeastFreeCapacityStopsAtAFullHost(t *testing.T) {
 	}
 }
 
-// Nodes of other flavors, and of GPU models that the pods do not accept, are not of the
-// topology a job is tried with: they take none of its pods and no message counts them. The
-// same holds where the leaves are racks.
+// Nodes of other flavors or GPU models get no pods and appear in no message, also with rack leaves.
 func TestFlavorsAreTopologies(t *testing.T) {
 	c := generations(t, "77 88", "4 4", "4 4")
 	c.Name = "fabric"

@@ -9,8 +9,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Three pairs of whole hosts, each pair in one rack, have room one by one on two racks of
-// three hosts, but not beside each other; two pairs have.
+// Two racks of three hosts fit two rack-local pairs of hosts, but not three.
 func TestNeverFitsBesideEachOther(t *testing.T) {
 	nodes, err := topology.Synthetic{Levels: []string{"rack", "host"}, Counts: []int{2, 3}, GPUs: 8}.Nodes()
 	if err != nil {

@@ -17,10 +17,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A cycle case is a state of a cluster and its queues, and what one cycle of Kueue's
-// scheduler made of it: which heads it admitted and where, whom it preempted, and which heads
-// it left in the running or set aside. Recorded from the schedulers of Kueue 0.17.0 and 0.19.2
-// on random states.
+// cycleCase is a random state and the outcome of one cycle of Kueue 0.17.0 or 0.19.2: admissions,
+// topology assignments, victims, and the active and inadmissible heads.
 type cycleCase struct {
 	ID      string      `json:"id"`
 	Kueue   string      `json:"kueue"`
@@ -70,10 +68,10 @@ type cycleDomain struct {
 }
 
 type cycleAnswer struct {
-	Admitted  map[string][][]cycleDomain
-	Preempted []string
-	Left      []string
-	Aside     []string
+	Admitted     map[string][][]cycleDomain
+	Preempted    []string
+	Left         []string
+	Inadmissible []string `json:"aside"`
 }
 
 // level returns the name of a level without its domain.
@@ -108,7 +106,7 @@ func (q *cycleQueue) spec() quota.Queue {
 		Preemption: quota.Preemption{Within: cyclePolicies[q.Within], Reclaim: cyclePolicies[q.Reclaim], WhileBorrow: q.Borrow}}
 }
 
-// config makes a run of the case: what is held comes at 0, what is pending at 1 s.
+// config submits the admitted workloads at 0 and the pending ones at 1 s.
 func (c *cycleCase) config(t *testing.T) *sim.Config {
 	cfg := &sim.Config{Until: 2 * sec}
 	var nodes []topology.Node
@@ -139,8 +137,7 @@ func (c *cycleCase) config(t *testing.T) *sim.Config {
 	return cfg
 }
 
-// oneCycle is the Admitter of a case: at 0 it admits what is held to where it is, at 1 s it
-// makes the one cycle and notes what came of it.
+// oneCycle restores the admitted workloads at 0, and runs and records one cycle at 1 s.
 type oneCycle struct {
 	*admitter
 	c    *cycleCase
@@ -162,7 +159,7 @@ func (o *oneCycle) Cycle(tx *sim.Tx) bool {
 			j := int32(tx.Jobs() - len(o.c.Pending) + i)
 			o.scheduler.Work[j].Time = o.c.Pending[i].Created * sec
 		}
-		o.play(tx)
+		o.runCycle(tx)
 	}
 	return false
 }
@@ -196,13 +193,13 @@ func (o *oneCycle) hold(tx *sim.Tx, j int32) {
 	}
 }
 
-func (o *oneCycle) play(tx *sim.Tx) {
+func (o *oneCycle) runCycle(tx *sim.Tx) {
 	for i := range o.trees {
 		o.trees[i].dirty = true
 	}
 	o.collectHeads(tx.View)
 	o.snapshot.tx = tx
-	o.got = cycleAnswer{Admitted: map[string][][]cycleDomain{}, Preempted: []string{}, Left: []string{}, Aside: []string{}}
+	o.got = cycleAnswer{Admitted: map[string][][]cycleDomain{}, Preempted: []string{}, Left: []string{}, Inadmissible: []string{}}
 	for _, e := range o.scheduler.Cycle(o.heads) {
 		id := tx.Job(e.Workload).ID
 		switch {
@@ -210,7 +207,7 @@ func (o *oneCycle) play(tx *sim.Tx) {
 			o.got.Admitted[id] = o.places(tx, e.Workload)
 			continue
 		case e.Requeue == admission.Generic && !o.scheduler.Pending(e.Workload):
-			o.got.Aside = append(o.got.Aside, id)
+			o.got.Inadmissible = append(o.got.Inadmissible, id)
 		default:
 			o.got.Left = append(o.got.Left, id)
 		}
@@ -222,7 +219,7 @@ func (o *oneCycle) play(tx *sim.Tx) {
 	}
 	slices.Sort(o.got.Preempted)
 	slices.Sort(o.got.Left)
-	slices.Sort(o.got.Aside)
+	slices.Sort(o.got.Inadmissible)
 }
 
 func (o *oneCycle) places(tx *sim.Tx, j int32) [][]cycleDomain {
@@ -255,8 +252,7 @@ func (c *cycleCase) run(t *testing.T) cycleAnswer {
 	return o.got
 }
 
-// TestCyclesAreKueues wants of every recorded cycle what the real scheduler did: classical and
-// fair preemption of both versions, some of the holders being on their way out.
+// Every recorded cycle must match, with classical and fair preemption and with evicted workloads.
 // GANGPLAN_CYCLES names another table.
 func TestCyclesAreKueues(t *testing.T) {
 	path := "../../testdata/conformance/kueue_tas_cycles.jsonl.gz"

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A power of a half from products and square roots is the real one.
+// half must agree with the exact power.
 func TestHalf(t *testing.T) {
 	for _, c := range []struct{ elapsed, life int64 }{{0, 10}, {10, 10}, {35, 10}, {1, 3}, {299, 604_800}, {1, 1 << 40}, {1 << 50, 7}} {
 		want := math.Exp2(-float64(c.elapsed) / float64(c.life))
@@ -60,16 +60,16 @@ func startsOf(t *testing.T, cfg *sim.Config, p sim.Policy) string {
 	return order
 }
 
-// Who used less goes first: two teams alternate, one of double weight gets two turns of
-// three, and without memory, or without asking for it, the older jobs are first.
-func TestLocalQueuesTakeTurns(t *testing.T) {
+// The LocalQueue with less usage goes first: equal teams alternate, and double weight gets two of
+// three admissions. With a zero half-life or without fair sharing, older jobs go first.
+func TestAdmissionFairSharingOrder(t *testing.T) {
 	for _, strategy := range []string{"BestEffortFIFO", "StrictFIFO"} {
 		for _, c := range []struct {
 			weight, halfLife int64
 			want             string
 		}{
 			{1000, 100_000, "abababababab"},
-			{2000, 100_000, "ababaabaabbb"}, // at equal numbers per weight, what is spread out decayed less
+			{2000, 100_000, "ababaabaabbb"}, // at equal counts per weight, more recent usage has decayed less
 			{1000, 0, "aaaaaabbbbbb"},
 			{0, 100_000, "abbbbbbaaaaa"},
 		} {
@@ -86,10 +86,9 @@ func TestLocalQueuesTakeTurns(t *testing.T) {
 	}
 }
 
-// Of two victims of a queue the one whose LocalQueue used more goes, though it is the older
-// one: in the preemptor's own queue, and in one that borrows from it; whatever the kind of
-// preemption.
-func TestVictimsOfWhoUsedMore(t *testing.T) {
+// The victim comes from the LocalQueue with more usage, even if it is older. This holds within and
+// across ClusterQueues, for classical and fair preemption.
+func TestVictimsByLocalQueueUsage(t *testing.T) {
 	for _, fair := range []string{"off", "on"} {
 		for _, own := range []bool{true, false} {
 			for _, usageBased := range []bool{true, false} {

@@ -8,10 +8,9 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// The pod of the first PodSet has a place under either flavor, that of the second none: what
-// the job remembers goes round, and the run comes to its end nevertheless. The queue is taken
-// up by it until a node comes.
-func TestMemoryOfFlavorsGoesRound(t *testing.T) {
+// The first PodSet fits in either flavor and the second in none, so the last tried flavors loop.
+// The job blocks its queue until a node arrives, and the run must still end.
+func TestFlavorLivelockEnds(t *testing.T) {
 	pair := job("pair", 0, 1, 1, 10)
 	pair.PodSets = append(pair.PodSets, pair.PodSets[0])
 	pair.PodSets[0].Name, pair.PodSets[1].Name = "small", "large"
@@ -41,10 +40,10 @@ func TestMemoryOfFlavorsGoesRound(t *testing.T) {
 	}
 }
 
-func TestRoundCloses(t *testing.T) {
+func TestFlavorLoopDetection(t *testing.T) {
 	state := func(n int) [][quota.Resources]int8 { return [][quota.Resources]int8{{int8(n)}} }
-	for lead := range 5 { // states before the round,
-		for length := 1; length <= 5; length++ { // and in it
+	for lead := range 5 { // states before the loop
+		for length := 1; length <= 5; length++ { // states in the loop
 			var r flavorLoop
 			steps := 0
 			for n := 0; !r.closes(7, 3, state(n)); steps++ {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Every gate changes something of the Admitter, and back.
+// Every gate changes the Admitter, and its last value wins.
 func TestEveryGateSwitches(t *testing.T) {
 	admitter := func(gates string) *admitter {
 		return NewPolicy("gang-topology", map[string]string{"gates": gates}).Admitter.(*admitter)

@@ -19,13 +19,13 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, s, leader int32, r *tas
 	pod := v.PodRequest(s)
 	first, last := v.Cluster().DomainsAt(p.search.LeafLevel())
 	for d := first; d < last; d++ {
-		room := p.freeInLeaf(v, plane, d, s, v.AssignedFlavors(s))
+		avail := p.freeInLeaf(v, plane, d, s, v.AssignedFlavors(s))
 		beside := int32(-1)
-		p.leaves.Pods = append(p.leaves.Pods, count(pod, &room))
+		p.leaves.Pods = append(p.leaves.Pods, count(pod, &avail))
 		if leader >= 0 {
-			if request := v.PodRequest(leader); request.FitsIn(&room) {
-				room = room.Minus(*request)
-				beside = count(pod, &room)
+			if request := v.PodRequest(leader); request.FitsIn(&avail) {
+				avail = avail.Minus(*request)
+				beside = count(pod, &avail)
 			}
 		}
 		p.leaves.Beside = append(p.leaves.Beside, beside)
@@ -34,21 +34,21 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, s, leader int32, r *tas
 	return p.search.Place(r, &p.leaves) && p.search.Pods() == r.Count && (leader < 0 || p.search.Leader >= 0)
 }
 
-func count(pod, room *topology.Resources) int32 {
-	return int32(max(0, min(pod.CountIn(room), topology.NoLimit/2)))
+func count(pod, avail *topology.Resources) int32 {
+	return int32(max(0, min(pod.CountIn(avail), topology.NoLimit/2)))
 }
 
 // freeInLeaf returns the unassigned capacity of a leaf's nodes that match a PodSet and flavors.
 func (p *placer) freeInLeaf(v sim.View, plane sim.Plane, d, set int32, flavors uint64) topology.Resources {
-	var room topology.Resources
+	var avail topology.Resources
 	c := v.Cluster()
 	free := v.Free(plane)
 	for n := c.Domains[d].First; n < c.Domains[d].Last; n++ {
 		if v.Offers(n, set, flavors) {
-			room = room.Plus(free[n])
+			avail = avail.Plus(free[n])
 		}
 	}
-	return room.Minus(v.HeldWithin(plane, d))
+	return avail.Minus(v.HeldWithin(plane, d))
 }
 
 // freeOf returns free capacity by node, for messages. A leaf's usage counts on its first node.

@@ -11,8 +11,7 @@ import (
 
 var rackLeaf = map[string]string{"leaf": "rack", "mode": "required"}
 
-// Racks as leaves: pods get a rack, and the scheduler a host in it. What is assigned is
-// held of the rack, so that two gangs do not get the same.
+// With racks as leaves, the Binder picks the host. Assignments count against the rack's capacity.
 func TestLeavesAboveHosts(t *testing.T) {
 	c := rows(t, "4 4", "4 4")
 	a, b, d := job("A", 0, 4, 2, 100), job("B", 0, 4, 2, 50), job("C", 1, 2, 4, 10)
@@ -28,10 +27,9 @@ func TestLeavesAboveHosts(t *testing.T) {
 	}
 }
 
-// A pod of four GPUs gets a rack that has two on each of two hosts: the rack has enough,
-// no host has. Twice the readiness timeout sends it back, at 310 s and, after a minute, at
-// 670 s; the third time a host comes free before. With hosts as leaves it waits in the queue.
-func TestLeavesAboveHostsPromiseTooMuch(t *testing.T) {
+// A 4-GPU pod is assigned to a rack with 2 free GPUs on each of two hosts. The readiness timeout
+// evicts it at 310 s and 670 s; the third time a host frees up. With host leaves it stays queued.
+func TestLeavesAboveHostsOverestimateCapacity(t *testing.T) {
 	c := rows(t, "4 4")
 	cfg := &sim.Config{Cluster: c, Until: 10_000 * sec, Jobs: []workloads.Job{job("A", 0, 1, 2, 1000), job("B", 0, 1, 2, 5000), job("C", 10, 1, 4, 10)},
 		Queues:    []quota.Queue{{Name: "default", Nominal: quota.Amounts{1_000_000}, Covers: [4]bool{true}}},
@@ -55,8 +53,7 @@ func TestLeavesAboveHostsPromiseTooMuch(t *testing.T) {
 	}
 }
 
-// A leader goes to its workers' rack, whose room beside it is what counts; a second PodSet
-// that finds no place takes the first one's back.
+// A leader reduces its rack's capacity for workers. If a second PodSet fails, the first is undone.
 func TestLeavesAboveHostsGroups(t *testing.T) {
 	c := rows(t, "4 4", "4 4 4")
 	ask := need(workloads.TopologyRequired, "rack")

@@ -12,8 +12,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// classes of Kueue's public load generator: how many per queue, one every so many
-// milliseconds, how long each runs, its priority, its size.
+// loadClasses are the classes of Kueue's load generator: count per queue, interval in milliseconds,
+// runtime, priority and size.
 var loadClasses = []struct {
 	name              string
 	count, every, run int64
@@ -24,8 +24,7 @@ var loadClasses = []struct {
 	{"large", 50, 1200, 1000, 200, 20},
 }
 
-// kueueLoad is the generator's load: cohorts of queues that may borrow and reclaim, each
-// with a tenth of per hundredths of its workloads.
+// kueueLoad builds cohorts of queues that borrow and reclaim. perQueue scales their workloads.
 func kueueLoad(t testing.TB, cohorts, queues, perQueue int) *sim.Config {
 	t.Helper()
 	n := cohorts * queues

@@ -6,8 +6,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// placementCase is a scenario on which Kueue's placement and another differ: when the last job
-// starts under each. docs/placement.md tells the same stories.
+// placementCase gives the start of the last job under Kueue's placement and under another.
 type placementCase struct {
 	name, placement, mode string
 	racks                 []string
@@ -30,7 +29,7 @@ func (d *placementCase) fight(t *testing.T) {
 	}
 }
 
-// long is a job from 0 to 1000, gang one of a whole rack that comes at 1.
+// long returns a job that runs from 0 to 1000 s.
 func long(id string, pods int32, gpus int64) workloads.Job { return job(id, 0, pods, gpus, 1000) }
 
 func gangOf(id string, pods int32, gpus int64) workloads.Job {
@@ -45,15 +44,15 @@ func pinned(j workloads.Job, node string) workloads.Job {
 func TestPlacementsWinAndLose(t *testing.T) {
 	for _, d := range []placementCase{
 		{
-			// Kueue's flat order sends B to the small host of the untouched rack;
-			// rack-aware to the rack that the others broke, and C finds five in the other.
+			// Kueue sends B to the small host of the empty rack. rack-aware uses the partly used
+			// rack, which leaves five GPUs for C.
 			name: "rack-aware wins", placement: "rack-aware", mode: "unconstrained", racks: []string{"4 4", "4 1"},
 			jobs:  []workloads.Job{pinned(long("A", 1, 2), "r0-0"), pinned(long("A2", 1, 4), "r0-1"), long("B", 1, 1), gangOf("C", 5, 1)},
 			kueue: 1000, other: 1,
 		},
 		{
-			// The rack with least room is one whole host, and rack-aware breaks it; Kueue
-			// fills the broken host of the larger rack, so that two hosts stay whole.
+			// rack-aware splits the only host of the smaller rack. Kueue fills the partly used
+			// host, so two hosts stay empty.
 			name: "rack-aware loses", placement: "rack-aware", mode: "unconstrained", racks: []string{"4", "4 4"},
 			jobs:  []workloads.Job{pinned(long("A", 1, 3), "r1-0"), long("B", 1, 1), job("C", 1, 2, 4, 100)},
 			kueue: 1, other: 1000,
@@ -77,16 +76,16 @@ func TestPlacementsWinAndLose(t *testing.T) {
 			kueue: 1, other: 1000,
 		},
 		{
-			// Five pods need two racks: Kueue starts with a whole one, keep-whole fills the
-			// two broken ones, and both gangs of a whole rack start.
+			// Five pods need two racks. Kueue starts with an empty one; keep-whole fills the two
+			// partly used ones, so both whole-rack gangs start.
 			name: "keep-whole wins", placement: "keep-whole", mode: "preferred", racks: []string{"4", "4", "4", "4"},
 			jobs: []workloads.Job{pinned(long("A", 1, 2), "r0-0"), pinned(long("A2", 1, 1), "r1-0"), long("B", 5, 1),
 				gangOf("C", 4, 1), gangOf("D", 4, 1)},
 			kueue: 101, other: 1,
 		},
 		{
-			// The small rack would have been an exact fit; keep-whole breaks the large one
-			// further, and its eight are gone.
+			// The small rack is an exact fit, but keep-whole uses the large one, which then lacks
+			// eight GPUs.
 			name: "keep-whole loses", placement: "keep-whole", mode: "preferred", racks: []string{"4", "4 4 4"},
 			jobs:  []workloads.Job{pinned(long("A", 1, 4), "r1-0"), long("B", 4, 1), gangOf("C", 8, 1)},
 			kueue: 1, other: 1000,
@@ -96,8 +95,7 @@ func TestPlacementsWinAndLose(t *testing.T) {
 	}
 }
 
-// A job that can do with three of its four pods runs on when a host of the four fails;
-// packed onto that host it loses all it did.
+// A job that needs three of its four pods survives a host failure only if it is spread.
 func TestSpreadWinsWhenAHostFails(t *testing.T) {
 	c := rows(t, "4 4 4 4")
 	j := job("A", 0, 4, 1, 1000)

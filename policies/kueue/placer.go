@@ -132,8 +132,8 @@ func (p *placer) stillFits(v sim.View, list []domainAssignment) bool {
 		if t.domain >= host {
 			return request.CountIn(&v.Free(sim.Assigned)[t.domain-host]) < int64(t.count)
 		}
-		room := p.freeInLeaf(v, sim.Assigned, t.domain, t.set, t.flavors)
-		return request.CountIn(&room) < int64(t.count)
+		avail := p.freeInLeaf(v, sim.Assigned, t.domain, t.set, t.flavors)
+		return request.CountIn(&avail) < int64(t.count)
 	})
 }
 
@@ -217,8 +217,8 @@ func (p *placer) fill(v sim.View, plane sim.Plane, s, leader int32) {
 	for n := range counts {
 		beside := int32(-1)
 		if hosts[n] > 0 {
-			room := free[n].Minus(*lead)
-			beside = min(counts[n], int32(min(pod.CountIn(&room), topology.NoLimit/2)))
+			avail := free[n].Minus(*lead)
+			beside = min(counts[n], int32(min(pod.CountIn(&avail), topology.NoLimit/2)))
 		}
 		p.leaves.Beside = append(p.leaves.Beside, beside)
 	}

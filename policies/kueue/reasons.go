@@ -90,7 +90,6 @@ func (k *admitter) explain(tx *sim.Tx, j int32) string {
 	return k.placer.explain(tx, j)
 }
 
-// Why implements sim.Controller.
 func (k *admitter) Why(v sim.View, j int32) sim.Reason {
 	q := &k.queues[v.Queue(j)]
 	if !q.waiting.Contains(j) {

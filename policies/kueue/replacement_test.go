@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// down takes named nodes down at a time; up brings one back.
+// fault takes the named nodes down, or up, at a time.
 func fault(c *topology.Cluster, at int64, up bool, names ...string) (list []sim.Action) {
 	for _, name := range names {
 		for n := range c.Nodes {
@@ -55,7 +55,7 @@ func TestReplacementThatFindsNothing(t *testing.T) {
 	}
 }
 
-// Room that opens up in the rack is found by the next attempt, 1, 2, 4, ... s apart.
+// Retries after 1, 2, 4, ... s find capacity that was freed in the rack.
 func TestReplacementIsRetried(t *testing.T) {
 	c := rows(t, "4 4 4", "4")
 	j := withTopology(job("J", 0, 2, 4, 100), need(workloads.TopologyRequired, "rack"))
@@ -67,8 +67,8 @@ func TestReplacementIsRetried(t *testing.T) {
 	}
 }
 
-// A second node that fails before the first is replaced evicts the whole job. One after
-// the other they are replaced, by what fits tightest anywhere, as the rack was only preferred.
+// A second failure before the replacement evicts the job. Consecutive failures are replaced by the
+// tightest node anywhere, as the rack was only preferred.
 func TestSecondFailureEvicts(t *testing.T) {
 	c := rows(t, "4 4 4 4", "4")
 	j := withTopology(job("J", 0, 2, 4, 100), need(workloads.TopologyPreferred, "rack"))
@@ -91,8 +91,7 @@ func TestReplacementKeepsSlices(t *testing.T) {
 	if s.on(0, 0) != "r0-0:2 r0-1:2 r1-0:2 r1-1:2" || s.on(0, 50) != "r0-2:2" {
 		t.Errorf("on %s, then %s", s.on(0, 0), s.on(0, 50))
 	}
-	// A request for nothing but slices forgets its level when one is broken, as in Kueue, and
-	// the job is evicted and placed anew.
+	// As in Kueue, a slice-only request cannot replace part of a slice, so the job is evicted.
 	ask = workloads.TopologyRequest{Mode: workloads.TopologySliceOnly, Slices: [3]workloads.Slice{{Level: "rack", Size: 4}}}
 	s = runTopology(t, c, nil, fault(c, 50, false, "r0-0"), withTopology(job("S", 0, 8, 1, 100), ask))
 	if s.evictions(0, sim.CauseNode) != 1 || s.on(0, 50) != "r0-1:2 r0-2:2 r1-0:2 r1-1:2" {
@@ -105,9 +104,8 @@ func TestReplacementKeepsSlices(t *testing.T) {
 	}
 }
 
-// Before 0.14 nothing moves: the pod stays pinned to the node that is gone, and the
-// recovery timeout is what ends it.
-func TestNothingMovesBefore014(t *testing.T) {
+// Before 0.14 the pod stays pinned to the failed node until the recovery timeout.
+func TestNoReplacementBefore014(t *testing.T) {
 	c := rows(t, "4 4 4")
 	j := withTopology(job("J", 0, 2, 4, 100), need(workloads.TopologyRequired, "rack"))
 	s := runTopology(t, c, map[string]string{"version": "0.13"}, fault(c, 50, false, "r0-0"), j)

@@ -8,8 +8,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// In a single StrictFIFO queue less quota never admits more: who is admitted while nobody
-// leaves is a beginning of the queue, and the shorter the less there is.
+// Without departures a StrictFIFO queue admits a prefix, which less quota can only shorten.
 func TestLessQuotaNeverAdmitsMore(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		cfg := fairSharingConfig(t, 1000, 0)

@@ -32,7 +32,7 @@ func rows(t testing.TB, racks ...string) *topology.Cluster {
 	return c
 }
 
-// runLog is a run of gang-topology over racks, as much of it as these tests look at.
+// runLog records a run of gang-topology.
 type runLog struct {
 	c     *topology.Cluster
 	r     *sim.Result
@@ -111,8 +111,8 @@ func TestBalancedPlacement(t *testing.T) {
 	}
 }
 
-// Leaf groups of uneven size: eight gangs of eight hosts need 4, 2 or 1 waves by how much
-// they ask for, and twelve hosts in one group are never there.
+// With uneven leaf groups, eight gangs of eight hosts need 4, 2 or 1 waves, depending on the
+// request. Twelve hosts never fit in one group.
 func TestUnevenLeafGroups(t *testing.T) {
 	groups := map[string][]int{"A": {1, 1, 2, 2, 2, 3, 3, 3, 5, 5, 6, 8}, "B": {6, 6, 11}}
 	var nodes []topology.Node
@@ -155,7 +155,7 @@ func TestUnevenLeafGroups(t *testing.T) {
 	}
 }
 
-// A leader and its workers share a rack; the leader is the smaller set, wherever it stands.
+// A leader and its workers share a rack. The leader is the smaller PodSet, in either position.
 func TestLeaderAndWorkers(t *testing.T) {
 	c := rows(t, "4 4", "4 5")
 	ask := need(workloads.TopologyRequired, "rack")
@@ -192,7 +192,7 @@ func TestSlices(t *testing.T) {
 	}
 }
 
-// What Kueue says of a job that has no place.
+// A job without a topology assignment gets Kueue's message.
 func TestExplain(t *testing.T) {
 	c := rows(t, "4 4", "4")
 	bad := withTopology(job("bad", 0, 1, 1, 100), need(workloads.TopologyRequired, "pod"))
@@ -218,7 +218,7 @@ func TestExplain(t *testing.T) {
 	}
 }
 
-// explainer is the Admitter with somebody who asks it about every job after every cycle.
+// explainer calls Explain for every queued job after each cycle.
 type explainer struct {
 	*admitter
 	said [8]string
@@ -237,8 +237,8 @@ func (x *explainer) Cycle(tx *sim.Tx) bool {
 	return again
 }
 
-// What is said of the jobs that are still queued at the end of a run: nothing of those that
-// lack quota, are not there yet or have a place, and each taint and label that is in the way.
+// Messages at the end of a run name each blocking taint and label. Jobs that lack quota, have not
+// arrived or would fit get none.
 func TestMessagesAtTheEnd(t *testing.T) {
 	c := rows(t, "4 4", "4")
 	c.Nodes[0].Taints = []topology.Taint{{Key: "spot", Value: "yes", Effect: "NoSchedule"}}

@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A job that asks for CPU in a queue of GPUs runs, or never fits if what is undeclared blocks;
-// unless CPU needs no quota. Of a StrictFIFO queue it is the head for ever.
+// With BlockUndeclared, a job that requests CPU in a GPU-only queue never fits, unless CPU is
+// excluded from quota. Under StrictFIFO it stays at the head forever.
 func TestUndeclaredNeverFits(t *testing.T) {
 	for _, c := range []struct {
 		check sim.QuotaCheck
@@ -43,7 +43,7 @@ func TestUndeclaredNeverFits(t *testing.T) {
 	}
 }
 
-// What needs no quota is not charged, though a queue lists it: two jobs fit in the CPU of one.
+// An excluded resource is not charged even if the queue lists it: two jobs fit in the CPU of one.
 func TestExcludedResourcesAreNotCharged(t *testing.T) {
 	for _, excluded := range []bool{false, true} {
 		cfg := &sim.Config{Cluster: pool(t, 8), Check: sim.QuotaCheck{Excluded: [4]bool{false, excluded}},

@@ -17,16 +17,16 @@ func (f *Fleet) Compares(w *PodRequest) bool { return f.devices == nil && !f.pla
 
 // Candidate returns a node as a candidate, if it is feasible.
 func (f *Fleet) Candidate(w *PodRequest, node int32) (c Candidate, ok bool) {
-	rating := f.Score(w, node)
-	if rating == NotFeasible {
+	score := f.Score(w, node)
+	if score == NotFeasible {
 		return c, false
 	}
-	return f.candidate(w, node, rating), true
+	return f.candidate(w, node, score), true
 }
 
-func (f *Fleet) candidate(w *PodRequest, node, rating int32) Candidate {
+func (f *Fleet) candidate(w *PodRequest, node, score int32) Candidate {
 	l := f.rawScores[f.kindOf[node]][w.Liking]
-	return Candidate{node, int64(rating), Raw{TaintToleration: l.taints, NodeAffinity: l.preference}}
+	return Candidate{node, int64(score), Raw{TaintToleration: l.taints, NodeAffinity: l.preference}}
 }
 
 // Classes returns the number of node classes. Each nominated node counts as one.

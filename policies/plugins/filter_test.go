@@ -58,7 +58,7 @@ func TestExplain(t *testing.T) {
 	}
 }
 
-func TestRefusalTexts(t *testing.T) {
+func TestFilterStatusTexts(t *testing.T) {
 	for i := range refusalTexts {
 		if got := FilterStatus(1 << i).Texts(); len(got) != 1 || got[0] != refusalTexts[i] {
 			t.Errorf("reason %d reads %v", i, got)

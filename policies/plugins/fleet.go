@@ -89,10 +89,7 @@ type PodRequest struct {
 func NewFleet(v sim.View, p *Profile, d DeviceScorer, preferences []NodePreferences) *Fleet {
 	n := len(v.Cluster().Nodes)
 	f := &Fleet{profile: p, devices: d, groups: NewGroups[NodeState](n), kindOf: make([]int32, n), seen: -1,
-		rowOf: make([]int32, v.Shapes()), plain: make([]bool, len(preferences))}
-	for s := range f.rowOf {
-		f.rowOf[s] = -1
-	}
+		rowOf: slices.Repeat([]int32{-1}, int(v.Shapes())), plain: make([]bool, len(preferences))}
 	for i := range n {
 		f.kindOf[i] = f.addKind(v, int32(i), preferences)
 	}

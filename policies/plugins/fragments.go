@@ -1,6 +1,7 @@
 package plugins
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/devices"
@@ -55,12 +56,9 @@ type Typical struct {
 func TypicalOf(kinds []Typical) []Typical {
 	kinds = slices.Clone(kinds)
 	slices.SortStableFunc(kinds, func(a, b Typical) int {
-		for _, d := range [...]int64{b.Count - a.Count, b.CPU - a.CPU, int64(b.Ask.Milli - a.Ask.Milli), int64(b.Ask.Count - a.Ask.Count)} {
-			if d != 0 {
-				return sign(d)
-			}
-		}
-		return -compareStrings(a.Spec, b.Spec)
+		return cmp.Or(cmp.Compare(b.Count, a.Count), cmp.Compare(b.CPU, a.CPU),
+			cmp.Compare(b.Ask.Milli, a.Ask.Milli), cmp.Compare(b.Ask.Count, a.Ask.Count),
+			cmp.Compare(b.Spec, a.Spec))
 	})
 	var total, covered int64
 	for i := range kinds {
@@ -73,23 +71,6 @@ func TypicalOf(kinds []Typical) []Typical {
 		}
 	}
 	return kinds
-}
-
-func sign(d int64) int {
-	if d < 0 {
-		return -1
-	}
-	return 1
-}
-
-func compareStrings(a, b string) int {
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
-	}
-	return 0
 }
 
 // Fragments measures how much of a node's free GPUs a typical pod could not use (Weng et

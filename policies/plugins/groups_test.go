@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// check compares the groups with the keys the nodes were filed under ("" for nowhere).
+// checkGroups compares the groups with each node's key ("" for none).
 func checkGroups(t *testing.T, g *Groups[string], filed []string) {
 	t.Helper()
 	first, size := map[string]int32{}, map[string]int32{}
@@ -59,7 +59,7 @@ func TestGroupsAgainstScan(t *testing.T) {
 }
 
 // A class that comes back before its number is needed is the same as before.
-func TestGroupsRemember(t *testing.T) {
+func TestGroupsKeepEmptyClasses(t *testing.T) {
 	g := NewGroups[string](1)
 	g.File(0, "a")
 	class, age := g.Of(0), g.Age(g.Of(0))

@@ -1,6 +1,7 @@
 package plugins
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/devices"
@@ -23,13 +24,8 @@ type Victim struct {
 
 // MoreImportant orders victims: higher priority, then longer running.
 func MoreImportant(a, b Victim) int {
-	switch {
-	case a.Priority != b.Priority:
-		return sign(int64(b.Priority) - int64(a.Priority))
-	case a.Started != b.Started:
-		return sign(a.Started - b.Started)
-	}
-	return int(a.Pod - b.Pod)
+	return cmp.Or(cmp.Compare(b.Priority, a.Priority), cmp.Compare(a.Started, b.Started),
+		cmp.Compare(a.Pod, b.Pod))
 }
 
 // Node is a node in a preemption dry run, on which victims are removed and restored.
@@ -113,16 +109,9 @@ func (s *Victims) Cheaper(than *Victims) bool {
 	if s.Violations != than.Violations {
 		return s.Violations < than.Violations
 	}
-	if a[0].Priority != b[0].Priority {
-		return a[0].Priority < b[0].Priority
-	}
-	if x, y := sumOfPriorities(a), sumOfPriorities(b); x != y {
-		return x < y
-	}
-	if len(a) != len(b) {
-		return len(a) < len(b)
-	}
-	return a[0].Started > b[0].Started // the first of a priority is the one that started first
+	return cmp.Or(cmp.Compare(a[0].Priority, b[0].Priority),
+		cmp.Compare(sumOfPriorities(a), sumOfPriorities(b)),
+		cmp.Compare(len(a), len(b)), cmp.Compare(b[0].Started, a[0].Started)) < 0
 }
 
 func sumOfPriorities(victims []Victim) (sum int64) {

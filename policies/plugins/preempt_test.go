@@ -42,15 +42,15 @@ func TestReprieve(t *testing.T) {
 
 		violations int
 	}{
-		{"the least important goes", 0, 2, []Victim{victim(1, 0, 5, 2), victim(2, 3, 5, 2)}, []int32{1}, true, 0},
+		{"the lowest priority is preempted", 0, 2, []Victim{victim(1, 0, 5, 2), victim(2, 3, 5, 2)}, []int32{1}, true, 0},
 		{"of equals the one that started last", 0, 2, []Victim{victim(1, 0, 9, 2), victim(2, 0, 5, 2)}, []int32{1}, true, 0},
 		{"only as many as needed", 1, 4, []Victim{victim(1, 0, 1, 1), victim(2, 0, 2, 2), victim(3, 0, 3, 3)}, []int32{3}, true, 0},
 		// Put back in order: 2 stays; 1 and 3 would leave too little.
-		{"a big one that is important makes small ones go", 0, 2, []Victim{victim(1, 1, 1, 1), victim(2, 2, 1, 2), victim(3, 0, 1, 1)}, []int32{1, 3}, true, 0},
+		{"reprieving a large high-priority pod preempts small ones", 0, 2, []Victim{victim(1, 1, 1, 1), victim(2, 2, 1, 2), victim(3, 0, 1, 1)}, []int32{1, 3}, true, 0},
 		{"not even without all", 1, 4, []Victim{victim(1, 0, 1, 2)}, nil, false, 0},
-		{"nobody has to go", 4, 4, []Victim{victim(1, 0, 1, 4)}, nil, true, 0},
-		{"the one that no budget protects, although it is more important", 0, 2, []Victim{protected(victim(1, 0, 5, 2)), victim(2, 3, 5, 2)}, []int32{2}, true, 0},
-		{"the others come back in their order whoever has to go before", 0, 3,
+		{"no victims are needed", 4, 4, []Victim{victim(1, 0, 1, 4)}, nil, true, 0},
+		{"the one that no budget protects, despite its higher priority", 0, 2, []Victim{protected(victim(1, 0, 5, 2)), victim(2, 3, 5, 2)}, []int32{2}, true, 0},
+		{"earlier victims do not change the order of reprieves", 0, 3,
 			[]Victim{victim(1, 3, 5, 1), victim(2, 2, 5, 1), protected(victim(3, 0, 5, 2))}, []int32{2, 3}, true, 1},
 		{"a budget is violated if nothing else helps", 0, 3, []Victim{protected(victim(1, 0, 5, 2)), protected(victim(3, 2, 5, 2)), victim(2, 3, 5, 1)}, []int32{2, 1}, true, 1},
 	} {
@@ -62,8 +62,7 @@ func TestReprieve(t *testing.T) {
 	}
 }
 
-// Two pods with half a GPU each on different GPUs: both must go from one GPU, or nobody
-// else's parts help.
+// Shares freed on different GPUs do not add up.
 func TestReprieveOfParts(t *testing.T) {
 	gpus := devices.NewSet(2)
 	gpus.Take(3, 1000)
@@ -77,7 +76,7 @@ func TestReprieveOfParts(t *testing.T) {
 	}
 }
 
-// What is left fits, and no victim could have stayed.
+// The preemptor fits, and no victim could have been reprieved.
 func TestReprieveIsMinimal(t *testing.T) {
 	r := rand.New(rand.NewSource(3))
 	for range 2000 {
@@ -109,7 +108,7 @@ func TestReprieveIsMinimal(t *testing.T) {
 }
 
 func TestCheaper(t *testing.T) {
-	order := []Victims{ // each hurts less than the next
+	order := []Victims{ // each is cheaper than the next
 		{Victims: []Victim{victim(1, 0, 9, 1)}},
 		{Victims: []Victim{victim(1, 0, 5, 1)}},
 		{Victims: []Victim{victim(1, 0, 5, 1), victim(2, -5, 5, 1)}},

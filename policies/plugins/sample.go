@@ -52,8 +52,8 @@ func (f *Fleet) findSampled(w *PodRequest) bool {
 	f.sampled = f.sampled[:0]
 	row := f.row(w.Shape)
 	for _, class := range live {
-		if rating := f.scoreClass(row, w, class); rating != NotFeasible {
-			f.sampled = append(f.sampled, sampled{rating, f.groups.Nodes(class)})
+		if score := f.scoreClass(row, w, class); score != NotFeasible {
+			f.sampled = append(f.sampled, sampled{score, f.groups.Nodes(class)})
 		}
 	}
 	return true
@@ -69,10 +69,7 @@ type sampling struct {
 // scan visits the feasible nodes in [from, to) and returns where it stopped.
 func (s *sampling) scan(from, to int32) int32 {
 	for word := from >> 6; word<<6 < to && s.left > 0; word++ {
-		mask := uint64(1)<<min(64, to-word<<6) - 1
-		if first := word << 6; first < from {
-			mask &^= 1<<(from-first) - 1
-		}
+		mask := rangeMask(int(word), from, to)
 		feasible := uint64(0)
 		for i := range s.classes {
 			feasible |= s.classes[i].nodes[word]

@@ -1,6 +1,8 @@
 package plugins
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/sim/devices"
 )
 
@@ -153,14 +155,11 @@ func (f FGD) best(g *PodInfo, s *NodeInfo) (score int64, mask devices.Mask) {
 	score = -1
 	var tried [devices.Max]int64 // free milli of the GPUs tried: equal ones score alike
 	n := 0
-candidates:
 	for left := s.GPUs.With(g.Ask.Milli); left != 0; left &= left - 1 {
 		gpu := left & -left
 		free := s.GPUs.Free(gpu.Lowest())
-		for _, t := range tried[:n] {
-			if t == free {
-				continue candidates
-			}
+		if slices.Contains(tried[:n], free) {
+			continue
 		}
 		tried[n] = free
 		n++

@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/sim/devices"
 )
 
-// nodeInfo has so many milli-cores, and GPUs with so much free.
+// nodeInfo returns a node with the given free milli-CPU and milli-GPU.
 func nodeInfo(cpu int64, free ...int32) *NodeInfo {
 	s := &NodeInfo{CPU: cpu, GPUs: devices.NewSet(len(free))}
 	for i, f := range free {
@@ -22,7 +22,7 @@ func podInfo(cpu int64, count, milli int32) *PodInfo {
 
 var machine = Largest{CPU: 128000, GPU: 8000}
 
-func TestDeviceScorersByHand(t *testing.T) {
+func TestDeviceScorersWorkedExamples(t *testing.T) {
 	clustered := func(classes uint32) *NodeInfo {
 		s := nodeInfo(64000, 1000, 1000, 0, 0)
 		s.Classes = classes
@@ -71,7 +71,7 @@ func TestTypicalOf(t *testing.T) {
 }
 
 // Half of the pods want 0.6 of a GPU of model 0 with 4 cores, half no GPU with 8 cores.
-func TestFragmentsByHand(t *testing.T) {
+func TestFragmentsWorkedExamples(t *testing.T) {
 	part := *podInfo(4000, 1, 600)
 	part.Models = 1
 	f := NewFragments([]Typical{{Guest: part, Count: 1}, {Guest: *podInfo(8000, 0, 0), Count: 1}})

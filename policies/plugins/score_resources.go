@@ -2,6 +2,7 @@ package plugins
 
 import (
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/topology"
 )
@@ -112,12 +113,7 @@ type BalancedScorer struct {
 
 // Skips reports whether the pod requests none of the resources.
 func (b *BalancedScorer) Skips(d *Demand) bool {
-	for _, r := range b.Resources {
-		if d.Real[r] != 0 {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(b.Resources, func(r topology.Resource) bool { return d.Real[r] != 0 })
 }
 
 // Score returns 0 to MaxScore.

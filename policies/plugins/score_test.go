@@ -79,7 +79,7 @@ func TestNonZeroCountsForAllocationOnly(t *testing.T) {
 		t.Errorf("LeastAllocated %d", got)
 	}
 	if !p.Balanced.Skips(&d) || p.Balanced.Score(&d, l) != 0 {
-		t.Error("BalancedAllocation rates a pod without CPU and memory")
+		t.Error("BalancedAllocation scores a pod without CPU and memory")
 	}
 	if p.Resources(&d, l) != 55 {
 		t.Errorf("both: %d", p.Resources(&d, l))
@@ -114,8 +114,7 @@ func TestBalancedAllocation(t *testing.T) {
 	}
 }
 
-// The score is that of binary floats where exact fractions differ: a test that such cases
-// exist, so that nobody simplifies them away.
+// Exact fractions would give different scores than upstream's floats in some cases.
 func TestBalancedAllocationIsNotExactFractions(t *testing.T) {
 	b := SpreadProfile().Balanced
 	r, differ := rand.New(rand.NewSource(1)), 0
@@ -154,7 +153,7 @@ func TestComparingPlugins(t *testing.T) {
 		{"pod affinity, all alike", NormalizeAffinity, []int64{7, 7}, []int64{0, 0}},
 		{"spread", NormalizeSpread, []int64{2, 4, 3, NoSpread}, []int64{100, 50, 75, 0}},
 		{"spread, nothing there", NormalizeSpread, []int64{0, 0, NoSpread}, []int64{100, 100, 0}},
-		{"nobody", NormalizeSpread, nil, nil},
+		{"no nodes", NormalizeSpread, nil, nil},
 	} {
 		got := slices.Clone(c.raw)
 		c.normalize(got)
@@ -184,7 +183,7 @@ func TestImageScore(t *testing.T) {
 }
 
 func TestProfiles(t *testing.T) {
-	// The seven-eighths full node attracts the packer and repels the spreader.
+	// pack prefers the node that is 7/8 full, and spread avoids it.
 	d := NewDemand(res(1, 12, 96))
 	empty, full := load(res(8, 128, 1024), res(0, 0, 0)), load(res(8, 128, 1024), res(7, 84, 672))
 	if SpreadProfile().Resources(&d, empty) <= SpreadProfile().Resources(&d, full) {

@@ -51,7 +51,7 @@ func TestClassesAgainstNaiveList(t *testing.T) {
 			item, class := r.Int32N(items), r.Int32N(classes)
 			switch op := r.IntN(20); {
 			case op < 3:
-				c.grow(class) // parking asks for a class that exists
+				c.grow(class) // the class must exist
 				c.Park(class)
 				want.parked[class] = true
 			case op < 6:
@@ -92,13 +92,13 @@ func TestClassesAgainstNaiveList(t *testing.T) {
 func TestAnUnknownClassIsEmptyAndNotParked(t *testing.T) {
 	c := NewClasses(2)
 	if c.Head() != order.None || c.First(9) != order.None || c.Parked(9) {
-		t.Error("a class nobody was pushed to is there")
+		t.Error("an unused class exists")
 	}
 	c.Wake(9)
 	c.WakeIf(nil)
 }
 
-// A class that empties while parked stays parked for whoever comes next.
+// A class that empties while parked stays parked for its next item.
 func TestParkingOutlivesItsItems(t *testing.T) {
 	c := NewClasses(2)
 	c.Push(0, 3, order.Key{})

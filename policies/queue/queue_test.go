@@ -9,12 +9,11 @@ import (
 	"github.com/gangplan/gangplan/sim/order"
 )
 
-// naiveQueue is the scheduling queue as kube-scheduler writes it: three stores of pods, and
-// every pod is tried by itself.
+// naiveQueue has kube-scheduler's three queues and tries every pod individually.
 type naiveQueue struct {
 	timing                      Timing
 	active, backoff, unschedule []*naivePod
-	avail                       []int // per class: how many pods have a place
+	avail                       []int // per class: how many pods fit
 	skipDeletions               []bool
 	now, free                   int64
 	seq                         int
@@ -83,7 +82,7 @@ func (n *naiveQueue) wake(which func(*naivePod) bool) {
 	})
 }
 
-// tick is what timers do at a whole second.
+// tick fires the timers of a whole second.
 func (n *naiveQueue) tick() {
 	if n.now%30e9 == 0 {
 		n.wake(func(p *naivePod) bool { return n.now-p.since > 300e9 })
@@ -111,7 +110,7 @@ func (n *naiveQueue) pop() *naivePod {
 	return p
 }
 
-// run lets time go on until what happens at another time.
+// run advances the clock to just before the events at a time.
 func (n *naiveQueue) run(to int64) {
 	for n.now < to {
 		if n.attempt() {
@@ -166,7 +165,7 @@ type queuePair struct {
 	n     *naiveQueue
 	avail []int
 	tried []string
-	asked int // attempts that the Queue had made for it
+	asked int // attempts that the Queue passed to its caller
 	at    int64
 }
 
@@ -189,7 +188,7 @@ func (p *queuePair) attempts(before int64) {
 	for at := p.q.NextAttempt(); at < before; at = p.q.NextAttempt() {
 		pod := p.q.Head(at)
 		if pod == order.None {
-			continue // it was said too early
+			continue // NextAttempt underestimated
 		}
 		class := p.q.Class(pod)
 		p.asked++
@@ -203,8 +202,8 @@ func (p *queuePair) attempts(before int64) {
 	}
 }
 
-// happen lets something happen a while later.
-func (p *queuePair) happen() {
+// randomEvent advances the clock and applies a random event.
+func (p *queuePair) randomEvent() {
 	p.at += []int64{0, p.r.Int64N(second / 500), p.r.Int64N(3 * second), p.r.Int64N(40 * second), p.r.Int64N(500) * second}[p.r.IntN(5)]
 	p.attempts(p.at)
 	p.q.Advance(p.at)
@@ -220,20 +219,20 @@ func (p *queuePair) happen() {
 		} else if got {
 			p.q.Remove(pod)
 		}
-	case 4, 5: // a pod ended: there may be room
+	case 4, 5: // a pod deletion
 		p.change()
 		p.q.Ended(2, p.at)
 		p.n.wake(func(w *naivePod) bool { return !p.n.skipDeletions[w.class] })
-	case 6: // something that concerns one class
+	case 6: // an event for one class
 		p.change()
 		p.q.ActivateIf(func(c int32) bool { return c == class }, p.at)
 		p.n.wake(func(w *naivePod) bool { return w.class == class })
-	case 7: // something that concerns some pods
+	case 7: // an event for some pods
 		p.change()
 		some := []int32{pod, (pod + 1) % queuePods, (pod + 2) % queuePods}
 		p.q.Activate(slices.Clone(some), p.at)
 		p.n.wake(func(w *naivePod) bool { return slices.Contains(some, w.pod) })
-	case 8: // something that wakes nobody
+	case 8: // an event that requeues no pod
 		p.change()
 	}
 }
@@ -244,7 +243,7 @@ func (p *queuePair) create(pod, class, priority int32) {
 	p.n.active = append(p.n.active, &naivePod{pod: pod, class: class, priority: priority, since: p.at, seq: p.n.seq})
 }
 
-// change gives classes other room.
+// change redraws the capacity of classes.
 func (p *queuePair) change() {
 	for c := range p.avail {
 		if p.r.IntN(3) == 0 {
@@ -269,7 +268,7 @@ func TestQueueAgainstNaiveQueue(t *testing.T) {
 			for seed := range uint64(12) {
 				p := newQueuePair(t, seed, timing)
 				for range 400 {
-					p.happen()
+					p.randomEvent()
 					if len(p.tried) > len(p.n.tried) || !slices.Equal(p.tried, p.n.tried[:len(p.tried)]) || len(p.tried) < len(p.n.tried) {
 						i := 0
 						for i < min(len(p.tried), len(p.n.tried)) && p.tried[i] == p.n.tried[i] {

@@ -61,10 +61,7 @@ func (s *Search) groups() []int32 {
 		s.next = append(s.next, -1)
 		return s.next
 	}
-	first, last := s.cluster.DomainsAt(s.r.Level - 1)
-	for d := first; d < last; d++ {
-		s.next = append(s.next, d)
-	}
+	s.next = s.appendLevel(s.next[:0], s.r.Level-1)
 	slices.SortStableFunc(s.next, s.byName)
 	return s.next
 }
@@ -76,10 +73,7 @@ func (s *Search) groupOf(g int32) {
 		s.pool = s.appendChildren(s.pool, g)
 		return
 	}
-	first, last := s.cluster.DomainsAt(0)
-	for d := first; d < last; d++ {
-		s.pool = append(s.pool, d)
-	}
+	s.pool = s.appendLevel(s.pool[:0], 0)
 }
 
 // tryGroup prunes a group and returns its threshold and the number of siblings needed, or zeros if

@@ -12,7 +12,7 @@ import (
 // balancedOver places balanced on racks of hosts.
 func balancedOver(t *testing.T, r Request, racks ...string) string {
 	t.Helper()
-	s := shelf(t, racks...)
+	s := racksOf(t, racks...)
 	search := NewSearch(s.c, s.c.HostLevel())
 	r.Mode, r.Balanced = preferred, true
 	return answer(s.c, search, search.PlaceShape(&r, s.index, 0))
@@ -41,8 +41,8 @@ func TestBalanced(t *testing.T) {
 	}
 }
 
-// TestBalancedIsSound: balanced placement finds a place whenever the ordinary search does,
-// whole, in what there is room for, and leaders have one.
+// Balanced placement succeeds whenever the ordinary search does, with all pods and the leader
+// within capacity.
 func TestBalancedIsSound(t *testing.T) {
 	rng := rand.New(rand.NewPCG(21, 2))
 	steps := 3000
@@ -58,7 +58,7 @@ func TestBalancedIsSound(t *testing.T) {
 			}
 			racks = append(racks, strings.Join(hosts, " "))
 		}
-		s := shelf(t, racks...)
+		s := racksOf(t, racks...)
 		r := Request{Count: 2 * (1 + rng.Int32N(12)), Mode: preferred, Level: rng.Int32N(2), Hosts: true, Leader: rng.IntN(2) == 0}
 		if rng.IntN(2) == 0 {
 			r.NLayers, r.Layers[0] = 1, Layer{1, 2}
@@ -92,9 +92,9 @@ func TestLog2(t *testing.T) {
 	}
 }
 
-// Several layers tell how far each would have got.
+// The message reports the slices that fit for each layer.
 func TestLayersMessage(t *testing.T) {
-	s := shelf(t, "4/4 3/4", "3/4 3/4")
+	s := racksOf(t, "4/4 3/4", "3/4 3/4")
 	search := NewSearch(s.c, 1)
 	r := Request{Count: 8, Mode: required, NLayers: 2, Layers: [3]Layer{{0, 4}, {1, 2}}}
 	if search.PlaceShape(&r, s.index, 0) {

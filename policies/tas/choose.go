@@ -24,11 +24,7 @@ func (s *Search) chooseLevel() (level int32, ok bool) {
 
 // poolLevel fills the pool with the domains of a level, those that can host the leader first.
 func (s *Search) poolLevel(level int32) {
-	first, last := s.cluster.DomainsAt(level)
-	s.pool = s.pool[:0]
-	for d := first; d < last; d++ {
-		s.pool = append(s.pool, d)
-	}
+	s.pool = s.appendLevel(s.pool[:0], level)
 	s.sortForLeader(s.pool)
 }
 
@@ -179,4 +175,11 @@ func (s *Search) sign() int {
 
 func (s *Search) byName(a, b int32) int {
 	return int(s.rank[a] - s.rank[b])
+}
+
+func (s *Search) appendLevel(list []int32, level int32) []int32 {
+	for d, last := s.cluster.DomainsAt(level); d < last; d++ {
+		list = append(list, d)
+	}
+	return list
 }

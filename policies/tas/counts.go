@@ -69,14 +69,9 @@ func (s *Search) fillCounts(in *Leaves) {
 		s.st[d] = t
 	}
 	for level := s.leaf - 1; level >= 0; level-- {
-		s.fillLevel(s.st, level, s.sizeAt[level+1])
-	}
-}
-
-func (s *Search) fillLevel(st []domainState, level, inner int32) {
-	first, last := s.cluster.DomainsAt(level)
-	for d := first; d < last; d++ {
-		s.fillDomain(st, d, level, inner)
+		for d, end := s.cluster.DomainsAt(level); d < end; d++ {
+			s.fillDomain(s.st, d, level, s.sizeAt[level+1])
+		}
 	}
 }
 

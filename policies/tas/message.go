@@ -2,6 +2,7 @@ package tas
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -57,10 +58,7 @@ func (s *Search) Message(w *FailureContext) string {
 	default:
 		fmt.Fprintf(&b, "topology %q allows to fit only %d out of %d %s", w.Topology, f.Fit, f.Want, s.unit())
 	}
-	if excluded := s.exclusions(w); excluded != "" {
-		b.WriteString(excluded)
-	}
-	return b.String()
+	return b.String() + s.exclusions(w)
 }
 
 func (s *Search) unit() string {
@@ -97,88 +95,46 @@ func (s *Search) slicesUnder(d int32, l Layer) int32 {
 	return n
 }
 
-// exclusions describes the leaves that fit no pod, by reason.
+// exclusions counts the leaves that fit no pod, by reason, in alphabetical order.
 func (s *Search) exclusions(w *FailureContext) string {
-	var e exclusions
-	total := 0
+	total, counts := 0, map[string]int{}
 	for d, last := s.cluster.DomainsAt(s.leaf); d < last; d++ {
-		if w.hasNodeUp(&s.cluster.Domains[d]) {
+		if leaf := &s.cluster.Domains[d]; w.hasNodeUp(leaf) {
 			total++
-			s.exclude(&e, w, d)
+			counts[s.exclusion(w, leaf)]++
 		}
 	}
-	if text := e.text(); text != "" {
-		return fmt.Sprintf(". Total nodes: %d; excluded: %s", total, text)
+	delete(counts, "")
+	if len(counts) == 0 {
+		return ""
+	}
+	var list []string
+	for _, reason := range slices.Sorted(maps.Keys(counts)) {
+		list = append(list, fmt.Sprintf("%s: %d", reason, counts[reason]))
+	}
+	return fmt.Sprintf(". Total nodes: %d; excluded: %s", total, strings.Join(list, ", "))
+}
+
+// exclusion returns why a leaf fits no pod, or "". Node filters apply only if leaves are hosts.
+func (s *Search) exclusion(w *FailureContext, leaf *topology.Domain) string {
+	if w.Filter != nil && s.leaf == s.cluster.HostLevel() {
+		switch v := w.Filter.of[leaf.First]; {
+		case v == NotSelected:
+			return "nodeSelector"
+		case v == NotAffine:
+			return "affinity"
+		case v >= Tainted:
+			return fmt.Sprintf("taint %q", w.Filter.taints[v-Tainted])
+		}
+	}
+	if s.r.Within > 0 {
+		if in := &s.cluster.Domains[s.r.Within-1]; leaf.First < in.First || leaf.Last > in.Last {
+			return "topologyDomain"
+		}
+	}
+	free, _ := leafCapacity(leaf, w.Free, nil)
+	if n, limit := Limiting(w.Pod, &free); n <= 0 {
+		return fmt.Sprintf("resource %q", limit)
 	}
 	return ""
-}
-
-// exclude counts a leaf that fits no pod. Node filters apply only if leaves are hosts.
-func (s *Search) exclude(e *exclusions, w *FailureContext, d int32) {
-	dom := &s.cluster.Domains[d]
-	if w.Filter != nil && s.leaf == s.cluster.HostLevel() {
-		if v := w.Filter.of[dom.First]; v != Accepted {
-			e.filtered(w.Filter, v)
-			return
-		}
-	}
-	if in := s.r.Within - 1; in >= 0 && (dom.First < s.cluster.Domains[in].First || dom.Last > s.cluster.Domains[in].Last) {
-		e.outside++
-		return
-	}
-	avail, _ := leafCapacity(dom, w.Free, nil)
-	if n, limit := Limiting(w.Pod, &avail); n <= 0 {
-		e.resources[limit]++
-	}
-}
-
-// exclusions counts leaves by why they hold no pod.
-type exclusions struct {
-	selector, affinity, outside int
-	taints                      []taintCount
-	resources                   [topology.NumResources]int
-}
-
-type taintCount struct {
-	taint string
-	nodes int
-}
-
-func (e *exclusions) filtered(v *Verdicts, why Verdict) {
-	switch why {
-	case NotSelected:
-		e.selector++
-	case NotAffine:
-		e.affinity++
-	default:
-		name := v.taints[why-Tainted]
-		for i := range e.taints {
-			if e.taints[i].taint == name {
-				e.taints[i].nodes++
-				return
-			}
-		}
-		e.taints = append(e.taints, taintCount{name, 1})
-	}
-}
-
-// text lists the reasons in alphabetical order.
-func (e *exclusions) text() string {
-	var list []string
-	add := func(what string, n int) {
-		if n > 0 {
-			list = append(list, fmt.Sprintf("%s: %d", what, n))
-		}
-	}
-	add("nodeSelector", e.selector)
-	add("affinity", e.affinity)
-	add("topologyDomain", e.outside)
-	for _, t := range e.taints {
-		add(fmt.Sprintf("taint %q", t.taint), t.nodes)
-	}
-	for r, n := range e.resources {
-		add(fmt.Sprintf("resource %q", topology.Resource(r)), n)
-	}
-	slices.Sort(list)
-	return strings.Join(list, ", ")
 }

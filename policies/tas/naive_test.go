@@ -34,7 +34,7 @@ func regular(t testing.TB, zones, racks, hosts int, gpus func(i int) int64) *top
 	return c
 }
 
-// state is a cluster with what is free on it, indexed.
+// state is a cluster with its indexed free capacity.
 type state struct {
 	c      *topology.Cluster
 	free   []topology.Resources
@@ -77,12 +77,10 @@ func randomPlain(rng *rand.Rand, c *topology.Cluster) Request {
 	return r
 }
 
-// TestFastIsNaive plays random operations on heterogeneous clusters, placing, releasing,
-// undoing, losing and regaining nodes, and wants the index to answer every request as the
-// two-phase search over all domains does: fit, slots and failure. It is a million operations
-// and more, of which a third are requests. Pods are of seven shapes, two with a part of a GPU;
-// in every third run each GPU of a node is counted for itself, as parts are not put together.
-func TestFastIsNaive(t *testing.T) {
+// The index must give the same fit, slots and failure as the two-phase search, over more than a
+// million random placements, releases, rollbacks and node failures on heterogeneous clusters. Two
+// of the seven pod shapes share a GPU, and every third run tracks GPUs individually.
+func TestIndexedAgainstFullSearch(t *testing.T) {
 	runs, steps := 36, 30_000
 	if testing.Short() {
 		runs, steps = 12, 2_000
@@ -104,7 +102,7 @@ func TestFastIsNaive(t *testing.T) {
 	}
 }
 
-// driver keeps what the random operations placed.
+// driver applies random operations and tracks the placed gangs.
 type driver struct {
 	t              *testing.T
 	rng            *rand.Rand
@@ -120,10 +118,10 @@ type driver struct {
 type held struct {
 	pod   topology.Resources
 	slots []Slot
-	gpus  []devices.Mask // of every pod, where GPUs are kept apart
+	gpus  []devices.Mask // per pod, if GPUs are tracked
 }
 
-// share keeps every GPU of a node apart.
+// share turns on the tracking of individual GPUs.
 func (p *driver) share() {
 	for i := range p.s.c.Nodes {
 		p.gpus = append(p.gpus, devices.NewSet(int(p.s.c.Nodes[i].Allocatable[topology.GPU]/topology.Milli)))
@@ -131,9 +129,8 @@ func (p *driver) share() {
 	p.s.index.ShareGPUs(p.gpus)
 }
 
-// bookGPUs gives every pod of a gang the GPUs with the least free that suffice, or takes them
-// back.
-func (p *driver) bookGPUs(h *held, by int64) {
+// chargeGPUs gives each pod of a gang the tightest GPUs, or releases them.
+func (p *driver) chargeGPUs(h *held, by int64) {
 	ask, _ := devices.NewAsk(h.pod[topology.GPU])
 	if p.gpus == nil || ask.Count == 0 {
 		return
@@ -153,7 +150,7 @@ func (p *driver) bookGPUs(h *held, by int64) {
 	}
 }
 
-// onGPUs lowers what fits on every leaf to what fits on its GPUs one by one.
+// onGPUs limits each leaf's count to the pods that fit on its individual GPUs.
 func (p *driver) onGPUs(l *Leaves, pod *topology.Resources) {
 	ask, _ := devices.NewAsk(pod[topology.GPU])
 	if p.gpus == nil || ask.Count == 0 {
@@ -186,7 +183,7 @@ func (p *driver) step() {
 		p.place()
 	case n < 9 && len(p.held) > 0:
 		i := p.rng.IntN(len(p.held))
-		p.book(&p.held[i], -1)
+		p.charge(&p.held[i], -1)
 		p.held = slices.Delete(p.held, i, i+1)
 	case n == 9:
 		p.flip(p.rng.Int32N(int32(len(p.down))))
@@ -197,19 +194,18 @@ func (p *driver) step() {
 			return
 		}
 		h := held{pod: pod, slots: []Slot{{node, 1}}}
-		p.book(&h, 1)
+		p.charge(&h, 1)
 		if p.rng.IntN(2) == 0 {
-			p.book(&h, -1)
+			p.charge(&h, -1)
 			return
 		}
 		p.held = append(p.held, h)
 	}
 }
 
-// book takes a gang's resources or gives them back; on a node that is down the books are
-// kept aside.
-func (p *driver) book(h *held, by int64) {
-	p.bookGPUs(h, by)
+// charge takes or releases a gang's resources. Nodes that are down are tracked separately.
+func (p *driver) charge(h *held, by int64) {
+	p.chargeGPUs(h, by)
 	for _, slot := range h.slots {
 		r := h.pod.Times(by * int64(slot.Count))
 		if p.down[slot.Leaf] {
@@ -226,7 +222,7 @@ func (p *driver) flip(node int32) {
 	p.s.index.Touch(node)
 }
 
-// place asks both searches and, if they agree on a place, takes it.
+// place compares both searches and applies the result.
 func (p *driver) place() {
 	i := p.rng.IntN(len(p.s.pods))
 	r := randomPlain(p.rng, p.s.c)
@@ -252,9 +248,9 @@ func (p *driver) place() {
 		p.t.Fatalf("request %+v: %d pods in slots", r, n)
 	}
 	if r.Count > 60 {
-		return // looked at only, or the cluster would be full at once
+		return // not applied, or the cluster would fill at once
 	}
 	h := held{pod: p.s.pods[i], slots: slices.Clone(p.fast.Slots)}
-	p.book(&h, 1)
+	p.charge(&h, 1)
 	p.held = append(p.held, h)
 }

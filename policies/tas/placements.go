@@ -1,6 +1,7 @@
 package tas
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/capacity"
@@ -103,13 +104,7 @@ func (c *chooser) poolWith(level int32) {
 // poolBelow fills the pool with the chosen domains' children that have capacity.
 func (c *chooser) poolBelow() {
 	c.poolChildren()
-	kept := c.pool[:0]
-	for _, d := range c.pool {
-		if c.counts[d] > 0 {
-			kept = append(kept, d)
-		}
-	}
-	c.pool = kept
+	c.pool = slices.DeleteFunc(c.pool, func(d int32) bool { return c.counts[d] <= 0 })
 }
 
 // single returns the tightest domain that fits need, or -1. KeepWhole prefers partly used ones.
@@ -153,10 +148,7 @@ func (c *chooser) choosePartlyUsed() bool {
 			}
 			return -1
 		}
-		if d := c.counts[b] - c.counts[a]; d != 0 {
-			return int(d)
-		}
-		return int(c.rank[a] - c.rank[b])
+		return c.largestFirst(a, b)
 	})
 	c.chosen = c.chosen[:0]
 	left := c.r.Count
@@ -200,18 +192,8 @@ func (c *chooser) chooseFewest() bool {
 	if !c.cheapestSet(c.pool, false) {
 		return false
 	}
-	c.fillLast()
+	slices.SortStableFunc(c.chosen, c.largestFirst) // only the last domain may stay partly empty
 	return true
-}
-
-// fillLast puts the smallest chosen domain last, as only the last may stay partly empty.
-func (c *chooser) fillLast() {
-	slices.SortStableFunc(c.chosen, func(a, b int32) int {
-		if d := c.counts[b] - c.counts[a]; d != 0 {
-			return int(d)
-		}
-		return int(c.rank[a] - c.rank[b])
-	})
 }
 
 // spread distributes pods evenly at every level, within one domain if the request asks for that.
@@ -266,7 +248,7 @@ func (c *chooser) spreadFrom() (level int32, ok bool) {
 func (c *chooser) largest() int32 {
 	best := int32(-1)
 	for _, d := range c.pool {
-		if best < 0 || c.counts[d] > c.counts[best] || c.counts[d] == c.counts[best] && c.rank[d] < c.rank[best] {
+		if best < 0 || c.largestFirst(d, best) < 0 {
 			best = d
 		}
 	}
@@ -290,12 +272,7 @@ func (c *chooser) mostOfPool() int32 {
 
 // shareEvenly splits n pods evenly over the pool. Remainders go to the largest domains.
 func (c *chooser) shareEvenly(n int32) {
-	slices.SortStableFunc(c.pool, func(a, b int32) int {
-		if d := c.counts[a] - c.counts[b]; d != 0 {
-			return int(d)
-		}
-		return int(c.rank[b] - c.rank[a])
-	})
+	slices.SortStableFunc(c.pool, func(a, b int32) int { return c.largestFirst(b, a) })
 	for i, d := range c.pool { // smallest first, so that the excess passes to larger domains
 		share := min(c.counts[d], n/int32(len(c.pool)-i))
 		c.st[d] = domainState{pods: share}
@@ -304,4 +281,8 @@ func (c *chooser) shareEvenly(n int32) {
 			c.next = append(c.next, d)
 		}
 	}
+}
+
+func (c *chooser) largestFirst(a, b int32) int {
+	return cmp.Or(int(c.counts[b]-c.counts[a]), c.byName(a, b))
 }

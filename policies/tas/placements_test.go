@@ -11,9 +11,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// shelf is a cluster given rack by rack as what is free of what a host has, in GPUs:
-// "4/4 2/4" is a rack of two hosts.
-func shelf(t testing.TB, racks ...string) *state {
+// racksOf builds racks from free/total GPUs per host: "4/4 2/4" is a rack of two hosts.
+func racksOf(t testing.TB, racks ...string) *state {
 	t.Helper()
 	var nodes []topology.Node
 	var used []topology.Resources
@@ -86,14 +85,14 @@ func TestPlacements(t *testing.T) {
 		{"keep-whole fails", KeepWhole, []string{"4/4", "2/4"}, 7, unconstrained, 1, "6 of 7"},
 		{"keep-whole fails on a level", KeepWhole, []string{"4/4", "2/4"}, 7, required, 0, "4 of 7"},
 	} {
-		if got := shelf(t, e.racks...).placeBy(e.by, e.count, e.mode, e.level); got != e.want {
+		if got := racksOf(t, e.racks...).placeBy(e.by, e.count, e.mode, e.level); got != e.want {
 			t.Errorf("%s: %q, want %q", e.name, got, e.want)
 		}
 	}
 }
 
-// TestPlacementsAreSound plays random requests: what is placed fits, is whole, is inside
-// one domain where that is required, and is refused only where Kueue refuses it too.
+// Random requests are placed completely, within capacity and their required domain, and fail only
+// if Kueue's placement fails too.
 func TestPlacementsAreSound(t *testing.T) {
 	rng := rand.New(rand.NewPCG(11, 4))
 	steps := 6000

@@ -39,8 +39,8 @@ func TestReplacement(t *testing.T) {
 	}
 }
 
-// A request for slices only has no level left once its slice is broken, and Kueue says so. A
-// whole slice is replaced like any other, and so is one of which an inner layer is whole.
+// As in Kueue, a slice-only request cannot replace part of a slice. It can replace a whole outer or
+// inner slice.
 func TestReplacementOfSlicesOnly(t *testing.T) {
 	c := regular(t, 2, 2, 3, func(int) int64 { return 8 })
 	s := NewSearch(c, c.HostLevel())

@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// fourLevels is a cluster of one of everything, for what only needs names.
+// fourLevels returns a cluster with one domain per level.
 func fourLevels(t *testing.T) *topology.Cluster {
 	t.Helper()
 	c, err := topology.Build([]string{"zone", "block", "rack", "host"}, []topology.Node{{Name: "h", Path: []string{"z", "b", "r"}}})

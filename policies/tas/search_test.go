@@ -12,14 +12,14 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// host is a node of a test: where it is, its own name last, and how many pods it takes.
+// host is a node's path, ending in its name, and its capacity in pods.
 type host struct {
 	path []string
 	pods int32
 }
 
-// over is a search over hosts that asks for pods of one GPU.
-type over struct {
+// fixture is a search for pods of one GPU.
+type fixture struct {
 	*Search
 	c      *topology.Cluster
 	index  *capacity.Index
@@ -27,7 +27,7 @@ type over struct {
 }
 
 // place asks the index and the search over all domains, which must agree.
-func (o *over) place(t testing.TB, r Request) string {
+func (o *fixture) place(t testing.TB, r Request) string {
 	t.Helper()
 	slow := answer(o.c, o.Search, o.Place(&r, &o.leaves))
 	fast := answer(o.c, o.Search, o.PlaceShape(&r, o.index, 0))
@@ -38,7 +38,7 @@ func (o *over) place(t testing.TB, r Request) string {
 }
 
 // searchOver builds a cluster of the hosts.
-func searchOver(t testing.TB, levels []string, hosts []host) *over {
+func searchOver(t testing.TB, levels []string, hosts []host) *fixture {
 	t.Helper()
 	var nodes []topology.Node
 	for _, h := range hosts {
@@ -54,7 +54,7 @@ func searchOver(t testing.TB, levels []string, hosts []host) *over {
 	for i := range free {
 		free[i] = c.Nodes[i].Allocatable
 	}
-	o := &over{Search: NewSearch(c, c.HostLevel()), c: c, index: capacity.New(c, free)}
+	o := &fixture{Search: NewSearch(c, c.HostLevel()), c: c, index: capacity.New(c, free)}
 	pod := topology.Resources{topology.Milli, 0, 0, 1}
 	o.index.Register(pod, 0)
 	o.leaves.Fill(c, c.HostLevel(), free, &pod, nil, nil)
@@ -145,8 +145,7 @@ func TestWorkedExamplesOnOneLevel(t *testing.T) {
 	}
 }
 
-// naive is the same search written from the specification over a tree of values: no
-// indexes, no ranks, every list built and sorted anew.
+// naive is a reference search without indexes or ranks. It rebuilds and sorts every list.
 type naive struct {
 	hosts []host
 	algo  Algorithm

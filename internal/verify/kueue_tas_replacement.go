@@ -9,13 +9,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// What tables of topology assignments may have beside requests: what keeps pods off nodes,
-// and assignments of which a node fails.
-
 var tasOperators = map[string]topology.Operator{"In": topology.In, "NotIn": topology.NotIn, "Exists": topology.Exists,
 	"DoesNotExist": topology.DoesNotExist, "Gt": topology.Gt, "Lt": topology.Lt}
 
-// filterOf judges every node for a PodSet.
+// filterOf applies a PodSet's node filter to every node.
 func (w *tasWorld) filterOf(r *tasRequest) (*tas.Verdicts, error) {
 	f, err := r.filter()
 	if err != nil {
@@ -43,8 +40,8 @@ func (r *tasRequest) filter() (*tas.Filter, error) {
 	return &f, nil
 }
 
-// repair answers for the replacement of a failed node in the assignment of the only PodSet.
-func (w *tasWorld) repair(requests []tasRequest, assigned []tasDomain, failed string) (*tasAnswer, error) {
+// replaceNode replaces a failed node in the assignment of a single PodSet.
+func (w *tasWorld) replaceNode(requests []tasRequest, assigned []tasDomain, failed string) (*tasAnswer, error) {
 	q := &requests[0]
 	var kept []tas.Slot
 	var missing int32
@@ -78,7 +75,7 @@ func (w *tasWorld) repair(requests []tasRequest, assigned []tasDomain, failed st
 		return &tasAnswer{Fail: q.Name, Reason: bad.Error()}, nil
 	}
 	pod := podOf(q)
-	if reason := w.search1(&n, &pod, nil, filter); reason != "" {
+	if reason := w.searchOnce(&n, &pod, nil, filter); reason != "" {
 		return &tasAnswer{Fail: q.Name, Reason: reason}, nil
 	}
 	return &tasAnswer{Fits: true, PodSets: []tasPodSet{{Name: q.Name, Levels: w.shownLevels(), Domains: w.merge(kept)}}}, nil

@@ -11,8 +11,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// What the parameters of policies do, and what policies have in common. Whole stories about
-// them are in sim/testdata/engine.
+// These tests cover parameters and shared behaviour. End-to-end cases are in sim/testdata/engine.
 
 const sec = int64(1e9)
 
