@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"sync"
 )
 
 var (
-	mu       sync.RWMutex
 	registry = Builtin()
 
 	policyName = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
@@ -20,7 +18,8 @@ var (
 func Builtin() []*Declaration { return []*Declaration{&perPod, &gang, &gangTopology} }
 
 // Register makes a policy available by name. Call it before loading a scenario or building the
-// command tree. It returns an error if the name is taken or the declaration is invalid.
+// command tree: it is not safe for concurrent use. It returns an error if the name is taken or the
+// declaration is invalid.
 func Register(d Declaration) error {
 	resolved, err := d.resolve()
 	if err == nil {
@@ -29,8 +28,6 @@ func Register(d Declaration) error {
 	if err != nil {
 		return fmt.Errorf("register policy %q: %w", d.Name, err)
 	}
-	mu.Lock()
-	defer mu.Unlock()
 	if slices.ContainsFunc(registry, func(o *Declaration) bool { return o.Name == d.Name }) {
 		return fmt.Errorf("register policy %q: the name is already registered", d.Name)
 	}
@@ -65,8 +62,6 @@ func (d *Declaration) validate() (err error) {
 
 // All returns the built-in policies, then the others in order of registration.
 func All() []*Declaration {
-	mu.RLock()
-	defer mu.RUnlock()
 	return slices.Clone(registry)
 }
 
