@@ -1,10 +1,8 @@
-// Package report turns the results of runs into what people and programs read: the
-// comparison table, JSON, CSV, Markdown and YAML, the run directory, and the first
-// difference between two runs.
+// Package report measures simulation results and renders comparisons of them.
 //
-// Read metrics.go first: the one registry of everything that is measured. document.go is
-// a comparison as a value, and every rendering starts from it. rundir.go is one run on disk.
+// [Measure] computes the metrics that [Metrics] declares. [Render] writes a [Document] of measured
+// runs as a table, JSON, YAML, CSV or Markdown. [OpenRun] reads a run directory written by
+// `gangplan run --out`. docs/reference/results.md describes the formats.
 //
-// Whatever the package writes is a function of its arguments: no clock, host name, locale
-// or map order gets into it, so that equal runs give equal bytes on every machine.
+// Output depends on no clock, host name, locale or map order: equal runs give equal bytes.
 package report

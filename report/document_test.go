@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/reporttest"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -24,7 +26,7 @@ func render(t *testing.T, format string, d *Document) string {
 // The JSON is the contract of `run` and `demo`: these keys, metrics in the order of the
 // registry, null where there is no number.
 func TestJSONShape(t *testing.T) {
-	r := handmade(1, 8)
+	r := reporttest.Result(1, 8)
 	r.Findings = []sim.Finding{{Kind: sim.NeverFits, Time: 5, Jobs: []int32{0}, Detail: "too <big> & wide"}}
 	text := render(t, "json", &Document{Runs: []Run{NewRun("gang/pack", r, nil)}})
 	var doc map[string][]map[string]any
@@ -38,8 +40,8 @@ func TestJSONShape(t *testing.T) {
 	if run["policy"] != "gang/pack" || run["seed"] != 1.0 || run["digest"] != "0000000000000abc" {
 		t.Errorf("the run is not named: %v", run)
 	}
-	if v, there := run["metrics"].(map[string]any)["wait.p50_seconds"]; v != nil || !there {
-		t.Errorf("wait.p50_seconds is %v, there %v; want null", v, there)
+	if v, present := run["metrics"].(map[string]any)["wait.p50_seconds"]; v != nil || !present {
+		t.Errorf("wait.p50_seconds is %v, there %v; want null", v, present)
 	}
 	if !strings.Contains(text, `"too <big> & wide"`) {
 		t.Error("text is escaped for HTML")
@@ -52,9 +54,9 @@ func TestJSONShape(t *testing.T) {
 }
 
 func TestJSONKeepsTheOrderOfTheRegistry(t *testing.T) {
-	text := render(t, "json", story())
+	text := render(t, "json", sampleDocument())
 	at := 0
-	for _, m := range Metrics() {
+	for _, m := range metrics.All() {
 		next := strings.Index(text[at:], `"`+m.Name+`":`)
 		if next < 0 {
 			t.Fatalf("%s is missing or out of order", m.Name)
@@ -64,7 +66,7 @@ func TestJSONKeepsTheOrderOfTheRegistry(t *testing.T) {
 }
 
 func TestJSONRoundTrip(t *testing.T) {
-	d := story()
+	d := sampleDocument()
 	var back Document
 	if err := json.Unmarshal([]byte(render(t, "json", d)), &back); err != nil {
 		t.Fatal(err)
@@ -99,12 +101,12 @@ func TestValuesFromStrangers(t *testing.T) {
 }
 
 func TestCSVHasALinePerRun(t *testing.T) {
-	d := story()
+	d := sampleDocument()
 	records, err := csv.NewReader(strings.NewReader(render(t, "csv", d))).ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(records) != 1+len(d.Runs) || len(records[0]) != 4+len(Metrics()) {
+	if len(records) != 1+len(d.Runs) || len(records[0]) != 4+len(metrics.All()) {
 		t.Fatalf("%d lines of %d fields", len(records), len(records[0]))
 	}
 	p95 := slices.Index(records[0], "wait.p95_seconds")
@@ -128,7 +130,7 @@ func TestYAML(t *testing.T) {
 
 func TestUnknownFormat(t *testing.T) {
 	var b strings.Builder
-	err := Render(&b, "xml", story())
+	err := Render(&b, "xml", sampleDocument())
 	if err == nil || b.Len() > 0 || !strings.Contains(err.Error(), "table, wide, json, yaml, csv, markdown") {
 		t.Errorf("error %v, output %q", err, b.String())
 	}
@@ -147,14 +149,14 @@ var errPipe = &json.UnsupportedValueError{Str: "broken pipe"}
 
 func TestRenderReportsTheWritersError(t *testing.T) {
 	for _, format := range Formats() {
-		if err := Render(&brokenPipe{left: 10}, format, story()); err == nil {
+		if err := Render(&brokenPipe{left: 10}, format, sampleDocument()); err == nil {
 			t.Errorf("%s: no error", format)
 		}
 	}
 }
 
 func TestMarkdownEscapes(t *testing.T) {
-	d := story()
+	d := sampleDocument()
 	d.Runs[0].Policy = "a|b<c"
 	d.Warnings = []string{"line\nbreak `x`"}
 	text := render(t, "markdown", d)
@@ -182,7 +184,7 @@ func TestSummarise(t *testing.T) {
 }
 
 func TestSeedsAreShownWhenTheyDiffer(t *testing.T) {
-	d := story()
+	d := sampleDocument()
 	d.Runs[1].Seed = 2
 	text := render(t, "table", d)
 	if !strings.Contains(text, "\nseed ") {
@@ -192,7 +194,7 @@ func TestSeedsAreShownWhenTheyDiffer(t *testing.T) {
 
 func TestDecimalsFollowTheCluster(t *testing.T) {
 	for capacity, want := range map[float64]int{10: 2, 100: 1, 99_999: 1, 100_000: 0} {
-		c := newContext([]Run{{Metrics: Values{{Name: "window.gpu_hours.capacity", Number: capacity}}}})
+		c := newTableStyle([]Run{{Metrics: Values{{Name: "window.gpu_hours.capacity", Number: capacity}}}})
 		if c.decimals != want {
 			t.Errorf("%v GPU-hours with %d decimals, want %d", capacity, c.decimals, want)
 		}

@@ -1,15 +1,19 @@
 package report
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/sim"
 )
 
-// shownJobs is how many jobs of a verdict are named before it says how many more.
+// shownJobs is the number of jobs named per verdict.
 const shownJobs = 3
 
-// notes are what stands under the table: verdicts, then what was assumed, then warnings.
-func (p *printer) notes(d *Document) {
+func writeNotes(p *tabular.Printer, d *Document) {
 	labels := 0
 	for i := range d.Runs {
 		if len(d.Runs[i].Verdicts) > 0 {
@@ -17,64 +21,36 @@ func (p *printer) notes(d *Document) {
 		}
 	}
 	if labels > 0 {
-		p.printf("verdicts\n")
+		p.Printf("verdicts\n")
 	}
 	for i := range d.Runs {
 		for _, s := range summarise(d.Runs[i].Verdicts) {
-			p.hanging("  "+d.Runs[i].Policy+strings.Repeat(" ", labels-utf8.RuneCountInString(d.Runs[i].Policy))+" ", s.text())
+			p.Hanging("  "+d.Runs[i].Policy+strings.Repeat(" ", labels-utf8.RuneCountInString(d.Runs[i].Policy))+" ", s.text())
 		}
 	}
-	p.list("notes", readingNotes(d.Runs))
-	p.list("assumed", d.Assumptions)
-	p.list("warnings", d.Warnings)
+	p.List("notes", readingNotes(d.Runs))
+	p.List("assumed", d.Assumptions)
+	p.List("warnings", d.Warnings)
 }
 
-// list writes a titled list of sentences.
-func (p *printer) list(title string, sentences []string) {
-	if len(sentences) > 0 {
-		p.printf("%s\n", title)
-	}
-	for _, s := range sentences {
-		p.hanging("  -", s)
-	}
-}
-
-// hanging writes text after a label and goes on under the text, not under the label. A
-// label that leaves little room has lines of its own, with the text under its beginning.
-func (p *printer) hanging(label, text string) {
-	indent := utf8.RuneCountInString(label) + 1
-	if indent > widestMark && indent+utf8.RuneCountInString(text) > terminal {
-		text, indent = strings.TrimSpace(text), 4
-		p.printf("%s\n", strings.ReplaceAll(broken(label, terminal), "\n", "\n    "))
-		label = strings.Repeat(" ", indent-1)
-	}
-	for i, l := range wrap(text, terminal-indent) {
-		if i == 0 {
-			p.printf("%s %s\n", label, l)
-		} else {
-			p.printf("%s%s\n", strings.Repeat(" ", indent), l)
-		}
-	}
-}
-
-// summary is the verdicts of one kind and reason on one run.
-type summary struct {
+// verdictGroup is a run's verdicts of one kind and reason.
+type verdictGroup struct {
 	kind, detail string
 	count        int
 	first        int64    // ns
-	jobs         []string // of all of them, each once
+	jobs         []string // without duplicates
 }
 
-// summarise puts verdicts of the same kind and reason together, in the order of their first.
-func summarise(verdicts []Verdict) []*summary {
-	var all []*summary
-	byKind := map[[2]string]*summary{}
+// summarise groups verdicts in order of first occurrence.
+func summarise(verdicts []Verdict) []*verdictGroup {
+	var all []*verdictGroup
+	byKind := map[[2]string]*verdictGroup{}
 	named := map[[3]string]bool{}
 	for _, v := range verdicts {
 		key := [2]string{v.Kind, v.Detail}
 		s := byKind[key]
 		if s == nil {
-			s = &summary{kind: v.Kind, detail: v.Detail, first: v.TimeNanos}
+			s = &verdictGroup{kind: v.Kind, detail: v.Detail, first: v.TimeNanos}
 			byKind[key] = s
 			all = append(all, s)
 		}
@@ -89,27 +65,56 @@ func summarise(verdicts []Verdict) []*summary {
 	return all
 }
 
-// text is the summary as a sentence.
-func (s *summary) text() string {
+func (s *verdictGroup) text() string {
 	kind := strings.ReplaceAll(s.kind, "_", " ")
-	when := " at " + Span(float64(s.first)/1e9)
+	when := " at " + tabular.Duration(float64(s.first)/1e9)
 	if s.count > 1 {
-		kind, when = grouped(float64(s.count), 0)+" × "+kind, ", first"+when
+		kind, when = text.Number(float64(s.count), 0)+" × "+kind, ", first"+when
 	}
-	text := kind + when
+	line := kind + when
 	if len(s.jobs) > 0 {
-		text += ": " + nameSome(s.jobs)
+		line += ": " + text.Few(s.jobs, shownJobs)
 	}
 	if s.detail != "" {
-		text += " (" + s.detail + ")"
+		line += " (" + s.detail + ")"
 	}
-	return text
+	return line
 }
 
-// nameSome names the first few of a list.
-func nameSome(names []string) string {
-	if len(names) <= shownJobs {
-		return strings.Join(names, ", ")
+// readingNotes tell the reader what the table covers and what it cannot show.
+func readingNotes(runs []Run) []string {
+	var notes []string
+	slowdowns, started := false, false
+	for i := range runs {
+		r := &runs[i]
+		if held, _ := r.Metrics.Get("gpus.held"); held > 0 && r.Window == sim.WindowOwn.String() {
+			notes = append(notes, r.Policy+" ends at "+tabular.Duration(r.EndSeconds)+" with GPUs still held by incomplete gangs ("+
+				tabular.Decimal(held)+"); the time after that is not counted")
+		}
+		_, slowdown := r.Metrics.Get("allreduce_slowdown.mean")
+		_, start := r.Metrics.Get("wait.mean_seconds")
+		slowdowns, started = slowdowns || slowdown, started || start
 	}
-	return strings.Join(names[:shownJobs], ", ") + " and " + grouped(float64(len(names)-shownJobs), 0) + " more"
+	if differ(runs, "window.to_seconds") || len(notes) > 0 {
+		notes = append(notes, "each window ends with its run; set until or window in the scenario to measure a fixed period")
+	}
+	if len(runs) > 0 && runs[0].Window == sim.WindowArrivals.String() {
+		notes = append(notes, "the window is the first to the last submission; outcome and waits cover the whole run")
+	}
+	if !differ(runs, "window.idle_gpu_hours") && differ(runs, "window.wasted_gpu_hours") {
+		notes = append(notes, "every policy does the same work in the window, so idle is equal; wasted is idle less no demand")
+	}
+	if started && !slowdowns {
+		notes = append(notes, "no all-reduce slowdown: it needs fabric and workload.models in the scenario, and multi-GPU jobs")
+	}
+	return notes
+}
+
+// differ reports whether a metric has more than one value among the runs.
+func differ(runs []Run, name string) bool {
+	values := make([]float64, len(runs))
+	for i := range runs {
+		values[i], _ = runs[i].Metrics.Get(name)
+	}
+	return len(slices.Compact(values)) > 1
 }

@@ -5,22 +5,24 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/tabular"
 )
 
-// formats are the renderings of a document by the name that -o takes.
 var formats = []struct {
 	name  string
 	write func(w io.Writer, d *Document) error
 }{
 	{"table", writeTable},
 	{"wide", writeWide},
-	{"json", func(w io.Writer, d *Document) error { return WriteJSON(w, d) }},
+	{"json", func(w io.Writer, d *Document) error { return tabular.WriteJSON(w, d) }},
 	{"yaml", func(w io.Writer, d *Document) error { return writeYAML(w, d) }},
 	{"csv", writeCSV},
 	{"markdown", writeMarkdown},
 }
 
-// Formats returns the names that Render knows, the default first.
+// Formats returns the formats of Render, the default first.
 func Formats() []string {
 	names := make([]string, len(formats))
 	for i := range formats {
@@ -29,8 +31,7 @@ func Formats() []string {
 	return names
 }
 
-// Render writes a document in a format. An unknown format is an error before anything is
-// written; other errors are the writer's.
+// Render writes a document. It writes nothing and returns an error if the format is unknown.
 func Render(w io.Writer, format string, d *Document) error {
 	for i := range formats {
 		if formats[i].name == format {
@@ -40,75 +41,63 @@ func Render(w io.Writer, format string, d *Document) error {
 	return fmt.Errorf("unknown format %q, expected one of %s", format, strings.Join(Formats(), ", "))
 }
 
-// writeCSV writes a line per run and a column per metric, numbers as JSON has them and
-// nothing for null.
+// writeCSV writes one row per run and one column per metric. Null is an empty cell.
 func writeCSV(w io.Writer, d *Document) error {
 	header := []string{"policy", "seed", "digest", "end_seconds"}
-	for i := range registry {
-		header = append(header, registry[i].Name)
+	for _, m := range metrics.All() {
+		header = append(header, m.Name)
 	}
 	records := [][]string{header}
 	for i := range d.Runs {
-		records = append(records, d.Runs[i].record())
+		records = append(records, csvRecord(&d.Runs[i]))
 	}
-	return writeRecords(w, records, 1)
+	return tabular.WriteCSV(w, records, 1)
 }
 
-func (r *Run) record() []string {
-	record := []string{r.Policy, strconv.FormatUint(r.Seed, 10), r.Digest, Value{Number: r.EndSeconds}.text()}
-	for i := range registry {
-		v, ok := r.Metrics.Get(registry[i].Name)
-		record = append(record, Value{Number: v, Null: !ok}.text())
+func csvRecord(r *Run) []string {
+	record := []string{r.Policy, strconv.FormatUint(r.Seed, 10), r.Digest, Value{Number: r.EndSeconds}.Text()}
+	for _, m := range metrics.All() {
+		v, ok := r.Metrics.Get(m.Name)
+		record = append(record, Value{Number: v, Null: !ok}.Text())
 	}
 	return record
 }
 
-// writeMarkdown writes the comparison as a Markdown table with the notes as a list.
 func writeMarkdown(w io.Writer, d *Document) error {
-	out := &printer{w: w}
-	header := heads(d.Runs)
-	out.markdownRow(header)
-	out.printf("|:--|:-:|%s\n", strings.Repeat("--:|", len(d.Runs)))
+	out := &tabular.Printer{W: w}
+	header := runHeader(d.Runs)
+	out.MarkdownRow(header)
+	out.Printf("|:--|:-:|%s\n", strings.Repeat("--:|", len(d.Runs)))
 	for _, l := range comparisonLines(d.Runs) {
-		cells := markdownCells(l.row(len(header)))
-		if l.cells == nil {
+		cells := tabular.MarkdownCells(l.Row(len(header)))
+		if l.Cells == nil {
 			cells[0] = "**" + cells[0] + "**"
-		} else if strings.HasPrefix(l.label, "    ") {
+		} else if strings.HasPrefix(l.Label, "    ") {
 			cells[0] = "&emsp;" + cells[0]
 		}
-		out.escapedRow(cells)
+		out.EscapedRow(cells)
 	}
-	out.markdownTrades(d.Trades)
+	markdownTrades(out, d.Trades)
 	var notes []string
 	for i := range d.Runs {
 		for _, s := range summarise(d.Runs[i].Verdicts) {
 			notes = append(notes, d.Runs[i].Policy+": "+s.text())
 		}
 	}
-	out.markdownList("Verdicts", notes)
-	out.markdownList("Notes", readingNotes(d.Runs))
-	out.markdownList("Assumed", d.Assumptions)
-	out.markdownList("Warnings", d.Warnings)
-	return out.err
+	out.MarkdownList("Verdicts", notes)
+	out.MarkdownList("Notes", readingNotes(d.Runs))
+	out.MarkdownList("Assumed", d.Assumptions)
+	out.MarkdownList("Warnings", d.Warnings)
+	return out.Err
 }
 
-func (p *printer) markdownList(title string, sentences []string) {
-	if len(sentences) > 0 {
-		p.printf("\n%s:\n\n", title)
-	}
-	for _, s := range sentences {
-		p.printf("- %s\n", markdownText(s))
-	}
-}
-
-func (p *printer) markdownRow(cells []string) { p.escapedRow(markdownCells(cells)) }
-
-func (p *printer) escapedRow(cells []string) { p.printf("| %s |\n", strings.Join(cells, " | ")) }
-
-func markdownCells(cells []string) []string {
-	escaped := make([]string, len(cells))
-	for i, c := range cells {
-		escaped[i] = markdownInline(strings.Join(strings.Fields(c), " "))
-	}
-	return escaped
+// Document is a comparison of runs, the output of `run` and `demo`. Only Runs is required.
+type Document struct {
+	Version     string   `json:"version,omitempty"`
+	Scenario    string   `json:"scenario,omitempty"`
+	EndSeconds  float64  `json:"end_seconds,omitempty"` // the latest end, to which all ledgers are extended
+	Assumptions []string `json:"assumptions,omitempty"` // defaults used for missing inputs
+	Warnings    []string `json:"warnings,omitempty"`
+	Runs        []Run    `json:"runs"`
+	Trades      []Trade  `json:"trades,omitempty"` // each later run against the first, if requested
 }

@@ -5,6 +5,10 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/reporttest"
+	"github.com/gangplan/gangplan/internal/rundir"
 )
 
 const resultsDoc = "../docs/results.md"
@@ -25,7 +29,7 @@ func TestResultsDoc(t *testing.T) {
 		return
 	}
 	if got != string(b) {
-		t.Errorf("%s differs from the declarations (GANGPLAN_UPDATE=1 writes it anew):\n%s", resultsDoc, firstDifference(got, string(b)))
+		t.Errorf("%s differs from the declarations (GANGPLAN_UPDATE=1 writes it anew):\n%s", resultsDoc, reporttest.FirstDifference(got, string(b)))
 	}
 }
 
@@ -42,7 +46,7 @@ func replaceBetween(t *testing.T, doc, name, text string) string {
 
 func columnsMarkdown() string {
 	var b strings.Builder
-	for _, table := range Tables() {
+	for _, table := range rundir.Tables() {
 		fmt.Fprintf(&b, "### %s\n\nA row is %s.", table.File, table.Row)
 		if table.When != "" {
 			fmt.Fprintf(&b, " The file is there if %s.", table.When)
@@ -59,7 +63,7 @@ func columnsMarkdown() string {
 func metricsMarkdown() string {
 	var b strings.Builder
 	b.WriteString("| metric | unit | better | exact | |\n|---|---|---|---|---|\n")
-	for _, m := range Metrics() {
+	for _, m := range metrics.All() {
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", m.Name, m.Unit, m.Better, map[bool]string{true: "exact", false: ""}[m.Exact], m.Doc)
 	}
 	return b.String()
@@ -68,7 +72,7 @@ func metricsMarkdown() string {
 // Every column says its unit and what it means, and no doc breaks a table of the docs.
 func TestColumnsAreDocumented(t *testing.T) {
 	seen := map[string]bool{}
-	for _, table := range Tables() {
+	for _, table := range rundir.Tables() {
 		if table.File == "" || table.Row == "" || seen[table.File] || len(table.Columns) == 0 {
 			t.Errorf("table %q: %q", table.File, table.Row)
 		}

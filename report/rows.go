@@ -1,10 +1,15 @@
 package report
 
 import (
+	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -15,23 +20,22 @@ type group struct {
 	rows  []row
 }
 
-// row is one line of the comparison table. A rare row is shown only where some run has a
-// value other than zero in it.
+// row is one line of the comparison table. A rare row is hidden if it is zero in every run.
 type row struct {
 	label  string
 	better Direction
 	rare   bool
 	amount func(vs Values) (float64, bool)
-	write  func(c *context, v float64, ok bool, vs Values) string
+	write  func(c *tableStyle, v float64, ok bool, vs Values) string
 }
 
-// context is what a cell needs to know of the whole table.
-type context struct {
+// tableStyle is the formatting that all cells share.
+type tableStyle struct {
 	decimals int      // of GPU-hours
 	tiers    []string // names of the levels above the host, lowest first
 }
 
-// comparison is the table, from what happened to why.
+// comparison lists the table's groups: results first, then their causes.
 var comparison = []group{
 	{"measurement window", windowRows()},
 	{"outcome", outcomeRows()},
@@ -47,7 +51,7 @@ var comparison = []group{
 	}},
 }
 
-// neutral takes the arrow off a part: the sum above has it.
+// neutral removes the arrow from a component row, because its total has one.
 func neutral(r row) row {
 	r.better = Neutral
 	return r
@@ -86,8 +90,7 @@ func waitRows() []row {
 	})
 }
 
-// gpuHourRows is the four-way split (useful, allocated but idle, free but blocked, free), each
-// part with its causes under it, and what running time and capacity it leaves out.
+// gpuHourRows splits capacity into running, allocated but idle, blocked, free and down.
 func gpuHourRows() []row {
 	allocated := []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating}
 	var blocked []ledger.Account
@@ -97,8 +100,8 @@ func gpuHourRows() []row {
 	rows := []row{account("useful", ledger.Useful)}
 	for _, a := range []ledger.Account{ledger.StallLocality, ledger.StallContention, ledger.Lost, ledger.Checkpoint} {
 		rows = append(rows, account(strings.ReplaceAll(a.String(), "_", ", "), a).onlyIfAny())
-		if slices.Contains(stallAccounts, a) {
-			rows = append(rows, placeRows(a)...)
+		if slices.Contains(metrics.StallAccounts, a) {
+			rows = append(rows, bottleneckRows(a)...)
 		}
 	}
 	rows = append(rows, accountsRow("allocated, idle", allocated))
@@ -129,13 +132,12 @@ func causes(accounts []ledger.Account) []row {
 
 func (r row) onlyIfAny() row { r.rare = true; return r }
 
-// metric reads one metric.
 func metric(name string) func(vs Values) (float64, bool) {
 	return func(vs Values) (float64, bool) { return vs.Get(name) }
 }
 
-func named(label, name string, write func(*context, float64, bool, Values) string) row {
-	m, ok := LookupMetric(name)
+func named(label, name string, write func(*tableStyle, float64, bool, Values) string) row {
+	m, ok := metrics.Lookup(name)
 	if !ok {
 		panic("report: no metric " + name)
 	}
@@ -150,7 +152,6 @@ func account(label string, a ledger.Account) row {
 	return named(label, "window.gpu_hours."+a.String(), writeHours)
 }
 
-// accountsRow sums some accounts.
 func accountsRow(label string, accounts []ledger.Account) row {
 	return row{label, Lower, false, func(vs Values) (float64, bool) {
 		var sum float64
@@ -162,76 +163,72 @@ func accountsRow(label string, accounts []ledger.Account) row {
 	}, writeHours}
 }
 
-const nothing = "–"
-
-func writeCount(_ *context, v float64, ok bool, _ Values) string {
+func writeCount(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return nothing
+		return tabular.None
 	}
-	return grouped(v, 0)
+	return text.Number(v, 0)
 }
 
-func writeFinished(_ *context, v float64, _ bool, vs Values) string {
+func writeFinished(_ *tableStyle, v float64, _ bool, vs Values) string {
 	all, _ := vs.Get("jobs.submitted")
-	return grouped(v, 0) + " of " + grouped(all, 0)
+	return text.Number(v, 0) + " of " + text.Number(all, 0)
 }
 
-func writeSpan(_ *context, v float64, ok bool, _ Values) string {
+func writeSpan(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return nothing
+		return tabular.None
 	}
-	return Span(v)
+	return tabular.Duration(v)
 }
 
-// writeWait writes a quantile that lands on a job that never got there as never.
-func writeWait(c *context, v float64, ok bool, vs Values) string {
+// writeWait writes "never" for a quantile that falls on a job that did not start or finish.
+func writeWait(c *tableStyle, v float64, ok bool, vs Values) string {
 	if jobs, _ := vs.Get("jobs.submitted"); !ok && jobs > 0 {
 		return "never"
 	}
 	return writeSpan(c, v, ok, vs)
 }
 
-func writeTimes(_ *context, v float64, ok bool, _ Values) string {
+func writeTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return nothing
+		return tabular.None
 	}
-	return grouped(v, 2) + "×"
+	return text.Number(v, 2) + "×"
 }
 
 // writeFineTimes is for factors close to one: a step hides most of its communication.
-func writeFineTimes(_ *context, v float64, ok bool, _ Values) string {
+func writeFineTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return nothing
+		return tabular.None
 	}
-	return grouped(v, 3) + "×"
+	return text.Number(v, 3) + "×"
 }
 
 // writeSlowdown writes a factor over all jobs, in which a job can be missing.
-func writeSlowdown(c *context, v float64, ok bool, vs Values) string {
+func writeSlowdown(c *tableStyle, v float64, ok bool, vs Values) string {
 	if !ok {
 		return writeWait(c, v, ok, vs)
 	}
 	return writeTimes(c, v, ok, vs)
 }
 
-// writeHours writes GPU-hours and their share of capacity, both in columns of their own
-// width so that they stand under each other.
-func writeHours(c *context, v float64, _ bool, vs Values) string {
+// writeHours writes GPU-hours and their share of capacity, padded so that both align.
+func writeHours(c *tableStyle, v float64, _ bool, vs Values) string {
 	if v == 0 {
 		return "0" + strings.Repeat(" ", shareWidth)
 	}
 	capacity, _ := vs.Get("window.gpu_hours.capacity")
-	return grouped(v, c.decimals) + padLeft(share(v, capacity), shareWidth)
+	return text.Number(v, c.decimals) + fmt.Sprintf("%*s", shareWidth, tabular.Percent(v, capacity))
 }
 
 // writeAmount writes GPU-hours without a share.
-func writeAmount(c *context, v float64, _ bool, _ Values) string {
-	return grouped(v, c.decimals) + strings.Repeat(" ", shareWidth)
+func writeAmount(c *tableStyle, v float64, _ bool, _ Values) string {
+	return text.Number(v, c.decimals) + strings.Repeat(" ", shareWidth)
 }
 
 const shareWidth = len(" 100.0%")
 
-// visible reports whether a row has anything to say.
 func (r *row) visible(runs []Run) bool {
 	if !r.rare {
 		return true
@@ -244,9 +241,9 @@ func (r *row) visible(runs []Run) bool {
 	return false
 }
 
-// newContext picks the decimals of GPU-hours by the size of the cluster.
-func newContext(runs []Run) *context {
-	c := &context{decimals: 2}
+// newTableStyle chooses the decimals of GPU-hours from the capacity.
+func newTableStyle(runs []Run) *tableStyle {
+	c := &tableStyle{decimals: 2}
 	largest := 0.0
 	for i := range runs {
 		v, _ := runs[i].Metrics.Get("window.gpu_hours.capacity")
@@ -264,30 +261,23 @@ func newContext(runs []Run) *context {
 	return c
 }
 
-// line is a row of a table as text: label, arrow, and a cell per run. A title has no cells.
-type line struct {
-	label, arrow string
-	cells        []string
-}
-
-// comparisonLines writes the comparison of some runs out.
-func comparisonLines(runs []Run) []line {
+func comparisonLines(runs []Run) []tabular.Line {
 	runs = slices.Clone(runs)
 	for i := range runs {
 		runs[i].Metrics = runs[i].WindowMetrics()
 	}
-	c := newContext(runs)
-	var lines []line
+	c := newTableStyle(runs)
+	var lines []tabular.Line
 	for _, g := range comparison {
 		if slices.ContainsFunc(g.rows, func(r row) bool { return r.visible(runs) }) {
-			lines = append(lines, line{label: g.title})
+			lines = append(lines, tabular.Line{Label: g.title})
 		}
 		for i := range g.rows {
 			if r := &g.rows[i]; r.visible(runs) {
-				l := line{label: "  " + c.withTiers(r.label), arrow: r.better.Arrow()}
+				l := tabular.Line{Label: "  " + c.withTiers(r.label), Arrow: r.better.Arrow()}
 				for k := range runs {
 					v, ok := r.amount(runs[k].Metrics)
-					l.cells = append(l.cells, r.write(c, v, ok, runs[k].Metrics))
+					l.Cells = append(l.Cells, r.write(c, v, ok, runs[k].Metrics))
 				}
 				lines = append(lines, l)
 			}
@@ -296,33 +286,34 @@ func comparisonLines(runs []Run) []line {
 	return append(lines, identityLines(runs)...)
 }
 
-// identityLines name what makes each run the run it is.
-func identityLines(runs []Run) []line {
-	digest, seed := line{label: "digest"}, line{label: "seed"}
+// identityLines shows the digests, and the seeds if they differ.
+func identityLines(runs []Run) []tabular.Line {
+	digest, seed := tabular.Line{Label: "digest"}, tabular.Line{Label: "seed"}
 	oneSeed := true
 	for i := range runs {
-		digest.cells = append(digest.cells, runs[i].Digest)
-		seed.cells = append(seed.cells, grouped(float64(runs[i].Seed), 0))
+		digest.Cells = append(digest.Cells, runs[i].Digest)
+		seed.Cells = append(seed.Cells, text.Number(float64(runs[i].Seed), 0))
 		oneSeed = oneSeed && runs[i].Seed == runs[0].Seed
 	}
 	if oneSeed {
-		return []line{digest}
+		return []tabular.Line{digest}
 	}
-	return []line{seed, digest}
+	return []tabular.Line{seed, digest}
 }
 
-// metricLines writes every metric out by its name, those of the measurement window first.
-func metricLines(runs []Run) []line {
-	var lines []line
-	for i := range registry {
-		m := &registry[(position["window.utilisation"]+i)%len(registry)]
-		l := line{label: m.Name + " (" + m.Unit + ")", arrow: m.Better.Arrow()}
+// metricLines lists every metric by name, those of the measurement window first.
+func metricLines(runs []Run) []tabular.Line {
+	var lines []tabular.Line
+	all := metrics.All()
+	first := slices.IndexFunc(all, func(m Metric) bool { return m.Name == "window.utilisation" })
+	for _, m := range slices.Concat(all[first:], all[:first]) {
+		l := tabular.Line{Label: m.Name + " (" + m.Unit + ")", Arrow: m.Better.Arrow()}
 		for k := range runs {
 			v, ok := runs[k].Metrics.Get(m.Name)
 			if ok {
-				l.cells = append(l.cells, raw(v))
+				l.Cells = append(l.Cells, tabular.Decimal(v))
 			} else {
-				l.cells = append(l.cells, "null")
+				l.Cells = append(l.Cells, "null")
 			}
 		}
 		lines = append(lines, l)
@@ -330,20 +321,80 @@ func metricLines(runs []Run) []line {
 	return append(lines, identityLines(runs)...)
 }
 
-// width is how many columns a table of the lines takes.
-func width(header []string, lines []line) int {
+func width(header []string, lines []tabular.Line) int {
 	sum := 0
 	for column := range header {
 		w := utf8.RuneCountInString(header[column])
 		for i := range lines {
-			w = max(w, utf8.RuneCountInString(lines[i].row(len(header))[column]))
+			w = max(w, utf8.RuneCountInString(lines[i].Row(len(header))[column]))
 		}
-		sum += w + gap
+		sum += w + tabular.Gap
 	}
-	return sum - gap
+	return sum - tabular.Gap
 }
 
-// row returns the line as n cells.
-func (l *line) row(n int) []string {
-	return append(append([]string{l.label, l.arrow}, l.cells...), make([]string, n-2-len(l.cells))...)
+func bottleneckRows(a ledger.Account) []row {
+	var rows []row
+	for _, p := range metrics.Bottlenecks() {
+		r := named("  at "+p.String(), "window.gpu_hours."+a.String()+"."+p.String(), writeHours).onlyIfAny()
+		r.better = Neutral // the sum above has the arrow
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// withTiers replaces a tier number in a label with the name of its level.
+func (c *tableStyle) withTiers(label string) string {
+	for i, level := range c.tiers {
+		tier := (sim.BottleneckTier1 + sim.Bottleneck(i)).String()
+		if before, ok := strings.CutSuffix(label, tier); ok {
+			return before + level + " uplinks"
+		}
+	}
+	return label
+}
+
+// sizeRows shows waits by size class if the jobs span more than one.
+func sizeRows() []row {
+	var rows []row
+	for k := range metrics.NumSizes {
+		r := duration("  "+metrics.SizeLabel(k), "wait."+metrics.SizeName(k)+".p95_seconds").onlyIfAny()
+		r.amount = func(vs Values) (float64, bool) { return waitOfSize(vs, metrics.SizeName(k)) }
+		r.write = func(c *tableStyle, v float64, _ bool, vs Values) string {
+			return writeWait(c, v, !math.IsInf(v, 1), vs)
+		}
+		r.better = Neutral // the row above has the arrow
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// waitOfSize returns a class's p95 wait: 0 if it is empty or the only class, +Inf for never.
+func waitOfSize(vs Values, class string) (float64, bool) {
+	own, _ := vs.Get("jobs." + class)
+	all, _ := vs.Get("jobs.submitted")
+	if own == 0 || own == all {
+		return 0, true
+	}
+	if v, ok := vs.Get("wait." + class + ".p95_seconds"); ok {
+		return v, true
+	}
+	return math.Inf(1), true
+}
+
+// windowRows are the headline of the comparison table.
+func windowRows() []row {
+	return []row{
+		named("period", "window.seconds", func(_ *tableStyle, _ float64, _ bool, vs Values) string { return metrics.Period(vs) }),
+		named("utilisation", "window.utilisation", writeUtilisation),
+		named("idle GPU-hours", "window.idle_gpu_hours", writeHours),
+		named("wasted GPU-hours", "window.wasted_gpu_hours", writeHours),
+	}
+}
+
+func writeUtilisation(_ *tableStyle, v float64, ok bool, _ Values) string {
+	if !ok {
+		return tabular.None
+	}
+	return tabular.Percent(v, 1)
 }

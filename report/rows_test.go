@@ -1,10 +1,12 @@
 package report
 
 import (
+	"bytes"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/reporttest"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -38,7 +40,7 @@ func wantLine(t *testing.T, table, label, want string) {
 
 // A run in which nothing starts says never; a run without jobs has nothing to say.
 func TestTableOfNothing(t *testing.T) {
-	table := tableOf(t, handmade(3, 8), handmade(0, 8))
+	table := tableOf(t, reporttest.Result(3, 8), reporttest.Result(0, 8))
 	wantLine(t, table, "jobs finished", "↑ 0 of 3 0 of 0")
 	wantLine(t, table, "jobs never started", "↓ 3 0")
 	wantLine(t, table, "makespan", "↓ – –")
@@ -48,9 +50,9 @@ func TestTableOfNothing(t *testing.T) {
 }
 
 func TestTableOfSlowdownsWithoutAllReduce(t *testing.T) {
-	r := handmade(2, 8)
-	finished(&r.Jobs[0], 1, 2)
-	finished(&r.Jobs[1], 1, 2)
+	r := reporttest.Result(2, 8)
+	reporttest.Finish(&r.Jobs[0], 1, 2)
+	reporttest.Finish(&r.Jobs[1], 1, 2)
 	if table := tableOf(t, r); strings.Contains(table, "slowdown, mean") || !strings.Contains(table, "it needs fabric") {
 		t.Errorf("want one note in place of the rows of slowdowns:\n%s", table)
 	}
@@ -58,7 +60,7 @@ func TestTableOfSlowdownsWithoutAllReduce(t *testing.T) {
 
 // Causes that nobody met are not shown; one that a single policy met is shown for all.
 func TestRareRows(t *testing.T) {
-	quiet, disturbed := handmade(1, 8), handmade(1, 8)
+	quiet, disturbed := reporttest.Result(1, 8), reporttest.Result(1, 8)
 	labels := []string{"jobs deactivated", "evictions: node", "evictions: pods not ready in time", "stall, contention", "lost", "backoff", "topology", "down", "quota reserved"}
 	for _, label := range labels {
 		if got, shown := lineOf(tableOf(t, quiet), label); shown {
@@ -70,10 +72,10 @@ func TestRareRows(t *testing.T) {
 	for _, a := range []ledger.Account{ledger.BlockedBackoff, ledger.BlockedTopology, ledger.Down} {
 		disturbed.Books.Move(0, ledger.NoDemand, a, 1000)
 	}
-	disturbed.Books.Advance(hour)
-	disturbed.Books.Lose(0, &ledger.Stretch{Milli: 1000, Wall: hour})
-	disturbed.Books.Settle(0, &ledger.Stretch{Milli: 1000, Useful: 0, Unshared: hour, Wall: hour})
-	disturbed.Reserved.AddProduct(1000, uint64(hour))
+	disturbed.Books.Advance(reporttest.Hour)
+	disturbed.Books.Lose(0, &ledger.Stretch{Milli: 1000, Wall: reporttest.Hour})
+	disturbed.Books.Settle(0, &ledger.Stretch{Milli: 1000, Useful: 0, Unshared: reporttest.Hour, Wall: reporttest.Hour})
+	disturbed.Reserved.AddProduct(1000, uint64(reporttest.Hour))
 	table := tableOf(t, quiet, disturbed)
 	for _, label := range labels {
 		if _, shown := lineOf(table, label); !shown {
@@ -86,13 +88,13 @@ func TestRareRows(t *testing.T) {
 
 // The four parts, the losses of running time and what is down are all of the capacity.
 func TestTableAccountsForEverything(t *testing.T) {
-	r := handmade(1, 64)
+	r := reporttest.Result(1, 64)
 	for i := range int(ledger.NoDemand) {
 		if a := ledger.Account(i); a > ledger.StallContention && a != ledger.Lost {
 			r.Books.Move(0, ledger.NoDemand, a, int64(i)*100)
 		}
 	}
-	r.Books.Advance(10 * hour)
+	r.Books.Advance(10 * reporttest.Hour)
 	vs := Measure(r, nil)
 	sum := 0.0
 	for _, g := range comparison {
@@ -106,20 +108,20 @@ func TestTableAccountsForEverything(t *testing.T) {
 			sum += v
 		}
 	}
-	if capacity := get(t, vs, "gpu_hours.capacity"); sum < capacity-1e-9 || sum > capacity+1e-9 {
+	if capacity := reporttest.Get(t, vs, "gpu_hours.capacity"); sum < capacity-1e-9 || sum > capacity+1e-9 {
 		t.Errorf("the rows sum to %v of %v GPU-hours", sum, capacity)
 	}
 }
 
 // Parts and their causes agree.
 func TestCausesSumToTheirPart(t *testing.T) {
-	r := handmade(1, 64)
+	r := reporttest.Result(1, 64)
 	r.Books.Move(0, ledger.NoDemand, ledger.Held, 2000)
 	r.Books.Move(0, ledger.NoDemand, ledger.Starting, 3000)
 	r.Books.Move(0, ledger.NoDemand, ledger.Terminating, 5000)
 	r.Books.Move(0, ledger.NoDemand, ledger.BlockedGate, 7000)
 	r.Books.Move(0, ledger.NoDemand, ledger.BlockedShape, 11_000)
-	r.Books.Advance(10 * hour)
+	r.Books.Advance(10 * reporttest.Hour)
 	table := tableOf(t, r)
 	wantLine(t, table, "allocated, idle", "↓ 100.0 15.6%")
 	wantLine(t, table, "held, gang incomplete", "20.0 3.1%")
@@ -131,7 +133,7 @@ func TestCausesSumToTheirPart(t *testing.T) {
 // Every row of the table reads metrics that there are.
 func TestRowsReadTheRegistry(t *testing.T) {
 	all := Values{}
-	for _, m := range Metrics() {
+	for _, m := range metrics.All() {
 		v := Value{Name: m.Name, Number: 1}
 		if m.Name == "jobs.submitted" {
 			v.Number = 2 // of classes of jobs, none is all
@@ -156,25 +158,15 @@ func TestRowsReadTheRegistry(t *testing.T) {
 // A run whose policy has a name wider than the terminal still gets its column, with the name
 // in several lines, and the title keeps to the terminal.
 func TestOneWidePolicy(t *testing.T) {
-	r := NewRun(strings.Repeat("long", 40), handmade(1, 1), nil)
+	r := NewRun(strings.Repeat("long", 40), reporttest.Result(1, 1), nil)
 	d := &Document{Scenario: strings.Repeat("what it is about ", 7), Version: "v1.0.0", Runs: []Run{r, r}}
 	table := render(t, "table", d)
 	if shown := strings.Join(strings.Fields(table), ""); strings.Count(shown, r.Policy) != 2 {
 		t.Errorf("not both runs are shown:\n%s", table)
 	}
-	keepsTo(t, table)
+	reporttest.FitsTerminal(t, table)
 	if table := render(t, "wide", d); strings.Count(table, r.Policy) != 2 {
 		t.Errorf("a wide table breaks names:\n%s", table)
-	}
-}
-
-// keepsTo wants no line to be wider than the terminal.
-func keepsTo(t *testing.T, text string) {
-	t.Helper()
-	for line := range strings.Lines(text) {
-		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > terminal {
-			t.Errorf("%d columns: %s", n, line)
-		}
 	}
 }
 
@@ -186,10 +178,25 @@ func TestTableWithoutHeaderFields(t *testing.T) {
 
 // Tables are the same in every locale: ambiguous characters are one column wide.
 func TestTableIgnoresTheLocale(t *testing.T) {
-	want := render(t, "table", story())
+	want := render(t, "table", sampleDocument())
 	t.Setenv("LC_ALL", "ja_JP.UTF-8")
 	t.Setenv("RUNEWIDTH_EASTASIAN", "1")
-	if got := render(t, "table", story()); got != want {
+	if got := render(t, "table", sampleDocument()); got != want {
 		t.Errorf("another table in Japan:\n%s", got)
+	}
+}
+
+// The table calls a place by the name of the level.
+func TestPlacesInTheTable(t *testing.T) {
+	var out bytes.Buffer
+	doc := &Document{Runs: []Run{NewRun("per-pod", reporttest.Contention(t), nil)}}
+	if err := Render(&out, "table", doc); err != nil {
+		t.Fatal(err)
+	}
+	if text := out.String(); strings.Count(text, "at rack uplinks") != 2 || strings.Contains(text, "tier") || strings.Count(text, "at nic") != 1 {
+		t.Error(text)
+	}
+	if tiers := doc.Runs[0].Tiers; len(tiers) != 1 || tiers[0] != "rack" {
+		t.Errorf("tiers %v", tiers)
 	}
 }

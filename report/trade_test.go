@@ -6,17 +6,18 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/reporttest"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // Three jobs: A waits 100 s less and runs 40 s longer, B waits the same and runs 50 s
 // longer, C waits 50 s less and runs as long; D finishes under one policy only.
 func tradedRuns() (base, other *sim.Result) {
-	base, other = handmade(5, 8), handmade(5, 8)
+	base, other = reporttest.Result(5, 8), reporttest.Result(5, 8)
 	for j, t := range []struct{ wait, run, wait2, run2, gpus int64 }{{200, 100, 100, 140, 8}, {10, 50, 10, 100, 1}, {90, 60, 40, 60, 40}, {0, 10, 0, 0, 8}} {
-		finished(&base.Jobs[j], t.wait, t.run)
+		reporttest.Finish(&base.Jobs[j], t.wait, t.run)
 		if t.run2 > 0 {
-			finished(&other.Jobs[j], t.wait2, t.run2)
+			reporttest.Finish(&other.Jobs[j], t.wait2, t.run2)
 		}
 		base.Jobs[j].GPUs, other.Jobs[j].GPUs = t.gpus*1000, t.gpus*1000
 	}
@@ -79,14 +80,5 @@ func TestTradeRenders(t *testing.T) {
 	text, err := json.Marshal(NewTrade("a", base, "b", base))
 	if err != nil || strings.Contains(string(text), `"better_off":1`) {
 		t.Errorf("%s, %v", text, err)
-	}
-}
-
-func TestSizeClasses(t *testing.T) {
-	for milli, want := range map[int64]string{0: "1 GPU", 500: "1 GPU", 1000: "1 GPU", 1001: "2 to 8", 8000: "2 to 8", 9000: "9 to 32",
-		128_000: "33 to 128", 512_000: "129 to 512", 513_000: "more than 512"} {
-		if got := className(classOf(milli)); got != want {
-			t.Errorf("%d milli-GPU: %s, want %s", milli, got, want)
-		}
 	}
 }

@@ -21,20 +21,17 @@ import (
 // Only the low-level Parquet reader and writer are used, not their bridge from and to Arrow
 // records: that one links gRPC and the compute kernels, 20 MB more of binary.
 
-// createdBy names the layout of the files, not the version of gangplan, which is the
-// caller's to put into the metadata.
+// createdBy versions the file layout. Callers put the gangplan version in the metadata.
 const createdBy = "gangplan-columnar version 1.0.0"
 
 // rowGroup is the number of rows that are encoded and can be skipped together.
 const rowGroup = 128 * 1024
 
-// arrowSchemaKey is the metadata entry in which Arrow's libraries look for what Parquet's
-// own schema cannot say. Ours holds doc and unit of the columns.
+// arrowSchemaKey is the metadata entry from which Arrow readers get each column's doc and unit.
 const arrowSchemaKey = "ARROW:schema"
 
-// oneCompressor is Arrow's zstd without its habit of setting up a new compressor of some
-// megabytes for every page. The level is Arrow's default, the only one used here, and what
-// was compressed before does not show in the bytes.
+// oneCompressor reuses one zstd encoder at the default level; Arrow's codec allocates megabytes for
+// every page. Output does not depend on earlier input.
 type oneCompressor struct{ compress.Codec }
 
 func (c oneCompressor) EncodeLevel(dst, src []byte, _ int) []byte { return c.Encode(dst, src) }
@@ -42,7 +39,7 @@ func (c oneCompressor) EncodeLevel(dst, src []byte, _ int) []byte { return c.Enc
 func init() {
 	zstd, err := compress.GetCodec(compress.Codecs.Zstd)
 	if err != nil {
-		panic(err) // it comes with the library
+		panic(err) // unreachable: zstd is built in
 	}
 	compress.RegisterCodec(compress.Codecs.Zstd, oneCompressor{zstd})
 }
@@ -64,9 +61,8 @@ func WriteParquet(w io.Writer, t *Table, meta [][2]string) error {
 	})
 }
 
-// StreamParquet writes rows as they are made, holding one row group of them at a time: put
-// appends a row to the table, which has the columns, and reports whether there was one. The
-// file is the same as WriteParquet's of the whole table.
+// StreamParquet writes the same file as WriteParquet but buffers only one row group. put appends
+// one row and returns true, or returns false at the end.
 func StreamParquet(w io.Writer, columns []Column, meta [][2]string, put func(t *Table) bool) error {
 	return writeFile(w, columns, meta, func(fw *file.Writer) error {
 		t := NewTable(columns...)
@@ -88,7 +84,6 @@ func StreamParquet(w io.Writer, columns []Column, meta [][2]string, put func(t *
 	})
 }
 
-// writeFile writes a file around its row groups.
 func writeFile(w io.Writer, columns []Column, meta [][2]string, groups func(fw *file.Writer) error) (err error) {
 	kv, err := keyValues(columns, meta)
 	if err != nil {
@@ -120,8 +115,7 @@ func (s *sink) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// outcome puts together how writing ended. The library panics when it cannot go on; any
-// panic without a failed write behind it is a fault of ours and goes on.
+// outcome converts the library's panic on a failed write to an error. Other panics propagate.
 func (s *sink) outcome(err error, panicked any) error {
 	switch {
 	case s.err != nil:
@@ -143,7 +137,7 @@ func properties(columns []Column) *parquet.WriterProperties {
 	for _, c := range columns {
 		options = append(options,
 			parquet.WithDictionaryFor(c.Name, c.Dict && c.Kind == String),
-			parquet.WithStatsFor(c.Name, c.Kind != Decimal38)) // its order of decimals is not every reader's
+			parquet.WithStatsFor(c.Name, c.Kind != Decimal38)) // readers disagree on decimal ordering
 	}
 	return parquet.NewWriterProperties(options...)
 }

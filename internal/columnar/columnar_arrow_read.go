@@ -40,13 +40,13 @@ func OpenParquet(path string, columns ...string) (*Table, [][2]string, error) {
 // the same types. A broken file is an error.
 func ReadParquet(r io.ReaderAt, size int64, columns ...string) (t *Table, meta [][2]string, err error) {
 	defer func() {
-		if p := recover(); p != nil { // the library's answer to much that is broken
-			t, meta, err = nil, nil, fmt.Errorf("not a sound Parquet file: %v", p)
+		if p := recover(); p != nil { // the library panics on many corrupt files
+			t, meta, err = nil, nil, fmt.Errorf("not a valid Parquet file: %v", p)
 		}
 	}()
 	f, err := file.NewParquetReader(io.NewSectionReader(r, 0, size))
 	if err != nil {
-		return nil, nil, fmt.Errorf("not a sound Parquet file: %w", err)
+		return nil, nil, fmt.Errorf("not a valid Parquet file: %w", err)
 	}
 	t, positions, err := declare(f, columns)
 	if err != nil {
@@ -60,7 +60,7 @@ func ReadParquet(r io.ReaderAt, size int64, columns ...string) (t *Table, meta [
 	return t, userMeta(f), nil
 }
 
-// userMeta returns the file's metadata without what Arrow put there.
+// userMeta returns the file's metadata without Arrow's own entry.
 func userMeta(f *file.Reader) [][2]string {
 	var meta [][2]string
 	for _, kv := range f.MetaData().KeyValueMetadata() {
@@ -137,7 +137,7 @@ func fieldMeta(f *file.Reader) (units, docs map[string]string) {
 	}
 	r, err := ipc.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(*stored)))
 	if err != nil {
-		return units, docs // somebody else's entry: the values can be read without it
+		return units, docs // written by another tool; the values do not need it
 	}
 	defer r.Release()
 	for _, field := range r.Schema().Fields() {

@@ -8,12 +8,10 @@ const decimalBytes = 16
 // limit38 is 10^38, the first magnitude that 38 digits cannot write.
 var limit38 = Int128{Hi: 0x4b3b4ca85a86c47a, Lo: 0x098a224000000000}
 
-// less reports whether v < w.
 func (v Int128) less(w Int128) bool {
 	return v.Hi < w.Hi || v.Hi == w.Hi && v.Lo < w.Lo
 }
 
-// negated returns -v.
 func (v Int128) negated() Int128 {
 	hi := ^v.Hi
 	if v.Lo == 0 {

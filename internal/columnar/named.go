@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Values is one column by row: a value that is missing is zero in All, and At says so.
+// Values is one column. A null is zero in All; At distinguishes the two.
 type Values[T any] struct {
 	All   []T
 	nulls []bool
@@ -14,8 +14,7 @@ type Values[T any] struct {
 // At returns the value of a row, and false where it is missing.
 func (v Values[T]) At(row int) (T, bool) { return v.All[row], v.nulls == nil || !v.nulls[row] }
 
-// Int64Column returns the values of a named Int64 column. The error of this and of its
-// siblings names the columns there are, or the kind the column has.
+// Int64Column returns a named Int64 column. It fails if the column is missing or of another kind.
 func (t *Table) Int64Column(name string) (Values[int64], error) {
 	return named(t, name, Int64, t.Int64s)
 }

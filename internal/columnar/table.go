@@ -1,8 +1,3 @@
-// Package columnar keeps tables column by column and stores them as Parquet. It is the
-// only package that knows Arrow: everybody else sees Table, WriteParquet and ReadParquet.
-//
-// A file is a pure function of the table and the metadata: the same bytes on every
-// machine and in every run. Every column may hold nulls.
 package columnar
 
 import (
@@ -37,19 +32,16 @@ type Int128 struct {
 	Lo uint64
 }
 
-// Column declares one column. Doc and Unit ("ns", "milli-GPU") travel in the file. Dict
-// stores a String column as a dictionary and indices: for the few names of queues, models
-// or reasons that many rows repeat.
+// Column declares one column. Doc and Unit are stored in the file. Dict selects dictionary encoding
+// for a String column with few distinct values.
 type Column struct {
 	Name, Doc, Unit string
 	Kind            Kind
 	Dict            bool
 }
 
-// Table holds rows as columns. The zero value has no columns; use NewTable. A value is
-// appended to each column in turn, and the table is whole when all columns are equally
-// long. Appending a value of another kind than the column's is a mistake of the program
-// and panics.
+// Table stores rows by column; use NewTable. Append one value to each column per row. Appending a
+// value of the wrong kind panics.
 type Table struct {
 	columns []Column
 	series  []series
@@ -140,8 +132,7 @@ func (t *Table) AppendNull(column int) {
 	t.next(column, kind, true).grow(kind, 1)
 }
 
-// next counts one more row of a column and returns its series, to which the caller
-// appends the value.
+// next counts a new row and returns the series to which the caller appends its value.
 func (t *Table) next(column int, kind Kind, null bool) *series {
 	if c := &t.columns[column]; c.Kind != kind {
 		panic(fmt.Sprintf("columnar: %s value for %s column %q", kind, c.Kind, c.Name))
@@ -198,7 +189,7 @@ func (t *Table) Bools(column int) []bool { return t.series[column].bools }
 // Decimals returns a Decimal38 column's values, 0 where null.
 func (t *Table) Decimals(column int) []Int128 { return t.series[column].decimals }
 
-// clear takes all rows away and keeps the room they took.
+// clear removes all rows and keeps the capacity.
 func (t *Table) clear() {
 	for i := range t.series {
 		s := &t.series[i]

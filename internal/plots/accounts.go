@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -44,10 +44,7 @@ var (
 	dark   = figure.Color{R: 95, G: 95, B: 95}
 )
 
-// bandsOf are the bands to draw for some amounts, from the ground up: what runs, what is
-// held and does not run, what is free and blocked, what nobody wants, what is down. Bands
-// that are empty everywhere are left out; reasons of blocking that are small everywhere
-// become one.
+// bandsOf returns the non-empty bands, bottom first: running, allocated idle, blocked, free, down.
 func bandsOf(all []amounts) []band {
 	stalls, held := figure.Shades(sky, 2), figure.Shades(orange, 3)
 	bands := []band{
@@ -67,7 +64,7 @@ func bandsOf(all []amounts) []band {
 	})
 }
 
-// blockedBands are at most four reasons, and the rest of them together.
+// blockedBands returns the four largest blocking reasons and one band for the rest.
 func blockedBands(all []amounts) []band {
 	const most, least = 4, 0.005
 	var large []band
@@ -113,7 +110,7 @@ func windowHours(r *Run) (hours amounts) {
 func windowCaption(runs []Run) string {
 	var periods, labelled []string
 	for _, r := range runs {
-		period := report.Period(r.Summary.WindowMetrics())
+		period := metrics.Period(r.Summary.WindowMetrics())
 		periods, labelled = append(periods, period), append(labelled, period+" under "+r.Label)
 	}
 	if len(slices.Compact(periods)) == 1 {
@@ -122,7 +119,7 @@ func windowCaption(runs []Run) string {
 	return "Measurement window: " + strings.Join(labelled, ", ") + "."
 }
 
-// accountNamed is the inverse of Account.String; -1 for a name that there is not.
+// accountNamed is the inverse of Account.String. It returns -1 for an unknown name.
 func accountNamed(name string) int {
 	for a := range ledger.NumAccounts {
 		if a.String() == name {

@@ -7,10 +7,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// waits are those of some jobs, in seconds and in order; +Inf for one that never started.
+// waits is a sorted sample of waits in seconds, +Inf for a job that never started.
 type waits struct {
 	name   string
 	values []float64
@@ -21,7 +22,7 @@ func (w *waits) started() int {
 	return n
 }
 
-// quantile is nearest-rank, as everywhere; NaN of nothing.
+// quantile uses the nearest rank. It returns NaN for an empty sample.
 func (w *waits) quantile(p int) float64 {
 	if len(w.values) == 0 {
 		return math.NaN()
@@ -29,8 +30,7 @@ func (w *waits) quantile(p int) float64 {
 	return w.values[max(1, (p*len(w.values)+99)/100)-1]
 }
 
-// line is the share of all jobs that started within a time, in percent. It goes on to the
-// right end, so that one sees which share never did.
+// line is the CDF in percent. It extends to end, which shows the share that never started.
 func (w *waits) line(end float64) figure.Line {
 	l := figure.Line{Name: w.name, Steps: true}
 	n, all := w.started(), float64(len(w.values))
@@ -48,7 +48,7 @@ func (w *waits) line(end float64) figure.Line {
 	return l
 }
 
-// Groupings returns what wait-cdf can draw a line for each of.
+// Groupings returns the values of --by.
 func Groupings() []string { return groupings }
 
 var groupings = []string{"policy", "gang", "queue"}
@@ -92,7 +92,6 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 	return labelBelow(c), nil
 }
 
-// collect sorts the waits of some of the jobs.
 func collect(name string, jobs []job, of func(*job) bool) waits {
 	w := waits{name: name}
 	for i := range jobs {
@@ -104,8 +103,7 @@ func collect(name string, jobs []job, of func(*job) bool) waits {
 	return w
 }
 
-// longest is how far lines go: somewhat beyond the longest wait of a job that started, so
-// that one sees what they end at.
+// longest returns the end of the X axis, slightly beyond the longest finite wait.
 func longest(all []waits) float64 {
 	end := 1.0
 	for i := range all {
@@ -156,7 +154,7 @@ func waitTitle(all []waits) string {
 	return "Wait, p95: " + telling(told)
 }
 
-// partsTitle names the part that waits longest, by its 95th percentile.
+// partsTitle names the group with the longest p95 wait.
 func partsTitle(all []waits, parts [][]waits) string {
 	told := make([]said, len(parts))
 	for i := range parts {
@@ -174,11 +172,11 @@ func partsTitle(all []waits, parts [][]waits) string {
 	return "Longest p95 wait: " + telling(told)
 }
 
-// waitCaption says what is counted, and which jobs are missing above the lines.
+// waitCaption defines the sample and counts the jobs that never started.
 func waitCaption(all []waits) string {
-	text := fmt.Sprintf("Over all %s, from submit until all pods of the job run.", count(len(all[0].values), "job"))
+	caption := fmt.Sprintf("Over all %s, from submit until all pods of the job run.", text.Count(len(all[0].values), "job"))
 	if i := slices.IndexFunc(all, func(w waits) bool { return len(w.values) != len(all[0].values) }); i >= 0 {
-		text = "Over all jobs submitted, from submit until all pods of the job run."
+		caption = "Over all jobs submitted, from submit until all pods of the job run."
 	}
 	var missing []string
 	for i := range all {
@@ -187,12 +185,12 @@ func waitCaption(all []waits) string {
 		}
 	}
 	if len(missing) == 0 {
-		return text
+		return caption
 	}
-	return text + " Never started, so that the line ends below 100%: " + joined(missing) + "."
+	return caption + " Never started, so the line ends below 100%: " + text.List(missing) + "."
 }
 
-// class is a range of sizes of jobs, in GPUs: above from, up to to.
+// class is the job sizes (from, to], in GPUs.
 type class struct {
 	from, to float64
 	name     string
@@ -211,7 +209,7 @@ func bySize(all [][]job) func([]job) []waits {
 	}
 }
 
-// distinct are the sizes of the jobs, in order.
+// distinct returns the sorted distinct job sizes.
 func distinct(all [][]job) (sizes []float64) {
 	for _, jobs := range all {
 		for i := range jobs {
@@ -224,11 +222,10 @@ func distinct(all [][]job) (sizes []float64) {
 	return slices.Compact(sizes)
 }
 
-// mostSizes is how many lines can be told apart by how dark they are.
+// maxSizes is the number of shades that a reader can distinguish.
 const mostSizes = 6
 
-// classesOf gives every size a class of its own where there are few; else a job without
-// GPUs, with up to one, up to eight, and then four times as many each.
+// classesOf gives few sizes a class each. Otherwise the bounds are 0, 1, 8, 32, 128 and so on.
 func classesOf(sizes []float64) (out []class) {
 	last := -1.0
 	add := func(to float64, name string) {
@@ -249,7 +246,7 @@ func classesOf(sizes []float64) (out []class) {
 		switch limit {
 		case 1:
 			add(1, "up to 1 GPU")
-		case 4: // a host of eight is not two classes
+		case 4: // keep jobs within one 8-GPU host in one class
 			limit = 8
 			add(8, "2 to 8 GPUs")
 		default:
@@ -266,8 +263,7 @@ func gpus(n float64) string {
 	return number(n) + " GPUs"
 }
 
-// byQueue splits jobs by their queue, the busiest first; where there are more than can be
-// told apart, the jobs of all others are one line.
+// byQueue splits jobs by queue, busiest first, and merges the queues beyond maxLines.
 func byQueue(all [][]job) func([]job) []waits {
 	names := busiest(all)
 	var others []string
@@ -280,7 +276,7 @@ func byQueue(all [][]job) func([]job) []waits {
 				out = append(out, w)
 			}
 		}
-		rest := collect(count(len(others), "other queue"), jobs, func(j *job) bool { return slices.Contains(others, j.queue) })
+		rest := collect(text.Count(len(others), "other queue"), jobs, func(j *job) bool { return slices.Contains(others, j.queue) })
 		if len(rest.values) > 0 {
 			out = append(out, rest)
 		}
@@ -288,7 +284,7 @@ func byQueue(all [][]job) func([]job) []waits {
 	}
 }
 
-// busiest are the queues with jobs that count, by how many.
+// busiest lists the queues by descending number of counted jobs.
 func busiest(all [][]job) (names []string) {
 	n := map[string]int{}
 	for _, jobs := range all {

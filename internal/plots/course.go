@@ -4,22 +4,21 @@ import (
 	"math"
 	"strings"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// course is how something went: amounts within intervals of time that follow each other.
+// timeline holds one value per consecutive interval of time.
 type course[A any] struct {
 	edges  []float64 // s; one more than there are intervals
 	values []A
 }
 
-// mostIntervals is how many can be told apart on paper.
+// maxIntervals is the number of intervals that remain legible in print.
 const mostIntervals = 240
 
-// widened joins neighbours, as many as make them few enough: all the same number, so that
-// the intervals stay equal.
+// downsample merges equal numbers of adjacent intervals until at most maxIntervals remain.
 func (c *course[A]) widened(add func(to *A, more *A)) {
 	each := (len(c.values) + mostIntervals - 1) / mostIntervals
 	if each < 2 {
@@ -42,8 +41,7 @@ func (c *course[A]) widened(add func(to *A, more *A)) {
 // seconds is the length of an interval.
 func (c *course[A]) seconds(i int) float64 { return c.edges[i+1] - c.edges[i] }
 
-// next returns the values of the interval from one time to another in ns, which is the
-// last one or begins where that ends.
+// next returns the value of the interval [from, to) in ns, and appends it unless it is the last.
 func (c *course[A]) next(from, to int64) *A {
 	if n := len(c.edges); n == 0 || c.edges[n-1] != float64(to)/1e9 {
 		if n == 0 {
@@ -76,10 +74,9 @@ func readBooks(r *Run) (*course[amounts], error) {
 	return c, nil
 }
 
-// queued is what waits, over all queues, on average over an interval and times its length.
+// queued is the waiting jobs and GPUs of all queues, integrated over an interval in seconds.
 type queued struct{ jobs, gpus float64 }
 
-// readQueues reads what waited in a run over time.
 func readQueues(r *Run) (*course[queued], error) {
 	t, err := r.Tables.Queues("time_ns", "end_ns", "pending_jobs", "admitted_jobs", "running_jobs", "wanted_gpus")
 	if err != nil {
@@ -99,7 +96,7 @@ func readQueues(r *Run) (*course[queued], error) {
 	return c, nil
 }
 
-// steps is a line that stands over each interval.
+// steps returns a step line with one level per interval.
 func (c *course[A]) steps(name string, of func(i int, values *A) float64) figure.Line {
 	l := figure.Line{Name: name, Steps: true}
 	for i := range c.values {
@@ -115,7 +112,7 @@ func timeAxis(end float64) figure.Axis {
 	return figure.Axis{Label: "time from the start", Scale: figure.Seconds, Format: span, Max: end}
 }
 
-// averaged says what a step of a line is. Runs of another length may have others.
+// averaged states the interval length, which can differ between runs.
 func averaged(courses []*course[amounts]) string {
 	least, most := math.Inf(1), 0.0
 	for _, c := range courses {
@@ -127,9 +124,9 @@ func averaged(courses []*course[amounts]) string {
 	case most == 0:
 		return ""
 	case least == most:
-		return "Averages over intervals of " + report.Span(most) + "."
+		return "Averages over intervals of " + tabular.Duration(most) + "."
 	}
-	return "Averages over intervals of " + report.Span(least) + " to " + report.Span(most) + "."
+	return "Averages over intervals of " + tabular.Duration(least) + " to " + tabular.Duration(most) + "."
 }
 
 // ledgerTime draws a stack per run.
@@ -160,7 +157,7 @@ func ledgerTime(in *Input, _ *Options) (*figure.Chart, error) {
 	return labelBelow(c), nil
 }
 
-// stackOf is the GPUs in each band.
+// stackOf converts GPU-hours to mean GPUs per band.
 func stackOf(c *course[amounts], bands []band) *figure.Stack {
 	s := &figure.Stack{Edges: c.edges}
 	for _, b := range bands {
@@ -180,7 +177,7 @@ func allocatedTitle(runs []Run) string {
 		hours := windowHours(&runs[i])
 		told[i] = said{runs[i].Label, number(allocatedIdle(&hours)), allocatedIdle(&hours)}
 	}
-	return "GPU-hours allocated but idle: " + telling(told)
+	return "Allocated, idle GPU-hours: " + telling(told)
 }
 
 // timeCaption says which period the title covers; the axis shows the whole run.
@@ -188,13 +185,13 @@ func timeCaption(runs []Run, courses []*course[amounts]) string {
 	return strings.TrimSpace(averaged(courses) + " The title covers the window only. " + windowCaption(runs))
 }
 
-// utilisation draws how much of the cluster does useful work, and what waits meanwhile.
+// utilisation draws useful GPU-time and the waiting jobs and GPUs over time.
 func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 	end := latest(in.Runs)
 	panels := []figure.Panel{
 		{Title: "useful GPU-time", X: timeAxis(end), Y: figure.Axis{Label: "% of capacity", Max: 100}},
-		{Title: "jobs that wait: not admitted, or without all their pods", X: timeAxis(end), Y: figure.Axis{Label: "jobs", Format: number}},
-		{Title: "GPUs of pods without a node", X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}},
+		{Title: "waiting jobs: pending, or admitted but incomplete", X: timeAxis(end), Y: figure.Axis{Label: "jobs", Format: number}},
+		{Title: "GPUs requested by unbound pods", X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}},
 	}
 	var courses []*course[amounts]
 	for i := range in.Runs {

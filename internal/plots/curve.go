@@ -8,14 +8,16 @@ import (
 
 	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// farApart is the factor between the ends of an axis from which on it is logarithmic.
+// logRatio is the ratio of maximum to minimum from which an axis is logarithmic.
 const farApart = 30
 
-// axisOf draws numbers of a unit, from the least to the most of them.
+// axisOf chooses the scale and format for a unit and range.
 func axisOf(label, unit string, least, most float64) figure.Axis {
 	a := figure.Axis{Label: label, Format: number}
 	log := least > 0 && most >= farApart*least
@@ -33,7 +35,7 @@ func axisOf(label, unit string, least, most float64) figure.Axis {
 	return a
 }
 
-// title of a metric as a person would say it: "wait, p95", "idle GPU-hours".
+// title returns a readable metric name, such as "wait, p95" or "idle GPU-hours".
 func title(m *report.Metric) string {
 	name := strings.TrimSuffix(m.Name, "_seconds")
 	if m.Unit != "s" {
@@ -57,7 +59,6 @@ func label(m *report.Metric) string {
 	return title(m) + " (" + m.Unit + ")"
 }
 
-// write writes a value of a metric.
 func write(m *report.Metric, v float64) string {
 	switch {
 	case math.IsInf(v, 1):
@@ -65,12 +66,11 @@ func write(m *report.Metric, v float64) string {
 	case math.IsNaN(v):
 		return "none"
 	case m.Unit == "s":
-		return report.Span(v)
+		return tabular.Duration(v)
 	}
 	return number(v)
 }
 
-// metricAxis is the axis of a metric over some of its values.
 func metricAxis(m *report.Metric, values []float64) figure.Axis {
 	least, most := math.Inf(1), 0.0
 	for _, v := range values {
@@ -84,7 +84,7 @@ func metricAxis(m *report.Metric, values []float64) figure.Axis {
 	return axisOf(label(m), m.Unit, least, most)
 }
 
-// position is where a value of an axis is drawn: at its number, or at its place among them.
+// position returns an axis value's coordinate: its number, or else its index.
 func (t *table) position(axis, k int) float64 {
 	if numbers := t.Axes[axis].Numbers; numbers != nil {
 		return numbers[k]
@@ -92,18 +92,17 @@ func (t *table) position(axis, k int) float64 {
 	return float64(k)
 }
 
-// text is a value of an axis as it is shown: a time as times are written.
+// text formats an axis value for display.
 func (t *table) text(axis, k int) string {
 	if a := &t.Axes[axis]; a.Numbers != nil && a.Unit == "s" {
-		return report.Span(a.Numbers[k])
+		return tabular.Duration(a.Numbers[k])
 	}
 	return t.Axes[axis].Values[k]
 }
 
-// mostTicks is how many values of an axis each get a tick.
+// maxTicks is the largest number of axis values that each get a tick.
 const mostTicks = 12
 
-// xAxis is an axis of the sweep as one of a panel.
 func (t *table) xAxis(i int) figure.Axis {
 	a := &t.Axes[i]
 	if a.Numbers == nil {
@@ -125,13 +124,13 @@ func (t *table) xAxis(i int) figure.Axis {
 	return out
 }
 
-// best is the best of some values by a metric, and where it was seen.
+// best tracks the best value of a metric and its location.
 type best struct {
 	metric *report.Metric
 	where  string
 	value  float64
 	some   bool
-	more   int // other places with the same value
+	more   int // ties
 }
 
 func (b *best) see(where string, v float64) {
@@ -148,7 +147,6 @@ func (b *best) see(where string, v float64) {
 	}
 }
 
-// title tells it.
 func (b *best) title(over string) string {
 	switch {
 	case !b.some:
@@ -158,25 +156,25 @@ func (b *best) title(over string) string {
 	case b.metric.Better == report.Neutral:
 		return upper(title(b.metric)) + " over " + over
 	}
-	what, more := "Least ", ""
+	what, more := "Lowest ", ""
 	if b.metric.Better == report.Higher {
-		what = "Most "
+		what = "Highest "
 	}
 	if b.more > 0 {
-		more = ", and at " + count(b.more, "other place")
+		more = ", and at " + text.Count(b.more, "other point")
 	}
 	return what + title(b.metric) + ": " + write(b.metric, b.value) + " at " + b.where + more
 }
 
 func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
 
-// doc is the metric's, without what null means, which captions say in their own words.
+// doc returns a metric's description without its clause on nulls, which captions cover.
 func doc(m *report.Metric) string {
-	text, _, _ := strings.Cut(strings.TrimPrefix(m.Doc, "of these, "), ", null")
+	text, _, _ := strings.Cut(m.Doc, ", null")
 	return upper(text) + "."
 }
 
-// under adds whom a place belongs to, if there are several.
+// under qualifies a location with the name of its series, if it has one.
 func under(where, whom string) string {
 	switch {
 	case whom == "":
@@ -187,10 +185,9 @@ func under(where, whom string) string {
 	return where + " under " + whom
 }
 
-// mostLines is how many lines a picture takes.
 const mostLines = 12
 
-// sweepCurve draws a line per policy, or whatever else varies, over one axis.
+// sweepCurve draws a metric over one axis, with a line per combination of the other axes.
 func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 	t, err := newDrawing(in, o, "lines", "--x")
 	if err != nil {
@@ -220,7 +217,7 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.say(true) + notDrawn(never)}, nil
 }
 
-// curve is the line of some cells; missing names the places at which it is infinite.
+// curve builds the line of some cells. missing lists the X values at which it is infinite.
 func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *seeds) (l figure.Line, missing string) {
 	l.Name = name
 	var never []string
@@ -241,15 +238,15 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 	}
 	l.Marks = l.Points
 	if len(never) > 0 {
-		missing = t.Axes[x].Name + " " + joined(never)
+		missing = t.Axes[x].Name + " " + text.List(never)
 	}
 	return l, missing
 }
 
-// mostTexts is how many cells of a heat map have their number written in them.
+// maxTexts is the size of the largest heat map whose cells are labelled.
 const mostTexts = 200
 
-// sweepHeat draws a panel per policy, or whatever else varies.
+// sweepHeat draws a metric over two axes, with a panel per combination of the other axes.
 func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
 	t, err := newDrawing(in, o, "panels", "--x", "--y")
 	if err != nil {
@@ -278,7 +275,6 @@ func anyCell(panels []figure.Panel, is func(float64) bool) bool {
 	return slices.ContainsFunc(panels, func(p figure.Panel) bool { return slices.ContainsFunc(slices.Concat(p.Heat.Values...), is) })
 }
 
-// heat is the map of some cells.
 func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over *seeds) *figure.Heat {
 	h := &figure.Heat{}
 	columns, _ := at(t.cells, x)
@@ -287,7 +283,7 @@ func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over
 		h.Columns = append(h.Columns, t.text(x, k))
 	}
 	_, byRow := at(cells, y)
-	for i := len(rows) - 1; i >= 0; i-- { // as an axis goes: upwards
+	for i := len(rows) - 1; i >= 0; i-- { // the Y axis increases upwards
 		_, byColumn := at(byRow[rows[i]], x)
 		values, texts := make([]float64, len(columns)), make([]string, len(columns))
 		for j, k := range columns {
@@ -306,7 +302,7 @@ func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over
 	return h
 }
 
-// scaleHeat gives all maps the scale that the axis of their metric would have.
+// scaleHeat gives all heat maps the scale of the metric's axis.
 func scaleHeat(m *report.Metric, panels []figure.Panel) {
 	var values []float64
 	for i := range panels {

@@ -85,7 +85,7 @@ func ran(label string, jobs ...job) Run {
 }
 
 // metrics are some metrics by name.
-func metrics(pairs ...any) (out report.Values) {
+func metricValues(pairs ...any) (out report.Values) {
 	for i := 0; i < len(pairs); i += 2 {
 		v, ok := pairs[i+1].(float64)
 		out = append(out, report.Value{Name: pairs[i].(string), Number: v, Null: !ok})

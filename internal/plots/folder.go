@@ -10,10 +10,8 @@ import (
 // folderStage begins the folders that release 1e7e850 left behind if it was killed while drawing.
 const folderStage = ".plots-"
 
-// WriteUsual draws, for every metric that a sweep shows, its curve along an axis and, if
-// there is a second one, its heat map: METRIC-curve.svg and METRIC-heat.svg in the folder
-// plots of the sweep's. A plot that cannot be drawn is left out, and an earlier one of its name
-// removed.
+// WriteDefaults writes plots/METRIC-curve.svg and plots/METRIC-heat.svg for each shown metric. It
+// skips a plot for which the sweep lacks axes, and removes an earlier file of that name.
 func WriteUsual(dir string, s *sweep.Sweep) error {
 	if err := staging.SweepAway(dir, folderStage); err != nil {
 		return err

@@ -1,12 +1,12 @@
 package plots
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/columnar"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -25,7 +25,7 @@ func readSeries(r *Run) ([]series, error) {
 	}
 	var all []series
 	for i := range t.Rows() {
-		metric, level := t.Strings(1)[i], textAt(t, 2, i)
+		metric, level := t.Strings(1)[i], t.Strings(2)[i]
 		k := slices.IndexFunc(all, func(s series) bool { return s.metric == metric && s.level == level })
 		if k < 0 {
 			k = len(all)
@@ -39,10 +39,10 @@ func readSeries(r *Run) ([]series, error) {
 	return all, nil
 }
 
-// mostSamples is how many points of a curve can be told apart on paper.
+// maxSamples is the number of points that remain legible in print.
 const mostSamples = 360
 
-// fewer replaces samples by the means of as many neighbours as make them few enough.
+// downsamplePoints averages adjacent points until at most maxSamples remain.
 func fewer(points []figure.Point) []figure.Point {
 	each := (len(points) + mostSamples - 1) / mostSamples
 	if each < 2 {
@@ -54,13 +54,6 @@ func fewer(points []figure.Point) []figure.Point {
 		out = append(out, figure.Point{X: some[0].X, Y: mean(some)})
 	}
 	return out
-}
-
-func textAt(t *columnar.Table, column, row int) string {
-	if t.IsNull(column, row) {
-		return ""
-	}
-	return t.Strings(column)[row]
 }
 
 // find returns the points of a series, nil if there is none.
@@ -102,19 +95,16 @@ func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
 	if len(in.Runs) == 1 && o.Level == "" {
 		return labelBelow(levelsChart(all[0], levels, in.Runs[0].Label)), nil
 	}
-	level := o.Level
-	if level == "" {
-		level = levels[max(0, len(levels)-2)]
-	}
+	level := cmp.Or(o.Level, levels[max(0, len(levels)-2)])
 	return labelBelow(runsChart(in, all, level)), nil
 }
 
-const sampledCaption = "Sampled after the last decision of an instant. A gang fits if one domain has free room for its pods, of the shape that asks for most GPUs in all; " +
-	"free GPUs are unusable in domains that hold no waiting gang whole, and on hosts that hold no waiting pod."
+const sampledCaption = "Sampled after the last decision of an instant. A gang fits if one domain has room for its pods, of the shape with the largest total GPU demand; " +
+	"free GPUs are unusable in domains that fit no waiting gang, and on hosts that fit no waiting pod."
 
-// levelsChart is one run, a line per level; of levels at which all is the same the widest.
+// levelsChart draws one run with a line per level. Of identical levels it keeps the widest.
 func levelsChart(all []series, levels []string, label string) *figure.Chart {
-	largest, unusable := seriesPanel("largest gang that would fit"), seriesPanel("free GPUs, and those of them that cannot be used")
+	largest, unusable := seriesPanel("largest gang that would fit"), seriesPanel("free and unusable GPUs")
 	wider := find(all, "largest_gang", "")
 	largest.Lines = []figure.Line{{Name: "in the cluster", Points: wider, Style: 7}}
 	for i, level := range levels {
@@ -127,15 +117,15 @@ func levelsChart(all []series, levels []string, label string) *figure.Chart {
 		unusable.Lines = append(unusable.Lines, figure.Line{Name: line.Name, Points: find(all, "unusable", level), Style: i + 1})
 	}
 	unusable.Lines = append(unusable.Lines, figure.Line{Name: "by a typical pod (FGD)", Points: find(all, "fgd", ""), Style: len(levels) + 1})
-	unusable.Stack = areaOf("free in all", find(all, "free", ""))
+	unusable.Stack = areaOf("total free", find(all, "free", ""))
 	c := &figure.Chart{Panels: []figure.Panel{largest, unusable}, Caption: label + ". " + sampledCaption}
 	level := levels[max(0, len(levels)-2)]
-	c.Title = fmt.Sprintf("Of %s free GPUs on average, %s are in a %s that holds no waiting gang whole; the largest gang that would fit into one has %s",
+	c.Title = fmt.Sprintf("Of %s free GPUs on average, %s are in a %s that fits no waiting gang; the largest gang that would fit into one has %s",
 		number(math.Round(mean(find(all, "free", "")))), number(math.Round(mean(find(all, "unusable", level)))), level, gpus(math.Round(mean(find(all, "largest_gang", level)))))
 	return c
 }
 
-// areaOf is an area under samples, each standing until the next one.
+// areaOf returns the area under a step function of the samples.
 func areaOf(name string, points []figure.Point) *figure.Stack {
 	if len(points) < 2 {
 		return nil
@@ -150,12 +140,12 @@ func areaOf(name string, points []figure.Point) *figure.Stack {
 	return s
 }
 
-// runsChart is one level, a line per run.
+// runsChart draws one level with a line per run.
 func runsChart(in *Input, all [][]series, level string) *figure.Chart {
 	panels := []figure.Panel{
 		seriesPanel("largest gang that would fit into one " + level),
-		seriesPanel("free, in a " + level + " that holds no waiting gang whole"),
-		seriesPanel("free, and of no use to a typical pod (FGD)"),
+		seriesPanel("free, in a " + level + " that fits no waiting gang"),
+		seriesPanel("free, but unusable by a typical pod (FGD)"),
 	}
 	if level == "host" {
 		panels[1].Title = "free, on hosts where no waiting pod fits (stranded)"
@@ -176,7 +166,7 @@ func seriesPanel(title string) figure.Panel {
 	return figure.Panel{Title: title, X: figure.Axis{Label: "time from the start", Scale: figure.Seconds, Format: span}, Y: figure.Axis{Label: "GPUs"}}
 }
 
-// mean is over samples, which are equally far from each other; NaN of none.
+// mean averages evenly spaced samples. It returns NaN if there are none.
 func mean(points []figure.Point) float64 {
 	sum := 0.0
 	for _, p := range points {

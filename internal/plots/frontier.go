@@ -6,21 +6,22 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// month is what costs are told for, in hours.
+// month is the period of a cost, in hours.
 const month = 30 * 24
 
-// offer is a cluster under a policy: what it has, what it costs and how long jobs wait.
+// candidate is one cluster size under one policy, with its cost and metric value.
 type offer struct {
 	whom          string
 	gpus, cost, y float64
 }
 
-// frontier draws what waiting a larger cluster saves, under each policy.
+// frontier draws a metric against cluster size or cost, per policy.
 func frontier(in *Input, o *Options) (*figure.Chart, error) {
 	if o.Metric == "" {
 		o.Metric = usualMetric
@@ -52,8 +53,7 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 	return &figure.Chart{Title: t.frontierTitle(offers), Panels: []figure.Panel{p}, Caption: caption}, nil
 }
 
-// offerLines are a line per policy, with rings where it is on the frontier; never names the
-// offers under which some jobs wait for ever.
+// candidateLines returns a line per policy with rings on the Pareto front, and the infinite points.
 func offerLines(offers []offer) (lines []figure.Line, never []string) {
 	for i, of := range offers {
 		if i == 0 || of.whom != offers[i-1].whom {
@@ -72,11 +72,10 @@ func offerLines(offers []offer) (lines []figure.Line, never []string) {
 	return lines, never
 }
 
-// offers are the clusters of a sweep by policy and by what they cost. Two of the same size
-// under the same policy differ in their seeds, or the sweep says too little.
+// candidates lists a sweep's clusters by policy and cost, aggregated over seeds.
 func (t *table) offers(price float64, over *seeds) (offers []offer, err error) {
 	if t.metric.Better != report.Lower {
-		return nil, fmt.Errorf("%s is not better where it is lower", t.metric.Name)
+		return nil, fmt.Errorf("%s: expected a metric for which lower is better", t.metric.Name)
 	}
 	sizes := map[*sweep.Cell]float64{}
 	for _, c := range t.cells {
@@ -102,7 +101,7 @@ func (t *table) offers(price float64, over *seeds) (offers []offer, err error) {
 	return offers, nil
 }
 
-// offersOf are those of one policy, their costs still missing.
+// candidatesOf returns one policy's candidates without their costs.
 func (t *table) offersOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []offer) {
 	places, groups := alike(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
 	for _, place := range places {
@@ -114,12 +113,12 @@ func (t *table) offersOf(name string, cells []*sweep.Cell, size func(*sweep.Cell
 	return some
 }
 
-// sized is sizeOf; tests put another in its place.
+// sized is a variable so that tests can replace it.
 var sized = sizeOf
 
 // sizeOf is how many GPUs a cell's cluster has, nodes that are down included.
 func sizeOf(c *sweep.Cell) (float64, error) {
-	r, err := report.OpenRun(c.Dir)
+	r, err := rundir.Open(c.Dir)
 	if err != nil {
 		return 0, err
 	}
@@ -133,7 +132,7 @@ func sizeOf(c *sweep.Cell) (float64, error) {
 	return float64(milli) / 1000, nil
 }
 
-// sizeAxes are the axes along which the number of GPUs varies while the others stand.
+// sizeAxes returns the axes that change the GPU count when all others are fixed.
 func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 	for i := range t.Axes {
 		if !t.varies(i) || t.isSeed(i) || t.isPolicy(i) {
@@ -162,14 +161,14 @@ func (t *table) valuesOn(c *sweep.Cell, axes []int) (values []int) {
 	return values
 }
 
-// dominated reports whether some offer is at least as good in both ways and better in one.
+// dominated reports whether o is infinite or Pareto-dominated in cost and value.
 func dominated(o offer, all []offer) bool {
 	return slices.ContainsFunc(all, func(a offer) bool {
 		return a.cost <= o.cost && a.y <= o.y && (a.cost < o.cost || a.y < o.y)
 	}) || math.IsInf(o.y, 1)
 }
 
-// frontierTitle tells where the frontier begins and where it ends.
+// frontierTitle states both ends of the frontier.
 func (t *table) frontierTitle(offers []offer) string {
 	var on []offer
 	for _, o := range offers {

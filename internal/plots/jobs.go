@@ -3,13 +3,12 @@ package plots
 import (
 	"math"
 
-	"github.com/gangplan/gangplan/internal/columnar"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// job is what plots need of a row of jobs.parquet.
+// job holds the columns of jobs.parquet that plots use.
 type job struct {
-	counted   bool // submitted in the measured window: part of the statistics of waiting
+	counted   bool // submitted and not carried, so part of wait statistics
 	wait      float64
 	gpus      float64
 	queue     string
@@ -17,7 +16,7 @@ type job struct {
 	evictions [sim.NumCauses]int64
 	run       float64 // s; its product with gpus is the weight of slowdowns
 
-	allReduce, locality, contention float64 // 0: has none, or never ran
+	allReduce, locality, contention float64 // 0 without an all-reduce, or if the job never ran
 }
 
 var jobColumns = func() []string {
@@ -46,20 +45,11 @@ func readJobs(r *Run) ([]job, error) {
 		for c := range j.evictions {
 			j.evictions[c] = t.Int64s(10 + c)[i]
 		}
-		j.allReduce, j.locality, j.contention = ratio(t, 7, i), ratio(t, 8, i), ratio(t, 9, i)
+		j.allReduce, j.locality, j.contention = t.Float64s(7)[i], t.Float64s(8)[i], t.Float64s(9)[i]
 	}
 	return jobs, nil
 }
 
-// ratio is a number of a column in which 0 stands for one that there is not.
-func ratio(t *columnar.Table, column, row int) float64 {
-	if t.IsNull(column, row) {
-		return 0
-	}
-	return t.Float64s(column)[row]
-}
-
-// readAllJobs reads the jobs of all runs.
 func readAllJobs(in *Input) ([][]job, error) {
 	all := make([][]job, len(in.Runs))
 	for i := range in.Runs {

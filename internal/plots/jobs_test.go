@@ -89,7 +89,7 @@ func TestSlowdownCDF(t *testing.T) {
 		return job{gpus: gpus, run: run, allReduce: all, locality: local, contention: shared}
 	}
 	r := ran("gang", slow(8, 100, 2, 2, 1), slow(8, 200, 1, 1, 1), slow(16, 50, 4, 4, 1), lasting(3))
-	r.Summary.Metrics = metrics("allreduce_slowdown.p95", 4.0)
+	r.Summary.Metrics = metricValues("allreduce_slowdown.p95", 4.0)
 	c := drawn(t, "slowdown-cdf", &Input{Runs: []Run{r, ran("other", lasting(1))}}, Options{})
 	wants(t, "title", c.Title, "95% of GPU-time has an all-reduce slowdown of at most 4× under gang")
 	wants(t, "all", points(&c.Panels[0], "gang"), "1:0 1:50 2:75 4:100 4:100")

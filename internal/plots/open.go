@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
-// Open reads what is to be drawn: run directories, folders of them, or one finished sweep.
+// Open reads run directories, folders of them, or one finished sweep.
 func Open(paths []string) (*Input, error) {
-	var runs []*report.StoredRun
+	var runs []*rundir.Run
 	for _, path := range paths {
 		if sweep.Is(path) {
 			if len(paths) > 1 {
@@ -19,7 +19,7 @@ func Open(paths []string) (*Input, error) {
 			s, err := sweep.Read(path)
 			return &Input{Sweep: s}, err
 		}
-		some, err := report.OpenRuns(path)
+		some, err := rundir.OpenAll(path)
 		if err != nil {
 			return nil, err
 		}
@@ -28,9 +28,8 @@ func Open(paths []string) (*Input, error) {
 	return &Input{Runs: labelled(runs)}, nil
 }
 
-// labelled gives runs of the same label what tells them apart: their seeds, or the folders
-// they lie in.
-func labelled(stored []*report.StoredRun) []Run {
+// labelled disambiguates equal labels by seed, parent directory or path.
+func labelled(stored []*rundir.Run) []Run {
 	runs := make([]Run, len(stored))
 	same := map[string][]int{}
 	for i, r := range stored {
@@ -41,10 +40,10 @@ func labelled(stored []*report.StoredRun) []Run {
 		if len(of) == 1 {
 			continue
 		}
-		for _, mark := range []func(r *report.StoredRun) string{
-			func(r *report.StoredRun) string { return fmt.Sprint("seed ", r.Manifest.Seed) },
-			func(r *report.StoredRun) string { return filepath.Base(filepath.Dir(r.Dir)) },
-			func(r *report.StoredRun) string { return r.Dir },
+		for _, mark := range []func(r *rundir.Run) string{
+			func(r *rundir.Run) string { return fmt.Sprint("seed ", r.Manifest.Seed) },
+			func(r *rundir.Run) string { return filepath.Base(filepath.Dir(r.Dir)) },
+			func(r *rundir.Run) string { return r.Dir },
 		} {
 			seen := map[string]bool{}
 			for _, i := range of {

@@ -1,34 +1,27 @@
-// Package plots makes figures of results: of run directories and of finished sweeps. A
-// kind of plot reads the columns it needs, says in its title what is to be seen in them,
-// and in its caption how they were counted and what is left out.
-//
-// Numbers are those of docs/measurement.md: quantiles are nearest-rank over all jobs of a
-// run, a job that never started counts as infinite, and GPU-hours and utilisation are those of
-// the run's measurement window.
 package plots
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/columnar"
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// Run is a run to be drawn: its label, which is unique among those drawn with it, and what
-// its directory holds.
+// Run is a stored run with a label that is unique within the plot.
 type Run struct {
 	Label   string
 	Summary *report.Summary
 	Tables  Tables
 }
 
-// Tables are the tables of a run, with the columns that docs/results.md lists; a
-// *report.StoredRun has them. The error is fs.ErrNotExist where the run kept none.
+// Tables reads a run's tables, as *rundir.Run does. The error is fs.ErrNotExist for a missing one.
 type Tables interface {
 	Jobs(columns ...string) (*columnar.Table, error)
 	Ledger(columns ...string) (*columnar.Table, error)
@@ -36,14 +29,13 @@ type Tables interface {
 	Series(columns ...string) (*columnar.Table, error)
 }
 
-// Input is what is drawn: some runs, or a sweep.
+// Input is either runs or a sweep.
 type Input struct {
 	Runs  []Run
 	Sweep *sweep.Sweep
 }
 
-// Options say what a kind draws of it. Each kind takes some of them, see Kind.Takes; ""
-// and 0 let the kind choose.
+// Options configure a plot. Kind.Takes lists those that apply; zero values select defaults.
 type Options struct {
 	By     string   // wait-cdf: policy, gang or queue
 	Level  string   // of the topology
@@ -57,8 +49,8 @@ type Options struct {
 type Kind struct {
 	Name  string
 	Doc   string   // one line
-	Sweep bool     // it draws a sweep; else runs, or single cells of a sweep
-	Takes []string // the options it takes, by the names of their flags
+	Sweep bool     // requires a sweep; otherwise draws runs or selected cells
+	Takes []string // flag names of the options that apply
 
 	draw func(in *Input, o *Options) (*figure.Chart, error)
 }
@@ -68,12 +60,12 @@ func Kinds() []Kind { return kinds }
 
 var kinds = []Kind{
 	{"wait-cdf", "share of jobs started within a time, by policy, gang size or queue", false, []string{"by", "where"}, waitCDF},
-	{"slowdown-cdf", "share of GPU-time by all-reduce slowdown, and what makes it slow", false, []string{"where"}, slowdownCDF},
-	{"ledger", "where the GPU-hours went: one bar per policy", false, []string{"where"}, ledgerBars},
-	{"ledger-time", "where the GPUs were over time: a stack of areas per policy", false, []string{"where"}, ledgerTime},
+	{"slowdown-cdf", "share of GPU-time by all-reduce slowdown, from placement and from contention", false, []string{"where"}, slowdownCDF},
+	{"ledger", "GPU-hours by account: one bar per policy", false, []string{"where"}, ledgerBars},
+	{"ledger-time", "GPUs by account over time: a stack of areas per policy", false, []string{"where"}, ledgerTime},
 	{"utilisation", "useful share of the GPUs over time, and how many jobs and GPUs wait", false, []string{"where"}, utilisation},
-	{"requeues", "how often jobs were requeued, and what evicted them, by policy", false, []string{"where"}, requeues},
-	{"fragmentation", "largest gang that would fit, and free GPUs without a use, over time", false, []string{"level", "where"}, fragmentation},
+	{"requeues", "requeues per job and evictions by cause, by policy", false, []string{"where"}, requeues},
+	{"fragmentation", "largest gang that would fit, and unusable free GPUs, over time", false, []string{"level", "where"}, fragmentation},
 	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "x", "where"}, sweepCurve},
 	{"sweep-heat", "a metric over two axes, a panel per policy", true, []string{"metric", "x", "y", "where"}, sweepHeat},
 	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against p95 wait", true, []string{"metric", "where", "cost-per-gpu-hour"}, frontier},
@@ -88,7 +80,7 @@ func Names() []string {
 	return names
 }
 
-// Find returns the kind of a name. The error suggests one.
+// Find looks up a kind by name. The error suggests a close match.
 func Find(name string) (*Kind, error) {
 	if i := slices.IndexFunc(kinds, func(k Kind) bool { return k.Name == name }); i >= 0 {
 		return &kinds[i], nil
@@ -96,7 +88,7 @@ func Find(name string) (*Kind, error) {
 	return nil, fmt.Errorf("unknown kind of plot %q, expected one of %s%s", name, strings.Join(Names(), ", "), suggest.Hint(name, Names()))
 }
 
-// Draw makes the chart. The error says what the kind needs where the input has it not.
+// Draw builds the chart. It fails if the input lacks data that the kind needs.
 func (k *Kind) Draw(in *Input, o Options) (*figure.Chart, error) {
 	if k.Sweep && in.Sweep == nil {
 		return nil, fmt.Errorf("%s: draws a sweep: expected the folder of one (gangplan sweep -f study.yaml --out DIR), got runs", k.Name)
@@ -115,7 +107,6 @@ func (k *Kind) Draw(in *Input, o Options) (*figure.Chart, error) {
 	return c, nil
 }
 
-// mostRuns is how many runs a picture takes.
 const mostRuns = 12
 
 // runsOf returns the runs themselves, or the cells of a sweep as runs.
@@ -128,7 +119,7 @@ func runsOf(in *Input, where []string) (*Input, error) {
 	case len(in.Runs) == 0:
 		return nil, fmt.Errorf("expected at least one run")
 	case len(in.Runs) > mostRuns:
-		return nil, fmt.Errorf("got %d runs; at most %d can be told apart", len(in.Runs), mostRuns)
+		return nil, fmt.Errorf("got %d runs; at most %d fit in one plot", len(in.Runs), mostRuns)
 	}
 	seen := map[string]bool{}
 	for _, r := range in.Runs {
@@ -151,14 +142,11 @@ func cellsOf(in *Input, where []string) (*Input, error) {
 	}
 	out := &Input{}
 	for _, c := range t.cells {
-		r, err := report.OpenRun(c.Dir)
+		r, err := rundir.Open(c.Dir)
 		if err != nil {
 			return nil, err
 		}
-		label := t.rest(c, nil)
-		if label == "" {
-			label = c.Policy
-		}
+		label := cmp.Or(t.rest(c, nil), c.Policy)
 		out.Runs = append(out.Runs, Run{Label: label, Summary: &r.Summary, Tables: r})
 	}
 	return out, nil

@@ -7,34 +7,33 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// bins of how often a job was requeued; each begins where the one before ends.
+// bins are the histogram's inclusive upper bounds, in requeues per job.
 var bins = []struct {
 	name string
 	most int64
 }{{"1", 1}, {"2", 2}, {"3 to 4", 4}, {"5 to 8", 8}, {"9 to 16", 16}, {"17 to 64", 64}, {"more", 1 << 62}}
 
-// requeues draws how often jobs were requeued beside what evicted them.
+// requeues draws a histogram of requeues and the evictions by cause.
 func requeues(in *Input, _ *Options) (*figure.Chart, error) {
 	jobs, err := readAllJobs(in)
 	if err != nil {
 		return nil, err
 	}
 	how, why := jobsByRequeues(in, jobs), evictionsByCause(in, jobs)
-	c := &figure.Chart{Columns: 2, Title: requeueTitle(in, jobs), Caption: "Left: jobs by how often they were requeued; those that never were are left out. Right: evictions by cause."}
-	left := figure.Panel{Title: "how often", X: figure.Axis{Label: "jobs", Whole: true}, Y: figure.Axis{Label: "requeues of a job"}, Bars: how}
-	right := figure.Panel{Title: "why", X: figure.Axis{Label: "evictions", Whole: true}, Bars: why}
+	c := &figure.Chart{Columns: 2, Title: requeueTitle(in, jobs), Caption: "Left: requeued jobs by number of requeues. Right: evictions by cause."}
+	left := figure.Panel{Title: "requeues per job", X: figure.Axis{Label: "jobs", Whole: true}, Y: figure.Axis{Label: "requeues of a job"}, Bars: how}
+	right := figure.Panel{Title: "eviction causes", X: figure.Axis{Label: "evictions", Whole: true}, Bars: why}
 	if len(how.Categories) == 0 {
-		left = figure.Panel{Title: "how often", Empty: "no job was requeued"}
+		left = figure.Panel{Title: "requeues per job", Empty: "no job was requeued"}
 	}
 	if len(why.Categories) == 0 {
-		right = figure.Panel{Title: "why", Empty: "no job was evicted"}
+		right = figure.Panel{Title: "eviction causes", Empty: "no job was evicted"}
 	}
 	c.Panels = []figure.Panel{left, right}
 	return c, nil
 }
 
-// byRun makes bars with a layer per run from a number per category and run; categories in
-// which all are 0 are left out if trim says so, and at the end in any case.
+// byRun builds bars grouped by run. It drops trailing empty categories, or all if trim is set.
 func byRun(in *Input, names []string, of func(category, run int) int64, trim bool) *figure.Bars {
 	b := &figure.Bars{Grouped: true}
 	any := func(k int) bool {
@@ -106,7 +105,7 @@ func evictionsByCause(in *Input, jobs [][]job) *figure.Bars {
 		names[c] = strings.ReplaceAll(c.String(), "_", " ")
 	}
 	names[sim.CausePodsReady] = "pods not ready in time"
-	names[sim.CauseNotice] = "noticed to hang"
+	names[sim.CauseNotice] = "detected as hung"
 	return byRun(in, names, func(k, i int) int64 { return counts[i][k] }, true)
 }
 

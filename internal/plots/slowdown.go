@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// extend leads all lines to the right end, which all panels share.
+// extend continues all lines to the shared end of the X axis.
 func extend(p *figure.Panel, end float64) {
 	p.X.Min, p.X.Max = 1, end
 	some := false
@@ -22,7 +22,7 @@ func extend(p *figure.Panel, end float64) {
 	}
 }
 
-// factor is one way to look at how much slower jobs communicate.
+// factor is the all-reduce slowdown or one of its components.
 type factor struct {
 	title  string
 	metric string
@@ -31,11 +31,11 @@ type factor struct {
 
 var factors = []factor{
 	{"all-reduce slowdown", "allreduce_slowdown", func(j *job) float64 { return j.allReduce }},
-	{"the part of it that placements make", "locality_slowdown", func(j *job) float64 { return j.locality }},
-	{"the part of it that neighbours make", "contention_slowdown", func(j *job) float64 { return j.contention }},
+	{"slowdown from placement", "locality_slowdown", func(j *job) float64 { return j.locality }},
+	{"slowdown from contention", "contention_slowdown", func(j *job) float64 { return j.contention }},
 }
 
-// slowdownCDF draws the slowdown and, where neighbours have a part in it, both its parts.
+// slowdownCDF draws the slowdown and each component that contributes to it.
 func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 	jobs, err := readAllJobs(in)
 	if err != nil {
@@ -67,12 +67,12 @@ func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 	return labelBelow(c), nil
 }
 
-// nothingOf says of a factor that it is 1 everywhere.
-var nothingOf = []string{"", "Placements have no part in it.", "Neighbours have no part in it."}
+// absentNotes are the captions for factors that are 1 for every job.
+var nothingOf = []string{"", "Placement causes no slowdown.", "Contention causes no slowdown."}
 
 func times(v float64) string { return number(v) + "×" }
 
-// weightedLine is the share of GPU-time that runs up to so much slower, in percent.
+// weightedLine is the CDF of a slowdown in percent, weighted by GPU-time.
 func weightedLine(name string, jobs []job, of func(*job) float64) figure.Line {
 	var have []*job
 	all := 0.0

@@ -14,11 +14,10 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// usualMetric is what a sweep is drawn by where neither the command nor the study says.
+// defaultMetric applies if neither the command nor the study names a metric.
 const usualMetric = "wait.p95_seconds"
 
-// table is a sweep as plots look at it: the values of one metric in every cell that was
-// asked for.
+// table is one metric over the selected cells of a sweep.
 type table struct {
 	*sweep.Sweep
 	metric *report.Metric
@@ -49,7 +48,7 @@ func newTable(in *Input, o *Options) (*table, error) {
 		}
 	}
 	if len(t.cells) == 0 {
-		return nil, fmt.Errorf("no cell of the sweep is as asked for: %s", strings.Join(o.Where, ", "))
+		return nil, fmt.Errorf("no cell of the sweep matches %s", strings.Join(o.Where, ", "))
 	}
 	if strings.HasPrefix(name, "window.") && sweep.Window(t.cells) == "" {
 		return nil, fmt.Errorf("the sweep was stored without %s: run it again, or choose another --metric", name)
@@ -68,8 +67,7 @@ func (t *table) caption() string {
 	return doc(t.metric)
 }
 
-// drawing is a table over some axes: the cells that have the rest of their values in common
-// are drawn as one line or panel, by the name of that.
+// drawing groups a table's cells into lines or panels by their values on the axes not drawn.
 type drawing struct {
 	*table
 	axes   []int
@@ -77,7 +75,7 @@ type drawing struct {
 	groups map[string][]*sweep.Cell
 }
 
-// newDrawing picks the axes that flags ask for, --x or --y, each with another axis.
+// newDrawing picks a distinct axis for each of the flags --x and --y.
 func newDrawing(in *Input, o *Options, what string, flags ...string) (*drawing, error) {
 	t, err := newTable(in, o)
 	if err != nil {
@@ -127,8 +125,7 @@ func (t *table) where(conditions []string) (func(*sweep.Cell) bool, error) {
 	}, nil
 }
 
-// valueNamed is the position of a value, as it is written in the study or as it is shown;
-// -1 if there is none.
+// valueNamed returns the index of a value, as written or as displayed, or -1.
 func (t *table) valueNamed(axis int, value string) int {
 	return slices.IndexFunc(t.Axes[axis].Values, func(v string) bool {
 		return v == value || t.text(axis, slices.Index(t.Axes[axis].Values, v)) == value
@@ -146,7 +143,6 @@ func (t *table) axisNamed(flag, name string) (int, error) {
 	return 0, fmt.Errorf("%s: the sweep has no axis %q: expected one of %s%s", flag, name, strings.Join(names, ", "), suggest.Hint(name, names))
 }
 
-// isSeed reports whether an axis repeats runs with other draws.
 func (t *table) isSeed(i int) bool {
 	return t.Axes[i].Name == "seed" || slices.Equal(t.Axes[i].Paths, []string{"seed"})
 }
@@ -158,13 +154,12 @@ func (t *table) varies(i int) bool {
 	return slices.ContainsFunc(t.cells, func(c *sweep.Cell) bool { return c.At[i] != t.cells[0].At[i] })
 }
 
-// pick is the axis that was asked for, or the first that varies and is neither the seed nor
-// the policy nor taken: with numbers if there is one.
+// pick returns the named axis, or a free one that varies: numeric first, never seed or policy.
 func (t *table) pick(flag, name string, taken ...int) (int, error) {
 	if name != "" {
 		i, err := t.axisNamed(flag, name)
 		if err == nil && slices.Contains(taken, i) {
-			err = fmt.Errorf("%s: the axis %s is taken already", flag, name)
+			err = fmt.Errorf("%s: the axis %s is already in use", flag, name)
 		}
 		return i, err
 	}
@@ -178,13 +173,12 @@ func (t *table) pick(flag, name string, taken ...int) (int, error) {
 		}
 	}
 	if best < 0 {
-		return 0, fmt.Errorf("expected a sweep in which something varies besides policy and seed, for %s", flag)
+		return 0, fmt.Errorf("expected a sweep that varies more than policy and seed, for %s", flag)
 	}
 	return best, nil
 }
 
-// rest names what else tells a cell from others: its values on the axes that vary, without
-// those that are drawn and, if there are such, the seed.
+// rest labels a cell by its varying axes, except those drawn and, if any are drawn, the seed.
 func (t *table) rest(c *sweep.Cell, drawn []int) string {
 	var parts []string
 	for i := range t.Axes {
@@ -200,7 +194,7 @@ func (t *table) rest(c *sweep.Cell, drawn []int) string {
 	return strings.Join(parts, ", ")
 }
 
-// alike divides the cells by a name, in the order in which the names appear.
+// groupBy groups cells by name, in order of first occurrence.
 func alike(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, groups map[string][]*sweep.Cell) {
 	groups = map[string][]*sweep.Cell{}
 	for _, c := range cells {
@@ -213,7 +207,7 @@ func alike(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, 
 	return names, groups
 }
 
-// at divides cells by their value on an axis, in its order.
+// groupByAxis groups cells by their index on an axis, in ascending order.
 func at(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Cell) {
 	groups = map[int][]*sweep.Cell{}
 	for _, c := range cells {
@@ -227,8 +221,7 @@ func at(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Ce
 	return values, groups
 }
 
-// value is the metric of a cell. A quantile that lands on a job that never got there is
-// infinite; anything else that is null is NaN.
+// value returns a cell's metric: +Inf for "never" and NaN for any other null.
 func (t *table) value(c *sweep.Cell) float64 {
 	v, ok := c.Metrics.Get(t.metric.Name)
 	if ok {
@@ -240,8 +233,7 @@ func (t *table) value(c *sweep.Cell) float64 {
 	return math.Inf(1)
 }
 
-// middle is the median over some cells, which differ in their seeds, and its interval of
-// 95%; false where there is no value.
+// median returns the median over seeds and its 95% interval, or false if no cell has a value.
 func (t *table) middle(cells []*sweep.Cell) (median float64, interval stats.Interval, ok bool) {
 	var values []float64
 	for _, c := range cells {
@@ -260,7 +252,7 @@ func (t *table) middle(cells []*sweep.Cell) (median float64, interval stats.Inte
 	return median, interval, true
 }
 
-// seeds is how many cells stand for a point: the fewest and the most.
+// seeds tracks the minimum and maximum number of cells per point.
 type seeds struct{ fewest, most int }
 
 func (s *seeds) see(cells []*sweep.Cell) {
@@ -273,7 +265,7 @@ func (s *seeds) see(cells []*sweep.Cell) {
 	s.fewest, s.most = min(s.fewest, len(cells)), max(s.most, len(cells))
 }
 
-// say says how a number comes from several seeds; nothing if there is one.
+// caption describes the aggregation over seeds, or returns "" for a single seed.
 func (s *seeds) say(band bool) string {
 	if s.most <= 1 {
 		return ""
@@ -288,18 +280,17 @@ func (s *seeds) say(band bool) string {
 	return text + "."
 }
 
-// notDrawn says where a metric is infinite; nothing if it is nowhere.
+// notDrawn lists the points at which a metric is infinite.
 func notDrawn(never []string) string {
 	if len(never) == 0 {
 		return ""
 	}
-	return " Never, and so not drawn: " + strings.Join(never, "; ") + "."
+	return " Not drawn (never): " + strings.Join(never, "; ") + "."
 }
 
-// tooMany is an error if more is asked for than a picture takes.
 func tooMany(n int, what string) error {
 	if n <= mostLines {
 		return nil
 	}
-	return fmt.Errorf("would draw %d %s; at most %d can be told apart: choose with --where axis=value", n, what, mostLines)
+	return fmt.Errorf("would draw %d %s; at most %d fit in one plot: choose with --where axis=value", n, what, mostLines)
 }

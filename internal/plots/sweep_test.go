@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -18,7 +19,7 @@ func numbers(name, unit string, values ...float64) sweep.Axis {
 	for _, v := range values {
 		text := number(v)
 		if unit == "s" {
-			text = report.Span(v)
+			text = tabular.Duration(v)
 		}
 		a.Values = append(a.Values, text)
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/columnar"
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -59,13 +60,13 @@ func summary(end int64, a amounts) *report.Summary {
 	s := &report.Summary{EndNanos: end}
 	s.EndSeconds = float64(end) / 1e9
 	s.Metrics = report.Values{{Name: "gpu_hours.idle", Number: a.sum() - a[ledger.Useful]}}
-	model := report.ModelBooks{Model: "h100"}
+	model := metrics.ModelTotals{Model: "h100"}
 	for account := range ledger.NumAccounts {
 		s.Metrics = append(s.Metrics, report.Value{Name: "gpu_hours." + account.String(), Number: a[account]})
-		model.Accounts = append(model.Accounts, report.AccountBooks{Account: account.String(), Sum: fmt.Sprintf("%.0f", a[account]*3600e12), Held: 0})
+		model.Accounts = append(model.Accounts, metrics.AccountTotals{Account: account.String(), Sum: fmt.Sprintf("%.0f", a[account]*3600e12), Held: 0})
 	}
 	s.Metrics = append(s.Metrics, report.Value{Name: "utilisation", Number: a[ledger.Useful] / a.sum()})
-	s.Models, s.Reserved, s.AtRisk = []report.ModelBooks{model}, "0", "0"
+	s.Models, s.Reserved, s.AtRisk = []metrics.ModelTotals{model}, "0", "0"
 	return s
 }
 

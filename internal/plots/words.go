@@ -8,17 +8,17 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// said is a number that a title tells of a run: how it is written, and the order it gives.
+// titleValue is one run's formatted value in a title. A lower rank is better.
 type said struct {
 	label, text string
 	rank        float64
 }
 
-// telling tells up to three numbers, the best first, or the best and the worst of more:
-// "4m16s under gang, 1h under per-pod".
+// listValues lists up to three values, best first, or else the best and the worst.
 func telling(all []said) string {
 	all = slices.Clone(all)
 	slices.SortStableFunc(all, func(a, b said) int { return cmp.Compare(a.rank, b.rank) })
@@ -33,15 +33,7 @@ func telling(all []said) string {
 	return strings.Join(parts, ", ")
 }
 
-// joined writes a list as a sentence does.
-func joined(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
-}
-
-// percent writes a part of one, with a digit behind the point where that says more.
+// percent formats a fraction, with one decimal below 10% and above 99%.
 func percent(part float64) string {
 	p := part * 100
 	if p != 0 && math.Abs(p) < 9.95 && math.Abs(p-math.Round(p)) >= 0.05 || p > 99 && p < 99.95 {
@@ -50,15 +42,7 @@ func percent(part float64) string {
 	return strconv.FormatFloat(p, 'f', 0, 64) + "%"
 }
 
-// count writes a whole number and its noun.
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return number(float64(n)) + " " + noun + "s"
-}
-
-// number writes a number with three digits or all those before the point.
+// number formats three significant digits, or all integer digits.
 func number(v float64) string {
 	decimals := 0
 	for limit := 100.0; decimals < 3 && math.Abs(v) < limit && v != math.Trunc(v); limit /= 10 {
@@ -71,14 +55,7 @@ func number(v float64) string {
 	if s == "-0" {
 		return "0"
 	}
-	whole, rest := s, ""
-	if i := strings.IndexByte(s, '.'); i >= 0 {
-		whole, rest = s[:i], s[i:]
-	}
-	for i := len(whole) - 3; i > 0 && whole[i-1] != '-'; i -= 3 {
-		whole = whole[:i] + "," + whole[i:]
-	}
-	return whole + rest
+	return text.Group(s)
 }
 
 // span writes seconds as the tables do, and 0 without a unit.
@@ -86,7 +63,7 @@ func span(seconds float64) string {
 	if seconds == 0 {
 		return "0"
 	}
-	return report.Span(seconds)
+	return tabular.Duration(seconds)
 }
 
 // waited writes seconds, and +Inf as never.
@@ -94,7 +71,7 @@ func waited(seconds float64) string {
 	if math.IsInf(seconds, 1) {
 		return "never"
 	}
-	return report.Span(seconds)
+	return tabular.Duration(seconds)
 }
 
 // latest is the last end of some runs, in seconds.
@@ -106,7 +83,7 @@ func latest(runs []Run) float64 {
 	return end
 }
 
-// grid is how many columns so many panels stand in.
+// grid returns the number of columns for a number of panels.
 func grid(panels int) int {
 	if panels > 3 {
 		return 2

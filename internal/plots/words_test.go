@@ -5,6 +5,7 @@ import (
 	"math"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -48,17 +49,17 @@ func TestLabelsOfMetrics(t *testing.T) {
 
 // Runs of one label are told apart by their seeds, or by where they lie.
 func TestLabelled(t *testing.T) {
-	run := func(dir, label string, seed uint64) *report.StoredRun {
-		return &report.StoredRun{Dir: dir, Manifest: report.Manifest{Label: label, Seed: seed}}
+	run := func(dir, label string, seed uint64) *rundir.Run {
+		return &rundir.Run{Dir: dir, Manifest: rundir.Manifest{Label: label, Seed: seed}}
 	}
 	for _, c := range []struct {
-		runs []*report.StoredRun
+		runs []*rundir.Run
 		want string
 	}{
-		{[]*report.StoredRun{run("a/gang", "gang", 1), run("a/per-pod", "per-pod", 1)}, "[gang per-pod]"},
-		{[]*report.StoredRun{run("a/gang", "gang", 1), run("b/gang", "gang", 2), run("b/x", "x", 2)}, "[gang (seed 1) gang (seed 2) x]"},
-		{[]*report.StoredRun{run("a/gang", "gang", 1), run("b/gang", "gang", 1)}, "[gang (a) gang (b)]"},
-		{[]*report.StoredRun{run("a/x/gang", "gang", 1), run("b/x/gang", "gang", 1)}, "[gang (a/x/gang) gang (b/x/gang)]"},
+		{[]*rundir.Run{run("a/gang", "gang", 1), run("a/per-pod", "per-pod", 1)}, "[gang per-pod]"},
+		{[]*rundir.Run{run("a/gang", "gang", 1), run("b/gang", "gang", 2), run("b/x", "x", 2)}, "[gang (seed 1) gang (seed 2) x]"},
+		{[]*rundir.Run{run("a/gang", "gang", 1), run("b/gang", "gang", 1)}, "[gang (a) gang (b)]"},
+		{[]*rundir.Run{run("a/x/gang", "gang", 1), run("b/x/gang", "gang", 1)}, "[gang (a/x/gang) gang (b/x/gang)]"},
 	} {
 		var got []string
 		for _, r := range labelled(c.runs) {

@@ -20,7 +20,7 @@ const (
 	JUnit Format = "junit"
 )
 
-// The formats of files that gangplan names: the name, or its ending.
+// The formats of files that gangplan names, identified by name or suffix.
 const (
 	scenario    Format = "yaml"
 	parquet     Format = "parquet"

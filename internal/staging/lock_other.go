@@ -7,5 +7,5 @@ import (
 	"os"
 )
 
-// lock says that folders cannot be locked here: their age has to do.
+// lock is unsupported on this platform, so staleness is judged by age alone.
 func lock(string) (*os.File, error) { return nil, errors.ErrUnsupported }

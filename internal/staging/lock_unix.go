@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// lock locks a folder until the file is closed or the process ends, however it does.
+// lock locks a folder until the file is closed or the process exits.
 func lock(path string) (*os.File, error) {
 	f, err := os.Open(path)
 	if err != nil {

@@ -7,9 +7,8 @@ import (
 	"sync"
 )
 
-// machine is a short name for what shares locks: a running kernel where it has a name of
-// its own, else what the machine is called. Machines may be called alike, and containers
-// of one machine differently.
+// machine identifies the scope of file locks. It prefers the kernel's boot id to the host name,
+// which machines may share and which differs between containers on one machine.
 var machine = sync.OnceValue(func() string {
 	id, err := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	if err != nil {

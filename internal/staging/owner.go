@@ -11,7 +11,7 @@ import (
 	"syscall"
 )
 
-// Conflict is the error of a path that gangplan needs and where the user has something.
+// Conflict reports that an output path is occupied by a user's file.
 type Conflict struct {
 	Path   string
 	Reason string
@@ -68,7 +68,7 @@ func checkFolders(dir, name string) error {
 	return checkType(filepath.Join(dir, parent), fs.ModeDir)
 }
 
-// checkType wants nothing at a path, or a folder (fs.ModeDir) or a regular file (0).
+// checkType requires path to be absent or of type want: fs.ModeDir, or 0 for a regular file.
 func checkType(path string, want fs.FileMode) error {
 	info, err := os.Lstat(path)
 	switch {

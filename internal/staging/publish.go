@@ -66,7 +66,7 @@ func Remove(dir string, names ...string) error {
 			return err
 		}
 		if info, err := os.Lstat(path); err != nil || info.Size() == 0 {
-			continue // nothing shows who made an empty file
+			continue // an empty file has no signature
 		}
 		if err := unlessAbsent(os.Remove(path)); err != nil {
 			return err

@@ -1,9 +1,3 @@
-// Package staging is how every command writes files. A file is written beside its place and then
-// renamed, so it is whole whatever ends the process.
-//
-// A file is replaced or removed only if its content shows that gangplan wrote it: results have a
-// signature, and pictures and scenarios, which users edit, a stamp with their checksum. No list
-// of files is kept, so concurrent processes share no state and older folders need no migration.
 package staging
 
 import (
@@ -16,18 +10,18 @@ import (
 	"time"
 )
 
-// Folder is a folder in which something is written before it is moved into place.
+// Folder is a temporary directory for files that will be renamed into place.
 type Folder struct {
 	Path string
-	lock *os.File // held until the folder is removed or the process ends; nil where folders cannot be locked
+	lock *os.File // held until Remove or process exit; nil without lock support
 }
 
-// tries bounds how often two processes get into each other's way.
+// tries bounds the retries after a race with another process.
 const tries = 20
 
-// New makes a folder in another, with a name that begins with a prefix and the machine: its
-// locks mean nothing to another one that shares the disk. Before it is locked somebody may
-// sweep it away; then there is nothing in it yet, and another one is made.
+// New creates and locks a folder in parent. Its name includes the machine, because locks are not
+// visible to other machines that share the disk. New retries if a concurrent Prune removes it
+// first.
 func New(parent, prefix string) (f *Folder, err error) {
 	for range tries {
 		path, failed := os.MkdirTemp(parent, prefix+machine()+"-")
@@ -47,7 +41,7 @@ func New(parent, prefix string) (f *Folder, err error) {
 	return nil, named(f.Path, parent, err)
 }
 
-// isThere reports whether the folder that is locked is the one that has its name.
+// stillLinked reports whether Path still names the locked folder.
 func (f *Folder) isThere() bool {
 	locked, err := f.lock.Stat()
 	if err != nil {
@@ -57,7 +51,7 @@ func (f *Folder) isThere() bool {
 	return err == nil && os.SameFile(locked, there)
 }
 
-// Remove takes the folder away with what is still in it.
+// Remove deletes the folder with its contents and releases the lock.
 func (f *Folder) Remove() error {
 	err := os.RemoveAll(f.Path)
 	if f.lock != nil {
@@ -66,17 +60,15 @@ func (f *Folder) Remove() error {
 	return err
 }
 
-// errHeld is the error of lock where somebody holds the lock.
 var errHeld = errors.New("held by another process")
 
-// abandoned is the age from which on a folder has been left behind, if nothing says so
-// sooner: nobody takes as long between two writes, and no two clocks differ so much.
+// staleAge exceeds any pause between two writes and any clock skew.
 const abandoned = 24 * time.Hour
 
-// stagedName matches what New puts behind a prefix. A user's folder may share the prefix.
+// stagedName matches the suffix that New appends. A user's folder may share the prefix.
 var stagedName = regexp.MustCompile(`^[0-9a-f]{8}-[0-9]+$`)
 
-// SweepAway removes the folders with a prefix in another that nobody writes to any more.
+// Prune removes the abandoned staging folders with a prefix from parent.
 func SweepAway(parent, prefix string) error {
 	entries, err := os.ReadDir(parent)
 	if err != nil {
@@ -95,8 +87,7 @@ func SweepAway(parent, prefix string) error {
 	return nil
 }
 
-// removeStale removes a folder that was locked on this machine and is not any more; any
-// other one once it is old.
+// removeStale removes a local folder if it is unlocked, and any other folder after staleAge.
 func removeStale(path string, local bool) error {
 	if local {
 		held, err := lock(path)
@@ -113,7 +104,7 @@ func removeStale(path string, local bool) error {
 	return os.RemoveAll(path)
 }
 
-// newest returns when something was last written in a folder.
+// newest returns the latest modification time in a folder.
 func newest(path string) time.Time {
 	var last time.Time
 	_ = filepath.WalkDir(path, func(_ string, e fs.DirEntry, err error) error {
@@ -128,8 +119,7 @@ func newest(path string) time.Time {
 	return last
 }
 
-// Named is an error about what was written beside, by the name that it would have had: the
-// name beside means nothing to anybody. An error about anything else stays as it is.
+// Named rewrites an error about a staged file to name its destination, path. Others are unchanged.
 func (f *Folder) Named(path string, err error) error { return named(f.Path, path, err) }
 
 func named(beside, path string, err error) error {

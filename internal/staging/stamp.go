@@ -27,7 +27,7 @@ func (f Format) Stamp(data []byte) []byte {
 	case SVG:
 		at = bytes.LastIndex(data, []byte("</svg>"))
 	case PDF:
-		at = bytes.LastIndex(data, []byte("startxref")) // behind every recorded offset
+		at = bytes.LastIndex(data, []byte("startxref")) // after every recorded offset
 	case PNG:
 		at = bytes.LastIndex(data, []byte("\x00\x00\x00\x00IEND"))
 	}

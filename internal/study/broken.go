@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Broken is the error of a run that broke an invariant or panicked: a fault of gangplan,
-// never of its input. The command line prints it and exits 3.
+// InternalError reports a run that violated an invariant or panicked. It indicates a bug, never bad
+// input; the command exits with 3.
 type Broken struct {
 	Label  string
 	Seed   uint64
@@ -19,13 +19,12 @@ type Broken struct {
 	Stack  []byte
 }
 
-// Error says what broke, where in the run, and what it takes to see it again.
+// Error includes the policy, seed and time needed to reproduce the failure.
 func (b *Broken) Error() string {
 	return fmt.Sprintf("policy %s, seed %d, at %d ns, digest %016x: %s", b.Label, b.Seed, b.Time, uint64(b.Digest), b.What)
 }
 
-// broken makes the error from a panic. It is called while panicking, so that the stack is
-// that of the fault.
+// newInternalError must be called during the panic, so that it captures the faulting stack.
 func broken(label string, seed uint64, t *tape, panicked any) *Broken {
 	b := &Broken{Label: label, Seed: seed, Time: t.last.Time, What: fmt.Sprint(panicked), Stack: debug.Stack()}
 	var invariant *sim.InvariantError
@@ -42,8 +41,7 @@ func broken(label string, seed uint64, t *tape, panicked any) *Broken {
 	return b
 }
 
-// Guard calls f, which plays a run by other means than Run. A panic becomes the error that it
-// is of Run.
+// Guard calls f, which runs a simulation without Run, and converts a panic to an *InternalError.
 func Guard(label string, seed uint64, f func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {

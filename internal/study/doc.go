@@ -1,7 +1,4 @@
-// Package study runs simulations side by side: several policies over one scenario, each
-// on a goroutine of its own, their results brought to a common end and handed on to
-// package report.
-//
-// A run is deterministic by itself and shares only its configuration, which nobody
-// changes, with the others; so the results do not depend on how many run at a time.
+// Package study runs several policies on one scenario concurrently, extends their ledgers to a
+// common end and builds the report. Runs share only a read-only configuration, so results do not
+// depend on parallelism. The subpackages implement check, compare, size and sweep.
 package study

@@ -7,10 +7,9 @@ import (
 	"sync/atomic"
 )
 
-// Each calls f for 0 to n-1, several at a time: parallel of them, or GOMAXPROCS if that is
-// 0 or more. Each call writes only what belongs to its number, so that nothing depends on
-// how many run at a time. The error is that of the smallest number that failed. Calls behind
-// it are not made, and those under way are told by the Err of their context, not by its Done.
+// Each calls f for 0 to n-1 on at most min(parallel, GOMAXPROCS) goroutines; 0 means GOMAXPROCS.
+// Each call must write only its own index. Each returns the error of the lowest failing index.
+// Later calls are skipped, or cancelled through their context's Err (Done is not closed).
 func Each(ctx context.Context, n, parallel int, f func(ctx context.Context, i int) error) error {
 	failures := make([]error, n)
 	var next, failed atomic.Int64
@@ -44,7 +43,6 @@ func slots(parallel int) int {
 	return n
 }
 
-// lower makes a number at most i.
 func lower(n *atomic.Int64, i int64) {
 	for old := n.Load(); i < old; old = n.Load() {
 		if n.CompareAndSwap(old, i) {
@@ -53,14 +51,14 @@ func lower(n *atomic.Int64, i int64) {
 	}
 }
 
-// turn is the context of one call: over when the whole is, or when one before it failed.
+// taskContext is cancelled with its parent, or when a task with a lower index fails.
 type turn struct {
 	context.Context
 	i      int64
 	failed *atomic.Int64
 }
 
-// Err returns why the call need not go on, if it need not.
+// Err implements context.Context.
 func (t *turn) Err() error {
 	if err := t.Context.Err(); err != nil {
 		return err

@@ -5,20 +5,15 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Extended is a run with its books kept on to an end that all compared runs share. The
-// result itself is as it was.
+// Extended is an unmodified result with its ledger totals extended to a common end.
 type Extended struct {
 	Result *sim.Result
-	Books  *report.Books
+	Books  *report.LedgerTotals
 }
 
-// Extend brings runs to the latest end among them: what stands in an account at a run's
-// own end goes on standing there. A deadlocked run goes on holding its GPUs, a finished
-// one has no demand. Verdicts, digest and everything that is not GPU-time stay those of
-// the own end.
-//
-// It panics if a run that would have to be extended is still running jobs: runs that are
-// compared share their `until`.
+// Extend extends all ledgers to the latest end: a deadlocked run keeps holding its GPUs and a
+// finished run has no demand. Only GPU-time changes. Extend panics if a shorter run still has
+// running jobs, so compared runs must share their `until`.
 func Extend(results []*sim.Result) []Extended {
 	latest := int64(0)
 	for _, r := range results {
@@ -26,8 +21,8 @@ func Extend(results []*sim.Result) []Extended {
 	}
 	out := make([]Extended, len(results))
 	for i, r := range results {
-		out[i] = Extended{r, report.OwnBooks(r)}
-		out[i].Books.KeepOn(latest)
+		out[i] = Extended{r, report.NewLedgerTotals(r)}
+		out[i].Books.ExtendTo(latest)
 	}
 	return out
 }

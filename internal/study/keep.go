@@ -7,15 +7,13 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// autoMost is how many transitions of a run are kept without being asked for: 128 MiB of
-// memory while it runs, and some 25 MB of its run directory.
+// autoLimit caps the transitions stored by default: 128 MiB of memory and about 25 MB on disk.
 const autoMost = 4 << 20
 
-// Keepings are the words of Keep.
+// RecordModes returns the values of --decisions.
 func Keepings() []string { return []string{"auto", "always", "never"} }
 
-// Keep returns the options of runs that are to be saved: whether their transitions are kept,
-// always, never, or unless there are so many that nobody expects what they take.
+// ParseRecordMode returns the options for a value of --decisions.
 func Keep(word string) (Options, error) {
 	switch word {
 	case "auto":

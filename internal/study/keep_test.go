@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/rundir"
 )
 
 func TestKeep(t *testing.T) {
@@ -36,7 +36,7 @@ func TestTooManyTransitionsAreDropped(t *testing.T) {
 		if o[0].Result.Digest != all.Result.Digest {
 			t.Errorf("at most %d: another digest", c.most)
 		}
-		warnings, err := Save(t.TempDir(), report.Manifest{}, o)
+		warnings, err := Save(t.TempDir(), rundir.Manifest{}, o)
 		if warned := strings.Contains(strings.Join(warnings, "\n"), "gang: the decisions were too many to be kept"); err != nil || warned != c.dropped {
 			t.Errorf("at most %d: warnings %q, %v", c.most, warnings, err)
 		}

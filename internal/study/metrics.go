@@ -18,9 +18,7 @@ func MetricNames() []string {
 	return names
 }
 
-// ChooseMetrics returns the names of the metrics that some words stand for, each once, in
-// the order of the words: a name, the beginning of some with a point or a star at its end,
-// or all.
+// ChooseMetrics expands names, prefixes ending in "." or "*", and "all" into distinct metric names.
 func ChooseMetrics(words []string) ([]string, error) {
 	var chosen []string
 	for _, word := range words {
@@ -35,7 +33,7 @@ func ChooseMetrics(words []string) ([]string, error) {
 			}
 		}
 		if !found {
-			return nil, fmt.Errorf("unknown metric %q%s: expected a name, the beginning of some as in wait.*, or all", word, suggest.Hint(word, MetricNames()))
+			return nil, fmt.Errorf("unknown metric %q%s: expected a name, a prefix such as wait.*, or all", word, suggest.Hint(word, MetricNames()))
 		}
 	}
 	return chosen, nil

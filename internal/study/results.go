@@ -1,13 +1,14 @@
 package study
 
 import (
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Compare makes the document of some outcomes, each extended to the latest end. The
-// header says what only the caller knows: version, scenario, assumptions, warnings.
+// Compare adds the outcomes to header, each extended to the latest end. The caller sets the
+// version, scenario, assumptions and warnings.
 func Compare(header report.Document, outcomes []Outcome) *report.Document {
 	results := make([]*sim.Result, len(outcomes))
 	for i := range outcomes {
@@ -21,7 +22,7 @@ func Compare(header report.Document, outcomes []Outcome) *report.Document {
 	return &header
 }
 
-// Trades says what jobs trade under every choice after the first against it.
+// Trades compares each later outcome with the first, job by job.
 func Trades(outcomes []Outcome) []report.Trade {
 	var trades []report.Trade
 	for i := range outcomes {
@@ -32,32 +33,31 @@ func Trades(outcomes []Outcome) []report.Trade {
 	return trades
 }
 
-// Save writes a run directory for every outcome into dir, each at its own end; see
-// report.WriteRuns. The manifest is what they have in common.
-func Save(dir string, manifest report.Manifest, outcomes []Outcome) (warnings []string, err error) {
-	records := make([]report.Record, len(outcomes))
+// Save writes the unextended outcomes with rundir.Write. The manifest holds their common fields.
+func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []string, err error) {
+	records := make([]rundir.Record, len(outcomes))
 	for i := range outcomes {
 		if outcomes[i].Dropped {
-			warnings = append(warnings, outcomes[i].Label+": the decisions were too many to be kept: --decisions always keeps them")
+			warnings = append(warnings, outcomes[i].Label+": too many decisions to store: --decisions always keeps them")
 		}
 		m := manifest
 		m.Parameters = outcomes[i].Params
-		records[i] = report.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions}
+		records[i] = rundir.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions}
 	}
-	more, err := report.WriteRuns(dir, records)
+	more, err := rundir.Write(dir, records)
 	return append(warnings, more...), err
 }
 
-// Manifest is what the manifests of all runs of a scenario have in common.
-func Manifest(version string, s *scenario.Scenario) *report.Manifest {
-	m := &report.Manifest{Version: version, Scenario: report.Input{Name: s.Name, Hash: "sha256:" + s.Hash}, Seed: s.Config.Seed, Assumptions: s.Assumptions}
+// Manifest returns the manifest fields that all runs of a scenario share.
+func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
+	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash}, Seed: s.Config.Seed, Assumptions: s.Assumptions}
 	for _, in := range s.Inputs {
-		m.Inputs = append(m.Inputs, report.Input{Name: in.Name, Hash: "sha256:" + in.SHA256})
+		m.Inputs = append(m.Inputs, rundir.Input{Name: in.Name, Hash: "sha256:" + in.SHA256})
 	}
 	return m
 }
 
-// Labels returns the labels of some choices, for report.CheckRunDirs.
+// Labels returns the label of each choice.
 func Labels(choices []Choice) []string {
 	labels := make([]string, len(choices))
 	for i := range choices {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -23,14 +24,14 @@ func TestCompareAndSave(t *testing.T) {
 	}
 	dir := t.TempDir()
 	outcomes[0].Params = map[string]string{"profile": "pack"}
-	if _, err := Save(dir, report.Manifest{Version: "v1"}, outcomes); err != nil {
+	if _, err := Save(dir, rundir.Manifest{Version: "v1"}, outcomes); err != nil {
 		t.Fatal(err)
 	}
-	m, err := report.ReadManifest(filepath.Join(dir, "per-pod"))
+	m, err := rundir.ReadManifest(filepath.Join(dir, "per-pod"))
 	if err != nil || m.Version != "v1" || m.Parameters["profile"] != "pack" {
 		t.Errorf("%+v, %v", m, err)
 	}
-	if m, err := report.ReadManifest(filepath.Join(dir, "gang")); err != nil || len(m.Parameters) != 0 {
+	if m, err := rundir.ReadManifest(filepath.Join(dir, "gang")); err != nil || len(m.Parameters) != 0 {
 		t.Errorf("parameters of another policy: %+v, %v", m, err)
 	}
 }

@@ -11,46 +11,40 @@ import (
 
 // Choice is one policy to be run.
 type Choice struct {
-	Label  string            // unique within a study; what tables and folders call it
+	Label  string            // unique within a study; names the table column and the run directory
 	Name   string            // of the policy
-	Params map[string]string // its parameters, defaults included, for the record
-	New    func() sim.Policy // makes it anew: a policy has state and is used once
+	Params map[string]string // including defaults, for the manifest
+	New    func() sim.Policy // policies are stateful, so each run needs a new one
 }
 
-// Outcome is a choice and what came of it.
+// Outcome is the result of running a Choice.
 type Outcome struct {
 	Choice
 	Result      *sim.Result
 	Transitions sim.Transitions // every transition in order; nil unless Options.Record asks for them
-	Dropped     bool            // there were more of them than Options.RecordMost
+	Dropped     bool            // the transitions exceeded Options.RecordLimit
 }
 
-// Options say how a study is run. The zero value is right for a comparison table.
+// Options configure Run. The zero value records no transitions.
 type Options struct {
 	Record     bool // keep every transition: 32 bytes each
-	RecordMost int  // drop those of a run that has more; 0 keeps any number
-	Parallel   int  // runs at a time; 0, or more than that, is GOMAXPROCS
+	RecordMost int  // a run with more transitions keeps none; 0 means no limit
+	Parallel   int  // concurrent runs, at most GOMAXPROCS; 0 means GOMAXPROCS
 }
 
-// stepsPerLook is how many instants are played between two looks at the context: a few
-// milliseconds.
+// stepsPerPoll is the number of steps between checks for cancellation: a few milliseconds.
 const stepsPerLook = 4096
 
-// stepsPerReport is how many instants lie between two reports of progress.
 const stepsPerReport = 256
 
-// Run plays every choice over one configuration and returns the outcomes in the order of
-// the choices. The configuration must not change meanwhile.
-//
-// The error is that of the first choice, in their order, that failed: a *Broken if a run
-// broke an invariant or panicked, ctx's error if it was cancelled, else what is wrong with
-// the configuration. Runs behind one that failed are given up.
+// Run simulates every choice and returns the outcomes in order. cfg must not change meanwhile. The
+// error is that of the first failing choice: an *InternalError, ctx's error, or a configuration
+// error. Later choices are then cancelled.
 func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) ([]Outcome, error) {
 	return RunWithProgress(ctx, cfg, choices, opts, nil)
 }
 
-// RunWithProgress is Run that tells progress, unless it is nil, what share of all runs is done,
-// from 0 to 1. Calls do not overlap.
+// RunWithProgress is Run with an optional callback for the share done, 0 to 1, called serially.
 func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options,
 	progress func(share float64)) ([]Outcome, error) {
 	outcomes := make([]Outcome, len(choices))
@@ -65,7 +59,6 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 	return outcomes, nil
 }
 
-// play runs one choice to its end.
 func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 	progress func(share float64)) (out Outcome, err error) {
 	t := &tape{keep: opts.Record, most: opts.RecordMost, ctx: ctx}
@@ -94,18 +87,18 @@ func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 	r := e.Finish()
 	progress(1)
 	if r.Beyond && cfg.Until == 0 {
-		return Outcome{}, fmt.Errorf("%s: something is due after 292 years, the end of time: give the scenario an `until`, or shorter times", c.Label)
+		return Outcome{}, fmt.Errorf("%s: an event is due after 292 years, the limit of virtual time: give the scenario an `until`, or shorter times", c.Label)
 	}
 	return Outcome{Choice: c, Result: r, Transitions: t.all, Dropped: opts.Record && !t.keep}, nil
 }
 
-// errCancelled is what a run that is given up within an instant panics with.
+// errCancelled is the panic value that aborts a run in the middle of a step.
 var errCancelled any = errors.New("cancelled")
 
-// tape records transitions, or only how far the run has come.
+// recorder tracks a run's progress and optionally keeps its transitions.
 type tape struct {
 	keep  bool
-	most  int // 0: any number
+	most  int // 0 means no limit
 	ctx   context.Context
 	seen  int
 	ended int // jobs
@@ -113,10 +106,10 @@ type tape struct {
 	last  sim.Transition
 }
 
-// Record takes a transition.
+// Record receives a transition from the engine.
 func (t *tape) Record(x sim.Transition) {
 	if t.seen++; t.seen%stepsPerLook == 0 && t.ctx.Err() != nil {
-		panic(errCancelled) // from within an instant, which may be long
+		panic(errCancelled) // a single step can take long
 	}
 	t.last = x
 	if x.Kind == sim.Finish || x.Kind == sim.Fail || x.Kind == sim.Deactivate {
@@ -140,8 +133,7 @@ func (t *tape) BeforeSample(due int64) {
 	}
 }
 
-// share estimates how much of a run is done: by the jobs that ended, or by the time if that is
-// further along.
+// share estimates progress by ended jobs or by elapsed virtual time, whichever is greater.
 func (t *tape) share(cfg *sim.Config) float64 {
 	share := float64(t.ended) / float64(max(1, len(cfg.Jobs)))
 	if cfg.Until > 0 {

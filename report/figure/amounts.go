@@ -9,7 +9,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// amount is a value of a layer as it is drawn.
+// amount maps values that cannot be drawn to 0.
 func amount(v float64) float64 {
 	if !number(v) {
 		return 0
@@ -17,7 +17,7 @@ func amount(v float64) float64 {
 	return max(0, v)
 }
 
-// tops are the sums of the layers up to each.
+// tops returns the cumulative sums of the layers.
 func tops(layers []Layer, n int) [][]float64 {
 	out := make([][]float64, len(layers))
 	for k := range layers {
@@ -44,11 +44,10 @@ func (s *Stack) extents(x, y *extent) {
 	}
 }
 
-// stackMark draws a stack: every layer down to the ground where it has anything, the highest
-// first, so that no paper shines through between two of them.
+// stackMark fills each layer down to the axis, top layer first, so that no gaps show between them.
 type stackMark struct{ *Stack }
 
-// Plot draws it.
+// Plot implements plot.Plotter.
 func (m stackMark) Plot(c draw.Canvas, p *plot.Plot) {
 	n := len(m.Edges) - 1
 	if n < 1 {
@@ -93,11 +92,10 @@ func (s *Stack) hairline() vg.Length {
 	return 0.5
 }
 
-// Bars lie between whole numbers of the axis of categories; together they take so much of
-// the room of one.
+// The share of a category's unit interval that its bars fill.
 const barRoom = 0.74
 
-// span is from where to where bar k of category i lies along both axes.
+// span returns the extent of bar k of category i on both axes.
 func (b *Bars) span(i, k int, sums [][]float64) (at0, at1, from, to float64) {
 	middle := float64(len(b.Categories) - 1 - i)
 	at0, at1 = middle-barRoom/2, middle+barRoom/2
@@ -115,7 +113,7 @@ func (b *Bars) span(i, k int, sums [][]float64) (at0, at1, from, to float64) {
 
 func (b *Bars) extents(along, values *extent) {
 	n := float64(len(b.Categories))
-	more := max(0, 3-n) / 2 // one bar is not as thick as the picture
+	more := max(0, 3-n) / 2 // keep a single bar from filling the panel
 	along.add(-0.5 - more)
 	along.add(n - 0.5 + more)
 	values.add(0)

@@ -6,12 +6,12 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
 )
 
-// extent is the range of some numbers: all, and those above 0, which is what a
-// logarithmic axis can show.
+// extent is the range of some numbers, with the smallest positive one for logarithmic axes.
 type extent struct{ min, max, positive float64 }
 
 func nothingYet() extent { return extent{math.Inf(1), math.Inf(-1), math.Inf(1)} }
@@ -42,7 +42,7 @@ func bound(a *plot.Axis, want Axis, e extent) {
 	}
 }
 
-// roomy leaves some room above numbers, so that no line lies on the edge.
+// padded adds headroom, so that no line touches the edge.
 func roomy(e extent) (from, to float64) {
 	from, to = e.min, e.max
 	if from > 0 && (from < to/2 || from == to) {
@@ -54,20 +54,19 @@ func roomy(e extent) (from, to float64) {
 	return from, to + float64((to-from)*0.04)
 }
 
-// boundLog begins at a round number below the least above 0. With a 0 among the numbers
-// the axis begins there.
+// boundLog starts the axis at a round number below the smallest positive value, or at 0 if present.
 func boundLog(a *plot.Axis, want Axis, e extent) {
 	if want.Min != want.Max {
 		e.add(want.Min)
 		e.add(want.Max)
 	}
-	if math.IsInf(e.positive, 0) { // nothing, or only zeros
+	if math.IsInf(e.positive, 0) { // no positive value
 		e.positive, e.max = 1, 10
 	}
 	if want.Min != want.Max {
 		e.max /= logRoom
 	} else {
-		e.positive /= logRoom // no line lies on the edge
+		e.positive /= logRoom // keep lines off the edge
 	}
 	s := logScale{floor: below(e.positive, want.Scale.time())}
 	if e.min <= 0 {
@@ -84,13 +83,13 @@ func boundLog(a *plot.Axis, want Axis, e extent) {
 // logRoom is the factor between numbers and the ends of a logarithmic axis.
 const logRoom = 1.15
 
-// zeroSlot is the part of a logarithmic axis that 0 gets.
+// zeroSlot is the share of a logarithmic axis reserved for 0.
 const zeroSlot = 0.07
 
 // logScale is logarithmic from floor on; below, down to 0, it is linear in its slot.
 type logScale struct{ floor, slot float64 }
 
-// Normalize returns where x lies between the ends of the axis, as 0 to 1.
+// Normalize maps x to its position on the axis, from 0 to 1.
 func (s logScale) Normalize(_, to, x float64) float64 {
 	if x < s.floor {
 		if s.slot == 0 {
@@ -101,18 +100,17 @@ func (s logScale) Normalize(_, to, x float64) float64 {
 	return s.slot + float64((1-s.slot)*(math.Log(x/s.floor)/math.Log(to/s.floor)))
 }
 
-// Times that are round, in seconds.
+// Time units in seconds.
 const (
 	minute, hour, day = 60, 3600, 86400
 )
 
-// timeSteps are between ticks of a linear axis of time, and where a logarithmic one has
-// them at the closest.
+// timeSteps are the tick intervals of linear time axes, and the densest logarithmic ticks.
 var timeSteps = []float64{1e-6, 1e-5, 1e-4, 1e-3, 2e-3, 5e-3, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 15, 30,
 	minute, 2 * minute, 5 * minute, 10 * minute, 15 * minute, 30 * minute, hour, 2 * hour, 3 * hour, 6 * hour, 12 * hour,
 	day, 2 * day, 4 * day, 7 * day, 14 * day, 30 * day, 60 * day, 90 * day, 180 * day, 365 * day, 730 * day, 1825 * day, 3650 * day}
 
-// timeDecades are ticks of a logarithmic axis of time, closer and closer.
+// timeDecades are tick sets for logarithmic time axes, from sparse to dense.
 var timeDecades = [][]float64{
 	{1e-3, 1, minute, hour, day, 30 * day, 365 * day},
 	{1e-6, 1e-3, 0.01, 0.1, 1, 10, minute, 10 * minute, hour, 6 * hour, day, 7 * day, 30 * day, 365 * day, 3650 * day},
@@ -137,8 +135,7 @@ func below(v float64, time bool) float64 {
 	return round
 }
 
-// decade is the exponent of the power of ten at or below v > 0. It is read from the
-// digits: logarithms of round numbers fall on one side or the other, by processor.
+// decade returns floor(log10(v)) for v > 0 from its digits, since Log10 rounds differently by CPU.
 func decade(v float64) int {
 	text := strconv.FormatFloat(v, 'e', -1, 64)
 	for i := range text {
@@ -150,21 +147,21 @@ func decade(v float64) int {
 	return 0
 }
 
-// scaleBreak is where an axis with a place for 0 is interrupted, and whether it is.
+// scaleBreak returns the position of the break in an axis with a slot for 0.
 func scaleBreak(a *plot.Axis) (at float64, ok bool) {
 	s, ok := a.Scale.(logScale)
 	return s.slot / 2, ok && s.slot > 0
 }
 
-// ticker picks ticks that have room along an axis.
+// ticker picks ticks whose labels fit along an axis.
 type ticker struct {
 	axis   Axis
 	scale  plot.Normalizer
 	length vg.Length                    // of the axis, roughly
-	room   func(label string) vg.Length // that a label takes along it
+	room   func(label string) vg.Length // a label's extent along the axis
 }
 
-// Ticks returns the ticks, those without room for their label left out.
+// Ticks implements plot.Ticker.
 func (t *ticker) Ticks(from, to float64) []plot.Tick {
 	if t.axis.Ticks != nil {
 		return t.given(from, to)
@@ -185,7 +182,7 @@ func (t *ticker) Ticks(from, to float64) []plot.Tick {
 	}
 }
 
-// given are the ticks that the axis asks for, as many as have room.
+// given returns the explicit ticks that fit.
 func (t *ticker) given(from, to float64) []plot.Tick {
 	ticks := make([]plot.Tick, 0, len(t.axis.Ticks))
 	for _, at := range t.axis.Ticks {
@@ -196,7 +193,7 @@ func (t *ticker) given(from, to float64) []plot.Tick {
 	return t.thinned(ticks, from, to)
 }
 
-// step is the i-th step to try, from close to wide, until there is one tick or none.
+// step returns the i-th candidate interval, in ascending order, until at most one tick remains.
 func (t *ticker) step(from, to float64, i int) (float64, bool) {
 	if t.axis.Scale.time() {
 		for _, s := range timeSteps {
@@ -221,14 +218,14 @@ func (t *ticker) every(from, to, step float64) (out []plot.Tick) {
 	for k := math.Ceil(from/step - 1e-9); k-1e-9 <= to/step; k++ {
 		at := k * step
 		if k == 0 {
-			at = 0 // not -0, which is shown
+			at = 0 // avoid the label "-0"
 		}
 		out = append(out, plot.Tick{Value: at, Label: t.label(at, step)})
 	}
 	return out
 }
 
-// label is the number at a tick, with the digits that tell it from its neighbours.
+// label formats a tick with enough digits to distinguish it from its neighbours.
 func (t *ticker) label(at, step float64) string {
 	if t.axis.Format != nil {
 		return t.axis.Format(at)
@@ -238,21 +235,9 @@ func (t *ticker) label(at, step float64) string {
 		if strings.Contains(text, ".") {
 			text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
 		}
-		return grouped(text)
+		return text.Group(text)
 	}
-	return grouped(strconv.FormatFloat(at, 'f', max(0, -decade(step*1.0000001)), 64))
-}
-
-// grouped puts separators between thousands.
-func grouped(digits string) string {
-	whole, fraction, _ := strings.Cut(digits, ".")
-	for i := len(whole) - 3; i > len(whole)-len(strings.TrimPrefix(whole, "-")); i -= 3 {
-		whole = whole[:i] + "," + whole[i:]
-	}
-	if fraction != "" {
-		return whole + "." + fraction
-	}
-	return whole
+	return text.Group(strconv.FormatFloat(at, 'f', max(0, -decade(step*1.0000001)), 64))
 }
 
 // fits reports whether no two labels touch.
@@ -270,10 +255,9 @@ func (t *ticker) apart(a, b plot.Tick, from, to float64) bool {
 	return vg.Length(between)*t.length >= (t.room(a.Label)+t.room(b.Label))/2
 }
 
-// mostTicks are enough to read numbers by.
 const mostTicks = 9
 
-// logTicks are at the closest set of round numbers that has room; 0 is always one of them where it has a place.
+// logTicks returns the densest set of round numbers that fits, with 0 if it has a slot.
 func (t *ticker) logTicks(from, to float64) []plot.Tick {
 	floor := t.scale.(logScale).floor
 	sets := timeDecades
@@ -309,7 +293,7 @@ func (t *ticker) thinned(ticks []plot.Tick, from, to float64) []plot.Tick {
 	return out
 }
 
-// decades are powers of ten, then more and more of what lies between.
+// decades returns tick sets from sparse to dense, starting with powers of ten.
 func decades(from, to float64) [][]float64 {
 	parts := [][]float64{{1}, {1, 2, 5}, {1, 1.5, 2, 3, 4, 5, 6, 8}}
 	sets := make([][]float64, len(parts))

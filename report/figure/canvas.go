@@ -15,11 +15,10 @@ import (
 	"gonum.org/v1/plot/vg/vgsvg"
 )
 
-// dpi of PNGs: twice what a point is.
+// PNGs have two pixels per point.
 const dpi = 144
 
-// writeSVG names fonts that are drawn like the one that was measured where a machine does
-// not have it, and gives the picture its title as its name.
+// writeSVG adds metric-compatible fallback fonts, and the title as the accessible name.
 func writeSVG(w io.Writer, c *Chart, width, height vg.Length) error {
 	canvas := vgsvg.New(width, height)
 	c.drawOn(canvas)
@@ -33,8 +32,7 @@ func writeSVG(w io.Writer, c *Chart, width, height vg.Length) error {
 	return err
 }
 
-// dotsOf is the scale on which a picture of a width is drawn, so that lines and letters
-// suit it: dpi where it has the usual width.
+// dpiFor scales lines and text with the chart's width. It returns dpi at the default width.
 func dotsOf(width vg.Length) vg.Length {
 	return vg.Length(math.Floor(max(0.7, min(2, float64(width)/float64(usualWidth*vg.Inch))) * dpi))
 }
@@ -50,13 +48,11 @@ func (c *Chart) drawOn(canvas vg.CanvasSizer) {
 	c.draw(draw.NewCanvas(s, width/scale, height/scale))
 }
 
-// escaped is text as XML writes it.
 func escaped(text string) string {
 	return strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(printable(text))
 }
 
-// printable is text with a sign in the place of what has no sign of its own, and that XML
-// has no way to write: control characters, and bytes that are no characters.
+// printable replaces control characters and invalid UTF-8, which XML cannot represent.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -72,7 +68,7 @@ func printable(text string) string {
 func writePNG(w io.Writer, c *Chart, width, height vg.Length) error {
 	dots := dotsOf(width)
 	canvas := vgimg.NewWith(vgimg.UseWH(width*dpi/dots, height*dpi/dots), vgimg.UseDPI(int(dots)))
-	c.draw(draw.New(&steady{newRaster(canvas)})) // larger dots instead of a scale
+	c.draw(draw.New(&steady{newRaster(canvas)})) // scaled through the resolution
 	_, err := vgimg.PngCanvas{Canvas: canvas}.WriteTo(w)
 	return err
 }
@@ -84,12 +80,10 @@ func writePDF(w io.Writer, c *Chart, width, height vg.Length) error {
 	return err
 }
 
-// steady rounds everything that is drawn. Processors and compilers disagree about the
-// last bits of products, sums and logarithms; they do not about the 32nd of a point.
+// roundingCanvas rounds coordinates to 1/32 point, hiding last-bit differences between processors.
 type steady struct{ vg.CanvasSizer }
 
-// steps per point, and by how much the place where rounding turns is moved, so that it is
-// not where coordinates are: those are often simple fractions of a point.
+// The rounding threshold is offset, because coordinates are often simple fractions of a point.
 const (
 	stepsPerPoint = 32
 	turn          = 0.5 + 1.0/1021
@@ -103,7 +97,7 @@ func roundedTo(v, steps vg.Length) vg.Length {
 
 func roundedPoint(at vg.Point) vg.Point { return vg.Point{X: rounded(at.X), Y: rounded(at.Y)} }
 
-// roundedPath also leaves out corners at which a path goes straight on, along an axis.
+// roundedPath also drops collinear vertices of axis-aligned segments.
 func roundedPath(path vg.Path) vg.Path {
 	out := make(vg.Path, 0, len(path))
 	for _, part := range path {

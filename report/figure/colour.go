@@ -21,13 +21,12 @@ var (
 	offScale = rgb(120, 20, 10)
 )
 
-// palette is that of Okabe and Ito ("Color Universal Design", 2008), which colour-blind
-// people can tell apart. Its yellow is left out: it is too light for lines.
+// palette is Okabe and Ito's ("Color Universal Design", 2008), less yellow, too light for lines.
 var palette = []color.RGBA{
 	rgb(0, 114, 178), rgb(213, 94, 0), rgb(0, 158, 115), rgb(204, 121, 167), rgb(230, 159, 0), rgb(86, 180, 233), rgb(60, 60, 60),
 }
 
-// dashes go with the palette, so that lines can be told apart in grey as well.
+// dashes keep lines distinguishable in greyscale.
 var dashes = [][]vg.Length{nil, {7, 2.5}, {2, 2}, {8, 2, 2, 2}, {4, 2}, {12, 3}, {1, 1.5}}
 
 // lineStyle is the i-th of n styles. After a round of the palette the dashes shift.
@@ -55,13 +54,12 @@ func Style(i int) Color {
 	return Color{c.R, c.G, c.B}
 }
 
-// Ramps of colour from light to dark, which stay in order in grey and to colour-blind
-// people: single hues.
+// Single-hue ramps, light to dark, keep their order in greyscale and with colour blindness.
 var (
 	blues = []color.RGBA{rgb(239, 246, 252), rgb(190, 216, 238), rgb(122, 178, 220), rgb(54, 134, 192), rgb(10, 84, 148), rgb(6, 40, 84)}
 )
 
-// ramp is the colour at part t of a ramp, 0 to 1. It is mixed in integers.
+// ramp interpolates the colour at t, from 0 to 1, in integer arithmetic.
 func ramp(t float64, colours []color.RGBA) color.RGBA {
 	const fine = 1024
 	at := int(float64(max(0, min(1, t))*float64(fine*(len(colours)-1))) + 0.25)
@@ -72,7 +70,7 @@ func ramp(t float64, colours []color.RGBA) color.RGBA {
 	return rgb(mix(a.R, b.R), mix(a.G, b.G), mix(a.B, b.B))
 }
 
-// on is the colour of text on a colour.
+// textColour returns a legible colour for text on background c.
 func on(c color.RGBA) color.RGBA {
 	if 299*int(c.R)+587*int(c.G)+114*int(c.B) < 140*1000 {
 		return paper

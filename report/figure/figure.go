@@ -1,10 +1,3 @@
-// Package figure draws results as pictures: panels of lines, stacked areas, bars and heat
-// maps, with what is seen as the title, a legend that covers no data and a caption below.
-// It writes SVG, PNG and PDF, and is the only package that knows the plotting library.
-//
-// A picture is a function of the chart alone: no clock, no font of the machine and no
-// random number gets into it, and every coordinate is rounded to a fraction of a point
-// before it is drawn, so that equal charts give equal bytes on every architecture.
 package figure
 
 import (
@@ -17,19 +10,18 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-// Chart is a picture of one or more panels under one title and with one legend.
+// Chart is one or more panels with a shared title and legend.
 type Chart struct {
-	Title   string // what is seen; wrapped
-	Caption string // small, below: how it was measured and what is left out; wrapped
+	Title   string // the main finding; wrapped
+	Caption string // method and omissions, below the panels; wrapped
 	Panels  []Panel
 	Columns int // of panels, filled row by row; 0 is one
 
-	Width, Height float64 // inches; 0: 8, and as high as its rows of panels want
+	Width, Height float64 // inches; 0 means a width of 8 and a height that fits the panels
 }
 
-// Panel is one pair of axes and what is drawn over it. Everything with a name gets an
-// entry in the legend of the chart; the same name in several panels gets one, and should
-// have the same colour in all of them.
+// Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should
+// have the same colour in all panels.
 type Panel struct {
 	Title  string
 	X, Y   Axis
@@ -39,30 +31,28 @@ type Panel struct {
 	Heat   *Heat
 	Lines  []Line
 
-	// Ordered says that the lines are steps of one quantity, such as sizes: their colours
-	// run from light to dark instead of being as different as can be.
+	// Ordered colours the lines from light to dark, for steps of one quantity such as size.
 	Ordered bool
 
-	Empty string // drawn instead of data where there are none: why
+	Empty string // message drawn in place of missing data
 }
 
-// Axis is one direction of a panel. If Min and Max are equal the numbers decide, and an
-// axis that is not far from 0 then begins there. The label names the unit.
+// Axis is one axis of a panel. If Min equals Max the range follows the data, and includes 0 if that
+// is near. Label should name the unit.
 type Axis struct {
 	Label    string
 	Min, Max float64
 	Scale    Scale
-	Whole    bool                   // the numbers are counts: no ticks between them
-	Format   func(v float64) string // of the numbers at the ticks; nil: as few digits as tell them apart
+	Whole    bool                   // ticks at integers only
+	Format   func(v float64) string // tick labels; nil uses the fewest distinguishing digits
 	Names    []string               // at 0, 1, 2 and so on, instead of numbers
-	Ticks    []float64              // where ticks are, if there is room; nil: at round numbers
+	Ticks    []float64              // explicit positions, thinned to fit; nil uses round numbers
 }
 
-// Scale says how numbers lie along an axis.
+// Scale maps numbers to positions on an axis.
 type Scale uint8
 
-// The scales. On a logarithmic one 0 has a place of its own, left of a break, if any
-// number is 0; negative numbers are not drawn.
+// Logarithmic scales draw 0 in a slot left of an axis break, and omit negative numbers.
 const (
 	Linear  Scale = iota
 	Seconds       // ticks at round times
@@ -73,19 +63,17 @@ const (
 func (s Scale) log() bool  { return s == Log || s == LogSeconds }
 func (s Scale) time() bool { return s == Seconds || s == LogSeconds }
 
-// Line is a series of numbers. Points are joined in their order; Marks are drawn as rings
-// in the same colour, for another source of the same numbers or where each point counts.
+// Line is a data series. Points are joined in order; Marks are rings in the same colour.
 type Line struct {
 	Name          string
 	Points, Marks []Point
-	Texts         []string // beside the marks, where there is room; nil: none
-	Band          []Range  // around the points, as long as them; nil: none
+	Texts         []string // optional labels of the marks, drawn if they fit
+	Band          []Range  // optional, one per point
 	Steps         bool     // a point holds until the next one
 	Style         int      // colour and dashes, from 1; 0: by the position in the panel
 }
 
-// Point is a pair of numbers. A point that is not a number is left out, and a line has a
-// gap there.
+// Point is a data point. One that is not finite leaves a gap in its line.
 type Point struct{ X, Y float64 }
 
 // Range is an interval of Y, whose ends may be infinite.
@@ -100,7 +88,7 @@ type Guide struct {
 // Color is opaque.
 type Color struct{ R, G, B uint8 }
 
-// Stack is amounts on top of each other over intervals of X, the first layer lowest.
+// Stack is a stacked area over intervals of X, with the first layer at the bottom.
 type Stack struct {
 	Edges  []float64 // of the intervals, ascending; one more than there are intervals
 	Layers []Layer
@@ -111,19 +99,17 @@ type Layer struct {
 	Name   string
 	Color  Color
 	Values []float64 // per interval or category
-	Texts  []string  // in or beside bars, where there is room; nil: none
+	Texts  []string  // optional bar labels, drawn if they fit
 }
 
-// Bars are amounts per category: lying bars with the first category on top, each category a
-// stack or a group of bars below each other.
+// Bars are horizontal bars, stacked or grouped, with the first category on top.
 type Bars struct {
 	Categories []string
 	Layers     []Layer
 	Grouped    bool
 }
 
-// Heat is a number per pair of categories, drawn as a colour that gets darker with it. A
-// number that there is not (NaN) leaves its cell white and crossed; +Inf is dark red.
+// Heat is a heat map in which larger is darker. NaN is white and crossed out; +Inf is dark red.
 type Heat struct {
 	Columns, Rows []string // the first row is on top
 	Values        [][]float64
@@ -133,7 +119,7 @@ type Heat struct {
 	Format        func(v float64) string
 }
 
-// Formats are the names that Write knows, which are the endings of their files.
+// Formats returns the formats of Write, which are also the file extensions.
 func Formats() []string { return []string{"svg", "png", "pdf"} }
 
 // Write draws the chart.
@@ -154,7 +140,7 @@ func (c *Chart) Write(w io.Writer, format string) error {
 	return writeSVG(w, c, width, height)
 }
 
-// The size of a picture, and how much its second and further rows of panels add.
+// Chart dimensions, and the height added by each further row of panels.
 const (
 	usualWidth, usualHeight, moreHeight = 8, 4.5, 1.8
 	leastWidth, leastHeight, mostSize   = 2, 1.5, 100
@@ -176,7 +162,6 @@ func (c *Chart) columns() int { return max(1, min(c.Columns, len(c.Panels))) }
 
 func (c *Chart) rows() int { return max(1, (len(c.Panels)+c.columns()-1)/c.columns()) }
 
-// check finds what cannot be drawn.
 func (c *Chart) check() error {
 	for _, size := range []struct{ is, least float64 }{{c.Width, leastWidth}, {c.Height, leastHeight}} {
 		if size.is != 0 && !(size.is >= size.least && size.is <= mostSize) {
@@ -234,5 +219,4 @@ func (h *Heat) check() error {
 	return nil
 }
 
-// number reports whether v can be drawn.
 func number(v float64) bool { return !math.IsNaN(v) && !math.IsInf(v, 0) }

@@ -9,10 +9,10 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// shade is the scale of colours that all heat maps of a chart share.
+// shade is the colour scale that all heat maps of a chart share.
 type shade struct {
 	axis plot.Axis
-	heat *Heat // the first: its label and format are everybody's
+	heat *Heat // the first map, which provides the label and format
 }
 
 // shadeOf is nil if the chart has no heat map.
@@ -53,7 +53,6 @@ func (e *extent) addAll(rows [][]float64) {
 	}
 }
 
-// heatMark draws a heat map.
 type heatMark struct {
 	*Heat
 	shade *shade
@@ -66,7 +65,7 @@ func (h *Heat) extents(x, y *extent) {
 	y.add(float64(len(h.Rows)) - 0.5)
 }
 
-// Plot draws it, with its texts if all of them have room.
+// Plot draws the cells, and their labels if all fit.
 func (m heatMark) Plot(c draw.Canvas, p *plot.Plot) {
 	if len(m.Rows) == 0 || len(m.Columns) == 0 {
 		return
@@ -88,7 +87,7 @@ func (m heatMark) Plot(c draw.Canvas, p *plot.Plot) {
 	}
 }
 
-// room reports whether the widest text has room in a cell.
+// room reports whether the widest label fits a cell.
 func (m heatMark) room(width func(string) vg.Length, w, h vg.Length) bool {
 	for _, row := range m.Texts {
 		for _, text := range row {
@@ -116,10 +115,10 @@ func (m heatMark) cell(c draw.Canvas, box vg.Rectangle, v float64) (colour color
 	return colour
 }
 
-// barWidth is that of the scale of colours.
+// barWidth is the width of the colour bar.
 const barWidth = vg.Length(14)
 
-// drawScale draws the scale of colours, the numbers beside it.
+// drawScale draws the colour bar and its labels.
 func (s *shade) drawScale(c draw.Canvas) {
 	const steps = 48
 	style := textStyle(9, false, ink)

@@ -13,11 +13,10 @@ import (
 
 const (
 	margin = vg.Length(10)
-	gutter = vg.Length(12) // between panels, and between them and what is around
+	gutter = vg.Length(12) // between and around panels
 )
 
-// draw draws the chart: the title on top, the caption at the bottom, the legend on the
-// right or, where its names are long, under the panels.
+// draw lays out title, caption and panels. The legend goes right, or below if its names are long.
 func (c *Chart) draw(canvas draw.Canvas) {
 	canvas.SetColor(color.White)
 	canvas.Fill(canvas.Rectangle.Path())
@@ -27,7 +26,7 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	c.drawPanels(c.drawLegend(canvas))
 }
 
-// drawTitle returns what is left of the canvas.
+// drawTitle returns the remaining canvas.
 func drawTitle(c draw.Canvas, title string) draw.Canvas {
 	b := newBlock(title, textStyle(13, true, ink), c.Size().X)
 	b.limit(c.Size().Y * 0.4)
@@ -38,14 +37,14 @@ func drawTitle(c draw.Canvas, title string) draw.Canvas {
 	return c
 }
 
-// drawCaption returns what is left of the canvas.
+// drawCaption returns the remaining canvas.
 func drawCaption(c draw.Canvas, caption string) draw.Canvas {
 	b := newBlock(caption, textStyle(8.5, false, soft), c.Size().X)
 	b.limit(c.Size().Y * 0.3)
 	if len(b.lines) == 0 {
 		return c
 	}
-	c.Max.Y, c.Min.Y = c.Min.Y+b.height(), c.Max.Y // the other way round: what is left
+	c.Max.Y, c.Min.Y = c.Min.Y+b.height(), c.Max.Y // swapped, to get the remainder
 	b.draw(c)
 	c.Max.Y, c.Min.Y = c.Min.Y, c.Max.Y+8
 	return c
@@ -59,10 +58,10 @@ func (b *block) draw(c draw.Canvas) {
 	}
 }
 
-// leastPanel is the size below which a panel has no room for its axes, and is not drawn.
+// minPanel is the size below which a panel is not drawn.
 const leastPanel = 50
 
-// drawPanels draws the panels so that their axes stand under and beside each other.
+// drawPanels draws the panels with aligned axes.
 func (c *Chart) drawPanels(canvas draw.Canvas) {
 	columns, rows := c.columns(), c.rows()
 	size := vg.Point{X: canvas.Size().X/vg.Length(columns) - 50, Y: canvas.Size().Y/vg.Length(rows) - 40}
@@ -89,9 +88,7 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 	}
 }
 
-// drawTexts writes the title and the labels of the axes of a panel, for which the plot has
-// kept room: the library's own stand in the middle of the numbers, which on a logarithmic
-// axis is not the middle.
+// drawTexts draws the title and axis labels, which the library miscentres on logarithmic axes.
 func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
 	write(c, titleStyle, vg.Point{X: data.Min.X, Y: data.Max.Y + 7}, cut(p.Title, titleStyle, max(size.X, data.Size().X)))
 	style := labelStyle
@@ -109,7 +106,7 @@ func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
 
 const labelStep = vg.Length(11.5)
 
-// xLabel and yLabel are the labels of the axes in lines that have room.
+// xLabel wraps the axis label to fit.
 func (p *Panel) xLabel(size vg.Point) []string {
 	return wrapped(p.X.Label, labelStyle, max(size.X, leastPanel))
 }
@@ -118,7 +115,7 @@ func (p *Panel) yLabel(size vg.Point) []string {
 	return wrapped(p.Y.Label, labelStyle, max(size.Y, leastPanel))
 }
 
-// plot makes a plot of a panel, whose axes will be about so long.
+// plot builds the plot of a panel with axes of roughly the given size.
 func (p *Panel) plot(size vg.Point, shade *shade) *plot.Plot {
 	out := plot.New()
 	p.style(out)
@@ -152,7 +149,7 @@ func (p *Panel) plot(size vg.Point, shade *shade) *plot.Plot {
 func (p *Panel) style(out *plot.Plot) {
 	out.BackgroundColor = nil
 	if p.Title != "" {
-		out.Title.Text, out.Title.TextStyle, out.Title.Padding = " ", titleStyle, 4 // the room; drawTexts writes it
+		out.Title.Text, out.Title.TextStyle, out.Title.Padding = " ", titleStyle, 4 // reserves space for drawTexts
 	}
 	for _, a := range []*plot.Axis{&out.X, &out.Y} {
 		a.Label.TextStyle = labelStyle
@@ -162,7 +159,6 @@ func (p *Panel) style(out *plot.Plot) {
 	}
 }
 
-// lineMarks are the lines with the styles they are drawn in.
 func (p *Panel) lineMarks() []lineMark {
 	marks := make([]lineMark, len(p.Lines))
 	for i := range p.Lines {
@@ -175,7 +171,7 @@ func (p *Panel) lineMarks() []lineMark {
 	return marks
 }
 
-// bound sets the ranges of both axes by everything that is drawn.
+// bound sets both axis ranges from the panel's data.
 func (p *Panel) bound(out *plot.Plot) {
 	x, y := nothingYet(), nothingYet()
 	for i := range p.Lines {
@@ -205,7 +201,7 @@ func (p *Panel) bound(out *plot.Plot) {
 	bound(&out.Y, p.Y, y)
 }
 
-// tight is an axis that ends where the numbers do.
+// tight returns an axis without padding.
 func tight(a Axis, e extent) Axis {
 	if a.Min == a.Max && e.min < e.max {
 		a.Min, a.Max = e.min, e.max
@@ -228,12 +224,11 @@ func (p *Panel) setTicks(out *plot.Plot, size vg.Point) {
 		out.Y.Tick.Marker = rowsOf(p.Bars.Categories, out, size.Y)
 	}
 	if p.Heat != nil || p.Bars != nil {
-		out.X.Tick.Color, out.Y.Tick.Color = paper, paper // there is room for them all the same
+		out.X.Tick.Color, out.Y.Tick.Color = paper, paper // hidden, but keeping their space
 	}
 }
 
-// categories are names under an axis, broken into lines where they are wide; if that does
-// not help, some are left out.
+// categories returns wrapped X labels, and drops some if they still do not fit.
 func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 	ticks := places(names)
 	room := length / vg.Length(max(1, len(names)))
@@ -246,7 +241,7 @@ func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 	return everyNth(ticks, int(math.Ceil(float64(widest/room))))
 }
 
-// rowsOf are names beside an axis, the first on top, in as many lines as there is room for.
+// rowsOf returns wrapped Y labels, with the first on top.
 func rowsOf(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 	const widest, step = 110, 10.5
 	ticks := places(names)
@@ -262,7 +257,7 @@ func rowsOf(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 	return everyNth(ticks, int(math.Ceil(float64(step/room))))
 }
 
-// everyNth leaves out the labels between.
+// everyNth keeps every n-th label.
 func everyNth(ticks plot.ConstantTicks, n int) plot.Ticker {
 	for i := range ticks {
 		if n > 1 && i%n != 0 {
@@ -295,10 +290,9 @@ func blank(lines []string) string {
 	return strings.Repeat(" \n", len(lines)-1) + " "
 }
 
-// guideMark draws a guide.
 type guideMark struct{ Guide }
 
-// Plot draws it, its text at the left end.
+// Plot draws the guide with its text at the left end.
 func (m guideMark) Plot(c draw.Canvas, p *plot.Plot) {
 	_, y := p.Transforms(&c)
 	at := y(m.Y)
@@ -330,10 +324,10 @@ func (breakMark) Plot(c draw.Canvas, p *plot.Plot) {
 	}
 }
 
-// emptyMark says why there is nothing.
+// emptyMark is the message of a panel without data.
 type emptyMark string
 
-// Plot writes it in the middle.
+// Plot centres the message.
 func (m emptyMark) Plot(c draw.Canvas, _ *plot.Plot) {
 	style := textStyle(10, false, soft)
 	style.XAlign, style.YAlign = draw.XCenter, draw.YCenter

@@ -5,7 +5,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// entry is a name in the legend and how it looks.
+// entry is one item of the legend.
 type entry struct {
 	name   string
 	line   *draw.LineStyle // nil: an area
@@ -14,8 +14,7 @@ type entry struct {
 	area   Color
 }
 
-// entries are the names of a chart, each once: lines in their order, the layers of a
-// stack as they lie, the highest first.
+// entries lists the distinct names: lines in order, and stack layers from the top.
 func (c *Chart) entries() []entry {
 	var out []entry
 	seen := map[string]bool{}
@@ -52,7 +51,7 @@ const (
 
 var entryStyle = textStyle(9.5, false, ink)
 
-// drawLegend draws the legend and the scale of colours, and returns what is left.
+// drawLegend draws the legend and the colour bar, and returns the remaining canvas.
 func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
 	if s := shadeOf(c); s != nil {
 		return drawShade(canvas, s)

@@ -10,13 +10,11 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// lineMark draws a line of a panel.
 type lineMark struct {
 	*Line
 	style draw.LineStyle
 }
 
-// extents are the ranges of the numbers of a line.
 func (l *Line) extents(x, y *extent) {
 	for i, at := range l.Points {
 		x.add(at.X)
@@ -32,10 +30,10 @@ func (l *Line) extents(x, y *extent) {
 	}
 }
 
-// bandMarks draws the bands of all lines, which lie below all lines.
+// bandMarks draws all bands together, so that none covers a line.
 type bandMarks struct{ lines []lineMark }
 
-// Plot draws them, the lighter the more there are.
+// Plot draws the bands, more transparent as their number grows.
 func (m bandMarks) Plot(c draw.Canvas, p *plot.Plot) {
 	x, y := p.Transforms(&c)
 	alpha := uint8(48)
@@ -106,7 +104,7 @@ func edge(c draw.Canvas, y func(float64) vg.Length, v float64) vg.Length {
 	return y(v)
 }
 
-// pieces divides points where one is not a number: ranges of positions.
+// segments returns the index ranges of consecutive finite points.
 func pieces(points []Point) (out [][2]int) {
 	open := false
 	for i, at := range points {
@@ -122,9 +120,7 @@ func pieces(points []Point) (out [][2]int) {
 	return out
 }
 
-// thin leaves out points that cannot be seen: where many lie in the same narrow column it
-// keeps the first, the highest, the lowest and the last of them, in their order. A picture
-// of a million jobs is as large as that of ten thousand.
+// thin keeps the first, highest, lowest and last point per narrow column, which bounds file size.
 func thin(path []vg.Point) []vg.Point {
 	const enough, column = 1000, vg.Length(0.4)
 	if len(path) <= enough {
@@ -160,10 +156,10 @@ func ends(path []vg.Point) []vg.Point {
 	return []vg.Point{path[0], path[min(low, high)], path[max(low, high)], path[len(path)-1]}
 }
 
-// ring is a circle filled with paper, so that rings on a line can be counted.
+// ring is a circle filled with the background, so that rings on a line stay distinct.
 type ring struct{}
 
-// DrawGlyph draws it.
+// DrawGlyph implements draw.GlyphDrawer.
 func (ring) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {
 	var p vg.Path
 	p.Move(vg.Point{X: at.X + style.Radius, Y: at.Y})
@@ -177,11 +173,10 @@ func (ring) DrawGlyph(c *draw.Canvas, style draw.GlyphStyle, at vg.Point) {
 
 const pi = 3.14159265358979323846
 
-// markTexts draws the texts beside the marks of all lines of a panel, each where it
-// covers neither another text nor a mark, and not at all where there is no such place.
+// markTexts labels the marks of a panel. It omits a label that would overlap others or a mark.
 type markTexts struct{ lines []lineMark }
 
-// Plot draws them.
+// Plot implements plot.Plotter.
 func (m markTexts) Plot(c draw.Canvas, p *plot.Plot) {
 	x, y := p.Transforms(&c)
 	taken := m.taken(x, y)
@@ -201,7 +196,7 @@ func (m markTexts) Plot(c draw.Canvas, p *plot.Plot) {
 	}
 }
 
-// taken is what the marks and lines cover, the lines as a row of small boxes.
+// taken returns boxes that cover all marks and lines.
 func (m markTexts) taken(x, y func(float64) vg.Length) (boxes []vg.Rectangle) {
 	if !slices.ContainsFunc(m.lines, func(l lineMark) bool { return l.Texts != nil }) {
 		return nil
@@ -231,7 +226,7 @@ func along(a, b vg.Point) (boxes []vg.Rectangle) {
 	return boxes
 }
 
-// place finds room for a text beside a point: right of it above and below, left of it.
+// place finds free space for a label, trying the right of the point first.
 func place(c draw.Canvas, at vg.Point, width vg.Length, taken []vg.Rectangle) (vg.Rectangle, bool) {
 	const gap, height = 5, 10
 	for _, middle := range []vg.Point{

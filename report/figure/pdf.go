@@ -17,18 +17,17 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-// pdfCanvas draws a PDF of one page with the letters of its fonts that it uses. The plotting
-// library has such a canvas, which embeds one font only, as a whole, and takes text for
-// Windows-1252.
+// pdfCanvas draws a one-page PDF with font subsets. The plotting library's canvas embeds only one
+// complete font and assumes Windows-1252.
 type pdfCanvas struct {
 	doc           *fpdf.Fpdf
 	width, height vg.Length
-	fonts         map[bool]bool // by weight: which are in the document
+	fonts         map[bool]bool // the weights already embedded
 }
 
 func newPDF(width, height vg.Length) *pdfCanvas {
 	doc := fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: width.Points(), Ht: height.Points()}})
-	doc.SetCatalogSort(true) // else fonts come in the order of a map
+	doc.SetCatalogSort(true) // otherwise fonts are in map order
 	doc.SetCreationDate(time.Unix(0, 0).UTC())
 	doc.SetModificationDate(time.Unix(0, 0).UTC())
 	doc.SetMargins(0, 0, 0)
@@ -39,7 +38,7 @@ func newPDF(width, height vg.Length) *pdfCanvas {
 	return c
 }
 
-// pdfDate is a date that the library writes and nobody needs.
+// pdfDate matches the library's timestamps, which would make output irreproducible.
 var pdfDate = regexp.MustCompile(`(?m)^/(CreationDate|ModDate) \(D:\d+\)$`)
 
 // WriteTo ends the document.
@@ -49,7 +48,7 @@ func (c *pdfCanvas) WriteTo(w io.Writer) (int64, error) {
 	if err := c.doc.Output(&b); err != nil {
 		return 0, err
 	}
-	blank := func(date []byte) []byte { return bytes.Repeat([]byte{' '}, len(date)) } // offsets stand in the file
+	blank := func(date []byte) []byte { return bytes.Repeat([]byte{' '}, len(date)) } // preserves the file's byte offsets
 	n, err := w.Write(pdfDate.ReplaceAllFunc(b.Bytes(), blank))
 	return int64(n), err
 }
@@ -95,7 +94,7 @@ func (c *pdfCanvas) Scale(x, y float64) {
 func (c *pdfCanvas) Stroke(path vg.Path) { c.draw(path, "D") }
 func (c *pdfCanvas) Fill(path vg.Path)   { c.draw(path, "F") }
 
-// at is a point as the library wants it, which counts from the top.
+// at converts a point to the library's top-down coordinates.
 func (c *pdfCanvas) at(p vg.Point) (x, y float64) {
 	return p.X.Points(), (c.height - p.Y).Points()
 }
@@ -143,8 +142,7 @@ func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 	c.doc.Text(x, y, basic(text))
 }
 
-// basic replaces characters that the library does not know how to write: those beyond the
-// Basic Multilingual Plane, for which the font has no letters anyway.
+// basic replaces characters beyond the Basic Multilingual Plane, which library and font lack.
 func basic(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r > 0xffff || r == utf8.RuneError {
@@ -154,4 +152,4 @@ func basic(text string) string {
 	}, text)
 }
 
-func (c *pdfCanvas) DrawImage(vg.Rectangle, image.Image) { panic("figure: a picture in a picture") }
+func (c *pdfCanvas) DrawImage(vg.Rectangle, image.Image) { panic("figure: images are not supported") }

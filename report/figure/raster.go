@@ -10,9 +10,8 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-// raster draws a picture of dots out of filled areas alone, whose corners it has rounded: the
-// plotting library fills areas in whole numbers, but it draws letters, lines and dashes in
-// floating-point ones, of which processors differ in the last bit, and then in a shade.
+// raster converts text and strokes to filled polygons with rounded coordinates. The library fills
+// in integer arithmetic, but its floating-point text and strokes differ between processors.
 type raster struct {
 	vg.CanvasSizer
 	pen
@@ -23,7 +22,7 @@ type raster struct {
 type pen struct {
 	width    vg.Length
 	dashes   []vg.Length
-	cos, sin float64 // of how far what is drawn is turned; 1 and 0: not at all
+	cos, sin float64 // of the current rotation
 }
 
 func newRaster(canvas vg.CanvasSizer) *raster {
@@ -34,9 +33,9 @@ func newRaster(canvas vg.CanvasSizer) *raster {
 
 func (r *raster) SetLineWidth(w vg.Length)                      { r.width = w }
 func (r *raster) SetLineDash(d []vg.Length, _ vg.Length)        { r.dashes = d }
-func (r *raster) DrawImage(vg.Rectangle, image.Image)           { panic("figure: a picture in a picture") }
-func (r *raster) Translate(vg.Point)                            { panic("figure: nothing is moved") }
-func (r *raster) Scale(float64, float64)                        { panic("figure: nothing is scaled") }
+func (r *raster) DrawImage(vg.Rectangle, image.Image)           { panic("figure: images are not supported") }
+func (r *raster) Translate(vg.Point)                            { panic("figure: translation is not supported") }
+func (r *raster) Scale(float64, float64)                        { panic("figure: scaling is not supported") }
 func (r *raster) Fill(path vg.Path)                             { r.fill(flattened(path)) }
 func (r *raster) Stroke(path vg.Path)                           { r.fill(r.outlines(flattened(path))) }
 func (r *raster) FillString(f font.Face, at vg.Point, s string) { r.fillPath(letters(f, at, s)) }
@@ -57,7 +56,6 @@ func (r *raster) Rotate(rad float64) {
 	r.cos, r.sin = float64(r.cos*cos)-float64(r.sin*sin), float64(r.sin*cos)+float64(r.cos*sin)
 }
 
-// fill fills the area within some polygons.
 func (r *raster) fill(polygons [][]vg.Point) {
 	var path vg.Path
 	for _, p := range polygons {
@@ -73,10 +71,10 @@ func (r *raster) fill(polygons [][]vg.Point) {
 	r.fillPath(path)
 }
 
-// finer is a fraction of a point that is at most that of a dot which the library fills by.
+// finer is a rounding grid at least as fine as the library's fixed-point coordinates.
 const finer = 128
 
-// fillPath turns and rounds a path.
+// fillPath rotates, rounds and fills a path.
 func (r *raster) fillPath(path vg.Path) {
 	turned := func(p vg.Point) vg.Point {
 		x, y := float64(p.X), float64(p.Y)
@@ -123,8 +121,7 @@ func circle(at vg.Point, radius vg.Length, n int) []vg.Point {
 	return corners
 }
 
-// outlines are the areas that lines of the pen's width and dashes cover: an oblong for each
-// piece and, where pieces meet, a circle, all clockwise, so that what overlaps is filled.
+// outlines converts strokes to rectangles with round joins, all clockwise so that overlaps fill.
 func (r *raster) outlines(lines [][]vg.Point) (areas [][]vg.Point) {
 	if r.width <= 0 {
 		return nil
@@ -143,7 +140,7 @@ func (r *raster) outlines(lines [][]vg.Point) (areas [][]vg.Point) {
 	return areas
 }
 
-// oblong is the area within half a width of a line.
+// strokeRect returns the rectangle within half a width of a segment.
 func oblong(a, b vg.Point, half vg.Length) []vg.Point {
 	d := b.Sub(a)
 	length := distance(a, b)
@@ -156,7 +153,7 @@ func distance(a, b vg.Point) vg.Length {
 	return vg.Length(math.Sqrt(float64(x*x) + float64(y*y)))
 }
 
-// tooShort is the length of a piece that is left out.
+// minSegment is the length below which a segment is dropped.
 const tooShort = vg.Length(1e-6)
 
 // dashed cuts a line into the dashes of a pattern of dashes and gaps.
@@ -193,9 +190,9 @@ func dashed(line []vg.Point, pattern []vg.Length) (dashes [][]vg.Point) {
 	return dashes
 }
 
-// letters are the outlines of a text that begins at a point.
+// glyphs returns the outlines of a text that starts at a point.
 func letters(f font.Face, at vg.Point, text string) (path vg.Path) {
-	units := fixed.Int26_6(f.Face.UnitsPerEm()) // at this size a 64th of a dot is a unit of the font
+	units := fixed.Int26_6(f.Face.UnitsPerEm()) // at this size, 1/64 pixel is one font unit
 	scale := float64(f.Font.Size) / float64(units)
 	place := func(x int, p fixed.Point26_6) vg.Point {
 		return vg.Point{X: at.X + vg.Length(float64(x+int(p.X))*scale), Y: at.Y - vg.Length(float64(p.Y)*scale)}
@@ -223,7 +220,6 @@ func letters(f font.Face, at vg.Point, text string) (path vg.Path) {
 	return path
 }
 
-// letter appends the outline of one letter to a path.
 func letter(path *vg.Path, segments sfnt.Segments, at func(fixed.Point26_6) vg.Point) {
 	for _, s := range segments {
 		switch a, b, c := at(s.Args[0]), at(s.Args[1]), at(s.Args[2]); s.Op {

@@ -4,6 +4,7 @@ import (
 	"image/color"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/text"
@@ -11,8 +12,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// face is the font of all text. The library brings it along, so that PNGs and PDFs have
-// it everywhere; an SVG names it.
+// face returns the library's bundled font. PNGs and PDFs embed it; SVGs refer to it by name.
 func face(size vg.Length, bold bool) font.Font {
 	f := font.Font{Typeface: "Liberation", Variant: "Sans", Size: size}
 	if bold {
@@ -21,13 +21,12 @@ func face(size vg.Length, bold bool) font.Font {
 	return f
 }
 
-// textStyle is text from its lower left corner on.
+// textStyle anchors text at its lower left corner.
 func textStyle(size vg.Length, bold bool, c color.Color) text.Style {
 	return text.Style{Color: c, Font: face(size, bold), Handler: plot.DefaultTextHandler}
 }
 
-// write writes a line of text at a point. Alignment is that of what is seen of capital
-// letters and digits: the library's leaves room for what hangs below.
+// write draws a line of text aligned by cap height; the library's alignment includes descenders.
 func write(c draw.Canvas, style text.Style, at vg.Point, line string) {
 	if style.YAlign == draw.YCenter {
 		at.Y += style.FontExtents().Descent
@@ -35,8 +34,7 @@ func write(c draw.Canvas, style text.Style, at vg.Point, line string) {
 	c.FillText(style, at, line)
 }
 
-// wrapped breaks a text into lines that are no wider than so much; a word that is wider
-// is broken too.
+// wrapped breaks text into lines of at most width, and splits wider words.
 func wrapped(words string, style text.Style, width vg.Length) []string {
 	var lines []string
 	line := ""
@@ -61,7 +59,7 @@ func wrapped(words string, style text.Style, width vg.Length) []string {
 	return lines
 }
 
-// cut shortens a text to so much room.
+// cut truncates text to fit room.
 func cut(s string, style text.Style, room vg.Length) string {
 	if style.Width(s) <= room {
 		return s
@@ -69,8 +67,7 @@ func cut(s string, style text.Style, room vg.Length) string {
 	return s[:fitting(s, style, room-style.Width("…"))] + "…"
 }
 
-// fitting is how many bytes of a text have room, at least one character. It prefers to
-// end behind a sign that names are put together with.
+// fitting returns the bytes that fit, at least one rune, and prefers to break after punctuation.
 func fitting(s string, style text.Style, width vg.Length) int {
 	first, last, sign := 0, 0, 0
 	for i := range s {
@@ -112,7 +109,7 @@ func newBlock(words string, style text.Style, width vg.Length) block {
 
 func (b *block) height() vg.Length { return vg.Length(len(b.lines)) * b.step }
 
-// limit leaves out lines that are below so much height, and says so.
+// limit drops the lines beyond height and marks the truncation.
 func (b *block) limit(height vg.Length) {
 	if most := max(1, int(height/b.step)); len(b.lines) > most {
 		b.lines = b.lines[:most]

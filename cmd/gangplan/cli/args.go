@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
-// commandName is what errors call a command: its path below the program.
+// commandName returns a command's path without the program name.
 func commandName(cmd *cobra.Command) string {
 	if _, below, ok := strings.Cut(cmd.CommandPath(), " "); ok {
 		return below
@@ -20,18 +20,17 @@ func commandName(cmd *cobra.Command) string {
 	return cmd.Name()
 }
 
-// exactly checks the number of arguments and names what was expected.
+// exactly requires n arguments, which what describes.
 func exactly(n int, what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) != n {
-			return fmt.Errorf("%s: expected %s, got %s", commandName(cmd), what, report.Count(len(args), "argument"))
+			return fmt.Errorf("%s: expected %s, got %s", commandName(cmd), what, text.Count(len(args), "argument"))
 		}
 		return nil
 	}
 }
 
-// noArguments refuses arguments, and says of the first where it belongs, if anywhere: "the
-// scenario is given as -f". It may also be a subcommand with a typo.
+// noArguments rejects arguments. It suggests a subcommand, or the flag that where describes.
 func noArguments(where string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
@@ -45,7 +44,6 @@ func noArguments(where string) cobra.PositionalArgs {
 	}
 }
 
-// subcommands are the names of what stands below a command.
 func subcommands(cmd *cobra.Command) (names []string) {
 	for _, c := range cmd.Commands() {
 		if c.IsAvailableCommand() {
@@ -55,11 +53,10 @@ func subcommands(cmd *cobra.Command) (names []string) {
 	return names
 }
 
-// misled finds a word that no command goes by. The library would print the help of the
-// command above, and exit as if nothing were wrong.
+// checkCommand rejects an unknown subcommand, for which cobra would print help and exit with 0.
 func misled(root *cobra.Command, args []string) error {
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
-		return nil // from a shell, which completes words that are not whole
+		return nil // shell completion passes partial words
 	}
 	cmd, rest, err := root.Find(args)
 	word := slices.IndexFunc(rest, func(arg string) bool { return !strings.HasPrefix(arg, "-") })
@@ -74,7 +71,7 @@ func unknownCommand(under *cobra.Command, name string) error {
 	return fmt.Errorf("unknown command %q for %q%s, expected one of %s", name, under.CommandPath(), suggest.Hint(name, names), strings.Join(names, ", "))
 }
 
-// flagError says what is wrong with a flag.
+// flagError rewrites pflag's errors with the command name and a suggestion.
 func flagError(cmd *cobra.Command, err error) error {
 	var unknown *pflag.NotExistError
 	var missing *pflag.ValueRequiredError
@@ -91,7 +88,7 @@ func flagError(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("%s: unknown flag --%s%s", commandName(cmd), name, hint)
 	case errors.As(err, &missing):
 		f := missing.GetFlag()
-		return fmt.Errorf("%s: --%s: expected a value behind it: %s", commandName(cmd), f.Name, f.Usage)
+		return fmt.Errorf("%s: --%s: expected a value: %s", commandName(cmd), f.Name, f.Usage)
 	case errors.As(err, &invalid):
 		f := invalid.GetFlag()
 		return fmt.Errorf("%s: --%s %q: %s", commandName(cmd), f.Name, invalid.GetValue(), expectedValue(f, invalid.Unwrap()))
@@ -108,7 +105,7 @@ func flagNames(cmd *cobra.Command) (names []string) {
 	return names
 }
 
-// expectedValue says what a flag takes; the library would tell of its parser.
+// expectedValue describes a flag's valid values instead of exposing strconv's error.
 func expectedValue(f *pflag.Flag, err error) string {
 	switch f.Value.(type) {
 	case *count, limitFlag:
@@ -127,4 +124,21 @@ func expectedValue(f *pflag.Flag, err error) string {
 		return "expected a number"
 	}
 	return err.Error()
+}
+
+// formatVar adds --output with its completion and validation. The first format is the default.
+func formatVar(cmd *cobra.Command, to *string, formats ...string) {
+	cmd.Flags().StringVarP(to, "output", "o", formats[0], "one of "+strings.Join(formats, ", "))
+	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(formats)))
+	cmd.PreRunE = func(*cobra.Command, []string) error {
+		if slices.Contains(formats, *to) {
+			return nil
+		}
+		return unknownValue("output format", *to, formats)
+	}
+}
+
+func unknownValue(what, got string, known []string) error {
+	return fmt.Errorf("unknown %s %q, expected one of %s%s",
+		what, got, strings.Join(known, ", "), suggest.Hint(got, known))
 }

@@ -1,25 +1,22 @@
 package cli
 
 import (
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/gate"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study/check"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/report"
 	"github.com/spf13/cobra"
 )
 
-// checkFlags are the flags of check.
 type checkFlags struct {
 	options  check.Options
-	gate     report.GateOptions
+	gate     gate.Options
 	format   string
 	junit    string
 	summary  string
@@ -31,15 +28,15 @@ func newCheck() *cobra.Command {
 	f := checkFlags{options: check.Options{Version: version()}}
 	cmd := &cobra.Command{
 		Use:   "check DIR",
-		Short: "Hold a corpus of scenarios against its baselines: the gate for CI",
-		Long: `Hold a corpus of scenarios against its baselines: the gate for CI.
+		Short: "Compare scenarios with their baselines, as a CI gate",
+		Long: `Compare scenarios with their baselines, as a CI gate.
 
-DIR holds scenarios NAME.yaml, beside each a NAME.baseline.yaml with every metric of every
-policy and a NAME.transitions.gz with what every run did; --update writes both. Exact metrics
-must be equal, sampled ones within their tolerance; corpus.yaml in DIR changes that. Where a
-run differs, the first transition that does is named, with what either run did and why.
+DIR contains scenarios NAME.yaml. --update writes each one's metrics to NAME.baseline.yaml and
+its transitions to NAME.transitions.gz. Exact metrics must be equal and sampled metrics within
+their tolerance; DIR/corpus.yaml overrides this. For a run that differs, the report shows the
+first diverging transition. See docs/guides/ci.md.
 
-Exits with 0 if the gate is passed and with 1 if it is not.`,
+Exits with 1 if the gate fails.`,
 		Example: `  gangplan check testdata/corpus
   gangplan check testdata/corpus --update
   gangplan check corpus --github --junit junit.xml --summary "$GITHUB_STEP_SUMMARY"`,
@@ -47,24 +44,19 @@ Exits with 0 if the gate is passed and with 1 if it is not.`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&f.options.Update, "update", false, "take what is measured now as the baseline, and print what changed")
+	flags.BoolVar(&f.options.Update, "update", false, "rewrite the baselines and print the changes")
 	flags.StringSliceVar(&f.options.Scenarios, "scenario", nil, "scenarios to check, by name; default all")
-	countVar(flags, &f.options.Parallel, "parallel", 0, 0, "runs at a time; 0 is one per processor")
-	flags.StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(report.GateFormats(), ", "))
+	countVar(flags, &f.options.Parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
+	formatVar(cmd, &f.format, gate.Formats()...)
 	flags.BoolVar(&f.gate.Verbose, "verbose", false, "print every metric with its baseline and limit")
 	flags.StringVar(&f.junit, "junit", "", "file to write a JUnit report to")
 	flags.StringVar(&f.summary, "summary", "", "file to append a Markdown summary to, such as $GITHUB_STEP_SUMMARY")
 	flags.BoolVar(&f.github, "github", false, "print annotations for GitHub, on standard error unless the output is a table")
-	flags.BoolVar(&f.exitZero, "exit-zero", false, "exit with 0 even if the gate is not passed")
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(report.GateFormats())))
+	flags.BoolVar(&f.exitZero, "exit-zero", false, "exit with 0 even if the gate fails")
 	return cmd
 }
 
 func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
-	if !slices.Contains(report.GateFormats(), f.format) {
-		return fmt.Errorf("unknown output format %q, expected one of %s%s", f.format,
-			strings.Join(report.GateFormats(), ", "), suggest.Hint(f.format, report.GateFormats()))
-	}
 	if err := f.checkFiles(); err != nil {
 		return err
 	}
@@ -84,7 +76,7 @@ func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
 	return nil
 }
 
-// dataEndings are those of inputs and results, which appended Markdown would damage.
+// dataExtensions identify inputs and results, which appended Markdown would damage.
 var dataEndings = []string{
 	".yaml", ".yml", ".json", ".jsonl", ".csv", ".gz", ".parquet", ".xml", ".svg", ".png", ".pdf",
 }
@@ -101,8 +93,8 @@ func (f *checkFlags) checkFiles() error {
 	return staging.CheckFile(f.junit, staging.JUnit)
 }
 
-// write writes the files first: they are for those who do not see the output.
-func (f *checkFlags) write(cmd *cobra.Command, g *report.Gate) error {
+// write saves the report files first, so that they exist even if standard output fails.
+func (f *checkFlags) write(cmd *cobra.Command, g *gate.Report) error {
 	if f.junit != "" {
 		if err := g.SaveJUnit(f.junit); err != nil {
 			return err
@@ -122,7 +114,7 @@ func (f *checkFlags) write(cmd *cobra.Command, g *report.Gate) error {
 	return nil
 }
 
-// annotationsTo is where the runner looks for them, and where they do not spoil the output.
+// annotationsTo keeps annotations out of machine-readable output. GitHub reads both streams.
 func (f *checkFlags) annotationsTo(cmd *cobra.Command) io.Writer {
 	if f.format == "table" {
 		return cmd.OutOrStdout()

@@ -11,7 +11,7 @@ import (
 )
 
 func newCluster() *cobra.Command {
-	cmd := &cobra.Command{Use: "cluster", Short: "Turn a real cluster into a scenario, and see what does not add up in it"}
+	cmd := &cobra.Command{Use: "cluster", Short: "Import a real cluster and check it for inconsistencies"}
 	cmd.AddCommand(newClusterImport(), newClusterInspect())
 	return cmd
 }
@@ -20,9 +20,9 @@ func newClusterImport() *cobra.Command {
 	var out, levels string
 	cmd := &cobra.Command{
 		Use:   "import DIR [--out DIR]",
-		Short: "Turn what kubectl prints of a cluster into a scenario",
-		Long: `Turn what kubectl prints of a cluster into a scenario: nodes, Kueue's objects and
-configuration, and Workloads as the trace. DIR has files of YAML or JSON, as of
+		Short: "Convert kubectl output into a scenario",
+		Long: `Convert kubectl output into a scenario: nodes, Kueue's objects and
+configuration, and Workloads as the trace. DIR contains YAML or JSON files from:
 
   kubectl get nodes -o json > nodes.json
   kubectl get clusterqueues,cohorts,resourceflavors,topologies,workloadpriorityclasses -o yaml > kueue.yaml
@@ -30,9 +30,9 @@ configuration, and Workloads as the trace. DIR has files of YAML or JSON, as of
   kubectl get workloads -A -o json > workloads.json
   kubectl get configmap -n kueue-system kueue-manager-config -o yaml > config.yaml
 
-What gangplan does not model is listed, here and in the assumptions of every run.`,
+Features that gangplan does not model are listed here and in the assumptions of every run.`,
 		Example: "  gangplan cluster import dump --out mine\n  gangplan run -f mine/scenario.yaml",
-		Args:    exactly(1, "the folder with what kubectl prints"),
+		Args:    exactly(1, "a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			im, err := importCluster(args[0], levels)
 			if err != nil {
@@ -48,12 +48,12 @@ What gangplan does not model is listed, here and in the assumptions of every run
 		},
 	}
 	addLevels(cmd, &levels)
-	cmd.Flags().StringVar(&out, "out", "", "folder to write the scenario and its trace into; without it they are only looked at")
+	cmd.Flags().StringVar(&out, "out", "", "folder for the scenario and its trace; omit for a dry run")
 	return cmd
 }
 
 func addLevels(cmd *cobra.Command, levels *string) {
-	cmd.Flags().StringVar(levels, "levels", "", "levels above the host and their node labels, outermost first, as block=KEY,rack=KEY; default those of Kueue's Topology, else of the labels of clouds")
+	cmd.Flags().StringVar(levels, "levels", "", "levels above the host, outermost first, as block=LABEL,rack=LABEL; default from Kueue's Topology or cloud labels")
 }
 
 func importCluster(path, levels string) (*clusterimport.Import, error) {
@@ -97,12 +97,11 @@ func newClusterInspect() *cobra.Command {
 	var levels string
 	cmd := &cobra.Command{
 		Use:   "inspect DIR|scenario.yaml",
-		Short: "Show capacity, quota and levels, and what does not add up",
-		Long: `Show the levels, GPU models and flavors of a cluster with their capacity and quota, and what
-does not add up: quota beyond capacity, flavors without nodes, nodes without the label of a
-level, GPUs that no queue can reach. The argument is a scenario, or a folder or file of what
-kubectl prints (see cluster import).`,
-		Args: exactly(1, "a scenario, or the folder with what kubectl prints"),
+		Short: "Show capacity, quota, topology levels and inconsistencies",
+		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
+flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
+The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
+		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			s, notes, err := inspected(args[0], levels)
 			if err != nil {

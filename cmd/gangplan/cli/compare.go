@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// compareFlags are the flags of compare.
 type compareFlags struct {
 	options   compare.Options
 	exitZero  bool
@@ -25,13 +24,13 @@ func newCompare() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "compare A B",
 		Short: "Compare two sets of runs, with statistics over seeds and jobs",
-		Long: `Compare B with A: run directories, folders of them, or sweeps. After a sweep or a folder,
-parts NAME=VALUE keep the runs that have this value, as in results/policy=gang.
+		Long: `Compare B with A: run directories, folders of them, or sweeps. Trailing NAME=VALUE path
+elements filter the runs, as in results/policy=gang.
 
 Runs are paired by policy and axes, or by seed where each side has one policy or value. Each
 metric is tested over the seeds by Wilcoxon's signed-rank test with Holm's correction; jobs
 are paired within each pair of runs. A count of a single seed is exact. A difference below
---threshold, or one that the row's A and B do not share, is neither better nor worse.
+--threshold, or one that the medians do not confirm, is neither better nor worse.
 
 Exits with 1 if anything is worse: significantly, or exactly for a single seed.`,
 		Example: `  gangplan run -f scenario.yaml --out results
@@ -42,23 +41,19 @@ Exits with 1 if anything is worse: significantly, or exactly for a single seed.`
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0], args[1]) },
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&f.options.Metrics, "metric", nil, "metrics to compare: names, beginnings with a star, or all; default the usual ones")
-	flags.Float64Var(&f.options.Confidence, "confidence", 0.95, "of intervals; a difference is significant at 1 less this")
+	flags.StringSliceVar(&f.options.Metrics, "metric", nil, "metrics to compare: names, prefixes such as wait.*, or all; default a standard set")
+	flags.Float64Var(&f.options.Confidence, "confidence", 0.95, "confidence level of intervals and tests")
 	flags.StringVar(&f.threshold, "threshold", fmt.Sprintf("%g%%", 100*compare.DefaultThreshold.Relative),
 		"smallest difference that matters, as a share of A; 0 judges every difference")
 	flags.DurationVar(&f.leastTime, "threshold-time", time.Duration(compare.DefaultThreshold.Seconds)*time.Second,
 		"smallest difference in a time that matters")
 	flags.BoolVar(&f.exitZero, "exit-zero", false, "exit with 0 even if something is worse")
-	flags.StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(compare.Formats(), ", "))
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(compare.Formats())))
+	formatVar(cmd, &f.format, compare.Formats()...)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("metric", complete(append(study.MetricNames(), "all"))))
 	return cmd
 }
 
 func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
-	if err := compare.CheckFormat(f.format); err != nil {
-		return err
-	}
 	if err := f.setThreshold(cmd.Flags().Changed("threshold-time")); err != nil {
 		return err
 	}

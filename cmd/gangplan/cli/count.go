@@ -7,27 +7,26 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// count is a flag with a whole number that may not be too small.
+// count is an integer flag with a minimum.
 type count struct {
 	to    *int
 	least int
 }
 
-// countVar adds a flag with a whole number of at least so many.
 func countVar(flags *pflag.FlagSet, to *int, name string, value, least int, usage string) {
 	*to = value
 	flags.Var(&count{to, least}, name, usage)
 }
 
-// String returns the number.
+// String implements pflag.Value.
 func (c *count) String() string {
-	if c.to == nil { // help makes one to find out what is nothing
+	if c.to == nil { // pflag calls String on a zero value
 		return "0"
 	}
 	return strconv.Itoa(*c.to)
 }
 
-// Set reads the number.
+// Set implements pflag.Value.
 func (c *count) Set(text string) error {
 	n, err := strconv.Atoi(text)
 	if err != nil || n < c.least {
@@ -37,5 +36,5 @@ func (c *count) Set(text string) error {
 	return nil
 }
 
-// Type is what help calls it.
+// Type implements pflag.Value.
 func (c *count) Type() string { return "int" }

@@ -1,15 +1,15 @@
 package cli
 
 import (
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/spf13/cobra"
 )
 
 func newDiff() *cobra.Command {
 	return &cobra.Command{
 		Use:   "diff A B",
-		Short: "Find the first transition at which two runs part",
-		Long: `Find the first transition at which two runs part.
+		Short: "Find the first transition at which two runs diverge",
+		Long: `Find the first transition at which two runs diverge.
 
 A and B are run directories, as run --out writes them. Exits with 0 if the runs are equal
 and with 1 if they are not.`,
@@ -17,7 +17,7 @@ and with 1 if they are not.`,
   gangplan diff results/gang results/gang-topology`,
 		Args: exactly(2, "two run directories"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			d, err := report.Diff(args[0], args[1])
+			d, err := rundir.Diff(args[0], args[1])
 			if err != nil {
 				return err
 			}

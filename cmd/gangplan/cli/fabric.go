@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/spf13/cobra"
 )
@@ -17,7 +17,7 @@ import (
 func newFabric() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fabric",
-		Short: "Ask the model of the network",
+		Short: "Query the network model",
 	}
 	cmd.AddCommand(newFabricProfiles(), newFabricModels())
 	for i, name := range fabric.Collectives {
@@ -26,7 +26,6 @@ func newFabric() *cobra.Command {
 	return cmd
 }
 
-// collectiveFlags are what a collective is asked with.
 type collectiveFlags struct {
 	profile, size, algorithm, order, output string
 
@@ -38,10 +37,10 @@ func newCollective(op fabric.Collective, name string) *cobra.Command {
 	var f collectiveFlags
 	cmd := &cobra.Command{
 		Use:   name + " --profile NAME --nodes N",
-		Short: "How long one " + fabric.Collectives[op] + " takes on nodes of their own",
+		Short: "Estimate the time of one " + fabric.Collectives[op] + " on dedicated nodes",
 		Long: `Print the time of one ` + fabric.Collectives[op] + `, its algorithm and bus bandwidth as nccl-tests defines them
 (algbw = size / time; busbw = algbw x 2(n-1)/n for an all-reduce, half of that for the others), and
-the level that binds: nvlink, nic, or the uplink of a leaf or pod. Nodes are packed into NVLink domains (18
+the bottleneck: nvlink, nic, or the uplink of a leaf or pod. Nodes are packed into NVLink domains (18
 trays of gb200-nvl72 are one) and under the profile's switches.`,
 		Example: `  gangplan fabric ` + name + ` --profile h100-ndr --nodes 4 --size 1GiB
   gangplan fabric ` + name + ` --profile b200-400g --nodes 4 --sweep`,
@@ -49,15 +48,14 @@ trays of gb200-nvl72 are one) and under the profile's switches.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(op, cmd.OutOrStdout()) },
 	}
 	cmd.Flags().StringVar(&f.profile, "profile", "h100-ndr", "one of "+strings.Join(fabric.Names(), ", "))
-	cmd.Flags().IntVar(&f.nodes, "nodes", 1, "hosts: of gb200-nvl72 trays of four GPUs, 18 to a rack")
-	cmd.Flags().IntVar(&f.gpus, "gpus", 0, "GPUs of each; default all")
-	cmd.Flags().StringVar(&f.order, "order", "", "of the ranks: topology (the default) or random")
+	cmd.Flags().IntVar(&f.nodes, "nodes", 1, "number of hosts; a gb200-nvl72 host is a tray of four GPUs, 18 per rack")
+	cmd.Flags().IntVar(&f.gpus, "gpus", 0, "GPUs per host; default all")
+	cmd.Flags().StringVar(&f.order, "order", "", "rank order: topology (the default) or random")
 	cmd.Flags().StringVar(&f.size, "size", "1GiB", "bytes per rank, such as 4096, 64MiB or 1.5GB")
 	cmd.Flags().StringVar(&f.algorithm, "algorithm", "", "one of "+strings.Join(fabric.Algorithms, ", ")+"; default the profile's")
-	cmd.Flags().BoolVar(&f.nvls, "nvls", true, "in-network reduction inside the NVLink domain, where it has that")
+	cmd.Flags().BoolVar(&f.nvls, "nvls", true, "in-network reduction inside the NVLink domain, if supported")
 	cmd.Flags().BoolVar(&f.sweep, "sweep", false, "print the table over sizes from 8 B to 16 GiB")
-	cmd.Flags().StringVarP(&f.output, "output", "o", "table", "table, csv or json")
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete([]string{"table", "csv", "json"})))
+	formatVar(cmd, &f.output, "table", "csv", "json")
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("profile", complete(fabric.Names())))
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("order", complete([]string{"topology", "random"})))
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("algorithm", complete(fabric.Algorithms)))
@@ -92,13 +90,11 @@ func (c *collectiveFlags) run(op fabric.Collective, w io.Writer) error {
 		return c.writeTable(w, &p, op, points)
 	case "csv":
 		return writeCollectiveCSV(w, points)
-	case "json":
-		return writeIndented(w, points)
 	}
-	return fmt.Errorf("unknown output %q, expected table, csv or json", c.output)
+	return tabular.WriteJSON(w, points)
 }
 
-// writeTable writes the table that nccl-tests users know.
+// writeTable uses the layout of nccl-tests.
 func (c *collectiveFlags) writeTable(w io.Writer, p *fabric.Profile, op fabric.Collective, points []fabric.Point) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s: %d ranks on %d nodes of %s, %s between nodes\n", fabric.Collectives[op], c.nodes*c.gpus, c.nodes, p.Name, p.Algorithm)
@@ -125,17 +121,10 @@ func writeCollectiveCSV(w io.Writer, points []fabric.Point) error {
 	return err
 }
 
-func writeIndented(w io.Writer, v any) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", "  ")
-	return e.Encode(v)
-}
-
 func (c *collectiveFlags) platform() (fabric.Profile, error) {
 	p, ok := fabric.Lookup(c.profile)
 	if !ok {
-		return p, fmt.Errorf("unknown profile %q, expected one of %s%s", c.profile,
-			strings.Join(fabric.Names(), ", "), suggest.Hint(c.profile, fabric.Names()))
+		return p, unknownValue("profile", c.profile, fabric.Names())
 	}
 	if !c.nvls {
 		p = p.WithoutNVLS()
@@ -150,15 +139,14 @@ func (c *collectiveFlags) platform() (fabric.Profile, error) {
 	if c.algorithm != "" {
 		i := slices.Index(fabric.Algorithms, c.algorithm)
 		if i < 0 {
-			return p, fmt.Errorf("unknown algorithm %q, expected one of %s%s", c.algorithm,
-				strings.Join(fabric.Algorithms, ", "), suggest.Hint(c.algorithm, fabric.Algorithms))
+			return p, unknownValue("algorithm", c.algorithm, fabric.Algorithms)
 		}
 		p.Algorithm = fabric.Algorithm(i)
 	}
 	return p, nil
 }
 
-// sizeUnits are the longest first, so that a suffix is not taken for a shorter one.
+// sizeUnits lists longer suffixes first, so that "GiB" does not match "B".
 var sizeUnits = []struct {
 	suffix string
 	bytes  float64

@@ -5,22 +5,22 @@ import (
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/workloads"
 	"github.com/spf13/cobra"
 )
 
 func newFabricProfiles() *cobra.Command {
-	return newFabricList("profiles", "List the shipped profiles, where their figures come from and what is estimated", fabric.Names(), writeProfile)
+	return newFabricList("profiles", "List the built-in fabric profiles with their sources and estimates", fabric.Names(), writeProfile)
 }
 
 func newFabricModels() *cobra.Command {
-	return newFabricList("models", "List the known models: how they are cut, what they exchange and compute in a step, and by which source",
+	return newFabricList("models", "List the built-in models: parallelism, gradient size, compute time and source",
 		workloads.ModelNames(), writeModel)
 }
 
-// newFabricList makes a command that writes what is known under each of some names.
+// newFabricList returns a command that describes each name with write.
 func newFabricList(use, short string, names []string, write func(b *strings.Builder, name string)) *cobra.Command {
 	return &cobra.Command{
 		Use:   use,
@@ -41,7 +41,7 @@ func newFabricList(use, short string, names []string, write func(b *strings.Buil
 func writeProfile(b *strings.Builder, name string) {
 	p, _ := fabric.Lookup(name)
 	fmt.Fprintf(b, "  NVLink domain of %s on %s, bus bandwidth %v GB/s; %s of %v GB/s a host, of which %v is reached\n",
-		report.Count(int(p.DomainGPUs), "GPU"), report.Count(max(1, int(p.DomainHosts)), "host"), p.DomainBusBW, report.Count(int(p.NICs), "NIC"), p.NICGBps, p.NetEfficiency)
+		text.Count(int(p.DomainGPUs), "GPU"), text.Count(max(1, int(p.DomainHosts)), "host"), p.DomainBusBW, text.Count(int(p.NICs), "NIC"), p.NICGBps, p.NetEfficiency)
 	wrap(b, "  ", p.Source)
 	wrap(b, "  ", "estimates: "+p.Estimates)
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -11,13 +10,12 @@ import (
 	"github.com/gangplan/gangplan/internal/fragmentation"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/internal/verify"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/spf13/cobra"
 )
 
-// fragmentationFlags are the flags of the command.
 type fragmentationFlags struct {
 	data, file, format, plots string
 	workloads                 []string
@@ -30,13 +28,13 @@ func newFragmentation() *cobra.Command {
 	var f fragmentationFlags
 	cmd := &cobra.Command{
 		Use:   "fragmentation --data DIR",
-		Short: "Play the fragmentation study: how full six scorers pack a cluster",
-		Long: `Play the fragmentation study of Weng et al. (ATC'23): pods arrive at a cluster until 130% of
-its GPUs are asked for, and six ways to choose a node are compared by how many GPUs they
-fill. Prints means over the seeds beside the published ones, where those are known.
+		Short: "Compare how tightly six node scorers pack a cluster",
+		Long: `Run the fragmentation study of Weng et al. (ATC'23). Pods arrive until they request 130% of
+the cluster's GPUs, and six node scorers are compared by the GPUs they allocate. The output
+shows means over the seeds next to the published values, where available.
 
-DIR holds the openb lists of nodes and pods of Alibaba's cluster-trace-gpu-v2023, which
-gangplan does not ship. -f takes another study; --show prints the one that is shipped.`,
+DIR contains the openb node and pod lists of Alibaba's cluster-trace-gpu-v2023, which gangplan
+does not include. -f selects another study; --show prints the built-in one.`,
 		Example: `  gangplan fragmentation --data openb/
   gangplan fragmentation --data openb/ --workload default --plots plots/
   gangplan fragmentation --data openb/ -o csv`,
@@ -46,11 +44,10 @@ gangplan does not ship. -f takes another study; --show prints the one that is sh
 	flags := cmd.Flags()
 	flags.StringVar(&f.data, "data", "", "folder with the openb lists")
 	flags.StringVarP(&f.file, "file", "f", "", "a study file; default the published study")
-	flags.StringSliceVar(&f.workloads, "workload", nil, "workloads to play; default all of the study")
-	flags.StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(fragmentationFormats, ", "))
+	flags.StringSliceVar(&f.workloads, "workload", nil, "workloads to run; default all")
+	formatVar(cmd, &f.format, fragmentationFormats...)
 	flags.StringVar(&f.plots, "plots", "", "folder to draw the curves into, as SVG, PNG and PDF")
-	flags.BoolVar(&f.show, "show", false, "print the study file instead of playing it")
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(fragmentationFormats)))
+	flags.BoolVar(&f.show, "show", false, "print the study file instead of running it")
 	return cmd
 }
 
@@ -85,10 +82,6 @@ func (f *fragmentationFlags) run(cmd *cobra.Command) error {
 
 // study reads the study and checks the flags against it.
 func (f *fragmentationFlags) study() (*scenario.Fragmentation, *fragmentation.Study, error) {
-	if !slices.Contains(fragmentationFormats, f.format) {
-		return nil, nil, fmt.Errorf("unknown output format %q, expected one of %s%s", f.format,
-			strings.Join(fragmentationFormats, ", "), suggest.Hint(f.format, fragmentationFormats))
-	}
 	if f.data == "" {
 		return nil, nil, fmt.Errorf("fragmentation: expected --data DIR with %s and lists of pods", fragmentation.NodeList)
 	}
@@ -116,7 +109,7 @@ func (f *fragmentationFlags) study() (*scenario.Fragmentation, *fragmentation.St
 	return file, s, nil
 }
 
-// curves are those of a study and, in the same order, the published ones.
+// curves holds the simulated curves and, in the same order, the published ones.
 type curves struct {
 	title           string
 	ours, published []fragmentation.Curve
@@ -125,16 +118,13 @@ type curves struct {
 func (c *curves) write(w io.Writer, format string) error {
 	switch format {
 	case "json":
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		return e.Encode(c.document())
+		return tabular.WriteJSON(w, c.document())
 	case "csv":
 		return c.allPoints().Write(w, format)
 	}
 	return c.summary().Write(w, format)
 }
 
-// curveColumns are the columns of a curve.
 var curveColumns = []struct {
 	name, label string
 	of          func(fragmentation.Point) float64
@@ -144,13 +134,13 @@ var curveColumns = []struct {
 	{"fragment_ratio", "fragments (% of the free GPUs)", func(p fragmentation.Point) float64 { return p.FragmentRatio }},
 }
 
-// summary is what the study is usually quoted by.
-func (c *curves) summary() *report.Grid {
+// summary tabulates the study's headline figures.
+func (c *curves) summary() *tabular.Grid {
 	shown := []struct {
 		title      string
 		at, column int
 	}{{"used at 100%", 100, 0}, {"used at 130%", 130, 0}, {"fragment ratio at 90%", 90, 2}}
-	g := &report.Grid{Title: c.title, Header: []string{"workload", "scorer"}}
+	g := &tabular.Grid{Title: c.title, Header: []string{"workload", "scorer"}}
 	for _, s := range shown {
 		g.Header = append(g.Header, s.title, "published")
 	}
@@ -164,7 +154,7 @@ func (c *curves) summary() *report.Grid {
 	return g
 }
 
-// cell is a number of a curve, or nothing; with all its digits if decimals is -1.
+// cell formats one point of a curve, or "" if it is missing. Decimals of -1 keep all digits.
 func cell(c *fragmentation.Curve, at, column, decimals int) string {
 	p, ok := c.At(at)
 	if !ok {
@@ -173,9 +163,8 @@ func cell(c *fragmentation.Curve, at, column, decimals int) string {
 	return strconv.FormatFloat(curveColumns[column].of(p), 'f', decimals, 64)
 }
 
-// allPoints is every number of every curve.
-func (c *curves) allPoints() *report.Grid {
-	g := &report.Grid{Header: []string{"workload", "scorer", "asked"}}
+func (c *curves) allPoints() *tabular.Grid {
+	g := &tabular.Grid{Header: []string{"workload", "scorer", "asked"}}
 	for _, column := range curveColumns {
 		g.Header = append(g.Header, column.name, column.name+"_published")
 	}

@@ -48,7 +48,7 @@ func jsonOf(c *fragmentation.Curve) curveJSON {
 	return out
 }
 
-// checkCurvePlots returns an error if a file of the user is where plot would put a picture.
+// checkCurvePlots returns an error if a plot would overwrite a user's file.
 func checkCurvePlots(folder string, workloads []string) error {
 	var names []string
 	for _, workload := range workloads {
@@ -61,7 +61,7 @@ func checkCurvePlots(folder string, workloads []string) error {
 	return staging.Check(folder, names...)
 }
 
-// plot draws a picture of each column of each workload.
+// plot draws one chart per workload and column.
 func (c *curves) plot(folder string) error {
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return err
@@ -81,12 +81,11 @@ func (c *curves) plot(folder string) error {
 	return nil
 }
 
-// plotColumn draws the curves [from, to), which are of one workload: ours as lines, the
-// published points as circles.
+// plotColumn draws one workload's curves [from, to) as lines, and published points as circles.
 func (c *curves) plotColumn(folder string, from, to, column int) error {
 	what := &curveColumns[column]
-	chart := figure.Chart{Title: c.ours[from].Workload + ": lines ours, circles published"}
-	panel := figure.Panel{X: figure.Axis{Label: "GPUs asked for (% of all)", Max: fragmentation.Arrived - 1}, Y: figure.Axis{Label: what.label}}
+	chart := figure.Chart{Title: c.ours[from].Workload + ": simulated (lines) and published (circles)"}
+	panel := figure.Panel{X: figure.Axis{Label: "GPUs requested (% of all)", Max: fragmentation.Arrived - 1}, Y: figure.Axis{Label: what.label}}
 	if column != 1 {
 		panel.Y.Max = 100
 	}
@@ -108,8 +107,7 @@ func (c *curves) plotColumn(folder string, from, to, column int) error {
 	return writeFigure(filepath.Join(folder, c.ours[from].Workload+"-"+what.name), &chart)
 }
 
-// writeFigure writes a chart in every format, under a name that the format's ending is
-// put behind.
+// writeFigure writes name.svg, name.png and name.pdf.
 func writeFigure(name string, c *figure.Chart) error {
 	for _, format := range figure.Formats() {
 		draw := func(w io.Writer) error { return c.Write(w, format) }

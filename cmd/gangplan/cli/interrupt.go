@@ -11,11 +11,11 @@ import (
 	"github.com/gangplan/gangplan/internal/staging"
 )
 
-// interruptGrace is the time that a command has to stop by itself and say what it kept.
+// interruptGrace is the time a command has to stop and report its progress.
 const interruptGrace = time.Second
 
-// interruptible returns a context that SIGINT and SIGTERM cancel. Parsers and blocked reads do not
-// watch a context, so a command that goes on is ended, as soon as it is not writing files.
+// interruptible returns a context that SIGINT and SIGTERM cancel. Parsers and blocked reads ignore
+// contexts, so after the grace period the process exits as soon as it is not writing files.
 func interruptible() (context.Context, context.CancelFunc) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() {

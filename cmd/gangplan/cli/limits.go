@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// addLimits puts every limit at its default and adds the flag that changes it.
+// addLimits resets every limit to its default and adds its flag.
 func addLimits(flags *pflag.FlagSet) {
 	for _, l := range limits.All() {
 		l.Set(l.Default)
@@ -18,7 +18,6 @@ func addLimits(flags *pflag.FlagSet) {
 	}
 }
 
-// limitFlag is the flag of one limit.
 type limitFlag struct{ limit *limits.Limit }
 
 func (f limitFlag) isSize() bool { return f.limit.Unit == "bytes" }
@@ -47,7 +46,7 @@ func (f limitFlag) Set(text string) error {
 	return nil
 }
 
-// Type is what help calls the value.
+// Type implements pflag.Value.
 func (f limitFlag) Type() string {
 	if f.isSize() {
 		return "size"

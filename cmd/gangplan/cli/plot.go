@@ -17,7 +17,6 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// plotFlags are the flags of plot.
 type plotFlags struct {
 	kind, out, format, title, size string
 	list                           bool
@@ -29,8 +28,8 @@ func newPlot() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "plot RUN... --kind KIND -o FILE",
 		Short: "Draw runs or a sweep as SVG, PNG or PDF",
-		Long: `Draw runs or a sweep. RUN is a run directory, a folder of some, or the folder of a finished
-sweep. The ending of FILE says the format: svg, png or pdf. Equal results give equal bytes.
+		Long: `Draw runs or a sweep. RUN is a run directory, a folder of runs, or the folder of a finished
+sweep. The extension of FILE selects the format: svg, png or pdf. Equal results give equal bytes.
 
 Kinds:
 ` + kindList(),
@@ -46,25 +45,24 @@ Kinds:
 
 func (f *plotFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.kind, "kind", "", "what to draw; see --list")
+	flags.StringVar(&f.kind, "kind", "", "kind of plot; see --list")
 	flags.BoolVar(&f.list, "list", false, "list the kinds")
 	flags.StringVarP(&f.out, "output", "o", "", "file to write; - is standard output")
-	flags.StringVar(&f.format, "format", "", "svg, png or pdf; default by the ending of the file")
-	flags.StringVar(&f.title, "title", "", "another title")
+	flags.StringVar(&f.format, "format", "", "svg, png or pdf; default from the file extension")
+	flags.StringVar(&f.title, "title", "", "replace the title")
 	flags.StringVar(&f.size, "size", "", "width x height in inches, such as 8x4.5")
-	flags.StringVar(&f.options.By, "by", "", "a line per policy, gang (its size) or queue")
+	flags.StringVar(&f.options.By, "by", "", "draw one line per policy, gang (size) or queue")
 	flags.StringVar(&f.options.Level, "level", "", "level of the topology")
 	flags.StringVar(&f.options.Metric, "metric", "", "metric of a sweep; default the first that the study shows")
 	flags.StringVar(&f.options.X, "x", "", "axis of a sweep; default the first that varies")
 	flags.StringVar(&f.options.Y, "y", "", "second axis of a sweep")
 	flags.StringArrayVar(&f.options.Where, "where", nil, "axis=value: only these cells of a sweep; may be repeated")
-	flags.Float64Var(&f.options.Cost, "cost-per-gpu-hour", 0, "price to draw costs instead of GPUs")
+	flags.Float64Var(&f.options.Cost, "cost-per-gpu-hour", 0, "plot cost at this price instead of GPUs")
 	for flag, words := range map[string][]string{"kind": plots.Names(), "format": figure.Formats(), "by": plots.Groupings(), "metric": study.MetricNames()} {
 		cobra.CheckErr(cmd.RegisterFlagCompletionFunc(flag, complete(words)))
 	}
 }
 
-// kindList is a line per kind.
 func kindList() string {
 	var b strings.Builder
 	for _, k := range plots.Kinds() {
@@ -115,7 +113,7 @@ func (f *plotFlags) write(stdout io.Writer, chart *figure.Chart, format string) 
 	return err
 }
 
-// check looks at the flags before anything is read.
+// check validates the flags before any input is read.
 func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, string, error) {
 	if f.kind == "" {
 		return nil, "", fmt.Errorf("plot: expected --kind, one of %s", strings.Join(plots.Names(), ", "))
@@ -136,7 +134,7 @@ func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, strin
 	return kind, format, err
 }
 
-// chosenFormat is that of --format or else of the file's ending.
+// chosenFormat returns --format, or else the file's extension.
 func (f *plotFlags) chosenFormat() (string, error) {
 	ending := strings.TrimPrefix(filepath.Ext(f.out), ".")
 	format, said := f.format, "--format"
@@ -152,7 +150,7 @@ func (f *plotFlags) chosenFormat() (string, error) {
 		return "", fmt.Errorf("plot: %s: unknown format %q, expected one of %s%s", said, format,
 			strings.Join(figure.Formats(), ", "), suggest.Hint(format, figure.Formats()))
 	case ending != format && slices.Contains(figure.Formats(), ending):
-		return "", fmt.Errorf("plot: --format %s and -o %s: the file would be called what it is not", format, f.out)
+		return "", fmt.Errorf("plot: --format %s and -o %s: the extension does not match the format", format, f.out)
 	}
 	return format, nil
 }

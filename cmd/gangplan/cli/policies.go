@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/spf13/cobra"
 )
@@ -19,9 +20,6 @@ func newPolicies() *cobra.Command {
 		},
 	}
 }
-
-// width is the terminal that lists are wrapped for.
-const width = 100
 
 func writePolicies(w io.Writer) error {
 	var b strings.Builder
@@ -40,7 +38,7 @@ func writePolicies(w io.Writer) error {
 	return err
 }
 
-// choices says what a parameter may be.
+// choices describes a parameter's values and default.
 func choices(p *policies.Param) string {
 	values := strings.Join(p.Values, " | ")
 	switch {
@@ -55,11 +53,11 @@ func choices(p *policies.Param) string {
 	return values
 }
 
-// wrap writes words behind a head, and under it as far to the right.
+// wrap writes text after head with a hanging indent.
 func wrap(b *strings.Builder, head, text string) {
 	line := head
 	for _, word := range strings.Fields(text) {
-		if len(line)+len(word) > width && strings.TrimSpace(line) != "" {
+		if len(line)+len(word) > tabular.TerminalWidth && strings.TrimSpace(line) != "" {
 			fmt.Fprintln(b, strings.TrimRight(line, " "))
 			line = strings.Repeat(" ", len(head))
 		}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/spf13/cobra"
 )
@@ -22,11 +23,11 @@ const (
 	exitInterrupted = 130
 )
 
-// errFailed is the error of a command that answered, with an answer that fails a gate.
+// errFailed sets exit code 1 for a command that has already printed its result.
 var errFailed = errors.New("failed")
 
 // Main runs the command in os.Args and returns the exit code: 0, 1 for a failed gate, 2 for bad
-// input, 3 for a broken invariant, 130 after an interrupt. It handles signals, and ends the
+// input, 3 for an internal error, 130 after an interrupt. It handles signals, and ends the
 // process itself if an interrupted command does not return.
 func Main() int {
 	ctx, stop := interruptible()
@@ -34,8 +35,7 @@ func Main() int {
 	return execute(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 }
 
-// execute runs one command line and returns its exit code. Results go to out, everything
-// else to errOut.
+// execute runs one command line and returns its exit code. Only results go to out.
 func execute(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer) int {
 	root := newRoot()
 	strictHelp(root)
@@ -63,7 +63,7 @@ func exitCode(err error, args []string, errOut io.Writer) int {
 		fmt.Fprintf(errOut, "gangplan: %s\n", interruption(err))
 		return exitInterrupted
 	case errors.As(err, &broken):
-		fmt.Fprintf(errOut, "gangplan: internal error, please report it: %v\nreproduce: gangplan %s\n%s", err, commandLine(args), broken.Stack)
+		fmt.Fprintf(errOut, "gangplan: internal error, please report it: %v\nreproduce: gangplan %s\n%s", err, launch.ShellLine(args), broken.Stack)
 		return exitBroken
 	}
 	for line := range strings.SplitSeq(err.Error(), "\n") {
@@ -74,7 +74,6 @@ func exitCode(err error, args []string, errOut io.Writer) int {
 	return exitUsage
 }
 
-// interruption says what became of what was interrupted.
 func interruption(err error) string {
 	var stopped *sweep.Interrupted
 	if errors.As(err, &stopped) {
@@ -83,23 +82,12 @@ func interruption(err error) string {
 	return "interrupted; nothing was written"
 }
 
-// commandLine joins arguments so that a shell takes them apart again.
-func commandLine(args []string) string {
-	quoted := make([]string, len(args))
-	for i, a := range args {
-		if quoted[i] = a; strings.ContainsAny(a, " \t\n'\"\\$&|;<>()*?[]#~") || a == "" {
-			quoted[i] = "'" + strings.ReplaceAll(a, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(quoted, " ")
-}
-
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "gangplan",
 		Short: "Replay a job trace against a GPU cluster under several schedulers",
 		Long: `gangplan replays a job trace against a modelled GPU cluster, under several schedulers,
-in virtual time, and says what each would have cost: idle GPU-hours by cause, waits,
+in virtual time, and reports for each: idle GPU-hours by cause, waits,
 evictions and requeues, all-reduce slowdowns.`,
 		Version:       version(),
 		SilenceUsage:  true,

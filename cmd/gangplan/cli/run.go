@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
 	"github.com/spf13/cobra"
@@ -65,15 +65,14 @@ they make the command exit with 1.`,
 // add adds the flags that run and demo share.
 func (f *runFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all of the scenario")
-	flags.Uint64Var(&f.seed, "seed", 0, "seed of all randomness; default that of the scenario")
+	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
+	flags.Uint64Var(&f.seed, "seed", 0, "random seed; default from the scenario")
 	flags.StringVar(&f.out, "out", "", "folder to write a run directory per policy into")
-	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (unless there are very many), always or never")
-	flags.BoolVar(&f.trade, "trade", false, "add what jobs trade, one by one, under each policy against the first: less waiting for a longer run")
+	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (up to 4 million), always or never")
+	flags.BoolVar(&f.trade, "trade", false, "compare each job's wait and runtime with the first policy")
 	flags.BoolVar(&f.strict, "strict", false, "exit with 1 if there is any verdict")
-	flags.StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(report.Formats(), ", "))
+	formatVar(cmd, &f.format, report.Formats()...)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("policy", complete(policies.Names())))
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(report.Formats())))
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("decisions", complete(study.Keepings())))
 }
 
@@ -101,12 +100,8 @@ func parse(name string, data []byte) (*scenario.Scenario, error) {
 	return file.Resolve("")
 }
 
-// run is both commands once the scenario is read.
+// run is shared by the run and demo commands.
 func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
-	if !slices.Contains(report.Formats(), f.format) {
-		return fmt.Errorf("unknown output format %q, expected one of %s%s", f.format,
-			strings.Join(report.Formats(), ", "), suggest.Hint(f.format, report.Formats()))
-	}
 	s, err := f.adjust(cmd, s)
 	if err != nil {
 		return err
@@ -151,12 +146,12 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 	}
 	choices := study.Choices(s)
 	show := func(share float64) {
-		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, report.Count(len(choices), "run")))
+		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, text.Count(len(choices), "run")))
 	}
 	if f.out == "" {
 		return study.RunWithProgress(ctx, s.Config, choices, study.Options{}, show)
 	}
-	if err := report.CheckRunDirs(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
+	if err := rundir.Check(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
 		return nil, err
 	}
 	return study.RunWithProgress(ctx, s.Config, choices, options, show)
@@ -171,7 +166,7 @@ func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warning
 	return study.Save(f.out, *study.Manifest(version(), s), outcomes)
 }
 
-// judge fails a strict run that has verdicts.
+// checkStrict fails a --strict run that has verdicts.
 func (f *runFlags) judge(d *report.Document) error {
 	for i := range d.Runs {
 		if f.strict && len(d.Runs[i].Verdicts) > 0 {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/progress"
@@ -12,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// sizeFlags are the flags of size.
 type sizeFlags struct {
 	file              string
 	vary, targets     []string
@@ -28,17 +26,16 @@ func newSize() *cobra.Command {
 	var f sizeFlags
 	cmd := &cobra.Command{
 		Use:   "size -f scenario.yaml --vary FIELD=LO..HI --target 'METRIC<=VALUE'",
-		Short: "Find the smallest value of a field with which targets hold",
-		Long: `Find the first value of a scenario's field, in the order given, with which all targets
-hold: the smallest number of nodes for a wait, the largest load that a cluster bears.
+		Short: "Find the smallest value of a field that meets the targets",
+		Long: `Find the first value of a scenario field, in the given order, that meets all targets: for
+example the fewest nodes for a wait time, or the highest load that a cluster sustains.
 
-FIELD is the path of a field, as in waitForPodsReady.timeout, or nodes, which repeats or
-cuts the cluster. Several --vary move together. A metric that is null meets no target.
-With several seeds a value has to meet the targets in so many of them that, with the
-confidence asked for, more than the share asked for of all seeds would.
-A value at which jobs never fit is no answer while another value in the range fits them.
+FIELD is a path such as waitForPodsReady.timeout, or nodes, which scales the cluster. Several
+--vary flags advance together. A null metric meets no target. With several seeds, the pass rate
+must exceed --share at --confidence. A value at which jobs never fit is rejected if another
+value in the range fits them. See docs/guides/size.md.
 
-Exits with 1 if some policy has no such value.`,
+Exits with 1 if a policy has no such value.`,
 		Example: `  gangplan size -f scenario.yaml --vary nodes=4..32 --target 'wait.p95_seconds<=30m'
   gangplan size -f scenario.yaml --vary scale.load=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
   gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,
@@ -47,18 +44,17 @@ Exits with 1 if some policy has no such value.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringArrayVar(&f.vary, "vary", nil, "what is varied: FIELD=LO..HI[:STEP] or FIELD=A,B,C")
-	flags.StringArrayVar(&f.targets, "target", nil, "what must hold: METRIC and <=, <, >=, > or == and a VALUE")
-	flags.StringSliceVar(&f.policies, "policy", nil, "policies to ask for, by label or name; default all of the scenario")
-	flags.StringVar(&f.seeds, "seeds", "", "seeds of all randomness, as 1..10 or 3,5,8; default that of the scenario")
-	flags.Float64Var(&f.confidence, "confidence", 0.95, "with which several seeds have to say it")
-	flags.Float64Var(&f.share, "share", 0.5, "of all seeds, more than which has to meet the targets")
-	flags.BoolVar(&f.all, "all", false, "look at every value")
+	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C")
+	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==")
+	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
+	flags.StringVar(&f.seeds, "seeds", "", "random seeds, as 1..10 or 3,5,8; default from the scenario")
+	flags.Float64Var(&f.confidence, "confidence", 0.95, "confidence level for the pass rate over seeds")
+	flags.Float64Var(&f.share, "share", 0.5, "pass rate over seeds that a value must exceed")
+	flags.BoolVar(&f.all, "all", false, "evaluate every value")
 	flags.BoolVar(&f.neverFits, "allow-never-fits", false,
 		"accept a value at which jobs never fit, although another value fits them")
-	countVar(flags, &f.parallel, "parallel", 0, 0, "runs at a time; 0 is one per processor")
-	flags.StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(size.Formats(), ", "))
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(size.Formats())))
+	countVar(flags, &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
+	formatVar(cmd, &f.format, size.Formats()...)
 	return cmd
 }
 
@@ -87,11 +83,7 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 	return nil
 }
 
-// question puts the flags together.
 func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
-	if err := size.CheckFormat(f.format); err != nil {
-		return nil, err
-	}
 	targets, err := size.ParseTargets(f.targets)
 	if err != nil {
 		return nil, err

@@ -3,14 +3,13 @@ package cli
 import (
 	"fmt"
 	"os"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/plots"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/spf13/cobra"
 )
 
@@ -29,15 +28,14 @@ func newSweep() *cobra.Command {
 	var f sweepFlags
 	cmd := &cobra.Command{
 		Use:   "sweep -f study.yaml --out DIR",
-		Short: "Run a scenario under every combination of some values",
+		Short: "Run a scenario under every combination of a study's values",
 		Long: `Run a scenario under every combination of the values of a study, on all cores, and show the
 results in a table. The folder gets a run directory per cell, all results as Parquet, plots,
 and an index, sweep.json.
 
-A sweep that is interrupted goes on where it stopped when the same command is given again,
-and a study that was changed runs only what is new. With --shard it runs one part of the
-cells, on another machine for instance; "sweep merge" then puts the results together, and
-"sweep plan" prints what starts all parts on Kubernetes, Slurm and others.`,
+Repeat the command to resume an interrupted sweep; a changed study runs only its new cells.
+--shard runs one part of the cells, "sweep merge" combines the parts, and "sweep plan" generates
+launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 		Example: `  gangplan sweep -f study.yaml --out results
   gangplan sweep -f study.yaml --out results --shard 2/6
   gangplan sweep merge -f study.yaml --out results`,
@@ -51,23 +49,20 @@ cells, on another machine for instance; "sweep merge" then puts the results toge
 	return cmd
 }
 
-// add adds the flags that say what is swept.
 func (f *sweepFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&f.file, "file", "f", "", "the study; - reads standard input")
-	countVar(cmd.Flags(), &f.parallel, "parallel", 0, 0, "runs at a time; 0 is one per processor")
+	countVar(cmd.Flags(), &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
 }
 
-// addResults adds those that say where the results go and how they are shown.
 func (f *sweepFlags) addResults(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "", "folder for cells and results")
-	cmd.Flags().BoolVar(&f.plots, "plots", true, "draw the metrics of the study into the folder plots of the results")
+	cmd.Flags().BoolVar(&f.plots, "plots", true, "plot the study's metrics into DIR/plots")
 	f.addShow(cmd)
 }
 
 func (f *sweepFlags) addShow(cmd *cobra.Command) {
-	cmd.Flags().StringSliceVar(&f.metrics, "metric", nil, "metrics to show: names, beginnings with a star, or all; default those of the study")
-	cmd.Flags().StringVarP(&f.format, "output", "o", "table", "one of "+strings.Join(sweep.Formats(), ", "))
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(sweep.Formats())))
+	cmd.Flags().StringSliceVar(&f.metrics, "metric", nil, "metrics to show: names, prefixes such as wait.*, or all; default from the study")
+	formatVar(cmd, &f.format, sweep.Formats()...)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("metric", complete(append(study.MetricNames(), "all"))))
 }
 
@@ -75,11 +70,10 @@ func newSweepMerge() *cobra.Command {
 	var f sweepFlags
 	cmd := &cobra.Command{
 		Use:   "merge -f study.yaml --out DIR [SHARD...]",
-		Short: "Put the results of a sweep together from its shards",
-		Long: `Gather the cells of a study from the folders of its shards, check every one of them, and put
-the results together: the same bytes as if one machine had run all of it. Shards that share
-the folder DIR need not be named. A cell that is missing, damaged or not of the study is an
-error, and then nothing is written.`,
+		Short: "Merge the shards of a sweep",
+		Long: `Collect and verify the cells of all shards and assemble the results, byte for byte as on one
+machine. Shards that wrote to DIR need not be named. If a cell is missing, damaged or from
+another study, the command fails and writes nothing.`,
 		Example: `  gangplan sweep merge -f study.yaml --out results
   gangplan sweep merge -f study.yaml --out results shard-0 shard-1 shard-2`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.merge(cmd, args) },
@@ -111,7 +105,6 @@ func newSweepShow() *cobra.Command {
 	return cmd
 }
 
-// plan reads the study and plans it.
 func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err := f.check(); err != nil {
 		return nil, err
@@ -147,7 +140,7 @@ func (f *sweepFlags) run(cmd *cobra.Command) error {
 		return err
 	}
 	if shard.Of > 1 {
-		_, err := fmt.Fprintf(cmd.OutOrStdout(), "shard %s: %s done; `gangplan sweep merge` puts the shards together\n", shard, report.Count(done.Done, "run"))
+		_, err := fmt.Fprintf(cmd.OutOrStdout(), "shard %s: %s done; `gangplan sweep merge` combines the shards\n", shard, text.Count(done.Done, "run"))
 		return err
 	}
 	s, err := p.Finish(f.out)
@@ -182,12 +175,10 @@ func (f *sweepFlags) finish(cmd *cobra.Command, s *sweep.Sweep) error {
 	return f.show(cmd, s)
 }
 
-// check looks at what is to be shown, before anything is read.
+// check expands --metric before any input is read.
 func (f *sweepFlags) check() (err error) {
-	if f.metrics, err = study.ChooseMetrics(f.metrics); err != nil {
-		return err
-	}
-	return sweep.CheckFormat(f.format)
+	f.metrics, err = study.ChooseMetrics(f.metrics)
+	return err
 }
 
 func (f *sweepFlags) show(cmd *cobra.Command, s *sweep.Sweep) error {
@@ -197,7 +188,6 @@ func (f *sweepFlags) show(cmd *cobra.Command, s *sweep.Sweep) error {
 	return s.Write(cmd.OutOrStdout(), f.format)
 }
 
-// needs wants flags to be given.
 func needs(cmd *cobra.Command, names ...string) error {
 	for _, name := range names {
 		if flag := cmd.Flags().Lookup(name); !flag.Changed {

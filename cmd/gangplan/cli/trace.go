@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -13,19 +12,18 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/internal/watch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/spf13/cobra"
 )
 
 func newTrace() *cobra.Command {
-	cmd := &cobra.Command{Use: "trace", Short: "Hold what a real cluster did against the simulator"}
+	cmd := &cobra.Command{Use: "trace", Short: "Compare a real cluster's behaviour with the simulator"}
 	cmd.AddCommand(newTraceValidate())
 	return cmd
 }
 
-// validateFlags are the flags of trace validate.
 type validateFlags struct {
 	against   []string
 	namespace string
@@ -41,43 +39,41 @@ func newTraceValidate() *cobra.Command {
 	var f validateFlags
 	cmd := &cobra.Command{
 		Use:   "validate SCENARIO --against WATCH",
-		Short: "Compare a scenario with what kubectl saw the same jobs do on a cluster",
-		Long: `Compare a scenario with what kubectl saw the same jobs do on a cluster.
+		Short: "Compare a scenario with a kubectl watch log of the same jobs",
+		Long: `Compare a scenario with a kubectl watch log of the same jobs.
 
-WATCH is what these print while the jobs run, as long as all ran before the jobs came:
+WATCH is the output of these commands, all started before the jobs are submitted:
 
   kubectl get jobs      -A --watch --output-watch-events -o json
   kubectl get workloads -A --watch --output-watch-events -o json
   kubectl get pods      -A --watch --output-watch-events -o json
   kubectl get nodes        --watch --output-watch-events -o json
 
-in one file or several. Through jq -c --unbuffered '{at: now} + .' it has the times at which
-things were seen, rather than the whole seconds that objects have: docs/your-cluster-check.md
-has a script. Jobs are told by their names, which are the ids of the scenario's jobs. They
-are submitted when the cluster's were.
+Use one file or several. Pipe through jq -c --unbuffered '{at: now} + .' for sub-second
+timestamps; docs/guides/cluster.md has a script. Job names must match the scenario's job ids.
+The simulation submits each job at its recorded time.
 
-The order of admissions, evictions with their reasons, requeue counts, the most pods that
-were bound, topology assignments and where each job stands at the end must be the same;
-times may be off by the tolerance. Exits with 1 if anything is outside.`,
+Admission order, evictions and their reasons, requeue counts, peak bound pods, topology
+assignments and final states must be equal; times must be within the tolerance. Exits with 1
+otherwise.`,
 		Example: `  gangplan trace validate scenario.yaml --against watch.jsonl
   gangplan trace validate scenario.yaml --against pods.jsonl --against jobs.jsonl --namespace trial -o json`,
 		Args: exactly(1, "the scenario"),
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) },
 	}
 	flags := cmd.Flags()
-	flags.StringArrayVar(&f.against, "against", nil, "what kubectl printed; - reads standard input; may be given several times")
+	flags.StringArrayVar(&f.against, "against", nil, "kubectl watch log; - reads standard input; may be repeated")
 	flags.StringVarP(&f.namespace, "namespace", "n", "", "the namespace whose jobs are compared; default all")
-	flags.StringVar(&f.policy, "policy", "", "the policy of the scenario that the cluster has; may be left out if there is one")
-	flags.StringVar(&f.tolerance, "tolerance", watch.DefaultTolerance.String(), "of times: a part of the time since the job was submitted, and a time beside it")
-	flags.Uint64Var(&f.seed, "seed", 0, "seed of all randomness; default that of the scenario")
-	countVar(flags, &f.seeds, "seeds", 1, 1, "how many seeds to try, one after another, until nothing is outside: for what chance decides")
-	flags.BoolVar(&f.all, "all", false, "print every job, though there are many and nothing of theirs is outside")
-	flags.StringVarP(&f.format, "output", "o", "table", "table or json")
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete([]string{"table", "json"})))
+	flags.StringVar(&f.policy, "policy", "", "the policy that the cluster runs; optional if the scenario has only one")
+	flags.StringVar(&f.tolerance, "tolerance", watch.DefaultTolerance.String(), "allowed time error: a share of the time since submission plus a duration")
+	flags.Uint64Var(&f.seed, "seed", 0, "random seed; default from the scenario")
+	countVar(flags, &f.seeds, "seeds", 1, 1, "consecutive seeds to try until one matches")
+	flags.BoolVar(&f.all, "all", false, "also print matching jobs when there are more than 10")
+	formatVar(cmd, &f.format, "table", "json")
 	return cmd
 }
 
-// validation is what trace validate writes as JSON.
+// validation is the JSON output of trace validate.
 type validation struct {
 	Version  string `json:"version"`
 	Scenario string `json:"scenario"`
@@ -120,8 +116,7 @@ func (f *validateFlags) run(cmd *cobra.Command, file string) error {
 	return nil
 }
 
-// compare plays the scenario with one seed after another until nothing is outside, and returns
-// the comparison with least outside.
+// compare tries consecutive seeds until one matches, and returns the closest comparison.
 func (f *validateFlags) compare(ctx context.Context, s *scenario.Scenario, choice study.Choice, w *watch.Watched, tolerance watch.Tolerance) (best *watch.Comparison, err error) {
 	seed := f.seed
 	for n := uint64(0); n < uint64(f.seeds) && (best == nil || best.Outside > 0); n++ {
@@ -138,9 +133,9 @@ func (f *validateFlags) compare(ctx context.Context, s *scenario.Scenario, choic
 	}
 	switch {
 	case f.seeds > 1 && best.Outside == 0:
-		best.Notes = append(best.Notes, fmt.Sprintf("seed %d is the first, from %d on, with which nothing is outside", seed, f.seed))
+		best.Notes = append(best.Notes, fmt.Sprintf("seed %d is the first match, starting from %d", seed, f.seed))
 	case f.seeds > 1:
-		best.Notes = append(best.Notes, fmt.Sprintf("of %d seeds from %d on, seed %d has least outside", f.seeds, f.seed, seed))
+		best.Notes = append(best.Notes, fmt.Sprintf("of %d seeds from %d on, seed %d is the closest", f.seeds, f.seed, seed))
 	}
 	if s.Config.Timing.Name == sim.Instant.Name {
 		best.Notes = append(best.Notes, "the timing of the scenario is instant, but the control plane of a cluster takes time: see timing: kubernetes")
@@ -148,8 +143,7 @@ func (f *validateFlags) compare(ctx context.Context, s *scenario.Scenario, choic
 	return best, nil
 }
 
-// observed plays a policy and returns what would have been seen of it. It returns early when
-// the context is done.
+// observed runs a policy and returns its API events. It returns early on cancellation.
 func observed(ctx context.Context, cfg *sim.Config, choice study.Choice) (r *watch.Record, err error) {
 	done := make(chan error, 1)
 	go func() {
@@ -166,13 +160,9 @@ func observed(ctx context.Context, cfg *sim.Config, choice study.Choice) (r *wat
 	}
 }
 
-// check checks the flags that need no file.
 func (f *validateFlags) check() (tolerance watch.Tolerance, err error) {
 	if len(f.against) == 0 {
-		return tolerance, fmt.Errorf("trace validate: expected --against and the file that kubectl's output is in")
-	}
-	if f.format != "table" && f.format != "json" {
-		return tolerance, fmt.Errorf("unknown output format %q, expected table or json%s", f.format, suggest.Hint(f.format, []string{"table", "json"}))
+		return tolerance, fmt.Errorf("trace validate: expected --against with a kubectl watch log")
 	}
 	if tolerance, err = watch.ParseTolerance(f.tolerance); err != nil {
 		return tolerance, fmt.Errorf("--tolerance: %w", err)
@@ -180,7 +170,6 @@ func (f *validateFlags) check() (tolerance watch.Tolerance, err error) {
 	return tolerance, nil
 }
 
-// choose picks the policy that is compared.
 func (f *validateFlags) choose(s *scenario.Scenario) (study.Choice, error) {
 	if f.policy != "" {
 		if err := s.Select([]string{f.policy}); err != nil {
@@ -189,12 +178,12 @@ func (f *validateFlags) choose(s *scenario.Scenario) (study.Choice, error) {
 	}
 	choices := study.Choices(s)
 	if len(choices) != 1 {
-		return study.Choice{}, fmt.Errorf("the scenario has the policies %s: expected --policy and the one that the cluster has", strings.Join(study.Labels(choices), ", "))
+		return study.Choice{}, fmt.Errorf("the scenario has the policies %s: expected --policy with the one that the cluster runs", strings.Join(study.Labels(choices), ", "))
 	}
 	return choices[0], nil
 }
 
-// watched reads the record of the cluster.
+// watched reads the cluster's watch logs.
 func (f *validateFlags) watched(in io.Reader, s *scenario.Scenario) (*watch.Watched, error) {
 	w := watch.Watch{Namespace: f.namespace}
 	for _, name := range f.against {
@@ -230,10 +219,7 @@ func readWatch(w *watch.Watch, name string, in io.Reader) error {
 
 func (f *validateFlags) write(w io.Writer, v *validation) error {
 	if f.format == "json" {
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		e.SetEscapeHTML(false)
-		return e.Encode(v)
+		return tabular.WriteJSON(w, v)
 	}
 	_, err := io.WriteString(w, v.text(f.all))
 	return err

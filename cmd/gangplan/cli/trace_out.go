@@ -5,11 +5,11 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/internal/watch"
-	"github.com/gangplan/gangplan/report"
 )
 
-// The columns of trace validate, which are 100 wide together.
+// The column widths of trace validate, which sum to 100.
 const (
 	whatColumn    = 41
 	sideColumn    = 19
@@ -17,13 +17,13 @@ const (
 	verdictColumn = 9
 )
 
-// manyJobs is how many jobs are printed whatever is said of them.
+// Above manyJobs, only jobs outside the tolerance are printed.
 const manyJobs = 10
 
 // text writes the comparison for a terminal.
 func (v *validation) text(all bool) string {
 	var b strings.Builder
-	wrap(&b, "", fmt.Sprintf("%s · %s · %s: %s over %.1fs · tolerance %s", v.Scenario, v.Policy, v.Record, report.Count(len(v.Jobs), "job"), v.Seconds, v.Tolerance))
+	wrap(&b, "", fmt.Sprintf("%s · %s · %s: %s over %.1fs · tolerance %s", v.Scenario, v.Policy, v.Record, text.Count(len(v.Jobs), "job"), v.Seconds, v.Tolerance))
 	fmt.Fprintf(&b, "\n%*s%*s%*s\n", whatColumn+sideColumn, "cluster", sideColumn, "gangplan", byColumn, "difference")
 	fmt.Fprintln(&b, strings.Repeat("─", whatColumn+2*sideColumn+byColumn+verdictColumn))
 	if v.Order != nil {
@@ -38,7 +38,7 @@ func (v *validation) text(all bool) string {
 		}
 	}
 	if hidden > 0 {
-		fmt.Fprintf(&b, "%s with nothing outside: --all prints them\n", report.Count(hidden, "job"))
+		fmt.Fprintf(&b, "%s within tolerance: --all prints them\n", text.Count(hidden, "job"))
 	}
 	writeList(&b, "only in the record", firstOf(v.OnlyCluster))
 	writeList(&b, "only in the scenario", firstOf(v.OnlyModel))
@@ -54,8 +54,7 @@ func writeJob(b *strings.Builder, j *watch.JobLines) {
 	}
 }
 
-// writeLine writes one thing that was compared. A word that is too long for its column stands
-// under it.
+// writeLine writes one compared item. A long label gets its own line.
 func writeLine(b *strings.Builder, indent string, l *watch.Line) {
 	difference := ""
 	if l.Difference != nil {
@@ -66,23 +65,15 @@ func writeLine(b *strings.Builder, indent string, l *watch.Line) {
 		fmt.Fprintln(b, what)
 		what = ""
 	}
-	row := padded(what, -whatColumn) + padded(short(l.Cluster), sideColumn) + padded(short(l.Model), sideColumn) + padded(difference, byColumn) + "  " + string(l.Verdict)
+	row := fmt.Sprintf("%-*s%*s%*s%*s  %s", whatColumn, what, sideColumn, short(l.Cluster),
+		sideColumn, short(l.Model), byColumn, difference, l.Verdict)
 	fmt.Fprintln(b, strings.TrimRight(row, " "))
 	if l.Detail != "" {
 		wrap(b, indent+"  ", l.Detail)
 	}
 }
 
-// padded fills a word up to a width in letters, on the left, or on the right if it is negative.
-func padded(word string, width int) string {
-	n := utf8.RuneCountInString(word)
-	if width < 0 {
-		return word + strings.Repeat(" ", max(0, -width-n))
-	}
-	return strings.Repeat(" ", max(0, width-n)) + word
-}
-
-// firstOf shortens a list that nobody reads to its end.
+// firstOf truncates a long list.
 func firstOf(list []string) []string {
 	const most = 10
 	if len(list) <= most+1 {
@@ -91,7 +82,7 @@ func firstOf(list []string) []string {
 	return append(list[:most:most], fmt.Sprintf("and %d more", len(list)-most))
 }
 
-// short is a word that fits into its column.
+// short abbreviates a state that is too wide for its column.
 func short(word string) string {
 	if word == string(watch.WaitingForTerminating) {
 		return "pods terminating"

@@ -1,12 +1,11 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/internal/verify"
 	"github.com/spf13/cobra"
 )
@@ -30,13 +29,10 @@ Suites:
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			s, ok := verify.Lookup(suite)
 			if !ok {
-				return fmt.Errorf("unknown suite %q, expected one of %s%s", suite, strings.Join(suiteNames(), ", "), suggest.Hint(suite, suiteNames()))
-			}
-			if format != "table" && format != "json" {
-				return fmt.Errorf("unknown output format %q, expected table or json%s", format, suggest.Hint(format, []string{"table", "json"}))
+				return unknownValue("suite", suite, suiteNames())
 			}
 			if scenarios != "" && s.Write == nil {
-				return fmt.Errorf("--write-scenarios: the cases of suite %s are no scenarios of their own; those of %s are", suite, strings.Join(writableSuites(), ", "))
+				return fmt.Errorf("--write-scenarios: the cases of suite %s are not standalone scenarios; those of %s are", suite, strings.Join(writableSuites(), ", "))
 			}
 			if scenarios != "" {
 				return s.Write(options, scenarios)
@@ -54,16 +50,16 @@ Suites:
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&suite, "suite", "scenarios", "what to compare: one of "+strings.Join(suiteNames(), ", "))
-	cmd.Flags().StringVar(&options.Cases, "cases", "", "file of cases, one JSON object a line with the fields of those shipped, which are the default")
+	cmd.Flags().StringVar(&suite, "suite", "scenarios", "one of "+strings.Join(suiteNames(), ", "))
+	cmd.Flags().StringVar(&options.Cases, "cases", "", "JSON Lines file that replaces the built-in cases")
 	cmd.Flags().StringVar(&options.Data, "data", "", "folder of data that a suite needs and gangplan does not ship")
 	cmd.Flags().StringVar(&scenarios, "write-scenarios", "", "write each case as a scenario into this folder, and compare nothing")
-	cmd.Flags().StringVarP(&format, "output", "o", "table", "table or json")
+	formatVar(cmd, &format, "table", "json")
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("suite", complete(suiteNames())))
 	return cmd
 }
 
-// writableSuites are those whose cases are scenarios of their own.
+// writableSuites lists the suites that support --write-scenarios.
 func writableSuites() (names []string) {
 	for _, s := range verify.Suites() {
 		if s.Write != nil {
@@ -91,9 +87,7 @@ func listSuites() string {
 
 func writeVerification(w io.Writer, format string, r *verify.Report) error {
 	if format == "json" {
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		return e.Encode(r)
+		return tabular.WriteJSON(w, r)
 	}
 	var b strings.Builder
 	for _, c := range r.Results {
@@ -105,7 +99,7 @@ func writeVerification(w io.Writer, format string, r *verify.Report) error {
 	}
 	for _, m := range r.Mismatches {
 		if m.Want == nil && m.Got == nil {
-			continue // it was not played, and says why
+			continue // the case did not run; its reason is printed above
 		}
 		fmt.Fprintf(&b, "\n%s\n  want %v\n  got  %v\n", m.ID, m.Want, m.Got)
 	}

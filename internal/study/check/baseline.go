@@ -12,23 +12,24 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/sim"
 )
 
-// The files beside a scenario NAME.yaml.
+// The files of a scenario NAME.
 const (
 	scenarioSuffix = ".yaml"
 	baselineSuffix = ".baseline.yaml"
 	recordSuffix   = ".transitions.gz"
 )
 
-// baseline is what the runs of a scenario measured when somebody last agreed to it.
+// baseline holds the last accepted results of a scenario.
 type baseline struct {
 	APIVersion string       `yaml:"apiVersion,required"`
 	Kind       string       `yaml:"kind,required"`
-	Version    string       `yaml:"gangplan,required"` // that measured
+	Version    string       `yaml:"gangplan,required"` // the version that wrote it
 	Hash       string       `yaml:"scenario,required"`
 	Demand     string       `yaml:"demand,required"` // hash of the nodes and jobs alone
 	Seeds      []uint64     `yaml:"seeds,required"`
@@ -39,15 +40,14 @@ type baseline struct {
 type basePolicy struct {
 	Label       string              `yaml:"label,required"`
 	Policy      string              `yaml:"policy,required"`
-	Parameters  map[string]string   `yaml:"parameters"` // those that are not left at their defaults
+	Parameters  map[string]string   `yaml:"parameters"` // non-default values only
 	Digests     []string            `yaml:"digests,required"`
-	Transitions []int               `yaml:"transitions,required"` // how many
+	Transitions []int               `yaml:"transitions,required"` // count per run
 	Metrics     map[string][]string `yaml:"metrics,required"`
 
 	values map[string][]value
 }
 
-// value is a number, or null.
 type value struct {
 	number float64
 	null   bool
@@ -58,13 +58,13 @@ const (
 	nullText     = "none" // YAML's own null reads like a forgotten value
 )
 
-// loadBaseline reads a baseline, nil if there is none. The error is a scenario.Errors.
+// loadBaseline returns nil if the file does not exist. The error is a scenario.Errors.
 func loadBaseline(file string) (*baseline, error) {
 	if _, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	b := &baseline{}
-	d, err := scenario.LoadDocument(file, baselineKind, "a baseline, as check --update writes it where there is none", b)
+	d, err := scenario.LoadDocument(file, baselineKind, "a baseline, as check --update writes it", b)
 	if err != nil {
 		return nil, err
 	}
@@ -72,7 +72,7 @@ func loadBaseline(file string) (*baseline, error) {
 	return b, d.Err()
 }
 
-// check reads the numbers, and wants each list to have an entry for each seed.
+// check parses the values and requires one list entry per seed.
 func (b *baseline) check(d *scenario.Document) {
 	if len(b.Seeds) == 0 {
 		d.Fail([]any{"seeds"}, "the list is empty: expected at least one")
@@ -106,7 +106,7 @@ func (b *baseline) check(d *scenario.Document) {
 
 func (b *baseline) checkLength(d *scenario.Document, at []any, n int) {
 	if n != len(b.Seeds) {
-		d.Fail(at, "%s: expected %d, one for each seed", report.Count(n, "value"), len(b.Seeds))
+		d.Fail(at, "%s: expected %d, one for each seed", text.Count(n, "value"), len(b.Seeds))
 	}
 }
 
@@ -121,7 +121,7 @@ func parseValue(text string) (value, error) {
 	return value{number: v}, nil
 }
 
-// text is the shortest that reads back as the same number.
+// text returns the shortest form that round-trips.
 func (v value) text() string {
 	if v.null {
 		return nullText
@@ -129,7 +129,6 @@ func (v value) text() string {
 	return strconv.FormatFloat(v.number, 'g', -1, 64)
 }
 
-// newBaseline is the baseline of what was just measured.
 func newBaseline(e *entry, version string) *baseline {
 	b := &baseline{APIVersion: scenario.APIVersion, Kind: baselineKind, Version: release(version),
 		Hash: "sha256:" + e.scenario.Hash, Demand: "sha256:" + e.scenario.Demand, Seeds: e.seeds}
@@ -137,7 +136,7 @@ func newBaseline(e *entry, version string) *baseline {
 		p := &e.policies[i]
 		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: given(p.PolicyChoice), values: p.values()}
 		for _, r := range p.runs {
-			out.Digests = append(out.Digests, hexDigest(r.digest))
+			out.Digests = append(out.Digests, metrics.HexDigest(r.digest))
 			out.Transitions = append(out.Transitions, r.transitions)
 		}
 		b.Policies = append(b.Policies, out)
@@ -145,7 +144,6 @@ func newBaseline(e *entry, version string) *baseline {
 	return b
 }
 
-// given are the parameters of a policy that are not left at their defaults.
 func given(c scenario.PolicyChoice) map[string]string {
 	defaults := c.Declaration.Complete(nil)
 	out := map[string]string{}
@@ -157,10 +155,7 @@ func given(c scenario.PolicyChoice) map[string]string {
 	return out
 }
 
-func hexDigest(d sim.Digest) string { return fmt.Sprintf("%016x", uint64(d)) }
-
-// release is a version if it is that of a release, and devel if it is that of a commit: a
-// commit cannot know its own version.
+// release maps pseudo-versions to "devel", because a commit cannot contain its own version.
 func release(version string) string {
 	if strings.HasPrefix(version, "v") && !strings.ContainsAny(version, "-+") {
 		return version
@@ -168,11 +163,10 @@ func release(version string) string {
 	return "devel"
 }
 
-// write returns the baseline as it is committed. Every metric has a line, so that a
-// difference between two baselines reads as a list of what changed.
+// write puts each metric on its own line, so that a diff of two baselines lists the changes.
 func (b *baseline) write(name string) []byte {
 	w := &yamlText{}
-	w.line("# What the runs of %s measure. Written by `gangplan check --update`: read the difference before you commit it.", name+scenarioSuffix)
+	w.line("# Baseline of %s, written by `gangplan check --update`. Review the diff before committing.", name+scenarioSuffix)
 	w.line("apiVersion: %s\nkind: %s\ngangplan: %s", b.APIVersion, b.Kind, quoted(b.Version))
 	w.line("scenario: %s\ndemand: %s", quoted(b.Hash), quoted(b.Demand))
 	w.line("seeds: %s", flow(b.Seeds, func(s uint64) string { return strconv.FormatUint(s, 10) }))
@@ -196,7 +190,7 @@ func (b *baseline) write(name string) []byte {
 	return w.b
 }
 
-// names are those of its metrics: in the order of the registry, then those it does not have.
+// names lists the metrics in registry order, then the unknown ones.
 func (p *basePolicy) names() (names []string) {
 	for _, m := range report.Metrics() {
 		if _, ok := p.values[m.Name]; ok {
@@ -206,7 +200,7 @@ func (p *basePolicy) names() (names []string) {
 	return append(names, p.unknown()...)
 }
 
-// unknown are the metrics that gangplan does not have any more.
+// unknown lists the baseline's metrics that the registry lacks.
 func (p *basePolicy) unknown() (names []string) {
 	for _, name := range slices.Sorted(maps.Keys(p.values)) {
 		if _, ok := report.LookupMetric(name); !ok {
@@ -222,11 +216,11 @@ func (w *yamlText) line(format string, args ...any) {
 	w.b = append(fmt.Appendf(w.b, format, args...), '\n')
 }
 
-// quoted is a string as JSON has it, which YAML reads as it is.
+// quoted returns a JSON string, which is also valid YAML.
 func quoted(s string) string {
 	b, err := json.Marshal(s)
 	if err != nil {
-		panic("check: " + err.Error()) // every string can be written
+		panic("check: " + err.Error()) // unreachable for a string
 	}
 	return string(b)
 }

@@ -6,28 +6,28 @@ import (
 	"path/filepath"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/gate"
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
-// Options say how a corpus is checked. The zero value checks all of it.
+// Options configure Run. The zero value checks the whole corpus.
 type Options struct {
-	Update    bool     // take what is measured now as the baseline
-	Scenarios []string // names; none: all
-	Parallel  int      // runs at a time; 0: as many as there are processors
+	Update    bool     // rewrite the baselines from this run
+	Scenarios []string // names; empty means all
+	Parallel  int      // concurrent runs; 0 means one per processor
 	Version   string   // of gangplan
 
-	Progress func(done, all int) // hears of every run that is made, one at a time; may be nil
+	Progress func(done, all int) // called after each run, never concurrently; may be nil
 }
 
-// Run runs every policy of every scenario of a corpus with every seed, and holds what they
-// measure against the baselines, or makes that the baselines. The answer does not depend on
-// how many run at a time.
+// Run simulates every scenario, policy and seed of a corpus, and compares the results with the
+// baselines or updates them. The report does not depend on parallelism.
 //
-// The error is a scenario.Errors if a file cannot be used, a *study.Broken if a run broke an
-// invariant, ctx's error if it was cancelled. After an error every baseline is the one it was,
-// unless it says that some were replaced already.
-func Run(ctx context.Context, dir string, o Options) (*report.Gate, error) {
+// The error is a scenario.Errors for an invalid file, a *study.InternalError, or ctx's error. After
+// an error the baselines are unchanged, unless it says that some were already replaced.
+func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
 	c, err := open(dir, o.Scenarios)
 	if err != nil {
 		return nil, err
@@ -38,29 +38,28 @@ func Run(ctx context.Context, dir string, o Options) (*report.Gate, error) {
 	if err := c.play(ctx, o); err != nil {
 		return nil, err
 	}
-	g := &report.Gate{Version: o.Version, Corpus: slash(dir)}
+	g := &gate.Report{Version: o.Version, Corpus: slash(dir)}
 	for _, e := range c.entries {
 		g.Scenarios = append(g.Scenarios, e.judge(slash(dir), o.Version))
 	}
 	for _, name := range c.orphans {
-		g.Scenarios = append(g.Scenarios, report.GateScenario{Name: name, File: slash(filepath.Join(dir, name+baselineSuffix)),
-			Problem: fmt.Sprintf("there is a baseline, but no scenario %s%s; gangplan check %s --update removes it", name, scenarioSuffix, slash(dir))})
+		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: slash(filepath.Join(dir, name+baselineSuffix)),
+			Problem: fmt.Sprintf("the baseline has no scenario %s%s; gangplan check %s --update removes it", name, scenarioSuffix, slash(dir))})
 	}
 	g.Finish()
 	return g, nil
 }
 
-// slash writes a path as it is written everywhere.
 func slash(path string) string { return filepath.ToSlash(path) }
 
-// cell is one run: of a policy of a scenario, with one of the seeds.
+// cell identifies one run by scenario, policy and seed.
 type cell struct {
 	e      *entry
 	policy int
 	seed   int
 }
 
-// play runs everything that can be compared, or everything for an update.
+// simulate runs the scenarios that have a comparable baseline, or all for an update.
 func (c *corpus) play(ctx context.Context, o Options) error {
 	var cells []cell
 	for _, e := range c.entries {
@@ -86,8 +85,7 @@ func (c *corpus) play(ctx context.Context, o Options) error {
 	})
 }
 
-// play makes the run, and finds out at once where it parts from the baseline, so that its
-// transitions need be kept for an update only.
+// simulate locates any divergence immediately, so that only an update retains transitions.
 func (c *cell) play(ctx context.Context, update bool) error {
 	p := &c.e.policies[c.policy]
 	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice()}, study.Options{Record: true})
@@ -101,11 +99,11 @@ func (c *cell) play(ctx context.Context, update bool) error {
 		out.tape = ts
 	}
 	base := c.e.baseline.base(p.Label)
-	if base == nil || c.e.problem() != "" || base.Digests[c.seed] == hexDigest(r.Digest) {
+	if base == nil || c.e.problem() != "" || base.Digests[c.seed] == metrics.HexDigest(r.Digest) {
 		return nil
 	}
 	if was, err := findTape(c.e.record, p.Label, c.e.seeds[c.seed], base.Digests[c.seed]); err == nil {
-		out.parting = report.NewGateParting(c.e.configs[c.seed], c.e.seeds[c.seed], was.transitions, ts)
+		out.parting = gate.NewDivergence(c.e.configs[c.seed], c.e.seeds[c.seed], was.transitions, ts)
 	}
 	return nil
 }

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
@@ -46,8 +47,8 @@ func TestChangedParameter(t *testing.T) {
 		"then they part: baseline now time 600s ≠ 120s kind finish ≠ admit job first ≠ late",
 		"admit late: baseline at 1200s, now at 120s", "failed: 1 of 1 scenario, 1 of 2 runs")
 	p := g.Scenarios[0].Policies[0].Parting
-	late := &report.GateStep{TimeNanos: 120e9, Kind: "admit", Job: "late", Queue: "default", Count: 1}
-	finish := &report.GateStep{TimeNanos: 600e9, Kind: "finish", Job: "first", Count: 1}
+	late := &gate.Step{TimeNanos: 120e9, Kind: "admit", Job: "late", Queue: "default", Count: 1}
+	finish := &gate.Step{TimeNanos: 600e9, Kind: "finish", Job: "first", Count: 1}
 	if p.Common != 7 || p.Seed != 1 || !reflect.DeepEqual(p.Value, late) || !reflect.DeepEqual(p.Baseline, finish) {
 		t.Errorf("%+v, now %+v", p, p.Value)
 	}
@@ -89,7 +90,7 @@ func TestOtherDemand(t *testing.T) {
 		edit(t, dir, "a.yaml", change[0], change[1])
 		g := run(t, dir, Options{})
 		says(t, g, dir, false, "✗ a: the scenario changed: its nodes or its jobs are not those of the baseline, so nothing can be compared; gangplan check DIR --update takes it as it is now")
-		if lines := strings.Count(text(t, g, dir), "\n"); lines > 6 {
+		if lines := strings.Count(render(t, g, dir), "\n"); lines > 6 {
 			t.Errorf("%s: %d lines", name, lines)
 		}
 		says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "nothing can be compared")
@@ -207,7 +208,7 @@ func TestOtherVersion(t *testing.T) {
 func TestDeterminismOfWorkers(t *testing.T) {
 	files := map[string]string{"a.yaml": queueing, "b.yaml": drawn, "c.yaml": strings.Replace(drawn, "jobs: 30", "jobs: 60", 1),
 		"corpus.yaml": "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 2\n"}
-	var answers []*report.Gate
+	var answers []*gate.Report
 	var written []map[string]string
 	for _, workers := range []int{1, 0, 2, 7} {
 		dir := folder(t, files)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
@@ -24,16 +25,16 @@ type corpus struct {
 	orphans []string // names that have a baseline and no scenario
 }
 
-// entry is one scenario with what is known and what was measured of it.
+// entry is one scenario with its baseline and results.
 type entry struct {
 	name, file string
-	gate       gate
+	rules      ruleSet
 	scenario   *scenario.Scenario
 	configs    []*sim.Config // one for each seed
 	seeds      []uint64
 	baseline   *baseline // nil if there is none
 	record     []tape
-	recordErr  error // what is wrong with the record
+	recordErr  error // set if the transitions file is unusable
 	policies   []policy
 }
 
@@ -43,16 +44,15 @@ type policy struct {
 	runs []played
 }
 
-// played is what is kept of a run.
 type played struct {
 	digest      sim.Digest
 	transitions int
 	values      report.Values
-	tape        sim.Transitions     // for an update
-	parting     *report.GateParting // if the digest is not the baseline's, and its record is at hand
+	tape        sim.Transitions  // for an update
+	parting     *gate.Divergence // set if the digest changed and the baseline's transitions are available
 }
 
-// open reads a corpus: all of it, or the named scenarios.
+// open reads the named scenarios of a corpus, or all if none is named.
 func open(dir string, only []string) (*corpus, error) {
 	names, orphans, err := list(dir)
 	if err != nil {
@@ -73,13 +73,13 @@ func open(dir string, only []string) (*corpus, error) {
 	}
 	for _, name := range names {
 		if slices.Contains(only, name) {
-			c.entries = append(c.entries, &entry{name: name, file: filepath.Join(dir, name+scenarioSuffix), gate: settings.of(name)})
+			c.entries = append(c.entries, &entry{name: name, file: filepath.Join(dir, name+scenarioSuffix), rules: settings.of(name)})
 		}
 	}
 	return c, c.load()
 }
 
-// load reads all scenarios with their baselines. The error has what is wrong in any of them.
+// load reads all scenarios and baselines and collects their validation errors.
 func (c *corpus) load() error {
 	var problems scenario.Errors
 	for _, e := range c.entries {
@@ -118,7 +118,7 @@ func list(dir string) (names, orphans []string, err error) {
 		}
 	}
 	if len(names) == 0 {
-		return nil, nil, fmt.Errorf("%s: holds no scenario: expected files NAME%s", dir, scenarioSuffix)
+		return nil, nil, fmt.Errorf("%s: contains no scenario: expected files NAME%s", dir, scenarioSuffix)
 	}
 	for _, b := range baselines {
 		// A file that only has the name of a baseline is the user's.
@@ -137,20 +137,18 @@ func configOf(dir string, names []string) (*config, error) {
 	return loadConfig(file, names)
 }
 
-// beside returns the name of a file beside the scenario.
 func (e *entry) beside(suffix string) string {
 	return strings.TrimSuffix(e.file, scenarioSuffix) + suffix
 }
 
-// load reads the scenario and its baseline. A record that cannot be used is no error: only
-// the first difference cannot be told without it.
+// load tolerates an unusable transitions file, which only serves to locate a divergence.
 func (e *entry) load() error {
 	s, err := scenario.Load(e.file)
 	if err != nil {
 		return err
 	}
 	e.scenario = s
-	for i := range e.gate.seeds {
+	for i := range e.rules.seeds {
 		seed := s.Config.Seed + uint64(i)
 		other, err := s.WithSeed(seed)
 		if err != nil {
@@ -180,7 +178,6 @@ func loadRecord(file string) ([]tape, error) {
 	return unpackTapes(b)
 }
 
-// choice is a policy as a study runs it.
 func (p *policy) choice() study.Choice {
 	return study.Choice{Label: p.Label, Name: p.Name, Params: p.Params, New: func() sim.Policy { return p.Declaration.New(p.Params) }}
 }
@@ -196,7 +193,7 @@ func (p *policy) values() map[string][]value {
 	return out
 }
 
-// base returns the policy of the baseline that goes by a label, or nil.
+// base returns the baseline's policy with that label, or nil.
 func (b *baseline) base(label string) *basePolicy {
 	if b == nil {
 		return nil
@@ -209,7 +206,6 @@ func (b *baseline) base(label string) *basePolicy {
 	return nil
 }
 
-// has reports whether the policy is one of the scenario still.
 func (e *entry) has(label string) bool {
 	return slices.ContainsFunc(e.policies, func(p policy) bool { return p.Label == label })
 }

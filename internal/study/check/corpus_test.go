@@ -52,7 +52,7 @@ func TestOwnCorpus(t *testing.T) {
 		return
 	}
 	if g := run(t, own, Options{}); !g.Passed {
-		t.Errorf("what is meant to change is accepted by `go run ./cmd/gangplan check testdata/corpus --update`, and the commit says why:\n%s", text(t, g, own))
+		t.Errorf("what is meant to change is accepted by `go run ./cmd/gangplan check testdata/corpus --update`, and the commit says why:\n%s", render(t, g, own))
 	}
 }
 

@@ -1,7 +1,6 @@
-// Package check holds a corpus of scenarios against the baselines committed beside them: the
-// gate that fails a build in which a scheduler, or its configuration, made something worse.
+// Package check implements the CI gate: it compares scenarios with their committed baselines.
 //
-// A corpus is a folder of scenarios NAME.yaml. Beside each stand NAME.baseline.yaml, with
-// every metric of every run, and NAME.transitions.gz, with every transition, from which the
-// first one that changed is told. corpus.yaml, if there is one, has seeds and tolerances.
+// A corpus is a directory of scenarios NAME.yaml. NAME.baseline.yaml stores every metric of every
+// run, and NAME.transitions.gz stores the transitions from which the first divergence is found. An
+// optional corpus.yaml sets seeds and tolerances. Package gate renders the result.
 package check

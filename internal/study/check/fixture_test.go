@@ -9,10 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"pgregory.net/rapid"
-
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/gate"
 	"github.com/gangplan/gangplan/sim"
+	"pgregory.net/rapid"
 )
 
 func zip(b []byte) []byte {
@@ -116,7 +115,7 @@ func contents(t testing.TB, dir string) map[string]string {
 }
 
 // run checks a corpus, which must be possible.
-func run(t testing.TB, dir string, o Options) *report.Gate {
+func run(t testing.TB, dir string, o Options) *gate.Report {
 	t.Helper()
 	g, err := Run(t.Context(), dir, o)
 	if err != nil {
@@ -134,25 +133,25 @@ func based(t testing.TB, files map[string]string) string {
 }
 
 // text is a gate as the terminal has it, the folder cut out.
-func text(t testing.TB, g *report.Gate, dir string) string {
+func render(t testing.TB, g *gate.Report, dir string) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := g.Write(&b, "table", report.GateOptions{}); err != nil {
+	if err := g.Write(&b, "table", gate.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	return strings.ReplaceAll(b.String(), slash(dir), "DIR")
 }
 
 // says wants a gate to be failed or passed, and to say some things.
-func says(t testing.TB, g *report.Gate, dir string, passed bool, parts ...string) {
+func says(t testing.TB, g *gate.Report, dir string, passed bool, parts ...string) {
 	t.Helper()
-	got := strings.Join(strings.Fields(text(t, g, dir)), " ")
+	got := strings.Join(strings.Fields(render(t, g, dir)), " ")
 	if g.Passed != passed {
 		t.Errorf("passed %v, want %v", g.Passed, passed)
 	}
 	for _, part := range parts {
 		if !strings.Contains(got, strings.Join(strings.Fields(part), " ")) {
-			t.Errorf("does not say %q:\n%s", part, text(t, g, dir))
+			t.Errorf("does not say %q:\n%s", part, render(t, g, dir))
 		}
 	}
 }

@@ -7,21 +7,23 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/gate"
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/report"
 )
 
-// confidence is that of the interval of a change, and resampling the seed of its bootstrap.
+// The confidence level and bootstrap seed for the interval of a change.
 const (
 	confidence = 0.95
 	resampling = 1
 )
 
-// judgeEntry compares a scenario with its baseline.
-func (e *entry) judge(dir, version string) report.GateScenario {
-	g := report.GateScenario{Name: e.name, File: slash(e.file)}
+func (e *entry) judge(dir, version string) gate.Scenario {
+	g := gate.Scenario{Name: e.name, File: slash(e.file)}
 	if problem := e.problem(); problem != "" {
-		g.Problem = problem + "; gangplan check " + dir + " --update takes it as it is now"
+		g.Problem = problem + "; gangplan check " + dir + " --update accepts the current results"
 		return g
 	}
 	g.Notes = e.notes(dir, version)
@@ -29,8 +31,8 @@ func (e *entry) judge(dir, version string) report.GateScenario {
 	return g
 }
 
-// judgePolicies compares the policies. Without a baseline all is new.
-func (e *entry) judgePolicies() (out []report.GatePolicy) {
+// comparePolicies marks every metric as new if there is no baseline.
+func (e *entry) judgePolicies() (out []gate.Policy) {
 	for i := range e.policies {
 		out = append(out, e.judgePolicy(&e.policies[i]))
 	}
@@ -39,21 +41,21 @@ func (e *entry) judgePolicies() (out []report.GatePolicy) {
 	}
 	for i := range e.baseline.Policies {
 		if p := &e.baseline.Policies[i]; !e.has(p.Label) {
-			out = append(out, report.GatePolicy{Label: p.Label, Problem: "the baseline has this policy, the scenario does not"})
+			out = append(out, gate.Policy{Label: p.Label, Problem: "the baseline has this policy, the scenario does not"})
 		}
 	}
 	return out
 }
 
-// problem says why nothing can be compared, "" if it can be.
+// problem explains why the baseline is not comparable, or returns "".
 func (e *entry) problem() string {
 	switch b := e.baseline; {
 	case b == nil:
 		return "there is no baseline"
 	case b.Demand != "sha256:"+e.scenario.Demand:
-		return "the scenario changed: its nodes or its jobs are not those of the baseline, so nothing can be compared"
+		return "the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared"
 	case !slices.Equal(b.Seeds, e.seeds):
-		return fmt.Sprintf("the baseline is of %s, the scenario is run with %s", seedsText(b.Seeds), seedsText(e.seeds))
+		return fmt.Sprintf("the baseline has %s, the scenario runs with %s", seedsText(b.Seeds), seedsText(e.seeds))
 	}
 	return ""
 }
@@ -65,24 +67,24 @@ func seedsText(seeds []uint64) string {
 	return fmt.Sprintf("seeds %d to %d", seeds[0], seeds[len(seeds)-1])
 }
 
-// notes say what a reader of differences should know. They fail nothing.
+// notes give context for differences. They never fail the gate.
 func (e *entry) notes(dir, version string) []string {
 	var notes []string
 	b := e.baseline
 	if b.Hash != "sha256:"+e.scenario.Hash {
-		notes = append(notes, "the scenario changed: its settings are not those of the baseline, its nodes and jobs are")
+		notes = append(notes, "the scenario changed: its settings differ from the baseline's, but its nodes and jobs are the same")
 	}
 	if now := release(version); now != b.Version && now != "devel" && b.Version != "devel" {
-		notes = append(notes, fmt.Sprintf("the baseline is of gangplan %s, this is %s", b.Version, now))
+		notes = append(notes, fmt.Sprintf("the baseline is from gangplan %s, this is %s", b.Version, now))
 	}
 	if problem := e.recordProblem(); problem != "" {
-		notes = append(notes, fmt.Sprintf("%s: the record is %s, so first differences cannot be told; gangplan check %s --update writes it anew",
+		notes = append(notes, fmt.Sprintf("%s: the file is %s, so divergences cannot be located; gangplan check %s --update rewrites it",
 			slash(e.beside(recordSuffix)), problem, dir))
 	}
 	return notes
 }
 
-// recordProblem says what is wrong with the record, "" if nothing is.
+// recordProblem explains why the transitions file is unusable, or returns "".
 func (e *entry) recordProblem() string {
 	if e.recordErr != nil {
 		return e.recordErr.Error()
@@ -98,8 +100,8 @@ func (e *entry) recordProblem() string {
 	return ""
 }
 
-func (e *entry) judgePolicy(p *policy) report.GatePolicy {
-	g := report.GatePolicy{Label: p.Label}
+func (e *entry) judgePolicy(p *policy) gate.Policy {
+	g := gate.Policy{Label: p.Label}
 	base := e.baseline.base(p.Label)
 	if base == nil {
 		base = &basePolicy{}
@@ -109,32 +111,31 @@ func (e *entry) judgePolicy(p *policy) report.GatePolicy {
 	g.Digests = e.judgeDigests(base, p)
 	now := p.values()
 	for _, m := range report.Metrics() {
-		g.Metrics = append(g.Metrics, judgeMetric(&m, e.gate.rule(&m), base.values[m.Name], now[m.Name]))
+		g.Metrics = append(g.Metrics, judgeMetric(&m, e.rules.rule(&m), base.values[m.Name], now[m.Name]))
 	}
 	for _, name := range base.unknown() {
-		g.Metrics = append(g.Metrics, report.GateMetric{Name: name, Better: report.Neutral.String(), Rule: "exact",
-			Baseline: pointer(median(base.values[name], 1)), Verdict: report.GateMissing})
+		g.Metrics = append(g.Metrics, gate.Metric{Name: name, Better: report.Neutral.String(), Rule: "exact",
+			Baseline: tabular.Finite(median(base.values[name], 1)), Verdict: gate.Missing})
 	}
 	for i := range p.runs {
 		if g.Parting == nil {
 			g.Parting = p.runs[i].parting
 		}
 	}
-	if differs(&g) && !slices.ContainsFunc(g.Digests, func(d report.GateDigest) bool { return d.Verdict != report.GateOK }) {
-		g.Notes = append(g.Notes, "every transition is that of the baseline: only what is measured of them changed")
+	if differs(&g) && !slices.ContainsFunc(g.Digests, func(d gate.Digest) bool { return d.Verdict != gate.OK }) {
+		g.Notes = append(g.Notes, "all transitions match the baseline: only the metrics changed")
 	}
 	return g
 }
 
-// differs reports whether some metric is not as it was.
-func differs(g *report.GatePolicy) bool {
-	return slices.ContainsFunc(g.Metrics, func(m report.GateMetric) bool { return m.Verdict != report.GateOK && m.Verdict != report.GateNew })
+func differs(g *gate.Policy) bool {
+	return slices.ContainsFunc(g.Metrics, func(m gate.Metric) bool { return m.Verdict != gate.OK && m.Verdict != gate.New })
 }
 
-// differentPolicy says what is not as it was when the baseline was taken.
+// differentPolicy describes changes to the policy or its parameters since the baseline.
 func differentPolicy(base *basePolicy, p *policy) []string {
 	if base.Policy != p.Name {
-		return []string{fmt.Sprintf("the baseline is of the policy %s, this is %s", base.Policy, p.Name)}
+		return []string{fmt.Sprintf("the baseline has the policy %s, this is %s", base.Policy, p.Name)}
 	}
 	was, is := p.Declaration.Complete(base.Parameters), p.Declaration.Complete(p.Params)
 	var changes []string
@@ -145,7 +146,7 @@ func differentPolicy(base *basePolicy, p *policy) []string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(base.Parameters)) {
 		if _, ok := is[name]; !ok {
-			changes = append(changes, fmt.Sprintf("%s was %s and is no parameter any more", name, base.Parameters[name]))
+			changes = append(changes, fmt.Sprintf("%s was %s and is no longer a parameter", name, base.Parameters[name]))
 		}
 	}
 	if len(changes) == 0 {
@@ -154,19 +155,19 @@ func differentPolicy(base *basePolicy, p *policy) []string {
 	return []string{"parameters: " + strings.Join(changes, "; ")}
 }
 
-func (e *entry) judgeDigests(base *basePolicy, p *policy) []report.GateDigest {
-	out := make([]report.GateDigest, len(p.runs))
+func (e *entry) judgeDigests(base *basePolicy, p *policy) []gate.Digest {
+	out := make([]gate.Digest, len(p.runs))
 	for i := range p.runs {
-		d := report.GateDigest{Seed: e.seeds[i], Value: hexDigest(p.runs[i].digest), Verdict: report.GateNew}
+		d := gate.Digest{Seed: e.seeds[i], Value: metrics.HexDigest(p.runs[i].digest), Verdict: gate.New}
 		if len(base.Digests) > 0 {
 			d.Baseline = base.Digests[i]
 			switch {
 			case d.Baseline == d.Value:
-				d.Verdict = report.GateOK
-			case e.gate.digests():
-				d.Verdict = report.GateFailed
+				d.Verdict = gate.OK
+			case e.rules.digests():
+				d.Verdict = gate.Failed
 			default:
-				d.Verdict = report.GateChanged
+				d.Verdict = gate.Changed
 			}
 		}
 		out[i] = d
@@ -174,36 +175,34 @@ func (e *entry) judgeDigests(base *basePolicy, p *policy) []report.GateDigest {
 	return out
 }
 
-// judgeMetric holds the values of a metric, one for each seed, against those of the baseline.
+// compareMetric compares a metric's per-seed values with the baseline.
 //
-// A metric that must be equal fails if it differs for any seed. One with a tolerance fails
-// if its median over the seeds is worse than that of the baseline by more than the tolerance,
-// and the interval of the change, seed by seed, holds only changes for the worse: with one
-// seed the interval is the change itself, so the tolerance alone decides. Null, which is a
-// time that never came, is worse than every number.
-func judgeMetric(m *report.Metric, r rule, base, now []value) report.GateMetric {
+// An exact metric fails if any seed differs. A metric with a tolerance fails if its median worsens
+// by more than the tolerance and the confidence interval of the per-seed change excludes zero. With
+// one seed the tolerance alone decides. Null means "never" and is worse than any number.
+func judgeMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
 	worst := 1.0
 	if m.Better == report.Higher {
 		worst = -1
 	}
-	g := report.GateMetric{Name: m.Name, Unit: m.Unit, Better: m.Better.String(), Rule: r.text, Value: pointer(median(now, worst))}
+	g := gate.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better.String(), Rule: r.text, Value: tabular.Finite(median(now, worst))}
 	if base == nil {
-		g.Verdict = report.GateNew
+		g.Verdict = gate.New
 		return g
 	}
 	before := median(base, worst)
-	g.Baseline, g.Differ = pointer(before), differ(base, now)
+	g.Baseline, g.Differ = tabular.Finite(before), differ(base, now)
 	low, high := r.limits(m, before)
-	g.Limit = report.GateLimit{Low: pointer(low), High: pointer(high)}
+	g.Limit = gate.Limit{Low: tabular.Finite(low), High: tabular.Finite(high)}
 	c := changeOf(base, now, worst)
 	if len(now) > 1 && r.kind == within {
-		g.Change = &report.GateChange{Median: c.median, Low: c.interval.Low, High: c.interval.High}
+		g.Change = &gate.Change{Median: c.median, Low: c.interval.Low, High: c.interval.High}
 	}
 	g.Verdict = r.verdict(m, &c, median(now, worst), before, g.Differ)
 	return g
 }
 
-// limits are the range that the median has to be in.
+// limits returns the range of medians that pass.
 func (r *rule) limits(m *report.Metric, before float64) (low, high float64) {
 	low, high = math.Inf(-1), math.Inf(1)
 	switch t := r.tolerance(before); {
@@ -220,8 +219,7 @@ func (r *rule) limits(m *report.Metric, before float64) (low, high float64) {
 	return low, high
 }
 
-// tolerance is how far a median may be from the baseline's. An infinite one is as bad as
-// can be.
+// tolerance is the allowed distance from the baseline's median, 0 if that is infinite.
 func (r *rule) tolerance(before float64) float64 {
 	if math.IsInf(before, 0) {
 		return 0
@@ -229,26 +227,26 @@ func (r *rule) tolerance(before float64) float64 {
 	return float64(r.relative*math.Abs(before)) + r.absolute
 }
 
-func (r *rule) verdict(m *report.Metric, c *change, value, before float64, different int) report.GateVerdict {
+func (r *rule) verdict(m *report.Metric, c *change, value, before float64, different int) gate.Verdict {
 	low, high := r.limits(m, before)
 	t := r.tolerance(before)
 	switch {
 	case different == 0:
-		return report.GateOK
+		return gate.OK
 	case r.kind == ignore:
-		return report.GateChanged
+		return gate.Changed
 	case r.kind == equal:
-		return report.GateFailed
+		return gate.Failed
 	case value > high && c.interval.Low > 0, value < low && c.interval.High < 0:
-		return report.GateFailed
+		return gate.Failed
 	case m.Better == report.Lower && value < before-t && c.interval.High < 0,
 		m.Better == report.Higher && value > before+t && c.interval.Low > 0:
-		return report.GateBetter
+		return gate.Better
 	}
-	return report.GateChanged
+	return gate.Changed
 }
 
-// change is how the values of the seeds changed.
+// change summarises the per-seed differences.
 type change struct {
 	median   float64
 	interval stats.Interval
@@ -270,7 +268,7 @@ func changeOf(base, now []value, worst float64) change {
 	return c
 }
 
-// at is the value as a number: null is infinite, in the direction that is worse.
+// at maps null to infinity with the sign of worst.
 func (v value) at(worst float64) float64 {
 	if v.null {
 		return math.Inf(int(worst))
@@ -294,12 +292,4 @@ func differ(base, now []value) int {
 		}
 	}
 	return n
-}
-
-// pointer is a number as a report has it: nil if it is infinite.
-func pointer(v float64) *float64 {
-	if math.IsInf(v, 0) {
-		return nil
-	}
-	return &v
 }

@@ -8,22 +8,21 @@ import (
 	"io"
 	"math"
 
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// recordMagic begins every file of transitions. The number is that of the format.
+// recordMagic begins every transitions file. The number is the format version.
 const recordMagic = "gangplan transitions 1\n"
 
-// maxRecord bounds the size of a file of transitions, unpacked.
+// maxRecord bounds the uncompressed size of a transitions file, in bytes.
 const maxRecord = 1 << 28
 
-// errForeign is a file of transitions in a format of another version.
 var errForeign = errors.New("written by another version of gangplan")
 
-// errDamaged is a file of transitions that is none, or not whole.
 var errDamaged = errors.New("damaged")
 
-// tape is what one run did.
+// runLog is the transitions of one run.
 type tape struct {
 	label       string
 	seed        uint64
@@ -38,9 +37,8 @@ func (t *tape) digest() sim.Digest {
 	return d
 }
 
-// packTapes writes runs as one compressed file: a column per field, each value as its
-// difference from what the transitions before it, and the runs before this one, let one
-// expect. That is one to two bytes for a transition.
+// packLogs encodes runs as one gzip file with a column per field. Each value is a delta from a
+// prediction based on earlier transitions and runs, which takes one to two bytes per transition.
 func packTapes(tapes []tape) []byte {
 	w := &packer{unit: timeUnit(tapes)}
 	w.raw(recordMagic)
@@ -58,12 +56,12 @@ func packTapes(tapes []tape) []byte {
 		_, err = z.Write(w.b)
 	}
 	if err := errors.Join(err, z.Close()); err != nil {
-		panic("check: " + err.Error()) // the level is one, and memory takes everything
+		panic("check: " + err.Error()) // unreachable: the level is valid and a Buffer cannot fail
 	}
 	return out.Bytes()
 }
 
-// unpackTapes is the inverse. The error is errForeign or errDamaged.
+// unpackLogs decodes the output of packLogs. The error is errForeign or errDamaged.
 func unpackTapes(file []byte) ([]tape, error) {
 	z, err := gzip.NewReader(bytes.NewReader(file))
 	if err != nil {
@@ -92,8 +90,7 @@ func unpackTapes(file []byte) ([]tape, error) {
 	return tapes, nil
 }
 
-// columns are the fields of transitions, in the order they are read back: what is expected
-// of one may depend on those before it.
+// The columns in decoding order. A field's prediction may depend on the fields before it.
 const (
 	colKind = iota
 	colJob
@@ -105,10 +102,9 @@ const (
 	numColumns
 )
 
-// packer appends to a file.
 type packer struct {
 	b    []byte
-	unit int64 // all times are multiples of it
+	unit int64 // common divisor of all times
 }
 
 func (w *packer) raw(s string)    { w.b = append(w.b, s...) }
@@ -134,7 +130,7 @@ func (w *packer) transitions(ts sim.Transitions, m *model) {
 	}
 }
 
-// timeUnit is the largest time of which all are multiples.
+// timeUnit returns the greatest common divisor of all times.
 func timeUnit(tapes []tape) int64 {
 	unit := int64(0)
 	for i := range tapes {
@@ -147,7 +143,7 @@ func timeUnit(tapes []tape) int64 {
 	return max(1, unit)
 }
 
-// unpacker reads a file. After bad everything it reads is empty.
+// unpacker decodes a buffer. Once bad is set, every read returns zero.
 type unpacker struct {
 	b    []byte
 	bad  bool
@@ -176,7 +172,7 @@ func (r *unpacker) number() uint64 {
 	return n
 }
 
-// count reads a number of things that each take a byte or more.
+// count reads a length, which cannot exceed the remaining bytes.
 func (r *unpacker) count() int {
 	n := r.number()
 	if n > uint64(len(r.b)) {
@@ -188,7 +184,7 @@ func (r *unpacker) count() int {
 
 func (r *unpacker) text() string { return string(r.raw(r.count())) }
 
-// difference reads a signed number and adds what was expected.
+// difference reads a signed delta and adds the prediction.
 func (r *unpacker) difference(expected int32) int32 {
 	d, size := binary.Varint(r.b)
 	v := d + int64(expected)
@@ -200,10 +196,10 @@ func (r *unpacker) difference(expected int32) int32 {
 	return int32(v)
 }
 
-// time reads the difference from a time that was expected, in units.
+// time reads a delta from the predicted time, in units.
 func (r *unpacker) time(expected, unit int64) int64 {
 	d, size := binary.Varint(r.b)
-	n := expected/max(1, unit) + d // cannot overflow, or is negative
+	n := expected/max(1, unit) + d // overflow makes n negative
 	if size <= 0 || n < 0 || unit < 1 || n > math.MaxInt64/unit {
 		r.fail()
 		return 0
@@ -235,7 +231,6 @@ func (r *unpacker) transitions(m *model) sim.Transitions {
 	return ts
 }
 
-// read reads the next transition.
 func (m *model) read(columns *[numColumns]unpacker, unit int64) (t sim.Transition) {
 	t.Kind = sim.TransitionKind(columns[colKind].raw(1)[0])
 	t.Why = sim.Why(columns[colWhy].raw(1)[0])
@@ -247,8 +242,7 @@ func (m *model) read(columns *[numColumns]unpacker, unit int64) (t sim.Transitio
 	return t
 }
 
-// model expects the fields of a transition from those before it. It decides only how small
-// a file is; a wrong expectation costs a byte.
+// predictor guesses a transition's fields from earlier ones. Its accuracy affects only file size.
 type model struct {
 	last      sim.Transition
 	submitted int32           // the last job submitted
@@ -256,14 +250,13 @@ type model struct {
 	queue     map[int32]int32 // of each job
 	pods      map[int32]int32 // of each job
 	node      map[pod]int32   // where each pod was bound last
-	started   map[int32]int64 // when the barrier of each job last held
-	known     map[int32]plan  // from the runs before
+	started   map[int32]int64 // each job's latest start
+	known     map[int32]plan  // from earlier runs
 }
 
 type pod struct{ job, rank int32 }
 
-// plan is what the runs of a job have in common, as a rule: when it is submitted, and for
-// how long it runs.
+// jobTiming is a job's submission time and runtime, which most runs share.
 type plan struct{ submit, run int64 }
 
 func newModel(known map[int32]plan) *model {
@@ -335,15 +328,15 @@ func (m *model) learn(t sim.Transition) {
 	}
 }
 
-// findTape returns the tape of a run that has the digest.
+// findLog returns the log of a run and verifies its digest.
 func findTape(tapes []tape, label string, seed uint64, digest string) (*tape, error) {
 	for i := range tapes {
 		if t := &tapes[i]; t.label == label && t.seed == seed {
-			if hexDigest(t.digest()) != digest {
-				return nil, errors.New("of other runs than the baseline")
+			if metrics.HexDigest(t.digest()) != digest {
+				return nil, errors.New("out of date with the baseline")
 			}
 			return t, nil
 		}
 	}
-	return nil, errors.New("without some of the runs of the baseline")
+	return nil, errors.New("missing some runs of the baseline")
 }

@@ -15,13 +15,12 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// configFile is the name of the file with the settings of a corpus.
 const configFile = "corpus.yaml"
 
-// digestRule is the name under which the digests of runs have a rule, as metrics have.
+// digestRule is the pseudo-metric under which corpus.yaml sets the rule for digests.
 const digestRule = "digest"
 
-// config is corpus.yaml: settings for all scenarios, and for some of them others.
+// config is corpus.yaml: defaults and per-scenario overrides.
 type config struct {
 	APIVersion string              `yaml:"apiVersion,required"`
 	Kind       string              `yaml:"kind,required"`
@@ -29,8 +28,7 @@ type config struct {
 	Scenarios  map[string]settings `yaml:"scenarios"`
 }
 
-// settings are how many seeds are run, from that of the scenario on, and how much worse a
-// metric may get. Names of metrics may end in .*.
+// settings give the number of consecutive seeds and the tolerances. Metric names may end in .*.
 type settings struct {
 	Seeds     int               `yaml:"seeds,positive"`
 	Tolerance string            `yaml:"tolerance"`    // of sampled metrics
@@ -38,7 +36,6 @@ type settings struct {
 	Metrics   map[string]string `yaml:"metrics"`
 }
 
-// Bounds and defaults of settings.
 const (
 	maxSeeds         = 1000
 	defaultTolerance = "2%"
@@ -85,7 +82,7 @@ func parseRule(text, unit string) (rule, error) {
 	return r, unless(err == nil && d >= 0 && unit == "s", text)
 }
 
-// amount reads a number that is not negative.
+// amount parses a finite, non-negative number.
 func amount(text string) (float64, bool) {
 	v, err := strconv.ParseFloat(text, 64)
 	return v, err == nil && v >= 0 && v <= math.MaxFloat64
@@ -98,7 +95,7 @@ func unless(ok bool, text string) error {
 	return fmt.Errorf("%q: expected exact, any, a percentage such as 2%%, or a number in the unit of the metric", text)
 }
 
-// loadConfig reads the settings of a corpus, in which there are the named scenarios.
+// loadConfig reads corpus.yaml and validates it against the scenario names.
 func loadConfig(file string, names []string) (*config, error) {
 	c := &config{}
 	d, err := scenario.LoadDocument(file, "Corpus", "the settings of a corpus with apiVersion, kind, seeds, tolerance and metrics", c)
@@ -116,7 +113,7 @@ func loadConfig(file string, names []string) (*config, error) {
 	return c, d.Err()
 }
 
-// check looks whether settings, which stand under some steps, can be.
+// check validates settings located at the path under.
 func (s *settings) check(d *scenario.Document, under ...any) {
 	at := func(steps ...any) []any { return append(slices.Clip(under), steps...) }
 	if s.Seeds > maxSeeds {
@@ -124,7 +121,7 @@ func (s *settings) check(d *scenario.Document, under ...any) {
 	}
 	if s.Tolerance != "" {
 		if r, err := parseRule(s.Tolerance, ""); err != nil || r.absolute != 0 {
-			d.Fail(at("tolerance"), "%q: expected a percentage such as 2%%, exact or any: it is for metrics of several units", s.Tolerance)
+			d.Fail(at("tolerance"), "%q: expected a percentage such as 2%%, exact or any: it applies to metrics of several units", s.Tolerance)
 		}
 	}
 	if s.Better != "" && s.Better != "fail" && s.Better != "pass" {
@@ -144,8 +141,7 @@ func (s *settings) check(d *scenario.Document, under ...any) {
 	}
 }
 
-// unitOf returns the unit of a metric, or of metrics that begin alike if they have one in
-// common.
+// unitOf returns the unit of a metric or pattern, "" if the matches have different units.
 func unitOf(name string) (unit string, known bool) {
 	if name == digestRule {
 		return "", true
@@ -163,23 +159,21 @@ func unitOf(name string) (unit string, known bool) {
 	return unit, known
 }
 
-// matches reports whether a metric is among those of a pattern, such as wait.* .
 func matches(prefix, metric string) bool {
 	return strings.HasSuffix(prefix, ".") && strings.HasPrefix(metric, prefix)
 }
 
 func metricNames() []string { return append([]string{digestRule}, study.MetricNames()...) }
 
-// gate is what holds for one scenario.
-type gate struct {
+// ruleSet is the effective settings of one scenario.
+type ruleSet struct {
 	seeds  int
-	layers []settings // the nearest first
+	layers []settings // most specific first
 }
 
-// of returns what holds for a scenario.
-func (c *config) of(name string) gate {
+func (c *config) of(name string) ruleSet {
 	own := c.Scenarios[name]
-	g := gate{seeds: 1, layers: []settings{own, c.All, {Tolerance: defaultTolerance}}}
+	g := ruleSet{seeds: 1, layers: []settings{own, c.All, {Tolerance: defaultTolerance}}}
 	for _, s := range g.layers {
 		if s.Seeds > 0 {
 			g.seeds = s.Seeds
@@ -189,9 +183,9 @@ func (c *config) of(name string) gate {
 	return g
 }
 
-// rule returns that of a metric: the nearest that names it, more of its name going before
-// less; else exact metrics must be equal, and sampled ones have the tolerance.
-func (g *gate) rule(m *report.Metric) rule {
+// rule returns the longest matching rule of the most specific layer. By default exact metrics must
+// be equal and sampled metrics have the tolerance.
+func (g *ruleSet) rule(m *report.Metric) rule {
 	for _, s := range g.layers {
 		if text, ok := s.named(m.Name); ok {
 			return mustRule(text, m.Unit)
@@ -213,7 +207,7 @@ func (g *gate) rule(m *report.Metric) rule {
 }
 
 // digests reports whether runs must have the digests of the baseline.
-func (g *gate) digests() bool {
+func (g *ruleSet) digests() bool {
 	for _, s := range g.layers {
 		if text, ok := s.Metrics[digestRule]; ok {
 			return text == "exact"
@@ -227,7 +221,7 @@ func (s *settings) named(metric string) (text string, ok bool) {
 		return text, true
 	}
 	longest := 0
-	for name, t := range s.Metrics { // the longest prefix is one, in whatever order
+	for name, t := range s.Metrics { // the longest prefix is unique, so map order is irrelevant
 		prefix, pattern := strings.CutSuffix(name, "*")
 		if pattern && matches(prefix, metric) && len(prefix) > longest {
 			longest, text, ok = len(prefix), t, true
@@ -236,7 +230,7 @@ func (s *settings) named(metric string) (text string, ok bool) {
 	return text, ok
 }
 
-// mustRule is parseRule of what was checked before.
+// mustRule parses a rule that was already validated.
 func mustRule(text, unit string) rule {
 	r, err := parseRule(text, unit)
 	if err != nil {

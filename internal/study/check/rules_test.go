@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"pgregory.net/rapid"
-
+	"github.com/gangplan/gangplan/internal/gate"
 	"github.com/gangplan/gangplan/report"
+	"pgregory.net/rapid"
 )
 
 const corpusHeader = "apiVersion: gangplan/v1alpha1\nkind: Corpus\n"
@@ -108,44 +108,44 @@ func TestJudgeMetric(t *testing.T) {
 		m         *report.Metric
 		rule      string
 		base, now []value
-		want      report.GateVerdict
+		want      gate.Verdict
 	}{
-		{"equal", lower, "exact", numbers(5), numbers(5), report.GateOK},
-		{"exact and worse", lower, "exact", numbers(5), numbers(6), report.GateFailed},
-		{"exact and better", lower, "exact", numbers(5), numbers(4), report.GateFailed},
-		{"exact by the last digit", higher, "exact", numbers(tenth + 2*tenth), numbers(0.3), report.GateFailed},
-		{"exact, one seed of three", lower, "exact", numbers(1, 2, 3), numbers(1, 2, 4), report.GateFailed},
-		{"exact and null", lower, "exact", numbers(null), numbers(null), report.GateOK},
-		{"exact, null now", lower, "exact", numbers(0), numbers(null), report.GateFailed},
-		{"any", lower, "any", numbers(5), numbers(500), report.GateChanged},
-		{"new", lower, "exact", nil, numbers(5), report.GateNew},
+		{"equal", lower, "exact", numbers(5), numbers(5), gate.OK},
+		{"exact and worse", lower, "exact", numbers(5), numbers(6), gate.Failed},
+		{"exact and better", lower, "exact", numbers(5), numbers(4), gate.Failed},
+		{"exact by the last digit", higher, "exact", numbers(tenth + 2*tenth), numbers(0.3), gate.Failed},
+		{"exact, one seed of three", lower, "exact", numbers(1, 2, 3), numbers(1, 2, 4), gate.Failed},
+		{"exact and null", lower, "exact", numbers(null), numbers(null), gate.OK},
+		{"exact, null now", lower, "exact", numbers(0), numbers(null), gate.Failed},
+		{"any", lower, "any", numbers(5), numbers(500), gate.Changed},
+		{"new", lower, "exact", nil, numbers(5), gate.New},
 
-		{"at the limit", lower, "20%", numbers(5), numbers(6), report.GateChanged},
-		{"beyond the limit", lower, "20%", numbers(5), numbers(6.001), report.GateFailed},
-		{"a little better", lower, "20%", numbers(5), numbers(4.5), report.GateChanged},
-		{"much better", lower, "20%", numbers(5), numbers(3), report.GateBetter},
-		{"higher, at the limit", higher, "20%", numbers(5), numbers(4), report.GateChanged},
-		{"higher, beyond", higher, "20%", numbers(5), numbers(3.9), report.GateFailed},
-		{"higher, much better", higher, "20%", numbers(5), numbers(7), report.GateBetter},
-		{"neutral, up", neutral, "20%", numbers(5), numbers(7), report.GateFailed},
-		{"neutral, down", neutral, "20%", numbers(5), numbers(3), report.GateFailed},
-		{"neutral, within", neutral, "20%", numbers(5), numbers(4.5), report.GateChanged},
-		{"absolute, within", lower, "3", numbers(5), numbers(8), report.GateChanged},
-		{"absolute, beyond", lower, "3", numbers(5), numbers(8.5), report.GateFailed},
-		{"a percentage of nothing", lower, "20%", numbers(0), numbers(0.001), report.GateFailed},
-		{"of a negative number", lower, "10%", numbers(-10), numbers(-9), report.GateChanged},
+		{"at the limit", lower, "20%", numbers(5), numbers(6), gate.Changed},
+		{"beyond the limit", lower, "20%", numbers(5), numbers(6.001), gate.Failed},
+		{"a little better", lower, "20%", numbers(5), numbers(4.5), gate.Changed},
+		{"much better", lower, "20%", numbers(5), numbers(3), gate.Better},
+		{"higher, at the limit", higher, "20%", numbers(5), numbers(4), gate.Changed},
+		{"higher, beyond", higher, "20%", numbers(5), numbers(3.9), gate.Failed},
+		{"higher, much better", higher, "20%", numbers(5), numbers(7), gate.Better},
+		{"neutral, up", neutral, "20%", numbers(5), numbers(7), gate.Failed},
+		{"neutral, down", neutral, "20%", numbers(5), numbers(3), gate.Failed},
+		{"neutral, within", neutral, "20%", numbers(5), numbers(4.5), gate.Changed},
+		{"absolute, within", lower, "3", numbers(5), numbers(8), gate.Changed},
+		{"absolute, beyond", lower, "3", numbers(5), numbers(8.5), gate.Failed},
+		{"a percentage of nothing", lower, "20%", numbers(0), numbers(0.001), gate.Failed},
+		{"of a negative number", lower, "10%", numbers(-10), numbers(-9), gate.Changed},
 
-		{"never now", lower, "20%", numbers(5), numbers(null), report.GateFailed},
-		{"never before", lower, "20%", numbers(null), numbers(5), report.GateBetter},
-		{"never and never", lower, "20%", numbers(null), numbers(null), report.GateOK},
-		{"higher, null now", higher, "20%", numbers(5), numbers(null), report.GateFailed},
-		{"never for one seed of five", lower, "20%", numbers(5, 5, 5, 5, 5), numbers(5, 5, 5, 5, null), report.GateChanged},
-		{"never for all seeds", lower, "20%", numbers(5, 5, 5), numbers(null, null, null), report.GateFailed},
+		{"never now", lower, "20%", numbers(5), numbers(null), gate.Failed},
+		{"never before", lower, "20%", numbers(null), numbers(5), gate.Better},
+		{"never and never", lower, "20%", numbers(null), numbers(null), gate.OK},
+		{"higher, null now", higher, "20%", numbers(5), numbers(null), gate.Failed},
+		{"never for one seed of five", lower, "20%", numbers(5, 5, 5, 5, 5), numbers(5, 5, 5, 5, null), gate.Changed},
+		{"never for all seeds", lower, "20%", numbers(5, 5, 5), numbers(null, null, null), gate.Failed},
 
-		{"all seeds agree", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(15, 25, 36, 47, 55), report.GateFailed},
-		{"seeds do not agree", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(60, 19, 36, 39, 49), report.GateChanged},
-		{"all agree, within the tolerance", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(11, 21, 31, 41, 51), report.GateChanged},
-		{"all agree for the better", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(5, 10, 20, 30, 40), report.GateBetter},
+		{"all seeds agree", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(15, 25, 36, 47, 55), gate.Failed},
+		{"seeds do not agree", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(60, 19, 36, 39, 49), gate.Changed},
+		{"all agree, within the tolerance", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(11, 21, 31, 41, 51), gate.Changed},
+		{"all agree for the better", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(5, 10, 20, 30, 40), gate.Better},
 	} {
 		g := judgeMetric(c.m, mustRule(c.rule, "s"), c.base, c.now)
 		if g.Verdict != c.want {
@@ -180,7 +180,7 @@ func TestJudgeMetricLaws(t *testing.T) {
 		base, now := drawn.Draw(t, "base"), drawn.Draw(t, "now")
 		tight := rule{kind: within, relative: float64(rapid.IntRange(0, 8).Draw(t, "tolerance")) / 16}
 		loose := rule{kind: within, relative: tight.relative * 2, absolute: 0.5}
-		if v := judgeMetric(lower, tight, base, base).Verdict; v != report.GateOK {
+		if v := judgeMetric(lower, tight, base, base).Verdict; v != gate.OK {
 			t.Fatalf("equal to itself: %s", v)
 		}
 		a, b := judgeMetric(lower, tight, base, now), judgeMetric(higher, tight, mirror(base), mirror(now))

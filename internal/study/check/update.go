@@ -7,17 +7,14 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/gate"
 	"github.com/gangplan/gangplan/internal/staging"
-	"github.com/gangplan/gangplan/report"
 )
 
-// stagePrefix begins the names of the folders in which new baselines are written before
-// they are moved into place.
 const stagePrefix = ".gangplan-update-"
 
-// update makes what is measured now the baseline. Everything is written beside first; a
-// file is then moved into place, so that each is always the old one or the new one.
-func (c *corpus) update(ctx context.Context, o Options) (g *report.Gate, err error) {
+// update rewrites the baselines. It stages all files first, so each is replaced atomically.
+func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err error) {
 	for _, e := range c.entries {
 		if err := staging.Check(c.dir, e.name+baselineSuffix, e.name+recordSuffix); err != nil {
 			return nil, err
@@ -31,7 +28,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *report.Gate, err err
 	if err := c.play(ctx, o); err != nil {
 		return nil, err
 	}
-	g = &report.Gate{Version: o.Version, Corpus: slash(c.dir), Updated: true, Passed: true}
+	g = &gate.Report{Version: o.Version, Corpus: slash(c.dir), Updated: true, Passed: true}
 	for _, e := range c.entries {
 		row, err := e.update(s, o.Version)
 		if err != nil {
@@ -41,7 +38,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *report.Gate, err err
 	}
 	for _, name := range c.orphans {
 		s.gone = append(s.gone, name+baselineSuffix, name+recordSuffix)
-		g.Scenarios = append(g.Scenarios, report.GateScenario{Name: name, File: slash(filepath.Join(c.dir, name+baselineSuffix)), Baseline: "removed"})
+		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: slash(filepath.Join(c.dir, name+baselineSuffix)), Baseline: "removed"})
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -49,10 +46,10 @@ func (c *corpus) update(ctx context.Context, o Options) (g *report.Gate, err err
 	return g, s.publish(c.dir)
 }
 
-// update stages the files of a scenario that are not as they were, and says what changed.
-func (e *entry) update(s *stage, version string) (report.GateScenario, error) {
+// update stages a scenario's changed files and reports the changes.
+func (e *entry) update(s *stage, version string) (gate.Scenario, error) {
 	next := newBaseline(e, version)
-	g := report.GateScenario{Name: e.name, File: slash(e.file), Baseline: e.become(next)}
+	g := gate.Scenario{Name: e.name, File: slash(e.file), Baseline: e.become(next)}
 	if problem := e.problem(); problem != "" {
 		if g.Fresh = true; e.baseline != nil {
 			g.Notes = append(g.Notes, problem)
@@ -71,8 +68,7 @@ func (e *entry) update(s *stage, version string) (report.GateScenario, error) {
 
 const unchanged = "unchanged"
 
-// become says what happens to the baseline. Another version of gangplan alone is no reason
-// to write it anew.
+// updateStatus describes the effect on the baseline. A new gangplan version alone has none.
 func (e *entry) become(next *baseline) string {
 	if e.baseline == nil {
 		return "new"
@@ -83,12 +79,11 @@ func (e *entry) become(next *baseline) string {
 	case !bytes.Equal(old.write(e.name), next.write(e.name)):
 		return "rewritten"
 	case e.recordProblem() != "":
-		return "as it was, its record rewritten"
+		return "unchanged, transitions file rewritten"
 	}
 	return unchanged
 }
 
-// pack is the record of all runs.
 func (e *entry) pack() []byte {
 	var tapes []tape
 	for i := range e.policies {
@@ -99,14 +94,14 @@ func (e *entry) pack() []byte {
 	return packTapes(tapes)
 }
 
-// stage is a folder with files that wait for being moved into place.
+// stage holds new files until they are published.
 type stage struct {
 	beside *staging.Folder
-	files  []string // their names, in this order
-	gone   []string // what is removed at last
+	files  []string // in publishing order
+	gone   []string // removed after publishing
 }
 
-// newStage makes the folder, and takes away those that an update left behind that was killed.
+// newStage also removes staging directories left by killed updates.
 func newStage(dir string) (*stage, error) {
 	if err := staging.SweepAway(dir, stagePrefix); err != nil {
 		return nil, err
@@ -115,7 +110,6 @@ func newStage(dir string) (*stage, error) {
 	return &stage{beside: beside}, err
 }
 
-// add writes a file beside the one it will replace.
 func (s *stage) add(file string, content []byte) error {
 	f, err := os.OpenFile(s.place(file), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
@@ -126,11 +120,10 @@ func (s *stage) add(file string, content []byte) error {
 	return s.beside.Named(file, errors.Join(err, f.Sync(), f.Close()))
 }
 
-// place is where a file waits.
 func (s *stage) place(file string) string { return filepath.Join(s.beside.Path, filepath.Base(file)) }
 
-// publish moves all files into place. The record of a scenario goes before its baseline: a
-// record of other runs is noticed, and no verdict depends on it.
+// publish moves a scenario's transitions before its baseline: after a crash in between, the
+// mismatch is detected and affects no verdict.
 func (s *stage) publish(dir string) error {
 	defer staging.Hold()()
 	if err := staging.Publish(s.beside.Path, dir, s.files...); err != nil {

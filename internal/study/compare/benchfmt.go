@@ -10,13 +10,10 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// writeBenchmarks writes every run as a line of the Go benchmark format, which benchstat
-// reads: its dimensions are keys of the name, its metrics values with the metric's name as
-// their unit. Seeds are not in the name, so that runs of different seeds are samples of one
-// benchmark.
+// writeBenchmarks writes each run in the Go benchmark format for benchstat. Dimensions become name
+// keys and metric names become units. Names omit the seed, so seeds are samples of one benchmark.
 //
-// source: the Go benchmark data format, golang.org/design/14313-benchmark-format, and
-// package golang.org/x/perf/benchfmt.
+// source: golang.org/design/14313-benchmark-format and package golang.org/x/perf/benchfmt.
 func (c *Comparison) writeBenchmarks(w io.Writer) error {
 	var b strings.Builder
 	runs := c.benchmarks()
@@ -41,7 +38,6 @@ func (c *Comparison) writeBenchmarks(w io.Writer) error {
 	return err
 }
 
-// benchmark is one run under its name.
 type benchmark struct {
 	name   string
 	values report.Values
@@ -63,7 +59,7 @@ func (c *Comparison) benchmarks() []benchmark {
 	return all
 }
 
-// name is Run and the dimensions of a run; and its side, unless a dimension says it.
+// name encodes a run's dimensions, and its side unless a dimension distinguishes the sides.
 func (c *Comparison) name(r *run, side string) string {
 	name := "Run"
 	for _, d := range r.at {
@@ -73,14 +69,14 @@ func (c *Comparison) name(r *run, side string) string {
 		name += "/side=" + side
 	}
 	if processors.MatchString(name) {
-		name += "-1" // or the number would be taken for that of processors
+		name += "-1" // benchstat would read the trailing number as GOMAXPROCS
 	}
 	return name
 }
 
 var processors = regexp.MustCompile(`-\d+$`)
 
-// benchmarkWord replaces what would end a key, a value or the name.
+// benchmarkWord replaces the format's delimiters.
 func benchmarkWord(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r <= ' ' || r == '/' || r == '=' {
@@ -90,8 +86,7 @@ func benchmarkWord(s string) string {
 	}, s)
 }
 
-// constant reports whether a metric is the same in all runs of one name, so that one sample
-// says all.
+// constant reports whether a metric is equal in all runs of each benchmark.
 func constant(runs []benchmark, metric string) bool {
 	first := map[string]report.Value{}
 	for _, r := range runs {

@@ -9,15 +9,14 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// Options say what is compared.
+// Options select the metrics and the significance criteria.
 type Options struct {
-	Metrics    []string // names, prefixes that end in a point or a star, or all; nil: Usual
-	Confidence float64  // of intervals, and 1 less the level of tests; 0 is 0.95
+	Metrics    []string // as for study.ChooseMetrics; nil means DefaultMetrics
+	Confidence float64  // tests use the level 1 - Confidence; 0 means 0.95
 	Threshold  Threshold
 }
 
-// Usual are the metrics compared if nobody says which. They are few, because each one more
-// makes Holm's correction harder on all.
+// DefaultMetrics are few, because each added metric makes Holm's correction stricter for all.
 var Usual = []string{
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held",
 	"jobs.finished", "makespan_seconds", "requeues", "preemptions",
@@ -26,7 +25,7 @@ var Usual = []string{
 	"gpu_hours.held", "gpu_hours.idle", "utilisation", "verdicts.deadlock",
 }
 
-// Comparison is how B compares with A.
+// Comparison is the result of comparing B with A.
 type Comparison struct {
 	Version    string    `json:"version,omitempty"`
 	A          SideNote  `json:"a"`
@@ -40,19 +39,19 @@ type Comparison struct {
 	metrics []*report.Metric
 }
 
-// SideNote says what one of the sides is.
+// SideInfo identifies one side.
 type SideNote struct {
 	Path string `json:"path"`
-	Name string `json:"name"` // what tells it from the other
+	Name string `json:"name"` // the dimensions that differ from the other side
 	Runs int    `json:"runs"`
 }
 
-// Group is one comparison: of runs that stand at the same place on both sides.
+// Group compares the runs that have the same dimension values on both sides.
 type Group struct {
-	Of        []Dimension `json:"of"`               // what its runs have in common and those of other groups have not
+	Of        []Dimension `json:"of"`               // the values that identify the group
 	Paired    bool        `json:"paired"`           // by seed
-	Seeds     []uint64    `json:"seeds"`            // of the pairs, those of A
-	Jobs      *JobPairs   `json:"jobs"`             // null if nothing is known of jobs
+	Seeds     []uint64    `json:"seeds"`            // side A's seed of each pair
+	Jobs      *JobPairs   `json:"jobs"`             // null without job tables
 	Window    string      `json:"window,omitempty"` // the period of the window.* metrics, in words
 	Rows      []Row       `json:"rows"`
 	Sentences []string    `json:"sentences"`
@@ -61,7 +60,7 @@ type Group struct {
 	values *values
 }
 
-// Compare compares two sides.
+// Compare pairs the runs of two sides and tests each metric. It fails if no runs match.
 func Compare(a, b *Side, o Options) (*Comparison, error) {
 	if o.Confidence == 0 {
 		o.Confidence = 0.95
@@ -92,7 +91,7 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	return c, nil
 }
 
-// names tells the sides apart by what differs between them, or as A and B.
+// names labels the sides by their differing dimensions, or as A and B.
 func (p *pairing) names() (a, b string) {
 	var as, bs []string
 	for _, name := range p.differ {
@@ -109,7 +108,6 @@ func (p *pairing) names() (a, b string) {
 	return strings.Join(as, ", "), strings.Join(bs, ", ")
 }
 
-// add compares a group.
 func (c *Comparison) add(g *group, asked bool) error {
 	v, err := g.values()
 	if err != nil {
@@ -172,10 +170,9 @@ func (v *values) row(m *report.Metric, confidence float64) (Row, bool) {
 	return pairedRow(m, a, b, ds, confidence), true
 }
 
-// empty reports whether nothing of the kind happened on either side.
 func (r *Row) empty() bool { return r.a == 0 && r.b == 0 && r.Verdict == Same }
 
-// chosen looks metrics up, those of the window first, else in the order of the registry.
+// chosen resolves metric patterns: window metrics first, then registry order.
 func chosen(words []string) ([]*report.Metric, error) {
 	if words == nil {
 		words = Usual
@@ -201,7 +198,7 @@ func (c *Comparison) Worsened() bool {
 	})
 }
 
-// where says of which group something is, if there are several.
+// where returns a suffix that names the group, or "" if there is only one.
 func (g *Group) where() string {
 	if len(g.Of) == 0 {
 		return ""

@@ -287,9 +287,7 @@ BenchmarkRun/policy=lookahead 1 7320 makespan_seconds 0 wait.p50_seconds
 	if err := json.Unmarshal([]byte(rendered(t, c, "json")), &back); err != nil || back["confidence"] != 0.95 {
 		t.Error(err, back)
 	}
-	if CheckFormat("tabel") == nil || CheckFormat("benchfmt") != nil {
-		t.Error("formats")
-	}
+
 }
 
 func TestSentences(t *testing.T) {

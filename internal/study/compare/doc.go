@@ -1,4 +1,4 @@
-// Package compare compares two sets of runs: run directories, folders of them, or sweeps.
-// Runs are paired by what they have in common, their seeds included, and each metric is
-// tested over the seeds; jobs are paired within each pair of runs.
+// Package compare compares two sets of stored runs. It pairs runs by policy, sweep axes and seed,
+// and jobs by stable id. Each metric gets a Wilcoxon signed-rank test (Mann-Whitney if no seeds
+// match) with Holm's correction, then a threshold of practical significance.
 package compare

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // crowd is a scenario of chance that takes no time: 24 jobs on four hosts.
@@ -60,7 +60,7 @@ func write(t *testing.T, dir, text, version string, seeds []uint64, changes ...s
 		if err != nil {
 			t.Fatal(err)
 		}
-		m := report.Manifest{Version: version, Scenario: report.Input{Name: s.Name, Hash: "sha256:" + s.Hash}}
+		m := rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash}}
 		if _, err := study.Save(filepath.Join(dir, fmt.Sprint(seed)), m, outcomes); err != nil {
 			t.Fatal(err)
 		}

@@ -12,16 +12,16 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// jobMetrics are what jobs are compared by, one by one.
+// jobMetrics are compared per job.
 var jobMetrics = []*report.Metric{
-	{Name: "wait.by_job_seconds", Unit: "s", Better: report.Lower, Doc: "the median over the jobs of how much longer each waits"},
-	{Name: "jct.by_job_seconds", Unit: "s", Better: report.Lower, Doc: "the same of completion times"},
+	{Name: "wait.by_job_seconds", Unit: "s", Better: report.Lower, Doc: "median per-job difference in wait"},
+	{Name: "jct.by_job_seconds", Unit: "s", Better: report.Lower, Doc: "median per-job difference in completion time"},
 }
 
 // jobColumns are the columns of jobMetrics in a table of jobs.
 var jobColumns = []string{"wait_ns", "jct_ns"}
 
-// JobPairs says how the jobs of the pairs go together.
+// JobPairs counts the matched and unmatched jobs over all pairs of runs.
 type JobPairs struct {
 	Paired  int `json:"paired"`
 	OnlyA   int `json:"only_in_a"`
@@ -29,17 +29,15 @@ type JobPairs struct {
 	Changed int `json:"changed"` // paired, with another submission, work or number of GPUs
 }
 
-// jobTimes are the times of a job in s, infinite if they never came, and what makes it the
-// job it is.
+// jobTimes holds a job's wait and completion time in seconds (+Inf for never) and its demand.
 type jobTimes struct {
 	times              [2]float64
 	submit, work, gpus int64
 }
 
-// errNoJobs says that a run keeps no table of its jobs.
 var errNoJobs = errors.New("no table of jobs")
 
-// jobsOf reads the jobs of the measured window of a run, by stable id.
+// jobsOf reads a run's submitted jobs, except carried ones, by stable id.
 func jobsOf(r *run) (map[int64]jobTimes, error) {
 	t, err := r.Jobs(slices.Concat(jobFields, jobColumns)...)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -71,7 +69,7 @@ func jobsOf(r *run) (map[int64]jobTimes, error) {
 	return jobs, nil
 }
 
-// jobFields are read of every job beside its times: first the numbers.
+// jobsOf reads the first four of these columns by position.
 var jobFields = []string{"stable_id", "submit_ns", "work_ns", "gpus_milli", "carried", "state"}
 
 // secondsAt returns a time in ns as seconds, infinite where it is missing.
@@ -82,10 +80,9 @@ func secondsAt(t *columnar.Table, column, row int) float64 {
 	return float64(t.Int64s(column)[row]) / 1e9
 }
 
-// paired is one job time of both runs of a pair, for all jobs that both have.
+// paired holds one time of each common job in A and in B, and the differences.
 type paired struct{ a, b, ds []float64 }
 
-// pairJobs pairs the jobs of two runs.
 func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 	a, err := jobsOf(x)
 	if err != nil {

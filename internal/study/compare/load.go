@@ -10,12 +10,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/report"
 )
 
-// policyName is the dimension of the policies' labels, and the name sweeps give theirs.
+// policyName is the dimension, and the sweep axis, of policy labels.
 const policyName = "policy"
 
 // seedPath is the field that an axis of seeds sets.
@@ -27,20 +27,18 @@ type Side struct {
 	runs []run
 }
 
-// run is one run of a side, and where it stands among the others beside its seed.
+// run is a stored run with its dimension values, which exclude the seed.
 type run struct {
-	*report.StoredRun
+	*rundir.Run
 	at []Dimension
 }
 
-// Dimension is one of the things by which the runs of a side differ: the policy, or an axis
-// of a sweep.
+// Dimension is a run's policy, or its value on a sweep axis.
 type Dimension struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
 }
 
-// value returns where a run stands in a dimension.
 func (r *run) value(name string) string {
 	for _, d := range r.at {
 		if d.Name == name {
@@ -50,9 +48,8 @@ func (r *run) value(name string) string {
 	return ""
 }
 
-// Load reads what a path stands for: a run directory, a folder of runs or of such folders,
-// or a finished sweep. What follows a sweep or a folder as NAME=VALUE, with slashes between,
-// keeps only the runs that have this value, as in results/policy=gang/load=0.9.
+// Load opens a run directory, a directory with runs one or two levels down, or a finished sweep.
+// Trailing NAME=VALUE elements filter the runs, as in results/policy=gang/load=0.9.
 func Load(path string) (*Side, error) {
 	base, wanted := cutSelectors(path)
 	var runs []run
@@ -74,7 +71,7 @@ func Load(path string) (*Side, error) {
 	return s, s.distinct()
 }
 
-// cutSelectors takes the parts NAME=VALUE off the end of a path that is not there as it is.
+// cutSelectors strips trailing NAME=VALUE elements until the path exists.
 func cutSelectors(path string) (base string, wanted []Dimension) {
 	for {
 		if _, err := os.Stat(path); err == nil {
@@ -89,7 +86,6 @@ func cutSelectors(path string) (base string, wanted []Dimension) {
 	}
 }
 
-// cellsOf opens the cells of a sweep.
 func cellsOf(dir string) ([]run, error) {
 	s, err := sweep.Read(dir)
 	if err != nil {
@@ -98,11 +94,11 @@ func cellsOf(dir string) ([]run, error) {
 	var runs []run
 	for i := range s.Cells {
 		c := &s.Cells[i]
-		stored, err := report.OpenRun(c.Dir)
+		stored, err := rundir.Open(c.Dir)
 		if err != nil {
 			return nil, err
 		}
-		r := run{StoredRun: stored}
+		r := run{Run: stored}
 		for k := range s.Axes {
 			if !s.Axes[k].Sets(seedPath) {
 				r.at = append(r.at, Dimension{s.Axes[k].Name, c.Values[k]})
@@ -115,7 +111,7 @@ func cellsOf(dir string) ([]run, error) {
 
 // runsOf opens the runs in a folder, or in the folders of a folder.
 func runsOf(path string) ([]run, error) {
-	stored, err := report.OpenRuns(path)
+	stored, err := rundir.OpenAll(path)
 	if err != nil {
 		deeper, found := foldersOf(path)
 		if !found {
@@ -130,10 +126,10 @@ func runsOf(path string) ([]run, error) {
 	return runs, nil
 }
 
-// foldersOf opens the runs in the folders of a folder that holds none itself.
-func foldersOf(path string) (runs []*report.StoredRun, found bool) {
-	if _, err := report.ReadManifest(path); !errors.Is(err, fs.ErrNotExist) {
-		return nil, false // it is a run, and damaged
+// foldersOf opens the runs two levels below path.
+func foldersOf(path string) (runs []*rundir.Run, found bool) {
+	if _, err := rundir.ReadManifest(path); !errors.Is(err, fs.ErrNotExist) {
+		return nil, false // path is a damaged run
 	}
 	entries, err := os.ReadDir(path)
 	if err != nil {
@@ -143,14 +139,14 @@ func foldersOf(path string) (runs []*report.StoredRun, found bool) {
 		if !e.IsDir() || strings.HasPrefix(e.Name(), ".") {
 			continue
 		}
-		if some, err := report.OpenRuns(filepath.Join(path, e.Name())); err == nil {
+		if some, err := rundir.OpenAll(filepath.Join(path, e.Name())); err == nil {
 			runs = append(runs, some...)
 		}
 	}
 	return runs, len(runs) > 0
 }
 
-// keep leaves the runs that have a value in a dimension.
+// filter keeps the runs that match d, and fails if none does.
 func keep(path string, runs []run, d Dimension) ([]run, error) {
 	var kept []run
 	var names, values []string
@@ -184,7 +180,7 @@ func union(list []string, s string) []string {
 	return append(list, s)
 }
 
-// distinct puts the runs in order and refuses two that stand at the same place.
+// distinct sorts the runs and rejects two with the same dimensions and seed.
 func (s *Side) distinct() error {
 	order := func(a, b run) int {
 		return cmp.Or(slices.CompareFunc(a.at, b.at, func(x, y Dimension) int { return cmp.Or(strings.Compare(x.Name, y.Name), naturally(x.Value, y.Value)) }),
@@ -193,14 +189,14 @@ func (s *Side) distinct() error {
 	slices.SortStableFunc(s.runs, order)
 	for i := 1; i < len(s.runs); i++ {
 		if order(s.runs[i-1], s.runs[i]) == 0 {
-			return fmt.Errorf("%s: %s and %s are both of %s, seed %d: expected one run of each", s.Path, s.runs[i-1].Dir, s.runs[i].Dir,
+			return fmt.Errorf("%s: %s and %s both have %s, seed %d: expected one run of each", s.Path, s.runs[i-1].Dir, s.runs[i].Dir,
 				placeOf(s.runs[i].at), s.runs[i].Manifest.Seed)
 		}
 	}
 	return nil
 }
 
-// naturally compares values, numbers by their size.
+// naturalCompare orders numbers numerically and other values lexically.
 func naturally(a, b string) int {
 	var x, y float64
 	n, _ := fmt.Sscan(a, &x)
@@ -211,7 +207,6 @@ func naturally(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-// placeOf writes dimensions out.
 func placeOf(at []Dimension) string {
 	parts := make([]string, len(at))
 	for i, d := range at {

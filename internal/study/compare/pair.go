@@ -3,33 +3,32 @@ package compare
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
-// pairing is how the runs of two sides go together: those of equal value in the kept
-// dimensions make a group, and are paired by seed within it.
+// pairing groups the runs of two sides by dimension values, and pairs each group by seed.
 type pairing struct {
 	a, b   *Side
-	kept   []string // dimensions by which groups are told apart
-	differ []string // dimensions in which each side has one value, not the same
+	kept   []string // dimensions that define groups
+	differ []string // dimensions with one value per side, different between the sides
 	groups []group
-	alone  []string // what has no partner, in words
+	alone  []string // descriptions of groups that only one side has
 }
 
-// group is the runs of both sides that stand at the same place.
+// group is the runs of both sides with the same dimension values.
 type group struct {
 	of    []Dimension
 	a, b  []*run
 	pairs [][2]*run // by seed
-	lone  [2][]*run // of each side, seeds that the other has not
+	lone  [2][]*run // per side, runs whose seed the other side lacks
 }
 
-// pair puts the runs of two sides together.
 func pair(a, b *Side) (*pairing, error) {
 	p := &pairing{a: a, b: b}
 	p.sortDimensions()
 	p.makeGroups()
 	if len(p.groups) == 0 {
-		return nil, fmt.Errorf("no run of %s goes with one of %s: they have %s and %s", a.Path, b.Path, placesOf(a.runs), placesOf(b.runs))
+		return nil, fmt.Errorf("no run of %s matches one of %s: they have %s and %s", a.Path, b.Path, placesOf(a.runs), placesOf(b.runs))
 	}
 	for i := range p.groups {
 		p.groups[i].pairSeeds()
@@ -37,8 +36,7 @@ func pair(a, b *Side) (*pairing, error) {
 	return p, nil
 }
 
-// sortDimensions says which dimensions tell groups apart. One in which each side has a
-// single value does not: if the two are not the same, that is what is compared.
+// sortDimensions classifies each dimension as defining groups or as distinguishing the sides.
 func (p *pairing) sortDimensions() {
 	var names []string
 	for _, side := range []*Side{p.a, p.b} {
@@ -57,7 +55,6 @@ func (p *pairing) sortDimensions() {
 	}
 }
 
-// valuesOf lists the values of a dimension, each once.
 func valuesOf(runs []run, name string) []string {
 	var values []string
 	for i := range runs {
@@ -73,23 +70,11 @@ func placesOf(runs []run) string {
 	}
 	const few = 4
 	if len(all) > few {
-		return fmt.Sprintf("%s and %d more", join(all[:few]), len(all)-few)
+		return fmt.Sprintf("%s and %d more", strings.Join(all[:few], "; "), len(all)-few)
 	}
-	return join(all)
+	return strings.Join(all, "; ")
 }
 
-func join(parts []string) string {
-	out := ""
-	for i, s := range parts {
-		if i > 0 {
-			out += "; "
-		}
-		out += s
-	}
-	return out
-}
-
-// place returns where a run stands in the kept dimensions.
 func (p *pairing) place(r *run) []Dimension {
 	var at []Dimension
 	for _, name := range p.kept {

@@ -8,26 +8,18 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// Formats are the names that Render knows, the default first.
+// Formats returns the formats of Render, the default first.
 func Formats() []string { return []string{"table", "json", "csv", "markdown", "benchfmt"} }
-
-// CheckFormat returns an error unless Render knows the format.
-func CheckFormat(format string) error {
-	if slices.Contains(Formats(), format) {
-		return nil
-	}
-	return fmt.Errorf("unknown output format %q, expected one of %s%s", format, strings.Join(Formats(), ", "), suggest.Hint(format, Formats()))
-}
 
 // Render writes the comparison in a format.
 func (c *Comparison) Render(w io.Writer, format string) error {
 	switch format {
 	case "json":
-		return report.WriteJSON(w, c)
+		return tabular.WriteJSON(w, c)
 	case "csv":
 		return c.sheet().Write(w, format)
 	case "benchfmt":
@@ -55,9 +47,8 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 	return nil
 }
 
-// grid is one group as a table.
-func (c *Comparison) grid(g *Group) *report.Grid {
-	t := &report.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"},
+func (c *Comparison) grid(g *Group) *tabular.Grid {
+	t := &tabular.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"},
 		Sentences: append(g.periods(), g.Sentences...)}
 	for _, r := range g.shown().Rows {
 		t.Rows = append(t.Rows, r.cells())
@@ -70,7 +61,7 @@ func (c *Comparison) grid(g *Group) *report.Grid {
 
 // dropPercentages removes the relative differences, which the sentences repeat, from a table that
 // would otherwise be too wide for one block.
-func dropPercentages(t *report.Grid) {
+func dropPercentages(t *tabular.Grid) {
 	const column, gap, pageWidth = 5, 2, 100
 	total := -gap
 	for i, head := range t.Header {
@@ -89,7 +80,6 @@ func dropPercentages(t *report.Grid) {
 	}
 }
 
-// title says what is compared with what.
 func (c *Comparison) title(g *Group) string {
 	parts := []string{"A: " + c.A.called(), "B: " + c.B.called()}
 	if len(g.Of) > 0 {
@@ -106,7 +96,6 @@ func (c *Comparison) title(g *Group) string {
 	return strings.Join(parts, " · ")
 }
 
-// called is a side's name, or its path if it has none of its own.
 func (s SideNote) called() string {
 	if s.Name == "A" || s.Name == "B" {
 		return s.Path
@@ -119,11 +108,9 @@ func (c *Comparison) level() string {
 	return strings.TrimSuffix(strconv.FormatFloat(100*c.Confidence, 'f', 1, 64), ".0") + "%"
 }
 
-// marks are the verdicts as the table has them.
 var marks = map[Verdict]string{Same: "=", Better: "better", Worse: "worse", Changed: "changed", Unclear: "~",
 	Single: "one seed", Negligible: "≈", Mixed: "mixed"}
 
-// cells is a row of the table.
 func (r *Row) cells() []string {
 	cells := []string{strings.TrimSpace(r.Metric + " " + r.metric.Better.Arrow()), marks[r.Verdict],
 		r.metric.Text(r.a, r.A != nil), r.metric.Text(r.b, r.B != nil), "", "", "", ""}
@@ -145,7 +132,7 @@ func (r *Row) cells() []string {
 	return cells
 }
 
-// basis says in one sentence how p and intervals were made.
+// basis names the methods behind the p-values and intervals.
 func (c *Comparison) basis(g *Group) string {
 	tested, many := 0, 0
 	for i := range g.Rows {
@@ -162,35 +149,27 @@ func (c *Comparison) basis(g *Group) string {
 	case tested == 0:
 		return ""
 	case g.Paired:
-		return fmt.Sprintf("p: Wilcoxon signed-rank over pairs, Holm over %s; intervals: %s.", report.Count(tested, "metric"), interval)
+		return fmt.Sprintf("p: Wilcoxon signed-rank over pairs, Holm over %s; intervals: %s.", text.Count(tested, "metric"), interval)
 	}
-	return fmt.Sprintf("p: Mann-Whitney, Holm over %s.", report.Count(tested, "metric"))
+	return fmt.Sprintf("p: Mann-Whitney, Holm over %s.", text.Count(tested, "metric"))
 }
 
-// sizes says how many runs each side has.
 func (g *group) sizes() string {
-	return fmt.Sprintf("%d and %s", len(g.a), report.Count(len(g.b), "run"))
+	return fmt.Sprintf("%d and %s", len(g.a), text.Count(len(g.b), "run"))
 }
 
-// sheet is every row of every group as numbers, for spreadsheets.
-func (c *Comparison) sheet() *report.Grid {
-	g := &report.Grid{Header: []string{"group", "metric", "unit", "better", "verdict", "a", "b", "difference", "relative", "low", "high",
+// sheet returns all rows with unrounded numbers, for CSV.
+func (c *Comparison) sheet() *tabular.Grid {
+	g := &tabular.Grid{Header: []string{"group", "metric", "unit", "better", "verdict", "a", "b", "difference", "relative", "low", "high",
 		"test", "pairs", "lower", "higher", "p", "p_holm"}}
 	for i := range c.Groups {
 		of := placeOf(c.Groups[i].Of)
 		for k := range c.Groups[i].Rows {
 			r := &c.Groups[i].Rows[k]
-			g.Rows = append(g.Rows, []string{of, r.Metric, r.Unit, r.BetterWhen, string(r.Verdict), decimal(r.A), decimal(r.B), decimal(r.Difference),
-				decimal(r.Relative), decimal(r.Low), decimal(r.High), r.Test, strconv.Itoa(r.Pairs), strconv.Itoa(r.Lower), strconv.Itoa(r.Higher),
-				decimal(r.P), decimal(r.Adjusted)})
+			g.Rows = append(g.Rows, []string{of, r.Metric, r.Unit, r.BetterWhen, string(r.Verdict), tabular.Exact(r.A), tabular.Exact(r.B), tabular.Exact(r.Difference),
+				tabular.Exact(r.Relative), tabular.Exact(r.Low), tabular.Exact(r.High), r.Test, strconv.Itoa(r.Pairs), strconv.Itoa(r.Lower), strconv.Itoa(r.Higher),
+				tabular.Exact(r.P), tabular.Exact(r.Adjusted)})
 		}
 	}
 	return g
-}
-
-func decimal(v *float64) string {
-	if v == nil {
-		return ""
-	}
-	return strconv.FormatFloat(*v, 'g', -1, 64)
 }

@@ -4,17 +4,17 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/report"
 )
 
 // Verdict says how B compares with A in a metric.
 type Verdict string
 
-// Same is equal in every pair. Better, Worse and, where neither is the case, Changed are a
-// significant difference, or an exact one of a single pair. Unclear is one that may be
-// chance; Single one of a single pair in a statistic of a sample, of which nothing can be
-// said. Negligible is significant or exact, but below the Threshold. Mixed is significant,
-// but the medians of the sides and the median of the pairs do not both show it.
+// Same is equal in every pair. Better, Worse and (without a direction) Changed are significant, or
+// exact for a single pair. Unclear is not significant. Single is a sample statistic of one pair,
+// which cannot be tested. Negligible is below the Threshold. Mixed is significant, but the medians
+// of the sides and the median paired difference disagree.
 const (
 	Same       Verdict = "same"
 	Better     Verdict = "better"
@@ -26,7 +26,7 @@ const (
 	Mixed      Verdict = "mixed"
 )
 
-// The tests a row may rest on.
+// The values of Row.Test.
 const (
 	signedRank = "signed-rank"
 	rankSum    = "rank-sum"
@@ -34,8 +34,7 @@ const (
 	untested   = "none"
 )
 
-// Row is one metric compared. Numbers are nil where they are infinite or not defined: a
-// quantile that lands on a job that never got there.
+// Row is the comparison of one metric. Infinite and undefined numbers are nil.
 type Row struct {
 	Metric     string   `json:"metric"`
 	Unit       string   `json:"unit"`
@@ -51,24 +50,17 @@ type Row struct {
 	Lower      int      `json:"lower"` // pairs in which B is lower than A
 	Higher     int      `json:"higher"`
 	P          *float64 `json:"p"`
-	Adjusted   *float64 `json:"p_holm"` // over all metrics tested of the group
+	Adjusted   *float64 `json:"p_holm"` // corrected over the group's tested metrics
 	Verdict    Verdict  `json:"verdict"`
 
 	metric   *report.Metric
-	a, b, d  float64         // with infinities, as the interval
+	a, b, d  float64         // may be infinite, as may interval
 	largest  float64         // absolute difference of any pair
 	hidden   bool            // left out of tables and sentences
 	interval *stats.Interval // nil if there is none
 }
 
-func finite(x float64) *float64 {
-	if math.IsInf(x, 0) || math.IsNaN(x) {
-		return nil
-	}
-	return &x
-}
-
-// bootstrapSeed makes intervals the same every time.
+// bootstrapSeed makes intervals reproducible.
 const bootstrapSeed = 1
 
 // pairedRow compares a metric of pairs by their differences.
@@ -90,7 +82,7 @@ func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
 	default:
 		r.Test, r.P, r.Verdict = signedRank, &t.P, Unclear
 		if i, ok := stats.MedianInterval(ds, confidence, bootstrapSeed); ok {
-			r.interval, r.Low, r.High = &i, finite(i.Low), finite(i.High)
+			r.interval, r.Low, r.High = &i, tabular.Finite(i.Low), tabular.Finite(i.High)
 		}
 	}
 	return r
@@ -114,9 +106,9 @@ func samplesRow(m *report.Metric, a, b []float64) Row {
 func rowOf(m *report.Metric, a, b []float64, d float64) Row {
 	r := Row{Metric: m.Name, Unit: m.Unit, BetterWhen: m.Better.String(), Test: untested, metric: m,
 		a: stats.Median(a), b: stats.Median(b), d: d}
-	r.A, r.B, r.Difference = finite(r.a), finite(r.b), finite(d)
+	r.A, r.B, r.Difference = tabular.Finite(r.a), tabular.Finite(r.b), tabular.Finite(d)
 	if r.A != nil && r.Difference != nil && r.a != 0 && d != 0 {
-		r.Relative = finite(d / math.Abs(r.a))
+		r.Relative = tabular.Finite(d / math.Abs(r.a))
 	}
 	return r
 }
@@ -131,8 +123,7 @@ func one(b bool) int {
 // isLower reports whether the pairs have B below A.
 func (r *Row) isLower() bool { return r.d < 0 || r.d == 0 && r.Lower > r.Higher }
 
-// direction says whether B is better or worse: by the median difference, or, where that is
-// zero, by the side on which more pairs are.
+// direction rates B by the median difference or, if that is zero, by the majority of pairs.
 func (r *Row) direction() Verdict {
 	lower := r.isLower()
 	higher := r.d > 0 || r.d == 0 && r.Higher > r.Lower
@@ -145,8 +136,7 @@ func (r *Row) direction() Verdict {
 	return Worse
 }
 
-// adjust takes the rows of a group together: Holm's correction over all that were tested. A
-// metric that differs in no pair was not.
+// adjust applies Holm's correction to the tested rows. A metric equal in all pairs is not tested.
 func adjust(rows []Row, level float64) {
 	var ps []float64
 	for i := range rows {

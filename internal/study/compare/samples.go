@@ -8,9 +8,8 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// values are the metrics of the runs of a group: of pairs, side by side, or of each side by
-// itself where nothing is paired. Runs that are compared are kept on to a common end: the
-// later one of a pair, or the latest of all that are not paired.
+// values are the metrics of a group's runs, index-aligned if paired. Ledgers are extended to the
+// later end of each pair, or to the latest end of all unpaired runs.
 type values struct {
 	a, b   []report.Values
 	paired bool
@@ -52,7 +51,7 @@ func (v *values) add(a, b *run, end int64) error {
 		if x.run == nil {
 			continue
 		}
-		metrics, err := x.run.Summary.KeptOn(end)
+		metrics, err := x.run.Summary.Extended(end)
 		if err != nil {
 			return fmt.Errorf("%s: %w: give the runs the same `until`", x.run.Dir, err)
 		}
@@ -61,8 +60,7 @@ func (v *values) add(a, b *run, end int64) error {
 	return nil
 }
 
-// numbers are one metric of some runs: infinite where it is null, which is a time that
-// never came. known is false if no run has a number.
+// numbers returns one metric per run, +Inf for null ("never"). known is false if all are null.
 func numbers(runs []report.Values, metric string) (all []float64, known bool) {
 	for _, vs := range runs {
 		x, ok := vs.Get(metric)
@@ -84,7 +82,7 @@ func (v *values) undefined(m *report.Metric) bool {
 	})
 }
 
-// minus is the difference of two values; two that never came do not differ.
+// minus returns b - a, and 0 if both are +Inf.
 func minus(b, a float64) float64 {
 	if math.IsInf(a, 1) && math.IsInf(b, 1) {
 		return 0

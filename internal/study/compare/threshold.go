@@ -5,6 +5,8 @@ import (
 	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -18,8 +20,7 @@ type Threshold struct {
 // DefaultThreshold ignores the seconds that a control plane adds to a job.
 var DefaultThreshold = Threshold{Relative: 0.01, Seconds: 10}
 
-// resolution is the last digit that tables show of a unit. It stands in for the relative threshold
-// where A is close to zero.
+// resolution is the last displayed digit of a unit. It is the threshold where A is near zero.
 var resolution = map[string]float64{"GPU-hours": 0.1, "ratio": 0.001}
 
 // countsOutcomes reports whether a metric counts jobs or verdicts. One lost job or one deadlock
@@ -61,16 +62,16 @@ func (t Threshold) apply(r *Row) {
 	}
 }
 
-// unjudged says what differs in a group without being better or worse.
+// unjudged describes the differences that are neither better nor worse.
 func (c *Comparison) unjudged(g *Group) []string {
 	var out, single []string
 	for i := range g.Rows {
 		r := &g.Rows[i]
 		values := r.metric.Text(r.a, r.A != nil) + " to " + r.metric.Text(r.b, r.B != nil)
 		if r.Verdict == Mixed {
-			text := fmt.Sprintf("%s is mixed%s: the median goes from %s", r.Metric, g.where(), values)
+			line := fmt.Sprintf("%s is mixed%s: the median goes from %s", r.Metric, g.where(), values)
 			out = append(out, fmt.Sprintf("%s, the median pair differs by %s; %s is lower in %d of %s "+
-				"and higher in %d.", text, r.signed(r.d), c.B.Name, r.Lower, report.Count(r.Pairs, "pair"), r.Higher))
+				"and higher in %d.", line, r.signed(r.d), c.B.Name, r.Lower, text.Count(r.Pairs, "pair"), r.Higher))
 		}
 		if r.Verdict == Single && c.Threshold.matters(r, r.d) {
 			single = append(single, r.Metric+" from "+values)
@@ -82,7 +83,7 @@ func (c *Comparison) unjudged(g *Group) []string {
 	}
 	if small := named(g.Rows, Negligible); len(small) > 0 {
 		out = append(out, fmt.Sprintf("Too small to matter%s (threshold %.4g%%, and %s for times): %s.",
-			g.where(), 100*c.Threshold.Relative, report.Span(c.Threshold.Seconds), strings.Join(small, ", ")))
+			g.where(), 100*c.Threshold.Relative, tabular.Duration(c.Threshold.Seconds), strings.Join(small, ", ")))
 	}
 	return out
 }

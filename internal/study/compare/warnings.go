@@ -6,13 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
-// Warning is something that makes a comparison worth less than it seems.
+// Warning is a caveat on the validity of a comparison.
 type Warning struct {
-	Code string `json:"code"` // one word or a few, for programs
+	Code string `json:"code"` // stable identifier for programs
 	Text string `json:"text"`
 }
 
@@ -24,7 +26,6 @@ func (c *Comparison) note(code, format string, args ...any) {
 	}
 }
 
-// warn looks for everything there is to warn of.
 func (c *Comparison) warn() {
 	for _, text := range c.pairing.alone {
 		c.note("no-partner", "%s: left out", text)
@@ -38,28 +39,27 @@ func (c *Comparison) warn() {
 	c.warnOfOneRun()
 }
 
-// warnOfSeeds looks at how many seeds there are, and which.
 func (c *Comparison) warnOfSeeds(g *Group) {
 	n, level := len(g.runs.pairs), 1-c.Confidence
 	if !g.Paired {
-		c.note("unpaired", "no seed is on both sides%s: runs are compared as two samples (Mann-Whitney), which finds far less", g.where())
+		c.note("unpaired", "no seed is on both sides%s: runs are compared as two samples (Mann-Whitney), which has much less power", g.where())
 		if p := stats.LeastRankSumP(len(g.runs.a), len(g.runs.b)); p >= level {
 			c.note("few-seeds", "%s%s: no p can be below %.2g, so nothing can be significant at %.2g", g.runs.sizes(), g.where(), p, level)
 		}
 		return
 	}
 	if lone := len(g.runs.lone[0]) + len(g.runs.lone[1]); lone > 0 {
-		c.note("no-partner", "the other side has no run with the seed of %s%s: left out", report.Count(lone, "run"), g.where())
+		c.note("no-partner", "the other side has no run with the seed of %s%s: left out", text.Count(lone, "run"), g.where())
 	}
 	if p := g.runs.pairs[0]; p[0].Manifest.Seed != p[1].Manifest.Seed {
-		c.note("seeds-differ", "the runs%s have the seeds %d and %d: what differs may be chance", g.where(), p[0].Manifest.Seed, p[1].Manifest.Seed)
+		c.note("seeds-differ", "the runs%s have the seeds %d and %d: differences may be due to chance", g.where(), p[0].Manifest.Seed, p[1].Manifest.Seed)
 	}
 	c.warnOfFewSeeds(g, n, level)
 }
 
 func (c *Comparison) warnOfFewSeeds(g *Group, n int, level float64) {
 	if n == 1 {
-		c.note("one-seed", "one seed%s: counts and GPU-hours are exact for it, and nothing is known of others", g.where())
+		c.note("one-seed", "one seed%s: counts and GPU-hours are exact for it, but other seeds may differ", g.where())
 		return
 	}
 	tested := 0
@@ -75,7 +75,7 @@ func (c *Comparison) warnOfFewSeeds(g *Group, n int, level float64) {
 		c.note("few-seeds", "%d seeds%s: no p can be below %.2g, so nothing can be significant at %.2g; %d seeds can", n, g.where(), least, level, enough)
 	} else if least*float64(tested) >= level {
 		c.note("few-seeds", "%d seeds%s: with %s no p can be below %.2g after Holm's correction; %d seeds or fewer metrics can",
-			n, g.where(), report.Count(tested, "metric"), min(1, least*float64(tested)), enough)
+			n, g.where(), text.Count(tested, "metric"), min(1, least*float64(tested)), enough)
 	}
 }
 
@@ -88,18 +88,18 @@ func seedsFor(level float64) int {
 	return n
 }
 
-// warnOfInputs looks for what should be the same on both sides and is not.
+// warnOfInputs warns of versions, files and scenarios that differ between the sides.
 func (c *Comparison) warnOfInputs(g *Group) {
 	a, b := &g.runs.a[0].Manifest, &g.runs.b[0].Manifest
 	if a.Version != b.Version {
-		c.note("versions-differ", "A is of gangplan %s, B of %s", a.Version, b.Version)
+		c.note("versions-differ", "A is from gangplan %s, B from %s", a.Version, b.Version)
 	}
 	if files := differingInputs(a.Inputs, b.Inputs); len(files) > 0 {
 		c.note("inputs-differ", "the files differ: %s", strings.Join(files, ", "))
 	}
 	onlyPolicy := len(c.pairing.differ) == 0 || slices.Equal(c.pairing.differ, []string{policyName})
 	if onlyPolicy && a.Scenario.Hash != b.Scenario.Hash {
-		c.note("scenarios-differ", "the scenarios%s are not the same beside the policy: what differs is not the policy's alone", g.where())
+		c.note("scenarios-differ", "the scenarios%s differ in more than the policy, so differences may have other causes", g.where())
 	}
 	if onlyPolicy && a.UntilNanos != b.UntilNanos {
 		c.note("until-differs", "the runs%s do not share their `until`", g.where())
@@ -109,9 +109,9 @@ func (c *Comparison) warnOfInputs(g *Group) {
 	}
 }
 
-func differingInputs(a, b []report.Input) []string {
+func differingInputs(a, b []rundir.Input) []string {
 	var files []string
-	for _, list := range [][]report.Input{a, b} {
+	for _, list := range [][]rundir.Input{a, b} {
 		for _, in := range list {
 			if !slices.Contains(a, in) || !slices.Contains(b, in) {
 				files = union(files, in.Name)
@@ -126,26 +126,24 @@ func identical(g *group) bool {
 	return len(g.pairs) > 0 && !slices.ContainsFunc(g.pairs, func(p [2]*run) bool { return p[0].Manifest.Digest != p[1].Manifest.Digest })
 }
 
-// warnOfJobs looks at whether the jobs are the same.
 func (c *Comparison) warnOfJobs(g *Group) {
 	if g.Jobs == nil {
 		return
 	}
 	if lone := g.Jobs.OnlyA + g.Jobs.OnlyB; lone > 0 {
-		c.note("jobs-without-partner", "only one side has %s%s (%d in A, %d in B): the sides have not the same demand", report.Count(lone, "job"), g.where(), g.Jobs.OnlyA, g.Jobs.OnlyB)
+		c.note("jobs-without-partner", "only one side has %s%s (%d in A, %d in B): the sides differ in demand", text.Count(lone, "job"), g.where(), g.Jobs.OnlyA, g.Jobs.OnlyB)
 	}
 	if g.Jobs.Changed > 0 {
-		c.note("jobs-differ", "in B another submission, work or size%s of %d of %s: the sides have not the same demand", g.where(), g.Jobs.Changed, report.Count(g.Jobs.Paired, "job"))
+		c.note("jobs-differ", "submission, work or size differs%s for %d of %s: the sides differ in demand", g.where(), g.Jobs.Changed, text.Count(g.Jobs.Paired, "job"))
 	}
 	jobs := func(r Row) bool { return r.P != nil && isByJob(r.metric) }
 	if len(g.runs.pairs) == 1 && slices.ContainsFunc(g.Rows, jobs) {
-		c.note("dependent-jobs", "jobs of one run wait for each other: their p takes them as independent, and is too small")
+		c.note("dependent-jobs", "jobs of one run are not independent, so per-job p-values are too small")
 	}
 }
 
 func isByJob(m *report.Metric) bool { return slices.Contains(jobMetrics, m) }
 
-// warnOfOneRun tells of a path that is compared with itself.
 func (c *Comparison) warnOfOneRun() {
 	if c.A.Path == c.B.Path {
 		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))

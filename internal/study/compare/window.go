@@ -4,17 +4,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
 func inWindow(m *report.Metric) bool { return strings.HasPrefix(m.Name, "window.") }
 
-// extended are the usual metrics that count up to the later end of two runs. A table shows their
-// counterparts in the measurement window instead.
+// extended are default metrics that depend on the other run's end. Tables prefer window metrics.
 var extended = []string{"gpu_hours.held", "gpu_hours.idle", "utilisation"}
 
-// stored reports whether every run has a metric, null or not. An older run may lack one, which
-// must not be read as a time that never came.
+// stored reports whether every run has the metric. Absence in an older run must not mean "never".
 func (v *values) stored(metric string) bool {
 	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
 		return !slices.ContainsFunc(vs, func(x report.Value) bool { return x.Name == metric })
@@ -38,7 +37,7 @@ func (c *Comparison) applyWindow(g *Group, asked bool) {
 	if !v.stored("window.seconds") {
 		return
 	}
-	g.Window = report.Period(slices.Concat(v.a, v.b)...)
+	g.Window = metrics.Period(slices.Concat(v.a, v.b)...)
 	differ := v.windowsDiffer()
 	for i := range g.Rows {
 		r := &g.Rows[i]
@@ -60,7 +59,7 @@ func (g *Group) shown() *Group {
 	return &out
 }
 
-// periods names what time the rows of a table cover.
+// periods describes the time ranges that the rows cover.
 func (g *Group) periods() []string {
 	var out []string
 	if g.Window != "" {

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// The most shards that the engines take.
+// The maximum number of shards per engine.
 const (
 	githubMatrixJobs  = 256
 	slurmDefaultArray = 1001 // MaxArraySize unless slurm.conf raises it
@@ -23,7 +23,7 @@ var (
 	memory     = regexp.MustCompile(`^[0-9]*\.?[0-9]+([KMGTPE]i|[kMGTPE]|[eE][0-9]+)?$`)
 )
 
-// checkText refuses text that would leave its line, which no quoting prevents in a comment.
+// checkText rejects line breaks, which no quoting can contain inside a comment.
 func (j *Job) checkText() error {
 	breaksLine := func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp) }
 	for _, f := range [][2]string{
@@ -46,7 +46,7 @@ func (j *Job) checkShards(most int, engine string) error {
 }
 
 func (j *Job) checkKubernetes() error {
-	const name = "expected a name of at most %d small letters, digits, dashes and dots"
+	const name = "expected a name of at most %d lowercase letters, digits, dashes and dots"
 	switch {
 	case !memory.MatchString(j.Quantity()):
 		return fmt.Errorf("--memory %q: expected an amount of bytes such as 512Mi or 2Gi", j.Memory)

@@ -1,7 +1,3 @@
-// Package launch writes what starts the shards of a sweep on the engines that people
-// already run: a Kubernetes Indexed Job, a Slurm array, xargs, a GitHub matrix. All of
-// them run the same command line with another shard, try it again when it fails, and merge
-// when all shards are done.
 package launch
 
 import (
@@ -18,14 +14,14 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// Job is what is to be launched.
+// Job describes a sharded sweep to launch.
 type Job struct {
 	Name   string // letters, digits and dashes; see Name
-	Study  string // the study's file, as the shards find it
+	Study  string // path of the study as the shards see it
 	Out    string // the folder the shards share
 	Shards int
 	CPUs   int      // runs at a time in each shard
-	Retry  int      // how many more times a shard is tried
+	Retry  int      // retries per shard
 	Flags  []string // further arguments of the shards and the merge
 
 	Image     string // Kubernetes: the container's image
@@ -35,14 +31,13 @@ type Job struct {
 	Claim     string // Kubernetes: the volume claim that holds the study and gets the results
 	Partition string // Slurm: "" is the default
 	Workers   int    // xargs: shards at a time
-	Module    string // GitHub: what `go install` builds
+	Module    string // GitHub: the package for `go install`
 	Version   string // GitHub: of gangplan
 }
 
 //go:embed *.tmpl
 var files embed.FS
 
-// engines are the launchers and their templates.
 var engines = []struct {
 	name, file string
 	check      func(*Job) error
@@ -62,25 +57,17 @@ func Formats() []string {
 	return names
 }
 
-// CheckFormat says what is wrong with the name of an engine.
-func CheckFormat(format string) error {
-	if slices.Contains(Formats(), format) {
-		return nil
-	}
-	return fmt.Errorf("unknown launcher %q, expected one of %s%s", format, strings.Join(Formats(), ", "), suggest.Hint(format, Formats()))
-}
-
 // Write writes the launcher for an engine.
 func (j *Job) Write(w io.Writer, format string) error {
-	if err := CheckFormat(format); err != nil {
-		return err
+	if !slices.Contains(Formats(), format) {
+		return fmt.Errorf("unknown launcher %q, expected one of %s%s", format, strings.Join(Formats(), ", "), suggest.Hint(format, Formats()))
 	}
 	engine := engines[slices.Index(Formats(), format)]
 	if err := cmp.Or(j.check(), j.checkText(), engine.check(j)); err != nil {
 		return err
 	}
 	t := template.Must(template.New(engine.file).Funcs(functions).ParseFS(files, engine.file))
-	var b bytes.Buffer // nothing is written of a launcher that fails half way
+	var b bytes.Buffer // a failing template must produce no output
 	if err := t.Execute(&b, j); err != nil {
 		return err
 	}
@@ -88,7 +75,7 @@ func (j *Job) Write(w io.Writer, format string) error {
 	return err
 }
 
-// check wants what every engine needs to be of use.
+// check validates the fields common to all engines.
 func (j *Job) check() error {
 	switch {
 	case j.Shards < 1:
@@ -102,17 +89,17 @@ func (j *Job) check() error {
 	case j.Study == "-":
 		return fmt.Errorf("-f -: shards cannot read the study from standard input; name a file")
 	case j.Namespace != "" && Name(j.Namespace) != j.Namespace:
-		return fmt.Errorf("the namespace %q: expected small letters, digits and dashes", j.Namespace)
+		return fmt.Errorf("the namespace %q: expected lowercase letters, digits and dashes", j.Namespace)
 	case Name(j.Name) != j.Name:
-		return fmt.Errorf("the name %q: expected at most %d small letters, digits and dashes, such as %s", j.Name, longestName, Name(j.Name))
+		return fmt.Errorf("the name %q: expected at most %d lowercase letters, digits and dashes, such as %s", j.Name, longestName, Name(j.Name))
 	}
 	return nil
 }
 
-// longestName leaves room for a suffix within the 63 letters of a name in Kubernetes.
+// longestName leaves room for a suffix within the 63 characters of a Kubernetes name.
 const longestName = 63 - len("-merge")
 
-// Name makes a job's name of that of a study.
+// Name derives a valid job name from a study's name.
 func Name(study string) string {
 	words := strings.FieldsFunc(strings.ToLower(study), func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < '0' || r > '9')
@@ -125,13 +112,13 @@ func Name(study string) string {
 	return name
 }
 
-// Shard is the command line of a shard that finds out itself which one it is.
+// Shard is the command line of a shard that reads its index from the environment.
 func (j *Job) Shard() []string { return append(j.sweep(), j.shardFlags("auto")...) }
 
 // ShardLine is a shard's command for a shell. index is an expression of the engine, and unlike
 // the user's paths it is not quoted.
 func (j *Job) ShardLine(index string) string {
-	return shellLine(j.sweep()) + " " + strings.Join(j.shardFlags(index), " ")
+	return ShellLine(j.sweep()) + " " + strings.Join(j.shardFlags(index), " ")
 }
 
 func (j *Job) sweep() []string {
@@ -143,7 +130,7 @@ func (j *Job) shardFlags(index string) []string {
 	return []string{"--shard", shard, "--parallel", fmt.Sprint(j.CPUs)}
 }
 
-// Tag is the version as `go install` takes it: a build without one is taken for the latest.
+// Tag is the version for `go install`; "latest" for an unversioned build.
 func (j *Job) Tag() string {
 	if !strings.HasPrefix(j.Version, "v") || strings.Contains(j.Version, "+") {
 		return "latest"
@@ -151,7 +138,7 @@ func (j *Job) Tag() string {
 	return j.Version
 }
 
-// Merge is the command line that puts the results together.
+// Merge is the command line that merges the shards.
 func (j *Job) Merge() []string {
 	return append([]string{"gangplan", "sweep", "merge", "-f", j.Study, "--out", j.Out}, j.Flags...)
 }
@@ -159,13 +146,12 @@ func (j *Job) Merge() []string {
 var functions = template.FuncMap{
 	"yaml":    quoteYAML,
 	"shell":   quoteShell,
-	"line":    shellLine,
+	"line":    ShellLine,
 	"last":    func(n int) int { return n - 1 },
 	"indices": indices,
 	"runs":    newPod,
 }
 
-// pod is a job and what its container runs.
 type pod struct {
 	*Job
 	Command []string
@@ -188,7 +174,7 @@ func indices(n int) string {
 	return strings.Join(list, ", ")
 }
 
-// quoteYAML writes a text, or a list of them, in JSON, which is YAML.
+// quoteYAML writes a string or a list of strings as JSON, which is valid YAML.
 func quoteYAML(v any) (string, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -197,7 +183,6 @@ func quoteYAML(v any) (string, error) {
 	return strings.TrimSpace(b.String()), err
 }
 
-// quoteShell quotes a word for a shell unless it needs none.
 func quoteShell(s string) string {
 	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,@%+"
 	if s != "" && strings.Trim(s, plain) == "" {
@@ -206,7 +191,8 @@ func quoteShell(s string) string {
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
-func shellLine(words []string) string {
+// ShellLine joins arguments into a command line for a POSIX shell.
+func ShellLine(words []string) string {
 	quoted := make([]string, len(words))
 	for i, w := range words {
 		quoted[i] = quoteShell(w)

@@ -1,5 +1,3 @@
-// Package progress shows on a terminal how far long work has come. It is silent anywhere
-// else: logs and pipes get results, not bars.
 package progress
 
 import (
@@ -11,20 +9,19 @@ import (
 	"time"
 )
 
-// Bar is one line that is written over again. A nil Bar shows nothing.
+// Bar is a progress line that redraws in place. A nil Bar shows nothing.
 type Bar struct {
 	mu     sync.Mutex
 	out    io.Writer
 	what   string
 	start  time.Time
 	shown  time.Time
-	width  int // of the line that stands
+	width  int // of the current line
 	reused int
 	now    func() time.Time
 }
 
-// New returns a bar for some work, "runs" for instance, or nil unless the writer is a
-// terminal.
+// New returns a bar that counts a unit such as "runs", or nil unless out is a terminal.
 func New(out io.Writer, what string) *Bar {
 	f, ok := out.(*os.File)
 	if !ok {
@@ -41,10 +38,9 @@ func newBar(out io.Writer, what string, now func() time.Time) *Bar {
 	return &Bar{out: out, what: what, start: now(), now: now}
 }
 
-// often is how often the line changes.
 const often = 100 * time.Millisecond
 
-// Set says that some of all is done, of which some was there before and took no time.
+// Set updates the counts. Reused items are part of done but not of the time estimate.
 func (b *Bar) Set(done, all, reused int) {
 	if b == nil {
 		return
@@ -59,7 +55,6 @@ func (b *Bar) Set(done, all, reused int) {
 	b.show(b.line(done, all, t.Sub(b.start)))
 }
 
-// barWidth is the width of the bar itself.
 const barWidth = 24
 
 // blocks draws the bar with some of its cells filled.
@@ -83,7 +78,7 @@ func (b *Bar) line(done, all int, spent time.Duration) string {
 	return line
 }
 
-// short writes a duration with as much of it as anybody wants to know.
+// short rounds a duration for display.
 func short(d time.Duration) string {
 	switch {
 	case d < time.Minute:
@@ -94,14 +89,14 @@ func short(d time.Duration) string {
 	return strings.TrimSuffix(d.Round(time.Minute).String(), "0s")
 }
 
-// show writes a line over the one that stands.
+// show overwrites the current line.
 func (b *Bar) show(line string) {
 	width := len([]rune(line))
 	fmt.Fprintf(b.out, "\r%s%s", line, strings.Repeat(" ", max(0, b.width-width)))
 	b.width = width
 }
 
-// Clear takes the line away, so that results can follow.
+// Clear erases the line, so that results can follow.
 func (b *Bar) Clear() {
 	if b == nil {
 		return

@@ -7,14 +7,14 @@ import (
 	"github.com/gangplan/gangplan/internal/stats"
 )
 
-// Answer is what Find found.
+// Answer is the result of Find.
 type Answer struct {
 	Version    string   `json:"version,omitempty"`
 	Scenario   string   `json:"scenario,omitempty"`
 	Field      string   `json:"field"`
 	From       string   `json:"from"`
 	To         string   `json:"to"`
-	Count      int      `json:"values"` // between them
+	Count      int      `json:"values"` // number of candidate values
 	Targets    []string `json:"targets"`
 	Confidence float64  `json:"confidence,omitempty"` // of several seeds
 	Share      float64  `json:"share,omitempty"`
@@ -28,16 +28,15 @@ type Answer struct {
 	question *Question
 }
 
-// Found is the answer for one policy.
+// PolicyResult is the answer for one policy.
 type Found struct {
 	Policy   string   `json:"policy"`
-	Met      bool     `json:"met"`    // some value looked at meets the targets
-	Answer   []string `json:"answer"` // the first that does, one per field that moves; null if none
+	Met      bool     `json:"met"`    // an evaluated value meets the targets
+	Answer   []string `json:"answer"` // the first such value, per varied field; null if none
 	Monotone bool     `json:"monotone"`
-	// Of an answer behind which some value does not meet the targets: the value from which
-	// on all that were looked at do.
+	// If the curve is not monotone, all evaluated values from Steady on meet the targets.
 	Steady     []string `json:"steady_from,omitempty"`
-	Confidence float64  `json:"confidence,omitempty"` // that was reached by the answer, over several seeds
+	Confidence float64  `json:"confidence,omitempty"` // achieved at the answer, with several seeds
 
 	Curve     []Point  `json:"curve"`
 	Levels    []Level  `json:"levels"` // one per metric of a target
@@ -46,16 +45,16 @@ type Found struct {
 	answer, steady int // positions in Curve; -1 if there is none
 }
 
-// Level says where a metric does not change: stays within 1 %.
+// Level lists the ranges in which a metric stays within 1 %.
 type Level struct {
 	Metric  string   `json:"metric"`
 	Plateau []string `json:"plateau_from"` // from this value on; null if it changes up to the last
-	Flat    []Flat   `json:"flat"`         // stretches before
+	Flat    []Flat   `json:"flat"`         // flat ranges before the plateau
 
-	plateau int // position in Curve; the last value if it changes up to there
+	plateau int // position in Curve; the last if there is no plateau
 }
 
-// Flat is a stretch of at least three values looked at.
+// Flat is a range of at least three evaluated values.
 type Flat struct {
 	From []string `json:"from"`
 	To   []string `json:"to"`
@@ -84,7 +83,6 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	return a
 }
 
-// found puts together what the search has seen.
 func (s *search) found() *Found {
 	f := &Found{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, answer: -1, steady: -1}
 	first, steady := s.first(), s.steady()
@@ -107,7 +105,7 @@ func (s *search) found() *Found {
 	return f
 }
 
-// conclude fills in what follows from the curve.
+// conclude derives the answer, plateaus and summary from the curve.
 func (f *Found) conclude(q *Question) {
 	if f.answer >= 0 {
 		best := &f.Curve[f.answer]
@@ -125,7 +123,6 @@ func (f *Found) conclude(q *Question) {
 	f.Sentences = f.sentences(q)
 }
 
-// level finds where a metric does not change.
 func (f *Found) level(metric string) Level {
 	last := len(f.Curve) - 1
 	l := Level{Metric: metric, plateau: last}
@@ -139,7 +136,7 @@ func (f *Found) level(metric string) Level {
 	return l
 }
 
-// flats finds the longest stretches, from the first value on, that stay as they begin.
+// flats greedily finds the ranges in which a metric stays at its initial value.
 func flats(metric string, curve []Point) []Flat {
 	out := []Flat{}
 	for from := 0; from < len(curve); {
@@ -155,25 +152,25 @@ func flats(metric string, curve []Point) []Flat {
 	return out
 }
 
-// warn notes what makes the answer worth less than it seems.
+// warn adds caveats on changing demand and on seeds without effect.
 func (s *search) warn(f *Found) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
 	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
-		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: what is compared is not the same demand"+s.hint())
+		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())
 	}
 	if n := len(first.Seeds); n > 1 {
 		if !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
-			s.warnings = append(s.warnings, "the seed changes nothing in this scenario: one is enough, and the confidence is that of nothing random")
+			s.warnings = append(s.warnings, "the seed changes nothing in this scenario: one is enough, and the confidence is meaningless")
 		}
 	}
 }
 
-// hint says what to vary instead of the size of a cluster that its jobs are drawn for.
+// hint suggests fields that resize the cluster without regenerating a synthetic workload.
 func (s *search) hint() string {
 	if s.q.Field == Nodes {
 		return ""
 	}
-	return "; a synthetic load is that of the cluster as it is written, so vary " + Nodes + " or scale.cluster"
+	return "; a synthetic load scales with the declared cluster, so vary " + Nodes + " or scale.cluster"
 }
 
 // differs reports whether the seeds of a point made different runs.

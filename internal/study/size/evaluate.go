@@ -33,16 +33,15 @@ type Seed struct {
 	arrived  int    // jobs submitted before the run ended
 }
 
-// Split is where the GPU-hours of a run went, each as a share of capacity. What is missing
-// to 1 ran without being kept, or was down.
+// Split divides GPU-hours into shares of capacity. The rest is stalled, lost, checkpoint or down.
 type Split struct {
 	Useful   float64 `json:"useful"`
 	HeldIdle float64 `json:"held_idle"`
-	Unusable float64 `json:"free_unusable"` // for who waits
-	Free     float64 `json:"free"`          // nobody waits
+	Unusable float64 `json:"free_unusable"` // the blocked_* accounts
+	Free     float64 `json:"free"`          // no demand
 }
 
-// demand is what the jobs ask for, whatever they get.
+// demand is the work that the jobs request.
 type demand struct {
 	jobs        int
 	work        uint128.Uint128 // milli-GPU x ns
@@ -50,14 +49,13 @@ type demand struct {
 	instants    int
 }
 
-// task is one run to be made.
 type task struct {
 	of   *shared
 	seed int
 	to   *Seed
 }
 
-// shared is the scenario of a value, kept as long as runs of it are left to be made.
+// sharedScenario builds a value's scenario on first use and releases it after the last.
 type shared struct {
 	mu   sync.Mutex
 	make func() (*scenario.Scenario, error)
@@ -66,7 +64,6 @@ type shared struct {
 	left int
 }
 
-// take returns the scenario for one of the runs.
 func (s *shared) take() (*scenario.Scenario, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -114,13 +111,12 @@ func (s *search) evaluate(values []int) error {
 	return nil
 }
 
-// play makes one run.
 func (s *search) play(ctx context.Context, t *task, progress func(share float64)) error {
 	sc, err := t.of.take()
 	if err != nil {
 		return err
 	}
-	own := *sc // Select must not change what others run
+	own := *sc // Select must not modify the shared scenario
 	if err := own.Select([]string{s.label}); err != nil {
 		return err
 	}
@@ -139,7 +135,6 @@ func (s *search) play(ctx context.Context, t *task, progress func(share float64)
 	return nil
 }
 
-// measure keeps of a run what is told of it.
 func (q *Question) measure(r *sim.Result) Seed {
 	run := report.NewRun("", r, nil)
 	d := demandOf(r)
@@ -154,7 +149,7 @@ func (q *Question) measure(r *sim.Result) Seed {
 	return out
 }
 
-// demandOf adds up what the jobs ask for, carried ones left out.
+// demandOf sums the requests of submitted jobs, except carried ones.
 func demandOf(r *sim.Result) demand {
 	d := demand{last: -1}
 	for j := range r.Jobs { // in the order of submission
@@ -175,15 +170,13 @@ func demandOf(r *sim.Result) demand {
 	return d
 }
 
-// window is the time that the arrivals stand for: from the first to the last, and the mean
-// gap between instants of arrival once more, for what follows the last. False if there is
-// one instant only.
+// window spans the arrivals plus one mean gap. It is undefined if all jobs arrive at once.
 func (d *demand) window() (ns float64, ok bool) {
 	n := float64(d.instants)
 	return float64(d.last-d.first) * n / (n - 1), d.instants > 1
 }
 
-// load is the work that arrives in the window over what the cluster can do in it.
+// load is the offered work divided by the capacity in the window.
 func (d *demand) load(r *sim.Result) *float64 {
 	window, ok := d.window()
 	capacity := float64(r.Config.Cluster.Capacity()[topology.GPU])
@@ -212,7 +205,7 @@ func splitOf(vs report.Values, prefix string) Split {
 	return s
 }
 
-// blockedAccounts are the accounts of GPUs that are free and of no use to who waits.
+// blockedAccounts are the accounts of free GPUs that pending jobs cannot use.
 var blockedAccounts = func() []string {
 	var names []string
 	for a := range ledger.NumAccounts {

@@ -7,10 +7,10 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// Point is one value that was looked at. Of several seeds its numbers are medians, a metric
-// that is null counting as infinite; Low and High are the smallest and the largest.
+// Point is one evaluated value. With several seeds its numbers are medians, with null as infinite;
+// Low and High are the minimum and maximum.
 type Point struct {
-	Values      []string      `json:"values"`   // one per field that moves
+	Values      []string      `json:"values"`   // one per varied field
 	Met         bool          `json:"met"`      // enough seeds meet all targets, and it is not excluded
 	Excluded    bool          `json:"excluded"` // jobs never fit that fit at another value
 	Undone      Undone        `json:"undone"`
@@ -27,7 +27,7 @@ type Point struct {
 	passedOver bool   // excluded, although the targets hold
 }
 
-// sum makes the point's numbers out of those of its seeds.
+// sum aggregates the seeds.
 func (p *Point) sum(need int) {
 	for i := range p.Seeds {
 		p.Undone.Unfinished.raiseTo(p.Seeds[i].Undone.Unfinished)
@@ -105,7 +105,7 @@ func number(v report.Value) float64 {
 	return v.Number
 }
 
-// valueOf is the reverse.
+// valueOf is the inverse of number.
 func valueOf(name string, x float64) report.Value {
 	if math.IsInf(x, 1) {
 		return report.Value{Name: name, Null: true}
@@ -113,8 +113,7 @@ func valueOf(name string, x float64) report.Value {
 	return report.Value{Name: name, Number: x}
 }
 
-// same reports whether a metric of two points differs by no more than 1 % of the first's,
-// with as many jobs that never fit.
+// same reports whether b's metric is within 1 % of a's and equally many jobs never fit.
 func same(metric string, a, b *Point) bool {
 	x, okX := a.Metrics.Get(metric)
 	y, okY := b.Metrics.Get(metric)

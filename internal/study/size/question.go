@@ -15,33 +15,32 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// Question is what is asked: with which value do the targets hold?
+// Question specifies a search for the first value that meets the targets.
 type Question struct {
-	Field    string                                  // what is varied, for the answer
-	Values   [][]string                              // what is tried, in order; one per field that moves
-	Extreme  string                                  // what the first of some values is, such as smallest
+	Field    string                                  // name of the varied field, for display
+	Values   [][]string                              // candidates in order, each with one value per varied field
+	Extreme  string                                  // "smallest", "largest" or "first"
 	Build    func(i int) (*scenario.Scenario, error) // makes the scenario of the i-th value
 	Targets  []Target                                // all of which must hold
 	Labels   []string                                // policies, by label or name; nil: all of the scenario
 	Seeds    []uint64                                // nil: the scenario's own
-	All      bool                                    // look at every value
-	Parallel int                                     // runs at a time; 0, or more than that, is GOMAXPROCS
-	JobsVary bool                                    // that the jobs change with the values is meant
+	All      bool                                    // evaluate every value
+	Parallel int                                     // as in study.Options
+	JobsVary bool                                    // the varied field changes the jobs on purpose
 
-	SeedVaries bool // it is what is varied
+	SeedVaries bool // the varied field is the seed
 
 	// AllowNeverFits accepts a value at which jobs never fit, although another value fits them.
 	AllowNeverFits bool
 
-	// Progress, if not nil, is told how many runs are done, counting parts of runs. Calls do not overlap.
+	// Progress, if not nil, receives the fractional number of finished runs. Calls do not overlap.
 	Progress func(done float64, begun int)
 
-	// With several seeds a value meets the targets if enough of them do: so many that, with
-	// this confidence, more than this share of all seeds would.
+	// With several seeds, the pass rate of a value must exceed Share at this Confidence.
 	Confidence, Share float64
 }
 
-// Of makes a question about a scenario file whose own files are found from the folder dir.
+// Of builds a question for a scenario whose relative paths start at dir.
 func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, error) {
 	build, err := v.builder(f, dir)
 	if err != nil {
@@ -54,7 +53,7 @@ func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, err
 	return q, nil
 }
 
-// ParseSeeds reads seeds, as 1..10 or 3,5,8; none of nothing.
+// ParseSeeds parses 1..10 or 3,5,8. It returns nil for "".
 func ParseSeeds(s string) ([]uint64, error) {
 	if s == "" {
 		return nil, nil
@@ -87,7 +86,7 @@ func ParseSeeds(s string) ([]uint64, error) {
 	return seeds, nil
 }
 
-// check refuses what cannot be answered, and returns how many seeds must meet the targets.
+// check validates the question and returns how many seeds must meet the targets.
 func (q *Question) check() (need int, err error) {
 	switch n := len(q.Seeds); {
 	case len(q.Targets) == 0:
@@ -99,27 +98,25 @@ func (q *Question) check() (need int, err error) {
 	case !(q.Share > 0 && q.Share < 1):
 		return 0, fmt.Errorf("a share of %v: expected more than 0 and less than 1", q.Share)
 	case n > 0 && q.SeedVaries:
-		return 0, fmt.Errorf("the seed is varied, and there are other seeds to run it with: expected one of them")
+		return 0, fmt.Errorf("the seed is varied and --seeds is set: use only one of them")
 	case n <= 1:
 		return 1, nil
 	default:
 		if need = needed(n, q.Share, q.Confidence); need > n {
-			return 0, fmt.Errorf("%d seeds cannot say with confidence %v that more than %v of all seeds meet the targets: expected at least %d",
+			return 0, fmt.Errorf("%d seeds cannot show with confidence %v that more than %v of all seeds meet the targets: expected at least %d",
 				n, q.Confidence, q.Share, fewest(q.Share, q.Confidence))
 		}
 		return need, nil
 	}
 }
 
-// needed returns how many of n seeds must meet the targets, n + 1 if n are too few: if no
-// more than the share did among all, so many would with probability 1 - confidence at most
-// (the lower bound of Clopper and Pearson).
+// needed returns how many of n seeds must pass for the Clopper-Pearson lower bound to exceed share,
+// or n + 1 if n is too small.
 func needed(n int, share, confidence float64) int {
 	return sort.Search(n+1, func(k int) bool { return stats.BinomialTail(n, k, share) <= 1-confidence })
 }
 
-// fewest returns the smallest number of seeds that can be enough, when all of them meet the
-// targets.
+// fewest returns the smallest number of seeds that suffices if all pass.
 func fewest(share, confidence float64) int {
 	n := 1
 	for p := share; p > 1-confidence; p *= share {
@@ -128,8 +125,7 @@ func fewest(share, confidence float64) int {
 	return n
 }
 
-// Find answers the question for every policy. The error is what is wrong with the question
-// or with the scenario of a value, or that of a run.
+// Find answers the question per policy. It fails on an invalid question, scenario or run.
 func Find(ctx context.Context, q *Question) (*Answer, error) {
 	need, err := q.check()
 	if err != nil {
@@ -168,11 +164,10 @@ func union(a, b []string) []string {
 	return a
 }
 
-// Shown are the metrics of every point, beside those that the targets are about.
+// Shown are the metrics reported for every point in addition to those of the targets.
 var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds", "utilisation", "jobs.unfinished",
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.from_seconds", "window.to_seconds"}
 
-// asked lists the metrics that the targets are about, each once.
 func (q *Question) asked() []string {
 	var names []string
 	for _, t := range q.Targets {
@@ -181,10 +176,8 @@ func (q *Question) asked() []string {
 	return names
 }
 
-// metrics lists what is told of a run: those of the targets, then what is always shown.
 func (q *Question) metrics() []string { return union(q.asked(), Shown) }
 
-// pick keeps the named metrics.
 func pick(vs report.Values, names []string) report.Values {
 	out := make(report.Values, len(names))
 	for i, name := range names {

@@ -8,28 +8,20 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
-// Formats are the names that Render knows, the default first.
+// Formats returns the formats of Render, the default first.
 func Formats() []string { return []string{"table", "json", "csv", "markdown"} }
-
-// CheckFormat returns an error unless Render knows the format.
-func CheckFormat(format string) error {
-	for _, f := range Formats() {
-		if f == format {
-			return nil
-		}
-	}
-	return fmt.Errorf("unknown output format %q, expected one of %s%s", format, strings.Join(Formats(), ", "), suggest.Hint(format, Formats()))
-}
 
 // Render writes the answer in a format.
 func (a *Answer) Render(w io.Writer, format string) error {
 	switch format {
 	case "json":
-		return report.WriteJSON(w, a)
+		return tabular.WriteJSON(w, a)
 	case "csv":
 		return a.sheet().Write(w, format)
 	}
@@ -50,14 +42,12 @@ func (a *Answer) Render(w io.Writer, format string) error {
 	return nil
 }
 
-// column is one number of a point as the table shows it.
 type column struct {
 	head string
 	text func(p *Point) string
 }
 
-// columns are the table's, after the value and whether it meets the targets. Over several
-// seeds the range of what is asked stands behind it, in the place of the p90.
+// columns returns the numeric columns. With several seeds, target ranges replace the p90.
 func (a *Answer) columns() []column {
 	asked := a.question.asked()
 	names := union([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, asked)
@@ -78,7 +68,7 @@ func (a *Answer) columns() []column {
 	return append(all,
 		column{"load", func(p *Point) string { return loadText(p.OfferedLoad) }},
 		shareColumn("useful", func(s Split) float64 { return s.Useful }),
-		shareColumn("bound", func(s Split) float64 { return s.HeldIdle }),
+		shareColumn("allocated,\nidle", func(s Split) float64 { return s.HeldIdle }),
 		shareColumn("blocked", func(s Split) float64 { return s.Unusable }),
 		shareColumn("free", func(s Split) float64 { return s.Free }))
 }
@@ -90,7 +80,7 @@ func (a *Answer) leavesWork() bool {
 	})
 }
 
-// heads are the titles of the usual columns; others have the name of the metric.
+// shortHeaders abbreviate the default metric columns.
 var heads = map[string]string{"wait.p50_seconds": "p50 wait", "wait.p90_seconds": "p90", "wait.p95_seconds": "p95", "wait.max_seconds": "max"}
 
 func metricColumn(name string) column {
@@ -108,10 +98,9 @@ func loadText(load *float64) string {
 	return strconv.FormatFloat(*load, 'f', 2, 64)
 }
 
-// grid is the curve of one policy with what follows from it.
-func (a *Answer) grid(f *Found) *report.Grid {
+func (a *Answer) grid(f *Found) *tabular.Grid {
 	columns := a.columns()
-	g := &report.Grid{Title: a.title(f), Header: a.head(columns),
+	g := &tabular.Grid{Title: a.title(f), Header: a.head(columns),
 		Sentences: append(slices.Clone(f.Sentences), f.period())}
 	for i := range f.Curve {
 		g.Rows = append(g.Rows, a.row(&f.Curve[i], columns))
@@ -127,8 +116,8 @@ func (f *Found) period() string {
 			runs = append(runs, f.Curve[i].Seeds[k].Metrics)
 		}
 	}
-	return "useful, bound (allocated, idle), blocked and free are shares of the window: " +
-		report.Period(runs...) + "."
+	return "The last four columns are shares of capacity in the window: " +
+		metrics.Period(runs...) + "."
 }
 
 func (a *Answer) head(columns []column) []string {
@@ -147,7 +136,6 @@ func (a *Answer) row(p *Point, columns []column) []string {
 	return row
 }
 
-// metText says whether a value meets the targets: of several seeds, how many do.
 func (a *Answer) metText(p *Point) string {
 	if p.passedOver {
 		return "no fit"
@@ -159,7 +147,7 @@ func (a *Answer) metText(p *Point) string {
 	return mark
 }
 
-// short is the name of what is varied, without the way to it.
+// short returns the last element of each varied field's path.
 func (a *Answer) short() string {
 	parts := strings.Split(a.Field, " + ")
 	for i, p := range parts {
@@ -168,16 +156,15 @@ func (a *Answer) short() string {
 	return strings.Join(parts, " / ")
 }
 
-// title says what was asked.
 func (a *Answer) title(f *Found) string {
 	parts := []string{f.Policy, a.seedText()}
 	if a.Scenario != "" {
 		parts = append([]string{a.Scenario}, parts...)
 	}
 	d := &f.Curve[0].Seeds[0].demand
-	demand := report.Count(d.jobs, "job")
+	demand := text.Count(d.jobs, "job")
 	if window, ok := d.window(); ok {
-		demand += " in " + report.Span(window/1e9)
+		demand += " in " + tabular.Duration(window/1e9)
 	}
 	parts = append(parts, demand)
 	if a.Version != "" {
@@ -197,10 +184,10 @@ func (a *Answer) seedText() string {
 	return fmt.Sprintf("%d seeds", len(a.Seeds))
 }
 
-// sheet is every point of every policy as numbers, for spreadsheets.
-func (a *Answer) sheet() *report.Grid {
+// sheet returns all points with unrounded numbers, for CSV.
+func (a *Answer) sheet() *tabular.Grid {
 	names := a.question.metrics()
-	g := &report.Grid{Header: []string{"policy", a.Field, "met", "seeds_met", "seeds", "offered_load", "useful", "held_idle", "free_unusable", "free"}}
+	g := &tabular.Grid{Header: []string{"policy", a.Field, "met", "seeds_met", "seeds", "offered_load", "useful", "held_idle", "free_unusable", "free"}}
 	for _, name := range names {
 		g.Header = append(g.Header, name, name+".low", name+".high")
 	}
@@ -209,12 +196,12 @@ func (a *Answer) sheet() *report.Grid {
 		for k := range a.Policies[i].Curve {
 			p := &a.Policies[i].Curve[k]
 			row := []string{a.Policies[i].Policy, label(p.Values), strconv.FormatBool(p.Met), strconv.Itoa(p.SeedsMet), strconv.Itoa(len(p.Seeds)),
-				decimal(p.OfferedLoad), decimal(&p.Split.Useful), decimal(&p.Split.HeldIdle), decimal(&p.Split.Unusable), decimal(&p.Split.Free)}
+				tabular.Exact(p.OfferedLoad), tabular.Exact(&p.Split.Useful), tabular.Exact(&p.Split.HeldIdle), tabular.Exact(&p.Split.Unusable), tabular.Exact(&p.Split.Free)}
 			for _, name := range names {
 				row = append(row, valueText(p.Metrics, name), valueText(p.Low, name), valueText(p.High, name))
 			}
-			row = append(row, strconv.FormatBool(p.Excluded), decimal(&p.Undone.Unfinished.GPUHours),
-				strconv.Itoa(p.Undone.NeverFits.Jobs), decimal(&p.Undone.NeverFits.GPUHours))
+			row = append(row, strconv.FormatBool(p.Excluded), tabular.Exact(&p.Undone.Unfinished.GPUHours),
+				strconv.Itoa(p.Undone.NeverFits.Jobs), tabular.Exact(&p.Undone.NeverFits.GPUHours))
 			g.Rows = append(g.Rows, row)
 		}
 	}
@@ -223,14 +210,7 @@ func (a *Answer) sheet() *report.Grid {
 
 func valueText(vs report.Values, name string) string {
 	if v, ok := vs.Get(name); ok {
-		return decimal(&v)
+		return tabular.Exact(&v)
 	}
 	return ""
-}
-
-func decimal(v *float64) string {
-	if v == nil {
-		return ""
-	}
-	return strconv.FormatFloat(*v, 'g', -1, 64)
 }

@@ -5,17 +5,13 @@ import (
 	"slices"
 )
 
-// What is looked at. Scanned is how many values are looked at first, evenly over all;
-// beside is how far the neighbours of the answer go; wholeBelow is up to how many values
-// below an answer are all looked at once it is clear that more is not always better.
 const (
-	scanned    = 9
-	beside     = 2
-	wholeBelow = 64
+	scanPoints    = 9  // evenly spaced values evaluated first
+	neighbours    = 2  // values checked on each side of the answer
+	maxExhaustive = 64 // most values rechecked before the answer of a non-monotone curve
 )
 
-// search finds the answer for one policy. points are those of the values that were looked
-// at, nil for others.
+// search finds the answer for one policy. points is nil at values that are not yet evaluated.
 type search struct {
 	ctx      context.Context
 	q        *Question
@@ -24,14 +20,12 @@ type search struct {
 	points   []*Point
 	warnings []string
 
-	begun int // runs, those of policies before included
+	begun int // runs started, including those of earlier policies
 }
 
-// run scans the values, narrows down where the targets begin to hold by bisection, looks at
-// the neighbours of what it finds, and then finds by bisection from where on nothing changes
-// any more.
+// run scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.
 func (s *search) run() (*Found, error) {
-	first := scanned
+	first := scanPoints
 	if s.q.All {
 		first = len(s.points)
 	}
@@ -50,7 +44,7 @@ func (s *search) run() (*Found, error) {
 	return s.found(), nil
 }
 
-// scan lists positions among n, evenly and with the ends: all of them, or as many as most.
+// scan returns min(n, most) evenly spaced positions, including both ends.
 func scan(n, most int) []int {
 	var at []int
 	for k := range min(n, most) {
@@ -63,7 +57,7 @@ func scan(n, most int) []int {
 	return at
 }
 
-// look evaluates the values that were not looked at yet. Positions outside are left out.
+// visit evaluates the positions that are in range and not yet evaluated.
 func (s *search) look(at ...int) error {
 	fresh := slices.DeleteFunc(slices.Clone(at), func(i int) bool { return i < 0 || i >= len(s.points) || s.points[i] != nil })
 	if len(fresh) == 0 {
@@ -72,14 +66,13 @@ func (s *search) look(at ...int) error {
 	return s.evaluate(fresh)
 }
 
-// first returns the position of the first value looked at that meets the targets, or -1.
+// first returns the first evaluated position that meets the targets, or -1.
 func (s *search) first() int {
 	return slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && p.Met })
 }
 
-// narrow bisects between the first value that meets the targets and the one looked at
-// before it, until they are neighbours. Where no value meets them all it does so for each
-// target by itself: together they may hold between two values of the scan only.
+// narrow bisects between the first passing value and its evaluated predecessor. If none passes, it
+// first bisects each target separately, because all may hold only between two scanned values.
 func (s *search) narrow() error {
 	fits := func(p *Point) bool { return p != nil && !p.Excluded }
 	if yes := slices.IndexFunc(s.points, fits); yes > 0 && s.first() < 0 {
@@ -94,7 +87,7 @@ func (s *search) narrow() error {
 		holds := func(p *Point) bool { return p.each[t] && !p.Excluded }
 		yes := slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && holds(p) })
 		if yes < 0 {
-			return nil // one that never holds
+			return nil // this target never holds
 		}
 		if err := s.bisect(s.before(yes), yes, holds); err != nil {
 			return err
@@ -107,7 +100,7 @@ func (s *search) narrow() error {
 	return s.bisect(s.before(met), met, func(p *Point) bool { return p.Met })
 }
 
-// before returns the position of the value looked at before one, or -1.
+// before returns the last evaluated position before i, or -1.
 func (s *search) before(i int) int {
 	for i--; i >= 0 && s.points[i] == nil; {
 		i--
@@ -115,8 +108,7 @@ func (s *search) before(i int) int {
 	return i
 }
 
-// bisect looks at values between no, which has not a property or is -1, and yes, which has
-// it, until a value without it has one with it as its neighbour.
+// bisect narrows (no, yes] to adjacent positions. has is true at yes and false at no, unless -1.
 func (s *search) bisect(no, yes int, has func(p *Point) bool) error {
 	for yes-no > 1 {
 		middle := no + (yes-no)/2
@@ -132,39 +124,33 @@ func (s *search) bisect(no, yes int, has func(p *Point) bool) error {
 	return nil
 }
 
-// doubt looks at the neighbours of the answer, and, if a value beyond a better one does not
-// meet the targets, at everything below the answer as far as that goes.
+// checkNeighbours evaluates around the answer, and all earlier values if the curve is not monotone.
 func (s *search) doubt() error {
 	answer := s.first()
 	if answer < 0 {
 		return nil
 	}
 	var near []int
-	for d := 1; d <= beside; d++ {
+	for d := 1; d <= neighbours; d++ {
 		near = append(near, answer-d, answer+d)
 	}
 	if err := s.look(near...); err != nil {
 		return err
 	}
 	answer = s.first()
-	if s.monotone() || answer > wholeBelow {
+	if s.monotone() || answer > maxExhaustive {
 		return nil
 	}
-	var below []int
-	for i := range answer {
-		below = append(below, i)
-	}
-	return s.look(below...)
+	return s.look(scan(answer, answer)...)
 }
 
-// monotone reports whether, of the values looked at, all behind the first that meets the
-// targets meet them too.
+// monotone reports whether all evaluated values after the answer also meet the targets.
 func (s *search) monotone() bool {
 	answer := s.first()
 	return answer < 0 || s.steady() == answer
 }
 
-// steady returns the position from which on all values looked at meet the targets, or -1.
+// steady returns the position from which all evaluated values meet the targets, or -1.
 func (s *search) steady() int {
 	from := -1
 	for i, p := range slices.Backward(s.points) {
@@ -179,8 +165,7 @@ func (s *search) steady() int {
 	return from
 }
 
-// level bisects, for each metric of a target, for the first value from which on it is what it
-// is with the last.
+// level bisects for the start of each target metric's final plateau.
 func (s *search) level() error {
 	for _, metric := range s.q.asked() {
 		from := s.levelFrom(metric)
@@ -195,7 +180,7 @@ func (s *search) asLast(metric string, p *Point) bool {
 	return same(metric, s.points[len(s.points)-1], p)
 }
 
-// levelFrom returns the position from which on, as far as was looked, a metric stays.
+// levelFrom returns the first evaluated position of a metric's final plateau.
 func (s *search) levelFrom(metric string) int {
 	from := len(s.points) - 1
 	for i, p := range slices.Backward(s.points) {

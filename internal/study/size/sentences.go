@@ -6,13 +6,12 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
-// label writes the values of the fields that move together.
 func label(values []string) string { return strings.Join(values, " / ") }
 
-// condition writes the targets as one.
 func (q *Question) condition() string {
 	var parts []string
 	for _, t := range q.Targets {
@@ -21,7 +20,6 @@ func (q *Question) condition() string {
 	return strings.Join(parts, " and ")
 }
 
-// text writes a metric of a point.
 func (p *Point) text(metric string) string { return metricText(p.Metrics, metric) }
 
 // metricText writes a metric, with a dash if the run has nothing for it to measure.
@@ -34,8 +32,7 @@ func metricText(vs report.Values, metric string) string {
 	return m.Text(v, ok)
 }
 
-// at writes what the targets' metrics are with a value; over several seeds, how many meet
-// the targets and between which ends the metrics lie.
+// at describes the target metrics at a point, with pass count and range if it has several seeds.
 func (q *Question) at(p *Point) string {
 	var parts []string
 	if n := len(p.Seeds); n > 1 {
@@ -44,22 +41,21 @@ func (q *Question) at(p *Point) string {
 	for _, name := range q.asked() {
 		text := name + " is " + p.text(name)
 		if len(p.Seeds) > 1 {
-			text += " in the median, " + p.ends(name)
+			text += " at the median, " + p.ends(name)
 		}
 		parts = append(parts, text)
 	}
 	if p.passedOver {
-		parts = append(parts, report.Count(p.Undone.NeverFits.Jobs, "job")+" can never fit")
+		parts = append(parts, text.Count(p.Undone.NeverFits.Jobs, "job")+" can never fit")
 	}
 	return strings.Join(parts, "; ")
 }
 
-// ends writes between which ends a metric lies over the seeds.
+// ends formats a metric's range over the seeds.
 func (p *Point) ends(metric string) string {
 	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
-// sentences says in words what was found.
 func (f *Found) sentences(q *Question) []string {
 	all := []string{f.answerText(q)}
 	if f.answer >= 0 {
@@ -74,10 +70,10 @@ func (f *Found) sentences(q *Question) []string {
 			all = append(all, f.levelText(&f.Levels[i]))
 		}
 	}
-	return append(all, fmt.Sprintf("Looked at %s.", f.looked(q)))
+	return append(all, fmt.Sprintf("Evaluated %s.", f.looked(q)))
 }
 
-// levelText says where more of what is varied does nothing.
+// levelText describes a metric's flat ranges and plateau.
 func (f *Found) levelText(l *Level) string {
 	var parts []string
 	for _, flat := range l.Flat {
@@ -85,7 +81,7 @@ func (f *Found) levelText(l *Level) string {
 	}
 	last := &f.Curve[len(f.Curve)-1]
 	if l.Plateau != nil {
-		parts = append(parts, fmt.Sprintf("from %s on more changes nothing, it is %s", label(l.Plateau), last.text(l.Metric)))
+		parts = append(parts, fmt.Sprintf("from %s on it stays %s", label(l.Plateau), last.text(l.Metric)))
 	} else {
 		parts = append(parts, fmt.Sprintf("it changes up to the last value, %s", label(last.Values)))
 	}
@@ -114,7 +110,7 @@ func (f *Found) answerText(q *Question) string {
 	return text
 }
 
-// percent writes a probability with as many digits as it takes not to make it certain.
+// percent formats a probability with enough digits that it does not round to 100%.
 func percent(p float64) string {
 	for digits := 1; digits < 9; digits++ {
 		s := strconv.FormatFloat(100*p, 'f', digits, 64)
@@ -128,7 +124,7 @@ func percent(p float64) string {
 // strict are the operators that exclude the bound.
 var strict = map[string]string{"<=": "<", ">=": ">"}
 
-// exactlyMet says where an answer hangs on how a bound is read.
+// exactlyMet flags targets that hold only because the bound is inclusive.
 func (f *Found) exactlyMet(q *Question) []string {
 	var out []string
 	for _, t := range q.Targets {
@@ -140,23 +136,23 @@ func (f *Found) exactlyMet(q *Question) []string {
 	return out
 }
 
-// doubtText says where more is not better.
+// nonMonotoneText names the first failing value after the answer.
 func (f *Found) doubtText(q *Question) string {
 	for i := f.answer + 1; i < len(f.Curve); i++ {
 		p := &f.Curve[i]
 		if p.Met {
 			continue
 		}
-		text := fmt.Sprintf("The targets do not go on to hold: %s does not meet them (%s)", label(p.Values), q.at(p))
+		text := fmt.Sprintf("The result is not monotone: %s misses the targets (%s)", label(p.Values), q.at(p))
 		if f.steady >= 0 {
-			return fmt.Sprintf("%s; from %s on all values looked at do.", text, label(f.Steady))
+			return fmt.Sprintf("%s; from %s on all evaluated values meet them.", text, label(f.Steady))
 		}
 		return text + "."
 	}
-	panic("size: a doubt without a cause")
+	panic("size: no failing value on a non-monotone curve")
 }
 
-// looked says how thoroughly the values were searched.
+// coverage describes which values were evaluated.
 func (f *Found) looked(q *Question) string {
 	n := len(f.Curve)
 	switch {
@@ -165,5 +161,5 @@ func (f *Found) looked(q *Question) string {
 	case n == len(q.Values):
 		return fmt.Sprintf("all %d values", n)
 	}
-	return fmt.Sprintf("%d of %d values: %d evenly, then by bisection, and around the answer", n, len(q.Values), scanned)
+	return fmt.Sprintf("%d of %d values: %d evenly, then by bisection, and around the answer", n, len(q.Values), scanPoints)
 }

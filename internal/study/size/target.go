@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// Target is a bound that a metric has to keep, such as wait.p95_seconds<=30m.
+// Target is a bound on a metric, such as wait.p95_seconds<=30m.
 type Target struct {
 	Metric string  `json:"metric"`
 	Op     string  `json:"op"`    // one of <=, <, >=, >, ==
@@ -21,7 +21,7 @@ type Target struct {
 	text   string  // the value as it was given
 }
 
-// operators that a target may have; those of two signs first, so that they are found whole.
+// Two-character operators come first, so that "<=" is not parsed as "<".
 var operators = []struct {
 	sign  string
 	holds func(a, b float64) bool
@@ -33,11 +33,11 @@ var operators = []struct {
 	{">", func(a, b float64) bool { return a > b }},
 }
 
-// wholes are what a percentage is of, by the unit of the metric; of a ratio it is a hundredth.
+// percentBases maps a unit to the metric that 100% refers to. For ratios, 100% is 1.
 var wholes = map[string]string{"GPU-hours": "gpu_hours.capacity", "jobs": "jobs.submitted"}
 
-// ParseTarget reads METRIC OP VALUE. Times may be written as durations, and what is part of
-// a whole as a percentage: of capacity for GPU-hours, of the submitted for jobs.
+// ParseTarget parses METRIC OP VALUE. VALUE may be a duration for times, or a percentage of
+// capacity for GPU-hours and of submitted jobs for jobs.
 func ParseTarget(s string) (Target, error) {
 	t, err := parseTarget(s)
 	if err != nil {
@@ -46,7 +46,7 @@ func ParseTarget(s string) (Target, error) {
 	return t, nil
 }
 
-// ParseTargets reads several.
+// ParseTargets calls ParseTarget on each text.
 func ParseTargets(texts []string) ([]Target, error) {
 	targets := make([]Target, len(texts))
 	for i, s := range texts {
@@ -74,7 +74,6 @@ func parseTarget(s string) (Target, error) {
 	return Target{}, fmt.Errorf("expected METRIC and <=, <, >=, > or ==, as in 'wait.p95_seconds<=30m'")
 }
 
-// read reads the value of a metric of some unit.
 func (t *Target) read(unit string) error {
 	var err error
 	if percent, ok := strings.CutSuffix(t.text, "%"); ok {
@@ -105,7 +104,7 @@ func (t *Target) read(unit string) error {
 
 func isEndless(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }
 
-// Meets reports whether a run keeps the bound. A metric that is null keeps none.
+// Meets reports whether a run satisfies the bound. A null metric never does.
 func (t Target) Meets(vs report.Values) bool {
 	v, ok := vs.Get(t.Metric)
 	if !ok {

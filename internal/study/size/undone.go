@@ -4,18 +4,19 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Undone is the submitted work that a run did not do. Of several seeds each number is the largest.
+// Undone is the submitted work that a run did not do; with several seeds, the maximum.
 type Undone struct {
 	Unfinished Work `json:"unfinished"` // for any reason
 	NeverFits  Work `json:"never_fits"` // the part that does not fit the idle cluster or its quota
 }
 
-// Work is what some jobs have left to do, at ideal speed.
+// Work is the remaining work of some jobs, at ideal speed.
 type Work struct {
 	Jobs     int     `json:"jobs"`
 	GPUHours float64 `json:"gpu_hours"`
@@ -30,7 +31,7 @@ func (w *Work) raiseTo(o Work) {
 
 func (w Work) text() string {
 	hours, _ := report.LookupMetric("gpu_hours.useful")
-	return fmt.Sprintf("%s with %s GPU-hours (%s of the work)", report.Count(w.Jobs, "job"),
+	return fmt.Sprintf("%s with %s GPU-hours (%s of the work)", text.Count(w.Jobs, "job"),
 		hours.Text(w.GPUHours, true), percent(w.Share))
 }
 
@@ -89,8 +90,7 @@ func (s *search) judge() {
 	}
 }
 
-// undoneSentences say which values were passed over, and what is left undone at the answer or,
-// without one, at the last value.
+// undoneSentences describes excluded values, and unfinished work at the answer or the last value.
 func (f *Found) undoneSentences() []string {
 	var out []string
 	at := len(f.Curve) - 1
@@ -120,7 +120,7 @@ func (s *search) warnOfNeverFits(f *Found) {
 	if p.Undone.NeverFits.Jobs == 0 {
 		return
 	}
-	remedy := "no value looked at fits more"
+	remedy := "no evaluated value fits more"
 	if slices.ContainsFunc(s.points, p.fitsFewerThan) {
 		remedy = "other values in the range fit more"
 	}

@@ -8,17 +8,15 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// Nodes is the name of the axis that is no field of its own: the number of nodes, by
-// repeating or cutting the list the scenario has (scale.cluster). The jobs stay as they are.
+// Nodes is a pseudo-field that sets the node count through scale.cluster. Jobs are unchanged.
 const Nodes = "nodes"
 
-// maxValues bounds an axis. It is far more than anybody looks at.
 const maxValues = 1_000_000
 
-// Vary is what is varied: one field of a scenario, or several that move together.
+// Vary is one scenario field, or several that vary in lockstep.
 type Vary struct{ axes []axis }
 
 // axis is a field with its values, as they are written in a scenario.
@@ -27,10 +25,8 @@ type axis struct {
 	values []string
 }
 
-// ParseVary reads what is varied, each as FIELD=LO..HI[:STEP] or FIELD=A,B,C. FIELD is the
-// path of a field, as errors name it, or nodes. LO may be greater than HI: then the values
-// go down. HI is the last value, however large the step. Several fields must have as many
-// values as each other. The file is what they are fields of.
+// ParseVary parses FIELD=LO..HI[:STEP] or FIELD=A,B,C, where FIELD is a path in f or nodes. A range
+// may descend and always includes HI. All fields must have the same number of values.
 func ParseVary(specs []string, f *scenario.File) (*Vary, error) {
 	v := &Vary{}
 	for _, spec := range specs {
@@ -42,8 +38,8 @@ func ParseVary(specs []string, f *scenario.File) (*Vary, error) {
 			return nil, fmt.Errorf("--vary %s: %w", spec, err)
 		}
 		if first := v.axes; first != nil && len(first[0].values) != len(a.values) {
-			return nil, fmt.Errorf("--vary %s: %s, but %s has %d: fields that move together need as many as each other",
-				spec, report.Count(len(a.values), "value"), first[0].path, len(first[0].values))
+			return nil, fmt.Errorf("--vary %s: %s, but %s has %d: fields varied together need the same number of values",
+				spec, text.Count(len(a.values), "value"), first[0].path, len(first[0].values))
 		}
 		v.axes = append(v.axes, *a)
 	}
@@ -53,10 +49,10 @@ func ParseVary(specs []string, f *scenario.File) (*Vary, error) {
 	return v, v.distinct()
 }
 
-// refuse says what is wrong with varying a field too.
+// checkPath rejects the policy and fields that are already varied.
 func (v *Vary) refuse(path string) error {
 	if path == "policy" || path == "policies" {
-		return fmt.Errorf("every policy has an answer of its own: ask for some with --policy")
+		return fmt.Errorf("each policy is sized separately: select policies with --policy")
 	}
 	if slices.ContainsFunc(v.axes, func(a axis) bool { return a.path == path }) {
 		return fmt.Errorf("%s is varied already", path)
@@ -64,7 +60,7 @@ func (v *Vary) refuse(path string) error {
 	return nil
 }
 
-// distinct wants no value, or values that move together, twice.
+// distinct rejects repeated values.
 func (v *Vary) distinct() error {
 	seen := map[string]bool{}
 	for i := range v.Len() {
@@ -88,7 +84,7 @@ func parseAxis(spec string, f *scenario.File) (*axis, error) {
 		for value := range strings.SplitSeq(values, ",") {
 			a.values = append(a.values, strings.TrimSpace(value))
 			if a.values[len(a.values)-1] == "" {
-				return nil, fmt.Errorf("an empty value: expected LO..HI or values with commas between them")
+				return nil, fmt.Errorf("an empty value: expected LO..HI or comma-separated values")
 			}
 		}
 		return a, nil
@@ -97,7 +93,7 @@ func parseAxis(spec string, f *scenario.File) (*axis, error) {
 	lo = strings.TrimSpace(lo)
 	err := a.span(lo, strings.TrimSpace(hi), strings.TrimSpace(step))
 	if err != nil && path != Nodes {
-		// Where there is no such field, that says more than what is wrong with its values.
+		// An unknown field is a more useful error than its invalid values.
 		set, wrong := scenario.Set("", path, lo)
 		if wrong == nil {
 			_, wrong = f.With(set)
@@ -107,7 +103,7 @@ func parseAxis(spec string, f *scenario.File) (*axis, error) {
 	return a, err
 }
 
-// span makes the values from one to another, both of which are among them.
+// span fills in the values from lo to hi inclusive.
 func (a *axis) span(lo, hi, step string) error {
 	values, err := scenario.Steps(a.path, lo, hi, step, maxValues)
 	if err != nil {
@@ -126,7 +122,7 @@ func (a *axis) span(lo, hi, step string) error {
 // Len returns how many values there are.
 func (v *Vary) Len() int { return len(v.axes[0].values) }
 
-// Field names what is varied.
+// Field joins the paths of the varied fields.
 func (v *Vary) Field() string {
 	names := make([]string, len(v.axes))
 	for i, a := range v.axes {
@@ -135,7 +131,6 @@ func (v *Vary) Field() string {
 	return strings.Join(names, " + ")
 }
 
-// number returns what number a value is.
 func (a *axis) number(text string) (float64, bool) { return scenario.NumberOf(a.path, text) }
 
 // Values returns the i-th value of each field.
@@ -147,8 +142,7 @@ func (v *Vary) Values(i int) []string {
 	return values
 }
 
-// Extreme says what the first of some values of the first field is: the smallest, the
-// largest, or just the first.
+// Extreme returns "smallest" if the first field ascends, "largest" if it descends, else "first".
 func (v *Vary) Extreme() string {
 	up, down := true, true
 	var before float64
@@ -172,9 +166,7 @@ func (v *Vary) ofWorkload() bool {
 	return slices.ContainsFunc(v.axes, func(a axis) bool { return strings.HasPrefix(a.path, "workload") || a.path == "scale.load" })
 }
 
-// builder returns what makes the scenario of the i-th value, out of a file whose own files
-// are found from the folder dir. The error is what is wrong with nodes as an axis, or with
-// fields that are in each other's way.
+// builder returns the constructor of the i-th scenario. It rejects conflicting fields.
 func (v *Vary) builder(f *scenario.File, dir string) (func(i int) (*scenario.Scenario, error), error) {
 	base := 0
 	if v.varies(Nodes) {
@@ -206,13 +198,11 @@ func (v *Vary) builder(f *scenario.File, dir string) (func(i int) (*scenario.Sce
 	}, nil
 }
 
-// varies reports whether a field is varied.
 func (v *Vary) varies(path string) bool {
 	return slices.ContainsFunc(v.axes, func(a axis) bool { return a.path == path })
 }
 
-// contradicts looks for two fields of which one undoes the other: laid over the file in
-// either order, they make different scenarios.
+// contradicts detects two overrides whose result depends on their order.
 func (v *Vary) contradicts(f *scenario.File, i, base int) error {
 	if len(v.axes) == 1 {
 		return nil
@@ -239,8 +229,7 @@ func (v *Vary) contradicts(f *scenario.File, i, base int) error {
 	return nil
 }
 
-// checkNodes wants a scenario to have as many nodes as its value says: what else moves may
-// change how many there are to be repeated or cut.
+// checkNodes verifies the node count, which another varied field may have changed.
 func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 	for _, a := range v.axes {
 		if got := strconv.Itoa(len(s.Config.Cluster.Nodes)); a.path == Nodes && got != a.values[i] {
@@ -267,7 +256,6 @@ func nodesOf(f *scenario.File, dir string) (int, error) {
 	return len(s.Config.Cluster.Nodes), nil
 }
 
-// overrides lays the i-th values over their fields.
 func (v *Vary) overrides(i, base int) ([]scenario.Override, error) {
 	out := make([]scenario.Override, len(v.axes))
 	for k, a := range v.axes {

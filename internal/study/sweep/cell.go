@@ -12,21 +12,21 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/tabular"
 )
 
-// sealFile says of a cell's folder what it is and what must be in it.
+// sealFile holds a cell's identity and checksums.
 const sealFile = "cell.json"
 
-// seal is sealFile. It is a function of the key and of the other files: whatever is
-// damaged, it included, it does not come out the same again.
+// seal is a function of the key and the files, so recomputing it detects damage, also to itself.
 type seal struct {
 	APIVersion string          `json:"apiVersion"`
 	Kind       string          `json:"kind"`
 	ID         string          `json:"id"`
-	Key        json.RawMessage `json:"key"` // what the id is the hash of
+	Key        json.RawMessage `json:"key"` // hashed to give the id
 	Files      []sealed        `json:"files"`
 }
 
@@ -54,7 +54,7 @@ func sealedNames(dir string) (names []string, err error) {
 	return names, nil
 }
 
-// newSeal reads the named files of a folder. O(bytes).
+// newSeal hashes the named files and returns the encoded seal.
 func newSeal(dir string, names []string, id string, key json.RawMessage) ([]byte, error) {
 	s := seal{APIVersion: apiVersion, Kind: sealKind, ID: id, Key: key, Files: []sealed{}}
 	for _, name := range names {
@@ -78,18 +78,13 @@ func sealOf(dir, name string) (sealed, error) {
 	return sealed{name, n, hex.EncodeToString(sum.Sum(nil))}, err
 }
 
-// indented writes JSON to be read by people too.
 func indented(v any) ([]byte, error) {
 	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	err := e.Encode(v)
+	err := tabular.WriteJSON(&b, v)
 	return b.Bytes(), err
 }
 
-// verify reports whether a task's folder is there and undamaged. The error is
-// fs.ErrNotExist if there is none.
+// verify checks a cell against its seal. The error is fs.ErrNotExist if the cell is missing.
 func (t *task) verify(cells string) error {
 	dir := filepath.Join(cells, t.id)
 	if _, err := os.Stat(dir); err != nil {
@@ -108,12 +103,12 @@ func (t *task) verify(cells string) error {
 		return damaged(dir, err)
 	}
 	if !bytes.Equal(got, want) {
-		return damaged(dir, fmt.Errorf("its files are not those that %s lists", sealFile))
+		return damaged(dir, fmt.Errorf("its files do not match %s", sealFile))
 	}
 	return nil
 }
 
-// damagedError is of a folder that is not what it should be, and can be made again.
+// damagedError marks a cell that must be run again.
 type damagedError struct {
 	dir string
 	err error
@@ -121,7 +116,7 @@ type damagedError struct {
 
 func (e *damagedError) Error() string { return fmt.Sprintf("%s: damaged: %v", e.dir, e.err) }
 
-// damaged keeps apart what is wrong with a folder from what does not let us look.
+// damaged wraps err unless it is a permission error, which a rerun would not fix.
 func damaged(dir string, err error) error {
 	if errors.Is(err, fs.ErrPermission) {
 		return err
@@ -129,9 +124,8 @@ func damaged(dir string, err error) error {
 	return &damagedError{dir, err}
 }
 
-// write makes a task's folder of its outcome: beside first, then in place, whole or not
-// at all. The files of a damaged cell are replaced. Nothing waits for the disk here:
-// what a power failure takes from a folder in place is found by its seal.
+// write stages a cell and publishes it atomically, or repairs a damaged one. It does not fsync: the
+// seal detects data lost in a power failure.
 func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
 	defer staging.Hold()()
 	tmp, err := staging.New(cells, tempPrefix)
@@ -142,10 +136,9 @@ func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
 	return tmp.Named(filepath.Join(cells, t.id), p.fill(tmp.Path, cells, t, o))
 }
 
-// fill makes a task's folder in another, and moves it into place.
 func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
-	record := report.Record{Label: o.Label, Manifest: p.manifest(t), Result: o.Result, Transitions: o.Transitions, Slim: p.study.Keep == "summary"}
-	if _, err := report.WriteRuns(tmp, []report.Record{record}); err != nil {
+	record := rundir.Record{Label: o.Label, Manifest: p.manifest(t), Result: o.Result, Transitions: o.Transitions, Slim: p.study.Keep == "summary"}
+	if _, err := rundir.Write(tmp, []rundir.Record{record}); err != nil {
 		return err
 	}
 	dir, err := onlyFolder(tmp)
@@ -169,8 +162,8 @@ func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
 	return t.place(tmp, cells)
 }
 
-// place moves a task's finished folder from tmp into place. If another process was faster, its
-// folder is as good. A damaged cell is repaired file by file, so that the user's files in it stay.
+// place publishes a staged cell, unless another process already has. It repairs a damaged cell file
+// by file, which preserves the user's files.
 func (t *task) place(tmp, cells string) error {
 	err := os.Rename(filepath.Join(tmp, t.id), filepath.Join(cells, t.id))
 	if err == nil || t.verify(cells) == nil {
@@ -183,7 +176,7 @@ func (t *task) place(tmp, cells string) error {
 	return staging.Repair(tmp, cells, names...)
 }
 
-// tempPrefix begins the names of folders that are being written.
+// tempPrefix marks staging directories.
 const tempPrefix = ".new-"
 
 // onlyFolder returns the run directory that was just written.

@@ -24,8 +24,7 @@ func PlotFile(metric, kind string) string {
 	return filepath.Join(PlotsDir, metric+"-"+kind+".svg")
 }
 
-// Plotted expands the names and patterns that a sweep shows into distinct metrics. It passes over
-// names that this version does not know.
+// Plotted expands metric patterns into distinct names and skips unknown ones.
 func Plotted(shown []string) (metrics []string) {
 	for _, pattern := range shown {
 		if some, err := study.ChooseMetrics([]string{pattern}); err == nil {
@@ -45,10 +44,10 @@ func plotFiles(shown []string) (names []string) {
 	return names
 }
 
-// CheckPlots returns an error if a file of the user is where the sweep would put a plot.
+// CheckPlots returns an error if a plot would overwrite a user's file.
 func (p *Plan) CheckPlots(dir string) error { return staging.Check(dir, plotFiles(p.shown())...) }
 
-// checkResults returns an error if a file of the user is where the sweep would put a result.
+// checkResults returns an error if a result would overwrite a user's file.
 func (p *Plan) checkResults(dir string) error {
 	names := []string{indexFile, runsFile}
 	if p.study.Keep != "summary" {
@@ -85,8 +84,8 @@ func publishResults(stage, dir string) error {
 	return staging.Publish(stage, dir, append(names, indexFile)...)
 }
 
-// removeOutdated removes the results of another study, the index first, so that nobody takes them
-// for those of this one. Cells stay, and so do results that another process is publishing.
+// removeOutdated removes another study's results, index first, so that they cannot be mistaken for
+// this study's. It keeps cells, and results that another process is publishing.
 func (p *Plan) removeOutdated(dir string) error {
 	defer staging.Hold()()
 	shown := p.shown()

@@ -14,8 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/staging"
 )
 
-// layOut lays the tables of all cells out as a Hive data set: a folder AXIS=VALUE for each
-// axis, in their order. The files are the cells' own, linked where the file system can.
+// layOut links or copies the cells' tables into a Hive data set with one AXIS=VALUE level per axis.
 func (s *Sweep) layOut(dir string) error {
 	for i := range s.Cells {
 		c := &s.Cells[i]
@@ -53,11 +52,10 @@ func partition(axes []Axis, values []string) string {
 	return strings.Join(folders, "/")
 }
 
-// longestName keeps the names of folders within what file systems take.
+// longestName keeps directory names within file system limits.
 const longestName = 100
 
-// hiveName writes a name or a value as Hive does: what could mean something in a path is
-// written %XX. What is too long is cut, with a hash of all of it.
+// hiveName percent-encodes s as Hive does. A long name is truncated and gets a hash suffix.
 func hiveName(s string) string {
 	var b strings.Builder
 	for _, c := range []byte(s) {
@@ -71,13 +69,13 @@ func hiveName(s string) string {
 	name := b.String()
 	if len(name) > longestName {
 		sum := sha256.Sum256([]byte(s))
-		cut := strings.TrimRight(name[:longestName-12], "%0123456789ABCDEF") // no half of a %XX
+		cut := strings.TrimRight(name[:longestName-12], "%0123456789ABCDEF") // do not split a %XX
 		name = cut + "-" + hex.EncodeToString(sum[:5])
 	}
 	return name
 }
 
-// link gives a file a second name, or makes a copy where that cannot be.
+// link creates a hard link, or falls back to a copy.
 func link(from, to string) error {
 	if os.Link(from, to) == nil {
 		return nil

@@ -9,10 +9,11 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
-// What is in the folder of a sweep. docs/sweeps.md has the formats.
+// The layout of a sweep directory; see docs/guides/sweep.md.
 const (
 	indexFile = "sweep.json"
 	cellsDir  = "cells"
@@ -21,22 +22,21 @@ const (
 	indexKind  = "Sweep"
 )
 
-// Sweep is a finished sweep: sweep.json, read back.
+// Sweep is the content of sweep.json, the index of a finished sweep.
 type Sweep struct {
 	APIVersion string   `json:"apiVersion"`
 	Kind       string   `json:"kind"`
 	Name       string   `json:"name,omitempty"`
 	Version    string   `json:"version"` // of gangplan
 	Axes       []Axis   `json:"axes"`
-	Shown      []string `json:"shown"` // the metrics that the study asks for, or the usual ones
+	Shown      []string `json:"shown"` // the study's metrics, or the defaults
 	Cells      []Cell   `json:"cells"` // in the order of the study: the last axis changes fastest
 
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings"`
 }
 
-// Axis is one axis of a sweep. Every sweep has an axis of policies, unless some other axis
-// sets them.
+// Axis is one dimension of a sweep. A policy axis is implied unless another axis sets policies.
 type Axis struct {
 	Name    string    `json:"name"`
 	Paths   []string  `json:"paths"`          // of the fields of the scenario that it sets
@@ -45,13 +45,12 @@ type Axis struct {
 	Numbers []float64 `json:"numbers,omitempty"` // of the values, if all of them are numbers
 }
 
-// Cell is one run of a sweep. Its metrics are those of the registry, its GPU-hours kept on
-// to the latest end of all cells that have the same `until`; summary.json in its folder has
-// them at its own end.
+// Cell is one run of a sweep. Its GPU-hours are extended to the latest end among cells with the
+// same `until`; its summary.json has the unextended values.
 type Cell struct {
 	ID         string        `json:"id"`
 	At         []int         `json:"at"`     // the position of its value on each axis
-	Values     []string      `json:"values"` // the same as they are written
+	Values     []string      `json:"values"` // its value on each axis, as written
 	Policy     string        `json:"policy"` // the label
 	Seed       uint64        `json:"seed"`
 	Digest     string        `json:"digest"`
@@ -59,7 +58,7 @@ type Cell struct {
 	Verdicts   int           `json:"verdicts"`
 	Metrics    report.Values `json:"metrics"`
 
-	Dir string `json:"-"` // a run directory for report.OpenRun
+	Dir string `json:"-"` // a run directory for rundir.Open
 }
 
 // Is reports whether a folder holds a finished sweep.
@@ -68,8 +67,7 @@ func Is(dir string) bool {
 	return err == nil
 }
 
-// Read reads a finished sweep. The error is fs.ErrNotExist where there is none, and says
-// what is wrong with one that is damaged.
+// Read reads and validates a finished sweep. The error is fs.ErrNotExist if there is none.
 func Read(dir string) (*Sweep, error) {
 	path := filepath.Join(dir, indexFile)
 	data, err := os.ReadFile(path)
@@ -95,14 +93,14 @@ func Read(dir string) (*Sweep, error) {
 	return s, nil
 }
 
-// check wants axes and cells that fit each other.
+// check verifies that axes and cells are consistent.
 func (s *Sweep) check() error {
 	if len(s.Cells) == 0 {
 		return fmt.Errorf("cells: the list is empty")
 	}
 	for i := range s.Axes {
 		if a := &s.Axes[i]; a.Numbers != nil && len(a.Numbers) != len(a.Values) {
-			return fmt.Errorf("axis %s: %s, and %s", a.Name, report.Count(len(a.Values), "value"), report.Count(len(a.Numbers), "number"))
+			return fmt.Errorf("axis %s: %s, and %s", a.Name, text.Count(len(a.Values), "value"), text.Count(len(a.Numbers), "number"))
 		}
 	}
 	for i := range s.Cells {
@@ -113,13 +111,12 @@ func (s *Sweep) check() error {
 	return nil
 }
 
-// checkCell wants a cell to be on the axes.
 func (s *Sweep) checkCell(c *Cell) error {
 	switch n := len(s.Axes); {
 	case len(c.At) != n:
-		return fmt.Errorf("at: %s, expected %d, one for each axis", report.Count(len(c.At), "number"), n)
+		return fmt.Errorf("at: %s, expected %d, one for each axis", text.Count(len(c.At), "number"), n)
 	case len(c.Values) != n:
-		return fmt.Errorf("values: %s, expected %d, one for each axis", report.Count(len(c.Values), "value"), n)
+		return fmt.Errorf("values: %s, expected %d, one for each axis", text.Count(len(c.Values), "value"), n)
 	}
 	for i, k := range c.At {
 		if k < 0 || k >= len(s.Axes[i].Values) || s.Axes[i].Values[k] != c.Values[i] {
@@ -127,13 +124,12 @@ func (s *Sweep) checkCell(c *Cell) error {
 		}
 	}
 	if !isID(c.ID) {
-		return fmt.Errorf("%q is no id of a cell", c.ID)
+		return fmt.Errorf("%q is not a cell id", c.ID)
 	}
 	return nil
 }
 
-// Axis returns the position of the axis that has a name, or that sets the field of a path
-// alone; -1 if there is none.
+// Axis returns the position of the axis with that name or sole field path, or -1.
 func (s *Sweep) Axis(name string) int {
 	return slices.IndexFunc(s.Axes, func(a Axis) bool { return a.Name == name || slices.Equal(a.Paths, []string{name}) })
 }

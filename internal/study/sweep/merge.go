@@ -14,15 +14,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// Merge gathers the cells of a study from the folders of its shards, checks every one of
-// them, and puts the results together. It refuses cells that are not of the study, that
-// are damaged, and a study of which one is missing, before it writes anything. The sources
-// are left alone.
+// Merge copies the shards' cells into dir and assembles the results. It fails before writing if a
+// cell is foreign, damaged or missing. It never modifies the sources.
 func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel int) (*Sweep, error) {
 	m := &merger{plan: p, cells: filepath.Join(dir, cellsDir), byID: map[string]*task{}}
 	for _, t := range p.tasks {
@@ -48,19 +47,18 @@ func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel
 	return p.Finish(dir)
 }
 
-// merger is the state of one Merge.
 type merger struct {
 	plan    *Plan
-	cells   string // where they go
+	cells   string // the destination
 	byID    map[string]*task
 	found   []foundCell
-	foreign []string // what is wrong with cells that are not of the study
+	foreign []string // descriptions of cells from other studies
 	earlier []string // the same for cells of another version that this sweep supersedes
 }
 
 type foundCell struct {
 	task *task
-	dir  string // the folder of cells it is in
+	dir  string // the cell's parent directory
 }
 
 // list notes the cells in a folder; other files there are passed over. A folder that was used
@@ -93,10 +91,10 @@ func (m *merger) list(cells string) error {
 // shownMost bounds lists in errors.
 const shownMost = 10
 
-// refuse returns an error if there is a foreign cell, a hole, or damage.
+// validate fails if a cell is foreign, missing or damaged.
 func (m *merger) refuse(ctx context.Context, parallel int) error {
 	if len(m.foreign) > 0 {
-		return fmt.Errorf("not of this study:\n%s", few(m.foreign))
+		return fmt.Errorf("cells from another study:\n%s", few(m.foreign))
 	}
 	there := map[*task]bool{}
 	for _, f := range m.found {
@@ -110,10 +108,10 @@ func (m *merger) refuse(ctx context.Context, parallel int) error {
 	}
 	if len(missing) > 0 && len(m.earlier) > 0 {
 		return fmt.Errorf("%d of %s missing; run their shards with this version:\n%s\n%s",
-			len(missing), report.Count(len(m.plan.cells), "cell"), few(missing), few(m.earlier))
+			len(missing), text.Count(len(m.plan.cells), "cell"), few(missing), few(m.earlier))
 	}
 	if len(missing) > 0 {
-		return fmt.Errorf("%d of %s missing:\n%s", len(missing), report.Count(len(m.plan.cells), "cell"), few(missing))
+		return fmt.Errorf("%d of %s missing:\n%s", len(missing), text.Count(len(m.plan.cells), "cell"), few(missing))
 	}
 	return study.Each(ctx, len(m.found), parallel, func(_ context.Context, i int) error {
 		f := m.found[i]
@@ -124,7 +122,6 @@ func (m *merger) refuse(ctx context.Context, parallel int) error {
 	})
 }
 
-// few shows the first of some lines.
 func few(lines []string) string {
 	if more := len(lines) - shownMost; more > 0 {
 		lines = append(slices.Clone(lines[:shownMost]), fmt.Sprintf("and %d more", more))
@@ -132,7 +129,7 @@ func few(lines []string) string {
 	return strings.Join(lines, "\n")
 }
 
-// take brings a copy of a cell that is elsewhere.
+// fetch copies a cell to the destination unless a valid copy is there.
 func (m *merger) take(f foundCell) (err error) {
 	defer staging.Hold()()
 	if f.dir == m.cells || f.task.verify(m.cells) == nil {
@@ -167,7 +164,7 @@ func copyCell(from, to string) error {
 }
 
 // sealedManifest returns the manifest in a cell's seal, or nil if the seal is missing or damaged.
-func sealedManifest(dir string) *report.Manifest {
+func sealedManifest(dir string) *rundir.Manifest {
 	text, err := os.ReadFile(filepath.Join(dir, sealFile))
 	var s seal
 	var id identity
@@ -182,11 +179,11 @@ func (p *Plan) ofAnotherVersion(dir string) bool {
 	return m != nil && m.Version != p.version
 }
 
-// foreign says what is known of a cell that is not of the study.
+// foreign explains why a cell does not belong to the study.
 func (p *Plan) foreign(dir string) string {
 	m := sealedManifest(dir)
 	if m == nil {
-		return dir + ": no cell of any study, or damaged"
+		return dir + ": not a sweep cell, or damaged"
 	}
 	of := "a scenario without a name"
 	if m.Scenario.Name != "" {

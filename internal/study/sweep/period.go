@@ -3,16 +3,18 @@ package sweep
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/report"
 )
 
 // Window names the measurement window of some cells; "" if they were stored without one.
 func Window(cells []*Cell) string {
-	metrics := make([]report.Values, len(cells))
+	values := make([]report.Values, len(cells))
 	for i, c := range cells {
-		metrics[i] = c.Metrics
+		values[i] = c.Metrics
 	}
-	return report.Period(metrics...)
+	return metrics.Period(values...)
 }
 
 // inWindow returns the metric that measures the same as a whole-run metric, but in the window.
@@ -39,7 +41,7 @@ func (s *Sweep) ExtensionNote(name string) string {
 	if !ok || !differs {
 		return ""
 	}
-	period := "0s to " + report.Span(latest) + ", the end of the slowest run"
+	period := "0s to " + tabular.Duration(latest) + ", the end of the slowest run"
 	if s.Axis("until") >= 0 {
 		period = "0s to until"
 	}

@@ -11,19 +11,20 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// The paths whose axes vary nothing of the scenario but who plays it and what is drawn.
+// Axes on these paths share one resolved scenario.
 const (
 	policyPath = "policy"
 	seedPath   = "seed"
 )
 
-// Plan is a study made ready: what there is to run, and under which id each run is kept.
-// It is the same on every machine that has the same files and the same version.
+// Plan lists a study's runs and their ids. It depends only on the input files and the version.
 type Plan struct {
 	Axes []Axis
 
@@ -31,32 +32,30 @@ type Plan struct {
 	version  string
 	cells    []planned  // in the order of the study
 	tasks    []*task    // distinct runs, the most expensive first
-	settings []*setting // what they are runs of
+	settings []*setting // the distinct scenarios
 
 	assumptions, warnings []string
 }
 
-// planned is a cell, which stands for a run. Cells whose values make no difference stand
-// for the same.
+// plannedCell maps axis values to a run. Cells with equivalent values share one.
 type planned struct {
 	at     []int
 	values []string
 	task   *task
 }
 
-// task is one run to be made.
+// task is one distinct run.
 type task struct {
 	id     string
-	key    json.RawMessage // what the id is the hash of
+	key    json.RawMessage // hashed to give the id
 	of     *setting
-	choice int // of the setting's policies
+	choice int // index into the variant's policies
 	seed   uint64
-	cell   string // the first cell that stands for it, for messages
+	cell   string // the task's first cell, for messages
 }
 
-// NewPlan resolves every scenario of a study and gives every run its id. version is that
-// of gangplan, and parallel bounds how many scenarios are resolved at a time. The error is
-// that of the first scenario that is wrong.
+// NewPlan resolves a study's scenarios, at most parallel at a time, and assigns run ids for a
+// gangplan version. It returns the error of the first invalid scenario.
 func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel int) (*Plan, error) {
 	version, err := exactVersion(version)
 	if err != nil {
@@ -78,8 +77,7 @@ func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel in
 	return p, nil
 }
 
-// sort puts what takes longest first: then no long run is left for the end, and every n-th
-// of them is a fair part.
+// sort puts expensive runs first, which avoids stragglers and balances round-robin shards.
 func (p *Plan) sort() {
 	slices.SortStableFunc(p.tasks, func(a, b *task) int { return cmp.Compare(b.of.cost, a.of.cost) })
 }
@@ -101,8 +99,7 @@ func newAxis(of *scenario.Axis) Axis {
 // Sets reports whether an axis sets the field of a path and nothing else.
 func (a *Axis) Sets(path string) bool { return len(a.Paths) == 1 && a.Paths[0] == path }
 
-// group makes a setting for every combination of values that differ in more than policy
-// and seed, and returns the setting of each cell.
+// group returns each cell's variant. Cells that differ only in policy and seed share one.
 func (p *Plan) group() []*setting {
 	traces := &scenario.Traces{}
 	known := map[string]*setting{}
@@ -128,7 +125,7 @@ func (p *Plan) group() []*setting {
 	return of
 }
 
-// every sets all values of the axis of policies: the runs of a setting share its jobs.
+// allPolicies sets all values of the policy axis at once, so that their runs share the jobs.
 func (p *Plan) every(axis int) scenario.Override {
 	var list []scenario.Override
 	for _, point := range p.study.Axes[axis].Points {
@@ -137,7 +134,7 @@ func (p *Plan) every(axis int) scenario.Override {
 	return scenario.Join(list)
 }
 
-// note gathers what the settings assume and warn of, each once.
+// collectNotes gathers the variants' distinct assumptions and warnings.
 func (p *Plan) note() {
 	add := func(to *[]string, sentences []string) {
 		for _, s := range sentences {
@@ -153,7 +150,6 @@ func (p *Plan) note() {
 	}
 }
 
-// addCells makes the cells and their tasks.
 func (p *Plan) addCells(of []*setting) {
 	tasks := map[string]*task{}
 	for i, at := range p.study.Cells() {
@@ -179,11 +175,11 @@ func (p *Plan) addCells(of []*setting) {
 	}
 }
 
-// mustSeed reads a seed, which a study checks.
+// mustSeed parses a seed that the study has validated.
 func mustSeed(s string) uint64 {
 	seed, err := strconv.ParseUint(s, 10, 64)
 	if err != nil {
-		panic("sweep: a study let through a seed: " + err.Error())
+		panic("sweep: invalid seed in a validated study: " + err.Error())
 	}
 	return seed
 }
@@ -197,18 +193,17 @@ func (p *Plan) describe(c *planned) string {
 	return strings.Join(names, ", ")
 }
 
-// identity is all that decides the bytes of a cell's folder.
+// identity holds every input that determines a cell's bytes.
 type identity struct {
 	Format   int             `json:"format"` // of the folder
-	Manifest report.Manifest `json:"manifest"`
-	Scenario string          `json:"scenario"` // its fingerprint, beside the hash in the manifest
+	Manifest rundir.Manifest `json:"manifest"`
+	Scenario string          `json:"scenario"` // its fingerprint, in addition to the manifest's hash
 	Keep     string          `json:"keep"`
 }
 
-// folderFormat changes when folders of the same run get other files.
+// folderFormat must change whenever the same run would write different files.
 const folderFormat = 1
 
-// identify gives a task its id.
 func (p *Plan) identify(t *task) {
 	key, err := json.Marshal(identity{folderFormat, p.manifest(t), t.of.said, p.study.Keep})
 	if err != nil {
@@ -218,8 +213,8 @@ func (p *Plan) identify(t *task) {
 	t.id, t.key = hex.EncodeToString(sum[:])[:idDigits], key
 }
 
-// manifest is that of a task's run, as far as it is known before.
-func (p *Plan) manifest(t *task) report.Manifest {
+// manifest returns the manifest fields that are known before the run.
+func (p *Plan) manifest(t *task) rundir.Manifest {
 	m := t.of.manifest
 	policy := t.of.policies[t.choice]
 	m.Version, m.Seed, m.Label, m.Policy = p.version, t.seed, policy.Label, policy.Name
@@ -227,12 +222,10 @@ func (p *Plan) manifest(t *task) report.Manifest {
 	return m
 }
 
-// usualShards is how many shards there are unless somebody says: more than most have
-// machines, so that a slow one delays little.
+// defaultShards exceeds the typical number of machines, so that one slow machine delays little.
 const usualShards = 8
 
-// Shards returns how many shards to cut the sweep into if so many were asked for; 0 asks
-// for the usual number.
+// Shards validates a requested shard count, or returns the default for 0.
 func (p *Plan) Shards(asked int) (int, error) {
 	switch {
 	case asked == 0:
@@ -244,12 +237,12 @@ func (p *Plan) Shards(asked int) (int, error) {
 }
 
 // Cells lists the cells with their ids and the shards in which they are run.
-func (p *Plan) Cells(shards int) *report.Grid {
+func (p *Plan) Cells(shards int) *tabular.Grid {
 	shardOf := map[*task]int{}
 	for i, t := range p.tasks {
 		shardOf[t] = i % shards
 	}
-	g := &report.Grid{Title: fmt.Sprintf("%s, %s in %s", report.Count(len(p.cells), "cell"), report.Count(len(p.tasks), "run"), report.Count(shards, "shard")), Words: len(p.Axes) + 1}
+	g := &tabular.Grid{Title: fmt.Sprintf("%s, %s in %s", text.Count(len(p.cells), "cell"), text.Count(len(p.tasks), "run"), text.Count(shards, "shard")), Words: len(p.Axes) + 1}
 	for i := range p.Axes {
 		g.Header = append(g.Header, p.Axes[i].Name)
 	}

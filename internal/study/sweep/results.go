@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -8,6 +9,7 @@ import (
 	"reflect"
 
 	"github.com/gangplan/gangplan/internal/columnar"
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/report"
 )
@@ -17,13 +19,12 @@ const (
 	runsFile = "runs.parquet" // a row per cell
 	dataDir  = "data"         // the tables of all cells, by the values of their axes
 
-	PlotsDir = "plots" // drawn of the results, by package plots; old ones go when these change
+	PlotsDir = "plots" // written by package plots; removed with outdated results
 
 	stagePrefix = ".results-"
 )
 
-// Finish puts together the results of a sweep, all of whose runs must be there, from their
-// folders: what comes out depends on nothing else. The index is written last.
+// Finish assembles the results from the cell directories, which must all exist.
 func (p *Plan) Finish(dir string) (*Sweep, error) {
 	s, err := p.gather(dir)
 	if err != nil {
@@ -44,7 +45,6 @@ func (p *Plan) Finish(dir string) (*Sweep, error) {
 	return s, stage.Named(dir, publishResults(stage.Path, dir))
 }
 
-// fill writes the results into a folder.
 func (s *Sweep) fill(dir string) error {
 	if err := s.writeRuns(filepath.Join(dir, runsFile)); err != nil {
 		return err
@@ -59,7 +59,7 @@ func (s *Sweep) fill(dir string) error {
 	return writeDurable(filepath.Join(dir, indexFile), text)
 }
 
-// writeDurable writes a file and has it on the disk: an index that is there is whole.
+// writeDurable syncs the file, so that a published index is always complete.
 func writeDurable(path string, data []byte) error {
 	f, err := os.Create(path)
 	if err != nil {
@@ -69,17 +69,17 @@ func writeDurable(path string, data []byte) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// made reports whether results are what this plan would make.
+// produces reports whether s is the result of this plan.
 func (p *Plan) made(s *Sweep) bool {
 	own := p.index()
 	for i := range min(len(own.Cells), len(s.Cells)) {
-		own.Cells[i] = s.Cells[i] // but for what says which cell it is
+		own.Cells[i] = s.Cells[i] // compare only the cell's identity
 		own.Cells[i].ID, own.Cells[i].At, own.Cells[i].Values = p.cells[i].task.id, p.cells[i].at, p.cells[i].values
 	}
 	return reflect.DeepEqual(own, s)
 }
 
-// index is what is known of the results before anything is run.
+// index returns the parts of the index that are known before any run.
 func (p *Plan) index() *Sweep {
 	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(),
 		Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
@@ -88,10 +88,10 @@ func (p *Plan) index() *Sweep {
 // gather makes the index from the cells' folders.
 func (p *Plan) gather(dir string) (*Sweep, error) {
 	s := p.index()
-	stored := map[*task]*report.StoredRun{}
+	stored := map[*task]*rundir.Run{}
 	ends := map[int64]int64{} // the latest, by `until`
 	for _, t := range p.tasks {
-		run, err := report.OpenRun(filepath.Join(dir, cellsDir, t.id))
+		run, err := rundir.Open(filepath.Join(dir, cellsDir, t.id))
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +101,7 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 	}
 	for i := range p.cells {
 		run := stored[p.cells[i].task]
-		metrics, err := run.Summary.KeptOn(ends[run.Manifest.UntilNanos])
+		metrics, err := run.Summary.Extended(ends[run.Manifest.UntilNanos])
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", run.Dir, err)
 		}
@@ -112,7 +112,6 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 	return s, nil
 }
 
-// usual are the metrics that are shown if a study does not say which.
 var usual = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}
 
 func (p *Plan) shown() []string {
@@ -123,12 +122,7 @@ func (p *Plan) shown() []string {
 }
 
 // Name returns the name of the study, or that of its scenario.
-func (p *Plan) Name() string {
-	if p.study.Name != "" {
-		return p.study.Name
-	}
-	return p.study.Base.Name
-}
+func (p *Plan) Name() string { return cmp.Or(p.study.Name, p.study.Base.Name) }
 
 // writeRuns writes a table with a row per cell: its values, then its metrics.
 func (s *Sweep) writeRuns(path string) error {
@@ -148,10 +142,10 @@ func (s *Sweep) runsTable() *columnar.Table {
 	columns := s.axisColumns()
 	of := len(columns)
 	columns = append(columns,
-		columnar.Column{Name: "label", Doc: "of the policy", Kind: columnar.String, Dict: true},
-		columnar.Column{Name: "random_seed", Doc: "of the run", Kind: columnar.String},
+		columnar.Column{Name: "label", Doc: "policy label", Kind: columnar.String, Dict: true},
+		columnar.Column{Name: "random_seed", Doc: "seed of the run", Kind: columnar.String},
 		columnar.Column{Name: "cell", Doc: "the folder of the run in cells", Kind: columnar.String},
-		columnar.Column{Name: "digest", Doc: "of the run", Kind: columnar.String},
+		columnar.Column{Name: "digest", Doc: "digest of the run", Kind: columnar.String},
 		columnar.Column{Name: "end_seconds", Unit: "s", Doc: "the run's own end", Kind: columnar.Float64},
 		columnar.Column{Name: "verdicts", Unit: "count", Doc: "verdicts on the run", Kind: columnar.Int64})
 	for _, m := range report.Metrics() {
@@ -180,7 +174,7 @@ func (s *Sweep) runsTable() *columnar.Table {
 	return t
 }
 
-// axisColumns are columns of numbers where all values of an axis are.
+// axisColumns returns one column per axis, numeric if all its values are.
 func (s *Sweep) axisColumns() []columnar.Column {
 	taken := map[string]bool{"label": true, "random_seed": true, "cell": true, "digest": true, "end_seconds": true, "verdicts": true}
 	for _, m := range report.Metrics() {

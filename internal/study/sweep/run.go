@@ -12,37 +12,36 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// Options say how a sweep is run.
+// Options configure Plan.Run.
 type Options struct {
-	Dir      string // where cells and results go
-	Parallel int    // runs at a time; 0, or more than that, is GOMAXPROCS
+	Dir      string // output directory
+	Parallel int    // as in study.Options
 	Shard    Shard
-	Progress func(Progress) // if not nil, it hears of the start and of every finished run, one call at a time
+	Progress func(Progress) // called at the start and after each run, serially; may be nil
 }
 
-// Progress is how far a sweep has come.
+// Progress counts the runs of a shard.
 type Progress struct {
-	Runs   int // to be made, those of the shard
-	Done   int // that are there
-	Reused int // of these, that were there before
-	Redone int // of these, that were there but damaged
+	Runs   int // total
+	Done   int // complete
+	Reused int // already stored
+	Redone int // stored but damaged
 }
 
-// Interrupted is the error of a sweep that was cancelled. What is done stays done.
+// Interrupted is the error of a cancelled sweep. Completed cells are kept.
 type Interrupted struct{ Progress }
 
 func (e *Interrupted) Error() string {
-	return fmt.Sprintf("interrupted; %d of %s done: the same command goes on from there", e.Done, report.Count(e.Runs, "run"))
+	return fmt.Sprintf("interrupted; %d of %s done: repeat the command to resume", e.Done, text.Count(e.Runs, "run"))
 }
 
 func (e *Interrupted) Unwrap() error { return context.Canceled }
 
-// Run makes all runs of a shard that are not there yet. Any number of processes may run
-// different shards in the same folder, or the same. After an error, or at whatever moment a process
-// ends, every cell is there whole or has to be run.
+// Run executes a shard's missing runs. Any number of processes may share the directory, even for
+// the same shard. After an error or a crash, each cell is either complete or will be run again.
 func (p *Plan) Run(ctx context.Context, o Options) (Progress, error) {
 	if err := p.prepare(o.Dir); err != nil {
 		return Progress{}, err
@@ -58,9 +57,8 @@ func (p *Plan) Run(ctx context.Context, o Options) (Progress, error) {
 	return r.now, err
 }
 
-// prepare makes the folder for cells and finds out whether anything can be written to it,
-// before hours are spent on what cannot be kept. Then it takes away what interrupted
-// processes left there, and results that are not of this study.
+// prepare checks that dir is writable before any time is spent on runs. It then removes stale
+// staging directories and the results of other studies.
 func (p *Plan) prepare(dir string) error {
 	if err := p.checkResults(dir); err != nil {
 		return err
@@ -82,7 +80,7 @@ func (p *Plan) prepare(dir string) error {
 	return p.removeOutdated(dir)
 }
 
-// runner is what the workers of one Run share.
+// runner is the state shared by the workers of one Run.
 type runner struct {
 	plan   *Plan
 	cells  string
@@ -92,7 +90,7 @@ type runner struct {
 	now Progress
 }
 
-// one makes a run unless it is there.
+// ensure runs a task unless its cell is stored and intact.
 func (r *runner) one(ctx context.Context, t *task) error {
 	err := t.verify(r.cells)
 	var damaged *damagedError
@@ -123,7 +121,6 @@ func (r *runner) count(more Progress) {
 	}
 }
 
-// make makes a run and keeps it.
 func (p *Plan) make(ctx context.Context, cells string, t *task) error {
 	s, err := t.of.acquire()
 	if err != nil {
@@ -141,7 +138,6 @@ func (p *Plan) make(ctx context.Context, cells string, t *task) error {
 	return p.write(cells, t, outcome)
 }
 
-// play is one run, by itself.
 func (p *Plan) play(ctx context.Context, s *scenario.Scenario, t *task) (*study.Outcome, error) {
 	choice := study.Choices(s)[t.choice]
 	outcomes, err := study.Run(ctx, s.Config, []study.Choice{choice}, study.Options{Record: p.study.Keep == "decisions", Parallel: 1})

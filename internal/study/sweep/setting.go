@@ -9,25 +9,24 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// setting is a scenario of the study; its policies and seeds share it. Its jobs are in
-// memory only while runs of it are under way.
+// variant is one scenario of a study, shared by policies and seeds, and loaded only while in use.
 type setting struct {
 	study  *scenario.Study
 	set    []scenario.Override
 	traces *scenario.Traces
 
-	// What describe finds out.
-	manifest report.Manifest // as far as it is the same for all runs
+	// Set by describe.
+	manifest rundir.Manifest // the fields common to all runs
 	policies []scenario.PolicyChoice
 	seed     uint64
-	said     string // the fingerprint of the file
+	said     string
 	cost     float64
 	warnings []string
 
@@ -45,7 +44,7 @@ func (s *setting) resolve() (*scenario.Scenario, *scenario.File, error) {
 	return r, f, err
 }
 
-// describe resolves the scenario and keeps all of it but its jobs.
+// describe resolves the scenario and keeps only its metadata.
 func (s *setting) describe() error {
 	r, f, err := s.resolve()
 	if err != nil {
@@ -57,8 +56,7 @@ func (s *setting) describe() error {
 	return nil
 }
 
-// cost guesses what a run takes, in some unit: it grows with the pods, and with how much
-// more GPU-time is asked for than there is, since jobs that wait are looked at again.
+// cost estimates relative run time. It grows with pods, and with load as pending jobs are retried.
 func cost(c *sim.Config) float64 {
 	var pods, asked, span float64
 	for i := range c.Jobs {
@@ -74,7 +72,7 @@ func cost(c *sim.Config) float64 {
 	return pods * (1 + asked/max(there, 1))
 }
 
-// acquire returns the scenario for a run; release follows.
+// acquire returns the resolved scenario. The caller must call release.
 func (s *setting) acquire() (*scenario.Scenario, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -100,8 +98,7 @@ func (s *setting) release() {
 	}
 }
 
-// exactVersion tells builds apart that have no version of their own, by the hash of the
-// program: results of an older one must not be taken for those of this one.
+// exactVersion adds the binary's hash to unversioned builds, which must not share cells.
 func exactVersion(version string) (string, error) {
 	if version != "devel" && !strings.HasSuffix(version, "+dirty") {
 		return version, nil

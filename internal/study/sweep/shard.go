@@ -6,26 +6,23 @@ import (
 	"strings"
 )
 
-// Shard is one of Of parts of a sweep, counted from 0. The zero value is all of it.
+// Shard is part Index, from 0, of Of parts. The zero value is the whole sweep.
 type Shard struct {
 	Index, Of int
 }
 
-// all reports whether the shard is the whole sweep.
 func (s Shard) all() bool { return s.Of <= 1 }
 
 // String writes the shard as ParseShard reads it.
 func (s Shard) String() string { return fmt.Sprintf("%d/%d", s.Index, s.Of) }
 
-// ShardsVariable is the environment variable with the number of shards for engines that
-// tell a process only which one it is.
+// ShardsVariable gives the shard count for engines that provide only an index.
 const ShardsVariable = "GANGPLAN_SHARDS"
 
 const expectedShard = "expected i/n, counted from 0, as in 0/6 to 5/6; or auto/6, or auto, which take i from the job index of Kubernetes or Slurm"
 
-// ParseShard reads i/n, or auto/n or auto: then the index is what an engine says to its
-// tasks, JOB_COMPLETION_INDEX or SLURM_ARRAY_TASK_ID, and with auto the number is also
-// Slurm's or that of ShardsVariable. No text is the whole sweep. getenv is os.Getenv.
+// ParseShard parses i/n, auto/n or auto; "" is the whole sweep. auto reads the index from
+// JOB_COMPLETION_INDEX or SLURM_ARRAY_TASK_ID, and a missing n from ShardsVariable or Slurm.
 func ParseShard(text string, getenv func(string) string) (Shard, error) {
 	if text == "" {
 		return Shard{}, nil
@@ -100,13 +97,12 @@ func autoShard(getenv func(string) string) (Shard, error) {
 	}
 	index, of := (numbers[0]-numbers[1])/numbers[2], numbers[3]
 	if index < 0 || index >= of {
-		return Shard{}, fmt.Errorf("--shard auto: task %d is none of the %d from %d on", numbers[0], of, numbers[1])
+		return Shard{}, fmt.Errorf("--shard auto: task %d is outside the %d tasks starting at %d", numbers[0], of, numbers[1])
 	}
 	return Shard{index, of}, nil
 }
 
-// part returns the tasks of a shard: every n-th of those sorted by cost, so that all
-// shards cost about the same.
+// part returns every n-th task in cost order, which balances the shards.
 func (p *Plan) part(s Shard) []*task {
 	if s.all() {
 		return p.tasks

@@ -12,14 +12,14 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
-
 	"github.com/gangplan/gangplan/internal/columnar"
+	"github.com/gangplan/gangplan/internal/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
 )
 
 const small = `matrix: {policy: [gang, random], cluster.synthetic.racks: [1, 2], seed: 1..3}` + "\n"
@@ -381,7 +381,7 @@ func TestCellsAreRunDirectories(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run, err := report.OpenRun(s.Cells[0].Dir)
+		run, err := rundir.Open(s.Cells[0].Dir)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -10,39 +10,24 @@ import (
 
 	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
-// Formats are the names that Write knows.
+// Formats returns the formats of Write, the default first.
 func Formats() []string { return []string{"table", "wide", "json", "csv", "markdown"} }
 
-// CheckFormat says what is wrong with the name of a format.
-func CheckFormat(format string) error {
-	if !slices.Contains(Formats(), format) {
-		return fmt.Errorf("unknown output format %q, expected one of %s%s", format, strings.Join(Formats(), ", "), suggest.Hint(format, Formats()))
-	}
-	return nil
-}
-
-// Write writes the results: as a table or as Markdown with a row for all seeds of the same
-// values, wide with a row per cell, as CSV with every metric, or as the index itself.
+// Write renders the results. Table and Markdown aggregate seeds; wide and CSV have a row per cell.
 func (s *Sweep) Write(w io.Writer, format string) error {
-	if err := CheckFormat(format); err != nil {
-		return err
-	}
+
 	shown, err := study.ChooseMetrics(s.Shown)
 	if err != nil {
 		return err
 	}
 	switch format {
 	case "json":
-		text, err := indented(s)
-		if err != nil {
-			return err
-		}
-		_, err = w.Write(text)
-		return err
+		return tabular.WriteJSON(w, s)
 	case "csv":
 		return s.allCells().Write(w, "csv")
 	case "wide":
@@ -51,15 +36,15 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	return s.grid(s.seedAxis(), shown).Write(w, format)
 }
 
-// seedAxis returns the axis whose values are drawn together, -1 if there is none.
+// seedAxis returns the axis that tables aggregate over, or -1.
 func (s *Sweep) seedAxis() int {
 	return slices.IndexFunc(s.Axes, func(a Axis) bool { return a.Sets(seedPath) && len(a.Values) > 1 })
 }
 
 // grid shows some metrics, with one row for the cells that differ only on one axis.
-func (s *Sweep) grid(over int, shown []string) *report.Grid {
+func (s *Sweep) grid(over int, shown []string) *tabular.Grid {
 	shown, notes := s.leadWithWindow(shown)
-	g := &report.Grid{Title: s.title(over), Verdicts: s.verdicts(), Assumptions: s.Assumptions, Warnings: append(notes, s.Warnings...)}
+	g := &tabular.Grid{Title: s.title(over), Verdicts: s.verdicts(), Assumptions: s.Assumptions, Warnings: append(notes, s.Warnings...)}
 	for a := range s.Axes {
 		if a != over {
 			g.Header = append(g.Header, s.Axes[a].Name)
@@ -87,14 +72,13 @@ func (s *Sweep) grid(over int, shown []string) *report.Grid {
 	return g
 }
 
-// title says what was swept, and how many cells share a row.
 func (s *Sweep) title(over int) string {
-	parts := []string{report.Count(len(s.Cells), "cell")}
+	parts := []string{text.Count(len(s.Cells), "cell")}
 	if s.Name != "" {
 		parts = []string{s.Name, parts[0]}
 	}
 	if over >= 0 {
-		parts = append(parts, "median (least – most) of "+seeds(s.rows(over)))
+		parts = append(parts, "median (min – max) of "+seeds(s.rows(over)))
 	}
 	if period := Window(slices.Concat(s.rows(over)...)); period != "" {
 		parts = append(parts, "window: "+period)
@@ -102,16 +86,15 @@ func (s *Sweep) title(over int) string {
 	return strings.Join(parts, " · ")
 }
 
-// seeds says how many cells share a row.
 func seeds(rows [][]*Cell) string {
 	fewest, most := math.MaxInt, 0
 	for _, row := range rows {
 		fewest, most = min(fewest, len(row)), max(most, len(row))
 	}
 	if fewest == most {
-		return report.Count(most, "seed")
+		return text.Count(most, "seed")
 	}
-	return fmt.Sprintf("%d to %s", fewest, report.Count(most, "seed"))
+	return fmt.Sprintf("%d to %s", fewest, text.Count(most, "seed"))
 }
 
 // rows groups the cells that differ only on one axis, in the order of the first of each.
@@ -136,8 +119,7 @@ func (s *Sweep) rows(over int) [][]*Cell {
 	return rows
 }
 
-// spread shows a metric of some cells: the median, and the least and the most if they
-// differ. "Never" is more than any other value; a statistic of no jobs is left out.
+// spread formats a metric's median and range. "Never" is infinite; undefined values are skipped.
 func spread(m *report.Metric, cells []*Cell) string {
 	var values []float64
 	for _, c := range cells {
@@ -158,9 +140,9 @@ func spread(m *report.Metric, cells []*Cell) string {
 	return fmt.Sprintf("%s (%s – %s)", median, least, most)
 }
 
-// allCells has every metric of every cell, in digits that are exact.
-func (s *Sweep) allCells() *report.Grid {
-	g := &report.Grid{Words: len(s.Axes)}
+// allCells returns every metric of every cell, unrounded.
+func (s *Sweep) allCells() *tabular.Grid {
+	g := &tabular.Grid{Words: len(s.Axes)}
 	for a := range s.Axes {
 		g.Header = append(g.Header, s.Axes[a].Name)
 	}
@@ -184,7 +166,7 @@ func (s *Sweep) allCells() *report.Grid {
 	return g
 }
 
-// verdicts says in how many cells there is a verdict, by its kind.
+// verdicts counts the affected cells for each kind of verdict.
 func (s *Sweep) verdicts() []string {
 	var lines []string
 	for _, m := range report.Metrics() {
@@ -199,7 +181,7 @@ func (s *Sweep) verdicts() []string {
 			}
 		}
 		if cells > 0 {
-			lines = append(lines, fmt.Sprintf("%s in %s", kind, report.Count(cells, "cell")))
+			lines = append(lines, fmt.Sprintf("%s in %s", kind, text.Count(cells, "cell")))
 		}
 	}
 	return lines

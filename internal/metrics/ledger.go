@@ -1,0 +1,114 @@
+package metrics
+
+import (
+	"math/big"
+	"math/bits"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// milliNanosPerHour is one GPU-hour in the unit of the ledger, milli-GPU x ns.
+const milliNanosPerHour = 1000 * 3600 * uint64(1e9)
+
+// LedgerTotals are the accounts of a run up to its own end, or extended to a later end so that runs
+// of unequal length can be compared.
+type LedgerTotals struct {
+	End      int64                                // ns from the start of the scenario
+	Sums     [][ledger.NumAccounts]ledger.Uint128 // milli-GPU x ns, per GPU model
+	Reserved ledger.Uint128                       // reserved quota that no bound pod used, milli-GPU x ns
+
+	finalRates []ledger.Rates // milli-GPU in each account at the end, per GPU model
+	reserved   int64          // milli-GPU of unused reserved quota at the end
+}
+
+// NewLedgerTotals copies the accounts of a run at its own end.
+func NewLedgerTotals(r *sim.Result) *LedgerTotals {
+	b := &LedgerTotals{End: r.End, Reserved: r.Reserved, reserved: r.ReservedRate}
+	if r.Books == nil {
+		return b
+	}
+	b.Sums = make([][ledger.NumAccounts]ledger.Uint128, r.Books.Models())
+	for m := range b.Sums {
+		for a := range ledger.NumAccounts {
+			b.Sums[m][a] = r.Books.Sum(m, a)
+		}
+		b.finalRates = append(b.finalRates, r.Books.Rates(m))
+	}
+	return b
+}
+
+// ExtendTo extends the totals to a later end, in ns. Every account keeps its final rate, except
+// that terminating pods count as gone. It panics if jobs are still running, because their time is
+// in no account yet: compared runs must share their `until`.
+func (b *LedgerTotals) ExtendTo(end int64) {
+	dt := uint64(end - b.End)
+	b.Reserved.AddProduct(uint64(b.reserved), dt)
+	b.End = end
+	if dt == 0 {
+		return
+	}
+	for m := range b.Sums {
+		if b.finalRates[m][ledger.Running] != 0 {
+			panic("metrics: cannot extend a ledger while jobs are running")
+		}
+		rates := b.finalRates[m].AfterEnd()
+		for a := range b.Sums[m] {
+			b.Sums[m][a].AddProduct(uint64(rates[a]), dt)
+		}
+	}
+}
+
+// totals is the ledger of one period over all GPU models, in milli-GPU x ns.
+type totals struct {
+	accounts [ledger.NumAccounts]ledger.Uint128
+	reserved ledger.Uint128
+	stalls   sim.Stalls
+}
+
+func (b *LedgerTotals) totals() totals {
+	t := totals{reserved: b.Reserved}
+	for m := range b.Sums {
+		for a := range t.accounts {
+			t.accounts[a].Add(b.Sums[m][a])
+		}
+	}
+	return t
+}
+
+func (t *totals) sum(include func(ledger.Account) bool) (sum ledger.Uint128) {
+	for a := range ledger.NumAccounts {
+		if include(a) {
+			sum.Add(t.accounts[a])
+		}
+	}
+	return sum
+}
+
+func (t *totals) capacity() ledger.Uint128 { return t.sum(func(ledger.Account) bool { return true }) }
+
+func (t *totals) idle() ledger.Uint128 { return t.sum(ledger.Account.Idle) }
+
+func (t *totals) wasted() ledger.Uint128 {
+	return t.sum(func(a ledger.Account) bool { return a.Idle() && a != ledger.NoDemand })
+}
+
+func (t *totals) utilisation() (float64, bool) {
+	capacity := t.capacity()
+	if capacity.IsZero() {
+		return 0, false
+	}
+	return t.accounts[ledger.Useful].Float64() / capacity.Float64(), true
+}
+
+// Hours converts milli-GPU x ns to GPU-hours. Whole hours are exact. It panics at 2^64 hours.
+func Hours(u ledger.Uint128) float64 {
+	whole, rest := bits.Div64(u.Hi, u.Lo, milliNanosPerHour)
+	return float64(whole) + float64(rest)/float64(milliNanosPerHour)
+}
+
+func formatUint128(u ledger.Uint128) string {
+	n := new(big.Int).SetUint64(u.Hi)
+	n.Lsh(n, 64).Or(n, new(big.Int).SetUint64(u.Lo))
+	return n.String()
+}

@@ -1,0 +1,134 @@
+package metrics
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Run is the identity, metrics and verdicts of one simulation run.
+type Run struct {
+	Policy     string    `json:"policy"` // the policy's label, unique within a document
+	Seed       uint64    `json:"seed"`
+	Digest     string    `json:"digest"`           // 16 hex digits
+	EndSeconds float64   `json:"end_seconds"`      // the run's own end
+	Tiers      []string  `json:"tiers,omitempty"`  // levels above the host, lowest first, where there is a fabric
+	Window     string    `json:"window,omitempty"` // the rule of the measurement window: arrivals, own or fixed
+	Metrics    Values    `json:"metrics"`
+	Verdicts   []Verdict `json:"verdicts"`
+}
+
+// Verdict is a finding on a run, such as a deadlock. Jobs are ids from the trace.
+type Verdict struct {
+	Kind      string   `json:"kind"`
+	TimeNanos int64    `json:"time_ns"`
+	Jobs      []string `json:"jobs"`
+	Detail    string   `json:"detail"`
+}
+
+// NewRun measures a run and labels it. See Measure for b.
+func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
+	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
+		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: Measure(r, b), Verdicts: verdicts(r)}
+}
+
+// HexDigest formats a digest as 16 hex digits.
+func HexDigest(d sim.Digest) string { return fmt.Sprintf("%016x", uint64(d)) }
+
+func verdicts(r *sim.Result) []Verdict {
+	out := make([]Verdict, len(r.Findings))
+	for i, f := range r.Findings {
+		out[i] = Verdict{Kind: f.Kind.String(), TimeNanos: f.Time, Jobs: make([]string, len(f.Jobs)), Detail: f.Detail}
+		for k, j := range f.Jobs {
+			out[i].Jobs[k] = r.Config.Jobs[j].ID
+		}
+	}
+	return out
+}
+
+// Value is one metric of one run. Null values have Number 0: a quantile that lands on a
+// job that never started, or a statistic of no jobs.
+type Value struct {
+	Name   string
+	Number float64
+	Null   bool
+}
+
+// Values are the metrics of one run, in the order of the registry. In JSON they are one
+// object in that order, numbers in the shortest form that reads back to the same float.
+type Values []Value
+
+// Get returns a metric's value, and false if it is null or absent.
+func (vs Values) Get(name string) (float64, bool) {
+	at, known := position[name]
+	if known && at < len(vs) && vs[at].Name == name { // the usual case: vs is what Measure returned
+		return vs[at].Number, !vs[at].Null
+	}
+	for i := range vs {
+		if vs[i].Name == name {
+			return vs[i].Number, !vs[i].Null
+		}
+	}
+	return 0, false
+}
+
+// Text returns the value as JSON writes it, and "" for null.
+func (v Value) Text() string {
+	if v.Null {
+		return ""
+	}
+	b, err := json.Marshal(v.Number)
+	if err != nil {
+		panic("report: " + v.Name + ": " + err.Error()) // not a finite number
+	}
+	return string(b)
+}
+
+// MarshalJSON writes the values as an object.
+func (vs Values) MarshalJSON() ([]byte, error) {
+	b := []byte{'{'}
+	for i, v := range vs {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		name, err := json.Marshal(v.Name)
+		if err != nil {
+			return nil, err
+		}
+		b = append(append(b, name...), ':')
+		if v.Null {
+			b = append(b, "null"...)
+		} else {
+			b = append(b, v.Text()...)
+		}
+	}
+	return append(b, '}'), nil
+}
+
+// UnmarshalJSON reads an object of numbers and nulls and preserves its order.
+func (vs *Values) UnmarshalJSON(b []byte) error {
+	d := json.NewDecoder(bytes.NewReader(b))
+	if t, err := d.Token(); err != nil || t != json.Delim('{') {
+		return errors.New("metrics: expected an object")
+	}
+	*vs = nil
+	for d.More() {
+		name, err := d.Token()
+		if err != nil {
+			return err
+		}
+		var number *float64
+		if err := d.Decode(&number); err != nil {
+			return fmt.Errorf("metric %v: %w", name, err)
+		}
+		v := Value{Name: name.(string), Null: number == nil}
+		if number != nil {
+			v.Number = *number
+		}
+		*vs = append(*vs, v)
+	}
+	return nil
+}

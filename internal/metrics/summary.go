@@ -1,0 +1,156 @@
+package metrics
+
+import (
+	"fmt"
+	"math/big"
+	"strings"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// Extended returns the metrics of a stored run as Measure computes them after ExtendTo; only
+// GPU-time changes. It fails for a malformed summary, an earlier end, or jobs that still run.
+func (s *Summary) Extended(endNanos int64) (Values, error) {
+	b, err := s.ledgerTotals()
+	if err != nil {
+		return nil, err
+	}
+	if endNanos < s.EndNanos {
+		return nil, fmt.Errorf("the run ends at %d ns and cannot be extended to the earlier %d ns", s.EndNanos, endNanos)
+	}
+	for _, m := range s.Models {
+		if m.Running != 0 && endNanos > s.EndNanos {
+			return nil, fmt.Errorf("jobs are still running at its end, %d ns: it cannot be extended to %d ns", s.EndNanos, endNanos)
+		}
+	}
+	b.ExtendTo(endNanos)
+	f := &aggregates{run: &sim.Result{}, whole: b.totals()}
+	if f.run.AtRisk, err = parseUint128(s.AtRisk); err != nil {
+		return nil, err
+	}
+	values := make(Values, len(s.Metrics))
+	for i, v := range s.Metrics {
+		if m, known := Lookup(v.Name); known && m.growsWithEnd() {
+			number, ok := m.value(f)
+			v = Value{Name: v.Name, Number: number, Null: !ok}
+		}
+		values[i] = v
+	}
+	return values, nil
+}
+
+// growsWithEnd reports whether extending a run changes the metric. Stalls do not grow after the end.
+func (m *Metric) growsWithEnd() bool {
+	fixed := strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, "gpu_hours.stall_")
+	return m.Unit == "GPU-hours" && !fixed || m.Name == "utilisation"
+}
+
+func (s *Summary) ledgerTotals() (*LedgerTotals, error) {
+	b := &LedgerTotals{End: s.EndNanos, reserved: s.Taken}
+	if unfinished, ok := s.Metrics.Get("jobs.unfinished"); ok && unfinished == 0 && s.Window == "" {
+		b.reserved = 0 // a summary without a window counts the quota of the job that finished last
+	}
+	var err error
+	if b.Reserved, err = parseUint128(s.Reserved); err != nil {
+		return nil, err
+	}
+	for _, m := range s.Models {
+		var sums [ledger.NumAccounts]ledger.Uint128
+		var finalRates ledger.Rates
+		if len(m.Accounts) != len(sums) {
+			return nil, fmt.Errorf("gpu_models: %s has %d accounts, expected %d", m.Model, len(m.Accounts), len(sums))
+		}
+		for a := range ledger.NumAccounts {
+			account := m.Accounts[a]
+			if account.Account != a.String() {
+				return nil, fmt.Errorf("gpu_models: %s: account %s in the place of %s", m.Model, account.Account, a)
+			}
+			if sums[a], err = parseUint128(account.Sum); err != nil {
+				return nil, err
+			}
+			finalRates[a] = account.Held
+		}
+		finalRates[ledger.Running] = m.Running
+		b.Sums, b.finalRates = append(b.Sums, sums), append(b.finalRates, finalRates)
+	}
+	return b, nil
+}
+
+func parseUint128(s string) (ledger.Uint128, error) {
+	n, ok := new(big.Int).SetString(s, 10)
+	if !ok || n.Sign() < 0 || n.BitLen() > 128 {
+		return ledger.Uint128{}, fmt.Errorf("%q: expected a whole number below 2^128", s)
+	}
+	low := new(big.Int).And(n, new(big.Int).SetUint64(1<<64-1))
+	return ledger.Uint128{Hi: new(big.Int).Rsh(n, 64).Uint64(), Lo: low.Uint64()}, nil
+}
+
+// Summary is summary.json: the run at its own end. Sums are decimal strings because they exceed
+// what JSON readers keep exactly.
+type Summary struct {
+	Run
+	EndNanos int64         `json:"end_ns"`
+	AtRisk   string        `json:"at_risk_milli_gpu_ns"`
+	Reserved string        `json:"quota_reserved_unused_milli_gpu_ns"`
+	Taken    int64         `json:"quota_reserved_unused_milli_gpu"` // unused reserved quota at the end
+	Models   []ModelTotals `json:"gpu_models"`
+
+	Fragmentation *Fragmentation `json:"fragmentation,omitempty"`
+	Waiting       []Waiting      `json:"waiting,omitempty"`
+}
+
+// ModelTotals is the ledger totals of one GPU model.
+type ModelTotals struct {
+	Model    string          `json:"model"`
+	Accounts []AccountTotals `json:"accounts"`
+	Running  int64           `json:"running_milli_gpu"` // still running at the end; its time is settled
+}
+
+// AccountTotals is one account of a model.
+type AccountTotals struct {
+	Account string `json:"account"`
+	Sum     string `json:"milli_gpu_ns"`
+	Held    int64  `json:"milli_gpu"` // milli-GPU in this account at the end
+}
+
+// NewSummary measures a run and records its exact ledger totals.
+func NewSummary(label string, r *sim.Result) *Summary {
+	s := &Summary{Run: NewRun(label, r, nil), EndNanos: r.End, AtRisk: formatUint128(r.AtRisk),
+		Reserved: formatUint128(r.Reserved), Taken: r.ReservedRate, Models: make([]ModelTotals, r.Books.Models()), Fragmentation: newFragmentation(r), Waiting: newWaiting(r)}
+	for m := range s.Models {
+		rates := r.Books.Rates(m)
+		s.Models[m] = ModelTotals{Model: r.Config.Cluster.Models[m], Running: rates[ledger.Running]}
+		for a := range ledger.NumAccounts {
+			s.Models[m].Accounts = append(s.Models[m].Accounts, AccountTotals{a.String(), formatUint128(r.Books.Sum(m, a)), rates[a]})
+		}
+	}
+	return s
+}
+
+// Waiting is a scheduler message for jobs that are still queued at the end.
+type Waiting struct {
+	Message string `json:"message"`
+	Jobs    int    `json:"jobs"`  // number of jobs with this message
+	First   string `json:"first"` // id of the first such job
+}
+
+// newWaiting lists the messages, each once, in the order of their first jobs.
+func newWaiting(r *sim.Result) []Waiting {
+	var list []Waiting
+	at := map[string]int{}
+	for j := range r.Jobs {
+		message := r.Jobs[j].Message
+		if message == "" {
+			continue
+		}
+		i, ok := at[message]
+		if !ok {
+			i = len(list)
+			at[message] = i
+			list = append(list, Waiting{Message: message, First: r.Config.Jobs[j].ID})
+		}
+		list[i].Jobs++
+	}
+	return list
+}

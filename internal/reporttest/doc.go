@@ -1,0 +1,2 @@
+// Package reporttest provides golden files and small simulation results to tests of output.
+package reporttest

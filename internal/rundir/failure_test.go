@@ -1,0 +1,79 @@
+package rundir
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// staged opens a stage in a new folder in which each name is already taken by a folder,
+// so that a file of that name cannot be created.
+func staged(t *testing.T, taken ...string) *stage {
+	t.Helper()
+	s, err := newStage(filepath.Join(t.TempDir(), "out"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = s.close() })
+	for _, name := range taken {
+		if err := os.MkdirAll(filepath.Join(s.path, name), 0o777); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return s
+}
+
+func TestStageRefusesANameTwice(t *testing.T) {
+	r := recordOf(t, "gang", "gang")
+	s := staged(t, "gang")
+	if _, err := s.write("gang", &r); !os.IsExist(err) {
+		t.Errorf("error %v", err)
+	}
+}
+
+// A file that cannot be created is named in the error.
+func TestWriteFileNamesTheFile(t *testing.T) {
+	s := staged(t, "gang/summary.json")
+	err := writeFile(filepath.Join(s.path, "gang", "summary.json"), nil)
+	if err == nil || !strings.Contains(err.Error(), "summary.json") {
+		t.Errorf("error %v", err)
+	}
+}
+
+func TestWriteRunsIntoAnImpossibleFolder(t *testing.T) {
+	parent := t.TempDir()
+	write(t, filepath.Join(parent, "file"), "")
+	dir := filepath.Join(parent, "file", "out")
+	if _, err := Write(dir, []Record{recordOf(t, "gang", "gang")}); err == nil {
+		t.Error("runs were written below a file")
+	}
+	if err := Check(dir, &Manifest{}, []string{"gang"}); err == nil {
+		t.Error("CheckRunDirs allows a folder below a file")
+	}
+}
+
+func TestReadManifestOfStrangers(t *testing.T) {
+	for content, want := range map[string]string{
+		`{`: "unexpected end", `[]`: "is no manifest of a run", `{"kind": "Run", "inputs": 3}`: "damaged: json: cannot unmarshal",
+		`{"kind": "Run"}`: "expected apiVersion", `{"apiVersion": "gangplan/v1alpha1", "kind": "Sweep"}`: `got "gangplan/v1alpha1" and "Sweep"`,
+	} {
+		dir := t.TempDir()
+		write(t, filepath.Join(dir, "manifest.json"), content)
+		if _, err := ReadManifest(dir); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), dir) {
+			t.Errorf("%s: error %v, want %q", content, err, want)
+		}
+	}
+}
+
+// A Parquet file that is none is an error with its name, not a difference.
+func TestDiffOfABrokenFile(t *testing.T) {
+	dir := t.TempDir()
+	mustWrite(t, dir, script("a", opening...), script("b", opening...))
+	for _, broken := range []string{"", "PAR1 and nothing else PAR1"} {
+		write(t, filepath.Join(dir, "b", decisionsFile), broken)
+		if _, err := Diff(filepath.Join(dir, "a"), filepath.Join(dir, "b")); err == nil || !strings.Contains(err.Error(), decisionsFile) {
+			t.Errorf("%q: error %v", broken, err)
+		}
+	}
+}

@@ -1,0 +1,125 @@
+package tabular
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+)
+
+// Grid is a table of leading text columns followed by formatted numbers.
+type Grid struct {
+	Title  string
+	Header []string
+	Rows   [][]string
+	Words  int // number of text columns; 0 means two
+
+	Sentences                       []string // paragraphs between the table and the lists
+	Verdicts, Assumptions, Warnings []string // lists under the table
+}
+
+// Formats returns the formats of Grid.Write.
+func Formats() []string { return []string{"table", "csv", "markdown"} }
+
+// Write renders the grid. Repeated leading text cells are shown once, except in CSV.
+func (g *Grid) Write(w io.Writer, format string) error {
+	out := &Printer{W: w}
+	switch format {
+	case "table":
+		out.Heading(g.Title)
+		for i, part := range g.parts() {
+			if i > 0 {
+				out.Printf("\n")
+			}
+			out.Cells(part.Header, part.Rows, part.textColumns())
+		}
+		out.paragraphs(g.Sentences)
+		for _, n := range g.notes() {
+			if len(n.sentences) > 0 {
+				out.Printf("\n")
+			}
+			out.List(n.title, n.sentences)
+		}
+		return out.Err
+	case "csv":
+		return WriteCSV(w, append([][]string{g.Header}, g.Rows...), g.textColumns())
+	case "markdown":
+		if g.Title != "" {
+			out.Printf("**%s**\n\n", MarkdownText(g.Title))
+		}
+		out.MarkdownRow(g.Header)
+		out.Printf("|%s%s\n", strings.Repeat(":--|", g.textColumns()), strings.Repeat("--:|", len(g.Header)-g.textColumns()))
+		for _, row := range g.folded() {
+			out.MarkdownRow(row)
+		}
+		for _, s := range g.Sentences {
+			out.Printf("\n%s\n", MarkdownText(s))
+		}
+		for _, n := range g.notes() {
+			out.MarkdownList(strings.ToUpper(n.title[:1])+n.title[1:], n.sentences)
+		}
+		return out.Err
+	}
+	return fmt.Errorf("unknown format %q, expected one of %s", format, strings.Join(Formats(), ", "))
+}
+
+type note struct {
+	title     string
+	sentences []string
+}
+
+func (g *Grid) notes() []note {
+	return []note{{"verdicts", g.Verdicts}, {"assumed", g.Assumptions}, {"warnings", g.Warnings}}
+}
+
+func (g *Grid) textColumns() int { return cmp.Or(g.Words, 2) }
+
+// parts splits a grid to fit the terminal. Each part has all text columns and at least one other.
+func (g *Grid) parts() []*Grid {
+	textColumns := min(g.textColumns(), len(g.Header))
+	fitted := fitText(append([][]string{g.Header}, g.folded()...), textColumns, TerminalWidth)
+	header, rows := fitted[0], fitted[1:]
+	var parts []*Grid
+	for from := textColumns; from < len(header) || len(parts) == 0; {
+		to := min(from+1, len(header))
+		for to < len(header) && cellsWidth(pick(header, textColumns, from, to+1), rows, textColumns, from, to+1) <= TerminalWidth {
+			to++
+		}
+		part := &Grid{Header: pick(header, textColumns, from, to), Words: textColumns}
+		for _, row := range rows {
+			part.Rows = append(part.Rows, pick(row, textColumns, from, to))
+		}
+		parts, from = append(parts, part), to
+	}
+	return parts
+}
+
+// pick keeps the text columns and the columns [from, to).
+func pick(row []string, textColumns, from, to int) []string {
+	return slices.Concat(row[:textColumns], row[from:to])
+}
+
+func cellsWidth(header []string, rows [][]string, textColumns, from, to int) int {
+	sum := -Gap
+	for column := range header {
+		w := CellWidth(header[column])
+		for _, row := range rows {
+			w = max(w, CellWidth(pick(row, textColumns, from, to)[column]))
+		}
+		sum += w + Gap
+	}
+	return sum
+}
+
+// folded blanks the leading text cells that repeat the row above.
+func (g *Grid) folded() [][]string {
+	rows := make([][]string, len(g.Rows))
+	for i, row := range g.Rows {
+		rows[i] = slices.Clone(row)
+		for k := 0; i > 0 && k < g.textColumns()-1 && row[k] == g.Rows[i-1][k]; k++ {
+			rows[i][k] = ""
+		}
+	}
+	return rows
+}
