@@ -76,7 +76,7 @@ func TestJSONRoundTrip(t *testing.T) {
 	}
 }
 
-func TestValuesFromStrangers(t *testing.T) {
+func TestValuesFromForeignJSON(t *testing.T) {
 	var vs Values
 	if err := json.Unmarshal([]byte(`{"their.metric": 2, "jobs.finished": 3, "wait.p95_seconds": null}`), &vs); err != nil {
 		t.Fatal(err)
@@ -165,7 +165,7 @@ func TestMarkdownEscapes(t *testing.T) {
 	}
 }
 
-// Verdicts of one kind and reason are told together, each job named once.
+// Verdicts are grouped by kind and reason, with each job named once.
 func TestSummarise(t *testing.T) {
 	all := summarise([]Verdict{
 		{Kind: "never_fits", TimeNanos: 60e9, Jobs: []string{"a"}, Detail: "too big"},

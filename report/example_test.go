@@ -12,8 +12,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// twoGangs plays two jobs of eight one-GPU pods, each ten minutes of work, on one node of
-// eight GPUs.
+// twoGangs runs two ten-minute jobs of eight one-GPU pods on one node of eight GPUs.
 func twoGangs(policy string) *sim.Result {
 	cluster, err := topology.Build([]string{"host"}, []topology.Node{{Name: "n1", Allocatable: topology.DefaultAllocatable(8)}})
 	if err != nil {
@@ -48,7 +47,7 @@ func ExampleMeasure() {
 	// false
 }
 
-// A document of two runs; a format that there is not is refused.
+// Render rejects an unknown format.
 func ExampleRender() {
 	d := &report.Document{}
 	for _, policy := range []string{"per-pod", "gang"} {

@@ -1,36 +1,28 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/internal/reporttest"
 	"github.com/gangplan/gangplan/internal/rundir"
 )
 
-const resultsDoc = "../docs/results.md"
+const resultsDoc = "../docs/reference/results.md"
 
-// docs/results.md lists every column of every file and every metric, as the code declares
-// them. GANGPLAN_UPDATE=1 writes the lists anew.
+// The reference lists every declared column and metric. GANGPLAN_UPDATE=1 rewrites the lists.
 func TestResultsDoc(t *testing.T) {
 	b, err := os.ReadFile(resultsDoc)
 	if err != nil {
 		t.Fatal(err)
 	}
 	got := replaceBetween(t, string(b), "columns", columnsMarkdown())
-	got = replaceBetween(t, got, "metrics", metricsMarkdown())
-	if os.Getenv("GANGPLAN_UPDATE") != "" {
-		if err := os.WriteFile(resultsDoc, []byte(got), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		return
-	}
-	if got != string(b) {
-		t.Errorf("%s differs from the declarations (GANGPLAN_UPDATE=1 writes it anew):\n%s", resultsDoc, reporttest.FirstDifference(got, string(b)))
-	}
+	reporttest.GoldenFile(t, resultsDoc, replaceBetween(t, got, "metrics", metricsMarkdown()))
 }
 
 // replaceBetween puts text between the marks of a name.
@@ -44,32 +36,7 @@ func replaceBetween(t *testing.T, doc, name, text string) string {
 	return before + "<!-- " + name + " -->\n" + text + "<!-- end -->" + after
 }
 
-func columnsMarkdown() string {
-	var b strings.Builder
-	for _, table := range rundir.Tables() {
-		fmt.Fprintf(&b, "### %s\n\nA row is %s.", table.File, table.Row)
-		if table.When != "" {
-			fmt.Fprintf(&b, " The file is there if %s.", table.When)
-		}
-		b.WriteString("\n\n| column | type | unit | |\n|---|---|---|---|\n")
-		for _, c := range table.Columns {
-			fmt.Fprintf(&b, "| `%s` | %s | %s | %s |\n", c.Name, c.Kind, c.Unit, c.Doc)
-		}
-		b.WriteString("\n")
-	}
-	return b.String()
-}
-
-func metricsMarkdown() string {
-	var b strings.Builder
-	b.WriteString("| metric | unit | better | exact | |\n|---|---|---|---|---|\n")
-	for _, m := range metrics.All() {
-		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", m.Name, m.Unit, m.Better, map[bool]string{true: "exact", false: ""}[m.Exact], m.Doc)
-	}
-	return b.String()
-}
-
-// Every column says its unit and what it means, and no doc breaks a table of the docs.
+// Every column has a unit, and a description that is safe in a Markdown table.
 func TestColumnsAreDocumented(t *testing.T) {
 	seen := map[string]bool{}
 	for _, table := range rundir.Tables() {
@@ -83,4 +50,98 @@ func TestColumnsAreDocumented(t *testing.T) {
 			}
 		}
 	}
+}
+
+// families are names that share a table row. Each group of a pattern is a varying part. An empty
+// doc is that of the first member, without its clause on the statistic.
+var families = []struct{ pattern, doc string }{
+	{`^jobs\.gpus_(\w+)$`, "submitted jobs by requested GPUs; `1` is up to 1 and `513` is 513 or more"},
+	{`^wait\.gpus_(\w+)\.(p95|max)_seconds$`, "wait by requested GPUs"},
+	{`\.(mean|p\d+|max)(?:_seconds)?$`, ""},
+	{`^evictions_(\w+)$`, "the job's part of the metrics `evictions.*`"},
+	{`^stalled_(\w+)_gpu_hours$`, "stall time by bottleneck link; null without a fabric"},
+	{`^gpu_hours\.stall_(\w+)\.(\w+)$`, "stall time by bottleneck: NVLink, NIC, or the uplinks " +
+		"1, 2, and 3 or more levels above the host"},
+	{`^verdicts\.(\w+)$`, "number of verdicts"},
+}
+
+// docRow is one name or family. name has a %s for each list of variants.
+type docRow struct {
+	name, attributes, doc string
+	variants              [][]string
+}
+
+type docTable []*docRow
+
+// add merges a name into its family's row, unless their attributes differ.
+func (d *docTable) add(name, attributes, doc string) {
+	var parts []string
+	for _, f := range families {
+		at := regexp.MustCompile(f.pattern).FindStringSubmatchIndex(name)
+		if at == nil {
+			continue
+		}
+		for i := len(at) - 2; i > 0; i -= 2 {
+			parts = slices.Insert(parts, 0, name[at[i]:at[i+1]])
+			name = name[:at[i]] + "%s" + name[at[i+1]:]
+		}
+		doc, _, _ = strings.Cut(cmp.Or(f.doc, doc), "; mean")
+		break
+	}
+	i := slices.IndexFunc(*d, func(r *docRow) bool { return r.name == name && r.attributes == attributes })
+	if i < 0 {
+		i, *d = len(*d), append(*d, &docRow{name, attributes, doc, make([][]string, len(parts))})
+	}
+	for k, part := range parts {
+		if r := (*d)[i]; !slices.Contains(r.variants[k], part) {
+			r.variants[k] = append(r.variants[k], part)
+		}
+	}
+}
+
+func (d docTable) String() string {
+	var b strings.Builder
+	for _, r := range d {
+		name := r.name
+		for _, v := range r.variants {
+			name = strings.Replace(name, "%s", "{"+strings.Join(v, ",")+"}", 1)
+		}
+		fmt.Fprintf(&b, "|`%s`|%s|%s|\n", name, r.attributes, r.doc)
+	}
+	return b.String()
+}
+
+func columnsMarkdown() string {
+	var b strings.Builder
+	for _, table := range rundir.Tables() {
+		fmt.Fprintf(&b, "### %s\n\nA row is %s.", table.File, table.Row)
+		if table.When != "" {
+			fmt.Fprintf(&b, " Written if %s.", table.When)
+		}
+		var rows docTable
+		for _, c := range table.Columns {
+			rows.add(c.Name, c.Kind.String()+"|"+c.Unit, c.Doc)
+		}
+		fmt.Fprintf(&b, "\n\n|Column|Type|Unit|Meaning|\n|---|---|---|---|\n%s\n", rows)
+	}
+	return b.String()
+}
+
+func metricsMarkdown() string {
+	var rows docTable
+	for _, m := range Metrics() {
+		if m.Doc == strings.TrimPrefix(m.Name, "window.")+" in the measurement window" {
+			continue // marked on the whole-run metric
+		}
+		marks := m.Better.Arrow()
+		if m.Exact {
+			marks += "="
+		}
+		if _, ok := LookupMetric("window." + m.Name); ok {
+			marks += "W"
+		}
+		rows.add(m.Name, m.Unit+"|"+marks, m.Doc)
+	}
+	return "A metric marked W also exists as `window.NAME`, restricted to the measurement window.\n\n" +
+		"|Metric|Unit|Marks|Meaning|\n|---|---|---|---|\n" + rows.String()
 }

@@ -38,7 +38,7 @@ func wantLine(t *testing.T, table, label, want string) {
 	}
 }
 
-// A run in which nothing starts says never; a run without jobs has nothing to say.
+// Unstarted jobs show "never", and a run without jobs shows dashes.
 func TestTableOfNothing(t *testing.T) {
 	table := tableOf(t, reporttest.Result(3, 8), reporttest.Result(0, 8))
 	wantLine(t, table, "jobs finished", "↑ 0 of 3 0 of 0")
@@ -58,7 +58,7 @@ func TestTableOfSlowdownsWithoutAllReduce(t *testing.T) {
 	}
 }
 
-// Causes that nobody met are not shown; one that a single policy met is shown for all.
+// A rare row is shown for all runs if it is non-zero in any.
 func TestRareRows(t *testing.T) {
 	quiet, disturbed := reporttest.Result(1, 8), reporttest.Result(1, 8)
 	labels := []string{"jobs deactivated", "evictions: node", "evictions: pods not ready in time", "stall, contention", "lost", "backoff", "topology", "down", "quota reserved"}
@@ -86,7 +86,7 @@ func TestRareRows(t *testing.T) {
 	wantLine(t, table, "topology", "0 1.00 10.0%")
 }
 
-// The four parts, the losses of running time and what is down are all of the capacity.
+// The top-level rows sum to the capacity.
 func TestTableAccountsForEverything(t *testing.T) {
 	r := reporttest.Result(1, 64)
 	for i := range int(ledger.NoDemand) {
@@ -113,7 +113,6 @@ func TestTableAccountsForEverything(t *testing.T) {
 	}
 }
 
-// Parts and their causes agree.
 func TestCausesSumToTheirPart(t *testing.T) {
 	r := reporttest.Result(1, 64)
 	r.Books.Move(0, ledger.NoDemand, ledger.Held, 2000)
@@ -130,13 +129,12 @@ func TestCausesSumToTheirPart(t *testing.T) {
 	wantLine(t, table, "idle GPU-hours", "↓ 640.0 100.0%")
 }
 
-// Every row of the table reads metrics that there are.
 func TestRowsReadTheRegistry(t *testing.T) {
 	all := Values{}
 	for _, m := range metrics.All() {
 		v := Value{Name: m.Name, Number: 1}
 		if m.Name == "jobs.submitted" {
-			v.Number = 2 // of classes of jobs, none is all
+			v.Number = 2 // no size class has all jobs
 		}
 		all = append(all, v)
 	}
@@ -155,8 +153,7 @@ func TestRowsReadTheRegistry(t *testing.T) {
 	plain("oops", "no.such.metric")
 }
 
-// A run whose policy has a name wider than the terminal still gets its column, with the name
-// in several lines, and the title keeps to the terminal.
+// A long policy name and the title wrap to the terminal.
 func TestOneWidePolicy(t *testing.T) {
 	r := NewRun(strings.Repeat("long", 40), reporttest.Result(1, 1), nil)
 	d := &Document{Scenario: strings.Repeat("what it is about ", 7), Version: "v1.0.0", Runs: []Run{r, r}}
@@ -186,8 +183,8 @@ func TestTableIgnoresTheLocale(t *testing.T) {
 	}
 }
 
-// The table calls a place by the name of the level.
-func TestPlacesInTheTable(t *testing.T) {
+// The table names a bottleneck by its topology level.
+func TestBottlenecksInTheTable(t *testing.T) {
 	var out bytes.Buffer
 	doc := &Document{Runs: []Run{NewRun("per-pod", reporttest.Contention(t), nil)}}
 	if err := Render(&out, "table", doc); err != nil {

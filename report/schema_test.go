@@ -9,7 +9,7 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// YAML, read by a YAML reader, is the JSON.
+// YAML and JSON decode to the same value.
 func TestYAMLIsTheJSON(t *testing.T) {
 	d := sampleDocument()
 	d.Warnings = append(d.Warnings, "quotes \" ' : # - and\nlines", "", "true", "1e3", "~", "ünï <&>")

@@ -36,7 +36,7 @@ func TestWaitsBySize(t *testing.T) {
 	}
 }
 
-// One class of jobs is no split.
+// A single size class adds no rows.
 func TestOneSize(t *testing.T) {
 	r := reporttest.Result(2, 64)
 	reporttest.Finish(&r.Jobs[0], 60, 600)

@@ -11,8 +11,7 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// sampleDocument is a comparison written down by hand that has something to say in every group of
-// the table: a policy that hangs, one that evicts, and one that does well.
+// sampleDocument fills every table group, with a deadlocking, an evicting and a healthy policy.
 func sampleDocument() *Document {
 	perPod := reporttest.Result(8, 64)
 	perPod.Policy, perPod.Digest, perPod.End = "per-pod", 0x0123456789abcdef, 10*reporttest.Hour
@@ -76,8 +75,7 @@ func TestRenderGoldens(t *testing.T) {
 	}
 }
 
-// A table keeps to the terminal, however many policies there are and whatever they are
-// called; one policy alone may not fit.
+// The table fits the terminal for any number of policies.
 func TestTableKeepsToTheTerminal(t *testing.T) {
 	d := sampleDocument()
 	for _, label := range []string{"per-pod/pack", "gang strategy=StrictFIFO", "easy-backfill", "kai"} {

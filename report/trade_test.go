@@ -51,7 +51,7 @@ func TestTrade(t *testing.T) {
 	}
 }
 
-// A run traded against itself gives and gets nothing; a document without trades says nothing.
+// A run compared with itself shows no differences, and absent trades are not rendered.
 func TestTradeRenders(t *testing.T) {
 	base, other := tradedRuns()
 	doc := &Document{Runs: []Run{NewRun("required", base, nil)}}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func Test32BitBuildsSayWhatTheyCannotDo(t *testing.T) {
+func Test32BitBuildsReturnUnsupported(t *testing.T) {
 	if err := WriteParquet(&bytes.Buffer{}, NewTable(), nil); !errors.Is(err, ErrUnsupported) {
 		t.Errorf("write: %v", err)
 	}

@@ -68,7 +68,7 @@ func TestRoundTrip(t *testing.T) {
 	}
 }
 
-// Rows that are written as they are made give the bytes of the whole table.
+// Streaming gives the same bytes as writing the whole table.
 func TestStreamParquet(t *testing.T) {
 	for _, rows := range []int{0, 1, 1000, rowGroup, rowGroup + 1000} {
 		put := func(to *Table, i int) {
@@ -227,9 +227,8 @@ func TestSameBytesWhateverWasWrittenBefore(t *testing.T) {
 	group.Wait()
 }
 
-// TestSameBytesAsEver fails when the bytes of a file change: between machines that must
-// not happen; with a new version of the Parquet library it may, and the number is updated.
-func TestSameBytesAsEver(t *testing.T) {
+// File bytes must not vary between machines. A Parquet library upgrade may require a new hash.
+func TestGoldenBytes(t *testing.T) {
 	h := fnv.New64a()
 	h.Write(write(t, sample(3000, true), [][2]string{{"seed", "1"}}))
 	const want = "26ab13440d0750f1"
@@ -238,7 +237,7 @@ func TestSameBytesAsEver(t *testing.T) {
 	}
 }
 
-func TestWhatTheFileDeclares(t *testing.T) {
+func TestFileMetadata(t *testing.T) {
 	f, err := file.NewParquetReader(bytes.NewReader(write(t, sample(50, true), nil)))
 	if err != nil {
 		t.Fatal(err)
@@ -324,7 +323,7 @@ func TestEveryFailedWriteIsReported(t *testing.T) {
 	}
 }
 
-// unclosable fails the test when somebody closes it.
+// unclosable fails the test if it is closed.
 type unclosable struct {
 	io.Writer
 	t *testing.T

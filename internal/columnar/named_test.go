@@ -46,7 +46,7 @@ func checkValues[T comparable](t *testing.T, v Values[T], err error, want T) {
 	}
 }
 
-func TestColumnsByNameSayWhatThereIs(t *testing.T) {
+func TestColumnLookupErrors(t *testing.T) {
 	table := NewTable(Column{Name: "n", Kind: Int64}, Column{Name: "s", Kind: String})
 	for _, c := range []struct {
 		column, want string

@@ -55,7 +55,7 @@ func TestTableHoldsWhatIsAppended(t *testing.T) {
 	}
 }
 
-func TestTableWithoutNullsSaysSo(t *testing.T) {
+func TestHasNulls(t *testing.T) {
 	tab := NewTable(everyKind()...)
 	appendRow(tab, 1, 1, "", "", false, Int128{})
 	for c := range tab.Columns() {
@@ -90,7 +90,7 @@ func TestIndexFindsColumnsByName(t *testing.T) {
 	}
 }
 
-func TestMistakesOfTheProgramPanic(t *testing.T) {
+func TestMisusePanics(t *testing.T) {
 	for name, mistake := range map[string]func(){
 		`int64 value for string column "s"`: func() { NewTable(Column{Name: "s", Kind: String}).AppendInt64(0, 1) },
 		`bool value for int64 column "i"`:   func() { NewTable(Column{Name: "i"}).AppendBool(0, true) },

@@ -20,7 +20,6 @@ import (
 
 func number64(v float64) *float64 { return &v }
 
-// gateMetric is a metric that is not better than it was, by its rule.
 func gateMetric(name, better, rule string, baseline, value *float64, v Verdict) Metric {
 	m := Metric{Name: name, Unit: "s", Better: better, Rule: rule, Baseline: baseline, Value: value, Verdict: v}
 	switch {
@@ -35,7 +34,7 @@ func gateMetric(name, better, rule string, baseline, value *float64, v Verdict) 
 	return m
 }
 
-// someGate has everything that there is to be said.
+// someGate exercises every part of a report.
 func someGate() *Report {
 	cfg := reporttest.Result(2, 4).Config
 	late := sim.Transition{Time: 300 * reporttest.Second, Kind: sim.Admit, Job: 1, Rank: -1, Place: 0, Count: 1, Why: sim.Why(sim.ReasonShape)}
@@ -67,10 +66,10 @@ func someGate() *Report {
 	g := &Report{Version: "v0.2.0", Corpus: "corpus", Scenarios: []Scenario{
 		{Name: "equal", File: "corpus/equal.yaml", Policies: []Policy{{Label: "gang", Digests: []Digest{{1, "01", "01", OK}},
 			Metrics: []Metric{gateMetric("requeues", "lower", "exact", number64(2), number64(2), OK)}}}},
-		{Name: "worse", File: "corpus/worse.yaml", Notes: []string{"the baseline is of gangplan v0.1.0, this is v0.2.0"}, Policies: []Policy{worse,
+		{Name: "worse", File: "corpus/worse.yaml", Notes: []string{"the baseline is from gangplan v0.1.0, this is v0.2.0"}, Policies: []Policy{worse,
 			{Label: "gone", Problem: "the baseline has this policy, the scenario does not"}}},
 		{Name: "seeds", File: "corpus/seeds.yaml", Policies: []Policy{seeds}},
-		{Name: "fresh", File: "corpus/fresh.yaml", Problem: "there is no baseline; gangplan check corpus --update takes it as it is now"},
+		{Name: "fresh", File: "corpus/fresh.yaml", Problem: "there is no baseline; gangplan check corpus --update accepts the current results"},
 	}}
 	g.Finish()
 	return g
@@ -107,8 +106,8 @@ func TestGateRenderings(t *testing.T) {
 	}
 }
 
-// Numbers that differ are never written the same.
-func TestApart(t *testing.T) {
+// Unequal numbers are never formatted identically.
+func TestDistinguish(t *testing.T) {
 	for _, c := range []struct {
 		a, b float64
 		want string
@@ -135,7 +134,7 @@ func TestGateUpdated(t *testing.T) {
 	reporttest.Golden(t, "gate.updated", written(t, func(w io.Writer) error { return g.Write(w, "table", Options{}) }))
 }
 
-// A gate of which nothing is to be said says so in two lines; what is better is said too.
+// An unchanged corpus gives a two-line report, and improvements are listed.
 func TestGatePassed(t *testing.T) {
 	g := someGate()
 	for _, c := range []struct {
@@ -143,7 +142,7 @@ func TestGatePassed(t *testing.T) {
 		want string
 	}{
 		{g.Scenarios[:1], "corpus · 1 scenario, 1 run, 1 metric · gangplan v0.2.0\n\n✓ 1 scenario: equal to the baseline\npassed\n"},
-		{g.Scenarios[2:3], "passed; the baselines can be brought up to date by gangplan check corpus --update\n"},
+		{g.Scenarios[2:3], "passed; to refresh the baselines, run gangplan check corpus --update\n"},
 	} {
 		passed := &Report{Version: g.Version, Corpus: g.Corpus, Scenarios: c.keep}
 		passed.Finish()
@@ -154,7 +153,7 @@ func TestGatePassed(t *testing.T) {
 	}
 }
 
-// many is a gate of which n policies fail, each a little worse than the one before.
+// many returns a report with n failing policies of increasing severity.
 func many(n int) *Report {
 	g := &Report{Corpus: "corpus"}
 	for i := range n {
@@ -185,7 +184,7 @@ func TestAnnotationsAreCapped(t *testing.T) {
 	}
 }
 
-// What stands in an annotation cannot end it or begin another property.
+// User text cannot end an annotation or start another property.
 func TestAnnotationsAreEscaped(t *testing.T) {
 	g := &Report{Corpus: "corpus", Scenarios: []Scenario{{Name: "a,b:c", File: "x,y:z%.yaml", Problem: "100%\r\n::error::no"}}}
 	want := "::error file=x%2Cy%3Az%25.yaml,line=1,title=a%2Cb%3Ac::100%25%0D%0A::error::no\n"
@@ -194,7 +193,7 @@ func TestAnnotationsAreEscaped(t *testing.T) {
 	}
 }
 
-// A summary ends with whole sections and says what is left out, whatever the limit.
+// A truncated summary ends at a section boundary and notes the omission.
 func TestSummaryIsCapped(t *testing.T) {
 	g := many(400)
 	whole := g.Summary(math.MaxInt)
@@ -212,7 +211,7 @@ func TestSummaryIsCapped(t *testing.T) {
 	}
 }
 
-// The file of a summary is appended to, and stays one that GitHub shows.
+// Appending keeps the summary within GitHub's size limit.
 func TestAppendSummary(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "summary.md")
 	before := strings.Repeat("x", SummaryLimit-3000)
@@ -226,7 +225,7 @@ func TestAppendSummary(t *testing.T) {
 	if err != nil || len(got) >= SummaryLimit || len(got) <= len(before)+1000 || !strings.Contains(string(got[len(before):]), "are left out") {
 		t.Errorf("%d bytes, %v", len(got), err)
 	}
-	for range 3 { // there is no room any more
+	for range 3 { // the file is full
 		if err := many(300).AppendSummary(path); err != nil {
 			t.Fatal(err)
 		}
@@ -239,7 +238,7 @@ func TestAppendSummary(t *testing.T) {
 	}
 }
 
-// A JUnit report is well-formed whatever names there are, and is written whole or not at all.
+// A JUnit report is well-formed for any names and is written atomically.
 func TestSaveJUnit(t *testing.T) {
 	g := someGate()
 	g.Scenarios[0].Name = "a<b>&\"\x00\x1b"
@@ -282,7 +281,7 @@ func TestSaveJUnit(t *testing.T) {
 	}
 }
 
-// A writer that fails is reported by every rendering.
+// Every format returns the writer's error.
 func TestGateFailedWrites(t *testing.T) {
 	g := someGate()
 	full := errors.New("no space")
@@ -300,7 +299,7 @@ type failingWriter struct{ err error }
 
 func (w failingWriter) Write([]byte) (int, error) { return 0, w.err }
 
-// JSON has null for what is infinite, and says of every metric what it is held to.
+// JSON encodes infinity as null and includes each metric's limit.
 func TestGateJSON(t *testing.T) {
 	var got struct {
 		Passed    bool

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// The means of some samples, by hand.
 func TestFragmentationMetrics(t *testing.T) {
 	r := reporttest.FullResult()
 	vs := Measure(r, nil)
@@ -26,8 +25,7 @@ func TestFragmentationMetrics(t *testing.T) {
 	}
 }
 
-// In a cluster of hosts only, hosts stand for the level above them; without samples there
-// are no means, and without a free GPU no share of them.
+// A flat cluster falls back to the host level. Means need samples, and shares need free GPUs.
 func TestFragmentationMetricsWithout(t *testing.T) {
 	r := reporttest.FullResult()
 	r.Config.Cluster.Levels = []string{"host"}
@@ -51,7 +49,7 @@ func TestFragmentationMetricsWithout(t *testing.T) {
 	}
 }
 
-// summary.json tells the levels apart, and has no part for a result that was not run.
+// summary.json has one entry per level, and none for a result built without the engine.
 func TestFragmentationSummary(t *testing.T) {
 	text := reporttest.JSON(t, newFragmentation(reporttest.FullResult()))
 	for _, want := range []string{`"samples": 2`, `"largest_gang_mean_milli_gpu": 6500`, `"unusable_mean_milli_gpu": 1500`, `"unusable_milli_gpu": 3000`,

@@ -13,8 +13,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The registry is a contract with everybody's gates and dashboards: the golden makes any
-// change of it visible.
+// Users' gates and dashboards depend on the registry, so a golden file exposes every change.
 func TestRegistryGolden(t *testing.T) {
 	var b strings.Builder
 	for _, m := range All() {
@@ -51,8 +50,7 @@ func TestRegistryIsSound(t *testing.T) {
 	}
 }
 
-// With nothing started and nothing finished, every statistic is null and every count is
-// there.
+// If no job starts, all statistics are null and all counts are present.
 func TestNothingStarted(t *testing.T) {
 	vs := Measure(reporttest.Result(3, 8), nil)
 	for _, v := range vs {
@@ -79,8 +77,8 @@ func TestNoJobsNoGPUs(t *testing.T) {
 	}
 }
 
-// Ten jobs wait 0 to 90 s in steps of ten, in shuffled order; the last two never start.
-// Nearest rank: p50 is the 5th of ten, p90 the 9th, which never came.
+// Ten shuffled jobs wait 0 to 90 s, and the last two never start. By nearest rank p50 is the 5th
+// job and p90 the 9th, which is null.
 func TestQuantilesCountJobsThatNeverStart(t *testing.T) {
 	r := reporttest.Result(10)
 	for i, wait := range []int64{70, 0, 30, 60, 10, 50, 20, 40} {
@@ -119,7 +117,7 @@ func TestJobCounts(t *testing.T) {
 	}
 }
 
-// A job carried into the window disturbs and is disturbed, but its waits are not measured.
+// Carried jobs count towards evictions but not towards waits.
 func TestCarriedJobsAreOutsideWaits(t *testing.T) {
 	r := reporttest.Result(2)
 	reporttest.Finish(&r.Jobs[0], 1000, 5000)
@@ -173,7 +171,7 @@ func TestSlowdownsAreWeightedByGPUTime(t *testing.T) {
 	}
 }
 
-// GPU-hours are summed over GPU models, and whole hours come out whole.
+// GPU-hours are summed over GPU models, and whole hours are exact.
 func TestGPUHours(t *testing.T) {
 	r := reporttest.Result(0, 8, 2)
 	r.Books.Move(0, ledger.NoDemand, ledger.Held, 3000)
@@ -223,9 +221,8 @@ func TestMetricsOfARealRun(t *testing.T) {
 	}
 }
 
-// Two gangs of eight that start at once: pods one by one each get half and hang, whole
-// gangs follow each other.
-func TestMetricsTellGangsFromPods(t *testing.T) {
+// Two simultaneous gangs deadlock under per-pod scheduling and run in turn under gang admission.
+func TestMetricsDistinguishPolicies(t *testing.T) {
 	hung, _ := reporttest.Simulate(t, "per-pod", nil, reporttest.DeadlockingJobs()...)
 	vs := Measure(hung, nil)
 	if _, ok := vs.Get("wait.p50_seconds"); ok || reporttest.Get(t, vs, "jobs.unstarted") != 2 || reporttest.Get(t, vs, "verdicts.deadlock") != 1 {
@@ -240,7 +237,7 @@ func TestMetricsTellGangsFromPods(t *testing.T) {
 	}
 }
 
-func TestOwnBooksAreACopy(t *testing.T) {
+func TestLedgerTotalsAreACopy(t *testing.T) {
 	r, _ := reporttest.Simulate(t, "gang", nil, reporttest.Gang("A", 0, 4, 100))
 	b := NewLedgerTotals(r)
 	before := r.Books.Sum(0, ledger.Useful)
@@ -280,8 +277,8 @@ func BenchmarkMeasure(b *testing.B) {
 	}
 }
 
-// Books of a run that never had any are empty, not a crash.
-func TestMeasureWithoutBooks(t *testing.T) {
+// A result without a ledger has empty totals.
+func TestMeasureWithoutLedger(t *testing.T) {
 	r := reporttest.Result(1, 8)
 	r.Books = nil
 	vs := Measure(r, nil)
@@ -290,7 +287,7 @@ func TestMeasureWithoutBooks(t *testing.T) {
 	}
 }
 
-// NaN and infinity are no results; better a crash than a file that says so.
+// A NaN or infinite metric panics instead of reaching a file.
 func TestValuesAreFinite(t *testing.T) {
 	defer func() {
 		if recover() == nil {
@@ -301,7 +298,7 @@ func TestValuesAreFinite(t *testing.T) {
 	_ = Value{Name: "x", Number: 1 / zero}.Text()
 }
 
-// A verdict names jobs by their ids wherever they stand in the trace.
+// A verdict names jobs by id, not by position.
 func TestVerdictJobs(t *testing.T) {
 	r := reporttest.Result(5)
 	r.Findings = []sim.Finding{{Kind: sim.Livelock, Time: 9, Jobs: []int32{4, 0}}, {Kind: sim.Deadlock}}

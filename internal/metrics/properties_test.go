@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// drawRow draws what became of a job, consistent in itself.
+// drawRow generates a self-consistent job outcome.
 func drawRow(t *rapid.T) sim.JobRow {
 	nanos := func(label string, most int64) int64 { return rapid.Int64Range(0, most).Draw(t, label) }
 	row := sim.JobRow{State: sim.Queued, Pods: 1, GPUs: nanos("gpus", 64_000), Submit: nanos("submit", 1000*reporttest.Second),
@@ -39,7 +39,7 @@ func drawResult(t *rapid.T) *sim.Result {
 	return r
 }
 
-// naiveQuantile is nearest rank by the book: sort all, count up to the rank.
+// naiveQuantile is the reference implementation of nearest rank.
 func naiveQuantile(values []float64, percent int) (float64, bool) {
 	values = slices.Sorted(slices.Values(values))
 	for i := range values {
@@ -50,7 +50,7 @@ func naiveQuantile(values []float64, percent int) (float64, bool) {
 	return 0, false
 }
 
-// naiveTimes lists a time from submit of every measured job, +Inf where it did not come.
+// naiveTimes lists each measured job's time from submission to an event, +Inf for never.
 func naiveTimes(r *sim.Result, of func(row *sim.JobRow) int64) []float64 {
 	var times []float64
 	for j := range r.Jobs {
@@ -89,7 +89,7 @@ func TestQuantilesAgainstNaive(t *testing.T) {
 	})
 }
 
-// Nothing depends on the order of the jobs, to the last bit.
+// Metrics are bit-identical under any job order.
 func TestMeasureIgnoresTheOrderOfJobs(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawResult(t)
@@ -104,7 +104,7 @@ func TestMeasureIgnoresTheOrderOfJobs(t *testing.T) {
 	})
 }
 
-// Counts fit together, and quantiles grow.
+// Counts are consistent and quantiles are monotone.
 func TestMetricsAreConsistent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		vs := Measure(drawResult(t), nil)
@@ -124,7 +124,6 @@ func TestMetricsAreConsistent(t *testing.T) {
 	})
 }
 
-// Values survive JSON to the last bit.
 func TestValuesRoundTrip(t *testing.T) {
 	number := rapid.Float64().Filter(func(f float64) bool { return !math.IsInf(f, 0) && !math.IsNaN(f) })
 	rapid.Check(t, func(t *rapid.T) {

@@ -24,9 +24,8 @@ func stored(t interface{ Fatal(...any) }, s *Summary) *Summary {
 	return out
 }
 
-// A stored run is kept on to the very numbers of the run itself, every metric of the
-// registry included.
-func TestKeptOnIsMeasuredLater(t *testing.T) {
+// Extending a stored run gives exactly the metrics of extending the live result.
+func TestExtendedMatchesMeasure(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawResult(t)
 		r.ReservedRate = rapid.Int64Range(0, 64_000).Draw(t, "quota taken")
@@ -47,7 +46,7 @@ func TestKeptOnIsMeasuredLater(t *testing.T) {
 	})
 }
 
-func TestKeptOnRefuses(t *testing.T) {
+func TestExtendedErrors(t *testing.T) {
 	for _, c := range []struct {
 		spoil func(s *Summary)
 		end   int64
@@ -59,7 +58,7 @@ func TestKeptOnRefuses(t *testing.T) {
 		{func(s *Summary) { s.Models[0].Accounts = s.Models[0].Accounts[1:] }, 2, "accounts, expected"},
 		{func(s *Summary) { s.Models[0].Accounts[0].Account = "idle" }, 2, "account idle in the place of"},
 		{func(s *Summary) { s.Models[0].Running = 8000 }, 2, "still running"},
-		{func(s *Summary) {}, -1, "after the"},
+		{func(s *Summary) {}, -1, "to the earlier"},
 	} {
 		r := reporttest.Result(0, 8)
 		s := stored(t, NewSummary("gang", r))

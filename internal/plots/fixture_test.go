@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// stored are tables as a run directory has them.
+// stored is an in-memory implementation of Tables.
 type stored struct{ jobs, ledger, queues, series *columnar.Table }
 
 // cut returns the named columns of a table.
@@ -84,7 +84,7 @@ func ran(label string, jobs ...job) Run {
 	return Run{Label: label, Summary: &report.Summary{}, Tables: stored{jobs: jobsOf(jobs...)}}
 }
 
-// metrics are some metrics by name.
+// metricValues builds Values from name and number pairs.
 func metricValues(pairs ...any) (out report.Values) {
 	for i := 0; i < len(pairs); i += 2 {
 		v, ok := pairs[i+1].(float64)
@@ -93,7 +93,7 @@ func metricValues(pairs ...any) (out report.Values) {
 	return out
 }
 
-// drawn is a chart that must be drawn, and that figure takes.
+// drawn builds a chart and checks that it renders.
 func drawn(t *testing.T, kind string, in *Input, o Options) *figure.Chart {
 	t.Helper()
 	c, err := try(kind, in, o)
@@ -114,7 +114,7 @@ func try(kind string, in *Input, o Options) (*figure.Chart, error) {
 	return k.Draw(in, o)
 }
 
-// points are those of a line of a panel, as text.
+// points formats the points of a named line.
 func points(p *figure.Panel, name string) string {
 	i := slices.IndexFunc(p.Lines, func(l figure.Line) bool { return l.Name == name })
 	if i < 0 {
@@ -134,7 +134,6 @@ func names(p *figure.Panel) (out []string) {
 	return out
 }
 
-// wants compares texts.
 func wants(t *testing.T, what, got, want string) {
 	t.Helper()
 	if got != want {
@@ -142,7 +141,7 @@ func wants(t *testing.T, what, got, want string) {
 	}
 }
 
-// fails wants an error that says something.
+// fails requires an error that contains want.
 func fails(t *testing.T, err error, want string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), want) {
@@ -150,5 +149,4 @@ func fails(t *testing.T, err error, want string) {
 	}
 }
 
-// say writes things with blanks between them.
 func say(things ...any) string { return strings.TrimSpace(fmt.Sprintln(things...)) }

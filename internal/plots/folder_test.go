@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// listing is what is in a folder.
 func listing(t *testing.T, dir string) string {
 	t.Helper()
 	entries, err := os.ReadDir(dir)
@@ -25,9 +24,8 @@ func listing(t *testing.T, dir string) string {
 	return strings.Join(list, " ")
 }
 
-// The usual plots of a sweep are those that its axes allow; the folder is as new as the
-// sweep, and nothing of an interrupted try is left.
-func TestWriteUsual(t *testing.T) {
+// Default plots follow the sweep's axes. Stale plots and staging directories are removed.
+func TestWriteDefaults(t *testing.T) {
 	dir := t.TempDir()
 	left, old := filepath.Join(dir, folderStage+"0000000a-1"), time.Now().Add(-48*time.Hour)
 	if err := errors.Join(os.Mkdir(left, 0o777), os.Chtimes(left, old, old)); err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// smallRuns are two runs with something to see in every kind.
+// smallRuns are two runs with data for every kind of plot.
 func smallRuns() *Input {
 	slow := lasting(30)
 	slow.run, slow.allReduce, slow.locality, slow.contention, slow.requeues = 3600, 1.8, 1.5, 1.2, 2
@@ -40,8 +40,7 @@ func smallSweep() *Input {
 	}, numbers("racks", "", 1, 2, 4), numbers("timeout", "s", 60, 600), words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2, 3))
 }
 
-// Every kind is pinned by a picture of small data that no change of the engine moves; those
-// of docs/plots.md are of real runs.
+// These golden files use fixed data, so engine changes do not affect them.
 func TestDeterminismOfEveryKind(t *testing.T) {
 	defer func() { sized = sizeOf }()
 	sized = func(c *sweep.Cell) (float64, error) { return []float64{32, 64, 128}[c.At[0]], nil }

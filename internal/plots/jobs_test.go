@@ -20,7 +20,7 @@ func TestWaitCDF(t *testing.T) {
 	}}
 	c := drawn(t, "wait-cdf", in, Options{})
 	wants(t, "title", c.Title, "Wait, p95: 2h under per-pod, never under gang")
-	wants(t, "caption", c.Caption, "Over all 5 jobs, from submit until all pods of the job run. Never started, so that the line ends below 100%: 1 under gang.")
+	wants(t, "caption", c.Caption, "Over all 5 jobs, from submit until all pods of the job run. Never started, so the line ends below 100%: 1 under gang.")
 	wants(t, "gang", points(&c.Panels[0], "gang"), "0:0 0:20 60:60 3600:80 8640:80")
 	wants(t, "per-pod", points(&c.Panels[0], "per-pod"), "30:0 30:40 90:60 120:80 7200:100 8640:100")
 	wants(t, "guide", fmt.Sprint(c.Panels[0].Guides), "[{95 95%}]")
@@ -34,7 +34,6 @@ func TestWaitCDFOfNothing(t *testing.T) {
 	wants(t, "title", c.Title, "Jobs that ever start: 50% under other, 0% under gang")
 }
 
-// The quantile of a title is that of the metrics.
 func TestQuantileIsThatOfTheMetrics(t *testing.T) {
 	for n := 1; n < 60; n++ {
 		var w waits
@@ -93,7 +92,7 @@ func TestSlowdownCDF(t *testing.T) {
 	c := drawn(t, "slowdown-cdf", &Input{Runs: []Run{r, ran("other", lasting(1))}}, Options{})
 	wants(t, "title", c.Title, "95% of GPU-time has an all-reduce slowdown of at most 4× under gang")
 	wants(t, "all", points(&c.Panels[0], "gang"), "1:0 1:50 2:75 4:100 4:100")
-	if len(c.Panels) != 2 || !strings.Contains(c.Caption, "Neighbours have no part in it.") || c.Panels[1].X.Max != 4 {
+	if len(c.Panels) != 2 || !strings.Contains(c.Caption, "Contention causes no slowdown.") || c.Panels[1].X.Max != 4 {
 		t.Errorf("%d panels, %q", len(c.Panels), c.Caption)
 	}
 	c = drawn(t, "slowdown-cdf", &Input{Runs: []Run{ran("gang", lasting(1))}}, Options{})
@@ -125,7 +124,7 @@ func TestJobsThatCannotBeRead(t *testing.T) {
 	}
 }
 
-// A hundred thousand jobs make a picture of a usual size.
+// File size stays bounded with 100,000 jobs.
 func TestManyJobs(t *testing.T) {
 	var jobs []job
 	for i := range 100_000 {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// What runs that several tests look at are made with and kept in.
+// State for the runs that several tests share.
 var (
 	testContext = context.Background()
 	testFolder  string

@@ -9,7 +9,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/gangplan/gangplan/internal/columnar"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -17,8 +16,7 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// An axis is logarithmic where its ends are far apart and nothing is 0; times are written as
-// times.
+// A wide positive range is logarithmic, and seconds are formatted as durations.
 func TestAxisOf(t *testing.T) {
 	for _, c := range []struct {
 		unit        string
@@ -29,7 +27,7 @@ func TestAxisOf(t *testing.T) {
 		{"", 1, 29.9, figure.Linear, "x"},
 		{"", 1, 30, figure.Log, "x, log scale"},
 		{"", 0, 1e6, figure.Linear, "x"},
-		{"", math.Inf(1), 0, figure.Linear, "x"}, // of no values above 0
+		{"", math.Inf(1), 0, figure.Linear, "x"}, // no positive values
 		{"s", 60, 600, figure.Seconds, "x"},
 		{"s", 1, 3600, figure.LogSeconds, "x, log scale"},
 		{"s", 0, 3600, figure.Seconds, "x"},
@@ -46,7 +44,7 @@ func TestAxisOf(t *testing.T) {
 	}
 }
 
-// The axis of a metric is made by its values above 0 that are numbers.
+// Only finite positive values determine a metric's scale.
 func TestMetricAxis(t *testing.T) {
 	wait, _ := report.LookupMetric("wait.p95_seconds")
 	idle, _ := report.LookupMetric("gpu_hours.idle")
@@ -65,8 +63,7 @@ func TestMetricAxis(t *testing.T) {
 	}
 }
 
-// A title tells the best place, how many are as good, and nothing of what is neither good
-// nor bad.
+// A title names the best point and counts ties, except for neutral metrics.
 func TestTitlesOfTheBest(t *testing.T) {
 	inf, nan := math.Inf(1), math.NaN()
 	for _, c := range []struct {
@@ -74,15 +71,15 @@ func TestTitlesOfTheBest(t *testing.T) {
 		values []float64
 		want   string
 	}{
-		{"wait.p95_seconds", []float64{120, 60, 180}, "Least wait, p95: 1m at b"},
-		{"wait.p95_seconds", []float64{60, 60, inf}, "Least wait, p95: 1m at a, and at 1 other place"},
+		{"wait.p95_seconds", []float64{120, 60, 180}, "Lowest wait, p95: 1m at b"},
+		{"wait.p95_seconds", []float64{60, 60, inf}, "Lowest wait, p95: 1m at a, and at 1 other point"},
 		{"wait.p95_seconds", []float64{inf, inf}, "Wait, p95: never, everywhere"},
-		{"wait.p95_seconds", []float64{nan, 60}, "Least wait, p95: 1m at b"},
+		{"wait.p95_seconds", []float64{nan, 60}, "Lowest wait, p95: 1m at b"},
 		{"wait.p95_seconds", []float64{nan, nan}, "No wait, p95"},
-		{"jobs.finished", []float64{1, 5, 3}, "Most jobs finished: 5 at b"},
-		{"utilisation", []float64{0.25, 0.5}, "Most utilisation: 0.5 at b"},
+		{"jobs.finished", []float64{1, 5, 3}, "Highest jobs finished: 5 at b"},
+		{"utilisation", []float64{0.25, 0.5}, "Highest utilisation: 0.5 at b"},
 		{"jobs.submitted", []float64{1, 5, 3}, "Jobs submitted over axes"},
-		{"gpu_hours.idle", []float64{1000, 2000}, "Least idle GPU-hours: 1,000 at a"},
+		{"gpu_hours.idle", []float64{1000, 2000}, "Lowest idle GPU-hours: 1,000 at a"},
 	} {
 		m, ok := report.LookupMetric(c.metric)
 		if !ok {
@@ -100,7 +97,7 @@ func TestPlaces(t *testing.T) {
 	wants(t, "one", under("racks 2", ""), "racks 2")
 	wants(t, "of a policy", under("racks 2", "gang"), "racks 2 under gang")
 	wants(t, "of more", under("racks 2", "gang, load 1"), "racks 2 (gang, load 1)")
-	wants(t, "some", notDrawn(nil)+notDrawn([]string{"a", "b"}), " Never, and so not drawn: a; b.")
+	wants(t, "some", notDrawn(nil)+notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
 	for n, want := range map[int]int{1: 1, 3: 1, 4: 2, 12: 2} {
 		if got := grid(n); got != want {
 			t.Errorf("%d panels stand in %d columns", n, got)
@@ -108,7 +105,6 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// Numbers are never written as less than nothing.
 func TestNoMinusZero(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := rapid.Float64Range(-0.01, 0.01).Draw(t, "v")
@@ -118,8 +114,7 @@ func TestNoMinusZero(t *testing.T) {
 	})
 }
 
-// An axis of numbers far apart gets a tick at each of few values, and room at its ends; one
-// of words has their names.
+// A short numeric axis has a tick per value and padding. A categorical axis has names.
 func TestAxesOfSweeps(t *testing.T) {
 	many := make([]float64, mostTicks+1)
 	for i := range many {
@@ -136,7 +131,7 @@ func TestAxesOfSweeps(t *testing.T) {
 	wants(t, "values", say(tb.text(2, 0), tb.text(3, 1), tb.text(0, 1), tb.position(3, 1), tb.position(2, 1)), "1m b 4 1 120")
 }
 
-// Whatever sizes there are, every job is in one class, and there are few.
+// Every job falls into exactly one of a bounded number of size classes.
 func TestClasses(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var jobs []job
@@ -165,8 +160,7 @@ func TestClasses(t *testing.T) {
 	})
 }
 
-// Of many queues the busiest have a line of their own, and the others one together; queues
-// of carried jobs alone have none.
+// The busiest queues get a line each and the rest share one. Carried jobs are ignored.
 func TestWaitCDFOfManyQueues(t *testing.T) {
 	var jobs []job
 	for q := range 30 {
@@ -190,7 +184,7 @@ func TestWaitCDFOfManyQueues(t *testing.T) {
 	}
 }
 
-// A line of waits never falls, and ends at the share that started.
+// A wait CDF is monotone and ends at the share of started jobs.
 func TestLinesOfWaits(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := waits{name: "x"}
@@ -222,8 +216,8 @@ func TestLinesOfWaits(t *testing.T) {
 	})
 }
 
-// Means of neighbours have the mean of all, where each stands for as many.
-func TestFewer(t *testing.T) {
+// Downsampling with equal groups preserves the mean.
+func TestDownsamplePoints(t *testing.T) {
 	for _, n := range []int{0, 1, mostSamples, mostSamples + 1, 10 * mostSamples} {
 		var points []figure.Point
 		for i := range n {
@@ -245,7 +239,7 @@ func TestFewer(t *testing.T) {
 	}
 }
 
-// The caption says over which intervals it was averaged, of all runs.
+// The caption covers the averaging intervals of all runs.
 func TestAveraged(t *testing.T) {
 	of := func(width int64) *course[amounts] {
 		c, err := readBooks(&Run{Tables: stored{ledger: booked(width, split(1, 0, 0, 0))}})
@@ -267,8 +261,8 @@ func TestAveraged(t *testing.T) {
 	}
 }
 
-// Rows of no length, and accounts that there are not, are left out.
-func TestBooksOfOddRows(t *testing.T) {
+// Zero-length rows and unknown accounts are skipped.
+func TestLedgerSkipsInvalidRows(t *testing.T) {
 	b := booked(hourNanos, split(1, 2, 3, 4))
 	b.AppendInt64(0, hourNanos)
 	b.AppendInt64(1, hourNanos)
@@ -288,7 +282,7 @@ func TestBooksOfOddRows(t *testing.T) {
 	}
 }
 
-// Runs without samples are told what would give them some.
+// The error for a run without samples explains how to enable them.
 func TestFragmentationWithoutSamples(t *testing.T) {
 	none := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: sampledAs(0, nil)}}
 	for _, in := range []*Input{{Runs: []Run{none}}, {Runs: []Run{none, {Label: "x", Summary: none.Summary, Tables: none.Tables}}}} {
@@ -302,7 +296,7 @@ func TestFragmentationWithoutSamples(t *testing.T) {
 	wants(t, "one of two", c.Title, "Largest gang that fits into one rack, on average: 4 GPUs under per-pod")
 }
 
-// A ledger of nothing says so, and a job without a share of the cluster is no division by 0.
+// An empty ledger has its own title and causes no division by zero.
 func TestLedgerOfNothing(t *testing.T) {
 	empty := &report.Summary{Reserved: "0", AtRisk: "0"}
 	c := drawn(t, "ledger", &Input{Runs: []Run{{Label: "gang", Summary: empty}}}, Options{})
@@ -310,7 +304,7 @@ func TestLedgerOfNothing(t *testing.T) {
 	wants(t, "bars", say(len(c.Panels[0].Bars.Layers), c.Panels[0].Bars.Categories), "0 [gang]")
 }
 
-// GPU-time that is slower is counted once, whatever else there is.
+// A slowdown CDF counts each job's GPU-time once.
 func TestWeightedLines(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var jobs []job
@@ -339,7 +333,7 @@ func TestWeightedLines(t *testing.T) {
 	})
 }
 
-// Bars of runs leave out what is nowhere, at the end always and else if asked to.
+// Trailing empty categories are always dropped, and inner ones on request.
 func TestBarsByRun(t *testing.T) {
 	in := &Input{Runs: []Run{ran("a"), ran("b")}}
 	counts := [][]int64{{0, 0}, {3, 0}, {0, 0}, {0, 1000}, {0, 0}}
@@ -353,7 +347,7 @@ func TestBarsByRun(t *testing.T) {
 	wants(t, "nothing", say(len(b.Categories)), "0")
 }
 
-// Every cause of evictions has a name in the picture, and every number of requeues a bin.
+// Every eviction cause has a label and every requeue count has a bin.
 func TestRequeuesOfEveryKind(t *testing.T) {
 	j := job{counted: true}
 	for c := range j.evictions {
@@ -371,7 +365,7 @@ func TestRequeuesOfEveryKind(t *testing.T) {
 	}
 }
 
-// What a run keeps none of is an error that names the kind, for every kind of runs.
+// A missing table gives an error that names the kind of plot.
 func TestTablesThatAreMissing(t *testing.T) {
 	whole := smallRuns().Runs[0]
 	tables := whole.Tables.(stored)
@@ -385,17 +379,13 @@ func TestTablesThatAreMissing(t *testing.T) {
 		_, err := try(kind, &Input{Runs: []Run{whole, run}}, Options{})
 		fails(t, err, kind+": no table")
 	}
-	nulls := jobsOf(lasting(5))
-	if v := ratio(nulls, 7, 0); v != 0 {
-		t.Errorf("a slowdown that there is not is %v", v)
+	jobs, err := readJobs(new(ran("null slowdown", lasting(5))))
+	if err != nil || jobs[0].allReduce != 0 {
+		t.Errorf("a null slowdown is read as %v, %v", jobs, err)
 	}
-	text := columnar.NewTable(columnar.Column{Name: "level", Kind: columnar.String})
-	text.AppendNull(0)
-	text.AppendString(0, "rack")
-	wants(t, "levels", textAt(text, 0, 0)+"|"+textAt(text, 0, 1), "|rack")
 }
 
-// The frontier goes from the cheapest offer that nothing beats to the best one.
+// The title spans the frontier from its cheapest to its best point.
 func TestTitlesOfFrontiers(t *testing.T) {
 	m, _ := report.LookupMetric("wait.p95_seconds")
 	tb := &table{metric: m}
@@ -425,8 +415,8 @@ func TestTitlesOfFrontiers(t *testing.T) {
 	})
 }
 
-// Seeds that are not the same number everywhere are told as such.
-func TestSayingSeeds(t *testing.T) {
+// Unequal seed counts are shown as a range.
+func TestSeedsCaption(t *testing.T) {
 	for _, c := range []struct {
 		counts []int
 		band   bool

@@ -131,7 +131,7 @@ func TestRealHeat(t *testing.T) {
 			}
 		}
 	}
-	if !strings.HasPrefix(c.Title, "Most jobs finished: "+number(most)+" at ") {
+	if !strings.HasPrefix(c.Title, "Highest jobs finished: "+number(most)+" at ") {
 		t.Errorf("the title is %q, and the most is %v", c.Title, most)
 	}
 }
@@ -154,7 +154,7 @@ func TestRealFrontier(t *testing.T) {
 	}
 }
 
-// The kinds of runs draw chosen cells of a sweep, called by what tells them apart.
+// Per-run plots can draw selected cells, labelled by their differing axes.
 func TestRealCells(t *testing.T) {
 	in, _ := realSweep(t)
 	where := []string{"cluster=2", "timeout=1m", "seed=1", "seed=2"}
@@ -186,9 +186,8 @@ func wellFormed(t *testing.T, path string) {
 	}
 }
 
-// The folder of a real sweep has a curve and a map of every metric that it shows, the same
-// bytes each time, and the same picture that the command draws.
-func TestUsualPlotsOfARealSweep(t *testing.T) {
+// Each shown metric gets a curve and a heat map, byte-identical to those of the plot command.
+func TestDefaultPlots(t *testing.T) {
 	in, dir := realSweep(t)
 	var before map[string]string
 	for range 2 {
@@ -225,8 +224,8 @@ func TestUsualPlotsOfARealSweep(t *testing.T) {
 	}
 }
 
-// Several that draw the same sweep at the same time leave one whole folder and nothing else.
-func TestUsualPlotsAtTheSameTime(t *testing.T) {
+// Concurrent writers leave one complete folder and no temporary files.
+func TestDefaultPlotsConcurrently(t *testing.T) {
 	dir, in := t.TempDir(), falling()
 	var all sync.WaitGroup
 	for range 6 {
@@ -244,9 +243,8 @@ func TestUsualPlotsAtTheSameTime(t *testing.T) {
 	wellFormed(t, filepath.Join(dir, sweep.PlotsDir, "wait.p95_seconds-curve.svg"))
 }
 
-// What another process is drawing is left alone, and the plots of before stay until the new
-// ones are whole.
-func TestUsualPlotsThatCannotBeWritten(t *testing.T) {
+// A failed write preserves the old plots and other processes' staged files.
+func TestDefaultPlotsWriteError(t *testing.T) {
 	dir, in := t.TempDir(), falling()
 	if err := WriteUsual(dir, in.Sweep); err != nil {
 		t.Fatal(err)
@@ -267,8 +265,8 @@ func TestUsualPlotsThatCannotBeWritten(t *testing.T) {
 	}
 }
 
-// A sweep that cannot be told apart has no plots of the kinds that would show it.
-func TestUsualPlotsOfTooMuch(t *testing.T) {
+// Plots that would have too many series are skipped.
+func TestDefaultPlotsWithTooManySeries(t *testing.T) {
 	dir := t.TempDir()
 	many := make([]float64, mostLines+1)
 	for i := range many {
@@ -281,7 +279,7 @@ func TestUsualPlotsOfTooMuch(t *testing.T) {
 	wants(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "requeues-heat.svg")
 }
 
-// Open tells runs, folders of runs and sweeps from each other.
+// Open distinguishes runs, folders of runs and sweeps.
 func TestOpen(t *testing.T) {
 	runs, _ := realRuns(t)
 	_, dir := realSweep(t)
@@ -310,7 +308,7 @@ func TestOpen(t *testing.T) {
 	fails(t, err, "damaged")
 }
 
-// Every metric of a real sweep can be drawn, and says what it is.
+// Every metric of a real sweep can be drawn and is described.
 func TestEveryMetricOfASweep(t *testing.T) {
 	in, _ := realSweep(t)
 	for _, m := range report.Metrics() {

@@ -19,8 +19,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// contended is a cluster on which everything happens that plots show: two queues, jobs that
-// wait, requeues, stalls by placement and by neighbours, samples.
+// contended exercises every plot: two queues, waits, requeues, both kinds of stall, and samples.
 const contended = `apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: contended
@@ -101,7 +100,7 @@ func waitsOf(r *sim.Result, of func(row *sim.JobRow) bool) (all []float64) {
 
 func everyJob(*sim.JobRow) bool { return true }
 
-// follows wants a line to be, at each of its corners, the share of some values up to there.
+// follows checks that a line is the empirical CDF of values.
 func follows(t *testing.T, l figure.Line, values []float64) {
 	t.Helper()
 	before := figure.Point{X: math.Inf(-1)}
@@ -114,7 +113,7 @@ func follows(t *testing.T, l figure.Line, values []float64) {
 		}
 		want := 100 * float64(within) / float64(len(values))
 		if k == 0 {
-			want = 0 // it rises from the ground at the first
+			want = 0 // the line starts at zero
 		}
 		if math.Abs(at.Y-want) > 1e-9 || at.X < before.X || at.Y < before.Y {
 			t.Errorf("line %s: at %v s it is %v%%, expected %v%%", l.Name, at.X, at.Y, want)
@@ -123,8 +122,7 @@ func follows(t *testing.T, l figure.Line, values []float64) {
 	}
 }
 
-// The share of jobs that started is counted again from the results, and the quantile in the
-// title is that of the table.
+// The CDF matches the raw results, and the title's quantile matches the metric.
 func TestRealWaits(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "wait-cdf", in, Options{})
@@ -165,8 +163,7 @@ func TestRealWaitsOfParts(t *testing.T) {
 	}
 }
 
-// The bars of the ledger are as long as the cluster is large and the time long, and a band
-// is the sum of the accounts of the books.
+// Each bar equals capacity times duration, and each band the sum of its accounts.
 func TestRealLedger(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "ledger", in, Options{})
@@ -212,7 +209,7 @@ func TestRealLedgerOverTime(t *testing.T) {
 		}
 		i := slices.Index(bars.Categories, p.Title)
 		for _, l := range bars.Layers {
-			// Series over time show running time undivided: what was thrown away ran as useful.
+			// Only the held band is compared; time series do not divide running time exactly.
 			if got, ok := area[l.Name]; ok && strings.HasPrefix(l.Name, "held") && math.Abs(got-l.Values[i]) > 1e-6*whole {
 				t.Errorf("%s: the area of %s is %v GPU-hours, the bar %v", p.Title, l.Name, got, l.Values[i])
 			}
@@ -220,8 +217,7 @@ func TestRealLedgerOverTime(t *testing.T) {
 	}
 }
 
-// The average of the line of useful time is what the accounts say, and the area under the
-// jobs that wait is the sum of their waits: admitted or not, none of them runs.
+// Mean useful time matches the ledger, and the area under waiting jobs equals their total wait.
 func TestRealUtilisation(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "utilisation", in, Options{})
@@ -258,7 +254,7 @@ func hoursOf(r *sim.Result, a ledger.Account) (sum float64) {
 	return sum
 }
 
-// lostShare is the part of capacity that ran and was thrown away.
+// lostShare is the share of capacity in the account lost.
 func lostShare(r *sim.Result) float64 {
 	sum := 0.0
 	for a := range ledger.NumAccounts {
@@ -267,8 +263,7 @@ func lostShare(r *sim.Result) float64 {
 	return hoursOf(r, ledger.Lost) / sum
 }
 
-// notRunning is the time that jobs were there and made no progress, in seconds: they waited,
-// or wrote checkpoints.
+// notRunning is the total seconds that jobs spent waiting or writing checkpoints.
 func notRunning(r *sim.Result) (sum float64) {
 	for i := range r.Jobs {
 		row := &r.Jobs[i]
@@ -284,7 +279,7 @@ func notRunning(r *sim.Result) (sum float64) {
 	return sum
 }
 
-// Requeues and evictions are counted again from the results.
+// Requeue and eviction counts match the raw results.
 func TestRealRequeues(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "requeues", in, Options{})
@@ -318,8 +313,7 @@ func total(values []float64) (sum float64) {
 	return sum
 }
 
-// The share of GPU-time up to a slowdown is counted again, and its 95% are where the title
-// says.
+// The slowdown CDF matches the raw results and the title's p95.
 func TestRealSlowdowns(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "slowdown-cdf", in, Options{})
@@ -358,7 +352,7 @@ func summaryOf(in *Input, label string) *report.Summary {
 	return in.Runs[i].Summary
 }
 
-// The means of what is drawn over time are those of the table.
+// The means of the plotted series match the metrics.
 func TestRealFragmentation(t *testing.T) {
 	in, _ := realRuns(t)
 	c := drawn(t, "fragmentation", in, Options{})
@@ -379,7 +373,7 @@ func TestRealFragmentation(t *testing.T) {
 	}
 }
 
-// Pictures of real runs, one of them and all, are drawn in every format.
+// Single and multiple runs render in every format.
 func TestRealPictures(t *testing.T) {
 	in, _ := realRuns(t)
 	for i := range kinds {
@@ -398,7 +392,7 @@ func TestRealPictures(t *testing.T) {
 	}
 }
 
-// The quantile that titles tell is the nearest rank, whatever there is.
+// Titles use nearest-rank quantiles for any sample.
 func TestQuantileOfWaits(t *testing.T) {
 	in, results := realRuns(t)
 	for _, r := range in.Runs {

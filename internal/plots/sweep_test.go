@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// numbers is an axis of numbers of a unit, words one of words.
+// numbers returns a numeric axis.
 func numbers(name, unit string, values ...float64) sweep.Axis {
 	a := sweep.Axis{Name: name, Paths: []string{name}, Unit: unit, Numbers: values}
 	for _, v := range values {
@@ -72,12 +72,12 @@ func falling() *Input {
 func TestSweepCurve(t *testing.T) {
 	c := drawn(t, "sweep-curve", falling(), Options{})
 	p := &c.Panels[0]
-	wants(t, "title", c.Title, "Least wait, p95: 21m at racks 8 under gang")
+	wants(t, "title", c.Title, "Lowest wait, p95: 21m at racks 8 under gang")
 	wants(t, "gang", points(p, "gang"), "2:3660 4:1860 8:1260")
 	wants(t, "per-pod", points(p, "per-pod"), "2:+Inf 4:3660 8:2460")
 	wants(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
 	wants(t, "caption", c.Caption, "Submit to the first instant the start barrier holds; p95 over all jobs. Median over 3 seeds; band: its 95% interval (percentile bootstrap). "+
-		"Never, and so not drawn: racks 2 under per-pod.")
+		"Not drawn (never): racks 2 under per-pod.")
 	wants(t, "axes", say(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] wait, p95 true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
 	if c.Panels[0].Lines[0].Band != nil || strings.Contains(c.Caption, "Median") {
@@ -90,12 +90,12 @@ func TestSweepCurve(t *testing.T) {
 func TestSweepCurveOverWords(t *testing.T) {
 	in := swept("requeues", func(at []int) float64 { return float64(10 * at[0] * at[1]) }, words("mode", "required", "preferred"), words("policy", "gang", "per-pod"))
 	c := drawn(t, "sweep-curve", in, Options{})
-	wants(t, "title", c.Title, "Least requeues: 0 at mode required under gang, and at 2 other places")
+	wants(t, "title", c.Title, "Lowest requeues: 0 at mode required under gang, and at 2 other points")
 	wants(t, "x", say(c.Panels[0].X.Names, points(&c.Panels[0], "per-pod")), "[required preferred] 0:0 1:10")
 }
 
 // An axis from seconds to hours is logarithmic, and so is a metric over such a range.
-func TestFarApart(t *testing.T) {
+func TestWideRangeIsLogarithmic(t *testing.T) {
 	in := swept("wait.p95_seconds", func(at []int) float64 { return math.Pow(60, float64(at[0])) }, numbers("timeout", "s", 30, 300, 3600))
 	p := drawn(t, "sweep-curve", in, Options{}).Panels[0]
 	wants(t, "axes", say(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.LogSeconds && p.Y.Scale == figure.LogSeconds), "timeout, log scale; wait, p95, log scale true")
@@ -110,7 +110,7 @@ func TestSweepHeat(t *testing.T) {
 	}, numbers("timeout", "s", 60, 300), numbers("base", "s", 10, 60), words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2, 3))
 	c := drawn(t, "sweep-heat", in, Options{})
 	h := c.Panels[1].Heat
-	wants(t, "title", c.Title, "Least wait, p95: 9m at timeout 1m, base 10s under gang")
+	wants(t, "title", c.Title, "Lowest wait, p95: 9m at timeout 1m, base 10s under gang")
 	wants(t, "panels", c.Panels[0].Title+" "+c.Panels[1].Title, "gang per-pod")
 	wants(t, "heat", fmt.Sprint(h.Columns, h.Rows, h.Values, h.Texts), "[1m 5m] [1m 10s] [[900 960] [780 +Inf]] [[15m 16m] [13m never]]")
 	wants(t, "scale", say(h.Label, c.Panels[0].Heat.Scale == h.Scale), "wait, p95 true")
@@ -118,7 +118,7 @@ func TestSweepHeat(t *testing.T) {
 	wants(t, "turned", say(c.Panels[0].Heat.Columns, c.Panels[0].Heat.Rows, c.Panels[0].Title), "[10s 1m] [5m 1m]")
 }
 
-// A cell that was not run is as empty as one that has no number.
+// A missing cell is drawn like a null one.
 func TestHeatWithHoles(t *testing.T) {
 	in := swept("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:3]
@@ -139,7 +139,7 @@ func TestFrontier(t *testing.T) {
 	wants(t, "gang", points(&c.Panels[0], "gang"), "64:3660 128:1860 256:1260")
 	wants(t, "rings", fmt.Sprint(c.Panels[0].Lines[0].Texts, c.Panels[0].Lines[1].Texts), "[64 GPUs 128 GPUs 256 GPUs] []")
 	wants(t, "x", c.Panels[0].X.Label, "GPUs")
-	if !strings.Contains(c.Caption, "Never, and so not drawn: 64 GPUs under per-pod.") {
+	if !strings.Contains(c.Caption, "Not drawn (never): 64 GPUs under per-pod.") {
 		t.Error(c.Caption)
 	}
 	c = drawn(t, "frontier", falling(), Options{Cost: 2.5, Metric: "wait.p95_seconds"})
@@ -155,7 +155,7 @@ func TestFrontier(t *testing.T) {
 	fails(t, err, "nothing is there")
 }
 
-// Nothing that is dearer and no better is on the frontier.
+// A point that costs more and is no better is not on the frontier.
 func TestDominated(t *testing.T) {
 	inf := math.Inf(1)
 	all := []offer{{"a", 1, 1, 10}, {"a", 2, 2, 5}, {"b", 2, 2, 6}, {"b", 3, 3, 5}, {"c", 2, 2, 5}, {"d", 4, 4, inf}, {"d", 0, 0, inf}}
@@ -166,7 +166,7 @@ func TestDominated(t *testing.T) {
 	wants(t, "on", fmt.Sprint(on), "[true true false false true false false]")
 }
 
-func TestSweepMistakes(t *testing.T) {
+func TestSweepErrors(t *testing.T) {
 	many := numbers("size", "", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13)
 	large := swept("requeues", func([]int) float64 { return 1 }, many, numbers("b", "", 1, 2), numbers("c", "", 1, 2))
 	runs := &Input{Runs: []Run{ran("gang", lasting(1))}}
@@ -181,9 +181,9 @@ func TestSweepMistakes(t *testing.T) {
 		{"sweep-curve", falling(), Options{X: "rack"}, `--x: the sweep has no axis "rack": expected one of racks, policy, seed (did you mean racks?)`},
 		{"sweep-curve", falling(), Options{Where: []string{"racks"}}, `--where "racks": expected axis=value`},
 		{"sweep-curve", falling(), Options{Where: []string{"racks=3"}}, `the axis racks has no "3": expected one of 2, 4, 8`},
-		{"sweep-curve", falling(), Options{Where: []string{"racks=2"}}, "expected a sweep in which something varies besides policy and seed, for --x"},
+		{"sweep-curve", falling(), Options{Where: []string{"racks=2"}}, "expected a sweep that varies more than policy and seed, for --x"},
 		{"sweep-heat", falling(), Options{}, "for --y"},
-		{"sweep-heat", falling(), Options{X: "racks", Y: "racks"}, "--y: the axis racks is taken already"},
+		{"sweep-heat", falling(), Options{X: "racks", Y: "racks"}, "--y: the axis racks is already in use"},
 		{"sweep-curve", large, Options{X: "b"}, "would draw 26 lines; at most 12"},
 		{"sweep-heat", large, Options{X: "b", Y: "c"}, "would draw 13 panels; at most 12"},
 		{"wait-cdf", falling(), Options{}, "the sweep has 18 runs; choose at most 12 with --where axis=value"},
@@ -191,7 +191,7 @@ func TestSweepMistakes(t *testing.T) {
 		{"wait-cdf", runs, Options{Where: []string{"seed=1"}}, "--where chooses among the cells of a sweep"},
 		{"wait-cdf", &Input{}, Options{}, "wait-cdf: expected at least one run"},
 		{"wait-cdf", &Input{Runs: append(runs.Runs, runs.Runs...)}, Options{}, `two runs are called "gang"`},
-		{"ledger", &Input{Runs: make([]Run, 13)}, Options{}, "got 13 runs; at most 12 can be told apart"},
+		{"ledger", &Input{Runs: make([]Run, 13)}, Options{}, "got 13 runs; at most 12 fit in one plot"},
 		{"wait-cfd", runs, Options{}, "did you mean wait-cdf?"},
 	} {
 		_, err := try(c.kind, c.in, c.o)

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// booked is ledger.parquet of intervals of so many ns, each with GPU-hours by account.
+// booked builds ledger.parquet from GPU-hours per interval of width ns.
 func booked(width int64, books ...amounts) *columnar.Table {
 	t := columnar.NewTable(columnar.Column{Name: "time_ns", Kind: columnar.Int64}, columnar.Column{Name: "end_ns", Kind: columnar.Int64},
 		columnar.Column{Name: "account", Kind: columnar.String}, columnar.Column{Name: "gpu_hours", Kind: columnar.Float64})
@@ -55,7 +55,7 @@ func split(useful, held, blocked, free float64) (a amounts) {
 	return a
 }
 
-// summary has metrics of some GPU-hours and says when the run ended.
+// summary builds a Summary with the given end and GPU-hours.
 func summary(end int64, a amounts) *report.Summary {
 	s := &report.Summary{EndNanos: end}
 	s.EndSeconds = float64(end) / 1e9
@@ -86,15 +86,15 @@ func TestLedgerTime(t *testing.T) {
 		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: booked(2*hourNanos, split(10, 0, 0, 6))}},
 	}}
 	c := drawn(t, "ledger-time", in, Options{})
-	wants(t, "title", c.Title, "GPU-hours allocated but idle: 0 under per-pod, 8 under gang")
+	wants(t, "title", c.Title, "Allocated, idle GPU-hours: 0 under per-pod, 8 under gang")
 	wants(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under gang, 0s to 2h under per-pod.")
 	wants(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
 	wants(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
 	wants(t, "edges", fmt.Sprint(c.Panels[0].Stack.Edges, c.Panels[1].X.Max), "[0 7200 14400] 14400")
 }
 
-// Joining neighbours loses nothing, and leaves the last interval as short as it was.
-func TestWidened(t *testing.T) {
+// Downsampling preserves totals and the end of the last interval.
+func TestDownsample(t *testing.T) {
 	for _, n := range []int{1, 240, 241, 1024} {
 		var all []amounts
 		for i := range n {
@@ -139,7 +139,7 @@ func TestLedgerBars(t *testing.T) {
 	wants(t, "caption", c.Caption, "Idle GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
 }
 
-// Whatever the amounts, the bands hold all of them, and few are of what is blocked.
+// Bands cover all amounts, with a bounded number of blocked bands.
 func TestBandsHoldEverything(t *testing.T) {
 	for seed := range 200 {
 		all := make([]amounts, 3)
@@ -194,7 +194,7 @@ func TestFragmentation(t *testing.T) {
 	rack := func(i int) int64 { return int64(32_000 * (1 + i)) }
 	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: sampledAs(2, rack)}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})
-	wants(t, "title", c.Title, "Of 40 free GPUs on average, 5 are in a rack that holds no waiting gang whole; the largest gang that would fit into one has 24 GPUs")
+	wants(t, "title", c.Title, "Of 40 free GPUs on average, 5 are in a rack that fits no waiting gang; the largest gang that would fit into one has 24 GPUs")
 	wants(t, "levels", strings.Join(names(&c.Panels[0]), ", "), "in the cluster, in one rack, in one host") // a zone is the cluster
 	wants(t, "unusable", strings.Join(names(&c.Panels[1]), ", "), "in one rack, in one host, by a typical pod (FGD)")
 	wants(t, "rack", points(&c.Panels[0], "in one rack"), "0:16 3600:32")
@@ -210,7 +210,7 @@ func TestFragmentation(t *testing.T) {
 	fails(t, err, `no level "hots": expected one of zone, rack, host (did you mean host?)`)
 }
 
-// Of many samples the means of neighbours are drawn.
+// Long series are downsampled.
 func TestManySamples(t *testing.T) {
 	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: sampledAs(1000, func(i int) int64 { return int64(2000 * i) })}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})

@@ -22,11 +22,15 @@ const (
 	Hour   = 3600 * Second
 )
 
-// Golden compares text with a file of testdata, or writes the file when GANGPLAN_UPDATE
-// is set, as `make golden` does.
+// Golden is GoldenFile for a file in testdata.
 func Golden(t *testing.T, name, got string) {
 	t.Helper()
-	path := filepath.Join("testdata", name)
+	GoldenFile(t, filepath.Join("testdata", name), got)
+}
+
+// GoldenFile compares got with a file, or rewrites the file if GANGPLAN_UPDATE is set.
+func GoldenFile(t *testing.T, path, got string) {
+	t.Helper()
 	if os.Getenv("GANGPLAN_UPDATE") != "" {
 		if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
 			t.Fatal(err)
@@ -38,12 +42,11 @@ func Golden(t *testing.T, name, got string) {
 		t.Fatalf("%v (make golden writes it)", err)
 	}
 	if got != string(want) {
-		t.Errorf("%s differs from what is written now (make golden writes it anew):\n%s", path, FirstDifference(string(want), got))
+		t.Errorf("%s is out of date (GANGPLAN_UPDATE=1 rewrites it):\n%s", path, firstDifference(string(want), got))
 	}
 }
 
-// FirstDifference shows the first line in which two texts differ.
-func FirstDifference(want, got string) string {
+func firstDifference(want, got string) string {
 	a, b := strings.Split(want, "\n"), strings.Split(got, "\n")
 	for i := range a {
 		if i >= len(b) || a[i] != b[i] {
@@ -53,8 +56,7 @@ func FirstDifference(want, got string) string {
 	return "+ " + b[len(a)]
 }
 
-// Result returns a result written down by hand: n jobs of one GPU that arrive a minute
-// apart and never start, on a cluster of the given whole GPUs, one per model.
+// Result has n one-GPU jobs that arrive a minute apart and never start, and one node per GPU model.
 func Result(n int, gpus ...int64) *sim.Result {
 	cfg := &sim.Config{Cluster: &topology.Cluster{}, Queues: []quota.Queue{{Name: "default"}}, Seed: 1}
 	var capacity []int64
@@ -130,9 +132,8 @@ func DeadlockingJobs() []workloads.Job {
 	return []workloads.Job{Gang("A", 0, 8, 600), Gang("B", 0, 8, 600)}
 }
 
-// Contention plays two gangs that leave their racks over uplinks half as fast as their NICs,
-// one that leaves only its hosts, and one that has nobody to exchange with. All of them would
-// fit into a host.
+// Contention runs four jobs that would each fit one host: two across racks with uplinks at half NIC
+// speed, one across hosts, and one that does not communicate.
 func Contention(t *testing.T) *sim.Result {
 	model := &workloads.ModelProfile{Name: "m", GradientBytes: 10e9, Compute: Second}
 	over := func(id string, nodes ...string) workloads.Job {
@@ -162,7 +163,7 @@ func Contention(t *testing.T) *sim.Result {
 	return r
 }
 
-// FitsTerminal wants no line to be wider than the terminal.
+// FitsTerminal fails the test if a line exceeds 100 columns.
 func FitsTerminal(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.Lines(text) {
@@ -172,10 +173,7 @@ func FitsTerminal(t *testing.T, text string) {
 	}
 }
 
-// What is in the JSON files of a run directory is what other people's notebooks read. The
-// goldens here make any change of it visible; docs/results.md does for the tables.
-
-// FullResult is a run written down by hand of which every field of summary.json is filled.
+// FullResult fills every field of summary.json, for golden files that expose format changes.
 func FullResult() *sim.Result {
 	r := Result(3, 8, 4)
 	r.End = 10 * Hour

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// script makes a run of written-down transitions: two jobs of one pod.
+// script builds a record of two one-pod jobs with the given transitions.
 func script(label string, transitions ...sim.Transition) Record {
 	r := reporttest.Result(2, 4)
 	r.Jobs[0].FirstAdmit = 0
@@ -57,7 +57,7 @@ func TestDiffEqual(t *testing.T) {
 	reporttest.Golden(t, "diff-equal.txt", text)
 }
 
-func TestDiffParts(t *testing.T) {
+func TestDiffDiverges(t *testing.T) {
 	a := script("gang", with(sim.Transition{Time: 60 * reporttest.Second, Kind: sim.Admit, Job: 1, Rank: -1, Place: 0, Count: 1})...)
 	b := script("gang-topology", with(
 		sim.Transition{Time: 300 * reporttest.Second, Kind: sim.Bind, Job: 0, Rank: 12, Place: 0, Count: 1},
@@ -69,8 +69,7 @@ func TestDiffParts(t *testing.T) {
 	reporttest.Golden(t, "diff-parts.txt", text)
 }
 
-// Names of clusters and paths of people are long. The text keeps to a terminal, and has every
-// letter of them.
+// Long names and paths are wrapped to the terminal without loss.
 func TestDiffOfLongNames(t *testing.T) {
 	folder, node := "results/2026-11-30-what-if-we-bought-another-row-of-racks/seed-1/", "gke-research-a3-megagpu-8g-pool-0f3c1b2a-"
 	side := func(label, node string) DiffSide {
@@ -102,7 +101,7 @@ func TestDiffFromTheStart(t *testing.T) {
 	reporttest.Golden(t, "diff-start.txt", text)
 }
 
-// Two real policies part where the first pod goes elsewhere or is not created.
+// Two real policies diverge at the first pod that they treat differently.
 func TestDiffOfRealRuns(t *testing.T) {
 	d, _ := diffOf(t, recordOf(t, "per-pod", "per-pod"), recordOf(t, "gang", "gang"))
 	if d.Equal() || d.Common == 0 || d.A.Next == nil || d.B.Next == nil {
@@ -110,9 +109,7 @@ func TestDiffOfRealRuns(t *testing.T) {
 	}
 }
 
-// Two lists that were never on a disk: why something came is told where it is known, and of
-// what comes in the other run too, when. What comes there as well, and at the same time, is
-// not worth a line.
+// An in-memory diff shows known reasons and each counterpart, unless that is identical.
 func TestDiffTransitions(t *testing.T) {
 	cfg := reporttest.Result(2, 4).Config
 	admit := sim.Transition{Time: 60 * reporttest.Second, Kind: sim.Admit, Job: 1, Rank: -1, Place: 0, Count: 1}
@@ -139,7 +136,7 @@ func TestDiffTransitions(t *testing.T) {
 func TestDiffNeedsOneRunEach(t *testing.T) {
 	dir := t.TempDir()
 	mustWrite(t, dir, script("a", opening...), script("b", opening...))
-	if _, err := Diff(dir, filepath.Join(dir, "b")); err == nil || !strings.Contains(err.Error(), "holds 2 runs") {
+	if _, err := Diff(dir, filepath.Join(dir, "b")); err == nil || !strings.Contains(err.Error(), "contains 2 runs") {
 		t.Errorf("error %v", err)
 	}
 	if _, err := Diff(filepath.Join(dir, "a"), filepath.Join(dir, "c")); err == nil {
@@ -168,7 +165,7 @@ func TestSeconds(t *testing.T) {
 	}
 }
 
-// What has no name is called by its position.
+// Unnamed jobs and nodes are shown by position.
 func TestStepWithoutNames(t *testing.T) {
 	cfg := reporttest.Result(1, 4).Config
 	cfg.Queues, cfg.Jobs[0] = nil, workloads.Job{}

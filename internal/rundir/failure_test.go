@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// staged opens a stage in a new folder in which each name is already taken by a folder,
-// so that a file of that name cannot be created.
+// staged opens a stage in which directories block the given file names.
 func staged(t *testing.T, taken ...string) *stage {
 	t.Helper()
 	s, err := newStage(filepath.Join(t.TempDir(), "out"))
@@ -53,9 +52,9 @@ func TestWriteRunsIntoAnImpossibleFolder(t *testing.T) {
 	}
 }
 
-func TestReadManifestOfStrangers(t *testing.T) {
+func TestReadForeignManifest(t *testing.T) {
 	for content, want := range map[string]string{
-		`{`: "unexpected end", `[]`: "is no manifest of a run", `{"kind": "Run", "inputs": 3}`: "damaged: json: cannot unmarshal",
+		`{`: "unexpected end", `[]`: "is not a run manifest", `{"kind": "Run", "inputs": 3}`: "damaged: json: cannot unmarshal",
 		`{"kind": "Run"}`: "expected apiVersion", `{"apiVersion": "gangplan/v1alpha1", "kind": "Sweep"}`: `got "gangplan/v1alpha1" and "Sweep"`,
 	} {
 		dir := t.TempDir()
@@ -66,7 +65,7 @@ func TestReadManifestOfStrangers(t *testing.T) {
 	}
 }
 
-// A Parquet file that is none is an error with its name, not a difference.
+// A corrupt Parquet file gives an error that names it.
 func TestDiffOfABrokenFile(t *testing.T) {
 	dir := t.TempDir()
 	mustWrite(t, dir, script("a", opening...), script("b", opening...))

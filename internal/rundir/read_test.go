@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/reporttest"
 )
 
-// What is read back is what was written.
 func TestOpenRun(t *testing.T) {
 	dir := t.TempDir()
 	written := recordOf(t, "gang/strict", "gang")
@@ -84,8 +83,8 @@ func TestOpenRuns(t *testing.T) {
 	}
 }
 
-// A directory that is not, not whole, damaged or put together from two runs says what it is.
-func TestOpenRunSaysWhatIsWrong(t *testing.T) {
+// Missing, incomplete, damaged and mixed run directories each give a specific error.
+func TestOpenErrors(t *testing.T) {
 	remove := func(file string) func(t *testing.T, run, other string) {
 		return func(t *testing.T, run, _ string) {
 			if err := os.Remove(filepath.Join(run, file)); err != nil {
@@ -108,16 +107,16 @@ func TestOpenRunSaysWhatIsWrong(t *testing.T) {
 		spoil func(t *testing.T, run, other string)
 		want  string
 	}{
-		{"no manifest", remove(manifestFile), "holds no run (expected manifest.json"},
-		{"no summary", remove(summaryFile), "half of a run: it has manifest.json but no summary.json"},
+		{"no manifest", remove(manifestFile), "contains no run (expected manifest.json"},
+		{"no summary", remove(summaryFile), "incomplete run: it has manifest.json but no summary.json"},
 		{"no jobs", remove(jobsFile), "no jobs.parquet"},
 		{"no ledger", remove(ledgerFile), "no ledger.parquet"},
 		{"cut manifest", replace(manifestFile, `{"kind":`), "manifest.json: damaged"},
-		{"manifest of something else", replace(manifestFile, `{"apiVersion": "gangplan/v1alpha1", "kind": "Study"}`), "is no manifest of a run"},
+		{"manifest of something else", replace(manifestFile, `{"apiVersion": "gangplan/v1alpha1", "kind": "Study"}`), "is not a run manifest"},
 		{"cut summary", replace(summaryFile, `{"metrics": {`), "summary.json: damaged"},
 		{"empty summary", replace(summaryFile, `{}`), "summary.json: belongs to another run"},
-		{"another summary", swap(summaryFile), "summary.json: belongs to another run: of per-pod"},
-		{"another table", swap(jobsFile), "jobs.parquet: belongs to another run: of per-pod"},
+		{"another summary", swap(summaryFile), "summary.json: belongs to another run: per-pod"},
+		{"another table", swap(jobsFile), "jobs.parquet: belongs to another run: per-pod"},
 		{"cut table", replace(jobsFile, "PAR1"), "jobs.parquet: not a valid Parquet file"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -11,7 +11,6 @@ import (
 	"testing"
 )
 
-// write puts a file where none is.
 func write(t *testing.T, path, content string) {
 	t.Helper()
 	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
@@ -51,8 +50,8 @@ func TestWriteRunsRefuses(t *testing.T) {
 		name, want string
 		prepare    func(t *testing.T, dir string)
 	}{
-		{"a folder of something else", "is no run of gangplan", func(t *testing.T, dir string) { write(t, filepath.Join(dir, "gang", "thesis.tex"), "") }},
-		{"a manifest of something else", "is no run of gangplan", func(t *testing.T, dir string) {
+		{"a folder of something else", "is not a gangplan run", func(t *testing.T, dir string) { write(t, filepath.Join(dir, "gang", "thesis.tex"), "") }},
+		{"a manifest of something else", "is not a gangplan run", func(t *testing.T, dir string) {
 			write(t, filepath.Join(dir, "gang", "manifest.json"), `{"name": "web app"}`)
 		}},
 		{"a file", "not a directory", func(t *testing.T, dir string) { write(t, filepath.Join(dir, "gang"), "") }},
@@ -89,7 +88,7 @@ func TestWriteRunsTakesAnEmptyFolder(t *testing.T) {
 	}
 }
 
-// A run that cannot be written leaves no trace, neither of itself nor of those before it.
+// A failed write also discards the runs staged before it.
 func TestWriteRunsIsAllOrNothing(t *testing.T) {
 	parent := t.TempDir()
 	dir := filepath.Join(parent, "out")
@@ -106,7 +105,7 @@ func TestWriteRunsIsAllOrNothing(t *testing.T) {
 	}
 }
 
-// Nothing hidden stays behind when all went well either.
+// A successful write leaves no staging directory.
 func TestNoStageIsLeft(t *testing.T) {
 	dir := t.TempDir()
 	for range 2 {
@@ -120,7 +119,6 @@ func TestNoStageIsLeft(t *testing.T) {
 	}
 }
 
-// If the new run cannot take its place, the earlier one stays.
 func TestFailedPublishKeepsTheEarlierRun(t *testing.T) {
 	dir := t.TempDir()
 	write(t, filepath.Join(dir, "gang", "manifest.json"), "old")
@@ -158,8 +156,7 @@ func TestFoldersMustDiffer(t *testing.T) {
 	}
 }
 
-// Runs of one folder can be compared: what would stay there must be of the same scenario, seed
-// and version. What would be replaced may be of any.
+// Runs that remain in a folder must share scenario, seed and version. Replaced runs need not.
 func TestRunsBesideOthers(t *testing.T) {
 	for _, c := range []struct {
 		name, want string

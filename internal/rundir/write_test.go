@@ -24,7 +24,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// recordOf plays the two gangs of gridlock under a policy.
+// recordOf runs reporttest.DeadlockingJobs under a policy.
 func recordOf(t *testing.T, label, policy string) Record {
 	t.Helper()
 	r, transitions := reporttest.Simulate(t, policy, func(cfg *sim.Config) { cfg.Until = reporttest.Hour }, reporttest.DeadlockingJobs()...)
@@ -39,7 +39,7 @@ func mustWrite(t *testing.T, dir string, records ...Record) {
 		t.Fatal(err)
 	}
 	if len(warnings) > 0 && strconv.IntSize == 32 {
-		t.Skip(warnings[0]) // nothing of what follows can be read on 32 bits
+		t.Skip(warnings[0]) // 32-bit builds have no Parquet
 	}
 }
 
@@ -76,7 +76,7 @@ func TestRunDirFiles(t *testing.T) {
 	}
 }
 
-// The same records give the same bytes, on whatever day and machine.
+// Equal records give equal bytes.
 func TestDeterminismOfRunDirs(t *testing.T) {
 	a, b := t.TempDir(), t.TempDir()
 	for _, dir := range []string{a, b} {
@@ -115,8 +115,7 @@ func TestManifest(t *testing.T) {
 	}
 }
 
-// summary.json has the run at its own end: metrics, verdicts, exact sums, and what is
-// held then, so that the books can be kept on.
+// summary.json has metrics, verdicts, exact sums and the final rates needed for extension.
 func TestSummary(t *testing.T) {
 	dir := t.TempDir()
 	r, transitions := reporttest.Simulate(t, "per-pod", nil, reporttest.DeadlockingJobs()...)
@@ -176,7 +175,7 @@ func open(t *testing.T, path string) *columnar.Table {
 	return table
 }
 
-// Times that never came are null, so that averages over a column are right.
+// Events that never happened are null, so column averages skip them.
 func TestJobsParquet(t *testing.T) {
 	dir := t.TempDir()
 	jobs := append(reporttest.DeadlockingJobs(), reporttest.Gang("huge", 5, 9, 60))
@@ -214,7 +213,7 @@ func TestJobsParquet(t *testing.T) {
 	}
 }
 
-// What a job was, what it spent, and what was said of it.
+// A row has the job's request, GPU-time and verdicts.
 func TestJobsTableOfAJob(t *testing.T) {
 	r := reporttest.Result(3, 8)
 	r.Config.Jobs[0].Model = &workloads.ModelProfile{Name: "bert-large"}
@@ -259,7 +258,7 @@ func TestJobsTableHidesWaitsOfCarriedJobs(t *testing.T) {
 	}
 }
 
-// The buckets of the books sum to them, and a bucket to capacity x time.
+// Buckets sum to the ledger totals, and each bucket to capacity x time.
 func TestLedgerParquet(t *testing.T) {
 	dir := t.TempDir()
 	r := recordOf(t, "per-pod", "per-pod")
@@ -318,7 +317,7 @@ func TestQueuesParquet(t *testing.T) {
 	}
 }
 
-// A queue without a quota of GPUs has no columns of quota.
+// Quota columns are null for a queue without GPU quota.
 func TestQueueWithoutQuota(t *testing.T) {
 	r, _ := reporttest.Simulate(t, "per-pod", func(cfg *sim.Config) { cfg.Queues[0].Covers = [4]bool{} }, reporttest.Gang("A", 0, 8, 60))
 	table := wholeTable(queuesTable, &Record{Result: r})
@@ -333,7 +332,7 @@ func TestQueueWithoutQuota(t *testing.T) {
 	}
 }
 
-// Nothing happens in a run that ends as it begins: its only bucket has no width.
+// A zero-length run has one zero-width bucket.
 func TestTablesOfNoTime(t *testing.T) {
 	r, _ := reporttest.Simulate(t, "gang", nil, reporttest.Gang("huge", 0, 9, 60))
 	ledgerTotals, queues := wholeTable(ledgerTable, &Record{Result: r}), wholeTable(queuesTable, &Record{Result: r})
@@ -342,7 +341,7 @@ func TestTablesOfNoTime(t *testing.T) {
 	}
 }
 
-// decisions.parquet holds all that the digest is made of.
+// The digest can be recomputed from decisions.parquet.
 func TestDecisionsParquet(t *testing.T) {
 	dir := t.TempDir()
 	r := recordOf(t, "gang", "gang")
@@ -380,7 +379,7 @@ func TestNoDecisionsWithoutTransitions(t *testing.T) {
 	}
 }
 
-// wholeTable makes a whole table of a record.
+// wholeTable materialises one table of a record.
 func wholeTable(declared Table, r *Record) *columnar.Table {
 	t := columnar.NewTable(declared.Columns...)
 	for put := declared.pull(r); put(t); {
@@ -424,8 +423,8 @@ func TestSeriesFile(t *testing.T) {
 	}
 }
 
-// What is lost by place is what is lost by cause, in metrics and job by job.
-func TestStallsByPlace(t *testing.T) {
+// Stalls by bottleneck sum to the stall accounts, in the metrics and per job.
+func TestStallsByBottleneck(t *testing.T) {
 	r := reporttest.Contention(t)
 	vs := metrics.Measure(r, nil)
 	total := 0.0
@@ -474,7 +473,7 @@ func TestManifestGolden(t *testing.T) {
 	reporttest.Golden(t, "manifest.json", reporttest.JSON(t, m.complete("gang/strict", r)))
 }
 
-// A manifest must not say who made a run or when: the struct has no room for it.
+// The manifest must have no field for a user, host or timestamp.
 func TestManifestHasNoClock(t *testing.T) {
 	manifest := reflect.TypeFor[Manifest]()
 	for i := range manifest.NumField() {

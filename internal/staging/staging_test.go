@@ -14,8 +14,7 @@ import (
 	"time"
 )
 
-// childVariable makes the test's program a process that writes to a folder below the one
-// named, says so, and waits until it is killed.
+// childVariable makes the test binary stage a file, signal readiness and wait to be killed.
 const childVariable = "GANGPLAN_STAGING_CHILD"
 
 func TestMain(m *testing.M) {
@@ -31,7 +30,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// writer starts a process that has written something to a folder below dir.
+// writer starts a process that holds a staging folder in dir.
 func writer(t *testing.T, dir string) *exec.Cmd {
 	t.Helper()
 	self, err := os.Executable()
@@ -67,8 +66,8 @@ func names(t *testing.T, dir string) string {
 	return strings.Join(all, " ")
 }
 
-// What another process is writing stays, and what it left when it was killed does not.
-func TestSweepAwayBesideAnotherProcess(t *testing.T) {
+// A live process's folder survives pruning, and a killed process's folder does not.
+func TestPruneWithAnotherProcess(t *testing.T) {
 	if f, err := lock(t.TempDir()); err != nil {
 		t.Skip("folders cannot be locked here: ", err)
 	} else {
@@ -113,13 +112,11 @@ func aged(t *testing.T, path string, age time.Duration, withFile bool) {
 	}
 }
 
-// The locks of another machine mean nothing here: of its folders only what has not been
-// touched for a day is left behind. What is not locked on this one is, however young, and with
-// nothing in it yet.
-func TestSweepAwayByAge(t *testing.T) {
+// Another machine's folders are pruned after a day, and unlocked local folders at once.
+func TestPruneByAge(t *testing.T) {
 	dir, own := t.TempDir(), ".new-"+machine()+"-"
 	if f, err := lock(dir); err != nil {
-		own = ".new-0000000b-" // is taken away by its age
+		own = ".new-0000000b-" // pruned by age
 	} else {
 		f.Close()
 	}
@@ -132,7 +129,7 @@ func TestSweepAwayByAge(t *testing.T) {
 	}
 	aged(t, filepath.Join(dir, "cell"), 99*time.Hour, true)
 	aged(t, filepath.Join(dir, ".new-ideas"), 99*time.Hour, true)
-	// An old folder in which something is still written.
+	// An old folder with a recent write.
 	aged(t, filepath.Join(dir, ".new-0000000a-3"), 99*time.Hour, true)
 	if err := os.WriteFile(filepath.Join(dir, ".new-0000000a-3", "half"), nil, 0o666); err != nil {
 		t.Fatal(err)
@@ -162,7 +159,7 @@ func TestRemove(t *testing.T) {
 	}
 }
 
-// A file is there whole or as it was before, and nobody hears of the name beside it.
+// Writes are atomic, and errors never mention the temporary name.
 func TestWriteFile(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "a.svg")
@@ -187,7 +184,7 @@ func TestWriteFile(t *testing.T) {
 	}
 }
 
-// Errors about what lies beside get the name of the place; others stay as they are.
+// Only errors about staged files are rewritten to name the destination.
 func TestNamed(t *testing.T) {
 	f := &Folder{Path: "out/.new-1"}
 	for _, c := range []struct{ err, want error }{
@@ -207,9 +204,8 @@ func TestNamed(t *testing.T) {
 	}
 }
 
-// Folders that are made while others sweep are swept away before they are locked, or not at
-// all: what New returns is there, and stays.
-func TestNewWhileOthersSweep(t *testing.T) {
+// A folder that New returns survives concurrent pruning.
+func TestNewDuringPrune(t *testing.T) {
 	dir := t.TempDir()
 	stop := make(chan struct{})
 	var sweepers sync.WaitGroup

@@ -24,7 +24,7 @@ func TestEach(t *testing.T) {
 	}
 }
 
-// A failure ends what is behind it and nothing before; the first by number is told.
+// A failure cancels only later tasks, and the lowest index's error is returned.
 func TestEachFails(t *testing.T) {
 	for range 50 {
 		finished := make([]bool, 40)

@@ -44,8 +44,8 @@ func TestExtendBalances(t *testing.T) {
 	}
 }
 
-// A deadlock goes on holding; a run that is over has no demand.
-func TestExtendGoesOnAsItStood(t *testing.T) {
+// A deadlocked run keeps holding its GPUs, and a finished run has no demand.
+func TestExtendKeepsFinalRates(t *testing.T) {
 	outcomes := runAll(t, Options{}, "per-pod", "gang")
 	hung, whole := outcomes[0].Result, outcomes[1].Result
 	if len(hung.Findings) == 0 || hung.End >= whole.End {
@@ -62,7 +62,7 @@ func TestExtendGoesOnAsItStood(t *testing.T) {
 	}
 }
 
-// The result is as it was: a run directory written afterwards is at the run's own end.
+// Extend does not modify the result, which run directories store.
 func TestExtendLeavesTheResultAlone(t *testing.T) {
 	results := resultsOf(runAll(t, Options{}, "per-pod", "gang"))
 	before, end := results[0].Books.Sum(0, ledger.Held), results[0].End

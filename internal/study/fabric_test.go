@@ -11,9 +11,8 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// Gangs of language models on racks that are oversubscribed or not: where uplinks are full,
-// neighbours cost nothing; where they are not, a policy that places gangs together pays
-// least, for placement and for neighbours. All-reduce slowdown is the product of the two.
+// There is no contention at full bisection. With oversubscription, topology-aware placement has the
+// least locality and contention slowdown, whose product is the all-reduce slowdown.
 func TestFabricMix(t *testing.T) {
 	slowdowns := map[string]report.Values{}
 	for _, fabric := range []string{"full", "oversubscribed"} {
@@ -50,8 +49,8 @@ func TestFabricMix(t *testing.T) {
 	}
 }
 
-// The books balance, or the run would panic, and no account is negative, whatever the seed.
-func TestFabricBooks(t *testing.T) {
+// For any seed the ledger balances, which the engine asserts, and no account is negative.
+func TestFabricLedger(t *testing.T) {
 	for seed := range 25 {
 		r := runMix(t, "narrow", "per-pod", "fluid", seed)
 		for b := range r.Timeline.Buckets() {
@@ -109,8 +108,8 @@ func runMix(t testing.TB, fabric, policy, contention string, seed int) *sim.Resu
 	return e.Run()
 }
 
-// BenchmarkFabric is a whole run without a fabric, with one on which jobs do not meet, and with
-// one that they share. Off must cost what it costs if no job communicates.
+// BenchmarkFabric runs with no fabric, an unshared one and a shared one. A disabled fabric should
+// add no cost.
 func BenchmarkFabric(b *testing.B) {
 	d, _ := policies.Lookup("per-pod")
 	for _, mode := range []string{"no models", "off", "none", "fluid"} {

@@ -62,7 +62,7 @@ func runAll(t testing.TB, opts Options, names ...string) []Outcome {
 	return outcomes
 }
 
-// rogue is a controller that never admits or binds, and does something bad in its nth cycle.
+// rogue is a controller that never admits or binds, and injects a fault in its nth cycle.
 type rogue struct {
 	cycles int
 	bad    func(tx *sim.Tx)
@@ -82,7 +82,7 @@ func (r *rogue) Cycle(tx *sim.Tx) (progressed bool) {
 	return false
 }
 
-// rogueChoice is a policy whose Admitter does something bad in its nth cycle.
+// rogueChoice is a policy whose Admitter calls bad in its nth cycle.
 func rogueChoice(label string, at int, bad func(tx *sim.Tx)) Choice {
 	return Choice{Label: label, Name: "rogue", New: func() sim.Policy {
 		return sim.Policy{Name: "rogue", Admitter: &rogue{at: at, bad: bad}, Binder: &rogue{}}

@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// Words for metrics mean the same in every command: names, beginnings, or all; in the order
-// in which they are given, each once.
+// Names, prefixes and "all" expand in order and without duplicates.
 func TestChooseMetrics(t *testing.T) {
 	all := MetricNames()
 	beginning := func(prefix string) (names []string) {
@@ -32,7 +31,7 @@ func TestChooseMetrics(t *testing.T) {
 		}
 	}
 	for word, want := range map[string]string{
-		"utilization": `unknown metric "utilization" (did you mean utilisation?): expected a name, the beginning of some as in wait.*, or all`,
+		"utilization": `unknown metric "utilization" (did you mean utilisation?): expected a name, a prefix such as wait.*, or all`,
 		"wat.*":       `unknown metric "wat.*"`, "jct": `unknown metric "jct"`, "": `unknown metric ""`,
 	} {
 		if _, err := ChooseMetrics([]string{"requeues", word}); err == nil || !strings.HasPrefix(err.Error(), want) {

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// drawLedger draws books with a random history that ends with nothing running.
+// drawLedger generates a ledger history that ends with nothing running.
 func drawLedger(t *rapid.T) *sim.Result {
 	capacity := rapid.SliceOfN(rapid.Int64Range(1, 100_000), 1, 3).Draw(t, "capacity")
 	books := ledger.New(capacity)
@@ -25,9 +25,8 @@ func drawLedger(t *rapid.T) *sim.Result {
 	return &sim.Result{Books: books, End: books.Now()}
 }
 
-// Extended books balance as the engine's do: every model accounts for its capacity times
-// the common end. Extending in two steps is extending in one.
-func TestExtendedBooksBalance(t *testing.T) {
+// Extended ledgers balance per GPU model, and extending twice equals extending once.
+func TestExtendedLedgersBalance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		results := rapid.SliceOfN(rapid.Custom(drawLedger), 1, 4).Draw(t, "runs")
 		far := &sim.Result{Books: ledger.New(nil), End: rapid.Int64Range(0, 1<<60).Draw(t, "far")}

@@ -29,7 +29,6 @@ func TestRunKeepsTheOrderOfChoices(t *testing.T) {
 	}
 }
 
-// However many run at a time, each run is the same.
 func TestDeterminismOfParallelRuns(t *testing.T) {
 	names := append(three, three...)
 	one, many := runAll(t, Options{Parallel: 1, Record: true}, names...), runAll(t, Options{Record: true}, names...)
@@ -55,7 +54,7 @@ func TestRunOfNothing(t *testing.T) {
 	}
 }
 
-// No more runs go at a time than asked for.
+// Concurrency never exceeds Options.Parallel.
 func TestRunParallel(t *testing.T) {
 	var now, most atomic.Int32
 	choices := choose(t, append(three, three...)...)
@@ -104,7 +103,7 @@ func TestRunIsCancelled(t *testing.T) {
 	}
 }
 
-// A run that would go on for ever is cancelled while it goes.
+// An endless run can be cancelled.
 func TestRunIsCancelledMidway(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	c := rogueChoice("endless", 3, func(*sim.Tx) { cancel() })

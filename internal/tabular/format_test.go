@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestSpan(t *testing.T) {
+func TestDuration(t *testing.T) {
 	for _, c := range []struct {
 		seconds float64
 		want    string
@@ -24,7 +24,7 @@ func TestSpan(t *testing.T) {
 	}
 }
 
-func TestRaw(t *testing.T) {
+func TestDecimal(t *testing.T) {
 	for v, want := range map[float64]string{0: "0", 1234.5: "1,234.5", 0.00004: "0", 100: "100", 2.0 / 3: "0.6667"} {
 		if got := Decimal(v); got != want {
 			t.Errorf("%v is %s, want %s", v, got, want)
@@ -32,7 +32,7 @@ func TestRaw(t *testing.T) {
 	}
 }
 
-func TestShare(t *testing.T) {
+func TestPercent(t *testing.T) {
 	if got := Percent(1, 3); got != "33.3%" {
 		t.Errorf("a third is %s", got)
 	}
@@ -51,8 +51,8 @@ func TestWrap(t *testing.T) {
 	}
 }
 
-// Human forms never lie by more than their last digit.
-func TestSpanIsClose(t *testing.T) {
+// A formatted duration is accurate to its last digit.
+func TestDurationIsClose(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seconds := rapid.Float64Range(0, 1e8).Draw(t, "seconds")
 		text := Duration(seconds)

@@ -50,7 +50,6 @@ cpu100,fgd,
 	}
 }
 
-// Under the numbers there may be sentences and lists.
 func TestGridWithSentences(t *testing.T) {
 	g := &Grid{Title: "a question", Header: []string{"nodes", "", "wait"}, Rows: [][]string{{"5", "yes", "30m"}},
 		Sentences:   []string{"5 is the smallest.", strings.Repeat("word ", 25)},
@@ -92,8 +91,7 @@ Assumed:
 	}
 }
 
-// A grid that is wider than a terminal is cut into several; words that repeat those above
-// are shown once, as far as all before them do.
+// A wide grid is split, and repeated leading cells are blanked.
 func TestWideGrid(t *testing.T) {
 	g := &Grid{Title: "wide", Header: []string{"a", "b", "c"}, Words: 3, Rows: [][]string{{"x", "1", "p"}, {"x", "1", "q"}, {"x", "2", "q"}, {"y", "2", "q"}},
 		Verdicts: []string{"one"}, Assumptions: []string{"two"}, Warnings: []string{"three"}}
@@ -124,8 +122,7 @@ func TestWideGrid(t *testing.T) {
 	}
 }
 
-// What does not fit beside the widest column of numbers is broken behind the signs that
-// names are put together with; nothing is lost, and an id stays whole.
+// Long text cells wrap at punctuation without loss, and a cell id is not split.
 func TestGridOfLongWords(t *testing.T) {
 	long := "gang-with-the-strict-order-of-the-research-department"
 	value := "{timeout: 1m, requeuingStrategy: {backoffBaseSeconds: 1, backoffMaxSeconds: 1}}"
@@ -156,7 +153,7 @@ department
 	reporttest.FitsTerminal(t, b.String())
 }
 
-// A label that leaves little room for what hangs behind it has lines of its own.
+// A long label gets its own lines.
 func TestHangingBehindALongLabel(t *testing.T) {
 	long := "✗ a-scenario-with-a-name-that-is-rather-long · gang-with-the-strict-order-of-the-research-department:"
 	var b strings.Builder
@@ -177,8 +174,8 @@ func TestHangingBehindALongLabel(t *testing.T) {
 	reporttest.FitsTerminal(t, b.String())
 }
 
-// However long words are, all of their letters are there.
-func TestBroken(t *testing.T) {
+// Wrapping preserves every character.
+func TestWrapCell(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[a-zé·_,/=-]{0,9}( [a-zé·_,/=-]{1,30}){0,5}`).Draw(t, "text")
 		width := rapid.IntRange(1, 30).Draw(t, "width")

@@ -231,11 +231,11 @@ func (t *ticker) label(at, step float64) string {
 		return t.axis.Format(at)
 	}
 	if t.axis.Scale.log() && at > 0 {
-		text := strconv.FormatFloat(at, 'f', max(0, 1-decade(at)), 64)
-		if strings.Contains(text, ".") {
-			text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
+		digits := strconv.FormatFloat(at, 'f', max(0, 1-decade(at)), 64)
+		if strings.Contains(digits, ".") {
+			digits = strings.TrimRight(strings.TrimRight(digits, "0"), ".")
 		}
-		return text.Group(text)
+		return text.Group(digits)
 	}
 	return text.Group(strconv.FormatFloat(at, 'f', max(0, -decade(step*1.0000001)), 64))
 }

@@ -68,8 +68,7 @@ func drawn(t testing.TB, c *Chart, format string) []byte {
 	return b.Bytes()
 }
 
-// The pictures are committed as SVG, which says what moved, and as a hash of their dots. On
-// another architecture they are the same: this test runs there as well.
+// Golden SVGs and pixel hashes must match on every architecture.
 func TestDeterminismOfTheGallery(t *testing.T) {
 	dots := ""
 	for _, name := range slices.Sorted(maps.Keys(gallery())) {
@@ -94,7 +93,7 @@ func kept(t *testing.T, name string, got []byte) {
 	}
 }
 
-// hashOfDots is of the colours of a picture: how they are compressed is up to Go's version.
+// hashOfDots hashes decoded pixels, because PNG compression varies with the Go version.
 func hashOfDots(t *testing.T, data []byte) string {
 	t.Helper()
 	img, err := png.Decode(bytes.NewReader(data))
@@ -123,7 +122,7 @@ func TestEqualChartsGiveEqualBytes(t *testing.T) {
 	}
 }
 
-// A change in the last bits of the numbers, as another processor makes, changes no byte.
+// Last-bit differences in the input, as between processors, do not change the output.
 func TestLastBitsAreNotSeen(t *testing.T) {
 	for name, c := range gallery() {
 		want := drawn(t, c, "svg")
@@ -163,11 +162,11 @@ func texts(t *testing.T, svg []byte) string {
 	}
 }
 
-func TestSVGSaysWhatItShows(t *testing.T) {
+func TestSVGText(t *testing.T) {
 	for name, want := range map[string]string{
 		"lines":   "cpu100: <GPUs> used & free|cpu100: <GPUs> used & free|first-fit|best-fit|fgd|0|20|40|60|80|100|120|0|20|40|60|80|asked for (% of GPUs)|used (%)",
 		"log":     "half of all jobs start within 30s|over 20 jobs|gang|per-pod|0|1|10|60|600|3,600|21,600|86,400|0|20",
-		"stacks":  "two stacks|free|held|useful|0|2,000", // as they lie
+		"stacks":  "two stacks|free|held|useful|0|2,000", // top layer first
 		"bars":    "bars|useful|held|free|0|2|4|6|8|10|per-pod|gang|gang-topology,level=rack,|mode=preferred|50%|70%|20%|60%|GPU-hours",
 		"heat":    "wait, p95 (s)|0|20|40|60|80|1m|5m|30s|60s|0|40|never|90|timeout|backoff",
 		"band":    "racks",
@@ -179,7 +178,7 @@ func TestSVGSaysWhatItShows(t *testing.T) {
 	}
 }
 
-// Whatever is in a text, an SVG is well-formed, and the other formats can be drawn.
+// Control characters keep an SVG well-formed and do not break the other formats.
 func TestTextsWithControlCharacters(t *testing.T) {
 	const odd = "a\x00\x1b[31mb\n\tc\x7f \xff\xfe \uFFFE\uFFFF ]]> &<x>"
 	c := chart()
@@ -194,7 +193,7 @@ func TestTextsWithControlCharacters(t *testing.T) {
 	}
 }
 
-// A machine without the font draws an SVG in one that is as wide.
+// An SVG names metric-compatible fallback fonts.
 func TestSVGNamesFontsToFallBackTo(t *testing.T) {
 	svg := string(drawn(t, chart(), "svg"))
 	if n := strings.Count(svg, "font-family:"); n == 0 || strings.Count(svg, "font-family:Liberation Sans,Arial,Helvetica,sans-serif;") != n {
@@ -246,7 +245,7 @@ func TestPDFHasFontsAndNoDate(t *testing.T) {
 	}
 }
 
-// A name in any script, or in none, is drawn as far as the font goes.
+// Any Unicode or invalid text renders.
 func TestAnyText(t *testing.T) {
 	for _, text := range []string{"p95 – 3×", "é…€", "日本", "🚀 to the moon", "half \xf0\x9f", "\xff", "a\tb\x00c"} {
 		c := chart()
@@ -280,8 +279,7 @@ func TestSize(t *testing.T) {
 	}
 }
 
-// Nothing, a gap, a point, more lines than colours, names wider than the picture and a
-// small picture are drawn too.
+// Edge cases render: no data, gaps, one point, many lines, long names and a small size.
 func TestOddCharts(t *testing.T) {
 	many := Panel{}
 	for i := range 20 {
@@ -313,7 +311,7 @@ func TestOddCharts(t *testing.T) {
 	}
 }
 
-// A million points are drawn as the few that can be seen.
+// A million points are thinned.
 func TestManyPoints(t *testing.T) {
 	l := Line{Name: "x", Steps: true}
 	for i := range 200_000 {

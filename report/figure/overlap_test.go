@@ -13,7 +13,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// recorder notes where texts are written.
+// recorder collects the bounding boxes of text.
 type recorder struct {
 	width, height vg.Length
 	turned        []bool
@@ -38,7 +38,7 @@ func (r *recorder) Push()                               { r.turned = append(r.tu
 func (r *recorder) Pop()                                { r.turned = r.turned[:len(r.turned)-1] }
 func (r *recorder) Rotate(rad float64)                  { r.turned[len(r.turned)-1] = math.Abs(rad) > 1 }
 
-// FillString notes the box from the foot of the letters to the top of capitals.
+// FillString records the box from the baseline to the cap height.
 func (r *recorder) FillString(f font.Face, at vg.Point, text string) {
 	if strings.TrimSpace(text) == "" {
 		return
@@ -75,7 +75,7 @@ func (r *recorder) clashes() (found []string) {
 	return found
 }
 
-// shapes are charts as there are kinds of plots, of n runs with names that are made longer.
+// shapes returns one chart per layout, for n runs with lengthened names.
 func shapes(n int, longer string) map[string]*Chart {
 	var lines, marked []Line
 	bars := &Bars{Categories: []string{"1", "2", "3 to 4", "5 to 8", "9 to 16"}, Grouped: true}
@@ -102,7 +102,7 @@ func shapes(n int, longer string) map[string]*Chart {
 	}
 	lying.Layers = []Layer{useful, held}
 	title := "95% of jobs start within 3m37s under policy-0" + longer + ", 7h59m under policy-1" + longer
-	caption := "Over all 3,000 jobs, from submit until all pods of the job run. Never started, so that the line ends below 100%: 21 under policy-0" + longer + "."
+	caption := "Over all 3,000 jobs, from submit until all pods of the job run. Never started, so the line ends below 100%: 21 under policy-0" + longer + "."
 	columns := 1
 	if n > 3 {
 		columns = 2
@@ -116,8 +116,7 @@ func shapes(n int, longer string) map[string]*Chart {
 	}
 }
 
-// Whatever runs there are, what they are called and how large the picture is: no text lies
-// on another, and none leaves the page.
+// Text never overlaps or leaves the page, for any run count, names and size.
 func TestNoTextsOverlap(t *testing.T) {
 	for _, n := range []int{1, 3, 6, 12} {
 		for _, longer := range []string{"", "-packed-onto-few-hosts,timeout=5m,kueue 0.17"} {

@@ -11,7 +11,7 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-func TestPieces(t *testing.T) {
+func TestSegments(t *testing.T) {
 	nan, inf := math.NaN(), math.Inf(1)
 	for _, c := range []struct {
 		points []Point
@@ -63,8 +63,7 @@ func TestBound(t *testing.T) {
 	}
 }
 
-// Zero lies at the beginning, the least number above it behind the break, and equal
-// factors are equally far from each other.
+// Zero is at the origin, positive values follow the break, and equal ratios are equally spaced.
 func TestLogScale(t *testing.T) {
 	s := logScale{floor: 10, slot: 0.1}
 	for _, c := range []struct{ x, want float64 }{{0, 0}, {-3, 0}, {5, 0.05}, {10, 0.1}, {100, 0.4}, {1000, 0.7}, {10000, 1}} {
@@ -91,7 +90,7 @@ func TestDecade(t *testing.T) {
 	}
 }
 
-// In six inches and a half, with labels of the width that digits have.
+// The axis is 6.5 inches long, with labels of realistic width.
 func TestTicks(t *testing.T) {
 	plain := func(v float64) string { return fmt.Sprintf("%gs", v) }
 	for _, c := range []struct {
@@ -222,7 +221,7 @@ func TestWrapped(t *testing.T) {
 	}
 }
 
-// Names come once, the layers of stacks as they lie.
+// Legend entries are distinct, and stack layers are listed from the top.
 func TestEntries(t *testing.T) {
 	stack := &Stack{Edges: []float64{0, 1}, Layers: []Layer{{Name: "low", Values: []float64{1}}, {Name: "high", Values: []float64{1}}}}
 	c := Chart{Panels: []Panel{{Stack: stack}, {Stack: stack, Lines: []Line{{Name: "line"}, {Name: ""}}}}}
@@ -235,7 +234,7 @@ func TestEntries(t *testing.T) {
 	}
 }
 
-// grey is how light a colour is without its hue.
+// grey returns a colour's luminance.
 func grey(c color.RGBA) int { return (299*int(c.R) + 587*int(c.G) + 114*int(c.B)) / 1000 }
 
 func TestColours(t *testing.T) {
@@ -288,7 +287,7 @@ func TestPlace(t *testing.T) {
 	}
 }
 
-// Dashes are as long as the pattern says, around corners too, and nothing of a line is lost.
+// Dashes follow the pattern around corners and cover the whole line.
 func TestDashed(t *testing.T) {
 	line := []vg.Point{{X: 0, Y: 0}, {X: 10, Y: 0}, {X: 10, Y: 10}}
 	for _, c := range []struct {
@@ -318,8 +317,7 @@ func area(p []vg.Point) (sum vg.Length) {
 	return sum
 }
 
-// Everything that a line covers goes round the same way, so that no hole is where pieces
-// overlap.
+// All outlines have the same winding, so overlaps leave no holes.
 func TestOutlines(t *testing.T) {
 	r := raster{pen: pen{width: 2}}
 	for _, to := range []vg.Point{{X: 3, Y: 4}, {X: -3, Y: 4}, {X: -5, Y: 0}, {X: 0, Y: -5}} {
@@ -341,8 +339,8 @@ func TestOutlines(t *testing.T) {
 	}
 }
 
-// A text is as wide as it was measured, also with letters that move closer, and turned.
-func TestLetters(t *testing.T) {
+// Drawn text has its measured width, including kerning and rotation.
+func TestGlyphs(t *testing.T) {
 	style := textStyle(10, false, ink)
 	f := style.Handler.Cache().Lookup(style.Font, 10)
 	for _, text := range []string{"H", "HH", "AVAVAV", "95% of jobs"} {

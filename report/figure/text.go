@@ -4,7 +4,6 @@ import (
 	"image/color"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/text"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/text"

@@ -15,7 +15,7 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// ciBlocks are the blocks of docs/ci.md in a language.
+// ciBlocks returns the CI guide's code blocks in a language.
 func ciBlocks(t *testing.T, language string) []string {
 	t.Helper()
 	text, err := os.ReadFile("../../../docs/ci.md")
@@ -34,7 +34,7 @@ func ciBlocks(t *testing.T, language string) []string {
 	return blocks
 }
 
-// blockWith is the block of docs/ci.md that has a text.
+// blockWith returns the CI guide's code block that contains text.
 func blockWith(t *testing.T, language, text string) string {
 	t.Helper()
 	for _, b := range ciBlocks(t, language) {
@@ -46,7 +46,7 @@ func blockWith(t *testing.T, language, text string) string {
 	return ""
 }
 
-// newCorpus makes the corpus of the docs in an empty folder, and goes there.
+// newCorpus creates the guide's corpus in a new working directory.
 func newCorpus(t *testing.T) {
 	t.Helper()
 	scenario := blockWith(t, "yaml", "kind: Scenario")
@@ -57,7 +57,7 @@ func newCorpus(t *testing.T) {
 	write(t, "corpus/queue.yaml", scenario)
 }
 
-// What docs/ci.md shows of a failing gate is what is printed, as far as it is shown.
+// The guide's excerpt of a failing gate matches the real output.
 func TestCIExample(t *testing.T) {
 	shown := blockWith(t, "text", "first difference")
 	settings := blockWith(t, "yaml", "kind: Corpus")
@@ -83,7 +83,7 @@ func TestCIExample(t *testing.T) {
 	gangplan(t, exitOK, "check", "corpus")
 }
 
-// The workflow of docs/ci.md is one, and its command works.
+// The guide's workflow parses and its command works.
 func TestCIWorkflow(t *testing.T) {
 	var workflow struct {
 		Name string
@@ -132,7 +132,7 @@ func TestCIWorkflow(t *testing.T) {
 	}
 }
 
-// The script that fetches traces takes what is there, and refuses what has another checksum.
+// The fetch script reuses an existing trace and rejects a checksum mismatch.
 func TestCIFetch(t *testing.T) {
 	for _, program := range []string{"sh", "sha256sum"} {
 		if _, err := exec.LookPath(program); err != nil {
@@ -156,8 +156,7 @@ func TestCIFetch(t *testing.T) {
 	}
 }
 
-// An update that is killed at any moment leaves every file as it was or as it should be, and
-// the next update makes all of it.
+// A killed update leaves each file either old or new, and the next update completes it.
 func TestKilledUpdate(t *testing.T) {
 	newCorpus(t)
 	gangplan(t, exitOK, "check", "corpus", "--update")

@@ -9,15 +9,14 @@ import (
 	"testing"
 )
 
-// cluster runs a command about a cluster.
 func cluster(args ...string) (code int, out, errOut string) {
 	var o, e bytes.Buffer
 	code = execute(context.Background(), append([]string{"cluster"}, args...), strings.NewReader(""), &o, &e)
 	return code, o.String(), e.String()
 }
 
-// The bad ClusterQueue of docs/cluster.md is refused as it says there, and nothing is written.
-func TestRefusedAsTheDocsSay(t *testing.T) {
+// The guide's invalid ClusterQueue gives the documented error and writes nothing.
+func TestDocumentedImportError(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/cluster.md")
 	if err != nil {
 		t.Fatal(err)
@@ -38,8 +37,7 @@ func TestRefusedAsTheDocsSay(t *testing.T) {
 	}
 }
 
-// Whatever is said of a cluster fits a terminal of a hundred letters, however many things it is
-// about and whatever they are called.
+// Cluster output fits 100 columns, even with many objects and long names.
 func TestClusterFitsTheTerminal(t *testing.T) {
 	dir := t.TempDir()
 	var text strings.Builder

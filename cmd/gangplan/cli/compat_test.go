@@ -24,7 +24,7 @@ func inReleasedFiles(t *testing.T) {
 	t.Chdir(dir)
 }
 
-// expectCommand runs a command line, and wants an exit code and a text in what it prints.
+// expectCommand runs a command line and checks its exit code and output.
 func expectCommand(t *testing.T, line string, code int, text string) {
 	t.Helper()
 	var out strings.Builder

@@ -18,7 +18,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// endless runs for millennia, one eviction after another, if nobody stops it.
+// endless evicts jobs for millennia of virtual time unless it is cancelled.
 const endless = `apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster: {nodes: [{name: n, count: 2, gpus: 8}]}
@@ -31,8 +31,7 @@ policies: [gang, gang-topology]
 seed: 5
 `
 
-// countdown is a context that is cancelled once it has been looked at so many times:
-// while the simulation runs, wherever the test runs.
+// countdown cancels itself after a fixed number of polls, independent of machine speed.
 type countdown struct {
 	context.Context
 	left atomic.Int64
@@ -64,8 +63,7 @@ func TestInterrupted(t *testing.T) {
 	}
 }
 
-// The real program and a real signal. The scenario is longer than a pipe, so once it is
-// written the program is reading it, and has been listening to signals for a while.
+// The scenario exceeds the pipe buffer, so the signal handler is installed once the write returns.
 func TestSignal(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "results")
 	cmd := exec.Command("gangplan", "run", "-f", "-", "--out", out)
@@ -97,7 +95,7 @@ func TestSignal(t *testing.T) {
 	}
 }
 
-// brokenRun is the error of a run whose policy panics, as the commands get it.
+// brokenRun returns the error of a run whose policy panics.
 func brokenRun(t *testing.T) error {
 	t.Helper()
 	f, err := scenario.Parse("-", []byte(endless))
@@ -113,8 +111,8 @@ func brokenRun(t *testing.T) error {
 	return err
 }
 
-// A broken invariant says all it takes to see it again: seed, time, digest, command line.
-func TestBroken(t *testing.T) {
+// An internal error prints the seed, time, digest and command line that reproduce it.
+func TestInternalError(t *testing.T) {
 	literal := &study.Broken{Label: "gang", Seed: 7, Digest: 0xabc, Time: 60e9, What: "a node has less than nothing", Stack: []byte("the stack\n")}
 	args := []string{"run", "-f", "scenario.yaml", "--seed", "7"}
 	for _, c := range []struct {
@@ -132,7 +130,7 @@ func TestBroken(t *testing.T) {
 		}
 		for _, part := range append(c.says, "gangplan: internal error, please report it: ", "\nreproduce: gangplan run -f scenario.yaml --seed 7\n") {
 			if !strings.Contains(stderr.String(), part) {
-				t.Errorf("%s: does not say %q:\n%s", c.name, part, &stderr)
+				t.Errorf("%s: output lacks %q:\n%s", c.name, part, &stderr)
 			}
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// gangplan runs a command line and wants an exit code.
+// gangplan runs a command line and checks its exit code.
 func gangplan(t *testing.T, code int, args ...string) (out, errOut string) {
 	t.Helper()
 	var o, e bytes.Buffer
@@ -101,7 +101,7 @@ func TestFragmentationPlots(t *testing.T) {
 	}
 }
 
-func TestFragmentationMistakes(t *testing.T) {
+func TestFragmentationUsageErrors(t *testing.T) {
 	folder, file := smallStudy(t)
 	for _, c := range []struct {
 		args []string
@@ -123,8 +123,7 @@ func TestFragmentationMistakes(t *testing.T) {
 	}
 }
 
-// The page with the published numbers is what the command prints. It takes half a minute
-// and lists that are not shipped.
+// The published table matches the command's output. This takes 30 s and needs the openb lists.
 func TestValidationPage(t *testing.T) {
 	shared := os.Getenv("GANGPLAN_SHARED")
 	if shared == "" || os.Getenv("GANGPLAN_ALL") == "" {

@@ -20,8 +20,7 @@ var (
 	picture     = regexp.MustCompile(`!\[[^\]]+\]\(plots/([a-z-]+\.svg)\)`)
 )
 
-// docs/plots.md is followed: its files are written, its commands run, and the pictures that
-// they draw are those of the page. So every kind is pinned by a picture that people look at.
+// The plot guide's commands reproduce its images, which serve as golden files for every kind.
 func TestPlotsPage(t *testing.T) {
 	page, err := os.ReadFile("../../../docs/plots.md")
 	if err != nil {
@@ -62,7 +61,7 @@ func TestPlotsPage(t *testing.T) {
 	}
 }
 
-// comparePicture compares a picture with the one that is kept, or keeps it.
+// comparePicture compares a plot with its golden file, or updates that file.
 func comparePicture(t *testing.T, kept, drawn string) {
 	t.Helper()
 	got, err := os.ReadFile(drawn)

@@ -36,7 +36,8 @@ func TestScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		Dir: "testdata/script",
+		ContinueOnError: true,
+		Dir:             "testdata/script",
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("SHIPPED", shipped)
 			return nil
@@ -45,8 +46,7 @@ func TestScript(t *testing.T) {
 	})
 }
 
-// exits holds every command to what the exit codes promise: with 0 nothing is on stderr;
-// with 1 nothing either, the answer is on stdout; with 2 only stderr has something.
+// exits checks the exit code and the streams: 0 and 1 leave stderr empty, 2 leaves stdout empty.
 func exits(ts *testscript.TestScript, _ bool, args []string) {
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
@@ -69,7 +69,7 @@ func exits(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// resultDocument is what JSON and YAML results must have.
+// resultDocument has the required fields of JSON and YAML results.
 type resultDocument struct {
 	Version    string   `json:"version"`
 	EndSeconds *float64 `json:"end_seconds"`
@@ -136,7 +136,7 @@ func policiesOfJSON(ts *testscript.TestScript, text []byte) (names []string) {
 	return names
 }
 
-// policiesOfMarkdown reads the head of a table all of whose rows are as wide.
+// policiesOfMarkdown returns a table's header and checks that all rows have the same length.
 func policiesOfMarkdown(ts *testscript.TestScript, text string) (names []string) {
 	table, _, _ := strings.Cut(text, "\n\n")
 	rows := strings.Split(strings.TrimSpace(table), "\n")
@@ -160,7 +160,7 @@ func digest(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv(args[0], d.Runs[0].Digest)
 }
 
-// Every command has help, and says how it is used, what it is for and what its flags do.
+// Every command documents its usage, purpose and flags.
 func TestHelpOfEveryCommand(t *testing.T) {
 	var visit func(c *cobra.Command)
 	visit = func(c *cobra.Command) {

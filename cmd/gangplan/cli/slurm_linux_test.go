@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// slurmStudy takes long enough for one of six shards to be caught at work.
+// slurmStudy runs long enough to kill one of six shards midway.
 const slurmStudy = `apiVersion: gangplan/v1alpha1
 kind: Study
 name: slurm
@@ -31,9 +31,8 @@ matrix:
   seed: 1..6
 `
 
-// TestSlurm runs a sweep on a Slurm cluster of one node that it starts itself: what `sweep
-// plan -o slurm` prints is run as it is. A shard is killed, tried again and goes on where it
-// stopped; the merge waits for all shards; and the results are those of one process.
+// TestSlurm runs the generated Slurm script on a private one-node cluster. A killed shard is
+// retried and resumes, the merge waits for all shards, and the results equal those of one process.
 func TestSlurm(t *testing.T) {
 	if os.Getenv("GANGPLAN_E2E") == "" {
 		t.Skip("it starts a Slurm cluster: `make e2e` runs it")
@@ -54,8 +53,8 @@ func TestSlurm(t *testing.T) {
 	c.until("the killed shard is to be tried again", func() bool {
 		return c.run("squeue", "-h", "-t", "PENDING", "-o", "%r", "-j", shards+"_5") == "BeginTime"
 	})
-	// Slurm waits two minutes. Within the second of the kill slurmd would refuse to start the job:
-	// it goes by when a job was revoked, in whole seconds.
+	// Shorten Slurm's two-minute requeue delay. slurmd rejects a restart in the same second as the
+	// kill, because it records revocations in whole seconds.
 	c.run("scontrol", "update", "JobId="+shards+"_5", "StartTime=now+3")
 	c.until("all jobs have ended", func() bool { return c.run("squeue", "-h") == "" })
 
@@ -87,8 +86,7 @@ type slurmCluster struct {
 	env []string
 }
 
-// startSlurm starts munged, slurmctld and slurmd with sockets, ports and files of their
-// own. They end with the test, however it ends.
+// startSlurm starts munged, slurmctld and slurmd with private sockets, ports and files.
 func startSlurm(t *testing.T) *slurmCluster {
 	for _, program := range []string{"munged", "slurmctld", "slurmd", "sbatch", "squeue", "scontrol", "scancel"} {
 		if _, err := exec.LookPath(program); err != nil {
@@ -166,7 +164,7 @@ func freePorts(t *testing.T, n int) []string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer l.Close() // not before all are found
+		defer l.Close() // keep the port until all are chosen
 		_, port, _ := net.SplitHostPort(l.Addr().String())
 		ports = append(ports, port)
 	}
@@ -210,7 +208,7 @@ func (c *slurmCluster) command(name string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// run returns what a command that must succeed prints.
+// run returns a command's output and fails the test on an error.
 func (c *slurmCluster) run(name string, args ...string) string {
 	c.t.Helper()
 	return c.output(c.command(name, args...))
@@ -234,7 +232,7 @@ func (c *slurmCluster) output(cmd *exec.Cmd) string {
 	return strings.TrimSpace(string(out))
 }
 
-// until waits for something that must come to pass.
+// until polls a condition and fails the test on timeout.
 func (c *slurmCluster) until(what string, reached func() bool) {
 	c.t.Helper()
 	const patience = 2 * time.Minute
@@ -261,14 +259,13 @@ func (c *slurmCluster) cellsOf(index int) []string {
 	return ids
 }
 
-// doneCell is a folder, and which one it was.
+// doneCell identifies the directory of a completed cell.
 type doneCell struct {
 	path string
 	info os.FileInfo
 }
 
-// killShard kills the process of a shard when the first of its cells is done, and returns
-// that one.
+// killShard kills a shard after its first cell completes, and returns that cell.
 func (c *slurmCluster) killShard(index int, cells []string) (kept doneCell) {
 	c.t.Helper()
 	c.until(fmt.Sprintf("shard %d is killed after the first of its cells", index), func() bool {
@@ -293,7 +290,7 @@ func (c *slurmCluster) killShard(index int, cells []string) (kept doneCell) {
 	return kept
 }
 
-// processes returns those of the sweeps that Slurm runs as a task of an array.
+// processes returns the process ids of an array task's sweep.
 func (c *slurmCluster) processes(index int) []int {
 	var pids []int
 	found, _ := filepath.Glob("/proc/[0-9]*/cmdline")

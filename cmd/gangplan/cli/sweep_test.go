@@ -26,9 +26,8 @@ matrix:
   seed: 1..6
 `
 
-// What `sweep plan -o indexed-job` prints is a Job of Kubernetes, and its container's command
-// line, run here as the Job would run it: once per index, again for the index that fails, and
-// then the merge. The results are those of one process.
+// The generated Indexed Job's commands, run per index with one retry and then merged, give the
+// results of one process.
 func TestIndexedJobRuns(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "study.yaml"), []byte(indexedStudy), 0o666); err != nil {
@@ -44,7 +43,7 @@ func TestIndexedJobRuns(t *testing.T) {
 	for index := range int(*shards.Spec.Completions) {
 		env := []string{fmt.Sprintf("JOB_COMPLETION_INDEX=%d", index)}
 		if index == 3 {
-			// No file may be larger than a block: this one fails.
+			// A file size limit of one block makes this attempt fail.
 			failing := append([]string{"bash", "-c", `ulimit -f 1 && exec "$@"`, "bash"}, line...)
 			if out, err := commandIn(dir, env, failing...).CombinedOutput(); err == nil {
 				t.Fatalf("index 3 does not fail: %s", out)
@@ -81,7 +80,7 @@ func commandIn(dir string, env []string, line ...string) *exec.Cmd {
 	return c
 }
 
-// An interrupted sweep says how far it came; the same command goes on from there.
+// An interrupted sweep reports its progress, and the same command resumes it.
 func TestInterruptedSweep(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "results")
 	args := []string{"sweep", "-f", "-", "--out", out, "--parallel", "1"}
@@ -95,7 +94,7 @@ func TestInterruptedSweep(t *testing.T) {
 	late.left.Store(12)
 	stderr.Reset()
 	if code := execute(late, args, strings.NewReader(indexedStudy), &stdout, &stderr); code != exitInterrupted || stdout.Len() != 0 ||
-		!strings.Contains(stderr.String(), " of 12 runs done: the same command goes on from there") {
+		!strings.Contains(stderr.String(), " of 12 runs done: repeat the command to resume") {
 		t.Errorf("exit code %d, stdout %q, stderr %q", code, &stdout, &stderr)
 	}
 	stderr.Reset()

@@ -11,10 +11,10 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// timingRow is a row of the table in docs/timing.md: one or several fields with a value each.
+// timingRow matches a row of the documented timing table: fields and their values.
 var timingRow = regexp.MustCompile("(?m)^\\| (`[^|]*`) \\| ([^|]*) \\| [^|]+ \\|$")
 
-// timingFields returns the fields of docs/timing.md as YAML lays them over a preset.
+// timingFields returns the documented fields as YAML overrides.
 func timingFields(t *testing.T) (fields []string) {
 	t.Helper()
 	text, err := os.ReadFile("../../../docs/timing.md")
@@ -33,7 +33,7 @@ func timingFields(t *testing.T) (fields []string) {
 	return fields
 }
 
-// underPreset writes fields into a timing; those with a dot in their name are of a mapping.
+// underPreset writes overrides of a preset. Dotted names become nested mappings.
 func underPreset(preset string, fields []string) string {
 	var flat, start []string
 	for _, f := range fields {
@@ -71,7 +71,7 @@ timing: %s
 	return got
 }
 
-// Every field of docs/timing.md is one of the scenario format, with the value of the preset.
+// Every documented field is valid and has the preset's value.
 func TestTimingDocsFields(t *testing.T) {
 	for _, field := range timingFields(t) {
 		t.Run(field, func(t *testing.T) {
@@ -82,7 +82,7 @@ func TestTimingDocsFields(t *testing.T) {
 	}
 }
 
-// The fields of docs/timing.md together are the whole preset: none is missing.
+// The documented fields cover the whole preset.
 func TestTimingDocsComplete(t *testing.T) {
 	if got := timingOf(t, underPreset("instant", timingFields(t))); got != sim.Kubernetes {
 		t.Errorf("the fields of the docs are %+v\nand the preset is       %+v", got, sim.Kubernetes)

@@ -14,7 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// The scenario that docs/your-cluster-check.md shows is the one that it runs.
+// The cluster guide shows the scenario that it runs.
 func TestScenarioOfTheDocs(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/your-cluster-check.md")
 	if err != nil {
@@ -39,8 +39,7 @@ func TestScenarioOfTheDocs(t *testing.T) {
 	}
 }
 
-// stub plays kubectl: it prints what the sample has of a kind, and goes on watching. Nothing
-// else is asked of it than whether there is Kueue.
+// stub is a fake kubectl that answers the probe for Kueue, replays the sample and keeps watching.
 const stub = `#!/bin/sh
 case $1 in
 api-resources) echo workloads.kueue.x-k8s.io; exit;;
@@ -52,8 +51,7 @@ grep '"kind":"'$kind'","metadata"' "$SAMPLE" | jq -c 'del(.at)'
 exec sleep 60
 `
 
-// TestWatchScript runs docs/watch.sh with a kubectl that plays the sample, interrupts it as a
-// user does, and compares what it wrote.
+// TestWatchScript runs watch.sh with the fake kubectl, interrupts it and validates its log.
 func TestWatchScript(t *testing.T) {
 	for _, tool := range []string{"sh", "jq", "mkfifo"} {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -103,7 +101,7 @@ func TestWatchScript(t *testing.T) {
 	if err := json.Unmarshal(out.Bytes(), &v); err != nil || code != exitOK || v.Equal == 0 {
 		t.Errorf("exit code %d, %v: %s%s", code, err, &out, &errOut)
 	}
-	// What happened months ago is known to the second, though it was received just now.
+	// Old objects use their own whole-second timestamps, not the time of receipt.
 	if len(v.Notes) != 1 || !strings.Contains(v.Notes[0], "2 of 2 jobs had been there for a while") {
 		t.Errorf("notes %q", v.Notes)
 	}

@@ -48,7 +48,7 @@
       0s    bind    job-A  rank 0  node node-a    1 pod
       1.5s  ready   job-A  rank 0  node node-a    1 pod
       60s   submit  job-B          queue default  1 pod
-  then they part:
+  then they diverge:
              baseline          now
       time   60s            ≠  300s
       kind   admit             admit

@@ -17,11 +17,10 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// A scenario without a baseline fails; an update makes one, and then all is well. A second
-// update has nothing to do and touches nothing.
+// A scenario fails until an update writes its baseline. A second update changes nothing.
 func TestFirstBaseline(t *testing.T) {
 	dir := folder(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
-	says(t, run(t, dir, Options{}), dir, false, "✗ a: there is no baseline; gangplan check DIR --update takes it as it is now", "failed: 2 of 2 scenarios")
+	says(t, run(t, dir, Options{}), dir, false, "✗ a: there is no baseline; gangplan check DIR --update accepts the current results", "failed: 2 of 2 scenarios")
 	says(t, run(t, dir, Options{Update: true}), dir, true, "2 scenarios, 3 runs,", "a: baseline new", "b: baseline new", "up to date")
 	before := contents(t, dir)
 	want := []string{"a.baseline.yaml", "a.transitions.gz", "a.yaml", "b.baseline.yaml", "b.transitions.gz", "b.yaml"}
@@ -35,8 +34,7 @@ func TestFirstBaseline(t *testing.T) {
 	}
 }
 
-// Somebody changes how a queue is served. The gate fails, and says when, which job, what was
-// done then and what is done now, and why: late passes the gang, which waits for GPUs.
+// A changed queueing strategy fails the gate at the transition where late overtakes the gang.
 func TestChangedParameter(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.yaml", "policies: [gang,", "policies: [{name: gang, strategy: BestEffortFIFO},")
@@ -44,7 +42,7 @@ func TestChangedParameter(t *testing.T) {
 	says(t, g, dir, false,
 		"✗ a · gang:", "parameters: strategy was queue and is BestEffortFIFO",
 		"first difference, seed 1: 7 transitions in common, the last 3: 0s barrier first 1 pod 60s submit gang queue default 8 pods 120s submit late queue default 1 pod",
-		"then they part: baseline now time 600s ≠ 120s kind finish ≠ admit job first ≠ late",
+		"then they diverge: baseline now time 600s ≠ 120s kind finish ≠ admit job first ≠ late",
 		"admit late: baseline at 1200s, now at 120s", "failed: 1 of 1 scenario, 1 of 2 runs")
 	p := g.Scenarios[0].Policies[0].Parting
 	late := &gate.Step{TimeNanos: 120e9, Kind: "admit", Job: "late", Queue: "default", Count: 1}
@@ -57,20 +55,19 @@ func TestChangedParameter(t *testing.T) {
 	}
 }
 
-// The same by the configuration, which is no other demand: both policies change.
+// Changed settings with the same demand are still compared, for both policies.
 func TestChangedSettings(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.yaml", "strategy: StrictFIFO, ", "")
-	says(t, run(t, dir, Options{}), dir, false, "a: the scenario changed: its settings are not those of the baseline, its nodes and jobs are",
+	says(t, run(t, dir, Options{}), dir, false, "a: the scenario changed: its settings differ from the baseline's, but its nodes and jobs are the same",
 		"✗ a · gang:", "✗ a · topology:", "admit late: baseline at 1200s, now at 120s", "2 of 2 runs")
 	g := run(t, dir, Options{Update: true})
-	says(t, g, dir, true, "a: baseline rewritten", "old new change", "another digest", "admit late: baseline at 1200s")
+	says(t, g, dir, true, "a: baseline rewritten", "old new change", "digest changed", "admit late: baseline at 1200s")
 	says(t, run(t, dir, Options{}), dir, true, "equal to the baseline")
 }
 
-// Why something came is told as far as it is known: here, that the gang was not ready in time,
-// and then had to wait for its GPUs.
-func TestWhyIsTold(t *testing.T) {
+// A divergence shows its reasons: here a readiness timeout, then a wait for GPUs.
+func TestDivergenceShowsReasons(t *testing.T) {
 	sick := strings.Replace(queueing, "gpusPerPod: 1}", "gpusPerPod: 1, startup: 400s}", 1) + "waitForPodsReady: {timeout: 10m}\n"
 	dir := based(t, map[string]string{"a.yaml": sick})
 	edit(t, dir, "a.yaml", "timeout: 10m", "timeout: 5m")
@@ -81,7 +78,7 @@ func TestWhyIsTold(t *testing.T) {
 	}
 }
 
-// Other nodes, jobs or seeds cannot be compared: one sentence, and no wall of differences.
+// Changed nodes, jobs or seeds give one problem instead of a list of differences.
 func TestOtherDemand(t *testing.T) {
 	for name, change := range map[string][2]string{
 		"nodes": {"hosts: 1", "hosts: 2"}, "jobs": {"submit: 60s", "submit: 61s"},
@@ -89,7 +86,7 @@ func TestOtherDemand(t *testing.T) {
 		dir := based(t, map[string]string{"a.yaml": queueing})
 		edit(t, dir, "a.yaml", change[0], change[1])
 		g := run(t, dir, Options{})
-		says(t, g, dir, false, "✗ a: the scenario changed: its nodes or its jobs are not those of the baseline, so nothing can be compared; gangplan check DIR --update takes it as it is now")
+		says(t, g, dir, false, "✗ a: the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared; gangplan check DIR --update accepts the current results")
 		if lines := strings.Count(render(t, g, dir), "\n"); lines > 6 {
 			t.Errorf("%s: %d lines", name, lines)
 		}
@@ -98,46 +95,44 @@ func TestOtherDemand(t *testing.T) {
 	}
 	dir := based(t, map[string]string{"a.yaml": drawn})
 	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 3\n")
-	says(t, run(t, dir, Options{}), dir, false, "the baseline is of seed 1, the scenario is run with seeds 1 to 3")
+	says(t, run(t, dir, Options{}), dir, false, "the baseline has seed 1, the scenario runs with seeds 1 to 3")
 	says(t, run(t, dir, Options{Update: true}), dir, true, "1 scenario, 3 runs,")
 	says(t, run(t, dir, Options{}), dir, true)
 	edit(t, dir, "a.yaml", "kind: Scenario", "kind: Scenario\nseed: 2")
-	says(t, run(t, dir, Options{}), dir, false, "the baseline is of seeds 1 to 3, the scenario is run with seeds 2 to 4")
+	says(t, run(t, dir, Options{}), dir, false, "the baseline has seeds 1 to 3, the scenario runs with seeds 2 to 4")
 }
 
-// Policies come and go, and so do scenarios.
-func TestPoliciesAndScenariosComeAndGo(t *testing.T) {
+func TestAddedAndRemovedEntries(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
 	edit(t, dir, "a.yaml", "{name: gang-topology, as: topology}", "{name: gang-topology, as: renamed}")
 	if err := os.Remove(dir + "/b.yaml"); err != nil {
 		t.Fatal(err)
 	}
 	says(t, run(t, dir, Options{}), dir, false, "✓ a · renamed:", "metrics new", "✗ a · topology: the baseline has this policy, the scenario does not",
-		"✗ b: there is a baseline, but no scenario b.yaml; gangplan check DIR --update removes it")
+		"✗ b: the baseline has no scenario b.yaml; gangplan check DIR --update removes it")
 	says(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false, "1 scenario, 2 runs")
 	says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "b: baseline removed")
 	if files := contents(t, dir); len(files) != 3 {
 		t.Errorf("the files are %v", files)
 	}
 	edit(t, dir, "a.yaml", "{name: gang-topology, as: renamed}", "{name: per-pod, as: renamed}")
-	says(t, run(t, dir, Options{}), dir, false, "the baseline is of the policy gang-topology, this is per-pod")
+	says(t, run(t, dir, Options{}), dir, false, "the baseline has the policy gang-topology, this is per-pod")
 }
 
-// A metric that gangplan does not have any more fails, one that the baseline does not have yet
-// passes; what is measured can change while every transition is the same.
-func TestMissingNewAndMeasuredOtherwise(t *testing.T) {
+// A removed metric fails and a new one passes. Metrics can change while the digest does not.
+func TestMissingNewAndChangedMetrics(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.baseline.yaml", "    wait.p90_seconds: ", "    wait.p91_seconds: ")
 	g := run(t, dir, Options{})
 	n := len(report.Metrics())
 	says(t, g, dir, false, fmt.Sprintf("1 of %d metrics missing, 1 new", n+1), "✗ wait.p91_seconds 1,080 – missing", fmt.Sprintf("1 of 2 runs, 1 of %d metrics", 2*n+1))
 	edit(t, dir, "a.baseline.yaml", "    wait.p91_seconds: [1080]\n", "")
-	says(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "passed; the baselines can be brought up to date")
+	says(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "passed; to refresh the baselines")
 	run(t, dir, Options{Update: true})
 	edit(t, dir, "a.baseline.yaml", "    wait.p90_seconds: [1080]", "    wait.p90_seconds: [1000]")
 	edit(t, dir, "a.baseline.yaml", "    jobs.finished: [3]", "    jobs.finished: [2]")
-	says(t, run(t, dir, Options{}), dir, false, fmt.Sprintf("2 of %d metrics failed (1 for the better, but they must be equal)", n),
-		"every transition is that of the baseline: only what is measured of them changed",
+	says(t, run(t, dir, Options{}), dir, false, fmt.Sprintf("2 of %d metrics failed (1 improved, but must be equal)", n),
+		"all transitions match the baseline: only the metrics changed",
 		"✗ jobs.finished ↑ 2 equal 3 +50.0%", "✗ wait.p90_seconds ↓ 1,000 ≤ 1,020 1,080 +8.0%")
 	says(t, run(t, dir, Options{Update: true}), dir, true, fmt.Sprintf("2 of %d metrics changed", n))
 	says(t, run(t, dir, Options{}), dir, true)
@@ -149,13 +144,12 @@ func TestDigestAlone(t *testing.T) {
 	baseline := get(t, dir, "a.baseline.yaml")
 	at := strings.Index(baseline, "digests: [\"") + len("digests: [\"")
 	put(t, dir, "a.baseline.yaml", baseline[:at]+"0123456789abcdef"+baseline[at+16:])
-	says(t, run(t, dir, Options{}), dir, true, "✓ a · gang: another digest", "a.transitions.gz: the record is of other runs than the baseline")
+	says(t, run(t, dir, Options{}), dir, true, "✓ a · gang: digest changed", "a.transitions.gz: the file is out of date with the baseline")
 	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Corpus\nmetrics: {digest: exact}\n")
-	says(t, run(t, dir, Options{}), dir, false, "✗ a · gang: another digest")
+	says(t, run(t, dir, Options{}), dir, false, "✗ a · gang: digest changed")
 }
 
-// Without its record the gate works all the same; only the first difference cannot be told.
-// An update makes the record anew, even if nothing else changed.
+// A damaged transitions file only disables divergence reports, and an update rewrites it.
 func TestDamagedRecord(t *testing.T) {
 	for problem, damage := range map[string]func(record string) string{
 		"missing": nil,
@@ -163,7 +157,7 @@ func TestDamagedRecord(t *testing.T) {
 		"written by another version of gangplan": func(r string) string {
 			return string(zip([]byte(strings.Replace(string(unzip(t, []byte(r))), "transitions 1", "transitions 9", 1))))
 		},
-		"without some of the runs of the baseline": func(r string) string {
+		"missing some runs of the baseline": func(r string) string {
 			tapes, err := unpackTapes([]byte(r))
 			if err != nil {
 				t.Fatal(err)
@@ -178,8 +172,8 @@ func TestDamagedRecord(t *testing.T) {
 		} else {
 			put(t, dir, "a.transitions.gz", damage(before["a.transitions.gz"]))
 		}
-		says(t, run(t, dir, Options{}), dir, true, "DIR/a.transitions.gz: the record is "+problem+", so first differences cannot be told; gangplan check DIR --update writes it anew")
-		says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline as it was, its record rewritten")
+		says(t, run(t, dir, Options{}), dir, true, "DIR/a.transitions.gz: the file is "+problem+", so divergences cannot be located; gangplan check DIR --update rewrites it")
+		says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline unchanged, transitions file rewritten")
 		if !maps.Equal(contents(t, dir), before) {
 			t.Errorf("%s: not as it was", problem)
 		}
@@ -191,20 +185,19 @@ func TestDamagedRecord(t *testing.T) {
 	}
 }
 
-// A baseline of another release is said to be one, and fails nothing. One of a commit cannot
-// be told from others.
+// A baseline from another release gives a note but passes. Development versions are not compared.
 func TestOtherVersion(t *testing.T) {
 	dir := folder(t, map[string]string{"a.yaml": queueing})
 	run(t, dir, Options{Update: true, Version: "v1.2.3"})
 	for version, want := range map[string]string{
-		"v1.3.0": "a: the baseline is of gangplan v1.2.3, this is v1.3.0", "v1.2.3": "✓ 1 scenario: equal", "devel": "✓ 1 scenario: equal",
+		"v1.3.0": "a: the baseline is from gangplan v1.2.3, this is v1.3.0", "v1.2.3": "✓ 1 scenario: equal", "devel": "✓ 1 scenario: equal",
 		"v1.3.0-0.20260101000000-abcdef012345": "✓ 1 scenario: equal", "v1.3.0+dirty": "✓ 1 scenario: equal",
 	} {
 		says(t, run(t, dir, Options{Version: version}), dir, true, want)
 	}
 }
 
-// However many run at a time, the answer and the files are the same.
+// The report and the files do not depend on parallelism.
 func TestDeterminismOfWorkers(t *testing.T) {
 	files := map[string]string{"a.yaml": queueing, "b.yaml": drawn, "c.yaml": strings.Replace(drawn, "jobs: 30", "jobs: 60", 1),
 		"corpus.yaml": "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 2\n"}
@@ -238,7 +231,7 @@ func TestDeterminismOfWorkers(t *testing.T) {
 	}
 }
 
-// Input that cannot be used is told with its place, all files together, and nothing is run.
+// Validation errors of all files are reported with positions before any run.
 func TestBadInput(t *testing.T) {
 	good := based(t, map[string]string{"a.yaml": queueing})
 	baseline := get(t, good, "a.baseline.yaml")
@@ -254,7 +247,7 @@ func TestBadInput(t *testing.T) {
 		only  []string
 		want  []string
 	}{
-		{"nothing", map[string]string{"readme.txt": ""}, nil, []string{"DIR: holds no scenario: expected files NAME.yaml"}},
+		{"nothing", map[string]string{"readme.txt": ""}, nil, []string{"DIR: contains no scenario: expected files NAME.yaml"}},
 		{"two scenarios", map[string]string{"a.yaml": header + "clutser: {}\n", "b.yaml": "kind: Scenario\n"}, nil, []string{"DIR/a.yaml:3:1: clutser: unknown field", "DIR/b.yaml:1:1: apiVersion: missing"}},
 		{"no such scenario", map[string]string{"queues.yaml": queueing}, []string{"queue"}, []string{"DIR: there is no scenario queue.yaml: expected some of queues (did you mean queues?)"}},
 		{"empty baseline", map[string]string{"a.yaml": queueing, "a.baseline.yaml": ""}, nil, []string{"DIR/a.baseline.yaml: the file is empty: expected a baseline, as check --update writes it where there is none"}},
@@ -295,7 +288,7 @@ func TestBadInput(t *testing.T) {
 	}
 }
 
-// countdown is a context that is cancelled once it has been looked at so many times.
+// countdown cancels itself after a fixed number of polls.
 type countdown struct {
 	context.Context
 	left atomic.Int64
@@ -308,7 +301,7 @@ func (c *countdown) Err() error {
 	return nil
 }
 
-// An update that is interrupted, whenever that is, leaves everything as it was.
+// An update interrupted at any point changes no file.
 func TestInterrupted(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
 	edit(t, dir, "a.yaml", "strategy: StrictFIFO, ", "")
@@ -332,7 +325,7 @@ func TestInterrupted(t *testing.T) {
 	says(t, run(t, dir, Options{}), dir, true)
 }
 
-// What is wrong with a run is told with the scenario.
+// A run's error names its scenario.
 func TestBrokenRun(t *testing.T) {
 	c, err := open(folder(t, map[string]string{"a.yaml": queueing}), nil)
 	if err != nil {

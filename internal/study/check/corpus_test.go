@@ -12,8 +12,7 @@ import (
 
 const own = "../../../testdata/corpus"
 
-// gangplan gates itself: nothing in its corpus differs from the baseline, and every policy that
-// is registered has one. What is meant to change is accepted by `make golden`.
+// The project's corpus passes and covers every policy. `make golden` accepts intended changes.
 func TestOwnCorpus(t *testing.T) {
 	c, err := open(own, nil)
 	if err != nil {
@@ -52,11 +51,11 @@ func TestOwnCorpus(t *testing.T) {
 		return
 	}
 	if g := run(t, own, Options{}); !g.Passed {
-		t.Errorf("what is meant to change is accepted by `go run ./cmd/gangplan check testdata/corpus --update`, and the commit says why:\n%s", render(t, g, own))
+		t.Errorf("to accept intended changes, run `go run ./cmd/gangplan check testdata/corpus --update`, and the commit says why:\n%s", render(t, g, own))
 	}
 }
 
-// What the corpus costs in every clone: each change of behaviour adds the files it changes.
+// Each behaviour change adds baselines to the Git history, so their size is bounded.
 func TestOwnCorpusIsSmall(t *testing.T) {
 	var total int64
 	err := filepath.WalkDir(own, func(path string, d os.DirEntry, err error) error {

@@ -114,7 +114,7 @@ func contents(t testing.TB, dir string) map[string]string {
 	return out
 }
 
-// run checks a corpus, which must be possible.
+// run checks a corpus and fails the test on an error.
 func run(t testing.TB, dir string, o Options) *gate.Report {
 	t.Helper()
 	g, err := Run(t.Context(), dir, o)
@@ -132,7 +132,7 @@ func based(t testing.TB, files map[string]string) string {
 	return dir
 }
 
-// text is a gate as the terminal has it, the folder cut out.
+// render returns the report as a table, with dir removed.
 func render(t testing.TB, g *gate.Report, dir string) string {
 	t.Helper()
 	var b bytes.Buffer
@@ -142,7 +142,7 @@ func render(t testing.TB, g *gate.Report, dir string) string {
 	return strings.ReplaceAll(b.String(), slash(dir), "DIR")
 }
 
-// says wants a gate to be failed or passed, and to say some things.
+// says checks the outcome and that the table contains all parts.
 func says(t testing.TB, g *gate.Report, dir string, passed bool, parts ...string) {
 	t.Helper()
 	got := strings.Join(strings.Fields(render(t, g, dir)), " ")
@@ -151,7 +151,7 @@ func says(t testing.TB, g *gate.Report, dir string, passed bool, parts ...string
 	}
 	for _, part := range parts {
 		if !strings.Contains(got, strings.Join(strings.Fields(part), " ")) {
-			t.Errorf("does not say %q:\n%s", part, render(t, g, dir))
+			t.Errorf("output lacks %q:\n%s", part, render(t, g, dir))
 		}
 	}
 }

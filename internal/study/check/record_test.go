@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// drawTransitions draws what no run would do, so that nothing is as expected.
+// drawTransitions generates arbitrary transitions that defeat the predictor.
 func drawTransitions(t *rapid.T) sim.Transitions {
 	small := rapid.OneOf(rapid.Int32Range(-1, 5), rapid.Int32())
 	var ts sim.Transitions
@@ -24,8 +24,8 @@ func drawTransitions(t *rapid.T) sim.Transitions {
 	return ts
 }
 
-// What is packed is unpacked, whatever it is; twice the same is packed into the same bytes.
-func TestPackedTapesAreUnpacked(t *testing.T) {
+// Packing round-trips and is deterministic.
+func TestLogsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		tapes := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) tape {
 			return tape{rapid.String().Draw(t, "label"), rapid.Uint64().Draw(t, "seed"), drawTransitions(t)}
@@ -50,7 +50,6 @@ func TestPackedTapesAreUnpacked(t *testing.T) {
 	})
 }
 
-// The ends of what the fields can be.
 func TestExtremeTransitions(t *testing.T) {
 	ts := sim.Transitions{
 		{Time: 0, Kind: 255, Job: math.MinInt32, Rank: math.MaxInt32, Place: math.MinInt32, Count: math.MaxInt32, Why: 255},
@@ -62,9 +61,8 @@ func TestExtremeTransitions(t *testing.T) {
 	}
 }
 
-// A damaged file is an error and never a panic, wherever it is damaged or cut; most damage
-// is found by the checksum of gzip, so that what is inside is damaged as well.
-func TestDamagedTapes(t *testing.T) {
+// Damage gives an error, never a panic. The payload is damaged too, to get past gzip's checksum.
+func TestDamagedLogs(t *testing.T) {
 	file := packTapes([]tape{{"gang", 1, drawTransitionsOnce(t)}})
 	for n := range file {
 		if _, err := unpackTapes(file[:n]); err == nil {

@@ -18,8 +18,7 @@ func configFrom(t *testing.T, text string, names ...string) (*config, error) {
 	return configOf(dir, names)
 }
 
-// The nearest setting that names a metric holds; without any, exact metrics are exact and
-// sampled ones have two percent.
+// The most specific rule applies. The defaults are exact, and 2 % for sampled metrics.
 func TestNearestRule(t *testing.T) {
 	c, err := configFrom(t, corpusHeader+`seeds: 3
 tolerance: 5%
@@ -56,7 +55,7 @@ scenarios:
 	}
 }
 
-func TestMistakesInSettings(t *testing.T) {
+func TestInvalidSettings(t *testing.T) {
 	for text, want := range map[string]string{
 		"seeds: 0":                             "corpus.yaml:3:8: seeds: \"0\": expected more than 0",
 		"seeds: 100000":                        "corpus.yaml:3:8: seeds: 100000: expected at most 1000",
@@ -95,10 +94,8 @@ func numbers(vs ...float64) []value {
 	return out
 }
 
-// A metric with a tolerance fails only if it is worse by more than that and the interval of
-// the change holds no change for the better. What the rows say of seeds: the same change
-// fails if all seeds agree, and does not if they do not.
-func TestJudgeMetric(t *testing.T) {
+// A regression beyond the tolerance fails only if the seeds agree on its direction.
+func TestCompareMetric(t *testing.T) {
 	null, tenth := math.NaN(), 0.1
 	lower := &report.Metric{Name: "wait", Better: report.Lower}
 	higher := &report.Metric{Name: "use", Better: report.Higher}
@@ -157,9 +154,8 @@ func TestJudgeMetric(t *testing.T) {
 	}
 }
 
-// Laws of the gate: what is equal is fine, a mirrored metric gets the mirrored verdict, and a
-// looser tolerance fails nothing that a tighter one passes.
-func TestJudgeMetricLaws(t *testing.T) {
+// Equal values pass, verdicts are symmetric in direction, and a looser tolerance never fails more.
+func TestCompareMetricProperties(t *testing.T) {
 	lower := &report.Metric{Name: "wait", Better: report.Lower}
 	higher := &report.Metric{Name: "use", Better: report.Higher}
 	mirror := func(vs []value) []value {

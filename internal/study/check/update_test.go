@@ -11,8 +11,7 @@ import (
 	"time"
 )
 
-// What an update that was killed left behind is taken away by the next. A kill between two
-// renames leaves a new record beside an old baseline: the gate still goes by the baseline.
+// An update removes a killed update's leftovers. With mismatched files, the baseline decides.
 func TestUpdateAfterAKill(t *testing.T) {
 	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
 	before := contents(t, dir)
@@ -31,7 +30,7 @@ func TestUpdateAfterAKill(t *testing.T) {
 		}
 	}
 	g := run(t, dir, Options{})
-	says(t, g, dir, false, "a.transitions.gz: the record is of other runs than the baseline", "✗ a · gang:")
+	says(t, g, dir, false, "a.transitions.gz: the file is out of date with the baseline", "✗ a · gang:")
 	if g.Scenarios[0].Policies[0].Parting != nil {
 		t.Error("a difference is told from a record of other runs")
 	}
@@ -64,7 +63,7 @@ func TestUpdateThatCannotReplace(t *testing.T) {
 	says(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false)
 }
 
-// A folder in which nothing can be made is noticed before anything is run.
+// An unwritable folder is detected before any run.
 func TestUpdateOfAnUnwritableFolder(t *testing.T) {
 	dir := folder(t, map[string]string{"a.yaml": queueing})
 	if err := os.Chmod(dir, 0o555); err != nil {
@@ -81,7 +80,7 @@ func TestUpdateOfAnUnwritableFolder(t *testing.T) {
 	}
 }
 
-// A stage that cannot be made says so, whoever runs it.
+// Staging in a missing directory fails, even for root.
 func TestStageNowhere(t *testing.T) {
 	dir := folder(t, map[string]string{"file": ""})
 	if _, err := newStage(filepath.Join(dir, "file")); err == nil {

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/perf/benchproc"
 )
 
-// The reader of the Go project reads what is written, and its projections find the keys.
+// The benchfmt package parses the output and finds its keys.
 func TestBenchmarksAreRead(t *testing.T) {
 	dir := write(t, t.TempDir(), crowd, "v1.0.0", upTo(3), "gang-topology]", "{name: gang-topology, as: tas-4}]")
 	c := compared(t, dir+"/policy=gang", dir+"/policy=tas-4", Options{})
@@ -51,7 +51,7 @@ func TestBenchmarkWord(t *testing.T) {
 	}
 }
 
-// Runs that differ in nothing but the side say which they are of.
+// Runs with equal dimensions get a side key.
 func TestBenchmarksOfTwoSides(t *testing.T) {
 	a, b := write(t, t.TempDir(), queue, "v1.0.0", []uint64{1}), write(t, t.TempDir(), queue, "v1.1.0", []uint64{1})
 	text := rendered(t, compared(t, a, b, Options{Metrics: []string{"requeues"}}), "benchfmt")
@@ -62,7 +62,7 @@ func TestBenchmarksOfTwoSides(t *testing.T) {
 	}
 }
 
-// The real benchstat makes its table of it, with the better direction and the exact counts.
+// benchstat accepts the output, including directions and exact units.
 func TestBenchstat(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds benchstat")

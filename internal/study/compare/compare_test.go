@@ -42,7 +42,7 @@ wait.p95_seconds ↓      one seed     1h58m     1h1m        −57m  −48.3%
 
 func squeeze(s string) string { return strings.Join(strings.Fields(s), " ") }
 
-// Ten seeds: every row is what the tests of package stats say of the runs' own summaries.
+// With ten seeds, every row matches package stats applied to the summaries.
 func TestSeeds(t *testing.T) {
 	dir := write(t, t.TempDir(), crowd, "v1.0.0", upTo(10))
 	a, b := load(t, dir+"/policy=gang"), load(t, dir+"/policy=gang-topology")
@@ -85,7 +85,7 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
-// checkMirror wants B against A to be the reverse of A against B.
+// checkMirror checks that swapping the sides reverses the comparison.
 func checkMirror(t *testing.T, ab, ba *Comparison) {
 	t.Helper()
 	reverse := map[Verdict]Verdict{Better: Worse, Worse: Better, Same: Same, Unclear: Unclear, Changed: Changed}
@@ -100,8 +100,8 @@ func checkMirror(t *testing.T, ab, ba *Comparison) {
 	}
 }
 
-// The shorter run of a pair is kept on to the later end: both account for the same capacity.
-func TestKeptOn(t *testing.T) {
+// The shorter run of a pair is extended, so both have the same capacity.
+func TestShorterRunIsExtended(t *testing.T) {
 	dir := write(t, t.TempDir(), queue, "v1.0.0", []uint64{1})
 	c := compared(t, dir+"/policy=strict", dir+"/policy=lookahead", Options{Metrics: []string{"gpu_hours."}})
 	if r := c.rowOfMetric(t, "gpu_hours.capacity"); r.Verdict != Same || math.Abs(*r.A-40) > 1e-9 { // 16 GPUs, 2.5 h
@@ -112,8 +112,8 @@ func TestKeptOn(t *testing.T) {
 	}
 }
 
-// Runs of different `until` that still run jobs cannot be kept on.
-func TestNotKeptOn(t *testing.T) {
+// A run with running jobs cannot be extended to a later `until`.
+func TestRunningJobsPreventExtension(t *testing.T) {
 	a := write(t, t.TempDir(), queue, "v1.0.0", []uint64{1}, "policies:", "until: 90m\npolicies:")
 	b := write(t, t.TempDir(), queue, "v1.0.0", []uint64{1})
 	_, err := Compare(load(t, a), load(t, b), Options{})
@@ -154,7 +154,7 @@ func TestWarnings(t *testing.T) {
 	}
 }
 
-// What a run is paired with is said by the dimensions that vary on a side.
+// The dimensions that vary within a side define the groups.
 func TestGroups(t *testing.T) {
 	dir := swept(t, "matrix:\n  cluster.synthetic.hosts: [2, 3]\n  seed: 1..6\n")
 	byHosts := compared(t, dir+"/policy=gang", dir+"/policy=gang-topology", Options{})
@@ -187,7 +187,7 @@ func TestLoadErrors(t *testing.T) {
 		dir + "/polcy=strict":          `the runs do not differ by "polcy": expected one of policy, seed (did you mean policy?)`,
 		dir + "/seed=2":                "no run has seed=2: expected one of 1",
 		dir + "/none":                  "expected a run directory, but nothing is there",
-		filepath.Join(dir, "empty"):    "holds no run",
+		filepath.Join(dir, "empty"):    "contains no run",
 		dir + "/policy=strict/seed=10": "no run has seed=10",
 	} {
 		if _, err := Load(path); err == nil || !strings.Contains(err.Error(), want) {
@@ -235,7 +235,7 @@ func TestMetrics(t *testing.T) {
 	}
 }
 
-// A run that keeps no tables is compared all the same, but for its jobs.
+// Runs without tables are compared without the per-job rows.
 func TestWithoutTables(t *testing.T) {
 	dir := write(t, t.TempDir(), queue, "v1.0.0", []uint64{1})
 	for _, policy := range []string{"strict", "lookahead"} {
@@ -277,7 +277,7 @@ Unit wait.p50_seconds better=lower
 BenchmarkRun/policy=strict 1 9000 makespan_seconds 3540 wait.p50_seconds
 BenchmarkRun/policy=lookahead 1 7320 makespan_seconds 0 wait.p50_seconds
 `,
-		"table": "lookahead is done 28m sooner than strict (−18.7%), exactly, with one seed.\n",
+		"table": "lookahead finishes 28m sooner than strict (−18.7%), exactly, with one seed.\n",
 	} {
 		if got := rendered(t, c, format); !strings.HasPrefix(got, want) && format != "table" || !strings.Contains(got, want) {
 			t.Errorf("%s:\n%s\nwant\n%s", format, got, want)

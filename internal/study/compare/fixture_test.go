@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// crowd is a scenario of chance that takes no time: 24 jobs on four hosts.
+// crowd is a fast random scenario: 24 jobs on four hosts.
 const crowd = `apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: crowd
@@ -22,8 +22,7 @@ workload: {synthetic: {mix: deep-learning, jobs: 24, load: 1}}
 policies: [gang, gang-topology]
 `
 
-// queue is a scenario without chance: four jobs of one node each, one after the other in the
-// order of their queue. With lookahead the small one need not wait for the large one.
+// queue is a deterministic scenario of four jobs. With lookahead the small one overtakes the large.
 const queue = `apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: queue

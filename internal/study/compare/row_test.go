@@ -85,7 +85,6 @@ func TestRowNumbers(t *testing.T) {
 	}
 }
 
-// Without pairs the samples are compared as they are.
 func TestSamplesRow(t *testing.T) {
 	wait := metricOf(t, "wait.p95_seconds")
 	low, high := []float64{1, 2, 3, 4}, []float64{11, 12, 13, 14}
@@ -100,7 +99,7 @@ func TestSamplesRow(t *testing.T) {
 	}
 }
 
-// Holm: of p 0.0312 twice and once nothing, none is below 0.05 together.
+// Two p-values of 0.0312 are not significant at 0.05 after Holm's correction.
 func TestAdjustTogether(t *testing.T) {
 	wait := metricOf(t, "wait.p95_seconds")
 	six := []float64{10, 1, 20, 2, 30, 3, 40, 4, 50, 5, 60, 6}

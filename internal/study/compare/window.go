@@ -31,7 +31,7 @@ func (v *values) windowsDiffer() bool {
 }
 
 // applyWindow names the period of a group and chooses between the rows that have two periods.
-// asked is whether the user chose the metrics.
+// explicit is whether the user chose the metrics.
 func (c *Comparison) applyWindow(g *Group, asked bool) {
 	v := g.values
 	if !v.stored("window.seconds") {

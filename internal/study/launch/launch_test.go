@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// six is six shards of a study whose name a shell has to be told about.
+// six is six shards of a study whose name needs shell quoting.
 func six() *Job {
 	return &Job{Name: "ready", Study: "my study.yaml", Out: "results", Shards: 6, CPUs: 2, Retry: 3,
 		Image: "registry/gangplan:1", Memory: "2Gi", Queue: "research", Namespace: "ml", Claim: "traces",
@@ -157,7 +157,7 @@ func TestTag(t *testing.T) {
 	}
 }
 
-// The scripts are scripts, whatever the names are.
+// The scripts parse for any names.
 func TestScriptsParse(t *testing.T) {
 	bash, err := exec.LookPath("bash")
 	if err != nil {
@@ -176,8 +176,7 @@ func TestScriptsParse(t *testing.T) {
 	}
 }
 
-// The line of xargs gives each index once to the command, tries it again, and merges only
-// when all went well.
+// The xargs script runs each index, retries failures and merges only on success.
 func TestXargsRuns(t *testing.T) {
 	bash, err := exec.LookPath("bash")
 	if err != nil {
@@ -192,7 +191,7 @@ func TestXargsRuns(t *testing.T) {
 		{"99", "shard0 shard1 shard2 shard3 shard3 shard3 shard3 shard4 shard5", false},
 	} {
 		dir := t.TempDir()
-		// A command that writes down what it was asked for.
+		// A fake gangplan that logs its arguments.
 		fake := "#!/bin/bash\n" + `if [ "$2" = merge ]; then echo merge >> log; exit; fi
 i=${7%/6}
 [ "$3" = "my study.yaml" ] || exit 9

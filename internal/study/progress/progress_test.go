@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// screen is what a terminal shows of what was written to it.
+// screen returns the line that a terminal would display for s.
 func screen(s string) string {
 	line := []rune{}
 	at := 0
@@ -62,7 +62,7 @@ func TestBarOfNothing(t *testing.T) {
 	}
 }
 
-// What is no terminal gets nothing.
+// Nothing is written to a non-terminal.
 func TestSilence(t *testing.T) {
 	f, err := os.Create(filepath.Join(t.TempDir(), "log"))
 	if err != nil {

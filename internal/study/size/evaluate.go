@@ -35,10 +35,10 @@ type Seed struct {
 
 // Split divides GPU-hours into shares of capacity. The rest is stalled, lost, checkpoint or down.
 type Split struct {
-	Useful   float64 `json:"useful"`
-	HeldIdle float64 `json:"held_idle"`
-	Unusable float64 `json:"free_unusable"` // the blocked_* accounts
-	Free     float64 `json:"free"`          // no demand
+	Useful        float64 `json:"useful"`
+	AllocatedIdle float64 `json:"held_idle"`
+	Blocked       float64 `json:"free_unusable"` // the blocked_* accounts
+	Free          float64 `json:"free"`          // no demand
 }
 
 // demand is the work that the jobs request.
@@ -199,8 +199,8 @@ func splitOf(vs report.Values, prefix string) Split {
 		}
 	}
 	add(&s.Useful, "useful")
-	add(&s.HeldIdle, "held", "starting", "terminating")
-	add(&s.Unusable, blockedAccounts...)
+	add(&s.AllocatedIdle, "held", "starting", "terminating")
+	add(&s.Blocked, blockedAccounts...)
 	add(&s.Free, "no_demand")
 	return s
 }

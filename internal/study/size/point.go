@@ -63,10 +63,10 @@ func (p *Point) sum(need int) {
 
 func (p *Point) medianSplit(of func(s *Seed) Split) Split {
 	return Split{
-		Useful:   p.median(func(s *Seed) float64 { return of(s).Useful }),
-		HeldIdle: p.median(func(s *Seed) float64 { return of(s).HeldIdle }),
-		Unusable: p.median(func(s *Seed) float64 { return of(s).Unusable }),
-		Free:     p.median(func(s *Seed) float64 { return of(s).Free }),
+		Useful:        p.median(func(s *Seed) float64 { return of(s).Useful }),
+		AllocatedIdle: p.median(func(s *Seed) float64 { return of(s).AllocatedIdle }),
+		Blocked:       p.median(func(s *Seed) float64 { return of(s).Blocked }),
+		Free:          p.median(func(s *Seed) float64 { return of(s).Free }),
 	}
 }
 

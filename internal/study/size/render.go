@@ -68,8 +68,8 @@ func (a *Answer) columns() []column {
 	return append(all,
 		column{"load", func(p *Point) string { return loadText(p.OfferedLoad) }},
 		shareColumn("useful", func(s Split) float64 { return s.Useful }),
-		shareColumn("allocated,\nidle", func(s Split) float64 { return s.HeldIdle }),
-		shareColumn("blocked", func(s Split) float64 { return s.Unusable }),
+		shareColumn("allocated,\nidle", func(s Split) float64 { return s.AllocatedIdle }),
+		shareColumn("blocked", func(s Split) float64 { return s.Blocked }),
 		shareColumn("free", func(s Split) float64 { return s.Free }))
 }
 
@@ -196,7 +196,7 @@ func (a *Answer) sheet() *tabular.Grid {
 		for k := range a.Policies[i].Curve {
 			p := &a.Policies[i].Curve[k]
 			row := []string{a.Policies[i].Policy, label(p.Values), strconv.FormatBool(p.Met), strconv.Itoa(p.SeedsMet), strconv.Itoa(len(p.Seeds)),
-				tabular.Exact(p.OfferedLoad), tabular.Exact(&p.Split.Useful), tabular.Exact(&p.Split.HeldIdle), tabular.Exact(&p.Split.Unusable), tabular.Exact(&p.Split.Free)}
+				tabular.Exact(p.OfferedLoad), tabular.Exact(&p.Split.Useful), tabular.Exact(&p.Split.AllocatedIdle), tabular.Exact(&p.Split.Blocked), tabular.Exact(&p.Split.Free)}
 			for _, name := range names {
 				row = append(row, valueText(p.Metrics, name), valueText(p.Low, name), valueText(p.High, name))
 			}

@@ -71,8 +71,7 @@ func looked(f *Found) string {
 	return strings.Join(all, " ")
 }
 
-// Five node-hours of work arrive every hour in bursts of ten: whether a target says at most
-// or below doubles the answer.
+// Five node-hours arrive per hour in bursts of ten, so < instead of <= doubles the answer.
 func TestBursts(t *testing.T) {
 	for _, c := range []struct{ target, want string }{
 		{"wait.p95_seconds<=30m", "5"},
@@ -112,7 +111,7 @@ wait.p95_seconds is 30m.
 wait.p95_seconds <= 30m is met exactly: with < instead of <= it would not be.
 Work left undone at 5: none, every submitted job finishes.
 wait.p95_seconds: from 5 to 9 it stays 30m; it changes up to the last value, 10.
-Looked at all 7 values.
+Evaluated all 7 values.
 useful, bound (allocated, idle), blocked and free are shares of the window: 0s to 23h.
 `
 	if got, _, _ := strings.Cut(b.String(), "\nassumed\n"); got != want {
@@ -123,7 +122,7 @@ useful, bound (allocated, idle), blocked and free are shares of the window: 0s t
 	}
 }
 
-// Of many values few are looked at: the scan, two bisections and the neighbours.
+// Only the scan, two bisections and the neighbours are evaluated.
 func TestBisection(t *testing.T) {
 	q := ask(t, "bursts.yaml", []string{"nodes=1..1000"}, "wait.p95_seconds<=30m")
 	_, f := answer(t, q)
@@ -141,7 +140,7 @@ func TestBisection(t *testing.T) {
 	}
 }
 
-// The same as what looking at every value says, wherever the targets begin to hold.
+// Bisection agrees with exhaustive search for every threshold.
 func TestBisectionAgainstAll(t *testing.T) {
 	for limit := 0; limit <= 40; limit += 3 {
 		q := fake(t, 40, func(i int) bool { return i >= limit })
@@ -180,7 +179,7 @@ func fake(t *testing.T, n int, meets func(i int) bool) *Question {
 	return q
 }
 
-// Where more is not always better it says so, and looks at everything below what it found.
+// A non-monotone curve is reported, and all values before the answer are evaluated.
 func TestNotMonotone(t *testing.T) {
 	for _, c := range []struct {
 		name         string
@@ -199,7 +198,7 @@ func TestNotMonotone(t *testing.T) {
 			t.Errorf("%s: %q, monotone %v; looked at %s", c.name, label(f.Answer), f.Monotone, looked(f))
 			continue
 		}
-		// Steady is said of the values that were looked at.
+		// Steady refers to the evaluated values only.
 		if got := label(f.Steady); (got == "") != (c.from == "") || c.from != "" && atoi(got) < atoi(c.from) {
 			t.Errorf("%s: steady from %q, want %q", c.name, got, c.from)
 		}
@@ -214,7 +213,7 @@ func atoi(s string) (n int) {
 	return n
 }
 
-// Two targets of opposite directions hold together between values of the scan only.
+// Two opposing targets both hold only between two scanned values.
 func TestNarrowWindow(t *testing.T) {
 	_, f := answer(t, ask(t, "bursts.yaml", []string{"nodes=1..40"}, "wait.p90_seconds==0", "utilisation>=51%"))
 	if label(f.Answer) != "9" || f.Monotone {
@@ -222,7 +221,7 @@ func TestNarrowWindow(t *testing.T) {
 	}
 }
 
-// A quantile that lands on a job that never starts meets no target, whatever it says.
+// A null quantile meets no target.
 func TestNullMeetsNothing(t *testing.T) {
 	f := parse(t, "cluster: {nodes: [{name: n, gpus: 8}]}\nworkload: {jobs: [{id: fits, duration: 1h, gpus: 8}, {id: huge, duration: 1h, gpus: 800}]}\npolicies: [gang]\n")
 	for _, op := range []string{"<=", "<", ">=", ">", "=="} {
@@ -247,7 +246,7 @@ func TestDescending(t *testing.T) {
 	}
 }
 
-// Fields that move together: nodes without quota for them do nothing.
+// Added nodes help only if quota grows with them.
 func TestSeveralFields(t *testing.T) {
 	f := parse(t, `cluster: {nodes: [{name: n, count: 2, gpus: 8}]}
 workload: {jobs: [{id: a, count: 4, duration: 1h, gpus: 8}]}
@@ -261,7 +260,7 @@ policies: [gang]
 	}
 }
 
-// Seeds: the answer is met by as many as it takes, and the same on any number of workers.
+// Enough seeds pass at the answer, which does not depend on parallelism.
 func TestSeedsAndWorkers(t *testing.T) {
 	var outputs []string
 	for _, parallel := range []int{1, 2, 8} {
@@ -309,8 +308,8 @@ until: 3d
 	}
 }
 
-// The synthetic load follows the cluster as it is written: growing that compares two demands.
-func TestDemandThatMoves(t *testing.T) {
+// Resizing the declared cluster also changes a synthetic load, which gives a warning.
+func TestChangingDemandWarns(t *testing.T) {
 	q := ask(t, "office.yaml", []string{"cluster.synthetic.hosts=4..5"}, "wait.p95_seconds<=2h")
 	q.Labels = []string{"gang"}
 	a, _ := answer(t, q)
@@ -333,7 +332,7 @@ func TestSeedsThatDoNothing(t *testing.T) {
 	}
 }
 
-// How many seeds it takes: the sign test's for the median, the success run theorem's else.
+// Required seeds match the sign test at the median, and otherwise the success-run theorem.
 func TestNeeded(t *testing.T) {
 	for _, c := range []struct {
 		n                 int
@@ -363,7 +362,7 @@ func TestErrors(t *testing.T) {
 		want string
 	}{
 		{q(func(q *Question) { q.Targets = nil }), "no target: expected one such as"},
-		{q(func(q *Question) { q.Seeds = []uint64{1, 2, 3} }), "3 seeds cannot say with confidence 0.95 that more than 0.5 of all seeds meet the targets: expected at least 5"},
+		{q(func(q *Question) { q.Seeds = []uint64{1, 2, 3} }), "3 seeds cannot show with confidence 0.95 that more than 0.5 of all seeds meet the targets: expected at least 5"},
 		{q(func(q *Question) { q.Seeds = []uint64{1, 2}; q.Confidence = 1 }), "a confidence of 1: expected more than 0 and less than 1"},
 		{q(func(q *Question) { q.Seeds = []uint64{1, 2}; q.Share = 0 }), "a share of 0: expected"},
 		{q(func(q *Question) { q.Confidence = 1.5 }), "a confidence of 1.5: expected more than 0 and less than 1"},
@@ -377,8 +376,7 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-// Fields that are in each other's way are refused, by whatever names they go; fields that
-// are not are asked about together.
+// Conflicting fields are rejected under any alias, and independent fields are accepted.
 func TestContradictions(t *testing.T) {
 	f := parse(t, `cluster: {nodes: [{name: n, count: 2, gpus: 8}]}
 workload: {jobs: [{id: a, count: 4, duration: 1h, gpus: 8}]}
@@ -410,7 +408,7 @@ policies: [gang]
 	}
 }
 
-// A seed that is varied and seeds that every value meets are two questions.
+// Varying the seed conflicts with --seeds.
 func TestVariedSeed(t *testing.T) {
 	q := ask(t, "bursts.yaml", []string{"seed=1..3"}, "wait.p95_seconds<=30d")
 	if _, f := answer(t, q); label(f.Answer) != "1" {
@@ -422,7 +420,7 @@ func TestVariedSeed(t *testing.T) {
 	}
 }
 
-// The end of a range is looked at however large the step is.
+// The end of a range is evaluated for any step.
 func TestTheEndIsTried(t *testing.T) {
 	a, f := answer(t, ask(t, "bursts.yaml", []string{"nodes=2..5:2"}, "wait.p95_seconds<=30m"))
 	if looked(f) != "2 4 5" || label(f.Answer) != "5" || a.To != "5" {
@@ -430,7 +428,7 @@ func TestTheEndIsTried(t *testing.T) {
 	}
 }
 
-// A value that makes no scenario is told with its place, whichever of the values it is.
+// An invalid value gives a positioned error, wherever it is in the range.
 func TestBadValues(t *testing.T) {
 	for _, c := range []struct{ vary, want string }{
 		{"cluster.nodes[0].gpus=8..2008:2000", "--vary: cluster.nodes[0].gpus: 2008: expected 0 to "},

@@ -18,7 +18,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
-// tiny is a study whose runs take no time. Its matrix is to follow.
+// tiny is a fast study to which tests append a matrix.
 const tiny = `apiVersion: gangplan/v1alpha1
 kind: Study
 name: tiny
@@ -77,7 +77,7 @@ func finish(t testing.TB, p *Plan, dir string) *Sweep {
 	return s
 }
 
-// files are the files below a folder and the hashes of what is in them.
+// files returns the hash of every file below dir.
 func files(t testing.TB, dir string) map[string]string {
 	t.Helper()
 	all := map[string]string{}
@@ -97,7 +97,7 @@ func files(t testing.TB, dir string) map[string]string {
 	return all
 }
 
-// same wants two folders to have the same files with the same bytes.
+// same requires two folders to be byte-identical.
 func same(t testing.TB, want, got string) {
 	t.Helper()
 	if diff := cmp.Diff(files(t, want), files(t, got)); diff != "" {
@@ -116,7 +116,7 @@ func spoil(t testing.TB, path string, how func(data []byte) []byte) {
 	if bytes.Equal(changed, data) {
 		t.Fatalf("%s was not spoilt", path)
 	}
-	// A file of its own: results are linked to the cells' files.
+	// Break the hard link between the cell and the results.
 	if err := os.Remove(path); err != nil {
 		t.Fatal(err)
 	}
@@ -125,7 +125,7 @@ func spoil(t testing.TB, path string, how func(data []byte) []byte) {
 	}
 }
 
-// wantError wants an error that says all of some words.
+// wantError requires an error that contains all words.
 func wantError(t testing.TB, err error, words ...string) {
 	t.Helper()
 	if err == nil {

@@ -88,7 +88,7 @@ func handmade(waits ...float64) *Sweep {
 
 func TestWrite(t *testing.T) {
 	for format, want := range map[string]string{
-		"table": `by hand · 6 cells · median (least – most) of 3 seeds
+		"table": `by hand · 6 cells · median (min – max) of 3 seeds
 
 policy   wait.p95_seconds ↓  requeues ↓
 ───────────────────────────────────────
@@ -118,7 +118,7 @@ verdicts
 assumed
   - nodes are flat
 `,
-		"markdown": `**by hand · 6 cells · median (least – most) of 3 seeds**
+		"markdown": `**by hand · 6 cells · median (min – max) of 3 seeds**
 
 | policy | wait.p95_seconds ↓ | requeues ↓ |
 |:--|--:|--:|
@@ -144,15 +144,14 @@ Assumed:
 	}
 }
 
-// Where cells are left out, rows stand for different numbers of seeds.
+// With excluded cells, rows aggregate different numbers of seeds.
 func TestTitleOfUnevenRows(t *testing.T) {
-	if got := handmade(1, 2, 3, 4, 5).title(1); got != "by hand · 5 cells · median (least – most) of 2 to 3 seeds" {
+	if got := handmade(1, 2, 3, 4, 5).title(1); got != "by hand · 5 cells · median (min – max) of 2 to 3 seeds" {
 		t.Error(got)
 	}
 }
 
-// The median of an even number of seeds is the mean of the two in the middle, as everywhere:
-// never, if one of them is.
+// An even-sized median averages the middle two values, and is "never" if either is.
 func TestMedianOfTwo(t *testing.T) {
 	m, _ := report.LookupMetric("wait.p95_seconds")
 	for _, c := range []struct {
@@ -195,7 +194,7 @@ func TestShownIsChecked(t *testing.T) {
 	}
 }
 
-// Two values never get the same folder, and every name is one folder of any file system.
+// Hive names are distinct, portable path elements.
 func TestHiveNames(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := rapid.String().Draw(t, "a"), rapid.String().Draw(t, "b")

@@ -21,7 +21,7 @@ const twoHundred = `matrix: {policy: [gang, random], cluster.synthetic.racks: [1
 keep: summary
 `
 
-// raced says that the race detector watches.
+// raced is set under the race detector.
 var raced bool
 
 // whole200 is the folder of twoHundred, run in one go.
@@ -83,7 +83,7 @@ func childOf(t *testing.T, dir, matrix string, prefix ...string) (*exec.Cmd, *by
 	return c, &errOut
 }
 
-// allWhole wants every folder that has the name of a cell to be that cell, undamaged.
+// allWhole verifies every published cell and returns their number.
 func allWhole(t *testing.T, p *Plan, dir string) (whole int) {
 	t.Helper()
 	for _, task := range p.tasks {
@@ -100,8 +100,7 @@ func allWhole(t *testing.T, p *Plan, dir string) (whole int) {
 	return whole
 }
 
-// A process that is killed at any moment leaves whole cells only, and the next goes on from
-// there: in the end there are the same bytes.
+// A killed sweep leaves only complete cells, and resuming gives the same bytes.
 func TestKilled(t *testing.T) {
 	want, dir := whole200(t), t.TempDir()
 	p := planOf(t, twoHundred)
@@ -115,7 +114,7 @@ func TestKilled(t *testing.T) {
 		if err := c.Start(); err != nil {
 			t.Fatal(err)
 		}
-		// The more there is done, the more time it gets: it must end some day.
+		// Each attempt gets more time, so that the test terminates.
 		late := time.AfterFunc(time.Duration(moments.IntN(60+15*kills))*time.Millisecond, func() { _ = c.Process.Kill() })
 		err := c.Wait()
 		late.Stop()
@@ -138,8 +137,7 @@ func TestKilled(t *testing.T) {
 	t.Logf("%d kills, %d of them between the first cell and the last", kills, between)
 }
 
-// Where files cannot grow, a sweep ends with an error, nothing half-written counts, and it
-// can go on when there is room.
+// A full disk gives an error and no partial cell, and the sweep can resume afterwards.
 func TestFilesCannotGrow(t *testing.T) {
 	p := planOf(t, small)
 	want, dir := finished(t, p, 0), t.TempDir()
@@ -159,8 +157,7 @@ func TestFilesCannotGrow(t *testing.T) {
 	same(t, want, dir)
 }
 
-// mounted runs a child in a file system of its own, made with some options, after a command
-// in it, and copies what the child left to another folder.
+// mounted runs a child on a private mount after the command then, and copies out its files.
 func mounted(t *testing.T, options, then, matrix string) (left, errOut string, exit int) {
 	t.Helper()
 	place, left := t.TempDir(), t.TempDir()
@@ -197,7 +194,7 @@ func TestDiskFull(t *testing.T) {
 	same(t, want, dir)
 }
 
-// The folder that the cells go to becomes unwritable in the midst of a sweep.
+// The cells folder becomes unwritable during a sweep.
 func TestUnwritableFromThenOn(t *testing.T) {
 	want, p, dir := whole200(t), planOf(t, twoHundred), t.TempDir()
 	cells, aside := filepath.Join(dir, cellsDir), filepath.Join(dir, "aside")
@@ -209,7 +206,7 @@ func TestUnwritableFromThenOn(t *testing.T) {
 			t.Error(err)
 		}
 	}})
-	if !errors.Is(err, fs.ErrNotExist) { // of one that was being moved into place
+	if !errors.Is(err, fs.ErrNotExist) { // a cell was being published
 		wantError(t, err, "not a directory")
 	}
 	if err := errors.Join(os.Remove(cells), os.Rename(aside, cells)); err != nil {

@@ -6,7 +6,7 @@ import (
 	"syscall"
 )
 
-// limitFiles keeps this process from writing files beyond a size. Go would end it.
+// limitFiles makes writes beyond a size fail without terminating the process.
 func limitFiles(size string) {
 	if n, err := strconv.ParseUint(size, 10, 63); err == nil {
 		signal.Ignore(syscall.SIGXFSZ)

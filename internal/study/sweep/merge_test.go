@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// leave leaves half a file behind, and its folders, as a process that was killed two days ago.
+// leave creates a partial file as a process killed two days ago would.
 func leave(t *testing.T, dir, name string) {
 	t.Helper()
 	path, at := filepath.Join(dir, name), time.Now().Add(-48*time.Hour)
@@ -41,7 +41,7 @@ func shardOf(t *testing.T, p *Plan, index, of int) string {
 	return dir
 }
 
-func TestMergeOfHoles(t *testing.T) {
+func TestMergeWithMissingCells(t *testing.T) {
 	p := planOf(t, small)
 	_, dir, err := mergeOf(t, p, shardOf(t, p, 0, 3), shardOf(t, p, 2, 3))
 	wantError(t, err, "4 of 12 cells missing:\n", "policy gang, racks ", "seed ")
@@ -52,8 +52,8 @@ func TestMergeOfHoles(t *testing.T) {
 	wantError(t, err, "12 of 12 cells missing:\n", "and 2 more")
 }
 
-// A merge leaves its sources alone, and takes a cell that several have once.
-func TestMergeOfMoreThanEnough(t *testing.T) {
+// A merge deduplicates cells and does not modify its sources.
+func TestMergeWithDuplicates(t *testing.T) {
 	p := planOf(t, small)
 	a, b, c := shardOf(t, p, 0, 2), shardOf(t, p, 1, 2), shardOf(t, p, 1, 3)
 	before := files(t, a)
@@ -87,7 +87,7 @@ func TestMergeOfForeignCells(t *testing.T) {
 		"no cell of the study has this scenario":                    shardOf(t, planOf(t, "matrix: {policy: [gang], until: [1h]}\n"), 0, 1),
 		"no cell of the study has this policy, seed and `keep`":     shardOf(t, planOf(t, "matrix: {policy: [gang], seed: [9]}\n"), 0, 1),
 		"seed 1 of a scenario without a name: no cell of the study": shardOf(t, nameless, 0, 1),
-		"no cell of any study, or damaged":                          odd,
+		"not a sweep cell, or damaged":                              odd,
 		"expected the folder of a sweep, with cells in it":          t.TempDir(),
 		"policy gang, seed 9 of scenario \"two-racks\": no cell of": shardOf(t, planOf(t, "matrix: {policy: [gang], seed: [9]}\n"), 0, 1),
 	} {
@@ -108,8 +108,8 @@ func TestMergeOfDamage(t *testing.T) {
 	wantError(t, err, p.tasks[1].cell, "damaged")
 }
 
-// What processes that were killed left behind is no cell, and goes away.
-func TestMergeSweepsAway(t *testing.T) {
+// A merge removes the leftovers of killed processes.
+func TestMergePrunesLeftovers(t *testing.T) {
 	p := planOf(t, "matrix: {policy: [gang]}\n")
 	want, dir := finished(t, p, 0), t.TempDir()
 	run(t, p, Options{Dir: dir})
@@ -122,7 +122,7 @@ func TestMergeSweepsAway(t *testing.T) {
 	same(t, want, dir)
 }
 
-// A merge that is refused writes nothing: no folders, and the results that there are stay.
+// A rejected merge creates nothing and keeps existing results.
 func TestRefusedMergeWritesNothing(t *testing.T) {
 	p := planOf(t, small)
 	b := shardOf(t, p, 1, 2)

@@ -51,7 +51,7 @@ func TestParseShard(t *testing.T) {
 	}
 }
 
-// The shards of a sweep have every run once, and cost about the same.
+// Shards partition the runs with similar costs.
 func TestParts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := &Plan{}

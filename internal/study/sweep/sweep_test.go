@@ -58,8 +58,7 @@ func drawStudy(t *rapid.T) string {
 	return "matrix: {" + strings.Join(some, ", ") + "}\nkeep: " + keep + "\n"
 }
 
-// However many shards there are, in whatever order they are run, each stopped now and then
-// and run again, in one folder or in several: the merged bytes are those of one process.
+// Merged output equals that of one process for any shard count, order, interruption and folders.
 func TestShardsMergeToTheSameBytes(t *testing.T) {
 	base := t.TempDir()
 	rapid.Check(t, func(rt *rapid.T) {
@@ -119,7 +118,7 @@ func interrupt(t *testing.T, p *Plan, o Options, after int) {
 	}
 }
 
-// A sweep that is run again reuses everything, and a study that was changed what it can.
+// A repeated sweep reuses all cells, and a changed study reuses the unchanged ones.
 func TestResume(t *testing.T) {
 	dir := t.TempDir()
 	matrix := func(timeouts string) string {
@@ -149,8 +148,7 @@ func TestResume(t *testing.T) {
 	}
 }
 
-// Two that make the same cells in the same folder at the same time lose none, and nothing
-// of either is in the way of the other.
+// Concurrent processes can write the same cells to one folder.
 func TestTheSameCellsAtTheSameTime(t *testing.T) {
 	want, dir := finished(t, planOf(t, small), 0), t.TempDir()
 	var all sync.WaitGroup
@@ -167,7 +165,7 @@ func TestTheSameCellsAtTheSameTime(t *testing.T) {
 				if err != nil {
 					t.Error(err)
 				}
-				if err := os.RemoveAll(filepath.Join(dir, cellsDir, p.tasks[0].id, sealFile)); err != nil { // damage, to be made again by several
+				if err := os.RemoveAll(filepath.Join(dir, cellsDir, p.tasks[0].id, sealFile)); err != nil { // damage a cell, so that several workers repair it
 					t.Error(err)
 				}
 			}
@@ -180,8 +178,7 @@ func TestTheSameCellsAtTheSameTime(t *testing.T) {
 	same(t, want, dir)
 }
 
-// A study that was changed takes its old results away as soon as it is run: until it is
-// finished nobody takes them for its own. One that was not changed keeps them.
+// A changed study removes the old results when it starts. An unchanged study keeps them.
 func TestResultsOfAnotherStudy(t *testing.T) {
 	there := func(dir string) (names []string) {
 		for _, name := range []string{indexFile, PlotsDir, dataDir, runsFile} {
@@ -226,7 +223,7 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 	}
 }
 
-// Whatever is wrong with a cell's folder, it is noticed and made again.
+// Any damaged cell is detected and run again.
 func TestDamage(t *testing.T) {
 	matrix := "matrix: {policy: [gang]}\n"
 	p := planOf(t, matrix)
@@ -278,7 +275,7 @@ func remove(t *testing.T, path string) {
 	}
 }
 
-// Values that make no difference stand for one run.
+// Equivalent axis values share one run.
 func TestCellsThatAreTheSameRun(t *testing.T) {
 	p := planOf(t, "matrix: {policy: [gang], same: {a: {}, b: {}, c: {until: 720m}}, other: {d: {}, e: {scale.load: 2}}}\n")
 	if len(p.cells) != 6 || len(p.tasks) != 2 {
@@ -299,8 +296,7 @@ func TestCellsThatAreTheSameRun(t *testing.T) {
 	}
 }
 
-// What the index says of cells that differ in the policy only is what `run` says of these
-// policies: kept on to the latest end.
+// Cells that differ only in policy have the extended metrics that `run` reports.
 func TestMetricsAreThoseOfAComparison(t *testing.T) {
 	text := strings.NewReplacer("  until: 12h\n", "", "jobs: 6, load: 1", "jobs: 40, load: 2").Replace(tiny)
 	p, err := tryPlan(text+"matrix: {policy: [gang, per-pod]}\n", "v1")
@@ -330,8 +326,7 @@ func TestMetricsAreThoseOfAComparison(t *testing.T) {
 	}
 }
 
-// The table of runs has the numbers of the index, and the data set all jobs under their
-// values.
+// runs.parquet matches the index, and the data set has all jobs in their partitions.
 func TestTables(t *testing.T) {
 	dir := finished(t, planOf(t, small), 0)
 	s, err := Read(dir)
@@ -409,10 +404,10 @@ func TestRefusedStudies(t *testing.T) {
 	}
 }
 
-// A run that fails names its cell, and what was done before it stays done.
+// A failing run names its cell, and earlier cells are kept.
 func TestFailure(t *testing.T) {
 	text := strings.Replace(tiny, "  until: 12h\n", "", 1)
-	// Four jobs of a hundred years, one after the other, end after the end of time.
+	// Four sequential jobs of 100 years overflow virtual time.
 	p, err := tryPlan(text+`matrix:
   policy: [gang]
   jobs:
@@ -434,7 +429,7 @@ func TestFailure(t *testing.T) {
 	}
 }
 
-// The trace that many cells share is read once: it may be gone after the plan.
+// A shared trace is read once, during planning.
 func TestTraceIsReadOnce(t *testing.T) {
 	dir := t.TempDir()
 	trace := "id,submit_seconds,duration_seconds,gpus\n1,0,600,8\n2,60,600,16\n"
@@ -456,7 +451,7 @@ func TestTraceIsReadOnce(t *testing.T) {
 	run(t, p, Options{Dir: filepath.Join(dir, "out")})
 }
 
-// A file that changes between plan and run is no longer what the ids stand for.
+// An input that changes after planning no longer matches the cell ids.
 func TestInputThatChanges(t *testing.T) {
 	dir := t.TempDir()
 	nodes := filepath.Join(dir, "nodes.csv")
@@ -480,7 +475,7 @@ func TestInputThatChanges(t *testing.T) {
 	wantError(t, err, "changed while it was running")
 }
 
-// Progress begins with nothing, goes up by ones and ends with everything.
+// Progress counts from zero to the total in steps of one.
 func TestProgress(t *testing.T) {
 	p := planOf(t, small)
 	var seen []int
@@ -491,7 +486,7 @@ func TestProgress(t *testing.T) {
 	}
 }
 
-// Builds without a version of their own are told apart by their program.
+// Unversioned builds are distinguished by the hash of their binary.
 func TestExactVersion(t *testing.T) {
 	for version, exact := range map[string]bool{"v1.2.3": true, "v0.0.0-20260101000000-abcdefabcdef": true, "devel": false, "v1.2.3+dirty": false} {
 		got, err := exactVersion(version)

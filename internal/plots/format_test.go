@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-func TestTelling(t *testing.T) {
+func TestListValues(t *testing.T) {
 	all := []said{{"a", "3m", 180}, {"b", "1m", 60}, {"c", "never", math.Inf(1)}, {"d", "2m", 120}}
 	for n, want := range []string{"", "3m under a", "1m under b, 3m under a", "1m under b, 3m under a, never under c", "1m under b, never under c (best and worst of 4)"} {
 		wants(t, fmt.Sprint(n), telling(all[:n]), want)
@@ -23,9 +23,8 @@ func TestNumbers(t *testing.T) {
 	for _, c := range []struct{ got, want string }{
 		{percent(0), "0%"}, {percent(0.0004), "0%"}, {percent(0.007), "0.7%"}, {percent(0.0899), "9%"}, {percent(0.123), "12%"}, {percent(0.996), "99.6%"}, {percent(1), "100%"},
 		{number(0), "0"}, {number(1234567), "1,234,567"}, {number(-1234), "-1,234"}, {number(-123), "-123"}, {number(3.14159), "3.14"}, {number(0.12345), "0.123"}, {number(99.95), "100"}, {number(123.4), "123"}, {number(2.5), "2.5"},
-		{count(1, "job"), "1 job"}, {count(2000, "job"), "2,000 jobs"}, {gpus(1), "1 GPU"}, {gpus(0.5), "0.5 GPUs"},
+		{gpus(1), "1 GPU"}, {gpus(0.5), "0.5 GPUs"},
 		{span(0), "0"}, {span(90), "1m30s"}, {waited(math.Inf(1)), "never"}, {waited(0), "0s"},
-		{joined(nil), ""}, {joined([]string{"a"}), "a"}, {joined([]string{"a", "b", "c"}), "a, b and c"},
 	} {
 		if c.got != c.want {
 			t.Errorf("%q, want %q", c.got, c.want)
@@ -33,7 +32,7 @@ func TestNumbers(t *testing.T) {
 	}
 }
 
-// Every metric has a title and a label that end up in pictures.
+// Every metric has a plot title and an axis label.
 func TestLabelsOfMetrics(t *testing.T) {
 	for name, want := range map[string]string{
 		"wait.p95_seconds": "wait, p95", "gpu_hours.useful": "useful GPU-hours", "jobs.finished": "jobs finished", "requeues": "requeues (count)",
@@ -47,7 +46,7 @@ func TestLabelsOfMetrics(t *testing.T) {
 	}
 }
 
-// Runs of one label are told apart by their seeds, or by where they lie.
+// Equal labels are disambiguated by seed or directory.
 func TestLabelled(t *testing.T) {
 	run := func(dir, label string, seed uint64) *rundir.Run {
 		return &rundir.Run{Dir: dir, Manifest: rundir.Manifest{Label: label, Seed: seed}}
@@ -71,5 +70,5 @@ func TestLabelled(t *testing.T) {
 
 func TestOpenNothing(t *testing.T) {
 	_, err := Open([]string{t.TempDir()})
-	fails(t, err, "holds no run")
+	fails(t, err, "contains no run")
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/rundir"
 )
 
-func TestKeep(t *testing.T) {
+func TestParseRecordMode(t *testing.T) {
 	for word, want := range map[string]Options{
 		"auto": {Record: true, RecordMost: autoMost}, "always": {Record: true}, "never": {},
 	} {
@@ -20,8 +20,7 @@ func TestKeep(t *testing.T) {
 	}
 }
 
-// A run with too many transitions keeps none of them, and its run directory says so; one with
-// just as many as are allowed keeps all.
+// A run above the limit keeps no transitions and warns. A run at the limit keeps all.
 func TestTooManyTransitionsAreDropped(t *testing.T) {
 	all := runAll(t, Options{Record: true}, "gang")[0]
 	for _, c := range []struct {
@@ -37,7 +36,7 @@ func TestTooManyTransitionsAreDropped(t *testing.T) {
 			t.Errorf("at most %d: another digest", c.most)
 		}
 		warnings, err := Save(t.TempDir(), rundir.Manifest{}, o)
-		if warned := strings.Contains(strings.Join(warnings, "\n"), "gang: the decisions were too many to be kept"); err != nil || warned != c.dropped {
+		if warned := strings.Contains(strings.Join(warnings, "\n"), "gang: too many decisions to store"); err != nil || warned != c.dropped {
 			t.Errorf("at most %d: warnings %q, %v", c.most, warnings, err)
 		}
 	}

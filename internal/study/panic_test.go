@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// runRogue runs choices of which some break, and returns the error as the fault it must be.
+// runRogue runs faulty choices and requires an *InternalError.
 func runRogue(t *testing.T, opts Options, choices ...Choice) *Broken {
 	t.Helper()
 	outcomes, err := Run(t.Context(), gridlock(t), choices, opts)
@@ -19,7 +19,7 @@ func runRogue(t *testing.T, opts Options, choices ...Choice) *Broken {
 	return fault
 }
 
-// An invariant that the engine finds broken comes with all that it takes to see it again.
+// An invariant violation includes the data needed to reproduce it.
 func TestBrokenInvariant(t *testing.T) {
 	admitTwice := func(tx *sim.Tx) {
 		tx.AdmitFree(0)
@@ -35,12 +35,12 @@ func TestBrokenInvariant(t *testing.T) {
 	}
 	for _, part := range []string{"rogue/x", "seed 7", "60000000000 ns", "admit a job"} {
 		if !strings.Contains(fault.Error(), part) {
-			t.Errorf("%q does not say %q", fault.Error(), part)
+			t.Errorf("%q output lacks %q", fault.Error(), part)
 		}
 	}
 }
 
-// Any other panic is told as well, with the place where it happened.
+// Any other panic is reported with its stack.
 func TestAnyPanic(t *testing.T) {
 	index := func(*sim.Tx) {
 		var none []int
@@ -64,8 +64,8 @@ func TestPanicOfAConstructor(t *testing.T) {
 	}
 }
 
-// Of several that fail, the first in order is told, whichever fails first in time.
-func TestTheFirstFailureIsTold(t *testing.T) {
+// The first failing choice in order is reported, regardless of timing.
+func TestFirstFailureIsReported(t *testing.T) {
 	fail := func(what string) func(*sim.Tx) { return func(*sim.Tx) { panic(what) } }
 	for range 20 {
 		choices := append(choose(t, three...), rogueChoice("late", 3, fail("late")), rogueChoice("early", 1, fail("early")))
@@ -75,7 +75,6 @@ func TestTheFirstFailureIsTold(t *testing.T) {
 	}
 }
 
-// A run that is played by other means is guarded too.
 func TestGuard(t *testing.T) {
 	err := Guard("rogue", 9, func() error { panic("two and two are five") })
 	fault, ok := errors.AsType[*Broken](err)
