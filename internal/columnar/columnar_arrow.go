@@ -48,7 +48,7 @@ func init() {
 // file's key-value metadata in the given order. It does not close w. The error is w's
 // own, or names a column whose values cannot be stored.
 func WriteParquet(w io.Writer, t *Table, meta [][2]string) error {
-	if err := t.checkWhole(); err != nil {
+	if err := t.checkLengths(); err != nil {
 		return fmt.Errorf("columnar: %w", err)
 	}
 	return writeFile(w, t.columns, meta, func(fw *file.Writer) error {
@@ -72,7 +72,7 @@ func StreamParquet(w io.Writer, columns []Column, meta [][2]string, put func(t *
 			if t.Rows() == 0 {
 				return nil
 			}
-			if err := t.checkWhole(); err != nil {
+			if err := t.checkLengths(); err != nil {
 				return fmt.Errorf("columnar: %w", err)
 			}
 			if err := t.writeGroup(fw.AppendRowGroup(), 0, t.Rows()); err != nil {

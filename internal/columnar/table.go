@@ -197,8 +197,8 @@ func (t *Table) clear() {
 	}
 }
 
-// checkWhole returns an error unless all columns are equally long.
-func (t *Table) checkWhole() error {
+// checkLengths returns an error unless all columns are equally long.
+func (t *Table) checkLengths() error {
 	for i := range t.series {
 		if t.series[i].rows != t.series[0].rows {
 			return fmt.Errorf("column %q has %d rows but column %q has %d",

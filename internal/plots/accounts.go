@@ -168,23 +168,23 @@ func ledgerTitle(runs []Run) string {
 const noHours = "No GPU-hours"
 
 func windowValues(runs []Run, metric string) string {
-	told := make([]said, len(runs))
+	entries := make([]titleValue, len(runs))
 	for i, r := range runs {
 		v, _ := r.Summary.WindowMetrics().Get(metric)
-		told[i] = said{r.Label, number(v), v}
+		entries[i] = titleValue{r.Label, number(v), v}
 	}
-	return telling(told)
+	return listValues(entries)
 }
 
 func utilisationTitle(runs []Run) string {
-	var told []said
+	var entries []titleValue
 	for _, r := range runs {
 		if u, ok := r.Summary.WindowMetrics().Get("window.utilisation"); ok {
-			told = append(told, said{r.Label, percent(u), -u})
+			entries = append(entries, titleValue{r.Label, percent(u), -u})
 		}
 	}
-	if len(told) == 0 {
+	if len(entries) == 0 {
 		return noHours
 	}
-	return "Utilisation: " + telling(told)
+	return "Utilisation: " + listValues(entries)
 }

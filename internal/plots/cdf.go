@@ -132,7 +132,7 @@ func waitPanel(all []waits, end float64) figure.Panel {
 }
 
 func waitTitle(all []waits) string {
-	told := make([]said, len(all))
+	entries := make([]titleValue, len(all))
 	never := 0
 	for i := range all {
 		q := all[i].quantile(95)
@@ -142,21 +142,21 @@ func waitTitle(all []waits) string {
 		if math.IsInf(q, 1) {
 			never++
 		}
-		told[i] = said{all[i].name, waited(q), q}
+		entries[i] = titleValue{all[i].name, waited(q), q}
 	}
 	if never == len(all) {
 		for i := range all {
 			share := float64(all[i].started()) / float64(len(all[i].values))
-			told[i] = said{all[i].name, percent(share), -share}
+			entries[i] = titleValue{all[i].name, percent(share), -share}
 		}
-		return "Jobs that ever start: " + telling(told)
+		return "Jobs that ever start: " + listValues(entries)
 	}
-	return "Wait, p95: " + telling(told)
+	return "Wait, p95: " + listValues(entries)
 }
 
 // partsTitle names the group with the longest p95 wait.
 func partsTitle(all []waits, parts [][]waits) string {
-	told := make([]said, len(parts))
+	entries := make([]titleValue, len(parts))
 	for i := range parts {
 		if len(parts[i]) == 0 {
 			return "No job was submitted"
@@ -167,9 +167,9 @@ func partsTitle(all []waits, parts [][]waits) string {
 				worst = p
 			}
 		}
-		told[i] = said{all[i].name, waited(worst.quantile(95)) + " (" + worst.name + ")", worst.quantile(95)}
+		entries[i] = titleValue{all[i].name, waited(worst.quantile(95)) + " (" + worst.name + ")", worst.quantile(95)}
 	}
-	return "Longest p95 wait: " + telling(told)
+	return "Longest p95 wait: " + listValues(entries)
 }
 
 // waitCaption defines the sample and counts the jobs that never started.
@@ -223,7 +223,7 @@ func distinct(all [][]job) (sizes []float64) {
 }
 
 // maxSizes is the number of shades that a reader can distinguish.
-const mostSizes = 6
+const maxSizes = 6
 
 // classesOf gives few sizes a class each. Otherwise the bounds are 0, 1, 8, 32, 128 and so on.
 func classesOf(sizes []float64) (out []class) {
@@ -236,7 +236,7 @@ func classesOf(sizes []float64) (out []class) {
 		add(0, "no GPU")
 		sizes = sizes[1:]
 	}
-	if len(sizes) <= mostSizes {
+	if len(sizes) <= maxSizes {
 		for _, s := range sizes {
 			add(s, gpus(s))
 		}
@@ -267,8 +267,8 @@ func gpus(n float64) string {
 func byQueue(all [][]job) func([]job) []waits {
 	names := busiest(all)
 	var others []string
-	if len(names) > mostLines {
-		names, others = names[:mostLines-1], names[mostLines-1:]
+	if len(names) > maxLines {
+		names, others = names[:maxLines-1], names[maxLines-1:]
 	}
 	return func(jobs []job) (out []waits) {
 		for _, name := range names {

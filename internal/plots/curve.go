@@ -15,12 +15,12 @@ import (
 )
 
 // logRatio is the ratio of maximum to minimum from which an axis is logarithmic.
-const farApart = 30
+const logRatio = 30
 
 // axisOf chooses the scale and format for a unit and range.
 func axisOf(label, unit string, least, most float64) figure.Axis {
 	a := figure.Axis{Label: label, Format: number}
-	log := least > 0 && most >= farApart*least
+	log := least > 0 && most >= logRatio*least
 	switch {
 	case unit == "s" && log:
 		a.Scale, a.Format = figure.LogSeconds, span
@@ -59,7 +59,7 @@ func label(m *report.Metric) string {
 	return title(m) + " (" + m.Unit + ")"
 }
 
-func write(m *report.Metric, v float64) string {
+func formatValue(m *report.Metric, v float64) string {
 	switch {
 	case math.IsInf(v, 1):
 		return "never"
@@ -101,7 +101,7 @@ func (t *table) text(axis, k int) string {
 }
 
 // maxTicks is the largest number of axis values that each get a tick.
-const mostTicks = 12
+const maxTicks = 12
 
 func (t *table) xAxis(i int) figure.Axis {
 	a := &t.Axes[i]
@@ -113,7 +113,7 @@ func (t *table) xAxis(i int) figure.Axis {
 		name += " (" + a.Unit + ")"
 	}
 	out := axisOf(name, a.Unit, slices.Min(a.Numbers), slices.Max(a.Numbers))
-	if len(a.Numbers) <= mostTicks {
+	if len(a.Numbers) <= maxTicks {
 		out.Ticks = a.Numbers
 	}
 	if out.Scale == figure.Linear && slices.Min(a.Numbers) > 0 {
@@ -133,7 +133,7 @@ type best struct {
 	more   int // ties
 }
 
-func (b *best) see(where string, v float64) {
+func (b *best) observe(where string, v float64) {
 	better := v < b.value
 	if b.metric.Better == report.Higher {
 		better = v > b.value
@@ -163,7 +163,7 @@ func (b *best) title(over string) string {
 	if b.more > 0 {
 		more = ", and at " + text.Count(b.more, "other point")
 	}
-	return what + title(b.metric) + ": " + write(b.metric, b.value) + " at " + b.where + more
+	return what + title(b.metric) + ": " + formatValue(b.metric, b.value) + " at " + b.where + more
 }
 
 func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
@@ -175,17 +175,17 @@ func doc(m *report.Metric) string {
 }
 
 // under qualifies a location with the name of its series, if it has one.
-func under(where, whom string) string {
+func under(where, seriesName string) string {
 	switch {
-	case whom == "":
+	case seriesName == "":
 		return where
-	case strings.Contains(whom, ", "):
-		return where + " (" + whom + ")"
+	case strings.Contains(seriesName, ", "):
+		return where + " (" + seriesName + ")"
 	}
-	return where + " under " + whom
+	return where + " under " + seriesName
 }
 
-const mostLines = 12
+const maxLines = 12
 
 // sweepCurve draws a metric over one axis, with a line per combination of the other axes.
 func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
@@ -214,17 +214,17 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 			p.Lines[i].Band = nil
 		}
 	}
-	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.say(true) + notDrawn(never)}, nil
+	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.caption(true) + notDrawn(never)}, nil
 }
 
 // curve builds the line of some cells. missing lists the X values at which it is infinite.
 func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *seeds) (l figure.Line, missing string) {
 	l.Name = name
 	var never []string
-	values, groups := at(cells, x)
+	values, groups := groupByAxis(cells, x)
 	for _, k := range values {
-		over.see(groups[k])
-		median, interval, ok := t.middle(groups[k])
+		over.observe(groups[k])
+		median, interval, ok := t.median(groups[k])
 		place := t.Axes[x].Name + " " + t.text(x, k)
 		if !ok {
 			median, interval = math.NaN(), stats.Interval{}
@@ -232,7 +232,7 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 		if math.IsInf(median, 1) {
 			never = append(never, t.text(x, k))
 		}
-		top.see(under(place, name), median)
+		top.observe(under(place, name), median)
 		l.Points = append(l.Points, figure.Point{X: t.position(x, k), Y: median})
 		l.Band = append(l.Band, figure.Range{Low: interval.Low, High: interval.High})
 	}
@@ -244,7 +244,7 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 }
 
 // maxTexts is the size of the largest heat map whose cells are labelled.
-const mostTexts = 200
+const maxTexts = 200
 
 // sweepHeat draws a metric over two axes, with a panel per combination of the other axes.
 func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
@@ -261,7 +261,7 @@ func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
 	}
 	scaleHeat(t.metric, c.Panels)
 	c.Title = top.title(t.Axes[x].Name + " and " + t.Axes[y].Name)
-	c.Caption = t.caption() + over.say(false)
+	c.Caption = t.caption() + over.caption(false)
 	if anyCell(c.Panels, func(v float64) bool { return math.IsInf(v, 1) }) {
 		c.Caption += " Red: never, which is worse than any number."
 	}
@@ -277,26 +277,26 @@ func anyCell(panels []figure.Panel, is func(float64) bool) bool {
 
 func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over *seeds) *figure.Heat {
 	h := &figure.Heat{}
-	columns, _ := at(t.cells, x)
-	rows, _ := at(t.cells, y)
+	columns, _ := groupByAxis(t.cells, x)
+	rows, _ := groupByAxis(t.cells, y)
 	for _, k := range columns {
 		h.Columns = append(h.Columns, t.text(x, k))
 	}
-	_, byRow := at(cells, y)
+	_, byRow := groupByAxis(cells, y)
 	for i := len(rows) - 1; i >= 0; i-- { // the Y axis increases upwards
-		_, byColumn := at(byRow[rows[i]], x)
+		_, byColumn := groupByAxis(byRow[rows[i]], x)
 		values, texts := make([]float64, len(columns)), make([]string, len(columns))
 		for j, k := range columns {
 			values[j] = math.NaN()
-			over.see(byColumn[k])
-			if median, _, ok := t.middle(byColumn[k]); ok {
-				values[j], texts[j] = median, write(t.metric, median)
-				top.see(under(fmt.Sprintf("%s %s, %s %s", t.Axes[x].Name, t.text(x, k), t.Axes[y].Name, t.text(y, rows[i])), name), median)
+			over.observe(byColumn[k])
+			if median, _, ok := t.median(byColumn[k]); ok {
+				values[j], texts[j] = median, formatValue(t.metric, median)
+				top.observe(under(fmt.Sprintf("%s %s, %s %s", t.Axes[x].Name, t.text(x, k), t.Axes[y].Name, t.text(y, rows[i])), name), median)
 			}
 		}
 		h.Rows, h.Values, h.Texts = append(h.Rows, t.text(y, rows[i])), append(h.Values, values), append(h.Texts, texts)
 	}
-	if len(h.Rows)*len(h.Columns) > mostTexts {
+	if len(h.Rows)*len(h.Columns) > maxTexts {
 		h.Texts = nil
 	}
 	return h

@@ -34,8 +34,8 @@ func (s stored) Ledger(names ...string) (*columnar.Table, error) { return cut(s.
 func (s stored) Queues(names ...string) (*columnar.Table, error) { return cut(s.queues, names) }
 func (s stored) Series(names ...string) (*columnar.Table, error) { return cut(s.series, names) }
 
-// lasting is a job with a wait in s, or -1 for one that never started.
-func lasting(wait float64) job { return job{counted: true, wait: wait, gpus: 8, queue: "default"} }
+// jobWithWait is a job with a wait in s, or -1 for one that never started.
+func jobWithWait(wait float64) job { return job{counted: true, wait: wait, gpus: 8, queue: "default"} }
 
 // jobsOf is jobs.parquet of some jobs; those that are not counted were carried.
 func jobsOf(jobs ...job) *columnar.Table {
@@ -79,8 +79,8 @@ func jobsOf(jobs ...job) *columnar.Table {
 	return t
 }
 
-// ran is a run of some jobs.
-func ran(label string, jobs ...job) Run {
+// runOf is a run of some jobs.
+func runOf(label string, jobs ...job) Run {
 	return Run{Label: label, Summary: &report.Summary{}, Tables: stored{jobs: jobsOf(jobs...)}}
 }
 
@@ -134,19 +134,19 @@ func names(p *figure.Panel) (out []string) {
 	return out
 }
 
-func wants(t *testing.T, what, got, want string) {
+func wantText(t *testing.T, what, got, want string) {
 	t.Helper()
 	if got != want {
 		t.Errorf("%s:\n%s\nwant\n%s", what, got, want)
 	}
 }
 
-// fails requires an error that contains want.
-func fails(t *testing.T, err error, want string) {
+// wantError requires an error that contains want.
+func wantError(t *testing.T, err error, want string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("error %v, want %q", err, want)
 	}
 }
 
-func say(things ...any) string { return strings.TrimSpace(fmt.Sprintln(things...)) }
+func sprint(things ...any) string { return strings.TrimSpace(fmt.Sprintln(things...)) }

@@ -12,8 +12,8 @@ const folderStage = ".plots-"
 
 // WriteDefaults writes plots/METRIC-curve.svg and plots/METRIC-heat.svg for each shown metric. It
 // skips a plot for which the sweep lacks axes, and removes an earlier file of that name.
-func WriteUsual(dir string, s *sweep.Sweep) error {
-	if err := staging.SweepAway(dir, folderStage); err != nil {
+func WriteDefaults(dir string, s *sweep.Sweep) error {
+	if err := staging.Prune(dir, folderStage); err != nil {
 		return err
 	}
 	var drawn []staging.File
@@ -21,7 +21,7 @@ func WriteUsual(dir string, s *sweep.Sweep) error {
 	for _, metric := range sweep.Plotted(s.Shown) {
 		for _, kind := range sweep.PlotKinds() {
 			name := sweep.PlotFile(metric, kind)
-			if picture := usual(s, "sweep-"+kind, metric); picture != nil {
+			if picture := drawDefault(s, "sweep-"+kind, metric); picture != nil {
 				drawn = append(drawn, staging.File{Name: name, Data: picture})
 			} else {
 				stale = append(stale, name)
@@ -34,8 +34,8 @@ func WriteUsual(dir string, s *sweep.Sweep) error {
 	return staging.Remove(dir, stale...)
 }
 
-// usual draws a kind, or returns nil: not every sweep has the axes for every kind.
-func usual(s *sweep.Sweep, name, metric string) []byte {
+// drawDefault draws a kind, or returns nil: not every sweep has the axes for every kind.
+func drawDefault(s *sweep.Sweep, name, metric string) []byte {
 	kind, err := Find(name)
 	if err != nil {
 		panic("plots: " + err.Error())

@@ -32,24 +32,24 @@ func TestWriteDefaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	wait := func(at []int) float64 { return float64(60 * (1 + at[0])) }
-	two := swept("wait.p95_seconds", wait, numbers("racks", "", 2, 4), numbers("load", "", 1, 2), words("policy", "gang"))
+	two := sweepOf("wait.p95_seconds", wait, numbers("racks", "", 2, 4), numbers("load", "", 1, 2), words("policy", "gang"))
 	one := falling()
-	none := swept("wait.p95_seconds", wait, words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2))
+	none := sweepOf("wait.p95_seconds", wait, words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2))
 	for _, c := range []struct {
 		in    *Input
 		plots string
 	}{{two, "wait.p95_seconds-curve.svg wait.p95_seconds-heat.svg"}, {one, "wait.p95_seconds-curve.svg"}, {none, ""}} {
-		if err := WriteUsual(dir, c.in.Sweep); err != nil {
+		if err := WriteDefaults(dir, c.in.Sweep); err != nil {
 			t.Fatal(err)
 		}
 		if c.plots == "" {
-			wants(t, "what is left", listing(t, dir), "")
+			wantText(t, "what is left", listing(t, dir), "")
 			continue
 		}
-		wants(t, "the folder", listing(t, dir), sweep.PlotsDir)
-		wants(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), c.plots)
+		wantText(t, "the folder", listing(t, dir), sweep.PlotsDir)
+		wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), c.plots)
 	}
-	if err := WriteUsual(filepath.Join(dir, "absent"), two.Sweep); err == nil {
+	if err := WriteDefaults(filepath.Join(dir, "absent"), two.Sweep); err == nil {
 		t.Error("plots were written to a folder that there is not")
 	}
 }

@@ -13,16 +13,16 @@ import (
 )
 
 // titleValue is one run's formatted value in a title. A lower rank is better.
-type said struct {
+type titleValue struct {
 	label, text string
 	rank        float64
 }
 
 // listValues lists up to three values, best first, or else the best and the worst.
-func telling(all []said) string {
+func listValues(all []titleValue) string {
 	all = slices.Clone(all)
-	slices.SortStableFunc(all, func(a, b said) int { return cmp.Compare(a.rank, b.rank) })
-	one := func(s said) string { return s.text + " under " + s.label }
+	slices.SortStableFunc(all, func(a, b titleValue) int { return cmp.Compare(a.rank, b.rank) })
+	one := func(s titleValue) string { return s.text + " under " + s.label }
 	if len(all) > 3 {
 		return fmt.Sprintf("%s, %s (best and worst of %d)", one(all[0]), one(all[len(all)-1]), len(all))
 	}

@@ -10,9 +10,9 @@ import (
 )
 
 func TestListValues(t *testing.T) {
-	all := []said{{"a", "3m", 180}, {"b", "1m", 60}, {"c", "never", math.Inf(1)}, {"d", "2m", 120}}
+	all := []titleValue{{"a", "3m", 180}, {"b", "1m", 60}, {"c", "never", math.Inf(1)}, {"d", "2m", 120}}
 	for n, want := range []string{"", "3m under a", "1m under b, 3m under a", "1m under b, 3m under a, never under c", "1m under b, never under c (best and worst of 4)"} {
-		wants(t, fmt.Sprint(n), telling(all[:n]), want)
+		wantText(t, fmt.Sprint(n), listValues(all[:n]), want)
 	}
 	if all[0].label != "a" {
 		t.Error("the list was sorted in place")
@@ -42,7 +42,7 @@ func TestLabelsOfMetrics(t *testing.T) {
 		if !ok {
 			t.Fatal(name)
 		}
-		wants(t, name, label(m), want)
+		wantText(t, name, label(m), want)
 	}
 }
 
@@ -64,11 +64,11 @@ func TestLabelled(t *testing.T) {
 		for _, r := range labelled(c.runs) {
 			got = append(got, r.Label)
 		}
-		wants(t, "labels", fmt.Sprint(got), c.want)
+		wantText(t, "labels", fmt.Sprint(got), c.want)
 	}
 }
 
 func TestOpenNothing(t *testing.T) {
 	_, err := Open([]string{t.TempDir()})
-	fails(t, err, "contains no run")
+	wantError(t, err, "contains no run")
 }

@@ -34,17 +34,17 @@ func readSeries(r *Run) ([]series, error) {
 		all[k].points = append(all[k].points, figure.Point{X: float64(t.Int64s(0)[i]) / 1e9, Y: float64(t.Int64s(3)[i]) / 1000})
 	}
 	for i := range all {
-		all[i].points = fewer(all[i].points)
+		all[i].points = downsamplePoints(all[i].points)
 	}
 	return all, nil
 }
 
 // maxSamples is the number of points that remain legible in print.
-const mostSamples = 360
+const maxSamples = 360
 
 // downsamplePoints averages adjacent points until at most maxSamples remain.
-func fewer(points []figure.Point) []figure.Point {
-	each := (len(points) + mostSamples - 1) / mostSamples
+func downsamplePoints(points []figure.Point) []figure.Point {
+	each := (len(points) + maxSamples - 1) / maxSamples
 	if each < 2 {
 		return points
 	}
@@ -150,16 +150,16 @@ func runsChart(in *Input, all [][]series, level string) *figure.Chart {
 	if level == "host" {
 		panels[1].Title = "free, on hosts where no waiting pod fits (stranded)"
 	}
-	var told []said
+	var entries []titleValue
 	for i, s := range all {
 		for k, points := range [][]figure.Point{find(s, "largest_gang", level), find(s, "unusable", level), find(s, "fgd", "")} {
 			panels[k].Lines = append(panels[k].Lines, figure.Line{Name: in.Runs[i].Label, Points: points})
 		}
 		if m := mean(find(s, "largest_gang", level)); !math.IsNaN(m) {
-			told = append(told, said{in.Runs[i].Label, gpus(math.Round(m)), -m})
+			entries = append(entries, titleValue{in.Runs[i].Label, gpus(math.Round(m)), -m})
 		}
 	}
-	return &figure.Chart{Panels: panels, Title: "Largest gang that fits into one " + level + ", on average: " + telling(told), Caption: sampledCaption}
+	return &figure.Chart{Panels: panels, Title: "Largest gang that fits into one " + level + ", on average: " + listValues(entries), Caption: sampledCaption}
 }
 
 func seriesPanel(title string) figure.Panel {

@@ -16,22 +16,22 @@ import (
 const month = 30 * 24
 
 // candidate is one cluster size under one policy, with its cost and metric value.
-type offer struct {
-	whom          string
+type candidate struct {
+	seriesName    string
 	gpus, cost, y float64
 }
 
 // frontier draws a metric against cluster size or cost, per policy.
 func frontier(in *Input, o *Options) (*figure.Chart, error) {
 	if o.Metric == "" {
-		o.Metric = usualMetric
+		o.Metric = defaultMetric
 	}
 	t, err := newTable(in, o)
 	if err != nil {
 		return nil, err
 	}
 	over := seeds{}
-	offers, err := t.offers(o.Cost, &over)
+	candidates, err := t.candidates(o.Cost, &over)
 	if err != nil {
 		return nil, err
 	}
@@ -40,31 +40,31 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 		p.X.Label = fmt.Sprintf("cost of 30 days, at %s per GPU-hour", number(o.Cost))
 	}
 	var never []string
-	p.Lines, never = offerLines(offers)
+	p.Lines, never = candidateLines(candidates)
 	if err := tooMany(len(p.Lines), "lines"); err != nil {
 		return nil, err
 	}
 	var values []float64
-	for _, of := range offers {
+	for _, of := range candidates {
 		values = append(values, of.y)
 	}
 	p.Y = metricAxis(t.metric, values)
-	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.say(false) + notDrawn(never)
-	return &figure.Chart{Title: t.frontierTitle(offers), Panels: []figure.Panel{p}, Caption: caption}, nil
+	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.caption(false) + notDrawn(never)
+	return &figure.Chart{Title: t.frontierTitle(candidates), Panels: []figure.Panel{p}, Caption: caption}, nil
 }
 
 // candidateLines returns a line per policy with rings on the Pareto front, and the infinite points.
-func offerLines(offers []offer) (lines []figure.Line, never []string) {
-	for i, of := range offers {
-		if i == 0 || of.whom != offers[i-1].whom {
-			lines = append(lines, figure.Line{Name: of.whom})
+func candidateLines(candidates []candidate) (lines []figure.Line, never []string) {
+	for i, of := range candidates {
+		if i == 0 || of.seriesName != candidates[i-1].seriesName {
+			lines = append(lines, figure.Line{Name: of.seriesName})
 		}
 		l := &lines[len(lines)-1]
 		l.Points = append(l.Points, figure.Point{X: of.cost, Y: of.y})
 		if math.IsInf(of.y, 1) {
-			never = append(never, under(gpus(of.gpus), of.whom))
+			never = append(never, under(gpus(of.gpus), of.seriesName))
 		}
-		if !dominated(of, offers) {
+		if !dominated(of, candidates) {
 			l.Marks = append(l.Marks, figure.Point{X: of.cost, Y: of.y})
 			l.Texts = append(l.Texts, gpus(of.gpus))
 		}
@@ -73,7 +73,7 @@ func offerLines(offers []offer) (lines []figure.Line, never []string) {
 }
 
 // candidates lists a sweep's clusters by policy and cost, aggregated over seeds.
-func (t *table) offers(price float64, over *seeds) (offers []offer, err error) {
+func (t *table) candidates(price float64, over *seeds) (candidates []candidate, err error) {
 	if t.metric.Better != report.Lower {
 		return nil, fmt.Errorf("%s: expected a metric for which lower is better", t.metric.Name)
 	}
@@ -87,27 +87,27 @@ func (t *table) offers(price float64, over *seeds) (offers []offer, err error) {
 	if len(axes) == 0 {
 		return nil, fmt.Errorf("expected a sweep in which the number of GPUs varies")
 	}
-	names, groups := alike(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
+	names, groups := groupBy(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
 	for _, name := range names {
-		some := t.offersOf(name, groups[name], func(c *sweep.Cell) float64 { return sizes[c] }, axes, over)
+		some := t.candidatesOf(name, groups[name], func(c *sweep.Cell) float64 { return sizes[c] }, axes, over)
 		for i := range some {
 			if some[i].cost = some[i].gpus; price > 0 {
 				some[i].cost = some[i].gpus * price * month
 			}
 		}
-		slices.SortStableFunc(some, func(a, b offer) int { return cmp.Compare(a.cost, b.cost) })
-		offers = append(offers, some...)
+		slices.SortStableFunc(some, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })
+		candidates = append(candidates, some...)
 	}
-	return offers, nil
+	return candidates, nil
 }
 
 // candidatesOf returns one policy's candidates without their costs.
-func (t *table) offersOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []offer) {
-	places, groups := alike(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
+func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []candidate) {
+	places, groups := groupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
 	for _, place := range places {
-		over.see(groups[place])
-		if median, _, ok := t.middle(groups[place]); ok {
-			some = append(some, offer{whom: name, gpus: size(groups[place][0]), y: median})
+		over.observe(groups[place])
+		if median, _, ok := t.median(groups[place]); ok {
+			some = append(some, candidate{seriesName: name, gpus: size(groups[place][0]), y: median})
 		}
 	}
 	return some
@@ -138,7 +138,7 @@ func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 		if !t.varies(i) || t.isSeed(i) || t.isPolicy(i) {
 			continue
 		}
-		_, groups := alike(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
+		_, groups := groupBy(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
 		for _, cells := range groups {
 			if slices.ContainsFunc(cells, func(c *sweep.Cell) bool { return sizes[c] != sizes[cells[0]] }) {
 				axes = append(axes, i)
@@ -162,28 +162,30 @@ func (t *table) valuesOn(c *sweep.Cell, axes []int) (values []int) {
 }
 
 // dominated reports whether o is infinite or Pareto-dominated in cost and value.
-func dominated(o offer, all []offer) bool {
-	return slices.ContainsFunc(all, func(a offer) bool {
+func dominated(o candidate, all []candidate) bool {
+	return slices.ContainsFunc(all, func(a candidate) bool {
 		return a.cost <= o.cost && a.y <= o.y && (a.cost < o.cost || a.y < o.y)
 	}) || math.IsInf(o.y, 1)
 }
 
 // frontierTitle states both ends of the frontier.
-func (t *table) frontierTitle(offers []offer) string {
-	var on []offer
-	for _, o := range offers {
-		if !dominated(o, offers) {
+func (t *table) frontierTitle(candidates []candidate) string {
+	var on []candidate
+	for _, o := range candidates {
+		if !dominated(o, candidates) {
 			on = append(on, o)
 		}
 	}
-	slices.SortStableFunc(on, func(a, b offer) int { return cmp.Compare(a.cost, b.cost) })
+	slices.SortStableFunc(on, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })
 	if len(on) == 0 {
 		return upper(title(t.metric)) + ": never, at every size"
 	}
 	first, last := on[0], on[len(on)-1]
-	tell := func(o offer) string { return write(t.metric, o.y) + " with " + under(gpus(o.gpus), o.whom) }
-	if first == last {
-		return upper(title(t.metric)) + ": " + tell(first) + ", and no cluster is better"
+	describe := func(o candidate) string {
+		return formatValue(t.metric, o.y) + " with " + under(gpus(o.gpus), o.seriesName)
 	}
-	return upper(title(t.metric)) + ": from " + tell(first) + " to " + tell(last)
+	if first == last {
+		return upper(title(t.metric)) + ": " + describe(first) + ", and no cluster is better"
+	}
+	return upper(title(t.metric)) + ": from " + describe(first) + " to " + describe(last)
 }

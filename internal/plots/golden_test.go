@@ -12,27 +12,27 @@ import (
 
 // smallRuns are two runs with data for every kind of plot.
 func smallRuns() *Input {
-	slow := lasting(30)
+	slow := jobWithWait(30)
 	slow.run, slow.allReduce, slow.locality, slow.contention, slow.requeues = 3600, 1.8, 1.5, 1.2, 2
 	slow.evictions[0] = 2
-	fast := lasting(0)
+	fast := jobWithWait(0)
 	fast.run, fast.allReduce, fast.locality, fast.contention = 7200, 1, 1, 1
 	width := hourNanos / 2
 	run := func(label string, held float64, jobs ...job) Run {
-		books := []amounts{split(8, 0, 0, 8), split(12, held, 4-held, 0), split(6, held, 0, 10-held)}
+		accounts := []amounts{split(8, 0, 0, 8), split(12, held, 4-held, 0), split(6, held, 0, 10-held)}
 		sum := split(26, 2*held, 4-held, 18-held)
 		s := summary(3*width, sum)
 		s.Metrics = append(s.Metrics, metricValues("allreduce_slowdown.p95", 1.8)...)
-		return Run{Label: label, Summary: s, Tables: stored{jobs: jobsOf(jobs...), ledger: booked(width, books...),
+		return Run{Label: label, Summary: s, Tables: stored{jobs: jobsOf(jobs...), ledger: ledgerOf(width, accounts...),
 			queues: queuesOf(width, []float64{0, 2, 1}, []float64{2, 3, 2}, []float64{2, 2, 2}, []float64{0, 16, 8}),
-			series: sampledAs(8, func(i int) int64 { return int64(8000 * (1 + i%3)) })}}
+			series: seriesOf(8, func(i int) int64 { return int64(8000 * (1 + i%3)) })}}
 	}
-	return &Input{Runs: []Run{run("gang", 0.5, fast, slow, lasting(600), lasting(5)), run("per-pod", 3, fast, slow, lasting(4000), lasting(-1))}}
+	return &Input{Runs: []Run{run("gang", 0.5, fast, slow, jobWithWait(600), jobWithWait(5)), run("per-pod", 3, fast, slow, jobWithWait(4000), jobWithWait(-1))}}
 }
 
 // smallSweep is a sweep of sizes and timeouts under two policies.
 func smallSweep() *Input {
-	return swept("wait.p95_seconds", func(at []int) float64 {
+	return sweepOf("wait.p95_seconds", func(at []int) float64 {
 		if at[0]+at[1]+at[2] == 1 && at[2] == 1 {
 			return math.Inf(1)
 		}

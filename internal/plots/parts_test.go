@@ -40,7 +40,7 @@ func TestAxisOf(t *testing.T) {
 		if c.unit == "s" {
 			want = "1m30s"
 		}
-		wants(t, "90 of "+c.unit, a.Format(90), want)
+		wantText(t, "90 of "+c.unit, a.Format(90), want)
 	}
 }
 
@@ -59,7 +59,7 @@ func TestMetricAxis(t *testing.T) {
 		{idle, nil, "idle GPU-hours false false"},
 	} {
 		a := metricAxis(c.metric, c.values)
-		wants(t, fmt.Sprint(c.values), say(a.Label, a.Scale == figure.Seconds, a.Scale == figure.LogSeconds), c.want)
+		wantText(t, fmt.Sprint(c.values), sprint(a.Label, a.Scale == figure.Seconds, a.Scale == figure.LogSeconds), c.want)
 	}
 }
 
@@ -87,17 +87,17 @@ func TestTitlesOfTheBest(t *testing.T) {
 		}
 		b := best{metric: m}
 		for i, v := range c.values {
-			b.see(string(rune('a'+i)), v)
+			b.observe(string(rune('a'+i)), v)
 		}
-		wants(t, c.metric, b.title("axes"), c.want)
+		wantText(t, c.metric, b.title("axes"), c.want)
 	}
 }
 
 func TestPlaces(t *testing.T) {
-	wants(t, "one", under("racks 2", ""), "racks 2")
-	wants(t, "of a policy", under("racks 2", "gang"), "racks 2 under gang")
-	wants(t, "of more", under("racks 2", "gang, load 1"), "racks 2 (gang, load 1)")
-	wants(t, "some", notDrawn(nil)+notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
+	wantText(t, "one", under("racks 2", ""), "racks 2")
+	wantText(t, "of a policy", under("racks 2", "gang"), "racks 2 under gang")
+	wantText(t, "of more", under("racks 2", "gang, load 1"), "racks 2 (gang, load 1)")
+	wantText(t, "some", notDrawn(nil)+notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
 	for n, want := range map[int]int{1: 1, 3: 1, 4: 2, 12: 2} {
 		if got := grid(n); got != want {
 			t.Errorf("%d panels stand in %d columns", n, got)
@@ -116,19 +116,19 @@ func TestNoMinusZero(t *testing.T) {
 
 // A short numeric axis has a tick per value and padding. A categorical axis has names.
 func TestAxesOfSweeps(t *testing.T) {
-	many := make([]float64, mostTicks+1)
+	many := make([]float64, maxTicks+1)
 	for i := range many {
 		many[i] = float64(i + 1)
 	}
-	in := swept("requeues", func([]int) float64 { return 0 }, numbers("racks", "", 2, 4), numbers("memory", "B", 1, 100), numbers("timeout", "s", 60, 120),
+	in := sweepOf("requeues", func([]int) float64 { return 0 }, numbers("racks", "", 2, 4), numbers("memory", "B", 1, 100), numbers("timeout", "s", 60, 120),
 		words("mode", "a", "b"), numbers("many", "", many...), numbers("from zero", "", 0, 5))
 	tb := &table{Sweep: in.Sweep}
 	for i, want := range []string{"racks [2 4] 1.92 4.08", "memory (B), log scale [1 100] 0 0", "timeout [60 120] 0 0", "mode [] 0 0", "many [] 0.52 13.48", "from zero [0 5] 0 0"} {
 		a := tb.xAxis(i)
-		wants(t, "the axis", say(a.Label, a.Ticks, a.Min, a.Max), want)
+		wantText(t, "the axis", sprint(a.Label, a.Ticks, a.Min, a.Max), want)
 	}
-	wants(t, "names", strings.Join(tb.xAxis(3).Names, " "), "a b")
-	wants(t, "values", say(tb.text(2, 0), tb.text(3, 1), tb.text(0, 1), tb.position(3, 1), tb.position(2, 1)), "1m b 4 1 120")
+	wantText(t, "names", strings.Join(tb.xAxis(3).Names, " "), "a b")
+	wantText(t, "values", sprint(tb.text(2, 0), tb.text(3, 1), tb.text(0, 1), tb.position(3, 1), tb.position(2, 1)), "1m b 4 1 120")
 }
 
 // Every job falls into exactly one of a bounded number of size classes.
@@ -136,7 +136,7 @@ func TestClasses(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var jobs []job
 		for range rapid.IntRange(1, 60).Draw(t, "jobs") {
-			j := lasting(rapid.Float64Range(0, 1e5).Draw(t, "wait"))
+			j := jobWithWait(rapid.Float64Range(0, 1e5).Draw(t, "wait"))
 			j.gpus = rapid.SampledFrom([]float64{0, 0.5, 1, 2, 3, 4, 8, 9, 16, 31, 32, 33, 100, 512, 4096, 5000}).Draw(t, "gpus")
 			j.counted = rapid.Bool().Draw(t, "counted")
 			jobs = append(jobs, j)
@@ -165,22 +165,22 @@ func TestWaitCDFOfManyQueues(t *testing.T) {
 	var jobs []job
 	for q := range 30 {
 		for range 30 - q {
-			j := lasting(float64(q))
+			j := jobWithWait(float64(q))
 			j.queue = fmt.Sprintf("q%02d", q)
 			jobs = append(jobs, j)
 		}
 	}
 	jobs = append(jobs, job{queue: "carried", wait: 1, gpus: 8})
-	c := drawn(t, "wait-cdf", &Input{Runs: []Run{ran("gang", jobs...)}}, Options{By: "queue"})
+	c := drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang", jobs...)}}, Options{By: "queue"})
 	want := "q00, q01, q02, q03, q04, q05, q06, q07, q08, q09, q10, 19 other queues"
-	wants(t, "lines", strings.Join(names(&c.Panels[0]), ", "), want)
+	wantText(t, "lines", strings.Join(names(&c.Panels[0]), ", "), want)
 	last := c.Panels[0].Lines[11].Points
 	if first, end := last[0], last[len(last)-1]; first.X != 11 || end.Y != 100 {
 		t.Errorf("the others go from %v to %v", first, end)
 	}
 	for _, by := range []string{"gang", "queue"} {
-		c := drawn(t, "wait-cdf", &Input{Runs: []Run{ran("gang"), ran("per-pod", job{queue: "carried", wait: 1, gpus: 8})}}, Options{By: by})
-		wants(t, "of nothing", c.Title+"; "+c.Panels[0].Empty, "No job was submitted; no job started")
+		c := drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang"), runOf("per-pod", job{queue: "carried", wait: 1, gpus: 8})}}, Options{By: by})
+		wantText(t, "of nothing", c.Title+"; "+c.Panels[0].Empty, "No job was submitted; no job started")
 	}
 }
 
@@ -218,16 +218,16 @@ func TestLinesOfWaits(t *testing.T) {
 
 // Downsampling with equal groups preserves the mean.
 func TestDownsamplePoints(t *testing.T) {
-	for _, n := range []int{0, 1, mostSamples, mostSamples + 1, 10 * mostSamples} {
+	for _, n := range []int{0, 1, maxSamples, maxSamples + 1, 10 * maxSamples} {
 		var points []figure.Point
 		for i := range n {
 			points = append(points, figure.Point{X: float64(i), Y: float64(i * i % 97)})
 		}
-		some := fewer(points)
-		if len(some) > mostSamples {
+		some := downsamplePoints(points)
+		if len(some) > maxSamples {
 			t.Errorf("%d of %d points are left", len(some), n)
 		}
-		if n%mostSamples == 0 && n > 0 && math.Abs(mean(some)-mean(points)) > 1e-9 {
+		if n%maxSamples == 0 && n > 0 && math.Abs(mean(some)-mean(points)) > 1e-9 {
 			t.Errorf("%d points have the mean %v, and fewer of them %v", n, mean(points), mean(some))
 		}
 		if n > 0 && some[0].X != 0 {
@@ -241,29 +241,29 @@ func TestDownsamplePoints(t *testing.T) {
 
 // The caption covers the averaging intervals of all runs.
 func TestAveraged(t *testing.T) {
-	of := func(width int64) *course[amounts] {
-		c, err := readBooks(&Run{Tables: stored{ledger: booked(width, split(1, 0, 0, 0))}})
+	of := func(width int64) *timeline[amounts] {
+		c, err := readLedger(&Run{Tables: stored{ledger: ledgerOf(width, split(1, 0, 0, 0))}})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return c
 	}
-	none, hour, minute := &course[amounts]{}, of(hourNanos), of(hourNanos/60)
+	none, hour, minute := &timeline[amounts]{}, of(hourNanos), of(hourNanos/60)
 	for _, c := range []struct {
-		courses []*course[amounts]
-		want    string
+		timelines []*timeline[amounts]
+		want      string
 	}{
-		{[]*course[amounts]{none}, ""},
-		{[]*course[amounts]{hour, none, hour}, "Averages over intervals of 1h."},
-		{[]*course[amounts]{hour, minute}, "Averages over intervals of 1m to 1h."},
+		{[]*timeline[amounts]{none}, ""},
+		{[]*timeline[amounts]{hour, none, hour}, "Averages over intervals of 1h."},
+		{[]*timeline[amounts]{hour, minute}, "Averages over intervals of 1m to 1h."},
 	} {
-		wants(t, "the caption", averaged(c.courses), c.want)
+		wantText(t, "the caption", averaged(c.timelines), c.want)
 	}
 }
 
 // Zero-length rows and unknown accounts are skipped.
 func TestLedgerSkipsInvalidRows(t *testing.T) {
-	b := booked(hourNanos, split(1, 2, 3, 4))
+	b := ledgerOf(hourNanos, split(1, 2, 3, 4))
 	b.AppendInt64(0, hourNanos)
 	b.AppendInt64(1, hourNanos)
 	b.AppendString(2, ledger.Useful.String())
@@ -272,7 +272,7 @@ func TestLedgerSkipsInvalidRows(t *testing.T) {
 	b.AppendInt64(1, hourNanos)
 	b.AppendString(2, "of the future")
 	b.AppendFloat64(3, 99)
-	c, err := readBooks(&Run{Tables: stored{ledger: b}})
+	c, err := readLedger(&Run{Tables: stored{ledger: b}})
 	if err != nil || len(c.values) != 1 || c.values[0].sum() != 10 {
 		t.Errorf("%+v, %v", c, err)
 	}
@@ -284,24 +284,24 @@ func TestLedgerSkipsInvalidRows(t *testing.T) {
 
 // The error for a run without samples explains how to enable them.
 func TestFragmentationWithoutSamples(t *testing.T) {
-	none := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: sampledAs(0, nil)}}
+	none := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(0, nil)}}
 	for _, in := range []*Input{{Runs: []Run{none}}, {Runs: []Run{none, {Label: "x", Summary: none.Summary, Tables: none.Tables}}}} {
 		for _, o := range []Options{{}, {Level: "rack"}} {
 			_, err := try("fragmentation", in, o)
-			fails(t, err, "fragmentation: gang has no samples: expected a run of a scenario with `sample`")
+			wantError(t, err, "fragmentation: gang has no samples: expected a run of a scenario with `sample`")
 		}
 	}
-	some := Run{Label: "per-pod", Summary: none.Summary, Tables: stored{series: sampledAs(3, func(int) int64 { return 8000 })}}
+	some := Run{Label: "per-pod", Summary: none.Summary, Tables: stored{series: seriesOf(3, func(int) int64 { return 8000 })}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{some, none}}, Options{})
-	wants(t, "one of two", c.Title, "Largest gang that fits into one rack, on average: 4 GPUs under per-pod")
+	wantText(t, "one of two", c.Title, "Largest gang that fits into one rack, on average: 4 GPUs under per-pod")
 }
 
 // An empty ledger has its own title and causes no division by zero.
 func TestLedgerOfNothing(t *testing.T) {
 	empty := &report.Summary{Reserved: "0", AtRisk: "0"}
 	c := drawn(t, "ledger", &Input{Runs: []Run{{Label: "gang", Summary: empty}}}, Options{})
-	wants(t, "title", c.Title, "No GPU-hours")
-	wants(t, "bars", say(len(c.Panels[0].Bars.Layers), c.Panels[0].Bars.Categories), "0 [gang]")
+	wantText(t, "title", c.Title, "No GPU-hours")
+	wantText(t, "bars", sprint(len(c.Panels[0].Bars.Layers), c.Panels[0].Bars.Categories), "0 [gang]")
 }
 
 // A slowdown CDF counts each job's GPU-time once.
@@ -335,16 +335,16 @@ func TestWeightedLines(t *testing.T) {
 
 // Trailing empty categories are always dropped, and inner ones on request.
 func TestBarsByRun(t *testing.T) {
-	in := &Input{Runs: []Run{ran("a"), ran("b")}}
+	in := &Input{Runs: []Run{runOf("a"), runOf("b")}}
 	counts := [][]int64{{0, 0}, {3, 0}, {0, 0}, {0, 1000}, {0, 0}}
 	of := func(k, run int) int64 { return counts[k][run] }
 	all := []string{"none", "some", "hole", "many", "end"}
 	b := byRun(in, all, of, false)
-	wants(t, "whole", say(b.Categories, b.Layers[0].Values, b.Layers[1].Texts), "[none some hole many] [0 3 0 0] [   1,000]")
+	wantText(t, "whole", sprint(b.Categories, b.Layers[0].Values, b.Layers[1].Texts), "[none some hole many] [0 3 0 0] [   1,000]")
 	b = byRun(in, all, of, true)
-	wants(t, "trimmed", say(b.Categories, b.Layers[0].Values, b.Layers[1].Values), "[some many] [3 0] [0 1000]")
+	wantText(t, "trimmed", sprint(b.Categories, b.Layers[0].Values, b.Layers[1].Values), "[some many] [3 0] [0 1000]")
 	b = byRun(in, all, func(int, int) int64 { return 0 }, false)
-	wants(t, "nothing", say(len(b.Categories)), "0")
+	wantText(t, "nothing", sprint(len(b.Categories)), "0")
 }
 
 // Every eviction cause has a label and every requeue count has a bin.
@@ -353,12 +353,12 @@ func TestRequeuesOfEveryKind(t *testing.T) {
 	for c := range j.evictions {
 		j.evictions[c] = int64(c) + 1
 	}
-	b := evictionsByCause(&Input{Runs: []Run{ran("gang", j)}}, [][]job{{j}})
+	b := evictionsByCause(&Input{Runs: []Run{runOf("gang", j)}}, [][]job{{j}})
 	if len(b.Categories) != int(sim.NumCauses) || slices.Contains(b.Categories, "") || strings.Contains(strings.Join(b.Categories, ""), "_") {
 		t.Errorf("the causes are called %q", b.Categories)
 	}
 	for _, n := range []int64{1, 2, 3, 4, 5, 16, 17, 64, 65, math.MaxInt32} {
-		b := jobsByRequeues(&Input{Runs: []Run{ran("gang")}}, [][]job{{{requeues: n}}})
+		b := jobsByRequeues(&Input{Runs: []Run{runOf("gang")}}, [][]job{{{requeues: n}}})
 		if got := total(b.Layers[0].Values); got != 1 || b.Layers[0].Values[len(b.Layers[0].Values)-1] != 1 {
 			t.Errorf("%d requeues: %v in %v", n, b.Layers[0].Values, b.Categories)
 		}
@@ -377,9 +377,9 @@ func TestTablesThatAreMissing(t *testing.T) {
 		run := whole
 		run.Label, run.Tables = "without", without
 		_, err := try(kind, &Input{Runs: []Run{whole, run}}, Options{})
-		fails(t, err, kind+": no table")
+		wantError(t, err, kind+": no table")
 	}
-	jobs, err := readJobs(new(ran("null slowdown", lasting(5))))
+	jobs, err := readJobs(new(runOf("null slowdown", jobWithWait(5))))
 	if err != nil || jobs[0].allReduce != 0 {
 		t.Errorf("a null slowdown is read as %v, %v", jobs, err)
 	}
@@ -391,23 +391,23 @@ func TestTitlesOfFrontiers(t *testing.T) {
 	tb := &table{metric: m}
 	inf := math.Inf(1)
 	for _, c := range []struct {
-		offers []offer
-		want   string
+		candidates []candidate
+		want       string
 	}{
-		{[]offer{{"gang", 8, 8, inf}, {"gang", 16, 16, inf}}, "Wait, p95: never, at every size"},
-		{[]offer{{"gang", 8, 8, 60}, {"gang", 16, 16, 60}}, "Wait, p95: 1m with 8 GPUs under gang, and no cluster is better"},
-		{[]offer{{"gang", 16, 16, 60}, {"per-pod", 8, 8, 600}, {"gang", 8, 8, inf}}, "Wait, p95: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
+		{[]candidate{{"gang", 8, 8, inf}, {"gang", 16, 16, inf}}, "Wait, p95: never, at every size"},
+		{[]candidate{{"gang", 8, 8, 60}, {"gang", 16, 16, 60}}, "Wait, p95: 1m with 8 GPUs under gang, and no cluster is better"},
+		{[]candidate{{"gang", 16, 16, 60}, {"per-pod", 8, 8, 600}, {"gang", 8, 8, inf}}, "Wait, p95: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
 	} {
-		wants(t, "title", tb.frontierTitle(c.offers), c.want)
+		wantText(t, "title", tb.frontierTitle(c.candidates), c.want)
 	}
 	rapid.Check(t, func(t *rapid.T) {
-		var all []offer
+		var all []candidate
 		for range rapid.IntRange(1, 12).Draw(t, "offers") {
 			cost := float64(rapid.IntRange(1, 5).Draw(t, "cost"))
-			all = append(all, offer{"x", cost, cost, float64(rapid.IntRange(0, 5).Draw(t, "wait"))})
+			all = append(all, candidate{"x", cost, cost, float64(rapid.IntRange(0, 5).Draw(t, "wait"))})
 		}
 		for _, a := range all {
-			beaten := slices.ContainsFunc(all, func(b offer) bool { return b.cost <= a.cost && b.y <= a.y && b != a })
+			beaten := slices.ContainsFunc(all, func(b candidate) bool { return b.cost <= a.cost && b.y <= a.y && b != a })
 			if dominated(a, all) != beaten {
 				t.Fatalf("%v among %v: %v", a, all, !beaten)
 			}
@@ -427,8 +427,8 @@ func TestSeedsCaption(t *testing.T) {
 	} {
 		s := seeds{}
 		for _, n := range c.counts {
-			s.see(make([]*sweep.Cell, n))
+			s.observe(make([]*sweep.Cell, n))
 		}
-		wants(t, fmt.Sprint(c.counts), s.say(c.band), c.want)
+		wantText(t, fmt.Sprint(c.counts), s.caption(c.band), c.want)
 	}
 }

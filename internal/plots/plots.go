@@ -107,7 +107,7 @@ func (k *Kind) Draw(in *Input, o Options) (*figure.Chart, error) {
 	return c, nil
 }
 
-const mostRuns = 12
+const maxRuns = 12
 
 // runsOf returns the runs themselves, or the cells of a sweep as runs.
 func runsOf(in *Input, where []string) (*Input, error) {
@@ -118,8 +118,8 @@ func runsOf(in *Input, where []string) (*Input, error) {
 		return nil, fmt.Errorf("--where chooses among the cells of a sweep, got runs")
 	case len(in.Runs) == 0:
 		return nil, fmt.Errorf("expected at least one run")
-	case len(in.Runs) > mostRuns:
-		return nil, fmt.Errorf("got %d runs; at most %d fit in one plot", len(in.Runs), mostRuns)
+	case len(in.Runs) > maxRuns:
+		return nil, fmt.Errorf("got %d runs; at most %d fit in one plot", len(in.Runs), maxRuns)
 	}
 	seen := map[string]bool{}
 	for _, r := range in.Runs {
@@ -137,8 +137,8 @@ func cellsOf(in *Input, where []string) (*Input, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(t.cells) > mostRuns {
-		return nil, fmt.Errorf("the sweep has %d runs; choose at most %d with --where axis=value", len(t.cells), mostRuns)
+	if len(t.cells) > maxRuns {
+		return nil, fmt.Errorf("the sweep has %d runs; choose at most %d with --where axis=value", len(t.cells), maxRuns)
 	}
 	out := &Input{}
 	for _, c := range t.cells {

@@ -120,7 +120,7 @@ func TestRealHeat(t *testing.T) {
 	c := drawn(t, "sweep-heat", in, Options{Metric: "jobs.finished", X: "cluster", Y: "timeout"})
 	most := 0.0
 	for _, p := range c.Panels {
-		wants(t, "rows and columns", say(p.Heat.Rows, p.Heat.Columns), "[5m 1m] [1 2 4]")
+		wantText(t, "rows and columns", sprint(p.Heat.Rows, p.Heat.Columns), "[5m 1m] [1 2 4]")
 		for r, row := range p.Heat.Values {
 			for k, got := range row {
 				want := medianOf(in.Sweep, "jobs.finished", map[string]string{"cluster": p.Heat.Columns[k], "timeout": p.Heat.Rows[r], "policy": p.Title})
@@ -163,11 +163,11 @@ func TestRealCells(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wants(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "gang, seed 1; gang, seed 2; per-pod, seed 1; per-pod, seed 2")
+	wantText(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "gang, seed 1; gang, seed 2; per-pod, seed 1; per-pod, seed 2")
 	c = drawn(t, "ledger", in, Options{Where: append(where[:2:2], "seed=3", "policy=gang")})
-	wants(t, "the only one", strings.Join(c.Panels[0].Bars.Categories, ", "), "gang")
+	wantText(t, "the only one", strings.Join(c.Panels[0].Bars.Categories, ", "), "gang")
 	_, err = try("requeues", in, Options{})
-	fails(t, err, "requeues: the sweep has 36 runs; choose at most 12 with --where axis=value")
+	wantError(t, err, "requeues: the sweep has 36 runs; choose at most 12 with --where axis=value")
 }
 
 // wellFormed reads all of an SVG.
@@ -191,7 +191,7 @@ func TestDefaultPlots(t *testing.T) {
 	in, dir := realSweep(t)
 	var before map[string]string
 	for range 2 {
-		if err := WriteUsual(dir, in.Sweep); err != nil {
+		if err := WriteDefaults(dir, in.Sweep); err != nil {
 			t.Fatal(err)
 		}
 		now := map[string]string{}
@@ -231,36 +231,36 @@ func TestDefaultPlotsConcurrently(t *testing.T) {
 	for range 6 {
 		all.Go(func() {
 			for range 4 {
-				if err := WriteUsual(dir, in.Sweep); err != nil {
+				if err := WriteDefaults(dir, in.Sweep); err != nil {
 					t.Error(err)
 				}
 			}
 		})
 	}
 	all.Wait()
-	wants(t, "the folder", listing(t, dir), sweep.PlotsDir)
-	wants(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "wait.p95_seconds-curve.svg")
+	wantText(t, "the folder", listing(t, dir), sweep.PlotsDir)
+	wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "wait.p95_seconds-curve.svg")
 	wellFormed(t, filepath.Join(dir, sweep.PlotsDir, "wait.p95_seconds-curve.svg"))
 }
 
 // A failed write preserves the old plots and other processes' staged files.
 func TestDefaultPlotsWriteError(t *testing.T) {
 	dir, in := t.TempDir(), falling()
-	if err := WriteUsual(dir, in.Sweep); err != nil {
+	if err := WriteDefaults(dir, in.Sweep); err != nil {
 		t.Fatal(err)
 	}
 	plots := filepath.Join(dir, sweep.PlotsDir)
 	before := listing(t, plots)
 	broken := *in.Sweep
 	broken.Shown = []string{"wait.p95_seconds", strings.Repeat("x", 300)}
-	if err := WriteUsual(dir, &broken); err != nil || listing(t, plots) != before {
+	if err := WriteDefaults(dir, &broken); err != nil || listing(t, plots) != before {
 		t.Errorf("a metric that there is not: %v, %s", err, listing(t, plots))
 	}
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	if err := WriteUsual(file, in.Sweep); err == nil || strings.Contains(err.Error(), folderStage) {
+	if err := WriteDefaults(file, in.Sweep); err == nil || strings.Contains(err.Error(), folderStage) {
 		t.Errorf("into a file: %v", err)
 	}
 }
@@ -268,15 +268,15 @@ func TestDefaultPlotsWriteError(t *testing.T) {
 // Plots that would have too many series are skipped.
 func TestDefaultPlotsWithTooManySeries(t *testing.T) {
 	dir := t.TempDir()
-	many := make([]float64, mostLines+1)
+	many := make([]float64, maxLines+1)
 	for i := range many {
 		many[i] = float64(i + 1)
 	}
-	in := swept("requeues", func(at []int) float64 { return float64(at[0]) }, numbers("racks", "", 1, 2), numbers("load", "", many...))
-	if err := WriteUsual(dir, in.Sweep); err != nil {
+	in := sweepOf("requeues", func(at []int) float64 { return float64(at[0]) }, numbers("racks", "", 1, 2), numbers("load", "", many...))
+	if err := WriteDefaults(dir, in.Sweep); err != nil {
 		t.Fatal(err)
 	}
-	wants(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "requeues-heat.svg")
+	wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "requeues-heat.svg")
 }
 
 // Open distinguishes runs, folders of runs and sweeps.
@@ -287,7 +287,7 @@ func TestOpen(t *testing.T) {
 	for _, r := range runs.Runs {
 		labels = append(labels, r.Label)
 	}
-	wants(t, "a folder of runs", strings.Join(labels, " "), "gang gang-topology per-pod")
+	wantText(t, "a folder of runs", strings.Join(labels, " "), "gang gang-topology per-pod")
 	one, err := Open([]string{filepath.Join(testFolder, "gang"), filepath.Join(testFolder, "per-pod")})
 	if err != nil || len(one.Runs) != 2 || one.Runs[1].Label != "per-pod" {
 		t.Errorf("two runs: %+v, %v", one, err)
@@ -297,15 +297,15 @@ func TestOpen(t *testing.T) {
 		t.Errorf("a run and the folder it is in: %v", err)
 	}
 	_, err = Open([]string{dir, testFolder})
-	fails(t, err, "sweep: is a sweep, which is drawn alone")
+	wantError(t, err, "sweep: is a sweep, which is drawn alone")
 	_, err = Open([]string{filepath.Join(testFolder, "absent")})
-	fails(t, err, "absent")
+	wantError(t, err, "absent")
 	damaged := t.TempDir()
 	if err := os.WriteFile(filepath.Join(damaged, "sweep.json"), []byte("{"), 0o666); err != nil {
 		t.Fatal(err)
 	}
 	_, err = Open([]string{damaged})
-	fails(t, err, "damaged")
+	wantError(t, err, "damaged")
 }
 
 // Every metric of a real sweep can be drawn and is described.

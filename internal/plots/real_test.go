@@ -37,13 +37,13 @@ seed: 3
 sample: 20m
 `
 
-// played are the outcomes of contended, and the same read back from their run directories.
-type played struct {
+// storedOutcomes are the outcomes of contended, and the same read back from their run directories.
+type storedOutcomes struct {
 	outcomes []study.Outcome
 	in       *Input
 }
 
-var playContended = sync.OnceValues(func() (*played, error) {
+var playContended = sync.OnceValues(func() (*storedOutcomes, error) {
 	f, err := scenario.Parse("contended.yaml", []byte(contended))
 	if err != nil {
 		return nil, err
@@ -52,7 +52,7 @@ var playContended = sync.OnceValues(func() (*played, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &played{}
+	p := &storedOutcomes{}
 	p.outcomes, err = study.Run(testContext, s.Config, study.Choices(s), study.Options{})
 	if err != nil {
 		return nil, err
@@ -100,8 +100,8 @@ func waitsOf(r *sim.Result, of func(row *sim.JobRow) bool) (all []float64) {
 
 func everyJob(*sim.JobRow) bool { return true }
 
-// follows checks that a line is the empirical CDF of values.
-func follows(t *testing.T, l figure.Line, values []float64) {
+// wantCDF checks that a line is the empirical CDF of values.
+func wantCDF(t *testing.T, l figure.Line, values []float64) {
 	t.Helper()
 	before := figure.Point{X: math.Inf(-1)}
 	for k, at := range l.Points {
@@ -127,7 +127,7 @@ func TestRealWaits(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "wait-cdf", in, Options{})
 	for _, l := range c.Panels[0].Lines {
-		follows(t, l, waitsOf(results[l.Name], everyJob))
+		wantCDF(t, l, waitsOf(results[l.Name], everyJob))
 	}
 	m, _ := report.LookupMetric("wait.p95_seconds")
 	for _, r := range in.Runs {
@@ -157,7 +157,7 @@ func TestRealWaitsOfParts(t *testing.T) {
 				if len(values) == 0 && by == "gang" {
 					continue // a class of several sizes
 				}
-				follows(t, l, values)
+				wantCDF(t, l, values)
 			}
 		}
 	}

@@ -110,7 +110,7 @@ func evictionsByCause(in *Input, jobs [][]job) *figure.Bars {
 }
 
 func requeueTitle(in *Input, jobs [][]job) string {
-	told := make([]said, len(jobs))
+	entries := make([]titleValue, len(jobs))
 	all := int64(0)
 	for i := range jobs {
 		sum := int64(0)
@@ -118,10 +118,10 @@ func requeueTitle(in *Input, jobs [][]job) string {
 			sum += jobs[i][k].requeues
 		}
 		all += sum
-		told[i] = said{in.Runs[i].Label, number(float64(sum)), float64(sum)}
+		entries[i] = titleValue{in.Runs[i].Label, number(float64(sum)), float64(sum)}
 	}
 	if all == 0 {
 		return "No job was requeued"
 	}
-	return "Requeues: " + telling(told)
+	return "Requeues: " + listValues(entries)
 }

@@ -53,7 +53,7 @@ func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 			}
 		}
 		if most = max(most, far); far == 1 && i > 0 && most > 1 {
-			c.Caption += " " + nothingOf[i]
+			c.Caption += " " + absentNotes[i]
 			continue
 		}
 		c.Panels = append(c.Panels, p)
@@ -68,7 +68,7 @@ func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 }
 
 // absentNotes are the captions for factors that are 1 for every job.
-var nothingOf = []string{"", "Placement causes no slowdown.", "Contention causes no slowdown."}
+var absentNotes = []string{"", "Placement causes no slowdown.", "Contention causes no slowdown."}
 
 func times(v float64) string { return number(v) + "×" }
 
@@ -99,14 +99,14 @@ func weightedLine(name string, jobs []job, of func(*job) float64) figure.Line {
 }
 
 func slowdownTitle(in *Input) string {
-	var told []said
+	var entries []titleValue
 	for _, r := range in.Runs {
 		if v, ok := r.Summary.Metrics.Get("allreduce_slowdown.p95"); ok {
-			told = append(told, said{r.Label, times(v), v})
+			entries = append(entries, titleValue{r.Label, times(v), v})
 		}
 	}
-	if len(told) == 0 {
+	if len(entries) == 0 {
 		return "No job with an all-reduce ran"
 	}
-	return "95% of GPU-time has an all-reduce slowdown of at most " + telling(told)
+	return "95% of GPU-time has an all-reduce slowdown of at most " + listValues(entries)
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // defaultMetric applies if neither the command nor the study names a metric.
-const usualMetric = "wait.p95_seconds"
+const defaultMetric = "wait.p95_seconds"
 
 // table is one metric over the selected cells of a sweep.
 type table struct {
@@ -29,7 +29,7 @@ func newTable(in *Input, o *Options) (*table, error) {
 	t := &table{Sweep: in.Sweep}
 	name := o.Metric
 	if name == "" {
-		name = usualMetric
+		name = defaultMetric
 		if shown, err := study.ChooseMetrics(t.Shown); err == nil && len(shown) > 0 {
 			name = shown[0]
 		}
@@ -89,7 +89,7 @@ func newDrawing(in *Input, o *Options, what string, flags ...string) (*drawing, 
 		}
 		d.axes = append(d.axes, axis)
 	}
-	d.names, d.groups = alike(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
+	d.names, d.groups = groupBy(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
 	return d, tooMany(len(d.names), what)
 }
 
@@ -195,7 +195,7 @@ func (t *table) rest(c *sweep.Cell, drawn []int) string {
 }
 
 // groupBy groups cells by name, in order of first occurrence.
-func alike(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, groups map[string][]*sweep.Cell) {
+func groupBy(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, groups map[string][]*sweep.Cell) {
 	groups = map[string][]*sweep.Cell{}
 	for _, c := range cells {
 		n := name(c)
@@ -208,7 +208,7 @@ func alike(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, 
 }
 
 // groupByAxis groups cells by their index on an axis, in ascending order.
-func at(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Cell) {
+func groupByAxis(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Cell) {
 	groups = map[int][]*sweep.Cell{}
 	for _, c := range cells {
 		k := c.At[axis]
@@ -234,7 +234,7 @@ func (t *table) value(c *sweep.Cell) float64 {
 }
 
 // median returns the median over seeds and its 95% interval, or false if no cell has a value.
-func (t *table) middle(cells []*sweep.Cell) (median float64, interval stats.Interval, ok bool) {
+func (t *table) median(cells []*sweep.Cell) (median float64, interval stats.Interval, ok bool) {
 	var values []float64
 	for _, c := range cells {
 		if v := t.value(c); !math.IsNaN(v) {
@@ -255,7 +255,7 @@ func (t *table) middle(cells []*sweep.Cell) (median float64, interval stats.Inte
 // seeds tracks the minimum and maximum number of cells per point.
 type seeds struct{ fewest, most int }
 
-func (s *seeds) see(cells []*sweep.Cell) {
+func (s *seeds) observe(cells []*sweep.Cell) {
 	switch {
 	case len(cells) == 0:
 		return
@@ -266,7 +266,7 @@ func (s *seeds) see(cells []*sweep.Cell) {
 }
 
 // caption describes the aggregation over seeds, or returns "" for a single seed.
-func (s *seeds) say(band bool) string {
+func (s *seeds) caption(band bool) string {
 	if s.most <= 1 {
 		return ""
 	}
@@ -289,8 +289,8 @@ func notDrawn(never []string) string {
 }
 
 func tooMany(n int, what string) error {
-	if n <= mostLines {
+	if n <= maxLines {
 		return nil
 	}
-	return fmt.Errorf("would draw %d %s; at most %d fit in one plot: choose with --where axis=value", n, what, mostLines)
+	return fmt.Errorf("would draw %d %s; at most %d fit in one plot: choose with --where axis=value", n, what, maxLines)
 }

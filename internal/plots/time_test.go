@@ -13,17 +13,17 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// booked builds ledger.parquet from GPU-hours per interval of width ns.
-func booked(width int64, books ...amounts) *columnar.Table {
+// ledgerOf builds ledger.parquet from GPU-hours per interval of width ns.
+func ledgerOf(width int64, accounts ...amounts) *columnar.Table {
 	t := columnar.NewTable(columnar.Column{Name: "time_ns", Kind: columnar.Int64}, columnar.Column{Name: "end_ns", Kind: columnar.Int64},
 		columnar.Column{Name: "account", Kind: columnar.String}, columnar.Column{Name: "gpu_hours", Kind: columnar.Float64})
-	for i := range books {
+	for i := range accounts {
 		for range 2 { // two GPU models, each with half
 			for a := range ledger.NumAccounts {
 				t.AppendInt64(0, int64(i)*width)
 				t.AppendInt64(1, int64(i+1)*width)
 				t.AppendString(2, a.String())
-				t.AppendFloat64(3, books[i][a]/2)
+				t.AppendFloat64(3, accounts[i][a]/2)
 			}
 		}
 	}
@@ -80,17 +80,17 @@ func heights(layers []figure.Layer) string {
 }
 
 func TestLedgerTime(t *testing.T) {
-	books := booked(2*hourNanos, split(10, 0, 0, 6), split(4, 8, 4, 0))
+	accounts := ledgerOf(2*hourNanos, split(10, 0, 0, 6), split(4, 8, 4, 0))
 	in := &Input{Runs: []Run{
-		{Label: "gang", Summary: summary(4*hourNanos, split(14, 8, 4, 6)), Tables: stored{ledger: books}},
-		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: booked(2*hourNanos, split(10, 0, 0, 6))}},
+		{Label: "gang", Summary: summary(4*hourNanos, split(14, 8, 4, 6)), Tables: stored{ledger: accounts}},
+		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: ledgerOf(2*hourNanos, split(10, 0, 0, 6))}},
 	}}
 	c := drawn(t, "ledger-time", in, Options{})
-	wants(t, "title", c.Title, "Allocated, idle GPU-hours: 0 under per-pod, 8 under gang")
-	wants(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under gang, 0s to 2h under per-pod.")
-	wants(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
-	wants(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
-	wants(t, "edges", fmt.Sprint(c.Panels[0].Stack.Edges, c.Panels[1].X.Max), "[0 7200 14400] 14400")
+	wantText(t, "title", c.Title, "Allocated, idle GPU-hours: 0 under per-pod, 8 under gang")
+	wantText(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under gang, 0s to 2h under per-pod.")
+	wantText(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
+	wantText(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
+	wantText(t, "edges", fmt.Sprint(c.Panels[0].Stack.Edges, c.Panels[1].X.Max), "[0 7200 14400] 14400")
 }
 
 // Downsampling preserves totals and the end of the last interval.
@@ -100,7 +100,7 @@ func TestDownsample(t *testing.T) {
 		for i := range n {
 			all = append(all, split(float64(i), 0, 0, 1))
 		}
-		c, err := readBooks(&Run{Tables: stored{ledger: booked(1e9, all...)}})
+		c, err := readLedger(&Run{Tables: stored{ledger: ledgerOf(1e9, all...)}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -111,20 +111,20 @@ func TestDownsample(t *testing.T) {
 				t.Errorf("%d: interval %d of %v s has %v free", n, i, c.seconds(i), v[ledger.NoDemand])
 			}
 		}
-		if useful != float64(n*(n-1)/2) || free != float64(n) || len(c.values) > mostIntervals || len(c.edges) != len(c.values)+1 || c.edges[len(c.values)] != float64(n) {
+		if useful != float64(n*(n-1)/2) || free != float64(n) || len(c.values) > maxIntervals || len(c.edges) != len(c.values)+1 || c.edges[len(c.values)] != float64(n) {
 			t.Errorf("%d: %v useful, %v free in %d intervals up to %v", n, useful, free, len(c.values), c.edges[len(c.values)])
 		}
 	}
 }
 
 func TestUtilisation(t *testing.T) {
-	tables := stored{ledger: booked(hourNanos, split(6, 0, 0, 2), split(2, 2, 4, 0)),
+	tables := stored{ledger: ledgerOf(hourNanos, split(6, 0, 0, 2), split(2, 2, 4, 0)),
 		queues: queuesOf(hourNanos, []float64{0, 2}, []float64{3, 3}, []float64{2, 1.5}, []float64{0, 16})}
 	c := drawn(t, "utilisation", &Input{Runs: []Run{{Label: "gang", Summary: summary(2*hourNanos, split(8, 2, 4, 2)), Tables: tables}}}, Options{})
-	wants(t, "title", c.Title, "Utilisation: 50% under gang")
-	wants(t, "useful", points(&c.Panels[0], "gang"), "0:75 3600:25 7200:25")
-	wants(t, "jobs", points(&c.Panels[1], "gang"), "0:2 3600:7 7200:7")
-	wants(t, "GPUs", points(&c.Panels[2], "gang"), "0:0 3600:32 7200:32")
+	wantText(t, "title", c.Title, "Utilisation: 50% under gang")
+	wantText(t, "useful", points(&c.Panels[0], "gang"), "0:75 3600:25 7200:25")
+	wantText(t, "jobs", points(&c.Panels[1], "gang"), "0:2 3600:7 7200:7")
+	wantText(t, "GPUs", points(&c.Panels[2], "gang"), "0:0 3600:32 7200:32")
 }
 
 // A run that was stored without a window is drawn from 0 to its own end.
@@ -133,10 +133,10 @@ func TestLedgerBars(t *testing.T) {
 	short.Models[0].Accounts[ledger.NoDemand].Held = 8000
 	in := &Input{Runs: []Run{{Label: "gang", Summary: short}, {Label: "per-pod", Summary: summary(2*hourNanos, split(8, 2, 4, 2))}}}
 	c := drawn(t, "ledger", in, Options{})
-	wants(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Wasted GPU-hours: 0 under gang, 6 under per-pod")
-	wants(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
-	wants(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
-	wants(t, "caption", c.Caption, "Idle GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
+	wantText(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Wasted GPU-hours: 0 under gang, 6 under per-pod")
+	wantText(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
+	wantText(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
+	wantText(t, "caption", c.Caption, "Idle GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
 }
 
 // Bands cover all amounts, with a bounded number of blocked bands.
@@ -164,8 +164,8 @@ func TestBandsHoldEverything(t *testing.T) {
 	}
 }
 
-// sampledAs is series.parquet of a run with two levels.
-func sampledAs(n int, rack func(i int) int64) *columnar.Table {
+// seriesOf is series.parquet of a run with two levels.
+func seriesOf(n int, rack func(i int) int64) *columnar.Table {
 	t := columnar.NewTable(columnar.Column{Name: "time_ns", Kind: columnar.Int64}, columnar.Column{Name: "metric", Kind: columnar.String},
 		columnar.Column{Name: "level", Kind: columnar.String}, columnar.Column{Name: "value", Kind: columnar.Int64})
 	add := func(i int, metric, level string, value int64) {
@@ -192,27 +192,27 @@ func sampledAs(n int, rack func(i int) int64) *columnar.Table {
 
 func TestFragmentation(t *testing.T) {
 	rack := func(i int) int64 { return int64(32_000 * (1 + i)) }
-	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: sampledAs(2, rack)}}
+	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(2, rack)}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})
-	wants(t, "title", c.Title, "Of 40 free GPUs on average, 5 are in a rack that fits no waiting gang; the largest gang that would fit into one has 24 GPUs")
-	wants(t, "levels", strings.Join(names(&c.Panels[0]), ", "), "in the cluster, in one rack, in one host") // a zone is the cluster
-	wants(t, "unusable", strings.Join(names(&c.Panels[1]), ", "), "in one rack, in one host, by a typical pod (FGD)")
-	wants(t, "rack", points(&c.Panels[0], "in one rack"), "0:16 3600:32")
-	wants(t, "free", fmt.Sprint(c.Panels[1].Stack.Edges, c.Panels[1].Stack.Layers[0].Values), "[0 3600] [40]")
+	wantText(t, "title", c.Title, "Of 40 free GPUs on average, 5 are in a rack that fits no waiting gang; the largest gang that would fit into one has 24 GPUs")
+	wantText(t, "levels", strings.Join(names(&c.Panels[0]), ", "), "in the cluster, in one rack, in one host") // a zone is the cluster
+	wantText(t, "unusable", strings.Join(names(&c.Panels[1]), ", "), "in one rack, in one host, by a typical pod (FGD)")
+	wantText(t, "rack", points(&c.Panels[0], "in one rack"), "0:16 3600:32")
+	wantText(t, "free", fmt.Sprint(c.Panels[1].Stack.Edges, c.Panels[1].Stack.Layers[0].Values), "[0 3600] [40]")
 
-	other := Run{Label: "per-pod", Summary: &report.Summary{}, Tables: stored{series: sampledAs(2, func(int) int64 { return 8000 })}}
+	other := Run{Label: "per-pod", Summary: &report.Summary{}, Tables: stored{series: seriesOf(2, func(int) int64 { return 8000 })}}
 	c = drawn(t, "fragmentation", &Input{Runs: []Run{run, other}}, Options{})
-	wants(t, "title", c.Title, "Largest gang that fits into one rack, on average: 24 GPUs under gang, 4 GPUs under per-pod")
-	wants(t, "unusable", points(&c.Panels[1], "gang")+"|"+points(&c.Panels[2], "per-pod"), "0:5 3600:5|0:10 3600:10")
+	wantText(t, "title", c.Title, "Largest gang that fits into one rack, on average: 24 GPUs under gang, 4 GPUs under per-pod")
+	wantText(t, "unusable", points(&c.Panels[1], "gang")+"|"+points(&c.Panels[2], "per-pod"), "0:5 3600:5|0:10 3600:10")
 	c = drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{Level: "host"})
-	wants(t, "stranded", c.Panels[1].Title+" "+points(&c.Panels[1], "gang"), "free, on hosts where no waiting pod fits (stranded) 0:1 3600:1")
+	wantText(t, "stranded", c.Panels[1].Title+" "+points(&c.Panels[1], "gang"), "free, on hosts where no waiting pod fits (stranded) 0:1 3600:1")
 	_, err := try("fragmentation", &Input{Runs: []Run{run}}, Options{Level: "hots"})
-	fails(t, err, `no level "hots": expected one of zone, rack, host (did you mean host?)`)
+	wantError(t, err, `no level "hots": expected one of zone, rack, host (did you mean host?)`)
 }
 
 // Long series are downsampled.
 func TestManySamples(t *testing.T) {
-	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: sampledAs(1000, func(i int) int64 { return int64(2000 * i) })}}
+	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(1000, func(i int) int64 { return int64(2000 * i) })}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})
 	line := c.Panels[0].Lines[0].Points
 	if len(line) != 334 || line[0] != (figure.Point{X: 0, Y: 2}) || line[333] != (figure.Point{X: 999 * 3600, Y: 1998}) {

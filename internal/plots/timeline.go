@@ -10,17 +10,17 @@ import (
 )
 
 // timeline holds one value per consecutive interval of time.
-type course[A any] struct {
+type timeline[A any] struct {
 	edges  []float64 // s; one more than there are intervals
 	values []A
 }
 
 // maxIntervals is the number of intervals that remain legible in print.
-const mostIntervals = 240
+const maxIntervals = 240
 
 // downsample merges equal numbers of adjacent intervals until at most maxIntervals remain.
-func (c *course[A]) widened(add func(to *A, more *A)) {
-	each := (len(c.values) + mostIntervals - 1) / mostIntervals
+func (c *timeline[A]) downsample(add func(to *A, more *A)) {
+	each := (len(c.values) + maxIntervals - 1) / maxIntervals
 	if each < 2 {
 		return
 	}
@@ -39,10 +39,10 @@ func (c *course[A]) widened(add func(to *A, more *A)) {
 }
 
 // seconds is the length of an interval.
-func (c *course[A]) seconds(i int) float64 { return c.edges[i+1] - c.edges[i] }
+func (c *timeline[A]) seconds(i int) float64 { return c.edges[i+1] - c.edges[i] }
 
 // next returns the value of the interval [from, to) in ns, and appends it unless it is the last.
-func (c *course[A]) next(from, to int64) *A {
+func (c *timeline[A]) next(from, to int64) *A {
 	if n := len(c.edges); n == 0 || c.edges[n-1] != float64(to)/1e9 {
 		if n == 0 {
 			c.edges = append(c.edges, float64(from)/1e9)
@@ -53,20 +53,20 @@ func (c *course[A]) next(from, to int64) *A {
 	return &c.values[len(c.values)-1]
 }
 
-// readBooks reads the GPU-hours of a run over time, over all GPU models.
-func readBooks(r *Run) (*course[amounts], error) {
+// readLedger reads the GPU-hours of a run over time, over all GPU models.
+func readLedger(r *Run) (*timeline[amounts], error) {
 	t, err := r.Tables.Ledger("time_ns", "end_ns", "account", "gpu_hours")
 	if err != nil {
 		return nil, err
 	}
-	c := &course[amounts]{}
+	c := &timeline[amounts]{}
 	for i := range t.Rows() {
 		from, to := t.Int64s(0)[i], t.Int64s(1)[i]
 		if a := accountNamed(t.Strings(2)[i]); a >= 0 && to > from {
 			c.next(from, to)[a] += t.Float64s(3)[i]
 		}
 	}
-	c.widened(func(to, more *amounts) {
+	c.downsample(func(to, more *amounts) {
 		for a := range to {
 			to[a] += more[a]
 		}
@@ -77,12 +77,12 @@ func readBooks(r *Run) (*course[amounts], error) {
 // queued is the waiting jobs and GPUs of all queues, integrated over an interval in seconds.
 type queued struct{ jobs, gpus float64 }
 
-func readQueues(r *Run) (*course[queued], error) {
+func readQueues(r *Run) (*timeline[queued], error) {
 	t, err := r.Tables.Queues("time_ns", "end_ns", "pending_jobs", "admitted_jobs", "running_jobs", "wanted_gpus")
 	if err != nil {
 		return nil, err
 	}
-	c := &course[queued]{}
+	c := &timeline[queued]{}
 	for i := range t.Rows() {
 		from, to := t.Int64s(0)[i], t.Int64s(1)[i]
 		if to == from {
@@ -92,12 +92,12 @@ func readQueues(r *Run) (*course[queued], error) {
 		q.jobs += float64((t.Float64s(2)[i] + t.Float64s(3)[i] - t.Float64s(4)[i]) * length)
 		q.gpus += float64(t.Float64s(5)[i] * length)
 	}
-	c.widened(func(to, more *queued) { to.jobs, to.gpus = to.jobs+more.jobs, to.gpus+more.gpus })
+	c.downsample(func(to, more *queued) { to.jobs, to.gpus = to.jobs+more.jobs, to.gpus+more.gpus })
 	return c, nil
 }
 
 // steps returns a step line with one level per interval.
-func (c *course[A]) steps(name string, of func(i int, values *A) float64) figure.Line {
+func (c *timeline[A]) steps(name string, of func(i int, values *A) float64) figure.Line {
 	l := figure.Line{Name: name, Steps: true}
 	for i := range c.values {
 		l.Points = append(l.Points, figure.Point{X: c.edges[i], Y: of(i, &c.values[i])})
@@ -113,9 +113,9 @@ func timeAxis(end float64) figure.Axis {
 }
 
 // averaged states the interval length, which can differ between runs.
-func averaged(courses []*course[amounts]) string {
+func averaged(timelines []*timeline[amounts]) string {
 	least, most := math.Inf(1), 0.0
-	for _, c := range courses {
+	for _, c := range timelines {
 		if len(c.values) > 0 {
 			least, most = min(least, c.seconds(0)), max(most, c.seconds(0))
 		}
@@ -132,24 +132,24 @@ func averaged(courses []*course[amounts]) string {
 // ledgerTime draws a stack per run.
 func ledgerTime(in *Input, _ *Options) (*figure.Chart, error) {
 	end := latest(in.Runs)
-	courses := make([]*course[amounts], len(in.Runs))
+	timelines := make([]*timeline[amounts], len(in.Runs))
 	totals := make([]amounts, len(in.Runs))
 	for i := range in.Runs {
 		var err error
-		if courses[i], err = readBooks(&in.Runs[i]); err != nil {
+		if timelines[i], err = readLedger(&in.Runs[i]); err != nil {
 			return nil, err
 		}
-		for _, v := range courses[i].values {
+		for _, v := range timelines[i].values {
 			for a := range totals[i] {
 				totals[i][a] += v[a]
 			}
 		}
 	}
-	c := &figure.Chart{Title: allocatedTitle(in.Runs), Columns: grid(len(in.Runs)), Caption: timeCaption(in.Runs, courses)}
+	c := &figure.Chart{Title: allocatedTitle(in.Runs), Columns: grid(len(in.Runs)), Caption: timeCaption(in.Runs, timelines)}
 	bands := bandsOf(totals)
-	for i := range courses {
-		p := figure.Panel{X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}, Stack: stackOf(courses[i], bands)}
-		if len(courses) > 1 {
+	for i := range timelines {
+		p := figure.Panel{X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}, Stack: stackOf(timelines[i], bands)}
+		if len(timelines) > 1 {
 			p.Title = in.Runs[i].Label
 		}
 		c.Panels = append(c.Panels, p)
@@ -158,7 +158,7 @@ func ledgerTime(in *Input, _ *Options) (*figure.Chart, error) {
 }
 
 // stackOf converts GPU-hours to mean GPUs per band.
-func stackOf(c *course[amounts], bands []band) *figure.Stack {
+func stackOf(c *timeline[amounts], bands []band) *figure.Stack {
 	s := &figure.Stack{Edges: c.edges}
 	for _, b := range bands {
 		layer := figure.Layer{Name: b.name, Color: b.color}
@@ -172,17 +172,17 @@ func stackOf(c *course[amounts], bands []band) *figure.Stack {
 
 // allocatedTitle states a total and not a peak: the plot shows averages, which hide short peaks.
 func allocatedTitle(runs []Run) string {
-	told := make([]said, len(runs))
+	entries := make([]titleValue, len(runs))
 	for i := range runs {
 		hours := windowHours(&runs[i])
-		told[i] = said{runs[i].Label, number(allocatedIdle(&hours)), allocatedIdle(&hours)}
+		entries[i] = titleValue{runs[i].Label, number(allocatedIdle(&hours)), allocatedIdle(&hours)}
 	}
-	return "Allocated, idle GPU-hours: " + telling(told)
+	return "Allocated, idle GPU-hours: " + listValues(entries)
 }
 
 // timeCaption says which period the title covers; the axis shows the whole run.
-func timeCaption(runs []Run, courses []*course[amounts]) string {
-	return strings.TrimSpace(averaged(courses) + " The title covers the window only. " + windowCaption(runs))
+func timeCaption(runs []Run, timelines []*timeline[amounts]) string {
+	return strings.TrimSpace(averaged(timelines) + " The title covers the window only. " + windowCaption(runs))
 }
 
 // utilisation draws useful GPU-time and the waiting jobs and GPUs over time.
@@ -193,10 +193,10 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 		{Title: "waiting jobs: pending, or admitted but incomplete", X: timeAxis(end), Y: figure.Axis{Label: "jobs", Format: number}},
 		{Title: "GPUs requested by unbound pods", X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}},
 	}
-	var courses []*course[amounts]
+	var timelines []*timeline[amounts]
 	for i := range in.Runs {
 		name := in.Runs[i].Label
-		books, err := readBooks(&in.Runs[i])
+		accounts, err := readLedger(&in.Runs[i])
 		if err != nil {
 			return nil, err
 		}
@@ -204,9 +204,9 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 		if err != nil {
 			return nil, err
 		}
-		courses = append(courses, books)
+		timelines = append(timelines, accounts)
 		lines := []figure.Line{
-			books.steps(name, func(_ int, a *amounts) float64 { return 100 * a[ledger.Useful] / max(a.sum(), 1e-300) }),
+			accounts.steps(name, func(_ int, a *amounts) float64 { return 100 * a[ledger.Useful] / max(a.sum(), 1e-300) }),
 			queues.steps(name, func(k int, q *queued) float64 { return q.jobs / queues.seconds(k) }),
 			queues.steps(name, func(k int, q *queued) float64 { return q.gpus / queues.seconds(k) }),
 		}
@@ -214,6 +214,6 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 			panels[k].Lines = append(panels[k].Lines, lines[k])
 		}
 	}
-	c := &figure.Chart{Panels: panels, Caption: timeCaption(in.Runs, courses), Title: utilisationTitle(in.Runs)}
+	c := &figure.Chart{Panels: panels, Caption: timeCaption(in.Runs, timelines), Title: utilisationTitle(in.Runs)}
 	return labelBelow(c), nil
 }

@@ -44,7 +44,7 @@ func Diff(a, b string) (*Difference, error) {
 		return nil, err
 	}
 	d.SameScenario = d.A.Manifest.Scenario.Hash == d.B.Manifest.Scenario.Hash
-	d.part(stepsA, stepsB)
+	d.findDivergence(stepsA, stepsB)
 	return d, nil
 }
 
@@ -55,7 +55,7 @@ func DiffTransitions(cfg *sim.Config, a, b sim.Transitions) *Difference {
 		common++
 	}
 	d := &Difference{SameScenario: true}
-	d.part(nameSteps(cfg, excerpt(a, b, common)), nameSteps(cfg, excerpt(b, a, common)))
+	d.findDivergence(nameSteps(cfg, excerpt(a, b, common)), nameSteps(cfg, excerpt(b, a, common)))
 	d.Common += max(0, common-shownCommon)
 	d.A.Steps, d.B.Steps = len(a), len(b)
 	return d
@@ -75,7 +75,7 @@ func excerpt(ts, others sim.Transitions, common int) sim.Transitions {
 	return kept
 }
 
-func (d *Difference) part(a, b []Step) {
+func (d *Difference) findDivergence(a, b []Step) {
 	d.A.Steps, d.B.Steps = len(a), len(b)
 	for d.Common < len(a) && d.Common < len(b) && a[d.Common].Same(b[d.Common].Transition) {
 		d.Common++

@@ -20,7 +20,7 @@ func lock(path string) (*os.File, error) {
 	}
 	_ = f.Close()
 	if errors.Is(err, syscall.EWOULDBLOCK) {
-		return nil, errHeld
+		return nil, errLocked
 	}
 	return nil, errors.ErrUnsupported
 }

@@ -119,7 +119,7 @@ func WriteFiles(dir string, files []File) (err error) {
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
-	if err := SweepAway(dir, Prefix); err != nil {
+	if err := Prune(dir, Prefix); err != nil {
 		return err
 	}
 	stage, err := New(dir, Prefix)

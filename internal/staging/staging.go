@@ -30,11 +30,11 @@ func New(parent, prefix string) (f *Folder, err error) {
 		}
 		f = &Folder{Path: path}
 		switch f.lock, err = lock(path); {
-		case errors.Is(err, errors.ErrUnsupported) || err == nil && f.isThere():
+		case errors.Is(err, errors.ErrUnsupported) || err == nil && f.stillLinked():
 			return f, nil
 		case err == nil:
 			err = errors.Join(fs.ErrNotExist, f.lock.Close())
-		case !errors.Is(err, errHeld) && !errors.Is(err, fs.ErrNotExist):
+		case !errors.Is(err, errLocked) && !errors.Is(err, fs.ErrNotExist):
 			return nil, errors.Join(named(path, parent, err), os.Remove(path))
 		}
 	}
@@ -42,7 +42,7 @@ func New(parent, prefix string) (f *Folder, err error) {
 }
 
 // stillLinked reports whether Path still names the locked folder.
-func (f *Folder) isThere() bool {
+func (f *Folder) stillLinked() bool {
 	locked, err := f.lock.Stat()
 	if err != nil {
 		return false
@@ -60,16 +60,16 @@ func (f *Folder) Remove() error {
 	return err
 }
 
-var errHeld = errors.New("held by another process")
+var errLocked = errors.New("held by another process")
 
 // staleAge exceeds any pause between two writes and any clock skew.
-const abandoned = 24 * time.Hour
+const staleAge = 24 * time.Hour
 
 // stagedName matches the suffix that New appends. A user's folder may share the prefix.
 var stagedName = regexp.MustCompile(`^[0-9a-f]{8}-[0-9]+$`)
 
 // Prune removes the abandoned staging folders with a prefix from parent.
-func SweepAway(parent, prefix string) error {
+func Prune(parent, prefix string) error {
 	entries, err := os.ReadDir(parent)
 	if err != nil {
 		return err
@@ -92,13 +92,13 @@ func removeStale(path string, local bool) error {
 	if local {
 		held, err := lock(path)
 		switch {
-		case errors.Is(err, fs.ErrNotExist) || errors.Is(err, errHeld):
+		case errors.Is(err, fs.ErrNotExist) || errors.Is(err, errLocked):
 			return nil
 		case err == nil:
 			return errors.Join(os.RemoveAll(path), held.Close())
 		}
 	}
-	if time.Since(newest(path)) < abandoned {
+	if time.Since(newest(path)) < staleAge {
 		return nil
 	}
 	return os.RemoveAll(path)
@@ -122,13 +122,13 @@ func newest(path string) time.Time {
 // Named rewrites an error about a staged file to name its destination, path. Others are unchanged.
 func (f *Folder) Named(path string, err error) error { return named(f.Path, path, err) }
 
-func named(beside, path string, err error) error {
+func named(staged, path string, err error) error {
 	var at *fs.PathError
 	var moving *os.LinkError
 	switch {
-	case errors.As(err, &at) && strings.HasPrefix(at.Path, beside):
+	case errors.As(err, &at) && strings.HasPrefix(at.Path, staged):
 		err = at.Err
-	case errors.As(err, &moving) && (strings.HasPrefix(moving.Old, beside) || strings.HasPrefix(moving.New, beside)):
+	case errors.As(err, &moving) && (strings.HasPrefix(moving.Old, staged) || strings.HasPrefix(moving.New, staged)):
 		err = moving.Err
 	default:
 		return err

@@ -76,7 +76,7 @@ func TestPruneWithAnotherProcess(t *testing.T) {
 	dir := t.TempDir()
 	c := writer(t, dir)
 	before := names(t, dir)
-	if err := SweepAway(dir, ".new-"); err != nil {
+	if err := Prune(dir, ".new-"); err != nil {
 		t.Fatal(err)
 	}
 	if after := names(t, dir); before == "" || after != before {
@@ -86,7 +86,7 @@ func TestPruneWithAnotherProcess(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = c.Wait()
-	if err := SweepAway(dir, ".new-"); err != nil {
+	if err := Prune(dir, ".new-"); err != nil {
 		t.Fatal(err)
 	}
 	if after := names(t, dir); after != "" {
@@ -134,13 +134,13 @@ func TestPruneByAge(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, ".new-0000000a-3", "half"), nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	if err := SweepAway(dir, ".new-"); err != nil {
+	if err := Prune(dir, ".new-"); err != nil {
 		t.Fatal(err)
 	}
 	if got, want := names(t, dir), ".new-0000000a-1 .new-0000000a-3 .new-ideas cell"; got != want {
 		t.Errorf("left are %s, expected %s", got, want)
 	}
-	if err := SweepAway(filepath.Join(dir, "absent"), ".new-"); !errors.Is(err, fs.ErrNotExist) {
+	if err := Prune(filepath.Join(dir, "absent"), ".new-"); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("of a folder that there is not: %v", err)
 	}
 }
@@ -216,7 +216,7 @@ func TestNewDuringPrune(t *testing.T) {
 				case <-stop:
 					return
 				default:
-					if err := SweepAway(dir, ".new-"); err != nil {
+					if err := Prune(dir, ".new-"); err != nil {
 						t.Error(err)
 						return
 					}

@@ -18,12 +18,12 @@ func Each(ctx context.Context, n, parallel int, f func(ctx context.Context, i in
 	for range min(n, slots(parallel)) {
 		workers.Go(func() {
 			for i := next.Add(1) - 1; i < failed.Load(); i = next.Add(1) - 1 {
-				own := &turn{ctx, i, &failed}
+				own := &taskContext{ctx, i, &failed}
 				if failures[i] = own.Err(); failures[i] == nil {
 					failures[i] = f(own, int(i))
 				}
 				if failures[i] != nil {
-					lower(&failed, i)
+					storeMin(&failed, i)
 				}
 			}
 		})
@@ -43,7 +43,7 @@ func slots(parallel int) int {
 	return n
 }
 
-func lower(n *atomic.Int64, i int64) {
+func storeMin(n *atomic.Int64, i int64) {
 	for old := n.Load(); i < old; old = n.Load() {
 		if n.CompareAndSwap(old, i) {
 			return
@@ -52,14 +52,14 @@ func lower(n *atomic.Int64, i int64) {
 }
 
 // taskContext is cancelled with its parent, or when a task with a lower index fails.
-type turn struct {
+type taskContext struct {
 	context.Context
 	i      int64
 	failed *atomic.Int64
 }
 
 // Err implements context.Context.
-func (t *turn) Err() error {
+func (t *taskContext) Err() error {
 	if err := t.Context.Err(); err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 // Extended is an unmodified result with its ledger totals extended to a common end.
 type Extended struct {
 	Result *sim.Result
-	Books  *report.LedgerTotals
+	Totals *report.LedgerTotals
 }
 
 // Extend extends all ledgers to the latest end: a deadlocked run keeps holding its GPUs and a
@@ -22,7 +22,7 @@ func Extend(results []*sim.Result) []Extended {
 	out := make([]Extended, len(results))
 	for i, r := range results {
 		out[i] = Extended{r, report.NewLedgerTotals(r)}
-		out[i].Books.ExtendTo(latest)
+		out[i].Totals.ExtendTo(latest)
 	}
 	return out
 }

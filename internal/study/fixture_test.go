@@ -15,9 +15,9 @@ const (
 	hour = 3600 * sec
 )
 
-// gridlock is two gangs that each need all eight GPUs of two nodes, at once, and then
+// deadlockConfig is two gangs that each need all eight GPUs of two nodes, at once, and then
 // some small jobs: per-pod deadlocks, gangs follow each other.
-func gridlock(t testing.TB) *sim.Config {
+func deadlockConfig(t testing.TB) *sim.Config {
 	t.Helper()
 	nodes := []topology.Node{
 		{Name: "n1", GPUModel: "H100", Allocatable: topology.DefaultAllocatable(4)},
@@ -55,36 +55,36 @@ var three = []string{"per-pod", "gang", "gang-topology"}
 // runAll runs some policies over gridlock.
 func runAll(t testing.TB, opts Options, names ...string) []Outcome {
 	t.Helper()
-	outcomes, err := Run(t.Context(), gridlock(t), choose(t, names...), opts)
+	outcomes, err := Run(t.Context(), deadlockConfig(t), choose(t, names...), opts)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return outcomes
 }
 
-// rogue is a controller that never admits or binds, and injects a fault in its nth cycle.
-type rogue struct {
+// faultyController is a controller that never admits or binds, and injects a fault in its nth cycle.
+type faultyController struct {
 	cycles int
 	bad    func(tx *sim.Tx)
 	at     int
 }
 
-func (r *rogue) Reset(sim.View)                     {}
-func (r *rogue) Signals([]sim.Signal)               {}
-func (r *rogue) NextWake() int64                    { return sim.Never }
-func (r *rogue) Undecided() bool                    { return false }
-func (r *rogue) Why(sim.View, int32) sim.Reason     { return sim.ReasonQuota }
-func (r *rogue) CanEver(v sim.View, job int32) bool { return true }
-func (r *rogue) Cycle(tx *sim.Tx) (progressed bool) {
+func (r *faultyController) Reset(sim.View)                     {}
+func (r *faultyController) Signals([]sim.Signal)               {}
+func (r *faultyController) NextWake() int64                    { return sim.Never }
+func (r *faultyController) Undecided() bool                    { return false }
+func (r *faultyController) Why(sim.View, int32) sim.Reason     { return sim.ReasonQuota }
+func (r *faultyController) CanEver(v sim.View, job int32) bool { return true }
+func (r *faultyController) Cycle(tx *sim.Tx) (progressed bool) {
 	if r.cycles++; r.cycles == r.at {
 		r.bad(tx)
 	}
 	return false
 }
 
-// rogueChoice is a policy whose Admitter calls bad in its nth cycle.
-func rogueChoice(label string, at int, bad func(tx *sim.Tx)) Choice {
+// faultyChoice is a policy whose Admitter calls bad in its nth cycle.
+func faultyChoice(label string, at int, bad func(tx *sim.Tx)) Choice {
 	return Choice{Label: label, Name: "rogue", New: func() sim.Policy {
-		return sim.Policy{Name: "rogue", Admitter: &rogue{at: at, bad: bad}, Binder: &rogue{}}
+		return sim.Policy{Name: "rogue", Admitter: &faultyController{at: at, bad: bad}, Binder: &faultyController{}}
 	}}
 }

@@ -24,7 +24,7 @@ func ChooseMetrics(words []string) ([]string, error) {
 	for _, word := range words {
 		found := false
 		for _, name := range MetricNames() {
-			if !standsFor(word, name) {
+			if !matchesMetric(word, name) {
 				continue
 			}
 			found = true
@@ -39,7 +39,7 @@ func ChooseMetrics(words []string) ([]string, error) {
 	return chosen, nil
 }
 
-func standsFor(word, name string) bool {
+func matchesMetric(word, name string) bool {
 	prefix, isPrefix := strings.CutSuffix(word, "*")
 	isPrefix = isPrefix || strings.HasSuffix(word, ".")
 	return word == name || word == "all" || isPrefix && strings.HasPrefix(name, prefix)

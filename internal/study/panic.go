@@ -10,7 +10,7 @@ import (
 
 // InternalError reports a run that violated an invariant or panicked. It indicates a bug, never bad
 // input; the command exits with 3.
-type Broken struct {
+type InternalError struct {
 	Label  string
 	Seed   uint64
 	Digest sim.Digest // of the transitions so far; 0 if it is not known
@@ -20,13 +20,13 @@ type Broken struct {
 }
 
 // Error includes the policy, seed and time needed to reproduce the failure.
-func (b *Broken) Error() string {
+func (b *InternalError) Error() string {
 	return fmt.Sprintf("policy %s, seed %d, at %d ns, digest %016x: %s", b.Label, b.Seed, b.Time, uint64(b.Digest), b.What)
 }
 
 // newInternalError must be called during the panic, so that it captures the faulting stack.
-func broken(label string, seed uint64, t *tape, panicked any) *Broken {
-	b := &Broken{Label: label, Seed: seed, Time: t.last.Time, What: fmt.Sprint(panicked), Stack: debug.Stack()}
+func newInternalError(label string, seed uint64, t *recorder, panicked any) *InternalError {
+	b := &InternalError{Label: label, Seed: seed, Time: t.last.Time, What: fmt.Sprint(panicked), Stack: debug.Stack()}
 	var invariant *sim.InvariantError
 	if err, ok := panicked.(error); ok && errors.As(err, &invariant) {
 		b.Digest, b.Time, b.What = invariant.Digest, invariant.Time, invariant.What
@@ -45,7 +45,7 @@ func broken(label string, seed uint64, t *tape, panicked any) *Broken {
 func Guard(label string, seed uint64, f func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = broken(label, seed, &tape{}, p)
+			err = newInternalError(label, seed, &recorder{}, p)
 		}
 	}()
 	return f()

@@ -8,11 +8,11 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// runRogue runs faulty choices and requires an *InternalError.
-func runRogue(t *testing.T, opts Options, choices ...Choice) *Broken {
+// runFaulty runs faulty choices and requires an *InternalError.
+func runFaulty(t *testing.T, opts Options, choices ...Choice) *InternalError {
 	t.Helper()
-	outcomes, err := Run(t.Context(), gridlock(t), choices, opts)
-	var fault *Broken
+	outcomes, err := Run(t.Context(), deadlockConfig(t), choices, opts)
+	var fault *InternalError
 	if !errors.As(err, &fault) || outcomes != nil {
 		t.Fatalf("outcomes %v, error %v", outcomes, err)
 	}
@@ -26,7 +26,7 @@ func TestBrokenInvariant(t *testing.T) {
 		tx.Commit()
 		tx.AdmitFree(0)
 	}
-	fault := runRogue(t, Options{Record: true}, rogueChoice("rogue/x", 2, admitTwice))
+	fault := runFaulty(t, Options{Record: true}, faultyChoice("rogue/x", 2, admitTwice))
 	if fault.Label != "rogue/x" || fault.Seed != 7 || fault.Time != 60*sec || fault.What != "admit a job that is not queued" {
 		t.Errorf("%+v", fault)
 	}
@@ -47,7 +47,7 @@ func TestAnyPanic(t *testing.T) {
 		none[len(none)]++
 	}
 	for _, record := range []bool{false, true} {
-		fault := runRogue(t, Options{Record: record}, rogueChoice("rogue", 3, index))
+		fault := runFaulty(t, Options{Record: record}, faultyChoice("rogue", 3, index))
 		if fault.Time != 120*sec || !strings.Contains(fault.What, "index out of range") || !strings.Contains(string(fault.Stack), "TestAnyPanic") {
 			t.Errorf("%+v", fault)
 		}
@@ -59,7 +59,7 @@ func TestAnyPanic(t *testing.T) {
 
 func TestPanicOfAConstructor(t *testing.T) {
 	c := Choice{Label: "none", New: func() sim.Policy { panic("no such parameter") }}
-	if fault := runRogue(t, Options{}, c); fault.What != "no such parameter" || fault.Time != 0 {
+	if fault := runFaulty(t, Options{}, c); fault.What != "no such parameter" || fault.Time != 0 {
 		t.Errorf("%+v", fault)
 	}
 }
@@ -68,8 +68,8 @@ func TestPanicOfAConstructor(t *testing.T) {
 func TestFirstFailureIsReported(t *testing.T) {
 	fail := func(what string) func(*sim.Tx) { return func(*sim.Tx) { panic(what) } }
 	for range 20 {
-		choices := append(choose(t, three...), rogueChoice("late", 3, fail("late")), rogueChoice("early", 1, fail("early")))
-		if fault := runRogue(t, Options{}, choices...); fault.Label != "late" {
+		choices := append(choose(t, three...), faultyChoice("late", 3, fail("late")), faultyChoice("early", 1, fail("early")))
+		if fault := runFaulty(t, Options{}, choices...); fault.Label != "late" {
 			t.Fatalf("told of %s", fault.Label)
 		}
 	}
@@ -77,7 +77,7 @@ func TestFirstFailureIsReported(t *testing.T) {
 
 func TestGuard(t *testing.T) {
 	err := Guard("rogue", 9, func() error { panic("two and two are five") })
-	fault, ok := errors.AsType[*Broken](err)
+	fault, ok := errors.AsType[*InternalError](err)
 	if !ok || fault.Label != "rogue" || fault.Seed != 9 || fault.What != "two and two are five" || !strings.Contains(string(fault.Stack), "TestGuard") {
 		t.Errorf("%+v", err)
 	}

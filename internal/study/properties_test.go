@@ -32,24 +32,24 @@ func TestExtendedLedgersBalance(t *testing.T) {
 		far := &sim.Result{Books: ledger.New(nil), End: rapid.Int64Range(0, 1<<60).Draw(t, "far")}
 		extended := Extend(append(results, far))
 		for i, x := range extended {
-			for m := range x.Books.Sums {
+			for m := range x.Totals.Sums {
 				var capacity int64
 				for _, rate := range results[i].Books.Rates(m) {
 					capacity += rate
 				}
 				var want ledger.Uint128
-				want.AddProduct(uint64(capacity), uint64(x.Books.End))
-				if got := total(x.Books, m); got != want {
+				want.AddProduct(uint64(capacity), uint64(x.Totals.End))
+				if got := total(x.Totals, m); got != want {
 					t.Fatalf("run %d, model %d: %v of %v", i, m, got, want)
 				}
 			}
 		}
 		near := Extend(results)
 		for i := range results {
-			near[i].Books.ExtendTo(extended[i].Books.End)
-			for m := range near[i].Books.Sums {
-				if near[i].Books.Sums[m] != extended[i].Books.Sums[m] {
-					t.Fatalf("run %d: two steps give %v, one %v", i, near[i].Books.Sums[m], extended[i].Books.Sums[m])
+			near[i].Totals.ExtendTo(extended[i].Totals.End)
+			for m := range near[i].Totals.Sums {
+				if near[i].Totals.Sums[m] != extended[i].Totals.Sums[m] {
+					t.Fatalf("run %d: two steps give %v, one %v", i, near[i].Totals.Sums[m], extended[i].Totals.Sums[m])
 				}
 			}
 		}

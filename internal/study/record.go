@@ -8,20 +8,20 @@ import (
 )
 
 // autoLimit caps the transitions stored by default: 128 MiB of memory and about 25 MB on disk.
-const autoMost = 4 << 20
+const autoLimit = 4 << 20
 
 // RecordModes returns the values of --decisions.
-func Keepings() []string { return []string{"auto", "always", "never"} }
+func RecordModes() []string { return []string{"auto", "always", "never"} }
 
 // ParseRecordMode returns the options for a value of --decisions.
-func Keep(word string) (Options, error) {
+func ParseRecordMode(word string) (Options, error) {
 	switch word {
 	case "auto":
-		return Options{Record: true, RecordMost: autoMost}, nil
+		return Options{Record: true, RecordLimit: autoLimit}, nil
 	case "always":
 		return Options{Record: true}, nil
 	case "never":
 		return Options{}, nil
 	}
-	return Options{}, fmt.Errorf("expected one of %s, not %q%s", strings.Join(Keepings(), ", "), word, suggest.Hint(word, Keepings()))
+	return Options{}, fmt.Errorf("expected one of %s, not %q%s", strings.Join(RecordModes(), ", "), word, suggest.Hint(word, RecordModes()))
 }

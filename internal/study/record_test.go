@@ -9,13 +9,13 @@ import (
 
 func TestParseRecordMode(t *testing.T) {
 	for word, want := range map[string]Options{
-		"auto": {Record: true, RecordMost: autoMost}, "always": {Record: true}, "never": {},
+		"auto": {Record: true, RecordLimit: autoLimit}, "always": {Record: true}, "never": {},
 	} {
-		if got, err := Keep(word); err != nil || got != want {
+		if got, err := ParseRecordMode(word); err != nil || got != want {
 			t.Errorf("%s: %+v, %v", word, got, err)
 		}
 	}
-	if _, err := Keep("alway"); err == nil || !strings.Contains(err.Error(), `not "alway" (did you mean always?)`) {
+	if _, err := ParseRecordMode("alway"); err == nil || !strings.Contains(err.Error(), `not "alway" (did you mean always?)`) {
 		t.Errorf("error %v", err)
 	}
 }
@@ -27,7 +27,7 @@ func TestTooManyTransitionsAreDropped(t *testing.T) {
 		most    int
 		dropped bool
 	}{{len(all.Transitions), false}, {len(all.Transitions) - 1, true}, {1, true}, {0, false}} {
-		o := runAll(t, Options{Record: true, RecordMost: c.most}, "gang")
+		o := runAll(t, Options{Record: true, RecordLimit: c.most}, "gang")
 		kept := len(o[0].Transitions)
 		if o[0].Dropped != c.dropped || c.dropped && o[0].Transitions != nil || !c.dropped && kept != len(all.Transitions) {
 			t.Errorf("at most %d of %d: %d are kept, dropped %v", c.most, len(all.Transitions), kept, o[0].Dropped)

@@ -16,8 +16,8 @@ func Compare(header report.Document, outcomes []Outcome) *report.Document {
 	}
 	header.Runs = make([]report.Run, len(outcomes))
 	for i, x := range Extend(results) {
-		header.Runs[i] = report.NewRun(outcomes[i].Label, x.Result, x.Books)
-		header.EndSeconds = float64(x.Books.End) / 1e9
+		header.Runs[i] = report.NewRun(outcomes[i].Label, x.Result, x.Totals)
+		header.EndSeconds = float64(x.Totals.End) / 1e9
 	}
 	return &header
 }

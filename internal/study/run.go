@@ -27,13 +27,13 @@ type Outcome struct {
 
 // Options configure Run. The zero value records no transitions.
 type Options struct {
-	Record     bool // keep every transition: 32 bytes each
-	RecordMost int  // a run with more transitions keeps none; 0 means no limit
-	Parallel   int  // concurrent runs, at most GOMAXPROCS; 0 means GOMAXPROCS
+	Record      bool // keep every transition: 32 bytes each
+	RecordLimit int  // a run with more transitions keeps none; 0 means no limit
+	Parallel    int  // concurrent runs, at most GOMAXPROCS; 0 means GOMAXPROCS
 }
 
 // stepsPerPoll is the number of steps between checks for cancellation: a few milliseconds.
-const stepsPerLook = 4096
+const stepsPerPoll = 4096
 
 const stepsPerReport = 256
 
@@ -50,7 +50,7 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 	outcomes := make([]Outcome, len(choices))
 	report := Shares(len(choices), progress)
 	err := Each(ctx, len(choices), opts.Parallel, func(ctx context.Context, i int) (err error) {
-		outcomes[i], err = play(ctx, cfg, choices[i], opts, func(share float64) { report(i, share) })
+		outcomes[i], err = simulate(ctx, cfg, choices[i], opts, func(share float64) { report(i, share) })
 		return err
 	})
 	if err != nil {
@@ -59,16 +59,16 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 	return outcomes, nil
 }
 
-func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
+func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 	progress func(share float64)) (out Outcome, err error) {
-	t := &tape{keep: opts.Record, most: opts.RecordMost, ctx: ctx}
+	t := &recorder{keep: opts.Record, limit: opts.RecordLimit, ctx: ctx}
 	defer func() {
 		if p := recover(); p == errCancelled {
 			err = ctx.Err()
 		} else if past, ok := p.(*limits.Error); ok {
 			err = fmt.Errorf("%s: sample: the run takes %w, sample less often, or set `until`", c.Label, past)
 		} else if p != nil {
-			err = broken(c.Label, cfg.Seed, t, p)
+			err = newInternalError(c.Label, cfg.Seed, t, p)
 		}
 	}()
 	e, err := sim.New(cfg, c.New(), t)
@@ -76,7 +76,7 @@ func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 		return Outcome{}, fmt.Errorf("%s: %w", c.Label, err)
 	}
 	for more, steps := true, 0; more; steps++ {
-		if steps%stepsPerLook == 0 && ctx.Err() != nil {
+		if steps%stepsPerPoll == 0 && ctx.Err() != nil {
 			return Outcome{}, ctx.Err()
 		}
 		if steps%stepsPerReport == 0 {
@@ -96,9 +96,9 @@ func play(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 var errCancelled any = errors.New("cancelled")
 
 // recorder tracks a run's progress and optionally keeps its transitions.
-type tape struct {
+type recorder struct {
 	keep  bool
-	most  int // 0 means no limit
+	limit int // 0 means no limit
 	ctx   context.Context
 	seen  int
 	ended int // jobs
@@ -107,15 +107,15 @@ type tape struct {
 }
 
 // Record receives a transition from the engine.
-func (t *tape) Record(x sim.Transition) {
-	if t.seen++; t.seen%stepsPerLook == 0 && t.ctx.Err() != nil {
+func (t *recorder) Record(x sim.Transition) {
+	if t.seen++; t.seen%stepsPerPoll == 0 && t.ctx.Err() != nil {
 		panic(errCancelled) // a single step can take long
 	}
 	t.last = x
 	if x.Kind == sim.Finish || x.Kind == sim.Fail || x.Kind == sim.Deactivate {
 		t.ended++
 	}
-	if t.keep && t.most > 0 && len(t.all) == t.most {
+	if t.keep && t.limit > 0 && len(t.all) == t.limit {
 		t.keep, t.all = false, nil
 	}
 	if t.keep {
@@ -124,7 +124,7 @@ func (t *tape) Record(x sim.Transition) {
 }
 
 // BeforeSample abandons a run that is cancelled or would take too many samples.
-func (t *tape) BeforeSample(due int64) {
+func (t *recorder) BeforeSample(due int64) {
 	if err := limits.Samples.Check(due); err != nil {
 		panic(err)
 	}
@@ -134,7 +134,7 @@ func (t *tape) BeforeSample(due int64) {
 }
 
 // share estimates progress by ended jobs or by elapsed virtual time, whichever is greater.
-func (t *tape) share(cfg *sim.Config) float64 {
+func (t *recorder) share(cfg *sim.Config) float64 {
 	share := float64(t.ended) / float64(max(1, len(cfg.Jobs)))
 	if cfg.Until > 0 {
 		share = max(share, float64(t.last.Time)/float64(cfg.Until))

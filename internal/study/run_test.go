@@ -67,7 +67,7 @@ func TestRunParallel(t *testing.T) {
 			return inner()
 		}
 	}
-	if _, err := Run(t.Context(), gridlock(t), choices, Options{Parallel: 1}); err != nil {
+	if _, err := Run(t.Context(), deadlockConfig(t), choices, Options{Parallel: 1}); err != nil {
 		t.Fatal(err)
 	}
 	if most.Load() != 1 {
@@ -85,11 +85,11 @@ func TestParallelIsBounded(t *testing.T) {
 }
 
 func TestRunReportsABadConfiguration(t *testing.T) {
-	cfg := gridlock(t)
+	cfg := deadlockConfig(t)
 	cfg.Jobs = append([]workloads.Job(nil), cfg.Jobs...)
 	cfg.Jobs[1].Queue = "nowhere"
 	_, err := Run(t.Context(), cfg, choose(t, three...), Options{})
-	var fault *Broken
+	var fault *InternalError
 	if err == nil || errors.As(err, &fault) || !strings.Contains(err.Error(), `per-pod: job "B": queue "nowhere" does not exist`) {
 		t.Errorf("error %v", err)
 	}
@@ -98,7 +98,7 @@ func TestRunReportsABadConfiguration(t *testing.T) {
 func TestRunIsCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := Run(ctx, gridlock(t), choose(t, three...), Options{}); !errors.Is(err, context.Canceled) {
+	if _, err := Run(ctx, deadlockConfig(t), choose(t, three...), Options{}); !errors.Is(err, context.Canceled) {
 		t.Errorf("error %v", err)
 	}
 }
@@ -106,21 +106,21 @@ func TestRunIsCancelled(t *testing.T) {
 // An endless run can be cancelled.
 func TestRunIsCancelledMidway(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	c := rogueChoice("endless", 3, func(*sim.Tx) { cancel() })
+	c := faultyChoice("endless", 3, func(*sim.Tx) { cancel() })
 	inner := c.New
 	c.New = func() sim.Policy {
 		p := inner()
 		p.Binder = &ticker{}
 		return p
 	}
-	if _, err := Run(ctx, gridlock(t), []Choice{c}, Options{}); !errors.Is(err, context.Canceled) {
+	if _, err := Run(ctx, deadlockConfig(t), []Choice{c}, Options{}); !errors.Is(err, context.Canceled) {
 		t.Errorf("error %v", err)
 	}
 }
 
 // ticker is a controller that does nothing, every second.
 type ticker struct {
-	rogue
+	faultyController
 	at int64
 }
 

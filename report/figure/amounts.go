@@ -11,7 +11,7 @@ import (
 
 // amount maps values that cannot be drawn to 0.
 func amount(v float64) float64 {
-	if !number(v) {
+	if !isFinite(v) {
 		return 0
 	}
 	return max(0, v)
@@ -158,7 +158,7 @@ func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int) {
 	style.YAlign = draw.YCenter
 	room := vg.Point{X: math.MaxInt32, Y: box.Size().Y + 3}
 	if !m.Grouped {
-		style.Color, style.XAlign = on(layer.Color.rgba()), draw.XCenter
+		style.Color, style.XAlign = textColour(layer.Color.rgba()), draw.XCenter
 		at.X, room = (box.Min.X+box.Max.X)/2, box.Size()
 	}
 	if style.Width(layer.Texts[i])+3 <= room.X && 9 <= room.Y {

@@ -14,10 +14,10 @@ import (
 // extent is the range of some numbers, with the smallest positive one for logarithmic axes.
 type extent struct{ min, max, positive float64 }
 
-func nothingYet() extent { return extent{math.Inf(1), math.Inf(-1), math.Inf(1)} }
+func emptyExtent() extent { return extent{math.Inf(1), math.Inf(-1), math.Inf(1)} }
 
 func (e *extent) add(v float64) {
-	if !number(v) {
+	if !isFinite(v) {
 		return
 	}
 	e.min, e.max = min(e.min, v), max(e.max, v)
@@ -38,12 +38,12 @@ func bound(a *plot.Axis, want Axis, e extent) {
 	case e.empty():
 		a.Min, a.Max = 0, 1
 	default:
-		a.Min, a.Max = roomy(e)
+		a.Min, a.Max = padded(e)
 	}
 }
 
 // padded adds headroom, so that no line touches the edge.
-func roomy(e extent) (from, to float64) {
+func padded(e extent) (from, to float64) {
 	from, to = e.min, e.max
 	if from > 0 && (from < to/2 || from == to) {
 		from = 0
@@ -176,7 +176,7 @@ func (t *ticker) Ticks(from, to float64) []plot.Tick {
 			return last
 		}
 		last = t.every(from, to, step)
-		if len(last) <= mostTicks && t.fits(last, from, to) {
+		if len(last) <= maxTicks && t.fits(last, from, to) {
 			return last
 		}
 	}
@@ -255,7 +255,7 @@ func (t *ticker) apart(a, b plot.Tick, from, to float64) bool {
 	return vg.Length(between)*t.length >= (t.room(a.Label)+t.room(b.Label))/2
 }
 
-const mostTicks = 9
+const maxTicks = 9
 
 // logTicks returns the densest set of round numbers that fits, with 0 if it has a slot.
 func (t *ticker) logTicks(from, to float64) []plot.Tick {
@@ -275,7 +275,7 @@ func (t *ticker) logTicks(from, to float64) []plot.Tick {
 				ticks = append(ticks, plot.Tick{Value: at, Label: t.label(at, at)})
 			}
 		}
-		if best == nil || len(ticks) <= mostTicks && t.fits(ticks, from, to) {
+		if best == nil || len(ticks) <= maxTicks && t.fits(ticks, from, to) {
 			best = ticks
 		}
 	}
@@ -307,8 +307,8 @@ func decades(from, to float64) [][]float64 {
 	return sets
 }
 
-// places are the ticks of categories, which are numbered from 0.
-func places(names []string) plot.ConstantTicks {
+// categoryTicks are the ticks of categories, which are numbered from 0.
+func categoryTicks(names []string) plot.ConstantTicks {
 	ticks := make(plot.ConstantTicks, len(names))
 	for i, name := range names {
 		ticks[i] = plot.Tick{Value: float64(i), Label: name}

@@ -33,15 +33,15 @@ func writeSVG(w io.Writer, c *Chart, width, height vg.Length) error {
 }
 
 // dpiFor scales lines and text with the chart's width. It returns dpi at the default width.
-func dotsOf(width vg.Length) vg.Length {
+func dpiFor(width vg.Length) vg.Length {
 	return vg.Length(math.Floor(max(0.7, min(2, float64(width)/float64(usualWidth*vg.Inch))) * dpi))
 }
 
 // drawOn draws the chart on a scale that suits its width.
 func (c *Chart) drawOn(canvas vg.CanvasSizer) {
-	s := &steady{canvas}
+	s := &roundingCanvas{canvas}
 	width, height := canvas.Size()
-	scale := dotsOf(width) / dpi
+	scale := dpiFor(width) / dpi
 	if scale != 1 {
 		s.Scale(float64(scale), float64(scale))
 	}
@@ -66,9 +66,9 @@ func printable(text string) string {
 }
 
 func writePNG(w io.Writer, c *Chart, width, height vg.Length) error {
-	dots := dotsOf(width)
+	dots := dpiFor(width)
 	canvas := vgimg.NewWith(vgimg.UseWH(width*dpi/dots, height*dpi/dots), vgimg.UseDPI(int(dots)))
-	c.draw(draw.New(&steady{newRaster(canvas)})) // scaled through the resolution
+	c.draw(draw.New(&roundingCanvas{newRaster(canvas)})) // scaled through the resolution
 	_, err := vgimg.PngCanvas{Canvas: canvas}.WriteTo(w)
 	return err
 }
@@ -81,7 +81,7 @@ func writePDF(w io.Writer, c *Chart, width, height vg.Length) error {
 }
 
 // roundingCanvas rounds coordinates to 1/32 point, hiding last-bit differences between processors.
-type steady struct{ vg.CanvasSizer }
+type roundingCanvas struct{ vg.CanvasSizer }
 
 // The rounding threshold is offset, because coordinates are often simple fractions of a point.
 const (
@@ -120,15 +120,15 @@ func straight(a, b, c vg.Point) bool {
 	return a.X == b.X && b.X == c.X && between(a.Y, b.Y, c.Y) || a.Y == b.Y && b.Y == c.Y && between(a.X, b.X, c.X)
 }
 
-func (s *steady) Stroke(path vg.Path) { s.CanvasSizer.Stroke(roundedPath(path)) }
-func (s *steady) Fill(path vg.Path)   { s.CanvasSizer.Fill(roundedPath(path)) }
+func (s *roundingCanvas) Stroke(path vg.Path) { s.CanvasSizer.Stroke(roundedPath(path)) }
+func (s *roundingCanvas) Fill(path vg.Path)   { s.CanvasSizer.Fill(roundedPath(path)) }
 
-func (s *steady) Translate(by vg.Point) { s.CanvasSizer.Translate(roundedPoint(by)) }
+func (s *roundingCanvas) Translate(by vg.Point) { s.CanvasSizer.Translate(roundedPoint(by)) }
 
-func (s *steady) FillString(face font.Face, at vg.Point, text string) {
+func (s *roundingCanvas) FillString(face font.Face, at vg.Point, text string) {
 	s.CanvasSizer.FillString(face, roundedPoint(at), printable(text))
 }
 
-func (s *steady) DrawImage(vg.Rectangle, image.Image) {
+func (s *roundingCanvas) DrawImage(vg.Rectangle, image.Image) {
 	panic("figure: pictures in pictures would depend on the library's encoder")
 }

@@ -71,7 +71,7 @@ func ramp(t float64, colours []color.RGBA) color.RGBA {
 }
 
 // textColour returns a legible colour for text on background c.
-func on(c color.RGBA) color.RGBA {
+func textColour(c color.RGBA) color.RGBA {
 	if 299*int(c.R)+587*int(c.G)+114*int(c.B) < 140*1000 {
 		return paper
 	}

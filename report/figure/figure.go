@@ -143,7 +143,7 @@ func (c *Chart) Write(w io.Writer, format string) error {
 // Chart dimensions, and the height added by each further row of panels.
 const (
 	usualWidth, usualHeight, moreHeight = 8, 4.5, 1.8
-	leastWidth, leastHeight, mostSize   = 2, 1.5, 100
+	minWidth, minHeight, maxSize        = 2, 1.5, 100
 )
 
 // size returns the size in points.
@@ -163,9 +163,9 @@ func (c *Chart) columns() int { return max(1, min(c.Columns, len(c.Panels))) }
 func (c *Chart) rows() int { return max(1, (len(c.Panels)+c.columns()-1)/c.columns()) }
 
 func (c *Chart) check() error {
-	for _, size := range []struct{ is, least float64 }{{c.Width, leastWidth}, {c.Height, leastHeight}} {
-		if size.is != 0 && !(size.is >= size.least && size.is <= mostSize) {
-			return fmt.Errorf("a size of %g x %g inches: expected %g x %g to %d x %d", c.Width, c.Height, float64(leastWidth), leastHeight, mostSize, mostSize)
+	for _, size := range []struct{ is, least float64 }{{c.Width, minWidth}, {c.Height, minHeight}} {
+		if size.is != 0 && !(size.is >= size.least && size.is <= maxSize) {
+			return fmt.Errorf("a size of %g x %g inches: expected %g x %g to %d x %d", c.Width, c.Height, float64(minWidth), minHeight, maxSize, maxSize)
 		}
 	}
 	for i := range c.Panels {
@@ -219,4 +219,4 @@ func (h *Heat) check() error {
 	return nil
 }
 
-func number(v float64) bool { return !math.IsNaN(v) && !math.IsInf(v, 0) }
+func isFinite(v float64) bool { return !math.IsNaN(v) && !math.IsInf(v, 0) }

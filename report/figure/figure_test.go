@@ -73,14 +73,14 @@ func TestDeterminismOfTheGallery(t *testing.T) {
 	dots := ""
 	for _, name := range slices.Sorted(maps.Keys(gallery())) {
 		c := gallery()[name]
-		kept(t, name+".svg", drawn(t, c, "svg"))
-		dots += fmt.Sprintf("%s %s\n", name, hashOfDots(t, drawn(t, c, "png")))
+		golden(t, name+".svg", drawn(t, c, "svg"))
+		dots += fmt.Sprintf("%s %s\n", name, pixelHash(t, drawn(t, c, "png")))
 	}
-	kept(t, "dots.txt", []byte(dots))
+	golden(t, "dots.txt", []byte(dots))
 }
 
-// kept compares with a file of testdata, or writes it.
-func kept(t *testing.T, name string, got []byte) {
+// golden compares with a file of testdata, or writes it.
+func golden(t *testing.T, name string, got []byte) {
 	t.Helper()
 	path := filepath.Join("testdata", name)
 	if os.Getenv("GANGPLAN_UPDATE") != "" {
@@ -93,8 +93,8 @@ func kept(t *testing.T, name string, got []byte) {
 	}
 }
 
-// hashOfDots hashes decoded pixels, because PNG compression varies with the Go version.
-func hashOfDots(t *testing.T, data []byte) string {
+// pixelHash hashes decoded pixels, because PNG compression varies with the Go version.
+func pixelHash(t *testing.T, data []byte) string {
 	t.Helper()
 	img, err := png.Decode(bytes.NewReader(data))
 	if err != nil {

@@ -18,7 +18,7 @@ type shade struct {
 // shadeOf is nil if the chart has no heat map.
 func shadeOf(c *Chart) *shade {
 	var first *Heat
-	e := nothingYet()
+	e := emptyExtent()
 	for i := range c.Panels {
 		if h := c.Panels[i].Heat; h != nil {
 			if first == nil {
@@ -80,7 +80,7 @@ func (m heatMark) Plot(c draw.Canvas, p *plot.Plot) {
 			box := vg.Rectangle{Min: vg.Point{X: x(float64(k) - 0.5), Y: y(low)}, Max: vg.Point{X: x(float64(k) + 0.5), Y: y(low + 1)}}
 			colour := m.cell(c, box, m.Values[i][k])
 			if texts {
-				style.Color = on(colour)
+				style.Color = textColour(colour)
 				write(c, style, vg.Point{X: (box.Min.X + box.Max.X) / 2, Y: (box.Min.Y + box.Max.Y) / 2}, m.Texts[i][k])
 			}
 		}
@@ -103,7 +103,7 @@ func (m heatMark) cell(c draw.Canvas, box vg.Rectangle, v float64) (colour color
 	switch {
 	case math.IsInf(v, 1):
 		colour = offScale
-	case number(v):
+	case isFinite(v):
 		colour = ramp(m.shade.axis.Norm(v), blues)
 	default:
 		c.StrokeLines(draw.LineStyle{Color: faint, Width: vg.Points(0.8)},

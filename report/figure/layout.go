@@ -59,13 +59,13 @@ func (b *block) draw(c draw.Canvas) {
 }
 
 // minPanel is the size below which a panel is not drawn.
-const leastPanel = 50
+const minPanel = 50
 
 // drawPanels draws the panels with aligned axes.
 func (c *Chart) drawPanels(canvas draw.Canvas) {
 	columns, rows := c.columns(), c.rows()
 	size := vg.Point{X: canvas.Size().X/vg.Length(columns) - 50, Y: canvas.Size().Y/vg.Length(rows) - 40}
-	if size.X+50 < leastPanel || size.Y+40 < leastPanel {
+	if size.X+50 < minPanel || size.Y+40 < minPanel {
 		return
 	}
 	shade := shadeOf(c)
@@ -108,11 +108,11 @@ const labelStep = vg.Length(11.5)
 
 // xLabel wraps the axis label to fit.
 func (p *Panel) xLabel(size vg.Point) []string {
-	return wrapped(p.X.Label, labelStyle, max(size.X, leastPanel))
+	return wrapped(p.X.Label, labelStyle, max(size.X, minPanel))
 }
 
 func (p *Panel) yLabel(size vg.Point) []string {
-	return wrapped(p.Y.Label, labelStyle, max(size.Y, leastPanel))
+	return wrapped(p.Y.Label, labelStyle, max(size.Y, minPanel))
 }
 
 // plot builds the plot of a panel with axes of roughly the given size.
@@ -173,7 +173,7 @@ func (p *Panel) lineMarks() []lineMark {
 
 // bound sets both axis ranges from the panel's data.
 func (p *Panel) bound(out *plot.Plot) {
-	x, y := nothingYet(), nothingYet()
+	x, y := emptyExtent(), emptyExtent()
 	for i := range p.Lines {
 		p.Lines[i].extents(&x, &y)
 	}
@@ -230,7 +230,7 @@ func (p *Panel) setTicks(out *plot.Plot, size vg.Point) {
 
 // categories returns wrapped X labels, and drops some if they still do not fit.
 func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
-	ticks := places(names)
+	ticks := categoryTicks(names)
 	room := length / vg.Length(max(1, len(names)))
 	widest := vg.Length(0)
 	for i := range ticks {
@@ -244,7 +244,7 @@ func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 // rowsOf returns wrapped Y labels, with the first on top.
 func rowsOf(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 	const widest, step = 110, 10.5
-	ticks := places(names)
+	ticks := categoryTicks(names)
 	room := length / vg.Length(max(1, len(names)))
 	for i := range ticks {
 		ticks[i].Value = float64(len(names) - 1 - i)

@@ -42,7 +42,7 @@ func (m bandMarks) Plot(c draw.Canvas, p *plot.Plot) {
 	}
 	for i := range m.lines {
 		if l := &m.lines[i]; l.Band != nil {
-			for _, run := range pieces(l.Points) {
+			for _, run := range segments(l.Points) {
 				l.drawBand(c, x, y, run, alpha)
 			}
 		}
@@ -52,7 +52,7 @@ func (m bandMarks) Plot(c draw.Canvas, p *plot.Plot) {
 // Plot draws the line and its marks.
 func (m *lineMark) Plot(c draw.Canvas, p *plot.Plot) {
 	x, y := p.Transforms(&c)
-	for _, run := range pieces(m.Points) {
+	for _, run := range segments(m.Points) {
 		path := thin(m.path(x, y, run))
 		if len(path) == 1 && c.Contains(path[0]) {
 			c.DrawGlyph(draw.GlyphStyle{Color: m.style.Color, Radius: vg.Points(2), Shape: draw.CircleGlyph{}}, path[0])
@@ -60,7 +60,7 @@ func (m *lineMark) Plot(c draw.Canvas, p *plot.Plot) {
 		c.StrokeLines(m.style, c.ClipLinesXY(path)...)
 	}
 	for _, at := range m.Marks {
-		if number(at.X) && number(at.Y) {
+		if isFinite(at.X) && isFinite(at.Y) {
 			c.DrawGlyph(draw.GlyphStyle{Color: m.style.Color, Radius: vg.Points(2.8), Shape: ring{}}, vg.Point{X: x(at.X), Y: y(at.Y)})
 		}
 	}
@@ -105,10 +105,10 @@ func edge(c draw.Canvas, y func(float64) vg.Length, v float64) vg.Length {
 }
 
 // segments returns the index ranges of consecutive finite points.
-func pieces(points []Point) (out [][2]int) {
+func segments(points []Point) (out [][2]int) {
 	open := false
 	for i, at := range points {
-		if !number(at.X) || !number(at.Y) {
+		if !isFinite(at.X) || !isFinite(at.Y) {
 			open = false
 			continue
 		}
@@ -184,7 +184,7 @@ func (m markTexts) Plot(c draw.Canvas, p *plot.Plot) {
 	for i := range m.lines {
 		for k, text := range m.lines[i].Texts {
 			at := m.lines[i].Marks[k]
-			if text == "" || !number(at.X) || !number(at.Y) {
+			if text == "" || !isFinite(at.X) || !isFinite(at.Y) {
 				continue
 			}
 			if box, ok := place(c, vg.Point{X: x(at.X), Y: y(at.Y)}, style.Width(text), taken); ok {
@@ -205,7 +205,7 @@ func (m markTexts) taken(x, y func(float64) vg.Length) (boxes []vg.Rectangle) {
 		for _, at := range m.lines[i].Marks {
 			boxes = append(boxes, around(vg.Point{X: x(at.X), Y: y(at.Y)}, 3, 3))
 		}
-		for _, run := range pieces(m.lines[i].Points) {
+		for _, run := range segments(m.lines[i].Points) {
 			path := m.lines[i].path(x, y, run)
 			for k := 1; k < len(path); k++ {
 				boxes = append(boxes, along(path[k-1], path[k])...)

@@ -54,7 +54,7 @@ func (r *recorder) FillString(f font.Face, at vg.Point, text string) {
 // record draws a chart of a size in inches, on the scale that it would have.
 func record(c *Chart) *recorder {
 	width, height := c.size()
-	scale := dotsOf(width) / dpi
+	scale := dpiFor(width) / dpi
 	r := &recorder{width: width / scale, height: height / scale, turned: []bool{false}}
 	c.draw(draw.New(r))
 	return r

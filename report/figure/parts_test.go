@@ -22,7 +22,7 @@ func TestSegments(t *testing.T) {
 		{[]Point{{nan, 1}, {1, 2}, {2, nan}, {3, 4}, {4, inf}}, "[[1 2] [3 4]]"},
 		{[]Point{{1, nan}}, "[]"},
 	} {
-		if got := fmt.Sprint(pieces(c.points)); got != c.want {
+		if got := fmt.Sprint(segments(c.points)); got != c.want {
 			t.Errorf("%v: %s, want %s", c.points, got, c.want)
 		}
 	}
@@ -52,7 +52,7 @@ func TestBound(t *testing.T) {
 		{0, 0, Axis{Scale: Log}, 0, 11.5},
 	} {
 		var a plot.Axis
-		e := nothingYet()
+		e := emptyExtent()
 		if c.min != none {
 			e.add(c.min)
 			e.add(c.max)
@@ -249,7 +249,7 @@ func TestColours(t *testing.T) {
 			t.Errorf("shades %d and %d are too close: %v", i-1, i, shades)
 		}
 	}
-	if shades[0] != (Color{100, 20, 200}) || on(rgb(0, 0, 0)) != paper || on(paper) != ink {
+	if shades[0] != (Color{100, 20, 200}) || textColour(rgb(0, 0, 0)) != paper || textColour(paper) != ink {
 		t.Error("the first shade is another colour, or text is not seen")
 	}
 	seen := map[string]bool{}
@@ -345,7 +345,7 @@ func TestGlyphs(t *testing.T) {
 	f := style.Handler.Cache().Lookup(style.Font, 10)
 	for _, text := range []string{"H", "HH", "AVAVAV", "95% of jobs"} {
 		right := vg.Length(0)
-		for _, part := range letters(f, vg.Point{}, text+"|") {
+		for _, part := range glyphs(f, vg.Point{}, text+"|") {
 			right = max(right, part.Pos.X)
 		}
 		if want := style.Width(text); right < want || right > want+style.Width("|") {

@@ -38,7 +38,7 @@ func (r *raster) Translate(vg.Point)                            { panic("figure:
 func (r *raster) Scale(float64, float64)                        { panic("figure: scaling is not supported") }
 func (r *raster) Fill(path vg.Path)                             { r.fill(flattened(path)) }
 func (r *raster) Stroke(path vg.Path)                           { r.fill(r.outlines(flattened(path))) }
-func (r *raster) FillString(f font.Face, at vg.Point, s string) { r.fillPath(letters(f, at, s)) }
+func (r *raster) FillString(f font.Face, at vg.Point, s string) { r.fillPath(glyphs(f, at, s)) }
 
 func (r *raster) Push() {
 	r.saved = append(r.saved, r.pen)
@@ -130,7 +130,7 @@ func (r *raster) outlines(lines [][]vg.Point) (areas [][]vg.Point) {
 	for _, line := range lines {
 		for _, dash := range dashed(line, r.dashes) {
 			for i := 1; i < len(dash); i++ {
-				areas = append(areas, oblong(dash[i-1], dash[i], half))
+				areas = append(areas, strokeRect(dash[i-1], dash[i], half))
 				if i > 1 && r.width > 0.6 {
 					areas = append(areas, circle(dash[i-1], half, 12))
 				}
@@ -141,7 +141,7 @@ func (r *raster) outlines(lines [][]vg.Point) (areas [][]vg.Point) {
 }
 
 // strokeRect returns the rectangle within half a width of a segment.
-func oblong(a, b vg.Point, half vg.Length) []vg.Point {
+func strokeRect(a, b vg.Point, half vg.Length) []vg.Point {
 	d := b.Sub(a)
 	length := distance(a, b)
 	side := vg.Point{X: -d.Y / length * half, Y: d.X / length * half}
@@ -154,7 +154,7 @@ func distance(a, b vg.Point) vg.Length {
 }
 
 // minSegment is the length below which a segment is dropped.
-const tooShort = vg.Length(1e-6)
+const minSegment = vg.Length(1e-6)
 
 // dashed cuts a line into the dashes of a pattern of dashes and gaps.
 func dashed(line []vg.Point, pattern []vg.Length) (dashes [][]vg.Point) {
@@ -168,14 +168,14 @@ func dashed(line []vg.Point, pattern []vg.Length) (dashes [][]vg.Point) {
 	dash := []vg.Point{line[0]}
 	for i := 1; i < len(line); i++ {
 		from, to := line[i-1], line[i]
-		for whole := distance(from, to); whole > tooShort; whole = distance(from, to) {
+		for whole := distance(from, to); whole > minSegment; whole = distance(from, to) {
 			step := min(left, whole)
 			from = vg.Point{X: from.X + vg.Length((to.X-from.X)*step/whole), Y: from.Y + vg.Length((to.Y-from.Y)*step/whole)}
 			if step == whole {
 				from = to
 			}
 			dash = append(dash, from)
-			if left -= step; left <= tooShort {
+			if left -= step; left <= minSegment {
 				if nth%2 == 0 {
 					dashes = append(dashes, dash)
 				}
@@ -191,7 +191,7 @@ func dashed(line []vg.Point, pattern []vg.Length) (dashes [][]vg.Point) {
 }
 
 // glyphs returns the outlines of a text that starts at a point.
-func letters(f font.Face, at vg.Point, text string) (path vg.Path) {
+func glyphs(f font.Face, at vg.Point, text string) (path vg.Path) {
 	units := fixed.Int26_6(f.Face.UnitsPerEm()) // at this size, 1/64 pixel is one font unit
 	scale := float64(f.Font.Size) / float64(units)
 	place := func(x int, p fixed.Point26_6) vg.Point {
@@ -211,7 +211,7 @@ func letters(f font.Face, at vg.Point, text string) (path vg.Path) {
 		if err != nil {
 			continue
 		}
-		letter(&path, segments, func(p fixed.Point26_6) vg.Point { return place(x, p) })
+		appendGlyph(&path, segments, func(p fixed.Point26_6) vg.Point { return place(x, p) })
 		if advance, err := f.Face.GlyphAdvance(&buffer, glyph, units, 0); err == nil {
 			x += int(advance)
 		}
@@ -220,7 +220,7 @@ func letters(f font.Face, at vg.Point, text string) (path vg.Path) {
 	return path
 }
 
-func letter(path *vg.Path, segments sfnt.Segments, at func(fixed.Point26_6) vg.Point) {
+func appendGlyph(path *vg.Path, segments sfnt.Segments, at func(fixed.Point26_6) vg.Point) {
 	for _, s := range segments {
 		switch a, b, c := at(s.Args[0]), at(s.Args[1]), at(s.Args[2]); s.Op {
 		case sfnt.SegmentOpMoveTo:

@@ -54,7 +54,7 @@ func subcommands(cmd *cobra.Command) (names []string) {
 }
 
 // checkCommand rejects an unknown subcommand, for which cobra would print help and exit with 0.
-func misled(root *cobra.Command, args []string) error {
+func checkCommand(root *cobra.Command, args []string) error {
 	if len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd) {
 		return nil // shell completion passes partial words
 	}

@@ -77,14 +77,14 @@ func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
 }
 
 // dataExtensions identify inputs and results, which appended Markdown would damage.
-var dataEndings = []string{
+var dataExtensions = []string{
 	".yaml", ".yml", ".json", ".jsonl", ".csv", ".gz", ".parquet", ".xml", ".svg", ".png", ".pdf",
 }
 
 // checkFiles refuses, before any run, reports that would damage another file.
 func (f *checkFlags) checkFiles() error {
 	if info, err := os.Stat(f.summary); err == nil && info.Size() > 0 &&
-		slices.Contains(dataEndings, strings.ToLower(filepath.Ext(f.summary))) {
+		slices.Contains(dataExtensions, strings.ToLower(filepath.Ext(f.summary))) {
 		return &staging.Conflict{Path: f.summary, Reason: "is not Markdown, which --summary appends"}
 	}
 	if f.junit == "" {

@@ -15,7 +15,7 @@ type compareFlags struct {
 	options   compare.Options
 	exitZero  bool
 	threshold string
-	leastTime time.Duration
+	minTime   time.Duration
 	format    string
 }
 
@@ -45,7 +45,7 @@ Exits with 1 if anything is worse: significantly, or exactly for a single seed.`
 	flags.Float64Var(&f.options.Confidence, "confidence", 0.95, "confidence level of intervals and tests")
 	flags.StringVar(&f.threshold, "threshold", fmt.Sprintf("%g%%", 100*compare.DefaultThreshold.Relative),
 		"smallest difference that matters, as a share of A; 0 judges every difference")
-	flags.DurationVar(&f.leastTime, "threshold-time", time.Duration(compare.DefaultThreshold.Seconds)*time.Second,
+	flags.DurationVar(&f.minTime, "threshold-time", time.Duration(compare.DefaultThreshold.Seconds)*time.Second,
 		"smallest difference in a time that matters")
 	flags.BoolVar(&f.exitZero, "exit-zero", false, "exit with 0 even if something is worse")
 	formatVar(cmd, &f.format, compare.Formats()...)
@@ -89,12 +89,12 @@ func (f *compareFlags) setThreshold(timeGiven bool) error {
 	if err != nil || !(share >= 0 && share < 1) {
 		return fmt.Errorf("compare: --threshold %q: expected a share below 100%%, as 5%% or 0.05", f.threshold)
 	}
-	if f.leastTime < 0 {
-		return fmt.Errorf("compare: --threshold-time %s: expected 0s or more", f.leastTime)
+	if f.minTime < 0 {
+		return fmt.Errorf("compare: --threshold-time %s: expected 0s or more", f.minTime)
 	}
 	f.options.Threshold.Relative = share
 	if share > 0 || timeGiven {
-		f.options.Threshold.Seconds = f.leastTime.Seconds()
+		f.options.Threshold.Seconds = f.minTime.Seconds()
 	}
 	return nil
 }

@@ -9,13 +9,13 @@ import (
 
 // count is an integer flag with a minimum.
 type count struct {
-	to    *int
-	least int
+	to      *int
+	minimum int
 }
 
-func countVar(flags *pflag.FlagSet, to *int, name string, value, least int, usage string) {
+func countVar(flags *pflag.FlagSet, to *int, name string, value, minimum int, usage string) {
 	*to = value
-	flags.Var(&count{to, least}, name, usage)
+	flags.Var(&count{to, minimum}, name, usage)
 }
 
 // String implements pflag.Value.
@@ -29,8 +29,8 @@ func (c *count) String() string {
 // Set implements pflag.Value.
 func (c *count) Set(text string) error {
 	n, err := strconv.Atoi(text)
-	if err != nil || n < c.least {
-		return fmt.Errorf("expected a whole number, %d or more", c.least)
+	if err != nil || n < c.minimum {
+		return fmt.Errorf("expected a whole number, %d or more", c.minimum)
 	}
 	*c.to = n
 	return nil

@@ -95,8 +95,8 @@ func TestSignal(t *testing.T) {
 	}
 }
 
-// brokenRun returns the error of a run whose policy panics.
-func brokenRun(t *testing.T) error {
+// panickingRun returns the error of a run whose policy panics.
+func panickingRun(t *testing.T) error {
 	t.Helper()
 	f, err := scenario.Parse("-", []byte(endless))
 	if err != nil {
@@ -113,7 +113,7 @@ func brokenRun(t *testing.T) error {
 
 // An internal error prints the seed, time, digest and command line that reproduce it.
 func TestInternalError(t *testing.T) {
-	literal := &study.Broken{Label: "gang", Seed: 7, Digest: 0xabc, Time: 60e9, What: "a node has less than nothing", Stack: []byte("the stack\n")}
+	literal := &study.InternalError{Label: "gang", Seed: 7, Digest: 0xabc, Time: 60e9, What: "a node has less than nothing", Stack: []byte("the stack\n")}
 	args := []string{"run", "-f", "scenario.yaml", "--seed", "7"}
 	for _, c := range []struct {
 		name string
@@ -122,10 +122,10 @@ func TestInternalError(t *testing.T) {
 	}{
 		{"an invariant", literal, []string{"policy gang, seed 7, at 60000000000 ns, digest 0000000000000abc: a node has less than nothing\n", "\nthe stack\n"}},
 		{"wrapped", fmt.Errorf("demo: %w", literal), []string{"seed 7", "digest 0000000000000abc"}},
-		{"a panic", brokenRun(t), []string{"policy rogue, seed 5, at 0 ns", "two and two are five", "brokenRun"}},
+		{"a panic", panickingRun(t), []string{"policy rogue, seed 5, at 0 ns", "two and two are five", "panickingRun"}},
 	} {
 		var stderr bytes.Buffer
-		if code := exitCode(c.err, args, &stderr); code != exitBroken {
+		if code := exitCode(c.err, args, &stderr); code != exitInternal {
 			t.Errorf("%s: exit code %d", c.name, code)
 		}
 		for _, part := range append(c.says, "gangplan: internal error, please report it: ", "\nreproduce: gangplan run -f scenario.yaml --seed 7\n") {

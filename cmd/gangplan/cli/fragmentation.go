@@ -66,7 +66,7 @@ func (f *fragmentationFlags) run(cmd *cobra.Command) error {
 		}
 	}
 	c := curves{title: file.Title()}
-	if c.ours, err = study.Play(cmd.Context(), f.data); err != nil {
+	if c.simulated, err = study.Play(cmd.Context(), f.data); err != nil {
 		return err
 	}
 	if c.published, err = verify.PublishedFGD(study); err != nil {
@@ -111,8 +111,8 @@ func (f *fragmentationFlags) study() (*scenario.Fragmentation, *fragmentation.St
 
 // curves holds the simulated curves and, in the same order, the published ones.
 type curves struct {
-	title           string
-	ours, published []fragmentation.Curve
+	title                string
+	simulated, published []fragmentation.Curve
 }
 
 func (c *curves) write(w io.Writer, format string) error {
@@ -144,10 +144,10 @@ func (c *curves) summary() *tabular.Grid {
 	for _, s := range shown {
 		g.Header = append(g.Header, s.title, "published")
 	}
-	for i := range c.ours {
-		row := []string{c.ours[i].Workload, c.ours[i].Policy}
+	for i := range c.simulated {
+		row := []string{c.simulated[i].Workload, c.simulated[i].Policy}
 		for _, s := range shown {
-			row = append(row, cell(&c.ours[i], s.at, s.column, 2), cell(&c.published[i], s.at, s.column, 2))
+			row = append(row, cell(&c.simulated[i], s.at, s.column, 2), cell(&c.published[i], s.at, s.column, 2))
 		}
 		g.Rows = append(g.Rows, row)
 	}
@@ -168,11 +168,11 @@ func (c *curves) allPoints() *tabular.Grid {
 	for _, column := range curveColumns {
 		g.Header = append(g.Header, column.name, column.name+"_published")
 	}
-	for i := range c.ours {
-		for _, p := range c.ours[i].Points {
-			row := []string{c.ours[i].Workload, c.ours[i].Policy, strconv.Itoa(p.Arrived)}
+	for i := range c.simulated {
+		for _, p := range c.simulated[i].Points {
+			row := []string{c.simulated[i].Workload, c.simulated[i].Policy, strconv.Itoa(p.Arrived)}
 			for column := range curveColumns {
-				row = append(row, cell(&c.ours[i], p.Arrived, column, -1), cell(&c.published[i], p.Arrived, column, -1))
+				row = append(row, cell(&c.simulated[i], p.Arrived, column, -1), cell(&c.published[i], p.Arrived, column, -1))
 			}
 			g.Rows = append(g.Rows, row)
 		}

@@ -26,8 +26,8 @@ type curvesJSON struct {
 
 func (c *curves) document() curvesJSON {
 	d := curvesJSON{Study: c.title, Curves: []curveJSON{}}
-	for i := range c.ours {
-		curve := jsonOf(&c.ours[i])
+	for i := range c.simulated {
+		curve := jsonOf(&c.simulated[i])
 		if len(c.published[i].Points) > 0 {
 			published := jsonOf(&c.published[i])
 			curve.Published = &published
@@ -66,9 +66,9 @@ func (c *curves) plot(folder string) error {
 	if err := os.MkdirAll(folder, 0o777); err != nil {
 		return err
 	}
-	for from := 0; from < len(c.ours); {
+	for from := 0; from < len(c.simulated); {
 		to := from
-		for to < len(c.ours) && c.ours[to].Workload == c.ours[from].Workload {
+		for to < len(c.simulated) && c.simulated[to].Workload == c.simulated[from].Workload {
 			to++
 		}
 		for column := range curveColumns {
@@ -84,7 +84,7 @@ func (c *curves) plot(folder string) error {
 // plotColumn draws one workload's curves [from, to) as lines, and published points as circles.
 func (c *curves) plotColumn(folder string, from, to, column int) error {
 	what := &curveColumns[column]
-	chart := figure.Chart{Title: c.ours[from].Workload + ": simulated (lines) and published (circles)"}
+	chart := figure.Chart{Title: c.simulated[from].Workload + ": simulated (lines) and published (circles)"}
 	panel := figure.Panel{X: figure.Axis{Label: "GPUs requested (% of all)", Max: fragmentation.Arrived - 1}, Y: figure.Axis{Label: what.label}}
 	if column != 1 {
 		panel.Y.Max = 100
@@ -98,13 +98,13 @@ func (c *curves) plotColumn(folder string, from, to, column int) error {
 			return out
 		}
 		known = known || len(c.published[i].Points) > 0
-		panel.Lines = append(panel.Lines, figure.Line{Name: c.ours[i].Policy, Points: points(&c.ours[i]), Marks: points(&c.published[i])})
+		panel.Lines = append(panel.Lines, figure.Line{Name: c.simulated[i].Policy, Points: points(&c.simulated[i]), Marks: points(&c.published[i])})
 	}
 	if !known {
-		chart.Title = c.ours[from].Workload
+		chart.Title = c.simulated[from].Workload
 	}
 	chart.Panels = []figure.Panel{panel}
-	return writeFigure(filepath.Join(folder, c.ours[from].Workload+"-"+what.name), &chart)
+	return writeFigure(filepath.Join(folder, c.simulated[from].Workload+"-"+what.name), &chart)
 }
 
 // writeFigure writes name.svg, name.png and name.pdf.

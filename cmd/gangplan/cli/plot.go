@@ -136,10 +136,10 @@ func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, strin
 
 // chosenFormat returns --format, or else the file's extension.
 func (f *plotFlags) chosenFormat() (string, error) {
-	ending := strings.TrimPrefix(filepath.Ext(f.out), ".")
+	extension := strings.TrimPrefix(filepath.Ext(f.out), ".")
 	format, said := f.format, "--format"
 	if format == "" {
-		format, said = ending, "-o "+f.out
+		format, said = extension, "-o "+f.out
 	}
 	switch {
 	case f.out == "":
@@ -149,7 +149,7 @@ func (f *plotFlags) chosenFormat() (string, error) {
 	case !slices.Contains(figure.Formats(), format):
 		return "", fmt.Errorf("plot: %s: unknown format %q, expected one of %s%s", said, format,
 			strings.Join(figure.Formats(), ", "), suggest.Hint(format, figure.Formats()))
-	case ending != format && slices.Contains(figure.Formats(), ending):
+	case extension != format && slices.Contains(figure.Formats(), extension):
 		return "", fmt.Errorf("plot: --format %s and -o %s: the extension does not match the format", format, f.out)
 	}
 	return format, nil

@@ -112,7 +112,7 @@ func TestCommandReference(t *testing.T) {
 		"completion script.\n\n"+
 		"Exit codes: %d success, %d failed gate or comparison, %d invalid usage or input,\n"+
 		"%d internal error, %d interrupted.\n",
-		generatedNote, exitOK, exitFailed, exitUsage, exitBroken, exitInterrupted)
+		generatedNote, exitOK, exitFailed, exitUsage, exitInternal, exitInterrupted)
 	for _, s := range sections {
 		s.write(&b, shared)
 	}

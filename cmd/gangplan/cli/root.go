@@ -19,7 +19,7 @@ const (
 	exitOK          = 0
 	exitFailed      = 1 // a gate, a verification or a --strict run failed
 	exitUsage       = 2 // usage or bad input
-	exitBroken      = 3 // an internal invariant broke
+	exitInternal    = 3 // an internal invariant broke
 	exitInterrupted = 130
 )
 
@@ -45,7 +45,7 @@ func execute(ctx context.Context, args []string, in io.Reader, out, errOut io.Wr
 	root.SetIn(in)
 	root.SetOut(out)
 	root.SetErr(errOut)
-	err := misled(root, args)
+	err := checkCommand(root, args)
 	if err == nil {
 		err = root.ExecuteContext(ctx)
 	}
@@ -53,7 +53,7 @@ func execute(ctx context.Context, args []string, in io.Reader, out, errOut io.Wr
 }
 
 func exitCode(err error, args []string, errOut io.Writer) int {
-	var broken *study.Broken
+	var broken *study.InternalError
 	switch {
 	case err == nil:
 		return exitOK
@@ -64,7 +64,7 @@ func exitCode(err error, args []string, errOut io.Writer) int {
 		return exitInterrupted
 	case errors.As(err, &broken):
 		fmt.Fprintf(errOut, "gangplan: internal error, please report it: %v\nreproduce: gangplan %s\n%s", err, launch.ShellLine(args), broken.Stack)
-		return exitBroken
+		return exitInternal
 	}
 	for line := range strings.SplitSeq(err.Error(), "\n") {
 		if line = strings.TrimSpace(line); line != "" {

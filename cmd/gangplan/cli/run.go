@@ -73,7 +73,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags.BoolVar(&f.strict, "strict", false, "exit with 1 if there is any verdict")
 	formatVar(cmd, &f.format, report.Formats()...)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("policy", complete(policies.Names())))
-	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("decisions", complete(study.Keepings())))
+	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("decisions", complete(study.RecordModes())))
 }
 
 func complete(words []string) cobra.CompletionFunc {
@@ -123,7 +123,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err := report.Render(cmd.OutOrStdout(), f.format, document); err != nil {
 		return err
 	}
-	return f.judge(document)
+	return f.checkStrict(document)
 }
 
 // adjust applies the flags that change the scenario.
@@ -140,7 +140,7 @@ func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.S
 }
 
 func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.Outcome, error) {
-	options, err := study.Keep(f.decisions)
+	options, err := study.ParseRecordMode(f.decisions)
 	if err != nil {
 		return nil, fmt.Errorf("--decisions: %w", err)
 	}
@@ -167,7 +167,7 @@ func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warning
 }
 
 // checkStrict fails a --strict run that has verdicts.
-func (f *runFlags) judge(d *report.Document) error {
+func (f *runFlags) checkStrict(d *report.Document) error {
 	for i := range d.Runs {
 		if f.strict && len(d.Runs[i].Verdicts) > 0 {
 			return errFailed

@@ -36,8 +36,7 @@ func TestScript(t *testing.T) {
 		t.Fatal(err)
 	}
 	testscript.Run(t, testscript.Params{
-		ContinueOnError: true,
-		Dir:             "testdata/script",
+		Dir: "testdata/script",
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("SHIPPED", shipped)
 			return nil

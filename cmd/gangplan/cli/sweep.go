@@ -121,7 +121,7 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 }
 
 func (f *sweepFlags) run(cmd *cobra.Command) error {
-	if err := needs(cmd, "file", "out"); err != nil {
+	if err := requireFlags(cmd, "file", "out"); err != nil {
 		return err
 	}
 	shard, err := sweep.ParseShard(f.shard, os.Getenv)
@@ -151,7 +151,7 @@ func (f *sweepFlags) run(cmd *cobra.Command) error {
 }
 
 func (f *sweepFlags) merge(cmd *cobra.Command, shards []string) error {
-	if err := needs(cmd, "file", "out"); err != nil {
+	if err := requireFlags(cmd, "file", "out"); err != nil {
 		return err
 	}
 	p, err := f.plan(cmd)
@@ -168,7 +168,7 @@ func (f *sweepFlags) merge(cmd *cobra.Command, shards []string) error {
 // finish draws the results and shows them.
 func (f *sweepFlags) finish(cmd *cobra.Command, s *sweep.Sweep) error {
 	if f.plots {
-		if err := plots.WriteUsual(f.out, s); err != nil {
+		if err := plots.WriteDefaults(f.out, s); err != nil {
 			return err
 		}
 	}
@@ -188,7 +188,7 @@ func (f *sweepFlags) show(cmd *cobra.Command, s *sweep.Sweep) error {
 	return s.Write(cmd.OutOrStdout(), f.format)
 }
 
-func needs(cmd *cobra.Command, names ...string) error {
+func requireFlags(cmd *cobra.Command, names ...string) error {
 	for _, name := range names {
 		if flag := cmd.Flags().Lookup(name); !flag.Changed {
 			return fmt.Errorf("%s: expected --%s: %s", commandName(cmd), name, flag.Usage)

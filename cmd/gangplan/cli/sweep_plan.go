@@ -53,7 +53,7 @@ func (f *planFlags) addJob(cmd *cobra.Command) {
 }
 
 func (f *planFlags) run(cmd *cobra.Command) error {
-	if err := needs(cmd, "file"); err != nil {
+	if err := requireFlags(cmd, "file"); err != nil {
 		return err
 	}
 	s, err := loadStudy(cmd, f.file)

@@ -80,7 +80,7 @@
   </testsuite>
   <testsuite name="fresh" tests="1" failures="1" errors="0" file="corpus/fresh.yaml">
     <testcase classname="fresh" name="baseline">
-      <failure message="there is no baseline; gangplan check corpus --update takes it as it is now" type="failed"></failure>
+      <failure message="there is no baseline; gangplan check corpus --update accepts the current results" type="failed"></failure>
     </testcase>
   </testsuite>
 </testsuites>

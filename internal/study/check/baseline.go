@@ -134,7 +134,7 @@ func newBaseline(e *entry, version string) *baseline {
 		Hash: "sha256:" + e.scenario.Hash, Demand: "sha256:" + e.scenario.Demand, Seeds: e.seeds}
 	for i := range e.policies {
 		p := &e.policies[i]
-		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: given(p.PolicyChoice), values: p.values()}
+		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: p.values()}
 		for _, r := range p.runs {
 			out.Digests = append(out.Digests, metrics.HexDigest(r.digest))
 			out.Transitions = append(out.Transitions, r.transitions)
@@ -144,7 +144,7 @@ func newBaseline(e *entry, version string) *baseline {
 	return b
 }
 
-func given(c scenario.PolicyChoice) map[string]string {
+func nonDefaultParams(c scenario.PolicyChoice) map[string]string {
 	defaults := c.Declaration.Complete(nil)
 	out := map[string]string{}
 	for name, v := range c.Declaration.Complete(c.Params) {

@@ -35,12 +35,12 @@ func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
 	if o.Update {
 		return c.update(ctx, o)
 	}
-	if err := c.play(ctx, o); err != nil {
+	if err := c.simulate(ctx, o); err != nil {
 		return nil, err
 	}
 	g := &gate.Report{Version: o.Version, Corpus: slash(dir)}
 	for _, e := range c.entries {
-		g.Scenarios = append(g.Scenarios, e.judge(slash(dir), o.Version))
+		g.Scenarios = append(g.Scenarios, e.compare(slash(dir), o.Version))
 	}
 	for _, name := range c.orphans {
 		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: slash(filepath.Join(dir, name+baselineSuffix)),
@@ -60,7 +60,7 @@ type cell struct {
 }
 
 // simulate runs the scenarios that have a comparable baseline, or all for an update.
-func (c *corpus) play(ctx context.Context, o Options) error {
+func (c *corpus) simulate(ctx context.Context, o Options) error {
 	var cells []cell
 	for _, e := range c.entries {
 		if !o.Update && e.problem() != "" {
@@ -75,7 +75,7 @@ func (c *corpus) play(ctx context.Context, o Options) error {
 	var mu sync.Mutex
 	done := 0
 	return study.Each(ctx, len(cells), o.Parallel, func(ctx context.Context, i int) error {
-		err := cells[i].play(ctx, o.Update)
+		err := cells[i].simulate(ctx, o.Update)
 		mu.Lock()
 		defer mu.Unlock()
 		if done++; o.Progress != nil {
@@ -86,7 +86,7 @@ func (c *corpus) play(ctx context.Context, o Options) error {
 }
 
 // simulate locates any divergence immediately, so that only an update retains transitions.
-func (c *cell) play(ctx context.Context, update bool) error {
+func (c *cell) simulate(ctx context.Context, update bool) error {
 	p := &c.e.policies[c.policy]
 	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice()}, study.Options{Record: true})
 	if err != nil {
@@ -94,16 +94,16 @@ func (c *cell) play(ctx context.Context, update bool) error {
 	}
 	r, ts := outcomes[0].Result, outcomes[0].Transitions
 	out := &p.runs[c.seed]
-	*out = played{digest: r.Digest, transitions: len(ts), values: report.Measure(r, nil)}
+	*out = runResult{digest: r.Digest, transitions: len(ts), values: report.Measure(r, nil)}
 	if update {
-		out.tape = ts
+		out.log = ts
 	}
 	base := c.e.baseline.base(p.Label)
 	if base == nil || c.e.problem() != "" || base.Digests[c.seed] == metrics.HexDigest(r.Digest) {
 		return nil
 	}
-	if was, err := findTape(c.e.record, p.Label, c.e.seeds[c.seed], base.Digests[c.seed]); err == nil {
-		out.parting = gate.NewDivergence(c.e.configs[c.seed], c.e.seeds[c.seed], was.transitions, ts)
+	if was, err := findLog(c.e.record, p.Label, c.e.seeds[c.seed], base.Digests[c.seed]); err == nil {
+		out.divergence = gate.NewDivergence(c.e.configs[c.seed], c.e.seeds[c.seed], was.transitions, ts)
 	}
 	return nil
 }

@@ -19,16 +19,16 @@ import (
 
 // A scenario fails until an update writes its baseline. A second update changes nothing.
 func TestFirstBaseline(t *testing.T) {
-	dir := folder(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
-	says(t, run(t, dir, Options{}), dir, false, "✗ a: there is no baseline; gangplan check DIR --update accepts the current results", "failed: 2 of 2 scenarios")
-	says(t, run(t, dir, Options{Update: true}), dir, true, "2 scenarios, 3 runs,", "a: baseline new", "b: baseline new", "up to date")
+	dir := folder(t, map[string]string{"a.yaml": queueing, "b.yaml": randomScenario})
+	wantReport(t, run(t, dir, Options{}), dir, false, "✗ a: there is no baseline; gangplan check DIR --update accepts the current results", "failed: 2 of 2 scenarios")
+	wantReport(t, run(t, dir, Options{Update: true}), dir, true, "2 scenarios, 3 runs,", "a: baseline new", "b: baseline new", "up to date")
 	before := contents(t, dir)
 	want := []string{"a.baseline.yaml", "a.transitions.gz", "a.yaml", "b.baseline.yaml", "b.transitions.gz", "b.yaml"}
 	if len(before) != len(want) {
 		t.Errorf("the files are %v", before)
 	}
-	says(t, run(t, dir, Options{}), dir, true, "✓ 2 scenarios: equal to the baseline passed")
-	says(t, run(t, dir, Options{Update: true, Version: "v1.2.3"}), dir, true, "2 scenarios: nothing changed")
+	wantReport(t, run(t, dir, Options{}), dir, true, "✓ 2 scenarios: equal to the baseline passed")
+	wantReport(t, run(t, dir, Options{Update: true, Version: "v1.2.3"}), dir, true, "2 scenarios: nothing changed")
 	if !maps.Equal(contents(t, dir), before) {
 		t.Error("an update with nothing to do wrote something")
 	}
@@ -36,10 +36,10 @@ func TestFirstBaseline(t *testing.T) {
 
 // A changed queueing strategy fails the gate at the transition where late overtakes the gang.
 func TestChangedParameter(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.yaml", "policies: [gang,", "policies: [{name: gang, strategy: BestEffortFIFO},")
 	g := run(t, dir, Options{})
-	says(t, g, dir, false,
+	wantReport(t, g, dir, false,
 		"✗ a · gang:", "parameters: strategy was queue and is BestEffortFIFO",
 		"first difference, seed 1: 7 transitions in common, the last 3: 0s barrier first 1 pod 60s submit gang queue default 8 pods 120s submit late queue default 1 pod",
 		"then they diverge: baseline now time 600s ≠ 120s kind finish ≠ admit job first ≠ late",
@@ -57,22 +57,22 @@ func TestChangedParameter(t *testing.T) {
 
 // Changed settings with the same demand are still compared, for both policies.
 func TestChangedSettings(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.yaml", "strategy: StrictFIFO, ", "")
-	says(t, run(t, dir, Options{}), dir, false, "a: the scenario changed: its settings differ from the baseline's, but its nodes and jobs are the same",
+	wantReport(t, run(t, dir, Options{}), dir, false, "a: the scenario changed: its settings differ from the baseline's, but its nodes and jobs are the same",
 		"✗ a · gang:", "✗ a · topology:", "admit late: baseline at 1200s, now at 120s", "2 of 2 runs")
 	g := run(t, dir, Options{Update: true})
-	says(t, g, dir, true, "a: baseline rewritten", "old new change", "digest changed", "admit late: baseline at 1200s")
-	says(t, run(t, dir, Options{}), dir, true, "equal to the baseline")
+	wantReport(t, g, dir, true, "a: baseline rewritten", "old new change", "digest changed", "admit late: baseline at 1200s")
+	wantReport(t, run(t, dir, Options{}), dir, true, "equal to the baseline")
 }
 
 // A divergence shows its reasons: here a readiness timeout, then a wait for GPUs.
 func TestDivergenceShowsReasons(t *testing.T) {
 	sick := strings.Replace(queueing, "gpusPerPod: 1}", "gpusPerPod: 1, startup: 400s}", 1) + "waitForPodsReady: {timeout: 10m}\n"
-	dir := based(t, map[string]string{"a.yaml": sick})
+	dir := withBaselines(t, map[string]string{"a.yaml": sick})
 	edit(t, dir, "a.yaml", "timeout: 10m", "timeout: 5m")
 	g := run(t, dir, Options{})
-	says(t, g, dir, false, "why ≠ cause: pods_ready", "ready gang rank 0: baseline at 1000s (node host-0), now never", "evict gang: baseline never, now at 900s (cause: pods_ready)")
+	wantReport(t, g, dir, false, "why ≠ cause: pods_ready", "ready gang rank 0: baseline at 1000s (node host-0), now never", "evict gang: baseline never, now at 900s (cause: pods_ready)")
 	if p := g.Scenarios[0].Policies[0].Parting; p.Value.Why != "pods_ready" || p.Value.TimeNanos != 900e9 {
 		t.Errorf("now %+v", p.Value)
 	}
@@ -83,70 +83,70 @@ func TestOtherDemand(t *testing.T) {
 	for name, change := range map[string][2]string{
 		"nodes": {"hosts: 1", "hosts: 2"}, "jobs": {"submit: 60s", "submit: 61s"},
 	} {
-		dir := based(t, map[string]string{"a.yaml": queueing})
+		dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 		edit(t, dir, "a.yaml", change[0], change[1])
 		g := run(t, dir, Options{})
-		says(t, g, dir, false, "✗ a: the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared; gangplan check DIR --update accepts the current results")
+		wantReport(t, g, dir, false, "✗ a: the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared; gangplan check DIR --update accepts the current results")
 		if lines := strings.Count(render(t, g, dir), "\n"); lines > 6 {
 			t.Errorf("%s: %d lines", name, lines)
 		}
-		says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "nothing can be compared")
-		says(t, run(t, dir, Options{}), dir, true)
+		wantReport(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "nothing can be compared")
+		wantReport(t, run(t, dir, Options{}), dir, true)
 	}
-	dir := based(t, map[string]string{"a.yaml": drawn})
+	dir := withBaselines(t, map[string]string{"a.yaml": randomScenario})
 	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 3\n")
-	says(t, run(t, dir, Options{}), dir, false, "the baseline has seed 1, the scenario runs with seeds 1 to 3")
-	says(t, run(t, dir, Options{Update: true}), dir, true, "1 scenario, 3 runs,")
-	says(t, run(t, dir, Options{}), dir, true)
+	wantReport(t, run(t, dir, Options{}), dir, false, "the baseline has seed 1, the scenario runs with seeds 1 to 3")
+	wantReport(t, run(t, dir, Options{Update: true}), dir, true, "1 scenario, 3 runs,")
+	wantReport(t, run(t, dir, Options{}), dir, true)
 	edit(t, dir, "a.yaml", "kind: Scenario", "kind: Scenario\nseed: 2")
-	says(t, run(t, dir, Options{}), dir, false, "the baseline has seeds 1 to 3, the scenario runs with seeds 2 to 4")
+	wantReport(t, run(t, dir, Options{}), dir, false, "the baseline has seeds 1 to 3, the scenario runs with seeds 2 to 4")
 }
 
 func TestAddedAndRemovedEntries(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "b.yaml": randomScenario})
 	edit(t, dir, "a.yaml", "{name: gang-topology, as: topology}", "{name: gang-topology, as: renamed}")
 	if err := os.Remove(dir + "/b.yaml"); err != nil {
 		t.Fatal(err)
 	}
-	says(t, run(t, dir, Options{}), dir, false, "✓ a · renamed:", "metrics new", "✗ a · topology: the baseline has this policy, the scenario does not",
+	wantReport(t, run(t, dir, Options{}), dir, false, "✓ a · renamed:", "metrics new", "✗ a · topology: the baseline has this policy, the scenario does not",
 		"✗ b: the baseline has no scenario b.yaml; gangplan check DIR --update removes it")
-	says(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false, "1 scenario, 2 runs")
-	says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "b: baseline removed")
+	wantReport(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false, "1 scenario, 2 runs")
+	wantReport(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "b: baseline removed")
 	if files := contents(t, dir); len(files) != 3 {
 		t.Errorf("the files are %v", files)
 	}
 	edit(t, dir, "a.yaml", "{name: gang-topology, as: renamed}", "{name: per-pod, as: renamed}")
-	says(t, run(t, dir, Options{}), dir, false, "the baseline has the policy gang-topology, this is per-pod")
+	wantReport(t, run(t, dir, Options{}), dir, false, "the baseline has the policy gang-topology, this is per-pod")
 }
 
 // A removed metric fails and a new one passes. Metrics can change while the digest does not.
 func TestMissingNewAndChangedMetrics(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.baseline.yaml", "    wait.p90_seconds: ", "    wait.p91_seconds: ")
 	g := run(t, dir, Options{})
 	n := len(report.Metrics())
-	says(t, g, dir, false, fmt.Sprintf("1 of %d metrics missing, 1 new", n+1), "✗ wait.p91_seconds 1,080 – missing", fmt.Sprintf("1 of 2 runs, 1 of %d metrics", 2*n+1))
+	wantReport(t, g, dir, false, fmt.Sprintf("1 of %d metrics missing, 1 new", n+1), "✗ wait.p91_seconds 1,080 – missing", fmt.Sprintf("1 of 2 runs, 1 of %d metrics", 2*n+1))
 	edit(t, dir, "a.baseline.yaml", "    wait.p91_seconds: [1080]\n", "")
-	says(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "passed; to refresh the baselines")
+	wantReport(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "passed; to refresh the baselines")
 	run(t, dir, Options{Update: true})
 	edit(t, dir, "a.baseline.yaml", "    wait.p90_seconds: [1080]", "    wait.p90_seconds: [1000]")
 	edit(t, dir, "a.baseline.yaml", "    jobs.finished: [3]", "    jobs.finished: [2]")
-	says(t, run(t, dir, Options{}), dir, false, fmt.Sprintf("2 of %d metrics failed (1 improved, but must be equal)", n),
+	wantReport(t, run(t, dir, Options{}), dir, false, fmt.Sprintf("2 of %d metrics failed (1 improved, but must be equal)", n),
 		"all transitions match the baseline: only the metrics changed",
 		"✗ jobs.finished ↑ 2 equal 3 +50.0%", "✗ wait.p90_seconds ↓ 1,000 ≤ 1,020 1,080 +8.0%")
-	says(t, run(t, dir, Options{Update: true}), dir, true, fmt.Sprintf("2 of %d metrics changed", n))
-	says(t, run(t, dir, Options{}), dir, true)
+	wantReport(t, run(t, dir, Options{Update: true}), dir, true, fmt.Sprintf("2 of %d metrics changed", n))
+	wantReport(t, run(t, dir, Options{}), dir, true)
 }
 
 // A digest alone fails only where the corpus asks for it.
 func TestDigestAlone(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 	baseline := get(t, dir, "a.baseline.yaml")
 	at := strings.Index(baseline, "digests: [\"") + len("digests: [\"")
 	put(t, dir, "a.baseline.yaml", baseline[:at]+"0123456789abcdef"+baseline[at+16:])
-	says(t, run(t, dir, Options{}), dir, true, "✓ a · gang: digest changed", "a.transitions.gz: the file is out of date with the baseline")
+	wantReport(t, run(t, dir, Options{}), dir, true, "✓ a · gang: digest changed", "a.transitions.gz: the file is out of date with the baseline")
 	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Corpus\nmetrics: {digest: exact}\n")
-	says(t, run(t, dir, Options{}), dir, false, "✗ a · gang: digest changed")
+	wantReport(t, run(t, dir, Options{}), dir, false, "✗ a · gang: digest changed")
 }
 
 // A damaged transitions file only disables divergence reports, and an update rewrites it.
@@ -158,22 +158,22 @@ func TestDamagedRecord(t *testing.T) {
 			return string(zip([]byte(strings.Replace(string(unzip(t, []byte(r))), "transitions 1", "transitions 9", 1))))
 		},
 		"missing some runs of the baseline": func(r string) string {
-			tapes, err := unpackTapes([]byte(r))
+			logs, err := unpackLogs([]byte(r))
 			if err != nil {
 				t.Fatal(err)
 			}
-			return string(packTapes(tapes[:1]))
+			return string(packLogs(logs[:1]))
 		},
 	} {
-		dir := based(t, map[string]string{"a.yaml": queueing})
+		dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 		before := contents(t, dir)
 		if damage == nil {
 			os.Remove(dir + "/a.transitions.gz")
 		} else {
 			put(t, dir, "a.transitions.gz", damage(before["a.transitions.gz"]))
 		}
-		says(t, run(t, dir, Options{}), dir, true, "DIR/a.transitions.gz: the file is "+problem+", so divergences cannot be located; gangplan check DIR --update rewrites it")
-		says(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline unchanged, transitions file rewritten")
+		wantReport(t, run(t, dir, Options{}), dir, true, "DIR/a.transitions.gz: the file is "+problem+", so divergences cannot be located; gangplan check DIR --update rewrites it")
+		wantReport(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline unchanged, transitions file rewritten")
 		if !maps.Equal(contents(t, dir), before) {
 			t.Errorf("%s: not as it was", problem)
 		}
@@ -193,13 +193,13 @@ func TestOtherVersion(t *testing.T) {
 		"v1.3.0": "a: the baseline is from gangplan v1.2.3, this is v1.3.0", "v1.2.3": "✓ 1 scenario: equal", "devel": "✓ 1 scenario: equal",
 		"v1.3.0-0.20260101000000-abcdef012345": "✓ 1 scenario: equal", "v1.3.0+dirty": "✓ 1 scenario: equal",
 	} {
-		says(t, run(t, dir, Options{Version: version}), dir, true, want)
+		wantReport(t, run(t, dir, Options{Version: version}), dir, true, want)
 	}
 }
 
 // The report and the files do not depend on parallelism.
 func TestDeterminismOfWorkers(t *testing.T) {
-	files := map[string]string{"a.yaml": queueing, "b.yaml": drawn, "c.yaml": strings.Replace(drawn, "jobs: 30", "jobs: 60", 1),
+	files := map[string]string{"a.yaml": queueing, "b.yaml": randomScenario, "c.yaml": strings.Replace(randomScenario, "jobs: 30", "jobs: 60", 1),
 		"corpus.yaml": "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 2\n"}
 	var answers []*gate.Report
 	var written []map[string]string
@@ -233,7 +233,7 @@ func TestDeterminismOfWorkers(t *testing.T) {
 
 // Validation errors of all files are reported with positions before any run.
 func TestBadInput(t *testing.T) {
-	good := based(t, map[string]string{"a.yaml": queueing})
+	good := withBaselines(t, map[string]string{"a.yaml": queueing})
 	baseline := get(t, good, "a.baseline.yaml")
 	damaged := func(old, new string) map[string]string {
 		if !strings.Contains(baseline, old) {
@@ -250,7 +250,7 @@ func TestBadInput(t *testing.T) {
 		{"nothing", map[string]string{"readme.txt": ""}, nil, []string{"DIR: contains no scenario: expected files NAME.yaml"}},
 		{"two scenarios", map[string]string{"a.yaml": header + "clutser: {}\n", "b.yaml": "kind: Scenario\n"}, nil, []string{"DIR/a.yaml:3:1: clutser: unknown field", "DIR/b.yaml:1:1: apiVersion: missing"}},
 		{"no such scenario", map[string]string{"queues.yaml": queueing}, []string{"queue"}, []string{"DIR: there is no scenario queue.yaml: expected some of queues (did you mean queues?)"}},
-		{"empty baseline", map[string]string{"a.yaml": queueing, "a.baseline.yaml": ""}, nil, []string{"DIR/a.baseline.yaml: the file is empty: expected a baseline, as check --update writes it where there is none"}},
+		{"empty baseline", map[string]string{"a.yaml": queueing, "a.baseline.yaml": ""}, nil, []string{"DIR/a.baseline.yaml: the file is empty: expected a baseline, as check --update writes it"}},
 		{"cut off", map[string]string{"a.yaml": queueing, "a.baseline.yaml": baseline[:len(baseline)/2]}, nil, []string{"DIR/a.baseline.yaml:"}},
 		{"of a future format", damaged("gangplan/v1alpha1", "gangplan/v1beta1"), nil, []string{`DIR/a.baseline.yaml:2:13: apiVersion: "gangplan/v1beta1": expected gangplan/v1alpha1`}},
 		{"a scenario", map[string]string{"a.yaml": queueing, "a.baseline.yaml": queueing}, nil, []string{`a.baseline.yaml:2:7: kind: "Scenario": expected Baseline`}},
@@ -303,7 +303,7 @@ func (c *countdown) Err() error {
 
 // An update interrupted at any point changes no file.
 func TestInterrupted(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "b.yaml": randomScenario})
 	edit(t, dir, "a.yaml", "strategy: StrictFIFO, ", "")
 	before := contents(t, dir)
 	looks := int64(0)
@@ -322,7 +322,7 @@ func TestInterrupted(t *testing.T) {
 	if looks < 3 {
 		t.Errorf("looked %d times only", looks)
 	}
-	says(t, run(t, dir, Options{}), dir, true)
+	wantReport(t, run(t, dir, Options{}), dir, true)
 }
 
 // A run's error names its scenario.
@@ -332,7 +332,7 @@ func TestBrokenRun(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.entries[0].configs[0] = &sim.Config{}
-	if err := c.play(t.Context(), Options{Update: true}); err == nil || !strings.Contains(err.Error(), "a.yaml: ") {
+	if err := c.simulate(t.Context(), Options{Update: true}); err == nil || !strings.Contains(err.Error(), "a.yaml: ") {
 		t.Errorf("error %v", err)
 	}
 	var some scenario.Errors

@@ -16,25 +16,25 @@ import (
 
 // The confidence level and bootstrap seed for the interval of a change.
 const (
-	confidence = 0.95
-	resampling = 1
+	confidence    = 0.95
+	bootstrapSeed = 1
 )
 
-func (e *entry) judge(dir, version string) gate.Scenario {
+func (e *entry) compare(dir, version string) gate.Scenario {
 	g := gate.Scenario{Name: e.name, File: slash(e.file)}
 	if problem := e.problem(); problem != "" {
 		g.Problem = problem + "; gangplan check " + dir + " --update accepts the current results"
 		return g
 	}
 	g.Notes = e.notes(dir, version)
-	g.Policies = e.judgePolicies()
+	g.Policies = e.comparePolicies()
 	return g
 }
 
 // comparePolicies marks every metric as new if there is no baseline.
-func (e *entry) judgePolicies() (out []gate.Policy) {
+func (e *entry) comparePolicies() (out []gate.Policy) {
 	for i := range e.policies {
-		out = append(out, e.judgePolicy(&e.policies[i]))
+		out = append(out, e.comparePolicy(&e.policies[i]))
 	}
 	if e.baseline == nil {
 		return out
@@ -79,7 +79,7 @@ func (e *entry) notes(dir, version string) []string {
 	}
 	if problem := e.recordProblem(); problem != "" {
 		notes = append(notes, fmt.Sprintf("%s: the file is %s, so divergences cannot be located; gangplan check %s --update rewrites it",
-			slash(e.beside(recordSuffix)), problem, dir))
+			slash(e.sibling(recordSuffix)), problem, dir))
 	}
 	return notes
 }
@@ -92,7 +92,7 @@ func (e *entry) recordProblem() string {
 	for i := range e.baseline.Policies {
 		p := &e.baseline.Policies[i]
 		for k, seed := range e.baseline.Seeds {
-			if _, err := findTape(e.record, p.Label, seed, p.Digests[k]); err != nil {
+			if _, err := findLog(e.record, p.Label, seed, p.Digests[k]); err != nil {
 				return err.Error()
 			}
 		}
@@ -100,7 +100,7 @@ func (e *entry) recordProblem() string {
 	return ""
 }
 
-func (e *entry) judgePolicy(p *policy) gate.Policy {
+func (e *entry) comparePolicy(p *policy) gate.Policy {
 	g := gate.Policy{Label: p.Label}
 	base := e.baseline.base(p.Label)
 	if base == nil {
@@ -108,10 +108,10 @@ func (e *entry) judgePolicy(p *policy) gate.Policy {
 	} else {
 		g.Notes = differentPolicy(base, p)
 	}
-	g.Digests = e.judgeDigests(base, p)
+	g.Digests = e.compareDigests(base, p)
 	now := p.values()
 	for _, m := range report.Metrics() {
-		g.Metrics = append(g.Metrics, judgeMetric(&m, e.rules.rule(&m), base.values[m.Name], now[m.Name]))
+		g.Metrics = append(g.Metrics, compareMetric(&m, e.rules.rule(&m), base.values[m.Name], now[m.Name]))
 	}
 	for _, name := range base.unknown() {
 		g.Metrics = append(g.Metrics, gate.Metric{Name: name, Better: report.Neutral.String(), Rule: "exact",
@@ -119,7 +119,7 @@ func (e *entry) judgePolicy(p *policy) gate.Policy {
 	}
 	for i := range p.runs {
 		if g.Parting == nil {
-			g.Parting = p.runs[i].parting
+			g.Parting = p.runs[i].divergence
 		}
 	}
 	if differs(&g) && !slices.ContainsFunc(g.Digests, func(d gate.Digest) bool { return d.Verdict != gate.OK }) {
@@ -155,7 +155,7 @@ func differentPolicy(base *basePolicy, p *policy) []string {
 	return []string{"parameters: " + strings.Join(changes, "; ")}
 }
 
-func (e *entry) judgeDigests(base *basePolicy, p *policy) []gate.Digest {
+func (e *entry) compareDigests(base *basePolicy, p *policy) []gate.Digest {
 	out := make([]gate.Digest, len(p.runs))
 	for i := range p.runs {
 		d := gate.Digest{Seed: e.seeds[i], Value: metrics.HexDigest(p.runs[i].digest), Verdict: gate.New}
@@ -180,7 +180,7 @@ func (e *entry) judgeDigests(base *basePolicy, p *policy) []gate.Digest {
 // An exact metric fails if any seed differs. A metric with a tolerance fails if its median worsens
 // by more than the tolerance and the confidence interval of the per-seed change excludes zero. With
 // one seed the tolerance alone decides. Null means "never" and is worse than any number.
-func judgeMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
+func compareMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
 	worst := 1.0
 	if m.Better == report.Higher {
 		worst = -1
@@ -262,7 +262,7 @@ func changeOf(base, now []value, worst float64) change {
 	}
 	c := change{median: stats.Median(diffs)}
 	c.interval = stats.Interval{Low: c.median, High: c.median}
-	if interval, ok := stats.MedianInterval(diffs, confidence, resampling); ok {
+	if interval, ok := stats.MedianInterval(diffs, confidence, bootstrapSeed); ok {
 		c.interval = interval
 	}
 	return c

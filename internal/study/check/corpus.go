@@ -33,7 +33,7 @@ type entry struct {
 	configs    []*sim.Config // one for each seed
 	seeds      []uint64
 	baseline   *baseline // nil if there is none
-	record     []tape
+	record     []runLog
 	recordErr  error // set if the transitions file is unusable
 	policies   []policy
 }
@@ -41,15 +41,15 @@ type entry struct {
 // policy is one policy of a scenario and its runs, one for each seed.
 type policy struct {
 	scenario.PolicyChoice
-	runs []played
+	runs []runResult
 }
 
-type played struct {
+type runResult struct {
 	digest      sim.Digest
 	transitions int
 	values      report.Values
-	tape        sim.Transitions  // for an update
-	parting     *gate.Divergence // set if the digest changed and the baseline's transitions are available
+	log         sim.Transitions  // for an update
+	divergence  *gate.Divergence // set if the digest changed and the baseline's transitions are available
 }
 
 // open reads the named scenarios of a corpus, or all if none is named.
@@ -137,7 +137,7 @@ func configOf(dir string, names []string) (*config, error) {
 	return loadConfig(file, names)
 }
 
-func (e *entry) beside(suffix string) string {
+func (e *entry) sibling(suffix string) string {
 	return strings.TrimSuffix(e.file, scenarioSuffix) + suffix
 }
 
@@ -158,16 +158,16 @@ func (e *entry) load() error {
 		e.configs = append(e.configs, other.Config)
 	}
 	for _, c := range s.Policies {
-		e.policies = append(e.policies, policy{c, make([]played, len(e.seeds))})
+		e.policies = append(e.policies, policy{c, make([]runResult, len(e.seeds))})
 	}
-	if e.baseline, err = loadBaseline(e.beside(baselineSuffix)); err != nil || e.baseline == nil {
+	if e.baseline, err = loadBaseline(e.sibling(baselineSuffix)); err != nil || e.baseline == nil {
 		return err
 	}
-	e.record, e.recordErr = loadRecord(e.beside(recordSuffix))
+	e.record, e.recordErr = loadRecord(e.sibling(recordSuffix))
 	return nil
 }
 
-func loadRecord(file string) ([]tape, error) {
+func loadRecord(file string) ([]runLog, error) {
 	b, err := os.ReadFile(file)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -175,7 +175,7 @@ func loadRecord(file string) ([]tape, error) {
 	case err != nil:
 		return nil, err
 	}
-	return unpackTapes(b)
+	return unpackLogs(b)
 }
 
 func (p *policy) choice() study.Choice {

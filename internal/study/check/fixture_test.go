@@ -56,8 +56,8 @@ queues: [{name: default, strategy: StrictFIFO, quota: {gpu: 8}}]
 policies: [gang, {name: gang-topology, as: topology}]
 `
 
-// drawn is a scenario whose jobs depend on the seed.
-const drawn = header + `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
+// randomScenario is a scenario whose jobs depend on the seed.
+const randomScenario = header + `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
 workload: {synthetic: {mix: llm, jobs: 30, load: 1.2}}
 policies: [gang]
 `
@@ -124,8 +124,8 @@ func run(t testing.TB, dir string, o Options) *gate.Report {
 	return g
 }
 
-// based is a corpus with its baselines.
-func based(t testing.TB, files map[string]string) string {
+// withBaselines is a corpus with its baselines.
+func withBaselines(t testing.TB, files map[string]string) string {
 	t.Helper()
 	dir := folder(t, files)
 	run(t, dir, Options{Update: true})
@@ -142,8 +142,8 @@ func render(t testing.TB, g *gate.Report, dir string) string {
 	return strings.ReplaceAll(b.String(), slash(dir), "DIR")
 }
 
-// says checks the outcome and that the table contains all parts.
-func says(t testing.TB, g *gate.Report, dir string, passed bool, parts ...string) {
+// wantReport checks the outcome and that the table contains all parts.
+func wantReport(t testing.TB, g *gate.Report, dir string, passed bool, parts ...string) {
 	t.Helper()
 	got := strings.Join(strings.Fields(render(t, g, dir)), " ")
 	if g.Passed != passed {

@@ -23,13 +23,13 @@ var errForeign = errors.New("written by another version of gangplan")
 var errDamaged = errors.New("damaged")
 
 // runLog is the transitions of one run.
-type tape struct {
+type runLog struct {
 	label       string
 	seed        uint64
 	transitions sim.Transitions
 }
 
-func (t *tape) digest() sim.Digest {
+func (t *runLog) digest() sim.Digest {
 	d := sim.NewDigest
 	for _, x := range t.transitions {
 		d = d.Add(x)
@@ -39,16 +39,16 @@ func (t *tape) digest() sim.Digest {
 
 // packLogs encodes runs as one gzip file with a column per field. Each value is a delta from a
 // prediction based on earlier transitions and runs, which takes one to two bytes per transition.
-func packTapes(tapes []tape) []byte {
-	w := &packer{unit: timeUnit(tapes)}
+func packLogs(logs []runLog) []byte {
+	w := &packer{unit: timeUnit(logs)}
 	w.raw(recordMagic)
 	w.number(uint64(w.unit))
-	w.number(uint64(len(tapes)))
-	known := map[int32]plan{}
-	for i := range tapes {
-		w.text(tapes[i].label)
-		w.number(tapes[i].seed)
-		w.transitions(tapes[i].transitions, newModel(known))
+	w.number(uint64(len(logs)))
+	known := map[int32]jobTiming{}
+	for i := range logs {
+		w.text(logs[i].label)
+		w.number(logs[i].seed)
+		w.transitions(logs[i].transitions, newPredictor(known))
 	}
 	var out bytes.Buffer
 	z, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
@@ -62,7 +62,7 @@ func packTapes(tapes []tape) []byte {
 }
 
 // unpackLogs decodes the output of packLogs. The error is errForeign or errDamaged.
-func unpackTapes(file []byte) ([]tape, error) {
+func unpackLogs(file []byte) ([]runLog, error) {
 	z, err := gzip.NewReader(bytes.NewReader(file))
 	if err != nil {
 		return nil, errDamaged
@@ -79,15 +79,15 @@ func unpackTapes(file []byte) ([]tape, error) {
 		return nil, errDamaged
 	}
 	r.unit = int64(r.number())
-	tapes := make([]tape, r.count())
-	known := map[int32]plan{}
-	for i := range tapes {
-		tapes[i] = tape{r.text(), r.number(), r.transitions(newModel(known))}
+	logs := make([]runLog, r.count())
+	known := map[int32]jobTiming{}
+	for i := range logs {
+		logs[i] = runLog{r.text(), r.number(), r.transitions(newPredictor(known))}
 	}
 	if r.bad || len(r.b) > 0 {
 		return nil, errDamaged
 	}
-	return tapes, nil
+	return logs, nil
 }
 
 // The columns in decoding order. A field's prediction may depend on the fields before it.
@@ -111,7 +111,7 @@ func (w *packer) raw(s string)    { w.b = append(w.b, s...) }
 func (w *packer) number(n uint64) { w.b = binary.AppendUvarint(w.b, n) }
 func (w *packer) text(s string)   { w.number(uint64(len(s))); w.raw(s) }
 
-func (w *packer) transitions(ts sim.Transitions, m *model) {
+func (w *packer) transitions(ts sim.Transitions, m *predictor) {
 	var columns [numColumns][]byte
 	put := func(column int, difference int64) { columns[column] = binary.AppendVarint(columns[column], difference) }
 	for _, t := range ts {
@@ -131,10 +131,10 @@ func (w *packer) transitions(ts sim.Transitions, m *model) {
 }
 
 // timeUnit returns the greatest common divisor of all times.
-func timeUnit(tapes []tape) int64 {
+func timeUnit(logs []runLog) int64 {
 	unit := int64(0)
-	for i := range tapes {
-		for _, t := range tapes[i].transitions {
+	for i := range logs {
+		for _, t := range logs[i].transitions {
 			for a := t.Time; a != 0; {
 				unit, a = a, unit%a
 			}
@@ -208,7 +208,7 @@ func (r *unpacker) time(expected, unit int64) int64 {
 	return n * unit
 }
 
-func (r *unpacker) transitions(m *model) sim.Transitions {
+func (r *unpacker) transitions(m *predictor) sim.Transitions {
 	n := r.count()
 	var columns [numColumns]unpacker
 	for i := range columns {
@@ -231,7 +231,7 @@ func (r *unpacker) transitions(m *model) sim.Transitions {
 	return ts
 }
 
-func (m *model) read(columns *[numColumns]unpacker, unit int64) (t sim.Transition) {
+func (m *predictor) read(columns *[numColumns]unpacker, unit int64) (t sim.Transition) {
 	t.Kind = sim.TransitionKind(columns[colKind].raw(1)[0])
 	t.Why = sim.Why(columns[colWhy].raw(1)[0])
 	t.Job = columns[colJob].difference(m.job(t.Kind))
@@ -243,28 +243,28 @@ func (m *model) read(columns *[numColumns]unpacker, unit int64) (t sim.Transitio
 }
 
 // predictor guesses a transition's fields from earlier ones. Its accuracy affects only file size.
-type model struct {
+type predictor struct {
 	last      sim.Transition
-	submitted int32           // the last job submitted
-	bound     int32           // the node of the last bind
-	queue     map[int32]int32 // of each job
-	pods      map[int32]int32 // of each job
-	node      map[pod]int32   // where each pod was bound last
-	started   map[int32]int64 // each job's latest start
-	known     map[int32]plan  // from earlier runs
+	submitted int32               // the last job submitted
+	bound     int32               // the node of the last bind
+	queue     map[int32]int32     // of each job
+	pods      map[int32]int32     // of each job
+	node      map[pod]int32       // where each pod was bound last
+	started   map[int32]int64     // each job's latest start
+	known     map[int32]jobTiming // from earlier runs
 }
 
 type pod struct{ job, rank int32 }
 
 // jobTiming is a job's submission time and runtime, which most runs share.
-type plan struct{ submit, run int64 }
+type jobTiming struct{ submit, run int64 }
 
-func newModel(known map[int32]plan) *model {
-	return &model{submitted: -1, queue: map[int32]int32{}, pods: map[int32]int32{}, node: map[pod]int32{}, started: map[int32]int64{}, known: known}
+func newPredictor(known map[int32]jobTiming) *predictor {
+	return &predictor{submitted: -1, queue: map[int32]int32{}, pods: map[int32]int32{}, node: map[pod]int32{}, started: map[int32]int64{}, known: known}
 }
 
 // time is never negative.
-func (m *model) time(k sim.TransitionKind, job int32) int64 {
+func (m *predictor) time(k sim.TransitionKind, job int32) int64 {
 	p := m.known[job]
 	switch at := m.started[job]; {
 	case k == sim.Submit:
@@ -275,14 +275,14 @@ func (m *model) time(k sim.TransitionKind, job int32) int64 {
 	return m.last.Time
 }
 
-func (m *model) job(k sim.TransitionKind) int32 {
+func (m *predictor) job(k sim.TransitionKind) int32 {
 	if k == sim.Submit {
 		return m.submitted + 1
 	}
 	return m.last.Job
 }
 
-func (m *model) rank(k sim.TransitionKind, job int32) int32 {
+func (m *predictor) rank(k sim.TransitionKind, job int32) int32 {
 	switch {
 	case k != sim.Bind && k != sim.Ready:
 		return -1
@@ -292,7 +292,7 @@ func (m *model) rank(k sim.TransitionKind, job int32) int32 {
 	return 0
 }
 
-func (m *model) place(k sim.TransitionKind, job, rank int32) int32 {
+func (m *predictor) place(k sim.TransitionKind, job, rank int32) int32 {
 	switch {
 	case k == sim.Bind:
 		return m.bound
@@ -304,24 +304,24 @@ func (m *model) place(k sim.TransitionKind, job, rank int32) int32 {
 	return -1
 }
 
-func (m *model) count(job, rank int32) int32 {
+func (m *predictor) count(job, rank int32) int32 {
 	if rank >= 0 {
 		return 1
 	}
 	return m.pods[job]
 }
 
-func (m *model) learn(t sim.Transition) {
+func (m *predictor) learn(t sim.Transition) {
 	m.last = t
 	switch p := m.known[t.Job]; t.Kind {
 	case sim.Submit:
 		m.submitted = t.Job
 		m.queue[t.Job], m.pods[t.Job] = t.Place, t.Count
-		m.known[t.Job] = plan{t.Time, p.run}
+		m.known[t.Job] = jobTiming{t.Time, p.run}
 	case sim.Barrier:
 		m.started[t.Job] = t.Time
 	case sim.Finish:
-		m.known[t.Job] = plan{p.submit, t.Time - m.started[t.Job]}
+		m.known[t.Job] = jobTiming{p.submit, t.Time - m.started[t.Job]}
 	case sim.Bind:
 		m.bound = t.Place
 		m.node[pod{t.Job, t.Rank}] = t.Place
@@ -329,9 +329,9 @@ func (m *model) learn(t sim.Transition) {
 }
 
 // findLog returns the log of a run and verifies its digest.
-func findTape(tapes []tape, label string, seed uint64, digest string) (*tape, error) {
-	for i := range tapes {
-		if t := &tapes[i]; t.label == label && t.seed == seed {
+func findLog(logs []runLog, label string, seed uint64, digest string) (*runLog, error) {
+	for i := range logs {
+		if t := &logs[i]; t.label == label && t.seed == seed {
 			if metrics.HexDigest(t.digest()) != digest {
 				return nil, errors.New("out of date with the baseline")
 			}

@@ -27,24 +27,24 @@ func drawTransitions(t *rapid.T) sim.Transitions {
 // Packing round-trips and is deterministic.
 func TestLogsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		tapes := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) tape {
-			return tape{rapid.String().Draw(t, "label"), rapid.Uint64().Draw(t, "seed"), drawTransitions(t)}
+		logs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) runLog {
+			return runLog{rapid.String().Draw(t, "label"), rapid.Uint64().Draw(t, "seed"), drawTransitions(t)}
 		}), 0, 3).Draw(t, "tapes")
-		file := packTapes(tapes)
-		got, err := unpackTapes(file)
-		if err != nil || len(got) != len(tapes) {
-			t.Fatalf("%d tapes of %d, %v", len(got), len(tapes), err)
+		file := packLogs(logs)
+		got, err := unpackLogs(file)
+		if err != nil || len(got) != len(logs) {
+			t.Fatalf("%d tapes of %d, %v", len(got), len(logs), err)
 		}
 		for i := range got {
-			same := len(got[i].transitions) == len(tapes[i].transitions)
+			same := len(got[i].transitions) == len(logs[i].transitions)
 			for k := range got[i].transitions {
-				same = same && got[i].transitions[k] == tapes[i].transitions[k]
+				same = same && got[i].transitions[k] == logs[i].transitions[k]
 			}
-			if !same || got[i].label != tapes[i].label || got[i].seed != tapes[i].seed || got[i].digest() != tapes[i].digest() {
-				t.Fatalf("%+v was packed, %+v unpacked", tapes[i], got[i])
+			if !same || got[i].label != logs[i].label || got[i].seed != logs[i].seed || got[i].digest() != logs[i].digest() {
+				t.Fatalf("%+v was packed, %+v unpacked", logs[i], got[i])
 			}
 		}
-		if !bytes.Equal(packTapes(got), file) {
+		if !bytes.Equal(packLogs(got), file) {
 			t.Fatal("packed twice, two files")
 		}
 	})
@@ -55,7 +55,7 @@ func TestExtremeTransitions(t *testing.T) {
 		{Time: 0, Kind: 255, Job: math.MinInt32, Rank: math.MaxInt32, Place: math.MinInt32, Count: math.MaxInt32, Why: 255},
 		{Time: math.MaxInt64, Kind: sim.Bind, Job: math.MaxInt32, Rank: math.MinInt32, Place: math.MaxInt32, Count: math.MinInt32},
 	}
-	got, err := unpackTapes(packTapes([]tape{{"x", math.MaxUint64, ts}}))
+	got, err := unpackLogs(packLogs([]runLog{{"x", math.MaxUint64, ts}}))
 	if err != nil || !reflect.DeepEqual(got[0].transitions, ts) || got[0].seed != math.MaxUint64 {
 		t.Errorf("%+v, %v", got, err)
 	}
@@ -63,13 +63,13 @@ func TestExtremeTransitions(t *testing.T) {
 
 // Damage gives an error, never a panic. The payload is damaged too, to get past gzip's checksum.
 func TestDamagedLogs(t *testing.T) {
-	file := packTapes([]tape{{"gang", 1, drawTransitionsOnce(t)}})
+	file := packLogs([]runLog{{"gang", 1, drawTransitionsOnce(t)}})
 	for n := range file {
-		if _, err := unpackTapes(file[:n]); err == nil {
+		if _, err := unpackLogs(file[:n]); err == nil {
 			t.Errorf("%d of %d bytes are enough", n, len(file))
 		}
 	}
-	if _, err := unpackTapes([]byte("transitions: []\n")); err != errDamaged {
+	if _, err := unpackLogs([]byte("transitions: []\n")); err != errDamaged {
 		t.Errorf("a file of something else: %v", err)
 	}
 	inside := unzip(t, file)
@@ -77,17 +77,17 @@ func TestDamagedLogs(t *testing.T) {
 		for _, b := range []byte{0, 1, 0x7f, 0x80, 0xff} {
 			damaged := bytes.Clone(inside)
 			damaged[i] = b
-			if got, err := unpackTapes(zip(damaged)); err == nil && len(got) > 1<<20 {
+			if got, err := unpackLogs(zip(damaged)); err == nil && len(got) > 1<<20 {
 				t.Errorf("byte %d as %d: %d tapes", i, b, len(got))
 			}
 		}
-		if _, err := unpackTapes(zip(inside[:i])); err == nil {
+		if _, err := unpackLogs(zip(inside[:i])); err == nil {
 			t.Errorf("%d of %d bytes are enough", i, len(inside))
 		}
 	}
 	foreign := bytes.Clone(inside)
 	foreign[len(recordMagic)-2] = '2'
-	if _, err := unpackTapes(zip(foreign)); err != errForeign {
+	if _, err := unpackLogs(zip(foreign)); err != errForeign {
 		t.Errorf("the next format: %v", err)
 	}
 }
@@ -96,13 +96,13 @@ func FuzzTapes(f *testing.F) {
 	f.Add([]byte(recordMagic))
 	f.Add([]byte(recordMagic + "\x01\x01a\x01\x01\x01\x01\x01\x01\x00\x01\x00\x01\x00\x01\x00\x01\x00\x01\x00"))
 	f.Fuzz(func(t *testing.T, inside []byte) {
-		tapes, err := unpackTapes(zip(inside))
+		logs, err := unpackLogs(zip(inside))
 		if err != nil {
 			return
 		}
-		again, err := unpackTapes(packTapes(tapes))
-		if err != nil || !reflect.DeepEqual(again, tapes) {
-			t.Errorf("%v, %+v became %+v", err, tapes, again)
+		again, err := unpackLogs(packLogs(logs))
+		if err != nil || !reflect.DeepEqual(again, logs) {
+			t.Errorf("%v, %+v became %+v", err, logs, again)
 		}
 	})
 }

@@ -71,7 +71,7 @@ func parseRule(text, unit string) (rule, error) {
 	if percent, ok := strings.CutSuffix(text, "%"); ok {
 		v, ok := amount(percent)
 		r.relative = v / 100
-		return r, unless(ok, text)
+		return r, ruleError(ok, text)
 	}
 	if v, ok := amount(text); ok {
 		r.absolute = v
@@ -79,7 +79,7 @@ func parseRule(text, unit string) (rule, error) {
 	}
 	d, err := time.ParseDuration(text)
 	r.absolute = d.Seconds()
-	return r, unless(err == nil && d >= 0 && unit == "s", text)
+	return r, ruleError(err == nil && d >= 0 && unit == "s", text)
 }
 
 // amount parses a finite, non-negative number.
@@ -88,7 +88,7 @@ func amount(text string) (float64, bool) {
 	return v, err == nil && v >= 0 && v <= math.MaxFloat64
 }
 
-func unless(ok bool, text string) error {
+func ruleError(ok bool, text string) error {
 	if ok {
 		return nil
 	}

@@ -144,7 +144,7 @@ func TestCompareMetric(t *testing.T) {
 		{"all agree, within the tolerance", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(11, 21, 31, 41, 51), gate.Changed},
 		{"all agree for the better", lower, "10%", numbers(10, 20, 30, 40, 50), numbers(5, 10, 20, 30, 40), gate.Better},
 	} {
-		g := judgeMetric(c.m, mustRule(c.rule, "s"), c.base, c.now)
+		g := compareMetric(c.m, mustRule(c.rule, "s"), c.base, c.now)
 		if g.Verdict != c.want {
 			t.Errorf("%s: %s, want %s (%+v)", c.name, g.Verdict, c.want, g)
 		}
@@ -176,14 +176,14 @@ func TestCompareMetricProperties(t *testing.T) {
 		base, now := drawn.Draw(t, "base"), drawn.Draw(t, "now")
 		tight := rule{kind: within, relative: float64(rapid.IntRange(0, 8).Draw(t, "tolerance")) / 16}
 		loose := rule{kind: within, relative: tight.relative * 2, absolute: 0.5}
-		if v := judgeMetric(lower, tight, base, base).Verdict; v != gate.OK {
+		if v := compareMetric(lower, tight, base, base).Verdict; v != gate.OK {
 			t.Fatalf("equal to itself: %s", v)
 		}
-		a, b := judgeMetric(lower, tight, base, now), judgeMetric(higher, tight, mirror(base), mirror(now))
+		a, b := compareMetric(lower, tight, base, now), compareMetric(higher, tight, mirror(base), mirror(now))
 		if a.Verdict != b.Verdict {
 			t.Fatalf("%s, mirrored %s", a.Verdict, b.Verdict)
 		}
-		if c := judgeMetric(lower, loose, base, now); c.Verdict.Fails() && !a.Verdict.Fails() {
+		if c := compareMetric(lower, loose, base, now); c.Verdict.Fails() && !a.Verdict.Fails() {
 			t.Fatalf("%s with a tolerance of %v, %s with more", a.Verdict, tight.relative, c.Verdict)
 		}
 	})

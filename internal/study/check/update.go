@@ -24,8 +24,8 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, s.beside.Remove()) }()
-	if err := c.play(ctx, o); err != nil {
+	defer func() { err = errors.Join(err, s.folder.Remove()) }()
+	if err := c.simulate(ctx, o); err != nil {
 		return nil, err
 	}
 	g = &gate.Report{Version: o.Version, Corpus: slash(c.dir), Updated: true, Passed: true}
@@ -37,7 +37,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 		g.Scenarios = append(g.Scenarios, row)
 	}
 	for _, name := range c.orphans {
-		s.gone = append(s.gone, name+baselineSuffix, name+recordSuffix)
+		s.obsolete = append(s.obsolete, name+baselineSuffix, name+recordSuffix)
 		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: name, File: slash(filepath.Join(c.dir, name+baselineSuffix)), Baseline: "removed"})
 	}
 	if err := ctx.Err(); err != nil {
@@ -49,27 +49,27 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 // update stages a scenario's changed files and reports the changes.
 func (e *entry) update(s *stage, version string) (gate.Scenario, error) {
 	next := newBaseline(e, version)
-	g := gate.Scenario{Name: e.name, File: slash(e.file), Baseline: e.become(next)}
+	g := gate.Scenario{Name: e.name, File: slash(e.file), Baseline: e.updateStatus(next)}
 	if problem := e.problem(); problem != "" {
 		if g.Fresh = true; e.baseline != nil {
 			g.Notes = append(g.Notes, problem)
 		}
 		e.baseline = nil
 	}
-	g.Policies = e.judgePolicies()
+	g.Policies = e.comparePolicies()
 	if g.Baseline == unchanged {
 		return g, nil
 	}
-	if err := s.add(e.beside(recordSuffix), e.pack()); err != nil {
+	if err := s.add(e.sibling(recordSuffix), e.pack()); err != nil {
 		return g, err
 	}
-	return g, s.add(e.beside(baselineSuffix), next.write(e.name))
+	return g, s.add(e.sibling(baselineSuffix), next.write(e.name))
 }
 
 const unchanged = "unchanged"
 
 // updateStatus describes the effect on the baseline. A new gangplan version alone has none.
-func (e *entry) become(next *baseline) string {
+func (e *entry) updateStatus(next *baseline) string {
 	if e.baseline == nil {
 		return "new"
 	}
@@ -85,49 +85,51 @@ func (e *entry) become(next *baseline) string {
 }
 
 func (e *entry) pack() []byte {
-	var tapes []tape
+	var logs []runLog
 	for i := range e.policies {
 		for k, r := range e.policies[i].runs {
-			tapes = append(tapes, tape{e.policies[i].Label, e.seeds[k], r.tape})
+			logs = append(logs, runLog{e.policies[i].Label, e.seeds[k], r.log})
 		}
 	}
-	return packTapes(tapes)
+	return packLogs(logs)
 }
 
 // stage holds new files until they are published.
 type stage struct {
-	beside *staging.Folder
-	files  []string // in publishing order
-	gone   []string // removed after publishing
+	folder   *staging.Folder
+	files    []string // in publishing order
+	obsolete []string // removed after publishing
 }
 
 // newStage also removes staging directories left by killed updates.
 func newStage(dir string) (*stage, error) {
-	if err := staging.SweepAway(dir, stagePrefix); err != nil {
+	if err := staging.Prune(dir, stagePrefix); err != nil {
 		return nil, err
 	}
 	beside, err := staging.New(dir, stagePrefix)
-	return &stage{beside: beside}, err
+	return &stage{folder: beside}, err
 }
 
 func (s *stage) add(file string, content []byte) error {
-	f, err := os.OpenFile(s.place(file), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	f, err := os.OpenFile(s.stagedPath(file), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
-		return s.beside.Named(file, err)
+		return s.folder.Named(file, err)
 	}
 	_, err = f.Write(content)
 	s.files = append(s.files, filepath.Base(file))
-	return s.beside.Named(file, errors.Join(err, f.Sync(), f.Close()))
+	return s.folder.Named(file, errors.Join(err, f.Sync(), f.Close()))
 }
 
-func (s *stage) place(file string) string { return filepath.Join(s.beside.Path, filepath.Base(file)) }
+func (s *stage) stagedPath(file string) string {
+	return filepath.Join(s.folder.Path, filepath.Base(file))
+}
 
 // publish moves a scenario's transitions before its baseline: after a crash in between, the
 // mismatch is detected and affects no verdict.
 func (s *stage) publish(dir string) error {
 	defer staging.Hold()()
-	if err := staging.Publish(s.beside.Path, dir, s.files...); err != nil {
+	if err := staging.Publish(s.folder.Path, dir, s.files...); err != nil {
 		return err
 	}
-	return staging.Remove(dir, s.gone...)
+	return staging.Remove(dir, s.obsolete...)
 }

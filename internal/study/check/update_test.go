@@ -13,7 +13,7 @@ import (
 
 // An update removes a killed update's leftovers. With mismatched files, the baseline decides.
 func TestUpdateAfterAKill(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "b.yaml": randomScenario})
 	before := contents(t, dir)
 	edit(t, dir, "a.yaml", "strategy: StrictFIFO, ", "")
 	run(t, dir, Options{Update: true})
@@ -30,7 +30,7 @@ func TestUpdateAfterAKill(t *testing.T) {
 		}
 	}
 	g := run(t, dir, Options{})
-	says(t, g, dir, false, "a.transitions.gz: the file is out of date with the baseline", "✗ a · gang:")
+	wantReport(t, g, dir, false, "a.transitions.gz: the file is out of date with the baseline", "✗ a · gang:")
 	if g.Scenarios[0].Policies[0].Parting != nil {
 		t.Error("a difference is told from a record of other runs")
 	}
@@ -43,7 +43,7 @@ func TestUpdateAfterAKill(t *testing.T) {
 // A file that cannot be replaced is an error that names it; no other is replaced,
 // and nothing is left behind.
 func TestUpdateThatCannotReplace(t *testing.T) {
-	dir := based(t, map[string]string{"a.yaml": queueing, "b.yaml": drawn})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "b.yaml": randomScenario})
 	for _, name := range []string{"a.yaml", "b.yaml"} {
 		edit(t, dir, name, "kind: Scenario", "kind: Scenario\nuntil: 1h")
 	}
@@ -60,7 +60,7 @@ func TestUpdateThatCannotReplace(t *testing.T) {
 			t.Errorf("%s is left behind", name)
 		}
 	}
-	says(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false)
+	wantReport(t, run(t, dir, Options{Scenarios: []string{"a"}}), dir, false)
 }
 
 // An unwritable folder is detected before any run.

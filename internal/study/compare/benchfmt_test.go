@@ -12,7 +12,7 @@ import (
 
 // The benchfmt package parses the output and finds its keys.
 func TestBenchmarksAreRead(t *testing.T) {
-	dir := write(t, t.TempDir(), crowd, "v1.0.0", upTo(3), "gang-topology]", "{name: gang-topology, as: tas-4}]")
+	dir := write(t, t.TempDir(), randomScenario, "v1.0.0", upTo(3), "gang-topology]", "{name: gang-topology, as: tas-4}]")
 	c := compared(t, dir+"/policy=gang", dir+"/policy=tas-4", Options{})
 	text := rendered(t, c, "benchfmt")
 	reader := benchfmt.NewReader(strings.NewReader(text), "test")
@@ -71,7 +71,7 @@ func TestBenchstat(t *testing.T) {
 	if out, err := exec.Command("go", "build", "-o", benchstat, "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
-	dir := swept(t, "matrix:\n  cluster.synthetic.hosts: [2, 3]\n  seed: 1..6\n")
+	dir := runSweep(t, "matrix:\n  cluster.synthetic.hosts: [2, 3]\n  seed: 1..6\n")
 	c := compared(t, dir+"/policy=gang", dir+"/policy=gang-topology", Options{Metrics: []string{"jobs.finished", "wait.mean_seconds"}})
 	run := exec.Command(benchstat, "-col", "/policy", "-row", "/hosts", "-")
 	run.Stdin = strings.NewReader(rendered(t, c, "benchfmt"))

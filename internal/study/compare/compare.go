@@ -17,7 +17,7 @@ type Options struct {
 }
 
 // DefaultMetrics are few, because each added metric makes Holm's correction stricter for all.
-var Usual = []string{
+var DefaultMetrics = []string{
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held",
 	"jobs.finished", "makespan_seconds", "requeues", "preemptions",
 	"wait.mean_seconds", "wait.p50_seconds", "wait.p95_seconds", "wait.max_seconds",
@@ -28,8 +28,8 @@ var Usual = []string{
 // Comparison is the result of comparing B with A.
 type Comparison struct {
 	Version    string    `json:"version,omitempty"`
-	A          SideNote  `json:"a"`
-	B          SideNote  `json:"b"`
+	A          SideInfo  `json:"a"`
+	B          SideInfo  `json:"b"`
 	Confidence float64   `json:"confidence"`
 	Threshold  Threshold `json:"threshold"`
 	Groups     []Group   `json:"groups"`
@@ -40,7 +40,7 @@ type Comparison struct {
 }
 
 // SideInfo identifies one side.
-type SideNote struct {
+type SideInfo struct {
 	Path string `json:"path"`
 	Name string `json:"name"` // the dimensions that differ from the other side
 	Runs int    `json:"runs"`
@@ -77,7 +77,7 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 		return nil, err
 	}
 	nameA, nameB := p.names()
-	c := &Comparison{A: SideNote{a.Path, nameA, len(a.runs)}, B: SideNote{b.Path, nameB, len(b.runs)},
+	c := &Comparison{A: SideInfo{a.Path, nameA, len(a.runs)}, B: SideInfo{b.Path, nameB, len(b.runs)},
 		Confidence: o.Confidence, Threshold: o.Threshold, Warnings: []Warning{}, pairing: p, metrics: metrics}
 	for i := range p.groups {
 		if err := c.add(&p.groups[i], o.Metrics != nil); err != nil {
@@ -108,7 +108,7 @@ func (p *pairing) names() (a, b string) {
 	return strings.Join(as, ", "), strings.Join(bs, ", ")
 }
 
-func (c *Comparison) add(g *group, asked bool) error {
+func (c *Comparison) add(g *group, explicit bool) error {
 	v, err := g.values()
 	if err != nil {
 		return err
@@ -123,7 +123,7 @@ func (c *Comparison) add(g *group, asked bool) error {
 			missing = append(missing, m.Name)
 			continue
 		}
-		if row, ok := v.row(m, c.Confidence); ok && (asked || !row.empty()) {
+		if row, ok := v.row(m, c.Confidence); ok && (explicit || !row.empty()) {
 			if v.undefined(m) {
 				c.note("metric-undefined", "%s has nothing to measure in some runs%s: left out", m.Name, out.where())
 				continue
@@ -148,7 +148,7 @@ func (c *Comparison) add(g *group, asked bool) error {
 	for i := range out.Rows {
 		c.Threshold.apply(&out.Rows[i])
 	}
-	c.applyWindow(&out, asked)
+	c.applyWindow(&out, explicit)
 	c.Groups = append(c.Groups, out)
 	return nil
 }
@@ -175,7 +175,7 @@ func (r *Row) empty() bool { return r.a == 0 && r.b == 0 && r.Verdict == Same }
 // chosen resolves metric patterns: window metrics first, then registry order.
 func chosen(words []string) ([]*report.Metric, error) {
 	if words == nil {
-		words = Usual
+		words = DefaultMetrics
 	}
 	names, err := study.ChooseMetrics(words)
 	if err != nil {
@@ -203,5 +203,5 @@ func (g *Group) where() string {
 	if len(g.Of) == 0 {
 		return ""
 	}
-	return " (" + placeOf(g.Of) + ")"
+	return " (" + formatDimensions(g.Of) + ")"
 }

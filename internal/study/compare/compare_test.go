@@ -44,7 +44,7 @@ func squeeze(s string) string { return strings.Join(strings.Fields(s), " ") }
 
 // With ten seeds, every row matches package stats applied to the summaries.
 func TestSeeds(t *testing.T) {
-	dir := write(t, t.TempDir(), crowd, "v1.0.0", upTo(10))
+	dir := write(t, t.TempDir(), randomScenario, "v1.0.0", upTo(10))
 	a, b := load(t, dir+"/policy=gang"), load(t, dir+"/policy=gang-topology")
 	c, err := Compare(a, b, Options{})
 	if err != nil {
@@ -125,11 +125,11 @@ func TestRunningJobsPreventExtension(t *testing.T) {
 func TestWarnings(t *testing.T) {
 	const only = "policies: [gang, gang-topology]"
 	gangs := func(version string, seeds []uint64, changes ...string) string {
-		return write(t, t.TempDir(), crowd, version, seeds, append(changes, only, "policies: [gang]")...)
+		return write(t, t.TempDir(), randomScenario, version, seeds, append(changes, only, "policies: [gang]")...)
 	}
 	base := gangs("v1.0.0", upTo(6))
 	one := func(seed string) string { return filepath.Join(base, seed, "gang") }
-	other := strings.Replace(crowd, only, "until: 60w\npolicies: [gang]", 1)
+	other := strings.Replace(randomScenario, only, "until: 60w\npolicies: [gang]", 1)
 	for _, c := range []struct{ name, a, b, want string }{
 		{"the same", base, base, "identical same-path"},
 		{"another version", base, gangs("v1.1.0", upTo(6)), "versions-differ identical"},
@@ -149,20 +149,20 @@ func TestWarnings(t *testing.T) {
 			}
 		}
 	}
-	if c := compared(t, write(t, t.TempDir(), crowd, "v1.0.0", upTo(1)), one("1"), Options{}); c.codes() != "no-partner one-seed identical" {
+	if c := compared(t, write(t, t.TempDir(), randomScenario, "v1.0.0", upTo(1)), one("1"), Options{}); c.codes() != "no-partner one-seed identical" {
 		t.Errorf("one policy more: %q", c.codes())
 	}
 }
 
 // The dimensions that vary within a side define the groups.
 func TestGroups(t *testing.T) {
-	dir := swept(t, "matrix:\n  cluster.synthetic.hosts: [2, 3]\n  seed: 1..6\n")
+	dir := runSweep(t, "matrix:\n  cluster.synthetic.hosts: [2, 3]\n  seed: 1..6\n")
 	byHosts := compared(t, dir+"/policy=gang", dir+"/policy=gang-topology", Options{})
-	if len(byHosts.Groups) != 2 || placeOf(byHosts.Groups[0].Of) != "hosts=2" || placeOf(byHosts.Groups[1].Of) != "hosts=3" || len(byHosts.Groups[0].Seeds) != 6 {
+	if len(byHosts.Groups) != 2 || formatDimensions(byHosts.Groups[0].Of) != "hosts=2" || formatDimensions(byHosts.Groups[1].Of) != "hosts=3" || len(byHosts.Groups[0].Seeds) != 6 {
 		t.Errorf("%+v", byHosts.Groups)
 	}
 	byPolicy := compared(t, dir+"/hosts=2", dir+"/hosts=3", Options{})
-	if len(byPolicy.Groups) != 2 || placeOf(byPolicy.Groups[0].Of) != "policy=gang" || byPolicy.A.Name != "hosts=2" || byPolicy.B.Name != "hosts=3" {
+	if len(byPolicy.Groups) != 2 || formatDimensions(byPolicy.Groups[0].Of) != "policy=gang" || byPolicy.A.Name != "hosts=2" || byPolicy.B.Name != "hosts=3" {
 		t.Errorf("%+v", byPolicy)
 	}
 	if strings.Contains(byPolicy.codes(), "scenarios-differ") {
@@ -186,7 +186,7 @@ func TestLoadErrors(t *testing.T) {
 		dir + "/policy=strikt":         "no run has policy=strikt: expected one of lookahead, strict (did you mean strict?)",
 		dir + "/polcy=strict":          `the runs do not differ by "polcy": expected one of policy, seed (did you mean policy?)`,
 		dir + "/seed=2":                "no run has seed=2: expected one of 1",
-		dir + "/none":                  "expected a run directory, but nothing is there",
+		dir + "/none":                  "expected a run directory: file does not exist",
 		filepath.Join(dir, "empty"):    "contains no run",
 		dir + "/policy=strict/seed=10": "no run has seed=10",
 	} {
@@ -203,14 +203,14 @@ func TestLoadErrors(t *testing.T) {
 	if err := os.Rename(filepath.Join(twice, "x", "1"), filepath.Join(twice, "2")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Load(twice); err == nil || !strings.Contains(err.Error(), "are both of policy=lookahead, seed 1: expected one run of each") {
+	if _, err := Load(twice); err == nil || !strings.Contains(err.Error(), "both have policy=lookahead, seed 1: expected one run of each") {
 		t.Error(err)
 	}
 }
 
 func TestNothingInCommon(t *testing.T) {
 	a := write(t, t.TempDir(), queue, "v1.0.0", []uint64{1})
-	b := write(t, t.TempDir(), crowd, "v1.0.0", []uint64{1})
+	b := write(t, t.TempDir(), randomScenario, "v1.0.0", []uint64{1})
 	_, err := Compare(load(t, a), load(t, b), Options{})
 	if err == nil || !strings.Contains(err.Error(), "they have policy=lookahead; policy=strict and policy=gang; policy=gang-topology") {
 		t.Error(err)
@@ -225,7 +225,7 @@ func TestMetrics(t *testing.T) {
 	if _, err := chosen([]string{"utilization"}); err == nil || !strings.Contains(err.Error(), "did you mean utilisation?") {
 		t.Error(err)
 	}
-	for _, name := range Usual {
+	for _, name := range DefaultMetrics {
 		metricOf(t, name)
 	}
 	for name := range phrases {
@@ -291,7 +291,7 @@ BenchmarkRun/policy=lookahead 1 7320 makespan_seconds 0 wait.p50_seconds
 }
 
 func TestSentences(t *testing.T) {
-	dir := write(t, t.TempDir(), crowd, "v1.0.0", upTo(10))
+	dir := write(t, t.TempDir(), randomScenario, "v1.0.0", upTo(10))
 	c := compared(t, dir+"/policy=gang", dir+"/policy=gang-topology", Options{Metrics: []string{"wait.mean_seconds", "jobs.finished"}})
 	r := c.rowOfMetric(t, "wait.mean_seconds")
 	text := strings.Join(c.Groups[0].Sentences, "\n")

@@ -13,8 +13,8 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// crowd is a fast random scenario: 24 jobs on four hosts.
-const crowd = `apiVersion: gangplan/v1alpha1
+// randomScenario is a fast random scenario: 24 jobs on four hosts.
+const randomScenario = `apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: crowd
 cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
@@ -122,8 +122,8 @@ func rendered(t *testing.T, c *Comparison, format string) string {
 	return b.String()
 }
 
-// swept runs a study over crowd and returns the folder of the sweep.
-func swept(t *testing.T, matrix string) string {
+// runSweep runs a study over crowd and returns the folder of the sweep.
+func runSweep(t *testing.T, matrix string) string {
 	t.Helper()
 	text := "apiVersion: gangplan/v1alpha1\nkind: Study\nname: crowds\nscenario:\n" +
 		"  cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" +

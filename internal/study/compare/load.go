@@ -63,7 +63,7 @@ func Load(path string) (*Side, error) {
 		return nil, err
 	}
 	for _, d := range wanted {
-		if runs, err = keep(path, runs, d); err != nil {
+		if runs, err = filter(path, runs, d); err != nil {
 			return nil, err
 		}
 	}
@@ -147,7 +147,7 @@ func foldersOf(path string) (runs []*rundir.Run, found bool) {
 }
 
 // filter keeps the runs that match d, and fails if none does.
-func keep(path string, runs []run, d Dimension) ([]run, error) {
+func filter(path string, runs []run, d Dimension) ([]run, error) {
 	var kept []run
 	var names, values []string
 	for i := range runs {
@@ -183,21 +183,23 @@ func union(list []string, s string) []string {
 // distinct sorts the runs and rejects two with the same dimensions and seed.
 func (s *Side) distinct() error {
 	order := func(a, b run) int {
-		return cmp.Or(slices.CompareFunc(a.at, b.at, func(x, y Dimension) int { return cmp.Or(strings.Compare(x.Name, y.Name), naturally(x.Value, y.Value)) }),
+		return cmp.Or(slices.CompareFunc(a.at, b.at, func(x, y Dimension) int {
+			return cmp.Or(strings.Compare(x.Name, y.Name), naturalCompare(x.Value, y.Value))
+		}),
 			cmp.Compare(a.Manifest.Seed, b.Manifest.Seed))
 	}
 	slices.SortStableFunc(s.runs, order)
 	for i := 1; i < len(s.runs); i++ {
 		if order(s.runs[i-1], s.runs[i]) == 0 {
 			return fmt.Errorf("%s: %s and %s both have %s, seed %d: expected one run of each", s.Path, s.runs[i-1].Dir, s.runs[i].Dir,
-				placeOf(s.runs[i].at), s.runs[i].Manifest.Seed)
+				formatDimensions(s.runs[i].at), s.runs[i].Manifest.Seed)
 		}
 	}
 	return nil
 }
 
 // naturalCompare orders numbers numerically and other values lexically.
-func naturally(a, b string) int {
+func naturalCompare(a, b string) int {
 	var x, y float64
 	n, _ := fmt.Sscan(a, &x)
 	m, _ := fmt.Sscan(b, &y)
@@ -207,7 +209,7 @@ func naturally(a, b string) int {
 	return strings.Compare(a, b)
 }
 
-func placeOf(at []Dimension) string {
+func formatDimensions(at []Dimension) string {
 	parts := make([]string, len(at))
 	for i, d := range at {
 		parts[i] = d.Name + "=" + d.Value

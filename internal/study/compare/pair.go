@@ -8,19 +8,19 @@ import (
 
 // pairing groups the runs of two sides by dimension values, and pairs each group by seed.
 type pairing struct {
-	a, b   *Side
-	kept   []string // dimensions that define groups
-	differ []string // dimensions with one value per side, different between the sides
-	groups []group
-	alone  []string // descriptions of groups that only one side has
+	a, b      *Side
+	kept      []string // dimensions that define groups
+	differ    []string // dimensions with one value per side, different between the sides
+	groups    []group
+	unmatched []string // descriptions of groups that only one side has
 }
 
 // group is the runs of both sides with the same dimension values.
 type group struct {
-	of    []Dimension
-	a, b  []*run
-	pairs [][2]*run // by seed
-	lone  [2][]*run // per side, runs whose seed the other side lacks
+	of       []Dimension
+	a, b     []*run
+	pairs    [][2]*run // by seed
+	unpaired [2][]*run // per side, runs whose seed the other side lacks
 }
 
 func pair(a, b *Side) (*pairing, error) {
@@ -28,7 +28,7 @@ func pair(a, b *Side) (*pairing, error) {
 	p.sortDimensions()
 	p.makeGroups()
 	if len(p.groups) == 0 {
-		return nil, fmt.Errorf("no run of %s matches one of %s: they have %s and %s", a.Path, b.Path, placesOf(a.runs), placesOf(b.runs))
+		return nil, fmt.Errorf("no run of %s matches one of %s: they have %s and %s", a.Path, b.Path, listDimensions(a.runs), listDimensions(b.runs))
 	}
 	for i := range p.groups {
 		p.groups[i].pairSeeds()
@@ -63,10 +63,10 @@ func valuesOf(runs []run, name string) []string {
 	return values
 }
 
-func placesOf(runs []run) string {
+func listDimensions(runs []run) string {
 	var all []string
 	for i := range runs {
-		all = union(all, placeOf(runs[i].at))
+		all = union(all, formatDimensions(runs[i].at))
 	}
 	const few = 4
 	if len(all) > few {
@@ -75,7 +75,7 @@ func placesOf(runs []run) string {
 	return strings.Join(all, "; ")
 }
 
-func (p *pairing) place(r *run) []Dimension {
+func (p *pairing) groupKey(r *run) []Dimension {
 	var at []Dimension
 	for _, name := range p.kept {
 		at = append(at, Dimension{name, r.value(name)})
@@ -87,7 +87,7 @@ func (p *pairing) place(r *run) []Dimension {
 func (p *pairing) makeGroups() {
 	var all []group
 	find := func(r *run) *group {
-		at := p.place(r)
+		at := p.groupKey(r)
 		i := slices.IndexFunc(all, func(g group) bool { return slices.Equal(g.of, at) })
 		if i < 0 {
 			i = len(all)
@@ -106,9 +106,9 @@ func (p *pairing) makeGroups() {
 	for _, g := range all {
 		switch {
 		case len(g.a) == 0:
-			p.alone = append(p.alone, placeOf(g.of)+" is in B only")
+			p.unmatched = append(p.unmatched, formatDimensions(g.of)+" is in B only")
 		case len(g.b) == 0:
-			p.alone = append(p.alone, placeOf(g.of)+" is in A only")
+			p.unmatched = append(p.unmatched, formatDimensions(g.of)+" is in A only")
 		default:
 			p.groups = append(p.groups, g)
 		}
@@ -124,14 +124,14 @@ func (g *group) pairSeeds() {
 	for _, x := range g.a {
 		i := slices.IndexFunc(g.b, func(y *run) bool { return y.Manifest.Seed == x.Manifest.Seed })
 		if i < 0 {
-			g.lone[0] = append(g.lone[0], x)
+			g.unpaired[0] = append(g.unpaired[0], x)
 			continue
 		}
 		g.pairs = append(g.pairs, [2]*run{x, g.b[i]})
 	}
 	for _, y := range g.b {
 		if !slices.ContainsFunc(g.a, func(x *run) bool { return x.Manifest.Seed == y.Manifest.Seed }) {
-			g.lone[1] = append(g.lone[1], y)
+			g.unpaired[1] = append(g.unpaired[1], y)
 		}
 	}
 }

@@ -81,9 +81,9 @@ func dropPercentages(t *tabular.Grid) {
 }
 
 func (c *Comparison) title(g *Group) string {
-	parts := []string{"A: " + c.A.called(), "B: " + c.B.called()}
+	parts := []string{"A: " + c.A.displayName(), "B: " + c.B.displayName()}
 	if len(g.Of) > 0 {
-		parts = append(parts, placeOf(g.Of))
+		parts = append(parts, formatDimensions(g.Of))
 	}
 	switch n := len(g.runs.pairs); {
 	case !g.Paired:
@@ -96,7 +96,7 @@ func (c *Comparison) title(g *Group) string {
 	return strings.Join(parts, " · ")
 }
 
-func (s SideNote) called() string {
+func (s SideInfo) displayName() string {
 	if s.Name == "A" || s.Name == "B" {
 		return s.Path
 	}
@@ -163,7 +163,7 @@ func (c *Comparison) sheet() *tabular.Grid {
 	g := &tabular.Grid{Header: []string{"group", "metric", "unit", "better", "verdict", "a", "b", "difference", "relative", "low", "high",
 		"test", "pairs", "lower", "higher", "p", "p_holm"}}
 	for i := range c.Groups {
-		of := placeOf(c.Groups[i].Of)
+		of := formatDimensions(c.Groups[i].Of)
 		for k := range c.Groups[i].Rows {
 			r := &c.Groups[i].Rows[k]
 			g.Rows = append(g.Rows, []string{of, r.Metric, r.Unit, r.BetterWhen, string(r.Verdict), tabular.Exact(r.A), tabular.Exact(r.B), tabular.Exact(r.Difference),

@@ -36,7 +36,7 @@ var phrases = map[string][2]string{
 	"verdicts.deadlock":       {"deadlocks %s fewer times", "deadlocks %s more times"},
 }
 
-var jobWords = map[string]string{"wait.by_job_seconds": "starts", "jct.by_job_seconds": "finishes"}
+var jobVerbs = map[string]string{"wait.by_job_seconds": "starts", "jct.by_job_seconds": "finishes"}
 
 // sentences summarises a group in self-contained sentences, regressions first.
 func (c *Comparison) sentences(g *Group) []string {
@@ -74,7 +74,7 @@ func (c *Comparison) sentence(g *Group, r *Row) string {
 	line := fmt.Sprintf("%s %s than %s%s", c.B.Name, r.phrase(), c.A.Name, g.where())
 	switch {
 	case ofJobs:
-		words := jobWords[r.Metric]
+		words := jobVerbs[r.Metric]
 		line = fmt.Sprintf("%s %s %d of %s sooner and %d later than %s%s, the median by %s", c.B.Name, words, r.Lower, text.Count(r.Pairs, "job"), r.Higher, c.A.Name, g.where(), r.signed(r.d))
 	case math.IsInf(r.d, -1):
 		line = fmt.Sprintf("%s of %s is %s%s, where that of %s is never", r.Metric, c.B.Name, r.metric.Text(r.b, r.B != nil), g.where(), c.A.Name)

@@ -27,7 +27,7 @@ func (c *Comparison) note(code, format string, args ...any) {
 }
 
 func (c *Comparison) warn() {
-	for _, text := range c.pairing.alone {
+	for _, text := range c.pairing.unmatched {
 		c.note("no-partner", "%s: left out", text)
 	}
 	for i := range c.Groups {
@@ -36,7 +36,7 @@ func (c *Comparison) warn() {
 		c.warnOfInputs(g)
 		c.warnOfJobs(g)
 	}
-	c.warnOfOneRun()
+	c.warnOfSamePath()
 }
 
 func (c *Comparison) warnOfSeeds(g *Group) {
@@ -48,8 +48,8 @@ func (c *Comparison) warnOfSeeds(g *Group) {
 		}
 		return
 	}
-	if lone := len(g.runs.lone[0]) + len(g.runs.lone[1]); lone > 0 {
-		c.note("no-partner", "the other side has no run with the seed of %s%s: left out", text.Count(lone, "run"), g.where())
+	if unpaired := len(g.runs.unpaired[0]) + len(g.runs.unpaired[1]); unpaired > 0 {
+		c.note("no-partner", "the other side has no run with the seed of %s%s: left out", text.Count(unpaired, "run"), g.where())
 	}
 	if p := g.runs.pairs[0]; p[0].Manifest.Seed != p[1].Manifest.Seed {
 		c.note("seeds-differ", "the runs%s have the seeds %d and %d: differences may be due to chance", g.where(), p[0].Manifest.Seed, p[1].Manifest.Seed)
@@ -130,8 +130,8 @@ func (c *Comparison) warnOfJobs(g *Group) {
 	if g.Jobs == nil {
 		return
 	}
-	if lone := g.Jobs.OnlyA + g.Jobs.OnlyB; lone > 0 {
-		c.note("jobs-without-partner", "only one side has %s%s (%d in A, %d in B): the sides differ in demand", text.Count(lone, "job"), g.where(), g.Jobs.OnlyA, g.Jobs.OnlyB)
+	if unpaired := g.Jobs.OnlyA + g.Jobs.OnlyB; unpaired > 0 {
+		c.note("jobs-without-partner", "only one side has %s%s (%d in A, %d in B): the sides differ in demand", text.Count(unpaired, "job"), g.where(), g.Jobs.OnlyA, g.Jobs.OnlyB)
 	}
 	if g.Jobs.Changed > 0 {
 		c.note("jobs-differ", "submission, work or size differs%s for %d of %s: the sides differ in demand", g.where(), g.Jobs.Changed, text.Count(g.Jobs.Paired, "job"))
@@ -144,7 +144,7 @@ func (c *Comparison) warnOfJobs(g *Group) {
 
 func isByJob(m *report.Metric) bool { return slices.Contains(jobMetrics, m) }
 
-func (c *Comparison) warnOfOneRun() {
+func (c *Comparison) warnOfSamePath() {
 	if c.A.Path == c.B.Path {
 		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))
 	}

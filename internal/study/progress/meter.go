@@ -25,7 +25,7 @@ func start(bar *Bar, text string) *Meter {
 	stopped := make(chan struct{})
 	m := &Meter{bar: bar, text: text, stop: sync.OnceFunc(func() { close(stopped) })}
 	m.drawing.Go(func() {
-		for pause := time.Second; ; pause = 2 * often {
+		for pause := time.Second; ; pause = 2 * redrawInterval {
 			select {
 			case <-time.After(pause):
 				bar.mu.Lock()

@@ -13,7 +13,7 @@ import (
 type Bar struct {
 	mu     sync.Mutex
 	out    io.Writer
-	what   string
+	unit   string
 	start  time.Time
 	shown  time.Time
 	width  int // of the current line
@@ -22,7 +22,7 @@ type Bar struct {
 }
 
 // New returns a bar that counts a unit such as "runs", or nil unless out is a terminal.
-func New(out io.Writer, what string) *Bar {
+func New(out io.Writer, unit string) *Bar {
 	f, ok := out.(*os.File)
 	if !ok {
 		return nil
@@ -31,14 +31,14 @@ func New(out io.Writer, what string) *Bar {
 	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
 		return nil
 	}
-	return newBar(out, what, time.Now)
+	return newBar(out, unit, time.Now)
 }
 
-func newBar(out io.Writer, what string, now func() time.Time) *Bar {
-	return &Bar{out: out, what: what, start: now(), now: now}
+func newBar(out io.Writer, unit string, now func() time.Time) *Bar {
+	return &Bar{out: out, unit: unit, start: now(), now: now}
 }
 
-const often = 100 * time.Millisecond
+const redrawInterval = 100 * time.Millisecond
 
 // Set updates the counts. Reused items are part of done but not of the time estimate.
 func (b *Bar) Set(done, all, reused int) {
@@ -48,7 +48,7 @@ func (b *Bar) Set(done, all, reused int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	t := b.now()
-	if done < all && t.Sub(b.shown) < often {
+	if done < all && t.Sub(b.shown) < redrawInterval {
 		return
 	}
 	b.shown, b.reused = t, reused
@@ -67,7 +67,7 @@ func (b *Bar) line(done, all int, spent time.Duration) string {
 	if all > 0 {
 		full = barWidth * done / all
 	}
-	line := fmt.Sprintf("%s %d of %d %s", blocks(full), done, all, b.what)
+	line := fmt.Sprintf("%s %d of %d %s", blocks(full), done, all, b.unit)
 	if b.reused > 0 {
 		line += fmt.Sprintf(", %d reused", b.reused)
 	}

@@ -9,18 +9,18 @@ import (
 
 // Answer is the result of Find.
 type Answer struct {
-	Version    string   `json:"version,omitempty"`
-	Scenario   string   `json:"scenario,omitempty"`
-	Field      string   `json:"field"`
-	From       string   `json:"from"`
-	To         string   `json:"to"`
-	Count      int      `json:"values"` // number of candidate values
-	Targets    []string `json:"targets"`
-	Confidence float64  `json:"confidence,omitempty"` // of several seeds
-	Share      float64  `json:"share,omitempty"`
-	Needed     int      `json:"seeds_needed,omitempty"` // that must meet the targets
-	Seeds      []uint64 `json:"seeds"`
-	Policies   []Found  `json:"policies"`
+	Version    string         `json:"version,omitempty"`
+	Scenario   string         `json:"scenario,omitempty"`
+	Field      string         `json:"field"`
+	From       string         `json:"from"`
+	To         string         `json:"to"`
+	Count      int            `json:"values"` // number of candidate values
+	Targets    []string       `json:"targets"`
+	Confidence float64        `json:"confidence,omitempty"` // of several seeds
+	Share      float64        `json:"share,omitempty"`
+	Needed     int            `json:"seeds_needed,omitempty"` // that must meet the targets
+	Seeds      []uint64       `json:"seeds"`
+	Policies   []PolicyResult `json:"policies"`
 
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings"`
@@ -29,7 +29,7 @@ type Answer struct {
 }
 
 // PolicyResult is the answer for one policy.
-type Found struct {
+type PolicyResult struct {
 	Policy   string   `json:"policy"`
 	Met      bool     `json:"met"`    // an evaluated value meets the targets
 	Answer   []string `json:"answer"` // the first such value, per varied field; null if none
@@ -64,7 +64,7 @@ type Flat struct {
 
 // AllMet reports whether every policy has an answer.
 func (a *Answer) AllMet() bool {
-	return !slices.ContainsFunc(a.Policies, func(f Found) bool { return !f.Met })
+	return !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return !f.Met })
 }
 
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
@@ -83,8 +83,8 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	return a
 }
 
-func (s *search) found() *Found {
-	f := &Found{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, answer: -1, steady: -1}
+func (s *search) result() *PolicyResult {
+	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, answer: -1, steady: -1}
 	first, steady := s.first(), s.steady()
 	for i, p := range s.points {
 		if p == nil {
@@ -106,7 +106,7 @@ func (s *search) found() *Found {
 }
 
 // conclude derives the answer, plateaus and summary from the curve.
-func (f *Found) conclude(q *Question) {
+func (f *PolicyResult) conclude(q *Question) {
 	if f.answer >= 0 {
 		best := &f.Curve[f.answer]
 		f.Met, f.Answer = true, best.Values
@@ -117,13 +117,13 @@ func (f *Found) conclude(q *Question) {
 	if !f.Monotone && f.steady >= 0 {
 		f.Steady = f.Curve[f.steady].Values
 	}
-	for _, metric := range q.asked() {
+	for _, metric := range q.targetMetrics() {
 		f.Levels = append(f.Levels, f.level(metric))
 	}
 	f.Sentences = f.sentences(q)
 }
 
-func (f *Found) level(metric string) Level {
+func (f *PolicyResult) level(metric string) Level {
 	last := len(f.Curve) - 1
 	l := Level{Metric: metric, plateau: last}
 	for l.plateau > 0 && same(metric, &f.Curve[last], &f.Curve[l.plateau-1]) {
@@ -153,7 +153,7 @@ func flats(metric string, curve []Point) []Flat {
 }
 
 // warn adds caveats on changing demand and on seeds without effect.
-func (s *search) warn(f *Found) {
+func (s *search) warn(f *PolicyResult) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
 	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
 		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())

@@ -50,13 +50,13 @@ type demand struct {
 }
 
 type task struct {
-	of   *shared
+	of   *sharedScenario
 	seed int
 	to   *Seed
 }
 
 // sharedScenario builds a value's scenario on first use and releases it after the last.
-type shared struct {
+type sharedScenario struct {
 	mu   sync.Mutex
 	make func() (*scenario.Scenario, error)
 	made *scenario.Scenario
@@ -64,7 +64,7 @@ type shared struct {
 	left int
 }
 
-func (s *shared) take() (*scenario.Scenario, error) {
+func (s *sharedScenario) take() (*scenario.Scenario, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.made == nil && s.err == nil {
@@ -86,7 +86,7 @@ func (s *search) evaluate(values []int) error {
 	var tasks []task
 	for _, i := range values {
 		s.points[i] = &Point{Values: s.q.Values[i], Seeds: make([]Seed, n)}
-		of := &shared{left: n, make: func() (*scenario.Scenario, error) { return s.q.Build(i) }}
+		of := &sharedScenario{left: n, make: func() (*scenario.Scenario, error) { return s.q.Build(i) }}
 		for k := range n {
 			tasks = append(tasks, task{of, k, &s.points[i].Seeds[k]})
 		}
@@ -99,7 +99,7 @@ func (s *search) evaluate(values []int) error {
 		}
 	})
 	err := study.Each(s.ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
-		return s.play(ctx, &tasks[i], func(share float64) { progress(i, share) })
+		return s.simulate(ctx, &tasks[i], func(share float64) { progress(i, share) })
 	})
 	if err != nil {
 		return err
@@ -107,11 +107,11 @@ func (s *search) evaluate(values []int) error {
 	for _, i := range values {
 		s.points[i].sum(s.need)
 	}
-	s.judge()
+	s.markEligible()
 	return nil
 }
 
-func (s *search) play(ctx context.Context, t *task, progress func(share float64)) error {
+func (s *search) simulate(ctx context.Context, t *task, progress func(share float64)) error {
 	sc, err := t.of.take()
 	if err != nil {
 		return err

@@ -24,7 +24,7 @@ func TestParseVary(t *testing.T) {
 		{specs: "nodes=4,4,8;queues[0].quota.gpu=32,40,40", field: "nodes + queues[0].quota.gpu", first: "4 / 32", last: "8 / 40", extreme: "first"},
 		{specs: "nodes=4,8,4", err: "nodes: 4 is listed twice"},
 		{specs: "nodes=4..8;nodes=8..4", err: "--vary nodes=8..4: nodes is varied already"},
-		{specs: "policy=gang,per-pod", err: "ask for some with --policy"},
+		{specs: "policy=gang,per-pod", err: "select policies with --policy"},
 		{specs: "waitForPodsReady.tiemout=1m..30m:1m", err: "waitForPodsReady.tiemout: unknown field (did you mean timeout?)"},
 		{specs: "waitForPodsReady.timeout=1m..30q:1m", err: "\"30q\": expected a duration"},
 		{specs: "nodes", err: "expected FIELD=LO..HI"},

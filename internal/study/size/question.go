@@ -168,7 +168,7 @@ func union(a, b []string) []string {
 var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds", "utilisation", "jobs.unfinished",
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.from_seconds", "window.to_seconds"}
 
-func (q *Question) asked() []string {
+func (q *Question) targetMetrics() []string {
 	var names []string
 	for _, t := range q.Targets {
 		names = union(names, []string{t.Metric})
@@ -176,7 +176,7 @@ func (q *Question) asked() []string {
 	return names
 }
 
-func (q *Question) metrics() []string { return union(q.asked(), Shown) }
+func (q *Question) metrics() []string { return union(q.targetMetrics(), Shown) }
 
 func pick(vs report.Values, names []string) report.Values {
 	out := make(report.Values, len(names))

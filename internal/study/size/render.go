@@ -49,16 +49,16 @@ type column struct {
 
 // columns returns the numeric columns. With several seeds, target ranges replace the p90.
 func (a *Answer) columns() []column {
-	asked := a.question.asked()
-	names := union([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, asked)
+	targetMetrics := a.question.targetMetrics()
+	names := union([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, targetMetrics)
 	var all []column
 	for _, name := range names {
-		isAsked := slices.Contains(asked, name)
-		if name == "wait.p90_seconds" && len(a.Seeds) > 1 && !isAsked {
+		isTarget := slices.Contains(targetMetrics, name)
+		if name == "wait.p90_seconds" && len(a.Seeds) > 1 && !isTarget {
 			continue
 		}
 		all = append(all, metricColumn(name))
-		if isAsked && len(a.Seeds) > 1 {
+		if isTarget && len(a.Seeds) > 1 {
 			all = append(all, column{"range", func(p *Point) string { return p.ends(name) }})
 		}
 	}
@@ -75,16 +75,16 @@ func (a *Answer) columns() []column {
 
 // leavesWork reports whether any run has an unfinished job.
 func (a *Answer) leavesWork() bool {
-	return slices.ContainsFunc(a.Policies, func(f Found) bool {
+	return slices.ContainsFunc(a.Policies, func(f PolicyResult) bool {
 		return slices.ContainsFunc(f.Curve, func(p Point) bool { return p.Undone.Unfinished.Jobs > 0 })
 	})
 }
 
 // shortHeaders abbreviate the default metric columns.
-var heads = map[string]string{"wait.p50_seconds": "p50 wait", "wait.p90_seconds": "p90", "wait.p95_seconds": "p95", "wait.max_seconds": "max"}
+var shortHeaders = map[string]string{"wait.p50_seconds": "p50 wait", "wait.p90_seconds": "p90", "wait.p95_seconds": "p95", "wait.max_seconds": "max"}
 
 func metricColumn(name string) column {
-	return column{cmp.Or(heads[name], name), func(p *Point) string { return p.text(name) }}
+	return column{cmp.Or(shortHeaders[name], name), func(p *Point) string { return p.text(name) }}
 }
 
 func shareColumn(head string, of func(s Split) float64) column {
@@ -98,7 +98,7 @@ func loadText(load *float64) string {
 	return strconv.FormatFloat(*load, 'f', 2, 64)
 }
 
-func (a *Answer) grid(f *Found) *tabular.Grid {
+func (a *Answer) grid(f *PolicyResult) *tabular.Grid {
 	columns := a.columns()
 	g := &tabular.Grid{Title: a.title(f), Header: a.head(columns),
 		Sentences: append(slices.Clone(f.Sentences), f.period())}
@@ -109,7 +109,7 @@ func (a *Answer) grid(f *Found) *tabular.Grid {
 }
 
 // period names the time that the shares of capacity cover.
-func (f *Found) period() string {
+func (f *PolicyResult) period() string {
 	var runs []report.Values
 	for i := range f.Curve {
 		for k := range f.Curve[i].Seeds {
@@ -156,7 +156,7 @@ func (a *Answer) short() string {
 	return strings.Join(parts, " / ")
 }
 
-func (a *Answer) title(f *Found) string {
+func (a *Answer) title(f *PolicyResult) string {
 	parts := []string{f.Policy, a.seedText()}
 	if a.Scenario != "" {
 		parts = append([]string{a.Scenario}, parts...)

@@ -24,24 +24,24 @@ type search struct {
 }
 
 // run scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.
-func (s *search) run() (*Found, error) {
+func (s *search) run() (*PolicyResult, error) {
 	first := scanPoints
 	if s.q.All {
 		first = len(s.points)
 	}
-	if err := s.look(scan(len(s.points), first)...); err != nil {
+	if err := s.visit(scan(len(s.points), first)...); err != nil {
 		return nil, err
 	}
 	if err := s.narrow(); err != nil {
 		return nil, err
 	}
-	if err := s.doubt(); err != nil {
+	if err := s.checkNeighbours(); err != nil {
 		return nil, err
 	}
 	if err := s.level(); err != nil {
 		return nil, err
 	}
-	return s.found(), nil
+	return s.result(), nil
 }
 
 // scan returns min(n, most) evenly spaced positions, including both ends.
@@ -58,7 +58,7 @@ func scan(n, most int) []int {
 }
 
 // visit evaluates the positions that are in range and not yet evaluated.
-func (s *search) look(at ...int) error {
+func (s *search) visit(at ...int) error {
 	fresh := slices.DeleteFunc(slices.Clone(at), func(i int) bool { return i < 0 || i >= len(s.points) || s.points[i] != nil })
 	if len(fresh) == 0 {
 		return nil
@@ -112,7 +112,7 @@ func (s *search) before(i int) int {
 func (s *search) bisect(no, yes int, has func(p *Point) bool) error {
 	for yes-no > 1 {
 		middle := no + (yes-no)/2
-		if err := s.look(middle); err != nil {
+		if err := s.visit(middle); err != nil {
 			return err
 		}
 		if has(s.points[middle]) {
@@ -125,7 +125,7 @@ func (s *search) bisect(no, yes int, has func(p *Point) bool) error {
 }
 
 // checkNeighbours evaluates around the answer, and all earlier values if the curve is not monotone.
-func (s *search) doubt() error {
+func (s *search) checkNeighbours() error {
 	answer := s.first()
 	if answer < 0 {
 		return nil
@@ -134,14 +134,14 @@ func (s *search) doubt() error {
 	for d := 1; d <= neighbours; d++ {
 		near = append(near, answer-d, answer+d)
 	}
-	if err := s.look(near...); err != nil {
+	if err := s.visit(near...); err != nil {
 		return err
 	}
 	answer = s.first()
 	if s.monotone() || answer > maxExhaustive {
 		return nil
 	}
-	return s.look(scan(answer, answer)...)
+	return s.visit(scan(answer, answer)...)
 }
 
 // monotone reports whether all evaluated values after the answer also meet the targets.
@@ -167,7 +167,7 @@ func (s *search) steady() int {
 
 // level bisects for the start of each target metric's final plateau.
 func (s *search) level() error {
-	for _, metric := range s.q.asked() {
+	for _, metric := range s.q.targetMetrics() {
 		from := s.levelFrom(metric)
 		if err := s.bisect(s.before(from), from, func(p *Point) bool { return s.asLast(metric, p) }); err != nil {
 			return err

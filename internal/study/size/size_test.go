@@ -13,8 +13,8 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// ask makes a question about one of the shipped scenarios.
-func ask(t *testing.T, file string, vary []string, targets ...string) *Question {
+// newQuestion makes a question about one of the shipped scenarios.
+func newQuestion(t *testing.T, file string, vary []string, targets ...string) *Question {
 	t.Helper()
 	const dir = "../../../testdata/scenarios/"
 	f, err := scenario.LoadFile(dir + file)
@@ -42,7 +42,7 @@ func askOf(t *testing.T, f *scenario.File, vary []string, targets ...string) *Qu
 }
 
 // answer finds the answer for the only policy.
-func answer(t *testing.T, q *Question) (*Answer, *Found) {
+func answer(t *testing.T, q *Question) (*Answer, *PolicyResult) {
 	t.Helper()
 	a, err := Find(t.Context(), q)
 	if err != nil {
@@ -63,7 +63,7 @@ func parse(t *testing.T, text string) *scenario.File {
 	return f
 }
 
-func looked(f *Found) string {
+func looked(f *PolicyResult) string {
 	var all []string
 	for i := range f.Curve {
 		all = append(all, label(f.Curve[i].Values))
@@ -81,7 +81,7 @@ func TestBursts(t *testing.T) {
 		{"gpu_hours.no_demand>=20%", "7"},
 		{"wait.p50_seconds<0", ""},
 	} {
-		_, f := answer(t, ask(t, "bursts.yaml", []string{"nodes=4..10"}, c.target))
+		_, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=4..10"}, c.target))
 		if got := label(f.Answer); got != c.want || f.Met != (c.want != "") {
 			t.Errorf("%s: %q, want %q", c.target, got, c.want)
 		}
@@ -89,7 +89,7 @@ func TestBursts(t *testing.T) {
 }
 
 func TestBurstsCurve(t *testing.T) {
-	a, f := answer(t, ask(t, "bursts.yaml", []string{"cluster.nodes[0].count=4..10"}, "wait.p95_seconds<=30m"))
+	a, f := answer(t, newQuestion(t, "bursts.yaml", []string{"cluster.nodes[0].count=4..10"}, "wait.p95_seconds<=30m"))
 	var b strings.Builder
 	if err := a.Render(&b, "table"); err != nil {
 		t.Fatal(err)
@@ -124,7 +124,7 @@ useful, bound (allocated, idle), blocked and free are shares of the window: 0s t
 
 // Only the scan, two bisections and the neighbours are evaluated.
 func TestBisection(t *testing.T) {
-	q := ask(t, "bursts.yaml", []string{"nodes=1..1000"}, "wait.p95_seconds<=30m")
+	q := newQuestion(t, "bursts.yaml", []string{"nodes=1..1000"}, "wait.p95_seconds<=30m")
 	_, f := answer(t, q)
 	if label(f.Answer) != "5" || !f.Monotone {
 		t.Errorf("the answer is %v", f.Answer)
@@ -202,7 +202,7 @@ func TestNotMonotone(t *testing.T) {
 		if got := label(f.Steady); (got == "") != (c.from == "") || c.from != "" && atoi(got) < atoi(c.from) {
 			t.Errorf("%s: steady from %q, want %q", c.name, got, c.from)
 		}
-		if text := strings.Join(a.Policies[0].Sentences, " "); !strings.Contains(text, "The targets do not go on to hold") {
+		if text := strings.Join(a.Policies[0].Sentences, " "); !strings.Contains(text, "The targets is not monotone") {
 			t.Errorf("%s: it does not say so: %s", c.name, text)
 		}
 	}
@@ -215,7 +215,7 @@ func atoi(s string) (n int) {
 
 // Two opposing targets both hold only between two scanned values.
 func TestNarrowWindow(t *testing.T) {
-	_, f := answer(t, ask(t, "bursts.yaml", []string{"nodes=1..40"}, "wait.p90_seconds==0", "utilisation>=51%"))
+	_, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=1..40"}, "wait.p90_seconds==0", "utilisation>=51%"))
 	if label(f.Answer) != "9" || f.Monotone {
 		t.Errorf("%q, monotone %v; looked at %s", label(f.Answer), f.Monotone, looked(f))
 	}
@@ -236,7 +236,7 @@ func TestNullMeetsNothing(t *testing.T) {
 }
 
 func TestDescending(t *testing.T) {
-	q := ask(t, "bursts.yaml", []string{"nodes=10..4"}, "utilisation>=70%")
+	q := newQuestion(t, "bursts.yaml", []string{"nodes=10..4"}, "utilisation>=70%")
 	a, f := answer(t, q)
 	if label(f.Answer) != "7" || !strings.Contains(f.Sentences[0], "nodes = 7 is the largest from 10 to 4 that meets") {
 		t.Errorf("%v: %s", f.Answer, f.Sentences[0])
@@ -310,13 +310,13 @@ until: 3d
 
 // Resizing the declared cluster also changes a synthetic load, which gives a warning.
 func TestChangingDemandWarns(t *testing.T) {
-	q := ask(t, "office.yaml", []string{"cluster.synthetic.hosts=4..5"}, "wait.p95_seconds<=2h")
+	q := newQuestion(t, "office.yaml", []string{"cluster.synthetic.hosts=4..5"}, "wait.p95_seconds<=2h")
 	q.Labels = []string{"gang"}
 	a, _ := answer(t, q)
 	if text := strings.Join(a.Warnings, "\n"); !strings.Contains(text, "the jobs change with cluster.synthetic.hosts too") || !strings.Contains(text, "vary nodes") {
 		t.Errorf("warnings %q", text)
 	}
-	q = ask(t, "office.yaml", []string{"scale.load=1..2"}, "wait.p95_seconds<=2h")
+	q = newQuestion(t, "office.yaml", []string{"scale.load=1..2"}, "wait.p95_seconds<=2h")
 	q.Labels = []string{"gang"}
 	if a, _ := answer(t, q); len(a.Warnings) != 0 {
 		t.Errorf("warnings %q of what is meant", a.Warnings)
@@ -324,7 +324,7 @@ func TestChangingDemandWarns(t *testing.T) {
 }
 
 func TestSeedsThatDoNothing(t *testing.T) {
-	q := ask(t, "bursts.yaml", []string{"nodes=4..6"}, "wait.p95_seconds<=30m")
+	q := newQuestion(t, "bursts.yaml", []string{"nodes=4..6"}, "wait.p95_seconds<=30m")
 	q.Seeds = []uint64{1, 2, 3, 4, 5}
 	a, f := answer(t, q)
 	if label(f.Answer) != "5" || len(a.Warnings) != 1 || !strings.Contains(a.Warnings[0], "the seed changes nothing") {
@@ -352,7 +352,7 @@ func TestNeeded(t *testing.T) {
 
 func TestErrors(t *testing.T) {
 	q := func(change func(q *Question)) error {
-		q := ask(t, "bursts.yaml", []string{"nodes=4..6"}, "wait.p95_seconds<=30m")
+		q := newQuestion(t, "bursts.yaml", []string{"nodes=4..6"}, "wait.p95_seconds<=30m")
 		change(q)
 		_, err := Find(t.Context(), q)
 		return err
@@ -410,7 +410,7 @@ policies: [gang]
 
 // Varying the seed conflicts with --seeds.
 func TestVariedSeed(t *testing.T) {
-	q := ask(t, "bursts.yaml", []string{"seed=1..3"}, "wait.p95_seconds<=30d")
+	q := newQuestion(t, "bursts.yaml", []string{"seed=1..3"}, "wait.p95_seconds<=30d")
 	if _, f := answer(t, q); label(f.Answer) != "1" {
 		t.Errorf("the first seed is %v", f.Answer)
 	}
@@ -422,7 +422,7 @@ func TestVariedSeed(t *testing.T) {
 
 // The end of a range is evaluated for any step.
 func TestTheEndIsTried(t *testing.T) {
-	a, f := answer(t, ask(t, "bursts.yaml", []string{"nodes=2..5:2"}, "wait.p95_seconds<=30m"))
+	a, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=2..5:2"}, "wait.p95_seconds<=30m"))
 	if looked(f) != "2 4 5" || label(f.Answer) != "5" || a.To != "5" {
 		t.Errorf("looked at %s, the answer is %v up to %s", looked(f), f.Answer, a.To)
 	}
@@ -436,7 +436,7 @@ func TestBadValues(t *testing.T) {
 		{"nodes=0..3", `--vary: nodes: "0": expected a whole number above 0`},
 		{"queues[research].quota.gpu=8..16", "queues has no entry research"},
 	} {
-		_, err := Find(t.Context(), ask(t, "bursts.yaml", []string{c.vary}, "wait.p95_seconds<=30m"))
+		_, err := Find(t.Context(), newQuestion(t, "bursts.yaml", []string{c.vary}, "wait.p95_seconds<=30m"))
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %s", c.vary, err, c.want)
 		}
@@ -445,7 +445,7 @@ func TestBadValues(t *testing.T) {
 
 func TestCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	q := ask(t, "bursts.yaml", []string{"nodes=4..60"}, "wait.p95_seconds<=30m")
+	q := newQuestion(t, "bursts.yaml", []string{"nodes=4..60"}, "wait.p95_seconds<=30m")
 	var runs atomic.Int64
 	q.Parallel, q.Progress = 1, func(done float64, begun int) {
 		if begun != scanPoints {
@@ -461,7 +461,7 @@ func TestCancelled(t *testing.T) {
 }
 
 func TestFormats(t *testing.T) {
-	a, _ := answer(t, ask(t, "bursts.yaml", []string{"nodes=4..5"}, "wait.p95_seconds<=30m"))
+	a, _ := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=4..5"}, "wait.p95_seconds<=30m"))
 	a.Assumptions = nil
 	for format, want := range map[string]string{
 		"csv": `policy,nodes,met,seeds_met,seeds,offered_load,useful,held_idle,free_unusable,free,wait.p95_seconds,wait.p95_seconds.low,wait.p95_seconds.high,wait.p50_seconds,`,

@@ -38,7 +38,7 @@ func (q *Question) at(p *Point) string {
 	if n := len(p.Seeds); n > 1 {
 		parts = append(parts, fmt.Sprintf("%d of %d seeds meet it", p.SeedsMet, n))
 	}
-	for _, name := range q.asked() {
+	for _, name := range q.targetMetrics() {
 		text := name + " is " + p.text(name)
 		if len(p.Seeds) > 1 {
 			text += " at the median, " + p.ends(name)
@@ -56,13 +56,13 @@ func (p *Point) ends(metric string) string {
 	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
-func (f *Found) sentences(q *Question) []string {
+func (f *PolicyResult) sentences(q *Question) []string {
 	all := []string{f.answerText(q)}
 	if f.answer >= 0 {
 		all = append(all, f.exactlyMet(q)...)
 	}
 	if !f.Monotone {
-		all = append(all, f.doubtText(q))
+		all = append(all, f.nonMonotoneText(q))
 	}
 	all = append(all, f.undoneSentences()...)
 	if len(f.Curve) > 1 {
@@ -70,11 +70,11 @@ func (f *Found) sentences(q *Question) []string {
 			all = append(all, f.levelText(&f.Levels[i]))
 		}
 	}
-	return append(all, fmt.Sprintf("Evaluated %s.", f.looked(q)))
+	return append(all, fmt.Sprintf("Evaluated %s.", f.coverage(q)))
 }
 
 // levelText describes a metric's flat ranges and plateau.
-func (f *Found) levelText(l *Level) string {
+func (f *PolicyResult) levelText(l *Level) string {
 	var parts []string
 	for _, flat := range l.Flat {
 		parts = append(parts, fmt.Sprintf("from %s to %s it stays %s", label(flat.From), label(flat.To), f.Curve[flat.from].text(l.Metric)))
@@ -88,7 +88,7 @@ func (f *Found) levelText(l *Level) string {
 	return l.Metric + ": " + strings.Join(parts, "; ") + "."
 }
 
-func (f *Found) answerText(q *Question) string {
+func (f *PolicyResult) answerText(q *Question) string {
 	span := fmt.Sprintf("%s to %s", label(q.Values[0]), label(q.Values[len(q.Values)-1]))
 	condition := q.condition()
 	if slices.ContainsFunc(f.Curve, func(p Point) bool { return p.passedOver }) {
@@ -125,7 +125,7 @@ func percent(p float64) string {
 var strict = map[string]string{"<=": "<", ">=": ">"}
 
 // exactlyMet flags targets that hold only because the bound is inclusive.
-func (f *Found) exactlyMet(q *Question) []string {
+func (f *PolicyResult) exactlyMet(q *Question) []string {
 	var out []string
 	for _, t := range q.Targets {
 		v, ok := f.Curve[f.answer].Metrics.Get(t.Metric)
@@ -137,7 +137,7 @@ func (f *Found) exactlyMet(q *Question) []string {
 }
 
 // nonMonotoneText names the first failing value after the answer.
-func (f *Found) doubtText(q *Question) string {
+func (f *PolicyResult) nonMonotoneText(q *Question) string {
 	for i := f.answer + 1; i < len(f.Curve); i++ {
 		p := &f.Curve[i]
 		if p.Met {
@@ -153,7 +153,7 @@ func (f *Found) doubtText(q *Question) string {
 }
 
 // coverage describes which values were evaluated.
-func (f *Found) looked(q *Question) string {
+func (f *PolicyResult) coverage(q *Question) string {
 	n := len(f.Curve)
 	switch {
 	case len(q.Values) == 1:

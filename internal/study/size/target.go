@@ -34,7 +34,7 @@ var operators = []struct {
 }
 
 // percentBases maps a unit to the metric that 100% refers to. For ratios, 100% is 1.
-var wholes = map[string]string{"GPU-hours": "gpu_hours.capacity", "jobs": "jobs.submitted"}
+var percentBases = map[string]string{"GPU-hours": "gpu_hours.capacity", "jobs": "jobs.submitted"}
 
 // ParseTarget parses METRIC OP VALUE. VALUE may be a duration for times, or a percentage of
 // capacity for GPU-hours and of submitted jobs for jobs.
@@ -77,7 +77,7 @@ func parseTarget(s string) (Target, error) {
 func (t *Target) read(unit string) error {
 	var err error
 	if percent, ok := strings.CutSuffix(t.text, "%"); ok {
-		whole, known := wholes[unit]
+		whole, known := percentBases[unit]
 		if !known && unit != "ratio" {
 			return fmt.Errorf("a percentage of %s has no meaning: expected a number of %s", t.Metric, unit)
 		}
@@ -85,7 +85,7 @@ func (t *Target) read(unit string) error {
 		if unit == "GPU-hours" && strings.HasPrefix(t.Metric, "window.") {
 			t.Of = "window." + whole
 		}
-		if t.Value, err = strconv.ParseFloat(strings.TrimSpace(percent), 64); err != nil || isEndless(t.Value) {
+		if t.Value, err = strconv.ParseFloat(strings.TrimSpace(percent), 64); err != nil || notFinite(t.Value) {
 			return fmt.Errorf("%q: expected a percentage such as 95%%", t.text)
 		}
 		t.Value /= 100
@@ -96,13 +96,13 @@ func (t *Target) read(unit string) error {
 		t.Value = float64(d) / 1e9
 		return err
 	}
-	if t.Value, err = strconv.ParseFloat(t.text, 64); err != nil || isEndless(t.Value) {
+	if t.Value, err = strconv.ParseFloat(t.text, 64); err != nil || notFinite(t.Value) {
 		return fmt.Errorf("%q: expected a number of %s", t.text, unit)
 	}
 	return nil
 }
 
-func isEndless(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }
+func notFinite(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }
 
 // Meets reports whether a run satisfies the bound. A null metric never does.
 func (t Target) Meets(vs report.Values) bool {

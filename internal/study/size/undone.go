@@ -76,9 +76,9 @@ func (p *Point) fitsFewerThan(other *Point) bool {
 	return false
 }
 
-// judge decides which of the points so far can be the answer. A quantile of waits can look good
+// markEligible decides which of the points so far can be the answer. A quantile of waits can look good
 // just because the largest jobs never run, so meeting the targets is not enough.
-func (s *search) judge() {
+func (s *search) markEligible() {
 	for _, p := range s.points {
 		if p == nil {
 			continue
@@ -91,7 +91,7 @@ func (s *search) judge() {
 }
 
 // undoneSentences describes excluded values, and unfinished work at the answer or the last value.
-func (f *Found) undoneSentences() []string {
+func (f *PolicyResult) undoneSentences() []string {
 	var out []string
 	at := len(f.Curve) - 1
 	if f.answer >= 0 {
@@ -112,7 +112,7 @@ func (f *Found) undoneSentences() []string {
 }
 
 // warnOfNeverFits warns of jobs that never fit at the answer or, without one, at the last value.
-func (s *search) warnOfNeverFits(f *Found) {
+func (s *search) warnOfNeverFits(f *PolicyResult) {
 	p := &f.Curve[len(f.Curve)-1]
 	if f.answer >= 0 {
 		p = &f.Curve[f.answer]

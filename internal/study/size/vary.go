@@ -32,7 +32,7 @@ func ParseVary(specs []string, f *scenario.File) (*Vary, error) {
 	for _, spec := range specs {
 		a, err := parseAxis(spec, f)
 		if err == nil {
-			err = v.refuse(a.path)
+			err = v.checkPath(a.path)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("--vary %s: %w", spec, err)
@@ -50,7 +50,7 @@ func ParseVary(specs []string, f *scenario.File) (*Vary, error) {
 }
 
 // checkPath rejects the policy and fields that are already varied.
-func (v *Vary) refuse(path string) error {
+func (v *Vary) checkPath(path string) error {
 	if path == "policy" || path == "policies" {
 		return fmt.Errorf("each policy is sized separately: select policies with --policy")
 	}

@@ -105,8 +105,8 @@ func same(t testing.TB, want, got string) {
 	}
 }
 
-// spoil changes a file in place.
-func spoil(t testing.TB, path string, how func(data []byte) []byte) {
+// corrupt changes a file in place.
+func corrupt(t testing.TB, path string, how func(data []byte) []byte) {
 	t.Helper()
 	data, err := os.ReadFile(path)
 	if err != nil {

@@ -90,7 +90,7 @@ func (p *Plan) removeOutdated(dir string) error {
 	defer staging.Hold()()
 	shown := p.shown()
 	switch s, err := Read(dir); {
-	case errors.Is(err, fs.ErrNotExist) || err == nil && p.made(s):
+	case errors.Is(err, fs.ErrNotExist) || err == nil && p.produces(s):
 		return nil
 	case err == nil:
 		shown = s.Shown

@@ -42,7 +42,7 @@ func TestReadRefuses(t *testing.T) {
 	for want, text := range map[string]string{
 		"damaged":                          string(whole[:len(whole)/2]),
 		"expected apiVersion":              strings.Replace(string(whole), `"Sweep"`, `"Run"`, 1),
-		"no id of a cell":                  strings.Replace(string(whole), id, "../../etc", 1),
+		"not a cell id":                    strings.Replace(string(whole), id, "../../etc", 1),
 		`"gang" is not on the axis`:        strings.Replace(string(whole), "\"values\": [\n        \"gang\"", "\"values\": [\n        \"gong\"", 1),
 		"at: 0 numbers, expected 2, one ":  strings.Replace(string(whole), "\"at\": [\n        0,\n        0\n      ]", "\"at\": []", 1),
 		"values: 0 values, expected 2, on": strings.Replace(string(whole), "\"values\": [\n        \"gang\",\n        \"5\"\n      ]", "\"values\": []", 1),
@@ -70,8 +70,8 @@ func TestReadRefuses(t *testing.T) {
 	}
 }
 
-// handmade is a sweep with given values of two metrics, null where below 0.
-func handmade(waits ...float64) *Sweep {
+// fixedSweep is a sweep with given values of two metrics, null where below 0.
+func fixedSweep(waits ...float64) *Sweep {
 	s := &Sweep{Name: "by hand", Axes: []Axis{
 		{Name: "policy", Paths: []string{"policy"}, Values: []string{"gang", "x|y"}},
 		{Name: "seed", Paths: []string{"seed"}, Values: []string{"1", "2", "3"}}},
@@ -135,7 +135,7 @@ Assumed:
 `,
 	} {
 		var b strings.Builder
-		if err := handmade(60, 3720, 120, -1, 30, -1).Write(&b, format); err != nil {
+		if err := fixedSweep(60, 3720, 120, -1, 30, -1).Write(&b, format); err != nil {
 			t.Fatal(err)
 		}
 		if diff := cmp.Diff(want, b.String()); diff != "" {
@@ -146,7 +146,7 @@ Assumed:
 
 // With excluded cells, rows aggregate different numbers of seeds.
 func TestTitleOfUnevenRows(t *testing.T) {
-	if got := handmade(1, 2, 3, 4, 5).title(1); got != "by hand · 5 cells · median (min – max) of 2 to 3 seeds" {
+	if got := fixedSweep(1, 2, 3, 4, 5).title(1); got != "by hand · 5 cells · median (min – max) of 2 to 3 seeds" {
 		t.Error(got)
 	}
 }
@@ -158,7 +158,7 @@ func TestMedianOfTwo(t *testing.T) {
 		a, b float64
 		want string
 	}{{60, 120, "1m30s (1m – 2m)"}, {60, 60, "1m"}, {60, -1, "never (1m – never)"}, {-1, -1, "never"}} {
-		s := handmade(c.b, c.a)
+		s := fixedSweep(c.b, c.a)
 		if got := spread(m, []*Cell{&s.Cells[0], &s.Cells[1]}); got != c.want {
 			t.Errorf("%v and %v: %s, want %s", c.a, c.b, got, c.want)
 		}
@@ -167,7 +167,7 @@ func TestMedianOfTwo(t *testing.T) {
 
 func TestWriteCSV(t *testing.T) {
 	var b strings.Builder
-	if err := handmade(60, 0.5, -1).Write(&b, "csv"); err != nil {
+	if err := fixedSweep(60, 0.5, -1).Write(&b, "csv"); err != nil {
 		t.Fatal(err)
 	}
 	lines := strings.Split(strings.TrimSpace(b.String()), "\n")
@@ -183,8 +183,8 @@ func TestWriteCSV(t *testing.T) {
 }
 
 func TestShownIsChecked(t *testing.T) {
-	s := handmade(60, 30)
-	wantError(t, s.Write(io.Discard, "tabel"), "did you mean table?")
+	s := fixedSweep(60, 30)
+	wantError(t, s.Write(io.Discard, "tabel"), "unknown format")
 	s.Shown = []string{"requeue"}
 	wantError(t, s.Write(io.Discard, "table"), "did you mean requeues?")
 	s.Shown = []string{"verdicts.*", "requeues"}

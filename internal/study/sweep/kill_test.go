@@ -24,8 +24,8 @@ keep: summary
 // raced is set under the race detector.
 var raced bool
 
-// whole200 is the folder of twoHundred, run in one go.
-func whole200(t *testing.T) string {
+// reference200 is the folder of twoHundred, run in one go.
+func reference200(t *testing.T) string {
 	t.Helper()
 	if testing.Short() || raced {
 		t.Skip("sweeps of 200 cells, ended in many ways: not with -short or -race")
@@ -83,8 +83,8 @@ func childOf(t *testing.T, dir, matrix string, prefix ...string) (*exec.Cmd, *by
 	return c, &errOut
 }
 
-// allWhole verifies every published cell and returns their number.
-func allWhole(t *testing.T, p *Plan, dir string) (whole int) {
+// verifyCells verifies every published cell and returns their number.
+func verifyCells(t *testing.T, p *Plan, dir string) (whole int) {
 	t.Helper()
 	for _, task := range p.tasks {
 		err := task.verify(filepath.Join(dir, cellsDir))
@@ -102,7 +102,7 @@ func allWhole(t *testing.T, p *Plan, dir string) (whole int) {
 
 // A killed sweep leaves only complete cells, and resuming gives the same bytes.
 func TestKilled(t *testing.T) {
-	want, dir := whole200(t), t.TempDir()
+	want, dir := reference200(t), t.TempDir()
 	p := planOf(t, twoHundred)
 	if len(p.tasks) != 200 {
 		t.Fatalf("%d runs", len(p.tasks))
@@ -118,7 +118,7 @@ func TestKilled(t *testing.T) {
 		late := time.AfterFunc(time.Duration(moments.IntN(60+15*kills))*time.Millisecond, func() { _ = c.Process.Kill() })
 		err := c.Wait()
 		late.Stop()
-		whole := allWhole(t, p, dir)
+		whole := verifyCells(t, p, dir)
 		if err == nil {
 			break
 		}
@@ -149,7 +149,7 @@ func TestFilesCannotGrow(t *testing.T) {
 	if !strings.Contains(errOut.String(), "too large") {
 		t.Errorf("the error is %s", errOut)
 	}
-	if whole := allWhole(t, p, dir); whole != 0 {
+	if whole := verifyCells(t, p, dir); whole != 0 {
 		t.Errorf("%d runs are done, in files that cannot be", whole)
 	}
 	run(t, p, Options{Dir: dir})
@@ -178,12 +178,12 @@ func TestDiskFull(t *testing.T) {
 	if _, err := exec.LookPath("unshare"); err != nil {
 		t.Skip("there is no unshare to mount a small disk with")
 	}
-	want, p := whole200(t), planOf(t, twoHundred)
+	want, p := reference200(t), planOf(t, twoHundred)
 	dir, errOut, exit := mounted(t, "size=2m", "", twoHundred)
 	if exit != 2 || !strings.Contains(errOut, "no space left on device") {
 		t.Fatalf("exit code %d and %q on a full disk", exit, errOut)
 	}
-	whole := allWhole(t, p, dir)
+	whole := verifyCells(t, p, dir)
 	if whole == 0 || whole == len(p.tasks) {
 		t.Errorf("%d runs fit on the disk, expected some", whole)
 	}
@@ -196,7 +196,7 @@ func TestDiskFull(t *testing.T) {
 
 // The cells folder becomes unwritable during a sweep.
 func TestUnwritableFromThenOn(t *testing.T) {
-	want, p, dir := whole200(t), planOf(t, twoHundred), t.TempDir()
+	want, p, dir := reference200(t), planOf(t, twoHundred), t.TempDir()
 	cells, aside := filepath.Join(dir, cellsDir), filepath.Join(dir, "aside")
 	_, err := p.Run(context.Background(), Options{Dir: dir, Progress: func(now Progress) {
 		if now.Done != 70 {
@@ -212,7 +212,7 @@ func TestUnwritableFromThenOn(t *testing.T) {
 	if err := errors.Join(os.Remove(cells), os.Rename(aside, cells)); err != nil {
 		t.Fatal(err)
 	}
-	if whole := allWhole(t, p, dir); whole < 70 || whole == len(p.tasks) {
+	if whole := verifyCells(t, p, dir); whole < 70 || whole == len(p.tasks) {
 		t.Errorf("%d runs are done, of the 70 that could be written", whole)
 	}
 	run(t, p, Options{Dir: dir})

@@ -35,13 +35,13 @@ func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel
 			return nil, err
 		}
 	}
-	if err := m.refuse(ctx, parallel); err != nil {
+	if err := m.validate(ctx, parallel); err != nil {
 		return nil, err
 	}
 	if err := p.prepare(dir); err != nil {
 		return nil, err
 	}
-	if err := study.Each(ctx, len(m.found), parallel, func(_ context.Context, i int) error { return m.take(m.found[i]) }); err != nil {
+	if err := study.Each(ctx, len(m.found), parallel, func(_ context.Context, i int) error { return m.fetch(m.found[i]) }); err != nil {
 		return nil, err
 	}
 	return p.Finish(dir)
@@ -88,30 +88,30 @@ func (m *merger) list(cells string) error {
 	return nil
 }
 
-// shownMost bounds lists in errors.
-const shownMost = 10
+// maxListed bounds lists in errors.
+const maxListed = 10
 
 // validate fails if a cell is foreign, missing or damaged.
-func (m *merger) refuse(ctx context.Context, parallel int) error {
+func (m *merger) validate(ctx context.Context, parallel int) error {
 	if len(m.foreign) > 0 {
-		return fmt.Errorf("cells from another study:\n%s", few(m.foreign))
+		return fmt.Errorf("cells from another study:\n%s", truncateLines(m.foreign))
 	}
-	there := map[*task]bool{}
+	available := map[*task]bool{}
 	for _, f := range m.found {
-		there[f.task] = true
+		available[f.task] = true
 	}
 	var missing []string
 	for i := range m.plan.cells {
-		if c := &m.plan.cells[i]; !there[c.task] {
+		if c := &m.plan.cells[i]; !available[c.task] {
 			missing = append(missing, m.plan.describe(c))
 		}
 	}
 	if len(missing) > 0 && len(m.earlier) > 0 {
 		return fmt.Errorf("%d of %s missing; run their shards with this version:\n%s\n%s",
-			len(missing), text.Count(len(m.plan.cells), "cell"), few(missing), few(m.earlier))
+			len(missing), text.Count(len(m.plan.cells), "cell"), truncateLines(missing), truncateLines(m.earlier))
 	}
 	if len(missing) > 0 {
-		return fmt.Errorf("%d of %s missing:\n%s", len(missing), text.Count(len(m.plan.cells), "cell"), few(missing))
+		return fmt.Errorf("%d of %s missing:\n%s", len(missing), text.Count(len(m.plan.cells), "cell"), truncateLines(missing))
 	}
 	return study.Each(ctx, len(m.found), parallel, func(_ context.Context, i int) error {
 		f := m.found[i]
@@ -122,15 +122,15 @@ func (m *merger) refuse(ctx context.Context, parallel int) error {
 	})
 }
 
-func few(lines []string) string {
-	if more := len(lines) - shownMost; more > 0 {
-		lines = append(slices.Clone(lines[:shownMost]), fmt.Sprintf("and %d more", more))
+func truncateLines(lines []string) string {
+	if more := len(lines) - maxListed; more > 0 {
+		lines = append(slices.Clone(lines[:maxListed]), fmt.Sprintf("and %d more", more))
 	}
 	return strings.Join(lines, "\n")
 }
 
 // fetch copies a cell to the destination unless a valid copy is there.
-func (m *merger) take(f foundCell) (err error) {
+func (m *merger) fetch(f foundCell) (err error) {
 	defer staging.Hold()()
 	if f.dir == m.cells || f.task.verify(m.cells) == nil {
 		return nil
@@ -190,7 +190,7 @@ func (p *Plan) foreign(dir string) string {
 		of = fmt.Sprintf("scenario %q", m.Scenario.Name)
 	}
 	what := fmt.Sprintf("%s: policy %s, seed %d of %s: ", dir, m.Label, m.Seed, of)
-	for _, s := range p.settings {
+	for _, s := range p.variants {
 		if s.manifest.Scenario.Hash != m.Scenario.Hash {
 			continue
 		}

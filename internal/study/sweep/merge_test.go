@@ -13,8 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// leave creates a partial file as a process killed two days ago would.
-func leave(t *testing.T, dir, name string) {
+// leavePartial creates a partial file as a process killed two days ago would.
+func leavePartial(t *testing.T, dir, name string) {
 	t.Helper()
 	path, at := filepath.Join(dir, name), time.Now().Add(-48*time.Hour)
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte("half"), 0o666)); err != nil {
@@ -103,7 +103,7 @@ func TestMergeOfForeignCells(t *testing.T) {
 func TestMergeOfDamage(t *testing.T) {
 	p := planOf(t, small)
 	a, b := shardOf(t, p, 0, 2), shardOf(t, p, 1, 2)
-	spoil(t, filepath.Join(b, cellsDir, p.tasks[1].id, "summary.json"), func(data []byte) []byte { return data[:20] })
+	corrupt(t, filepath.Join(b, cellsDir, p.tasks[1].id, "summary.json"), func(data []byte) []byte { return data[:20] })
 	_, _, err := mergeOf(t, p, a, b)
 	wantError(t, err, p.tasks[1].cell, "damaged")
 }
@@ -114,7 +114,7 @@ func TestMergePrunesLeftovers(t *testing.T) {
 	want, dir := finished(t, p, 0), t.TempDir()
 	run(t, p, Options{Dir: dir})
 	for _, left := range []string{cellsDir + "/" + tempPrefix + "0000000a-123/gang/summary.json", cellsDir + "/" + tempPrefix + "0000000a-4/y", stagePrefix + "0000000a-9/data/z"} {
-		leave(t, dir, filepath.FromSlash(left))
+		leavePartial(t, dir, filepath.FromSlash(left))
 	}
 	if _, err := p.Merge(context.Background(), dir, nil, 0); err != nil {
 		t.Fatal(err)
@@ -126,7 +126,7 @@ func TestMergePrunesLeftovers(t *testing.T) {
 func TestRefusedMergeWritesNothing(t *testing.T) {
 	p := planOf(t, small)
 	b := shardOf(t, p, 1, 2)
-	spoil(t, filepath.Join(b, cellsDir, p.tasks[1].id, "summary.json"), func(data []byte) []byte { return data[:20] })
+	corrupt(t, filepath.Join(b, cellsDir, p.tasks[1].id, "summary.json"), func(data []byte) []byte { return data[:20] })
 	fresh := filepath.Join(t.TempDir(), "out")
 	old := finished(t, planOf(t, "matrix: {policy: [gang], until: [1h]}\n"), 0)
 	before := files(t, old)

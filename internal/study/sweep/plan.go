@@ -30,15 +30,15 @@ type Plan struct {
 
 	study    *scenario.Study
 	version  string
-	cells    []planned  // in the order of the study
-	tasks    []*task    // distinct runs, the most expensive first
-	settings []*setting // the distinct scenarios
+	cells    []plannedCell // in the order of the study
+	tasks    []*task       // distinct runs, the most expensive first
+	variants []*variant    // the distinct scenarios
 
 	assumptions, warnings []string
 }
 
 // plannedCell maps axis values to a run. Cells with equivalent values share one.
-type planned struct {
+type plannedCell struct {
 	at     []int
 	values []string
 	task   *task
@@ -46,12 +46,12 @@ type planned struct {
 
 // task is one distinct run.
 type task struct {
-	id     string
-	key    json.RawMessage // hashed to give the id
-	of     *setting
-	choice int // index into the variant's policies
-	seed   uint64
-	cell   string // the task's first cell, for messages
+	id      string
+	key     json.RawMessage // hashed to give the id
+	variant *variant
+	choice  int // index into the variant's policies
+	seed    uint64
+	cell    string // the task's first cell, for messages
 }
 
 // NewPlan resolves a study's scenarios, at most parallel at a time, and assigns run ids for a
@@ -66,12 +66,12 @@ func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel in
 		p.Axes = append(p.Axes, newAxis(&s.Axes[i]))
 	}
 	of := p.group()
-	if err := study.Each(ctx, len(p.settings), parallel, func(_ context.Context, i int) error {
-		return p.settings[i].describe()
+	if err := study.Each(ctx, len(p.variants), parallel, func(_ context.Context, i int) error {
+		return p.variants[i].describe()
 	}); err != nil {
 		return nil, err
 	}
-	p.note()
+	p.collectNotes()
 	p.addCells(of)
 	p.sort()
 	return p, nil
@@ -79,7 +79,7 @@ func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel in
 
 // sort puts expensive runs first, which avoids stragglers and balances round-robin shards.
 func (p *Plan) sort() {
-	slices.SortStableFunc(p.tasks, func(a, b *task) int { return cmp.Compare(b.of.cost, a.of.cost) })
+	slices.SortStableFunc(p.tasks, func(a, b *task) int { return cmp.Compare(b.variant.cost, a.variant.cost) })
 }
 
 func newAxis(of *scenario.Axis) Axis {
@@ -100,25 +100,25 @@ func newAxis(of *scenario.Axis) Axis {
 func (a *Axis) Sets(path string) bool { return len(a.Paths) == 1 && a.Paths[0] == path }
 
 // group returns each cell's variant. Cells that differ only in policy and seed share one.
-func (p *Plan) group() []*setting {
+func (p *Plan) group() []*variant {
 	traces := &scenario.Traces{}
-	known := map[string]*setting{}
-	var of []*setting
+	known := map[string]*variant{}
+	var of []*variant
 	for _, at := range p.study.Cells() {
 		var set []scenario.Override
 		key := ""
 		for a, k := range at {
 			switch axis := &p.Axes[a]; {
 			case axis.Sets(policyPath):
-				set = append(set, p.every(a))
+				set = append(set, p.allPolicies(a))
 			case !axis.Sets(seedPath):
 				set = append(set, p.study.Axes[a].Points[k].Set...)
 				key += fmt.Sprint(k, " ")
 			}
 		}
 		if known[key] == nil {
-			known[key] = &setting{study: p.study, set: set, traces: traces}
-			p.settings = append(p.settings, known[key])
+			known[key] = &variant{study: p.study, set: set, traces: traces}
+			p.variants = append(p.variants, known[key])
 		}
 		of = append(of, known[key])
 	}
@@ -126,7 +126,7 @@ func (p *Plan) group() []*setting {
 }
 
 // allPolicies sets all values of the policy axis at once, so that their runs share the jobs.
-func (p *Plan) every(axis int) scenario.Override {
+func (p *Plan) allPolicies(axis int) scenario.Override {
 	var list []scenario.Override
 	for _, point := range p.study.Axes[axis].Points {
 		list = append(list, point.Set...)
@@ -135,7 +135,7 @@ func (p *Plan) every(axis int) scenario.Override {
 }
 
 // collectNotes gathers the variants' distinct assumptions and warnings.
-func (p *Plan) note() {
+func (p *Plan) collectNotes() {
 	add := func(to *[]string, sentences []string) {
 		for _, s := range sentences {
 			if !slices.Contains(*to, s) {
@@ -144,17 +144,17 @@ func (p *Plan) note() {
 		}
 	}
 	p.assumptions, p.warnings = []string{}, []string{}
-	for _, s := range p.settings {
+	for _, s := range p.variants {
 		add(&p.assumptions, s.manifest.Assumptions)
 		add(&p.warnings, s.warnings)
 	}
 }
 
-func (p *Plan) addCells(of []*setting) {
+func (p *Plan) addCells(of []*variant) {
 	tasks := map[string]*task{}
 	for i, at := range p.study.Cells() {
-		c := planned{at: at, values: make([]string, len(at))}
-		t := &task{of: of[i], seed: of[i].seed}
+		c := plannedCell{at: at, values: make([]string, len(at))}
+		t := &task{variant: of[i], seed: of[i].seed}
 		for a, k := range at {
 			c.values[a] = p.Axes[a].Values[k]
 			switch axis := &p.Axes[a]; {
@@ -185,7 +185,7 @@ func mustSeed(s string) uint64 {
 }
 
 // describe names a cell by its values.
-func (p *Plan) describe(c *planned) string {
+func (p *Plan) describe(c *plannedCell) string {
 	var names []string
 	for a := range p.Axes {
 		names = append(names, p.Axes[a].Name+" "+c.values[a])
@@ -205,7 +205,7 @@ type identity struct {
 const folderFormat = 1
 
 func (p *Plan) identify(t *task) {
-	key, err := json.Marshal(identity{folderFormat, p.manifest(t), t.of.said, p.study.Keep})
+	key, err := json.Marshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep})
 	if err != nil {
 		panic("sweep: the identity of a cell cannot be written: " + err.Error())
 	}
@@ -215,25 +215,25 @@ func (p *Plan) identify(t *task) {
 
 // manifest returns the manifest fields that are known before the run.
 func (p *Plan) manifest(t *task) rundir.Manifest {
-	m := t.of.manifest
-	policy := t.of.policies[t.choice]
+	m := t.variant.manifest
+	policy := t.variant.policies[t.choice]
 	m.Version, m.Seed, m.Label, m.Policy = p.version, t.seed, policy.Label, policy.Name
 	m.Parameters = policy.Declaration.Complete(policy.Params)
 	return m
 }
 
 // defaultShards exceeds the typical number of machines, so that one slow machine delays little.
-const usualShards = 8
+const defaultShards = 8
 
 // Shards validates a requested shard count, or returns the default for 0.
-func (p *Plan) Shards(asked int) (int, error) {
+func (p *Plan) Shards(requested int) (int, error) {
 	switch {
-	case asked == 0:
-		return min(usualShards, len(p.tasks)), nil
-	case asked < 1 || asked > len(p.tasks):
-		return 0, fmt.Errorf("%d: expected 1 to %d, the number of runs", asked, len(p.tasks))
+	case requested == 0:
+		return min(defaultShards, len(p.tasks)), nil
+	case requested < 1 || requested > len(p.tasks):
+		return 0, fmt.Errorf("%d: expected 1 to %d, the number of runs", requested, len(p.tasks))
 	}
-	return asked, nil
+	return requested, nil
 }
 
 // Cells lists the cells with their ids and the shards in which they are run.

@@ -30,7 +30,7 @@ func (p *Plan) Finish(dir string) (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := staging.SweepAway(dir, stagePrefix); err != nil {
+	if err := staging.Prune(dir, stagePrefix); err != nil {
 		return nil, err
 	}
 	defer staging.Hold()()
@@ -70,7 +70,7 @@ func writeDurable(path string, data []byte) error {
 }
 
 // produces reports whether s is the result of this plan.
-func (p *Plan) made(s *Sweep) bool {
+func (p *Plan) produces(s *Sweep) bool {
 	own := p.index()
 	for i := range min(len(own.Cells), len(s.Cells)) {
 		own.Cells[i] = s.Cells[i] // compare only the cell's identity
@@ -112,13 +112,13 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 	return s, nil
 }
 
-var usual = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}
+var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}
 
 func (p *Plan) shown() []string {
 	if len(p.study.Metrics) > 0 {
 		return p.study.Metrics
 	}
-	return usual
+	return defaultMetrics
 }
 
 // Name returns the name of the study, or that of its scenario.

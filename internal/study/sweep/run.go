@@ -50,7 +50,7 @@ func (p *Plan) Run(ctx context.Context, o Options) (Progress, error) {
 	r := &runner{plan: p, cells: filepath.Join(o.Dir, cellsDir), report: o.Progress}
 	r.now.Runs = len(tasks)
 	r.count(Progress{})
-	err := study.Each(ctx, len(tasks), o.Parallel, func(ctx context.Context, i int) error { return r.one(ctx, tasks[i]) })
+	err := study.Each(ctx, len(tasks), o.Parallel, func(ctx context.Context, i int) error { return r.ensure(ctx, tasks[i]) })
 	if errors.Is(err, context.Canceled) {
 		err = &Interrupted{r.now}
 	}
@@ -74,7 +74,7 @@ func (p *Plan) prepare(dir string) error {
 	if err := probe.Remove(); err != nil {
 		return err
 	}
-	if err := staging.SweepAway(cells, tempPrefix); err != nil {
+	if err := staging.Prune(cells, tempPrefix); err != nil {
 		return err
 	}
 	return p.removeOutdated(dir)
@@ -91,7 +91,7 @@ type runner struct {
 }
 
 // ensure runs a task unless its cell is stored and intact.
-func (r *runner) one(ctx context.Context, t *task) error {
+func (r *runner) ensure(ctx context.Context, t *task) error {
 	err := t.verify(r.cells)
 	var damaged *damagedError
 	switch {
@@ -103,7 +103,7 @@ func (r *runner) one(ctx context.Context, t *task) error {
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
-	if err := r.plan.make(ctx, r.cells, t); err != nil {
+	if err := r.plan.execute(ctx, r.cells, t); err != nil {
 		return err
 	}
 	r.count(Progress{Done: 1})
@@ -121,24 +121,24 @@ func (r *runner) count(more Progress) {
 	}
 }
 
-func (p *Plan) make(ctx context.Context, cells string, t *task) error {
-	s, err := t.of.acquire()
+func (p *Plan) execute(ctx context.Context, cells string, t *task) error {
+	s, err := t.variant.acquire()
 	if err != nil {
 		return err
 	}
-	defer t.of.release()
+	defer t.variant.release()
 	own, err := s.WithSeed(t.seed)
 	if err != nil {
 		return err
 	}
-	outcome, err := p.play(ctx, own, t)
+	outcome, err := p.simulate(ctx, own, t)
 	if err != nil {
 		return err
 	}
 	return p.write(cells, t, outcome)
 }
 
-func (p *Plan) play(ctx context.Context, s *scenario.Scenario, t *task) (*study.Outcome, error) {
+func (p *Plan) simulate(ctx context.Context, s *scenario.Scenario, t *task) (*study.Outcome, error) {
 	choice := study.Choices(s)[t.choice]
 	outcomes, err := study.Run(ctx, s.Config, []study.Choice{choice}, study.Options{Record: p.study.Keep == "decisions", Parallel: 1})
 	if errors.Is(err, context.Canceled) {

@@ -31,7 +31,7 @@ func TestParseShard(t *testing.T) {
 		{"auto", "SLURM_ARRAY_TASK_ID=0 SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=0", "0/6"},
 		{"auto", "SLURM_ARRAY_TASK_ID=6 SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=1", "5/6"},
 		{"auto", "SLURM_ARRAY_TASK_ID=10 SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=0 SLURM_ARRAY_TASK_STEP=2", "5/6"},
-		{"auto", "SLURM_ARRAY_TASK_ID=9 SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=0", "task 9 is none of the 6"},
+		{"auto", "SLURM_ARRAY_TASK_ID=9 SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=0", "task 9 is outside the 6"},
 		{"auto", "SLURM_ARRAY_TASK_ID=x SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=0", `$SLURM_ARRAY_TASK_ID is "x"`},
 		{"auto", "SLURM_ARRAY_TASK_ID=1 SLURM_ARRAY_TASK_COUNT=6 SLURM_ARRAY_TASK_MIN=0 SLURM_ARRAY_TASK_STEP=0", `$SLURM_ARRAY_TASK_STEP is "0"`},
 	} {
@@ -58,7 +58,7 @@ func TestParts(t *testing.T) {
 		var most, all float64
 		for i := range rapid.IntRange(1, 200).Draw(t, "runs") {
 			cost := float64(rapid.IntRange(1, 1000).Draw(t, "cost"))
-			p.tasks = append(p.tasks, &task{id: string(rune(i)), of: &setting{cost: cost}})
+			p.tasks = append(p.tasks, &task{id: string(rune(i)), variant: &variant{cost: cost}})
 			most, all = max(most, cost), all+cost
 		}
 		p.sort()
@@ -71,7 +71,7 @@ func TestParts(t *testing.T) {
 					t.Fatalf("%s is in two shards", task.id)
 				}
 				seen[task] = true
-				sum += task.of.cost
+				sum += task.variant.cost
 			}
 			if mean := all / float64(n); sum > mean+most || sum < mean-most {
 				t.Fatalf("shard %d of %d costs %v, where the mean is %v and the dearest run %v", i, n, sum, mean, most)

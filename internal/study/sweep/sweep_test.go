@@ -180,7 +180,7 @@ func TestTheSameCellsAtTheSameTime(t *testing.T) {
 
 // A changed study removes the old results when it starts. An unchanged study keeps them.
 func TestResultsOfAnotherStudy(t *testing.T) {
-	there := func(dir string) (names []string) {
+	available := func(dir string) (names []string) {
 		for _, name := range []string{indexFile, PlotsDir, dataDir, runsFile} {
 			if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
 				names = append(names, name)
@@ -209,7 +209,7 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 			t.Fatal(err)
 		}
 		if c.spoil {
-			spoil(t, filepath.Join(dir, indexFile), func(b []byte) []byte { return b[:len(b)/2] })
+			corrupt(t, filepath.Join(dir, indexFile), func(b []byte) []byte { return b[:len(b)/2] })
 		}
 		cells := len(files(t, filepath.Join(dir, cellsDir)))
 		p, err := tryPlan(tiny+c.study, c.version)
@@ -217,7 +217,7 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 			t.Fatal(err)
 		}
 		interrupt(t, p, Options{Dir: dir}, 0)
-		if got := there(dir); !slices.Equal(got, c.left) || len(files(t, filepath.Join(dir, cellsDir))) < cells {
+		if got := available(dir); !slices.Equal(got, c.left) || len(files(t, filepath.Join(dir, cellsDir))) < cells {
 			t.Errorf("%q, version %s: left are %v and %d files of cells", c.study, c.version, got, len(files(t, filepath.Join(dir, cellsDir))))
 		}
 	}
@@ -230,7 +230,7 @@ func TestDamage(t *testing.T) {
 	want := finished(t, p, 0)
 	cell := func(dir string) string { return filepath.Join(dir, cellsDir, p.tasks[0].id) }
 	change := func(name string, how func(b []byte) []byte) func(t *testing.T, dir string) {
-		return func(t *testing.T, dir string) { spoil(t, filepath.Join(cell(dir), name), how) }
+		return func(t *testing.T, dir string) { corrupt(t, filepath.Join(cell(dir), name), how) }
 	}
 	cut := func(b []byte) []byte { return b[:len(b)/2] }
 	for name, damage := range map[string]func(t *testing.T, dir string){
@@ -307,7 +307,7 @@ func TestMetricsAreThoseOfAComparison(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, _, err := p.settings[0].resolve()
+	r, _, err := p.variants[0].resolve()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -396,7 +396,7 @@ func TestRefusedStudies(t *testing.T) {
 		"matrix: {policy: [gang, gnag]}":                       "study.yaml:12:25: policy: unknown policy \"gnag\"",
 		"matrix: {waitForPodsReady.timeout: [1m, 0]}":          "study.yaml:12:41: waitForPodsReady.timeout: \"0\": expected more than 0",
 		"matrix: {workload: [{trace: absent.csv}]}":            "study.yaml:12:29: workload.trace",
-		"matrix: {seed: [1, 2], policies: [[gang], [random]]}": "study.yaml:12:24: matrix.policies: the list of policies does not say which of them plays in a cell",
+		"matrix: {seed: [1, 2], policies: [[gang], [random]]}": "study.yaml:12:24: matrix.policies: a cell runs one policy of the list",
 		"matrix: {}": "study.yaml:12:9: matrix: the mapping is empty",
 	} {
 		_, err := tryPlan(tiny+matrix+"\n", "v1")
@@ -420,8 +420,8 @@ func TestFailure(t *testing.T) {
 	dir := t.TempDir()
 	run(t, p, Options{Dir: dir, Shard: Shard{1, 2}})
 	_, err = p.Run(context.Background(), Options{Dir: dir, Parallel: 1})
-	wantError(t, err, "policy gang, jobs long: gang: something is due after 292 years")
-	if whole := allWhole(t, p, dir); whole != 1 {
+	wantError(t, err, "policy gang, jobs long: gang: an event is due after 292 years")
+	if whole := verifyCells(t, p, dir); whole != 1 {
 		t.Errorf("%d runs done", whole)
 	}
 	if _, err := p.Finish(dir); err == nil || Is(dir) {

@@ -17,25 +17,25 @@ import (
 )
 
 // variant is one scenario of a study, shared by policies and seeds, and loaded only while in use.
-type setting struct {
+type variant struct {
 	study  *scenario.Study
 	set    []scenario.Override
 	traces *scenario.Traces
 
 	// Set by describe.
-	manifest rundir.Manifest // the fields common to all runs
-	policies []scenario.PolicyChoice
-	seed     uint64
-	said     string
-	cost     float64
-	warnings []string
+	manifest    rundir.Manifest // the fields common to all runs
+	policies    []scenario.PolicyChoice
+	seed        uint64
+	fingerprint string
+	cost        float64
+	warnings    []string
 
 	mu       sync.Mutex
 	users    int
 	resolved *scenario.Scenario
 }
 
-func (s *setting) resolve() (*scenario.Scenario, *scenario.File, error) {
+func (s *variant) resolve() (*scenario.Scenario, *scenario.File, error) {
 	f, err := s.study.Base.With(s.set...)
 	if err != nil {
 		return nil, nil, err
@@ -45,35 +45,35 @@ func (s *setting) resolve() (*scenario.Scenario, *scenario.File, error) {
 }
 
 // describe resolves the scenario and keeps only its metadata.
-func (s *setting) describe() error {
+func (s *variant) describe() error {
 	r, f, err := s.resolve()
 	if err != nil {
 		return err
 	}
 	s.manifest = *study.Manifest("", r)
-	s.policies, s.seed, s.said, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings
+	s.policies, s.seed, s.fingerprint, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings
 	s.cost = cost(r.Config)
 	return nil
 }
 
 // cost estimates relative run time. It grows with pods, and with load as pending jobs are retried.
 func cost(c *sim.Config) float64 {
-	var pods, asked, span float64
+	var pods, requested, span float64
 	for i := range c.Jobs {
 		j := &c.Jobs[i]
 		span = max(span, float64(j.Submit))
 		for k := range j.PodSets {
 			count := float64(j.PodSets[k].Count)
 			pods += count
-			asked += float64(count * float64(j.PodSets[k].Request[topology.GPU]) * float64(j.Duration))
+			requested += float64(count * float64(j.PodSets[k].Request[topology.GPU]) * float64(j.Duration))
 		}
 	}
-	there := float64(c.Cluster.Capacity()[topology.GPU]) * max(span, 1)
-	return pods * (1 + asked/max(there, 1))
+	available := float64(c.Cluster.Capacity()[topology.GPU]) * max(span, 1)
+	return pods * (1 + requested/max(available, 1))
 }
 
 // acquire returns the resolved scenario. The caller must call release.
-func (s *setting) acquire() (*scenario.Scenario, error) {
+func (s *variant) acquire() (*scenario.Scenario, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.resolved == nil {
@@ -90,7 +90,7 @@ func (s *setting) acquire() (*scenario.Scenario, error) {
 	return s.resolved, nil
 }
 
-func (s *setting) release() {
+func (s *variant) release() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.users--; s.users == 0 {
