@@ -47,7 +47,7 @@ for (const cell of index.cells) {
   check(`${cell.values}: finished`, row?.finished, cell.metrics['jobs.finished'])
 }
 
-// The join that docs/sweeps.md shows finds the run of every job, once.
+// The join that docs/guides/sweep.md shows finds the run of every job, once.
 const jobs = `read_parquet('${join(dir, 'data/**/jobs.parquet')}', filename = true)`
 const [all] = await rows(`select count(*) as jobs from ${jobs}`)
 const [joined] = await rows(`select count(*) as jobs from ${jobs} as jobs

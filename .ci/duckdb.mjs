@@ -1,5 +1,5 @@
 // Reads run directories with DuckDB and compares what it finds with summary.json.
-// Arguments: the npm prefix that has DuckDB, docs/results.md, and folders with results/*.
+// Arguments: the npm prefix that has DuckDB, docs/reference/results.md, and folders with results/*.
 import { readFileSync, readdirSync, existsSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'

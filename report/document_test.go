@@ -34,7 +34,7 @@ func TestJSONShape(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(doc) != 1 {
-		t.Errorf("fields that nobody filled in are written: %s", text)
+		t.Errorf("empty fields are written: %s", text)
 	}
 	run := doc["runs"][0]
 	if run["policy"] != "gang/pack" || run["seed"] != 1.0 || run["digest"] != "0000000000000abc" {

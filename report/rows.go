@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/internal/tabular"
@@ -322,15 +321,11 @@ func metricLines(runs []Run) []tabular.Line {
 }
 
 func width(header []string, lines []tabular.Line) int {
-	sum := 0
-	for column := range header {
-		w := utf8.RuneCountInString(header[column])
-		for i := range lines {
-			w = max(w, utf8.RuneCountInString(lines[i].Row(len(header))[column]))
-		}
-		sum += w + tabular.Gap
+	rows := make([][]string, len(lines))
+	for i := range lines {
+		rows[i] = lines[i].Row(len(header))
 	}
-	return sum - tabular.Gap
+	return tabular.Width(header, rows)
 }
 
 func bottleneckRows(a ledger.Account) []row {

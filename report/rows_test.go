@@ -147,7 +147,7 @@ func TestRowsReadTheRegistry(t *testing.T) {
 	}
 	defer func() {
 		if recover() == nil {
-			t.Error("a row of a metric that there is not")
+			t.Error("a row of a metric that does not exist")
 		}
 	}()
 	plain("oops", "no.such.metric")

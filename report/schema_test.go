@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/reporttest"
@@ -59,5 +60,13 @@ func TestDeterminismOfRenderings(t *testing.T) {
 		if first != second {
 			t.Errorf("%s differs from one run to the next", format)
 		}
+	}
+}
+
+func TestYAMLKeepsUnicodeAndLongLines(t *testing.T) {
+	long := strings.Repeat("word ", 50)
+	got := render(t, "yaml", &Document{Scenario: `🚀 \U0001F680 ` + long})
+	if want := `scenario: "🚀 \\U0001F680 ` + long + "\"\nruns: null\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

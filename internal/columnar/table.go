@@ -3,6 +3,7 @@ package columnar
 import (
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // ErrUnsupported is the error of WriteParquet and ReadParquet on 32-bit processors, where
@@ -75,12 +76,7 @@ func (t *Table) Columns() []Column { return t.columns }
 
 // Index returns the position of a named column, or -1.
 func (t *Table) Index(name string) int {
-	for i := range t.columns {
-		if t.columns[i].Name == name {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(t.columns, func(c Column) bool { return c.Name == name })
 }
 
 // Rows returns the number of complete rows.

@@ -60,7 +60,7 @@ func TestHasNulls(t *testing.T) {
 	appendRow(tab, 1, 1, "", "", false, Int128{})
 	for c := range tab.Columns() {
 		if tab.HasNulls(c) || tab.IsNull(c, 0) {
-			t.Errorf("column %d has a null that nobody appended", c)
+			t.Errorf("column %d has an unexpected null", c)
 		}
 	}
 }
@@ -91,7 +91,7 @@ func TestIndexFindsColumnsByName(t *testing.T) {
 }
 
 func TestMisusePanics(t *testing.T) {
-	for name, mistake := range map[string]func(){
+	for name, misuse := range map[string]func(){
 		`int64 value for string column "s"`: func() { NewTable(Column{Name: "s", Kind: String}).AppendInt64(0, 1) },
 		`bool value for int64 column "i"`:   func() { NewTable(Column{Name: "i"}).AppendBool(0, true) },
 		`"i" is empty or given twice`:       func() { NewTable(Column{Name: "i"}, Column{Name: "i"}) },
@@ -103,7 +103,7 @@ func TestMisusePanics(t *testing.T) {
 					t.Errorf("panic %q, want it to say %s", p, name)
 				}
 			}()
-			mistake()
+			misuse()
 		})
 	}
 }

@@ -46,7 +46,7 @@ func TestRegistryIsSound(t *testing.T) {
 		}
 	}
 	if _, ok := Lookup("wait.p42_seconds"); ok {
-		t.Error("a metric that there is not was found")
+		t.Error("a metric that does not exist was found")
 	}
 }
 
@@ -243,10 +243,10 @@ func TestLedgerTotalsAreACopy(t *testing.T) {
 	before := r.Books.Sum(0, ledger.Useful)
 	b.Sums[0][ledger.Useful].AddProduct(1, 1)
 	if r.Books.Sum(0, ledger.Useful) != before {
-		t.Error("changing the books changed the result")
+		t.Error("changing the totals changed the result")
 	}
 	if got, want := reporttest.Get(t, Measure(r, b), "gpu_hours.useful"), reporttest.Get(t, Measure(r, nil), "gpu_hours.useful"); got <= want {
-		t.Error("Measure did not take the books it was given")
+		t.Error("Measure did not take the totals it was given")
 	}
 }
 

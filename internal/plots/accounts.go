@@ -46,16 +46,16 @@ var (
 
 // bandsOf returns the non-empty bands, bottom first: running, allocated idle, blocked, free, down.
 func bandsOf(all []amounts) []band {
-	stalls, held := figure.Shades(sky, 2), figure.Shades(orange, 3)
+	stalls, allocated := figure.Shades(sky, 2), figure.Shades(orange, 3)
 	bands := []band{
 		{"useful", blue, []ledger.Account{ledger.Useful}},
 		{"stall, locality", stalls[0], []ledger.Account{ledger.StallLocality}},
 		{"stall, contention", stalls[1], []ledger.Account{ledger.StallContention}},
 		{"checkpoints", green, []ledger.Account{ledger.Checkpoint}},
 		{"lost work", red, []ledger.Account{ledger.Lost}},
-		{"held, gang incomplete", held[0], []ledger.Account{ledger.Held}},
-		{"starting", held[1], []ledger.Account{ledger.Starting}},
-		{"terminating", held[2], []ledger.Account{ledger.Terminating}},
+		{"held, gang incomplete", allocated[0], []ledger.Account{ledger.Held}},
+		{"starting", allocated[1], []ledger.Account{ledger.Starting}},
+		{"terminating", allocated[2], []ledger.Account{ledger.Terminating}},
 	}
 	bands = append(bands, blockedBands(all)...)
 	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}}, band{"down", dark, []ledger.Account{ledger.Down}})

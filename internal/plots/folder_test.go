@@ -50,6 +50,6 @@ func TestWriteDefaults(t *testing.T) {
 		wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), c.plots)
 	}
 	if err := WriteDefaults(filepath.Join(dir, "absent"), two.Sweep); err == nil {
-		t.Error("plots were written to a folder that there is not")
+		t.Error("plots were written to a folder that does not exist")
 	}
 }

@@ -100,7 +100,7 @@ func TestPlaces(t *testing.T) {
 	wantText(t, "some", notDrawn(nil)+notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
 	for n, want := range map[int]int{1: 1, 3: 1, 4: 2, 12: 2} {
 		if got := grid(n); got != want {
-			t.Errorf("%d panels stand in %d columns", n, got)
+			t.Errorf("%d panels are in %d columns", n, got)
 		}
 	}
 }

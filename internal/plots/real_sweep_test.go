@@ -207,7 +207,7 @@ func TestDefaultPlots(t *testing.T) {
 				}
 				var b strings.Builder
 				if err := drawn(t, kind, in, Options{Metric: metric}).Write(&b, "svg"); err != nil || string(staging.Format("svg").Stamp([]byte(b.String()))) != string(text) {
-					t.Errorf("%s is another picture than the command draws, %v", file, err)
+					t.Errorf("%s differs from the command's output, %v", file, err)
 				}
 				now[file] = string(text)
 			}
@@ -254,7 +254,7 @@ func TestDefaultPlotsWriteError(t *testing.T) {
 	broken := *in.Sweep
 	broken.Shown = []string{"wait.p95_seconds", strings.Repeat("x", 300)}
 	if err := WriteDefaults(dir, &broken); err != nil || listing(t, plots) != before {
-		t.Errorf("a metric that there is not: %v, %s", err, listing(t, plots))
+		t.Errorf("a metric that does not exist: %v, %s", err, listing(t, plots))
 	}
 	file := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(file, nil, 0o666); err != nil {

@@ -128,7 +128,7 @@ func TestHeatWithHoles(t *testing.T) {
 	in = sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2), numbers("seed", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:5]
 	c := drawn(t, "sweep-heat", in, Options{})
-	wantText(t, "caption", c.Caption, "Returns of evicted jobs to their queue; a backoff still pending at the end is none. Median over 1 to 2 seeds. Crossed: no value, or not run.")
+	wantText(t, "caption", c.Caption, "Returns of evicted jobs to their queue; a backoff still pending at the end does not count. Median over 1 to 2 seeds. Crossed: no value, or not run.")
 }
 
 func TestFrontier(t *testing.T) {

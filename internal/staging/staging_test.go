@@ -141,7 +141,7 @@ func TestPruneByAge(t *testing.T) {
 		t.Errorf("left are %s, expected %s", got, want)
 	}
 	if err := Prune(filepath.Join(dir, "absent"), ".new-"); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("of a folder that there is not: %v", err)
+		t.Errorf("of a folder that does not exist: %v", err)
 	}
 }
 
@@ -174,7 +174,7 @@ func TestWriteFile(t *testing.T) {
 	}
 	absent := filepath.Join(dir, "absent", "a.svg")
 	if err := WriteFile(absent, SVG, whole); err == nil || err.Error() != "write "+absent+": no such file or directory" {
-		t.Errorf("into a folder that there is not: %v", err)
+		t.Errorf("into a folder that does not exist: %v", err)
 	}
 	if err := os.Mkdir(filepath.Join(dir, "taken"), 0o777); err != nil {
 		t.Fatal(err)
@@ -195,7 +195,7 @@ func TestNamed(t *testing.T) {
 	} {
 		got := f.Named("out/cell", c.err)
 		if fmt.Sprint(got) != fmt.Sprint(c.want) {
-			t.Errorf("%v is told as %v, expected %v", c.err, got, c.want)
+			t.Errorf("%v is formatted as %v, expected %v", c.err, got, c.want)
 		}
 		var inner *fs.PathError
 		if c.err != nil && !errors.As(got, &inner) {

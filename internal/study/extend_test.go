@@ -85,7 +85,7 @@ func TestExtendOfOneAndNone(t *testing.T) {
 // Runs with the same `until` have the same end, running jobs or not; runs with different
 // ones cannot be compared.
 func TestExtendRefusesRunningJobs(t *testing.T) {
-	play := func(until int64) *sim.Result {
+	simulate := func(until int64) *sim.Result {
 		cfg := deadlockConfig(t)
 		cfg.Until = until
 		outcomes, err := Run(t.Context(), cfg, choose(t, "gang"), Options{})
@@ -94,8 +94,8 @@ func TestExtendRefusesRunningJobs(t *testing.T) {
 		}
 		return outcomes[0].Result
 	}
-	short := play(300 * sec)
-	if Extend([]*sim.Result{short, play(300 * sec)})[0].Totals.End != 300*sec {
+	short := simulate(300 * sec)
+	if Extend([]*sim.Result{short, simulate(300 * sec)})[0].Totals.End != 300*sec {
 		t.Error("not at the common end")
 	}
 	defer func() {
@@ -103,5 +103,5 @@ func TestExtendRefusesRunningJobs(t *testing.T) {
 			t.Error("running jobs were extended")
 		}
 	}()
-	Extend([]*sim.Result{short, play(hour)})
+	Extend([]*sim.Result{short, simulate(hour)})
 }

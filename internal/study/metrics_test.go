@@ -27,7 +27,7 @@ func TestChooseMetrics(t *testing.T) {
 		"*":                                     all,
 	} {
 		if got, err := ChooseMetrics(strings.Split(words, ",")); err != nil || !slices.Equal(got, want) || len(got) == 0 {
-			t.Errorf("%s stands for %v, %v, expected %v", words, got, err, want)
+			t.Errorf("%s expands to %v, %v, expected %v", words, got, err, want)
 		}
 	}
 	for word, want := range map[string]string{

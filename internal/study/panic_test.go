@@ -70,7 +70,7 @@ func TestFirstFailureIsReported(t *testing.T) {
 	for range 20 {
 		choices := append(choose(t, three...), faultyChoice("late", 3, fail("late")), faultyChoice("early", 1, fail("early")))
 		if fault := runFaulty(t, Options{}, choices...); fault.Label != "late" {
-			t.Fatalf("told of %s", fault.Label)
+			t.Fatalf("reported %s", fault.Label)
 		}
 	}
 }

@@ -12,17 +12,17 @@ import (
 // drawLedger generates a ledger history that ends with nothing running.
 func drawLedger(t *rapid.T) *sim.Result {
 	capacity := rapid.SliceOfN(rapid.Int64Range(1, 100_000), 1, 3).Draw(t, "capacity")
-	books := ledger.New(capacity)
+	accounts := ledger.New(capacity)
 	account := rapid.Custom(func(t *rapid.T) ledger.Account {
 		return ledger.Account(rapid.IntRange(int(ledger.Starting), int(ledger.NoDemand)).Draw(t, "account"))
 	})
 	for range rapid.IntRange(0, 10).Draw(t, "moves") {
 		m := rapid.IntRange(0, len(capacity)-1).Draw(t, "model")
 		from := account.Draw(t, "from")
-		books.Move(int32(m), from, account.Draw(t, "to"), rapid.Int64Range(0, books.Rates(m)[from]).Draw(t, "milli"))
-		books.Advance(books.Now() + rapid.Int64Range(0, 1<<50).Draw(t, "dt"))
+		accounts.Move(int32(m), from, account.Draw(t, "to"), rapid.Int64Range(0, accounts.Rates(m)[from]).Draw(t, "milli"))
+		accounts.Advance(accounts.Now() + rapid.Int64Range(0, 1<<50).Draw(t, "dt"))
 	}
-	return &sim.Result{Books: books, End: books.Now()}
+	return &sim.Result{Books: accounts, End: accounts.Now()}
 }
 
 // Extended ledgers balance per GPU model, and extending twice equals extending once.

@@ -67,7 +67,7 @@ func CellWidth(cell string) int {
 // fit in width or can shrink no further.
 func fitText(table [][]string, textColumns, width int) [][]string {
 	widths, least, others := columnWidths(table, textColumns)
-	room := width - others - Gap*(textColumns-1)
+	room := width - others - gap*(textColumns-1)
 	limit := slices.Max(append(slices.Clone(widths), MinTextWidth))
 	allowed := func(k int) int { return min(widths[k], max(limit, least[k])) }
 	for ; limit > MinTextWidth; limit-- {
@@ -95,7 +95,7 @@ func columnWidths(table [][]string, textColumns int) (widths, least []int, other
 	for _, row := range table {
 		for k, cell := range row {
 			if k >= textColumns {
-				others = max(others, Gap+CellWidth(cell))
+				others = max(others, gap+CellWidth(cell))
 				continue
 			}
 			widths[k] = max(widths[k], CellWidth(cell))

@@ -80,7 +80,7 @@ func TestDurationIsClose(t *testing.T) {
 			allowed = 0.5
 		}
 		if math.Abs(back-seconds) > allowed+1e-9 {
-			t.Fatalf("%v s is told as %s", seconds, text)
+			t.Fatalf("%v s is formatted as %s", seconds, text)
 		}
 	})
 }

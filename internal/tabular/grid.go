@@ -79,35 +79,34 @@ func (g *Grid) textColumns() int { return cmp.Or(g.Words, 2) }
 func (g *Grid) parts() []*Grid {
 	textColumns := min(g.textColumns(), len(g.Header))
 	fitted := fitText(append([][]string{g.Header}, g.folded()...), textColumns, TerminalWidth)
-	header, rows := fitted[0], fitted[1:]
+	// columns returns the text columns followed by the columns [from, to).
+	columns := func(from, to int) (header []string, rows [][]string) {
+		for _, row := range fitted {
+			rows = append(rows, slices.Concat(row[:textColumns], row[from:to]))
+		}
+		return rows[0], rows[1:]
+	}
 	var parts []*Grid
-	for from := textColumns; from < len(header) || len(parts) == 0; {
-		to := min(from+1, len(header))
-		for to < len(header) && cellsWidth(pick(header, textColumns, from, to+1), rows, textColumns, from, to+1) <= TerminalWidth {
+	for from := textColumns; from < len(g.Header) || len(parts) == 0; {
+		to := min(from+1, len(g.Header))
+		for to < len(g.Header) && Width(columns(from, to+1)) <= TerminalWidth {
 			to++
 		}
-		part := &Grid{Header: pick(header, textColumns, from, to), Words: textColumns}
-		for _, row := range rows {
-			part.Rows = append(part.Rows, pick(row, textColumns, from, to))
-		}
-		parts, from = append(parts, part), to
+		header, rows := columns(from, to)
+		parts, from = append(parts, &Grid{Header: header, Rows: rows, Words: textColumns}), to
 	}
 	return parts
 }
 
-// pick keeps the text columns and the columns [from, to).
-func pick(row []string, textColumns, from, to int) []string {
-	return slices.Concat(row[:textColumns], row[from:to])
-}
-
-func cellsWidth(header []string, rows [][]string, textColumns, from, to int) int {
-	sum := -Gap
+// Width returns the number of terminal columns that a table occupies.
+func Width(header []string, rows [][]string) int {
+	sum := -gap
 	for column := range header {
 		w := CellWidth(header[column])
 		for _, row := range rows {
-			w = max(w, CellWidth(pick(row, textColumns, from, to)[column]))
+			w = max(w, CellWidth(row[column]))
 		}
-		sum += w + Gap
+		sum += w + gap
 	}
 	return sum
 }

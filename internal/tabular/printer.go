@@ -13,7 +13,7 @@ import (
 
 const (
 	TerminalWidth = 100 // the width of tables and notes
-	Gap           = 2   // spaces between columns
+	gap           = 2   // spaces between columns
 )
 
 // Printer writes to W until the first error, which it keeps in Err.
@@ -34,7 +34,7 @@ func (p *Printer) Columns(rows [][]string) {
 		for _, cells := range linesOf(row) {
 			line := indent
 			for i, cell := range cells {
-				line += cell + strings.Repeat(" ", Gap+widths[i]-utf8.RuneCountInString(cell))
+				line += cell + strings.Repeat(" ", gap+widths[i]-utf8.RuneCountInString(cell))
 			}
 			p.Printf("%s\n", strings.TrimRight(line, " "))
 		}
@@ -190,7 +190,7 @@ func (p *Printer) Cells(header []string, rows [][]string, textColumns int) {
 // trimPadding removes the padding after the last column, also from the header rule.
 func trimPadding(text string) string {
 	text = strings.TrimRight(text, " \n")
-	if rest, isRule := strings.CutPrefix(text, strings.Repeat("─", Gap)); isRule {
+	if rest, isRule := strings.CutPrefix(text, strings.Repeat("─", gap)); isRule {
 		return rest
 	}
 	return text
@@ -207,7 +207,7 @@ func tableOptions(header []string, textColumns int) []tablewriter.Option {
 	cell := tw.CellConfig{
 		Formatting: tw.CellFormatting{AutoWrap: tw.WrapNone, AutoFormat: tw.Off},
 		Alignment:  tw.CellAlignment{Global: tw.AlignRight, PerColumn: align},
-		Padding:    tw.CellPadding{Global: tw.Padding{Right: strings.Repeat(" ", Gap), Overwrite: true}},
+		Padding:    tw.CellPadding{Global: tw.Padding{Right: strings.Repeat(" ", gap), Overwrite: true}},
 	}
 	return []tablewriter.Option{
 		tablewriter.WithEastAsian(tw.Off),

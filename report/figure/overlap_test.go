@@ -98,7 +98,7 @@ func shapes(n int, longer string) map[string]*Chart {
 		useful.Values, useful.Texts = append(useful.Values, 63_804), append(useful.Texts, "52%")
 		held.Values, held.Texts = append(held.Values, float64(3000*i)), append(held.Texts, "2.4%")
 		panels = append(panels, Panel{Title: name, X: Axis{Label: "time from the start", Scale: Seconds}, Y: Axis{Label: "GPUs"},
-			Stack: &Stack{Edges: []float64{0, 43200, 500000}, Layers: []Layer{{Name: "useful", Values: []float64{1000, 800}}, {Name: "free, nobody waits", Values: []float64{24, 224}}}}})
+			Stack: &Stack{Edges: []float64{0, 43200, 500000}, Layers: []Layer{{Name: "useful", Values: []float64{1000, 800}}, {Name: "free, no demand", Values: []float64{24, 224}}}}})
 	}
 	lying.Layers = []Layer{useful, held}
 	title := "95% of jobs start within 3m37s under policy-0" + longer + ", 7h59m under policy-1" + longer

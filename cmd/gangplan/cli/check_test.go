@@ -18,7 +18,7 @@ import (
 // ciBlocks returns the CI guide's code blocks in a language.
 func ciBlocks(t *testing.T, language string) []string {
 	t.Helper()
-	text, err := os.ReadFile("../../../docs/ci.md")
+	text, err := os.ReadFile("../../../docs/guides/ci.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,7 +29,7 @@ func ciBlocks(t *testing.T, language string) []string {
 		}
 	}
 	if len(blocks) == 0 {
-		t.Fatalf("docs/ci.md has no block of %s", language)
+		t.Fatalf("docs/guides/ci.md has no block of %s", language)
 	}
 	return blocks
 }
@@ -42,7 +42,7 @@ func blockWith(t *testing.T, language, text string) string {
 			return b
 		}
 	}
-	t.Fatalf("docs/ci.md has no block of %s with %q", language, text)
+	t.Fatalf("docs/guides/ci.md has no block of %s with %q", language, text)
 	return ""
 }
 
@@ -74,7 +74,7 @@ func TestCIExample(t *testing.T) {
 		line, cut := strings.CutSuffix(strings.TrimSuffix(line, "\n"), "...")
 		at := strings.Index(rest, "\n"+line)
 		if at < 0 || !cut && !strings.HasPrefix(rest[at+1+len(line):], "\n") {
-			t.Fatalf("docs/ci.md shows a line that is not printed there: %q\n%s", line, got)
+			t.Fatalf("docs/guides/ci.md shows a line that is not printed there: %q\n%s", line, got)
 		}
 		rest = rest[at+1:]
 	}

@@ -17,7 +17,7 @@ func cluster(args ...string) (code int, out, errOut string) {
 
 // The guide's invalid ClusterQueue gives the documented error and writes nothing.
 func TestDocumentedImportError(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/cluster.md")
+	text, err := os.ReadFile("../../../docs/guides/cluster.md")
 	if err != nil {
 		t.Fatal(err)
 	}

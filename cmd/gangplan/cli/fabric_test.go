@@ -28,7 +28,7 @@ func TestFabricCommands(t *testing.T) {
 		{"fabric allreduce --profile meta-24k --nodes 800 --order random", 0, "pod\n"},
 		{"fabric models", 0, "tensor x pipeline 4x8: 4.412 GB per rank"},
 		{"fabric allreduce --order sorted", 2, `unknown order "sorted"`},
-		{"fabric allreduce -o yaml", 2, `unknown output "yaml"`},
+		{"fabric allreduce -o yaml", 2, `unknown output format "yaml"`},
 		{"fabric profiles", 0, "legacy-25g\n"},
 		{"fabric allreduce --profile h100", 2, `unknown profile "h100"`},
 		{"fabric allreduce --nodes 0", 2, "expected at least one"},

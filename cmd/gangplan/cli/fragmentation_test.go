@@ -129,12 +129,12 @@ func TestValidationPage(t *testing.T) {
 	if shared == "" || os.Getenv("GANGPLAN_ALL") == "" {
 		t.Skip("GANGPLAN_SHARED or GANGPLAN_ALL is not set")
 	}
-	page, err := os.ReadFile("../../../docs/validation-fragmentation.md")
+	page, err := os.ReadFile("../../../testdata/conformance/fgd_results.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	table, _ := gangplan(t, exitOK, "fragmentation", "--data", filepath.Join(shared, "traces", "openb-v2023"), "-o", "markdown")
 	if !strings.Contains(string(page), table) {
-		t.Errorf("docs/validation-fragmentation.md is out of date: expected in it\n%s", table)
+		t.Errorf("testdata/conformance/fgd_results.md is out of date: expected in it\n%s", table)
 	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func TestLimitsAreDocumented(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/limits.md")
+	text, err := os.ReadFile("../../../docs/reference/limits.md")
 	if err != nil {
 		t.Fatal(err)
 	}

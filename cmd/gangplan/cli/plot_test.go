@@ -22,11 +22,11 @@ var (
 
 // The plot guide's commands reproduce its images, which serve as golden files for every kind.
 func TestPlotsPage(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/plots.md")
+	page, err := os.ReadFile("../../../docs/guides/plot.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	shown, err := filepath.Abs("../../../docs/plots")
+	shown, err := filepath.Abs("../../../docs/guides/plots")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func comparePicture(t *testing.T, kept, drawn string) {
 	}
 	want, err := os.ReadFile(kept)
 	if err != nil || !bytes.Equal(got, want) {
-		t.Errorf("%s is another picture than the command draws, %v (GANGPLAN_UPDATE=1 keeps it; look at it)", drawn, err)
+		t.Errorf("%s differs from the command's output, %v (GANGPLAN_UPDATE=1 rewrites it; review the result)", drawn, err)
 	}
 	for d := xml.NewDecoder(bytes.NewReader(got)); ; {
 		if _, err := d.Token(); err == io.EOF {

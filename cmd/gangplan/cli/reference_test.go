@@ -150,7 +150,34 @@ func TestPolicyReference(t *testing.T) {
 	for _, title := range titles {
 		fmt.Fprintf(&b, "\n## Parameters of %s\n\n|Name|Values|Meaning|\n|---|---|---|\n%s", title, tables[title])
 	}
-	reporttest.GoldenFile(t, "../../../docs/reference/policies.md", b.String())
+	reporttest.GoldenFile(t, "../../../docs/reference/policies.md", b.String()+customProfile)
+}
+
+const customProfile = "\n## Custom scoring\n\n" +
+	"With `profile: custom`, `fit` selects the strategy of NodeResourcesFit, `resources` its weighted\n" +
+	"resources, `shape` the curve of RequestedToCapacityRatio and `weights` the weights of the score\n" +
+	"plugins. Omitted parameters keep their defaults. This policy prefers nodes that are 80% full:\n\n" +
+	"```yaml\n" + customExample + "```\n"
+
+const customExample = `policies:
+- name: per-pod
+  as: nearly-full-first
+  profile: custom
+  fit: RequestedToCapacityRatio
+  resources: gpu=5,cpu=1
+  shape: 0=0,80=10,100=5
+  weights: PodTopologySpread=5
+`
+
+func TestCustomProfileExampleIsValid(t *testing.T) {
+	const rest = `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 1, gpus: 8}}
+workload: {jobs: [{id: a, submit: 0s, gpus: 1, duration: 1m}]}
+`
+	if _, err := parse("custom.yaml", []byte(rest+customExample)); err != nil {
+		t.Error(err)
+	}
 }
 
 func TestUnknownOutputFormatIsRejectedFirst(t *testing.T) {

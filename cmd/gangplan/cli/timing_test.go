@@ -17,7 +17,7 @@ var timingRow = regexp.MustCompile("(?m)^\\| (`[^|]*`) \\| ([^|]*) \\| [^|]+ \\|
 // timingFields returns the documented fields as YAML overrides.
 func timingFields(t *testing.T) (fields []string) {
 	t.Helper()
-	text, err := os.ReadFile("../../../docs/timing.md")
+	text, err := os.ReadFile("../../../docs/concepts/control-plane.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,7 +16,7 @@ import (
 
 // The cluster guide shows the scenario that it runs.
 func TestScenarioOfTheDocs(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/your-cluster-check.md")
+	text, err := os.ReadFile("../../../docs/guides/check-a-cluster.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -337,6 +337,6 @@ func TestBrokenRun(t *testing.T) {
 	}
 	var some scenario.Errors
 	if errors.As(err, &some) {
-		t.Errorf("a broken run is no mistake in a file: %v", err)
+		t.Errorf("a failed run was reported as a validation error: %v", err)
 	}
 }

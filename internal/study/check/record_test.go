@@ -29,11 +29,11 @@ func TestLogsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		logs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) runLog {
 			return runLog{rapid.String().Draw(t, "label"), rapid.Uint64().Draw(t, "seed"), drawTransitions(t)}
-		}), 0, 3).Draw(t, "tapes")
+		}), 0, 3).Draw(t, "logs")
 		file := packLogs(logs)
 		got, err := unpackLogs(file)
 		if err != nil || len(got) != len(logs) {
-			t.Fatalf("%d tapes of %d, %v", len(got), len(logs), err)
+			t.Fatalf("%d logs of %d, %v", len(got), len(logs), err)
 		}
 		for i := range got {
 			same := len(got[i].transitions) == len(logs[i].transitions)
@@ -78,7 +78,7 @@ func TestDamagedLogs(t *testing.T) {
 			damaged := bytes.Clone(inside)
 			damaged[i] = b
 			if got, err := unpackLogs(zip(damaged)); err == nil && len(got) > 1<<20 {
-				t.Errorf("byte %d as %d: %d tapes", i, b, len(got))
+				t.Errorf("byte %d as %d: %d logs", i, b, len(got))
 			}
 		}
 		if _, err := unpackLogs(zip(inside[:i])); err == nil {

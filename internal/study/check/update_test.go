@@ -32,7 +32,7 @@ func TestUpdateAfterAKill(t *testing.T) {
 	g := run(t, dir, Options{})
 	wantReport(t, g, dir, false, "a.transitions.gz: the file is out of date with the baseline", "✗ a · gang:")
 	if g.Scenarios[0].Policies[0].Parting != nil {
-		t.Error("a difference is told from a record of other runs")
+		t.Error("a divergence was derived from outdated transitions")
 	}
 	run(t, dir, Options{Update: true})
 	if !maps.Equal(contents(t, dir), after) {

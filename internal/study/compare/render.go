@@ -62,16 +62,8 @@ func (c *Comparison) grid(g *Group) *tabular.Grid {
 // dropPercentages removes the relative differences, which the sentences repeat, from a table that
 // would otherwise be too wide for one block.
 func dropPercentages(t *tabular.Grid) {
-	const column, gap, pageWidth = 5, 2, 100
-	total := -gap
-	for i, head := range t.Header {
-		width := len([]rune(head))
-		for _, row := range t.Rows {
-			width = max(width, len([]rune(row[i])))
-		}
-		total += width + gap
-	}
-	if total <= pageWidth {
+	const column = 5
+	if tabular.Width(t.Header, t.Rows) <= tabular.TerminalWidth {
 		return
 	}
 	t.Header = slices.Delete(t.Header, column, column+1)

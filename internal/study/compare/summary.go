@@ -75,7 +75,11 @@ func (c *Comparison) sentence(g *Group, r *Row) string {
 	switch {
 	case ofJobs:
 		words := jobVerbs[r.Metric]
-		line = fmt.Sprintf("%s %s %d of %s sooner and %d later than %s%s, the median by %s", c.B.Name, words, r.Lower, text.Count(r.Pairs, "job"), r.Higher, c.A.Name, g.where(), r.signed(r.d))
+		line = fmt.Sprintf("%s %s %d of %s sooner and %d later than %s%s", c.B.Name, words, r.Lower, text.Count(r.Pairs, "job"), r.Higher, c.A.Name, g.where())
+		if r.d == 0 {
+			return line + "; the median job is unchanged, p" + equation(*r.Adjusted) + "."
+		}
+		line += ", with a median change of " + r.signed(r.d)
 	case math.IsInf(r.d, -1):
 		line = fmt.Sprintf("%s of %s is %s%s, where that of %s is never", r.Metric, c.B.Name, r.metric.Text(r.b, r.B != nil), g.where(), c.A.Name)
 	case math.IsInf(r.d, 1):

@@ -50,10 +50,11 @@ func (t Threshold) apply(r *Row) {
 	gap := minus(r.b, r.a)
 	paired, medians := t.matters(r, r.d), t.matters(r, gap)
 	agree := (gap < 0) == r.isLower()
+	oneSided := (r.Lower == 0) != (r.Higher == 0)
 	switch {
 	case paired && medians && agree:
-	case r.d == 0 && medians && agree && r.Lower+r.Higher > 0 && min(r.Lower, r.Higher) == 0:
-		// Most pairs are equal, and all the others move as the medians do.
+	case r.d == 0 && oneSided && (medians && agree || t.matters(r, r.largest)):
+		// Most pairs are equal, and all the others move in one direction.
 	case countsOutcomes(r.metric) && (gap == 0 || agree): // deadlocks in a minority of seeds
 	case paired || medians || r.d == 0 && t.matters(r, r.largest):
 		r.Verdict = Mixed

@@ -2,6 +2,8 @@ package compare
 
 import (
 	"math"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/report"
@@ -60,6 +62,27 @@ func TestMetricMissingFromAnOlderRunIsLeftOut(t *testing.T) {
 	for _, r := range c.Groups[0].Rows {
 		if r.Verdict != Same || r.hidden {
 			t.Errorf("%s: %s, hidden %v", r.Metric, r.Verdict, r.hidden)
+		}
+	}
+}
+
+func TestMinorityOfJobsChanges(t *testing.T) {
+	for _, c := range []struct {
+		most, last float64 // changes in seconds of 19 jobs and of one more, out of 50
+		want       Verdict
+	}{{-600, -600, Better}, {600, 600, Worse}, {-1, -1, Negligible}, {-600, 600, Mixed}} {
+		a, b, ds := make([]float64, 50), make([]float64, 50), make([]float64, 50)
+		for i, d := range append(slices.Repeat([]float64{c.most}, 19), c.last) {
+			a[i], b[i], ds[i] = 1000, 1000+d, d
+		}
+		rows := []Row{pairedRow(jobMetrics[0], a, b, ds, 0.95)}
+		adjust(rows, 0.05)
+		if DefaultThreshold.apply(&rows[0]); rows[0].Verdict != c.want {
+			t.Errorf("%+v: got %s", c, rows[0].Verdict)
+		}
+		got := new(Comparison).sentence(&Group{runs: &group{pairs: make([][2]*run, 1)}}, &rows[0])
+		if !strings.Contains(got, "the median job is unchanged") {
+			t.Errorf("%+v: %s", c, got)
 		}
 	}
 }

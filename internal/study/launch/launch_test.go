@@ -45,7 +45,7 @@ func TestGolden(t *testing.T) {
 			t.Fatal(err)
 		}
 		if diff := cmp.Diff(string(want), got); diff != "" {
-			t.Errorf("%s (make golden writes it anew):\n%s", format, diff)
+			t.Errorf("%s (make golden rewrites it):\n%s", format, diff)
 		}
 	}
 }
@@ -113,7 +113,7 @@ func TestStrictDecodingIsStrict(t *testing.T) {
 	text := strings.Replace(written(t, six(), "indexed-job"), "completionMode:", "completionmood:", 1)
 	var j batchv1.Job
 	if err := yaml.UnmarshalStrict([]byte(strings.Split(text, "\n---\n")[0]), &j); err == nil {
-		t.Error("a field that there is not was decoded")
+		t.Error("a field that does not exist was decoded")
 	}
 }
 

@@ -158,10 +158,8 @@ func (s *search) warn(f *PolicyResult) {
 	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
 		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())
 	}
-	if n := len(first.Seeds); n > 1 {
-		if !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
-			s.warnings = append(s.warnings, "the seed changes nothing in this scenario: one is enough, and the confidence is meaningless")
-		}
+	if len(first.Seeds) > 1 && !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
+		s.warnings = append(s.warnings, "the seed changes nothing in this scenario: one is enough, and the confidence is meaningless")
 	}
 }
 

@@ -100,10 +100,17 @@ func loadText(load *float64) string {
 
 func (a *Answer) grid(f *PolicyResult) *tabular.Grid {
 	columns := a.columns()
-	g := &tabular.Grid{Title: a.title(f), Header: a.head(columns),
+	g := &tabular.Grid{Title: a.title(f), Header: []string{a.short(), "met"},
 		Sentences: append(slices.Clone(f.Sentences), f.period())}
-	for i := range f.Curve {
-		g.Rows = append(g.Rows, a.row(&f.Curve[i], columns))
+	for _, c := range columns {
+		g.Header = append(g.Header, c.head)
+	}
+	for _, p := range f.Curve {
+		row := []string{label(p.Values), a.metText(&p)}
+		for _, c := range columns {
+			row = append(row, c.text(&p))
+		}
+		g.Rows = append(g.Rows, row)
 	}
 	return g
 }
@@ -118,22 +125,6 @@ func (f *PolicyResult) period() string {
 	}
 	return "The last four columns are shares of capacity in the window: " +
 		metrics.Period(runs...) + "."
-}
-
-func (a *Answer) head(columns []column) []string {
-	head := []string{a.short(), "met"}
-	for _, c := range columns {
-		head = append(head, c.head)
-	}
-	return head
-}
-
-func (a *Answer) row(p *Point, columns []column) []string {
-	row := []string{label(p.Values), a.metText(p)}
-	for _, c := range columns {
-		row = append(row, c.text(p))
-	}
-	return row
 }
 
 func (a *Answer) metText(p *Point) string {

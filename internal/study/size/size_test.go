@@ -63,7 +63,7 @@ func parse(t *testing.T, text string) *scenario.File {
 	return f
 }
 
-func looked(f *PolicyResult) string {
+func evaluated(f *PolicyResult) string {
 	var all []string
 	for i := range f.Curve {
 		all = append(all, label(f.Curve[i].Values))
@@ -96,15 +96,16 @@ func TestBurstsCurve(t *testing.T) {
 	}
 	const want = `bursts · gang · seed 1 · 240 jobs in 1d
 
-count  met  p50 wait    p90  p95    max  load  useful  bound  blocked  free
-───────────────────────────────────────────────────────────────────────────
-4      no         3h  5h30m   6h  6h30m  1.25    100%     0%       0%    0%
-5      yes        0s    30m  30m    30m  1.00    100%     0%       0%    0%
-6      yes        0s    30m  30m    30m  0.83     83%     0%       0%   17%
-7      yes        0s    30m  30m    30m  0.71     71%     0%       0%   29%
-8      yes        0s    30m  30m    30m  0.62     62%     0%       0%   38%
-9      yes        0s     0s  30m    30m  0.56     56%     0%       0%   44%
-10     yes        0s     0s   0s     0s  0.50     50%     0%       0%   50%
+count  met  p50 wait    p90  p95    max  load  useful  allocated,  blocked  free
+                                                             idle
+────────────────────────────────────────────────────────────────────────────────
+4      no         3h  5h30m   6h  6h30m  1.25    100%          0%       0%    0%
+5      yes        0s    30m  30m    30m  1.00    100%          0%       0%    0%
+6      yes        0s    30m  30m    30m  0.83     83%          0%       0%   17%
+7      yes        0s    30m  30m    30m  0.71     71%          0%       0%   29%
+8      yes        0s    30m  30m    30m  0.62     62%          0%       0%   38%
+9      yes        0s     0s  30m    30m  0.56     56%          0%       0%   44%
+10     yes        0s     0s   0s     0s  0.50     50%          0%       0%   50%
 
 cluster.nodes[0].count = 5 is the smallest from 4 to 10 that meets wait.p95_seconds <= 30m:
 wait.p95_seconds is 30m.
@@ -112,7 +113,7 @@ wait.p95_seconds <= 30m is met exactly: with < instead of <= it would not be.
 Work left undone at 5: none, every submitted job finishes.
 wait.p95_seconds: from 5 to 9 it stays 30m; it changes up to the last value, 10.
 Evaluated all 7 values.
-useful, bound (allocated, idle), blocked and free are shares of the window: 0s to 23h.
+The last four columns are shares of capacity in the window: 0s to 23h.
 `
 	if got, _, _ := strings.Cut(b.String(), "\nassumed\n"); got != want {
 		t.Errorf("\n%s\nwant\n%s", got, want)
@@ -133,7 +134,7 @@ func TestBisection(t *testing.T) {
 		t.Errorf("the plateau begins at %v", f.Levels[0].Plateau)
 	}
 	if n := len(f.Curve); n > 30 {
-		t.Errorf("looked at %d values: %s", n, looked(f))
+		t.Errorf("evaluated %d values: %s", n, evaluated(f))
 	}
 	if got := f.Sentences[len(f.Sentences)-1]; !strings.Contains(got, fmt.Sprintf("%d of 1000 values", len(f.Curve))) {
 		t.Error(got)
@@ -195,15 +196,15 @@ func TestNotMonotone(t *testing.T) {
 	} {
 		a, f := answer(t, fake(t, c.n, c.meets))
 		if f.Monotone || label(f.Answer) != c.answer {
-			t.Errorf("%s: %q, monotone %v; looked at %s", c.name, label(f.Answer), f.Monotone, looked(f))
+			t.Errorf("%s: %q, monotone %v; evaluated %s", c.name, label(f.Answer), f.Monotone, evaluated(f))
 			continue
 		}
 		// Steady refers to the evaluated values only.
 		if got := label(f.Steady); (got == "") != (c.from == "") || c.from != "" && atoi(got) < atoi(c.from) {
 			t.Errorf("%s: steady from %q, want %q", c.name, got, c.from)
 		}
-		if text := strings.Join(a.Policies[0].Sentences, " "); !strings.Contains(text, "The targets is not monotone") {
-			t.Errorf("%s: it does not say so: %s", c.name, text)
+		if text := strings.Join(a.Policies[0].Sentences, " "); !strings.Contains(text, "The result is not monotone") {
+			t.Errorf("%s: not reported: %s", c.name, text)
 		}
 	}
 }
@@ -217,7 +218,7 @@ func atoi(s string) (n int) {
 func TestNarrowWindow(t *testing.T) {
 	_, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=1..40"}, "wait.p90_seconds==0", "utilisation>=51%"))
 	if label(f.Answer) != "9" || f.Monotone {
-		t.Errorf("%q, monotone %v; looked at %s", label(f.Answer), f.Monotone, looked(f))
+		t.Errorf("%q, monotone %v; evaluated %s", label(f.Answer), f.Monotone, evaluated(f))
 	}
 }
 
@@ -423,8 +424,8 @@ func TestVariedSeed(t *testing.T) {
 // The end of a range is evaluated for any step.
 func TestTheEndIsTried(t *testing.T) {
 	a, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=2..5:2"}, "wait.p95_seconds<=30m"))
-	if looked(f) != "2 4 5" || label(f.Answer) != "5" || a.To != "5" {
-		t.Errorf("looked at %s, the answer is %v up to %s", looked(f), f.Answer, a.To)
+	if evaluated(f) != "2 4 5" || label(f.Answer) != "5" || a.To != "5" {
+		t.Errorf("evaluated %s, the answer is %v up to %s", evaluated(f), f.Answer, a.To)
 	}
 }
 
@@ -467,7 +468,7 @@ func TestFormats(t *testing.T) {
 		"csv": `policy,nodes,met,seeds_met,seeds,offered_load,useful,held_idle,free_unusable,free,wait.p95_seconds,wait.p95_seconds.low,wait.p95_seconds.high,wait.p50_seconds,`,
 		"markdown": `**bursts · gang · seed 1 · 240 jobs in 1d**
 
-| nodes | met | p50 wait | p90 | p95 | max | load | useful | bound | blocked | free |
+| nodes | met | p50 wait | p90 | p95 | max | load | useful | allocated, idle | blocked | free |
 |:--|:--|--:|--:|--:|--:|--:|--:|--:|--:|--:|
 | 4 | no | 3h | 5h30m | 6h | 6h30m | 1.25 | 100% | 0% | 0% | 0% |
 `,

@@ -72,7 +72,7 @@ func TestReadRefuses(t *testing.T) {
 
 // fixedSweep is a sweep with given values of two metrics, null where below 0.
 func fixedSweep(waits ...float64) *Sweep {
-	s := &Sweep{Name: "by hand", Axes: []Axis{
+	s := &Sweep{Name: "fixture", Axes: []Axis{
 		{Name: "policy", Paths: []string{"policy"}, Values: []string{"gang", "x|y"}},
 		{Name: "seed", Paths: []string{"seed"}, Values: []string{"1", "2", "3"}}},
 		Shown: []string{"wait.p95_seconds", "requeues"}, Assumptions: []string{"nodes are flat"}}
@@ -88,7 +88,7 @@ func fixedSweep(waits ...float64) *Sweep {
 
 func TestWrite(t *testing.T) {
 	for format, want := range map[string]string{
-		"table": `by hand · 6 cells · median (min – max) of 3 seeds
+		"table": `fixture · 6 cells · median (min – max) of 3 seeds
 
 policy   wait.p95_seconds ↓  requeues ↓
 ───────────────────────────────────────
@@ -101,7 +101,7 @@ verdicts
 assumed
   - nodes are flat
 `,
-		"wide": `by hand · 6 cells
+		"wide": `fixture · 6 cells
 
 policy  seed  wait.p95_seconds ↓  requeues ↓
 ────────────────────────────────────────────
@@ -118,7 +118,7 @@ verdicts
 assumed
   - nodes are flat
 `,
-		"markdown": `**by hand · 6 cells · median (min – max) of 3 seeds**
+		"markdown": `**fixture · 6 cells · median (min – max) of 3 seeds**
 
 | policy | wait.p95_seconds ↓ | requeues ↓ |
 |:--|--:|--:|
@@ -146,7 +146,7 @@ Assumed:
 
 // With excluded cells, rows aggregate different numbers of seeds.
 func TestTitleOfUnevenRows(t *testing.T) {
-	if got := fixedSweep(1, 2, 3, 4, 5).title(1); got != "by hand · 5 cells · median (min – max) of 2 to 3 seeds" {
+	if got := fixedSweep(1, 2, 3, 4, 5).title(1); got != "fixture · 5 cells · median (min – max) of 2 to 3 seeds" {
 		t.Error(got)
 	}
 }

@@ -317,7 +317,7 @@ func TestMetricsAreThoseOfAComparison(t *testing.T) {
 	}
 	want := study.Compare(report.Document{}, outcomes)
 	if want.Runs[0].EndSeconds == want.Runs[1].EndSeconds {
-		t.Fatal("the runs end together: nothing is kept on")
+		t.Fatal("the runs end together: nothing is extended")
 	}
 	for i := range want.Runs {
 		if diff := cmp.Diff(want.Runs[i].Metrics, s.Cells[i].Metrics); diff != "" || s.Cells[i].Digest != want.Runs[i].Digest || s.Cells[i].EndSeconds != want.Runs[i].EndSeconds {
