@@ -1,5 +1,5 @@
 # For developers who have golangci-lint (v2); `make lint` uses it when it is installed. The
-# list is opt-in and alphabetical. The arrows between packages, the ban on map ranges and
+# list is opt-in and alphabetical. The import rules between packages, the ban on map ranges and
 # the like are Go tests in internal/archtest, so that they run without this program.
 version: "2"
 
@@ -73,7 +73,7 @@ linters:
     rules:
       - path: _test\.go
         linters: [cyclop, errcheck, funlen]
-      - path: ^cmd/gangplan/main\.go$
+      - path: ^(cmd/gangplan|internal/apiuses)/main\.go$
         linters: [forbidigo]
 
 formatters:
