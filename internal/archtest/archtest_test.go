@@ -3,6 +3,7 @@ package archtest
 import (
 	"go/token"
 	"go/types"
+	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -13,20 +14,20 @@ import (
 var root = filepath.Join("..", "..")
 
 // loaded lists and checks the module once for all tests.
-var loaded = sync.OnceValues(func() (house, error) {
+var loaded = sync.OnceValues(func() (loadedModule, error) {
 	fset := token.NewFileSet()
 	pkgs, err := loadModule(root, fset)
-	return house{fset: fset, pkgs: pkgs}, err
+	return loadedModule{fset: fset, pkgs: pkgs}, err
 })
 
-// A house is what the rules look at.
-type house struct {
+// A loadedModule is what the rules look at.
+type loadedModule struct {
 	fset *token.FileSet
 	std  types.Importer
 	pkgs []*pkg
 }
 
-func load(t *testing.T) house {
+func load(t *testing.T) loadedModule {
 	t.Helper()
 	h, err := loaded()
 	if err != nil {
@@ -48,7 +49,7 @@ func report(t *testing.T, found []finding) {
 	}
 }
 
-func TestArrows(t *testing.T)    { report(t, checkArrows(load(t).pkgs)) }
+func TestImports(t *testing.T)   { report(t, checkLayers(load(t).pkgs)) }
 func TestLibraries(t *testing.T) { report(t, checkLibraries(load(t).pkgs)) }
 
 func TestPure(t *testing.T) {
@@ -77,5 +78,13 @@ func TestSomethingWasLoaded(t *testing.T) {
 	i := slices.IndexFunc(h.pkgs, func(p *pkg) bool { return p.path == "internal/archtest" })
 	if i < 0 || len(h.pkgs[i].files) < 5 || !slices.Contains(h.pkgs[i].imports, "go/ast") {
 		t.Fatalf("archtest did not find itself among %d packages", len(h.pkgs))
+	}
+}
+
+func TestEveryPackageHasADocFile(t *testing.T) {
+	for _, p := range load(t).pkgs {
+		if _, err := os.Stat(filepath.Join(root, p.path, "doc.go")); err != nil {
+			t.Error(err)
+		}
 	}
 }

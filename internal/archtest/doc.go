@@ -1,4 +1,4 @@
-// Package archtest holds the rules of the house as tests: who may import whom, what the
+// Package archtest enforces the architecture: which packages may import which, what the
 // deterministic core may not do, and how long a function or a file may be.
 // `go test ./internal/archtest` runs them on the whole module.
 //

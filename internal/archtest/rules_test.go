@@ -12,10 +12,10 @@ import (
 // nearest source that does not.
 
 // lab type-checks made-up packages against the real standard library.
-var lab = sync.OnceValues(func() (house, error) {
+var lab = sync.OnceValues(func() (loadedModule, error) {
 	fset := token.NewFileSet()
 	std, err := stdImporter(".", fset, []string{"maps", "math", "reflect", "slices", "sort", "sync", "time"})
-	return house{fset: fset, std: std}, err
+	return loadedModule{fset: fset, std: std}, err
 })
 
 // compile makes a package of one file at path, type-checked like a real one. What it
@@ -134,7 +134,7 @@ func TestFmtFiles(t *testing.T) {
 	}
 }
 
-func TestArrowRule(t *testing.T) {
+func TestImportRule(t *testing.T) {
 	cases := []struct {
 		from, to string
 		ok       bool
@@ -177,7 +177,7 @@ func TestArrowRule(t *testing.T) {
 		{"internal/unheard", "topology", false},
 	}
 	for _, c := range cases {
-		found := checkArrows([]*pkg{{path: c.from, imports: []string{"sort", module + "/" + c.to}}})
+		found := checkLayers([]*pkg{{path: c.from, imports: []string{"sort", module + "/" + c.to}}})
 		if (len(found) == 0) != c.ok {
 			t.Errorf("%s -> %s: findings %v, want ok %v", c.from, c.to, found, c.ok)
 		}
@@ -201,7 +201,7 @@ func TestLibraryRule(t *testing.T) {
 		{"traces", "gopkg.in/yaml.v3", false, false},
 		{"cmd/gangplan", "github.com/spf13/cobra", false, true},
 		{"report", "github.com/spf13/cobra", false, false},
-		{"report", "github.com/olekukonko/tablewriter/tw", false, true},
+		{"internal/tabular", "github.com/olekukonko/tablewriter/tw", false, true},
 		{"cmd/gangplan", "github.com/olekukonko/tablewriter", false, false},
 		{"sim", "pgregory.net/rapid", true, true},
 		{"sim", "pgregory.net/rapid", false, false},

@@ -1,48 +1,64 @@
 package archtest
 
+import "slices"
+
 // module is the import path of the project; every path in the tables below is relative to it.
 const module = "github.com/gangplan/gangplan"
 
-// arrows says which packages of the project a package may import, the longest matching
-// path winning. An entry speaks for its whole subtree. Within the subtree of one entry
-// imports are free; an import of "x" permits the subtree of x. Test files are free, as long
-// as Go accepts them: the arrows say what a package needs to be understood and built.
-var arrows = map[string][]string{
-	"topology":          {"internal/limits"},
-	"internal/limits":   {},
-	"sim/quota":         {},
-	"internal/rng":      {},
-	"internal/stats":    {"internal/rng"},
-	"internal/columnar": {},
-	"internal/suggest":  {},
-	"internal/archtest": {},
-	"internal/staging":  {},
+// allowedImports lists the project packages that a package may import. Keys and values stand for
+// their subtrees, and the longest key applies. Test files may import anything.
+var allowedImports = map[string][]string{
+	"internal/text":         {},
+	"internal/uint128":      {},
+	"internal/suggest":      {},
+	"internal/limits":       {},
+	"internal/rng":          {},
+	"internal/columnar":     {},
+	"internal/staging":      {},
+	"internal/decode":       {},
+	"internal/kueueversion": {},
+	"internal/tabular":      {},
+	"internal/archtest":     {},
+	"internal/apiuses":      {},
+	"internal/stats":        {"internal/rng"},
 
-	"workloads":    {"topology", "internal/rng", "internal/stats"},
-	"traces":       {"workloads", "topology", "sim/quota", "internal/limits", "internal/columnar", "internal/suggest"},
-	"sim/capacity": {"topology", "sim/devices"},
+	"topology":     {"internal/limits"},
+	"workloads":    {"topology", "internal/rng"},
+	"traces":       {"workloads", "topology", "sim/quota", "internal/limits", "internal/columnar", "internal/decode"},
+	"sim/quota":    {},
 	"sim/ledger":   {},
 	"sim/order":    {},
 	"sim/devices":  {},
+	"sim/capacity": {"topology", "sim/devices"},
 	"sim":          {"topology", "workloads", "internal/rng"},
-	"policies":     {"sim", "topology", "workloads", "internal/rng"},
-	"report":       {"sim", "internal/stats", "internal/columnar", "internal/staging"},
+	"policies":     {"sim", "topology", "workloads", "internal/rng", "internal/kueueversion"},
 
-	"internal/scenario":      everythingBelowCmd,
-	"internal/study":         everythingBelowCmd,
-	"internal/clusterimport": everythingBelowCmd,
-	"internal/plots":         {"report", "internal/study", "sim", "policies", "internal/stats", "internal/columnar", "internal/suggest", "internal/staging"},
-	"internal/fragmentation": {"topology", "traces", "policies/stage", "sim/devices", "internal/rng"},
-	"internal/watch":         everythingBelowCmd,
-	"internal/verify":        append([]string{"internal/fragmentation", "internal/study", "internal/watch"}, everythingBelowCmd...),
-	"cmd":                    append([]string{"internal/study", "internal/verify", "internal/watch", "internal/fragmentation", "internal/plots", "internal/clusterimport"}, everythingBelowCmd...),
+	"internal/metrics":    {"sim", "internal/stats", "internal/tabular"},
+	"internal/rundir":     {"sim", "internal/metrics", "internal/tabular", "internal/columnar", "internal/staging"},
+	"internal/gate":       {"sim", "internal/metrics", "internal/tabular", "internal/rundir", "internal/staging"},
+	"internal/reporttest": {"sim", "topology", "workloads", "policies"},
+	"report":              append([]string{"sim", "internal/stats"}, output...),
+
+	"internal/scenario":      input,
+	"internal/study":         slices.Concat(input, output),
+	"internal/clusterimport": slices.Concat(input, output),
+	"internal/watch":         slices.Concat(input, output),
+	"internal/plots":         append([]string{"internal/study", "sim", "policies", "internal/stats"}, output...),
+	"internal/fragmentation": {"topology", "traces", "policies/plugins", "sim/devices", "internal/rng"},
+	"internal/verify":        slices.Concat(input, output, []string{"internal/fragmentation", "internal/study", "internal/watch"}),
+	"cmd":                    slices.Concat(input, output, []string{"internal"}),
 }
 
-// everythingBelowCmd is what the packages that put runs together may use: study and verify
-// build on scenario. The testdata package embeds the files that the commands ship.
-var everythingBelowCmd = []string{
-	"internal/scenario", "topology", "workloads", "traces", "sim", "policies", "report", "internal/limits",
-	"internal/rng", "internal/stats", "internal/columnar", "internal/suggest", "internal/staging", "testdata",
+// utilities may be imported by every package, and import nothing of the project themselves.
+var utilities = []string{"internal/text", "internal/uint128", "internal/suggest"}
+
+// output is the packages that measure, print and store results.
+var output = []string{"report", "internal/metrics", "internal/tabular", "internal/rundir", "internal/gate", "internal/columnar", "internal/staging"}
+
+// input is the packages that turn files into a simulation, and run it.
+var input = []string{
+	"internal/scenario", "topology", "workloads", "traces", "sim", "policies", "testdata",
+	"internal/limits", "internal/rng", "internal/stats", "internal/decode", "internal/kueueversion",
 }
 
 // A library is a third-party module prefix and the only packages that may import it, so
@@ -61,16 +77,17 @@ var libraries = []library{
 	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"report/figure"}},
 	{prefix: "golang.org/x/image", users: []string{"report/figure"}},
 	{prefix: "gonum.org/v1/gonum", users: []string{"internal/stats", "report"}, anyTests: true},
-	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/scenario", "traces/kube"}, anyTests: true},
+	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/decode", "internal/scenario", "traces/kube", "report"}, anyTests: true},
 	{prefix: "github.com/spf13/cobra", users: []string{"cmd"}},
 	{prefix: "github.com/spf13/pflag", users: []string{"cmd"}},
-	{prefix: "github.com/olekukonko/tablewriter", users: []string{"report"}},
+	{prefix: "github.com/olekukonko/tablewriter", users: []string{"internal/tabular"}},
 
 	{prefix: "github.com/cockroachdb/datadriven", anyTests: true},
 	{prefix: "github.com/google/go-cmp", anyTests: true},
 	{prefix: "github.com/rogpeppe/go-internal", anyTests: true},
 	{prefix: "pgregory.net/rapid", anyTests: true},
-	{prefix: "k8s.io/apimachinery/pkg/api/resource", users: []string{"traces/kube"}},
+	{prefix: "k8s.io/apimachinery", users: []string{"traces/kube"}},
+	{prefix: "github.com/santhosh-tekuri/jsonschema", anyTests: true},
 	{prefix: "k8s.io/api", anyTests: true},
 	{prefix: "sigs.k8s.io/yaml", anyTests: true},
 	{prefix: "golang.org/x/perf", anyTests: true},
@@ -78,7 +95,7 @@ var libraries = []library{
 
 // pureRoots are sim and everything below it: pure functions of their input, which never
 // reach for the machine they run on.
-var pureRoots = []string{"sim", "topology", "workloads", "internal/rng", "internal/stats"}
+var pureRoots = []string{"sim", "topology", "workloads", "internal/rng", "internal/stats", "internal/uint128"}
 
 // impureImports must not appear in pureRoots, with the reason.
 var impureImports = map[string]string{
@@ -96,7 +113,7 @@ var impureImports = map[string]string{
 // fmtFiles are the files of sim that may import fmt, each with the reason. All others are
 // taken to be hot: formatting allocates. An entry that is not needed any more fails.
 var fmtFiles = map[string]string{
-	"sim/shared.go":  "errors about pods and nodes that cannot share GPUs; before the clock starts, as build.go",
+	"sim/gpus.go":    "errors about pods and nodes that cannot share GPUs; before the clock starts, as build.go",
 	"sim/flavors.go": "errors about flavors that quota is given for; before the clock starts, as build.go",
 	"sim/build.go":   "errors about a scenario that cannot be built; runs once, before the clock starts",
 }

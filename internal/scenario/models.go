@@ -27,7 +27,7 @@ func (r *resolver) assignModels(jobs []workloads.Job) {
 		return
 	}
 	if n := workloads.AssignModels(jobs, r.out.Config.Seed, choices); n > 0 {
-		r.assume("models of %d jobs drawn by their GPUs", n)
+		r.assume("models of %d jobs are drawn at random by job size", n)
 	}
 }
 
@@ -84,7 +84,7 @@ func (r *resolver) onGPU(j *workloads.Job) {
 		r.models[key] = on
 		r.models[modelOn{on, key.gpu}] = on
 		if scaled && r.out.Config.Fabric != nil {
-			r.assume("computation of models that was found on other GPUs scaled by peak FLOP/s")
+			r.assume("compute times from other GPU types are scaled by peak FLOP/s")
 		}
 	}
 	j.Model = r.models[key]

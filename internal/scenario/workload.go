@@ -164,7 +164,7 @@ func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.J
 			Duration(jobs[0].Submit), Duration(jobs[len(jobs)-1].Submit))
 	}
 	if carry == workloads.CarryRunning {
-		r.assume("jobs that run when the window begins started when they were submitted")
+		r.assume("carried jobs started without waiting")
 	}
 	return kept
 }

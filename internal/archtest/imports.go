@@ -6,17 +6,17 @@ import (
 	"strings"
 )
 
-// checkArrows finds imports within the project that arrows does not permit, and packages
+// checkLayers finds imports within the project that allowedImports does not permit, and packages
 // that it does not know.
-func checkArrows(pkgs []*pkg) []finding {
+func checkLayers(pkgs []*pkg) []finding {
 	var out []finding
 	for _, p := range pkgs {
 		if p.path == "." {
 			continue
 		}
-		entry, ok := arrowEntry(p.path)
+		entry, ok := importEntry(p.path)
 		if !ok {
-			out = append(out, finding{rule: "arrow", text: p.path + " has no line in the table of arrows"})
+			out = append(out, finding{rule: "import", text: p.path + " has no line in allowedImports"})
 			continue
 		}
 		for _, i := range p.imports {
@@ -24,16 +24,16 @@ func checkArrows(pkgs []*pkg) []finding {
 			if !strings.HasPrefix(i, module) || mayImport(entry, to) {
 				continue
 			}
-			out = append(out, finding{rule: "arrow", text: p.path + " must not import " + to})
+			out = append(out, finding{rule: "import", text: p.path + " must not import " + to})
 		}
 	}
 	return out
 }
 
-// arrowEntry is the longest path in arrows that p is within.
-func arrowEntry(p string) (string, bool) {
+// importEntry is the longest path in allowedImports that p is within.
+func importEntry(p string) (string, bool) {
 	best := ""
-	for entry := range arrows {
+	for entry := range allowedImports {
 		if within(p, entry) && len(entry) > len(best) {
 			best = entry
 		}
@@ -42,15 +42,15 @@ func arrowEntry(p string) (string, bool) {
 }
 
 // mayImport permits the subtrees that the entry names, and those packages of its own
-// subtree that no other entry speaks for. The leaves of sim are sim's own.
+// subtree that no other entry covers. The leaves of sim are sim's own.
 func mayImport(entry, to string) bool {
-	if own, _ := arrowEntry(to); own == entry {
+	if own, _ := importEntry(to); own == entry {
 		return true
 	}
 	if entry == "sim" && within(to, "sim") {
 		return true
 	}
-	return withinAny(to, arrows[entry])
+	return withinAny(to, allowedImports[entry]) || withinAny(to, utilities) && !withinAny(entry, utilities)
 }
 
 // checkLibraries finds imports of third-party packages outside the packages that
