@@ -87,3 +87,79 @@ func TestDeprecatedNamesStoreAndExtendARun(t *testing.T) {
 		t.Errorf("utilisation is %v, want 0.5", utilisation)
 	}
 }
+
+// apidiff does not follow an alias into an internal package, so this pins the released members.
+var _ = []any{
+	func(v *report.AccountBooks) { _ = []any{v.Account, v.Sum, v.Held} },
+	func(v *report.Books) { _ = []any{v.End, v.Sums, v.Reserved, v.KeepOn} },
+	func(v *report.DiffSide) {
+		_ = []any{v.Dir, v.Manifest, v.Steps, v.Next, v.Later}
+	},
+	func(v *report.Difference) {
+		_ = []any{v.A, v.B, v.Common, v.Tail, v.SameScenario, v.Equal, v.WriteText}
+	},
+	func(v *report.Direction) { _ = []any{v.String, v.Arrow} },
+	func(v *report.Fragmentation) {
+		_ = []any{v.Samples, v.Free, v.FGD, v.Cluster, v.Levels}
+	},
+	func(v *report.Gate) {
+		_ = []any{v.Version, v.Corpus, v.Passed, v.Updated, v.Scenarios, v.Finish, v.SaveJUnit,
+			v.AppendSummary, v.WriteGitHub, v.WriteJUnit, v.Summary, v.Write}
+	},
+	func(v *report.GateChange) { _ = []any{v.Median, v.Low, v.High, v.MarshalJSON} },
+	func(v *report.GateDigest) { _ = []any{v.Seed, v.Baseline, v.Value, v.Verdict} },
+	func(v *report.GateLimit) { _ = []any{v.Low, v.High} },
+	func(v *report.GateMetric) {
+		_ = []any{v.Name, v.Unit, v.Better, v.Rule, v.Baseline, v.Limit, v.Value, v.Change,
+			v.Differ, v.Verdict}
+	},
+	func(v *report.GateOptions) { _ = []any{v.Verbose} },
+	func(v *report.GateParting) {
+		_ = []any{v.Seed, v.Common, v.Baseline, v.Value, v.Notes}
+	},
+	func(v *report.GatePolicy) {
+		_ = []any{v.Label, v.Problem, v.Notes, v.Digests, v.Metrics, v.Parting, v.Fails}
+	},
+	func(v *report.GateScenario) {
+		_ = []any{v.Name, v.File, v.Problem, v.Notes, v.Baseline, v.Policies, v.Fresh, v.Fails}
+	},
+	func(v *report.GateStep) {
+		_ = []any{v.TimeNanos, v.Kind, v.Job, v.Rank, v.Node, v.Queue, v.Count, v.Why}
+	},
+	func(v *report.GateVerdict) { _ = []any{v.Fails} },
+	func(v *report.Grid) {
+		_ = []any{v.Title, v.Header, v.Rows, v.Words, v.Sentences, v.Verdicts, v.Assumptions,
+			v.Warnings, v.Write}
+	},
+	func(v *report.Input) { _ = []any{v.Name, v.Hash} },
+	func(v *report.LevelFragmentation) {
+		_ = []any{v.Level, v.Largest, v.Unusable, v.LargestMean, v.UnusableMean}
+	},
+	func(v *report.Manifest) {
+		_ = []any{v.APIVersion, v.Kind, v.Version, v.Scenario, v.Inputs, v.Label, v.Policy,
+			v.Parameters, v.Seed, v.Digest, v.Timing, v.UntilNanos, v.Assumptions}
+	},
+	func(v *report.Metric) {
+		_ = []any{v.Name, v.Unit, v.Better, v.Exact, v.Doc, v.Text}
+	},
+	func(v *report.ModelBooks) { _ = []any{v.Model, v.Accounts, v.Running} },
+	func(v *report.Record) {
+		_ = []any{v.Label, v.Manifest, v.Result, v.Transitions, v.Slim}
+	},
+	func(v *report.Run) {
+		_ = []any{v.Policy, v.Seed, v.Digest, v.EndSeconds, v.Tiers, v.Metrics, v.Verdicts}
+	},
+	func(v *report.Step) { _ = []any{v.Transition, v.ID, v.Node, v.Queue} },
+	func(v *report.StoredRun) {
+		_ = []any{v.Dir, v.Manifest, v.Summary, v.Jobs, v.Ledger, v.Queues, v.Series, v.Decisions}
+	},
+	func(v *report.Summary) {
+		_ = []any{v.Run, v.EndNanos, v.AtRisk, v.Reserved, v.Taken, v.Models, v.Fragmentation,
+			v.Waiting, v.KeptOn}
+	},
+	func(v *report.Table) { _ = []any{v.File, v.Row, v.When, v.Columns} },
+	func(v *report.Value) { _ = []any{v.Name, v.Number, v.Null} },
+	func(v *report.Values) { _ = []any{v.Get, v.MarshalJSON, v.UnmarshalJSON} },
+	func(v *report.Verdict) { _ = []any{v.Kind, v.TimeNanos, v.Jobs, v.Detail} },
+	func(v *report.Waiting) { _ = []any{v.Message, v.Jobs, v.First} },
+}
