@@ -4,26 +4,26 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // Grids returns the tables of levels, GPU models and flavors, with the problems as warnings.
-func (in *Inspection) Grids() []*report.Grid {
-	levels := &report.Grid{Title: "levels", Words: 1, Header: []string{"level", "domains", "fewest GPUs", "most GPUs"}}
+func (in *Inspection) Grids() []*tabular.Grid {
+	levels := &tabular.Grid{Title: "levels", Words: 1, Header: []string{"level", "domains", "fewest GPUs", "most GPUs"}}
 	for _, l := range in.Levels {
 		levels.Rows = append(levels.Rows, []string{l.Name, strconv.Itoa(l.Domains), Amount(topology.GPU, l.Least), Amount(topology.GPU, l.Most)})
 	}
-	models := &report.Grid{Title: "GPU models", Words: 1, Header: []string{"model", "nodes", "GPUs"}}
+	models := &tabular.Grid{Title: "GPU models", Words: 1, Header: []string{"model", "nodes", "GPUs"}}
 	for _, m := range in.Models {
 		models.Rows = append(models.Rows, []string{m.Name, strconv.Itoa(m.Nodes), Amount(topology.GPU, m.Milli)})
 	}
-	flavors := &report.Grid{Title: "flavors: capacity and quota", Words: 2, Header: []string{"flavor", "resource", "nodes", "capacity", "quota", "given"}}
+	flavors := &tabular.Grid{Title: "flavors: capacity and quota", Words: 2, Header: []string{"flavor", "resource", "nodes", "capacity", "quota", "given"}}
 	for i := range in.Flavors {
 		flavors.Rows = append(flavors.Rows, in.Flavors[i].rows()...)
 	}
 	flavors.Warnings = in.Problems
-	return []*report.Grid{levels, models, flavors}
+	return []*tabular.Grid{levels, models, flavors}
 }
 
 // rows returns one row per resource with quota.

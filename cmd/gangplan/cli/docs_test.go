@@ -119,7 +119,7 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	if code := execute(context.Background(), args[1:], strings.NewReader(""), &out, &errOut); code != want {
 		t.Fatalf("exit code %d: %s", code, errOut.String())
 	}
-	got := strings.TrimSpace(out.String())
+	got := strings.Trim(out.String(), "\n")
 	if strings.HasPrefix(filter, "tail -1") {
 		got = got[strings.LastIndex(got, "\n")+1:]
 	}
@@ -127,7 +127,7 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 		got = grep(t, strings.Trim(words, "'"), got)
 	}
 	switch {
-	case trimRight(got) == trimRight(strings.TrimSpace(b.want)):
+	case trimRight(got) == trimRight(strings.Trim(b.want, "\n")):
 	case os.Getenv("GANGPLAN_UPDATE") != "":
 		b.rewrite(t, file, got)
 	default:
@@ -190,15 +190,15 @@ func grep(t *testing.T, pattern, text string) string {
 		t.Fatal(err)
 	}
 	var kept []string
-	for line := range strings.SplitSeq(text, "\n") { // without its end: $ is behind the last letter
+	for line := range strings.SplitSeq(text, "\n") { // no newline, so that $ matches
 		if p.MatchString(line) {
 			kept = append(kept, line)
 		}
 	}
-	return strings.TrimSpace(strings.Join(kept, "\n"))
+	return strings.Trim(strings.Join(kept, "\n"), "\n")
 }
 
-// trimRight drops blanks at the ends of lines, which Markdown editors eat.
+// trimRight drops blanks at the ends of lines, which editors remove.
 func trimRight(s string) string {
 	lines := strings.Split(s, "\n")
 	for i := range lines {
