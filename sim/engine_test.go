@@ -10,7 +10,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/cockroachdb/datadriven"
 
@@ -23,11 +22,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The engine's test language. Every file of testdata/engine is a story: prose that derives
-// what must happen, and commands that make it happen. testdata/engine/README.md lists
-// the commands; -rewrite replaces what the stories expect by what the engine does.
-//
-// Whatever a story prints, every run is also audited (see audit in property_test.go).
+// TestEngine runs the data-driven tests in testdata/engine, whose README.md lists the commands.
+// -rewrite updates the expected output. Every run is also audited (auditor_test.go).
 
 func TestEngine(t *testing.T) {
 	paths, err := filepath.Glob("testdata/engine/*.txt")
@@ -48,7 +44,7 @@ func TestEngine(t *testing.T) {
 	}
 }
 
-// Every command stands in the list that readers are given, and nothing else.
+// The README lists exactly the supported commands.
 func TestCommandsAreListed(t *testing.T) {
 	text, err := os.ReadFile("testdata/engine/README.md")
 	if err != nil {
@@ -85,7 +81,7 @@ var commands = map[string]handler{
 	"digest":   (*story).digest,
 }
 
-// story is the scenario told so far and its last run.
+// testEnv holds the scenario under construction and its last run.
 type story struct {
 	cfg     sim.Config
 	profile *fabric.Profile
@@ -272,8 +268,7 @@ func (s *story) fault(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-// action is what is done to nodes, pods and jobs: one line each, the deed, then at= and what
-// it is done to.
+// action adds one action per line: its kind, at= and its target.
 func (s *story) action(t *testing.T, d *datadriven.TestData) string {
 	deeds := map[string]sim.ActionKind{"down": sim.DoDown, "up": sim.DoUp, "unreachable": sim.DoUnreachable, "delete": sim.DoDelete, "cordon": sim.DoCordon, "uncordon": sim.DoUncordon,
 		"delete-pod": sim.DoDeletePod, "fail-pod": sim.DoFailPod, "delete-job": sim.DoDeleteJob, "deactivate": sim.DoDeactivate, "activate": sim.DoActivate}
@@ -293,7 +288,7 @@ func (s *story) action(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-// config says everything else. Its lines are key=value words without a name.
+// config sets the remaining options from key=value words.
 func (s *story) config(t *testing.T, d *datadriven.TestData) string {
 	l := &line{t: t, given: map[string]string{}}
 	l.read(strings.Fields(d.Input))
@@ -318,7 +313,7 @@ func (s *story) config(t *testing.T, d *datadriven.TestData) string {
 func (s *story) configTiming(l *line) {
 	tm := &s.cfg.Timing
 	*tm = map[string]sim.Timing{"instant": sim.Instant, "kubernetes": sim.Kubernetes}[l.get("timing", "instant")]
-	tm.Jitter, tm.PodEnd = 0, 0 // times of stories are to be read
+	tm.Jitter, tm.PodEnd = 0, 0 // keep the expected times readable
 	tm.FrozenStatus = l.get("frozen", "") == "yes"
 	for name, field := range map[string]*int64{
 		"visible": &tm.JobVisible, "create": &tm.PodCreate, "wave": &tm.PodWave, "ungate": &tm.Ungate, "bind": &tm.Bind,
@@ -332,7 +327,7 @@ func (s *story) configTiming(l *line) {
 	}
 }
 
-// run plays the scenario under a policy and prints what happened, one line per instant.
+// run simulates the scenario under a policy and prints one line per instant.
 func (s *story) run(t *testing.T, d *datadriven.TestData) string {
 	var name string
 	params := map[string]string{}
@@ -448,8 +443,7 @@ func (w *words) add(verb, subject string, tr sim.Transition) {
 
 func (w *words) String() string { return strings.Join(w.out, "; ") }
 
-// ledger prints the accounts of the last run in GPU-seconds.
-// places prints the stalls by the place that bound them, and of each job what bound it most.
+// places prints the stalls by bottleneck, and each job's main bottleneck.
 func (s *story) places(t *testing.T, d *datadriven.TestData) string {
 	var b strings.Builder
 	r := s.result
@@ -503,7 +497,7 @@ func (s *story) ledger(t *testing.T, d *datadriven.TestData) string {
 	return b.String()
 }
 
-// jobs prints what became of every job, or of those named.
+// jobs prints the results of the named jobs, or of all.
 func (s *story) jobs(t *testing.T, d *datadriven.TestData) string {
 	states := map[sim.JobState]string{sim.Future: "future", sim.Queued: "queued", sim.Backoff: "backing-off", sim.Admitted: "admitted",
 		sim.Finished: "finished", sim.Failed: "failed", sim.Deactivated: "deactivated"}
@@ -570,136 +564,4 @@ func (s *story) verdicts(t *testing.T, d *datadriven.TestData) string {
 
 func (s *story) digest(t *testing.T, d *datadriven.TestData) string {
 	return fmt.Sprintf("%016x\n", uint64(s.result.Digest))
-}
-
-// line is one line of a command's input: a name, or a range of names like n1..n4, and
-// key=value words.
-type line struct {
-	t     *testing.T
-	text  string
-	names []string
-	given map[string]string
-}
-
-func inputLines(t *testing.T, d *datadriven.TestData) []*line {
-	var ls []*line
-	for text := range strings.SplitSeq(d.Input, "\n") {
-		if words := strings.Fields(text); len(words) > 0 {
-			l := &line{t: t, text: text, names: expand(words[0]), given: map[string]string{}}
-			l.read(words[1:])
-			ls = append(ls, l)
-		}
-	}
-	return ls
-}
-
-var span = regexp.MustCompile(`^(.*?)(\d+)\.\.(\d+)$`)
-
-// expand turns n1..3 into n1 n2 n3.
-func expand(name string) []string {
-	m := span.FindStringSubmatch(name)
-	if m == nil {
-		return []string{name}
-	}
-	from, _ := strconv.Atoi(m[2])
-	to, _ := strconv.Atoi(m[3])
-	var names []string
-	for i := from; i <= to; i++ {
-		names = append(names, m[1]+strconv.Itoa(i))
-	}
-	return names
-}
-
-func (l *line) read(words []string) {
-	for _, w := range words {
-		k, v, ok := strings.Cut(w, "=")
-		if _, twice := l.given[k]; !ok || twice {
-			l.t.Fatalf("%s: %q: expected key=value, once", l.text, w)
-		}
-		l.given[k] = v
-	}
-}
-
-// get takes a word's value; done fails if a word was not taken.
-func (l *line) get(key, otherwise string) string {
-	v, ok := l.given[key]
-	if !ok {
-		return otherwise
-	}
-	delete(l.given, key)
-	return v
-}
-
-func (l *line) done() {
-	for k := range l.given {
-		l.t.Fatalf("%s: unknown word %q", l.text, k)
-	}
-}
-
-func (l *line) int(key string, otherwise int) int {
-	v := l.get(key, "")
-	if v == "" {
-		return otherwise
-	}
-	n, err := strconv.Atoi(v)
-	l.check(err)
-	return n
-}
-
-func (l *line) float(key string) float64 {
-	x, err := strconv.ParseFloat(l.get(key, ""), 64)
-	l.check(err)
-	return x
-}
-
-func (l *line) delay(key string) workloads.Delay {
-	if given := l.get(key, ""); given != "" {
-		return workloads.DelayOf(l.duration(given))
-	}
-	return 0
-}
-
-func (l *line) time(key string, otherwise int64) int64 {
-	if v := l.get(key, ""); v != "" {
-		return l.duration(v)
-	}
-	return otherwise
-}
-
-func (l *line) duration(text string) int64 {
-	d, err := time.ParseDuration(text)
-	l.check(err)
-	return int64(d)
-}
-
-// milli reads a number of GPUs, which may be a fraction.
-func (l *line) milli(text string) int64 {
-	x, err := strconv.ParseFloat(text, 64)
-	l.check(err)
-	return int64(x*1000 + 0.5)
-}
-
-func (l *line) check(err error) {
-	if err != nil {
-		l.t.Fatalf("%s: %v", l.text, err)
-	}
-}
-
-// seconds prints nanoseconds as seconds, exactly.
-func seconds(ns int64) string { return decimal(big.NewInt(ns), 9) + "s" }
-
-// gpuSeconds prints milli-GPU x ns as GPU-seconds, exactly.
-func gpuSeconds(u ledger.Uint128) string {
-	n := new(big.Int).Lsh(new(big.Int).SetUint64(u.Hi), 64)
-	return decimal(n.Or(n, new(big.Int).SetUint64(u.Lo)), 12)
-}
-
-// decimal prints n / 10^places without trailing zeros.
-func decimal(n *big.Int, places int) string {
-	digits := fmt.Sprintf("%0*s", places+1, n.String())
-	whole, part := digits[:len(digits)-places], strings.TrimRight(digits[len(digits)-places:], "0")
-	if part == "" {
-		return whole
-	}
-	return whole + "." + part
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// The contract's order within one instant, written down a second time.
+// contract independently states the order of events within an instant.
 var contract = []struct {
 	rank  int
 	what  string
@@ -40,8 +40,7 @@ func TestEveryKindHasARank(t *testing.T) {
 	}
 }
 
-// Every pair of kinds, scheduled in both orders: the contract's rank decides, and the
-// order of scheduling within a rank.
+// For every pair of kinds, rank decides the order, and insertion order breaks ties.
 func TestOrderWithinAnInstantPairByPair(t *testing.T) {
 	for a := range numEventKinds {
 		for b := range numEventKinds {
@@ -69,7 +68,7 @@ func TestTimeComesBeforeRank(t *testing.T) {
 	}
 }
 
-// Nothing a passive event does can free a GPU: exactly these do not keep a run alive.
+// Passive events cannot free a GPU, so they do not keep a run alive.
 func TestPassiveKinds(t *testing.T) {
 	passive := []eventKind{evArrival, evVisible, evStarvation, evAdmitterWake, evBinderWake}
 	for k := range numEventKinds {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// filterConfig has a node for everybody, one with a taint and one with a label.
+// filterConfig has a plain node, a tainted node and a labelled node.
 func filterConfig(t testing.TB, sets ...workloads.PodSet) *sim.Config {
 	t.Helper()
 	all := topology.DefaultAllocatable(4)
@@ -31,8 +31,7 @@ func filterConfig(t testing.TB, sets ...workloads.PodSet) *sim.Config {
 	return cfg
 }
 
-// Whatever the policy, pods go only where their selector and tolerations let them: here
-// one after the other, as they all want the same nodes.
+// Every policy honours selectors and tolerations. The jobs compete for nodes and run in sequence.
 func TestFilters(t *testing.T) {
 	spot := []topology.Toleration{{Key: "spot", Exists: true}}
 	pool := []topology.Requirement{{Key: "pool", Operator: topology.In, Values: []string{"a"}}}
@@ -41,12 +40,12 @@ func TestFilters(t *testing.T) {
 		workloads.PodSet{Count: 1, NodeSelector: pool}, // waits for the first
 		workloads.PodSet{Count: 1},
 		workloads.PodSet{Count: 1, Tolerations: spot},
-		workloads.PodSet{Count: 2},                                                     // waits for the two that others may use
+		workloads.PodSet{Count: 2},                                                     // waits for the two untainted nodes
 		workloads.PodSet{Count: 3},                                                     // never fits
 		workloads.PodSet{Count: 1, NodeSelector: pool, Tolerations: spot},              // waits too
-		workloads.PodSet{Count: 1, Node: "spot"},                                       // never fits: pinned to where it may not be
+		workloads.PodSet{Count: 1, Node: "spot"},                                       // never fits: pinned to a tainted node
 		workloads.PodSet{Count: 1, Node: "spot", Tolerations: spot},                    // waits for the fourth
-		workloads.PodSet{Count: 3, Tolerations: []topology.Toleration{{Exists: true}}}) // anywhere, at last
+		workloads.PodSet{Count: 3, Tolerations: []topology.Toleration{{Exists: true}}}) // may use any node
 	want := map[string]int64{"A": 0, "C": 0, "D": 0}
 	for _, name := range policies.Names() {
 		var tape sim.Transitions
@@ -69,7 +68,7 @@ func TestFilters(t *testing.T) {
 	}
 }
 
-// checkFilters checks every binding by the words of the job.
+// checkFilters checks every binding against the job's spec.
 func checkFilters(t *testing.T, policy string, cfg *sim.Config, tape sim.Transitions) {
 	t.Helper()
 	bound := 0

@@ -51,7 +51,7 @@ func flavored(count int32, seconds int64, tolerations ...topology.Toleration) wo
 
 var toleratesSpot = topology.Toleration{Key: "spot", Exists: true}
 
-// playFlavors returns where each job's pods went, first to last, and when it started.
+// runFlavors returns each job's nodes in rank order and its start time.
 func playFlavors(t *testing.T, cfg *sim.Config, policy string, params map[string]string) (where []string, r *sim.Result) {
 	t.Helper()
 	var tape sim.Transitions
@@ -74,15 +74,14 @@ func playFlavors(t *testing.T, cfg *sim.Config, policy string, params map[string
 	return where, r
 }
 
-// A job takes the first flavor that has quota and that it tolerates, and its pods go to
-// nodes of it only, whoever binds them.
+// A job gets the first tolerated flavor with quota, and every Binder keeps its pods in that flavor.
 func TestFlavorsDecideNodes(t *testing.T) {
 	for _, policy := range []string{"gang", "gang-topology"} {
 		cfg := flavorConfig(t,
 			flavored(1, 100, toleratesSpot), // reserved comes first
 			flavored(2, 50, toleratesSpot),  // 4 of 8 reserved GPUs are left: spot
 			flavored(2, 10),                 // cannot have spot and waits for A
-			flavored(1, 10))                 // may pass it: reserved has 4
+			flavored(1, 10))                 // overtakes C: reserved has 4 left
 		where, r := playFlavors(t, cfg, policy, nil)
 		want := []string{" reserved", " spot", " reserved", " reserved"}
 		starts := []int64{0, 0, 100, 0}
@@ -142,9 +141,8 @@ func TestTooManyFlavors(t *testing.T) {
 	}
 }
 
-// What could never be admitted with a flavor of its queue never fits, whatever other nodes
-// there are: big pods on the small hosts of the one flavor it tolerates. With a toleration,
-// or without Kueue, they may go to the others.
+// A job never fits if the only flavor it tolerates has too small hosts. With a toleration, or
+// without Kueue, it can use the other hosts.
 func TestNeverFitsLooksAtFlavors(t *testing.T) {
 	never := func(policy string, tolerations ...topology.Toleration) bool {
 		big := flavored(1, 10, tolerations...)
@@ -175,8 +173,8 @@ func TestNeverFitsLooksAtFlavors(t *testing.T) {
 	}
 }
 
-// A gang that has the quota of its flavor, whose hosts are too few for it, waits for its
-// shape, however many hosts of other flavors are free.
+// A gang with quota but too few hosts in its flavor is blocked by shape, even if other flavors have
+// free hosts.
 func TestShapeLooksAtFlavors(t *testing.T) {
 	small := flavored(2, 100)
 	small.PodSets[0].Request[topology.GPU] = 3000

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// diary is a witness that writes down what it sees.
+// observationLog is an Observer that records its input.
 type diary struct {
 	sim.Transitions
 	lines []string
@@ -22,8 +22,7 @@ func (d *diary) See(s sim.Observation) {
 	d.lines = append(d.lines, fmt.Sprintf("%d %s %d/%d %d", s.Time/sec, names[s.Kind], s.Job, s.Rank, s.Node))
 }
 
-// A gang of two on one host of two GPUs, and one that has to wait for its end: what shows
-// of them beside the transitions. The digest does not know that somebody looked.
+// Two gangs run in sequence on one host. Observing them does not change the digest.
 func TestWitness(t *testing.T) {
 	cfg := &sim.Config{Cluster: hosts(2), Jobs: []workloads.Job{gang("a", 2, 1, 5), gang("b", 1, 2, 5)}, Stable: []uint64{1, 2},
 		Queues: []quota.Queue{{Name: "q"}}, Seed: 1}

@@ -2,8 +2,7 @@ package sim
 
 import "testing"
 
-// A client with 20 calls a second and 30 at once: thirty now, then one every 50 ms, and what
-// is not used comes back.
+// With QPS 20 and burst 30, thirty calls pass at once, then one every 50 ms. Idle time refills.
 func TestLimiterIsATokenBucket(t *testing.T) {
 	l := limiter{Client: Client{QPS: 20, Burst: 30}}
 	at := int64(5e9)

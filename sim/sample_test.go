@@ -53,8 +53,8 @@ func runPolicy(t testing.TB, cfg *sim.Config, name string) *sim.Result {
 	return e.Run()
 }
 
-// One pod of three GPUs for 25 s; from 5 s on a gang of two whole hosts per rack that
-// cannot start for the first rack is broken and the second is taken from 0 to 15 s.
+// A 3-GPU pod fragments the first rack for 25 s, and the second is full until 15 s. A gang that
+// needs a whole rack arrives at 5 s.
 func TestSamples(t *testing.T) {
 	cfg := sampledConfig(t,
 		rackJob("small", 0, 25, 1, 3000, 3000),
@@ -63,8 +63,8 @@ func TestSamples(t *testing.T) {
 	r := runPolicy(t, cfg, "gang-topology")
 	// Types: two shapes of pods; 4 GPUs on 4 CPU (4 pods of 5) and 3 on 3 (1 of 5).
 	want := []sim.Sample{
-		// small took a host of the first rack, large the second rack. Of the 1 + 4 GPUs
-		// free, the first is lost to both types, and nobody waits.
+		// small is in the first rack and large fills the second. Of 1 + 4 free GPUs, the single one
+		// fits neither type. No job waits.
 		{Time: 0, Free: 5000, Fragment: 1000, Largest: []int64{4000, 4000, 4000}, Unusable: []int64{0, 0}},
 		// waits finds no rack for its two pods, but a host for one.
 		{Time: 10 * sec, Free: 5000, Fragment: 1000, Largest: []int64{4000, 4000, 4000}, Unusable: []int64{5000, 1000}},
@@ -103,12 +103,11 @@ func TestSampleTimes(t *testing.T) {
 	}
 }
 
-// The measure of fragmentation, on one host of 4 GPUs and 8 CPU with a pod on it, for pods
-// of one type that never come.
+// Fragmentation of one host with 4 GPUs, 8 CPUs and one pod, for a single pod type.
 func TestFragment(t *testing.T) {
 	for _, c := range []struct {
 		name            string
-		gpus, cpus      int64 // of the pod that is there
+		gpus, cpus      int64 // of the running pod
 		wantGPUs, wantC int64 // of the type
 		models          []string
 		want            int64
@@ -142,8 +141,7 @@ func TestFragment(t *testing.T) {
 	}
 }
 
-// Parts of GPUs are not put together: two pods of 0.6 GPU are on two GPUs of four, and what is
-// free of those, 0.4 each, is of no use to pods of 0.7 although it is 0.8 in all.
+// Fractions of different devices do not combine: two free 0.4 GPUs cannot hold a pod of 0.7.
 func TestFragmentOfSharedGPUs(t *testing.T) {
 	for _, c := range []struct {
 		there, wants []int64 // milli-GPU of pods
@@ -174,8 +172,7 @@ func TestFragmentOfSharedGPUs(t *testing.T) {
 	}
 }
 
-// The measure is that of the study, but for rounding: on the state that a random workload of
-// parts of GPUs and whole ones leaves behind.
+// The engine's measure equals package fragmentation's, up to rounding, on random workloads.
 func TestFragmentIsTheStudys(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		cfg := sampledConfig(t)
@@ -212,7 +209,7 @@ func TestFragmentIsTheStudys(t *testing.T) {
 	})
 }
 
-// onlooker is a Binder that lets a test see what it sees.
+// spyBinder exposes its view to the test.
 type onlooker struct {
 	sim.Binder
 	view sim.View
@@ -223,8 +220,7 @@ func (o *onlooker) Reset(v sim.View) {
 	o.Binder.Reset(v)
 }
 
-// Sampling changes nothing of a run, and a sample agrees with what the run says of itself:
-// of a random scenario, at a random time.
+// Sampling does not change a run, and a sample at a random time agrees with the run's state.
 func TestSamplingChangesNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var jobs []workloads.Job
@@ -256,8 +252,7 @@ func TestSamplingChangesNothing(t *testing.T) {
 	})
 }
 
-// checkSample checks what holds of every sample: nothing exceeds what is free, and what
-// fits low in the tree fits above.
+// checkSample checks that no value exceeds the free GPUs and that capacity grows up the tree.
 func checkSample(t tb, s *sim.Sample) {
 	levels := len(s.Unusable)
 	for l := range levels {

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// overTime is what a replay knows of the books and queues over time, bucket by bucket.
+// overTime holds the auditor's ledger and queue values per bucket.
 type overTime struct {
 	timeline *ledger.Timeline
 	width    int64
@@ -78,7 +78,7 @@ func (a *auditor) integrateQueues(from, until int64) {
 			}
 		}
 		if j.state == "admitted" {
-			all = all * int64(j.granted) / int64(len(j.pods)) // of several PodSets nobody says which has fewer
+			all = all * int64(j.granted) / int64(len(j.pods)) // transitions do not say which PodSet was reduced
 			a.vague = a.vague || len(a.cfg.Jobs[i].PodSets) > 1 && int(j.granted) < len(j.pods)
 		}
 		add(sim.BoundGPUs, bound)
@@ -95,7 +95,7 @@ func (a *auditor) queueOf(j int32) int32 {
 	return 0
 }
 
-// compareTimeline checks every bucket, and that the buckets of every account are its sum.
+// compareTimeline checks every bucket, and that each account's buckets sum to its total.
 func (a *auditor) compareTimeline(r *sim.Result) {
 	a.Helper()
 	for m := range a.cfg.Cluster.Models {
@@ -161,7 +161,7 @@ func (a *auditor) compareBucket(r *sim.Result, b, m int) {
 	}
 }
 
-// playGang plays a configuration under the policy gang.
+// runGang runs a configuration under the gang policy.
 func playGang(t *testing.T, cfg *sim.Config) *sim.Result {
 	t.Helper()
 	d, _ := policies.Lookup("gang")
@@ -226,7 +226,7 @@ func TestQueuesOverTime(t *testing.T) {
 	}
 }
 
-// A row says why a job waited, or still does, though no GPU is free.
+// A job's row gives the reason for its wait even when no GPU is free.
 func TestRefusal(t *testing.T) {
 	full := borrowing(t)
 	full.Jobs[0].PodSets[0].Count = 8
@@ -248,7 +248,7 @@ func TestRefusal(t *testing.T) {
 	}
 }
 
-// What jobs did adds up to what the books say GPUs did.
+// compareSpent checks that per-job GPU time sums to the ledger totals.
 func (a *auditor) compareSpent(r *sim.Result) {
 	a.Helper()
 	var spent ledger.Spent

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// oracle is the contract's digest with the standard library's FNV-1a.
+// oracle computes the digest with the standard library's FNV-1a.
 func oracle(ts []Transition) Digest {
 	h := fnv.New64a()
 	for _, t := range ts {
@@ -74,7 +74,7 @@ func TestDigestSeesEveryFieldAndTheOrder(t *testing.T) {
 	}
 }
 
-// The numbers of the contract, which stand in every digest.
+// These numbers enter every digest and must not change.
 func TestNumbersOfTheContract(t *testing.T) {
 	for want, k := range []TransitionKind{Submit, Admit, Bind, Ready, Barrier, Evict, Requeue, Deactivate, Finish, Fail, Verdict} {
 		if int(k) != want+1 {

@@ -12,8 +12,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Two nodes of four GPUs under Kueue's quota. B waits for A; C finds two nodes with three
-// GPUs too few each when it wants pods of four; D is over its time; E loses its node.
+// On two nodes of four GPUs, B waits for A's quota, C finds no node for its 4-GPU pods, D exceeds
+// its time limit and E loses its node.
 func TestWhy(t *testing.T) {
 	jobs := []workloads.Job{gang("A", 2, 3, 10), gang("B", 2, 3, 10), gang("C", 1, 4, 10), gang("D", 1, 1, 50), gang("E", 1, 1, 50)}
 	jobs[2].Submit, jobs[3].Submit, jobs[4].Submit = 15*sec, 30*sec, 30*sec
@@ -40,7 +40,7 @@ func TestWhy(t *testing.T) {
 	}
 }
 
-// Every reason and every cause has a name of its own; all else has none.
+// Reasons and causes have distinct names, and other values have none.
 func TestWhyNames(t *testing.T) {
 	named := map[string]bool{}
 	for w := range 256 {
@@ -56,7 +56,7 @@ func TestWhyNames(t *testing.T) {
 	}
 }
 
-// What explains a transition does not make it another.
+// Why does not affect the identity of a transition.
 func TestSameWithoutWhy(t *testing.T) {
 	a := sim.Transition{Time: 1, Kind: sim.Evict, Job: 2, Rank: -1, Place: -1, Count: 3, Why: 33}
 	b := a

@@ -10,9 +10,8 @@ import (
 )
 
 const (
-	// MaxNodes bounds a cluster. It is ten times the largest published GPU cluster, and
-	// small enough that a typing error ends in a message instead of a full memory.
-	// The command changes the bound with --max-nodes.
+	// MaxNodes is the default node limit (--max-nodes). It is ten times the largest published GPU
+	// cluster, and small enough that a typo gives an error before memory runs out.
 	MaxNodes = 1_000_000
 	// MaxLevels bounds the depth of the tree. Kueue's Topology allows 16.
 	MaxLevels = 16
@@ -20,17 +19,14 @@ const (
 	UnnamedModel = "gpu"
 )
 
-// Build makes the tree of a cluster. Levels are named from the highest to the lowest, and
-// the lowest is the host. A node's Path has one name for each level above the host. A
-// domain is identified by its whole path: rack r1 under block a is not rack r1 under
-// block b.
+// Build creates a cluster. Levels run from the highest to the host, and a node's Path names its
+// domain at each level above the host. A domain is identified by its whole path.
 //
-// Nodes are moved only as far as contiguity asks: domains stand in the order of their
-// first node, nodes within a domain in the order given. A list that is already contiguous
-// keeps its order, so node i of the cluster is entry i of the list.
+// Nodes are reordered only to make domains contiguous: domains appear in the order of their first
+// node, and nodes within a domain keep their order. A contiguous list keeps its indices.
 //
-// The list itself is not changed. Paths, labels and taints are shared with the cluster
-// and must not change afterwards. An error is a *NodeError or a *FieldError.
+// The input is not modified. Paths, labels and taints are shared with the cluster and must not
+// change afterwards. The error is a *NodeError or a *FieldError.
 func Build(levels []string, nodes []Node) (*Cluster, error) {
 	if err := checkLevels(levels); err != nil {
 		return nil, err
@@ -51,7 +47,6 @@ func Build(levels []string, nodes []Node) (*Cluster, error) {
 	return c, nil
 }
 
-// builder holds the nodes in the order they have been brought into so far.
 type builder struct {
 	c     *Cluster
 	in    []Node
@@ -69,7 +64,7 @@ func newBuilder(c *Cluster, nodes []Node) *builder {
 	return b
 }
 
-// domain returns where the domain of a listed node at a level is kept.
+// domain returns the slot for an input node's domain at a level.
 func (b *builder) domain(node int32, level int) *int32 {
 	return &b.at[int(node)*len(b.c.Levels)+level]
 }
@@ -82,9 +77,8 @@ func (b *builder) parent(node int32, level int) int32 {
 	return *b.domain(node, level-1)
 }
 
-// addLevel makes the domains of a level above the host in the order of their first node
-// and brings the nodes of each together. The levels above are contiguous already and stay
-// so, because a child's nodes first appear within its parent's interval.
+// addLevel creates the domains of a level and makes each contiguous. Higher levels stay contiguous,
+// because a child's nodes first appear within its parent's interval.
 func (b *builder) addLevel(level int) {
 	type key struct {
 		parent int32
@@ -155,8 +149,8 @@ func (b *builder) placeNodes() {
 	}
 }
 
-// fillSpans sets the intervals of nodes and children. Both walks meet a domain's members
-// in ascending order; an end of 0 means that none was met yet.
+// fillSpans sets the intervals of nodes and children. Members are visited in ascending order, so an
+// end of 0 marks an unvisited domain.
 func (c *Cluster) fillSpans() {
 	for i, id := range c.ancestors {
 		node := int32(i / len(c.Levels))
@@ -270,7 +264,7 @@ func checkNodes(levels []string, nodes []Node) error {
 	return nil
 }
 
-// checkNode looks at one node alone. An empty problem means that there is none.
+// checkNode returns an empty problem for a valid node.
 func checkNode(levels []string, n *Node) (field, problem string) {
 	if n.Name == "" {
 		return "name", "a node needs a name"
@@ -287,8 +281,7 @@ func checkNode(levels []string, n *Node) (field, problem string) {
 	return "", ""
 }
 
-// addTo adds what a node offers to the sum so far. Totals are int64 everywhere above, so a
-// cluster whose total overflows is refused here, once.
+// addTo adds r to sum. It rejects overflow here so that other packages can sum in int64.
 func addTo(sum, r *Resources) (field, problem string) {
 	for i, q := range r {
 		if q < 0 {

@@ -80,7 +80,7 @@ func TestBuildOrder(t *testing.T) {
 	}
 }
 
-// checkTree proves the invariants that the types promise.
+// checkTree checks the documented invariants of a Cluster.
 func checkTree(t *testing.T, c *Cluster) {
 	t.Helper()
 	if len(c.LevelStart) != len(c.Levels)+1 || c.LevelStart[len(c.Levels)] != int32(len(c.Domains)) {
@@ -137,7 +137,7 @@ func checkChildren(t *testing.T, c *Cluster, id, first int32) {
 	}
 }
 
-// Whatever the list, the tree holds, and every domain's nodes keep the order given.
+// Any node list gives a valid tree, and each domain's nodes keep their input order.
 func TestBuildRandom(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 200 {
@@ -199,7 +199,7 @@ func TestModels(t *testing.T) {
 	nodes[1].GPUModel = "H100"
 	nodes[2].GPUModel = "V100" // moves before b, and so does its model
 	nodes[3].GPUModel = "H100"
-	nodes[3].Allocatable = DefaultAllocatable(0) // the model of no GPUs is ignored
+	nodes[3].Allocatable = DefaultAllocatable(0) // a node without GPUs has no model
 	c := mustBuild(t, levelsFor("r/h"), nodes)
 	if want := []string{"A100", "V100", "H100", UnnamedModel}; !slices.Equal(c.Models, want) {
 		t.Errorf("models %v, want %v", c.Models, want)
@@ -257,7 +257,7 @@ func TestBuildErrors(t *testing.T) {
 	}
 }
 
-// Callers find the place in their file by the node's index.
+// Callers map the node's index to a file position.
 func TestNodeErrorIsAValue(t *testing.T) {
 	_, err := Build([]string{"host"}, nodesAt("a", "b", "a"))
 	var node *NodeError

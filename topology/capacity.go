@@ -2,7 +2,7 @@ package topology
 
 import "slices"
 
-// Capacity returns the sum of what all nodes offer.
+// Capacity returns the total allocatable resources.
 func (c *Cluster) Capacity() Resources {
 	var sum Resources
 	for i := range c.Nodes {
@@ -22,9 +22,9 @@ func (c *Cluster) GPUsByModel() []int64 {
 	return sum
 }
 
-// DominantNodeGPUs returns the node size, in whole GPUs, that holds most of the cluster's
-// GPUs; of equals the larger. It is the size that jobs without a shape are cut to. Nodes
-// without a whole GPU are ignored; 0 means that there are no others.
+// DominantNodeGPUs returns the node size, in whole GPUs, that holds most of the cluster's GPUs; the
+// larger size wins a tie. Jobs without a pod shape are split to this size. It returns 0 if no node
+// has a whole GPU.
 func (c *Cluster) DominantNodeGPUs() int64 {
 	var sizes []int64
 	for i := range c.Nodes {

@@ -1,5 +1,7 @@
 package topology
 
+import "slices"
+
 // Taint keeps pods without a matching toleration off a node.
 type Taint struct {
 	Key, Value, Effect string
@@ -10,16 +12,15 @@ type Taint struct {
 type Node struct {
 	Name        string
 	Path        []string
-	GPUModel    string // what Build reads; empty is UnnamedModel, ignored without GPUs
+	GPUModel    string // input to Build; empty is UnnamedModel; ignored without GPUs
 	Model       int32  // index into Cluster.Models; -1 for a node without GPUs. Build fills it
 	Allocatable Resources
 	Labels      map[string]string
 	Taints      []Taint
 }
 
-// Domain is one place of the topology tree: a zone, a rack, a host. It covers the
-// nodes [First, Last) and its children are the domains [FirstChild, LastChild).
-// A host covers one node and has no children.
+// Domain is a vertex of the topology tree, such as a zone, rack or host. It covers the nodes
+// [First, Last) and has the child domains [FirstChild, LastChild). A host covers one node.
 type Domain struct {
 	Name                  string
 	Level                 int32
@@ -58,12 +59,7 @@ func (c *Cluster) HostDomain(node int32) int32 {
 
 // Level returns the index of a named level, or -1.
 func (c *Cluster) Level(name string) int32 {
-	for i, l := range c.Levels {
-		if l == name {
-			return int32(i)
-		}
-	}
-	return -1
+	return int32(slices.Index(c.Levels, name))
 }
 
 // DomainsAt returns the ids [first, last) of a level's domains.

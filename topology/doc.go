@@ -1,12 +1,9 @@
-// Package topology describes a cluster: an immutable tree of named levels (zone, rack,
-// host) over a list of nodes, and what the nodes offer.
+// Package topology describes a cluster as a tree of named levels (zone, rack, host) over a list of
+// nodes. It mirrors Kueue's Topology and ResourceFlavor, and Kubernetes' taint and affinity rules.
 //
-// Read cluster.go first: it holds the types, and the one invariant everything above
-// relies on, that every domain of every level is an interval of node indices. builder.go
-// turns any list of nodes into such a tree; synthetic.go makes lists of nodes, from counts
-// or from another list. resources.go holds the units: milli-GPU, milli-cores, bytes.
+// [Build] orders the nodes so that every domain is an interval of node indices, which the engine
+// and the policies rely on. [Synthetic] and [Multiply] generate node lists.
 //
-// A Cluster never changes after Build and may be shared by any number of goroutines. What
-// happens to nodes during a run (taken, failed, drained) is the engine's state. How fast
-// the nodes talk to each other is the business of package topology/fabric.
+// A [Cluster] is immutable and safe for concurrent use. Allocation and node health belong to
+// package sim, and the network to package fabric.
 package topology

@@ -5,18 +5,17 @@ import (
 	"slices"
 )
 
-// Flavor is a kind of nodes that quota is given for: a ResourceFlavor of Kueue. A job that
-// is admitted with it gets its pods onto nodes that have its labels, with its tolerations
-// added to their own.
+// Flavor is a Kueue ResourceFlavor. Pods admitted with it get its labels as a node selector, and
+// its tolerations in addition to their own.
 type Flavor struct {
 	Name        string
 	Labels      map[string]string // of its nodes
 	Models      []string          // GPU models of its nodes; empty is any
-	Taints      []Taint           // who does not tolerate these cannot have the flavor
+	Taints      []Taint           // a PodSet must tolerate these to be assigned the flavor
 	Tolerations []Toleration
 }
 
-// Has reports whether a node is of the flavor.
+// Has reports whether a node matches the flavor.
 func (f *Flavor) Has(n *Node) bool {
 	for _, key := range slices.Sorted(maps.Keys(f.Labels)) {
 		if value, ok := n.Labels[key]; !ok || value != f.Labels[key] {
@@ -31,9 +30,9 @@ func (f *Flavor) Tolerated(by []Toleration) bool {
 	return Untolerated(f.Taints, slices.Concat(by, f.Tolerations)) == nil
 }
 
-// Wanted reports whether the flavor has what a selector and an affinity ask of the label
-// keys that the flavors of its resource group have. Other keys are for the scheduler to
-// judge. A term of which no key is known lets every flavor pass.
+// Wanted reports whether the flavor satisfies a selector and an affinity on the known keys, which
+// are the label keys of its resource group's flavors. Other keys are left to kube-scheduler. A term
+// without known keys matches every flavor.
 func (f *Flavor) Wanted(selector []Requirement, affinity *NodeAffinity, known map[string]bool) bool {
 	if !MatchAll(restrict(selector, known), f.Labels) {
 		return false

@@ -69,8 +69,7 @@ func (r *Requirement) Matches(labels map[string]string) bool {
 	return r.Operator == Gt && have > want || r.Operator == Lt && have < want
 }
 
-// Problem says what is wrong with a requirement by Kubernetes' rules, naming the field: key,
-// operator or values. An empty text means nothing.
+// Problem returns the field and cause of a Kubernetes validation error, or empty strings.
 func (r *Requirement) Problem() (field, problem string) {
 	switch {
 	case r.Key == "":
@@ -96,20 +95,20 @@ type Term []Requirement
 // Matches reports whether a node with the labels meets the term.
 func (t Term) Matches(labels map[string]string) bool { return len(t) > 0 && MatchAll(t, labels) }
 
-// PreferredTerm is a term that makes a node better by its weight, 1 to 100.
+// PreferredTerm adds its weight, 1 to 100, to the score of matching nodes.
 type PreferredTerm struct {
 	Weight int32
 	Term   Term
 }
 
-// NodeAffinity is what a pod asks of the labels of nodes beyond a selector: that one of the
-// required terms holds, if there are any. Preferred terms are for schedulers that score.
+// NodeAffinity is a pod's node affinity. One Required term must match, if there are any. Preferred
+// terms affect only scoring.
 type NodeAffinity struct {
 	Required  []Term
 	Preferred []PreferredTerm
 }
 
-// Allows reports whether a node with the labels meets what is required.
+// Allows reports whether the labels satisfy the required affinity.
 func (a *NodeAffinity) Allows(labels map[string]string) bool {
 	return len(a.Required) == 0 || slices.ContainsFunc(a.Required, func(t Term) bool { return t.Matches(labels) })
 }
@@ -124,8 +123,7 @@ func (a *NodeAffinity) Score(labels map[string]string) (sum int64) {
 	return sum
 }
 
-// Untolerated returns the first taint that keeps a pod off a node, or nil. Taints that
-// only ask the scheduler to prefer other nodes keep nobody off.
+// Untolerated returns the first untolerated NoSchedule or NoExecute taint, or nil.
 func Untolerated(taints []Taint, tolerations []Toleration) *Taint {
 	for i := range taints {
 		t := &taints[i]

@@ -65,8 +65,7 @@ func (r *Resources) FitsIn(free *Resources) bool {
 	return true
 }
 
-// CountIn returns how many times the request r can be taken from free. A request that
-// asks for nothing fits without limit; NoLimit is returned.
+// CountIn returns how many times the request r fits in free.
 func (r *Resources) CountIn(free *Resources) int64 {
 	n := int64(NoLimit)
 	for i := range r {
@@ -77,5 +76,5 @@ func (r *Resources) CountIn(free *Resources) int64 {
 	return n
 }
 
-// NoLimit is the answer of CountIn for a request of nothing.
+// NoLimit is the result of CountIn for an empty request.
 const NoLimit = 1 << 31

@@ -13,7 +13,7 @@ func TestResourcesArithmetic(t *testing.T) {
 	}
 }
 
-// A request of nothing is satisfied by whatever is left, even by less than nothing.
+// An empty request fits even in negative free resources.
 func TestResourcesFit(t *testing.T) {
 	free := Resources{GPU: 2500, CPU: 40, Memory: -5, Pods: 110}
 	tests := []struct {

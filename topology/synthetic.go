@@ -10,8 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/limits"
 )
 
-// What a node offers where nothing is said: 16 cores and 128 GiB for each GPU, and the
-// same once for a node without GPUs.
+// Default allocatable resources per GPU. A node without GPUs gets them once.
 const (
 	DefaultCPUPerGPU    = 16 * Milli
 	DefaultMemoryPerGPU = 128 * GiB
@@ -24,11 +23,10 @@ const MaxGPUsPerHost = 1024
 // where the domain is larger than the host.
 const NVLinkDomainLabel = "nvlink-domain"
 
-// cliqueLabel is how clusters say the same: NVIDIA's driver for dynamic resource allocation
-// labels nodes with the part of an NVLink domain that they belong to.
+// cliqueLabel is the equivalent label set by NVIDIA's DRA driver.
 const cliqueLabel = "nvidia.com/gpu.clique"
 
-// NVLinkDomain returns the name of the NVLink domain of a node, "" if it is its own.
+// NVLinkDomain returns the name of a node's multi-host NVLink domain, or "".
 func NVLinkDomain(n *Node) string { return cmp.Or(n.Labels[NVLinkDomainLabel], n.Labels[cliqueLabel]) }
 
 // Synthetic describes a regular cluster by counts: every domain of a level has the same
@@ -44,10 +42,9 @@ type Synthetic struct {
 	NVLinkHosts int // consecutive hosts that share an NVLink domain; 0 is 1
 }
 
-// Nodes lists the hosts in tree order. Domains are named by level and number, counted over
-// the whole cluster and padded with zeros so that the order of names is the order of
-// indices: zone-0, rack-07, host-0113. An error is a *FieldError; absurd sizes are refused
-// before anything is made.
+// Nodes lists the hosts in tree order. Domains are numbered across the cluster and zero-padded, so
+// names sort like indices: zone-0, rack-07, host-0113. Sizes are checked before allocating. The
+// error is a *FieldError.
 func (s Synthetic) Nodes() ([]Node, error) {
 	totals, err := s.totals()
 	if err != nil {
@@ -142,8 +139,7 @@ func (s Synthetic) allocatable() (Resources, error) {
 	return r, nil
 }
 
-// DefaultAllocatable is what a node with the given number of whole GPUs offers where
-// nothing else is known of it.
+// DefaultAllocatable returns the default resources of a node with the given whole GPUs.
 func DefaultAllocatable(gpus int64) Resources {
 	units := max(1, gpus)
 	return Resources{
@@ -154,22 +150,17 @@ func DefaultAllocatable(gpus int64) Resources {
 	}
 }
 
-// Multiply scales the number of nodes by y and returns floor(y * len(nodes)) of them. The
-// list is repeated as a whole as often as it fits, and of the last repetition only the
-// first nodes are kept: 0.5 keeps the first half, 2.5 is two copies and the first half of
-// a third.
+// Multiply returns floor(y * len(nodes)) nodes by repeating the list: 0.5 keeps the first half, and
+// 2.5 gives two copies and the first half of a third.
 //
-// The first copy is the list itself. In copy k the names of nodes and of all the domains
-// above them end in "-xk", so that a copy of a rack is a rack of its own (and, where
-// nodes have no path, the copies are more hosts of the one flat cluster). The NVLink
-// domain label is copied in the same way.
-//
-// An error is a *FieldError: y is not a positive number, nothing or too much would be left.
+// In copy k > 1 the names of nodes, domains and NVLink domains end in "-xk", so a copied rack is a
+// separate rack. The error is a *FieldError if y is not positive or the result is empty or too
+// large.
 func Multiply(nodes []Node, y float64) ([]Node, error) {
 	if !(y > 0) || math.IsInf(y, 1) {
 		return nil, &FieldError{"scale", fmt.Sprintf("expected a number above 0, got %v", y)}
 	}
-	// 0.29 * 100 is a hair below 29 in binary, and means 29.
+	// The epsilon keeps 0.29 * 100 from rounding down to 28.
 	total := math.Floor(float64(y*float64(len(nodes))) + 1e-9)
 	if total < 1 {
 		return nil, &FieldError{"scale", fmt.Sprintf("%v of %d nodes is none", y, len(nodes))}

@@ -138,7 +138,7 @@ func TestMultiply(t *testing.T) {
 	}
 }
 
-// Decimal fractions mean what they say, although binary has no exact 0.29.
+// Decimal factors such as 0.29 are not rounded down by their binary representation.
 func TestMultiplyCounts(t *testing.T) {
 	nodes, _ := Synthetic{Levels: []string{"host"}, Counts: []int{100}}.Nodes()
 	for percent := 1; percent <= 300; percent++ {

@@ -49,9 +49,8 @@ func NormalTail(z float64) float64 {
 // z99 is the 99th percentile of the standard normal distribution.
 const z99 = 2.3263478740408411
 
-// LogNormal maps a hash to a log-normal variate given by its median and its 99th
-// percentile, all in seconds. A p99 that is not above the median gives the median
-// itself, and a median that is not above zero gives 0. Quantise what it returns.
+// LogNormal maps a hash to a log-normal variate with the given median and 99th percentile. It
+// returns 0 if median <= 0, and median if p99 <= median. Callers quantise the result.
 func LogNormal(h uint64, median, p99 float64) float64 {
 	if !(median > 0) {
 		return 0
@@ -66,17 +65,12 @@ func LogNormal(h uint64, median, p99 float64) float64 {
 // maxTime is 2^62 ns, about 146 years, in whole milliseconds.
 const maxTime = int64(1<<62) / 1e6 * 1e6
 
-// QuantiseMillis rounds a drawn time in seconds to whole milliseconds, halves away from
-// zero, and returns it in nanoseconds. The result is clamped to [0, 2^62]: negative
-// numbers and NaN give 0, infinity the largest whole millisecond.
-//
-// Every drawn time passes through here, so that a trace written in milliseconds and
-// read back is the trace that was drawn. It also hides a last bit that an
-// architecture's own logarithm might change; this package's do not.
+// QuantiseMillis converts seconds to nanoseconds, rounded to whole milliseconds (halves away from
+// zero) and clamped to [0, 2^62]. NaN gives 0. Quantising lets a generated trace round-trip through
+// a file in milliseconds.
 func QuantiseMillis(seconds float64) int64 { return quantise(seconds, 1e3) }
 
-// QuantiseMicros is the same in whole microseconds, for the steps of a control plane, which
-// no trace holds.
+// QuantiseMicros rounds to microseconds, for control-plane latencies, which traces do not store.
 func QuantiseMicros(seconds float64) int64 { return quantise(seconds, 1e6) }
 
 func quantise(seconds, perSecond float64) int64 {

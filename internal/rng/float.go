@@ -108,3 +108,6 @@ func farTail(r float64) float64 {
 			7.86869131145613259100e-4, 1.84631831751005468180e-5, 1.42151175831644588870e-7,
 			2.04426310338993978564e-15)
 }
+
+// Log is the natural logarithm of a positive, finite x, the same on every architecture.
+func Log(x float64) float64 { return ln(x) }

@@ -1,17 +1,8 @@
-// Package rng draws random numbers without a generator: every draw is a hash of what it
-// is for. There is no state, so a new consumer shifts nobody's numbers, two policies that
-// ask the same question get the same answer (common random numbers), and the order in
-// which questions are asked does not matter.
-//
-// Everything here gives the same bits on every architecture: the floating-point
-// functions use only correctly rounded operations (+ - * / and square root) whose
-// products are rounded before they are summed, and none of package math's
-// transcendental functions, which have assembly of their own on some architectures.
 package rng
 
 import "math/bits"
 
-// Purpose says what a draw is for, so that two draws about one thing are independent.
+// Purpose separates the random streams of one id.
 type Purpose uint64
 
 // The purposes. The values are part of the meaning of a seed: they never change, and a
@@ -33,7 +24,7 @@ const (
 	Provision  Purpose = 14 // time until a new node is provisioned, by node
 	Bootstrap  Purpose = 15 // value of a resample, by position and resample
 	Latency    Purpose = 16 // how long a step of the control plane takes, by job and step
-	Identity   Purpose = 17 // the order of what a clock cannot tell apart, by job
+	Identity   Purpose = 17 // tie-break between equal timestamps, by job
 )
 
 // golden is 2^64 divided by the golden ratio, made odd: the increment of splitmix64.
@@ -79,9 +70,8 @@ const (
 	fnvPrime  = 1099511628211
 )
 
-// StableID returns the id of the thing named s in row row of its original source: 64-bit
-// FNV-1a over the bytes of s and then the row's eight bytes, lowest first. Things that
-// have no row, such as nodes, use row 0.
+// StableID returns the 64-bit FNV-1a hash of a name and its little-endian source row. Objects
+// without a row, such as nodes, use 0.
 func StableID(s string, row int64) uint64 {
 	h := uint64(fnvOffset)
 	for i := range len(s) {

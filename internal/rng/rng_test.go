@@ -42,7 +42,7 @@ func TestFoldIsSplitmix64(t *testing.T) {
 	}
 }
 
-// The doc comment's recipe, written out a second time.
+// An independent implementation of the formula in Hash's comment.
 func TestHashFollowsItsRecipe(t *testing.T) {
 	recipe := func(words ...uint64) uint64 {
 		h := uint64(0)

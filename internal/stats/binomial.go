@@ -2,11 +2,8 @@ package stats
 
 import "math"
 
-// BinomialTail returns the probability that k or more of n independent trials succeed, each
-// with probability p: exact but for rounding. O(n^2), for the few trials that seeds are.
-//
-// It adds up the distribution trial by trial, sums of products of positive numbers only, so
-// nothing cancels.
+// BinomialTail returns the probability of at least k successes in n trials of probability p. It
+// sums only positive terms, so there is no cancellation. O(n^2); n is a number of seeds.
 func BinomialTail(n, k int, p float64) float64 {
 	if k > n {
 		return 0

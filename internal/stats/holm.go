@@ -5,12 +5,11 @@ import (
 	"slices"
 )
 
-// Holm returns p-values adjusted for being looked at together, in the order given: rejecting
-// those below a level rejects a true hypothesis among them no more often than the level,
-// however they depend on each other.
+// Holm adjusts p-values for multiple comparisons and keeps their order. It controls the family-wise
+// error rate under any dependence.
 //
-// source: Holm, A simple sequentially rejective multiple test procedure, Scandinavian
-// Journal of Statistics 6, 1979.
+// source: Holm, A simple sequentially rejective multiple test procedure, Scandinavian Journal of
+// Statistics 6, 1979.
 func Holm(ps []float64) []float64 {
 	order := make([]int, len(ps))
 	for i := range order {

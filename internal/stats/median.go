@@ -7,10 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/rng"
 )
 
-// Median returns the middle value, or the mean of the two in the middle: the one place
-// where values are averaged, because the median of the differences from A to B must be
-// the negative of that from B to A. Half way between -Inf and +Inf is 0. It panics if
-// there are no values or one is NaN. O(n log n).
+// Median returns the middle value, or the mean of the middle two, so that negating the values
+// negates the result. The mean of -Inf and +Inf is 0. It panics on no values or a NaN. O(n log n).
 func Median(values []float64) float64 {
 	sorted := ascendingFloats(values)
 	return middle(sorted[(len(sorted)-1)/2], sorted[len(sorted)/2])
@@ -28,7 +26,7 @@ func ascendingFloats(values []float64) []float64 {
 	return sorted
 }
 
-// middle is the mean of two values of which the second is not smaller.
+// middle returns the mean of a <= b.
 func middle(a, b float64) float64 {
 	switch {
 	case a == b:
@@ -42,26 +40,22 @@ func middle(a, b float64) float64 {
 // Interval is a two-sided confidence interval. Its ends may be infinite.
 type Interval struct{ Low, High float64 }
 
-// MaxResampledPairs is how many values are resampled for MedianInterval; resamples is how
-// often.
+// MedianInterval bootstraps samples of up to MaxResampledPairs values.
 const (
 	MaxResampledPairs = 100
 	resamples         = 10_000
 )
 
-// MedianInterval returns a confidence interval, such as of 0.95, for the median of what
-// values were drawn from; false if there are fewer than two values.
+// MedianInterval returns a confidence interval for the population median, or false for fewer than
+// two values.
 //
-// It is the percentile bootstrap: the seed draws 10,000 samples with replacement, and the
-// interval leaves as many of their medians below as above. The percentiles are taken as
-// they are, without bias correction and acceleration (BCa): the acceleration comes from the
-// jackknife, which is inconsistent for a median. The draws depend on the seed and the number
-// of values only, so negated values give the negated interval. Above MaxResampledPairs,
-// where resampling says nothing more, the ends are the order statistics of the sign test,
-// which the bootstrap converges to. O(n log n) then.
+// It uses the percentile bootstrap with 10,000 resamples. BCa is unsuitable, because its jackknife
+// is inconsistent for a median. Draws depend only on the seed and the sample size, so negated
+// values give the negated interval. Above MaxResampledPairs it uses the sign test's order
+// statistics, to which the bootstrap converges, in O(n log n).
 //
-// source: Efron and Tibshirani, An Introduction to the Bootstrap, 1993, sections 11.6 and
-// 13.3; David and Nagaraja, Order Statistics, 2003, section 7.1.
+// source: Efron and Tibshirani, An Introduction to the Bootstrap, 1993, sections 11.6 and 13.3;
+// David and Nagaraja, Order Statistics, 2003, section 7.1.
 func MedianInterval(values []float64, confidence float64, seed uint64) (Interval, bool) {
 	if len(values) < 2 {
 		return Interval{}, false
@@ -77,8 +71,7 @@ func MedianInterval(values []float64, confidence float64, seed uint64) (Interval
 	return Interval{medians[out], medians[resamples-1-out]}, true
 }
 
-// resampledMedians returns the medians of the resamples, in order. It draws positions in
-// the order given and sorts the ranks of what stands there.
+// resampledMedians returns the sorted bootstrap medians. Draws index the values in input order.
 func resampledMedians(values []float64, seed uint64) []float64 {
 	n := len(values)
 	sorted, ranks := ascendingFloats(values), make([]int, n)
@@ -97,8 +90,7 @@ func resampledMedians(values []float64, seed uint64) []float64 {
 	return medians
 }
 
-// signInterval takes as many values off each end as the binomial distribution, which is
-// close to normal for this many, lets fall on one side of the median.
+// signInterval returns the sign test's interval, by the normal approximation.
 func signInterval(sorted []float64, confidence float64) Interval {
 	n := float64(len(sorted))
 	off := int(math.Floor(n/2 - float64(rng.NormalQuantile((1+confidence)/2)*math.Sqrt(n))/2))

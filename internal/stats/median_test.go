@@ -41,7 +41,7 @@ func negated(values []float64) []float64 {
 	return out
 }
 
-// Few values have few resamples: every one of n^n, with the quantiles of their medians.
+// everyResample returns the medians of all n^n resamples.
 func everyResample(values []float64) []float64 {
 	n := len(values)
 	var medians []float64
@@ -62,7 +62,7 @@ func TestMedianIntervalAgainstEveryResample(t *testing.T) {
 		all := everyResample(values)
 		for _, confidence := range []float64{0.5, 0.8, 0.95} {
 			got, ok := MedianInterval(values, confidence, 1)
-			// 10,000 draws hit an end to about half a percent: it lies between the quantiles there.
+			// 10,000 draws locate each end to about half a percentile.
 			for _, end := range []struct{ got, p float64 }{{got.Low, (1 - confidence) / 2}, {got.High, (1 + confidence) / 2}} {
 				from := all[max(0, int((end.p-0.015)*float64(len(all))))]
 				to := all[min(len(all)-1, int((end.p+0.015)*float64(len(all))))]
@@ -98,7 +98,7 @@ func TestMedianInterval(t *testing.T) {
 	mustPanic(t, func() { MedianInterval(values, 1, 3) })
 }
 
-// Infinite differences, of jobs that never start on one side, are ends like others.
+// An interval may have infinite ends, from jobs that never start on one side.
 func TestMedianIntervalOfInfinities(t *testing.T) {
 	got, ok := MedianInterval([]float64{1, 2, 3, inf, inf, inf, inf}, 0.95, 1)
 	if !ok || !math.IsInf(got.High, 1) || math.IsInf(got.Low, 0) {
@@ -106,7 +106,7 @@ func TestMedianIntervalOfInfinities(t *testing.T) {
 	}
 }
 
-// How often the interval covers the median of what was drawn: about as often as it says.
+// The empirical coverage is close to the confidence level.
 func TestMedianIntervalCovers(t *testing.T) {
 	x := uint64(99)
 	normal := func() float64 { // a sum of twelve uniforms is normal enough, with median 0

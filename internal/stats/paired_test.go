@@ -7,7 +7,7 @@ import (
 	"golang.org/x/perf/benchmath"
 )
 
-// Every 2^n signs of the ranks, one by one.
+// bruteSignedRank enumerates all 2^n sign assignments.
 func bruteSignedRank(ds []float64) float64 {
 	var kept, sizes []float64
 	for _, d := range ds {
@@ -140,7 +140,7 @@ func TestSignedRankNormal(t *testing.T) {
 	}
 }
 
-// Corrected by hand: 26 pairs in two ties of 13, plus 13 x 7 = 91 and minus 13 x 20 = 260;
+// The tie correction for 26 pairs in two ties of 13: plus 13 x 7 = 91, minus 13 x 20 = 260,
 // variance 26 x 27 x 53 / 24 - 2 (13^3 - 13) / 48 = 1459.25, z = 84 / 38.2.
 func TestSignedRankNormalTies(t *testing.T) {
 	got := SignedRank(append(repeat(1, 13), repeat(-2, 13)...))
@@ -171,7 +171,7 @@ func TestLeastP(t *testing.T) {
 	}
 }
 
-// Every choice of len(a) of the ranks, one by one.
+// bruteRankSum enumerates every choice of len(a) ranks.
 func bruteRankSum(a, b []float64) float64 {
 	both := append(append([]float64{}, a...), b...)
 	ranks, _ := doubledRanks(both)
@@ -226,9 +226,8 @@ func TestRankSumHollanderAndWolfe(t *testing.T) {
 	}
 }
 
-// The Go project's own benchmark statistics say the same, ties or not, exact or not. (With
-// ties in samples of unequal size the distribution is skewed, and benchmath doubles the tail
-// of the other side.)
+// RankSum agrees with benchmath, except for ties in samples of unequal size, where the distribution
+// is skewed and benchmath doubles the other tail.
 func TestRankSumAgreesWithBenchmath(t *testing.T) {
 	x := uint64(7)
 	draw := func(n, values int, shift float64) []float64 {

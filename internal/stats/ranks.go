@@ -70,5 +70,4 @@ func subsets(items []int64, most int) [][]int64 {
 	return counts
 }
 
-// twoSided doubles a one-sided p, which is at most 1 together.
 func twoSided(p float64) float64 { return min(1, 2*p) }

@@ -53,7 +53,7 @@ func exactRankSum(ranks []int64, m int, sum int64) float64 {
 	return twoSided(float64(min(below, above)) / float64(all))
 }
 
-// normalRankSum approximates the same for a U that is off its mean by off.
+// normalRankSum is the normal approximation for a U at distance off from its mean.
 func normalRankSum(m, n, off, ties float64) float64 {
 	all := m + n
 	variance := float64(m*n) / 12 * (all + 1 - ties/float64(all*(all-1)))
@@ -63,8 +63,7 @@ func normalRankSum(m, n, off, ties float64) float64 {
 	return twoSided(rng.NormalTail((off - 0.5) / math.Sqrt(variance)))
 }
 
-// LeastRankSumP returns the smallest P that RankSum can come to with samples of m and n,
-// when they do not overlap and the test is exact: two of all the ways to choose m of m + n.
+// LeastRankSumP returns the smallest exact P for samples of m and n values: 2 / C(m+n, m).
 func LeastRankSumP(m, n int) float64 {
 	ways := 1.0
 	for k := 1; k <= m; k++ {

@@ -1,6 +1,7 @@
 package stats
 
 import (
+	"fmt"
 	"math/bits"
 	"slices"
 
@@ -21,7 +22,7 @@ func (s *Sample) Add(v int64) {
 	s.sorted = false
 }
 
-// AddMissing adds a value that never came to be.
+// AddMissing adds a missing value, such as the wait of a job that never started.
 func (s *Sample) AddMissing() { s.missing++ }
 
 // Len returns how many values there are, the missing ones included.
@@ -73,4 +74,11 @@ func (s *Sample) Mean() (float64, bool) {
 func divide(u uint128.Uint128, n uint64) float64 {
 	quotient, rest := bits.Div64(u.Hi, u.Lo, n)
 	return float64(quotient) + float64(rest)/float64(n)
+}
+
+// checkPercent panics on a quantile that nearest rank does not define.
+func checkPercent(p int) {
+	if p < 1 || p > 100 {
+		panic(fmt.Sprintf("stats: quantile of %d percent; expected 1 to 100", p))
+	}
 }

@@ -7,13 +7,12 @@ import (
 	"github.com/gangplan/gangplan/internal/rng"
 )
 
-// MaxExactPairs is how many pairs that differ are tested exactly; more are tested by the
-// normal approximation.
+// MaxExactPairs is the largest sample tested exactly; larger ones use the normal approximation.
 const MaxExactPairs = 25
 
 // SignedRankTest is the result of Wilcoxon's signed-rank test.
 type SignedRankTest struct {
-	Pairs       int     // that differ; the others say nothing of which side is greater
+	Pairs       int     // pairs with a nonzero difference
 	Zeros       int     // pairs without a difference
 	Plus, Minus float64 // sums of the ranks of positive and negative differences
 	P           float64 // two-sided; 1 if no pair differs
@@ -75,13 +74,12 @@ func exactSignedRank(ranks []int64, low int64) float64 {
 	return twoSided(math.Ldexp(float64(below), -len(ranks)))
 }
 
-// normalSignedRank approximates the same for a rank sum that is off its mean by off.
+// normalSignedRank is the normal approximation for a rank sum at distance off from its mean.
 func normalSignedRank(pairs int, off, ties float64) float64 {
 	n := float64(pairs)
 	variance := float64(n*(n+1)*(n+n+1))/24 - ties/48
 	return twoSided(rng.NormalTail((off - 0.5) / math.Sqrt(variance)))
 }
 
-// LeastSignedRankP returns the smallest P that SignedRank can come to with n pairs, when all
-// differ in one direction and the test is exact: 2^(1-n), at most 1.
+// LeastSignedRankP returns the smallest exact P for n pairs: 2^(1-n), at most 1.
 func LeastSignedRankP(n int) float64 { return min(1, math.Ldexp(1, 1-n)) }

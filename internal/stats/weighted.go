@@ -8,11 +8,9 @@ import (
 	"github.com/gangplan/gangplan/internal/uint128"
 )
 
-// WeightedQuantile returns the nearest-rank quantile of p percent, 1 to 100, of values
-// with weights: the smallest value such that it and all smaller ones together weigh at
-// least ceil(p W / 100), W being the weight of all. Nil weights weigh one each. +Inf
-// stands for a missing value. It reports false when the rank falls among the missing
-// values or nothing weighs anything.
+// WeightedQuantile returns the smallest value whose cumulative weight reaches ceil(p W / 100), for
+// total weight W and p in 1 to 100. Nil weights are all 1, and +Inf is a missing value. It reports
+// false if the quantile is missing or W is 0.
 //
 // It panics if the lengths differ or a value is NaN. O(n log n).
 func WeightedQuantile(values []float64, weights []uint128.Uint128, p int) (float64, bool) {
@@ -32,9 +30,8 @@ func WeightedQuantile(values []float64, weights []uint128.Uint128, p int) (float
 	panic("stats: a quantile's rank exceeds the total weight")
 }
 
-// WeightedMean returns the mean of the values that are not missing, weighted as in
-// WeightedQuantile, and false if nothing weighs anything. It sums in ascending order of
-// value and weight, so that the order given does not change the last bit.
+// WeightedMean returns the weighted mean of the values that are not missing, or false if their
+// weight is 0. It sums in sorted order, so the input order does not affect rounding.
 //
 // It panics if the lengths differ or a value is NaN. O(n log n).
 func WeightedMean(values []float64, weights []uint128.Uint128) (float64, bool) {
@@ -54,14 +51,12 @@ func WeightedMean(values []float64, weights []uint128.Uint128) (float64, bool) {
 	return sum / weight.Float64(), true
 }
 
-// point is a value with its weight.
 type point struct {
 	value  float64
 	weight uint128.Uint128
 }
 
-// ascending pairs values with weights and sorts them by (value, weight). Points that are
-// equal in both are the same point, so there is nothing left to break ties between.
+// ascending pairs values with weights and sorts them by (value, weight).
 func ascending(values []float64, weights []uint128.Uint128) []point {
 	if weights != nil && len(weights) != len(values) {
 		panic("stats: slice length mismatch")

@@ -16,7 +16,7 @@ func (u *Uint128) Add(o Uint128) {
 	u.Hi, _ = bits.Add64(u.Hi, o.Hi, carry)
 }
 
-// Sub subtracts o. Below zero it wraps, and adding o again makes it right.
+// Sub subtracts o, modulo 2^128.
 func (u *Uint128) Sub(o Uint128) {
 	var borrow uint64
 	u.Lo, borrow = bits.Sub64(u.Lo, o.Lo, 0)

@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// byteOrderMark is what editors of some systems begin UTF-8 with.
 var byteOrderMark = []byte("\ufeff")
 
 // eachLine calls f with every line of JSON of a file, plain or gzipped; shipped is used
@@ -134,8 +133,8 @@ func maybeGunzip(data []byte) (io.Reader, error) {
 	return bytes.NewReader(data), nil
 }
 
-// readCase reads the fields of a line that a suite needs. Recordings have others beside them,
-// as remarks; one whose name is nearly that of a field that is missing is refused.
+// readCase decodes a line. Unknown fields are allowed, since recordings carry remarks, unless one
+// looks like a misspelling of a missing field.
 func readCase(line []byte, into any) error {
 	if err := json.Unmarshal(line, into); err != nil {
 		return err
@@ -157,7 +156,7 @@ func readCase(line []byte, into any) error {
 	return nil
 }
 
-// fieldNames are the names that a struct, and what it embeds, has in JSON.
+// fieldNames returns the JSON names of a struct's fields, including embedded ones.
 func fieldNames(t reflect.Type) (names []string) {
 	for _, f := range reflect.VisibleFields(t) {
 		if name := f.Tag.Get("json"); name != "" {

@@ -17,10 +17,10 @@ var collectives = Suite{
 	Run:  runCollectives,
 }
 
-// astraGB is the gigabyte of the recordings per nanosecond: 2^30 bytes a second.
+// astraGB converts the recordings' GiB/s to bytes per nanosecond.
 const astraGB = 1.073741824
 
-// infiniteMemory is the bandwidth, in GB/s, from which on memory was made to cost nothing.
+// infiniteMemory is the memory bandwidth, in GB/s, with which recordings disable memory cost.
 const infiniteMemory = 1e9
 
 type astraCase struct {
@@ -138,8 +138,8 @@ func (c *astraCase) profile() (p fabric.Profile, messages int64, err error) {
 	return p, 0, cannot("not modelled: %s among %d ranks", c.Algorithms[0], ranks)
 }
 
-// linkProfile is a platform as network simulators have it: hosts with one GPU and one ideal NIC
-// of so many GB/s, without latency or a faster protocol for small messages.
+// linkProfile describes hosts with one GPU and one ideal NIC of rate GB/s, as network simulators
+// do: no latency and no faster protocol for small messages.
 func linkProfile(rate float64) fabric.Profile {
 	const unbounded = 1e12
 	line := fabric.Latency{A0: unbounded, B0: rate}

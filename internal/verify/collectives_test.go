@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Every recording of what simulations compute is met up to rounding.
+// Every modelled case matches up to rounding.
 func TestCollectives(t *testing.T) {
 	r := checkShipped(t, "collectives", 199)
 	for _, o := range r.Results {

@@ -21,11 +21,10 @@ func object(t *testing.T, text string) map[string]any {
 	return m
 }
 
-// checkError wants an error that has the text, of the kind that makes a case skipped; or
-// none for an empty text.
+// checkError expects an unsupportedError containing want, or no error if want is empty.
 func checkError(t *testing.T, err error, want string) {
 	t.Helper()
-	var word inexpressible
+	var word unsupportedError
 	if want == "" && err == nil || want != "" && errors.As(err, &word) && strings.Contains(err.Error(), want) {
 		return
 	}
@@ -164,8 +163,8 @@ func TestVariants(t *testing.T) {
 }
 
 // threeJobs is a run of which only the names and times of the jobs are known.
-func threeJobs() *ran {
-	return &ran{index: map[string]int32{"X": 0, "s1": 1, "s2": 2}, result: &sim.Result{Jobs: []sim.JobRow{
+func threeJobs() *caseRun {
+	return &caseRun{index: map[string]int32{"X": 0, "s1": 1, "s2": 2}, result: &sim.Result{Jobs: []sim.JobRow{
 		{Submit: 0, FirstStart: 0, FirstAdmit: 0, Finish: 100e9, State: sim.Finished},
 		{Submit: 10e9, FirstStart: 12.5e9, FirstAdmit: 11e9, Finish: 50e9, Requeues: 2, State: sim.Finished},
 		{Submit: 10e9, FirstStart: -1, FirstAdmit: -1, Finish: -1, Requeues: 1},
@@ -247,7 +246,7 @@ func TestMeasure(t *testing.T) {
 	}
 }
 
-// What gangplan has no word for is skipped; what it refuses is outside.
+// Unsupported features are skipped; invalid scenarios are outside.
 func TestUnanswered(t *testing.T) {
 	const head = `{"id":"mine","policy":["StrictFIFO"],"cluster":{"nodes":[{"gpus":1}]},"queues":{"q":{"quota_gpus":1}},"expect":{"makespan":60},"jobs":[`
 	for _, c := range []struct {

@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/policies"
@@ -19,8 +18,7 @@ var effects = Suite{
 	Run:  runEffects,
 }
 
-// effect is a published effect: a job of a scenario over another, of the same scenario or of
-// another, with contention as it is there or as said.
+// effect is a published ratio between the times of two jobs, which may be in different scenarios.
 type effect struct {
 	ID        string  `json:"id"`
 	What      string  `json:"what"`
@@ -41,32 +39,32 @@ type jobRef struct {
 	Contention string `json:"contention"`
 }
 
-// shown is an effect beside what the model makes of it.
-type shown struct {
+// effectResult is an effect with the simulated ratio.
+type effectResult struct {
 	effect
 	model float64
 }
 
 func runEffects(o Options) ([]Outcome, error) {
 	var out []Outcome
-	rows, err := showEffects(o, &out)
+	rows, err := measureEffects(o, &out)
 	for i := range rows {
 		out = append(out, rows[i].outcome())
 	}
 	return out, err
 }
 
-// showEffects plays every effect. Scenarios stand beside the file of cases.
-func showEffects(o Options, unreadable *[]Outcome) ([]shown, error) {
+// measureEffects simulates every effect. Scenario paths are relative to the case file.
+func measureEffects(o Options, unreadable *[]Outcome) ([]effectResult, error) {
 	files, shipped := fs.FS(testdata.Effects), mustRead("effects/effects.jsonl")
 	folder := "effects"
 	if o.Cases != "" {
 		files, folder = os.DirFS(filepath.Dir(o.Cases)), "."
 	}
-	p := player{files: files, folder: folder, runs: map[jobRef]*sim.Result{}}
-	var rows []shown
+	p := runCache{files: files, folder: folder, runs: map[jobRef]*sim.Result{}}
+	var rows []effectResult
 	err := eachCase(o.Cases, shipped, unreadable, func(line []byte) error {
-		row := shown{}
+		row := effectResult{}
 		if err := readCase(line, &row.effect); err != nil {
 			return err
 		}
@@ -96,14 +94,14 @@ func mustRead(name string) []byte {
 	return data
 }
 
-// player runs scenarios, each once.
-type player struct {
+// runCache runs each scenario once.
+type runCache struct {
 	files  fs.FS
 	folder string
 	runs   map[jobRef]*sim.Result // by scenario and contention
 }
 
-func (p *player) play(ref jobRef) (*sim.Result, error) {
+func (p *runCache) run(ref jobRef) (*sim.Result, error) {
 	ref.ID = ""
 	if r := p.runs[ref]; r != nil {
 		return r, nil
@@ -133,9 +131,9 @@ func (p *player) play(ref jobRef) (*sim.Result, error) {
 	return r, nil
 }
 
-// nanos is the step of a job, or what it exchanges in one, averaged over its running time.
-func (p *player) nanos(ref jobRef, measure string) (float64, error) {
-	r, err := p.play(ref)
+// nanos returns a job's mean step time or mean communication time.
+func (p *runCache) nanos(ref jobRef, measure string) (float64, error) {
+	r, err := p.run(ref)
 	if err != nil {
 		return 0, err
 	}
@@ -156,31 +154,11 @@ func (p *player) nanos(ref jobRef, measure string) (float64, error) {
 	return 0, fmt.Errorf("%s: no job %s", ref.Scenario, ref.ID)
 }
 
-func (s *shown) outcome() Outcome {
+func (s *effectResult) outcome() Outcome {
 	o := Outcome{ID: s.ID, Verdict: Within, Basis: basisOf(s.Fitted), Error: s.model/s.Published - 1,
 		Reason: fmt.Sprintf("%.2f, published %.2f, claimed %s", s.model, s.Published, s.Claim)}
 	if !(s.model >= s.Low && s.model <= s.High) {
 		o.Verdict, o.Want, o.Got = Outside, s.Published, s.model
 	}
 	return o
-}
-
-// EffectsTable writes what the suite effects compares as Markdown.
-func EffectsTable(o Options) (string, error) {
-	rows, err := showEffects(o, nil)
-	if err != nil {
-		return "", err
-	}
-	var b strings.Builder
-	b.WriteString("| published effect | published | model | claimed | basis | scenario |\n|---|---|---|---|---|---|\n")
-	for i := range rows {
-		s := &rows[i]
-		file := s.Job.Scenario
-		if s.Over.Scenario != file {
-			file += ", " + s.Over.Scenario
-		}
-		fmt.Fprintf(&b, "| %s | %.2f | %.2f | %s | %s | %s |\n", s.What, s.Published, s.model, s.Claim,
-			basisOf(s.Fitted), file)
-	}
-	return b.String(), nil
 }

@@ -7,9 +7,6 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file holds what suites need to run the registered policies in the engine, from a
-// recorded state instead of a scenario.
-
 func newPolicy(name string, params map[string]string) sim.Policy {
 	d, _ := policies.Lookup(name)
 	return d.New(params)
@@ -24,7 +21,7 @@ func unlimitedConfig(c *topology.Cluster) *sim.Config {
 	return &sim.Config{Cluster: c, Queues: []quota.Queue{q}}
 }
 
-// simulate runs the engine until cfg.Until. The policy's controllers note what is compared.
+// simulate runs the engine until cfg.Until. The policy's controllers collect the results.
 func simulate(cfg *sim.Config, p sim.Policy) error {
 	e, err := sim.New(cfg, p, nil)
 	if err != nil {

@@ -2,6 +2,7 @@ package verify
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"os"
 	"path/filepath"
@@ -19,7 +20,7 @@ var fgd = Suite{
 	Run:  runFGD,
 }
 
-// fgdCase is one published run: percentages by the percentage of GPUs asked for.
+// fgdCase is one published run. Its maps are keyed by the percentage of GPUs requested.
 type fgdCase struct {
 	ID       string             `json:"id"`
 	Workload string             `json:"workload"`
@@ -63,7 +64,7 @@ func runFGD(o Options) ([]Outcome, error) {
 	return append(unreadable, outcomes...), nil
 }
 
-// study holds the workloads of a folder, and why one is skipped.
+// study caches the workloads of a folder and the reasons for skipping them.
 type study struct {
 	data      string
 	workloads map[string]*fragmentation.Workload
@@ -71,8 +72,7 @@ type study struct {
 	means     sync.Map // case id -> []fragmentation.Point of random runs
 }
 
-// load reads a workload once. A file that is not there is a reason to skip; one that
-// cannot be read is an error.
+// load reads a workload once. A missing file skips its cases; an unreadable one is an error.
 func (s *study) load(name string) error {
 	if s.workloads[name] != nil || s.skip[name] != "" {
 		return nil
@@ -92,7 +92,7 @@ func (s *study) load(name string) error {
 	return err
 }
 
-// check plays one run and compares every column.
+// check runs one case and compares every column.
 func (s *study) check(c *fgdCase) Outcome {
 	if why := s.skip[c.Workload]; why != "" {
 		return Outcome{ID: c.ID, Verdict: Skipped, Reason: why}
@@ -108,18 +108,17 @@ func (s *study) check(c *fgdCase) Outcome {
 	return c.compare(points, fgdBound{1e-9, 1e-9, 1e-9}, Equal)
 }
 
-// fgdBound is how far a run may be from the published one, in points of percent.
+// fgdBound is a tolerance in percentage points.
 type fgdBound struct{ alloc, amount, ratio float64 }
 
-// Bounds of random runs: draws are not reproducible, not even by the original. The single
-// run's allocation and the means' are those the study's spread suggests; a ratio moves
-// much more where the curve is steep.
+// Tolerances for random runs, which even the original cannot reproduce. The allocation bounds
+// follow the study's spread. Fragmentation varies too much on steep curves to be bounded.
 var (
 	singleRun = fgdBound{alloc: 1.6, amount: math.Inf(1), ratio: math.Inf(1)}
 	tenSeeds  = fgdBound{alloc: 0.5, amount: math.Inf(1), ratio: math.Inf(1)}
 )
 
-// compare wants every published column within a bound.
+// compare checks every published column against its bound.
 func (c *fgdCase) compare(points []fragmentation.Point, b fgdBound, verdict Verdict) Outcome {
 	out := Outcome{ID: c.ID, Verdict: verdict}
 	for _, column := range []struct {
@@ -132,7 +131,7 @@ func (c *fgdCase) compare(points []fragmentation.Point, b fgdBound, verdict Verd
 		{"frag_amount_pct", c.Amount, b.amount, func(p fragmentation.Point) float64 { return p.FragmentAmount }},
 		{"frag_ratio_pct", c.FragPct, b.ratio, func(p fragmentation.Point) float64 { return p.FragmentRatio }},
 	} {
-		for _, key := range sortedColumns(column.want) {
+		for _, key := range slices.Sorted(maps.Keys(column.want)) {
 			got, err := pointAt(points, key, column.got)
 			difference := math.Abs(got - column.want[key])
 			if err == nil && difference <= column.bound {
@@ -143,15 +142,6 @@ func (c *fgdCase) compare(points []fragmentation.Point, b fgdBound, verdict Verd
 		}
 	}
 	return out
-}
-
-func sortedColumns(m map[string]float64) []string {
-	keys := make([]string, 0, len(m))
-	for k := range m {
-		keys = append(keys, k)
-	}
-	slices.Sort(keys)
-	return keys
 }
 
 // pointAt returns a column at a percentage; NaN and an error if the run has none there.
@@ -168,8 +158,8 @@ func pointAt(points []fragmentation.Point, key string, column func(fragmentation
 	return math.NaN(), fmt.Errorf("nothing arrived at %d%%", q)
 }
 
-// checkMeans holds the random runs of each workload to the tighter bound of a mean of ten
-// seeds: a run that is fine by itself is outside if its workload's mean is.
+// checkMeans applies the tighter bound to the mean of each workload's random runs. A violation is
+// reported on the group's first run.
 func (s *study) checkMeans(cases []fgdCase, outcomes []Outcome) {
 	groups := map[string][]int{}
 	for i := range cases {
@@ -182,7 +172,7 @@ func (s *study) checkMeans(cases []fgdCase, outcomes []Outcome) {
 		if len(members) < few {
 			continue
 		}
-		for _, key := range sortedColumns(cases[members[0]].Alloc) {
+		for _, key := range slices.Sorted(maps.Keys(cases[members[0]].Alloc)) {
 			if d := s.meanDifference(cases, members, key); !(math.Abs(d) <= tenSeeds.alloc) {
 				first := &outcomes[members[0]]
 				first.Verdict, first.Error = Outside, d
@@ -192,7 +182,7 @@ func (s *study) checkMeans(cases []fgdCase, outcomes []Outcome) {
 	}
 }
 
-// meanDifference is ours minus the published allocation at a percentage, mean over runs.
+// meanDifference returns the mean of simulated minus published allocation at a percentage.
 func (s *study) meanDifference(cases []fgdCase, members []int, key string) float64 {
 	sum := 0.0
 	for _, i := range members {

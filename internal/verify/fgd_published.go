@@ -7,9 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/fragmentation"
 )
 
-// PublishedFGD returns the published curves of a study, in its order, as means over its
-// seeds. A workload under a policy for which a seed is not known, or that was published
-// with another load, has a curve without points.
+// PublishedFGD returns the published curves in the study's order, averaged over its seeds. A curve
+// has no points unless every seed was published at the study's load.
 func PublishedFGD(s *fragmentation.Study) ([]fragmentation.Curve, error) {
 	cases, err := fgdCases("", nil)
 	if err != nil {

@@ -25,8 +25,7 @@ func openbData(t *testing.T) string {
 	return data
 }
 
-// someRuns writes a file of every few published runs: each workload and policy is among
-// them, and another seed for each.
+// someRuns writes a sample of the published runs that covers every workload and policy.
 func someRuns(t *testing.T) string {
 	t.Helper()
 	var out bytes.Buffer
@@ -48,9 +47,9 @@ func someRuns(t *testing.T) string {
 	return name
 }
 
-const everyNth = 9 // has no divisor in common with the ten seeds of a policy
+const everyNth = 9 // coprime with the ten seeds of a policy
 
-// With GANGPLAN_ALL all 300 runs are played, as the command does.
+// GANGPLAN_ALL selects all 300 runs.
 func TestFGD(t *testing.T) {
 	o, exact, within := Options{Data: openbData(t)}, 250, 50
 	if os.Getenv("GANGPLAN_ALL") == "" {

@@ -59,8 +59,8 @@ func runFluid(o Options) ([]Outcome, error) {
 	return out, err
 }
 
-// judge states the error of every case, and holds those to the tolerance whose network is the
-// one that the model assumes: a single uplink for each domain.
+// judge reports the error of every case. The tolerance applies only to networks with one uplink per
+// domain, which the model assumes.
 func (c *fluidCase) judge(errs []float64) Outcome {
 	o := Outcome{ID: c.Case, Verdict: Within}
 	worst := 0.0

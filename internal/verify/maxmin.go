@@ -128,7 +128,7 @@ func (c *jobsCase) outcome() (Outcome, error) {
 	return compareTimes(c.Case, want, got), nil
 }
 
-// compareTimes is within if the worst relative error of any time is in the tolerance.
+// compareTimes checks the worst relative error against flowTolerance.
 func compareTimes(id string, want []float64, got []int64) Outcome {
 	o := Outcome{ID: id, Verdict: Within}
 	if len(want) != len(got) {

@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// checkShipped runs a suite on its shipped cases: all of them pass, and at least so many
-// are compared.
+// checkShipped requires that no shipped case is outside and that enough are compared.
 func checkShipped(t *testing.T, suite string, compared int) *Report {
 	t.Helper()
 	s, ok := Lookup(suite)
@@ -31,7 +30,7 @@ func checkShipped(t *testing.T, suite string, compared int) *Report {
 func TestMaxMin(t *testing.T)   { checkShipped(t, "maxmin", 63) }
 func TestRingJobs(t *testing.T) { checkShipped(t, "ring-jobs", 30) }
 
-// A suite that is handed wrong answers says so, and broken files are refused by line.
+// Wrong answers are outside, and malformed files are rejected with a line number.
 func TestFlowCasesFromFile(t *testing.T) {
 	good := `{"case":"a","links":[{"id":0,"bandwidth_Bps":10}],"flows":[{"route":[0],"size_B":10,"start_s":1,"finish_s":2}]}`
 	tests := []struct{ name, suite, text, want string }{

@@ -16,7 +16,7 @@ var nccl = Suite{
 	Run:  runNCCL,
 }
 
-// The tolerances that the model claims, and the smallest size it claims anything for.
+// The model's tolerances, and the smallest message size to which they apply.
 const (
 	fittedTolerance      = 0.05
 	independentTolerance = 0.15
@@ -50,8 +50,7 @@ func runNCCL(o Options) ([]Outcome, error) {
 	return out, err
 }
 
-// compared is a measurement beside the model. Points are above smallestJudged, but for a
-// row that has none.
+// compared is a measurement with the model's times for sizes of at least smallestJudged.
 type compared struct {
 	measurement
 	profile string
@@ -90,7 +89,7 @@ func compareNCCL(o Options, unreadable *[]Outcome) ([]compared, error) {
 	return rows, err
 }
 
-// compare finds the profile of the platform and puts the model beside every point.
+// compare computes the model's time for every point.
 func (c *compared) compare() error {
 	p, err := c.platform()
 	if err != nil {
@@ -98,7 +97,7 @@ func (c *compared) compare() error {
 	}
 	c.profile = p.Name
 	nodes := c.Nodes
-	if gpus := int(c.Ranks) / nodes; gpus == p.DomainGPUs { // of NVLink domains, if these are no hosts
+	if gpus := int(c.Ranks) / nodes; gpus == p.DomainGPUs { // nodes counts NVLink domains
 		nodes *= max(1, p.DomainHosts)
 	}
 	f, pods, err := fabric.Alone(p, nodes, int(c.Ranks)/nodes)
@@ -135,8 +134,7 @@ func (c *compared) measured() []comparedPoint {
 	return points
 }
 
-// platforms lead from what the name of a measurement says to a profile. The first whose
-// words are all there counts.
+// platforms maps words in a measurement's name to a profile. The first full match wins.
 var platforms = []struct {
 	words   []string
 	profile string
@@ -149,8 +147,7 @@ var platforms = []struct {
 	{[]string{"p4d"}, "aws-p4d"}, {[]string{"a100", "efa"}, "aws-p4d"}, {[]string{"a100"}, "a100-hdr"},
 }
 
-// platform is the shipped profile of a measurement. A host that is not the profile's, by
-// its GPUs or its NICs, is another platform.
+// platform returns a measurement's shipped profile, whose GPUs per host must match.
 func (c *compared) platform() (fabric.Profile, error) {
 	name := strings.ToLower(c.Name)
 	for _, candidate := range platforms {
@@ -196,8 +193,8 @@ func (m *measurement) sameValues(other measurement) bool {
 // err is the relative error of the bus bandwidth of a point.
 func (p *comparedPoint) err() float64 { return p.measured/p.modelled - 1 }
 
-// worst is the error that is judged: of a sweep the geometric mean of the factor between
-// model and measurement, less 1; of a point its bus bandwidth's.
+// judged returns the error to which the tolerance applies. For a sweep it is the geometric mean of
+// the deviation factors, minus 1. For one point it is the bus bandwidth's relative error.
 func (c *compared) judged() float64 {
 	if len(c.Points) == 0 {
 		return c.points[0].err()

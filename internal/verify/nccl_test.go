@@ -18,17 +18,16 @@ const (
 	resultsPage    = "../../testdata/conformance/results.md"
 )
 
-// The table of resultsPage is what the suite says today.
+// The table in resultsPage is up to date.
 func TestValidationDoc(t *testing.T) {
-	table, err := ValidationTable(Options{})
+	table, err := ncclTable(Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	sameSection(t, resultsPage, "nccl", table)
 }
 
-// sameSection compares a section of a page with what a suite writes, or writes
-// it where GANGPLAN_UPDATE says so.
+// sameSection compares a section of a page with a table. GANGPLAN_UPDATE rewrites it.
 func sameSection(t *testing.T, page, suite, table string) {
 	t.Helper()
 	text, err := os.ReadFile(page)
@@ -53,7 +52,7 @@ func sameSection(t *testing.T, page, suite, table string) {
 	}
 }
 
-// Names lead to platforms; what is not the platform's is not compared.
+// Names select profiles, and measurements of other platforms are skipped.
 func TestPlatforms(t *testing.T) {
 	row := func(name, rest string) string { return `{"name":"` + name + `",` + rest + `}` }
 	const big = `"size":17179869184`

@@ -26,7 +26,7 @@ func (c *scenarioCase) convert(policy string) (*scenario.File, error) {
 	return f, nil
 }
 
-// convertPolicy reads the names under which the file knows policies.
+// convertPolicy translates the case file's policy names.
 func convertPolicy(f *scenario.File, name string) error {
 	base, variant, _ := strings.Cut(name, "/")
 	p := scenario.Policy{Params: map[string]string{}}
@@ -59,7 +59,7 @@ func convertPolicy(f *scenario.File, name string) error {
 		placement("BestFit")
 		setStrategy(&p, "BestEffortFIFO")
 	default:
-		base = strings.TrimSuffix(base, "+preemption") // which the queue says
+		base = strings.TrimSuffix(base, "+preemption") // configured on the queue
 		if base != "gang-topology" && !strings.HasPrefix(base, "TAS ") {
 			return cannot("policy %q", name)
 		}
@@ -105,7 +105,7 @@ func (c *scenarioCase) convertCluster(f *scenario.File) error {
 	return nil
 }
 
-// convertNode reads a node; one without a name is called by its position.
+// convertNode reads a node. The default name comes from its position.
 func convertNode(raw any, i int) (scenario.Node, error) {
 	node, ok := raw.(map[string]any)
 	if !ok {
@@ -114,7 +114,7 @@ func convertNode(raw any, i int) (scenario.Node, error) {
 	if err := onlyKeys("node", node, "name", "gpus", "slots", "count", "cpus", "max_pods"); err != nil {
 		return scenario.Node{}, err
 	}
-	name := text(node["name"])
+	name := asString(node["name"])
 	if name == "" {
 		name = "n" + strconv.Itoa(i+1)
 	}
@@ -132,7 +132,7 @@ func (c *scenarioCase) convertJobs(f *scenario.File, policy string) error {
 		if err != nil {
 			return err
 		}
-		c.deal(f, jobs)
+		c.pinJobs(f, jobs)
 		for _, job := range jobs {
 			if policy == "rigid" {
 				job = maps.Clone(job)
@@ -152,12 +152,12 @@ func (c *scenarioCase) convertJobs(f *scenario.File, policy string) error {
 	return nil
 }
 
-// deal pins jobs to nodes where the file says "7 on each": the first seven to the first
-// node, and so on.
-func (c *scenarioCase) deal(f *scenario.File, jobs []map[string]any) {
+// pinJobs resolves a node such as "7 on each": the first seven jobs go to the first node, and so
+// on.
+func (c *scenarioCase) pinJobs(f *scenario.File, jobs []map[string]any) {
 	var each int
 	for k, job := range jobs {
-		if n, err := fmt.Sscanf(text(job["node"]), "%d on each", &each); n == 1 && err == nil && k/max(1, each) < len(f.Cluster.Nodes) {
+		if n, err := fmt.Sscanf(asString(job["node"]), "%d on each", &each); n == 1 && err == nil && k/max(1, each) < len(f.Cluster.Nodes) {
 			job["node"] = f.Cluster.Nodes[k/max(1, each)].Name
 		}
 	}
@@ -181,10 +181,7 @@ func expand(raw map[string]any) ([]map[string]any, error) {
 	}
 	var out []map[string]any
 	for k := from; k <= to; k++ {
-		job := map[string]any{}
-		for key, value := range raw {
-			job[key] = value
-		}
+		job := maps.Clone(raw)
 		delete(job, "template")
 		delete(job, "k")
 		job["id"] = strings.ReplaceAll(template, "{k}", strconv.Itoa(k))
@@ -214,10 +211,10 @@ func convertJob(job map[string]any) (*scenario.Job, error) {
 	if node, _ := job["node"].(string); strings.Contains(node, " ") {
 		return nil, cannot("a job whose node is %q", node)
 	}
-	out := &scenario.Job{ID: text(job["id"]), Submit: seconds(job["submit"]), Duration: seconds(job["duration"]),
-		Queue: text(job["queue"]), Tenant: text(job["user"]), Priority: int32(number(job["priority"])),
+	out := &scenario.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Duration: seconds(job["duration"]),
+		Queue: asString(job["queue"]), Tenant: asString(job["user"]), Priority: int32(number(job["priority"])),
 		Pods: scenario.Pods{Pods: int32(number(job["pods"])), GPUsPerPod: milli(job["gpus_per_pod"]),
-			CPUPerPod: milli(job["cpus_per_pod"]), Node: text(job["node"])}}
+			CPUPerPod: milli(job["cpus_per_pod"]), Node: asString(job["node"])}}
 	if out.Pods.Topology, err = convertTopology(job["topology"]); err != nil {
 		return nil, err
 	}
@@ -257,7 +254,7 @@ func (c *scenarioCase) convertConfig(f *scenario.File) error {
 	if c.Config["priority_sorting_within_cohort"] == false {
 		f.Policies[0].Params["sorting"] = "age"
 	}
-	order := cmp.Or(text(c.Config["pod_creation_order"]), text(c.Config["binding"]))
+	order := cmp.Or(asString(c.Config["pod_creation_order"]), asString(c.Config["binding"]))
 	if strings.HasPrefix(order, "interleaved") || strings.HasPrefix(order, "round-robin") {
 		f.PodCreation = "interleaved"
 	} else if order != "" && order != "job-by-job" {
@@ -266,7 +263,7 @@ func (c *scenarioCase) convertConfig(f *scenario.File) error {
 	return c.convertReadiness(f)
 }
 
-// kueueTimeout is the readiness timeout, in seconds, where a case says only what follows it.
+// kueueTimeout is the default waitForPodsReady timeout in seconds.
 const kueueTimeout = 300.0
 
 func (c *scenarioCase) convertReadiness(f *scenario.File) error {
@@ -287,7 +284,7 @@ func (c *scenarioCase) convertReadiness(f *scenario.File) error {
 		return err
 	}
 	f.WaitForPodsReady = &scenario.WaitForPodsReady{Timeout: seconds(given["timeout"]),
-		RequeuingStrategy: scenario.RequeuingStrategy{Timestamp: text(requeuing["timestamp"]),
+		RequeuingStrategy: scenario.RequeuingStrategy{Timestamp: asString(requeuing["timestamp"]),
 			BackoffBaseSeconds: whole[int64](requeuing["backoffBaseSeconds"]),
 			BackoffMaxSeconds:  whole[int64](requeuing["backoffMaxSeconds"]),
 			BackoffLimitCount:  whole[int32](requeuing["backoffLimitCount"])}}
@@ -298,17 +295,17 @@ func (c *scenarioCase) convertReadiness(f *scenario.File) error {
 	return nil
 }
 
-// onlyKeys refuses what the converter does not know, by name.
+// onlyKeys returns an error that names the unknown keys.
 func onlyKeys(what string, given map[string]any, known ...string) error {
-	var strange []string
+	var unknown []string
 	for key := range given {
 		if !slices.Contains(known, key) {
-			strange = append(strange, key)
+			unknown = append(unknown, key)
 		}
 	}
-	if len(strange) > 0 {
-		slices.Sort(strange)
-		return cannot("%s: %s", what, strings.Join(strange, ", "))
+	if len(unknown) > 0 {
+		slices.Sort(unknown)
+		return cannot("%s: %s", what, strings.Join(unknown, ", "))
 	}
 	return nil
 }
@@ -318,7 +315,7 @@ func number(v any) float64 {
 	return f
 }
 
-func text(v any) string {
+func asString(v any) string {
 	s, _ := v.(string)
 	return s
 }

@@ -9,9 +9,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Jobs that can do with fewer pods, and pods that fail by themselves.
-
-// convertElastic reads what a job says of fewer pods and of failures.
+// convertElastic reads a job's minimum pod count and pod failures.
 func convertElastic(job map[string]any, out *scenario.Job) error {
 	if scales := job["scales"]; scales != nil && scales != "work-conserving" {
 		return cannot("a job that scales %v", scales)
@@ -32,8 +30,8 @@ func convertElastic(job map[string]any, out *scenario.Job) error {
 	return nil
 }
 
-// firstTimeOf is when something first happened to a job, or null.
-func (r *ran) firstTimeOf(j int32, kind sim.TransitionKind) any {
+// firstTimeOf returns the time of a job's first transition of a kind, or nil.
+func (r *caseRun) firstTimeOf(j int32, kind sim.TransitionKind) any {
 	for _, t := range r.transitions {
 		if t.Kind == kind && t.Job == j && t.Rank < 0 {
 			return sec(t.Time)
@@ -42,8 +40,8 @@ func (r *ran) firstTimeOf(j int32, kind sim.TransitionKind) any {
 	return nil
 }
 
-// reservedAt is what quota a job holds, in GPUs, after everything of an instant.
-func (r *ran) reservedAt(id, at string) (any, error) {
+// reservedAt returns a job's reserved GPU quota at the end of an instant.
+func (r *caseRun) reservedAt(id, at string) (any, error) {
 	seconds, err := strconv.ParseFloat(at, 64)
 	j, ok := r.index[id]
 	if err != nil || !ok {
@@ -64,11 +62,10 @@ func (r *ran) reservedAt(id, at string) (any, error) {
 	return held, nil
 }
 
-// quotaInvariant checks that the quota that is taken is at every instant that of the jobs
-// that are admitted, and returns the sentence that says so. The engine keeps the integral of
-// what is taken beyond what pods hold; here it is derived from the transitions.
-func quotaInvariant(r *ran, want any) (any, error) {
-	if text(want) != "at every instant, reserved quota = sum over workloads that are admitted and not evicted" {
+// quotaInvariant returns want if reserved quota always equals the requests of admitted jobs. It
+// recomputes the engine's integral of reserved but unbound quota from the transitions.
+func quotaInvariant(r *caseRun, want any) (any, error) {
+	if asString(want) != "at every instant, reserved quota = sum over workloads that are admitted and not evicted" {
 		return nil, cannot("the invariant %q", want)
 	}
 	var unused ledger.Uint128

@@ -11,9 +11,9 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// measure answers one expectation of a scenario, in the form the file has it: numbers as
-// float64, times in seconds, null for what never came.
-func (r *ran) measure(key string, want any) (any, error) {
+// measure evaluates one expectation in the case file's form: numbers as float64, times in seconds,
+// nil for an event that did not happen.
+func (r *caseRun) measure(key string, want any) (any, error) {
 	if key == "gate" {
 		return r.gate(want)
 	}
@@ -52,28 +52,28 @@ func (r *ran) measure(key string, want any) (any, error) {
 	return nil, cannot("the expectation %s is not measured", key)
 }
 
-// idleFirstHour is asked of runs that are cut after an hour.
+// idleFirstHour is an expectation that ends the run after one hour.
 const idleFirstHour = "unallocated_idle_gpu_s_0_3600"
 
-type measureFunc func(r *ran, want any) (any, error)
+type measureFunc func(r *caseRun, want any) (any, error)
 
-// measures by the key of the expectation.
+// measures is keyed by expectation.
 var measures = map[string]measureFunc{
-	"start": func(r *ran, want any) (any, error) { return r.timesByJob("start", want) },
-	"end":   func(r *ran, want any) (any, error) { return r.timesByJob("end", want) },
+	"start": func(r *caseRun, want any) (any, error) { return r.timesByJob("start", want) },
+	"end":   func(r *caseRun, want any) (any, error) { return r.timesByJob("end", want) },
 
 	"held_idle_gpu_s":        accounts(ledger.Held, ledger.Starting),
 	"useful_gpu_s":           accounts(ledger.Useful),
 	"lost_gpu_s":             accounts(ledger.Lost),
 	"unallocated_idle_gpu_s": unallocated,
-	"reserved_unused_gpu_s": func(r *ran, _ any) (any, error) {
+	"reserved_unused_gpu_s": func(r *caseRun, _ any) (any, error) {
 		return r.result.Reserved.Float64() / 1e12, nil
 	},
 
 	"preemptions":                        preemptions,
 	"preempted":                          preempted,
-	"evictions":                          evictionsInAll,
-	"evictions_total_by_horizon":         evictionsInAll,
+	"evictions":                          totalEvictions,
+	"evictions_total_by_horizon":         totalEvictions,
 	"livelock":                           livelock,
 	"a4":                                 neverSatisfiable,
 	"admitted":                           lastAdmitted,
@@ -81,33 +81,33 @@ var measures = map[string]measureFunc{
 	"worse_alternative":                  remark,
 	"after":                              remark,
 	"identical_event_log_across_repeats": identical,
-	"gpus":                               func(r *ran, want any) (any, error) { return r.heldByNode(want) },
-	"C1":                                 func(r *ran, _ any) (any, error) { return r.heldBelow("C1"), nil },
-	"C2":                                 func(r *ran, _ any) (any, error) { return r.heldBelow("C2"), nil },
+	"gpus":                               func(r *caseRun, want any) (any, error) { return r.heldByNode(want) },
+	"C1":                                 func(r *caseRun, _ any) (any, error) { return r.heldBelow("C1"), nil },
+	"C2":                                 func(r *caseRun, _ any) (any, error) { return r.heldBelow("C2"), nil },
 	idleFirstHour:                        unallocated,
 	"shares":                             sharesAtEnd,
-	"idle_units":                         func(r *ran, _ any) (any, error) { return r.freeAt(sim.Never), nil },
-	"unallocated_at_10":                  func(r *ran, _ any) (any, error) { return r.freeAt(10e9), nil },
+	"idle_units":                         func(r *caseRun, _ any) (any, error) { return r.freeAt(sim.Never), nil },
+	"unallocated_at_10":                  func(r *caseRun, _ any) (any, error) { return r.freeAt(10e9), nil },
 	"victim":                             remark,
 	"bound":                              boundFirst,
 	"evict_each":                         evictEach,
 	"invariant":                          quotaInvariant,
 
-	"makespan":      func(r *ran, _ any) (any, error) { return r.makespan(), nil },
+	"makespan":      func(r *caseRun, _ any) (any, error) { return r.makespan(), nil },
 	"jobs_finished": countStates(sim.Finished),
 	"finished":      countStates(sim.Finished),
 	"requeues":      requeues,
 
-	"admit":          func(r *ran, _ any) (any, error) { return r.timesOfEvicted(sim.Admit), nil },
-	"evict":          func(r *ran, _ any) (any, error) { return r.timesOfEvicted(sim.Evict), nil },
-	"deactivated_at": func(r *ran, _ any) (any, error) { return r.firstTime(sim.Deactivate), nil },
+	"admit":          func(r *caseRun, _ any) (any, error) { return r.timesOfEvicted(sim.Admit), nil },
+	"evict":          func(r *caseRun, _ any) (any, error) { return r.timesOfEvicted(sim.Evict), nil },
+	"deactivated_at": func(r *caseRun, _ any) (any, error) { return r.firstTime(sim.Deactivate), nil },
 
 	"pods_bound_at_0":                 boundAtZero,
 	"deadlock_detected_at":            verdictTime(sim.Deadlock),
 	"extra_wait_after_space_exists_s": extraWait,
 	"identical_report_sha256":         identical,
 	"nodes_of_s":                      nodesOfSmall,
-	"largest_free_block":              func(r *ran, _ any) (any, error) { return r.largestFreeBlock() },
+	"largest_free_block":              func(r *caseRun, _ any) (any, error) { return r.largestFreeBlock() },
 
 	"assignment":            assignment,
 	"verdict":               verdict,
@@ -126,7 +126,7 @@ func sec(ns int64) float64 { return float64(ns) / 1e9 }
 
 // timesByJob answers a map of job names to times. A name may carry a remark in
 // parentheses, or stand for a range: s1..s7, all of which must then agree.
-func (r *ran) timesByJob(what string, want any) (any, error) {
+func (r *caseRun) timesByJob(what string, want any) (any, error) {
 	asked, ok := want.(map[string]any)
 	if !ok {
 		return nil, cannot("%s as %v", what, want)
@@ -147,7 +147,7 @@ func (r *ran) timesByJob(what string, want any) (any, error) {
 	return got, nil
 }
 
-func (r *ran) jobsNamed(name string) ([]int32, error) {
+func (r *caseRun) jobsNamed(name string) ([]int32, error) {
 	bare, _, _ := strings.Cut(name, "(")
 	first, last, isRange := strings.Cut(bare, "..")
 	ids := []string{bare}
@@ -174,7 +174,7 @@ func (r *ran) jobsNamed(name string) ([]int32, error) {
 	return jobs, nil
 }
 
-func (r *ran) timeOf(j int32, what string) any {
+func (r *caseRun) timeOf(j int32, what string) any {
 	row := &r.result.Jobs[j]
 	t, from := row.FirstStart, int64(0)
 	switch what {
@@ -194,7 +194,7 @@ func (r *ran) timeOf(j int32, what string) any {
 }
 
 // gpuSeconds is a sum of accounts over all GPU models.
-func (r *ran) gpuSeconds(of ...ledger.Account) float64 {
+func (r *caseRun) gpuSeconds(of ...ledger.Account) float64 {
 	var sum ledger.Uint128
 	for m := range r.result.Books.Models() {
 		for _, a := range of {
@@ -205,10 +205,10 @@ func (r *ran) gpuSeconds(of ...ledger.Account) float64 {
 }
 
 func accounts(of ...ledger.Account) measureFunc {
-	return func(r *ran, _ any) (any, error) { return r.gpuSeconds(of...), nil }
+	return func(r *caseRun, _ any) (any, error) { return r.gpuSeconds(of...), nil }
 }
 
-func unallocated(r *ran, _ any) (any, error) {
+func unallocated(r *caseRun, _ any) (any, error) {
 	var free []ledger.Account
 	for a := ledger.Account(0); a < ledger.NumAccounts; a++ {
 		if a.Unallocated() {
@@ -219,7 +219,7 @@ func unallocated(r *ran, _ any) (any, error) {
 }
 
 func countStates(state sim.JobState) measureFunc {
-	return func(r *ran, _ any) (any, error) {
+	return func(r *caseRun, _ any) (any, error) {
 		n := 0
 		for i := range r.result.Jobs {
 			if r.result.Jobs[i].State == state {
@@ -230,7 +230,7 @@ func countStates(state sim.JobState) measureFunc {
 	}
 }
 
-func requeues(r *ran, _ any) (any, error) {
+func requeues(r *caseRun, _ any) (any, error) {
 	n := int32(0)
 	for i := range r.result.Jobs {
 		n += r.result.Jobs[i].Requeues
@@ -238,7 +238,7 @@ func requeues(r *ran, _ any) (any, error) {
 	return float64(n), nil
 }
 
-func (r *ran) makespan() any {
+func (r *caseRun) makespan() any {
 	last := int64(-1)
 	for i := range r.result.Jobs {
 		last = max(last, r.result.Jobs[i].Finish)
@@ -251,7 +251,7 @@ func (r *ran) makespan() any {
 
 // timesOfEvicted lists the times of a kind of transition of the one job that was evicted
 // or deactivated.
-func (r *ran) timesOfEvicted(kind sim.TransitionKind) any {
+func (r *caseRun) timesOfEvicted(kind sim.TransitionKind) any {
 	times := []any{}
 	i := slices.IndexFunc(r.transitions, func(t sim.Transition) bool { return t.Kind == sim.Evict || t.Kind == sim.Deactivate })
 	if i < 0 {
@@ -265,7 +265,7 @@ func (r *ran) timesOfEvicted(kind sim.TransitionKind) any {
 	return times
 }
 
-func (r *ran) firstTime(kind sim.TransitionKind) any {
+func (r *caseRun) firstTime(kind sim.TransitionKind) any {
 	for _, t := range r.transitions {
 		if t.Kind == kind {
 			return sec(t.Time)
@@ -274,7 +274,7 @@ func (r *ran) firstTime(kind sim.TransitionKind) any {
 	return nil
 }
 
-func boundAtZero(r *ran, want any) (any, error) {
+func boundAtZero(r *caseRun, want any) (any, error) {
 	asked, ok := want.(map[string]any)
 	if !ok {
 		return nil, cannot("pods_bound_at_0 as %v", want)
@@ -293,7 +293,7 @@ func boundAtZero(r *ran, want any) (any, error) {
 }
 
 func verdictTime(kind sim.VerdictKind) measureFunc {
-	return func(r *ran, _ any) (any, error) {
+	return func(r *caseRun, _ any) (any, error) {
 		for _, f := range r.result.Findings {
 			if f.Kind == kind {
 				return sec(f.Time), nil
@@ -303,9 +303,8 @@ func verdictTime(kind sim.VerdictKind) measureFunc {
 	}
 }
 
-// extraWait is how long the job that was evicted still waited after the last other job
-// had made room.
-func extraWait(r *ran, _ any) (any, error) {
+// extraWait returns how long the evicted job waited after the last other job freed capacity.
+func extraWait(r *caseRun, _ any) (any, error) {
 	admits := r.timesOfEvicted(sim.Admit).([]any)
 	if len(admits) == 0 {
 		return nil, nil
@@ -320,7 +319,7 @@ func extraWait(r *ran, _ any) (any, error) {
 }
 
 // identical runs the scenario again and compares everything that is reported.
-func identical(r *ran, _ any) (any, error) {
+func identical(r *caseRun, _ any) (any, error) {
 	again, err := r.again()
 	if err != nil {
 		return nil, err
@@ -330,10 +329,9 @@ func identical(r *ran, _ any) (any, error) {
 	return same, nil
 }
 
-// gate evaluates "metric==value", with a remark behind it that it returns unchanged when
-// the gate holds.
-func (r *ran) gate(want any) (any, error) {
-	metric, rest, ok := strings.Cut(text(want), "==")
+// gate evaluates "metric==value", ignoring a trailing remark. It returns want if the gate holds.
+func (r *caseRun) gate(want any) (any, error) {
+	metric, rest, ok := strings.Cut(asString(want), "==")
 	value, _, _ := strings.Cut(rest, " ")
 	limit, err := strconv.ParseFloat(value, 64)
 	if !ok || err != nil {
@@ -350,7 +348,7 @@ func (r *ran) gate(want any) (any, error) {
 }
 
 // nodesOfSmall lists the nodes of the jobs s0, s1, ... in order.
-func nodesOfSmall(r *ran, _ any) (any, error) {
+func nodesOfSmall(r *caseRun, _ any) (any, error) {
 	nodes := []any{}
 	for _, t := range r.transitions {
 		if t.Kind == sim.Bind && strings.HasPrefix(r.scenario.Config.Jobs[t.Job].ID, "s") {

@@ -9,9 +9,9 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// freeByNode returns the free GPUs of every node after an instant, from the transitions. It
-// is right where termination takes no time and no node fails, as in the scenarios.
-func (r *ran) freeByNode(ns int64) []int64 {
+// freeByNode returns each node's free milli-GPU after an instant. It assumes immediate termination
+// and no node failures.
+func (r *caseRun) freeByNode(ns int64) []int64 {
 	type pod struct{ job, rank int32 }
 	free := make([]int64, len(r.scenario.Config.Cluster.Nodes))
 	for n := range free {
@@ -43,8 +43,8 @@ func (r *ran) freeByNode(ns int64) []int64 {
 	return free
 }
 
-// gpusOf is what one pod of a job asks for, in milli-GPU.
-func (r *ran) gpusOf(job, rank int32) int64 {
+// gpusOf returns a pod's request in milli-GPU.
+func (r *caseRun) gpusOf(job, rank int32) int64 {
 	for i := range r.scenario.Config.Jobs[job].PodSets {
 		s := &r.scenario.Config.Jobs[job].PodSets[i]
 		if rank < s.Count {
@@ -56,7 +56,7 @@ func (r *ran) gpusOf(job, rank int32) int64 {
 }
 
 // freeGPUsAt answers free_gpus_at_SECONDS.
-func (r *ran) freeGPUsAt(at string) (any, error) {
+func (r *caseRun) freeGPUsAt(at string) (any, error) {
 	s, err := strconv.ParseFloat(at, 64)
 	if err != nil {
 		return nil, cannot("the time %q", at)
@@ -64,9 +64,8 @@ func (r *ran) freeGPUsAt(at string) (any, error) {
 	return r.freeAt(int64(s * 1e9)), nil
 }
 
-// largestFreeBlock is the most free GPUs of one node when the last job was submitted: what
-// the job that all others were in the way of has met.
-func (r *ran) largestFreeBlock() (any, error) {
+// largestFreeBlock returns the most free GPUs on any node when the last job was submitted.
+func (r *caseRun) largestFreeBlock() (any, error) {
 	last := int64(0)
 	for i := range r.result.Jobs {
 		last = max(last, r.result.Jobs[i].Submit)

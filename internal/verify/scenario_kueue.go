@@ -8,9 +8,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Expectations of the scenarios about queues, preemption and readiness.
-
-func preemptions(r *ran, want any) (any, error) {
+func preemptions(r *caseRun, want any) (any, error) {
 	n := int32(0)
 	for i := range r.result.Jobs {
 		n += r.result.Jobs[i].Evictions[sim.CausePreempted]
@@ -21,8 +19,8 @@ func preemptions(r *ran, want any) (any, error) {
 	return float64(n), nil
 }
 
-// preempted lists, by name, the jobs that were.
-func preempted(r *ran, _ any) (any, error) {
+// preempted returns the sorted ids of the preempted jobs.
+func preempted(r *caseRun, _ any) (any, error) {
 	ids := []string{}
 	for i := range r.result.Jobs {
 		if r.result.Jobs[i].Evictions[sim.CausePreempted] > 0 {
@@ -37,7 +35,7 @@ func preempted(r *ran, _ any) (any, error) {
 	return got, nil
 }
 
-func evictionsInAll(r *ran, _ any) (any, error) {
+func totalEvictions(r *caseRun, _ any) (any, error) {
 	n := int32(0)
 	for i := range r.result.Jobs {
 		for _, count := range r.result.Jobs[i].Evictions {
@@ -47,7 +45,7 @@ func evictionsInAll(r *ran, _ any) (any, error) {
 	return float64(n), nil
 }
 
-func (r *ran) countOf(id string, kind sim.TransitionKind) (any, error) {
+func (r *caseRun) countOf(id string, kind sim.TransitionKind) (any, error) {
 	n := 0
 	for _, t := range r.transitions {
 		if t.Kind == kind && r.scenario.Config.Jobs[t.Job].ID == id && t.Rank < 0 {
@@ -57,7 +55,7 @@ func (r *ran) countOf(id string, kind sim.TransitionKind) (any, error) {
 	return float64(n), nil
 }
 
-func livelock(r *ran, _ any) (any, error) {
+func livelock(r *caseRun, _ any) (any, error) {
 	for _, f := range r.result.Findings {
 		if f.Kind == sim.Livelock {
 			return true, nil
@@ -66,8 +64,8 @@ func livelock(r *ran, _ any) (any, error) {
 	return false, nil
 }
 
-// neverSatisfiable answers for a job that asks for more than there could ever be.
-func neverSatisfiable(r *ran, want any) (any, error) {
+// neverSatisfiable checks that job a4 has a NeverFits finding.
+func neverSatisfiable(r *caseRun, want any) (any, error) {
 	for _, f := range r.result.Findings {
 		if f.Kind == sim.NeverFits && r.scenario.Config.Jobs[f.Jobs[0]].ID == "a4" {
 			return want, nil
@@ -77,15 +75,15 @@ func neverSatisfiable(r *ran, want any) (any, error) {
 }
 
 // lastAdmitted reports whether the last job was ever admitted.
-func lastAdmitted(r *ran, _ any) (any, error) {
+func lastAdmitted(r *caseRun, _ any) (any, error) {
 	return r.result.Jobs[len(r.result.Jobs)-1].FirstAdmit >= 0, nil
 }
 
-// remark returns what is said beside the numbers unchanged.
-func remark(_ *ran, want any) (any, error) { return want, nil }
+// remark accepts an expectation that is only commentary.
+func remark(_ *caseRun, want any) (any, error) { return want, nil }
 
 // lastBarrier is when a job last started to work, or -1.
-func (r *ran) lastBarrier(j int32) int64 {
+func (r *caseRun) lastBarrier(j int32) int64 {
 	at := int64(-1)
 	for _, t := range r.transitions {
 		if t.Kind == sim.Barrier && t.Job == j {
@@ -96,7 +94,7 @@ func (r *ran) lastBarrier(j int32) int64 {
 }
 
 // boundFirst is how many pods each job has bound before anything is evicted.
-func boundFirst(r *ran, _ any) (any, error) {
+func boundFirst(r *caseRun, _ any) (any, error) {
 	got := map[string]any{}
 	for _, t := range r.transitions {
 		id := r.scenario.Config.Jobs[t.Job].ID
@@ -111,7 +109,7 @@ func boundFirst(r *ran, _ any) (any, error) {
 }
 
 // evictEach lists the times at which every job is evicted, which must agree.
-func evictEach(r *ran, _ any) (any, error) {
+func evictEach(r *caseRun, _ any) (any, error) {
 	times := make([][]any, len(r.result.Jobs))
 	for _, t := range r.transitions {
 		if t.Kind == sim.Evict && t.Rank < 0 {
@@ -126,8 +124,8 @@ func evictEach(r *ran, _ any) (any, error) {
 	return times[0], nil
 }
 
-// allocatedAt returns the whole GPUs each job's pods hold after everything of an instant.
-func (r *ran) allocatedAt(at int64) []int64 {
+// allocatedAt returns the whole GPUs bound by each job at the end of an instant.
+func (r *caseRun) allocatedAt(at int64) []int64 {
 	held := make([]int64, len(r.result.Jobs))
 	for _, t := range r.transitions {
 		per := r.scenario.Config.Jobs[t.Job].PodSets[0].Request[topology.GPU] / topology.Milli
@@ -145,8 +143,8 @@ func (r *ran) allocatedAt(at int64) []int64 {
 	return held
 }
 
-// freeAt is how many GPUs are free in all after an instant.
-func (r *ran) freeAt(at int64) float64 {
+// freeAt returns the total of free GPUs after an instant.
+func (r *caseRun) freeAt(at int64) float64 {
 	sum := int64(0)
 	for _, free := range r.freeByNode(at) {
 		sum += free
@@ -154,8 +152,8 @@ func (r *ran) freeAt(at int64) float64 {
 	return float64(sum) / topology.Milli
 }
 
-// sharesAtEnd is what each queue holds of all GPUs at the end.
-func sharesAtEnd(r *ran, _ any) (any, error) {
+// sharesAtEnd returns each queue's final share of the cluster's GPUs.
+func sharesAtEnd(r *caseRun, _ any) (any, error) {
 	got := map[string]any{}
 	for i := range r.scenario.Config.Queues {
 		got[r.scenario.Config.Queues[i].Name] = 0.0
@@ -170,7 +168,7 @@ func sharesAtEnd(r *ran, _ any) (any, error) {
 }
 
 // heldBelow is how many GPUs the jobs of a queue, or of a cohort's queues, hold at the end.
-func (r *ran) heldBelow(node string) float64 {
+func (r *caseRun) heldBelow(node string) float64 {
 	c := r.scenario.Config
 	tree := quota.NewTree(c.Queues, c.Cohorts)
 	sum := int64(0)
@@ -185,7 +183,7 @@ func (r *ran) heldBelow(node string) float64 {
 	return float64(sum)
 }
 
-func (r *ran) heldByNode(want any) (any, error) {
+func (r *caseRun) heldByNode(want any) (any, error) {
 	asked, _ := want.(map[string]any)
 	got := map[string]any{}
 	for node := range asked {

@@ -10,14 +10,13 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// A network scenario has racks instead of a list of nodes, and jobs in steps. Each of its
-// expectations is a run of its own that says where the pods stand or which jobs there are.
-// The pods are pinned, the network has no latency, NVLink is so fast that it does not
-// matter, and ranks reduce inside their host first.
+// A network scenario has racks instead of nodes, and measures jobs in steps. Each expectation is a
+// separate run with its own placement or jobs. Pods are pinned, latency is zero, NVLink is never
+// the bottleneck, and the all-reduce is hierarchical.
 
 func (c *scenarioCase) isNetwork() bool { return c.Cluster["nic_GBps"] != nil }
 
-// answerNetwork runs every variant and answers it in the form it is asked.
+// answerNetwork runs and measures every variant.
 func (c *scenarioCase) answerNetwork(policy string) (map[string]any, error) {
 	got := map[string]any{}
 	for variant, want := range c.Expect {
@@ -61,7 +60,6 @@ func (c *scenarioCase) runNetwork(policy, variant string, asked map[string]any) 
 	return measureNetwork(r, jobs[0], asked)
 }
 
-// network is the cluster of such a scenario.
 type network struct{ racks, nodes int }
 
 func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
@@ -78,7 +76,7 @@ func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
 	if total := number(c.Cluster["uplink_GBps_total"]); total > 0 {
 		up.Oversubscription = nic * float64(n.nodes) / total
 	}
-	if text := text(c.Cluster["uplink"]); text != "" {
+	if text := asString(c.Cluster["uplink"]); text != "" {
 		read, err := fmt.Sscanf(text, "%g:1 oversubscribed, %g GB/s per node across racks", &up.Oversubscription, &up.HostGBps)
 		if read != 2 || err != nil {
 			return n, cannot("an uplink of %q", text)
@@ -94,12 +92,12 @@ func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
 	return n, nil
 }
 
-// hostsOf lists the hosts of a job's pods in rank order, by the words of the variant or of
-// the job: all in its first racks, or evenly over all racks; each job has hosts of its own.
+// hostsOf lists a job's hosts in rank order, either packed or spread evenly over the racks. Jobs
+// share no hosts.
 func (n network) hostsOf(job map[string]any, variant string, index int) []int {
 	pods := int(number(job["pods"]))
 	perRack := pods
-	if variant == "across racks" || strings.HasSuffix(text(job["placement"]), "nodes in each rack") {
+	if variant == "across racks" || strings.HasSuffix(asString(job["placement"]), "nodes in each rack") {
 		perRack = pods / n.racks
 	}
 	var hosts []int
@@ -115,7 +113,7 @@ func (n network) job(job map[string]any, hosts []int) (*scenario.Job, error) {
 		return nil, err
 	}
 	overlap := number(job["overlap"])
-	out := &scenario.Job{ID: text(job["id"]), Submit: seconds(job["submit"]), Steps: int64(number(job["steps"])),
+	out := &scenario.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Steps: int64(number(job["steps"])),
 		Model: &scenario.Model{GradientGB: number(job["allreduce_GB"]), Compute: seconds(job["compute_per_step"]), Overlap: &overlap}}
 	width := len(strconv.Itoa(n.racks*n.nodes - 1))
 	for i, h := range hosts {
@@ -128,8 +126,8 @@ func (n network) job(job map[string]any, hosts []int) (*scenario.Job, error) {
 	return out, nil
 }
 
-// measureNetwork measures the first job; the ideal is what its work says.
-func measureNetwork(r *ran, job map[string]any, asked map[string]any) (map[string]any, error) {
+// measureNetwork measures the first job. Its Work is the ideal duration.
+func measureNetwork(r *caseRun, job map[string]any, asked map[string]any) (map[string]any, error) {
 	row := &r.result.Jobs[0]
 	for i := range r.result.Jobs {
 		if r.result.Jobs[i].Finish != row.Finish {
@@ -153,8 +151,7 @@ func measureNetwork(r *ran, job map[string]any, asked map[string]any) (map[strin
 	return got, nil
 }
 
-// roundedLike rounds to as many decimals as the expectation is written with, but times to
-// the nanosecond at the least.
+// roundedLike rounds to want's number of decimals if that is 2 or 4, and otherwise to 9.
 func roundedLike(v, want float64) float64 {
 	_, decimals, _ := strings.Cut(strconv.FormatFloat(want, 'f', -1, 64), ".")
 	digits := len(decimals)

@@ -10,17 +10,12 @@ import (
 // convertQueues turns quotas into queues; only the resources that are listed are checked.
 // A cohort is the name all queues share, or an object with quota of its own.
 func (c *scenarioCase) convertQueues(f *scenario.File, policy string) error {
-	names := make([]string, 0, len(c.Queues))
-	for name := range c.Queues {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	shared := text(c.Queues["cohort"])
+	shared := asString(c.Queues["cohort"])
 	if own, ok := c.Queues["cohort"].(map[string]any); ok {
 		shared = "cohort"
 		f.Cohorts = append(f.Cohorts, scenario.Cohort{Name: shared, Quota: quotaOf(own)})
 	}
-	for _, name := range names {
+	for _, name := range slices.Sorted(maps.Keys(c.Queues)) {
 		if name == "cohort" {
 			continue
 		}
@@ -32,7 +27,7 @@ func (c *scenarioCase) convertQueues(f *scenario.File, policy string) error {
 			return c.convertTree(f, q)
 		}
 		q = maps.Clone(q)
-		if p, ok := q["preemption"].(map[string]any); ok { // the same words, one level down
+		if p, ok := q["preemption"].(map[string]any); ok { // flatten
 			delete(q, "preemption")
 			maps.Copy(q, p)
 		}
@@ -60,7 +55,7 @@ func convertQueue(name, cohort string, q map[string]any) (*scenario.Queue, error
 		return nil, err
 	}
 	out := &scenario.Queue{Name: name, Cohort: cohort, Quota: quotaOf(q)}
-	if own := text(q["cohort"]); own != "" {
+	if own := asString(q["cohort"]); own != "" {
 		out.Cohort = own
 	}
 	if q["borrowing_limit"] != nil {
@@ -69,8 +64,8 @@ func convertQueue(name, cohort string, q map[string]any) (*scenario.Queue, error
 	if q["lending_limit"] != nil {
 		out.LendingLimit = &scenario.Quota{GPU: milli(q["lending_limit"])}
 	}
-	p := scenario.Preemption{WithinClusterQueue: text(q["withinClusterQueue"]), ReclaimWithinCohort: text(q["reclaimWithinCohort"])}
-	if policy := text(q["borrowWithinCohort"]); policy != "" {
+	p := scenario.Preemption{WithinClusterQueue: asString(q["withinClusterQueue"]), ReclaimWithinCohort: asString(q["reclaimWithinCohort"])}
+	if policy := asString(q["borrowWithinCohort"]); policy != "" {
 		p.BorrowWithinCohort = &scenario.BorrowWithinCohort{Policy: policy}
 	}
 	if p != (scenario.Preemption{}) {
@@ -87,8 +82,7 @@ func quotaOf(q map[string]any) *scenario.Quota {
 	return quota
 }
 
-// convertTree turns a tree of cohorts into queues: a cohort has a weight and queues with
-// theirs, a queue a quota. Queues may reclaim from each other.
+// convertTree converts a cohort tree with fair-sharing weights. All queues may reclaim.
 func (c *scenarioCase) convertTree(f *scenario.File, tree map[string]any) error {
 	reclaim := &scenario.Preemption{ReclaimWithinCohort: "Any"}
 	for _, name := range slices.Sorted(maps.Keys(tree)) {

@@ -13,12 +13,12 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-// A sizing scenario leaves the number of nodes open: it lists some, has a table of what
-// comes of them, and asks for the smallest that meets a target.
+// A sizing scenario lists node counts. It expects metrics for each, and the smallest count that
+// meets a target.
 
 // sizes returns the numbers of nodes of a sizing scenario, in order.
 func (c *scenarioCase) sizes() []int {
-	list, ok := strings.CutPrefix(text(c.Cluster["nodes"]), "n = ")
+	list, ok := strings.CutPrefix(asString(c.Cluster["nodes"]), "n = ")
 	if !ok {
 		return nil
 	}
@@ -35,7 +35,6 @@ func (c *scenarioCase) sizes() []int {
 	return sizes
 }
 
-// answerSizing answers every expectation of a sizing scenario.
 func (c *scenarioCase) answerSizing(policy string) (map[string]any, error) {
 	got := map[string]any{}
 	for key, want := range c.expectOf(policy) {
@@ -56,8 +55,8 @@ func (c *scenarioCase) answerSizing(policy string) (map[string]any, error) {
 	return got, nil
 }
 
-// ask makes a question about some numbers of nodes.
-func (c *scenarioCase) ask(policy, target string, sizes []int) (*size.Question, error) {
+// question builds a sizing search over the given node counts.
+func (c *scenarioCase) question(policy, target string, sizes []int) (*size.Question, error) {
 	bound := target
 	for _, name := range []string{"p50", "p90", "p95", "p99", "max", "mean"} {
 		if rest, ok := strings.CutPrefix(target, name); ok {
@@ -84,15 +83,14 @@ func (c *scenarioCase) ask(policy, target string, sizes []int) (*size.Question, 
 	return q, nil
 }
 
-// smallest finds the smallest number of nodes, between the ends of what is listed, that
-// meets a target; nil if none does.
+// smallest returns the smallest node count in the listed range that meets a target, or nil.
 func (c *scenarioCase) smallest(policy, target string) (any, error) {
 	listed := c.sizes()
 	var sizes []int
 	for n := listed[0]; n <= listed[len(listed)-1]; n++ {
 		sizes = append(sizes, n)
 	}
-	q, err := c.ask(policy, target, sizes)
+	q, err := c.question(policy, target, sizes)
 	if err != nil {
 		return nil, err
 	}
@@ -104,9 +102,9 @@ func (c *scenarioCase) smallest(policy, target string) (any, error) {
 	return strconv.ParseFloat(a.Policies[0].Answer[0], 64)
 }
 
-// curve looks at some numbers of nodes.
+// curve evaluates every given node count.
 func (c *scenarioCase) curve(policy string, sizes []int) ([]size.Point, error) {
-	q, err := c.ask(policy, "p95>=0", sizes)
+	q, err := c.question(policy, "p95>=0", sizes)
 	if err != nil {
 		return nil, err
 	}
@@ -159,12 +157,11 @@ func measurePoint(p *size.Point, asked map[string]any) (map[string]any, error) {
 	return got, nil
 }
 
-// stability answers what is said of a number of nodes in words: unstable is more work than
-// nodes can do.
+// stability checks "stable" or "unstable", which means an offered load above 1.
 func (c *scenarioCase) stability(policy, nodes string, want any) (any, error) {
 	n, err := strconv.Atoi(nodes)
-	said, _, _ := strings.Cut(text(want), ":")
-	if err != nil || said != "unstable" && said != "stable" {
+	stated, _, _ := strings.Cut(asString(want), ":")
+	if err != nil || stated != "unstable" && stated != "stable" {
 		return nil, cannot("what is said of n=%s", nodes)
 	}
 	points, err := c.curve(policy, []int{n})
@@ -175,7 +172,7 @@ func (c *scenarioCase) stability(policy, nodes string, want any) (any, error) {
 	if load == nil {
 		return nil, cannot("the load of one burst")
 	}
-	if found := map[bool]string{true: "unstable", false: "stable"}[*load > 1]; found != said {
+	if found := map[bool]string{true: "unstable", false: "stable"}[*load > 1]; found != stated {
 		return fmt.Sprintf("%s: load %.4g", found, *load), nil
 	}
 	return want, nil

@@ -42,7 +42,7 @@ func TestSizingScenario(t *testing.T) {
 	}
 }
 
-// What a sizing scenario asks beyond what is measured is skipped, and says why.
+// Unsupported sizing expectations are skipped with a reason.
 func TestSizingScenarioSkipped(t *testing.T) {
 	for old, c := range map[string]struct{ now, why string }{
 		`"answer p50==0"`:             {`"answer p42==0"`, `the target "p42==0"`},
@@ -101,8 +101,7 @@ func TestSteadyScenario(t *testing.T) {
 	}
 }
 
-// The batches' estimates, on model-derived runs: of four jobs on two nodes, in hours,
-// those of the second batch arrive from 2 on.
+// Batch estimates for four jobs on two nodes. Times are hours; the second batch starts at 2.
 func TestBatchMeasures(t *testing.T) {
 	var c scenarioCase
 	line := `{"id": "T-3", "policy": ["FIFO"], "cluster": {"nodes": 2}, "jobs": [

@@ -11,26 +11,23 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A scenario of chance says what is to come of it in the long run, and by how much one run
-// may be off: so many standard errors, which come from batches of consecutive jobs. The
-// first batch, which met an empty cluster, is left out.
+// A stochastic scenario expects steady-state values within a number of standard errors, estimated
+// by batch means. The first batch is discarded as warm-up.
 
-// toleranceKey is the expectation that says how.
 const toleranceKey = "tolerance"
 
-// tolerance is how results of chance are compared.
 type tolerance struct {
 	errors, batches, size int
 }
 
 func (c *scenarioCase) toleratesErrors() bool { return c.Expect[toleranceKey] != nil }
 
-// tolerance reads the sentence that says by how much a run may be off.
+// tolerance parses the case's tolerance sentence.
 func (c *scenarioCase) tolerance() (t tolerance, err error) {
-	said := strings.ReplaceAll(text(c.Expect[toleranceKey]), ",", "")
-	_, err = fmt.Sscanf(said, "%d standard errors from %d batches of %d consecutive jobs first batch dropped", &t.errors, &t.batches, &t.size)
+	stated := strings.ReplaceAll(asString(c.Expect[toleranceKey]), ",", "")
+	_, err = fmt.Sscanf(stated, "%d standard errors from %d batches of %d consecutive jobs first batch dropped", &t.errors, &t.batches, &t.size)
 	if err != nil || t.errors < 1 || t.batches < 3 || t.size < 1 {
-		return t, cannot("the tolerance %q", said)
+		return t, cannot("the tolerance %q", stated)
 	}
 	return t, nil
 }
@@ -38,9 +35,9 @@ func (c *scenarioCase) tolerance() (t tolerance, err error) {
 // estimate is a mean over batches and its standard error.
 type estimate struct{ mean, err float64 }
 
-// steadyState estimates everything that is expected but the tolerance.
-func (r *ran) steadyState(expect map[string]any) (map[string]any, error) {
-	t, err := r.case_.tolerance()
+// steadyState estimates every expected value.
+func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
+	t, err := r.source.tolerance()
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +55,7 @@ func (r *ran) steadyState(expect map[string]any) (map[string]any, error) {
 		}
 		var values []float64
 		for k := 1; k < t.batches; k++ {
-			values = append(values, of(r.batch(k*t.size, (k+1)*t.size), text(want)))
+			values = append(values, of(r.batch(k*t.size, (k+1)*t.size), asString(want)))
 		}
 		mean, se := stats.MeanError(values)
 		got[key] = estimate{mean, se}
@@ -66,20 +63,20 @@ func (r *ran) steadyState(expect map[string]any) (map[string]any, error) {
 	return got, nil
 }
 
-// batch is some consecutive jobs and the time in which they arrive: up to the arrival of
-// the next batch, or to the last arrival.
+// batch is a range of consecutive jobs. Its interval ends at the next batch's first arrival, or at
+// the last arrival.
 type batch struct {
-	*ran
+	*caseRun
 	from, to   int
 	begin, end int64
 }
 
-func (r *ran) batch(from, to int) batch {
+func (r *caseRun) batch(from, to int) batch {
 	jobs := r.result.Jobs
 	return batch{r, from, to, jobs[from].Submit, jobs[min(to, len(jobs)-1)].Submit}
 }
 
-// batchMeasures by the key of the expectation.
+// batchMeasures is keyed by expectation.
 var batchMeasures = map[string]func(b batch, want string) float64{
 	"utilisation": func(b batch, _ string) float64 { return b.busy() / b.nodes() },
 	"mean_wait_h": func(b batch, _ string) float64 { return b.meanWait() },
@@ -91,7 +88,7 @@ func (b batch) nodes() float64 {
 	return float64(b.scenario.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli
 }
 
-// meanWait is that of the batch's jobs, in hours.
+// meanWait is in hours.
 func (b batch) meanWait() float64 {
 	sum := 0.0
 	for _, row := range b.result.Jobs[b.from:b.to] {
@@ -100,7 +97,7 @@ func (b batch) meanWait() float64 {
 	return sum / float64(b.to-b.from)
 }
 
-// share is that of the batch's jobs that wait at all.
+// share returns the fraction of jobs that wait.
 func (b batch) share() float64 {
 	waiting := 0
 	for _, row := range b.result.Jobs[b.from:b.to] {
@@ -111,8 +108,8 @@ func (b batch) share() float64 {
 	return float64(waiting) / float64(b.to-b.from)
 }
 
-// busy and queued are the GPUs that run, and the jobs that wait, on average over the time
-// of the batch, whichever batch they are of.
+// busy and queued average running GPUs and waiting jobs over the batch's interval. They include
+// jobs of other batches.
 func (b batch) busy() float64 {
 	sum := 0.0
 	for i := range b.result.Jobs {
@@ -133,8 +130,8 @@ func (b batch) queued() float64 {
 
 func (b batch) overlap(from, to int64) int64 { return max(0, min(to, b.end)-max(from, b.begin)) }
 
-// little is by how much the mean queue length is off what Little's law makes of the mean
-// wait: "mean queue length = RATE*mean wait". Not a number for any other law.
+// little returns the residual of Little's law, given as "mean queue length = RATE*mean wait". It
+// returns NaN for any other text.
 func (b batch) little(law string) float64 {
 	var rate float64
 	if n, err := fmt.Sscanf(law, "mean queue length = %g*mean wait", &rate); n != 1 || err != nil {
@@ -143,8 +140,7 @@ func (b batch) little(law string) float64 {
 	return b.queued() - float64(rate*b.meanWait())
 }
 
-// compareWithin compares estimates: within is no more standard errors off than is said, of a
-// number from itself, of a law from 0.
+// compareWithin checks each estimate against its expected value, which is 0 for a residual.
 func (c *scenarioCase) compareWithin(o Outcome, got map[string]any) Outcome {
 	t, err := c.tolerance()
 	if err != nil {
@@ -164,7 +160,7 @@ func (c *scenarioCase) compareWithin(o Outcome, got map[string]any) Outcome {
 	return o
 }
 
-// relative is an error as a share of what is wanted; 0 of a law, which has no size.
+// relative returns the relative error, or 0 for a residual.
 func relative(off, want float64) float64 {
 	if want == 0 {
 		return 0

@@ -13,7 +13,6 @@ import (
 // Workloads that a scenario describes in a sentence instead of listing jobs. A node is one
 // GPU where there is only a number of nodes, so a k-node job is k pods of one GPU.
 
-// maxSentenceJobs bounds what a sentence can ask for.
 const maxSentenceJobs = 1_000_000
 
 var (
@@ -21,7 +20,7 @@ var (
 	queueSentence = regexp.MustCompile(`^(\S+)-node jobs, Poisson arrivals (\S+) per (\S+), exponential service mean (\S+) (\S+), (\S+) jobs$`)
 )
 
-// sentenceJobs makes the jobs of a sentence; nil if it is none of those that are known.
+// sentenceJobs generates the jobs of a sentence, or returns nil if no pattern matches.
 func sentenceJobs(text string) ([]map[string]any, error) {
 	if m := burstSentence.FindStringSubmatch(text); m != nil {
 		return bursts(m[1:])
@@ -32,7 +31,7 @@ func sentenceJobs(text string) ([]map[string]any, error) {
 	return nil, nil
 }
 
-// bursts are so many equal jobs at every multiple of a period, as long as it says.
+// bursts generates periodic bursts of identical jobs.
 func bursts(words []string) ([]map[string]any, error) {
 	var w wordReader
 	period := w.number(words[0], 1) * w.unit(words[1])
@@ -54,8 +53,7 @@ func bursts(words []string) ([]map[string]any, error) {
 	return jobs, nil
 }
 
-// poisson are jobs that arrive at random and take times that nothing remembers, drawn as
-// synthetic jobs are, from seed 1.
+// poisson generates Poisson arrivals with exponential durations, from seed 1.
 func poisson(words []string) ([]map[string]any, error) {
 	var w wordReader
 	nodes := w.number(words[0], 0)
@@ -78,19 +76,19 @@ func poisson(words []string) ([]map[string]any, error) {
 	return jobs, nil
 }
 
-// millis rounds a drawn time in seconds as all drawn times are.
+// millis rounds seconds to whole milliseconds.
 func millis(seconds float64) float64 { return float64(rng.QuantiseMillis(seconds)/1e6) / 1e3 }
 
 func sentenceJob(id string, submit, nodes, duration float64) map[string]any {
 	return map[string]any{"id": id, "submit": submit, "pods": nodes, "gpus_per_pod": 1.0, "duration": duration}
 }
 
-// wordReader reads the numbers and units of a sentence and keeps the first word it cannot.
+// wordReader parses numbers and units and keeps the first error.
 type wordReader struct{ err error }
 
 var smallNumbers = []string{"", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"}
 
-// number reads a number in digits or, up to twelve, in letters; nothing stands for otherwise.
+// number parses digits or a number word up to twelve. An empty string gives otherwise.
 func (w *wordReader) number(s string, otherwise float64) float64 {
 	if s == "" {
 		return otherwise

@@ -12,11 +12,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// What scenarios say of topologies: racks and groups of hosts, requests and placements,
-// and where jobs ran.
-
-// topologyPolicy reads a policy that is gang-topology: with the request of jobs that carry
-// none, or with a placement.
+// topologyPolicy configures gang-topology with a default topology request or a placement algorithm.
 func topologyPolicy(p *scenario.Policy, base, variant string) error {
 	p.Name = "gang-topology"
 	if name, ok := strings.CutPrefix(base, "TAS "); ok {
@@ -59,15 +55,15 @@ func convertRacks(f *scenario.File, given any) error {
 			if err != nil {
 				return err
 			}
-			n.Path = []string{text(rack["name"])}
+			n.Path = []string{asString(rack["name"])}
 			f.Cluster.Nodes = append(f.Cluster.Nodes, n)
 		}
 	}
 	return nil
 }
 
-// convertGroups makes the hosts of leaf groups that are told by their sizes, each in one
-// of the superpods, which list the sizes they have; one may have "the others".
+// convertGroups builds leaf groups from their sizes. Each superpod lists the sizes of its groups;
+// one without a list takes the rest.
 func (c *scenarioCase) convertGroups(f *scenario.File) error {
 	left := numbers(c.Cluster["leaf_groups"])
 	superpods, _ := c.Cluster["superpods"].([]any)
@@ -78,7 +74,7 @@ func (c *scenarioCase) convertGroups(f *scenario.File) error {
 	var pods []pod
 	for _, raw := range superpods {
 		s, _ := raw.(map[string]any)
-		p := pod{text(s["name"]), numbers(s["leaf_groups"])}
+		p := pod{asString(s["name"]), numbers(s["leaf_groups"])}
 		for _, size := range p.sizes {
 			i := slices.Index(left, size)
 			if i < 0 {
@@ -123,11 +119,10 @@ func convertTopology(given any) (*scenario.Topology, error) {
 	if err := onlyKeys("topology", t, "required", "preferred", "unconstrained"); err != nil {
 		return nil, err
 	}
-	return &scenario.Topology{Required: text(t["required"]), Preferred: text(t["preferred"]), Unconstrained: t["unconstrained"] == true}, nil
+	return &scenario.Topology{Required: asString(t["required"]), Preferred: asString(t["preferred"]), Unconstrained: t["unconstrained"] == true}, nil
 }
 
-// separateRuns returns the runs of their own among the expectations: another job, alone on
-// the same cluster.
+// separateRuns returns a case for each expectation about a single job on the empty cluster.
 func (c *scenarioCase) separateRuns() []*scenarioCase {
 	var out []*scenarioCase
 	for _, key := range slices.Sorted(maps.Keys(c.Expect)) {
@@ -146,10 +141,9 @@ func (c *scenarioCase) separateRuns() []*scenarioCase {
 	return out
 }
 
-// verdict answers whether the only job could ever run; what is said of the largest domain
-// of a level is looked up.
-func verdict(r *ran, want any) (any, error) {
-	kind, why, _ := strings.Cut(text(want), " (")
+// verdict checks that the only job never fits, and the stated size of the largest domain.
+func verdict(r *caseRun, want any) (any, error) {
+	kind, why, _ := strings.Cut(asString(want), " (")
 	if kind != "never satisfiable" {
 		return nil, cannot("the verdict %v", want)
 	}
@@ -165,7 +159,7 @@ func verdict(r *ran, want any) (any, error) {
 }
 
 // largest counts the hosts of the largest domain of a level.
-func (r *ran) largest(level string) int {
+func (r *caseRun) largest(level string) int {
 	c := r.scenario.Config.Cluster
 	l, most := c.Level(level), int32(0)
 	if l < 0 {
@@ -178,7 +172,7 @@ func (r *ran) largest(level string) int {
 }
 
 // nodesOf lists the nodes of a job's pods by rank, as they were bound first.
-func (r *ran) nodesOf(j int32) any {
+func (r *caseRun) nodesOf(j int32) any {
 	nodes := make([]any, r.result.Jobs[j].Pods)
 	for _, t := range r.transitions {
 		if t.Kind == sim.Bind && t.Job == j && nodes[t.Rank] == nil {
@@ -190,7 +184,7 @@ func (r *ran) nodesOf(j int32) any {
 
 // assignment counts the pods in each domain of the level that the expectation names, or in
 // each node.
-func assignment(r *ran, want any) (any, error) {
+func assignment(r *caseRun, want any) (any, error) {
 	c := r.scenario.Config.Cluster
 	asked, _ := want.(map[string]any)
 	level := int32(-1)
@@ -214,7 +208,7 @@ func assignment(r *ran, want any) (any, error) {
 }
 
 // concurrent is the most jobs that ever ran at once.
-func concurrent(r *ran, _ any) (any, error) {
+func concurrent(r *caseRun, _ any) (any, error) {
 	running, most := map[int32]bool{}, 0
 	for _, t := range r.transitions {
 		switch t.Kind {
@@ -228,9 +222,8 @@ func concurrent(r *ran, _ any) (any, error) {
 	return float64(most), nil
 }
 
-// firstWave counts the hosts that pods were bound to in the first instant in which any
-// was.
-func (r *ran) firstWave() int {
+// firstWave counts the hosts used in the first instant with a binding.
+func (r *caseRun) firstWave() int {
 	used, at := map[int32]bool{}, int64(-1)
 	for _, t := range r.transitions {
 		if t.Kind == sim.Bind && (at < 0 || t.Time == at) {
@@ -241,15 +234,14 @@ func (r *ran) firstWave() int {
 	return len(used)
 }
 
-func hostsUsed(r *ran, _ any) (any, error) { return float64(r.firstWave()), nil }
+func hostsUsed(r *caseRun, _ any) (any, error) { return float64(r.firstWave()), nil }
 
-func hostsIdle(r *ran, _ any) (any, error) {
+func hostsIdle(r *caseRun, _ any) (any, error) {
 	return float64(len(r.scenario.Config.Cluster.Nodes) - r.firstWave()), nil
 }
 
-// settled is the run cut off once the last job was submitted and looked at: what runs,
-// what waits and what is free by then.
-func (r *ran) settled() (*sim.Result, error) {
+// settled reruns the scenario until just after the last submission.
+func (r *caseRun) settled() (*sim.Result, error) {
 	last := int64(0)
 	for i := range r.scenario.Config.Jobs {
 		last = max(last, r.scenario.Config.Jobs[i].Submit)
@@ -258,7 +250,7 @@ func (r *ran) settled() (*sim.Result, error) {
 }
 
 func settledCount(states ...sim.JobState) measureFunc {
-	return func(r *ran, _ any) (any, error) {
+	return func(r *caseRun, _ any) (any, error) {
 		then, err := r.settled()
 		if err != nil {
 			return nil, err
@@ -273,7 +265,7 @@ func settledCount(states ...sim.JobState) measureFunc {
 	}
 }
 
-func settledFree(r *ran, _ any) (any, error) {
+func settledFree(r *caseRun, _ any) (any, error) {
 	then, err := r.settled()
 	if err != nil {
 		return nil, err
@@ -289,7 +281,7 @@ func settledFree(r *ran, _ any) (any, error) {
 	return float64(free) / topology.Milli, nil
 }
 
-func settledStranded(r *ran, _ any) (any, error) {
+func settledStranded(r *caseRun, _ any) (any, error) {
 	then, err := r.settled()
 	if err != nil {
 		return nil, err

@@ -33,7 +33,7 @@ const groups = `"id": "Y", "queues": {"q": {"quota_gpus": 104}}, "config": {},
 		"superpods": [{"name": "A", "leaf_groups": "the others"}, {"name": "B", "leaf_groups": [2, 5]}]},
 	"jobs": [{"template": "g{k}", "k": "0..3", "submit": 0, "pods": 3, "gpus_per_pod": 8, "duration": 60}]`
 
-// What scenarios expect of placement is found where it holds, and missed where it does not.
+// Correct placement expectations pass and wrong ones fail.
 func TestTopologyExpectations(t *testing.T) {
 	for _, c := range []struct {
 		name, line string

@@ -15,23 +15,23 @@ func (c *scenarioCase) variants() []*scenarioCase {
 		return c.configVariants(list)
 	}
 	for i, job := range c.Jobs {
-		if counts := strings.Split(text(job["pods"]), "|"); len(counts) > 1 {
+		if counts := strings.Split(asString(job["pods"]), "|"); len(counts) > 1 {
 			return c.podVariants(i, counts)
 		}
 	}
 	if len(c.Jobs) == 1 {
-		if where, ok := strings.CutPrefix(text(c.Jobs[0]["template"]), endless); ok {
+		if where, ok := strings.CutPrefix(asString(c.Jobs[0]["template"]), endless); ok {
 			return c.endlessVariants(where)
 		}
 	}
 	return []*scenarioCase{c}
 }
 
-// endless starts the templates of jobs that a queue never runs out of: 400 of them.
+// endless prefixes the template of a saturated queue, which gets 400 jobs.
 const endless = "endless one-GPU jobs in "
 
-// endlessVariants puts the jobs into all the queues named, or into one queue after the
-// other where it says "only"; what is read is what they hold after the first instant.
+// endlessVariants saturates all named queues together, or each in its own run if the template says
+// "only". Allocations are measured after the first instant.
 func (c *scenarioCase) endlessVariants(where string) []*scenarioCase {
 	groups := [][]string{strings.Split(where, ",")}
 	if strings.Contains(where, " only") {

@@ -13,9 +13,8 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// scenarios are small model-derived scenarios with exact expected numbers. One converter
-// turns each into a scenario file per policy; what it cannot express is skipped, and it
-// says why.
+// scenarios converts each model-derived case to one scenario file per policy. A case that cannot be
+// expressed is skipped with the reason.
 var scenarios = Suite{
 	Name: "scenarios",
 	Doc:  "model-derived scenarios with exact numbers, from public reports and documented semantics",
@@ -34,12 +33,12 @@ type scenarioCase struct {
 	Expect  map[string]any   `json:"expect"`
 }
 
-// inexpressible says what a scenario asks for that gangplan has no word for yet.
-type inexpressible string
+// unsupportedError names a feature of a case that gangplan does not model.
+type unsupportedError string
 
-func (e inexpressible) Error() string { return string(e) }
+func (e unsupportedError) Error() string { return string(e) }
 
-func cannot(format string, args ...any) error { return inexpressible(fmt.Sprintf(format, args...)) }
+func cannot(format string, args ...any) error { return unsupportedError(fmt.Sprintf(format, args...)) }
 
 func runScenarios(o Options) ([]Outcome, error) {
 	var out []Outcome
@@ -64,8 +63,7 @@ func runScenarios(o Options) ([]Outcome, error) {
 	return out, err
 }
 
-// outcome runs a scenario under one of its policies and compares what came with what is
-// expected of it.
+// outcome runs a case under one policy and compares the results with the expectations.
 func (c *scenarioCase) outcome(policy string) Outcome {
 	o := Outcome{ID: c.ID}
 	if len(c.Policy) > 1 {
@@ -99,11 +97,10 @@ func (c *scenarioCase) outcome(policy string) Outcome {
 	return o
 }
 
-// unanswered is skipped only where gangplan has no word for what is asked; a scenario that
-// it refuses, or cannot run, is a case it gets wrong.
+// unanswered marks a case Skipped for an unsupportedError and Outside for any other error.
 func (o Outcome) unanswered(err error) Outcome {
 	o.Verdict, o.Reason = Outside, err.Error()
-	if _, ok := errors.AsType[inexpressible](err); ok {
+	if _, ok := errors.AsType[unsupportedError](err); ok {
 		o.Verdict = Skipped
 	}
 	return o
@@ -158,9 +155,9 @@ func (c *scenarioCase) answer(policy string) (map[string]any, error) {
 	return got, nil
 }
 
-// ran is a scenario that was run: what the expectations are measured on.
-type ran struct {
-	case_       *scenarioCase
+// caseRun is a completed run on which expectations are measured.
+type caseRun struct {
+	source      *scenarioCase
 	scenario    *scenario.Scenario
 	result      *sim.Result
 	transitions sim.Transitions
@@ -169,7 +166,7 @@ type ran struct {
 	until       func(t int64) (*sim.Result, error) // the same run, cut off
 }
 
-func (c *scenarioCase) run(policy string) (*ran, error) {
+func (c *scenarioCase) run(policy string) (*caseRun, error) {
 	file, err := c.convert(policy)
 	if err != nil {
 		return nil, err
@@ -178,14 +175,14 @@ func (c *scenarioCase) run(policy string) (*ran, error) {
 }
 
 // runFile runs the only policy of a scenario file.
-func (c *scenarioCase) runFile(file *scenario.File) (*ran, error) {
+func (c *scenarioCase) runFile(file *scenario.File) (*caseRun, error) {
 	s, err := file.Resolve("")
 	if err != nil {
 		return nil, fmt.Errorf("not a valid scenario: %w", err)
 	}
 	choice := s.Policies[0]
 	d, _ := policies.Lookup(choice.Name)
-	r := &ran{case_: c, scenario: s, index: map[string]int32{}}
+	r := &caseRun{source: c, scenario: s, index: map[string]int32{}}
 	r.until = func(t int64) (*sim.Result, error) {
 		config := *s.Config
 		config.Until = t

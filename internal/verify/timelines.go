@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// timelines is what a real control plane did with small gangs, from second to second.
 var timelines = Suite{
 	Name: "timelines",
 	Doc:  "small gangs second by second, as kube-scheduler and kube-controller-manager 1.34.4 and Kueue 0.17.0 treated them",
@@ -21,13 +20,13 @@ var timelines = Suite{
 	Write: writeTimelines,
 }
 
-// timelineCase is a recorded scenario with what came of it in its repetitions.
+// timelineCase is a recorded scenario with the results of its repetitions.
 type timelineCase struct {
 	ID            string                    `json:"id"`
 	Title         string                    `json:"title"`
 	Scenario      json.RawMessage           `json:"scenario"`
 	Deterministic map[string]any            `json:"deterministic"` // the same in every repetition
-	Varies        map[string]any            `json:"varies"`        // a list of values with how many had each; or "random"
+	Varies        map[string]any            `json:"varies"`        // values with their frequencies, or "random"
 	Timings       map[string]map[string]any `json:"timings_min_med_max_s"`
 
 	// Fitted is true unless given: the timing preset has the medians of these recordings.
@@ -35,7 +34,7 @@ type timelineCase struct {
 
 	scenario    *timelineScenario
 	phases      []conditions
-	known       bool // the conditions are those of the repetitions
+	known       bool // phases come from recorded repetitions
 	shapes      shapes
 	unsupported string // a feature that it needs and the simulator lacks
 	farthest    distance
@@ -58,8 +57,7 @@ func runTimelines(o Options) ([]Outcome, error) {
 	return out, nil
 }
 
-// writeTimelines writes each case as it is played: under the conditions of its first
-// repetition where these are known.
+// writeTimelines writes each case as a scenario, with its first repetition's conditions if known.
 func writeTimelines(o Options, dir string) error {
 	cases, err := readTimelines(o, nil)
 	if err != nil {
@@ -87,13 +85,12 @@ func (c *timelineCase) text() ([]byte, error) {
 	return file.Text()
 }
 
-// read reads the scenario, and thinks of conditions where those of the repetitions are not
-// known.
+// read parses the scenario. Without recorded conditions it uses ten evenly spaced offsets.
 func (c *timelineCase) read() (err error) {
 	if c.scenario, err = readTimeline(c.Scenario); err != nil {
 		return err
 	}
-	c.scenario.ID = c.ID // which says the variant
+	c.scenario.ID = c.ID // includes the variant suffix
 	if c.known = len(c.phases) > 0; !c.known {
 		for i := range 10 {
 			c.phases = append(c.phases, conditions{offset: 100 * float64(i)})
@@ -102,9 +99,7 @@ func (c *timelineCase) read() (err error) {
 	return nil
 }
 
-// check refuses a case that cannot be read or told from the others, or that does not say what to
-// compare, even if that is nothing.
-// Its id is also the name of a file.
+// check validates a case. Its id must be unique and usable as a file name.
 func (c *timelineCase) check(others map[string]*timelineCase) error {
 	switch {
 	case c.ID == "" || c.Scenario == nil:
@@ -122,15 +117,15 @@ func (c *timelineCase) check(others map[string]*timelineCase) error {
 	}
 	c.unsupported = s.unsupported()
 	for i := range s.Jobs {
-		if j := &s.Jobs[i]; j.Pods < 0 || !duration(j.Duration) || !duration(j.Submit) {
+		if j := &s.Jobs[i]; j.Pods < 0 || !validSeconds(j.Duration) || !validSeconds(j.Submit) {
 			return fmt.Errorf("%s: job %s: expected pods, submit_s and duration_s of at least 0, and times of at most 100 years", c.ID, j.Name)
 		}
 	}
 	return nil
 }
 
-// duration reports whether a number of seconds is one that a scenario may have.
-func duration(seconds float64) bool { return seconds >= 0 && seconds <= 100*365*24*3600 }
+// validSeconds reports whether a time is between 0 and 100 years.
+func validSeconds(seconds float64) bool { return seconds >= 0 && seconds <= 100*365*24*3600 }
 
 // readTimelines reads the cases, and the conditions of their repetitions from a file beside
 // them if there is one.
@@ -167,8 +162,7 @@ func readTimelines(o Options, unreadable *[]Outcome) ([]*timelineCase, error) {
 	})
 }
 
-// runsBeside is the file of the repetitions that belongs to a file of cases, "" if there
-// is none.
+// runsBeside returns the path of a case file's repetitions, or "" if there are none.
 func runsBeside(cases string) string {
 	at := strings.LastIndex(cases, "timelines")
 	if at < 0 {
@@ -181,7 +175,7 @@ func runsBeside(cases string) string {
 	return path
 }
 
-// repetition is what the suite needs of one: how it began.
+// repetition holds the start conditions of one recorded run.
 type repetition struct {
 	Scenario string  `json:"scenario_id"`
 	Offset   float64 `json:"t0_ms_into_wall_second"`

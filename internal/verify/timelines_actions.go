@@ -9,12 +9,9 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 )
 
-// timelineDeeds are gangplan's words for those of the recorded scenarios. Where a verb can only be
-// meant of one kind of object, a recording may name it (cordon_node) or not; a kubelet that dies
-// has its node's condition set to Unknown by the recorder, which is named by either; and set_active
-// writes the field of a Workload that takes a job out of the queues and lets it back in: activate
-// it, or reactivate. An action that is none of these makes its case one that cannot be said.
-var timelineDeeds = map[string]string{
+// timelineVerbs maps recorded actions to scenario events. The recorder simulates a dead kubelet by
+// setting the node's condition to Unknown, and set_active writes a Workload's spec.active.
+var timelineVerbs = map[string]string{
 	"add_node": "add", "delete_node": "delete", "node_down": "unreachable", "node_up": "up",
 	"node_unknown": "unreachable", "node_unreachable": "unreachable", "node_ready": "up",
 	"cordon": "cordon", "uncordon": "uncordon",
@@ -23,11 +20,10 @@ var timelineDeeds = map[string]string{
 	"set_active": "activate", "activate": "activate", "reactivate": "activate",
 }
 
-// timelineObjects are the endings that name what the verb says already, after those that say
-// which: the node of a pod, the pods on a node. The fields say it too.
+// timelineObjects are optional suffixes of a verb, as in cordon_node.
 var timelineObjects = []string{"", "_node", "_job", "_workload"}
 
-// opposite deeds are what an action with value false means.
+// opposite gives the event for an action whose value is false.
 var opposite = map[string]string{"cordon": "uncordon", "activate": "deactivate", "unreachable": "up", "deactivate": "activate"}
 
 func (s *timelineScenario) convertActions(f *scenario.File) error {
@@ -42,11 +38,11 @@ func (s *timelineScenario) convertActions(f *scenario.File) error {
 	return nil
 }
 
-// deed is gangplan's word for what an action does.
-func (a *timelineAction) deed() (string, error) {
+// verb returns the action's scenario event.
+func (a *timelineAction) verb() (string, error) {
 	word := strings.TrimSuffix(strings.TrimSuffix(a.Do, "_of"), "_on")
 	for _, object := range timelineObjects {
-		do, ok := timelineDeeds[strings.TrimSuffix(word, object)]
+		do, ok := timelineVerbs[strings.TrimSuffix(word, object)]
 		if !ok {
 			continue
 		}
@@ -57,12 +53,12 @@ func (a *timelineAction) deed() (string, error) {
 		}
 		return do, nil
 	}
-	known := slices.Sorted(maps.Keys(timelineDeeds))
+	known := slices.Sorted(maps.Keys(timelineVerbs))
 	return "", cannot("the action %q%s", a.Do, suggest.Hint(word, known))
 }
 
 func (a *timelineAction) convert() (scenario.Event, error) {
-	do, err := a.deed()
+	do, err := a.verb()
 	if err != nil {
 		return scenario.Event{}, err
 	}

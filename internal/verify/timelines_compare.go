@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/watch"
 )
 
-// outcomeFields are the fields of an outcome, the most telling first.
+// outcomeFields are compared in this order, most informative first.
 var outcomeFields = []string{"end_state", decisionOrder, admissionOrder, evictionOrder, completionOrder, "admitted_counts", "requeue_counts",
 	"topology", "max_bound", "final_bound", "pods_created_total", placementNodes, placementRanked, attemptsTotal}
 
@@ -24,8 +24,7 @@ const (
 	attemptsTotal   = "sched_attempts_total"
 )
 
-// values are the recorded values of a varying field; those that were lost are nil and left
-// out. A field whose values are not worth comparing has none.
+// values returns the distinct recorded values of a varying field, omitting lost (nil) ones.
 func (c *timelineCase) values(field string) (values []any) {
 	list, _ := c.Varies[field].([]any)
 	for _, v := range list {
@@ -36,7 +35,7 @@ func (c *timelineCase) values(field string) (values []any) {
 	return values
 }
 
-// races reports whether repetitions differ in more than the nodes that were drawn.
+// races reports whether repetitions differ in more than the random choice of nodes.
 func (c *timelineCase) races() bool {
 	for field := range c.Varies {
 		if field != placementNodes && field != placementRanked && len(c.values(field)) > 1 {
@@ -46,18 +45,17 @@ func (c *timelineCase) races() bool {
 	return false
 }
 
-// compare returns the first difference to what was recorded, nil without one. Jobs that are
-// alike and came at the same time may stand for one another: the names by which equals are
-// told apart are drawn.
+// compare returns the first difference from the recording, or nil. Equivalent jobs are
+// interchangeable, because the real system breaks their ties by random names.
 func (c *timelineCase) compare(r *watch.Record) *difference {
 	first := c.compareAs(r)
 	if first == nil {
-		c.note(r)
+		c.trackFarthest(r)
 		return nil
 	}
 	for _, names := range c.renamings(r) {
 		if other := renamed(r, names); c.compareAs(other) == nil {
-			c.note(other)
+			c.trackFarthest(other)
 			return nil
 		}
 	}
@@ -115,8 +113,8 @@ func (c *timelineCase) compareField(field string, got any, r *watch.Record) *dif
 	return &difference{fmt.Sprintf("%s: want one of %s, got %s", field, asJSON(values), asJSON(got)), values, got}
 }
 
-// complete reports whether a case has all that there is to say of it, as those of the recorder
-// do: then what it leaves out was not there.
+// complete reports whether a case is a full recording, in which an omitted field means that the
+// event did not happen.
 func (c *timelineCase) complete() bool {
 	for _, field := range []string{"end_state", "max_bound", "final_bound"} {
 		if c.Deterministic[field] == nil && c.Varies[field] == nil {
@@ -126,7 +124,7 @@ func (c *timelineCase) complete() bool {
 	return true
 }
 
-// isBlank reports whether a field says nothing: what no repetition had the cases leave out.
+// isBlank reports whether a field is empty or zero. Recordings omit such fields.
 func isBlank(v any) bool {
 	switch v := v.(type) {
 	case []any:
@@ -142,7 +140,7 @@ func isBlank(v any) bool {
 	return v == nil || v == 0.0
 }
 
-// among reports whether a varying field is as in one repetition.
+// among reports whether a varying field matches some repetition.
 func (c *timelineCase) among(field string, values []any, got any, r *watch.Record) bool {
 	switch field {
 	case admissionOrder, evictionOrder, completionOrder:
@@ -150,13 +148,13 @@ func (c *timelineCase) among(field string, values []any, got any, r *watch.Recor
 	case placementNodes:
 		return c.sameShape(values, got)
 	case attemptsTotal:
-		return withinLeastAndMost(values, got)
+		return withinRange(values, got)
 	}
 	return slices.ContainsFunc(values, func(want any) bool { return reflect.DeepEqual(want, got) })
 }
 
-// asyncWrites is how far apart two things can be and still reach the API, and its watchers,
-// in the other order: Kueue writes each admission and eviction in a thread of its own.
+// asyncWrites is the window in which API writes may be reordered: Kueue writes each admission and
+// eviction in its own goroutine.
 const asyncWrites = 150e6 // ns
 
 // sameOrder reports whether two lists are the same up to entries that are close in time.
@@ -214,9 +212,8 @@ func timesOf(field string, r *watch.Record) (times []int64) {
 	return times
 }
 
-// withinLeastAndMost reports whether the numbers of all jobs lie between the least and the
-// most that any repetition had.
-func withinLeastAndMost(values []any, got any) bool {
+// withinRange reports whether each job's value is within the range of the repetitions.
+func withinRange(values []any, got any) bool {
 	jobs, _ := got.(map[string]any)
 	for name, n := range jobs {
 		least, most := math.Inf(1), math.Inf(-1)

@@ -13,25 +13,24 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// conditions are what a repetition of a recorded scenario had of its own.
+// conditions are the start conditions of one repetition.
 type conditions struct {
-	offset float64            // ms: where in a second of the clock it began
-	submit map[string]float64 // s: when its jobs were created; as the scenario says without
+	offset float64            // ms past the wall-clock second
+	submit map[string]float64 // job creation times in s; default: the scenario's
 }
 
-// Facts of the recordings that no scenario states. Kueue was restarted before every run, and
-// no Workload came into being before its webhooks and caches stood; jobs of one moment were
-// created by one client, one after another.
+// Implicit delays of the recordings. Kueue restarted before every run and created no Workload until
+// its webhooks and caches were ready. One client created simultaneous jobs in sequence.
 const (
 	firstWorkload = 0.11 // s
 	nextJob       = 0.005
 )
 
-// What the fake kubelet did unless a job says otherwise, and a time for jobs that never end.
+// Defaults of the fake kubelet in seconds, and the duration of jobs that never end.
 const (
 	startDelay  = 1.0
 	termination = 0.5
-	forGood     = scenario.Duration(30 * 24 * time.Hour)
+	forever     = scenario.Duration(30 * 24 * time.Hour)
 )
 
 // convert writes a recorded scenario as a scenario file.
@@ -48,17 +47,16 @@ func (s *timelineScenario) convert(of conditions) (*scenario.File, error) {
 	return f, nil
 }
 
-// Variants of a scenario end with the name of what was changed in the control plane: a Job
-// controller without the bug of 1.34.4, or the clients' own rate limits instead of raised
-// ones.
+// Id suffixes of control-plane variants: a Job controller without the bug of 1.34.4, and default
+// client rate limits instead of raised ones.
 const (
 	fixedController = "_fixedkcm"
 	defaultClients  = "_defqps"
 )
 
-// Most recordings shared two processors with up to nine other control planes. Over all of
-// them the steps of Kueue's controller for Jobs, which does one after another, and of the Job
-// controller had these medians, where the preset has those of a quiet machine.
+// Median latencies of Kueue's serial Job reconciler and of the Job controller over all recordings.
+// Most shared two processors with up to nine other control planes, whereas the preset describes an
+// idle machine.
 const (
 	sharedWorkload  = scenario.Duration(12 * time.Millisecond)
 	sharedUnsuspend = scenario.Duration(18 * time.Millisecond)
@@ -118,8 +116,7 @@ func (s *timelineScenario) convertNodes(f *scenario.File) error {
 	return nil
 }
 
-// convert writes a node. Those of the recordings all had a label by which jobs could ask for
-// them, pool=gpu, which their descriptions leave out.
+// convert adds the label pool=gpu, which all recorded nodes had but their descriptions omit.
 func (n *timelineNode) convert(levels []string) scenario.Node {
 	out := scenario.Node{Name: n.Name, GPUs: n.GPU, CPU: scenario.Milli(math.Round(n.CPU * 1000)), Memory: gibibytes(n.MemGi),
 		Domains: map[string]string{}, Labels: map[string]string{"pool": "gpu"}}
@@ -141,8 +138,7 @@ func (n *timelineNode) convert(levels []string) scenario.Node {
 
 func gibibytes(n float64) scenario.Bytes { return scenario.Bytes(math.Round(n * (1 << 30))) }
 
-// convertScheduler names the policy: Kueue with or without a topology, or none; and of the
-// two profiles of the recorded kube-scheduler the one that the jobs ask for.
+// convertScheduler selects the policy, and the kube-scheduler profile that the jobs name.
 func (s *timelineScenario) convertScheduler(f *scenario.File) error {
 	p := scenario.Policy{Name: "per-pod", Params: map[string]string{"ties": "random"}}
 	if s.Kueue != nil {
@@ -171,7 +167,6 @@ func (s *timelineScenario) convertScheduler(f *scenario.File) error {
 	return nil
 }
 
-// convert sets what Kueue's configuration says.
 func (c *timelineConfig) convert(f *scenario.File, p *scenario.Policy) error {
 	if fair := c.Fair; fair != nil && (fair.Enable == nil || *fair.Enable) {
 		p.Params["fairSharing"] = "on"
@@ -216,7 +211,6 @@ func (c *timelineConfig) convertReadiness(f *scenario.File) error {
 	return nil
 }
 
-// goDuration reads a time as Kueue's configuration has it.
 func goDuration(text string) (scenario.Duration, error) {
 	if text == "" {
 		return 0, nil
@@ -265,7 +259,7 @@ func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
 	out := &scenario.Job{ID: j.Name, Duration: seconds(j.Duration), Queue: j.Queue, Priority: cmp.Or(j.Priority, j.PodPriority),
 		Startup: new(seconds(startDelay)), Termination: new(seconds(termination)), Completions: j.Completions}
 	if j.Duration == 0 {
-		out.Duration = forGood
+		out.Duration = forever
 	}
 	if j.StartDelay != nil {
 		*out.Startup = seconds(*j.StartDelay)
@@ -318,13 +312,13 @@ func (j *timelineJob) topology() (*scenario.Topology, error) {
 	for key, value := range j.Topology {
 		switch key {
 		case requiredKey:
-			out.Required = level(text(value))
+			out.Required = level(asString(value))
 		case preferredKey:
-			out.Preferred = level(text(value))
+			out.Preferred = level(asString(value))
 		case anywhereKey:
 			out.Unconstrained = value == true || value == "true"
 		case sliceLevelKey:
-			slice.Level = level(text(value))
+			slice.Level = level(asString(value))
 		case sliceSizeKey:
 			if _, err := fmt.Sscan(fmt.Sprint(value), &slice.Size); err != nil {
 				return nil, cannot("the slice size %v", value)
@@ -340,7 +334,7 @@ func (j *timelineJob) topology() (*scenario.Topology, error) {
 	return out, nil
 }
 
-// level is gangplan's name of a topology key.
+// level converts a topology key to a level name.
 func level(key string) string {
 	if key == hostnameLabel {
 		return "host"
@@ -379,7 +373,6 @@ func (t *timelineTerm) convert(weight int32) scenario.PodTerm {
 	return scenario.PodTerm{Level: level(t.Key), Weight: weight, LabelSelector: &scenario.LabelSelector{MatchLabels: t.Selector.MatchLabels}}
 }
 
-// readTimeline reads the input of a recorded scenario.
 func readTimeline(raw json.RawMessage) (*timelineScenario, error) {
 	s := &timelineScenario{}
 	if err := strictJSON(raw, s); err != nil {

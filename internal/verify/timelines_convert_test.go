@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// sameAsText wants that a file written as text reads back to the same text, and resolves.
+// sameAsText checks that a file round-trips through text and resolves.
 func sameAsText(t *testing.T, id string, file *scenario.File) string {
 	t.Helper()
 	text, err := file.Text()
@@ -30,7 +30,7 @@ func sameAsText(t *testing.T, id string, file *scenario.File) string {
 	return string(text)
 }
 
-// timelineText converts a scenario that has, beside two nodes, what is given.
+// timelineText converts a two-node scenario with the given extra fields.
 func timelineText(t *testing.T, id, rest string) (string, error) {
 	t.Helper()
 	s, err := readTimeline(json.RawMessage(`{"nodes":[{"name":"n0","gpu":8,"labels":{"zone":"z0","block":"b0","rack":"r0"}},
@@ -51,7 +51,7 @@ const (
 	oneQueue = `"kueue":{"config":{},"flavors":[{"name":"f"}],"queues":[{"name":"q","quota":{"f":{"gpu":8}}}]}`
 )
 
-// What a recorded scenario says, and what stands of it in the file.
+// Each recorded field is converted to its scenario field.
 func TestTimelineWords(t *testing.T) {
 	job := func(fields string) string { return strings.Replace(oneJob, `"pods":4`, `"pods":4,`+fields, 1) }
 	queue := func(fields string) string {
@@ -106,7 +106,7 @@ func TestTimelineWords(t *testing.T) {
 	}
 }
 
-// The ending of a scenario's name says which control plane it was.
+// The id's suffix selects the control-plane variant.
 func TestTimelineVariants(t *testing.T) {
 	fixed, err := timelineText(t, "z1_fixedkcm", oneJob)
 	if err != nil || strings.Contains(fixed, "frozenStatus") || strings.Contains(fixed, "clients") {
@@ -144,7 +144,7 @@ func TestTimelineActions(t *testing.T) {
 	}
 }
 
-// What is not understood is named, never left out.
+// Unknown input gives an error that names it.
 func TestStrangeTimelines(t *testing.T) {
 	for _, tt := range []struct{ given, want string }{
 		{oneJob + `,"weather":1`, `unknown field "weather"`},
@@ -169,8 +169,8 @@ func TestStrangeTimelines(t *testing.T) {
 	}
 }
 
-// Jobs of one moment are created one after another, unless they were said to be concurrent;
-// those of a repetition when it had them. Nothing is queued before Kueue stands.
+// Simultaneous jobs are staggered unless concurrent. Recorded times take precedence, and no job is
+// submitted before Kueue is ready.
 func TestTimelineSubmissions(t *testing.T) {
 	three := `{"name":"a","pods":1,"duration_s":1,"submit_s":0},{"name":"b","pods":1,"duration_s":1,"submit_s":0},{"name":"c","pods":1,"duration_s":1,"submit_s":3}`
 	for _, tt := range []struct {

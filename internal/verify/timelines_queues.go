@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// convertKueue writes ClusterQueues, cohorts and flavors of Kueue v0.17.0. A scenario
-// without Kueue has the queue that every policy needs.
+// convertKueue converts ClusterQueues, cohorts and flavors. Without Kueue the default queue
+// applies.
 func (s *timelineScenario) convertKueue(f *scenario.File) error {
 	if s.Kueue == nil {
 		return nil
@@ -20,7 +20,7 @@ func (s *timelineScenario) convertKueue(f *scenario.File) error {
 		f.Flavors = append(f.Flavors, scenario.Flavor{Name: flavor.Name, NodeLabels: flavor.NodeLabels})
 	}
 	if len(f.Flavors) == 1 && f.Flavors[0].NodeLabels == nil {
-		f.Flavors = nil // all nodes are of it
+		f.Flavors = nil // the flavor matches every node
 	}
 	for i := range s.Kueue.Queues {
 		q, err := s.Kueue.Queues[i].convert(f.Flavors)
@@ -31,7 +31,7 @@ func (s *timelineScenario) convertKueue(f *scenario.File) error {
 	}
 	for i := range s.Kueue.Cohorts {
 		c := &s.Kueue.Cohorts[i]
-		nominal, borrowing, lending := c.rooms(f.Flavors)
+		nominal, borrowing, lending := c.quotas()
 		f.Cohorts = append(f.Cohorts, scenario.Cohort{Name: c.Name, Parent: c.Parent, Quota: nominal,
 			BorrowingLimit: borrowing, LendingLimit: lending, FairWeight: weightOf(c.FairWeight, c.FairSharing)})
 	}
@@ -48,17 +48,17 @@ func weightOf(weight *float64, sharing *timelineWeight) *float64 {
 func (q *timelineQueue) convert(flavors []scenario.Flavor) (*scenario.Queue, error) {
 	out := &scenario.Queue{Name: q.Name, Strategy: cmp.Or(q.Strategy, q.QueueingName), Cohort: q.Cohort, FairWeight: weightOf(q.FairWeight, q.FairSharing)}
 	if len(q.Quota) != max(1, len(flavors)) {
-		return nil, cannot("queue %s: quota of %s, of which there are %d", q.Name, report.Count(len(q.Quota), "flavor"), max(1, len(flavors)))
+		return nil, cannot("queue %s: quota of %s, of which there are %d", q.Name, text.Count(len(q.Quota), "flavor"), max(1, len(flavors)))
 	}
 	if flavors == nil {
-		for _, room := range q.Quota {
-			out.Quota, out.BorrowingLimit, out.LendingLimit = room.quotas(q.Borrowing, q.Lending)
+		for _, quota := range q.Quota {
+			out.Quota, out.BorrowingLimit, out.LendingLimit = quota.quotas(q.Borrowing, q.Lending)
 		}
 	} else {
 		group := scenario.ResourceGroup{}
 		for _, flavor := range flavors {
-			room := q.Quota[flavor.Name]
-			nominal, borrowing, lending := room.quotas(q.Borrowing, q.Lending)
+			quota := q.Quota[flavor.Name]
+			nominal, borrowing, lending := quota.quotas(q.Borrowing, q.Lending)
 			group.Flavors = append(group.Flavors, scenario.FlavorQuota{Name: flavor.Name, Quota: nominal, BorrowingLimit: borrowing, LendingLimit: lending})
 		}
 		out.ResourceGroups = []scenario.ResourceGroup{group}
@@ -75,17 +75,17 @@ func (q *timelineQueue) convert(flavors []scenario.Flavor) (*scenario.Queue, err
 	return out, nil
 }
 
-// rooms are the quota of a cohort, where it has some of its own.
-func (c *timelineCohort) rooms([]scenario.Flavor) (nominal, borrowing, lending *scenario.Quota) {
+// quotas returns the cohort's own quota, if any.
+func (c *timelineCohort) quotas() (nominal, borrowing, lending *scenario.Quota) {
 	for _, name := range slices.Sorted(maps.Keys(c.Quota)) {
-		room := c.Quota[name]
-		return room.quotas(nil, nil)
+		quota := c.Quota[name]
+		return quota.quotas(nil, nil)
 	}
 	return nil, nil, nil
 }
 
-// quotas returns the quota of GPUs and its limits, which may stand beside it or within.
-func (r *timelineRoom) quotas(borrowing, lending *timelineLimit) (*scenario.Quota, *scenario.Quota, *scenario.Quota) {
+// quotas returns the nominal GPU quota and its limits. The innermost limit wins.
+func (r *timelineQuota) quotas(borrowing, lending *timelineLimit) (*scenario.Quota, *scenario.Quota, *scenario.Quota) {
 	var nominal, borrow, lend *float64
 	if r.GPU != nil {
 		nominal, borrow, lend = r.GPU.nominal, r.GPU.borrowing, r.GPU.lending

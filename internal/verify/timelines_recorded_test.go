@@ -18,7 +18,7 @@ type recordedRun struct {
 	Derived  map[string]derivedJob `json:"derived"`
 }
 
-// derivedJob is what the recorder derived of one job from its watches. Times are seconds.
+// derivedJob is the recorder's summary of one job. Times are seconds.
 type derivedJob struct {
 	Submit      float64          `json:"submit_s"`
 	Workload    *float64         `json:"workload_created_s"`
@@ -70,7 +70,7 @@ func allNanos(list []float64) (out []int64) {
 	return out
 }
 
-// record returns what the recorder saw of a scenario's jobs, in their order.
+// record converts the repetition to a Record with the jobs in the given order.
 func (r *recordedRun) record(names []string) (*watch.Record, error) {
 	out := &watch.Record{}
 	for _, name := range names {
@@ -144,7 +144,7 @@ func (d *derivedJob) pods(j *watch.Job) error {
 		j.Created = append(j.Created, e)
 	}
 	for _, p := range d.Placements {
-		e, err := podEvent(p[0], p[1], text(p[2]))
+		e, err := podEvent(p[0], p[1], asString(p[2]))
 		if err != nil {
 			return err
 		}
@@ -158,7 +158,7 @@ func (d *derivedJob) pods(j *watch.Job) error {
 
 // podEvent reads a pod by its name, which ends with its rank.
 func podEvent(at, pod any, node string) (watch.PodEvent, error) {
-	name := text(pod)
+	name := asString(pod)
 	rank, err := strconv.ParseInt(name[strings.LastIndexByte(name, '-')+1:], 10, 32)
 	if err != nil {
 		return watch.PodEvent{}, fmt.Errorf("a pod %v: expected a name that ends with its rank", pod)

@@ -38,9 +38,7 @@ func timelineByID(t *testing.T, id string) *timelineCase {
 	return nil
 }
 
-// What gangplan calls the order of admissions, the most pods bound and so on is what the
-// recorder called so: of every repetition it makes of the recorded steps what the recorder
-// made of them.
+// Record.Outcome derives the same summary from each repetition as the recorder did.
 func TestOutcomesOfRecordedRuns(t *testing.T) {
 	cases := map[string]*timelineCase{}
 	for _, c := range shippedTimelines(t) {
@@ -78,7 +76,7 @@ func TestOutcomesOfRecordedRuns(t *testing.T) {
 	}
 }
 
-// recorded says how a field differs from what all repetitions had, or each of them.
+// recorded describes how a field differs from its recorded values.
 func (c *timelineCase) recorded(field string, got any) string {
 	if want, ok := c.Deterministic[field]; ok {
 		if !reflect.DeepEqual(got, want) {
@@ -96,7 +94,7 @@ func (c *timelineCase) recorded(field string, got any) string {
 	return ""
 }
 
-// A case is played as its repetitions began. What else a file says of them is not read.
+// Only the start conditions of repetitions are read.
 func TestConditionsOfRepetitions(t *testing.T) {
 	dir := t.TempDir()
 	for name, text := range map[string]string{"timelines.jsonl": lineOf(t, "c1"),

@@ -6,8 +6,7 @@ import (
 	"fmt"
 )
 
-// timelineScenario is the input of a recorded scenario. Its fields are read strictly: one
-// that is not here is an error that names it.
+// timelineScenario is the input of a recording. Unknown fields are errors.
 type timelineScenario struct {
 	ID         string           `json:"id"`
 	Group      string           `json:"group"`
@@ -18,7 +17,7 @@ type timelineScenario struct {
 	Actions    []timelineAction `json:"actions"`
 	Observe    float64          `json:"observe_s"`
 	Repeats    int              `json:"reps"`
-	Concurrent bool             `json:"concurrent_submit"` // jobs of a moment are created at once, not one after another
+	Concurrent bool             `json:"concurrent_submit"` // simultaneous jobs are created in parallel
 	StopEarly  *bool            `json:"stop_when_finished"`
 }
 
@@ -79,17 +78,17 @@ type timelineTopology struct {
 }
 
 type timelineQueue struct {
-	Name         string                  `json:"name"`
-	Quota        map[string]timelineRoom `json:"quota"` // by flavor
-	Strategy     string                  `json:"strategy"`
-	Cohort       string                  `json:"cohort"`
-	Preemption   *timelinePreemption     `json:"preemption"`
-	FairWeight   *float64                `json:"fairWeight"`
-	Borrowing    *timelineLimit          `json:"borrowingLimit"`
-	Lending      *timelineLimit          `json:"lendingLimit"`
-	FairSharing  *timelineWeight         `json:"fairSharing"`
-	Fungibility  *timelineFungibility    `json:"flavorFungibility"`
-	QueueingName string                  `json:"queueingStrategy"`
+	Name         string                   `json:"name"`
+	Quota        map[string]timelineQuota `json:"quota"` // by flavor
+	Strategy     string                   `json:"strategy"`
+	Cohort       string                   `json:"cohort"`
+	Preemption   *timelinePreemption      `json:"preemption"`
+	FairWeight   *float64                 `json:"fairWeight"`
+	Borrowing    *timelineLimit           `json:"borrowingLimit"`
+	Lending      *timelineLimit           `json:"lendingLimit"`
+	FairSharing  *timelineWeight          `json:"fairSharing"`
+	Fungibility  *timelineFungibility     `json:"flavorFungibility"`
+	QueueingName string                   `json:"queueingStrategy"`
 }
 
 type timelineWeight struct {
@@ -102,11 +101,11 @@ type timelineFungibility struct {
 }
 
 type timelineCohort struct {
-	Name        string                  `json:"name"`
-	Parent      string                  `json:"parent"`
-	Quota       map[string]timelineRoom `json:"quota"`
-	FairWeight  *float64                `json:"fairWeight"`
-	FairSharing *timelineWeight         `json:"fairSharing"`
+	Name        string                   `json:"name"`
+	Parent      string                   `json:"parent"`
+	Quota       map[string]timelineQuota `json:"quota"`
+	FairWeight  *float64                 `json:"fairWeight"`
+	FairSharing *timelineWeight          `json:"fairSharing"`
 }
 
 type timelinePreemption struct {
@@ -118,14 +117,14 @@ type timelinePreemption struct {
 	} `json:"borrowWithinCohort"`
 }
 
-// timelineRoom is the quota of one flavor.
-type timelineRoom struct {
+// timelineQuota is the quota of one flavor.
+type timelineQuota struct {
 	GPU       *timelineLimit `json:"gpu"`
 	Borrowing *timelineLimit `json:"borrowingLimit"`
 	Lending   *timelineLimit `json:"lendingLimit"`
 }
 
-// timelineLimit is a number of GPUs: as such, or as {"gpu": n}, or with its limits.
+// timelineLimit is a GPU quota: a number, {"gpu": n}, or an object with limits.
 type timelineLimit struct{ nominal, borrowing, lending *float64 }
 
 func (l *timelineLimit) UnmarshalJSON(b []byte) error {
@@ -158,7 +157,7 @@ type timelineJob struct {
 	CPU         float64           `json:"cpu"`
 	MemGi       float64           `json:"mem_gi"`
 	Submit      float64           `json:"submit_s"`
-	Duration    float64           `json:"duration_s"` // 0: for good
+	Duration    float64           `json:"duration_s"` // 0: never ends
 	StartDelay  *float64          `json:"start_delay_s"`
 	Termination *float64          `json:"term_s"`
 	Tolerate    *float64          `json:"tolerate_s"`
@@ -167,7 +166,7 @@ type timelineJob struct {
 	PodPriority int32             `json:"pod_priority"` // of the pods, to kube-scheduler
 	MinPods     int32             `json:"min_pods"`
 	Completions int32             `json:"completions"`
-	Replacement string            `json:"podReplacementPolicy"` // makes no difference to when quota is back
+	Replacement string            `json:"podReplacementPolicy"` // does not affect quota release
 	ReplaceWhen string            `json:"pod_replacement_policy"`
 	ReplacePods string            `json:"pod_replacement"`
 	Stagger     float64           `json:"stagger_s"` // between the ends of its pods
@@ -215,8 +214,7 @@ type timelineTerm struct {
 	Key string `json:"topologyKey"`
 }
 
-// timelineAction is something done to the cluster while the jobs run. A pod is meant by
-// its job and index, or by its job and node.
+// timelineAction is an intervention during a run. Job with Index or Node selects a pod.
 type timelineAction struct {
 	At    float64       `json:"at_s"`
 	Do    string        `json:"do"`
@@ -228,7 +226,7 @@ type timelineAction struct {
 	Value *bool         `json:"value"`
 }
 
-// strictJSON reads JSON without fields that are not known.
+// strictJSON decodes JSON and rejects unknown fields.
 func strictJSON(b []byte, into any) error {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()

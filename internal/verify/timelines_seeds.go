@@ -11,11 +11,11 @@ import (
 )
 
 const (
-	someSeeds = 20  // runs for each recorded repetition
-	mostSeeds = 300 // a race goes on to so many for each start, until one fits
+	minSeeds = 20  // runs for each recorded repetition
+	maxSeeds = 300 // limit per repetition when searching for a seed that fits a race
 
-	// leastShare of the seeds must fit a case whose repetitions all had the same outcome.
-	leastShare = 0.2
+	// minShare of the seeds must fit a case whose repetitions all had the same outcome.
+	minShare = 0.2
 )
 
 // outcome runs a scenario under the conditions of every repetition, each of which must be
@@ -36,7 +36,7 @@ func (c *timelineCase) outcome() Outcome {
 	var first, failed *difference
 	for phases := range slices.Chunk(c.phases, together) {
 		fit := o.Seeds.Fit
-		d, err := c.play(phases, &o.Seeds)
+		d, err := c.runSeeds(phases, &o.Seeds)
 		if err != nil {
 			o.Reason = err.Error()
 			return o
@@ -46,7 +46,7 @@ func (c *timelineCase) outcome() Outcome {
 		}
 	}
 	o.Seeds.Share = float64(o.Seeds.Fit) / float64(o.Seeds.Tried)
-	if !c.races() && o.Seeds.Share < leastShare {
+	if !c.races() && o.Seeds.Share < minShare {
 		failed = cmp.Or(failed, first)
 	}
 	o.Reason = fmt.Sprintf("%d of %d seeds fit (%.3g %%)", o.Seeds.Fit, o.Seeds.Tried, 100*o.Seeds.Share)
@@ -63,15 +63,15 @@ func (c *timelineCase) outcome() Outcome {
 	return o
 }
 
-// difference is the first thing that is not as recorded.
+// difference is the first mismatch with a recording.
 type difference struct {
 	what      string
 	want, got any
 }
 
-// play runs further seeds, taking the conditions in turn, and adds them to the counts. It
+// runSeeds runs further seeds, taking the conditions in turn, and adds them to the counts. It
 // returns the difference of the first run that does not fit.
-func (c *timelineCase) play(phases []conditions, seeds *Seeds) (first *difference, err error) {
+func (c *timelineCase) runSeeds(phases []conditions, seeds *Seeds) (first *difference, err error) {
 	runs := make([]*prepared, len(phases))
 	for i, of := range phases {
 		if runs[i], err = c.scenario.prepare(of); err != nil {
@@ -79,7 +79,7 @@ func (c *timelineCase) play(phases []conditions, seeds *Seeds) (first *differenc
 		}
 	}
 	fit := seeds.Fit
-	for n := 0; n < someSeeds || seeds.Fit == fit && n < mostSeeds*len(runs) && c.races(); n++ {
+	for n := 0; n < minSeeds || seeds.Fit == fit && n < maxSeeds*len(runs) && c.races(); n++ {
 		seeds.Tried++
 		i := n % len(runs)
 		r, err := runs[i].run(uint64(seeds.Tried))

@@ -10,37 +10,36 @@ import (
 	"github.com/gangplan/gangplan/internal/watch"
 )
 
-// Where kube-scheduler draws among equal nodes, repetitions differ in their placements. What
-// is compared then is the shape: on how many nodes how many pods were bound, per job and of
-// all jobs together.
+// kube-scheduler breaks ties at random, so placements differ between repetitions. They are compared
+// by shape: the sorted pod counts per node, for each job and for all jobs together.
 
-// shapes are those that seeds give, per subject: how many of the seeds gave which.
+// shapes counts the seeds that produce each shape, by set of jobs.
 type shapes struct {
 	seeds int
 	of    map[string]map[string]int
 }
 
-// A shape that all repetitions had must be one that at least a part of the seeds give.
+// A shape common to all repetitions must occur in 1/shapePart of shapeSeeds runs.
 const (
 	shapeSeeds = 50
-	shapePart  = 5 // a fifth
+	shapePart  = 5
 )
 
-// sameShape reports whether placements have recorded shapes. Where the draws decide the
-// shape too, in the recordings and with the seeds, the number of pods is compared.
+// sameShape reports whether placements have recorded shapes. If the shape varies in both the
+// recordings and the simulations, only the pod count is compared.
 func (c *timelineCase) sameShape(values []any, got any) bool {
 	jobs, _ := got.(map[string]any)
 	names := slices.Sorted(maps.Keys(jobs))
 	for _, name := range names {
-		if !c.alikeIn(values, jobs, name) {
+		if !c.shapeMatches(values, jobs, name) {
 			return false
 		}
 	}
-	return c.alikeIn(values, jobs, names...)
+	return c.shapeMatches(values, jobs, names...)
 }
 
-// alikeIn compares the shape of what some jobs had together.
-func (c *timelineCase) alikeIn(values []any, got map[string]any, names ...string) bool {
+// shapeMatches compares the combined shape of the named jobs.
+func (c *timelineCase) shapeMatches(values []any, got map[string]any, names ...string) bool {
 	shape, sum := shapeOf(got, names)
 	wanted := map[string]bool{}
 	least, most := math.Inf(1), math.Inf(-1)
@@ -50,7 +49,7 @@ func (c *timelineCase) alikeIn(values []any, got map[string]any, names ...string
 		wanted[want] = true
 		least, most = min(least, n), max(most, n)
 	}
-	given := c.given(names)
+	given := c.simulatedShapes(names)
 	switch {
 	case len(given) == 1:
 		return wanted[shape]
@@ -62,8 +61,8 @@ func (c *timelineCase) alikeIn(values []any, got map[string]any, names ...string
 	return least <= sum && sum <= most
 }
 
-// given returns the shapes that seeds give of what some jobs had together.
-func (c *timelineCase) given(names []string) map[string]int {
+// simulatedShapes counts the combined shapes of the named jobs over the seeds.
+func (c *timelineCase) simulatedShapes(names []string) map[string]int {
 	if c.shapes.of == nil {
 		c.shapes.of = map[string]map[string]int{}
 		p, err := c.scenario.prepare(c.phases[0])
@@ -104,7 +103,7 @@ func shapeOf(jobs map[string]any, names []string) (shape string, sum float64) {
 		list, _ := jobs[name].([]any)
 		for _, pair := range list {
 			if p, _ := pair.([]any); len(p) == 2 {
-				on[text(p[0])] += number(p[1])
+				on[asString(p[0])] += number(p[1])
 				sum += number(p[1])
 			}
 		}

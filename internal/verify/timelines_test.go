@@ -12,8 +12,7 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// Every recorded scenario is equal or within, and the table of resultsPage is what
-// the suite says today.
+// No recorded scenario is outside, and the table in resultsPage is up to date.
 func TestTimelines(t *testing.T) {
 	cases, err := readTimelines(Options{}, nil)
 	if err != nil || len(cases) < 65 {
@@ -29,7 +28,7 @@ func TestTimelines(t *testing.T) {
 	sameSection(t, resultsPage, "timelines", timelinesTable(cases, outcomes))
 }
 
-// Every recorded scenario is a scenario file that reads back, and says the same.
+// Every recorded scenario round-trips through a scenario file.
 func TestTimelinesAsFiles(t *testing.T) {
 	for _, c := range shippedTimelines(t) {
 		if err := c.read(); err != nil {
@@ -44,8 +43,7 @@ func TestTimelinesAsFiles(t *testing.T) {
 	}
 }
 
-// A case that says something else than what was recorded is outside, and the reason names
-// what it is.
+// A falsified case is outside, and the reason names the field.
 func TestFalsifiedTimelines(t *testing.T) {
 	line := lineOf(t, "c1")
 	for _, tt := range []struct{ name, old, new, want string }{
@@ -71,8 +69,7 @@ func TestFalsifiedTimelines(t *testing.T) {
 	}
 }
 
-// Values that vary have to be among the recorded ones: here the numbers of a race that no
-// seed can give.
+// A race is outside if no seed gives any of its recorded values.
 func TestFalsifiedRace(t *testing.T) {
 	line := lineOf(t, "b1")
 	if o := outcomeOf(t, line); o.Verdict != Within || !strings.HasPrefix(o.Reason, "a race: ") {
@@ -90,7 +87,7 @@ func TestFalsifiedRace(t *testing.T) {
 	}
 }
 
-// A case of one's own may say as little as it likes: what it leaves out is not compared.
+// Fields that a partial case omits are not compared.
 func TestPartialTimeline(t *testing.T) {
 	var c map[string]any
 	if err := json.Unmarshal([]byte(lineOf(t, "c1")), &c); err != nil {
@@ -121,7 +118,7 @@ func lineOf(t *testing.T, id string) (found string) {
 	return found
 }
 
-// outcomeOf checks a file with one case and nothing of its repetitions.
+// outcomeOf checks one case without its repetitions.
 func outcomeOf(t *testing.T, line string) Outcome {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "timelines.jsonl")
@@ -135,7 +132,7 @@ func outcomeOf(t *testing.T, line string) Outcome {
 	return r.Results[0]
 }
 
-// The repetitions are in a file beside the cases that is called alike.
+// The repetitions' file name is derived from the case file's.
 func TestRunsBesideTheCases(t *testing.T) {
 	dir := t.TempDir()
 	for _, name := range []string{"timeline_runs-7.jsonl.gz", "timelines-7.jsonl.gz", "timelines.jsonl", "other.jsonl"} {
@@ -154,7 +151,7 @@ func TestRunsBesideTheCases(t *testing.T) {
 	}
 }
 
-// Orders that vary are the same up to writes that overtake each other.
+// Orders may differ within the window of asynchronous writes.
 func TestSameOrder(t *testing.T) {
 	list := func(names string) any {
 		var out []any
@@ -183,15 +180,14 @@ func TestSameOrder(t *testing.T) {
 	}
 }
 
-// Jobs that are alike may stand for one another: here the third of three equals is admitted
-// where the recordings have the second.
+// Equivalent jobs are interchangeable: the third is admitted where the recording has the second.
 func TestAlikeJobsAreInterchangeable(t *testing.T) {
 	c := timelineByID(t, "x6")
 	values := c.values(decisionOrder)
 	if len(values) < 2 {
 		t.Fatal("the recorded order does not vary")
 	}
-	classes := c.alike()
+	classes := c.equivalenceClasses()
 	if len(classes) != 1 || len(classes[0]) != 6 {
 		t.Fatalf("classes %q, want one of six", classes)
 	}
@@ -207,10 +203,10 @@ func TestAlikeJobsAreInterchangeable(t *testing.T) {
 			t.Errorf("%d names", n)
 		}
 	}
-	if other := timelineByID(t, "c1").alike(); len(other) != 1 {
+	if other := timelineByID(t, "c1").equivalenceClasses(); len(other) != 1 {
 		t.Errorf("two equal jobs: %q", other)
 	}
-	if other := timelineByID(t, "h1").alike(); len(other) != 2 {
+	if other := timelineByID(t, "h1").equivalenceClasses(); len(other) != 2 {
 		t.Errorf("two jobs that differ: %q", other)
 	}
 }
@@ -251,8 +247,7 @@ func TestTimesWithin(t *testing.T) {
 	}
 }
 
-// One case among good ones that cannot be right is refused with its line, and nothing is
-// written: not even what its id would name outside of the folder.
+// An invalid case is rejected with its line, and no file is written inside or outside the folder.
 func TestTimelinesRefuse(t *testing.T) {
 	good, line := lineOf(t, "a2"), lineOf(t, "c1")
 	for _, tt := range []struct{ old, new, want string }{
@@ -285,7 +280,7 @@ func TestTimelinesRefuse(t *testing.T) {
 	}
 }
 
-// A case with an action that nobody knows is outside, and says which; the others are played.
+// A case with an unknown action is outside, and the other cases still run.
 func TestTimelinesOfUnknownActions(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "cases.jsonl")
 	bad := strings.Replace(lineOf(t, "c1"), `"actions": []`, `"actions": [{"do": "cordon_node", "name": "w1", "at_s": 1}, {"do": "delete_pdo_on"}]`, 1)

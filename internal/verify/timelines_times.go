@@ -22,7 +22,7 @@ func (c *timelineCase) compareTimes(j *watch.Job) *difference {
 			continue
 		}
 		if of.field == firstBound && len(of.times) == 0 {
-			continue // that nothing was bound is said by the outcome
+			continue // the outcome already compares bound pods
 		}
 		if d := compareTimesOf(j.Name+"."+of.field, recorded[of.field], of.times); d != nil {
 			return d
@@ -59,8 +59,8 @@ func timesByField(j *watch.Job) []fieldTimes {
 		{"job_complete_s", j.JobComplete}, {"finished_s", j.Finished}}
 }
 
-// compareTimesOf compares the occurrences of something. Where their number varied, as a
-// mapping says, only that is compared.
+// compareTimesOf compares the occurrences of an event. If their number varied, recorded is a
+// mapping and only the number is compared.
 func compareTimesOf(what string, recorded any, times []int64) *difference {
 	differs := func(format string, args ...any) *difference {
 		return &difference{what + ": " + fmt.Sprintf(format, args...), recorded, inSeconds(times)}
@@ -87,27 +87,16 @@ func compareTimesOf(what string, recorded any, times []int64) *difference {
 	return nil
 }
 
-// distance is how far a time lies outside of what was recorded.
+// distance is a time's deviation from the recorded range.
 type distance struct {
 	seconds float64
 	early   bool
 	what    string
 }
 
-// String writes it in tenths of a second.
-func (d distance) String() string {
-	if d.what == "" {
-		return "inside"
-	}
-	if d.early {
-		return fmt.Sprintf("%s %.1f s early", d.what, d.seconds)
-	}
-	return fmt.Sprintf("%s %.1f s late", d.what, d.seconds)
-}
-
-// note keeps the farthest time of the runs that fit. Less than a twentieth of a second is
-// inside: the recorder's watches were not closer to each other.
-func (c *timelineCase) note(r *watch.Record) {
+// trackFarthest keeps the largest deviation of the runs that fit. Deviations below 50 ms, the skew
+// between the recorder's watches, are ignored.
+func (c *timelineCase) trackFarthest(r *watch.Record) {
 	for i := range r.Jobs {
 		j := &r.Jobs[i]
 		for _, of := range timesByField(j) {
@@ -131,8 +120,8 @@ func inSeconds(times []int64) (list []float64) {
 	return list
 }
 
-// rangesOf reads the least and the most of each occurrence: a list of least, median and most,
-// or of a single occurrence the least and the most alone.
+// rangesOf returns the range of each occurrence, from a list of [min, median, max] or a single
+// [min, max].
 func rangesOf(recorded any) (ranges [][2]float64) {
 	list, _ := recorded.([]any)
 	if len(list) == 2 {

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// watched is a recorded repetition as a user's record of a cluster, times of receipt and all.
+// watched converts a repetition to a cluster record with receipt times.
 func watched(t *testing.T, c *timelineCase, r *recordedRun) *watch.Watched {
 	t.Helper()
 	var names []string
@@ -35,8 +35,8 @@ func watched(t *testing.T, c *timelineCase, r *recordedRun) *watch.Watched {
 	return w
 }
 
-// What a user does with the own cluster, done with the recorded one: a run of the scenario beside
-// a single repetition, with one seed. What is outside then is chance, or a machine that was busy.
+// This is the user's workflow: one seed is compared with one repetition. Some comparisons are
+// outside because of races or a busy recording machine.
 func TestRecordedRunsAsAUserWouldCheckThem(t *testing.T) {
 	cases, err := readTimelines(Options{}, nil)
 	if err != nil {

@@ -1,6 +1,3 @@
-// Package verify compares gangplan with recorded answers: of the real schedulers, of
-// independent tools, of model-derived scenarios. Each suite is one file that turns cases
-// into outcomes; this file counts and renders them.
 package verify
 
 import (
@@ -10,8 +7,7 @@ import (
 // Verdict says how an answer compares with the recorded one.
 type Verdict string
 
-// Equal is the same to the last digit. Within is inside the stated tolerance, for what is
-// not exact by nature. Skipped is not compared, for the reason given.
+// Equal is an exact match, Within is inside the suite's tolerance, and Skipped is not compared.
 const (
 	Equal   Verdict = "equal"
 	Within  Verdict = "within"
@@ -43,7 +39,7 @@ type Seeds struct {
 	Share float64 `json:"share"` // Fit / Tried
 }
 
-// Outcome is one case compared.
+// Outcome is the result of one case.
 type Outcome struct {
 	ID      string  `json:"id"`
 	Verdict Verdict `json:"verdict"`
@@ -55,14 +51,14 @@ type Outcome struct {
 	Got     any     `json:"-"`
 }
 
-// Mismatch is a case outside, with what was wanted and what came.
+// Mismatch holds the expected and actual values of a case that is Outside.
 type Mismatch struct {
 	ID   string `json:"id"`
 	Want any    `json:"want"`
 	Got  any    `json:"got"`
 }
 
-// Report is a whole suite compared. Cases = Exact + Within + Outside + Skipped.
+// Report is the result of a suite. Cases = Exact + Within + Outside + Skipped.
 type Report struct {
 	Suite       string     `json:"suite"`
 	Cases       int        `json:"cases"`
@@ -89,8 +85,7 @@ type Suite struct {
 	Doc  string
 	Run  func(Options) ([]Outcome, error)
 
-	// Write writes every case as a scenario into a folder, where cases are scenarios of their
-	// own; nil else.
+	// Write exports every case as a scenario file. It is nil for suites that cannot.
 	Write func(o Options, dir string) error
 }
 
@@ -111,7 +106,7 @@ func Lookup(name string) (Suite, bool) {
 	return Suite{}, false
 }
 
-// Check runs a suite and counts.
+// Check runs a suite and counts the verdicts.
 func (s Suite) Check(o Options) (*Report, error) {
 	outcomes, err := s.Run(o)
 	if err != nil {

@@ -15,15 +15,14 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// mustBeExact are the scenarios that gangplan answers, each by the start of the ids of its
-// variants and policies. A line is added when a scenario becomes exact, and stays.
+// mustBeExact lists id prefixes of the scenarios that must match exactly.
 const mustBeExact = `
 PG-01 PG-02 PG-03 WR-01 WR-02 WR-03 TR-05
 WR-04 WR-08 QF-01/StrictFIFO QF-01/BestEffortFIFO QF-02/StrictFIFO QF-02/BestEffortFIFO QF-09 QF-10/FIFO
 FR-01 FR-03/pod-default/pack EL-01 WR-10 PQ-01 PQ-02 PQ-03 PQ-04 PQ-05 PQ-11 PQ-13 CP-01
 `
 
-// The counts of today: fewer would mean that something is passed over.
+// Lower counts would mean that cases were dropped.
 const leastCases, leastExact = 94, 57
 
 func TestScenarios(t *testing.T) {
@@ -39,7 +38,7 @@ func TestScenarios(t *testing.T) {
 			t.Errorf("%s is %s without a reason", c.ID, c.Verdict)
 		}
 	}
-	// CP-03 alone is of chance.
+	// Only CP-03 is stochastic.
 	within := slices.IndexFunc(r.Results, func(c Outcome) bool { return c.Verdict == Within })
 	if r.Cases < leastCases || r.Exact < leastExact || r.Within != 1 || r.Results[within].ID != "CP-03" {
 		t.Errorf("%d cases, %d exact, %d within; want at least %d, %d and CP-03", r.Cases, r.Exact, r.Within, leastCases, leastExact)
@@ -60,11 +59,10 @@ func TestScenarios(t *testing.T) {
 	}
 }
 
-// remarks are expectations that say something beside the numbers. They hold by themselves.
-// a4 says in words what is looked for, whatever the words.
+// remarks are expectations whose value is commentary and is not compared.
 var remarks = map[string]bool{"reported_buggy_outcome": true, "worse_alternative": true, "after": true, "victim": true, "a4": true, "note": true}
 
-// Every expectation but a remark counts: with another value the exact cases are outside.
+// Changing any expectation other than a remark puts an exact case outside.
 func TestScenariosCompare(t *testing.T) {
 	compared := 0
 	for _, c := range allVariants(t) {
@@ -110,7 +108,7 @@ func allVariants(t *testing.T) (all []*scenarioCase) {
 	return all
 }
 
-// another returns a value of the same form that is not the one given.
+// another returns a different value of the same type.
 func another(v any) any {
 	switch v := v.(type) {
 	case bool:
@@ -186,8 +184,7 @@ func TestEachLineErrors(t *testing.T) {
 	}
 }
 
-// A case of any suite whose field has a typo is refused with its line: what it says would be
-// passed over. Remarks are.
+// Every suite rejects a misspelt field with its line, and ignores unrelated fields.
 func TestUnknownFields(t *testing.T) {
 	for _, s := range Suites() {
 		path := filepath.Join(t.TempDir(), "cases.jsonl")

@@ -7,8 +7,7 @@ import (
 	"strconv"
 )
 
-// Outcome is what came of the jobs of a record, without the times: what is the same however
-// long the steps between took. In JSON it has the names of the recorded cases.
+// Outcome is a record without its times. The JSON keys are those of the timelines suite.
 type Outcome struct {
 	Decisions   []string `json:"kueue_decision_order"`
 	Admissions  []string `json:"admission_order"`
@@ -27,10 +26,10 @@ type Outcome struct {
 	Attempts   map[string]int32       `json:"sched_attempts_total"`
 }
 
-// MarshalJSON writes a slot as the pair of the recorded cases.
+// MarshalJSON writes [node, pods].
 func (s Slot) MarshalJSON() ([]byte, error) { return json.Marshal([]any{s.Node, s.Pods}) }
 
-// Outcome returns what came of the jobs.
+// Outcome reduces the record to orders, counts and placements.
 func (r *Record) Outcome() *Outcome {
 	o := &Outcome{Decisions: slices.Clone(r.Decisions), End: map[string]State{}, MaxBound: map[string]int32{}, FinalBound: map[string]int32{},
 		Requeues: map[string][]*int32{}, Topology: map[string][][][]Slot{}, Counts: map[string][][]int32{},
@@ -69,7 +68,6 @@ func (r *Record) Outcome() *Outcome {
 	return o
 }
 
-// add takes in what is said per job.
 func (o *Outcome) add(j *Job) {
 	o.End[j.Name], o.MaxBound[j.Name], o.FinalBound[j.Name] = j.State, j.MaxBound(), j.FinalBound()
 	for _, q := range j.Requeues {
@@ -84,7 +82,7 @@ func (o *Outcome) add(j *Job) {
 	o.Nodes[j.Name], o.Ranked[j.Name] = j.nodes(), j.ranked()
 }
 
-// completed is when a job was Complete.
+// completed returns when the Job became Complete, or Never.
 func (j *Job) completed() int64 {
 	if len(j.JobComplete) == 0 {
 		return Never
@@ -106,7 +104,7 @@ func (j *Job) nodes() []Slot {
 	return slots
 }
 
-// ranked lists the bindings by the pod's name, as text has it.
+// ranked lists [pod name, node] pairs in lexical order.
 func (j *Job) ranked() [][2]string {
 	pairs := [][2]string{}
 	for _, b := range j.Bound {
@@ -116,7 +114,7 @@ func (j *Job) ranked() [][2]string {
 	return pairs
 }
 
-// mark is something at a time.
+// mark is a label with a time.
 type mark struct {
 	at   int64
 	what string
@@ -124,7 +122,7 @@ type mark struct {
 
 type marks []mark
 
-// inOrder sorts the marks by time and returns what there was.
+// inOrder sorts the marks by time and returns their labels.
 func (m marks) inOrder() []string {
 	list := []string{}
 	slices.SortStableFunc(m, func(a, b mark) int { return cmp.Compare(a.at, b.at) })

@@ -1,38 +1,34 @@
-// Package watch is what an API server shows of jobs over time: when their Workloads were
-// admitted and evicted, their pods created, bound and ready, and how they ended. A record
-// is made from a run of the simulator, from recorded cases, or from what kubectl prints of
-// a cluster, so that the three can be compared.
 package watch
 
-// Never is a time that did not come.
+// Never is the time of an event that did not happen.
 const Never int64 = -1
 
-// Record is what was seen of some jobs. Times are nanoseconds since its beginning.
+// Record is the history of a set of jobs. Times are nanoseconds since its start.
 type Record struct {
 	Jobs      []Job
 	Decisions []string // names of jobs, in the order in which they were admitted
 	End       int64    // how long the observation lasted
 }
 
-// Job is what was seen of one job.
+// Job is the history of one job.
 type Job struct {
 	Name            string
 	Submit          int64
 	WorkloadCreated int64 // Never without a queue
 	Admissions      []Admission
-	Assignments     []Assignment // each topology assignment, those that replace nodes of it too
-	Replacements    []Admission  // Kueue replaced a failed node of the assignment; known of runs only
-	Cleared         []int64      // the admission was taken back: its quota is free
+	Assignments     []Assignment // including those after node replacement
+	Replacements    []Admission  // node replacements; simulated records only
+	Cleared         []int64      // the quota reservation was released
 	Unsuspended     []int64
 	Suspended       []int64
 	Evictions       []Eviction
 	Requeues        []Requeue
 	Deactivated     []int64
 
-	Created  []PodEvent // pods that came into being
-	Bound    []PodEvent // pods that got a node
-	Steps    []Step     // how many pods are bound, at each change
-	Attempts int32      // of the scheduler to place its pods
+	Created  []PodEvent
+	Bound    []PodEvent
+	Steps    []Step // how many pods are bound, at each change
+	Attempts int32  // scheduling attempts of its pods
 
 	AllReady    []int64 // every pod of the job is ready: its barrier holds
 	BarrierLost []int64
@@ -42,7 +38,7 @@ type Job struct {
 	State       State   // at the end of the observation
 }
 
-// Admission is one admission of a Workload, with the pods that it was given, per PodSet.
+// Admission is one admission of a Workload, with the pod count of each PodSet.
 type Admission struct {
 	At     int64
 	Counts []int32
@@ -60,14 +56,14 @@ type Slot struct {
 	Pods int32
 }
 
-// Eviction is one condition Evicted, with its reason in Kueue's words.
+// Eviction is one Evicted condition with Kueue's reason.
 type Eviction struct {
 	At     int64
 	Reason string
 }
 
-// Requeue is a change of a Workload's requeueState. Count 0 is that it was removed; At
-// Until it waits, Never for no longer.
+// Requeue is a change of a Workload's requeueState. Count is 0 if the state was removed. Until is
+// requeueAt, or Never if that is unset.
 type Requeue struct {
 	At, Until int64
 	Count     int32
@@ -80,18 +76,17 @@ type PodEvent struct {
 	Node string
 }
 
-// Step is a number that holds from a time on.
+// Step is a point of a step function.
 type Step struct {
 	At int64
 	N  int32
 }
 
-// State is where a job stood when the observation ended.
+// State is a job's state at the end of the record.
 type State string
 
-// The states. PartiallyBound is a job without a queue some of whose pods have no node;
-// WaitingForTerminating is one that succeeded but is not complete, because a pod of it
-// that terminates never goes.
+// PartiallyBound applies to jobs without a Workload. WaitingForTerminating means that the Job met
+// its success criteria, but a terminating pod keeps it from completing.
 const (
 	Pending               State = "pending"
 	AdmittedNotReady      State = "admitted-not-ready"

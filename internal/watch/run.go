@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// FromRun plays a policy and returns what an API server would have shown of the jobs.
+// FromRun runs a policy and returns the record that a watch of the API server would give.
 func FromRun(cfg *sim.Config, policy sim.Policy) (*Record, error) {
 	o := newObserver(cfg, policy.Readiness)
 	e, err := sim.New(cfg, policy, o)
@@ -20,27 +20,27 @@ func FromRun(cfg *sim.Config, policy sim.Policy) (*Record, error) {
 	if b, ok := policy.Binder.(sim.Settler); ok {
 		b.Settle(o.out.End)
 	}
-	return o.take(), nil
+	return o.finish(), nil
 }
 
-// observer is the recorder of a run that notes what shows of each job.
+// observer builds a Record from a run's transitions and observations.
 type observer struct {
 	cfg    *sim.Config
 	queued bool // jobs have Workloads
 	now    int64
 	jobs   []observed
-	lost   ghosts
+	lost   orphans
 	out    Record
 }
 
-// observed is a job with what has to be remembered of it beside its record.
+// observed is a Job under construction.
 type observed struct {
 	Job
-	admitted    bool // its admission stands
+	admitted    bool
 	barrier     bool
-	done        bool // its work, or it is deleted
+	done        bool // finished or deleted
 	deactivated bool
-	byHand      bool // by a user
+	byUser      bool // deactivated by a user
 
 	on         map[int32]int32 // bound pods by node
 	place      map[int32]int32 // the node to which each pod was bound last, by rank
@@ -60,8 +60,8 @@ func newObserver(cfg *sim.Config, queued bool) *observer {
 	return o
 }
 
-// Steps of the control plane that are no transition of their own, as parts of those that
-// are: see docs/timing.md for the medians that were recorded.
+// The engine has no transition for these control-plane steps. They are placed at a fraction of the
+// enclosing delay, from the medians in docs/timing.md.
 const (
 	suspendedOfStop    = 12.0 / 66
 	completeOfFinished = 1012.0 / 1027
@@ -142,7 +142,7 @@ func (o *observer) evict(t sim.Transition) {
 	}
 }
 
-// remove notes that a job is deleted. What was last seen of it stands.
+// remove records the deletion of a job. Its last observed state is kept.
 func (o *observer) remove(t sim.Transition) {
 	jb := &o.jobs[t.Job]
 	if jb.barrier {
@@ -164,7 +164,7 @@ func (o *observer) losePod(t sim.Transition) {
 	}
 }
 
-// endAdmission notes that an admission is taken back.
+// endAdmission records an eviction and the Job's suspension.
 func (o *observer) endAdmission(t sim.Transition, reason string) {
 	jb := &o.jobs[t.Job]
 	stop := o.cfg.Timing.EvictStop
@@ -179,8 +179,8 @@ func (o *observer) endAdmission(t sim.Transition, reason string) {
 	jb.admitted, jb.barrier = false, false
 }
 
-// deactivate notes that a queue gives a job up; its requeueState is removed. One that backs
-// off is evicted already.
+// deactivate records a deactivation, which removes requeueState. A Workload in backoff is already
+// evicted.
 func (o *observer) deactivate(t sim.Transition) {
 	jb := &o.jobs[t.Job]
 	jb.deactivated = true
@@ -193,10 +193,10 @@ func (o *observer) deactivate(t sim.Transition) {
 	}
 }
 
-// whyDeactivated is Kueue's reason for the eviction of a job that is given up.
+// whyDeactivated returns Kueue's eviction reason for a deactivation.
 func (j *observed) whyDeactivated(w sim.Why) string {
 	switch {
-	case j.byHand:
+	case j.byUser:
 		return "Deactivated"
 	case w == causeOf(sim.CauseDeadline):
 		return "DeactivatedDueToMaximumExecutionTimeExceeded"
@@ -214,7 +214,7 @@ func (j *observed) requeued(at, lag int64) {
 
 func causeOf(c sim.Cause) sim.Why { return sim.WhyNamed(c.String()) }
 
-// reasonOf is Kueue's word for why a job was evicted.
+// reasonOf returns Kueue's eviction reason.
 func reasonOf(w sim.Why) string {
 	switch w {
 	case causeOf(sim.CausePodsReady):
@@ -227,9 +227,9 @@ func reasonOf(w sim.Why) string {
 	return w.String()
 }
 
-// See implements sim.Witness.
+// See implements sim.Observer.
 func (o *observer) See(s sim.Observation) {
-	if s.Kind < sim.ObservedWorkloadCreated { // those that follow are told ahead
+	if s.Kind < sim.ObservedWorkloadCreated { // later kinds are reported ahead of their time
 		o.advance(s.Time)
 	}
 	jb := &o.jobs[s.Job]
@@ -256,8 +256,8 @@ func (o *observer) See(s sim.Observation) {
 	}
 }
 
-// assign notes a node of a topology assignment. Those of a moment are one assignment; that of
-// an admission comes before it, and others replace a part of that.
+// assign records one pod's assigned node. Observations with equal times form one assignment. The
+// first precedes the admission; later ones are node replacements.
 func (o *observer) assign(s sim.Observation) {
 	jb := &o.jobs[s.Job]
 	n := len(jb.Assignments)
@@ -274,8 +274,7 @@ func (o *observer) assign(s sim.Observation) {
 	jb.Assignments[n-1].Slots = o.slots(s.Job)
 }
 
-// slots writes an assignment as Kueue does: per PodSet the nodes in the order of their
-// paths, with their pods.
+// slots lists the assigned nodes of each PodSet in path order, as Kueue does.
 func (o *observer) slots(j int32) (sets [][]Slot) {
 	first := int32(0)
 	cluster := o.cfg.Cluster
@@ -302,21 +301,19 @@ func (o *observer) slots(j int32) (sets [][]Slot) {
 	return sets
 }
 
-// take returns the record of what there was.
-func (o *observer) take() *Record {
+func (o *observer) finish() *Record {
 	o.advance(o.out.End)
 	for j := range o.jobs {
 		jb := &o.jobs[j]
 		o.complete(jb)
-		jb.cut(o.out.End)
+		jb.truncate(o.out.End)
 		jb.State = o.stateOf(jb)
 		o.out.Jobs = append(o.out.Jobs, jb.Job)
 	}
 	return &o.out
 }
 
-// complete notes when a job was Complete whose work is done: not while a pod of it is left,
-// if only one that terminates.
+// complete records when a finished Job became Complete, which waits for terminating pods.
 func (o *observer) complete(j *observed) {
 	n := len(j.Steps)
 	if j.finishedAt == Never || n > 0 && j.Steps[n-1].N > 0 {
@@ -331,8 +328,8 @@ func (o *observer) complete(j *observed) {
 	j.JobComplete = append(j.JobComplete, at-lag+partOf(lag, completeOfFinished))
 }
 
-// cut drops what lies behind the end: steps that were foreseen and not seen.
-func (j *observed) cut(end int64) {
+// truncate drops events that were reported ahead and fall after end.
+func (j *observed) truncate(end int64) {
 	for _, list := range []*[]int64{&j.Unsuspended, &j.Suspended, &j.JobComplete, &j.Finished, &j.BarrierLost} {
 		*list = slices.DeleteFunc(*list, func(at int64) bool { return at > end })
 	}

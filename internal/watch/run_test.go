@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// story runs a scenario of two racks of four hosts with a GPU each, under exact timing and
-// without chance, with what is given beside: jobs, queues and so on. The policy is the first.
+// runScenario runs the first policy on two racks of four 1-GPU hosts, with deterministic timing.
+// rest is the remainder of the scenario.
 func story(t *testing.T, rest string) *Record {
 	t.Helper()
 	text := `apiVersion: gangplan/v1alpha1
@@ -51,7 +51,7 @@ func millis(times ...int64) string {
 	return b.String()
 }
 
-// steps writes how many pods were bound from when on, in seconds.
+// steps formats the bound pod counts with their times in seconds.
 func steps(j *Job) string {
 	var list []string
 	for _, s := range j.Steps {
@@ -119,7 +119,7 @@ func sameSet(a, b []string) bool {
 	return slices.Equal(a, b)
 }
 
-// A gang that is never whole times out, backs off, comes back and is given up.
+// A gang that is never fully ready times out, backs off, is requeued and is finally deactivated.
 func TestEvictionsAndRequeues(t *testing.T) {
 	r := story(t, `workload: {jobs: [{id: a, pods: 8, gpusPerPod: 1, duration: 10s, startup: 1s, termination: 500ms, queue: q}, {id: b, gpusPerPod: 1, duration: 1h, startup: 1s, queue: p}]}
 queues: [{name: q, quota: {gpu: 8}}, {name: p, quota: {gpu: 8}}]
@@ -145,7 +145,7 @@ policies: [gang]
 	}
 }
 
-// A job that a user takes out of its queue, and lets come back.
+// A user deactivates and reactivates a job.
 func TestDeactivatedByHand(t *testing.T) {
 	const twice = `events: [{at: 5s, do: deactivate, job: a}, {at: 20s, do: activate, job: a}]
 policies: [gang]
@@ -158,7 +158,7 @@ policies: [gang]
 	if got := millis(a.BarrierLost[0], a.Cleared[0]); got != "5066 5141" {
 		t.Errorf("barrier lost, cleared: %s", got)
 	}
-	// one that waits has nothing to take back
+	// a pending job has no admission to clear
 	r = story(t, `workload: {jobs: [{id: a, pods: 8, gpusPerPod: 1, duration: 1h, queue: q}, {id: b, submit: 1s, gpusPerPod: 1, duration: 1h, queue: q}]}
 queues: [{name: q, quota: {gpu: 8}}]
 events: [{at: 5s, do: deactivate, job: b}]
@@ -169,7 +169,7 @@ policies: [gang]
 	}
 }
 
-// Of a job that is deleted stands what was last seen.
+// A deleted job keeps its last observed state.
 func TestDeletedJob(t *testing.T) {
 	r := story(t, fmt.Sprintf(gangOfFour, "")+"events: [{at: 5s, do: deleteJob, job: a}]\npolicies: [gang]\n")
 	a := &r.Jobs[0]
@@ -178,9 +178,8 @@ func TestDeletedJob(t *testing.T) {
 	}
 }
 
-// The pod on a node that is lost stays bound, nobody being there to say that it ended: until
-// garbage collection where the Node object is gone, until the node is back elsewhere. A job
-// is not complete before.
+// A pod on a lost node stays bound until garbage collection, if the Node is deleted, or until the
+// node returns. Its job cannot complete earlier.
 func TestPodsOfLostNodes(t *testing.T) {
 	const tolerant = ", tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 2}]"
 	for _, tt := range []struct {
@@ -205,8 +204,7 @@ func TestPodsOfLostNodes(t *testing.T) {
 	}
 }
 
-// A topology assignment is written as Kueue does, node by node; one that a lost node breaks is
-// written again, whole.
+// A topology assignment lists its nodes as Kueue does, and is rewritten after a node replacement.
 func TestAssignments(t *testing.T) {
 	for lost, want := range map[string]string{"a-1": "{a-0 1} {a-2 1} {a-3 1}", "a-0": "{a-1 1} {a-2 1} {a-3 1}"} {
 		r := story(t, `workload: {jobs: [{id: a, pods: 3, gpusPerPod: 1, duration: 10s, startup: 1s, topology: {required: rack}}]}
@@ -239,7 +237,7 @@ policies: [gang]
 	}
 }
 
-// What lies behind the end of the observation was not seen.
+// Events after the end of the record are dropped.
 func TestNothingBehindTheEnd(t *testing.T) {
 	r := story(t, strings.Replace(fmt.Sprintf(gangOfFour, ""), "duration: 10s", "duration: 118s500ms", 1)+"policies: [gang]\n")
 	a := &r.Jobs[0]

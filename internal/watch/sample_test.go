@@ -9,9 +9,8 @@ import (
 
 const msec = int64(time.Millisecond)
 
-// sample is what a cluster does with the scenario of testdata/watch, model-derived from what
-// recorded ones do: a step takes some milliseconds more or less than in the simulator, and the
-// timeouts fall on whole seconds of the clock.
+// sample is a model-derived record of the scenario in testdata/watch. As in real recordings, steps
+// differ from the simulator's by milliseconds and timeouts fall on whole seconds.
 func sample() *Record {
 	single := Job{Name: "single", WorkloadCreated: 9 * msec, Admissions: []Admission{{24 * msec, []int32{1}}}, Unsuspended: []int64{38 * msec},
 		Created: []PodEvent{{43 * msec, 0, ""}}, Bound: []PodEvent{{52 * msec, 0, "h-3"}}, Steps: []Step{{52 * msec, 1}, {10_131 * msec, 0}},
@@ -44,11 +43,11 @@ func sample() *Record {
 	return &Record{Jobs: []Job{single, train}, Decisions: []string{"single", "train", "train"}}
 }
 
-// The sample of testdata/watch is what a watch of the cluster above prints.
+// The file in testdata/watch is the rendering of sample.
 func TestSample(t *testing.T) {
 	begin := time.Date(2026, 3, 1, 12, 0, 0, 412e6, time.UTC)
 	f := form{receipt: true}
-	out := play(sample(), begin, f)
+	out := simulate(sample(), begin, f)
 	text := nodes(begin, f, 8) + all(out)
 	const path = "../../testdata/watch/watch.jsonl"
 	if os.Getenv("GANGPLAN_UPDATE") != "" {

@@ -2,7 +2,7 @@ package watch
 
 import "slices"
 
-// since returns the record with its times counted from another beginning.
+// since returns a copy of the record with times relative to base.
 func (r *Record) since(base int64) *Record {
 	out := &Record{Decisions: r.Decisions, End: r.End - base}
 	for i := range r.Jobs {
@@ -11,7 +11,6 @@ func (r *Record) since(base int64) *Record {
 	return out
 }
 
-// since returns a copy of the job whose times count from another beginning.
 func (j Job) since(base int64) Job {
 	if j.Submit -= base; j.WorkloadCreated != Never {
 		j.WorkloadCreated -= base
@@ -35,7 +34,7 @@ func (j Job) since(base int64) Job {
 	return j
 }
 
-// shifted returns a copy of a list, each of which was moved.
+// shifted returns a copy of list with move applied to each element.
 func shifted[T any](list []T, move func(*T)) []T {
 	list = slices.Clone(list)
 	for i := range list {

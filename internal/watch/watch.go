@@ -10,43 +10,41 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// Watch gathers what kubectl printed of a cluster, object by object. Streams of different
-// kinds may come one after the other: only the order within an object matters.
+// Watch accumulates kubectl watch events. Streams of different kinds may be concatenated, because
+// only the order of one object's events matters.
 type Watch struct {
-	Namespace string            // only what is in it counts; empty: all
-	Ignored   []kube.Kind       // what says nothing about jobs, and how often it came
-	things    map[string]*thing // by UID
-	named     map[string]*thing // as kubectl names them; of several the last
-	order     []*thing          // as they came first
-	seen      int               // sightings so far
+	Namespace string             // empty selects all namespaces
+	Ignored   []kube.Kind        // counts of irrelevant kinds
+	objects   map[string]*object // by UID
+	named     map[string]*object // by kubectl name; the latest wins
+	order     []*object          // in order of first appearance
+	seen      int                // number of events read
 }
 
-// moment is when something changed: when that was received, and the second that the object
-// says. Either may be missing, as nanoseconds since 1970 that are 0.
+// moment holds a change's receipt time and API timestamp, in Unix nanoseconds. 0 is unknown.
 type moment struct {
-	got, own int64
-	first    bool // the object was seen for the first time: it may have changed long before
-	guessed  bool // own is the latest that the object says, and not of this change
+	received, stamp int64
+	first           bool // from the object's first event, so the change may be much older
+	guessed         bool // stamp is the object's latest timestamp, not this change's
 }
 
-// thing is one object over time.
-type thing struct {
-	kube.Sighting        // as it was last
-	created       moment // received: when it was seen first
-	gone          moment // zero while it is there
-	changes       []change
-	last          int // sighting, of all
+// object is the history of one API object.
+type object struct {
+	kube.WatchEvent        // latest event
+	created         moment // with the receipt time of the first event
+	gone            moment // zero until deleted
+	changes         []change
+	last            int // sequence number of the latest event
 }
 
-// change is something that happened to an object.
 type change struct {
 	moment
-	kind   changeKind
-	reason string                       // of an eviction
-	node   string                       // of a binding
-	given  []kube.Assignment            // of an admission
-	queue  struct{ until, count int64 } // of a requeue
-	order  int                          // among all sightings
+	kind        changeKind
+	reason      string                       // of an eviction
+	node        string                       // of a binding
+	assignments []kube.Assignment            // of an admission
+	queue       struct{ until, count int64 } // of a requeue
+	order       int                          // event sequence number
 }
 
 type changeKind uint8
@@ -58,7 +56,7 @@ const (
 	succeeded
 	failed
 	admitted
-	moved // to other nodes, while it is admitted
+	moved // reassigned to other nodes while admitted
 	cleared
 	evicted
 	requeued
@@ -78,25 +76,24 @@ func (w *Watch) Read(name string, r io.Reader) error {
 	return err
 }
 
-// add takes a sighting. One that is older than the last of its object says nothing new:
-// somebody watched twice.
-func (w *Watch) add(s *kube.Sighting) error {
+// add applies an event. Stale resource versions, which overlapping watches produce, are skipped.
+func (w *Watch) add(s *kube.WatchEvent) error {
 	if w.seen++; w.Namespace != "" && s.Namespace != w.Namespace && s.Kind != "Node" {
 		return nil
 	}
 	key := cmp.Or(s.UID, s.String())
-	t, known := w.things[key]
+	t, known := w.objects[key]
 	if !known {
-		t = &thing{created: moment{got: nanos(s.Received), own: nanos(s.Created), first: true}}
-		if w.things == nil {
-			w.things, w.named = map[string]*thing{}, map[string]*thing{}
+		t = &object{created: moment{received: nanos(s.Received), stamp: nanos(s.Created), first: true}}
+		if w.objects == nil {
+			w.objects, w.named = map[string]*object{}, map[string]*object{}
 		}
-		w.things[key], w.named[s.String()], w.order = t, t, append(w.order, t)
+		w.objects[key], w.named[s.String()], w.order = t, t, append(w.order, t)
 	} else if s.Version > 0 && (s.Version < t.Version || s.Version == t.Version && !s.Gone) {
 		return nil
 	}
-	t.look(s, !known, w.seen)
-	t.Sighting, t.last = *s, w.seen
+	t.update(s, !known, w.seen)
+	t.WatchEvent, t.last = *s, w.seen
 	return nil
 }
 
@@ -108,9 +105,9 @@ func nanos(t time.Time) int64 {
 	return t.UnixNano()
 }
 
-// look notes what is different from how the object was last.
-func (t *thing) look(s *kube.Sighting, first bool, order int) {
-	l := look{thing: t, now: s, first: first, order: order}
+// update records the changes since the object's previous event.
+func (t *object) update(s *kube.WatchEvent, first bool, order int) {
+	l := diff{object: t, now: s, first: first, order: order}
 	switch {
 	case s.Pod != nil:
 		l.pod()
@@ -124,83 +121,82 @@ func (t *thing) look(s *kube.Sighting, first bool, order int) {
 	}
 }
 
-// look is an object as it was last and as it is now.
-type look struct {
-	*thing
-	now   *kube.Sighting
+// diff pairs an object's previous state with a new event.
+type diff struct {
+	*object
+	now   *kube.WatchEvent
 	first bool
 	order int
 }
 
-// when is the moment of a change for which the object gives a time. For one that it gives
-// none for, the latest it has must do unless the time of receipt is known.
-func (l *look) when(own int64) moment {
-	m := moment{got: nanos(l.now.Received), own: own, first: l.first}
-	if own == 0 && (m.got == 0 || l.first) {
-		m.guessed, m.own = true, max(nanos(l.now.Created), nanos(l.now.Terminated))
+// when returns the moment of a change. Without a timestamp or a usable receipt time, it falls back
+// to the object's latest timestamp.
+func (l *diff) when(stamp int64) moment {
+	m := moment{received: nanos(l.now.Received), stamp: stamp, first: l.first}
+	if stamp == 0 && (m.received == 0 || l.first) {
+		m.guessed, m.stamp = true, max(nanos(l.now.Created), nanos(l.now.Terminated))
 		for i := range l.now.Conditions {
-			m.own = max(m.own, nanos(l.now.Conditions[i].Since))
+			m.stamp = max(m.stamp, nanos(l.now.Conditions[i].Since))
 		}
 		if l.now.Pod != nil {
-			m.own = max(m.own, nanos(l.now.Pod.Ended))
+			m.stamp = max(m.stamp, nanos(l.now.Pod.Ended))
 		}
 	}
 	return m
 }
 
-// note adds a change. Guesses before it cannot be better than its time: changes are seen in
-// their order.
-func (l *look) note(kind changeKind, own int64) *change {
-	m := l.when(own)
+// note appends a change. Its timestamp replaces the guessed ones directly before it, because
+// changes arrive in order.
+func (l *diff) note(kind changeKind, stamp int64) *change {
+	m := l.when(stamp)
 	for i := len(l.changes) - 1; i >= 0 && l.changes[i].guessed && !m.guessed; i-- {
-		l.changes[i].own, l.changes[i].guessed = m.own, false
+		l.changes[i].stamp, l.changes[i].guessed = m.stamp, false
 	}
 	l.changes = append(l.changes, change{moment: m, kind: kind, order: l.order})
 	return &l.changes[len(l.changes)-1]
 }
 
-// since returns since when a condition is as it is, 0 if that is not known.
-func (l *look) since(name string) int64 {
+// since returns a condition's lastTransitionTime, or 0.
+func (l *diff) since(name string) int64 {
 	if c := l.now.Condition(name); c != nil {
 		return nanos(c.Since)
 	}
 	return 0
 }
 
-// turned reports whether a condition holds that did not hold before, or that stopped holding
-// and began again between the two.
-func (l *look) turned(name string) bool {
+// becameTrue reports whether a condition turned true, possibly again, since the previous event.
+func (l *diff) becameTrue(name string) bool {
 	now, was := l.now.Condition(name), l.Condition(name)
 	return now != nil && now.True && (was == nil || !was.True || !was.Since.Equal(now.Since))
 }
 
-func (l *look) pod() {
-	now, was := l.now.Pod, &kube.SeenPod{}
+func (l *diff) pod() {
+	now, was := l.now.Pod, &kube.PodState{}
 	if l.Pod != nil {
 		was = l.Pod
 	}
 	if now.Node != "" && was.Node == "" {
 		l.note(bound, l.since("PodScheduled")).node = now.Node
 	}
-	is, held := isReady(l.now), isReady(&l.Sighting)
+	is, held := isReady(l.now), isReady(&l.WatchEvent)
 	switch {
 	case now.Phase == "Succeeded" && was.Phase != "Succeeded":
 		l.note(succeeded, nanos(now.Ended))
 	case now.Phase == "Failed" && was.Phase != "Failed":
 		l.note(failed, nanos(now.Ended))
-	case is && (!held || l.turned("Ready")):
+	case is && (!held || l.becameTrue("Ready")):
 		l.note(ready, l.since("Ready"))
 	case held && !is:
 		l.note(unready, cmp.Or(nanos(l.now.Terminated), l.since("Ready")))
 	}
 }
 
-// isReady reports whether a pod counts as ready: not once it is told to stop.
-func isReady(s *kube.Sighting) bool {
+// isReady reports whether a pod is ready and not terminating.
+func isReady(s *kube.WatchEvent) bool {
 	return s.Pod != nil && s.Is("Ready") && s.Terminated.IsZero() && !s.Gone && s.Pod.Phase != "Succeeded" && s.Pod.Phase != "Failed"
 }
 
-func (l *look) job() {
+func (l *diff) job() {
 	now := l.now.Job
 	switch {
 	case now.Suspended && l.Job != nil && !l.Job.Suspended:
@@ -212,26 +208,26 @@ func (l *look) job() {
 		name string
 		kind changeKind
 	}{{"SuccessCriteriaMet", criteriaMet}, {"Complete", complete}, {"Failed", failed}} {
-		if l.turned(c.name) {
+		if l.becameTrue(c.name) {
 			l.note(c.kind, l.since(c.name))
 		}
 	}
 }
 
-func (l *look) workload() {
-	now, was := l.now.Workload, &kube.SeenWorkload{Active: true}
+func (l *diff) workload() {
+	now, was := l.now.Workload, &kube.WorkloadState{Active: true}
 	if l.Workload != nil {
 		was = l.Workload
 	}
-	if l.turned("Evicted") || l.now.Is("Evicted") && l.now.Condition("Evicted").Reason != l.Condition("Evicted").Reason {
+	if l.becameTrue("Evicted") || l.now.Is("Evicted") && l.now.Condition("Evicted").Reason != l.Condition("Evicted").Reason {
 		l.note(evicted, l.since("Evicted")).reason = l.now.Condition("Evicted").Reason
 	}
 	if now.Requeues != was.Requeues || !now.RequeueAt.Equal(was.RequeueAt) {
 		since := l.since("Evicted")
-		if now.RequeueAt.IsZero() && now.Requeues > 0 { // its wait is over
+		if now.RequeueAt.IsZero() && now.Requeues > 0 { // the backoff has ended
 			since = l.since("Requeued")
 		} else if now.RequeueAt.IsZero() {
-			since = l.gaveUp()
+			since = l.deactivatedAt()
 		}
 		c := l.note(requeued, since)
 		c.queue.count, c.queue.until = int64(now.Requeues), nanos(now.RequeueAt)
@@ -241,23 +237,23 @@ func (l *look) workload() {
 		if now.Active {
 			kind = activated
 		}
-		l.note(kind, l.gaveUp())
+		l.note(kind, l.deactivatedAt())
 	}
 	if was.Assignments != nil && now.Assignments == nil {
 		l.note(cleared, l.since("QuotaReserved"))
 	}
-	if l.turned("Admitted") {
-		l.note(admitted, l.since("Admitted")).given = now.Assignments
+	if l.becameTrue("Admitted") {
+		l.note(admitted, l.since("Admitted")).assignments = now.Assignments
 	} else if l.now.Is("Admitted") && was.Assignments != nil && !slices.EqualFunc(now.Assignments, was.Assignments, sameHosts) {
-		l.note(moved, 0).given = now.Assignments
+		l.note(moved, 0).assignments = now.Assignments
 	}
-	if l.turned("Finished") {
+	if l.becameTrue("Finished") {
 		l.note(finished, l.since("Finished"))
 	}
 }
 
-// gaveUp returns since when the Workload is out of its queue for good, 0 if it does not say.
-func (l *look) gaveUp() int64 {
+// deactivatedAt returns when the Workload was deactivated, or 0 if unknown.
+func (l *diff) deactivatedAt() int64 {
 	if c := l.now.Condition("Evicted"); c != nil && c.True && strings.HasPrefix(c.Reason, "Deactivated") {
 		return nanos(c.Since)
 	}

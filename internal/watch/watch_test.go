@@ -20,7 +20,7 @@ func (r *Record) names() (list []string) {
 	return list
 }
 
-// read reads what kubectl printed of the jobs of a record.
+// read parses kubectl output for the jobs of a record.
 func read(t *testing.T, of *Record, text string) *Watched {
 	t.Helper()
 	var w Watch
@@ -34,9 +34,8 @@ func read(t *testing.T, of *Record, text string) *Watched {
 	return got
 }
 
-// differences says where a watch reads otherwise than what was played, times that are so far
-// apart aside. When a wave ends is known better by those who run it: a watch sees the pods
-// exit one by one.
+// differences lists mismatches between a record and its parsed rendering, within a time tolerance.
+// A watch sees pods exit one by one, so the end of a wave is less precise.
 func differences(want *Record, got *Watched, most int64) string {
 	isTime := func(p cmp.Path) bool {
 		return p.Last().Type().Kind().String() == "int64" && !strings.HasSuffix(p.String(), ".Until") && !strings.HasSuffix(p.String(), "RunComplete")
@@ -47,14 +46,13 @@ func differences(want *Record, got *Watched, most int64) string {
 	options := []cmp.Option{cmpopts.EquateEmpty(), cmp.FilterPath(isTime, within(most)),
 		cmp.FilterPath(func(p cmp.Path) bool { return !isTime(p) }, within(most+1e9)), cmpopts.IgnoreFields(Job{}, "Attempts")}
 	a, b := plain(want), plain(&got.Record)
-	if most >= 1e9 { // what happened within a second has no order, and only what it came to
+	if most >= 1e9 { // events within a second are unordered, so only their result is compared
 		options = append(options, cmpopts.IgnoreFields(Job{}, "Created", "Bound", "Steps"))
 	}
 	return cmp.Diff(a, b, options...)
 }
 
-// plain returns the jobs as if the first came at 0, events at the same time in the order of
-// ranks, and one step at a time.
+// normalize shifts the jobs to start at 0, sorts simultaneous events by rank and merges steps.
 func plain(r *Record) (jobs []Job) {
 	zero := r.Jobs[0].Submit
 	for i := range r.Jobs {

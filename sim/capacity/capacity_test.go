@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// lab is an index beside the plain facts it indexes.
+// fixture pairs an index with the free resources that it indexes.
 type lab struct {
 	cluster *topology.Cluster
 	free    []topology.Resources
@@ -54,7 +54,7 @@ func (l *lab) register(request topology.Resources, models uint64) {
 	}
 }
 
-// recount counts anew, node by node, without the index.
+// recount is the reference: a scan of every node.
 func (l *lab) recount(s int) (counts []int32, total int64) {
 	counts = make([]int32, len(l.cluster.Domains))
 	for n := range l.cluster.Nodes {
@@ -98,8 +98,7 @@ func (l *lab) compare(t *testing.T, s int, when string) {
 	}
 }
 
-// change makes a node anything from full to empty, or more than full, as a node is that
-// shrank under its pods.
+// change gives a node random free resources. They may be negative, as when allocatable shrinks.
 func (l *lab) change(r *rand.Rand, node int) {
 	all := l.cluster.Nodes[node].Allocatable
 	switch r.IntN(6) {
@@ -130,7 +129,7 @@ func TestIndexAgainstRecountAtEveryStep(t *testing.T) {
 			l.change(r, r.IntN(len(l.free)))
 			s := r.IntN(len(l.shapes))
 			if r.IntN(10) > 0 {
-				s %= 3 // few of many shapes are asked often
+				s %= 3 // a few shapes are queried often
 			}
 			l.compare(t, s, fmt.Sprintf("seed %d, step %d", seed, step))
 		}
@@ -140,7 +139,7 @@ func TestIndexAgainstRecountAtEveryStep(t *testing.T) {
 	}
 }
 
-// A shape may sleep while the log of changes wraps around any number of times.
+// A shape stays correct when the change log wraps around between its queries.
 func TestShapesCatchUpAfterAnySleep(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 9))
 	l := newLab(t, r, 12)
@@ -181,8 +180,7 @@ func TestTouchWithoutChangeChangesNothing(t *testing.T) {
 	}
 }
 
-// A node that goes to zero and comes back takes its pods from every domain above it and
-// gives them back.
+// A node's capacity is removed from all its ancestors and then restored.
 func TestNodeToZeroAndBack(t *testing.T) {
 	l := newLab(t, rand.New(rand.NewPCG(12, 9)), 9)
 	l.register(topology.Resources{0, 16_000}, 0)

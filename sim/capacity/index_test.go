@@ -54,7 +54,7 @@ func (w *world) scramble(rng *rand.Rand, changes int) {
 	}
 }
 
-// counts is what the index should say, by looking at every node.
+// counts is the reference: a scan of every node.
 func (w *world) counts(request topology.Resources, models uint64) []int32 {
 	of := make([]int32, len(w.c.Domains))
 	for n := range w.free {
@@ -99,8 +99,7 @@ var testShapes = []struct {
 	{topology.Resources{0, 1, 0, 0}, 0}, // counts beyond the buckets
 }
 
-// TestIndexIsScan wants every answer of the index to be that of a scan, on clusters with
-// few and many racks, after few and many changes, for shapes asked often and seldom.
+// The index agrees with a scan across cluster sizes, change rates and query rates.
 func TestIndexIsScan(t *testing.T) {
 	rounds := 120
 	if testing.Short() {
@@ -176,8 +175,7 @@ func (w *world) checkWalk(t *testing.T, s Shape, level int32, up bool, want, cou
 	}
 }
 
-// TestShapesAgeOut: a shape nobody asks for gives its memory to the next, and is right
-// when it is asked for again.
+// An unused shape's memory is recycled, and a later query rebuilds it correctly.
 func TestShapesAgeOut(t *testing.T) {
 	w := newWorld(t, 4, 5, 8)
 	a := w.x.Register(testShapes[0].request, 0)
@@ -200,7 +198,7 @@ func TestShapesAgeOut(t *testing.T) {
 	}
 }
 
-// TestNothingAllocated: questions and changes allocate nothing once every shape was asked.
+// Queries and updates do not allocate after warm-up.
 func TestNothingAllocated(t *testing.T) {
 	w := newWorld(t, 70, 5, 8)
 	var shapes []Shape
@@ -240,7 +238,7 @@ func TestCountsStayInRange(t *testing.T) {
 	}
 }
 
-// BenchmarkUpdate is what one changed node costs one active shape.
+// BenchmarkUpdate measures one node change with one active shape.
 func BenchmarkUpdate(b *testing.B) {
 	for _, size := range []struct{ racks, hosts int }{{32, 20}, {200, 25}, {500, 25}} {
 		b.Run(fmt.Sprintf("hosts=%d", size.racks*size.hosts), func(b *testing.B) {

@@ -21,7 +21,7 @@ func TestNewAsk(t *testing.T) {
 	}
 }
 
-// set makes a node from what is free of each GPU.
+// set builds a node from the free milli-GPU of each device.
 func set(free ...int16) Set {
 	s := NewSet(len(free))
 	copy(s.free[:], free)
@@ -40,7 +40,7 @@ func TestFitsAndBest(t *testing.T) {
 		{set(1000, 300, 500, 300), Ask{1, 300}, true, 1 << 1},
 		{set(1000, 300, 500, 300), Ask{1, 301}, true, 1 << 2},
 		{set(1000, 300, 500, 300), Ask{1, 600}, true, 1 << 0},
-		{set(400, 400), Ask{1, 600}, false, 0}, // 800 free, of no use
+		{set(400, 400), Ask{1, 600}, false, 0}, // 800 free, but not on one device
 		{set(900, 1000, 1000, 1000), Ask{2, Whole}, true, 1<<1 | 1<<2},
 		{set(900, 1000, 1000, 1000), Ask{4, Whole}, false, 0},
 	} {
@@ -53,7 +53,7 @@ func TestFitsAndBest(t *testing.T) {
 	}
 }
 
-// What is counted is what can be placed one after another, and giving back restores.
+// The count equals the number of successive placements, and releasing them restores the set.
 func TestCountIsWhatCanBePlaced(t *testing.T) {
 	r := rand.New(rand.NewSource(7))
 	for range 2000 {

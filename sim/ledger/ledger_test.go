@@ -18,7 +18,7 @@ func TestAdvanceIntegratesWhatStandsWhere(t *testing.T) {
 	l := New([]int64{8000, 3000})
 	l.Advance(10)
 	l.Move(0, NoDemand, Starting, 5000)
-	l.Advance(10) // no time: nothing
+	l.Advance(10) // no time elapses
 	l.Advance(25)
 	l.Move(0, Starting, Held, 4000)
 	l.Move(1, NoDemand, Down, 3000)
@@ -92,7 +92,7 @@ func TestRunningTimeIsSettledOrLost(t *testing.T) {
 	}
 }
 
-// Random histories, kept a second time in math/big.
+// Random histories agree with a reference in math/big.
 func TestLedgerAgainstBig(t *testing.T) {
 	for seed := range uint64(20) {
 		r := rand.New(rand.NewPCG(seed, 7))
@@ -176,7 +176,7 @@ func TestAccountsSayWhatTheyAre(t *testing.T) {
 		}
 		seen[a.String()] = true
 	}
-	// gpu_hours.idle of the contract: held, starting, terminating, all blocked, no_demand.
+	// gpu_hours.idle is held, starting, terminating, all blocked accounts and no_demand.
 	idle := map[string]bool{"held": true, "starting": true, "terminating": true, "no_demand": true}
 	for a := Account(0); a < NumAccounts; a++ {
 		name := a.String()
@@ -190,8 +190,8 @@ func TestAccountsSayWhatTheyAre(t *testing.T) {
 	}
 }
 
-// Of the stretches of one job a later one may be a nanosecond more useful than it was
-// unshared, by the fractions that carried over; the sum is not.
+// Carried fractions can make one interval's useful time exceed its uncontended time by 1 ns. The
+// job's total never does.
 func TestSettleOfCarriedFractions(t *testing.T) {
 	l := New([]int64{8000})
 	l.Move(0, NoDemand, Running, 8000)

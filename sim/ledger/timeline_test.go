@@ -7,9 +7,8 @@ import (
 	"testing"
 )
 
-// feed plays a history of one model into a timeline: rates that change at random times, in
-// the lane of Held, and stretches that are settled or lost when they end. It returns what
-// happened, for naive to sum up.
+// feed writes a random history to a timeline: changes of the Held rate, and running intervals that
+// are settled or lost. It returns the history for the reference sums.
 func feed(r *rand.Rand, l *Timeline, instants int, pace int64) *history {
 	h := &history{}
 	var held Uint128
@@ -39,10 +38,10 @@ func feed(r *rand.Rand, l *Timeline, instants int, pace int64) *history {
 type history struct {
 	held, kept, lost []Stretch
 	end              int64
-	contention       big.Int // of what is kept
+	contention       big.Int // of the settled intervals
 }
 
-// settle ends a random stretch at a time.
+// settle ends a random running interval.
 func (h *history) settle(r *rand.Rand, l *Timeline, at int64) {
 	s := Stretch{Wall: 1 + r.Int64N(at), Milli: 1 + r.Int64N(16_000)}
 	s.From = at - s.Wall
@@ -54,15 +53,14 @@ func (h *history) settle(r *rand.Rand, l *Timeline, at int64) {
 	s.Unshared = r.Int64N(s.Wall + 1)
 	s.Useful = r.Int64N(s.Unshared + 1)
 	if r.IntN(8) == 0 && s.Unshared < s.Wall && h.contention.Cmp(big.NewInt(s.Milli)) >= 0 {
-		s.Useful = s.Unshared + 1 // a carried fraction, of contention that was there
+		s.Useful = s.Unshared + 1 // a carried fraction of earlier contention
 	}
 	addProduct(&h.contention, s.Milli, s.Unshared-s.Useful)
 	h.kept = append(h.kept, s)
 	l.Settle(0, &s)
 }
 
-// upTo is what of a history lies before t: of stretches that are kept, its share of the
-// useful time, and of the rest the share of the placement.
+// upTo sums the history before t, prorating the useful time and stalls of settled intervals.
 func (h *history) upTo(t int64) (sums [NumAccounts]big.Int) {
 	before := func(s *Stretch) int64 { return max(0, min(t, s.From+s.Wall)-s.From) }
 	for i := range h.held {
@@ -96,10 +94,9 @@ func floorShare(n, part, whole int64) int64 {
 	return product.Div(product, big.NewInt(whole)).Int64()
 }
 
-// Whatever the history, and however often buckets were merged, every bucket holds what a
-// sum over the whole history up to its end and one up to its start differ by. Of the stalls
-// that is said together: a nanosecond of contention that is owed is taken from a bucket that
-// has it, so that no bucket is below zero, and over all buckets each of them is what it is.
+// Every bucket equals the difference of the history's prefix sums, however often buckets merge. The
+// two stall accounts are compared together per bucket and separately in total, because a nanosecond
+// of contention may move to keep a bucket nonnegative.
 func TestTimelineAgainstSums(t *testing.T) {
 	widest := int64(0)
 	for seed := range uint64(24) {
@@ -151,7 +148,7 @@ func bucketOf(l *Timeline, b int) (sums [NumAccounts]big.Int) {
 	return sums
 }
 
-// signed reads a difference that may lie below zero.
+// signed interprets u as two's complement.
 func signed(u Uint128) *big.Int {
 	b := toBig(u)
 	if u.Hi>>63 == 1 {
@@ -160,8 +157,7 @@ func signed(u Uint128) *big.Int {
 	return b
 }
 
-// A run of any length has at least a hundred and some buckets, once it has that many seconds,
-// and never more than the limit. Widths are those people think in.
+// A long enough run has over a hundred buckets and never exceeds the limit. Widths are round.
 func TestTimelineWidths(t *testing.T) {
 	for _, c := range []struct {
 		seconds, width int64
@@ -185,7 +181,7 @@ func goTo(l *Timeline, t int64) {
 	l.Close(t)
 }
 
-// Time itself ends before the buckets do.
+// The buckets cover the largest time.
 func TestTimelineUpToTheEndOfTime(t *testing.T) {
 	l := NewTimeline(int(NumAccounts))
 	for l.Turns(math.MaxInt64) {
@@ -201,7 +197,7 @@ func TestTimelineUpToTheEndOfTime(t *testing.T) {
 	}
 }
 
-// Closed before what was recorded, it holds what it would have held then.
+// Closing at an earlier time discards later records.
 func TestTimelineClosedEarlier(t *testing.T) {
 	for _, late := range []int64{11, 15, 900, 5000, 100_000} {
 		l := NewTimeline(1)

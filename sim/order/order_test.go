@@ -110,8 +110,7 @@ func TestMisusePanics(t *testing.T) {
 	}
 }
 
-// Remove finds an item by its key, so a tie would leave the wrong one in the list, and so
-// would a list that does not have the item.
+// Remove searches by key, so a duplicate key or a foreign item would corrupt the list.
 func TestTiesAndForeignItemsPanic(t *testing.T) {
 	a := NewArena(3)
 	l, other := NewList(a), NewList(a)

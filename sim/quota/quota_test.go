@@ -47,7 +47,7 @@ func TestQueuesDoNotShare(t *testing.T) {
 	}
 }
 
-// Usage is what was added and not removed of what is covered, and Fits follows from it.
+// Usage is the net sum of the covered resources, and Fits agrees with it.
 func TestUsageAgainstSums(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 5))
 	spec := Queue{Nominal: Amounts{100, 100, 100, 100}, Covers: [4]bool{true, false, true, true}}
@@ -100,7 +100,7 @@ func TestDescription(t *testing.T) {
 	}
 }
 
-// A choice of flavors takes of each group what the group covers, from its flavor in the choice.
+// Each resource group's requests are charged to the flavor chosen for that group.
 func TestAppendWith(t *testing.T) {
 	group := func(covers [4]bool, flavors ...int32) (g Group) {
 		g.Covers = covers

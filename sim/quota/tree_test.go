@@ -7,8 +7,7 @@ import (
 	"testing"
 )
 
-// naive is the quota tree as one would write it down first: pointers, recursion, nothing
-// kept that can be computed. The tests compare the arrays with it.
+// naive is a recursive reference implementation of the quota tree, without cached values.
 type naive struct {
 	parent   *naive
 	children []*naive
@@ -184,8 +183,7 @@ func compare(t *testing.T, tree *Tree, nodes []*naive) {
 	}
 }
 
-// Whatever is used and given back, within quota or not, the arrays say what the naive tree
-// says, and undoing restores every number.
+// The tree agrees with the reference under any usage, even above quota, and undo restores it.
 func TestTreeAgainstNaive(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 7))
 	for range 300 {
@@ -244,7 +242,7 @@ func TestSimulationsNest(t *testing.T) {
 	}
 }
 
-// A queue may take what it does not lend, what others lend, and no more than it may borrow.
+// A queue may use its unlent quota plus what others lend, up to its borrowing limit.
 func TestLimitsByExample(t *testing.T) {
 	gpu := func(q Quota) []Group {
 		return []Group{{Covers: [4]bool{true}, Flavors: []FlavorQuota{{Quota: [4]Quota{q}}}}}
@@ -278,7 +276,7 @@ func TestLimitsByExample(t *testing.T) {
 	}
 }
 
-// Shares compare as Kueue's floating-point numbers do, roundings and all.
+// Shares compare like Kueue's floats, including their rounding.
 func TestSharesCompareAsInKueue(t *testing.T) {
 	share := func(b, l, w int64) Share { return Share{Borrowed: b, Lendable: l, Weight: w, Borrowing: true} }
 	for _, c := range []struct {

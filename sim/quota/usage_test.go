@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// Who was charged is named once, and what was only tried is not.
+// Each charged queue is visited once. Tentative charges are not.
 func TestEachTouched(t *testing.T) {
 	tree := New(make([]Queue, 3))
 	touched := func() (nodes []int32) {
@@ -27,7 +27,7 @@ func TestEachTouched(t *testing.T) {
 	}
 }
 
-// A share without something is the share when that is given back.
+// ShareWithout equals the share after the usage is released.
 func TestShareWithout(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 7))
 	for range 500 {
@@ -52,7 +52,7 @@ func TestShareWithout(t *testing.T) {
 	}
 }
 
-// Usage adds up in a cohort of queues that keep nothing, and in no other.
+// A cohort is additive only if its queues lend all their quota.
 func TestAdditive(t *testing.T) {
 	lends := func(lending Limit, cohort string) Queue {
 		g := Group{Covers: [4]bool{true}, Flavors: []FlavorQuota{{}}}

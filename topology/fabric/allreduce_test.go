@@ -40,7 +40,7 @@ func TestAllReduceByHand(t *testing.T) {
 		{"two and two, in order", podsOn(8000, 0, 1, 4, 5), 48.4375, host},
 		{"two and two, alternating: the rack is left twice", podsOn(8000, 0, 4, 1, 5), 96.875, rack},
 		{"rank order is a circle", podsOn(8000, 1, 4, 5, 0), 48.4375, host},
-		// m = 2, n = 4: a host is one place of the ring, however its pods are numbered
+		// m = 2, n = 4: the ring visits a host once, regardless of pod order
 		{"pods of a host that are not neighbours", podsOn(1000, 0, 4, 0, 4), 100, host},
 	}
 	f := compile(t, bare(), regular(t, "rack host", 2, 4), oversubscribed("rack", 4))
@@ -135,8 +135,8 @@ func TestHops(t *testing.T) {
 	}
 }
 
-// Small messages follow a0 + S/b0, large ones a1 above their bandwidth; but no line goes
-// past what a slow uplink allows.
+// Small messages take a0 + S/b0 and large ones a1 plus the bandwidth term. Neither beats a slow
+// uplink.
 func TestLatencyLines(t *testing.T) {
 	c := regular(t, "rack host", 2, 4)
 	tests := []struct {
@@ -161,7 +161,7 @@ func TestLatencyLines(t *testing.T) {
 	}
 }
 
-// The host level's own figures are those of its NICs.
+// Settings of the host level apply to the NICs.
 func TestHostLevelScalesNICs(t *testing.T) {
 	c := regular(t, "rack host", 2, 4)
 	f := compile(t, bare(), c, map[string]Level{"host": {Oversubscription: 2, Efficiency: 0.5}})
@@ -216,7 +216,7 @@ func kappaOf(c *topology.Cluster, pods []Pod, domain int32) int {
 	in := func(p Pod) bool {
 		return p.Node >= c.Domains[domain].First && p.Node < c.Domains[domain].Last
 	}
-	var hosts []Pod // the ring visits a host once, where its first pod stands
+	var hosts []Pod // the ring visits a host once, at its first pod
 	for _, p := range pods {
 		if !slices.ContainsFunc(hosts, func(h Pod) bool { return h.Node == p.Node }) {
 			hosts = append(hosts, p)
@@ -231,7 +231,7 @@ func kappaOf(c *topology.Cluster, pods []Pod, domain int32) int {
 	return kappa
 }
 
-// slowAllReduce is the formula of the package's doc, word for word.
+// slowAllReduce is a literal implementation of the formula in doc.go.
 func slowAllReduce(f *Fabric, pods []Pod, bytes int64) float64 {
 	c, p, size := f.cluster, f.profile, float64(bytes)
 	used := map[int32]float64{}
@@ -279,7 +279,7 @@ func TestAgainstSlowFormula(t *testing.T) {
 	rng := rand.New(rand.NewPCG(3, 4))
 	c := regular(t, "zone rack host", 2, 3, 4)
 	f := compile(t, h100(t), c, map[string]Level{"zone": {16, 0.7, 0, 0}, "rack": {3, 0.9, 0, 0}})
-	s := NewScratch(f) // one for all: what a call leaves behind would show
+	s := NewScratch(f) // shared, to expose stale state
 	for range 5000 {
 		pods, bytes := randomGang(rng, c), randomSize(rng)
 		got := float64(f.AllReduce(s, pods, bytes).Nanos)
@@ -323,7 +323,7 @@ func TestMonotone(t *testing.T) {
 	}
 }
 
-// The more levels a ring crosses the longer it takes, with the same hosts in number.
+// For a fixed host count, crossing more levels takes longer.
 func TestMonotoneInLevels(t *testing.T) {
 	rng := rand.New(rand.NewPCG(21, 22))
 	c := regular(t, "zone block rack host", 2, 2, 2, 4)
@@ -380,7 +380,7 @@ func TestRankOrder(t *testing.T) {
 	}
 }
 
-// All bandwidths times k and all latencies over k: all times over k.
+// Multiplying bandwidths by k and dividing latencies by k divides all times by k.
 func TestScale(t *testing.T) {
 	rng := rand.New(rand.NewPCG(9, 10))
 	c := regular(t, "rack host", 3, 4)
@@ -401,7 +401,7 @@ func TestScale(t *testing.T) {
 	}
 }
 
-// What no int64 holds stays at the largest.
+// Times saturate at MaxInt64.
 func TestSaturates(t *testing.T) {
 	f := compile(t, bare(), regular(t, "rack host", 2, 1), oversubscribed("rack", 1e15))
 	if got := f.AllReduce(NewScratch(f), podsOn(8000, 0, 1), math.MaxInt64); got != (Cost{math.MaxInt64, 0}) {

@@ -6,10 +6,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Alone compiles a profile for hosts that nobody else uses, packed in the platform's NVLink
-// domains and under the switches that the profile says they have, and puts a gang on them
-// that fills so many GPUs of each: what a benchmark of collectives runs on. The levels are
-// pod, leaf and host.
+// Alone builds a dedicated benchmark cluster with the levels pod, leaf and host, packed into the
+// profile's NVLink domains and tiers. It returns the fabric and one pod of gpus GPUs per host.
 func Alone(p Profile, hosts, gpus int) (*Fabric, []Pod, error) {
 	together, most := max(1, p.DomainHosts), p.HostGPUs()
 	if hosts < 1 || gpus < 1 || gpus > most {
@@ -52,7 +50,7 @@ func SweepSizes() []int64 {
 	return sizes
 }
 
-// Measure is a benchmark of a collective on hosts of their own; see Alone.
+// Measure returns the cost of a collective at each size on the cluster of [Alone].
 func Measure(p Profile, op Collective, hosts, gpus int, sizes []int64) ([]Point, error) {
 	f, pods, err := Alone(p, hosts, gpus)
 	if err != nil {

@@ -2,8 +2,7 @@ package fabric
 
 import "testing"
 
-// Domains of a benchmark are packed under the profile's switches: a ring that leaves one
-// of them is as fast as its uplink lets it be.
+// Hosts are packed under the profile's switches, whose uplinks limit the rings that cross them.
 func TestAlone(t *testing.T) {
 	p := bare()
 	p.Tiers = [MaxTiers]Tier{{Hosts: 4, Oversubscription: 1}, {Hosts: 8, Oversubscription: 32}}
@@ -35,7 +34,7 @@ func TestAlone(t *testing.T) {
 	}
 }
 
-// A bound per host counts where the ring leaves a domain of the level, and only there.
+// A per-host cap applies only if the ring leaves a domain of its level.
 func TestHostBound(t *testing.T) {
 	f := compile(t, bare(), regular(t, "rack host", 2, 4), map[string]Level{"rack": {Oversubscription: 1, Efficiency: 1, HostGBps: 12.5}})
 	s := NewScratch(f)
@@ -59,9 +58,7 @@ func TestHostBound(t *testing.T) {
 	}
 }
 
-// A level's latency is paid by the steps of a ring that crosses it: an all-reduce over m
-// domains goes log2 m there and back, by small messages as by large ones, and at the best
-// place where that crosses it too.
+// A crossed level adds its latency 2 log2 m times, for any message size and also in Best.
 func TestLevelLatency(t *testing.T) {
 	p := bare()
 	p.Inter.A0, p.Inter.B0 = 10, 1

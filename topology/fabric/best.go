@@ -7,30 +7,28 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// bounds is what a cluster can hold at best, whatever the gang.
+// bounds holds the cluster's capacity limits, which are independent of the gang.
 type bounds struct {
-	kinds  []kind
-	plain  bool          // every domain has hosts of one size: kinds have room in their order
+	kinds  []domainKind
+	plain  bool          // every domain is one host, so kinds are also sorted by pod capacity
 	levels []levelBounds // by topology level, above the host only
 }
 
-// kind is a number of NVLink domains with the same hosts. Kinds are in descending order of
-// their GPUs.
-type kind struct {
-	gpus  int64  // milli-GPU of a domain
-	hosts []size // descending
+// domainKind counts identical NVLink domains. Kinds are sorted by descending GPUs.
+type domainKind struct {
+	gpus  int64       // milli-GPU of a domain
+	hosts []hostGroup // descending
 	count int64
 }
 
-// size is a number of hosts with so many milli-GPU each.
-type size struct{ gpus, hosts int64 }
+// hostGroup counts hosts with equal milli-GPU.
+type hostGroup struct{ gpus, hosts int64 }
 
-// room is how many pods the domains of a kind take each.
-type room struct{ pods, domains int64 }
+// podCapacity is the number of pods that fit in each domain of a kind.
+type podCapacity struct{ pods, domains int64 }
 
-// levelBounds says what the k fullest domains of a level hold: nvlink[k-1] NVLink domains
-// with GPUs, gpus[k-1] milli-GPU. uplinks is sorted in descending order. The three orders may
-// differ on a mixed cluster, which keeps each of them a bound.
+// levelBounds bounds any k domains of a level: nvlink[k-1] NVLink domains with GPUs and gpus[k-1]
+// milli-GPU. uplinks is descending. Each is sorted separately to remain a bound on mixed clusters.
 type levelBounds struct {
 	nvlink, gpus []int64
 	uplinks      []float64
@@ -39,7 +37,7 @@ type levelBounds struct {
 func newBounds(f *Fabric) bounds {
 	c := f.cluster
 	b := bounds{kinds: kindsOf(f)}
-	b.plain = !slices.ContainsFunc(b.kinds, func(k kind) bool { return len(k.hosts) > 1 || k.hosts[0].hosts > 1 })
+	b.plain = !slices.ContainsFunc(b.kinds, func(k domainKind) bool { return len(k.hosts) > 1 || k.hosts[0].hosts > 1 })
 	domains, gpus := make([]int64, len(c.Domains)), make([]int64, len(c.Domains))
 	seen := make([]bool, f.domains)
 	for i := range c.Nodes {
@@ -65,7 +63,7 @@ func newBounds(f *Fabric) bounds {
 }
 
 // kindsOf groups the NVLink domains by the sizes of their hosts.
-func kindsOf(f *Fabric) []kind {
+func kindsOf(f *Fabric) []domainKind {
 	hosts := make([][]int64, f.domains)
 	for i := range f.cluster.Nodes {
 		if g := f.cluster.Nodes[i].Allocatable[topology.GPU]; g > 0 {
@@ -79,13 +77,13 @@ func kindsOf(f *Fabric) []kind {
 	slices.SortStableFunc(hosts, func(a, b []int64) int {
 		return cmp.Or(cmp.Compare(sum(b), sum(a)), slices.Compare(b, a))
 	})
-	var kinds []kind
+	var kinds []domainKind
 	for d := range hosts {
 		if len(hosts[d]) == 0 {
 			continue
 		}
 		if d == 0 || !slices.Equal(hosts[d], hosts[d-1]) {
-			kinds = append(kinds, kind{gpus: sum(hosts[d]), hosts: equalHosts(hosts[d])})
+			kinds = append(kinds, domainKind{gpus: sum(hosts[d]), hosts: equalHosts(hosts[d])})
 		}
 		kinds[len(kinds)-1].count++
 	}
@@ -93,11 +91,11 @@ func kindsOf(f *Fabric) []kind {
 }
 
 // equalHosts counts equal hosts of a descending list.
-func equalHosts(hosts []int64) []size {
-	var sizes []size
+func equalHosts(hosts []int64) []hostGroup {
+	var sizes []hostGroup
 	for _, g := range hosts {
 		if n := len(sizes); n == 0 || sizes[n-1].gpus != g {
-			sizes = append(sizes, size{gpus: g})
+			sizes = append(sizes, hostGroup{gpus: g})
 		}
 		sizes[len(sizes)-1].hosts++
 	}
@@ -136,18 +134,14 @@ func runningSum(v []int64) []int64 {
 	return v
 }
 
-// Best returns the cost for pods of the given milli-GPU at the best place of the empty
-// cluster: in the fewest NVLink domains, evenly over them, those in the fewest domains of
-// each level above, ranks ordered by topology, pipeline stages side by side in places of
-// their own.
+// Best returns the cost for pods of the given milli-GPU at their ideal placement on the empty
+// cluster: spread evenly over the fewest NVLink domains, in the fewest domains of each level, with
+// ranks in topology order and pipeline stages placed separately.
 //
-// It is a bound, not a search: fewest domains and evenness are what counting says no
-// placement can beat. For equal pods, and for pods that fill domains plus a rest, some
-// placement meets it exactly. On a cluster whose NVLink domains are alike no placement costs
-// less. With several sizes the shape is taken on the largest, and a placement on smaller
-// ones, which share their NICs among fewer GPUs, may cost less: callers that divide by it
-// hold the ratio at 1. A gang larger than the cluster is costed as if the whole cluster
-// held it.
+// It is a counting bound, not a search. Some placement attains it for equal pods, and for pods that
+// fill domains plus a remainder. If all NVLink domains are identical, no placement costs less.
+// Otherwise it uses the largest, and smaller domains may cost less because fewer GPUs share their
+// NICs, so callers clamp the slowdown at 1. An oversized gang is costed on the whole cluster.
 //
 // It takes O(pods log pods) and allocates only to grow the scratch.
 func (f *Fabric) Best(s *Scratch, podGPUs []int32, t Traffic) Cost {
@@ -160,12 +154,11 @@ func (f *Fabric) BestAllReduce(s *Scratch, podGPUs []int32, bytes int64) Cost {
 	return f.Best(s, podGPUs, Traffic{Bytes: bytes})
 }
 
-// BestTime is Best where there is no scratch at hand, in ns.
+// BestTime returns the nanoseconds of Best, using a temporary scratch.
 func (f *Fabric) BestTime(podGPUs []int32, t Traffic) int64 {
 	return f.Best(&Scratch{}, podGPUs, t).Nanos
 }
 
-// bestShape is the shape of the pods at their best place.
 func (f *Fabric) bestShape(s *Scratch, podGPUs []int32, t *Traffic) shape {
 	var sh shape
 	var total int64
@@ -179,7 +172,7 @@ func (f *Fabric) bestShape(s *Scratch, podGPUs []int32, t *Traffic) shape {
 	}
 	slices.Sort(s.sizes)
 	slices.Reverse(s.sizes)
-	tensor, stages, copies := t.cut(sh.ranks)
+	tensor, stages, copies := t.parallelism(sh.ranks)
 	if total == 0 {
 		return sh
 	}
@@ -196,8 +189,7 @@ func (f *Fabric) bestShape(s *Scratch, podGPUs []int32, t *Traffic) shape {
 	return sh
 }
 
-// longestStage is how many domains of the m a stage needs at least: its share of them, and
-// room for its ranks.
+// longestStage returns a lower bound on the domains, out of m, of the longest pipeline stage.
 func (f *Fabric) longestStage(m, ranks, stages int64) int64 {
 	if stages == 1 {
 		return m
@@ -206,8 +198,8 @@ func (f *Fabric) longestStage(m, ranks, stages int64) int64 {
 	return min(m, max((m+stages-1)/stages, (stage+most-1)/most))
 }
 
-// nicsAtBest sets B_dom of a bundle, of which a share leaves each of m domains with so many
-// milli-GPU, and returns the hosts there are to a bundle.
+// nicsAtBest sets B_dom for m domains that each hold even milli-GPU and send a share of the bundle.
+// It returns the hosts per bundle.
 func (f *Fabric) nicsAtBest(sh *shape, even, m int64, share float64) float64 {
 	k := f.best.kindOf(m)
 	even, full := min(even, k.gpus), k.hosts[0].gpus
@@ -215,9 +207,8 @@ func (f *Fabric) nicsAtBest(sh *shape, even, m int64, share float64) float64 {
 	return float64((even+full-1)/full) / share
 }
 
-// fewestDomains returns how many NVLink domains the pods need at least. Sizes are in
-// descending order. The largest j pods need as many as j pods of the smallest among them;
-// and all need the room for their total.
+// fewestDomains returns a lower bound on the NVLink domains needed for s.sizes, which is
+// descending. The total must fit, and so must j copies of the j-th largest pod.
 func (b *bounds) fewestDomains(s *Scratch, total int64) int64 {
 	m := b.domainsFor(s, total, 1)
 	for i, size := range s.sizes {
@@ -225,20 +216,20 @@ func (b *bounds) fewestDomains(s *Scratch, total int64) int64 {
 			m = max(m, b.domainsFor(s, int64(i+1), size))
 		}
 	}
-	return min(m, int64(len(s.sizes))) // pods that exceed every host still are one each
+	return min(m, int64(len(s.sizes))) // an oversized pod still needs only one
 }
 
-// domainsFor returns how many domains count pods of a size need, the roomiest first.
+// domainsFor returns how many domains count pods of a size need, largest capacity first.
 func (b *bounds) domainsFor(s *Scratch, count, size int64) int64 {
-	s.rooms = s.rooms[:0]
+	s.capacities = s.capacities[:0]
 	for i := range b.kinds {
-		s.rooms = append(s.rooms, room{b.kinds[i].room(size), b.kinds[i].count})
+		s.capacities = append(s.capacities, podCapacity{b.kinds[i].capacity(size), b.kinds[i].count})
 	}
 	if !b.plain {
-		slices.SortStableFunc(s.rooms, func(a, b room) int { return cmp.Compare(b.pods, a.pods) })
+		slices.SortStableFunc(s.capacities, func(a, b podCapacity) int { return cmp.Compare(b.pods, a.pods) })
 	}
 	var domains int64
-	for _, r := range s.rooms {
+	for _, r := range s.capacities {
 		if r.pods*r.domains >= count {
 			return domains + (count+r.pods-1)/r.pods
 		}
@@ -248,8 +239,7 @@ func (b *bounds) domainsFor(s *Scratch, count, size int64) int64 {
 	return domains
 }
 
-// room returns how many pods of a size a domain takes.
-func (k *kind) room(size int64) int64 {
+func (k *domainKind) capacity(size int64) int64 {
 	var pods int64
 	for _, h := range k.hosts {
 		pods += h.hosts * podsPerHost(h.gpus, size)
@@ -268,7 +258,7 @@ func podsPerHost(gpus, size int64) int64 {
 }
 
 // kindOf returns the kind of the m-th largest domain.
-func (b *bounds) kindOf(m int64) *kind {
+func (b *bounds) kindOf(m int64) *domainKind {
 	i := 0
 	for ; i+1 < len(b.kinds) && m > b.kinds[i].count; i++ {
 		m -= b.kinds[i].count
@@ -276,9 +266,8 @@ func (b *bounds) kindOf(m int64) *kind {
 	return &b.kinds[i]
 }
 
-// evenest returns the most milli-GPU that the emptiest of m domains can have of the gang.
-// The largest j pods are in at most j of them, so the other m-j share at most the rest; and
-// what a domain has is a multiple of what divides all pods.
+// evenest bounds the gang's milli-GPU in the emptiest of m domains. The largest j pods occupy at
+// most j domains, so the other m-j share the rest, in multiples of the pod sizes' GCD.
 func evenest(sizes []int64, total, m int64) int64 {
 	var unit int64
 	for _, size := range sizes {
@@ -299,8 +288,8 @@ func gcd(a, b int64) int64 {
 	return a
 }
 
-// fewestCrossings adds the uplinks that a stage of so many milli-GPU must cross. One that
-// needs k > 1 domains of a level leaves each of them once, the k-th best at the least.
+// fewestCrossings adds the uplinks that a stage of total milli-GPU must cross. A stage that spans k
+// > 1 domains leaves each once, so it is no faster than the k-th best uplink.
 func (f *Fabric) fewestCrossings(sh *shape, total int64) {
 	for l := f.cluster.HostLevel() - 1; l >= 0; l-- {
 		b := &f.best.levels[l]
@@ -313,8 +302,7 @@ func (f *Fabric) fewestCrossings(sh *shape, total int64) {
 	}
 }
 
-// firstAtLeast returns the index of the first running sum that reaches want, or, if none
-// does, that reaches all there is.
+// firstAtLeast returns the index of the first running sum that reaches min(want, total).
 func firstAtLeast(sums []int64, want int64) int {
 	i, _ := slices.BinarySearch(sums, min(want, sums[len(sums)-1]))
 	return i

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// The ideal of one gang is the cost of one placement that can be named.
+// Best equals the cost of a known optimal placement.
 func TestBestIsThisPlacement(t *testing.T) {
 	// Two zones of two racks of three hosts: nodes 0-2, 3-5 | 6-8, 9-11.
 	tests := []struct {
@@ -95,8 +95,7 @@ func place(c *topology.Cluster, sizes []int32, visit func([]Pod)) {
 	next(0)
 }
 
-// Over all placements of a small gang on a small cluster of equal hosts, none is better
-// than the best, and for equal pods one is as good.
+// On identical hosts no placement beats Best, and for equal pods one attains it.
 func TestBestOverAllPlacements(t *testing.T) {
 	c := regularOf(t, 4, "rack host", 2, 3)
 	gangs := [][]int32{
@@ -148,7 +147,7 @@ func randomPlacement(rng *rand.Rand, c *topology.Cluster) []Pod {
 	return pods
 }
 
-// No placement on equal hosts beats the best, be the racks of one size or not.
+// No placement on identical hosts beats Best, even with uneven racks.
 func TestBestIsALowerBound(t *testing.T) {
 	rng := rand.New(rand.NewPCG(11, 12))
 	rack := func(hosts int) []int64 { return slices.Repeat([]int64{8}, hosts) }
@@ -174,8 +173,8 @@ func TestBestIsALowerBound(t *testing.T) {
 	}
 }
 
-// Uneven racks: the gang takes the largest, and what it must cross is the smallest of the
-// fewest. Rack uplinks are 20:1, so 2 GB/s per host.
+// The gang uses the largest racks and is limited by the smallest one used. Uplinks are 20:1, so 2
+// GB/s per host.
 func TestBestOnUnevenRacks(t *testing.T) {
 	c := racksOf(t, []int64{8}, []int64{8, 8, 8, 8}, []int64{8, 8})
 	f := compile(t, bare(), c, oversubscribed("rack", 20))
@@ -247,7 +246,7 @@ func ExampleFabric_BestAllReduce() {
 	f, _ := New(profile, cluster, map[string]Level{"rack": {Oversubscription: 8, Efficiency: 1}})
 
 	scratch := NewScratch(f)
-	pods := []Pod{{0, 8000}, {4, 8000}, {1, 8000}, {5, 8000}} // two racks, in turns
+	pods := []Pod{{0, 8000}, {4, 8000}, {1, 8000}, {5, 8000}} // alternating between two racks
 	actual := f.AllReduce(scratch, pods, 16_100_000_000)      // gradients of 8 billion parameters
 	best := f.BestAllReduce(scratch, []int32{8000, 8000, 8000, 8000}, 16_100_000_000)
 	fmt.Printf("%d ms at the %s, at best %d ms\n", actual.Nanos/1e6, cluster.Levels[actual.Level], best.Nanos/1e6)

@@ -2,8 +2,8 @@ package fabric
 
 import "math/bits"
 
-// Collective is what the ranks do together. Its size S is that of the whole array: what
-// a rank has before a reduce-scatter, and after an all-gather.
+// Collective is a collective operation. Its size S is that of the whole array, which a rank holds
+// before a reduce-scatter and after an all-gather.
 type Collective uint8
 
 // The collectives. An all-reduce is a reduce-scatter and an all-gather. FullyShard is what a
@@ -16,27 +16,25 @@ const (
 	FullyShard
 )
 
-// Collectives are the names nccl-tests has for those it measures, by their number.
+// Collectives holds the nccl-tests names, indexed by Collective.
 var Collectives = []string{"all_reduce", "reduce_scatter", "all_gather"}
 
-// Traffic is what a gang exchanges in one step of training. A model that is cut by tensor
-// and pipeline parallelism is cut over Tensor x Pipeline ranks; as often as the gang holds a
-// whole copy, so many ranks hold the same part and exchange it. Ranks are numbered by part
-// of a layer first, then by copy, then by stage, as Megatron numbers them. What the parts of
-// one copy send to each other is not counted.
+// Traffic is a gang's data-parallel communication in one training step. One model replica spans
+// Tensor x Pipeline ranks, and ranks that hold the same shard exchange it. As in Megatron, ranks
+// are numbered by tensor shard, then replica, then stage. Traffic within a replica is ignored.
 type Traffic struct {
 	Collective       Collective
-	Bytes            int64 // of the array that one rank holds: its part of the model's
+	Bytes            int64 // size of one rank's shard
 	Tensor, Pipeline int32 // 0 is 1
 }
 
-// cut returns tensor and pipeline parallelism and how many ranks hold the same part.
-func (t *Traffic) cut(ranks int64) (tensor, stages, copies int64) {
+// parallelism returns the tensor, pipeline and data-parallel degrees.
+func (t *Traffic) parallelism(ranks int64) (tensor, stages, copies int64) {
 	tensor, stages = max(1, int64(t.Tensor)), max(1, int64(t.Pipeline))
 	return tensor, stages, ranks / (tensor * stages)
 }
 
-// Algorithm is how the ranks of several NVLink domains go about it.
+// Algorithm is the collective algorithm between NVLink domains.
 type Algorithm uint8
 
 const (
@@ -51,23 +49,23 @@ const (
 	Hierarchical
 	// InNetwork lets switches add (SHARP): each byte is sent up once.
 	InNetwork
-	// HalvingDoubling halves the vector with partners at doubling distance, nearest first,
-	// so that what leaves a domain is as little as in the hierarchical form, in fewer steps.
+	// HalvingDoubling exchanges halves with partners at doubling distances, nearest first. It sends
+	// as much as Hierarchical in fewer steps.
 	HalvingDoubling
-	// Direct is the exchange of all with all: each rank sends a piece to every other, so the
-	// ranks of a domain send together as much as there are of them.
+	// Direct sends a piece from each rank to every other, so a domain's traffic grows with its
+	// ranks.
 	Direct
 	numAlgorithms
 )
 
-// Algorithms are the names of the algorithms, by their number.
+// Algorithms holds the names, indexed by Algorithm.
 var Algorithms = []string{"ring", "tree", "hierarchical", "in-network", "halving-doubling", "direct"}
 
 // String returns the algorithm's name.
 func (a Algorithm) String() string { return Algorithms[a] }
 
-// passes is how many collectives of half an all-reduce each make up the traffic, and one
-// of them. An all-reduce is one of its own: over two domains it is less than its halves.
+// passes decomposes op into repetitions of a basic collective. An all-reduce is not split, because
+// over two domains it costs less than its halves.
 func passes(op Collective) (int64, Collective) {
 	if op == FullyShard {
 		return 3, AllGather
@@ -75,9 +73,8 @@ func passes(op Collective) (int64, Collective) {
 	return 1, op
 }
 
-// BusFactor is what nccl-tests multiplies the algorithm bandwidth S/t with, so that the
-// result can be compared with what links are rated at: 2(n-1)/n, half of it for a
-// reduce-scatter or an all-gather.
+// BusFactor converts algorithm bandwidth S/t to bus bandwidth, as in nccl-tests: 2(n-1)/n for an
+// all-reduce, and half that for a reduce-scatter or all-gather.
 func BusFactor(op Collective, n int64) float64 {
 	switch op {
 	case AllReduce:
@@ -93,14 +90,14 @@ func ringShare(n int64) float64 { return float64(2*(n-1)) / float64(n) }
 
 // terms are the parts of the formula of the package's doc, in ns.
 type terms struct {
-	private float64 // of the bandwidth term, what nobody else can slow: domain, NICs, bound per host
-	level   int8    // which of them it is
+	private float64 // bandwidth term of unshared links: NVLink, NICs, per-host cap
+	level   int8    // bottleneck of private
 	sent    float64 // bytes that the rings of a stage send from a domain to the next; 0 within one
-	small   float64 // the line of small messages
-	latency float64 // what a large message takes above its bandwidth
+	small   float64 // time under the small-message protocol
+	latency float64 // added to the bandwidth term of a large message
 }
 
-// termsOf costs a shape. Its traffic has copies, more than one.
+// termsOf requires more than one replica.
 func (f *Fabric) termsOf(t *Traffic, sh *shape) terms {
 	count, op := passes(t.Collective)
 	times, size := float64(count), float64(count)*float64(t.Bytes)
@@ -108,7 +105,7 @@ func (f *Fabric) termsOf(t *Traffic, sh *shape) terms {
 	line, hops, far := f.profile.Intra, 0.0, 0.0
 	if sh.domains > 1 {
 		line, hops = f.profile.Inter, float64(times*f.hops(op, sh.domains))
-		far = float64(float64(count*ways(op)*logSteps(sh.domains)) * sh.delay)
+		far = float64(float64(count*phases(op)*logSteps(sh.domains)) * sh.delay)
 		out.sent = size * f.phi(op, sh) * float64(max(1, t.Tensor))
 		if t := out.sent / sh.nics; t > out.private {
 			out.private, out.level = t, int8(f.cluster.HostLevel())
@@ -135,8 +132,8 @@ func (f *Fabric) cost(t *Traffic, sh *shape) Cost {
 	return Cost{ceilNanos(max(bw, min(terms.small, terms.latency+bw))), level}
 }
 
-// busBandwidth is B_N. Over links from each GPU to each other a gang that has some of a
-// domain's GPUs has as many of its links; behind a switch it has all the bandwidth.
+// busBandwidth returns B_N. In a mesh it scales with the peers that the gang uses; with a switch it
+// is constant.
 func (f *Fabric) busBandwidth(sh *shape) float64 {
 	if !f.profile.Mesh || sh.inside < 2 {
 		return f.profile.DomainBusBW
@@ -162,7 +159,7 @@ func (f *Fabric) phi(op Collective, sh *shape) float64 {
 	case Direct:
 		return BusFactor(op, sh.domains) * float64(sh.ranks) / float64(sh.domains)
 	}
-	return BusFactor(op, sh.ranks) // NCCL has no tree for the others: they go round the ring
+	return BusFactor(op, sh.ranks) // NCCL uses a ring for the other collectives
 }
 
 // hops is the latency of the steps between m domains in nanoseconds.
@@ -176,11 +173,11 @@ func (f *Fabric) hops(op Collective, m int64) float64 {
 	default:
 		steps = m - 1
 	}
-	return float64(float64(ways(op)*steps) * (f.profile.HopMicros * 1000))
+	return float64(float64(phases(op)*steps) * (f.profile.HopMicros * 1000))
 }
 
-// ways is how often a collective goes through its steps: an all-reduce there and back.
-func ways(op Collective) int64 {
+// phases is 2 for an all-reduce, which scatters and gathers, and otherwise 1.
+func phases(op Collective) int64 {
 	if op == AllReduce {
 		return 2
 	}

@@ -5,21 +5,19 @@ import (
 	"slices"
 )
 
-// Contention is what the jobs on a fabric do to each other, on average over time: on every
-// uplink a job meets each other job as often as that one is on the network.
+// Contention is the fluid model of shared uplinks. A job sees each other job's traffic weighted by
+// that job's duty cycle d, the fraction of its step spent communicating.
 //
 //	X_j = time of an all-reduce with the bandwidth term
 //	      max( private, max over pools of V_j (kappa_j + sum over others of d_k kappa_k) / C )
 //	d_k = X_k / step of k
 //
-// It is solved in integers, X in ns rounded up and d in 2^-32 rounded down, from below to
-// the least fixed point. Every step up is monotone, so the result depends neither on the
-// order of the updates nor on what happened before: an arrival goes on from where the
-// others are, which is below; a departure sends everyone it could have slowed back to the
-// idle time. (Real numbers would have one fixed point only: Yates, IEEE JSAC 13(7), 1995.)
+// Solve iterates upwards to the least fixed point, with X in ns rounded up and d in 2^-32 rounded
+// down. Updates are monotone, so the result is independent of their order and of history: an
+// arrival continues from the current values, and a departure resets every job it could have slowed.
+// Over the reals the fixed point is unique (Yates, IEEE JSAC 13(7), 1995).
 //
-// A pool that its jobs cannot fill at the speed of their private links is left out: it
-// slows nobody. So only jobs that meet on pools that bind are looked at.
+// Pools that their jobs cannot saturate at private-link speed are skipped.
 type Contention struct {
 	fabric  *Fabric
 	slotOf  []int32 // by job; -1 is not on the fabric
@@ -29,8 +27,8 @@ type Contention struct {
 
 	round   uint32
 	dirty   []int32 // pools whose load changed
-	turn    []int32 // those of the present round
-	touched []int32 // slots that may have another time than was reported
+	current []int32 // dirty pools of the current round
+	touched []int32 // slots whose time may differ from the reported one
 	changed []int32
 	stack   []int32
 }
@@ -43,15 +41,15 @@ type member struct {
 	time     int64 // X
 	duty     uint64
 	level    int8
-	reported int64 // what the last Solve said
+	reported int64 // time at the last Solve
 	round    uint32
 	touched  bool
 	inStack  bool
 }
 
-// pool is the uplink of a domain. The order of its members is of no meaning.
+// pool is the uplink of a domain. Its members are unordered.
 type pool struct {
-	members []seat
+	members []useRef
 	kappa   int64  // of all members, in 1/kappaOne
 	load    uint64 // sum of kappa x duty
 	tight   uint64 // the largest tightness of a member
@@ -59,12 +57,12 @@ type pool struct {
 	dirty   bool
 }
 
-// seat is a member and which of its uses the pool is.
-type seat struct {
+// useRef identifies a member's use of a pool.
+type useRef struct {
 	slot, use int32
 }
 
-// NewContention is an idle fabric for so many jobs.
+// NewContention returns an idle fabric for job indices below jobs.
 func NewContention(f *Fabric, jobs int) *Contention {
 	c := &Contention{fabric: f, slotOf: make([]int32, jobs), pools: make([]pool, len(f.uplink))}
 	for j := range c.slotOf {
@@ -76,7 +74,7 @@ func NewContention(f *Fabric, jobs int) *Contention {
 // Has reports whether a job is on the fabric.
 func (c *Contention) Has(job int32) bool { return c.slotOf[job] >= 0 }
 
-// AllReduce is what a job's all-reduce takes, and what binds it, as of the last Solve.
+// AllReduce returns a job's communication time and bottleneck as of the last Solve.
 func (c *Contention) AllReduce(job int32) Cost {
 	m := &c.members[c.slotOf[job]]
 	return Cost{m.time, m.level}
@@ -84,24 +82,24 @@ func (c *Contention) AllReduce(job int32) Cost {
 
 // Add puts a job on the fabric. The load is copied.
 func (c *Contention) Add(job int32, l *Load, step Step) {
-	slot := c.take()
+	slot := c.allocSlot()
 	c.slotOf[job] = slot
 	m := &c.members[slot]
 	uses := append(m.load.uses[:0], l.uses...)
 	*m = member{job: job, load: *l, step: step, reported: -1, round: m.round}
 	m.load.uses = uses
-	m.rest()
+	m.reset()
 	c.touch(slot)
 	for i := range uses {
 		u := &uses[i]
 		p := &c.pools[u.pool]
 		u.at = int32(len(p.members))
-		p.members = append(p.members, seat{slot, int32(i)})
+		p.members = append(p.members, useRef{slot, int32(i)})
 		p.kappa += int64(u.kappa)
 		p.load += uint64(u.kappa) * m.duty
 		p.tight = max(p.tight, u.tightness(l.private))
 		if p.binds = p.canBind(); p.binds {
-			c.soil(u.pool)
+			c.markDirty(u.pool)
 		}
 	}
 }
@@ -145,7 +143,7 @@ func (p *pool) canBind() bool {
 	return len(p.members) > 1 && (hi > 0 || lo > fullDuty*kappaOne)
 }
 
-func (c *Contention) take() int32 {
+func (c *Contention) allocSlot() int32 {
 	if n := len(c.free); n > 0 {
 		slot := c.free[n-1]
 		c.free = c.free[:n-1]
@@ -155,8 +153,8 @@ func (c *Contention) take() int32 {
 	return int32(len(c.members) - 1)
 }
 
-// rest puts a member at its idle time.
-func (m *member) rest() {
+// reset restores the member's uncontended time.
+func (m *member) reset() {
 	m.time, m.level = m.load.Idle.Nanos, m.load.Idle.Level
 	m.duty = m.step.duty(m.time)
 }
@@ -168,16 +166,14 @@ func (c *Contention) touch(slot int32) {
 	}
 }
 
-// soil notes that the load of a pool changed.
-func (c *Contention) soil(pool int32) {
+func (c *Contention) markDirty(pool int32) {
 	if p := &c.pools[pool]; !p.dirty {
 		p.dirty = true
 		c.dirty = append(c.dirty, pool)
 	}
 }
 
-// resetComponent sends everyone to the idle time whom a member can have slowed: who shares
-// a binding pool with it, and so on.
+// resetComponent resets every member connected to slot through pools that can saturate.
 func (c *Contention) resetComponent(slot int32) {
 	c.stack = append(c.stack[:0], slot)
 	c.members[slot].inStack = true
@@ -185,7 +181,7 @@ func (c *Contention) resetComponent(slot int32) {
 		m := &c.members[c.stack[next]]
 		for i := range m.load.uses {
 			if p := &c.pools[m.load.uses[i].pool]; p.binds {
-				c.soil(m.load.uses[i].pool)
+				c.markDirty(m.load.uses[i].pool)
 				c.stackMembers(p)
 			}
 		}
@@ -195,8 +191,8 @@ func (c *Contention) resetComponent(slot int32) {
 		m.inStack = false
 		c.touch(s)
 		before := m.duty
-		m.rest()
-		c.spread(m, before)
+		m.reset()
+		c.updateLoads(m, before)
 	}
 }
 
@@ -209,8 +205,8 @@ func (c *Contention) stackMembers(p *pool) {
 	}
 }
 
-// spread brings the loads of a member's pools up to its duty.
-func (c *Contention) spread(m *member, before uint64) {
+// updateLoads applies a change of the member's duty cycle to its pools.
+func (c *Contention) updateLoads(m *member, before uint64) {
 	if m.duty == before {
 		return
 	}
@@ -218,22 +214,21 @@ func (c *Contention) spread(m *member, before uint64) {
 		u := &m.load.uses[i]
 		c.pools[u.pool].load += uint64(u.kappa) * (m.duty - before) // modulo 2^64, also downwards
 		if c.pools[u.pool].binds {
-			c.soil(u.pool)
+			c.markDirty(u.pool)
 		}
 	}
 }
 
-// Solve goes up to the least fixed point and returns the jobs whose time is another than
-// after the Solve before, in ascending order. Jobs that left are not among them. The slice
-// is reused.
+// Solve iterates to the least fixed point. It returns the present jobs whose time changed since the
+// last call, in ascending order. The slice is reused.
 func (c *Contention) Solve() []int32 {
 	for len(c.dirty) > 0 {
-		c.turn, c.dirty = c.dirty, c.turn[:0]
+		c.current, c.dirty = c.dirty, c.current[:0]
 		c.round++
-		for _, p := range c.turn {
+		for _, p := range c.current {
 			c.pools[p].dirty = false
 		}
-		for _, p := range c.turn {
+		for _, p := range c.current {
 			if c.pools[p].binds {
 				c.visit(&c.pools[p])
 			}
@@ -255,12 +250,12 @@ func (c *Contention) visit(p *pool) {
 			m.time, m.level = t, level
 			m.duty = m.step.duty(t)
 			c.touch(o.slot)
-			c.spread(m, before)
+			c.updateLoads(m, before)
 		}
 	}
 }
 
-// timeOf is X_j for what the others do now.
+// timeOf returns X_j under the current duty cycles of the other jobs.
 func (c *Contention) timeOf(m *member) (int64, int8) {
 	bw, level := m.load.private, m.load.Idle.Level
 	for i := range m.load.uses {

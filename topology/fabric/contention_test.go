@@ -40,7 +40,7 @@ func (s *system) add(pods []Pod, traffic Traffic, step Step) {
 	s.loads = append(s.loads, l)
 }
 
-// times solves the system with the jobs put on in an order.
+// times adds the jobs in the given order and solves.
 func (s *system) times(order []int) []int64 {
 	c := NewContention(s.f, len(s.jobs))
 	for _, j := range order {
@@ -95,7 +95,7 @@ func TestContentionByHand(t *testing.T) {
 	}
 }
 
-// A load knows what the closed form knows.
+// A Load's idle cost equals the closed form.
 func TestLoadIsAllReduce(t *testing.T) {
 	for seed := range uint64(200) {
 		s := randomSystem(t, seed)
@@ -115,8 +115,8 @@ func TestLoadIsAllReduce(t *testing.T) {
 	}
 }
 
-// randomSystem has gangs on random hosts of a tree of two levels, half of them with ranks
-// in the order of the topology, and a third of them with a model that is cut.
+// randomSystem places gangs randomly on a two-level tree. Half have ranks in topology order, and a
+// third use model parallelism.
 func randomSystem(t testing.TB, seed uint64) *system {
 	r := rand.New(rand.NewPCG(seed, 7))
 	p := h100(t)
@@ -153,8 +153,7 @@ func randomSystem(t testing.TB, seed uint64) *system {
 	return s
 }
 
-// Any order of arrivals, with jobs that come and go in between, gives the same bits as the
-// plain iteration of all jobs in rounds, over all pools, whether they can bind or not.
+// Any sequence of arrivals and departures gives exactly the reference's fixed point.
 func TestDeterminismContention(t *testing.T) {
 	for seed := range uint64(120) {
 		s := randomSystem(t, seed)
@@ -189,7 +188,7 @@ func TestDeterminismContention(t *testing.T) {
 	}
 }
 
-// slow is the fixed point by the book: everyone in turn until nothing changes.
+// slow is the reference: it updates every job on every pool until nothing changes.
 func (s *system) slow() []int64 {
 	x := make([]int64, len(s.jobs))
 	for j := range x {
@@ -281,8 +280,7 @@ func (s *system) saturated() []int64 {
 	return out
 }
 
-// k times the bandwidths and a k-th of all times is a k-th of the solution; what rounds up
-// is off by a few nanoseconds.
+// Multiplying bandwidths by k and dividing times by k divides the solution by k, up to rounding.
 func TestContentionScale(t *testing.T) {
 	const k = 4
 	for seed := uint64(0); seed < 60; seed += 2 { // without latencies
@@ -308,8 +306,7 @@ func TestContentionScale(t *testing.T) {
 	}
 }
 
-// A pool at most as loaded as it is fast is left out, and that changes nothing; one job
-// alone binds no pool however often it leaves.
+// Skipping pools that cannot saturate changes nothing. A single job never contends with itself.
 func TestPoolsThatCannotBind(t *testing.T) {
 	s := &system{f: compile(t, bare(), regular(t, "rack host", 2, 4), oversubscribed("rack", 2))}
 	for i := range int32(2) {
@@ -339,7 +336,7 @@ func TestCrossingRoundsUp(t *testing.T) {
 		want   int64
 	}{
 		{1 << 16, kappaOne, 0, 1}, {1<<16 + 1, kappaOne, 0, 2}, {3 << 16, 2 * kappaOne, fullDuty / 2 * kappaOne, 8},
-		{1 << 16, kappaOne, 1, 2}, {2 << 16, kappaOne / 2, 0, 1}, {mostNanos, 1 << 30, 1 << 60, mostNanos},
+		{1 << 16, kappaOne, 1, 2}, {2 << 16, kappaOne / 2, 0, 1}, {maxNanos, 1 << 30, 1 << 60, maxNanos},
 	} {
 		if got := (&use{unit: tt.unit, kappa: tt.kappa}).crossing(tt.others); got != tt.want {
 			t.Errorf("%+v: got %d", tt, got)

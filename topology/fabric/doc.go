@@ -1,11 +1,8 @@
-// Package fabric says how long a gang's all-reduce takes at the place where its pods stand.
+// Package fabric models the time of NCCL collectives for a placed gang.
 //
-// Read profile.go and profiles.go for the figures and their sources, shape.go for the shape
-// of a given placement, collective.go for the formula and its algorithms, best.go for
-// the same gang at its best place on an empty cluster: the ratio of the two is the locality
-// part of a job's all-reduce slowdown. load.go turns a placement into integers, and
-// contention.go solves what gangs do to each other on shared uplinks. dims.go has the forms
-// of regular fabrics that analytical simulators work with; package flow simulates messages.
+// [New] compiles a [Profile] for a cluster. [Fabric.Collect] costs a placement and [Fabric.Best]
+// the ideal one; their ratio is the slowdown due to locality. [Contention] adds the effect of other
+// jobs on shared uplinks.
 //
 // # The model
 //
@@ -23,31 +20,25 @@
 //	         divided by the level's oversubscription, times the efficiencies
 //	kappa_X  how often the ring leaves X; 1 when ranks are ordered by topology
 //
-// The first line is what the links allow; the outer max in the second keeps the line for
-// small messages, a0 + S/b0, from going past a slow uplink.
+// T_bw is the bandwidth term. The outer max keeps the small-message time, a0 + S/b0, from
+// beating a slow uplink.
 //
 // The bandwidth forms are those of NCCL's nccl-tests (doc/PERFORMANCE.md) and its tree over
 // two nodes (nccl-tests issue 196): S bytes leave each node, not 2S, so a fabric must not
 // be judged by two nodes. From three nodes on ring and tree both move about 2S.
 //
-// # Readings
+// # Assumptions
 //
-//   - An NVLink domain is a host, or the hosts that name the same domain (racks of NVL72):
-//     its NICs are those next to the gang's GPUs on all its hosts. It lies inside one domain
-//     of the level above the host.
-//   - Every host with GPUs has the profile's NICs; a host without GPUs has none.
-//   - The NICs next to g of a host's G GPUs are NICs g/G of the set, at least one. The
-//     share is not rounded: three GPUs over half as many NICs count one and a half.
-//   - The transport efficiency is part of C_X as well as of B_dom: it is lost by every byte
-//     wherever it goes, so that a level with oversubscription 1 and efficiency 1 never
-//     binds an ordered gang before its own NICs do.
-//   - Oversubscription and efficiency of the host level apply to the NICs themselves.
-//   - Ranks are in pod order unless the profile says otherwise, and the ring closes from the
-//     last pod to the first. Pods without GPUs (launchers, drivers) take no part. A pod with a
-//     share of a GPU is one rank.
-//   - A model that is cut over T x P ranks has T rings side by side in each of P stages (see
-//     Traffic): n is then the ranks of one ring. The rings of a stage are a bundle, as the
-//     channels of a single ring are: it crosses an uplink once with the bytes of all of them,
-//     and leaves a domain on the NICs next to the ranks there. A domain with fewer ranks than T
-//     carries its part of the bundle, uplinks all of it.
+//   - An NVLink domain is a host, or the hosts with the same domain label (an NVL72 rack), which
+//     must have the same parent. It pools the NICs of its hosts.
+//   - Every host with GPUs has the profile's NICs. Other hosts have none.
+//   - Using g of a host's G GPUs gives the unrounded fraction g/G of its NICs, and at least one.
+//   - Transport efficiency scales both C_X and B_dom, so a non-blocking level never limits a gang
+//     in topology order before its NICs do.
+//   - Oversubscription and efficiency of the host level apply to the NICs.
+//   - Ranks follow pod order unless the profile overrides it, and the ring is closed. Pods without
+//     GPUs have no rank. A pod with a fraction of a GPU has one.
+//   - With tensor parallelism T, each pipeline stage has a bundle of T parallel rings, and n is the
+//     size of one ring. An uplink carries the whole bundle. A domain with fewer than T ranks sends
+//     only its share through its NICs.
 package fabric

@@ -9,19 +9,19 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Level is what is known of the uplinks of a topology level's domains.
+// Level describes the uplinks of a topology level.
 type Level struct {
 	Oversubscription float64 // at least 1: bandwidth of the members over bandwidth of the uplink
 	Efficiency       float64 // share of the uplink that flows reach together, in (0, 1]; below 1 where ECMP hashing collides
-	HostGBps         float64 // the most one host may send out of a domain, whatever the uplink has left; 0 is no bound
-	LatencyMicros    float64 // added to a step between domains of the level, as over a zone's long lines
+	HostGBps         float64 // cap on one host's traffic out of a domain; 0 is none
+	LatencyMicros    float64 // added to each step between domains of the level
 }
 
-// full is a level that nothing is said about.
+// full is the default: a non-blocking level.
 var full = Level{Oversubscription: 1, Efficiency: 1}
 
-// Fabric is a profile compiled for one cluster. It never changes and may be shared by any
-// number of goroutines, each with a Scratch of its own.
+// Fabric is a profile compiled for one cluster. It is immutable and safe for concurrent use with
+// one Scratch per goroutine.
 type Fabric struct {
 	profile Profile
 	cluster *topology.Cluster
@@ -30,15 +30,14 @@ type Fabric struct {
 	caps    []float64 // GB/s that a host may send out of a domain, by level above the host; 0 is no bound
 	delays  []float64 // ns added to a step out of a domain, likewise
 	nvlink  []int32   // NVLink domain by node
-	domains int       // how many there are
+	domains int       // number of NVLink domains
 	// meshGPUs is the GPUs that a full mesh joins: the profile's, or else of the largest domain.
 	meshGPUs int64
 	best     bounds
 }
 
-// New compiles a profile for a cluster. levels holds what is known of levels, by name; of
-// the others the profile's tiers are taken, counted up from the host, and beyond those
-// uplinks are full. The error names the level or the figure that is wrong.
+// New compiles a profile for a cluster. Levels absent from levels use the profile's tiers, counted
+// up from the host, and are non-blocking above those. The error names the invalid level or value.
 func New(p Profile, c *topology.Cluster, levels map[string]Level) (*Fabric, error) {
 	if err := p.Validate(); err != nil {
 		return nil, err
@@ -79,11 +78,10 @@ func (f *Fabric) Joined() bool { return f.domains < len(f.cluster.Nodes) }
 // Uplink returns C_X of a domain above the host, in GB/s per direction.
 func (f *Fabric) Uplink(domain int32) float64 { return f.uplink[domain] }
 
-// share is what is left of the members' bandwidth on the uplink.
+// share returns the uplink's bandwidth as a fraction of its members'.
 func (l Level) share() float64 { return l.Efficiency / l.Oversubscription }
 
-// levelOf returns what is given of a level, or what the profile says of one so far above
-// the host.
+// levelOf returns a level's explicit settings, or else those of the profile's tier.
 func (p *Profile) levelOf(levels map[string]Level, c *topology.Cluster, level int) Level {
 	if l, ok := levels[c.Levels[level]]; ok {
 		return l
@@ -119,9 +117,8 @@ func checkLevels(c *topology.Cluster, levels map[string]Level) error {
 	return nil
 }
 
-// nvlinkDomains numbers the NVLink domains in the order of their first nodes. A node that
-// names none is one by itself. Between the hosts of a domain lies no switch of the tree, so
-// they must be in the same place above the host.
+// nvlinkDomains numbers the NVLink domains in the order of their first nodes. An unlabelled node
+// is its own domain. The hosts of a domain must have the same parent in the topology.
 func nvlinkDomains(c *topology.Cluster) (of []int32, count int, err error) {
 	first := map[string]int32{} // node by domain
 	of = make([]int32, len(c.Nodes))

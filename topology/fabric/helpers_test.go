@@ -69,7 +69,7 @@ func h100(t testing.TB) Profile {
 }
 
 func bare() Profile {
-	fast := Latency{B0: 1e-9} // the line for small messages never wins
+	fast := Latency{B0: 1e-9} // disables the small-message protocol
 	return Profile{Name: "bare", DomainGPUs: 8, DomainBusBW: 100, NICs: 4, NICGBps: 10, NetEfficiency: 1,
 		Intra: fast, Inter: fast}
 }

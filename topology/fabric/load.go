@@ -7,14 +7,13 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric/flow"
 )
 
-// Load is what one gang's all-reduce asks of the fabric: the integers that the sharing of
-// links is computed from. Floats end here.
+// Load is a gang's demand on the fabric, converted to the integers that [Contention] uses.
 type Load struct {
-	Idle Cost // without neighbours
+	Idle Cost // without contention
 
-	private int64 // ns of the bandwidth term where nobody shares: domain, NICs, bounds per host
-	small   int64 // ns of the line for small messages
-	latency int64 // ns on top of the bandwidth term of a large one
+	private int64 // bandwidth term of unshared links in ns: NVLink, NICs, per-host cap
+	small   int64 // ns under the small-message protocol
+	latency int64 // ns added to the bandwidth term of a large message
 	sent    float64
 	uses    []use // uplinks that are crossed, by domain
 }
@@ -27,9 +26,8 @@ type use struct {
 	at    int32 // position among the members of the pool
 }
 
-// Fractions of the integers: unit has 16 binary places, a duty 32, a kappa 8, because those
-// of ranks in random order are expectations. What the rings of all jobs cross of one uplink
-// is below 2^24, the GPUs below it.
+// Fixed-point scales. kappa is fractional because random rank order gives expected values. The
+// crossings of an uplink are bounded by the GPUs below it, fewer than 2^24.
 const (
 	unitBits  = 16
 	fullDuty  = 1 << 32
@@ -37,11 +35,10 @@ const (
 	kappaOne  = 1 << kappaBits
 )
 
-// mostNanos bounds every time here, so that two can be added.
-const mostNanos = 1 << 61
+// maxNanos bounds every time here, so that two can be added.
+const maxNanos = 1 << 61
 
-// Load computes the load of a gang where it stands. It is Collect with a memory of the
-// uplinks; l is overwritten and its memory reused.
+// Load is like Collect but also records the uplinks crossed. It overwrites l and reuses its memory.
 func (f *Fabric) Load(s *Scratch, pods []Pod, t Traffic, l *Load) {
 	s.uses, s.keepUses = l.uses[:0], true
 	sh := f.shapeOf(s, pods, &t)
@@ -68,10 +65,10 @@ func (f *Fabric) Load(s *Scratch, pods []Pod, t Traffic, l *Load) {
 }
 
 func boundNanos(ns float64) int64 {
-	if ns = math.Ceil(ns); ns < mostNanos {
+	if ns = math.Ceil(ns); ns < maxNanos {
 		return int64(ns)
 	}
-	return mostNanos
+	return maxNanos
 }
 
 // timeOf is the time of an all-reduce whose bandwidth term is bw. It never falls below the
@@ -80,22 +77,22 @@ func (l *Load) timeOf(bw int64) int64 {
 	return max(l.Idle.Nanos, bw, min(l.small, l.latency+bw))
 }
 
-// crossing is the bandwidth term on one uplink: own crossings in full, those of others as
-// often as they are there. Rounded up.
+// crossing returns the bandwidth term on one uplink, rounded up. The gang's own crossings count
+// fully; others is weighted by duty cycle.
 func (u *use) crossing(others uint64) int64 {
 	hi, lo := bits.Mul64(uint64(u.unit), uint64(u.kappa)*fullDuty+others)
 	const shift = unitBits + 32 + kappaBits
 	lo, carry := bits.Add64(lo, 1<<shift-1, 0)
 	hi += carry
 	if hi >= 1<<(shift-4) {
-		return mostNanos
+		return maxNanos
 	}
-	return min(mostNanos, int64(hi<<(64-shift)|lo>>shift))
+	return min(maxNanos, int64(hi<<(64-shift)|lo>>shift))
 }
 
-// tightness is the share of the pool that one crossing of the gang takes at the speed of
-// its private links, in 2^-32, rounded up: kappas of jobs with at most this cannot fill
-// the pool while they add up to less than one.
+// tightness returns the fraction of the pool that one crossing uses at private-link speed, in
+// 2^-32, rounded up. A pool cannot saturate while total kappa times the largest tightness is below
+// 1.
 func (u *use) tightness(private int64) uint64 {
 	hi, lo := bits.Mul64(uint64(u.unit), fullDuty>>unitBits)
 	if hi >= uint64(private) {
@@ -108,9 +105,8 @@ func (u *use) tightness(private int64) uint64 {
 	return q
 }
 
-// Edges are the gang's messages as flows: one of each crossing of a bundle over its uplinks,
-// and one that stands for all that cross none. Every edge has a private link, numbered from first on, whose rate is added to
-// capacity. Uplinks are links 2d, their downlinks 2d+1, in the capacities of Links.
+// Edges returns one flow per hop that crosses an uplink, and one for all other hops. Each gets a
+// private link, appended to capacity. As in Links, domain d has uplink 2d and downlink 2d+1.
 func (f *Fabric) Edges(s *Scratch, pods []Pod, t Traffic, l *Load, capacity []int64) ([]flow.Edge, []int64) {
 	s.edges, s.keepEdges = s.edges[:0], true
 	f.shapeOf(s, pods, &t)
@@ -153,13 +149,13 @@ func (f *Fabric) Links() []int64 {
 	return links
 }
 
-// Step is what a job does between two all-reduces.
+// Step describes the computation between two all-reduces.
 type Step struct {
 	Compute int64 // ns
 	Hidden  int64 // ns of an all-reduce that the computation hides, at most Compute
 }
 
-// Nanos is the length of a step whose all-reduce takes so long.
+// Nanos returns the step time for an all-reduce time, both in ns.
 func (s Step) Nanos(allReduce int64) int64 { return s.Compute + max(0, allReduce-s.Hidden) }
 
 // duty is the share of a step that its all-reduce is on the network, in 2^-32, rounded down.
@@ -173,8 +169,7 @@ func (s Step) duty(allReduce int64) uint64 {
 	return q
 }
 
-// FlowJob is the job as flows over the edges, from time 0 on: the latency delays what is
-// sent.
+// FlowJob converts the load to a flow.Job that starts at time 0. Latency delays the sending.
 func (l *Load) FlowJob(step Step, edges []flow.Edge) flow.Job {
 	return flow.Job{Compute: []int64{step.Compute * flow.Nano}, Hidden: (step.Hidden - l.latency) * flow.Nano, Edges: edges}
 }

@@ -9,36 +9,36 @@ import (
 type Order uint8
 
 const (
-	// ByPod numbers ranks in the order of the gang's pods, wherever these stand.
+	// ByPod numbers ranks in pod order, regardless of placement.
 	ByPod Order = iota
-	// ByTopology numbers them again by where they stand, so that a ring leaves a domain once.
+	// ByTopology numbers ranks by placement, so that a ring leaves each domain once.
 	ByTopology
 	// Random is the expectation over all orders.
 	Random
 	numOrders
 )
 
-// Orders are the names of the orders, by their number.
+// Orders holds the names, indexed by Order.
 var Orders = []string{"pods", "topology", "random"}
 
-// Latency is the two lines that small and large messages follow: A0 + S/B0, and A1 above
-// the time the bandwidth allows. They are fitted to sweeps, not derived.
+// Latency holds constants fitted to size sweeps. A small message takes A0 + S/B0, and a large one
+// A1 plus the bandwidth term.
 type Latency struct {
 	A0 float64 // microseconds
 	B0 float64 // GB/s
 	A1 float64 // microseconds
 }
 
-// Profile is what is known of a platform's fabric. All bandwidths are one-directional.
+// Profile describes a platform's fabric. All bandwidths are one-directional.
 type Profile struct {
 	Name      string
 	Source    string // where the figures come from
-	Estimates string // which of them nobody measured; empty if all are
+	Estimates string // figures that are estimated rather than measured
 
-	DomainGPUs  int     // GPUs of an NVLink domain on this platform; the nodes of a cluster say their own
+	DomainGPUs  int     // GPUs per NVLink domain; a cluster's nodes override it
 	DomainHosts int     // hosts of an NVLink domain; 0 is 1
 	DomainBusBW float64 // GB/s per GPU: measured bus bandwidth inside a domain (with NVLS where it has it)
-	RingBusBW   float64 // the same without in-network reduction; 0 where it is the only one
+	RingBusBW   float64 // DomainBusBW without NVLS; 0 if the platform has no NVLS
 
 	NICs          int     // backend NICs per host
 	NICGBps       float64 // GB/s of one NIC, nominal
@@ -52,20 +52,17 @@ type Profile struct {
 
 	Algorithm Algorithm
 	Order     Order
-	// Mesh says that the GPUs of a domain have links to each other instead of a switch, so
-	// that some of them have only some of the bandwidth.
+	// Mesh means point-to-point links instead of a switch, so a subset of GPUs has less bandwidth.
 	Mesh bool
 
-	// Tiers are the levels above the host as the platform is usually built, lowest first.
-	// They say what the uplinks of a cluster's levels are unless somebody says otherwise.
+	// Tiers are the default levels above the host, lowest first.
 	Tiers [MaxTiers]Tier
 }
 
-// MaxTiers is the number of levels above the host that a profile can speak of.
+// MaxTiers is the number of tiers in a profile.
 const MaxTiers = 2
 
-// Tier is a level of switches: how many hosts are under one of its domains, and the
-// oversubscription of their uplink. Zero says nothing.
+// Tier is a level of switches: hosts per domain and uplink oversubscription. Zero is unspecified.
 type Tier struct {
 	Hosts            int
 	Oversubscription float64
@@ -74,8 +71,7 @@ type Tier struct {
 // HostGPUs is how many GPUs a host of the platform has.
 func (p *Profile) HostGPUs() int { return p.DomainGPUs / max(1, p.DomainHosts) }
 
-// WithoutNVLS returns the profile of a platform whose in-network reduction inside the
-// domain is off.
+// WithoutNVLS returns the profile with NVLink SHARP disabled.
 func (p Profile) WithoutNVLS() Profile {
 	if p.RingBusBW > 0 {
 		p.DomainBusBW = p.RingBusBW
@@ -102,7 +98,7 @@ func Names() []string {
 	return names
 }
 
-// Validate reports the first figure that the model cannot work with.
+// Validate returns an error for the first value out of range.
 func (p *Profile) Validate() error {
 	positive := []struct {
 		name  string

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// The table proves of every shipped profile what BestAllReduce relies on: leaving a domain
-// never makes anything faster.
+// BestAllReduce relies on this: in no profile is leaving a domain faster than staying inside.
 func TestShippedProfiles(t *testing.T) {
 	for _, name := range Names() {
 		p, ok := Lookup(name)

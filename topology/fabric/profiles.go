@@ -1,7 +1,6 @@
 package fabric
 
-// profiles are the shipped ones, in the order of Names. Where a figure was fitted to a
-// measurement, the source says which; what nobody measured stands under Estimates.
+// profiles are the built-in platforms. Source names the measurement behind each fitted figure.
 var profiles = []Profile{
 	{
 		Name:       "a100-hdr",

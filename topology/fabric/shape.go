@@ -9,16 +9,16 @@ import (
 
 // Scratch is the working memory of one goroutine for one fabric.
 type Scratch struct {
-	stops []stop    // the NVLink domains of the gang, in rank order
-	hosts []int32   // its hosts
-	ring  []stretch // the ring that is being walked
-	used  []int64   // milli-GPU of the gang by node; zero between calls
-	stop  []int32   // 1 + the index in stops, by NVLink domain; zero between calls
-	kappa []int32   // bundles that leave, by domain above the host; zero between calls
-	count []int32   // domains of a ring inside, likewise
+	groups  []rankGroup // the NVLink domains of the gang, in rank order
+	hosts   []int32     // its hosts
+	ring    []segment   // the ring that is being walked
+	used    []int64     // milli-GPU of the gang by node; zero between calls
+	groupOf []int32     // 1 + the index in groups, by NVLink domain; zero between calls
+	kappa   []int32     // bundles that leave, by domain above the host; zero between calls
+	count   []int32     // domains of a ring inside, likewise
 
-	sizes []int64 // of Best
-	rooms []room
+	sizes      []int64 // of Best
+	capacities []podCapacity
 
 	keepUses  bool // for Load
 	uses      []use
@@ -29,82 +29,81 @@ type Scratch struct {
 // hop leads from a node to the next of a ring.
 type hop struct{ from, to int32 }
 
-// stop is an NVLink domain that a gang uses. A collective library keeps the ranks of a
-// domain together, so rings visit it once, where its first rank stands.
-type stop struct {
+// rankGroup is a gang's ranks in one NVLink domain. Collective libraries keep them adjacent, so a
+// ring visits the domain once, at the position of its first rank.
+type rankGroup struct {
 	node, domain int32 // of its first rank
 	ranks, hosts int64
 	nics         float64 // GB/s of the NICs next to its ranks
 	rings        int64   // rings that leave it
 }
 
-// stretch is a part of a ring: ranks of one stop.
-type stretch struct {
-	stop  int32
+// segment is the part of a ring within one rankGroup.
+type segment struct {
+	group int32
 	ranks int64
 }
 
 // NewScratch makes working memory for calls to f.
 func NewScratch(f *Fabric) *Scratch {
 	return &Scratch{
-		used:  make([]int64, len(f.cluster.Nodes)),
-		stop:  make([]int32, f.domains),
-		kappa: make([]int32, len(f.uplink)),
-		count: make([]int32, len(f.uplink)),
+		used:    make([]int64, len(f.cluster.Nodes)),
+		groupOf: make([]int32, f.domains),
+		kappa:   make([]int32, len(f.uplink)),
+		count:   make([]int32, len(f.uplink)),
 	}
 }
 
 // shape is all that the cost of a collective depends on, besides its size.
 type shape struct {
-	ranks   int64   // n of a ring: those that hold the same part of the model
-	domains int64   // m of a ring, of the longest
-	inside  int64   // fewest ranks that a domain with several of them has
-	nics    float64 // B_dom of a bundle, GB/s; of no meaning for m = 1
+	ranks   int64   // n: ranks per ring, which hold the same shard
+	domains int64   // m: NVLink domains of the longest ring
+	inside  int64   // fewest ranks in any domain with more than one
+	nics    float64 // B_dom of a bundle, GB/s; undefined for m = 1
 	uplink  float64 // largest kappa_X / C_X above the host, ns per byte; 0 when nothing is crossed
-	level   int8    // where that is
-	cap     float64 // GB/s of a bundle by the tightest bound per host that is on the way; 0 is none
-	capAt   int8    // the level of it
+	level   int8    // level of uplink
+	cap     float64 // GB/s of a bundle under the tightest per-host cap; 0 is none
+	capAt   int8    // level of cap
 	delay   float64 // ns added to a step by the slowest level that is crossed
 }
 
-// shapeOf reads the shape of the pods where they stand.
 func (f *Fabric) shapeOf(s *Scratch, pods []Pod, t *Traffic) shape {
 	f.occupy(s, pods)
 	var sh shape
-	for i := range s.stops {
-		sh.ranks += s.stops[i].ranks
+	for i := range s.groups {
+		sh.ranks += s.groups[i].ranks
 	}
-	tensor, stages, copies := t.cut(sh.ranks)
-	if copies > 1 && len(s.stops) > 1 {
+	tensor, stages, copies := t.parallelism(sh.ranks)
+	if copies > 1 && len(s.groups) > 1 {
 		f.attachNICs(s)
 		f.walkStages(s, &sh, tensor, stages, copies)
 		f.worstUplink(s, &sh)
-		sh.fewestNICs(s.stops, float64(tensor))
+		sh.fewestNICs(s.groups, float64(tensor))
 	}
 	sh.ranks, sh.domains = copies, max(1, sh.domains)
-	sh.inside = fewestTogether(s.stops)
+	sh.inside = fewestTogether(s.groups)
 	for _, node := range s.hosts {
 		s.used[node] = 0
 	}
-	for i := range s.stops {
-		s.stop[s.stops[i].domain] = 0
+	for i := range s.groups {
+		s.groupOf[s.groups[i].domain] = 0
 	}
 	return sh
 }
 
 // occupy notes the gang's domains in the order of its ranks, and its GPUs by host.
 func (f *Fabric) occupy(s *Scratch, pods []Pod) {
-	s.stops, s.hosts = s.stops[:0], s.hosts[:0]
+	s.groups, s.hosts = s.groups[:0], s.hosts[:0]
 	for _, p := range pods {
 		if p.GPUs <= 0 {
 			continue
 		}
 		d := f.nvlink[p.Node]
-		if s.stop[d] == 0 {
-			s.stops = append(s.stops, stop{node: p.Node, domain: d})
-			s.stop[d] = int32(len(s.stops))
+		if s.groupOf[d] == 0 {
+			s.groups = append(s.groups, rankGroup{node: p.Node, domain: d})
+			s.groupOf[d] = int32(len(s.groups))
 		}
-		at := &s.stops[s.stop[d]-1]
+		at := &s.groups[s.groupOf[d]-1]
 		at.ranks += ranksOf(int64(p.GPUs))
 		if s.used[p.Node] == 0 {
 			s.hosts = append(s.hosts, p.Node)
@@ -113,9 +112,9 @@ func (f *Fabric) occupy(s *Scratch, pods []Pod) {
 		s.used[p.Node] += int64(p.GPUs)
 	}
 	if f.profile.Order == ByTopology {
-		slices.SortStableFunc(s.stops, func(a, b stop) int { return int(a.node - b.node) })
-		for i := range s.stops {
-			s.stop[s.stops[i].domain] = int32(i + 1)
+		slices.SortStableFunc(s.groups, func(a, b rankGroup) int { return int(a.node - b.node) })
+		for i := range s.groups {
+			s.groupOf[s.groups[i].domain] = int32(i + 1)
 		}
 	}
 }
@@ -127,47 +126,44 @@ func ranksOf(gpus int64) int64 { return (gpus + topology.Milli - 1) / topology.M
 func (f *Fabric) attachNICs(s *Scratch) {
 	for _, node := range s.hosts {
 		total := f.cluster.Nodes[node].Allocatable[topology.GPU]
-		s.stops[s.stop[f.nvlink[node]]-1].nics += f.nicRate(s.used[node], total)
+		s.groups[s.groupOf[f.nvlink[node]]-1].nics += f.nicRate(s.used[node], total)
 	}
 }
 
 // nicRate is the bandwidth of the NICs next to some of a host's GPUs.
 func (f *Fabric) nicRate(used, total int64) float64 { return f.attached(min(used, total), total) }
 
-// attached is the bandwidth of the NICs next to so many milli-GPU of hosts that have full
-// each: one at the least.
+// attached returns the NIC bandwidth for used milli-GPU on hosts of size full: at least one NIC's.
 func (f *Fabric) attached(used, full int64) float64 {
 	nics := 1.0
 	if full > 0 {
 		nics = max(nics, float64(f.profile.NICs)*float64(used)/float64(full))
 	}
-	return float64(nics * f.nic) // is summed
+	return float64(nics * f.nic) // the conversion prevents a fused multiply-add
 }
 
-// walkStages walks the rings of every pipeline stage: a run of tensor x copies ranks. As
-// many rings as the model has parts of a layer go through a stage side by side, each on NICs
-// of its own, as the channels of a single ring do: together they are one bundle.
+// walkStages walks each pipeline stage, a run of tensor x copies ranks. A stage has one ring per
+// tensor shard. These run in parallel on separate NICs and form one bundle.
 func (f *Fabric) walkStages(s *Scratch, sh *shape, tensor, stages, copies int64) {
 	total, stage := sh.ranks, (sh.ranks+stages-1)/stages
-	next, rest := int32(0), s.stops[0].ranks
+	next, rest := int32(0), s.groups[0].ranks
 	for done := int64(0); done < total; {
 		s.ring = s.ring[:0]
 		for want := min(stage, total-done); want > 0; {
 			n := min(want, rest)
-			s.ring = append(s.ring, stretch{next, n})
+			s.ring = append(s.ring, segment{next, n})
 			want, rest, done = want-n, rest-n, done+n
 			if rest == 0 && done < total {
 				next++
-				rest = s.stops[next].ranks
+				rest = s.groups[next].ranks
 			}
 		}
 		f.walkRing(s, sh, tensor, copies)
 	}
 }
 
-// walkRing notes what the bundle of one stage does: with how many rings it leaves each domain,
-// and how often it crosses the uplinks above. It enters a domain as often as it leaves it, so
-// both directions carry the same.
+// walkRing counts the rings that leave each domain and the uplink crossings of one stage. A ring
+// enters a domain as often as it leaves, so one direction suffices.
 func (f *Fabric) walkRing(s *Scratch, sh *shape, tensor, copies int64) {
 	m := int64(len(s.ring))
 	if m == 1 {
@@ -175,15 +171,15 @@ func (f *Fabric) walkRing(s *Scratch, sh *shape, tensor, copies int64) {
 	}
 	sh.domains = max(sh.domains, min(m, copies))
 	for _, part := range s.ring {
-		s.stops[part.stop].rings += min(part.ranks, tensor)
+		s.groups[part.group].rings += min(part.ranks, tensor)
 	}
 	if f.profile.Order == Random {
 		f.expectCrossings(s)
 		return
 	}
-	prev := s.stops[s.ring[m-1].stop].node
+	prev := s.groups[s.ring[m-1].group].node
 	for _, part := range s.ring {
-		node := s.stops[part.stop].node
+		node := s.groups[part.group].node
 		if s.keepEdges {
 			s.edges = append(s.edges, hop{prev, node})
 		}
@@ -198,7 +194,7 @@ func (f *Fabric) walkRing(s *Scratch, sh *shape, tensor, copies int64) {
 	}
 }
 
-// cross notes crossings of an uplink, as far as they can be counted: eight million.
+// cross adds crossings of an uplink, saturating at about eight million.
 func (s *Scratch) cross(domain int32, kappa int64) {
 	s.kappa[domain] = int32(min(math.MaxInt32, int64(s.kappa[domain])+kappa))
 }
@@ -209,10 +205,10 @@ func (f *Fabric) expectCrossings(s *Scratch) {
 	m := int64(len(s.ring))
 	for l := f.cluster.HostLevel() - 1; l >= 0; l-- {
 		for _, part := range s.ring {
-			s.count[f.cluster.DomainOf(s.stops[part.stop].node, l)]++
+			s.count[f.cluster.DomainOf(s.groups[part.group].node, l)]++
 		}
 		for _, part := range s.ring {
-			d := f.cluster.DomainOf(s.stops[part.stop].node, l)
+			d := f.cluster.DomainOf(s.groups[part.group].node, l)
 			p := int64(s.count[d])
 			s.count[d] = 0
 			s.cross(d, (p*(m-p)*kappaOne+m-2)/(m-1))
@@ -220,13 +216,12 @@ func (f *Fabric) expectCrossings(s *Scratch) {
 	}
 }
 
-// fewestNICs finds B_dom: the NIC bandwidth that a bundle has in the domain that has least. A
-// domain has more of it where less than the whole bundle passes, and less where several do.
-func (sh *shape) fewestNICs(stops []stop, tensor float64) {
+// fewestNICs sets B_dom, the minimum over domains of NIC bandwidth per bundle carried.
+func (sh *shape) fewestNICs(groups []rankGroup, tensor float64) {
 	hosts := math.Inf(1)
 	sh.nics = hosts
-	for i := range stops {
-		if at := &stops[i]; at.rings > 0 {
+	for i := range groups {
+		if at := &groups[i]; at.rings > 0 {
 			share := float64(at.rings) / tensor
 			sh.nics = min(sh.nics, at.nics/share)
 			hosts = min(hosts, float64(at.hosts)/share)
@@ -238,10 +233,10 @@ func (sh *shape) fewestNICs(stops []stop, tensor float64) {
 }
 
 // fewestTogether returns the fewest ranks of a domain that has several; 0 if none has.
-func fewestTogether(stops []stop) int64 {
+func fewestTogether(groups []rankGroup) int64 {
 	least := int64(0)
-	for i := range stops {
-		if r := stops[i].ranks; r > 1 && (least == 0 || r < least) {
+	for i := range groups {
+		if r := groups[i].ranks; r > 1 && (least == 0 || r < least) {
 			least = r
 		}
 	}
@@ -251,8 +246,8 @@ func fewestTogether(stops []stop) int64 {
 // worstUplink finds the uplink with most crossings for its bandwidth and clears kappa.
 func (f *Fabric) worstUplink(s *Scratch, sh *shape) {
 	for l := f.cluster.HostLevel() - 1; l >= 0; l-- {
-		for i := range s.stops {
-			d := f.cluster.DomainOf(s.stops[i].node, l)
+		for i := range s.groups {
+			d := f.cluster.DomainOf(s.groups[i].node, l)
 			if s.kappa[d] == 0 {
 				continue
 			}
@@ -266,8 +261,7 @@ func (f *Fabric) worstUplink(s *Scratch, sh *shape) {
 	}
 }
 
-// pass notes that a level is left: that its steps take longer, and that its hosts have a
-// bound of their own.
+// pass applies the latency and per-host cap of a crossed level.
 func (sh *shape) pass(f *Fabric, level int32) {
 	sh.delay = max(sh.delay, f.delays[level])
 	if c := f.caps[level]; c > 0 && (sh.cap == 0 || c < sh.cap) {
@@ -275,7 +269,7 @@ func (sh *shape) pass(f *Fabric, level int32) {
 	}
 }
 
-// load notes an uplink's load. Levels come from the host upwards; the first of equals stays.
+// load keeps the slowest uplink. Callers go up from the host, so the lowest level wins a tie.
 func (sh *shape) load(nsPerByte float64, level int32) {
 	if nsPerByte > sh.uplink {
 		sh.uplink, sh.level = nsPerByte, int8(level)

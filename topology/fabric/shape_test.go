@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// joined makes hosts of a regular cluster share NVLink domains, so many consecutive ones each.
+// joined groups consecutive hosts into NVLink domains.
 func joined(t testing.TB, c *topology.Cluster, together int) *topology.Cluster {
 	t.Helper()
 	nodes := slices.Clone(c.Nodes)
@@ -50,7 +50,7 @@ func TestDomainsOfSeveralHosts(t *testing.T) {
 		{"quarter hosts: NICs add up over the hosts", podsOn(1000, 0, 1, 2, 3), 50, host},
 		// m = 4, n = 32: 1.9375 S over 40 GB/s of the racks' uplinks
 		{"all of both racks", podsOn(4000, 0, 1, 2, 3, 4, 5, 6, 7), 48.4375, rack},
-		// the domains are visited where their first ranks stand: 0, 2, 1 in domain 0 again
+		// each domain is visited once, at its first rank
 		{"pods of a domain that are not neighbours", podsOn(4000, 0, 2, 1, 3), 18.75, InDomain},
 		// m = 4, n = 4: 1.5 S over one NIC of 10 GB/s; the racks are left twice: 2 x 1.5 S / 40
 		{"domains in turns", podsOn(1000, 0, 4, 2, 6), 150, host},
@@ -64,7 +64,7 @@ func TestDomainsOfSeveralHosts(t *testing.T) {
 	}
 }
 
-// What a cluster says of its domains must fit its tree.
+// NVLink domains must be consistent with the topology tree.
 func TestNVLinkDomains(t *testing.T) {
 	with := func(label string, domains ...string) (*Fabric, error) {
 		cluster := regular(t, "rack host", 2, 2)
@@ -93,9 +93,8 @@ func TestNVLinkDomains(t *testing.T) {
 	}
 }
 
-// A model that is cut: only ranks with the same part exchange it, on rings side by side.
-// Hosts of 8 with 4 NICs of 10 GB/s; S is 1e9 bytes, B_N 100 GB/s, racks of four hosts 8:1,
-// so 20 GB/s.
+// With model parallelism, ranks of the same shard form parallel rings. Hosts have 8 GPUs and 4 NICs
+// of 10 GB/s; S is 1e9 bytes, B_N 100 GB/s, and racks of four hosts are 8:1, so 20 GB/s.
 func TestParallelShapes(t *testing.T) {
 	const rack, host = 0, 1
 	full := podsOn(8000, 0, 1, 2, 3, 4, 5, 6, 7)
@@ -116,7 +115,7 @@ func TestParallelShapes(t *testing.T) {
 		{"a stage in each rack", full, 8, 2, 300, host},
 		// DP 8, one stage: 8 rings of 1.75 S over the racks' 20 GB/s
 		{"one stage over both racks", full, 8, 1, 700, rack},
-		// the same ranks, two stages, hosts in turns: each stage leaves a rack twice
+		// two stages on alternating racks: each stage leaves a rack twice
 		{"stages over both racks", podsOn(8000, 0, 4, 1, 5, 2, 6, 3, 7), 8, 2, 8 * 4 * 1.5 / 20 * 1000, rack},
 		// TP 2: DP 16 over two hosts: 2 rings of S over 40 GB/s
 		{"several copies in a host", podsOn(8000, 0, 1), 2, 1, 50, host},
@@ -130,7 +129,7 @@ func TestParallelShapes(t *testing.T) {
 	}
 }
 
-// Ranks in random order leave an uplink as often as is expected; ordered by topology once.
+// Random rank order gives the expected number of crossings; topology order gives one.
 func TestOrders(t *testing.T) {
 	pods := podsOn(8000, 0, 4, 1, 5, 2) // three and two: as listed each rack is left twice
 	tests := []struct {
@@ -153,7 +152,7 @@ func TestOrders(t *testing.T) {
 	}
 }
 
-// A full mesh has bandwidth for the links among the GPUs that take part; a switch has all.
+// Mesh bandwidth scales with the participating GPUs; switch bandwidth does not.
 func TestMesh(t *testing.T) {
 	for _, tt := range []struct {
 		gpus          int32
@@ -230,10 +229,10 @@ func slowTraffic(f *Fabric, pods []Pod, t Traffic) float64 {
 	return max(bw, min(small, large))
 }
 
-// rankAt is where a rank stands.
+// rankAt is the location of a rank.
 type rankAt struct{ node, domain int32 }
 
-// slowRanks lists the ranks as a ring meets them: domain by domain.
+// slowRanks lists the ranks in ring order.
 func slowRanks(f *Fabric, pods []Pod) []rankAt {
 	var order []rankAt // the domains
 	for _, p := range pods {
@@ -315,7 +314,7 @@ func TestAgainstSlowTraffic(t *testing.T) {
 	}
 }
 
-// The integers that links are shared by know what the closed form knows, for any traffic.
+// A Load agrees with the closed form for any traffic.
 func TestLoadOfAnyTraffic(t *testing.T) {
 	rng := rand.New(rand.NewPCG(15, 16))
 	c := joined(t, regular(t, "zone rack host", 2, 3, 4), 2)
@@ -343,7 +342,7 @@ func TestLoadOfAnyTraffic(t *testing.T) {
 	}
 }
 
-// Flows send what the loads say: a stage's rings together.
+// A flow carries the bytes of all rings of its stage.
 func TestEdgesOfStages(t *testing.T) {
 	f := compile(t, bare(), regular(t, "rack host", 2, 4), oversubscribed("rack", 8))
 	s := NewScratch(f)
@@ -352,7 +351,7 @@ func TestEdgesOfStages(t *testing.T) {
 	var l Load
 	f.Load(s, pods, traffic, &l)
 	edges, capacity := f.Edges(s, pods, traffic, &l, f.Links())
-	// two stages of four hosts in turns: four crossings each, and the edge that stands for the rest
+	// two stages with four crossings each, plus one edge for the other hops
 	if len(edges) != 9 || len(capacity) != len(f.Links())+9 {
 		t.Fatalf("%d edges", len(edges))
 	}
@@ -387,7 +386,7 @@ func TestBestOfDomainsOverAllPlacements(t *testing.T) {
 	}
 }
 
-// The same with models that are cut, over random placements on two kinds of domains.
+// Best is also a lower bound with model parallelism, on two kinds of domains.
 func TestBestOfAnyTrafficIsALowerBound(t *testing.T) {
 	rng := rand.New(rand.NewPCG(17, 18))
 	for _, together := range []int{1, 2} {

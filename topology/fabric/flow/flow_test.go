@@ -66,8 +66,8 @@ func TestIterationsByHand(t *testing.T) {
 	}
 }
 
-// The certificate of max-min: no link is over its capacity, and every flow has a link
-// that is full, but for the rounding, on which nobody gets more per weight.
+// Max-min fairness: no link exceeds its capacity, and every flow has a saturated link, up to
+// rounding, on which no other flow gets more per weight.
 func TestSharesAreMaxMin(t *testing.T) {
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 1))
@@ -163,7 +163,7 @@ func TestFlowInvariants(t *testing.T) {
 	}
 }
 
-// k times the bandwidth and a k-th of the start times is a k-th of all times.
+// Multiplying bandwidth by k and dividing start times by k divides all times by k.
 func TestScale(t *testing.T) {
 	r := rand.New(rand.NewPCG(3, 3))
 	capacity, routes, weights := randomNet(r)

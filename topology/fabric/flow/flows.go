@@ -1,6 +1,9 @@
 package flow
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Flow is one transfer. Weight 0 means 1.
 type Flow struct {
@@ -17,7 +20,7 @@ func Finish(capacity []int64, flows []Flow) []int64 {
 	for i := range flows {
 		ends[i], order[i] = Never, int32(i)
 	}
-	slices.SortStableFunc(order, func(a, b int32) int { return compare(flows[a].Start, flows[b].Start) })
+	slices.SortStableFunc(order, func(a, b int32) int { return cmp.Compare(flows[a].Start, flows[b].Start) })
 	net := NewNet(capacity)
 	for {
 		t := net.Next()
@@ -36,14 +39,4 @@ func Finish(capacity []int64, flows []Flow) []int64 {
 			order = order[1:]
 		}
 	}
-}
-
-func compare(a, b int64) int {
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
-	}
-	return 0
 }

@@ -7,14 +7,14 @@ type Edge struct {
 	Weight int64 // 0 means 1
 }
 
-// Job is a training job: every iteration computes and sends along all edges at once; it
-// ends when the computation and the last edge have. The times are in picoseconds.
+// Job is a training job. Each iteration computes and sends on all edges concurrently, and ends when
+// both are done. Times are in picoseconds.
 type Job struct {
 	Start      int64
-	Compute    []int64 // of the iterations, over and over
+	Compute    []int64 // per iteration, repeated cyclically
 	Hidden     int64   // how long before the end of the computation the sending begins
 	Edges      []Edge
-	Iterations int // 0: for ever
+	Iterations int // 0: unlimited
 }
 
 // Iterations runs the jobs together and returns when each iteration of each job ends, up
@@ -50,7 +50,7 @@ type runner struct {
 	ends  [][]int64
 }
 
-// jobState is where a job stands in its present iteration.
+// jobState is the progress of a job's current iteration.
 type jobState struct {
 	send, computed int64 // when the sending begins and the computation ends
 	sent           bool
@@ -64,7 +64,7 @@ func (r *runner) begin(j int32, t int64) {
 	*s = jobState{send: t + max(0, c-job.Hidden), computed: t + c}
 }
 
-// next is when anything happens next.
+// next returns the time of the next event.
 func (r *runner) next() int64 {
 	t := r.net.Next()
 	for j := range r.state {
@@ -79,7 +79,7 @@ func (r *runner) next() int64 {
 	return t
 }
 
-// step lets a job do what is due at t: begin to send, or end its iteration.
+// step starts sending or ends the iteration, if due at t.
 func (r *runner) step(j int32, t int64) {
 	s := &r.state[j]
 	if s.over {

@@ -2,15 +2,15 @@ package flow
 
 import (
 	"math"
-	"math/bits"
+
+	"github.com/gangplan/gangplan/internal/uint128"
 )
 
-// Never is a time that does not come.
+// Never is the time of an event that does not happen.
 const Never = math.MaxInt64
 
-// Nano is a nanosecond. Times are in picoseconds: were they in nanoseconds, the end of a
-// short flow would be off by more than sharing is, and every end would waste up to a
-// nanosecond of a link, which in a chain of a thousand ends would be seen.
+// Nano is a nanosecond in picoseconds, this package's unit. Rounding each flow's end to nanoseconds
+// would distort short flows and accumulate over long chains.
 const Nano = 1000
 
 const picosPerSecond = 1_000_000_000_000
@@ -28,11 +28,11 @@ type Net struct {
 	routes  [][]int32
 	weights []int64
 	rates   []int64
-	left    []amount
+	left    []uint128.Uint128 // remaining size in 1e-12 bytes
 	ended   []int32
 }
 
-// NewNet returns a net at time 0 whose links carry so many bytes per second each.
+// NewNet returns a network at time 0. Link capacities are in bytes per second.
 func NewNet(capacity []int64) *Net { return &Net{capacity: capacity} }
 
 // Now returns the net's time.
@@ -44,7 +44,7 @@ func (n *Net) Join(id int32, route []int32, weight, bytes int64) {
 	n.routes = append(n.routes, route)
 	n.weights = append(n.weights, weight)
 	n.rates = append(n.rates, 0)
-	n.left = append(n.left, picoBytes(bytes))
+	n.left = append(n.left, uint128.Product(uint64(bytes), picosPerSecond))
 	n.stale = true
 }
 
@@ -67,7 +67,7 @@ func (n *Net) AdvanceTo(t int64) []int32 {
 	keep := 0
 	for i, id := range n.ids {
 		done := n.endOf(i) <= t
-		n.left[i].spend(uint64(dt), uint64(n.rates[i]))
+		n.left[i].SubProduct(uint64(dt), uint64(n.rates[i]))
 		if done {
 			n.ended = append(n.ended, id)
 			continue
@@ -93,47 +93,15 @@ func (n *Net) refresh() {
 
 // endOf returns when a flow ends at its present rate. A flow without links takes no time.
 func (n *Net) endOf(i int) int64 {
-	if len(n.routes[i]) == 0 || n.left[i] == (amount{}) {
+	if len(n.routes[i]) == 0 || n.left[i].IsZero() {
 		return n.now
 	}
 	if n.rates[i] <= 0 {
 		return Never
 	}
-	d := n.left[i].over(uint64(n.rates[i]))
-	if d >= Never-n.now {
+	d, ok := n.left[i].CeilDiv(uint64(n.rates[i]))
+	if !ok || d >= Never-n.now {
 		return Never
 	}
 	return n.now + d
-}
-
-// amount is a number of bytes in 1e-12 bytes, 128 bits wide.
-type amount struct{ hi, lo uint64 }
-
-func picoBytes(bytes int64) amount {
-	hi, lo := bits.Mul64(uint64(bytes), picosPerSecond)
-	return amount{hi, lo}
-}
-
-// spend takes off a x b and stops at nothing.
-func (m *amount) spend(a, b uint64) {
-	hi, lo := bits.Mul64(a, b)
-	if m.hi < hi || m.hi == hi && m.lo <= lo {
-		*m = amount{}
-		return
-	}
-	var borrow uint64
-	m.lo, borrow = bits.Sub64(m.lo, lo, 0)
-	m.hi, _ = bits.Sub64(m.hi, hi, borrow)
-}
-
-// over returns m / rate rounded up, at most Never.
-func (m amount) over(rate uint64) int64 {
-	if m.hi >= rate {
-		return Never
-	}
-	q, r := bits.Div64(m.hi, m.lo, rate)
-	if r > 0 {
-		q++
-	}
-	return int64(min(q, Never))
 }

@@ -1,10 +1,8 @@
 package flow
 
-// Shares sets rates[i] to the weighted max-min share of the flow with routes[i] and
-// weights[i], in bytes per second. Every round finds the link whose capacity left per
-// unit of weight is least, and gives all its flows that much: they can get no more, and
-// nobody who gets less is in their way. Of equal links the first is taken. A flow
-// without links must not be asked for. O(rounds x links + sum of the routes).
+// Shares sets rates[i] to flow i's weighted max-min fair rate in bytes per second, by progressive
+// filling. Each round freezes the flows of the link with the least remaining capacity per weight;
+// ties go to the first link. Routes must not be empty. O(rounds x links + total route length).
 func Shares(capacity []int64, routes [][]int32, weights []int64, rates []int64) {
 	var s sharer
 	s.reset(len(capacity))
@@ -29,7 +27,7 @@ func Shares(capacity []int64, routes [][]int32, weights []int64, rates []int64) 
 
 // sharer is the state of one filling.
 type sharer struct {
-	left   []int64   // capacity not given away, by link
+	left   []int64   // remaining capacity, by link
 	weight []int64   // weight of the flows without a rate, by link
 	on     [][]int32 // flows by link
 	used   []int32   // links that carry anything
@@ -49,8 +47,7 @@ func (s *sharer) join(flow int32, route []int32, weight int64) {
 	}
 }
 
-// tightest returns the link that gives least per unit of weight, and that much; -1 when
-// every flow has its rate.
+// tightest returns the bottleneck link and its rate per weight, or -1 if all flows are frozen.
 func (s *sharer) tightest() (link int32, unit int64) {
 	link = -1
 	for _, l := range s.used {

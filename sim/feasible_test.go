@@ -9,8 +9,8 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// All pods of a PodSet are of one flavor: three hosts, of which each flavor has two, are never
-// to be had, and two are. Fewer pods do where that is allowed.
+// A PodSet gets one flavor. With two hosts per flavor, two pods fit and three never do, unless
+// partial admission is allowed.
 func TestNeverFitsOverFlavors(t *testing.T) {
 	for _, policy := range []string{"gang", "gang-topology"} {
 		three := flavored(3, 10, toleratesSpot)
@@ -29,8 +29,7 @@ func TestNeverFitsOverFlavors(t *testing.T) {
 	}
 }
 
-// The flavor that has the quota has to have the nodes too: here one has the quota, the other
-// the hosts that are large enough.
+// A job never fits if one flavor has the quota and only another has large enough hosts.
 func TestNeverFitsQuotaHereNodesThere(t *testing.T) {
 	for _, policy := range []string{"gang", "gang-topology"} {
 		for _, quotaOfSpot := range []int64{0, 8000} {
@@ -52,7 +51,7 @@ func TestNeverFitsQuotaHereNodesThere(t *testing.T) {
 	}
 }
 
-// PodSets that have one choice of flavors have it together: two of 6 GPUs in 8.
+// PodSets restricted to one flavor share its quota: two of 6 GPUs exceed 8.
 func TestNeverFitsTogether(t *testing.T) {
 	for _, tolerations := range [][]topology.Toleration{nil, {toleratesSpot}} {
 		j := flavored(1, 10, tolerations...)
@@ -90,8 +89,7 @@ func mixedRacks(t *testing.T, jobs ...workloads.Job) *sim.Config {
 	return cfg
 }
 
-// A rack with four hosts, two of each flavor, has no place for three pods that stay together;
-// two racks do, for three that need not.
+// With two hosts per flavor in each rack, three pods fit only if they may span racks.
 func TestNeverFitsInTheTopologyOfItsFlavors(t *testing.T) {
 	for _, level := range []string{"rack", ""} {
 		for count := int32(2); count <= 3; count++ {
@@ -109,8 +107,8 @@ func TestNeverFitsInTheTopologyOfItsFlavors(t *testing.T) {
 	}
 }
 
-// A gang that is given a flavor for its quota, whose hosts are fragmented, waits for its shape
-// although another flavor that it tolerates has the hosts, and no quota for it.
+// A gang is blocked by shape if its assigned flavor is fragmented, even if a flavor without quota
+// has free hosts.
 func TestShapeLooksAtTheGivenFlavor(t *testing.T) {
 	small := flavored(2, 100)
 	small.PodSets[0].Request[topology.GPU] = 3000

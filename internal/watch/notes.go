@@ -10,11 +10,11 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// notes says what a reader should know about the record.
-func (w *Watch) notes(c *clock, named map[string]*unit) (notes []string) {
+// notes returns warnings about the quality of the record.
+func (w *Watch) notes(c *clock, named map[string]*jobGroup) (notes []string) {
 	received, lived := 0, 0
 	for _, u := range named {
-		if t := u.first(); t.created.got > 0 {
+		if t := u.first(); t.created.received > 0 {
 			received++
 			if c.live(t) {
 				lived++
@@ -34,12 +34,12 @@ func (w *Watch) notes(c *clock, named map[string]*unit) (notes []string) {
 	return append(notes, w.missing(named)...)
 }
 
-// missing says which kinds somebody did not watch, and what came that says nothing.
-func (w *Watch) missing(named map[string]*unit) (notes []string) {
-	if !w.has(func(t *thing) bool { return t.Pod != nil }) {
+// missing reports kinds that were not watched and events that were ignored.
+func (w *Watch) missing(named map[string]*jobGroup) (notes []string) {
+	if !w.has(func(t *object) bool { return t.Pod != nil }) {
 		notes = append(notes, "the record has no pods, so nothing is said of them: expected what kubectl get pods prints too")
 	}
-	if !w.has(func(t *thing) bool { return t.Job != nil }) {
+	if !w.has(func(t *object) bool { return t.Job != nil }) {
 		notes = append(notes, "the record has no Jobs: expected what kubectl get jobs prints too")
 	}
 	queued := false
@@ -48,7 +48,7 @@ func (w *Watch) missing(named map[string]*unit) (notes []string) {
 			queued = queued || t.Job.Queue != ""
 		}
 	}
-	if queued && !w.has(func(t *thing) bool { return t.Workload != nil }) {
+	if queued && !w.has(func(t *object) bool { return t.Workload != nil }) {
 		notes = append(notes, "Jobs have a queue, but the record has no Workloads: expected what kubectl get workloads prints too")
 	}
 	var ignored []string
@@ -65,9 +65,8 @@ func (w *Watch) missing(named map[string]*unit) (notes []string) {
 	return notes
 }
 
-func (w *Watch) has(what func(*thing) bool) bool { return slices.ContainsFunc(w.order, what) }
+func (w *Watch) has(what func(*object) bool) bool { return slices.ContainsFunc(w.order, what) }
 
-// addIgnored counts what was left out, by kind.
 func (w *Watch) addIgnored(list []kube.Kind) {
 	for _, k := range list {
 		i := slices.IndexFunc(w.Ignored, func(have kube.Kind) bool { return have.Name == k.Name })

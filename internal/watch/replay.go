@@ -6,12 +6,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Replay is a run of the jobs that were seen, submitted when they were: to the end of the
-// record, and a tolerance before and after it.
+// Replay holds three simulations of the recorded jobs. At ends with the record; Before and Long end
+// one tolerance earlier and later.
 type Replay struct {
 	Before, At, Long *Record
 	missing          []string // jobs of the scenario that were not seen
@@ -19,8 +20,8 @@ type Replay struct {
 	cfg              *sim.Config
 }
 
-// Replay plays a scenario as the cluster was used.
-func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, play func(*sim.Config) (*Record, error)) (*Replay, error) {
+// Replay simulates a scenario with the recorded submission times.
+func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, simulate func(*sim.Config) (*Record, error)) (*Replay, error) {
 	r := &Replay{cfg: cfg}
 	base := w.base(cfg)
 	slack := tolerance.of(w.End)
@@ -32,7 +33,7 @@ func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, play func(*sim.Co
 		out **Record
 		end int64
 	}{{&r.Before, w.End - slack}, {&r.At, w.End}, {&r.Long, w.End + slack}} {
-		run := follow(cfg, submits)
+		run := withSubmits(cfg, submits)
 		if !w.anyCoarse() {
 			run.Timing.SecondOffset = ((w.Offset()-base)%1e9 + 1e9) % 1e9
 		}
@@ -40,7 +41,7 @@ func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, play func(*sim.Co
 		if cfg.Until > 0 {
 			run.Until = min(run.Until, cfg.Until)
 		}
-		seen, err := play(run)
+		seen, err := simulate(run)
 		if err != nil {
 			return nil, err
 		}
@@ -54,7 +55,7 @@ func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, play func(*sim.Co
 	return r, nil
 }
 
-// base is when the scenario submits the first job that was seen.
+// base returns the scenario's submission time of the first recorded job.
 func (w *Watched) base(cfg *sim.Config) int64 {
 	first := slices.MinFunc(w.Jobs, func(a, b Job) int { return cmp.Compare(a.Submit, b.Submit) })
 	for i := range cfg.Jobs {
@@ -65,13 +66,13 @@ func (w *Watched) base(cfg *sim.Config) int64 {
 	return 0
 }
 
-// submits are when the jobs come, by their place in the scenario: when they were seen to,
-// unless that is known to the second only and the scenario agrees.
+// submits returns the submission times by job index. The recorded time wins, unless it has
+// one-second precision and the scenario's is within a second.
 func (w *Watched) submits(cfg *sim.Config, base int64) []int64 {
 	submits := make([]int64, len(cfg.Jobs))
 	seen := map[string]int64{}
 	for i := range w.Jobs {
-		seen[w.Jobs[i].Name] = base + w.came(&w.Jobs[i], cfg)
+		seen[w.Jobs[i].Name] = base + w.submitTime(&w.Jobs[i], cfg)
 	}
 	for i := range cfg.Jobs {
 		submits[i] = cfg.Jobs[i].Submit
@@ -83,18 +84,17 @@ func (w *Watched) submits(cfg *sim.Config, base int64) []int64 {
 	return submits
 }
 
-// came is when a job is to be submitted. Its Workload, whose age decides in a queue, came a while
-// after it, which is chance: that is where the run begins to count.
-func (w *Watched) came(j *Job, cfg *sim.Config) int64 {
+// submitTime returns the submission time that reproduces the Workload's creation time, which
+// decides the queue order and follows the Job's by a random delay.
+func (w *Watched) submitTime(j *Job, cfg *sim.Config) int64 {
 	if j.WorkloadCreated == Never || w.anyCoarse() {
 		return j.Submit
 	}
 	return max(0, j.WorkloadCreated-cfg.Timing.Workload)
 }
 
-// follow returns a configuration whose jobs are submitted at other times. They are in the
-// order of these, as a trace is.
-func follow(cfg *sim.Config, submits []int64) *sim.Config {
+// withSubmits returns a copy of cfg with the given submission times, and its jobs sorted by them.
+func withSubmits(cfg *sim.Config, submits []int64) *sim.Config {
 	out := *cfg
 	order := make([]int, len(cfg.Jobs))
 	for i := range order {
@@ -116,7 +116,7 @@ func follow(cfg *sim.Config, submits []int64) *sim.Config {
 	return &out
 }
 
-// lookForMissing lists the jobs that the record should have and has not.
+// lookForMissing lists the scenario's jobs that were due during the record but are absent.
 func (r *Replay) lookForMissing(w *Watched, base int64) {
 	later, seen := 0, map[string]bool{}
 	for i := range w.Jobs {
@@ -132,11 +132,11 @@ func (r *Replay) lookForMissing(w *Watched, base int64) {
 		}
 	}
 	if later > 0 {
-		r.notes = append(r.notes, counted(int32(later), "job")+" of the scenario came after the end of the record")
+		r.notes = append(r.notes, text.Count(later, "job")+" of the scenario came after the end of the record")
 	}
 }
 
-// noteNodes compares the clusters.
+// noteNodes warns if the node or GPU counts differ.
 func (r *Replay) noteNodes(w *Watched) {
 	if len(w.Hosts) == 0 {
 		return
@@ -144,12 +144,12 @@ func (r *Replay) noteNodes(w *Watched) {
 	have, want := w.GPUs, r.cfg.Cluster.Capacity()[topology.GPU]
 	if nodes := len(r.cfg.Cluster.Nodes); have != want || len(w.Hosts) != nodes {
 		r.notes = append(r.notes, fmt.Sprintf("the record has %s with %g GPUs, the scenario %d with %g",
-			counted(int32(len(w.Hosts)), "node"), float64(have)/topology.Milli, nodes, float64(want)/topology.Milli))
+			text.Count(len(w.Hosts), "node"), float64(have)/topology.Milli, nodes, float64(want)/topology.Milli))
 	}
 }
 
-// namesOf reports whether the scenario's nodes are called as the cluster's.
-func (r *Replay) namesOf(w *Watched) bool {
+// knowsNodes reports whether the scenario has every node to which a pod was bound.
+func (r *Replay) knowsNodes(w *Watched) bool {
 	known := map[string]bool{}
 	for i := range r.cfg.Cluster.Nodes {
 		known[r.cfg.Cluster.Nodes[i].Name] = true

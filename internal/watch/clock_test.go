@@ -10,17 +10,17 @@ var noon = time.Date(2026, 3, 1, 12, 0, 0, 412e6, time.UTC)
 
 func notes(w *Watched) string { return strings.Join(w.Notes, "\n") }
 
-// A clock that is behind shows itself, since nothing is seen before it is there; one that is
-// ahead makes all news old, which only the objects' own seconds can date.
+// A lagging receiver clock is detected and corrected. A leading one makes every event look stale,
+// so API timestamps are used.
 func TestClocksOfTheOneWhoWatches(t *testing.T) {
-	behind := read(t, sample(), all(play(sample(), noon, form{receipt: true, skew: -3400 * time.Millisecond})))
+	behind := read(t, sample(), all(simulate(sample(), noon, form{receipt: true, skew: -3400 * time.Millisecond})))
 	if d := differences(sample(), behind, 400*msec); d != "" || !strings.Contains(notes(behind), "is behind the cluster's by") {
 		t.Errorf("behind: %s\nnotes %q", d, behind.Notes)
 	}
 	if behind.Coarse["train"] {
 		t.Error("behind: the times count as whole seconds")
 	}
-	ahead := read(t, sample(), all(play(sample(), noon, form{receipt: true, skew: 30 * time.Second})))
+	ahead := read(t, sample(), all(simulate(sample(), noon, form{receipt: true, skew: 30 * time.Second})))
 	if d := differences(sample(), ahead, 1000*msec); d != "" || !strings.Contains(notes(ahead), "2 of 2 jobs had been there for a while") {
 		t.Errorf("ahead: %s\nnotes %q", d, ahead.Notes)
 	}
@@ -29,8 +29,8 @@ func TestClocksOfTheOneWhoWatches(t *testing.T) {
 	}
 }
 
-// lines returns the lines of kubectl's output that were printed from a time on, and for each
-// object before that the last one, as a list that a watch begins with.
+// watchedFrom returns the output of a watch that starts at a time: the latest earlier state of each
+// object, then the later events.
 func watchedFrom(text string, at time.Time) string {
 	var list, rest []string
 	last := map[string]int{}
@@ -66,9 +66,9 @@ func kindOf(line string) string {
 	return ""
 }
 
-// A watch that begins late knows of what was before only what the objects still say.
+// A late watch recovers earlier events only from the objects' status.
 func TestWatchThatBeginsLate(t *testing.T) {
-	text := all(play(sample(), noon, form{receipt: true}))
+	text := all(simulate(sample(), noon, form{receipt: true}))
 	late := read(t, sample(), watchedFrom(text, noon.Add(5*time.Second)))
 	if d := differences(sample(), late, 1000*msec); d != "" {
 		t.Error(d)
@@ -83,9 +83,9 @@ func TestWatchThatBeginsLate(t *testing.T) {
 	}
 }
 
-// Whoever watches twice, or again after a watch ended, sees the same things more than once.
+// Overlapping or restarted watches deliver duplicate events.
 func TestWatchTwice(t *testing.T) {
-	text := all(play(sample(), noon, form{receipt: true}))
+	text := all(simulate(sample(), noon, form{receipt: true}))
 	for name, twice := range map[string]string{
 		"the same again":  text + text,
 		"a second watch":  text + watchedFrom(text, noon.Add(9*time.Second)),
@@ -98,9 +98,9 @@ func TestWatchTwice(t *testing.T) {
 	}
 }
 
-// Somebody who watches only some kinds is told what else there is to watch.
+// Notes name the kinds that were not watched.
 func TestKindsThatAreMissing(t *testing.T) {
-	out := play(sample(), noon, form{receipt: true})
+	out := simulate(sample(), noon, form{receipt: true})
 	for kind, want := range map[string]string{"Pod": "the record has no pods", "Job": "the record has no Jobs",
 		"Workload": "Jobs have a queue, but the record has no Workloads"} {
 		var some strings.Builder

@@ -7,10 +7,10 @@ import (
 	"github.com/gangplan/gangplan/internal/watch"
 )
 
-// renamings are the ways in which jobs that are alike can stand for one another so that one
-// of the recorded orders comes out: one per recorded value of the order that decides.
+// renamings returns, for each recorded order, the permutation of equivalent jobs that would
+// reproduce it.
 func (c *timelineCase) renamings(r *watch.Record) (out []map[string]string) {
-	classes := c.alike()
+	classes := c.equivalenceClasses()
 	if len(classes) == len(c.scenario.Jobs) {
 		return nil
 	}
@@ -23,8 +23,8 @@ func (c *timelineCase) renamings(r *watch.Record) (out []map[string]string) {
 	return out
 }
 
-// alike lists the names of the jobs that differ in nothing but their names.
-func (c *timelineCase) alike() (classes [][]string) {
+// equivalenceClasses groups the jobs that differ only in name.
+func (c *timelineCase) equivalenceClasses() (classes [][]string) {
 	var first []timelineJob
 jobs:
 	for _, j := range c.scenario.Jobs {
@@ -54,7 +54,7 @@ func renaming(classes [][]string, want, got any) map[string]string {
 	return names
 }
 
-// firstSeen returns the names of a class in the order in which a list has them first.
+// firstSeen sorts the names of a class by first appearance in list.
 func firstSeen(class []string, list any) (out []string) {
 	entries, _ := list.([]any)
 	seen := map[string]bool{}
@@ -66,7 +66,7 @@ func firstSeen(class []string, list any) (out []string) {
 		}
 	}
 	for _, e := range entries {
-		name, _, _ := strings.Cut(text(e), ":")
+		name, _, _ := strings.Cut(asString(e), ":")
 		take(name)
 	}
 	for _, name := range class {
@@ -75,7 +75,7 @@ func firstSeen(class []string, list any) (out []string) {
 	return out
 }
 
-// renamed is a record in which jobs have other names.
+// renamed returns a copy of r with the jobs renamed.
 func renamed(r *watch.Record, names map[string]string) *watch.Record {
 	out := *r
 	out.Jobs, out.Decisions = nil, nil

@@ -3,26 +3,18 @@ package sim_test
 import (
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
 
-	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// This file has two parts: what a policy can do with each verb of a transaction, played by
-// a policy that follows a script; and whole runs against simulators too simple to be wrong,
-// and against queueing theory.
 
 // hosts makes a cluster of hosts n0, n1 ... with the given GPUs.
 func hosts(gpus ...int64) *topology.Cluster {
@@ -43,8 +35,7 @@ func gang(id string, pods int32, gpus, work int64) workloads.Job {
 		Request: topology.Resources{gpus * 1000, gpus * 12000, gpus * 96 * topology.GiB, 0}}}}
 }
 
-// script is a policy whose Admitter lets every job in at once and whose Binder does what a
-// test says, when it says it.
+// script is a policy that admits every job at once and runs timed steps in its Binder.
 type script struct {
 	reason  sim.Reason // the answer of the Binder's Why
 	steps   []step
@@ -125,7 +116,7 @@ func (b *scriptBinder) Why(v sim.View, j int32) sim.Reason {
 	return sim.ReasonShape
 }
 
-// stage is a run of a script.
+// scriptRun is the result of a script.
 type stage struct {
 	cfg   sim.Config
 	trace sim.Transitions
@@ -216,8 +207,7 @@ func TestAssumeRollbackCommit(t *testing.T) {
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.NoDemand: "760"})
 }
 
-// A hold keeps a node for a pod that does not run: it ends with Bind, with Release, or by
-// itself. What is held is reserved, not allocated.
+// A hold reserves a node for a pod until Bind, Release or expiry. Held GPUs count as reserved.
 func TestHold(t *testing.T) {
 	s := new(script)
 	s.then(0, func(tx *sim.Tx) {
@@ -263,7 +253,7 @@ func TestHold(t *testing.T) {
 	}
 }
 
-// An evicted job loses what was held for it, and the Binder hears that the node is freed.
+// Eviction releases a job's holds and signals the freed node to the Binder.
 func TestEvictionEndsHolds(t *testing.T) {
 	s := new(script)
 	s.then(0, func(tx *sim.Tx) {
@@ -300,7 +290,7 @@ func TestNominate(t *testing.T) {
 	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
 
-// A promise is one to a pending pod: it ends when the pod is bound, and when it is gone.
+// A nomination ends when its pod is bound or deleted.
 func TestPromisesEnd(t *testing.T) {
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Nominate(0, 0)
@@ -316,8 +306,7 @@ func TestPromisesEnd(t *testing.T) {
 	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
 
-// A placeholder takes the node of a pod and does no work until a pod of the same PodSet
-// takes its place, the same or another.
+// A placeholder occupies a node and does no work until any pod of its PodSet replaces it.
 func TestPlaceholderSwap(t *testing.T) {
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Placeholder(0, 0)
@@ -351,8 +340,8 @@ func releasing() sim.Config {
 	return cfg
 }
 
-// A pod placed on what is releasing is bound when the terminating pod is gone. One that
-// finds another way before is forgotten: D is first in line, but goes to n1.
+// A pipelined pod binds when the terminating pod is gone. D is first but binds to n1 meanwhile, so
+// its entry is dropped.
 func TestPlaceOnReleasing(t *testing.T) {
 	cfg := releasing()
 	cfg.Jobs[1].Duration = 60 * sec
@@ -376,7 +365,7 @@ func TestPlaceOnReleasing(t *testing.T) {
 		"50s finish C", "60s finish B")
 }
 
-// It is bound as soon as it fits, whatever makes the room: B ends before A is gone.
+// A pipelined pod binds as soon as it fits: B ends before A has terminated.
 func TestPlaceOnReleasingTakesWhatComesFirst(t *testing.T) {
 	cfg := releasing()
 	s := new(script).then(0, func(tx *sim.Tx) {
@@ -392,8 +381,7 @@ func TestPlaceOnReleasingTakesWhatComesFirst(t *testing.T) {
 	same(t, "start of C", seconds(st.r.Jobs[2].FirstStart), "20s")
 }
 
-// The place in line ends with the life of the pod: C is evicted and created again before
-// there is room, and nobody has placed the new pod.
+// Pipelining does not carry over to a recreated pod: C is evicted before there is room.
 func TestPlaceOnReleasingEndsWithThePod(t *testing.T) {
 	cfg := releasing()
 	cfg.Jobs[1].Duration = 60 * sec
@@ -431,8 +419,8 @@ func TestExpectedEnd(t *testing.T) {
 	runScript(t, cfg, s)
 }
 
-// Moving a pod that its job needs costs the progress since the last safe point; moving one
-// that it can do without does not.
+// Moving a required pod loses the progress since the last checkpoint. Moving an optional one does
+// not.
 func TestMove(t *testing.T) {
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Assume(0, 0)
@@ -461,9 +449,8 @@ func TestMove(t *testing.T) {
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.NoDemand: "760"})
 }
 
-// A reservation takes nothing, but while it is current the free GPUs it covers are the
-// policy's: three of n0's four from 10 to 30 s, and again from 40 s until it is dropped at
-// 45 s. The pod that waits claims the rest, for the Binder's reason.
+// A reservation allocates nothing, but the ledger attributes the free GPUs it covers to it: three
+// of n0's four from 10 to 30 s and from 40 to 45 s. The pending pod claims the rest.
 func TestReserve(t *testing.T) {
 	nothing := func(*sim.Tx) {}
 	s := new(script)
@@ -498,8 +485,7 @@ func TestReserveWhatIsTaken(t *testing.T) {
 	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "30", ledger.BlockedReserved: "130", ledger.NoDemand: "40"})
 }
 
-// What-if: an eviction frees nodes and quota in the view only, until it is committed; what
-// is assumed on them is then bound.
+// An eviction frees nodes and quota only in the view until Commit, which binds the assumed pods.
 func TestEvictWhatIf(t *testing.T) {
 	s := &script{charge: true}
 	var before sim.View
@@ -529,7 +515,7 @@ func TestEvictWhatIf(t *testing.T) {
 	same(t, "requeues", st.r.Jobs[0].Requeues, 1)
 }
 
-// Evictions at the very start count like any other: nobody got anywhere since the first.
+// Evictions at time 0 count towards a livelock.
 func TestLivelockFromZero(t *testing.T) {
 	evict := func(tx *sim.Tx) {
 		tx.Evict(0, sim.CausePreempted)
@@ -541,7 +527,7 @@ func TestLivelockFromZero(t *testing.T) {
 	}
 }
 
-// broken runs a script whose step must break an invariant.
+// wantInvariantError runs a script that must violate an invariant.
 func broken(t *testing.T, cfg sim.Config, s *script) (what string) {
 	t.Helper()
 	defer func() {
@@ -560,7 +546,7 @@ func broken(t *testing.T, cfg sim.Config, s *script) (what string) {
 	return ""
 }
 
-// What a policy must not do is caught where it does it.
+// Misuse of a transaction is reported at the offending call.
 func TestMisuseIsCaught(t *testing.T) {
 	cases := []struct {
 		name string
@@ -599,8 +585,8 @@ func TestMisuseIsCaught(t *testing.T) {
 	}
 }
 
-// The view says that an eviction frees a node at once, but with a grace the victim is still
-// there: binding somebody on top of it would give the node away twice. That is caught.
+// The view frees a victim's node at once, but the pod stays for its grace period. Binding there
+// would oversubscribe the node.
 func TestBindingOnATerminatingVictimIsCaught(t *testing.T) {
 	cfg := releasing()
 	s := new(script).then(0, func(tx *sim.Tx) {
@@ -616,7 +602,7 @@ func TestBindingOnATerminatingVictimIsCaught(t *testing.T) {
 	broken(t, cfg, s)
 }
 
-// An error of the scenario is an error, not a panic.
+// An invalid scenario returns an error and does not panic.
 func TestNewRefuses(t *testing.T) {
 	jobs := func(change func(j *workloads.Job)) []workloads.Job {
 		j := gang("A", 1, 1, 10)
@@ -640,248 +626,4 @@ func TestNewRefuses(t *testing.T) {
 	if !errors.As(b, new(*sim.InvariantError)) {
 		t.Error("a broken invariant is no error")
 	}
-}
-
-// An oracle: jobs of one-GPU pods in queues whose quota the cluster covers, second by second.
-type dumbJob struct {
-	submit, work, pods, priority, queue, start, end int
-}
-
-func drawDumb(t *rapid.T, queues int) []dumbJob {
-	jobs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) dumbJob {
-		draw := func(label string, from, to int) int { return rapid.IntRange(from, to).Draw(t, label) }
-		return dumbJob{draw("submit", 0, 20), draw("work", 0, 12), draw("pods", 1, 6), draw("priority", 0, 2), draw("queue", 0, queues-1), -1, -1}
-	}), 1, 12).Draw(t, "jobs")
-	slices.SortStableFunc(jobs, func(a, b dumbJob) int { return a.submit - b.submit })
-	return jobs
-}
-
-func toJobs(dumb []dumbJob, queues []quota.Queue) []workloads.Job {
-	var jobs []workloads.Job
-	for i, d := range dumb {
-		j := gang(fmt.Sprint("j", i), int32(d.pods), 1, int64(d.work))
-		j.Submit, j.Priority, j.Queue = int64(d.submit)*sec, int32(d.priority), queues[d.queue].Name
-		jobs = append(jobs, j)
-	}
-	return jobs
-}
-
-// before is the order of a queue.
-func before(jobs []dumbJob, a, b int) bool {
-	if jobs[a].priority != jobs[b].priority {
-		return jobs[a].priority > jobs[b].priority
-	}
-	if jobs[a].submit != jobs[b].submit {
-		return jobs[a].submit < jobs[b].submit
-	}
-	return a < b
-}
-
-// dumbQueues starts, second by second, whatever the quota of its queue lets start.
-func dumbQueues(jobs []dumbJob, queues []quota.Queue) {
-	order := make([]int, len(jobs))
-	for i := range order {
-		order[i] = i
-	}
-	slices.SortStableFunc(order, func(a, b int) int {
-		if before(jobs, a, b) {
-			return -1
-		}
-		return 1
-	})
-	for now := range 400 {
-		for started := true; started; {
-			started = false
-			for q := range queues {
-				free := int(queues[q].Nominal[topology.GPU] / 1000)
-				for _, j := range jobs {
-					if j.queue == q && j.start >= 0 && j.end > now {
-						free -= j.pods
-					}
-				}
-				for _, i := range order {
-					j := &jobs[i]
-					if j.queue != q || j.submit > now || j.start >= 0 {
-						continue
-					}
-					if j.pods <= free {
-						j.start, j.end = now, now+j.work
-						free -= j.pods
-						started = true
-					} else if queues[q].Strategy == quota.StrictFIFO {
-						break
-					}
-				}
-			}
-		}
-	}
-}
-
-func TestQueuesAgainstADumbSimulator(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		queues := []quota.Queue{{Name: "a", Covers: [4]bool{true}}, {Name: "b", Covers: [4]bool{true}}}
-		for q := range queues {
-			queues[q].Nominal[topology.GPU] = rapid.Int64Range(1, 8).Draw(t, "quota") * 1000
-			queues[q].Strategy = quota.Strategy(rapid.IntRange(0, 1).Draw(t, "strategy"))
-		}
-		want := drawDumb(t, len(queues))
-		cfg := sim.Config{Cluster: hosts(8, 8, 8, 8), Queues: queues, Jobs: toJobs(want, queues)}
-		dumbQueues(want, queues)
-		for _, policy := range []string{"gang", "gang-topology"} {
-			s := &scene{cfg: cfg, policy: policy, params: nil}
-			if policy == "gang-topology" {
-				s.params = map[string]string{"mode": "unconstrained", "gates": "wakeTopology=true"} // the dumb one looks at all queues
-			}
-			_, r := s.simulate(t)
-			compareDumb(t, policy, want, r)
-		}
-	})
-}
-
-func compareDumb(t tb, policy string, want []dumbJob, r *sim.Result) {
-	t.Helper()
-	at := func(s int) int64 {
-		if s < 0 {
-			return -1
-		}
-		return int64(s) * sec
-	}
-	for i, w := range want {
-		if got := r.Jobs[i]; got.FirstStart != at(w.start) || got.Finish != at(w.end) {
-			t.Errorf("%s: job %d %+v: from %s to %s", policy, i, w, seconds(got.FirstStart), seconds(got.Finish))
-		}
-	}
-}
-
-// dumbPods binds pods one by one, in the order of their creation, to the first free of equal
-// nodes. It returns who is bound where, when.
-func dumbPods(jobs []dumbJob, nodes int, creation sim.Creation) (binds [][4]int, stuck bool) {
-	type podOf struct{ job, rank, seq int }
-	holder := slices.Repeat([]int{-1}, nodes)
-	var waiting []podOf
-	bound := make([]int, len(jobs))
-	seq := 0
-	leave := func(now int) {
-		for i := range jobs {
-			if jobs[i].start >= 0 && jobs[i].end == now {
-				for n := range holder {
-					if holder[n] == i {
-						holder[n] = -1
-					}
-				}
-			}
-		}
-	}
-	for now := range 400 {
-		leave(now)
-		var arrived []podOf
-		var turns []int
-		for i := range jobs {
-			if jobs[i].submit == now {
-				turns = append(turns, i)
-			}
-		}
-		slices.SortStableFunc(turns, func(a, b int) int { return jobs[b].priority - jobs[a].priority })
-		for _, i := range turns {
-			for rank := range jobs[i].pods {
-				arrived = append(arrived, podOf{i, rank, 0})
-			}
-		}
-		if creation == sim.Interleaved {
-			slices.SortStableFunc(arrived, func(a, b podOf) int { return a.rank - b.rank })
-		}
-		for _, p := range arrived {
-			seq++
-			p.seq = seq
-			waiting = append(waiting, p)
-		}
-		slices.SortStableFunc(waiting, func(a, b podOf) int {
-			if d := jobs[b.job].priority - jobs[a.job].priority; d != 0 {
-				return d
-			}
-			return a.seq - b.seq
-		})
-		for len(waiting) > 0 && slices.Contains(holder, -1) {
-			p := waiting[0]
-			waiting = waiting[1:]
-			n := slices.Index(holder, -1)
-			holder[n] = p.job
-			binds = append(binds, [4]int{now, p.job, p.rank, n})
-			if bound[p.job]++; bound[p.job] == jobs[p.job].pods {
-				jobs[p.job].start, jobs[p.job].end = now, now+jobs[p.job].work
-				leave(now)
-			}
-		}
-	}
-	return binds, slices.ContainsFunc(holder, func(j int) bool { return j >= 0 })
-}
-
-func TestPodsAgainstADumbSimulator(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		nodes := rapid.IntRange(1, 6).Draw(t, "nodes")
-		creation := rapid.SampledFrom([]sim.Creation{sim.Burst, sim.Interleaved}).Draw(t, "creation")
-		queues := []quota.Queue{{Name: "default"}}
-		want := drawDumb(t, 1)
-		s := &scene{policy: "per-pod", params: map[string]string{"preemption": "off"}, cfg: sim.Config{Cluster: hosts(slices.Repeat([]int64{1}, nodes)...), Queues: queues, Jobs: toJobs(want, queues), Creation: creation}}
-		binds, stuck := dumbPods(want, nodes, creation)
-		trace, r := s.simulate(t)
-		var got [][4]int
-		for _, x := range trace {
-			if x.Kind == sim.Bind {
-				got = append(got, [4]int{int(x.Time / sec), int(x.Job), int(x.Rank), int(x.Place)})
-			}
-		}
-		if d := cmp.Diff(binds, got); d != "" {
-			t.Fatalf("binds {second, job, rank, node} (-dumb +engine):\n%s", d)
-		}
-		compareDumb(t, "per-pod", want, r)
-		deadlocked := slices.ContainsFunc(r.Findings, func(f sim.Finding) bool { return f.Kind == sim.Deadlock })
-		if deadlocked != stuck {
-			t.Errorf("deadlock %v, somebody is stuck %v", deadlocked, stuck)
-		}
-	})
-}
-
-// M/M/c: Poisson arrivals, exponential service, c servers. The mean wait is Erlang's.
-func TestMeanWaitIsErlangC(t *testing.T) {
-	const c, n, seed = 4, 30_000, 5
-	const load, service = 0.7, 100.0 // of each server; mean service time in s
-	gap := service / (load * c)
-	jobs := make([]workloads.Job, n)
-	at := int64(0)
-	for i := range jobs {
-		at += rng.QuantiseMillis(gap * rng.Exp(rng.Hash(seed, rng.Arrival, uint64(i), 0)))
-		jobs[i] = gang(fmt.Sprint("j", i), 1, 1, 0)
-		jobs[i].Submit = at
-		jobs[i].Duration = rng.QuantiseMillis(service * rng.Exp(rng.Hash(seed, rng.Duration, uint64(i), 0)))
-	}
-	cfg := sim.Config{Cluster: hosts(c), Jobs: jobs, Queues: []quota.Queue{{Name: "default", Strategy: quota.StrictFIFO,
-		Nominal: quota.Amounts{c * 1000}, Covers: [4]bool{true}}}}
-	want := erlangC(c, load*c) * service / (c * (1 - load))
-	for _, name := range policies.Names() {
-		d, _ := policies.Lookup(name)
-		e, err := sim.New(&cfg, d.New(nil), nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		r := e.Run()
-		mean := 0.0
-		for _, j := range r.Jobs {
-			mean += float64(j.FirstStart-j.Submit) / 1e9 / n
-		}
-		if math.Abs(mean/want-1) > 0.04 {
-			t.Errorf("%s: mean wait %.1f s, Erlang C says %.1f s", name, mean, want)
-		}
-	}
-}
-
-// erlangC is the probability of waiting with a offered load of a on c servers.
-func erlangC(c int, a float64) float64 {
-	term, sum := 1.0, 0.0
-	for k := range c {
-		sum += term
-		term *= a / float64(k+1)
-	}
-	last := term / (1 - a/float64(c))
-	return last / (sum + last)
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// ValidationTable writes what the suite nccl compares as Markdown: measured, model, error.
-func ValidationTable(o Options) (string, error) {
+// ncclTable renders the nccl suite as Markdown.
+func ncclTable(o Options) (string, error) {
 	rows, err := compareNCCL(o, nil)
 	if err != nil {
 		return "", err

@@ -31,8 +31,7 @@ func watchOf(t *testing.T, namespace, text string) *Watch {
 	return w
 }
 
-// What belongs to one job is one job, whatever its owners are called and in whatever order
-// the kinds were watched.
+// Objects are grouped by owner, regardless of names and of the order of the streams.
 func TestWhatBelongsTogether(t *testing.T) {
 	kueue, label := "kueue.x-k8s.io/v1beta2", func(k, v string) string { return fmt.Sprintf(`, "labels": {%q: %q}`, k, v) }
 	parts := []string{
@@ -59,7 +58,7 @@ func TestWhatBelongsTogether(t *testing.T) {
 	for _, order := range [][]string{parts, backwards} {
 		w := watchOf(t, "", strings.Join(order, ""))
 		var got []string
-		for _, u := range w.units() {
+		for _, u := range w.groups() {
 			got = append(got, fmt.Sprintf("%s %d jobs %d workloads %d pods", u.name, len(u.jobs), len(u.workloads), len(u.pods)))
 		}
 		slices.Sort(got)
@@ -73,7 +72,7 @@ func TestWhatBelongsTogether(t *testing.T) {
 	}
 }
 
-// A job is told by its name, in any namespace, as long as only one has it.
+// A bare name matches a job in any namespace if it is unique.
 func TestNamesOfJobs(t *testing.T) {
 	two := aJob("x", "a", "1", "01") + aJob("y", "a", "2", "05") + aJob("y", "b", "3", "09")
 	for _, c := range []struct {

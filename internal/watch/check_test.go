@@ -20,10 +20,10 @@ func config(t *testing.T) *sim.Config {
 	return s.Config
 }
 
-// compared holds the sample against a run that does the same, but for a change.
+// compared compares the sample with a modified copy of itself.
 func compared(t *testing.T, f form, change func(r *Record)) *Comparison {
 	t.Helper()
-	w := read(t, sample(), all(play(sample(), noon, f)))
+	w := read(t, sample(), all(simulate(sample(), noon, f)))
 	run, err := w.Replay(config(t), DefaultTolerance, func(cfg *sim.Config) (*Record, error) {
 		r := sample()
 		r.End = cfg.Until
@@ -50,7 +50,7 @@ func (c *Comparison) outside() (words []string) {
 	return words
 }
 
-// What a cluster does otherwise than a run is found, and nothing else.
+// Exactly the differences between cluster and run are reported.
 func TestWhatIsOutside(t *testing.T) {
 	train := func(change func(j *Job)) func(*Record) { return func(r *Record) { change(&r.Jobs[1]) } }
 	for name, c := range map[string]struct {
@@ -87,9 +87,9 @@ func TestWhatIsOutside(t *testing.T) {
 	}
 }
 
-// Jobs that only one side has are outside, unless they had not come when the record ended.
+// A job on only one side is outside, unless it is submitted after the record ends.
 func TestJobsOfOneSide(t *testing.T) {
-	w := read(t, sample(), all(play(sample(), noon, form{receipt: true}))+aJob("default", "surprise", "9", "04"))
+	w := read(t, sample(), all(simulate(sample(), noon, form{receipt: true}))+aJob("default", "surprise", "9", "04"))
 	cfg := *config(t)
 	for _, more := range []struct {
 		id     string
@@ -109,8 +109,8 @@ func TestJobsOfOneSide(t *testing.T) {
 	}
 }
 
-// A run begins in the same part of a second as the record, submits its jobs so that their
-// Workloads come when they were seen to, and does to them what the scenario says.
+// A replay keeps the record's sub-second offset and Workload creation times, and the scenario's
+// actions follow their jobs.
 func TestReplayFollowsTheRecord(t *testing.T) {
 	cfg := *config(t)
 	cfg.Jobs, cfg.Stable = slices.Clone(cfg.Jobs), slices.Clone(cfg.Stable)
@@ -119,7 +119,7 @@ func TestReplayFollowsTheRecord(t *testing.T) {
 	cfg.Jobs[0].Submit, cfg.Jobs[1].Submit = 100e9, 103*1e9+300*msec
 	cfg.Actions = []sim.Action{{Time: 110e9, Do: sim.DoDeactivate, Node: -1, Job: 0}}
 	train := cfg.Stable[0]
-	w := read(t, sample(), all(play(sample(), noon, form{receipt: true})))
+	w := read(t, sample(), all(simulate(sample(), noon, form{receipt: true})))
 	ends := []int64{}
 	_, err := w.Replay(&cfg, DefaultTolerance, func(got *sim.Config) (*Record, error) {
 		ends = append(ends, got.Until)
@@ -139,13 +139,13 @@ func TestReplayFollowsTheRecord(t *testing.T) {
 	}
 }
 
-// Whole seconds do not change when a scenario submits its jobs, as long as it agrees with them.
+// One-second timestamps do not override consistent submission times of the scenario.
 func TestReplayKeepsWhatIsMoreExact(t *testing.T) {
 	cfg := *config(t)
 	cfg.Jobs = slices.Clone(cfg.Jobs)
 	for at, want := range map[int64]int64{2700 * msec: 2700 * msec, 3400 * msec: 2000 * msec} {
 		cfg.Jobs[1].Submit = at
-		w := read(t, sample(), all(play(sample(), noon, form{})))
+		w := read(t, sample(), all(simulate(sample(), noon, form{})))
 		if _, err := w.Replay(&cfg, DefaultTolerance, func(got *sim.Config) (*Record, error) {
 			if got.Jobs[1].Submit != want || got.Timing.SecondOffset != 0 {
 				t.Errorf("submitted at %d, want %d", got.Jobs[1].Submit, want)
@@ -157,8 +157,7 @@ func TestReplayKeepsWhatIsMoreExact(t *testing.T) {
 	}
 }
 
-// Workloads of one second come in any order, since Kueue goes by whole seconds, and so do
-// admissions that are written at the same time.
+// Workloads created in the same second, and concurrent admissions, may be in either order.
 func TestOrderThatIsChance(t *testing.T) {
 	at := func(name string, submit, admitted int64) Job {
 		return Job{Name: name, Submit: submit * msec, WorkloadCreated: (submit + 10) * msec, Admissions: []Admission{{At: admitted * msec, Counts: []int32{1}}},
@@ -177,7 +176,7 @@ func TestOrderThatIsChance(t *testing.T) {
 		{892 * time.Millisecond, at("a", 0, 8000), at("b", 300, 8060), Within},
 	} {
 		r := &Record{Jobs: []Job{c.a, c.b}, Decisions: []string{"a", "b"}}
-		w := read(t, r, all(play(r, noon.Truncate(time.Second).Add(c.begin), form{receipt: true})))
+		w := read(t, r, all(simulate(r, noon.Truncate(time.Second).Add(c.begin), form{receipt: true})))
 		turned := *r
 		turned.Decisions = []string{"b", "a"}
 		run, err := w.Replay(&cfg, DefaultTolerance, func(*sim.Config) (*Record, error) { return &turned, nil })
@@ -190,8 +189,7 @@ func TestOrderThatIsChance(t *testing.T) {
 	}
 }
 
-// Topology assignments are the same when they name the same nodes, or where the nodes have
-// other names, when they put as many pods on as many.
+// Assignments are compared by node, or by pod counts if the node names differ.
 func TestAssignmentsCompared(t *testing.T) {
 	with := func(node string, pods ...int32) *Record {
 		r := sample()
@@ -219,7 +217,7 @@ func TestAssignmentsCompared(t *testing.T) {
 		"other names":          {with("gpu", 3, 5), with("h", 5, 3), ""},
 		"other names, and not": {with("gpu", 3, 5), with("h", 4, 4), "after 0 nodes alike the cluster has 5 pods on a node, gangplan 4 pods on a node"},
 	} {
-		w := read(t, c.cluster, all(play(c.cluster, noon, form{receipt: true})))
+		w := read(t, c.cluster, all(simulate(c.cluster, noon, form{receipt: true})))
 		run, err := w.Replay(config(t), DefaultTolerance, func(*sim.Config) (*Record, error) { return c.model, nil })
 		if err != nil {
 			t.Fatal(err)

@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// timelinesTable writes the cases and what came of them as Markdown: what the real control
-// plane did, whether gangplan does it, and how far its times lie outside the recorded ones.
+// timelinesTable renders the timelines suite as Markdown.
 func timelinesTable(cases []*timelineCase, outcomes []Outcome) string {
 	var b strings.Builder
 	b.WriteString("| scenario | what the real system did | gangplan | farthest time |\n|---|---|---|---|\n")
@@ -20,13 +19,13 @@ func timelinesTable(cases []*timelineCase, outcomes []Outcome) string {
 		if outcomes[i].Seeds.Fit == 0 {
 			farthest = ""
 		}
-		fmt.Fprintf(&b, "| %s: %s | %s | %s | %s |\n", c.ID, strings.ReplaceAll(c.Title, "|", "/"), c.did(), says, farthest)
+		fmt.Fprintf(&b, "| %s: %s | %s | %s | %s |\n", c.ID, strings.ReplaceAll(c.Title, "|", "/"), c.summary(), says, farthest)
 	}
 	return b.String()
 }
 
-// did says in words what came of a recorded scenario.
-func (c *timelineCase) did() string {
+// summary describes the recorded outcome.
+func (c *timelineCase) summary() string {
 	var parts []string
 	if order := c.orderOf(decisionOrder, admissionOrder); order != "" {
 		parts = append(parts, "admitted "+order)
@@ -34,13 +33,13 @@ func (c *timelineCase) did() string {
 	if order := c.orderOf(evictionOrder); order != "" {
 		parts = append(parts, "evicted "+order)
 	}
-	if short := c.shortOf(); short != "" {
+	if short := c.neverFullyBound(); short != "" {
 		parts = append(parts, short)
 	}
 	return strings.Join(append(parts, c.ends()), "; ")
 }
 
-// orderOf writes the first of some orders that there is, or how many there are of it.
+// orderOf formats the first recorded order among fields, or the number of its variants.
 func (c *timelineCase) orderOf(fields ...string) string {
 	for _, field := range fields {
 		if list, ok := c.Deterministic[field].([]any); ok {
@@ -61,21 +60,21 @@ func (c *timelineCase) orderOf(fields ...string) string {
 // shortList writes a list, without its middle if it is long.
 func shortList(list []any) string {
 	const most = 8
-	names := counted(list)
+	names := runLengths(list)
 	if len(names) > most {
 		names = slices.Concat(names[:most-2], []string{"..."}, names[len(names)-1:])
 	}
 	return strings.Join(names, ", ")
 }
 
-// counted writes entries that follow each other as one, with their number.
-func counted(list []any) (names []string) {
+// runLengths collapses consecutive equal entries.
+func runLengths(list []any) (names []string) {
 	for i := 0; i < len(list); {
 		n := i
 		for n < len(list) && list[n] == list[i] {
 			n++
 		}
-		name := text(list[i])
+		name := asString(list[i])
 		if n > i+1 {
 			name += fmt.Sprintf(" (%d times)", n-i)
 		}
@@ -84,8 +83,8 @@ func counted(list []any) (names []string) {
 	return names
 }
 
-// shortOf names the jobs of which not all pods were ever bound.
-func (c *timelineCase) shortOf() string {
+// neverFullyBound lists the jobs that never had all pods bound.
+func (c *timelineCase) neverFullyBound() string {
 	bound, ok := c.Deterministic["max_bound"].(map[string]any)
 	if !ok {
 		return "bound in several splits"
@@ -99,7 +98,7 @@ func (c *timelineCase) shortOf() string {
 	return strings.Join(parts, ", ")
 }
 
-// ends writes the states in which the jobs were left.
+// ends formats the jobs' final states.
 func (c *timelineCase) ends() string {
 	states, ok := c.Deterministic["end_state"].(map[string]any)
 	if !ok {
@@ -108,7 +107,7 @@ func (c *timelineCase) ends() string {
 	jobs := map[string][]string{}
 	var order []string
 	for _, j := range c.scenario.Jobs {
-		s := text(states[j.Name])
+		s := asString(states[j.Name])
 		if !slices.Contains(order, s) {
 			order = append(order, s)
 		}
@@ -122,4 +121,14 @@ func (c *timelineCase) ends() string {
 		parts = append(parts, strings.Join(jobs[s], ", ")+" "+s)
 	}
 	return strings.Join(parts, ", ")
+}
+
+func (d distance) String() string {
+	if d.what == "" {
+		return "inside"
+	}
+	if d.early {
+		return fmt.Sprintf("%s %.1f s early", d.what, d.seconds)
+	}
+	return fmt.Sprintf("%s %.1f s late", d.what, d.seconds)
 }

@@ -8,16 +8,18 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/text"
 )
 
-// Tolerance is how far a time may lie from what it is compared with: a part of the time since
-// the job was submitted, and something beside it.
+// Tolerance bounds the difference of two times: PerMille of the time since the job's submission,
+// plus Absolute nanoseconds.
 type Tolerance struct {
 	PerMille int64
-	Beside   int64
+	Absolute int64
 }
 
-// DefaultTolerance is that of the comparison with recorded control planes.
+// DefaultTolerance is 10 % plus 250 ms.
 var DefaultTolerance = Tolerance{100, 250 * int64(time.Millisecond)}
 
 // ParseTolerance reads a tolerance such as 10%+250ms, 5% or 1s.
@@ -37,7 +39,7 @@ func ParseTolerance(text string) (t Tolerance, err error) {
 			if d, err = time.ParseDuration(part); d < 0 || d > 24*time.Hour {
 				err = strconv.ErrRange
 			}
-			t.Beside += int64(d)
+			t.Absolute += int64(d)
 		}
 		if err != nil {
 			return t, fmt.Errorf("%q: expected a part and a time, such as 10%%+250ms, or one of them", text)
@@ -48,25 +50,25 @@ func ParseTolerance(text string) (t Tolerance, err error) {
 
 // String writes the tolerance as ParseTolerance reads it.
 func (t Tolerance) String() string {
-	return strconv.FormatFloat(float64(t.PerMille)/10, 'f', -1, 64) + "%+" + time.Duration(t.Beside).String()
+	return strconv.FormatFloat(float64(t.PerMille)/10, 'f', -1, 64) + "%+" + time.Duration(t.Absolute).String()
 }
 
-// of is the tolerance of a time so long after the job was submitted.
+// of returns the tolerance for an event that happens since nanoseconds after submission.
 func (t Tolerance) of(since int64) int64 {
-	return max(since, 0)/1000*t.PerMille + t.Beside
+	return max(since, 0)/1000*t.PerMille + t.Absolute
 }
 
-// Verdict is what came of comparing one thing.
+// Verdict is the result of one comparison.
 type Verdict string
 
-// The verdicts: what is exact is Equal or Outside, a time Within its tolerance or Outside.
+// Exact values are Equal or Outside. Times are Within their tolerance or Outside.
 const (
 	Equal   Verdict = "equal"
 	Within  Verdict = "within"
 	Outside Verdict = "outside"
 )
 
-// Line is one thing that was compared: as words, and for a time in seconds.
+// Line is one compared value as text. Times are also given in seconds.
 type Line struct {
 	What       string   `json:"what"`
 	Cluster    string   `json:"cluster"`
@@ -79,20 +81,20 @@ type Line struct {
 	Detail     string   `json:"detail,omitempty"`
 }
 
-// JobLines is what was compared of one job.
+// JobLines holds the compared values of one job.
 type JobLines struct {
 	Job   string `json:"job"`
 	Lines []Line `json:"lines"`
 }
 
-// Outside reports whether anything of the job is outside.
+// Outside reports whether any line has the verdict Outside.
 func (j *JobLines) Outside() bool {
 	return slices.ContainsFunc(j.Lines, func(l Line) bool { return l.Verdict == Outside })
 }
 
-// Comparison is a record of a cluster beside a run of the same jobs.
+// Comparison is the result of comparing a cluster's record with a simulation of the same jobs.
 type Comparison struct {
-	Seconds   float64    `json:"seconds"` // that the record is long
+	Seconds   float64    `json:"seconds"` // length of the record
 	Tolerance string     `json:"tolerance"`
 	Order     *Line      `json:"admission_order,omitempty"`
 	Jobs      []JobLines `json:"jobs"`
@@ -106,20 +108,19 @@ type Comparison struct {
 	Outside int `json:"outside"` // lines, and jobs that only one side has
 }
 
-// comparer is the state of a comparison.
 type comparer struct {
 	watched   *Watched
 	run       *Replay
 	tolerance Tolerance
 	coarse    bool // some times are whole seconds
-	sameNames bool // the nodes are called as in the scenario
+	sameNames bool // the cluster's node names are the scenario's
 	lines     []Line
 	submitted int64
 }
 
-// Compare holds what was seen of a cluster against a replay of the same jobs.
+// Compare compares the record with a replay of the same jobs.
 func (w *Watched) Compare(run *Replay, tolerance Tolerance) *Comparison {
-	c := &comparer{watched: w, run: run, tolerance: tolerance, coarse: w.anyCoarse(), sameNames: run.namesOf(w)}
+	c := &comparer{watched: w, run: run, tolerance: tolerance, coarse: w.anyCoarse(), sameNames: run.knowsNodes(w)}
 	out := &Comparison{Seconds: seconds(w.End), Tolerance: tolerance.String(), OnlyCluster: append([]string{}, w.Others...),
 		OnlyModel: append([]string{}, run.missing...), Notes: append(append([]string{}, w.Notes...), run.notes...)}
 	if c.coarse {
@@ -163,7 +164,6 @@ func (c *Comparison) count(v Verdict) {
 
 func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 
-// job compares one job.
 func (c *comparer) job(j *Job) []Line {
 	m := c.run.Long.job(j.Name)
 	c.lines, c.submitted = nil, j.Submit
@@ -176,7 +176,7 @@ func (c *comparer) job(j *Job) []Line {
 	if counts := c.requeues(j); counts != nil || c.requeues(m) != nil {
 		c.exact("requeue count", list(counts), list(c.requeues(m)))
 	}
-	c.times("may return", c.untils(j), c.untils(m))
+	c.times("may return", c.requeueTimes(j), c.requeueTimes(m))
 	c.times("deactivated", j.Deactivated, m.Deactivated)
 	if !c.watched.NoPods {
 		c.exact("most pods bound", strconv.Itoa(int(j.MaxBound())), c.mostBound(j, m))
@@ -188,7 +188,7 @@ func (c *comparer) job(j *Job) []Line {
 	return c.lines
 }
 
-// ends are the ends of a job in the eyes of its queue, or of its user if it has none.
+// ends returns the finish times of the Workload, or of the Job if there is no Workload.
 func (j *Job) ends() []int64 {
 	if j.WorkloadCreated == Never {
 		return j.JobComplete
@@ -203,22 +203,22 @@ func admittedAt(j *Job) (list []int64) {
 	return list
 }
 
-// untils are the times until which the job was to wait. One that lies behind the end of the
-// record is a promise, which a run has not made yet.
-func (c *comparer) untils(j *Job) (list []int64) {
+// requeueTimes returns the job's requeueAt times. Those after the end of the record are omitted,
+// because a run reports one only when the backoff ends.
+func (c *comparer) requeueTimes(j *Job) (list []int64) {
 	for _, q := range j.Requeues {
-		if q.Until != Never && !c.foreseen(q.Until) {
+		if q.Until != Never && !c.mayBeUnrecorded(q.Until) {
 			list = append(list, q.Until)
 		}
 	}
 	return list
 }
 
-// foreseen reports whether something of the run lies so late that the record may have ended
-// before it came.
-func (c *comparer) foreseen(at int64) bool { return at > c.watched.End-c.allowance(at) }
+// mayBeUnrecorded reports whether a simulated event is so late that the real one may have happened
+// after the record ended.
+func (c *comparer) mayBeUnrecorded(at int64) bool { return at > c.watched.End-c.allowance(at) }
 
-// allowance is the tolerance of a time of the job.
+// allowance returns the tolerance for a time of the current job.
 func (c *comparer) allowance(at int64) int64 {
 	a := c.tolerance.of(at - c.submitted)
 	if c.coarse {
@@ -227,7 +227,6 @@ func (c *comparer) allowance(at int64) int64 {
 	return a
 }
 
-// exact compares words.
 func (c *comparer) exact(what, cluster, model string) {
 	v := Equal
 	if cluster != model {
@@ -236,8 +235,7 @@ func (c *comparer) exact(what, cluster, model string) {
 	c.lines = append(c.lines, Line{What: what, Cluster: cluster, Model: model, Verdict: v})
 }
 
-// times compares times one by one. What the run has more than the cluster may be what comes
-// after the record.
+// times compares two lists of times pairwise.
 func (c *comparer) times(what string, cluster, model []int64) {
 	for i := range max(len(cluster), len(model)) {
 		at, modelAt := Never, Never
@@ -251,7 +249,7 @@ func (c *comparer) times(what string, cluster, model []int64) {
 	}
 }
 
-// numbered tells several of a kind apart.
+// numbered adds an ordinal to the label of a repeated event.
 func numbered(what string, i, of int) string {
 	if of > 1 {
 		return fmt.Sprintf("%s (%d)", what, i+1)
@@ -259,12 +257,12 @@ func numbered(what string, i, of int) string {
 	return what
 }
 
-// time compares a time, each Never if it did not come.
+// time compares two times, either of which may be Never.
 func (c *comparer) time(what string, at, model int64) {
-	if at == Never && c.foreseen(model) {
+	if at == Never && c.mayBeUnrecorded(model) {
 		return
 	}
-	l := Line{What: what, Cluster: c.written(at), Model: c.written(model), Verdict: Outside}
+	l := Line{What: what, Cluster: c.formatTime(at), Model: c.formatTime(model), Verdict: Outside}
 	if at != Never {
 		l.At = new(seconds(at))
 	}
@@ -280,8 +278,8 @@ func (c *comparer) time(what string, at, model int64) {
 	c.lines = append(c.lines, l)
 }
 
-// written is a time in seconds, as exactly as it is known.
-func (c *comparer) written(at int64) string {
+// formatTime writes a time in seconds, to the precision of the record.
+func (c *comparer) formatTime(at int64) string {
 	switch {
 	case at == Never:
 		return "never"
@@ -291,7 +289,7 @@ func (c *comparer) written(at int64) string {
 	return fmt.Sprintf("%.3fs", seconds(at))
 }
 
-// evictions compares evictions one by one. Two for different reasons are two things.
+// evictions compares evictions pairwise. Evictions with different reasons get separate lines.
 func (c *comparer) evictions(cluster, model []Eviction) {
 	n := max(len(cluster), len(model))
 	for i := range n {
@@ -309,17 +307,17 @@ func (c *comparer) evictions(cluster, model []Eviction) {
 	}
 }
 
-// seen drops what a run has more than the other side, if it may come after the record.
-func seen[T any](c *comparer, list []T, other int, at func(T) int64) []T {
-	for len(list) > other && c.foreseen(at(list[len(list)-1])) {
+// trimUnrecorded drops events beyond the other side's count if they may follow the record's end.
+func trimUnrecorded[T any](c *comparer, list []T, other int, at func(T) int64) []T {
+	for len(list) > other && c.mayBeUnrecorded(at(list[len(list)-1])) {
 		list = list[:len(list)-1]
 	}
 	return list
 }
 
-// sizes are how many pods a job was admitted with, each time.
+// sizes returns the pod count of each admission.
 func (c *comparer) sizes(j, other *Job) (sizes []int32) {
-	for _, a := range seen(c, j.Admissions, len(other.Admissions), func(a Admission) int64 { return a.At }) {
+	for _, a := range trimUnrecorded(c, j.Admissions, len(other.Admissions), func(a Admission) int64 { return a.At }) {
 		n := int32(0)
 		for _, pods := range a.Counts {
 			n += pods
@@ -329,23 +327,22 @@ func (c *comparer) sizes(j, other *Job) (sizes []int32) {
 	return sizes
 }
 
-// requeues are the counts that the job's requeueState went through. That it is removed is
-// no count.
+// requeues returns the successive nonzero values of requeueState.count.
 func (c *comparer) requeues(j *Job) (counts []int32) {
 	for _, q := range j.Requeues {
-		if n := len(counts); q.Count > 0 && !c.foreseen(q.At) && (n == 0 || counts[n-1] != q.Count) {
+		if n := len(counts); q.Count > 0 && !c.mayBeUnrecorded(q.At) && (n == 0 || counts[n-1] != q.Count) {
 			counts = append(counts, q.Count)
 		}
 	}
 	return counts
 }
 
-// mostBound is how many pods a run bound at most, or what the cluster did if the run came to
-// that within the tolerance.
+// mostBound returns the simulated peak of bound pods. It ignores an excess over the cluster's peak
+// that may follow the record's end.
 func (c *comparer) mostBound(j, m *Job) string {
 	most := int32(0)
 	for _, s := range m.Steps {
-		if s.N <= most || c.foreseen(s.At) && s.N > j.MaxBound() {
+		if s.N <= most || c.mayBeUnrecorded(s.At) && s.N > j.MaxBound() {
 			continue
 		}
 		most = s.N
@@ -353,8 +350,7 @@ func (c *comparer) mostBound(j, m *Job) string {
 	return strconv.Itoa(int(most))
 }
 
-// end compares where the job stood when the record ended. A run that is there within the
-// tolerance of the end is there.
+// end compares the final state. The run may reach it within the tolerance of the record's end.
 func (c *comparer) end(j *Job) {
 	model := c.run.At.job(j.Name).State
 	if before, after := c.run.Before.job(j.Name).State, c.run.Long.job(j.Name).State; j.State == before || j.State == after {
@@ -363,7 +359,7 @@ func (c *comparer) end(j *Job) {
 	c.exact("at the end", string(j.State), string(model))
 }
 
-// list writes numbers, of many the first and the last.
+// list formats numbers and elides the middle of a long list.
 func list(numbers []int32) string {
 	if len(numbers) == 0 {
 		return "none"
@@ -378,14 +374,7 @@ func list(numbers []int32) string {
 	return strings.Join(words, ", ")
 }
 
-func counted(n int32, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
-
-// job returns a job by name. One that a record does not have never began.
+// job returns the named job, or a pending one if the record lacks it.
 func (r *Record) job(name string) *Job {
 	if i := slices.IndexFunc(r.Jobs, func(j Job) bool { return j.Name == name }); i >= 0 {
 		return &r.Jobs[i]
@@ -393,14 +382,14 @@ func (r *Record) job(name string) *Job {
 	return &Job{Name: name, WorkloadCreated: Never, State: Pending}
 }
 
-// assignments compares topology assignments: where, or of nodes with other names how many on
-// each.
+// assignments compares topology assignments. If node names differ, only the pod counts per node are
+// compared.
 func (c *comparer) assignments(j, m *Job) {
 	n := min(len(j.Assignments), len(m.Assignments))
 	if len(j.Assignments) == 0 && len(m.Assignments) == 0 {
 		return
 	}
-	cluster, model := j.Assignments, seen(c, m.Assignments, len(j.Assignments), func(a Assignment) int64 { return a.At })
+	cluster, model := j.Assignments, trimUnrecorded(c, m.Assignments, len(j.Assignments), func(a Assignment) int64 { return a.At })
 	c.exact("topology assignments", strconv.Itoa(len(cluster)), strconv.Itoa(len(model)))
 	for i := range n {
 		a, b := c.slots(&cluster[i]), c.slots(&model[i])
@@ -428,10 +417,10 @@ func (c *comparer) slots(a *Assignment) (slots []Slot) {
 }
 
 func hosts(slots []Slot) string {
-	return counted(int32(len(slots)), "node")
+	return text.Count(len(slots), "node")
 }
 
-// firstDifference says where two assignments part.
+// firstDifference describes where two assignments diverge.
 func firstDifference(a, b []Slot) string {
 	i := 0
 	for i < min(len(a), len(b)) && a[i] == b[i] {
@@ -442,9 +431,9 @@ func firstDifference(a, b []Slot) string {
 		case i >= len(list):
 			return "nothing more"
 		case list[i].Node == "":
-			return counted(list[i].Pods, "pod") + " on a node"
+			return text.Count(int(list[i].Pods), "pod") + " on a node"
 		}
-		return counted(list[i].Pods, "pod") + " on " + list[i].Node
+		return text.Count(int(list[i].Pods), "pod") + " on " + list[i].Node
 	}
-	return fmt.Sprintf("after %s alike the cluster has %s, gangplan %s", counted(int32(i), "node"), word(a), word(b))
+	return fmt.Sprintf("after %s alike the cluster has %s, gangplan %s", text.Count(i, "node"), word(a), word(b))
 }

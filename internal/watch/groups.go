@@ -4,21 +4,21 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// unit is a job of the cluster: what belongs to one batch Job, or to whatever made it.
-type unit struct {
+// jobGroup holds the Jobs, Workloads and pods that share a root owner.
+type jobGroup struct {
 	kind, namespace, name string
-	root                  string // key of what it is made of
-	jobs, workloads, pods []*thing
+	root                  string // key of the root owner
+	jobs, workloads, pods []*object
 }
 
-// names are what a scenario may call the unit, the most exact first.
-func (u *unit) names() []string {
+// names returns the ids by which a scenario may refer to the group, most specific first.
+func (u *jobGroup) names() []string {
 	names := []string{u.namespace + "/" + u.name, u.name}
 	for _, w := range u.workloads {
 		names = append(names, w.Namespace+"/"+w.Name, w.Name)
@@ -26,9 +26,9 @@ func (u *unit) names() []string {
 	return names
 }
 
-// first returns what the unit began with.
-func (u *unit) first() *thing {
-	for _, list := range [][]*thing{u.jobs, u.workloads, u.pods} {
+// first returns the first Job, or else Workload, or else pod.
+func (u *jobGroup) first() *object {
+	for _, list := range [][]*object{u.jobs, u.workloads, u.pods} {
 		if len(list) > 0 {
 			return list[0]
 		}
@@ -36,17 +36,17 @@ func (u *unit) first() *thing {
 	return nil
 }
 
-// place names the unit and where it stands in the record.
-func (u *unit) place() string {
+// position names the group with its file and line.
+func (u *jobGroup) position() string {
 	t := u.first()
 	return fmt.Sprintf("%s/%s/%s (%s:%d)", u.kind, u.namespace, u.name, t.File, t.Line)
 }
 
-// units puts together what belongs together: pods to their Job, Jobs and Workloads to
-// whatever owns them. Pods of neither a Job nor a Workload are nobody's: services, say.
-func (w *Watch) units() []*unit {
-	byRoot := map[string]*unit{}
-	var list []*unit
+// groups partitions the objects by root owner. It drops groups with neither a Job nor a Workload,
+// such as the pods of services.
+func (w *Watch) groups() []*jobGroup {
+	byRoot := map[string]*jobGroup{}
+	var list []*jobGroup
 	for _, t := range w.order {
 		if t.Node != nil {
 			continue
@@ -54,7 +54,7 @@ func (w *Watch) units() []*unit {
 		kind, name, key := w.rootOf(t)
 		u := byRoot[key]
 		if u == nil {
-			u = &unit{kind: kind, namespace: t.Namespace, name: name, root: key}
+			u = &jobGroup{kind: kind, namespace: t.Namespace, name: name, root: key}
 			byRoot[key], list = u, append(list, u)
 		}
 		switch {
@@ -66,11 +66,11 @@ func (w *Watch) units() []*unit {
 			u.workloads = append(u.workloads, t)
 		}
 	}
-	return slices.DeleteFunc(list, func(u *unit) bool { return len(u.jobs)+len(u.workloads) == 0 })
+	return slices.DeleteFunc(list, func(u *jobGroup) bool { return len(u.jobs)+len(u.workloads) == 0 })
 }
 
-// rootOf follows the owners of an object as far up as they are known by name.
-func (w *Watch) rootOf(t *thing) (kind, name, key string) {
+// rootOf follows owner references as far as the record allows.
+func (w *Watch) rootOf(t *object) (kind, name, key string) {
 	if t.Pod != nil && t.Pod.Group != "" {
 		return "Workload", t.Pod.Group, "group/" + t.Namespace + "/" + t.Pod.Group
 	}
@@ -96,29 +96,29 @@ func (w *Watch) rootOf(t *thing) (kind, name, key string) {
 	return t.Kind, t.Name, cmp.Or(t.UID, t.String())
 }
 
-// maxOwners bounds a chain of owners, which a broken record may make a circle.
+// maxOwners bounds an owner chain, which may be cyclic in a corrupt record.
 const maxOwners = 8
 
 // find returns an owner that was seen, or nil.
-func (w *Watch) find(o *kube.Owner, namespace string) *thing {
-	if t := w.things[o.UID]; t != nil && o.UID != "" {
+func (w *Watch) find(o *kube.Owner, namespace string) *object {
+	if t := w.objects[o.UID]; t != nil && o.UID != "" {
 		return t
 	}
-	t := w.named[(&kube.Sighting{Kind: o.Kind, Metadata: kube.Metadata{Namespace: namespace, Name: o.Name}}).String()]
+	t := w.named[(&kube.WatchEvent{Kind: o.Kind, Metadata: kube.Metadata{Namespace: namespace, Name: o.Name}}).String()]
 	if t != nil && (o.UID == "" || t.UID == "") {
 		return t
 	}
 	return nil
 }
 
-// match gives units the ids of a scenario's jobs. Those that have none keep their names.
-func match(units []*unit, ids []string) (named map[string]*unit, others []*unit, err error) {
-	named = map[string]*unit{}
+// match maps a scenario's job ids to groups and returns the unmatched groups separately.
+func match(groups []*jobGroup, ids []string) (named map[string]*jobGroup, others []*jobGroup, err error) {
+	named = map[string]*jobGroup{}
 	known := map[string]bool{}
 	for _, id := range ids {
 		known[id] = true
 	}
-	for _, u := range units {
+	for _, u := range groups {
 		i := slices.IndexFunc(u.names(), func(name string) bool { return known[name] })
 		if i < 0 {
 			others = append(others, u)
@@ -127,18 +127,18 @@ func match(units []*unit, ids []string) (named map[string]*unit, others []*unit,
 		id := u.names()[i]
 		if have := named[id]; have != nil {
 			return nil, nil, fmt.Errorf("two jobs of the record are called %s: %s and %s: one run is compared at a time; "+
-				"take one namespace, or ids such as namespace/name", id, have.place(), u.place())
+				"take one namespace, or ids such as namespace/name", id, have.position(), u.position())
 		}
 		named[id] = u
 	}
 	if len(named) == 0 {
-		return nil, nil, noMatch(units, ids)
+		return nil, nil, noMatch(groups, ids)
 	}
 	return named, others, nil
 }
 
-// noJobs says what is missing in a record without jobs: pods alone do not say what they belong
-// to, nor when it came and ended.
+// noJobs returns the error for a record without Jobs or Workloads. Pods alone do not show when
+// their job was submitted or ended.
 func (w *Watch) noJobs() error {
 	var pods, nodes int
 	for _, t := range w.order {
@@ -155,25 +155,21 @@ func (w *Watch) noJobs() error {
 	}
 	switch {
 	case pods > 0:
-		has = ", only " + kube.Count(pods, "pod", "pods")
+		has = ", only " + text.Count(pods, "pod")
 	case nodes > 0:
-		has = ", only " + kube.Count(nodes, "node", "nodes")
+		has = ", only " + text.Count(nodes, "node")
 	}
 	return fmt.Errorf("no Job and no Workload%s is in the record%s: watch jobs as well, and workloads where there is Kueue, "+
 		"as in kubectl get jobs -A --watch --output-watch-events -o json", of, has)
 }
 
-// noMatch says why nothing can be compared.
-func noMatch(units []*unit, ids []string) error {
+func noMatch(groups []*jobGroup, ids []string) error {
 	var names []string
-	for _, u := range units {
+	for _, u := range groups {
 		names = append(names, u.name)
 	}
 	slices.Sort(names)
 	names = slices.Compact(names)
 	hint := suggest.Hint(ids[0], names)
-	if more := len(names) - 5; more > 0 {
-		names = append(names[:5], fmt.Sprintf("and %d more", more))
-	}
-	return fmt.Errorf("no job of the scenario is in the record: %q is called otherwise, the record has %s%s", ids[0], strings.Join(names, ", "), hint)
+	return fmt.Errorf("no job of the scenario is in the record: %q is called otherwise, the record has %s%s", ids[0], text.Few(names, 5), hint)
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// derived is what the recorder of a real control plane derived of a job. Times are seconds.
+// derived is the recorder's summary of a job on a real control plane. Times are seconds.
 type derived struct {
 	Submit                                                                     float64
 	Workload                                                                   *float64 `json:"workload_created_s"`
@@ -134,19 +134,19 @@ func recorded(t *testing.T) map[string]*Record {
 	return runs
 }
 
-// What a real control plane did, printed as kubectl would have, reads as what it did.
+// Real recordings round-trip through kubectl's format.
 func TestRecordedRunsReadBack(t *testing.T) {
 	runs := recorded(t)
 	begin := time.Date(2026, 3, 1, 12, 0, 0, 363e6, time.UTC)
 	for n, id := range sorted(runs) {
 		want := runs[id]
 		f := form{receipt: true, bare: n%2 == 0, pretty: n%3 == 0, beta1: n%5 == 0}
-		got := read(t, want, all(play(want, begin, f)))
+		got := read(t, want, all(simulate(want, begin, f)))
 		if d := differences(want, got, 2e6); d != "" {
 			t.Errorf("%s: %s", id, d)
 		}
 		f.receipt = false
-		if got := read(t, want, all(play(want, begin, f))); differences(want, got, 1e9) != "" {
+		if got := read(t, want, all(simulate(want, begin, f))); differences(want, got, 1e9) != "" {
 			t.Errorf("%s, without times of receipt: %s", id, differences(want, got, 1e9))
 		}
 	}

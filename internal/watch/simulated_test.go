@@ -14,7 +14,6 @@ kind: Scenario
 timing: {preset: kubernetes, start: {median: 1s, p99: 1s, initMin: 0s, initMax: 0s}, termination: 500ms}
 `
 
-// worlds are small clusters on which something happens.
 var worlds = map[string]string{
 	"a gang that is given up": `cluster: {nodes: [{name: n, count: 7, gpus: 8}]}
 queues: [{name: q, quota: {gpu: 64}}]
@@ -53,8 +52,7 @@ policies: [gang]
 `,
 }
 
-// A run that is printed as a cluster would print it, and read again, is what the run was: the
-// comparison of the two finds nothing, with times of receipt and without.
+// A simulated run round-trips through kubectl's format, with and without receipt times.
 func TestRunsReadBack(t *testing.T) {
 	for name, text := range worlds {
 		f, err := scenario.Parse(name, []byte(beginning+text))
@@ -76,7 +74,7 @@ func TestRunsReadBack(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, f := range []form{{receipt: true}, {bare: true, pretty: true, beta1: true}} {
-			w := read(t, want, all(play(want, noon, f)))
+			w := read(t, want, all(simulate(want, noon, f)))
 			replay, err := w.Replay(s.Config, DefaultTolerance, run)
 			if err != nil {
 				t.Fatal(err)

@@ -5,11 +5,9 @@ import (
 	"slices"
 )
 
-// This file makes a Job of what was seen of a unit.
-
-// submitted is when the unit came into being, in nanoseconds since 1970.
-func (u *unit) submitted(c *clock) (at int64) {
-	for _, list := range [][]*thing{u.jobs, u.workloads, u.pods} {
+// submitted returns the creation time in Unix nanoseconds.
+func (u *jobGroup) submitted(c *clock) (at int64) {
+	for _, list := range [][]*object{u.jobs, u.workloads, u.pods} {
 		for _, t := range list {
 			if x := c.at(t, t.created); at == 0 || x < at {
 				at = x
@@ -22,8 +20,8 @@ func (u *unit) submitted(c *clock) (at int64) {
 	return at
 }
 
-// record returns the unit as a job.
-func (u *unit) record(c *clock, id string) Job {
+// record converts the objects' changes to a Job.
+func (u *jobGroup) record(c *clock, id string) Job {
 	j := Job{Name: id, Submit: u.submitted(c) - c.zero, WorkloadCreated: Never}
 	for _, t := range u.workloads {
 		if at := c.at(t, t.created) - c.zero; j.WorkloadCreated == Never || at < j.WorkloadCreated {
@@ -49,7 +47,7 @@ func (u *unit) record(c *clock, id string) Job {
 func (j *Job) fromWorkload(x *change, at, zero int64) {
 	switch x.kind {
 	case admitted, moved:
-		j.granted(x, at)
+		j.addAssignment(x, at)
 	case cleared:
 		j.Cleared = append(j.Cleared, at)
 	case evicted:
@@ -67,11 +65,11 @@ func (j *Job) fromWorkload(x *change, at, zero int64) {
 	}
 }
 
-// granted notes an admission, or an assignment that another takes the place of.
-func (j *Job) granted(x *change, at int64) {
+// addAssignment records an admission or a changed topology assignment.
+func (j *Job) addAssignment(x *change, at int64) {
 	a, placed := Assignment{At: at}, false
 	var counts []int32
-	for _, set := range x.given {
+	for _, set := range x.assignments {
 		var slots []Slot
 		for _, h := range set.Hosts {
 			slots = append(slots, Slot{h.Name, h.Pods})
@@ -98,25 +96,25 @@ func (j *Job) fromJob(kind changeKind, at int64) {
 	}
 }
 
-// turn is a change of the numbers of pods.
-type turn struct {
+// podDelta is a change in a job's pod counts.
+type podDelta struct {
 	at                 int64
-	order              int // within the same second, as they were printed
+	order              int // event sequence number, which breaks ties
 	bound, ready, done int32
 }
 
-// life is a pod over time, as it changes the numbers.
-type life struct {
+// podHistory turns the states of one pod into deltas.
+type podHistory struct {
 	bound, ready bool
-	order        int // of what comes next
-	turns        []turn
+	order        int // sequence number of the next delta
+	deltas       []podDelta
 }
 
-// be is that a pod is bound or not, and ready or not, from a time on.
-func (l *life) be(at int64, bound, ready bool, done int32) {
-	x := turn{at, l.order, one(bound) - one(l.bound), one(ready) - one(l.ready), done}
-	if l.bound, l.ready = bound, ready; x != (turn{at: at, order: l.order}) {
-		l.turns = append(l.turns, x)
+// set records the pod's state from a time on.
+func (l *podHistory) set(at int64, bound, ready bool, done int32) {
+	x := podDelta{at, l.order, one(bound) - one(l.bound), one(ready) - one(l.ready), done}
+	if l.bound, l.ready = bound, ready; x != (podDelta{at: at, order: l.order}) {
+		l.deltas = append(l.deltas, x)
 	}
 }
 
@@ -127,28 +125,27 @@ func one(is bool) int32 {
 	return 0
 }
 
-// fromPods fills in what the pods did.
-func (u *unit) fromPods(j *Job, c *clock) {
-	var turns []turn
+func (u *jobGroup) fromPods(j *Job, c *clock) {
+	var deltas []podDelta
 	for _, t := range u.pods {
-		turns = append(turns, j.fromPod(t, c)...)
+		deltas = append(deltas, j.fromPod(t, c)...)
 	}
 	byTime := func(a, b PodEvent) int { return cmp.Compare(a.At, b.At) }
 	slices.SortStableFunc(j.Created, byTime)
 	slices.SortStableFunc(j.Bound, byTime)
-	slices.SortStableFunc(turns, func(a, b turn) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
+	slices.SortStableFunc(deltas, func(a, b podDelta) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
 	have := int32(0)
-	for _, x := range turns {
+	for _, x := range deltas {
 		if have += x.bound; x.bound != 0 {
 			j.Steps = append(j.Steps, Step{x.at, have})
 		}
 	}
-	u.barriers(j, turns)
+	u.barriers(j, deltas)
 }
 
-// fromPod notes a pod's life and returns how it changes the numbers.
-func (j *Job) fromPod(t *thing, c *clock) []turn {
-	var l life
+// fromPod records a pod's creation and binding and returns its deltas.
+func (j *Job) fromPod(t *object, c *clock) []podDelta {
+	var l podHistory
 	j.Created = append(j.Created, PodEvent{At: c.at(t, t.created) - c.zero, Rank: t.Pod.Rank})
 	for _, x := range t.changes {
 		at := c.at(t, x.moment) - c.zero
@@ -156,67 +153,67 @@ func (j *Job) fromPod(t *thing, c *clock) []turn {
 		switch x.kind {
 		case bound:
 			j.Bound = append(j.Bound, PodEvent{at, t.Pod.Rank, x.node})
-			l.be(at, true, l.ready, 0)
+			l.set(at, true, l.ready, 0)
 		case ready:
-			l.be(at, l.bound, true, 0)
+			l.set(at, l.bound, true, 0)
 		case unready:
-			l.be(at, l.bound, false, 0)
+			l.set(at, l.bound, false, 0)
 		case succeeded:
-			l.be(at, false, false, 1)
+			l.set(at, false, false, 1)
 		case failed:
-			l.be(at, false, false, 0)
+			l.set(at, false, false, 0)
 		}
 	}
 	if t.gone != (moment{}) {
 		l.order = t.last
-		l.be(c.at(t, t.gone)-c.zero, false, false, 0)
+		l.set(c.at(t, t.gone)-c.zero, false, false, 0)
 	}
-	return l.turns
+	return l.deltas
 }
 
-// size returns how many pods the unit runs at a time, from a time on, and how many in all.
-func (u *unit) size(j *Job, at int64) (wide, all int32) {
+// size returns the job's parallelism at a time, and its completions.
+func (u *jobGroup) size(j *Job, at int64) (parallelism, all int32) {
 	for _, t := range u.jobs {
-		wide += t.Job.Parallelism
+		parallelism += t.Job.Parallelism
 		all += cmp.Or(t.Job.Completions, t.Job.Parallelism)
 	}
 	if len(u.jobs) == 0 {
 		for _, n := range u.workloads[len(u.workloads)-1].Workload.Pods {
-			wide, all = wide+n, all+n
+			parallelism, all = parallelism+n, all+n
 		}
 	}
 	for i := range j.Admissions {
 		if a := &j.Admissions[i]; a.At <= at {
-			wide = 0
+			parallelism = 0
 			for _, n := range a.Counts {
-				wide += n
+				parallelism += n
 			}
 		}
 	}
-	return wide, all
+	return parallelism, all
 }
 
-// barriers finds when all pods of the unit were ready, when they were no more though they were
-// not done, and when they were. With more completions than pods one wave follows another.
-func (u *unit) barriers(j *Job, turns []turn) {
-	var ready, done, wave, before int32 // of them in the wave that is whole, and done before it
-	for _, x := range turns {
+// barriers finds when the start barrier was reached, when it was lost, and when the work completed.
+// A job with more completions than parallelism runs in waves.
+func (u *jobGroup) barriers(j *Job, deltas []podDelta) {
+	var ready, done, wave, before int32 // wave: size of the running wave; before: done at its start
+	for _, x := range deltas {
 		ready, done = ready+x.ready, done+x.done
-		wide, all := u.size(j, x.at)
+		parallelism, all := u.size(j, x.at)
 		if whole := wave > 0 && done-before >= wave; whole || x.done > 0 && done >= all {
 			j.RunComplete, wave = append(j.RunComplete, x.at), 0
 		}
 		if wave > 0 && ready+done-before < wave {
 			j.BarrierLost, wave = append(j.BarrierLost, x.at), 0
 		}
-		if want := min(wide, all-done); wave == 0 && want > 0 && ready >= want && x.ready > 0 {
+		if want := min(parallelism, all-done); wave == 0 && want > 0 && ready >= want && x.ready > 0 {
 			j.AllReady, wave, before = append(j.AllReady, x.at), want, done
 		}
 	}
 }
 
-// state is where the unit stood when the record ended.
-func (u *unit) state(j *Job) State {
+// state returns the job's state at the end of the record.
+func (u *jobGroup) state(j *Job) State {
 	holds := len(j.AllReady) > len(j.BarrierLost)+len(j.RunComplete)
 	switch admitted := len(j.Admissions) > len(j.Cleared); {
 	case u.ended(failed):
@@ -239,9 +236,9 @@ func (u *unit) state(j *Job) State {
 	return PartiallyBound
 }
 
-// ended reports whether a Job of the unit came to an end of some kind.
-func (u *unit) ended(kind changeKind) bool {
-	return slices.ContainsFunc(u.jobs, func(t *thing) bool {
+// ended reports whether any of the batch Jobs had a change of the given kind.
+func (u *jobGroup) ended(kind changeKind) bool {
+	return slices.ContainsFunc(u.jobs, func(t *object) bool {
 		return slices.ContainsFunc(t.changes, func(x change) bool { return x.kind == kind })
 	})
 }

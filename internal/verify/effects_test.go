@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -14,16 +15,16 @@ func TestEffects(t *testing.T) {
 	}
 }
 
-// The table of resultsPage is what the suite says today.
+// The table in resultsPage is up to date.
 func TestEffectsDoc(t *testing.T) {
-	table, err := EffectsTable(Options{})
+	table, err := effectsTable(Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	sameSection(t, resultsPage, "effects", table)
 }
 
-// A file of effects brings its scenarios; what is outside, or cannot be played, is said.
+// Scenarios are read relative to the case file, and failures are reported.
 func TestEffectsFromFile(t *testing.T) {
 	dir := t.TempDir()
 	write := func(name, text string) string {
@@ -71,4 +72,24 @@ policies: [per-pod]
 			t.Errorf("%s: got %q, want %q", tt.name, got, tt.want)
 		}
 	}
+}
+
+// effectsTable renders the effects suite as Markdown.
+func effectsTable(o Options) (string, error) {
+	rows, err := measureEffects(o, nil)
+	if err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	b.WriteString("| published effect | published | model | claimed | basis | scenario |\n|---|---|---|---|---|---|\n")
+	for i := range rows {
+		s := &rows[i]
+		file := s.Job.Scenario
+		if s.Over.Scenario != file {
+			file += ", " + s.Over.Scenario
+		}
+		fmt.Fprintf(&b, "| %s | %.2f | %.2f | %s | %s | %s |\n", s.What, s.Published, s.model, s.Claim,
+			basisOf(s.Fitted), file)
+	}
+	return b.String(), nil
 }

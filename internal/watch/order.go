@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/text"
 )
 
 // admissionOf is the n-th admission of a job.
@@ -22,16 +24,13 @@ func nth(decisions []string) (list []admissionOf) {
 	return list
 }
 
-// oneCycle is how far apart the admissions of one cycle of Kueue may be seen: they are decided
-// together, and written one beside the other.
+// oneCycle bounds the spread of the admissions of one Kueue cycle, which are written concurrently.
 const oneCycle = 100 * int64(time.Millisecond)
 
-// order compares the order of the admissions. Some is chance: of Workloads that were created
-// within one second, of which Kueue takes the older first by whole seconds, and of admissions
-// that are written at the same time.
+// order compares the admission order. Pairs whose order is a race may be swapped.
 func (c *comparer) order() Line {
-	cluster, model := nth(c.watched.Decisions), c.seenOf(nth(c.run.Long.Decisions))
-	l := Line{What: "admission order", Cluster: counted(int32(len(cluster)), "admission"), Model: counted(int32(len(model)), "admission"), Verdict: Equal}
+	cluster, model := nth(c.watched.Decisions), c.recordedOnly(nth(c.run.Long.Decisions))
+	l := Line{What: "admission order", Cluster: text.Count(len(cluster), "admission"), Model: text.Count(len(model), "admission"), Verdict: Equal}
 	place := map[admissionOf]int{}
 	for i, a := range model {
 		place[a] = i + 1
@@ -41,12 +40,12 @@ func (c *comparer) order() Line {
 			if place[a] == 0 || place[b] <= place[a] {
 				continue
 			}
-			said := fmt.Sprintf("the cluster admitted %s before %s, gangplan %s before %s", b.job, a.job, a.job, b.job)
-			if !c.chance(b, a) {
-				l.Verdict, l.Detail = Outside, said
+			detail := fmt.Sprintf("the cluster admitted %s before %s, gangplan %s before %s", b.job, a.job, a.job, b.job)
+			if !c.isRace(b, a) {
+				l.Verdict, l.Detail = Outside, detail
 				return l
 			}
-			l.Verdict, l.Detail = Within, said+": it is chance, since both were created, or admitted, at the same time"
+			l.Verdict, l.Detail = Within, detail+": it is chance, since both were created, or admitted, at the same time"
 		}
 	}
 	if one, other := without(cluster, model), without(model, cluster); len(one)+len(other) > 0 {
@@ -55,16 +54,16 @@ func (c *comparer) order() Line {
 	return l
 }
 
-// seenOf drops the admissions of the run that may have come after the record.
-func (c *comparer) seenOf(model []admissionOf) []admissionOf {
+// recordedOnly drops simulated admissions that may follow the record's end.
+func (c *comparer) recordedOnly(model []admissionOf) []admissionOf {
 	return slices.DeleteFunc(model, func(a admissionOf) bool {
 		j := c.watched.job(a.job)
 		c.submitted = j.Submit
-		return a.n >= len(j.Admissions) && c.foreseen(c.run.Long.job(a.job).Admissions[a.n].At)
+		return a.n >= len(j.Admissions) && c.mayBeUnrecorded(c.run.Long.job(a.job).Admissions[a.n].At)
 	})
 }
 
-// without returns what the one has and the other has not.
+// without returns the set difference.
 func without(one, other []admissionOf) []admissionOf {
 	have := map[admissionOf]bool{}
 	for _, a := range other {
@@ -74,20 +73,21 @@ func without(one, other []admissionOf) []admissionOf {
 }
 
 func onlyOne(cluster, model []admissionOf) string {
-	who, a := "the cluster", admissionOf{}
+	side, a := "the cluster", admissionOf{}
 	if len(cluster) > 0 {
 		a = cluster[0]
 	} else {
-		who, a = "gangplan", model[0]
+		side, a = "gangplan", model[0]
 	}
 	if a.n == 0 {
-		return fmt.Sprintf("only %s admitted %s", who, a.job)
+		return fmt.Sprintf("only %s admitted %s", side, a.job)
 	}
-	return fmt.Sprintf("only %s admitted %s %d times", who, a.job, a.n+1)
+	return fmt.Sprintf("only %s admitted %s %d times", side, a.job, a.n+1)
 }
 
-// chance reports whether nothing but chance had one admission come before another.
-func (c *comparer) chance(a, b admissionOf) bool {
+// isRace reports whether the order of two admissions is arbitrary: the Workloads have the same
+// creation second, or the admissions were written concurrently.
+func (c *comparer) isRace(a, b admissionOf) bool {
 	w := c.watched
 	if s := w.Second[a.job]; s >= 0 && s == w.Second[b.job] {
 		return true

@@ -6,25 +6,22 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// A pod on a node that is lost does not end for the API server: nobody is there who could
-// say so. It stays bound, a ghost, until the node is back; or, where the Node object is
-// gone, until pod garbage collection finds it.
-
-// ghosts are the lost nodes of a run, and what becomes of the pods on them.
-type ghosts struct {
-	next  int            // action that comes next
+// orphans tracks pods on lost nodes. No kubelet reports their termination, so they stay bound until
+// the node returns or, if the Node is deleted, until pod garbage collection.
+type orphans struct {
+	next  int            // index of the next action
 	nodes map[int32]bool // lost
-	ends  []collection   // in the order of time
+	ends  []collection   // sorted by time
 }
 
-// collection is the end of ghosts of a job.
+// collection is the removal of a job's n orphaned pods from a node.
 type collection struct {
 	at      int64
 	job     int
 	node, n int32
 }
 
-// advance brings what is known of lost nodes up to a time.
+// advance applies the actions and collections up to a time.
 func (o *observer) advance(to int64) {
 	for {
 		act, end := int64(sim.Never), int64(sim.Never)
@@ -56,23 +53,23 @@ func (o *observer) collect(c collection) {
 	}
 }
 
-// act notes what an action does to nodes, and that it was done by hand to jobs.
+// act tracks node losses and user deactivations.
 func (o *observer) act(a *sim.Action) {
 	switch a.Do {
 	case sim.DoDeactivate:
 		if jb := &o.jobs[a.Job]; !jb.deactivated {
-			jb.byHand = true
+			jb.byUser = true
 		}
 		return
 	case sim.DoActivate:
-		if jb := &o.jobs[a.Job]; jb.byHand { // a job that Kueue deactivated stays out
-			jb.byHand, jb.deactivated = false, false
+		if jb := &o.jobs[a.Job]; jb.byUser { // a job that Kueue deactivated stays inactive
+			jb.byUser, jb.deactivated = false, false
 		}
 		return
 	}
 	node := a.Node
 	if node < 0 && a.Job >= 0 {
-		node = o.placeOf(a.Job, a.Rank)
+		node = o.lastNode(a.Job, a.Rank)
 	}
 	if node < 0 {
 		return
@@ -97,7 +94,7 @@ func (o *observer) act(a *sim.Action) {
 	}
 }
 
-// collectLater plans the end of the pods on a node whose object is gone.
+// collectLater schedules garbage collection of the pods on a deleted node.
 func (o *observer) collectLater(node int32, at int64) {
 	for j := range o.jobs {
 		if n := o.jobs[j].on[node]; n > 0 {
@@ -106,8 +103,8 @@ func (o *observer) collectLater(node int32, at int64) {
 	}
 }
 
-// placeOf returns the node to which a pod was bound last, -1 without one.
-func (o *observer) placeOf(j, rank int32) int32 {
+// lastNode returns the node to which a pod was last bound, or -1.
+func (o *observer) lastNode(j, rank int32) int32 {
 	if node, ok := o.jobs[j].place[rank]; ok {
 		return node
 	}
