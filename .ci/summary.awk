@@ -1,5 +1,5 @@
-# Reads `go test -v`, passes on what a reader needs (failures, the reason of each skip, one
-# line per package), and closes with the count of tests and subtests.
+# Filters `go test -v` to failures, skip reasons and one line per package, then prints the counts of
+# tests and subtests.
 /^ *--- PASS/                          { passed++; next }
 /^ *--- FAIL/                          { failed++ }
 /^ *--- SKIP/                          { skipped++ }

@@ -1,7 +1,6 @@
 #!/bin/sh
-# Prints a scenario with the load of Kueue's own performance tests: so many cohorts, ClusterQueues
-# in each and jobs in each of these, in the classes small, medium and large. The nodes have as many
-# GPUs as all queues together.
+# Prints a scenario with the load of Kueue's performance tests: COHORTS cohorts of QUEUES
+# ClusterQueues, each with JOBS small, medium and large jobs. The nodes' GPUs equal the total quota.
 #
 #   sh kueue-load.sh COHORTS QUEUES JOBS >load.yaml     100 10 50 are 50,000 jobs in 1,000 queues
 set -eu

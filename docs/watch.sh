@@ -1,6 +1,6 @@
 #!/bin/sh
-# Notes what the jobs of a cluster do, for `gangplan trace validate`: the changes of its Jobs,
-# Workloads, pods and nodes, each with the time at which it was seen. Needs kubectl and jq.
+# Records changes to a cluster's Jobs, Workloads, pods and nodes with their receipt times, for
+# `gangplan trace validate`. Needs kubectl and jq.
 #
 #   sh watch.sh DIR     begin before the jobs do; Ctrl-C ends it and writes DIR/watch.jsonl
 set -eu
@@ -9,8 +9,8 @@ mkdir -p "$out"
 rm -f "$out"/*.part "$out"/*.fifo
 watches= filters=
 
-# kubectl watches one kind at a time. Servers end a watch after a while, so that it begins anew;
-# what is seen twice does no harm.
+# kubectl watches one kind at a time. The server closes watches periodically, so they are restarted.
+# Duplicate events are harmless.
 watch() {
   mkfifo "$out/$1.fifo"
   jq -c --unbuffered '{at: now} + .' <"$out/$1.fifo" >"$out/$1.part" &
@@ -30,7 +30,7 @@ watch() {
 finish() {
   trap '' INT TERM
   kill $watches
-  wait $filters || : # each ends when it has written all it got
+  wait $filters || : # lets the filters flush
   cat "$out"/*.part >"$out/watch.jsonl"
   rm -f "$out"/*.part "$out"/*.fifo
   echo "$out/watch.jsonl: $(wc -l <"$out/watch.jsonl") changes" >&2

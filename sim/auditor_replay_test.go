@@ -9,7 +9,7 @@ import (
 )
 
 // replay applies one transition.
-func (a *auditor) take(x sim.Transition) {
+func (a *auditor) replay(x sim.Transition) {
 	if x.Kind == sim.Verdict {
 		a.events++
 		return
@@ -23,8 +23,8 @@ func (a *auditor) take(x sim.Transition) {
 		a.move(j, "queued", "admitted")
 		j.startedAt = -1
 		j.granted = x.Count
-		a.stretch(x.Job, x.Count)
-		a.check(a.mayHave(x.Job, x.Count), "admitted with %d pods", x.Count)
+		a.rescaleWork(x.Job, x.Count)
+		a.check(a.validCount(x.Job, x.Count), "admitted with %d pods", x.Count)
 		if j.admit < 0 {
 			j.admit = x.Time
 		}
@@ -46,31 +46,31 @@ func (a *auditor) take(x sim.Transition) {
 		}
 		a.move(j, "admitted", "backing off")
 		j.evicted++
-		a.dismiss(x.Job, a.grace(x.Job, a.cfg.Timing.EvictStop))
+		a.terminatePods(x.Job, a.grace(x.Job, a.cfg.Timing.EvictStop))
 	case sim.Deactivate:
-		j.paused = a.done(sim.DoDeactivate, x.Job, -1, -1)
-		if a.leaves(j, "deactivated") {
+		j.paused = a.hasAction(sim.DoDeactivate, x.Job, -1, -1)
+		if a.dequeue(j, "deactivated") {
 			return
 		}
 		j.deactivate++
-		a.dismiss(x.Job, a.grace(x.Job, a.cfg.Timing.EvictStop))
+		a.terminatePods(x.Job, a.grace(x.Job, a.cfg.Timing.EvictStop))
 	case sim.Fail:
-		deleted := x.Why == 0 && a.done(sim.DoDeleteJob, x.Job, -1, -1)
+		deleted := x.Why == 0 && a.hasAction(sim.DoDeleteJob, x.Job, -1, -1)
 		switch {
-		case deleted && a.leaves(j, "failed"):
+		case deleted && a.dequeue(j, "failed"):
 		case deleted:
-			a.dismiss(x.Job, a.grace(x.Job, a.cfg.Timing.EvictStop))
+			a.terminatePods(x.Job, a.grace(x.Job, a.cfg.Timing.EvictStop))
 		default:
 			a.move(j, "admitted", "failed")
 			j.failed++
-			a.dismiss(x.Job, a.grace(x.Job, 0))
+			a.terminatePods(x.Job, a.grace(x.Job, 0))
 		}
 	}
 }
 
 // dequeue removes a waiting job from its queue and reports whether it was waiting. The caller
 // handles admitted jobs.
-func (a *auditor) leaves(j *auditedJob, to string) bool {
+func (a *auditor) dequeue(j *auditedJob, to string) bool {
 	waited := j.state == "queued" || j.state == "backing off"
 	a.check(waited || j.state == "admitted", "the job is %s", j.state)
 	j.state = to
@@ -173,7 +173,7 @@ func (a *auditor) barrier(job, count int32) {
 }
 
 // validCount reports whether a job may be admitted with count pods.
-func (a *auditor) mayHave(job, count int32) bool {
+func (a *auditor) validCount(job, count int32) bool {
 	least, all := int32(0), int32(0)
 	for _, ps := range a.cfg.Jobs[job].PodSets {
 		all += ps.Count
@@ -190,7 +190,7 @@ func (a *auditor) mayHave(job, count int32) bool {
 
 // rescaleWork scales the remaining work for a partial admission. The work becomes unknown if the
 // job has several PodSets, or earlier progress with sub-nanosecond fractions.
-func (a *auditor) stretch(job, count int32) {
+func (a *auditor) rescaleWork(job, count int32) {
 	j, spec := &a.jobs[job], &a.cfg.Jobs[job]
 	j.reduced = j.reduced || j.stretched
 	if all := int64(len(j.pods)); int64(count) < all && spec.Completions == 0 {
@@ -206,12 +206,12 @@ func (a *auditor) finish(job int32) {
 	a.check(j.running, "not running")
 	a.move(j, "admitted", "finished")
 	if a.cfg.Fabric == nil {
-		took := a.took(job)
+		took := a.runTime(job)
 		a.check(j.reduced || a.now-j.since == took, "ran %s, its work takes %s", seconds(a.now-j.since), seconds(took))
 	}
 	a.stop(job, true)
 	j.finish = a.now
-	a.dismiss(job, 0)
+	a.terminatePods(job, 0)
 }
 
 // stop ends a running interval and splits it into saved work, checkpoints and unsaved work.
@@ -248,14 +248,14 @@ func (a *auditor) stop(job int32, kept bool) {
 			a.count(aCheckpoint, pod.node, g, uint64(saving))
 			at := j.since
 			for range done {
-				a.book(aUseful, pod.node, g, at, at+i)
+				a.addToTimeline(aUseful, pod.node, g, at, at+i)
 				at += i + c
 			}
 			what := aLost
 			if kept {
 				what = aUseful
 			}
-			a.book(what, pod.node, g, at, at+ran)
+			a.addToTimeline(what, pod.node, g, at, at+ran)
 		}
 	}
 }
@@ -291,10 +291,10 @@ func (a *auditor) lose(job, rank, node int32) {
 	grace := a.graceOf(job, int(rank), a.grace(job, 0))
 	pod.ready = false
 	switch {
-	case a.done(sim.DoFailPod, job, rank, node):
+	case a.hasAction(sim.DoFailPod, job, rank, node):
 		grace = 0
-	case !a.done(sim.DoDeletePod, job, rank, node):
-		a.check(a.lessImportant(job), "node %d is up and nobody is more important", node)
+	case !a.hasAction(sim.DoDeletePod, job, rank, node):
+		a.check(a.hasLowerPriority(job), "node %d is up and no job has a higher priority", node)
 		j.evicted++ // preempted by kube-scheduler, pod by pod
 	}
 	a.ending[node] = a.ending[node].Plus(r)
@@ -303,7 +303,7 @@ func (a *auditor) lose(job, rank, node int32) {
 }
 
 // runTime returns the time for the remaining work, with checkpoints between intervals.
-func (a *auditor) took(job int32) int64 {
+func (a *auditor) runTime(job int32) int64 {
 	left, spec := a.jobs[job].remaining, &a.cfg.Jobs[job]
 	if spec.CheckpointInterval > 0 {
 		return left + max(0, (left-1)/spec.CheckpointInterval)*spec.CheckpointCost
@@ -315,7 +315,7 @@ func (a *auditor) took(job int32) int64 {
 // it for the next.
 func (a *auditor) wave(job int32) bool {
 	j, spec := &a.jobs[job], &a.cfg.Jobs[job]
-	if spec.Completions == 0 || !j.running || a.at.Why != 0 || a.cfg.Fabric == nil && a.now-j.since != a.took(job) {
+	if spec.Completions == 0 || !j.running || a.at.Why != 0 || a.cfg.Fabric == nil && a.now-j.since != a.runTime(job) {
 		return false
 	}
 	for p := range j.pods {
@@ -340,7 +340,7 @@ func (a *auditor) restarts(job, rank int32) bool {
 	return false
 }
 
-func (a *auditor) lessImportant(job int32) bool {
+func (a *auditor) hasLowerPriority(job int32) bool {
 	for i := range a.jobs {
 		if a.cfg.Jobs[i].Priority > a.cfg.Jobs[job].Priority {
 			return true
@@ -350,7 +350,7 @@ func (a *auditor) lessImportant(job int32) bool {
 }
 
 // terminatePods gracefully removes all pods of a job.
-func (a *auditor) dismiss(job int32, grace int64) {
+func (a *auditor) terminatePods(job int32, grace int64) {
 	a.stop(job, false)
 	for p := range a.jobs[job].pods {
 		pod := &a.jobs[job].pods[p]

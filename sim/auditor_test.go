@@ -14,19 +14,16 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// audit checks a run by its transitions alone: it replays them, with the faults of the
-// scenario, against a second and much simpler model of the cluster. It checks that
+// audit replays a run's transitions and faults on a simple, independent model of the cluster that
+// has no queues, scores or policies. It checks that:
 //
-//   - the digest is that of the transitions, and they come in the order of time;
-//   - jobs and pods go through their states in order, a pod is bound at most once a life
-//     and to a node that is up, and no node ever holds more than it has;
-//   - work starts only behind a barrier, and a job finishes exactly when its remaining
-//     work and its checkpoints are done;
-//   - the books say what the replay says: starting, held, terminating and down to the
-//     nanosecond, and useful, lost and checkpoint where a job's size does not change;
-//   - the rows and findings of the result agree with the transitions.
-//
-// It knows nothing of queues, scores or policies.
+//   - the transitions are in time order and match the digest;
+//   - jobs and pods follow their state machines, a pod binds at most once and to a healthy node,
+//     and no node is oversubscribed;
+//   - work starts only at a barrier and ends exactly when the work and its checkpoints are done;
+//   - the ledger equals the replay to the nanosecond for starting, held, terminating and down, and
+//     for useful, lost and checkpoint if no job changes size;
+//   - the result's rows and findings agree with the transitions.
 func audit(t tb, cfg *sim.Config, trace sim.Transitions, r *sim.Result) {
 	t.Helper()
 	a := newAuditor(t, cfg)
@@ -34,11 +31,11 @@ func audit(t tb, cfg *sim.Config, trace sim.Transitions, r *sim.Result) {
 	for i := range trace {
 		a.at = trace[i]
 		a.advance(a.at.Time)
-		a.take(a.at)
+		a.replay(a.at)
 	}
 	a.advance(r.End)
 	a.stopAll()
-	a.compareBooks(r)
+	a.compareLedger(r)
 	a.compareRows(r)
 	a.compareTimeline(r)
 	a.compareSpent(r)
@@ -59,21 +56,21 @@ func digestOf(trace sim.Transitions) sim.Digest {
 
 type auditor struct {
 	tb
-	cfg    *sim.Config
-	now    int64
-	at     sim.Transition // being replayed
-	jobs   []auditedJob
-	down   []bool
-	cordon []bool
-	used   []topology.Resources // by bound and by terminating pods
-	ending []topology.Resources // by terminating pods
-	gone   []departure
-	faults []sim.Action
-	counts [8][]ledger.Uint128 // milli-GPU x ns by auditedAccount and model
-	split  bool                // useful, lost and checkpoint time are known separately
-	events int                 // verdicts
-	over   *overTime
-	vague  bool // the admitted GPU counts are unknown
+	cfg           *sim.Config
+	now           int64
+	at            sim.Transition // being replayed
+	jobs          []auditedJob
+	down          []bool
+	cordon        []bool
+	used          []topology.Resources // by bound and by terminating pods
+	ending        []topology.Resources // by terminating pods
+	gone          []departure
+	faults        []sim.Action
+	counts        [8][]ledger.Uint128 // milli-GPU x ns by auditedAccount and model
+	split         bool                // useful, lost and checkpoint time are known separately
+	events        int                 // verdicts
+	over          *overTime
+	grantsUnknown bool // the admitted GPU counts are unknown
 }
 
 // auditedAccount is a coarser account than the ledger's: running is useful, stalls, lost
@@ -144,7 +141,7 @@ func newAuditor(t tb, cfg *sim.Config) *auditor {
 	}
 	a.faults = slices.Clone(cfg.Actions)
 	slices.SortStableFunc(a.faults, func(x, y sim.Action) int {
-		if byTime := func(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) }(x, y); byTime != 0 || x.Do == y.Do {
+		if byTime := compareTimes(x, y); byTime != 0 || x.Do == y.Do {
 			return byTime
 		}
 		if x.Do == sim.DoUp {
@@ -155,7 +152,7 @@ func newAuditor(t tb, cfg *sim.Config) *auditor {
 	return a
 }
 
-func (a *auditor) wrong(format string, args ...any) {
+func (a *auditor) failf(format string, args ...any) {
 	a.Helper()
 	a.Fatalf("%s %v of job %d, rank %d: %s", seconds(a.at.Time), a.at.Kind, a.at.Job, a.at.Rank, fmt.Sprintf(format, args...))
 }
@@ -163,7 +160,7 @@ func (a *auditor) wrong(format string, args ...any) {
 func (a *auditor) check(ok bool, format string, args ...any) {
 	a.Helper()
 	if !ok {
-		a.wrong(format, args...)
+		a.failf(format, args...)
 	}
 }
 
@@ -199,7 +196,7 @@ func (a *auditor) fault(f sim.Action) {
 	switch f.Do {
 	case sim.DoDown, sim.DoUnreachable, sim.DoDelete:
 		if node >= 0 && !a.down[node] {
-			a.sink(node)
+			a.failNode(node)
 		}
 	case sim.DoUp:
 		a.down[node] = false
@@ -214,7 +211,7 @@ func (a *auditor) fault(f sim.Action) {
 	}
 }
 
-func (a *auditor) sink(node int32) {
+func (a *auditor) failNode(node int32) {
 	for i := range a.gone {
 		if a.gone[i].node == node {
 			a.gone[i].time = a.now
@@ -225,7 +222,7 @@ func (a *auditor) sink(node int32) {
 }
 
 // hasAction reports whether an action targets a job or its pod at the current time.
-func (a *auditor) done(do sim.ActionKind, job, rank, node int32) bool {
+func (a *auditor) hasAction(do sim.ActionKind, job, rank, node int32) bool {
 	return slices.ContainsFunc(a.cfg.Actions, func(x sim.Action) bool {
 		return x.Time == a.now && x.Do == do && x.Job == job && (rank < 0 || x.Rank == rank || x.Rank == workloads.AllPods && x.Node == node)
 	})
@@ -280,12 +277,12 @@ func (a *auditor) integrate(t int64) {
 func (a *auditor) count(what auditedAccount, node int32, milli int64, dt uint64) {
 	if m := a.cfg.Cluster.Nodes[node].Model; m >= 0 && milli > 0 {
 		a.counts[what][m].AddProduct(uint64(milli), dt)
-		a.book(what, node, milli, a.now-int64(dt), a.now)
+		a.addToTimeline(what, node, milli, a.now-int64(dt), a.now)
 	}
 }
 
 // addToTimeline adds a node's GPU time to the buckets but not to the totals.
-func (a *auditor) book(what auditedAccount, node int32, milli, from, until int64) {
+func (a *auditor) addToTimeline(what auditedAccount, node int32, milli, from, until int64) {
 	if m := a.cfg.Cluster.Nodes[node].Model; m >= 0 && milli > 0 {
 		spread(a.over, a.over.accounts, accountKey{what, m}, from, until, milli)
 	}
@@ -297,7 +294,7 @@ func (a *auditor) request(j int32, pod *auditedPod) topology.Resources {
 	return r
 }
 
-func (a *auditor) compareBooks(r *sim.Result) {
+func (a *auditor) compareLedger(r *sim.Result) {
 	a.Helper()
 	var useful, lost ledger.Uint128
 	for j := range a.jobs {
@@ -332,7 +329,7 @@ func (a *auditor) compareBooks(r *sim.Result) {
 func (a *auditor) equal(model int, what string, got, want ledger.Uint128) {
 	a.Helper()
 	if got != want {
-		a.Errorf("model %d: %s is %s GPU-s in the books, %s in the replay", model, what, gpuSeconds(got), gpuSeconds(want))
+		a.Errorf("model %d: %s is %s GPU-s in the ledger, %s in the replay", model, what, gpuSeconds(got), gpuSeconds(want))
 	}
 }
 

@@ -28,11 +28,11 @@ import (
 func TestEngine(t *testing.T) {
 	paths, err := filepath.Glob("testdata/engine/*.txt")
 	if err != nil || len(paths) == 0 {
-		t.Fatal("no stories", err)
+		t.Fatal("no test files", err)
 	}
 	for _, path := range paths {
 		t.Run(strings.TrimSuffix(filepath.Base(path), ".txt"), func(t *testing.T) {
-			s := newStory()
+			s := newTestEnv()
 			datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 				handle, ok := commands[d.Cmd]
 				if !ok {
@@ -61,28 +61,28 @@ func TestCommandsAreListed(t *testing.T) {
 	}
 }
 
-type handler func(s *story, t *testing.T, d *datadriven.TestData) string
+type handler func(s *testEnv, t *testing.T, d *datadriven.TestData) string
 
 var commands = map[string]handler{
-	"cluster":  (*story).cluster,
-	"queue":    (*story).queue,
-	"fabric":   (*story).fabric,
-	"model":    (*story).model,
-	"submit":   (*story).submit,
-	"fault":    (*story).fault,
-	"action":   (*story).action,
-	"config":   (*story).config,
-	"run":      (*story).run,
-	"ledger":   (*story).ledger,
-	"places":   (*story).places,
-	"jobs":     (*story).jobs,
-	"history":  (*story).history,
-	"verdicts": (*story).verdicts,
-	"digest":   (*story).digest,
+	"cluster":     (*testEnv).cluster,
+	"queue":       (*testEnv).queue,
+	"fabric":      (*testEnv).fabric,
+	"model":       (*testEnv).model,
+	"submit":      (*testEnv).submit,
+	"fault":       (*testEnv).fault,
+	"action":      (*testEnv).action,
+	"config":      (*testEnv).config,
+	"run":         (*testEnv).run,
+	"ledger":      (*testEnv).ledger,
+	"bottlenecks": (*testEnv).bottlenecks,
+	"jobs":        (*testEnv).jobs,
+	"history":     (*testEnv).history,
+	"verdicts":    (*testEnv).verdicts,
+	"digest":      (*testEnv).digest,
 }
 
 // testEnv holds the scenario under construction and its last run.
-type story struct {
+type testEnv struct {
 	cfg     sim.Config
 	profile *fabric.Profile
 	levels  map[string]fabric.Level
@@ -92,14 +92,14 @@ type story struct {
 	result *sim.Result
 }
 
-func newStory() *story {
-	return &story{cfg: sim.Config{Timing: sim.Instant, Queues: []quota.Queue{{Name: "default"}}},
+func newTestEnv() *testEnv {
+	return &testEnv{cfg: sim.Config{Timing: sim.Instant, Queues: []quota.Queue{{Name: "default"}}},
 		models: map[string]*workloads.ModelProfile{}}
 }
 
 // cluster begins a new scenario with these nodes.
-func (s *story) cluster(t *testing.T, d *datadriven.TestData) string {
-	*s = *newStory()
+func (s *testEnv) cluster(t *testing.T, d *datadriven.TestData) string {
+	*s = *newTestEnv()
 	levels := []string{"host"}
 	if arg, ok := d.Arg("levels"); ok {
 		levels = arg.Vals
@@ -124,7 +124,7 @@ func (s *story) cluster(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-func (s *story) queue(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) queue(t *testing.T, d *datadriven.TestData) string {
 	s.cfg.Queues = nil
 	for _, l := range inputLines(t, d) {
 		q := quota.Queue{Name: l.names[0]}
@@ -151,8 +151,8 @@ func (l *line) policy(key string) quota.Policy {
 
 // fabric gives the cluster a network without latencies: one NIC per host, a bus inside
 // it, and oversubscribed uplinks.
-func (s *story) fabric(t *testing.T, d *datadriven.TestData) string {
-	s.profile, s.levels = &fabric.Profile{Name: "story", DomainGPUs: 8, NICs: 1, NetEfficiency: 1,
+func (s *testEnv) fabric(t *testing.T, d *datadriven.TestData) string {
+	s.profile, s.levels = &fabric.Profile{Name: "test", DomainGPUs: 8, NICs: 1, NetEfficiency: 1,
 		Intra: fabric.Latency{B0: 1}, Inter: fabric.Latency{B0: 1}}, map[string]fabric.Level{}
 	for _, l := range inputLines(t, d) {
 		switch l.names[0] {
@@ -175,7 +175,7 @@ func (s *story) fabric(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-func (s *story) model(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) model(t *testing.T, d *datadriven.TestData) string {
 	for _, l := range inputLines(t, d) {
 		s.models[l.names[0]] = &workloads.ModelProfile{Name: l.names[0], GradientBytes: int64(l.float("gradientGB") * 1e9),
 			Compute: l.time("compute", 0), OverlapMilli: int64(l.int("overlap", 0))}
@@ -184,7 +184,7 @@ func (s *story) model(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-func (s *story) submit(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) submit(t *testing.T, d *datadriven.TestData) string {
 	for _, l := range inputLines(t, d) {
 		set := l.podSet()
 		if l.names[0] == "+" {
@@ -227,7 +227,7 @@ func (l *line) podSet() workloads.PodSet {
 	return ps
 }
 
-func (s *story) jobOf(l *line, set workloads.PodSet) workloads.Job {
+func (s *testEnv) jobOf(l *line, set workloads.PodSet) workloads.Job {
 	j := workloads.Job{Submit: l.time("at", 0), Duration: l.time("work", 0), Queue: l.get("queue", ""), Priority: int32(l.int("priority", 0)),
 		TimeLimit: l.time("limit", 0), AdmittedLimit: l.time("admitted-limit", 0), Completions: int32(l.int("completions", 0)), PlainPods: l.get("plain", "") == "yes", Startup: l.time("startup", 0),
 		Termination: l.delay("termination"), Tolerate: l.delay("tolerate"), PodSets: []workloads.PodSet{set}, Model: s.models[l.get("model", "")]}
@@ -250,7 +250,7 @@ func (s *story) jobOf(l *line, set workloads.PodSet) workloads.Job {
 	return j
 }
 
-func (s *story) fault(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) fault(t *testing.T, d *datadriven.TestData) string {
 	for _, l := range inputLines(t, d) {
 		for n, node := range s.cfg.Cluster.Nodes {
 			if node.Name != l.names[0] {
@@ -269,14 +269,14 @@ func (s *story) fault(t *testing.T, d *datadriven.TestData) string {
 }
 
 // action adds one action per line: its kind, at= and its target.
-func (s *story) action(t *testing.T, d *datadriven.TestData) string {
-	deeds := map[string]sim.ActionKind{"down": sim.DoDown, "up": sim.DoUp, "unreachable": sim.DoUnreachable, "delete": sim.DoDelete, "cordon": sim.DoCordon, "uncordon": sim.DoUncordon,
+func (s *testEnv) action(t *testing.T, d *datadriven.TestData) string {
+	kinds := map[string]sim.ActionKind{"down": sim.DoDown, "up": sim.DoUp, "unreachable": sim.DoUnreachable, "delete": sim.DoDelete, "cordon": sim.DoCordon, "uncordon": sim.DoUncordon,
 		"delete-pod": sim.DoDeletePod, "fail-pod": sim.DoFailPod, "delete-job": sim.DoDeleteJob, "deactivate": sim.DoDeactivate, "activate": sim.DoActivate}
 	s.cfg.Actions = nil
 	for _, l := range inputLines(t, d) {
-		do, ok := deeds[l.names[0]]
+		do, ok := kinds[l.names[0]]
 		if !ok {
-			t.Fatalf("nobody knows how to %q", l.names[0])
+			t.Fatalf("unknown action %q", l.names[0])
 		}
 		job, node := l.get("job", ""), l.get("node", "")
 		s.cfg.Actions = append(s.cfg.Actions, sim.Action{Time: l.time("at", 0), Do: do, Rank: int32(l.int("pod", workloads.AllPods)),
@@ -289,7 +289,7 @@ func (s *story) action(t *testing.T, d *datadriven.TestData) string {
 }
 
 // config sets the remaining options from key=value words.
-func (s *story) config(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) config(t *testing.T, d *datadriven.TestData) string {
 	l := &line{t: t, given: map[string]string{}}
 	l.read(strings.Fields(d.Input))
 	s.configTiming(l)
@@ -310,7 +310,7 @@ func (s *story) config(t *testing.T, d *datadriven.TestData) string {
 	return ""
 }
 
-func (s *story) configTiming(l *line) {
+func (s *testEnv) configTiming(l *line) {
 	tm := &s.cfg.Timing
 	*tm = map[string]sim.Timing{"instant": sim.Instant, "kubernetes": sim.Kubernetes}[l.get("timing", "instant")]
 	tm.Jitter, tm.PodEnd = 0, 0 // keep the expected times readable
@@ -328,7 +328,7 @@ func (s *story) configTiming(l *line) {
 }
 
 // run simulates the scenario under a policy and prints one line per instant.
-func (s *story) run(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) run(t *testing.T, d *datadriven.TestData) string {
 	var name string
 	params := map[string]string{}
 	quiet := false
@@ -365,7 +365,7 @@ func (s *story) run(t *testing.T, d *datadriven.TestData) string {
 }
 
 // timeline prints transitions, consecutive ones of a kind together.
-func (s *story) timeline() string {
+func (s *testEnv) timeline() string {
 	var b strings.Builder
 	for i := 0; i < len(s.trace); {
 		now := s.trace[i].Time
@@ -396,7 +396,7 @@ func verb(tr sim.Transition) string {
 	return tr.Kind.String()
 }
 
-func (s *story) subject(tr sim.Transition) string {
+func (s *testEnv) subject(tr sim.Transition) string {
 	if tr.Job < 0 {
 		return "-"
 	}
@@ -443,8 +443,8 @@ func (w *words) add(verb, subject string, tr sim.Transition) {
 
 func (w *words) String() string { return strings.Join(w.out, "; ") }
 
-// places prints the stalls by bottleneck, and each job's main bottleneck.
-func (s *story) places(t *testing.T, d *datadriven.TestData) string {
+// bottlenecks prints the stalls by bottleneck, and each job's main bottleneck.
+func (s *testEnv) bottlenecks(t *testing.T, d *datadriven.TestData) string {
 	var b strings.Builder
 	r := s.result
 	for p := range sim.NumBottlenecks {
@@ -470,7 +470,7 @@ func (s *story) places(t *testing.T, d *datadriven.TestData) string {
 	return b.String()
 }
 
-func (s *story) ledger(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) ledger(t *testing.T, d *datadriven.TestData) string {
 	var b strings.Builder
 	for m, model := range s.cfg.Cluster.Models {
 		prefix := ""
@@ -498,7 +498,7 @@ func (s *story) ledger(t *testing.T, d *datadriven.TestData) string {
 }
 
 // jobs prints the results of the named jobs, or of all.
-func (s *story) jobs(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) jobs(t *testing.T, d *datadriven.TestData) string {
 	states := map[sim.JobState]string{sim.Future: "future", sim.Queued: "queued", sim.Backoff: "backing-off", sim.Admitted: "admitted",
 		sim.Finished: "finished", sim.Failed: "failed", sim.Deactivated: "deactivated"}
 	var b strings.Builder
@@ -533,7 +533,7 @@ func (s *story) jobs(t *testing.T, d *datadriven.TestData) string {
 }
 
 // history prints the times of the transitions of one job, pods left out.
-func (s *story) history(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) history(t *testing.T, d *datadriven.TestData) string {
 	var b strings.Builder
 	for _, k := range []sim.TransitionKind{sim.Submit, sim.Admit, sim.Barrier, sim.Evict, sim.Requeue, sim.Deactivate, sim.Finish, sim.Fail} {
 		var times []string
@@ -549,7 +549,7 @@ func (s *story) history(t *testing.T, d *datadriven.TestData) string {
 	return b.String()
 }
 
-func (s *story) verdicts(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) verdicts(t *testing.T, d *datadriven.TestData) string {
 	var b strings.Builder
 	for _, f := range s.result.Findings {
 		fmt.Fprintf(&b, "%s %s", seconds(f.Time), f.Kind)
@@ -562,6 +562,6 @@ func (s *story) verdicts(t *testing.T, d *datadriven.TestData) string {
 	return b.String()
 }
 
-func (s *story) digest(t *testing.T, d *datadriven.TestData) string {
+func (s *testEnv) digest(t *testing.T, d *datadriven.TestData) string {
 	return fmt.Sprintf("%016x\n", uint64(s.result.Digest))
 }

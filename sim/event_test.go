@@ -129,7 +129,7 @@ func TestEventQueueAgainstSort(t *testing.T) {
 	}
 }
 
-func TestAnEmptyQueueNeverComes(t *testing.T) {
+func TestEmptyEventQueue(t *testing.T) {
 	var q eventQueue
 	if q.peek() != Never {
 		t.Error("an empty queue has a time")

@@ -20,7 +20,7 @@ func TestNeverFitsOverFlavors(t *testing.T) {
 		for i := range cfg.Queues[0].Groups[0].Flavors {
 			cfg.Queues[0].Groups[0].Flavors[i].Quota[topology.GPU].Nominal = 16_000
 		}
-		_, r := playFlavors(t, cfg, policy, nil)
+		_, r := runFlavors(t, cfg, policy, nil)
 		for i, want := range []bool{true, false, false} {
 			if r.Jobs[i].NeverFits != want {
 				t.Errorf("%s: job %d never fits: %v", policy, i, r.Jobs[i].NeverFits)
@@ -30,7 +30,7 @@ func TestNeverFitsOverFlavors(t *testing.T) {
 }
 
 // A job never fits if one flavor has the quota and only another has large enough hosts.
-func TestNeverFitsQuotaHereNodesThere(t *testing.T) {
+func TestNeverFitsWithQuotaInAnotherFlavor(t *testing.T) {
 	for _, policy := range []string{"gang", "gang-topology"} {
 		for _, quotaOfSpot := range []int64{0, 8000} {
 			big := flavored(1, 10, toleratesSpot)
@@ -43,7 +43,7 @@ func TestNeverFitsQuotaHereNodesThere(t *testing.T) {
 			}
 			cfg.Queues[0].Groups[0].Flavors[1].Quota[topology.GPU].Nominal = quotaOfSpot
 			cfg.Queues[0].Fungibility.PreemptStops = true
-			_, r := playFlavors(t, cfg, policy, nil)
+			_, r := runFlavors(t, cfg, policy, nil)
 			if never := quotaOfSpot == 0; r.Jobs[0].NeverFits != never {
 				t.Errorf("%s, %d of spot: never fits: %v", policy, quotaOfSpot, r.Jobs[0].NeverFits)
 			}
@@ -61,7 +61,7 @@ func TestNeverFitsTogether(t *testing.T) {
 		side.Name = "side"
 		j.PodSets = append(j.PodSets, side)
 		cfg := flavorConfig(t, j)
-		_, r := playFlavors(t, cfg, "gang", nil)
+		_, r := runFlavors(t, cfg, "gang", nil)
 		if never := tolerations == nil; r.Jobs[0].NeverFits != never {
 			t.Errorf("tolerations %v: never fits: %v", tolerations, r.Jobs[0].NeverFits)
 		}
@@ -99,7 +99,7 @@ func TestNeverFitsInTheTopologyOfItsFlavors(t *testing.T) {
 			} else {
 				j.PodSets[0].Topology = workloads.TopologyRequest{Mode: workloads.TopologyUnconstrained}
 			}
-			_, r := playFlavors(t, mixedRacks(t, j), "gang-topology", nil)
+			_, r := runFlavors(t, mixedRacks(t, j), "gang-topology", nil)
 			if never := level != "" && count == 3; r.Jobs[0].NeverFits != never {
 				t.Errorf("%d pods, required %q: never fits: %v", count, level, r.Jobs[0].NeverFits)
 			}
@@ -109,7 +109,7 @@ func TestNeverFitsInTheTopologyOfItsFlavors(t *testing.T) {
 
 // A gang is blocked by shape if its assigned flavor is fragmented, even if a flavor without quota
 // has free hosts.
-func TestShapeLooksAtTheGivenFlavor(t *testing.T) {
+func TestShapeUsesAssignedFlavor(t *testing.T) {
 	small := flavored(2, 100)
 	small.PodSets[0].Request[topology.GPU] = 3000
 	waits := flavored(1, 10, toleratesSpot)
@@ -120,7 +120,7 @@ func TestShapeLooksAtTheGivenFlavor(t *testing.T) {
 	flavors[1].Quota[topology.GPU] = quota.Quota{}
 	flavors[0], flavors[1] = flavors[1], flavors[0] // the search for a flavor ends at the last
 	cfg.Until = 50 * sec
-	_, r := playFlavors(t, cfg, "gang-topology", nil)
+	_, r := runFlavors(t, cfg, "gang-topology", nil)
 	if got := r.Jobs[1].Refusal; got != sim.ReasonShape {
 		t.Errorf("it waits for %s, want shape", got)
 	}

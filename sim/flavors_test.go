@@ -52,7 +52,7 @@ func flavored(count int32, seconds int64, tolerations ...topology.Toleration) wo
 var toleratesSpot = topology.Toleration{Key: "spot", Exists: true}
 
 // runFlavors returns each job's nodes in rank order and its start time.
-func playFlavors(t *testing.T, cfg *sim.Config, policy string, params map[string]string) (where []string, r *sim.Result) {
+func runFlavors(t *testing.T, cfg *sim.Config, policy string, params map[string]string) (where []string, r *sim.Result) {
 	t.Helper()
 	var tape sim.Transitions
 	d, _ := policies.Lookup(policy)
@@ -82,7 +82,7 @@ func TestFlavorsDecideNodes(t *testing.T) {
 			flavored(2, 50, toleratesSpot),  // 4 of 8 reserved GPUs are left: spot
 			flavored(2, 10),                 // cannot have spot and waits for A
 			flavored(1, 10))                 // overtakes C: reserved has 4 left
-		where, r := playFlavors(t, cfg, policy, nil)
+		where, r := runFlavors(t, cfg, policy, nil)
 		want := []string{" reserved", " spot", " reserved", " reserved"}
 		starts := []int64{0, 0, 100, 0}
 		for j := range want {
@@ -94,7 +94,7 @@ func TestFlavorsDecideNodes(t *testing.T) {
 }
 
 // A selector on a label of the flavors decides the flavor; one on another label does not.
-func TestFlavorsHeedSelectors(t *testing.T) {
+func TestFlavorsHonourSelectors(t *testing.T) {
 	on := func(key, value string) workloads.Job {
 		j := flavored(1, 10, toleratesSpot)
 		j.PodSets[0].NodeSelector = []topology.Requirement{{Key: key, Operator: topology.In, Values: []string{value}}}
@@ -103,7 +103,7 @@ func TestFlavorsHeedSelectors(t *testing.T) {
 	affine := flavored(1, 10, toleratesSpot)
 	affine.PodSets[0].NodeAffinity.Required = []topology.Term{{{Key: "pool", Operator: topology.NotIn, Values: []string{"reserved"}}}}
 	cfg := flavorConfig(t, on("pool", "spot"), on("pool", "none"), affine)
-	where, r := playFlavors(t, cfg, "gang", nil)
+	where, r := runFlavors(t, cfg, "gang", nil)
 	if where[0] != " spot" || where[2] != " spot" {
 		t.Errorf("selector and affinity led to%s and%s", where[0], where[2])
 	}
@@ -113,11 +113,11 @@ func TestFlavorsHeedSelectors(t *testing.T) {
 }
 
 // Partial admission counts per flavor: five pods fit neither flavor (2 hosts each), two do.
-func TestFlavorsAndFewerPods(t *testing.T) {
+func TestFlavorsWithPartialAdmission(t *testing.T) {
 	for _, policy := range []string{"gang", "gang-topology"} {
 		j := flavored(4, 100, toleratesSpot)
 		j.PodSets[0].MinCount = 1
-		where, r := playFlavors(t, flavorConfig(t, j, j), policy, nil)
+		where, r := runFlavors(t, flavorConfig(t, j, j), policy, nil)
 		if where[0] != " reserved" || where[1] != " spot" || r.Jobs[0].Admitted != 2 || r.Jobs[1].Admitted != 2 {
 			t.Errorf("%s: %d pods on%s, %d on%s; want 2 on each", policy, r.Jobs[0].Admitted, where[0], r.Jobs[1].Admitted, where[1])
 		}
@@ -143,7 +143,7 @@ func TestTooManyFlavors(t *testing.T) {
 
 // A job never fits if the only flavor it tolerates has too small hosts. With a toleration, or
 // without Kueue, it can use the other hosts.
-func TestNeverFitsLooksAtFlavors(t *testing.T) {
+func TestNeverFitsUsesFlavors(t *testing.T) {
 	never := func(policy string, tolerations ...topology.Toleration) bool {
 		big := flavored(1, 10, tolerations...)
 		big.PodSets[0].Request[topology.GPU] = 8000
@@ -157,7 +157,7 @@ func TestNeverFitsLooksAtFlavors(t *testing.T) {
 				}
 			}
 		}
-		_, r := playFlavors(t, cfg, policy, nil)
+		_, r := runFlavors(t, cfg, policy, nil)
 		return r.Jobs[0].NeverFits
 	}
 	for _, policy := range []string{"gang", "gang-topology"} {
@@ -175,7 +175,7 @@ func TestNeverFitsLooksAtFlavors(t *testing.T) {
 
 // A gang with quota but too few hosts in its flavor is blocked by shape, even if other flavors have
 // free hosts.
-func TestShapeLooksAtFlavors(t *testing.T) {
+func TestShapeUsesFlavors(t *testing.T) {
 	small := flavored(2, 100)
 	small.PodSets[0].Request[topology.GPU] = 3000
 	waits := flavored(1, 10)
@@ -184,7 +184,7 @@ func TestShapeLooksAtFlavors(t *testing.T) {
 	cfg := flavorConfig(t, small, waits)
 	cfg.Queues[0].Groups[0].Flavors = cfg.Queues[0].Groups[0].Flavors[:1]
 	cfg.Until = 50 * sec
-	_, r := playFlavors(t, cfg, "gang-topology", nil)
+	_, r := runFlavors(t, cfg, "gang-topology", nil)
 	if got := r.Jobs[1].Refusal; got != sim.ReasonShape {
 		t.Errorf("it waits for %s, want shape", got)
 	}

@@ -4,7 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/google/go-cmp/cmp"
+	"cmp"
+
 	"pgregory.net/rapid"
 
 	"github.com/gangplan/gangplan/policies"
@@ -15,23 +16,23 @@ import (
 )
 
 // randomCase is a small random scenario with a policy.
-type scene struct {
+type randomCase struct {
 	cfg    sim.Config
 	policy string
 	params map[string]string
 }
 
-func (s *scene) newPolicy() sim.Policy {
+func (s *randomCase) newPolicy() sim.Policy {
 	d, _ := policies.Lookup(s.policy)
 	return d.New(s.params)
 }
 
 // simulate runs and audits the case.
-func (s *scene) simulate(t tb) (sim.Transitions, *sim.Result) {
+func (s *randomCase) simulate(t tb) (sim.Transitions, *sim.Result) {
 	return s.simulateWith(t, s.newPolicy())
 }
 
-func (s *scene) simulateWith(t tb, p sim.Policy) (sim.Transitions, *sim.Result) {
+func (s *randomCase) simulateWith(t tb, p sim.Policy) (sim.Transitions, *sim.Result) {
 	t.Helper()
 	var trace sim.Transitions
 	e, err := sim.New(&s.cfg, p, &trace)
@@ -55,8 +56,8 @@ type options struct {
 	fullModels    bool // every PodSet names the models it accepts
 }
 
-func drawScene(t *rapid.T, o options) *scene {
-	s := &scene{policy: rapid.SampledFrom(policies.Names()).Draw(t, "policy")}
+func drawCase(t *rapid.T, o options) *randomCase {
+	s := &randomCase{policy: rapid.SampledFrom(policies.Names()).Draw(t, "policy")}
 	if s.policy == "gang-topology" {
 		s.params = map[string]string{"mode": rapid.SampledFrom([]string{"preferred", "required", "unconstrained"}).Draw(t, "mode")}
 	}
@@ -75,7 +76,7 @@ func drawScene(t *rapid.T, o options) *scene {
 		return sim.Action{Time: drawTime(t, "fault", 0, 150), Node: int32(rapid.IntRange(0, len(s.cfg.Cluster.Nodes)-1).Draw(t, "node")), Do: rapid.SampledFrom([]sim.ActionKind{sim.DoDown, sim.DoUp}).Draw(t, "do")}
 	}), 0, 4).Draw(t, "faults")
 	s.drawActions(t)
-	slices.SortStableFunc(s.cfg.Actions, func(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) })
+	slices.SortStableFunc(s.cfg.Actions, compareTimes)
 	drawTimeouts(t, &s.cfg)
 	return s
 }
@@ -221,7 +222,7 @@ func drawTimeouts(t *rapid.T, cfg *sim.Config) {
 }
 
 // drawActions adds actions at distinct times, so that the auditor can attribute their effects.
-func (s *scene) drawActions(t *rapid.T) {
+func (s *randomCase) drawActions(t *rapid.T) {
 	node := rapid.IntRange(0, len(s.cfg.Cluster.Nodes)-1)
 	for i := range rapid.SampledFrom([]int{0, 1, 2, 4, 12}).Draw(t, "actions") {
 		a := sim.Action{Time: drawTime(t, "action", 0, 150) + int64(i+1)*7, Node: -1, Job: -1, Rank: workloads.AllPods,
@@ -236,3 +237,5 @@ func (s *scene) drawActions(t *rapid.T) {
 		s.cfg.Actions = append(s.cfg.Actions, a)
 	}
 }
+
+func compareTimes(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) }

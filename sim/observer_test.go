@@ -12,22 +12,22 @@ import (
 )
 
 // observationLog is an Observer that records its input.
-type diary struct {
+type observationLog struct {
 	sim.Transitions
 	lines []string
 }
 
-func (d *diary) See(s sim.Observation) {
+func (d *observationLog) See(s sim.Observation) {
 	names := []string{"created", "attempt", "assigned", "gone", "released", "queued", "unsuspended", "finished"}
 	d.lines = append(d.lines, fmt.Sprintf("%d %s %d/%d %d", s.Time/sec, names[s.Kind], s.Job, s.Rank, s.Node))
 }
 
 // Two gangs run in sequence on one host. Observing them does not change the digest.
-func TestWitness(t *testing.T) {
+func TestObserver(t *testing.T) {
 	cfg := &sim.Config{Cluster: hosts(2), Jobs: []workloads.Job{gang("a", 2, 1, 5), gang("b", 1, 2, 5)}, Stable: []uint64{1, 2},
 		Queues: []quota.Queue{{Name: "q"}}, Seed: 1}
 	d, _ := policies.Lookup("per-pod")
-	var seen diary
+	var seen observationLog
 	e, err := sim.New(cfg, d.New(nil), &seen)
 	if err != nil {
 		t.Fatal(err)
@@ -52,6 +52,6 @@ func TestWitness(t *testing.T) {
 		t.Fatal(err)
 	}
 	if alone := e.Run(); alone.Digest != watched.Digest {
-		t.Error("a witness changes the digest")
+		t.Error("an observer changes the digest")
 	}
 }

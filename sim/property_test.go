@@ -44,7 +44,7 @@ func TestDeterminismAndSoundness(t *testing.T) {
 	seen := map[string]int{}
 	defer func() { wantVariety(t, seen) }()
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{})
+		s := drawCase(t, options{})
 		first, a := s.simulate(t)
 		for _, x := range first {
 			seen[verb(x)]++
@@ -69,9 +69,9 @@ func wantVariety(t *testing.T, seen map[string]int) {
 // The queue tries only the first job of an inadmissible equivalence class. Making every job
 // distinct must not change the run. The exception is capacity freed by another cohort: Kueue does
 // not requeue on it, so a new job would find it and a member of an inadmissible class would not.
-func TestParkingEqualsDoesNotShow(t *testing.T) {
+func TestEquivalenceClassesChangeNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{instant: true})
+		s := drawCase(t, options{instant: true})
 		if s.policy == "gang-topology" {
 			s.params["gates"] = "wakeTopology=true"
 		}
@@ -93,7 +93,7 @@ func TestParkingEqualsDoesNotShow(t *testing.T) {
 // Without random draws, only the order of names matters.
 func TestRelabellingChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{deterministic: true})
+		s := drawCase(t, options{deterministic: true})
 		before, _ := s.simulate(t)
 		s.relabel(t)
 		after, _ := s.simulate(t)
@@ -103,7 +103,7 @@ func TestRelabellingChangesNothing(t *testing.T) {
 	})
 }
 
-func (s *scene) relabel(t tb) {
+func (s *randomCase) relabel(t tb) {
 	nodes := slices.Clone(s.cfg.Cluster.Nodes)
 	for i := range nodes {
 		nodes[i].Name = "host-" + nodes[i].Name
@@ -136,7 +136,7 @@ func (s *scene) relabel(t tb) {
 // Scaling every duration by k scales the run by k, up to the rounding of work.
 func TestScalingTimeScalesTheRun(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{instant: true})
+		s := drawCase(t, options{instant: true})
 		for i := range s.cfg.Jobs { // whole nanoseconds with any number of up to twelve pods
 			s.cfg.Jobs[i].Duration = s.cfg.Jobs[i].Duration / 500 * (9 * 7 * 11)
 			s.cfg.Jobs[i].CheckpointInterval = s.cfg.Jobs[i].CheckpointInterval / 500 * (9 * 7 * 11)
@@ -156,7 +156,7 @@ func TestScalingTimeScalesTheRun(t *testing.T) {
 	})
 }
 
-func (s *scene) scale(k int64) {
+func (s *randomCase) scale(k int64) {
 	times := []*int64{&s.cfg.Until, &s.cfg.StarvationAfter, &s.cfg.Notice.After, &s.cfg.PodsReady.Timeout, &s.cfg.PodsReady.RecoveryTimeout,
 		&s.cfg.PodsReady.BackoffBase, &s.cfg.PodsReady.BackoffMax}
 	for i := range s.cfg.Jobs {
@@ -181,7 +181,7 @@ func (s *scene) scale(k int64) {
 // models. The node's one GPU cannot satisfy all waiting jobs, so their claims are computed singly.
 func TestUnusedNodesAndQueuesChangeNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{fullModels: true})
+		s := drawCase(t, options{fullModels: true})
 		before, a := s.simulate(t)
 		nodes := slices.Clone(s.cfg.Cluster.Nodes)
 		extra := topology.Node{Name: "zz", GPUModel: "zz", Allocatable: topology.DefaultAllocatable(1)}
@@ -210,12 +210,12 @@ func TestUnusedNodesAndQueuesChangeNothing(t *testing.T) {
 // A rollback restores the view and leaves the rest of the run unchanged.
 func TestRollbackRestoresTheView(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{})
+		s := drawCase(t, options{})
 		before, _ := s.simulate(t)
 		p := s.newPolicy()
-		try := &tryer{t: t, seed: rapid.Uint64().Draw(t, "tries")}
-		p.Admitter = &tryingAdmitter{Admitter: p.Admitter, try: try}
-		p.Binder = &tryingBinder{Binder: p.Binder, try: try}
+		try := &rollbackChecker{t: t, seed: rapid.Uint64().Draw(t, "tries")}
+		p.Admitter = &rollbackAdmitter{Admitter: p.Admitter, try: try}
+		p.Binder = &rollbackBinder{Binder: p.Binder, try: try}
 		after, _ := s.simulateWith(t, p)
 		if d := cmp.Diff(before, after); d != "" {
 			t.Fatalf("what was rolled back changed the run:\n%s", d)
@@ -223,56 +223,56 @@ func TestRollbackRestoresTheView(t *testing.T) {
 	})
 }
 
-type tryingAdmitter struct {
+type rollbackAdmitter struct {
 	sim.Admitter
-	try *tryer
+	try *rollbackChecker
 }
 
-func (a *tryingAdmitter) Cycle(tx *sim.Tx) bool {
+func (a *rollbackAdmitter) Cycle(tx *sim.Tx) bool {
 	a.try.attempt(tx)
 	return a.Admitter.Cycle(tx)
 }
 
-type tryingBinder struct {
+type rollbackBinder struct {
 	sim.Binder
-	try *tryer
+	try *rollbackChecker
 }
 
-func (b *tryingBinder) Cycle(tx *sim.Tx) bool {
+func (b *rollbackBinder) Cycle(tx *sim.Tx) bool {
 	b.try.attempt(tx)
 	return b.Binder.Cycle(tx)
 }
 
 // rollbackChecker applies random operations and rolls them back.
-type tryer struct {
+type rollbackChecker struct {
 	t    tb
 	seed uint64
 	busy []bool // jobs touched in this attempt
 }
 
-func (y *tryer) next(n int) int {
+func (y *rollbackChecker) next(n int) int {
 	y.seed = y.seed*6364136223846793005 + 1442695040888963407
 	return int(y.seed>>33) % n
 }
 
-func (y *tryer) attempt(tx *sim.Tx) {
+func (y *rollbackChecker) attempt(tx *sim.Tx) {
 	if y.next(4) > 0 {
 		return
 	}
 	y.busy = make([]bool, tx.Jobs())
-	before := look(tx.View)
+	before := takeSnapshot(tx.View)
 	outer := tx.Savepoint()
-	y.verbs(tx)
-	middle := look(tx.View)
+	y.randomOperations(tx)
+	middle := takeSnapshot(tx.View)
 	inner := tx.Savepoint()
-	y.verbs(tx)
+	y.randomOperations(tx)
 	tx.Rollback(inner)
-	y.same(middle, look(tx.View))
+	y.same(middle, takeSnapshot(tx.View))
 	tx.Rollback(outer)
-	y.same(before, look(tx.View))
+	y.same(before, takeSnapshot(tx.View))
 }
 
-func (y *tryer) same(before, after *looked) {
+func (y *rollbackChecker) same(before, after *snapshot) {
 	y.t.Helper()
 	for i := range before.names {
 		a, b := before.part(i), after.part(i)
@@ -282,7 +282,7 @@ func (y *tryer) same(before, after *looked) {
 	}
 }
 
-func (y *tryer) verbs(tx *sim.Tx) {
+func (y *rollbackChecker) randomOperations(tx *sim.Tx) {
 	for range 4 {
 		j := int32(y.next(tx.Jobs()))
 		if y.busy[j] {
@@ -303,7 +303,7 @@ func (y *tryer) verbs(tx *sim.Tx) {
 	}
 }
 
-func (y *tryer) admit(tx *sim.Tx, j int32) {
+func (y *rollbackChecker) admit(tx *sim.Tx, j int32) {
 	first, last := tx.PodsOf(j)
 	for p := first; p < last && y.next(3) > 0; p++ {
 		tx.Assign(p, int32(y.next(len(tx.Cluster().Nodes))))
@@ -315,7 +315,7 @@ func (y *tryer) admit(tx *sim.Tx, j int32) {
 	}
 }
 
-func (y *tryer) assume(tx *sim.Tx, j int32) {
+func (y *rollbackChecker) assume(tx *sim.Tx, j int32) {
 	first, last := tx.PodsOf(j)
 	for p := first; p < last; p++ {
 		node := int32(y.next(len(tx.Cluster().Nodes)))
@@ -333,33 +333,33 @@ func (y *tryer) assume(tx *sim.Tx, j int32) {
 }
 
 // snapshot holds the mutable part of the view as named lists of numbers.
-type looked struct {
+type snapshot struct {
 	names  []string
 	starts []int
 	values []int64
 }
 
-func (l *looked) note(name string, values ...int64) {
+func (l *snapshot) note(name string, values ...int64) {
 	l.names, l.starts = append(l.names, name), append(l.starts, len(l.values))
 	l.values = append(l.values, values...)
 }
 
-func (l *looked) resources(name string, rs ...topology.Resources) {
+func (l *snapshot) resources(name string, rs ...topology.Resources) {
 	l.note(name)
 	for i := range rs {
 		l.values = append(l.values, rs[i][:]...)
 	}
 }
 
-func (l *looked) part(i int) []int64 {
+func (l *snapshot) part(i int) []int64 {
 	if i+1 < len(l.starts) {
 		return l.values[l.starts[i]:l.starts[i+1]]
 	}
 	return l.values[l.starts[i]:]
 }
 
-func look(v sim.View) *looked {
-	l := &looked{}
+func takeSnapshot(v sim.View) *snapshot {
+	l := &snapshot{}
 	l.note("free GPUs", v.FreeGPUs(0), v.FreeGPUs(1))
 	for _, plane := range []sim.Plane{sim.Physical, sim.Assigned, sim.Empty} {
 		l.resources("free", v.Free(plane)...)

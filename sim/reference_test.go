@@ -18,22 +18,22 @@ import (
 )
 
 // referenceJob is a job of one-GPU pods for the reference simulators, which step by seconds.
-type dumbJob struct {
+type referenceJob struct {
 	submit, work, pods, priority, queue, start, end int
 }
 
-func drawDumb(t *rapid.T, queues int) []dumbJob {
-	jobs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) dumbJob {
+func drawReferenceJobs(t *rapid.T, queues int) []referenceJob {
+	jobs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) referenceJob {
 		draw := func(label string, from, to int) int { return rapid.IntRange(from, to).Draw(t, label) }
-		return dumbJob{draw("submit", 0, 20), draw("work", 0, 12), draw("pods", 1, 6), draw("priority", 0, 2), draw("queue", 0, queues-1), -1, -1}
+		return referenceJob{draw("submit", 0, 20), draw("work", 0, 12), draw("pods", 1, 6), draw("priority", 0, 2), draw("queue", 0, queues-1), -1, -1}
 	}), 1, 12).Draw(t, "jobs")
-	slices.SortStableFunc(jobs, func(a, b dumbJob) int { return a.submit - b.submit })
+	slices.SortStableFunc(jobs, func(a, b referenceJob) int { return a.submit - b.submit })
 	return jobs
 }
 
-func toJobs(dumb []dumbJob, queues []quota.Queue) []workloads.Job {
+func toJobs(reference []referenceJob, queues []quota.Queue) []workloads.Job {
 	var jobs []workloads.Job
-	for i, d := range dumb {
+	for i, d := range reference {
 		j := gang(fmt.Sprint("j", i), int32(d.pods), 1, int64(d.work))
 		j.Submit, j.Priority, j.Queue = int64(d.submit)*sec, int32(d.priority), queues[d.queue].Name
 		jobs = append(jobs, j)
@@ -42,7 +42,7 @@ func toJobs(dumb []dumbJob, queues []quota.Queue) []workloads.Job {
 }
 
 // before is the order of a queue.
-func before(jobs []dumbJob, a, b int) bool {
+func before(jobs []referenceJob, a, b int) bool {
 	if jobs[a].priority != jobs[b].priority {
 		return jobs[a].priority > jobs[b].priority
 	}
@@ -53,7 +53,7 @@ func before(jobs []dumbJob, a, b int) bool {
 }
 
 // referenceQueues starts jobs as quota allows. The cluster must cover all quota.
-func dumbQueues(jobs []dumbJob, queues []quota.Queue) {
+func referenceQueues(jobs []referenceJob, queues []quota.Queue) {
 	order := make([]int, len(jobs))
 	for i := range order {
 		order[i] = i
@@ -92,28 +92,28 @@ func dumbQueues(jobs []dumbJob, queues []quota.Queue) {
 	}
 }
 
-func TestQueuesAgainstADumbSimulator(t *testing.T) {
+func TestQueuesAgainstReference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		queues := []quota.Queue{{Name: "a", Covers: [4]bool{true}}, {Name: "b", Covers: [4]bool{true}}}
 		for q := range queues {
 			queues[q].Nominal[topology.GPU] = rapid.Int64Range(1, 8).Draw(t, "quota") * 1000
 			queues[q].Strategy = quota.Strategy(rapid.IntRange(0, 1).Draw(t, "strategy"))
 		}
-		want := drawDumb(t, len(queues))
+		want := drawReferenceJobs(t, len(queues))
 		cfg := sim.Config{Cluster: hosts(8, 8, 8, 8), Queues: queues, Jobs: toJobs(want, queues)}
-		dumbQueues(want, queues)
+		referenceQueues(want, queues)
 		for _, policy := range []string{"gang", "gang-topology"} {
-			s := &scene{cfg: cfg, policy: policy, params: nil}
+			s := &randomCase{cfg: cfg, policy: policy, params: nil}
 			if policy == "gang-topology" {
 				s.params = map[string]string{"mode": "unconstrained", "gates": "wakeTopology=true"} // the reference visits all queues
 			}
 			_, r := s.simulate(t)
-			compareDumb(t, policy, want, r)
+			compareReference(t, policy, want, r)
 		}
 	})
 }
 
-func compareDumb(t tb, policy string, want []dumbJob, r *sim.Result) {
+func compareReference(t tb, policy string, want []referenceJob, r *sim.Result) {
 	t.Helper()
 	at := func(s int) int64 {
 		if s < 0 {
@@ -129,7 +129,7 @@ func compareDumb(t tb, policy string, want []dumbJob, r *sim.Result) {
 }
 
 // referencePods binds pods in creation order to the first free node, and returns the bindings.
-func dumbPods(jobs []dumbJob, nodes int, creation sim.Creation) (binds [][4]int, stuck bool) {
+func referencePods(jobs []referenceJob, nodes int, creation sim.Creation) (binds [][4]int, stuck bool) {
 	type podOf struct{ job, rank, seq int }
 	holder := slices.Repeat([]int{-1}, nodes)
 	var waiting []podOf
@@ -190,14 +190,14 @@ func dumbPods(jobs []dumbJob, nodes int, creation sim.Creation) (binds [][4]int,
 	return binds, slices.ContainsFunc(holder, func(j int) bool { return j >= 0 })
 }
 
-func TestPodsAgainstADumbSimulator(t *testing.T) {
+func TestPodsAgainstReference(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		nodes := rapid.IntRange(1, 6).Draw(t, "nodes")
 		creation := rapid.SampledFrom([]sim.Creation{sim.Burst, sim.Interleaved}).Draw(t, "creation")
 		queues := []quota.Queue{{Name: "default"}}
-		want := drawDumb(t, 1)
-		s := &scene{policy: "per-pod", params: map[string]string{"preemption": "off"}, cfg: sim.Config{Cluster: hosts(slices.Repeat([]int64{1}, nodes)...), Queues: queues, Jobs: toJobs(want, queues), Creation: creation}}
-		binds, stuck := dumbPods(want, nodes, creation)
+		want := drawReferenceJobs(t, 1)
+		s := &randomCase{policy: "per-pod", params: map[string]string{"preemption": "off"}, cfg: sim.Config{Cluster: hosts(slices.Repeat([]int64{1}, nodes)...), Queues: queues, Jobs: toJobs(want, queues), Creation: creation}}
+		binds, stuck := referencePods(want, nodes, creation)
 		trace, r := s.simulate(t)
 		var got [][4]int
 		for _, x := range trace {
@@ -206,12 +206,12 @@ func TestPodsAgainstADumbSimulator(t *testing.T) {
 			}
 		}
 		if d := cmp.Diff(binds, got); d != "" {
-			t.Fatalf("binds {second, job, rank, node} (-dumb +engine):\n%s", d)
+			t.Fatalf("binds {second, job, rank, node} (-reference +engine):\n%s", d)
 		}
-		compareDumb(t, "per-pod", want, r)
+		compareReference(t, "per-pod", want, r)
 		deadlocked := slices.ContainsFunc(r.Findings, func(f sim.Finding) bool { return f.Kind == sim.Deadlock })
 		if deadlocked != stuck {
-			t.Errorf("deadlock %v, somebody is stuck %v", deadlocked, stuck)
+			t.Errorf("deadlock %v, reference stuck %v", deadlocked, stuck)
 		}
 	})
 }

@@ -173,7 +173,7 @@ func TestFragmentOfSharedGPUs(t *testing.T) {
 }
 
 // The engine's measure equals package fragmentation's, up to rounding, on random workloads.
-func TestFragmentIsTheStudys(t *testing.T) {
+func TestFragmentMatchesStudy(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		cfg := sampledConfig(t)
 		cfg.Until, cfg.SampleEvery = 10*sec, 0
@@ -192,7 +192,7 @@ func TestFragmentIsTheStudys(t *testing.T) {
 		}
 		d, _ := policies.Lookup("per-pod")
 		policy := d.New(map[string]string{"profile": "best-fit"})
-		look := &onlooker{Binder: policy.Binder}
+		look := &spyBinder{Binder: policy.Binder}
 		policy.Binder = look
 		e, err := sim.New(cfg, policy, nil)
 		if err != nil {
@@ -210,12 +210,12 @@ func TestFragmentIsTheStudys(t *testing.T) {
 }
 
 // spyBinder exposes its view to the test.
-type onlooker struct {
+type spyBinder struct {
 	sim.Binder
 	view sim.View
 }
 
-func (o *onlooker) Reset(v sim.View) {
+func (o *spyBinder) Reset(v sim.View) {
 	o.view = v
 	o.Binder.Reset(v)
 }

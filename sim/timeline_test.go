@@ -79,7 +79,7 @@ func (a *auditor) integrateQueues(from, until int64) {
 		}
 		if j.state == "admitted" {
 			all = all * int64(j.granted) / int64(len(j.pods)) // transitions do not say which PodSet was reduced
-			a.vague = a.vague || len(a.cfg.Jobs[i].PodSets) > 1 && int(j.granted) < len(j.pods)
+			a.grantsUnknown = a.grantsUnknown || len(a.cfg.Jobs[i].PodSets) > 1 && int(j.granted) < len(j.pods)
 		}
 		add(sim.BoundGPUs, bound)
 		add(sim.WantedGPUs, all-bound)
@@ -111,7 +111,7 @@ func (a *auditor) compareTimeline(r *sim.Result) {
 		}
 	}
 	for key, want := range a.over.queues {
-		if key.lane == sim.WantedGPUs && a.vague {
+		if key.lane == sim.WantedGPUs && a.grantsUnknown {
 			continue
 		}
 		for b := range want {
@@ -162,7 +162,7 @@ func (a *auditor) compareBucket(r *sim.Result, b, m int) {
 }
 
 // runGang runs a configuration under the gang policy.
-func playGang(t *testing.T, cfg *sim.Config) *sim.Result {
+func runGang(t *testing.T, cfg *sim.Config) *sim.Result {
 	t.Helper()
 	d, _ := policies.Lookup("gang")
 	e, err := sim.New(cfg, d.New(nil), nil)
@@ -202,7 +202,7 @@ func borrowing(t *testing.T) *sim.Config {
 
 // The job of a waits from 5 s to 10 s; b borrows two of its four GPUs.
 func TestQueuesOverTime(t *testing.T) {
-	r := playGang(t, borrowing(t))
+	r := runGang(t, borrowing(t))
 	if n := r.Timeline.Buckets(); n != 20 {
 		t.Fatalf("%d buckets, want one per second of 20", n)
 	}
@@ -241,7 +241,7 @@ func TestRefusal(t *testing.T) {
 		{"none was free, and it started", full, sim.ReasonNone, sim.ReasonNone},
 		{"none is free, and it waits", &cut, sim.ReasonNone, sim.ReasonInsufficient},
 	} {
-		r := playGang(t, c.cfg)
+		r := runGang(t, c.cfg)
 		if got := [2]sim.Reason{r.Jobs[0].Refusal, r.Jobs[1].Refusal}; got != [2]sim.Reason{c.first, c.second} {
 			t.Errorf("%s: %v", c.name, got)
 		}

@@ -75,7 +75,7 @@ func TestDigestSeesEveryFieldAndTheOrder(t *testing.T) {
 }
 
 // These numbers enter every digest and must not change.
-func TestNumbersOfTheContract(t *testing.T) {
+func TestDigestConstants(t *testing.T) {
 	for want, k := range []TransitionKind{Submit, Admit, Bind, Ready, Barrier, Evict, Requeue, Deactivate, Finish, Fail, Verdict} {
 		if int(k) != want+1 {
 			t.Errorf("%v is %d, want %d", k, k, want+1)

@@ -117,14 +117,14 @@ func (b *scriptBinder) Why(v sim.View, j int32) sim.Reason {
 }
 
 // scriptRun is the result of a script.
-type stage struct {
+type scriptRun struct {
 	cfg   sim.Config
 	trace sim.Transitions
 	r     *sim.Result
 }
 
 // runScript runs a script until 100 s.
-func runScript(t *testing.T, cfg sim.Config, s *script) *stage {
+func runScript(t *testing.T, cfg sim.Config, s *script) *scriptRun {
 	t.Helper()
 	if cfg.Queues == nil {
 		cfg.Queues = []quota.Queue{{Name: "default", Nominal: quota.Amounts{1 << 40}, Covers: [4]bool{true}}}
@@ -132,20 +132,20 @@ func runScript(t *testing.T, cfg sim.Config, s *script) *stage {
 	if cfg.Until == 0 {
 		cfg.Until = 100 * sec
 	}
-	st := &stage{cfg: cfg}
+	st := &scriptRun{cfg: cfg}
 	e, err := sim.New(&st.cfg, s.policy(), &st.trace)
 	if err != nil {
 		t.Fatal(err)
 	}
 	st.r = e.Run()
 	if len(s.steps) > 0 {
-		t.Fatalf("%d steps of the script were not played", len(s.steps))
+		t.Fatalf("%d steps of the script were not run", len(s.steps))
 	}
 	return st
 }
 
 // wantLedger compares the accounts of the first GPU model, in GPU-seconds.
-func (st *stage) wantLedger(t *testing.T, want map[ledger.Account]string) {
+func (st *scriptRun) wantLedger(t *testing.T, want map[ledger.Account]string) {
 	t.Helper()
 	got := map[ledger.Account]string{}
 	for a := range ledger.NumAccounts {
@@ -159,9 +159,9 @@ func (st *stage) wantLedger(t *testing.T, want map[ledger.Account]string) {
 }
 
 // wantTrace compares the timeline, from the first bind on.
-func (st *stage) wantTrace(t *testing.T, want ...string) {
+func (st *scriptRun) wantTrace(t *testing.T, want ...string) {
 	t.Helper()
-	s := &story{cfg: st.cfg, trace: st.trace}
+	s := &testEnv{cfg: st.cfg, trace: st.trace}
 	var got []string
 	for l := range strings.SplitSeq(strings.TrimSpace(s.timeline()), "\n") {
 		at, what, _ := strings.Cut(l, " ")
@@ -275,33 +275,33 @@ func TestEvictionEndsHolds(t *testing.T) {
 func TestNominate(t *testing.T) {
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Nominate(0, 1)
-		same(t, "promised of n1", tx.Nominated(1)[topology.GPU], 2000)
+		same(t, "nominated on n1", tx.Nominated(1)[topology.GPU], 2000)
 		same(t, "free on n1", freeGPUs(tx, 1), 4000)
 		tx.Nominate(1, 1)
-		same(t, "promised of n1 to both", tx.Nominated(1)[topology.GPU], 4000)
+		same(t, "nominated on n1 to both", tx.Nominated(1)[topology.GPU], 4000)
 		tx.Nominate(0, 0)
-		same(t, "promised of n1 after a change of mind", tx.Nominated(1)[topology.GPU], 2000)
-		same(t, "promised of n0", tx.Nominated(0)[topology.GPU], 2000)
+		same(t, "nominated on n1 after renomination", tx.Nominated(1)[topology.GPU], 2000)
+		same(t, "nominated on n0", tx.Nominated(0)[topology.GPU], 2000)
 		tx.Nominate(0, -1)
 		tx.Nominate(1, -1)
-		same(t, "promised of n0 in the end", tx.Nominated(0), topology.Resources{})
-		same(t, "promised of n1 in the end", tx.Nominated(1), topology.Resources{})
+		same(t, "nominated on n0 in the end", tx.Nominated(0), topology.Resources{})
+		same(t, "nominated on n1 in the end", tx.Nominated(1), topology.Resources{})
 	})
 	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
 
 // A nomination ends when its pod is bound or deleted.
-func TestPromisesEnd(t *testing.T) {
+func TestNominationsEnd(t *testing.T) {
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Nominate(0, 0)
 		tx.Nominate(1, 1)
 		tx.Assume(0, 0)
 		tx.Commit()
-		same(t, "promised of n0 to a pod that is bound there", tx.Nominated(0), topology.Resources{})
+		same(t, "nominated on n0 to a pod that is bound there", tx.Nominated(0), topology.Resources{})
 	}).then(5, func(tx *sim.Tx) {
 		tx.Evict(0, sim.CausePreempted)
 		tx.Commit()
-		same(t, "promised of n1 to a pod that is gone", tx.Nominated(1), topology.Resources{})
+		same(t, "nominated on n1 to a pod that is gone", tx.Nominated(1), topology.Resources{})
 	})
 	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
@@ -366,7 +366,7 @@ func TestPlaceOnReleasing(t *testing.T) {
 }
 
 // A pipelined pod binds as soon as it fits: B ends before A has terminated.
-func TestPlaceOnReleasingTakesWhatComesFirst(t *testing.T) {
+func TestPlaceOnReleasingBindsOnFirstFit(t *testing.T) {
 	cfg := releasing()
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Assume(0, 0)
@@ -475,7 +475,7 @@ func TestReserve(t *testing.T) {
 }
 
 // A reservation covers only what is free.
-func TestReserveWhatIsTaken(t *testing.T) {
+func TestReserveCoversOnlyFreeGPUs(t *testing.T) {
 	s := new(script).then(0, func(tx *sim.Tx) {
 		tx.Assume(0, 0)
 		tx.Commit()
@@ -528,7 +528,7 @@ func TestLivelockFromZero(t *testing.T) {
 }
 
 // wantInvariantError runs a script that must violate an invariant.
-func broken(t *testing.T, cfg sim.Config, s *script) (what string) {
+func wantInvariantError(t *testing.T, cfg sim.Config, s *script) (what string) {
 	t.Helper()
 	defer func() {
 		b, ok := recover().(*sim.InvariantError)
@@ -578,7 +578,7 @@ func TestMisuseIsCaught(t *testing.T) {
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			cfg := sim.Config{Cluster: hosts(5, 4, 1), Jobs: []workloads.Job{gang("A", 2, 3, 10), gang("B", 1, 1, 10)}, Actions: []sim.Action{{Node: 1}}}
-			if what := broken(t, cfg, new(script).then(0, c.do)); !strings.HasPrefix(what, "invariant broken: ") {
+			if what := wantInvariantError(t, cfg, new(script).then(0, c.do)); !strings.HasPrefix(what, "invariant broken: ") {
 				t.Errorf("got %q", what)
 			}
 		})
@@ -599,11 +599,11 @@ func TestBindingOnATerminatingVictimIsCaught(t *testing.T) {
 		tx.Commit()
 		t.Errorf("free on n0 is %d", freeGPUs(tx, 0))
 	})
-	broken(t, cfg, s)
+	wantInvariantError(t, cfg, s)
 }
 
 // An invalid scenario returns an error and does not panic.
-func TestNewRefuses(t *testing.T) {
+func TestNewRejectsInvalidConfig(t *testing.T) {
 	jobs := func(change func(j *workloads.Job)) []workloads.Job {
 		j := gang("A", 1, 1, 10)
 		change(&j)

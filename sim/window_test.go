@@ -32,7 +32,7 @@ func TestWindowRules(t *testing.T) {
 			given: sim.Window{Kind: sim.WindowFixed, To: 99 * sec}, want: sim.Window{Kind: sim.WindowFixed, To: 99}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s := &scene{policy: "gang", cfg: sim.Config{Cluster: hosts(8, 8), Queues: []quota.Queue{{Name: "q"}},
+			s := &randomCase{policy: "gang", cfg: sim.Config{Cluster: hosts(8, 8), Queues: []quota.Queue{{Name: "q"}},
 				Until: c.until * sec, Window: c.given}}
 			c.want.From, c.want.To = c.want.From*sec, c.want.To*sec
 			var useful ledger.Uint128
@@ -53,7 +53,7 @@ func TestWindowRules(t *testing.T) {
 // Two windows that cover a run add up to its ledger, and neither changes the run.
 func TestAdjacentWindowsAddUp(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := drawScene(t, options{})
+		s := drawCase(t, options{})
 		cut := rapid.Int64Range(1, 300).Draw(t, "cut") * sec
 		s.cfg.Window = sim.Window{Kind: sim.WindowFixed, From: cut}
 		_, after := s.simulate(t)

@@ -61,7 +61,7 @@ func TestBuildOrder(t *testing.T) {
 		{"one node", "h", "h"},
 		{"hosts alone keep their order", "c b a", "c b a"},
 		{"contiguous nodes keep their order", "r2/b r2/a r1/d r1/c", "r2/b r2/a r1/d r1/c"},
-		{"racks stand by first node", "r2/a r1/b r2/c r1/d", "r2/a r2/c r1/b r1/d"},
+		{"racks are ordered by first node", "r2/a r1/b r2/c r1/d", "r2/a r2/c r1/b r1/d"},
 		{"a late node joins its rack", "r1/a r2/b r3/c r1/d", "r1/a r1/d r2/b r3/c"},
 		{"blocks first, then racks", "b1/r1/a b2/r1/b b1/r2/c b2/r2/d b1/r1/e",
 			"b1/r1/a b1/r1/e b1/r2/c b2/r1/b b2/r2/d"},

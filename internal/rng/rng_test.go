@@ -132,7 +132,7 @@ func TestStableIDIsFNV(t *testing.T) {
 }
 
 // Traces repeat ids (array tasks); the row tells the jobs apart.
-func TestStableIDTellsRowsApart(t *testing.T) {
+func TestStableIDDistinguishesRows(t *testing.T) {
 	if StableID("532939", 1) == StableID("532939", 2) {
 		t.Error("two rows of one id are the same thing")
 	}

@@ -8,17 +8,17 @@ func BinomialTail(n, k int, p float64) float64 {
 	if k > n {
 		return 0
 	}
-	chance := make([]float64, n+1) // of i successes so far
-	chance[0] = 1
+	pmf := make([]float64, n+1) // of i successes so far
+	pmf[0] = 1
 	for trial := range n {
 		for i := trial + 1; i > 0; i-- {
-			chance[i] = float64(chance[i]*(1-p)) + float64(chance[i-1]*p)
+			pmf[i] = float64(pmf[i]*(1-p)) + float64(pmf[i-1]*p)
 		}
-		chance[0] = float64(chance[0] * (1 - p))
+		pmf[0] = float64(pmf[0] * (1 - p))
 	}
 	tail := 0.0
 	for i := n; i >= max(0, k); i-- {
-		tail += chance[i]
+		tail += pmf[i]
 	}
 	return min(1, tail)
 }

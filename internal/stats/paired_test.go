@@ -254,7 +254,7 @@ func TestRankSumAgreesWithBenchmath(t *testing.T) {
 	}
 }
 
-func TestRankSumOfNothing(t *testing.T) {
+func TestRankSumOfEmptySamples(t *testing.T) {
 	for _, got := range []RankSumTest{RankSum(nil, nil), RankSum(nil, []float64{1}), RankSum(repeat(3, 40), repeat(3, 40))} {
 		if got.P != 1 {
 			t.Errorf("%+v", got)

@@ -98,7 +98,7 @@ func idleCost(f *fabric.Fabric, pods []fabric.Pod, t fabric.Traffic) fabric.Cost
 func (c *astraCase) modelled() error {
 	switch {
 	case !c.OracleOK:
-		return cannot("the recording is marked as no oracle: %s", cmp.Or(c.Caveat, "no reason given"))
+		return cannot("the recording is marked as unreliable: %s", cmp.Or(c.Caveat, "no reason given"))
 	case !slices.Contains(fabric.Collectives, c.Collective):
 		return cannot("not modelled: the collective %s", c.Collective)
 	case c.Memory > 0 && c.Memory < infiniteMemory:

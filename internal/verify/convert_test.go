@@ -121,7 +121,7 @@ func TestConvertPolicy(t *testing.T) {
 		{"BestEffortFIFO", `gang-topology {"mode":"unconstrained","placement":"BestFit","strategy":"BestEffortFIFO"}`, ""},
 		{"kueue-fair-sharing", `gang {"fairSharing":"on"}`, ""},
 		{"TAS LeastFreeCapacity", `gang-topology {"mode":"unconstrained","placement":"LeastFreeCapacity"}`, ""},
-		{"somebody's", "", `policy "somebody's"`},
+		{"unknown", "", `policy "unknown"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var f scenario.File

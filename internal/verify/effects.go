@@ -14,7 +14,7 @@ import (
 
 var effects = Suite{
 	Name: "effects",
-	Doc:  "published effects of placement and network on training, each a scenario: the ratio of two jobs inside what is claimed",
+	Doc:  "published effects of placement and network on training; the ratio of two jobs' times, within a stated range",
 	Run:  runEffects,
 }
 

@@ -9,7 +9,7 @@ import (
 
 // The means that the paper's authors publish, at two percentages.
 func TestPublishedFGD(t *testing.T) {
-	s := &fragmentation.Study{Workloads: []string{"default", "nobody"}, Policies: []string{"dot-product", "fgd"}, Ratio: 1.3}
+	s := &fragmentation.Study{Workloads: []string{"default", "unpublished"}, Policies: []string{"dot-product", "fgd"}, Ratio: 1.3}
 	for seed := range int64(10) {
 		s.Seeds = append(s.Seeds, 42+seed)
 	}
@@ -18,7 +18,7 @@ func TestPublishedFGD(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(curves) != 4 || len(curves[2].Points)+len(curves[3].Points) != 0 {
-		t.Fatalf("%d curves, some of a workload that nobody published: %+v", len(curves), curves)
+		t.Fatalf("%d curves, some of an unpublished workload: %+v", len(curves), curves)
 	}
 	for i, want := range [][2]float64{{90.62, 90.85}, {95.23, 95.39}} {
 		at100, _ := curves[i].At(100)

@@ -113,7 +113,7 @@ func (c *compared) compare() error {
 		c.points = append(c.points, point)
 	}
 	if len(c.points) == 0 {
-		return cannot("smaller than 16 MiB: the model claims nothing there")
+		return cannot("smaller than 16 MiB: below the model's validated range")
 	}
 	return nil
 }
@@ -164,11 +164,11 @@ func (c *compared) platform() (fabric.Profile, error) {
 		}
 		gpus := int(c.Ranks) / c.Nodes
 		if gpus != p.DomainGPUs && gpus != p.HostGPUs() {
-			return p, cannot("hosts of %d GPUs: no shipped profile is of this platform", gpus)
+			return p, cannot("hosts of %d GPUs: no shipped profile for this platform", gpus)
 		}
 		return p, nil
 	}
-	return fabric.Profile{}, cannot("no shipped profile is of this platform")
+	return fabric.Profile{}, cannot("no shipped profile for this platform")
 }
 
 // calibration returns the shipped measurements that constants of the profiles were fitted on.

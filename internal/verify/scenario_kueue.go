@@ -71,7 +71,7 @@ func neverSatisfiable(r *caseRun, want any) (any, error) {
 			return want, nil
 		}
 	}
-	return "it could have been", nil
+	return "satisfiable", nil
 }
 
 // lastAdmitted reports whether the last job was ever admitted.

@@ -97,7 +97,7 @@ func TestSteadyScenario(t *testing.T) {
 	}
 	law := strings.Replace(fmt.Sprintf(mm1, hour, 0.5, 30, "3"), "mean queue length =", "queue length over", 1)
 	if got := caseOutcomes(t, law); got[0].Verdict != Outside {
-		t.Errorf("a law that nobody knows: %+v", got)
+		t.Errorf("an unknown law: %+v", got)
 	}
 }
 

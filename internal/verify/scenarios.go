@@ -135,7 +135,7 @@ func (c *scenarioCase) answer(policy string) (map[string]any, error) {
 	}
 	expect := c.expectOf(policy)
 	if len(c.Policy) > 1 && c.ownBlock(policy) == nil {
-		return nil, cannot("nothing is expected of this policy by name")
+		return nil, cannot("no expectation names this policy")
 	}
 	r, err := c.run(policy)
 	if err != nil {

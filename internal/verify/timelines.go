@@ -14,7 +14,7 @@ import (
 
 var timelines = Suite{
 	Name: "timelines",
-	Doc:  "small gangs second by second, as kube-scheduler and kube-controller-manager 1.34.4 and Kueue 0.17.0 treated them",
+	Doc:  "timelines of small gangs, recorded from kube-scheduler and kube-controller-manager 1.34.4 and Kueue 0.17.0",
 	Run:  runTimelines,
 
 	Write: writeTimelines,
@@ -109,7 +109,7 @@ func (c *timelineCase) check(others map[string]*timelineCase) error {
 	case others[c.ID] != nil:
 		return fmt.Errorf("%q: there is a case with this id already", c.ID)
 	case c.Deterministic == nil && c.Varies == nil:
-		return fmt.Errorf("%s: expected deterministic or varies, what came of it", c.ID)
+		return fmt.Errorf("%s: expected deterministic or varies, the recorded outcome", c.ID)
 	}
 	s, err := readTimeline(c.Scenario)
 	if err != nil {

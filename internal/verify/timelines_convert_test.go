@@ -52,7 +52,7 @@ const (
 )
 
 // Each recorded field is converted to its scenario field.
-func TestTimelineWords(t *testing.T) {
+func TestTimelineConversion(t *testing.T) {
 	job := func(fields string) string { return strings.Replace(oneJob, `"pods":4`, `"pods":4,`+fields, 1) }
 	queue := func(fields string) string {
 		return oneJob + `,` + strings.Replace(oneQueue, `"name":"q"`, `"name":"q",`+fields, 1)
@@ -145,7 +145,7 @@ func TestTimelineActions(t *testing.T) {
 }
 
 // Unknown input gives an error that names it.
-func TestStrangeTimelines(t *testing.T) {
+func TestUnknownTimelineInput(t *testing.T) {
 	for _, tt := range []struct{ given, want string }{
 		{oneJob + `,"weather":1`, `unknown field "weather"`},
 		{strings.Replace(oneJob, `"pods"`, `"colour":"red","pods"`, 1), `unknown field "colour"`},
@@ -159,8 +159,8 @@ func TestStrangeTimelines(t *testing.T) {
 		{oneJob + `,` + strings.Replace(oneQueue, `"config":{}`, `"config":{"multiKueue":{}}`, 1), `unknown field "multiKueue"`},
 		{oneJob + `,` + strings.Replace(oneQueue, `"config":{}`, `"config":{"waitForPodsReady":{"timeout":"soon"}}`, 1), `the time "soon"`},
 		{oneJob + `,` + strings.Replace(oneQueue, `{"gpu":8}`, `{"gpu":{"most":8}}`, 1), `unknown field "most"`},
-		{oneJob + `,` + strings.Replace(oneQueue, `"quota":{"f":{"gpu":8}}`, `"quota":{}`, 1), "queue q: quota of 0 flavors, of which there are 1"},
-		{oneJob + `,` + strings.Replace(oneQueue, `{"name":"f"}`, `{"name":"f"},{"name":"g"}`, 1), "queue q: quota of 1 flavor, of which there are 2"},
+		{oneJob + `,` + strings.Replace(oneQueue, `"quota":{"f":{"gpu":8}}`, `"quota":{}`, 1), "queue q: flavors with quota: got 0, expected 1"},
+		{oneJob + `,` + strings.Replace(oneQueue, `{"name":"f"}`, `{"name":"f"},{"name":"g"}`, 1), "queue q: flavors with quota: got 1, expected 2"},
 		{oneJob + `,` + strings.Replace(oneQueue, `{"name":"f"}`, `{"name":"f","topologyName":"t"}`, 1), "0 topologies: one is expected"},
 	} {
 		if _, err := timelineText(t, "z1", tt.given); err == nil || !strings.Contains(err.Error(), tt.want) {

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/text"
 )
 
 // convertKueue converts ClusterQueues, cohorts and flavors. Without Kueue the default queue
@@ -48,7 +47,7 @@ func weightOf(weight *float64, sharing *timelineWeight) *float64 {
 func (q *timelineQueue) convert(flavors []scenario.Flavor) (*scenario.Queue, error) {
 	out := &scenario.Queue{Name: q.Name, Strategy: cmp.Or(q.Strategy, q.QueueingName), Cohort: q.Cohort, FairWeight: weightOf(q.FairWeight, q.FairSharing)}
 	if len(q.Quota) != max(1, len(flavors)) {
-		return nil, cannot("queue %s: quota of %s, of which there are %d", q.Name, text.Count(len(q.Quota), "flavor"), max(1, len(flavors)))
+		return nil, cannot("queue %s: flavors with quota: got %d, expected %d", q.Name, len(q.Quota), max(1, len(flavors)))
 	}
 	if flavors == nil {
 		for _, quota := range q.Quota {

@@ -181,7 +181,7 @@ func TestSameOrder(t *testing.T) {
 }
 
 // Equivalent jobs are interchangeable: the third is admitted where the recording has the second.
-func TestAlikeJobsAreInterchangeable(t *testing.T) {
+func TestEquivalentJobsAreInterchangeable(t *testing.T) {
 	c := timelineByID(t, "x6")
 	values := c.values(decisionOrder)
 	if len(values) < 2 {
@@ -248,7 +248,7 @@ func TestTimesWithin(t *testing.T) {
 }
 
 // An invalid case is rejected with its line, and no file is written inside or outside the folder.
-func TestTimelinesRefuse(t *testing.T) {
+func TestInvalidTimelines(t *testing.T) {
 	good, line := lineOf(t, "a2"), lineOf(t, "c1")
 	for _, tt := range []struct{ old, new, want string }{
 		{`"id": "c1"`, `"id": "../c1"`, `"../c1": expected an id that can name a file`},

@@ -37,7 +37,7 @@ func watched(t *testing.T, c *timelineCase, r *recordedRun) *watch.Watched {
 
 // This is the user's workflow: one seed is compared with one repetition. Some comparisons are
 // outside because of races or a busy recording machine.
-func TestRecordedRunsAsAUserWouldCheckThem(t *testing.T) {
+func TestCompareSingleRepetitions(t *testing.T) {
 	cases, err := readTimelines(Options{}, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -197,7 +197,7 @@ func TestUnknownFields(t *testing.T) {
 		if _, err := s.Run(Options{Cases: path}); err == nil || !strings.HasPrefix(err.Error(), fmt.Sprintf(`%s:2: unknown field "%sq" (did you mean %s?)`, path, name, name)) {
 			t.Errorf("%s: %v", s.Name, err)
 		}
-		remark := bytes.Replace(line, []byte("{"), []byte(`{"remarked by": "somebody", `), 1)
+		remark := bytes.Replace(line, []byte("{"), []byte(`{"extra remark": "text", `), 1)
 		if err := os.WriteFile(path, remark, 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -42,7 +42,7 @@ func ParseTolerance(text string) (t Tolerance, err error) {
 			t.Absolute += int64(d)
 		}
 		if err != nil {
-			return t, fmt.Errorf("%q: expected a part and a time, such as 10%%+250ms, or one of them", text)
+			return t, fmt.Errorf("%q: expected a percentage, a duration or both, such as 10%%+250ms", text)
 		}
 	}
 	return t, nil
@@ -429,11 +429,11 @@ func firstDifference(a, b []Slot) string {
 	word := func(list []Slot) string {
 		switch {
 		case i >= len(list):
-			return "nothing more"
+			return "no more nodes"
 		case list[i].Node == "":
 			return text.Count(int(list[i].Pods), "pod") + " on a node"
 		}
 		return text.Count(int(list[i].Pods), "pod") + " on " + list[i].Node
 	}
-	return fmt.Sprintf("after %s alike the cluster has %s, gangplan %s", text.Count(i, "node"), word(a), word(b))
+	return fmt.Sprintf("after %s in common the cluster has %s, gangplan %s", text.Count(i, "node"), word(a), word(b))
 }

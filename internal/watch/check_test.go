@@ -21,9 +21,9 @@ func config(t *testing.T) *sim.Config {
 }
 
 // compared compares the sample with a modified copy of itself.
-func compared(t *testing.T, f form, change func(r *Record)) *Comparison {
+func compared(t *testing.T, f watchFormat, change func(r *Record)) *Comparison {
 	t.Helper()
-	w := read(t, sample(), all(simulate(sample(), noon, f)))
+	w := read(t, sample(), all(render(sample(), noon, f)))
 	run, err := w.Replay(config(t), DefaultTolerance, func(cfg *sim.Config) (*Record, error) {
 		r := sample()
 		r.End = cfg.Until
@@ -51,45 +51,45 @@ func (c *Comparison) outside() (words []string) {
 }
 
 // Exactly the differences between cluster and run are reported.
-func TestWhatIsOutside(t *testing.T) {
+func TestCompareReportsDifferences(t *testing.T) {
 	train := func(change func(j *Job)) func(*Record) { return func(r *Record) { change(&r.Jobs[1]) } }
 	for name, c := range map[string]struct {
 		change func(*Record)
 		want   string
 	}{
-		"nothing":            {func(*Record) {}, ""},
-		"a bit late":         {train(func(j *Job) { j.Admissions[1].At += 700 * msec }), ""},
-		"too late":           {train(func(j *Job) { j.Admissions[1].At += 950 * msec }), "train admitted (2)"},
-		"too early":          {train(func(j *Job) { j.AllReady[0] -= 1300 * msec }), "train all pods ready"},
-		"fewer pods":         {train(func(j *Job) { j.Admissions[1].Counts = []int32{6} }), "train pods admitted"},
-		"another reason":     {train(func(j *Job) { j.Evictions[0].Reason = "Preempted" }), "train evicted: PodsReadyTimeout, train evicted: Preempted"},
-		"no eviction":        {train(func(j *Job) { j.Evictions = nil }), "train evicted: PodsReadyTimeout"},
-		"one more eviction":  {train(func(j *Job) { j.Evictions = append(j.Evictions, Eviction{9 * 1e9, "Preempted"}) }), "train evicted: Preempted (2)"},
-		"another count":      {train(func(j *Job) { j.Requeues[0].Count, j.Requeues[1].Count = 2, 2 }), "train requeue count"},
-		"a longer backoff":   {train(func(j *Job) { j.Requeues[0].Until += 2 * 1e9 }), "train may return"},
-		"given up":           {train(func(j *Job) { j.Deactivated = []int64{12 * 1e9} }), "train deactivated"},
-		"fewer bound":        {train(func(j *Job) { j.Steps = j.Steps[:7] }), "train most pods bound"},
-		"never ready":        {train(func(j *Job) { j.AllReady = nil }), "train all pods ready"},
-		"not finished":       {train(func(j *Job) { j.Finished, j.State = nil, Running }), "train finished, train at the end"},
-		"another order":      {func(r *Record) { r.Decisions = []string{"train", "single", "train"} }, "order"},
-		"a longer promise":   {train(func(j *Job) { j.Requeues = append(j.Requeues, Requeue{11 * 1e9, 40 * 1e9, 1}) }), ""},
-		"one less":           {func(r *Record) { r.Decisions = r.Decisions[:2] }, "order"},
-		"more than recorded": {train(func(j *Job) { j.Evictions = append(j.Evictions, Eviction{16 * 1e9, "Preempted"}) }), ""},
+		"nothing":                 {func(*Record) {}, ""},
+		"a bit late":              {train(func(j *Job) { j.Admissions[1].At += 700 * msec }), ""},
+		"too late":                {train(func(j *Job) { j.Admissions[1].At += 950 * msec }), "train admitted (2)"},
+		"too early":               {train(func(j *Job) { j.AllReady[0] -= 1300 * msec }), "train all pods ready"},
+		"fewer pods":              {train(func(j *Job) { j.Admissions[1].Counts = []int32{6} }), "train pods admitted"},
+		"another reason":          {train(func(j *Job) { j.Evictions[0].Reason = "Preempted" }), "train evicted: PodsReadyTimeout, train evicted: Preempted"},
+		"no eviction":             {train(func(j *Job) { j.Evictions = nil }), "train evicted: PodsReadyTimeout"},
+		"one more eviction":       {train(func(j *Job) { j.Evictions = append(j.Evictions, Eviction{9 * 1e9, "Preempted"}) }), "train evicted: Preempted (2)"},
+		"another count":           {train(func(j *Job) { j.Requeues[0].Count, j.Requeues[1].Count = 2, 2 }), "train requeue count"},
+		"a longer backoff":        {train(func(j *Job) { j.Requeues[0].Until += 2 * 1e9 }), "train may return"},
+		"given up":                {train(func(j *Job) { j.Deactivated = []int64{12 * 1e9} }), "train deactivated"},
+		"fewer bound":             {train(func(j *Job) { j.Steps = j.Steps[:7] }), "train most pods bound"},
+		"never ready":             {train(func(j *Job) { j.AllReady = nil }), "train all pods ready"},
+		"not finished":            {train(func(j *Job) { j.Finished, j.State = nil, Running }), "train finished, train at the end"},
+		"another order":           {func(r *Record) { r.Decisions = []string{"train", "single", "train"} }, "order"},
+		"requeueAt after the end": {train(func(j *Job) { j.Requeues = append(j.Requeues, Requeue{11 * 1e9, 40 * 1e9, 1}) }), ""},
+		"one less":                {func(r *Record) { r.Decisions = r.Decisions[:2] }, "order"},
+		"more than recorded":      {train(func(j *Job) { j.Evictions = append(j.Evictions, Eviction{16 * 1e9, "Preempted"}) }), ""},
 	} {
-		got := compared(t, form{receipt: true}, c.change)
+		got := compared(t, watchFormat{receipt: true}, c.change)
 		if words := strings.Join(got.outside(), ", "); words != c.want || got.Outside != len(got.outside()) {
 			t.Errorf("%s: outside %q, want %q; counts %d", name, words, c.want, got.Outside)
 		}
 	}
-	whole := compared(t, form{}, train(func(j *Job) { j.Admissions[1].At += 950 * msec }))
+	whole := compared(t, watchFormat{}, train(func(j *Job) { j.Admissions[1].At += 950 * msec }))
 	if whole.Outside != 0 || whole.Tolerance != "10%+250ms+1s" {
 		t.Errorf("whole seconds: outside %q, tolerance %s", whole.outside(), whole.Tolerance)
 	}
 }
 
 // A job on only one side is outside, unless it is submitted after the record ends.
-func TestJobsOfOneSide(t *testing.T) {
-	w := read(t, sample(), all(simulate(sample(), noon, form{receipt: true}))+aJob("default", "surprise", "9", "04"))
+func TestUnmatchedJobs(t *testing.T) {
+	w := read(t, sample(), all(render(sample(), noon, watchFormat{receipt: true}))+aJob("default", "surprise", "9", "04"))
 	cfg := *config(t)
 	for _, more := range []struct {
 		id     string
@@ -119,7 +119,7 @@ func TestReplayFollowsTheRecord(t *testing.T) {
 	cfg.Jobs[0].Submit, cfg.Jobs[1].Submit = 100e9, 103*1e9+300*msec
 	cfg.Actions = []sim.Action{{Time: 110e9, Do: sim.DoDeactivate, Node: -1, Job: 0}}
 	train := cfg.Stable[0]
-	w := read(t, sample(), all(simulate(sample(), noon, form{receipt: true})))
+	w := read(t, sample(), all(render(sample(), noon, watchFormat{receipt: true})))
 	ends := []int64{}
 	_, err := w.Replay(&cfg, DefaultTolerance, func(got *sim.Config) (*Record, error) {
 		ends = append(ends, got.Until)
@@ -140,12 +140,12 @@ func TestReplayFollowsTheRecord(t *testing.T) {
 }
 
 // One-second timestamps do not override consistent submission times of the scenario.
-func TestReplayKeepsWhatIsMoreExact(t *testing.T) {
+func TestReplayKeepsPreciseSubmitTimes(t *testing.T) {
 	cfg := *config(t)
 	cfg.Jobs = slices.Clone(cfg.Jobs)
 	for at, want := range map[int64]int64{2700 * msec: 2700 * msec, 3400 * msec: 2000 * msec} {
 		cfg.Jobs[1].Submit = at
-		w := read(t, sample(), all(simulate(sample(), noon, form{})))
+		w := read(t, sample(), all(render(sample(), noon, watchFormat{})))
 		if _, err := w.Replay(&cfg, DefaultTolerance, func(got *sim.Config) (*Record, error) {
 			if got.Jobs[1].Submit != want || got.Timing.SecondOffset != 0 {
 				t.Errorf("submitted at %d, want %d", got.Jobs[1].Submit, want)
@@ -158,7 +158,7 @@ func TestReplayKeepsWhatIsMoreExact(t *testing.T) {
 }
 
 // Workloads created in the same second, and concurrent admissions, may be in either order.
-func TestOrderThatIsChance(t *testing.T) {
+func TestRacingAdmissionOrder(t *testing.T) {
 	at := func(name string, submit, admitted int64) Job {
 		return Job{Name: name, Submit: submit * msec, WorkloadCreated: (submit + 10) * msec, Admissions: []Admission{{At: admitted * msec, Counts: []int32{1}}},
 			Created: []PodEvent{{At: (admitted + 30) * msec}}, State: AdmittedNotReady}
@@ -176,7 +176,7 @@ func TestOrderThatIsChance(t *testing.T) {
 		{892 * time.Millisecond, at("a", 0, 8000), at("b", 300, 8060), Within},
 	} {
 		r := &Record{Jobs: []Job{c.a, c.b}, Decisions: []string{"a", "b"}}
-		w := read(t, r, all(simulate(r, noon.Truncate(time.Second).Add(c.begin), form{receipt: true})))
+		w := read(t, r, all(render(r, noon.Truncate(time.Second).Add(c.begin), watchFormat{receipt: true})))
 		turned := *r
 		turned.Decisions = []string{"b", "a"}
 		run, err := w.Replay(&cfg, DefaultTolerance, func(*sim.Config) (*Record, error) { return &turned, nil })
@@ -212,12 +212,12 @@ func TestAssignmentsCompared(t *testing.T) {
 		want           string
 	}{
 		"the same":             {with("h", 4, 4), with("h", 4, 4), ""},
-		"another order":        {with("h", 5, 3), with("h", 3, 5), "after 0 nodes alike the cluster has 5 pods on h-0, gangplan 3 pods on h-0"},
-		"more":                 {with("h", 4, 4), with("h", 4, 4, 1), "after 2 nodes alike the cluster has nothing more, gangplan 1 pod on h-2"},
+		"another order":        {with("h", 5, 3), with("h", 3, 5), "after 0 nodes in common the cluster has 5 pods on h-0, gangplan 3 pods on h-0"},
+		"more":                 {with("h", 4, 4), with("h", 4, 4, 1), "after 2 nodes in common the cluster has no more nodes, gangplan 1 pod on h-2"},
 		"other names":          {with("gpu", 3, 5), with("h", 5, 3), ""},
-		"other names, and not": {with("gpu", 3, 5), with("h", 4, 4), "after 0 nodes alike the cluster has 5 pods on a node, gangplan 4 pods on a node"},
+		"other names, and not": {with("gpu", 3, 5), with("h", 4, 4), "after 0 nodes in common the cluster has 5 pods on a node, gangplan 4 pods on a node"},
 	} {
-		w := read(t, c.cluster, all(simulate(c.cluster, noon, form{receipt: true})))
+		w := read(t, c.cluster, all(render(c.cluster, noon, watchFormat{receipt: true})))
 		run, err := w.Replay(config(t), DefaultTolerance, func(*sim.Config) (*Record, error) { return c.model, nil })
 		if err != nil {
 			t.Fatal(err)

@@ -12,16 +12,16 @@ func notes(w *Watched) string { return strings.Join(w.Notes, "\n") }
 
 // A lagging receiver clock is detected and corrected. A leading one makes every event look stale,
 // so API timestamps are used.
-func TestClocksOfTheOneWhoWatches(t *testing.T) {
-	behind := read(t, sample(), all(simulate(sample(), noon, form{receipt: true, skew: -3400 * time.Millisecond})))
+func TestClockSkew(t *testing.T) {
+	behind := read(t, sample(), all(render(sample(), noon, watchFormat{receipt: true, skew: -3400 * time.Millisecond})))
 	if d := differences(sample(), behind, 400*msec); d != "" || !strings.Contains(notes(behind), "is behind the cluster's by") {
 		t.Errorf("behind: %s\nnotes %q", d, behind.Notes)
 	}
 	if behind.Coarse["train"] {
 		t.Error("behind: the times count as whole seconds")
 	}
-	ahead := read(t, sample(), all(simulate(sample(), noon, form{receipt: true, skew: 30 * time.Second})))
-	if d := differences(sample(), ahead, 1000*msec); d != "" || !strings.Contains(notes(ahead), "2 of 2 jobs had been there for a while") {
+	ahead := read(t, sample(), all(render(sample(), noon, watchFormat{receipt: true, skew: 30 * time.Second})))
+	if d := differences(sample(), ahead, 1000*msec); d != "" || !strings.Contains(notes(ahead), "2 of 2 jobs predate the watch") {
 		t.Errorf("ahead: %s\nnotes %q", d, ahead.Notes)
 	}
 	if !ahead.Coarse["train"] || !ahead.Coarse["single"] {
@@ -68,12 +68,12 @@ func kindOf(line string) string {
 
 // A late watch recovers earlier events only from the objects' status.
 func TestWatchThatBeginsLate(t *testing.T) {
-	text := all(simulate(sample(), noon, form{receipt: true}))
+	text := all(render(sample(), noon, watchFormat{receipt: true}))
 	late := read(t, sample(), watchedFrom(text, noon.Add(5*time.Second)))
 	if d := differences(sample(), late, 1000*msec); d != "" {
 		t.Error(d)
 	}
-	if !late.Coarse["train"] || !strings.Contains(notes(late), "2 of 2 jobs had been there for a while") {
+	if !late.Coarse["train"] || !strings.Contains(notes(late), "2 of 2 jobs predate the watch") {
 		t.Errorf("coarse %v, notes %q", late.Coarse, late.Notes)
 	}
 	later := read(t, sample(), watchedFrom(text, noon.Add(14*time.Second)))
@@ -85,7 +85,7 @@ func TestWatchThatBeginsLate(t *testing.T) {
 
 // Overlapping or restarted watches deliver duplicate events.
 func TestWatchTwice(t *testing.T) {
-	text := all(simulate(sample(), noon, form{receipt: true}))
+	text := all(render(sample(), noon, watchFormat{receipt: true}))
 	for name, twice := range map[string]string{
 		"the same again":  text + text,
 		"a second watch":  text + watchedFrom(text, noon.Add(9*time.Second)),
@@ -100,7 +100,7 @@ func TestWatchTwice(t *testing.T) {
 
 // Notes name the kinds that were not watched.
 func TestKindsThatAreMissing(t *testing.T) {
-	out := simulate(sample(), noon, form{receipt: true})
+	out := render(sample(), noon, watchFormat{receipt: true})
 	for kind, want := range map[string]string{"Pod": "the record has no pods", "Job": "the record has no Jobs",
 		"Workload": "Jobs have a queue, but the record has no Workloads"} {
 		var some strings.Builder

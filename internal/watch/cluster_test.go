@@ -14,14 +14,14 @@ import (
 // details that a Record lacks, such as each pod's ready time.
 type cluster struct {
 	begin time.Time
-	form  form
+	form  watchFormat
 	todo  []step
 	out   map[string]*bytes.Buffer // by kind, as kubectl watches one kind at a time
 	rv    int
 }
 
 // watchFormat selects the form of the output.
-type form struct {
+type watchFormat struct {
 	bare    bool // objects instead of events
 	receipt bool // a filter added the time of receipt
 	pretty  bool
@@ -39,7 +39,7 @@ type step struct {
 	do   func(o jsonObject)
 }
 
-func simulate(r *Record, begin time.Time, f form) map[string]*bytes.Buffer {
+func render(r *Record, begin time.Time, f watchFormat) map[string]*bytes.Buffer {
 	c := &cluster{begin: begin, form: f, out: map[string]*bytes.Buffer{}}
 	for i := range r.Jobs {
 		c.job(&r.Jobs[i])
@@ -318,7 +318,7 @@ func (c *cluster) end(o jsonObject, at int64, done bool) {
 }
 
 // nodes renders the initial list of a node watch.
-func nodes(begin time.Time, f form, n int) string {
+func nodes(begin time.Time, f watchFormat, n int) string {
 	c := &cluster{begin: begin, form: f, out: map[string]*bytes.Buffer{}}
 	for i := range n {
 		name := fmt.Sprintf("h-%d", i)

@@ -127,7 +127,7 @@ func match(groups []*jobGroup, ids []string) (named map[string]*jobGroup, others
 		id := u.names()[i]
 		if have := named[id]; have != nil {
 			return nil, nil, fmt.Errorf("two jobs of the record are called %s: %s and %s: one run is compared at a time; "+
-				"take one namespace, or ids such as namespace/name", id, have.position(), u.position())
+				"select one namespace, or use ids such as namespace/name", id, have.position(), u.position())
 		}
 		named[id] = u
 	}
@@ -171,5 +171,5 @@ func noMatch(groups []*jobGroup, ids []string) error {
 	slices.Sort(names)
 	names = slices.Compact(names)
 	hint := suggest.Hint(ids[0], names)
-	return fmt.Errorf("no job of the scenario is in the record: %q is called otherwise, the record has %s%s", ids[0], text.Few(names, 5), hint)
+	return fmt.Errorf("no job of the scenario is in the record: %q was not found; the record has %s%s", ids[0], text.Few(names, 5), hint)
 }

@@ -32,7 +32,7 @@ func watchOf(t *testing.T, namespace, text string) *Watch {
 }
 
 // Objects are grouped by owner, regardless of names and of the order of the streams.
-func TestWhatBelongsTogether(t *testing.T) {
+func TestGroupByOwner(t *testing.T) {
 	kueue, label := "kueue.x-k8s.io/v1beta2", func(k, v string) string { return fmt.Sprintf(`, "labels": {%q: %q}`, k, v) }
 	parts := []string{
 		printed("v1", "Pod", "ml", "a-0", "p1", "03", "Job/a/j1", ""),
@@ -83,7 +83,7 @@ func TestNamesOfJobs(t *testing.T) {
 		{"", two, []string{"a"}, "two jobs of the record are called a: Job/x/a (w:1) and Job/y/a (w:2): one run is compared at a time"},
 		{"y", two, []string{"b", "a"}, "[b a] []"},
 		{"", two, []string{"x/a", "b"}, "[x/a b] [y/a]"},
-		{"", two, []string{"bb"}, `no job of the scenario is in the record: "bb" is called otherwise, the record has a, b (did you mean b?)`},
+		{"", two, []string{"bb"}, `no job of the scenario is in the record: "bb" was not found; the record has a, b (did you mean b?)`},
 		{"z", two, []string{"a"}, "no Job and no Workload of the namespace z is in the record: watch jobs as well"},
 		{"", printed("v1", "Pod", "ml", "a-0", "p1", "04", "Job/a/j1", ""), []string{"a"},
 			"no Job and no Workload is in the record, only 1 pod: watch jobs as well, and workloads where there is Kueue, as in kubectl get jobs"},

@@ -25,11 +25,11 @@ func (w *Watch) notes(c *clock, named map[string]*jobGroup) (notes []string) {
 	case received == 0:
 		notes = append(notes, "the record has no times of receipt: its times are whole seconds, and the tolerance is a second wider")
 	case lived < len(named):
-		notes = append(notes, fmt.Sprintf("%d of %d jobs had been there for a while when they were first printed: what happened before is known to the second, or not at all; "+
-			"watch first, and look at the clock of the machine that watches", len(named)-lived, len(named)))
+		notes = append(notes, fmt.Sprintf("%d of %d jobs predate the watch: their earlier events have one-second precision or are missing; "+
+			"start the watch first, and check the watching machine's clock", len(named)-lived, len(named)))
 	}
 	if c.behind > 0 {
-		notes = append(notes, fmt.Sprintf("the clock of the times of receipt is behind the cluster's by %v or more: they were put forward by that", time.Duration(c.behind).Round(time.Millisecond)))
+		notes = append(notes, fmt.Sprintf("the watching machine's clock is behind the cluster's by %v or more: receipt times were corrected by that amount", time.Duration(c.behind).Round(time.Millisecond)))
 	}
 	return append(notes, w.missing(named)...)
 }
@@ -37,10 +37,10 @@ func (w *Watch) notes(c *clock, named map[string]*jobGroup) (notes []string) {
 // missing reports kinds that were not watched and events that were ignored.
 func (w *Watch) missing(named map[string]*jobGroup) (notes []string) {
 	if !w.has(func(t *object) bool { return t.Pod != nil }) {
-		notes = append(notes, "the record has no pods, so nothing is said of them: expected what kubectl get pods prints too")
+		notes = append(notes, "the record has no pods, so they are not compared: add the output of kubectl get pods")
 	}
 	if !w.has(func(t *object) bool { return t.Job != nil }) {
-		notes = append(notes, "the record has no Jobs: expected what kubectl get jobs prints too")
+		notes = append(notes, "the record has no Jobs: add the output of kubectl get jobs")
 	}
 	queued := false
 	for _, u := range named {
@@ -49,18 +49,18 @@ func (w *Watch) missing(named map[string]*jobGroup) (notes []string) {
 		}
 	}
 	if queued && !w.has(func(t *object) bool { return t.Workload != nil }) {
-		notes = append(notes, "Jobs have a queue, but the record has no Workloads: expected what kubectl get workloads prints too")
+		notes = append(notes, "Jobs have a queue, but the record has no Workloads: add the output of kubectl get workloads")
 	}
 	var ignored []string
 	for _, k := range w.Ignored {
 		if k.Name == "error" {
-			notes = append(notes, "the server ended a watch with an error: what came after it may be missing")
+			notes = append(notes, "the server ended a watch with an error: later events may be missing")
 		} else if k.Name != "bookmark" {
 			ignored = append(ignored, fmt.Sprintf("%d %s", k.Count, k.Name))
 		}
 	}
 	if len(ignored) > 0 {
-		notes = append(notes, "says nothing about jobs, and was left out: "+strings.Join(ignored, ", "))
+		notes = append(notes, "ignored as unrelated to jobs: "+strings.Join(ignored, ", "))
 	}
 	return notes
 }

@@ -45,7 +45,7 @@ func (c *comparer) order() Line {
 				l.Verdict, l.Detail = Outside, detail
 				return l
 			}
-			l.Verdict, l.Detail = Within, detail+": it is chance, since both were created, or admitted, at the same time"
+			l.Verdict, l.Detail = Within, detail+": a race, since both were created or admitted at the same time"
 		}
 	}
 	if one, other := without(cluster, model), without(model, cluster); len(one)+len(other) > 0 {

@@ -140,13 +140,13 @@ func TestRecordedRunsReadBack(t *testing.T) {
 	begin := time.Date(2026, 3, 1, 12, 0, 0, 363e6, time.UTC)
 	for n, id := range sorted(runs) {
 		want := runs[id]
-		f := form{receipt: true, bare: n%2 == 0, pretty: n%3 == 0, beta1: n%5 == 0}
-		got := read(t, want, all(simulate(want, begin, f)))
+		f := watchFormat{receipt: true, bare: n%2 == 0, pretty: n%3 == 0, beta1: n%5 == 0}
+		got := read(t, want, all(render(want, begin, f)))
 		if d := differences(want, got, 2e6); d != "" {
 			t.Errorf("%s: %s", id, d)
 		}
 		f.receipt = false
-		if got := read(t, want, all(simulate(want, begin, f))); differences(want, got, 1e9) != "" {
+		if got := read(t, want, all(render(want, begin, f))); differences(want, got, 1e9) != "" {
 			t.Errorf("%s, without times of receipt: %s", id, differences(want, got, 1e9))
 		}
 	}

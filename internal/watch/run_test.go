@@ -12,7 +12,7 @@ import (
 
 // runScenario runs the first policy on two racks of four 1-GPU hosts, with deterministic timing.
 // rest is the remainder of the scenario.
-func story(t *testing.T, rest string) *Record {
+func runScenario(t *testing.T, rest string) *Record {
 	t.Helper()
 	text := `apiVersion: gangplan/v1alpha1
 kind: Scenario
@@ -24,7 +24,7 @@ timing: {preset: kubernetes, jitter: 1, wholeSeconds: false, podEnd: 0s}
 kueue: "0.17"
 until: 2m
 ` + rest
-	file, err := scenario.Parse("story", []byte(text))
+	file, err := scenario.Parse("test", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +71,7 @@ const gangOfFour = "workload: {jobs: [{id: a, pods: 4, gpusPerPod: 1, duration: 
 
 // A gang from its creation to its end: the steps of the control plane, one after another.
 func TestStepsOfAJob(t *testing.T) {
-	r := story(t, fmt.Sprintf(gangOfFour, "")+"policies: [gang]\n")
+	r := runScenario(t, fmt.Sprintf(gangOfFour, "")+"policies: [gang]\n")
 	j := &r.Jobs[0]
 	if got := millis(j.Submit, j.WorkloadCreated, j.Admissions[0].At, j.Unsuspended[0], j.Created[0].At, j.Bound[0].At, j.AllReady[0]); got != "0 7 20 32 36 36 1048" {
 		t.Errorf("begins %s", got)
@@ -90,7 +90,7 @@ func TestStepsOfAJob(t *testing.T) {
 
 // Without a queue there is no Workload, and a gang that does not fit is bound in part.
 func TestStatesWithoutAQueue(t *testing.T) {
-	r := story(t, `workload:
+	r := runScenario(t, `workload:
   jobs:
   - {id: runs, pods: 2, gpusPerPod: 1, duration: 1h, startup: 1s}
   - {id: part, submit: 5s, pods: 8, gpusPerPod: 1, duration: 1h, startup: 1s}
@@ -121,7 +121,7 @@ func sameSet(a, b []string) bool {
 
 // A gang that is never fully ready times out, backs off, is requeued and is finally deactivated.
 func TestEvictionsAndRequeues(t *testing.T) {
-	r := story(t, `workload: {jobs: [{id: a, pods: 8, gpusPerPod: 1, duration: 10s, startup: 1s, termination: 500ms, queue: q}, {id: b, gpusPerPod: 1, duration: 1h, startup: 1s, queue: p}]}
+	r := runScenario(t, `workload: {jobs: [{id: a, pods: 8, gpusPerPod: 1, duration: 10s, startup: 1s, termination: 500ms, queue: q}, {id: b, gpusPerPod: 1, duration: 1h, startup: 1s, queue: p}]}
 queues: [{name: q, quota: {gpu: 8}}, {name: p, quota: {gpu: 8}}]
 waitForPodsReady: {timeout: 10s, requeuingStrategy: {backoffBaseSeconds: 2, backoffLimitCount: 1}}
 policies: [gang]
@@ -146,11 +146,11 @@ policies: [gang]
 }
 
 // A user deactivates and reactivates a job.
-func TestDeactivatedByHand(t *testing.T) {
+func TestDeactivatedByUser(t *testing.T) {
 	const twice = `events: [{at: 5s, do: deactivate, job: a}, {at: 20s, do: activate, job: a}]
 policies: [gang]
 `
-	r := story(t, fmt.Sprintf(gangOfFour, "")+twice)
+	r := runScenario(t, fmt.Sprintf(gangOfFour, "")+twice)
 	a := &r.Jobs[0]
 	if got := reasons(a); !reflect.DeepEqual(got, []string{"Deactivated"}) || len(a.Admissions) != 2 || a.State != Finished {
 		t.Errorf("evicted for %q, %d admissions, %s", got, len(a.Admissions), a.State)
@@ -159,7 +159,7 @@ policies: [gang]
 		t.Errorf("barrier lost, cleared: %s", got)
 	}
 	// a pending job has no admission to clear
-	r = story(t, `workload: {jobs: [{id: a, pods: 8, gpusPerPod: 1, duration: 1h, queue: q}, {id: b, submit: 1s, gpusPerPod: 1, duration: 1h, queue: q}]}
+	r = runScenario(t, `workload: {jobs: [{id: a, pods: 8, gpusPerPod: 1, duration: 1h, queue: q}, {id: b, submit: 1s, gpusPerPod: 1, duration: 1h, queue: q}]}
 queues: [{name: q, quota: {gpu: 8}}]
 events: [{at: 5s, do: deactivate, job: b}]
 policies: [gang]
@@ -171,7 +171,7 @@ policies: [gang]
 
 // A deleted job keeps its last observed state.
 func TestDeletedJob(t *testing.T) {
-	r := story(t, fmt.Sprintf(gangOfFour, "")+"events: [{at: 5s, do: deleteJob, job: a}]\npolicies: [gang]\n")
+	r := runScenario(t, fmt.Sprintf(gangOfFour, "")+"events: [{at: 5s, do: deleteJob, job: a}]\npolicies: [gang]\n")
 	a := &r.Jobs[0]
 	if a.State != AdmittedNotReady || len(a.Cleared) != 0 || len(a.Finished) != 0 || steps(a) != "1@0 2@0 3@0 4@0 3@5 2@5 1@5 0@5" {
 		t.Errorf("%s, cleared %v, finished %v, bound %s", a.State, a.Cleared, a.Finished, steps(a))
@@ -192,7 +192,7 @@ func TestPodsOfLostNodes(t *testing.T) {
 		{"the pod's node", tolerant, "{at: 5s, do: unreachable, job: a, pod: 2}", "1@0 2@0 3@0 4@0 5@19 4@30 3@30 2@30 1@30", WaitingForTerminating, "[]"},
 		{"back", tolerant, "{at: 5s, do: unreachable, node: a-3}, {at: 60s, do: up, node: a-3}", "1@0 2@0 3@0 4@0 5@19 4@30 3@30 2@30 1@30 0@60", Finished, "[61]"},
 	} {
-		r := story(t, fmt.Sprintf(gangOfFour, tt.job)+"events: ["+tt.events+"]\npolicies: [gang]\n")
+		r := runScenario(t, fmt.Sprintf(gangOfFour, tt.job)+"events: ["+tt.events+"]\npolicies: [gang]\n")
 		a := &r.Jobs[0]
 		complete := []int64{}
 		for _, at := range a.JobComplete {
@@ -207,7 +207,7 @@ func TestPodsOfLostNodes(t *testing.T) {
 // A topology assignment lists its nodes as Kueue does, and is rewritten after a node replacement.
 func TestAssignments(t *testing.T) {
 	for lost, want := range map[string]string{"a-1": "{a-0 1} {a-2 1} {a-3 1}", "a-0": "{a-1 1} {a-2 1} {a-3 1}"} {
-		r := story(t, `workload: {jobs: [{id: a, pods: 3, gpusPerPod: 1, duration: 10s, startup: 1s, topology: {required: rack}}]}
+		r := runScenario(t, `workload: {jobs: [{id: a, pods: 3, gpusPerPod: 1, duration: 10s, startup: 1s, topology: {required: rack}}]}
 events: [{at: 5s, do: delete, node: `+lost+`}]
 policies: [gang-topology]
 `)
@@ -224,7 +224,7 @@ policies: [gang-topology]
 // A batch Job that is admitted with some of its pods runs the others after them, in the same
 // admission.
 func TestWavesOfABatchJob(t *testing.T) {
-	r := story(t, `workload: {jobs: [{id: a, pods: 8, minPods: 2, completions: 8, gpusPerPod: 1, duration: 3s, startup: 1s, queue: q}]}
+	r := runScenario(t, `workload: {jobs: [{id: a, pods: 8, minPods: 2, completions: 8, gpusPerPod: 1, duration: 3s, startup: 1s, queue: q}]}
 queues: [{name: q, quota: {gpu: 5}}]
 policies: [gang]
 `)
@@ -238,8 +238,8 @@ policies: [gang]
 }
 
 // Events after the end of the record are dropped.
-func TestNothingBehindTheEnd(t *testing.T) {
-	r := story(t, strings.Replace(fmt.Sprintf(gangOfFour, ""), "duration: 10s", "duration: 118s500ms", 1)+"policies: [gang]\n")
+func TestEventsAfterTheEndAreDropped(t *testing.T) {
+	r := runScenario(t, strings.Replace(fmt.Sprintf(gangOfFour, ""), "duration: 10s", "duration: 118s500ms", 1)+"policies: [gang]\n")
 	a := &r.Jobs[0]
 	if len(a.RunComplete) != 1 || len(a.JobComplete) != 0 || a.State == Finished || r.End != 120_000*msec {
 		t.Errorf("run complete %v, job complete %v, %s, end %d", a.RunComplete, a.JobComplete, a.State, r.End)

@@ -46,8 +46,8 @@ func sample() *Record {
 // The file in testdata/watch is the rendering of sample.
 func TestSample(t *testing.T) {
 	begin := time.Date(2026, 3, 1, 12, 0, 0, 412e6, time.UTC)
-	f := form{receipt: true}
-	out := simulate(sample(), begin, f)
+	f := watchFormat{receipt: true}
+	out := render(sample(), begin, f)
 	text := nodes(begin, f, 8) + all(out)
 	const path = "../../testdata/watch/watch.jsonl"
 	if os.Getenv("GANGPLAN_UPDATE") != "" {

@@ -14,7 +14,7 @@ kind: Scenario
 timing: {preset: kubernetes, start: {median: 1s, p99: 1s, initMin: 0s, initMax: 0s}, termination: 500ms}
 `
 
-var worlds = map[string]string{
+var simulatedScenarios = map[string]string{
 	"a gang that is given up": `cluster: {nodes: [{name: n, count: 7, gpus: 8}]}
 queues: [{name: q, quota: {gpu: 64}}]
 workload: {jobs: [{id: a, duration: 4s, pods: 8, gpusPerPod: 8}]}
@@ -54,7 +54,7 @@ policies: [gang]
 
 // A simulated run round-trips through kubectl's format, with and without receipt times.
 func TestRunsReadBack(t *testing.T) {
-	for name, text := range worlds {
+	for name, text := range simulatedScenarios {
 		f, err := scenario.Parse(name, []byte(beginning+text))
 		if err != nil {
 			t.Fatal(err)
@@ -73,8 +73,8 @@ func TestRunsReadBack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, f := range []form{{receipt: true}, {bare: true, pretty: true, beta1: true}} {
-			w := read(t, want, all(simulate(want, noon, f)))
+		for _, f := range []watchFormat{{receipt: true}, {bare: true, pretty: true, beta1: true}} {
+			w := read(t, want, all(render(want, noon, f)))
 			replay, err := w.Replay(s.Config, DefaultTolerance, run)
 			if err != nil {
 				t.Fatal(err)

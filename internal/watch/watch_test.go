@@ -45,7 +45,7 @@ func differences(want *Record, got *Watched, most int64) string {
 	}
 	options := []cmp.Option{cmpopts.EquateEmpty(), cmp.FilterPath(isTime, within(most)),
 		cmp.FilterPath(func(p cmp.Path) bool { return !isTime(p) }, within(most+1e9)), cmpopts.IgnoreFields(Job{}, "Attempts")}
-	a, b := plain(want), plain(&got.Record)
+	a, b := normalize(want), normalize(&got.Record)
 	if most >= 1e9 { // events within a second are unordered, so only their result is compared
 		options = append(options, cmpopts.IgnoreFields(Job{}, "Created", "Bound", "Steps"))
 	}
@@ -53,7 +53,7 @@ func differences(want *Record, got *Watched, most int64) string {
 }
 
 // normalize shifts the jobs to start at 0, sorts simultaneous events by rank and merges steps.
-func plain(r *Record) (jobs []Job) {
+func normalize(r *Record) (jobs []Job) {
 	zero := r.Jobs[0].Submit
 	for i := range r.Jobs {
 		zero = min(zero, r.Jobs[i].Submit)

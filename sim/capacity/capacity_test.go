@@ -9,7 +9,7 @@ import (
 )
 
 // fixture pairs an index with the free resources that it indexes.
-type lab struct {
+type fixture struct {
 	cluster *topology.Cluster
 	free    []topology.Resources
 	index   *Index
@@ -21,9 +21,9 @@ type asked struct {
 	models  uint64
 }
 
-// newLab makes a cluster of zones, racks and hosts with two GPU models and some nodes
+// newFixture makes a cluster of zones, racks and hosts with two GPU models and some nodes
 // without GPUs.
-func newLab(t testing.TB, r *rand.Rand, nodes int) *lab {
+func newFixture(t testing.TB, r *rand.Rand, nodes int) *fixture {
 	t.Helper()
 	var in []topology.Node
 	for i := range nodes {
@@ -38,7 +38,7 @@ func newLab(t testing.TB, r *rand.Rand, nodes int) *lab {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := &lab{cluster: c, free: make([]topology.Resources, len(c.Nodes))}
+	l := &fixture{cluster: c, free: make([]topology.Resources, len(c.Nodes))}
 	for i := range c.Nodes {
 		l.free[i] = c.Nodes[i].Allocatable
 	}
@@ -46,7 +46,7 @@ func newLab(t testing.TB, r *rand.Rand, nodes int) *lab {
 	return l
 }
 
-func (l *lab) register(request topology.Resources, models uint64) {
+func (l *fixture) register(request topology.Resources, models uint64) {
 	request[topology.Pods] = 1
 	l.shapes = append(l.shapes, asked{request, models})
 	if s := l.index.Register(request, models); int(s) != len(l.shapes)-1 {
@@ -55,7 +55,7 @@ func (l *lab) register(request topology.Resources, models uint64) {
 }
 
 // recount is the reference: a scan of every node.
-func (l *lab) recount(s int) (counts []int32, total int64) {
+func (l *fixture) recount(s int) (counts []int32, total int64) {
 	counts = make([]int32, len(l.cluster.Domains))
 	for n := range l.cluster.Nodes {
 		fit := l.fit(s, n)
@@ -67,7 +67,7 @@ func (l *lab) recount(s int) (counts []int32, total int64) {
 	return counts, total
 }
 
-func (l *lab) fit(s, node int) int64 {
+func (l *fixture) fit(s, node int) int64 {
 	sh := l.shapes[s]
 	model := l.cluster.Nodes[node].Model
 	if sh.models != 0 && (model < 0 || sh.models&(1<<model) == 0) {
@@ -85,7 +85,7 @@ func (l *lab) fit(s, node int) int64 {
 	}
 }
 
-func (l *lab) compare(t *testing.T, s int, when string) {
+func (l *fixture) compare(t *testing.T, s int, when string) {
 	t.Helper()
 	counts, total := l.recount(s)
 	if got := l.index.Total(Shape(s)); got != total {
@@ -99,7 +99,7 @@ func (l *lab) compare(t *testing.T, s int, when string) {
 }
 
 // change gives a node random free resources. They may be negative, as when allocatable shrinks.
-func (l *lab) change(r *rand.Rand, node int) {
+func (l *fixture) change(r *rand.Rand, node int) {
 	all := l.cluster.Nodes[node].Allocatable
 	switch r.IntN(6) {
 	case 0:
@@ -119,7 +119,7 @@ func (l *lab) change(r *rand.Rand, node int) {
 func TestIndexAgainstRecountAtEveryStep(t *testing.T) {
 	for seed := range uint64(6) {
 		r := rand.New(rand.NewPCG(seed, 1))
-		l := newLab(t, r, 4+int(seed)*7)
+		l := newFixture(t, r, 4+int(seed)*7)
 		for _, gpus := range []int64{0, 500, 1000, 4000, 8000} {
 			for _, models := range []uint64{0, 1, 2, 3, 1 << 63} {
 				l.register(topology.Resources{gpus, 3000, 20 * topology.GiB}, models)
@@ -140,9 +140,9 @@ func TestIndexAgainstRecountAtEveryStep(t *testing.T) {
 }
 
 // A shape stays correct when the change log wraps around between its queries.
-func TestShapesCatchUpAfterAnySleep(t *testing.T) {
+func TestShapesSurviveLogWraparound(t *testing.T) {
 	r := rand.New(rand.NewPCG(9, 9))
-	l := newLab(t, r, 12)
+	l := newFixture(t, r, 12)
 	l.register(topology.Resources{1000}, 0)
 	l.register(topology.Resources{4000}, 1)
 	capacity := cap(l.index.log)
@@ -160,7 +160,7 @@ func TestShapesCatchUpAfterAnySleep(t *testing.T) {
 
 func TestAShapeRegisteredLate(t *testing.T) {
 	r := rand.New(rand.NewPCG(10, 9))
-	l := newLab(t, r, 20)
+	l := newFixture(t, r, 20)
 	for range 1000 {
 		l.change(r, r.IntN(len(l.free)))
 	}
@@ -171,7 +171,7 @@ func TestAShapeRegisteredLate(t *testing.T) {
 }
 
 func TestTouchWithoutChangeChangesNothing(t *testing.T) {
-	l := newLab(t, rand.New(rand.NewPCG(11, 9)), 10)
+	l := newFixture(t, rand.New(rand.NewPCG(11, 9)), 10)
 	l.register(topology.Resources{1000}, 0)
 	l.compare(t, 0, "at first")
 	for range 3 {
@@ -182,7 +182,7 @@ func TestTouchWithoutChangeChangesNothing(t *testing.T) {
 
 // A node's capacity is removed from all its ancestors and then restored.
 func TestNodeToZeroAndBack(t *testing.T) {
-	l := newLab(t, rand.New(rand.NewPCG(12, 9)), 9)
+	l := newFixture(t, rand.New(rand.NewPCG(12, 9)), 9)
 	l.register(topology.Resources{0, 16_000}, 0)
 	before, total := l.recount(0)
 	for n := range l.free {
@@ -204,9 +204,9 @@ func TestNodeToZeroAndBack(t *testing.T) {
 	}
 }
 
-func TestQuestionsDoNotAllocate(t *testing.T) {
+func TestQueriesDoNotAllocate(t *testing.T) {
 	r := rand.New(rand.NewPCG(13, 9))
-	l := newLab(t, r, 50)
+	l := newFixture(t, r, 50)
 	for gpus := range int64(8) {
 		l.register(topology.Resources{gpus * 1000}, 0)
 	}
@@ -222,7 +222,7 @@ func TestQuestionsDoNotAllocate(t *testing.T) {
 
 func benchmarkIndex(b *testing.B, nodes, touches int) {
 	r := rand.New(rand.NewPCG(14, 9))
-	l := newLab(b, r, nodes)
+	l := newFixture(b, r, nodes)
 	l.register(topology.Resources{1000, 12_000, 96 * topology.GiB}, 0)
 	l.index.Counts(0)
 	b.ReportAllocs()
@@ -247,7 +247,7 @@ func BenchmarkUpdateAndQuery(b *testing.B) {
 func BenchmarkRebuild(b *testing.B) {
 	for _, nodes := range []int{640, 12_500} {
 		b.Run(fmt.Sprintf("hosts=%d", nodes), func(b *testing.B) {
-			l := newLab(b, rand.New(rand.NewPCG(15, 9)), nodes)
+			l := newFixture(b, rand.New(rand.NewPCG(15, 9)), nodes)
 			l.register(topology.Resources{1000, 12_000, 96 * topology.GiB}, 0)
 			for b.Loop() {
 				l.index.shapes[0].seen = -1

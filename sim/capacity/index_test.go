@@ -206,7 +206,7 @@ func TestNothingAllocated(t *testing.T) {
 		shapes = append(shapes, w.x.Register(s.request, s.models))
 	}
 	rng := rand.New(rand.NewPCG(9, 9))
-	play := func() {
+	exercise := func() {
 		w.scramble(rng, 20)
 		for _, s := range shapes {
 			w.x.Smallest(s, 0, 3)
@@ -215,9 +215,9 @@ func TestNothingAllocated(t *testing.T) {
 		}
 	}
 	for range 3000 {
-		play()
+		exercise()
 	}
-	if n := testing.AllocsPerRun(100, play); n > 0 {
+	if n := testing.AllocsPerRun(100, exercise); n > 0 {
 		t.Errorf("%v allocations", n)
 	}
 }

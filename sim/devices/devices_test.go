@@ -54,7 +54,7 @@ func TestFitsAndBest(t *testing.T) {
 }
 
 // The count equals the number of successive placements, and releasing them restores the set.
-func TestCountIsWhatCanBePlaced(t *testing.T) {
+func TestCountMatchesPlacements(t *testing.T) {
 	r := rand.New(rand.NewSource(7))
 	for range 2000 {
 		s := NewSet(r.Intn(Max + 1))

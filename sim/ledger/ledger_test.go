@@ -14,7 +14,7 @@ func sumOf(l *Ledger, model int, a Account) int64 {
 	return int64(s.Lo)
 }
 
-func TestAdvanceIntegratesWhatStandsWhere(t *testing.T) {
+func TestAdvanceIntegratesRates(t *testing.T) {
 	l := New([]int64{8000, 3000})
 	l.Advance(10)
 	l.Move(0, NoDemand, Starting, 5000)
@@ -68,7 +68,7 @@ func TestClearCollectsEverythingUnallocated(t *testing.T) {
 			standing = 0
 		}
 		if rates[a] != standing {
-			t.Errorf("after Clear %d stand in %v, want %d", rates[a], a, standing)
+			t.Errorf("after Clear %d remain in %v, want %d", rates[a], a, standing)
 		}
 	}
 }
@@ -168,7 +168,7 @@ func TestCopyFromIsDeepAndAllocatesOnce(t *testing.T) {
 	}
 }
 
-func TestAccountsSayWhatTheyAre(t *testing.T) {
+func TestAccountClassification(t *testing.T) {
 	seen := map[string]bool{}
 	for a := Account(0); a < NumAccounts; a++ {
 		if a.String() == "" || seen[a.String()] {

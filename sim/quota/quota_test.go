@@ -31,7 +31,7 @@ func TestFitsUpToTheNominalQuota(t *testing.T) {
 	}
 }
 
-func TestACoveredResourceWithoutQuotaFitsNobodyWhoAsks(t *testing.T) {
+func TestZeroQuotaRejectsRequests(t *testing.T) {
 	tree := New([]Queue{{Covers: [4]bool{true, true}}})
 	if !tree.Fits(0, Amounts{0, 0, 5, 5}) || tree.Fits(0, Amounts{1}) {
 		t.Error("zero quota is not zero")

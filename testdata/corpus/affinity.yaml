@@ -1,5 +1,5 @@
-# Guards pod affinity, anti-affinity and topology spread as kube-scheduler has them: they shape
-# where pods go, and keep no gang from a deadlock.
+# Covers kube-scheduler's pod affinity, anti-affinity and topology spread. They influence placement
+# but do not prevent gang deadlocks.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: affinity

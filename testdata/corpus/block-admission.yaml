@@ -1,4 +1,4 @@
-# Guards blockAdmission: while an admitted gang is not ready, nobody is admitted, in no queue.
+# Covers blockAdmission: no queue admits a job while an admitted gang is not ready.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: block-admission

@@ -1,6 +1,6 @@
-# Guards quota between queues: borrowing up to a limit, lending that is reclaimed by preemption,
-# preemption within a queue by priority, and borrowing while preempting below a threshold.
-# Students fill the cohort first; research and prod then take back what is theirs.
+# Covers borrowing limits, reclaim within a cohort, preemption within a queue, and
+# borrowWithinCohort with a priority threshold. Students fill the cohort first; research and prod
+# then reclaim their nominal quota.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: cohorts

@@ -1,5 +1,5 @@
-# Guards the fabric: what placements and neighbours on oversubscribed uplinks do to all-reduces,
-# and through them to how long jobs run. Three seeds draw three loads.
+# Covers the effect of placement and contention on all-reduce and run times, with oversubscribed
+# uplinks. Three seeds give three workloads.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: contention

@@ -1,5 +1,5 @@
-# Guards the latencies of a control plane: pods that come in waves, start-ups that are drawn, images
-# that are pulled, whole seconds, the grace of pods that go, and time limits.
+# Covers control-plane latencies: slow-start pod creation, random start-up times, image pulls,
+# truncated timestamps, grace periods and time limits.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: control-plane

@@ -1,6 +1,5 @@
-# How gangplan gates itself. Every number must be what it was, exact or sampled, and every run
-# must make the same transitions: whoever changes what a scheduler does says so, with
-# `make golden` and a commit that says why.
+# gangplan's own regression gate. Every metric and every digest must equal its baseline. After an
+# intended change of behaviour, run `make golden` and give the reason in the commit.
 apiVersion: gangplan/v1alpha1
 kind: Corpus
 tolerance: exact

@@ -1,5 +1,5 @@
-# Guards fair sharing: three queues of different weights want more than there is, all the time.
-# The order of admission and whom is preempted follow the shares of what they borrow.
+# Covers fair sharing among three saturated queues with different weights. Their shares of borrowed
+# quota decide the admission order and the victims.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: fair-sharing

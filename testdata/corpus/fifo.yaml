@@ -1,4 +1,4 @@
-# Guards the queueing strategies: behind a large gang at the head of a StrictFIFO queue GPUs stay
+# Covers the queueing strategies: behind a large gang at the head of a StrictFIFO queue GPUs stay
 # idle, and in a BestEffortFIFO queue small jobs pass it until it starves.
 apiVersion: gangplan/v1alpha1
 kind: Scenario

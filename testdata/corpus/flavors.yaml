@@ -1,6 +1,5 @@
-# Guards what Kueue admits with: flavors and the nodes they lead to, tolerations, LocalQueues that
-# take turns by what they used, partial admission, batch Jobs whose quota is reclaimed while they
-# run, containers that start again in place, and a longest time of admission.
+# Covers flavor assignment, tolerations, admission fair sharing between LocalQueues, partial
+# admission, reclaimable pods, in-place container restarts and the maximum execution time.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster:

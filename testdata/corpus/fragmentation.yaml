@@ -1,5 +1,5 @@
-# Guards the node scorers of the fragmentation literature, GPUs shared by pods, and the samples of
-# how free GPUs lie. Shares of a GPU and whole ones come and go until no node is quite empty.
+# Covers the node scorers of the fragmentation literature, GPU sharing and fragmentation sampling.
+# Pods with fractional and whole GPUs churn until no node is empty.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: fragmentation

@@ -1,8 +1,7 @@
-# Guards the whole of admission, binding, readiness and placement at once, on a load in which
-# more than half of the jobs are gangs: 2,696 jobs over ten days on 512 GPUs, two queues that
-# lend to each other, gangs with a pod that never gets ready, and a node that comes and goes.
-# The trace was drawn from the llm mix (seed 2024, of single-pod jobs one in six was kept) and is
-# frozen: it does not follow the generator.
+# Covers admission, binding, readiness and placement together: 2,696 jobs, mostly gangs, over ten
+# days on 512 GPUs, with two queues in a cohort, pods that never become ready and a failing node.
+# The synthetic trace came from the llm mix (seed 2024, keeping one single-pod job in six) and is
+# frozen, so changes to the generator do not affect it.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: gang-rich

@@ -1,6 +1,6 @@
-# Guards what gangplan is for: two gangs that come at once each get half of the GPUs from a
-# scheduler that binds pod by pod, and nobody ever runs. Admitting whole gangs does not.
-# There is no list of policies, so every policy that is ever registered plays.
+# Covers the basic gang deadlock: under per-pod scheduling two simultaneous gangs each bind half of
+# the GPUs, and neither starts. Gang admission avoids it. No policies are listed, so all built-in
+# ones run.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: gridlock

@@ -1,5 +1,5 @@
-# Guards kube-scheduler's queue, preemption and terms: attempts that take time, backoffs, pods that are woken
-# by what can help them, disruption budgets, pods that are near or far from pods of other jobs, images.
+# Covers kube-scheduler's queue and preemption: attempt latency, backoff, queueing hints, disruption
+# budgets, affinity between jobs, and images.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: kube-scheduler

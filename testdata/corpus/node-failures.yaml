@@ -1,6 +1,6 @@
-# Guards what happens when nodes go: pods are lost, the barrier breaks, work since the checkpoint
-# is lost, and the pods are replaced in the way of each policy: anywhere, by the topology
-# assignment, or by evicting the whole gang. Later a rack goes at once.
+# Covers node failures: the gang stops and loses its work since the last checkpoint. Depending on
+# the policy, pods are replaced on any node or within the topology assignment, or the gang is
+# evicted. Later a whole rack fails.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: node-failures

@@ -1,6 +1,6 @@
-# Guards NVLink domains of several hosts, fully sharded steps and models that are cut: racks of
-# nine trays share NVLink, jobs that leave a rack exchange over the trays' NICs, and the uplinks
-# of the racks are narrower than these. Every policy places the same jobs elsewhere.
+# Covers multi-host NVLink domains, fully sharded training and model parallelism. Racks of nine
+# trays share NVLink. Jobs that span racks use the trays' NICs and oversubscribed uplinks. Each
+# policy places the same jobs differently.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: nvlink

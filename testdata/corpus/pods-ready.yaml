@@ -1,6 +1,6 @@
-# Guards waitForPodsReady: a gang with a pod that never gets ready is evicted after the timeout, waits
-# longer each time, and is deactivated in the end; one whose pods are slow to start makes it just
-# in time if it gets all its GPUs at once, which quota alone does not promise.
+# Covers waitForPodsReady. A gang that never becomes ready is evicted with growing backoff and
+# finally deactivated. A slow-starting gang meets the timeout only if all its pods bind at once,
+# which quota alone does not guarantee.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: pods-ready

@@ -1,6 +1,5 @@
-# Guards what topology and quota do to each other: victims for places, heads that keep places
-# from other queues, heads that choose the same domain, by version; selectors and affinity of
-# assignments, leaders, slices, and nodes that fail under an assignment.
+# Covers topology with quota across Kueue versions: preemption for node capacity, reservations by
+# blocked heads, conflicting assignments, selectors, affinity, leaders, slices and node failures.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: topology and preemption

@@ -1,6 +1,6 @@
-# Guards topology requests: required, preferred and no levels, slices that keep eight pods in a rack,
-# a leader with its workers, and a gang for which no block is large enough. The policies are ways
-# to choose domains, two versions of Kueue, and quota alone.
+# Covers required, preferred and unconstrained topology requests, slices of eight pods per rack, a
+# leader with workers, and a gang too large for any block. The policies vary the placement algorithm
+# and the Kueue version; one uses quota alone.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: topology

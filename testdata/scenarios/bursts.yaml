@@ -1,6 +1,5 @@
-# Every hour on the hour ten jobs that each need one whole node for half an hour, all day
-# long: five node-hours of work per hour. Five nodes are exactly enough, and from five to
-# nine the last jobs of each burst wait a full round.
+# Ten half-hour, one-node jobs arrive every hour for a day: five node-hours of work per hour. Five
+# nodes are exactly enough. With five to nine, the last jobs of each burst wait a full round.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: bursts

@@ -1,6 +1,5 @@
-# Four gangs that arrive together on a cluster that holds two of them at a time. Their pods
-# are created side by side, as a job controller would, so that per-pod scheduling binds a part
-# of each.
+# Four gangs arrive together on a cluster that holds two. Their pods are created concurrently, as by
+# the Job controller, so per-pod scheduling binds a part of each.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: gang or not

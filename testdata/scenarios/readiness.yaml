@@ -1,5 +1,5 @@
-# Gangs whose pods take their time to start, and do not always find places next to each
-# other: a gang that is not ready in time goes back into the queue.
+# Gangs with slow-starting pods that cannot always bind together. A gang that is not ready in time
+# is requeued.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: readiness

@@ -1,5 +1,5 @@
-# Twenty gangs in a row, each of eight pods that work for 20 s, on eight GPUs. All of
-# them are there at once: whatever passes between two of them is the control plane's.
+# Twenty gangs of eight pods each run for 20 s on eight GPUs. All are submitted at once, so any gap
+# between two of them is control-plane latency.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: turn-around

@@ -1,6 +1,6 @@
-# A pod of each of ten running gangs fails, a gang every ten seconds and a bit. The Job controller creates
-# it again ten seconds later, and nobody can make it faster: a recoveryTimeout below that, or
-# little above, evicts every gang.
+# One pod fails in each of ten running gangs, at intervals of just over ten seconds. The Job
+# controller recreates it after a fixed ten seconds, so a recoveryTimeout below or slightly above
+# that evicts every gang.
 apiVersion: gangplan/v1alpha1
 kind: Study
 name: recovery timeout

@@ -1,6 +1,5 @@
-# Which readiness timeout and backoff? A gang that waits too short is evicted although its
-# pods were on their way; one that waits too long holds GPUs that others could use. Every
-# pair meets the same arrivals, for three seeds.
+# Sweeps the readiness timeout and backoff. A short timeout evicts gangs whose pods are still
+# starting; a long one leaves GPUs idle. Every pair gets the same arrivals, for three seeds.
 apiVersion: gangplan/v1alpha1
 kind: Study
 name: timeout and backoff

@@ -1,6 +1,6 @@
-# Eight hosts, and a quota for nine: somebody counted a host that is in repair. A gang of eight
-# is admitted beside a job that holds one host; seven of its pods get a node, the timeout of
-# waitForPodsReady evicts it, and it comes back when the host is free.
+# Eight hosts with a quota for nine, because one host is in repair. A gang of eight is admitted
+# while another job holds one host. Seven of its pods bind, waitForPodsReady evicts it, and it runs
+# once the host is free.
 apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: seven-of-eight

@@ -11,7 +11,7 @@ import (
 
 // Two racks of four hosts, rack uplinks 4:1, so 4 x 40 / 4 = 40 GB/s, as much as one
 // host's NICs. S is 1e9 bytes, and every time is model-derived.
-func TestAllReduceByHand(t *testing.T) {
+func TestAllReduceExamples(t *testing.T) {
 	const rack, host = 0, 1
 	tests := []struct {
 		name  string
@@ -55,7 +55,7 @@ func TestAllReduceByHand(t *testing.T) {
 
 // Where uplinks of several levels are equally loaded, the lowest is named. A zone has the
 // NICs of two racks, so 2r:1 at the zone is as slow as r:1 at the rack.
-func TestBottleneckOfEquals(t *testing.T) {
+func TestBottleneckTies(t *testing.T) {
 	const zone, rack = 0, 1
 	c := regular(t, "zone rack host", 2, 2, 4)
 	for _, tt := range []struct {

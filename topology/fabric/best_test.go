@@ -223,7 +223,7 @@ func TestBestOnMixedHosts(t *testing.T) {
 }
 
 // Gangs that never fit still get a finite figure.
-func TestBestOfTooMuch(t *testing.T) {
+func TestBestOfOversizedGang(t *testing.T) {
 	for _, c := range []*topology.Cluster{
 		racksOf(t, []int64{8, 8}, []int64{0, 0}),
 		racksOf(t, []int64{0}),

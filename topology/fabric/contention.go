@@ -49,12 +49,12 @@ type member struct {
 
 // pool is the uplink of a domain. Its members are unordered.
 type pool struct {
-	members []useRef
-	kappa   int64  // of all members, in 1/kappaOne
-	load    uint64 // sum of kappa x duty
-	tight   uint64 // the largest tightness of a member
-	binds   bool
-	dirty   bool
+	members   []useRef
+	kappa     int64  // of all members, in 1/kappaOne
+	load      uint64 // sum of kappa x duty
+	tight     uint64 // the largest tightness of a member
+	contended bool
+	dirty     bool
 }
 
 // useRef identifies a member's use of a pool.
@@ -98,7 +98,7 @@ func (c *Contention) Add(job int32, l *Load, step Step) {
 		p.kappa += int64(u.kappa)
 		p.load += uint64(u.kappa) * m.duty
 		p.tight = max(p.tight, u.tightness(l.private))
-		if p.binds = p.canBind(); p.binds {
+		if p.contended = p.canSaturate(); p.contended {
 			c.markDirty(u.pool)
 		}
 	}
@@ -133,12 +133,12 @@ func (c *Contention) leave(u *use, m *member) {
 			p.tight = max(p.tight, other.load.uses[o.use].tightness(other.load.private))
 		}
 	}
-	p.binds = p.canBind()
+	p.contended = p.canSaturate()
 }
 
-// canBind reports whether several members can fill the pool at the speed of their private
+// canSaturate reports whether several members can fill the pool at the speed of their private
 // links.
-func (p *pool) canBind() bool {
+func (p *pool) canSaturate() bool {
 	hi, lo := bits.Mul64(uint64(p.kappa), p.tight)
 	return len(p.members) > 1 && (hi > 0 || lo > fullDuty*kappaOne)
 }
@@ -180,7 +180,7 @@ func (c *Contention) resetComponent(slot int32) {
 	for next := 0; next < len(c.stack); next++ {
 		m := &c.members[c.stack[next]]
 		for i := range m.load.uses {
-			if p := &c.pools[m.load.uses[i].pool]; p.binds {
+			if p := &c.pools[m.load.uses[i].pool]; p.contended {
 				c.markDirty(m.load.uses[i].pool)
 				c.stackMembers(p)
 			}
@@ -213,7 +213,7 @@ func (c *Contention) updateLoads(m *member, before uint64) {
 	for i := range m.load.uses {
 		u := &m.load.uses[i]
 		c.pools[u.pool].load += uint64(u.kappa) * (m.duty - before) // modulo 2^64, also downwards
-		if c.pools[u.pool].binds {
+		if c.pools[u.pool].contended {
 			c.markDirty(u.pool)
 		}
 	}
@@ -229,7 +229,7 @@ func (c *Contention) Solve() []int32 {
 			c.pools[p].dirty = false
 		}
 		for _, p := range c.current {
-			if c.pools[p].binds {
+			if c.pools[p].contended {
 				c.visit(&c.pools[p])
 			}
 		}
@@ -261,7 +261,7 @@ func (c *Contention) timeOf(m *member) (int64, int8) {
 	for i := range m.load.uses {
 		u := &m.load.uses[i]
 		p := &c.pools[u.pool]
-		if !p.binds {
+		if !p.contended {
 			continue
 		}
 		if t := u.crossing(p.load - uint64(u.kappa)*m.duty); t > bw {

@@ -70,7 +70,7 @@ func (s *system) all() []int {
 }
 
 // Alone 0.3 s of 1.3 s. Together X = 0.3 (1 + X / (1 + X)): X^2 + 0.4 X - 0.3 = 0.
-func TestContentionByHand(t *testing.T) {
+func TestContentionExamples(t *testing.T) {
 	s := pair(t)
 	if got := s.times([]int{0})[0]; got != 300e6 {
 		t.Errorf("alone: %d ns, want 0.3 s", got)
@@ -307,7 +307,7 @@ func TestContentionScale(t *testing.T) {
 }
 
 // Skipping pools that cannot saturate changes nothing. A single job never contends with itself.
-func TestPoolsThatCannotBind(t *testing.T) {
+func TestPoolsThatCannotSaturate(t *testing.T) {
 	s := &system{f: compile(t, bare(), regular(t, "rack host", 2, 4), oversubscribed("rack", 2))}
 	for i := range int32(2) {
 		s.add(podsOn(8000, i, 4+i), Traffic{Bytes: 1e9}, Step{Compute: 1e9})
@@ -317,7 +317,7 @@ func TestPoolsThatCannotBind(t *testing.T) {
 		c.Add(int32(j), &s.loads[j], s.jobs[j].step)
 	}
 	for d := range c.pools {
-		if c.pools[d].binds || c.pools[d].kappa != 2*kappaOne {
+		if c.pools[d].contended || c.pools[d].kappa != 2*kappaOne {
 			t.Errorf("pool %d: %+v", d, c.pools[d])
 		}
 	}

@@ -5,7 +5,7 @@ package fabric
 import "testing"
 
 // Model-derived: four ranks, 4000 bytes at 10 bytes/ns, 100 ns a link, 10 ns an endpoint.
-func TestMultiDimByHand(t *testing.T) {
+func TestMultiDimExamples(t *testing.T) {
 	dim := func(n, hops int64, alg Algorithm) Dim {
 		return Dim{Ranks: n, Rate: 10, Latency: 100, Hops: hops, Algorithm: alg}
 	}

@@ -105,7 +105,7 @@ func TestParallelShapes(t *testing.T) {
 		ms               float64
 		level            int8
 	}{
-		{"one copy: nobody to exchange with", full, 8, 8, 0, NoLevel},
+		{"one replica: no traffic", full, 8, 8, 0, NoLevel},
 		{"less than a copy", podsOn(8000, 0), 8, 8, 0, NoLevel},
 		// DP 2 inside each host: 2 x 1/2 S / 100
 		{"copies inside a host", podsOn(8000, 0, 1, 2, 3), 4, 4, 10, InDomain},

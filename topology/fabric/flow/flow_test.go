@@ -8,7 +8,7 @@ import (
 
 const gb = 1_000_000_000
 
-func TestFinishByHand(t *testing.T) {
+func TestFinishExamples(t *testing.T) {
 	tests := []struct {
 		name  string
 		links []int64
@@ -22,7 +22,7 @@ func TestFinishByHand(t *testing.T) {
 			[]Flow{{Route: []int32{0}, Bytes: gb}, {Route: []int32{0}, Bytes: 2 * gb}}, []int64{200e9, 300e9}},
 		{"a flow that comes takes its share", []int64{10 * gb},
 			[]Flow{{Route: []int32{0}, Bytes: 2 * gb}, {Route: []int32{0}, Bytes: gb, Start: 100e9}}, []int64{300e9, 300e9}},
-		{"the rest goes to who can use it", []int64{10 * gb, 2 * gb},
+		{"spare capacity is redistributed", []int64{10 * gb, 2 * gb},
 			[]Flow{{Route: []int32{0, 1}, Bytes: gb}, {Route: []int32{0}, Bytes: 8 * gb}}, []int64{500e9, 900e9}},
 		{"rounded up", []int64{3}, []Flow{{Route: []int32{0}, Bytes: 1}}, []int64{333_333_333_334}},
 		{"no links, no time", []int64{1}, []Flow{{Bytes: gb, Start: 7}}, []int64{7}},
@@ -38,7 +38,7 @@ func TestFinishByHand(t *testing.T) {
 
 // Two jobs whose phases align share the uplink all the time; one alone has it for itself;
 // hidden communication costs nothing while the computation lasts.
-func TestIterationsByHand(t *testing.T) {
+func TestIterationsExamples(t *testing.T) {
 	job := func(start, compute, hidden int64) Job {
 		return Job{Start: start, Compute: []int64{compute}, Hidden: hidden, Iterations: 3,
 			Edges: []Edge{{Route: []int32{0}, Bytes: gb}}}
