@@ -107,7 +107,7 @@ func (a *auditor) bind(job, rank, node int32) {
 	j := &a.jobs[job]
 	pod := &j.pods[rank]
 	a.check(j.state == "admitted", "the job is %s", j.state)
-	a.check(pod.node < 0, "bound twice in one life")
+	a.check(pod.node < 0, "pod bound twice")
 	a.check(!a.down[node] && (!a.cordon[node] || a.restarts(job, rank)), "node %d is closed", node)
 	ps := &a.cfg.Jobs[job].PodSets[pod.set]
 	n := &a.cfg.Cluster.Nodes[node]

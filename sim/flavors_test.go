@@ -162,10 +162,10 @@ func TestNeverFitsUsesFlavors(t *testing.T) {
 	}
 	for _, policy := range []string{"gang", "gang-topology"} {
 		if !never(policy) {
-			t.Errorf("%s: it has no flavor with such hosts, and is said to fit", policy)
+			t.Errorf("%s: want NeverFits: no tolerated flavor has such hosts", policy)
 		}
 		if never(policy, toleratesSpot) {
-			t.Errorf("%s: it has one, and is said never to fit", policy)
+			t.Errorf("%s: unexpected NeverFits", policy)
 		}
 	}
 	if never("per-pod") {

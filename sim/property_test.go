@@ -218,7 +218,7 @@ func TestRollbackRestoresTheView(t *testing.T) {
 		p.Binder = &rollbackBinder{Binder: p.Binder, try: try}
 		after, _ := s.simulateWith(t, p)
 		if d := cmp.Diff(before, after); d != "" {
-			t.Fatalf("what was rolled back changed the run:\n%s", d)
+			t.Fatalf("a rollback changed the run:\n%s", d)
 		}
 	})
 }

@@ -538,7 +538,7 @@ func wantInvariantError(t *testing.T, cfg sim.Config, s *script) (what string) {
 		}
 		what = b.Error()
 		if b.Policy != "script" || b.Seed != 7 {
-			t.Errorf("it is not said what to run again: %+v", b)
+			t.Errorf("no configuration to rerun: %+v", b)
 		}
 	}()
 	cfg.Seed = 7
@@ -570,7 +570,7 @@ func TestMisuseIsCaught(t *testing.T) {
 		{"releasing a pod that is not held", func(tx *sim.Tx) { tx.Release(0) }},
 		{"a placeholder for a bound pod", func(tx *sim.Tx) { tx.Assume(0, 0); tx.Commit(); tx.Placeholder(0, 0) }},
 		{"swapping with another PodSet", func(tx *sim.Tx) { tx.Placeholder(0, 0); tx.Swap(0, 2) }},
-		{"swapping what is no placeholder", func(tx *sim.Tx) { tx.Swap(0, 1) }},
+		{"swapping a regular pod", func(tx *sim.Tx) { tx.Swap(0, 1) }},
 		{"placing a bound pod", func(tx *sim.Tx) { tx.Assume(0, 0); tx.Commit(); tx.PlaceOnReleasing(0, 0) }},
 		{"moving a pod that is not bound", func(tx *sim.Tx) { tx.Move(0, 0) }},
 		{"moving onto a full node", func(tx *sim.Tx) { tx.Assume(0, 0); tx.Assume(2, 2); tx.Commit(); tx.Move(0, 2) }},

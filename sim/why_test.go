@@ -61,7 +61,7 @@ func TestSameWithoutWhy(t *testing.T) {
 	a := sim.Transition{Time: 1, Kind: sim.Evict, Job: 2, Rank: -1, Place: -1, Count: 3, Why: 33}
 	b := a
 	if b.Why = 0; !a.Same(b) || sim.NewDigest.Add(a) != sim.NewDigest.Add(b) {
-		t.Error("why it came makes it another")
+		t.Error("Why changes a transition's identity")
 	}
 	if b.Count++; a.Same(b) {
 		t.Error("another number of pods is the same")
@@ -76,6 +76,6 @@ func TestWhyNamed(t *testing.T) {
 		}
 	}
 	if sim.WhyNamed("nosuch") != 0 {
-		t.Error("a name that there is not")
+		t.Error("an unknown name")
 	}
 }

@@ -36,7 +36,7 @@ func TestWeightedQuantile(t *testing.T) {
 		{"weightless values are never chosen", []float64{0, 1}, weigh(0, 1), 1, 1, true},
 		{"missing", []float64{1, inf}, weigh(1, 1), 51, 0, false},
 		{"missing, but light", []float64{1, inf}, weigh(99, 1), 99, 1, true},
-		{"nothing weighs anything", []float64{1, 2}, weigh(0, 0), 50, 0, false},
+		{"zero total weight", []float64{1, 2}, weigh(0, 0), 50, 0, false},
 		{"empty", nil, nil, 50, 0, false},
 		{"128 bits", []float64{1, 2, 3}, huge, 50, 2, true},
 		{"128 bits, the last one", []float64{1, 2, 3}, huge, 100, 3, true},

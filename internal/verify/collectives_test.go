@@ -9,7 +9,7 @@ import (
 func TestCollectives(t *testing.T) {
 	r := checkShipped(t, "collectives", 199)
 	for _, o := range r.Results {
-		if o.Verdict == Skipped && !strings.Contains(o.Reason, "no oracle") && !strings.HasPrefix(o.Reason, "not modelled") {
+		if o.Verdict == Skipped && !strings.Contains(o.Reason, "unreliable") && !strings.HasPrefix(o.Reason, "not modelled") {
 			t.Errorf("%s: skipped: %s", o.ID, o.Reason)
 		}
 	}
@@ -28,7 +28,7 @@ func TestCollectiveCasesFromFile(t *testing.T) {
 		{"the other way", strings.NewReplacer("all_reduce", "all_gather", "3094", "1552").Replace(ring), "1 within"},
 		{"memory", strings.Replace(ring, `"size`, `"local_mem_bw_GBps":3350,"size`, 1), "memory of 3350 GB/s is part"},
 		{"another collective", strings.Replace(ring, "all_reduce", "all_to_all", 1), "the collective all_to_all"},
-		{"no oracle", strings.Replace(ring, "true", `false,"caveat":"why"`, 1), "no oracle: why"},
+		{"unreliable", strings.Replace(ring, "true", `false,"caveat":"why"`, 1), "unreliable: why"},
 		{"another algorithm", strings.Replace(ring, `["ring"]`, `["x"]`, 1), "not modelled: x among 4 ranks"},
 		{"chunks that wait", strings.Replace(ring, `splits":1`, `splits":4`, 1), "not modelled: 4 chunks"},
 		{"lists", strings.Replace(ring, `[500]`, `[]`, 1), ":1: expected lists of one length"},

@@ -46,7 +46,7 @@ func TestSizingScenario(t *testing.T) {
 func TestSizingScenarioSkipped(t *testing.T) {
 	for old, c := range map[string]struct{ now, why string }{
 		`"answer p50==0"`:             {`"answer p42==0"`, `the target "p42==0"`},
-		`"stable: it just fits"`:      {`"cosy"`, "what is said of n=2"},
+		`"stable: it just fits"`:      {`"cosy"`, "the expectation for n=2"},
 		`"nearest rank"`:              {`"interpolated"`, "quantiles by interpolated"},
 		`three two-node jobs`:         {`some two-node jobs`, `the number "some"`},
 		`10 min, 4 hours`:             {`10 min, 4 fortnights`, `the unit "fortnights"`},

@@ -126,7 +126,7 @@ func (o *observer) admit(t sim.Transition) {
 	o.out.Decisions = append(o.out.Decisions, jb.Name)
 }
 
-// evict notes the loss of a pod, or the eviction of a whole job.
+// evict records the loss of a pod, or the eviction of a whole job.
 func (o *observer) evict(t sim.Transition) {
 	jb := &o.jobs[t.Job]
 	if t.Rank >= 0 {
@@ -204,7 +204,7 @@ func (j *observed) whyDeactivated(w sim.Why) string {
 	return "DeactivatedDueToRequeuingLimitExceeded"
 }
 
-// requeued notes that a backoff is over.
+// requeued records the end of a backoff.
 func (j *observed) requeued(at, lag int64) {
 	if n := len(j.Requeues); n > 0 && j.Evictions[len(j.Evictions)-1].Reason == "PodsReadyTimeout" {
 		j.Requeues[n-1].Until = at - lag

@@ -15,7 +15,7 @@ timing: {preset: kubernetes, start: {median: 1s, p99: 1s, initMin: 0s, initMax: 
 `
 
 var simulatedScenarios = map[string]string{
-	"a gang that is given up": `cluster: {nodes: [{name: n, count: 7, gpus: 8}]}
+	"a deactivated gang": `cluster: {nodes: [{name: n, count: 7, gpus: 8}]}
 queues: [{name: q, quota: {gpu: 64}}]
 workload: {jobs: [{id: a, duration: 4s, pods: 8, gpusPerPod: 8}]}
 waitForPodsReady: {timeout: 4s, requeuingStrategy: {backoffBaseSeconds: 2, backoffLimitCount: 2}}

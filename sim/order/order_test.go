@@ -102,7 +102,7 @@ func TestMisusePanics(t *testing.T) {
 	for name, f := range map[string]func(){
 		"insert twice":              func() { l.Insert(0, Key{Seq: 2}) },
 		"insert into a second list": func() { other.Insert(0, Key{Seq: 2}) },
-		"remove what is in no list": func() { l.Remove(1) },
+		"remove an unlisted item":   func() { l.Remove(1) },
 	} {
 		if !panics(f) {
 			t.Errorf("%s does not panic", name)

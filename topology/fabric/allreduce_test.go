@@ -34,7 +34,7 @@ func TestAllReduceExamples(t *testing.T) {
 		{"one GPU has one NIC at least", podsOn(1000, 0, 1), 100, host},
 		{"the host with fewest NICs counts", []Pod{{0, 8000}, {1, 2000}}, 100, host},
 		{"GPUs of a host add up over its pods", podsOn(2000, 0, 0, 1, 1), 50, host},
-		{"of equals the innermost", podsOn(8000, 3, 4), 25, host},
+		{"ties go to the lowest level", podsOn(8000, 3, 4), 25, host},
 		// m = 4, n = 32: 1.9375 S / 40
 		{"four full hosts of a rack", podsOn(8000, 0, 1, 2, 3), 48.4375, host},
 		{"two and two, in order", podsOn(8000, 0, 1, 4, 5), 48.4375, host},

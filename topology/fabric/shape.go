@@ -91,7 +91,7 @@ func (f *Fabric) shapeOf(s *Scratch, pods []Pod, t *Traffic) shape {
 	return sh
 }
 
-// occupy notes the gang's domains in the order of its ranks, and its GPUs by host.
+// occupy records the gang's domains in the order of its ranks, and its GPUs by host.
 func (f *Fabric) occupy(s *Scratch, pods []Pod) {
 	s.groups, s.hosts = s.groups[:0], s.hosts[:0]
 	for _, p := range pods {

@@ -20,7 +20,7 @@ func TestFinishExamples(t *testing.T) {
 		{"three to one", []int64{10 * gb}, []Flow{{Route: []int32{0}, Bytes: 3 * gb, Weight: 3}, {Route: []int32{0}, Bytes: gb}}, []int64{400e9, 400e9}},
 		{"a flow that ends leaves its share", []int64{10 * gb},
 			[]Flow{{Route: []int32{0}, Bytes: gb}, {Route: []int32{0}, Bytes: 2 * gb}}, []int64{200e9, 300e9}},
-		{"a flow that comes takes its share", []int64{10 * gb},
+		{"a new flow takes its share", []int64{10 * gb},
 			[]Flow{{Route: []int32{0}, Bytes: 2 * gb}, {Route: []int32{0}, Bytes: gb, Start: 100e9}}, []int64{300e9, 300e9}},
 		{"spare capacity is redistributed", []int64{10 * gb, 2 * gb},
 			[]Flow{{Route: []int32{0, 1}, Bytes: gb}, {Route: []int32{0}, Bytes: 8 * gb}}, []int64{500e9, 900e9}},
