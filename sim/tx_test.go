@@ -538,7 +538,7 @@ func wantInvariantError(t *testing.T, cfg sim.Config, s *script) (what string) {
 		}
 		what = b.Error()
 		if b.Policy != "script" || b.Seed != 7 {
-			t.Errorf("no configuration to rerun: %+v", b)
+			t.Errorf("the error lacks the policy or seed: %+v", b)
 		}
 	}()
 	cfg.Seed = 7
