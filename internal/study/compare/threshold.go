@@ -53,9 +53,11 @@ func (t Threshold) apply(r *Row) {
 	oneSided := (r.Lower == 0) != (r.Higher == 0)
 	switch {
 	case paired && medians && agree:
-	case r.d == 0 && oneSided && (medians && agree || t.matters(r, r.largest)):
+	case r.d == 0 && oneSided && medians && agree:
 		// Most pairs are equal, and all the others move in one direction.
 	case countsOutcomes(r.metric) && (gap == 0 || agree): // deadlocks in a minority of seeds
+	case r.d == 0 && oneSided && t.matters(r, r.largest):
+		r.Verdict = Changed // a minority of pairs moved, which A and B do not show
 	case paired || medians || r.d == 0 && t.matters(r, r.largest):
 		r.Verdict = Mixed
 	default:

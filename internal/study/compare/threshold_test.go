@@ -70,7 +70,7 @@ func TestMinorityOfJobsChanges(t *testing.T) {
 	for _, c := range []struct {
 		most, last float64 // changes in seconds of 19 jobs and of one more, out of 50
 		want       Verdict
-	}{{-600, -600, Better}, {600, 600, Worse}, {-1, -1, Negligible}, {-600, 600, Mixed}} {
+	}{{-600, -600, Changed}, {600, 600, Changed}, {-1, -1, Negligible}, {-600, 600, Mixed}} {
 		a, b, ds := make([]float64, 50), make([]float64, 50), make([]float64, 50)
 		for i, d := range append(slices.Repeat([]float64{c.most}, 19), c.last) {
 			a[i], b[i], ds[i] = 1000, 1000+d, d
