@@ -1,4 +1,4 @@
-# The image that `gangplan sweep plan -o indexed-job` names; see docs/sweeps.md.
+# The image that `gangplan sweep plan -o indexed-job` names; see docs/guides/sweep.md.
 #   docker build -f Containerfile -t gangplan .
 FROM golang:1.26 AS build
 WORKDIR /src

@@ -102,7 +102,7 @@ async function checkSpent({ dir, metrics, file }) {
   }
 }
 
-// What queues bound is what the books say was bound, and jobs that were never evicted were
+// Bound GPU-time of the queues equals that of the ledger, and jobs that were never evicted were
 // pending from their submission to their admission, or the end.
 async function checkQueues({ dir, summary, metrics, file }) {
   const [queues, ledger, jobs] = [file('queues'), file('ledger'), file('jobs')]

@@ -86,7 +86,7 @@ func (e *Engine) moveToEnd() {
 	}
 }
 
-// keepFinalReasons books the GPUs that are free at the run's own end by the reasons that hold once
+// keepFinalReasons splits the GPUs that are free at the run's own end by the reasons that hold once
 // the control plane has caught up. A run is extended with these, not with a passing latency.
 func (e *Engine) keepFinalReasons() {
 	for m := range e.ledger.Models() {

@@ -42,8 +42,8 @@ type Curve struct {
 	Points           []Point
 }
 
-// Play runs the study on a folder's lists in parallel. Curves are ordered by workload, then policy.
-func (s *Study) Play(ctx context.Context, folder string) ([]Curve, error) {
+// Run runs the study on a folder's lists in parallel. Curves are ordered by workload, then policy.
+func (s *Study) Run(ctx context.Context, folder string) ([]Curve, error) {
 	workloads := make([]*Workload, len(s.Workloads))
 	for i, name := range s.Workloads {
 		var err error

@@ -34,7 +34,7 @@ func lists(t *testing.T) string {
 func TestStudyIsTheMeanOfItsRuns(t *testing.T) {
 	folder := lists(t)
 	s := &Study{Workloads: []string{"small"}, Policies: []string{"fgd", "best-fit"}, Seeds: []int64{3, 4}, Ratio: 1.3}
-	curves, err := s.Play(context.Background(), folder)
+	curves, err := s.Run(context.Background(), folder)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,16 +70,16 @@ func TestMeans(t *testing.T) {
 
 func TestStudyErrors(t *testing.T) {
 	s := &Study{Workloads: []string{"large"}, Policies: []string{"fgd"}, Seeds: []int64{1}}
-	if _, err := s.Play(context.Background(), lists(t)); err == nil || !strings.Contains(err.Error(), PodList("large")) {
+	if _, err := s.Run(context.Background(), lists(t)); err == nil || !strings.Contains(err.Error(), PodList("large")) {
 		t.Errorf("a workload that is not there: %v", err)
 	}
-	if _, err := s.Play(context.Background(), t.TempDir()); err == nil || !strings.Contains(err.Error(), NodeList) {
+	if _, err := s.Run(context.Background(), t.TempDir()); err == nil || !strings.Contains(err.Error(), NodeList) {
 		t.Errorf("an empty folder: %v", err)
 	}
 	s.Workloads = []string{"small"}
 	stopped, stop := context.WithCancel(context.Background())
 	stop()
-	if _, err := s.Play(stopped, lists(t)); !errors.Is(err, context.Canceled) {
+	if _, err := s.Run(stopped, lists(t)); !errors.Is(err, context.Canceled) {
 		t.Errorf("interrupted: %v", err)
 	}
 }

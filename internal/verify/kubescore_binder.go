@@ -79,7 +79,7 @@ func (c *kubeCase) config() (*sim.Config, error) {
 	}
 	cfg := unlimitedConfig(cluster)
 	cfg.Actions, cfg.Until = cordons, 1
-	cfg.Jobs = []workloads.Job{{ID: "pod", Submit: 1, Duration: int64(forGood),
+	cfg.Jobs = []workloads.Job{{ID: "pod", Submit: 1, Duration: int64(forever),
 		PodSets: []workloads.PodSet{{Count: 1, Request: c.Pod.resources(1)}}}}
 	return cfg, nil
 }

@@ -125,7 +125,7 @@ func (r *cycleRun) entries(entries []*admission.Entry, n int) []any {
 
 // byName sorts victims by name.
 func byName(targets []any) []any {
-	name := func(t any) string { return text(t.(map[string]any)["name"]) }
+	name := func(t any) string { return asString(t.(map[string]any)["name"]) }
 	slices.SortStableFunc(targets, func(a, b any) int { return cmp.Compare(name(a), name(b)) })
 	return targets
 }
@@ -134,7 +134,7 @@ func byName(targets []any) []any {
 func (r *cycleRun) reasons(targets []any, skipped bool) []any {
 	for _, t := range targets {
 		row := t.(map[string]any)
-		if first, leaving := r.causes[r.index[text(row["name"])]]; leaving {
+		if first, leaving := r.causes[r.index[asString(row["name"])]]; leaving {
 			row["reason"] = first.String()
 		}
 		if skipped {
@@ -252,7 +252,7 @@ func (r *cycleRun) ended(queues []any, empty bool) string {
 func (r *cycleRun) normal(row map[string]any) map[string]any {
 	list, _ := row["admitted"].([]any)
 	list = slices.Clone(list)
-	root := func(name any) int32 { return r.tree.Root(r.Work[r.index[text(name)]].Queue) }
+	root := func(name any) int32 { return r.tree.Root(r.Work[r.index[asString(name)]].Queue) }
 	slices.SortStableFunc(list, func(a, b any) int { return int(root(a) - root(b)) })
 	out := maps.Clone(row)
 	out["admitted"] = list

@@ -154,7 +154,7 @@ func (r *cycleRun) jobs() (jobs []workloads.Job) {
 			item.Amount *= engineUnit(item.FR.Resource())
 			r.held[j] = append(r.held[j], item)
 		}
-		job := workloads.Job{ID: given.Name, Submit: given.Created * oneSecond, Duration: int64(forGood),
+		job := workloads.Job{ID: given.Name, Submit: given.Created * oneSecond, Duration: int64(forever),
 			Queue: given.Queue, Priority: given.Priority}
 		for s, ps := range given.PodSets {
 			set := workloads.PodSet{Name: ps.Name, Count: ps.Count, MinCount: ps.MinCount,

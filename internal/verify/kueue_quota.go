@@ -117,13 +117,13 @@ func rows(recorded any, answer func(row map[string]any) map[string]any) any {
 }
 
 func (w *kueueWorld) frOf(row map[string]any) quota.FR {
-	r, _ := resourceOf(text(row["resource"]))
-	return quota.Of(w.flavors[text(row["flavor"])], r)
+	r, _ := resourceOf(asString(row["resource"]))
+	return quota.Of(w.flavors[asString(row["flavor"])], r)
 }
 
 func (w *kueueWorld) availability(recorded any) any {
 	return rows(recorded, func(row map[string]any) map[string]any {
-		q, fr := w.queues[text(row["cluster_queue"])], w.frOf(row)
+		q, fr := w.queues[asString(row["cluster_queue"])], w.frOf(row)
 		return map[string]any{"cluster_queue": row["cluster_queue"], "flavor": row["flavor"], "resource": row["resource"],
 			"usage": w.tree.Usage(q, fr), "available": w.tree.Available(q, fr), "potential": w.tree.Potential(q, fr)}
 	})
@@ -131,7 +131,7 @@ func (w *kueueWorld) availability(recorded any) any {
 
 func (w *kueueWorld) cohortState(recorded any) any {
 	return rows(recorded, func(row map[string]any) map[string]any {
-		node, fr := w.nodes[text(row["cohort"])], w.frOf(row)
+		node, fr := w.nodes[asString(row["cohort"])], w.frOf(row)
 		return map[string]any{"cohort": row["cohort"], "flavor": row["flavor"], "resource": row["resource"],
 			"subtree_quota": w.tree.Subtree(node, fr), "usage": w.tree.Usage(node, fr)}
 	})
@@ -140,7 +140,7 @@ func (w *kueueWorld) cohortState(recorded any) any {
 // shares writes shares as Kueue shows them: in thousandths, as floating-point numbers.
 func (w *kueueWorld) shares(recorded any) any {
 	return rows(recorded, func(row map[string]any) map[string]any {
-		s := w.tree.Share(w.nodes[text(row["node"])])
+		s := w.tree.Share(w.nodes[asString(row["node"])])
 		ratio := float64(s.Borrowed) * 1000 / float64(s.Lendable)
 		out := map[string]any{"node": row["node"], "kind": row["kind"], "ratio": ratio, "borrowing": s.Borrowing, "share": 0.0}
 		switch {

@@ -12,7 +12,7 @@ import (
 // checkAdmitter submits the workload to the gang-topology policy in the engine, which searches
 // the capacity index instead of a list of leaves, and compares the leaf of every pod.
 func (w *tasWorld) checkAdmitter(c *tasCluster, requests []tasRequest, recorded *tasAnswer) (Outcome, error) {
-	job := workloads.Job{ID: c.ID, Submit: 1, Duration: int64(forGood)}
+	job := workloads.Job{ID: c.ID, Submit: 1, Duration: int64(forever)}
 	for i := range requests {
 		set, err := requests[i].podSet()
 		if err != nil {

@@ -114,7 +114,7 @@ func convertNode(raw any, i int) (scenario.Node, error) {
 	if err := onlyKeys("node", node, "name", "gpus", "slots", "count", "cpus", "max_pods"); err != nil {
 		return scenario.Node{}, err
 	}
-	name := text(node["name"])
+	name := asString(node["name"])
 	if name == "" {
 		name = "n" + strconv.Itoa(i+1)
 	}
@@ -157,7 +157,7 @@ func (c *scenarioCase) convertJobs(f *scenario.File, policy string) error {
 func (c *scenarioCase) pinJobs(f *scenario.File, jobs []map[string]any) {
 	var each int
 	for k, job := range jobs {
-		if n, err := fmt.Sscanf(text(job["node"]), "%d on each", &each); n == 1 && err == nil && k/max(1, each) < len(f.Cluster.Nodes) {
+		if n, err := fmt.Sscanf(asString(job["node"]), "%d on each", &each); n == 1 && err == nil && k/max(1, each) < len(f.Cluster.Nodes) {
 			job["node"] = f.Cluster.Nodes[k/max(1, each)].Name
 		}
 	}
@@ -211,10 +211,10 @@ func convertJob(job map[string]any) (*scenario.Job, error) {
 	if node, _ := job["node"].(string); strings.Contains(node, " ") {
 		return nil, cannot("a job whose node is %q", node)
 	}
-	out := &scenario.Job{ID: text(job["id"]), Submit: seconds(job["submit"]), Duration: seconds(job["duration"]),
-		Queue: text(job["queue"]), Tenant: text(job["user"]), Priority: int32(number(job["priority"])),
+	out := &scenario.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Duration: seconds(job["duration"]),
+		Queue: asString(job["queue"]), Tenant: asString(job["user"]), Priority: int32(number(job["priority"])),
 		Pods: scenario.Pods{Pods: int32(number(job["pods"])), GPUsPerPod: milli(job["gpus_per_pod"]),
-			CPUPerPod: milli(job["cpus_per_pod"]), Node: text(job["node"])}}
+			CPUPerPod: milli(job["cpus_per_pod"]), Node: asString(job["node"])}}
 	if out.Pods.Topology, err = convertTopology(job["topology"]); err != nil {
 		return nil, err
 	}
@@ -254,7 +254,7 @@ func (c *scenarioCase) convertConfig(f *scenario.File) error {
 	if c.Config["priority_sorting_within_cohort"] == false {
 		f.Policies[0].Params["sorting"] = "age"
 	}
-	order := cmp.Or(text(c.Config["pod_creation_order"]), text(c.Config["binding"]))
+	order := cmp.Or(asString(c.Config["pod_creation_order"]), asString(c.Config["binding"]))
 	if strings.HasPrefix(order, "interleaved") || strings.HasPrefix(order, "round-robin") {
 		f.PodCreation = "interleaved"
 	} else if order != "" && order != "job-by-job" {
@@ -284,7 +284,7 @@ func (c *scenarioCase) convertReadiness(f *scenario.File) error {
 		return err
 	}
 	f.WaitForPodsReady = &scenario.WaitForPodsReady{Timeout: seconds(given["timeout"]),
-		RequeuingStrategy: scenario.RequeuingStrategy{Timestamp: text(requeuing["timestamp"]),
+		RequeuingStrategy: scenario.RequeuingStrategy{Timestamp: asString(requeuing["timestamp"]),
 			BackoffBaseSeconds: whole[int64](requeuing["backoffBaseSeconds"]),
 			BackoffMaxSeconds:  whole[int64](requeuing["backoffMaxSeconds"]),
 			BackoffLimitCount:  whole[int32](requeuing["backoffLimitCount"])}}
@@ -315,7 +315,7 @@ func number(v any) float64 {
 	return f
 }
 
-func text(v any) string {
+func asString(v any) string {
 	s, _ := v.(string)
 	return s
 }

@@ -65,7 +65,7 @@ func (r *caseRun) reservedAt(id, at string) (any, error) {
 // quotaInvariant returns want if reserved quota always equals the requests of admitted jobs. It
 // recomputes the engine's integral of reserved but unbound quota from the transitions.
 func quotaInvariant(r *caseRun, want any) (any, error) {
-	if text(want) != "at every instant, reserved quota = sum over workloads that are admitted and not evicted" {
+	if asString(want) != "at every instant, reserved quota = sum over workloads that are admitted and not evicted" {
 		return nil, cannot("the invariant %q", want)
 	}
 	var unused ledger.Uint128

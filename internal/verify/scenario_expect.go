@@ -331,7 +331,7 @@ func identical(r *caseRun, _ any) (any, error) {
 
 // gate evaluates "metric==value", ignoring a trailing remark. It returns want if the gate holds.
 func (r *caseRun) gate(want any) (any, error) {
-	metric, rest, ok := strings.Cut(text(want), "==")
+	metric, rest, ok := strings.Cut(asString(want), "==")
 	value, _, _ := strings.Cut(rest, " ")
 	limit, err := strconv.ParseFloat(value, 64)
 	if !ok || err != nil {

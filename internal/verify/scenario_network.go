@@ -76,7 +76,7 @@ func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
 	if total := number(c.Cluster["uplink_GBps_total"]); total > 0 {
 		up.Oversubscription = nic * float64(n.nodes) / total
 	}
-	if text := text(c.Cluster["uplink"]); text != "" {
+	if text := asString(c.Cluster["uplink"]); text != "" {
 		read, err := fmt.Sscanf(text, "%g:1 oversubscribed, %g GB/s per node across racks", &up.Oversubscription, &up.HostGBps)
 		if read != 2 || err != nil {
 			return n, cannot("an uplink of %q", text)
@@ -97,7 +97,7 @@ func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
 func (n network) hostsOf(job map[string]any, variant string, index int) []int {
 	pods := int(number(job["pods"]))
 	perRack := pods
-	if variant == "across racks" || strings.HasSuffix(text(job["placement"]), "nodes in each rack") {
+	if variant == "across racks" || strings.HasSuffix(asString(job["placement"]), "nodes in each rack") {
 		perRack = pods / n.racks
 	}
 	var hosts []int
@@ -113,7 +113,7 @@ func (n network) job(job map[string]any, hosts []int) (*scenario.Job, error) {
 		return nil, err
 	}
 	overlap := number(job["overlap"])
-	out := &scenario.Job{ID: text(job["id"]), Submit: seconds(job["submit"]), Steps: int64(number(job["steps"])),
+	out := &scenario.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Steps: int64(number(job["steps"])),
 		Model: &scenario.Model{GradientGB: number(job["allreduce_GB"]), Compute: seconds(job["compute_per_step"]), Overlap: &overlap}}
 	width := len(strconv.Itoa(n.racks*n.nodes - 1))
 	for i, h := range hosts {

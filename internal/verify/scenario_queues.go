@@ -10,7 +10,7 @@ import (
 // convertQueues turns quotas into queues; only the resources that are listed are checked.
 // A cohort is the name all queues share, or an object with quota of its own.
 func (c *scenarioCase) convertQueues(f *scenario.File, policy string) error {
-	shared := text(c.Queues["cohort"])
+	shared := asString(c.Queues["cohort"])
 	if own, ok := c.Queues["cohort"].(map[string]any); ok {
 		shared = "cohort"
 		f.Cohorts = append(f.Cohorts, scenario.Cohort{Name: shared, Quota: quotaOf(own)})
@@ -55,7 +55,7 @@ func convertQueue(name, cohort string, q map[string]any) (*scenario.Queue, error
 		return nil, err
 	}
 	out := &scenario.Queue{Name: name, Cohort: cohort, Quota: quotaOf(q)}
-	if own := text(q["cohort"]); own != "" {
+	if own := asString(q["cohort"]); own != "" {
 		out.Cohort = own
 	}
 	if q["borrowing_limit"] != nil {
@@ -64,8 +64,8 @@ func convertQueue(name, cohort string, q map[string]any) (*scenario.Queue, error
 	if q["lending_limit"] != nil {
 		out.LendingLimit = &scenario.Quota{GPU: milli(q["lending_limit"])}
 	}
-	p := scenario.Preemption{WithinClusterQueue: text(q["withinClusterQueue"]), ReclaimWithinCohort: text(q["reclaimWithinCohort"])}
-	if policy := text(q["borrowWithinCohort"]); policy != "" {
+	p := scenario.Preemption{WithinClusterQueue: asString(q["withinClusterQueue"]), ReclaimWithinCohort: asString(q["reclaimWithinCohort"])}
+	if policy := asString(q["borrowWithinCohort"]); policy != "" {
 		p.BorrowWithinCohort = &scenario.BorrowWithinCohort{Policy: policy}
 	}
 	if p != (scenario.Preemption{}) {

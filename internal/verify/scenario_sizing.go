@@ -18,7 +18,7 @@ import (
 
 // sizes returns the numbers of nodes of a sizing scenario, in order.
 func (c *scenarioCase) sizes() []int {
-	list, ok := strings.CutPrefix(text(c.Cluster["nodes"]), "n = ")
+	list, ok := strings.CutPrefix(asString(c.Cluster["nodes"]), "n = ")
 	if !ok {
 		return nil
 	}
@@ -160,7 +160,7 @@ func measurePoint(p *size.Point, asked map[string]any) (map[string]any, error) {
 // stability checks "stable" or "unstable", which means an offered load above 1.
 func (c *scenarioCase) stability(policy, nodes string, want any) (any, error) {
 	n, err := strconv.Atoi(nodes)
-	stated, _, _ := strings.Cut(text(want), ":")
+	stated, _, _ := strings.Cut(asString(want), ":")
 	if err != nil || stated != "unstable" && stated != "stable" {
 		return nil, cannot("the expectation for n=%s", nodes)
 	}

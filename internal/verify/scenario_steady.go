@@ -24,7 +24,7 @@ func (c *scenarioCase) toleratesErrors() bool { return c.Expect[toleranceKey] !=
 
 // tolerance parses the case's tolerance sentence.
 func (c *scenarioCase) tolerance() (t tolerance, err error) {
-	stated := strings.ReplaceAll(text(c.Expect[toleranceKey]), ",", "")
+	stated := strings.ReplaceAll(asString(c.Expect[toleranceKey]), ",", "")
 	_, err = fmt.Sscanf(stated, "%d standard errors from %d batches of %d consecutive jobs first batch dropped", &t.errors, &t.batches, &t.size)
 	if err != nil || t.errors < 1 || t.batches < 3 || t.size < 1 {
 		return t, cannot("the tolerance %q", stated)
@@ -55,7 +55,7 @@ func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
 		}
 		var values []float64
 		for k := 1; k < t.batches; k++ {
-			values = append(values, of(r.batch(k*t.size, (k+1)*t.size), text(want)))
+			values = append(values, of(r.batch(k*t.size, (k+1)*t.size), asString(want)))
 		}
 		mean, se := stats.MeanError(values)
 		got[key] = estimate{mean, se}

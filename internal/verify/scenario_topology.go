@@ -55,7 +55,7 @@ func convertRacks(f *scenario.File, given any) error {
 			if err != nil {
 				return err
 			}
-			n.Path = []string{text(rack["name"])}
+			n.Path = []string{asString(rack["name"])}
 			f.Cluster.Nodes = append(f.Cluster.Nodes, n)
 		}
 	}
@@ -74,7 +74,7 @@ func (c *scenarioCase) convertGroups(f *scenario.File) error {
 	var pods []pod
 	for _, raw := range superpods {
 		s, _ := raw.(map[string]any)
-		p := pod{text(s["name"]), numbers(s["leaf_groups"])}
+		p := pod{asString(s["name"]), numbers(s["leaf_groups"])}
 		for _, size := range p.sizes {
 			i := slices.Index(left, size)
 			if i < 0 {
@@ -119,7 +119,7 @@ func convertTopology(given any) (*scenario.Topology, error) {
 	if err := onlyKeys("topology", t, "required", "preferred", "unconstrained"); err != nil {
 		return nil, err
 	}
-	return &scenario.Topology{Required: text(t["required"]), Preferred: text(t["preferred"]), Unconstrained: t["unconstrained"] == true}, nil
+	return &scenario.Topology{Required: asString(t["required"]), Preferred: asString(t["preferred"]), Unconstrained: t["unconstrained"] == true}, nil
 }
 
 // separateRuns returns a case for each expectation about a single job on the empty cluster.
@@ -143,7 +143,7 @@ func (c *scenarioCase) separateRuns() []*scenarioCase {
 
 // verdict checks that the only job never fits, and the stated size of the largest domain.
 func verdict(r *caseRun, want any) (any, error) {
-	kind, why, _ := strings.Cut(text(want), " (")
+	kind, why, _ := strings.Cut(asString(want), " (")
 	if kind != "never satisfiable" {
 		return nil, cannot("the verdict %v", want)
 	}

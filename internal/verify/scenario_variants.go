@@ -15,12 +15,12 @@ func (c *scenarioCase) variants() []*scenarioCase {
 		return c.configVariants(list)
 	}
 	for i, job := range c.Jobs {
-		if counts := strings.Split(text(job["pods"]), "|"); len(counts) > 1 {
+		if counts := strings.Split(asString(job["pods"]), "|"); len(counts) > 1 {
 			return c.podVariants(i, counts)
 		}
 	}
 	if len(c.Jobs) == 1 {
-		if where, ok := strings.CutPrefix(text(c.Jobs[0]["template"]), endless); ok {
+		if where, ok := strings.CutPrefix(asString(c.Jobs[0]["template"]), endless); ok {
 			return c.endlessVariants(where)
 		}
 	}

@@ -30,7 +30,7 @@ const (
 const (
 	startDelay  = 1.0
 	termination = 0.5
-	forGood     = scenario.Duration(30 * 24 * time.Hour)
+	forever     = scenario.Duration(30 * 24 * time.Hour)
 )
 
 // convert writes a recorded scenario as a scenario file.
@@ -259,7 +259,7 @@ func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
 	out := &scenario.Job{ID: j.Name, Duration: seconds(j.Duration), Queue: j.Queue, Priority: cmp.Or(j.Priority, j.PodPriority),
 		Startup: new(seconds(startDelay)), Termination: new(seconds(termination)), Completions: j.Completions}
 	if j.Duration == 0 {
-		out.Duration = forGood
+		out.Duration = forever
 	}
 	if j.StartDelay != nil {
 		*out.Startup = seconds(*j.StartDelay)
@@ -312,13 +312,13 @@ func (j *timelineJob) topology() (*scenario.Topology, error) {
 	for key, value := range j.Topology {
 		switch key {
 		case requiredKey:
-			out.Required = level(text(value))
+			out.Required = level(asString(value))
 		case preferredKey:
-			out.Preferred = level(text(value))
+			out.Preferred = level(asString(value))
 		case anywhereKey:
 			out.Unconstrained = value == true || value == "true"
 		case sliceLevelKey:
-			slice.Level = level(text(value))
+			slice.Level = level(asString(value))
 		case sliceSizeKey:
 			if _, err := fmt.Sscan(fmt.Sprint(value), &slice.Size); err != nil {
 				return nil, cannot("the slice size %v", value)

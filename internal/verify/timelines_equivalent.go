@@ -66,7 +66,7 @@ func firstSeen(class []string, list any) (out []string) {
 		}
 	}
 	for _, e := range entries {
-		name, _, _ := strings.Cut(text(e), ":")
+		name, _, _ := strings.Cut(asString(e), ":")
 		take(name)
 	}
 	for _, name := range class {

@@ -144,7 +144,7 @@ func (d *derivedJob) pods(j *watch.Job) error {
 		j.Created = append(j.Created, e)
 	}
 	for _, p := range d.Placements {
-		e, err := podEvent(p[0], p[1], text(p[2]))
+		e, err := podEvent(p[0], p[1], asString(p[2]))
 		if err != nil {
 			return err
 		}
@@ -158,7 +158,7 @@ func (d *derivedJob) pods(j *watch.Job) error {
 
 // podEvent reads a pod by its name, which ends with its rank.
 func podEvent(at, pod any, node string) (watch.PodEvent, error) {
-	name := text(pod)
+	name := asString(pod)
 	rank, err := strconv.ParseInt(name[strings.LastIndexByte(name, '-')+1:], 10, 32)
 	if err != nil {
 		return watch.PodEvent{}, fmt.Errorf("a pod %v: expected a name that ends with its rank", pod)

@@ -103,7 +103,7 @@ func shapeOf(jobs map[string]any, names []string) (shape string, sum float64) {
 		list, _ := jobs[name].([]any)
 		for _, pair := range list {
 			if p, _ := pair.([]any); len(p) == 2 {
-				on[text(p[0])] += number(p[1])
+				on[asString(p[0])] += number(p[1])
 				sum += number(p[1])
 			}
 		}

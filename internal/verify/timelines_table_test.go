@@ -74,7 +74,7 @@ func runLengths(list []any) (names []string) {
 		for n < len(list) && list[n] == list[i] {
 			n++
 		}
-		name := text(list[i])
+		name := asString(list[i])
 		if n > i+1 {
 			name += fmt.Sprintf(" (%d times)", n-i)
 		}
@@ -107,7 +107,7 @@ func (c *timelineCase) ends() string {
 	jobs := map[string][]string{}
 	var order []string
 	for _, j := range c.scenario.Jobs {
-		s := text(states[j.Name])
+		s := asString(states[j.Name])
 		if !slices.Contains(order, s) {
 			order = append(order, s)
 		}

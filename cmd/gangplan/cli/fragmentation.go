@@ -66,7 +66,7 @@ func (f *fragmentationFlags) run(cmd *cobra.Command) error {
 		}
 	}
 	c := curves{title: file.Title()}
-	if c.simulated, err = study.Play(cmd.Context(), f.data); err != nil {
+	if c.simulated, err = study.Run(cmd.Context(), f.data); err != nil {
 		return err
 	}
 	if c.published, err = verify.PublishedFGD(study); err != nil {

@@ -102,7 +102,7 @@ func TestWatchScript(t *testing.T) {
 		t.Errorf("exit code %d, %v: %s%s", code, err, &out, &errOut)
 	}
 	// Old objects use their own whole-second timestamps, not the time of receipt.
-	if len(v.Notes) != 1 || !strings.Contains(v.Notes[0], "2 of 2 jobs had been there for a while") {
+	if len(v.Notes) != 1 || !strings.Contains(v.Notes[0], "2 of 2 jobs predate the watch") {
 		t.Errorf("notes %q", v.Notes)
 	}
 }
