@@ -90,6 +90,8 @@ func readingNotes(runs []Run) []string {
 		if held, _ := r.Metrics.Get("gpus.held"); held > 0 && r.Window == sim.WindowOwn.String() {
 			notes = append(notes, r.Policy+" ends at "+tabular.Duration(r.EndSeconds)+" with GPUs still held by incomplete gangs ("+
 				tabular.Decimal(held)+"); the time after that is not counted")
+		} else if length, ok := r.Metrics.Get("window.seconds"); ok && length == 0 && r.EndSeconds > 0 {
+			notes = append(notes, r.Policy+" ends at "+tabular.Duration(r.EndSeconds)+", so its window is empty")
 		}
 		_, slowdown := r.Metrics.Get("allreduce_slowdown.mean")
 		_, start := r.Metrics.Get("wait.mean_seconds")

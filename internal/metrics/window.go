@@ -84,5 +84,8 @@ func Period(runs ...Values) string {
 		return strings.Join(periods, "")
 	}
 	ends := slices.Compact([]string{tabular.Duration(slices.Min(lengths)), tabular.Duration(slices.Max(lengths))})
+	if len(ends) == 1 {
+		ends[0] = "about " + ends[0]
+	}
 	return "differs by run, " + strings.Join(ends, " to ") + " long"
 }

@@ -180,7 +180,7 @@ func utilisationTitle(runs []Run) string {
 	var entries []titleValue
 	for _, r := range runs {
 		if u, ok := r.Summary.WindowMetrics().Get("window.utilisation"); ok {
-			entries = append(entries, titleValue{r.Label, percent(u), -u})
+			entries = append(entries, titleValue{r.titleLabel(), percent(u), -u})
 		}
 	}
 	if len(entries) == 0 {

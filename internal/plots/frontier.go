@@ -19,6 +19,9 @@ const month = 30 * 24
 type candidate struct {
 	seriesName    string
 	gpus, cost, y float64
+	neverFit      float64 // jobs, averaged over the seeds
+	caveat        string
+	excluded      bool // another size of the series fits more jobs
 }
 
 // frontier draws a metric against cluster size or cost, per policy.
@@ -50,6 +53,9 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 	}
 	p.Y = metricAxis(t.metric, values)
 	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.caption(false) + notDrawn(never)
+	if slices.ContainsFunc(candidates, func(c candidate) bool { return c.excluded }) {
+		caption += " A size has no ring if jobs never fit there that fit another size."
+	}
 	return &figure.Chart{Title: t.frontierTitle(candidates), Panels: []figure.Panel{p}, Caption: caption}, nil
 }
 
@@ -107,8 +113,13 @@ func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.
 	for _, place := range places {
 		over.observe(groups[place])
 		if median, _, ok := t.median(groups[place]); ok {
-			some = append(some, candidate{seriesName: name, gpus: size(groups[place][0]), y: median})
+			runs := metricsOf(groups[place])
+			some = append(some, candidate{seriesName: name, gpus: size(groups[place][0]), y: median,
+				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...)})
 		}
+	}
+	for i := range some {
+		some[i].excluded = slices.ContainsFunc(some, func(o candidate) bool { return o.neverFit < some[i].neverFit })
 	}
 	return some
 }
@@ -161,11 +172,11 @@ func (t *table) valuesOn(c *sweep.Cell, axes []int) (values []int) {
 	return values
 }
 
-// dominated reports whether o is infinite or Pareto-dominated in cost and value.
+// dominated reports whether o is excluded, infinite or Pareto-dominated in cost and value.
 func dominated(o candidate, all []candidate) bool {
 	return slices.ContainsFunc(all, func(a candidate) bool {
-		return a.cost <= o.cost && a.y <= o.y && (a.cost < o.cost || a.y < o.y)
-	}) || math.IsInf(o.y, 1)
+		return !a.excluded && a.cost <= o.cost && a.y <= o.y && (a.cost < o.cost || a.y < o.y)
+	}) || o.excluded || math.IsInf(o.y, 1)
 }
 
 // frontierTitle states both ends of the frontier.
@@ -182,7 +193,7 @@ func (t *table) frontierTitle(candidates []candidate) string {
 	}
 	first, last := on[0], on[len(on)-1]
 	describe := func(o candidate) string {
-		return formatValue(t.metric, o.y) + " with " + under(gpus(o.gpus), o.seriesName)
+		return formatValue(t.metric, o.y) + " with " + under(gpus(o.gpus), o.seriesName) + o.caveat
 	}
 	if first == last {
 		return upper(title(t.metric)) + ": " + describe(first) + ", and no cluster is better"

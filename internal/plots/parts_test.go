@@ -394,9 +394,9 @@ func TestTitlesOfFrontiers(t *testing.T) {
 		candidates []candidate
 		want       string
 	}{
-		{[]candidate{{"gang", 8, 8, inf}, {"gang", 16, 16, inf}}, "Wait, p95: never, at every size"},
-		{[]candidate{{"gang", 8, 8, 60}, {"gang", 16, 16, 60}}, "Wait, p95: 1m with 8 GPUs under gang, and no cluster is better"},
-		{[]candidate{{"gang", 16, 16, 60}, {"per-pod", 8, 8, 600}, {"gang", 8, 8, inf}}, "Wait, p95: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
+		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: inf}, {seriesName: "gang", gpus: 16, cost: 16, y: inf}}, "Wait, p95: never, at every size"},
+		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: 60}, {seriesName: "gang", gpus: 16, cost: 16, y: 60}}, "Wait, p95: 1m with 8 GPUs under gang, and no cluster is better"},
+		{[]candidate{{seriesName: "gang", gpus: 16, cost: 16, y: 60}, {seriesName: "per-pod", gpus: 8, cost: 8, y: 600}, {seriesName: "gang", gpus: 8, cost: 8, y: inf}}, "Wait, p95: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
 	} {
 		wantText(t, "title", tb.frontierTitle(c.candidates), c.want)
 	}
@@ -404,7 +404,7 @@ func TestTitlesOfFrontiers(t *testing.T) {
 		var all []candidate
 		for range rapid.IntRange(1, 12).Draw(t, "offers") {
 			cost := float64(rapid.IntRange(1, 5).Draw(t, "cost"))
-			all = append(all, candidate{"x", cost, cost, float64(rapid.IntRange(0, 5).Draw(t, "wait"))})
+			all = append(all, candidate{seriesName: "x", gpus: cost, cost: cost, y: float64(rapid.IntRange(0, 5).Draw(t, "wait"))})
 		}
 		for _, a := range all {
 			beaten := slices.ContainsFunc(all, func(b candidate) bool { return b.cost <= a.cost && b.y <= a.y && b != a })

@@ -158,7 +158,13 @@ func TestFrontier(t *testing.T) {
 // A point that costs more and is no better is not on the frontier.
 func TestDominated(t *testing.T) {
 	inf := math.Inf(1)
-	all := []candidate{{"a", 1, 1, 10}, {"a", 2, 2, 5}, {"b", 2, 2, 6}, {"b", 3, 3, 5}, {"c", 2, 2, 5}, {"d", 4, 4, inf}, {"d", 0, 0, inf}}
+	all := []candidate{{seriesName: "a", gpus: 1, cost: 1, y: 10},
+		{seriesName: "a", gpus: 2, cost: 2, y: 5},
+		{seriesName: "b", gpus: 2, cost: 2, y: 6},
+		{seriesName: "b", gpus: 3, cost: 3, y: 5},
+		{seriesName: "c", gpus: 2, cost: 2, y: 5},
+		{seriesName: "d", gpus: 4, cost: 4, y: inf},
+		{seriesName: "d", gpus: 0, cost: 0, y: inf}}
 	var on []bool
 	for _, o := range all {
 		on = append(on, !dominated(o, all))

@@ -1,6 +1,10 @@
 package scenario
 
-import "github.com/gangplan/gangplan/sim"
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+)
 
 // Measurement is the measurement window: a rule, or the times from and to.
 type Measurement struct {
@@ -33,5 +37,7 @@ func (r *resolver) resolveWindow() {
 		r.fail(at("window", "to"), "%s: the run stops at until, %s: end the window earlier or raise until", w.To, r.Until)
 	case r.Until != 0 && from >= r.Until:
 		r.fail(at("window", "from"), "%s: the run stops at until, %s: start the window earlier or raise until", from, r.Until)
+	case r.Until == 0 && w.To != 0 && slices.ContainsFunc(r.Events, func(e Event) bool { return e.Node != "" }):
+		r.warn("window: node events after a run's own end are not counted; set until: %s to count them", w.To)
 	}
 }

@@ -45,7 +45,7 @@ func bound(a *plot.Axis, want Axis, e extent) {
 // padded adds headroom, so that no line touches the edge.
 func padded(e extent) (from, to float64) {
 	from, to = e.min, e.max
-	if from > 0 && (from < to/2 || from == to) {
+	if from > 0 && (from < to/2 || to-from < to/100) { // ticks could not tell such close values apart
 		from = 0
 	}
 	if from == to {

@@ -171,8 +171,6 @@ var (
 	savedFile = regexp.MustCompile("as `(\\w+\\.\\w+)`.*\n\n```[a-z]+\n([^`]*)```")
 )
 
-
-
 func write(t *testing.T, name, text string) {
 	t.Helper()
 	if text == "" {

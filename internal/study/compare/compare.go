@@ -148,6 +148,7 @@ func (c *Comparison) add(g *group, explicit bool) error {
 	for i := range out.Rows {
 		c.Threshold.apply(&out.Rows[i])
 	}
+	c.discountUnfinished(&out)
 	c.applyWindow(&out, explicit)
 	c.Groups = append(c.Groups, out)
 	return nil

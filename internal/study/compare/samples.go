@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/report"
 )
@@ -78,7 +79,11 @@ func numbers(runs []report.Values, metric string) (all []float64, known bool) {
 func (v *values) undefined(m *report.Metric) bool {
 	return slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
 		_, ok := vs.Get(m.Name)
-		return !ok && !m.Infinite(vs)
+		// The mean wait of a run that starts no job is infinite, as its quantiles are.
+		if median, known := report.LookupMetric(strings.Replace(m.Name, ".mean", ".p50", 1)); known {
+			return !ok && !median.Infinite(vs)
+		}
+		return !ok
 	})
 }
 

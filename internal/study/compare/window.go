@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -71,4 +72,20 @@ func (g *Group) periods() []string {
 		out = append(out, "utilisation and gpu_hours.* count from 0s to the later end of the runs compared.")
 	}
 	return out
+}
+
+// discountUnfinished withdraws a verdict that one side earns by stopping early: a run that
+// deadlocks has a short makespan, and may be fully utilised in its own short window.
+func (c *Comparison) discountUnfinished(g *Group) {
+	a, _ := numbers(g.values.a, "jobs.unfinished")
+	b, _ := numbers(g.values.b, "jobs.unfinished")
+	more := stats.Median(b) - stats.Median(a)
+	for i := range g.Rows {
+		r := &g.Rows[i]
+		endsWithRun := r.Metric == "makespan_seconds" || r.Metric == "window.utilisation" && g.values.windowsDiffer()
+		if endsWithRun && (r.Verdict == Better && more > 0 || r.Verdict == Worse && more < 0) {
+			r.Verdict = Changed
+			c.note("work-differs", "%s%s favours the side that leaves more jobs unfinished, so it is not judged", r.Metric, g.where())
+		}
+	}
 }

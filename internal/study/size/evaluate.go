@@ -30,6 +30,7 @@ type Seed struct {
 	demand   demand
 	each     []bool // whether each target holds
 	neverFit []int  // positions of the jobs that never fit, ascending
+	cutShort bool   // a target was met only by a window that is cut short
 	arrived  int    // jobs submitted before the run ended
 }
 
@@ -144,9 +145,18 @@ func (q *Question) measure(r *sim.Result) Seed {
 	out.measureUndone(r)
 	for _, t := range q.Targets {
 		holds := t.Meets(run.Metrics)
+		if holds && strings.HasPrefix(t.Metric, "window.") && windowCutShort(r, run.Metrics) {
+			holds, out.cutShort = false, true
+		}
 		out.Met, out.each = out.Met && holds, append(out.each, holds)
 	}
 	return out
+}
+
+// windowCutShort reports whether the window is empty, or ends with a deadlock and so omits its cost.
+func windowCutShort(r *sim.Result, metrics report.Values) bool {
+	held, _ := metrics.Get("gpus.held")
+	return r.Window.From == r.Window.To || r.Window.To == r.End && r.Config.Until == 0 && held > 0
 }
 
 // demandOf sums the requests of submitted jobs, except carried ones.

@@ -101,6 +101,11 @@ func (f *PolicyResult) undoneSentences() []string {
 		out = append(out, fmt.Sprintf("At %s the targets hold, but %s can never fit; "+
 			"--allow-never-fits accepts that.", label(f.Curve[i].Values), f.Curve[i].Undone.NeverFits.text()))
 	}
+	cutShort := func(p Point) bool { return slices.ContainsFunc(p.Seeds, func(s Seed) bool { return s.cutShort }) }
+	if i := slices.IndexFunc(f.Curve, cutShort); i >= 0 {
+		out = append(out, fmt.Sprintf("At %s the window is empty or ends in a deadlock, so it meets no window "+
+			"target; set until, or window with from and to.", label(f.Curve[i].Values)))
+	}
 	p := &f.Curve[at]
 	text := p.Undone.Unfinished.text()
 	if p.Undone.Unfinished.Jobs == 0 {

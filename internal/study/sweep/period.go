@@ -50,13 +50,17 @@ func (s *Sweep) ExtensionNote(name string) string {
 
 // leadWithWindow puts the windowed form of every extended metric first, and notes the periods.
 func (s *Sweep) leadWithWindow(shown []string) (metrics, notes []string) {
+	_, stored := s.Cells[0].Metrics.Get("window.seconds")
+	if !stored {
+		notes = append(notes, "the sweep was stored without window.* metrics: run it again to get them")
+	}
 	for _, name := range shown {
 		note := s.ExtensionNote(name)
 		if note == "" {
 			continue
 		}
 		notes = append(notes, note)
-		if windowed, _ := inWindow(name); !slices.Contains(shown, windowed) {
+		if windowed, _ := inWindow(name); stored && !slices.Contains(shown, windowed) {
 			metrics = append(metrics, windowed)
 		}
 	}
