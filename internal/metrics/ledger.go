@@ -3,6 +3,7 @@ package metrics
 import (
 	"math/big"
 	"math/bits"
+	"slices"
 
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -20,11 +21,19 @@ type LedgerTotals struct {
 
 	finalRates []ledger.Rates // milli-GPU in each account at the end, per GPU model
 	reserved   int64          // milli-GPU of unused reserved quota at the end
+	livelock   bool           // see endsInLivelock
+}
+
+// endsInLivelock reports whether a livelock, and not `until`, may have ended a run while jobs were
+// running. Such jobs would go on losing their progress.
+func endsInLivelock(r *sim.Result) bool {
+	return slices.ContainsFunc(r.Findings, func(f sim.Finding) bool { return f.Kind == sim.Livelock }) &&
+		r.Config != nil && r.Config.Until == 0
 }
 
 // NewLedgerTotals copies the accounts of a run at its own end.
 func NewLedgerTotals(r *sim.Result) *LedgerTotals {
-	b := &LedgerTotals{End: r.End, Reserved: r.Reserved, reserved: r.ReservedRate}
+	b := &LedgerTotals{End: r.End, Reserved: r.Reserved, reserved: r.ReservedRate, livelock: endsInLivelock(r)}
 	if r.Books == nil {
 		return b
 	}
@@ -39,7 +48,7 @@ func NewLedgerTotals(r *sim.Result) *LedgerTotals {
 }
 
 // ExtendTo extends the totals to a later end, in ns. Every account keeps its final rate, except
-// that terminating pods count as gone. It panics if jobs are still running, because their time is
+// that terminating pods count as gone. It panics if `until` stopped running jobs, whose time is
 // in no account yet: compared runs must share their `until`.
 func (b *LedgerTotals) ExtendTo(end int64) {
 	dt := uint64(end - b.End)
@@ -49,7 +58,7 @@ func (b *LedgerTotals) ExtendTo(end int64) {
 		return
 	}
 	for m := range b.Sums {
-		if b.finalRates[m][ledger.Running] != 0 {
+		if b.finalRates[m][ledger.Running] != 0 && !b.livelock {
 			panic("metrics: cannot extend a ledger while jobs are running")
 		}
 		rates := b.finalRates[m].AfterEnd()

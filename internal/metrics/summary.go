@@ -20,7 +20,7 @@ func (s *Summary) Extended(endNanos int64) (Values, error) {
 		return nil, fmt.Errorf("the run ends at %d ns and cannot be extended to the earlier %d ns", s.EndNanos, endNanos)
 	}
 	for _, m := range s.Models {
-		if m.Running != 0 && endNanos > s.EndNanos {
+		if m.Running != 0 && !s.Livelock && endNanos > s.EndNanos {
 			return nil, fmt.Errorf("jobs are still running at its end, %d ns: it cannot be extended to %d ns", s.EndNanos, endNanos)
 		}
 	}
@@ -47,7 +47,7 @@ func (m *Metric) growsWithEnd() bool {
 }
 
 func (s *Summary) ledgerTotals() (*LedgerTotals, error) {
-	b := &LedgerTotals{End: s.EndNanos, reserved: s.Taken}
+	b := &LedgerTotals{End: s.EndNanos, reserved: s.Taken, livelock: s.Livelock}
 	if unfinished, ok := s.Metrics.Get("jobs.unfinished"); ok && unfinished == 0 && s.Window == "" {
 		b.reserved = 0 // a summary without a window counts the quota of the job that finished last
 	}
@@ -96,6 +96,7 @@ type Summary struct {
 	Taken    int64         `json:"quota_reserved_unused_milli_gpu"` // unused reserved quota at the end
 	Models   []ModelTotals `json:"gpu_models"`
 
+	Livelock      bool           `json:"livelock_without_until,omitempty"` // extension counts running GPUs as lost
 	Fragmentation *Fragmentation `json:"fragmentation,omitempty"`
 	Waiting       []Waiting      `json:"waiting,omitempty"`
 }
@@ -116,7 +117,7 @@ type AccountTotals struct {
 
 // NewSummary measures a run and records its exact ledger totals.
 func NewSummary(label string, r *sim.Result) *Summary {
-	s := &Summary{Run: NewRun(label, r, nil), EndNanos: r.End, AtRisk: formatUint128(r.AtRisk),
+	s := &Summary{Run: NewRun(label, r, nil), EndNanos: r.End, Livelock: endsInLivelock(r), AtRisk: formatUint128(r.AtRisk),
 		Reserved: formatUint128(r.Reserved), Taken: r.ReservedRate, Models: make([]ModelTotals, r.Books.Models()), Fragmentation: newFragmentation(r), Waiting: newWaiting(r)}
 	for m := range s.Models {
 		rates := r.Books.Rates(m)
