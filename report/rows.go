@@ -381,6 +381,7 @@ func waitOfSize(vs Values, class string) (float64, bool) {
 func windowRows() []row {
 	return []row{
 		named("period", "window.seconds", func(_ *tableStyle, _ float64, _ bool, vs Values) string { return metrics.Period(vs) }),
+		named("deadlocks", "verdicts.deadlock", writeCount).onlyIfAny(), // a deadlock can end the window early
 		named("utilisation", "window.utilisation", writeUtilisation),
 		named("idle GPU-hours", "window.idle_gpu_hours", writeHours),
 		named("wasted GPU-hours", "window.wasted_gpu_hours", writeHours),

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/gangplan/gangplan/policies"
-	stages "github.com/gangplan/gangplan/policies/stage"
+	stages "github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/quota"

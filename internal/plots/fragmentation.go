@@ -118,7 +118,7 @@ func levelsChart(all []series, levels []string, label string) *figure.Chart {
 	}
 	unusable.Lines = append(unusable.Lines, figure.Line{Name: "by a typical pod (FGD)", Points: find(all, "fgd", ""), Style: len(levels) + 1})
 	unusable.Stack = areaOf("total free", find(all, "free", ""))
-	c := &figure.Chart{Panels: []figure.Panel{largest, unusable}, Caption: label + ". " + sampledCaption}
+	c := &figure.Chart{Panels: []figure.Panel{largest, unusable}, Caption: "Policy " + label + ". " + sampledCaption}
 	level := levels[max(0, len(levels)-2)]
 	c.Title = fmt.Sprintf("Of %s free GPUs on average, %s are in a %s that fits no waiting gang; the largest gang that would fit into one has %s",
 		number(math.Round(mean(find(all, "free", "")))), number(math.Round(mean(find(all, "unusable", level)))), level, gpus(math.Round(mean(find(all, "largest_gang", level)))))

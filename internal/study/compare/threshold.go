@@ -81,7 +81,7 @@ func (c *Comparison) unjudged(g *Group) []string {
 		}
 	}
 	if len(single) > 0 {
-		out = append(out, fmt.Sprintf("With this seed%s %s takes %s; a verdict needs more seeds.",
+		out = append(out, fmt.Sprintf("With this seed%s %s takes %s; testing that needs more seeds.",
 			g.where(), c.B.Name, strings.Join(single, ", ")))
 	}
 	if small := named(g.Rows, Negligible); len(small) > 0 {

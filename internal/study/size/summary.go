@@ -83,7 +83,7 @@ func (f *PolicyResult) levelText(l *Level) string {
 	if l.Plateau != nil {
 		parts = append(parts, fmt.Sprintf("from %s on it stays %s", label(l.Plateau), last.text(l.Metric)))
 	} else {
-		parts = append(parts, fmt.Sprintf("it changes up to the last value, %s", label(last.Values)))
+		parts = append(parts, fmt.Sprintf("it still changes at the last value, %s", label(last.Values)))
 	}
 	return l.Metric + ": " + strings.Join(parts, "; ") + "."
 }
@@ -161,5 +161,5 @@ func (f *PolicyResult) coverage(q *Question) string {
 	case n == len(q.Values):
 		return fmt.Sprintf("all %d values", n)
 	}
-	return fmt.Sprintf("%d of %d values: %d evenly, then by bisection, and around the answer", n, len(q.Values), scanPoints)
+	return fmt.Sprintf("%d of %d values: %d evenly spaced, then by bisection and beside any answer", n, len(q.Values), scanPoints)
 }
