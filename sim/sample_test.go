@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/gangplan/gangplan/policies"
-	stages "github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -185,10 +185,10 @@ func TestFragmentMatchesStudy(t *testing.T) {
 			cfg.Jobs = append(cfg.Jobs, j)
 		}
 		workloads.Sort(cfg.Jobs)
-		var typical []stages.Typical
+		var typical []plugins.Typical
 		for k, n := range kinds { // TypicalOf sorts them
 			ask, _ := devices.NewAsk(k[0])
-			typical = append(typical, stages.Typical{Guest: stages.Guest{CPU: k[1], Ask: ask}, Count: n})
+			typical = append(typical, plugins.Typical{Guest: plugins.PodInfo{CPU: k[1], Ask: ask}, Count: n})
 		}
 		d, _ := policies.Lookup("per-pod")
 		policy := d.New(map[string]string{"profile": "best-fit"})
@@ -199,9 +199,9 @@ func TestFragmentMatchesStudy(t *testing.T) {
 			rt.Fatal(err)
 		}
 		got := e.Run().Last.Fragment
-		want, measure := 0.0, stages.NewFragments(typical)
+		want, measure := 0.0, plugins.NewFragments(typical)
 		for n := range cfg.Cluster.Nodes {
-			want += measure.Amount(&stages.Site{CPU: look.view.Free(sim.Physical)[n][topology.CPU], GPUs: look.view.GPUs()[n]})
+			want += measure.Amount(&plugins.NodeInfo{CPU: look.view.Free(sim.Physical)[n][topology.CPU], GPUs: look.view.GPUs()[n]})
 		}
 		if float64(got) < want-1e-6 || float64(got) > want+1+1e-6 {
 			rt.Fatalf("%d, the study has %g", got, want)
