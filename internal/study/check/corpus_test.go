@@ -35,7 +35,7 @@ func TestOwnCorpus(t *testing.T) {
 			covered = append(covered, p.Policy)
 		}
 		jobs = max(jobs, len(e.scenario.Config.Jobs))
-		if text := get(t, own, e.name+scenarioSuffix); !strings.HasPrefix(text, "# Guards ") {
+		if text := get(t, own, e.name+scenarioSuffix); !strings.HasPrefix(text, "# Covers ") {
 			t.Errorf("%s does not say what it guards", e.name)
 		}
 	}

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/metrics"
 	"github.com/gangplan/gangplan/internal/tabular"
@@ -51,7 +52,7 @@ func (s *Sweep) ExtensionNote(name string) string {
 // leadWithWindow puts the windowed form of every extended metric first, and notes the periods.
 func (s *Sweep) leadWithWindow(shown []string) (metrics, notes []string) {
 	_, stored := s.Cells[0].Metrics.Get("window.seconds")
-	if !stored {
+	if !stored && slices.ContainsFunc(shown, func(name string) bool { return strings.HasPrefix(name, "window.") }) {
 		notes = append(notes, "the sweep was stored without window.* metrics: run it again to get them")
 	}
 	for _, name := range shown {
