@@ -18,7 +18,7 @@ const interruptGrace = time.Second
 // contexts, so after the grace period the process exits as soon as it is not writing files.
 func interruptible() (context.Context, context.CancelFunc) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, func() {
+	disarm := context.AfterFunc(ctx, func() {
 		for range time.Tick(interruptGrace) {
 			staging.IfIdle(func() {
 				fmt.Fprintln(os.Stderr, "\ngangplan: interrupted")
@@ -26,5 +26,8 @@ func interruptible() (context.Context, context.CancelFunc) {
 			})
 		}
 	})
-	return ctx, stop
+	return ctx, func() {
+		disarm() // stop cancels ctx too, which must not end a process that outlives the command
+		stop()
+	}
 }
