@@ -35,6 +35,10 @@ func (v View) PodSets() int { return len(v.e.sets) }
 // Job returns a job as the trace describes it.
 func (v View) Job(j int32) *workloads.Job { return &v.e.cfg.Jobs[j] }
 
+// Template returns what a job shares with similar jobs: all fields but ID, Row, Submit, Duration
+// and RecordedWait, which are unspecified. Unlike Job it is cheap for a job that is not live.
+func (v View) Template(j int32) *workloads.Job { return &v.e.cfg.Jobs[j] }
+
 // State returns a job's phase.
 func (v View) State(j int32) JobState { return v.e.jobs[j].state }
 

@@ -10,6 +10,7 @@ const module = "github.com/gangplan/gangplan"
 var allowedImports = map[string][]string{
 	"internal/text":         {},
 	"internal/uint128":      {},
+	"internal/slots":        {},
 	"internal/suggest":      {},
 	"internal/notice":       {},
 	"internal/limits":       {},
@@ -65,7 +66,7 @@ var allowedImports = map[string][]string{
 }
 
 // utilities may be imported by every package, and import nothing of the project themselves.
-var utilities = []string{"internal/text", "internal/uint128", "internal/suggest", "internal/notice"}
+var utilities = []string{"internal/text", "internal/uint128", "internal/suggest", "internal/notice", "internal/slots"}
 
 // output is the packages that measure, print and store results.
 var output = []string{"report", "internal/metrics", "internal/tabular", "internal/rundir", "internal/gate", "internal/columnar", "internal/staging"}
