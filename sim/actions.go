@@ -54,7 +54,7 @@ func (e *Engine) countAction(a *Action, by int) {
 func (e *Engine) act(a *Action) {
 	node := a.Node
 	if node < 0 && a.Job >= 0 && a.Rank >= 0 {
-		node = e.pods[e.jobs[a.Job].podBase+a.Rank].node
+		node = e.pods.At(e.jobs[a.Job].podBase + a.Rank).node
 	}
 	switch a.Do {
 	case DoDeletePod, DoFailPod:
@@ -96,8 +96,8 @@ func (e *Engine) endPods(a *Action) {
 	}
 	lost := e.buf.lost[:0]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		bound := e.pods[p].state == PodStarting || e.pods[p].state == PodReady
-		if bound && (p == jb.podBase+a.Rank || a.Rank == workloads.AllPods && e.pods[p].node == a.Node) {
+		bound := e.pods.At(p).state == PodStarting || e.pods.At(p).state == PodReady
+		if bound && (p == jb.podBase+a.Rank || a.Rank == workloads.AllPods && e.pods.At(p).node == a.Node) {
 			lost = append(lost, p)
 		}
 	}

@@ -85,10 +85,10 @@ func (e *Engine) setBottlenecks(j int32, idle, now Bottleneck) {
 // settleBottlenecks attributes a stretch to its bottlenecks. A nanosecond of contention that was
 // carried over belongs to the last contended link.
 func (e *Engine) settleBottlenecks(j int32, p *part, kept bool) {
-	if e.network.bounds == nil {
+	b := e.jobs[j].bounds
+	if b == nil {
 		return
 	}
-	b := &e.network.bounds[j]
 	b.Ran[p.bottleneck].AddProduct(uint64(p.Milli), uint64(p.Wall))
 	if !kept {
 		return

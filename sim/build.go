@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/order"
@@ -14,12 +15,12 @@ import (
 )
 
 func newClusterState(cfg *Config, policy *Policy) (*clusterState, error) {
-	if len(cfg.Jobs) > 0 && len(cfg.Queues) == 0 {
+	if cfg.NumJobs() > 0 && len(cfg.Queues) == 0 {
 		return nil, fmt.Errorf("there are jobs but no queue")
 	}
-	for j := 1; j < len(cfg.Jobs); j++ {
-		if cfg.Jobs[j].Submit < cfg.Jobs[j-1].Submit {
-			return nil, fmt.Errorf("job %q is submitted before the one it follows: jobs must be sorted by submission", cfg.Jobs[j].ID)
+	for j := 1; j < cfg.NumJobs(); j++ {
+		if cfg.submit(j) < cfg.submit(j-1) {
+			return nil, fmt.Errorf("job %q is submitted before the one it follows: jobs must be sorted by submission", cfg.Job(j).ID)
 		}
 	}
 	w := &clusterState{cfg: cfg, quota: quota.NewTree(cfg.Queues, cfg.Cohorts), shapes: map[shapeKey]capacity.Shape{},
@@ -62,37 +63,58 @@ func (w *clusterState) buildJobs() error {
 	if err != nil {
 		return err
 	}
-	w.jobs = make([]job, len(w.cfg.Jobs))
-	w.slots = jobSlots{dormant: newJobState(), rows: make([]JobRow, len(w.jobs))}
+	w.jobs = make([]job, w.cfg.NumJobs())
+	w.slots = jobSlots{dormant: newJobState(), rows: &rowLog{at: make([]rowPlace, len(w.jobs)), messages: map[int]string{}}}
 	templates := map[templateKey]*setState{}
 	var pods, sets int32
-	for i := range w.cfg.Jobs {
-		pods += w.cfg.Jobs[i].Pods()
-		sets += int32(len(w.cfg.Jobs[i].PodSets))
+	for spec := range w.cfg.Templates() {
+		sets += int32(len(spec.PodSets))
 	}
 	images := map[string]int32{}
 	w.imageOf = make([]int32, len(w.jobs))
-	w.pods, w.sets = make([]pod, 0, pods), make([]set, 0, sets)
+	w.sets = make([]set, 0, sets)
 	nodeIndex := w.nodeNames()
-	for i := range w.cfg.Jobs {
-		spec := &w.cfg.Jobs[i]
+	firstWith := map[*workloads.Job]int32{}
+	for i := range w.jobs {
+		spec := w.cfg.Template(i)
+		if like, ok := firstWith[spec]; ok {
+			pods += w.buildLike(int32(i), like, pods)
+			continue
+		} else if w.cfg.Source != nil && len(firstWith) < maxTemplates {
+			firstWith[spec] = int32(i)
+		}
 		at, ok := queues[spec.Queue]
 		if !ok && spec.Queue != "" {
-			return fmt.Errorf("job %q: queue %q does not exist", spec.ID, spec.Queue)
+			return fmt.Errorf("job %q: queue %q does not exist", w.cfg.Job(i).ID, spec.Queue)
 		}
 		if _, ok := images[spec.Image]; !ok {
 			images[spec.Image] = int32(len(images))
 		}
 		w.imageOf[i] = images[spec.Image]
-		w.jobs[i] = job{queue: at.queue, local: at.local, podBase: int32(len(w.pods)), setBase: int32(len(w.sets)), sets: int32(len(spec.PodSets)),
+		w.jobs[i] = job{queue: at.queue, local: at.local, podBase: pods, setBase: int32(len(w.sets)), sets: int32(len(spec.PodSets)),
 			jobState: &w.slots.dormant}
 		if err := w.buildSets(int32(i), nodeIndex, templates); err != nil {
 			return err
 		}
-		w.jobs[i].slots = int32(len(w.pods)) - w.jobs[i].podBase
+		pods += w.jobs[i].slots
 	}
+	w.pods = slots.New[pod](int(pods))
+	*w.pods.Absent() = absentPod
 	w.nodes.imageNodes = make([]holders, len(images))
 	return nil
+}
+
+// buildLike copies an earlier job with the same template, and returns the number of its pods.
+func (w *clusterState) buildLike(j, earlier, podBase int32) int32 {
+	jb := w.jobs[earlier]
+	sets := w.sets[jb.setBase:][:jb.sets]
+	jb.podBase, jb.setBase = podBase, int32(len(w.sets))
+	for _, s := range sets {
+		s.job = j
+		w.sets = append(w.sets, s)
+	}
+	w.jobs[j], w.imageOf[j] = jb, w.imageOf[earlier]
+	return jb.slots
 }
 
 // queueName resolves a name to a ClusterQueue and, optionally, one of its LocalQueues.
@@ -136,15 +158,15 @@ type templateKey struct {
 const maxTemplates = 1 << 14
 
 func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32, templates map[templateKey]*setState) error {
-	spec := &w.cfg.Jobs[j]
+	spec := w.template(j)
 	if spec.HasRoles() {
-		if err := workloads.Validate(spec); err != nil {
-			return fmt.Errorf("job %q: %w", spec.ID, err)
+		if err := workloads.Validate(w.whole(j)); err != nil {
+			return fmt.Errorf("job %q: %w", w.whole(j).ID, err)
 		}
 	}
 	for k := range spec.PodSets {
 		key := templateKey{&spec.PodSets[k], w.jobs[j].queue}
-		s := set{setState: templates[key], job: j, first: int32(len(w.pods)) - w.jobs[j].podBase}
+		s := set{setState: templates[key], job: j, first: w.jobs[j].slots}
 		if s.setState == nil {
 			if err := w.buildTemplate(&s, key, nodeIndex); err != nil {
 				return err
@@ -154,16 +176,14 @@ func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32, templates 
 			}
 			templates[key] = s.setState
 		}
-		for range s.count {
-			w.pods = append(w.pods, pod{job: j, set: int32(len(w.sets)), node: -1, pin: s.pinned, within: -1, nominated: -1})
-		}
+		w.jobs[j].slots += max(0, s.count)
 		w.sets = append(w.sets, s)
 	}
 	return nil
 }
 
 func (w *clusterState) buildTemplate(s *set, key templateKey, nodeIndex map[string]int32) (err error) {
-	ps, id := key.spec, w.cfg.Jobs[s.job].ID
+	ps, id := key.spec, w.cfg.Job(int(s.job)).ID
 	s.setState = &setState{full: ps.Count, count: ps.Count, min: ps.BarrierPods(), gated: ps.Role != nil && len(ps.Role.After) > 0,
 		request: ps.Request, neverReady: ps.NeverReady, pinned: -1, extended: w.extended.intern(ps)}
 	s.request[topology.Pods] = 1

@@ -14,14 +14,17 @@ type Config struct {
 	// Reference is the fabric on which durations hold, for jobs that are slower on Fabric. For a job
 	// that is faster, the caller shortens the duration. Nil means Fabric.
 	Reference *fabric.Fabric
-	Sharing   Sharing // the contention model
-	Jobs      []workloads.Job
-	Stable    []uint64 // stable id of every job, for randomness
-	Queues    []quota.Queue
-	Cohorts   []quota.Cohort
-	Locals    []quota.LocalQueue
-	Flavors   []topology.Flavor // ResourceFlavors; empty: one that matches all nodes
-	Actions   []Action          // sorted by time
+	Sharing   Sharing         // the contention model
+	Jobs      []workloads.Job // sorted by submission
+	// Source replaces Jobs if it is not nil. The Result then has no Jobs and Bounds either; the methods
+	// of Config and Result answer in both cases.
+	Source  JobSource
+	Stable  []uint64 // stable id of every job, for randomness
+	Queues  []quota.Queue
+	Cohorts []quota.Cohort
+	Locals  []quota.LocalQueue
+	Flavors []topology.Flavor // ResourceFlavors; empty: one that matches all nodes
+	Actions []Action          // sorted by time
 
 	Timing          Timing
 	Budgets         []workloads.Budget // pod disruption budgets

@@ -17,7 +17,6 @@ type network struct {
 	costs   []fabric.Cost // of the job being rerated, likewise
 	sharing sharing
 	stalls  Stalls
-	bounds  []Bounds // by job
 }
 
 // sharing is the contention state. It is solved at the end of an instant that changed a placement.
@@ -30,7 +29,7 @@ type sharing struct {
 
 func newSharing(cfg *Config) sharing {
 	if cfg.Sharing == Fluid {
-		return sharing{fluid: fabric.NewContention(cfg.Fabric, len(cfg.Jobs))}
+		return sharing{fluid: fabric.NewContention(cfg.Fabric, cfg.NumJobs())}
 	}
 	return sharing{}
 }
@@ -89,7 +88,7 @@ func (e *Engine) shareLinks() {
 
 // resizes notes that a running job's gang is about to change, which changes its ring.
 func (e *Engine) resizes(j int32) {
-	if e.cfg.Fabric != nil && e.cfg.Jobs[j].Model != nil && !slices.Contains(e.network.sharing.resized, j) {
+	if e.cfg.Fabric != nil && e.template(j).Model != nil && !slices.Contains(e.network.sharing.resized, j) {
 		e.network.sharing.resized = append(e.network.sharing.resized, j)
 	}
 }

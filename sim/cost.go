@@ -43,10 +43,10 @@ func newIdleMeter(cfg *Config) *idleMeter {
 		return nil
 	}
 	models, known := len(cfg.Cluster.Models), map[string]int32{}
-	m := &idleMeter{tenantOf: make([]int32, len(cfg.Jobs)),
+	m := &idleMeter{tenantOf: make([]int32, cfg.NumJobs()),
 		allocated: make([]int64, models), reserved: make([]int64, models), blocked: make([]int64, models)}
-	for j := range cfg.Jobs {
-		name := cfg.Jobs[j].Tenant
+	for j := range cfg.NumJobs() {
+		name := cfg.Template(j).Tenant
 		if _, ok := known[name]; !ok {
 			known[name], m.sums.Tenants = int32(len(m.sums.Tenants)), append(m.sums.Tenants, name)
 		}

@@ -154,7 +154,7 @@ func (e *Engine) scatterWave(j, end int32, length int64) {
 func (e *Engine) createPod(p int32) {
 	at := e.control.limits.jobs.next(e.now)
 	if at > e.now {
-		e.events.push(at, evPodCreate, p, e.jobs[e.pods[p].job].gen)
+		e.events.push(at, evPodCreate, p, e.jobs[e.pods.At(p).job].gen)
 		return
 	}
 	e.makePod(p)
@@ -162,7 +162,7 @@ func (e *Engine) createPod(p int32) {
 
 // makePod creates a pod. One with a topology assignment has a scheduling gate at first.
 func (e *Engine) makePod(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	if pd.done {
 		return
 	}
@@ -178,7 +178,7 @@ func (e *Engine) makePod(p int32) {
 }
 
 func (e *Engine) showPod(p int32) {
-	e.pods[p].visible = true
+	e.pods.At(p).visible = true
 	e.signalPod(PodCreated, p)
 }
 
@@ -186,7 +186,7 @@ func (e *Engine) showPod(p int32) {
 func (e *Engine) ungatePods(j int32) {
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		pd := &e.pods[p]
+		pd := e.pods.At(p)
 		if pd.state != PodPending || pd.visible || pd.ungated {
 			continue
 		}
@@ -201,7 +201,7 @@ func (e *Engine) ungatePods(j int32) {
 
 // completeCall completes an API call that was throttled or spread over a wave.
 func (e *Engine) completeCall(kind eventKind, p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	switch {
 	case kind == evPodCreate && pd.state == PodAbsent:
 		e.makePod(p)

@@ -104,7 +104,7 @@ func (v View) Deferred(j int32) Reason { return v.e.jobs[j].deferred }
 //
 // Deprecated: use [Tx.AddPlaceholder].
 func (tx *Tx) Placeholder(pod, node int32) {
-	tx.e.must(tx.e.pods[pod].state == PodPending, "a placeholder for a pod that is not pending")
+	tx.e.must(tx.e.pods.At(pod).state == PodPending, "a placeholder for a pod that is not pending")
 	tx.e.assume(pod, node)
 	tx.e.hold(pod, Never)
 }
@@ -115,13 +115,13 @@ func (tx *Tx) Placeholder(pod, node int32) {
 // Deprecated: use [Tx.RemovePlaceholder] and [Tx.Assume].
 func (tx *Tx) Swap(placeholder, pod int32) {
 	e := tx.e
-	e.must(e.pods[placeholder].held && e.pods[placeholder].set == e.pods[pod].set, "swap a pod that is no placeholder of the same PodSet")
-	node := e.pods[placeholder].node
+	e.must(e.pods.At(placeholder).held && e.pods.At(placeholder).set == e.pods.At(pod).set, "swap a pod that is no placeholder of the same PodSet")
+	node := e.pods.At(placeholder).node
 	if placeholder != pod {
 		e.endHold(placeholder)
 		e.assume(pod, node)
 	}
-	e.pods[pod].gen++
+	e.pods.At(pod).gen++
 	e.bindAssumed(pod)
 }
 
@@ -130,8 +130,8 @@ func (tx *Tx) Swap(placeholder, pod int32) {
 // Deprecated: use [Tx.Pipeline], which Rollback undoes.
 func (tx *Tx) PlaceOnReleasing(pod, node int32) {
 	e := tx.e
-	e.must(e.pods[pod].state == PodPending, "place a pod that is not pending")
-	e.nodes.pipelined[node] = append(e.nodes.pipelined[node], placed{pod, e.pods[pod].gen})
+	e.must(e.pods.At(pod).state == PodPending, "place a pod that is not pending")
+	e.nodes.pipelined[node] = append(e.nodes.pipelined[node], placed{pod, e.pods.At(pod).gen})
 	e.bindPipelined(node)
 }
 
@@ -140,7 +140,7 @@ func (e *Engine) bindPipelined(node int32) {
 	queue := e.nodes.pipelined[node]
 	for len(queue) > 0 {
 		p := queue[0].pod
-		if pd := &e.pods[p]; pd.state == PodPending && pd.gen == queue[0].gen {
+		if pd := e.pods.At(p); pd.state == PodPending && pd.gen == queue[0].gen {
 			if r := e.sets[pd.set].request; e.nodes.unschedulable(node) || !r.FitsIn(&e.nodes.planes[Physical].free[node]) ||
 				e.gpus != nil && !e.gpus[node].Fits(e.sets[pd.set].ask) || e.extendedRoom(Physical, node, e.sets[pd.set].extended) == 0 {
 				break
@@ -160,12 +160,12 @@ func (e *Engine) bindPipelined(node int32) {
 // Deprecated: use [Tx.EvictPod].
 func (tx *Tx) Move(pod, node int32) {
 	e := tx.e
-	j := e.pods[pod].job
-	e.must(e.pods[pod].state == PodStarting || e.pods[pod].state == PodReady, "move a pod that is not bound")
+	j := e.pods.At(pod).job
+	e.must(e.pods.At(pod).state == PodStarting || e.pods.At(pod).state == PodReady, "move a pod that is not bound")
 	e.buf.lost = append(e.buf.lost[:0], pod)
 	e.breakBarrier(j, e.buf.lost)
 	e.removePod(pod, 0)
-	e.pods[pod].state = PodPending
+	e.pods.At(pod).state = PodPending
 	e.assume(pod, node)
 	e.bindAssumed(pod)
 	e.noteHolding(j)

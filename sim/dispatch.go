@@ -22,9 +22,9 @@ func (e *Engine) alive(ev *event) bool {
 	case evPodGone:
 		return e.terminating.all[ev.id].node >= 0
 	case evReplace, evPodCreate, evPodUngate:
-		return e.jobs[e.pods[ev.id].job].gen == ev.gen
+		return e.pods.Has(ev.id) && e.jobs[e.pods.At(ev.id).job].gen == ev.gen
 	case evPodReady, evPodComplete, evHoldEnd:
-		return e.pods[ev.id].gen == ev.gen
+		return e.pods.At(ev.id).gen == ev.gen
 	case evJobFinish:
 		return e.jobs[ev.id].finishGen == ev.gen
 	case evCheckpointStart, evCheckpointEnd:
@@ -62,7 +62,7 @@ func (e *Engine) handleAlive(ev event) {
 	case evPodCreate, evPodUngate:
 		e.completeCall(ev.kind, ev.id)
 	case evPodRestart:
-		e.restart(ev.id, &e.cfg.Jobs[ev.id].Restarts[ev.gen])
+		e.restart(ev.id, &e.template(ev.id).Restarts[ev.gen])
 	default:
 		e.handleJob(ev.kind, ev.id)
 	}

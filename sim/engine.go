@@ -69,8 +69,8 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	if err := w.shareGPUs(policy.GPUs); err != nil {
 		return nil, err
 	}
-	e := &Engine{clusterState: w, policy: policy, recorder: recorder, digest: NewDigest, events: newEventQueue(len(cfg.Jobs)),
-		livelock:   livelockDetector{finishedAt: -1, safeAt: -1, reported: make([]bool, len(cfg.Jobs))},
+	e := &Engine{clusterState: w, policy: policy, recorder: recorder, digest: NewDigest, events: newEventQueue(cfg.NumJobs()),
+		livelock:   livelockDetector{finishedAt: -1, safeAt: -1, reported: make([]bool, cfg.NumJobs())},
 		starvation: starvationDetector{starts: newStartCounter(w), overdue: make([][]int32, len(cfg.Queues))},
 		buf:        buffers{perModel: make([]int64, len(cfg.Cluster.Models)), unclaimed: make([]int64, len(cfg.Cluster.Models))},
 	}
@@ -80,7 +80,6 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	if cfg.Fabric != nil {
 		e.network.scratch = fabric.NewScratch(cfg.Fabric)
 		e.network.sharing = newSharing(cfg)
-		e.network.bounds = make([]Bounds, len(cfg.Jobs))
 	}
 	e.control.limits = newLimiters(&cfg.Timing.Clients)
 	e.tx.e, e.tx.View.e = e, e
@@ -100,13 +99,13 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 		e.events.push(cfg.Actions[i].Time, cfg.Actions[i].kind(), int32(i), 0)
 		e.countAction(&cfg.Actions[i], 1)
 	}
-	for j := range cfg.Jobs {
-		for i := range cfg.Jobs[j].Restarts {
-			e.events.push(cfg.Jobs[j].Restarts[i].Time, evPodRestart, int32(j), uint32(i))
+	for j := range cfg.NumJobs() {
+		for i, restart := range cfg.Template(j).Restarts {
+			e.events.push(restart.Time, evPodRestart, int32(j), uint32(i))
 		}
 	}
 	if len(w.jobs) > 0 {
-		e.events.push(cfg.Jobs[0].Submit, evArrival, 0, 0)
+		e.events.push(cfg.submit(0), evArrival, 0, 0)
 	}
 	return e, nil
 }
@@ -259,7 +258,8 @@ func (e *Engine) signalFreed(node int32) {
 }
 
 func (e *Engine) signalPod(k SignalKind, p int32) {
-	e.signal(Signal{Kind: k, Job: e.pods[p].job, Pod: p, Set: e.pods[p].set, Place: e.pods[p].node})
+	pd := e.pods.At(p)
+	e.signal(Signal{Kind: k, Job: pd.job, Pod: p, Set: pd.set, Place: pd.node})
 }
 
 func (e *Engine) emit(k TransitionKind, j, rank, place, count int32) {

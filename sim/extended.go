@@ -26,9 +26,9 @@ type extendedRequest struct {
 func (w *clusterState) buildExtended() {
 	x, c := &w.extended, w.cfg.Cluster
 	requested := map[string]int64{}
-	for j := range w.cfg.Jobs {
-		for s := range w.cfg.Jobs[j].PodSets {
-			if e := w.cfg.Jobs[j].PodSets[s].Extended; e != nil {
+	for job := range w.cfg.Templates() {
+		for s := range job.PodSets {
+			if e := job.PodSets[s].Extended; e != nil {
 				maps.Copy(requested, e)
 			}
 		}

@@ -64,7 +64,7 @@ func (e *Engine) condition(do ActionKind) int64 {
 
 // toleration returns the pods' tolerationSeconds in ns; workloads.MaxTime and above is unlimited.
 func (e *Engine) toleration(j int32) int64 {
-	return e.cfg.Jobs[j].Tolerate.Or(e.cfg.Timing.Tolerate)
+	return e.template(j).Tolerate.Or(e.cfg.Timing.Tolerate)
 }
 
 // noticeLater schedules noticeDown.
@@ -152,7 +152,7 @@ func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 	jb := &e.jobs[j]
 	e.breakBarrier(j, e.buf.lost)
 	for _, p := range e.buf.lost {
-		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods[p].node, 1)
+		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods.At(p).node, 1)
 		e.removePod(p, grace)
 	}
 	e.recoverGang(j, e.buf.lost, l)
@@ -175,7 +175,7 @@ func (e *Engine) podsOn(j, node int32) []int32 {
 	e.buf.lost = e.buf.lost[:0]
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		if e.pods[p].node == node {
+		if e.pods.At(p).node == node {
 			e.buf.lost = append(e.buf.lost, p)
 		}
 	}
@@ -189,8 +189,8 @@ func (e *Engine) breakBarrier(j int32, lost []int32) {
 		return
 	}
 	for _, p := range lost {
-		if e.pods[p].state == PodReady {
-			e.sets[e.pods[p].set].ready--
+		if e.pods.At(p).state == PodReady {
+			e.sets[e.pods.At(p).set].ready--
 		}
 	}
 	holds := true
@@ -198,8 +198,8 @@ func (e *Engine) breakBarrier(j int32, lost []int32) {
 		holds = holds && e.sets[s].ready >= e.sets[s].min
 	}
 	for _, p := range lost {
-		if e.pods[p].state == PodReady {
-			e.sets[e.pods[p].set].ready++
+		if e.pods.At(p).state == PodReady {
+			e.sets[e.pods.At(p).set].ready++
 		}
 	}
 	if !holds {
@@ -208,7 +208,7 @@ func (e *Engine) breakBarrier(j int32, lost []int32) {
 	}
 	e.resize(j)
 	for _, p := range lost {
-		if e.pods[p].inGang() {
+		if e.pods.At(p).inGang() {
 			e.account(p, jb.runAccount(), ledger.Held)
 		}
 	}
@@ -241,10 +241,10 @@ func (e *Engine) replaceLost(j int32, lost []int32, known int64) (at int64) {
 
 // replace recreates a lost pod, unless a later loss extended the backoff that all pods share.
 func (e *Engine) replace(p int32) {
-	if e.pods[p].state != PodAbsent {
+	if e.pods.At(p).state != PodAbsent {
 		return
 	}
-	if jb := &e.jobs[e.pods[p].job]; jb.noPodsUntil > e.now && jb.lossKnown <= e.now {
+	if jb := &e.jobs[e.pods.At(p).job]; jb.noPodsUntil > e.now && jb.lossKnown <= e.now {
 		e.events.push(jb.noPodsUntil, evReplace, p, jb.gen)
 		return
 	}

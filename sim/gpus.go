@@ -30,7 +30,7 @@ func (w *clusterState) shareGPUs(shared bool) error {
 		r := w.sets[s].request[topology.GPU]
 		ask, ok := devices.NewAsk(r)
 		if !ok {
-			return fmt.Errorf("job %q: a pod asks for %d milli-GPU: expected a part of one GPU or whole GPUs", w.cfg.Jobs[w.sets[s].job].ID, r)
+			return fmt.Errorf("job %q: a pod asks for %d milli-GPU: expected a part of one GPU or whole GPUs", w.whole(w.sets[s].job).ID, r)
 		}
 		w.sets[s].ask = ask
 		shared = shared || ask.Count > 0 && ask.Milli < devices.Whole
@@ -86,7 +86,7 @@ func (e *Engine) releaseGPUs(node int32, mask devices.Mask, milli int32) {
 // AssumeGPUs is Assume with a choice of devices. Assume selects the best fit.
 func (tx *Tx) AssumeGPUs(pod, node int32, gpus devices.Mask) {
 	e := tx.e
-	e.must(e.pods[pod].state == PodPending, "assume a pod that is not pending")
+	e.must(e.pods.At(pod).state == PodPending, "assume a pod that is not pending")
 	e.assumeGPUs(pod, node, gpus)
 	tx.do(op{kind: opAssume, a: pod, b: node})
 }
@@ -113,4 +113,4 @@ func (v View) GPUPods(node int32) (kinds uint32) {
 }
 
 // GPUsOf returns the GPUs of its node that a pod has, where they are shared.
-func (v View) GPUsOf(pod int32) devices.Mask { return v.e.pods[pod].gpus }
+func (v View) GPUsOf(pod int32) devices.Mask { return v.e.pods.At(pod).gpus }

@@ -85,7 +85,7 @@ func (e *Engine) appendPods(list []Allocation, j int32) []Allocation {
 		}
 	}
 	for p := jb.podBase; placed > 0 && p < jb.podBase+jb.slots; p++ {
-		pd, account := &e.pods[p], ledger.Held
+		pd, account := e.pods.At(p), ledger.Held
 		switch {
 		case pd.state < PodAssumed:
 			continue

@@ -7,12 +7,11 @@ import (
 
 // arrive submits the next job of the trace and schedules the arrival after it.
 func (e *Engine) arrive(j int32) {
-	spec := &e.cfg.Jobs[j]
 	jb := &e.jobs[j]
 	e.takeSlot(j)
 	e.activity.arrived++
 	if int(j)+1 < len(e.jobs) {
-		e.events.push(e.cfg.Jobs[j+1].Submit, evArrival, j+1, 0)
+		e.events.push(e.cfg.submit(int(j)+1), evArrival, j+1, 0)
 	}
 	jb.state, jb.created = Queued, e.cfg.Timing.clock(e.now)
 	visible := int64(0)
@@ -23,7 +22,7 @@ func (e *Engine) arrive(j int32) {
 		visible = created - e.now + e.cfg.Timing.JobVisible
 	}
 	jb.queueTime = jb.created
-	jb.remaining = ledger.Shl32(spec.Duration)
+	jb.remaining = ledger.Shl32(jb.duration)
 	jb.safe = jb.remaining
 	e.emit(Submit, j, -1, jb.queue, jb.pods)
 	e.countPending(j, 1)
@@ -86,7 +85,7 @@ func (e *Engine) admitted(j int32) {
 	if jb.roles != nil {
 		e.beginRoles(j)
 	}
-	if limit := e.cfg.Jobs[j].AdmittedLimit; limit > 0 && jb.charged {
+	if limit := e.template(j).AdmittedLimit; limit > 0 && jb.charged {
 		e.events.push(e.now+limit-jb.spent, evBudget, j, jb.gen)
 	}
 	if e.policy.Readiness && e.cfg.PodsReady.Enabled {
@@ -101,7 +100,7 @@ func (e *Engine) startDeadline(j int32, at int64) {
 }
 
 func (e *Engine) bindPod(p, node int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	jb := &e.jobs[pd.job]
 	st := &e.sets[pd.set]
 	pd.state, pd.node = PodStarting, node
@@ -129,7 +128,7 @@ func (e *Engine) bindPod(p, node int32) {
 
 // startPod schedules the end of a pod's start-up. The pod counts as starting until then.
 func (e *Engine) startPod(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	d := e.startUp(p)
 	if d == 0 {
 		e.podReady(p)
@@ -139,7 +138,7 @@ func (e *Engine) startPod(p int32) {
 }
 
 func (e *Engine) podReady(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	j := pd.job
 	jb := &e.jobs[j]
 	st := &e.sets[pd.set]
@@ -170,7 +169,7 @@ func (e *Engine) podReady(p int32) {
 
 // account moves a bound pod's GPUs between accounts.
 func (e *Engine) account(p int32, from, to ledger.Account) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	e.transfer(pd.node, e.sets[pd.set].request[topology.GPU], from, to)
 }
 
@@ -209,7 +208,7 @@ func (e *Engine) barrier(j int32) {
 		e.countStart(j)
 		e.livelock.futile = 0
 	}
-	if limit := e.cfg.Jobs[j].TimeLimit; limit > 0 && !jb.started {
+	if limit := e.template(j).TimeLimit; limit > 0 && !jb.started {
 		jb.limitAt = e.now + limit
 		e.events.push(jb.limitAt, evTimeLimit, j, jb.gen)
 	}
@@ -245,7 +244,7 @@ func (e *Engine) noteHolding(j int32) {
 func (e *Engine) finish(j int32) {
 	jb := &e.jobs[j]
 	jb.advance(e.now)
-	if e.cfg.Jobs[j].Completions > 0 && e.nextWave(j) || jb.roles != nil && e.outlivesWork(j) {
+	if e.template(j).Completions > 0 && e.nextWave(j) || jb.roles != nil && e.outlivesWork(j) {
 		return
 	}
 	e.succeed(j)

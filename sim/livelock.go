@@ -75,7 +75,7 @@ func (e *Engine) stuckSince(t int64) bool {
 	return !slices.ContainsFunc(e.active, func(j int32) bool {
 		jb := &e.jobs[j]
 		for rank := int32(0); jb.roles != nil && rank < jb.slots; rank++ {
-			if e.pods[jb.podBase+rank].solo && jb.roles.soloSince[rank] <= t {
+			if e.pods.At(jb.podBase+rank).solo && jb.roles.soloSince[rank] <= t {
 				return true
 			}
 		}

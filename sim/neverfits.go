@@ -16,16 +16,16 @@ import (
 func (e *Engine) whyNever(j int32) string {
 	jb := &e.jobs[j]
 	if e.policy.Readiness && e.tx.Stopped(j) {
-		return "its queue " + e.cfg.Jobs[j].Queue + " is stopped"
+		return "its queue " + e.template(j).Queue + " is stopped"
 	}
-	if members := e.cfg.Jobs[j].MinMember; e.lacksQuorum(j) && members > jb.slots {
+	if members := e.template(j).MinMember; e.lacksQuorum(j) && members > jb.slots {
 		return fmt.Sprintf("gang needs %d pods but the job has only %d", members, jb.slots)
 	} else if e.lacksQuorum(j) {
 		return fmt.Sprintf("dependency cycle: gang needs %d pods but only %d can exist before it is ready", members, e.initialPods(j))
 	}
 	why := ""
-	for i := range e.cfg.Jobs[j].PodSets {
-		ps := &e.cfg.Jobs[j].PodSets[i]
+	for i := range e.template(j).PodSets {
+		ps := &e.template(j).PodSets[i]
 		if e.policy.Readiness {
 			why = cmp.Or(why, e.uncovered(ps, jb.queue))
 		}

@@ -33,7 +33,7 @@ const (
 
 func (e *Engine) observePod(kind ObservationKind, p, node int32) {
 	if e.observer != nil && !(e.control.nodeFailing && kind == ObservedPodTerminated) {
-		j := e.pods[p].job
+		j := e.jobOf(p)
 		e.observer.See(Observation{Time: e.now, Kind: kind, Job: j, Rank: p - e.jobs[j].podBase, Node: node})
 	}
 }
@@ -50,7 +50,7 @@ func (v View) Observed() bool { return v.e.observer != nil }
 // ReportAttempt passes a scheduling attempt, possibly a past one, to the Observer if there is one.
 func (v View) ReportAttempt(pod int32, at int64) {
 	if v.e.observer != nil {
-		j := v.e.pods[pod].job
+		j := v.JobOf(pod)
 		v.e.observer.See(Observation{Time: at, Kind: ObservedAttempt, Job: j, Rank: pod - v.e.jobs[j].podBase, Node: -1})
 	}
 }

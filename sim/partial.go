@@ -34,7 +34,7 @@ func (e *Engine) grantAll(j int32) {
 
 // granted reports whether a pod is part of its job's admission.
 func (e *Engine) granted(p int32) bool {
-	st := &e.sets[e.pods[p].set]
+	st := &e.sets[e.pods.At(p).set]
 	return p-e.jobs[st.job].podBase-st.first < st.count
 }
 
@@ -60,10 +60,10 @@ func (e *Engine) unstretch(j int32) {
 // shareOf returns the requested and the granted GPUs, or pods for a job without GPUs.
 func (e *Engine) shareOf(j int32) (whole, part uint64) {
 	jb := &e.jobs[j]
-	if jb.pods == jb.slots || e.cfg.Jobs[j].Completions > 0 {
+	if jb.pods == jb.slots || e.template(j).Completions > 0 {
 		return 1, 1
 	}
-	if all := e.cfg.Jobs[j].TotalGPUs(); all > 0 {
+	if all := e.template(j).TotalGPUs(); all > 0 {
 		return uint64(all), uint64(jb.request[topology.GPU])
 	}
 	return uint64(jb.slots), uint64(jb.pods)

@@ -12,8 +12,8 @@ import (
 // startUp draws how long a pod takes from bound to ready. Draws are a function of job,
 // rank and attempt, so that every policy sees the same.
 func (e *Engine) startUp(p int32) int64 {
-	pd := &e.pods[p]
-	spec := &e.cfg.Jobs[pd.job]
+	pd := e.pods.At(p)
+	spec := e.template(pd.job)
 	t := &e.cfg.Timing
 	held := e.control.limits.scheduler.next(e.now) - e.now // the scheduler's rate limit
 	d := t.Bind + e.pull(p) + held
@@ -33,11 +33,11 @@ func (e *Engine) startUp(p int32) int64 {
 
 // pull returns the time to fetch the job's image, and records it on the node.
 func (e *Engine) pull(p int32) int64 {
-	spec := &e.cfg.Jobs[e.pods[p].job]
+	spec := e.template(e.pods.At(p).job)
 	if spec.ImageBytes == 0 {
 		return 0
 	}
-	image, node := e.imageOf[e.pods[p].job], e.pods[p].node
+	image, node := e.imageOf[e.pods.At(p).job], e.pods.At(p).node
 	if slices.Contains(e.nodes.images[node], image) {
 		return 0
 	}
@@ -81,14 +81,14 @@ type terminatingPods struct {
 }
 
 type slot struct {
-	job     int32
-	pod     int32 // its index, which may be reused by now
-	preempt bool  // it is a victim
-	node    int32 // -1 once the pod is gone
-	goneAt  int64
-	gpus    devices.Mask
-	milli   int32 // per GPU
-	request topology.Resources
+	job, set int32
+	pod      int32 // its index, which may be reused by now
+	preempt  bool  // it is a victim
+	node     int32 // -1 once the pod is gone
+	goneAt   int64
+	gpus     devices.Mask
+	milli    int32 // per GPU
+	request  topology.Resources
 }
 
 func (e *Engine) removePods(j int32, grace int64) {
@@ -101,7 +101,7 @@ func (e *Engine) removePods(j int32, grace int64) {
 
 // spread returns a pod's delay behind the first of the pods that are deleted with it.
 func (e *Engine) spread(p int32) int64 {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	jb := &e.jobs[pd.job]
 	if e.cfg.Timing.PodEnd == 0 || jb.pods < 2 {
 		return 0
@@ -112,7 +112,7 @@ func (e *Engine) spread(p int32) int64 {
 
 // removePod deletes one pod, whatever its state. A running job was interrupted before.
 func (e *Engine) removePod(p int32, grace int64) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	switch pd.state {
 	case PodAbsent:
 		return
@@ -134,7 +134,7 @@ func (e *Engine) removePod(p int32, grace int64) {
 
 // unbind takes a bound pod off its node: at once, or through a terminating slot.
 func (e *Engine) unbind(p int32, grace int64) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	jb := &e.jobs[pd.job]
 	st := &e.sets[pd.set]
 	from := ledger.Held
@@ -165,7 +165,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	}
 	e.signalPod(PodTerminating, p)
 	e.transfer(pd.node, gpus, from, ledger.Terminating)
-	e.terminate(slot{job: pd.job, pod: p, preempt: e.control.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
+	e.terminate(slot{job: pd.job, set: pd.set, pod: p, preempt: e.control.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
 }
 
 // unstarted returns the grace period of a pod that is not ready yet.
@@ -207,8 +207,8 @@ func (e *Engine) endTerminating(id int32) {
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Minus(s.request)
 	e.allocate(s.node, -s.request[topology.GPU], ledger.Terminating)
 	e.releaseGPUs(s.node, s.gpus, s.milli)
-	e.takePod(Physical, s.node, e.pods[s.pod].set, -1)
-	e.nodeFreed(e.pods[s.pod].set, -1, s.node)
+	e.takePod(Physical, s.node, s.set, -1)
+	e.nodeFreed(s.set, -1, s.node)
 }
 
 // nodeFreed signals that a pod released its resources. Pipelined pods bind first.

@@ -67,7 +67,7 @@ func (e *Engine) scheduleWork(j int32) {
 	jb := &e.jobs[j]
 	jb.runGen++
 	e.scheduleFinish(j)
-	if every := e.cfg.Jobs[j].CheckpointInterval; every > 0 {
+	if every := e.template(j).CheckpointInterval; every > 0 {
 		e.events.push(e.now+every, evCheckpointStart, j, jb.runGen)
 	}
 }
@@ -232,9 +232,9 @@ func (e *Engine) runningGPUs(j int32) []int64 {
 	clear(e.buf.perModel)
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		if e.pods[p].inGang() {
-			if m := e.cfg.Cluster.Nodes[e.pods[p].node].Model; m >= 0 {
-				e.buf.perModel[m] += e.sets[e.pods[p].set].request[0]
+		if e.pods.At(p).inGang() {
+			if m := e.cfg.Cluster.Nodes[e.pods.At(p).node].Model; m >= 0 {
+				e.buf.perModel[m] += e.sets[e.pods.At(p).set].request[0]
 			}
 		}
 	}
@@ -248,7 +248,7 @@ func (e *Engine) startCheckpoint(j int32) {
 	jb.checkpointing = true
 	jb.runGen++
 	jb.finishGen++
-	e.events.push(e.now+e.cfg.Jobs[j].CheckpointCost, evCheckpointEnd, j, jb.runGen)
+	e.events.push(e.now+e.template(j).CheckpointCost, evCheckpointEnd, j, jb.runGen)
 }
 
 func (e *Engine) endCheckpoint(j int32) {
@@ -267,7 +267,7 @@ func (e *Engine) endCheckpoint(j int32) {
 func (e *Engine) moveRunning(j int32, from, to ledger.Account) {
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		if e.pods[p].inGang() {
+		if e.pods.At(p).inGang() {
 			e.account(p, from, to)
 		}
 	}
@@ -278,8 +278,8 @@ func (e *Engine) gangOf(j int32) []fabric.Pod {
 	e.buf.gang = e.buf.gang[:0]
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		if g := e.sets[e.pods[p].set].request[0]; g > 0 && e.pods[p].inGang() {
-			e.buf.gang = append(e.buf.gang, fabric.Pod{Node: e.pods[p].node, GPUs: int32(g)})
+		if g := e.sets[e.pods.At(p).set].request[0]; g > 0 && e.pods.At(p).inGang() {
+			e.buf.gang = append(e.buf.gang, fabric.Pod{Node: e.pods.At(p).node, GPUs: int32(g)})
 		}
 	}
 	return e.buf.gang

@@ -11,7 +11,7 @@ func (e *Engine) restart(j int32, r *workloads.Restart) {
 	jb := &e.jobs[j]
 	failed := e.buf.lost[:0]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		up := e.pods[p].state == PodReady || e.pods[p].state == PodStarting
+		up := e.pods.At(p).state == PodReady || e.pods.At(p).state == PodStarting
 		if up && (r.Rank == workloads.AllPods || p == jb.podBase+r.Rank) {
 			failed = append(failed, p)
 		}
@@ -29,7 +29,7 @@ func (e *Engine) restart(j int32, r *workloads.Restart) {
 
 // restartPod sends a bound pod back to the beginning of its start-up.
 func (e *Engine) restartPod(p int32, ready int64) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	jb, st := &e.jobs[pd.job], &e.sets[pd.set]
 	rank := p - jb.podBase
 	e.emit(Evict, pd.job, rank, pd.node, 1)
@@ -48,7 +48,7 @@ func (e *Engine) restartPod(p int32, ready int64) {
 
 func (e *Engine) unready(p int32) {
 	e.stopSolo(p, (*Engine).losePart)
-	jb, st := &e.jobs[e.pods[p].job], &e.sets[e.pods[p].set]
+	jb, st := &e.jobs[e.pods.At(p).job], &e.sets[e.pods.At(p).set]
 	jb.ready--
 	st.ready--
 	if st.ready == st.min-1 {

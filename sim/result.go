@@ -38,8 +38,8 @@ type Result struct {
 	Policy       string
 	Seed         uint64
 	Digest       Digest
-	End          int64 // the run's own end
-	Jobs         []JobRow
+	End          int64          // the run's own end
+	Jobs         []JobRow       // nil with a Config.Source, see Row
 	Books        *ledger.Ledger // the ledger from 0 to End
 	AtRisk       ledger.Uint128 // milli-GPU x ns that were at risk at the end and settled as kept
 	Reserved     ledger.Uint128 // milli-GPU x ns of quota taken beyond what was bound
@@ -50,9 +50,11 @@ type Result struct {
 	Findings     []Finding
 	Timeline     *ledger.Timeline // see Account and Queue
 	Stalls       Stalls           // stalls by bottleneck
-	Bounds       []Bounds         // the same by job; nil without a fabric
+	Bounds       []Bounds         // the same by job; nil without a fabric or with a Config.Source, see BoundsOf
 	Window       WindowTotals
 	Idle         *IdleTime // nil without Config.Prices
+
+	rows *rowLog // nil once they are in Jobs
 }
 
 // Finish settles the time at risk, checks the ledger and returns the result. Call it once.
@@ -74,7 +76,7 @@ func (e *Engine) Finish() *Result {
 			e.settle(j)
 		}
 		for p, end := e.tx.PodsOf(j); p < end; p++ {
-			if e.pods[p].solo {
+			if e.pods.At(p).solo {
 				e.recordSolo(p, (*Engine).settlePart)
 			}
 		}
@@ -85,40 +87,47 @@ func (e *Engine) Finish() *Result {
 	r.Timeline = e.series.timeline
 	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
-	r.Stalls, r.Bounds, r.Window = e.network.stalls, e.network.bounds, e.closeWindow()
+	r.Stalls, r.Window = e.network.stalls, e.closeWindow()
 	r.Idle = e.idle.close(e)
-	r.Jobs = e.slots.rows
 	for j := range int32(len(e.jobs)) {
 		if e.live(j) || e.jobs[j].state == Future {
-			r.Jobs[j] = e.row(j)
+			e.writeRow(j)
 		}
 	}
-	e.explain(r.Jobs)
+	e.explain()
+	if r.rows = e.slots.rows; e.cfg.Source == nil {
+		r.expand()
+	}
 	r.Digest, r.Findings = e.digest, e.findings
 	return r
 }
 
 // explain asks the Admitter about the jobs that are still queued.
-func (e *Engine) explain(rows []JobRow) {
+func (e *Engine) explain() {
 	x, ok := e.policy.Admitter.(Explainer)
 	if !ok {
 		return
 	}
 	var queued []int32
-	for j := range rows {
-		if rows[j].State == Queued {
+	for j := range e.jobs {
+		if e.jobs[j].state == Queued {
 			queued = append(queued, int32(j))
 		}
 	}
-	x.Explain(&e.tx, queued, func(j int32, message string) { rows[j].Message = message })
+	x.Explain(&e.tx, queued, func(j int32, message string) { e.slots.rows.messages[int(j)] = message })
 }
 
-func (e *Engine) row(j int32) JobRow {
+func (e *Engine) writeRow(j int32) {
 	e.setFinalReason(j)
 	jb := &e.jobs[j]
-	spec := &e.cfg.Jobs[j]
-	r := JobRow{State: jb.state, Queue: jb.queue, Pods: jb.slots, Admitted: jb.granted, GPUs: spec.TotalGPUs(), Submit: spec.Submit,
-		FirstAdmit: jb.firstAdmit, FirstStart: jb.firstStart, Finish: -1, Work: spec.Work(),
+	spec, submit, duration, bounds := e.template(j), jb.submit, jb.duration, jb.bounds
+	if !e.live(j) {
+		if submit, duration = e.cfg.times(int(j)); e.cfg.Fabric != nil {
+			bounds = &Bounds{}
+		}
+	}
+	r := JobRow{State: jb.state, Queue: jb.queue, Pods: jb.slots, Admitted: jb.granted, GPUs: spec.TotalGPUs(), Submit: submit,
+		FirstAdmit: jb.firstAdmit, FirstStart: jb.firstStart, Finish: -1, Work: work(spec, duration),
 		Evictions: jb.evictions, Requeues: jb.requeues, RunNanos: jb.runNanos, Spent: jb.settled, Refusal: jb.refusal, NeverFits: jb.neverFits, Carried: spec.Carried}
 	if jb.state == Finished {
 		r.Finish = jb.finishedAt
@@ -128,5 +137,5 @@ func (e *Engine) row(j int32) JobRow {
 		r.Locality, _ = jb.localitySum.CeilDiv(uint64(jb.runNanos))
 		r.Step, _ = jb.stepSum.CeilDiv(uint64(jb.runNanos))
 	}
-	return r
+	e.slots.rows.write(j, &r, bounds)
 }

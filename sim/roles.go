@@ -37,7 +37,7 @@ func (v View) BarrierPods(set int32) int32 {
 // included. That is its part of the job's MinMember, or else of the barrier; 0 while it is gated.
 func (v View) MinMember(set int32) int32 {
 	st := &v.e.sets[set]
-	jb, left := &v.e.jobs[st.job], v.e.cfg.Jobs[st.job].MinMember
+	jb, left := &v.e.jobs[st.job], v.e.template(st.job).MinMember
 	switch {
 	case st.gated || jb.roles != nil && jb.roles.workDone:
 		return 0
@@ -56,7 +56,7 @@ func (v View) MinMember(set int32) int32 {
 
 func (w *clusterState) spec(set int32) *workloads.PodSet {
 	j := w.sets[set].job
-	return &w.cfg.Jobs[j].PodSets[set-w.jobs[j].setBase]
+	return &w.template(j).PodSets[set-w.jobs[j].setBase]
 }
 
 func (w *clusterState) dependent(set int32) bool {
@@ -76,19 +76,19 @@ func (e *Engine) initialPods(j int32) (pods int32) {
 
 // lacksQuorum reports whether a gang scheduler would wait for pods that are never created.
 func (e *Engine) lacksQuorum(j int32) bool {
-	members := e.cfg.Jobs[j].MinMember
+	members := e.template(j).MinMember
 	return members > 0 && !e.policy.NoGangs && members > e.initialPods(j)
 }
 
 // createdAtStart reports whether the waves after an admission create a pod.
 func (e *Engine) createdAtStart(p int32) bool {
-	return e.granted(p) && (e.jobs[e.pods[p].job].roles == nil || !e.pods[p].done && !e.dependent(e.pods[p].set))
+	return e.granted(p) && (e.jobs[e.pods.At(p).job].roles == nil || !e.pods.At(p).done && !e.dependent(e.pods.At(p).set))
 }
 
 // beginRoles continues a job's roles in a new admission, which has quota for completed pods too.
 func (e *Engine) beginRoles(j int32) {
 	for p, end := e.tx.PodsOf(j); p < end; p++ {
-		if e.pods[p].done {
+		if e.pods.At(p).done {
 			e.unassignPod(p)
 		}
 	}
@@ -128,7 +128,7 @@ func (e *Engine) advanceRoles(j int32) {
 func (e *Engine) complete(set int32) bool { return e.sets[set].done == e.sets[set].count }
 
 func (e *Engine) holds(j int32, d workloads.Dependency) bool {
-	s := e.jobs[j].setBase + int32(e.cfg.Jobs[j].PodSetIndex(d.PodSet))
+	s := e.jobs[j].setBase + int32(e.template(j).PodSetIndex(d.PodSet))
 	return e.complete(s) || !d.Complete && e.sets[s].ready+e.sets[s].done >= e.spec(s).ReadyPods()
 }
 
@@ -159,8 +159,8 @@ func (e *Engine) outlivesWork(j int32) bool {
 	e.jobs[j].roles.workDone = true
 	for p, end := e.tx.PodsOf(j); p < end; p++ {
 		switch {
-		case e.spec(e.pods[p].set).Role.IsTask():
-		case e.pods[p].state == PodReady:
+		case e.spec(e.pods.At(p).set).Role.IsTask():
+		case e.pods.At(p).state == PodReady:
 			e.startSolo(p)
 		default:
 			e.completePod(p)
@@ -171,7 +171,7 @@ func (e *Engine) outlivesWork(j int32) bool {
 
 // startSolo starts the timer of a ready pod, whose GPUs are held.
 func (e *Engine) startSolo(p int32) {
-	pd, jb := &e.pods[p], &e.jobs[e.pods[p].job]
+	pd, jb := e.pods.At(p), &e.jobs[e.pods.At(p).job]
 	pd.solo, jb.roles.soloSince[p-jb.podBase] = true, e.now
 	jb.roles.solo++
 	e.activity.running++
@@ -186,7 +186,7 @@ func (e *Engine) startSolo(p int32) {
 
 // stopSolo returns the GPUs of a pod that runs solo to held. record is settlePart or losePart.
 func (e *Engine) stopSolo(p int32, record func(*Engine, int32, *part)) {
-	if pd := &e.pods[p]; pd.solo {
+	if pd := e.pods.At(p); pd.solo {
 		e.recordSolo(p, record)
 		e.account(p, ledger.Running, ledger.Held)
 		pd.solo = false
@@ -197,7 +197,7 @@ func (e *Engine) stopSolo(p int32, record func(*Engine, int32, *part)) {
 
 // recordSolo records a pod's solo time in stretches that no edge of the window divides.
 func (e *Engine) recordSolo(p int32, record func(*Engine, int32, *part)) {
-	pd, jb := &e.pods[p], &e.jobs[e.pods[p].job]
+	pd, jb := e.pods.At(p), &e.jobs[e.pods.At(p).job]
 	from, milli := jb.roles.soloSince[p-jb.podBase], e.sets[pd.set].request[topology.GPU]
 	for _, to := range [...]int64{e.window.From, e.window.To, e.now} {
 		if d := to - from; d > 0 && to <= e.now && milli > 0 {
@@ -210,7 +210,7 @@ func (e *Engine) recordSolo(p int32, record func(*Engine, int32, *part)) {
 
 // completePod ends a pod for good. Its quota is reclaimed once the control plane has seen that.
 func (e *Engine) completePod(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	j, jb, st := pd.job, &e.jobs[pd.job], &e.sets[pd.set]
 	e.leavePodless(j)
 	e.stopSolo(p, (*Engine).settlePart)

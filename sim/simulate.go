@@ -54,7 +54,7 @@ func (e *Engine) simulateEviction(j int32, by int64) {
 func (e *Engine) simulatePodRemoval(j int32, by int64) {
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		pd := &e.pods[p]
+		pd := e.pods.At(p)
 		if pd.node >= 0 {
 			e.takePod(Physical, pd.node, pd.set, by)
 			e.releaseGPUs(pd.node, pd.gpus, -e.sets[pd.set].ask.Milli*int32(by))

@@ -1,17 +1,24 @@
 package sim
 
-import "github.com/gangplan/gangplan/topology"
+import (
+	"sort"
+
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
 
 // Most of a job's state exists only from its arrival until it has ended for good and released its
-// quota. Before and after, the job points to jobSlots.dormant and its PodSets to templates that equal
-// jobs share. Their generations are 0, which no event has.
+// quota. Before and after, the job points to jobSlots.dormant, its PodSets to templates that equal
+// jobs share, and its pods to absentPod. Their generations are 0, which no event has.
 
 type jobSlots struct {
 	dormant jobState
 	free    []*jobState
-	ended   []int32  // jobs that may be retired at the end of the instant
-	rows    []JobRow // complete for retired jobs
+	ended   []int32 // jobs that may be retired at the end of the instant
+	rows    *rowLog // of retired jobs
 }
+
+var absentPod = pod{job: -1, set: -1, node: -1, pin: -1, within: -1, nominated: -1, pipelined: -1}
 
 func newJobState() jobState {
 	return jobState{firstAdmit: -1, firstStart: -1, finishedAt: -1, admittedAt: -1, limitAt: Never, evictedAt: [3]int64{-1, -1, -1}}
@@ -22,13 +29,18 @@ func (w *clusterState) live(j int32) bool { return w.jobs[j].jobState != &w.slot
 // takeSlot gives an arriving job state of its own.
 func (w *clusterState) takeSlot(j int32) {
 	if len(w.slots.free) == 0 {
-		w.slots.grow(min(256, len(w.jobs)-int(j)))
+		w.slots.grow(min(256, len(w.jobs)-int(j)), w.cfg.Fabric != nil)
 	}
 	jb, last := &w.jobs[j], len(w.slots.free)-1
 	state := w.slots.free[last]
-	own, parts := state.ownSets[:0], state.parts[:0]
+	own, parts, bounds := state.ownSets[:0], state.parts[:0], state.bounds
 	*state = w.slots.dormant
 	state.request, state.pods, state.parts = w.total(j), jb.slots, parts
+	state.template, state.stableID = w.template(j), w.stableID(j)
+	state.submit, state.duration = w.cfg.times(int(j))
+	if state.bounds = bounds; bounds != nil {
+		*bounds = Bounds{}
+	}
 	sets := w.sets[jb.setBase:][:jb.sets]
 	for _, s := range sets {
 		own = append(own, ownSet{*s.setState, s.setState})
@@ -38,8 +50,13 @@ func (w *clusterState) takeSlot(j int32) {
 	}
 	for i := range sets {
 		sets[i].setState = &own[i].setState
+		fresh := absentPod
+		fresh.job, fresh.set, fresh.pin = j, jb.setBase+int32(i), own[i].pinned
+		for rank := range own[i].full {
+			*w.pods.Take(jb.podBase + sets[i].first + rank) = fresh
+		}
 	}
-	if w.cfg.Jobs[j].HasRoles() {
+	if state.template.HasRoles() {
 		state.roles = &roleState{soloSince: make([]int64, jb.slots)}
 	}
 	state.ownSets, jb.jobState, w.slots.free = own, state, w.slots.free[:last]
@@ -51,10 +68,13 @@ type ownSet struct {
 	template *setState
 }
 
-func (s *jobSlots) grow(n int) {
+func (s *jobSlots) grow(n int, withBounds bool) {
 	states, sets := make([]jobState, n), make([]ownSet, n)
 	for i := range states {
 		states[i].ownSets = sets[i : i : i+1]
+		if withBounds {
+			states[i].bounds = new(Bounds)
+		}
 		s.free = append(s.free, &states[i])
 	}
 }
@@ -66,7 +86,10 @@ func (e *Engine) retireJobs() {
 		if jb.state != Finished && jb.state != Failed || jb.charged || !e.live(j) {
 			continue
 		}
-		e.slots.rows[j] = e.row(j)
+		e.writeRow(j)
+		for p := jb.podBase + jb.slots - 1; p >= jb.podBase; p-- { // the next gang gets them in order
+			e.pods.Release(p)
+		}
 		for i := range jb.ownSets {
 			e.sets[jb.setBase+int32(i)].setState = jb.ownSets[i].template
 		}
@@ -85,4 +108,45 @@ func (w *clusterState) total(j int32) (sum topology.Resources) {
 		sum = sum.Plus(s.request.Times(int64(s.count)))
 	}
 	return sum
+}
+
+// template returns the template of a job, see JobSource.
+func (w *clusterState) template(j int32) *workloads.Job {
+	if t := w.jobs[j].template; t != nil {
+		return t
+	}
+	return w.cfg.Template(int(j))
+}
+
+// whole returns a job with all its fields. A policy may keep the pointer, so it is not into a slot.
+func (w *clusterState) whole(j int32) *workloads.Job {
+	jb := &w.jobs[j]
+	switch {
+	case w.cfg.Source == nil:
+		return &w.cfg.Jobs[j]
+	case !w.live(j):
+		return new(w.cfg.Job(int(j)))
+	case jb.whole == nil:
+		jb.whole = new(w.cfg.Job(int(j)))
+	}
+	return jb.whole
+}
+
+// setOf and jobOf also answer for a pod that has no slot.
+func (w *clusterState) setOf(pod int32) int32 {
+	if set := w.pods.At(pod).set; set >= 0 {
+		return set
+	}
+	set, end := w.jobs[w.jobOf(pod)].setBase, int32(len(w.sets))
+	for set+1 < end && w.jobs[w.sets[set+1].job].podBase+w.sets[set+1].first <= pod {
+		set++
+	}
+	return set
+}
+
+func (w *clusterState) jobOf(pod int32) int32 {
+	if j := w.pods.At(pod).job; j >= 0 {
+		return j
+	}
+	return int32(sort.Search(len(w.jobs), func(j int) bool { return w.jobs[j].podBase > pod })) - 1
 }

@@ -59,7 +59,7 @@ func (e *Engine) findStalled(since int64) {
 func (e *Engine) stalled() bool {
 	services := 0
 	for _, j := range e.active {
-		if jb := &e.jobs[j]; jb.running && jb.request[topology.GPU] == 0 && e.cfg.Jobs[j].Duration >= workloads.MaxTime {
+		if jb := &e.jobs[j]; jb.running && jb.request[topology.GPU] == 0 && jb.duration >= workloads.MaxTime {
 			services++
 		}
 	}
@@ -87,11 +87,11 @@ func (e *Engine) whyStalled(j int32) string {
 		return "its queue has too little quota left"
 	case reason == ReasonOrder:
 		return "it waits behind a job that cannot start"
-	case reason == ReasonTopology && !e.cfg.Jobs[j].HasTerms():
+	case reason == ReasonTopology && !e.template(j).HasTerms():
 		return "no domain of its required level has room for all its pods"
 	case reason != ReasonShape && reason != ReasonTopology:
 		return "it is blocked by " + reason.String()
-	case e.cfg.Jobs[j].HasTerms():
+	case e.template(j).HasTerms():
 		return "too few nodes satisfy its requests, pod affinity, anti-affinity and spread constraints"
 	case e.jobs[j].sets > 1:
 		return "the scheduler finds no nodes for all its PodSets together"

@@ -2,12 +2,14 @@ package sim
 
 import (
 	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Plane is one way of counting free resources.
@@ -75,17 +77,22 @@ type job struct {
 	gen                uint32 // grows with every admission and eviction, to invalidate events
 	queue              int32
 	local              int32 // its LocalQueue, -1 for none
-	podBase, slots     int32 // its part of the array of pods
+	podBase, slots     int32 // its part of the indexes of pods
 	setBase, sets      int32
 	created, queueTime int64
 }
 
 // jobState is the state of a live job. Times that have not come are -1.
 type jobState struct {
-	ownSets []ownSet
-	visible bool         // its Workload reached the Admitter
-	charged bool         // it has reserved quota
-	holds   []quota.Item // that quota
+	ownSets          []ownSet
+	template         *workloads.Job
+	whole            *workloads.Job // from a JobSource, once View.Job has asked for it
+	submit, duration int64
+	stableID         uint64
+	bounds           *Bounds      // nil without a fabric
+	visible          bool         // its Workload reached the Admitter
+	charged          bool         // it has reserved quota
+	holds            []quota.Item // that quota
 
 	request      topology.Resources // of all its pods
 	activeAt     int32              // position in Engine.active while admitted
@@ -150,11 +157,13 @@ type pod struct {
 	attempt    uint32
 	within     int32 // the domain above the host that it is assigned to, or -1
 	nominated  int32 // nominated node, or -1
+	pipelined  int32 // the node that the open transaction pipelines it to, or -1
 	state      PodState
 	assigned   bool         // the pin, or within, is a topology assignment of this admission
 	held       bool         // assumed beyond its cycle
 	visible    bool         // the Binder knows it
 	ungated    bool         // its scheduling gate is removed, or the call is queued
+	evicted    bool         // by the open transaction
 	solo, done bool         // see roles.go
 	gpus       devices.Mask // of its node, where GPUs are shared
 }
@@ -167,29 +176,30 @@ type set struct {
 }
 
 type setState struct {
-	full       int32 // requested pods
-	count, min int32 // admitted pods, and ready pods that the barrier needs
-	request    topology.Resources
-	models     uint64
-	maskSlot   int32
-	shape      capacity.Shape
-	filter     int32 // 0 excludes no node
-	held       int32 // pods assumed beyond a cycle
-	ask        devices.Ask
-	bound      int32
-	ready      int32
-	done       int32 // completed pods
-	charged    int32 // pods that have quota
-	gated      bool  // its dependencies do not hold yet
-	neverReady int32
-	flavors    uint64 // assigned flavors, as a bit set
-	variants   []variant
-	suited     []int32 // variants with which it can be admitted
-	tainted    uint64  // flavors whose taints it does not tolerate
-	mismatched uint64  // flavors whose labels do not match
-	pinned     int32
-	outsideTAS bool
-	extended   *extendedRequest // nil if it requests none
+	full         int32 // requested pods
+	count, min   int32 // admitted pods, and ready pods that the barrier needs
+	request      topology.Resources
+	models       uint64
+	maskSlot     int32
+	shape        capacity.Shape
+	filter       int32 // 0 excludes no node
+	held         int32 // pods assumed beyond a cycle
+	ask          devices.Ask
+	bound        int32
+	ready        int32
+	done         int32 // completed pods
+	charged      int32 // pods that have quota
+	gated        bool  // its dependencies do not hold yet
+	neverReady   int32
+	flavors      uint64 // assigned flavors, as a bit set
+	variants     []variant
+	suited       []int32 // variants with which it can be admitted
+	tainted      uint64  // flavors whose taints it does not tolerate
+	mismatched   uint64  // flavors whose labels do not match
+	pinned       int32
+	outsideTAS   bool
+	placeholders []pod            // oldest first
+	extended     *extendedRequest // nil if it requests none
 }
 
 // clusterState is the state that View reads and Tx changes.
@@ -203,7 +213,7 @@ type clusterState struct {
 	jobs            []job
 	slots           jobSlots
 	sets            []set
-	pods            []pod
+	pods            slots.Table[pod]
 	quota           *quota.Tree
 
 	active       []int32 // admitted jobs, unordered
@@ -289,10 +299,14 @@ func (w *clusterState) transfer(node int32, milli int64, from, to ledger.Account
 }
 
 func (w *clusterState) stableID(j int32) uint64 {
+	if w.live(j) {
+		return w.jobs[j].stableID
+	}
 	if w.cfg.Stable != nil {
 		return w.cfg.Stable[j]
 	}
-	return rng.StableID(w.cfg.Jobs[j].ID, w.cfg.Jobs[j].Row)
+	job := w.cfg.Job(int(j))
+	return job.StableID()
 }
 
 // serial orders jobs that queued at the same time, see View.Serial.

@@ -15,10 +15,10 @@ import (
 type Tx struct {
 	View
 	ops               []op
-	simulatedRemovals int64              // open SimulateRemoval calls
-	simulatedUsage    topology.Resources // sum of open SimulateUsage calls
-	plan              plan
-	placeholders      [][]pod // by PodSet; nil before the first
+	simulatedRemovals int64                // open SimulateRemoval calls
+	simulatedUsage    topology.Resources   // sum of open SimulateUsage calls
+	gain              []topology.Resources // by node: evicted minus pipelined requests; nil before the first
+	placeholders      int                  // of all PodSets
 }
 
 // Mark is a savepoint.
@@ -98,7 +98,7 @@ func (tx *Tx) AdmitFree(j int32) {
 // assignment. It is held in the Assigned plane as long as the job has quota.
 func (tx *Tx) Assign(pod, node int32) {
 	e := tx.e
-	pd := &e.pods[pod]
+	pd := e.pods.At(pod)
 	e.must(!pd.assigned, "assign a pod twice")
 	pd.assigned, pd.pin = true, node
 	e.takeAssigned(pod, 1)
@@ -108,7 +108,7 @@ func (tx *Tx) Assign(pod, node int32) {
 // AssignWithin is Assign to a domain above the host. The pod may bind to any node in it.
 func (tx *Tx) AssignWithin(pod, domain int32) {
 	e := tx.e
-	pd := &e.pods[pod]
+	pd := e.pods.At(pod)
 	e.must(!pd.assigned, "assign a pod twice")
 	pd.assigned, pd.within = true, domain
 	e.takeAssigned(pod, 1)
@@ -118,7 +118,7 @@ func (tx *Tx) AssignWithin(pod, domain int32) {
 // Assume takes a node's resources for a pending pod. Commit binds it.
 func (tx *Tx) Assume(pod, node int32) {
 	e := tx.e
-	e.must(e.pods[pod].state == PodPending, "assume a pod that is not pending")
+	e.must(e.pods.At(pod).state == PodPending, "assume a pod that is not pending")
 	e.assume(pod, node)
 	tx.do(op{kind: opAssume, a: pod, b: node})
 }
@@ -126,7 +126,7 @@ func (tx *Tx) Assume(pod, node int32) {
 // HoldUntil keeps an assumed pod from being bound by Commit: it holds its node without
 // running until Bind, or gives it back at time t.
 func (tx *Tx) HoldUntil(pod int32, t int64) {
-	tx.e.must(tx.e.pods[pod].state == PodAssumed, "hold a pod that is not assumed")
+	tx.e.must(tx.e.pods.At(pod).state == PodAssumed, "hold a pod that is not assumed")
 	tx.do(op{kind: opHold, a: pod, at: t})
 }
 
@@ -157,7 +157,7 @@ func (e *Engine) undo(o op) {
 		e.unassignPod(o.a)
 	case opAssume:
 		e.unassume(o.a)
-		e.pods[o.a].state = PodPending
+		e.pods.At(o.a).state = PodPending
 	case opEvict:
 		e.simulateEviction(o.a, 1)
 	case opPipeline:
@@ -182,9 +182,9 @@ func (tx *Tx) Commit() {
 		case opAdmit:
 			e.admitted(o.a)
 		case opAssign:
-			e.observePod(ObservedAssignment, o.a, e.pods[o.a].pin)
+			e.observePod(ObservedAssignment, o.a, e.pods.At(o.a).pin)
 		case opAssume:
-			if !e.pods[o.a].held {
+			if !e.pods.At(o.a).held {
 				e.bindAssumed(o.a)
 			}
 		case opEvict:
@@ -240,7 +240,7 @@ func (jb *job) charge(t *quota.Tree) (sum int64) {
 func (e *Engine) assume(p, node int32) { e.assumeGPUs(p, node, 0) }
 
 func (e *Engine) assumeGPUs(p, node int32, gpus devices.Mask) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	pd.state = PodAssumed
 	e.occupy(pd, node, gpus)
 	e.reserve(node, e.sets[pd.set].request[topology.GPU])
@@ -263,7 +263,7 @@ func (e *Engine) vacate(pd *pod) {
 
 // unassume gives an assumed pod's node back. The caller sets the pod's state.
 func (e *Engine) unassume(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	e.reserve(pd.node, -e.sets[pd.set].request[topology.GPU])
 	e.vacate(pd)
 	e.clearHold(pd)
@@ -295,7 +295,7 @@ func (e *Engine) oversubscribed(node int32) bool {
 }
 
 func (e *Engine) bindAssumed(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	node := pd.node
 	e.must(!e.oversubscribed(node), "a node was given more than it has")
 	e.clearHold(pd)
@@ -312,7 +312,7 @@ func (e *Engine) unassign(j int32) {
 }
 
 func (e *Engine) unassignPod(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	if !pd.assigned {
 		return
 	}
@@ -323,7 +323,7 @@ func (e *Engine) unassignPod(p int32) {
 
 // takeAssigned adds a pod to the node or domain of its assignment, or removes it if by is -1.
 func (e *Engine) takeAssigned(p int32, by int64) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	if pd.within >= 0 {
 		e.takeWithin(Assigned, pd.within, e.sets[pd.set].request.Times(by))
 		e.takeExtended(Assigned, pd.within, &e.sets[pd.set], by)

@@ -9,19 +9,19 @@ import (
 
 // Bind binds a pod that was held.
 func (tx *Tx) Bind(pod int32) {
-	tx.e.must(tx.e.pods[pod].held, "bind a pod that is not held")
-	tx.e.pods[pod].gen++
+	tx.e.must(tx.e.pods.At(pod).held, "bind a pod that is not held")
+	tx.e.pods.At(pod).gen++
 	tx.e.bindAssumed(pod)
 }
 
 // Release ends a pod's hold: its node is given back and it is pending again.
 func (tx *Tx) Release(pod int32) {
-	tx.e.must(tx.e.pods[pod].held, "release a pod that is not held")
+	tx.e.must(tx.e.pods.At(pod).held, "release a pod that is not held")
 	tx.e.endHold(pod)
 }
 
 func (e *Engine) hold(p int32, until int64) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	e.leavePodless(pd.job)
 	pd.held = true
 	e.sets[pd.set].held++
@@ -32,7 +32,7 @@ func (e *Engine) hold(p int32, until int64) {
 }
 
 func (e *Engine) endHold(p int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	node := pd.node
 	e.unassume(p)
 	pd.state = PodPending
@@ -45,9 +45,9 @@ func (e *Engine) endHold(p int32) {
 func (tx *Tx) Nominate(pod, node int32) { tx.e.nominate(pod, node) }
 
 func (e *Engine) nominate(p, node int32) {
-	pd := &e.pods[p]
+	pd := e.pods.At(p)
 	e.leaveRun(pd.job)
-	if pd.nominated == node {
+	if pd.nominated == node || !e.pods.Has(p) {
 		return
 	}
 	r := e.sets[pd.set].request
@@ -69,7 +69,7 @@ func (e *Engine) addNominated(node int32, r topology.Resources) {
 // Preempt deletes a bound pod gracefully, as kube-scheduler does. Its Job controller replaces it.
 func (tx *Tx) Preempt(pod int32) {
 	e := tx.e
-	pd := &e.pods[pod]
+	pd := e.pods.At(pod)
 	j := pd.job
 	e.must(pd.state == PodStarting || pd.state == PodReady, "preempt a pod that is not bound")
 	e.buf.lost = append(e.buf.lost[:0], pod)
@@ -106,7 +106,7 @@ func (v View) EachTerminating(f func(l *TerminatingPod)) {
 // pending one is signalled to the Binder again.
 func (tx *Tx) Reassign(pod, node int32) {
 	e := tx.e
-	pd := &e.pods[pod]
+	pd := e.pods.At(pod)
 	e.must(pd.assigned && pd.within < 0 && (pd.state == PodAbsent || pd.state == PodPending), "reassign a pod that is bound or has no assignment")
 	e.takePod(Assigned, pd.pin, pd.set, -1)
 	e.takePod(Assigned, node, pd.set, 1)

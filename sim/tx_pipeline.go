@@ -9,42 +9,35 @@ import (
 // The operations in this file plan with resources that terminating pods still use. Rollback undoes
 // all of them.
 
-// plan is the effect of the open Pipeline and EvictPod calls. It is allocated at the first one.
-type plan struct {
-	pipelined []int32              // by pod: its node plus one, or 0
-	evicted   []bool               // by pod
-	gain      []topology.Resources // by node: evicted minus pipelined requests
-}
-
-func (e *Engine) openPlan() *plan {
-	if e.tx.plan.gain == nil {
-		e.tx.plan = plan{make([]int32, len(e.pods)), make([]bool, len(e.pods)),
-			make([]topology.Resources, len(e.cfg.Cluster.Nodes))}
+// addGain changes a node's FutureIdle.
+func (e *Engine) addGain(node int32, r topology.Resources) {
+	if e.tx.gain == nil {
+		e.tx.gain = make([]topology.Resources, len(e.cfg.Cluster.Nodes))
 	}
-	return &e.tx.plan
+	e.tx.gain[node] = e.tx.gain[node].Plus(r)
 }
 
 // Pipeline takes a pending pod's request from a node's FutureIdle, or gives it back if node is -1.
 // As in a session of Volcano, the claim ends with the transaction and the pod stays pending.
 func (tx *Tx) Pipeline(pod, node int32) {
-	tx.e.must(tx.e.pods[pod].state == PodPending, "pipeline a pod that is not pending")
+	tx.e.must(tx.e.pods.At(pod).state == PodPending, "pipeline a pod that is not pending")
 	tx.do(op{kind: opPipeline, a: pod, b: tx.e.pipeline(pod, node)})
 }
 
 func (e *Engine) pipeline(pod, node int32) (before int32) {
-	p, r := e.openPlan(), e.sets[e.pods[pod].set].request
-	if before = p.pipelined[pod] - 1; before >= 0 {
-		p.gain[before] = p.gain[before].Plus(r)
+	pd := e.pods.At(pod)
+	if before = pd.pipelined; before >= 0 {
+		e.addGain(before, e.sets[pd.set].request)
 	}
-	if p.pipelined[pod] = node + 1; node >= 0 {
-		p.gain[node] = p.gain[node].Minus(r)
+	if pd.pipelined = node; node >= 0 {
+		e.addGain(node, e.sets[pd.set].request.Times(-1))
 	}
 	return before
 }
 
 // NominatePod is a Nominate that Rollback undoes.
 func (tx *Tx) NominatePod(pod, node int32) {
-	tx.do(op{kind: opNominate, a: pod, b: tx.e.pods[pod].nominated})
+	tx.do(op{kind: opNominate, a: pod, b: tx.e.pods.At(pod).nominated})
 	tx.e.nominate(pod, node)
 }
 
@@ -52,28 +45,28 @@ func (tx *Tx) NominatePod(pod, node int32) {
 // node's FutureIdle.
 func (tx *Tx) EvictPod(pod int32) {
 	e := tx.e
-	state := e.pods[pod].state
+	state := e.pods.At(pod).state
 	e.must(state == PodStarting || state == PodReady, "evict a pod that is not bound")
-	e.must(!e.openPlan().evicted[pod], "evict a pod twice")
-	e.planEviction(pod, e.pods[pod].node, 1)
-	tx.do(op{kind: opEvictPod, a: pod, b: e.pods[pod].node})
+	e.must(!e.pods.At(pod).evicted, "evict a pod twice")
+	e.planEviction(pod, e.pods.At(pod).node, 1)
+	tx.do(op{kind: opEvictPod, a: pod, b: e.pods.At(pod).node})
 }
 
 func (e *Engine) planEviction(pod, node int32, sign int64) {
-	p := &e.tx.plan
-	p.evicted[pod] = sign > 0
-	p.gain[node] = p.gain[node].Plus(e.sets[e.pods[pod].set].request.Times(sign))
+	pd := e.pods.At(pod)
+	pd.evicted = sign > 0
+	e.addGain(node, e.sets[pd.set].request.Times(sign))
 }
 
 // commitEviction preempts a pod, unless its job was evicted first. The pods that a job loses in one
 // instant are one eviction to the livelock detector.
 func (e *Engine) commitEviction(pod, node int32) {
 	e.planEviction(pod, node, -1)
-	if e.pods[pod].node != node {
+	if e.pods.At(pod).node != node {
 		return
 	}
 	e.tx.Preempt(pod)
-	if j := e.pods[pod].job; e.jobs[j].evictedAt[2] != e.now {
+	if j := e.pods.At(pod).job; e.jobs[j].evictedAt[2] != e.now {
 		e.noteEviction(j)
 	}
 }
@@ -85,7 +78,7 @@ func (v View) FutureIdle(node int32) topology.Resources {
 		return topology.Resources{}
 	}
 	idle := v.Free(Physical)[node].Plus(v.Releasing(node))
-	if gain := v.e.tx.plan.gain; gain != nil {
+	if gain := v.e.tx.gain; gain != nil {
 		idle = idle.Plus(gain[node])
 	}
 	return idle
@@ -105,7 +98,7 @@ func (v View) fitsFutureExtended(set, node int32) bool {
 	e, idle := v.e, slices.Clone(v.FreeExtended(Physical, v.Cluster().HostDomain(node)))
 	for i := range e.terminating.all {
 		if s := &e.terminating.all[i]; s.node == node {
-			idle.Add(v.Extended(v.SetOf(s.pod)), 1)
+			idle.Add(v.Extended(s.set), 1)
 		}
 	}
 	var pipelined []int32 // a pod may be in the log more than once
@@ -113,7 +106,7 @@ func (v View) fitsFutureExtended(set, node int32) bool {
 		switch {
 		case o.kind == opEvictPod && o.b == node:
 			idle.Add(v.Extended(v.SetOf(o.a)), 1)
-		case o.kind == opPipeline && e.tx.plan.pipelined[o.a] == node+1 && !slices.Contains(pipelined, o.a):
+		case o.kind == opPipeline && e.pods.At(o.a).pipelined == node && !slices.Contains(pipelined, o.a):
 			idle.Add(v.Extended(v.SetOf(o.a)), -1)
 			pipelined = append(pipelined, o.a)
 		}
@@ -132,9 +125,9 @@ func (e *Engine) fitsFutureDevices(st *set, node int32) bool {
 	for _, o := range e.tx.ops {
 		switch {
 		case o.kind == opEvictPod && o.b == node:
-			gpus.Take(e.pods[o.a].gpus, -e.sets[e.pods[o.a].set].ask.Milli)
-		case o.kind == opPipeline && e.tx.plan.pipelined[o.a] == node+1:
-			ask := e.sets[e.pods[o.a].set].ask
+			gpus.Take(e.pods.At(o.a).gpus, -e.sets[e.pods.At(o.a).set].ask.Milli)
+		case o.kind == opPipeline && e.pods.At(o.a).pipelined == node:
+			ask := e.sets[e.pods.At(o.a).set].ask
 			if !gpus.Fits(ask) {
 				return false
 			}

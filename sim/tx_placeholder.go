@@ -16,12 +16,10 @@ func (tx *Tx) AddPlaceholder(set, node int32) {
 	e, st := tx.e, &tx.e.sets[set]
 	e.must(e.jobs[st.job].state == Admitted && st.bound+st.held < st.count,
 		"a placeholder for a PodSet that lacks no node")
-	if tx.placeholders == nil {
-		tx.placeholders = make([][]pod, len(e.sets))
-	}
+	tx.placeholders++
 	e.leavePodless(st.job)
-	tx.placeholders[set] = append(tx.placeholders[set], pod{job: st.job, set: set})
-	e.occupy(&tx.placeholders[set][len(tx.placeholders[set])-1], node, 0)
+	st.placeholders = append(st.placeholders, pod{job: st.job, set: set})
+	e.occupy(&st.placeholders[len(st.placeholders)-1], node, 0)
 	e.allocate(node, st.request[topology.GPU], ledger.Held)
 	st.held++
 }
@@ -29,29 +27,28 @@ func (tx *Tx) AddPlaceholder(set, node int32) {
 // RemovePlaceholder deletes the oldest placeholder of a PodSet and returns its node.
 func (tx *Tx) RemovePlaceholder(set int32) (node int32) {
 	tx.e.must(tx.Placeholders(set) > 0, "remove a placeholder that does not exist")
+	st := &tx.e.sets[set]
 	node = tx.PlaceholderNode(set, 0)
-	tx.e.endPlaceholder(&tx.placeholders[set][0])
-	if tx.placeholders[set] = tx.placeholders[set][1:]; len(tx.placeholders[set]) == 0 {
-		tx.placeholders[set] = nil
+	tx.e.endPlaceholder(&st.placeholders[0])
+	if st.placeholders = st.placeholders[1:]; len(st.placeholders) == 0 {
+		st.placeholders = nil
 	}
 	return node
 }
 
 // Placeholders counts the placeholders of a PodSet.
 func (v View) Placeholders(set int32) int32 {
-	if v.e.tx.placeholders == nil {
-		return 0
-	}
-	return int32(len(v.e.tx.placeholders[set]))
+	return int32(len(v.e.sets[set].placeholders))
 }
 
 // PlaceholderNode returns the node of a PodSet's i-th placeholder, oldest first.
-func (v View) PlaceholderNode(set, i int32) int32 { return v.e.tx.placeholders[set][i].node }
+func (v View) PlaceholderNode(set, i int32) int32 { return v.e.sets[set].placeholders[i].node }
 
 func (e *Engine) endPlaceholder(pd *pod) {
 	st := &e.sets[pd.set]
 	e.leaveRun(pd.job)
 	st.held--
+	e.tx.placeholders--
 	e.allocate(pd.node, -st.request[topology.GPU], ledger.Held)
 	e.signalFreed(pd.node)
 	e.vacate(pd)
@@ -59,12 +56,12 @@ func (e *Engine) endPlaceholder(pd *pod) {
 
 // dropPlaceholders ends the placeholders of jobs on a node, or on all nodes if node is -1.
 func (e *Engine) dropPlaceholders(node int32, jobs ...int32) {
-	if e.tx.placeholders == nil {
+	if e.tx.placeholders == 0 {
 		return
 	}
 	for _, j := range jobs {
 		for set, last := e.tx.SetsOf(j); set < last; set++ {
-			e.tx.placeholders[set] = slices.DeleteFunc(e.tx.placeholders[set], func(pd pod) bool {
+			e.sets[set].placeholders = slices.DeleteFunc(e.sets[set].placeholders, func(pd pod) bool {
 				if node >= 0 && pd.node != node {
 					return false
 				}

@@ -29,15 +29,15 @@ func (v View) BinderCycle() int64 { return v.e.bind.cost }
 
 // Jobs, Pods and PodSets return the totals of the trace.
 func (v View) Jobs() int    { return len(v.e.jobs) }
-func (v View) Pods() int    { return len(v.e.pods) }
+func (v View) Pods() int    { return v.e.pods.Len() }
 func (v View) PodSets() int { return len(v.e.sets) }
 
 // Job returns a job as the trace describes it.
-func (v View) Job(j int32) *workloads.Job { return &v.e.cfg.Jobs[j] }
+func (v View) Job(j int32) *workloads.Job { return v.e.whole(j) }
 
 // Template returns what a job shares with similar jobs: all fields but ID, Row, Submit, Duration
-// and RecordedWait, which are unspecified. Unlike Job it is cheap for a job that is not live.
-func (v View) Template(j int32) *workloads.Job { return &v.e.cfg.Jobs[j] }
+// and RecordedWait, which are unspecified. Unlike Job it never allocates.
+func (v View) Template(j int32) *workloads.Job { return v.e.template(j) }
 
 // State returns a job's phase.
 func (v View) State(j int32) JobState { return v.e.jobs[j].state }
@@ -96,7 +96,7 @@ func (v View) Count(set int32) int32 { return v.e.sets[set].count }
 // MinCount returns the fewest pods the PodSet can be admitted with, 0 for all of them.
 func (v View) MinCount(set int32) int32 {
 	st := &v.e.sets[set]
-	return v.e.cfg.Jobs[st.job].PodSets[set-v.e.jobs[st.job].setBase].MinCount
+	return v.e.template(st.job).PodSets[set-v.e.jobs[st.job].setBase].MinCount
 }
 
 // FirstPod returns the first pod of a PodSet.
@@ -192,16 +192,23 @@ func (v View) Shape(set int32) capacity.Shape { return v.e.sets[set].shape }
 // Shapes returns the number of distinct pod shapes.
 func (v View) Shapes() int { return len(v.e.shapes) }
 
-// JobOf, SetOf, Pin and Attempt describe a pod: its job, its PodSet, the only node it may
-// go to or -1, and how many times it was created before.
-func (v View) JobOf(pod int32) int32       { return v.e.pods[pod].job }
-func (v View) SetOf(pod int32) int32       { return v.e.pods[pod].set }
-func (v View) Pin(pod int32) int32         { return v.e.pods[pod].pin }
-func (v View) Attempt(pod int32) uint32    { return v.e.pods[pod].attempt }
-func (v View) PodState(pod int32) PodState { return v.e.pods[pod].state }
+// JobOf, SetOf and Attempt describe a pod: its job, its PodSet and, until the job has ended, how many
+// times it was created before.
+func (v View) JobOf(pod int32) int32       { return v.e.jobOf(pod) }
+func (v View) SetOf(pod int32) int32       { return v.e.setOf(pod) }
+func (v View) Attempt(pod int32) uint32    { return v.e.pods.At(pod).attempt }
+func (v View) PodState(pod int32) PodState { return v.e.pods.At(pod).state }
+
+// Pin returns the only node that a pod may go to, or -1.
+func (v View) Pin(pod int32) int32 {
+	if !v.e.pods.Has(pod) {
+		return v.PinnedNode(v.SetOf(pod))
+	}
+	return v.e.pods.At(pod).pin
+}
 
 // Within returns the domain above the host that a pod is assigned to, or -1.
-func (v View) Within(pod int32) int32 { return v.e.pods[pod].within }
+func (v View) Within(pod int32) int32 { return v.e.pods.At(pod).within }
 
 // HeldWithin returns the resources assigned to a domain above the host.
 func (v View) HeldWithin(p Plane, domain int32) topology.Resources {
@@ -212,10 +219,10 @@ func (v View) HeldWithin(p Plane, domain int32) topology.Resources {
 }
 
 // Assigned reports whether Pin or Within is a topology assignment.
-func (v View) Assigned(pod int32) bool { return v.e.pods[pod].assigned }
+func (v View) Assigned(pod int32) bool { return v.e.pods.At(pod).assigned }
 
 // NodeOf returns the node a pod is on, or -1.
-func (v View) NodeOf(pod int32) int32 { return v.e.pods[pod].node }
+func (v View) NodeOf(pod int32) int32 { return v.e.pods.At(pod).node }
 
 // Stable returns the id of a job that relabelling and slicing do not change.
 func (v View) Stable(j int32) uint64 { return v.e.stableID(j) }
@@ -264,11 +271,11 @@ func (v View) Changes(p Plane, since int) (nodes []int32, now int, ok bool) {
 func (v View) Active() []int32 { return v.e.active }
 
 // NominatedNode returns a pod's nominated node, or -1.
-func (v View) NominatedNode(pod int32) int32 { return v.e.pods[pod].nominated }
+func (v View) NominatedNode(pod int32) int32 { return v.e.pods.At(pod).nominated }
 
 // Image returns a number of a job's container image and its size in bytes, 0 if it has none.
 func (v View) Image(j int32) (image int32, bytes int64) {
-	return v.e.imageOf[j], v.e.cfg.Jobs[j].ImageBytes
+	return v.e.imageOf[j], v.e.template(j).ImageBytes
 }
 
 // NodesWithImage returns the nodes that have pulled an image, in the order they did.

@@ -85,7 +85,7 @@ func (e *Engine) joinWaiting(j int32, l *waitList) {
 }
 
 func (e *Engine) waitKey(j int32) order.Key {
-	return order.Key{Priority: e.cfg.Jobs[j].Priority, Time: e.jobs[j].queueTime, Seq: e.serial(j)}
+	return order.Key{Priority: e.template(j).Priority, Time: e.jobs[j].queueTime, Seq: e.serial(j)}
 }
 
 func (e *Engine) leaveWaiting(j int32, l *waitList) {

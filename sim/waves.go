@@ -10,7 +10,7 @@ import (
 
 // nextWave saves the progress of a finished wave and starts the next, if there is one.
 func (e *Engine) nextWave(j int32) bool {
-	jb, spec := &e.jobs[j], &e.cfg.Jobs[j]
+	jb, spec := &e.jobs[j], e.template(j)
 	if jb.completed += jb.ready; jb.completed >= spec.Completions {
 		return false
 	}
@@ -18,12 +18,12 @@ func (e *Engine) nextWave(j int32) bool {
 	e.stopRunning(j, ledger.Held)
 	e.livelock.safeAt, e.livelock.futile = e.now, 0
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		if e.pods[p].state == PodReady || e.pods[p].state == PodStarting {
-			e.emit(Evict, j, p-jb.podBase, e.pods[p].node, 1)
+		if e.pods.At(p).state == PodReady || e.pods.At(p).state == PodStarting {
+			e.emit(Evict, j, p-jb.podBase, e.pods.At(p).node, 1)
 		}
 	}
 	e.removePods(j, 0)
-	jb.remaining = ledger.Shl32(spec.Duration)
+	jb.remaining = ledger.Shl32(jb.duration)
 	jb.safe = jb.remaining
 	jb.podStep, jb.lostPods, jb.noPodsUntil = 0, 0, 0
 	if left := spec.Completions - jb.completed; left < jb.pods {
@@ -47,7 +47,7 @@ func (e *Engine) unassignFrom(j, n int32) {
 
 // pending returns the size of the next wave.
 func (e *Engine) pending(j, full int32) int32 {
-	if n := e.cfg.Jobs[j].Completions; n > 0 {
+	if n := e.template(j).Completions; n > 0 {
 		return min(full, n-e.jobs[j].completed)
 	}
 	return full

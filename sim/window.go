@@ -2,7 +2,6 @@ package sim
 
 import (
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // WindowKind is the rule that sets the measurement window of a run.
@@ -45,7 +44,7 @@ const steadyJobs, steadyDurations = 100, 10
 // resolveWindow applies the rule. To is Never for a window that ends with the run.
 func resolveWindow(cfg *Config) Window {
 	w := cfg.Window
-	first, last, steady := arrivals(cfg.Jobs)
+	first, last, steady := arrivals(cfg)
 	switch {
 	case w.Kind == WindowFixed:
 		if w.To == 0 {
@@ -66,18 +65,19 @@ func resolveWindow(cfg *Config) Window {
 }
 
 // arrivals returns the first and last submission of sorted jobs, and whether they are steady.
-func arrivals(jobs []workloads.Job) (first, last int64, steady bool) {
-	if len(jobs) == 0 {
+func arrivals(cfg *Config) (first, last int64, steady bool) {
+	jobs := cfg.NumJobs()
+	if jobs == 0 {
 		return 0, 0, false
 	}
-	first, last = jobs[0].Submit, jobs[len(jobs)-1].Submit
+	first, last = cfg.submit(0), cfg.submit(jobs-1)
 	short := 0 // the nearest-rank median is short exactly if half of the jobs are
 	for j := range jobs {
-		if jobs[j].Work() <= (last-first)/steadyDurations {
+		if _, duration := cfg.times(j); work(cfg.Template(j), duration) <= (last-first)/steadyDurations {
 			short++
 		}
 	}
-	return first, last, last > first && len(jobs) >= steadyJobs && 2*short >= len(jobs)
+	return first, last, last > first && jobs >= steadyJobs && 2*short >= jobs
 }
 
 // windowMeter accumulates the totals of the window. An account that GPUs stand in is the

@@ -1,0 +1,84 @@
+package sim
+
+import (
+	"iter"
+	"slices"
+
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// JobSource supplies the jobs of a run on demand, so that a long trace need not be in memory as a
+// slice. Indexes are positions in the order of submission. Concurrent runs may share a source.
+type JobSource interface {
+	Len() int
+	Job(i int) workloads.Job
+	// Template returns a job that equals job i except in ID, Row, Submit, Duration and RecordedWait.
+	// It must not change. Jobs that share a template also share what a run derives from it.
+	Template(i int) *workloads.Job
+	// Times returns the Submit and the Duration of job i, in ns.
+	Times(i int) (submit, duration int64)
+}
+
+// NumJobs returns the number of jobs in Source or Jobs.
+func (c *Config) NumJobs() int {
+	if c.Source != nil {
+		return c.Source.Len()
+	}
+	return len(c.Jobs)
+}
+
+// Job returns job j of Source or Jobs.
+func (c *Config) Job(j int) workloads.Job {
+	if c.Source != nil {
+		return c.Source.Job(j)
+	}
+	return c.Jobs[j]
+}
+
+// Template returns the template of job j, see JobSource. The caller must not modify it.
+func (c *Config) Template(j int) *workloads.Job {
+	if c.Source != nil {
+		return c.Source.Template(j)
+	}
+	return &c.Jobs[j]
+}
+
+// Templates yields the template of every job, in order.
+func (c *Config) Templates() iter.Seq[*workloads.Job] {
+	return func(yield func(*workloads.Job) bool) {
+		for j, n := 0, c.NumJobs(); j < n && yield(c.Template(j)); j++ {
+		}
+	}
+}
+
+// Expanded returns a copy of c without a Source and with a slice of Jobs of its own.
+func (c *Config) Expanded() *Config {
+	out := *c
+	out.Source, out.Jobs = nil, slices.Grow([]workloads.Job(nil), c.NumJobs())
+	for j := range c.NumJobs() {
+		out.Jobs = append(out.Jobs, c.Job(j))
+	}
+	return &out
+}
+
+func (c *Config) times(j int) (submit, duration int64) {
+	if c.Source != nil {
+		return c.Source.Times(j)
+	}
+	return c.Jobs[j].Submit, c.Jobs[j].Duration
+}
+
+func (c *Config) submit(j int) int64 {
+	submit, _ := c.times(j)
+	return submit
+}
+
+// work returns Job.Work of a job with a template and a duration.
+func work(template *workloads.Job, duration int64) int64 {
+	if template.Completions == 0 {
+		return duration
+	}
+	job := *template
+	job.Duration = duration
+	return job.Work()
+}
