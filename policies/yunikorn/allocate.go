@@ -3,7 +3,6 @@ package yunikorn
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -25,45 +24,42 @@ func (b *binder) place(g *group, node int32) {
 // placeReserving places one ask that has a reservation. An application tries its reserved nodes
 // before it moves an ask to another.
 func (b *binder) placeReserving(leaf *queue) bool {
-	if !slices.ContainsFunc(b.reserving, func(c shapeCount) bool { return b.v.Total(sim.Physical, c.shape) > 0 }) {
-		return false
-	}
-	for rest := leaf.reserving; len(rest) > 0; {
-		n := 1
-		for n < len(rest) && rest[n].app == rest[0].app {
-			n++
+	var first *group
+	earlier := func(g *group) bool { return first == nil || compareGroups(g, first) < 0 }
+	for _, n := range leaf.vacated {
+		if g := b.nodes[n].reservedBy; earlier(g) && b.fitsOnReserved(g, n) {
+			first = g
 		}
-		if slices.ContainsFunc(rest[:n], b.placeOnReserved) ||
-			slices.ContainsFunc(rest[:n], b.placeElsewhere) {
-			return true
-		}
-		rest = rest[n:]
 	}
-	return false
+	for _, c := range leaf.classes[reserving] {
+		if g := c.groups[reserving][0]; earlier(g) && b.hasHeadroom(g) && b.firstFit(g) >= 0 {
+			first = g
+		}
+	}
+	if first != nil && !b.placeOnReserved(first.app) {
+		n := b.firstFit(first)
+		b.unreserve(first.reserved[max(0, b.firstOrdinary(first))])
+		b.place(first, n)
+	}
+	return first != nil
 }
 
-func (b *binder) placeOnReserved(g *group) bool {
-	for _, n := range g.reserved {
-		if g.request.FitsIn(&b.freeOf[n]) && batch.Room(b.v, sim.Physical, g.set)[n] > 0 &&
-			(b.nodes[n].preempting || b.hasHeadroom(g)) && b.terms.Filter(g.set).Allows(n) {
-			b.unreserve(n)
-			b.place(g, n)
-			return true
+func (b *binder) fitsOnReserved(g *group, n int32) bool {
+	return b.nodes[n].vacatedIn != nil && (b.nodes[n].preempting || b.hasHeadroom(g)) &&
+		b.v.Fitting(sim.Physical, g.set, n) > 0 && b.terms.Filter(g.set).Allows(n)
+}
+
+func (b *binder) placeOnReserved(a *application) bool {
+	for i := range a.groups {
+		for _, n := range a.groups[i].reserved {
+			if g := &a.groups[i]; b.fitsOnReserved(g, n) {
+				b.unreserve(n)
+				b.place(g, n)
+				return true
+			}
 		}
 	}
 	return false
-}
-
-func (b *binder) placeElsewhere(g *group) bool {
-	if g.class.noNode == b.cycle || !b.hasHeadroom(g) {
-		return false
-	}
-	n := b.firstFit(g)
-	if n >= 0 {
-		b.unreserve(g.reserved[max(0, b.firstOrdinary(g))])
-		b.place(g, n)
-	}
-	return n >= 0
 }
 
 // firstOrdinary returns the position of a reservation that waits for no victims, or -1.
@@ -77,12 +73,13 @@ func (b *binder) placeOrReserve(leaf *queue) bool {
 	var node int32
 	var fits bool
 	earlier := func(g *group) bool { return first == nil || compareGroups(g, first) < 0 }
-	for _, c := range leaf.classes {
-		if !earlier(c.groups[0]) || !b.hasHeadroom(c.groups[0]) {
+	for _, c := range leaf.classes[asking] {
+		head := c.groups[asking][0]
+		if !earlier(head) || !b.hasHeadroom(head) {
 			continue
 		}
-		if n := b.firstFit(c.groups[0]); n >= 0 {
-			first, node, fits = c.groups[0], n, true
+		if n := b.firstFit(head); n >= 0 {
+			first, node, fits = head, n, true
 		} else if g := b.firstToReserve(c); g != nil && earlier(g) {
 			if n := b.nodeToReserve(g); n >= 0 {
 				first, node, fits = g, n, false
@@ -100,8 +97,8 @@ func (b *binder) placeOrReserve(leaf *queue) bool {
 
 // firstToReserve returns the first group of a class that is old enough to reserve, or nil.
 func (b *binder) firstToReserve(c *class) *group {
-	for i := 0; b.reservations && i < len(c.groups); i++ {
-		if g := c.groups[i]; g.app.submitted+b.reservationDelay <= b.v.Now() {
+	for i := 0; b.reservations && i < len(c.groups[asking]); i++ {
+		if g := c.groups[asking][i]; g.app.submitted+b.reservationDelay <= b.v.Now() {
 			return g
 		}
 	}

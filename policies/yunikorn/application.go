@@ -12,11 +12,13 @@ import (
 // application is one admission of a job. Times are ns.
 type application struct {
 	job       int32
+	firstPod  int32
 	queue     *queue
 	priority  int64
 	submitted int64
 	serial    int64
 	groups    []group
+	places    []int32                        // by rank of a pod: its node, unbound or absent
 	shares    [topology.NumResources]float64 // descending; only in a queue that sorts fair
 
 	collecting bool  // it asks for placeholders, and its real pods are withheld
@@ -37,15 +39,23 @@ type group struct {
 	pods         []int32 // pending real pods
 	bound        int32
 	reserved     []int32 // nodes
+	listed       [numLists]bool
 
 	// What the queues count of the group; see update.
 	asks, charged int32
 	askedAt       int64 // when asks last rose from 0
 }
 
-// class holds a leaf's task groups of one shape that have asks without a reservation, in order.
+// The lists of a class. A task group can be in both.
+const (
+	asking    = iota // it has an ask without a reservation
+	reserving        // it has a reservation
+	numLists
+)
+
+// class holds a leaf's task groups of one shape, in order.
 type class struct {
-	groups []*group
+	groups [numLists][]*group
 	// The last cycles in which the shape fitted on no unreserved node, and found no victims there.
 	noNode, noVictims int64
 }
@@ -62,7 +72,7 @@ func compareGroups(a, b *group) int {
 func (b *binder) submit(job int32) *application {
 	b.submissions++
 	a := &application{job: job, queue: b.leaves[b.v.Queue(job)],
-		priority:  int64(b.v.Job(job).PriorityOfPods()),
+		priority:  int64(b.v.Template(job).PriorityOfPods()),
 		submitted: b.v.Now(), serial: b.submissions, deadline: sim.Never}
 	for set, last := b.v.SetsOf(job); set < last; set++ {
 		g := group{app: a, set: set, request: b.v.PodRequest(set), minMember: b.minMember(set),
@@ -75,22 +85,24 @@ func (b *binder) submit(job int32) *application {
 		}
 		a.groups, a.collecting = append(a.groups, g), a.collecting || g.minMember > 0
 	}
-	b.apps[job] = a
+	first, last := b.v.PodsOf(job)
+	a.firstPod, a.places = first, slices.Repeat([]int32{absent}, int(last-first))
+	*b.apps.Take(job) = a
 	return a
 }
 
 // remove forgets an application. The engine has deleted its pods and placeholders.
 func (b *binder) remove(a *application) {
-	for pod, last := b.v.PodsOf(a.job); pod < last; pod++ {
-		b.track(a, pod, absent)
+	for rank := range int32(len(a.places)) {
+		b.track(a, a.firstPod+rank, absent)
 	}
 	a.collecting = false
 	b.update(a)
-	b.apps[a.job] = nil
+	b.apps.Release(a.job)
 }
 
 func (b *binder) groupOf(pod int32) *group {
-	a := b.apps[b.v.JobOf(pod)]
+	a := *b.apps.At(b.v.JobOf(pod))
 	return &a.groups[b.v.SetOf(pod)-a.groups[0].set]
 }
 
@@ -99,7 +111,7 @@ const absent, unbound int32 = -2, -1
 
 // track records where a real pod is.
 func (b *binder) track(a *application, pod, place int32) {
-	g, was := &a.groups[b.v.SetOf(pod)-a.groups[0].set], b.places[pod]
+	g, was := &a.groups[b.v.SetOf(pod)-a.groups[0].set], a.places[pod-a.firstPod]
 	switch {
 	case was == place:
 		return
@@ -110,7 +122,7 @@ func (b *binder) track(a *application, pod, place int32) {
 		g.bound--
 		b.terms.Count(g.set, was, -1)
 	}
-	if b.places[pod] = place; place == unbound {
+	if a.places[pod-a.firstPod] = place; place == unbound {
 		g.pods = append(g.pods, pod)
 	} else if place >= 0 {
 		b.nodes[place].pods = append(b.nodes[place].pods, pod)
@@ -209,15 +221,22 @@ func (b *binder) countPlaceholders(g *group) {
 // file puts an application's groups into the sorted lists where they belong, or into none.
 func (a *application) file(listed bool) {
 	for i := range a.groups {
-		g, q := &a.groups[i], a.queue
-		c, before := g.class, len(g.class.groups)
-		c.groups = batch.SetMember(c.groups, g, listed && int(g.asks) > len(g.reserved), compareGroups)
-		q.reserving = batch.SetMember(q.reserving, g, listed && len(g.reserved) > 0, compareGroups)
-		if before == 0 && len(c.groups) > 0 {
-			q.classes = append(q.classes, c)
-		} else if before > 0 && len(c.groups) == 0 {
-			q.classes = batch.Remove(q.classes, c)
-		}
+		g := &a.groups[i]
+		g.setListed(asking, listed && int(g.asks) > len(g.reserved))
+		g.setListed(reserving, listed && len(g.reserved) > 0)
+	}
+}
+
+func (g *group) setListed(list int, member bool) {
+	if g.listed[list] == member {
+		return
+	}
+	c, q := g.class, g.app.queue
+	g.listed[list], c.groups[list] = member, batch.SetMember(c.groups[list], g, member, compareGroups)
+	if n := len(c.groups[list]); n == 0 {
+		q.classes[list] = batch.Remove(q.classes[list], c)
+	} else if n == 1 && member {
+		q.classes[list] = append(q.classes[list], c)
 	}
 }
 

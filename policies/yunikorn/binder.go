@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/probe"
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -18,8 +19,7 @@ type binder struct {
 	tree
 	nodeCache
 
-	apps        []*application // by job
-	places      []int32        // by pod: its node, unbound or absent
+	apps        slots.Table[*application] // by job
 	submissions int64
 	timers      []timer // by time
 	signals     []sim.Signal
@@ -37,7 +37,7 @@ type binder struct {
 func (b *binder) Reset(v sim.View) {
 	*b = binder{config: b.config, shim: b.shim, v: v, terms: batch.NewTerms(v),
 		tree: b.buildTree(v.Quota()),
-		apps: make([]*application, v.Jobs()), places: slices.Repeat([]int32{absent}, v.Pods())}
+		apps: slots.New[*application](v.Jobs())}
 	b.resetNodes()
 }
 
@@ -66,7 +66,7 @@ func (b *binder) readSignals() {
 			continue
 		}
 		b.settled = false
-		a, admitted := b.apps[s.Job], b.v.State(s.Job) == sim.Admitted
+		a, admitted := *b.apps.At(s.Job), b.v.State(s.Job) == sim.Admitted
 		switch {
 		case a == nil && admitted && s.Kind == sim.PodCreated:
 			a = b.submit(s.Job)
@@ -84,7 +84,7 @@ func (b *binder) readSignals() {
 		}
 	}
 	for _, a := range b.stale {
-		if a.stale = false; b.apps[a.job] == a {
+		if a.stale = false; *b.apps.At(a.job) == a {
 			b.update(a)
 		}
 	}
@@ -108,7 +108,7 @@ func (b *binder) NextWake() int64 {
 func (b *binder) Undecided() bool { return b.NextWake() != sim.Never }
 
 func (b *binder) Why(v sim.View, job int32) sim.Reason {
-	a := b.apps[job]
+	a := *b.apps.At(job)
 	if a == nil {
 		return sim.ReasonLatency
 	}

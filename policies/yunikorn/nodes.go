@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -16,7 +15,8 @@ type node struct {
 	order      float64 // lower goes first
 	rank       int32   // by name
 	reservedBy *group
-	preempting bool // the reservation waits for victims, and already counts as usage
+	vacatedIn  *queue // the leaf that lists it as vacated, or nil
+	preempting bool   // the reservation waits for victims, and already counts as usage
 	pods       []int32
 }
 
@@ -31,7 +31,6 @@ type nodeCache struct {
 
 	unreserved *plugins.Groups[nodeLoad] // of ranks, so that a search visits equal nodes once
 	byName     []int32
-	reserving  []shapeCount // the pod shapes that have reservations
 }
 
 type nodeLoad struct{ capacity, free topology.Resources }
@@ -95,11 +94,19 @@ func (b *binder) span(g *group) (first, last int32) {
 	return batch.Span(b.v, g.set, 0, int32(len(b.nodes)))
 }
 
+// classify follows a change of a node's resources or reservation.
 func (b *binder) classify(n int32) {
-	if b.nodes[n].reservedBy != nil {
-		b.unreserved.Drop(b.nodes[n].rank)
-	} else {
-		b.unreserved.File(b.nodes[n].rank, nodeLoad{b.capacityOf[n], b.freeOf[n]})
+	nd := &b.nodes[n]
+	if q := nd.vacatedIn; q != nil {
+		q.vacated, nd.vacatedIn = batch.Remove(q.vacated, n), nil
+	}
+	if nd.reservedBy == nil {
+		b.unreserved.File(nd.rank, nodeLoad{b.capacityOf[n], b.freeOf[n]})
+		return
+	}
+	b.unreserved.Drop(nd.rank)
+	if q := nd.reservedBy.app.queue; nd.reservedBy.request.FitsIn(&b.freeOf[n]) {
+		q.vacated, nd.vacatedIn = append(q.vacated, n), q
 	}
 }
 
@@ -158,23 +165,8 @@ func (b *binder) nodeToReserve(g *group) int32 {
 	return best
 }
 
-type shapeCount struct {
-	shape capacity.Shape
-	nodes int
-}
-
-func (b *binder) countReserving(g *group, by int) {
-	shape := b.v.Shape(g.set)
-	if i := slices.IndexFunc(b.reserving, func(c shapeCount) bool { return c.shape == shape }); i < 0 {
-		b.reserving = append(b.reserving, shapeCount{shape, by})
-	} else if b.reserving[i].nodes += by; b.reserving[i].nodes == 0 {
-		b.reserving = slices.Delete(b.reserving, i, i+1)
-	}
-}
-
 func (b *binder) reserve(g *group, n int32) {
 	b.nodes[n].reservedBy, g.reserved = g, append(g.reserved, n)
-	b.countReserving(g, 1)
 	b.classify(n)
 	b.tx.Reserve(b.interval(g, n))
 }
@@ -188,7 +180,6 @@ func (b *binder) unreserve(n int32) {
 	g := b.nodes[n].reservedBy
 	b.nodes[n].reservedBy, b.nodes[n].preempting, g.reserved = nil, false, batch.Remove(g.reserved, n)
 	b.classify(n)
-	b.countReserving(g, -1)
 	b.tx.Unreserve(g.app.job)
 	for i := range g.app.groups {
 		for _, kept := range g.app.groups[i].reserved {

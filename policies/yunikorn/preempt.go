@@ -81,17 +81,22 @@ func (b *binder) preempt(leaf *queue) bool {
 		return false
 	}
 	due := func(g *group) bool {
-		return g.askedAt+leaf.preemptionDelay <= b.v.Now() && !b.v.Job(g.app.job).NoPreempt
+		return g.askedAt+leaf.preemptionDelay <= b.v.Now() && !b.v.Template(g.app.job).NoPreempt
 	}
 	asks := b.preemptors[:0]
-	for _, g := range leaf.reserving {
-		if due(g) && b.firstOrdinary(g) >= 0 {
-			asks = append(asks, g)
+	for _, c := range leaf.classes[reserving] {
+		if !leaf.guarantor().guarantees(c.groups[reserving][0].request) {
+			continue
+		}
+		for _, g := range c.groups[reserving] {
+			if due(g) && b.firstOrdinary(g) >= 0 {
+				asks = append(asks, g)
+			}
 		}
 	}
-	for _, c := range leaf.classes {
-		if i := slices.IndexFunc(c.groups, due); i >= 0 {
-			asks = append(asks, c.groups[i])
+	for _, c := range leaf.classes[asking] {
+		if i := slices.IndexFunc(c.groups[asking], due); i >= 0 {
+			asks = append(asks, c.groups[asking][i])
 		}
 	}
 	asks = slices.DeleteFunc(asks, func(g *group) bool { return !leaf.guarantor().guarantees(g.request) })
@@ -103,13 +108,18 @@ func (b *binder) preempt(leaf *queue) bool {
 // preemptFor evicts the victims of the node that needs the fewest, and reserves that node.
 func (b *binder) preemptFor(g *group) bool {
 	best := int32(-1)
-	for n, last := b.span(g); n < last; n++ {
-		nd := &b.nodes[n]
-		open := nd.reservedBy == g && !nd.preempting || nd.reservedBy == nil &&
-			g.class.noVictims != b.cycle
-		if open && b.findVictims(g, n) && (best < 0 || len(b.victims) < len(b.fewest) ||
+	try := func(n int32) {
+		if nd := &b.nodes[n]; !nd.preempting && b.findVictims(g, n) && (best < 0 || len(b.victims) < len(b.fewest) ||
 			len(b.victims) == len(b.fewest) && nd.before(&b.nodes[best])) {
 			best, b.fewest = n, append(b.fewest[:0], b.victims...)
+		}
+	}
+	for _, n := range g.reserved {
+		try(n)
+	}
+	for n, last := b.span(g); n < last && g.class.noVictims != b.cycle; n++ {
+		if b.nodes[n].reservedBy == nil {
+			try(n)
 		}
 	}
 	if best < 0 {

@@ -10,13 +10,13 @@ var _ probe.YuniKorn = (*binder)(nil)
 func (b *binder) Attach(s probe.Shim) { b.shim = s }
 
 func (b *binder) FireTimer(job int32) {
-	if a := b.apps[job]; a != nil && a.deadline != sim.Never {
+	if a := *b.apps.At(job); a != nil && a.deadline != sim.Never {
 		b.setDeadline(a, b.v.Now())
 	}
 }
 
 func (b *binder) Application(job int32) probe.Application {
-	a := b.apps[job]
+	a := *b.apps.At(job)
 	if a == nil {
 		return probe.Application{Rejection: b.rejection(job)}
 	}

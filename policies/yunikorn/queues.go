@@ -26,9 +26,9 @@ type queue struct {
 	share    float64
 
 	// Leaves only.
-	classes   []*class // that have task groups
-	classOf   map[capacity.Shape]*class
-	reserving []*group // in application order
+	classes [numLists][]*class // that have task groups in the list
+	classOf map[capacity.Shape]*class
+	vacated []int32 // reserved nodes that have the resources for their ask
 }
 
 type tree struct {
@@ -147,11 +147,10 @@ func sortQueues(q *queue, limit topology.Resources) {
 		}
 	}
 	highest := int64(math.MinInt64 / 2)
-	for _, c := range q.classes {
-		highest = max(highest, c.groups[0].app.priority)
-	}
-	if len(q.reserving) > 0 {
-		highest = max(highest, q.reserving[0].app.priority)
+	for list := range q.classes {
+		for _, c := range q.classes[list] {
+			highest = max(highest, c.groups[list][0].app.priority)
+		}
 	}
 	q.sorted = q.sorted[:0]
 	for _, child := range q.children {

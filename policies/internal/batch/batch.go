@@ -41,11 +41,8 @@ func EachChanged(v sim.View, position *int, f func(node int32)) {
 
 // Remove deletes the first occurrence of x, if any, and keeps the order.
 func Remove[T comparable](list []T, x T) []T {
-	switch i := slices.Index(list, x); {
-	case i == 0 && len(list) > 1:
-		return list[1:]
-	case i >= 0:
-		return slices.Delete(list, i, i+1)
+	if i := slices.Index(list, x); i >= 0 {
+		return deleteAt(list, i)
 	}
 	return list
 }
@@ -57,11 +54,18 @@ func SetMember[T any](list []T, x T, member bool, compare func(a, b T) int) []T 
 		return list
 	case member:
 		return slices.Insert(list, i, x)
-	case i == 0 && len(list) > 1:
-		return list[1:]
 	default:
+		return deleteAt(list, i)
+	}
+}
+
+// deleteAt moves the shorter side, because jobs mostly leave near the front of a backlog.
+func deleteAt[T any](list []T, i int) []T {
+	if i+32 >= len(list)-i {
 		return slices.Delete(list, i, i+1)
 	}
+	copy(list[1:], list[:i])
+	return list[1:]
 }
 
 // Quota is the quota of a queue or cohort, summed over flavors.

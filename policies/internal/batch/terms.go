@@ -20,7 +20,7 @@ type Terms struct {
 // NewTerms returns the Terms of a run.
 func NewTerms(v sim.View) *Terms {
 	for j := range int32(v.Jobs()) {
-		if v.Job(j).HasTerms() {
+		if v.Template(j).HasTerms() {
 			return &Terms{v, kubescheduler.NewPlacer(v, plugins.SpreadProfile())}
 		}
 	}
