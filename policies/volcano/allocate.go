@@ -9,36 +9,81 @@ import (
 // allocate gives turns to the first job of the first queue. A job that a turn leaves unready gets
 // no other.
 func (s *scheduler) allocate() {
-	// Room only shrinks during the action, so a job that lacks it now needs no place in the order.
-	s.fillHeaps(func(j *job) bool {
-		if j.reason = sim.ReasonShape; !s.mayFit(j, s.root) {
-			if missing := j.MinResources.Minus(j.allocated); !s.isAllocatable(j.queue, &missing) {
-				j.reason = sim.ReasonQuota
-			}
-			return false
+	s.groupWaiting()
+	s.allocations++
+	s.fillHeaps(s.single, s.needsTurn)
+	for _, p := range s.backlog {
+		p.next, p.reason, p.mixed = 0, sim.ReasonNone, false
+		if j := p.jobs[0]; s.needsTurn(j) {
+			s.pushJob(j)
+		} else {
+			p.fail(j.reason)
 		}
-		s.listPending(j, func(r *role) bool { return !r.bestEffort })
-		return len(j.todo) > 0
-	})
+	}
 	for s.queueHeap.Len() > 0 {
 		q := s.queueHeap.pop()
-		j, start := q.jobHeap.pop(), len(s.journal)
-		kept := false
-		switch {
-		case s.isOverused(q):
-			j.reason = sim.ReasonQuota
-		case j.highestTier >= 0:
-			kept = s.allocateInTopology(j)
-		default:
-			kept = s.takeTurn(j, s.root)
-		}
-		if kept && s.isReady(j) {
-			if s.dispatch(j, start); j.next < len(j.todo) {
-				q.jobHeap.push(j)
-			}
-		}
-		if q.jobHeap.Len() > 0 {
+		if s.serve(q.jobHeap.pop()); q.jobHeap.Len() > 0 {
 			s.queueHeap.push(q)
+		} else { // a queue stays first while its turns fail, so all of these are its own
+			s.skipping = s.skipping[:0]
+		}
+	}
+	s.spreadReasons()
+}
+
+// needsTurn prepares a job for allocate. Room only shrinks during the action, so a job that lacks
+// it now needs no place in the order.
+func (s *scheduler) needsTurn(j *job) bool {
+	if j.reason = sim.ReasonShape; !s.mayFit(j, s.root) {
+		if missing := j.MinResources.Minus(j.allocated); !s.isAllocatable(j.queue, &missing) {
+			j.reason = sim.ReasonQuota
+		}
+		return false
+	}
+	s.listPending(j, func(r *role) bool { return !r.bestEffort })
+	return len(j.todo) > 0
+}
+
+// serve gives a job its turn, and puts the peers whose outcome is then unknown into the order.
+func (s *scheduler) serve(j *job) {
+	start, cursor, first := len(s.journal), s.cursor, j.turnIn != s.allocations
+	if j.turnIn = s.allocations; len(s.skipping) > 0 {
+		roles := append(s.beforeTurn.roles[:0], j.roles...)
+		s.beforeTurn = *j
+		s.beforeTurn.roles = roles
+	}
+	s.allocateJob(j)
+	changed := len(s.journal) > start || s.cursor != cursor
+	if changed {
+		s.resumePeers()
+	}
+	p := j.peers
+	if p == nil || !first {
+		return
+	}
+	if p.next++; len(s.journal) == start {
+		p.fail(j.reason)
+	}
+	if changed {
+		s.pushNext(p)
+	} else {
+		s.skipping = append(s.skipping, p)
+	}
+}
+
+func (s *scheduler) allocateJob(j *job) {
+	start, kept := len(s.journal), false
+	switch {
+	case s.isOverused(j.queue):
+		j.reason = sim.ReasonQuota
+	case j.highestTier >= 0:
+		kept = s.allocateInTopology(j)
+	default:
+		kept = s.takeTurn(j, s.root)
+	}
+	if kept && s.isReady(j) {
+		if s.dispatch(j, start); j.next < len(j.todo) {
+			j.queue.jobHeap.push(j)
 		}
 	}
 }
@@ -112,11 +157,11 @@ func (j *job) survivesFailures() bool {
 // backfill places best-effort pods, without quota.
 func (s *scheduler) backfill() {
 	for _, c := range s.journal {
-		if s.tasks[c.pod].status == pipelined && s.roleOf(c.pod).bestEffort && s.isValid(s.jobOf(c.pod)) {
+		if s.tasks.At(c.pod).status == pipelined && s.roleOf(c.pod).bestEffort && s.isValid(s.jobOf(c.pod)) {
 			s.decide(c.pod, pending, -1)
 		}
 	}
-	s.fillHeaps(func(j *job) bool {
+	s.fillHeaps(s.single, func(j *job) bool {
 		return slices.ContainsFunc(j.roles,
 			func(r role) bool { return r.bestEffort && r.count[pending] > 0 })
 	})

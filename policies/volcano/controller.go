@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/clauses"
 	"github.com/gangplan/gangplan/internal/probe"
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
@@ -20,15 +21,14 @@ type scheduler struct {
 	tx *sim.Tx
 
 	queues      []*queue
-	jobs        []*job // nil before and after a job's life
-	spare       []*job
-	tasks       []task // by pod
-	waiting     []*job // enqueued jobs with pending pods
-	pending     int    // jobs in the phase Pending
+	jobs        slots.Table[job]
+	tasks       slots.Table[task] // by pod
+	pending     int               // jobs in the phase Pending
 	inqueue     topology.Resources
 	ceilingsFor topology.Resources // the cluster total behind the queues' ceilings
 	terms       *batch.Terms
 	nodeCache
+	waitingJobs
 
 	stale     []int32 // jobs to read again
 	isStale   []bool
@@ -51,7 +51,7 @@ type (
 func (a admitter) Reset(v sim.View) {
 	s := a.scheduler
 	*s = scheduler{settings: s.settings, probe: s.probe, config: newConfig(s.settings), v: v,
-		jobs: make([]*job, v.Jobs()), isStale: make([]bool, v.Jobs()), tasks: make([]task, v.Pods()),
+		jobs: slots.New[job](v.Jobs()), tasks: slots.New[task](v.Pods()), isStale: make([]bool, v.Jobs()),
 		terms: batch.NewTerms(v), nextSession: sim.Never, lastSession: -1, lastEviction: -1}
 	if s.period < 0 {
 		s.period = min(1, v.BinderCycle()) * second
@@ -60,14 +60,14 @@ func (a admitter) Reset(v sim.View) {
 		s.addPlugin(&clauses.Clause{Name: "network-topology-aware"})
 	}
 	s.queueHeap.compare, s.victimHeap.compare = s.compareQueues, s.compareVictims
-	s.buffers.failed = map[attempt]bool{}
+	s.buffers.failed, s.peersOf = map[attempt]bool{}, map[string]*peers{}
 	s.resetNodes()
 	s.resetQueues()
 }
 
 func (s *scheduler) anyTopology() bool {
 	for j := range int32(s.v.Jobs()) {
-		if slices.ContainsFunc(s.v.Job(j).PodSets, requestsTopology) {
+		if slices.ContainsFunc(s.v.Template(j).PodSets, requestsTopology) {
 			return true
 		}
 	}
@@ -158,7 +158,7 @@ func (b binder) NextWake() int64 { return b.nextSession }
 func (b binder) Undecided() bool { return b.nextSession != sim.Never }
 
 func (a admitter) Why(v sim.View, id int32) sim.Reason {
-	j := a.jobs[id]
+	j := a.job(id)
 	switch {
 	case j == nil || j.class == nil:
 		return sim.ReasonLatency
@@ -171,22 +171,27 @@ func (a admitter) Why(v sim.View, id int32) sim.Reason {
 }
 
 func (b binder) Why(v sim.View, id int32) sim.Reason {
-	j := b.jobs[id]
+	j := b.job(id)
 	if j != nil && j.class != nil {
 		return admitter(b).Why(v, id)
 	}
-	if j == nil || j.count[pending] == 0 || j.reason == sim.ReasonNone ||
-		j.reason == sim.ReasonShape && b.Undecided() && len(b.unsettled) == 0 && b.mayFit(j, b.root) {
+	if j == nil || j.count[pending] == 0 {
 		return sim.ReasonLatency
 	}
-	return j.reason
+	why := b.reasonOf(j)
+	if why == sim.ReasonNone ||
+		why == sim.ReasonShape && b.Undecided() && len(b.unsettled) == 0 && b.mayFit(j, b.root) {
+		return sim.ReasonLatency
+	}
+	return why
 }
 
 func (a admitter) CanEver(v sim.View, id int32) bool { return a.whyNever(v, id) == "" }
 
 // Diagnose names the rule that keeps a job from starting, for the engine's verdict.
 func (a admitter) Diagnose(v sim.View, id int32) string {
-	if j := a.jobs[id]; j != nil && j.class == nil && j.reason == sim.ReasonQuota && a.sharing == "proportion" {
+	if j := a.job(id); j != nil && j.class == nil && a.reasonOf(j) == sim.ReasonQuota &&
+		a.sharing == "proportion" {
 		return "the plugin proportion limits its queue to a share that is smaller than the gang"
 	}
 	return a.whyNever(v, id)
@@ -221,7 +226,7 @@ func (a admitter) whyNever(v sim.View, id int32) string {
 // Explain names the test of enqueue that each job last failed.
 func (a admitter) Explain(_ *sim.Tx, jobs []int32, say func(job int32, message string)) {
 	for _, id := range jobs {
-		switch j := a.jobs[id]; {
+		switch j := a.job(id); {
 		case j == nil || j.class == nil:
 		case j.class.overQuota:
 			say(id, "queue resource quota insufficient")

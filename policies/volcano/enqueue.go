@@ -39,7 +39,7 @@ func (s *scheduler) register(j *job, enqueued bool) {
 		reg.enqueued = 1
 	}
 	if reg.waits = enqueued && j.count[pending] > 0; reg.waits {
-		s.waiting = append(s.waiting, j)
+		s.addWaiting(j)
 	}
 	j.registration = reg
 	if s.addToTotals(j, 1); enqueued {
@@ -57,7 +57,7 @@ func (s *scheduler) register(j *job, enqueued bool) {
 
 func (s *scheduler) withdraw(j *job) {
 	if s.addToTotals(j, -1); j.waits {
-		s.waiting = batch.Remove(s.waiting, j)
+		s.removeWaiting(j)
 	}
 	if c := j.class; c != nil {
 		if c.jobs = batch.SetMember(c.jobs, j, false, s.compareJobs); len(c.jobs) == 0 {

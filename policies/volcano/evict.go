@@ -42,7 +42,7 @@ func (s *scheduler) attemptOf(j *job) (attempt, bool) {
 	return attempt{j.queue, s.v.Shape(j.firstSet), s.v.PinnedNode(j.firstSet), j.priority, j.MinMember,
 			j.count[pending], len(s.journal)},
 		len(j.roles) == 1 && j.allocated[topology.Pods] == 0 && !nominated &&
-			!s.v.Job(j.id).NoPreempt && s.terms.Filter(j.firstSet) == nil
+			!s.v.Template(j.id).NoPreempt && s.terms.Filter(j.firstSet) == nil
 }
 
 func anyRole(*role) bool { return true }
@@ -50,7 +50,7 @@ func anyRole(*role) bool { return true }
 // preempt lets starving jobs evict other jobs of their queue, and then their own pods.
 func (s *scheduler) preempt() {
 	clear(s.buffers.failed)
-	s.fillHeaps(func(j *job) bool { return j.highestTier < 0 && s.isStarving(j) })
+	s.fillHeaps(s.waiting, func(j *job) bool { return j.highestTier < 0 && s.isStarving(j) })
 	for s.queueHeap.Len() > 0 {
 		q := s.queueHeap.pop()
 		s.buffers.starving = append(s.buffers.starving[:0], q.jobHeap.items...)
@@ -79,7 +79,7 @@ func (s *scheduler) reclaim() {
 		return
 	}
 	clear(s.buffers.failed)
-	if s.fillHeaps(s.isStarving); s.queueHeap.Len() == 0 {
+	if s.fillHeaps(s.waiting, s.isStarving); s.queueHeap.Len() == 0 {
 		return
 	}
 	// Queues without starving jobs, and repeated entries, change the order of a stale heap.
@@ -135,7 +135,7 @@ func (s *scheduler) evictForJob(j *job, from scope) (placed bool) {
 // evictForPod pipelines a pod on the first node where victims make room.
 func (s *scheduler) evictForPod(pod int32, from scope) bool {
 	j, set, nominated := s.jobOf(pod), s.v.SetOf(pod), s.v.NominatedNode(pod)
-	if s.v.Job(j.id).NoPreempt || from == otherQueues && !s.mayReclaim(j.queue, s.request(pod)) ||
+	if s.v.Template(j.id).NoPreempt || from == otherQueues && !s.mayReclaim(j.queue, s.request(pod)) ||
 		from != otherQueues && nominated >= 0 && !s.v.Unschedulable(nominated) {
 		return false
 	}
@@ -192,7 +192,7 @@ func (s *scheduler) victimsOn(pod, node int32, from scope) (victims []int32, eno
 	j, candidates := s.jobOf(pod), s.buffers.candidates[:0]
 	onlyBestEffort := from != otherQueues && s.roleOf(pod).bestEffort
 	for _, p := range s.nodes[node].pods {
-		if owner := s.jobOf(p); from.includes(j, owner) && s.tasks[p].status == running &&
+		if owner := s.jobOf(p); from.includes(j, owner) && s.tasks.At(p).status == running &&
 			!owner.Protected && (!onlyBestEffort || s.roleOf(p).bestEffort) {
 			candidates = append(candidates, p)
 		}

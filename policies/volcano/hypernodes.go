@@ -80,8 +80,8 @@ func (s *scheduler) highestTier(id int32) int32 {
 		return -1
 	}
 	c, tier, mode := s.v.Cluster(), int32(-1), s.settings.Get("mode")
-	for i := range s.v.Job(id).PodSets {
-		switch r := &s.v.Job(id).PodSets[i].Topology; {
+	for i := range s.v.Template(id).PodSets {
+		switch r := &s.v.Template(id).PodSets[i].Topology; {
 		case r.Mode == workloads.TopologyRequired:
 			tier = max(tier, c.HostLevel()-c.Level(r.Level))
 		case r.Mode == workloads.TopologyPreferred:
@@ -111,15 +111,17 @@ func (s *scheduler) syncDomain(j *job) {
 		return
 	}
 	for pod, last := s.v.PodsOf(j.id); pod < last; pod++ {
-		if t := s.tasks[pod]; t.status == running {
+		if t := s.tasks.At(pod); t.status == running {
 			j.domain = s.commonAncestor(j.domain, s.leaf(t.node))
 		}
 	}
 }
 
+func hasTopology(j *job) bool { return j.highestTier >= 0 }
+
 func (s *scheduler) snapshotIdle() {
-	if !s.network.enabled || !slices.ContainsFunc(s.waiting,
-		func(j *job) bool { return j.highestTier >= 0 }) {
+	if !s.network.enabled || !slices.ContainsFunc(s.single, hasTopology) &&
+		!slices.ContainsFunc(s.backlog, func(p *peers) bool { return hasTopology(p.jobs[0]) }) {
 		return
 	}
 	for i := range s.firstHost + 1 {

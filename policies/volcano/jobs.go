@@ -28,10 +28,16 @@ func (s status) allocated() bool { return running <= s && s <= pipelined }
 func (s status) evicted() bool   { return s >= preempted }
 func (s status) bound() bool     { return s == running || s.evicted() }
 
+type placement struct {
+	status status
+	node   int32
+}
+
 type task struct {
-	status   status
+	placement
+	job      *job
+	role     *role
 	unscored bool // evicted in this session, even if that was rolled back
-	node     int32
 }
 
 // counts holds the pods in each status but absent.
@@ -41,6 +47,7 @@ func (c *counts) ready() int32 { return c[running] + c[held] + c[binding] }
 
 // role is a PodSet: a task of a Volcano Job.
 type role struct {
+	request    topology.Resources
 	count      counts
 	bestEffort bool
 	failed     bool // one of its pods fitted on no node
@@ -48,34 +55,45 @@ type role struct {
 
 type job struct {
 	probe.PodGroup
-	id, firstSet int32
-	priority     int32
-	serial       int64
-	queue        *queue
-	class        *class // non-nil in the phase Pending
-	roles        []role
-	roleMinima   bool // MinTaskMember applies, because its sum is within MinMember
-	pods         int32
-	count        counts
-	allocated    topology.Resources
+	id, firstSet    int32
+	priority        int32
+	created, serial int64
+	queue           *queue
+	class           *class // non-nil in the phase Pending
+	roles           []role
+	roleMinima      bool // MinTaskMember applies, because its sum is within MinMember
+	pods            int32
+	count           counts
+	allocated       topology.Resources
 
 	highestTier int32 // -1 without a network topology
 	domain      int32 // the HyperNode that has its pods, or -1
 
-	todo   []int32 // pods for the current action, in order
-	next   int     // position in todo
-	reason sim.Reason
+	todo   []int32    // pods for the current action, in order
+	next   int        // position in todo
+	reason sim.Reason // see reasonOf
+	turnIn int64      // the last allocate in which it had a turn
+
+	// Its place in waitingJobs.
+	arrival  int64
+	peers    *peers
+	singleAt int
 
 	registration
 }
 
-func (s *scheduler) jobOf(pod int32) *job { return s.jobs[s.v.JobOf(pod)] }
+func (s *scheduler) jobOf(pod int32) *job { return s.tasks.At(pod).job }
 
-func (s *scheduler) request(pod int32) *topology.Resources { return s.v.PodRequest(s.v.SetOf(pod)) }
+func (s *scheduler) request(pod int32) *topology.Resources { return &s.roleOf(pod).request }
 
-func (s *scheduler) roleOf(pod int32) *role {
-	j := s.jobOf(pod)
-	return &j.roles[s.v.SetOf(pod)-j.firstSet]
+func (s *scheduler) roleOf(pod int32) *role { return s.tasks.At(pod).role }
+
+// job returns nil before and after a job's life.
+func (s *scheduler) job(id int32) *job {
+	if !s.jobs.Has(id) {
+		return nil
+	}
+	return s.jobs.At(id)
 }
 
 func (s *scheduler) markStale(id int32) {
@@ -94,7 +112,7 @@ func (s *scheduler) syncJobs() {
 
 // syncJob reads a job and its pods from the engine.
 func (s *scheduler) syncJob(id int32) {
-	j, state := s.jobs[id], s.v.State(id)
+	j, state := s.job(id), s.v.State(id)
 	live := state == sim.Queued || state == sim.Admitted
 	wasPending := j != nil && j.class != nil
 	switch {
@@ -105,11 +123,15 @@ func (s *scheduler) syncJob(id int32) {
 	default:
 		return
 	}
-	s.syncPods(j, state == sim.Queued)
 	if !live {
-		s.jobs[id], s.spare = nil, append(s.spare, j)
+		for pod, last := s.v.PodsOf(id); pod < last; pod++ {
+			s.setStatus(pod, absent, -1)
+			s.tasks.Release(pod)
+		}
+		s.jobs.Release(id)
 		return
 	}
+	s.syncPods(j, state == sim.Queued)
 	// A PodGroup that loses all its pods is Pending again. Completed ones still count.
 	lostAll := j.Running && j.count[running] == 0 && !s.hasCompletedPods(id)
 	enqueued := state == sim.Admitted && !wasPending && (!lostAll || s.probe != nil)
@@ -127,24 +149,24 @@ func (s *scheduler) hasCompletedPods(id int32) bool {
 			return true
 		}
 	}
-	return s.v.Job(id).Completions > 0
+	return s.v.Template(id).Completions > 0
 }
 
-func (s *scheduler) newJob(id int32) (j *job) {
-	if n := len(s.spare); n > 0 {
-		j, s.spare = s.spare[n-1], s.spare[:n-1]
-	} else {
-		j = new(job)
-	}
+func (s *scheduler) newJob(id int32) *job {
+	j := s.jobs.Take(id)
 	first, last := s.v.SetsOf(id)
-	*j = job{id: id, firstSet: first, priority: s.v.Job(id).PriorityOfPods(), serial: s.v.Serial(id),
+	*j = job{id: id, firstSet: first, priority: s.v.Template(id).PriorityOfPods(),
+		created: s.v.Created(id), serial: s.v.Serial(id),
 		queue: s.queues[s.v.Queue(id)], highestTier: s.highestTier(id), domain: -1,
 		roles: j.roles[:0], todo: j.todo, PodGroup: probe.PodGroup{MinTaskMember: j.MinTaskMember}}
 	for set := first; set < last; set++ {
 		empty := *s.v.PodRequest(set) == topology.Resources{topology.Pods: 1}
-		j.roles = append(j.roles, role{bestEffort: empty && s.v.Extended(set) == nil})
+		j.roles = append(j.roles, role{request: *s.v.PodRequest(set),
+			bestEffort: empty && s.v.Extended(set) == nil})
 	}
-	s.jobs[id] = j
+	for pod, end := s.v.PodsOf(id); pod < end; pod++ {
+		*s.tasks.Take(pod) = task{job: j, role: &j.roles[s.v.SetOf(pod)-first]}
+	}
 	return j
 }
 
@@ -171,7 +193,7 @@ func (s *scheduler) derivePodGroup(j *job, enqueued bool) {
 	for set, last := s.v.SetsOf(j.id); set < last; set++ {
 		n := s.v.MinMember(set)
 		g.MinTaskMember, g.MinMember = append(g.MinTaskMember, n), g.MinMember+n
-		if r := s.v.Job(j.id).PodSets[set-j.firstSet].Role; r != nil && len(r.After) > 0 {
+		if r := s.v.Template(j.id).PodSets[set-j.firstSet].Role; r != nil && len(r.After) > 0 {
 			n = s.v.BarrierPods(set) // the Spark operator, too, includes pods that come later
 		}
 		g.MinResources = g.MinResources.Plus(s.v.PodRequest(set).Times(int64(n)))
@@ -192,7 +214,7 @@ func (s *scheduler) derivePodGroup(j *job, enqueued bool) {
 
 // setStatus is the only place that changes a pod's status and the totals that follow from it.
 func (s *scheduler) setStatus(pod int32, to status, node int32) {
-	t := &s.tasks[pod]
+	t := s.tasks.At(pod)
 	if t.status == to && t.node == node {
 		return
 	}
@@ -211,7 +233,7 @@ func (s *scheduler) setStatus(pod int32, to status, node int32) {
 }
 
 func (s *scheduler) countPod(pod, sign int32) {
-	t := s.tasks[pod]
+	t := s.tasks.At(pod)
 	if t.status == absent {
 		return
 	}
@@ -276,7 +298,7 @@ func (s *scheduler) isStarving(j *job) bool {
 func (s *scheduler) listPending(j *job, keep func(*role) bool) {
 	j.todo, j.next = j.todo[:0], 0
 	for pod, last := s.v.PodsOf(j.id); pod < last; pod++ {
-		if s.tasks[pod].status == pending && keep(s.roleOf(pod)) {
+		if s.tasks.At(pod).status == pending && keep(s.roleOf(pod)) {
 			j.todo = append(j.todo, pod)
 		}
 	}

@@ -38,14 +38,18 @@ func (q *priorityQueue[T]) reset(items []T) {
 	}
 }
 
-// fillHeaps orders the valid waiting jobs that keep accepts, and the queues that have any.
-func (s *scheduler) fillHeaps(keep func(*job) bool) {
-	for _, j := range s.waiting {
+// fillHeaps orders the valid jobs that keep accepts, and the queues that have any.
+func (s *scheduler) fillHeaps(jobs []*job, keep func(*job) bool) {
+	for _, j := range jobs {
 		if s.isValid(j) && keep(j) {
-			if j.queue.jobHeap.push(j); j.queue.jobHeap.Len() == 1 {
-				s.queueHeap.push(j.queue)
-			}
+			s.pushJob(j)
 		}
+	}
+}
+
+func (s *scheduler) pushJob(j *job) {
+	if j.queue.jobHeap.push(j); j.queue.jobHeap.Len() == 1 {
+		s.queueHeap.push(j.queue)
 	}
 }
 
@@ -71,12 +75,14 @@ func (s *scheduler) compareJobs(a, b *job) int {
 	if c := s.compareByPlugins(a, b); c != 0 {
 		return c
 	}
-	return s.compareAge(a, b)
+	return compareAge(a, b)
 }
 
-func (s *scheduler) compareAge(a, b *job) int {
-	return cmp.Or(cmp.Compare(s.v.Created(a.id), s.v.Created(b.id)), cmp.Compare(a.serial, b.serial),
-		cmp.Compare(a.id, b.id))
+func compareAge(a, b *job) int {
+	if a.created != b.created {
+		return cmp.Compare(a.created, b.created)
+	}
+	return cmp.Or(cmp.Compare(a.serial, b.serial), cmp.Compare(a.id, b.id))
 }
 
 func (s *scheduler) compareByPlugins(a, b *job) (c int) {
@@ -100,9 +106,9 @@ func (s *scheduler) index(pod int32) int32 { return pod - s.v.FirstPod(s.v.SetOf
 func (s *scheduler) comparePods(a, b int32) int {
 	name := func(pod int32) string {
 		j := s.jobOf(pod)
-		return s.v.Job(j.id).PodSets[s.v.SetOf(pod)-j.firstSet].Name
+		return s.v.Template(j.id).PodSets[s.v.SetOf(pod)-j.firstSet].Name
 	}
-	return cmp.Or(cmp.Compare(s.index(a), s.index(b)), s.compareAge(s.jobOf(a), s.jobOf(b)),
+	return cmp.Or(cmp.Compare(s.index(a), s.index(b)), compareAge(s.jobOf(a), s.jobOf(b)),
 		cmp.Compare(name(a), name(b)), cmp.Compare(a, b))
 }
 

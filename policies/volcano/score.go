@@ -138,14 +138,14 @@ func (s *scheduler) countPlaced(j *job, sign int32) {
 	}
 	missing := false
 	for pod, last := s.v.PodsOf(j.id); pod < last; pod++ {
-		t := s.tasks[pod]
+		t := s.tasks.At(pod)
 		if missing = missing || t.status == absent; t.status > pending {
 			add(t.node)
 		}
 	}
 	if missing {
 		s.v.EachTerminating(func(p *sim.TerminatingPod) {
-			if p.Job == j.id && s.tasks[p.Pod].status == absent {
+			if p.Job == j.id && s.tasks.At(p.Pod).status == absent {
 				add(p.Node)
 			}
 		})

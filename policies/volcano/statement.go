@@ -9,15 +9,15 @@ import (
 // change is a decision about a pod, with the state to restore if it is rolled back.
 type change struct {
 	pod       int32
-	from, to  task
+	from, to  placement
 	mark      sim.Mark
 	nominated int32 // only in releaseHeld
 }
 
 // decide gives a pod a new status, in the cache and in the engine's transaction.
 func (s *scheduler) decide(pod int32, to status, node int32) {
-	t := &s.tasks[pod]
-	s.journal = append(s.journal, change{pod, *t, task{status: to, node: node}, s.tx.Savepoint(), -1})
+	t := s.tasks.At(pod)
+	s.journal = append(s.journal, change{pod, t.placement, placement{to, node}, s.tx.Savepoint(), -1})
 	switch {
 	case to == held:
 		s.tx.Assume(pod, node)
@@ -47,7 +47,7 @@ func (s *scheduler) discard(start int) {
 // dispatch marks a job's held pods for binding, from a position in the journal on.
 func (s *scheduler) dispatch(j *job, start int) {
 	for _, c := range s.journal[start:] {
-		if t := s.tasks[c.pod]; t.status == held && s.jobOf(c.pod) == j {
+		if t := s.tasks.At(c.pod); t.status == held && s.jobOf(c.pod) == j {
 			s.setStatus(c.pod, binding, t.node)
 		}
 	}
@@ -60,8 +60,9 @@ var outcomes = [numStatuses]string{held: "held", pipelined: "pipelined", preempt
 func (s *scheduler) closeSession() (changed bool) {
 	anyHeld := false
 	for _, c := range s.journal {
-		t := s.tasks[c.pod]
-		s.markStale(s.v.JobOf(c.pod))
+		t := s.tasks.At(c.pod)
+		s.markStale(t.job.id)
+		s.leavePeers(t.job)
 		changed = changed || t.status == binding || t.status.evicted()
 		anyHeld = anyHeld || t.status == held
 		if t.status.evicted() {
@@ -78,8 +79,8 @@ func (s *scheduler) closeSession() (changed bool) {
 	}
 	s.tx.Commit()
 	for _, pod := range s.unscored {
-		s.tasks[pod].unscored = false
-		s.adjustScored(s.tasks[pod].node, pod, 1)
+		s.tasks.At(pod).unscored = false
+		s.adjustScored(s.tasks.At(pod).node, pod, 1)
 	}
 	s.journal, s.unscored = s.journal[:0], s.unscored[:0]
 	s.syncJobs()
@@ -93,7 +94,7 @@ func (s *scheduler) releaseHeld() {
 	}
 	s.tx.Rollback(0)
 	for _, c := range s.journal {
-		switch t := s.tasks[c.pod]; {
+		switch t := s.tasks.At(c.pod); {
 		case t.status == binding && c.to.status == held:
 			s.tx.AssumeGPUs(c.pod, t.node, s.v.GPUsOf(c.pod))
 		case t.status.evicted():
