@@ -3,6 +3,7 @@ package backfill
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 )
@@ -26,7 +27,8 @@ type admitter struct {
 func (a *admitter) Reset(v sim.View) {
 	*a = admitter{options: a.options, limits: queueLimits(v), epoch: 1, wake: sim.Never,
 		selector: selector{plan: newPlan(v), spare: newSpareIndex(v), bound: make([]int32, len(v.Cluster().Nodes))},
-		queue:    pendingQueue{priorities: newPriorities(v, a.weights), classOf: make([]*class, v.Jobs()), classes: map[string]*class{}}}
+		queue: pendingQueue{priorities: newPriorities(v, a.weights), classOf: slots.New[*class](v.Jobs()),
+			classes: map[string]*class{}}}
 }
 
 func (a *admitter) Signals(batch []sim.Signal) {
@@ -63,16 +65,17 @@ func (a *admitter) handle(v sim.View, s sim.Signal) bool {
 			a.queue.push(v, s.Job, a.length(v.Job(s.Job)), a.sets)
 		}
 	case sim.JobWithdrawn:
-		if r := a.of[s.Job]; r != nil {
+		if r := a.of(s.Job); r != nil {
 			a.release(r)
 			a.reserved = slices.DeleteFunc(a.reserved, func(o *allocation) bool { return o == r })
 		}
-		if a.queue.classOf[s.Job] != nil {
+		if a.queue.classOf.Has(s.Job) {
 			a.queue.remove(v, s.Job)
 		}
 	case sim.QuotaFreed:
-		a.bill(a.of[s.Job], -1, v.Now())
-		a.release(a.of[s.Job])
+		a.bill(a.of(s.Job), -1, v.Now())
+		a.release(a.of(s.Job))
+		a.queue.dropEmptyClasses()
 	case sim.QuotaReclaimed: // the job keeps its nodes, as a Slurm allocation does
 	case sim.NodeFreed:
 		if v.GPUs() == nil {
@@ -109,11 +112,11 @@ func (a *admitter) bill(r *allocation, sign, now int64) {
 // extendOverruns plans more time for jobs that are past their requested time, which is not
 // enforced: as much again as they are over, and at least a sixteenth of the request.
 func (a *admitter) extendOverruns(now int64) {
-	if j := a.ends.First(); j != order.None && a.of[j].to <= now {
+	if j := a.ends.First(); j != order.None && a.of(j).to <= now {
 		a.dropReservations(0)
 	}
-	for j := a.ends.First(); j != order.None && a.of[j].to <= now; j = a.ends.First() {
-		r := a.of[j]
+	for j := a.ends.First(); j != order.None && a.of(j).to <= now; j = a.ends.First() {
+		r := a.of(j)
 		a.remove(r)
 		r.to = max(now+1, after(now, max(r.class.length/16, now-r.from-r.class.length)))
 		a.add(r)
@@ -128,7 +131,7 @@ func (a *admitter) report(tx *sim.Tx) {
 		first = a.reserved[0]
 	}
 	for _, r := range a.reserved {
-		if r.from < a.of[a.ends.First()].to {
+		if r.from < a.of(a.ends.First()).to {
 			a.wake = min(a.wake, r.from)
 		}
 	}
@@ -152,7 +155,7 @@ func (a *admitter) NextWake() int64 { return a.wake }
 
 // Why implements sim.Controller.
 func (a *admitter) Why(v sim.View, j int32) sim.Reason {
-	switch c := a.queue.classOf[j]; {
+	switch c := *a.queue.classOf.At(j); {
 	case v.NeverFits(j):
 		return sim.ReasonShape
 	case c == nil:
@@ -183,7 +186,7 @@ func (a *admitter) refusal(v sim.View, j int32, c *class) sim.Reason {
 // Diagnose gives a cause other than size for the engine's verdict.
 func (a *admitter) Diagnose(v sim.View, j int32) string {
 	if v.Stopped(j) {
-		return "its queue " + v.Job(j).Queue + " is stopped"
+		return "its queue " + v.Template(j).Queue + " is stopped"
 	}
 	return ""
 }

@@ -3,6 +3,7 @@ package backfill
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 )
@@ -27,14 +28,18 @@ type slot struct {
 
 // plan is the use of every node over time, by running jobs and by reservations.
 type plan struct {
-	slots [][]slot      // by node
-	ends  order.List    // of jobs, by the end of their allocations
-	of    []*allocation // by job
+	slots [][]slot   // by node
+	ends  order.List // of jobs, by the end of their allocations
+	byJob slots.Table[*allocation]
 }
 
 func newPlan(v sim.View) plan {
-	return plan{make([][]slot, len(v.Cluster().Nodes)), order.NewList(order.NewCompactArena(v.Jobs())), make([]*allocation, v.Jobs())}
+	return plan{make([][]slot, len(v.Cluster().Nodes)), order.NewList(order.NewCompactArena(v.Jobs())),
+		slots.New[*allocation](v.Jobs())}
 }
+
+// of returns a job's allocation, or nil.
+func (p *plan) of(j int32) *allocation { return *p.byJob.At(j) }
 
 // horizon bounds planned times, so that sums of them cannot overflow.
 const horizon = sim.Never / 2
@@ -46,7 +51,7 @@ func (p *plan) add(a *allocation) {
 		p.addPart(a, pt)
 	}
 	p.ends.Insert(a.job, order.Key{Time: a.to, Seq: int64(a.job)})
-	p.of[a.job] = a
+	*p.byJob.Take(a.job) = a
 }
 
 func (p *plan) addPart(a *allocation, pt part) {
@@ -56,7 +61,7 @@ func (p *plan) addPart(a *allocation, pt part) {
 func (p *plan) remove(a *allocation) {
 	p.removeParts(a)
 	p.ends.Remove(a.job)
-	p.of[a.job] = nil
+	p.byJob.Release(a.job)
 }
 
 func (p *plan) removeParts(a *allocation) {

@@ -53,7 +53,7 @@ func newPriorities(v sim.View, w weights) priorities {
 func (p *priorities) tenant(v sim.View, j int32) int32 {
 	var key tenantKey
 	if p.fairShare > 0 {
-		if key.name = v.Job(j).Tenant; key.name == "" {
+		if key.name = v.Template(j).Tenant; key.name == "" {
 			key.queue = v.Queue(j)
 		}
 	}
@@ -118,7 +118,7 @@ type rank struct {
 func (p *priorities) rank(v sim.View, j, tenant int32) rank {
 	waited := min(max(0, p.updated-v.Created(j)), p.maxAge)
 	score := float64(p.score(tenant, v.Now())) + float64(waited)*float64(p.age)/float64(p.maxAge)
-	return rank{v.Job(j).Priority, int64(score), j}
+	return rank{v.Template(j).Priority, int64(score), j}
 }
 
 func (r rank) compare(o rank) int {

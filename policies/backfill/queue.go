@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
@@ -13,6 +14,7 @@ import (
 
 // class holds pending jobs that differ only in age: if one cannot start, none can.
 type class struct {
+	key      string
 	jobs     []int32 // ascending
 	tenant   int32
 	length   int64
@@ -40,8 +42,8 @@ type cursor struct {
 // pendingQueue holds the pending jobs by class.
 type pendingQueue struct {
 	priorities
-	heads   []cursor // the first job of each class, in order
-	classOf []*class // by job; nil unless it is pending
+	heads   []cursor            // the first job of each class, in order
+	classOf slots.Table[*class] // by job; nil unless it is pending
 	classes map[string]*class
 	key     []byte
 }
@@ -50,7 +52,7 @@ type pendingQueue struct {
 func (o *options) podSets(v sim.View, j int32, sets []podSet) []podSet {
 	first, end := v.SetsOf(j)
 	for set := first; set < end; set++ {
-		t := &v.Job(j).PodSets[set-first].Topology
+		t := &v.Template(j).PodSets[set-first].Topology
 		s := podSet{index: set - first, shape: v.Shape(set), request: *v.PodRequest(set), count: v.Count(set),
 			extended: v.Extended(set), pinned: v.PinnedNode(set), required: -1, compact: o.topology || t.Mode == workloads.TopologyPreferred}
 		if t.Mode == workloads.TopologyRequired {
@@ -70,18 +72,18 @@ func (o *options) podSets(v sim.View, j int32, sets []podSet) []podSet {
 func (q *pendingQueue) push(v sim.View, j int32, length int64, sets []podSet) {
 	tenant := q.tenant(v, j)
 	q.key = binary.AppendVarint(q.key[:0], length)
-	q.addKey(tenant, v.Queue(j), v.Job(j).Priority)
+	q.addKey(tenant, v.Queue(j), v.Template(j).Priority)
 	for i := range sets {
 		s := &sets[i]
-		q.addKey(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(v.Job(j).PodSets[s.index].Topology.Mode))
+		q.addKey(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(v.Template(j).PodSets[s.index].Topology.Mode))
 	}
 	c := q.classes[string(q.key)]
 	if c == nil {
-		c = &class{tenant: tenant, length: length, sets: slices.Clone(sets)}
-		q.classes[string(q.key)] = c
+		c = &class{key: string(q.key), tenant: tenant, length: length, sets: slices.Clone(sets)}
+		q.classes[c.key] = c
 	}
 	at, _ := slices.BinarySearch(c.jobs, j)
-	c.jobs, q.classOf[j] = slices.Insert(c.jobs, at, j), c
+	c.jobs, *q.classOf.Take(j) = slices.Insert(c.jobs, at, j), c
 	if at == 0 {
 		q.headChanged(v, c)
 	}
@@ -94,10 +96,23 @@ func (q *pendingQueue) addKey(values ...int32) {
 }
 
 func (q *pendingQueue) remove(v sim.View, j int32) {
-	c := q.classOf[j]
-	q.classOf[j] = nil
+	c := *q.classOf.At(j)
+	q.classOf.Release(j)
 	c.jobs = batch.Remove(c.jobs, j)
 	q.headChanged(v, c)
+}
+
+// spareClasses is the number of classes without jobs that are kept for reuse.
+const spareClasses = 4096
+
+// dropEmptyClasses bounds the memory of a trace in which most jobs request a time of their own.
+func (q *pendingQueue) dropEmptyClasses() {
+	if len(q.classes) > 2*len(q.heads)+spareClasses {
+		clear(q.classes)
+		for _, h := range q.heads {
+			q.classes[h.class.key] = h.class
+		}
+	}
 }
 
 func (q *pendingQueue) headChanged(v sim.View, c *class) {

@@ -56,7 +56,7 @@ func covers(v sim.View, g *quota.Group, resource int) bool {
 func (l *limit) charge(v sim.View, j int32) (sum int64) {
 	first, end := v.SetsOf(j)
 	for set := first; set < end; set++ {
-		if c := v.Job(j).PodSets[set-first].Charged(); l.resource < quota.Resources {
+		if c := v.Template(j).PodSets[set-first].Charged(); l.resource < quota.Resources {
 			sum += int64(v.Count(set)) * c.Request[l.resource]
 		} else {
 			sum += int64(v.Count(set)) * c.Extended[v.Quota().Extended()[l.resource-quota.Resources]]

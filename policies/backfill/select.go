@@ -200,11 +200,11 @@ func (s *selector) earliest(v sim.View, j int32, c *class, before int64) *alloca
 	}
 	s.begin(j, c, v.Now())
 	s.eachFree(v, set, visit)
-	for next := s.ends.First(); next != order.None && s.of[next].to < before; {
-		s.begin(j, c, s.of[next].to)
+	for next := s.ends.First(); next != order.None && s.of(next).to < before; {
+		s.begin(j, c, s.of(next).to)
 		s.lacking = int64(set.count - total)
-		for ; next != order.None && s.of[next].to == s.trial.from; next = s.ends.Next(next) {
-			for _, pt := range s.of[next].parts {
+		for ; next != order.None && s.of(next).to == s.trial.from; next = s.ends.Next(next) {
+			for _, pt := range s.of(next).parts {
 				visit(pt.node)
 			}
 		}

@@ -120,7 +120,7 @@ func (b *binder) bind(tx *sim.Tx, j int32) {
 
 // requiredLevel returns the highest level that a PodSet requires, or -1: a PodGroup has one key.
 func (b *binder) requiredLevel(v sim.View, j int32) int32 {
-	level, sets := int32(-1), v.Job(j).PodSets
+	level, sets := int32(-1), v.Template(j).PodSets
 	for i := range sets {
 		if t := &sets[i].Topology; b.Topology && t.Mode == workloads.TopologyRequired {
 			if l := v.Cluster().Level(t.Level); level < 0 || l < level {

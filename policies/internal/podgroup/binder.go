@@ -53,10 +53,12 @@ type state struct {
 	queue   *queue.Classes // of jobs
 	classes []class
 	classOf map[string]int32
+	unused  []int32 // own classes without a group
 	key     []byte
 
 	permits    []permit
 	backingOff []int32 // groups that timed out, and follow all others
+	timedOut   []int32 // groups that timed out in this epoch
 	epoch      int64   // counts changes that this Binder's timeouts did not cause
 
 	placed    []placement // of the current attempt
@@ -65,16 +67,15 @@ type state struct {
 }
 
 type group struct {
-	ownClass   int32 // plus one; 0 until it needs one
-	changed    bool
-	scheduled  bool
-	timedOutIn int64 // epoch of its last timeout
+	changed   bool
+	scheduled bool
 }
 
 // class is a set of groups of which all fail if one does.
 type class struct {
 	reason sim.Reason
 	terms  bool
+	own    bool // of one group, while that is queued
 }
 
 func (b *binder) Reset(v sim.View) {
@@ -119,7 +120,7 @@ func (b *binder) handleSignals(v sim.View) {
 			b.queue.WakeIf(func(c int32) bool { return b.classes[c].terms })
 			b.epoch++
 		case sim.NodeFreed, sim.NodeUp:
-			if s.Job >= 0 && v.Job(s.Job).HasRoles() { // a completed pod can lower the minimum
+			if s.Job >= 0 && v.Template(s.Job).HasRoles() { // a completed pod can lower the minimum
 				b.touch(s.Job)
 			}
 			b.queue.WakeIf(nil)
@@ -135,6 +136,7 @@ func (b *binder) handleSignals(v sim.View) {
 	}
 	b.changed = b.changed[:0]
 	if b.epoch != before {
+		b.timedOut = b.timedOut[:0]
 		b.resumePermits(v)
 	}
 }
@@ -165,9 +167,7 @@ func (b *binder) members(v sim.View, set int32) (pending, missing int32) {
 
 // requeue queues a group if it has a pending pod and enough pods exist for its minimum.
 func (b *binder) requeue(v sim.View, j int32) {
-	if b.queue.Contains(j) {
-		b.queue.Remove(j)
-	}
+	b.dequeue(j)
 	var waiting int32
 	shared, terms := true, false
 	for set, end := v.SetsOf(j); set < end; set++ {
@@ -186,21 +186,32 @@ func (b *binder) requeue(v sim.View, j int32) {
 	if shared && !terms && !nominated(v, j) {
 		c = b.sharedClass(v, j)
 	} else {
-		c = b.ownClass(j)
+		c = b.ownClass()
 		b.classes[c].terms = terms
 		b.queue.Wake(c)
 	}
 	b.queue.Push(j, c, order.Key{Priority: priority(v, j), Time: v.Created(j), Seq: v.Serial(j)})
 }
 
-func priority(v sim.View, j int32) int32 { return v.Job(j).PriorityOfPods() }
+func priority(v sim.View, j int32) int32 { return v.Template(j).PriorityOfPods() }
 
-func (b *binder) ownClass(j int32) int32 {
-	if b.groups[j].ownClass == 0 {
-		b.classes = append(b.classes, class{})
-		b.groups[j].ownClass = int32(len(b.classes))
+func (b *binder) dequeue(j int32) {
+	if !b.queue.Contains(j) {
+		return
 	}
-	return b.groups[j].ownClass - 1
+	if c := b.queue.Class(j); b.classes[c].own {
+		b.unused = append(b.unused, c)
+	}
+	b.queue.Remove(j)
+}
+
+func (b *binder) ownClass() (c int32) {
+	if last := len(b.unused) - 1; last >= 0 {
+		c, b.unused = b.unused[last], b.unused[:last]
+		return c
+	}
+	b.classes = append(b.classes, class{own: true})
+	return int32(len(b.classes) - 1)
 }
 
 func (b *binder) sharedClass(v sim.View, j int32) int32 {
@@ -220,7 +231,7 @@ func (b *binder) sharedClass(v sim.View, j int32) int32 {
 			add(-1)
 		}
 	}
-	if v.Job(j).NoPreempt {
+	if v.Template(j).NoPreempt {
 		b.key = append(b.key, 0)
 	}
 	c, known := b.classOf[string(b.key)]

@@ -36,7 +36,7 @@ func (b *binder) waitOrReject(tx *sim.Tx, j int32, short int64) {
 	tx.Commit()
 	b.placed = b.placed[:0]
 	if !slices.ContainsFunc(b.permits, func(p permit) bool { return p.job == j }) {
-		b.permits = append(b.permits, permit{j, tx.Now() + b.PermitTimeout, b.groups[j].timedOutIn == b.epoch})
+		b.permits = append(b.permits, permit{j, tx.Now() + b.PermitTimeout, slices.Contains(b.timedOut, j)})
 	}
 	b.requeue(tx.View, j)
 }
@@ -67,10 +67,8 @@ func (b *binder) expire(tx *sim.Tx) bool {
 	}
 	j := b.permits[i].job
 	b.reject(tx, j)
-	b.groups[j].timedOutIn = b.epoch
-	if b.queue.Contains(j) {
-		b.queue.Remove(j)
-	}
+	b.timedOut = append(b.timedOut, j)
+	b.dequeue(j)
 	b.backingOff = append(b.backingOff, j)
 	return true
 }

@@ -43,7 +43,7 @@ func (b *binder) preempt(tx *sim.Tx, j int32) []placement {
 
 // candidates lists the possible victims in reprieve order: higher priority, then scheduled earlier.
 func (b *binder) candidates(v sim.View, j int32) (lower []int32) {
-	if v.Job(j).NoPreempt || priority(v, j) <= b.lowest {
+	if v.Template(j).NoPreempt || priority(v, j) <= b.lowest {
 		return nil
 	}
 	b.scheduled = slices.DeleteFunc(b.scheduled, func(c int32) bool {
