@@ -9,8 +9,7 @@ type Classes struct {
 	arena   *order.Arena
 	classOf []int32
 	lists   []order.List
-	heads   *order.Arena
-	active  order.List // classes that are not parked and not empty, by their first item
+	active  heads // of the classes that are not parked and not empty
 }
 
 // parking tracks the parked classes.
@@ -59,16 +58,14 @@ func NewClasses(items int) *Classes {
 
 // NewClassesIn returns a queue that shares storage with others. An item is in one at a time.
 func NewClassesIn(arena *order.Arena, classOf []int32) *Classes {
-	c := &Classes{arena: arena, classOf: classOf, heads: order.NewArena(0)}
-	c.active = order.NewList(c.heads)
-	return c
+	return &Classes{arena: arena, classOf: classOf}
 }
 
 func (c *Classes) grow(class int32) {
 	for int32(len(c.lists)) <= class {
 		c.lists = append(c.lists, order.NewList(c.arena))
 		c.parking.grow()
-		c.heads.Grow()
+		c.active.at = append(c.active.at, order.None)
 	}
 }
 
@@ -103,16 +100,16 @@ func (c *Classes) First(class int32) int32 {
 
 // Head returns the first item of all classes that are not parked, or order.None.
 func (c *Classes) Head() int32 {
-	if class := c.active.First(); class != order.None {
-		return c.lists[class].First()
+	if len(c.active.heap) > 0 {
+		return c.active.heap[0].item
 	}
 	return order.None
 }
 
 // EachHead calls f with the first item of every class that is not parked.
 func (c *Classes) EachHead(f func(item int32)) {
-	for class := c.active.First(); class != order.None; class = c.active.Next(class) {
-		f(c.lists[class].First())
+	for _, h := range c.active.sorted() {
+		f(h.item)
 	}
 }
 
@@ -123,7 +120,7 @@ func (c *Classes) Before(a, b int32) bool { return c.arena.Key(a).Less(c.arena.K
 func (c *Classes) Park(class int32) {
 	c.grow(class)
 	c.park(class)
-	c.refresh(class)
+	c.active.remove(class)
 }
 
 // Wake lets a class be tried again.
@@ -158,15 +155,9 @@ func (c *Classes) Size(class int32) int {
 
 // refresh updates a class's position among the active classes.
 func (c *Classes) refresh(class int32) {
-	first := c.lists[class].First()
-	active := first != order.None && !c.parked[class]
-	if c.heads.Contains(class) {
-		if active && c.heads.Key(class) == c.arena.Key(first) {
-			return
-		}
-		c.active.Remove(class)
-	}
-	if active {
-		c.active.Insert(class, c.arena.Key(first))
+	if first := c.lists[class].First(); first != order.None && !c.parked[class] {
+		c.active.set(head{c.arena.Key(first), first, class})
+	} else {
+		c.active.remove(class)
 	}
 }

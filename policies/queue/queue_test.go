@@ -169,7 +169,7 @@ type queuePair struct {
 	at    int64
 }
 
-const queuePods, queueClasses = 60, 5
+const queuePods, queueClasses = 120, 5
 
 func newQueuePair(t *testing.T, seed uint64, timing Timing) *queuePair {
 	p := &queuePair{t: t, r: rand.New(rand.NewPCG(seed, 8)), q: NewQueue(queuePods, timing),
@@ -208,10 +208,13 @@ func (p *queuePair) randomEvent() {
 	p.attempts(p.at)
 	p.q.Advance(p.at)
 	p.n.run(p.at)
-	switch pod, class := p.r.Int32N(queuePods), p.r.Int32N(queueClasses); p.r.IntN(9) {
+	switch pod, class := p.r.Int32N(queuePods), p.r.Int32N(queueClasses); p.r.IntN(10) {
 	case 0, 1, 2:
-		if !p.q.Contains(pod) {
-			p.create(pod, class, p.r.Int32N(3))
+		priority, size := p.r.Int32N(3), []int32{1, 1, 4, 2 * runSize}[p.r.IntN(4)]
+		for last := min(queuePods, pod+size); pod < last; pod++ {
+			if !p.q.Contains(pod) {
+				p.create(pod, class, priority)
+			}
 		}
 	case 3:
 		if got := p.n.remove(pod); got != p.q.Contains(pod) {
@@ -232,6 +235,13 @@ func (p *queuePair) randomEvent() {
 		some := []int32{pod, (pod + 1) % queuePods, (pod + 2) % queuePods}
 		p.q.Activate(slices.Clone(some), p.at)
 		p.n.wake(func(w *naivePod) bool { return slices.Contains(some, w.pod) })
+	case 9:
+		for _, w := range slices.Concat(p.n.active, p.n.backoff, p.n.unschedule) {
+			if w.pod == pod && p.n.skipDeletions[class] == p.n.skipDeletions[w.class] {
+				w.class = class
+				p.q.Move(pod, class)
+			}
+		}
 	case 8: // an event that requeues no pod
 		p.change()
 	}
@@ -277,13 +287,35 @@ func TestQueueAgainstNaiveQueue(t *testing.T) {
 						t.Fatalf("seed %d, time %d: after %d attempts the next are\n%v, want\n%v", seed, p.at, i,
 							p.tried[i:min(len(p.tried), i+5)], p.n.tried[i:min(len(p.n.tried), i+5)])
 					}
+					tried += len(p.tried)
+					p.tried, p.n.tried = p.tried[:0], p.n.tried[:0]
 				}
-				asked, tried = asked+p.asked, tried+len(p.tried)
+				asked += p.asked
 			}
 			if asked*2 > tried {
 				t.Errorf("%d of %d attempts had to be made: classes save too little", asked, tried)
 			}
 			t.Logf("%d attempts, %d of them made", tried, asked)
 		})
+	}
+}
+
+func TestBacklogIsReplayedInRuns(t *testing.T) {
+	const pods = 10000
+	q := NewQueue(pods, Timing{Attempt: second / 3000, Backoff: second, MaxBackoff: 10 * second, Early: true})
+	for pod := range int32(pods) {
+		q.Push(pod, pod%3, order.Key{Time: int64(pod)})
+		q.Park(pod % 3)
+	}
+	attempts := 0
+	q.Trace(func(int32, int64) { attempts++ })
+	for i := range int32(2000) { // deletions interrupt the attempts and split runs
+		now := int64(i+1) * second / 3
+		q.Advance(now)
+		q.Remove(i * 37 % pods)
+		q.Ended(0, now)
+	}
+	if attempts < 100*pods || q.steps*5 > attempts {
+		t.Errorf("%d attempts took %d steps, want at most a fifth", attempts, q.steps)
 	}
 }
