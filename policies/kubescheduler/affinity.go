@@ -24,7 +24,7 @@ func (k *binder) termsOf(v sim.View, pod int32) *podTerms {
 		return nil
 	}
 	first, _ := v.SetsOf(v.JobOf(pod))
-	a := &k.counters.of[v.JobOf(pod)].sets[v.SetOf(pod)-first]
+	a := &k.counters.of(v.JobOf(pod)).sets[v.SetOf(pod)-first]
 	if len(a.reads) == 0 {
 		return nil
 	}
@@ -190,7 +190,7 @@ func (k *binder) podRemoved(v sim.View, s sim.Signal) {
 func (k *binder) count(v sim.View, s sim.Signal, by int32, concerns func(*pairCounts) bool) {
 	t, j, node := k.counters, s.Job, s.Place
 	for _, r := range t.counted(j, s.Set) {
-		if r < 0 && t.own[j] == nil {
+		if r < 0 && !t.own.Has(j) {
 			continue // all of the job's pods were already terminating
 		}
 		if y := t.get(j, r); concerns(y) && y.change(node, t.domain(y, node), by, t.scopes) {
@@ -300,5 +300,5 @@ func (k *binder) priorityOf(pod int32) int32 {
 	if pod == order.None {
 		return order.Highest
 	}
-	return k.view.Job(k.view.JobOf(pod)).PriorityOfPods()
+	return k.view.Template(k.view.JobOf(pod)).PriorityOfPods()
 }

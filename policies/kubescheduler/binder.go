@@ -1,9 +1,11 @@
 package kubescheduler
 
 import (
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/policies/queue"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -14,7 +16,7 @@ type binder struct {
 	profile     *plugins.Profile
 	scorer      string // device scorer that replaces the profile, or empty
 	randomTies  bool
-	preempts    bool
+	preemption  bool
 	sampling    bool
 	early       bool // pop from the backoff queue when the active queue is empty
 
@@ -24,7 +26,8 @@ type binder struct {
 	nodeIDs  []uint64             // stable, for random ties
 	start    int                  // position in order where the next search starts
 
-	preferencesOf []int32 // per PodSet: index of its node preferences
+	preferencesOf []int32 // per PodSet: index of its node preferences; nil if all are 0
+	images        bool    // ImageLocality is on, and a job has an image
 
 	view     sim.View
 	current  int32   // the pod being scheduled
@@ -39,22 +42,22 @@ type binder struct {
 	waiting podList
 	queue   *queue.Queue // waiting, if attempts or backoffs take time; else nil
 	signals []sim.Signal // since the last cycle
+	pending int          // pods in waiting
 	seq     int64
 	classes []podClass
-	classOf map[classKey]int32
+	buckets []int32 // hash table of classes: the first of each chain, or -1
 	spare   []int32 // reusable class numbers
 
-	freed     []uint32 // per domain: the last round that freed capacity in it
-	round     uint32
+	freedNode int32 // of the event that helped answers for
 	freedUpTo int32 // highest priority that the freed capacity helps
 	helped    func(class int32) bool
 
-	started       []int64    // when each pod was bound, for preemption
-	scheduled     order.List // jobs that have bound a pod, lowest priority first
-	isScheduled   []bool
-	lastNominated []int32 // per pod: its last nominated node
-	allowed       []int32 // per disruption budget: disruptions allowed
-	remaining     []int32
+	preempts  bool               // preemption is on, and priorities differ
+	started   slots.Table[int64] // per pod of a scheduled job: when it was last bound
+	onNodes   slots.Table[int32] // per scheduled job: its pods on nodes, terminating ones included
+	scheduled order.List         // jobs with pods on nodes, lowest priority first
+	allowed   []int32            // per disruption budget: disruptions allowed
+	remaining []int32
 
 	counters *counters // nil if no job has affinity terms or spread constraints
 	fewest   []int32   // per spread constraint of the current pod: the global minimum
@@ -63,11 +66,10 @@ type binder struct {
 
 func (k *binder) Reset(v sim.View) {
 	k.resetWaiting(v)
-	k.start = 0
+	k.start, k.preempts = 0, k.preemption && prioritiesDiffer(v)
 	if k.preempts {
-		k.started, k.lastNominated = make([]int64, v.Pods()), make([]int32, v.Pods())
+		k.started, k.onNodes = slots.New[int64](v.Pods()), slots.New[int32](v.Jobs())
 		k.scheduled = order.NewList(order.NewCompactArena(v.Jobs()))
-		k.isScheduled = make([]bool, v.Jobs())
 	}
 	k.resetSearch(v)
 	k.counters = newCounters(v)
@@ -77,7 +79,9 @@ func (k *binder) Signals(batch []sim.Signal) { k.signals = append(k.signals, bat
 
 // Cycle implements sim.Controller. It makes one scheduling attempt.
 func (k *binder) Cycle(tx *sim.Tx) bool {
-	k.handleSignals(tx.View)
+	if k.handleSignals(tx.View); k.pending == 0 {
+		return false
+	}
 	pod := k.head(tx.Now())
 	if pod == order.None {
 		return false
@@ -94,7 +98,10 @@ func (k *binder) Cycle(tx *sim.Tx) bool {
 }
 
 func (k *binder) bind(tx *sim.Tx, pod, node int32) {
-	gpus := k.fleet.GPUsFor(k.request(tx.View, pod), node)
+	var gpus devices.Mask
+	if k.scorer != "" {
+		gpus = k.fleet.GPUsFor(k.request(tx.View, pod), node)
+	}
 	k.bound(tx.View, pod)
 	if k.preempts {
 		k.noteScheduled(tx.View, pod)
@@ -144,28 +151,30 @@ func (k *binder) refusal(v sim.View, pod int32) sim.Reason {
 
 // Why implements sim.Controller. It returns the reason of the job's first pending pod.
 func (k *binder) Why(v sim.View, j int32) sim.Reason {
-	first, last := v.PodsOf(j)
-	for p := first; p < last; p++ {
-		if !k.waiting.Contains(p) {
-			continue
-		}
-		class := k.waiting.Class(p)
-		if k.waiting.Parked(class) || k.queue != nil && !k.queue.Waits(p) {
-			return k.classes[class].reason
-		}
-		return sim.ReasonLatency
+	pod, class := k.firstPending(v, j)
+	if pod != order.None && (k.waiting.Parked(class) || k.queue != nil && !k.queue.Waits(pod)) {
+		return k.classes[class].reason
 	}
 	return sim.ReasonLatency
 }
 
 // ReasonClass implements sim.ReasonClassifier.
 func (k *binder) ReasonClass(v sim.View, j int32) int32 {
+	_, class := k.firstPending(v, j)
+	return class
+}
+
+// firstPending returns a job's first pod in the queue and its class, or -1 twice.
+func (k *binder) firstPending(v sim.View, j int32) (pod, class int32) {
+	if k.pending == 0 {
+		return -1, -1
+	}
 	for p, last := v.PodsOf(j); p < last; p++ {
-		if k.waiting.Contains(p) {
-			return k.waiting.Class(p)
+		if k.queue != nil && k.queue.Contains(p) || k.queue == nil && k.waiting.Contains(p) {
+			return p, k.waiting.Class(p)
 		}
 	}
-	return -1
+	return -1, -1
 }
 
 // ClassReason implements sim.ReasonClassifier.

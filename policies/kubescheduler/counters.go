@@ -3,6 +3,7 @@ package kubescheduler
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -35,11 +36,10 @@ const (
 // counters holds all topology pair counts of a run.
 type counters struct {
 	*termIndex
-	all   []pairCounts
-	own   [][]int32 // per job: its own counters, while it has pods
-	idle  [][]int32 // per level: reusable counters
-	spare [][]int32 // reusable lists for own
-	in    map[scopeLevel][]int32
+	all  []pairCounts
+	own  slots.Table[[]int32] // per job: its own counters, while it has pods
+	idle [][]int32            // per level: reusable counters
+	in   map[scopeLevel][]int32
 }
 
 type scopeLevel struct{ scope, level int32 }
@@ -50,7 +50,7 @@ func newCounters(v sim.View) *counters {
 	if f == nil {
 		return nil
 	}
-	t := &counters{termIndex: f, own: make([][]int32, v.Jobs()), idle: make([][]int32, len(v.Cluster().Levels)), in: map[scopeLevel][]int32{}}
+	t := &counters{termIndex: f, own: slots.New[[]int32](v.Jobs()), idle: make([][]int32, len(v.Cluster().Levels)), in: map[scopeLevel][]int32{}}
 	for _, k := range f.keys {
 		t.add(k)
 	}
@@ -67,21 +67,18 @@ func (t *counters) add(k counterKey) int32 {
 // get resolves a job's reference.
 func (t *counters) get(j int32, r ref) *pairCounts {
 	if r < 0 {
-		return &t.all[t.own[j][^r]]
+		return &t.all[(*t.own.At(j))[^r]]
 	}
 	return &t.all[r]
 }
 
 // open creates the counters of a job's own pods, unless they exist.
 func (t *counters) open(j int32) {
-	keys := t.of[j].own
-	if len(keys) == 0 || t.own[j] != nil {
+	keys := t.of(j).own
+	if len(keys) == 0 || t.own.Has(j) {
 		return
 	}
-	var list []int32
-	if n := len(t.spare); n > 0 {
-		list, t.spare = t.spare[n-1], t.spare[:n-1]
-	}
+	list := (*t.own.Take(j))[:0]
 	for _, k := range keys {
 		var n int32
 		if idle := t.idle[k.level]; len(idle) > 0 {
@@ -92,12 +89,12 @@ func (t *counters) open(j int32) {
 		}
 		list = append(list, n)
 	}
-	t.own[j] = list
+	*t.own.At(j) = list
 }
 
 // close recycles a job's own counters once they are zero and unread, which bounds memory.
 func (t *counters) close(j int32) {
-	list := t.own[j]
+	list := *t.own.At(j)
 	if list == nil || slices.ContainsFunc(list, func(n int32) bool { return t.all[n].total > 0 || len(t.all[n].waiting) > 0 }) {
 		return
 	}
@@ -105,7 +102,7 @@ func (t *counters) close(j int32) {
 		level := t.all[n].level
 		t.idle[level] = append(t.idle[level], n)
 	}
-	t.spare, t.own[j] = append(t.spare, list[:0]), nil
+	t.own.Release(j)
 }
 
 // change adds by (1 or -1) to a domain and reports whether the node is in scope.

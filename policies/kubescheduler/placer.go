@@ -3,6 +3,7 @@ package kubescheduler
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -11,7 +12,7 @@ import (
 // That Binder passes every signal to Observe before it places pods.
 type Placer struct {
 	k         binder
-	assumedOn []int32 // by pod: the node on which terms count it before it is bound, or -1
+	assumedOn slots.Table[int32] // by pod: the node on which terms count it before it is bound
 }
 
 // NewPlacer returns a Placer for one run. It breaks ties by node index.
@@ -19,7 +20,7 @@ func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
 	p := &Placer{k: binder{profile: profile, sampling: true, counters: newCounters(v)}}
 	p.k.resetSearch(v)
 	if p.k.counters != nil {
-		p.assumedOn = slices.Repeat([]int32{-1}, v.Pods())
+		p.assumedOn = slots.New[int32](v.Pods())
 	}
 	return p
 }
@@ -72,17 +73,17 @@ func (p *Placer) Pick(v sim.View, pod, domain int32) int32 {
 // Assume calls Tx.Assume and counts the pod for terms. After a rollback the caller calls Forget.
 func (p *Placer) Assume(tx *sim.Tx, pod, node int32) {
 	tx.Assume(pod, node)
-	if p.assumedOn != nil {
-		p.assumedOn[pod] = node
+	if p.k.counters != nil {
+		*p.assumedOn.Take(pod) = node
 		p.Count(tx.View, pod, node, 1)
 	}
 }
 
 // Forget stops counting a pod that Assume counted. It does nothing for other pods.
 func (p *Placer) Forget(v sim.View, pod int32) {
-	if p.assumedOn != nil && p.assumedOn[pod] >= 0 {
-		p.Count(v, pod, p.assumedOn[pod], -1)
-		p.assumedOn[pod] = -1
+	if p.k.counters != nil && p.assumedOn.Has(pod) {
+		p.Count(v, pod, *p.assumedOn.At(pod), -1)
+		p.assumedOn.Release(pod)
 	}
 }
 

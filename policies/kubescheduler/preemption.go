@@ -15,7 +15,8 @@ import (
 // tryPreempt mirrors DefaultPreemption. It reports whether it preempted and whether the pod awaits
 // victims. It ignores gangs, so it may break one for a pod whose own gang can never start.
 func (k *binder) tryPreempt(tx *sim.Tx, pod int32) (made, waits bool) {
-	if tx.Job(tx.JobOf(pod)).NoPreempt {
+	lowest, priority := k.scheduled.First(), k.classes[k.waiting.Class(pod)].priority
+	if lowest == order.None || tx.Template(lowest).PriorityOfPods() >= priority || tx.Template(tx.JobOf(pod)).NoPreempt {
 		return false, false
 	}
 	if k.awaitsVictims(tx.View, pod) {
@@ -41,14 +42,13 @@ func (k *binder) awaitsVictims(v sim.View, pod int32) (waits bool) {
 		return false
 	}
 	v.EachTerminating(func(l *sim.TerminatingPod) {
-		waits = waits || l.Node == n && l.Preempted && v.Job(l.Job).PriorityOfPods() < k.priorityOf(pod)
+		waits = waits || l.Node == n && l.Preempted && v.Template(l.Job).PriorityOfPods() < k.priorityOf(pod)
 	})
 	return waits
 }
 
 // nominate sets a pod's nominated node and clears lower-priority nominations of that node.
 func (k *binder) nominate(tx *sim.Tx, pod, node int32) {
-	k.lastNominated[pod] = node
 	if !slices.Contains(k.nominees, pod) {
 		k.nominees = append(k.nominees, pod)
 	}
@@ -102,7 +102,7 @@ func (t *trial) Holds() bool {
 func (k *binder) shift(v sim.View, pod, node, by int32, terminating bool) {
 	t, j := k.counters, v.JobOf(pod)
 	for _, r := range t.counted(j, v.SetOf(pod)) {
-		if r < 0 && t.own[j] == nil {
+		if r < 0 && !t.own.Has(j) {
 			continue // all of the job's pods are terminating
 		}
 		if y := t.get(j, r); !terminating || !y.spread {
@@ -196,30 +196,55 @@ func (k *binder) putBack(t *trial, pods []plugins.Victim, s *plugins.Victims, ok
 	k.preFilter(t.v, t.pod, t.terms)
 }
 
+// prioritiesDiffer reports whether any pod of the trace could preempt another.
+func prioritiesDiffer(v sim.View) bool {
+	for j := range int32(v.Jobs()) {
+		if v.Template(j).PriorityOfPods() != v.Template(0).PriorityOfPods() {
+			return true
+		}
+	}
+	return false
+}
+
+// noteScheduled makes a pod a possible victim.
 func (k *binder) noteScheduled(v sim.View, pod int32) {
-	k.started[pod] = v.Now()
-	if j := v.JobOf(pod); !k.isScheduled[j] {
-		k.isScheduled[j] = true
-		k.scheduled.Insert(j, order.Key{Time: int64(v.Job(j).PriorityOfPods()), Seq: int64(j)})
+	*k.started.Take(pod) = v.Now()
+	j := v.JobOf(pod)
+	if !k.onNodes.Has(j) {
+		k.scheduled.Insert(j, order.Key{Time: int64(v.Template(j).PriorityOfPods()), Seq: int64(j)})
+	}
+	*k.onNodes.Take(j)++
+}
+
+// noteGone counts a pod that has left its node, and forgets a job with its last pod.
+func (k *binder) noteGone(v sim.View, j int32) {
+	pods := k.onNodes.At(j)
+	if *pods--; *pods > 0 {
+		return
+	}
+	k.onNodes.Release(j)
+	k.scheduled.Remove(j)
+	for p, last := v.PodsOf(j); p < last; p++ {
+		k.started.Release(p)
 	}
 }
 
 // lowerPriorityPods lists the bound and terminating pods of lower priority, by node.
 func (k *binder) lowerPriorityPods(v sim.View, pod int32) (lower []plugins.Victim) {
-	priority := v.Job(v.JobOf(pod)).PriorityOfPods()
-	for j := k.scheduled.First(); j != order.None && v.Job(j).PriorityOfPods() < priority; j = k.scheduled.Next(j) {
+	priority := v.Template(v.JobOf(pod)).PriorityOfPods()
+	for j := k.scheduled.First(); j != order.None && v.Template(j).PriorityOfPods() < priority; j = k.scheduled.Next(j) {
 		first, last := v.PodsOf(j)
 		for p := first; p < last; p++ {
 			if s := v.PodState(p); s != sim.PodStarting && s != sim.PodReady {
 				continue
 			}
-			lower = append(lower, plugins.Victim{Pod: p, Job: j, Node: v.NodeOf(p), Priority: v.Job(j).PriorityOfPods(), Started: k.started[p],
+			lower = append(lower, plugins.Victim{Pod: p, Job: j, Node: v.NodeOf(p), Priority: v.Template(j).PriorityOfPods(), Started: *k.started.At(p),
 				Request: *v.PodRequest(v.SetOf(p)), GPUs: v.GPUsOf(p), Milli: v.Ask(v.SetOf(p)).Milli})
 		}
 	}
 	v.EachTerminating(func(l *sim.TerminatingPod) {
-		if p := v.Job(l.Job).PriorityOfPods(); p < priority {
-			lower = append(lower, plugins.Victim{Pod: l.Pod, Job: l.Job, Node: l.Node, Priority: p, Started: k.started[l.Pod], Leaving: true,
+		if p := v.Template(l.Job).PriorityOfPods(); p < priority {
+			lower = append(lower, plugins.Victim{Pod: l.Pod, Job: l.Job, Node: l.Node, Priority: p, Started: *k.started.At(l.Pod), Leaving: true,
 				Request: l.Request, GPUs: l.GPUs, Milli: l.Milli})
 		}
 	})
@@ -236,7 +261,7 @@ func (k *binder) allowBudgets(v sim.View) {
 	for b := range budgets {
 		var expected, ready int32
 		for _, j := range v.Active() {
-			if !covers(&budgets[b], v.Job(j)) {
+			if !covers(&budgets[b], v.Template(j)) {
 				continue
 			}
 			first, last := v.PodsOf(j)
@@ -267,7 +292,7 @@ func (k *binder) markViolations(v sim.View, pods []plugins.Victim) {
 	for i := range pods {
 		pods[i].Violates = false
 		for b := range budgets {
-			if covers(&budgets[b], v.Job(pods[i].Job)) {
+			if covers(&budgets[b], v.Template(pods[i].Job)) {
 				k.remaining[b]--
 				pods[i].Violates = pods[i].Violates || k.remaining[b] < 0
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // resetSearch prepares the search for a run.
@@ -21,6 +22,7 @@ func (k *binder) resetSearch(v sim.View) {
 	}
 	k.fleet = plugins.NewFleet(v, k.profile, scorer, k.resetRequests(v))
 	k.fleet.Promised, k.fleet.FreeExtended = k.nominatedUsage, k.freeExtended
+	k.images = k.images && k.scorer == "" && k.profile.Weights[plugins.ImageLocality] != 0
 	k.order = nodeOrder(v.Cluster())
 	k.fleet.SetOrder(k.order)
 	k.nodeIDs = make([]uint64, len(nodes))
@@ -34,29 +36,44 @@ func (k *binder) resetSearch(v sim.View) {
 
 // resetRequests computes the request of every pod shape and returns the distinct preferences.
 func (k *binder) resetRequests(v sim.View) (preferences []plugins.NodePreferences) {
-	k.requests, k.preferencesOf = make([]plugins.PodRequest, v.Shapes()), make([]int32, v.PodSets())
-	known, firstOf := map[string]int32{}, make([]int32, v.Shapes()) // by shape: a plain PodSet, plus one
+	k.requests, k.preferencesOf, k.images = make([]plugins.PodRequest, v.Shapes()), nil, false
+	byText, bySet := map[string]int32{}, map[*workloads.PodSet]int32{}
+	plainOf := slices.Repeat([]int32{-1}, v.Shapes()) // by shape: the preferences of a plain PodSet
+	number := func(set int32, ps *workloads.PodSet) int32 {
+		v.EachShape(set, func(shape capacity.Shape, filter int32) {
+			k.requests[shape] = plugins.PodRequest{Shape: shape, Filter: filter,
+				Demand: plugins.NewDemand(*v.PodRequest(set)), Guest: podInfoOf(v, set)}
+		})
+		if n, ok := bySet[ps]; ok {
+			return n
+		}
+		preference := plugins.NodePreferences{Tolerations: ps.Tolerated(),
+			Affinity: topology.NodeAffinity{Preferred: ps.NodeAffinity.Preferred}}
+		text := fmt.Sprintf("%+v", preference)
+		if _, ok := byText[text]; !ok {
+			byText[text], preferences = int32(len(preferences)), append(preferences, preference)
+		}
+		bySet[ps] = byText[text]
+		return byText[text]
+	}
 	for j := range int32(v.Jobs()) {
+		job := v.Template(j)
+		k.images = k.images || job.ImageBytes > 0
 		first, last := v.SetsOf(j)
 		for set := first; set < last; set++ {
-			ps := &v.Job(j).PodSets[set-first]
-			plain := ps.Tolerations == nil && ps.NodeAffinity.Preferred == nil && ps.Extended == nil && v.Flavors() == 0
-			if equal := &firstOf[v.Shape(set)]; plain && *equal > 0 {
-				k.preferencesOf[set] = k.preferencesOf[*equal-1]
-				continue
-			} else if plain {
-				*equal = set + 1
+			ps := &job.PodSets[set-first]
+			n := plainOf[v.Shape(set)]
+			if ps.Tolerations != nil || ps.NodeAffinity.Preferred != nil || ps.Extended != nil || v.Flavors() > 0 {
+				n = number(set, ps)
+			} else if n < 0 {
+				n = number(set, ps)
+				plainOf[v.Shape(set)] = n
 			}
-			request := *v.PodRequest(set)
-			v.EachShape(set, func(shape capacity.Shape, filter int32) {
-				k.requests[shape] = plugins.PodRequest{Shape: shape, Filter: filter, Demand: plugins.NewDemand(request), Guest: podInfoOf(v, set)}
-			})
-			preference := plugins.NodePreferences{Tolerations: ps.Tolerated(), Affinity: topology.NodeAffinity{Preferred: ps.NodeAffinity.Preferred}}
-			text := fmt.Sprintf("%+v", preference)
-			n, ok := known[text]
-			if !ok {
-				n = int32(len(preferences))
-				known[text], preferences = n, append(preferences, preference)
+			if n == 0 {
+				continue
+			}
+			if k.preferencesOf == nil {
+				k.preferencesOf = make([]int32, v.PodSets())
 			}
 			k.preferencesOf[set] = n
 		}
@@ -87,7 +104,7 @@ func kindsOfPods(v sim.View) []plugins.Typical {
 	for j := range int32(v.Jobs()) {
 		first, last := v.SetsOf(j)
 		for s := first; s < last; s++ {
-			k := key{podInfoOf(v, s), strings.Join(v.Job(j).PodSets[s-first].Models, "|")}
+			k := key{podInfoOf(v, s), strings.Join(v.Template(j).PodSets[s-first].Models, "|")}
 			if _, ok := at[k]; !ok {
 				at[k] = len(kinds)
 				kinds = append(kinds, plugins.Typical{Guest: k.PodInfo, Spec: k.spec})
@@ -123,15 +140,19 @@ func nodeOrder(c *topology.Cluster) []int32 {
 func (k *binder) request(v sim.View, pod int32) *plugins.PodRequest {
 	set := v.SetOf(pod)
 	w := &k.requests[v.Shape(set)]
-	w.Liking = k.preferencesOf[set]
+	if k.preferencesOf != nil {
+		w.Liking = k.preferencesOf[set]
+	}
 	return w
 }
 
-// fewClasses is the number of node classes that are faster to filter than to count incrementally.
-const fewClasses = 32
-
 // pick returns the best node for a pod, or -1.
 func (k *binder) pick(v sim.View, pod int32) int32 {
+	// While pinned pods fit, the node classes need not follow the cluster.
+	if node := v.Pin(pod); node >= 0 && len(k.nominees) == 0 && k.scorer == "" && k.termsOf(v, pod) == nil &&
+		k.fleet.Fits(v, k.request(v, pod), node) {
+		return node
+	}
 	a := k.begin(v, pod)
 	if node := v.NominatedNode(pod); node >= 0 && k.fits(v, pod, node, a) {
 		return node
@@ -142,27 +163,26 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 		}
 		return -1
 	}
-	if k.fleet.Classes() > fewClasses && v.Total(sim.Physical, v.Shape(v.SetOf(pod))) == 0 {
-		return -1
-	}
 	enough := len(k.order)
 	if k.sampling {
 		enough = plugins.SampleSize(len(k.order))
 	}
-	if k.customScore != nil {
-		return k.pickCustom(v, pod, a, enough)
-	}
 	domain := v.Within(pod)
 	nodesWithImage := k.nodesWithImage(v, pod)
 	roundRobin := domain < 0 && (enough < len(k.order) || k.randomTies)
-	alone := domain < 0 && a == nil && nodesWithImage == nil && !k.fleet.Compares(k.request(v, pod)) // no score needs normalising
+	alone := domain < 0 && a == nil && nodesWithImage == nil && k.customScore == nil &&
+		!k.fleet.Compares(k.request(v, pod)) // no score needs normalising
 	switch {
 	case roundRobin && alone:
 		return k.sampleBest(v, pod, enough)
-	case roundRobin:
-		k.sample(v, pod, a, enough)
 	case alone:
 		return k.fleet.First(k.request(v, pod))
+	case roundRobin && k.fleet.First(k.request(v, pod)) < 0: // spares a visit to every node
+		return -1
+	case k.customScore != nil:
+		return k.pickCustom(v, pod, a, enough)
+	case roundRobin:
+		k.sample(v, pod, a, enough)
 	default:
 		k.scanCells(v, pod, a, nodesWithImage)
 	}
@@ -246,8 +266,11 @@ func span(v sim.View, pod int32) (first, last int32) {
 
 // nodesWithImage returns the nodes that have a pod's image, or nil if ImageLocality is off.
 func (k *binder) nodesWithImage(v sim.View, pod int32) []int32 {
+	if !k.images {
+		return nil
+	}
 	image, bytes := v.Image(v.JobOf(pod))
-	if bytes == 0 || k.scorer != "" || k.profile.Weights[plugins.ImageLocality] == 0 {
+	if bytes == 0 {
 		return nil
 	}
 	return v.NodesWithImage(image)

@@ -124,44 +124,52 @@ type termIndex struct {
 	scopeOf   map[string]int32
 	keys      []counterKey
 	refOf     map[counterKey]ref
-	of        []*jobTerms // per job
-	byText    map[string]*jobTerms
+	distinct  []*jobTerms
+	indexOf   []int32 // per job: its terms in distinct
 }
 
 // newTermIndex returns nil if no job has terms.
 func newTermIndex(v sim.View) *termIndex {
 	f := &termIndex{v: v, matcherOf: map[string]int32{}, termOf: map[ownedTerm]int32{}, scopes: []scope{nil}, scopeOf: map[string]int32{},
-		refOf: map[counterKey]ref{}, byText: map[string]*jobTerms{}}
-	asks := false
+		refOf: map[counterKey]ref{}}
+	collected := map[*workloads.Job]bool{}
 	for j := range int32(v.Jobs()) {
-		if job := v.Job(j); job.HasTerms() {
-			asks = true
+		if job := v.Template(j); job.HasTerms() && !collected[job] {
+			collected[job] = true
 			for i := range job.PodSets {
 				f.collect(podsOf(job, i))
 			}
 		}
 	}
-	if !asks {
+	if len(collected) == 0 {
 		return nil
 	}
-	f.of = make([]*jobTerms, v.Jobs())
+	f.indexOf = make([]int32, v.Jobs())
+	byText, byTemplate := map[string]int32{}, map[*workloads.Job]int32{}
 	var firsts []int32 // one job per distinct jobTerms
 	for j := range int32(v.Jobs()) {
-		text := ""
-		for i := range v.Job(j).PodSets {
-			text += f.textOf(podsOf(v.Job(j), i), i) + "\n"
+		job := v.Template(j)
+		n, ok := byTemplate[job]
+		if !ok {
+			text := ""
+			for i := range job.PodSets {
+				text += f.textOf(podsOf(job, i), i) + "\n"
+			}
+			if n, ok = byText[text]; !ok {
+				n, firsts, f.distinct = int32(len(firsts)), append(firsts, j), append(f.distinct, f.compile(j))
+			}
+			byText[text], byTemplate[job] = n, n
 		}
-		if f.byText[text] == nil {
-			f.byText[text] = f.compile(j)
-			firsts = append(firsts, j)
-		}
-		f.of[j] = f.byText[text]
+		f.indexOf[j] = n
 	}
 	for _, j := range firsts {
 		f.count(j)
 	}
 	return f
 }
+
+// of returns the terms of a job.
+func (f *termIndex) of(j int32) *jobTerms { return f.distinct[f.indexOf[j]] }
 
 // textOf returns a key that is equal for PodSets with the same terms.
 func (f *termIndex) textOf(j *workloads.Job, set int) string {

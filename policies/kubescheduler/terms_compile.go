@@ -17,10 +17,10 @@ type termBuilder struct {
 
 // compile returns the terms of a job, including other jobs' terms that select its pods.
 func (f *termIndex) compile(j int32) *jobTerms {
-	fill := termBuilder{termIndex: f, job: f.v.Job(j), out: &jobTerms{}}
+	fill := termBuilder{termIndex: f, job: f.v.Template(j), out: &jobTerms{}}
 	fill.out.sets = make([]podTerms, len(fill.job.PodSets))
 	for i := range fill.out.sets {
-		fill.job, fill.pod, fill.set = podsOf(f.v.Job(j), i), &fill.out.sets[i], int32(i)
+		fill.job, fill.pod, fill.set = podsOf(f.v.Template(j), i), &fill.out.sets[i], int32(i)
 		fill.affinity()
 		fill.spread(&fill.job.PodSets[i])
 		fill.symmetric()
@@ -152,9 +152,9 @@ func (f *termBuilder) listReads() {
 
 // count lists the counters that a job's pods increment. All counters must be registered.
 func (f *termIndex) count(j int32) {
-	for i := range f.of[j].sets {
-		out, pods := &f.of[j].sets[i], podsOf(f.v.Job(j), i)
-		for n, k := range f.of[j].own {
+	for i := range f.of(j).sets {
+		out, pods := &f.of(j).sets[i], podsOf(f.v.Template(j), i)
+		for n, k := range f.of(j).own {
 			if k.matcher == self || int(k.set) == i {
 				out.counted = append(out.counted, ownRef(n))
 			}
@@ -194,5 +194,5 @@ func (f *termIndex) isTerm(t workloads.PodTerm, j *workloads.Job, sign int64, n 
 // counted returns the counters that a pod of a job's PodSet increments.
 func (f *termIndex) counted(j, set int32) []ref {
 	first, _ := f.v.SetsOf(j)
-	return f.of[j].sets[set-first].counted
+	return f.of(j).sets[set-first].counted
 }

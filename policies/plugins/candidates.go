@@ -55,7 +55,7 @@ func (f *Fleet) Between(w *PodRequest, first, last int32, to []Candidate) []Cand
 	return to
 }
 
-// Rank prepares BestAmong for a pod. It is valid until the next Sync or sample.
+// Rank prepares BestAmong for a pod. It is valid until the next Sync, First or sample.
 func (f *Fleet) Rank(w *PodRequest) {
 	slices.SortStableFunc(f.listFeasible(w), func(a, b feasibleClass) int { return int(b.score - a.score) })
 }

@@ -63,15 +63,19 @@ var lacks = [...]struct {
 
 // FilterResources is NodeResourcesFit's filter: 0 if the pod fits, Unresolvable if it never can.
 func FilterResources(d *Demand, l *Load) FilterStatus {
+	return filterResources(&d.Real, &l.Offers, &l.Real)
+}
+
+func filterResources(request, offers, used *topology.Resources) FilterStatus {
 	var r FilterStatus
-	if l.Real[topology.Pods]+1 > l.Offers[topology.Pods] {
+	if used[topology.Pods]+1 > offers[topology.Pods] {
 		r |= TooManyPods
 	}
-	for _, k := range lacks {
-		want := d.Real[k.resource]
-		if want > 0 && want > l.Offers[k.resource]-l.Real[k.resource] {
+	for _, k := range &lacks {
+		want := request[k.resource]
+		if want > 0 && want > offers[k.resource]-used[k.resource] {
 			r |= k.refusal
-			if want > l.Offers[k.resource] {
+			if want > offers[k.resource] {
 				r |= Unresolvable
 			}
 		}

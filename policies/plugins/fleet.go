@@ -1,7 +1,7 @@
 package plugins
 
 import (
-	"fmt"
+	"encoding/binary"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim"
@@ -11,7 +11,7 @@ import (
 )
 
 // Fleet filters and scores a cluster's nodes by equivalence class, and caches the scores per pod
-// shape. A decision costs one lookup per class and allocates nothing. Nominated nodes are scored
+// shape. A decision costs one step per feasible class and allocates nothing. Nominated nodes are scored
 // individually, because their free capacity depends on the pod's priority.
 type Fleet struct {
 	profile *Profile
@@ -33,13 +33,15 @@ type Fleet struct {
 	states    []NodeState // parallel to nominated
 	seen      int         // position in the plane's change log
 
-	rows  [][]cachedScore // of shapes, by class
-	rowOf []int32         // shape -> row or -1
-	owner []int32         // row -> shape
-	next  int             // next row to evict
+	rows  []shapeRow
+	rowOf []int32 // shape -> row or -1
+	owner []int32 // row -> shape
+	next  int     // next row to evict
 
 	sampler  sampler
 	feasible []feasibleClass
+	log      liveLog
+	filtered int // classes that listFeasible has filtered, for tests of growth
 }
 
 // NodeState is the key of a node's equivalence class.
@@ -57,7 +59,7 @@ type nodeKind struct {
 	offers    topology.Resources
 	model     int32
 	excluded  string // bit set of the filters that exclude the node
-	rawScores string // raw preference scores, as text
+	rawScores string // raw preference scores, encoded
 }
 
 // NodePreferences holds a pod's tolerations of PreferNoSchedule and its preferred node affinity.
@@ -101,6 +103,7 @@ func NewFleet(v sim.View, p *Profile, d DeviceScorer, preferences []NodePreferen
 		order[i], f.kindOf[i] = int32(i), f.addKind(v, int32(i), preferences)
 	}
 	f.SetOrder(order)
+	f.log.serialOf = make([]int64, f.groups.Most())
 	for l := range preferences {
 		f.plain[l] = !slices.ContainsFunc(f.rawScores, func(k []preferenceScore) bool { return k[l] != f.rawScores[0][l] })
 	}
@@ -116,10 +119,12 @@ func (f *Fleet) addKind(v sim.View, node int32, preferences []NodePreferences) i
 		}
 	}
 	rawScores := make([]preferenceScore, len(preferences))
+	var encoded []byte
 	for l := range preferences {
 		rawScores[l] = preferences[l].of(n)
+		encoded = binary.AppendVarint(binary.AppendVarint(encoded, rawScores[l].taints), rawScores[l].preference)
 	}
-	k := nodeKind{offers: n.Allocatable, model: n.Model, excluded: string(excluded), rawScores: fmt.Sprint(rawScores)}
+	k := nodeKind{offers: n.Allocatable, model: n.Model, excluded: string(excluded), rawScores: string(encoded)}
 	if i := slices.Index(f.kinds, k); i >= 0 {
 		return int32(i)
 	}
@@ -132,19 +137,38 @@ func (f *Fleet) Sync(v sim.View) {
 	nodes, now, ok := v.Changes(sim.Physical, f.seen)
 	if !ok {
 		for n := range f.kindOf {
-			f.update(v, int32(n))
+			f.classify(v, int32(n))
 		}
 	}
-	for _, n := range nodes {
-		f.update(v, n)
+	for i, n := range nodes {
+		if i == 0 || n != nodes[i-1] {
+			f.classify(v, n)
+		}
 	}
 	f.seen = now
 }
 
-func (f *Fleet) update(v sim.View, n int32) {
-	f.sampler.toggle(f.groups.Of(n), n)
-	f.classify(v, n)
-	f.sampler.toggle(f.groups.Of(n), n)
+// file moves a node to the class of a state, or to none if s is nil.
+func (f *Fleet) file(n int32, s *NodeState) {
+	before := f.groups.Of(n)
+	age := f.groups.Age(max(0, before)) // its number may go to the node's next class
+	if s == nil {
+		f.groups.Drop(n)
+	} else {
+		f.groups.File(n, *s)
+	}
+	class := f.groups.Of(n)
+	if class == before && f.groups.Age(max(0, class)) == age {
+		return
+	}
+	f.sampler.toggle(before, n)
+	f.sampler.toggle(class, n)
+	if before >= 0 && f.groups.Size(before) == 0 {
+		f.log.serialOf[before] = 0
+	}
+	if class >= 0 && f.groups.Size(class) == 1 {
+		f.log.add(class, len(f.groups.Live()))
+	}
 }
 
 // classify updates a node's class. Unschedulable and nominated nodes have none.
@@ -153,23 +177,43 @@ func (f *Fleet) classify(v sim.View, n int32) {
 		f.nominated, f.states = slices.Delete(f.nominated, i, i+1), slices.Delete(f.states, i, i+1)
 	}
 	if v.Unschedulable(n) {
-		f.groups.Drop(n)
+		f.file(n, nil)
 		return
 	}
+	var s NodeState
+	f.readFiltered(v, n, &s)
 	noCPU, noMemory := v.PodsWithoutRequests(n)
-	s := NodeState{kind: f.kindOf[n], real: v.Used(sim.Physical)[n], noCPU: int32(noCPU), noMemory: int32(noMemory)}
+	s.noCPU, s.noMemory = int32(noCPU), int32(noMemory)
+	if v.Nominated(n) != (topology.Resources{}) {
+		f.file(n, nil)
+		f.nominated, f.states = append(f.nominated, n), append(f.states, s)
+		return
+	}
+	f.file(n, &s)
+}
+
+// readFiltered sets the part of a node's state that the filters read.
+func (f *Fleet) readFiltered(v sim.View, n int32, s *NodeState) {
+	s.kind, s.real = f.kindOf[n], v.Used(sim.Physical)[n]
 	if gpus := v.GPUs(); gpus != nil {
 		s.gpus, s.gpuPods = gpus[n], v.GPUPods(n)
 	}
 	if f.extended != nil {
 		s.extended = f.extended.number(v.FreeExtended(sim.Physical, v.Cluster().HostDomain(n)))
 	}
-	if v.Nominated(n) != (topology.Resources{}) {
-		f.groups.Drop(n)
-		f.nominated, f.states = append(f.nominated, n), append(f.states, s)
-		return
-	}
-	f.groups.File(n, s)
+}
+
+// Fits reports whether a node passes the filters, nominations aside. It needs no Sync.
+func (f *Fleet) Fits(v sim.View, w *PodRequest, node int32) bool {
+	var s NodeState
+	f.readFiltered(v, node, &s)
+	return !v.Unschedulable(node) && f.passes(w, &s)
+}
+
+func (f *Fleet) passes(w *PodRequest, s *NodeState) bool {
+	k := &f.kinds[s.kind]
+	return !k.refuses(w) && filterResources(&w.Demand.Real, &k.offers, &s.real) == 0 &&
+		(s.gpus.Len() == 0 || s.gpus.Fits(w.Guest.Ask)) && f.extended.fits(w, s.extended)
 }
 
 // Resolvable reports whether a pod would fit on a node if the node were empty.
@@ -203,24 +247,23 @@ func (f *Fleet) scoreNominated(w *PodRequest, i int) int32 {
 }
 
 // scoreClass returns a class's score, from the cache if possible.
-func (f *Fleet) scoreClass(row []cachedScore, w *PodRequest, class int32) int32 {
-	if known := row[class]; known.age == f.groups.Age(class) {
+func (f *Fleet) scoreClass(row *shapeRow, w *PodRequest, class int32) int32 {
+	if known := row.scores[class]; known.age == f.groups.Age(class) {
 		return known.value
 	}
 	value := f.compute(w, f.groups.Key(class))
-	row[class] = cachedScore{f.groups.Age(class), value}
+	row.scores[class] = cachedScore{f.groups.Age(class), value}
 	return value
 }
 
 func (f *Fleet) compute(w *PodRequest, s *NodeState) int32 {
+	if !f.passes(w, s) {
+		return NotFeasible
+	}
 	k := &f.kinds[s.kind]
 	load := Load{Offers: k.offers, Real: s.real, NonZero: s.real}
 	load.NonZero[topology.CPU] += int64(s.noCPU) * nonZeroCPU
 	load.NonZero[topology.Memory] += int64(s.noMemory) * nonZeroMemory
-	if k.refuses(w) || FilterResources(&w.Demand, &load) != 0 || s.gpus.Len() > 0 && !s.gpus.Fits(w.Guest.Ask) ||
-		!f.extended.fits(w, s.extended) {
-		return NotFeasible
-	}
 	if f.devices == nil {
 		return int32(f.profile.Resources(&w.Demand, &load))
 	}
@@ -244,38 +287,28 @@ func (k *nodeKind) refuses(w *PodRequest) bool {
 func (f *Fleet) maxRows() int { return max(16, 64<<20/(8*f.groups.Most())) }
 
 // row returns the cached scores of a shape. It evicts another row if the cache is full.
-func (f *Fleet) row(s capacity.Shape) []cachedScore {
+func (f *Fleet) row(s capacity.Shape) *shapeRow {
 	if at := f.rowOf[s]; at >= 0 {
-		return f.rows[at]
+		return &f.rows[at]
 	}
 	if len(f.rows) < f.maxRows() {
-		f.rows = append(f.rows, make([]cachedScore, f.groups.Most()))
+		f.rows = append(f.rows, shapeRow{scores: make([]cachedScore, f.groups.Most())})
 		f.owner = append(f.owner, int32(s))
 		f.rowOf[s] = int32(len(f.rows) - 1)
-		return f.rows[len(f.rows)-1]
+		return &f.rows[len(f.rows)-1]
 	}
 	at := f.next
 	f.next = (f.next + 1) % len(f.rows)
 	f.rowOf[f.owner[at]] = -1
 	f.owner[at], f.rowOf[s] = int32(s), int32(at)
-	clear(f.rows[at])
-	return f.rows[at]
+	clear(f.rows[at].scores)
+	f.rows[at].feasible, f.rows[at].seen = f.rows[at].feasible[:0], 0
+	return &f.rows[at]
 }
 
 // First returns the first node with the highest Score, or -1 if none is feasible.
 func (f *Fleet) First(w *PodRequest) int32 {
-	row := f.row(w.Shape)
-	best, node := int32(NotFeasible), int32(-1)
-	for _, class := range f.groups.Live() {
-		if value := f.scoreClass(row, w, class); value > best || value == best && value != NotFeasible && f.groups.First(class) < node {
-			best, node = value, f.groups.First(class)
-		}
-	}
-	for i, n := range f.nominated {
-		if value := f.scoreNominated(w, i); value > best || value == best && value != NotFeasible && n < node {
-			best, node = value, n
-		}
-	}
+	node, _ := bestOf(f.listFeasible(w))
 	return node
 }
 

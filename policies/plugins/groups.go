@@ -9,6 +9,7 @@ type Groups[K comparable] struct {
 	classes []group[K]
 	ages    []uint32 // per class, grows when its number is given to another
 	first   []int32  // per class, its lowest node
+	sizes   []int32  // per class, its nodes
 	live    []int32  // classes with nodes, in no order
 	classOf []int32  // per node; -1 for none
 	words   int
@@ -19,7 +20,6 @@ type Groups[K comparable] struct {
 
 type group[K comparable] struct {
 	key    K
-	size   int32
 	at     int32 // position in live
 	inRing bool
 	nodes  []uint64
@@ -28,9 +28,9 @@ type group[K comparable] struct {
 // NewGroups returns Groups in which no node has a class yet.
 func NewGroups[K comparable](nodes int) *Groups[K] {
 	most := 2*nodes + 64 // at most nodes classes are live; the rest are cached
-	g := &Groups[K]{ids: make(map[K]int32, most), classOf: make([]int32, nodes), words: (nodes + 63) / 64,
+	g := &Groups[K]{ids: map[K]int32{}, classOf: make([]int32, nodes), words: (nodes + 63) / 64,
 		classes: make([]group[K], 0, most), ages: make([]uint32, most),
-		first: make([]int32, most), idle: make([]int32, most)}
+		sizes: make([]int32, most), first: make([]int32, most), idle: make([]int32, most)}
 	for n := range g.classOf {
 		g.classOf[n] = -1
 	}
@@ -54,7 +54,7 @@ func (g *Groups[K]) Nodes(class int32) []uint64 { return g.classes[class].nodes 
 
 // First and Size describe the nodes of a class that is alive; Of is a node's class or -1.
 func (g *Groups[K]) First(class int32) int32 { return g.first[class] }
-func (g *Groups[K]) Size(class int32) int32  { return g.classes[class].size }
+func (g *Groups[K]) Size(class int32) int32  { return g.sizes[class] }
 func (g *Groups[K]) Of(node int32) int32     { return g.classOf[node] }
 
 // File moves a node to the class of a key.
@@ -68,11 +68,11 @@ func (g *Groups[K]) File(node int32, key K) {
 		class = g.number(key)
 	}
 	c := &g.classes[class]
-	if c.size == 0 {
+	if g.sizes[class] == 0 {
 		c.at, g.first[class] = int32(len(g.live)), node
 		g.live = append(g.live, class)
 	}
-	c.size++
+	g.sizes[class]++
 	g.first[class] = min(g.first[class], node)
 	c.nodes[node>>6] |= 1 << (node & 63)
 	g.classOf[node] = class
@@ -87,7 +87,7 @@ func (g *Groups[K]) Drop(node int32) {
 	g.classOf[node] = -1
 	c := &g.classes[class]
 	c.nodes[node>>6] &^= 1 << (node & 63)
-	if c.size--; c.size == 0 {
+	if g.sizes[class]--; g.sizes[class] == 0 {
 		g.retire(class)
 		return
 	}
@@ -135,7 +135,7 @@ func (g *Groups[K]) number(key K) int32 {
 		g.waiting--
 		c := &g.classes[class]
 		c.inRing = false
-		if c.size > 0 {
+		if g.sizes[class] > 0 {
 			continue // in use again
 		}
 		delete(g.ids, c.key)

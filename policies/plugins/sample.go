@@ -2,6 +2,7 @@ package plugins
 
 import (
 	"math/bits"
+	"slices"
 )
 
 // SampleSize mirrors numFeasibleNodesToFind: a falling share, but at least 5% and 100 nodes.
@@ -17,31 +18,40 @@ type sampler struct {
 	order    []int32    // position -> node
 	position []int32    // node -> position
 	members  [][]uint64 // by class
-	window   []uint64   // the feasible positions of the current sample
+	rising   []int32    // node -> end of the nodes from it on whose positions rise, such as its zone
+	groups   *Groups[NodeState]
+
+	singles []uint64   // scratch: positions of the feasible classes of one node
+	sets    [][]uint64 // scratch: members of the other feasible classes
 }
 
-// feasibleClass is a class that passes the filters, or a nominated node.
-type feasibleClass struct {
-	score, size int32
-	class       int32 // -1 for a nominated node
-	first       int32
-}
+// window is the circular range of positions [from, end). It has all positions if they are equal.
+type window struct{ from, end int32 }
 
-func newSampler(order []int32) sampler {
-	s := sampler{order: order, position: make([]int32, len(order)), window: make([]uint64, (len(order)+63)/64)}
+func (w window) has(at int32) bool { return uint32(at-w.from) <= uint32(w.end-1-w.from) }
+
+func newSampler(order []int32, groups *Groups[NodeState]) sampler {
+	n := int32(len(order))
+	s := sampler{order: order, groups: groups, position: make([]int32, n), rising: make([]int32, n),
+		singles: make([]uint64, (n+63)/64)}
 	for at, node := range order {
 		s.position[node] = int32(at)
+	}
+	for node := n - 1; node >= 0; node-- {
+		if s.rising[node] = node + 1; node+1 < n && s.position[node] < s.position[node+1] {
+			s.rising[node] = s.rising[node+1]
+		}
 	}
 	return s
 }
 
 // SetOrder sets the order in which samples visit the nodes. Call it before the first Sync.
-func (f *Fleet) SetOrder(nodes []int32) { f.sampler = newSampler(nodes) }
+func (f *Fleet) SetOrder(nodes []int32) { f.sampler = newSampler(nodes, f.groups) }
 
 // toggle adds a node to a class (-1: none), or removes it.
 func (s *sampler) toggle(class, node int32) {
 	for int(class) >= len(s.members) {
-		s.members = append(s.members, make([]uint64, len(s.window)))
+		s.members = append(s.members, make([]uint64, len(s.singles)))
 	}
 	if at := s.position[node]; class >= 0 {
 		s.members[class][at>>6] ^= 1 << (at & 63)
@@ -61,118 +71,106 @@ func (f *Fleet) SampleWith(w *PodRequest, from int32, enough int, tieBreak func(
 	return f.sampler.sample(f.listFeasible(w), from, enough, tieBreak)
 }
 
-// listFeasible returns the feasible classes, valid until the next call.
-func (f *Fleet) listFeasible(w *PodRequest) []feasibleClass {
-	f.feasible = f.feasible[:0]
-	row := f.row(w.Shape)
-	for _, class := range f.groups.Live() {
-		if score := f.scoreClass(row, w, class); score != NotFeasible {
-			f.feasible = append(f.feasible, feasibleClass{score, f.groups.Size(class), class, f.groups.First(class)})
-		}
-	}
-	for i, n := range f.nominated {
-		if score := f.scoreNominated(w, i); score != NotFeasible {
-			f.feasible = append(f.feasible, feasibleClass{score, 1, -1, n})
-		}
-	}
-	return f.feasible
-}
-
 func (s *sampler) sample(classes []feasibleClass, from int32, enough int, tieBreak func(int32) uint64) (node, next int32) {
-	best, total := feasibleClass{score: NotFeasible, first: -1}, 0
+	node, total := bestOf(classes)
+	w := window{from, from}
+	if total > 0 && total >= enough {
+		w.end = s.end(classes, from, enough)
+	}
+	if total == 0 || tieBreak == nil && w.has(s.position[node]) {
+		return node, w.end
+	}
+	score := int32(NotFeasible)
 	for _, c := range classes {
-		if total += int(c.size); c.score > best.score || c.score == best.score && c.first < best.first {
-			best = c
-		}
-	}
-	if total == 0 || total < enough && tieBreak == nil {
-		return best.first, from
-	}
-	s.markAll(classes)
-	if next = from; total >= enough {
-		next = s.narrow(from, enough)
-	}
-	best.score = NotFeasible
-	for _, c := range classes {
-		if c.score > best.score {
-			s.each(c, func(int32) bool { best.score = c.score; return false })
-		}
-	}
-	node, lowest := int32(-1), uint64(0)
-	for _, c := range classes {
-		if c.score != best.score {
+		if c.score < score {
 			continue
 		}
-		s.each(c, func(n int32) bool {
-			drawn := uint64(n)
-			if tieBreak != nil {
-				drawn = tieBreak(n)
-			}
-			if node < 0 || drawn < lowest {
-				node, lowest = n, drawn
-			}
-			return true
-		})
+		if n := s.lowest(c, w); n >= 0 && (c.score > score || n < node) {
+			node, score = n, c.score
+		}
 	}
-	return node, next
+	if tieBreak != nil {
+		for _, c := range classes {
+			if c.score == score {
+				node = s.draw(c, w, node, tieBreak)
+			}
+		}
+	}
+	return node, w.end
 }
 
-func (s *sampler) markAll(classes []feasibleClass) {
-	clear(s.window)
+// end returns the position after the first left nodes of the classes, from a position on.
+func (s *sampler) end(classes []feasibleClass, from int32, left int) int32 {
+	clear(s.singles)
+	s.sets = s.sets[:0]
 	for _, c := range classes {
 		if at := s.position[c.first]; c.size == 1 {
-			s.window[at>>6] |= 1 << (at & 63)
-			continue
-		}
-		for i, word := range s.members[c.class] {
-			s.window[i] |= word
+			s.singles[at>>6] |= 1 << (at & 63)
+		} else {
+			s.sets = append(s.sets, s.members[c.class])
 		}
 	}
-}
-
-// narrow keeps the first left positions of the window from one on, and returns the next position.
-func (s *sampler) narrow(from int32, left int) int32 {
-	n, i := int32(len(s.order)), int(from>>6)
-	word := s.window[i] &^ (1<<(from&63) - 1)
-	for ; bits.OnesCount64(word) < left; word = s.window[i] {
-		left -= bits.OnesCount64(word)
-		if i++; i == len(s.window) {
+	for i, skipped := int(from>>6), uint64(1)<<(from&63)-1; ; skipped = 0 {
+		word := s.singles[i]
+		for _, set := range s.sets {
+			word |= set[i]
+		}
+		word &^= skipped
+		found := bits.OnesCount64(word)
+		if found >= left {
+			return (int32(i<<6) + nth(word, left) + 1) % int32(len(s.order))
+		}
+		left -= found
+		if i++; i == len(s.singles) {
 			i = 0
 		}
 	}
-	end := int32(i<<6) + nth(word, left) + 1
-	if end > from {
-		clearRange(s.window, 0, from)
-		clearRange(s.window, end, n)
-	} else {
-		clearRange(s.window, end, from)
-	}
-	return end % n
 }
 
-func clearRange(words []uint64, first, last int32) {
-	if a, b := int(first>>6), int((last-1)>>6); first < last {
-		words[a] &^= rangeMask(a, first, last)
-		words[b] &^= rangeMask(b, first, last)
-		clear(words[min(a+1, b):b])
-	}
-}
-
-// each calls more with the nodes of a class that are in the window, while it returns true.
-func (s *sampler) each(c feasibleClass, more func(node int32) bool) {
-	if at := s.position[c.first]; c.size == 1 {
-		if s.window[at>>6]>>(at&63)&1 == 1 {
-			more(c.first)
+// lowest returns the lowest node of a class in a window, or -1.
+func (s *sampler) lowest(c feasibleClass, w window) int32 {
+	node := c.first
+	for node >= 0 && !w.has(s.position[node]) {
+		if c.size == 1 {
+			return -1
 		}
-		return
+		next := s.rising[node]
+		if s.position[node] < w.from {
+			before, _ := slices.BinarySearch(s.position[node:next], w.from)
+			next = node + int32(before)
+		}
+		node = s.groups.Next(c.class, next, int32(len(s.order)))
 	}
-	for i, word := range s.members[c.class] {
-		for word &= s.window[i]; word != 0; word &= word - 1 {
-			if !more(s.order[i<<6+bits.TrailingZeros64(word)]) {
-				return
+	return node
+}
+
+// draw returns the node with the lowest tieBreak among best and the nodes of a class in a window.
+func (s *sampler) draw(c feasibleClass, w window, best int32, tieBreak func(int32) uint64) int32 {
+	lowest := tieBreak(best)
+	try := func(node int32) {
+		if drawn := tieBreak(node); drawn < lowest {
+			best, lowest = node, drawn
+		}
+	}
+	between := func(first, last int32) {
+		for i := int(first >> 6); i<<6 < int(last); i++ {
+			for word := s.members[c.class][i] & rangeMask(i, first, last); word != 0; word &= word - 1 {
+				try(s.order[i<<6+bits.TrailingZeros64(word)])
 			}
 		}
 	}
+	switch {
+	case c.size == 1:
+		if w.has(s.position[c.first]) {
+			try(c.first)
+		}
+	case w.from < w.end:
+		between(w.from, w.end)
+	default:
+		between(w.from, int32(len(s.order)))
+		between(0, w.end)
+	}
+	return best
 }
 
 // nth returns the position of a word's n-th set bit, counting n from 1.

@@ -1,7 +1,9 @@
 package plugins
 
 import (
+	"cmp"
 	"math/rand"
+	"slices"
 	"testing"
 )
 
@@ -36,6 +38,7 @@ func classesOf(s *sampler, scores []int32) (classes []feasibleClass) {
 			classes = append(classes, feasibleClass{score: score, class: at[k], first: int32(n)})
 		}
 		classes[at[k]].size++
+		s.groups.File(int32(n), NodeState{kind: at[k]})
 		s.toggle(at[k], int32(n))
 	}
 	return classes
@@ -57,7 +60,11 @@ func TestSampleAgainstScan(t *testing.T) {
 			for _, node := range r.Perm(n) {
 				order = append(order, int32(node))
 			}
-			s, ties := newSampler(order), []func(int32) uint64{nil, func(n int32) uint64 { return uint64(n) }}
+			if zones := int32(step % 5); zones > 0 { // round-robin
+				size := int32(n)/zones + 1
+				slices.SortFunc(order, func(a, b int32) int { return int(cmp.Or(a%size-b%size, a-b)) })
+			}
+			s, ties := newSampler(order, NewGroups[NodeState](n)), []func(int32) uint64{nil, func(n int32) uint64 { return uint64(n) }}
 			wantNode, wantNext := scan(scores, order, from, enough)
 			node, next := s.sample(classesOf(&s, scores), from, enough, ties[step%2])
 			if node != wantNode || next != wantNext {

@@ -3,7 +3,7 @@ package queue
 import "github.com/gangplan/gangplan/sim/order"
 
 // runSize is the most pods in a run. Longer runs are replayed in fewer steps but cost more to split.
-const runSize = 32
+const runSize = 64
 
 // position is an index into Queue.entries, or order.None. Run r owns those from r*runSize on.
 type position int32
