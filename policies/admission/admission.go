@@ -23,6 +23,10 @@ type Workload struct {
 	Sets     []PodSet
 
 	Evicted    bool // evicted, but still holding quota
+	reserved   bool
+	stable     bool  // it came through Put, so its nominations can be saved
+	entry      int32 // its index among the heads of its last cycle
+	saved      *savedNominations
 	reservedAt int64
 	holds      []quota.Item // reserved quota
 	last       lastAssignment
@@ -33,6 +37,7 @@ type lastAssignment struct {
 	tried        [][quota.Resources]int8
 	generation   int64 // of the queue, when it was written
 	valid        bool
+	pending      bool   // flavors are left untried
 	extendedRows int16  // rows at the end of tried that belong to extended resources
 	cycle        uint32 // in which it was written
 }
@@ -135,6 +140,12 @@ type Scheduler struct {
 	generation    []int64 // per queue: counts changes of its admitted workloads
 	arena         *order.Arena
 	live, evicted []order.List // per queue: admitted workloads in victim order
+	listed        bool         // live and evicted are kept, which starts with the first search for victims
+
+	depends     conditions // of the current nomination
+	likely      uint8      // which of the saved nominations held last
+	unused      []*savedNominations
+	nominations int64 // computed ones; tests bound their growth
 
 	ranks     rankings
 	search    search
@@ -145,7 +156,9 @@ type Scheduler struct {
 	victims   []int32   // of the cycle so far
 	victimsIn [][]int32 // the same by root
 	isVictim  []bool    // per workload
-	entries   []Entry
+	entries   []*Entry
+	buffers   []Entry  // for entries that are not saved
+	previous  []int32  // the heads of the last large cycle, in processing order
 	done      []*Entry // processed, in order
 	taken     int      // entries that reserved domains in this cycle
 	shown     bool     // rankings include this cycle's simulated usage
@@ -189,6 +202,49 @@ func (k *Scheduler) preallocate() {
 	}
 }
 
+// Put copies a pending workload to Work[w], which must hold no quota, or appends it if w is
+// len(Work). Cycle reuses the nominations of such a workload, so the caller must call Forget after
+// changing it or the Rules.
+func (k *Scheduler) Put(w int32, from *Workload) {
+	if int(w) == len(k.Work) {
+		k.Work, k.isVictim = append(k.Work, Workload{}), append(k.isVictim, false)
+		k.arena.Grow()
+	}
+	wl := &k.Work[w]
+	k.Forget(w)
+	wl.Queue, wl.Priority, wl.Time, wl.Rank = from.Queue, from.Priority, from.Time, from.Rank
+	wl.Sets, wl.stable, wl.last.cycle = append(wl.Sets[:0], from.Sets...), true, 0
+}
+
+// listAll starts to keep the admitted workloads in victim order.
+func (k *Scheduler) listAll() {
+	k.listed = true
+	for w := range k.Work {
+		if k.Work[w].reserved {
+			k.list(int32(w))
+		}
+	}
+}
+
+func (k *Scheduler) list(w int32) {
+	if k.listed {
+		k.listFor(w).Insert(w, k.victimKey(w))
+	}
+}
+
+func (k *Scheduler) unlist(w int32) {
+	if k.listed {
+		k.listFor(w).Remove(w)
+	}
+}
+
+func (k *Scheduler) listFor(w int32) *order.List {
+	if k.Work[w].Evicted {
+		return &k.evicted[k.Work[w].Queue]
+	}
+	return &k.live[k.Work[w].Queue]
+}
+
 // victimKey orders victims: lowest priority first, then the newest reservation.
 func (k *Scheduler) victimKey(w int32) order.Key {
 	wl := &k.Work[w]
@@ -204,14 +260,10 @@ func (k *Scheduler) changed(q int32) {
 // Hold records a workload's quota reservation. The caller charges the tree.
 func (k *Scheduler) Hold(w int32, at int64, usage []quota.Item) {
 	wl := &k.Work[w]
-	wl.reservedAt = at
+	wl.reserved, wl.reservedAt = true, at
 	wl.holds = append(wl.holds[:0], usage...)
-	wl.last.valid = false
-	list := &k.live[wl.Queue]
-	if wl.Evicted {
-		list = &k.evicted[wl.Queue]
-	}
-	list.Insert(w, k.victimKey(w))
+	k.Forget(w)
+	k.list(w)
 	k.changed(wl.Queue)
 }
 
@@ -221,21 +273,17 @@ func (k *Scheduler) Evict(w int32) {
 	if wl.Evicted {
 		return
 	}
-	k.live[wl.Queue].Remove(w)
+	k.unlist(w)
 	wl.Evicted = true
-	k.evicted[wl.Queue].Insert(w, k.victimKey(w))
+	k.list(w)
 	k.changed(wl.Queue)
 }
 
 // Drop removes a workload's reservation. The caller releases its usage in the tree.
 func (k *Scheduler) Drop(w int32) {
 	wl := &k.Work[w]
-	if wl.Evicted {
-		k.evicted[wl.Queue].Remove(w)
-	} else {
-		k.live[wl.Queue].Remove(w)
-	}
-	wl.Evicted = false
+	k.unlist(w)
+	wl.Evicted, wl.reserved = false, false
 	wl.holds = wl.holds[:0]
 	k.changed(wl.Queue)
 }
@@ -244,11 +292,14 @@ func (k *Scheduler) Drop(w int32) {
 func (k *Scheduler) Shrunk(w int32) { k.changed(k.Work[w].Queue) }
 
 // Holds reports whether a workload has reserved quota, and Holding returns that quota.
-func (k *Scheduler) Holds(w int32) bool           { return k.arena.Contains(w) }
+func (k *Scheduler) Holds(w int32) bool           { return k.Work[w].reserved }
 func (k *Scheduler) Holding(w int32) []quota.Item { return k.Work[w].holds }
 
-// Forget clears a workload's last tried flavors.
-func (k *Scheduler) Forget(w int32) { k.Work[w].last.valid = false }
+// Forget clears a workload's last tried flavors and its saved nominations.
+func (k *Scheduler) Forget(w int32) {
+	k.Work[w].last.valid = false
+	k.discard(&k.Work[w])
+}
 
 // Tried returns the last tried flavor index per PodSet and resource, valid until the next cycle.
 func (k *Scheduler) Tried(w int32) [][quota.Resources]int8 { return k.Work[w].last.tried }
@@ -256,15 +307,5 @@ func (k *Scheduler) Tried(w int32) [][quota.Resources]int8 { return k.Work[w].la
 // Pending reports whether a workload's last nomination left flavors untried.
 func (k *Scheduler) Pending(w int32) bool {
 	m := &k.Work[w].last
-	if !m.valid {
-		return false
-	}
-	for _, set := range m.tried {
-		for _, t := range set {
-			if t >= 0 {
-				return true
-			}
-		}
-	}
-	return false
+	return m.valid && m.pending
 }

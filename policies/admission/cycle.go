@@ -74,14 +74,14 @@ func (k *Scheduler) Cycle(heads []int32) []*Entry {
 
 // nominateAll makes entries of the heads, each nominated against the same state.
 func (k *Scheduler) nominateAll(heads []int32) {
-	for len(k.entries) < len(heads) {
-		k.entries = append(k.entries, Entry{})
+	for len(k.buffers) < len(heads) {
+		k.buffers = append(k.buffers, Entry{})
 	}
-	k.entries = k.entries[:len(heads)]
+	k.entries = k.entries[:0]
 	for i, w := range heads {
-		e := &k.entries[i]
+		e := k.entryOf(w, &k.buffers[i])
 		e.Workload, e.Status, e.Requeue, e.Skipped, e.noPlace = w, Waiting, Generic, "", false
-		k.nominate(w, &e.Assignment)
+		k.entries, k.Work[w].entry = append(k.entries, e), int32(i)
 		k.saveLastAssignment(e)
 	}
 }
@@ -98,6 +98,12 @@ func (k *Scheduler) saveLastAssignment(e *Entry) {
 	if k.Tree.Extended() != nil {
 		for i := range e.Sets {
 			m.appendExtended(&e.Sets[i].extended)
+		}
+	}
+	m.pending = false
+	for i := range m.tried {
+		for _, index := range &m.tried[i] {
+			m.pending = m.pending || index >= 0
 		}
 	}
 }
@@ -211,14 +217,14 @@ func (k *Scheduler) clearVictims() {
 func (k *Scheduler) skip(e *Entry, why string) {
 	e.Status, e.Requeue, e.Skipped = Skipped, FailedAfterNomination, why
 	if !k.Rules.PreserveScan {
-		k.Forget(e.Workload)
+		k.Work[e.Workload].last.valid = false
 	}
 }
 
 // stillFits rechecks an entry with the earlier entries admitted and all their targets and its own
 // removed. It sets noPlace if only the topology fails.
 func (k *Scheduler) stillFits(e *Entry, q int32) bool {
-	if e.noPlace = false; e.Mode == NoFit || e.Blocked() {
+	if e.noPlace = false; e.Mode == NoFit || e.Blocked() || k.taken == 0 && k.overlaps(e) {
 		return false
 	}
 	fits := k.stillHasQuota(e, q)
@@ -228,6 +234,9 @@ func (k *Scheduler) stillFits(e *Entry, q int32) bool {
 
 // stillHasQuota removes the earlier victims of the entry's cohort tree only if it has to.
 func (k *Scheduler) stillHasQuota(e *Entry, q int32) bool {
+	if len(e.Targets)+len(k.victims) == 0 {
+		return k.covers(e, q)
+	}
 	mark := k.Tree.Mark()
 	for _, t := range e.Targets {
 		if !k.isVictim[t.Workload] {

@@ -68,6 +68,7 @@ type flavorResult struct {
 // assign assigns flavors to PodSets in order, until one fails. nil counts mean all pods.
 func (k *Scheduler) assign(w int32, counts []int32, a *Assignment) {
 	a.clear()
+	k.depends.checks = k.depends.checks[:0]
 	wl := &k.Work[w]
 	for s := range wl.Sets {
 		count := wl.Sets[s].Count
@@ -79,6 +80,7 @@ func (k *Scheduler) assign(w int32, counts []int32, a *Assignment) {
 		}
 	}
 	a.Mode = a.worst()
+	k.depends.byQuota = a.Mode
 	k.checkTopology(w, a)
 }
 
@@ -329,6 +331,7 @@ func (k *Scheduler) fitsResourceQuota(w, s int32, fr quota.FR, prior, amount int
 	}
 	level, below := k.Tree.BorrowLevel(q, fr, v)
 	free := k.Tree.Available(q, fr)
+	k.depends.checks = append(k.depends.checks, quotaCheck{fr, s, level, below, v, max(0, v-free)})
 	if v <= free {
 		return granularMode{modeFit, level}
 	}
@@ -351,7 +354,7 @@ func (k *Scheduler) checkTopology(w int32, a *Assignment) {
 	}
 	if a.Mode == Fit {
 		s := k.Room.Fits(w, a)
-		if s < 0 {
+		if k.depends.unplaced = s; s < 0 {
 			return
 		}
 		a.Reasons = append(a.Reasons, Reason{Kind: NoPlace, Set: s})

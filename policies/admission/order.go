@@ -3,29 +3,70 @@ package admission
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
+// fewEntries is the size up to which the order of a cycle is not worth remembering.
+const fewEntries = 6
+
 // inOrder processes every entry, in order.
 func (k *Scheduler) inOrder() {
+	many := len(k.entries) > fewEntries
+	if many {
+		k.presort()
+	}
 	if k.Rules.FairSharing {
 		k.tournament()
-		return
+	} else {
+		sortPresorted(k.entries, k.classical)
+		for _, e := range k.entries {
+			k.process(e)
+		}
 	}
-	k.ordered = k.ordered[:0]
-	for i := range k.entries {
-		k.ordered = append(k.ordered, int32(i))
+	if many {
+		k.previous = k.previous[:0]
+		for _, e := range k.done {
+			k.previous = append(k.previous, e.Workload)
+		}
 	}
-	slices.SortStableFunc(k.ordered, k.classical)
-	for _, i := range k.ordered {
-		k.process(&k.entries[i])
+}
+
+// presort puts the entries in the order of the last large cycle, and new heads at the end.
+func (k *Scheduler) presort() {
+	sorted := k.done[:0]
+	for _, w := range k.previous {
+		if wl := &k.Work[w]; wl.last.cycle == k.cycle && k.entries[wl.entry] != nil {
+			sorted, k.entries[wl.entry] = append(sorted, k.entries[wl.entry]), nil
+		}
+	}
+	for _, e := range k.entries {
+		if e != nil {
+			sorted = append(sorted, e)
+		}
+	}
+	k.entries, k.done = sorted, k.entries[:0]
+}
+
+// sortPresorted is a stable sort that takes one comparison for each element that is in order.
+func sortPresorted[T any](list []T, compare func(a, b T) int) {
+	for i := 1; i < len(list); i++ {
+		x := list[i]
+		if compare(list[i-1], x) <= 0 {
+			continue
+		}
+		at := i - 1
+		if at > 0 && compare(list[at-1], x) > 0 {
+			at = sort.Search(at-1, func(j int) bool { return compare(list[j], x) > 0 })
+		}
+		copy(list[at+1:], list[at:i])
+		list[at] = x
 	}
 }
 
 // classical orders entries by borrowing level, priority, timestamp and queue name.
-func (k *Scheduler) classical(i, j int32) int {
-	a, b := &k.entries[i], &k.entries[j]
+func (k *Scheduler) classical(a, b *Entry) int {
 	if c := cmp.Compare(a.Level, b.Level); c != 0 {
 		return c
 	}

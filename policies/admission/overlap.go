@@ -17,22 +17,17 @@ func (k *Scheduler) nominateWithoutVictims(e *Entry) (deferred bool) {
 // hideVictims takes the cycle's victims off their nodes and the candidate lists, or restores them.
 func (k *Scheduler) hideVictims(hide bool) {
 	for _, w := range k.victims {
-		q := k.Work[w].Queue
-		list := &k.live[q]
-		if k.Work[w].Evicted {
-			list = &k.evicted[q]
-		}
 		if hide {
-			list.Remove(w)
+			k.unlist(w)
 		} else {
-			list.Insert(w, k.victimKey(w))
+			k.list(w)
 		}
 		if k.Room != nil && hide {
 			k.Room.Leave(w)
 		} else if k.Room != nil {
 			k.Room.Return(w)
 		}
-		k.ranks.touch(q)
+		k.ranks.touch(k.Work[w].Queue)
 	}
 	k.search.orders.forget()
 }

@@ -7,6 +7,7 @@ func (k *Scheduler) nominate(w int32, a *Assignment) {
 	if wl.last.valid && !recent && k.generation[wl.Queue] > wl.last.generation {
 		wl.last.valid = false
 	}
+	k.nominations++
 	whole := k.try(w, nil, a)
 	if !whole {
 		k.reduce(w, a)
@@ -53,6 +54,7 @@ func (k *Scheduler) reduce(w int32, a *Assignment) {
 	if total == 0 {
 		return
 	}
+	k.depends.complete = false
 	probe, good := &k.scratch[0], &k.scratch[1]
 	goodAt := int64(-1)
 	low, high := int64(0), total+1

@@ -121,10 +121,40 @@ func (s *search) contest(fr quota.FR) {
 }
 
 func (k *Scheduler) find() bool {
+	if !k.search.mayHaveVictims() {
+		return false
+	}
+	k.depends.complete = false
 	if k.Rules.FairSharing {
 		return k.fair.run()
 	}
 	return k.search.run()
+}
+
+// mayHaveVictims returns false if the search fails whatever runs in other queues. Saved nominations
+// rely on it to read only the queue's own workloads and the borrowing levels of the request.
+func (s *search) mayHaveVictims() bool {
+	k, p := s.k, &s.k.Tree.Queue(s.queue).Preemption
+	reclaims := p.Reclaim != quota.Never && k.Tree.Parent(s.queue) != quota.None
+	if !reclaims && p.Within == quota.Never {
+		return false
+	}
+	if !k.listed {
+		k.listAll()
+	}
+	return reclaims && (k.mayPreemptWhileBorrowing(s.queue) || !s.borrowsFromRoot()) ||
+		k.start(&s.preemptor, s.queue, &k.live[s.queue]).item != order.None ||
+		k.start(&s.preemptor, s.queue, &k.evicted[s.queue]).item != order.None
+}
+
+// borrowsFromRoot reports whether no smaller subtree than the whole covers some of the request.
+func (s *search) borrowsFromRoot() bool {
+	for _, it := range s.usage {
+		if _, below := s.k.Tree.BorrowLevel(s.queue, it.FR, it.Amount); !below {
+			return true
+		}
+	}
+	return false
 }
 
 // run tries with and without borrowing, in Kueue's order, until an attempt succeeds.

@@ -142,7 +142,7 @@ func TestPreemptionAgainstNaive(t *testing.T) {
 			want := n.run()
 			before := usageOf(k.Tree)
 			k.search.begin(w, usage, contested, false)
-			ok := k.search.run()
+			ok := k.find()
 			if ok != (want != nil) || !sameTargets(k.search.targets, want) {
 				t.Fatalf("round %d, workload %d: %v, want %v", round, w, k.search.targets, want)
 			}

@@ -18,6 +18,7 @@ func TestRankingsAgainstScratch(t *testing.T) {
 		if seed%4 > 1 {
 			k = randomFlat(r, seed%2 == 0)
 		}
+		k.listAll()
 		for range 20 {
 			k.disturb(r)
 			for q := range int32(k.Tree.Len()) {
@@ -74,6 +75,7 @@ func TestRankingByShare(t *testing.T) {
 	r := rand.New(rand.NewPCG(4, 4))
 	for range 100 {
 		k := randomFlat(r, true)
+		k.listAll()
 		k.ranks.refresh(k.Tree.Root(0))
 		list := k.ranks.queues(shareRank, k.Tree.Root(0))
 		for i, q := range list {
@@ -109,6 +111,7 @@ func TestLeftOf(t *testing.T) {
 			k.Hold(int32(w), 0, usage)
 			k.Tree.UseAll(0, usage)
 		}
+		k.listAll()
 		share := k.Tree.Share(0)
 		want := share.Borrowed - 1
 		if admitted > maxScanned {

@@ -1,8 +1,6 @@
 package admission
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -49,13 +47,13 @@ func (k *Scheduler) tournament() {
 	for _, node := range b.seeded {
 		k.seed(node)
 	}
-	slices.SortStableFunc(k.ordered, k.classical)
+	sortPresorted(k.ordered, func(i, j int32) int { return k.classical(k.entries[i], k.entries[j]) })
 	for _, i := range k.ordered {
 		q := k.Work[k.entries[i].Workload].Queue
 		root := k.Tree.Root(q)
 		b.leads[root] = 0
 		if root == q {
-			k.process(&k.entries[i])
+			k.process(k.entries[i])
 			continue
 		}
 		k.processTree(root)
@@ -67,7 +65,7 @@ func (k *Scheduler) tournament() {
 func (k *Scheduler) enroll(i int32) {
 	b, q := &k.bracket, k.Work[k.entries[i].Workload].Queue
 	if cohort := k.Tree.Parent(q); cohort != quota.None {
-		b.seeds[cohort].entries = append(b.seeds[cohort].entries, contender{i, k.firstRound(&k.entries[i])})
+		b.seeds[cohort].entries = append(b.seeds[cohort].entries, contender{i, k.firstRound(k.entries[i])})
 	}
 	for node := k.Tree.Parent(q); node != quota.None && !b.in[node]; node = k.Tree.Parent(node) {
 		b.in[node] = true
@@ -81,7 +79,7 @@ func (k *Scheduler) lead(i int32) {
 	case *at == 0:
 		k.ordered = append(k.ordered, i)
 		*at = int32(len(k.ordered))
-	case k.classical(i, k.ordered[*at-1]) < 0:
+	case k.classical(k.entries[i], k.entries[k.ordered[*at-1]]) < 0:
 		k.ordered[*at-1] = i
 	}
 }
@@ -89,14 +87,14 @@ func (k *Scheduler) lead(i int32) {
 // seed sorts the entries of a cohort's queues.
 func (k *Scheduler) seed(cohort int32) {
 	b := &k.bracket
-	slices.SortStableFunc(b.seeds[cohort].entries, func(x, y contender) int { return k.compare(&x, &y) })
+	sortPresorted(b.seeds[cohort].entries, func(x, y contender) int { return k.compare(&x, &y) })
 }
 
 // processTree processes the entries of a tree, winner by winner.
 func (k *Scheduler) processTree(root int32) {
 	k.runSubtree(root)
 	for winner := k.bracket.best[root].entry; winner >= 0; winner = k.bracket.best[root].entry {
-		k.process(&k.entries[winner])
+		k.process(k.entries[winner])
 		node := k.Tree.Parent(k.Work[k.entries[winner].Workload].Queue)
 		k.bracket.seeds[node].next++
 		for ; node != quota.None; node = k.Tree.Parent(node) {
@@ -128,7 +126,7 @@ func (k *Scheduler) runMatch(cohort int32) {
 		}
 	}
 	if best.entry >= 0 {
-		best.round = k.roundAbove(&k.entries[best.entry], cohort)
+		best.round = k.roundAbove(k.entries[best.entry], cohort)
 	}
 	b.best[cohort] = best
 }

@@ -16,7 +16,7 @@ func (k *admitter) CanEver(v sim.View, j int32) bool {
 	if v.Stopped(j) {
 		return false
 	}
-	key := everKey{v.Queue(j), k.classOf[j]}
+	key := everKey{v.Queue(j), k.classes.of(v, j)}
 	can, known := k.ever[key]
 	if !known {
 		can = k.canEver(v, j) && (k.placer == nil || k.placer.canEver(v, j) || flavorAddsNodes(v, j))
@@ -43,13 +43,14 @@ func flavorAddsNodes(v sim.View, j int32) bool {
 // its minimum count, and the PodSets with only one choice of flavors fit the quota together.
 func (k *admitter) canEver(v sim.View, j int32) bool {
 	var all []quota.Item
+	sets := k.podSets(v, j)
 	first, last := v.SetsOf(j)
 	for s := first; s < last; s++ {
 		n := v.Count(s)
 		if k.partial {
 			n = minPods(v, s)
 		}
-		set := &k.scheduler.Work[j].Sets[s-first]
+		set := &sets[s-first]
 		if !listed(v, v.Queue(j), set) {
 			return false
 		}

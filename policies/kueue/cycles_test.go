@@ -146,7 +146,7 @@ type oneCycle struct {
 }
 
 func (o *oneCycle) Cycle(tx *sim.Tx) bool {
-	o.handleSignals(tx.View)
+	o.Sync(tx.View)
 	switch {
 	case tx.Now() == 0:
 		for i := range o.c.Held {
@@ -183,7 +183,7 @@ func (o *oneCycle) hold(tx *sim.Tx, j int32) {
 			}
 		}
 	}
-	o.queues[tx.Queue(j)].waiting.Remove(j)
+	o.dequeue(j)
 	o.scheduler.Work[j].Time = w.Created * sec
 	o.scheduler.Hold(j, w.Reserved*sec, usage)
 	tx.AdmitUsing(j, o.scheduler.Holding(j))
@@ -194,11 +194,9 @@ func (o *oneCycle) hold(tx *sim.Tx, j int32) {
 }
 
 func (o *oneCycle) runCycle(tx *sim.Tx) {
-	for i := range o.trees {
-		o.trees[i].dirty = true
-	}
+	o.markAllDirty()
 	o.collectHeads(tx.View)
-	o.snapshot.tx = tx
+	o.snapshot.begin(tx, true)
 	o.got = cycleAnswer{Admitted: map[string][][]cycleDomain{}, Preempted: []string{}, Left: []string{}, Inadmissible: []string{}}
 	for _, e := range o.scheduler.Cycle(o.heads) {
 		id := tx.Job(e.Workload).ID
@@ -226,7 +224,7 @@ func (o *oneCycle) places(tx *sim.Tx, j int32) [][]cycleDomain {
 	first, last := tx.SetsOf(j)
 	out := make([][]cycleDomain, last-first)
 	host := tx.Cluster().HostDomain(0)
-	for _, p := range o.snapshot.found[tx.Queue(j)] {
+	for _, p := range o.snapshot.domainsOf(j) {
 		out[p.set-first] = append(out[p.set-first], cycleDomain{[]string{tx.Cluster().Nodes[p.domain-host].Name}, p.count})
 	}
 	return out

@@ -5,4 +5,7 @@
 // A BestEffortFIFO queue groups jobs into equivalence classes and parks inadmissible ones until
 // their cohort tree releases quota. StrictFIFO has one class that is never parked. Only cohort
 // trees that changed get a cycle, because the others would repeat their decisions.
+//
+// In this package j is the index of a job, and w that of its workload, which exists only while the
+// job is live. Other jobs take eight bytes each, or twelve under admission fair sharing.
 package kueue

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -18,9 +19,9 @@ type usages struct {
 	locals []localUsage
 	entry  float64 // share of a sample in the average
 
-	held    []int64   // per job and resource
-	weights []float64 // per resource, extended ones included
-	members [][]int32 // per ClusterQueue, its LocalQueues, and -1 for jobs without one
+	held    slots.Table[[]int64] // per admitted job and resource
+	weights []float64            // per resource, extended ones included
+	members [][]int32            // per ClusterQueue, its LocalQueues, and -1 for jobs without one
 }
 
 type localUsage struct {
@@ -41,19 +42,19 @@ func (u *usages) reset(v sim.View) {
 		u.weights = append(u.weights, v.ExtendedWeight(name))
 	}
 	if u.rules.Interval > 0 {
-		u.held = make([]int64, v.Jobs()*len(u.weights))
+		u.held = slots.New[[]int64](v.Jobs())
 	}
-	slots := make([]int32, v.Quota().Len())
+	counts := make([]int32, v.Quota().Len())
 	for q := range u.members {
 		u.members[q] = []int32{-1}
 	}
 	for i := range v.LocalQueues() {
 		spec := &v.LocalQueues()[i]
-		for q := range slots {
+		for q := range counts {
 			if name := v.Quota().Name(int32(q)); name == spec.ClusterQueue {
-				slots[q]++
+				counts[q]++
 				u.members[q] = append(u.members[q], int32(i))
-				u.locals = append(u.locals, localUsage{queue: int32(q), slot: slots[q], weight: weightOf(spec.Weight),
+				u.locals = append(u.locals, localUsage{queue: int32(q), slot: counts[q], weight: weightOf(spec.Weight),
 					holds: make([]int64, len(u.weights)), consumed: make([]float64, len(u.weights))})
 			}
 		}
@@ -88,12 +89,13 @@ func (u *usages) on(v sim.View) bool {
 // localQueues implements admission.LocalQueues, for the order of victims.
 type localQueues struct {
 	*usages
-	v sim.View
+	live *liveJobs
+	v    sim.View
 }
 
 func (t *localQueues) Turns(queue int32) bool { return t.slots(t.v, queue) > 1 }
 
-func (t *localQueues) Of(w int32) int32 { return t.v.LocalQueue(w) }
+func (t *localQueues) Of(w int32) int32 { return t.v.LocalQueue(t.live.work[w].job) }
 
 func (t *localQueues) Used(local int32) float64 { return t.weighted(local) }
 
@@ -127,8 +129,8 @@ func unitOf(resource int, n int64) float64 {
 func (k *admitter) sampleUsage(v sim.View) {
 	for i := range k.usages.locals {
 		l := &k.usages.locals[i]
-		if q := &k.queues[l.queue]; q.slots > 1 && k.usages.catchUp(l, v.Now()) && q.waiting.Head() != order.None {
-			k.trees[q.tree].dirty = true
+		if q := &k.queues[l.queue]; q.slots > 1 && k.usages.catchUp(l, v.Now()) && q.waiting.head() != order.None {
+			k.markDirty(q.tree)
 		}
 	}
 }
@@ -138,7 +140,7 @@ func (k *admitter) nextSample() int64 {
 	at := int64(sim.Never)
 	for i := range k.usages.locals {
 		l := &k.usages.locals[i]
-		if q := &k.queues[l.queue]; q.slots > 1 && q.waiting.Head() != order.None && !l.idle() {
+		if q := &k.queues[l.queue]; q.slots > 1 && q.waiting.head() != order.None && !l.idle() {
 			at = min(at, l.since+k.usages.rules.Interval)
 		}
 	}
@@ -179,18 +181,14 @@ func (u *usages) sample(l *localUsage, at int64) {
 	l.since = at
 }
 
-// charge adds a job's usage to its LocalQueue, or removes it if by is -1.
-func (u *usages) charge(v sim.View, j int32, holding []quota.Item, by int64) {
-	i := v.LocalQueue(j)
-	if i < 0 || u.rules.Interval <= 0 {
+// charge adds an admitted job's usage to its LocalQueue.
+func (u *usages) charge(v sim.View, j int32, holding []quota.Item) {
+	if u.rules.Interval <= 0 || v.LocalQueue(j) < 0 {
 		return
 	}
-	l := &u.locals[i]
-	if by < 0 {
-		holding = nil
-	}
+	l := &u.locals[v.LocalQueue(j)]
 	u.hold(v, j, holding)
-	if by < 0 || u.rules.HalfLife <= 0 {
+	if u.rules.HalfLife <= 0 {
 		return
 	}
 	u.sample(l, v.Now())
@@ -202,17 +200,22 @@ func (u *usages) charge(v sim.View, j int32, holding []quota.Item, by int64) {
 
 // hold replaces what a job holds.
 func (u *usages) hold(v sim.View, j int32, holding []quota.Item) {
-	i := v.LocalQueue(j)
-	if i < 0 || u.rules.Interval <= 0 {
+	if u.rules.Interval <= 0 || v.LocalQueue(j) < 0 {
 		return
 	}
-	held, sum := u.held[int(j)*len(u.weights):][:len(u.weights)], topology.Vector(u.locals[i].holds)
+	slot := u.held.Take(j)
+	if *slot == nil {
+		*slot = make([]int64, len(u.weights))
+	}
+	held, sum := *slot, topology.Vector(u.locals[v.LocalQueue(j)].holds)
 	sum.Add(held, -1)
 	clear(held)
 	for _, it := range holding {
 		held[v.Quota().Resource(it.FR)] += it.Amount
 	}
-	sum.Add(held, 1)
+	if sum.Add(held, 1); len(holding) == 0 {
+		u.held.Release(j)
+	}
 }
 
 // weighted returns a LocalQueue's usage divided by its weight.
@@ -234,13 +237,16 @@ func (u *usages) weighted(i int32) float64 {
 // fairHead returns the sticky preemptor or the first job of the LocalQueue with the lowest usage.
 func (k *admitter) fairHead(v sim.View, q *clusterQueue) int32 {
 	best, least := int32(order.None), 0.0
-	q.waiting.EachHead(func(j int32) {
-		x := k.usages.weighted(v.LocalQueue(j))
-		if best == order.None || x < least || x == least && q.waiting.Before(j, best) {
-			best, least = j, x
+	used := func(w int32) float64 { return k.usages.weighted(v.LocalQueue(k.work[w].job)) }
+	for _, h := range q.waiting.heads {
+		if q.waiting.parked(h.class) {
+			continue
 		}
-	})
-	if s := q.sticky; s != order.None && !q.waiting.Parked(q.waiting.Class(s)) && k.usages.weighted(v.LocalQueue(s)) <= least {
+		if x := used(h.workload); best == order.None || x < least {
+			best, least = h.workload, x
+		}
+	}
+	if s := q.sticky; s != order.None && !k.isParked(s) && used(s) <= least {
 		return s
 	}
 	return best

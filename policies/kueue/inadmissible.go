@@ -1,11 +1,8 @@
 package kueue
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // A refused job of a BestEffortFIFO queue is inadmissible (parked) until quota is released. With
@@ -18,97 +15,106 @@ import (
 // This approximates Kueue, which spends a cycle on each job, so that some may see later changes.
 const maxSingleAttempts = 8
 
-func (k *admitter) twin(q *clusterQueue, class int32) int32 {
-	half := k.classes * q.slots
-	return (class + half) % (2 * half)
+// twinOf returns the twin of a class. A waiting list has a pair of classes for each equivalence
+// class and LocalQueue, in that order.
+func twinOf(class int32) int32 { return class ^ 1 }
+
+// firstClass returns the first class in the waiting list for a workload's equivalence class.
+func (q *clusterQueue) firstClass(wl *workload) int32 {
+	if q.strict {
+		return 0
+	}
+	return 2 * q.slots * wl.class
 }
 
-// arrivalClass returns the class, or its twin, that a newly queued job joins.
-func (k *admitter) arrivalClass(q *clusterQueue, class int32) int32 {
-	if q.waiting.Parked(class) && (!k.rules.Hashing || q.parkSingly) {
-		return k.twin(q, class)
+// arrivalClass returns the class, or its twin, that a newly queued workload joins.
+func (k *admitter) arrivalClass(v sim.View, q *clusterQueue, w int32) int32 {
+	class := q.firstClass(&k.work[w])
+	q.waiting.grow(class + 2*q.slots)
+	if i := v.LocalQueue(k.work[w].job); i >= 0 && q.slots > 1 {
+		class += 2 * k.usages.locals[i].slot
+	}
+	if q.waiting.parked(class) && (!k.rules.Hashing || q.parkSingly) {
+		return twinOf(class)
 	}
 	return class
 }
 
-// noteProgress records the trees in which a cycle admits or preempts. A topology couples all trees,
-// and under blockAdmission the state can change in the middle of a cycle.
-func (k *admitter) noteProgress(v sim.View, entries []*admission.Entry) {
-	moves := func(e *admission.Entry) bool {
-		return k.block.on || e.Status == admission.Assumed || e.Requeue == admission.PendingPreemption
-	}
-	all := k.placer != nil && slices.ContainsFunc(entries, moves)
-	for t := range k.trees {
-		k.trees[t].progress = all
-	}
-	for _, e := range entries {
-		if moves(e) {
-			k.trees[k.queues[v.Queue(e.Workload)].tree].progress = true
-		}
-	}
-}
-
-// markInadmissible parks a refused job, alone or with its equivalence class.
-func (k *admitter) markInadmissible(q *clusterQueue, j int32, why sim.Reason) {
-	class := q.waiting.Class(j)
-	many := !k.trees[q.tree].progress && q.waiting.Size(class) > maxSingleAttempts
-	if !q.parkSingly && (k.rules.Hashing || many) {
-		k.parkClass(q, class, why)
+// noteProgress records the trees in which a cycle admits or preempts.
+func (k *admitter) noteProgress(entries []*admission.Entry) {
+	if k.rules.Hashing {
 		return
 	}
-	k.parkOne(q, j, why)
-}
-
-// parkClass parks an equivalence class in all LocalQueues.
-func (k *admitter) parkClass(q *clusterQueue, class int32, why sim.Reason) {
-	for slot := range q.slots {
-		first := class%k.classes + slot*k.classes
-		if k.rules.Hashing {
-			q.park(first, why)
-			continue
+	for _, e := range entries {
+		if e.Status == admission.Assumed || e.Requeue == admission.PendingPreemption {
+			k.movesIn, k.queueOf(e.Workload).tree.movesIn = k.cycle, k.cycle
 		}
-		second := k.twin(q, first)
-		q.parkAll(first, second, why)
-		q.parkAll(second, first, why)
 	}
 }
 
-func (q *clusterQueue) park(class int32, why sim.Reason) {
-	q.reasons[class] = why
-	q.waiting.Park(class)
+// progresses reports whether the current cycle may change what a tree can admit. A topology couples
+// all trees, and under blockAdmission the state can change in the middle of a cycle.
+func (k *admitter) progresses(t *cohortTree) bool {
+	return k.block.on || t.movesIn == k.cycle || k.placer != nil && k.movesIn == k.cycle
+}
+
+// markInadmissible parks a refused workload, alone or with its equivalence class in all LocalQueues.
+func (k *admitter) markInadmissible(q *clusterQueue, w int32, why sim.Reason) {
+	if !q.parked {
+		q.parked, q.tree.parked = true, append(q.tree.parked, q)
+	}
+	l, wl := &q.waiting, &k.work[w]
+	if q.parkSingly || !k.rules.Hashing && (k.progresses(q.tree) || l.size(wl.list) <= maxSingleAttempts) {
+		k.parkOne(l, w, why)
+		return
+	}
+	for slot := range q.slots {
+		if class := q.firstClass(wl) + 2*slot; k.rules.Hashing {
+			l.park(class, why)
+		} else {
+			k.parkAll(l, class, why)
+			k.parkAll(l, twinOf(class), why)
+		}
+	}
 }
 
 // parkAll parks a non-empty class. Jobs that join a parked twin take its reason.
-func (q *clusterQueue) parkAll(class, twin int32, why sim.Reason) {
-	switch {
-	case q.waiting.Parked(class) || q.waiting.First(class) == order.None:
-		return
-	case !q.waiting.Parked(twin):
-		q.park(class, why)
-	case q.waiting.Size(class) <= q.waiting.Size(twin):
-		q.moveAll(class, twin)
+func (k *admitter) parkAll(l *waitingList, class int32, why sim.Reason) {
+	switch twin := twinOf(class); {
+	case l.parked(class) || l.size(class) == 0:
+	case !l.parked(twin):
+		l.park(class, why)
+	case l.size(class) <= l.size(twin):
+		k.moveAll(l, class, twin)
 	default:
-		q.moveAll(twin, class)
-		q.waiting.Wake(twin)
-		q.park(class, q.reasons[twin])
+		k.moveAll(l, twin, class)
+		l.wake(twin)
+		l.park(class, l.classes[twin].reason)
 	}
 }
 
-func (k *admitter) parkOne(q *clusterQueue, j int32, why sim.Reason) {
-	class := q.waiting.Class(j)
-	twin := k.twin(q, class)
-	if !q.waiting.Parked(twin) {
-		if q.waiting.Size(class) < q.waiting.Size(twin) {
+func (k *admitter) parkOne(l *waitingList, w int32, why sim.Reason) {
+	class := k.work[w].list
+	twin := twinOf(class)
+	if !l.parked(twin) {
+		if l.size(class) < l.size(twin) {
 			class, twin = twin, class
 		}
-		q.moveAll(twin, class)
-		q.park(twin, why)
+		k.moveAll(l, twin, class)
+		l.park(twin, why)
 	}
-	q.waiting.Move(j, twin)
+	k.move(l, w, twin)
 }
 
-func (q *clusterQueue) moveAll(from, to int32) {
-	for j := q.waiting.First(from); j != order.None; j = q.waiting.First(from) {
-		q.waiting.Move(j, to)
+func (k *admitter) moveAll(l *waitingList, from, to int32) {
+	for l.size(from) > 0 {
+		k.move(l, l.classes[from].First(), to)
 	}
+}
+
+func (k *admitter) move(l *waitingList, w, to int32) {
+	key := k.pending.Key(w)
+	l.remove(w, k.work[w].list)
+	l.push(w, to, key)
+	k.work[w].list = to
 }

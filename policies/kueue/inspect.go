@@ -9,13 +9,14 @@ import (
 )
 
 // These methods let the conformance suites load and read a recorded state. They are not API.
+// They need a first call of Sync before any cycle, which numbers the workloads like the jobs.
 
 // Scheduler returns the state of the scheduling cycle.
 func (k *admitter) Scheduler() *admission.Scheduler { return k.scheduler }
 
 // Restore admits a queued job with a given usage, as if it had reserved quota at a time.
 func (k *admitter) Restore(tx *sim.Tx, j int32, at int64, usage []quota.Item) {
-	k.queues[tx.Queue(j)].waiting.Remove(j)
+	k.dequeue(j)
 	k.scheduler.Hold(j, at, usage)
 	tx.AdmitUsing(j, k.scheduler.Holding(j))
 	tx.Commit()
@@ -23,6 +24,9 @@ func (k *admitter) Restore(tx *sim.Tx, j int32, at int64, usage []quota.Item) {
 
 // Sync handles the pending signals, as the next cycle would before it takes the heads.
 func (k *admitter) Sync(v sim.View) {
+	for j := len(k.work); j < v.Jobs(); j++ {
+		k.track(v, int32(j))
+	}
 	k.handleSignals(v)
 	k.flush(v)
 }
@@ -31,12 +35,12 @@ func (k *admitter) Sync(v sim.View) {
 // the queues that Cycle alone would have left out because nothing changed in their tree.
 func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged []int32) {
 	k.Sync(tx.View)
-	for t := range k.trees {
-		if !k.trees[t].dirty {
-			unchanged = append(unchanged, k.trees[t].queues...)
+	for q := range k.queues {
+		if k.queues[q].tree.dirtyIn != k.cycle {
+			unchanged = append(unchanged, int32(q))
 		}
-		k.trees[t].dirty = true
 	}
+	k.markAllDirty()
 	k.entries = nil
 	k.Cycle(tx)
 	return k.entries, unchanged
@@ -46,15 +50,15 @@ func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged [
 func (k *admitter) Waiting(v sim.View, queue int32) (active, inadmissible []int32) {
 	q := &k.queues[queue]
 	for j := range int32(v.Jobs()) {
-		if v.Queue(j) != queue || !q.waiting.Contains(j) {
+		if v.Queue(j) != queue || !k.waits(j) {
 			continue
 		}
 		list := &active
-		if q.waiting.Parked(q.waiting.Class(j)) {
+		if k.isParked(j) {
 			list = &inadmissible
 		}
 		at := 0
-		for j != q.sticky && at < len(*list) && ((*list)[at] == q.sticky || q.waiting.Before((*list)[at], j)) {
+		for j != q.sticky && at < len(*list) && ((*list)[at] == q.sticky || k.before((*list)[at], j)) {
 			at++
 		}
 		*list = slices.Insert(*list, at, j)

@@ -147,7 +147,7 @@ func (p *placer) stillFits(v sim.View, list []domainAssignment) bool {
 // placed with an earlier PodSet.
 func (p *placer) group(v sim.View, j, s int32) (workers, leader int32) {
 	first, last := v.SetsOf(j)
-	sets := v.Job(j).PodSets
+	sets := v.Template(j).PodSets
 	name := sets[s-first].Topology.Group
 	if name == "" {
 		return s, -1
@@ -170,7 +170,7 @@ func (p *placer) group(v sim.View, j, s int32) (workers, leader int32) {
 // request resolves a PodSet's topology request.
 func (p *placer) request(v sim.View, j, s int32) (tas.Request, error) {
 	first, _ := v.SetsOf(j)
-	t := &v.Job(j).PodSets[s-first].Topology
+	t := &v.Template(j).PodSets[s-first].Topology
 	if t.Mode == workloads.TopologyNone {
 		t = &p.fallback
 	}
@@ -231,8 +231,8 @@ func (p *placer) fill(v sim.View, plane sim.Plane, s, leader int32) {
 }
 
 // lacksHosts reports whether the hosts of an entry's flavors fit too few pods in total.
-func (p *placer) lacksHosts(v sim.View, e *admission.Entry) bool {
-	first, _ := v.SetsOf(e.Workload)
+func (p *placer) lacksHosts(v sim.View, j int32, e *admission.Entry) bool {
+	first, _ := v.SetsOf(j)
 	plane := sim.Assigned
 	if p.aboveHosts(v) {
 		plane = sim.Physical // assignments do not name hosts
@@ -292,7 +292,7 @@ func (p *placer) explain(tx *sim.Tx, j int32) string {
 // filterOf applies a PodSet's node filter to every node.
 func (p *placer) filterOf(v sim.View, j, s int32) *tas.Verdicts {
 	first, _ := v.SetsOf(j)
-	set := &v.Job(j).PodSets[s-first]
+	set := &v.Template(j).PodSets[s-first]
 	f := tas.Filter{Selector: set.NodeSelector, Tolerations: set.Tolerated()}
 	if p.preset.Affinity {
 		f.Affinity = set.NodeAffinity

@@ -13,24 +13,24 @@ type staleReasons struct {
 	entry admission.Entry
 }
 
-// currentReason returns why a refused job waits. If another cohort freed nodes since the attempt,
-// it nominates the job again without effect: a job that would be admitted waits for an attempt.
-func (k *admitter) currentReason(v sim.View, q *clusterQueue, class, j int32) sim.Reason {
-	reason := &q.reasons[class]
-	if !k.trees[q.tree].missedRelease || !k.stale.idle || q.checkedAt[class] == k.epoch ||
+// currentReason returns why a refused job waits if another cohort freed nodes since the attempt.
+// It nominates the job again without effect: a job that would be admitted waits for an attempt.
+func (k *admitter) currentReason(v sim.View, class *waitingClass, w int32) sim.Reason {
+	reason := &class.reason
+	if !k.stale.idle || class.checkedAt == k.epoch ||
 		*reason == sim.ReasonQuota || *reason == sim.ReasonPreemption {
 		return *reason
 	}
-	q.checkedAt[class] = k.epoch
-	if insufficient(v, j) {
+	class.checkedAt = k.epoch
+	if k.work[w].demand.insufficient(v) {
 		*reason = sim.ReasonInsufficient
 		return *reason
 	}
 	e := &k.stale.entry
-	e.Workload = j
+	e.Workload = w
 	v.DryRun(func(tx *sim.Tx) {
-		k.snapshot.tx = tx
-		k.scheduler.Nominate(j, &e.Assignment)
+		k.snapshot.begin(tx, false)
+		k.scheduler.Nominate(w, &e.Assignment)
 	})
 	if *reason = sim.ReasonLatency; e.Mode == admission.NoFit || e.Blocked() {
 		*reason = k.reasonOf(v, e)
@@ -43,11 +43,11 @@ func (k *admitter) reasonOf(v sim.View, e *admission.Entry) sim.Reason {
 	switch {
 	case e.Skipped == admission.Overlaps:
 		return sim.ReasonPreemption
-	case insufficient(v, e.Workload):
+	case k.work[e.Workload].demand.insufficient(v):
 		return sim.ReasonInsufficient
 	case !e.LacksPlace():
 		return sim.ReasonQuota
-	case k.placer.lacksHosts(v, e):
+	case k.placer.lacksHosts(v, k.work[e.Workload].job, e):
 		return sim.ReasonShape
 	}
 	return sim.ReasonTopology
@@ -62,7 +62,7 @@ func (k *admitter) Explain(tx *sim.Tx, jobs []int32, say func(job int32, message
 	type kind struct{ queue, class int32 }
 	known := map[kind]string{}
 	for _, j := range jobs {
-		is := kind{tx.Queue(j), k.classOf[j]}
+		is := kind{tx.Queue(j), k.classes.of(tx.View, j)}
 		message, ok := known[is]
 		if !ok && tx.Quota().Fits(tx.Queue(j), counted(tx.View, tx.Request(j))) {
 			message = k.explain(tx, j)
@@ -79,8 +79,9 @@ func (k *admitter) explain(tx *sim.Tx, j int32) string {
 		return k.placer.explain(tx, j)
 	}
 	var a admission.Assignment
-	k.snapshot.tx = tx
-	k.scheduler.Nominate(j, &a)
+	k.snapshot.begin(tx, false)
+	k.scheduler.Nominate(k.track(tx.View, j), &a)
+	k.left = append(k.left, j) // it may not be queued yet
 	if first, last := tx.SetsOf(j); len(a.Sets) < int(last-first) || !a.Sets[len(a.Sets)-1].Assigned() {
 		return "" // no flavor is available
 	}
@@ -91,18 +92,22 @@ func (k *admitter) explain(tx *sim.Tx, j int32) string {
 }
 
 func (k *admitter) Why(v sim.View, j int32) sim.Reason {
-	q := &k.queues[v.Queue(j)]
-	if !q.waiting.Contains(j) {
+	w := k.workloadOf(j)
+	if !k.waits(w) {
 		return sim.ReasonLatency
 	}
-	class := q.waiting.Class(j)
+	q, list := k.queueOf(w), k.work[w].list
+	class := &q.waiting.classes[list]
 	switch {
 	case len(k.block.held) > 0:
 		return sim.ReasonGate
-	case q.strict && q.waiting.First(class) != j:
+	case q.strict && class.First() != w:
 		return sim.ReasonOrder
-	case q.flushAt != sim.Never, !q.waiting.Parked(class) && (q.tried != j || k.trees[q.tree].wakeAt != sim.Never):
+	case !q.strict && q.tree.flushAt != sim.Never,
+		!q.waiting.parked(list) && (q.triedJob != j || q.tree.wakeAt != sim.Never):
 		return sim.ReasonLatency
+	case q.tree.releases == k.releases:
+		return class.reason
 	}
-	return k.currentReason(v, q, class, j)
+	return k.currentReason(v, class, w)
 }

@@ -15,6 +15,7 @@ type replacer struct {
 	evictOnly bool                 // no attempt at all
 	lost      []sim.Signal         // of nodes that failed since the last cycle
 	pending   []pendingReplacement // in order of failure
+	jobs      []int32              // scratch
 }
 
 // pendingReplacement is a job with a failed node.
@@ -34,9 +35,9 @@ const (
 func (f *replacer) reset(sim.View) { f.lost, f.pending = f.lost[:0], f.pending[:0] }
 
 // cycle records new node failures, handles one due replacement and reports whether it did.
-func (f *replacer) cycle(tx *sim.Tx, p *placer) bool {
+func (f *replacer) cycle(tx *sim.Tx, p *placer, live *liveJobs) bool {
 	for _, s := range f.lost {
-		f.find(tx.View, s.Place, s.Job)
+		f.find(tx.View, live, s.Place, s.Job)
 	}
 	f.lost = f.lost[:0]
 	for i := range f.pending {
@@ -58,15 +59,17 @@ func (f *replacer) cycle(tx *sim.Tx, p *placer) bool {
 
 // find marks the admitted jobs that are assigned to a node, or only job if it is not -1. Kueue
 // reacts to a job's failed pods at once, and to a lost node in its second pass.
-func (f *replacer) find(v sim.View, node, job int32) {
-	wait := v.Timing().SecondPass
-	if job >= 0 {
-		wait = 0
-	}
-	for j := range int32(v.Jobs()) {
-		if job >= 0 && j != job || v.State(j) != sim.Admitted || !uses(v, j, node) {
-			continue
+func (f *replacer) find(v sim.View, live *liveJobs, node, job int32) {
+	wait, jobs := int64(0), append(f.jobs[:0], job)
+	if job < 0 {
+		wait, jobs = v.Timing().SecondPass, jobs[:0]
+		for w := range live.work {
+			jobs = append(jobs, live.work[w].job)
 		}
+	}
+	f.jobs = slices.DeleteFunc(jobs, func(j int32) bool { return v.State(j) != sim.Admitted || !uses(v, j, node) })
+	slices.Sort(f.jobs)
+	for _, j := range slices.Compact(f.jobs) {
 		i := slices.IndexFunc(f.pending, func(b pendingReplacement) bool { return b.job == j })
 		if i < 0 {
 			f.pending = append(f.pending, pendingReplacement{job: j, node: node, tryAt: v.Now() + wait, wait: firstRetry})

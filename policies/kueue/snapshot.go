@@ -1,77 +1,142 @@
 package kueue
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // snapshot implements admission.Topology on the engine's state.
 type snapshot struct {
+	*liveJobs
 	placer *placer
 	tx     *sim.Tx
 	found  [][]domainAssignment // per queue: the topology assignment of its head
+	shared []*sharedFit         // per queue: if not nil, it stands for found
 	taken  []int32              // heads whose assignments are reserved for this cycle
+	gone   int                  // workloads whose removal is simulated
 
-	classOf []int32
-	empty   []emptyFit // by class
-	seen    int        // position in the log of the Vacant plane
-	granted []uint64
+	several bool     // the cycle has more than one head
+	free    fitCache // valid for one cycle
+	empty   fitCache // valid until a node changes
+	seen    int      // position in the log of the Vacant plane
 }
 
-func (r *snapshot) Fits(j int32, a *admission.Assignment) int32 { return r.find(sim.Assigned, j, a) }
+// fitCache holds the searches of a plane, which equal jobs share.
+type fitCache struct {
+	version int64 // fits of earlier versions are outdated
+	byClass []*sharedFit
+}
 
-// emptyFit is a result of FitsEmpty for an equivalence class of jobs.
-type emptyFit struct {
-	granted []uint64 // count and flavors of each PodSet
-	first   int32    // the first PodSet of the job that it was found for
-	found   []domainAssignment
+// sharedFit is the result of a search for an equivalence class of jobs.
+type sharedFit struct {
+	version int64
+	granted []grantedSet
+	first   int32 // the first PodSet of the job that it was found for
 	failed  int32
+	found   []domainAssignment
+	next    *sharedFit // of the same class, with other counts or flavors
 }
 
-// FitsEmpty searches the nodes that are up, ignoring their usage. Every inadmissible job asks this
-// in every attempt, so the result is kept until a node changes.
-func (r *snapshot) FitsEmpty(j int32, a *admission.Assignment) int32 {
+type grantedSet struct {
+	count   int32
+	flavors uint64
+}
+
+// begin prepares for the nominations of one head or several.
+func (r *snapshot) begin(tx *sim.Tx, several bool) {
+	r.tx, r.several = tx, several
+	r.free.version++
+}
+
+func (r *snapshot) Fits(w int32, a *admission.Assignment) int32 {
+	if !r.several || r.gone > 0 || len(r.taken) > 0 || r.work[w].outsideTAS {
+		return r.find(sim.Assigned, w, a)
+	}
+	return r.findShared(&r.free, sim.Assigned, w, a)
+}
+
+// FitsEmpty searches the nodes that are up, ignoring their usage.
+func (r *snapshot) FitsEmpty(w int32, a *admission.Assignment) int32 {
 	if _, now, _ := r.tx.Changes(sim.Vacant, -1); now != r.seen {
-		clear(r.empty)
+		r.empty.version++
 	}
-	r.granted = r.granted[:0]
+	failed := r.findShared(&r.empty, sim.Vacant, w, a)
+	_, r.seen, _ = r.tx.Changes(sim.Vacant, -1) // the search itself changes and restores nodes
+	return failed
+}
+
+// findShared is find, unless the cache has the result.
+func (r *snapshot) findShared(c *fitCache, plane sim.Plane, w int32, a *admission.Assignment) int32 {
+	wl := &r.work[w]
+	for len(c.byClass) <= int(wl.class) {
+		c.byClass = append(c.byClass, nil)
+	}
+	at := &c.byClass[wl.class]
+	for ; *at != nil && (*at).version == c.version; at = &(*at).next {
+		if fit := *at; fit.answers(a) {
+			r.shared[wl.queue] = fit
+			return fit.failed
+		}
+	}
+	if *at == nil {
+		*at = new(sharedFit)
+	}
+	fit := *at
+	fit.version, fit.failed = c.version, r.find(plane, w, a)
+	fit.first, _ = r.tx.SetsOf(wl.job)
+	fit.found, fit.granted = append(fit.found[:0], r.found[wl.queue]...), fit.granted[:0]
 	for i := range a.Sets {
-		r.granted = append(r.granted, uint64(a.Sets[i].Count), a.Sets[i].Flavors())
-	}
-	fit, q := &r.empty[r.classOf[j]], r.tx.Queue(j)
-	first, _ := r.tx.SetsOf(j)
-	if !slices.Equal(fit.granted, r.granted) {
-		failed := r.find(sim.Vacant, j, a)
-		*fit = emptyFit{append(fit.granted[:0], r.granted...), first, append(fit.found[:0], r.found[q]...), failed}
-		_, r.seen, _ = r.tx.Changes(sim.Vacant, -1) // the search itself changes and restores nodes
-	}
-	r.found[q] = append(r.found[q][:0], fit.found...)
-	for i := range r.found[q] {
-		r.found[q][i].set += first - fit.first
+		fit.granted = append(fit.granted, grantedSet{a.Sets[i].Count, a.Sets[i].Flavors()})
 	}
 	return fit.failed
 }
 
-func (r *snapshot) find(plane sim.Plane, j int32, a *admission.Assignment) (failed int32) {
-	q, mark := r.tx.Queue(j), r.tx.Savepoint()
+func (f *sharedFit) answers(a *admission.Assignment) bool {
+	for i, g := range f.granted {
+		if i == len(a.Sets) || g.count != a.Sets[i].Count || g.flavors != a.Sets[i].Flavors() {
+			return false
+		}
+	}
+	return len(f.granted) == len(a.Sets)
+}
+
+func (r *snapshot) find(plane sim.Plane, w int32, a *admission.Assignment) (failed int32) {
+	j, q, mark := r.work[w].job, r.work[w].queue, r.tx.Savepoint()
 	grant(r.tx, a, j)
 	r.found[q], failed = r.placer.findAssignment(r.tx, plane, j, r.found[q])
+	r.shared[q] = nil
 	r.tx.Rollback(mark)
 	return failed
 }
 
-func (r *snapshot) StillFits(j int32) bool {
-	return r.placer.stillFits(r.tx.View, r.found[r.tx.Queue(j)])
+// domainsOf returns the topology assignment of a head.
+func (r *snapshot) domainsOf(w int32) []domainAssignment {
+	q := r.work[w].queue
+	if fit := r.shared[q]; fit != nil {
+		r.found[q], r.shared[q] = append(r.found[q][:0], fit.found...), nil
+		first, _ := r.tx.SetsOf(r.work[w].job)
+		for i := range r.found[q] {
+			r.found[q][i].set += first - fit.first
+		}
+	}
+	return r.found[q]
 }
 
-func (r *snapshot) Leave(j int32)  { r.tx.SimulateRemoval(j, true) }
-func (r *snapshot) Return(j int32) { r.tx.SimulateRemoval(j, false) }
+func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx.View, r.domainsOf(w)) }
 
-func (r *snapshot) Take(j int32, a *admission.Assignment) {
-	list := r.found[r.tx.Queue(j)]
-	first, _ := r.tx.SetsOf(j)
+func (r *snapshot) Leave(w int32) {
+	r.gone++
+	r.tx.SimulateRemoval(r.work[w].job, true)
+}
+
+func (r *snapshot) Return(w int32) {
+	r.gone--
+	r.tx.SimulateRemoval(r.work[w].job, false)
+}
+
+func (r *snapshot) Take(w int32, a *admission.Assignment) {
+	list := r.domainsOf(w)
+	first, _ := r.tx.SetsOf(r.work[w].job)
 	for i := range list {
 		list[i].times = 1
 		if r.placer.preset.TakesPerResource {
@@ -79,7 +144,7 @@ func (r *snapshot) Take(j int32, a *admission.Assignment) {
 		}
 	}
 	simulateUsage(r.tx, sim.Assigned, list, 1)
-	r.taken = append(r.taken, j)
+	r.taken = append(r.taken, w)
 }
 
 // resources counts the resources for which a PodSet has a flavor.
@@ -93,11 +158,8 @@ func resources(s *admission.SetAssignment) (n int32) {
 }
 
 func (r *snapshot) Clear() {
-	for _, j := range r.taken {
-		simulateUsage(r.tx, sim.Assigned, r.found[r.tx.Queue(j)], -1)
+	for _, w := range r.taken {
+		simulateUsage(r.tx, sim.Assigned, r.domainsOf(w), -1)
 	}
 	r.taken = r.taken[:0]
 }
-
-// assign commits a job's topology assignment.
-func (r *snapshot) assign(j int32) { assign(r.tx, r.found[r.tx.Queue(j)]) }

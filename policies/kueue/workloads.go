@@ -2,6 +2,7 @@ package kueue
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim"
@@ -11,25 +12,20 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// workloadsOf converts the jobs of a run. Minimum counts apply only with partial admission.
-func workloadsOf(v sim.View, partial bool) []admission.Workload {
-	work := make([]admission.Workload, v.Jobs())
-	sets := make([]admission.PodSet, v.PodSets())
-	for j := range work {
-		first, last := v.SetsOf(int32(j))
-		for s := first; s < last; s++ {
-			charge := v.Job(int32(j)).PodSets[s-first].Charged()
-			sets[s] = admission.PodSet{Count: v.Count(s), Request: counted(v, charge.Request),
-				Extended: extendedOf(v.Quota(), v.Queue(int32(j)), charge.Extended)}
-			sets[s].Tainted, sets[s].Mismatched = v.Refused(s)
-			if partial {
-				sets[s].Min = v.MinCount(s)
-			}
+// podSets converts the PodSets of a job. The result is valid until the next call.
+func (k *admitter) podSets(v sim.View, j int32) []admission.PodSet {
+	first, last := v.SetsOf(j)
+	k.sets = slices.Grow(k.sets[:0], int(last-first))[:last-first]
+	for s := first; s < last; s++ {
+		set, charge := &k.sets[s-first], v.Template(j).PodSets[s-first].Charged()
+		set.Count, set.Request = v.Count(s), counted(v, charge.Request)
+		set.Extended = extendedOf(v.Quota(), v.Queue(j), charge.Extended)
+		set.Tainted, set.Mismatched = v.Refused(s)
+		if k.partial {
+			set.Min = v.MinCount(s)
 		}
-		work[j] = admission.Workload{Queue: v.Queue(int32(j)), Priority: v.Job(int32(j)).Priority,
-			Rank: v.Serial(int32(j)), Sets: sets[first:last:last]}
 	}
-	return work
+	return k.sets
 }
 
 // counted returns the part of a request that needs quota.
@@ -70,41 +66,33 @@ func grant(tx *sim.Tx, a *admission.Assignment, j int32) {
 }
 
 // recount updates the pod counts of a requeued job, which shrink as pods complete.
-func (k *admitter) recount(v sim.View, j int32) {
-	if v.Job(j).Completions == 0 {
+func recount(v sim.View, j int32, sets []admission.PodSet) {
+	if v.Template(j).Completions == 0 {
 		return
 	}
 	first, last := v.SetsOf(j)
 	for s := first; s < last; s++ {
-		set := &k.scheduler.Work[j].Sets[s-first]
+		set := &sets[s-first]
 		set.Count = v.Count(s)
 		set.Min = min(set.Min, set.Count)
 	}
 }
 
-// classify assigns each job to an equivalence class and returns the number of classes.
-func (k *admitter) classify(v sim.View) int32 {
-	k.classOf = make([]int32, v.Jobs())
-	known := map[jobKey]int32{}
-	for j := range k.classOf {
-		key := keyOf(v, int32(j))
-		if _, ok := known[key]; !ok {
-			known[key] = int32(len(known))
-		}
-		k.classOf[j] = known[key]
-	}
-	return int32(max(1, len(known)))
+// classes numbers the equivalence classes as they occur.
+type classes struct {
+	byJob []int32 // 1 + the class, which a job keeps when its pod counts shrink
+	byKey map[jobKey]int32
 }
 
-func (k *admitter) class(v sim.View, j int32) int32 {
-	class, q := k.classOf[j], &k.queues[v.Queue(j)]
-	if q.strict {
-		class = 0
+func (c *classes) of(v sim.View, j int32) int32 {
+	if c.byJob[j] == 0 {
+		key := keyOf(v, j)
+		if c.byJob[j] = c.byKey[key]; c.byJob[j] == 0 {
+			c.byJob[j] = int32(len(c.byKey)) + 1
+			c.byKey[key] = c.byJob[j]
+		}
 	}
-	if i := v.LocalQueue(j); i >= 0 && q.slots > 1 {
-		class += k.usages.locals[i].slot * k.classes
-	}
-	return class
+	return c.byJob[j] - 1
 }
 
 // minPods returns the smallest pod count that a PodSet accepts.
@@ -115,9 +103,15 @@ func minPods(v sim.View, s int32) int32 {
 	return v.Count(s)
 }
 
-// insufficient reports whether a job wants more GPUs than are free of the models it
-// accepts.
-func insufficient(v sim.View, j int32) bool {
+// gpuDemand is the least that a job needs of the GPU models that it accepts; no models mean all.
+type gpuDemand struct {
+	amount int64
+	models uint64
+}
+
+func (d gpuDemand) insufficient(v sim.View) bool { return v.FreeGPUs(d.models) < d.amount }
+
+func demandOf(v sim.View, j int32) gpuDemand {
 	var want int64
 	var accepted uint64
 	first, last := v.SetsOf(j)
@@ -134,7 +128,7 @@ func insufficient(v sim.View, j int32) bool {
 	if accepted == ^uint64(0) {
 		accepted = 0
 	}
-	return v.FreeGPUs(accepted) < want
+	return gpuDemand{want, accepted}
 }
 
 // jobKey hashes the fields that define a job's equivalence class.
@@ -144,11 +138,11 @@ func keyOf(v sim.View, j int32) jobKey {
 	h := uint64(14695981039346656037)
 	add := func(x uint64) { h = (h ^ x) * 1099511628211; h ^= h >> 29 }
 	if p := v.Quota().Queue(v.Queue(j)).Preemption; p != (quota.Preemption{}) {
-		add(uint64(v.Job(j).Priority) + 1)
+		add(uint64(v.Template(j).Priority) + 1)
 	}
 	first, last := v.SetsOf(j)
 	for s := first; s < last; s++ {
-		spec := &v.Job(j).PodSets[s-first]
+		spec := &v.Template(j).PodSets[s-first]
 		v.EachShape(s, func(shape capacity.Shape, _ int32) { add(uint64(shape)) })
 		add(uint64(v.Count(s)))
 		add(uint64(v.MinCount(s)))

@@ -1,0 +1,182 @@
+package kueue
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+type clusterQueue struct {
+	waiting    waitingList
+	tree       *cohortTree
+	slots      int32 // LocalQueues under admission fair sharing; otherwise 1
+	sticky     int32 // the preemptor that stays at the head, or order.None
+	triedJob   int32 // the last head that was refused and stays head, or order.None
+	strict     bool
+	parkSingly bool // never park a whole equivalence class
+	active     bool // it is in tree.active
+	parked     bool // it is in tree.parked
+	loop       flavorLoop
+}
+
+// cohortTree holds the ClusterQueues below a root cohort, or one ClusterQueue without a cohort.
+type cohortTree struct {
+	active  []*clusterQueue // may have a head
+	parked  []*clusterQueue // have parked a class since the last flush
+	flushes bool            // it has a BestEffortFIFO queue
+	freed   bool            // quota was released since the last cycle
+
+	wakeAt   int64 // when refused heads are retried
+	flushAt  int64 // when inadmissible jobs are requeued
+	dirtyIn  int64 // the last value of forest.cycle at which it needed a cycle
+	movesIn  int64 // the same for an admission or a preemption
+	releases int64 // forest.releases when it was last freed
+}
+
+// forest tracks which cohort trees and queues need attention, so that the others cost nothing.
+type forest struct {
+	queues []clusterQueue
+	trees  []*cohortTree
+	active []*cohortTree // those with active queues
+	timed  []*cohortTree // those that are freed or have a timer
+
+	cycle    int64 // counts collections of heads, from 1
+	dirty    bool  // some tree needs a cycle
+	movesIn  int64 // the latest of all trees
+	releases int64 // counts releases of topology assignments
+}
+
+func (k *admitter) resetTrees(v sim.View) {
+	k.forest = forest{queues: make([]clusterQueue, v.Quota().Len()), cycle: 1}
+	treeOf := make([]*cohortTree, v.Quota().Nodes())
+	for i := range int32(len(k.queues)) {
+		spec, root := v.Quota().Queue(i), v.Quota().Root(i)
+		strategy := spec.Strategy
+		if k.strategy != nil {
+			strategy = *k.strategy
+		}
+		if treeOf[root] == nil {
+			treeOf[root] = &cohortTree{wakeAt: sim.Never, flushAt: sim.Never}
+			k.trees = append(k.trees, treeOf[root])
+		}
+		q := &k.queues[i]
+		*q = clusterQueue{waiting: waitingList{arena: k.pending, round: 1}, tree: treeOf[root],
+			slots: k.usages.slots(v, i), strict: strategy == quota.StrictFIFO,
+			sticky: order.None, triedJob: order.None}
+		q.tree.flushes = q.tree.flushes || !q.strict
+		// This policy lets only older jobs preempt, so a refusal holds for a whole class only if
+		// its oldest job is tried first.
+		q.parkSingly = k.queueOrder != nil && spec.Preemption.Within == quota.LowerOrNewerEqual
+	}
+}
+
+// markDirty notes that a tree needs a cycle.
+func (f *forest) markDirty(t *cohortTree) { t.dirtyIn, f.dirty = f.cycle, true }
+
+func (f *forest) markAllDirty() {
+	for _, t := range f.trees {
+		f.markDirty(t)
+	}
+}
+
+// activate notes that a queue may have a head.
+func (f *forest) activate(q *clusterQueue) {
+	if q.active {
+		return
+	}
+	if len(q.tree.active) == 0 {
+		f.active = append(f.active, q.tree)
+	}
+	q.active, q.tree.active = true, append(q.tree.active, q)
+}
+
+// freed notes that the queues of some trees may admit again.
+func (f *forest) freed(trees ...*cohortTree) {
+	for _, t := range trees {
+		if t.untimed() {
+			f.timed = append(f.timed, t)
+		}
+		t.freed, t.releases = true, f.releases
+	}
+}
+
+func (t *cohortTree) untimed() bool { return !t.freed && min(t.wakeAt, t.flushAt) == sim.Never }
+
+// flush retries refused heads and requeues inadmissible jobs once their delays have passed.
+func (k *admitter) flush(v sim.View) {
+	now, expired := v.Now(), false
+	for _, t := range k.timed {
+		if t.freed && t.wakeAt == sim.Never {
+			t.wakeAt = now + v.Timing().StrictWake
+		}
+		if t.freed && t.flushAt == sim.Never && t.flushes {
+			if t.flushAt = now; !k.flushNow {
+				t.flushAt += v.Timing().Flush
+			}
+		}
+		if t.freed = false; t.wakeAt <= now {
+			t.wakeAt, expired = sim.Never, true
+			k.markDirty(t)
+		}
+		if t.flushAt <= now {
+			t.flushAt, expired = sim.Never, true
+			k.requeue(t)
+		}
+	}
+	if expired {
+		k.timed = slices.DeleteFunc(k.timed, (*cohortTree).untimed)
+	}
+}
+
+// requeue wakes the inadmissible jobs of a tree.
+func (f *forest) requeue(t *cohortTree) {
+	for _, q := range t.parked {
+		q.parked = false
+		q.waiting.wakeAll()
+		f.activate(q)
+	}
+	t.parked = t.parked[:0]
+	f.markDirty(t)
+}
+
+// collectHeads lists the heads of the dirty trees. With a topology, one dirty tree brings in all
+// others, because a blocked head can reserve domains that they need.
+func (k *admitter) collectHeads(v sim.View) {
+	if k.heads = k.heads[:0]; !k.dirty {
+		return
+	}
+	trees := k.active[:0]
+	for _, t := range k.active {
+		if t.dirtyIn == k.cycle || k.placer != nil {
+			k.appendHeads(v, t)
+		}
+		if len(t.active) > 0 {
+			trees = append(trees, t)
+		}
+	}
+	k.active, k.dirty, k.cycle = trees, false, k.cycle+1
+}
+
+func (k *admitter) appendHeads(v sim.View, t *cohortTree) {
+	queues := t.active[:0]
+	for _, q := range t.active {
+		w := k.head(v, q)
+		if q.active = w != order.None; q.active {
+			k.heads, queues = append(k.heads, w), append(queues, q)
+		}
+	}
+	t.active = queues
+}
+
+// head returns the sticky preemptor of a queue, or else its first active workload.
+func (k *admitter) head(v sim.View, q *clusterQueue) int32 {
+	switch {
+	case q.slots > 1:
+		return k.fairHead(v, q)
+	case q.sticky != order.None && !k.isParked(q.sticky):
+		return q.sticky
+	}
+	return q.waiting.head()
+}
