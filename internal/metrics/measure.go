@@ -2,7 +2,6 @@ package metrics
 
 import (
 	"math"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/uint128"
@@ -18,6 +17,7 @@ type aggregates struct {
 	run           *sim.Result
 	whole, window totals
 	span          sim.Window
+	lastFinish    int64 // ns; -1 if no job finished
 
 	submitted, finished, failed, deactivated int
 	requeues                                 int
@@ -26,9 +26,9 @@ type aggregates struct {
 
 	wait, admissionWait, jct    stats.Sample // ns
 	waitOfSize                  [NumSizes]stats.Sample
-	allReduceOfSize, stepOfSize [NumSizes]weighted
-	bounded, allReduce, step    weighted
-	locality, contention        weighted // allReduce is their product, job by job
+	allReduceOfSize, stepOfSize [NumSizes]stats.Weighted
+	bounded, allReduce, step    stats.Weighted
+	locality, contention        stats.Weighted // allReduce is their product, job by job
 }
 
 // Measure computes every metric in registry order, in O(n log n) for n jobs. If b is not nil, it
@@ -50,11 +50,11 @@ func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
 	if b == nil {
 		b = NewLedgerTotals(r)
 	}
-	f := &aggregates{run: r, whole: b.totals()}
+	f := &aggregates{run: r, whole: b.totals(), lastFinish: -1}
 	f.span, f.window = windowOf(r)
 	f.whole.stalls = r.Stalls
-	for j := range r.Jobs {
-		row := &r.Jobs[j]
+	for _, row := range r.Rows() {
+		f.lastFinish = max(f.lastFinish, row.Finish)
 		f.addDisruptions(row)
 		f.addSpeed(row)
 		if row.State != sim.Future && !row.Carried {
@@ -64,7 +64,6 @@ func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
 	for i := range r.Findings {
 		f.verdicts[r.Findings[i].Kind]++
 	}
-	slices.Sort(f.bounded.values) // each quantile sorts, which is fast on sorted input
 	return f
 }
 
@@ -81,12 +80,12 @@ func (f *aggregates) addSpeed(row *sim.JobRow) {
 		return
 	}
 	weight := uint128.Product(uint64(row.GPUs), uint64(row.RunNanos))
-	f.allReduce.add(float64(row.AllReduce)/1e6, weight)
-	f.locality.add(float64(row.Locality)/1e6, weight)
-	f.contention.add(Contention(row), weight)
-	f.step.add(float64(row.Step)/1e6, weight)
-	f.allReduceOfSize[SizeClass(row.GPUs)].add(float64(row.AllReduce)/1e6, weight)
-	f.stepOfSize[SizeClass(row.GPUs)].add(float64(row.Step)/1e6, weight)
+	f.allReduce.Add(float64(row.AllReduce)/1e6, weight)
+	f.locality.Add(float64(row.Locality)/1e6, weight)
+	f.contention.Add(Contention(row), weight)
+	f.step.Add(float64(row.Step)/1e6, weight)
+	f.allReduceOfSize[SizeClass(row.GPUs)].Add(float64(row.AllReduce)/1e6, weight)
+	f.stepOfSize[SizeClass(row.GPUs)].Add(float64(row.Step)/1e6, weight)
 }
 
 // Contention is the part of a job's all-reduce slowdown that its placement does not explain;
@@ -112,7 +111,7 @@ func (f *aggregates) addOutcome(row *sim.JobRow) {
 	addSince(&f.waitOfSize[SizeClass(row.GPUs)], row.Submit, row.FirstStart)
 	addSince(&f.admissionWait, row.Submit, row.FirstAdmit)
 	addSince(&f.jct, row.Submit, row.Finish)
-	f.bounded.values = append(f.bounded.values, BoundedSlowdown(row))
+	f.bounded.Add(BoundedSlowdown(row), uint128.Uint128{Lo: 1})
 }
 
 // addSince adds to - from, or a missing value if to is negative.
@@ -132,13 +131,8 @@ func BoundedSlowdown(row *sim.JobRow) float64 {
 	return max(1, float64(row.Finish-row.Submit)/float64(max(row.Work, shortestWork)))
 }
 
-// makespan returns the last finish in seconds, and false if no job finished.
 func (f *aggregates) makespan() (float64, bool) {
-	last := int64(-1)
-	for j := range f.run.Jobs {
-		last = max(last, f.run.Jobs[j].Finish)
-	}
-	return float64(last) / 1e9, last >= 0
+	return float64(f.lastFinish) / 1e9, f.lastFinish >= 0
 }
 
 // heldAtEnd returns the GPUs that ready pods of incomplete gangs hold at the run's own end.
@@ -149,20 +143,3 @@ func (f *aggregates) heldAtEnd() (float64, bool) {
 	}
 	return float64(milli) / 1000, true
 }
-
-// weighted is a weighted sample of ratios. Nil weights are all one.
-type weighted struct {
-	values  []float64
-	weights []uint128.Uint128
-}
-
-func (w *weighted) add(value float64, weight uint128.Uint128) {
-	w.values = append(w.values, value)
-	w.weights = append(w.weights, weight)
-}
-
-func (w *weighted) quantile(percent int) (float64, bool) {
-	return stats.WeightedQuantile(w.values, w.weights, percent)
-}
-
-func (w *weighted) mean() (float64, bool) { return stats.WeightedMean(w.values, w.weights) }

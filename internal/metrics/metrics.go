@@ -99,16 +99,16 @@ var registry = slices.Concat(
 	sampleMetrics("admission_wait", "submit to the first admission", func(f *aggregates) *stats.Sample { return &f.admissionWait }),
 	sampleMetrics("jct", "job completion time: submit to finish", func(f *aggregates) *stats.Sample { return &f.jct }),
 	slowdownMetrics("bounded_slowdown", "job completion time over its work at ideal speed (at least 10 s), at least 1; over all jobs",
-		[]int{50, 90, 95, 99, 100}, func(f *aggregates) *weighted { return &f.bounded }),
+		[]int{50, 90, 95, 99, 100}, func(f *aggregates) *stats.Weighted { return &f.bounded }),
 	disruptionMetrics(),
 	slowdownMetrics("allreduce_slowdown", "all-reduce time over that of the job's best placement on an idle fabric; over started jobs that have one, weighted by GPU-time",
-		[]int{50, 95}, func(f *aggregates) *weighted { return &f.allReduce }),
+		[]int{50, 95}, func(f *aggregates) *stats.Weighted { return &f.allReduce }),
 	slowdownMetrics("locality_slowdown", "allreduce_slowdown from placement alone",
-		[]int{50, 95}, func(f *aggregates) *weighted { return &f.locality }),
+		[]int{50, 95}, func(f *aggregates) *stats.Weighted { return &f.locality }),
 	slowdownMetrics("contention_slowdown", "allreduce_slowdown over locality_slowdown, per job",
-		[]int{50, 95}, func(f *aggregates) *weighted { return &f.contention }),
+		[]int{50, 95}, func(f *aggregates) *stats.Weighted { return &f.contention }),
 	slowdownMetrics("step_slowdown", "training step time over the ideal one; over started jobs that have an all-reduce, weighted by GPU-time",
-		[]int{50, 95}, func(f *aggregates) *weighted { return &f.step }),
+		[]int{50, 95}, func(f *aggregates) *stats.Weighted { return &f.step }),
 	accountMetrics(wholeRun),
 	[]Metric{
 		hoursMetric("gpu_hours.idle", Lower, "held, starting, terminating, all blocked and no_demand together",
@@ -175,12 +175,12 @@ func sampleMetrics(name, doc string, of func(f *aggregates) *stats.Sample) []Met
 	return ms
 }
 
-func slowdownMetrics(name, doc string, percents []int, of func(f *aggregates) *weighted) []Metric {
-	ms := []Metric{{name + ".mean", "ratio", Lower, false, doc + "; mean", func(f *aggregates) (float64, bool) { return of(f).mean() }}}
+func slowdownMetrics(name, doc string, percents []int, of func(f *aggregates) *stats.Weighted) []Metric {
+	ms := []Metric{{name + ".mean", "ratio", Lower, false, doc + "; mean", func(f *aggregates) (float64, bool) { return of(f).Mean() }}}
 	for _, q := range quantiles {
 		if slices.Contains(percents, q.percent) {
 			ms = append(ms, Metric{name + "." + q.name, "ratio", Lower, false, doc + "; " + q.name,
-				func(f *aggregates) (float64, bool) { return of(f).quantile(q.percent) }})
+				func(f *aggregates) (float64, bool) { return of(f).Quantile(q.percent) }})
 		}
 	}
 	return ms

@@ -44,7 +44,7 @@ func verdicts(r *sim.Result) []Verdict {
 	for i, f := range r.Findings {
 		out[i] = Verdict{Kind: f.Kind.String(), TimeNanos: f.Time, Jobs: make([]string, len(f.Jobs)), Detail: f.Detail}
 		for k, j := range f.Jobs {
-			out[i].Jobs[k] = r.Config.Jobs[j].ID
+			out[i].Jobs[k] = r.Config.Job(int(j)).ID
 		}
 	}
 	return out

@@ -140,16 +140,12 @@ type Waiting struct {
 func newWaiting(r *sim.Result) []Waiting {
 	var list []Waiting
 	at := map[string]int{}
-	for j := range r.Jobs {
-		message := r.Jobs[j].Message
-		if message == "" {
-			continue
-		}
+	for j, message := range r.Messages() {
 		i, ok := at[message]
 		if !ok {
 			i = len(list)
 			at[message] = i
-			list = append(list, Waiting{Message: message, First: r.Config.Jobs[j].ID})
+			list = append(list, Waiting{Message: message, First: r.Config.Job(j).ID})
 		}
 		list[i].Jobs++
 	}

@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"github.com/gangplan/gangplan/internal/stats"
 	"github.com/gangplan/gangplan/internal/training"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -11,9 +12,9 @@ func trafficMetrics() []Metric {
 	for k := 1; k < NumSizes; k++ {
 		of := " of jobs that request " + SizeLabel(k)
 		ms = append(ms, slowdownMetrics("allreduce_slowdown."+SizeName(k), "allreduce_slowdown"+of, nil,
-			func(f *aggregates) *weighted { return &f.allReduceOfSize[k] })...)
+			func(f *aggregates) *stats.Weighted { return &f.allReduceOfSize[k] })...)
 		ms = append(ms, slowdownMetrics("step_slowdown."+SizeName(k), "step_slowdown"+of, nil,
-			func(f *aggregates) *weighted { return &f.stepOfSize[k] })...)
+			func(f *aggregates) *stats.Weighted { return &f.stepOfSize[k] })...)
 	}
 	for k, kind := range training.Kinds {
 		doc := "part of stall_locality and stall_contention together that " + kind + " traffic causes"

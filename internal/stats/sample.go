@@ -18,7 +18,7 @@ type Sample struct {
 
 // Add adds a value.
 func (s *Sample) Add(v int64) {
-	s.values = append(s.values, v)
+	s.values = append(doubled(s.values), v)
 	s.sorted = false
 }
 

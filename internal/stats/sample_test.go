@@ -65,7 +65,7 @@ func TestQuantileIsNearestRank(t *testing.T) {
 func TestQuantileOutsideItsRangePanics(t *testing.T) {
 	for _, p := range []int{-1, 0, 101} {
 		mustPanic(t, func() { sample(0, 1).Quantile(p) })
-		mustPanic(t, func() { WeightedQuantile([]float64{1}, nil, p) })
+		mustPanic(t, func() { weightedOf([]float64{1}, nil).Quantile(p) })
 	}
 }
 

@@ -2,6 +2,7 @@ package stats
 
 import (
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/uint128"
@@ -42,7 +43,7 @@ func TestWeightedQuantile(t *testing.T) {
 		{"128 bits, the last one", []float64{1, 2, 3}, huge, 100, 3, true},
 	}
 	for _, c := range cases {
-		got, present := WeightedQuantile(c.values, c.weights, c.p)
+		got, present := weightedOf(c.values, c.weights).Quantile(c.p)
 		if present != c.present || present && got != c.want {
 			t.Errorf("%s: %v, %v, want %v, %v", c.name, got, present, c.want, c.present)
 		}
@@ -61,7 +62,7 @@ func TestWeightedQuantileOfCopies(t *testing.T) {
 		weights = append(weights, uint128.Uint128{Lo: uint64(i) + 1})
 	}
 	for p := 1; p <= 100; p++ {
-		got, _ := WeightedQuantile(values, weights, p)
+		got, _ := weightedOf(values, weights).Quantile(p)
 		if want, _ := plain.Quantile(p); got != float64(want) {
 			t.Errorf("p%d = %v, want %d", p, got, want)
 		}
@@ -85,7 +86,7 @@ func TestWeightedMean(t *testing.T) {
 		{"128 bits", []float64{1, 2}, []uint128.Uint128{{Hi: 1 << 40}, {Hi: 3 << 40}}, 1.75, true},
 	}
 	for _, c := range cases {
-		got, present := WeightedMean(c.values, c.weights)
+		got, present := weightedOf(c.values, c.weights).Mean()
 		if got != c.want || present != c.present {
 			t.Errorf("%s: %v, %v, want %v, %v", c.name, got, present, c.want, c.present)
 		}
@@ -95,28 +96,27 @@ func TestWeightedMean(t *testing.T) {
 func TestWeightedMeanIgnoresTheOrder(t *testing.T) {
 	values := []float64{0.1, 1e16, 0.3, 0.1, 7}
 	weights := weigh(3, 1, 9, 1<<60, 5)
-	want, _ := WeightedMean(values, weights)
+	want, _ := weightedOf(values, weights).Mean()
 	for range values {
 		values = append(values[1:], values[0])
 		weights = append(weights[1:], weights[0])
-		if got, _ := WeightedMean(values, weights); got != want {
+		if got, _ := weightedOf(values, weights).Mean(); got != want {
 			t.Errorf("%v after a rotation, %v before", got, want)
 		}
 	}
 }
 
 func TestWeightedPreconditions(t *testing.T) {
-	mustPanic(t, func() { WeightedQuantile([]float64{1, 2}, weigh(1), 50) })
-	mustPanic(t, func() { WeightedMean([]float64{1, 2}, weigh(1, 2, 3)) })
-	mustPanic(t, func() { WeightedQuantile([]float64{math.NaN()}, nil, 50) })
-	mustPanic(t, func() { WeightedMean([]float64{math.NaN()}, nil) })
+	mustPanic(t, func() { weightedOf([]float64{math.NaN()}, nil).Quantile(50) })
 }
 
-func TestWeightedLeavesItsInputAlone(t *testing.T) {
-	values, weights := []float64{3, 1}, weigh(1, 2)
-	WeightedQuantile(values, weights, 50)
-	WeightedMean(values, weights)
-	if values[0] != 3 || weights[0].Lo != 1 {
-		t.Error("the input was sorted in place")
+func weightedOf(values []float64, weights []uint128.Uint128) *Weighted {
+	if weights == nil {
+		weights = slices.Repeat(weigh(1), len(values))
 	}
+	var w Weighted
+	for i, v := range values {
+		w.Add(v, weights[i])
+	}
+	return &w
 }
