@@ -38,5 +38,5 @@ func BenchmarkRICC(b *testing.B) {
 		}
 		e.Run()
 	}
-	b.ReportMetric(float64(b.N*len(s.Config().Jobs))/b.Elapsed().Seconds(), "jobs/s")
+	b.ReportMetric(float64(b.N*s.Config().NumJobs())/b.Elapsed().Seconds(), "jobs/s")
 }

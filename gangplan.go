@@ -3,6 +3,7 @@ package gangplan
 import (
 	"context"
 	"errors"
+	"sync"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -11,7 +12,10 @@ import (
 )
 
 // Scenario is a validated scenario with its jobs. Runs only read it, so they may be concurrent.
-type Scenario struct{ loaded scenario.Scenario }
+type Scenario struct {
+	loaded   scenario.Scenario
+	expanded func() *sim.Config
+}
 
 // Load reads a scenario file and the files that it names, relative to its folder. The error lists
 // each problem with its file, line and column.
@@ -20,17 +24,23 @@ func Load(path string) (*Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Scenario{*s}, nil
+	return &Scenario{*s, sync.OnceValue(s.Config.Expanded)}, nil
 }
 
-// Config returns the engine's input, for sim.New or policytest.Check. Do not modify it.
-func (s *Scenario) Config() *sim.Config { return s.loaded.Config }
+// Config returns the engine's input, for sim.New or policytest.Check. Do not modify it. Unlike
+// Run, it puts all jobs into a slice.
+func (s *Scenario) Config() *sim.Config {
+	if s.expanded == nil {
+		return nil
+	}
+	return s.expanded()
+}
 
 // Run simulates the scenario under the named policies, or under its own if none is named. A name
 // is a label of the scenario or a registered policy. Verdicts such as a deadlock are part of the
 // result. Run fails on an unknown name, if ctx ends, or if a policy panics or breaks an invariant.
 func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document, error) {
-	if s == nil || s.Config() == nil {
+	if s == nil || s.loaded.Config == nil {
 		return nil, errors.New("gangplan: Run needs a scenario from Load")
 	}
 	selected := s.loaded

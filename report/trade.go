@@ -55,8 +55,8 @@ type tradeSample struct {
 func NewTrade(baseLabel string, base *sim.Result, label string, r *sim.Result) Trade {
 	classes := make([]tradeSample, metrics.NumSizes+1)
 	all := len(classes) - 1
-	for j := range r.Jobs {
-		a, b := &base.Jobs[j], &r.Jobs[j]
+	for j := range r.NumJobs() {
+		a, b := new(base.Row(j)), new(r.Row(j))
 		if b.Carried || b.State == sim.Future && a.State == sim.Future {
 			continue
 		}

@@ -41,11 +41,14 @@ func (d *Document) AddGroups(results []*sim.Result) {
 	if len(results) == 0 {
 		return
 	}
+	if d.Backtest, d.Tenants = nil, nil; !hasGroups(results[0].Config) {
+		return
+	}
 	const noGPU, all = 0, metrics.NumSizes + 1
 	sizes, tenants := [all + 1][]int{}, map[string][]int{}
-	for j := range results[0].Jobs {
-		job := &results[0].Config.Jobs[j]
-		if job.Carried || !slices.ContainsFunc(results, func(r *sim.Result) bool { return r.Jobs[j].State != sim.Future }) {
+	for j := range results[0].NumJobs() {
+		job := results[0].Config.Job(j)
+		if job.Carried || !slices.ContainsFunc(results, func(r *sim.Result) bool { return r.Row(j).State != sim.Future }) {
 			continue
 		}
 		tenants[job.Tenant] = append(tenants[job.Tenant], j)
@@ -56,7 +59,6 @@ func (d *Document) AddGroups(results []*sim.Result) {
 			sizes[class], sizes[all] = append(sizes[class], j), append(sizes[all], j)
 		}
 	}
-	d.Backtest, d.Tenants = nil, nil
 	for class, jobs := range sizes {
 		name := map[int]string{noGPU: "no GPU", all: "all"}[class]
 		if name == "" {
@@ -75,6 +77,15 @@ func (d *Document) AddGroups(results []*sim.Result) {
 	slices.SortStableFunc(d.Tenants, func(a, b Group) int { return cmp.Compare(b.mostGPUHours(), a.mostGPUHours()) })
 }
 
+func hasGroups(c *sim.Config) bool {
+	for j := 0; c != nil && j < c.NumJobs(); j++ {
+		if job := c.Job(j); job.RecordedWait != 0 || job.Tenant != c.Template(0).Tenant {
+			return true
+		}
+	}
+	return false
+}
+
 func (g *Group) mostGPUHours() (most float64) {
 	for i := range g.Runs {
 		most = max(most, g.Runs[i].GPUHours)
@@ -86,7 +97,7 @@ func (d *Document) group(name string, jobs []int, results []*sim.Result) Group {
 	g := Group{Name: name, Jobs: len(jobs)}
 	var recorded groupSample
 	for _, j := range jobs {
-		if job := &results[0].Config.Jobs[j]; job.RecordedWait != 0 {
+		if job := new(results[0].Config.Job(j)); job.RecordedWait != 0 {
 			recorded.waits.Add(job.RecordedWait.Or(0))
 			podsets.GPUTime(job, recorded.ran.AddProduct)
 		}
@@ -97,7 +108,7 @@ func (d *Document) group(name string, jobs []int, results []*sim.Result) Group {
 	for i, r := range results {
 		var s groupSample
 		for _, j := range jobs {
-			s.add(&r.Jobs[j])
+			s.add(new(r.Row(j)))
 		}
 		g.Runs = append(g.Runs, s.summary(d.Runs[i].Policy))
 	}

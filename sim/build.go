@@ -15,6 +15,9 @@ import (
 )
 
 func newClusterState(cfg *Config, policy *Policy) (*clusterState, error) {
+	if cfg.Source != nil && len(cfg.Jobs) > 0 {
+		return nil, fmt.Errorf("both Jobs and Source are set: expected one of them")
+	}
 	if cfg.NumJobs() > 0 && len(cfg.Queues) == 0 {
 		return nil, fmt.Errorf("there are jobs but no queue")
 	}

@@ -51,12 +51,16 @@ func (c *Config) Templates() iter.Seq[*workloads.Job] {
 	}
 }
 
-// Expanded returns a copy of c without a Source and with a slice of Jobs of its own.
+// Expanded returns a copy of c without a Source and with Jobs and Stable of its own.
 func (c *Config) Expanded() *Config {
 	out := *c
+	out.Stable = slices.Clone(c.Stable)
 	out.Source, out.Jobs = nil, slices.Grow([]workloads.Job(nil), c.NumJobs())
 	for j := range c.NumJobs() {
 		out.Jobs = append(out.Jobs, c.Job(j))
+		if c.Stable == nil {
+			out.Stable = append(out.Stable, out.Jobs[j].StableID())
+		}
 	}
 	return &out
 }

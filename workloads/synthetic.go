@@ -1,14 +1,14 @@
 package workloads
 
 import (
-	"fmt"
+	"iter"
 	"math"
 	"math/bits"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/rng"
 	"github.com/gangplan/gangplan/internal/uint128"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // Synthetic describes a generated workload. The draws for job i depend only on Seed and i. Jobs,
@@ -42,16 +42,41 @@ const MaxSyntheticJobs = 10_000_000
 //
 // It fails if a field is out of range or the span would exceed MaxTime.
 func (s Synthetic) Generate() ([]Job, error) {
-	if err := s.check(); err != nil {
-		return nil, err
-	}
-	jobs := s.draw(lookupMix(s.Mix))
-	span, err := s.span(jobs)
+	stream, err := s.Stream()
 	if err != nil {
 		return nil, err
 	}
-	s.arrive(jobs, span)
+	jobs := make([]Job, 0, s.Jobs)
+	for j := range stream {
+		jobs = append(jobs, *j)
+	}
 	return jobs, nil
+}
+
+// Stream is Generate in constant memory. A job is valid until the next one is yielded.
+func (s Synthetic) Stream() (iter.Seq[*Job], error) {
+	if err := s.check(); err != nil {
+		return nil, err
+	}
+	m := lookupMix(s.Mix)
+	span, err := s.span(m)
+	if err != nil {
+		return nil, err
+	}
+	return func(yield func(*Job) bool) {
+		var j Job
+		shapes, arrive := map[int32][]PodSet{}, s.arrivals(span)
+		for i, d := range s.draws(m) {
+			j = s.job(m, d, i)
+			if j.Submit, j.PodSets = arrive(i), shapes[j.GPUs]; j.PodSets == nil || !s.SharePodSets {
+				j.PodSets = Shape(j.GPUs, s.NodeGPUs, PerGPU())
+				shapes[j.GPUs] = j.PodSets
+			}
+			if !yield(&j) {
+				return
+			}
+		}
+	}, nil
 }
 
 func (s Synthetic) check() error {
@@ -69,34 +94,39 @@ func (s Synthetic) check() error {
 	)
 }
 
-// draw returns the jobs without their submissions.
-func (s Synthetic) draw(m *mix) []Job {
-	jobs := make([]Job, s.Jobs)
-	var b block
-	shapes := map[int32][]PodSet{}
-	for i := range jobs {
-		if i%blockJobs == 0 {
-			b.draw(m, s.Seed, i/blockJobs)
-		}
-		j := &jobs[i]
-		if *j = s.job(m, &b, i); shapes[j.GPUs] == nil || !s.SharePodSets {
-			shapes[j.GPUs] = Shape(j.GPUs, s.NodeGPUs, PerGPU())
-		}
-		j.PodSets = shapes[j.GPUs]
-	}
-	return jobs
+// drawn is the size and the duration, in ns, of a job.
+type drawn struct {
+	gpus     int32
+	duration int64
+	gang     bool
 }
 
-// job draws job i, which takes the next slot of its block.
-func (s Synthetic) job(m *mix, b *block, i int) Job {
-	slot := b.order[i%blockJobs]
-	c := m.class(int(slot))
-	gpus := min(c.gpus, s.largestGang())
-	j := NewJob(fmt.Sprintf("j-%06d", i+1), int64(i)+1)
-	j.GPUs = gpus
-	j.Duration = b.durations[slot] * int64(c.gpus/gpus)
-	j.Model = s.model(m.modelsFor(gpus), i)
-	if c.gpus >= gangGPUs {
+// draws yields the draws of all jobs, each of which takes the next slot of its block.
+func (s Synthetic) draws(m *mix) iter.Seq2[int, drawn] {
+	return func(yield func(int, drawn) bool) {
+		var b block
+		for i := range s.Jobs {
+			if i%blockJobs == 0 {
+				b.draw(m, s.Seed, i/blockJobs)
+			}
+			slot := b.order[i%blockJobs]
+			c := m.class(int(slot))
+			gpus := min(c.gpus, s.largestGang())
+			if !yield(i, drawn{gpus, b.durations[slot] * int64(c.gpus/gpus), c.gpus >= gangGPUs}) {
+				return
+			}
+		}
+	}
+}
+
+// job returns job i without its PodSets and its submission.
+func (s Synthetic) job(m *mix, d drawn, i int) Job {
+	var buffer [20]byte
+	number := strconv.AppendInt(buffer[:0], int64(i)+1, 10)
+	j := NewJob("j-000000"[:max(2, 8-len(number))]+string(number), int64(i)+1)
+	j.GPUs, j.Duration = d.gpus, d.duration
+	j.Model = s.model(m.modelsFor(d.gpus), i)
+	if d.gang {
 		j.CheckpointInterval, j.CheckpointCost = checkpointInterval, checkpointCost
 	}
 	return j
@@ -126,11 +156,10 @@ func knownModel(name string) *ModelProfile {
 }
 
 // span returns the arrival period in ms that gives the offered load.
-func (s Synthetic) span(jobs []Job) (uint64, error) {
+func (s Synthetic) span(m *mix) (uint64, error) {
 	var work uint128.Uint128 // GPU x ms
-	for i := range jobs {
-		gpus, ms := jobs[i].TotalGPUs()/topology.Milli, jobs[i].Duration/1e6
-		work.AddProduct(uint64(gpus), uint64(ms))
+	for _, d := range s.draws(m) {
+		work.AddProduct(uint64(d.gpus), uint64(d.duration/1e6))
 	}
 	span := math.Round(work.Float64() / float64(float64(s.ClusterGPUs)*s.Load))
 	if !(span <= float64(MaxTime/1e6)) {
@@ -142,21 +171,22 @@ func (s Synthetic) span(jobs []Job) (uint64, error) {
 // gapUnit is the resolution of a unit exponential gap, small beside any gap that matters.
 const gapUnit = 1 << 20
 
-// arrive submits the jobs within [0, span) ms. One gap more than there are jobs ends at
-// the span itself, which makes the arrivals those of a Poisson process given their number.
-func (s Synthetic) arrive(jobs []Job, span uint64) {
+// arrivals returns a function that gives the submissions of the jobs in turn, within [0, span) ms.
+// One gap more than there are jobs ends at the span itself, which makes the arrivals those of a
+// Poisson process given their number.
+func (s Synthetic) arrivals(span uint64) func(i int) int64 {
 	var end uint64
-	for i := range len(jobs) + 1 {
+	for i := range s.Jobs + 1 {
 		end += s.gap(i)
 	}
 	day := diurnal{s.StartHour}
 	whole := day.cumulative(span)
 	var at uint64
-	for i := range jobs {
+	return func(i int) int64 {
 		at += s.gap(i)
 		hi, lo := bits.Mul64(at, whole)
 		rate, _ := bits.Div64(hi, lo, end)
-		jobs[i].Submit = int64(day.inverse(rate)) * 1e6
+		return int64(day.inverse(rate)) * 1e6
 	}
 }
 

@@ -176,7 +176,7 @@ func TestOfferedLoadIsExact(t *testing.T) {
 		s := deepLearning(2000)
 		s.Load = load
 		jobs := generate(t, s)
-		span, err := s.span(jobs)
+		span, err := s.span(lookupMix(s.Mix))
 		if err != nil {
 			t.Fatal(err)
 		}

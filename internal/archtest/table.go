@@ -39,6 +39,7 @@ var allowedImports = map[string][]string{
 	"policies":     {"sim", "topology", "workloads", "internal/rng", "internal/kueueversion", "internal/clauses", "internal/probe"},
 
 	"internal/clauses":   {"topology", "sim/quota"},
+	"internal/joblist":   {"workloads"},
 	"internal/podsets":   {"topology", "workloads"},
 	"internal/training":  {"topology", "workloads"},
 	"internal/calibrate": {"topology", "internal/limits"},
@@ -76,6 +77,7 @@ var input = []string{
 	"internal/scenario", "topology", "workloads", "traces", "sim", "policies", "testdata",
 	"internal/limits", "internal/rng", "internal/stats", "internal/decode", "internal/kueueversion",
 	"internal/table", "internal/slurm", "internal/clauses", "internal/probe", "internal/training", "internal/podsets",
+	"internal/joblist",
 }
 
 // A library is a third-party module prefix and the only packages that may import it, so

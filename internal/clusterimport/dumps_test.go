@@ -96,7 +96,7 @@ func TestSyntheticLoadFollowsQuota(t *testing.T) {
 	check(t, err)
 	s, _ := loadArchive(t, archive)
 	var first, all float64
-	for _, j := range s.Config.Jobs {
+	for _, j := range s.Config.Expanded().Jobs {
 		work := float64(j.TotalGPUs()) * float64(j.Duration)
 		if all += work; j.Queue == s.Config.Queues[0].Name {
 			first += work

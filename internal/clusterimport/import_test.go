@@ -99,10 +99,10 @@ func TestSampleCluster(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if n := len(s.Config.Jobs); n != 3 || s.Config.Jobs[1].AdmittedLimit != 7200e9 || s.Config.Jobs[1].PodSets[0].MinCount != 2 {
-		t.Errorf("%d jobs: %+v", n, s.Config.Jobs)
+	if n := s.Config.NumJobs(); n != 3 || s.Config.Template(1).AdmittedLimit != 7200e9 || s.Config.Template(1).PodSets[0].MinCount != 2 {
+		t.Errorf("%d jobs: %+v", n, s.Config.Expanded().Jobs)
 	}
-	bare := s.Config.Jobs[2].PodSets[0].Request
+	bare := s.Config.Template(2).PodSets[0].Request
 	if bare != (topology.Resources{topology.GPU: 1000, topology.Pods: 1}) || strings.Contains(strings.Join(s.Assumptions, "\n"), "without CPU") {
 		t.Errorf("a pod that asks for a GPU and nothing else asks for %v; assumed %q", bare, s.Assumptions)
 	}

@@ -67,8 +67,8 @@ func (im *importer) checkUndeclared(s *scenario.Scenario) (changed bool) {
 		admitted[w.Namespace+"/"+w.Name] = w.T.Status.Admission != nil
 	}
 	blocked := map[string][]string{}
-	for i := range s.Config.Jobs {
-		j := &s.Config.Jobs[i]
+	for i := range s.Config.NumJobs() {
+		j := new(s.Config.Job(i))
 		for _, name := range im.undeclared(j, groups[j.Queue], s.Config.Check.Excluded) {
 			if blocked[name] = append(blocked[name], j.ID); admitted[j.ID] {
 				im.assume("%s needs no quota where a ClusterQueue has none: admitted Workloads request it there", name)

@@ -39,7 +39,7 @@ func TestCorpus(t *testing.T) {
 		}
 		stored.Config.Prices = &sim.Prices{GPUHour: slices.Repeat([]float64{2}, len(s.Config.Cluster.Models))}
 		for k, choice := range study.Choices(s) {
-			if !testing.Short() || k == i%len(s.Policies) && len(s.Config.Jobs) < 1000 {
+			if !testing.Short() || k == i%len(s.Policies) && s.Config.NumJobs() < 1000 {
 				t.Run(s.Name+"/"+choice.Label, func(t *testing.T) { checkRun(t, s.Config, stored.Config, choice) })
 			}
 		}
@@ -64,7 +64,7 @@ func (w *integrator) Between(v sim.View, from, to int64) {
 
 func checkRun(t *testing.T, cfg, stored *sim.Config, choice study.Choice) {
 	plain := must(study.Run(t.Context(), cfg, []study.Choice{choice}, study.Options{}))[0].Result
-	all := make([]int32, len(cfg.Jobs))
+	all := make([]int32, cfg.NumJobs())
 	for j := range all {
 		all[j] = int32(j)
 	}
@@ -79,7 +79,7 @@ func checkRun(t *testing.T, cfg, stored *sim.Config, choice study.Choice) {
 		t.Fatal("watching changed the digest")
 	}
 	for j, job := range w.finish(r) {
-		checkJob(t, job, &plain.Jobs[j], plain.End)
+		checkJob(t, job, new(plain.Row(j)), plain.End)
 	}
 	run := metrics.NewRun("", r, nil)
 	for _, a := range []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating, ledger.Down, ledger.BlockedReserved} {

@@ -134,9 +134,9 @@ func (q *Question) choose(cfg *sim.Config, replay Replay) (chosen []int32, err e
 	if q.ID == "" {
 		return nil, nil
 	}
-	ids := make([]string, len(cfg.Jobs))
-	for j := range cfg.Jobs {
-		if ids[j] = cfg.Jobs[j].ID; ids[j] == q.ID {
+	ids := make([]string, cfg.NumJobs())
+	for j := range cfg.NumJobs() {
+		if ids[j] = cfg.Job(j).ID; ids[j] == q.ID {
 			chosen = append(chosen, int32(j))
 		}
 	}
@@ -149,8 +149,8 @@ func (q *Question) choose(cfg *sim.Config, replay Replay) (chosen []int32, err e
 // worst ranks the jobs. One that is still waiting has waited to the end. Those that never fit come
 // last, because their verdict already explains them.
 func (q *Question) worst(r *sim.Result) (jobs []int32) {
-	score := func(j int32) int64 {
-		switch row := &r.Jobs[j]; {
+	score := func(row *sim.JobRow) int64 {
+		switch {
 		case q.Worst == "requeues":
 			return int64(row.Requeues)
 		case row.FirstStart >= 0:
@@ -161,11 +161,12 @@ func (q *Question) worst(r *sim.Result) (jobs []int32) {
 			return r.End - row.Submit + 1
 		}
 	}
-	for j := range r.Jobs {
-		if row := &r.Jobs[j]; row.State != sim.Future && (!row.Carried || q.Worst != "wait") {
+	scores := make([]int64, r.NumJobs())
+	for j, row := range r.Rows() {
+		if scores[j] = score(row); row.State != sim.Future && (!row.Carried || q.Worst != "wait") {
 			jobs = append(jobs, int32(j))
 		}
 	}
-	slices.SortStableFunc(jobs, func(a, b int32) int { return cmp.Compare(score(b), score(a)) })
+	slices.SortStableFunc(jobs, func(a, b int32) int { return cmp.Compare(scores[b], scores[a]) })
 	return jobs[:min(q.Top, len(jobs))]
 }

@@ -132,7 +132,7 @@ func (s *Stretch) close(cfg *sim.Config) {
 	var all []Holder
 	for _, j := range slices.Sorted(maps.Keys(s.held)) {
 		h := s.held[j]
-		all = append(all, Holder{cfg.Jobs[j].ID, gpus(h.most), max(0, h.duration-max(0, h.to-s.To)), !h.ran})
+		all = append(all, Holder{cfg.Job(int(j)).ID, gpus(h.most), max(0, h.duration-max(0, h.to-s.To)), !h.ran})
 	}
 	slices.SortStableFunc(all, func(a, b Holder) int {
 		return cmp.Or(cmp.Compare(b.GPUs*float64(b.Duration), a.GPUs*float64(a.Duration)), cmp.Compare(b.GPUs, a.GPUs))

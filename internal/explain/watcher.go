@@ -162,7 +162,7 @@ func (w *watcher) finish(r *sim.Result) []*Job {
 		}
 	}
 	for _, job := range w.jobs {
-		row, spec := &r.Jobs[job.Index], &r.Config.Jobs[job.Index]
+		row, spec := r.Row(int(job.Index)), r.Config.Job(int(job.Index))
 		job.ID, job.Tenant, job.GPUs, job.Pods = spec.ID, spec.Tenant, gpus(row.GPUs), row.Pods
 		job.Submit, job.Requeues, job.Message = row.Submit, row.Requeues, row.Message
 		if int(row.Queue) < len(r.Config.Queues) {

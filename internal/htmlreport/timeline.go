@@ -76,8 +76,8 @@ type timeline struct {
 
 func newTimeline(cfg *sim.Config, runs []*rundir.Run) *timeline {
 	t := &timeline{cfg: cfg, hosts: newLayout(cfg.Cluster, len(cfg.Cluster.Nodes)), racks: newLayout(cfg.Cluster, groupRows)}
-	if len(cfg.Jobs) > 0 {
-		t.from = min(cfg.Jobs[0].Submit, runs[0].Summary.EndNanos)
+	if cfg.NumJobs() > 0 {
+		t.from = min(cfg.Job(0).Submit, runs[0].Summary.EndNanos)
 	}
 	for _, r := range runs {
 		end := r.Summary.EndNanos
@@ -89,13 +89,13 @@ func newTimeline(cfg *sim.Config, runs []*rundir.Run) *timeline {
 	tickFor := func(samples int) int64 { return ceilDiv(t.to-t.from, int64(samples)*millisecond) * millisecond }
 	samples := hostSamples / max(1, len(t.hosts.rows))
 	tick := tickFor(max(samples, fewestTicks))
-	if len(cfg.Jobs)*100 <= samples { // there are fewer instants than samples
+	if cfg.NumJobs()*100 <= samples { // there are fewer instants than samples
 		tick = millisecond
 	}
 	for _, r := range runs {
 		p := &panel{label: r.Manifest.Label, from: t.from, to: t.to, end: r.Summary.EndNanos,
 			byRack: newSampler(t.racks, tickFor(groupTicks), true)}
-		if len(cfg.Jobs) <= detailedJobs && len(t.hosts.rows) <= detailedHosts {
+		if cfg.NumJobs() <= detailedJobs && len(t.hosts.rows) <= detailedHosts {
 			p.byHost = newSampler(t.hosts, tick, false)
 		}
 		t.panels = append(t.panels, p)
@@ -137,7 +137,7 @@ func (t *timeline) embed(s *section, rest int) (err error) {
 		return nil
 	}
 	room := largePage - rest
-	if len(t.cfg.Jobs) <= smallJobs {
+	if t.cfg.NumJobs() <= smallJobs {
 		room = smallPage - rest
 	}
 	var byHost, byRack []*sampler
@@ -146,19 +146,19 @@ func (t *timeline) embed(s *section, rest int) (err error) {
 	}
 	ticks := func(of []*sampler) int64 { return (t.to - t.from) / of[0].tick }
 	for fine := !slices.Contains(byHost, nil); fine; fine = ticks(byHost) >= fewestTicks {
-		if s.Timeline, err = pack(t.data(t.hosts, byHost, len(t.cfg.Jobs))); err != nil || len(s.Timeline) <= room {
+		if s.Timeline, err = pack(t.data(t.hosts, byHost, t.cfg.NumJobs())); err != nil || len(s.Timeline) <= room {
 			s.say("Each row is a host, and its height is its GPUs." + resolution(byHost[0].tick))
 			return err
 		}
 		coarsen(byHost, max(4, ticks(byHost)/(64*fewestTicks)))
 	}
-	for jobs := min(len(t.cfg.Jobs), smallJobs); ; coarsen(byRack, 2) {
+	for jobs := min(t.cfg.NumJobs(), smallJobs); ; coarsen(byRack, 2) {
 		if ticks(byRack) < groupTicks/5 {
 			jobs /= 2
 		}
 		if s.Timeline, err = pack(t.data(t.racks, byRack, jobs)); err != nil || len(s.Timeline) <= room || ticks(byRack) < 50 {
 			s.say("The timeline is aggregated: each row shows the GPUs of its hosts by state, without jobs." + resolution(byRack[0].tick))
-			if jobs < len(t.cfg.Jobs) {
+			if jobs < t.cfg.NumJobs() {
 				s.say(fmt.Sprintf("The search covers the %s with the longest waits; gangplan explain covers all.", text.Count(jobs, "job")))
 			}
 			return err
@@ -183,15 +183,15 @@ func seconds(ns int64) float64 { return float64(ns) / 1e9 }
 
 // longestWaits returns n jobs in the order of the trace.
 func (t *timeline) longestWaits(n int) []int {
-	jobs, longest := make([]int, len(t.cfg.Jobs)), make([]int64, len(t.cfg.Jobs))
+	jobs, longest := make([]int, t.cfg.NumJobs()), make([]int64, t.cfg.NumJobs())
 	for j := range jobs {
 		jobs[j] = j
 		for _, r := range t.results {
-			start := r.Jobs[j].FirstStart
+			start := r.Row(j).FirstStart
 			if start < 0 {
 				start = r.End
 			}
-			longest[j] = max(longest[j], start-r.Jobs[j].Submit)
+			longest[j] = max(longest[j], start-r.Row(j).Submit)
 		}
 	}
 	slices.SortFunc(jobs, func(a, b int) int { return cmp.Or(cmp.Compare(longest[b], longest[a]), a-b) })
@@ -207,7 +207,7 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 	}
 	var previous int64
 	for _, j := range jobs {
-		job := &t.cfg.Jobs[j]
+		job := t.cfg.Job(j)
 		at := (job.Submit - t.from) / tick
 		d.Names, d.Milli, d.Submit = append(d.Names, job.ID), append(d.Milli, job.TotalGPUs()), append(d.Submit, at-previous)
 		previous = at
@@ -215,7 +215,7 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 	for i, s := range samplers {
 		p := panelData{Policy: t.panels[i].label, End: seconds(t.panels[i].end), Waits: make([]string, len(jobs))}
 		for k, j := range jobs {
-			if row := &t.results[i].Jobs[j]; row.FirstStart >= 0 {
+			if row := t.results[i].Row(j); row.FirstStart >= 0 {
 				p.Waits[k] = tabular.Duration(seconds(row.FirstStart - row.Submit))
 			}
 		}

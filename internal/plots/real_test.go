@@ -84,8 +84,8 @@ func realRuns(t *testing.T) (*Input, map[string]*sim.Result) {
 
 // waitsOf are the waits of a result in seconds, +Inf of a job that never started.
 func waitsOf(r *sim.Result, of func(row *sim.JobRow) bool) (all []float64) {
-	for i := range r.Jobs {
-		row := &r.Jobs[i]
+	for i := range r.NumJobs() {
+		row := new(r.Row(i))
 		switch {
 		case row.State == sim.Future || !of(row):
 		case row.FirstStart < 0:
@@ -240,7 +240,7 @@ func TestRealUtilisation(t *testing.T) {
 			t.Errorf("%s: %v%% useful on average, expected %v to %v", useful.Name, mean, 100*v, 100*(v+lost))
 		}
 		// A checkpoint of this workload takes 30 s.
-		if got, all := area(jobs), notRunning(r); got <= 0 || got > all+1e-3 || math.Abs(math.Remainder(all-got, 30)) > 1e-3 || all-got > 30*float64(len(r.Jobs)) {
+		if got, all := area(jobs), notRunning(r); got <= 0 || got > all+1e-3 || math.Abs(math.Remainder(all-got, 30)) > 1e-3 || all-got > 30*float64(r.NumJobs()) {
 			t.Errorf("%s: jobs wait for %v s of the %v s in which they make no progress", jobs.Name, got, all)
 		}
 	}
@@ -265,8 +265,8 @@ func lostShare(r *sim.Result) float64 {
 
 // notRunning is the total seconds that jobs spent waiting or writing checkpoints.
 func notRunning(r *sim.Result) (sum float64) {
-	for i := range r.Jobs {
-		row := &r.Jobs[i]
+	for i := range r.NumJobs() {
+		row := new(r.Row(i))
 		if row.State == sim.Future {
 			continue
 		}
@@ -286,11 +286,11 @@ func TestRealRequeues(t *testing.T) {
 	for k, l := range c.Panels[0].Bars.Layers {
 		r, jobs := results[l.Name], 0
 		evicted, requeued := 0.0, int32(0)
-		for i := range r.Jobs {
-			if requeued += r.Jobs[i].Requeues; r.Jobs[i].Requeues > 0 {
+		for i := range r.NumJobs() {
+			if requeued += r.Row(i).Requeues; r.Row(i).Requeues > 0 {
 				jobs++
 			}
-			for _, n := range r.Jobs[i].Evictions {
+			for _, n := range r.Row(i).Evictions {
 				evicted += float64(n)
 			}
 		}
@@ -322,8 +322,8 @@ func TestRealSlowdowns(t *testing.T) {
 		type weighed struct{ slowdown, weight float64 }
 		var all []weighed
 		sum := 0.0
-		for i := range r.Jobs {
-			if row := &r.Jobs[i]; row.AllReduce > 0 {
+		for i := range r.NumJobs() {
+			if row := new(r.Row(i)); row.AllReduce > 0 {
 				w := weighed{float64(row.AllReduce) / 1e6, float64(row.GPUs) * float64(row.RunNanos)}
 				all, sum = append(all, w), sum+w.weight
 			}

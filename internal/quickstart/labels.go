@@ -45,9 +45,9 @@ func (s *Start) selectedValues() map[string][]string {
 			}
 		}
 	}
-	for i := range s.Config.Jobs {
-		for k := range s.Config.Jobs[i].PodSets {
-			set := &s.Config.Jobs[i].PodSets[k]
+	for i := range s.Config.NumJobs() {
+		for k := range s.Config.Template(i).PodSets {
+			set := &s.Config.Template(i).PodSets[k]
 			if narrow(set.NodeSelector); len(set.NodeAffinity.Required) > 0 {
 				narrow(set.NodeAffinity.Required[0])
 			}

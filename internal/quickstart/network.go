@@ -2,7 +2,6 @@ package quickstart
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -42,7 +41,14 @@ func (c *Changes) splitFabric() (rest, inFabric *Changes) {
 func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed []string) {
 	const origin = "the generated scenario"
 	c = &Changes{}
-	some := func(is func(workloads.Job) bool) bool { return slices.ContainsFunc(s.Config.Jobs, is) }
+	some := func(is func(workloads.Job) bool) bool {
+		for j := range s.Config.NumJobs() {
+			if is(s.Config.Job(j)) {
+				return true
+			}
+		}
+		return false
+	}
 	// The processors of an SWF log stand in for GPUs, and train nothing.
 	if s.TraceFormat == "swf" || given.sets("fabric") && s.file.Fabric == nil ||
 		!some(func(j workloads.Job) bool { return j.TotalGPUs() >= 2*topology.Milli }) {

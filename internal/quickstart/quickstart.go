@@ -151,9 +151,9 @@ func (s *Start) fitNodes() *Changes {
 	}
 	has := s.Config.Cluster.Nodes[0].Allocatable
 	var cpu, memory int64
-	for i := range s.Config.Jobs {
-		for k := range s.Config.Jobs[i].PodSets {
-			if r := &s.Config.Jobs[i].PodSets[k].Request; r[topology.GPU] <= has[topology.GPU] {
+	for i := range s.Config.NumJobs() {
+		for k := range s.Config.Template(i).PodSets {
+			if r := &s.Config.Template(i).PodSets[k].Request; r[topology.GPU] <= has[topology.GPU] {
 				cpu, memory = max(cpu, r[topology.CPU]), max(memory, r[topology.Memory])
 			}
 		}

@@ -124,5 +124,5 @@ func (s *Start) Summary() string {
 			parts = append(parts, text.Count(len(domains), name+" domain"))
 		}
 	}
-	return strings.Join(append(parts, text.Count(len(s.Config.Jobs), "job")), ", ")
+	return strings.Join(append(parts, text.Count(s.Config.NumJobs(), "job")), ", ")
 }

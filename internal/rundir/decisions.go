@@ -42,7 +42,7 @@ var decisionsTable = newTable(decisionsFile, "a transition of the run, in order"
 func nameStep(cfg *sim.Config, x sim.Transition) Step {
 	s := Step{Transition: x}
 	if x.Job >= 0 {
-		s.ID = cfg.Jobs[x.Job].ID
+		s.ID = cfg.Job(int(x.Job)).ID
 	}
 	switch {
 	case x.Place < 0:

@@ -39,16 +39,16 @@ var stateNames = [...]string{sim.Future: "future", sim.Queued: "queued", sim.Bac
 
 var jobsTable = newTable(jobsFile, "a job of the trace, in the order of submission", "",
 	slices.Concat(identityFields, lifecycleFields, disruptionFields(), speedFields, spentFields, stalledFields(), verdictFields, logFields),
-	func(r *Record) int { return len(r.Result.Jobs) }, viewJob)
+	func(r *Record) int { return r.Result.NumJobs() }, viewJob)
 
 func viewJob(r *Record, i int) *jobView {
-	cfg, row := r.Result.Config, &r.Result.Jobs[i]
-	spec := &cfg.Jobs[i]
+	cfg, row := r.Result.Config, new(r.Result.Row(i))
+	spec := cfg.Job(i)
 	v := &jobView{JobRow: row, position: int64(i), source: spec.Row, stable: int64(spec.StableID()), id: spec.ID,
 		queue: queueName(cfg, row.Queue), tenant: spec.Tenant, priority: spec.Priority, verdicts: r.verdictsOn(i),
 		recordedWait: spec.RecordedWait.Or(-1)}
-	if r.Result.Bounds != nil {
-		v.bounds, v.levels = &r.Result.Bounds[i], cfg.Cluster.Levels
+	if bounds, ok := r.Result.BoundsOf(i); ok {
+		v.bounds, v.levels = new(bounds), cfg.Cluster.Levels
 	}
 	if cfg.Stable != nil {
 		v.stable = int64(cfg.Stable[i])

@@ -55,12 +55,12 @@ func view(t *testing.T, d *datadriven.TestData, s *Scenario) string {
 	case "nodes":
 		showNodes(&b, s.Config.Cluster)
 	case "jobs":
-		for i := range s.Config.Jobs {
-			showJob(&b, &s.Config.Jobs[i])
+		for i := range s.Config.NumJobs() {
+			showJob(&b, new(s.Config.Job(i)))
 		}
 	case "models":
-		for i := range s.Config.Jobs {
-			showModel(&b, &s.Config.Jobs[i])
+		for i := range s.Config.NumJobs() {
+			showModel(&b, new(s.Config.Job(i)))
 		}
 	case "events":
 		for _, f := range s.Config.Actions {

@@ -61,8 +61,11 @@ func (r *resolver) resolveEvents() {
 // jobIndex maps job IDs to indexes. The workload must already be resolved and sorted.
 func (r *resolver) jobIndex() map[string]int32 {
 	jobs := map[string]int32{}
-	for j := range r.out.Config.Jobs {
-		jobs[r.out.Config.Jobs[j].ID] = int32(j)
+	if !slices.ContainsFunc(r.Events, func(e Event) bool { return e.Job != "" }) {
+		return jobs
+	}
+	for j := range r.out.Config.NumJobs() {
+		jobs[r.out.Config.Job(j).ID] = int32(j)
 	}
 	return jobs
 }
@@ -104,7 +107,7 @@ func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
 	if job < 0 {
 		return
 	}
-	if submit := Duration(r.out.Config.Jobs[job].Submit); e.At <= submit {
+	if submit := Duration(r.out.Config.Job(int(job)).Submit); e.At <= submit {
 		r.fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
 	}
 }
@@ -113,8 +116,8 @@ func (r *resolver) checkPod(p path, a *sim.Action) {
 	switch {
 	case a.Job < 0:
 		r.fail(p.To("pod"), "expected job beside it")
-	case a.Rank < 0 || a.Rank >= r.out.Config.Jobs[a.Job].Pods():
-		r.fail(p.To("pod"), "%d: the job has pods 0 to %d", a.Rank, r.out.Config.Jobs[a.Job].Pods()-1)
+	case a.Rank < 0 || a.Rank >= r.out.Config.Template(int(a.Job)).Pods():
+		r.fail(p.To("pod"), "%d: the job has pods 0 to %d", a.Rank, r.out.Config.Template(int(a.Job)).Pods()-1)
 	}
 }
 

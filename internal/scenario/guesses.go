@@ -8,11 +8,10 @@ import (
 )
 
 // noteGuesses states the share of the GPU-hours that belongs to jobs of guessed duration.
-func (r *resolver) noteGuesses(jobs []workloads.Job) {
+func (r *resolver) noteGuesses(jobs jobStore) {
 	var all, guessed float64
 	var names []string
-	for i := range jobs {
-		j := &jobs[i]
+	for _, j := range jobs.All() {
 		var work float64
 		podsets.GPUTime(j, func(milli, ns uint64) {
 			if int64(ns) >= workloads.MaxTime {
@@ -26,7 +25,7 @@ func (r *resolver) noteGuesses(jobs []workloads.Job) {
 	}
 	if len(names) > 0 {
 		r.assume("%s", notice.Guessed("%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
-			100*guessed/max(1, all), len(names), text.Count(len(jobs), "job"), text.Few(names, 3)))
+			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
 	} else if r.File.Cluster.Imported && r.File.Workload.Synthetic != nil {
 		r.assume("%s", notice.Guessed("100 %% of the GPU-hours: the jobs are synthetic"))
 	} else if r.File.Cluster.Imported {

@@ -104,7 +104,7 @@ func (r *resolver) identifyJobs(id *identity) {
 	}
 	switch {
 	case w.Jobs != nil:
-		id.Jobs = r.out.Config.Jobs
+		id.Jobs = r.out.Config.Expanded().Jobs
 	case w.Trace != nil:
 		t := *w.Trace
 		t.File, t.SHA256 = r.out.Inputs[len(r.out.Inputs)-1].SHA256, ""

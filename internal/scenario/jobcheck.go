@@ -28,8 +28,7 @@ func (r *resolver) checkJobs(list jobList) {
 	for _, m := range r.cluster.Models {
 		c.models[m] = true
 	}
-	for i := range list.jobs {
-		j := &list.jobs[i]
+	for i, j := range list.jobs.Edit() {
 		if field, problem := c.check(j); problem != "" {
 			list.report(i, field, problem)
 		}

@@ -23,7 +23,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	for i := range entries {
 		total += max(1, entries[i].Count)
 	}
-	list.jobs = make([]workloads.Job, 0, total)
+	jobs := make(jobSlice, 0, total)
 	entryOf := make([]int, 0, total)
 	list.report = func(job int, field, msg string) {
 		i := entryOf[job]
@@ -34,15 +34,16 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 		if r.errs.full() || !r.checkCount(p.To(i), &entries[i]) {
 			break
 		}
-		for _, job := range r.jobsOf(p.To(i), &entries[i], len(list.jobs)) {
+		for _, job := range r.jobsOf(p.To(i), &entries[i], len(jobs)) {
 			if ids[job.ID] {
 				r.fail(p.To(i, "id"), "%s is the id of another job too", decode.Quote(job.ID))
 				break
 			}
 			ids[job.ID] = true
-			list.jobs, entryOf = append(list.jobs, job), append(entryOf, i)
+			jobs, entryOf = append(jobs, job), append(entryOf, i)
 		}
 	}
+	list.jobs = jobs
 	return list
 }
 

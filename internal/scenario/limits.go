@@ -29,11 +29,11 @@ func (r *resolver) limitListed(p path, entries []Job) bool {
 }
 
 // limitPods applies the limit on the pods of all jobs.
-func (r *resolver) limitPods(jobs []workloads.Job) bool {
+func (r *resolver) limitPods(jobs jobStore) bool {
 	var pods int64
-	for i := range jobs {
+	for _, j := range jobs.All() {
 		// checkJobs has a more precise error for a job that is too large by itself.
-		if n := jobs[i].Pods(); n > 0 && n <= workloads.MaxPods {
+		if n := j.Pods(); n > 0 && n <= workloads.MaxPods {
 			pods += int64(n)
 		}
 	}
@@ -42,14 +42,13 @@ func (r *resolver) limitPods(jobs []workloads.Job) bool {
 
 // limitSamples refuses a run without `until` that takes too many samples even if no job waits.
 // A run that queueing makes too long is stopped when it reaches the limit.
-func (r *resolver) limitSamples(jobs []workloads.Job) {
+func (r *resolver) limitSamples(jobs jobStore) {
 	if r.Until > 0 || r.Sample < shortestSample {
 		return
 	}
 	var end int64
 	capacity := r.cluster.Capacity()[topology.GPU]
-	for i := range jobs {
-		j := &jobs[i]
+	for _, j := range jobs.All() {
 		end = max(end, j.Submit)
 		if j.TimeLimit == 0 && j.AdmittedLimit == 0 && j.TotalGPUs() <= capacity && len(r.Events) == 0 {
 			end = max(end, j.Submit+j.Duration)

@@ -34,10 +34,13 @@ func (r *resolver) loadGPUs(shares []LoadShare) int64 {
 }
 
 // spreadLoad gives each job to the share that has the least GPU-time for its weight with the job.
-func (r *resolver) spreadLoad(p path, jobs []workloads.Job, shares []LoadShare) {
+func (r *resolver) spreadLoad(p path, jobs jobStore, shares []LoadShare) {
 	given, nodeGPUs, before := make([]float64, len(shares)), r.nodeGPUs(), len(r.errs.list)
-	for i := 0; i < len(jobs) && len(r.errs.list) == before; i++ {
-		j, best := &jobs[i], 0
+	for _, j := range jobs.Edit() {
+		if len(r.errs.list) > before {
+			return
+		}
+		best := 0
 		work := float64(float64(j.GPUs) * float64(j.Duration))
 		for k := range shares {
 			if (given[k]+work)/float64(shares[k].GPUs) < (given[best]+work)/float64(shares[best].GPUs) {

@@ -12,7 +12,7 @@ import (
 )
 
 // assignModels draws a model from workload.models for each job that has none.
-func (r *resolver) assignModels(jobs []workloads.Job) {
+func (r *resolver) assignModels(jobs jobStore) {
 	m := r.File.Workload.Models
 	if m == nil {
 		return
@@ -27,7 +27,12 @@ func (r *resolver) assignModels(jobs []workloads.Job) {
 	if len(r.errs.list) > before {
 		return
 	}
-	if n := workloads.AssignModels(jobs, r.out.Config.Seed, choices); n > 0 {
+	n := 0
+	transform(jobs, func(part []workloads.Job) bool {
+		n += workloads.AssignModels(part, r.out.Config.Seed, choices)
+		return true
+	})
+	if n > 0 {
 		r.assume("models of %d jobs are drawn at random by job size", n)
 	}
 }
@@ -62,10 +67,10 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 
 // onGPUs adjusts the compute time of each job's model to the cluster's GPU type, or to its
 // measured share of communication.
-func (r *resolver) onGPUs(jobs []workloads.Job) {
-	for i := range jobs {
-		r.onGPU(&jobs[i])
-		r.fitCommunication(&jobs[i])
+func (r *resolver) onGPUs(jobs jobStore) {
+	for _, j := range jobs.Edit() {
+		r.onGPU(j)
+		r.fitCommunication(j)
 	}
 }
 
@@ -120,21 +125,21 @@ func (r *resolver) gpuOf(j *workloads.Job) string {
 
 // checkReplicas warns about jobs smaller than one model replica. That is rarely
 // intended.
-func (r *resolver) checkReplicas(jobs []workloads.Job) {
+func (r *resolver) checkReplicas(jobs jobStore) {
 	if r.out.Config.Fabric == nil {
 		return
 	}
 	first, count := -1, 0
-	for i := range jobs {
-		r.noteDegrees(&jobs[i])
-		if m := jobs[i].Model; m != nil && m.Parts() > jobs[i].TotalGPUs()/topology.Milli && m.Parts() > 1 {
+	for i, j := range jobs.All() {
+		r.noteDegrees(j)
+		if m := j.Model; m != nil && m.Parts() > j.TotalGPUs()/topology.Milli && m.Parts() > 1 {
 			if count++; first < 0 {
 				first = i
 			}
 		}
 	}
 	if count > 0 {
-		j := &jobs[first]
+		j := jobs.Job(first)
 		r.warn("%d jobs have fewer GPUs than one copy of their model: the first is %s, %s on %d of %d GPUs",
 			count, j.ID, j.Model.Name, j.TotalGPUs()/topology.Milli, j.Model.Parts())
 	}

@@ -39,8 +39,8 @@ func (c *Resources) excludes(name string) bool {
 
 // extendedPrefixes returns the excluded prefixes, or nil if no job has an extended resource.
 func (r *resolver) extendedPrefixes() []string {
-	for i := range r.out.Config.Jobs {
-		if r.Resources != nil && slices.ContainsFunc(r.out.Config.Jobs[i].PodSets, func(s workloads.PodSet) bool {
+	for i := range r.out.Config.NumJobs() {
+		if r.Resources != nil && slices.ContainsFunc(r.out.Config.Template(i).PodSets, func(s workloads.PodSet) bool {
 			return s.Extended != nil || s.Charge != nil
 		}) {
 			return r.Resources.ExcludeResourcePrefixes

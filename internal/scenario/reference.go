@@ -94,14 +94,13 @@ func (r *resolver) planner() *training.Planner {
 
 // applyReference shortens the jobs that are faster than on the reference fabric. The engine slows
 // down the others, so that a slow network shows as stalls and not as more useful work.
-func (r *resolver) applyReference(jobs []workloads.Job) {
+func (r *resolver) applyReference(jobs jobStore) {
 	if r.out.Config.Reference == nil {
 		r.noteOwnReference(jobs)
 		return
 	}
 	oversized, modelled := 0, false
-	for i := range jobs {
-		j := &jobs[i]
+	for _, j := range jobs.Edit() {
 		if j.Model == nil {
 			continue
 		}
@@ -123,13 +122,16 @@ func (r *resolver) applyReference(jobs []workloads.Job) {
 }
 
 // noteOwnReference tells the author of a changed profile that well-placed jobs do not notice it.
-func (r *resolver) noteOwnReference(jobs []workloads.Job) {
+func (r *resolver) noteOwnReference(jobs jobStore) {
 	f, listed := r.Fabric, r.File.Workload.Jobs
 	if f == nil || f.Profile == customProfile || f.NICs == 0 && f.NICGBps == 0 && f.Efficiency == 0 && f.DomainBusGBps == 0 {
 		return
 	}
-	if slices.ContainsFunc(jobs, func(j workloads.Job) bool { return j.Model != nil }) &&
-		(listed == nil || slices.ContainsFunc(listed, func(j Job) bool { return j.Steps == 0 })) {
+	modelled := false
+	for _, j := range jobs.All() {
+		modelled = modelled || j.Model != nil
+	}
+	if modelled && (listed == nil || slices.ContainsFunc(listed, func(j Job) bool { return j.Steps == 0 })) {
 		r.assume("durations hold on this fabric, whatever its speed; reference.fabric names another")
 	}
 }

@@ -107,7 +107,7 @@ type requestResolver struct {
 	ambiguous []string           // jobs
 }
 
-func (r *resolver) resolveRequests(jobs []workloads.Job) {
+func (r *resolver) resolveRequests(jobs jobStore) {
 	x := &requestResolver{resolver: r, config: or(r.Resources, Resources{}), offered: map[string]bool{},
 		shares: map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
 	for i := range r.jobNodes.Nodes {
@@ -120,8 +120,7 @@ func (r *resolver) resolveRequests(jobs []workloads.Job) {
 		}
 	}
 	every := len(x.shares) > 0 || len(x.config.Transformations) > 0
-	for i := range jobs {
-		j := &jobs[i]
+	for _, j := range jobs.Edit() {
 		if !every && j.Queue != OutsideKueue && !slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool { return s.Extended != nil }) {
 			continue
 		}

@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // Scenario is a runnable simulation. Nothing in it is changed by a run.
@@ -34,8 +33,8 @@ type Scenario struct {
 	file *File
 	open opener
 
-	kueue  string                                     // Kueue version for the policies; "" keeps their default
-	redraw func(seed uint64) ([]workloads.Job, error) // nil if the jobs do not depend on the seed
+	kueue  string                                 // Kueue version for the policies; "" keeps their default
+	redraw func(seed uint64) (*sim.Config, error) // nil if the jobs do not depend on the seed
 }
 
 // Input is a file that a scenario reads, with its name as written there.
@@ -119,20 +118,11 @@ func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 	out.Policies = slices.Clone(s.Policies)
 	out.Config, config.Seed = &config, seed
 	if s.redraw != nil {
-		jobs, err := s.redraw(seed)
+		drawn, err := s.redraw(seed)
 		if err != nil {
 			return nil, err
 		}
-		config.Jobs, config.Stable = jobs, stableIDs(jobs)
+		config.Source = drawn.Source
 	}
 	return &out, nil
-}
-
-// stableIDs returns each job's key for random draws.
-func stableIDs(jobs []workloads.Job) []uint64 {
-	ids := make([]uint64, len(jobs))
-	for i := range jobs {
-		ids[i] = jobs[i].StableID()
-	}
-	return ids
 }

@@ -120,7 +120,7 @@ func TestDemand(t *testing.T) {
 func TestWithSeed(t *testing.T) {
 	text := "policies: [gang]\nworkload: {synthetic: {mix: llm, jobs: 20, load: 0.9}}"
 	one := mustResolve(t, text+"\nseed: 1")
-	before := fmt.Sprint(one.Config.Jobs)
+	before := fmt.Sprint(one.Config.Expanded().Jobs)
 	two, err := one.WithSeed(2)
 	if err != nil {
 		t.Fatal(err)
@@ -129,10 +129,10 @@ func TestWithSeed(t *testing.T) {
 	if !reflect.DeepEqual(two.Config, want.Config) || two.Hash != want.Hash {
 		t.Error("a scenario with seed 2 is not the scenario with the seed 2")
 	}
-	if reflect.DeepEqual(one.Config.Jobs, two.Config.Jobs) {
+	if reflect.DeepEqual(one.Config.Expanded().Jobs, two.Config.Expanded().Jobs) {
 		t.Error("the jobs of another seed are the same")
 	}
-	if one.Config.Seed != 1 || fmt.Sprint(one.Config.Jobs) != before {
+	if one.Config.Seed != 1 || fmt.Sprint(one.Config.Expanded().Jobs) != before {
 		t.Error("the scenario itself changed")
 	}
 	if one.Config.Cluster != two.Config.Cluster {
@@ -148,7 +148,7 @@ func TestWithSeedShares(t *testing.T) {
 	for _, text := range []string{"", "workload: {trace: jobs.csv}"} {
 		one := mustResolve(t, text)
 		two, err := one.WithSeed(2)
-		if err != nil || two.Config.Seed != 2 || &one.Config.Jobs[0] != &two.Config.Jobs[0] {
+		if err != nil || two.Config.Seed != 2 || one.Config.Source != two.Config.Source {
 			t.Errorf("%q: %v, seed %d", text, err, two.Config.Seed)
 		}
 	}
@@ -159,7 +159,7 @@ func TestClusterScaleLeavesJobs(t *testing.T) {
 	for _, w := range []string{"synthetic: {mix: llm, jobs: 50, load: 0.9}", "trace: jobs.csv", "jobs: [{id: a, duration: 1m, gpus: 100}]"} {
 		text := "cluster: {nodes: [{name: a, gpus: 8, count: 4}, {name: b, gpus: 4, count: 7}]}\nworkload: {" + w + "}"
 		small, large := mustResolve(t, text), mustResolve(t, text+"\nscale: {cluster: 0.3}")
-		if !reflect.DeepEqual(small.Config.Jobs, large.Config.Jobs) {
+		if !reflect.DeepEqual(small.Config.Expanded().Jobs, large.Config.Expanded().Jobs) {
 			t.Errorf("%s: the jobs depend on scale.cluster", w)
 		}
 		if len(large.Config.Cluster.Nodes) != 3 {
@@ -171,8 +171,8 @@ func TestClusterScaleLeavesJobs(t *testing.T) {
 func TestStableIDs(t *testing.T) {
 	s := mustResolve(t, "workload: {jobs: [{id: b, submit: 5s, duration: 1m, gpus: 1}, {id: a, duration: 1m, gpus: 1}]}")
 	want := []uint64{rng.StableID("a", 2), rng.StableID("b", 1)}
-	if !reflect.DeepEqual(s.Config.Stable, want) {
-		t.Errorf("got %v, want %v", s.Config.Stable, want)
+	if !reflect.DeepEqual(s.Config.Expanded().Stable, want) {
+		t.Errorf("got %v, want %v", s.Config.Expanded().Stable, want)
 	}
 }
 
@@ -247,7 +247,7 @@ func TestLoad(t *testing.T) {
 	bad := write("bad.yaml", header+"workload: {trace: nowhere.csv}\n")
 	write("jobs.csv", "id,submit_seconds,duration_seconds,gpus\na,0,5,8\n")
 	s, err := Load(good)
-	if err != nil || s.Name != "x" || len(s.Config.Jobs) != 1 {
+	if err != nil || s.Name != "x" || s.Config.NumJobs() != 1 {
 		t.Fatalf("%+v, %v", s, err)
 	}
 	if _, err := Load(bad); err == nil || !strings.HasPrefix(err.Error(), bad+":5:19: workload.trace.file: ") {
@@ -266,7 +266,7 @@ func TestResolveFS(t *testing.T) {
 	fsys := fstest.MapFS{"demo/jobs.csv": {Data: []byte("id,submit_seconds,duration_seconds,gpus\na,0,5,8\n")}}
 	f := &File{Cluster: Cluster{Synthetic: &Synthetic{Counts: map[string]int{"hosts": 1}, GPUs: 8}}, Workload: Workload{Trace: &Trace{File: "jobs.csv"}}}
 	s, err := f.ResolveFS(fsys, "demo")
-	if err != nil || len(s.Config.Jobs) != 1 {
+	if err != nil || s.Config.NumJobs() != 1 {
 		t.Fatal(s, err)
 	}
 	for _, name := range []string{"../../etc/passwd", "nowhere.csv", "/etc/passwd"} {
@@ -366,7 +366,7 @@ func TestNodeDefaultsMatchTopology(t *testing.T) {
 func TestManifests(t *testing.T) {
 	const rest = "cluster: {levels: [rack, host], synthetic: {racks: 2, hosts: 4, gpus: 8}}\nworkload: {trace: {file: manifests.yaml, duration: 2h}}\n"
 	s := mustResolve(t, rest+"until: 1d")
-	jobs := s.Config.Jobs
+	jobs := s.Config.Expanded().Jobs
 	if len(jobs) != 3 || jobs[0].ID != "train" || jobs[0].Duration != 7200e9 || jobs[0].PodSets[0].Topology.Level != "rack" {
 		t.Fatalf("%+v", jobs)
 	}
@@ -383,10 +383,10 @@ func TestManifests(t *testing.T) {
 func TestArrivalsOnly(t *testing.T) {
 	const nodes = "cluster: {nodes: [{name: n, gpus: 8}]}\nuntil: 2d\nworkload: {trace: {file: openb.csv"
 	all := mustResolve(t, nodes+", arrivalsOnly: true}}")
-	if jobs := all.Config.Jobs; len(jobs) != 3 || jobs[2].Duration != workloads.MaxTime {
+	if jobs := all.Config.Expanded().Jobs; len(jobs) != 3 || jobs[2].Duration != workloads.MaxTime {
 		t.Errorf("%+v", jobs)
 	}
-	if ended := mustResolve(t, nodes+"}}"); len(ended.Config.Jobs) != 2 || ended.Hash == all.Hash {
-		t.Errorf("with departures: %d jobs; is the hash the same: %v", len(ended.Config.Jobs), ended.Hash == all.Hash)
+	if ended := mustResolve(t, nodes+"}}"); ended.Config.NumJobs() != 2 || ended.Hash == all.Hash {
+		t.Errorf("with departures: %d jobs; is the hash the same: %v", ended.Config.NumJobs(), ended.Hash == all.Hash)
 	}
 }

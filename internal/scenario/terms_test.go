@@ -15,7 +15,7 @@ const aCluster = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nworkload:
 func TestTerms(t *testing.T) {
 	s := mustResolve(t, aCluster+"podAffinity: [{level: rack}], podAntiAffinity: [{topologyKey: host, weight: 100}], "+
 		"topologySpreadConstraints: [{level: rack}, {level: host, maxSkew: 3, whenUnsatisfiable: ScheduleAnyway}]}]}")
-	j := s.Config.Jobs[0]
+	j := s.Config.Job(0)
 	if !reflect.DeepEqual(j.Affinity, []workloads.PodTerm{{Level: "rack"}}) ||
 		!reflect.DeepEqual(j.AntiAffinity, []workloads.PodTerm{{Level: "host", Weight: 100}}) ||
 		!reflect.DeepEqual(j.Spread, []workloads.SpreadConstraint{{Level: "rack", MaxSkew: 1}, {Level: "host", MaxSkew: 3, Soft: true}}) {
@@ -36,7 +36,7 @@ podDisruptionBudgets:
 - {name: b, namespace: ml, selector: {matchLabels: {app: train}}, minAvailable: 50%}
 - {selector: {}, maxUnavailable: 3}
 `)
-	j := s.Config.Jobs[0]
+	j := s.Config.Job(0)
 	is := func(key, value string) topology.Requirement {
 		return topology.Requirement{Key: key, Operator: topology.In, Values: []string{value}}
 	}

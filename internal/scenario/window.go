@@ -20,9 +20,9 @@ func (r *resolver) resolveWindow() {
 	if w.From == nil && w.To == 0 {
 		c.Window.Kind = enum(r, at("window", "rule"), w.Rule, []string{"auto", "arrivals", "own"},
 			sim.WindowAuto, sim.WindowArrivals, sim.WindowOwn)
-		if n := len(c.Jobs); c.Window.Kind == sim.WindowArrivals && n > 0 && c.Jobs[0].Submit == c.Jobs[n-1].Submit {
+		if n := c.NumJobs(); c.Window.Kind == sim.WindowArrivals && n > 0 && c.Job(0).Submit == c.Job(n-1).Submit {
 			r.fail(at("window"), "arrivals: all jobs are submitted at %s, so the window is empty: use own, or from and to",
-				Duration(c.Jobs[0].Submit))
+				Duration(c.Job(0).Submit))
 		}
 		return
 	}

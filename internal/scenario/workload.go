@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -16,7 +18,7 @@ import (
 
 // jobList holds unvalidated jobs, with a callback that positions the errors of the job at an index.
 type jobList struct {
-	jobs   []workloads.Job
+	jobs   jobStore
 	report func(job int, field, msg string)
 }
 
@@ -41,20 +43,20 @@ func (r *resolver) resolveWorkload() {
 		list = r.syntheticJobs(w.Synthetic)
 		r.out.redraw = r.redraw
 	}
-	if len(r.errs.list) == before {
+	if len(r.errs.list) == before && list.jobs != nil {
 		r.finish(list)
 	}
 }
 
-// redraw makes the jobs of a synthetic workload for another seed.
-func (r *resolver) redraw(seed uint64) ([]workloads.Job, error) {
+// redraw returns the Config with the jobs of a synthetic workload for another seed.
+func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
 	config := *r.out.Config
 	config.Seed = seed
 	again := &resolver{File: r.File, open: r.open, jobNodes: r.jobNodes, cluster: r.cluster, out: Scenario{Config: &config}}
 	if list := again.syntheticJobs(r.File.Workload.Synthetic); len(again.errs.list) == 0 {
 		again.finish(list)
 	}
-	return config.Jobs, again.errs.err(r.name)
+	return &config, again.errs.err(r.name)
 }
 
 // finish scales, checks and sorts the jobs.
@@ -74,24 +76,28 @@ func (r *resolver) finish(list jobList) {
 	}
 	r.noteGuesses(list.jobs)
 	r.limitSamples(list.jobs)
-	workloads.Sort(list.jobs)
-	r.out.Config.Jobs, r.out.Config.Stable = list.jobs, stableIDs(list.jobs)
+	sorted, _ := list.jobs.(*joblist.List) // generated in order
+	if jobs, ok := list.jobs.(jobSlice); ok {
+		workloads.Sort(jobs)
+		sorted = joblist.Of(jobs)
+	}
+	r.out.Config.Source = sorted
 }
 
 // checkEnd requires until if the trace has jobs that never end, such as services.
-func (r *resolver) checkEnd(jobs []workloads.Job) {
+func (r *resolver) checkEnd(jobs jobStore) {
 	if r.Until > 0 {
 		return
 	}
-	for i := range jobs {
-		if jobs[i].Duration >= workloads.MaxTime {
-			r.fail(at("until"), "missing: expected a time, since job %s never ends: add one, as with --set until=1d", decode.Quote(jobs[i].ID))
+	for _, j := range jobs.All() {
+		if j.Duration >= workloads.MaxTime {
+			r.fail(at("until"), "missing: expected a time, since job %s never ends: add one, as with --set until=1d", decode.Quote(j.ID))
 			return
 		}
 	}
 }
 
-func (r *resolver) scaleLoad(jobs []workloads.Job) bool {
+func (r *resolver) scaleLoad(jobs jobStore) bool {
 	p, x := at("scale", "load"), r.Scale.Load
 	if inner := r.File.Workload.Scale.Load; inner != 0 {
 		if x != 0 {
@@ -103,11 +109,13 @@ func (r *resolver) scaleLoad(jobs []workloads.Job) bool {
 	if x == 0 || x == 1 {
 		return true
 	}
-	if err := workloads.ScaleLoad(jobs, x); err != nil {
-		r.fail(p, "%v", err)
-		return false
-	}
-	return true
+	return transform(jobs, func(part []workloads.Job) bool {
+		err := workloads.ScaleLoad(part, x)
+		if err != nil {
+			r.fail(p, "%v", err)
+		}
+		return err == nil
+	})
 }
 
 func (r *resolver) traceJobs(given *Trace) jobList {
@@ -138,7 +146,7 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 	}
 	r.shape(jobs)
 	r.fillPods(jobs)
-	list.jobs = jobs
+	list.jobs = jobSlice(jobs)
 	return list
 }
 
@@ -186,10 +194,10 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 	if !r.within(p.To("jobs"), limits.Jobs, int64(given.Jobs)) {
 		return jobList{}
 	}
-	jobs, err := workloads.Synthetic{
+	stream, err := workloads.Synthetic{
 		Mix: given.Mix, Jobs: given.Jobs, Load: given.Load, StartHour: given.StartHour, SharePodSets: true,
 		ClusterGPUs: r.loadGPUs(given.Shares), NodeGPUs: r.nodeGPUs(), Seed: r.out.Config.Seed,
-	}.Generate()
+	}.Stream()
 	if e, ok := err.(*workloads.FieldError); ok {
 		field := e.Field
 		if field == "start_hour" {
@@ -199,6 +207,10 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 	} else if err != nil {
 		r.fail(p, "%v", err)
 	}
+	if err != nil {
+		return jobList{}
+	}
+	jobs := joblist.Collect(stream)
 	if len(given.Shares) > 0 {
 		r.spreadLoad(p.To("shares"), jobs, given.Shares)
 	} else {
@@ -206,6 +218,6 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 		r.assumePods()
 	}
 	return jobList{jobs, func(i int, field, msg string) {
-		r.fail(p, "job %s: %s: %s", decode.Quote(jobs[i].ID), podField(field, msg), msg)
+		r.fail(p, "job %s: %s: %s", decode.Quote(jobs.Job(i).ID), podField(field, msg), msg)
 	}}
 }

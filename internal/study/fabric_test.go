@@ -21,8 +21,8 @@ func TestFabricMix(t *testing.T) {
 			if again := runMix(t, fabric, policy, "fluid", 7); again.Digest != r.Digest {
 				t.Errorf("%s %s: two digests", fabric, policy)
 			}
-			for j := range r.Jobs {
-				if row := &r.Jobs[j]; row.AllReduce > 0 && (row.Locality < 1e6 || row.AllReduce < row.Locality) {
+			for j := range r.NumJobs() {
+				if row := new(r.Row(j)); row.AllReduce > 0 && (row.Locality < 1e6 || row.AllReduce < row.Locality) {
 					t.Errorf("%s %s: job %d: all-reduce %d ppm, by placement %d", fabric, policy, j, row.AllReduce, row.Locality)
 				}
 			}
@@ -123,8 +123,8 @@ func BenchmarkFabric(b *testing.B) {
 				s.Config.Fabric = nil
 			}
 			if mode == "no models" {
-				for j := range s.Config.Jobs {
-					s.Config.Jobs[j].Model = nil
+				for j := range s.Config.NumJobs() {
+					s.Config.Template(j).Model = nil
 				}
 			}
 			for b.Loop() {

@@ -147,7 +147,7 @@ func (t *recorder) BeforeSample(due int64) {
 
 // share estimates progress by ended jobs or by elapsed virtual time, whichever is greater.
 func (t *recorder) share(cfg *sim.Config) float64 {
-	share := float64(t.ended) / float64(max(1, len(cfg.Jobs)))
+	share := float64(t.ended) / float64(max(1, cfg.NumJobs()))
 	if cfg.Until > 0 {
 		share = max(share, float64(t.last.Time)/float64(cfg.Until))
 	}

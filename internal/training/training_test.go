@@ -85,7 +85,7 @@ func TestRunTimes(t *testing.T) {
 		{"compute from parameters", hosts, "h100-ndr", "steps: 1, gpus: 1, model: {billionParameters: 11.3}", 1.404},
 	} {
 		r := simulate(t, tt.cluster, tt.fabric, "{id: a, "+tt.job+"}", false)
-		if got := float64(r.Jobs[0].Finish) / 1e9; math.Abs(got/tt.seconds-1) > 0.01 {
+		if got := float64(r.Row(0).Finish) / 1e9; math.Abs(got/tt.seconds-1) > 0.01 {
 			t.Errorf("%s: %.4g s, want %.4g", tt.name, got, tt.seconds)
 		}
 	}
@@ -99,7 +99,7 @@ workload: {jobs: [{id: a, steps: 1, gpus: 64, model: {billionParameters: 8, comp
   hidden: 1000, kvHidden: 100, tokens: 1000, microBatches: 10, tensor: 2, pipeline: 2, interleave: 5,
   context: 2, expert: 4, topK: 3, expertShare: 0.5, shard: 4, windows: {tensor: 0.1}}}]}`).Config
 	var got []string
-	for _, x := range training.NewPlanner(c.Fabric, nil).Plan(c.Jobs[0].Model, c.Jobs[0].GPUsByPod()).Exchanges {
+	for _, x := range training.NewPlanner(c.Fabric, nil).Plan(c.Template(0).Model, c.Template(0).GPUsByPod()).Exchanges {
 		got = append(got, fmt.Sprintf("%s: %d MB, %d ranks %d apart, %.0f ms", training.Kinds[x.Kind],
 			x.Traffic.Bytes/1e6, x.Traffic.Group, x.Traffic.Stride, float64(x.Window)/1e6))
 	}
@@ -131,7 +131,7 @@ func TestSlowerLinkNeverSpeedsUpAJobAlone(t *testing.T) {
 		for range 5 {
 			fabric := fmt.Sprintf("{profile: h100-ndr, domainBusGBps: %f, nicGBps: %f, levels: {rack: {oversubscription: %f, latency: %.0fus}}}",
 				900/slow[0], 100/slow[1], slow[2], slow[3])
-			got := simulate(t, cluster, fabric+reference, job, true).Jobs[0].Finish
+			got := simulate(t, cluster, fabric+reference, job, true).Row(0).Finish
 			if got <= 0 || got < last-last/1e7 { // a speed has 32 bits
 				t.Errorf("%s on %s: %d ns, %d before", job, fabric, got, last)
 			}
@@ -172,7 +172,7 @@ func TestFlowAgreesWithFluid(t *testing.T) {
 			finish := func(contention string) float64 {
 				return float64(simulate(t, "racks: 4, hosts: 4, gpus: 8",
 					"{profile: h100-ndr, levels: {rack: {oversubscription: 8}}, contention: "+contention+"}",
-					fmt.Sprintf("{id: a, count: %d, steps: 100, gpus: 64, model: %s}", count, model), true).Jobs[0].Finish)
+					fmt.Sprintf("{id: a, count: %d, steps: 100, gpus: 64, model: %s}", count, model), true).Row(0).Finish)
 			}
 			if ratio := finish("flow") / finish("fluid"); math.Abs(ratio-1) > tolerance {
 				t.Errorf("%d of %s: flow takes %.3f times as long", count, model, ratio)

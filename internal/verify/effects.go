@@ -143,8 +143,8 @@ func (p *runCache) nanos(ref jobRef, measure string) (float64, error) {
 	if err != nil {
 		return 0, err
 	}
-	for j := range r.Jobs {
-		spec, row := &r.Config.Jobs[j], &r.Jobs[j]
+	for j := range r.NumJobs() {
+		spec, row := r.Config.Job(j), r.Row(j)
 		if spec.ID != ref.ID {
 			continue
 		}

@@ -54,7 +54,7 @@ func (r *caseRun) reservedAt(id, at string) (any, error) {
 		}
 		switch t.Kind {
 		case sim.Admit:
-			held = float64(r.result.Jobs[j].GPUs) / topology.Milli
+			held = float64(r.result.Row(int(j)).GPUs) / topology.Milli
 		case sim.Evict, sim.Finish, sim.Fail, sim.Deactivate:
 			held = 0
 		}
@@ -69,7 +69,7 @@ func quotaInvariant(r *caseRun, want any) (any, error) {
 		return nil, cannot("the invariant %q", want)
 	}
 	var unused ledger.Uint128
-	taken, bound, since := int64(0), make([]int64, len(r.result.Jobs)), int64(0)
+	taken, bound, since := int64(0), make([]int64, r.result.NumJobs()), int64(0)
 	sum := func() (n int64) {
 		for _, b := range bound {
 			n += b
@@ -79,7 +79,7 @@ func quotaInvariant(r *caseRun, want any) (any, error) {
 	for _, t := range r.transitions {
 		unused.AddProduct(uint64(t.Time-since), uint64(sum()))
 		since = t.Time
-		spec := &r.scenario.Config.Jobs[t.Job]
+		spec := r.scenario.Config.Job(int(t.Job))
 		switch {
 		case t.Kind == sim.Bind:
 			bound[t.Job] += spec.PodSets[0].Request[topology.GPU]

@@ -33,7 +33,7 @@ func (r *caseRun) measure(key string, want any) (any, error) {
 		return r.reservedAt(id, at)
 	}
 	if j, ok := r.index[strings.TrimSuffix(key, "_pods")]; ok && strings.HasSuffix(key, "_pods") {
-		return float64(r.result.Jobs[j].Admitted), nil
+		return float64(r.result.Row(int(j)).Admitted), nil
 	}
 	if j, ok := r.index[strings.TrimSuffix(key, "_evicted")]; ok && strings.HasSuffix(key, "_evicted") {
 		return r.firstTimeOf(j, sim.Evict), nil
@@ -140,7 +140,7 @@ func sec(ns int64) float64 { return float64(ns) / 1e9 }
 // parentheses, or stand for a range: s1..s7, all of which must then agree.
 func (r *caseRun) timesByJob(what string, want any) (any, error) {
 	asked, ok := want.(map[string]any)
-	if !ok && len(r.result.Jobs) == 1 {
+	if !ok && r.result.NumJobs() == 1 {
 		return r.timeOf(0, what), nil
 	} else if !ok {
 		return nil, cannot("%s as %v", what, want)
@@ -189,7 +189,7 @@ func (r *caseRun) jobsNamed(name string) ([]int32, error) {
 }
 
 func (r *caseRun) timeOf(j int32, what string) any {
-	row := &r.result.Jobs[j]
+	row := r.result.Row(int(j))
 	t, from := row.FirstStart, int64(0)
 	switch what {
 	case "end":
@@ -235,8 +235,8 @@ func unallocated(r *caseRun, _ any) (any, error) {
 func countStates(state sim.JobState) measureFunc {
 	return func(r *caseRun, _ any) (any, error) {
 		n := 0
-		for i := range r.result.Jobs {
-			if r.result.Jobs[i].State == state {
+		for i := range r.result.NumJobs() {
+			if r.result.Row(i).State == state {
 				n++
 			}
 		}
@@ -247,24 +247,24 @@ func countStates(state sim.JobState) measureFunc {
 // waves counts the distinct start times.
 func waves(r *caseRun, _ any) (any, error) {
 	starts := map[int64]bool{}
-	for i := range r.result.Jobs {
-		starts[r.result.Jobs[i].FirstStart] = true
+	for i := range r.result.NumJobs() {
+		starts[r.result.Row(i).FirstStart] = true
 	}
 	return float64(len(starts)), nil
 }
 
 func requeues(r *caseRun, _ any) (any, error) {
 	n := int32(0)
-	for i := range r.result.Jobs {
-		n += r.result.Jobs[i].Requeues
+	for i := range r.result.NumJobs() {
+		n += r.result.Row(i).Requeues
 	}
 	return float64(n), nil
 }
 
 func (r *caseRun) makespan() any {
 	last := int64(-1)
-	for i := range r.result.Jobs {
-		last = max(last, r.result.Jobs[i].Finish)
+	for i := range r.result.NumJobs() {
+		last = max(last, r.result.Row(i).Finish)
 	}
 	if last < 0 {
 		return nil
@@ -307,7 +307,7 @@ func boundAtZero(r *caseRun, want any) (any, error) {
 		got[name] = 0.0
 	}
 	for _, t := range r.transitions {
-		id := r.scenario.Config.Jobs[t.Job].ID
+		id := r.scenario.Config.Job(int(t.Job)).ID
 		if n, ok := got[id].(float64); ok && t.Kind == sim.Bind && t.Time == 0 {
 			got[id] = n + 1
 		}
@@ -333,8 +333,8 @@ func extraWait(r *caseRun, _ any) (any, error) {
 		return nil, nil
 	}
 	start, space := admits[len(admits)-1].(float64), 0.0
-	for i := range r.result.Jobs {
-		if end := r.result.Jobs[i].Finish; end >= 0 && sec(end) <= start {
+	for i := range r.result.NumJobs() {
+		if end := r.result.Row(i).Finish; end >= 0 && sec(end) <= start {
 			space = max(space, sec(end))
 		}
 	}
@@ -348,7 +348,7 @@ func identical(r *caseRun, _ any) (any, error) {
 		return nil, err
 	}
 	same := again.Digest == r.result.Digest && again.End == r.result.End &&
-		reflect.DeepEqual(again.Jobs, r.result.Jobs) && reflect.DeepEqual(again.Books, r.result.Books)
+		slices.Equal(rowsOf(again), rowsOf(r.result)) && reflect.DeepEqual(again.Books, r.result.Books)
 	return same, nil
 }
 
@@ -374,9 +374,16 @@ func (r *caseRun) gate(want any) (any, error) {
 func nodesOfSmall(r *caseRun, _ any) (any, error) {
 	nodes := []any{}
 	for _, t := range r.transitions {
-		if t.Kind == sim.Bind && strings.HasPrefix(r.scenario.Config.Jobs[t.Job].ID, "s") {
+		if t.Kind == sim.Bind && strings.HasPrefix(r.scenario.Config.Job(int(t.Job)).ID, "s") {
 			nodes = append(nodes, r.scenario.Config.Cluster.Nodes[t.Place].Name)
 		}
 	}
 	return nodes, nil
+}
+
+func rowsOf(r *sim.Result) (rows []sim.JobRow) {
+	for _, row := range r.Rows() {
+		rows = append(rows, *row)
+	}
+	return rows
 }

@@ -45,8 +45,8 @@ func (r *caseRun) freeByNode(ns int64) []int64 {
 
 // gpusOf returns a pod's request in milli-GPU.
 func (r *caseRun) gpusOf(job, rank int32) int64 {
-	for i := range r.scenario.Config.Jobs[job].PodSets {
-		s := &r.scenario.Config.Jobs[job].PodSets[i]
+	for i := range r.scenario.Config.Template(int(job)).PodSets {
+		s := &r.scenario.Config.Template(int(job)).PodSets[i]
 		if rank < s.Count {
 			return s.Request[topology.GPU]
 		}
@@ -67,8 +67,8 @@ func (r *caseRun) freeGPUsAt(at string) (any, error) {
 // largestFreeBlock returns the most free GPUs on any node when the last job was submitted.
 func (r *caseRun) largestFreeBlock() (any, error) {
 	last := int64(0)
-	for i := range r.result.Jobs {
-		last = max(last, r.result.Jobs[i].Submit)
+	for i := range r.result.NumJobs() {
+		last = max(last, r.result.Row(i).Submit)
 	}
 	return float64(slices.Max(r.freeByNode(last))) / topology.Milli, nil
 }

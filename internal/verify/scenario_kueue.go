@@ -10,8 +10,8 @@ import (
 
 func preemptions(r *caseRun, want any) (any, error) {
 	n := int32(0)
-	for i := range r.result.Jobs {
-		n += r.result.Jobs[i].Evictions[sim.CausePreempted]
+	for i := range r.result.NumJobs() {
+		n += r.result.Row(i).Evictions[sim.CausePreempted]
 	}
 	if want == "unbounded" && n > 10 {
 		return want, nil
@@ -22,9 +22,9 @@ func preemptions(r *caseRun, want any) (any, error) {
 // preempted returns the sorted ids of the preempted jobs.
 func preempted(r *caseRun, _ any) (any, error) {
 	ids := []string{}
-	for i := range r.result.Jobs {
-		if r.result.Jobs[i].Evictions[sim.CausePreempted] > 0 {
-			ids = append(ids, r.scenario.Config.Jobs[i].ID)
+	for i := range r.result.NumJobs() {
+		if r.result.Row(i).Evictions[sim.CausePreempted] > 0 {
+			ids = append(ids, r.scenario.Config.Job(i).ID)
 		}
 	}
 	slices.Sort(ids)
@@ -37,8 +37,8 @@ func preempted(r *caseRun, _ any) (any, error) {
 
 func totalEvictions(r *caseRun, _ any) (any, error) {
 	n := int32(0)
-	for i := range r.result.Jobs {
-		for _, count := range r.result.Jobs[i].Evictions {
+	for i := range r.result.NumJobs() {
+		for _, count := range r.result.Row(i).Evictions {
 			n += count
 		}
 	}
@@ -48,7 +48,7 @@ func totalEvictions(r *caseRun, _ any) (any, error) {
 func (r *caseRun) countOf(id string, kind sim.TransitionKind) (any, error) {
 	n := 0
 	for _, t := range r.transitions {
-		if t.Kind == kind && r.scenario.Config.Jobs[t.Job].ID == id && t.Rank < 0 {
+		if t.Kind == kind && r.scenario.Config.Job(int(t.Job)).ID == id && t.Rank < 0 {
 			n++
 		}
 	}
@@ -67,7 +67,7 @@ func livelock(r *caseRun, _ any) (any, error) {
 // neverSatisfiable checks that job a4 has a NeverFits finding.
 func neverSatisfiable(r *caseRun, want any) (any, error) {
 	for _, f := range r.result.Findings {
-		if f.Kind == sim.NeverFits && r.scenario.Config.Jobs[f.Jobs[0]].ID == "a4" {
+		if f.Kind == sim.NeverFits && r.scenario.Config.Job(int(f.Jobs[0])).ID == "a4" {
 			return want, nil
 		}
 	}
@@ -76,7 +76,7 @@ func neverSatisfiable(r *caseRun, want any) (any, error) {
 
 // lastAdmitted reports whether the last job was ever admitted.
 func lastAdmitted(r *caseRun, _ any) (any, error) {
-	return r.result.Jobs[len(r.result.Jobs)-1].FirstAdmit >= 0, nil
+	return r.result.Row(r.result.NumJobs()-1).FirstAdmit >= 0, nil
 }
 
 // remark accepts an expectation that is only commentary.
@@ -97,7 +97,7 @@ func (r *caseRun) lastBarrier(j int32) int64 {
 func boundFirst(r *caseRun, _ any) (any, error) {
 	got := map[string]any{}
 	for _, t := range r.transitions {
-		id := r.scenario.Config.Jobs[t.Job].ID
+		id := r.scenario.Config.Job(int(t.Job)).ID
 		if t.Kind == sim.Evict {
 			break
 		}
@@ -110,7 +110,7 @@ func boundFirst(r *caseRun, _ any) (any, error) {
 
 // evictEach lists the times at which every job is evicted, which must agree.
 func evictEach(r *caseRun, _ any) (any, error) {
-	times := make([][]any, len(r.result.Jobs))
+	times := make([][]any, r.result.NumJobs())
 	for _, t := range r.transitions {
 		if t.Kind == sim.Evict && t.Rank < 0 {
 			times[t.Job] = append(times[t.Job], sec(t.Time))
@@ -126,9 +126,9 @@ func evictEach(r *caseRun, _ any) (any, error) {
 
 // allocatedAt returns the whole GPUs bound by each job at the end of an instant.
 func (r *caseRun) allocatedAt(at int64) []int64 {
-	held := make([]int64, len(r.result.Jobs))
+	held := make([]int64, r.result.NumJobs())
 	for _, t := range r.transitions {
-		per := r.scenario.Config.Jobs[t.Job].PodSets[0].Request[topology.GPU] / topology.Milli
+		per := r.scenario.Config.Template(int(t.Job)).PodSets[0].Request[topology.GPU] / topology.Milli
 		switch {
 		case t.Time > at:
 			return held
@@ -160,7 +160,7 @@ func sharesAtEnd(r *caseRun, _ any) (any, error) {
 	}
 	all := float64(r.scenario.Config.Cluster.Capacity()[topology.GPU] / topology.Milli)
 	for j, held := range r.allocatedAt(sim.Never) {
-		queue := r.scenario.Config.Jobs[j].Queue
+		queue := r.scenario.Config.Template(j).Queue
 		sum, _ := got[queue].(float64)
 		got[queue] = sum + float64(held)/all
 	}
@@ -173,7 +173,7 @@ func (r *caseRun) heldBelow(node string) float64 {
 	tree := quota.NewTree(c.Queues, c.Cohorts)
 	sum := int64(0)
 	for j, held := range r.allocatedAt(sim.Never) {
-		q := slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == c.Jobs[j].Queue })
+		q := slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == c.Template(j).Queue })
 		for n := int32(q); n != quota.None; n = tree.Parent(n) {
 			if tree.Name(n) == node {
 				sum += held

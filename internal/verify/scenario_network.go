@@ -128,9 +128,9 @@ func (n network) job(job map[string]any, hosts []int) (*scenario.Job, error) {
 
 // measureNetwork measures the first job. Its Work is the ideal duration.
 func measureNetwork(r *caseRun, job map[string]any, asked map[string]any) (map[string]any, error) {
-	row := &r.result.Jobs[0]
-	for i := range r.result.Jobs {
-		if r.result.Jobs[i].Finish != row.Finish {
+	row := r.result.Row(0)
+	for i := range r.result.NumJobs() {
+		if r.result.Row(i).Finish != row.Finish {
 			return nil, cannot("jobs that end at different times")
 		}
 	}

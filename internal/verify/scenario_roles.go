@@ -42,8 +42,8 @@ func diagnosis(r *caseRun, _ any) (any, error) {
 func countStarted(started bool) measureFunc {
 	return func(r *caseRun, _ any) (any, error) {
 		n := 0.0
-		for i := range r.result.Jobs {
-			if (r.result.Jobs[i].FirstStart >= 0) == started {
+		for i := range r.result.NumJobs() {
+			if (r.result.Row(i).FirstStart >= 0) == started {
 				n++
 			}
 		}
@@ -53,7 +53,7 @@ func countStarted(started bool) measureFunc {
 
 // boundPerJob returns the number of bindings that every job has, or all numbers if they differ.
 func boundPerJob(r *caseRun, _ any) (any, error) {
-	bound := make([]float64, len(r.result.Jobs))
+	bound := make([]float64, r.result.NumJobs())
 	for _, t := range r.transitions {
 		if t.Kind == sim.Bind {
 			bound[t.Job]++
@@ -74,7 +74,7 @@ func boundOf(name string) measureFunc {
 				continue
 			}
 			rank := t.Rank
-			for _, s := range r.scenario.Config.Jobs[t.Job].PodSets {
+			for _, s := range r.scenario.Config.Template(int(t.Job)).PodSets {
 				if s.Name == name && rank >= 0 && rank < s.Count {
 					n++
 				}

@@ -41,8 +41,8 @@ func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(r.result.Jobs) != t.batches*t.size {
-		return nil, cannot("%d jobs in %d batches of %d", len(r.result.Jobs), t.batches, t.size)
+	if r.result.NumJobs() != t.batches*t.size {
+		return nil, cannot("%d jobs in %d batches of %d", r.result.NumJobs(), t.batches, t.size)
 	}
 	got := map[string]any{}
 	for key, want := range expect {
@@ -72,7 +72,7 @@ type batch struct {
 }
 
 func (r *caseRun) batch(from, to int) batch {
-	jobs := r.result.Jobs
+	jobs := rowsOf(r.result)
 	return batch{r, from, to, jobs[from].Submit, jobs[min(to, len(jobs)-1)].Submit}
 }
 
@@ -91,7 +91,7 @@ func (b batch) nodes() float64 {
 // meanWait is in hours.
 func (b batch) meanWait() float64 {
 	sum := 0.0
-	for _, row := range b.result.Jobs[b.from:b.to] {
+	for _, row := range rowsOf(b.result)[b.from:b.to] {
 		sum += float64(row.FirstStart-row.Submit) / 3600e9
 	}
 	return sum / float64(b.to-b.from)
@@ -100,7 +100,7 @@ func (b batch) meanWait() float64 {
 // share returns the fraction of jobs that wait.
 func (b batch) share() float64 {
 	waiting := 0
-	for _, row := range b.result.Jobs[b.from:b.to] {
+	for _, row := range rowsOf(b.result)[b.from:b.to] {
 		if row.FirstStart > row.Submit {
 			waiting++
 		}
@@ -112,8 +112,7 @@ func (b batch) share() float64 {
 // jobs of other batches.
 func (b batch) busy() float64 {
 	sum := 0.0
-	for i := range b.result.Jobs {
-		row := &b.result.Jobs[i]
+	for _, row := range b.result.Rows() {
 		sum += float64(b.overlap(row.FirstStart, row.Finish)) * float64(row.GPUs) / topology.Milli
 	}
 	return sum / float64(b.end-b.begin)
@@ -121,8 +120,7 @@ func (b batch) busy() float64 {
 
 func (b batch) queued() float64 {
 	sum := 0.0
-	for i := range b.result.Jobs {
-		row := &b.result.Jobs[i]
+	for _, row := range b.result.Rows() {
 		sum += float64(b.overlap(row.Submit, row.FirstStart))
 	}
 	return sum / float64(b.end-b.begin)

@@ -173,7 +173,7 @@ func (r *caseRun) largest(level string) int {
 
 // nodesOf lists the nodes of a job's pods by rank, as they were bound first.
 func (r *caseRun) nodesOf(j int32) any {
-	nodes := make([]any, r.result.Jobs[j].Pods)
+	nodes := make([]any, r.result.Row(int(j)).Pods)
 	for _, t := range r.transitions {
 		if t.Kind == sim.Bind && t.Job == j && nodes[t.Rank] == nil {
 			nodes[t.Rank] = r.scenario.Config.Cluster.Nodes[t.Place].Name
@@ -243,8 +243,8 @@ func hostsIdle(r *caseRun, _ any) (any, error) {
 // settled reruns the scenario until just after the last submission.
 func (r *caseRun) settled() (*sim.Result, error) {
 	last := int64(0)
-	for i := range r.scenario.Config.Jobs {
-		last = max(last, r.scenario.Config.Jobs[i].Submit)
+	for i := range r.scenario.Config.NumJobs() {
+		last = max(last, r.scenario.Config.Job(i).Submit)
 	}
 	return r.until(last + 1)
 }
@@ -256,8 +256,8 @@ func settledCount(states ...sim.JobState) measureFunc {
 			return nil, err
 		}
 		n := 0
-		for i := range then.Jobs {
-			if slices.Contains(states, then.Jobs[i].State) {
+		for i := range then.NumJobs() {
+			if slices.Contains(states, then.Row(i).State) {
 				n++
 			}
 		}

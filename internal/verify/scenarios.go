@@ -201,8 +201,8 @@ func (c *scenarioCase) runFile(file *scenario.File) (*caseRun, error) {
 		return nil, err
 	}
 	r.result = e.Run()
-	for j := range s.Config.Jobs {
-		r.index[s.Config.Jobs[j].ID] = int32(j)
+	for j := range s.Config.NumJobs() {
+		r.index[s.Config.Job(j).ID] = int32(j)
 	}
 	return r, nil
 }

@@ -17,7 +17,7 @@ func config(t *testing.T) *sim.Config {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s.Config
+	return s.Config.Expanded()
 }
 
 // compared compares the sample with a modified copy of itself.

@@ -22,6 +22,7 @@ type Replay struct {
 
 // Replay simulates a scenario with the recorded submission times.
 func (w *Watched) Replay(cfg *sim.Config, tolerance Tolerance, simulate func(*sim.Config) (*Record, error)) (*Replay, error) {
+	cfg = cfg.Expanded() // withSubmits reorders the jobs
 	r := &Replay{cfg: cfg}
 	base := w.base(cfg)
 	slack := tolerance.of(w.End)

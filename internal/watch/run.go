@@ -51,10 +51,10 @@ type observed struct {
 }
 
 func newObserver(cfg *sim.Config, queued bool) *observer {
-	o := &observer{cfg: cfg, queued: queued, jobs: make([]observed, len(cfg.Jobs))}
+	o := &observer{cfg: cfg, queued: queued, jobs: make([]observed, cfg.NumJobs())}
 	for j := range o.jobs {
 		jb := &o.jobs[j]
-		jb.Name, jb.State, jb.WorkloadCreated, jb.assigned = cfg.Jobs[j].ID, Pending, Never, map[int32]int32{}
+		jb.Name, jb.State, jb.WorkloadCreated, jb.assigned = cfg.Job(j).ID, Pending, Never, map[int32]int32{}
 		jb.on, jb.place, jb.finishedAt = map[int32]int32{}, map[int32]int32{}, Never
 	}
 	return o
@@ -159,7 +159,7 @@ func (o *observer) losePod(t sim.Transition) {
 		return
 	}
 	jb.barrier = false
-	if j := &o.cfg.Jobs[t.Job]; t.Why == 0 && (j.Completions > 0 || j.HasRoles()) {
+	if j := o.cfg.Job(int(t.Job)); t.Why == 0 && (j.Completions > 0 || j.HasRoles()) {
 		jb.RunComplete = append(jb.RunComplete, t.Time) // of this wave
 	} else {
 		jb.BarrierLost = append(jb.BarrierLost, t.Time)
@@ -280,7 +280,7 @@ func (o *observer) assign(s sim.Observation) {
 func (o *observer) slots(j int32) (sets [][]Slot) {
 	first := int32(0)
 	cluster := o.cfg.Cluster
-	for _, set := range o.cfg.Jobs[j].PodSets {
+	for _, set := range o.cfg.Template(int(j)).PodSets {
 		on := map[int32]int32{}
 		var nodes []int32
 		for rank := first; rank < first+set.Count; rank++ {

@@ -80,8 +80,8 @@ func assumptions(s policies.Settings, cfg *sim.Config) []string {
 		return []string{"plans with true run times, which no real scheduler knows"}
 	}
 	without := 0
-	for i := range cfg.Jobs {
-		if requested(&cfg.Jobs[i]) == 0 {
+	for j := range cfg.Templates() {
+		if requested(j) == 0 {
 			without++
 		}
 	}
@@ -89,7 +89,7 @@ func assumptions(s policies.Settings, cfg *sim.Config) []string {
 		return nil
 	}
 	jobs := text.Count(without, "job")
-	if without == len(cfg.Jobs) { // without a count, because another seed may draw another number
+	if without == cfg.NumJobs() { // without a count, because another seed may draw another number
 		jobs = "every job"
 	}
 	return []string{fmt.Sprintf("assumes a requested time of %s (defaultTime) for %s, as none is given", s.Get(defaultTime.Name), jobs)}

@@ -78,8 +78,8 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 }
 
 func assumptions(_ policies.Settings, cfg *sim.Config) []string {
-	for i := range cfg.Jobs {
-		if j := &cfg.Jobs[i]; len(j.PodSets) > 1 && slices.ContainsFunc(j.PodSets, requestsTopology) {
+	for j := range cfg.Templates() {
+		if len(j.PodSets) > 1 && slices.ContainsFunc(j.PodSets, requestsTopology) {
 			return []string{"the topology request of a PodSet applies to its whole job"}
 		}
 	}

@@ -55,7 +55,7 @@ func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
 
 func boundPods(o *study.Outcome, name string) string {
 	var bound, all int32
-	for j, job := range o.Result.Config.Jobs {
+	for j, job := range o.Result.Config.Expanded().Jobs {
 		var end int32
 		for _, set := range job.PodSets {
 			if end += set.Count; set.Name != name {
@@ -85,8 +85,8 @@ func ending(r *sim.Result) string {
 		return r.Findings[0].Kind.String()
 	}
 	var last int64
-	for i := range r.Jobs {
-		if last = max(last, r.Jobs[i].Finish); r.Jobs[i].State != sim.Finished {
+	for i := range r.NumJobs() {
+		if last = max(last, r.Row(i).Finish); r.Row(i).State != sim.Finished {
 			return "unfinished"
 		}
 	}

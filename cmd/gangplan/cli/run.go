@@ -169,7 +169,7 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 	if err != nil {
 		return nil, fmt.Errorf("--decisions: %w", err)
 	}
-	if len(s.Config.Jobs) > 200_000 && os.Getenv("GOGC") == "" {
+	if s.Config.NumJobs() > 200_000 && os.Getenv("GOGC") == "" {
 		// Nearly all of such a heap is live, so letting garbage double it gains nothing.
 		debug.SetGCPercent(15)
 	}

@@ -123,7 +123,7 @@ func simulatedOrder(t *testing.T, jobs []batchJob, mode string) (starts []int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, j := range e.Run().Jobs {
+	for _, j := range e.Run().Rows() {
 		starts = append(starts, int(j.FirstStart/1e9))
 	}
 	return starts

@@ -192,8 +192,8 @@ func (f *validateFlags) watched(in io.Reader, s *scenario.Scenario) (*watch.Watc
 		}
 	}
 	var ids []string
-	for i := range s.Config.Jobs {
-		ids = append(ids, s.Config.Jobs[i].ID)
+	for i := range s.Config.NumJobs() {
+		ids = append(ids, s.Config.Job(i).ID)
 	}
 	out, err := w.Record(ids)
 	if err != nil {

@@ -140,8 +140,9 @@ func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace,
 	if err != nil {
 		return nil, err
 	}
-	for i := range s.Config.Jobs {
-		s.Config.Jobs[i].Queue = "" // the scenario that reads the trace has its own queues
+	jobs := s.Config.Expanded().Jobs
+	for i := range jobs {
+		jobs[i].Queue = "" // the scenario that reads the trace has its own queues
 	}
-	return &traces.Trace{Jobs: s.Config.Jobs}, nil
+	return &traces.Trace{Jobs: jobs}, nil
 }

@@ -34,7 +34,7 @@ func TestOwnCorpus(t *testing.T) {
 		for _, p := range e.baseline.Policies {
 			covered = append(covered, p.Policy)
 		}
-		jobs = max(jobs, len(e.scenario.Config.Jobs))
+		jobs = max(jobs, e.scenario.Config.NumJobs())
 		if text := get(t, own, e.name+scenarioSuffix); !strings.HasPrefix(text, "# Covers ") {
 			t.Errorf("%s does not say what it guards", e.name)
 		}

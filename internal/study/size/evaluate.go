@@ -162,8 +162,7 @@ func windowCutShort(r *sim.Result, metrics report.Values) bool {
 // demandOf sums the requests of submitted jobs, except carried ones.
 func demandOf(r *sim.Result) demand {
 	d := demand{last: -1}
-	for j := range r.Jobs { // in the order of submission
-		row := &r.Jobs[j]
+	for _, row := range r.Rows() { // in the order of submission
 		if row.Carried || row.State == sim.Future {
 			continue
 		}

@@ -39,8 +39,7 @@ func (w Work) text() string {
 func (s *Seed) measureUndone(r *sim.Result) {
 	const gpuHour = topology.Milli * 3600e9
 	u, total := &s.Undone, 0.0
-	for j := range r.Jobs {
-		row := &r.Jobs[j]
+	for j, row := range r.Rows() {
 		if row.State == sim.Future {
 			continue
 		}

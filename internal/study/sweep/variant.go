@@ -59,8 +59,8 @@ func (s *variant) describe() error {
 // cost estimates relative run time. It grows with pods, and with load as pending jobs are retried.
 func cost(c *sim.Config) float64 {
 	var pods, requested, span float64
-	for i := range c.Jobs {
-		j := &c.Jobs[i]
+	for i := range c.NumJobs() {
+		j := c.Job(i)
 		span = max(span, float64(j.Submit))
 		for k := range j.PodSets {
 			count := float64(j.PodSets[k].Count)

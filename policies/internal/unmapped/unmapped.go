@@ -50,7 +50,7 @@ var (
 
 // Priorities stands for preemption by priority, which can happen only if priorities differ.
 var Priorities = Feature{"preemption by priority", func(c *sim.Config) bool {
-	return some(c.Jobs, func(j *workloads.Job) bool { return j.PriorityOfPods() != c.Jobs[0].PriorityOfPods() })
+	return someJob(c, func(j *workloads.Job) bool { return j.PriorityOfPods() != c.Template(0).PriorityOfPods() })
 }}
 
 // Stopped is the stopPolicy of a ClusterQueue or LocalQueue.
@@ -69,12 +69,21 @@ func OfQueue(name string, uses func(*quota.Queue) bool) Feature {
 
 // OfJob returns a feature that is used if any job uses it.
 func OfJob(name string, uses func(*workloads.Job) bool) Feature {
-	return Feature{name, func(c *sim.Config) bool { return some(c.Jobs, uses) }}
+	return Feature{name, func(c *sim.Config) bool { return someJob(c, uses) }}
 }
 
 // OfPodSet returns a feature that is used if any PodSet uses it.
 func OfPodSet(name string, uses func(*workloads.PodSet) bool) Feature {
 	return OfJob(name, func(j *workloads.Job) bool { return some(j.PodSets, uses) })
+}
+
+func someJob(c *sim.Config, f func(template *workloads.Job) bool) bool {
+	for j := range c.Templates() {
+		if f(j) {
+			return true
+		}
+	}
+	return false
 }
 
 func some[T any](list []T, f func(*T) bool) bool {

@@ -1,0 +1,75 @@
+package joblist
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// changeEach changes every field below v in turn, calls changed, and restores the field.
+func changeEach(v reflect.Value, path string, changed func(path string)) {
+	switch kind := v.Kind(); {
+	case kind == reflect.Struct:
+		for field, value := range v.Fields() {
+			changeEach(value, path+"."+field.Name, changed)
+		}
+		return
+	case kind == reflect.Array, kind == reflect.Slice && v.Len() > 0:
+		for i := range v.Len() {
+			changeEach(v.Index(i), path, changed)
+		}
+		return
+	case kind == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), 0, 0)) // an empty list of terms is not an absent one
+	case kind == reflect.Map:
+		v.Set(reflect.MakeMap(v.Type()))
+	case kind == reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+	case kind == reflect.Bool:
+		v.SetBool(true)
+	default:
+		v.Set(reflect.ValueOf('a').Convert(v.Type()))
+	}
+	changed(path)
+	v.SetZero()
+}
+
+func TestEveryFieldIsKept(t *testing.T) {
+	plain := workloads.Job{PodSets: make([]workloads.PodSet, 2)}
+	job := workloads.Job{PodSets: make([]workloads.PodSet, 2)}
+	changeEach(reflect.ValueOf(&job).Elem(), "", func(path string) {
+		own := slices.Contains([]string{".ID", ".Row", ".Submit", ".Duration", ".RecordedWait"}, path)
+		if sameTemplate(&plain, &job) != own {
+			t.Errorf("%s: sameTemplate is %v", path, !own)
+		}
+		l := Of([]workloads.Job{plain, job})
+		if !reflect.DeepEqual(l.Job(0), plain) || !reflect.DeepEqual(l.Job(1), job) {
+			t.Errorf("%s is lost", path)
+		}
+	})
+}
+
+func TestEditedJobsShareTemplates(t *testing.T) {
+	want := make([]workloads.Job, 3*pageJobs+1)
+	for i := range want {
+		want[i] = workloads.Job{ID: fmt.Sprint("job-", i), Submit: int64(i), PodSets: []workloads.PodSet{{Count: int32(i % 3)}}}
+	}
+	l := Of(slices.Clone(want))
+	for i, j := range l.Edit() {
+		for _, job := range []*workloads.Job{j, &want[i]} {
+			job.Duration, job.Guessed = int64(2*i), i%2 == 0
+		}
+	}
+	distinct := map[*workloads.Job]bool{}
+	for i, j := range l.All() {
+		if distinct[l.Template(i)] = true; !reflect.DeepEqual(*j, want[i]) {
+			t.Fatalf("job %d is %+v, want %+v", i, *j, want[i])
+		}
+	}
+	if l.Len() != len(want) || len(distinct) != 6 {
+		t.Errorf("%d jobs with %d templates, want %d with 6", l.Len(), len(distinct), len(want))
+	}
+}

@@ -1,0 +1,108 @@
+package joblist
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// templates holds the distinct templates of a list.
+type templates struct {
+	all     []*workloads.Job
+	newest  map[uint64]int32 // by hash: an index into all, plus one
+	older   []int32          // by template: the next with its hash, likewise
+	inPlace bool             // intern may turn its argument into a template
+}
+
+// maxProbes bounds the search among jobs that differ only in fields that hash leaves out, such as
+// labels. A template that is missed is stored again, which costs memory only.
+const maxProbes = 16
+
+func (t *templates) intern(j *workloads.Job) int32 {
+	h := hash(j)
+	for at, n := t.newest[h], 0; at > 0 && n < maxProbes; at, n = t.older[at-1], n+1 {
+		if sameTemplate(t.all[at-1], j) {
+			return at - 1
+		}
+	}
+	if !t.inPlace {
+		j = new(*j)
+	}
+	if t.newest == nil {
+		t.newest = map[uint64]int32{}
+	}
+	j.ID, j.Row, j.Submit, j.Duration, j.RecordedWait = "", 0, 0, 0, 0
+	t.all, t.older = append(t.all, j), append(t.older, t.newest[h])
+	t.newest[h] = int32(len(t.all))
+	return int32(len(t.all) - 1)
+}
+
+// hash covers the fields that logs have columns for.
+func hash(j *workloads.Job) uint64 {
+	h := hasher(1).add(int64(j.GPUs)).add(int64(j.Priority)).add(j.TimeLimit).add(j.RequestedTime).
+		add(j.CheckpointInterval).add(j.Startup).text(j.Queue).text(j.Tenant).text(j.Namespace).text(j.Image)
+	if j.Model != nil {
+		h = h.text(j.Model.Name)
+	}
+	for i := range j.PodSets {
+		s := &j.PodSets[i]
+		h = h.add(int64(s.Count)).text(s.Node)
+		for _, amount := range s.Request {
+			h = h.add(amount)
+		}
+		for _, model := range s.Models {
+			h = h.text(model)
+		}
+	}
+	return uint64(h)
+}
+
+type hasher uint64
+
+func (h hasher) add(n int64) hasher { return (h ^ h>>32 ^ hasher(n)) * 0x9e3779b97f4a7c15 }
+
+func (h hasher) text(s string) hasher {
+	for i := range len(s) {
+		h = h*131 + hasher(s[i])
+	}
+	return h.add(0)
+}
+
+// sameTemplate is written out because reflection would take longer than reading the job did. A test
+// fails if it misses a field. Models are equal only by identity, which keys their plans.
+func sameTemplate(a, b *workloads.Job) bool {
+	return a.GPUs == b.GPUs && a.Model == b.Model && a.Queue == b.Queue && a.Tenant == b.Tenant &&
+		a.Namespace == b.Namespace && a.Priority == b.Priority && a.NoPreempt == b.NoPreempt &&
+		a.MinMember == b.MinMember && a.TimeLimit == b.TimeLimit && a.RequestedTime == b.RequestedTime &&
+		a.AdmittedLimit == b.AdmittedLimit && a.CheckpointInterval == b.CheckpointInterval &&
+		a.CheckpointCost == b.CheckpointCost && a.Startup == b.Startup && a.Termination == b.Termination &&
+		a.Tolerate == b.Tolerate && a.Completions == b.Completions && a.PlainPods == b.PlainPods &&
+		a.Image == b.Image && a.ImageBytes == b.ImageBytes && a.Carried == b.Carried && a.Guessed == b.Guessed &&
+		sameValue(a.PodPriority, b.PodPriority) && sameMap(a.Labels, b.Labels) && sameList(a.Restarts, b.Restarts) &&
+		sameList(a.Affinity, b.Affinity) && sameList(a.AntiAffinity, b.AntiAffinity) && sameList(a.Spread, b.Spread) &&
+		(identical(a.PodSets, b.PodSets) || len(a.PodSets) > 0 && slices.EqualFunc(a.PodSets, b.PodSets, samePodSet))
+}
+
+func samePodSet(a, b workloads.PodSet) bool {
+	return a.Name == b.Name && a.Count == b.Count && a.MinCount == b.MinCount && a.Request == b.Request &&
+		a.None == b.None && a.Topology == b.Topology && a.Node == b.Node && a.NeverReady == b.NeverReady &&
+		a.Sliced == b.Sliced && sameList(a.Models, b.Models) && sameList(a.NodeSelector, b.NodeSelector) &&
+		sameList(a.NodeAffinity.Required, b.NodeAffinity.Required) &&
+		sameList(a.NodeAffinity.Preferred, b.NodeAffinity.Preferred) && sameList(a.Tolerations, b.Tolerations) &&
+		sameMap(a.Extended, b.Extended) && sameValue(a.Charge, b.Charge) && sameValue(a.Role, b.Role) &&
+		sameValue(a.Terms, b.Terms)
+}
+
+func identical[T any](a, b []T) bool {
+	return a == nil && b == nil || len(a) == len(b) && len(a) > 0 && &a[0] == &b[0]
+}
+
+func sameList[T any](a, b []T) bool { return identical(a, b) || reflect.DeepEqual(a, b) }
+
+func sameValue[T any](a, b *T) bool { return a == b || reflect.DeepEqual(a, b) }
+
+func sameMap[V comparable](a, b map[string]V) bool {
+	return a == nil && b == nil || a != nil && b != nil && maps.Equal(a, b)
+}
