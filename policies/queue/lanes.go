@@ -89,7 +89,7 @@ func (q *Queue) Activate(pods []int32, now int64) {
 			q.listed = append(q.listed, pod)
 		}
 	}
-	slices.SortFunc(q.listed, func(a, b int32) int {
+	slices.SortStableFunc(q.listed, func(a, b int32) int {
 		return cmp.Compare(q.stampAt(q.where[a]).seq, q.stampAt(q.where[b]).seq)
 	})
 	q.requeue(slices.Compact(q.listed), now)
