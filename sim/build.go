@@ -200,7 +200,6 @@ func (w *clusterState) buildTemplate(s *set, key templateKey, nodeIndex map[stri
 	if s.models, err = w.modelMask(id, ps.Models); err != nil {
 		return err
 	}
-	s.maskSlot = w.slotOf(s.models)
 	s.filter = w.filterOf(ps, 0)
 	s.shape = w.shapeOf(s, s.filter)
 	w.flavorSet(s, ps, key.queue)
@@ -224,17 +223,6 @@ func (w *clusterState) modelMask(id string, models []string) (uint64, error) {
 		mask |= bit
 	}
 	return mask, nil
-}
-
-func (w *clusterState) slotOf(mask uint64) int32 {
-	for i, m := range w.maskOf {
-		if m == mask {
-			return int32(i)
-		}
-	}
-	w.maskOf = append(w.maskOf, mask)
-	w.podless.wants = append(w.podless.wants, 0)
-	return int32(len(w.maskOf) - 1)
 }
 
 // shapeOf registers a pod shape in every plane, under the same number.

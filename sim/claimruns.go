@@ -1,160 +1,146 @@
 package sim
 
-import (
-	"math/bits"
-	"slices"
+import "math/bits"
 
-	"github.com/gangplan/gangplan/topology"
-)
-
-// ReasonClassifier is a Binder whose jobs wait in classes with one reason each. The engine then
-// asks about a backlog class by class, where it would otherwise call Why for each job.
-type ReasonClassifier interface {
-	// ReasonClass returns a job's class, or -1 for none. It holds until a signal names the job, or
-	// one of its pods is bound, held or nominated.
-	ReasonClass(v View, job int32) int32
-	// ClassReason returns what Why returns for all jobs of a class, or false if that may differ.
-	ClassReason(v View, class int32) (Reason, bool)
-}
-
-// The lengths of a claimRun.
-const minRun, maxRun = 4, 48
-
-// claimRun is consecutive jobs with unbound pods that claim as one, until any of them changes.
+// claimRun is the consecutive jobs of a lane that one GPU model covered in full at its last claim.
+// Their order does not matter, so they claim by group, and an instant only moves the run's ends.
 type claimRun struct {
-	members []runMember
-	classes []runClass
-	want    int64 // milli-GPU of all members
-	largest int64 // the largest request of a member
+	lane        *waitLane
+	first, last *waiter
+	want        int64         // milli-GPU of all members
+	changed     claimGroup    // members whose class is unknown
+	groups      []*claimGroup // those that had members at the last claim
+	byClass     []*claimGroup
 }
 
-type runMember struct{ job, class int32 } // class is a position in claimRun.classes
-
-type runClass struct {
-	id   int32
-	want int64
-	// The members get these reasons when the run is dissolved.
-	claimed bool
-	lastReasons
-}
-
-type claimRuns struct {
-	classifier ReasonClassifier // nil if the Binder is none
-	open       *claimRun        // being collected by the current walk
-	spare      []*claimRun
-}
-
-// claimInRuns is the walk over unbound jobs that all accept the same models.
-func (e *Engine) claimInRuns(l *waitLane) {
-	for j := l.First(); j >= 0 && e.buf.modelsLeft&l.models != 0; j = l.Next(j) {
-		r := e.jobs[j].run
-		if r == nil {
-			e.claimJob(j)
-			e.extendRun(j, l.models)
-			continue
-		}
-		e.closeRun()
-		if !e.claimRun(r, l.models) {
-			e.flushRun(r)
-			for i := 0; i < len(r.members) && e.buf.modelsLeft&l.models != 0; i++ {
-				e.claimJob(r.members[i].job)
+// claimInRuns has the result of a walk job by job. It goes model by model: each covers the next
+// jobs of the lanes that accept it, and a part of one more.
+func (e *Engine) claimInRuns(l *waitList) {
+	l.rewind()
+	for models := e.buf.modelsLeft; models != 0; models &= models - 1 {
+		m := bits.TrailingZeros64(models)
+		l.runs = l.runs[:0]
+		for _, lane := range l.lanes {
+			if lane.at != nil && lane.models>>m&1 == 1 {
+				l.runs = append(l.runs, e.startRun(lane, m))
 			}
 		}
-		j = r.members[len(r.members)-1].job
-	}
-	e.closeRun()
-}
-
-// claimRun claims for a whole run if one model covers it and each class has one reason.
-func (e *Engine) claimRun(r *claimRun, models uint64) bool {
-	if left := e.buf.unclaimed[bits.TrailingZeros64(e.buf.modelsLeft&models)]; left <= max(r.want, r.largest) {
-		return false
-	}
-	var reasons [maxRun]Reason
-	for i := range r.classes {
-		var ok bool
-		if reasons[i], ok = e.runs.classifier.ClassReason(e.tx.View, r.classes[i].id); !ok {
-			return false
+		partial := e.fitRuns(l, e.buf.unclaimed[m])
+		for _, r := range l.runs {
+			if r.first != nil {
+				e.claimGroups(l, r, m)
+				r.advanceLane()
+			}
+		}
+		if left := e.buf.unclaimed[m]; partial != nil {
+			partial.leaveRun()
+			e.claimJob(partial, 1<<m, partial.taken())
+			partial.lane.taken += left
 		}
 	}
-	for i := range r.classes {
-		c := &r.classes[i]
-		c.setReason(reasons[i])
-		c.claimed = true
-		e.claimFor(models, c.want, accountOf[c.waited])
-	}
-	return true
 }
 
-// extendRun adds a job to the open run, or closes the run if the job must claim alone.
-func (e *Engine) extendRun(j int32, models uint64) {
-	jb, want, class := &e.jobs[j], int64(0), int32(-1)
-	if jb.podStep > 0 && jb.roles == nil {
-		class = e.runs.classifier.ReasonClass(e.tx.View, j)
+// startRun returns a lane's run for a model, which then begins where the earlier models stopped.
+func (e *Engine) startRun(lane *waitLane, model int) *claimRun {
+	r := &lane.runs[model]
+	for _, w := range r.changed.members {
+		more := e.wantOf(w) - w.want
+		w.want, r.want, r.changed.want = w.want+more, r.want+more, r.changed.want+more
 	}
-	for _, s := range e.sets[jb.setBase:][:jb.sets] {
-		if want += max(0, s.unbound()); s.request[topology.GPU] > 0 && s.models != 0 && s.models != models {
-			class = -1
+	for r.first != nil && r.first != lane.at {
+		r.first = r.first.prev
+		r.add(r.first, e.wantOf(r.first))
+	}
+	return r
+}
+
+// fitRuns moves the ends of l.runs until they hold the longest prefix of the order that leaves some
+// of the milli-GPU over. It returns the job that takes the rest, or nil.
+func (e *Engine) fitRuns(l *waitList, milli int64) *waiter {
+	for {
+		var last, next *waiter
+		var into *claimRun
+		left := milli
+		for _, r := range l.runs {
+			if left -= r.want; r.last != nil && (last == nil || l.before(last, r.last)) {
+				last = r.last
+			}
+			if w := r.successor(); w != nil && (next == nil || l.before(w, next)) {
+				next, into = w, r
+			}
+		}
+		if left <= 0 {
+			last.leaveRun()
+			continue
+		}
+		if next == nil {
+			return nil
+		}
+		want := e.wantOf(next)
+		if want >= left && (last == into.last || l.before(last, next)) {
+			return next
+		}
+		into.add(next, want)
+		if into.last = next; into.first == nil {
+			into.first = next
 		}
 	}
-	if class < 0 {
-		e.closeRun()
-		return
+}
+
+func (r *claimRun) successor() *waiter {
+	if r.last == nil {
+		return r.lane.at
 	}
-	r := e.runs.open
-	at := slices.IndexFunc(r.classes, func(c runClass) bool { return c.id == class })
-	if at < 0 {
-		at, r.classes = len(r.classes), append(r.classes, runClass{id: class})
-	}
-	r.classes[at].want += want
-	r.want, r.largest = r.want+want, max(r.largest, jb.request[topology.GPU])
-	if r.members = append(r.members, runMember{j, int32(at)}); len(r.members) == maxRun {
-		e.closeRun()
+	return r.last.next
+}
+
+// advanceLane passes the members. One that shares its claim with an earlier model cannot stay,
+// because its part differs from instant to instant.
+func (r *claimRun) advanceLane() {
+	if r.lane.at = r.last.next; r.lane.taken > 0 {
+		r.first.leaveRun()
+		r.lane.taken = 0
 	}
 }
 
-func (e *Engine) closeRun() {
-	r := e.runs.open
-	if len(r.members) == 0 {
-		return
-	}
-	if len(r.members) >= minRun {
-		for _, m := range r.members {
-			e.jobs[m.job].run = r
-		}
-		if n := len(e.runs.spare); n > 0 {
-			r, e.runs.spare = e.runs.spare[n-1], e.runs.spare[:n-1]
-		} else {
-			r = new(claimRun)
-		}
-	}
-	*r = claimRun{members: r.members[:0], classes: r.classes[:0]}
-	e.runs.open = r
+// add makes a job a member. The caller sets the ends.
+func (r *claimRun) add(w *waiter, want int64) {
+	w.leaveRun()
+	w.run, w.want = r, want
+	r.want += want
+	r.changed.add(w)
 }
 
-// flushRun gives the members the reasons of their joint claims.
-func (e *Engine) flushRun(r *claimRun) {
-	if !r.classes[0].claimed {
+// leaveRun removes a job that is at an end of its run, or is about to leave its lane.
+func (w *waiter) leaveRun() {
+	r := w.run
+	switch {
+	case r == nil:
 		return
+	case r.first == r.last:
+		r.first, r.last = nil, nil
+	case w == r.first:
+		r.first = w.next
+	case w == r.last:
+		r.last = w.prev
 	}
-	for _, m := range r.members {
-		e.jobs[m.job].setReason(r.classes[m.class].refusal)
-		e.jobs[m.job].setReason(r.classes[m.class].waited)
-	}
-	for i := range r.classes {
-		r.classes[i].claimed, r.classes[i].lastReasons = false, lastReasons{}
-	}
+	w.leaveGroup()
+	w.run, r.want = nil, r.want-w.want
 }
 
-// leaveRun dissolves the run of a job, which may be -1, before its claim or its reasons change.
-func (e *Engine) leaveRun(j int32) {
-	if j < 0 || e.jobs[j].run == nil {
-		return
+// taken returns the milli-GPU that a job has claimed of earlier models in this instant.
+func (w *waiter) taken() int64 {
+	if w == w.lane.at {
+		return w.lane.taken
 	}
-	r := e.jobs[j].run
-	e.flushRun(r)
-	for _, m := range r.members {
-		e.jobs[m.job].run = nil
+	return 0
+}
+
+// wantOf returns the milli-GPU that a job has yet to claim.
+func (e *Engine) wantOf(w *waiter) (want int64) {
+	jb := &e.jobs[w.job]
+	for i := range jb.ownSets {
+		want += jb.claimOf(&jb.ownSets[i].setState)
 	}
-	e.runs.spare = append(e.runs.spare, r)
+	return want - w.taken()
 }

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 
@@ -33,59 +34,63 @@ func (e *Engine) claim() {
 			e.buf.modelsLeft |= 1 << m
 		}
 	}
-	if e.buf.modelsLeft != 0 && e.unbound.size+e.queued.size > 0 {
-		e.claimUnbound()
-		e.claimQueued()
-	}
+	e.claimList(&e.unbound)
+	e.claimList(&e.queued)
 }
 
-// claimUnbound lets the unbound pods of admitted jobs claim, one claim per PodSet.
-func (e *Engine) claimUnbound() {
-	inRuns := e.runs.classifier != nil && len(e.unbound.lanes) == 1 && len(e.podless.others) >= 2*minRun
-	if e.podless.any() && (!inRuns || len(e.podless.jobs) > len(e.podless.others)) && e.roomForUnbound() {
-		e.claimPodless()
-		for _, j := range e.podless.others {
-			e.leaveRun(j)
-			e.claimJob(j)
-		}
-		return
-	}
-	if inRuns {
-		e.claimInRuns(&e.unbound.lanes[0])
-		return
-	}
-	for j := range e.unbound.accepting(&e.buf.modelsLeft) {
-		e.leaveRun(j)
-		e.claimJob(j)
-	}
-}
+// fewWaiters is the length of a list up to which runs cost more than they save.
+const fewWaiters = 4
 
-func (e *Engine) claimJob(j int32) {
-	jb := &e.jobs[j]
-	jb.setReason(e.refineReason(j, e.whyUnbound(j)))
-	account := accountOf[jb.waited]
-	for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
-		if st := &e.sets[s]; st.gated && jb.podStep > 0 {
-			e.claimFor(st.models, st.unbound(), ledger.BlockedGate)
-		} else {
-			e.claimFor(st.models, st.unbound(), account)
+func (e *Engine) claimList(l *waitList) {
+	switch {
+	case l.size == 0 || e.buf.modelsLeft == 0:
+	case l.size > fewWaiters && l.mixed == 0:
+		e.claimInRuns(l)
+	default:
+		l.rewind()
+		for w := l.next(e.buf.modelsLeft); w != nil; w = l.next(e.buf.modelsLeft) {
+			e.claimJob(w, allModels, 0)
 		}
 	}
 }
 
-// unbound returns the milli-GPU of the pods that are neither bound nor assumed.
-func (s *set) unbound() int64 { return int64(s.count-s.bound-s.held-s.done) * s.request[topology.GPU] }
+// claimJob claims GPUs of some models, PodSet by PodSet, beyond the milli-GPU that a job has taken.
+func (e *Engine) claimJob(w *waiter, models uint64, taken int64) {
+	jb := &e.jobs[w.job]
+	e.askReason(w)
+	for i := range jb.ownSets {
+		st, account := &jb.ownSets[i].setState, accountOf[w.waited]
+		if st.gated && jb.state == Admitted && jb.podStep > 0 {
+			account = ledger.BlockedGate
+		}
+		want := jb.claimOf(st)
+		e.claimFor(models&cmp.Or(st.models, allModels), want-taken, account)
+		taken = max(0, taken-want)
+	}
+}
+
+// claimOf returns the milli-GPU of a PodSet's pods that are neither bound nor assumed.
+func (jb *job) claimOf(s *setState) int64 {
+	pods := s.count
+	if jb.state == Admitted {
+		pods = max(0, pods-s.bound-s.held-s.done)
+	}
+	return int64(pods) * s.request[topology.GPU]
+}
 
 // setFinalReason records why a job is pending at the end, whether or not GPUs are free.
 func (e *Engine) setFinalReason(j int32) {
-	e.leaveRun(j)
-	jb := &e.jobs[j]
-	switch {
-	case !e.waitArena.Contains(j):
-	case jb.state == Admitted:
-		jb.setReason(e.refineReason(j, e.whyUnbound(j)))
-	default:
-		jb.setReason(e.refineReason(j, e.whyQueued(j)))
+	if w := &e.jobs[j].waiter; w.lane != nil {
+		e.askReason(w)
+	}
+}
+
+func (e *Engine) askReason(w *waiter) {
+	w.copyReasons()
+	if j := w.job; e.jobs[j].state == Admitted {
+		w.setReason(e.refineReason(j, e.whyUnbound(j)))
+	} else {
+		w.setReason(e.refineReason(j, e.whyQueued(j)))
 	}
 }
 
@@ -96,10 +101,12 @@ type lastReasons struct {
 
 func (l *lastReasons) setReason(why Reason) {
 	l.waited = why
-	if why != ReasonNone && why != ReasonLatency {
+	if why.refuses() {
 		l.refusal = why
 	}
 }
+
+func (r Reason) refuses() bool { return r != ReasonNone && r != ReasonLatency }
 
 // refineReason prefers ReasonInsufficient, because an attempt now would fail on that first.
 func (e *Engine) refineReason(j int32, r Reason) Reason {
@@ -143,18 +150,6 @@ func (e *Engine) whyUnbound(j int32) Reason {
 	return e.policy.Binder.Why(e.tx.View, j)
 }
 
-func (e *Engine) claimQueued() {
-	for j := range e.queued.accepting(&e.buf.modelsLeft) {
-		jb := &e.jobs[j]
-		jb.setReason(e.refineReason(j, e.whyQueued(j)))
-		account := accountOf[jb.waited]
-		for s := jb.setBase; s < jb.setBase+jb.sets; s++ {
-			st := &e.sets[s]
-			e.claimFor(st.models, int64(st.count)*st.request[topology.GPU], account)
-		}
-	}
-}
-
 func (e *Engine) whyQueued(j int32) Reason {
 	switch jb := &e.jobs[j]; {
 	case jb.state == Backoff && jb.requeueAt > e.now:
@@ -166,22 +161,16 @@ func (e *Engine) whyQueued(j int32) Reason {
 	return e.policy.Admitter.Why(e.tx.View, j)
 }
 
-// claimFor takes up to want milli-GPU of accepted models, in cluster order.
+// claimFor takes up to want milli-GPU of a set of models, in cluster order.
 func (e *Engine) claimFor(models uint64, want int64, to ledger.Account) {
-	for m := range e.buf.unclaimed {
-		if want <= 0 {
-			return
+	for models &= e.buf.modelsLeft; models != 0 && want > 0; models &= models - 1 {
+		m := bits.TrailingZeros64(models)
+		take := min(want, e.buf.unclaimed[m])
+		if e.buf.unclaimed[m] -= take; e.buf.unclaimed[m] == 0 {
+			e.buf.modelsLeft &^= 1 << m
 		}
-		if models != 0 && models>>m&1 == 0 {
-			continue
-		}
-		if take := min(want, e.buf.unclaimed[m]); take > 0 {
-			if e.buf.unclaimed[m] -= take; e.buf.unclaimed[m] == 0 {
-				e.buf.modelsLeft &^= 1 << m
-			}
-			want -= take
-			e.ledger.Move(int32(m), ledger.NoDemand, to, take)
-		}
+		want -= take
+		e.ledger.Move(int32(m), ledger.NoDemand, to, take)
 	}
 }
 

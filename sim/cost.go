@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // Prices make a run record IdleTime. They change no decision and no digest.
@@ -151,10 +150,7 @@ func (m *idleMeter) attributeClaims(e *Engine, l *waitList) {
 	left := modelsWith(m.blocked)
 	for j := range l.accepting(&left) {
 		for _, st := range e.sets[e.jobs[j].setBase:][:e.jobs[j].sets] {
-			want := st.unbound()
-			if l == &e.queued {
-				want = int64(st.count) * st.request[topology.GPU]
-			}
+			want := e.jobs[j].claimOf(st.setState)
 			for model := range m.blocked {
 				if st.models == 0 || st.models>>model&1 == 1 {
 					want -= m.take(m.blocked, m.sums.Claimed, j, model, want)

@@ -59,7 +59,7 @@ func compareCreation(a, b creation) int {
 // collectWave lists the pods to create now: all, or the next slow-start batch.
 func (e *Engine) collectWave(j, turn int32) {
 	jb := &e.jobs[j]
-	e.leavePodless(j)
+	e.claimChanged(j)
 	end := jb.slots
 	slow := e.cfg.Creation == SlowStart
 	if slow && e.cfg.Timing.PodWave > 0 {
@@ -166,7 +166,7 @@ func (e *Engine) makePod(p int32) {
 	if pd.done {
 		return
 	}
-	e.leavePodless(pd.job)
+	e.claimChanged(pd.job)
 	pd.state, pd.ungated = PodPending, false
 	pd.gen++
 	e.observePod(ObservedPodCreated, p, -1)

@@ -32,7 +32,6 @@ type Engine struct {
 	window      windowMeter
 	idle        *idleMeter // nil without prices
 
-	runs     claimRuns
 	activity activity
 	atEnd    endSnapshot
 	buf      buffers
@@ -74,8 +73,8 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 		starvation: starvationDetector{starts: newStartCounter(w), overdue: make([][]int32, len(cfg.Queues))},
 		buf:        buffers{perModel: make([]int64, len(cfg.Cluster.Models)), unclaimed: make([]int64, len(cfg.Cluster.Models))},
 	}
-	e.runs.open = new(claimRun)
-	e.runs.classifier, _ = policy.Binder.(ReasonClassifier)
+	e.queued.classifier, _ = policy.Admitter.(ReasonClassifier)
+	e.unbound.classifier, _ = policy.Binder.(ReasonClassifier)
 	e.observer, _ = recorder.(Observer)
 	if cfg.Fabric != nil {
 		e.network.scratch = fabric.NewScratch(cfg.Fabric)
@@ -199,7 +198,7 @@ func (e *Engine) runController(d *driver) (progress bool) {
 		}
 		if len(d.signals) > 0 {
 			for i := 0; i < len(d.signals) && d.signals[i].At < e.now; i++ { // it was busy
-				e.leaveRun(d.signals[i].Job)
+				e.claimChanged(d.signals[i].Job)
 			}
 			d.controller.Signals(d.signals)
 			d.signals = d.signals[:0]
@@ -240,7 +239,7 @@ func (d *driver) woken(now int64) {
 
 func (e *Engine) signal(s Signal) {
 	s.At = e.now
-	e.leaveRun(s.Job)
+	e.claimChanged(s.Job)
 	e.admit.signals = append(e.admit.signals, s)
 	e.bind.signals = append(e.bind.signals, s)
 }

@@ -200,7 +200,7 @@ func (e *Engine) markPodsReady(j int32) {
 // barrier starts a job whose PodSets all have their minimum of ready pods.
 func (e *Engine) barrier(j int32) {
 	jb := &e.jobs[j]
-	e.leaveRun(j)
+	e.claimChanged(j)
 	e.emit(Barrier, j, -1, -1, jb.ready)
 	jb.waited = ReasonNone
 	if jb.firstStart < 0 {

@@ -212,7 +212,7 @@ func (e *Engine) recordSolo(p int32, record func(*Engine, int32, *part)) {
 func (e *Engine) completePod(p int32) {
 	pd := e.pods.At(p)
 	j, jb, st := pd.job, &e.jobs[pd.job], &e.sets[pd.set]
-	e.leavePodless(j)
+	e.claimChanged(j)
 	e.stopSolo(p, (*Engine).settlePart)
 	if pd.state == PodReady || pd.state == PodStarting {
 		e.emit(Evict, j, p-jb.podBase, pd.node, 1)

@@ -84,6 +84,7 @@ type job struct {
 
 // jobState is the state of a live job. Times that have not come are -1.
 type jobState struct {
+	waiter
 	ownSets          []ownSet
 	template         *workloads.Job
 	whole            *workloads.Job // from a JobSource, once View.Job has asked for it
@@ -128,9 +129,6 @@ type jobState struct {
 	noPodsUntil int64  // end of that backoff
 	lossKnown   int64  // when the Job controller sees the loss
 	paused      bool   // deactivated by a user
-	run         *claimRun
-	lastReasons
-	unboundPlace
 
 	progress
 }
@@ -180,7 +178,6 @@ type setState struct {
 	count, min   int32 // admitted pods, and ready pods that the barrier needs
 	request      topology.Resources
 	models       uint64
-	maskSlot     int32
 	shape        capacity.Shape
 	filter       int32 // 0 excludes no node
 	held         int32 // pods assumed beyond a cycle
@@ -224,12 +221,10 @@ type clusterState struct {
 	ledger              *ledger.Ledger
 	unalloc             []int64 // free milli-GPU on nodes that are up, per model
 	reserved            []int64 // of those, held by the policy (assumed pods, placeholders, reservations)
-	maskOf              []uint64
 	imageOf             []int32 // per job: a dense number of its image
 	waitArena           *order.Arena
 	queued              waitList // jobs with GPUs in a queue or backoff
 	unbound             waitList // admitted jobs with unbound GPU pods
-	podless             podlessJobs
 	shapes              map[shapeKey]capacity.Shape
 	flavored            []uint64   // by node: its flavors as a bit set; nil without flavors
 	choices             [][]uint64 // per queue, the choices of flavors it offers; nil without flavors

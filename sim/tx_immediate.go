@@ -22,7 +22,7 @@ func (tx *Tx) Release(pod int32) {
 
 func (e *Engine) hold(p int32, until int64) {
 	pd := e.pods.At(p)
-	e.leavePodless(pd.job)
+	e.claimChanged(pd.job)
 	pd.held = true
 	e.sets[pd.set].held++
 	pd.gen++
@@ -46,7 +46,7 @@ func (tx *Tx) Nominate(pod, node int32) { tx.e.nominate(pod, node) }
 
 func (e *Engine) nominate(p, node int32) {
 	pd := e.pods.At(p)
-	e.leaveRun(pd.job)
+	e.claimChanged(pd.job)
 	if pd.nominated == node || !e.pods.Has(p) {
 		return
 	}

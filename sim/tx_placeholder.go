@@ -17,7 +17,7 @@ func (tx *Tx) AddPlaceholder(set, node int32) {
 	e.must(e.jobs[st.job].state == Admitted && st.bound+st.held < st.count,
 		"a placeholder for a PodSet that lacks no node")
 	tx.placeholders++
-	e.leavePodless(st.job)
+	e.claimChanged(st.job)
 	st.placeholders = append(st.placeholders, pod{job: st.job, set: set})
 	e.occupy(&st.placeholders[len(st.placeholders)-1], node, 0)
 	e.allocate(node, st.request[topology.GPU], ledger.Held)
@@ -46,7 +46,7 @@ func (v View) PlaceholderNode(set, i int32) int32 { return v.e.sets[set].placeho
 
 func (e *Engine) endPlaceholder(pd *pod) {
 	st := &e.sets[pd.set]
-	e.leaveRun(pd.job)
+	e.claimChanged(pd.job)
 	st.held--
 	e.tx.placeholders--
 	e.allocate(pd.node, -st.request[topology.GPU], ledger.Held)

@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"iter"
+	"slices"
 
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
@@ -14,73 +15,111 @@ const allModels = ^uint64(0)
 // waitList holds jobs that claim free GPUs, in one list for each set of accepted models. A backlog
 // for a model without free GPUs then costs a walk nothing.
 type waitList struct {
-	arena *order.Arena
-	lanes []waitLane
-	size  int
+	arena      *order.Arena
+	lanes      []*waitLane
+	size       int
+	mixed      int              // jobs whose PodSets accept different models
+	classifier ReasonClassifier // nil if the jobs' controller is none
+	runs       []*claimRun      // of the model that is being claimed
 }
 
 type waitLane struct {
-	order.List
-	models uint64
-	at     int32 // position of the current walk
+	sorted      order.List // finds the place of a new job
+	first, last *waiter
+	models      uint64
+	runs        []claimRun // by model
+
+	at    *waiter // position of the current walk
+	taken int64   // milli-GPU that this job has claimed so far
 }
 
-func (l *waitList) lane(models uint64) *waitLane {
-	for i := range l.lanes {
-		if l.lanes[i].models == models {
-			return &l.lanes[i]
+// waiter is a job's place in a waitList.
+type waiter struct {
+	job   int32
+	mixed bool
+	lastReasons
+	lane       *waitLane // nil unless the job waits
+	prev, next *waiter
+
+	run        *claimRun // nil if it has none, and then the rest is unused
+	group      *claimGroup
+	groupAt    int32
+	want       int64 // milli-GPU
+	claimsSeen int64 // of its group
+}
+
+func (e *Engine) laneOf(l *waitList, models uint64) *waitLane {
+	for _, lane := range l.lanes {
+		if lane.models == models {
+			return lane
 		}
 	}
-	l.lanes = append(l.lanes, waitLane{List: order.NewList(l.arena), models: models})
-	return &l.lanes[len(l.lanes)-1]
+	lane := &waitLane{sorted: order.NewList(l.arena), models: models}
+	lane.runs = slices.Repeat([]claimRun{{lane: lane}}, len(e.unalloc))
+	l.lanes = append(l.lanes, lane)
+	return lane
 }
+
+func (l *waitList) before(a, b *waiter) bool { return l.arena.Key(a.job).Less(l.arena.Key(b.job)) }
 
 // accepting yields, in order, the jobs that accept one of *models, which the caller may narrow.
 func (l *waitList) accepting(models *uint64) iter.Seq[int32] {
 	return func(yield func(int32) bool) {
-		for i := range l.lanes {
-			l.lanes[i].at = l.lanes[i].First()
-		}
-		for j := l.next(*models); j != order.None && yield(j); j = l.next(*models) {
+		l.rewind()
+		for w := l.next(*models); w != nil && yield(w.job); w = l.next(*models) {
 		}
 	}
 }
 
-func (l *waitList) next(models uint64) (j int32) {
-	var first *waitLane
-	for i := range l.lanes {
-		c := &l.lanes[i]
-		if c.at != order.None && c.models&models != 0 && (first == nil || l.arena.Key(c.at).Less(l.arena.Key(first.at))) {
-			first = c
-		}
+func (l *waitList) rewind() {
+	for _, lane := range l.lanes {
+		lane.at, lane.taken = lane.first, 0
 	}
-	if first == nil {
-		return order.None
-	}
-	j, first.at = first.at, first.Next(first.at)
-	return j
 }
 
-// acceptedModels returns the GPU models that any pod of a job accepts.
-func (e *Engine) acceptedModels(j int32) (models uint64) {
+func (l *waitList) next(models uint64) (w *waiter) {
+	for _, lane := range l.lanes {
+		if lane.at != nil && lane.models&models != 0 && (w == nil || l.before(lane.at, w)) {
+			w = lane.at
+		}
+	}
+	if w != nil {
+		w.lane.at = w.next
+	}
+	return w
+}
+
+// acceptedModels returns the GPU models that some, and that all, of a job's pods with GPUs accept.
+func (e *Engine) acceptedModels(j int32) (some, all uint64) {
+	all = allModels
 	for i := range e.jobs[j].ownSets {
 		if s := &e.jobs[j].ownSets[i]; s.request[topology.GPU] > 0 {
-			models |= cmp.Or(s.models, allModels)
+			models := cmp.Or(s.models, allModels)
+			some, all = some|models, all&models
 		}
 	}
-	return models
+	return some, all
 }
 
 // joinWaiting lets a job claim free GPUs, unless it requests none or never fits.
 func (e *Engine) joinWaiting(j int32, l *waitList) {
-	if !e.jobs[j].neverFits && e.jobs[j].request[topology.GPU] > 0 && !e.waitArena.Contains(j) {
-		lane := l.lane(e.acceptedModels(j))
-		lane.Insert(j, e.waitKey(j))
-		l.size++
-		if l == &e.unbound {
-			e.leaveRun(lane.Next(j))
-			e.joinUnbound(j)
-		}
+	jb := &e.jobs[j]
+	if e.claimChanged(j); jb.neverFits || jb.request[topology.GPU] <= 0 || jb.lane != nil {
+		return
+	}
+	some, all := e.acceptedModels(j)
+	w, lane := &jb.waiter, e.laneOf(l, some)
+	w.job, w.lane, w.mixed = j, lane, (some^all)&(1<<len(e.unalloc)-1) != 0
+	l.count(w, 1)
+	lane.sorted.Insert(j, e.waitKey(j))
+	prev, next := lane.last, (*waiter)(nil)
+	if n := lane.sorted.Next(j); n != order.None {
+		prev, next = e.jobs[n].prev, &e.jobs[n].waiter
+	}
+	lane.link(prev, w)
+	lane.link(w, next)
+	if next != nil && next.run != nil && next.run.first != next {
+		next.run.add(w, 0)
 	}
 }
 
@@ -89,12 +128,31 @@ func (e *Engine) waitKey(j int32) order.Key {
 }
 
 func (e *Engine) leaveWaiting(j int32, l *waitList) {
-	if e.waitArena.Contains(j) {
-		l.lane(e.acceptedModels(j)).Remove(j)
-		l.size--
-		if l == &e.unbound {
-			e.leaveRun(j)
-			e.leaveUnbound(j)
-		}
+	if w := &e.jobs[j].waiter; w.lane != nil {
+		w.leaveRun()
+		w.lane.sorted.Remove(j)
+		w.lane.link(w.prev, w.next)
+		w.lane = nil
+		l.count(w, -1)
+	}
+}
+
+func (l *waitList) count(w *waiter, by int) {
+	if l.size += by; w.mixed {
+		l.mixed += by
+	}
+}
+
+// link makes b follow a. nil stands for an end of the lane.
+func (l *waitLane) link(a, b *waiter) {
+	if a == nil {
+		l.first = b
+	} else {
+		a.next = b
+	}
+	if b == nil {
+		l.last = a
+	} else {
+		b.prev = a
 	}
 }

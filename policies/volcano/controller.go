@@ -23,6 +23,7 @@ type scheduler struct {
 	queues      []*queue
 	jobs        slots.Table[job]
 	tasks       slots.Table[task] // by pod
+	classes     []*class          // by id
 	pending     int               // jobs in the phase Pending
 	inqueue     topology.Resources
 	ceilingsFor topology.Resources // the cluster total behind the queues' ceilings
@@ -156,35 +157,6 @@ func (s *scheduler) run(action string) {
 func (admitter) NextWake() int64 { return sim.Never }
 func (b binder) NextWake() int64 { return b.nextSession }
 func (b binder) Undecided() bool { return b.nextSession != sim.Never }
-
-func (a admitter) Why(v sim.View, id int32) sim.Reason {
-	j := a.job(id)
-	switch {
-	case j == nil || j.class == nil:
-		return sim.ReasonLatency
-	case j.class.overQuota:
-		return sim.ReasonQuota
-	case v.FreeGPUs(0) < j.MinResources[topology.GPU]:
-		return sim.ReasonInsufficient
-	}
-	return sim.ReasonOrder // overcommit counts the free GPUs towards jobs that are Inqueue
-}
-
-func (b binder) Why(v sim.View, id int32) sim.Reason {
-	j := b.job(id)
-	if j != nil && j.class != nil {
-		return admitter(b).Why(v, id)
-	}
-	if j == nil || j.count[pending] == 0 {
-		return sim.ReasonLatency
-	}
-	why := b.reasonOf(j)
-	if why == sim.ReasonNone ||
-		why == sim.ReasonShape && b.Undecided() && len(b.unsettled) == 0 && b.mayFit(j, b.root) {
-		return sim.ReasonLatency
-	}
-	return why
-}
 
 func (a admitter) CanEver(v sim.View, id int32) bool { return a.whyNever(v, id) == "" }
 

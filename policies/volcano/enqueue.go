@@ -11,6 +11,7 @@ import (
 // class holds a queue's Pending jobs of equal MinResources, in job order. Enqueue refuses all or
 // none of them, so a backlog costs one test per class.
 type class struct {
+	id        int32
 	jobs      []*job
 	overQuota bool
 }
@@ -42,12 +43,13 @@ func (s *scheduler) register(j *job, enqueued bool) {
 		s.addWaiting(j)
 	}
 	j.registration = reg
+	s.tx.Reclassify(j.id)
 	if s.addToTotals(j, 1); enqueued {
 		return
 	}
 	if j.class = q.classOf[j.MinResources]; j.class == nil {
-		j.class = new(class)
-		q.classOf[j.MinResources] = j.class
+		j.class = &class{id: int32(len(s.classes))}
+		q.classOf[j.MinResources], s.classes = j.class, append(s.classes, j.class)
 	}
 	if j.class.jobs = batch.SetMember(j.class.jobs, j, true, s.compareJobs); len(j.class.jobs) == 1 {
 		q.classes = append(q.classes, j.class)

@@ -67,6 +67,7 @@ func (s *scheduler) groupWaiting() {
 			continue
 		}
 		s.removeSingle(j)
+		s.tx.Reclassify(j.id)
 		p := s.findPeers(j)
 		if j.peers, p.jobs = p, batch.SetMember(p.jobs, j, true, compareAge); len(p.jobs) == 1 {
 			s.backlog = append(s.backlog, p)

@@ -55,6 +55,7 @@ const (
 
 // class holds a leaf's task groups of one shape, in order.
 type class struct {
+	id     int32 // 0 for that of a restricted group
 	groups [numLists][]*group
 	// The last cycles in which the shape fitted on no unreserved node, and found no victims there.
 	noNode, noVictims int64
@@ -80,8 +81,8 @@ func (b *binder) submit(job int32) *application {
 		if g.class = a.queue.classOf[b.v.Shape(set)]; g.restricted {
 			g.class = new(class)
 		} else if g.class == nil {
-			g.class = new(class)
-			a.queue.classOf[b.v.Shape(set)] = g.class
+			g.class = &class{id: int32(len(b.classes))}
+			a.queue.classOf[b.v.Shape(set)], b.classes = g.class, append(b.classes, g.class)
 		}
 		a.groups, a.collecting = append(a.groups, g), a.collecting || g.minMember > 0
 	}
@@ -152,6 +153,7 @@ func (b *binder) update(a *application) {
 		a.setShares(holds)
 	}
 	a.file(true)
+	b.tx.Reclassify(a.job)
 	if placeholders == 0 {
 		a.deadline = sim.Never
 	} else if a.deadline == sim.Never {

@@ -21,7 +21,8 @@ type binder struct {
 
 	apps        slots.Table[*application] // by job
 	submissions int64
-	timers      []timer // by time
+	classes     []*class // by id; the first is nil
+	timers      []timer  // by time
 	signals     []sim.Signal
 	stale       []*application
 
@@ -36,7 +37,7 @@ type binder struct {
 
 func (b *binder) Reset(v sim.View) {
 	*b = binder{config: b.config, shim: b.shim, v: v, terms: batch.NewTerms(v),
-		tree: b.buildTree(v.Quota()),
+		tree: b.buildTree(v.Quota()), classes: []*class{nil},
 		apps: slots.New[*application](v.Jobs())}
 	b.resetNodes()
 }
@@ -106,24 +107,3 @@ func (b *binder) NextWake() int64 {
 }
 
 func (b *binder) Undecided() bool { return b.NextWake() != sim.Never }
-
-func (b *binder) Why(v sim.View, job int32) sim.Reason {
-	a := *b.apps.At(job)
-	if a == nil {
-		return sim.ReasonLatency
-	}
-	for i := range a.groups {
-		switch g := &a.groups[i]; {
-		case g.asks == 0:
-		case g.charged > g.bound+v.Placeholders(g.set):
-			return sim.ReasonPreemption
-		case a.queue.limiting(g.request) != nil:
-			return sim.ReasonQuota
-		case v.Total(sim.Physical, v.Shape(g.set)) == 0 || b.settled && g.restricted:
-			return sim.ReasonShape
-		case b.settled: // it fits only on nodes that others have reserved
-			return sim.ReasonOrder
-		}
-	}
-	return sim.ReasonLatency
-}

@@ -96,10 +96,12 @@ func (b *binder) Cycle(tx *sim.Tx) bool {
 		j := b.backingOff[0]
 		b.backingOff = slices.Delete(b.backingOff, 0, 1)
 		b.requeue(tx.View, j)
+		tx.Reclassify(j)
 	}
 	j := b.queue.Head()
 	if j != order.None {
 		b.attempt(tx, j)
+		tx.Reclassify(j)
 	}
 	return j != order.None
 }

@@ -69,6 +69,7 @@ func (b *binder) expire(tx *sim.Tx) bool {
 	b.reject(tx, j)
 	b.timedOut = append(b.timedOut, j)
 	b.dequeue(j)
+	tx.Reclassify(j)
 	b.backingOff = append(b.backingOff, j)
 	return true
 }

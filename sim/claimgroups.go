@@ -1,0 +1,132 @@
+package sim
+
+// ReasonClassifier is a Controller whose jobs wait in classes with one reason each. The engine then
+// asks about a backlog class by class, where it would otherwise call Why for each job.
+type ReasonClassifier interface {
+	// ReasonClass returns a job's class, a small index, or -1 if its reason is ReasonLatency. It
+	// holds until a signal or Tx.Reclassify names the job, or one of its pods is held or nominated.
+	ReasonClass(v View, job int32) int32
+	// ClassReason returns what Why returns for all jobs of a class, or false if that may differ.
+	ClassReason(v View, class int32) (Reason, bool)
+}
+
+// Reclassify says that a job's ReasonClass may have changed.
+func (tx *Tx) Reclassify(job int32) { tx.e.claimChanged(job) }
+
+// The classes below those of a ReasonClassifier.
+const noClass, latencyClass int32 = -2, -1
+
+// claimGroup is the members of a claimRun that have one class. It keeps the reasons of their joint
+// claims, which a member copies when it leaves.
+type claimGroup struct {
+	members []*waiter // in no order
+	want    int64     // milli-GPU
+	class   int32
+	listed  bool // in claimRun.groups
+	lastReasons
+	claims, refusedIn int64 // the number of joint claims, and the one that gave the refusal
+}
+
+func (g *claimGroup) add(w *waiter) {
+	w.group, w.groupAt, w.claimsSeen = g, int32(len(g.members)), g.claims
+	g.members, g.want = append(g.members, w), g.want+w.want
+}
+
+func (w *waiter) leaveGroup() {
+	w.copyReasons()
+	g := w.group
+	last := g.members[len(g.members)-1]
+	g.members[w.groupAt], last.groupAt = last, w.groupAt
+	g.members, g.want, w.group = g.members[:len(g.members)-1], g.want-w.want, nil
+}
+
+// copyReasons applies the joint claims that a job has not seen.
+func (w *waiter) copyReasons() {
+	if g := w.group; g != nil && g.claims > w.claimsSeen {
+		if g.refusedIn > w.claimsSeen {
+			w.refusal = g.refusal
+		}
+		w.waited, w.claimsSeen = g.waited, g.claims
+	}
+}
+
+// claimChanged must be called in each instant that changes the claim or the class of a job, which
+// may be -1, and before its reasons are used.
+func (e *Engine) claimChanged(j int32) {
+	if j >= 0 && e.jobs[j].run != nil {
+		e.jobs[j].markChanged()
+	}
+}
+
+func (w *waiter) markChanged() {
+	if w.group != &w.run.changed {
+		w.leaveGroup()
+		w.run.changed.add(w)
+	}
+}
+
+// claimGroups claims GPUs of a model for all members of a run.
+func (e *Engine) claimGroups(l *waitList, r *claimRun, model int) {
+	for _, w := range r.changed.members {
+		r.group(e.classOf(l, w)).add(w)
+	}
+	r.changed.members, r.changed.want = r.changed.members[:0], 0
+	for i := len(r.groups) - 1; i >= 0; i-- {
+		if g, last := r.groups[i], len(r.groups)-1; len(g.members) > 0 {
+			e.claimGroup(l, g, model)
+		} else {
+			g.listed, r.groups[i], r.groups = false, r.groups[last], r.groups[:last]
+		}
+	}
+}
+
+func (e *Engine) claimGroup(l *waitList, g *claimGroup, model int) {
+	why, joint := ReasonLatency, g.class == latencyClass
+	if g.class >= 0 {
+		why, joint = l.classifier.ClassReason(e.tx.View, g.class)
+	}
+	if !joint {
+		for _, w := range g.members {
+			e.claimJob(w, 1<<model, w.taken())
+		}
+		return
+	}
+	g.claims++
+	if g.setReason(why); why.refuses() {
+		g.refusedIn = g.claims
+	}
+	e.claimFor(1<<model, g.want, accountOf[why])
+}
+
+func (r *claimRun) group(class int32) *claimGroup {
+	i := int(class - noClass)
+	for len(r.byClass) <= i {
+		r.byClass = append(r.byClass, nil)
+	}
+	if r.byClass[i] == nil {
+		r.byClass[i] = &claimGroup{class: class}
+	}
+	g := r.byClass[i]
+	if !g.listed {
+		g.listed, r.groups = true, append(r.groups, g)
+	}
+	return g
+}
+
+// classOf returns the class of a job whose claim is covered. refineReason keeps the reason of such
+// a job, unless it has held pods, which need GPUs but claim none.
+func (e *Engine) classOf(l *waitList, w *waiter) int32 {
+	jb := &e.jobs[w.job]
+	switch admitted := jb.state == Admitted; {
+	case admitted && jb.podStep == 0, jb.state == Queued && !jb.visible:
+		return latencyClass
+	case l.classifier == nil, jb.state == Backoff, admitted && jb.roles != nil:
+		return noClass
+	}
+	for i := range jb.ownSets {
+		if s := &jb.ownSets[i]; int(s.held) > len(s.placeholders) {
+			return noClass
+		}
+	}
+	return l.classifier.ReasonClass(e.tx.View, w.job)
+}
