@@ -1,6 +1,10 @@
 package queue
 
-import "github.com/gangplan/gangplan/sim/order"
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim/order"
+)
 
 // Timing holds the delays of kube-scheduler's queue, in nanoseconds.
 type Timing struct {
@@ -49,7 +53,8 @@ type Queue struct {
 	free        int64 // when the attempt under way is over
 	seq, events int64
 
-	dueAt    int64 // cached NextAttempt, if dueKnown
+	dueAt    int64    // cached NextAttempt, if dueKnown
+	dueLane  laneKind // of that attempt
 	dueKnown bool
 	ahead    lanes   // scratch
 	listed   []int32 // scratch
@@ -88,7 +93,18 @@ func (q *Queue) Push(pod, class int32, k order.Key) {
 	q.grow(class)
 	q.seq++
 	q.append(q.laneOf(laneKind{priority: k.Priority}), stamp{k.Time, q.seq}, entry{pod, class})
+	known := q.dueKnown && q.dueStays()
 	q.resize(class, 1)
+	q.dueKnown = known
+}
+
+// dueStays reports whether the caller's next attempt is for a new pod of the highest priority.
+// Later pods cannot overtake that one, so they need no look through the backlog before it.
+func (q *Queue) dueStays() bool {
+	if q.dueAt == never || q.dueAt < q.start() || q.dueLane.tries > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(q.live, func(i int32) bool { return q.lanes.all[i].priority > q.dueLane.priority })
 }
 
 // Contains reports whether a pod is queued, in any state.

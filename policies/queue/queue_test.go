@@ -249,6 +249,9 @@ func (p *queuePair) randomEvent() {
 
 func (p *queuePair) create(pod, class, priority int32) {
 	p.q.Push(pod, class, order.Key{Priority: priority, Time: p.at})
+	if got, want := p.q.NextAttempt(), p.q.lookAhead(); got != want {
+		p.t.Fatalf("%d: the cached next attempt is at %d, want %d", p.at, got, want)
+	}
 	p.n.seq++
 	p.n.active = append(p.n.active, &naivePod{pod: pod, class: class, priority: priority, since: p.at, seq: p.n.seq})
 }

@@ -14,31 +14,19 @@ type turn struct {
 	start   int64 // of the next attempt
 }
 
-// rank orders the pods of the active queue, or of the backoff queue.
-type rank struct {
-	ready    int64 // 0 in the active queue
-	priority int32
-	stamp
-}
-
-func (a rank) before(b rank) bool {
+// precedes reports whether a lane's pod at p comes before the first of another lane, in the active
+// queue or in the backoff queue.
+func (q *Queue) precedes(l *lane, p position, other *lane, backoff bool) bool {
+	a, b := q.stampAt(p), q.stampAt(other.first)
 	switch {
-	case a.ready != b.ready:
-		return a.ready < b.ready
-	case a.priority != b.priority:
-		return a.priority > b.priority
+	case backoff && l.ready(a.since) != other.ready(b.since):
+		return l.ready(a.since) < other.ready(b.since)
+	case l.priority != other.priority:
+		return l.priority > other.priority
 	case a.since != b.since:
 		return a.since < b.since
 	}
 	return a.seq < b.seq
-}
-
-func (q *Queue) rankAt(l *lane, p position, backoff bool) rank {
-	r := rank{priority: l.priority, stamp: q.stampAt(p)}
-	if backoff {
-		r.ready = l.ready(r.since)
-	}
-	return r
 }
 
 // due returns the turn of the next attempt in [from, to].
@@ -61,16 +49,13 @@ func (q *Queue) due(ls *lanes, from, to int64) turn {
 // best returns the two lanes whose first pods lead the active queue or the backoff queue.
 func (q *Queue) best(lanes []lane, backoff bool) (best, rival int32) {
 	best, rival = order.None, order.None
-	var bestRank, rivalRank rank
 	for _, i := range q.live {
-		l := &lanes[i]
-		if l.first == l.end(backoff) {
-			continue
-		}
-		if r := q.rankAt(l, l.first, backoff); best == order.None || r.before(bestRank) {
-			best, bestRank, rival, rivalRank = i, r, best, bestRank
-		} else if rival == order.None || r.before(rivalRank) {
-			rival, rivalRank = i, r
+		switch l := &lanes[i]; {
+		case l.first == l.end(backoff):
+		case best == order.None || q.precedes(l, l.first, &lanes[best], backoff):
+			best, rival = i, best
+		case rival == order.None || q.precedes(l, l.first, &lanes[rival], backoff):
+			rival = i
 		}
 	}
 	return best, rival
@@ -91,13 +76,9 @@ func (q *Queue) failing(ls *lanes, t turn, to int64) position {
 	if int64(n-1)*q.timing.Attempt >= left {
 		n = position((left-1)/q.timing.Attempt + 1)
 	}
-	if t.rival != order.None {
-		o := &ls.all[t.rival]
-		if rival := q.rankAt(o, o.first, t.backoff); rival.before(q.rankAt(l, p+n-1, t.backoff)) {
-			n = position(sort.Search(int(n-1), func(i int) bool {
-				return rival.before(q.rankAt(l, p+position(i), t.backoff))
-			}))
-		}
+	overtaken := func(i int) bool { return !q.precedes(l, p+position(i), &ls.all[t.rival], t.backoff) }
+	if t.rival != order.None && overtaken(int(n-1)) {
+		n = position(sort.Search(int(n-1), overtaken))
 	}
 	if r.classes&(q.unparked|q.skipping) == 0 {
 		return n
@@ -133,6 +114,7 @@ func (q *Queue) lookAhead() int64 {
 	for t := q.due(ls, q.start(), never); t.lane != order.None; t = q.due(ls, t.start, never) {
 		l := &ls.all[t.lane]
 		if !q.parked[q.entries[l.first].class] {
+			q.dueLane = l.laneKind
 			return t.start
 		}
 		for n := q.failing(ls, t, never); n > 0; n = q.failing(ls, t, never) {

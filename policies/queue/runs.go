@@ -60,9 +60,20 @@ func (q *Queue) after(p position) position {
 	return order.None
 }
 
+// before returns the position that precedes p in a lane, or the last if p is order.None.
+func (q *Queue) before(l *lane, p position) position {
+	switch {
+	case p == order.None:
+		return q.runs[l.last].end - 1
+	case p == q.runOf(p).first:
+		return q.runs[q.runOf(p).prev].end - 1
+	}
+	return p - 1
+}
+
 // seek returns the first position in a lane's [p, end) whose time is at least since, or end.
 func (q *Queue) seek(l *lane, p, end position, since int64) position {
-	if last := &q.runs[l.last]; last.stampAt(last.end-1).since < since {
+	if p == end || q.stampAt(q.before(l, end)).since < since {
 		return end
 	}
 	for p != end {
