@@ -27,19 +27,19 @@ type Workload struct {
 	stable     bool  // it came through Put, so its nominations can be saved
 	entry      int32 // its index among the heads of its last cycle
 	saved      *savedNominations
+	last       lastAssignment
 	reservedAt int64
 	holds      []quota.Item // reserved quota
-	last       lastAssignment
 }
 
 // lastAssignment holds the last tried flavor index per PodSet and resource.
 type lastAssignment struct {
-	tried        [][quota.Resources]int8
-	generation   int64 // of the queue, when it was written
 	valid        bool
 	pending      bool   // flavors are left untried
 	extendedRows int16  // rows at the end of tried that belong to extended resources
 	cycle        uint32 // in which it was written
+	generation   int64  // of the queue, when it was written
+	tried        [][quota.Resources]int8
 }
 
 // untried marks a resource without a last tried flavor.
@@ -160,6 +160,7 @@ type Scheduler struct {
 	buffers   []Entry  // for entries that are not saved
 	previous  []int32  // the heads of the last large cycle, in processing order
 	done      []*Entry // processed, in order
+	charged   []int32  // queues whose usage they changed
 	taken     int      // entries that reserved domains in this cycle
 	shown     bool     // rankings include this cycle's simulated usage
 	again     []SetAssignment
@@ -302,6 +303,7 @@ func (k *Scheduler) Forget(w int32) {
 }
 
 // Tried returns the last tried flavor index per PodSet and resource, valid until the next cycle.
+// For a workload from Put it is defined only if Pending.
 func (k *Scheduler) Tried(w int32) [][quota.Resources]int8 { return k.Work[w].last.tried }
 
 // Pending reports whether a workload's last nomination left flavors untried.

@@ -60,7 +60,7 @@ func (k *Scheduler) Cycle(heads []int32) []*Entry {
 	k.cycle++
 	k.nominateAll(heads)
 	mark := k.Tree.Mark()
-	k.done = k.done[:0]
+	k.done, k.charged = k.done[:0], k.charged[:0]
 	k.taken = 0
 	k.inOrder()
 	k.Tree.Undo(mark)
@@ -80,9 +80,8 @@ func (k *Scheduler) nominateAll(heads []int32) {
 	k.entries = k.entries[:0]
 	for i, w := range heads {
 		e := k.entryOf(w, &k.buffers[i])
-		e.Workload, e.Status, e.Requeue, e.Skipped, e.noPlace = w, Waiting, Generic, "", false
+		e.Status, e.Requeue, e.Skipped, e.noPlace = Waiting, Generic, "", false
 		k.entries, k.Work[w].entry = append(k.entries, e), int32(i)
-		k.saveLastAssignment(e)
 	}
 }
 
@@ -152,8 +151,8 @@ func (k *Scheduler) nominateAgain(e *Entry) {
 // showSimulation invalidates the rankings that earlier entries changed.
 func (k *Scheduler) showSimulation() {
 	k.shown = true
-	for _, e := range k.done {
-		k.ranks.touch(k.Work[e.Workload].Queue)
+	for _, q := range k.charged {
+		k.ranks.touch(q)
 	}
 }
 
@@ -179,6 +178,7 @@ func (k *Scheduler) reserve(e *Entry, q int32) {
 		}
 		k.Tree.Use(q, it.FR, v)
 	}
+	k.charged = append(k.charged, q)
 	k.reserveDomains(e)
 }
 
@@ -292,6 +292,7 @@ func (k *Scheduler) eachVictim(e *Entry, f func(int32)) {
 // accept reserves an entry's quota and domains for this cycle only; a preemptor competes again.
 func (k *Scheduler) accept(e *Entry, q int32) {
 	k.Tree.UseAll(q, e.Usage)
+	k.charged = append(k.charged, q)
 	for _, t := range e.Targets {
 		k.addVictim(t.Workload)
 	}

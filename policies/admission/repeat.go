@@ -26,7 +26,13 @@ type quotaCheck struct {
 
 type savedNomination struct {
 	conditions
-	entry Entry
+	entry   Entry
+	pending bool // it leaves flavors untried
+
+	// Backing arrays for the common case, which save cache misses in cycles of many heads.
+	oneSet   [1]SetAssignment
+	oneCheck [1]quotaCheck
+	oneItem  [1]quota.Item
 }
 
 // savedNominations holds a workload's last nomination with enough quota, and its last without.
@@ -38,6 +44,10 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 	if wl.saved != nil && !k.Pending(w) {
 		for range wl.saved {
 			if s := &wl.saved[k.likely]; k.stillHolds(w, s) {
+				wl.last.cycle = k.cycle
+				if s.pending {
+					k.saveLastAssignment(&s.entry)
+				}
 				return &s.entry
 			}
 			k.likely ^= 1
@@ -46,8 +56,10 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 	// Most workloads are admitted at once, so a first nomination is not saved.
 	k.depends.complete = wl.stable && wl.last.cycle != 0 && !k.Pending(w)
 	k.depends.generation = k.generation[wl.Queue]
-	if k.nominate(w, &e.Assignment); k.depends.complete {
-		k.save(wl, &e.Assignment)
+	e.Workload = w
+	k.nominate(w, &e.Assignment)
+	if k.saveLastAssignment(e); k.depends.complete {
+		k.save(wl, e)
 	}
 	return e
 }
@@ -56,13 +68,13 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 // entry's reasons and its topology assignment are up to date.
 func (k *Scheduler) stillHolds(w int32, s *savedNomination) bool {
 	q, a := k.Work[w].Queue, &s.entry.Assignment
-	if !s.complete || a.Mode != Fit && s.generation != k.generation[q] {
+	if !s.complete || s.generation != k.generation[q] {
 		return false
 	}
 	for i := range s.checks {
 		c := &s.checks[i]
 		lacking := max(0, c.amount-k.Tree.Available(q, c.fr))
-		if (lacking > 0) != (c.lacking > 0) || lacking > 0 && s.generation != k.generation[q] {
+		if (lacking > 0) != (c.lacking > 0) {
 			return false
 		}
 		if level, below := k.Tree.BorrowLevel(q, c.fr, c.amount); level != c.level || below != c.below {
@@ -90,7 +102,7 @@ func (a *Assignment) updateReason(c *quotaCheck) {
 	}
 }
 
-func (k *Scheduler) save(wl *Workload, a *Assignment) {
+func (k *Scheduler) save(wl *Workload, e *Entry) {
 	switch last := len(k.unused) - 1; {
 	case wl.saved != nil:
 	case last >= 0:
@@ -102,8 +114,12 @@ func (k *Scheduler) save(wl *Workload, a *Assignment) {
 	if k.depends.byQuota != Fit {
 		s = &wl.saved[1]
 	}
-	s.conditions, k.depends = k.depends, s.conditions
-	s.entry.copyFrom(a)
+	if s.checks == nil {
+		s.checks, s.entry.Usage, s.entry.Sets = s.oneCheck[:0], s.oneItem[:0], s.oneSet[:0]
+	}
+	s.conditions, s.checks = k.depends, append(s.checks[:0], k.depends.checks...)
+	s.pending, s.entry.Workload = wl.last.pending, e.Workload
+	s.entry.copyFrom(&e.Assignment)
 }
 
 // discard drops a workload's saved nominations. Their entries stay intact until the next cycle.

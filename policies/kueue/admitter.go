@@ -25,18 +25,19 @@ type admitter struct {
 	snapshot  snapshot
 	forest
 	liveJobs
-	classes  classes
-	sets     []admission.PodSet // scratch
-	ever     map[everKey]bool   // cached results of CanEver
-	arrived  []int32            // jobs queued since the last cycle
-	changes  []sim.Signal       // evictions and releases since the last cycle, in order
-	heads    []int32
-	entries  []*admission.Entry // of the last cycle
-	epoch    int64              // counts all changes except those of the heads' last tried flavors
-	usages   usages             // of LocalQueues
-	replacer *replacer          // nil: failed nodes are not replaced
-	block    admissionBlock
-	stale    staleReasons
+	classes   classes
+	sets      []admission.PodSet // scratch
+	ever      map[everKey]bool   // cached results of CanEver
+	arrived   []int32            // jobs queued since the last cycle
+	changes   []sim.Signal       // evictions and releases since the last cycle, in order
+	heads     []int32
+	entries   []*admission.Entry // of the last cycle
+	idleUntil int64              // before this time only a signal makes work; 0 if unknown
+	epoch     int64              // counts all changes except those of the heads' last tried flavors
+	usages    usages             // of LocalQueues
+	replacer  *replacer          // nil: failed nodes are not replaced
+	block     admissionBlock
+	stale     staleReasons
 }
 
 func (k *admitter) Reset(v sim.View) {
@@ -44,7 +45,7 @@ func (k *admitter) Reset(v sim.View) {
 	k.usages.reset(v)
 	k.resetTrees(v)
 	k.block.reset(v)
-	k.changes, k.arrived = k.changes[:0], k.arrived[:0]
+	k.changes, k.arrived, k.idleUntil = k.changes[:0], k.arrived[:0], 0
 	if k.replacer != nil {
 		k.replacer.reset(v)
 	}
@@ -71,7 +72,12 @@ func (k *admitter) Signals(batch []sim.Signal) {
 		switch s.Kind {
 		case sim.JobQueued:
 			k.arrived = append(k.arrived, s.Job)
-		case sim.JobEvicted, sim.JobWithdrawn, sim.QuotaFreed, sim.QuotaReclaimed, sim.JobReady:
+		case sim.JobEvicted, sim.JobWithdrawn, sim.QuotaFreed, sim.QuotaReclaimed:
+			k.changes = append(k.changes, s)
+		case sim.JobReady:
+			if k.epoch++; !k.block.on {
+				continue
+			}
 			k.changes = append(k.changes, s)
 		case sim.NodeUp:
 			k.epoch++
@@ -80,13 +86,19 @@ func (k *admitter) Signals(batch []sim.Signal) {
 			if k.replacer != nil {
 				k.replacer.lost = append(k.replacer.lost, s)
 			}
+		default:
+			continue
 		}
+		k.idleUntil = 0
 	}
 }
 
 // Cycle implements sim.Controller. It schedules the heads of the cohort trees that changed.
 func (k *admitter) Cycle(tx *sim.Tx) bool {
-	k.stale.idle = false
+	if tx.Now() < k.idleUntil {
+		return false
+	}
+	k.stale.idle, k.idleUntil = false, 0
 	k.handleSignals(tx.View)
 	if k.replacer != nil && k.replacer.cycle(tx, k.placer, &k.liveJobs) {
 		k.epoch++
@@ -98,6 +110,10 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 	}
 	if k.collectHeads(tx.View); len(k.heads) == 0 {
 		k.stale.idle = true
+		// Samples of usage and pending replacements follow the state without a signal.
+		if k.usages.rules.Interval <= 0 && (k.replacer == nil || len(k.replacer.pending) == 0) {
+			k.idleUntil = k.NextWake()
+		}
 		return false
 	}
 	if k.passThrough {
@@ -258,6 +274,9 @@ func (k *admitter) keepAtHead(q *clusterQueue, w int32, why sim.Reason) {
 }
 
 func (k *admitter) NextWake() int64 {
+	if k.idleUntil > 0 {
+		return k.idleUntil
+	}
 	at := int64(sim.Never)
 	for _, t := range k.timed {
 		at = min(at, t.flushAt, t.wakeAt)

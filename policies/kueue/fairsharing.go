@@ -127,6 +127,9 @@ func unitOf(resource int, n int64) float64 {
 
 // sampleUsage takes the samples that are due. A sample can change the head of a queue.
 func (k *admitter) sampleUsage(v sim.View) {
+	if k.usages.rules.Interval <= 0 {
+		return
+	}
 	for i := range k.usages.locals {
 		l := &k.usages.locals[i]
 		if q := &k.queues[l.queue]; q.slots > 1 && k.usages.catchUp(l, v.Now()) && q.waiting.head() != order.None {

@@ -41,7 +41,7 @@ func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged [
 		}
 	}
 	k.markAllDirty()
-	k.entries = nil
+	k.entries, k.idleUntil = nil, 0
 	k.Cycle(tx)
 	return k.entries, unchanged
 }

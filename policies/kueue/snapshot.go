@@ -46,6 +46,9 @@ type grantedSet struct {
 func (r *snapshot) begin(tx *sim.Tx, several bool) {
 	r.tx, r.several = tx, several
 	r.free.version++
+	if _, now, _ := tx.Changes(sim.Vacant, -1); now != r.seen {
+		r.empty.version, r.seen = r.empty.version+1, now
+	}
 }
 
 func (r *snapshot) Fits(w int32, a *admission.Assignment) int32 {
@@ -57,12 +60,7 @@ func (r *snapshot) Fits(w int32, a *admission.Assignment) int32 {
 
 // FitsEmpty searches the nodes that are up, ignoring their usage.
 func (r *snapshot) FitsEmpty(w int32, a *admission.Assignment) int32 {
-	if _, now, _ := r.tx.Changes(sim.Vacant, -1); now != r.seen {
-		r.empty.version++
-	}
-	failed := r.findShared(&r.empty, sim.Vacant, w, a)
-	_, r.seen, _ = r.tx.Changes(sim.Vacant, -1) // the search itself changes and restores nodes
-	return failed
+	return r.findShared(&r.empty, sim.Vacant, w, a)
 }
 
 // findShared is find, unless the cache has the result.
@@ -83,6 +81,7 @@ func (r *snapshot) findShared(c *fitCache, plane sim.Plane, w int32, a *admissio
 	}
 	fit := *at
 	fit.version, fit.failed = c.version, r.find(plane, w, a)
+	_, r.seen, _ = r.tx.Changes(sim.Vacant, -1) // the search itself changes and restores nodes
 	fit.first, _ = r.tx.SetsOf(wl.job)
 	fit.found, fit.granted = append(fit.found[:0], r.found[wl.queue]...), fit.granted[:0]
 	for i := range a.Sets {

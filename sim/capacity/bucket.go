@@ -13,6 +13,7 @@ const (
 // of domains with it, as bits in the order of their names. Domains without room are in
 // none.
 type bucket struct {
+	asked  bool     // the level was searched; until then it has no sets
 	words  int32    // of one set; 0: the level is scanned
 	slotOf []int32  // by count: 1 + the set, 0 if the count does not occur
 	used   []uint64 // bit set of the counts that occur
@@ -23,12 +24,13 @@ type bucket struct {
 }
 
 func (b *bucket) init(domains int32) {
-	if domains > fewDomains {
+	if b.asked = true; domains > fewDomains {
 		b.words = (domains + 63) / 64
 	}
 }
 
 func (b *bucket) reset() {
+	b.asked, b.words = false, 0
 	clear(b.slotOf)
 	clear(b.used)
 	clear(b.sets)
@@ -45,7 +47,7 @@ func (b *bucket) insert(rank, count int32) {
 		return
 	}
 	if count >= mostBuckets {
-		*b = bucket{}
+		*b = bucket{asked: true}
 		return
 	}
 	if int(count) >= len(b.slotOf) {

@@ -132,11 +132,22 @@ func (x *Index) sync(s Shape) *shape {
 	case sh.seen < x.base || end-sh.seen > len(x.free):
 		x.rebuild(sh)
 	default:
-		for _, node := range x.log[sh.seen-x.base:] {
-			x.update(sh, node)
-		}
+		x.update(sh, x.log[sh.seen-x.base:])
 	}
 	sh.seen = end
+	return sh
+}
+
+// ordered is sync for a search of one level.
+func (x *Index) ordered(s Shape, level int32) *shape {
+	sh := x.sync(s)
+	if b := &sh.levels[level]; !b.asked {
+		first, last := x.cluster.DomainsAt(level)
+		b.init(last - first)
+		for d := first; d < last; d++ {
+			b.insert(x.rank[d], sh.of[d])
+		}
+	}
 	return sh
 }
 
@@ -151,14 +162,10 @@ func (x *Index) rebuild(sh *shape) {
 		sh.total += int64(n)
 	}
 	for level := x.cluster.HostLevel(); level >= 0; level-- {
-		b := &sh.levels[level]
-		b.reset()
+		sh.levels[level].reset()
 		first, last := x.cluster.DomainsAt(level)
-		for d := first; d < last; d++ {
-			b.insert(x.rank[d], sh.of[d])
-			if level > 0 {
-				sh.of[x.parent[d]] += sh.of[d]
-			}
+		for d := first; d < last && level > 0; d++ {
+			sh.of[x.parent[d]] += sh.of[d]
 		}
 	}
 }
@@ -173,27 +180,43 @@ func (x *Index) provide(sh *shape) {
 	default:
 		sh.of = make([]int32, len(x.parent))
 		sh.levels = make([]bucket, len(x.cluster.Levels))
-		for l := range sh.levels {
-			first, last := x.cluster.DomainsAt(int32(l))
-			sh.levels[l].init(last - first)
-		}
 	}
 }
 
-// update recounts one node and propagates the difference.
-func (x *Index) update(sh *shape, node int32) {
-	d := x.cluster.HostDomain(node)
-	delta := x.fit(sh, node) - sh.of[d]
-	if delta == 0 {
-		return
+// update recounts nodes. The nodes of a gang mostly share a parent, which then changes once.
+func (x *Index) update(sh *shape, nodes []int32) {
+	host, leaves := x.cluster.HostDomain(0), &sh.levels[len(sh.levels)-1]
+	parent, sum := int32(-1), int32(0)
+	for i, node := range nodes {
+		if i > 0 && nodes[i-1] == node {
+			continue
+		}
+		d := host + node
+		delta := x.fit(sh, node) - sh.of[d]
+		if delta == 0 {
+			continue
+		}
+		if x.add(sh, leaves, d, delta); x.parent[d] != parent {
+			x.propagate(sh, parent, sum)
+			parent, sum = x.parent[d], 0
+		}
+		sum += delta
 	}
+	x.propagate(sh, parent, sum)
+}
+
+// propagate adds to the counts from the parent of some hosts upwards.
+func (x *Index) propagate(sh *shape, d, delta int32) {
 	sh.total += int64(delta)
-	for level := len(sh.levels) - 1; d >= 0; level-- {
-		b, was := &sh.levels[level], sh.of[d]
-		sh.of[d] = was + delta
-		b.remove(x.rank[d], was)
-		b.insert(x.rank[d], was+delta)
-		d = x.parent[d]
+	for level := len(sh.levels) - 2; d >= 0; level, d = level-1, x.parent[d] {
+		x.add(sh, &sh.levels[level], d, delta)
+	}
+}
+
+func (x *Index) add(sh *shape, b *bucket, d, delta int32) {
+	if sh.of[d] += delta; b.words > 0 {
+		b.remove(x.rank[d], sh.of[d]-delta)
+		b.insert(x.rank[d], sh.of[d])
 	}
 }
 

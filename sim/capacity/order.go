@@ -5,7 +5,7 @@ import "math/bits"
 // Smallest returns the domain of a level with the least room for the shape that still
 // holds need pods, the first by name among equals, or -1.
 func (x *Index) Smallest(s Shape, level, need int32) int32 {
-	sh := x.sync(s)
+	sh := x.ordered(s, level)
 	b := &sh.levels[level]
 	if b.words == 0 {
 		d, _ := x.scan(sh, level, 1, need-1, int32(len(x.rank)))
@@ -41,14 +41,14 @@ type Cursor struct {
 
 // Ascend walks from the least room to the most.
 func (x *Index) Ascend(s Shape, level int32) Cursor {
-	c := Cursor{x: x, sh: x.sync(s), level: level, up: true, rank: int32(len(x.rank))}
+	c := Cursor{x: x, sh: x.ordered(s, level), level: level, up: true, rank: int32(len(x.rank))}
 	c.enter(c.sh.levels[level].atLeast(1))
 	return c
 }
 
 // Descend walks from the most room to the least.
 func (x *Index) Descend(s Shape, level int32) Cursor {
-	c := Cursor{x: x, sh: x.sync(s), level: level, rank: -1}
+	c := Cursor{x: x, sh: x.ordered(s, level), level: level, rank: -1}
 	c.enter(c.sh.levels[level].atMost(mostBuckets))
 	if c.sh.levels[level].words == 0 {
 		c.count = 1<<31 - 1

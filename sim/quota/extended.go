@@ -69,7 +69,7 @@ func (t *Tree) extendShare(s *Share, node int32, items []Item, sign int64) {
 		var borrowed int64
 		for f := range int32(t.Flavors()) {
 			fr := t.Of(f, r)
-			over := t.usage[t.at(node, fr)] - t.subtree[t.at(node, fr)]
+			over := t.cells[t.at(node, fr)].usage - t.cells[t.at(node, fr)].subtree
 			for _, it := range items {
 				if it.FR == fr {
 					over += sign * it.Amount

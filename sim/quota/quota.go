@@ -3,7 +3,7 @@ package quota
 // Used returns what a queue's admitted jobs are charged, over all flavors.
 func (t *Tree) Used(q int32) (sum Amounts) {
 	for fr := range int32(t.firstExtended) {
-		sum[fr%Resources] += t.usage[t.at(q, FR(fr))]
+		sum[fr%Resources] += t.cells[t.at(q, FR(fr))].usage
 	}
 	return sum
 }

@@ -27,9 +27,9 @@ func (t *Tree) shareWith(node int32, items []Item, sign int64) Share {
 	}
 	var borrowed Amounts
 	at := t.at(node, 0)
-	usage, subtree := t.usage[at:][:t.firstExtended], t.subtree[at:][:t.firstExtended]
-	for fr := range usage {
-		over := usage[fr] - subtree[fr]
+	cells := t.cells[at:][:t.firstExtended]
+	for fr := range cells {
+		over := cells[fr].usage - cells[fr].subtree
 		for i := range items {
 			if int(items[i].FR) == fr {
 				over += sign * items[i].Amount

@@ -11,7 +11,7 @@ const None = -1
 
 // Tree holds quota and usage of every ClusterQueue and cohort. Its nodes are dense
 // indexes: the queues first, in the order of their spec, then the cohorts. Per node and
-// flavor-resource there is one number in each of the arrays, at node x frs + fr.
+// flavor-resource there is one element in each of the arrays, at node x frs + fr.
 //
 // A node's local quota is what its lending limit keeps from its parent. Usage beyond it
 // counts at the parent too: usage(parent) = sum of max(0, usage(child) - local(child)).
@@ -29,9 +29,9 @@ type Tree struct {
 	childCohorts   [][]int32 // child cohorts of a node, by name
 	leaves         [][]int32 // child queues of a node, by name
 
-	nominal, subtree, local, limit, potential []int64
-	lendable                                  []int64 // per node and resource, of its parent
-	usage                                     []int64
+	cells              []cell
+	nominal, potential []int64
+	lendable           []int64 // per node and resource, of its parent
 
 	log  []change
 	open int
@@ -39,6 +39,9 @@ type Tree struct {
 	touched   []int32 // nodes that changed since EachTouched, each once
 	isTouched []bool
 }
+
+// cell holds the numbers that every quota check reads together.
+type cell struct{ usage, subtree, local, limit int64 }
 
 // change is an entry of the undo log: what a usage was before.
 type change struct {
@@ -140,18 +143,17 @@ func weightOf(w Limit) int64 {
 
 func (t *Tree) allocate() {
 	n := len(t.parent) * int(t.frs)
-	t.nominal, t.subtree, t.local, t.limit = make([]int64, n), make([]int64, n), make([]int64, n), make([]int64, n)
-	t.potential, t.usage = make([]int64, n), make([]int64, n)
+	t.cells, t.nominal, t.potential = make([]cell, n), make([]int64, n), make([]int64, n)
 	t.lendable = make([]int64, len(t.parent)*t.resources())
 	t.isTouched = make([]bool, len(t.parent))
-	for i := range t.limit {
-		t.limit[i] = unlimited
+	for i := range t.cells {
+		t.cells[i].limit = unlimited
 	}
 }
 
 // fill computes, from the leaves up and from the roots down, what depends on quota alone.
 func (t *Tree) fill() {
-	lending := make([]int64, len(t.limit))
+	lending := make([]int64, len(t.cells))
 	for i := range lending {
 		lending[i] = unlimited
 	}
@@ -177,7 +179,7 @@ func (t *Tree) own(node int32, groups []Group, lending []int64) {
 		i := t.at(node, fr)
 		t.nominal[i] = q.Nominal
 		if q.Borrowing.Set {
-			t.limit[i] = q.Borrowing.N
+			t.cells[i].limit = q.Borrowing.N
 		}
 		if q.Lending.Set {
 			lending[i] = q.Lending.N
@@ -203,12 +205,14 @@ func (t *Tree) gather(node int32, lending []int64) {
 		t.height[node] = 1
 	}
 	at := t.at(node, 0)
-	copy(t.subtree[at:at+t.frs], t.nominal[at:at+t.frs])
+	for i := at; i < at+t.frs; i++ {
+		t.cells[i].subtree = t.nominal[i]
+	}
 	collect := func(child int32) {
 		t.gather(child, lending)
 		from := t.at(child, 0)
 		for fr := range t.frs {
-			t.subtree[at+fr] += t.subtree[from+fr] - t.local[from+fr]
+			t.cells[at+fr].subtree += t.cells[from+fr].subtree - t.cells[from+fr].local
 		}
 	}
 	for _, child := range t.childCohorts[node] {
@@ -220,7 +224,7 @@ func (t *Tree) gather(node int32, lending []int64) {
 	}
 	for i := at; i < at+t.frs; i++ {
 		if lending[i] != unlimited {
-			t.local[i] = max(0, t.subtree[i]-lending[i])
+			t.cells[i].local = max(0, t.cells[i].subtree-lending[i])
 		}
 	}
 }
@@ -231,13 +235,13 @@ func (t *Tree) spread(node int32) {
 	for fr := range t.frs {
 		i := at + fr
 		if parent == None {
-			t.potential[i] = t.subtree[i]
+			t.potential[i] = t.cells[i].subtree
 			continue
 		}
 		above := t.potential[t.at(parent, FR(fr))]
-		t.potential[i] = t.local[i] + above
-		if t.limit[i] != unlimited {
-			t.potential[i] = min(t.potential[i], t.subtree[i]+t.limit[i])
+		t.potential[i] = t.cells[i].local + above
+		if t.cells[i].limit != unlimited {
+			t.potential[i] = min(t.potential[i], t.cells[i].subtree+t.cells[i].limit)
 		}
 		t.lendable[int(node)*t.resources()+t.Resource(FR(fr))] += above
 	}
@@ -296,8 +300,8 @@ func (t *Tree) Weight(node int32) int64 { return t.weight[node] }
 func (t *Tree) Additive(node int32) bool {
 	for _, q := range t.leaves[node] {
 		at := t.at(q, 0)
-		for _, local := range t.local[at : at+t.frs] {
-			if local > 0 {
+		for _, c := range t.cells[at : at+t.frs] {
+			if c.local > 0 {
 				return false
 			}
 		}

@@ -190,11 +190,11 @@ func TestTreeAgainstNaive(t *testing.T) {
 		queues, cohorts, nodes := forest(r)
 		tree := NewTree(queues, cohorts)
 		for range 12 {
-			before := slices.Clone(tree.usage)
+			before := slices.Clone(tree.cells)
 			m := tree.Mark()
 			churn(r, tree, nil)
 			tree.Undo(m)
-			if !slices.Equal(before, tree.usage) || len(tree.log) != 0 {
+			if !slices.Equal(before, tree.cells) || len(tree.log) != 0 {
 				t.Fatal("undo left something behind")
 			}
 			churn(r, tree, nodes)

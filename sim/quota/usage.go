@@ -6,8 +6,8 @@ func (t *Tree) Use(node int32, fr FR, v int64) {
 	t.touch(node)
 	for {
 		i := t.at(node, fr)
-		room := max(0, t.local[i]-t.usage[i])
-		t.set(i, t.usage[i]+v)
+		room := max(0, t.cells[i].local-t.cells[i].usage)
+		t.set(i, t.cells[i].usage+v)
 		if v <= room || t.parent[node] == None {
 			return
 		}
@@ -21,8 +21,8 @@ func (t *Tree) Free(node int32, fr FR, v int64) {
 	t.touch(node)
 	for {
 		i := t.at(node, fr)
-		above := t.usage[i] - t.local[i]
-		t.set(i, t.usage[i]-v)
+		above := t.cells[i].usage - t.cells[i].local
+		t.set(i, t.cells[i].usage-v)
 		if above <= 0 || t.parent[node] == None {
 			return
 		}
@@ -64,9 +64,9 @@ func (t *Tree) EachTouched(f func(node int32)) {
 
 func (t *Tree) set(i int32, v int64) {
 	if t.open > 0 {
-		t.log = append(t.log, change{i, t.usage[i]})
+		t.log = append(t.log, change{i, t.cells[i].usage})
 	}
-	t.usage[i] = v
+	t.cells[i].usage = v
 }
 
 // Mark is a state that Undo returns to.
@@ -88,21 +88,21 @@ func (t *Tree) Undo(m Mark) {
 // Rewind restores every usage as it was at the mark, and the simulation goes on.
 func (t *Tree) Rewind(m Mark) {
 	for i := len(t.log) - 1; i >= int(m); i-- {
-		t.usage[t.log[i].at] = t.log[i].old
+		t.cells[t.log[i].at].usage = t.log[i].old
 	}
 	t.log = t.log[:m]
 }
 
 // Usage returns what counts against a node's subtree quota.
-func (t *Tree) Usage(node int32, fr FR) int64 { return t.usage[t.at(node, fr)] }
+func (t *Tree) Usage(node int32, fr FR) int64 { return t.cells[t.at(node, fr)].usage }
 
 // Nominal returns a node's own quota, Subtree what it has with its children's.
 func (t *Tree) Nominal(node int32, fr FR) int64 { return t.nominal[t.at(node, fr)] }
-func (t *Tree) Subtree(node int32, fr FR) int64 { return t.subtree[t.at(node, fr)] }
+func (t *Tree) Subtree(node int32, fr FR) int64 { return t.cells[t.at(node, fr)].subtree }
 
 // BorrowingLimit returns a node's own limit.
 func (t *Tree) BorrowingLimit(node int32, fr FR) Limit {
-	if l := t.limit[t.at(node, fr)]; l != unlimited {
+	if l := t.cells[t.at(node, fr)].limit; l != unlimited {
 		return Max(l)
 	}
 	return Limit{}
@@ -116,29 +116,29 @@ func (t *Tree) Potential(node int32, fr FR) int64 { return t.potential[t.at(node
 func (t *Tree) Available(node int32, fr FR) int64 { return max(0, t.available(node, fr)) }
 
 func (t *Tree) available(node int32, fr FR) int64 {
-	i := t.at(node, fr)
-	if t.parent[node] == None {
-		return t.subtree[i] - t.usage[i]
+	sum, most := int64(0), int64(unlimited)
+	for ; ; node = t.parent[node] {
+		c := &t.cells[t.at(node, fr)]
+		if t.parent[node] == None {
+			return min(most, sum+c.subtree-c.usage)
+		}
+		if c.limit != unlimited {
+			most = min(most, sum+c.subtree+c.limit-c.usage)
+		}
+		sum += max(0, c.local-c.usage)
 	}
-	above := t.available(t.parent[node], fr)
-	if t.limit[i] != unlimited {
-		stored := t.subtree[i] - t.local[i]
-		used := max(0, t.usage[i]-t.local[i])
-		above = min(above, stored-used+t.limit[i])
-	}
-	return max(0, t.local[i]-t.usage[i]) + above
 }
 
 // LocalAvailable returns what is left of a node's local quota.
 func (t *Tree) LocalAvailable(node int32, fr FR) int64 {
 	i := t.at(node, fr)
-	return max(0, t.local[i]-t.usage[i])
+	return max(0, t.cells[i].local-t.cells[i].usage)
 }
 
 // BorrowsWith reports whether a node with v more would use more than its subtree quota.
 func (t *Tree) BorrowsWith(node int32, fr FR, v int64) bool {
 	i := t.at(node, fr)
-	return t.usage[i]+v > t.subtree[i]
+	return t.cells[i].usage+v > t.cells[i].subtree
 }
 
 // Exceeds reports whether a node uses more than its subtree quota of any of some
