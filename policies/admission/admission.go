@@ -205,7 +205,7 @@ func (k *Scheduler) preallocate() {
 
 // Put copies a pending workload to Work[w], which must hold no quota, or appends it if w is
 // len(Work). Cycle reuses the nominations of such a workload, so the caller must call Forget after
-// changing it or the Rules.
+// changing it or the Rules. Workloads may share their Sets, which are only read.
 func (k *Scheduler) Put(w int32, from *Workload) {
 	if int(w) == len(k.Work) {
 		k.Work, k.isVictim = append(k.Work, Workload{}), append(k.isVictim, false)
@@ -214,7 +214,7 @@ func (k *Scheduler) Put(w int32, from *Workload) {
 	wl := &k.Work[w]
 	k.Forget(w)
 	wl.Queue, wl.Priority, wl.Time, wl.Rank = from.Queue, from.Priority, from.Time, from.Rank
-	wl.Sets, wl.stable, wl.last.cycle = append(wl.Sets[:0], from.Sets...), true, 0
+	wl.Sets, wl.stable, wl.last.cycle = from.Sets, true, 0
 }
 
 // listAll starts to keep the admitted workloads in victim order.

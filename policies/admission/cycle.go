@@ -1,6 +1,8 @@
 package admission
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -91,6 +93,9 @@ func (k *Scheduler) saveLastAssignment(e *Entry) {
 	m := &wl.last
 	m.valid, m.generation = true, k.generation[wl.Queue]
 	m.tried, m.extendedRows, m.cycle = m.tried[:0], 0, k.cycle
+	if m.pending = e.leavesFlavors(); !m.pending && wl.stable {
+		return
+	}
 	for i := range e.Sets {
 		m.tried = append(m.tried, e.Sets[i].Tried)
 	}
@@ -99,12 +104,17 @@ func (k *Scheduler) saveLastAssignment(e *Entry) {
 			m.appendExtended(&e.Sets[i].extended)
 		}
 	}
-	m.pending = false
-	for i := range m.tried {
-		for _, index := range &m.tried[i] {
-			m.pending = m.pending || index >= 0
+}
+
+// leavesFlavors reports whether some resource has untried flavors.
+func (a *Assignment) leavesFlavors() bool {
+	for i := range a.Sets {
+		s, x := &a.Sets[i], &a.Sets[i].extended
+		if slices.Max(s.Tried[:]) >= 0 || x.n > 0 && slices.Max(x.tried[:x.n]) >= 0 {
+			return true
 		}
 	}
+	return false
 }
 
 // process decides an entry, given the usage of the earlier ones.

@@ -56,7 +56,7 @@ func (k *admitter) track(v sim.View, j int32) int32 {
 	if !k.passThrough {
 		k.work[w].class, k.work[w].outsideTAS = k.classes.of(v, j), outsideTAS(v, j)
 		k.scheduler.Put(w, &admission.Workload{Queue: v.Queue(j), Priority: v.Template(j).Priority,
-			Rank: v.Serial(j), Sets: k.podSets(v, j)})
+			Rank: v.Serial(j), Sets: k.classes.share(k.work[w].class, k.podSets(v, j))})
 	}
 	return w
 }
@@ -82,7 +82,7 @@ func (k *admitter) enqueue(v sim.View, j int32) {
 		key.Priority = v.Template(j).PriorityOfPods()
 	} else {
 		k.scheduler.Work[w].Time, k.work[w].demand = key.Time, demandOf(v, j)
-		recount(v, j, k.scheduler.Work[w].Sets)
+		recount(v, j, &k.scheduler.Work[w])
 		k.scheduler.Forget(w)
 	}
 	if k.queueOrder != nil {

@@ -66,13 +66,14 @@ func grant(tx *sim.Tx, a *admission.Assignment, j int32) {
 }
 
 // recount updates the pod counts of a requeued job, which shrink as pods complete.
-func recount(v sim.View, j int32, sets []admission.PodSet) {
+func recount(v sim.View, j int32, wl *admission.Workload) {
 	if v.Template(j).Completions == 0 {
 		return
 	}
+	wl.Sets = slices.Clone(wl.Sets) // its class shares them
 	first, last := v.SetsOf(j)
 	for s := first; s < last; s++ {
-		set := &sets[s-first]
+		set := &wl.Sets[s-first]
 		set.Count = v.Count(s)
 		set.Min = min(set.Min, set.Count)
 	}
@@ -82,6 +83,7 @@ func recount(v sim.View, j int32, sets []admission.PodSet) {
 type classes struct {
 	byJob []int32 // 1 + the class, which a job keeps when its pod counts shrink
 	byKey map[jobKey]int32
+	sets  [][]admission.PodSet // per class, of its latest job
 }
 
 func (c *classes) of(v sim.View, j int32) int32 {
@@ -89,10 +91,18 @@ func (c *classes) of(v sim.View, j int32) int32 {
 		key := keyOf(v, j)
 		if c.byJob[j] = c.byKey[key]; c.byJob[j] == 0 {
 			c.byJob[j] = int32(len(c.byKey)) + 1
-			c.byKey[key] = c.byJob[j]
+			c.byKey[key], c.sets = c.byJob[j], append(c.sets, nil)
 		}
 	}
 	return c.byJob[j] - 1
+}
+
+// share returns a read-only copy of a job's PodSets, which equal jobs of its class get too.
+func (c *classes) share(class int32, sets []admission.PodSet) []admission.PodSet {
+	if !slices.Equal(c.sets[class], sets) {
+		c.sets[class] = slices.Clone(sets)
+	}
+	return c.sets[class]
 }
 
 // minPods returns the smallest pod count that a PodSet accepts.
