@@ -163,6 +163,10 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 		s.eachWithRoom(set, visit) // the sample would go around the whole cluster
 		left = 0
 	}
+	if left > 0 && terms == nil && len(s.unsettled) == 0 {
+		s.idle, s.later = s.sampleIdle(room, first, last, enough), later
+		return len(s.idle) > 0
+	}
 	for ; left > 0 && len(idle)+len(later) < enough; left-- {
 		if room[n] > 0 || s.isUnsettled[n] {
 			visit(n)
@@ -175,6 +179,25 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 		s.cursor = n - first
 	}
 	return len(idle)+len(later) > 0
+}
+
+// sampleIdle is the sample where only room decides. It has no branch on the room of a node, which a
+// processor cannot predict.
+func (s *scheduler) sampleIdle(room []int32, first, last int32, enough int) []candidate {
+	list, found := slices.Grow(s.idle[:0], enough)[:enough], 0
+	start := first + s.cursor%(last-first)
+	for _, span := range [...][2]int32{{start, last}, {first, start}} {
+		for i, pods := range room[span[0]:span[1]] {
+			n := span[0] + int32(i)
+			if found == len(list) {
+				s.cursor = n - first
+				return list
+			}
+			list[found].node = n
+			found += int(uint32(-pods) >> 31) // 1 if pods > 0
+		}
+	}
+	return list[:found]
 }
 
 // eachWithRoom visits the nodes on which a pod fits now, and those on which it may fit later.
