@@ -29,10 +29,10 @@ type config struct {
 	period     int64 // ns; negative: by the timing
 	queueSpecs map[string]queueSpec
 
-	jobOrder                 []string   // plugins
-	preemptable, reclaimable [][]string // plugins that vote on victims, by tier
-	enqueueVoters            []string   // of the first tier that has any
-	starvingVoters           []string   // likewise
+	jobOrder                 []string // plugins
+	preemptable, reclaimable []voterTier
+	enqueueVoters            []string // of the first tier that has any
+	starvingVoters           []string // likewise
 
 	gang, gangReady, gangPipelined bool
 	overcommitFactor               float64
@@ -131,9 +131,9 @@ func (c *config) addVoters(tier []*clauses.Clause) {
 	}
 	c.jobOrder = append(c.jobOrder, enabled("enableJobOrder", "priority", "gang", "drf")...)
 	c.preemptable = append(c.preemptable,
-		enabled("enablePreemptable", "priority", "gang", "conformance", "drf"))
+		newVoterTier(enabled("enablePreemptable", "priority", "gang", "conformance", "drf")))
 	c.reclaimable = append(c.reclaimable,
-		enabled("enableReclaimable", "gang", "conformance", "proportion", "capacity"))
+		newVoterTier(enabled("enableReclaimable", "gang", "conformance", "proportion", "capacity")))
 	if v := enabled("enableJobEnqueued", "overcommit", "proportion",
 		"capacity"); c.enqueueVoters == nil {
 		c.enqueueVoters = v

@@ -27,6 +27,7 @@ type scheduler struct {
 	pending     int               // jobs in the phase Pending
 	inqueue     topology.Resources
 	ceilingsFor topology.Resources // the cluster total behind the queues' ceilings
+	totals      int64              // counts changes of the cluster total
 	terms       *batch.Terms
 	nodeCache
 	waitingJobs

@@ -7,4 +7,7 @@
 // Volcano rebuilds its state every period. Here signals mark the jobs to read again, and a session
 // runs only if something changed while a job waits. Shares and scores are float64, as upstream;
 // products are converted explicitly to prevent fused multiply-add.
+//
+// Enqueue and allocate treat equal jobs together, so a backlog costs them one test per kind of job.
+// Preempt and reclaim visit every starving job, but ask the plugins only where a victim is possible.
 package volcano

@@ -37,18 +37,20 @@ type attempt struct {
 
 // attemptOf returns the key under which equal jobs share a failure, if the job has one.
 func (s *scheduler) attemptOf(j *job) (attempt, bool) {
-	nominated := slices.ContainsFunc(j.todo,
-		func(pod int32) bool { return s.v.NominatedNode(pod) >= 0 })
+	nominated := func(pod int32) bool { return s.v.NominatedNode(pod) >= 0 }
+	if len(j.roles) > 1 || j.allocated[topology.Pods] > 0 || slices.ContainsFunc(j.todo, nominated) ||
+		s.v.Template(j.id).NoPreempt || s.terms.Filter(j.firstSet) != nil {
+		return attempt{}, false
+	}
 	return attempt{j.queue, s.v.Shape(j.firstSet), s.v.PinnedNode(j.firstSet), j.priority, j.MinMember,
-			j.count[pending], len(s.journal)},
-		len(j.roles) == 1 && j.allocated[topology.Pods] == 0 && !nominated &&
-			!s.v.Template(j.id).NoPreempt && s.terms.Filter(j.firstSet) == nil
+		j.count[pending], len(s.journal)}, true
 }
 
 func anyRole(*role) bool { return true }
 
 // preempt lets starving jobs evict other jobs of their queue, and then their own pods.
 func (s *scheduler) preempt() {
+	s.forgetGainers(0)
 	clear(s.buffers.failed)
 	s.fillHeaps(s.waiting, func(j *job) bool { return j.highestTier < 0 && s.isStarving(j) })
 	for s.queueHeap.Len() > 0 {
@@ -129,6 +131,7 @@ func (s *scheduler) evictForJob(j *job, from scope) (placed bool) {
 		}
 		return false
 	}
+	s.forgetGainers(start)
 	return placed
 }
 
@@ -140,16 +143,21 @@ func (s *scheduler) evictForPod(pod int32, from scope) bool {
 		return false
 	}
 	share := s.dominantShare(j.allocated.Plus(*s.request(pod)))
-	own := voteBounds{anyElastic: j.pods > j.MinMember, lowestPriority: j.priority,
-		mostLeft: s.dominantShare(j.allocated)}
-	if from == sameJob && !own.allow(s.preemptable, j, share) && s.roomAtMost(set, s.root) == 0 {
+	bounds := &voteBounds{anyElastic: j.pods > j.MinMember, lowestPriority: j.priority, mostLeft: s.shareOf(j)}
+	if from != sameJob {
+		bounds = s.clusterBounds()
+	}
+	voters := s.voters(from)
+	anyVictims := bounds.allow(voters, j, share)
+	if !anyVictims && s.roomAtMost(set, s.root) == 0 {
 		return false
 	}
 	nodes, suits := s.buffers.nodes[:0], batch.Room(s.v, sim.Empty, set)
 	room, terms := batch.Room(s.v, sim.Physical, set), s.terms.Filter(set)
 	for n, last := batch.Span(s.v, set, 0, int32(len(s.nodes))); n < last; n++ {
-		if suits[n] == 0 || s.v.Unschedulable(n) || !terms.Allows(n) ||
-			room[n] == 0 && !s.isUnsettled[n] && !s.boundsOf(n).allow(s.voters(from), j, share) {
+		promising := room[n] > 0 || s.isUnsettled[n] ||
+			anyVictims && (from == sameJob || s.nodes[n].bounds.allow(voters, j, share))
+		if !promising || suits[n] == 0 || s.v.Unschedulable(n) || !terms.Allows(n) {
 			continue
 		}
 		if _, enough := s.victimsOn(pod, n, from); enough {
@@ -210,7 +218,7 @@ func (s *scheduler) victimsOn(pod, node int32, from scope) (victims []int32, eno
 	return victims, s.request(pod).FitsIn(&idle)
 }
 
-func (s *scheduler) voters(from scope) [][]string {
+func (s *scheduler) voters(from scope) []voterTier {
 	if from == otherQueues {
 		return s.reclaimable
 	}

@@ -65,6 +65,8 @@ type job struct {
 	pods            int32
 	count           counts
 	allocated       topology.Resources
+	share           float64 // see shareOf
+	shareIn         int64   // the value of scheduler.totals for which share holds, or 0
 
 	highestTier int32 // -1 without a network topology
 	domain      int32 // the HyperNode that has its pods, or -1
@@ -181,7 +183,7 @@ func (s *scheduler) syncPods(j *job, queued bool) {
 			s.setStatus(pod, absent, -1)
 		default:
 			s.setStatus(pod, running, s.v.NodeOf(pod))
-			s.nodes[s.v.NodeOf(pod)].bounds.known = false
+			s.forgetBounds(s.v.NodeOf(pod))
 		}
 	}
 }
@@ -221,7 +223,7 @@ func (s *scheduler) setStatus(pod int32, to status, node int32) {
 	if t.status.bound() != to.bound() || t.node != node {
 		if t.status.bound() {
 			s.nodes[t.node].pods = batch.Remove(s.nodes[t.node].pods, pod)
-			s.nodes[t.node].bounds.known = false
+			s.forgetBounds(t.node)
 		}
 		if to.bound() {
 			s.nodes[node].pods = append(s.nodes[node].pods, pod)
@@ -243,6 +245,7 @@ func (s *scheduler) countPod(pod, sign int32) {
 	j.queue.request = j.queue.request.Plus(r)
 	if t.status.allocated() {
 		s.terms.Count(s.v.SetOf(pod), t.node, sign)
+		j.shareIn = 0
 		j.allocated, j.queue.allocated = j.allocated.Plus(r), j.queue.allocated.Plus(r)
 	}
 	if t.status == pipelined {

@@ -23,6 +23,7 @@ type node struct {
 // nodeCache follows the engine's nodes, and sums them by HyperNode.
 type nodeCache struct {
 	nodes       []node
+	allBounds   voteBounds
 	position    int     // in the engine's log of changed nodes
 	unsettled   []int32 // nodes whose future idle resources may differ from their idle ones
 	isUnsettled []bool
@@ -72,6 +73,7 @@ func (s *scheduler) readChanges() {
 			n.used = used
 		}
 		if n.up == s.v.Down(id) {
+			s.totals++
 			more := s.v.Cluster().Nodes[id].Allocatable
 			if n.up = !n.up; !n.up {
 				more = more.Times(-1)

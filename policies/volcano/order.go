@@ -92,8 +92,8 @@ func (s *scheduler) compareByPlugins(a, b *job) (c int) {
 			c = cmp.Compare(b.priority, a.priority)
 		case plugin == "gang":
 			c = falseFirst(a.reaches((*role).ready, false), b.reaches((*role).ready, false))
-		case a.allocated != b.allocated:
-			c = cmp.Compare(s.dominantShare(a.allocated), s.dominantShare(b.allocated))
+		default:
+			c = cmp.Compare(s.shareOf(a), s.shareOf(b))
 		}
 	}
 	return c

@@ -73,6 +73,14 @@ func (s *scheduler) dominantShare(r topology.Resources) float64 {
 	return largestShare(r, toAmounts(s.hyperNodes[s.root].allocatable))
 }
 
+// shareOf returns a job's dominant share.
+func (s *scheduler) shareOf(j *job) float64 {
+	if j.shareIn != s.totals {
+		j.share, j.shareIn = s.dominantShare(j.allocated), s.totals
+	}
+	return j.share
+}
+
 func (q *queue) share() float64 {
 	if q.bestEffort {
 		return 1
@@ -114,7 +122,7 @@ func (s *scheduler) shareCluster() {
 	if total != s.ceilingsFor {
 		s.setCeilings(total)
 		for n := range s.nodes {
-			s.nodes[n].bounds.known = false
+			s.forgetBounds(int32(n))
 		}
 	}
 	for _, q := range s.queues {

@@ -10,13 +10,24 @@ import (
 // shareDelta is the difference below which drf takes two shares as equal.
 const shareDelta = 1e-6
 
+// voterTier holds the plugins of a tier that vote on victims.
+type voterTier struct {
+	plugins             []string
+	priority, gang, drf bool // whether these are among them
+}
+
+func newVoterTier(plugins []string) voterTier {
+	has := func(name string) bool { return slices.Contains(plugins, name) }
+	return voterTier{plugins, has("priority"), has("gang"), has("drf")}
+}
+
 // poll returns the victims of the first tier that has any. A tier's votes intersect; an empty vote
 // ends the tier, but an empty intersection is replaced by the next vote. So a later tier can break
 // a gang that an earlier one protects.
-func (s *scheduler) poll(tiers [][]string, preemptor int32, candidates []int32) []int32 {
+func (s *scheduler) poll(tiers []voterTier, preemptor int32, candidates []int32) []int32 {
 	victims := s.buffers.victims[:0]
 	for i := 0; i < len(tiers) && len(victims) == 0; i++ {
-		for _, plugin := range tiers[i] {
+		for _, plugin := range tiers[i].plugins {
 			vote := s.vote(plugin, preemptor, candidates)
 			if len(vote) == 0 {
 				victims = victims[:0]
@@ -96,7 +107,7 @@ func (q *queue) canSpare(allocated topology.Resources, victim, preemptor *topolo
 }
 
 // voteBounds summarises a node's pods, so that most nodes need no poll. It is valid until they or
-// the cluster's total change.
+// the cluster's total change, or one of their jobs gains a pod.
 type voteBounds struct {
 	known, anyElastic bool
 	lowestPriority    int32
@@ -111,22 +122,64 @@ func (s *scheduler) boundsOf(node int32) *voteBounds {
 			owner := s.jobOf(pod)
 			b.anyElastic = b.anyElastic || owner.pods > owner.MinMember
 			b.lowestPriority = min(b.lowestPriority, owner.priority)
-			b.mostLeft = max(b.mostLeft, s.dominantShare(s.v.Request(owner.id).Minus(*s.request(pod))))
+			b.mostLeft = max(b.mostLeft, s.dominantShare(owner.placed().Minus(*s.request(pod))))
 		}
 	}
 	return b
 }
 
+// clusterBounds summarises all nodes.
+func (s *scheduler) clusterBounds() *voteBounds {
+	all := &s.allBounds
+	if !all.known {
+		*all = voteBounds{known: true, lowestPriority: math.MaxInt32}
+		for n := range int32(len(s.nodes)) {
+			b := s.boundsOf(n)
+			all.anyElastic = all.anyElastic || b.anyElastic
+			all.lowestPriority = min(all.lowestPriority, b.lowestPriority)
+			all.mostLeft = max(all.mostLeft, b.mostLeft)
+		}
+	}
+	return all
+}
+
+func (s *scheduler) forgetBounds(node int32) {
+	s.nodes[node].bounds.known, s.allBounds.known = false, false
+}
+
+// forgetGainers drops the bounds of the jobs that gained pods from a position in the journal on.
+func (s *scheduler) forgetGainers(start int) {
+	var previous *job
+	for _, c := range s.journal[start:] {
+		j := s.jobOf(c.pod)
+		if j == previous || !c.to.status.allocated() {
+			continue
+		}
+		previous = j
+		for pod, last := s.v.PodsOf(j.id); pod < last; pod++ {
+			if t := s.tasks.At(pod); t.status.bound() {
+				s.forgetBounds(t.node)
+			}
+		}
+	}
+}
+
+// placed is what a job has allocated if the session's evictions are rolled back.
+func (j *job) placed() topology.Resources {
+	sum := j.allocated
+	for i := range j.roles {
+		r := &j.roles[i]
+		sum = sum.Plus(r.request.Times(int64(r.count[preempted] + r.count[reclaimed])))
+	}
+	return sum
+}
+
 // allow is false if every tier has a plugin whose vote is sure to be empty. share is the
 // preemptor's dominant share with its pod.
-func (b *voteBounds) allow(tiers [][]string, j *job, share float64) bool {
-	refuses := func(plugin string) bool {
-		return plugin == "priority" && b.lowestPriority >= j.priority || plugin == "gang" &&
-			!b.anyElastic ||
-			plugin == "drf" && share-b.mostLeft > shareDelta
-	}
-	for _, tier := range tiers {
-		if len(tier) > 0 && !slices.ContainsFunc(tier, refuses) {
+func (b *voteBounds) allow(tiers []voterTier, j *job, share float64) bool {
+	for i := range tiers {
+		if t := &tiers[i]; len(t.plugins) > 0 && (!t.priority || b.lowestPriority < j.priority) &&
+			(!t.gang || b.anyElastic) && (!t.drf || share-b.mostLeft <= shareDelta) {
 			return true
 		}
 	}
