@@ -140,8 +140,10 @@ func (a *admitter) report(tx *sim.Tx) {
 	}
 	if a.reported != nil {
 		tx.Unreserve(a.reported.job)
+		tx.Reclassify(a.reported.job)
 	}
 	if a.reported = first; first != nil {
+		tx.Reclassify(first.job)
 		base, _ := tx.SetsOf(first.job)
 		for _, pt := range first.parts {
 			tx.Reserve(sim.Interval{Job: first.job, Node: pt.node, Pods: pt.pods,
@@ -166,6 +168,30 @@ func (a *admitter) Why(v sim.View, j int32) sim.Reason {
 		return a.refusal(v, j, c)
 	}
 }
+
+// ReasonClass implements sim.ReasonClassifier. Class 0 holds the job with the first reservation.
+func (a *admitter) ReasonClass(_ sim.View, j int32) int32 {
+	switch c := *a.queue.classOf.At(j); {
+	case c == nil:
+		return -1
+	case a.reservesFirst(j):
+		return 0
+	default:
+		return c.id
+	}
+}
+
+// ClassReason implements sim.ReasonClassifier.
+func (a *admitter) ClassReason(v sim.View, id int32) (sim.Reason, bool) {
+	if id == 0 {
+		return sim.ReasonNone, false
+	}
+	c := a.queue.byID[id-1]
+	j := c.jobs[len(c.jobs)-1]
+	return a.Why(v, j), !c.ownCharges && !a.reservesFirst(j) && v.State(j) == sim.Queued
+}
+
+func (a *admitter) reservesFirst(j int32) bool { return len(a.reserved) > 0 && a.reserved[0].job == j }
 
 // refusal returns ReasonOrder for a job that only a reservation of another job keeps waiting.
 func (a *admitter) refusal(v sim.View, j int32, c *class) sim.Reason {

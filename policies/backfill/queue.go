@@ -14,12 +14,14 @@ import (
 
 // class holds pending jobs that differ only in age: if one cannot start, none can.
 type class struct {
-	key      string
-	jobs     []int32 // ascending
-	tenant   int32
-	length   int64
-	sets     []podSet // in the order of placement
-	failedIn int64    // the admitter's epoch at its last failed attempt
+	id         int32 // from 1; only while it has jobs
+	key        string
+	jobs       []int32 // ascending
+	tenant     int32
+	length     int64
+	sets       []podSet // in the order of placement
+	failedIn   int64    // the admitter's epoch at its last failed attempt
+	ownCharges bool     // a job needed other quota than its requests
 }
 
 type podSet struct {
@@ -45,6 +47,8 @@ type pendingQueue struct {
 	heads   []cursor            // the first job of each class, in order
 	classOf slots.Table[*class] // by job; nil unless it is pending
 	classes map[string]*class
+	byID    []*class // at id-1
+	freeIDs []int32
 	key     []byte
 }
 
@@ -82,10 +86,26 @@ func (q *pendingQueue) push(v sim.View, j int32, length int64, sets []podSet) {
 		c = &class{key: string(q.key), tenant: tenant, length: length, sets: slices.Clone(sets)}
 		q.classes[c.key] = c
 	}
+	if len(c.jobs) == 0 {
+		q.giveID(c)
+	}
 	at, _ := slices.BinarySearch(c.jobs, j)
 	c.jobs, *q.classOf.Take(j) = slices.Insert(c.jobs, at, j), c
+	for i := range sets {
+		c.ownCharges = c.ownCharges || v.Template(j).PodSets[i].Charge != nil
+	}
 	if at == 0 {
 		q.headChanged(v, c)
+	}
+}
+
+func (q *pendingQueue) giveID(c *class) {
+	if last := len(q.freeIDs) - 1; last >= 0 {
+		c.id, q.freeIDs = q.freeIDs[last], q.freeIDs[:last]
+		q.byID[c.id-1] = c
+	} else {
+		q.byID = append(q.byID, c)
+		c.id = int32(len(q.byID))
 	}
 }
 
@@ -98,7 +118,9 @@ func (q *pendingQueue) addKey(values ...int32) {
 func (q *pendingQueue) remove(v sim.View, j int32) {
 	c := *q.classOf.At(j)
 	q.classOf.Release(j)
-	c.jobs = batch.Remove(c.jobs, j)
+	if c.jobs = batch.Remove(c.jobs, j); len(c.jobs) == 0 {
+		q.freeIDs = append(q.freeIDs, c.id)
+	}
 	q.headChanged(v, c)
 }
 
