@@ -141,16 +141,26 @@ func Read(r io.Reader, name, format string, o Options) (*Trace, error) {
 	}
 	t.Jobs = jobs
 	for i := range t.Jobs {
-		j := &t.Jobs[i]
-		j.Submit -= t.Origin
-		for k := range j.Restarts {
-			if j.Restarts[k].Time >= t.Origin {
-				j.Restarts[k].Time -= t.Origin
-			}
-		}
+		t.Rebase(&t.Jobs[i])
 	}
 	workloads.Sort(t.Jobs)
 	return t, nil
+}
+
+// Rebase subtracts Origin from the times of a job that Scan or Stream has passed on.
+func (t *Trace) Rebase(j *workloads.Job) {
+	j.Submit, j.Restarts = j.Submit-t.Origin, slices.Clone(j.Restarts)
+	for k := range j.Restarts {
+		if j.Restarts[k].Time >= t.Origin {
+			j.Restarts[k].Time -= t.Origin
+		}
+	}
+}
+
+// Stream is Scan for a caller that keeps copies of the jobs. Like Read, it limits their number and
+// does not look for repeated rows.
+func Stream(r io.Reader, name, format string, o Options, each func(*workloads.Job)) (*Trace, error) {
+	return newReading(o, limits.Jobs).scan(r, name, format, each)
 }
 
 // Scan is like Read, but passes each job to a function instead of keeping it in Jobs. The jobs

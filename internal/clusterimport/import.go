@@ -119,12 +119,12 @@ func (im *importer) finish() (*Import, error) {
 		return nil, err
 	}
 	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
-	s, err := im.file.Check(files)
+	s, err := im.file.ResolveFS(files, ".")
 	if err != nil && im.dropFabric(err) {
-		s, err = im.file.Check(files)
+		s, err = im.file.ResolveFS(files, ".")
 	}
 	if err == nil && im.checkUndeclared(s) {
-		s, err = im.file.Check(files)
+		s, err = im.file.ResolveFS(files, ".")
 	}
 	if err != nil {
 		return nil, im.locate(err)

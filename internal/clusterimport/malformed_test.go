@@ -244,7 +244,7 @@ func readBack(t *testing.T, im *Import) {
 	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
 	want, err := im.File.ResolveFS(files, ".")
 	check(t, err)
-	if s, err := file.ResolveFS(files, "."); err != nil || s.Hash != want.Hash {
+	if s, err := file.ResolveFS(files, "."); err != nil || s.Hash() != want.Hash() {
 		t.Fatalf("%v, of\n%s", err, text)
 	}
 }

@@ -1,13 +1,16 @@
 package joblist
 
 import (
+	"cmp"
 	"iter"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// List is a sequence of jobs. It is safe for concurrent use except during Edit.
+// List is a sequence of jobs. The zero List is empty. Any number of goroutines may read one.
 type List struct {
 	pages []page
 	size  int
@@ -18,7 +21,7 @@ const pageJobs = 256
 
 type page struct {
 	entries []entry
-	ids     string // concatenated
+	ids     *strings.Builder // concatenated
 }
 
 // entry holds the fields of a job that its template lacks.
@@ -29,44 +32,28 @@ type entry struct {
 	idEnd                 uint32
 }
 
-// Collect copies the jobs of a sequence, which may reuse the job that it yields.
-func Collect(jobs iter.Seq[*workloads.Job]) *List {
-	l := &List{}
-	l.fill(jobs)
-	return l
+// Append adds a job, whose slices and maps the list then shares.
+func (l *List) Append(j *workloads.Job) {
+	l.add(j.ID, entry{j.Row, j.Submit, j.Duration, j.RecordedWait, l.intern(j, nil), 0})
 }
 
-// Of takes over a slice of jobs, which the caller must no longer use. If most of them are unlike all
-// others, the slice itself holds the templates.
-func Of(jobs []workloads.Job) *List {
-	l := &List{templates: templates{inPlace: true}}
-	l.fill(func(yield func(*workloads.Job) bool) {
-		for i := 0; i < len(jobs) && yield(&jobs[i]); i++ {
-		}
-	})
-	if l.inPlace = false; len(l.all) <= len(jobs)/2 {
-		for i, t := range l.all {
-			l.all[i] = new(*t)
-		}
+func (l *List) add(id string, e entry) {
+	if l.size%pageJobs == 0 {
+		l.pages = append(l.pages, page{make([]entry, 0, min(l.size, pageJobs)), new(strings.Builder)})
 	}
-	return l
+	p := &l.pages[len(l.pages)-1]
+	p.ids.WriteString(id)
+	e.idEnd = uint32(p.ids.Len())
+	p.entries = append(p.entries, e)
+	l.size++
 }
 
-func (l *List) fill(jobs iter.Seq[*workloads.Job]) {
-	var ids strings.Builder
-	for j := range jobs {
-		if l.size%pageJobs == 0 {
-			l.pages = append(l.pages, page{entries: make([]entry, 0, pageJobs)})
-			room := ids.Len()
-			ids.Reset()
-			ids.Grow(room)
-		}
-		ids.WriteString(j.ID)
-		p, e := &l.pages[len(l.pages)-1], entry{j.Row, j.Submit, j.Duration, j.RecordedWait, 0, uint32(ids.Len())}
-		e.template = l.intern(j)
-		p.entries, p.ids = append(p.entries, e), ids.String()
-		l.size++
+func (l *List) id(i int) string {
+	from := uint32(0)
+	if i%pageJobs > 0 {
+		from = l.entry(i - 1).idEnd
 	}
+	return l.pages[i/pageJobs].ids.String()[from:l.entry(i).idEnd]
 }
 
 func (l *List) entry(i int) *entry { return &l.pages[uint(i)/pageJobs].entries[uint(i)%pageJobs] }
@@ -90,12 +77,9 @@ func (l *List) Job(i int) (j workloads.Job) {
 }
 
 func (l *List) read(i int, j *workloads.Job) {
-	e, from := l.entry(i), uint32(0)
-	if i%pageJobs > 0 {
-		from = l.entry(i - 1).idEnd
-	}
+	e := l.entry(i)
 	*j = *l.all[e.template]
-	j.ID, j.Row, j.Submit = l.pages[i/pageJobs].ids[from:e.idEnd], e.row, e.submit
+	j.ID, j.Row, j.Submit = l.id(i), e.row, e.submit
 	j.Duration, j.RecordedWait = e.duration, e.recordedWait
 }
 
@@ -111,18 +95,86 @@ func (l *List) All() iter.Seq2[int, *workloads.Job] {
 	}
 }
 
-// Edit is All, but keeps what the caller changes, except in the ID.
+// Edit is All, but keeps what the caller changes, except in the ID. A change inside a slice or a map
+// affects all jobs that share it. Only the current job may be read meanwhile.
 func (l *List) Edit() iter.Seq2[int, *workloads.Job] {
 	return func(yield func(int, *workloads.Job) bool) {
-		became := make([]int32, len(l.all)) // jobs with one template mostly change alike
-		for i, j := range l.All() {
-			more, e := yield(i, j), l.entry(i)
-			if !sameTemplate(l.all[became[e.template]], j) {
-				became[e.template] = l.intern(j)
-			}
-			if *e = (entry{j.Row, j.Submit, j.Duration, j.RecordedWait, became[e.template], e.idEnd}); !more {
-				return
-			}
+		lastUse := make([]int32, len(l.all))
+		for i := range l.size {
+			lastUse[l.entry(i).template] = int32(i)
 		}
+		var edited templates
+		var j workloads.Job
+		became := slices.Repeat([]int32{-1}, len(l.all)) // jobs with one template mostly change alike
+		for i, more := 0, true; i < l.size; i++ {
+			l.read(i, &j)
+			more = more && yield(i, &j)
+			e := l.entry(i)
+			to := &became[e.template]
+			switch {
+			case *to >= 0 && sameTemplate(edited.all[*to], &j):
+			case lastUse[e.template] == int32(i):
+				*to = edited.intern(&j, l.all[e.template])
+			default:
+				*to = edited.intern(&j, nil)
+			}
+			*e = entry{j.Row, j.Submit, j.Duration, j.RecordedWait, *to, e.idEnd}
+		}
+		l.templates = edited
 	}
+}
+
+// Transform is Edit for a function that treats each job of a slice separately. It stops, and returns
+// false, once f does.
+func (l *List) Transform(f func([]workloads.Job) bool) bool {
+	one := make([]workloads.Job, 1)
+	for _, j := range l.Edit() {
+		if one[0] = *j; !f(one) {
+			return false
+		}
+		*j = one[0]
+	}
+	return true
+}
+
+// Sort puts the jobs into the order of workloads.Sort.
+func (l *List) Sort() {
+	order := make([]int32, l.size)
+	for i := range order {
+		order[i] = int32(i)
+	}
+	if slices.IsSortedFunc(order, l.compare) {
+		return
+	}
+	slices.SortStableFunc(order, l.compare)
+	sorted := List{templates: l.templates}
+	for _, i := range order {
+		sorted.add(l.id(int(i)), *l.entry(int(i)))
+	}
+	*l = sorted
+}
+
+func (l *List) compare(i, k int32) int {
+	switch a, b := l.entry(int(i)), l.entry(int(k)); {
+	case a.submit != b.submit:
+		return cmp.Compare(a.submit, b.submit)
+	case l.all[a.template].Carried == l.all[b.template].Carried:
+		return cmp.Compare(a.row, b.row)
+	case l.all[a.template].Carried:
+		return -1
+	}
+	return 1
+}
+
+// Clone returns a copy with PodSets of its own.
+func (l *List) Clone() *List {
+	own := &List{templates: templates{newest: maps.Clone(l.newest), older: slices.Clone(l.older)}}
+	for i, t := range l.all {
+		own.all = append(own.all, new(*t))
+		own.all[i].PodSets = slices.Clone(t.PodSets)
+	}
+	for i := range l.size {
+		own.add(l.id(i), *l.entry(i))
+	}
+	return own
 }

@@ -2,6 +2,7 @@ package joblist
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"reflect"
 	"slices"
 	"testing"
@@ -45,7 +46,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 		if sameTemplate(&plain, &job) != own {
 			t.Errorf("%s: sameTemplate is %v", path, !own)
 		}
-		l := Of([]workloads.Job{plain, job})
+		l := listOf(plain, job)
 		if !reflect.DeepEqual(l.Job(0), plain) || !reflect.DeepEqual(l.Job(1), job) {
 			t.Errorf("%s is lost", path)
 		}
@@ -57,7 +58,7 @@ func TestEditedJobsShareTemplates(t *testing.T) {
 	for i := range want {
 		want[i] = workloads.Job{ID: fmt.Sprint("job-", i), Submit: int64(i), PodSets: []workloads.PodSet{{Count: int32(i % 3)}}}
 	}
-	l := Of(slices.Clone(want))
+	l := listOf(want...)
 	for i, j := range l.Edit() {
 		for _, job := range []*workloads.Job{j, &want[i]} {
 			job.Duration, job.Guessed = int64(2*i), i%2 == 0
@@ -71,5 +72,35 @@ func TestEditedJobsShareTemplates(t *testing.T) {
 	}
 	if l.Len() != len(want) || len(distinct) != 6 {
 		t.Errorf("%d jobs with %d templates, want %d with 6", l.Len(), len(distinct), len(want))
+	}
+}
+
+func listOf(jobs ...workloads.Job) *List {
+	l := &List{}
+	for i := range jobs {
+		l.Append(&jobs[i])
+	}
+	return l
+}
+
+func TestSortAndInterruptedEditOfACloneEqualThoseOfASlice(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	given := make([]workloads.Job, 2*pageJobs+7)
+	for i := range given {
+		given[i] = workloads.Job{ID: fmt.Sprint(i), Submit: r.Int64N(20), Row: r.Int64N(9), Carried: r.IntN(4) == 0, GPUs: r.Int32N(200)}
+	}
+	original, want := listOf(given...), slices.Clone(given)
+	l := original.Clone()
+	for i, j := range l.Edit() {
+		if j.GPUs, want[i].GPUs = j.GPUs/2, want[i].GPUs/2; i == pageJobs {
+			break
+		}
+	}
+	l.Sort()
+	workloads.Sort(want)
+	for i := range want {
+		if !reflect.DeepEqual(l.Job(i), want[i]) || !reflect.DeepEqual(original.Job(i), given[i]) {
+			t.Fatalf("job %d is %+v, want %+v and an unchanged original", i, l.Job(i), want[i])
+		}
 	}
 }

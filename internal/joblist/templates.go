@@ -10,31 +10,32 @@ import (
 
 // templates holds the distinct templates of a list.
 type templates struct {
-	all     []*workloads.Job
-	newest  map[uint64]int32 // by hash: an index into all, plus one
-	older   []int32          // by template: the next with its hash, likewise
-	inPlace bool             // intern may turn its argument into a template
+	all    []*workloads.Job
+	newest map[uint64]int32 // by hash: an index into all, plus one
+	older  []int32          // by template: the next with its hash, likewise
 }
 
 // maxProbes bounds the search among jobs that differ only in fields that hash leaves out, such as
 // labels. A template that is missed is stored again, which costs memory only.
 const maxProbes = 16
 
-func (t *templates) intern(j *workloads.Job) int32 {
+// intern returns the index of a job's template. A new one is stored in room, unless that is nil.
+func (t *templates) intern(j, room *workloads.Job) int32 {
 	h := hash(j)
 	for at, n := t.newest[h], 0; at > 0 && n < maxProbes; at, n = t.older[at-1], n+1 {
 		if sameTemplate(t.all[at-1], j) {
 			return at - 1
 		}
 	}
-	if !t.inPlace {
-		j = new(*j)
+	if room == nil {
+		room = new(workloads.Job)
 	}
+	*room = *j
 	if t.newest == nil {
 		t.newest = map[uint64]int32{}
 	}
-	j.ID, j.Row, j.Submit, j.Duration, j.RecordedWait = "", 0, 0, 0, 0
-	t.all, t.older = append(t.all, j), append(t.older, t.newest[h])
+	room.ID, room.Row, room.Submit, room.Duration, room.RecordedWait = "", 0, 0, 0, 0
+	t.all, t.older = append(t.all, room), append(t.older, t.newest[h])
 	t.newest[h] = int32(len(t.all))
 	return int32(len(t.all) - 1)
 }

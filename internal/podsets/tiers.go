@@ -16,8 +16,11 @@ func TierLabel(tier int32) string { return tierPrefix + strconv.Itoa(int(tier)) 
 
 func tierOf(label string) (int, bool) {
 	number, found := strings.CutPrefix(label, tierPrefix)
+	if !found {
+		return 0, false
+	}
 	tier, err := strconv.Atoi(number)
-	return tier, found && err == nil && tier >= 0
+	return tier, err == nil && tier >= 0
 }
 
 // NameTier replaces a TierLabel in a request with the highest level within that tier. levels end

@@ -55,8 +55,7 @@ type File struct {
 	name string     // for errors
 	root *yaml.Node // for positions; nil in a File built by a program
 
-	foreign  map[*yaml.Node]string // source of each node that came from an override
-	unhashed bool                  // see Check
+	foreign map[*yaml.Node]string // source of each node that came from an override
 
 	base       *File // the scenario whose network this one varies; see Vary
 	ownCluster bool  // the cluster differs from that of base too

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/internal/notice"
 	"github.com/gangplan/gangplan/internal/podsets"
 	"github.com/gangplan/gangplan/internal/text"
@@ -8,7 +9,7 @@ import (
 )
 
 // noteGuesses states the share of the GPU-hours that belongs to jobs of guessed duration.
-func (r *resolver) noteGuesses(jobs jobStore) {
+func (r *resolver) noteGuesses(jobs *joblist.List) {
 	var all, guessed float64
 	var names []string
 	for _, j := range jobs.All() {

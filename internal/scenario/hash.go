@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
+	"sync"
 
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -68,6 +69,21 @@ func (id *identity) hash() string {
 	return hex.EncodeToString(sum[:])
 }
 
+// hashes returns Scenario.Hash and Demand. They take as long as a short run, and only stored results
+// need them, so each is computed at its first call.
+func (r *resolver) hashes() (hash, demand func() string) {
+	base, config, listed := *r.identify(), *r.out.Config, r.File.Workload.Jobs != nil
+	whole := func() *identity {
+		id := base
+		if listed {
+			id.Jobs = config.Expanded().Jobs
+		}
+		return &id
+	}
+	return sync.OnceValue(func() string { return whole().hash() }),
+		sync.OnceValue(func() string { return whole().demand().hash() })
+}
+
 func (r *resolver) identify() *identity {
 	c := r.out.Config
 	id := &identity{
@@ -95,17 +111,14 @@ func (r *resolver) identifyFabric(id *identity) {
 	}
 }
 
-// identifyJobs adds the workload, normalising equivalent spellings.
+// identifyJobs adds the workload, normalising equivalent spellings; hashes adds listed jobs.
 func (r *resolver) identifyJobs(id *identity) {
 	w := &r.File.Workload
 	id.Gang, id.Models, id.Synthetic = w.Gang, w.Models, w.Synthetic
 	if id.Load == 1 {
 		id.Load = 0
 	}
-	switch {
-	case w.Jobs != nil:
-		id.Jobs = r.out.Config.Expanded().Jobs
-	case w.Trace != nil:
+	if w.Trace != nil {
 		t := *w.Trace
 		t.File, t.SHA256 = r.out.Inputs[len(r.out.Inputs)-1].SHA256, ""
 		if t.Format == "auto" {

@@ -2,9 +2,11 @@ package scenario
 
 import (
 	"fmt"
+	"iter"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -23,7 +25,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	for i := range entries {
 		total += max(1, entries[i].Count)
 	}
-	jobs := make(jobSlice, 0, total)
+	list.jobs = &joblist.List{}
 	entryOf := make([]int, 0, total)
 	list.report = func(job int, field, msg string) {
 		i := entryOf[job]
@@ -34,32 +36,28 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 		if r.errs.full() || !r.checkCount(p.To(i), &entries[i]) {
 			break
 		}
-		for _, job := range r.jobsOf(p.To(i), &entries[i], len(jobs)) {
+		for job := range r.jobsOf(p.To(i), &entries[i], list.jobs.Len()) {
 			if ids[job.ID] {
 				r.fail(p.To(i, "id"), "%s is the id of another job too", decode.Quote(job.ID))
 				break
 			}
 			ids[job.ID] = true
-			jobs, entryOf = append(jobs, job), append(entryOf, i)
+			list.jobs.Append(job)
+			entryOf = append(entryOf, i)
 		}
 	}
-	list.jobs = jobs
 	return list
 }
 
-// jobsOf expands one entry. Its rows continue after those of earlier entries.
-func (r *resolver) jobsOf(p path, entry *Job, before int) []workloads.Job {
-	job, ok := r.listedJob(p, entry)
-	if !ok {
-		return nil
+func (r *resolver) jobsOf(p path, entry *Job, before int) iter.Seq[*workloads.Job] {
+	return func(yield func(*workloads.Job) bool) {
+		job, more := r.listedJob(p, entry)
+		for k := 0; more && k < max(1, entry.Count); k++ {
+			job.ID, job.Row = numbered(entry.ID, k, entry.Count), int64(before+k)+1
+			job.Submit = int64(entry.Submit) + int64(k)*int64(entry.SubmitEvery)
+			more = yield(&job)
+		}
 	}
-	jobs := make([]workloads.Job, max(1, entry.Count))
-	for k := range jobs {
-		job.ID, job.Row = numbered(entry.ID, k, entry.Count), int64(before+k)+1
-		job.Submit = int64(entry.Submit) + int64(k)*int64(entry.SubmitEvery)
-		jobs[k] = job
-	}
-	return jobs
 }
 
 // checkCount checks that the submission times of an entry do not overflow.

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/internal/limits"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -29,7 +30,7 @@ func (r *resolver) limitListed(p path, entries []Job) bool {
 }
 
 // limitPods applies the limit on the pods of all jobs.
-func (r *resolver) limitPods(jobs jobStore) bool {
+func (r *resolver) limitPods(jobs *joblist.List) bool {
 	var pods int64
 	for _, j := range jobs.All() {
 		// checkJobs has a more precise error for a job that is too large by itself.
@@ -42,7 +43,7 @@ func (r *resolver) limitPods(jobs jobStore) bool {
 
 // limitSamples refuses a run without `until` that takes too many samples even if no job waits.
 // A run that queueing makes too long is stopped when it reaches the limit.
-func (r *resolver) limitSamples(jobs jobStore) {
+func (r *resolver) limitSamples(jobs *joblist.List) {
 	if r.Until > 0 || r.Sample < shortestSample {
 		return
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math/bits"
 
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -34,7 +35,7 @@ func (r *resolver) loadGPUs(shares []LoadShare) int64 {
 }
 
 // spreadLoad gives each job to the share that has the least GPU-time for its weight with the job.
-func (r *resolver) spreadLoad(p path, jobs jobStore, shares []LoadShare) {
+func (r *resolver) spreadLoad(p path, jobs *joblist.List, shares []LoadShare) {
 	given, nodeGPUs, before := make([]float64, len(shares)), r.nodeGPUs(), len(r.errs.list)
 	for _, j := range jobs.Edit() {
 		if len(r.errs.list) > before {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/internal/training"
 	"github.com/gangplan/gangplan/topology"
@@ -12,7 +13,7 @@ import (
 )
 
 // assignModels draws a model from workload.models for each job that has none.
-func (r *resolver) assignModels(jobs jobStore) {
+func (r *resolver) assignModels(jobs *joblist.List) {
 	m := r.File.Workload.Models
 	if m == nil {
 		return
@@ -28,7 +29,7 @@ func (r *resolver) assignModels(jobs jobStore) {
 		return
 	}
 	n := 0
-	transform(jobs, func(part []workloads.Job) bool {
+	jobs.Transform(func(part []workloads.Job) bool {
 		n += workloads.AssignModels(part, r.out.Config.Seed, choices)
 		return true
 	})
@@ -67,7 +68,7 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 
 // onGPUs adjusts the compute time of each job's model to the cluster's GPU type, or to its
 // measured share of communication.
-func (r *resolver) onGPUs(jobs jobStore) {
+func (r *resolver) onGPUs(jobs *joblist.List) {
 	for _, j := range jobs.Edit() {
 		r.onGPU(j)
 		r.fitCommunication(j)
@@ -125,7 +126,7 @@ func (r *resolver) gpuOf(j *workloads.Job) string {
 
 // checkReplicas warns about jobs smaller than one model replica. That is rarely
 // intended.
-func (r *resolver) checkReplicas(jobs jobStore) {
+func (r *resolver) checkReplicas(jobs *joblist.List) {
 	if r.out.Config.Fabric == nil {
 		return
 	}

@@ -82,11 +82,11 @@ func TestWithHash(t *testing.T) {
 	plain := resolve("seed: 7")
 	changed := resolve("seed: 7", [2]string{"waitForPodsReady.timeout", "2m"}, [2]string{"cluster.synthetic.racks", "3"})
 	direct := resolve("seed: 7\nwaitForPodsReady: {timeout: 120}\ncluster: {synthetic: {racks: 3, hosts: 2, gpus: 8}}")
-	if changed.Hash != direct.Hash || changed.Hash == plain.Hash {
-		t.Errorf("hash %s with overrides, %s if written so, %s without", changed.Hash, direct.Hash, plain.Hash)
+	if changed.Hash() != direct.Hash() || changed.Hash() == plain.Hash() {
+		t.Errorf("hash %s with overrides, %s if written so, %s without", changed.Hash(), direct.Hash(), plain.Hash())
 	}
-	if got := resolve("seed: 7", [2]string{"seed", "9"}); got.Hash != plain.Hash || got.Config.Seed != 9 {
-		t.Errorf("seed %d and hash %s; the seed is no part of the hash %s", got.Config.Seed, got.Hash, plain.Hash)
+	if got := resolve("seed: 7", [2]string{"seed", "9"}); got.Hash() != plain.Hash() || got.Config.Seed != 9 {
+		t.Errorf("seed %d and hash %s; the seed is no part of the hash %s", got.Config.Seed, got.Hash(), plain.Hash())
 	}
 }
 

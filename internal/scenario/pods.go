@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -41,21 +42,21 @@ func (r *resolver) podSplitOf(gang *Gang) podSplit {
 }
 
 // shape builds PodSets for jobs that have only a GPU total.
-func (r *resolver) shape(jobs []workloads.Job) {
+func (r *resolver) shape(jobs *joblist.List) {
 	c, shaped := r.podSplitOf(r.File.Workload.Gang), 0
 	shapes := map[int32][]workloads.PodSet{} // jobs of one size share their PodSets
-	for i := range jobs {
-		if jobs[i].PodSets != nil {
+	for _, j := range jobs.Edit() {
+		if j.PodSets != nil {
 			continue
 		}
 		if c.pods != 0 {
-			jobs[i].GPUs = int32(min(int64(c.pods)*c.size, workloads.MaxGPUs+1))
+			j.GPUs = int32(min(int64(c.pods)*c.size, workloads.MaxGPUs+1))
 		}
-		gpus := jobs[i].GPUs
+		gpus := j.GPUs
 		if shapes[gpus] == nil {
 			shapes[gpus] = workloads.Shape(gpus, c.size, c.perGPU)
 		}
-		jobs[i].PodSets = shapes[gpus]
+		j.PodSets = shapes[gpus]
 		shaped++
 	}
 	switch {
@@ -64,7 +65,7 @@ func (r *resolver) shape(jobs []workloads.Job) {
 		if c.defaulted {
 			r.assumePods()
 		}
-	case r.File.Workload.Gang != nil && len(jobs) > 0:
+	case r.File.Workload.Gang != nil && jobs.Len() > 0:
 		r.warn("workload.gang changes nothing: every job in the trace has a shape")
 	}
 }
@@ -75,13 +76,13 @@ func (r *resolver) nodeGPUs() int64 {
 }
 
 // fillPods sets default CPU and memory requests where the trace gives none.
-func (r *resolver) fillPods(jobs []workloads.Job) {
-	for i := range jobs {
-		for k := range jobs[i].PodSets {
-			request := &jobs[i].PodSets[k].Request
+func (r *resolver) fillPods(jobs *joblist.List) {
+	for _, j := range jobs.Edit() {
+		for k := range j.PodSets {
+			request := &j.PodSets[k].Request
 			usual := defaultRequests(request[topology.GPU])
 			for _, resource := range []topology.Resource{topology.CPU, topology.Memory} {
-				if request[resource] == 0 && !jobs[i].PodSets[k].None[resource] {
+				if request[resource] == 0 && !j.PodSets[k].None[resource] {
 					request[resource] = usual[resource]
 					r.assumePods()
 				}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/internal/training"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -94,7 +95,7 @@ func (r *resolver) planner() *training.Planner {
 
 // applyReference shortens the jobs that are faster than on the reference fabric. The engine slows
 // down the others, so that a slow network shows as stalls and not as more useful work.
-func (r *resolver) applyReference(jobs jobStore) {
+func (r *resolver) applyReference(jobs *joblist.List) {
 	if r.out.Config.Reference == nil {
 		r.noteOwnReference(jobs)
 		return
@@ -122,7 +123,7 @@ func (r *resolver) applyReference(jobs jobStore) {
 }
 
 // noteOwnReference tells the author of a changed profile that well-placed jobs do not notice it.
-func (r *resolver) noteOwnReference(jobs jobStore) {
+func (r *resolver) noteOwnReference(jobs *joblist.List) {
 	f, listed := r.Fabric, r.File.Workload.Jobs
 	if f == nil || f.Profile == customProfile || f.NICs == 0 && f.NICGBps == 0 && f.Efficiency == 0 && f.DomainBusGBps == 0 {
 		return

@@ -49,13 +49,6 @@ func (f *File) ResolveFS(fsys fs.FS, dir string) (*Scenario, error) {
 	}, nil)
 }
 
-// Check is ResolveFS without Hash and Demand, which take most of the time for a large cluster.
-func (f *File) Check(fsys fs.FS) (*Scenario, error) {
-	own := *f
-	own.unhashed = true
-	return own.ResolveFS(fsys, ".")
-}
-
 // opener opens a file that a scenario names and returns its path for messages.
 type opener func(name string) (string, io.ReadCloser, error)
 
@@ -114,10 +107,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		return nil, err
 	}
 	r.out.Warnings = append(r.out.Warnings, r.out.policyNotes()...)
-	if !f.unhashed {
-		id := r.identify()
-		r.out.Hash, r.out.Demand = id.hash(), id.demand().hash()
-	}
+	r.out.Hash, r.out.Demand = r.hashes()
 	return &r.out, nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/internal/notice"
 	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/topology"
@@ -107,7 +108,7 @@ type requestResolver struct {
 	ambiguous []string           // jobs
 }
 
-func (r *resolver) resolveRequests(jobs jobStore) {
+func (r *resolver) resolveRequests(jobs *joblist.List) {
 	x := &requestResolver{resolver: r, config: or(r.Resources, Resources{}), offered: map[string]bool{},
 		shares: map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
 	for i := range r.jobNodes.Nodes {

@@ -22,13 +22,13 @@ type Scenario struct {
 	GPUResource string   // the resource that GPU quota counts, such as nvidia.com/gpu
 	TraceFormat string   // as detected; "" without a trace
 
-	// Hash is the hex SHA-256 of every input of a run except its policy and seed. It does not
+	// Hash returns the hex SHA-256 of every input of a run except its policy and seed. It does not
 	// depend on the scenario's formatting or on file locations.
-	Hash string
+	Hash func() string
 
 	// Demand hashes only the nodes and jobs. Runs with equal Demand can be compared transition by
 	// transition.
-	Demand string
+	Demand func() string
 
 	file *File
 	open opener

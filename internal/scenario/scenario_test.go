@@ -51,7 +51,7 @@ func TestHashSame(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			if a, b := mustResolve(t, tt.a).Hash, mustResolve(t, tt.b).Hash; a != b || len(a) != 64 {
+			if a, b := mustResolve(t, tt.a).Hash(), mustResolve(t, tt.b).Hash(); a != b || len(a) != 64 {
 				t.Errorf("hashes differ: %s, %s", a, b)
 			}
 		})
@@ -95,7 +95,7 @@ func TestHashDiffers(t *testing.T) {
 	}
 	seen := map[string]string{}
 	for _, text := range texts {
-		h := mustResolve(t, text).Hash
+		h := mustResolve(t, text).Hash()
 		if other, ok := seen[h]; ok {
 			t.Errorf("%q and %q have the same hash", text, other)
 		}
@@ -111,7 +111,7 @@ func TestDemand(t *testing.T) {
 		"scale: {cluster: 2}": false, "workload: {jobs: [{id: a, duration: 2m, gpus: 8}]}": false, "workload: {trace: jobs.csv}": false,
 	} {
 		s := mustResolve(t, text)
-		if (s.Demand == plain.Demand) != same || s.Demand == s.Hash || s.Hash == plain.Hash {
+		if (s.Demand() == plain.Demand()) != same || s.Demand() == s.Hash() || s.Hash() == plain.Hash() {
 			t.Errorf("%q: the same demand: %v, want %v", text, !same, same)
 		}
 	}
@@ -126,7 +126,7 @@ func TestWithSeed(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := mustResolve(t, text+"\nseed: 2")
-	if !reflect.DeepEqual(two.Config, want.Config) || two.Hash != want.Hash {
+	if !reflect.DeepEqual(two.Config, want.Config) || two.Hash() != want.Hash() {
 		t.Error("a scenario with seed 2 is not the scenario with the seed 2")
 	}
 	if reflect.DeepEqual(one.Config.Expanded().Jobs, two.Config.Expanded().Jobs) {
@@ -386,7 +386,7 @@ func TestArrivalsOnly(t *testing.T) {
 	if jobs := all.Config.Expanded().Jobs; len(jobs) != 3 || jobs[2].Duration != workloads.MaxTime {
 		t.Errorf("%+v", jobs)
 	}
-	if ended := mustResolve(t, nodes+"}}"); ended.Config.NumJobs() != 2 || ended.Hash == all.Hash {
-		t.Errorf("with departures: %d jobs; is the hash the same: %v", ended.Config.NumJobs(), ended.Hash == all.Hash)
+	if ended := mustResolve(t, nodes+"}}"); ended.Config.NumJobs() != 2 || ended.Hash() == all.Hash() {
+		t.Errorf("with departures: %d jobs; is the hash the same: %v", ended.Config.NumJobs(), ended.Hash() == all.Hash())
 	}
 }

@@ -22,7 +22,7 @@ func TestTerms(t *testing.T) {
 		t.Errorf("%+v", j)
 	}
 	plain := mustResolve(t, aCluster+"}]}")
-	if plain.Hash == s.Hash {
+	if plain.Hash() == s.Hash() {
 		t.Error("terms do not change the hash")
 	}
 }

@@ -29,7 +29,7 @@ func (t *Trace) Options() (o traces.Options, err error) {
 const unixTimes = Duration(10 * 365 * 24 * time.Hour)
 
 // alignClocks keeps the Unix times of a trace if the scenario's own times are such too.
-func (r *resolver) alignClocks(t *traces.Trace, w *Window) {
+func (r *resolver) alignClocks(t *loadedTrace, w *Window) {
 	w = cmp.Or(w, &Window{})
 	origin := Duration(t.Origin)
 	near := func(d Duration) bool { return d > origin-unixTimes/2 && d < origin+unixTimes }
@@ -41,15 +41,14 @@ func (r *resolver) alignClocks(t *traces.Trace, w *Window) {
 		t.Assumptions = slices.DeleteFunc(slices.Clone(t.Assumptions), func(s string) bool {
 			return strings.HasPrefix(s, "times are Unix times")
 		})
-		for i := range t.Jobs {
-			j := &t.Jobs[i]
+		for _, j := range t.jobs.Edit() {
 			j.Submit, j.Restarts = j.Submit+t.Origin, slices.Clone(j.Restarts)
 			for k := range j.Restarts {
 				j.Restarts[k].Time += t.Origin
 			}
 		}
 	}
-	if first := Duration(t.Jobs[0].Submit); first-w.From >= unixTimes {
+	if first := Duration(t.jobs.Job(0).Submit); first-w.From >= unixTimes {
 		r.warn("the cluster is idle for years before the first job: if the trace has Unix times, "+
 			"set workload.trace.window.from to %s", first)
 	}

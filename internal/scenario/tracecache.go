@@ -2,11 +2,10 @@ package scenario
 
 import (
 	"io"
-	"slices"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/joblist"
 	"github.com/gangplan/gangplan/traces"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // Traces caches traces for the scenarios of one directory, so that each file is read and hashed
@@ -21,10 +20,16 @@ type Traces struct {
 // traceKey is the canonical form of a Trace without its window.
 type traceKey string
 
+// loadedTrace is a trace whose sorted jobs are in a list instead of Trace.Jobs.
+type loadedTrace struct {
+	traces.Trace
+	jobs *joblist.List
+}
+
 // sharedTrace is a trace and the hash of its file. Its jobs must not be changed.
 type sharedTrace struct {
 	mu    sync.Mutex // held while it is read
-	trace *traces.Trace
+	trace *loadedTrace
 	input Input
 }
 
@@ -41,7 +46,7 @@ func (t *Traces) of(key traceKey) *sharedTrace {
 }
 
 // trace returns a trace whose jobs may be changed, or nil.
-func (r *resolver) trace(p path, given *Trace, format string, options traces.Options) *traces.Trace {
+func (r *resolver) trace(p path, given *Trace, format string, options traces.Options) *loadedTrace {
 	options.Objects = r.objects
 	if r.traces == nil {
 		return r.readTrace(p, given, format, options)
@@ -61,29 +66,27 @@ func (r *resolver) trace(p path, given *Trace, format string, options traces.Opt
 		r.out.Inputs = append(r.out.Inputs, s.input)
 	}
 	own := *s.trace
-	own.Jobs = cloneJobs(s.trace.Jobs)
+	own.jobs = own.jobs.Clone()
 	return &own
 }
 
-// cloneJobs copies the parts of jobs that Resolve modifies.
-func cloneJobs(jobs []workloads.Job) []workloads.Job {
-	own := slices.Clone(jobs)
-	for i := range own {
-		own[i].PodSets = slices.Clone(own[i].PodSets)
-	}
-	return own
-}
-
-func (r *resolver) readTrace(p path, given *Trace, format string, options traces.Options) *traces.Trace {
-	var out *traces.Trace
+func (r *resolver) readTrace(p path, given *Trace, format string, options traces.Options) *loadedTrace {
+	var out *loadedTrace
 	before := len(r.errs.list)
 	r.input(p, given.File, given.SHA256, func(shown string, in io.Reader) {
-		t, err := traces.Read(in, shown, format, options)
+		jobs := &joblist.List{}
+		t, err := traces.Stream(in, shown, format, options, jobs.Append)
 		if err != nil {
 			r.traceError(p.To("file"), err)
 			return
 		}
-		out = t
+		if t.Origin != 0 {
+			for _, j := range jobs.Edit() {
+				t.Rebase(j)
+			}
+		}
+		jobs.Sort()
+		out = &loadedTrace{*t, jobs}
 	})
 	if len(r.errs.list) > before {
 		return nil

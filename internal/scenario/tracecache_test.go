@@ -47,7 +47,7 @@ func TestSharedTrace(t *testing.T) {
 				return
 			}
 			want := alone[i%2]
-			if diff := cmp.Diff(want.Config.Expanded().Jobs, s.Config.Expanded().Jobs); diff != "" || s.Hash != want.Hash {
+			if diff := cmp.Diff(want.Config.Expanded().Jobs, s.Config.Expanded().Jobs); diff != "" || s.Hash() != want.Hash() {
 				t.Errorf("jobs differ from those of a scenario by itself:\n%s", diff)
 			}
 			if diff := cmp.Diff(want.Inputs, s.Inputs); diff != "" {

@@ -18,7 +18,7 @@ import (
 
 // jobList holds unvalidated jobs, with a callback that positions the errors of the job at an index.
 type jobList struct {
-	jobs   jobStore
+	jobs   *joblist.List
 	report func(job int, field, msg string)
 }
 
@@ -76,16 +76,12 @@ func (r *resolver) finish(list jobList) {
 	}
 	r.noteGuesses(list.jobs)
 	r.limitSamples(list.jobs)
-	sorted, _ := list.jobs.(*joblist.List) // generated in order
-	if jobs, ok := list.jobs.(jobSlice); ok {
-		workloads.Sort(jobs)
-		sorted = joblist.Of(jobs)
-	}
-	r.out.Config.Source = sorted
+	list.jobs.Sort()
+	r.out.Config.Source = list.jobs
 }
 
 // checkEnd requires until if the trace has jobs that never end, such as services.
-func (r *resolver) checkEnd(jobs jobStore) {
+func (r *resolver) checkEnd(jobs *joblist.List) {
 	if r.Until > 0 {
 		return
 	}
@@ -97,7 +93,7 @@ func (r *resolver) checkEnd(jobs jobStore) {
 	}
 }
 
-func (r *resolver) scaleLoad(jobs jobStore) bool {
+func (r *resolver) scaleLoad(jobs *joblist.List) bool {
 	p, x := at("scale", "load"), r.Scale.Load
 	if inner := r.File.Workload.Scale.Load; inner != 0 {
 		if x != 0 {
@@ -109,7 +105,7 @@ func (r *resolver) scaleLoad(jobs jobStore) bool {
 	if x == 0 || x == 1 {
 		return true
 	}
-	return transform(jobs, func(part []workloads.Job) bool {
+	return jobs.Transform(func(part []workloads.Job) bool {
 		err := workloads.ScaleLoad(part, x)
 		if err != nil {
 			r.fail(p, "%v", err)
@@ -120,12 +116,12 @@ func (r *resolver) scaleLoad(jobs jobStore) bool {
 
 func (r *resolver) traceJobs(given *Trace) jobList {
 	p := at("workload", "trace")
-	var jobs []workloads.Job
+	jobs := &joblist.List{}
 	list := jobList{report: func(i int, field, msg string) {
 		if field = podField(field, msg); field != "" {
 			msg = field + ": " + msg
 		}
-		r.fail(p, "job %s (row %d): %s", decode.Quote(jobs[i].ID), jobs[i].Row, msg)
+		r.fail(p, "job %s (row %d): %s", decode.Quote(jobs.Job(i).ID), jobs.Job(i).Row, msg)
 	}}
 	options, err := given.Options()
 	if err != nil {
@@ -137,16 +133,19 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 		r.out.TraceFormat = t.Format
 		r.alignClocks(t, given.Window)
 		r.out.Assumptions = append(r.out.Assumptions, t.Assumptions...)
-		jobs = r.window(p.To("window"), given.Window, t.Jobs)
+		jobs = r.window(p.To("window"), given.Window, t.jobs)
 		r.out.Warnings = append(r.out.Warnings, t.Warnings...)
 		r.out.Config.Budgets = append(r.out.Config.Budgets, t.Budgets...)
 		if t.Format == "kubernetes" && r.gpuResource() != topology.GPU.String() {
-			NameNVIDIA(jobs)
+			jobs.Transform(func(part []workloads.Job) bool {
+				NameNVIDIA(part)
+				return true
+			})
 		}
 	}
 	r.shape(jobs)
 	r.fillPods(jobs)
-	list.jobs = jobSlice(jobs)
+	list.jobs = jobs
 	return list
 }
 
@@ -159,7 +158,7 @@ func (r *resolver) traceError(p path, err error) {
 	r.fail(p, "%v", err)
 }
 
-func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.Job {
+func (r *resolver) window(p path, w *Window, jobs *joblist.List) *joblist.List {
 	if w == nil {
 		return jobs
 	}
@@ -167,12 +166,17 @@ func (r *resolver) window(p path, w *Window, jobs []workloads.Job) []workloads.J
 	carry := enum(r, p.To("carry"), w.Carry, []string{"none", "running"}, workloads.CarryNone, workloads.CarryRunning)
 	if from >= to {
 		r.fail(p.To("to"), "%s: expected more than from, %s", w.To, w.From)
-		return nil
+		return &joblist.List{}
 	}
-	kept := workloads.Window(jobs, from, to, carry)
-	if len(kept) == 0 {
+	kept := &joblist.List{}
+	for _, j := range jobs.All() {
+		for _, inside := range workloads.Window([]workloads.Job{*j}, from, to, carry) {
+			kept.Append(&inside)
+		}
+	}
+	if kept.Sort(); kept.Len() == 0 {
 		r.fail(p, "no job of the trace is in the window: its jobs are submitted from %s to %s",
-			Duration(jobs[0].Submit), Duration(jobs[len(jobs)-1].Submit))
+			Duration(jobs.Job(0).Submit), Duration(jobs.Job(jobs.Len()-1).Submit))
 	}
 	if carry == workloads.CarryRunning {
 		r.assume("carried jobs started without waiting")
@@ -210,7 +214,10 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 	if err != nil {
 		return jobList{}
 	}
-	jobs := joblist.Collect(stream)
+	jobs := &joblist.List{}
+	for j := range stream {
+		jobs.Append(j)
+	}
 	if len(given.Shares) > 0 {
 		r.spreadLoad(p.To("shares"), jobs, given.Shares)
 	} else {

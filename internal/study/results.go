@@ -55,7 +55,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 
 // Manifest returns the manifest fields that all runs of a scenario share.
 func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
-	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash}, Seed: s.Config.Seed,
+	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash()}, Seed: s.Config.Seed,
 		Assumptions: append(slices.Clip(s.Assumptions), notice.In(s.Warnings)...)}
 	for _, in := range s.Inputs {
 		m.Inputs = append(m.Inputs, rundir.Input{Name: in.Name, Hash: "sha256:" + in.SHA256})

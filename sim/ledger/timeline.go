@@ -156,8 +156,10 @@ func (l *Timeline) Settle(lane int, s *Stretch) {
 		p2 := share(local, next-u2, stalled)
 		row := l.row(b)[lane:]
 		row[Useful].AddProduct(uint64(s.Milli), uint64(u2-u))
-		row[StallLocality].AddProduct(uint64(s.Milli), uint64(p2-p))
-		row[StallContention].AddProduct(uint64(s.Milli), uint64((next-done)-(u2-u)-(p2-p)))
+		if stalled != 0 {
+			row[StallLocality].AddProduct(uint64(s.Milli), uint64(p2-p))
+			row[StallContention].AddProduct(uint64(s.Milli), uint64((next-done)-(u2-u)-(p2-p)))
+		}
 		if done, u, p = next, u2, p2; done == s.Wall && rest > 0 {
 			l.moveBack(b, lane+int(StallContention), lane+int(StallLocality), s.Milli, rest)
 		}
@@ -203,8 +205,11 @@ func (l *Timeline) cut(s *Stretch, done int64) (bucket int, next int64) {
 
 // share is floor(n x part / whole) for 0 <= part <= whole, and 0 if whole is 0.
 func share(n, part, whole int64) int64 {
-	if whole == 0 {
+	switch whole {
+	case 0:
 		return 0
+	case n:
+		return part
 	}
 	hi, lo := bits.Mul64(uint64(n), uint64(part))
 	q, _ := bits.Div64(hi, lo, uint64(whole))

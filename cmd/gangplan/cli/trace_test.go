@@ -34,7 +34,7 @@ func TestScenarioOfTheDocs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s.Hash != shipped.Hash {
+	if s.Hash() != shipped.Hash() {
 		t.Errorf("the docs show another scenario than testdata/watch/scenario.yaml:\n%s", shown)
 	}
 }

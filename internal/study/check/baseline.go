@@ -131,7 +131,7 @@ func (v value) text() string {
 
 func newBaseline(e *entry, version string) *baseline {
 	b := &baseline{APIVersion: scenario.APIVersion, Kind: baselineKind, Version: release(version),
-		Hash: "sha256:" + e.scenario.Hash, Demand: "sha256:" + e.scenario.Demand, Seeds: e.seeds}
+		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds}
 	for i := range e.policies {
 		p := &e.policies[i]
 		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: p.values()}

@@ -52,7 +52,7 @@ func (e *entry) problem() string {
 	switch b := e.baseline; {
 	case b == nil:
 		return "there is no baseline"
-	case b.Demand != "sha256:"+e.scenario.Demand:
+	case b.Demand != "sha256:"+e.scenario.Demand():
 		return "the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared"
 	case !slices.Equal(b.Seeds, e.seeds):
 		return fmt.Sprintf("the baseline has %s, the scenario runs with %s", seedsText(b.Seeds), seedsText(e.seeds))
@@ -71,7 +71,7 @@ func seedsText(seeds []uint64) string {
 func (e *entry) notes(dir, version string) []string {
 	var notes []string
 	b := e.baseline
-	if b.Hash != "sha256:"+e.scenario.Hash {
+	if b.Hash != "sha256:"+e.scenario.Hash() {
 		notes = append(notes, "the scenario changed: its settings differ from the baseline's, but its nodes and jobs are the same")
 	}
 	if now := release(version); now != b.Version && now != "devel" && b.Version != "devel" {

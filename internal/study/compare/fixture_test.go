@@ -59,7 +59,7 @@ func write(t *testing.T, dir, text, version string, seeds []uint64, changes ...s
 		if err != nil {
 			t.Fatal(err)
 		}
-		m := rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash}}
+		m := rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash()}}
 		if _, err := study.Save(filepath.Join(dir, fmt.Sprint(seed)), m, outcomes); err != nil {
 			t.Fatal(err)
 		}

@@ -81,7 +81,7 @@ func (s *variant) acquire() (*scenario.Scenario, error) {
 		if err != nil {
 			return nil, err
 		}
-		if now := "sha256:" + r.Hash; now != s.manifest.Scenario.Hash {
+		if now := "sha256:" + r.Hash(); now != s.manifest.Scenario.Hash {
 			return nil, fmt.Errorf("the files of the study changed while it was running")
 		}
 		s.resolved = r
