@@ -51,6 +51,9 @@ func (w *clusterState) buildNodes() {
 	w.withoutRequests = make([][2]int32, n)
 	w.nodes = nodes{down: make([]bool, n), cordoned: make([]bool, n), cordonGen: make([]uint32, n), releasing: make([]topology.Resources, n), nominated: make([]topology.Resources, n),
 		pipelined: make([][]placed, n), images: make([][]int32, n)}
+	for i := range c.Nodes {
+		w.nodes.model = append(w.nodes.model, c.Nodes[i].Model)
+	}
 	for p := range w.nodes.planes {
 		pl := &w.nodes.planes[p]
 		pl.used, pl.free = make([]topology.Resources, n), make([]topology.Resources, n)

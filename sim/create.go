@@ -171,6 +171,7 @@ func (e *Engine) makePod(p int32) {
 	pd.gen++
 	e.observePod(ObservedPodCreated, p, -1)
 	if pd.assigned && e.cfg.Timing.Ungate > 0 {
+		e.jobs[pd.job].hasGates = true
 		e.events.push(e.now+e.cfg.Timing.Ungate, evPodVisible, pd.job, e.jobs[pd.job].gen)
 		return
 	}
@@ -185,8 +186,13 @@ func (e *Engine) showPod(p int32) {
 // ungatePods removes the scheduling gates that are due, within Kueue's rate limit.
 func (e *Engine) ungatePods(j int32) {
 	jb := &e.jobs[j]
+	if !jb.hasGates { // the event of an earlier pod has removed all
+		return
+	}
+	jb.hasGates = false
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		pd := e.pods.At(p)
+		jb.hasGates = jb.hasGates || pd.state == PodAssumed && !pd.visible
 		if pd.state != PodPending || pd.visible || pd.ungated {
 			continue
 		}

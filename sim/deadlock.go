@@ -41,8 +41,8 @@ func (e *Engine) deadlockAt(time int64) Finding {
 func (e *Engine) changePending() bool { return e.changePendingUntil(Never) }
 
 func (e *Engine) changePendingUntil(time int64) bool {
-	for _, heap := range e.events.heaps {
-		if slices.ContainsFunc(heap, func(ev event) bool { return ev.time <= time && !ev.kind.passive() && e.alive(&ev) }) {
+	for ev := range e.events.all() {
+		if ev.time <= time && !ev.kind.passive() && e.alive(ev) {
 			return true
 		}
 	}

@@ -147,9 +147,11 @@ func (e *Engine) Step() bool {
 // them, because it goes on only while there are events.
 func (e *Engine) dropStaleEvents() {
 	for e.activity.arrived < len(e.jobs) && !e.livelock.paused && e.events.peek() < e.claimsUntil {
-		if ev := e.events.first; ev.kind == evStarvation && (!e.live(ev.id) || e.jobs[ev.id].firstStart >= 0) {
+		switch ev := &e.events.due[0]; {
+		case ev.kind == evStarvation && (!e.live(ev.id) || e.jobs[ev.id].firstStart >= 0):
 			e.starvation.timers--
-		} else if ev.kind == evPodGone || e.alive(ev) {
+		case ev.kind == evPodVisible && !e.jobs[ev.id].hasGates:
+		case ev.kind == evPodGone || e.alive(ev):
 			return
 		}
 		e.events.pop()
@@ -183,7 +185,7 @@ func (e *Engine) moveClock(t int64) {
 
 // drain handles the events of this instant, including those that they cause.
 func (e *Engine) drain() {
-	for e.events.peek() == e.now {
+	for e.events.dueAt(e.now) {
 		e.handle(e.events.pop())
 	}
 }

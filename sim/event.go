@@ -75,9 +75,6 @@ type event struct {
 	kind eventKind
 }
 
-func (e *event) before(o *event) bool {
-	if e.time != o.time {
-		return e.time < o.time
-	}
-	return e.seq < o.seq
+func (e *event) before(time int64, seq uint64) bool {
+	return e.time < time || e.time == time && e.seq < seq
 }

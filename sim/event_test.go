@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -89,14 +90,15 @@ type expected struct {
 func compareExpected(a, b expected) int {
 	switch {
 	case a.time != b.time:
-		return int(a.time - b.time)
+		return cmp.Compare(a.time, b.time)
 	case a.rank != b.rank:
 		return a.rank - b.rank
 	}
 	return a.seq - b.seq
 }
 
-// Random pushes and pops against a list kept in order by a stable sort.
+// Random pushes and pops against a list kept in order by a stable sort. Later seeds reach the higher
+// levels of the wheel.
 func TestEventQueueAgainstSort(t *testing.T) {
 	for seed := range uint64(4) {
 		r := rand.New(rand.NewPCG(seed, 2))
@@ -106,7 +108,7 @@ func TestEventQueueAgainstSort(t *testing.T) {
 		for step := range 6000 {
 			filling := step < 3000
 			if len(want) == 0 || r.IntN(100) < 35 || filling && r.IntN(100) < 50 {
-				e := expected{time: now + r.Int64N(12), seq: step, id: r.Int32(), gen: r.Uint32(), kind: eventKind(r.IntN(int(numEventKinds)))}
+				e := expected{time: now + r.Int64N(12)<<r.Uint64N(1+19*seed), seq: step, id: r.Int32(), gen: r.Uint32(), kind: eventKind(r.IntN(int(numEventKinds)))}
 				e.rank = contractRank(e.kind)
 				at, _ := slices.BinarySearchFunc(want, e, compareExpected)
 				want = slices.Insert(want, at, e)
@@ -123,7 +125,7 @@ func TestEventQueueAgainstSort(t *testing.T) {
 			}
 			now = got.time
 		}
-		if q.len() != len(want) {
+		if q.len() != len(want) || len(slices.Collect(q.all())) != len(want) {
 			t.Fatalf("seed %d: %d events left, want %d", seed, q.len(), len(want))
 		}
 	}

@@ -1,28 +1,49 @@
 package sim
 
-// eventQueue orders events by time and seq. Most are due within seconds, but most pending ones are
-// hours away, so they are kept apart by their delay: the busy heaps stay small. Starvation timers
-// are pushed in order and need no heap.
+import (
+	"iter"
+	"math/bits"
+)
+
+// eventQueue orders events by time and seq. Most events are due within seconds, but most pending
+// ones are hours away, and a heap of those would not fit the processor's cache. So only the events
+// up to the current tick are in a heap. Later ones wait, unordered, in a hierarchical timing wheel.
+//
+// source: Varghese and Lauck, Hashed and Hierarchical Timing Wheels, 1987.
 type eventQueue struct {
-	heaps      [len(heapDelays)]eventHeap
-	starvation []event
-	expired    int    // leading entries of starvation that are gone
-	first      *event // nil if the queue is empty
-	now        int64  // of the last pop
-	seq        uint64
-	beyond     bool // an event was dropped because its time overflowed
+	due  eventHeap
+	tick uint64 // time >> tickBits
+	// An event is at the level of the highest digit in which its tick differs from the current one,
+	// in the bucket of its own digit.
+	buckets  [wheelLevels][1 << digitBits]*eventChunk
+	occupied [wheelLevels]uint64 // bit sets of buckets
+	spare    *eventChunk
+
+	size   int
+	seq    uint64
+	beyond bool // an event was dropped because its time overflowed
 }
 
-// heapDelays holds the longest delay, in ns, of each heap's events.
-var heapDelays = [...]int64{2e9, 600e9, Never}
+// A tick lasts 2.1 s, and six digits cover all times.
+const tickBits, digitBits, wheelLevels = 31, 6, 6
+
+type eventChunk struct {
+	next   *eventChunk
+	n      int
+	events [15]event
+}
 
 func newEventQueue(jobs int) (q eventQueue) {
-	room := min(jobs, 4096)
-	for i := range q.heaps {
-		q.heaps[i] = make(eventHeap, 0, room)
-	}
-	q.starvation = make([]event, 0, room)
+	q.due = make(eventHeap, 0, min(jobs, 4096))
+	q.addSpare(min(jobs, 512))
 	return q
+}
+
+func (q *eventQueue) addSpare(n int) {
+	chunks := make([]eventChunk, n)
+	for i := range chunks {
+		chunks[i].next, q.spare = q.spare, &chunks[i]
+	}
 }
 
 // push schedules an event. A time that int64 cannot hold has wrapped below zero.
@@ -32,86 +53,129 @@ func (q *eventQueue) push(t int64, kind eventKind, id int32, gen uint32) {
 		return
 	}
 	q.seq++
-	ev := event{time: t, seq: uint64(rankOf[kind])<<56 | q.seq, id: id, gen: gen, kind: kind}
-	if n := len(q.starvation); kind == evStarvation && (n == 0 || q.starvation[n-1].time <= t) {
-		q.starvation = append(q.starvation, ev)
+	q.size++
+	ev := q.place(t, uint64(rankOf[kind])<<56|q.seq)
+	ev.id, ev.gen, ev.kind = id, gen, kind
+}
+
+// place inserts an event, whose other fields the caller sets.
+func (q *eventQueue) place(t int64, seq uint64) (ev *event) {
+	if tick := uint64(t) >> tickBits; tick <= q.tick {
+		ev = q.due.open(t, seq)
 	} else {
-		h := 0
-		for t-q.now > heapDelays[h] {
-			h++
+		level := uint(bits.Len64(tick^q.tick)-1) / digitBits
+		digit := tick >> (level * digitBits) % (1 << digitBits)
+		c := q.buckets[level][digit]
+		if c == nil || c.n == len(c.events) {
+			if q.spare == nil {
+				q.addSpare(8 + q.size/64)
+			}
+			c, q.spare = q.spare, q.spare.next
+			c.n, c.next, q.buckets[level][digit] = 0, q.buckets[level][digit], c
+			q.occupied[level] |= 1 << digit
 		}
-		q.heaps[h].push(ev)
+		ev = &c.events[c.n]
+		c.n++
 	}
-	q.findFirst()
+	ev.time, ev.seq = t, seq
+	return ev
 }
 
-func (q *eventQueue) findFirst() {
-	var first *event
-	if q.expired < len(q.starvation) {
-		first = &q.starvation[q.expired]
-	}
-	for i := range q.heaps {
-		if h := q.heaps[i]; len(h) > 0 && (first == nil || h[0].before(first)) {
-			first = &h[0]
-		}
-	}
-	q.first = first
-}
-
-func (q *eventQueue) len() int {
-	return len(q.heaps[0]) + len(q.heaps[1]) + len(q.heaps[2]) + len(q.starvation) - q.expired
-}
-
-// peek returns the time of the first event, or Never.
-func (q *eventQueue) peek() int64 {
-	if q.first == nil {
+// turn empties the earliest buckets into lower levels until an event is due, and returns peek.
+func (q *eventQueue) turn() int64 {
+	if q.size == 0 {
 		return Never
 	}
-	return q.first.time
+	for len(q.due) == 0 {
+		level := uint(0)
+		for q.occupied[level] == 0 {
+			level++
+		}
+		digit, shift := uint64(bits.TrailingZeros64(q.occupied[level])), level*digitBits
+		q.tick = (q.tick>>shift&^(1<<digitBits-1) | digit) << shift
+		q.occupied[level] &^= 1 << digit
+		for bucket := &q.buckets[level][digit]; *bucket != nil; {
+			c := *bucket
+			for i := range c.events[:c.n] {
+				*q.place(c.events[i].time, c.events[i].seq) = c.events[i]
+			}
+			*bucket, c.next, q.spare = c.next, q.spare, c
+		}
+	}
+	return q.due[0].time
 }
 
+func (q *eventQueue) len() int { return q.size }
+
+// peek returns the time of the first event, or Never. That event is then due[0].
+func (q *eventQueue) peek() int64 {
+	if len(q.due) == 0 {
+		return q.turn()
+	}
+	return q.due[0].time
+}
+
+// dueAt reports whether an event is left at a time that peek has returned.
+func (q *eventQueue) dueAt(t int64) bool { return len(q.due) > 0 && q.due[0].time == t }
+
 func (q *eventQueue) pop() event {
-	ev, h := *q.first, 0
-	for h < len(q.heaps) && (len(q.heaps[h]) == 0 || q.first != &q.heaps[h][0]) {
-		h++
-	}
-	if h < len(q.heaps) {
-		q.heaps[h].pop()
-	} else if q.expired++; 2*q.expired >= len(q.starvation) {
-		q.starvation, q.expired = append(q.starvation[:0], q.starvation[q.expired:]...), 0
-	}
-	q.now = ev.time
-	q.findFirst()
+	q.peek()
+	ev := q.due[0]
+	q.due.pop()
+	q.size--
 	return ev
+}
+
+// all yields the events, in no particular order.
+func (q *eventQueue) all() iter.Seq[*event] {
+	return func(yield func(*event) bool) {
+		each := func(events []event) bool {
+			for i := range events {
+				if !yield(&events[i]) {
+					return false
+				}
+			}
+			return true
+		}
+		more := each(q.due)
+		for level, digits := range q.occupied {
+			for ; more && digits != 0; digits &= digits - 1 {
+				for c := q.buckets[level][bits.TrailingZeros64(digits)]; more && c != nil; c = c.next {
+					more = each(c.events[:c.n])
+				}
+			}
+		}
+	}
 }
 
 // eventHeap is a 4-ary heap of event values. container/heap would box every event.
 type eventHeap []event
 
-func (p *eventHeap) push(ev event) {
-	*p = append(*p, ev)
+// open returns the place for a new event.
+func (p *eventHeap) open(t int64, seq uint64) *event {
+	*p = append(*p, event{})
 	h := *p
-	i := len(h) - 1
-	for ; i > 0 && ev.before(&h[(i-1)/4]); i = (i - 1) / 4 {
+	i := uint(len(h) - 1)
+	for ; i > 0 && !h[(i-1)/4].before(t, seq); i = (i - 1) / 4 {
 		h[i] = h[(i-1)/4]
 	}
-	h[i] = ev
+	return &h[i]
 }
 
 func (p *eventHeap) pop() {
 	h, last := *p, len(*p)-1
-	ev, i := h[last], 0
+	i := 0
 	for child := 1; child < last; child = 4*i + 1 {
 		best := child
 		for c := child + 1; c < min(child+4, last); c++ {
-			if h[c].before(&h[best]) {
+			if h[c].before(h[best].time, h[best].seq) {
 				best = c
 			}
 		}
-		if !h[best].before(&ev) {
+		if !h[best].before(h[last].time, h[last].seq) {
 			break
 		}
 		h[i], i = h[best], best
 	}
-	h[i], *p = ev, h[:last]
+	h[i], *p = h[last], h[:last]
 }

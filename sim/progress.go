@@ -233,7 +233,7 @@ func (e *Engine) runningGPUs(j int32) []int64 {
 	jb := &e.jobs[j]
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if e.pods.At(p).inGang() {
-			if m := e.cfg.Cluster.Nodes[e.pods.At(p).node].Model; m >= 0 {
+			if m := e.nodes.model[e.pods.At(p).node]; m >= 0 {
 				e.buf.perModel[m] += e.sets[e.pods.At(p).set].request[0]
 			}
 		}

@@ -92,7 +92,7 @@ func (e *Engine) setCurrent(x *reservation, current bool) {
 func (e *Engine) countReserved(n int32) {
 	r := &e.reservations
 	if milli := min(r.wanted[n], max(0, e.nodes.planes[Physical].free[n][topology.GPU])); milli != r.counted[n] {
-		r.byModel[e.cfg.Cluster.Nodes[n].Model] += milli - r.counted[n]
+		r.byModel[e.nodes.model[n]] += milli - r.counted[n]
 		r.counted[n] = milli
 	}
 }

@@ -201,7 +201,7 @@ func (e *Engine) recordSolo(p int32, record func(*Engine, int32, *part)) {
 	from, milli := jb.roles.soloSince[p-jb.podBase], e.sets[pd.set].request[topology.GPU]
 	for _, to := range [...]int64{e.window.From, e.window.To, e.now} {
 		if d := to - from; d > 0 && to <= e.now && milli > 0 {
-			record(e, pd.job, &part{model: e.cfg.Cluster.Nodes[pd.node].Model,
+			record(e, pd.job, &part{model: e.nodes.model[pd.node],
 				Stretch: ledger.Stretch{From: from, Wall: d, Milli: milli, Useful: d, Unshared: d}})
 			from = to
 		}

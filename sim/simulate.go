@@ -21,7 +21,7 @@ func (v View) DryRun(f func(tx *Tx)) {
 func (tx *Tx) SimulateUsage(p Plane, domain int32, r topology.Resources) {
 	tx.simulatedUsage = tx.simulatedUsage.Plus(r)
 	if host := tx.Cluster().HostDomain(0); domain >= host {
-		tx.e.take(p, domain-host, r)
+		tx.e.take(p, domain-host, &r, 1)
 	} else {
 		tx.e.takeWithin(p, domain, r)
 	}

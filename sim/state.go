@@ -34,6 +34,7 @@ type plane struct {
 
 // nodes is the state of all nodes, as arrays over the node index.
 type nodes struct {
+	model      []int32 // a copy, because the nodes themselves do not fit the processor's cache
 	down       []bool
 	cordoned   []bool
 	cordonGen  []uint32
@@ -105,6 +106,7 @@ type jobState struct {
 	roles        *roleState         // nil without roles
 	bound, ready int32
 	setsReady    int32
+	hasGates     bool // a pod may have a scheduling gate
 	holding      bool
 
 	requeueAt   int64
@@ -244,23 +246,30 @@ type shapeKey struct {
 	extended *extendedRequest
 }
 
-// take adds r, which may be negative, to a node's usage in a plane.
-func (w *clusterState) take(p Plane, node int32, r topology.Resources) {
+// take adds r x by, which may be negative, to a node's usage in a plane.
+func (w *clusterState) take(p Plane, node int32, r *topology.Resources, by int64) {
 	pl := &w.nodes.planes[p]
-	pl.used[node] = pl.used[node].Plus(r)
-	if p == Physical {
-		w.countWithoutRequests(node, &r)
+	used, free := &pl.used[node], &pl.free[node]
+	for i := range r {
+		used[i] += by * r[i]
+		free[i] -= by * r[i]
 	}
-	w.refresh(p, node)
+	if w.nodes.unschedulable(node) && p != Empty {
+		*free = topology.Resources{}
+	}
+	if p == Physical {
+		w.countWithoutRequests(node, r, int32(by*r[topology.Pods]))
+	}
+	pl.index.Touch(node)
 }
 
 // countWithoutRequests counts pods without a CPU or memory request, which score with a default.
-func (w *clusterState) countWithoutRequests(node int32, r *topology.Resources) {
+func (w *clusterState) countWithoutRequests(node int32, r *topology.Resources, pods int32) {
 	if r[topology.CPU] == 0 {
-		w.withoutRequests[node][0] += int32(r[topology.Pods])
+		w.withoutRequests[node][0] += pods
 	}
 	if r[topology.Memory] == 0 {
-		w.withoutRequests[node][1] += int32(r[topology.Pods])
+		w.withoutRequests[node][1] += pods
 	}
 }
 
@@ -280,7 +289,7 @@ func (w *clusterState) refresh(p Plane, node int32) {
 // allocate moves GPUs of a node from unallocated into an account, and back with a
 // negative amount.
 func (w *clusterState) allocate(node int32, milli int64, to ledger.Account) {
-	if m := w.cfg.Cluster.Nodes[node].Model; m >= 0 && milli != 0 {
+	if m := w.nodes.model[node]; m >= 0 && milli != 0 {
 		w.unalloc[m] -= milli
 		w.ledger.Move(m, ledger.NoDemand, to, milli)
 	}
@@ -288,7 +297,7 @@ func (w *clusterState) allocate(node int32, milli int64, to ledger.Account) {
 
 // transfer moves GPUs on a node between two accounts that are not unallocated.
 func (w *clusterState) transfer(node int32, milli int64, from, to ledger.Account) {
-	if m := w.cfg.Cluster.Nodes[node].Model; m >= 0 && milli != 0 {
+	if m := w.nodes.model[node]; m >= 0 && milli != 0 {
 		w.ledger.Move(m, from, to, milli)
 	}
 }

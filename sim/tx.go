@@ -277,7 +277,7 @@ func (e *Engine) clearHold(pd *pod) {
 }
 
 func (e *Engine) reserve(node int32, milli int64) {
-	if m := e.cfg.Cluster.Nodes[node].Model; m >= 0 {
+	if m := e.nodes.model[node]; m >= 0 {
 		e.reserved[m] += milli
 	}
 }

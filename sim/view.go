@@ -134,7 +134,7 @@ func (v View) AssignedFlavors(set int32) uint64 { return v.e.sets[set].flavors }
 // Offers reports whether a node matches the flavors (0: any) and has a GPU model that the PodSet
 // accepts. It does not apply the PodSet's filter.
 func (v View) Offers(node, set int32, flavors uint64) bool {
-	m, models := v.e.cfg.Cluster.Nodes[node].Model, v.e.sets[set].models
+	m, models := v.e.nodes.model[node], v.e.sets[set].models
 	return (models == 0 || m >= 0 && models>>m&1 == 1) && (flavors == 0 || v.e.flavored[node]&flavors == flavors)
 }
 

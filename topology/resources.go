@@ -35,26 +35,17 @@ func (r Resource) String() string {
 
 // Plus returns r + o.
 func (r Resources) Plus(o Resources) Resources {
-	for i := range r {
-		r[i] += o[i]
-	}
-	return r
+	return [...]int64{r[0] + o[0], r[1] + o[1], r[2] + o[2], r[3] + o[3]}
 }
 
 // Minus returns r - o.
 func (r Resources) Minus(o Resources) Resources {
-	for i := range r {
-		r[i] -= o[i]
-	}
-	return r
+	return [...]int64{r[0] - o[0], r[1] - o[1], r[2] - o[2], r[3] - o[3]}
 }
 
 // Times returns r multiplied by n.
 func (r Resources) Times(n int64) Resources {
-	for i := range r {
-		r[i] *= n
-	}
-	return r
+	return [...]int64{r[0] * n, r[1] * n, r[2] * n, r[3] * n}
 }
 
 // FitsIn reports whether the request r can be taken from free.

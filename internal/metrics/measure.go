@@ -131,6 +131,7 @@ func BoundedSlowdown(row *sim.JobRow) float64 {
 	return max(1, float64(row.Finish-row.Submit)/float64(max(row.Work, shortestWork)))
 }
 
+// makespan returns the last finish in seconds, and false if no job finished.
 func (f *aggregates) makespan() (float64, bool) {
 	return float64(f.lastFinish) / 1e9, f.lastFinish >= 0
 }

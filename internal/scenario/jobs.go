@@ -49,6 +49,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	return list
 }
 
+// jobsOf expands one entry. Its rows continue after those of earlier entries.
 func (r *resolver) jobsOf(p path, entry *Job, before int) iter.Seq[*workloads.Job] {
 	return func(yield func(*workloads.Job) bool) {
 		job, more := r.listedJob(p, entry)

@@ -213,6 +213,10 @@ policies: [{name: gang, as: strict, strategy: StrictFIFO}]
 waitForPodsReady: {requeuingStrategy: {backoffLimitCount: 3}}
 timing: {termination: 30s}
 until: 1h`)
+	if got.Hash() != want.Hash() || got.Demand() != want.Demand() {
+		t.Error("the hashes differ")
+	}
+	got.Hash, got.Demand, want.Hash, want.Demand = nil, nil, nil, nil
 	got.file, got.open, want.file, want.open = nil, nil, nil, nil
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
