@@ -1,0 +1,29 @@
+package sim
+
+import (
+	"math/rand"
+	"reflect"
+	"testing"
+	"testing/quick"
+
+	"github.com/gangplan/gangplan/topology/fabric"
+)
+
+// All fields are random, so a new one that the log leaves out fails the test.
+func TestRowLogKeepsEveryField(t *testing.T) {
+	const jobs = 300
+	random := rand.New(rand.NewSource(1))
+	r := &Result{Config: &Config{Fabric: &fabric.Fabric{}}, rows: &rowLog{at: make([]rowPlace, jobs), messages: map[int]string{}}}
+	rows, bounds := make([]JobRow, jobs), make([]Bounds, jobs)
+	for _, j := range random.Perm(jobs) {
+		for _, field := range []reflect.Value{reflect.ValueOf(&rows[j]).Elem(), reflect.ValueOf(&bounds[j]).Elem()} {
+			value, _ := quick.Value(field.Type(), random)
+			field.Set(value)
+		}
+		r.rows.write(int32(j), &rows[j], &bounds[j])
+		r.rows.messages[j] = rows[j].Message
+	}
+	if r.expand(); !reflect.DeepEqual(r.Jobs, rows) || !reflect.DeepEqual(r.Bounds, bounds) {
+		t.Errorf("the rows differ; the first is %+v, want %+v", r.Jobs[0], rows[0])
+	}
+}
