@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// admitter implements sim.Admitter and sim.Explainer.
+// admitter implements sim.Admitter, sim.ReasonClassifier and sim.Explainer.
 type admitter struct {
 	queueOrder  func(sim.View, int32) (int32, int64)
 	passThrough bool
@@ -38,12 +38,14 @@ type admitter struct {
 	replacer  *replacer          // nil: failed nodes are not replaced
 	block     admissionBlock
 	stale     staleReasons
+	reasons   reasonClasses
 }
 
 func (k *admitter) Reset(v sim.View) {
 	k.liveJobs = liveJobs{numberOf: make([]int32, v.Jobs()), pending: order.NewCompactArena(0)}
 	k.usages.reset(v)
 	k.resetTrees(v)
+	k.reasons = reasonClasses{}
 	k.block.reset(v)
 	k.changes, k.arrived, k.idleUntil = k.changes[:0], k.arrived[:0], 0
 	if k.replacer != nil {
@@ -98,6 +100,7 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 	if tx.Now() < k.idleUntil {
 		return false
 	}
+	defer k.reasons.report(tx)
 	k.stale.idle, k.idleUntil = false, 0
 	k.handleSignals(tx.View)
 	if k.replacer != nil && k.replacer.cycle(tx, k.placer, &k.liveJobs) {

@@ -117,4 +117,5 @@ func (k *admitter) move(l *waitingList, w, to int32) {
 	l.remove(w, k.work[w].list)
 	l.push(w, to, key)
 	k.work[w].list = to
+	k.reasons.moved = append(k.reasons.moved, k.work[w].job)
 }

@@ -90,6 +90,7 @@ func (k *admitter) enqueue(v sim.View, j int32) {
 	}
 	q := k.queueOf(w)
 	k.work[w].list = k.arrivalClass(v, q, w)
+	k.reclassifyFirst(q, k.work[w].list)
 	q.waiting.push(w, k.work[w].list, key)
 	if k.activate(q); k.head(v, q) == w {
 		k.markDirty(q.tree)
@@ -102,5 +103,6 @@ func (k *admitter) dequeue(w int32) {
 	if q.waiting.remove(w, k.work[w].list); q.sticky == w {
 		q.sticky = order.None
 	}
+	k.reclassifyFirst(q, k.work[w].list)
 	k.markDirty(q.tree)
 }

@@ -3,6 +3,7 @@ package kueue
 import (
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/order"
 )
 
 // staleReasons keeps the ledger right when ClusterQueues of different cohorts share nodes. Kueue
@@ -110,4 +111,63 @@ func (k *admitter) Why(v sim.View, j int32) sim.Reason {
 		return class.reason
 	}
 	return k.currentReason(v, class, w)
+}
+
+// reasonClasses numbers the classes of all waiting lists, from 1.
+type reasonClasses struct {
+	lists []listID
+	moved []int32 // jobs whose class the current cycle changed
+}
+
+type listID struct{ queue, class int32 }
+
+// ReasonClass implements sim.ReasonClassifier. Class 0 holds the heads of StrictFIFO queues.
+func (k *admitter) ReasonClass(_ sim.View, j int32) int32 {
+	w := k.workloadOf(j)
+	if !k.waits(w) {
+		return -1
+	}
+	q, wl := k.queueOf(w), &k.work[w]
+	class := &q.waiting.classes[wl.list]
+	if q.strict && class.First() == w {
+		return 0
+	}
+	if class.number == 0 {
+		k.reasons.lists = append(k.reasons.lists, listID{wl.queue, wl.list})
+		class.number = int32(len(k.reasons.lists))
+	}
+	return class.number
+}
+
+// ClassReason implements sim.ReasonClassifier.
+func (k *admitter) ClassReason(v sim.View, number int32) (sim.Reason, bool) {
+	if number == 0 {
+		return sim.ReasonNone, false
+	}
+	id := k.reasons.lists[number-1]
+	q := &k.queues[id.queue]
+	class := &q.waiting.classes[id.class]
+	w := class.First()
+	if q.strict {
+		w = class.Next(w)
+	} else if q.triedJob != order.None && !q.waiting.parked(id.class) {
+		if tried := k.workloadOf(q.triedJob); k.waits(tried) && k.work[tried].list == id.class {
+			return sim.ReasonNone, false
+		}
+	}
+	return k.Why(v, k.work[w].job), true
+}
+
+// reclassifyFirst notes that the first job of a StrictFIFO list is new or may be displaced.
+func (k *admitter) reclassifyFirst(q *clusterQueue, class int32) {
+	if q.strict && q.waiting.size(class) > 0 {
+		k.reasons.moved = append(k.reasons.moved, k.work[q.waiting.classes[class].First()].job)
+	}
+}
+
+func (r *reasonClasses) report(tx *sim.Tx) {
+	for _, j := range r.moved {
+		tx.Reclassify(j)
+	}
+	r.moved = r.moved[:0]
 }

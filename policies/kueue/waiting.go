@@ -25,6 +25,7 @@ type waitingClass struct {
 	parkedIn  int64      // the round in which it was last parked
 	checkedAt int64      // the epoch in which reason was last checked
 	reason    sim.Reason // of its last refusal
+	number    int32      // its ReasonClass, or 0 until the engine asks
 	order.List
 }
 
