@@ -28,7 +28,7 @@ func (a *admitter) Reset(v sim.View) {
 	*a = admitter{options: a.options, limits: queueLimits(v), epoch: 1, wake: sim.Never,
 		selector: selector{plan: newPlan(v), spare: newSpareIndex(v), bound: make([]int32, len(v.Cluster().Nodes))},
 		queue: pendingQueue{priorities: newPriorities(v, a.weights), classOf: slots.New[*class](v.Jobs()),
-			classes: map[string]*class{}}}
+			classes: map[classKey]*class{}, families: map[string]*family{}}}
 }
 
 func (a *admitter) Signals(batch []sim.Signal) {
@@ -186,7 +186,8 @@ func (a *admitter) ClassReason(v sim.View, id int32) (sim.Reason, bool) {
 	if id == 0 {
 		return sim.ReasonNone, false
 	}
-	c := a.queue.byID[id-1]
+	heads := a.queue.byID[id-1].heads
+	c := heads[len(heads)-1].class
 	j := c.jobs[len(c.jobs)-1]
 	return a.Why(v, j), !c.ownCharges && !a.reservesFirst(j) && v.State(j) == sim.Queued
 }

@@ -8,4 +8,7 @@
 // Reservations outlive the pass. When a job ends early they move forward one at a time, so none
 // moves back. They are dropped when a job of higher priority appears, when a job runs past its
 // requested time, or when a node fails.
+//
+// Pending jobs are filed by PodSets and then by requested time, so that a pass skips those that
+// cannot start.
 package backfill

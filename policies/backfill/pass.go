@@ -20,7 +20,6 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 		}
 		switch {
 		case r == nil:
-			continue
 		case r.from == v.Now():
 			a.start(tx, r)
 			started = true
@@ -28,7 +27,12 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 			a.reserved = slices.Insert(a.reserved, confirmed, r)
 			confirmed++
 		}
-		a.walk = a.queue.insertNext(v, a.walk, c, j)
+		if a.followFamily(v, a.walk[i], confirmed < a.depth); r == nil {
+			continue
+		}
+		if next, ok := a.queue.next(v, c, j); ok {
+			a.walk = insert(a.walk, next)
+		}
 	}
 	a.dropReservations(confirmed)
 	a.freed = a.freed[:0]
@@ -101,11 +105,9 @@ func (a *admitter) placeNow(v sim.View, j int32, c *class) *allocation {
 	if c.failedIn == a.epoch {
 		return nil
 	}
-	for i := range c.sets {
-		if index, shape := a.index(v, &c.sets[i], c.length); index.Total(shape) < int64(c.sets[i].count) {
-			c.failedIn = a.epoch
-			return nil
-		}
+	if !a.hasRoom(v, c, c.length) {
+		c.failedIn = a.epoch
+		return nil
 	}
 	if !a.hasQuota(v, j) {
 		return nil
@@ -116,6 +118,16 @@ func (a *admitter) placeNow(v sim.View, j int32, c *class) *allocation {
 		c.failedIn = a.epoch
 	}
 	return r
+}
+
+// hasRoom reports whether each PodSet alone fits now for a time, beside the first reservation.
+func (a *admitter) hasRoom(v sim.View, c *class, length int64) bool {
+	for i := range c.sets {
+		if index, shape := a.index(v, &c.sets[i], length); index.Total(shape) < int64(c.sets[i].count) {
+			return false
+		}
+	}
+	return true
 }
 
 // mayFit reports whether each PodSet alone fits now, whatever is reserved.

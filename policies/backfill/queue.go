@@ -2,6 +2,7 @@ package backfill
 
 import (
 	"encoding/binary"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/slots"
@@ -14,14 +15,16 @@ import (
 
 // class holds pending jobs that differ only in age: if one cannot start, none can.
 type class struct {
-	id         int32 // from 1; only while it has jobs
-	key        string
-	jobs       []int32 // ascending
-	tenant     int32
-	length     int64
-	sets       []podSet // in the order of placement
-	failedIn   int64    // the admitter's epoch at its last failed attempt
-	ownCharges bool     // a job needed other quota than its requests
+	classKey
+	jobs     []int32 // ascending
+	head     rank    // of the first job
+	failedIn int64   // the admitter's epoch at its last failed attempt
+}
+
+type classKey struct {
+	*family
+	length           int64
+	tenant, priority int32
 }
 
 type podSet struct {
@@ -38,18 +41,22 @@ type podSet struct {
 // cursor is a job of a class with its rank.
 type cursor struct {
 	rank
-	class *class
+	class  *class
+	length int64 // of the class, which a scan then need not load
 }
 
-// pendingQueue holds the pending jobs by class.
+var noJob = rank{job: -1}
+
+// pendingQueue holds the pending jobs by family and class.
 type pendingQueue struct {
 	priorities
-	heads   []cursor            // the first job of each class, in order
-	classOf slots.Table[*class] // by job; nil unless it is pending
-	classes map[string]*class
-	byID    []*class // at id-1
-	freeIDs []int32
-	key     []byte
+	heads    []cursor            // the first job of each family, in order
+	classOf  slots.Table[*class] // by job; nil unless it is pending
+	classes  map[classKey]*class
+	kept     int // classes after the last drop
+	families map[string]*family
+	byID     []*family // at id-1
+	key      []byte
 }
 
 // podSets appends a job's PodSets in the order of placement: pinned ones, then the largest pods.
@@ -74,38 +81,16 @@ func (o *options) podSets(v sim.View, j int32, sets []podSet) []podSet {
 }
 
 func (q *pendingQueue) push(v sim.View, j int32, length int64, sets []podSet) {
-	tenant := q.tenant(v, j)
-	q.key = binary.AppendVarint(q.key[:0], length)
-	q.addKey(tenant, v.Queue(j), v.Template(j).Priority)
-	for i := range sets {
-		s := &sets[i]
-		q.addKey(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(v.Template(j).PodSets[s.index].Topology.Mode))
-	}
-	c := q.classes[string(q.key)]
+	key := classKey{q.familyOf(v, j, sets), length, q.tenant(v, j), v.Template(j).Priority}
+	c := q.classes[key]
 	if c == nil {
-		c = &class{key: string(q.key), tenant: tenant, length: length, sets: slices.Clone(sets)}
-		q.classes[c.key] = c
-	}
-	if len(c.jobs) == 0 {
-		q.giveID(c)
+		c = &class{classKey: key, head: noJob}
+		q.classes[key] = c
 	}
 	at, _ := slices.BinarySearch(c.jobs, j)
 	c.jobs, *q.classOf.Take(j) = slices.Insert(c.jobs, at, j), c
-	for i := range sets {
-		c.ownCharges = c.ownCharges || v.Template(j).PodSets[i].Charge != nil
-	}
 	if at == 0 {
 		q.headChanged(v, c)
-	}
-}
-
-func (q *pendingQueue) giveID(c *class) {
-	if last := len(q.freeIDs) - 1; last >= 0 {
-		c.id, q.freeIDs = q.freeIDs[last], q.freeIDs[:last]
-		q.byID[c.id-1] = c
-	} else {
-		q.byID = append(q.byID, c)
-		c.id = int32(len(q.byID))
 	}
 }
 
@@ -118,49 +103,63 @@ func (q *pendingQueue) addKey(values ...int32) {
 func (q *pendingQueue) remove(v sim.View, j int32) {
 	c := *q.classOf.At(j)
 	q.classOf.Release(j)
-	if c.jobs = batch.Remove(c.jobs, j); len(c.jobs) == 0 {
-		q.freeIDs = append(q.freeIDs, c.id)
-	}
+	c.jobs = batch.Remove(c.jobs, j)
 	q.headChanged(v, c)
 }
 
 // spareClasses is the number of classes without jobs that are kept for reuse.
-const spareClasses = 4096
+const spareClasses = 1024
 
 // dropEmptyClasses bounds the memory of a trace in which most jobs request a time of their own.
 func (q *pendingQueue) dropEmptyClasses() {
-	if len(q.classes) > 2*len(q.heads)+spareClasses {
-		clear(q.classes)
-		for _, h := range q.heads {
-			q.classes[h.class.key] = h.class
-		}
+	if len(q.classes) > 2*q.kept+spareClasses {
+		maps.DeleteFunc(q.classes, func(_ classKey, c *class) bool { return len(c.jobs) == 0 })
+		q.kept = len(q.classes)
 	}
 }
 
 func (q *pendingQueue) headChanged(v sim.View, c *class) {
-	q.heads = slices.DeleteFunc(q.heads, func(h cursor) bool { return h.class == c })
-	q.heads = q.insertNext(v, q.heads, c, -1)
+	f := c.family
+	if len(f.heads) > 0 {
+		q.heads = batch.SetMember(q.heads, f.heads[0], false, byRank)
+		f.heads = batch.SetMember(f.heads, cursor{rank: c.head}, false, byRank)
+	}
+	c.head = noJob
+	if first, ok := q.next(v, c, -1); ok {
+		c.head, f.heads = first.rank, insert(f.heads, first)
+	}
+	if len(f.heads) > 0 {
+		q.heads = insert(q.heads, f.heads[0])
+	}
 }
 
-// insertNext inserts the job that follows j in a class, if any, into a list in order of rank.
-func (q *pendingQueue) insertNext(v sim.View, list []cursor, c *class, j int32) []cursor {
+// next returns the job that follows j in a class, if any.
+func (q *pendingQueue) next(v sim.View, c *class, j int32) (cursor, bool) {
 	i, _ := slices.BinarySearch(c.jobs, j+1)
 	if i == len(c.jobs) {
-		return list
+		return cursor{}, false
 	}
-	next := cursor{q.rank(v, c.jobs[i], c.tenant), c}
-	at, _ := slices.BinarySearchFunc(list, next, byRank)
-	return slices.Insert(list, at, next)
+	return cursor{q.rank(v, c.jobs[i], c.tenant), c, c.length}, true
 }
+
+// insert adds a job to a list in order of rank, unless it is there.
+func insert(list []cursor, c cursor) []cursor { return batch.SetMember(list, c, true, byRank) }
 
 func byRank(a, b cursor) int { return a.compare(b.rank) }
 
 // reorder applies a new round of priorities if one is due.
 func (q *pendingQueue) reorder(v sim.View) {
-	if q.update(v.Now()) {
-		for i, h := range q.heads {
-			q.heads[i].rank = q.rank(v, h.job, h.class.tenant)
-		}
-		slices.SortStableFunc(q.heads, byRank)
+	if !q.update(v.Now()) {
+		return
 	}
+	for i := range q.heads {
+		heads := q.heads[i].class.heads
+		for k, h := range heads {
+			h.class.head = q.rank(v, h.job, h.class.tenant)
+			heads[k].rank = h.class.head
+		}
+		slices.SortStableFunc(heads, byRank)
+		q.heads[i] = heads[0]
+	}
+	slices.SortStableFunc(q.heads, byRank)
 }

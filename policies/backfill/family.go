@@ -1,0 +1,69 @@
+package backfill
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+)
+
+// family holds the classes of one queue that have equal PodSets. They lack room or quota together,
+// so a pass skips them together, even if each job requests a time of its own.
+type family struct {
+	id         int32    // from 1
+	sets       []podSet // in the order of placement
+	heads      []cursor // the first job of each class, in order
+	ownCharges bool     // a job needed other quota than its requests
+}
+
+func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
+	q.key = q.key[:0]
+	q.addKey(v.Queue(j))
+	ownCharges := false
+	for i := range sets {
+		s, spec := &sets[i], &v.Template(j).PodSets[sets[i].index]
+		q.addKey(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(spec.Topology.Mode))
+		ownCharges = ownCharges || spec.Charge != nil
+	}
+	f := q.families[string(q.key)]
+	if f == nil {
+		f = &family{id: int32(len(q.byID)) + 1, sets: slices.Clone(sets)}
+		q.families[string(q.key)], q.byID = f, append(q.byID, f)
+	}
+	f.ownCharges = f.ownCharges || ownCharges
+	return f
+}
+
+// followFamily adds to the walk the next class of a job's family that may start or reserve.
+func (a *admitter) followFamily(v sim.View, at cursor, mayReserve bool) {
+	heads := at.class.heads
+	if len(heads) == 0 || byRank(heads[len(heads)-1], at) <= 0 {
+		return
+	}
+	longest := a.longestViable(v, at, mayReserve)
+	if longest < 0 {
+		return
+	}
+	i, found := slices.BinarySearchFunc(heads, at, byRank)
+	if found {
+		i++
+	}
+	for ; i < len(heads); i++ {
+		if heads[i].length <= longest {
+			a.walk = insert(a.walk, heads[i])
+			return
+		}
+	}
+}
+
+// longestViable bounds the requested time of the jobs of a family that the rest of a pass can
+// serve. It is -1 if there are none. Room and quota only shrink during a pass.
+func (a *admitter) longestViable(v sim.View, at cursor, mayReserve bool) int64 {
+	c := at.class
+	if !mayReserve && !c.mayFit(v) || !c.ownCharges && !a.hasQuota(v, at.job) {
+		return -1
+	}
+	if !mayReserve && !a.hasRoom(v, c, horizon) {
+		return a.reserved[0].from - v.Now()
+	}
+	return sim.Never
+}
