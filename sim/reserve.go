@@ -19,6 +19,7 @@ type Interval struct {
 // reservations indexes the intervals by job and by node, so that an instant costs only its changes.
 type reservations struct {
 	byJob      map[int32][]reservation
+	spare      []reservation // the last dropped list, because a job often reserves again at once
 	made       int64
 	validUntil int64   // when an interval begins or ends
 	wanted     []int64 // milli-GPU of current intervals, by node
@@ -44,15 +45,21 @@ func (tx *Tx) Reserve(iv Interval) {
 	r.made++
 	added := reservation{Interval: iv, serial: r.made}
 	tx.e.updateReservation(&added)
-	r.byJob[iv.Job] = append(r.byJob[iv.Job], added)
+	list := r.byJob[iv.Job]
+	if list == nil {
+		list, r.spare = r.spare[:0], nil
+	}
+	r.byJob[iv.Job] = append(list, added)
 }
 
 // Unreserve drops every reservation of a job.
 func (tx *Tx) Unreserve(j int32) {
-	for _, x := range tx.e.reservations.byJob[j] {
-		tx.e.setCurrent(&x, false)
+	r := &tx.e.reservations
+	r.spare = r.byJob[j]
+	for i := range r.spare {
+		tx.e.setCurrent(&r.spare[i], false)
 	}
-	delete(tx.e.reservations.byJob, j)
+	delete(r.byJob, j)
 }
 
 // Reservations returns every interval reserved, in the order of reserving.

@@ -37,9 +37,16 @@ func (a countingAdmitter) Why(v sim.View, j int32) sim.Reason {
 func runCounting(t *testing.T, cfg *sim.Config, policy string, byClass bool) (o outcome, asked int) {
 	d, _ := policies.Lookup(policy)
 	p := d.New(nil)
-	classifier := p.Binder.(sim.ReasonClassifier)
+	classifier, _ := p.Binder.(sim.ReasonClassifier)
+	ofQueued, _ := p.Admitter.(sim.ReasonClassifier)
 	p.Admitter, p.Binder = countingAdmitter{p.Admitter, &asked}, countingBinder{p.Binder, &asked}
-	if byClass {
+	if byClass && ofQueued != nil {
+		p.Admitter = struct {
+			sim.Admitter
+			sim.ReasonClassifier
+		}{p.Admitter, ofQueued}
+	}
+	if byClass && classifier != nil {
 		p.Binder = struct {
 			sim.Binder
 			sim.ReasonClassifier
@@ -55,7 +62,7 @@ func runCounting(t *testing.T, cfg *sim.Config, policy string, byClass bool) (o 
 
 // Memory runs out first, so a long backlog claims many free GPUs.
 func TestClaimsByClassEqualClaimsByJob(t *testing.T) {
-	var byClass, byJob int
+	byClass, byJob := map[string]int{}, map[string]int{}
 	for seed := range samples(4, 24) {
 		r := rand.New(rand.NewPCG(seed, 4))
 		var jobs []workloads.Job
@@ -68,17 +75,20 @@ func TestClaimsByClassEqualClaimsByJob(t *testing.T) {
 		cfg.Timing = []sim.Timing{sim.Instant, sim.Kubernetes}[seed%2]
 		cfg.PodsReady = sim.PodsReady{Enabled: true, Timeout: 900 * second, BackoffLimit: 2}
 		cfg.Actions = []sim.Action{{Time: 300 * second, Do: sim.DoDown, Job: -1}, {Time: 900 * second, Do: sim.DoUp, Job: -1}}
-		for _, name := range []string{"per-pod", "gang", "native-gang"} {
+		for _, name := range []string{"per-pod", "gang", "native-gang", "volcano", "yunikorn", "backfill"} {
 			got, few := runCounting(t, cfg, name, true)
 			want, many := runCounting(t, cfg, name, false)
 			if !reflect.DeepEqual(got.Books, want.Books) || !slices.Equal(got.tape, want.tape) || !slices.Equal(got.Jobs, want.Jobs) {
 				t.Errorf("seed %d, %s: the ledgers or the reasons differ", seed, name)
 			}
-			byClass, byJob = byClass+few, byJob+many
+			byClass[name] += few
+			byJob[name] += many
 		}
 	}
-	if 2*byClass > byJob {
-		t.Errorf("%d questions with classes, %d without", byClass, byJob)
+	for name, few := range byClass {
+		if 2*few > byJob[name] {
+			t.Errorf("%s: %d questions with classes, %d without", name, few, byJob[name])
+		}
 	}
 }
 

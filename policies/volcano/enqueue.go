@@ -12,7 +12,7 @@ import (
 // none of them, so a backlog costs one test per class.
 type class struct {
 	id        int32
-	jobs      []*job
+	jobs      batch.Sorted[*job]
 	overQuota bool
 }
 
@@ -51,7 +51,7 @@ func (s *scheduler) register(j *job, enqueued bool) {
 		j.class = &class{id: int32(len(s.classes))}
 		q.classOf[j.MinResources], s.classes = j.class, append(s.classes, j.class)
 	}
-	if j.class.jobs = batch.SetMember(j.class.jobs, j, true, s.compareJobs); len(j.class.jobs) == 1 {
+	if j.class.jobs.SetMember(j, true, s.compareJobs); j.class.jobs.Len() == 1 {
 		q.classes = append(q.classes, j.class)
 	}
 	s.pending++
@@ -62,7 +62,7 @@ func (s *scheduler) withdraw(j *job) {
 		s.removeWaiting(j)
 	}
 	if c := j.class; c != nil {
-		if c.jobs = batch.SetMember(c.jobs, j, false, s.compareJobs); len(c.jobs) == 0 {
+		if c.jobs.SetMember(j, false, s.compareJobs); c.jobs.Len() == 0 {
 			j.queue.classes = batch.Remove(j.queue.classes, c)
 		}
 		j.class = nil
@@ -111,7 +111,7 @@ func (s *scheduler) firstEnqueueable(q *queue, idle *amounts) (first *job) {
 	byQuota := slices.Contains(s.enqueueVoters, s.sharing)
 	byOvercommit := slices.Contains(s.enqueueVoters, "overcommit")
 	for _, c := range q.classes {
-		j := c.jobs[0]
+		j := c.jobs.First()
 		need := &j.MinResources
 		c.overQuota = byQuota && !within(q.committed.Plus(*need), need, &q.ceiling)
 		if c.overQuota || byOvercommit && !within(s.inqueue.Plus(*need), need, idle) {

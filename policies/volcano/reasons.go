@@ -44,7 +44,7 @@ func (a admitter) ReasonClass(_ sim.View, id int32) int32 {
 
 // ClassReason implements sim.ReasonClassifier.
 func (a admitter) ClassReason(v sim.View, class int32) (sim.Reason, bool) {
-	return a.Why(v, a.classes[class].jobs[0].id), true
+	return a.Why(v, a.classes[class].jobs.First().id), true
 }
 
 // ReasonClass implements sim.ReasonClassifier. Class 0 holds the jobs without peers.

@@ -32,7 +32,7 @@ func (b *binder) placeReserving(leaf *queue) bool {
 		}
 	}
 	for _, c := range leaf.classes[reserving] {
-		if g := c.groups[reserving][0]; earlier(g) && b.hasHeadroom(g) && b.firstFit(g) >= 0 {
+		if g := c.groups[reserving].First(); earlier(g) && b.hasHeadroom(g) && b.firstFit(g) >= 0 {
 			first = g
 		}
 	}
@@ -74,7 +74,7 @@ func (b *binder) placeOrReserve(leaf *queue) bool {
 	var fits bool
 	earlier := func(g *group) bool { return first == nil || compareGroups(g, first) < 0 }
 	for _, c := range leaf.classes[asking] {
-		head := c.groups[asking][0]
+		head := c.groups[asking].First()
 		if !earlier(head) || !b.hasHeadroom(head) {
 			continue
 		}
@@ -97,8 +97,11 @@ func (b *binder) placeOrReserve(leaf *queue) bool {
 
 // firstToReserve returns the first group of a class that is old enough to reserve, or nil.
 func (b *binder) firstToReserve(c *class) *group {
-	for i := 0; b.reservations && i < len(c.groups[asking]); i++ {
-		if g := c.groups[asking][i]; g.app.submitted+b.reservationDelay <= b.v.Now() {
+	if !b.reservations {
+		return nil
+	}
+	for g := range c.groups[asking].All() {
+		if g.app.submitted+b.reservationDelay <= b.v.Now() {
 			return g
 		}
 	}

@@ -56,7 +56,7 @@ const (
 // class holds a leaf's task groups of one shape, in order.
 type class struct {
 	id     int32 // 0 for that of a restricted group
-	groups [numLists][]*group
+	groups [numLists]batch.Sorted[*group]
 	// The last cycles in which the shape fitted on no unreserved node, and found no victims there.
 	noNode, noVictims int64
 }
@@ -234,8 +234,9 @@ func (g *group) setListed(list int, member bool) {
 		return
 	}
 	c, q := g.class, g.app.queue
-	g.listed[list], c.groups[list] = member, batch.SetMember(c.groups[list], g, member, compareGroups)
-	if n := len(c.groups[list]); n == 0 {
+	g.listed[list] = member
+	c.groups[list].SetMember(g, member, compareGroups)
+	if n := c.groups[list].Len(); n == 0 {
 		q.classes[list] = batch.Remove(q.classes[list], c)
 	} else if n == 1 && member {
 		q.classes[list] = append(q.classes[list], c)

@@ -2,7 +2,8 @@
 //
 // The Admitter only rejects applications. The Binder keeps the queue tree, and makes one placement,
 // reservation or preemption per cycle. The asks of a task group are equal, so they are counted, and
-// each leaf queue files task groups by pod shape: a backlog costs one test per shape.
+// each leaf queue files task groups by pod shape: a backlog costs one test per shape. A reserved
+// node is tried only once it has the resources for its ask.
 //
 // Preemption follows YuniKorn's documentation and was not compared with recordings.
 package yunikorn

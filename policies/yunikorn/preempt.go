@@ -85,18 +85,21 @@ func (b *binder) preempt(leaf *queue) bool {
 	}
 	asks := b.preemptors[:0]
 	for _, c := range leaf.classes[reserving] {
-		if !leaf.guarantor().guarantees(c.groups[reserving][0].request) {
+		if !leaf.guarantor().guarantees(c.groups[reserving].First().request) {
 			continue
 		}
-		for _, g := range c.groups[reserving] {
+		for g := range c.groups[reserving].All() {
 			if due(g) && b.firstOrdinary(g) >= 0 {
 				asks = append(asks, g)
 			}
 		}
 	}
 	for _, c := range leaf.classes[asking] {
-		if i := slices.IndexFunc(c.groups[asking], due); i >= 0 {
-			asks = append(asks, c.groups[asking][i])
+		for g := range c.groups[asking].All() {
+			if due(g) {
+				asks = append(asks, g)
+				break
+			}
 		}
 	}
 	asks = slices.DeleteFunc(asks, func(g *group) bool { return !leaf.guarantor().guarantees(g.request) })

@@ -149,7 +149,7 @@ func sortQueues(q *queue, limit topology.Resources) {
 	highest := int64(math.MinInt64 / 2)
 	for list := range q.classes {
 		for _, c := range q.classes[list] {
-			highest = max(highest, c.groups[list][0].app.priority)
+			highest = max(highest, c.groups[list].First().app.priority)
 		}
 	}
 	q.sorted = q.sorted[:0]

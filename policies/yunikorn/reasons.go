@@ -58,8 +58,8 @@ func (b *binder) ReasonClass(_ sim.View, job int32) int32 {
 // ClassReason implements sim.ReasonClassifier.
 func (b *binder) ClassReason(_ sim.View, id int32) (sim.Reason, bool) {
 	for list := 0; id > 0 && list < numLists; list++ {
-		if groups := b.classes[id].groups[list]; len(groups) > 0 {
-			return b.whyUnplaced(groups[0]), true
+		if groups := &b.classes[id].groups[list]; groups.Len() > 0 {
+			return b.whyUnplaced(groups.First()), true
 		}
 	}
 	return sim.ReasonNone, false
