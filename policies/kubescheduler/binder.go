@@ -1,6 +1,8 @@
 package kubescheduler
 
 import (
+	"math/bits"
+
 	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/policies/queue"
@@ -43,6 +45,7 @@ type binder struct {
 	queue   *queue.Queue // waiting, if attempts or backoffs take time; else nil
 	signals []sim.Signal // since the last cycle
 	pending int          // pods in waiting
+	waits   []uint64     // the same as a bit set, which a large gang is searched in
 	seq     int64
 	classes []podClass
 	buckets []int32 // hash table of classes: the first of each chain, or -1
@@ -169,9 +172,11 @@ func (k *binder) firstPending(v sim.View, j int32) (pod, class int32) {
 	if k.pending == 0 {
 		return -1, -1
 	}
-	for p, last := v.PodsOf(j); p < last; p++ {
-		if k.queue != nil && k.queue.Contains(p) || k.queue == nil && k.waiting.Contains(p) {
-			return p, k.waiting.Class(p)
+	for p, last := v.PodsOf(j); p < last; p = p&^63 + 64 {
+		if word := k.waits[p/64] >> (p % 64); word != 0 {
+			if p += int32(bits.TrailingZeros64(word)); p < last {
+				return p, k.waiting.Class(p)
+			}
 		}
 	}
 	return -1, -1

@@ -35,6 +35,7 @@ func (k *binder) resetWaiting(v sim.View) {
 		}
 	}
 	k.signals, k.seq, k.pending = k.signals[:0], 0, 0
+	k.waits = make([]uint64, v.Pods()/64+1)
 	k.classes, k.spare, k.buckets = k.classes[:0], k.spare[:0], []int32{-1}
 	k.helped = func(class int32) bool {
 		c := &k.classes[class]
@@ -87,6 +88,7 @@ func (k *binder) handleSignals(v sim.View) {
 func (k *binder) push(v sim.View, s sim.Signal) {
 	k.seq++
 	k.pending++
+	k.waits[s.Pod/64] |= 1 << (s.Pod % 64)
 	key := order.Key{Priority: v.Template(s.Job).PriorityOfPods(), Time: s.At, Seq: k.seq}
 	k.waiting.Push(s.Pod, k.class(v, s.Pod, s.Set, key.Priority), key)
 }
@@ -100,6 +102,7 @@ func (k *binder) drop(v sim.View, p int32, at int64) {
 	k.waiting.Remove(p)
 	nominated := k.classes[class].pod >= 0
 	k.pending--
+	k.waits[p/64] &^= 1 << (p % 64)
 	k.release(class)
 	if nominated {
 		k.freedOn(k.classes[class].nominated, v.Template(v.JobOf(p)).PriorityOfPods(), at)
@@ -156,6 +159,7 @@ func (k *binder) bound(v sim.View, pod int32) {
 		k.waiting.Remove(pod)
 	}
 	k.pending--
+	k.waits[pod/64] &^= 1 << (pod % 64)
 	k.release(class)
 }
 

@@ -2,6 +2,7 @@ package podgroup
 
 import (
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies"
@@ -69,6 +70,7 @@ type state struct {
 type group struct {
 	changed   bool
 	scheduled bool
+	created   int32 // pods so far, up to math.MaxInt32
 }
 
 // class is a set of groups of which all fail if one does.
@@ -113,6 +115,9 @@ func (b *binder) handleSignals(v sim.View) {
 		switch s.Kind {
 		case sim.PodCreated, sim.PodDeleted:
 			b.visible[s.Pod] = s.Kind == sim.PodCreated
+			if g := &b.groups[s.Job]; s.Kind == sim.PodCreated && g.created < math.MaxInt32 {
+				g.created++
+			}
 			b.touch(s.Job)
 			b.epoch++
 			if s.Kind == sim.PodDeleted { // it may have been nominated
@@ -173,6 +178,9 @@ func (b *binder) requeue(v sim.View, j int32) {
 	var waiting int32
 	shared, terms := true, false
 	for set, end := v.SetsOf(j); set < end; set++ {
+		if b.groups[j].created < v.MinMember(set) { // a large gang is not counted anew for each pod
+			return
+		}
 		pending, missing := b.members(v, set)
 		if pending < missing {
 			return
