@@ -60,22 +60,20 @@ func compareTypes(a, b podType) int {
 // fragment is the milli-GPU, rounded up, that a typical pod cannot use: over all nodes,
 // averaged over the types by their frequency.
 func (e *Engine) fragment() int64 {
-	types, nodes := e.sampler.types, e.cfg.Cluster.Nodes
-	var sum ledger.Uint128
-	var pods int64
-	for i := range types {
-		t := &types[i]
-		ask, _ := devices.NewAsk(t.gpu)
-		var lost int64
-		for n := range nodes {
-			free := &e.sampler.free[n]
-			if left := free[topology.GPU]; !t.mayUse(free, nodes[n].Model) {
-				lost += max(0, left)
-			} else if left > 0 {
-				lost += left - e.usable(int32(n), left, ask)
-			}
+	var sum, lost ledger.Uint128
+	free, model, last := e.sampler.free, e.nodes.model, -1
+	for n := range free {
+		if free[n][topology.GPU] <= 0 {
+			continue
 		}
-		sum.AddProduct(uint64(t.pods), uint64(lost))
+		// Most nodes with free GPUs are empty, and so equal the one before.
+		if last < 0 || e.gpus != nil || free[n] != free[last] || model[n] != model[last] {
+			lost, last = e.fragmentOf(int32(n)), n
+		}
+		sum.Add(lost)
+	}
+	var pods int64
+	for _, t := range e.sampler.types {
 		pods += t.pods
 	}
 	if pods == 0 {
@@ -83,6 +81,20 @@ func (e *Engine) fragment() int64 {
 	}
 	f, _ := sum.CeilDiv(uint64(pods))
 	return f
+}
+
+// fragmentOf sums, over all typical pods, the free milli-GPU of a node that each cannot use.
+func (e *Engine) fragmentOf(node int32) (sum ledger.Uint128) {
+	free := &e.sampler.free[node]
+	for i := range e.sampler.types {
+		t, lost := &e.sampler.types[i], free[topology.GPU]
+		if t.mayUse(free, e.nodes.model[node]) {
+			ask, _ := devices.NewAsk(t.gpu)
+			lost -= e.usable(node, lost, ask)
+		}
+		sum.AddProduct(uint64(t.pods), uint64(lost))
+	}
+	return sum
 }
 
 // mayUse reports whether the pod type requests this node's GPUs and finds enough CPU.
