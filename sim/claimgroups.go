@@ -95,7 +95,7 @@ func (e *Engine) claimGroup(l *waitList, g *claimGroup, model int) {
 	if g.setReason(why); why.refuses() {
 		g.refusedIn = g.claims
 	}
-	e.claimFor(1<<model, g.want, accountOf[why])
+	e.claimFor(nil, 1<<model, g.want, accountOf[why])
 }
 
 func (r *claimRun) group(class int32) *claimGroup {

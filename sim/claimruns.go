@@ -11,6 +11,10 @@ type claimRun struct {
 	changed     claimGroup    // members whose class is unknown
 	groups      []*claimGroup // those that had members at the last claim
 	byClass     []*claimGroup
+
+	idle    *idleMeter // counts the members; nil without prices
+	model   int32
+	claimed bool // in this instant
 }
 
 // claimInRuns has the result of a walk job by job. It goes model by model: each covers the next
@@ -43,9 +47,11 @@ func (e *Engine) claimInRuns(l *waitList) {
 // startRun returns a lane's run for a model, which then begins where the earlier models stopped.
 func (e *Engine) startRun(lane *waitLane, model int) *claimRun {
 	r := &lane.runs[model]
+	r.claimed = true
 	for _, w := range r.changed.members {
 		more := e.wantOf(w) - w.want
 		w.want, r.want, r.changed.want = w.want+more, r.want+more, r.changed.want+more
+		r.idle.claim(w.job, r.model, more)
 	}
 	for r.first != nil && r.first != lane.at {
 		r.first = r.first.prev
@@ -98,6 +104,7 @@ func (r *claimRun) successor() *waiter {
 // because its part differs from instant to instant.
 func (r *claimRun) advanceLane() {
 	if r.lane.at = r.last.next; r.lane.taken > 0 {
+		r.idle.claimOnce(r.first.job, r.model, r.first.want)
 		r.first.leaveRun()
 		r.lane.taken = 0
 	}
@@ -108,6 +115,7 @@ func (r *claimRun) add(w *waiter, want int64) {
 	w.leaveRun()
 	w.run, w.want = r, want
 	r.want += want
+	r.idle.claim(w.job, r.model, want)
 	r.changed.add(w)
 }
 
@@ -126,6 +134,7 @@ func (w *waiter) leaveRun() {
 	}
 	w.leaveGroup()
 	w.run, r.want = nil, r.want-w.want
+	r.idle.claim(w.job, r.model, -w.want)
 }
 
 // taken returns the milli-GPU that a job has claimed of earlier models in this instant.

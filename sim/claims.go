@@ -34,8 +34,13 @@ func (e *Engine) claim() {
 			e.buf.modelsLeft |= 1 << m
 		}
 	}
+	e.idle.dropClaims()
 	e.claimList(&e.unbound)
 	e.claimList(&e.queued)
+	if e.idle != nil {
+		dropIdleRuns(&e.unbound)
+		dropIdleRuns(&e.queued)
+	}
 }
 
 // fewWaiters is the length of a list up to which runs cost more than they save.
@@ -64,7 +69,7 @@ func (e *Engine) claimJob(w *waiter, models uint64, taken int64) {
 			account = ledger.BlockedGate
 		}
 		want := jb.claimOf(st)
-		e.claimFor(models&cmp.Or(st.models, allModels), want-taken, account)
+		e.claimFor(w, models&cmp.Or(st.models, allModels), want-taken, account)
 		taken = max(0, taken-want)
 	}
 }
@@ -161,8 +166,8 @@ func (e *Engine) whyQueued(j int32) Reason {
 	return e.policy.Admitter.Why(e.tx.View, j)
 }
 
-// claimFor takes up to want milli-GPU of a set of models, in cluster order.
-func (e *Engine) claimFor(models uint64, want int64, to ledger.Account) {
+// claimFor takes up to want milli-GPU of a set of models, in cluster order. w is nil for a group.
+func (e *Engine) claimFor(w *waiter, models uint64, want int64, to ledger.Account) {
 	for models &= e.buf.modelsLeft; models != 0 && want > 0; models &= models - 1 {
 		m := bits.TrailingZeros64(models)
 		take := min(want, e.buf.unclaimed[m])
@@ -170,6 +175,9 @@ func (e *Engine) claimFor(models uint64, want int64, to ledger.Account) {
 			e.buf.modelsLeft &^= 1 << m
 		}
 		want -= take
+		if e.idle != nil && w != nil && (w.run == nil || !w.run.claimed) {
+			e.idle.claimOnce(w.job, int32(m), take)
+		}
 		e.ledger.Move(int32(m), ledger.NoDemand, to, take)
 	}
 }

@@ -26,15 +26,14 @@ func (t *IdleTime) copyFrom(o *IdleTime) {
 	t.Allocated, t.Claimed = append(t.Allocated[:0], o.Allocated...), append(t.Claimed[:0], o.Claimed...)
 }
 
-// idleMeter exists only in a run with prices. It divides the ledger's rates among the tenants, and
-// so never attributes more than the ledger has.
+// idleMeter exists only in a run with prices. It divides the idle time among the tenants.
 type idleMeter struct {
 	sums, atEnd IdleTime
 	tenantOf    []int32 // by job
-	list        []Allocation
+	rates       tenantRates
 
 	dt                           uint64
-	allocated, reserved, blocked []int64 // milli-GPU by model that have no tenant yet
+	allocated, reserved, blocked []int64 // milli-GPU by model that extend has yet to attribute
 }
 
 func newIdleMeter(cfg *Config) *idleMeter {
@@ -53,6 +52,9 @@ func newIdleMeter(cfg *Config) *idleMeter {
 	}
 	m.sums.Accounts = make([][ledger.NumAccounts]ledger.Uint128, models)
 	m.sums.Allocated, m.sums.Claimed = make([]ledger.Uint128, models*len(known)), make([]ledger.Uint128, models*len(known))
+	cells := len(m.sums.Claimed)
+	m.rates = tenantRates{allocated: make([]tenantRate, cells), claimed: make([]tenantRate, cells),
+		reservedOn: make([][]nodeClaim, len(cfg.Cluster.Nodes))}
 	m.atEnd.copyFrom(&m.sums)
 	return m
 }
@@ -60,57 +62,53 @@ func newIdleMeter(cfg *Config) *idleMeter {
 // advance integrates up to t. Like the ledger, it keeps the sums of what may be the run's own end.
 func (m *idleMeter) advance(e *Engine, t int64) {
 	if e.lastTransition == e.now && e.activity.arrived == len(e.jobs) {
+		m.integrate()
 		m.atEnd.copyFrom(&m.sums)
 	}
-	m.add(e, t, false)
+	m.dt = uint64(max(0, min(t, e.window.To)-max(e.now, e.window.From)))
+	m.rates.clock += int64(m.dt)
+	for model := range m.sums.Accounts {
+		m.addAccounts(model, e.ledger.Rates(model))
+	}
 }
 
-// close extends the sums to the end of the window.
+func (m *idleMeter) addAccounts(model int, rates ledger.Rates) {
+	for a := range ledger.NumAccounts {
+		if rates[a] != 0 && a.Idle() {
+			m.sums.Accounts[model][a].AddProduct(uint64(rates[a]), m.dt)
+		}
+	}
+}
+
+// close returns the sums at the end of the window.
 func (m *idleMeter) close(e *Engine) *IdleTime {
 	if m == nil {
 		return nil
 	}
-	if e.atEnd.rewound {
+	if m.integrate(); e.atEnd.rewound {
 		m.sums.copyFrom(&m.atEnd)
 	}
-	m.add(e, e.window.To, true)
+	m.dt = uint64(max(0, e.window.To-max(e.now, e.window.From)))
+	m.extend(e)
 	return new(m.sums)
 }
 
-func (m *idleMeter) add(e *Engine, t int64, ended bool) {
-	dt := min(t, e.window.To) - max(e.now, e.window.From)
-	if dt <= 0 {
-		return
-	}
-	m.dt = uint64(dt)
+// extend adds the time after the run's own end. The ledger may be rewound while the jobs are not,
+// so it divides the ledger's rates among the jobs, and never attributes more than those.
+func (m *idleMeter) extend(e *Engine) {
 	for model := range m.sums.Accounts {
-		rates := e.ledger.Rates(model)
-		if ended {
-			rates = rates.AfterEnd()
-		}
-		m.allocated[model] = rates[ledger.Held] + rates[ledger.Starting] + rates[ledger.Terminating]
-		m.reserved[model], m.blocked[model] = rates[ledger.BlockedReserved], 0
-		for a := range ledger.NumAccounts {
-			if a.Idle() {
-				m.sums.Accounts[model][a].AddProduct(uint64(rates[a]), m.dt)
-			}
-			if a > ledger.BlockedReserved && a < ledger.NoDemand {
-				m.blocked[model] += rates[a]
-			}
+		rates := e.ledger.Rates(model).AfterEnd()
+		m.addAccounts(model, rates)
+		m.allocated[model], m.reserved[model] = rates[ledger.Held]+rates[ledger.Starting], rates[ledger.BlockedReserved]
+		for _, milli := range rates[ledger.BlockedReserved+1 : ledger.NoDemand] {
+			m.blocked[model] += milli
 		}
 	}
-	if !ended {
-		m.attribute(e, e.appendTerminating(m.list[:0]))
+	list := e.appendReserved(nil)
+	for _, j := range slices.Backward(e.active) {
+		list = e.appendPods(list, j)
 	}
-	m.attribute(e, e.appendReserved(m.list[:0]))
-	for _, j := range slices.Backward(e.active) { // recent admissions are the likeliest to be idle
-		if jb := &e.jobs[j]; jb.running && jb.ready+jb.done == jb.pods {
-			continue
-		}
-		if m.attribute(e, e.appendPods(m.list[:0], j)); modelsWith(m.allocated)|modelsWith(m.reserved) == 0 {
-			break
-		}
-	}
+	m.attribute(e, list)
 	m.attributeClaims(e, &e.unbound)
 	m.attributeClaims(e, &e.queued)
 }
@@ -128,12 +126,11 @@ func modelsWith(milli []int64) (models uint64) {
 func (m *idleMeter) take(from []int64, to []ledger.Uint128, j int32, model int, want int64) int64 {
 	milli := max(0, min(want, from[model]))
 	from[model] -= milli
-	to[int(m.tenantOf[j])*len(from)+model].AddProduct(uint64(milli), m.dt)
+	to[m.cell(j, int32(model))].AddProduct(uint64(milli), m.dt)
 	return milli
 }
 
 func (m *idleMeter) attribute(e *Engine, list []Allocation) {
-	m.list = list
 	for _, a := range list {
 		switch model := int(e.cfg.Cluster.Nodes[a.Node].Model); {
 		case model < 0:

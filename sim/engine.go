@@ -30,7 +30,6 @@ type Engine struct {
 	series      series
 	sampler     sampler
 	window      windowMeter
-	idle        *idleMeter // nil without prices
 
 	activity activity
 	atEnd    endSnapshot

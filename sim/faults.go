@@ -27,7 +27,7 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 	e.control.nodeFailing = false
 	e.nodes.down[node] = true
 	e.refreshAll(node)
-	e.allocate(node, e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
+	e.allocate(-1, node, e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
 	if do == DoDelete {
 		e.noticeLater(node, -1, e.now+e.cfg.Timing.NodeGone)
 	} else {
@@ -137,7 +137,7 @@ func (e *Engine) nodeUp(node int32) {
 	}
 	e.nodes.down[node] = false
 	e.refreshAll(node)
-	e.allocate(node, -e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
+	e.allocate(-1, node, -e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
 	e.signalPlace(NodeUp, node)
 }
 

@@ -108,7 +108,7 @@ func (e *Engine) bindPod(p, node int32) {
 	e.nominate(p, -1)
 	e.emitFor(Why(jb.waited), Bind, pd.job, p-jb.podBase, node, 1)
 	e.signalPod(PodBound, p)
-	e.allocate(node, st.request[topology.GPU], ledger.Starting)
+	e.allocate(pd.job, node, st.request[topology.GPU], ledger.Starting)
 	e.count(pd.job, WantedGPUs, -st.request[topology.GPU])
 	e.count(pd.job, BoundGPUs, st.request[topology.GPU])
 	st.bound++
@@ -170,7 +170,7 @@ func (e *Engine) podReady(p int32) {
 // account moves a bound pod's GPUs between accounts.
 func (e *Engine) account(p int32, from, to ledger.Account) {
 	pd := e.pods.At(p)
-	e.transfer(pd.node, e.sets[pd.set].request[topology.GPU], from, to)
+	e.transfer(pd.job, pd.node, e.sets[pd.set].request[topology.GPU], from, to)
 }
 
 // watchStatus schedules a Job status update. The Job controller batches pod changes.

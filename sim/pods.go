@@ -157,14 +157,14 @@ func (e *Engine) unbind(p int32, grace int64) {
 	}
 	if grace == 0 {
 		e.observePod(ObservedPodTerminated, p, pd.node)
-		e.allocate(pd.node, -gpus, from)
+		e.allocate(pd.job, pd.node, -gpus, from)
 		e.releaseGPUs(pd.node, pd.gpus, st.ask.Milli)
 		e.takePod(Physical, pd.node, pd.set, -1)
 		e.nodeFreed(pd.set, p, pd.node)
 		return
 	}
 	e.signalPod(PodTerminating, p)
-	e.transfer(pd.node, gpus, from, ledger.Terminating)
+	e.transfer(pd.job, pd.node, gpus, from, ledger.Terminating)
 	e.terminate(slot{job: pd.job, set: pd.set, pod: p, preempt: e.control.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
 }
 
@@ -205,7 +205,7 @@ func (e *Engine) endTerminating(id int32) {
 	e.terminating.all[id].node = -1
 	e.terminating.live--
 	e.nodes.releasing[s.node] = e.nodes.releasing[s.node].Minus(s.request)
-	e.allocate(s.node, -s.request[topology.GPU], ledger.Terminating)
+	e.allocate(s.job, s.node, -s.request[topology.GPU], ledger.Terminating)
 	e.releaseGPUs(s.node, s.gpus, s.milli)
 	e.takePod(Physical, s.node, s.set, -1)
 	e.nodeFreed(s.set, -1, s.node)

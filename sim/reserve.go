@@ -93,10 +93,16 @@ func (e *Engine) setCurrent(x *reservation, current bool) {
 		milli = -milli
 	}
 	e.reservations.wanted[x.Node] += milli
+	if e.idle != nil {
+		e.idle.setReserved(x, max(0, milli))
+	}
 	e.countReserved(x.Node)
 }
 
 func (e *Engine) countReserved(n int32) {
+	if e.idle != nil {
+		e.idle.divideNode(e.clusterState, n)
+	}
 	r := &e.reservations
 	if milli := min(r.wanted[n], max(0, e.nodes.planes[Physical].free[n][topology.GPU])); milli != r.counted[n] {
 		r.byModel[e.nodes.model[n]] += milli - r.counted[n]

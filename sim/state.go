@@ -221,9 +221,10 @@ type clusterState struct {
 	fitKnown     map[uint64]bool // by jobShape: whether the job fits the empty cluster
 
 	ledger              *ledger.Ledger
-	unalloc             []int64 // free milli-GPU on nodes that are up, per model
-	reserved            []int64 // of those, held by the policy (assumed pods, placeholders, reservations)
-	imageOf             []int32 // per job: a dense number of its image
+	idle                *idleMeter // nil without prices
+	unalloc             []int64    // free milli-GPU on nodes that are up, per model
+	reserved            []int64    // of those, held by the policy (assumed pods, placeholders, reservations)
+	imageOf             []int32    // per job: a dense number of its image
 	waitArena           *order.Arena
 	queued              waitList // jobs with GPUs in a queue or backoff
 	unbound             waitList // admitted jobs with unbound GPU pods
@@ -287,18 +288,21 @@ func (w *clusterState) refresh(p Plane, node int32) {
 }
 
 // allocate moves GPUs of a node from unallocated into an account, and back with a
-// negative amount.
-func (w *clusterState) allocate(node int32, milli int64, to ledger.Account) {
+// negative amount. The job is -1 for a node that is down.
+func (w *clusterState) allocate(j, node int32, milli int64, to ledger.Account) {
 	if m := w.nodes.model[node]; m >= 0 && milli != 0 {
 		w.unalloc[m] -= milli
 		w.ledger.Move(m, ledger.NoDemand, to, milli)
+		w.idle.allocate(j, m, to, milli)
 	}
 }
 
 // transfer moves GPUs on a node between two accounts that are not unallocated.
-func (w *clusterState) transfer(node int32, milli int64, from, to ledger.Account) {
+func (w *clusterState) transfer(j, node int32, milli int64, from, to ledger.Account) {
 	if m := w.nodes.model[node]; m >= 0 && milli != 0 {
 		w.ledger.Move(m, from, to, milli)
+		w.idle.allocate(j, m, from, -milli)
+		w.idle.allocate(j, m, to, milli)
 	}
 }
 

@@ -243,7 +243,7 @@ func (e *Engine) assumeGPUs(p, node int32, gpus devices.Mask) {
 	pd := e.pods.At(p)
 	pd.state = PodAssumed
 	e.occupy(pd, node, gpus)
-	e.reserve(node, e.sets[pd.set].request[topology.GPU])
+	e.reserve(pd.job, node, e.sets[pd.set].request[topology.GPU])
 }
 
 // occupy takes a node's resources for a pod or a placeholder, and vacate gives them back.
@@ -264,7 +264,7 @@ func (e *Engine) vacate(pd *pod) {
 // unassume gives an assumed pod's node back. The caller sets the pod's state.
 func (e *Engine) unassume(p int32) {
 	pd := e.pods.At(p)
-	e.reserve(pd.node, -e.sets[pd.set].request[topology.GPU])
+	e.reserve(pd.job, pd.node, -e.sets[pd.set].request[topology.GPU])
 	e.vacate(pd)
 	e.clearHold(pd)
 }
@@ -276,9 +276,10 @@ func (e *Engine) clearHold(pd *pod) {
 	}
 }
 
-func (e *Engine) reserve(node int32, milli int64) {
+func (e *Engine) reserve(j, node int32, milli int64) {
 	if m := e.nodes.model[node]; m >= 0 {
 		e.reserved[m] += milli
+		e.idle.claim(j, m, milli)
 	}
 }
 
@@ -299,7 +300,7 @@ func (e *Engine) bindAssumed(p int32) {
 	node := pd.node
 	e.must(!e.oversubscribed(node), "a node was given more than it has")
 	e.clearHold(pd)
-	e.reserve(node, -e.sets[pd.set].request[topology.GPU])
+	e.reserve(pd.job, node, -e.sets[pd.set].request[topology.GPU])
 	e.bindPod(p, node)
 }
 

@@ -20,7 +20,7 @@ func (tx *Tx) AddPlaceholder(set, node int32) {
 	e.claimChanged(st.job)
 	st.placeholders = append(st.placeholders, pod{job: st.job, set: set})
 	e.occupy(&st.placeholders[len(st.placeholders)-1], node, 0)
-	e.allocate(node, st.request[topology.GPU], ledger.Held)
+	e.allocate(st.job, node, st.request[topology.GPU], ledger.Held)
 	st.held++
 }
 
@@ -49,7 +49,7 @@ func (e *Engine) endPlaceholder(pd *pod) {
 	e.claimChanged(pd.job)
 	st.held--
 	e.tx.placeholders--
-	e.allocate(pd.node, -st.request[topology.GPU], ledger.Held)
+	e.allocate(st.job, pd.node, -st.request[topology.GPU], ledger.Held)
 	e.signalFreed(pd.node)
 	e.vacate(pd)
 }

@@ -3,7 +3,6 @@ package sim
 import (
 	"cmp"
 	"iter"
-	"slices"
 
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
@@ -55,7 +54,9 @@ func (e *Engine) laneOf(l *waitList, models uint64) *waitLane {
 		}
 	}
 	lane := &waitLane{sorted: order.NewList(l.arena), models: models}
-	lane.runs = slices.Repeat([]claimRun{{lane: lane}}, len(e.unalloc))
+	for model := range int32(len(e.unalloc)) {
+		lane.runs = append(lane.runs, claimRun{lane: lane, model: model, idle: e.idle})
+	}
 	l.lanes = append(l.lanes, lane)
 	return lane
 }

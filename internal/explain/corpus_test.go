@@ -34,7 +34,7 @@ func TestCorpus(t *testing.T) {
 		s := must(scenario.Load(path))
 		stored := must(must(scenario.Parse(path, must(s.Text()))).Resolve(filepath.Dir(path)))
 		stored = must(stored.WithSeed(s.Config.Seed))
-		if err := s.Select([]string{"all"}); err != nil || stored.Hash != s.Hash {
+		if err := s.Select([]string{"all"}); err != nil || stored.Hash() != s.Hash() {
 			t.Fatalf("%s: the stored text has another hash, or: %v", path, err)
 		}
 		stored.Config.Prices = &sim.Prices{GPUHour: slices.Repeat([]float64{2}, len(s.Config.Cluster.Models))}
