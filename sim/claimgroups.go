@@ -1,5 +1,7 @@
 package sim
 
+import "github.com/gangplan/gangplan/topology"
+
 // ReasonClassifier is a Controller whose jobs wait in classes with one reason each. The engine then
 // asks about a backlog class by class, where it would otherwise call Why for each job.
 type ReasonClassifier interface {
@@ -114,17 +116,19 @@ func (r *claimRun) group(class int32) *claimGroup {
 }
 
 // classOf returns the class of a job whose claim is covered. refineReason keeps the reason of such
-// a job, unless it has held pods, which need GPUs but claim none.
+// a job, unless it has held pods, which need GPUs but claim none. Gated pods claim for a
+// reason of their own.
 func (e *Engine) classOf(l *waitList, w *waiter) int32 {
 	jb := &e.jobs[w.job]
 	switch admitted := jb.state == Admitted; {
 	case admitted && jb.podStep == 0, jb.state == Queued && !jb.visible:
 		return latencyClass
-	case l.classifier == nil, jb.state == Backoff, admitted && jb.roles != nil:
+	case l.classifier == nil, jb.state == Backoff, admitted && jb.onlyGatedLeft():
 		return noClass
 	}
 	for i := range jb.ownSets {
-		if s := &jb.ownSets[i]; int(s.held) > len(s.placeholders) {
+		if s := &jb.ownSets[i]; int(s.held) > len(s.placeholders) ||
+			s.gated && jb.state == Admitted && s.request[topology.GPU] > 0 {
 			return noClass
 		}
 	}

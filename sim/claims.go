@@ -3,7 +3,6 @@ package sim
 import (
 	"cmp"
 	"math/bits"
-	"slices"
 
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -149,10 +148,23 @@ func (e *Engine) whyUnbound(j int32) Reason {
 	if jb.podStep == 0 {
 		return ReasonLatency
 	}
-	if jb.roles != nil && !slices.ContainsFunc(e.sets[jb.setBase:][:jb.sets], func(s set) bool { return !s.gated && s.bound+s.done < s.count }) {
+	if jb.onlyGatedLeft() {
 		return ReasonGate
 	}
 	return e.policy.Binder.Why(e.tx.View, j)
+}
+
+// onlyGatedLeft reports whether all unbound pods of an admitted job wait for their dependencies.
+func (jb *job) onlyGatedLeft() bool {
+	if jb.roles == nil {
+		return false
+	}
+	for i := range jb.ownSets {
+		if s := &jb.ownSets[i]; !s.gated && s.bound+s.done < s.count {
+			return false
+		}
+	}
+	return true
 }
 
 func (e *Engine) whyQueued(j int32) Reason {

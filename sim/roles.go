@@ -118,6 +118,7 @@ func (e *Engine) advanceRoles(j int32) {
 			continue
 		}
 		e.sets[s].gated = false
+		e.claimChanged(j)
 		at := e.now + e.cfg.Timing.ReadyLag + e.cfg.Timing.PodCreate
 		for i := range e.sets[s].count {
 			e.events.push(at, evReplace, e.tx.FirstPod(s)+i, jb.gen)
