@@ -3,6 +3,7 @@ package yunikorn
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -25,14 +26,13 @@ func (b *binder) place(g *group, node int32) {
 // before it moves an ask to another.
 func (b *binder) placeReserving(leaf *queue) bool {
 	var first *group
-	earlier := func(g *group) bool { return first == nil || compareGroups(g, first) < 0 }
 	for _, n := range leaf.vacated {
-		if g := b.nodes[n].reservedBy; earlier(g) && b.fitsOnReserved(g, n) {
+		if g := b.nodes[n].reservedBy; g.precedes(first) && b.fitsOnReserved(g, n) {
 			first = g
 		}
 	}
 	for _, c := range leaf.classes[reserving] {
-		if g := c.groups[reserving].First(); earlier(g) && b.hasHeadroom(g) && b.firstFit(g) >= 0 {
+		if g, _ := b.firstToFit(&c.groups[reserving], first); g != nil {
 			first = g
 		}
 	}
@@ -42,6 +42,23 @@ func (b *binder) placeReserving(leaf *queue) bool {
 		b.place(first, n)
 	}
 	return first != nil
+}
+
+// precedes reports whether a group comes before another, which may be nil.
+func (g *group) precedes(other *group) bool { return other == nil || compareGroups(g, other) < 0 }
+
+// firstToFit returns the first group of a class's list that precedes limit and fits on an
+// unreserved node, and that node.
+func (b *binder) firstToFit(list *batch.Sorted[*group], limit *group) (*group, int32) {
+	for g := range list.All() {
+		if b.fitsNowhere(g) || !g.precedes(limit) || !b.hasHeadroom(g) {
+			break
+		}
+		if n := b.firstFit(g); n >= 0 {
+			return g, n
+		}
+	}
+	return nil, -1
 }
 
 func (b *binder) fitsOnReserved(g *group, n int32) bool {
@@ -72,18 +89,12 @@ func (b *binder) placeOrReserve(leaf *queue) bool {
 	var first *group
 	var node int32
 	var fits bool
-	earlier := func(g *group) bool { return first == nil || compareGroups(g, first) < 0 }
 	for _, c := range leaf.classes[asking] {
-		head := c.groups[asking].First()
-		if !earlier(head) || !b.hasHeadroom(head) {
-			continue
+		if g, n := b.firstToFit(&c.groups[asking], first); g != nil {
+			first, node, fits = g, n, true
 		}
-		if n := b.firstFit(head); n >= 0 {
-			first, node, fits = head, n, true
-		} else if g := b.firstToReserve(c); g != nil && earlier(g) {
-			if n := b.nodeToReserve(g); n >= 0 {
-				first, node, fits = g, n, false
-			}
+		if g, n := b.firstToReserve(&c.groups[asking], first); g != nil {
+			first, node, fits = g, n, false
 		}
 	}
 	if fits {
@@ -95,15 +106,23 @@ func (b *binder) placeOrReserve(leaf *queue) bool {
 	return first != nil
 }
 
-// firstToReserve returns the first group of a class that is old enough to reserve, or nil.
-func (b *binder) firstToReserve(c *class) *group {
-	if !b.reservations {
-		return nil
+// firstToReserve is firstToFit for a node to reserve, which a group must be old enough to do.
+func (b *binder) firstToReserve(list *batch.Sorted[*group], limit *group) (*group, int32) {
+	if !b.reservations || len(b.unreserved.Live()) == 0 || !b.hasHeadroom(list.First()) {
+		return nil, -1
 	}
-	for g := range c.groups[asking].All() {
-		if g.app.submitted+b.reservationDelay <= b.v.Now() {
-			return g
+	for g := range list.All() {
+		if !g.precedes(limit) {
+			break
+		}
+		if g.app.submitted+b.reservationDelay > b.v.Now() {
+			continue
+		}
+		if n := b.nodeToReserve(g); n >= 0 {
+			return g, n
+		} else if !g.restricted {
+			break
 		}
 	}
-	return nil
+	return nil, -1
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -33,7 +34,7 @@ type group struct {
 	set          int32
 	request      *topology.Resources
 	class        *class
-	restricted   bool // by more than its shape, so it has a class of its own
+	restricted   bool // by more than its shape, so it may fail where others of its class fit
 	minMember    int32
 	placeholders []int32 // nodes, as inter-pod terms count them
 	pods         []int32 // pending real pods
@@ -53,9 +54,14 @@ const (
 	numLists
 )
 
-// class holds a leaf's task groups of one shape, in order.
+type classKey struct {
+	shape      capacity.Shape
+	restricted bool
+}
+
+// class holds a leaf's task groups of one classKey, in order.
 type class struct {
-	id     int32 // 0 for that of a restricted group
+	id     int32
 	groups [numLists]batch.Sorted[*group]
 	// The last cycles in which the shape fitted on no unreserved node, and found no victims there.
 	noNode, noVictims int64
@@ -78,11 +84,10 @@ func (b *binder) submit(job int32) *application {
 	for set, last := b.v.SetsOf(job); set < last; set++ {
 		g := group{app: a, set: set, request: b.v.PodRequest(set), minMember: b.minMember(set),
 			restricted: b.v.PinnedNode(set) >= 0 || b.terms.Filter(set) != nil}
-		if g.class = a.queue.classOf[b.v.Shape(set)]; g.restricted {
-			g.class = new(class)
-		} else if g.class == nil {
+		key := classKey{b.v.Shape(set), g.restricted}
+		if g.class = a.queue.classOf[key]; g.class == nil {
 			g.class = &class{id: int32(len(b.classes))}
-			a.queue.classOf[b.v.Shape(set)], b.classes = g.class, append(b.classes, g.class)
+			a.queue.classOf[key], b.classes = g.class, append(b.classes, g.class)
 		}
 		a.groups, a.collecting = append(a.groups, g), a.collecting || g.minMember > 0
 	}

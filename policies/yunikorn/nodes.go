@@ -125,22 +125,28 @@ func (b *binder) firstOf(class int32, g *group, p sim.Plane) int32 {
 
 // firstFit returns the first unreserved node on which an ask fits, or -1.
 func (b *binder) firstFit(g *group) int32 {
-	best := int32(-1)
-	if g.class.noNode == b.cycle || b.v.Total(sim.Physical, b.v.Shape(g.set)) == 0 {
+	best, room := int32(-1), false
+	if b.fitsNowhere(g) {
 		return best
 	}
 	for _, class := range b.unreserved.Live() {
 		if !g.request.FitsIn(&b.unreserved.Key(class).free) {
 			continue
 		}
+		room = true
 		if n := b.firstOf(class, g, sim.Physical); n >= 0 && (best < 0 || b.nodes[n].before(&b.nodes[best])) {
 			best = n
 		}
 	}
-	if best < 0 {
+	if !room || best < 0 && !g.restricted {
 		g.class.noNode = b.cycle
 	}
 	return best
+}
+
+// fitsNowhere reports whether firstFit is known to fail for all of a group's class.
+func (b *binder) fitsNowhere(g *group) bool {
+	return g.class.noNode == b.cycle || b.v.Total(sim.Physical, b.v.Shape(g.set)) == 0
 }
 
 // nodeToReserve returns the unreserved node with the least surplus over an ask, or -1. YuniKorn

@@ -97,8 +97,9 @@ func (b *binder) preempt(leaf *queue) bool {
 	for _, c := range leaf.classes[asking] {
 		for g := range c.groups[asking].All() {
 			if due(g) {
-				asks = append(asks, g)
-				break
+				if asks = append(asks, g); !g.restricted {
+					break
+				}
 			}
 		}
 	}
@@ -120,7 +121,7 @@ func (b *binder) preemptFor(g *group) bool {
 	for _, n := range g.reserved {
 		try(n)
 	}
-	for n, last := b.span(g); n < last && g.class.noVictims != b.cycle; n++ {
+	for n, last := b.span(g); n < last && (g.restricted || g.class.noVictims != b.cycle); n++ {
 		if b.nodes[n].reservedBy == nil {
 			try(n)
 		}

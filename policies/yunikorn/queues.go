@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/policies/internal/batch"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -27,7 +26,7 @@ type queue struct {
 
 	// Leaves only.
 	classes [numLists][]*class // that have task groups in the list
-	classOf map[capacity.Shape]*class
+	classOf map[classKey]*class
 	vacated []int32 // reserved nodes that have the resources for their ask
 }
 
@@ -38,7 +37,7 @@ type tree struct {
 }
 
 func (q *queue) addChild(spec queueSpec) *queue {
-	child := &queue{queueSpec: spec, parent: q, classOf: map[capacity.Shape]*class{}}
+	child := &queue{queueSpec: spec, parent: q, classOf: map[classKey]*class{}}
 	q.children = append(q.children, child)
 	return child
 }
