@@ -207,6 +207,7 @@ func (k *binder) wakeReaders(v sim.View, y *pairCounts, by int32, now int64) {
 		helps := w.kind == spreadTerm || w.kind == affinityTerm && by > 0 || w.kind == antiAffinityTerm && by < 0
 		if helps || w.kind == affinityTerm && y.total == 0 {
 			k.waiting.Wake(w.class)
+			k.reasonChanged(w.class)
 		}
 		kept := rejectedByAffinity
 		if w.kind == spreadTerm {
@@ -265,12 +266,16 @@ func (a *podTerms) owns() bool {
 	return slices.ContainsFunc(a.reads, func(r ref) bool { return r < 0 })
 }
 
-// rejectingPlugins returns the term plugins that reject nodes with enough resources for a pod.
+// rejectingPlugins returns the term plugins that reject nodes with enough resources for an
+// unschedulable pod.
 func (k *binder) rejectingPlugins(v sim.View, pod int32, a *podTerms) (kept rejection) {
-	if a == nil || k.queue == nil {
+	if a == nil || k.queue == nil || k.fleet.First(k.request(v, pod)) < 0 {
 		return 0
 	}
-	k.partition(v, pod, a, nil)
+	if domainOf(v, pod) < 0 && len(a.skew) == 0 {
+		return rejectedByAffinity // nothing else can have rejected that node
+	}
+	k.partition(v, pod, a.required, nil)
 	k.fleet.Rank(k.request(v, pod))
 	for i := range k.cells.len() {
 		if why := k.filterTerms(v.JobOf(pod), k.cells.first(i), a); why&^kept != 0 {

@@ -1,15 +1,12 @@
 package kubescheduler
 
 import (
-	"math/bits"
-
 	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/policies/queue"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/order"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // binder implements sim.Binder and sim.Settler.
@@ -30,8 +27,10 @@ type binder struct {
 
 	preferencesOf []int32 // per PodSet: index of its node preferences; nil if all are 0
 	images        bool    // ImageLocality is on, and a job has an image
+	imageSets     map[int32]imageSet
 
 	view     sim.View
+	tx       *sim.Tx // of the current cycle
 	current  int32   // the pod being scheduled
 	nominees []int32 // pods that have, or had, a nominated node
 	cells    cells
@@ -82,6 +81,7 @@ func (k *binder) Signals(batch []sim.Signal) { k.signals = append(k.signals, bat
 
 // Cycle implements sim.Controller. It makes one scheduling attempt.
 func (k *binder) Cycle(tx *sim.Tx) bool {
+	k.tx = tx
 	if k.handleSignals(tx.View); k.pending == 0 {
 		return false
 	}
@@ -137,55 +137,4 @@ func (k *binder) lacksResources(v sim.View, pod int32) bool {
 	}
 	first, last := span(v, pod)
 	return k.fleet.Full(k.request(v, pod), first, last)
-}
-
-// refusal returns the first ledger reason that applies to an unschedulable pod.
-func (k *binder) refusal(v sim.View, pod int32) sim.Reason {
-	set := v.SetOf(pod)
-	unbound := int64(v.Unbound(set))
-	switch {
-	case v.FreeGPUs(v.Models(set)) < unbound*v.PodRequest(set)[topology.GPU]:
-		return sim.ReasonInsufficient
-	case (domainOf(v, pod) >= 0 || k.termsOf(v, pod) != nil) && v.Total(sim.Physical, v.Shape(set)) >= unbound:
-		return sim.ReasonTopology
-	}
-	return sim.ReasonShape
-}
-
-// Why implements sim.Controller. It returns the reason of the job's first pending pod.
-func (k *binder) Why(v sim.View, j int32) sim.Reason {
-	pod, class := k.firstPending(v, j)
-	if pod != order.None && (k.waiting.Parked(class) || k.queue != nil && !k.queue.Waits(pod)) {
-		return k.classes[class].reason
-	}
-	return sim.ReasonLatency
-}
-
-// ReasonClass implements sim.ReasonClassifier.
-func (k *binder) ReasonClass(v sim.View, j int32) int32 {
-	_, class := k.firstPending(v, j)
-	return class
-}
-
-// firstPending returns a job's first pod in the queue and its class, or -1 twice.
-func (k *binder) firstPending(v sim.View, j int32) (pod, class int32) {
-	if k.pending == 0 {
-		return -1, -1
-	}
-	for p, last := v.PodsOf(j); p < last; p = p&^63 + 64 {
-		if word := k.waits[p/64] >> (p % 64); word != 0 {
-			if p += int32(bits.TrailingZeros64(word)); p < last {
-				return p, k.waiting.Class(p)
-			}
-		}
-	}
-	return -1, -1
-}
-
-// ClassReason implements sim.ReasonClassifier.
-func (k *binder) ClassReason(_ sim.View, class int32) (sim.Reason, bool) {
-	if k.waiting.Parked(class) {
-		return k.classes[class].reason, true
-	}
-	return sim.ReasonLatency, k.queue == nil || k.classes[class].requeued
 }

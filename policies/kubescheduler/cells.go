@@ -28,11 +28,15 @@ func (c *cells) first(i int) int32 {
 
 // mark adds the nodes [first, last) to the mask.
 func (c *cells) mark(first, last int32) {
-	for first < last {
-		n := min(last-first, 64-first&63)
-		c.mask[first>>6] |= ^uint64(0) >> (64 - n) << (first & 63)
-		first += n
+	if first >= last {
+		return
 	}
+	words, from := c.mask[first>>6:(last-1)>>6], ^uint64(0)<<(first&63)
+	for i := range words {
+		words[i] |= from
+		from = ^uint64(0)
+	}
+	c.mask[(last-1)>>6] |= from & (^uint64(0) >> (-last & 63))
 }
 
 // split divides every cell that lies partly in the mask, and clears the mask.
@@ -53,8 +57,8 @@ func (c *cells) split() {
 	clear(c.mask)
 }
 
-// partition computes the cells of a pod.
-func (k *binder) partition(v sim.View, pod int32, a *podTerms, nodesWithImage []int32) {
+// partition computes the cells of a pod, as some of its counters and its image divide them.
+func (k *binder) partition(v sim.View, pod int32, reads []ref, nodesWithImage []int32) {
 	c, cluster := &k.cells, v.Cluster()
 	from, to := span(v, pod)
 	c.mark(from, to)
@@ -72,19 +76,21 @@ func (k *binder) partition(v sim.View, pod int32, a *podTerms, nodesWithImage []
 			c.split()
 		}
 	}
-	if len(nodesWithImage) > 0 {
+	if byRange {
 		for _, node := range nodesWithImage {
 			mark(node, node+1)
 		}
+	} else if len(nodesWithImage) > 0 {
+		k.markImage(v, pod, nodesWithImage, c.mask)
 		c.split()
 	}
-	for i := 0; a != nil && i < len(a.reads); i++ {
-		y := k.counters.get(v.JobOf(pod), a.reads[i])
+	for _, r := range reads {
+		y := k.counters.get(v.JobOf(pod), r)
 		domains := cluster.Domains[cluster.LevelStart[y.level]:]
 		for left := append(c.left[:0], y.touched...); len(left) > 0; c.split() {
-			count, rest := y.count[left[0]], left[:0]
+			count, rest := y.count(left[0]), left[:0]
 			for _, d := range left {
-				if y.count[d] == count {
+				if y.count(d) == count {
 					mark(domains[d].First, domains[d].Last)
 				} else {
 					rest = append(rest, d)
@@ -97,7 +103,11 @@ func (k *binder) partition(v sim.View, pod int32, a *podTerms, nodesWithImage []
 
 // scanCells covers all nodes that a pod may use, and lists those that can have the highest score.
 func (k *binder) scanCells(v sim.View, pod int32, a *podTerms, nodesWithImage []int32) {
-	k.partition(v, pod, a, nodesWithImage)
+	var reads []ref
+	if a != nil {
+		reads = a.reads
+	}
+	k.partition(v, pod, reads, nodesWithImage)
 	k.list, k.sampled = k.list[:0], false
 	w := k.request(v, pod)
 	k.fleet.Rank(w)
@@ -109,4 +119,25 @@ func (k *binder) scanCells(v sim.View, pod int32, a *podTerms, nodesWithImage []
 	if a != nil {
 		k.scoreTerms(v, pod, a)
 	}
+}
+
+// allowedNodes returns the bit set of the nodes that pass a pod's terms, or nil if none is required.
+// It overwrites the cells.
+func (k *binder) allowedNodes(v sim.View, pod int32, a *podTerms) []uint64 {
+	if a == nil || len(a.required) == 0 {
+		return nil
+	}
+	k.partition(v, pod, a.required, nil)
+	allowed := k.cells.get(0)
+	if !k.allows(v, pod, k.cells.first(0), a) {
+		clear(allowed)
+	}
+	for i := 1; i < k.cells.len(); i++ {
+		if k.allows(v, pod, k.cells.first(i), a) {
+			for w, word := range k.cells.get(i) {
+				allowed[w] |= word
+			}
+		}
+	}
+	return allowed
 }

@@ -7,16 +7,6 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// pairCounts counts matching pods per topology pair, that is, per domain of a level.
-type pairCounts struct {
-	counterKey
-	count   []int32 // per domain, from the level's first
-	total   int32
-	touched []int32 // domains with a count, in no order
-	at      []int32 // per domain: index in touched
-	waiting []reader
-}
-
 // reader is a class of pending pods that depends on a counter.
 type reader struct {
 	class int32
@@ -36,10 +26,10 @@ const (
 // counters holds all topology pair counts of a run.
 type counters struct {
 	*termIndex
-	all  []pairCounts
-	own  slots.Table[[]int32] // per job: its own counters, while it has pods
-	idle [][]int32            // per level: reusable counters
-	in   map[scopeLevel][]int32
+	all   []pairCounts
+	own   slots.Table[[]int32] // per job: its own counters, while it has pods
+	pools []levelPool
+	in    map[scopeLevel][]int32
 }
 
 type scopeLevel struct{ scope, level int32 }
@@ -50,7 +40,7 @@ func newCounters(v sim.View) *counters {
 	if f == nil {
 		return nil
 	}
-	t := &counters{termIndex: f, own: slots.New[[]int32](v.Jobs()), idle: make([][]int32, len(v.Cluster().Levels)), in: map[scopeLevel][]int32{}}
+	t := &counters{termIndex: f, own: slots.New[[]int32](v.Jobs()), pools: make([]levelPool, len(v.Cluster().Levels)), in: map[scopeLevel][]int32{}}
 	for _, k := range f.keys {
 		t.add(k)
 	}
@@ -60,7 +50,8 @@ func newCounters(v sim.View) *counters {
 // add creates a counter and returns its index.
 func (t *counters) add(k counterKey) int32 {
 	first, last := t.v.Cluster().DomainsAt(k.level)
-	t.all = append(t.all, pairCounts{counterKey: k, count: make([]int32, last-first), at: make([]int32, last-first)})
+	t.pools[k.level].domains = last - first
+	t.all = append(t.all, pairCounts{counterKey: k, pool: &t.pools[k.level]})
 	return int32(len(t.all) - 1)
 }
 
@@ -81,8 +72,8 @@ func (t *counters) open(j int32) {
 	list := (*t.own.Take(j))[:0]
 	for _, k := range keys {
 		var n int32
-		if idle := t.idle[k.level]; len(idle) > 0 {
-			n, t.idle[k.level] = idle[len(idle)-1], idle[:len(idle)-1]
+		if idle := t.pools[k.level].counters; len(idle) > 0 {
+			n, t.pools[k.level].counters = idle[len(idle)-1], idle[:len(idle)-1]
 			t.all[n].counterKey = k
 		} else {
 			n = t.add(k)
@@ -99,28 +90,10 @@ func (t *counters) close(j int32) {
 		return
 	}
 	for _, n := range list {
-		level := t.all[n].level
-		t.idle[level] = append(t.idle[level], n)
+		pool := t.all[n].pool
+		pool.counters = append(pool.counters, n)
 	}
 	t.own.Release(j)
-}
-
-// change adds by (1 or -1) to a domain and reports whether the node is in scope.
-func (t *pairCounts) change(node, domain int32, by int32, scopes []scope) bool {
-	if in := scopes[t.scope]; in != nil && !in[node] {
-		return false
-	}
-	t.total += by
-	switch t.count[domain] += by; {
-	case by > 0 && t.count[domain] == by:
-		t.at[domain] = int32(len(t.touched))
-		t.touched = append(t.touched, domain)
-	case t.count[domain] == 0:
-		last := t.touched[len(t.touched)-1]
-		t.touched[t.at[domain]], t.at[last] = last, t.at[domain]
-		t.touched = t.touched[:len(t.touched)-1]
-	}
-	return true
 }
 
 // domain returns the index of a node's domain within the counter's level.
@@ -130,7 +103,7 @@ func (t *counters) domain(y *pairCounts, node int32) int32 {
 }
 
 // on returns the count of a node's domain.
-func (t *counters) on(y *pairCounts, node int32) int32 { return y.count[t.domain(y, node)] }
+func (t *counters) on(y *pairCounts, node int32) int32 { return y.count(t.domain(y, node)) }
 
 // domainsIn returns the indexes of a level's domains with a node in scope, or all = true.
 func (t *counters) domainsIn(scope, level int32) (list []int32, all bool) {
@@ -156,16 +129,16 @@ func (t *counters) domainsIn(scope, level int32) (list []int32, all bool) {
 func (t *counters) fewest(y *pairCounts, s *spreadConstraint, from, to int32) int32 {
 	list, all := t.domainsIn(s.scope, s.level)
 	if all {
-		if to-from < s.minDomains || y.total < to-from {
+		if to-from < s.minDomains {
 			return 0
 		}
-		return slices.Min(y.count[from:to])
+		return y.least(from, to)
 	}
 	least, domains := int32(0), int32(0)
 	for _, d := range list {
 		if d >= from && d < to {
-			if domains++; domains == 1 || y.count[d] < least {
-				least = y.count[d]
+			if domains++; domains == 1 || y.count(d) < least {
+				least = y.count(d)
 			}
 		}
 	}

@@ -41,6 +41,7 @@ func (k *binder) resetWaiting(v sim.View) {
 		c := &k.classes[class]
 		helped := !c.skipDeletions && c.covers(v, k.freedNode)
 		c.requeued = helped && !c.mixedHints && c.priority <= k.freedUpTo
+		k.reasonChanged(class)
 		return helped
 	}
 }
@@ -129,7 +130,10 @@ func (k *binder) freedOn(node, highest int32, at int64) {
 
 // nodeAdded requeues the pods that would fit on a node that is back up.
 func (k *binder) nodeAdded(v sim.View, s sim.Signal) {
-	helps := func(class int32) bool { return k.mayGo(v, class, s.Place) }
+	helps := func(class int32) bool {
+		k.reasonChanged(class)
+		return k.mayGo(v, class, s.Place)
+	}
 	k.waiting.WakeIf(helps)
 	if k.queue != nil {
 		k.queue.ActivateIf(helps, s.At)
@@ -170,6 +174,7 @@ func (k *binder) failed(pod int32, now int64, why sim.Reason, skipDeletions bool
 	c.reason, c.skipDeletions, c.rejectedBy = why, skipDeletions, kept
 	c.failed, c.requeued, c.mixedHints = true, false, c.mixedHints || skipDeletions
 	k.waiting.Park(class)
+	k.reasonChanged(class)
 	if k.queue != nil {
 		k.queue.Failed(pod, now, skipDeletions)
 	}

@@ -23,6 +23,7 @@ func (k *binder) resetSearch(v sim.View) {
 	k.fleet = plugins.NewFleet(v, k.profile, scorer, k.resetRequests(v))
 	k.fleet.Promised, k.fleet.FreeExtended = k.nominatedUsage, k.freeExtended
 	k.images = k.images && k.scorer == "" && k.profile.Weights[plugins.ImageLocality] != 0
+	k.imageSets = map[int32]imageSet{}
 	k.order = nodeOrder(v.Cluster())
 	k.fleet.SetOrder(k.order)
 	k.nodeIDs = make([]uint64, len(nodes))
@@ -177,7 +178,7 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 		return k.sampleBest(v, pod, enough)
 	case alone:
 		return k.fleet.First(k.request(v, pod))
-	case roundRobin && k.fleet.First(k.request(v, pod)) < 0: // spares a visit to every node
+	case domain < 0 && k.fleet.First(k.request(v, pod)) < 0: // spares a backlog the cells
 		return -1
 	case k.customScore != nil:
 		return k.pickCustom(v, pod, a, enough)
@@ -227,19 +228,9 @@ func (k *binder) fits(v sim.View, pod, node int32, a *podTerms) bool {
 
 // sample filters nodes from where the last search ended until enough are feasible.
 func (k *binder) sample(v sim.View, pod int32, a *podTerms, enough int) {
-	k.list, k.sampled = k.list[:0], true
-	w, at, looked := k.request(v, pod), k.start, 0
-	for ; looked < len(k.order) && len(k.list) < enough; looked++ {
-		node := k.order[at]
-		if at++; at == len(k.order) {
-			at = 0
-		}
-		if c, ok := k.fleet.Candidate(w, node); ok && k.allows(v, pod, node, a) {
-			k.list = append(k.list, c)
-		}
-	}
-	k.start = at
-	if a != nil {
+	list, next := k.fleet.SampleAmong(k.request(v, pod), int32(k.start), enough, k.allowedNodes(v, pod, a), k.list)
+	k.list, k.start, k.sampled = list, int(next), true
+	if a != nil && len(list) > 0 {
 		k.scoreTerms(v, pod, a)
 	}
 }
@@ -262,42 +253,6 @@ func span(v sim.View, pod int32) (first, last int32) {
 		return d.First, d.Last
 	}
 	return 0, int32(len(v.Cluster().Nodes))
-}
-
-// nodesWithImage returns the nodes that have a pod's image, or nil if ImageLocality is off.
-func (k *binder) nodesWithImage(v sim.View, pod int32) []int32 {
-	if !k.images {
-		return nil
-	}
-	image, bytes := v.Image(v.JobOf(pod))
-	if bytes == 0 {
-		return nil
-	}
-	return v.NodesWithImage(image)
-}
-
-// addImages adds the score of ImageLocality.
-func (k *binder) addImages(v sim.View, pod int32, nodesWithImage []int32) {
-	if len(nodesWithImage) == 0 {
-		return
-	}
-	_, bytes := v.Image(v.JobOf(pod))
-	share := float64(len(nodesWithImage)) / float64(len(k.order))
-	score := k.profile.Weights[plugins.ImageLocality] * plugins.ImageScore(int64(float64(bytes)*share), 1)
-	if score == 0 {
-		return
-	}
-	for _, n := range nodesWithImage {
-		k.marks[n>>6] |= 1 << (n & 63)
-	}
-	for i := range k.list {
-		if n := k.list[i].Node; k.marks[n>>6]>>(n&63)&1 == 1 {
-			k.list[i].Rating += score
-		}
-	}
-	for _, n := range nodesWithImage {
-		k.marks[n>>6] = 0
-	}
 }
 
 // best returns the listed node with the highest score, or -1. Ties go by index or at random.

@@ -26,6 +26,7 @@ type podTerms struct {
 	preferred    []weightedTerm     // for InterPodAffinity
 	soft         []spreadConstraint // for PodTopologySpread
 	reads        []ref              // all counters above, each once
+	required     []ref              // those of reads that filter nodes
 	counted      []ref              // counters that its bound pods increment
 }
 

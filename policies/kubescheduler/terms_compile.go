@@ -142,7 +142,11 @@ func (f *termBuilder) listReads() {
 	for _, r := range slices.Concat(a.affinity, a.antiAffinity) {
 		add(r)
 	}
-	for _, s := range slices.Concat(a.skew, a.soft) {
+	for _, s := range a.skew {
+		add(s.ref)
+	}
+	a.required = slices.Clip(a.reads)
+	for _, s := range a.soft {
 		add(s.ref)
 	}
 	for _, w := range a.preferred {

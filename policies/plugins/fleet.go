@@ -41,7 +41,7 @@ type Fleet struct {
 	sampler  sampler
 	feasible []feasibleClass
 	log      liveLog
-	filtered int // classes that listFeasible has filtered, for tests of growth
+	filtered int // classes and sampled nodes that were filtered, for tests of growth
 }
 
 // NodeState is the key of a node's equivalence class.

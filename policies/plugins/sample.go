@@ -99,8 +99,8 @@ func (s *sampler) sample(classes []feasibleClass, from int32, enough int, tieBre
 	return node, w.end
 }
 
-// end returns the position after the first left nodes of the classes, from a position on.
-func (s *sampler) end(classes []feasibleClass, from int32, left int) int32 {
+// unite prepares word for some classes.
+func (s *sampler) unite(classes []feasibleClass) {
 	clear(s.singles)
 	s.sets = s.sets[:0]
 	for _, c := range classes {
@@ -110,12 +110,22 @@ func (s *sampler) end(classes []feasibleClass, from int32, left int) int32 {
 			s.sets = append(s.sets, s.members[c.class])
 		}
 	}
+}
+
+// word returns the i-th word of the positions of the united classes.
+func (s *sampler) word(i int) uint64 {
+	word := s.singles[i]
+	for _, set := range s.sets {
+		word |= set[i]
+	}
+	return word
+}
+
+// end returns the position after the first left nodes of the classes, from a position on.
+func (s *sampler) end(classes []feasibleClass, from int32, left int) int32 {
+	s.unite(classes)
 	for i, skipped := int(from>>6), uint64(1)<<(from&63)-1; ; skipped = 0 {
-		word := s.singles[i]
-		for _, set := range s.sets {
-			word |= set[i]
-		}
-		word &^= skipped
+		word := s.word(i) &^ skipped
 		found := bits.OnesCount64(word)
 		if found >= left {
 			return (int32(i<<6) + nth(word, left) + 1) % int32(len(s.order))
@@ -179,4 +189,60 @@ func nth(word uint64, n int) int32 {
 		word &= word - 1
 	}
 	return int32(bits.TrailingZeros64(word))
+}
+
+// SampleAmong is the scan of SampleWith over a bit set of nodes (nil: all). It returns every node
+// that it finds, in the storage of list. It visits only the feasible nodes, or only those of the
+// bit set if they are few.
+func (f *Fleet) SampleAmong(w *PodRequest, from int32, enough int, nodes []uint64, list []Candidate) (_ []Candidate, next int32) {
+	s := &f.sampler
+	if nodes == nil || !s.uniteFew(nodes, enough) {
+		s.unite(f.listFeasible(w))
+	}
+	list = list[:0]
+	class, feasible, c := int32(-1), false, Candidate{}
+	for _, part := range [...]window{{from, int32(len(s.order))}, {0, from}} {
+		for i := int(part.from >> 6); i<<6 < int(part.end); i++ {
+			word := s.word(i)
+			if word == 0 {
+				continue
+			}
+			for word &= rangeMask(i, part.from, part.end); word != 0; word &= word - 1 {
+				at := i<<6 + bits.TrailingZeros64(word)
+				node := s.order[at]
+				if f.filtered++; nodes != nil && nodes[node>>6]>>(node&63)&1 == 0 {
+					continue
+				}
+				if class < 0 || class != f.groups.Of(node) {
+					class = f.groups.Of(node)
+					c, feasible = f.Candidate(w, node)
+				}
+				if !feasible {
+					continue
+				}
+				list = append(list, c)
+				if list[len(list)-1].Node = node; len(list) == enough {
+					return list, int32((at + 1) % len(s.order))
+				}
+			}
+		}
+	}
+	return list, from
+}
+
+// uniteFew prepares word for a bit set of nodes, unless it has more than limit.
+func (s *sampler) uniteFew(nodes []uint64, limit int) bool {
+	for _, word := range nodes {
+		if limit -= bits.OnesCount64(word); limit < 0 {
+			return false
+		}
+	}
+	s.unite(nil)
+	for i, word := range nodes {
+		for ; word != 0; word &= word - 1 {
+			at := s.position[i<<6+bits.TrailingZeros64(word)]
+			s.singles[at>>6] |= 1 << (at & 63)
+		}
+	}
+	return true
 }

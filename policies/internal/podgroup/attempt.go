@@ -13,7 +13,7 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 	awaited := b.clearNominations(tx, j)
 	if b.placeMinimum(tx, j) {
 		if len(awaited) > 0 { // it may have left its nominated nodes to others
-			b.queue.WakeIf(nil)
+			b.wake(false)
 		}
 		b.bind(tx, j)
 		b.requeue(tx.View, j)

@@ -45,6 +45,7 @@ type binder struct {
 }
 
 type state struct {
+	tx      *sim.Tx // of the current cycle
 	placer  *kubescheduler.Placer
 	signals []sim.Signal
 	groups  []group // by job
@@ -90,6 +91,7 @@ func (b *binder) Signals(batch []sim.Signal) { b.signals = append(b.signals, bat
 
 // Cycle implements sim.Controller. It ends one wait in Permit or makes one attempt on a group.
 func (b *binder) Cycle(tx *sim.Tx) bool {
+	b.tx = tx
 	b.handleSignals(tx.View)
 	if b.expire(tx) {
 		return true
@@ -121,16 +123,16 @@ func (b *binder) handleSignals(v sim.View) {
 			b.touch(s.Job)
 			b.epoch++
 			if s.Kind == sim.PodDeleted { // it may have been nominated
-				b.queue.WakeIf(nil)
+				b.wake(false)
 			}
 		case sim.PodBound, sim.PodTerminating:
-			b.queue.WakeIf(func(c int32) bool { return b.classes[c].terms })
+			b.wake(true)
 			b.epoch++
 		case sim.NodeFreed, sim.NodeUp:
 			if s.Job >= 0 && v.Template(s.Job).HasRoles() { // a completed pod can lower the minimum
 				b.touch(s.Job)
 			}
-			b.queue.WakeIf(nil)
+			b.wake(false)
 			if s.Job >= 0 || s.Kind == sim.NodeUp {
 				b.epoch++
 			}
@@ -260,23 +262,48 @@ func (b *binder) park(j int32, why sim.Reason) {
 	}
 }
 
+// wake lets the parked classes be tried again.
+func (b *binder) wake(termsOnly bool) {
+	b.queue.WakeIf(func(c int32) bool {
+		woken := !termsOnly || b.classes[c].terms
+		if j := b.queue.First(c); woken && b.classes[c].own && j != order.None {
+			b.tx.Reclassify(j)
+		}
+		return woken
+	})
+}
+
 // Why implements sim.Controller.
 func (b *binder) Why(v sim.View, j int32) sim.Reason {
 	why, _ := b.ClassReason(v, b.ReasonClass(v, j))
 	return why
 }
 
-// ReasonClass implements sim.ReasonClassifier.
+// fixedReasons is the number of reason classes that stand for one sim.Reason each. The equivalence
+// classes follow them.
+const fixedReasons = int32(^sim.Reason(0)) + 1
+
+// ReasonClass implements sim.ReasonClassifier. Jobs with equivalence classes of their own are
+// grouped by reason, or the engine would ask about each of them at every instant.
 func (b *binder) ReasonClass(_ sim.View, j int32) int32 {
 	if !b.queue.Contains(j) {
 		return -1
 	}
-	return b.queue.Class(j)
+	switch c := b.queue.Class(j); {
+	case !b.classes[c].own:
+		return fixedReasons + c
+	case b.queue.Parked(c):
+		return int32(b.classes[c].reason)
+	}
+	return -1
 }
 
 // ClassReason implements sim.ReasonClassifier.
 func (b *binder) ClassReason(_ sim.View, c int32) (sim.Reason, bool) {
-	if c >= 0 && b.queue.Parked(c) {
+	if c >= 0 && c < fixedReasons {
+		return sim.Reason(c), true
+	}
+	if c -= fixedReasons; c >= 0 && b.queue.Parked(c) {
 		return b.classes[c].reason, true
 	}
 	return sim.ReasonLatency, true

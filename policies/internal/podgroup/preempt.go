@@ -95,7 +95,7 @@ func (b *binder) clearNominations(tx *sim.Tx, j int32) (plan []placement) {
 		}
 	}
 	if len(plan) > 0 && !terminating {
-		b.queue.WakeIf(nil)
+		b.wake(false)
 		return nil
 	}
 	return plan
