@@ -72,6 +72,8 @@ func (e *Engine) admitted(j int32) {
 	jb.gen++
 	jb.activeAt = int32(len(e.active))
 	e.active = append(e.active, j)
+	jb.budgets = e.matchBudgets(j)
+	e.countInBudgets(jb.budgets, jb.slots, 0)
 	jb.admittedAt, jb.limitAt = e.now, Never
 	jb.podStep, jb.started, jb.podsReady, jb.statusDue = 0, false, false, false
 	e.stretch(j)
@@ -104,6 +106,7 @@ func (e *Engine) bindPod(p, node int32) {
 	jb := &e.jobs[pd.job]
 	st := &e.sets[pd.set]
 	pd.state, pd.node = PodStarting, node
+	e.listPod(p, node, true)
 	pd.gen++
 	e.nominate(p, -1)
 	e.emitFor(Why(jb.waited), Bind, pd.job, p-jb.podBase, node, 1)
@@ -151,6 +154,7 @@ func (e *Engine) podReady(p int32) {
 	}
 	pd.state = PodReady
 	e.account(p, ledger.Starting, to)
+	e.countInBudgets(jb.budgets, 0, 1)
 	jb.ready++
 	st.ready++
 	if st.ready == st.min {
@@ -307,6 +311,7 @@ func (e *Engine) leaveAdmitted(j int32, state JobState, grace int64) {
 	last := e.active[len(e.active)-1]
 	e.active[jb.activeAt], e.jobs[last].activeAt = last, jb.activeAt
 	e.active = e.active[:len(e.active)-1]
+	e.countInBudgets(jb.budgets, -jb.slots, 0)
 	e.countAdmitted(j, -1)
 	if state == Backoff {
 		e.countPending(j, 1)

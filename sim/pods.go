@@ -147,6 +147,7 @@ func (e *Engine) unbind(p int32, grace int64) {
 	} else {
 		e.unready(p)
 	}
+	e.listPod(p, pd.node, false)
 	jb.bound--
 	st.bound--
 	gpus := st.request[topology.GPU]

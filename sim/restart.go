@@ -49,6 +49,7 @@ func (e *Engine) restartPod(p int32, ready int64) {
 func (e *Engine) unready(p int32) {
 	e.stopSolo(p, (*Engine).losePart)
 	jb, st := &e.jobs[e.pods.At(p).job], &e.sets[e.pods.At(p).set]
+	e.countInBudgets(jb.budgets, 0, -1)
 	jb.ready--
 	st.ready--
 	if st.ready == st.min-1 {

@@ -98,6 +98,7 @@ type jobState struct {
 
 	request      topology.Resources // of all its pods
 	activeAt     int32              // position in Engine.active while admitted
+	budgets      []int32            // disruption budgets that select it, while admitted
 	pods         int32              // admitted count, or slots while pending
 	podStep      int32              // pods created so far in this admission
 	granted      int32              // pods of its last admission
@@ -209,6 +210,8 @@ type clusterState struct {
 	gpus            []devices.Set      // by node; nil if devices are not tracked
 	gpuPods         [][gpuKinds]uint16 // pods with GPUs by kind, per node, with gpus
 	withoutRequests [][2]int32         // pods that ask for no CPU and for no memory, per node
+	boundOn         [][]int32          // by node; nil until View.PodsOn is called
+	budgets         []budgetStatus
 	jobs            []job
 	slots           jobSlots
 	sets            []set

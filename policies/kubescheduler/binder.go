@@ -20,6 +20,7 @@ type binder struct {
 	early       bool // pop from the backoff queue when the active queue is empty
 
 	fleet    *plugins.Fleet
+	newFleet func() *plugins.Fleet
 	requests []plugins.PodRequest // per shape
 	order    []int32              // node search order, round-robin over zones
 	nodeIDs  []uint64             // stable, for random ties
@@ -58,8 +59,7 @@ type binder struct {
 	started   slots.Table[int64] // per pod of a scheduled job: when it was last bound
 	onNodes   slots.Table[int32] // per scheduled job: its pods on nodes, terminating ones included
 	scheduled order.List         // jobs with pods on nodes, lowest priority first
-	allowed   []int32            // per disruption budget: disruptions allowed
-	remaining []int32
+	victims   victimCache
 
 	counters *counters // nil if no job has affinity terms or spread constraints
 	fewest   []int32   // per spread constraint of the current pod: the global minimum
@@ -68,9 +68,10 @@ type binder struct {
 
 func (k *binder) Reset(v sim.View) {
 	k.resetWaiting(v)
-	k.start, k.preempts = 0, k.preemption && prioritiesDiffer(v)
+	k.start, k.preempts = 0, k.preemption && PrioritiesDiffer(v)
 	if k.preempts {
 		k.started, k.onNodes = slots.New[int64](v.Pods()), slots.New[int32](v.Jobs())
+		k.victims = newVictimCache(v)
 		k.scheduled = order.NewList(order.NewCompactArena(v.Jobs()))
 	}
 	k.resetSearch(v)

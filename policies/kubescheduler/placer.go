@@ -13,6 +13,7 @@ import (
 type Placer struct {
 	k         binder
 	assumedOn slots.Table[int32] // by pod: the node on which terms count it before it is bound
+	copies    []*planeCopy       // least recently used first
 }
 
 // NewPlacer returns a Placer for one run. It breaks ties by node index.

@@ -1,7 +1,7 @@
 package kubescheduler
 
 import (
-	"cmp"
+	"math/bits"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/rng"
@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // tryPreempt mirrors DefaultPreemption. It reports whether it preempted and whether the pod awaits
@@ -65,7 +64,10 @@ func (k *binder) nominate(tx *sim.Tx, pod, node int32) {
 
 // space returns a node's free resources less the nominations of equal or higher priority.
 func (k *binder) space(v sim.View, pod, node int32) plugins.Space {
-	s := plugins.Space{Want: k.request(v, pod), Free: v.Free(sim.Physical)[node].Minus(k.nominatedUsage(node))}
+	s := plugins.Space{Want: k.request(v, pod), Free: v.Free(sim.Physical)[node]}
+	if v.Nominated(node) != (topology.Resources{}) {
+		s.Free = s.Free.Minus(k.nominatedUsage(node))
+	}
 	if gpus := v.GPUs(); gpus != nil {
 		s.GPUs, s.Shared = gpus[node], true
 	}
@@ -111,49 +113,75 @@ func (k *binder) shift(v sim.View, pod, node, by int32, terminating bool) {
 	}
 }
 
-// bestVictims returns the cheapest preemption, or nil. It stops at enough candidate nodes, provided
-// that one of them violates no disruption budget.
-func (k *binder) bestVictims(v sim.View, pod int32) (best *plugins.Victims) {
-	lower := k.lowerPriorityPods(v, pod)
-	if len(lower) == 0 {
+// bestVictims returns the cheapest preemption, or nil. It is valid until the next call.
+func (k *binder) bestVictims(v sim.View, pod int32) *plugins.Victims {
+	// A pod's own nomination does not count against it, so it shares no result for that node.
+	if node := v.NominatedNode(pod); node >= 0 {
+		k.victims.invalidate(node)
+		defer k.victims.invalidate(node)
+	}
+	a := k.termsOf(v, pod)
+	if a != nil && len(a.required) == 0 {
+		a = nil // the others only score
+	}
+	node := k.cheapestNode(v, pod, a)
+	if node < 0 {
 		return nil
 	}
-	nodes := k.resolvable(v, pod)
-	k.allowBudgets(v)
-	found, clean := 0, 0
-	for i, offset := 0, k.preemptionOffset(v, pod, len(nodes)); i < len(nodes); i++ {
-		s, ok := k.selectVictimsOnNode(v, pod, nodes[(offset+i)%len(nodes)], lower)
-		if !ok || len(s.Victims) == 0 {
+	s, _ := k.selectVictimsOnNode(v, pod, node, a)
+	return &s
+}
+
+// cheapestNode returns the node to preempt on, or -1. It stops at enough candidate nodes, provided
+// that one of them violates no disruption budget.
+func (k *binder) cheapestNode(v sim.View, pod int32, a *podTerms) int32 {
+	r := k.dryRunsOf(v, pod)
+	nodes := k.markResolvable(v, pod, a, r)
+	if nodes == 0 {
+		return -1
+	}
+	from := nthBit(k.marks, k.preemptionOffset(v, pod, nodes))
+	for i := range k.marks {
+		k.marks[i] &= r.stale[i] | r.fits[i]
+	}
+	best, wanted := int32(-1), plugins.PreemptionCandidates(nodes)
+	var least plugins.PreemptionCost
+	for node := range bitsFrom(k.marks, from) {
+		cost := k.preemptionCost(v, pod, node, a, r)
+		if cost.Pods == 0 {
 			continue
 		}
-		if best == nil || s.Cheaper(best) {
-			best = &s
+		if best < 0 || cost.Less(&least) {
+			best, least = node, cost
 		}
-		if found++; s.Violations == 0 {
-			clean++
-		}
-		if clean > 0 && found >= plugins.PreemptionCandidates(len(nodes)) {
+		if wanted--; wanted <= 0 && least.Violations == 0 {
 			break
 		}
 	}
+	clear(k.marks)
 	return best
 }
 
-// resolvable lists the nodes where preemption might help. It cannot satisfy required affinity.
-func (k *binder) resolvable(v sim.View, pod int32) (nodes []int32) {
-	a, w := k.termsOf(v, pod), k.request(v, pod)
-	first, last := span(v, pod)
-	for n := first; n < last; n++ {
-		if !v.Unschedulable(n) && k.fleet.Resolvable(w, n) && (a == nil || k.satisfiesAffinity(v.JobOf(pod), n, a)) {
-			nodes = append(nodes, n)
+// markResolvable marks and counts the nodes where preemption might help. It cannot satisfy required
+// affinity.
+func (k *binder) markResolvable(v sim.View, pod int32, a *podTerms, r *dryRuns) (nodes int) {
+	if domainOf(v, pod) < 0 && (a == nil || len(a.affinity) == 0) {
+		copy(k.marks, r.resolvable)
+	} else {
+		j := v.JobOf(pod)
+		for n, last := span(v, pod); n < last; n++ {
+			setBit(k.marks, n, hasBit(r.resolvable, n) && (a == nil || k.satisfiesAffinity(j, n, a)))
 		}
+	}
+	for _, word := range k.marks {
+		nodes += bits.OnesCount64(word)
 	}
 	return nodes
 }
 
 // preemptionOffset returns the first node to try: 0, or a random one with random ties.
 func (k *binder) preemptionOffset(v sim.View, pod int32, nodes int) int {
-	if !k.randomTies || nodes == 0 {
+	if !k.randomTies {
 		return 0
 	}
 	first, _ := v.PodsOf(v.JobOf(pod))
@@ -161,24 +189,21 @@ func (k *binder) preemptionOffset(v sim.View, pod int32, nodes int) int {
 	return int(rng.Below(rng.Hash(v.Seed(), rng.Tie, id, uint64(v.Attempt(pod))), uint64(nodes)))
 }
 
-// selectVictimsOnNode picks a node's victims from lower, which is sorted by node.
-func (k *binder) selectVictimsOnNode(v sim.View, pod, node int32, lower []plugins.Victim) (s plugins.Victims, ok bool) {
-	byNode := func(x plugins.Victim, n int32) int { return int(x.Node - n) }
-	from, there := slices.BinarySearchFunc(lower, node, byNode)
-	if !there {
+// selectVictimsOnNode is the dry run on one node, under terms that may be nil.
+func (k *binder) selectVictimsOnNode(v sim.View, pod, node int32, a *podTerms) (s plugins.Victims, ok bool) {
+	k.victims.tried++
+	pods := k.lowerPriorityPods(v, node, k.priorityOf(pod))
+	if len(pods) == 0 {
 		return s, false
 	}
-	to, _ := slices.BinarySearchFunc(lower, node+1, byNode)
-	pods := lower[from:to]
-	slices.SortStableFunc(pods, plugins.MoreImportant)
 	k.markViolations(v, pods)
-	space := k.space(v, pod, node)
-	if a := k.termsOf(v, pod); a != nil {
-		t := &trial{Space: space, k: k, v: v, pod: pod, node: node, terms: a}
+	t := &k.victims.trial
+	*t = trial{Space: k.space(v, pod, node), k: k, v: v, pod: pod, node: node, terms: a}
+	if a != nil {
 		s, ok = plugins.Reprieve(k.withExtended(t, pod, node), pods)
 		k.putBack(t, pods, &s, ok)
 	} else {
-		s, ok = plugins.Reprieve(k.withExtended(&space, pod, node), pods)
+		s, ok = plugins.Reprieve(k.withExtended(&t.Space, pod, node), pods)
 	}
 	s.Node = node
 	return s, ok
@@ -196,8 +221,8 @@ func (k *binder) putBack(t *trial, pods []plugins.Victim, s *plugins.Victims, ok
 	k.preFilter(t.v, t.pod, t.terms)
 }
 
-// prioritiesDiffer reports whether any pod of the trace could preempt another.
-func prioritiesDiffer(v sim.View) bool {
+// PrioritiesDiffer reports whether any pod of the trace could preempt another.
+func PrioritiesDiffer(v sim.View) bool {
 	for j := range int32(v.Jobs()) {
 		if v.Template(j).PriorityOfPods() != v.Template(0).PriorityOfPods() {
 			return true
@@ -208,6 +233,13 @@ func prioritiesDiffer(v sim.View) bool {
 
 // noteScheduled makes a pod a possible victim.
 func (k *binder) noteScheduled(v sim.View, pod int32) {
+	if k.started.Has(pod) { // its terminating predecessors share the start time
+		v.EachTerminating(func(l *sim.TerminatingPod) {
+			if l.Pod == pod {
+				k.victims.invalidate(l.Node)
+			}
+		})
+	}
 	*k.started.Take(pod) = v.Now()
 	j := v.JobOf(pod)
 	if !k.onNodes.Has(j) {
@@ -229,73 +261,17 @@ func (k *binder) noteGone(v sim.View, j int32) {
 	}
 }
 
-// lowerPriorityPods lists the bound and terminating pods of lower priority, by node.
-func (k *binder) lowerPriorityPods(v sim.View, pod int32) (lower []plugins.Victim) {
-	priority := v.Template(v.JobOf(pod)).PriorityOfPods()
-	for j := k.scheduled.First(); j != order.None && v.Template(j).PriorityOfPods() < priority; j = k.scheduled.Next(j) {
-		first, last := v.PodsOf(j)
-		for p := first; p < last; p++ {
-			if s := v.PodState(p); s != sim.PodStarting && s != sim.PodReady {
-				continue
-			}
-			lower = append(lower, plugins.Victim{Pod: p, Job: j, Node: v.NodeOf(p), Priority: v.Template(j).PriorityOfPods(), Started: *k.started.At(p),
-				Request: *v.PodRequest(v.SetOf(p)), GPUs: v.GPUsOf(p), Milli: v.Ask(v.SetOf(p)).Milli})
-		}
-	}
-	v.EachTerminating(func(l *sim.TerminatingPod) {
-		if p := v.Template(l.Job).PriorityOfPods(); p < priority {
-			lower = append(lower, plugins.Victim{Pod: l.Pod, Job: l.Job, Node: l.Node, Priority: p, Started: *k.started.At(l.Pod), Leaving: true,
-				Request: l.Request, GPUs: l.GPUs, Milli: l.Milli})
-		}
-	})
-	slices.SortStableFunc(lower, func(a, b plugins.Victim) int {
-		return int(cmp.Or(a.Node-b.Node, a.Pod-b.Pod))
-	})
-	return lower
-}
-
-// allowBudgets computes the disruptions that each budget allows.
-func (k *binder) allowBudgets(v sim.View) {
-	budgets := v.Budgets()
-	k.allowed = k.allowed[:0]
-	for b := range budgets {
-		var expected, ready int32
-		for _, j := range v.Active() {
-			if !covers(&budgets[b], v.Template(j)) {
-				continue
-			}
-			first, last := v.PodsOf(j)
-			expected += last - first
-			for p := first; p < last; p++ {
-				if v.PodState(p) == sim.PodReady {
-					ready++
-				}
-			}
-		}
-		k.allowed = append(k.allowed, budgets[b].Allowed(expected, ready))
-	}
-}
-
-// covers reports whether a budget selects a job's pods. In kube-scheduler an empty selector matches
-// no pod, and a pod without labels matches no budget.
-func covers(b *workloads.Budget, j *workloads.Job) bool {
-	return len(b.Of.Match) > 0 && len(j.Labels) > 0 && b.Namespace == j.Namespace && topology.MatchAll(b.Of.Match, j.Labels)
-}
-
 // markViolations marks the pods, sorted by descending priority, that would exceed a budget.
 func (k *binder) markViolations(v sim.View, pods []plugins.Victim) {
-	budgets := v.Budgets()
-	if len(budgets) == 0 {
+	c := &k.victims
+	if len(c.allowed) == 0 {
 		return
 	}
-	k.remaining = append(k.remaining[:0], k.allowed...)
+	c.remaining = append(c.remaining[:0], c.allowed...)
 	for i := range pods {
-		pods[i].Violates = false
-		for b := range budgets {
-			if covers(&budgets[b], v.Template(pods[i].Job)) {
-				k.remaining[b]--
-				pods[i].Violates = pods[i].Violates || k.remaining[b] < 0
-			}
+		for _, b := range v.BudgetsOf(pods[i].Job) {
+			c.remaining[b]--
+			pods[i].Violates = pods[i].Violates || c.remaining[b] < 0
 		}
 	}
 }

@@ -20,12 +20,17 @@ func (k *binder) resetSearch(v sim.View) {
 	if k.scorer != "" {
 		scorer = plugins.LookupDeviceScorer(k.scorer, largest(nodes), plugins.NewFragments(kindsOfPods(v)))
 	}
-	k.fleet = plugins.NewFleet(v, k.profile, scorer, k.resetRequests(v))
-	k.fleet.Promised, k.fleet.FreeExtended = k.nominatedUsage, k.freeExtended
+	preferences := k.resetRequests(v)
 	k.images = k.images && k.scorer == "" && k.profile.Weights[plugins.ImageLocality] != 0
 	k.imageSets = map[int32]imageSet{}
 	k.order = nodeOrder(v.Cluster())
-	k.fleet.SetOrder(k.order)
+	k.newFleet = func() *plugins.Fleet {
+		f := plugins.NewFleet(v, k.profile, scorer, preferences)
+		f.Promised, f.FreeExtended = k.nominatedUsage, k.freeExtended
+		f.SetOrder(k.order)
+		return f
+	}
+	k.fleet = k.newFleet()
 	k.nodeIDs = make([]uint64, len(nodes))
 	for n := range nodes {
 		k.nodeIDs[n] = rng.StableID(nodes[n].Name, 0)

@@ -105,20 +105,43 @@ func Reprieve(node Node, pods []Victim) (s Victims, ok bool) {
 // Cheaper mirrors pickOneNodeForPreemption: fewer budget violations, lower highest priority, lower
 // sum of priorities (offset to be positive), fewer pods, later start of the highest priority.
 func (s *Victims) Cheaper(than *Victims) bool {
-	a, b := s.Victims, than.Victims
-	if s.Violations != than.Violations {
-		return s.Violations < than.Violations
-	}
-	return cmp.Or(cmp.Compare(a[0].Priority, b[0].Priority),
-		cmp.Compare(sumOfPriorities(a), sumOfPriorities(b)),
-		cmp.Compare(len(a), len(b)), cmp.Compare(b[0].Started, a[0].Started)) < 0
+	a, b := s.Cost(), than.Cost()
+	return a.Less(&b)
 }
 
-func sumOfPriorities(victims []Victim) (sum int64) {
-	for i := range victims {
-		sum += int64(victims[i].Priority) + 1<<31
+// PreemptionCost is what Cheaper compares of a node's victims.
+type PreemptionCost struct {
+	Pods, Violations int32
+	highest          int32
+	sum, started     int64
+}
+
+// Cost returns the cost of the victims, which is zero if there are none.
+func (s *Victims) Cost() (c PreemptionCost) {
+	if len(s.Victims) == 0 {
+		return c
 	}
-	return sum
+	c.Pods, c.Violations = int32(len(s.Victims)), int32(s.Violations)
+	c.highest, c.started = s.Victims[0].Priority, s.Victims[0].Started
+	for i := range s.Victims {
+		c.sum += int64(s.Victims[i].Priority) + 1<<31
+	}
+	return c
+}
+
+// Less is the order of Victims.Cheaper.
+func (c *PreemptionCost) Less(than *PreemptionCost) bool {
+	switch {
+	case c.Violations != than.Violations:
+		return c.Violations < than.Violations
+	case c.highest != than.highest:
+		return c.highest < than.highest
+	case c.sum != than.sum:
+		return c.sum < than.sum
+	case c.Pods != than.Pods:
+		return c.Pods < than.Pods
+	}
+	return c.started > than.started
 }
 
 // PreemptionCandidates returns the number of candidate nodes at which the search stops.

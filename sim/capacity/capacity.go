@@ -57,6 +57,17 @@ func New(c *topology.Cluster, free []topology.Resources) *Index {
 	return x
 }
 
+// Over returns an index of the same shapes over other free resources and GPUs, which may be nil.
+func (x *Index) Over(free []topology.Resources, gpus []devices.Set) *Index {
+	y := New(x.cluster, free)
+	y.gpus = gpus
+	for _, s := range x.shapes {
+		s.counts, s.seen = counts{}, -1
+		y.shapes = append(y.shapes, s)
+	}
+	return y
+}
+
 // Register adds a shape. models is a bit set of accepted GPU models, 0 for all.
 func (x *Index) Register(request topology.Resources, models uint64) Shape {
 	return x.RegisterBarred(request, models, nil)

@@ -20,7 +20,7 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 		b.park(j, sim.ReasonShape) // pods above the minimum may be left
 		return
 	}
-	if len(awaited) == 0 && b.Preemption {
+	if len(awaited) == 0 && b.preempts {
 		awaited = b.preempt(tx, j)
 	}
 	if len(awaited) > 0 {
@@ -112,9 +112,8 @@ func (b *binder) bind(tx *sim.Tx, j int32) {
 		}
 		b.visible[pod] = b.pending(tx.View, pod)
 	}
-	if b.Preemption && !b.groups[j].scheduled {
-		b.groups[j].scheduled = true
-		b.scheduled, b.lowest = append(b.scheduled, j), min(b.lowest, priority(tx.View, j))
+	if b.preempts {
+		b.noteScheduled(tx.View, j)
 	}
 }
 

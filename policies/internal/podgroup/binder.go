@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/plugins"
@@ -63,15 +64,19 @@ type state struct {
 	timedOut   []int32 // groups that timed out in this epoch
 	epoch      int64   // counts changes that this Binder's timeouts did not cause
 
-	placed    []placement // of the current attempt
-	scheduled []int32     // with Preemption: jobs that have, or had, a bound pod
-	lowest    int32       // lowest priority that was ever among them
+	placed []placement // of the current attempt
+
+	preempts  bool               // Preemption is on, and priorities differ
+	scheduled order.List         // jobs that have, or had, a bound pod, lowest priority first
+	serialOf  slots.Table[int64] // the order in which they were scheduled
+	serial    int64
+	evicted   []int32 // those that were evicted since the last victim search
+	lowest    int32   // lowest priority that was ever among them
 }
 
 type group struct {
-	changed   bool
-	scheduled bool
-	created   int32 // pods so far, up to math.MaxInt32
+	changed bool
+	created int32 // pods so far, up to math.MaxInt32
 }
 
 // class is a set of groups of which all fail if one does.
@@ -84,7 +89,10 @@ type class struct {
 func (b *binder) Reset(v sim.View) {
 	b.state = state{placer: kubescheduler.NewPlacer(v, b.profile), groups: make([]group, v.Jobs()),
 		visible: make([]bool, v.Pods()), queue: queue.NewClasses(v.Jobs()), classOf: map[string]int32{},
-		lowest: order.Highest}
+		lowest: order.Highest, preempts: b.Preemption && kubescheduler.PrioritiesDiffer(v)}
+	if b.preempts {
+		b.scheduled, b.serialOf = order.NewList(order.NewCompactArena(v.Jobs())), slots.New[int64](v.Jobs())
+	}
 }
 
 func (b *binder) Signals(batch []sim.Signal) { b.signals = append(b.signals, batch...) }
@@ -124,6 +132,10 @@ func (b *binder) handleSignals(v sim.View) {
 			b.epoch++
 			if s.Kind == sim.PodDeleted { // it may have been nominated
 				b.wake(false)
+			}
+		case sim.JobEvicted, sim.QuotaFreed:
+			if b.preempts {
+				b.noteStopped(v, s)
 			}
 		case sim.PodBound, sim.PodTerminating:
 			b.wake(true)

@@ -1,0 +1,53 @@
+package kubescheduler
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// maxPlaneCopies bounds the memory of a trace with many priorities.
+const maxPlaneCopies = 16
+
+// planeCopy is the cluster without the pods below a priority, and its node classes.
+type planeCopy struct {
+	plane    sim.PlaneCopy
+	priority int32
+	fleet    *plugins.Fleet
+}
+
+// WithoutLowerPriority is View.WithoutLowerPriority for an f that uses the Placer. Terms still see
+// all pods: see SeesOtherJobs and Count.
+func (p *Placer) WithoutLowerPriority(v sim.View, priority int32, held []int32, f func(tx *sim.Tx)) {
+	i := slices.IndexFunc(p.copies, func(c *planeCopy) bool { return c.priority == priority })
+	if i < 0 && len(p.copies) < maxPlaneCopies {
+		i, p.copies = len(p.copies), append(p.copies, &planeCopy{fleet: p.k.newFleet()})
+	}
+	i = max(i, 0) // the least recently used
+	c, actual := p.copies[i], p.k.fleet
+	p.copies = append(slices.Delete(p.copies, i, i+1), c)
+	c.priority, p.k.fleet = priority, c.fleet
+	v.WithoutLowerPriority(priority, held, &c.plane, f)
+	p.k.fleet = actual
+}
+
+// SeesOtherJobs returns the test of whether a job's terms count the pods of another job, or nil if
+// they count none.
+func (p *Placer) SeesOtherJobs(j int32) func(other int32) bool {
+	t := p.k.counters
+	if t == nil {
+		return nil
+	}
+	var shared []ref
+	for _, a := range t.of(j).sets {
+		shared = append(shared, a.reads...)
+	}
+	if shared = slices.DeleteFunc(shared, func(r ref) bool { return r < 0 }); len(shared) == 0 {
+		return nil
+	}
+	read := func(r ref) bool { return slices.Contains(shared, r) }
+	return func(other int32) bool {
+		return slices.ContainsFunc(t.of(other).sets, func(a podTerms) bool { return slices.ContainsFunc(a.counted, read) })
+	}
+}

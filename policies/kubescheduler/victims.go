@@ -1,0 +1,218 @@
+package kubescheduler
+
+import (
+	"iter"
+	"math/bits"
+	"slices"
+
+	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// maxDryRuns limits the results in a victimCache to about 32 MiB.
+const maxDryRuns = 1 << 20
+
+// victimCache keeps the results of preemption dry runs until their node changes.
+type victimCache struct {
+	seen      int     // position in the plane's change log
+	clock     int64   // counts invalidations
+	changedAt []int64 // by node
+	wordAt    []int64 // the latest changedAt of each 64 nodes
+
+	pods    [][]plugins.Victim // by node, most important first; empty if not known
+	most    int32              // the longest of pods so far
+	allowed []int32            // by disruption budget: disruptions allowed
+	runs    map[preemptor]*dryRuns
+
+	// Scratch of one dry run.
+	lower     []plugins.Victim
+	remaining []int32
+	trial     trial
+
+	tried int // dry runs, for tests of growth
+}
+
+// preemptor is what a dry run reads of a pod, apart from its terms and its own nomination.
+type preemptor struct {
+	shape    capacity.Shape
+	priority int32
+}
+
+// dryRuns holds the results of one preemptor. The words are bit sets of nodes.
+type dryRuns struct {
+	clock      int64
+	resolvable []uint64 // schedulable, and large enough when empty
+	stale      []uint64 // needs a dry run
+	fits       []uint64 // has pods of lower priority, and room without them
+	costs      []plugins.PreemptionCost
+}
+
+func newVictimCache(v sim.View) victimCache {
+	n := len(v.Cluster().Nodes)
+	return victimCache{seen: -1, changedAt: make([]int64, n), wordAt: make([]int64, (n+63)/64),
+		pods: make([][]plugins.Victim, n), allowed: make([]int32, len(v.Budgets())), runs: map[preemptor]*dryRuns{}}
+}
+
+// invalidate forgets a node's pods and results.
+func (c *victimCache) invalidate(node int32) {
+	c.clock++
+	c.changedAt[node], c.wordAt[node>>6], c.pods[node] = c.clock, c.clock, c.pods[node][:0]
+}
+
+// sync invalidates the nodes that changed, and those on which a changed budget may run out.
+func (c *victimCache) sync(v sim.View) {
+	changed, now, ok := v.Changes(sim.Physical, c.seen)
+	c.seen = now
+	for _, node := range changed {
+		c.invalidate(node)
+	}
+	for node := 0; !ok && node < len(c.pods); node++ {
+		c.invalidate(int32(node))
+	}
+	for b, before := range c.allowed {
+		c.allowed[b] = v.DisruptionsAllowed(int32(b))
+		least := min(before, c.allowed[b])
+		if before == c.allowed[b] || least >= c.most {
+			continue
+		}
+		covered := func(p plugins.Victim) bool { return slices.Contains(v.BudgetsOf(p.Job), int32(b)) }
+		for node, pods := range c.pods {
+			if len(pods) > int(least) && slices.ContainsFunc(pods, covered) {
+				c.invalidate(int32(node))
+			}
+		}
+	}
+}
+
+// dryRunsOf returns the results for a pod, with the nodes that changed marked as stale.
+func (k *binder) dryRunsOf(v sim.View, pod int32) *dryRuns {
+	c, w := &k.victims, k.request(v, pod)
+	c.sync(v)
+	key, nodes, words := preemptor{w.Shape, k.priorityOf(pod)}, len(c.pods), len(c.wordAt)
+	r := c.runs[key]
+	if r == nil {
+		if len(c.runs)*nodes > maxDryRuns {
+			clear(c.runs)
+		}
+		r = &dryRuns{resolvable: make([]uint64, words), stale: make([]uint64, words),
+			fits: make([]uint64, words), costs: make([]plugins.PreemptionCost, nodes)}
+		c.runs[key] = r
+	}
+	for i, at := range c.wordAt {
+		for node := int32(i << 6); at > r.clock && int(node) < min(i<<6+64, nodes); node++ {
+			if c.changedAt[node] > r.clock {
+				setBit(r.stale, node, true)
+				setBit(r.resolvable, node, !v.Unschedulable(node) && k.fleet.Resolvable(w, node))
+			}
+		}
+	}
+	r.clock = c.clock
+	return r
+}
+
+// preemptionCost returns the cost of a node's victims. It has no pods if preemption does not help.
+func (k *binder) preemptionCost(v sim.View, pod, node int32, a *podTerms, r *dryRuns) plugins.PreemptionCost {
+	if hasBit(r.stale, node) {
+		s, ok := k.selectVictimsOnNode(v, pod, node, nil)
+		r.costs[node] = s.Cost()
+		setBit(r.fits, node, ok)
+		setBit(r.stale, node, false)
+	}
+	switch {
+	case a == nil || !hasBit(r.fits, node):
+	case k.victimsChangeTerms(v, pod, node, a):
+		s, _ := k.selectVictimsOnNode(v, pod, node, a)
+		return s.Cost()
+	case !k.allows(v, pod, node, a):
+		return plugins.PreemptionCost{}
+	}
+	return r.costs[node]
+}
+
+// victimsChangeTerms reports whether a pod's terms may count pods of other jobs on a node.
+func (k *binder) victimsChangeTerms(v sim.View, pod, node int32, a *podTerms) bool {
+	return slices.ContainsFunc(a.required, func(r ref) bool {
+		return r >= 0 && k.counters.on(k.counters.get(v.JobOf(pod), r), node) > 0
+	})
+}
+
+// lowerPriorityPods lists a node's bound and terminating pods below a priority, most important
+// first. The caller may change the list, which is valid until the next call.
+func (k *binder) lowerPriorityPods(v sim.View, node, priority int32) []plugins.Victim {
+	c := &k.victims
+	if len(c.pods[node]) == 0 {
+		c.pods[node] = k.appendPods(c.pods[node], v, node)
+		c.most = max(c.most, int32(len(c.pods[node])))
+	}
+	pods := c.pods[node]
+	for len(pods) > 0 && pods[0].Priority >= priority {
+		pods = pods[1:]
+	}
+	c.lower = append(c.lower[:0], pods...)
+	return c.lower
+}
+
+func (k *binder) appendPods(pods []plugins.Victim, v sim.View, node int32) []plugins.Victim {
+	for _, p := range v.PodsOn(node) {
+		if j, set := v.JobOf(p), v.SetOf(p); k.onNodes.Has(j) { // else an Admitter bound it
+			pods = append(pods, plugins.Victim{Pod: p, Job: j, Request: *v.PodRequest(set), GPUs: v.GPUsOf(p), Milli: v.Ask(set).Milli})
+		}
+	}
+	if v.Releasing(node)[topology.Pods] > 0 {
+		v.EachTerminating(func(l *sim.TerminatingPod) {
+			if l.Node == node {
+				pods = append(pods, plugins.Victim{Pod: l.Pod, Job: l.Job, Leaving: true, Request: l.Request, GPUs: l.GPUs, Milli: l.Milli})
+			}
+		})
+	}
+	for i := range pods {
+		p := &pods[i]
+		p.Node, p.Priority, p.Started = node, v.Template(p.Job).PriorityOfPods(), *k.started.At(p.Pod)
+	}
+	slices.SortStableFunc(pods, plugins.MoreImportant)
+	return pods
+}
+
+func hasBit(set []uint64, i int32) bool { return set[i>>6]>>(i&63)&1 == 1 }
+
+func setBit(set []uint64, i int32, on bool) {
+	if set[i>>6] &^= 1 << (i & 63); on {
+		set[i>>6] |= 1 << (i & 63)
+	}
+}
+
+// nthBit returns the member of a bit set that has n members before it.
+func nthBit(set []uint64, n int) int32 {
+	i := 0
+	for ; n >= bits.OnesCount64(set[i]); i++ {
+		n -= bits.OnesCount64(set[i])
+	}
+	word := set[i]
+	for range n {
+		word &= word - 1
+	}
+	return int32(i<<6 + bits.TrailingZeros64(word))
+}
+
+// bitsFrom yields all members of a bit set in circular order, from a position on.
+func bitsFrom(set []uint64, from int32) iter.Seq[int32] {
+	return func(yield func(int32) bool) {
+		before := uint64(1)<<(from&63) - 1
+		for step := range len(set) + 1 {
+			i := (int(from>>6) + step) % len(set)
+			word := set[i]
+			if step == 0 {
+				word &^= before
+			} else if step == len(set) {
+				word &= before
+			}
+			for ; word != 0; word &= word - 1 {
+				if !yield(int32(i<<6 + bits.TrailingZeros64(word))) {
+					return
+				}
+			}
+		}
+	}
+}
