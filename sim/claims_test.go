@@ -56,3 +56,22 @@ func TestClaimsInRunsEqualClaimsByJob(t *testing.T) {
 		}
 	})
 }
+
+func TestRatesOfTenantsEqualAWalkOverAllJobs(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := drawBacklog(t)
+		s.cfg.Prices, s.cfg.Until = &sim.Prices{}, 150*sec
+		for i := range s.cfg.Jobs {
+			s.cfg.Jobs[i].Tenant = fmt.Sprint(i % 5)
+		}
+		e, err := sim.New(&s.cfg, s.newPolicy(), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for step := 0; step < 500 && e.Step(); step++ {
+			if kept, walked := e.TenantRates(); !slices.Equal(kept, walked) {
+				t.Fatalf("%s, instant %d: the rates are %v, want %v", s.policy, step, kept, walked)
+			}
+		}
+	})
+}
