@@ -3,7 +3,6 @@ package stats
 import (
 	"fmt"
 	"math/bits"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/uint128"
 )
@@ -41,7 +40,7 @@ func (s *Sample) Quantile(p int) (int64, bool) {
 		return 0, false
 	}
 	if !s.sorted {
-		slices.Sort(s.values)
+		sortValues(s.values)
 		s.sorted = true
 	}
 	return s.values[rank-1], true

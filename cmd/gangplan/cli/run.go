@@ -171,7 +171,7 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 	}
 	if s.Config.NumJobs() > 200_000 && os.Getenv("GOGC") == "" {
 		// Nearly all of such a heap is live, so letting garbage double it gains nothing.
-		debug.SetGCPercent(15)
+		debug.SetGCPercent(40)
 	}
 	choices := study.Choices(s)
 	show := func(share float64) {
