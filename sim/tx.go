@@ -251,7 +251,7 @@ func (e *Engine) occupy(pd *pod, node int32, gpus devices.Mask) {
 	pd.node = node
 	e.allocateGPUs(pd, node, gpus)
 	e.takePod(Physical, node, pd.set, 1)
-	e.must(!e.oversubscribed(node), "a node was given more than it has")
+	e.must(!e.oversubscribed(node) && !e.nodes.cordoned[node], "a node was given more than it has")
 }
 
 func (e *Engine) vacate(pd *pod) {
@@ -292,9 +292,10 @@ func (e *Engine) oversubscribed(node int32) bool {
 	if e.extended.names != nil && slices.Min(e.extended.at(Physical, e.cfg.Cluster.HostDomain(node))) < 0 {
 		return true
 	}
-	return e.nodes.unschedulable(node)
+	return e.nodes.down[node]
 }
 
+// bindAssumed accepts a node that was cordoned during a hold: only the filters look at cordons.
 func (e *Engine) bindAssumed(p int32) {
 	pd := e.pods.At(p)
 	node := pd.node

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/policies"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/workloads"
@@ -75,5 +76,13 @@ func TestAntiAffinityCountsAssumedPods(t *testing.T) {
 		if got := run(t, cfg, "native-gang", given).wantStarts(t, 0, 50).nodes(1); len(got) != 2 || got[0] == got[1] {
 			t.Errorf("nodes %v", got)
 		}
+	}
+}
+
+func TestPodsInPermitBindToANodeThatWasCordonedSince(t *testing.T) {
+	cfg := cluster(t, 2, 8, job(0, 30, 1), job(1, 10, 16))
+	cfg.Actions = []sim.Action{{Time: 10 * second, Do: sim.DoCordon, Job: -1, Node: 1}}
+	if got := run(t, cfg, "coscheduling", nil).starts(); got[1] != 30 {
+		t.Errorf("the jobs start at %v, want the second at 30", got)
 	}
 }
