@@ -69,6 +69,9 @@ func TestClaimsByClassEqualClaimsByJob(t *testing.T) {
 		for i := range int64(200) {
 			j := job(i, 20+r.Int64N(300), 1+r.Int32N(4)/3)
 			j.Priority, j.PodSets[0].Request[topology.Memory] = r.Int32N(10)/9, (400+r.Int64N(3)*600)*topology.GiB
+			if seed%4 >= 2 && i%4 == 0 {
+				j.AntiAffinity = []workloads.PodTerm{{Level: "rack"}}
+			}
 			jobs = append(jobs, j)
 		}
 		cfg := cluster(t, 8+r.IntN(8), 16, jobs...)
@@ -112,5 +115,53 @@ func TestBacklogOfAnotherModelIsNotWalked(t *testing.T) {
 	}
 	if small, large := questions(100), questions(1000); small == 0 || large > 13*small {
 		t.Errorf("ten times the jobs ask for %d reasons, against %d", large, small)
+	}
+}
+
+type countingClassifier struct {
+	sim.ReasonClassifier
+	asked *int
+}
+
+func (c countingClassifier) ClassReason(v sim.View, class int32) (sim.Reason, bool) {
+	*c.asked++
+	return c.ReasonClassifier.ClassReason(v, class)
+}
+
+func TestBacklogWithTermsOrRolesIsAskedByClass(t *testing.T) {
+	for feature, add := range map[string]func(*workloads.Job){
+		"terms": func(j *workloads.Job) { j.AntiAffinity = []workloads.PodTerm{{Level: "host"}} },
+		"roles": func(j *workloads.Job) {
+			j.PodSets = append(j.PodSets, workloads.PodSet{Name: "launcher", Count: 1,
+				Role: &workloads.Role{After: []workloads.Dependency{{PodSet: "main"}}}})
+		},
+	} {
+		var jobs []workloads.Job
+		for i := range int64(100) {
+			j := job(i, 300, 1)
+			j.PodSets[0].Request[topology.Memory] = topology.DefaultAllocatable(16)[topology.Memory]
+			add(&j)
+			jobs = append(jobs, j)
+		}
+		cfg := cluster(t, 8, 16, jobs...)
+		cfg.Timing = sim.Kubernetes
+		for _, name := range []string{"per-pod", "native-gang", "yunikorn"} {
+			d, _ := policies.Lookup(name)
+			p, asked, instants := d.New(nil), 0, 0
+			p.Binder = struct {
+				sim.Binder
+				sim.ReasonClassifier
+			}{countingBinder{p.Binder, &asked}, countingClassifier{p.Binder.(sim.ReasonClassifier), &asked}}
+			e, err := sim.New(cfg, p, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for e.Step() {
+				instants++
+			}
+			if asked == 0 || asked > 5*instants {
+				t.Errorf("%s, %s: %d questions in %d instants", feature, name, asked, instants)
+			}
+		}
 	}
 }

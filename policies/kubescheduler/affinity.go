@@ -84,6 +84,25 @@ func (k *binder) satisfiesAffinity(j, node int32, a *podTerms) bool {
 	return true
 }
 
+// affineSpan returns a range with all nodes that satisfy the required affinity of terms, if any.
+func (k *binder) affineSpan(v sim.View, pod int32, a *podTerms) (first, last int32) {
+	c := v.Cluster()
+	last = int32(len(c.Nodes))
+	for i := 0; a != nil && i < len(a.affinity); i++ {
+		if y := k.counters.get(v.JobOf(pod), a.affinity[i]); len(y.touched) == 1 {
+			d := &c.Domains[c.LevelStart[y.level]+y.touched[0]]
+			first, last = max(first, d.First), min(last, d.Last)
+		}
+	}
+	return first, last
+}
+
+// indifferent reports whether terms allow all nodes with equal scores, as for a job's first pod.
+func (k *binder) indifferent(j int32, a *podTerms) bool {
+	return !slices.ContainsFunc(a.reads, func(r ref) bool { return len(k.counters.get(j, r).touched) > 0 }) &&
+		k.filterTerms(j, 0, a) == 0
+}
+
 // allows reports whether a node passes a pod's terms, which may be nil.
 func (k *binder) allows(v sim.View, pod, node int32, a *podTerms) bool {
 	return a == nil || k.filterTerms(v.JobOf(pod), node, a) == 0
@@ -91,7 +110,7 @@ func (k *binder) allows(v sim.View, pod, node int32, a *podTerms) bool {
 
 // scoreTerms sets the candidates' raw InterPodAffinity and PodTopologySpread scores.
 func (k *binder) scoreTerms(v sim.View, pod int32, a *podTerms) {
-	if k.scorer != "" {
+	if a == nil || len(k.list) == 0 || k.scorer != "" {
 		return
 	}
 	t, j := k.counters, v.JobOf(pod)

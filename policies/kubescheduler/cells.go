@@ -116,9 +116,7 @@ func (k *binder) scanCells(v sim.View, pod int32, a *podTerms, nodesWithImage []
 			k.list = k.fleet.BestAmong(w, k.cells.get(i), k.list)
 		}
 	}
-	if a != nil {
-		k.scoreTerms(v, pod, a)
-	}
+	k.scoreTerms(v, pod, a)
 }
 
 // allowedNodes returns the bit set of the nodes that pass a pod's terms, or nil if none is required.

@@ -5,6 +5,9 @@
 // When a pod is unschedulable, its equivalence class is parked until an event can help it. If
 // attempts and backoffs take no time, pods wait in a queue.Classes; otherwise in a queue.Queue.
 //
+// A job whose terms count its own pods has classes of its own, so each such job is tried again
+// after every pod deletion.
+//
 // A pinned pod that fits is bound without a search. State is kept for live pods and jobs; any other
 // takes only its entries in the indexes.
 package kubescheduler

@@ -58,15 +58,7 @@ func (p *Placer) Pick(v sim.View, pod, domain int32) int32 {
 	}
 	terms, d := k.begin(v, pod), &v.Cluster().Domains[domain]
 	first, last := span(v, pod)
-	k.list, k.sampled = k.list[:0], true
-	for node := max(first, d.First); node < min(last, d.Last); node++ {
-		if c, ok := k.fleet.Candidate(k.request(v, pod), node); ok && k.allows(v, pod, node, terms) {
-			k.list = append(k.list, c)
-		}
-	}
-	if terms != nil {
-		k.scoreTerms(v, pod, terms)
-	}
+	k.scan(v, pod, terms, max(first, d.First), min(last, d.Last))
 	k.addImages(v, pod, k.nodesWithImage(v, pod))
 	return k.best(v, pod, terms)
 }

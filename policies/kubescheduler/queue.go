@@ -40,8 +40,10 @@ func (k *binder) resetWaiting(v sim.View) {
 	k.helped = func(class int32) bool {
 		c := &k.classes[class]
 		helped := !c.skipDeletions && c.covers(v, k.freedNode)
+		if helped || c.requeued {
+			k.reasonChanged(class)
+		}
 		c.requeued = helped && !c.mixedHints && c.priority <= k.freedUpTo
-		k.reasonChanged(class)
 		return helped
 	}
 }

@@ -174,6 +174,13 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 		enough = plugins.SampleSize(len(k.order))
 	}
 	domain := v.Within(pod)
+	if a != nil && k.fleet.First(k.request(v, pod)) < 0 { // the usual case in a backlog
+		return -1
+	}
+	if a != nil && k.indifferent(v.JobOf(pod), a) {
+		a = nil
+	}
+	first, last := k.affineSpan(v, pod, a)
 	nodesWithImage := k.nodesWithImage(v, pod)
 	roundRobin := domain < 0 && (enough < len(k.order) || k.randomTies)
 	alone := domain < 0 && a == nil && nodesWithImage == nil && k.customScore == nil &&
@@ -183,10 +190,10 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 		return k.sampleBest(v, pod, enough)
 	case alone:
 		return k.fleet.First(k.request(v, pod))
-	case domain < 0 && k.fleet.First(k.request(v, pod)) < 0: // spares a backlog the cells
-		return -1
 	case k.customScore != nil:
 		return k.pickCustom(v, pod, a, enough)
+	case roundRobin && int(last-first) < enough: // the sample would go around the whole cluster
+		k.scan(v, pod, a, first, last)
 	case roundRobin:
 		k.sample(v, pod, a, enough)
 	default:
@@ -235,9 +242,19 @@ func (k *binder) fits(v sim.View, pod, node int32, a *podTerms) bool {
 func (k *binder) sample(v sim.View, pod int32, a *podTerms, enough int) {
 	list, next := k.fleet.SampleAmong(k.request(v, pod), int32(k.start), enough, k.allowedNodes(v, pod, a), k.list)
 	k.list, k.start, k.sampled = list, int(next), true
-	if a != nil && len(list) > 0 {
-		k.scoreTerms(v, pod, a)
+	k.scoreTerms(v, pod, a)
+}
+
+// scan lists all feasible nodes in [first, last).
+func (k *binder) scan(v sim.View, pod int32, a *podTerms, first, last int32) {
+	k.list, k.sampled = k.list[:0], true
+	for w, node := k.request(v, pod), first; node < last; node++ {
+		if k.fleet.Score(w, node) != plugins.NotFeasible && k.allows(v, pod, node, a) {
+			c, _ := k.fleet.Candidate(w, node)
+			k.list = append(k.list, c)
+		}
 	}
+	k.scoreTerms(v, pod, a)
 }
 
 // sampleBest combines sample and best for scores that need no normalising.

@@ -192,15 +192,14 @@ func nth(word uint64, n int) int32 {
 }
 
 // SampleAmong is the scan of SampleWith over a bit set of nodes (nil: all). It returns every node
-// that it finds, in the storage of list. It visits only the feasible nodes, or only those of the
-// bit set if they are few.
+// that it finds, in the storage of list. It visits only the feasible nodes.
 func (f *Fleet) SampleAmong(w *PodRequest, from int32, enough int, nodes []uint64, list []Candidate) (_ []Candidate, next int32) {
 	s := &f.sampler
-	if nodes == nil || !s.uniteFew(nodes, enough) {
-		s.unite(f.listFeasible(w))
+	if list = list[:0]; len(f.listFeasible(w)) == 0 {
+		return list, from
 	}
-	list = list[:0]
-	class, feasible, c := int32(-1), false, Candidate{}
+	s.unite(f.feasible)
+	class, c := int32(-1), Candidate{}
 	for _, part := range [...]window{{from, int32(len(s.order))}, {0, from}} {
 		for i := int(part.from >> 6); i<<6 < int(part.end); i++ {
 			word := s.word(i)
@@ -215,10 +214,7 @@ func (f *Fleet) SampleAmong(w *PodRequest, from int32, enough int, nodes []uint6
 				}
 				if class < 0 || class != f.groups.Of(node) {
 					class = f.groups.Of(node)
-					c, feasible = f.Candidate(w, node)
-				}
-				if !feasible {
-					continue
+					c, _ = f.Candidate(w, node)
 				}
 				list = append(list, c)
 				if list[len(list)-1].Node = node; len(list) == enough {
@@ -228,21 +224,4 @@ func (f *Fleet) SampleAmong(w *PodRequest, from int32, enough int, nodes []uint6
 		}
 	}
 	return list, from
-}
-
-// uniteFew prepares word for a bit set of nodes, unless it has more than limit.
-func (s *sampler) uniteFew(nodes []uint64, limit int) bool {
-	for _, word := range nodes {
-		if limit -= bits.OnesCount64(word); limit < 0 {
-			return false
-		}
-	}
-	s.unite(nil)
-	for i, word := range nodes {
-		for ; word != 0; word &= word - 1 {
-			at := s.position[i<<6+bits.TrailingZeros64(word)]
-			s.singles[at>>6] |= 1 << (at & 63)
-		}
-	}
-	return true
 }

@@ -149,7 +149,8 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 	if first, last = batch.Span(s.v, set, first, last); first >= last {
 		return false
 	}
-	idle, later, terms := s.idle[:0], s.later[:0], s.terms.Filter(set)
+	from, to := s.terms.Span(set, first, last)
+	idle, later, terms := s.idle[:0], s.later[:0], s.terms.CurrentFilter(set)
 	room, enough := batch.Room(s.v, sim.Physical, set), plugins.SampleSize(int(last-first))
 	n, left := first+s.cursor%(last-first), last-first
 	visit := func(n int32) {
@@ -161,7 +162,9 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 			later = append(later, candidate{node: n})
 		}
 	}
-	if int(left) == len(room) && s.v.Total(sim.Physical, s.v.Shape(set))+int64(len(s.unsettled)) < int64(enough) {
+	if int(to-from) < enough { // the sample finds nothing elsewhere, and leaves the cursor
+		n, left = from, to-from
+	} else if int(left) == len(room) && s.v.Total(sim.Physical, s.v.Shape(set))+int64(len(s.unsettled)) < int64(enough) {
 		s.eachWithRoom(set, visit) // the sample would go around the whole cluster
 		left = 0
 	}

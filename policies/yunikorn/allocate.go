@@ -50,12 +50,20 @@ func (g *group) precedes(other *group) bool { return other == nil || compareGrou
 // firstToFit returns the first group of a class's list that precedes limit and fits on an
 // unreserved node, and that node.
 func (b *binder) firstToFit(list *batch.Sorted[*group], limit *group) (*group, int32) {
+	if g := list.First(); !g.precedes(limit) || !b.hasHeadroom(g) || !b.mayFit(g) {
+		return nil, -1
+	}
 	for g := range list.All() {
-		if b.fitsNowhere(g) || !g.precedes(limit) || !b.hasHeadroom(g) {
+		if b.stillFails(g, sim.Physical) {
+			continue
+		}
+		if !g.precedes(limit) {
 			break
 		}
 		if n := b.firstFit(g); n >= 0 {
 			return g, n
+		} else if !g.restricted {
+			break
 		}
 	}
 	return nil, -1
@@ -115,7 +123,7 @@ func (b *binder) firstToReserve(list *batch.Sorted[*group], limit *group) (*grou
 		if !g.precedes(limit) {
 			break
 		}
-		if g.app.submitted+b.reservationDelay > b.v.Now() {
+		if b.stillFails(g, sim.Empty) || g.app.submitted+b.reservationDelay > b.v.Now() {
 			continue
 		}
 		if n := b.nodeToReserve(g); n >= 0 {

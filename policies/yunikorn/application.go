@@ -34,7 +34,9 @@ type group struct {
 	set          int32
 	request      *topology.Resources
 	class        *class
-	restricted   bool // by more than its shape, so it may fail where others of its class fit
+	restricted   bool       // by more than its shape, so it may fail where others of its class fit
+	ownTerms     bool       // it has terms, and they change only with its application
+	failed       [2]failure // to fit, and to reserve
 	minMember    int32
 	placeholders []int32 // nodes, as inter-pod terms count them
 	pods         []int32 // pending real pods
@@ -63,8 +65,8 @@ type classKey struct {
 type class struct {
 	id     int32
 	groups [numLists]batch.Sorted[*group]
-	// The last cycles in which the shape fitted on no unreserved node, and found no victims there.
-	noNode, noVictims int64
+	// The last cycle in which the shape found no victims on unreserved nodes.
+	noVictims int64
 }
 
 func compareGroups(a, b *group) int {
@@ -83,7 +85,7 @@ func (b *binder) submit(job int32) *application {
 		submitted: b.v.Now(), serial: b.submissions, deadline: sim.Never}
 	for set, last := b.v.SetsOf(job); set < last; set++ {
 		g := group{app: a, set: set, request: b.v.PodRequest(set), minMember: b.minMember(set),
-			restricted: b.v.PinnedNode(set) >= 0 || b.terms.Filter(set) != nil}
+			restricted: b.v.PinnedNode(set) >= 0 || b.terms.Filter(set) != nil, ownTerms: b.terms.OwnOnly(set)}
 		key := classKey{b.v.Shape(set), g.restricted}
 		if g.class = a.queue.classOf[key]; g.class == nil {
 			g.class = &class{id: int32(len(b.classes))}
@@ -153,6 +155,7 @@ func (b *binder) update(a *application) {
 		holds = holds.Plus(g.request.Times(int64(g.bound)))
 		placeholders += b.v.Placeholders(g.set)
 	}
+	b.termsChanged(a)
 	if a.queue.sort == "fair" {
 		a.file(false)
 		a.setShares(holds)

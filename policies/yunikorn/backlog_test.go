@@ -42,3 +42,41 @@ func TestReservationsGiveFewCandidates(t *testing.T) {
 		t.Errorf("%d reservations, %d candidates, %d slots", reservations, candidates, b.apps.Peak())
 	}
 }
+
+// Each of the first jobs waits for a second GPU on the host of its first pod.
+func TestBlockedAsksAreNotSearchedInEveryCycle(t *testing.T) {
+	const blocked, others = blockSize, 200
+	var nodes []topology.Node
+	for i := range blocked + 1 {
+		nodes = append(nodes, topology.Node{Name: fmt.Sprintf("n%02d", i), GPUModel: "gpu",
+			Allocatable: topology.DefaultAllocatable(1)})
+	}
+	cluster, err := topology.Build([]string{"host"}, nodes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg := &sim.Config{Cluster: cluster, Queues: []quota.Queue{{Name: "q"}}, Timing: sim.Instant}
+	for i := range int64(blocked + others) {
+		j := workloads.Job{ID: fmt.Sprint("j", i), Row: i, Queue: "q", Submit: i * 2e9, Duration: 1e9,
+			PodSets: []workloads.PodSet{{Name: "main", Count: 1, Request: topology.Resources{topology.GPU: 1000}}}}
+		if i < blocked {
+			j.PodSets[0].Count, j.Affinity = 2, []workloads.PodTerm{{Level: "host"}}
+		}
+		cfg.Jobs = append(cfg.Jobs, j)
+	}
+	d := Declaration()
+	p := d.New(nil)
+	e, err := sim.New(cfg, p, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, before := p.Binder.(*binder), 0
+	for e.Step() && b.submissions < blocked+others {
+		if b.submissions <= blocked+1 {
+			before = b.searches
+		}
+	}
+	if n := b.searches - before; n < others-1 || n > 2*others {
+		t.Errorf("%d searches for %d jobs", n, others)
+	}
+}

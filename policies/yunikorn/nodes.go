@@ -23,7 +23,9 @@ type node struct {
 // nodeCache follows the engine's nodes.
 type nodeCache struct {
 	nodes    []node
-	position int // in the engine's log of changed nodes
+	searches int     // calls of candidateNodes, for tests of growth
+	found    []int32 // of candidateNodes
+	position int     // in the engine's log of changed nodes
 
 	// The sums over the nodes that are up, and each node's part of them.
 	capacity, free     topology.Resources
@@ -31,13 +33,14 @@ type nodeCache struct {
 
 	unreserved *plugins.Groups[nodeLoad] // of ranks, so that a search visits equal nodes once
 	byName     []int32
+	changedIn  []int64 // per block of nodes: the last cycle in which an unreserved one changed
 }
 
 type nodeLoad struct{ capacity, free topology.Resources }
 
 func (b *binder) resetNodes() {
 	nodes := b.v.Cluster().Nodes
-	b.nodeCache = nodeCache{nodes: make([]node, len(nodes)), position: -1,
+	b.nodeCache = nodeCache{nodes: make([]node, len(nodes)), position: -1, changedIn: make([]int64, len(nodes)/blockSize+1),
 		capacityOf: make([]topology.Resources, len(nodes)), freeOf: make([]topology.Resources, len(nodes))}
 	byName := make([]int32, len(nodes))
 	for n := range byName {
@@ -101,63 +104,33 @@ func (b *binder) classify(n int32) {
 		q.vacated, nd.vacatedIn = batch.Remove(q.vacated, n), nil
 	}
 	if nd.reservedBy == nil {
+		b.changedIn[n/blockSize] = b.cycle
 		b.unreserved.File(nd.rank, nodeLoad{b.capacityOf[n], b.freeOf[n]})
 		return
 	}
 	b.unreserved.Drop(nd.rank)
-	if q := nd.reservedBy.app.queue; nd.reservedBy.request.FitsIn(&b.freeOf[n]) {
+	g := nd.reservedBy
+	if q := g.app.queue; g.request.FitsIn(&b.freeOf[n]) && (!g.ownTerms || b.terms.Filter(g.set).Allows(n)) {
 		q.vacated, nd.vacatedIn = append(q.vacated, n), q
 	}
 }
 
-// firstOf returns the first node by name, among equal ones, that has room in a plane and that an
-// ask may use, or -1.
-func (b *binder) firstOf(class int32, g *group, p sim.Plane) int32 {
-	first, last := b.span(g)
-	terms, end := b.terms.Filter(g.set), int32(len(b.nodes))
-	for rank := b.unreserved.First(class); rank >= 0; rank = b.unreserved.Next(class, rank+1, end) {
-		if n := b.byName[rank]; first <= n && n < last && !b.v.Unschedulable(n) && b.v.Fitting(p, g.set, n) > 0 && terms.Allows(n) {
-			return n
-		}
-	}
-	return -1
-}
-
 // firstFit returns the first unreserved node on which an ask fits, or -1.
 func (b *binder) firstFit(g *group) int32 {
-	best, room := int32(-1), false
-	if b.fitsNowhere(g) {
-		return best
-	}
-	for _, class := range b.unreserved.Live() {
-		if !g.request.FitsIn(&b.unreserved.Key(class).free) {
-			continue
-		}
-		room = true
-		if n := b.firstOf(class, g, sim.Physical); n >= 0 && (best < 0 || b.nodes[n].before(&b.nodes[best])) {
+	best := int32(-1)
+	for _, n := range b.candidateNodes(g, sim.Physical) {
+		if best < 0 || b.nodes[n].before(&b.nodes[best]) {
 			best = n
 		}
 	}
-	if !room || best < 0 && !g.restricted {
-		g.class.noNode = b.cycle
-	}
 	return best
-}
-
-// fitsNowhere reports whether firstFit is known to fail for all of a group's class.
-func (b *binder) fitsNowhere(g *group) bool {
-	return g.class.noNode == b.cycle || b.v.Total(sim.Physical, b.v.Shape(g.set)) == 0
 }
 
 // nodeToReserve returns the unreserved node with the least surplus over an ask, or -1. YuniKorn
 // does not measure the shortfall, so it prefers full nodes.
 func (b *binder) nodeToReserve(g *group) int32 {
 	best, least := int32(-1), math.Inf(1)
-	for _, class := range b.unreserved.Live() {
-		n := b.firstOf(class, g, sim.Empty)
-		if n < 0 {
-			continue
-		}
+	for _, n := range b.candidateNodes(g, sim.Empty) {
 		var surplus float64
 		for r, free := range b.freeOf[n] {
 			if free > g.request[r] {

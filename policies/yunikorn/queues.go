@@ -27,7 +27,7 @@ type queue struct {
 	// Leaves only.
 	classes [numLists][]*class // that have task groups in the list
 	classOf map[classKey]*class
-	vacated []int32 // reserved nodes that have the resources for their ask
+	vacated []int32 // reserved nodes that have the resources for their ask, and suit its own terms
 }
 
 type tree struct {

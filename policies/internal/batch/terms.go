@@ -48,6 +48,28 @@ func (t *Terms) Filter(set int32) Filter {
 	return t.placer.TermFilter(t.v, t.v.FirstPod(set))
 }
 
+// CurrentFilter is Filter, but also nil while the terms count no pod and allow all nodes.
+func (t *Terms) CurrentFilter(set int32) Filter {
+	if t == nil || t.v.Count(set) == 0 || t.placer.Unconstrained(t.v, t.v.FirstPod(set)) {
+		return nil
+	}
+	return t.Filter(set)
+}
+
+// Span narrows the nodes [first, last) to a range that has all those that a PodSet's Filter allows.
+func (t *Terms) Span(set, first, last int32) (int32, int32) {
+	if t == nil || t.v.Count(set) == 0 {
+		return first, last
+	}
+	from, to := t.placer.TermSpan(t.v, t.v.FirstPod(set))
+	return max(first, from), min(last, to)
+}
+
+// OwnOnly reports whether a PodSet has a Filter that only the pods of its own job influence.
+func (t *Terms) OwnOnly(set int32) bool {
+	return t != nil && t.v.Count(set) > 0 && t.placer.OwnTermsOnly(t.v, t.v.FirstPod(set))
+}
+
 var softTerms = unmapped.OfJob("preferred pod affinity and soft spread",
 	func(j *workloads.Job) bool {
 		terms, spread := slices.Concat(j.Affinity, j.AntiAffinity), j.Spread
