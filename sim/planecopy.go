@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/devices"
@@ -65,34 +66,25 @@ func (p physical) clone() physical {
 type PlaneCopy struct {
 	physical
 	priority int32
-	seen     int // position in the change log of the Physical plane
+	seen     int             // position in the change log of the Physical plane
+	valid    []priorityRange // by node: the priorities for which its copy is right
 }
 
+// priorityRange is (above, upTo]. The zero value is empty.
+type priorityRange struct{ above, upTo int32 }
+
 // WithoutLowerPriority is DryRun with the Physical plane replaced by a copy that lacks the bound
-// pods below a priority, and the listed held pods. If c was last used for the same priority, only
-// the nodes that changed since are copied. The copy has its own log for Changes. No SimulateRemoval
-// may be open.
+// pods below a priority, and the listed held pods. Only the nodes that differ from the last use of
+// c are copied. The copy has its own log for Changes. No SimulateRemoval may be open.
 func (v View) WithoutLowerPriority(priority int32, held []int32, c *PlaneCopy, f func(tx *Tx)) {
 	e, actual := v.e, v.e.physical()
 	e.must(e.tx.simulatedRemovals == 0, "copy a plane during a simulated removal")
 	if c.index == nil {
-		c.physical, c.seen = actual.clone(), -1
+		c.physical, c.seen, c.valid = actual.clone(), -1, make([]priorityRange, len(actual.used))
 	}
 	e.setPhysical(c.physical)
 	defer e.setPhysical(actual)
-	changed, now, ok := actual.index.Since(c.seen)
-	if !ok || priority != c.priority {
-		changed = nil
-		for node := range actual.used {
-			v.copyNode(&actual, int32(node), priority)
-		}
-	}
-	for i, node := range changed {
-		if i == 0 || node != changed[i-1] {
-			v.copyNode(&actual, node, priority)
-		}
-	}
-	c.priority, c.seen = priority, now
+	c.sync(v, &actual, priority)
 	for _, p := range held {
 		e.subtractPod(e.pods.At(p))
 	}
@@ -102,8 +94,33 @@ func (v View) WithoutLowerPriority(priority int32, held []int32, c *PlaneCopy, f
 	}
 }
 
+// sync copies the nodes that changed, or that have pods between the last priority and this one.
+func (c *PlaneCopy) sync(v View, actual *physical, priority int32) {
+	changed, now, ok := actual.index.Since(c.seen)
+	if !ok {
+		clear(c.valid)
+	}
+	for _, node := range changed {
+		c.valid[node] = priorityRange{}
+	}
+	update := func(node int32) {
+		if r := &c.valid[node]; priority <= r.above || priority > r.upTo {
+			*r = v.copyNode(actual, node, priority)
+		}
+	}
+	for _, node := range changed {
+		update(node)
+	}
+	if !ok || priority != c.priority {
+		for node := range c.valid {
+			update(int32(node))
+		}
+	}
+	c.priority, c.seen = priority, now
+}
+
 // copyNode sets a node to its state in from, less its pods below a priority.
-func (v View) copyNode(from *physical, node, priority int32) {
+func (v View) copyNode(from *physical, node, priority int32) priorityRange {
 	e, host := v.e, v.Cluster().HostDomain(node)
 	to := &e.nodes.planes[Physical]
 	to.used[node], to.free[node], e.withoutRequests[node] = from.used[node], from.free[node], from.withoutRequests[node]
@@ -112,11 +129,17 @@ func (v View) copyNode(from *physical, node, priority int32) {
 		e.gpus[node], e.gpuPods[node] = from.gpus[node], from.gpuPods[node]
 	}
 	to.index.Touch(node)
+	valid := priorityRange{math.MinInt32, math.MaxInt32}
 	for _, p := range v.PodsOn(node) {
-		if pd := e.pods.At(p); e.template(pd.job).PriorityOfPods() < priority {
+		pd := e.pods.At(p)
+		if own := e.template(pd.job).PriorityOfPods(); own < priority {
 			e.subtractPod(pd)
+			valid.above = max(valid.above, own)
+		} else {
+			valid.upTo = min(valid.upTo, own)
 		}
 	}
+	return valid
 }
 
 // subtractPod frees a pod's resources in the Physical plane alone.

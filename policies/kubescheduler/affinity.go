@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // rejection is a set of term plugins that rejected a node.
@@ -304,20 +303,6 @@ func (k *binder) rejectingPlugins(v sim.View, pod int32, a *podTerms) (kept reje
 		}
 	}
 	return kept
-}
-
-// nominatedUsage sums a node's nominated pods with at least the current pod's priority.
-func (k *binder) nominatedUsage(node int32) (sum topology.Resources) {
-	for _, p := range k.nominees {
-		if k.nominatedAhead(p, node) {
-			sum = sum.Plus(*k.view.PodRequest(k.view.SetOf(p)))
-		}
-	}
-	return sum
-}
-
-func (k *binder) nominatedAhead(p, node int32) bool {
-	return p != k.current && k.view.NominatedNode(p) == node && k.priorityOf(p) >= k.priorityOf(k.current)
 }
 
 func (k *binder) priorityOf(pod int32) int32 {

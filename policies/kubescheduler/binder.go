@@ -31,9 +31,9 @@ type binder struct {
 	imageSets     map[int32]imageSet
 
 	view     sim.View
-	tx       *sim.Tx // of the current cycle
-	current  int32   // the pod being scheduled
-	nominees []int32 // pods that have, or had, a nominated node
+	tx       *sim.Tx     // of the current cycle
+	current  int32       // the pod being scheduled
+	nominees [][]nominee // by node
 	cells    cells
 	list     []plugins.Candidate
 	sampled  bool     // list holds every feasible node found, not one per class

@@ -10,4 +10,7 @@
 //
 // A pinned pod that fits is bound without a search. State is kept for live pods and jobs; any other
 // takes only its entries in the indexes.
+//
+// Preemption keeps the result of each node's dry run, by pod shape and priority, until the node
+// changes. Only terms that count the pods of other jobs need a new dry run for each pod.
 package kubescheduler

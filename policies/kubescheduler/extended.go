@@ -13,9 +13,9 @@ import (
 func (k *binder) freeExtended(node int32) topology.Vector {
 	v := k.view
 	free := slices.Clone(v.FreeExtended(sim.Physical, v.Cluster().HostDomain(node)))
-	for _, p := range k.nominees {
-		if k.nominatedAhead(p, node) {
-			free.Add(v.Extended(v.SetOf(p)), -1)
+	for _, n := range k.nominees[node] {
+		if k.nominatedAhead(n, node) {
+			free.Add(v.Extended(n.set), -1)
 		}
 	}
 	return free

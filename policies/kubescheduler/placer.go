@@ -1,8 +1,6 @@
 package kubescheduler
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
@@ -13,7 +11,7 @@ import (
 type Placer struct {
 	k         binder
 	assumedOn slots.Table[int32] // by pod: the node on which terms count it before it is bound
-	copies    []*planeCopy       // least recently used first
+	copies    []*planeCopy
 }
 
 // NewPlacer returns a Placer for one run. It breaks ties by node index.
@@ -91,12 +89,7 @@ func (p *Placer) Count(v sim.View, pod, node, by int32) {
 }
 
 // Nominate calls Tx.Nominate. Pods of equal or lower priority then leave room on that node.
-func (p *Placer) Nominate(tx *sim.Tx, pod, node int32) {
-	if node >= 0 && !slices.Contains(p.k.nominees, pod) {
-		p.k.nominees = append(p.k.nominees, pod)
-	}
-	tx.Nominate(pod, node)
-}
+func (p *Placer) Nominate(tx *sim.Tx, pod, node int32) { p.k.setNominated(tx, pod, node) }
 
 func (p *Placer) open(j int32) {
 	if p.k.counters != nil {

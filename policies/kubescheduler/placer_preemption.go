@@ -1,14 +1,15 @@
 package kubescheduler
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// maxPlaneCopies bounds the memory of a trace with many priorities.
-const maxPlaneCopies = 16
+// maxPlaneCopies bounds the memory of a trace with many priorities. Close ones then share a copy.
+const maxPlaneCopies = 64
 
 // planeCopy is the cluster without the pods below a priority, and its node classes.
 type planeCopy struct {
@@ -20,13 +21,12 @@ type planeCopy struct {
 // WithoutLowerPriority is View.WithoutLowerPriority for an f that uses the Placer. Terms still see
 // all pods: see SeesOtherJobs and Count.
 func (p *Placer) WithoutLowerPriority(v sim.View, priority int32, held []int32, f func(tx *sim.Tx)) {
-	i := slices.IndexFunc(p.copies, func(c *planeCopy) bool { return c.priority == priority })
-	if i < 0 && len(p.copies) < maxPlaneCopies {
-		i, p.copies = len(p.copies), append(p.copies, &planeCopy{fleet: p.k.newFleet()})
+	distance := func(c *planeCopy) int64 { return int64(max(c.priority, priority)) - int64(min(c.priority, priority)) }
+	if len(p.copies) < maxPlaneCopies && !slices.ContainsFunc(p.copies, func(c *planeCopy) bool { return distance(c) == 0 }) {
+		p.copies = append(p.copies, &planeCopy{priority: priority, fleet: p.k.newFleet()})
 	}
-	i = max(i, 0) // the least recently used
-	c, actual := p.copies[i], p.k.fleet
-	p.copies = append(slices.Delete(p.copies, i, i+1), c)
+	c := slices.MinFunc(p.copies, func(a, b *planeCopy) int { return cmp.Compare(distance(a), distance(b)) })
+	actual := p.k.fleet
 	c.priority, p.k.fleet = priority, c.fleet
 	v.WithoutLowerPriority(priority, held, &c.plane, f)
 	p.k.fleet = actual

@@ -2,7 +2,6 @@ package kubescheduler
 
 import (
 	"math/bits"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/rng"
 	"github.com/gangplan/gangplan/policies/plugins"
@@ -37,7 +36,7 @@ func (k *binder) tryPreempt(tx *sim.Tx, pod int32) (made, waits bool) {
 // awaitsVictims reports whether preempted pods of lower priority remain on the nominated node.
 func (k *binder) awaitsVictims(v sim.View, pod int32) (waits bool) {
 	n := v.NominatedNode(pod)
-	if n < 0 || !k.fleet.Resolvable(k.request(v, pod), n) {
+	if n < 0 || v.Releasing(n)[topology.Pods] == 0 || !k.fleet.Resolvable(k.request(v, pod), n) {
 		return false
 	}
 	v.EachTerminating(func(l *sim.TerminatingPod) {
@@ -46,28 +45,9 @@ func (k *binder) awaitsVictims(v sim.View, pod int32) (waits bool) {
 	return waits
 }
 
-// nominate sets a pod's nominated node and clears lower-priority nominations of that node.
-func (k *binder) nominate(tx *sim.Tx, pod, node int32) {
-	if !slices.Contains(k.nominees, pod) {
-		k.nominees = append(k.nominees, pod)
-	}
-	tx.Nominate(pod, node)
-	for _, p := range k.nominees {
-		if p != pod && tx.NominatedNode(p) == node && k.priorityOf(p) < k.priorityOf(pod) {
-			tx.Nominate(p, -1)
-			if k.waiting.Contains(p) {
-				k.reclass(tx.View, p)
-			}
-		}
-	}
-}
-
 // space returns a node's free resources less the nominations of equal or higher priority.
 func (k *binder) space(v sim.View, pod, node int32) plugins.Space {
-	s := plugins.Space{Want: k.request(v, pod), Free: v.Free(sim.Physical)[node]}
-	if v.Nominated(node) != (topology.Resources{}) {
-		s.Free = s.Free.Minus(k.nominatedUsage(node))
-	}
+	s := plugins.Space{Want: k.request(v, pod), Free: v.Free(sim.Physical)[node].Minus(k.nominatedUsage(node))}
 	if gpus := v.GPUs(); gpus != nil {
 		s.GPUs, s.Shared = gpus[node], true
 	}

@@ -35,7 +35,7 @@ func (k *binder) resetSearch(v sim.View) {
 	for n := range nodes {
 		k.nodeIDs[n] = rng.StableID(nodes[n].Name, 0)
 	}
-	k.view, k.nominees = v, k.nominees[:0]
+	k.view, k.nominees = v, make([][]nominee, len(nodes))
 	k.marks = make([]uint64, (len(nodes)+63)/64)
 	k.cells = cells{words: len(k.marks), mask: slices.Clone(k.marks)}
 }
@@ -155,8 +155,8 @@ func (k *binder) request(v sim.View, pod int32) *plugins.PodRequest {
 // pick returns the best node for a pod, or -1.
 func (k *binder) pick(v sim.View, pod int32) int32 {
 	// While pinned pods fit, the node classes need not follow the cluster.
-	if node := v.Pin(pod); node >= 0 && len(k.nominees) == 0 && k.scorer == "" && k.termsOf(v, pod) == nil &&
-		k.fleet.Fits(v, k.request(v, pod), node) {
+	if node := v.Pin(pod); node >= 0 && k.scorer == "" && k.termsOf(v, pod) == nil && v.NominatedNode(pod) < 0 &&
+		v.Nominated(node)[topology.Pods] == 0 && k.fleet.Fits(v, k.request(v, pod), node) {
 		return node
 	}
 	a := k.begin(v, pod)
@@ -225,9 +225,6 @@ func (k *binder) pickCustom(v sim.View, pod int32, a *podTerms, enough int) int3
 func (k *binder) begin(v sim.View, pod int32) *podTerms {
 	k.fleet.Sync(v)
 	k.current = pod
-	if len(k.nominees) > 0 {
-		k.nominees = slices.DeleteFunc(k.nominees, func(p int32) bool { return v.NominatedNode(p) < 0 })
-	}
 	a := k.termsOf(v, pod)
 	k.preFilter(v, pod, a)
 	return a

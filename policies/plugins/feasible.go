@@ -48,6 +48,9 @@ type shapeRow struct {
 	scores   []cachedScore // by class
 	feasible []liveClass   // among the classes up to the serial seen
 	seen     int64
+
+	nominated     []liveClass // nominated nodes that are feasible without their nominations
+	seenNominated int64
 }
 
 // listFeasible returns the feasible classes, valid until the next call. It filters only classes that
@@ -71,13 +74,28 @@ func (f *Fleet) listFeasible(w *PodRequest) []feasibleClass {
 			list = append(list, feasibleClass{c.score, f.groups.Size(c.class), c.class, f.groups.First(c.class)})
 		}
 	}
-	for i, n := range f.nominated {
-		if score := f.scoreNominated(w, i); score != NotFeasible {
-			list = append(list, feasibleClass{score, 1, -1, n})
+	for _, c := range f.nominatedWithRoom(row, w) {
+		if score := f.scoreNominated(w, int(f.nominatedAt[c.class])); score != NotFeasible {
+			list = append(list, feasibleClass{score, 1, -1, c.class})
 		}
 	}
 	row.feasible, row.seen, f.feasible = kept, f.log.serial, list
 	return list
+}
+
+// nominatedWithRoom updates row.nominated. It leaves out the many nodes whose victims remain.
+func (f *Fleet) nominatedWithRoom(row *shapeRow, w *PodRequest) []liveClass {
+	log := &f.nominatedLog
+	if len(f.nominated) == 0 {
+		return nil
+	}
+	for _, c := range log.after(row.seenNominated) {
+		if f.filtered++; !log.stale(c) && f.passes(w, &f.states[f.nominatedAt[c.class]]) {
+			row.nominated = append(row.nominated, c)
+		}
+	}
+	row.nominated, row.seenNominated = slices.DeleteFunc(row.nominated, log.stale), log.serial
+	return row.nominated
 }
 
 // bestOf returns the first node with the highest score, or -1, and the number of nodes.

@@ -24,24 +24,26 @@ type Fleet struct {
 
 	extended *extendedFilter
 
-	groups    *Groups[NodeState]
-	kinds     []nodeKind
-	kindOf    []int32
-	rawScores [][]preferenceScore // per kind and NodePreferences
-	plain     []bool              // per NodePreferences: all nodes score the same
-	nominated []int32
-	states    []NodeState // parallel to nominated
-	seen      int         // position in the plane's change log
+	groups      *Groups[NodeState]
+	kinds       []nodeKind
+	kindOf      []int32
+	rawScores   [][]preferenceScore // per kind and NodePreferences
+	plain       []bool              // per NodePreferences: all nodes score the same
+	nominated   []int32
+	states      []NodeState // parallel to nominated
+	nominatedAt []int32     // node -> index in nominated or -1
+	seen        int         // position in the plane's change log
 
 	rows  []shapeRow
 	rowOf []int32 // shape -> row or -1
 	owner []int32 // row -> shape
 	next  int     // next row to evict
 
-	sampler  sampler
-	feasible []feasibleClass
-	log      liveLog
-	filtered int // classes and sampled nodes that were filtered, for tests of growth
+	sampler      sampler
+	feasible     []feasibleClass
+	log          liveLog
+	nominatedLog liveLog // a nominated node is a class of its own until it changes
+	filtered     int     // classes and sampled nodes that were filtered, for tests of growth
 }
 
 // NodeState is the key of a node's equivalence class.
@@ -103,6 +105,7 @@ func NewFleet(v sim.View, p *Profile, d DeviceScorer, preferences []NodePreferen
 		order[i], f.kindOf[i] = int32(i), f.addKind(v, int32(i), preferences)
 	}
 	f.SetOrder(order)
+	f.nominatedAt, f.nominatedLog.serialOf = slices.Repeat([]int32{-1}, n), make([]int64, n)
 	f.log.serialOf = make([]int64, f.groups.Most())
 	for l := range preferences {
 		f.plain[l] = !slices.ContainsFunc(f.rawScores, func(k []preferenceScore) bool { return k[l] != f.rawScores[0][l] })
@@ -173,8 +176,11 @@ func (f *Fleet) file(n int32, s *NodeState) {
 
 // classify updates a node's class. Unschedulable and nominated nodes have none.
 func (f *Fleet) classify(v sim.View, n int32) {
-	if i := slices.Index(f.nominated, n); i >= 0 {
-		f.nominated, f.states = slices.Delete(f.nominated, i, i+1), slices.Delete(f.states, i, i+1)
+	if i := f.nominatedAt[n]; i >= 0 {
+		last := len(f.nominated) - 1
+		f.nominated[i], f.states[i], f.nominatedAt[f.nominated[last]] = f.nominated[last], f.states[last], i
+		f.nominated, f.states, f.nominatedAt[n] = f.nominated[:last], f.states[:last], -1
+		f.nominatedLog.serialOf[n] = 0
 	}
 	if v.Unschedulable(n) {
 		f.file(n, nil)
@@ -186,7 +192,9 @@ func (f *Fleet) classify(v sim.View, n int32) {
 	s.noCPU, s.noMemory = int32(noCPU), int32(noMemory)
 	if v.Nominated(n) != (topology.Resources{}) {
 		f.file(n, nil)
+		f.nominatedAt[n] = int32(len(f.nominated))
 		f.nominated, f.states = append(f.nominated, n), append(f.states, s)
+		f.nominatedLog.add(n, len(f.nominated))
 		return
 	}
 	f.file(n, &s)
@@ -230,7 +238,7 @@ func (f *Fleet) Score(w *PodRequest, node int32) int32 {
 	if class := f.groups.Of(node); class >= 0 {
 		return f.scoreClass(f.row(w.Shape), w, class)
 	}
-	if i := slices.Index(f.nominated, node); i >= 0 {
+	if i := int(f.nominatedAt[node]); i >= 0 {
 		return f.scoreNominated(w, i)
 	}
 	return NotFeasible
@@ -302,7 +310,7 @@ func (f *Fleet) row(s capacity.Shape) *shapeRow {
 	f.rowOf[f.owner[at]] = -1
 	f.owner[at], f.rowOf[s] = int32(s), int32(at)
 	clear(f.rows[at].scores)
-	f.rows[at].feasible, f.rows[at].seen = f.rows[at].feasible[:0], 0
+	f.rows[at] = shapeRow{scores: f.rows[at].scores, feasible: f.rows[at].feasible[:0]}
 	return &f.rows[at]
 }
 
