@@ -9,7 +9,7 @@ import (
 )
 
 // maxPlaneCopies bounds the memory of a trace with many priorities. Close ones then share a copy.
-const maxPlaneCopies = 64
+const maxPlaneCopies = 16
 
 // planeCopy is the cluster without the pods below a priority, and its node classes.
 type planeCopy struct {

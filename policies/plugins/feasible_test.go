@@ -11,7 +11,8 @@ import (
 // The nodes take so many states that class numbers are reused.
 func TestSearchFiltersOnlyNewClasses(t *testing.T) {
 	const nodes, changes = 50, 2000
-	f := &Fleet{profile: SpreadProfile(), groups: NewGroups[NodeState](nodes), rowOf: []int32{-1},
+	f := &Fleet{nominatedAt: slices.Repeat([]int32{-1}, nodes),
+		profile: SpreadProfile(), groups: NewGroups[NodeState](nodes), rowOf: []int32{-1},
 		kinds: []nodeKind{{offers: topology.Resources{0, 500, 1 << 30, 10}}}}
 	f.log.serialOf = make([]int64, f.groups.Most())
 	f.SetOrder(make([]int32, nodes))
@@ -35,7 +36,8 @@ func TestSearchFiltersOnlyNewClasses(t *testing.T) {
 
 func TestSampleAmongEqualsAScanAndSkipsFullNodes(t *testing.T) {
 	const nodes = 190
-	f := &Fleet{profile: SpreadProfile(), groups: NewGroups[NodeState](nodes), rowOf: []int32{-1},
+	f := &Fleet{nominatedAt: slices.Repeat([]int32{-1}, nodes),
+		profile: SpreadProfile(), groups: NewGroups[NodeState](nodes), rowOf: []int32{-1},
 		kinds:  []nodeKind{{offers: topology.Resources{0, 500, 1 << 30, 10}}},
 		kindOf: make([]int32, nodes), rawScores: [][]preferenceScore{{{}}}}
 	f.log.serialOf = make([]int64, f.groups.Most())

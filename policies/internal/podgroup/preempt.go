@@ -141,7 +141,7 @@ func (b *binder) candidates(v sim.View, j int32, plan []placement, jobs []int32)
 			}
 		}
 	}
-	slices.SortFunc(jobs, func(x, y int32) int {
+	slices.SortStableFunc(jobs, func(x, y int32) int {
 		return cmp.Or(cmp.Compare(priority(v, y), priority(v, x)), cmp.Compare(*b.serialOf.At(x), *b.serialOf.At(y)), cmp.Compare(x, y))
 	})
 	return slices.Compact(jobs)
