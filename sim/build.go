@@ -51,7 +51,7 @@ func (w *clusterState) buildNodes() {
 	w.withoutRequests = make([][2]int32, n)
 	w.budgets = make([]budgetStatus, len(w.cfg.Budgets))
 	w.nodes = nodes{down: make([]bool, n), cordoned: make([]bool, n), cordonGen: make([]uint32, n), releasing: make([]topology.Resources, n), nominated: make([]topology.Resources, n),
-		pipelined: make([][]placed, n), images: make([][]int32, n)}
+		images: make([][]int32, n)}
 	for i := range c.Nodes {
 		w.nodes.model = append(w.nodes.model, c.Nodes[i].Model)
 	}

@@ -131,12 +131,18 @@ func (tx *Tx) Swap(placeholder, pod int32) {
 func (tx *Tx) PlaceOnReleasing(pod, node int32) {
 	e := tx.e
 	e.must(e.pods.At(pod).state == PodPending, "place a pod that is not pending")
+	if e.nodes.pipelined == nil {
+		e.nodes.pipelined = make([][]placed, len(e.nodes.down))
+	}
 	e.nodes.pipelined[node] = append(e.nodes.pipelined[node], placed{pod, e.pods.At(pod).gen})
 	e.bindPipelined(node)
 }
 
 // bindPipelined binds a node's pipelined pods in order while they fit, and drops stale ones.
 func (e *Engine) bindPipelined(node int32) {
+	if e.nodes.pipelined == nil {
+		return
+	}
 	queue := e.nodes.pipelined[node]
 	for len(queue) > 0 {
 		p := queue[0].pod

@@ -38,13 +38,13 @@ func (e *Engine) grace(j int32) int64 {
 
 // termination is the time from SIGTERM to a pod's exit.
 func (e *Engine) termination(j int32) int64 {
-	return e.template(j).Termination.Or(e.cfg.Timing.Termination)
+	return e.jobs[j].template.Termination.Or(e.cfg.Timing.Termination)
 }
 
 // releaseDelay is how long an evicted job keeps its quota: a batch Job until the control
 // plane has seen that it is suspended, plain pods until they are gone.
 func (e *Engine) releaseDelay(j int32) int64 {
-	if !e.template(j).PlainPods {
+	if !e.jobs[j].template.PlainPods {
 		return e.cfg.Timing.EvictRelease
 	}
 	delay := e.cfg.Timing.EvictStop // a pod without containers is gone as soon as it is deleted

@@ -87,7 +87,7 @@ func (e *Engine) admitted(j int32) {
 	if jb.roles != nil {
 		e.beginRoles(j)
 	}
-	if limit := e.template(j).AdmittedLimit; limit > 0 && jb.charged {
+	if limit := e.jobs[j].template.AdmittedLimit; limit > 0 && jb.charged {
 		e.events.push(e.now+limit-jb.spent, evBudget, j, jb.gen)
 	}
 	if e.policy.Readiness && e.cfg.PodsReady.Enabled {
@@ -212,7 +212,7 @@ func (e *Engine) barrier(j int32) {
 		e.countStart(j)
 		e.livelock.futile = 0
 	}
-	if limit := e.template(j).TimeLimit; limit > 0 && !jb.started {
+	if limit := e.jobs[j].template.TimeLimit; limit > 0 && !jb.started {
 		jb.limitAt = e.now + limit
 		e.events.push(jb.limitAt, evTimeLimit, j, jb.gen)
 	}
@@ -248,7 +248,7 @@ func (e *Engine) noteHolding(j int32) {
 func (e *Engine) finish(j int32) {
 	jb := &e.jobs[j]
 	jb.advance(e.now)
-	if e.template(j).Completions > 0 && e.nextWave(j) || jb.roles != nil && e.outlivesWork(j) {
+	if e.jobs[j].template.Completions > 0 && e.nextWave(j) || jb.roles != nil && e.outlivesWork(j) {
 		return
 	}
 	e.succeed(j)

@@ -13,7 +13,7 @@ import (
 // rank and attempt, so that every policy sees the same.
 func (e *Engine) startUp(p int32) int64 {
 	pd := e.pods.At(p)
-	spec := e.template(pd.job)
+	spec := e.jobs[pd.job].template
 	t := &e.cfg.Timing
 	held := e.control.limits.scheduler.next(e.now) - e.now // the scheduler's rate limit
 	d := t.Bind + e.pull(p) + held
@@ -21,7 +21,7 @@ func (e *Engine) startUp(p int32) int64 {
 		return spec.Startup + held
 	}
 	if s := &t.Start; s.Median > 0 {
-		id, attempt := e.stableID(pd.job), uint64(pd.attempt)
+		id, attempt := e.jobs[pd.job].stableID, uint64(pd.attempt)
 		rank := uint64(p - e.jobs[pd.job].podBase)
 		pod := rng.Hash(e.cfg.Seed, rng.StartUp, rng.ID2(id, rank), attempt)
 		d += rng.QuantiseMillis(rng.LogNormal(pod, float64(s.Median)/1e9, float64(s.P99)/1e9))
@@ -106,7 +106,7 @@ func (e *Engine) spread(p int32) int64 {
 	if e.cfg.Timing.PodEnd == 0 || jb.pods < 2 {
 		return 0
 	}
-	h := rng.Hash(e.cfg.Seed, rng.Latency, rng.ID2(e.stableID(pd.job), uint64(p-jb.podBase)), uint64(pd.attempt))
+	h := rng.Hash(e.cfg.Seed, rng.Latency, rng.ID2(e.jobs[pd.job].stableID, uint64(p-jb.podBase)), uint64(pd.attempt))
 	return int64(h % uint64(e.cfg.Timing.PodEnd*int64(jb.pods)))
 }
 

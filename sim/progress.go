@@ -67,7 +67,7 @@ func (e *Engine) scheduleWork(j int32) {
 	jb := &e.jobs[j]
 	jb.runGen++
 	e.scheduleFinish(j)
-	if every := e.template(j).CheckpointInterval; every > 0 {
+	if every := e.jobs[j].template.CheckpointInterval; every > 0 {
 		e.events.push(e.now+every, evCheckpointStart, j, jb.runGen)
 	}
 }
@@ -248,7 +248,7 @@ func (e *Engine) startCheckpoint(j int32) {
 	jb.checkpointing = true
 	jb.runGen++
 	jb.finishGen++
-	e.events.push(e.now+e.template(j).CheckpointCost, evCheckpointEnd, j, jb.runGen)
+	e.events.push(e.now+e.jobs[j].template.CheckpointCost, evCheckpointEnd, j, jb.runGen)
 }
 
 func (e *Engine) endCheckpoint(j int32) {

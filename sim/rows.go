@@ -2,6 +2,7 @@ package sim
 
 import (
 	"iter"
+	"math/bits"
 
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -57,9 +58,10 @@ func (r *Result) BoundsOf(j int) (b Bounds, ok bool) {
 	case r.rows == nil || r.Config.Fabric == nil:
 		return b, false
 	}
-	rest := r.rows.read(j, new(JobRow))
+	var words [boundsWords]int64
+	unpack(r.rows.read(j, new(JobRow)), words[:])
 	for p := range NumBottlenecks {
-		b.Ran[p], b.Stalled[p] = rest.sum(), rest.sum()
+		b.Ran[p], b.Stalled[p] = sumAt(words[4*p:]), sumAt(words[4*p+2:])
 	}
 	return b, true
 }
@@ -80,7 +82,7 @@ func (r *Result) expand() {
 }
 
 // rowLog receives the outcome of each job when it ends. Exact quantiles and paired comparisons need
-// all of them, so they are kept, as varints: most fields are small or zero.
+// all of them, so they are kept, packed: most fields are small or zero.
 type rowLog struct {
 	pages    [][]byte
 	at       []rowPlace // by job
@@ -99,83 +101,91 @@ func (l *rowLog) write(j int32, r *JobRow, bounds *Bounds) {
 		l.pages = append(l.pages, make([]byte, 0, maxRowBytes+min(rowPageBytes-maxRowBytes, 128*len(l.at))))
 		last++
 	}
-	b := l.pages[last]
-	l.at[j] = rowPlace{uint32(last), uint32(len(b))}
-	b = append(b, byte(r.State), byte(r.Refusal), bit(r.NeverFits)|bit(r.Carried)<<1)
-	for _, n := range [...]int64{int64(r.Queue), int64(r.Pods), int64(r.Admitted), int64(r.Requeues), r.GPUs,
+	l.at[j] = rowPlace{uint32(last), uint32(len(l.pages[last]))}
+	flags := int64(r.State)<<2 | int64(r.Refusal)<<10 | bit(r.NeverFits) | bit(r.Carried)<<1
+	w := [rowWords]int64{flags, int64(r.Queue), int64(r.Pods), int64(r.Pods - r.Admitted), int64(r.Requeues), r.GPUs,
 		r.Submit, r.FirstAdmit - r.Submit, r.FirstStart - r.FirstAdmit, r.Work, r.RunNanos - r.Work,
-		r.Finish - r.FirstStart - r.RunNanos, r.AllReduce, r.Locality, r.Step} {
-		b = appendVarint(b, uint64(n))
+		r.Finish - r.FirstStart - r.RunNanos, r.AllReduce, r.Locality, r.Step}
+	putSums(w[spentAt:], r.Spent.Useful, r.Spent.StallLocality, r.Spent.StallContention, r.Spent.Lost)
+	for c, n := range r.Evictions {
+		w[evictionsAt+c] = int64(n)
 	}
-	for _, n := range r.Evictions {
-		b = appendVarint(b, uint64(n))
+	l.pages[last] = pack(l.pages[last], w[:])
+	if bounds != nil {
+		for p := range NumBottlenecks {
+			putSums(w[4*p:], bounds.Ran[p], bounds.Stalled[p])
+		}
+		l.pages[last] = pack(l.pages[last], w[:boundsWords])
 	}
-	b = appendSums(b, r.Spent.Useful, r.Spent.StallLocality, r.Spent.StallContention, r.Spent.Lost)
-	for p := BottleneckNone; bounds != nil && p < NumBottlenecks; p++ {
-		b = appendSums(b, bounds.Ran[p], bounds.Stalled[p])
-	}
-	l.pages[last] = b
 }
 
-// read fills a row and returns the reader, which stands at the job's Bounds.
-func (l *rowLog) read(j int, r *JobRow) varints {
-	b := l.pages[l.at[j].page][l.at[j].offset:]
-	r.State, r.Refusal, r.NeverFits, r.Carried = JobState(b[0]), Reason(b[1]), b[2]&1 != 0, b[2]&2 != 0
-	in := varints{b, 3}
-	r.Queue, r.Pods, r.Admitted, r.Requeues = int32(in.next()), int32(in.next()), int32(in.next()), int32(in.next())
-	r.GPUs, r.Submit = in.next(), in.next()
-	r.FirstAdmit = r.Submit + in.next()
-	r.FirstStart = r.FirstAdmit + in.next()
-	r.Work = in.next()
-	r.RunNanos = r.Work + in.next()
-	r.Finish = r.FirstStart + r.RunNanos + in.next()
-	r.AllReduce, r.Locality, r.Step = in.next(), in.next(), in.next()
+// The layout of a row and of Bounds as words.
+const (
+	spentAt     = 15
+	evictionsAt = spentAt + 8
+	rowWords    = evictionsAt + int(NumCauses)
+	boundsWords = 4 * int(NumBottlenecks)
+)
+
+// read fills a row and returns the rest of its page, which begins with the job's Bounds.
+func (l *rowLog) read(j int, r *JobRow) []byte {
+	var w [rowWords]int64
+	rest := unpack(l.pages[l.at[j].page][l.at[j].offset:], w[:])
+	r.State, r.Refusal, r.NeverFits, r.Carried = JobState(w[0]>>2), Reason(w[0]>>10), w[0]&1 != 0, w[0]&2 != 0
+	r.Queue, r.Pods, r.Admitted, r.Requeues, r.GPUs = int32(w[1]), int32(w[2]), int32(w[2]-w[3]), int32(w[4]), w[5]
+	r.Submit, r.FirstAdmit, r.FirstStart = w[6], w[6]+w[7], w[6]+w[7]+w[8]
+	r.Work, r.RunNanos = w[9], w[9]+w[10]
+	r.Finish, r.AllReduce, r.Locality, r.Step = r.FirstStart+r.RunNanos+w[11], w[12], w[13], w[14]
+	r.Spent = ledger.Spent{Useful: sumAt(w[spentAt:]), StallLocality: sumAt(w[spentAt+2:]),
+		StallContention: sumAt(w[spentAt+4:]), Lost: sumAt(w[spentAt+6:])}
 	for c := range r.Evictions {
-		r.Evictions[c] = int32(in.next())
+		r.Evictions[c] = int32(w[evictionsAt+c])
 	}
-	r.Spent = ledger.Spent{Useful: in.sum(), StallLocality: in.sum(), StallContention: in.sum(), Lost: in.sum()}
 	r.Message = l.messages[j]
-	return in
+	return rest
 }
 
-func bit(set bool) byte {
+func bit(set bool) int64 {
 	if set {
 		return 1
 	}
 	return 0
 }
 
-func appendSums(b []byte, sums ...ledger.Uint128) []byte {
-	for _, s := range sums {
-		b = appendVarint(appendVarint(b, s.Hi), s.Lo)
+func putSums(words []int64, sums ...ledger.Uint128) {
+	for i, s := range sums {
+		words[2*i], words[2*i+1] = int64(s.Hi), int64(s.Lo)
 	}
-	return b
 }
 
-// appendVarint writes seven bits a byte, lowest first. The high bit says that more follow.
-func appendVarint(b []byte, n uint64) []byte {
-	for ; n >= 0x80; n >>= 7 {
-		b = append(b, byte(n)|0x80)
-	}
-	return append(b, byte(n))
+func sumAt(words []int64) ledger.Uint128 {
+	return ledger.Uint128{Hi: uint64(words[0]), Lo: uint64(words[1])}
 }
 
-// varints reads what appendVarint wrote.
-type varints struct {
-	data []byte
-	at   int
-}
+// endOfWords is the tag after the last word. It leaves room for 31 of them.
+const endOfWords = 0xff
 
-func (v *varints) next() (n int64) {
-	for shift := uint(0); ; shift += 7 {
-		b := v.data[v.at]
-		v.at++
-		if n |= int64(b&0x7f) << (shift & 63); b < 0x80 {
-			return n
+// pack appends, for each word that is not zero, a tag with its index and its length, and then its
+// low bytes.
+func pack(b []byte, words []int64) []byte {
+	for i, w := range words {
+		if w != 0 {
+			spare := bits.LeadingZeros64(uint64(w)) / 8
+			b = append(b, byte(i<<3|spare), byte(w), byte(w>>8), byte(w>>16), byte(w>>24),
+				byte(w>>32), byte(w>>40), byte(w>>48), byte(w>>56))
+			b = b[:len(b)-spare]
 		}
 	}
+	return append(b, endOfWords)
 }
 
-func (v *varints) sum() ledger.Uint128 {
-	return ledger.Uint128{Hi: uint64(v.next()), Lo: uint64(v.next())}
+// unpack reverses pack into zeroed words, and returns the bytes that follow.
+func unpack(b []byte, words []int64) []byte {
+	for tag := b[0]; tag != endOfWords; tag = b[0] {
+		x, spare := b[1:9], tag&7
+		w := uint64(x[0]) | uint64(x[1])<<8 | uint64(x[2])<<16 | uint64(x[3])<<24 |
+			uint64(x[4])<<32 | uint64(x[5])<<40 | uint64(x[6])<<48 | uint64(x[7])<<56
+		words[tag>>3], b = int64(w<<(8*spare)>>(8*spare)), b[9-spare:]
+	}
+	return b[1:]
 }

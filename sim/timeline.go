@@ -72,7 +72,7 @@ func (e *Engine) count(j int32, lane QueueLane, by int64) {
 
 func (e *Engine) countPending(j int32, by int64) {
 	e.count(j, PendingJobs, by)
-	e.count(j, WantedGPUs, by*e.template(j).TotalGPUs())
+	e.count(j, WantedGPUs, by*e.jobs[j].template.TotalGPUs())
 }
 
 // countAdmitted counts an admitted job and its granted GPUs; bindPod subtracts bound ones.

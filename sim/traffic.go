@@ -31,7 +31,7 @@ func (e *Engine) setRates(j int32) {
 	jb, n := &e.jobs[j], &e.network
 	jb.rate, jb.unshared = fullSpeed, fullSpeed
 	jb.allReducePPM, jb.localityPPM, jb.stepPPM = ppm, ppm, ppm
-	model := e.template(j).Model
+	model := e.jobs[j].template.Model
 	if model == nil || e.cfg.Fabric == nil {
 		return
 	}
@@ -68,7 +68,7 @@ func (e *Engine) planOf(j int32, gang []fabric.Pod) *training.Plan {
 	for i := range gang {
 		e.buf.gpus = append(e.buf.gpus, gang[i].GPUs)
 	}
-	return e.network.planner.Plan(e.template(j).Model, e.buf.gpus)
+	return e.network.planner.Plan(e.jobs[j].template.Model, e.buf.gpus)
 }
 
 // setRate derives a job's speed from the costs of its exchanges and their times.

@@ -1,6 +1,10 @@
 package ledger
 
-import "github.com/gangplan/gangplan/internal/uint128"
+import (
+	"math/bits"
+
+	"github.com/gangplan/gangplan/internal/uint128"
+)
 
 // Uint128 is an unsigned 128-bit integer with the fields Hi and Lo. Its method Float64 converts it.
 type Uint128 = uint128.Uint128
@@ -77,6 +81,7 @@ func (r Rates) AfterEnd() Rates {
 type Ledger struct {
 	now    int64
 	rates  []Rates
+	used   uint32 // bit set of the accounts whose rate may not be zero, which are few
 	sums   [][NumAccounts]Uint128
 	opened []int64 // capacity of each model when the ledger was opened
 }
@@ -84,6 +89,7 @@ type Ledger struct {
 // New returns a ledger at time zero with each model's capacity, in milli-GPU, in NoDemand.
 func New(capacity []int64) *Ledger {
 	l := &Ledger{
+		used:   1 << NoDemand,
 		rates:  make([]Rates, len(capacity)),
 		sums:   make([][NumAccounts]Uint128, len(capacity)),
 		opened: append([]int64(nil), capacity...),
@@ -101,32 +107,34 @@ func (l *Ledger) Advance(t int64) {
 		return
 	}
 	l.now = t
+	used := uint32(1 << NoDemand)
 	for m := range l.rates {
 		r, s := &l.rates[m], &l.sums[m]
-		for a := range s {
-			if r[a] != 0 {
+		for rest := l.used &^ (1 << Running); rest != 0; rest &= rest - 1 {
+			if a := bits.TrailingZeros32(rest); r[a] != 0 {
 				s[a].AddProduct(uint64(r[a]), uint64(dt))
+				used |= rest & -rest
 			}
 		}
 	}
+	l.used = used
 }
 
 // Move shifts milli-GPU of a model from one account to another, from now on.
 func (l *Ledger) Move(model int32, from, to Account, milli int64) {
 	l.rates[model][from] -= milli
 	l.rates[model][to] += milli
+	l.used |= 1<<from | 1<<to
 }
 
 // Clear moves everything unallocated of a model into NoDemand and returns how much it is.
 func (l *Ledger) Clear(model int32) int64 {
 	r := &l.rates[model]
-	var free int64
-	for _, milli := range r[BlockedReserved : NoDemand+1] {
-		free += milli
+	for rest := l.used & (1<<NoDemand - 1<<BlockedReserved); rest != 0; rest &= rest - 1 {
+		a := bits.TrailingZeros32(rest)
+		r[NoDemand], r[a] = r[NoDemand]+r[a], 0
 	}
-	clear(r[BlockedReserved:NoDemand])
-	r[NoDemand] = free
-	return free
+	return r[NoDemand]
 }
 
 // Stretch is uninterrupted running time on Milli milli-GPU, in ns. Wall - Unshared is the locality
@@ -199,7 +207,7 @@ func (l *Ledger) Balanced() bool {
 
 // CopyFrom makes l a copy of o. It allocates only the first time.
 func (l *Ledger) CopyFrom(o *Ledger) {
-	l.now = o.now
+	l.now, l.used = o.now, o.used
 	l.rates = append(l.rates[:0], o.rates...)
 	l.sums = append(l.sums[:0], o.sums...)
 	l.opened = append(l.opened[:0], o.opened...)

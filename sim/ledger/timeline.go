@@ -3,6 +3,8 @@ package ledger
 import (
 	"math"
 	"math/bits"
+
+	"github.com/gangplan/gangplan/internal/uint128"
 )
 
 // Timeline splits sums into equal time buckets, so that the buckets of each lane add up exactly.
@@ -147,6 +149,10 @@ func (l *Timeline) Amount(bucket, lane int) Uint128 { return l.amounts[bucket*l.
 // evenly, which is exact unless the job's speed changed within the stretch.
 func (l *Timeline) Settle(lane int, s *Stretch) {
 	stalled, local := s.Wall-s.Useful, s.Wall-s.Unshared
+	if stalled == 0 && local == 0 {
+		l.spread(lane+int(Useful), s)
+		return
+	}
 	rest := max(0, local-stalled) // see Stretch
 	local -= rest
 	var u, p int64 // useful and stalled by placement, in the buckets so far
@@ -156,10 +162,8 @@ func (l *Timeline) Settle(lane int, s *Stretch) {
 		p2 := share(local, next-u2, stalled)
 		row := l.row(b)[lane:]
 		row[Useful].AddProduct(uint64(s.Milli), uint64(u2-u))
-		if stalled != 0 {
-			row[StallLocality].AddProduct(uint64(s.Milli), uint64(p2-p))
-			row[StallContention].AddProduct(uint64(s.Milli), uint64((next-done)-(u2-u)-(p2-p)))
-		}
+		row[StallLocality].AddProduct(uint64(s.Milli), uint64(p2-p))
+		row[StallContention].AddProduct(uint64(s.Milli), uint64((next-done)-(u2-u)-(p2-p)))
 		if done, u, p = next, u2, p2; done == s.Wall && rest > 0 {
 			l.moveBack(b, lane+int(StallContention), lane+int(StallLocality), s.Milli, rest)
 		}
@@ -186,12 +190,23 @@ func (l *Timeline) moveBack(bucket, from, to int, milli, ns int64) {
 }
 
 // Lose records a stretch as lost, in the buckets in which it ran.
-func (l *Timeline) Lose(lane int, s *Stretch) {
-	for done := int64(0); done < s.Wall; {
-		b, next := l.cut(s, done)
-		l.row(b)[lane:][Lost].AddProduct(uint64(s.Milli), uint64(next-done))
-		done = next
+func (l *Timeline) Lose(lane int, s *Stretch) { l.spread(lane+int(Lost), s) }
+
+// spread adds a whole stretch to one lane. A long job covers hundreds of buckets in full.
+func (l *Timeline) spread(lane int, s *Stretch) {
+	if s.Wall <= 0 {
+		return
 	}
+	b, done := l.cut(s, 0)
+	l.row(b)[lane].AddProduct(uint64(s.Milli), uint64(done))
+	if done == s.Wall {
+		return
+	}
+	full := uint128.Product(uint64(s.Milli), uint64(l.width))
+	for b++; b < l.open && s.Wall-done > l.width; b, done = b+1, done+l.width {
+		l.amounts[b*l.lanes+lane].Add(full)
+	}
+	l.row(b)[lane].AddProduct(uint64(s.Milli), uint64(s.Wall-done))
 }
 
 // cut returns the bucket at an offset into a stretch, and the offset at which that bucket ends.
@@ -205,11 +220,8 @@ func (l *Timeline) cut(s *Stretch, done int64) (bucket int, next int64) {
 
 // share is floor(n x part / whole) for 0 <= part <= whole, and 0 if whole is 0.
 func share(n, part, whole int64) int64 {
-	switch whole {
-	case 0:
+	if whole == 0 {
 		return 0
-	case n:
-		return part
 	}
 	hi, lo := bits.Mul64(uint64(n), uint64(part))
 	q, _ := bits.Div64(hi, lo, uint64(whole))
