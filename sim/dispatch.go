@@ -1,11 +1,11 @@
 package sim
 
 // handle dispatches an event unless it is stale.
-func (e *Engine) handle(ev event) {
+func (e *Engine) handle(ev *event) {
 	switch {
 	case ev.kind == evPodGone:
 		e.podGone(ev.id) // also after a node failure, to free the slot
-	case e.alive(&ev):
+	case e.alive(ev):
 		e.handleAlive(ev)
 	}
 }
@@ -37,7 +37,7 @@ func (e *Engine) alive(ev *event) bool {
 	return e.jobs[ev.id].gen == ev.gen
 }
 
-func (e *Engine) handleAlive(ev event) {
+func (e *Engine) handleAlive(ev *event) {
 	switch ev.kind {
 	case evBringUp, evTakeDown, evConfigure:
 		e.countAction(&e.cfg.Actions[ev.id], -1)

@@ -153,7 +153,7 @@ func (e *Engine) dropStaleEvents() {
 		case ev.kind == evPodGone || e.alive(ev):
 			return
 		}
-		e.events.pop()
+		e.events.drop()
 	}
 }
 
@@ -167,7 +167,7 @@ func (e *Engine) moveClock(t int64) {
 	if t > e.now {
 		e.closeCounts()
 		e.sampleUntil(t)
-		if e.lastTransition == e.now && e.activity.arrived == len(e.jobs) {
+		if e.lastTransition == e.now && e.activity.arrived == len(e.jobs) && e.cfg.Until <= 0 {
 			e.atEnd.ledger.CopyFrom(e.ledger)
 			e.atEnd.reserved = e.unusedQuota.sum
 			e.snapshotEnd()
@@ -185,7 +185,10 @@ func (e *Engine) moveClock(t int64) {
 // drain handles the events of this instant, including those that they cause.
 func (e *Engine) drain() {
 	for e.events.dueAt(e.now) {
-		e.handle(e.events.pop())
+		first := &e.events.due[0]
+		ev := event{id: first.id, gen: first.gen, kind: first.kind}
+		e.events.drop()
+		e.handle(&ev)
 	}
 }
 
@@ -193,7 +196,9 @@ func (e *Engine) drain() {
 // whose cycle costs time applies at the start of the cycle and is busy for the cost.
 func (e *Engine) runController(d *driver) (progress bool) {
 	for {
-		e.drain()
+		if e.events.dueAt(e.now) {
+			e.drain()
+		}
 		if e.livelock.paused || e.now < d.busyUntil {
 			return progress
 		}

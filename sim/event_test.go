@@ -163,3 +163,10 @@ func BenchmarkEventQueue(b *testing.B) {
 		})
 	}
 }
+
+func (q *eventQueue) pop() event {
+	q.peek()
+	ev := q.due[0]
+	q.drop()
+	return ev
+}

@@ -118,12 +118,10 @@ func (q *eventQueue) peek() int64 {
 // dueAt reports whether an event is left at a time that peek has returned.
 func (q *eventQueue) dueAt(t int64) bool { return len(q.due) > 0 && q.due[0].time == t }
 
-func (q *eventQueue) pop() event {
-	q.peek()
-	ev := q.due[0]
+// drop removes due[0].
+func (q *eventQueue) drop() {
 	q.due.pop()
 	q.size--
-	return ev
 }
 
 // all yields the events, in no particular order.

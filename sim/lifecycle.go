@@ -47,7 +47,7 @@ func (e *Engine) starvationAfter() int64 {
 func (e *Engine) after(d int64, kind eventKind, j int32) {
 	ev := event{time: e.now + d, kind: kind, id: j, gen: e.jobs[j].gen}
 	if d == 0 {
-		e.handle(ev)
+		e.handle(&ev)
 		return
 	}
 	e.events.push(ev.time, kind, j, ev.gen)
