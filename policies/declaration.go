@@ -25,7 +25,7 @@ type Declaration struct {
 
 	// Unmapped, if set, names the settings of a scenario that the policy ignores, such as
 	// "StrictFIFO". Assumes returns a sentence for each value that it has to assume. Both are
-	// printed with the results.
+	// printed with the results. The jobs are in cfg.Source: read them with cfg.Templates or cfg.Job.
 	Unmapped, Assumes func(s Settings, cfg *sim.Config) []string
 }
 

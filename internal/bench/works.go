@@ -40,6 +40,8 @@ func works(shared string) []work {
 		{name: "queues-10", scenario: firstQueues(10), axis: "queues", size: 10},
 		{name: "lending-1000", scenario: lending, policy: "classical"},
 		{name: "per-pod-backlog", scenario: stored("per-pod-backlog")},
+		{name: "priorities", scenario: stored("priorities")},
+		{name: "scale-100k-priced", scenario: stored("scale-100k", "seed: 1", "prices: {gpuHour: {default: 1}}")},
 	}
 	others := []string{"per-pod", "gang", "volcano", "yunikorn", "backfill", "coscheduling", "native-gang"}
 	for _, policy := range others {

@@ -44,7 +44,7 @@ func (c *cluster) update(v sim.View) {
 		}
 		list, entry := c.queues[v.Queue(j)], queued{j, v.QueueTime(j)}
 		at, _ := slices.BinarySearchFunc(list, entry, func(a, b queued) int {
-			return cmp.Or(cmp.Compare(v.Job(b.job).Priority, v.Job(a.job).Priority),
+			return cmp.Or(cmp.Compare(v.Template(b.job).Priority, v.Template(a.job).Priority),
 				cmp.Compare(a.time, b.time), cmp.Compare(v.Serial(a.job), v.Serial(b.job)))
 		})
 		c.queues[v.Queue(j)] = slices.Insert(list, at, entry)
