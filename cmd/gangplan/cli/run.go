@@ -170,7 +170,7 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 		return nil, fmt.Errorf("--decisions: %w", err)
 	}
 	if s.Config.NumJobs() > 200_000 && os.Getenv("GOGC") == "" {
-		// Nearly all of such a heap is live, so letting garbage double it gains nothing.
+		// Most of such a heap is live, so letting garbage double it gains nothing.
 		debug.SetGCPercent(40)
 	}
 	choices := study.Choices(s)
