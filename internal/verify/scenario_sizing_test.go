@@ -116,7 +116,7 @@ func TestBatchMeasures(t *testing.T) {
 	}
 	// a runs 0-4 on one node, b waits 1-4 and runs 4-5 on both, c waits 2-5 and runs 5-6, d
 	// runs 6-7. The batch of c and d is from 2 to 6: a is busy for 2, b for 1 twice, c for 1.
-	b := r.batch(2, 4)
+	b := r.batch(rowsOf(r.result), 2, 4)
 	for name, want := range map[string][2]float64{
 		"busy": {b.busy(), 5.0 / 4}, "queued": {b.queued(), 5.0 / 4}, "wait": {b.meanWait(), 1.5}, "share": {b.share(), 0.5}, "nodes": {b.nodes(), 2},
 		"little": {b.little("mean queue length = 0.5*mean wait"), 5.0/4 - 0.75},

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -44,7 +45,7 @@ func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
 	if r.result.NumJobs() != t.batches*t.size {
 		return nil, cannot("%d jobs in %d batches of %d", r.result.NumJobs(), t.batches, t.size)
 	}
-	got := map[string]any{}
+	got, jobs := map[string]any{}, rowsOf(r.result)
 	for key, want := range expect {
 		of, ok := batchMeasures[key]
 		if key == toleranceKey {
@@ -55,7 +56,7 @@ func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
 		}
 		var values []float64
 		for k := 1; k < t.batches; k++ {
-			values = append(values, of(r.batch(k*t.size, (k+1)*t.size), asString(want)))
+			values = append(values, of(r.batch(jobs, k*t.size, (k+1)*t.size), asString(want)))
 		}
 		mean, se := stats.MeanError(values)
 		got[key] = estimate{mean, se}
@@ -67,13 +68,13 @@ func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
 // the last arrival.
 type batch struct {
 	*caseRun
+	jobs       []sim.JobRow // of all batches
 	from, to   int
 	begin, end int64
 }
 
-func (r *caseRun) batch(from, to int) batch {
-	jobs := rowsOf(r.result)
-	return batch{r, from, to, jobs[from].Submit, jobs[min(to, len(jobs)-1)].Submit}
+func (r *caseRun) batch(jobs []sim.JobRow, from, to int) batch {
+	return batch{r, jobs, from, to, jobs[from].Submit, jobs[min(to, len(jobs)-1)].Submit}
 }
 
 // batchMeasures is keyed by expectation.
@@ -91,7 +92,7 @@ func (b batch) nodes() float64 {
 // meanWait is in hours.
 func (b batch) meanWait() float64 {
 	sum := 0.0
-	for _, row := range rowsOf(b.result)[b.from:b.to] {
+	for _, row := range b.jobs[b.from:b.to] {
 		sum += float64(row.FirstStart-row.Submit) / 3600e9
 	}
 	return sum / float64(b.to-b.from)
@@ -100,7 +101,7 @@ func (b batch) meanWait() float64 {
 // share returns the fraction of jobs that wait.
 func (b batch) share() float64 {
 	waiting := 0
-	for _, row := range rowsOf(b.result)[b.from:b.to] {
+	for _, row := range b.jobs[b.from:b.to] {
 		if row.FirstStart > row.Submit {
 			waiting++
 		}
@@ -112,7 +113,7 @@ func (b batch) share() float64 {
 // jobs of other batches.
 func (b batch) busy() float64 {
 	sum := 0.0
-	for _, row := range b.result.Rows() {
+	for _, row := range b.jobs {
 		sum += float64(b.overlap(row.FirstStart, row.Finish)) * float64(row.GPUs) / topology.Milli
 	}
 	return sum / float64(b.end-b.begin)
@@ -120,7 +121,7 @@ func (b batch) busy() float64 {
 
 func (b batch) queued() float64 {
 	sum := 0.0
-	for _, row := range b.result.Rows() {
+	for _, row := range b.jobs {
 		sum += float64(b.overlap(row.Submit, row.FirstStart))
 	}
 	return sum / float64(b.end-b.begin)
