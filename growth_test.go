@@ -107,3 +107,14 @@ func TestViewAnswersForJobsWithoutASlot(t *testing.T) {
 		}
 	}
 }
+
+func TestAttemptsOutliveTheirJob(t *testing.T) {
+	e := engineOf(t, configOf(t, "workload: {jobs: [{id: a, duration: 1m, pods: 2, gpusPerPod: 1, completions: 3}]}"), "per-pod")
+	v, _ := e.Inspect()
+	before := v.Attempt(0)
+	for e.Step() {
+	}
+	if got, want := [3]uint32{before, v.Attempt(0), v.Attempt(1)}, [3]uint32{0, 2, 1}; got != want {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

@@ -71,7 +71,8 @@ func (w *clusterState) buildJobs() error {
 		return err
 	}
 	w.jobs = make([]job, w.cfg.NumJobs())
-	w.slots = jobSlots{dormant: newJobState(), rows: &rowLog{at: make([]rowPlace, len(w.jobs)), messages: map[int]string{}}}
+	w.slots = jobSlots{dormant: newJobState(), attempts: map[int32]uint32{},
+		rows: &rowLog{at: make([]rowPlace, len(w.jobs)), messages: map[int]string{}}}
 	templates := map[templateKey]*setState{}
 	var pods, sets int32
 	for spec := range w.cfg.Templates() {

@@ -12,10 +12,11 @@ import (
 // jobs share, and its pods to absentPod. Their generations are 0, which no event has.
 
 type jobSlots struct {
-	dormant jobState
-	free    []*jobState
-	ended   []int32 // jobs that may be retired at the end of the instant
-	rows    *rowLog // of retired jobs
+	dormant  jobState
+	free     []*jobState
+	ended    []int32          // jobs that may be retired at the end of the instant
+	rows     *rowLog          // of retired jobs
+	attempts map[int32]uint32 // of their pods, unless created exactly once
 }
 
 var absentPod = pod{job: -1, set: -1, node: -1, pin: -1, within: -1, nominated: -1, pipelined: -1}
@@ -88,6 +89,9 @@ func (e *Engine) retireJobs() {
 		}
 		e.writeRow(j)
 		for p := jb.podBase + jb.slots - 1; p >= jb.podBase; p-- { // the next gang gets them in order
+			if n := e.pods.At(p).attempt; n != 1 {
+				e.slots.attempts[p] = n
+			}
 			e.pods.Release(p)
 		}
 		for i := range jb.ownSets {
@@ -149,4 +153,14 @@ func (w *clusterState) jobOf(pod int32) int32 {
 		return j
 	}
 	return int32(sort.Search(len(w.jobs), func(j int) bool { return w.jobs[j].podBase > pod })) - 1
+}
+
+func (w *clusterState) attemptOf(pod int32) uint32 {
+	if w.pods.Has(pod) || w.jobs[w.jobOf(pod)].state == Future {
+		return w.pods.At(pod).attempt
+	}
+	if n, ok := w.slots.attempts[pod]; ok {
+		return n
+	}
+	return 1
 }

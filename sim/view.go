@@ -192,11 +192,11 @@ func (v View) Shape(set int32) capacity.Shape { return v.e.sets[set].shape }
 // Shapes returns the number of distinct pod shapes.
 func (v View) Shapes() int { return len(v.e.shapes) }
 
-// JobOf, SetOf and Attempt describe a pod: its job, its PodSet and, until the job has ended, how many
+// JobOf, SetOf and Attempt describe a pod: its job, its PodSet and how many
 // times it was created before.
 func (v View) JobOf(pod int32) int32       { return v.e.jobOf(pod) }
 func (v View) SetOf(pod int32) int32       { return v.e.setOf(pod) }
-func (v View) Attempt(pod int32) uint32    { return v.e.pods.At(pod).attempt }
+func (v View) Attempt(pod int32) uint32    { return v.e.attemptOf(pod) }
 func (v View) PodState(pod int32) PodState { return v.e.pods.At(pod).state }
 
 // Pin returns the only node that a pod may go to, or -1.
