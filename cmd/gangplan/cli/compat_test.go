@@ -95,3 +95,50 @@ func TestBaselineWithoutNewerMetricsPasses(t *testing.T) {
 	}
 	expectCommand(t, "check corpus -o json", exitOK, `"verdict": "new"`)
 }
+
+// inSecondRelease is inReleasedFiles for the files that release b68514a wrote.
+func inSecondRelease(t *testing.T) {
+	t.Helper()
+	inReleasedFiles(t)
+	t.Chdir("b68514a")
+}
+
+func TestFilesOfTheSecondReleaseAreRead(t *testing.T) {
+	inSecondRelease(t)
+	for _, step := range [][2]string{
+		{"run -f runs --out new", "native-gang"},
+		{"diff runs/gang new/gang", "The runs are equal"},
+		{"compare runs/gang new/gang", "wait"},
+		{"explain runs/gang e", "running"},
+		{"plot runs --kind wait-cdf --format svg -o -", "</svg>"},
+		{"report runs -o -", `id="timeline"`},
+		{"sweep show sweep", "volcano"},
+		{"report sweep -o -", "</html>"},
+		{"report size -o -", "wait"},
+		{"check corpus", "passed"},
+		{"run -f imported/dump/scenario.yaml", "gang"},
+		{"run -f imported/kueue/scenario.yaml", "gang-topology"},
+		{"run -f imported/slurm/scenario.yaml", "gang-topology"},
+		{"run -f imported/volcano/scenario.yaml --policy volcano", "1,000 of 1,000"},
+		{"run -f imported/yunikorn/scenario.yaml --policy yunikorn", "0 of 1"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
+
+func TestFoldersOfTheSecondReleaseAreRerun(t *testing.T) {
+	inSecondRelease(t)
+	for _, step := range [][2]string{
+		{"run -f scenario.yaml --out runs --seed 2", "native-gang"},
+		{"sweep -f study.yaml --out sweep", "4 cells"},
+		{"size -f scenario.yaml --policy gang --vary nodes=4..8 --target wait.p95_seconds<=5m --out size", "gang"},
+		{"check corpus --update", "1 scenario"},
+		{"cluster import dump --out imported/dump", "wrote"},
+		{"cluster import ../dump --out imported/kueue", "wrote"},
+		{"cluster import inputs/slurm --out imported/slurm", "wrote"},
+		{"cluster import inputs/volcano --out imported/volcano", "wrote"},
+		{"cluster import inputs/yunikorn --out imported/yunikorn", "wrote"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
