@@ -1,6 +1,6 @@
 # For developers who have golangci-lint (v2); `make lint` uses it when it is installed. The
 # list is opt-in and alphabetical. The import rules between packages, the ban on map ranges and
-# the like are Go tests in internal/archtest, so that they run without this program.
+# the like are Go tests in internal/dev/archtest, so that they run without this program.
 version: "2"
 
 run:
@@ -9,10 +9,8 @@ run:
 linters:
   default: none
   enable:
-    - cyclop
     - errcheck
     - forbidigo
-    - funlen
     - govet
     - ineffassign
     - misspell
@@ -24,8 +22,6 @@ linters:
     - unused
     - usetesting
   settings:
-    cyclop:
-      max-complexity: 15
     forbidigo:
       analyze-types: true
       forbid:
@@ -37,10 +33,6 @@ linters:
           msg: return an error; only main exits
         - pattern: ^log\.Fatal(f|ln)?$
           msg: return an error; only main exits
-    funlen:
-      lines: 60
-      statements: 40
-      ignore-comments: true
     govet:
       enable:
         - nilness
@@ -72,8 +64,8 @@ linters:
     generated: strict
     rules:
       - path: _test\.go
-        linters: [cyclop, errcheck, funlen]
-      - path: ^(cmd/gangplan|internal/apiuses)/main\.go$
+        linters: [errcheck]
+      - path: ^(cmd/gangplan|internal/dev/apiuses)/main\.go$
         linters: [forbidigo]
 
 formatters:

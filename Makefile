@@ -35,7 +35,7 @@ long: ## run the tests on full samples and on the public traces
 race: ## run all tests under the race detector (PKGS=./internal/study for some)
 	$(GO) test -race $(PKGS)
 
-lint: ## golangci-lint if installed, else go vet and staticcheck; then the rules of internal/archtest
+lint: ## golangci-lint if installed, else go vet and staticcheck; then the rules of internal/dev/archtest
 	.ci/lint
 
 check: gofmt build lint apidiff corpus test long cross rerun ## what CI runs first: gofmt, build, lint, apidiff, the corpus, test, long, vet for 386, determinism on one processor
@@ -50,7 +50,7 @@ e2e: ## slow checks that need more than Go: the same bytes on 386, arm64 or amd6
 	$(GO) test -vet=off -short -race ./internal/study/...
 
 bench: ## time whole runs (BASE=commit to compare, WORKS=regexp, RUNS=3, PLOT=docs/scaling.svg)
-	$(GO) run ./internal/bench -base '$(BASE)' -plot '$(PLOT)' -count $(RUNS) $(if $(WORKS),-works '$(WORKS)')
+	$(GO) run ./internal/dev/bench -base '$(BASE)' -plot '$(PLOT)' -count $(RUNS) $(if $(WORKS),-works '$(WORKS)')
 
 microbench: ## run the Go benchmarks (BENCH=Queue COUNT=10), kept in bench.txt for benchstat
 	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem -count $(COUNT) $(PKGS) | tee bench.txt

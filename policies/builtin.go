@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/kueue"
 	"github.com/gangplan/gangplan/policies/plugins"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/policies/kueue"
 	"github.com/gangplan/gangplan/policies/tas"

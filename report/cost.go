@@ -6,15 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // costGrid is a table of money with a column per run.
 type costGrid struct {
-	*tabular.Grid
+	*tableprint.Grid
 	runs []Run
 }
 
@@ -22,7 +22,7 @@ func newCostGrid(title string, labels int, runs []Run) costGrid {
 	if currency := runs[0].Cost.Currency; currency != "" {
 		title += ", in " + currency
 	}
-	return costGrid{&tabular.Grid{Title: title, Header: runHeader(runs)[2-labels:], Words: labels}, runs}
+	return costGrid{&tableprint.Grid{Title: title, Header: runHeader(runs)[2-labels:], Words: labels}, runs}
 }
 
 func (g costGrid) add(of func(c *metrics.Cost) float64, cells ...string) {
@@ -43,7 +43,7 @@ func priced(runs []Run) bool {
 }
 
 // costByCause returns nil without prices.
-func costByCause(runs []Run) *tabular.Grid {
+func costByCause(runs []Run) *tableprint.Grid {
 	if !priced(runs) {
 		return nil
 	}
@@ -59,7 +59,7 @@ func costByCause(runs []Run) *tabular.Grid {
 
 // costByTenant shows the tenants with most waste and sums the others. It returns nil without prices
 // or tenants.
-func costByTenant(runs []Run, limit int) *tabular.Grid {
+func costByTenant(runs []Run, limit int) *tableprint.Grid {
 	if !priced(runs) {
 		return nil
 	}

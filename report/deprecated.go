@@ -3,11 +3,11 @@ package report
 import (
 	"io"
 
-	"github.com/gangplan/gangplan/internal/gate"
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/rundir"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -59,7 +59,7 @@ type Table = rundir.Table
 // Grid is an alias of tabular.Grid.
 //
 // Deprecated: render a Document with Render.
-type Grid = tabular.Grid
+type Grid = tableprint.Grid
 
 // Step is an alias of rundir.Step.
 //
@@ -240,21 +240,21 @@ func NewGateParting(cfg *sim.Config, seed uint64, baseline, now sim.Transitions)
 //
 // Deprecated: render a Document with Render.
 func GridFormats() []string {
-	return tabular.Formats()
+	return tableprint.Formats()
 }
 
 // WriteJSON forwards to tabular.WriteJSON.
 //
 // Deprecated: render a Document with Render.
 func WriteJSON(w io.Writer, v any) error {
-	return tabular.WriteJSON(w, v)
+	return tableprint.WriteJSON(w, v)
 }
 
 // Span forwards to tabular.Duration.
 //
 // Deprecated: use Metric.Text.
 func Span(seconds float64) string {
-	return tabular.Duration(seconds)
+	return tableprint.Duration(seconds)
 }
 
 // Count forwards to text.Count.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/reporttest"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -5,16 +5,16 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // shownJobs is the number of jobs named per verdict.
 const shownJobs = 3
 
-func writeNotes(p *tabular.Printer, d *Document) {
+func writeNotes(p *tableprint.Printer, d *Document) {
 	labels := 0
 	for i := range d.Runs {
 		if len(d.Runs[i].Verdicts) > 0 {
@@ -68,7 +68,7 @@ func summarise(verdicts []Verdict) []*verdictGroup {
 
 func (s *verdictGroup) text() string {
 	kind := strings.ReplaceAll(s.kind, "_", " ")
-	when := " at " + tabular.Duration(float64(s.first)/1e9)
+	when := " at " + tableprint.Duration(float64(s.first)/1e9)
 	if s.count > 1 {
 		kind, when = text.Number(float64(s.count), 0)+" × "+kind, ", first"+when
 	}
@@ -89,10 +89,10 @@ func readingNotes(runs []Run) []string {
 	for i := range runs {
 		r := &runs[i]
 		if held, _ := r.Metrics.Get("gpus.held"); held > 0 && r.Window == sim.WindowOwn.String() {
-			notes = append(notes, r.Policy+" ends at "+tabular.Duration(r.EndSeconds)+" with GPUs still held by incomplete gangs ("+
-				tabular.Decimal(held)+"); the time after that is not counted")
+			notes = append(notes, r.Policy+" ends at "+tableprint.Duration(r.EndSeconds)+" with GPUs still held by incomplete gangs ("+
+				tableprint.Decimal(held)+"); the time after that is not counted")
 		} else if length, ok := r.Metrics.Get("window.seconds"); ok && length == 0 && r.EndSeconds > 0 {
-			notes = append(notes, r.Policy+" ends at "+tabular.Duration(r.EndSeconds)+", so its window is empty")
+			notes = append(notes, r.Policy+" ends at "+tableprint.Duration(r.EndSeconds)+", so its window is empty")
 		}
 		_, slowdown := r.Metrics.Get("allreduce_slowdown.mean")
 		_, start := r.Metrics.Get("wait.mean_seconds")

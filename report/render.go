@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 var formats = []struct {
@@ -17,7 +17,7 @@ var formats = []struct {
 }{
 	{"table", writeTable},
 	{"wide", writeWide},
-	{"json", func(w io.Writer, d *Document) error { return tabular.WriteJSON(w, d) }},
+	{"json", func(w io.Writer, d *Document) error { return tableprint.WriteJSON(w, d) }},
 	{"yaml", func(w io.Writer, d *Document) error { return writeYAML(w, d) }},
 	{"csv", writeCSV},
 	{"markdown", writeMarkdown},
@@ -52,7 +52,7 @@ func writeCSV(w io.Writer, d *Document) error {
 	for i := range d.Runs {
 		records = append(records, csvRecord(&d.Runs[i]))
 	}
-	return tabular.WriteCSV(w, records, 1)
+	return tableprint.WriteCSV(w, records, 1)
 }
 
 func csvRecord(r *Run) []string {
@@ -65,13 +65,13 @@ func csvRecord(r *Run) []string {
 }
 
 func writeMarkdown(w io.Writer, d *Document) error {
-	out := &tabular.Printer{W: w}
+	out := &tableprint.Printer{W: w}
 	header := runHeader(d.Runs)
 	out.MarkdownNotices(d.Assumptions, d.Warnings)
 	out.MarkdownRow(header)
 	out.Printf("|:--|:-:|%s\n", strings.Repeat("--:|", len(d.Runs)))
 	for _, l := range comparisonLines(d.Runs) {
-		cells := tabular.MarkdownCells(l.Row(len(header)))
+		cells := tableprint.MarkdownCells(l.Row(len(header)))
 		if l.Cells == nil {
 			cells[0] = "**" + cells[0] + "**"
 		} else if strings.HasPrefix(l.Label, "    ") {

@@ -1,8 +1,8 @@
 package report
 
 import (
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/reporttest"
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 )
 
 const resultsDoc = "../docs/reference/results.md"

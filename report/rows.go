@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -166,7 +166,7 @@ func accountsRow(label string, accounts []ledger.Account) row {
 
 func writeCount(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return tabular.None
+		return tableprint.None
 	}
 	return text.Number(v, 0)
 }
@@ -178,9 +178,9 @@ func writeFinished(_ *tableStyle, v float64, _ bool, vs Values) string {
 
 func writeSpan(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return tabular.None
+		return tableprint.None
 	}
-	return tabular.Duration(v)
+	return tableprint.Duration(v)
 }
 
 // writeWait writes "never" for a quantile that falls on a job that did not start or finish.
@@ -193,7 +193,7 @@ func writeWait(c *tableStyle, v float64, ok bool, vs Values) string {
 
 func writeTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return tabular.None
+		return tableprint.None
 	}
 	return text.Number(v, 2) + "×"
 }
@@ -201,7 +201,7 @@ func writeTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
 // writeFineTimes is for factors close to one: a step hides most of its communication.
 func writeFineTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return tabular.None
+		return tableprint.None
 	}
 	return text.Number(v, 3) + "×"
 }
@@ -220,7 +220,7 @@ func writeHours(c *tableStyle, v float64, _ bool, vs Values) string {
 		return "0" + strings.Repeat(" ", shareWidth)
 	}
 	capacity, _ := vs.Get("window.gpu_hours.capacity")
-	return text.Number(v, c.decimals) + fmt.Sprintf("%*s", shareWidth, tabular.Percent(v, capacity))
+	return text.Number(v, c.decimals) + fmt.Sprintf("%*s", shareWidth, tableprint.Percent(v, capacity))
 }
 
 // writeAmount writes GPU-hours without a share.
@@ -262,17 +262,17 @@ func newTableStyle(runs []Run) *tableStyle {
 	return c
 }
 
-func comparisonLines(runs []Run) []tabular.Line {
+func comparisonLines(runs []Run) []tableprint.Line {
 	runs = windowed(runs)
 	c := newTableStyle(runs)
-	var lines []tabular.Line
+	var lines []tableprint.Line
 	for _, g := range comparison {
 		if slices.ContainsFunc(g.rows, func(r row) bool { return r.visible(runs) }) {
-			lines = append(lines, tabular.Line{Label: g.title})
+			lines = append(lines, tableprint.Line{Label: g.title})
 		}
 		for i := range g.rows {
 			if r := &g.rows[i]; r.visible(runs) {
-				l := tabular.Line{Label: "  " + c.withTiers(r.label), Arrow: r.better.Arrow()}
+				l := tableprint.Line{Label: "  " + c.withTiers(r.label), Arrow: r.better.Arrow()}
 				for k := range runs {
 					v, ok := r.amount(runs[k].Metrics)
 					l.Cells = append(l.Cells, r.write(c, v, ok, runs[k].Metrics))
@@ -285,8 +285,8 @@ func comparisonLines(runs []Run) []tabular.Line {
 }
 
 // identityLines shows the digests, and the seeds if they differ.
-func identityLines(runs []Run) []tabular.Line {
-	digest, seed := tabular.Line{Label: "digest"}, tabular.Line{Label: "seed"}
+func identityLines(runs []Run) []tableprint.Line {
+	digest, seed := tableprint.Line{Label: "digest"}, tableprint.Line{Label: "seed"}
 	oneSeed := true
 	for i := range runs {
 		digest.Cells = append(digest.Cells, runs[i].Digest)
@@ -294,22 +294,22 @@ func identityLines(runs []Run) []tabular.Line {
 		oneSeed = oneSeed && runs[i].Seed == runs[0].Seed
 	}
 	if oneSeed {
-		return []tabular.Line{digest}
+		return []tableprint.Line{digest}
 	}
-	return []tabular.Line{seed, digest}
+	return []tableprint.Line{seed, digest}
 }
 
 // metricLines lists every metric by name, those of the measurement window first.
-func metricLines(runs []Run) []tabular.Line {
-	var lines []tabular.Line
+func metricLines(runs []Run) []tableprint.Line {
+	var lines []tableprint.Line
 	all := metrics.All()
 	first := slices.IndexFunc(all, func(m Metric) bool { return m.Name == "window.utilisation" })
 	for _, m := range slices.Concat(all[first:], all[:first]) {
-		l := tabular.Line{Label: m.Name + " (" + m.Unit + ")", Arrow: m.Better.Arrow()}
+		l := tableprint.Line{Label: m.Name + " (" + m.Unit + ")", Arrow: m.Better.Arrow()}
 		for k := range runs {
 			v, ok := runs[k].Metrics.Get(m.Name)
 			if ok {
-				l.Cells = append(l.Cells, tabular.Decimal(v))
+				l.Cells = append(l.Cells, tableprint.Decimal(v))
 			} else {
 				l.Cells = append(l.Cells, "null")
 			}
@@ -319,12 +319,12 @@ func metricLines(runs []Run) []tabular.Line {
 	return append(lines, identityLines(runs)...)
 }
 
-func width(header []string, lines []tabular.Line) int {
+func width(header []string, lines []tableprint.Line) int {
 	rows := make([][]string, len(lines))
 	for i := range lines {
 		rows[i] = lines[i].Row(len(header))
 	}
-	return tabular.Width(header, rows)
+	return tableprint.Width(header, rows)
 }
 
 func bottleneckRows(a ledger.Account) []row {
@@ -389,7 +389,7 @@ func windowRows() []row {
 
 func writeUtilisation(_ *tableStyle, v float64, ok bool, _ Values) string {
 	if !ok {
-		return tabular.None
+		return tableprint.None
 	}
-	return tabular.Percent(v, 1)
+	return tableprint.Percent(v, 1)
 }

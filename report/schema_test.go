@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/reporttest"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"gopkg.in/yaml.v3"
 )
 

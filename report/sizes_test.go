@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/reporttest"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 )
 
 // Small jobs that wait a minute, one of nine GPUs that waits ten and one that never starts.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // summaryRows keeps the summary in a terminal to ten lines, with its header and rule.
@@ -34,13 +34,13 @@ func windowed(runs []Run) []Run {
 
 // summaryGrid has a row per run. It marks a run that leaves jobs unfinished, which can waste little
 // only because it ends early.
-func summaryGrid(runs []Run) *tabular.Grid {
+func summaryGrid(runs []Run) *tableprint.Grid {
 	runs = windowed(runs)
 	columns, style := summaryColumns, newTableStyle(runs)
 	if unfinished := plain("unfinished", "jobs.unfinished").onlyIfAny(); unfinished.visible(runs) {
 		columns = append(slices.Clip(columns), unfinished)
 	}
-	g := &tabular.Grid{Header: []string{"summary"}, Words: 1}
+	g := &tableprint.Grid{Header: []string{"summary"}, Words: 1}
 	for _, c := range columns {
 		g.Header = append(g.Header, c.label)
 	}
@@ -55,7 +55,7 @@ func summaryGrid(runs []Run) *tabular.Grid {
 	return g
 }
 
-func writeSummary(p *tabular.Printer, runs []Run) {
+func writeSummary(p *tableprint.Printer, runs []Run) {
 	if len(runs) == 0 {
 		return
 	}
@@ -67,9 +67,9 @@ func writeSummary(p *tabular.Printer, runs []Run) {
 	}
 	longest := 0
 	for _, r := range g.Rows {
-		longest = max(longest, tabular.CellWidth(r[0]))
+		longest = max(longest, tableprint.CellWidth(r[0]))
 	}
-	room := max(tabular.MinTextWidth, longest+tabular.TerminalWidth-tabular.Width(g.Header, g.Rows))
+	room := max(tableprint.MinTextWidth, longest+tableprint.TerminalWidth-tableprint.Width(g.Header, g.Rows))
 	for _, r := range g.Rows {
 		// Labels of one policy differ at their ends, in the parameters.
 		if label := []rune(r[0]); len(label) > room {

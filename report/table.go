@@ -6,12 +6,12 @@ import (
 	"math"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // writeTable writes the comparison and its notes. It splits the table to fit the terminal.
 func writeTable(w io.Writer, d *Document) error {
-	out := &tabular.Printer{W: w}
+	out := &tableprint.Printer{W: w}
 	writeTitle(out, d)
 	writeSummary(out, d.Runs)
 	lines := comparisonLines(d.Runs) // the same rows in every part
@@ -29,7 +29,7 @@ func writeTable(w io.Writer, d *Document) error {
 
 // writeWide writes every metric of every run in one table, however wide.
 func writeWide(w io.Writer, d *Document) error {
-	out := &tabular.Printer{W: w}
+	out := &tableprint.Printer{W: w}
 	writeTitle(out, d)
 	out.Table(runHeader(d.Runs), metricLines(d.Runs))
 	out.Printf("\n")
@@ -40,25 +40,25 @@ func writeWide(w io.Writer, d *Document) error {
 }
 
 // fitting returns the end of the longest range of runs that fits the terminal, at least from+1.
-func fitting(runs []Run, lines []tabular.Line, from int) int {
+func fitting(runs []Run, lines []tableprint.Line, from int) int {
 	to := from + 1
-	for to < len(runs) && width(runHeader(runs[from:to+1]), cut(lines, from, to+1)) <= tabular.TerminalWidth {
+	for to < len(runs) && width(runHeader(runs[from:to+1]), cut(lines, from, to+1)) <= tableprint.TerminalWidth {
 		to++
 	}
 	return to
 }
 
 // fitHeader wraps the label of a single run that is too wide for the terminal.
-func fitHeader(heads []string, lines []tabular.Line) []string {
-	if over := width(heads, lines) - tabular.TerminalWidth; over > 0 && len(heads) == 3 {
-		heads[2] = tabular.WrapCell(heads[2], max(tabular.MinTextWidth, tabular.CellWidth(heads[2])-over))
+func fitHeader(heads []string, lines []tableprint.Line) []string {
+	if over := width(heads, lines) - tableprint.TerminalWidth; over > 0 && len(heads) == 3 {
+		heads[2] = tableprint.WrapCell(heads[2], max(tableprint.MinTextWidth, tableprint.CellWidth(heads[2])-over))
 	}
 	return heads
 }
 
 // cut keeps the cells of the runs [from, to).
-func cut(lines []tabular.Line, from, to int) []tabular.Line {
-	out := make([]tabular.Line, len(lines))
+func cut(lines []tableprint.Line, from, to int) []tableprint.Line {
+	out := make([]tableprint.Line, len(lines))
 	for i, l := range lines {
 		out[i] = l
 		if len(l.Cells) > 0 {
@@ -76,7 +76,7 @@ func runHeader(runs []Run) []string {
 	return header
 }
 
-func writeTitle(p *tabular.Printer, d *Document) {
+func writeTitle(p *tableprint.Printer, d *Document) {
 	var parts []string
 	if d.Scenario != "" {
 		parts = append(parts, d.Scenario)
@@ -85,13 +85,13 @@ func writeTitle(p *tabular.Printer, d *Document) {
 		parts = append(parts, fmt.Sprintf("seed %d", d.Runs[0].Seed))
 	}
 	if d.EndSeconds > 0 {
-		parts = append(parts, tabular.Duration(d.EndSeconds)+" of cluster time")
+		parts = append(parts, tableprint.Duration(d.EndSeconds)+" of cluster time")
 	}
 	if d.Version != "" {
 		parts = append(parts, "gangplan "+d.Version)
 	}
 	if len(parts) > 0 {
-		p.Heading(strings.Join(parts, tabular.Separator))
+		p.Heading(strings.Join(parts, tableprint.Separator))
 	}
 	p.Notices(d.Assumptions, d.Warnings)
 }

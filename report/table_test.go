@@ -5,8 +5,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/gangplan/gangplan/internal/reporttest"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -89,7 +89,7 @@ func TestTableKeepsToTheTerminal(t *testing.T) {
 	}
 	reporttest.Golden(t, "many.table", b.String())
 	for line := range strings.Lines(b.String()) {
-		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > tabular.TerminalWidth {
+		if n := utf8.RuneCountInString(strings.TrimSuffix(line, "\n")); n > tableprint.TerminalWidth {
 			t.Errorf("%d columns: %s", n, line)
 		}
 		if strings.TrimRight(line, " \n")+"\n" != line {

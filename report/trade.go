@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -102,16 +102,16 @@ var tradeRows = []struct {
 }{
 	{"jobs that finish under both", func(c *TradeClass) string { return text.Number(float64(c.Jobs), 0) }},
 	{"jobs that do not", func(c *TradeClass) string { return text.Number(float64(c.Unfinished), 0) }},
-	{"waits less, mean", func(c *TradeClass) string { return tabular.Duration(c.WaitsLess.Mean) }},
-	{"  p50", func(c *TradeClass) string { return tabular.Duration(c.WaitsLess.P50) }},
-	{"  p95", func(c *TradeClass) string { return tabular.Duration(c.WaitsLess.P95) }},
-	{"break-even wait: runs longer, mean", func(c *TradeClass) string { return tabular.Duration(c.BreakEven.Mean) }},
-	{"  p50", func(c *TradeClass) string { return tabular.Duration(c.BreakEven.P50) }},
-	{"  p95", func(c *TradeClass) string { return tabular.Duration(c.BreakEven.P95) }},
-	{"finishes sooner, mean", func(c *TradeClass) string { return tabular.Duration(c.Sooner.Mean) }},
-	{"  p5", func(c *TradeClass) string { return tabular.Duration(c.Sooner.P5) }},
-	{"  p50", func(c *TradeClass) string { return tabular.Duration(c.Sooner.P50) }},
-	{"  p95", func(c *TradeClass) string { return tabular.Duration(c.Sooner.P95) }},
+	{"waits less, mean", func(c *TradeClass) string { return tableprint.Duration(c.WaitsLess.Mean) }},
+	{"  p50", func(c *TradeClass) string { return tableprint.Duration(c.WaitsLess.P50) }},
+	{"  p95", func(c *TradeClass) string { return tableprint.Duration(c.WaitsLess.P95) }},
+	{"break-even wait: runs longer, mean", func(c *TradeClass) string { return tableprint.Duration(c.BreakEven.Mean) }},
+	{"  p50", func(c *TradeClass) string { return tableprint.Duration(c.BreakEven.P50) }},
+	{"  p95", func(c *TradeClass) string { return tableprint.Duration(c.BreakEven.P95) }},
+	{"finishes sooner, mean", func(c *TradeClass) string { return tableprint.Duration(c.Sooner.Mean) }},
+	{"  p5", func(c *TradeClass) string { return tableprint.Duration(c.Sooner.P5) }},
+	{"  p50", func(c *TradeClass) string { return tableprint.Duration(c.Sooner.P50) }},
+	{"  p95", func(c *TradeClass) string { return tableprint.Duration(c.Sooner.P95) }},
 	{"better off", func(c *TradeClass) string { return text.Number(float64(c.BetterOff), 0) }},
 	{"worse off", func(c *TradeClass) string { return text.Number(float64(c.WorseOff), 0) }},
 }
@@ -140,7 +140,7 @@ func (t *Trade) rows() [][]string {
 	return rows
 }
 
-func writeTrades(p *tabular.Printer, trades []Trade) {
+func writeTrades(p *tableprint.Printer, trades []Trade) {
 	for i := range trades {
 		p.Heading(trades[i].title())
 		p.Cells(trades[i].header(), trades[i].rows(), 1)
@@ -148,10 +148,10 @@ func writeTrades(p *tabular.Printer, trades []Trade) {
 	}
 }
 
-func markdownTrades(p *tabular.Printer, trades []Trade) {
+func markdownTrades(p *tableprint.Printer, trades []Trade) {
 	for i := range trades {
 		header := trades[i].header()
-		p.Printf("\n%s:\n\n", tabular.MarkdownText(trades[i].title()))
+		p.Printf("\n%s:\n\n", tableprint.MarkdownText(trades[i].title()))
 		p.MarkdownRow(header)
 		p.Printf("|:--|%s\n", strings.Repeat("--:|", len(header)-1))
 		for _, row := range trades[i].rows() {

@@ -1,8 +1,8 @@
 package report
 
 import (
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // stepRowsBySize shows the mean step slowdown of each size class that communicates.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/podsets"
-	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
-	"github.com/gangplan/gangplan/internal/uint128"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -163,19 +163,19 @@ func waitText(seconds *float64) string {
 	if seconds == nil {
 		return "-"
 	}
-	return tabular.Duration(*seconds)
+	return tableprint.Duration(*seconds)
 }
 
 // shownTenants is how many tenants the formats table and markdown show.
 const shownTenants = 8
 
 // groupGrids returns the costs, the backtest and the largest tenants. Those that are empty are nil.
-func groupGrids(d *Document, tenants int) []*tabular.Grid {
+func groupGrids(d *Document, tenants int) []*tableprint.Grid {
 	title := "by tenant"
 	if len(d.Tenants) > tenants {
 		title += fmt.Sprintf(": the %d of %d with most GPU-hours; -o wide shows all", tenants, len(d.Tenants))
 	}
-	return []*tabular.Grid{
+	return []*tableprint.Grid{
 		costByCause(d.Runs), costByTenant(d.Runs, tenants),
 		groupGrid("backtest: recorded and simulated waits, by gang size", d.Backtest, meanRow, medianRow, tailRow),
 		groupGrid(title, d.Tenants[:min(tenants, len(d.Tenants))], hoursRow, medianRow, tailRow),
@@ -183,7 +183,7 @@ func groupGrids(d *Document, tenants int) []*tabular.Grid {
 }
 
 // writeGroups writes the groupGrids in a format of tabular.Grid.
-func writeGroups(p *tabular.Printer, d *Document, format string, tenants int) {
+func writeGroups(p *tableprint.Printer, d *Document, format string, tenants int) {
 	for _, g := range groupGrids(d, tenants) {
 		if g == nil {
 			continue
@@ -197,11 +197,11 @@ func writeGroups(p *tabular.Printer, d *Document, format string, tenants int) {
 	}
 }
 
-func groupGrid(title string, groups []Group, rows ...groupRow) *tabular.Grid {
+func groupGrid(title string, groups []Group, rows ...groupRow) *tableprint.Grid {
 	if len(groups) == 0 {
 		return nil
 	}
-	grid := &tabular.Grid{Title: title, Header: []string{"", "jobs", ""}, Words: 3}
+	grid := &tableprint.Grid{Title: title, Header: []string{"", "jobs", ""}, Words: 3}
 	recorded := slices.ContainsFunc(groups, func(g Group) bool { return g.Recorded != nil })
 	if recorded {
 		grid.Header = append(grid.Header, "recorded")

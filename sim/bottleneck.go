@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology/fabric"
 )

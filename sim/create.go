@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
 // controlPlane is the state of the controllers that create and delete pods.

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
 // deadlockDetector tracks the jobs that have GPUs and do not run.

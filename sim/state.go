@@ -1,8 +1,8 @@
 package sim
 
 import (
-	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/ledger"

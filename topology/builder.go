@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/base/limits"
 )
 
 const (

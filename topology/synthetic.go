@@ -7,7 +7,7 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/base/limits"
 )
 
 // Default allocatable resources per GPU. A node without GPUs gets them once.

@@ -7,10 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/table"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // role is a field whose column is interpreted together with others, not by fields.go alone.
@@ -119,7 +118,7 @@ func (r *reading) bind(header []string) error {
 	}
 	for pair := range strings.FieldsSeq(r.format.columns) {
 		name, column, _ := strings.Cut(pair, "=")
-		if at := table.Column(header, column); at >= 0 {
+		if at := tableread.Column(header, column); at >= 0 {
 			field, unit := splitUnit(name)
 			r.set(field, binding{column: at, unit: unit})
 		}
@@ -147,11 +146,11 @@ func (r *reading) bindGiven() error {
 		field, unit := splitUnit(name)
 		if !slices.Contains(known, field) {
 			return r.table.HeaderError(-1, "columns", "%s is not a field: expected FIELD: COLUMN, as in "+
-				"{duration_minutes: Runtime}%s", decode.Quote(name), suggest.Hint(name, known))
+				"{duration_minutes: Runtime}%s", decode.Quote(name), text.Hint(name, known))
 		}
 		b := binding{column: -1, unit: unit}
 		if column := r.Columns[name]; column != "none" {
-			if b.column = table.Column(r.header, column); b.column < 0 {
+			if b.column = tableread.Column(r.header, column); b.column < 0 {
 				return r.missingColumn(column, "")
 			}
 			b.unit = cmp.Or(unit, unitInName(column))
@@ -182,7 +181,7 @@ func unitInName(name string) int64 {
 
 func (m *mapping) bindCommon() {
 	for _, name := range slotNames {
-		if at := table.Column(m.header, name); at >= 0 && !m.uses(at) {
+		if at := tableread.Column(m.header, name); at >= 0 && !m.uses(at) {
 			field, unit := splitUnit(name)
 			m.set(field, binding{column: at, unit: unit})
 		}
@@ -190,7 +189,7 @@ func (m *mapping) bindCommon() {
 	keys := make([]string, len(m.header))
 	for i, name := range m.header {
 		if !strings.Contains(name, "%") { // "GPU %" is no count
-			keys[i] = table.Key(remark.ReplaceAllString(name, ""))
+			keys[i] = tableread.Key(remark.ReplaceAllString(name, ""))
 		}
 	}
 	for _, c := range commonNames {
@@ -203,7 +202,7 @@ func (m *mapping) bindCommon() {
 					unit = unitInName(m.header[at])
 				}
 				ok = ok && (rest == "" || isTime(c.field) && qualified)
-				if ok && !m.uses(at) && m.set(c.field, binding{column: at, unit: unit}) && name != table.Key(c.field) {
+				if ok && !m.uses(at) && m.set(c.field, binding{column: at, unit: unit}) && name != tableread.Key(c.field) {
 					m.renamed = append(m.renamed, c.field+" from "+quoteName(m.header[at]))
 				}
 			}
@@ -255,13 +254,13 @@ func (r *reading) warnUnused(expected []string) {
 		fields = slices.DeleteFunc(slices.Clone(slotNames), func(name string) bool {
 			field, _ := splitUnit(name)
 			_, bound := r.bound[field]
-			return bound || table.Column(r.header, name) >= 0
+			return bound || tableread.Column(r.header, name) >= 0
 		})
 	}
 	var names []string
 	for i, name := range r.header {
-		if name != "" && !r.uses(i) && table.Column(expected, name) < 0 {
-			names = append(names, quoteName(name)+suggest.Hint(name, fields))
+		if name != "" && !r.uses(i) && tableread.Column(expected, name) < 0 {
+			names = append(names, quoteName(name)+text.Hint(name, fields))
 		}
 	}
 	if len(names) > 0 {

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/table"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // requireColumns returns an error with a mapping to paste if a job cannot be made of the columns.
@@ -69,7 +69,7 @@ var clues = map[string][2]*regexp.Regexp{
 // a flag. It is shown and never applied.
 func (r *reading) proposal(missing []string) string {
 	first := make([]string, len(r.header))
-	r.table.Peek(func(cells []string) bool { copy(first, cells); return table.First(cells) == "" })
+	r.table.Peek(func(cells []string) bool { copy(first, cells); return tableread.First(cells) == "" })
 	columns := map[string]string{}
 	maps.Copy(columns, r.Columns)
 	for clue, cells := range [][]string{r.header, first} {

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/table"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // conclude completes the counts and tells the user what the rows have shown.
-func (r *reading) conclude(src *table.Source) error {
+func (r *reading) conclude(src *tableread.Source) error {
 	t := r.trace
 	if r.table != nil {
 		t.Warnings = append(r.table.Warnings, t.Warnings...)

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/columnar"
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -80,17 +80,17 @@ func WriteParquet(w io.Writer, jobs []workloads.Job) error {
 		return err
 	}
 	columns := parquetColumns(jobs, used)
-	t := columnar.NewTable(columns...)
+	t := parquet.NewTable(columns...)
 	for i := range jobs {
 		cells := cellsOf(jsonTexts(&jobs[i]))
 		for k, slot := range used {
 			switch s := cells[slot]; {
 			case s == "":
 				t.AppendNull(k)
-			case columns[k].Kind == columnar.Int64:
+			case columns[k].Kind == parquet.Int64:
 				n, _ := strconv.ParseInt(s, 10, 64)
 				t.AppendInt64(k, n)
-			case columns[k].Kind == columnar.Float64:
+			case columns[k].Kind == parquet.Float64:
 				x, _ := strconv.ParseFloat(s, 64)
 				t.AppendFloat64(k, x)
 			default:
@@ -98,23 +98,23 @@ func WriteParquet(w io.Writer, jobs []workloads.Job) error {
 			}
 		}
 	}
-	return columnar.WriteParquet(w, t, nil)
+	return parquet.WriteParquet(w, t, nil)
 }
 
-func parquetColumns(jobs []job, used []int) []columnar.Column {
-	columns := make([]columnar.Column, len(used))
+func parquetColumns(jobs []job, used []int) []parquet.Column {
+	columns := make([]parquet.Column, len(used))
 	for k, slot := range used {
 		if columns[k].Name = columnNames[slot]; slot == len(slotNames) || formAt(slot) != number {
-			columns[k].Kind = columnar.String
+			columns[k].Kind = parquet.String
 		}
 	}
 	for i := range jobs {
 		cells := cellsOf(jsonTexts(&jobs[i]))
 		for k, slot := range used {
-			if s := cells[slot]; columns[k].Kind != columnar.String && strings.Contains(s, ".") {
-				columns[k].Kind = columnar.Float64
+			if s := cells[slot]; columns[k].Kind != parquet.String && strings.Contains(s, ".") {
+				columns[k].Kind = parquet.Float64
 				if x, _ := strconv.ParseFloat(s, 64); strconv.FormatFloat(x, 'f', -1, 64) != s {
-					columns[k].Kind = columnar.String
+					columns[k].Kind = parquet.String
 				}
 			}
 		}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // pairDates finds the other half of each point in time that has a column for its date and one for
@@ -19,7 +19,7 @@ func (m *mapping) pairDates() (columns []int) {
 		if !m.has(f) || b.unit == second {
 			continue
 		}
-		key := table.Key(remark.ReplaceAllString(m.header[b.column], ""))
+		key := tableread.Key(remark.ReplaceAllString(m.header[b.column], ""))
 		b.utc = strings.HasSuffix(key, "utc")
 		stem, isDate := strings.CutSuffix(strings.TrimSuffix(key, "utc"), "date")
 		names := []string{strings.TrimSuffix(stem, "time") + "date", "date"}
@@ -29,7 +29,7 @@ func (m *mapping) pairDates() (columns []int) {
 			}
 		}
 		for _, name := range names {
-			if at := table.Column(m.header, name); at >= 0 && !m.uses(at) && !b.paired {
+			if at := tableread.Column(m.header, name); at >= 0 && !m.uses(at) && !b.paired {
 				b.paired, b.half, columns = true, at, append(columns, at)
 			}
 		}

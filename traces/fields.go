@@ -8,8 +8,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -257,7 +257,7 @@ func setModel(c *context, j *job, s string) error {
 	if m, ok := c.Model(s); ok {
 		j.Model = m
 	} else if !c.unknown[s] {
-		if hint := suggest.Hint(s, c.ModelNames); hint != "" {
+		if hint := text.Hint(s, c.ModelNames); hint != "" {
 			return fmt.Errorf("%s is not a known model%s%s", decode.Quote(s), hint, toIgnore("model"))
 		}
 		c.unknown[s], c.unknownModels = true, append(c.unknownModels, quoteName(s))
@@ -361,7 +361,7 @@ func setTopology(c *context, p *podSet, s string) error {
 	i := slices.Index(topologyModes[:], mode)
 	if i <= 0 {
 		return fmt.Errorf("%s is not a topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only%s",
-			decode.Quote(s), suggest.Hint(mode, topologyModes[1:]))
+			decode.Quote(s), text.Hint(mode, topologyModes[1:]))
 	}
 	p.Topology.Mode = workloads.TopologyMode(i)
 	needsLevel := p.Topology.Mode == workloads.TopologyPreferred || p.Topology.Mode == workloads.TopologyRequired

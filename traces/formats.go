@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // format is one kind of trace. Lists of names are separated by blanks.
@@ -93,7 +93,7 @@ func Formats() []string {
 
 // lacks returns the first column of a signature that a header does not have, or "".
 func lacks(header []string, signature string) string {
-	has := func(name string) bool { return table.Column(header, name) >= 0 }
+	has := func(name string) bool { return tableread.Column(header, name) >= 0 }
 	for choices := range strings.FieldsSeq(signature) {
 		if names := strings.Split(choices, "|"); !slices.ContainsFunc(names, has) {
 			return names[0]
@@ -103,7 +103,7 @@ func lacks(header []string, signature string) string {
 }
 
 // read reads a source in the named format, or for "" in the one that its content shows.
-func (r *reading) read(src *table.Source, name string) (err error) {
+func (r *reading) read(src *tableread.Source, name string) (err error) {
 	head := src.Head()
 	switch {
 	case len(bytes.TrimSpace(head)) == 0:
@@ -157,7 +157,7 @@ func (r *reading) pick(name string) (err error) {
 }
 
 // headerScore counts the names that any format or the user's mapping knows.
-func (r *reading) headerScore() table.Score {
+func (r *reading) headerScore() tableread.Score {
 	names := slices.Concat(slotNames, slices.Collect(maps.Values(r.Columns)))
 	for _, f := range formats {
 		names = append(names, wordsOf(f.signature)...)
@@ -168,16 +168,16 @@ func (r *reading) headerScore() table.Score {
 	return scoreBy(names)
 }
 
-func scoreBy(names []string) table.Score {
+func scoreBy(names []string) tableread.Score {
 	known := map[string]bool{}
 	for _, name := range names {
-		known[table.Key(name)] = true
+		known[tableread.Key(name)] = true
 	}
 	delete(known, "")
 	return func(cells []string) int {
 		found := map[string]bool{}
 		for _, c := range cells {
-			if key := table.Key(c); known[key] {
+			if key := tableread.Key(c); known[key] {
 				found[key] = true
 			}
 		}

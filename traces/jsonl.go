@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -85,7 +85,7 @@ func appendFields(b []byte, texts []string) []byte {
 // appendValue appends a field's text in its form.
 func appendValue(b []byte, f form, s string) []byte {
 	switch {
-	case f == number || f == flag || f == memory && table.Digits(s):
+	case f == number || f == flag || f == memory && tableread.Digits(s):
 		return append(b, s...)
 	case f == list:
 		b = append(b, '[')

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -23,7 +23,7 @@ func looksLikeKubernetes(head []byte) bool {
 
 // readKubernetes converts Kueue Workloads if there are any, since they record actual times, and
 // otherwise every object that makes pods.
-func readKubernetes(r *reading, src *table.Source) error {
+func readKubernetes(r *reading, src *tableread.Source) error {
 	src.AllowLongLines()
 	t := r.trace
 	d := &kube.Dump{}

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -77,7 +77,7 @@ func (u *unit) smallCount(s string) (n int64, ok bool) {
 // decimal splits a number at the point and trims insignificant zeros.
 func decimal(s string) (whole, fraction string, ok bool) {
 	whole, fraction, point := strings.Cut(s, ".")
-	if !table.Digits(whole) || point && !table.Digits(fraction) {
+	if !tableread.Digits(whole) || point && !tableread.Digits(fraction) {
 		return "", "", false
 	}
 	return strings.TrimLeft(whole, "0"), strings.TrimRight(fraction, "0"), true
@@ -163,7 +163,7 @@ func parseMemory(s string) (int64, error) {
 	}
 	known = known[1:]
 	return 0, fmt.Errorf("%s is not an amount of memory: expected %s or bytes without a unit%s",
-		decode.Quote(s), strings.Join(known, ", "), suggest.Hint(suffix, known))
+		decode.Quote(s), strings.Join(known, ", "), text.Hint(suffix, known))
 }
 
 // formatMemory writes an amount in the largest unit that gives a whole number.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -70,7 +70,7 @@ func readOpenbFile[T any](path string, rows *limits.Limit, known, required strin
 	}
 	defer f.Close()
 	r := newReading(Options{}, rows)
-	src, err := table.Open(f, path, limits.InputBytes)
+	src, err := tableread.Open(f, path, limits.InputBytes)
 	if err == nil {
 		r.table, err = src.Table(scoreBy(wordsOf(known)), "")
 	}
@@ -167,12 +167,12 @@ func eachOpenbRow(r *reading, known string, read func(*openbRow) error) error {
 	r.header = r.table.Header
 	var absent []string
 	for _, name := range wordsOf(known) {
-		if row.columns[name] = table.Column(r.header, name); row.columns[name] < 0 {
+		if row.columns[name] = tableread.Column(r.header, name); row.columns[name] < 0 {
 			absent = append(absent, name)
 		}
 	}
 	for i, name := range r.header {
-		if hint := suggest.Hint(name, absent); hint != "" && table.Column(wordsOf(known), name) < 0 {
+		if hint := text.Hint(name, absent); hint != "" && tableread.Column(wordsOf(known), name) < 0 {
 			return r.table.HeaderError(i, quoteName(name), "unknown column%s", hint)
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -64,7 +64,7 @@ var (
 
 // readPAITasks makes one gang of the tasks of a job, from the first launch to the last end.
 func readPAITasks(r *reading) error {
-	cpu, memory := table.Column(r.table.Header, "plan_cpu"), table.Column(r.table.Header, "plan_mem")
+	cpu, memory := tableread.Column(r.table.Header, "plan_cpu"), tableread.Column(r.table.Header, "plan_mem")
 	jobs := map[string]*entry{}
 	err := r.mapRows(nil, func(e *entry) error {
 		if strings.Trim(r.cell(roleSubmit), "0.") == "" {

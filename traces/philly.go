@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -23,7 +23,7 @@ type phillyAttempt struct {
 // its first attempt, and runs from the first start to the last end.
 func readPhillyJSON(r *reading) error {
 	header := slices.Clone(r.table.Header)
-	at, width := table.Column(header, "attempts"), len(header)
+	at, width := tableread.Column(header, "attempts"), len(header)
 	return r.mapRows(append(header, "start_time", "end_time", "gpus"), func(e *entry) error {
 		var attempts []phillyAttempt
 		if json.Unmarshal([]byte(cmp.Or(r.cells[at], "[]")), &attempts) != nil {

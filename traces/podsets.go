@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -42,13 +42,13 @@ var podSetNames = map[string]string{"name": "podset", "count": "pods", "replicas
 
 func (r *reading) readPodSet(e *entry, object string) error {
 	known := slotNames[firstPodSlot:]
-	for m := range table.Members(object) {
-		i := table.Column(known, m.Key)
-		switch ours := podSetNames[table.Key(m.Key)]; {
+	for m := range tableread.Members(object) {
+		i := tableread.Column(known, m.Key)
+		switch ours := podSetNames[tableread.Key(m.Key)]; {
 		case ours != "":
 			return &fieldError{quoteName(m.Key), "unknown field (did you mean " + ours + "?)"}
 		case i < 0:
-			return &fieldError{quoteName(m.Key), "unknown field" + suggest.HintOrList(m.Key, known)}
+			return &fieldError{quoteName(m.Key), "unknown field" + text.HintOrList(m.Key, known)}
 		case e.has(known[i]):
 			return &fieldError{known[i], "the field is duplicated"}
 		}

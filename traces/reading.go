@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // reading is the state of one pass over a trace.
@@ -18,7 +18,7 @@ type reading struct {
 	each   func(*job)
 	limit  *limits.Limit // of rows; nil if the jobs are not kept
 	format *format
-	table  *table.Reader
+	table  *tableread.Reader
 
 	cells []string // the current row
 	err   error    // its first error
@@ -100,9 +100,9 @@ func (r *reading) eachRow(read func() error) (err error) {
 		if err = read(); err == nil {
 			continue
 		}
-		if reason, ok := errors.AsType[skip](err); reason == table.TotalRow || r.labelledTotal() && !r.hasDate() {
+		if reason, ok := errors.AsType[skip](err); reason == tableread.TotalRow || r.labelledTotal() && !r.hasDate() {
 			r.trace.Rows-- // the rows below keep their numbers
-			r.table.Filler[table.TotalRow]++
+			r.table.Filler[tableread.TotalRow]++
 		} else if ok {
 			r.trace.Skipped[string(reason)]++
 		} else {
@@ -121,8 +121,8 @@ func (r *reading) expectedJobs() int {
 
 // labelledTotal reports whether the row begins like a row of totals, and follows other rows.
 func (r *reading) labelledTotal() bool {
-	return r.trace.Rows > 1 && (table.IsTotal(table.First(r.cells)) ||
-		r.bound != nil && r.roles[roleID].column < len(r.cells) && table.IsTotal(r.cell(roleID)))
+	return r.trace.Rows > 1 && (tableread.IsTotal(tableread.First(r.cells)) ||
+		r.bound != nil && r.roles[roleID].column < len(r.cells) && tableread.IsTotal(r.cell(roleID)))
 }
 
 // hasDate reports whether the row's submission is a date, which a row of totals lacks.
@@ -179,7 +179,7 @@ func (r *reading) locate(err error) error {
 	} else if name == "pods" && e.msg == "missing" && !r.has(rolePodSets) {
 		e.msg += ": a column describes the pods, so their number is needed: add one, or use --columns nodes=COLUMN"
 	}
-	return r.table.CellError(table.Column(r.table.Header, name), name, "%s", e.msg)
+	return r.table.CellError(tableread.Column(r.table.Header, name), name, "%s", e.msg)
 }
 
 // emit passes on a finished job.

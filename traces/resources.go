@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // setExtended reads extended resources, as in rdma/hca=1|ephemeral-storage=20GiB.

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -40,9 +40,9 @@ func (r *reading) cell(f role) string {
 
 // readJob makes a job of a row whose columns say everything.
 func (r *reading) readJob(e *entry) error {
-	if r.jobs > 1 && r.has(roleSubmit) && r.cell(roleSubmit) == "" && (table.Key(table.First(r.cells)) == "average" ||
+	if r.jobs > 1 && r.has(roleSubmit) && r.cell(roleSubmit) == "" && (tableread.Key(tableread.First(r.cells)) == "average" ||
 		r.cell(roleID) == "" && r.cell(roleGPUs) == devices.format(r.sumGPUs)) {
-		return skip(table.TotalRow)
+		return skip(tableread.TotalRow)
 	}
 	r.readTimes(e)
 	r.readFields(e)
@@ -54,7 +54,7 @@ func (r *reading) readJob(e *entry) error {
 	if r.labelledTotal() && !r.own {
 		gpus, length := milliGPUs(j) == r.sumGPUs, max(j.Duration-r.sumLength, r.sumLength-j.Duration) <= second
 		if gpus && length || r.jobs > 1 && j.Submit == 0 && (gpus || length) {
-			return skip(table.TotalRow)
+			return skip(tableread.TotalRow)
 		}
 		r.suspect("read as a job, although it is labelled like a row of totals")
 	}
@@ -135,7 +135,7 @@ func (r *reading) runTime(start, end, length int64) (int64, error) {
 }
 
 func (r *reading) withoutRunTime() error {
-	switch state := table.Key(r.cell(roleState)); {
+	switch state := tableread.Key(r.cell(roleState)); {
 	case state == "running":
 		return unfinished
 	case state == "pending", state == "queued", strings.HasPrefix(state, "cancel"), r.format.public:
@@ -170,7 +170,7 @@ func (r *reading) readFields(e *entry) {
 		}
 	}
 	if !r.own {
-		e.job.Tenant = table.Composed(e.job.Tenant)
+		e.job.Tenant = tableread.Composed(e.job.Tenant)
 	}
 }
 

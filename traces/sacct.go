@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/internal/slurm"
-	"github.com/gangplan/gangplan/internal/table"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -31,17 +31,17 @@ var sacctForScreen = regexp.MustCompile(`^[ \w]*JobID[ \w]*\r?\n-+ -+`)
 // sacctShapes says which columns hold a user's text, and how those around them look.
 var sacctShapes = []struct {
 	columns string
-	table.Shape
+	tableread.Shape
 }{
 	{"JobName SubmitLine Comment AdminComment SystemComment Constraints WorkDir Container Extra " +
-		"Licenses StdIn StdOut StdErr", table.Shape{Free: true}},
-	{"JobID JobIDRaw", table.Shape{Pattern: regexp.MustCompile(`^\d+([_+.]\S+)?$`)}},
+		"Licenses StdIn StdOut StdErr", tableread.Shape{Free: true}},
+	{"JobID JobIDRaw", tableread.Shape{Pattern: regexp.MustCompile(`^\d+([_+.]\S+)?$`)}},
 	{"Submit Eligible Start End Elapsed Timelimit Suspended CPUTime",
-		table.Shape{Pattern: regexp.MustCompile(`^([-\d:T./ +]*|Unknown|None|UNLIMITED|INVALID|Partition_Limit)$`)}},
-	{"AllocTRES ReqTRES", table.Shape{Pattern: regexp.MustCompile(`^(\S+=\S+)?$`)}},
-	{"State", table.Shape{Pattern: regexp.MustCompile(`^[A-Z_]+( by \S+)?$`)}},
-	{"NNodes NCPUS AllocCPUS AllocNodes ElapsedRaw", table.Shape{Pattern: regexp.MustCompile(`^[-\d.KM]*$`)}},
-	{"User Account Partition Cluster QOS", table.Shape{Pattern: regexp.MustCompile(`^\S*$`)}},
+		tableread.Shape{Pattern: regexp.MustCompile(`^([-\d:T./ +]*|Unknown|None|UNLIMITED|INVALID|Partition_Limit)$`)}},
+	{"AllocTRES ReqTRES", tableread.Shape{Pattern: regexp.MustCompile(`^(\S+=\S+)?$`)}},
+	{"State", tableread.Shape{Pattern: regexp.MustCompile(`^[A-Z_]+( by \S+)?$`)}},
+	{"NNodes NCPUS AllocCPUS AllocNodes ElapsedRaw", tableread.Shape{Pattern: regexp.MustCompile(`^[-\d.KM]*$`)}},
+	{"User Account Partition Cluster QOS", tableread.Shape{Pattern: regexp.MustCompile(`^\S*$`)}},
 }
 
 // sacct joins the records of Slurm's accounting into jobs.
@@ -55,10 +55,10 @@ type sacct struct {
 }
 
 func readSacct(r *reading) error {
-	shapes := make([]table.Shape, len(r.table.Header))
+	shapes := make([]tableread.Shape, len(r.table.Header))
 	for _, s := range sacctShapes {
 		for name := range strings.FieldsSeq(s.columns) {
-			if at := table.Column(r.table.Header, name); at >= 0 {
+			if at := tableread.Column(r.table.Header, name); at >= 0 {
 				shapes[at] = s.Shape
 			}
 		}
@@ -69,8 +69,8 @@ func readSacct(r *reading) error {
 
 // readRecords reads rows that prepare has brought into the form of sacct -P.
 func readRecords(r *reading, header []string, prepare func() error) error {
-	s := &sacct{reading: r, user: table.Column(header, "User"), cluster: table.Column(header, "Cluster"),
-		eligible: table.Column(header, "Eligible"), requested: table.Column(header, "ReqTRES"),
+	s := &sacct{reading: r, user: tableread.Column(header, "User"), cluster: tableread.Column(header, "Cluster"),
+		eligible: tableread.Column(header, "Eligible"), requested: tableread.Column(header, "ReqTRES"),
 		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{}}
 	err := r.mapRows(header, func(e *entry) error {
 		if err := prepare(); err != nil {

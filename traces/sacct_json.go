@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // slurmValue is a value of sacct --json as text. Newer versions wrap a number in an object that
@@ -60,7 +60,7 @@ func readSacctJSON(r *reading) error {
 	if i := slices.Index(header, "state"); i >= 0 {
 		header[i] = ""
 	}
-	id := table.Column(own, "job_id")
+	id := tableread.Column(own, "job_id")
 	return readRecords(r, header, func() error {
 		var v slurmRecord
 		members := map[string]any{"array": &v.array, "het": &v.het, "state": &v.state, "time": &v.time, "tres": &v.tres}

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // The Standard Workload Format has comments, then 18 numbers a job, of which -1 is unknown.
@@ -25,7 +25,7 @@ var (
 	swfMaxProcs = regexp.MustCompile(`(?m)^; *MaxProcs: *(\d{1,9})\b`)
 )
 
-func openSWF(r *reading, src *table.Source) *table.Reader {
+func openSWF(r *reading, src *tableread.Source) *tableread.Reader {
 	header := strings.Fields(swfHeader)
 	if m := swfStart.FindSubmatch(src.Head()); m != nil {
 		for n := len(bytes.Fields(m[1])); len(header) < n; {

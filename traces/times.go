@@ -13,8 +13,8 @@ import (
 	_ "time/tzdata" // the host may lack a time zone database
 	"unicode"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -61,9 +61,9 @@ func isMissing(s string) bool {
 func isNumber(s string) bool {
 	s = strings.TrimPrefix(s, "-")
 	if point := strings.IndexByte(s, '.'); point >= 0 {
-		return table.Digits(s[:point]) && table.Digits(s[point+1:])
+		return tableread.Digits(s[:point]) && tableread.Digits(s[point+1:])
 	}
-	return table.Digits(s)
+	return tableread.Digits(s)
 }
 
 // scaled converts a decimal number of units to the nearest ns: floating point leaves excess digits.
@@ -95,7 +95,7 @@ func (r *reading) length(f role) int64 {
 			return t, nil
 		}
 		if f == roleRequested && s[0] > '9' &&
-			slices.Contains([]string{"unlimited", "partitionlimit", "infinite"}, table.Key(s)) {
+			slices.Contains([]string{"unlimited", "partitionlimit", "infinite"}, tableread.Key(s)) {
 			return absent, nil
 		}
 		s, err := r.table.Number(s)
@@ -195,10 +195,10 @@ func (r *reading) parseInstant(f role, cell string, unit, earliest int64) (int64
 			return r.numericInstant(f, s, unit, earliest)
 		}
 		days, _ := strconv.ParseFloat(s, 64)
-		s = table.SerialDate(math.Round(days*86400) / 86400)
+		s = tableread.SerialDate(math.Round(days*86400) / 86400)
 	}
 	wall, zoned, err := r.date(s)
-	if errors.Is(err, table.ErrNoDate) {
+	if errors.Is(err, tableread.ErrNoDate) {
 		if t, err := parseDuration(s, unit); err == nil {
 			r.timesOfDay = r.timesOfDay || unit != second && asTimeOfDay(s) != ""
 			return t, r.noteClock(relative, s)

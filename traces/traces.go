@@ -11,11 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/table"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -177,13 +176,13 @@ func newReading(o Options, rows *limits.Limit) *reading {
 
 func (r *reading) scan(in io.Reader, name, format string, each func(*job)) (*Trace, error) {
 	err := cmp.Or(checkChoice("trace format", format, append(Formats(), "auto")...),
-		checkChoice("date order", r.DateOrder, table.DayFirst, table.MonthFirst),
+		checkChoice("date order", r.DateOrder, tableread.DayFirst, tableread.MonthFirst),
 		checkChoice("decimal mark", r.Decimal, "point", "comma"), r.setArrivals())
 	if err != nil {
 		return nil, err
 	}
 	r.trace.Source, r.each = name, each
-	src, err := table.Open(in, name, limits.InputBytes)
+	src, err := tableread.Open(in, name, limits.InputBytes)
 	if err == nil {
 		err = r.read(src, strings.TrimPrefix(format, "auto"))
 	}
@@ -201,7 +200,7 @@ func checkChoice(what, name string, known ...string) error {
 	if name == "" || slices.Contains(known, name) {
 		return nil
 	}
-	return fmt.Errorf("unknown %s %q: expected %s%s", what, name, strings.Join(known, ", "), suggest.Hint(name, known))
+	return fmt.Errorf("unknown %s %q: expected %s%s", what, name, strings.Join(known, ", "), text.Hint(name, known))
 }
 
 // span formats ns for messages, rounded to days from two days on.

@@ -3,7 +3,7 @@ package workloads
 import (
 	"math/bits"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
 // block holds the draws for blockJobs consecutive jobs. It depends only on the mix, the seed and

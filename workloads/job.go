@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
 )
 

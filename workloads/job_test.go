@@ -3,7 +3,7 @@ package workloads
 import (
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
 )
 

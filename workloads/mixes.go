@@ -1,7 +1,7 @@
 package workloads
 
 import (
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
 func TestMixes(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rng"
-	"github.com/gangplan/gangplan/internal/uint128"
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/uint128"
 )
 
 // Synthetic describes a generated workload. The draws for job i depend only on Seed and i. Jobs,

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -139,7 +139,7 @@ func (r *resolver) syntheticNodes(given *Synthetic) nodeList {
 	for _, name := range slices.Sorted(maps.Keys(given.Counts)) {
 		if !slices.Contains(words, name) {
 			known := append(slices.Clone(words), "gpus", "gpuModel", "cpu", "memory", "nvlinkHosts", "resources", "gpuShares", "labels")
-			r.fail(p.To(name), "unknown field: expected some of %s%s", strings.Join(known, ", "), suggest.Hint(name, known))
+			r.fail(p.To(name), "unknown field: expected some of %s%s", strings.Join(known, ", "), text.Hint(name, known))
 		}
 	}
 	s := topology.Synthetic{Levels: levels, GPUs: given.GPUs, GPUModel: given.GPUModel, CPU: int64(given.CPU), Memory: int64(given.Memory),
@@ -301,7 +301,7 @@ func pathOf(n *Node, levels []string) (names []string, field, problem string) {
 	for _, level := range slices.Sorted(maps.Keys(n.Domains)) {
 		if !slices.Contains(above, level) {
 			known := append(slices.Clone(above), "name", "count", "gpus", "gpuModel", "cpu", "memory", "pods", "path", "labels", "taints", "nvlinkDomain")
-			return nil, level, "unknown field, and not among the levels, " + strings.Join(levels, ", ") + ", which cluster.levels can change" + suggest.Hint(level, known)
+			return nil, level, "unknown field, and not among the levels, " + strings.Join(levels, ", ") + ", which cluster.levels can change" + text.Hint(level, known)
 		}
 	}
 	switch {
@@ -337,5 +337,5 @@ func unknownNode(name string, c *topology.Cluster) string {
 	for i := range c.Nodes[:min(len(c.Nodes), 10_000)] {
 		known = append(known, c.Nodes[i].Name)
 	}
-	return decode.Quote(name) + ": expected the name of a node" + suggest.Hint(name, known)
+	return decode.Quote(name) + ": expected the name of a node" + text.Hint(name, known)
 }

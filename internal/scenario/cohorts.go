@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 

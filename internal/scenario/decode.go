@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -91,7 +91,7 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 			d.restField(s, key, value, v.FieldByIndex(s.rest.index))
 		case i < 0:
 			d.Fail(key, "unknown field%s", d.unknownFieldHint(s, key.Value))
-			word, _ := suggest.Closest(key.Value, s.names())
+			word, _ := text.Closest(key.Value, s.names())
 			suggested = append(suggested, word)
 		case seen[i] != nil:
 			d.Duplicate(key, seen[i])
@@ -146,7 +146,7 @@ func (d *decoder) restField(s *structSchema, key, n *yaml.Node, m reflect.Value)
 	before := len(d.errs.list)
 	d.entry(key, n, m, s.rest)
 	if len(d.errs.list) > before {
-		d.errs.list[before].Msg += suggest.Hint(key.Value, s.names())
+		d.errs.list[before].Msg += text.Hint(key.Value, s.names())
 	}
 }
 

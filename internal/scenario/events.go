@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -95,7 +95,7 @@ func (r *resolver) eventJob(p path, e *Event, jobs map[string]int32) int32 {
 	j, ok := jobs[e.Job]
 	if !ok {
 		names := slices.Sorted(maps.Keys(jobs))
-		r.fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), suggest.Hint(e.Job, names))
+		r.fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), text.Hint(e.Job, names))
 		return -1
 	}
 	return j

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
@@ -71,7 +71,7 @@ func (r *resolver) profile() (fabric.Profile, bool) {
 	case !ok:
 		names := append(fabric.Names(), customProfile)
 		r.fail(at("fabric", "profile"), "unknown profile %s: expected one of %s%s",
-			decode.Quote(f.Profile), strings.Join(names, ", "), suggest.Hint(f.Profile, names))
+			decode.Quote(f.Profile), strings.Join(names, ", "), text.Hint(f.Profile, names))
 		return p, false
 	}
 	if !enum(r, at("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {

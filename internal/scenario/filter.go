@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -17,7 +17,7 @@ var effects = []string{"NoSchedule", "NoExecute", "PreferNoSchedule"}
 func taintsOf(given []Taint) (taints []topology.Taint, problem string) {
 	for _, t := range given {
 		if !slices.Contains(effects, t.Effect) {
-			return nil, decode.Quote(t.Effect) + ": expected the effect NoSchedule, NoExecute or PreferNoSchedule" + suggest.Hint(t.Effect, effects)
+			return nil, decode.Quote(t.Effect) + ": expected the effect NoSchedule, NoExecute or PreferNoSchedule" + text.Hint(t.Effect, effects)
 		}
 		taints = append(taints, topology.Taint(t))
 	}
@@ -38,7 +38,7 @@ func (r *resolver) tolerations(p path, given []Toleration) (list []topology.Tole
 		exists := enum(r, at.To("operator"), t.Operator, []string{"Equal", "Exists"}, false, true)
 		switch {
 		case t.Effect != "" && !slices.Contains(effects, t.Effect):
-			r.fail(at.To("effect"), "%s: expected NoSchedule, NoExecute or PreferNoSchedule%s", decode.Quote(t.Effect), suggest.Hint(t.Effect, effects))
+			r.fail(at.To("effect"), "%s: expected NoSchedule, NoExecute or PreferNoSchedule%s", decode.Quote(t.Effect), text.Hint(t.Effect, effects))
 		case exists && t.Value != "":
 			r.fail(at.To("value"), "expected none where the operator is Exists")
 		case !exists && t.Key == "":
@@ -91,7 +91,7 @@ func (r *resolver) nodeTerm(p path, t *NodeTerm) (term topology.Term) {
 func (r *resolver) requirement(p path, e *Expression) (q topology.Requirement, ok bool) {
 	op := slices.Index(operators, e.Operator)
 	if op < 0 {
-		r.fail(p.To("operator"), "%s: expected one of %s%s", decode.Quote(e.Operator), strings.Join(operators, ", "), suggest.Hint(e.Operator, operators))
+		r.fail(p.To("operator"), "%s: expected one of %s%s", decode.Quote(e.Operator), strings.Join(operators, ", "), text.Hint(e.Operator, operators))
 		return q, false
 	}
 	q = topology.Requirement{Key: e.Key, Operator: topology.Operator(op), Values: e.Values}

@@ -3,8 +3,8 @@ package scenario
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -62,7 +62,7 @@ func (r *resolver) resolveFlavors() {
 		}
 		for k, model := range f.GPUModels {
 			if !slices.Contains(r.cluster.Models, model) {
-				r.fail(p.To("gpuModels", k), "%s: the cluster has no such GPUs%s", decode.Quote(model), suggest.Hint(model, r.cluster.Models))
+				r.fail(p.To("gpuModels", k), "%s: the cluster has no such GPUs%s", decode.Quote(model), text.Hint(model, r.cluster.Models))
 			}
 		}
 		out := topology.Flavor{Name: f.Name, Labels: f.NodeLabels, Models: f.GPUModels, Taints: taints,
@@ -140,7 +140,7 @@ func (r *resolver) flavorIndex(p path, name string) int32 {
 	}
 	i := slices.Index(names, name)
 	if i < 0 {
-		r.fail(p, "%s: there is no such flavor%s", decode.Quote(name), suggest.Hint(name, names))
+		r.fail(p, "%s: there is no such flavor%s", decode.Quote(name), text.Hint(name, names))
 		return 0
 	}
 	return int32(i)

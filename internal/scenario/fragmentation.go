@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // FragmentationKind is the kind of a file with a fragmentation study.
@@ -71,7 +71,7 @@ func (f *Fragmentation) check(d *Document, scorers []string) {
 	}
 	for i, s := range f.Scorers {
 		if !slices.Contains(scorers, s) {
-			d.Fail(at("scorers", i), "unknown scorer %s: expected one of %s%s", decode.Quote(s), strings.Join(scorers, ", "), suggest.Hint(s, scorers))
+			d.Fail(at("scorers", i), "unknown scorer %s: expected one of %s%s", decode.Quote(s), strings.Join(scorers, ", "), text.Hint(s, scorers))
 		}
 	}
 	if err := limits.Values.Check(int64(f.Seeds.Count)); err != nil {

@@ -1,10 +1,10 @@
 package scenario
 
 import (
-	"github.com/gangplan/gangplan/internal/joblist"
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/podsets"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
 )
 

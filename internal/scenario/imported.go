@@ -4,9 +4,9 @@ import (
 	"io"
 	"maps"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -77,7 +77,7 @@ func (r *resolver) addLabelSet(node *topology.Node, name string) (problem string
 	}
 	shared, ok := r.File.Cluster.LabelSets[name]
 	if !ok {
-		return decode.Quote(name) + ": expected a name of cluster.labelSets" + suggest.Hint(name, sortedKeys(r.File.Cluster.LabelSets))
+		return decode.Quote(name) + ": expected a name of cluster.labelSets" + text.Hint(name, sortedKeys(r.File.Cluster.LabelSets))
 	}
 	labels := maps.Clone(shared)
 	maps.Copy(labels, node.Labels)

@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/podsets"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -188,7 +187,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 		for _, q := range c.r.out.Config.Locals {
 			known = append(known, q.Name)
 		}
-		return "queue", fmt.Sprintf("unknown queue %s: expected one of %s%s", decode.Quote(j.Queue), strings.Join(known, ", "), suggest.Hint(j.Queue, known))
+		return "queue", fmt.Sprintf("unknown queue %s: expected one of %s%s", decode.Quote(j.Queue), strings.Join(known, ", "), text.Hint(j.Queue, known))
 	}
 	return "", ""
 }

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies"
 )
 

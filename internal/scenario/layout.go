@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -68,7 +68,7 @@ func (r *resolver) windows(p path, given map[string]float64) map[string]int64 {
 	kinds, windows := training.Kinds[:], map[string]int64{}
 	for _, kind := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(kinds, kind) {
-			r.fail(p.To(kind), "unknown kind: expected one of %s%s", strings.Join(kinds, ", "), suggest.Hint(kind, kinds))
+			r.fail(p.To(kind), "unknown kind: expected one of %s%s", strings.Join(kinds, ", "), text.Hint(kind, kinds))
 		} else if x := given[kind]; !(x >= 0 && x <= 1) {
 			r.fail(p.To(kind), "%v: expected a number from 0 to 1", x)
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -47,7 +47,7 @@ func (r *resolver) resolveLocalQueues() {
 	for i := range r.LocalQueues {
 		l, p := &r.LocalQueues[i], at("localQueues", i)
 		if !slices.Contains(names, l.ClusterQueue) {
-			r.fail(p.To("clusterQueue"), "%s: there is no such queue%s", decode.Quote(l.ClusterQueue), suggest.Hint(l.ClusterQueue, names))
+			r.fail(p.To("clusterQueue"), "%s: there is no such queue%s", decode.Quote(l.ClusterQueue), text.Hint(l.ClusterQueue, names))
 		}
 		if slices.Contains(names, l.Name) || slices.ContainsFunc(r.LocalQueues[:i], func(o LocalQueue) bool { return o.Name == l.Name }) {
 			r.fail(p.To("name"), "%s is the name of another queue too", decode.Quote(l.Name))
@@ -84,7 +84,7 @@ func (r *resolver) resolveAdmissionFairSharing() {
 		case r.looksExtended(name):
 			r.out.Config.ExtendedWeights = f.ResourceWeights
 		default:
-			r.fail(at("admissionFairSharing", "resourceWeights", name), "expected one of %s%s", strings.Join(short[:quota.Resources], ", "), suggest.Hint(name, short))
+			r.fail(at("admissionFairSharing", "resourceWeights", name), "expected one of %s%s", strings.Join(short[:quota.Resources], ", "), text.Hint(name, short))
 		}
 	}
 	r.out.Config.Usage = u

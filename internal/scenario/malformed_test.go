@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/base/limits"
 )
 
 // Malformed and oversized files produce an error.

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
 	"gopkg.in/yaml.v3"
 )
@@ -94,11 +94,11 @@ type studyReader struct {
 func (r *studyReader) read(metrics []string) {
 	for i, m := range r.Metrics {
 		if !slices.Contains(metrics, m) {
-			r.failAtPath(at("metrics", i), "unknown metric %s%s", decode.Quote(m), suggest.Hint(m, metrics))
+			r.failAtPath(at("metrics", i), "unknown metric %s%s", decode.Quote(m), text.Hint(m, metrics))
 		}
 	}
 	if r.Keep = cmp.Or(r.Keep, Keeps[0]); !slices.Contains(Keeps, r.Keep) {
-		r.failAtPath(at("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), suggest.Hint(r.Keep, Keeps))
+		r.failAtPath(at("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), text.Hint(r.Keep, Keeps))
 	}
 	r.Step("scenario", r.readScenario)
 	r.Step("matrix", r.readMatrix)
@@ -345,7 +345,7 @@ func (r *studyReader) readExclusion(n *yaml.Node) {
 		i := slices.IndexFunc(r.Axes, func(a Axis) bool { return a.Name == key.Value || slices.Equal(a.Paths, []string{key.Value}) })
 		if i < 0 {
 			names := r.axisNames()
-			r.Fail(key, "there is no such axis: expected one of %s%s", strings.Join(names, ", "), suggest.Hint(key.Value, names))
+			r.Fail(key, "there is no such axis: expected one of %s%s", strings.Join(names, ", "), text.Hint(key.Value, names))
 			return
 		}
 		list := []*yaml.Node{value}
@@ -375,7 +375,7 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 	}
 	i := slices.Index(labels, label)
 	if i < 0 {
-		hint := suggest.Hint(label, labels)
+		hint := text.Hint(label, labels)
 		if isDecimal(label) {
 			hint = "" // every digit is one typo away
 		}

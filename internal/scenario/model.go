@@ -6,9 +6,9 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -23,7 +23,7 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 		known, ok := workloads.LookupModel(m.Name)
 		if !ok {
 			r.fail(p, "unknown model %s: expected one of %s%s", decode.Quote(m.Name),
-				strings.Join(workloads.ModelNames(), ", "), suggest.Hint(m.Name, workloads.ModelNames()))
+				strings.Join(workloads.ModelNames(), ", "), text.Hint(m.Name, workloads.ModelNames()))
 			return nil
 		}
 		if reflect.DeepEqual(*m, Model{Name: m.Name}) {

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/joblist"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -42,7 +42,7 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 	if m.Mix != "" {
 		choices, ok := workloads.MixModels(m.Mix)
 		if !ok {
-			r.fail(p, "%s: expected one of %s%s", decode.Quote(m.Mix), strings.Join(workloads.Mixes(), ", "), suggest.Hint(m.Mix, workloads.Mixes()))
+			r.fail(p, "%s: expected one of %s%s", decode.Quote(m.Mix), strings.Join(workloads.Mixes(), ", "), text.Hint(m.Mix, workloads.Mixes()))
 		}
 		return choices
 	}

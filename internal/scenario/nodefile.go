@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/slurm"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // nodesFrom reads a file of nodes; NodesFrom describes the formats.
@@ -45,7 +45,7 @@ type nodeFile struct {
 	errs     *errorList
 	gpus     int      // default GPUs per node; 0 makes the column required
 	declared []string // the scenario's levels
-	table    *table.Reader
+	table    *tableread.Reader
 	header   []string // with the spelling of nodeColumns
 	units    []string // of plain numbers, by column
 	foreign  bool     // the header has aliases
@@ -92,7 +92,7 @@ func setCount(to *int, s string, least int) error {
 var nodeColumnNames = slices.Sorted(maps.Keys(nodeColumns))
 
 func (f *nodeFile) read(in io.Reader, format string) error {
-	src, err := table.Open(in, f.name, limits.ScenarioBytes)
+	src, err := tableread.Open(in, f.name, limits.ScenarioBytes)
 	if err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func (f *nodeFile) read(in io.Reader, format string) error {
 	return err
 }
 
-func (f *nodeFile) readTable(src *table.Source) (err error) {
+func (f *nodeFile) readTable(src *tableread.Source) (err error) {
 	if paiMachineRow.Match(src.Head()) {
 		f.table = src.Headerless(paiMachineHeader)
 	} else if f.table, err = src.Table(scoreNodeHeader, ""); err != nil {
@@ -124,7 +124,7 @@ func (f *nodeFile) readTable(src *table.Source) (err error) {
 			return err
 		}
 		n := f.entry(cells)
-		if len(f.Nodes) > 0 && table.IsTotal(n.Name) && (n.GPUs >= sum || n.GPUs == f.gpus) {
+		if len(f.Nodes) > 0 && tableread.IsTotal(n.Name) && (n.GPUs >= sum || n.GPUs == f.gpus) {
 			f.warn("line %d is a row of totals: left out", f.table.Line())
 		} else if err := f.add(n); err != nil {
 			return err
@@ -139,7 +139,7 @@ func (f *nodeFile) readHeader() error {
 	t := f.table
 	f.header = slices.Clone(t.Header)
 	for _, name := range nodeColumnNames {
-		if i := table.Column(t.Header, name); i >= 0 && !slices.Contains(f.declared, t.Header[i]) {
+		if i := tableread.Column(t.Header, name); i >= 0 && !slices.Contains(f.declared, t.Header[i]) {
 			f.header[i] = name
 		}
 	}
@@ -186,7 +186,7 @@ func (f *nodeFile) entry(record []string) Node {
 		s := record[i]
 		set := nodeColumns[name]
 		switch {
-		case s == "", name == "" && i == 0 && table.Digits(s): // the index of a data frame
+		case s == "", name == "" && i == 0 && tableread.Digits(s): // the index of a data frame
 		case name == "":
 			f.fail(f.table.CellError(i, "", "a value in a column without a name: expected the name of a level"))
 		case set == nil:

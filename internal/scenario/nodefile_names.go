@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // nodeAliases lists what inventories and public traces call the columns of nodeColumns, with the
@@ -37,7 +37,7 @@ func scoreNodeHeader(cells []string) (n int) {
 		names = append(names, strings.Fields(a.names)...)
 	}
 	for _, name := range names {
-		if table.Column(cells, name) >= 0 {
+		if tableread.Column(cells, name) >= 0 {
 			n++
 		}
 	}
@@ -65,7 +65,7 @@ func (f *nodeFile) applyAliases() {
 	f.units, f.foreign = make([]string, len(f.header)), f.missingColumn() != ""
 	for _, a := range nodeAliases {
 		for name := range strings.FieldsSeq(a.names) {
-			switch i := table.Column(f.header, name); {
+			switch i := tableread.Column(f.header, name); {
 			case i < 0, slices.Contains(f.header, a.column), f.header[i] != hostLevel && slices.Contains(f.declared, f.header[i]):
 			case f.foreign:
 				f.header[i], f.units[i] = a.column, a.unit
@@ -109,7 +109,7 @@ func (f *nodeFile) spelling(column int, s string) string {
 	if plain, err := f.table.Number(s); err == nil {
 		s = plain
 	}
-	if table.Digits(s[len(s)-1:]) {
+	if tableread.Digits(s[len(s)-1:]) {
 		s += f.units[column]
 	}
 	return s

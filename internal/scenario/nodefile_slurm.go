@@ -3,8 +3,8 @@ package scenario
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/slurm"
-	"github.com/gangplan/gangplan/internal/table"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -18,7 +18,7 @@ func SlurmCluster(c *slurm.Cluster) Cluster {
 	return out
 }
 
-func (f *nodeFile) readSlurm(src *table.Source) error {
+func (f *nodeFile) readSlurm(src *tableread.Source) error {
 	var c slurm.Cluster
 	if err := c.Add(src); err != nil {
 		return err

@@ -7,7 +7,7 @@ import (
 	"maps"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
 	"gopkg.in/yaml.v3"
 )
@@ -215,7 +215,7 @@ func (l *overrider) descendEntry(n *yaml.Node, t reflect.Type, above path, steps
 	if err != nil {
 		i = slices.Index(names, name)
 	}
-	hint := suggest.Hint(name, names)
+	hint := text.Hint(name, names)
 	if err == nil {
 		hint = "" // an index
 	}
@@ -311,7 +311,7 @@ func (l *overrider) namedPolicy(v *yaml.Node) *yaml.Node {
 		return v
 	default:
 		l.errs.add(decode.Errorf(l.given.Value.file, v.Line, v.Column, policyPath, "unknown policy %s: expected one of %s%s",
-			decode.Quote(v.Value), strings.Join(known, ", "), suggest.Hint(v.Value, known)))
+			decode.Quote(v.Value), strings.Join(known, ", "), text.Hint(v.Value, known)))
 	}
 	return nil
 }

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"reflect"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -112,7 +112,7 @@ func (d *decoder) checkHeader(root *yaml.Node, kind, expected string) {
 			d.Missing(root, want.field, want.value)
 		} else if n.Value != want.value {
 			d.Step(want.field, func() {
-				d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), want.value, suggest.Hint(n.Value, []string{want.value}))
+				d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), want.value, text.Hint(n.Value, []string{want.value}))
 			})
 		}
 	}

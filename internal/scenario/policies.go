@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
 	_ "github.com/gangplan/gangplan/policies/all" // a scenario may name any shipped scheduler
 	"github.com/gangplan/gangplan/topology"
@@ -57,7 +57,7 @@ func (r *resolver) resolvePolicy(p path, given *Policy) {
 	d, ok := policies.Lookup(given.Name)
 	if !ok {
 		names := policies.Names()
-		r.fail(p.To("name"), "unknown policy %s: expected one of %s%s", decode.Quote(given.Name), strings.Join(names, ", "), suggest.Hint(given.Name, names))
+		r.fail(p.To("name"), "unknown policy %s: expected one of %s%s", decode.Quote(given.Name), strings.Join(names, ", "), text.Hint(given.Name, names))
 		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(given.Params)) {
@@ -81,12 +81,12 @@ func (r *resolver) checkParam(p path, d *policies.Declaration, name, value strin
 			if err := d.Check(name, value); err != nil && len(param.Values) == 0 {
 				r.fail(p.To(name), "%s", strings.TrimPrefix(err.Error(), name+": "))
 			} else if err != nil {
-				r.fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), suggest.Hint(value, param.Values))
+				r.fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), text.Hint(value, param.Values))
 			}
 			return
 		}
 	}
-	r.fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), suggest.Hint(name, known))
+	r.fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), text.Hint(name, known))
 }
 
 // checkLevels checks parameters that name a level. The requested level must not be below the leaf.
@@ -115,7 +115,7 @@ func (r *resolver) checkLevel(p path, level string) {
 }
 
 func unknownLevel(level string, c *topology.Cluster) string {
-	hint := suggest.Hint(level, c.Levels)
+	hint := text.Hint(level, c.Levels)
 	if strings.Contains(level, "/") {
 		hint = fmt.Sprintf("; map the label to one, as with --set 'cluster.levelLabels={%s: %s}'",
 			decode.Printable(level), c.Levels[max(0, c.HostLevel()-1)])

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -31,7 +31,7 @@ func (r *resolver) resolvePrices() {
 			r.fail(at("prices", "gpuHour", model), "%g: expected a price from 0 to %g", price, highestPrice)
 		} else if model != otherModels && !slices.Contains(models, model) {
 			r.warn("the price of %s is not used: the GPU models of the cluster are %s%s",
-				decode.Quote(model), strings.Join(models, ", "), suggest.Hint(model, models))
+				decode.Quote(model), strings.Join(models, ", "), text.Hint(model, models))
 		}
 	}
 	prices := &sim.Prices{Currency: r.Prices.Currency}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -82,7 +82,7 @@ func (r *resolver) resolveQuotaCheck() {
 	for i, prefix := range given.ExcludeResourcePrefixes {
 		if !r.exclude(prefix) && !r.looksExtended(prefix) {
 			r.fail(at("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s%s", decode.Quote(prefix),
-				strings.Join(quotaNames, ", "), suggest.Hint(prefix, quotaNames))
+				strings.Join(quotaNames, ", "), text.Hint(prefix, quotaNames))
 		}
 	}
 }

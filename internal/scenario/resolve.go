@@ -14,10 +14,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -136,7 +136,7 @@ func enum[T any](r *resolver, p path, got string, names []string, values ...T) T
 	if len(names) > 8 {
 		choices = "one of " + strings.Join(names, ", ")
 	}
-	r.fail(p, "%s: expected %s%s", decode.Quote(got), choices, suggest.Hint(got, names))
+	r.fail(p, "%s: expected %s%s", decode.Quote(got), choices, text.Hint(got, names))
 	return values[0]
 }
 

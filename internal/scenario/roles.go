@@ -1,7 +1,7 @@
 package scenario
 
 import (
-	"github.com/gangplan/gangplan/internal/podsets"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -92,7 +92,7 @@ func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 	d, ok := policies.Lookup(label)
 	if !ok {
 		known := s.policyNames()
-		return nil, fmt.Errorf("unknown policy %q: expected some of %s%s", label, strings.Join(known, ", "), suggest.Hint(label, known))
+		return nil, fmt.Errorf("unknown policy %q: expected some of %s%s", label, strings.Join(known, ", "), text.Hint(label, known))
 	}
 	return []PolicyChoice{s.defaultChoice(d)}, nil
 }

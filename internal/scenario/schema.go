@@ -6,8 +6,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // unknownFieldHint returns a hint for an unknown field: its correct location, or a similar name.
@@ -16,7 +16,7 @@ func (d *decoder) unknownFieldHint(s *structSchema, name string) string {
 	if place := findField(top, nil, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
 		return " here: it belongs at " + decode.Dotted(place)
 	}
-	return suggest.HintOrList(name, s.names())
+	return text.HintOrList(name, s.names())
 }
 
 // findField returns the shortest path to a field with the given name, or nil.

@@ -4,7 +4,7 @@ import (
 	"io"
 	"sync"
 
-	"github.com/gangplan/gangplan/internal/joblist"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/traces"
 )
 

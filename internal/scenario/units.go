@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -258,5 +258,5 @@ func unitHint(unit string, units []suffix) string {
 			names = append(names, u.name)
 		}
 	}
-	return suggest.Hint(unit, names)
+	return text.Hint(unit, names)
 }

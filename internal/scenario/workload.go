@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/joblist"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
@@ -188,7 +188,7 @@ func (r *resolver) window(p path, w *Window, jobs *joblist.List) *joblist.List {
 func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 	p := at("workload", "synthetic")
 	if mixes := workloads.Mixes(); !slices.Contains(mixes, given.Mix) {
-		r.fail(p.To("mix"), "%s: expected one of %s%s", decode.Quote(given.Mix), strings.Join(mixes, ", "), suggest.Hint(given.Mix, mixes))
+		r.fail(p.To("mix"), "%s: expected one of %s%s", decode.Quote(given.Mix), strings.Join(mixes, ", "), text.Hint(given.Mix, mixes))
 		return jobList{}
 	}
 	if len(r.jobNodes.Models) == 0 {

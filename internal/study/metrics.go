@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -33,7 +33,7 @@ func ChooseMetrics(words []string) ([]string, error) {
 			}
 		}
 		if !found {
-			return nil, fmt.Errorf("unknown metric %q%s: expected a name, a prefix such as wait.*, or all", word, suggest.Hint(word, MetricNames()))
+			return nil, fmt.Errorf("unknown metric %q%s: expected a name, a prefix such as wait.*, or all", word, text.Hint(word, MetricNames()))
 		}
 	}
 	return chosen, nil

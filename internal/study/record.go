@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // autoLimit caps the transitions stored by default: 128 MiB of memory and about 25 MB on disk.
@@ -23,5 +23,5 @@ func ParseRecordMode(word string) (Options, error) {
 	case "never":
 		return Options{}, nil
 	}
-	return Options{}, fmt.Errorf("expected one of %s, not %q%s", strings.Join(RecordModes(), ", "), word, suggest.Hint(word, RecordModes()))
+	return Options{}, fmt.Errorf("expected one of %s, not %q%s", strings.Join(RecordModes(), ", "), word, text.Hint(word, RecordModes()))
 }

@@ -3,8 +3,8 @@ package study
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 

@@ -13,7 +13,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 var byteOrderMark = []byte("\ufeff")
@@ -146,7 +146,7 @@ func readCase(line []byte, into any) error {
 	known := fieldNames(reflect.TypeOf(into).Elem())
 	missing := slices.DeleteFunc(slices.Clone(known), func(name string) bool { return fields[name] != nil })
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		if hint := suggest.Hint(name, missing); hint != "" && !slices.Contains(known, name) {
+		if hint := text.Hint(name, missing); hint != "" && !slices.Contains(known, name) {
 			return fmt.Errorf("unknown field %q%s", name, hint)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/gangplan/gangplan/internal/fragmentation"
+	"github.com/gangplan/gangplan/internal/study/fragmentation"
 	"github.com/gangplan/gangplan/testdata"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/fragmentation"
+	"github.com/gangplan/gangplan/internal/study/fragmentation"
 )
 
 // PublishedFGD returns the published curves in the study's order, averaged over its seeds. A curve

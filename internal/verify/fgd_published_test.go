@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/fragmentation"
+	"github.com/gangplan/gangplan/internal/study/fragmentation"
 )
 
 // The means that the paper's authors publish, at two percentages.

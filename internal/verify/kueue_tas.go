@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology"

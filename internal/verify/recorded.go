@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/clauses"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"

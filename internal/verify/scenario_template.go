@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
 // Workloads that a scenario describes in a sentence instead of listing jobs. A node is one

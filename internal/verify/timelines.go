@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/testdata"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/suggest"
 )
 
 // timelineVerbs maps recorded actions to scenario events. The recorder simulates a dead kubelet by
@@ -54,7 +54,7 @@ func (a *timelineAction) verb() (string, error) {
 		return do, nil
 	}
 	known := slices.Sorted(maps.Keys(timelineVerbs))
-	return "", cannot("the action %q%s", a.Do, suggest.Hint(word, known))
+	return "", cannot("the action %q%s", a.Do, text.Hint(word, known))
 }
 
 func (a *timelineAction) convert() (scenario.Event, error) {

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/watch"
+	"github.com/gangplan/gangplan/internal/verify/watch"
 )
 
 // outcomeFields are compared in this order, most informative first.

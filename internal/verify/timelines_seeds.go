@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/watch"
+	"github.com/gangplan/gangplan/internal/verify/watch"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/watch"
+	"github.com/gangplan/gangplan/internal/verify/watch"
 )
 
 // kube-scheduler breaks ties at random, so placements differ between repetitions. They are compared

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/watch"
+	"github.com/gangplan/gangplan/internal/verify/watch"
 	"github.com/gangplan/gangplan/testdata"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/watch"
+	"github.com/gangplan/gangplan/internal/verify/watch"
 )
 
 // allowance is how many seconds a time may lie outside the recorded range: 1 s, and less in

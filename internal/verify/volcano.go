@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/probe"
+	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies/volcano"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/probe"
+	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies/yunikorn"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"

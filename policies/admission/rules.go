@@ -1,7 +1,7 @@
 package admission
 
 import (
-	"github.com/gangplan/gangplan/internal/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 )
 
 // Strategy is a rule by which fair sharing lets a workload be preempted.

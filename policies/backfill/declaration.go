@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"

@@ -3,7 +3,7 @@ package kubescheduler
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -1,7 +1,7 @@
 package kubescheduler
 
 import (
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"

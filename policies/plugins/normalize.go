@@ -3,7 +3,7 @@ package plugins
 import (
 	"math"
 
-	"github.com/gangplan/gangplan/internal/rng"
+	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
 // NormalizeTaints scales SoftTaints counts in place. Fewer is better, and none scores MaxScore.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/clauses"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -71,7 +71,7 @@ func parsePeriod(text string) (int64, error) {
 
 func unknown(kind, name string, names []string) error {
 	return fmt.Errorf("%s %q is not modelled: expected some of %s%s", kind, name,
-		strings.Join(names, ", "), suggest.Hint(name, names))
+		strings.Join(names, ", "), text.Hint(name, names))
 }
 
 func parseActions(text string) ([]string, error) {

@@ -3,9 +3,9 @@ package volcano
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/clauses"
-	"github.com/gangplan/gangplan/internal/probe"
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"

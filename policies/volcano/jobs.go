@@ -3,7 +3,7 @@ package volcano
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/probe"
+	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"

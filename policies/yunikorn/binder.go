@@ -3,8 +3,8 @@ package yunikorn
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/probe"
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"

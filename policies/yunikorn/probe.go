@@ -1,7 +1,7 @@
 package yunikorn
 
 import (
-	"github.com/gangplan/gangplan/internal/probe"
+	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/sim"
 )
 

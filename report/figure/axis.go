@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
 )

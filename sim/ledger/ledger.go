@@ -3,7 +3,7 @@ package ledger
 import (
 	"math/bits"
 
-	"github.com/gangplan/gangplan/internal/uint128"
+	"github.com/gangplan/gangplan/internal/base/uint128"
 )
 
 // Uint128 is an unsigned 128-bit integer with the fields Hi and Lo. Its method Float64 converts it.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"math/bits"
 
-	"github.com/gangplan/gangplan/internal/uint128"
+	"github.com/gangplan/gangplan/internal/base/uint128"
 )
 
 // Timeline splits sums into equal time buckets, so that the buckets of each lane add up exactly.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -115,7 +115,7 @@ func (d *decoder) unknownField(s *schema, m decode.Member) (suggested string) {
 		d.note(m.Value)
 	case d.strict && !s.core && hasField(d.root, name), isTypo(name, s.names()):
 		d.Fail(m.Key, "unknown field%s", fieldHint(name, s.names()))
-		suggested, _ = suggest.Closest(name, s.names())
+		suggested, _ = text.Closest(name, s.names())
 	default:
 		d.note(m.Value)
 	}
@@ -145,7 +145,7 @@ func empty(n *yaml.Node) bool {
 // isTypo reports whether name is within two edits of a known name.
 func isTypo(name string, known []string) bool {
 	const typos = 2
-	word, ok := suggest.Closest(name, known)
+	word, ok := text.Closest(name, known)
 	return ok && len(word)-len(name) <= typos && len(name)-len(word) <= typos
 }
 
@@ -153,9 +153,9 @@ func isTypo(name string, known []string) bool {
 func fieldHint(name string, known []string) string {
 	const maxNames = 12
 	if len(known) > maxNames {
-		return suggest.Hint(name, known)
+		return text.Hint(name, known)
 	}
-	return suggest.HintOrList(name, known)
+	return text.HintOrList(name, known)
 }
 
 func (d *decoder) list(n *yaml.Node, v reflect.Value, f *field) {
@@ -217,7 +217,7 @@ func (d *decoder) text(n *yaml.Node, v reflect.Value, f *field) {
 			d.note(n) // a value of a newer version: the default stands in
 			v.SetString("")
 		} else if !slices.Contains(words, n.Value) {
-			d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), orList(words), suggest.Hint(n.Value, words))
+			d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), orList(words), text.Hint(n.Value, words))
 		}
 	case f.format != nil:
 		d.check(n, f.format)

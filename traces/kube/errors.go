@@ -1,6 +1,6 @@
 package kube
 
-import "github.com/gangplan/gangplan/internal/decode"
+import "github.com/gangplan/gangplan/internal/format/decode"
 
 // Error is an error in a file of objects. Its fields are File, Line and Column (from 1; 0 if
 // unknown), Field and Msg.

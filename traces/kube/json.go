@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 

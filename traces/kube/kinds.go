@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"gopkg.in/yaml.v3"
 )

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/clauses"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/workloads"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 func keyOf(kind, namespace, name string) string {

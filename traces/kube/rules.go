@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"k8s.io/apimachinery/pkg/api/resource"
 )
@@ -83,7 +82,7 @@ func (c *checker) admissionChecks(q *ClusterQueue) {
 	for i := range s.Checks {
 		for k, name := range s.Checks[i].OnFlavors {
 			if !slices.Contains(flavors, name) {
-				c.fail(specPath.To("admissionChecksStrategy", "admissionChecks", i, "onFlavors", k), "%s: the queue has no such flavor%s", decode.Quote(name), suggest.Hint(name, flavors))
+				c.fail(specPath.To("admissionChecksStrategy", "admissionChecks", i, "onFlavors", k), "%s: the queue has no such flavor%s", decode.Quote(name), text.Hint(name, flavors))
 			}
 		}
 	}
@@ -271,7 +270,7 @@ func (f *Configuration) check(c *checker) {
 	}
 	for _, name := range sortedKeys(f.FeatureGates) {
 		if !slices.Contains(kueueGates, name) && isTypo(name, kueueGates) {
-			c.fail(At("featureGates", name), "there is no such feature gate%s", suggest.Hint(name, kueueGates))
+			c.fail(At("featureGates", name), "there is no such feature gate%s", text.Hint(name, kueueGates))
 		}
 	}
 	c.resources(f)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/gangplan/gangplan/internal/decode"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // schema holds the per-field validation of the API server and Kueue's webhooks, from struct tags:
@@ -25,7 +25,7 @@ import (
 //
 // On a blank field, also:"..." lists existing fields that are reported as not modelled, and
 // quiet:"..." lists those irrelevant to scheduling (* for all others). core:"yes" marks Kubernetes
-// types, which may have newer fields. internal/archtest fails if any other field is never read.
+// types, which may have newer fields. internal/dev/archtest fails if any other field is never read.
 type schema struct {
 	fields      []field
 	also, quiet []string

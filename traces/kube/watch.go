@@ -14,9 +14,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/decode"
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // WatchEvent is one observed state of an object.
@@ -187,7 +187,7 @@ func (w *watchReader) items(v value, items []json.RawMessage, received time.Time
 func (w *watchReader) event(v value, e *entry, received time.Time) error {
 	if !slices.Contains(eventTypes, e.Type) {
 		return v.fail(bytes.Index(v.text, []byte(`"type"`)), "type", "%q: expected one of %s%s", e.Type,
-			strings.Join(eventTypes, ", "), suggest.Hint(e.Type, eventTypes))
+			strings.Join(eventTypes, ", "), text.Hint(e.Type, eventTypes))
 	}
 	if e.Type == "BOOKMARK" || e.Type == "ERROR" {
 		w.ignored = countKind(w.ignored, strings.ToLower(e.Type))

@@ -6,8 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -40,7 +39,7 @@ func noArguments(where string) cobra.PositionalArgs {
 		if where != "" {
 			expected = where + " " + args[0]
 		}
-		return fmt.Errorf("%s: unexpected %q: %s%s", commandName(cmd), args[0], expected, suggest.Hint(args[0], subcommands(cmd)))
+		return fmt.Errorf("%s: unexpected %q: %s%s", commandName(cmd), args[0], expected, text.Hint(args[0], subcommands(cmd)))
 	}
 }
 
@@ -68,7 +67,7 @@ func checkCommand(root *cobra.Command, args []string) error {
 
 func unknownCommand(under *cobra.Command, name string) error {
 	names := subcommands(under)
-	return fmt.Errorf("unknown command %q for %q%s, expected one of %s", name, under.CommandPath(), suggest.Hint(name, names), strings.Join(names, ", "))
+	return fmt.Errorf("unknown command %q for %q%s, expected one of %s", name, under.CommandPath(), text.Hint(name, names), strings.Join(names, ", "))
 }
 
 // flagError rewrites pflag's errors with the command name and a suggestion.
@@ -82,7 +81,7 @@ func flagError(cmd *cobra.Command, err error) error {
 	case errors.As(err, &unknown):
 		name := unknown.GetSpecifiedName()
 		hint := ""
-		if near, ok := suggest.Closest(name, flagNames(cmd)); ok {
+		if near, ok := text.Closest(name, flagNames(cmd)); ok {
 			hint = fmt.Sprintf(" (did you mean --%s?)", near)
 		}
 		return fmt.Errorf("%s: unknown flag --%s%s", commandName(cmd), name, hint)
@@ -140,5 +139,5 @@ func formatVar(cmd *cobra.Command, to *string, formats ...string) {
 
 func unknownValue(what, got string, known []string) error {
 	return fmt.Errorf("unknown %s %q, expected one of %s%s",
-		what, got, strings.Join(known, ", "), suggest.Hint(got, known))
+		what, got, strings.Join(known, ", "), text.Hint(got, known))
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/gate"
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/study/check"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/spf13/cobra"

@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/clusterimport"
-	"github.com/gangplan/gangplan/internal/kueueversion"
-	"github.com/gangplan/gangplan/internal/notice"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/spf13/cobra"
 )
@@ -70,8 +70,8 @@ func addLevels(cmd *cobra.Command, levels *string) {
 	cmd.Flags().StringVar(levels, "levels", "", "levels above the host, outermost first, as block=LABEL,rack=LABEL; default from Kueue's Topology or cloud labels")
 }
 
-func importCluster(path, levels, kueue string) (*clusterimport.Import, error) {
-	dump, err := clusterimport.Read(path)
+func importCluster(path, levels, kueue string) (*kubernetes.Import, error) {
+	dump, err := kubernetes.Read(path)
 	if err != nil {
 		return nil, err
 	}
@@ -80,16 +80,16 @@ func importCluster(path, levels, kueue string) (*clusterimport.Import, error) {
 	} else if kueue != "" {
 		return nil, fmt.Errorf("--kueue: %q: expected a version such as 0.19 or v0.20.1", kueue)
 	}
-	var given []clusterimport.LevelLabel
+	var given []kubernetes.LevelLabel
 	if levels != "" {
-		if given, err = clusterimport.ParseLevels(levels); err != nil {
+		if given, err = kubernetes.ParseLevels(levels); err != nil {
 			return nil, err
 		}
 	}
-	return clusterimport.New(dump, "imported", given...)
+	return kubernetes.New(dump, "imported", given...)
 }
 
-func writeImport(w io.Writer, im *clusterimport.Import, files []string) error {
+func writeImport(w io.Writer, im *kubernetes.Import, files []string) error {
 	var b strings.Builder
 	if len(files) > 0 {
 		fmt.Fprintf(&b, "wrote %s\n", strings.Join(files, ", "))
@@ -126,7 +126,7 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 			if err != nil {
 				return err
 			}
-			in := clusterimport.Inspect(s)
+			in := kubernetes.Inspect(s)
 			in.Problems = append(in.Problems, notes...)
 			for i, grid := range in.Grids() {
 				if i > 0 {

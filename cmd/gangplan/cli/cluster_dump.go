@@ -3,14 +3,14 @@ package cli
 import (
 	"errors"
 
-	"github.com/gangplan/gangplan/internal/clusterimport"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/spf13/cobra"
 )
 
 func newClusterDump() *cobra.Command {
 	var out string
-	var kubectl clusterimport.Kubectl
+	var kubectl kubernetes.Kubectl
 	cmd := &cobra.Command{
 		Use:   "dump --out DIR",
 		Short: "Save what cluster import needs, using your kubectl",
@@ -33,7 +33,7 @@ and only the annotations of schedulers.`,
 			if err != nil {
 				return err
 			}
-			grid := tabular.Grid{Title: "wrote " + out, Words: 1, Header: []string{"resource", "objects"}, Rows: rows}
+			grid := tableprint.Grid{Title: "wrote " + out, Words: 1, Header: []string{"resource", "objects"}, Rows: rows}
 			return grid.Write(cmd.OutOrStdout(), "table")
 		},
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/spf13/cobra"
 )
@@ -22,23 +22,23 @@ line per policy; with any flag, such as -o table, it gives the full result.`,
 		ValidArgs: slices.Sorted(maps.Keys(smallDemos)),
 		Args:      cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			text := testdata.Demo
+			source := testdata.Demo
 			if name := strings.Join(args, " "); len(args) > 0 {
-				if text, err = testdata.Demos.ReadFile("demos/" + name + ".yaml"); err != nil {
+				if source, err = testdata.Demos.ReadFile("demos/" + name + ".yaml"); err != nil {
 					return fmt.Errorf("demo: unexpected argument %q: expected none, or one of %s%s", name,
-						strings.Join(cmd.ValidArgs, ", "), suggest.Hint(name, cmd.ValidArgs))
+						strings.Join(cmd.ValidArgs, ", "), text.Hint(name, cmd.ValidArgs))
 				}
 			}
 			if show {
-				_, err := cmd.OutOrStdout().Write(text)
+				_, err := cmd.OutOrStdout().Write(source)
 				return err
 			}
-			s, err := parse("demo.yaml", text)
+			s, err := parse("demo.yaml", source)
 			if err != nil {
 				return err
 			}
 			if len(args) > 0 && cmd.Flags().NFlag() == 0 {
-				return runSmallDemo(cmd, s, text)
+				return runSmallDemo(cmd, s, source)
 			}
 			return f.run(cmd, s)
 		},

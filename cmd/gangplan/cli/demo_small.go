@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/tabular"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/spf13/cobra"
@@ -29,7 +29,7 @@ func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
 	if err != nil {
 		return err
 	}
-	header := append([]string{"pods bound at " + tabular.Duration(demoSnapshot.Seconds())}, smallDemos[s.Name]...)
+	header := append([]string{"pods bound at " + tableprint.Duration(demoSnapshot.Seconds())}, smallDemos[s.Name]...)
 	holds := heldGPUHours(outcomes[0].Result) > 0
 	if holds {
 		header = append(header, "GPU-hours held idle")
@@ -47,7 +47,7 @@ func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
 		rows = append(rows, append(row, ending(o.Result)))
 	}
 	comment, _, _ := strings.Cut(strings.TrimPrefix(string(text), "# "), "\n")
-	p := &tabular.Printer{W: cmd.OutOrStdout()}
+	p := &tableprint.Printer{W: cmd.OutOrStdout()}
 	p.Printf("%s\n\n", comment)
 	p.Cells(append(header, "outcome"), rows, 1)
 	return p.Err
@@ -90,5 +90,5 @@ func ending(r *sim.Result) string {
 			return "unfinished"
 		}
 	}
-	return "all finish by " + tabular.Duration(time.Duration(last).Seconds())
+	return "all finish by " + tableprint.Duration(time.Duration(last).Seconds())
 }

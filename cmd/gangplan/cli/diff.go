@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/spf13/cobra"
 )
 

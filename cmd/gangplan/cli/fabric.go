@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/spf13/cobra"
 )
@@ -91,7 +91,7 @@ func (c *collectiveFlags) run(op fabric.Collective, w io.Writer) error {
 	case "csv":
 		return writeCollectiveCSV(w, points)
 	}
-	return tabular.WriteJSON(w, points)
+	return tableprint.WriteJSON(w, points)
 }
 
 // writeTable uses the layout of nccl-tests.
@@ -137,7 +137,7 @@ func (c *collectiveFlags) platform() (fabric.Profile, error) {
 	case "random":
 		p.Order = fabric.Random
 	default:
-		return p, fmt.Errorf("unknown order %q, expected topology or random%s", c.order, suggest.Hint(c.order, []string{"topology", "random"}))
+		return p, fmt.Errorf("unknown order %q, expected topology or random%s", c.order, text.Hint(c.order, []string{"topology", "random"}))
 	}
 	if c.algorithm != "" {
 		i := slices.Index(fabric.Algorithms, c.algorithm)

@@ -6,8 +6,8 @@ import (
 	"io"
 	"os"
 
-	"github.com/gangplan/gangplan/internal/calibrate"
-	"github.com/gangplan/gangplan/internal/training"
+	"github.com/gangplan/gangplan/internal/importer/calibrate"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/spf13/cobra"
 )

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/workloads"
 	"github.com/spf13/cobra"

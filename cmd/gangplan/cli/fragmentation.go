@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/fragmentation"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/suggest"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/study/fragmentation"
 	"github.com/gangplan/gangplan/internal/verify"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/spf13/cobra"
@@ -97,7 +97,7 @@ func (f *fragmentationFlags) study() (*scenario.Fragmentation, *fragmentation.St
 	for _, w := range f.workloads {
 		if !slices.Contains(file.Workloads, w) {
 			return nil, nil, fmt.Errorf("the study has no workload %q: expected one of %s%s", w,
-				strings.Join(file.Workloads, ", "), suggest.Hint(w, file.Workloads))
+				strings.Join(file.Workloads, ", "), text.Hint(w, file.Workloads))
 		}
 	}
 	if len(f.workloads) > 0 {
@@ -118,7 +118,7 @@ type curves struct {
 func (c *curves) write(w io.Writer, format string) error {
 	switch format {
 	case "json":
-		return tabular.WriteJSON(w, c.document())
+		return tableprint.WriteJSON(w, c.document())
 	case "csv":
 		return c.allPoints().Write(w, format)
 	}
@@ -135,12 +135,12 @@ var curveColumns = []struct {
 }
 
 // summary tabulates the study's headline figures.
-func (c *curves) summary() *tabular.Grid {
+func (c *curves) summary() *tableprint.Grid {
 	shown := []struct {
 		title      string
 		at, column int
 	}{{"used at 100%", 100, 0}, {"used at 130%", 130, 0}, {"fragment ratio at 90%", 90, 2}}
-	g := &tabular.Grid{Title: c.title, Header: []string{"workload", "scorer"}}
+	g := &tableprint.Grid{Title: c.title, Header: []string{"workload", "scorer"}}
 	for _, s := range shown {
 		g.Header = append(g.Header, s.title, "published")
 	}
@@ -163,8 +163,8 @@ func cell(c *fragmentation.Curve, at, column, decimals int) string {
 	return strconv.FormatFloat(curveColumns[column].of(p), 'f', decimals, 64)
 }
 
-func (c *curves) allPoints() *tabular.Grid {
-	g := &tabular.Grid{Header: []string{"workload", "scorer", "asked"}}
+func (c *curves) allPoints() *tableprint.Grid {
+	g := &tableprint.Grid{Header: []string{"workload", "scorer", "asked"}}
 	for _, column := range curveColumns {
 		g.Header = append(g.Header, column.name, column.name+"_published")
 	}

@@ -5,8 +5,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/gangplan/gangplan/internal/fragmentation"
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/study/fragmentation"
 	"github.com/gangplan/gangplan/report/figure"
 )
 

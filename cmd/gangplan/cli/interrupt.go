@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/staging"
 )
 
 // interruptGrace is the time a command has to stop and report its progress.

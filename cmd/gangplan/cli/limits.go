@@ -6,7 +6,7 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/spf13/pflag"
 )
 

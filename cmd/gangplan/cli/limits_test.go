@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/limits"
+	"github.com/gangplan/gangplan/internal/base/limits"
 )
 
 func TestLimitsAreDocumented(t *testing.T) {

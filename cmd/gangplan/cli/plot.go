@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/plots"
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/spf13/cobra"
 )
@@ -148,7 +148,7 @@ func (f *plotFlags) chosenFormat() (string, error) {
 		return "", fmt.Errorf("plot: -o - needs --format, one of %s", strings.Join(figure.Formats(), ", "))
 	case !slices.Contains(figure.Formats(), format):
 		return "", fmt.Errorf("plot: %s: unknown format %q, expected one of %s%s", said, format,
-			strings.Join(figure.Formats(), ", "), suggest.Hint(format, figure.Formats()))
+			strings.Join(figure.Formats(), ", "), text.Hint(format, figure.Formats()))
 	case extension != format && slices.Contains(figure.Formats(), extension):
 		return "", fmt.Errorf("plot: --format %s and -o %s: the extension does not match the format", format, f.out)
 	}

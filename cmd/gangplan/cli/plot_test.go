@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/plots"
+	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
 var (

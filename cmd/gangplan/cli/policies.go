@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/spf13/cobra"
 )
@@ -57,7 +57,7 @@ func choices(p *policies.Param) string {
 func wrap(b *strings.Builder, head, text string) {
 	line := head
 	for _, word := range strings.Fields(text) {
-		if len(line)+len(word) > tabular.TerminalWidth && strings.TrimSpace(line) != "" {
+		if len(line)+len(word) > tableprint.TerminalWidth && strings.TrimSpace(line) != "" {
 			fmt.Fprintln(b, strings.TrimRight(line, " "))
 			line = strings.Repeat(" ", len(head))
 		}

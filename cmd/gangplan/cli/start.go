@@ -11,7 +11,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/quickstart"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -207,7 +208,7 @@ func writeStart(w io.Writer, s *quickstart.Start, save bool, notes []string) err
 
 // importSlurm returns nil if path has no files of Slurm.
 func importSlurm(path, dir, levels string, gpus int) (*quickstart.Start, []string, error) {
-	files, err := quickstart.ReadSlurm(path)
+	files, err := slurm.Read(path)
 	if files == nil {
 		return nil, nil, err
 	}

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"os"
 
-	"github.com/gangplan/gangplan/internal/plots"
-	"github.com/gangplan/gangplan/internal/replay"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/internal/text"
 	"github.com/spf13/cobra"
 )
 

@@ -10,10 +10,10 @@ import (
 	"os"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/watch"
+	"github.com/gangplan/gangplan/internal/verify/watch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/spf13/cobra"
 )
@@ -219,7 +219,7 @@ func readWatch(w *watch.Watch, name string, in io.Reader) error {
 
 func (f *validateFlags) write(w io.Writer, v *validation) error {
 	if f.format == "json" {
-		return tabular.WriteJSON(w, v)
+		return tableprint.WriteJSON(w, v)
 	}
 	_, err := io.WriteString(w, v.text(f.all))
 	return err

@@ -9,10 +9,10 @@ import (
 	"os"
 	"runtime/debug"
 
-	"github.com/gangplan/gangplan/internal/quickstart"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/tracetool"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/spf13/cobra"
 )
@@ -72,7 +72,7 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 				return err
 			}
 			if format == "json" {
-				return tabular.WriteJSON(cmd.OutOrStdout(), inspector.Summary(t))
+				return tableprint.WriteJSON(cmd.OutOrStdout(), inspector.Summary(t))
 			}
 			return inspector.Summary(t).WriteTable(cmd.OutOrStdout())
 		},

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/verify"
 	"github.com/spf13/cobra"
 )
@@ -87,7 +87,7 @@ func listSuites() string {
 
 func writeVerification(w io.Writer, format string, r *verify.Report) error {
 	if format == "json" {
-		return tabular.WriteJSON(w, r)
+		return tableprint.WriteJSON(w, r)
 	}
 	var b strings.Builder
 	for _, c := range r.Results {

@@ -6,8 +6,8 @@ import (
 	"runtime"
 	"runtime/debug"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/spf13/cobra"
 )
 
@@ -50,7 +50,7 @@ func newVersion() *cobra.Command {
 				return json.NewEncoder(cmd.OutOrStdout()).Encode(map[string]string{"version": version(), "go": runtime.Version(),
 					"platform": runtime.GOOS + "/" + runtime.GOARCH, "scenario": scenario.APIVersion})
 			}
-			return fmt.Errorf("unknown output format %q, expected text or json%s", format, suggest.Hint(format, []string{"text", "json"}))
+			return fmt.Errorf("unknown output format %q, expected text or json%s", format, text.Hint(format, []string{"text", "json"}))
 		},
 	}
 	cmd.Flags().StringVarP(&format, "output", "o", "text", "text or json")

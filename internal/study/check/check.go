@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/gangplan/gangplan/internal/gate"
-	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )

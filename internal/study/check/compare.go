@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/gate"
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -115,7 +115,7 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 	}
 	for _, name := range base.unknown() {
 		g.Metrics = append(g.Metrics, gate.Metric{Name: name, Better: report.Neutral.String(), Rule: "exact",
-			Baseline: tabular.Finite(median(base.values[name], 1)), Verdict: gate.Missing})
+			Baseline: tableprint.Finite(median(base.values[name], 1)), Verdict: gate.Missing})
 	}
 	for i := range p.runs {
 		if g.Parting == nil {
@@ -185,15 +185,15 @@ func compareMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
 	if m.Better == report.Higher {
 		worst = -1
 	}
-	g := gate.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better.String(), Rule: r.text, Value: tabular.Finite(median(now, worst))}
+	g := gate.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better.String(), Rule: r.text, Value: tableprint.Finite(median(now, worst))}
 	if base == nil {
 		g.Verdict = gate.New
 		return g
 	}
 	before := median(base, worst)
-	g.Baseline, g.Differ = tabular.Finite(before), differ(base, now)
+	g.Baseline, g.Differ = tableprint.Finite(before), differ(base, now)
 	low, high := r.limits(m, before)
-	g.Limit = gate.Limit{Low: tabular.Finite(low), High: tabular.Finite(high)}
+	g.Limit = gate.Limit{Low: tableprint.Finite(low), High: tableprint.Finite(high)}
 	c := changeOf(base, now, worst)
 	if len(now) > 1 && r.kind == within {
 		g.Change = &gate.Change{Median: c.median, Low: c.interval.Low, High: c.interval.High}

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/gate"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -68,7 +68,7 @@ func open(dir string, only []string) (*corpus, error) {
 	}
 	for _, name := range only {
 		if !slices.Contains(names, name) {
-			return nil, fmt.Errorf("%s: there is no scenario %s%s: expected some of %s%s", dir, name, scenarioSuffix, strings.Join(names, ", "), suggest.Hint(name, names))
+			return nil, fmt.Errorf("%s: there is no scenario %s%s: expected some of %s%s", dir, name, scenarioSuffix, strings.Join(names, ", "), text.Hint(name, names))
 		}
 	}
 	for _, name := range names {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/gate"
+	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/sim"
 	"pgregory.net/rapid"
 )

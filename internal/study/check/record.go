@@ -8,7 +8,7 @@ import (
 	"io"
 	"math"
 
-	"github.com/gangplan/gangplan/internal/metrics"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 

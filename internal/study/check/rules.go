@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -105,7 +105,7 @@ func loadConfig(file string, names []string) (*config, error) {
 	c.All.check(d)
 	for _, name := range slices.Sorted(maps.Keys(c.Scenarios)) {
 		if !slices.Contains(names, name) {
-			d.Fail([]any{"scenarios", name}, "there is no scenario %s.yaml here: expected some of %s%s", name, strings.Join(names, ", "), suggest.Hint(name, names))
+			d.Fail([]any{"scenarios", name}, "there is no scenario %s.yaml here: expected some of %s%s", name, strings.Join(names, ", "), text.Hint(name, names))
 		}
 		s := c.Scenarios[name]
 		s.check(d, "scenarios", name)
@@ -132,7 +132,7 @@ func (s *settings) check(d *scenario.Document, under ...any) {
 		_, err := parseRule(s.Metrics[name], unit)
 		switch {
 		case !known:
-			d.Fail(at("metrics", name), "there is no such metric%s", suggest.Hint(name, metricNames()))
+			d.Fail(at("metrics", name), "there is no such metric%s", text.Hint(name, metricNames()))
 		case name == digestRule && s.Metrics[name] != "exact" && s.Metrics[name] != "any":
 			d.Fail(at("metrics", name), "%q: expected exact or any", s.Metrics[name])
 		case err != nil:

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
 // Lookahead lets the last jobs go before the large one, which waits the longer for it. On

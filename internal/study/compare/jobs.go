@@ -7,8 +7,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/columnar"
-	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -73,7 +73,7 @@ func jobsOf(r *run) (map[int64]jobTimes, error) {
 var jobFields = []string{"stable_id", "submit_ns", "work_ns", "gpus_milli", "carried", "state"}
 
 // secondsAt returns a time in ns as seconds, infinite where it is missing.
-func secondsAt(t *columnar.Table, column, row int) float64 {
+func secondsAt(t *parquet.Table, column, row int) float64 {
 	if t.IsNull(column, row) {
 		return math.Inf(1)
 	}

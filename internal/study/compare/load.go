@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/internal/suggest"
 )
 
 // policyName is the dimension, and the sweep axis, of policy labels.
@@ -166,9 +166,9 @@ func filter(path string, runs []run, d Dimension) ([]run, error) {
 	names = union(names, seedPath)
 	switch {
 	case len(values) == 0:
-		return nil, fmt.Errorf("%s: the runs do not differ by %q: expected one of %s%s", path, d.Name, strings.Join(names, ", "), suggest.Hint(d.Name, names))
+		return nil, fmt.Errorf("%s: the runs do not differ by %q: expected one of %s%s", path, d.Name, strings.Join(names, ", "), text.Hint(d.Name, names))
 	case len(kept) == 0:
-		return nil, fmt.Errorf("%s: no run has %s=%s: expected one of %s%s", path, d.Name, d.Value, strings.Join(values, ", "), suggest.Hint(d.Value, values))
+		return nil, fmt.Errorf("%s: no run has %s=%s: expected one of %s%s", path, d.Name, d.Value, strings.Join(values, ", "), text.Hint(d.Value, values))
 	}
 	return kept, nil
 }

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -19,7 +19,7 @@ func Formats() []string { return []string{"table", "json", "csv", "markdown", "b
 func (c *Comparison) Render(w io.Writer, format string) error {
 	switch format {
 	case "json":
-		return tabular.WriteJSON(w, c)
+		return tableprint.WriteJSON(w, c)
 	case "csv":
 		return c.sheet().Write(w, format)
 	case "benchfmt":
@@ -47,8 +47,8 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 	return nil
 }
 
-func (c *Comparison) grid(g *Group) *tabular.Grid {
-	t := &tabular.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"},
+func (c *Comparison) grid(g *Group) *tableprint.Grid {
+	t := &tableprint.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"},
 		Sentences: append(g.periods(), g.Sentences...)}
 	for _, r := range g.shown().Rows {
 		t.Rows = append(t.Rows, r.cells())
@@ -61,9 +61,9 @@ func (c *Comparison) grid(g *Group) *tabular.Grid {
 
 // dropPercentages removes the relative differences, which the sentences repeat, from a table that
 // would otherwise be too wide for one block.
-func dropPercentages(t *tabular.Grid) {
+func dropPercentages(t *tableprint.Grid) {
 	const column = 5
-	if tabular.Width(t.Header, t.Rows) <= tabular.TerminalWidth {
+	if tableprint.Width(t.Header, t.Rows) <= tableprint.TerminalWidth {
 		return
 	}
 	t.Header = slices.Delete(t.Header, column, column+1)
@@ -151,16 +151,16 @@ func (g *group) sizes() string {
 }
 
 // sheet returns all rows with unrounded numbers, for CSV.
-func (c *Comparison) sheet() *tabular.Grid {
-	g := &tabular.Grid{Header: []string{"group", "metric", "unit", "better", "verdict", "a", "b", "difference", "relative", "low", "high",
+func (c *Comparison) sheet() *tableprint.Grid {
+	g := &tableprint.Grid{Header: []string{"group", "metric", "unit", "better", "verdict", "a", "b", "difference", "relative", "low", "high",
 		"test", "pairs", "lower", "higher", "p", "p_holm"}}
 	for i := range c.Groups {
 		of := formatDimensions(c.Groups[i].Of)
 		for k := range c.Groups[i].Rows {
 			r := &c.Groups[i].Rows[k]
-			g.Rows = append(g.Rows, []string{of, r.Metric, r.Unit, r.BetterWhen, string(r.Verdict), tabular.Exact(r.A), tabular.Exact(r.B), tabular.Exact(r.Difference),
-				tabular.Exact(r.Relative), tabular.Exact(r.Low), tabular.Exact(r.High), r.Test, strconv.Itoa(r.Pairs), strconv.Itoa(r.Lower), strconv.Itoa(r.Higher),
-				tabular.Exact(r.P), tabular.Exact(r.Adjusted)})
+			g.Rows = append(g.Rows, []string{of, r.Metric, r.Unit, r.BetterWhen, string(r.Verdict), tableprint.Exact(r.A), tableprint.Exact(r.B), tableprint.Exact(r.Difference),
+				tableprint.Exact(r.Relative), tableprint.Exact(r.Low), tableprint.Exact(r.High), r.Test, strconv.Itoa(r.Pairs), strconv.Itoa(r.Lower), strconv.Itoa(r.Higher),
+				tableprint.Exact(r.P), tableprint.Exact(r.Adjusted)})
 		}
 	}
 	return g

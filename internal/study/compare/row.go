@@ -3,8 +3,8 @@ package compare
 import (
 	"math"
 
-	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -82,7 +82,7 @@ func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
 	default:
 		r.Test, r.P, r.Verdict = signedRank, &t.P, Unclear
 		if i, ok := stats.MedianInterval(ds, confidence, bootstrapSeed); ok {
-			r.interval, r.Low, r.High = &i, tabular.Finite(i.Low), tabular.Finite(i.High)
+			r.interval, r.Low, r.High = &i, tableprint.Finite(i.Low), tableprint.Finite(i.High)
 		}
 	}
 	return r
@@ -106,9 +106,9 @@ func samplesRow(m *report.Metric, a, b []float64) Row {
 func rowOf(m *report.Metric, a, b []float64, d float64) Row {
 	r := Row{Metric: m.Name, Unit: m.Unit, BetterWhen: m.Better.String(), Test: untested, metric: m,
 		a: stats.Median(a), b: stats.Median(b), d: d}
-	r.A, r.B, r.Difference = tabular.Finite(r.a), tabular.Finite(r.b), tabular.Finite(d)
+	r.A, r.B, r.Difference = tableprint.Finite(r.a), tableprint.Finite(r.b), tableprint.Finite(d)
 	if r.A != nil && r.Difference != nil && r.a != 0 && d != 0 {
-		r.Relative = tabular.Finite(d / math.Abs(r.a))
+		r.Relative = tableprint.Finite(d / math.Abs(r.a))
 	}
 	return r
 }

@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/report"
 )
 

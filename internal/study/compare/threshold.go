@@ -5,8 +5,8 @@ import (
 	"math"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -86,7 +86,7 @@ func (c *Comparison) unjudged(g *Group) []string {
 	}
 	if small := named(g.Rows, Negligible); len(small) > 0 {
 		out = append(out, fmt.Sprintf("Too small to matter%s (threshold %.4g%%, and %s for times): %s.",
-			g.where(), 100*c.Threshold.Relative, tabular.Duration(c.Threshold.Seconds), strings.Join(small, ", ")))
+			g.where(), 100*c.Threshold.Relative, tableprint.Duration(c.Threshold.Seconds), strings.Join(small, ", ")))
 	}
 	return out
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/rundir"
-	"github.com/gangplan/gangplan/internal/stats"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 

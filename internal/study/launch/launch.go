@@ -11,7 +11,7 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/gangplan/gangplan/internal/suggest"
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // Job describes a sharded sweep to launch.
@@ -60,7 +60,7 @@ func Formats() []string {
 // Write writes the launcher for an engine.
 func (j *Job) Write(w io.Writer, format string) error {
 	if !slices.Contains(Formats(), format) {
-		return fmt.Errorf("unknown launcher %q, expected one of %s%s", format, strings.Join(Formats(), ", "), suggest.Hint(format, Formats()))
+		return fmt.Errorf("unknown launcher %q, expected one of %s%s", format, strings.Join(Formats(), ", "), text.Hint(format, Formats()))
 	}
 	engine := engines[slices.Index(Formats(), format)]
 	if err := cmp.Or(j.check(), j.checkText(), engine.check(j)); err != nil {

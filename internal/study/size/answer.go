@@ -3,8 +3,8 @@ package size
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/stats"
 )
 
 // Answer is the result of Find.

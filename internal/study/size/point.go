@@ -3,7 +3,7 @@ package size
 import (
 	"math"
 
-	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/report"
 )
 

@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/notice"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -22,7 +22,7 @@ func Formats() []string { return []string{"table", "json", "csv", "markdown"} }
 func (a *Answer) Render(w io.Writer, format string) error {
 	switch format {
 	case "json":
-		return tabular.WriteJSON(w, a)
+		return tableprint.WriteJSON(w, a)
 	case "csv":
 		return a.sheet().Write(w, format)
 	}
@@ -102,9 +102,9 @@ func loadText(load *float64) string {
 	return strconv.FormatFloat(*load, 'f', 2, 64)
 }
 
-func (a *Answer) grid(f *PolicyResult) *tabular.Grid {
+func (a *Answer) grid(f *PolicyResult) *tableprint.Grid {
 	columns := a.columns()
-	g := &tabular.Grid{Title: a.title(f), Header: []string{a.short(), "met"},
+	g := &tableprint.Grid{Title: a.title(f), Header: []string{a.short(), "met"},
 		Sentences: append(slices.Clone(f.Sentences), f.period())}
 	for _, c := range columns {
 		g.Header = append(g.Header, c.head)
@@ -159,7 +159,7 @@ func (a *Answer) title(f *PolicyResult) string {
 	d := &f.Curve[0].Seeds[0].demand
 	demand := text.Count(d.jobs, "job")
 	if window, ok := d.window(); ok {
-		demand += " in " + tabular.Duration(window/1e9)
+		demand += " in " + tableprint.Duration(window/1e9)
 	}
 	parts = append(parts, demand)
 	if a.Version != "" {
@@ -180,9 +180,9 @@ func (a *Answer) seedText() string {
 }
 
 // sheet returns all points with unrounded numbers, for CSV.
-func (a *Answer) sheet() *tabular.Grid {
+func (a *Answer) sheet() *tableprint.Grid {
 	names := a.question.metrics()
-	g := &tabular.Grid{Header: []string{"policy", a.Field, "met", "seeds_met", "seeds", "offered_load", "useful", "held_idle", "free_unusable", "free"}}
+	g := &tableprint.Grid{Header: []string{"policy", a.Field, "met", "seeds_met", "seeds", "offered_load", "useful", "held_idle", "free_unusable", "free"}}
 	for _, name := range names {
 		g.Header = append(g.Header, name, name+".low", name+".high")
 	}
@@ -191,12 +191,12 @@ func (a *Answer) sheet() *tabular.Grid {
 		for k := range a.Policies[i].Curve {
 			p := &a.Policies[i].Curve[k]
 			row := []string{a.Policies[i].Policy, label(p.Values), strconv.FormatBool(p.Met), strconv.Itoa(p.SeedsMet), strconv.Itoa(len(p.Seeds)),
-				tabular.Exact(p.OfferedLoad), tabular.Exact(&p.Split.Useful), tabular.Exact(&p.Split.AllocatedIdle), tabular.Exact(&p.Split.Blocked), tabular.Exact(&p.Split.Free)}
+				tableprint.Exact(p.OfferedLoad), tableprint.Exact(&p.Split.Useful), tableprint.Exact(&p.Split.AllocatedIdle), tableprint.Exact(&p.Split.Blocked), tableprint.Exact(&p.Split.Free)}
 			for _, name := range names {
 				row = append(row, valueText(p.Metrics, name), valueText(p.Low, name), valueText(p.High, name))
 			}
-			row = append(row, strconv.FormatBool(p.Excluded), tabular.Exact(&p.Undone.Unfinished.GPUHours),
-				strconv.Itoa(p.Undone.NeverFits.Jobs), tabular.Exact(&p.Undone.NeverFits.GPUHours))
+			row = append(row, strconv.FormatBool(p.Excluded), tableprint.Exact(&p.Undone.Unfinished.GPUHours),
+				strconv.Itoa(p.Undone.NeverFits.Jobs), tableprint.Exact(&p.Undone.NeverFits.GPUHours))
 			g.Rows = append(g.Rows, row)
 		}
 	}
@@ -205,7 +205,7 @@ func (a *Answer) sheet() *tabular.Grid {
 
 func valueText(vs report.Values, name string) string {
 	if v, ok := vs.Get(name); ok {
-		return tabular.Exact(&v)
+		return tableprint.Exact(&v)
 	}
 	return ""
 }

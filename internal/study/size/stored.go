@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/limits"
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/staging"
-	"github.com/gangplan/gangplan/internal/table"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // File is the name of the answer in the folder of `size --out`.
@@ -26,7 +26,7 @@ func Read(path string) (*Answer, error) {
 		return nil, err
 	}
 	defer file.Close()
-	text, err := table.Open(file, path, limits.InputBytes) // PowerShell redirects into UTF-16
+	text, err := tableread.Open(file, path, limits.InputBytes) // PowerShell redirects into UTF-16
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func Read(path string) (*Answer, error) {
 }
 
 // Grid returns the table and sentences of the i-th policy.
-func (a *Answer) Grid(i int) *tabular.Grid {
+func (a *Answer) Grid(i int) *tableprint.Grid {
 	g := a.grid(&a.Policies[i])
 	g.Title = a.seedText() // the usual title counts the jobs, which are not stored
 	if last := &g.Sentences[len(g.Sentences)-1]; strings.HasSuffix(*last, ": .") {
@@ -76,7 +76,7 @@ func (a *Answer) Save(dir, command string) error {
 	stored := *a
 	stored.Command = command
 	var b bytes.Buffer
-	if err := tabular.WriteJSON(&b, &stored); err != nil {
+	if err := tableprint.WriteJSON(&b, &stored); err != nil {
 		return err
 	}
 	return staging.WriteFiles(dir, []staging.File{{Name: File, Data: b.Bytes()}})

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/suggest"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -67,7 +67,7 @@ func parseTarget(s string) (Target, error) {
 		t := Target{Metric: strings.TrimSpace(name), Op: op.sign, text: strings.TrimSpace(value)}
 		m, known := report.LookupMetric(t.Metric)
 		if !known {
-			return t, fmt.Errorf("unknown metric %q%s", t.Metric, suggest.Hint(t.Metric, study.MetricNames()))
+			return t, fmt.Errorf("unknown metric %q%s", t.Metric, text.Hint(t.Metric, study.MetricNames()))
 		}
 		return t, t.read(m.Unit)
 	}

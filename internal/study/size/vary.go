@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/text"
 )
 
 // Nodes is a pseudo-field that sets the node count through scale.cluster. Jobs are unchanged.

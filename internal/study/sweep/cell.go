@@ -12,10 +12,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/gangplan/gangplan/internal/rundir"
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/tabular"
 )
 
 // sealFile holds a cell's identity and checksums.
@@ -80,7 +80,7 @@ func sealOf(dir, name string) (sealed, error) {
 
 func indented(v any) ([]byte, error) {
 	var b bytes.Buffer
-	err := tabular.WriteJSON(&b, v)
+	err := tableprint.WriteJSON(&b, v)
 	return b.Bytes(), err
 }
 

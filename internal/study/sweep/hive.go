@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/columnar"
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/staging"
 )
 
 // layOut links or copies the cells' tables into a Hive data set with one AXIS=VALUE level per axis.
@@ -39,8 +39,8 @@ func (s *Sweep) layOut(dir string) error {
 
 // partitionColumn joins runs.parquet with the data set. The axes cannot: a folder has a value as
 // it was written, 1m, where runs.parquet has the number, 60.
-var partitionColumn = columnar.Column{
-	Name: "data_dir", Doc: "the folder of the run's tables in data", Kind: columnar.String,
+var partitionColumn = parquet.Column{
+	Name: "data_dir", Doc: "the folder of the run's tables in data", Kind: parquet.String,
 }
 
 // partition returns the folder of a cell in the data set, with forward slashes.

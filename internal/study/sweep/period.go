@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/metrics"
-	"github.com/gangplan/gangplan/internal/tabular"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -42,7 +42,7 @@ func (s *Sweep) ExtensionNote(name string) string {
 	if !ok || !differs {
 		return ""
 	}
-	period := "0s to " + tabular.Duration(latest) + ", the end of the slowest run"
+	period := "0s to " + tableprint.Duration(latest) + ", the end of the slowest run"
 	if s.Axis("until") >= 0 {
 		period = "0s to until"
 	}

@@ -11,11 +11,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
 )
 
 // Axes on these paths share one resolved scenario.
@@ -237,12 +237,12 @@ func (p *Plan) Shards(requested int) (int, error) {
 }
 
 // Cells lists the cells with their ids and the shards in which they are run.
-func (p *Plan) Cells(shards int) *tabular.Grid {
+func (p *Plan) Cells(shards int) *tableprint.Grid {
 	shardOf := map[*task]int{}
 	for i, t := range p.tasks {
 		shardOf[t] = i % shards
 	}
-	g := &tabular.Grid{Title: fmt.Sprintf("%s, %s in %s", text.Count(len(p.cells), "cell"), text.Count(len(p.tasks), "run"), text.Count(shards, "shard")), Words: len(p.Axes) + 1}
+	g := &tableprint.Grid{Title: fmt.Sprintf("%s, %s in %s", text.Count(len(p.cells), "cell"), text.Count(len(p.tasks), "run"), text.Count(shards, "shard")), Words: len(p.Axes) + 1}
 	for i := range p.Axes {
 		g.Header = append(g.Header, p.Axes[i].Name)
 	}

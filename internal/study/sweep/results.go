@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"reflect"
 
-	"github.com/gangplan/gangplan/internal/columnar"
-	"github.com/gangplan/gangplan/internal/rundir"
-	"github.com/gangplan/gangplan/internal/staging"
+	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -131,28 +131,28 @@ func (s *Sweep) writeRuns(path string) error {
 	if err != nil {
 		return err
 	}
-	err = errors.Join(columnar.WriteParquet(f, t, [][2]string{{"gangplan.version", s.Version}}), f.Close())
-	if errors.Is(err, columnar.ErrUnsupported) {
+	err = errors.Join(parquet.WriteParquet(f, t, [][2]string{{"gangplan.version", s.Version}}), f.Close())
+	if errors.Is(err, parquet.ErrUnsupported) {
 		return os.Remove(path)
 	}
 	return err
 }
 
-func (s *Sweep) runsTable() *columnar.Table {
+func (s *Sweep) runsTable() *parquet.Table {
 	columns := s.axisColumns()
 	of := len(columns)
 	columns = append(columns,
-		columnar.Column{Name: "label", Doc: "policy label", Kind: columnar.String, Dict: true},
-		columnar.Column{Name: "random_seed", Doc: "seed of the run", Kind: columnar.String},
-		columnar.Column{Name: "cell", Doc: "the folder of the run in cells", Kind: columnar.String},
-		columnar.Column{Name: "digest", Doc: "digest of the run", Kind: columnar.String},
-		columnar.Column{Name: "end_seconds", Unit: "s", Doc: "the run's own end", Kind: columnar.Float64},
-		columnar.Column{Name: "verdicts", Unit: "count", Doc: "verdicts on the run", Kind: columnar.Int64})
+		parquet.Column{Name: "label", Doc: "policy label", Kind: parquet.String, Dict: true},
+		parquet.Column{Name: "random_seed", Doc: "seed of the run", Kind: parquet.String},
+		parquet.Column{Name: "cell", Doc: "the folder of the run in cells", Kind: parquet.String},
+		parquet.Column{Name: "digest", Doc: "digest of the run", Kind: parquet.String},
+		parquet.Column{Name: "end_seconds", Unit: "s", Doc: "the run's own end", Kind: parquet.Float64},
+		parquet.Column{Name: "verdicts", Unit: "count", Doc: "verdicts on the run", Kind: parquet.Int64})
 	for _, m := range report.Metrics() {
-		columns = append(columns, columnar.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: columnar.Float64})
+		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: parquet.Float64})
 	}
 	columns = append(columns, partitionColumn)
-	t := columnar.NewTable(columns...)
+	t := parquet.NewTable(columns...)
 	for i := range s.Cells {
 		c := &s.Cells[i]
 		s.appendValues(t, c)
@@ -175,28 +175,28 @@ func (s *Sweep) runsTable() *columnar.Table {
 }
 
 // axisColumns returns one column per axis, numeric if all its values are.
-func (s *Sweep) axisColumns() []columnar.Column {
+func (s *Sweep) axisColumns() []parquet.Column {
 	taken := map[string]bool{"label": true, "random_seed": true, "cell": true, "digest": true, "end_seconds": true, "verdicts": true}
 	for _, m := range report.Metrics() {
 		taken[m.Name] = true
 	}
 	taken[partitionColumn.Name] = true
-	var columns []columnar.Column
+	var columns []parquet.Column
 	for i := range s.Axes {
 		a := &s.Axes[i]
-		c := columnar.Column{Name: a.Name, Unit: a.Unit, Doc: "axis of the study", Kind: columnar.String, Dict: true}
+		c := parquet.Column{Name: a.Name, Unit: a.Unit, Doc: "axis of the study", Kind: parquet.String, Dict: true}
 		if taken[c.Name] {
 			c.Name = "axis." + c.Name
 		}
 		if a.Numbers != nil {
-			c.Kind, c.Dict = columnar.Float64, false
+			c.Kind, c.Dict = parquet.Float64, false
 		}
 		columns = append(columns, c)
 	}
 	return columns
 }
 
-func (s *Sweep) appendValues(t *columnar.Table, c *Cell) {
+func (s *Sweep) appendValues(t *parquet.Table, c *Cell) {
 	for a, k := range c.At {
 		if s.Axes[a].Numbers != nil {
 			t.AppendFloat64(a, s.Axes[a].Numbers[k])

@@ -12,10 +12,10 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/columnar"
-	"github.com/gangplan/gangplan/internal/rundir"
+	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/staging"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 	"github.com/google/go-cmp/cmp"
@@ -333,8 +333,8 @@ func TestTables(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	runs, _, err := columnar.OpenParquet(filepath.Join(dir, runsFile))
-	if errors.Is(err, columnar.ErrUnsupported) {
+	runs, _, err := parquet.OpenParquet(filepath.Join(dir, runsFile))
+	if errors.Is(err, parquet.ErrUnsupported) {
 		t.Skip(err)
 	} else if err != nil {
 		t.Fatal(err)
@@ -358,7 +358,7 @@ func TestTables(t *testing.T) {
 		if key := runs.Strings(runs.Index("data_dir"))[i]; filepath.Join(dir, dataDir, key) != filepath.Dir(jobs) {
 			t.Errorf("row %d: data_dir is %s, the jobs are in %s", i, key, jobs)
 		}
-		table, _, err := columnar.OpenParquet(jobs)
+		table, _, err := parquet.OpenParquet(jobs)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -384,7 +384,7 @@ func TestCellsAreRunDirectories(t *testing.T) {
 		if m.Label != "random" || m.Policy != "gang" || m.Seed != 7 || m.Parameters["ties"] != "random" || m.Scenario.Name != "two-racks" {
 			t.Errorf("%+v", m)
 		}
-		if _, err := run.Decisions(); (err == nil) != decisions && !errors.Is(err, columnar.ErrUnsupported) {
+		if _, err := run.Decisions(); (err == nil) != decisions && !errors.Is(err, parquet.ErrUnsupported) {
 			t.Errorf("keep %s: %v", keep, err)
 		}
 	}

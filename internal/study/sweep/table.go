@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/stats"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/tabular"
-	"github.com/gangplan/gangplan/internal/text"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -27,7 +27,7 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	}
 	switch format {
 	case "json":
-		return tabular.WriteJSON(w, s)
+		return tableprint.WriteJSON(w, s)
 	case "csv":
 		return s.allCells().Write(w, "csv")
 	case "wide":
@@ -42,9 +42,9 @@ func (s *Sweep) seedAxis() int {
 }
 
 // grid shows some metrics, with one row for the cells that differ only on one axis.
-func (s *Sweep) grid(over int, shown []string) *tabular.Grid {
+func (s *Sweep) grid(over int, shown []string) *tableprint.Grid {
 	shown, notes := s.leadWithWindow(shown)
-	g := &tabular.Grid{Title: s.title(over), Verdicts: s.Verdicts(), Assumptions: s.Assumptions, Warnings: append(notes, s.Warnings...)}
+	g := &tableprint.Grid{Title: s.title(over), Verdicts: s.Verdicts(), Assumptions: s.Assumptions, Warnings: append(notes, s.Warnings...)}
 	for a := range s.Axes {
 		if a != over {
 			g.Header = append(g.Header, s.Axes[a].Name)
@@ -141,8 +141,8 @@ func spread(m *report.Metric, cells []*Cell) string {
 }
 
 // allCells returns every metric of every cell, unrounded.
-func (s *Sweep) allCells() *tabular.Grid {
-	g := &tabular.Grid{Words: len(s.Axes)}
+func (s *Sweep) allCells() *tableprint.Grid {
+	g := &tableprint.Grid{Words: len(s.Axes)}
 	for a := range s.Axes {
 		g.Header = append(g.Header, s.Axes[a].Name)
 	}

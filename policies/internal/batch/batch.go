@@ -3,7 +3,7 @@ package batch
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/clauses"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/clauses"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 )
 

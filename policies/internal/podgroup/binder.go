@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/slots"
+	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/plugins"

@@ -3,7 +3,7 @@ package flow
 import (
 	"math"
 
-	"github.com/gangplan/gangplan/internal/uint128"
+	"github.com/gangplan/gangplan/internal/base/uint128"
 )
 
 // Never is the time of an event that does not happen.

@@ -1,0 +1,193 @@
+package slurm
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// Node is a host. CPUs and Memory are 0 if no file gives them.
+type Node struct {
+	Name, GPUModel string
+	GPUs           int      // -1 until it is known
+	CPUs, Memory   int64    // Memory in bytes
+	Path           []string // by Cluster.Levels
+	NVLinkDomain   string   // "" if it is the host
+
+	source *record
+	state  string
+	mixed  bool // has several types of GPU
+}
+
+// Line returns the line that first names the node.
+func (n *Node) Line() int { return n.source.line }
+
+// Cluster collects nodes and their topology from several files. Call Add, then Finish.
+type Cluster struct {
+	Nodes  []Node
+	Levels []string // above the host, highest first
+	Notes  []string
+
+	index            map[string]int // of Nodes
+	switches, blocks []*record
+	blockSizes       *record
+}
+
+// Add reads the output of sinfo, scontrol show nodes or scontrol show topology, or topology.conf
+// or the nodes of slurm.conf.
+func (c *Cluster) Add(src *tableread.Source) *decode.Error {
+	data, readErr := io.ReadAll(src)
+	if readErr != nil {
+		return decode.Errorf(src.Name, 0, 0, "", "cannot be read: %v", readErr)
+	}
+	if include.Match(data) {
+		c.note("%s: Include is not followed", src.Name)
+	}
+	records, err := parseRecords(src.Name, string(data))
+	defaults := map[string]string{}
+	for i := 0; i < len(records) && err == nil; i++ {
+		switch r := &records[i]; {
+		case r.get("switchname") != "":
+			c.switches = append(c.switches, r)
+		case r.get("blockname") != "":
+			c.blocks = append(c.blocks, r)
+		case r.get("blocksizes") != "":
+			c.blockSizes = r
+		case r.get("file", "autodetect", "count") != "": // gres.conf
+		case strings.EqualFold(r.get("nodename"), "DEFAULT"):
+			maps.Copy(defaults, r.fields)
+		default:
+			for key, value := range defaults {
+				r.fields[key] = cmp.Or(r.fields[key], value)
+			}
+			err = c.addNodes(r)
+		}
+	}
+	return err
+}
+
+var include = regexp.MustCompile(`(?im)^include `)
+
+func (c *Cluster) note(format string, args ...any) {
+	c.Notes = append(c.Notes, fmt.Sprintf(format, args...))
+}
+
+func (c *Cluster) addNodes(r *record) *decode.Error {
+	hosts, err := r.hosts("nodename", "nodelist", "hostnames")
+	if err != nil || r.get("nodes") == "0" {
+		return err
+	}
+	if count := r.get("nodes"); tableread.Digits(count) && count != strconv.Itoa(len(hosts)) {
+		return r.errorf("nodelist", "%d names for %s nodes: the column was cut; use %s", len(hosts), count, sinfoCommand)
+	}
+	n := Node{GPUs: -1, source: r, state: r.get("state")}
+	if err := n.setResources(r); err != nil {
+		return err
+	}
+	return c.add(n, hosts)
+}
+
+// add merges nodes by name: sinfo lists a node once for each partition.
+func (c *Cluster) add(n Node, names []string) *decode.Error {
+	if c.index == nil {
+		c.index = map[string]int{}
+	}
+	for _, n.Name = range names {
+		i, known := c.index[n.Name]
+		if !known {
+			c.index[n.Name], c.Nodes = len(c.Nodes), append(c.Nodes, n)
+			continue
+		}
+		old := &c.Nodes[i]
+		if min(old.GPUs, n.GPUs) >= 0 && old.GPUs != n.GPUs {
+			return n.source.errorf("gres", "node %s has %d GPUs, but %d in %s:%d",
+				decode.Quote(n.Name), n.GPUs, old.GPUs, old.source.file, old.source.line)
+		}
+		old.GPUs, old.GPUModel = max(old.GPUs, n.GPUs), cmp.Or(old.GPUModel, n.GPUModel)
+		old.CPUs, old.Memory, old.state = max(old.CPUs, n.CPUs), max(old.Memory, n.Memory), old.state+n.state
+	}
+	if err := limits.Nodes.Check(int64(len(c.Nodes))); err != nil {
+		return n.source.errorf("", "the cluster has %v", err)
+	}
+	return nil
+}
+
+var gpuGres = regexp.MustCompile(`^(?:gres[/:])?gpu(?::([^:(]+))?:(\d{1,4})(?:\(.*)?$`)
+
+func (n *Node) setResources(r *record) (err *decode.Error) {
+	number := func(unit, most float64, keys ...string) int64 {
+		v, ok := amount(cmp.Or(r.get(keys...), "0"), unit, most)
+		if !ok { // sinfo adds a + if the nodes of a row differ
+			err = r.errorf(keys[len(keys)-1], "%s: expected one number, as from %s", decode.Quote(r.get(keys...)), sinfoCommand)
+		}
+		return v
+	}
+	const most = 1 << 12
+	n.CPUs = cmp.Or(number(1, maxCount, "cpuefctv", "cputot", "procs", "cpus"),
+		number(1, most, "sockets")*number(1, most, "corespersocket")*max(1, number(1, most, "threadspercore")))
+	if n.Memory = number(mebibyte, maxBytes, "realmemory", "memory"); n.Memory == mebibyte {
+		n.Memory = 0 // Slurm's default, on clusters that do not allocate memory
+	}
+	if _, stated := r.fields["gres"]; stated || r.get("nodename") != "" {
+		n.GPUs = 0
+	}
+	for _, item := range splitOutside(r.get("gres"), '(', ')') {
+		if m := gpuGres.FindStringSubmatch(item); m != nil {
+			count, _ := strconv.Atoi(m[2])
+			n.mixed = n.mixed || n.GPUs > 0 && m[1] != n.GPUModel
+			n.GPUs, n.GPUModel = n.GPUs+count, cmp.Or(n.GPUModel, m[1])
+		} else if item == "gpu" || strings.HasPrefix(item, "gpu:") {
+			return r.errorf("gres", "%s: expected gpu:COUNT or gpu:TYPE:COUNT, as from %s", decode.Quote(item), sinfoCommand)
+		}
+	}
+	return err
+}
+
+var unavailable = regexp.MustCompile(`(?i)(^|[^_])down|drain|drng|fail|maint|fut`)
+
+// Finish places the nodes in the topology. gpus is the number for nodes whose files give none;
+// with 0 they are an error.
+func (c *Cluster) Finish(gpus int) *decode.Error {
+	if err := c.place(); err != nil {
+		return err
+	}
+	var down, mixed []string
+	for i := range c.Nodes {
+		n := &c.Nodes[i]
+		if n.GPUs < 0 {
+			if n.GPUs = gpus; gpus == 0 {
+				return n.source.errorf("gres", "the GPUs of node %s are not given: add the output of "+
+					"scontrol show nodes, or set cluster.from.gpus (cluster import --gpus)", decode.Quote(n.Name))
+			}
+		}
+		if unavailable.MatchString(n.state) {
+			down = append(down, n.Name)
+		}
+		if n.mixed {
+			mixed = append(mixed, n.Name)
+		}
+	}
+	c.noteNames("nodes that are down or drained count as available", down)
+	c.noteNames("nodes with several GPU types have all their GPUs under the first", mixed)
+	return nil
+}
+
+func (c *Cluster) noteNames(what string, names []string) {
+	if len(names) > 0 {
+		for i := range names {
+			names[i] = decode.Printable(names[i])
+		}
+		slices.Sort(names)
+		c.note("%s: %s", what, text.Few(slices.Compact(names), 5))
+	}
+}

@@ -1,0 +1,118 @@
+package slurm
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+)
+
+// record is a node, switch or block, or several under one hostlist.
+type record struct {
+	file   string
+	line   int
+	fields map[string]string // keys in lower case
+}
+
+func (r *record) errorf(field, format string, args ...any) *decode.Error {
+	return decode.Errorf(r.file, r.line, 1, field, format, args...)
+}
+
+// get returns the first of several fields that has a value.
+func (r *record) get(keys ...string) string {
+	for _, key := range keys {
+		if v := r.fields[key]; v != "" && v != "(null)" {
+			return v
+		}
+	}
+	return ""
+}
+
+func (r *record) hosts(keys ...string) ([]string, *decode.Error) {
+	hosts, err := Hosts(r.get(keys...))
+	if err != nil {
+		return nil, r.errorf(keys[0], "%v", err)
+	}
+	return hosts, nil
+}
+
+var (
+	recordStart = regexp.MustCompile(`(?im)^[ \t]*(NodeName|SwitchName|BlockName|BlockSizes)[ \t]*=`)
+	sinfoHeader = regexp.MustCompile(`(?m)^[-A-Z_:/()| \t,;]*\b(NODELIST|HOSTNAMES)\b[-A-Z_:/()| \t,;]*\r?$`)
+	setting     = regexp.MustCompile(`(?:^|\s)(\w+)(?: += *|=)("[^"]*"|\S*)`)
+)
+
+// Describes reports whether a text begins like one that Cluster.Add reads.
+func Describes(head []byte) bool {
+	return (recordStart.Match(head) || sinfoHeader.Match(head)) && !bytes.Contains(head, []byte("apiVersion"))
+}
+
+// parseRecords reads KEY=VALUE settings, which continue on indented lines, and sinfo's tables.
+func parseRecords(file, text string) (records []record, err *decode.Error) {
+	var header []string
+	var separator string
+	var open, continued bool
+	for i, line := range strings.Split(text, "\n") {
+		if header == nil || strings.HasPrefix(strings.TrimSpace(line), "#") || recordStart.MatchString(line) {
+			line, _, _ = strings.Cut(line, "#") // in sinfo's rows it marks a node that is powering up
+		}
+		line = strings.TrimRight(line, " \t\r")
+		r := record{file, i + 1, map[string]string{}}
+		switch {
+		case line == "":
+			open = false
+		case recordStart.MatchString(line):
+			records, open, header = append(records, r), true, nil
+		case sinfoHeader.MatchString(line):
+			if open, separator = false, ""; strings.ContainsAny(line, "|;,") {
+				separator = string(line[strings.IndexAny(line, "|;,")])
+			}
+			header = cells(strings.ToLower(line), separator)
+		case header != nil:
+			row := cells(line, separator)
+			if len(row) == len(header)+1 && row[len(header)] == "" {
+				row = row[:len(header)] // -o %all may end a row with a separator
+			}
+			if len(row) < len(header) || len(row) > len(header) && header[len(header)-1] != "reason" {
+				return nil, r.errorf("", "%d fields: expected %d as in the header; use %s", len(row), len(header), sinfoCommand)
+			}
+			for k, key := range header {
+				r.fields[key] = strings.TrimSpace(row[k])
+			}
+			records = append(records, r)
+		default:
+			open = open && (continued || line[0] == ' ' || line[0] == '\t')
+		}
+		if line, continued = strings.CutSuffix(line, `\`); open {
+			records[len(records)-1].set(line)
+		}
+	}
+	return records, nil
+}
+
+const sinfoCommand = "sinfo -N -o '%N|%c|%m|%G|%T'"
+
+func cells(line, separator string) []string {
+	switch separator {
+	case "":
+		return strings.Fields(line)
+	case ",":
+		return splitOutside(line, '[', ']')
+	}
+	row := strings.Split(line, separator)
+	for i := range row {
+		row[i] = strings.TrimSpace(row[i])
+	}
+	return row
+}
+
+// set keeps the first value of each key, since free text such as Reason comes last.
+func (r *record) set(line string) {
+	for _, m := range setting.FindAllStringSubmatch(line, -1) {
+		key := strings.ToLower(m[1])
+		if _, ok := r.fields[key]; !ok {
+			r.fields[key] = strings.Trim(m[2], `"`)
+		}
+	}
+}

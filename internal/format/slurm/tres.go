@@ -1,0 +1,61 @@
+package slurm
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// TRES is the trackable resources of a job, summed over its nodes.
+type TRES struct {
+	Nodes, GPUs, CPUs int64
+	Memory            int64  // bytes
+	GPUType           string // the last one named
+}
+
+// ParseTRES reads a list such as cpu=32,gres/gpu:h100=8,gres/gpu=8,mem=256G,node=2. The untyped
+// count of GPUs includes the typed ones, which are summed only in its absence.
+func ParseTRES(list string) (t TRES, err error) {
+	var typed int64
+	for item := range strings.SplitSeq(list, ",") {
+		name, value, ok := strings.Cut(strings.TrimSpace(item), "=")
+		switch kind, isTyped := strings.CutPrefix(name, "gres/gpu:"); {
+		case isTyped:
+			var n int64
+			n, ok = amount(value, 1, maxCount)
+			typed, t.GPUType = typed+n, kind
+		case name == "gres/gpu":
+			t.GPUs, ok = amount(value, 1, maxCount)
+		case name == "node":
+			t.Nodes, ok = amount(value, 1, maxCount)
+		case name == "cpu":
+			t.CPUs, ok = amount(value, 1, maxCount)
+		case name == "mem":
+			t.Memory, ok = amount(value, mebibyte, maxBytes)
+		}
+		if !ok || tableread.Digits(name) {
+			return t, fmt.Errorf("%s is not a TRES: expected one such as gres/gpu=8", decode.Quote(item))
+		}
+	}
+	t.GPUs = cmp.Or(t.GPUs, typed)
+	return t, nil
+}
+
+const mebibyte, maxCount, maxBytes = 1 << 20, 1 << 30, 1 << 60
+
+// amount reads a number with an optional binary suffix, without which it counts in unit.
+func amount(s string, unit, most float64) (int64, bool) {
+	if n := len(s) - 1; n > 0 {
+		if i := strings.IndexByte("KMGTP", s[n]); i >= 0 {
+			s, unit = s[:n], math.Ldexp(1, 10*(i+1))
+		}
+	}
+	v, err := strconv.ParseFloat(s, 64)
+	v = math.Round(v * unit)
+	return int64(v), err == nil && v >= 0 && v <= most
+}

@@ -1,0 +1,224 @@
+package tableprint
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/olekukonko/tablewriter"
+	"github.com/olekukonko/tablewriter/renderer"
+	"github.com/olekukonko/tablewriter/tw"
+)
+
+const (
+	TerminalWidth = 100 // the width of tables and notes
+	gap           = 2   // spaces between columns
+)
+
+// Printer writes to W until the first error, which it keeps in Err.
+type Printer struct {
+	W   io.Writer
+	Err error
+}
+
+// Columns writes indented, left-aligned rows of equal length and wraps long cells.
+func (p *Printer) Columns(rows [][]string) {
+	if len(rows) == 0 {
+		return
+	}
+	const indent = "    "
+	rows = fitText(rows, len(rows[0]), TerminalWidth-len(indent))
+	widths, _, _ := columnWidths(rows, len(rows[0]))
+	for _, row := range rows {
+		for _, cells := range linesOf(row) {
+			line := indent
+			for i, cell := range cells {
+				line += cell + strings.Repeat(" ", gap+widths[i]-utf8.RuneCountInString(cell))
+			}
+			p.Printf("%s\n", strings.TrimRight(line, " "))
+		}
+	}
+}
+
+// linesOf splits a row of multi-line cells into single-line rows.
+func linesOf(row []string) (lines [][]string) {
+	for i, cell := range row {
+		for k, text := range strings.Split(cell, "\n") {
+			if k == len(lines) {
+				lines = append(lines, make([]string, len(row)))
+			}
+			lines[k][i] = text
+		}
+	}
+	return lines
+}
+
+// Heading writes a title and wraps it at separators where possible.
+func (p *Printer) Heading(title string) {
+	line := ""
+	for part := range strings.SplitSeq(title, Separator) {
+		switch {
+		case line == "":
+			line = part
+		case utf8.RuneCountInString(line+Separator+part) <= TerminalWidth:
+			line += Separator + part
+		default:
+			p.wrapped(line)
+			line = part
+		}
+	}
+	p.wrapped(line)
+	p.Printf("\n")
+}
+
+func (p *Printer) wrapped(text string) {
+	for _, line := range wrap(text, TerminalWidth) {
+		p.Printf("%s\n", line)
+	}
+}
+
+func (p *Printer) paragraphs(sentences []string) {
+	for i, s := range sentences {
+		if i == 0 {
+			p.Printf("\n")
+		}
+		p.wrapped(s)
+	}
+}
+
+// List writes a titled list of sentences.
+func (p *Printer) List(title string, sentences []string) {
+	if len(sentences) > 0 {
+		p.Printf("%s\n", title)
+	}
+	for _, s := range sentences {
+		p.Hanging("  -", s)
+	}
+}
+
+// Hanging writes text after a label with a hanging indent. A long label gets its own lines.
+func (p *Printer) Hanging(label, text string) {
+	indent := utf8.RuneCountInString(label) + 1
+	if indent > maxLabel && indent+utf8.RuneCountInString(text) > TerminalWidth {
+		text, indent = strings.TrimSpace(text), 4
+		p.Printf("%s\n", strings.ReplaceAll(WrapCell(label, TerminalWidth), "\n", "\n    "))
+		label = strings.Repeat(" ", indent-1)
+	}
+	for i, l := range wrap(text, TerminalWidth-indent) {
+		if i == 0 {
+			p.Printf("%s %s\n", label, l)
+		} else {
+			p.Printf("%s%s\n", strings.Repeat(" ", indent), l)
+		}
+	}
+}
+
+// MarkdownList writes a titled list, or nothing if it is empty.
+func (p *Printer) MarkdownList(title string, sentences []string) {
+	if len(sentences) > 0 {
+		p.Printf("\n%s:\n\n", title)
+	}
+	for _, s := range sentences {
+		p.Printf("- %s\n", MarkdownText(s))
+	}
+}
+
+// MarkdownRow escapes cells and writes them as a table row.
+func (p *Printer) MarkdownRow(cells []string) { p.EscapedRow(MarkdownCells(cells)) }
+
+// EscapedRow writes a table row of cells that are already Markdown.
+func (p *Printer) EscapedRow(cells []string) { p.Printf("| %s |\n", strings.Join(cells, " | ")) }
+
+// MarkdownCells escapes cells and collapses their white space.
+func MarkdownCells(cells []string) []string {
+	escaped := make([]string, len(cells))
+	for i, c := range cells {
+		escaped[i] = markdownInline(strings.Join(strings.Fields(c), " "))
+	}
+	return escaped
+}
+
+// Line is a table row: a label, a direction arrow and values. A section title has no cells.
+type Line struct {
+	Label, Arrow string
+	Cells        []string
+}
+
+// Row returns the line as n cells.
+func (l *Line) Row(n int) []string {
+	return append(append([]string{l.Label, l.Arrow}, l.Cells...), make([]string, n-2-len(l.Cells))...)
+}
+
+// Printf writes formatted text unless an earlier write failed.
+func (p *Printer) Printf(format string, args ...any) {
+	if p.Err == nil {
+		_, p.Err = fmt.Fprintf(p.W, format, args...)
+	}
+}
+
+// Table writes one table with a rule under its header.
+func (p *Printer) Table(header []string, lines []Line) {
+	rows := make([][]string, len(lines))
+	for i := range lines {
+		rows[i] = lines[i].Row(len(header))
+	}
+	p.Cells(header, rows, 2)
+}
+
+// Cells writes a table with left-aligned text columns followed by right-aligned numbers.
+func (p *Printer) Cells(header []string, rows [][]string, textColumns int) {
+	if p.Err != nil {
+		return
+	}
+	var b strings.Builder
+	t := tablewriter.NewTable(&b, tableOptions(header, textColumns)...)
+	t.Header(header)
+	for _, row := range rows {
+		if p.Err = t.Append(row); p.Err != nil {
+			return
+		}
+	}
+	if p.Err = t.Render(); p.Err != nil {
+		return
+	}
+	for text := range strings.Lines(b.String()) {
+		p.Printf("%s\n", trimPadding(text))
+	}
+}
+
+// trimPadding removes the padding after the last column, also from the header rule.
+func trimPadding(text string) string {
+	text = strings.TrimRight(text, " \n")
+	if rest, isRule := strings.CutPrefix(text, strings.Repeat("─", gap)); isRule {
+		return rest
+	}
+	return text
+}
+
+// tableOptions turns off trimming, wrapping, capitalisation and locale-dependent widths.
+func tableOptions(header []string, textColumns int) []tablewriter.Option {
+	align := make([]tw.Align, len(header))
+	for i := range align {
+		if align[i] = tw.AlignRight; i < textColumns {
+			align[i] = tw.AlignLeft
+		}
+	}
+	cell := tw.CellConfig{
+		Formatting: tw.CellFormatting{AutoWrap: tw.WrapNone, AutoFormat: tw.Off},
+		Alignment:  tw.CellAlignment{Global: tw.AlignRight, PerColumn: align},
+		Padding:    tw.CellPadding{Global: tw.Padding{Right: strings.Repeat(" ", gap), Overwrite: true}},
+	}
+	return []tablewriter.Option{
+		tablewriter.WithEastAsian(tw.Off),
+		tablewriter.WithConfig(tablewriter.Config{Header: cell, Row: cell,
+			Behavior: tw.Behavior{TrimSpace: tw.Off, TrimLine: tw.Off}}),
+		tablewriter.WithRenderer(renderer.NewBlueprint(tw.Rendition{
+			Borders: tw.BorderNone,
+			Symbols: tw.NewSymbols(tw.StyleLight),
+			Settings: tw.Settings{
+				Separators: tw.Separators{BetweenRows: tw.Off, BetweenColumns: tw.Off, ShowHeader: tw.Off, ShowFooter: tw.Off},
+				Lines:      tw.Lines{ShowTop: tw.Off, ShowBottom: tw.Off, ShowHeaderLine: tw.On, ShowFooterLine: tw.Off},
+			}})),
+	}
+}

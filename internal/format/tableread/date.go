@@ -1,0 +1,108 @@
+package tableread
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// ErrNoDate is the error of Date for a cell that is not a date.
+var ErrNoDate = errors.New("not a date")
+
+var (
+	numericDate = regexp.MustCompile(`^(\d{1,4})([-/.])(\d\d?)[-/.](\d{1,4})$`)
+	dateAndTime = regexp.MustCompile(`(?i)^(.+?)(?:(?:T|,? +)(\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)?` +
+		`[ \x{202f}]?([AP]M)? ?(Z|UTC|GMT|[-+]\d\d(?::?\d\d)?)?(?: UTC)?)?$`)
+	dayLayouts = []string{"2006-1-2", "06-1-2", "2 Jan 2006", "2 January 2006", "2-Jan-2006", "2-Jan-06",
+		"Jan 2, 2006", "January 2, 2006", "Jan 2 2006", "Mon, 2 Jan 2006"}
+)
+
+// Date parses a date with an optional time. Without an offset, zoned is false and t is the wall
+// clock in UTC. The error has no position.
+func (r *Reader) Date(s string) (t time.Time, zoned bool, err error) {
+	if t, zoned, ok := isoDate(s); ok {
+		return t, zoned, nil
+	}
+	if t, err := time.Parse(time.ANSIC, s); err == nil {
+		return t, false, nil
+	}
+	m := dateAndTime.FindStringSubmatch(s)
+	if m == nil {
+		return t, false, ErrNoDate
+	}
+	day, err := r.yearFirst(m[1])
+	if err != nil {
+		return t, false, err
+	}
+	clock, offset := " 15:04:05 -0700", "+0000"
+	if m[4] != "" {
+		clock = " 3:04:05PM -0700"
+	}
+	if strings.ContainsAny(m[5], "+-") {
+		offset = (strings.ReplaceAll(m[5], ":", "") + "00")[:5]
+	}
+	s = day + " " + cmp.Or(m[2], "0:00") + cmp.Or(m[3], ":00") + strings.ToUpper(m[4]) + " " + offset
+	for _, layout := range dayLayouts {
+		if t, err := time.ParseInLocation(layout+clock, s, time.UTC); err == nil {
+			return t, m[5] != "", nil
+		}
+	}
+	return t, false, ErrNoDate
+}
+
+// isoDate uses the fast path that package time has for RFC 3339.
+func isoDate(s string) (t time.Time, zoned, ok bool) {
+	const day, whole = len(time.DateOnly), len(time.DateTime)
+	if len(s) < whole || s[4] != '-' || s[day] != ' ' && s[day] != 'T' {
+		return t, false, false
+	}
+	b := append(make([]byte, 0, 40), s...)
+	b[day] = 'T'
+	if zoned = len(s) > whole && strings.ContainsAny(s[whole:], "Z+-"); !zoned {
+		b = append(b, 'Z')
+	}
+	ok = t.UnmarshalText(b) == nil
+	return t, zoned, ok
+}
+
+// yearFirst rewrites a date of three numbers as year-month-day.
+func (r *Reader) yearFirst(day string) (string, error) {
+	m, n := numericDate.FindStringSubmatch(day), &r.Notation
+	if m == nil {
+		return day, nil
+	} else if len(m[1]) == 4 {
+		return m[1] + "-" + m[3] + "-" + m[4], nil
+	}
+	if n.DateOrder == "" {
+		r.search(func(cell string) bool { n.DateOrder = orderOf(cell); return n.DateOrder != "" })
+	}
+	switch own := orderOf(day); {
+	case n.DateOrder == "":
+		return "", fmt.Errorf("%q is ambiguous: the day or the month may come first: "+
+			"set dateOrder (--date-order) to %s or %s", day, DayFirst, MonthFirst)
+	case own != "" && own != n.DateOrder && m[2] != ".":
+		return "", fmt.Errorf("%q is %s, but the dates of the file are %s", day, own, n.DateOrder)
+	case n.DateOrder == DayFirst:
+		return m[4] + "-" + m[3] + "-" + m[1], nil
+	}
+	return m[4] + "-" + m[1] + "-" + m[3], nil
+}
+
+// orderOf returns the order that a date proves, or "". Dates with points have the day first.
+// 26/03/02 proves nothing: its year may come first.
+func orderOf(cell string) string {
+	if i := strings.IndexAny(cell, " T,"); i >= 0 {
+		cell = cell[:i]
+	}
+	switch m := numericDate.FindStringSubmatch(cell); {
+	case m == nil || len(m[1]) > 2:
+	case len(m[3]) == 2 && m[3] > "12":
+		return MonthFirst
+	case m[2] == ".", len(m[1]) == 2 && m[1] > "12" && len(m[4]) == 4:
+		return DayFirst
+	}
+	return ""
+}

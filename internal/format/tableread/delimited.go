@@ -1,0 +1,155 @@
+package tableread
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/csv"
+	"errors"
+	"io"
+	"strings"
+	"unicode/utf8"
+)
+
+// openDelimited tries each of the first lines with each separator.
+func (r *Reader) openDelimited(score Score) error {
+	head := r.Head()
+	var header row
+	var best, from, to, offset, lines int
+	var firstErr error
+	for text := range bytes.Lines(head) {
+		for _, comma := range ",;\t|" {
+			in, candidate := newCSV(bytes.NewReader(head[offset:]), comma), row{}
+			if err := r.readCSV(in, lines, &candidate); err != nil {
+				firstErr = cmp.Or(firstErr, err)
+			} else if n := rate(score, candidate.cells); n > best {
+				best, header, r.comma = n, candidate, comma
+				from, to = offset, offset+int(in.InputOffset())
+			}
+		}
+		if offset, lines = offset+len(text), lines+1; lines > maxTitleRows {
+			break
+		}
+	}
+	if len(header.cells) < 2 && firstErr != nil && firstErr != io.EOF {
+		return firstErr
+	}
+	if best == 0 {
+		return r.Errorf(1, 1, "", "no header: expected a row of column names")
+	}
+	r.setHeader(header, len(bytes.TrimSpace(head[:from])) > 0)
+	r.startCSV(bytes.Count(head[:to], []byte("\n")))
+	r.quoted = bytes.ContainsRune(head[from:to], '"')
+	r.Notation.pointMayGroup = r.comma == ';'
+	_, err := r.Discard(to)
+	return err
+}
+
+// startCSV reads the rows after a number of lines. encoding/csv reads only those that splitPlain
+// does not, and counts only their lines.
+func (r *Reader) startCSV(lines int) {
+	var in *csv.Reader
+	uncounted := lines
+	r.read = func(to *row) error {
+		if r.splitPlain(lines+1, to) {
+			lines, uncounted = lines+1, uncounted+1
+			return nil
+		}
+		if in == nil {
+			in = newCSV(r.Source.Reader, r.comma) // it shares the buffer, which LimitRows replaces
+		}
+		err := r.readCSV(in, uncounted, to)
+		if last := len(to.cells) - 1; err == nil {
+			lines = to.at[last].line + strings.Count(to.cells[last], "\n")
+		}
+		return err
+	}
+}
+
+// splitPlain is the fast path for a buffered line without quotes.
+func (r *Reader) splitPlain(line int, to *row) bool {
+	buffered, _ := r.Source.Peek(r.Buffered())
+	end := bytes.IndexByte(buffered, '\n')
+	if end < 0 || bytes.IndexByte(buffered[:end], '"') >= 0 {
+		return false
+	}
+	text, cells, at := string(buffered[:end]), to.cells[:0], to.at[:0]
+	for from := 0; from <= end; {
+		n := strings.IndexByte(text[from:], byte(r.comma))
+		if n < 0 {
+			n = end - from
+		}
+		cells, at = append(cells, strings.TrimSpace(text[from:from+n])), append(at, position{line, from + 1})
+		from += n + 1
+	}
+	*to = row{line, cells, at, utf8.ValidString(text)}
+	r.Discard(end + 1)
+	return true
+}
+
+func newCSV(r io.Reader, comma rune) *csv.Reader {
+	in := csv.NewReader(r)
+	in.Comma, in.FieldsPerRecord, in.ReuseRecord = comma, -1, true
+	in.TrimLeadingSpace = comma != '\t'
+	return in
+}
+
+func (r *Reader) readCSV(in *csv.Reader, linesAbove int, to *row) error {
+	record, err := in.Read()
+	if err != nil {
+		if p, ok := errors.AsType[*csv.ParseError](err); ok {
+			return r.Errorf(linesAbove+p.Line, p.Column, "", "%v", p.Err)
+		}
+		return err
+	}
+	to.cells, to.at = append(to.cells[:0], record...), to.at[:0]
+	for i := range record {
+		line, column := in.FieldPos(i)
+		to.at = append(to.at, position{linesAbove + line, column})
+	}
+	to.line, to.clean = to.at[0].line, false
+	return nil
+}
+
+// Headerless reads comma-separated rows under a header that the file omits.
+func (s *Source) Headerless(header []string) *Reader {
+	r := s.newReader()
+	r.Header, r.comma = header, ','
+	r.startCSV(0)
+	return r
+}
+
+// Words reads rows of cells separated by blanks, under a header that the file omits. A semicolon
+// begins a comment.
+func (s *Source) Words(header []string) *Reader {
+	r, line := s.newReader(), 0
+	r.Header = header
+	r.read = func(to *row) error {
+		text, err := r.readLine()
+		if err != nil {
+			return err
+		}
+		text, _, _ = strings.Cut(text, ";")
+		line++
+		cells, at := to.cells[:0], to.at[:0]
+		for i := 0; i < len(text); i++ {
+			from := i
+			for i < len(text) && text[i] > ' ' {
+				i++
+			}
+			if i > from {
+				cells, at = append(cells, text[from:i]), append(at, position{line, from + 1})
+			}
+		}
+		*to = row{line, cells, at, utf8.ValidString(text)}
+		return nil
+	}
+	return r
+}
+
+func (r *Reader) readLine() (string, error) {
+	text, err := r.ReadString('\n')
+	if err == io.EOF && text != "" {
+		err = nil
+	}
+	return strings.TrimRight(text, "\r\n"), err
+}

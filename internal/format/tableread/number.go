@@ -1,0 +1,120 @@
+package tableread
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Notation is how a file writes numbers and dates. A value that can be read in two ways is
+// settled by the other values of the file, or is an error.
+type Notation struct {
+	Columns   []int  // those that hold numbers and dates
+	Decimal   byte   // '.' or ','; 0 until it is known
+	DateOrder string // DayFirst or MonthFirst; "" until it is known
+
+	pointMayGroup bool // 1.234 may mean 1234
+}
+
+// The orders of day and month in a date that ends in its year.
+const DayFirst, MonthFirst = "day-first", "month-first"
+
+// search shows find the numbers and dates from the current row on, until it returns true.
+func (r *Reader) search(find func(cell string) bool) {
+	r.Peek(func(cells []string) bool {
+		return !slices.ContainsFunc(r.Notation.Columns, func(i int) bool { return i < len(cells) && find(cells[i]) })
+	})
+}
+
+// Digits reports whether s is one or more decimal digits.
+func Digits(s string) bool {
+	for i := range len(s) {
+		if s[i]-'0' > 9 {
+			return false
+		}
+	}
+	return s != ""
+}
+
+var (
+	withPoint = numberPattern(`\.`, `,`)
+	withComma = numberPattern(`,`, `.`)
+)
+
+func numberPattern(mark, group string) *regexp.Regexp {
+	return regexp.MustCompile(`^(?:\+|(-))?(\d*|[1-9]\d{0,2}(?:[` + group + ` '’\x{a0}\x{202f}]\d{3})+)` +
+		`(?:` + mark + `(\d*))?(?:[eE]([-+]?\d{1,2}))?$`)
+}
+
+// eitherMark reports whether a number has the form of 1.234 or 12,345.
+func eitherMark(s string) bool {
+	n := len(s) - 4
+	return n >= 1 && n <= 3 && (s[n] == '.' || s[n] == ',') && s[0] != '0' && Digits(s[:n]) && Digits(s[n+1:])
+}
+
+// markOf returns the decimal mark that a cell proves, or 0.
+func markOf(s string) byte {
+	switch point, comma := withPoint.MatchString(s), withComma.MatchString(s); {
+	case point == comma:
+		return 0
+	case point:
+		return '.'
+	}
+	return ','
+}
+
+// Number rewrites a number as digits with at most a minus and a point. Any other cell is returned
+// as it is. The error has no position.
+func (r *Reader) Number(s string) (string, error) {
+	if Digits(s) || strings.IndexByte(s, ':') >= 0 {
+		return s, nil
+	}
+	n := &r.Notation
+	if eitherMark(s) {
+		return r.ambiguousNumber(s)
+	}
+	if whole, fraction, _ := strings.Cut(s, "."); Digits(whole) && Digits(fraction) {
+		n.Decimal = cmp.Or(n.Decimal, '.')
+		return s, nil
+	}
+	m := withPoint.FindStringSubmatch(s)
+	if m == nil {
+		m = withComma.FindStringSubmatch(s)
+	}
+	if m == nil || m[2]+m[3] == "" {
+		return s, nil
+	}
+	if n.Decimal == 0 {
+		n.Decimal = markOf(s)
+	}
+	exponent, _ := strconv.Atoi(m[4])
+	return m[1] + movePoint(Key(m[2]), m[3], exponent), nil
+}
+
+func (r *Reader) ambiguousNumber(s string) (string, error) {
+	n, at := &r.Notation, len(s)-4
+	if n.Decimal == 0 && (s[at] == ',' || n.pointMayGroup || r.comma == '\t') {
+		r.search(func(cell string) bool { n.Decimal = markOf(cell); return n.Decimal != 0 })
+	}
+	if n.Decimal == 0 && s[at] == '.' && !n.pointMayGroup {
+		n.Decimal = '.'
+	}
+	switch {
+	case n.Decimal == 0:
+		return "", fmt.Errorf("%q is ambiguous: its mark may separate decimals or thousands: "+
+			"set decimal (--decimal) to point or comma", s)
+	case n.Decimal == s[at], s[at] == '.' && r.Kind != "csv" && !n.pointMayGroup:
+		return s[:at] + "." + s[at+1:], nil
+	}
+	return s[:at] + s[at+1:], nil
+}
+
+func movePoint(whole, fraction string, by int) string {
+	zeros := strings.Repeat("0", max(by, -by))
+	all, at := zeros+whole+fraction+zeros, len(zeros)+len(whole)+by
+	s := cmp.Or(strings.TrimLeft(all[:at], "0"), "0") + "." + strings.TrimRight(all[at:], "0")
+	return strings.TrimSuffix(s, ".")
+}

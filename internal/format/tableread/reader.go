@@ -1,0 +1,283 @@
+package tableread
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/unicode/norm"
+)
+
+// Reader reads the rows below a header.
+type Reader struct {
+	*Source
+	Kind     string   // csv, jsonl, json, xlsx or parquet
+	Header   []string // grows when a JSON object has a new key
+	Warnings []string
+	Notation Notation
+	Counted  int // about the number of rows, if LimitRows has counted them
+
+	// Filler counts, by reason, the rows that Next left out because they hold no data. A blank
+	// line is no row.
+	Filler map[string]int64
+
+	read    func(*row) error // io.EOF at the end
+	header  row
+	row     row
+	ahead   []row // read by Peek
+	err     error // of the read that follows ahead
+	comma   rune
+	ragged  bool // short rows are complete
+	recoded bool
+	quoted  bool // the header has quotes
+}
+
+// row is cells with their positions. Without positions, a cell's column is its number.
+type row struct {
+	line  int
+	cells []string
+	at    []position
+	clean bool // the cells are known to be trimmed UTF-8
+}
+
+type position struct{ line, column int }
+
+// Score rates a row as a header, by the number of names that the caller knows.
+type Score func(cells []string) int
+
+// maxTitleRows bounds the search for a header.
+const maxTitleRows = 50
+
+// Table finds the header: the first row with the highest score. sheet names the sheet of a
+// workbook; "" selects the one with the best header.
+func (s *Source) Table(score Score, sheet string) (*Reader, error) {
+	r := s.newReader()
+	var err error
+	switch {
+	case s.begins(zipMagic):
+		err = r.openWorkbook(score, sheet)
+	case sheet != "":
+		err = s.Errorf(1, 1, "sheet", "the file is not a workbook")
+	case s.begins(parquetMagic):
+		err = r.openParquet()
+	case jsonStart.Match(s.Head()):
+		err = r.openJSON()
+	case bytes.HasPrefix(s.Head(), []byte("```")):
+		err = s.Errorf(1, 1, "", "a Markdown code fence: remove the lines of ```")
+	default:
+		err = r.openDelimited(score)
+	}
+	return r, err
+}
+
+func (s *Source) newReader() *Reader {
+	return &Reader{Source: s, Kind: "csv", Filler: map[string]int64{}, header: row{line: 1}}
+}
+
+// rate orders candidates for the header by score, then by width.
+func rate(score Score, cells []string) int {
+	width := 0
+	for _, c := range cells {
+		if strings.TrimSpace(c) != "" {
+			width++
+		}
+	}
+	if n := score(cells); n > 0 {
+		return n << 20
+	}
+	return width
+}
+
+func (r *Reader) setHeader(header row, titled bool) {
+	r.clean(header.cells)
+	r.header, r.row.line, r.Header = header, header.line, header.cells
+	if titled {
+		r.warn("the header is in line %d: the lines above it were left out", header.line)
+	}
+}
+
+func (r *Reader) warn(format string, args ...any) {
+	r.Warnings = append(r.Warnings, fmt.Sprintf(format, args...))
+}
+
+// Next returns the cells of the next row, one per column and valid until the next call, or nil at
+// the end. Except in JSONL they are trimmed.
+func (r *Reader) Next() ([]string, error) {
+	for {
+		if len(r.ahead) > 0 {
+			r.row, r.ahead = r.ahead[0], r.ahead[1:]
+		} else if !r.fetch(&r.row) {
+			if r.err == io.EOF {
+				return nil, nil
+			}
+			return nil, r.readError(r.row.line+1, r.err)
+		}
+		if reason := r.filler(r.row.cells); reason == "" {
+			return r.fit()
+		} else if len(r.row.cells) > 1 || First(r.row.cells) != "" {
+			r.Filler[reason]++
+		}
+	}
+}
+
+func (r *Reader) fetch(to *row) bool {
+	if r.err == nil {
+		r.err = r.read(to)
+		if !to.clean {
+			r.clean(to.cells)
+		}
+	}
+	return r.err == nil
+}
+
+// maxAhead bounds the rows that Peek holds in memory.
+const maxAhead = 200_000
+
+// Peek shows the current and following rows to more, until it returns false. Rows may be short.
+func (r *Reader) Peek(more func(cells []string) bool) {
+	if r.row.cells != nil && !more(r.row.cells) {
+		return
+	}
+	for i := range maxAhead {
+		if i == len(r.ahead) {
+			var next row
+			if !r.fetch(&next) {
+				return
+			}
+			r.ahead = append(r.ahead, next)
+		}
+		if !more(r.ahead[i].cells) {
+			return
+		}
+	}
+}
+
+func (r *Reader) clean(cells []string) {
+	for i, c := range cells {
+		if !utf8.ValidString(c) {
+			c = r.recode(c)
+		}
+		if r.Kind != "jsonl" { // JSONL can hold any name
+			c = strings.TrimSpace(c)
+		}
+		cells[i] = c
+	}
+}
+
+func (r *Reader) recode(s string) string {
+	if !r.recoded {
+		r.recoded = true
+		r.warn("the file is not UTF-8: it was read as Windows-1252")
+	}
+	s, _ = charmap.Windows1252.NewDecoder().String(s) // every byte has a meaning
+	return s
+}
+
+// TotalRow is the reason for leaving out a row of sums.
+const TotalRow = "row of totals"
+
+var rowCount = regexp.MustCompile(`^\(\d+ rows?( affected)?\)$`)
+
+func (r *Reader) filler(cells []string) string {
+	switch first := First(cells); {
+	case first == "":
+		return "empty row"
+	case (first[0] == '-' || first[0] == ':') && strings.Trim(strings.Join(cells, ""), "-+:") == "":
+		return "empty row"
+	case len(cells) != len(r.Header) && !r.ragged && (IsTotal(first) || rowCount.MatchString(first)):
+		return TotalRow
+	case len(cells) > 1 && len(r.Header) > 1 && slices.Equal(cells[1:], r.Header[1:]):
+		return "repeated header" // of joined files; the first cell may have a byte order mark
+	}
+	return ""
+}
+
+// fit gives the row the header's width, if the two differ only by empty cells.
+func (r *Reader) fit() ([]string, error) {
+	cells, n := r.row.cells, len(r.Header)
+	if len(cells) == n {
+		return cells, nil
+	}
+	both := min(n, len(cells))
+	if !r.ragged && First(cells[both:])+First(r.Header[both:]) != "" {
+		return nil, r.CellError(-1, "", "%d fields: expected %d as in the header", len(cells), n)
+	}
+	r.row.cells = append(cells[:both], make([]string, n-both)...)
+	return r.row.cells, nil
+}
+
+// First returns the first cell that is not empty.
+func First(cells []string) string {
+	for _, c := range cells {
+		if c != "" {
+			return c
+		}
+	}
+	return ""
+}
+
+var totalLabel = regexp.MustCompile(
+	`(?i)^((grand |sub)?total[se]?|totaal|sum|summe|suma|somme|gesamt\w*)( *:| .*)?$`)
+
+// IsTotal reports whether a cell is the usual label of a row of sums.
+func IsTotal(cell string) bool {
+	if len(cell) < 3 {
+		return false
+	}
+	switch [2]byte{cell[0] | 0x20, cell[1] | 0x20} { // spares most rows the expression
+	case [2]byte{'t', 'o'}, [2]byte{'s', 'u'}, [2]byte{'s', 'o'}, [2]byte{'g', 'r'}, [2]byte{'g', 'e'}:
+		return totalLabel.MatchString(cell)
+	}
+	return false
+}
+
+// Composed returns a name in one spelling of its accents, whichever system typed it.
+func Composed(name string) string { return norm.NFC.String(name) }
+
+// Key reduces a column's name to its letters and digits in lower case.
+func Key(name string) string {
+	return strings.Map(func(c rune) rune {
+		if unicode.IsLetter(c) || unicode.IsDigit(c) {
+			return unicode.ToLower(c)
+		}
+		return -1
+	}, Composed(name))
+}
+
+// Column returns the position of a name in a header, by its spelling or else its Key, or -1.
+func Column(header []string, name string) int {
+	if i := slices.Index(header, name); i >= 0 {
+		return i
+	}
+	key := Key(name)
+	return slices.IndexFunc(header, func(h string) bool { return key != "" && Key(h) == key })
+}
+
+// Line returns the line of the current row; in Parquet, its number.
+func (r *Reader) Line() int { return r.row.line }
+
+// CellError returns an error at a cell of the current row, or at the row for column -1.
+func (r *Reader) CellError(column int, field, format string, args ...any) error {
+	return r.errorIn(&r.row, column, field, fmt.Sprintf(format, args...))
+}
+
+// HeaderError is CellError for the header.
+func (r *Reader) HeaderError(column int, field, format string, args ...any) error {
+	return r.errorIn(&r.header, column, field, fmt.Sprintf(format, args...))
+}
+
+func (r *Reader) errorIn(in *row, column int, field, msg string) error {
+	at := position{in.line, 1}
+	if in.at == nil {
+		at.column = max(1, column+1)
+	} else if column >= 0 && column < len(in.at) && in.at[column].line > 0 {
+		at = in.at[column]
+	}
+	return r.Errorf(at.line, at.column, field, "%s", msg)
+}

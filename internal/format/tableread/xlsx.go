@@ -1,0 +1,175 @@
+package tableread
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/xuri/excelize/v2"
+)
+
+// sheet is one sheet of a workbook.
+type sheet struct {
+	book   *excelize.File
+	name   string
+	rows   [][]string // values as stored, since a number format may hide digits
+	header int
+	rating int
+}
+
+func (r *Reader) openWorkbook(score Score, name string) (err error) {
+	defer func() {
+		if p := recover(); p != nil { // the library panics on some corrupt files
+			err = fmt.Errorf("%v", p)
+		}
+		if err != nil {
+			err = r.readError(1, fmt.Errorf("not a valid xlsx workbook: %w", err))
+		}
+	}()
+	// Equal limits keep the library from unpacking into temporary files.
+	most := r.size.Max()
+	book, err := excelize.OpenReader(r.Source, excelize.Options{UnzipSizeLimit: most, UnzipXMLSizeLimit: most})
+	if err != nil {
+		return err
+	}
+	defer book.Close()
+	s, err := r.chooseSheet(book, score, name)
+	if err != nil {
+		return err
+	}
+	r.Kind, r.ragged = "xlsx", true
+	line := s.header + 1
+	r.setHeader(row{line: line, cells: s.rows[s.header]}, First(slices.Concat(s.rows[:s.header]...)) != "")
+	r.read = func(to *row) error {
+		if line == len(s.rows) {
+			return io.EOF
+		}
+		to.cells, to.line, line = s.rows[line], line+1, line+1
+		return nil
+	}
+	return s.applyFormats(&r.Notation)
+}
+
+func (r *Reader) chooseSheet(book *excelize.File, score Score, wanted string) (best sheet, err error) {
+	names := book.GetSheetList()
+	if wanted != "" {
+		if !slices.Contains(names, wanted) {
+			return best, r.Errorf(1, 0, "sheet", "%q: the workbook has %q", wanted, names)
+		}
+		names = []string{wanted}
+	}
+	var tables []string // sheets with several known columns
+	for _, name := range names {
+		s := sheet{book: book, name: name}
+		if s.rows, err = book.GetRows(name, excelize.Options{RawCellValue: true}); err != nil {
+			return best, err
+		}
+		for i, cells := range s.rows[:min(len(s.rows), maxTitleRows)] {
+			if n := rate(score, cells); n > s.rating {
+				s.header, s.rating = i, n
+			}
+		}
+		if s.rating > 0 && score(s.rows[s.header]) > 2 {
+			tables = append(tables, strconv.Quote(name))
+		}
+		if s.rating > best.rating {
+			best = s
+		}
+	}
+	if best.rating == 0 {
+		return best, errors.New("no sheet has cells")
+	}
+	if len(tables) > 1 {
+		r.warn("of the sheets %s only %q was read: sheet (--sheet) selects another", text.List(tables), best.name)
+	}
+	return best, nil
+}
+
+// applyFormats rewrites the numbers that are formatted as dates or durations.
+func (s *sheet) applyFormats(n *Notation) error {
+	props, err := s.book.GetWorkbookProps()
+	if err != nil {
+		return err
+	}
+	formats, typed := map[int]timeFormat{}, map[int]bool{}
+	for y := s.header + 1; y < len(s.rows); y++ {
+		for x, cell := range s.rows[y] {
+			days, err := strconv.ParseFloat(cell, 64)
+			if err != nil {
+				continue
+			}
+			name, _ := excelize.CoordinatesToCellName(x+1, y+1)
+			style, err := s.book.GetCellStyle(s.name, name)
+			if err != nil {
+				return err
+			}
+			if _, known := formats[style]; !known {
+				formats[style] = s.formatOf(style)
+			}
+			if f := formats[style]; f != noTime {
+				s.rows[y][x] = f.text(days, props.Date1904 != nil && *props.Date1904)
+			} else if !typed[x] && eitherMark(cell) { // once a column: the look-up is slow
+				typed[x] = true
+				kind, _ := s.book.GetCellType(s.name, name)
+				n.pointMayGroup = n.pointMayGroup ||
+					kind == excelize.CellTypeSharedString || kind == excelize.CellTypeInlineString
+			}
+		}
+	}
+	return nil
+}
+
+// timeFormat is what a number format shows a number of days as.
+type timeFormat uint8
+
+const (
+	noTime timeFormat = iota
+	asDate
+	asClock
+)
+
+// formatLiterals matches the text, colours and locales in a number format.
+var formatLiterals = regexp.MustCompile(`"[^"]*"|[\\_*].|\[[^hms\]][^\]]*\]|\[magenta\]`)
+
+func (s *sheet) formatOf(id int) timeFormat {
+	style, err := s.book.GetStyle(id)
+	if err != nil {
+		return noTime // a workbook need not have styles
+	}
+	code, n := "", style.NumFmt // ECMA-376 numbers the built-in formats
+	if style.CustomNumFmt != nil {
+		code, n = formatLiterals.ReplaceAllString(strings.ToLower(*style.CustomNumFmt), ""), 0
+	}
+	switch {
+	case strings.Contains(code, "y"), 14 <= n && n <= 17, n == 22:
+		return asDate
+	case strings.ContainsAny(code, "dhms"), 18 <= n && n <= 36, 45 <= n && n <= 47, 50 <= n && n <= 58:
+		return asClock
+	}
+	return noTime
+}
+
+func (f timeFormat) text(days float64, from1904 bool) string {
+	const longestDuration = 10_000 // days; a larger number is a date that is shown in part
+	if f == asClock && days < longestDuration {
+		return strconv.FormatFloat(days*86400, 'f', 3, 64) + "s"
+	}
+	if from1904 {
+		days += 1462
+	}
+	return SerialDate(days)
+}
+
+// SerialDate writes a spreadsheet's number of days as a date, to the millisecond.
+func SerialDate(days float64) string {
+	const unixEpoch = 25569
+	ms := math.Round((days - unixEpoch) * 86400e3)
+	return time.UnixMilli(int64(ms)).UTC().Format("2006-01-02T15:04:05.999")
+}

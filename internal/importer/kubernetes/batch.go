@@ -1,0 +1,137 @@
+package kubernetes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/policies"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// batchQueue is a leaf queue of Volcano or YuniKorn, reduced to what a scenario's queue can say.
+type batchQueue struct {
+	origin   *kube.Object
+	name     string
+	weight   int64
+	own, max quota.Limit // milli-GPU
+}
+
+// readBatchSchedulers puts the cluster's Volcano or YuniKorn before the other policies.
+func (im *importer) readBatchSchedulers() {
+	for _, read := range []func() (*scenario.Policy, []batchQueue){im.readVolcano, im.readYuniKorn} {
+		policy, queues := read()
+		if policy == nil || len(im.errs) > 0 {
+			continue
+		}
+		maps.DeleteFunc(policy.Params, func(_, value string) bool { return value == "" })
+		im.file.Policies = slices.Insert(im.file.Policies, 0, *policy)
+		if len(queues) > 0 && len(im.file.Queues) > 0 {
+			im.notModelled("two sets of queues: those of %s apply only where a name is in both", policy.Name)
+		} else if len(queues) > 0 {
+			im.addBatchQueues(queues)
+			im.assignBatchQueues()
+			im.assume("the queues are those of %s: other policies see one cohort with their GPU shares and limits", policy.Name)
+		}
+	}
+}
+
+// decodeBatch reports whether an object is valid.
+func (im *importer) decodeBatch(o *kube.Object, into any) bool {
+	errs, _ := im.dump.Decode(o, into).(kube.Errors)
+	im.errs = append(im.errs, errs...)
+	return len(errs) == 0
+}
+
+// addBatchQueues gives each queue its own GPUs, and divides the rest by weight among those that
+// have none, or else among all.
+func (im *importer) addBatchQueues(queues []batchQueue) {
+	var rest, weights int64
+	for _, n := range im.file.Cluster.Nodes {
+		rest += im.supply[n.Name].named[im.gpu] * topology.Milli
+	}
+	allOwn := !slices.ContainsFunc(queues, func(q batchQueue) bool { return !q.own.Set })
+	for i, q := range queues {
+		if rest = max(0, rest-q.own.N); q.own.Set && !allOwn {
+			queues[i].weight = 0
+		}
+		weights += queues[i].weight
+	}
+	unassigned := rest
+	for i, q := range queues {
+		gpus := q.own.N + rest/topology.Milli*q.weight/weights*topology.Milli
+		out := scenario.Queue{Name: q.name, Cohort: "root"}
+		if q.max.Set {
+			gpus = min(gpus, q.max.N)
+			out.BorrowingLimit = &scenario.Quota{GPU: new(scenario.Milli(q.max.N - gpus))}
+		}
+		out.Quota, unassigned = &scenario.Quota{GPU: new(scenario.Milli(gpus))}, unassigned-max(0,
+			gpus-q.own.N)
+		im.recordOrigin(q.origin, nil, "queues", i)
+		im.file.Queues = append(im.file.Queues, out)
+		if s := im.shareOfNodes(&scenario.Flavor{}, im.gpu); s.GPUs > 0 && gpus >= topology.Milli {
+			s.Queue, s.GPUs = q.name, int32(min(int64(s.GPUs), gpus/topology.Milli))
+			im.batchShares = append(im.batchShares, s)
+		}
+	}
+	im.file.Cohorts = []scenario.Cohort{{Name: "root",
+		Quota: &scenario.Quota{GPU: new(scenario.Milli(unassigned))}}}
+}
+
+// assignBatchQueues sends each job to the queue that it or its pod labels name.
+func (im *importer) assignBatchQueues() {
+	exists := map[string]bool{}
+	for _, q := range im.file.Queues {
+		exists[q.Name] = true
+	}
+	for i := range im.Jobs {
+		j := &im.Jobs[i]
+		name := cmp.Or(nameOf(j.Queue), podsets.LabelledQueue(j), j.Labels["queue"])
+		choices := []string{strings.TrimPrefix(strings.ToLower(name), "root."), j.Namespace, "default",
+			im.file.Queues[0].Name}
+		k := slices.IndexFunc(choices, func(name string) bool { return exists[name] })
+		if j.Queue = choices[k]; k > 0 && len(exists) > 1 {
+			im.notModelled("the queue of jobs that name no known one: they use their namespace's, default, or the first")
+		}
+	}
+}
+
+// batchLimits converts a queue's resource list.
+func (im *importer) batchLimits(amounts map[string]string) (limits clauses.Limits) {
+	for _, name := range sorted(amounts) {
+		milli, _ := kube.Quantity(topology.CPU, amounts[name])
+		switch r, ok := im.batchResource(name); {
+		case !ok:
+			im.notModelled("queue limits of %s", name)
+		case r == topology.GPU || r == topology.CPU:
+			limits[r] = quota.Max(min(milli, 1<<50))
+		default:
+			limits[r] = quota.Max(min(units(amounts[name]), 1<<60))
+		}
+	}
+	return limits
+}
+
+func (im *importer) batchResource(name string) (topology.Resource, bool) {
+	r, ok := map[string]topology.Resource{im.gpu: topology.GPU, "cpu": topology.CPU,
+		"vcore":  topology.CPU,
+		"memory": topology.Memory, "pods": topology.Pods}[name]
+	return r, ok
+}
+
+// setIfModelled adds a setting to a clause if the policy's parameter accepts it, and reports that.
+func setIfModelled(d policies.Declaration, param string, c *clauses.Clause, key, value string) bool {
+	trial := &clauses.Clause{Name: c.Name}
+	trial.Set(key, value)
+	if strings.ContainsAny(key+value, "();") || d.Check(param, clauses.Format(trial)) != nil {
+		return false
+	}
+	c.Set(key, value)
+	return true
+}

@@ -1,0 +1,87 @@
+package kubernetes
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// instanceType is the label with the cloud's name of a machine.
+const instanceType = "node.kubernetes.io/instance-type"
+
+// platforms maps instance type prefixes to fabric profiles.
+var platforms = []struct{ prefix, profile string }{
+	{"p4d.", "aws-p4d"}, {"p4de.", "aws-p4d"}, {"p5.", "h100-efa"}, {"p5e.", "h100-efa"}, {"p5en.", "h100-efa"},
+	{"p6-b200.", "b200-400g"}, {"p6-b300.", "b300-800g"}, {"p6e-gb200.", "gb200-nvl72"}, {"u-p6e-gb200", "gb200-nvl72"},
+	{"a3-megagpu-", "a3-mega"}, {"a3-ultragpu-", "h100-ndr"}, {"a4-highgpu-", "b200-400g"}, {"a4x-highgpu-", "gb200-nvl72"},
+	{"Standard_ND96asr_v4", "a100-hdr"}, {"Standard_ND96amsr_A100_v4", "a100-hdr"},
+	{"Standard_ND96isr_H100_v5", "h100-ndr"}, {"Standard_ND96isr_H200_v5", "h100-ndr"}, {"Standard_ND128isr_NDR_GB200_v6", "gb200-nvl72"},
+}
+
+// products maps parts of GPU product names to the profiles of NVIDIA's reference systems.
+var products = []struct{ part, profile string }{
+	{"GB200", nvl72}, {"-B200", "b200-400g"}, {"-B300", "b300-800g"}, {"-H200", "h100-ndr"},
+	{"H100-80GB-HBM3", "h100-ndr"}, {"A100-SXM", "a100-hdr"},
+}
+
+const nvl72 = "gb200-nvl72"
+
+// profileOf returns a node's fabric profile, or "". The GPU product decides only if Topograph
+// found a network.
+func profileOf(labels map[string]string) (profile, source string) {
+	for _, p := range platforms {
+		if strings.HasPrefix(labels[instanceType], p.prefix) {
+			return p.profile, "instance type"
+		}
+	}
+	discovered := cmp.Or(labels["fabric.topograph.run/tier-0"], labels["network.topology.nvidia.com/leaf"],
+		labels["accelerator.topograph.run/domain"]) != ""
+	for _, p := range products {
+		if discovered && strings.Contains(labels["nvidia.com/gpu.product"], p.part) {
+			return p.profile, "GPU product"
+		}
+	}
+	return "", ""
+}
+
+// nvlinkDomain returns a node's multi-node NVLink domain, or "". Clouds set the other labels on
+// machines without one too.
+func nvlinkDomain(labels map[string]string) string {
+	clique := labels["nvidia.com/gpu.clique"]
+	if profile, _ := profileOf(labels); profile != nvl72 {
+		return clique
+	}
+	return cmp.Or(clique, labels["accelerator.topograph.run/domain"], labels["network.topology.nvidia.com/accelerator"],
+		labels["topology.k8s.aws/ultraserver-id"], labels[gkeSubblock])
+}
+
+// readFabric sets the fabric if all GPU nodes map to the same profile.
+func (im *importer) readFabric() {
+	sources := map[string]string{}
+	for _, labels := range im.gpuNodes() {
+		profile, source := profileOf(labels)
+		sources[profile] = source
+	}
+	switch profiles := sorted(sources); {
+	case len(profiles) > 1:
+		im.note("no fabric: the GPU nodes are of several platforms; set fabric in the scenario")
+	case len(profiles) == 1 && profiles[0] != "":
+		im.file.Fabric = &scenario.Fabric{Profile: profiles[0]}
+		im.note("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
+	}
+}
+
+// dropFabric removes the inferred fabric if it caused err, and reports whether it did.
+func (im *importer) dropFabric(err error) bool {
+	list, ok := errors.AsType[scenario.Errors](err)
+	if !ok || im.file.Fabric == nil || !strings.HasPrefix(list[0].Field, "fabric") {
+		return false
+	}
+	im.file.Fabric = nil
+	im.notes = slices.DeleteFunc(im.notes, func(n *note) bool { return strings.HasPrefix(n.text, "the fabric is ") })
+	im.note("no fabric: %s", list[0].Msg)
+	return true
+}

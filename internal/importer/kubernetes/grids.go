@@ -1,0 +1,50 @@
+package kubernetes
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Grids returns the tables of levels, GPU models and flavors, with the problems as warnings.
+func (in *Inspection) Grids() []*tableprint.Grid {
+	levels := &tableprint.Grid{Title: "levels", Words: 1, Header: []string{"level", "domains", "fewest GPUs", "most GPUs"}}
+	for _, l := range in.Levels {
+		levels.Rows = append(levels.Rows, []string{l.Name, strconv.Itoa(l.Domains), Amount(topology.GPU, l.Least), Amount(topology.GPU, l.Most)})
+	}
+	models := &tableprint.Grid{Title: "GPU models", Words: 1, Header: []string{"model", "nodes", "GPUs"}}
+	for _, m := range in.Models {
+		models.Rows = append(models.Rows, []string{m.Name, strconv.Itoa(m.Nodes), Amount(topology.GPU, m.Milli)})
+	}
+	flavors := &tableprint.Grid{Title: "flavors: capacity and quota", Words: 2, Header: []string{"flavor", "resource", "nodes", "capacity", "quota", "given"}}
+	for i := range in.Flavors {
+		flavors.Rows = append(flavors.Rows, in.rows(&in.Flavors[i])...)
+	}
+	flavors.Warnings = in.Problems
+	return []*tableprint.Grid{levels, models, flavors}
+}
+
+// rows returns one row per resource with quota.
+func (in *Inspection) rows(f *Flavor) (rows [][]string) {
+	add := func(name string, capacity, quota int64, format func(int64) string) {
+		given := "-"
+		if capacity > 0 {
+			given = fmt.Sprintf("%.0f %%", 100*float64(quota)/float64(capacity))
+		}
+		rows = append(rows, []string{f.Name, name, strconv.Itoa(f.Nodes), format(capacity), format(quota), given})
+	}
+	for r := range topology.NumResources {
+		if f.Covered[r] {
+			add(in.nameOf(r), f.Capacity[r], f.Quota[r], func(n int64) string { return Amount(r, n) })
+		}
+	}
+	for _, name := range sorted(f.ExtendedQuota) {
+		add(name, f.Offered[name], f.ExtendedQuota[name], extendedAmount)
+	}
+	if rows == nil {
+		rows = [][]string{{f.Name, "-", strconv.Itoa(f.Nodes), "-", "-", "-"}}
+	}
+	return rows
+}

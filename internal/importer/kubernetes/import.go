@@ -1,0 +1,221 @@
+package kubernetes
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// TraceFile is the file of jobs that an imported scenario names.
+const TraceFile = "workloads.jsonl"
+
+// Import is the result of importing a dump.
+type Import struct {
+	File     *scenario.File
+	Jobs     []workloads.Job // from the Workloads and Jobs; empty if the workload is synthetic
+	Scenario *scenario.Scenario
+
+	Notes []string // omissions and assumptions, one sentence each
+
+	trace, objects []byte // content of TraceFile and objectsFile
+}
+
+type importer struct {
+	dump    *kube.Dump
+	file    scenario.File
+	levels  map[string]string // name of a level by its node label
+	labels  []string          // node label of each level, outermost first
+	given   []LevelLabel      // user-supplied levels, which override a Topology
+	origins []origin          // source objects of scenario fields, for errors
+	notes   []*note
+	errs    kube.Errors
+	Import
+
+	supply       map[string]*supply            // by node
+	gpu          string                        // the resource that the scenario calls gpu
+	nodeShares   map[string]scenario.LoadShare // cache of shareOfNodes
+	batchShares  []scenario.LoadShare          // of the queues of Volcano or YuniKorn
+	inactive     map[string]bool               // flavors that make a ClusterQueue inactive
+	version      kueueversion.Version
+	versionKnown bool
+	featureGates map[string]bool
+}
+
+// New imports a dump. Levels default to those of a Topology, or are inferred from node labels.
+// Validation errors are a kube.Errors positioned in the source objects.
+func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
+	im := &importer{dump: d, levels: map[string]string{}, given: levels}
+	im.file = scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: name}
+	if len(d.Nodes) == 0 {
+		return nil, fmt.Errorf("no nodes: expected the output of `kubectl get nodes -o json` among the files%s", describeObjects(d))
+	}
+	im.file.Cluster.Imported = true
+	im.readVersion()
+	im.readSupply()
+	im.checkNames()
+	im.readHyperNodes()
+	im.nameLevels()
+	im.readLevels()
+	im.readJobs()
+	if len(im.errs) > 0 {
+		return nil, im.errs[:min(len(im.errs), kube.MaxErrors)]
+	}
+	im.readFlavors()
+	im.readQueues()
+	im.needQueues()
+	if err := im.readNodes(); err != nil {
+		return nil, err
+	}
+	im.readConfiguration()
+	im.readResources()
+	im.readPolicies()
+	if im.readBatchSchedulers(); len(im.errs) > 0 {
+		return nil, im.errs
+	}
+	if len(im.Jobs) == 0 {
+		im.placeholderWorkload()
+	}
+	im.readFabric()
+	im.noteObjects()
+	return im.finish()
+}
+
+// describeObjects summarises the objects of a dump without nodes.
+func describeObjects(d *kube.Dump) string {
+	var have []string
+	for _, list := range []struct {
+		kind  string
+		count int
+	}{
+		{"ClusterQueue", len(d.Queues)}, {"Cohort", len(d.Cohorts)}, {"LocalQueue", len(d.LocalQueues)}, {"ResourceFlavor", len(d.Flavors)},
+		{"Topology", len(d.Topologies)}, {"Workload", len(d.Workloads)},
+	} {
+		if list.count > 0 {
+			have = append(have, fmt.Sprintf("%d %s", list.count, list.kind))
+		}
+	}
+	for _, k := range d.Ignored {
+		have = append(have, fmt.Sprintf("%d %s", k.Count, k.Name))
+	}
+	if len(have) == 0 {
+		return ", which have no objects"
+	}
+	return ", which have " + text.Few(have, maxListed)
+}
+
+func (im *importer) report(e *kube.Error) { im.errs = append(im.errs, e) }
+
+// finish resolves the generated scenario to validate it.
+func (im *importer) finish() (*Import, error) {
+	im.file.NotModelled = slices.Concat(im.dump.NotModelled(), im.file.NotModelled)
+	if err := im.writeTrace(); err != nil {
+		return nil, err
+	}
+	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
+	s, err := im.file.ResolveFS(files, ".")
+	if err != nil && im.dropFabric(err) {
+		s, err = im.file.ResolveFS(files, ".")
+	}
+	if err == nil && im.checkUndeclared(s) {
+		s, err = im.file.ResolveFS(files, ".")
+	}
+	if err != nil {
+		return nil, im.locate(err)
+	}
+	im.shareLabels()
+	im.File, im.Scenario, im.Notes = &im.file, s, im.sentences()
+	return &im.Import, nil
+}
+
+func (im *importer) readFlavors() {
+	for i := range im.dump.Flavors {
+		f := &im.dump.Flavors[i]
+		out := scenario.Flavor{Name: f.Name, NodeLabels: f.T.Spec.NodeLabels, TopologyName: f.T.Spec.TopologyName}
+		for _, t := range im.dump.Topologies {
+			for _, l := range t.T.Spec.Levels {
+				if t.Name == out.TopologyName && l.NodeLabel != hostname {
+					out.TopologyLabels = append(out.TopologyLabels, l.NodeLabel)
+				}
+			}
+		}
+		for _, t := range f.T.Spec.NodeTaints {
+			out.NodeTaints = append(out.NodeTaints, scenario.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
+		}
+		for _, t := range f.T.Spec.Tolerations {
+			out.Tolerations = append(out.Tolerations, scenario.Toleration{Key: t.Key, Operator: t.Operator, Value: t.Value, Effect: t.Effect})
+		}
+		im.recordOrigin(&f.Object, nil, "flavors", i)
+		im.file.Flavors = append(im.file.Flavors, out)
+	}
+}
+
+// readPolicies lists the cluster's Kueue configuration, with plain kube-scheduler for comparison.
+func (im *importer) readPolicies() {
+	perPod, preempts := im.readScheduler()
+	gang := maps.Clone(perPod)
+	if preempts {
+		gang["podPreemption"] = "on"
+	} else {
+		perPod["preemption"] = "off"
+	}
+	if c := im.dump.Configuration; c != nil {
+		im.fairSharing(c, gang)
+	}
+	im.gates(gang)
+	im.file.Policies = []scenario.Policy{{Name: "per-pod", Params: perPod}, {Name: "gang", Params: gang}}
+	if len(im.dump.Topologies) == 0 || !im.enabled(topologyGate, true) {
+		return
+	}
+	tas := maps.Clone(gang)
+	if slices.ContainsFunc(im.file.Flavors, func(f scenario.Flavor) bool { return f.TopologyName != "" }) {
+		tas["mode"] = "unconstrained" // Kueue's request for a PodSet that has none
+		levels := im.mainTopology().T.Spec.Levels
+		if leaf := im.levels[levels[len(levels)-1].NodeLabel]; leaf != "host" && len(im.given) == 0 {
+			tas["leaf"] = leaf
+		}
+	}
+	im.file.Policies = append(im.file.Policies, scenario.Policy{Name: "gang-topology", Params: tas})
+}
+
+// needQueues drops flavors and cohorts if there is no ClusterQueue.
+func (im *importer) needQueues() {
+	if len(im.dump.Queues) > 0 {
+		return
+	}
+	if len(im.file.Flavors)+len(im.file.Cohorts) > 0 {
+		im.note("there are no ClusterQueues: one queue has all of the cluster, and flavors and cohorts are left out")
+	}
+	im.file.Flavors, im.file.Cohorts = nil, nil
+}
+
+// irrelevantKinds cannot change a result. Any other kind that is not read is reported.
+var irrelevantKinds = strings.Fields(`ConfigMap Secret Service Endpoints EndpointSlice Ingress NetworkPolicy
+	ServiceAccount Role RoleBinding ClusterRole ClusterRoleBinding CustomResourceDefinition Event Lease Scenario`)
+
+// noteObjects adds notes for ignored and duplicate objects.
+func (im *importer) noteObjects() {
+	for _, k := range im.dump.Ignored {
+		if resource, ok := strings.CutPrefix(k.Name, forbiddenKind); ok {
+			im.notModelled("%s, which the dump was not allowed to list", resource)
+		} else if slices.Contains(irrelevantKinds, k.Name) {
+			im.noteName("kind of object is irrelevant to scheduling: %s", "kinds of object are irrelevant to scheduling: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
+		} else {
+			im.notModelled("objects of kind %s (%d)", k.Name, k.Count)
+		}
+	}
+	for i := range im.dump.Copies {
+		im.noteName("object is an identical duplicate (%s): it counts once", "objects are identical duplicates (%s): they count once", im.dump.Copies[i].String())
+	}
+}
+
+func sorted[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+
+// nameOf is the last part of a label, after the domain.
+func nameOf(label string) string { return label[strings.LastIndexByte(label, '/')+1:] }

@@ -1,0 +1,129 @@
+package kubernetes
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// readJobs converts the Workloads, Jobs and pods.
+func (im *importer) readJobs() {
+	demand, err := im.dump.Demand(im.levels)
+	if list, ok := errors.AsType[kube.Errors](err); ok {
+		im.errs = append(im.errs, list...)
+		return
+	} else if e, ok := errors.AsType[*kube.Error](err); ok {
+		im.report(e)
+		return
+	}
+	for _, text := range demand.Notes {
+		if len(notice.In([]string{text})) > 0 {
+			im.assume("%s", text)
+		} else {
+			im.note("%s", text)
+		}
+	}
+	im.subtractForeign(demand.Foreign)
+	im.Jobs = im.inQueues(demand.Jobs)
+	im.dropHousekeeping()
+	if len(im.Jobs) == 0 {
+		return
+	}
+	if im.gpu != nvidiaGPU {
+		scenario.NameNVIDIA(im.Jobs)
+	}
+	im.file.Workload.Trace = &scenario.Trace{File: TraceFile}
+	nodes := map[string]bool{"": true}
+	for i := range im.dump.Nodes {
+		nodes[im.dump.Nodes[i].Name] = im.schedulable(&im.dump.Nodes[i])
+	}
+	for i := range im.Jobs {
+		im.fitLevels(&im.Jobs[i])
+		for k := range im.Jobs[i].PodSets {
+			if s := &im.Jobs[i].PodSets[k]; !nodes[s.Node] {
+				im.notModelled("a nodeName that is no schedulable node: such pods may run anywhere")
+				s.Node = ""
+			}
+		}
+	}
+	im.readBudgets(demand.Budgets)
+	im.limitServices()
+}
+
+// dropHousekeeping leaves out the jobs of a GPU cluster if none has a queue or a device. They are
+// installation hooks and the like, and a replay of them alone would say nothing.
+func (im *importer) dropHousekeeping() {
+	matters := func(j workloads.Job) bool {
+		return j.Queue != "" || j.TotalGPUs() > 0 || len(j.PodSets) > 1 || j.PodSets[0].Extended != nil
+	}
+	if len(im.gpuNodes()) > 0 && !slices.ContainsFunc(im.Jobs, matters) &&
+		!slices.ContainsFunc(im.dump.LocalQueues, func(l kube.Item[kube.LocalQueue]) bool { return l.Name == "default" }) {
+		for i := range im.Jobs {
+			im.noteName("Job has no queue and no GPUs (%s): it is left out", "Jobs have no queue and no GPUs (%s): they are left out", im.Jobs[i].ID)
+		}
+		im.Jobs = nil
+	}
+}
+
+// limitServices ends the run if some jobs never do.
+func (im *importer) limitServices() {
+	var end int64
+	endless := false
+	for i := range im.Jobs {
+		j := &im.Jobs[i]
+		if end = max(end, j.Submit); j.Duration >= workloads.MaxTime {
+			endless = true
+		} else {
+			end = max(end, j.Submit+j.Work())
+		}
+	}
+	if endless {
+		im.file.Until = scenario.Duration(min(workloads.MaxTime, end+int64(24*time.Hour)))
+		im.note("the run ends after %s, since services never do", im.file.Until)
+	}
+}
+
+// readBudgets keeps the PodDisruptionBudgets that select pods.
+func (im *importer) readBudgets(budgets []workloads.Budget) {
+	for _, b := range budgets {
+		out := scenario.Budget{Name: b.Name, Namespace: b.Namespace, Selector: &scenario.LabelSelector{}}
+		for _, r := range b.Of.Match {
+			operator := [...]string{"In", "NotIn", "Exists", "DoesNotExist"}[r.Operator]
+			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, scenario.Expression{Key: r.Key, Operator: operator, Values: r.Values})
+		}
+		share := scenario.Share(min(b.N, workloads.MaxPods))
+		if b.Percent {
+			share = -share
+		}
+		if b.UseMax {
+			out.MaxUnavailable = &share
+		} else {
+			out.MinAvailable = &share
+		}
+		if len(b.Of.Match) > 0 {
+			im.file.Budgets = append(im.file.Budgets, out)
+		}
+	}
+}
+
+// fitLevels names the levels of a job's topology requests, and relaxes those of other Topologies.
+// The scenario does the same for affinity terms and spread constraints.
+func (im *importer) fitLevels(j *workloads.Job) {
+	for i := range j.PodSets {
+		t := &j.PodSets[i].Topology
+		podsets.NameTier(t, im.file.Cluster.Levels, im.levels)
+		for _, level := range []*string{&t.Level, &t.Slices[0].Level, &t.Slices[1].Level, &t.Slices[2].Level} {
+			if *level = cmp.Or(im.levels[*level], *level); *level != "" && !slices.Contains(im.file.Cluster.Levels, *level) {
+				im.notModelled("topology requests for %s, which is no level: they count as unconstrained", *level)
+				*t = workloads.TopologyRequest{Mode: workloads.TopologyUnconstrained, Group: t.Group}
+			}
+		}
+	}
+}

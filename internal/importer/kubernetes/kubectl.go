@@ -1,0 +1,125 @@
+package kubernetes
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// dumped lists the resources of a dump. Names include their group, because Kubernetes has a
+// resource called workloads too. Those of the core group always take precedence.
+var dumped = append(strings.Fields(`nodes namespaces pods limitranges configmaps deployments.apps jobs.batch
+	poddisruptionbudgets.policy priorityclasses.scheduling.k8s.io runtimeclasses.node.k8s.io
+	deviceclasses.resource.k8s.io resourceslices.resource.k8s.io resourceclaims.resource.k8s.io
+	resourceclaimtemplates.resource.k8s.io clusterqueues.kueue.x-k8s.io cohorts.kueue.x-k8s.io
+	localqueues.kueue.x-k8s.io resourceflavors.kueue.x-k8s.io topologies.kueue.x-k8s.io
+	workloadpriorityclasses.kueue.x-k8s.io workloads.kueue.x-k8s.io queues.scheduling.volcano.sh
+	hypernodes.topology.volcano.sh`), kube.OperatorResources()...)
+
+// checksumFile lets a later dump recognise the files that it may replace. Read skips hidden files.
+const checksumFile = ".checksums.yaml"
+
+// forbiddenKind, followed by a resource, is the kind of the object that stands in for a list that
+// the user may not read, so that an import reports the gap.
+const forbiddenKind = "Forbidden/"
+
+// Kubectl says how to run the user's kubectl.
+type Kubectl struct {
+	Program        string
+	Flags          []string // such as --context=NAME
+	KueueNamespace string
+}
+
+// Dump writes one file per resource to dir, and returns a row with the name and outcome of each.
+// It runs only `kubectl get`. After an error dir is unchanged.
+func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err error) {
+	earlier, _ := os.ReadFile(filepath.Join(dir, checksumFile)) // absent before the first dump
+	checksums := staging.File{Name: checksumFile}
+	var files []staging.File
+	for _, resource := range dumped {
+		items, err := k.get(ctx, resource)
+		outcome := fmt.Sprint(len(items))
+		switch {
+		case err == nil:
+		case errors.Is(err, exec.ErrNotFound), errors.Is(err, os.ErrNotExist):
+			return nil, fmt.Errorf("%s was not found: install kubectl, or name it with --kubectl", k.Program)
+		case resource != "nodes" && (strings.Contains(err.Error(), "doesn't have a resource type") || strings.Contains(err.Error(), "(NotFound)")):
+			outcome = "not installed"
+		case resource != "nodes" && strings.Contains(err.Error(), "(Forbidden)"):
+			outcome = "forbidden"
+			items = [][]byte{fmt.Appendf(nil, `{"apiVersion":%q,"kind":%q}`, scenario.APIVersion, forbiddenKind+resource)}
+		default:
+			return nil, fmt.Errorf("%s get %s: %w", k.Program, resource, err)
+		}
+		data := fmt.Appendf(nil, `{"apiVersion":"v1","kind":"List","items":[`+"\n%s\n]}\n", bytes.Join(items, []byte(",\n")))
+		files = append(files, staging.File{Name: resource + ".json", Data: data, Replaces: strings.Fields(string(earlier))})
+		checksums.Data = fmt.Appendf(checksums.Data, "%s.json: %s\n", resource, staging.Checksum(data))
+		rows = append(rows, []string{resource, outcome})
+	}
+	return rows, staging.WriteFiles(dir, append(files, checksums))
+}
+
+// get returns the redacted objects of a resource as JSON.
+func (k Kubectl) get(ctx context.Context, resource string) ([][]byte, error) {
+	scope := "--all-namespaces"
+	if resource == "configmaps" || resource == "deployments.apps" {
+		scope = "--namespace=" + k.KueueNamespace
+	}
+	cmd := exec.CommandContext(ctx, k.Program, slices.Concat([]string{"get", resource, scope, "-o", "json"}, k.Flags)...)
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	stdout, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return nil, err
+	}
+	items, err := redactList(limits.InputBytes.Reader(stdout))
+	_, drainErr := io.Copy(io.Discard, stdout)
+	if failed := cmd.Wait(); failed != nil {
+		lines := strings.Split(strings.TrimSpace(stderr.String()), "\n")
+		return nil, cmp.Or(ctx.Err(), errors.New(cmp.Or(lines[len(lines)-1], failed.Error())))
+	}
+	if err = cmp.Or(err, drainErr); err != nil {
+		return nil, fmt.Errorf("expected a list in JSON: %w", err)
+	}
+	return items, nil
+}
+
+func redactList(r io.Reader) (items [][]byte, err error) {
+	var list struct{ Items []json.RawMessage }
+	if err := json.NewDecoder(r).Decode(&list); err != nil {
+		return nil, err
+	}
+	for _, text := range list.Items {
+		var o object
+		d := json.NewDecoder(bytes.NewReader(text))
+		d.UseNumber()
+		if err := d.Decode(&o); err != nil {
+			return nil, err
+		}
+		if !redactObject(o) {
+			continue
+		}
+		if text, err = json.Marshal(o); err != nil {
+			return nil, err
+		}
+		items = append(items, text)
+	}
+	return items, nil
+}

@@ -1,0 +1,184 @@
+package kubernetes
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// Well-known Kubernetes node labels.
+const (
+	hostname = "kubernetes.io/hostname"
+	zone     = "topology.kubernetes.io/zone"
+)
+
+// LevelLabel is a level of the cluster and the node label whose values are its domains.
+type LevelLabel struct{ Name, Label string }
+
+// ParseLevels reads levels as block=example.com/block,rack=example.com/rack, from the
+// outermost; the host needs no mention.
+func ParseLevels(text string) ([]LevelLabel, error) {
+	var levels []LevelLabel
+	for _, part := range strings.Split(text, ",") {
+		name, label, ok := strings.Cut(strings.TrimSpace(part), "=")
+		if !ok || name == "" || label == "" || name == "host" {
+			return nil, fmt.Errorf("levels: %q: expected the name of a level above the host, = and the label of its domains, such as rack=example.com/rack", part)
+		}
+		if slices.ContainsFunc(levels, func(l LevelLabel) bool { return l.Name == name || l.Label == label }) {
+			return nil, fmt.Errorf("levels: %q is given twice", part)
+		}
+		levels = append(levels, LevelLabel{name, label})
+	}
+	return levels, nil
+}
+
+const (
+	awsLayer    = "topology.k8s.aws/network-node-layer-"
+	gkeSubblock = "cloud.google.com/gce-topology-subblock"
+)
+
+// knownLevels are the network topology labels of clouds and discovery tools, outermost first.
+var knownLevels = [][]LevelLabel{
+	{{"layer1", awsLayer + "1"}, {"layer2", awsLayer + "2"}, {"layer3", awsLayer + "3"}, {"layer4", awsLayer + "4"}},
+	{{"block", "cloud.google.com/gce-topology-block"}, {"subblock", gkeSubblock}},
+	topographTiers(),
+	{{"core", "network.topology.nvidia.com/core"}, {"spine", "network.topology.nvidia.com/spine"}, {"leaf", "network.topology.nvidia.com/leaf"}},
+	{{"block", "cloud.provider.com/topology-block"}, {"rack", "cloud.provider.com/topology-rack"}},
+	{{"accelerator", "accelerator.topograph.run/domain"}},
+	{{"zone", zone}},
+}
+
+func topographTiers() (levels []LevelLabel) {
+	for tier := topology.MaxLevels - 2; tier >= 0; tier-- {
+		name := fmt.Sprint("tier-", tier)
+		levels = append(levels, LevelLabel{name, "fabric.topograph.run/" + name})
+	}
+	return levels
+}
+
+// inferLevels returns the labels in use of the first known set that most GPU nodes have. Without
+// GPUs anywhere every node counts.
+func (im *importer) inferLevels() []LevelLabel {
+	nodes := im.gpuNodes()
+	if len(nodes) == 0 {
+		for i := range im.dump.Nodes {
+			nodes = append(nodes, im.dump.Nodes[i].T.Metadata.Labels)
+		}
+	}
+	for _, set := range knownLevels {
+		most := 0
+		used := slices.DeleteFunc(slices.Clone(set), func(l LevelLabel) bool {
+			count := 0
+			for _, labels := range nodes {
+				count += min(1, len(labels[l.Label]))
+			}
+			most = max(most, count)
+			return count == 0
+		})
+		if 2*most > len(nodes) {
+			return used
+		}
+	}
+	if len(nodes) > 1 {
+		im.note("no known topology labels were found, so the cluster is flat: name yours with --levels")
+	}
+	return nil
+}
+
+// gpuNodes returns the labels of each node that has GPUs.
+func (im *importer) gpuNodes() (labels []map[string]string) {
+	for i := range im.dump.Nodes {
+		if n := &im.dump.Nodes[i]; len(im.supply[n.Name].slices) > 0 {
+			labels = append(labels, n.T.Metadata.Labels)
+		}
+	}
+	return labels
+}
+
+// isHost reports whether a label names machines and not switches: each GPU node has a value of its
+// own, and the label says so or NVLink domains span its values.
+func (im *importer) isHost(label string) bool {
+	values, domains, host := map[string]bool{}, map[string]bool{}, strings.HasSuffix(label, "host")
+	for _, labels := range im.gpuNodes() {
+		value, domain := labels[label], nvlinkDomain(labels)
+		if value != "" && values[value] {
+			return false
+		}
+		host = host || domain != "" && domains[domain]
+		values[value], domains[domain] = true, true
+	}
+	return host && len(values) > 0
+}
+
+// nameLevels names each level after the last part of its label, or the whole label on a collision.
+// The hostname label becomes host.
+func (im *importer) nameLevels() {
+	taken := map[string]bool{"host": true}
+	im.levels[hostname] = "host"
+	for _, l := range im.given {
+		taken[l.Name], im.levels[l.Label] = true, l.Name
+	}
+	for i := range im.dump.Topologies {
+		for _, l := range im.dump.Topologies[i].T.Spec.Levels {
+			if _, ok := im.levels[l.NodeLabel]; ok {
+				continue
+			}
+			name := nameOf(l.NodeLabel)
+			if taken[name] {
+				name = l.NodeLabel
+			}
+			taken[name], im.levels[l.NodeLabel] = true, name
+		}
+	}
+}
+
+// readLevels uses the given levels, else the Topology that most flavors name, else the node labels.
+func (im *importer) readLevels() {
+	levels := im.given
+	if t := im.mainTopology(); len(levels) == 0 && t != nil {
+		for _, l := range t.T.Spec.Levels {
+			if l.NodeLabel != hostname {
+				levels = append(levels, LevelLabel{im.levels[l.NodeLabel], l.NodeLabel})
+			}
+		}
+		im.file.Cluster.Topology = t.Name
+		im.recordOrigin(&t.Object, kube.At("spec", "levels"), "cluster.levels")
+		if len(im.dump.Topologies) > 1 {
+			im.assume("there are %d Topologies: the cluster uses the levels of %s", len(im.dump.Topologies), t.Name)
+		}
+	} else if len(levels) == 0 {
+		levels = im.inferLevels()
+	}
+	if last := len(levels) - 1; last >= 0 && len(im.given) == 0 && im.isHost(levels[last].Label) {
+		im.levels[levels[last].Label] = "host"
+		put(&im.file.Cluster.LevelLabels, levels[last].Label, "host")
+		levels = levels[:last]
+	}
+	for _, l := range levels {
+		put(&im.file.Cluster.LevelLabels, l.Label, l.Name)
+		im.labels, im.levels[l.Label] = append(im.labels, l.Label), l.Name
+		im.file.Cluster.Levels = append(im.file.Cluster.Levels, l.Name)
+	}
+	im.file.Cluster.Levels = append(im.file.Cluster.Levels, "host")
+}
+
+func (im *importer) mainTopology() *kube.Item[kube.Topology] {
+	named := func(t *kube.Item[kube.Topology]) (n int) {
+		for i := range im.dump.Flavors {
+			if im.dump.Flavors[i].T.Spec.TopologyName == t.Name {
+				n++
+			}
+		}
+		return n
+	}
+	var best *kube.Item[kube.Topology]
+	for i := range im.dump.Topologies {
+		if t := &im.dump.Topologies[i]; best == nil || named(t) > named(best) {
+			best = t
+		}
+	}
+	return best
+}

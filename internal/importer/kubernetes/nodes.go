@@ -1,0 +1,89 @@
+package kubernetes
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// readNodes imports the schedulable nodes.
+func (im *importer) readNodes() error {
+	for i := range im.dump.Nodes {
+		n := &im.dump.Nodes[i]
+		if n.T.Spec.Unschedulable {
+			im.noteName("node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
+			continue
+		}
+		if !ready(&n.T) {
+			im.noteName("node is not ready (%s): it is left out", "nodes are not ready (%s): they are left out", n.Name)
+			continue
+		}
+		im.recordOrigin(&n.Object, nil, "cluster.nodes", len(im.file.Cluster.Nodes))
+		im.file.Cluster.Nodes = append(im.file.Cluster.Nodes, im.node(n))
+	}
+	if len(im.file.Cluster.Nodes) == 0 {
+		return fmt.Errorf("no node of %d is schedulable: all are cordoned or not ready", len(im.dump.Nodes))
+	}
+	return nil
+}
+
+func (im *importer) schedulable(n *kube.Item[kube.Node]) bool {
+	return !n.T.Spec.Unschedulable && ready(&n.T)
+}
+
+// ready treats a node without a Ready condition as ready.
+func ready(n *kube.Node) bool {
+	for _, c := range n.Status.Conditions {
+		if c.Type == "Ready" {
+			return c.Status == "True"
+		}
+	}
+	return true
+}
+
+// gpuLabels are where vendors and clouds write the model of a node's GPUs.
+var gpuLabels = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name", "gpu.intel.com/product"}
+
+func (im *importer) node(n *kube.Item[kube.Node]) scenario.Node {
+	have := im.supply[n.Name].base
+	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
+		im.noteName("node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
+	}
+	labels := n.T.Metadata.Labels
+	out := scenario.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
+	im.supply[n.Name].fill(&out, im.gpu)
+	for _, key := range gpuLabels {
+		out.GPUModel = cmp.Or(out.GPUModel, labels[key])
+	}
+	out.GPUModel = cmp.Or(out.GPUModel, im.supply[n.Name].model)
+	if len(im.labels) > 0 {
+		out.Path = im.pathOf(n)
+	}
+	for _, t := range n.T.Spec.Taints {
+		if !strings.HasPrefix(t.Key, "node.kubernetes.io/") {
+			out.Taints = append(out.Taints, scenario.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
+		}
+	}
+	return out
+}
+
+// pathOf returns a node's domains. A node without a level's label gets its own domain.
+// The flavors of a Topology leave it out by their topologyLabels.
+func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
+	var path []string
+	for _, label := range im.labels {
+		value := n.T.Metadata.Labels[label]
+		if value == "" && label == awsLayer+"4" && len(path) > 0 { // its network has three layers
+			value = path[len(path)-1]
+		} else if value == "" {
+			im.noteName("node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
+			value = "without-label-" + n.Name
+		}
+		path = append(path, value)
+	}
+	return path
+}

@@ -1,0 +1,73 @@
+package kubernetes
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// maxListed is how many names a note lists before it counts the rest.
+const maxListed = 3
+
+// note is a fixed sentence, or a summary of possibly thousands of objects.
+type note struct {
+	text      string
+	one, many string // singular and plural templates, with %s for the names
+	names     []string
+}
+
+// note records a difference from the real cluster, once.
+func (im *importer) note(format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	for _, n := range im.notes {
+		if n.text == text {
+			return
+		}
+	}
+	im.notes = append(im.notes, &note{text: text})
+}
+
+// noteName adds a name to the summary with the given templates.
+func (im *importer) noteName(one, many, name string) {
+	for _, n := range im.notes {
+		if n.many == many {
+			n.names = append(n.names, name)
+			return
+		}
+	}
+	im.notes = append(im.notes, &note{one: one, many: many, names: []string{name}})
+}
+
+// sentences formats the notes in order of creation.
+func (im *importer) sentences() (list []string) {
+	for _, n := range im.notes {
+		if n.names == nil {
+			list = append(list, n.text)
+			continue
+		}
+		list = append(list, strings.Replace(text.CountOf(len(n.names), n.one, n.many), "%s", text.Few(n.names, maxListed), 1))
+	}
+	return list
+}
+
+// assume is note for what every run of the scenario should list among its assumptions.
+func (im *importer) assume(format string, args ...any) {
+	im.note(format, args...)
+	im.file.Assumed = appendOnce(im.file.Assumed, fmt.Sprintf(format, args...))
+}
+
+// notModelled records what can change the result and is not simulated.
+func (im *importer) notModelled(format string, args ...any) {
+	im.file.NotModelled = appendOnce(im.file.NotModelled, fmt.Sprintf(format, args...))
+}
+
+func appendOnce(list []string, sentence string) []string {
+	sentence = strings.Join(strings.FieldsFunc(sentence, unicode.IsControl), " ") // names are user text
+	if slices.Contains(list, sentence) {
+		return list
+	}
+	return append(list, sentence)
+}

@@ -1,0 +1,122 @@
+package kubernetes
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+type object = map[string]any
+
+// schedulingDomains own the annotations that a dump keeps. Others can hold anything, such as the
+// whole manifest with its environment in last-applied-configuration.
+var schedulingDomains = []string{"kueue.x-k8s.io", "gangplan.io", "volcano.sh", "scheduling.k8s.io", "yunikorn.apache.org",
+	"jobset.sigs.k8s.io", "leaderworkerset.sigs.k8s.io"}
+
+// redactObject removes what may be secret, and reports whether the object belongs in a dump.
+func redactObject(o object) bool {
+	redact(o)
+	group, _, _ := strings.Cut(fmt.Sprint(o["apiVersion"]), "/")
+	if slices.Contains(operatorResources, strings.ToLower(fmt.Sprint(o["kind"]))+"s."+group) {
+		redactText(o)
+	}
+	switch o["kind"] {
+	case "Pod":
+		keepOnly(o["status"], "phase", "startTime")
+	case "ResourceClaim":
+		delete(o, "status")
+	case "ConfigMap":
+		delete(o, "binaryData")
+		return len(keepOnly(o["data"], "controller_manager_config.yaml")) > 0
+	}
+	return true
+}
+
+func keepOnly(value any, keys ...string) object {
+	o, _ := value.(object)
+	maps.DeleteFunc(o, func(key string, _ any) bool { return !slices.Contains(keys, key) })
+	return o
+}
+
+func redact(value any) {
+	list, _ := value.([]any)
+	for _, item := range list {
+		redact(item)
+	}
+	o, _ := value.(object)
+	for key, child := range o {
+		switch key {
+		case "labels", "matchLabels", "nodeSelector", "nodeLabels", "attributes": // their keys are the user's
+		case "managedFields", "images", "volumes", "imagePullSecrets", "ephemeralContainers", "message", "config":
+			delete(o, key)
+		case "containers", "initContainers", "sidecars":
+			redactContainers(child)
+		case "annotations":
+			annotations, _ := child.(object)
+			maps.DeleteFunc(annotations, func(name string, _ any) bool {
+				domain, _, _ := strings.Cut(name, "/")
+				return !slices.ContainsFunc(schedulingDomains, func(d string) bool { return strings.HasSuffix(domain, d) })
+			})
+		default:
+			redact(child)
+		}
+	}
+}
+
+// redactContainers keeps what scheduling depends on. Of all arguments, that is the feature gates
+// of Kueue's manager.
+func redactContainers(value any) {
+	containers, _ := value.([]any)
+	for _, item := range containers {
+		c, _ := item.(object)
+		args, _ := c["args"].([]any)
+		image, _ := c["image"].(string)
+		keepOnly(c, "name", "image", "resources", "restartPolicy", "ports")
+		for _, arg := range args {
+			if text, _ := arg.(string); strings.HasPrefix(text, "--feature-gates=") && strings.Contains(image, "kueue:") {
+				c["args"] = []any{text}
+			}
+		}
+	}
+}
+
+var operatorResources = kube.OperatorResources()
+
+// Operators take free text in many places: commands, settings, addresses, wrapped Secrets. Their
+// objects therefore keep text only in schedulingFields, and nothing of privateFields.
+var (
+	schedulingFields = strings.Fields(`apiVersion kind name namespace uid creationTimestamp labels annotations
+		containers initContainers sidecars resources resourcesPerNode overhead resourceClaims minResources
+		nodeSelector nodeName tolerations affinity topologySpreadConstraints selector clusterSelector
+		priorityClassName priorityClass preemptionPolicy runtimeClassName schedulerName restartPolicy queue
+		dependsOn startupPolicy successPolicy launcherCreationPolicy submissionMode groupName path type
+		networkTopology topologyPolicy coreRequest memory memoryOverhead memoryOverheadFactor
+		lastTransitionTime startTime endTime completionTime terminationTime lastSubmissionAttemptTime`)
+	privateFields = strings.Fields(`env envVars envFrom envSecretKeyRefs secrets data stringData binaryData
+		hadoopConf rayStartParams gcsFaultToleranceOptions initializer lifecycle plugins`)
+	sparkSchedulingKey = regexp.MustCompile(`^spark\.(kubernetes\.)?(driver\.|executor\.)?(cores|request\.cores|` +
+		`instances|memory(Overhead(Factor)?)?|pyspark\.memory|resource\.gpu\.(amount|vendor)|node\.selector\..*|` +
+		`memory\.offHeap\.\w+|dynamicAllocation\.\w+|scheduler\.minRegisteredResourcesRatio)$`)
+)
+
+// redactText reports whether a value is text, or a list with text, which its parent must drop.
+func redactText(value any) (isText bool) {
+	switch v := value.(type) {
+	case string:
+		return true
+	case []any:
+		return slices.ContainsFunc(v, redactText)
+	case object:
+		conf, _ := v["sparkConf"].(object)
+		maps.DeleteFunc(conf, func(key string, _ any) bool { return !sparkSchedulingKey.MatchString(key) })
+		maps.DeleteFunc(v, func(key string, child any) bool {
+			kept := key == "sparkConf" || slices.Contains(schedulingFields, key)
+			return slices.Contains(privateFields, key) || !kept && redactText(child) && key != "status"
+		})
+	}
+	return false
+}

@@ -1,0 +1,148 @@
+package kubernetes
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// ScenarioFile is the name of the scenario that an import writes.
+const ScenarioFile = "scenario.yaml"
+
+// objectsFile holds the objects that manifests may refer to when they replace the trace.
+const objectsFile = "objects.yaml"
+
+// traceNote begins the comment in which the scenario records the checksum of its trace. JSON
+// Lines has no comments, so the trace cannot carry a stamp itself.
+const traceNote = "# " + TraceFile + " sha256:"
+
+// Save writes the scenario and its trace to dir, creating it if needed, and returns their paths. It
+// replaces an earlier import only if the user has edited neither file. After an error both are
+// unchanged.
+func (im *Import) Save(dir string) (paths []string, err error) {
+	text, err := im.File.Text()
+	if err != nil {
+		return nil, err
+	}
+	files := []staging.File{{Name: ScenarioFile, Data: text}}
+	if len(im.Jobs) > 0 {
+		files[0].Data = fmt.Appendf(text, "%s%s\n", traceNote, staging.Checksum(im.trace))
+		trace := staging.File{Name: TraceFile, Data: im.trace, Replaces: recordedTrace(dir)}
+		files = []staging.File{trace, files[0]}
+	}
+	if len(im.objects) > 0 {
+		files = slices.Insert(files, 0, staging.File{Name: objectsFile, Data: im.objects})
+	}
+	files = keepUnstamped(dir, files)
+	if err := staging.WriteFiles(dir, files); err != nil {
+		return nil, err
+	}
+	for _, f := range files {
+		paths = append(paths, filepath.Join(dir, f.Name))
+	}
+	return paths, nil
+}
+
+// keepUnstamped lets files replace an import of release 1e7e850. That has no checksums, so an edit
+// cannot be ruled out, and its files are kept with the suffix .old.
+func keepUnstamped(dir string, files []staging.File) []staging.File {
+	text, err := os.ReadFile(filepath.Join(dir, ScenarioFile))
+	if err != nil || bytes.Contains(text, []byte("sha256:")) {
+		return files
+	}
+	heads := map[string]string{TraceFile: `{"id":`,
+		ScenarioFile: "apiVersion: " + scenario.APIVersion + "\nkind: Scenario\nname: imported\n"}
+	var copies []staging.File
+	for i, f := range files {
+		old, _ := os.ReadFile(filepath.Join(dir, f.Name)) // WriteFiles refuses what cannot be read
+		if head, ok := heads[f.Name]; ok && bytes.HasPrefix(old, []byte(head)) && !bytes.Contains(old, []byte("# ")) {
+			files[i].Replaces = []string{staging.Checksum(old)}
+			copies = append(copies, staging.File{Name: f.Name + ".old", Data: old})
+		}
+	}
+	return append(copies, files...)
+}
+
+// recordedTrace returns the checksum of the trace that an earlier import wrote, if there is one.
+func recordedTrace(dir string) []string {
+	text, err := os.ReadFile(filepath.Join(dir, ScenarioFile))
+	_, note, found := bytes.Cut(text, []byte("\n"+traceNote))
+	if err != nil || !found {
+		return nil
+	}
+	checksum, _, _ := bytes.Cut(note, []byte("\n"))
+	return []string{string(checksum)}
+}
+
+// writeTrace writes the jobs and the objects as the files that the scenario names.
+func (im *importer) writeTrace() error {
+	var b bytes.Buffer
+	err := traces.WriteJSONL(&b, im.Jobs)
+	if err != nil && im.dropUnwritable() {
+		err = traces.WriteJSONL(&b, im.Jobs)
+	}
+	if im.trace = b.Bytes(); err != nil {
+		return err
+	}
+	if im.objects, err = im.dump.Defaults(); len(im.objects) > 0 {
+		im.file.Cluster.Objects = objectsFile
+	}
+	return err
+}
+
+// dropUnwritable leaves out the jobs that a trace cannot express, and reports whether any remain.
+func (im *importer) dropUnwritable() bool {
+	var reasons []string
+	im.Jobs = slices.DeleteFunc(im.Jobs, func(j workloads.Job) bool {
+		err := traces.WriteJSONL(io.Discard, []workloads.Job{j})
+		if err != nil {
+			reasons = append(reasons, err.Error())
+		}
+		return err != nil
+	})
+	im.notModelled("%s left out: %s", text.CountOf(len(reasons), "job that is", "jobs that are"), text.Few(reasons, 1))
+	return len(im.Jobs) > 0
+}
+
+// memoryFS is an fs.FS of the files that are not saved yet.
+type memoryFS map[string][]byte
+
+func (t memoryFS) Open(name string) (fs.File, error) {
+	if t[name] == nil {
+		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
+	}
+	return &traceFile{bytes.NewReader(t[name])}, nil
+}
+
+type traceFile struct{ *bytes.Reader }
+
+func (t *traceFile) Stat() (fs.FileInfo, error) { return nil, fs.ErrInvalid }
+func (t *traceFile) Close() error               { return nil }
+
+// Summary returns the counts of imported objects, as lines of text.
+func (im *Import) Summary() []string {
+	c := im.Scenario.Config
+	tree := quota.NewTree(c.Queues, c.Cohorts) // includes implicit cohorts
+	lines := []string{fmt.Sprintf("%s with %s GPUs, %s, %s, %s, %s", text.Count(len(c.Cluster.Nodes), "node"), Amount(topology.GPU, c.Cluster.Capacity()[topology.GPU]),
+		text.Count(len(c.Flavors), "flavor"), text.Count(len(c.Queues), "ClusterQueue"),
+		text.Count(tree.Nodes()-tree.Len(), "cohort"), text.Count(len(c.Locals), "LocalQueue"))}
+	if len(im.Jobs) > 0 {
+		lines = append(lines, fmt.Sprintf("%s over %s", text.Count(len(im.Jobs), "Workload"), span(im.Jobs[len(im.Jobs)-1].Submit)))
+	}
+	return lines
+}
+
+// span formats ns in whole seconds.
+func span(ns int64) string { return scenario.Duration(ns - ns%1e9).String() }

@@ -1,0 +1,187 @@
+package kubernetes
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/policies/volcano"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+type volcanoConfig struct {
+	Actions string `yaml:"actions" need:"yes"`
+	Tiers   []struct {
+		Plugins []map[string]string `yaml:"plugins"`
+	} `yaml:"tiers" need:"yes"`
+
+	_ struct{} `also:"configurations" quiet:"metrics"`
+}
+
+type volcanoQueue struct {
+	Spec struct {
+		Weight      int32             `yaml:"weight" min:"0"`
+		Priority    int32             `yaml:"priority" min:"0"`
+		Reclaimable *bool             `yaml:"reclaimable"`
+		Parent      string            `yaml:"parent"`
+		Dequeue     string            `yaml:"dequeueStrategy"`
+		Capability  map[string]string `yaml:"capability" is:"amount"`
+		Deserved    map[string]string `yaml:"deserved" is:"amount"`
+		Guarantee   struct {
+			Resource map[string]string `yaml:"resource" is:"amount"`
+		} `yaml:"guarantee"`
+
+		_ struct{} `also:"affinity extendClusters" quiet:"type"`
+	} `yaml:"spec"`
+	Status struct {
+		State string `yaml:"state"`
+
+		_ struct{} `quiet:"*"`
+	} `yaml:"status"`
+
+	_ struct{} `quiet:"apiVersion kind metadata"`
+}
+
+func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
+	configs := im.dump.Batch("volcano-scheduler.conf")
+	if len(configs)+len(im.dump.Batch("Queue"))+len(im.dump.Batch("HyperNode")) == 0 {
+		return nil, nil
+	}
+	d, params := volcano.Declaration(), map[string]string{}
+	var c volcanoConfig
+	if len(configs) == 0 {
+		im.assume("Volcano has its default actions and plugins: its ConfigMap is not among the files")
+	} else if im.decodeBatch(configs[0], &c) {
+		params["actions"], params["tiers"] = im.volcanoActions(c.Actions), im.volcanoTiers(configs[0], &c)
+		for _, name := range sorted(params) {
+			if err := d.Check(name, params[name]); err != nil {
+				im.report(configs[0].Fail(kube.At(name), "%v", errors.Unwrap(err)))
+			}
+		}
+	}
+	var specs []*clauses.Clause
+	var queues []batchQueue
+	objects, parents := im.dump.Batch("Queue"), map[string]bool{"root": true}
+	decoded := make([]volcanoQueue, len(objects))
+	for i, o := range objects {
+		im.decodeBatch(o, &decoded[i])
+		parents[decoded[i].Spec.Parent] = true
+	}
+	for i, o := range objects {
+		if !parents[o.Name] {
+			spec, q := im.volcanoQueue(o, &decoded[i])
+			specs, queues = append(specs, spec), append(queues, q)
+		}
+	}
+	params["queues"] = clauses.Format(specs...)
+	return &scenario.Policy{Name: d.Name, Params: params}, queues
+}
+
+// volcanoActions keeps the modelled actions. A later enqueue only delays jobs by one session, so it
+// moves to the front.
+func (im *importer) volcanoActions(actions string) string {
+	var kept []string
+	for _, name := range strings.Fields(strings.ReplaceAll(actions, ",", " ")) {
+		switch d := volcano.Declaration(); {
+		case slices.Contains(kept, name):
+			im.notModelled("repeating Volcano's action %s", name)
+		case name == "enqueue":
+			kept = slices.Insert(kept, 0, name)
+		case name == "allocate" || d.Check("actions", "allocate "+name) == nil:
+			kept = append(kept, name)
+		default:
+			im.notModelled("Volcano's action %s", name)
+		}
+	}
+	return strings.Join(kept, ", ")
+}
+
+func (im *importer) volcanoTiers(o *kube.Object, c *volcanoConfig) string {
+	var tiers []string
+	for i, tier := range c.Tiers {
+		var list []*clauses.Clause
+		for k, plugin := range tier.Plugins {
+			switch d, name := volcano.Declaration(), plugin["name"]; {
+			case name == "":
+				im.report(o.Fail(kube.At("tiers", i, "plugins", k), "name is missing"))
+			case d.Check("tiers", name) != nil:
+				im.notModelled("Volcano's plugin %s", name)
+			default:
+				list = append(list, im.volcanoPlugin(plugin))
+			}
+		}
+		tiers = append(tiers, clauses.Format(list...))
+	}
+	return cmp.Or(strings.Join(tiers, "; "), "predicates") // no text would select the defaults
+}
+
+func (im *importer) volcanoPlugin(settings map[string]string) *clauses.Clause {
+	c := &clauses.Clause{Name: settings["name"]}
+	for _, key := range sorted(settings) {
+		value := settings[key]
+		if strings.HasSuffix(key, "binpack.resources") {
+			value = im.packedGPU(value)
+		}
+		prefix, resource, isWeight := strings.Cut(key, "binpack.resources.")
+		if isWeight {
+			key = prefix + "binpack.resources." + nvidiaGPU
+		}
+		isDefault := strings.HasPrefix(key, "enable") &&
+			value == strconv.FormatBool(key != "enableHierarchy")
+		if key == "name" || isDefault || isWeight && resource != im.gpu {
+			continue
+		}
+		if !setIfModelled(volcano.Declaration(), "tiers", c, key, value) {
+			im.notModelled("%s: %s of Volcano's plugin %s", key, value, c.Name)
+		}
+	}
+	return c
+}
+
+// packedGPU returns the policy's name of the GPU if a list has it, and reports other resources.
+func (im *importer) packedGPU(list string) (gpu string) {
+	for _, name := range strings.Fields(strings.ReplaceAll(list, ",", " ")) {
+		if name == im.gpu {
+			gpu = nvidiaGPU
+		} else if im.offered(name) {
+			im.notModelled("scoring nodes by %s", name)
+		}
+	}
+	return gpu
+}
+
+func (im *importer) volcanoQueue(o *kube.Object, q *volcanoQueue) (*clauses.Clause, batchQueue) {
+	spec, c := &q.Spec, &clauses.Clause{Name: o.Name}
+	if !queueName.MatchString(strings.ReplaceAll(o.Name, ".", "-")) {
+		im.report(o.Fail(kube.At("metadata", "name"), "expected a name of letters, digits, - and ."))
+	}
+	if cmp.Or(spec.Parent, "root") != "root" {
+		im.notModelled("Volcano's hierarchical queues: only the leaves count")
+	}
+	if cmp.Or(spec.Dequeue, "traverse") != "traverse" {
+		im.notModelled("dequeueStrategy %s of Volcano's queues", spec.Dequeue)
+	}
+	if cmp.Or(q.Status.State, "Open") != "Open" {
+		im.notModelled("the state %s of Queue %s: it is open", q.Status.State, o.Name)
+	}
+	capability, deserved := im.batchLimits(spec.Capability), im.batchLimits(spec.Deserved)
+	for _, r := range []topology.Resource{topology.CPU, topology.Memory} {
+		capability[r].Set = capability[r].N > 0 // Volcano reads zero as unlimited
+	}
+	guarantee, weight := im.batchLimits(spec.Guarantee.Resource), int64(max(1, spec.Weight))
+	c.SetLimits("capability", capability)
+	c.SetLimits("deserved", deserved)
+	c.SetLimits("guarantee", guarantee)
+	if c.Set("weight", weight); spec.Priority != 0 {
+		c.Set("priority", spec.Priority)
+	}
+	if spec.Reclaimable != nil && !*spec.Reclaimable {
+		c.Set("reclaimable", false)
+	}
+	return c, batchQueue{o, o.Name, weight, deserved[topology.GPU], capability[topology.GPU]}
+}

@@ -1,0 +1,215 @@
+package quickstart
+
+import (
+	"cmp"
+	_ "embed" // the templates
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+)
+
+var (
+	//go:embed scenario.yaml
+	template []byte
+	//go:embed study.yaml
+	study []byte
+)
+
+// Changes is a list of overrides, with the first error in making it.
+type Changes struct {
+	list []scenario.Override
+	err  error
+}
+
+// Set adds an override whose value is YAML. origin names a flag, for errors.
+func (c *Changes) Set(origin, path, value string) {
+	o, err := scenario.Set(origin, path, value)
+	c.list, c.err = append(c.list, o), cmp.Or(c.err, err)
+}
+
+// SetTrace replaces the workload. path is relative to the working directory, and dir is the
+// folder of the scenario.
+func (c *Changes) SetTrace(path, dir string) {
+	c.Set("--trace", "workload.synthetic", "null")
+	c.Set("--trace", "workload.jobs", "null")
+	c.Set("--trace", "workload.trace.sha256", "null")
+	c.Set("--trace", "workload.trace.file", quotePath(path, dir))
+}
+
+// SetNodes replaces the cluster by a Shape, or by a file of nodes.
+func (c *Changes) SetNodes(nodes, dir string) {
+	s, err := ParseShape(nodes)
+	if err == nil {
+		c.Set("--nodes", "cluster", fmt.Sprintf("synthetic: {racks: %d, hosts: %d, gpus: %d}", s.Racks, s.Hosts, s.GPUs))
+	} else if _, absent := os.Stat(nodes); absent == nil {
+		c.Set("--nodes", "cluster", "from: {file: "+quotePath(nodes, dir)+"}")
+	} else {
+		c.err = cmp.Or(c.err, fmt.Errorf("%w, or a file of nodes", err))
+	}
+}
+
+// quotePath returns the YAML by which a scenario in dir names a file.
+func quotePath(path, dir string) string {
+	if path != "-" && !filepath.IsAbs(path) {
+		from, _ := filepath.Abs(dir)
+		path, _ = filepath.Abs(path)
+		if relative, err := filepath.Rel(from, path); err == nil {
+			path = relative
+		}
+	}
+	return strconv.Quote(filepath.ToSlash(path))
+}
+
+// Apply returns a copy of a file with the changes.
+func (c *Changes) Apply(f *scenario.File) (*scenario.File, error) {
+	if c.err != nil || c.list == nil {
+		return f, c.err
+	}
+	return f.With(c.list...)
+}
+
+// Shape is a regular cluster: Hosts per rack, and GPUs per host.
+type Shape struct{ Racks, Hosts, GPUs int64 }
+
+// Total returns the GPUs of the cluster.
+func (s Shape) Total() int64 { return s.Racks * s.Hosts * s.GPUs }
+
+var shapePattern = regexp.MustCompile(`(?i)^(?:([1-9]\d{0,6})[x×])?([1-9]\d{0,6})[x×]([1-9]\d{0,3})$`)
+
+// ParseShape reads the value of --nodes.
+func ParseShape(s string) (Shape, error) {
+	m := shapePattern.FindStringSubmatch(s)
+	if m == nil {
+		return Shape{}, fmt.Errorf("--nodes %q: expected NODESxGPUS such as 32x8, or RACKSxNODESxGPUS", s)
+	}
+	number := func(i int) int64 { n, _ := strconv.ParseInt(m[i], 10, 64); return max(1, n) }
+	return Shape{number(1), number(2), number(3)}, nil
+}
+
+// Start is a generated scenario.
+type Start struct {
+	*scenario.Scenario
+	file *scenario.File
+	dir  string
+}
+
+// New applies changes to the template, for the folder dir. A trace called - is read from stdin.
+func New(c *Changes, dir string, stdin io.Reader) (s *Start, err error) {
+	s = &Start{dir: dir}
+	if s.file, err = scenario.Parse("the generated scenario", template); err != nil {
+		return nil, err
+	}
+	cache := &scenario.Traces{Stdin: stdin}
+	resolve := func(c *Changes) (err error) {
+		if s.file, err = c.Apply(s.file); err == nil {
+			s.Scenario, err = s.file.ResolveSharing(dir, cache)
+		}
+		return err
+	}
+	// Changes within the fabric wait until there is one.
+	first, inFabric := c.splitFabric()
+	if err := resolve(first); err != nil {
+		return nil, err
+	}
+	larger := s.fitNodes()
+	more, assumed := s.chooseNetwork(c)
+	assumed = append(assumed, s.labelNodes(more)...)
+	if more.list = slices.Concat(more.list, larger.list); more.list != nil {
+		if err := resolve(more); err != nil {
+			return nil, err
+		}
+	}
+	if inFabric.list != nil {
+		if err := resolve(inFabric); err != nil {
+			return nil, err
+		}
+	}
+	if larger.list != nil {
+		has := s.Config.Cluster.Nodes[0].Allocatable
+		s.Assumptions = append(s.Assumptions, fmt.Sprintf("nodes have %d CPU and %d GiB, to fit the largest pod",
+			has[topology.CPU]/topology.Milli, has[topology.Memory]/topology.GiB))
+	}
+	s.Assumptions = slices.Concat(s.assumptions(), assumed, s.Assumptions)
+	return s, nil
+}
+
+// fitNodes enlarges default nodes to the largest pod, which the recorded cluster did hold.
+func (s *Start) fitNodes() *Changes {
+	c, given := &Changes{}, s.file.Cluster.Synthetic
+	if given == nil {
+		return c
+	}
+	has := s.Config.Cluster.Nodes[0].Allocatable
+	var cpu, memory int64
+	for i := range s.Config.NumJobs() {
+		for k := range s.Config.Template(i).PodSets {
+			if r := &s.Config.Template(i).PodSets[k].Request; r[topology.GPU] <= has[topology.GPU] {
+				cpu, memory = max(cpu, r[topology.CPU]), max(memory, r[topology.Memory])
+			}
+		}
+	}
+	if given.CPU == 0 && cpu > has[topology.CPU] {
+		c.Set("--nodes", "cluster.synthetic.cpu", fmt.Sprint((cpu-1)/topology.Milli+1))
+	}
+	if given.Memory == 0 && memory > has[topology.Memory] {
+		c.Set("--nodes", "cluster.synthetic.memory", fmt.Sprint((memory-1)/topology.GiB+1, "Gi"))
+	}
+	return c
+}
+
+// assumptions states what a scenario's author would have decided.
+func (s *Start) assumptions() (list []string) {
+	if given := s.file.Cluster.Synthetic; given != nil {
+		list = append(list, fmt.Sprintf("%s of %s, %d to a rack, empty at the start",
+			text.Count(len(s.Config.Cluster.Nodes), "node"), text.Count(given.GPUs, "GPU"), given.Counts["hosts"]))
+	}
+	if s.file.Queues == nil {
+		list = append(list, "one queue for all jobs, without quotas for tenants")
+	}
+	if s.Config.Timing.Name == sim.Instant.Name {
+		list = append(list, "timing instant: pods start and stop without delay")
+	}
+	if s.Config.Fabric == nil {
+		list = append(list, "no fabric: placement does not change a job's speed")
+	}
+	return list
+}
+
+// Save writes the scenario and a study of it, and returns their paths.
+func (s *Start) Save() ([]string, error) {
+	data, err := s.file.Source()
+	if err != nil {
+		return nil, err
+	}
+	err = staging.WriteFiles(s.dir, []staging.File{{Name: "scenario.yaml", Data: data}, {Name: "study.yaml", Data: study}})
+	return []string{filepath.Join(s.dir, "scenario.yaml"), filepath.Join(s.dir, "study.yaml")}, err
+}
+
+// Summary counts the nodes, GPUs, domains and jobs.
+func (s *Start) Summary() string {
+	c := s.Config.Cluster
+	parts := []string{text.Count(len(c.Nodes), "node"), text.Count(int(c.Capacity()[topology.GPU]/topology.Milli), "GPU")}
+	for level, name := range c.Levels[:len(c.Levels)-1] {
+		domains := map[string]bool{}
+		for i := range c.Nodes {
+			if c.Nodes[i].Allocatable[topology.GPU] > 0 {
+				domains[strings.Join(c.Nodes[i].Path[:level+1], "/")] = true
+			}
+		}
+		if len(domains) > 1 {
+			parts = append(parts, text.Count(len(domains), name+" domain"))
+		}
+	}
+	return strings.Join(append(parts, text.Count(s.Config.NumJobs(), "job")), ", ")
+}

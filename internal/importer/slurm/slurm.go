@@ -1,0 +1,109 @@
+package slurm
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// Files are the files of a Slurm cluster.
+type Files struct {
+	slurm.Cluster
+	path         string
+	logs, others []string
+	kubernetes   bool // some file has Kubernetes objects
+}
+
+var kubernetesHead = regexp.MustCompile(`apiVersion"?: ?"?v1`)
+
+var sacctHead = regexp.MustCompile(`^.*\bJobID|"submission": ?[\d{]`)
+
+// Read reads a file, or the files of a folder. It returns nil if none describes Slurm's
+// nodes or topology, or if the folder is a dump of Kubernetes.
+func Read(path string) (*Files, error) {
+	files := []string{path}
+	if entries, err := os.ReadDir(path); err == nil {
+		files = nil
+		for _, e := range entries {
+			files = append(files, filepath.Join(path, e.Name()))
+		}
+	}
+	s, found := &Files{path: path}, false
+	for _, file := range files {
+		if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() || filepath.Base(file)[0] == '.' {
+			continue
+		}
+		describes, err := s.read(file)
+		if err != nil {
+			return nil, err
+		}
+		found = found || describes
+	}
+	if !found || s.kubernetes {
+		return nil, nil
+	}
+	return s, nil
+}
+
+func (s *Files) read(path string) (describes bool, err error) {
+	var src *tableread.Source
+	f, err := os.Open(path)
+	if err == nil {
+		defer f.Close()
+		src, err = tableread.Open(f, path, limits.InputBytes)
+	}
+	switch {
+	case err != nil:
+		s.others = append(s.others, "("+err.Error()+")")
+	case kubernetesHead.Match(src.Head()):
+		s.kubernetes = true
+	case sacctHead.Match(src.Head()):
+		s.logs = append(s.logs, path)
+	case !slurm.Describes(src.Head()):
+		s.others = append(s.others, filepath.Base(path))
+	default:
+		if err := s.Add(src); err != nil {
+			return true, err
+		}
+		return true, nil
+	}
+	return false, nil
+}
+
+// Start makes the scenario for the folder dir, and adds to Notes. gpus is as in Cluster.Finish.
+func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
+	if err := s.Finish(gpus); err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(s.Nodes, func(n slurm.Node) bool { return n.GPUs > 0 }) {
+		return nil, fmt.Errorf("%s: no node has GPUs: expected a Gres such as gpu:8", s.path)
+	}
+	cluster, err := new(scenario.SlurmCluster(&s.Cluster)).Text()
+	if err != nil {
+		return nil, err
+	}
+	var c quickstart.Changes
+	c.Set(s.path, "cluster", string(cluster))
+	switch len(s.logs) {
+	case 0:
+		s.Notes = append(s.Notes, "there is no output of sacct, so the workload is synthetic")
+	case 1:
+		c.SetTrace(s.logs[0], dir)
+	default:
+		return nil, fmt.Errorf("%s: expected one output of sacct: keep one, or join those of sacct -P with cat", text.List(s.logs))
+	}
+	if s.others != nil {
+		s.Notes = append(s.Notes, "files that were not used: "+text.Few(s.others, 5))
+	}
+	s.Notes = append(s.Notes, "partitions, QOS limits, priorities and reservations are not imported")
+	return quickstart.New(&c, dir, nil)
+}

@@ -1,0 +1,49 @@
+package tracetool
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Filter selects jobs.
+type Filter struct {
+	From, To int64    // ns; From becomes time 0, and a To of 0 is the end
+	Tenants  []string // nil keeps all
+	Sample   float64  // the chance of each job, in (0, 1]
+	Seed     uint64
+}
+
+// Apply returns the selected jobs. It is an error if none is, or if a tenant has no job at all.
+func (f *Filter) Apply(jobs []workloads.Job) ([]workloads.Job, error) {
+	if !(f.Sample > 0 && f.Sample <= 1) {
+		return nil, fmt.Errorf("--sample %v: expected a share above 0 and up to 1, such as 0.1", f.Sample)
+	}
+	known := map[string]bool{}
+	for i := range jobs {
+		known[jobs[i].Tenant] = true
+	}
+	for _, name := range f.Tenants {
+		if names := slices.Sorted(maps.Keys(known)); !known[name] {
+			return nil, fmt.Errorf("--tenant %q: the trace has %s%s", name,
+				cmp.Or(text.Few(names, 10), "no tenants"), text.Hint(name, names))
+		}
+	}
+	kept := workloads.Window(jobs, f.From, cmp.Or(f.To, math.MaxInt64), workloads.CarryNone)
+	kept = slices.DeleteFunc(kept, func(j workloads.Job) bool {
+		return f.Tenants != nil && !slices.Contains(f.Tenants, j.Tenant) ||
+			rng.Uniform(rng.Hash(f.Seed, rng.Resample, j.StableID(), 0)) >= f.Sample
+	})
+	if len(kept) == 0 {
+		return nil, fmt.Errorf("no job is selected: the trace has %s, the last submitted at %s",
+			text.Count(len(jobs), "job"), tableprint.Duration(float64(jobs[len(jobs)-1].Submit)/1e9))
+	}
+	return kept, nil
+}

@@ -1,0 +1,232 @@
+package gate
+
+import (
+	"cmp"
+	"encoding/json"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Report is the result of `check`: every metric of a corpus with its baseline, limit and verdict.
+// If Updated is set, the baselines were rewritten and nothing fails.
+type Report struct {
+	Version   string     `json:"version,omitempty"`
+	Corpus    string     `json:"corpus"` // the directory as the user gave it
+	Passed    bool       `json:"passed"`
+	Updated   bool       `json:"updated,omitempty"`
+	Scenarios []Scenario `json:"scenarios"`
+}
+
+// Scenario is one scenario of the corpus. A Problem prevented the comparison and fails the gate.
+type Scenario struct {
+	Name     string   `json:"name"`
+	File     string   `json:"file"`
+	Problem  string   `json:"problem,omitempty"`
+	Notes    []string `json:"notes,omitempty"`
+	Baseline string   `json:"baseline,omitempty"` // after an update: new, rewritten, unchanged or removed
+	Policies []Policy `json:"policies,omitempty"`
+	Fresh    bool     `json:"-"` // an update found no comparable baseline
+}
+
+// Policy is one policy of a scenario, over all seeds.
+type Policy struct {
+	Label   string      `json:"label"`
+	Problem string      `json:"problem,omitempty"`
+	Notes   []string    `json:"notes,omitempty"`
+	Digests []Digest    `json:"digests,omitempty"`
+	Metrics []Metric    `json:"metrics,omitempty"`
+	Parting *Divergence `json:"first_difference,omitempty"`
+}
+
+// Digest is the digest of one seed's run. A change fails only if the corpus's rules say so.
+type Digest struct {
+	Seed     uint64  `json:"seed"`
+	Baseline string  `json:"baseline,omitempty"`
+	Value    string  `json:"value"`
+	Verdict  Verdict `json:"verdict"`
+}
+
+// Metric is one metric's medians over the seeds, nil if null, missing or new.
+type Metric struct {
+	Name     string   `json:"name"`
+	Unit     string   `json:"unit"`
+	Better   string   `json:"better"` // lower, higher or neutral
+	Rule     string   `json:"rule"`   // exact, any, or the tolerance
+	Baseline *float64 `json:"baseline"`
+	Limit    Limit    `json:"limit"`
+	Value    *float64 `json:"value"`
+	Change   *Change  `json:"change,omitempty"` // of sampled metrics over several seeds
+	Differ   int      `json:"seeds_that_differ,omitempty"`
+	Verdict  Verdict  `json:"verdict"`
+}
+
+// Limit is the closed range of values that pass. A nil end is unbounded.
+type Limit struct {
+	Low  *float64 `json:"low"`
+	High *float64 `json:"high"`
+}
+
+// Change is the median of the per-seed changes from the baseline, with its 95 % confidence
+// interval. A change from or to null is infinite.
+type Change struct{ Median, Low, High float64 }
+
+// MarshalJSON writes infinite values as null.
+func (c Change) MarshalJSON() ([]byte, error) {
+	return json.Marshal(map[string]*float64{"median": tableprint.Finite(c.Median), "low": tableprint.Finite(c.Low), "high": tableprint.Finite(c.High)})
+}
+
+// Verdict is the outcome of a comparison with the baseline.
+type Verdict string
+
+// The verdicts. Only failed and missing fail the gate.
+const (
+	OK      Verdict = "ok"
+	Better  Verdict = "better"  // improved beyond the tolerance: the baseline can be tightened
+	Changed Verdict = "changed" // differs within the tolerance
+	New     Verdict = "new"     // the baseline does not have it
+	Failed  Verdict = "failed"
+	Missing Verdict = "missing" // only the baseline has it
+)
+
+// Fails reports whether a verdict fails the gate.
+func (v Verdict) Fails() bool { return v == Failed || v == Missing }
+
+// Divergence locates the first difference from the baseline in a policy's first differing run.
+type Divergence struct {
+	Seed     uint64   `json:"seed"`
+	Common   int      `json:"common"` // length of the common prefix of transitions
+	Baseline *Step    `json:"baseline"`
+	Value    *Step    `json:"value"`
+	Notes    []string `json:"notes,omitempty"` // each transition's counterpart in the other run
+
+	difference *rundir.Difference
+}
+
+// Step is a transition. Fields that do not apply are left out.
+type Step struct {
+	TimeNanos int64  `json:"time_ns"`
+	Kind      string `json:"kind"`
+	Job       string `json:"job,omitempty"`
+	Rank      *int32 `json:"rank,omitempty"`
+	Node      string `json:"node,omitempty"`
+	Queue     string `json:"queue,omitempty"`
+	Count     int32  `json:"count"`
+	Why       string `json:"why,omitempty"`
+}
+
+const (
+	baselineLabel = "baseline"
+	nowLabel      = "now"
+)
+
+// NewDivergence returns the first difference between two runs, or nil. Names come from cfg.
+func NewDivergence(cfg *sim.Config, seed uint64, baseline, now sim.Transitions) *Divergence {
+	d := rundir.DiffTransitions(cfg, baseline, now)
+	if d.Equal() {
+		return nil
+	}
+	return &Divergence{Seed: seed, Common: d.Common, Baseline: newStep(d.A.Next), Value: newStep(d.B.Next),
+		Notes: d.Counterparts(baselineLabel, nowLabel), difference: d}
+}
+
+func newStep(s *rundir.Step) *Step {
+	if s == nil {
+		return nil
+	}
+	g := &Step{TimeNanos: s.Time, Kind: s.Kind.String(), Job: s.Fields()[2], Node: s.Node, Queue: s.Queue, Count: s.Count, Why: s.Why.String()}
+	if s.Rank >= 0 {
+		g.Rank = &s.Rank
+	}
+	return g
+}
+
+// Finish sets Passed. An update always passes.
+func (g *Report) Finish() {
+	g.Passed = g.Updated || !slices.ContainsFunc(g.Scenarios, func(s Scenario) bool { return s.Fails() })
+}
+
+// Fails reports whether a scenario fails the gate.
+func (s *Scenario) Fails() bool {
+	return s.Problem != "" || slices.ContainsFunc(s.Policies, func(p Policy) bool { return p.Fails() })
+}
+
+// Fails reports whether a policy fails the gate.
+func (p *Policy) Fails() bool {
+	return p.Problem != "" || p.count(Verdict.Fails) > 0 ||
+		slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict.Fails() })
+}
+
+func (p *Policy) count(is func(Verdict) bool) int {
+	n := 0
+	for i := range p.Metrics {
+		if is(p.Metrics[i].Verdict) {
+			n++
+		}
+	}
+	return n
+}
+
+func only(v Verdict) func(Verdict) bool {
+	return func(o Verdict) bool { return o == v }
+}
+
+func (p *Policy) digestsChanged() int {
+	n := 0
+	for _, d := range p.Digests {
+		if d.Verdict != OK && d.Verdict != New {
+			n++
+		}
+	}
+	return n
+}
+
+// ranked returns the metrics whose verdict matches, by descending severity.
+func (p *Policy) ranked(is func(Verdict) bool) []Metric {
+	out := slices.DeleteFunc(slices.Clone(p.Metrics), func(m Metric) bool { return !is(m.Verdict) })
+	slices.SortStableFunc(out, func(a, b Metric) int { return cmp.Compare(b.severity(), a.severity()) })
+	return out
+}
+
+// severity is the relative change: infinite for a missing metric or a change from or to null.
+func (m *Metric) severity() float64 {
+	switch {
+	case m.Verdict == Missing, (m.Baseline == nil) != (m.Value == nil):
+		return math.Inf(1)
+	case m.Baseline == nil, *m.Baseline == *m.Value:
+		return 0
+	case *m.Baseline == 0:
+		return math.MaxFloat64
+	}
+	return math.Abs(*m.Value-*m.Baseline) / math.Abs(*m.Baseline)
+}
+
+type failureCount struct{ all, failed int }
+
+func (t *failureCount) add(failed bool) {
+	t.all++
+	if failed {
+		t.failed++
+	}
+}
+
+// totals counts scenarios, runs and metrics. All runs of a failing policy count as failed.
+func (g *Report) totals() (scenarios, runs, metrics failureCount) {
+	for i := range g.Scenarios {
+		s := &g.Scenarios[i]
+		scenarios.add(s.Fails())
+		for k := range s.Policies {
+			p := &s.Policies[k]
+			for range p.Digests {
+				runs.add(p.Fails())
+			}
+			for m := range p.Metrics {
+				metrics.add(p.Metrics[m].Verdict.Fails())
+			}
+		}
+	}
+	return scenarios, runs, metrics
+}

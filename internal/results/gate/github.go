@@ -1,0 +1,96 @@
+package gate
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+)
+
+// annotationLimit is the number of annotations per kind that GitHub shows for a step.
+const annotationLimit = 10
+
+type annotation struct {
+	file, title, text string
+	severity          float64
+}
+
+// WriteGitHub writes workflow commands that annotate the scenario files: errors for failures and
+// warnings for improvements. It writes the ten worst of each kind and counts the rest in a notice.
+func (g *Report) WriteGitHub(w io.Writer) error {
+	out := &tableprint.Printer{W: w}
+	errors, warnings := g.annotations()
+	total := writeAnnotations(out, "error", errors) + writeAnnotations(out, "warning", warnings)
+	if total > 0 {
+		out.Printf("::notice title=gangplan check::%s\n", commandText(fmt.Sprintf("%d more are not shown. %s: %s", total, g.title(), g.conclusion())))
+	}
+	return out.Err
+}
+
+func writeAnnotations(out *tableprint.Printer, kind string, as []annotation) (more int) {
+	slices.SortStableFunc(as, func(a, b annotation) int { return cmp.Compare(b.severity, a.severity) })
+	shown := min(len(as), annotationLimit)
+	for _, a := range as[:shown] {
+		out.Printf("::%s file=%s,line=1,title=%s::%s\n", kind, commandProperty(a.file), commandProperty(a.title), commandText(a.text))
+	}
+	return len(as) - shown
+}
+
+func (g *Report) annotations() (errors, warnings []annotation) {
+	for i := range g.Scenarios {
+		s := &g.Scenarios[i]
+		if s.Problem != "" {
+			errors = append(errors, annotation{s.File, s.Name, s.Problem, math.Inf(1)})
+		}
+		for k := range s.Policies {
+			p := &s.Policies[k]
+			if a := p.annotation(s, g.Updated); p.Fails() {
+				errors = append(errors, a)
+			} else if p.count(only(Better)) > 0 {
+				warnings = append(warnings, a)
+			}
+		}
+	}
+	return errors, warnings
+}
+
+func (p *Policy) annotation(s *Scenario, updated bool) annotation {
+	a := annotation{s.File, s.Name + " · " + p.Label, p.headline(updated), 0}
+	if p.Problem != "" {
+		a.severity = math.Inf(1)
+	}
+	if shown, _ := p.shown(Options{}, false); len(shown) > 0 {
+		a.severity = max(a.severity, shown[0].severity())
+		a.text += "\n" + shown[0].sentence()
+	}
+	if p.Parting != nil {
+		a.text += "\nfirst difference: " + p.Parting.sentence()
+	}
+	return a
+}
+
+func (p *Divergence) sentence() string {
+	side := func(name string, s *rundir.Step) string {
+		if s == nil {
+			return name + " ended"
+		}
+		return name + " " + s.Subject() + " " + s.When()
+	}
+	return fmt.Sprintf("seed %d, after %s: %s; %s", p.Seed, text.Count(p.Common, "transition"),
+		side(baselineLabel, p.difference.A.Next), side(nowLabel, p.difference.B.Next))
+}
+
+// commandText escapes the message of a workflow command.
+func commandText(s string) string {
+	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace(s)
+}
+
+func commandProperty(s string) string {
+	return strings.NewReplacer(":", "%3A", ",", "%2C").Replace(commandText(s))
+}

@@ -1,0 +1,135 @@
+package gate
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// SummaryLimit is the size limit of a GitHub step summary in bytes. GitHub drops larger ones.
+const SummaryLimit = 1 << 20
+
+// Summary returns at most limit bytes of Markdown. It omits whole sections and says how many.
+func (g *Report) Summary(limit int) string { return g.markdown(limit, Options{}) }
+
+// truncationRoom is the bytes reserved for the note on omitted sections.
+const truncationRoom = 200
+
+func (g *Report) markdown(limit int, o Options) string {
+	var b strings.Builder
+	mark := "✅"
+	if !g.Passed {
+		mark = "❌"
+	}
+	fmt.Fprintf(&b, "## %s gangplan check: %s\n\n%s\n", mark, tableprint.MarkdownText(g.conclusion()), tableprint.MarkdownText(g.title()))
+	if b.Len() > limit {
+		return ""
+	}
+	sections := append(g.sections(o, true), g.sections(o, false)...)
+	for i, s := range sections {
+		if b.Len()+len(s) > limit-truncationRoom {
+			cut := fmt.Sprintf("\n%d of %s are left out: a summary may have %d bytes. Run `gangplan check -o markdown` for the full report.\n",
+				len(sections)-i, text.Count(len(sections), "section"), limit)
+			if b.Len()+len(cut) <= limit {
+				b.WriteString(cut)
+			}
+			break
+		}
+		b.WriteString(s)
+	}
+	return b.String()
+}
+
+// sections returns either the failing or the passing sections.
+func (g *Report) sections(o Options, failing bool) []string {
+	var out []string
+	for i := range g.Scenarios {
+		s := &g.Scenarios[i]
+		if head := s.markdownHead(); head != "" && s.Fails() == failing {
+			out = append(out, head)
+		}
+		for k := range s.Policies {
+			p := &s.Policies[k]
+			if p.Fails() == failing && (o.Verbose || p.headline(g.Updated) != "") && !s.Fresh {
+				out = append(out, g.markdownPolicy(s.Name, p, o))
+			}
+		}
+	}
+	return out
+}
+
+func (s *Scenario) markdownHead() string {
+	var sentences []string
+	if s.Problem != "" {
+		sentences = append(sentences, s.Problem)
+	}
+	sentences = append(sentences, s.Notes...)
+	if s.Baseline != "" && s.Baseline != "unchanged" {
+		sentences = append(sentences, "baseline "+s.Baseline)
+	}
+	if len(sentences) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("\n### %s\n\n%s\n", tableprint.MarkdownText(s.Name), tableprint.MarkdownText(strings.Join(sentences, ". ")))
+}
+
+func (g *Report) markdownPolicy(scenario string, p *Policy, o Options) string {
+	var b strings.Builder
+	out := &tableprint.Printer{W: &b}
+	headline := cmp.Or(p.headline(g.Updated), allEqual)
+	out.Printf("\n### %s · %s\n\n%s\n", tableprint.MarkdownText(scenario), tableprint.MarkdownText(p.Label), tableprint.MarkdownText(headline))
+	for _, note := range p.Notes {
+		out.Printf("\n%s\n", tableprint.MarkdownText(note))
+	}
+	shown, more := p.shown(o, g.Updated)
+	if len(shown) > 0 {
+		heads := g.header(shown)
+		out.Printf("\n")
+		out.MarkdownRow(heads)
+		out.Printf("|:--|:-:|%s\n", strings.Repeat("--:|", len(heads)-2))
+		for _, l := range g.lines(shown) {
+			out.MarkdownRow(l.Row(len(heads)))
+		}
+	}
+	if more > 0 {
+		out.Printf("\n%s more\n", text.Number(float64(more), 0))
+	}
+	if p.Parting != nil {
+		out.Printf("\n<details><summary>first difference, seed %d</summary>\n\n", p.Parting.Seed)
+		p.Parting.fenced(out)
+		out.Printf("\n</details>\n")
+	}
+	return b.String()
+}
+
+// fenced writes the divergence as a code block whose fence is longer than any in the text.
+func (p *Divergence) fenced(out *tableprint.Printer) {
+	text, fence := p.text(), "```"
+	for strings.Contains(text, fence) {
+		fence += "`"
+	}
+	out.Printf("%stext\n%s%s\n", fence, text, fence)
+}
+
+// AppendSummary appends Markdown to a file, which it creates if needed, up to SummaryLimit.
+func (g *Report) AppendSummary(path string) error {
+	size := int64(0)
+	switch info, err := os.Stat(path); {
+	case err == nil:
+		size = info.Size()
+	case !errors.Is(err, fs.ErrNotExist):
+		return err
+	}
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o666)
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(g.Summary(max(0, SummaryLimit-1-int(size))))
+	return errors.Join(err, f.Close())
+}

@@ -1,0 +1,407 @@
+package gate
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Options control the detail of a report.
+type Options struct {
+	Verbose bool // every metric, not only those that changed
+}
+
+// maxRows is the number of metrics shown per policy without Verbose.
+const maxRows = 12
+
+// Formats returns the formats of Write, the default first.
+func Formats() []string { return []string{"table", "json", "markdown"} }
+
+// Write renders the report. It writes nothing if the format is unknown.
+func (g *Report) Write(w io.Writer, format string, o Options) error {
+	switch format {
+	case "table":
+		out := &tableprint.Printer{W: w}
+		g.writeTable(out, o)
+		return out.Err
+	case "json":
+		return tableprint.WriteJSON(w, g)
+	case "markdown":
+		_, err := io.WriteString(w, g.markdown(math.MaxInt, o))
+		return err
+	}
+	return fmt.Errorf("unknown format %q, expected one of %s", format, strings.Join(Formats(), ", "))
+}
+
+func (g *Report) writeTable(out *tableprint.Printer, o Options) {
+	out.Heading(g.title())
+	quiet := 0
+	for i := range g.Scenarios {
+		s := &g.Scenarios[i]
+		if s.silent(o) {
+			quiet++
+			continue
+		}
+		g.writeScenario(out, s, o)
+	}
+	switch {
+	case quiet > 0 && g.Updated:
+		out.Printf("%s: nothing changed\n", text.Count(quiet, "scenario"))
+	case quiet > 0:
+		out.Printf("✓ %s: %s\n", text.Count(quiet, "scenario"), allEqual)
+	}
+	last := g.conclusion()
+	if tableprint.CellWidth(last) > tableprint.TerminalWidth { // keep the suggested command on one line
+		last = strings.Replace(last, "; ", ";\n", 1)
+	}
+	out.Printf("%s\n", last)
+}
+
+func (g *Report) title() string {
+	scenarios, runs, metrics := g.totals()
+	parts := []string{g.Corpus, text.Count(scenarios.all, "scenario") + ", " + text.Count(runs.all, "run") + ", " + text.Count(metrics.all, "metric")}
+	if g.Version != "" {
+		parts = append(parts, "gangplan "+g.Version)
+	}
+	return strings.Join(parts, tableprint.Separator)
+}
+
+func (g *Report) conclusion() string {
+	scenarios, runs, metrics := g.totals()
+	switch {
+	case g.Updated:
+		return "the baselines are up to date"
+	case !g.Passed:
+		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s; to accept intended changes, run gangplan check %s --update",
+			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric"), g.Corpus)
+	case g.hasChanges():
+		return fmt.Sprintf("passed; to refresh the baselines, run gangplan check %s --update", g.Corpus)
+	}
+	return "passed"
+}
+
+func (g *Report) hasChanges() bool {
+	return slices.ContainsFunc(g.Scenarios, func(s Scenario) bool { return !s.silent(Options{}) })
+}
+
+// silent reports whether the scenario has nothing to display.
+func (s *Scenario) silent(o Options) bool {
+	if o.Verbose || s.Problem != "" || len(s.Notes) > 0 || s.Baseline != "" && s.Baseline != "unchanged" {
+		return false
+	}
+	return !slices.ContainsFunc(s.Policies, func(p Policy) bool { return p.headline(false) != "" })
+}
+
+// headline summarises the differences from the baseline, or returns "" if there are none.
+func (p *Policy) headline(updated bool) string {
+	parts := p.counts()
+	if updated {
+		parts = p.changes()
+	}
+	if len(parts) > 0 {
+		parts[0] = strings.Replace(parts[0], " ", fmt.Sprintf(" of %s ", text.Count(len(p.Metrics), "metric")), 1)
+	}
+	if n := p.improved(); n > 0 && !updated {
+		parts[0] += fmt.Sprintf(" (%d improved, but must be equal)", n)
+	}
+	switch n := p.digestsChanged(); {
+	case n > 0 && len(p.Digests) == 1:
+		parts = append(parts, "digest changed")
+	case n > 0:
+		parts = append(parts, fmt.Sprintf("digest changed for %d of %d seeds", n, len(p.Digests)))
+	}
+	if p.Problem != "" {
+		parts = append([]string{p.Problem}, parts...)
+	}
+	if len(parts) == 0 && len(p.Notes) > 0 {
+		return allEqual
+	}
+	return strings.Join(parts, ", ")
+}
+
+const allEqual = "equal to the baseline"
+
+// counts formats the number of metrics for each verdict other than OK.
+func (p *Policy) counts() (parts []string) {
+	for _, v := range []struct {
+		verdict Verdict
+		text    string
+	}{{Failed, "failed"}, {Missing, "missing"}, {Better, "better"}, {Changed, "changed within their tolerance"}, {New, "new"}} {
+		if n := p.count(only(v.verdict)); n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, v.text))
+		}
+	}
+	return parts
+}
+
+// changes replaces counts for an update, in which nothing fails.
+func (p *Policy) changes() (parts []string) {
+	different := func(v Verdict) bool { return v == Failed || v == Better || v == Changed }
+	for _, v := range []struct {
+		is   func(Verdict) bool
+		text string
+	}{{different, "changed"}, {only(Missing), "gone"}, {only(New), "new"}} {
+		if n := p.count(v.is); n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, v.text))
+		}
+	}
+	return parts
+}
+
+// improved counts the metrics that fail although they got better.
+func (p *Policy) improved() int {
+	n := 0
+	for i := range p.Metrics {
+		m := &p.Metrics[i]
+		if m.Verdict == Failed && m.Baseline != nil && m.Value != nil &&
+			(m.Better == metrics.Lower.String() && *m.Value < *m.Baseline || m.Better == metrics.Higher.String() && *m.Value > *m.Baseline) {
+			n++
+		}
+	}
+	return n
+}
+
+func (g *Report) writeScenario(out *tableprint.Printer, s *Scenario, o Options) {
+	switch {
+	case s.Problem != "":
+		out.Hanging("✗ "+s.Name+":", s.Problem)
+	case g.Updated:
+		out.Printf("%s: baseline %s\n", s.Name, s.Baseline)
+	}
+	for _, note := range s.Notes {
+		out.Hanging("  "+s.Name+":", note)
+	}
+	for i := range s.Policies {
+		if p := &s.Policies[i]; (o.Verbose || p.headline(g.Updated) != "") && !s.Fresh {
+			g.writePolicy(out, s.Name, p, o)
+		}
+	}
+}
+
+func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy, o Options) {
+	mark := "✓ "
+	switch {
+	case g.Updated:
+		mark = "  "
+	case p.Fails():
+		mark = "✗ "
+	}
+	out.Hanging(mark+scenario+" · "+p.Label+":", cmp.Or(p.headline(g.Updated), allEqual))
+	for _, note := range p.Notes {
+		out.Hanging("   ", note)
+	}
+	shown, more := p.shown(o, g.Updated)
+	if len(shown) > 0 {
+		out.Table(g.header(shown), g.lines(shown))
+	}
+	if more > 0 {
+		out.Printf("  and %s more: --verbose\n", text.Number(float64(more), 0))
+	}
+	if p.Parting != nil {
+		p.Parting.write(out)
+	}
+	out.Printf("\n")
+}
+
+// shown selects the metrics to list: failures, improvements and, after an update, other changes.
+func (p *Policy) shown(o Options, updated bool) (shown []Metric, more int) {
+	if o.Verbose {
+		return p.Metrics, 0
+	}
+	shown = append(p.ranked(Verdict.Fails), p.ranked(only(Better))...)
+	if updated {
+		shown = append(shown, p.ranked(only(Changed))...)
+	}
+	more = max(0, len(shown)-maxRows)
+	return shown[:len(shown)-more], more
+}
+
+func (g *Report) header(ms []Metric) []string {
+	heads := []string{"", "", baselineLabel, "limit", nowLabel, "change"}
+	if g.Updated {
+		heads = []string{"", "", "old", "new", "change"}
+	}
+	for i := range ms {
+		if ms[i].Change != nil && !g.Updated {
+			return append(heads, "95% CI")
+		}
+	}
+	return heads
+}
+
+func (g *Report) lines(ms []Metric) []tableprint.Line {
+	lines := make([]tableprint.Line, len(ms))
+	for i := range ms {
+		m := &ms[i]
+		lines[i] = tableprint.Line{Label: "  " + m.mark(g.Updated) + m.Name, Arrow: arrowOf(m.Better)}
+		baseline, value := m.texts()
+		if g.Updated {
+			lines[i].Cells = []string{baseline, value, m.change()}
+			continue
+		}
+		lines[i].Cells = []string{baseline, m.limit(), value, m.change()}
+		if m.Change != nil {
+			lines[i].Cells = append(lines[i].Cells, m.Change.text())
+		}
+	}
+	return lines
+}
+
+func (m *Metric) mark(updated bool) string {
+	switch {
+	case updated:
+		return ""
+	case m.Verdict.Fails():
+		return "✗ "
+	}
+	return "✓ "
+}
+
+func arrowOf(better string) string {
+	for _, d := range []metrics.Direction{metrics.Lower, metrics.Higher} {
+		if d.String() == better {
+			return d.Arrow()
+		}
+	}
+	return ""
+}
+
+// texts formats baseline and value with enough digits to distinguish them.
+func (m *Metric) texts() (baseline, value string) {
+	baseline, value = numberText(m.Baseline), numberText(m.Value)
+	if m.Baseline != nil && m.Value != nil && baseline == value && *m.Baseline != *m.Value {
+		baseline, value = distinguish(*m.Baseline, *m.Value)
+	}
+	switch m.Verdict {
+	case New:
+		baseline = "new"
+	case Missing:
+		value = "missing"
+	}
+	return baseline, value
+}
+
+func numberText(v *float64) string {
+	if v == nil {
+		return "null"
+	}
+	return short(*v)
+}
+
+// short formats a number with about six significant digits, and all integer digits.
+func short(v float64) string {
+	decimals := 4
+	for size := math.Abs(v); size >= 10 && decimals > 1; size /= 10 {
+		decimals--
+	}
+	s := text.Number(v, decimals)
+	if strings.Contains(s, ".") {
+		s = strings.TrimSuffix(strings.TrimRight(s, "0"), ".")
+	}
+	return s
+}
+
+// distinguish formats two unequal numbers with the fewest digits that differ, at least six.
+func distinguish(a, b float64) (string, string) {
+	for n := 6; n < 17; n++ {
+		x, y := strconv.FormatFloat(a, 'g', n, 64), strconv.FormatFloat(b, 'g', n, 64)
+		if x != y {
+			return x, y
+		}
+	}
+	return strconv.FormatFloat(a, 'g', 17, 64), strconv.FormatFloat(b, 'g', 17, 64)
+}
+
+func (m *Metric) limit() string {
+	low, high := m.Limit.Low, m.Limit.High
+	switch {
+	case m.Verdict == New, m.Verdict == Missing:
+		return tableprint.None
+	case m.Rule == "exact":
+		return "equal"
+	case low != nil && high != nil:
+		return short(*low) + " … " + short(*high)
+	case low != nil:
+		return "≥ " + short(*low)
+	case high != nil:
+		return "≤ " + short(*high)
+	}
+	return tableprint.None
+}
+
+func (m *Metric) change() string {
+	switch {
+	case (m.Baseline == nil) != (m.Value == nil), m.Baseline == nil && m.Differ == 0:
+		return ""
+	case m.Baseline == nil:
+		return seedsText(m.Differ)
+	case *m.Baseline == *m.Value && m.Differ > 0:
+		return seedsText(m.Differ)
+	case *m.Baseline == *m.Value:
+		return "0"
+	case *m.Baseline == 0:
+		return signed(*m.Value)
+	}
+	return signedPercent((*m.Value - *m.Baseline) / math.Abs(*m.Baseline))
+}
+
+// seedsText describes a metric whose medians are equal although single seeds differ.
+func seedsText(n int) string {
+	return text.CountOf(n, "seed differs", "seeds differ")
+}
+
+func signed(v float64) string {
+	if v > 0 {
+		return "+" + short(v)
+	}
+	return short(v)
+}
+
+func signedPercent(v float64) string {
+	text := strconv.FormatFloat(v*100, 'f', 1, 64)
+	if text == "0.0" || text == "-0.0" {
+		text = strconv.FormatFloat(v*100, 'g', 2, 64)
+	}
+	if v > 0 {
+		text = "+" + text
+	}
+	return text + "%"
+}
+
+func (c *Change) text() string {
+	if c.Low == 0 && c.High == 0 {
+		return ""
+	}
+	return boundText(c.Low) + " … " + boundText(c.High)
+}
+
+func boundText(v float64) string {
+	switch {
+	case math.IsInf(v, -1):
+		return "-∞"
+	case math.IsInf(v, 1):
+		return "+∞"
+	}
+	return signed(v)
+}
+
+func (p *Divergence) write(out *tableprint.Printer) {
+	out.Printf("  first difference, seed %d:\n", p.Seed)
+	for l := range strings.Lines(p.text()) {
+		out.Printf("  %s", l)
+	}
+}
+
+func (p *Divergence) text() string {
+	var b strings.Builder
+	p.difference.WriteDivergence(&tableprint.Printer{W: &b}, baselineLabel, nowLabel)
+	return b.String()
+}

@@ -1,0 +1,76 @@
+package metrics
+
+import (
+	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// Cost prices the GPU-hours of the measurement window. Causes add up to Wasted, and so do Tenants
+// with Unattributed.
+type Cost struct {
+	Currency string                `json:"currency,omitempty"`
+	Capacity float64               `json:"capacity"`
+	Idle     float64               `json:"idle"`
+	Wasted   float64               `json:"wasted"`
+	Causes   map[string]float64    `json:"wasted_by_cause"` // by account
+	Tenants  map[string]TenantCost `json:"wasted_by_tenant"`
+	// Unattributed can arise after a run's own end, if holds expire without a transition.
+	Unattributed float64 `json:"unattributed,omitempty"`
+}
+
+// TenantCost is the part of the waste that concerns one tenant's jobs.
+type TenantCost struct {
+	Allocated float64 `json:"allocated_idle"` // its pods had the GPUs and did not run
+	Blocked   float64 `json:"blocked"`        // the GPUs were free while its jobs waited for them
+}
+
+// newCost returns nil for a run without prices.
+func newCost(r *sim.Result) *Cost {
+	if r.Idle == nil {
+		return nil
+	}
+	prices, capacity := r.Config.Prices, r.Config.Cluster.GPUsByModel()
+	c := &Cost{Currency: prices.Currency, Causes: map[string]float64{}, Tenants: map[string]TenantCost{}}
+	for m, price := range prices.GPUHour {
+		cost := func(u ledger.Uint128) float64 { return float64(Hours(u) * price) } // never fused
+		t := totals{accounts: r.Idle.Accounts[m]}
+		c.Capacity += cost(uint128.Product(uint64(capacity[m]), uint64(r.Window.To-r.Window.From)))
+		c.Idle += cost(t.idle())
+		c.Wasted += cost(t.wasted())
+		for a := range ledger.NoDemand {
+			if a.Idle() {
+				c.Causes[a.String()] += cost(t.accounts[a])
+			}
+		}
+		rest := t.wasted()
+		for i, name := range r.Idle.Tenants {
+			allocated, claimed := r.Idle.Allocated[i*len(capacity)+m], r.Idle.Claimed[i*len(capacity)+m]
+			c.Tenants[name] = TenantCost{c.Tenants[name].Allocated + cost(allocated), c.Tenants[name].Blocked + cost(claimed)}
+			rest.Sub(allocated)
+			rest.Sub(claimed)
+		}
+		c.Unattributed += cost(rest)
+	}
+	return c
+}
+
+// Money is the unit of the metrics that need prices.
+const Money = "money"
+
+func costMetrics() []Metric {
+	priced := func(name, hours string, better Direction, of func(c *Cost) float64) Metric {
+		return Metric{name, Money, better, true, hours + " at the scenario's prices; null without prices",
+			func(f *aggregates) (float64, bool) {
+				if c := newCost(f.run); c != nil {
+					return of(c), true
+				}
+				return 0, false
+			}}
+	}
+	return []Metric{
+		priced("cost.capacity", "window.gpu_hours.capacity", Neutral, func(c *Cost) float64 { return c.Capacity }),
+		priced("cost.idle", "window.idle_gpu_hours", Lower, func(c *Cost) float64 { return c.Idle }),
+		priced("cost.wasted", "window.wasted_gpu_hours", Lower, func(c *Cost) float64 { return c.Wasted }),
+	}
+}

@@ -1,0 +1,146 @@
+package metrics
+
+import (
+	"math"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// shortestWork is the lower bound of bounded_slowdown's denominator: 10 s in ns.
+const shortestWork = 10 * int64(1e9)
+
+// aggregates are the counts, sums and samples from which a run's metrics are computed.
+type aggregates struct {
+	run           *sim.Result
+	whole, window totals
+	span          sim.Window
+	lastFinish    int64 // ns; -1 if no job finished
+
+	submitted, finished, failed, deactivated int
+	requeues                                 int
+	evictions                                [sim.NumCauses]int
+	verdicts                                 [sim.NeverFits + 1]int
+
+	wait, admissionWait, jct    stats.Sample // ns
+	waitOfSize                  [NumSizes]stats.Sample
+	allReduceOfSize, stepOfSize [NumSizes]stats.Weighted
+	bounded, allReduce, step    stats.Weighted
+	locality, contention        stats.Weighted // allReduce is their product, job by job
+}
+
+// Measure computes every metric in registry order, in O(n log n) for n jobs. If b is not nil, it
+// holds the same run's totals extended to a later end.
+func Measure(r *sim.Result, b *LedgerTotals) Values {
+	f := aggregate(r, b)
+	values := make(Values, len(registry))
+	for i := range registry {
+		number, ok := registry[i].value(f)
+		values[i] = Value{Name: registry[i].Name, Number: number, Null: !ok}
+		if !ok {
+			values[i].Number = 0
+		}
+	}
+	return values
+}
+
+func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
+	if b == nil {
+		b = NewLedgerTotals(r)
+	}
+	f := &aggregates{run: r, whole: b.totals(), lastFinish: -1}
+	f.span, f.window = windowOf(r)
+	f.whole.stalls = r.Stalls
+	for _, row := range r.Rows() {
+		f.lastFinish = max(f.lastFinish, row.Finish)
+		f.addDisruptions(row)
+		f.addSpeed(row)
+		if row.State != sim.Future && !row.Carried {
+			f.addOutcome(row)
+		}
+	}
+	for i := range r.Findings {
+		f.verdicts[r.Findings[i].Kind]++
+	}
+	return f
+}
+
+func (f *aggregates) addDisruptions(row *sim.JobRow) {
+	f.requeues += int(row.Requeues)
+	for c, n := range row.Evictions {
+		f.evictions[c] += int(n)
+	}
+}
+
+// addSpeed records the slowdowns of a job that ran and has an all-reduce.
+func (f *aggregates) addSpeed(row *sim.JobRow) {
+	if row.AllReduce <= 0 {
+		return
+	}
+	weight := uint128.Product(uint64(row.GPUs), uint64(row.RunNanos))
+	f.allReduce.Add(float64(row.AllReduce)/1e6, weight)
+	f.locality.Add(float64(row.Locality)/1e6, weight)
+	f.contention.Add(Contention(row), weight)
+	f.step.Add(float64(row.Step)/1e6, weight)
+	f.allReduceOfSize[SizeClass(row.GPUs)].Add(float64(row.AllReduce)/1e6, weight)
+	f.stepOfSize[SizeClass(row.GPUs)].Add(float64(row.Step)/1e6, weight)
+}
+
+// Contention is the part of a job's all-reduce slowdown that its placement does not explain;
+// 0 for a job without an all-reduce.
+func Contention(row *sim.JobRow) float64 {
+	if row.Locality <= 0 {
+		return 0
+	}
+	return float64(row.AllReduce) / float64(row.Locality)
+}
+
+func (f *aggregates) addOutcome(row *sim.JobRow) {
+	f.submitted++
+	switch row.State {
+	case sim.Finished:
+		f.finished++
+	case sim.Failed:
+		f.failed++
+	case sim.Deactivated:
+		f.deactivated++
+	}
+	addSince(&f.wait, row.Submit, row.FirstStart)
+	addSince(&f.waitOfSize[SizeClass(row.GPUs)], row.Submit, row.FirstStart)
+	addSince(&f.admissionWait, row.Submit, row.FirstAdmit)
+	addSince(&f.jct, row.Submit, row.Finish)
+	f.bounded.Add(BoundedSlowdown(row), uint128.Uint128{Lo: 1})
+}
+
+// addSince adds to - from, or a missing value if to is negative.
+func addSince(s *stats.Sample, from, to int64) {
+	if to < 0 {
+		s.AddMissing()
+		return
+	}
+	s.Add(to - from)
+}
+
+// BoundedSlowdown returns max(1, jct / max(work, 10 s)), +Inf for a job that did not finish.
+func BoundedSlowdown(row *sim.JobRow) float64 {
+	if row.Finish < 0 {
+		return math.Inf(1)
+	}
+	return max(1, float64(row.Finish-row.Submit)/float64(max(row.Work, shortestWork)))
+}
+
+// makespan returns the last finish in seconds, and false if no job finished.
+func (f *aggregates) makespan() (float64, bool) {
+	return float64(f.lastFinish) / 1e9, f.lastFinish >= 0
+}
+
+// heldAtEnd returns the GPUs that ready pods of incomplete gangs hold at the run's own end.
+func (f *aggregates) heldAtEnd() (float64, bool) {
+	var milli int64
+	for m := 0; f.run.Books != nil && m < f.run.Books.Models(); m++ {
+		milli += f.run.Books.Rates(m)[ledger.Held]
+	}
+	return float64(milli) / 1000, true
+}

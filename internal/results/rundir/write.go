@@ -1,0 +1,132 @@
+package rundir
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Record is one run to write. Write fills in the manifest fields that Result provides.
+type Record struct {
+	Label       string
+	Manifest    Manifest
+	Result      *sim.Result
+	Transitions sim.Transitions // nil: no decisions.parquet
+	Source      *Source         // nil: no replay.json
+	Slim        bool            // no tables at all
+
+	named map[int32]string // verdicts by job; see verdictsOn
+}
+
+// Write stores each run in a subdirectory of dir named after its label. It stages all runs first,
+// so an error leaves dir unchanged; if the final move fails, Open rejects a partly replaced run. It
+// replaces an earlier run's files, keeps other files and fails on any other conflict. Warnings name
+// files that this platform cannot write.
+func Write(dir string, records []Record) (warnings []string, err error) {
+	labels := make([]string, len(records))
+	for i := range records {
+		labels[i] = records[i].Label
+	}
+	if len(records) == 0 {
+		return nil, nil
+	}
+	common := records[0].Manifest.complete(labels[0], records[0].Result)
+	if err := Check(dir, &common, labels); err != nil {
+		return nil, err
+	}
+	names, err := dirNames(labels)
+	if err != nil {
+		return nil, err
+	}
+	s, err := newStage(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, s.close()) }()
+	for i := range records {
+		warned, err := s.write(names[i], &records[i])
+		if err != nil {
+			return nil, s.staging.Named(filepath.Join(dir, names[i]), err)
+		}
+		if warned != "" && len(warnings) == 0 {
+			warnings = append(warnings, warned)
+		}
+	}
+	return warnings, s.publish(names)
+}
+
+// write stages one run.
+func (s *stage) write(name string, r *Record) (warning string, err error) {
+	to := filepath.Join(s.path, name)
+	if err := os.Mkdir(to, 0o777); err != nil {
+		return "", err
+	}
+	manifest := r.Manifest.complete(r.Label, r.Result)
+	if err := writeFile(filepath.Join(to, manifestFile), func(w io.Writer) error { return tableprint.WriteJSON(w, &manifest) }); err != nil {
+		return "", err
+	}
+	summary := metrics.NewSummary(r.Label, r.Result)
+	if err := writeFile(filepath.Join(to, summaryFile), func(w io.Writer) error { return tableprint.WriteJSON(w, summary) }); err != nil {
+		return "", err
+	}
+	if r.Source != nil {
+		if err := writeFile(filepath.Join(to, sourceFile), func(w io.Writer) error { return tableprint.WriteJSON(w, r.Source) }); err != nil {
+			return "", err
+		}
+	}
+	err = writeTables(to, &manifest, r)
+	if errors.Is(err, parquet.ErrUnsupported) {
+		return "run directories have no Parquet files: " + parquet.ErrUnsupported.Error(), nil
+	}
+	return "", err
+}
+
+// writeTables writes the Parquet files, with the manifest in the metadata of each.
+func writeTables(dir string, manifest *Manifest, r *Record) error {
+	inLine, err := compact(manifest)
+	if err != nil {
+		return err
+	}
+	for i := range tables {
+		t := &tables[i]
+		if r.Slim || t.rows(r) < 0 {
+			continue
+		}
+		path := filepath.Join(dir, t.File)
+		meta := [][2]string{{manifestKey, inLine}, {columnsKey, t.describe()}}
+		err := writeFile(path, func(w io.Writer) error { return parquet.StreamParquet(w, t.Columns, meta, t.pull(r)) })
+		if err != nil {
+			return errors.Join(err, os.Remove(path))
+		}
+	}
+	return nil
+}
+
+// compact returns v as one-line JSON.
+func compact(v any) (string, error) {
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetEscapeHTML(false)
+	err := e.Encode(v)
+	return string(bytes.TrimSpace(b.Bytes())), err
+}
+
+func writeFile(path string, fill func(w io.Writer) error) error {
+	f, err := os.Create(path)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(fill(f), f.Close()); err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	return nil
+}

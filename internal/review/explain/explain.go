@@ -1,0 +1,172 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Document is the output of `explain`. Its times are ns from the start of the scenario.
+type Document struct {
+	Notices []string `json:"notices,omitempty"`
+	Runs    []*Run   `json:"runs"`
+}
+
+// Run is the answer for one policy.
+type Run struct {
+	Policy string `json:"policy"`
+	Seed   uint64 `json:"seed"`
+	Digest string `json:"digest"`
+	End    int64  `json:"end_ns"`
+	At     *int64 `json:"at_ns,omitempty"`
+	Jobs   []*Job `json:"jobs"`
+
+	overview bool // of all jobs that are live at At, without their lives
+}
+
+// Job is the life of one job.
+type Job struct {
+	ID       string  `json:"id"`
+	Index    int32   `json:"job"` // position in the sorted trace
+	Tenant   string  `json:"tenant,omitempty"`
+	Queue    string  `json:"queue,omitempty"`
+	GPUs     float64 `json:"gpus"`
+	Pods     int32   `json:"pods"`
+	Submit   int64   `json:"submit_ns"`
+	Wait     *int64  `json:"wait_ns"` // to the first start; nil if it never started
+	Requeues int32   `json:"requeues"`
+	Message  string  `json:"message,omitempty"` // the scheduler's, for a job still queued at the end
+
+	WaitByReason map[string]int64 `json:"wait_by_reason_ns,omitempty"`
+	Stretches    []*Stretch       `json:"stretches,omitempty"`
+	Events       []Event          `json:"events,omitempty"`
+	At           *Stretch         `json:"at,omitempty"` // the instant asked for, if the job is live then
+
+	started bool
+}
+
+// Stretch is a period with one state and reason.
+type Stretch struct {
+	From     int64  `json:"from_ns"`
+	To       int64  `json:"to_ns"`
+	Duration int64  `json:"duration_ns"`
+	State    string `json:"state"`            // queued, backoff, admitted, running or deactivated
+	Reason   string `json:"reason,omitempty"` // a key of reasons; "" while the job runs
+	InWait   bool   `json:"in_wait"`          // before the first start
+
+	// The largest values in the stretch.
+	Bound       int32   `json:"bound_pods"`
+	Held        float64 `json:"held_gpus"`                  // by the job's own pods and placeholders, idle
+	Unavailable float64 `json:"unavailable_gpus,omitempty"` // on suitable nodes that are down or cordoned
+
+	Behind      []string `json:"behind,omitempty"`  // the first jobs that had to go before it
+	Holders     []Holder `json:"holders,omitempty"` // the largest, by GPU-time
+	HolderCount int      `json:"holder_count,omitempty"`
+
+	events int // of the job before the stretch
+	held   map[int32]*holding
+}
+
+// Holder is a job that had quota or nodes that the waiting job could have used.
+type Holder struct {
+	ID       string  `json:"id"`
+	GPUs     float64 `json:"gpus"` // the most at one time
+	Duration int64   `json:"duration_ns"`
+	Idle     bool    `json:"idle"` // it did not run at any time in that duration
+}
+
+// Event is a transition of the job, the loss of some of its pods, or a verdict.
+type Event struct {
+	Time    int64  `json:"time_ns"`
+	Kind    string `json:"kind"` // a key of eventTexts
+	Cause   string `json:"cause,omitempty"`
+	Pods    int32  `json:"pods,omitempty"`
+	Backoff *int64 `json:"backoff_ns,omitempty"` // of an eviction
+}
+
+// Question selects jobs by ID or by Worst. With neither it selects all jobs that are live at At.
+type Question struct {
+	ID    string
+	Worst string // one of Rankings
+	Top   int    // how many of the worst
+	At    *int64
+}
+
+// Rankings returns the values of Question.Worst.
+func Rankings() []string { return []string{"wait", "requeues"} }
+
+// Replay simulates a run. The watcher may be nil.
+type Replay func(w study.Watcher) (*sim.Result, error)
+
+// Answer replays a run of cfg, twice if it must find the worst jobs first.
+func (q *Question) Answer(label string, cfg *sim.Config, replay Replay) (*Run, error) {
+	chosen, err := q.choose(cfg, replay)
+	if err != nil {
+		return nil, err
+	}
+	w := newWatcher(cfg, chosen, q.At)
+	w.overview = q.ID == "" && q.Worst == ""
+	r, err := replay(w)
+	if err != nil {
+		return nil, err
+	}
+	if q.At != nil && cfg.Until > 0 && *q.At > r.End {
+		return nil, fmt.Errorf("--at: the run stops at %s", tableprint.Duration(float64(r.End)/1e9))
+	}
+	return &Run{Policy: label, Seed: r.Seed, Digest: metrics.HexDigest(r.Digest), End: r.End, At: q.At,
+		Jobs: w.finish(r), overview: w.overview}, nil
+}
+
+func (q *Question) choose(cfg *sim.Config, replay Replay) (chosen []int32, err error) {
+	if q.Worst != "" {
+		r, err := replay(nil)
+		if err != nil {
+			return nil, err
+		}
+		return q.worst(r), nil
+	}
+	if q.ID == "" {
+		return nil, nil
+	}
+	ids := make([]string, cfg.NumJobs())
+	for j := range cfg.NumJobs() {
+		if ids[j] = cfg.Job(j).ID; ids[j] == q.ID {
+			chosen = append(chosen, int32(j))
+		}
+	}
+	if chosen == nil {
+		return nil, fmt.Errorf("the run has no job %q%s; --worst wait finds the longest wait", q.ID, text.Hint(q.ID, ids))
+	}
+	return chosen, nil
+}
+
+// worst ranks the jobs. One that is still waiting has waited to the end. Those that never fit come
+// last, because their verdict already explains them.
+func (q *Question) worst(r *sim.Result) (jobs []int32) {
+	score := func(row *sim.JobRow) int64 {
+		switch {
+		case q.Worst == "requeues":
+			return int64(row.Requeues)
+		case row.FirstStart >= 0:
+			return row.FirstStart - row.Submit
+		case row.NeverFits || row.State == sim.Failed || row.State == sim.Deactivated:
+			return 1
+		default:
+			return r.End - row.Submit + 1
+		}
+	}
+	scores := make([]int64, r.NumJobs())
+	for j, row := range r.Rows() {
+		if scores[j] = score(row); row.State != sim.Future && (!row.Carried || q.Worst != "wait") {
+			jobs = append(jobs, int32(j))
+		}
+	}
+	slices.SortStableFunc(jobs, func(a, b int32) int { return cmp.Compare(scores[b], scores[a]) })
+	return jobs[:min(q.Top, len(jobs))]
+}

@@ -1,0 +1,275 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim"
+)
+
+var reasons = map[string]string{
+	"backoff":      "it may not return to its queue yet",
+	"gate":         "other pods must be ready first",
+	"order":        "other jobs go first",
+	"latency":      "the scheduler or a controller has yet to act",
+	"preemption":   "its victims are terminating",
+	"insufficient": "too few GPUs are free",
+	"quota":        "its queue lacks quota",
+	"shape":        "its pods do not fit on the nodes that have room",
+	"topology":     "no topology domain has room for it",
+	"starting":     "its pods are bound and not all ready",
+	"never_fits":   "it could not run on the empty cluster",
+	"deactivated":  "it is in no queue",
+}
+
+var eventTexts = map[string]string{
+	"submit": "submitted", "admit": "admitted", "start": "started", "evict": "evicted", "requeue": "requeued",
+	"deactivate": "deactivated", "finish": "finished", "fail": "ended unfinished",
+	"pod_evict": "lost", "pod_exit": "completed or restarted",
+	"deadlock": "verdict: deadlock", "livelock": "verdict: livelock", "starvation": "verdict: starvation",
+	"never_fits": "verdict: never fits",
+}
+
+// What the format text shows of jobs per stretch, of stretches between two events, and of the jobs
+// that wait at an instant.
+const shownHolders, shownStretches, shownJobs = 3, 8, 20
+
+// Formats returns the formats of Write, the default first.
+func Formats() []string { return []string{"text", "wide", "json"} }
+
+type printer struct {
+	tableprint.Printer
+	wide, summed bool
+}
+
+// Write renders the document. The format wide is text with nothing left out.
+func (d *Document) Write(w io.Writer, format string) error {
+	if format == "json" {
+		return tableprint.WriteJSON(w, d)
+	}
+	p := &printer{Printer: tableprint.Printer{W: w}, wide: format == "wide"}
+	p.Notices(d.Notices)
+	for i, r := range d.Runs {
+		if i > 0 {
+			p.Printf("\n")
+		}
+		p.Printf("%s · seed %d · replayed with digest %s\n", name(r.Policy), r.Seed, r.Digest)
+		if r.overview {
+			p.overview(r)
+			continue
+		}
+		for _, job := range r.Jobs {
+			p.job(r, job)
+		}
+	}
+	if p.summed {
+		p.Printf("\nA line with [N stretches] has their sum and the details of the longest; -o wide lists each.\n")
+	}
+	return p.Err
+}
+
+// name quotes text that a terminal would not show as it is.
+func name(s string) string {
+	if strings.ContainsFunc(s, unicode.IsControl) {
+		return strconv.Quote(s)
+	}
+	return s
+}
+
+func span(ns int64) string {
+	if ns > 0 && ns < 1e6 {
+		return "<1ms"
+	}
+	return tableprint.Duration(float64(ns) / 1e9)
+}
+
+// clock writes a time to the second, as --at reads it.
+func clock(ns int64) string {
+	s := ns / 1e9
+	t := fmt.Sprintf("%dh%02dm%02ds", s/3600%24, s/60%60, s%60)
+	if s >= 86400 {
+		return fmt.Sprintf("%dd%s", s/86400, t)
+	}
+	return t
+}
+
+func gpuText(n float64) string {
+	if n == 1 {
+		return "1 GPU"
+	}
+	return tableprint.Decimal(n) + " GPUs"
+}
+
+func (p *printer) overview(r *Run) {
+	waiting := slices.DeleteFunc(slices.Clone(r.Jobs), func(j *Job) bool { return j.At.Reason == "" })
+	p.Printf("\nAt %s: %s running, %s waiting.\n", clock(*r.At), text.Count(len(r.Jobs)-len(waiting), "job"),
+		text.Number(float64(len(waiting)), 0))
+	if *r.At > r.End {
+		p.Printf("The run ended at %s.\n", clock(r.End))
+	}
+	for i, j := range waiting {
+		if i == shownJobs && !p.wide {
+			p.Printf("  and %d more; -o wide shows all\n", len(waiting)-i)
+			break
+		}
+		p.Printf("  %s, %s, submitted %s before\n", name(j.ID), gpuText(j.GPUs), span(*r.At-j.Submit))
+		p.Hanging("   ", p.describe(j, j.At))
+	}
+}
+
+func (p *printer) job(r *Run, j *Job) {
+	about := gpuText(j.GPUs) + " in " + text.Count(int(j.Pods), "pod")
+	if j.Tenant != "" {
+		about += ", tenant " + name(j.Tenant)
+	}
+	p.Printf("\n%s: %s, queue %s\n", name(j.ID), about, name(cmp.Or(j.Queue, "default")))
+	p.Hanging(" ", j.outcome())
+	switch {
+	case r.At == nil:
+		p.life(r, j)
+	case j.At != nil:
+		p.Hanging("At "+clock(*r.At)+":", p.describe(j, j.At))
+	case *r.At < j.Submit:
+		p.Printf("At %s it is not submitted yet; that is at %s.\n", clock(*r.At), clock(j.Submit))
+	default:
+		p.Printf("At %s it has ended.\n", clock(*r.At))
+	}
+}
+
+func (j *Job) outcome() string {
+	if len(j.Events) == 0 {
+		return "It is submitted after the end of the run."
+	}
+	parts, total := slices.Sorted(maps.Keys(j.WaitByReason)), int64(0)
+	slices.SortStableFunc(parts, func(a, b string) int { return cmp.Compare(j.WaitByReason[b], j.WaitByReason[a]) })
+	for i, reason := range parts {
+		parts[i], total = reason+" "+span(j.WaitByReason[reason]), total+j.WaitByReason[reason]
+	}
+	s := "It waited " + span(total) + " for its first start"
+	if j.Wait == nil {
+		s = "It never started, and waited " + span(total)
+	}
+	if len(parts) > 0 {
+		s += ": " + strings.Join(parts, ", ")
+	}
+	return s + ". It had " + text.Count(int(j.Requeues), "requeue") + "."
+}
+
+func (p *printer) line(at int64, length, what string) {
+	p.Hanging(fmt.Sprintf("%13s %7s ", clock(at), length), what)
+}
+
+func (p *printer) life(r *Run, j *Job) {
+	p.Printf("\n%13s %7s\n", "time", "lasts")
+	rest := j.Stretches
+	for _, e := range j.Events {
+		n := 0
+		for n < len(rest) && rest[n].From < e.Time {
+			n++
+		}
+		p.stretches(j, rest[:n])
+		p.line(e.Time, "", e.text())
+		rest = rest[n:]
+	}
+	p.stretches(j, rest)
+	if !slices.ContainsFunc(j.Events, func(e Event) bool { return e.Kind == "finish" || e.Kind == "fail" }) {
+		p.line(r.End, "", "the run ends")
+	}
+	if j.Message != "" {
+		p.Hanging("The scheduler's last message:", name(j.Message))
+	}
+}
+
+// stretches prints consecutive stretches. If reasons alternate often, each reason gets one line.
+func (p *printer) stretches(j *Job, list []*Stretch) {
+	var groups [][]*Stretch
+	for _, s := range list {
+		at := -1
+		if !p.wide && len(list) > shownStretches {
+			at = slices.IndexFunc(groups, func(g []*Stretch) bool { return g[0].Reason == s.Reason })
+		}
+		if at < 0 {
+			at, groups = len(groups), append(groups, nil)
+		}
+		groups[at] = append(groups[at], s)
+	}
+	for _, g := range groups {
+		var total int64
+		for _, s := range g {
+			total += s.Duration
+		}
+		what := p.describe(j, slices.MaxFunc(g, func(a, b *Stretch) int { return cmp.Compare(a.Duration, b.Duration) }))
+		if len(g) > 1 {
+			p.summed = true
+			what += fmt.Sprintf(" [%d stretches]", len(g))
+		}
+		p.line(g[0].From, span(total), what)
+	}
+}
+
+func (e *Event) text() string {
+	s, cause := eventTexts[e.Kind], "("+name(e.Cause)+")"
+	if strings.HasPrefix(e.Kind, "pod_") {
+		s = text.Count(int(e.Pods), "pod") + " " + s
+	}
+	for c := range sim.CauseDeactivated {
+		if c.String() == e.Cause {
+			cause = metrics.CauseDocs[c]
+		}
+	}
+	if e.Cause != "" && e.Cause != s {
+		s += " " + cause
+	}
+	switch {
+	case e.Backoff == nil:
+		return s
+	case *e.Backoff == 0:
+		return s + "; no backoff"
+	}
+	return s + "; backoff " + span(*e.Backoff)
+}
+
+func (p *printer) describe(j *Job, s *Stretch) string {
+	if s.Reason == "" {
+		return s.State
+	}
+	limit, parts := shownHolders, []string{s.Reason + ": " + reasons[s.Reason]}
+	if p.wide {
+		limit = keptHolders
+	}
+	if s.Held > 0 && s.Reason != "starting" {
+		parts = append(parts, fmt.Sprintf("it holds %s of its %s", tableprint.Decimal(s.Held), gpuText(j.GPUs)))
+	}
+	if len(s.Behind) > limit {
+		parts = append(parts, "behind "+name(strings.Join(s.Behind[:limit], ", "))+" and others")
+	} else if len(s.Behind) > 0 {
+		parts = append(parts, "behind "+name(text.List(s.Behind)))
+	}
+	var holders []string
+	for _, h := range s.Holders[:min(limit, len(s.Holders))] {
+		amount := gpuText(h.GPUs)
+		if h.Idle {
+			amount += ", idle"
+		}
+		holders = append(holders, name(h.ID)+" ("+amount+")")
+	}
+	if more := s.HolderCount - len(holders); more > 0 {
+		holders = append(holders, text.Count(more, "other"))
+	}
+	if holders != nil {
+		parts = append(parts, "in use by "+text.List(holders))
+	}
+	if s.Unavailable > 0 {
+		parts = append(parts, gpuText(s.Unavailable)+" down or cordoned")
+	}
+	return strings.Join(parts, "; ")
+}

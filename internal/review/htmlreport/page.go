@@ -1,0 +1,145 @@
+package htmlreport
+
+import (
+	"bytes"
+	"compress/gzip"
+	_ "embed"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"html/template"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+var (
+	//go:embed page.html
+	pageHTML string
+	//go:embed page.css
+	pageCSS template.CSS
+	//go:embed page.js
+	pageJS template.JS
+	//go:embed timeline.js
+	timelineJS template.JS
+)
+
+// Page is a report, ready to be written.
+type Page struct {
+	Title, About string
+	Notices      []string
+	Sections     []*section
+
+	timeline *timeline
+	host     *section // of the timeline
+}
+
+type section struct {
+	Title     string
+	Sentences []string
+	Sweep     string // packed data of the selectors
+	Timeline  string // packed data
+	Figures   []template.HTML
+	Tables    []report.TextTable
+	Items     []string
+	Command   string
+}
+
+// section returns the section with a title, after adding it if need be.
+func (p *Page) section(title string) *section {
+	at := slices.IndexFunc(p.Sections, func(s *section) bool { return s.Title == title })
+	if at < 0 {
+		at, p.Sections = len(p.Sections), append(p.Sections, &section{Title: title})
+	}
+	return p.Sections[at]
+}
+
+func (s *section) say(sentences ...string) { s.Sentences = append(s.Sentences, sentences...) }
+
+// draw adds a chart as inline SVG, in which package figure has escaped all text.
+func (s *section) draw(c *figure.Chart) error {
+	if !slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Empty == "" }) {
+		s.say(c.Title + ".")
+		return nil
+	}
+	var b strings.Builder
+	if err := c.Write(&b, "svg"); err != nil {
+		return err
+	}
+	svg := b.String()
+	s.Figures = append(s.Figures, template.HTML(namespaces.ReplaceAllString(svg[strings.Index(svg, "<svg"):], "")))
+	return nil
+}
+
+var namespaces = regexp.MustCompile(`\s+xmlns(:xlink)?="http://www.w3.org/[^"]*"`)
+
+// assume adds assumptions and warnings, with the notices among them at the top of the page.
+func (p *Page) assume(lists ...[]string) {
+	all, s := slices.Concat(lists...), p.section(assumptions)
+	p.Notices = notice.In(p.Notices, all)
+	for _, sentence := range notice.Without(all) {
+		if !slices.Contains(s.Items, sentence) {
+			s.Items = append(s.Items, sentence)
+		}
+	}
+}
+
+// Write writes the page. Equal results give equal bytes.
+func (p *Page) Write(w io.Writer) error {
+	t, err := template.New("").Funcs(template.FuncMap{
+		"style":  func() template.CSS { return pageCSS },
+		"script": func() template.JS { return timelineJS + pageJS },
+		"cells":  cells,
+	}).Parse(pageHTML)
+	if err != nil {
+		return err
+	}
+	if s := p.section(assumptions); s.Items == nil && s.Tables == nil {
+		s.Sentences = []string{"The results record no assumption or warning."}
+	}
+	if p.timeline != nil {
+		var rest bytes.Buffer
+		if err := t.Execute(&rest, p); err != nil {
+			return err
+		}
+		if err := p.timeline.embed(p.host, rest.Len()); err != nil {
+			return err
+		}
+		p.timeline = nil
+	}
+	return t.Execute(w, p)
+}
+
+type cell struct {
+	Text, Share   string
+	Label, Indent bool
+}
+
+// cells prepares a row. It blanks labels that repeat the row above, and splits off a share.
+func cells(t report.TextTable, row int) []cell {
+	out, repeats := make([]cell, len(t.Rows[row])), row > 0
+	for i, s := range t.Rows[row] {
+		c := &out[i]
+		*c = cell{Text: strings.TrimSpace(s), Label: i < t.Labels, Indent: strings.HasPrefix(s, " ")}
+		if repeats = repeats && i < t.Labels-1 && s == t.Rows[row-1][i]; repeats {
+			c.Text = ""
+		}
+		if words := strings.Fields(s); !c.Label && len(words) == 2 && strings.HasSuffix(s, "%") {
+			c.Text, c.Share = words[0], words[1]
+		}
+	}
+	return out
+}
+
+// pack returns JSON, gzipped and in the base64 alphabet that an attribute holds without escapes.
+func pack(v any) (string, error) {
+	var b bytes.Buffer
+	z := gzip.NewWriter(&b)
+	err := errors.Join(json.NewEncoder(z).Encode(v), z.Close())
+	return base64.RawURLEncoding.EncodeToString(b.Bytes()), err
+}

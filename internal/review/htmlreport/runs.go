@@ -1,0 +1,234 @@
+package htmlreport
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/review/replay"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// The titles of the sections.
+const (
+	finding      = "Finding"
+	idle         = "Idle GPU-hours"
+	cost         = "Cost"
+	hosts        = "Timeline"
+	waits        = "Waits"
+	slowdowns    = "Slowdowns"
+	requeues     = "Requeues"
+	verdicts     = "Verdicts"
+	assumptions  = "Assumptions"
+	reproduction = "Reproduce"
+)
+
+// sectionOf places a table of a report.Document by a word of its title. The first match applies.
+var sectionOf = [][2]string{
+	{"wait", waits}, {"summary", finding}, {"cost", cost}, {"tenant", waits}, {"window", idle},
+	{"outcome", requeues}, {"verdicts", verdicts}, {"notes", assumptions}, {"", slowdowns},
+}
+
+// Rows of the tables that grow with the input.
+const shownTenants, shownVerdicts = 20, 100
+
+// Options are what a page needs besides the stored results.
+type Options struct {
+	Replay   replay.Options
+	Scenario *scenario.Scenario // of the runs, if it is loaded already
+	Trades   []report.Trade
+	Paths    []string // the results, as the user named them
+	Command  string   // that made the results, if it is known
+	Where    []string // axis=value: the cells of a sweep
+	Progress func(share float64)
+}
+
+// Runs makes the page of runs of one scenario. With several seeds, the finding covers all and the
+// details those of the first.
+func Runs(ctx context.Context, runs []*rundir.Run, o Options) (*Page, error) {
+	m := &runs[0].Manifest
+	var samples []sample
+	var first []*rundir.Run
+	for _, r := range runs {
+		s := sample{policy: r.Manifest.Label, seed: r.Manifest.Seed, values: r.Summary.WindowMetrics()}
+		if r.Manifest.Scenario.Hash != m.Scenario.Hash {
+			return nil, fmt.Errorf("%s and %s are runs of different scenarios: see `gangplan compare`", runs[0].Dir, r.Dir)
+		}
+		if slices.ContainsFunc(samples, func(o sample) bool { return o.policy == s.policy && o.seed == s.seed }) {
+			return nil, fmt.Errorf("%s: a second run of %s with seed %d", r.Dir, s.policy, s.seed)
+		}
+		if samples = append(samples, s); s.seed == m.Seed {
+			first = append(first, r)
+		}
+	}
+	p := &Page{Title: cmp.Or(m.Scenario.Name, "Capacity review"), About: fmt.Sprintf("seed %d · gangplan %s", m.Seed, m.Version)}
+	p.section(finding)
+	d, err := p.addRuns(ctx, first, o)
+	if err != nil {
+		return nil, err
+	}
+	if len(first) == len(runs) {
+		p.section(finding).say(findings(samples, currency(d), d.Tenants)...)
+	} else {
+		p.section(finding).say(findings(samples, currency(d), nil)...)
+		p.section(finding).say(fmt.Sprintf("The tables and figures show seed %d.", m.Seed))
+	}
+	p.reproduce(runs, o)
+	return p, nil
+}
+
+func currency(d *report.Document) string {
+	if c := d.Runs[0].Cost; c != nil {
+		return c.Currency
+	}
+	return ""
+}
+
+// addRuns adds the sections on runs of one scenario and seed.
+func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) (*report.Document, error) {
+	d, in := &report.Document{Trades: o.Trades}, &plots.Input{}
+	for _, r := range runs {
+		d.Runs = append(d.Runs, r.Summary.Run)
+		in.Runs = append(in.Runs, plots.Run{Label: r.Manifest.Label, Summary: &r.Summary, Tables: r})
+	}
+	for _, title := range []string{idle, cost, hosts, waits, slowdowns, requeues, verdicts} {
+		p.section(title)
+	}
+	p.assume(runs[0].Manifest.Assumptions)
+	if err := p.addReplay(ctx, runs, d, o); err != nil {
+		if _, broken := errors.AsType[*study.InternalError](err); broken || ctx.Err() != nil || o.Replay.File != nil {
+			return nil, err
+		}
+		p.section(hosts).say("The timeline and the table of tenants need a replay, which is not possible: " + err.Error() + ".")
+	}
+	for _, t := range d.Tables(shownTenants) {
+		at := slices.IndexFunc(sectionOf, func(of [2]string) bool { return strings.Contains(t.Title, of[0]) })
+		s := p.section(sectionOf[at][1])
+		if s.Title == verdicts && len(t.Rows) > shownVerdicts {
+			t.Title, t.Rows = fmt.Sprintf("the first %d of %d; summary.json has all", shownVerdicts, len(t.Rows)), t.Rows[:shownVerdicts]
+		}
+		s.Tables = append(s.Tables, t)
+	}
+	p.describe(d)
+	return d, p.addFigures(in, d)
+}
+
+// describe says what the sections mean, or why one is empty.
+func (p *Page) describe(d *report.Document) {
+	p.section(idle).say("Idle GPUs are free, or allocated to pods that do not run. They are wasted if a job wanted them.")
+	if d.Runs[0].Window == "" {
+		p.section(idle).say("These runs were stored without a measurement window, so each covers 0 to its own end.")
+	}
+	for title, sentence := range map[string]string{
+		cost:      "The scenario has no prices. With prices: {gpuHour: {default: 2.5}} this section shows what the waste costs.",
+		slowdowns: "No job has an all-reduce slowdown. That needs a fabric, models and jobs with several GPUs.",
+		verdicts:  "No run has a deadlock, a livelock, a starved job or a job that never fits.",
+	} {
+		if s := p.section(title); s.Tables == nil {
+			s.say(sentence)
+		}
+	}
+}
+
+// runsPerFigure keeps the lines of a figure apart.
+const runsPerFigure = 8
+
+func (p *Page) addFigures(in *plots.Input, d *report.Document) error {
+	for _, f := range []struct {
+		section, kind, by string
+		wanted            bool
+	}{
+		{idle, "ledger", "", true},
+		{waits, "wait-cdf", "gang", true},
+		{waits, "tenants", "", d.Tenants != nil || p.timeline == nil},
+		{waits, "backtest", "", d.Backtest != nil && d.Runs[0].Window != ""},
+		{slowdowns, "slowdown-cdf", "", p.section(slowdowns).Tables != nil},
+		{requeues, "requeues", "", true},
+	} {
+		if !f.wanted {
+			continue
+		}
+		for some := range slices.Chunk(in.Runs, runsPerFigure) {
+			err := p.section(f.section).plot(f.kind, &plots.Input{Runs: some}, plots.Options{By: f.by})
+			if errors.Is(err, fs.ErrNotExist) {
+				p.section(f.section).say("The figure " + f.kind + " is missing, because the runs were stored without tables.")
+				break
+			} else if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *section) plot(name string, in *plots.Input, o plots.Options) error {
+	kind, err := plots.Find(name)
+	if err != nil {
+		return err
+	}
+	chart, err := kind.Draw(in, o)
+	if err != nil {
+		return err
+	}
+	return s.draw(chart)
+}
+
+// addReplay records the timeline, and gives d its tenants and backtest.
+func (p *Page) addReplay(ctx context.Context, runs []*rundir.Run, d *report.Document, o Options) (err error) {
+	s := o.Scenario
+	if s == nil {
+		if s, err = replay.Load(runs, o.Replay); err != nil {
+			return err
+		}
+	}
+	t, results := newTimeline(s.Config, runs), make([]*sim.Result, len(runs))
+	done := study.Shares(len(runs), o.Progress)
+	if err := study.Each(ctx, len(runs), 0, func(ctx context.Context, i int) (err error) {
+		defer done(i, 1)
+		results[i], err = replay.Run(ctx, s, i, runs[i], t.panels[i])
+		return err
+	}); err != nil {
+		return err
+	}
+	d.AddGroups(results)
+	p.assume(s.Warnings)
+	t.results, p.timeline, p.host = results, t, p.section(hosts)
+	return nil
+}
+
+// reproduce adds the command that repeats some runs, and what it must yield.
+func (p *Page) reproduce(runs []*rundir.Run, o Options) {
+	s, m := p.section(reproduction), &runs[0].Manifest
+	t := report.TextTable{Title: "digests", Header: []string{"policy", "seed", "digest"}, Labels: 1}
+	var labels []string
+	for _, r := range runs {
+		t.Rows = append(t.Rows, []string{r.Manifest.Label, fmt.Sprint(r.Manifest.Seed), r.Manifest.Digest})
+		if r.Manifest.Seed == m.Seed {
+			labels = append(labels, r.Manifest.Label)
+		}
+	}
+	s.Tables, s.Command = append(s.Tables, t), o.Command
+	for _, in := range m.Inputs {
+		s.Items = append(s.Items, "input "+in.Name+", "+in.Hash)
+	}
+	if _, err := runs[0].Source(); s.Command == "" && err != nil {
+		s.say("The runs do not record their scenario file: put its name in the place of SCENARIO.")
+		s.Command = shell("run", "-f", "SCENARIO", "--policy", strings.Join(labels, ","), "--seed", fmt.Sprint(m.Seed))
+	} else if s.Command == "" {
+		for _, path := range o.Paths {
+			s.Command += shell("run", "-f", path)
+		}
+	}
+}
+
+func shell(args ...string) string { return "gangplan " + launch.ShellLine(args) + "\n" }

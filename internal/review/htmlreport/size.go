@@ -1,0 +1,65 @@
+package htmlreport
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// Size makes the page of a sizing result.
+func Size(a *size.Answer) (*Page, error) {
+	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version}
+	for i := range a.Policies {
+		f, g := &a.Policies[i], a.Grid(i)
+		p.section(finding).say(f.Policy + ": " + g.Sentences[0])
+		s := p.section("Policy " + f.Policy)
+		s.say(g.Sentences[1:]...)
+		s.Tables = []report.TextTable{{Title: g.Title, Header: g.Header, Rows: g.Rows, Labels: 1}}
+		for _, l := range a.Policies[0].Levels {
+			if err := s.draw(sizeCurve(a, f, l.Metric)); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if len(a.Seeds) == 1 {
+		p.section(finding).say("This is one seed, so it does not show whether seeds agree. The flag --seeds does.")
+	}
+	p.assume(a.Assumptions, a.Warnings)
+	s := p.section(reproduction)
+	if s.Command = a.Command; s.Command == "" {
+		s.say("Only size --out records the whole command: fill in SCENARIO, and any step or further flag.")
+		args := []string{"size", "-f", "SCENARIO", "--vary", a.Field + "=" + a.From + ".." + a.To,
+			"--seeds", strings.ReplaceAll(strings.Trim(fmt.Sprint(a.Seeds), "[]"), " ", ",")}
+		for _, t := range a.Targets {
+			args = append(args, "--target", t)
+		}
+		s.Command = shell(args...)
+	}
+	return p, nil
+}
+
+func sizeCurve(a *size.Answer, f *size.PolicyResult, name string) *figure.Chart {
+	panel, line := figure.Panel{X: figure.Axis{Label: a.Field}, Y: figure.Axis{Label: name}}, figure.Line{Name: f.Policy}
+	if m, _ := metrics.Lookup(name); m.Unit == "s" {
+		panel.Y.Scale, panel.Y.Format = figure.LogSeconds, tableprint.Duration
+	}
+	for i := range f.Curve {
+		at := figure.Point{X: float64(i), Y: math.NaN()}
+		if v, ok := f.Curve[i].Metrics.Get(name); ok {
+			if at.Y = v; f.Curve[i].Met {
+				line.Marks = append(line.Marks, at)
+			}
+		}
+		panel.X.Names, line.Points = append(panel.X.Names, strings.Join(f.Curve[i].Values, " / ")), append(line.Points, at)
+	}
+	panel.Lines = []figure.Line{line}
+	return &figure.Chart{Title: name + " by " + a.Field, Height: 3.2, Panels: []figure.Panel{panel},
+		Caption: "Evaluated values, evenly spaced. Rings meet " + strings.Join(a.Targets, " and ") + "."}
+}

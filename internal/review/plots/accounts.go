@@ -1,0 +1,190 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// amounts are GPU-hours, or other amounts, by account.
+type amounts [ledger.NumAccounts]float64
+
+func (a *amounts) sum() (s float64) {
+	for _, v := range a {
+		s += v
+	}
+	return s
+}
+
+// band is one or more accounts that are drawn as one.
+type band struct {
+	name     string
+	color    figure.Color
+	accounts []ledger.Account
+}
+
+func (b *band) of(a *amounts) (s float64) {
+	for _, account := range b.accounts {
+		s += a[account]
+	}
+	return s
+}
+
+var (
+	blue   = figure.Color{R: 0, G: 114, B: 178}
+	sky    = figure.Color{R: 86, G: 180, B: 233}
+	green  = figure.Color{R: 0, G: 158, B: 115}
+	red    = figure.Color{R: 213, G: 94, B: 0}
+	orange = figure.Color{R: 230, G: 159, B: 0}
+	purple = figure.Color{R: 190, G: 100, B: 150}
+	light  = figure.Color{R: 224, G: 224, B: 224}
+	dark   = figure.Color{R: 95, G: 95, B: 95}
+)
+
+// bandsOf returns the non-empty bands, bottom first: running, allocated idle, blocked, free, down.
+func bandsOf(all []amounts) []band {
+	stalls, allocated := figure.Shades(sky, 2), figure.Shades(orange, 3)
+	bands := []band{
+		{"useful", blue, []ledger.Account{ledger.Useful}},
+		{"stall, locality", stalls[0], []ledger.Account{ledger.StallLocality}},
+		{"stall, contention", stalls[1], []ledger.Account{ledger.StallContention}},
+		{"checkpoints", green, []ledger.Account{ledger.Checkpoint}},
+		{"lost work", red, []ledger.Account{ledger.Lost}},
+		{"held, gang incomplete", allocated[0], []ledger.Account{ledger.Held}},
+		{"starting", allocated[1], []ledger.Account{ledger.Starting}},
+		{"terminating", allocated[2], []ledger.Account{ledger.Terminating}},
+	}
+	bands = append(bands, blockedBands(all)...)
+	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}}, band{"down", dark, []ledger.Account{ledger.Down}})
+	return slices.DeleteFunc(bands, func(b band) bool {
+		return !slices.ContainsFunc(all, func(a amounts) bool { return b.of(&a) > 0 })
+	})
+}
+
+// blockedBands returns the four largest blocking reasons and one band for the rest.
+func blockedBands(all []amounts) []band {
+	const most, least = 4, 0.005
+	var large []band
+	rest := band{name: "free, other reasons"}
+	for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
+		b := band{name: "free, " + strings.TrimPrefix(a.String(), "blocked_"), accounts: []ledger.Account{a}}
+		if slices.ContainsFunc(all, func(x amounts) bool { return x[a] > least*x.sum() }) {
+			large = append(large, b)
+		} else {
+			rest.accounts = append(rest.accounts, a)
+		}
+	}
+	total := func(b band) (s float64) {
+		for i := range all {
+			s += b.of(&all[i])
+		}
+		return s
+	}
+	for len(large) > most {
+		smallest := slices.IndexFunc(large, func(b band) bool {
+			return !slices.ContainsFunc(large, func(other band) bool { return total(other) < total(b) })
+		})
+		rest.accounts = append(rest.accounts, large[smallest].accounts...)
+		large = slices.Delete(large, smallest, smallest+1)
+	}
+	large = append(large, rest)
+	for i, color := range figure.Shades(purple, len(large)) {
+		large[i].color = color
+	}
+	return large
+}
+
+// windowHours returns the GPU-hours of a run's measurement window by account.
+func windowHours(r *Run) (hours amounts) {
+	metrics := r.Summary.WindowMetrics()
+	for a := range ledger.NumAccounts {
+		hours[a], _ = metrics.Get("window.gpu_hours." + a.String())
+	}
+	return hours
+}
+
+// windowCaption names the measurement window, of each run if they differ.
+func windowCaption(runs []Run) string {
+	var periods, labelled []string
+	for _, r := range runs {
+		period := metrics.Period(r.Summary.WindowMetrics())
+		periods, labelled = append(periods, period), append(labelled, period+" under "+r.Label)
+	}
+	if len(slices.Compact(periods)) == 1 {
+		labelled = periods[:1]
+	}
+	return "Measurement window: " + strings.Join(labelled, ", ") + "."
+}
+
+// accountNamed is the inverse of Account.String. It returns -1 for an unknown name.
+func accountNamed(name string) int {
+	for a := range ledger.NumAccounts {
+		if a.String() == name {
+			return int(a)
+		}
+	}
+	return -1
+}
+
+// allocatedIdle sums the accounts of GPUs that are allocated to jobs that do not run.
+func allocatedIdle(a *amounts) float64 {
+	return a[ledger.Held] + a[ledger.Starting] + a[ledger.Terminating]
+}
+
+// ledgerBars draws one bar per run.
+func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
+	all := make([]amounts, len(in.Runs))
+	bars := &figure.Bars{}
+	for i := range in.Runs {
+		all[i] = windowHours(&in.Runs[i])
+		bars.Categories = append(bars.Categories, in.Runs[i].Label)
+	}
+	for _, b := range bandsOf(all) {
+		layer := figure.Layer{Name: b.name, Color: b.color}
+		for i := range all {
+			layer.Values = append(layer.Values, b.of(&all[i]))
+			layer.Texts = append(layer.Texts, percent(b.of(&all[i])/max(all[i].sum(), 1e-300)))
+		}
+		bars.Layers = append(bars.Layers, layer)
+	}
+	c := &figure.Chart{Title: ledgerTitle(in.Runs), Height: 2 + float64(0.62*float64(max(3, len(all)))),
+		Caption: "Idle GPU-hours (wasted, or without demand): " + windowValues(in.Runs, "window.idle_gpu_hours") + ". " + windowCaption(in.Runs),
+		Panels:  []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}}
+	return c, nil
+}
+
+// ledgerTitle states utilisation and wasted GPU-hours as the tables have them.
+func ledgerTitle(runs []Run) string {
+	title := utilisationTitle(runs)
+	if title == noHours {
+		return title
+	}
+	return title + ". Wasted GPU-hours: " + windowValues(runs, "window.wasted_gpu_hours")
+}
+
+const noHours = "No GPU-hours"
+
+func windowValues(runs []Run, metric string) string {
+	entries := make([]titleValue, len(runs))
+	for i, r := range runs {
+		v, _ := r.Summary.WindowMetrics().Get(metric)
+		entries[i] = titleValue{r.Label, number(v), v}
+	}
+	return listValues(entries)
+}
+
+func utilisationTitle(runs []Run) string {
+	var entries []titleValue
+	for _, r := range runs {
+		if u, ok := r.Summary.WindowMetrics().Get("window.utilisation"); ok {
+			entries = append(entries, titleValue{r.titleLabel(), percent(u), -u})
+		}
+	}
+	if len(entries) == 0 {
+		return noHours
+	}
+	return "Utilisation: " + listValues(entries)
+}

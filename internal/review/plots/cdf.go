@@ -1,0 +1,312 @@
+package plots
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// waits is a sorted sample of waits in seconds, +Inf for a job that never started.
+type waits struct {
+	name   string
+	values []float64
+}
+
+func (w *waits) started() int {
+	n, _ := slices.BinarySearch(w.values, math.Inf(1))
+	return n
+}
+
+// quantile uses the nearest rank. It returns NaN for an empty sample.
+func (w *waits) quantile(p int) float64 {
+	if len(w.values) == 0 {
+		return math.NaN()
+	}
+	return w.values[max(1, (p*len(w.values)+99)/100)-1]
+}
+
+// line is the CDF in percent. It extends to end, which shows the share that never started.
+func (w *waits) line(end float64) figure.Line {
+	l := figure.Line{Name: w.name, Steps: true}
+	n, all := w.started(), float64(len(w.values))
+	for i, v := range w.values[:n] {
+		if i == 0 {
+			l.Points = append(l.Points, figure.Point{X: v})
+		}
+		if i+1 == n || w.values[i+1] > v {
+			l.Points = append(l.Points, figure.Point{X: v, Y: 100 * float64(i+1) / all})
+		}
+	}
+	if n > 0 {
+		l.Points = append(l.Points, figure.Point{X: end, Y: 100 * float64(n) / all})
+	}
+	return l
+}
+
+// Groupings returns the values of --by.
+func Groupings() []string { return groupings }
+
+var groupings = []string{"policy", "gang", "queue", "tenant"}
+
+// waitCDF draws one panel of all policies or, grouped otherwise, one per policy.
+func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
+	if o.By != "" && !slices.Contains(groupings, o.By) {
+		return nil, fmt.Errorf("unknown --by %q, expected one of %s%s", o.By, strings.Join(groupings, ", "), text.Hint(o.By, groupings))
+	}
+	read := readAllJobs
+	if o.By == "tenant" {
+		read = readTenants
+	}
+	jobs, err := read(in)
+	if err != nil {
+		return nil, err
+	}
+	all := make([]waits, len(in.Runs))
+	for i := range in.Runs {
+		all[i] = collect(in.Runs[i].Label, jobs[i], func(*job) bool { return true })
+	}
+	c := &figure.Chart{Caption: waitCaption(all)}
+	if o.By == "" || o.By == "policy" {
+		c.Title = waitTitle(all)
+		c.Panels = []figure.Panel{waitPanel(all, longest(all))}
+		return c, nil
+	}
+	split := map[string]func([][]job) func([]job) []waits{"gang": bySize, "queue": byQueue, "tenant": byTenant}[o.By](jobs)
+	parts := make([][]waits, len(jobs))
+	for i := range jobs {
+		parts[i] = split(jobs[i])
+	}
+	c.Title, c.Columns = partsTitle(all, parts), grid(len(parts))
+	for i := range parts {
+		p := waitPanel(parts[i], longest(all))
+		p.Ordered = o.By == "gang"
+		if len(parts) > 1 {
+			p.Title = all[i].name
+		}
+		c.Panels = append(c.Panels, p)
+	}
+	return labelBelow(c), nil
+}
+
+func collect(name string, jobs []job, of func(*job) bool) waits {
+	w := waits{name: name}
+	for i := range jobs {
+		if jobs[i].counted && of(&jobs[i]) {
+			w.values = append(w.values, jobs[i].wait)
+		}
+	}
+	slices.Sort(w.values)
+	return w
+}
+
+// longest returns the end of the X axis, slightly beyond the longest finite wait.
+func longest(all []waits) float64 {
+	end := 1.0
+	for i := range all {
+		if n := all[i].started(); n > 0 {
+			end = max(end, all[i].values[n-1])
+		}
+	}
+	return 1.2 * end
+}
+
+func waitPanel(all []waits, end float64) figure.Panel {
+	p := figure.Panel{
+		X:      figure.Axis{Label: "wait from submit to start (log scale)", Scale: figure.LogSeconds, Format: span},
+		Y:      figure.Axis{Label: "jobs started (%)", Max: 100},
+		Guides: []figure.Guide{{Y: 95, Text: "95%"}},
+	}
+	n := 0
+	for i := range all {
+		n += all[i].started()
+		p.Lines = append(p.Lines, all[i].line(end))
+	}
+	if n == 0 {
+		p.Empty = "no job started"
+	}
+	return p
+}
+
+func waitTitle(all []waits) string {
+	entries := make([]titleValue, len(all))
+	never := 0
+	for i := range all {
+		q := all[i].quantile(95)
+		if math.IsNaN(q) {
+			return "No job was submitted"
+		}
+		if math.IsInf(q, 1) {
+			never++
+		}
+		entries[i] = titleValue{all[i].name, waited(q), q}
+	}
+	if never == len(all) {
+		for i := range all {
+			share := float64(all[i].started()) / float64(len(all[i].values))
+			entries[i] = titleValue{all[i].name, percent(share), -share}
+		}
+		return "Jobs that ever start: " + listValues(entries)
+	}
+	return "Wait, p95: " + listValues(entries)
+}
+
+// partsTitle names the group with the longest p95 wait.
+func partsTitle(all []waits, parts [][]waits) string {
+	entries := make([]titleValue, len(parts))
+	for i := range parts {
+		if len(parts[i]) == 0 {
+			return "No job was submitted"
+		}
+		worst := parts[i][0]
+		for _, p := range parts[i] {
+			if p.quantile(95) > worst.quantile(95) {
+				worst = p
+			}
+		}
+		entries[i] = titleValue{all[i].name, waited(worst.quantile(95)) + " (" + worst.name + ")", worst.quantile(95)}
+	}
+	return "Longest p95 wait: " + listValues(entries)
+}
+
+// waitCaption defines the sample and counts the jobs that never started.
+func waitCaption(all []waits) string {
+	caption := fmt.Sprintf("Over all %s, from submit until all pods of the job run.", text.Count(len(all[0].values), "job"))
+	if i := slices.IndexFunc(all, func(w waits) bool { return len(w.values) != len(all[0].values) }); i >= 0 {
+		caption = "Over all jobs submitted, from submit until all pods of the job run."
+	}
+	var missing []string
+	for i := range all {
+		if n := len(all[i].values) - all[i].started(); n > 0 {
+			missing = append(missing, number(float64(n))+" under "+all[i].name)
+		}
+	}
+	if len(missing) == 0 {
+		return caption
+	}
+	return caption + " Never started, so the line ends below 100%: " + text.List(missing) + "."
+}
+
+// class is the job sizes (from, to], in GPUs.
+type class struct {
+	from, to float64
+	name     string
+}
+
+// bySize splits jobs by the GPUs they ask for.
+func bySize(all [][]job) func([]job) []waits {
+	classes := classesOf(distinct(all))
+	return func(jobs []job) (out []waits) {
+		for _, c := range classes {
+			if w := collect(c.name, jobs, func(j *job) bool { return j.gpus > c.from && j.gpus <= c.to }); len(w.values) > 0 {
+				out = append(out, w)
+			}
+		}
+		return out
+	}
+}
+
+// distinct returns the sorted distinct job sizes.
+func distinct(all [][]job) (sizes []float64) {
+	for _, jobs := range all {
+		for i := range jobs {
+			if jobs[i].counted {
+				sizes = append(sizes, jobs[i].gpus)
+			}
+		}
+	}
+	slices.Sort(sizes)
+	return slices.Compact(sizes)
+}
+
+// maxSizes is the number of shades that a reader can distinguish.
+const maxSizes = 6
+
+// classesOf gives few sizes a class each. Otherwise the bounds are 0, 1, 8, 32, 128 and so on.
+func classesOf(sizes []float64) (out []class) {
+	last := -1.0
+	add := func(to float64, name string) {
+		out = append(out, class{last, to, name})
+		last = to
+	}
+	if len(sizes) > 0 && sizes[0] == 0 {
+		add(0, "no GPU")
+		sizes = sizes[1:]
+	}
+	if len(sizes) <= maxSizes {
+		for _, s := range sizes {
+			add(s, gpus(s))
+		}
+		return out
+	}
+	for limit := 1.0; last < sizes[len(sizes)-1]; limit *= 4 {
+		switch limit {
+		case 1:
+			add(1, "up to 1 GPU")
+		case 4: // keep jobs within one 8-GPU host in one class
+			limit = 8
+			add(8, "2 to 8 GPUs")
+		default:
+			add(limit, number(last+1)+" to "+gpus(limit))
+		}
+	}
+	return out
+}
+
+func gpus(n float64) string {
+	if n == 1 {
+		return "1 GPU"
+	}
+	return number(n) + " GPUs"
+}
+
+// byQueue splits jobs by queue, busiest first, and merges the queues beyond maxLines.
+func byQueue(all [][]job) func([]job) []waits {
+	names := busiest(all)
+	var others []string
+	if len(names) > maxLines {
+		names, others = names[:maxLines-1], names[maxLines-1:]
+	}
+	return func(jobs []job) (out []waits) {
+		for _, name := range names {
+			if w := collect(name, jobs, func(j *job) bool { return j.queue == name }); len(w.values) > 0 {
+				out = append(out, w)
+			}
+		}
+		rest := collect(text.Count(len(others), "other queue"), jobs, func(j *job) bool { return slices.Contains(others, j.queue) })
+		if len(rest.values) > 0 {
+			out = append(out, rest)
+		}
+		return out
+	}
+}
+
+// busiest lists the queues by descending number of counted jobs.
+func busiest(all [][]job) (names []string) {
+	n := map[string]int{}
+	for _, jobs := range all {
+		for i := range jobs {
+			if !jobs[i].counted {
+				continue
+			}
+			if n[jobs[i].queue] == 0 {
+				names = append(names, jobs[i].queue)
+			}
+			n[jobs[i].queue]++
+		}
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return n[b] - n[a] })
+	return names
+}
+
+// labelBelow keeps the labels of the X axis of the lowest panels only.
+func labelBelow(c *figure.Chart) *figure.Chart {
+	columns := max(1, c.Columns)
+	for i := 0; i+columns < len(c.Panels); i++ {
+		c.Panels[i].X.Label = ""
+	}
+	return c
+}

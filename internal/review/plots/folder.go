@@ -1,0 +1,52 @@
+package plots
+
+import (
+	"bytes"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+)
+
+// folderStage begins the folders that release 1e7e850 left behind if it was killed while drawing.
+const folderStage = ".plots-"
+
+// WriteDefaults writes plots/METRIC-curve.svg and plots/METRIC-heat.svg for each shown metric. It
+// skips a plot for which the sweep lacks axes, and removes an earlier file of that name.
+func WriteDefaults(dir string, s *sweep.Sweep) error {
+	if err := staging.Prune(dir, folderStage); err != nil {
+		return err
+	}
+	var drawn []staging.File
+	var stale []string
+	for _, metric := range sweep.Plotted(s.Shown) {
+		for _, kind := range sweep.PlotKinds() {
+			name := sweep.PlotFile(metric, kind)
+			if picture := drawDefault(s, "sweep-"+kind, metric); picture != nil {
+				drawn = append(drawn, staging.File{Name: name, Data: picture})
+			} else {
+				stale = append(stale, name)
+			}
+		}
+	}
+	if err := staging.WriteFiles(dir, drawn); err != nil {
+		return err
+	}
+	return staging.Remove(dir, stale...)
+}
+
+// drawDefault draws a kind, or returns nil: not every sweep has the axes for every kind.
+func drawDefault(s *sweep.Sweep, name, metric string) []byte {
+	kind, err := Find(name)
+	if err != nil {
+		panic("plots: " + err.Error())
+	}
+	chart, err := kind.Draw(&Input{Sweep: s}, Options{Metric: metric})
+	if err != nil {
+		return nil
+	}
+	var b bytes.Buffer
+	if chart.Write(&b, "svg") != nil {
+		return nil
+	}
+	return b.Bytes()
+}

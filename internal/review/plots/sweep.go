@@ -1,0 +1,296 @@
+package plots
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report"
+)
+
+// defaultMetric applies if neither the command nor the study names a metric.
+const defaultMetric = "wait.p95_seconds"
+
+// table is one metric over the selected cells of a sweep.
+type table struct {
+	*sweep.Sweep
+	metric *report.Metric
+	cells  []*sweep.Cell
+}
+
+// newTable applies --metric and --where.
+func newTable(in *Input, o *Options) (*table, error) {
+	t := &table{Sweep: in.Sweep}
+	name := o.Metric
+	if name == "" {
+		name = defaultMetric
+		if shown, err := study.ChooseMetrics(t.Shown); err == nil && len(shown) > 0 {
+			name = shown[0]
+		}
+	}
+	var ok bool
+	if t.metric, ok = report.LookupMetric(name); !ok {
+		return nil, fmt.Errorf("unknown metric %q%s", name, text.Hint(name, study.MetricNames()))
+	}
+	keep, err := t.where(o.Where)
+	if err != nil {
+		return nil, err
+	}
+	for i := range t.Cells {
+		if keep(&t.Cells[i]) {
+			t.cells = append(t.cells, &t.Cells[i])
+		}
+	}
+	if len(t.cells) == 0 {
+		return nil, fmt.Errorf("no cell of the sweep matches %s", strings.Join(o.Where, ", "))
+	}
+	if strings.HasPrefix(name, "window.") && sweep.Window(t.cells) == "" {
+		return nil, fmt.Errorf("the sweep was stored without %s: run it again, or choose another --metric", name)
+	}
+	return t, nil
+}
+
+// caption defines the metric and names the period that it covers.
+func (t *table) caption() string {
+	if strings.HasPrefix(t.metric.Name, "window.") {
+		return doc(t.metric) + " Window: " + sweep.Window(t.cells) + "."
+	}
+	if note := t.ExtensionNote(t.metric.Name); note != "" {
+		return doc(t.metric) + " The metric " + note + "."
+	}
+	return doc(t.metric)
+}
+
+// drawing groups a table's cells into lines or panels by their values on the axes not drawn.
+type drawing struct {
+	*table
+	axes   []int
+	names  []string
+	groups map[string][]*sweep.Cell
+}
+
+// newDrawing picks a distinct axis for each of the flags --x and --y.
+func newDrawing(in *Input, o *Options, what string, flags ...string) (*drawing, error) {
+	t, err := newTable(in, o)
+	if err != nil {
+		return nil, err
+	}
+	d := &drawing{table: t}
+	for _, flag := range flags {
+		axis, err := t.pick(flag, map[string]string{"--x": o.X, "--y": o.Y}[flag], d.axes...)
+		if err != nil {
+			return nil, err
+		}
+		d.axes = append(d.axes, axis)
+	}
+	d.names, d.groups = groupBy(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
+	return d, tooMany(len(d.names), what)
+}
+
+// where makes a filter of axis=value; the same axis twice allows both values.
+func (t *table) where(conditions []string) (func(*sweep.Cell) bool, error) {
+	allowed := make([]map[int]bool, len(t.Axes))
+	for _, c := range conditions {
+		name, value, ok := strings.Cut(c, "=")
+		if !ok {
+			return nil, fmt.Errorf("--where %q: expected axis=value", c)
+		}
+		i, err := t.axisNamed("--where", name)
+		if err != nil {
+			return nil, err
+		}
+		k := t.valueNamed(i, value)
+		if k < 0 {
+			return nil, fmt.Errorf("--where %s: the axis %s has no %q: expected one of %s%s", c, name, value,
+				strings.Join(t.Axes[i].Values, ", "), text.Hint(value, t.Axes[i].Values))
+		}
+		if allowed[i] == nil {
+			allowed[i] = map[int]bool{}
+		}
+		allowed[i][k] = true
+	}
+	return func(c *sweep.Cell) bool {
+		for i := range allowed {
+			if allowed[i] != nil && !allowed[i][c.At[i]] {
+				return false
+			}
+		}
+		return true
+	}, nil
+}
+
+// valueNamed returns the index of a value, as written or as displayed, or -1.
+func (t *table) valueNamed(axis int, value string) int {
+	return slices.IndexFunc(t.Axes[axis].Values, func(v string) bool {
+		return v == value || t.text(axis, slices.Index(t.Axes[axis].Values, v)) == value
+	})
+}
+
+func (t *table) axisNamed(flag, name string) (int, error) {
+	if i := t.Axis(name); i >= 0 {
+		return i, nil
+	}
+	var names []string
+	for i := range t.Axes {
+		names = append(names, t.Axes[i].Name)
+	}
+	return 0, fmt.Errorf("%s: the sweep has no axis %q: expected one of %s%s", flag, name, strings.Join(names, ", "), text.Hint(name, names))
+}
+
+func (t *table) isSeed(i int) bool {
+	return t.Axes[i].Name == "seed" || slices.Equal(t.Axes[i].Paths, []string{"seed"})
+}
+
+func (t *table) isPolicy(i int) bool { return t.Axes[i].Name == "policy" }
+
+// varies reports whether the cells have more than one value of an axis.
+func (t *table) varies(i int) bool {
+	return slices.ContainsFunc(t.cells, func(c *sweep.Cell) bool { return c.At[i] != t.cells[0].At[i] })
+}
+
+// pick returns the named axis, or a free one that varies: numeric first, never seed or policy.
+func (t *table) pick(flag, name string, taken ...int) (int, error) {
+	if name != "" {
+		i, err := t.axisNamed(flag, name)
+		if err == nil && slices.Contains(taken, i) {
+			err = fmt.Errorf("%s: the axis %s is already in use", flag, name)
+		}
+		return i, err
+	}
+	best := -1
+	for i := range t.Axes {
+		if !t.varies(i) || t.isSeed(i) || t.isPolicy(i) || slices.Contains(taken, i) {
+			continue
+		}
+		if best < 0 || t.Axes[best].Numbers == nil && t.Axes[i].Numbers != nil {
+			best = i
+		}
+	}
+	if best < 0 {
+		return 0, fmt.Errorf("expected a sweep that varies more than policy and seed, for %s", flag)
+	}
+	return best, nil
+}
+
+// rest labels a cell by its varying axes, except those drawn and, if any are drawn, the seed.
+func (t *table) rest(c *sweep.Cell, drawn []int) string {
+	var parts []string
+	for i := range t.Axes {
+		if !t.varies(i) || t.isSeed(i) && drawn != nil || slices.Contains(drawn, i) {
+			continue
+		}
+		if t.isPolicy(i) {
+			parts = append(parts, c.Values[i])
+		} else {
+			parts = append(parts, t.Axes[i].Name+" "+t.text(i, c.At[i]))
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// groupBy groups cells by name, in order of first occurrence.
+func groupBy(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, groups map[string][]*sweep.Cell) {
+	groups = map[string][]*sweep.Cell{}
+	for _, c := range cells {
+		n := name(c)
+		if groups[n] == nil {
+			names = append(names, n)
+		}
+		groups[n] = append(groups[n], c)
+	}
+	return names, groups
+}
+
+// groupByAxis groups cells by their index on an axis, in ascending order.
+func groupByAxis(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Cell) {
+	groups = map[int][]*sweep.Cell{}
+	for _, c := range cells {
+		k := c.At[axis]
+		if groups[k] == nil {
+			values = append(values, k)
+		}
+		groups[k] = append(groups[k], c)
+	}
+	slices.SortStableFunc(values, cmp.Compare[int])
+	return values, groups
+}
+
+// value returns a cell's metric: +Inf for "never" and NaN for any other null.
+func (t *table) value(c *sweep.Cell) float64 {
+	v, ok := c.Metrics.Get(t.metric.Name)
+	if ok {
+		return v
+	}
+	if !t.metric.Infinite(c.Metrics) {
+		return math.NaN()
+	}
+	return math.Inf(1)
+}
+
+// median returns the median over seeds and its 95% interval, or false if no cell has a value.
+func (t *table) median(cells []*sweep.Cell) (median float64, interval stats.Interval, ok bool) {
+	var values []float64
+	for _, c := range cells {
+		if v := t.value(c); !math.IsNaN(v) {
+			values = append(values, v)
+		}
+	}
+	if len(values) == 0 {
+		return 0, stats.Interval{}, false
+	}
+	median = stats.Median(values)
+	interval, many := stats.MedianInterval(values, 0.95, 1)
+	if !many {
+		interval = stats.Interval{Low: median, High: median}
+	}
+	return median, interval, true
+}
+
+// seeds tracks the minimum and maximum number of cells per point.
+type seeds struct{ fewest, most int }
+
+func (s *seeds) observe(cells []*sweep.Cell) {
+	switch {
+	case len(cells) == 0:
+		return
+	case s.most == 0:
+		s.fewest = len(cells)
+	}
+	s.fewest, s.most = min(s.fewest, len(cells)), max(s.most, len(cells))
+}
+
+// caption describes the aggregation over seeds, or returns "" for a single seed.
+func (s *seeds) caption(band bool) string {
+	if s.most <= 1 {
+		return ""
+	}
+	text := fmt.Sprintf(" Median over %d seeds", s.most)
+	if s.fewest != s.most {
+		text = fmt.Sprintf(" Median over %d to %d seeds", s.fewest, s.most)
+	}
+	if band {
+		text += "; band: its 95% interval (percentile bootstrap)"
+	}
+	return text + "."
+}
+
+// notDrawn lists the points at which a metric is infinite.
+func notDrawn(never []string) string {
+	if len(never) == 0 {
+		return ""
+	}
+	return " Not drawn (never): " + strings.Join(never, "; ") + "."
+}
+
+func tooMany(n int, what string) error {
+	if n <= maxLines {
+		return nil
+	}
+	return fmt.Errorf("would draw %d %s; at most %d fit in one plot: choose with --where axis=value", n, what, maxLines)
+}

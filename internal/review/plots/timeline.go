@@ -1,0 +1,219 @@
+package plots
+
+import (
+	"math"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// timeline holds one value per consecutive interval of time.
+type timeline[A any] struct {
+	edges  []float64 // s; one more than there are intervals
+	values []A
+}
+
+// maxIntervals is the number of intervals that remain legible in print.
+const maxIntervals = 240
+
+// downsample merges equal numbers of adjacent intervals until at most maxIntervals remain.
+func (c *timeline[A]) downsample(add func(to *A, more *A)) {
+	each := (len(c.values) + maxIntervals - 1) / maxIntervals
+	if each < 2 {
+		return
+	}
+	var values []A
+	edges := c.edges[:1:1]
+	for i := range c.values {
+		if i%each == 0 {
+			values = append(values, c.values[i])
+			edges = append(edges, c.edges[i+1])
+			continue
+		}
+		add(&values[len(values)-1], &c.values[i])
+		edges[len(edges)-1] = c.edges[i+1]
+	}
+	c.edges, c.values = edges, values
+}
+
+// seconds is the length of an interval.
+func (c *timeline[A]) seconds(i int) float64 { return c.edges[i+1] - c.edges[i] }
+
+// next returns the value of the interval [from, to) in ns, and appends it unless it is the last.
+func (c *timeline[A]) next(from, to int64) *A {
+	if n := len(c.edges); n == 0 || c.edges[n-1] != float64(to)/1e9 {
+		if n == 0 {
+			c.edges = append(c.edges, float64(from)/1e9)
+		}
+		var none A
+		c.edges, c.values = append(c.edges, float64(to)/1e9), append(c.values, none)
+	}
+	return &c.values[len(c.values)-1]
+}
+
+// readLedger reads the GPU-hours of a run over time, over all GPU models.
+func readLedger(r *Run) (*timeline[amounts], error) {
+	t, err := r.Tables.Ledger("time_ns", "end_ns", "account", "gpu_hours")
+	if err != nil {
+		return nil, err
+	}
+	c := &timeline[amounts]{}
+	for i := range t.Rows() {
+		from, to := t.Int64s(0)[i], t.Int64s(1)[i]
+		if a := accountNamed(t.Strings(2)[i]); a >= 0 && to > from {
+			c.next(from, to)[a] += t.Float64s(3)[i]
+		}
+	}
+	c.downsample(func(to, more *amounts) {
+		for a := range to {
+			to[a] += more[a]
+		}
+	})
+	return c, nil
+}
+
+// queued is the waiting jobs and GPUs of all queues, integrated over an interval in seconds.
+type queued struct{ jobs, gpus float64 }
+
+func readQueues(r *Run) (*timeline[queued], error) {
+	t, err := r.Tables.Queues("time_ns", "end_ns", "pending_jobs", "admitted_jobs", "running_jobs", "wanted_gpus")
+	if err != nil {
+		return nil, err
+	}
+	c := &timeline[queued]{}
+	for i := range t.Rows() {
+		from, to := t.Int64s(0)[i], t.Int64s(1)[i]
+		if to == from {
+			continue
+		}
+		q, length := c.next(from, to), float64(to-from)/1e9
+		q.jobs += float64((t.Float64s(2)[i] + t.Float64s(3)[i] - t.Float64s(4)[i]) * length)
+		q.gpus += float64(t.Float64s(5)[i] * length)
+	}
+	c.downsample(func(to, more *queued) { to.jobs, to.gpus = to.jobs+more.jobs, to.gpus+more.gpus })
+	return c, nil
+}
+
+// steps returns a step line with one level per interval.
+func (c *timeline[A]) steps(name string, of func(i int, values *A) float64) figure.Line {
+	l := figure.Line{Name: name, Steps: true}
+	for i := range c.values {
+		l.Points = append(l.Points, figure.Point{X: c.edges[i], Y: of(i, &c.values[i])})
+	}
+	if n := len(l.Points); n > 0 {
+		l.Points = append(l.Points, figure.Point{X: c.edges[n], Y: l.Points[n-1].Y})
+	}
+	return l
+}
+
+func timeAxis(end float64) figure.Axis {
+	return figure.Axis{Label: "time from the start", Scale: figure.Seconds, Format: span, Max: end}
+}
+
+// averaged states the interval length, which can differ between runs.
+func averaged(timelines []*timeline[amounts]) string {
+	least, most := math.Inf(1), 0.0
+	for _, c := range timelines {
+		if len(c.values) > 0 {
+			least, most = min(least, c.seconds(0)), max(most, c.seconds(0))
+		}
+	}
+	switch {
+	case most == 0:
+		return ""
+	case least == most:
+		return "Averages over intervals of " + tableprint.Duration(most) + "."
+	}
+	return "Averages over intervals of " + tableprint.Duration(least) + " to " + tableprint.Duration(most) + "."
+}
+
+// ledgerTime draws a stack per run.
+func ledgerTime(in *Input, _ *Options) (*figure.Chart, error) {
+	end := latest(in.Runs)
+	timelines := make([]*timeline[amounts], len(in.Runs))
+	totals := make([]amounts, len(in.Runs))
+	for i := range in.Runs {
+		var err error
+		if timelines[i], err = readLedger(&in.Runs[i]); err != nil {
+			return nil, err
+		}
+		for _, v := range timelines[i].values {
+			for a := range totals[i] {
+				totals[i][a] += v[a]
+			}
+		}
+	}
+	c := &figure.Chart{Title: allocatedTitle(in.Runs), Columns: grid(len(in.Runs)), Caption: timeCaption(in.Runs, timelines)}
+	bands := bandsOf(totals)
+	for i := range timelines {
+		p := figure.Panel{X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}, Stack: stackOf(timelines[i], bands)}
+		if len(timelines) > 1 {
+			p.Title = in.Runs[i].Label
+		}
+		c.Panels = append(c.Panels, p)
+	}
+	return labelBelow(c), nil
+}
+
+// stackOf converts GPU-hours to mean GPUs per band.
+func stackOf(c *timeline[amounts], bands []band) *figure.Stack {
+	s := &figure.Stack{Edges: c.edges}
+	for _, b := range bands {
+		layer := figure.Layer{Name: b.name, Color: b.color}
+		for i := range c.values {
+			layer.Values = append(layer.Values, b.of(&c.values[i])*3600/c.seconds(i))
+		}
+		s.Layers = append(s.Layers, layer)
+	}
+	return s
+}
+
+// allocatedTitle states a total and not a peak: the plot shows averages, which hide short peaks.
+func allocatedTitle(runs []Run) string {
+	entries := make([]titleValue, len(runs))
+	for i := range runs {
+		hours := windowHours(&runs[i])
+		entries[i] = titleValue{runs[i].titleLabel(), number(allocatedIdle(&hours)), allocatedIdle(&hours)}
+	}
+	return "Allocated, idle GPU-hours: " + listValues(entries)
+}
+
+// timeCaption says which period the title covers; the axis shows the whole run.
+func timeCaption(runs []Run, timelines []*timeline[amounts]) string {
+	return strings.TrimSpace(averaged(timelines) + " The title covers the window only. " + windowCaption(runs))
+}
+
+// utilisation draws useful GPU-time and the waiting jobs and GPUs over time.
+func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
+	end := latest(in.Runs)
+	panels := []figure.Panel{
+		{Title: "useful GPU-time", X: timeAxis(end), Y: figure.Axis{Label: "% of capacity", Max: 100}},
+		{Title: "waiting jobs: pending, or admitted but incomplete", X: timeAxis(end), Y: figure.Axis{Label: "jobs", Format: number}},
+		{Title: "GPUs requested by unbound pods", X: timeAxis(end), Y: figure.Axis{Label: "GPUs", Format: number}},
+	}
+	var timelines []*timeline[amounts]
+	for i := range in.Runs {
+		name := in.Runs[i].Label
+		accounts, err := readLedger(&in.Runs[i])
+		if err != nil {
+			return nil, err
+		}
+		queues, err := readQueues(&in.Runs[i])
+		if err != nil {
+			return nil, err
+		}
+		timelines = append(timelines, accounts)
+		lines := []figure.Line{
+			accounts.steps(name, func(_ int, a *amounts) float64 { return 100 * a[ledger.Useful] / max(a.sum(), 1e-300) }),
+			queues.steps(name, func(k int, q *queued) float64 { return q.jobs / queues.seconds(k) }),
+			queues.steps(name, func(k int, q *queued) float64 { return q.gpus / queues.seconds(k) }),
+		}
+		for k := range panels {
+			panels[k].Lines = append(panels[k].Lines, lines[k])
+		}
+	}
+	c := &figure.Chart{Panels: panels, Caption: timeCaption(in.Runs, timelines), Title: utilisationTitle(in.Runs)}
+	return labelBelow(c), nil
+}

@@ -1,0 +1,136 @@
+package replay
+
+import (
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// pointerFile is beside the runs, not in them, because their bytes must not depend on locations.
+const pointerFile = ".inputs.json"
+
+type pointer struct {
+	Folder string `json:"gangplan_inputs"` // relative to the file
+}
+
+// NoteFolder records in the folder of some results that the scenario's paths start at dir. It
+// writes nothing if Load would find the inputs anyway.
+func NoteFolder(out, dir string, inputs []rundir.Input) error {
+	relative := func(in rundir.Input) bool { return in.Name != "-" && !filepath.IsAbs(in.Name) }
+	folder := absolute(dir)
+	if !slices.ContainsFunc(inputs, relative) || slices.Contains(ancestors(out), folder) {
+		return nil
+	}
+	if path, err := filepath.Rel(absolute(out), folder); err == nil {
+		folder = path
+	}
+	data, err := json.Marshal(pointer{filepath.ToSlash(folder)})
+	if err != nil {
+		return err
+	}
+	return staging.WriteFiles(out, []staging.File{{Name: pointerFile, Data: data}})
+}
+
+func absolute(path string) string {
+	if whole, err := filepath.Abs(path); err == nil {
+		return whole
+	}
+	return path
+}
+
+// ancestors returns a folder and those above it.
+func ancestors(dir string) (all []string) {
+	for dir = absolute(dir); !slices.Contains(all, dir); dir = filepath.Dir(dir) {
+		all = append(all, dir)
+	}
+	return all
+}
+
+// inputs finds the files of one run.
+type inputs struct {
+	run     *rundir.Run
+	folders []string
+	stored  map[string][]byte
+	err     error
+}
+
+func newInputs(r *rundir.Run, given []string) *inputs {
+	folders, above := slices.Clone(given), ancestors(r.Dir)
+	for _, dir := range above[:min(3, len(above))] { // a cell is two levels below its sweep
+		var p pointer
+		if b, err := os.ReadFile(filepath.Join(dir, pointerFile)); err == nil && json.Unmarshal(b, &p) == nil {
+			folders = append(folders, within(dir, p.Folder))
+		}
+	}
+	return &inputs{run: r, folders: slices.Concat(folders, []string{"."}, above)}
+}
+
+func within(dir, name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(dir, name)
+}
+
+func (in *inputs) open(name string) (io.ReadCloser, error) {
+	if packed, ok := in.stored[name]; ok {
+		return gzip.NewReader(bytes.NewReader(packed))
+	}
+	problem := "is missing"
+	for _, dir := range in.folders {
+		for _, path := range []string{within(dir, name), filepath.Join(dir, filepath.Base(name)), dir} {
+			sum := checksum(path)
+			if slices.ContainsFunc(in.run.Manifest.Inputs, func(i rundir.Input) bool { return i.Hash == sum }) {
+				return os.Open(path)
+			}
+			if sum != "" && problem == "is missing" {
+				problem = "has changed since the run (" + path + " has another checksum)"
+			}
+		}
+	}
+	in.err = fmt.Errorf("%s: its input %s %s: restore it, or give explain or report the original with --inputs", in.run.Dir, name, problem)
+	return nil, in.err
+}
+
+// checksum returns "" unless the path is a regular file that can be read.
+func checksum(path string) string {
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	sum := sha256.New()
+	if _, err := io.Copy(sum, f); err != nil {
+		return ""
+	}
+	return fmt.Sprintf("sha256:%x", sum.Sum(nil))
+}
+
+// Pack compresses an input for rundir.Source.Files.
+func Pack(s *scenario.Scenario, name string) ([]byte, error) {
+	r, err := s.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	var b bytes.Buffer
+	z := gzip.NewWriter(&b)
+	if _, err := io.Copy(z, r); err != nil {
+		return nil, err
+	}
+	err = z.Close()
+	return b.Bytes(), err
+}

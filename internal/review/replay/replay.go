@@ -1,0 +1,82 @@
+package replay
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Options say where the scenario and its inputs are. The zero value uses what the runs record.
+type Options struct {
+	File    *scenario.File // replaces the stored scenario
+	Folders []string       // searched first for inputs; an entry may be the input itself
+}
+
+// Load returns the scenario of some runs, with their seed and their policies in order. The error
+// names an input that is missing or has changed.
+func Load(runs []*rundir.Run, o Options) (*scenario.Scenario, error) {
+	first := runs[0]
+	choices := make([]scenario.PolicyChoice, len(runs))
+	for i, r := range runs {
+		m := &r.Manifest
+		if m.Scenario.Hash != first.Manifest.Scenario.Hash || m.Seed != first.Manifest.Seed {
+			return nil, fmt.Errorf("%s and %s differ in scenario or seed: name one of them", first.Dir, r.Dir)
+		}
+		var err error
+		if choices[i], err = scenario.StoredChoice(m.Label, m.Policy, m.Parameters); err != nil {
+			return nil, fmt.Errorf("%s: %w", r.Dir, err)
+		}
+	}
+	s, err := resolve(first, o)
+	if err == nil && s.Config.Seed != first.Manifest.Seed {
+		s, err = s.WithSeed(first.Manifest.Seed)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s.Assumptions = first.Manifest.Assumptions
+	s.SetPolicies(choices)
+	return s, nil
+}
+
+func resolve(r *rundir.Run, o Options) (*scenario.Scenario, error) {
+	in, file := newInputs(r, o.Folders), o.File
+	if file == nil {
+		source, err := r.Source()
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("%s was stored without its scenario: name the scenario file with -f", r.Dir)
+		} else if err != nil {
+			return nil, err
+		}
+		if file, err = scenario.Parse("the scenario in "+r.Dir, []byte(source.Scenario)); err != nil {
+			return nil, err
+		}
+		in.stored = source.Files
+	}
+	s, err := file.ResolveWith(in.open)
+	if in.err != nil {
+		return nil, in.err // a position in the stored text would not help
+	}
+	return s, err
+}
+
+// Run repeats the i-th of the runs that s was loaded for. w may be nil. Run fails if the replay
+// does not have the stored digest.
+func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w study.Watcher) (*sim.Result, error) {
+	out, err := study.Run(ctx, s.Config, study.Choices(s)[i:i+1], study.Options{Watcher: w})
+	if err != nil {
+		return nil, err
+	}
+	if got := metrics.HexDigest(out[0].Result.Digest); got != r.Manifest.Digest {
+		return nil, fmt.Errorf("%s has the digest %s and its replay %s: the scenario has changed, or gangplan %s "+
+			"simulated it differently; run it again", r.Dir, r.Manifest.Digest, got, r.Manifest.Version)
+	}
+	return out[0].Result, nil
+}

@@ -1,3 +1,0 @@
-// Package suggest produces "did you mean" hints by Levenshtein distance, with a prefix match as
-// the fallback.
-package suggest

@@ -1,7 +1,0 @@
-// Package table reads tables as people and programs save them: delimited text, JSON objects,
-// workbooks and Parquet, compressed or not.
-//
-// Open removes compression and encoding, and Source.Table finds the header. Every kind of file
-// then gives rows of text cells, and Reader.Number and Reader.Date settle how the file writes
-// numbers and dates. The package knows no column names. Errors of files are *decode.Error.
-package table
