@@ -2,6 +2,15 @@ package cli
 
 import "github.com/spf13/cobra"
 
+// addGroup adds the commands of one task, which the help lists under its name.
+func addGroup(root *cobra.Command, task string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: task, Title: task + ":"})
+	for _, cmd := range commands {
+		cmd.GroupID = task
+		root.AddCommand(cmd)
+	}
+}
+
 // strictHelp makes `help nosuch` an error, as `nosuch` is.
 func strictHelp(root *cobra.Command) {
 	root.InitDefaultHelpCmd()

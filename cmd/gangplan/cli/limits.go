@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
@@ -16,6 +17,29 @@ func addLimits(flags *pflag.FlagSet) {
 		l.Set(l.Default)
 		flags.Var(limitFlag{l}, l.Flag, "limit on "+l.Unit+" "+l.Scope)
 	}
+}
+
+// listLimitsOnce takes the limit flags out of every command's help, and ends the root's help with
+// them. They are hidden only while the usage is printed, because a hidden flag is neither completed
+// nor suggested for a typo.
+func listLimitsOnce(root *cobra.Command) {
+	flags := pflag.NewFlagSet("limits", pflag.ContinueOnError)
+	for _, l := range limits.All() {
+		flags.AddFlag(root.PersistentFlags().Lookup(l.Flag))
+	}
+	hide := func(hidden bool) {
+		flags.VisitAll(func(f *pflag.Flag) { f.Hidden = hidden })
+	}
+	printUsage := root.UsageFunc()
+	root.SetUsageFunc(func(cmd *cobra.Command) error {
+		hide(true)
+		err := printUsage(cmd)
+		hide(false)
+		if cmd == root {
+			cmd.Print("\nLimits on the size of inputs, which every command accepts:\n", flags.FlagUsages())
+		}
+		return err
+	})
 }
 
 type limitFlag struct{ limit *limits.Limit }

@@ -102,6 +102,21 @@ func (s commandSection) write(b *strings.Builder, shared map[string]string) {
 	fmt.Fprintf(b, "\n## %s\n\n%s\n", strings.Join(names, ", "), strings.TrimSpace(usage+"\n"+own))
 }
 
+// taskTable lists the commands in the groups of the root's help.
+func taskTable(root *cobra.Command) string {
+	table := "\n|Task|Commands|\n|---|---|\n"
+	for _, group := range root.Groups() {
+		var names []string
+		for _, cmd := range root.Commands() {
+			if cmd.GroupID == group.ID {
+				names = append(names, "`"+cmd.Name()+"`")
+			}
+		}
+		table += fmt.Sprintf("|%s|%s|\n", group.ID, strings.Join(names, ", "))
+	}
+	return table
+}
+
 func TestCommandReference(t *testing.T) {
 	root := newRoot()
 	sections := commandSections(root)
@@ -113,6 +128,7 @@ func TestCommandReference(t *testing.T) {
 		"Exit codes: %d success, %d failed gate or comparison, %d invalid usage or input,\n"+
 		"%d internal error, %d interrupted.\n",
 		generatedNote, exitOK, exitFailed, exitUsage, exitInternal, exitInterrupted)
+	b.WriteString(taskTable(root))
 	for _, s := range sections {
 		s.write(&b, shared)
 	}

@@ -89,30 +89,20 @@ func newRoot() *cobra.Command {
 		Long: `gangplan replays a job trace against a modelled GPU cluster, under several schedulers,
 in virtual time, and reports for each: idle GPU-hours by cause, waits,
 evictions and requeues, all-reduce slowdowns.`,
+		Example: `  gangplan demo
+  gangplan run --trace jobs.csv --nodes 32x8`,
 		Version:       version(),
 		SilenceUsage:  true,
 		SilenceErrors: true,
 	}
 	addLimits(root.PersistentFlags())
-	root.AddCommand(
-		newDemo(),
-		newInit(),
-		newRun(),
-		newReport(),
-		newExplain(),
-		newDiff(),
-		newCompare(),
-		newSweep(),
-		newSize(),
-		newCheck(),
-		newPlot(),
-		newFabric(),
-		newFragmentation(),
-		newCluster(),
-		newTrace(),
-		newVerify(),
-		newPolicies(),
-		newVersion(),
-	)
+	listLimitsOnce(root)
+	addGroup(root, "Simulate", newDemo(), newInit(), newRun(), newPolicies())
+	addGroup(root, "Import a cluster or a job log", newCluster(), newTrace())
+	addGroup(root, "Plan capacity", newSize(), newSweep(), newCompare())
+	addGroup(root, "Read results", newReport(), newExplain(), newPlot(), newDiff())
+	addGroup(root, "Study the network and node scoring", newFabric(), newFragmentation())
+	addGroup(root, "Check", newCheck(), newVerify())
+	root.AddCommand(newVersion())
 	return root
 }
