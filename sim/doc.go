@@ -22,4 +22,28 @@
 // Times are int64 nanoseconds and quantities are integers. A random draw is a hash of the seed, a
 // purpose and a stable id, so every policy sees the same draws. Each [Transition] enters the
 // [Digest], which is equal on every machine.
+//
+// # Files
+//
+// The files share the state of one [Engine], so they form one package. They fall into these groups:
+//
+//   - Input: config.go and source.go describe a run. build.go, flavors.go and flavors_tas.go turn
+//     that into state, and feasible.go and neverfits.go find the jobs that can never run.
+//   - The event loop: engine.go, event.go, eventqueue.go and dispatch.go. end.go decides when a run
+//     is over.
+//   - State: state.go counts free resources in planes, which planecopy.go helps policies to follow.
+//     gpus.go, extended.go and budgets.go add single GPUs, extended resources and disruption budgets.
+//     slots.go reuses the memory of jobs that have ended.
+//   - The interface of policies: controller.go, view.go, tx.go and the tx_*.go files. simulate.go
+//     answers what-if questions, and reserve.go holds reservations of nodes.
+//   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
+//     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
+//   - Disruptions: actions.go, faults.go, restart.go and evict.go.
+//   - The network: traffic.go, contention.go and bottleneck.go.
+//   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
+//     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by
+//     tenant. sample.go and fragment.go measure fragmentation.
+//   - Verdicts: deadlock.go, livelock.go, starvation.go and stalled.go.
+//   - Output: transition.go, observer.go, result.go and rows.go. inspect.go shows the state between
+//     two instants.
 package sim
