@@ -56,7 +56,7 @@ type Record = rundir.Record
 // Deprecated: see docs/reference/results.md.
 type Table = rundir.Table
 
-// Grid is an alias of tabular.Grid.
+// Grid is an alias of tableprint.Grid.
 //
 // Deprecated: render a Document with Render.
 type Grid = tableprint.Grid
@@ -236,21 +236,21 @@ func NewGateParting(cfg *sim.Config, seed uint64, baseline, now sim.Transitions)
 	return gate.NewDivergence(cfg, seed, baseline, now)
 }
 
-// GridFormats forwards to tabular.Formats.
+// GridFormats forwards to tableprint.Formats.
 //
 // Deprecated: render a Document with Render.
 func GridFormats() []string {
 	return tableprint.Formats()
 }
 
-// WriteJSON forwards to tabular.WriteJSON.
+// WriteJSON forwards to tableprint.WriteJSON.
 //
 // Deprecated: render a Document with Render.
 func WriteJSON(w io.Writer, v any) error {
 	return tableprint.WriteJSON(w, v)
 }
 
-// Span forwards to tabular.Duration.
+// Span forwards to tableprint.Duration.
 //
 // Deprecated: use Metric.Text.
 func Span(seconds float64) string {

@@ -132,7 +132,9 @@ func columnsMarkdown() string {
 func metricsMarkdown() string {
 	var rows docTable
 	for _, m := range Metrics() {
-		if m.Doc == strings.TrimPrefix(m.Name, "window.")+" in the measurement window" {
+		wholeRun, inWindow := strings.CutPrefix(m.Name, "window.")
+		repeatsDoc := m.Doc == wholeRun+" in the measurement window" || strings.HasPrefix(m.Doc, "in the window: ")
+		if _, exists := LookupMetric(wholeRun); inWindow && exists && repeatsDoc {
 			continue // marked on the whole-run metric
 		}
 		marks := m.Better.Arrow()

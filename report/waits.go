@@ -182,7 +182,7 @@ func groupGrids(d *Document, tenants int) []*tableprint.Grid {
 	}
 }
 
-// writeGroups writes the groupGrids in a format of tabular.Grid.
+// writeGroups writes the groupGrids in a format of tableprint.Grid.
 func writeGroups(p *tableprint.Printer, d *Document, format string, tenants int) {
 	for _, g := range groupGrids(d, tenants) {
 		if g == nil {

@@ -34,7 +34,7 @@ const (
 var roleNames = [numRoles]string{"submit", "start", "end", "duration", "recorded_wait",
 	"requested_time", "id", "gpus", "nodes", "cpus", "state", podSetsKey}
 
-// commonNames lists the table.Key of columns by field, the best first. A unit may follow the name
+// commonNames lists the tableread.Key of columns by field, the best first. A unit may follow the name
 // of a time. walltime is absent: it means a limit as often as a duration.
 var commonNames = []struct{ field, names string }{
 	{"id", "id jobid jobnumber idjob job jobname name"},

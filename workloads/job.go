@@ -89,7 +89,8 @@ type Job struct {
 	// many exist. 0 derives it from the barrier.
 	MinMember int32 `json:",omitzero"`
 
-	// Inter-pod constraints. Only the kube-scheduler Binder honours them.
+	// Inter-pod constraints. kube-scheduler honours all of them, Volcano and YuniKorn the required
+	// ones, and backfill none.
 	Affinity     []PodTerm          `json:",omitempty"`
 	AntiAffinity []PodTerm          `json:",omitempty"`
 	Spread       []SpreadConstraint `json:",omitempty"`

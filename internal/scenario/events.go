@@ -11,18 +11,14 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Event is an external action. Node actions take node, or job and pod for that pod's node.
-// deletePod and failPod take job with pod or node. deleteJob, deactivate and activate take job.
-// Actions that no longer apply are skipped.
+// Event is an external action on a node, on pods or on a job. An action on a node takes node, or
+// job and pod for the node of that pod. Actions that no longer apply are skipped.
 type Event struct {
-	At Duration `yaml:"at,required"` // in any order, after the job's submit
-	// down fails a node, unreachable also sets its condition, delete removes the Node object, up
-	// restores it empty. A node is absent before an initial add. A cordoned node's idle GPUs count
-	// as free. Deleted pods are replaced. deleteJob is final and frees quota at once
-	Do   string `yaml:"do,required"`
-	Node string `yaml:"node"`
-	Job  string `yaml:"job"`
-	Pod  *int32 `yaml:"pod"` // rank
+	At   Duration `yaml:"at,required"` // in any order, after the job's submit
+	Do   string   `yaml:"do,required"` // the action
+	Node string   `yaml:"node"`
+	Job  string   `yaml:"job"`
+	Pod  *int32   `yaml:"pod"` // rank
 }
 
 // actionNames are the values of an event's do field.

@@ -25,7 +25,7 @@ type File struct {
 	Cohorts     []Cohort     `yaml:"cohorts"` // needed only for a parent or own quota
 	Flavors     []Flavor     `yaml:"flavors"` // at most 64
 	LocalQueues []LocalQueue `yaml:"localQueues"`
-	Policies    []Policy     `yaml:"policies"` // default: all built-in
+	Policies    []Policy     `yaml:"policies"` // `--policy all` runs every one; default: per-pod, gang and gang-topology
 	Kueue       string       `yaml:"kueue"`    // version for policy and waitForPodsReady defaults
 
 	Budgets []Budget `yaml:"podDisruptionBudgets"`

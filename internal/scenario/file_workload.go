@@ -92,8 +92,9 @@ type Scale struct {
 	Cluster float64 `yaml:"cluster,positive"`
 }
 
-// Job takes one of gpus, gpusPerPod and podSets. Only policies that bind with kube-scheduler honour
-// preemptionPolicy and inter-pod constraints.
+// Job takes one of gpus, gpusPerPod and podSets. Every policy but backfill honours required
+// inter-pod constraints, and those that bind with kube-scheduler also score preferred ones. Kueue's
+// own preemption ignores preemptionPolicy.
 type Job struct {
 	ID          string   `yaml:"id,required"`
 	Count       int      `yaml:"count,positive"` // copies, named like `a-00`

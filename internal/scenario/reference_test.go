@@ -121,6 +121,9 @@ func (c comments) field(t reflect.Type, f *field) fieldDoc {
 			doc.enum = strings.Split(list, ", ")
 		}
 	}
+	if key == "File.Kueue" {
+		doc.defaultValue = kueueversion.Default().Release
+	}
 	if doc.defaultValue == "" && doc.enum != nil && !f.required {
 		doc.defaultValue = doc.enum[0]
 	}
@@ -170,6 +173,9 @@ func (c comments) markdown(root reflect.Type) string {
 		if t == reflect.TypeFor[WaitForPodsReady]() {
 			b.WriteString(versionDefaults())
 		}
+		if t == reflect.TypeFor[Event]() {
+			b.WriteString(actionTable())
+		}
 	}
 	return b.String()
 }
@@ -202,6 +208,38 @@ func versionDefaults() string {
 			v.Release, Duration(v.PodsReadyTimeout), recovery, v.Has(kueueversion.BlockAdmission))
 	}
 	return table
+}
+
+// actionDocs gives the target and the effect of each value of an event's do field.
+var actionDocs = map[string]struct{ target, effect string }{
+	"down":        {"a node", "The node fails with its pods. Controllers see it after `timing.nodeDetect`."},
+	"up":          {"a node", "A failed or deleted node returns, empty."},
+	"add":         {"a node", "The node joins the cluster. If this is its first event, it counts as down until then."},
+	"delete":      {"a node", "The Node object is deleted. Its pods are removed after `timing.podGC`."},
+	"unreachable": {"a node", "The node fails, and its condition says so at once. Its pods appear ready until they are deleted."},
+	"cordon":      {"a node", "The node takes no new pods and keeps those it has. Its idle GPUs count as free."},
+	"uncordon":    {"a node", "A cordoned node takes pods again."},
+	"deletePod":   {"`job`, with `pod` or `node`", "The pod, or the job's pods on the node, terminate gracefully and are replaced."},
+	"failPod":     {"`job`, with `pod` or `node`", "The pod, or the job's pods on the node, exit at once and are replaced."},
+	"deleteJob":   {"`job`", "The job ends for good, counts as failed, and frees its quota at once."},
+	"deactivate":  {"`job`", "The job is evicted, or leaves its queue, until an `activate`."},
+	"activate":    {"`job`", "A job stopped by `deactivate` returns to its queue. One that reached the requeue limit does not."},
+}
+
+func actionTable() string {
+	table := "\n|`do`|Takes|Effect|\n|---|---|---|\n"
+	for _, name := range actionNames {
+		table += fmt.Sprintf("|`%s`|%s|%s|\n", name, actionDocs[name].target, actionDocs[name].effect)
+	}
+	return table
+}
+
+func TestEveryActionIsDocumented(t *testing.T) {
+	for _, name := range actionNames {
+		if actionDocs[name].effect == "" {
+			t.Errorf("actionDocs lacks %s", name)
+		}
+	}
 }
 
 var scalarNames = map[string]string{

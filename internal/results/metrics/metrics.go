@@ -145,7 +145,7 @@ var jobMetrics = []Metric{
 	count("jobs.unstarted", "jobs", Lower, "submitted jobs that never started", func(f *aggregates) int { return f.wait.Missing() }),
 	count("jobs.unfinished", "jobs", Lower, "submitted jobs that did not finish, for any reason", func(f *aggregates) int { return f.jct.Missing() }),
 	count("jobs.failed", "jobs", Lower, "submitted jobs that ended before completing their work", func(f *aggregates) int { return f.failed }),
-	count("jobs.deactivated", "jobs", Lower, "submitted jobs deactivated after too many requeues", func(f *aggregates) int { return f.deactivated }),
+	count("jobs.deactivated", "jobs", Lower, "submitted jobs that end deactivated, at the requeue limit or by a deactivate event", func(f *aggregates) int { return f.deactivated }),
 }
 
 func count(name, unit string, better Direction, doc string, of func(f *aggregates) int) Metric {
@@ -194,7 +194,7 @@ var CauseDocs = [sim.NumCauses]string{
 	sim.CauseFailure:     "because the job failed by itself",
 	sim.CauseDeadline:    "because its time limit passed",
 	sim.CauseNotice:      "because the job was detected as hung",
-	sim.CauseDeactivated: "by deactivation at the requeue limit",
+	sim.CauseDeactivated: "by deactivation, at the requeue limit or by a deactivate event",
 }
 
 // disruptionMetrics declares requeue and eviction counts, which include carried jobs.

@@ -32,7 +32,7 @@ type DiffSide struct {
 func (d *Difference) Equal() bool { return d.A.Next == nil && d.B.Next == nil }
 
 // Diff loads and compares all transitions of two runs. Each path is a run directory, or a directory
-// with exactly one run. On 32-bit builds the error is columnar.ErrUnsupported.
+// with exactly one run. On 32-bit builds the error is parquet.ErrUnsupported.
 func Diff(a, b string) (*Difference, error) {
 	d := &Difference{}
 	stepsA, err := d.A.open(a)

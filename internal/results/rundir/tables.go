@@ -120,7 +120,7 @@ func (t *Table) describe() string {
 	return b.String() + "}"
 }
 
-// pull returns the row source for columnar.StreamParquet.
+// pull returns the row source for parquet.StreamParquet.
 func (t *Table) pull(r *Record) func(to *parquet.Table) bool {
 	i, rows := 0, t.rows(r)
 	return func(to *parquet.Table) bool {
