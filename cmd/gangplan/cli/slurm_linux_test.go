@@ -91,7 +91,7 @@ type slurmCluster struct {
 func startSlurm(t *testing.T, options ...func(*slurmCluster) string) *slurmCluster {
 	for _, program := range []string{"munged", "slurmctld", "slurmd", "sbatch", "squeue", "scontrol", "scancel"} {
 		if _, err := exec.LookPath(program); err != nil {
-			t.Skipf("there is no %s: Debian has it in slurmctld, slurmd, slurm-client and munge", program)
+			t.Fatalf("there is no %s: Debian has it in slurmctld, slurmd, slurm-client and munge", program)
 		}
 	}
 	base := t.TempDir()

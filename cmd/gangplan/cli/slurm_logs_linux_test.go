@@ -100,7 +100,7 @@ func (c *slurmCluster) path(name string) string { return filepath.Join(filepath.
 func withAccounting(c *slurmCluster) string {
 	for _, program := range []string{"slurmdbd", "mariadbd"} {
 		if _, err := exec.LookPath(program); err != nil {
-			c.t.Skipf("there is no %s: Debian has it in slurmdbd and mariadb-server", program)
+			c.t.Fatalf("there is no %s: Debian has it in slurmdbd and mariadb-server", program)
 		}
 	}
 	me, err := user.Current()
