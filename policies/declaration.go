@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -24,17 +25,18 @@ type Declaration struct {
 	Base string
 
 	// Unmapped, if set, names the settings of a scenario that the policy ignores, such as
-	// "StrictFIFO". Assumes returns a sentence for each value that it has to assume. Both are
-	// printed with the results. The jobs are in cfg.Source: read them with cfg.Templates or cfg.Job.
+	// "StrictFIFO". Assumes returns a sentence for each value that it has to assume. The former are
+	// shown above the results, the latter among the warnings. With Configure, Unmapped defaults to
+	// what the built-in controllers ignore. The jobs are in cfg.Source: read them with cfg.Templates
+	// or cfg.Job.
 	Unmapped, Assumes func(s Settings, cfg *sim.Config) []string
 }
 
 // Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.
 func (d *Declaration) Notes(label string, given map[string]string, cfg *sim.Config) (notes []string) {
-	if d.Unmapped != nil {
-		if names := d.Unmapped(Settings{d, given}, cfg); len(names) > 0 {
-			notes = append(notes, label+" ignores "+strings.Join(names, ", "))
-		}
+	names := d.unmapped(given, cfg)
+	if len(names) > 0 {
+		notes = append(notes, notice.PolicyIgnores(label, names))
 	}
 	if d.Assumes != nil {
 		for _, sentence := range d.Assumes(Settings{d, given}, cfg) {
@@ -42,6 +44,20 @@ func (d *Declaration) Notes(label string, given map[string]string, cfg *sim.Conf
 		}
 	}
 	return notes
+}
+
+// unmapped calls Unmapped. Without it, the options of the built-in controllers say what they ignore.
+func (d *Declaration) unmapped(given map[string]string, cfg *sim.Config) []string {
+	if d.Unmapped != nil {
+		return d.Unmapped(Settings{d, given}, cfg)
+	}
+	resolved, err := d.resolve()
+	if err != nil || resolved.Configure == nil {
+		return nil // Register reports the error
+	}
+	var o Options
+	resolved.Configure(Settings{resolved, given}, &o)
+	return o.unmapped(cfg)
 }
 
 // New builds the policy for one run. It may panic if Register or Check would return an error.

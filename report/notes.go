@@ -11,6 +11,11 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
+// Notice describes input that a result ignores or that was guessed. Its Kind is "not modelled",
+// "not imported", "guessed" or "ignored", and Text is the sentence that stands above the table. For
+// the last kind, Policies holds the labels of the policies that ignore the input.
+type Notice = notice.Notice
+
 // shownJobs is the number of jobs named per verdict.
 const shownJobs = 3
 

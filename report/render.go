@@ -101,6 +101,7 @@ type Document struct {
 	EndSeconds  float64  `json:"end_seconds,omitempty"` // the latest end, to which all ledgers are extended
 	Assumptions []string `json:"assumptions,omitempty"` // defaults used for missing inputs
 	Warnings    []string `json:"warnings,omitempty"`
+	Notices     []Notice `json:"notices,omitempty"` // derived from the two lists above, which tables read
 	Runs        []Run    `json:"runs"`
 	Trades      []Trade  `json:"trades,omitempty"`   // each later run against the first, if requested
 	Backtest    []Group  `json:"backtest,omitempty"` // jobs with a recorded wait: by gang size, then all

@@ -23,6 +23,7 @@ func Compare(header report.Document, outcomes []Outcome) *report.Document {
 		header.EndSeconds = float64(x.Totals.End) / 1e9
 	}
 	header.AddGroups(results)
+	header.Notices = notice.Of(header.Assumptions, header.Warnings)
 	return &header
 }
 
@@ -46,6 +47,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 		}
 		m := manifest
 		m.Parameters = outcomes[i].Params
+		m.Notices = outcomes[i].Notices
 		records[i] = rundir.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions,
 			Source: outcomes[i].Source}
 	}
@@ -56,7 +58,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 // Manifest returns the manifest fields that all runs of a scenario share.
 func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
 	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash()}, Seed: s.Config.Seed,
-		Assumptions: append(slices.Clip(s.Assumptions), notice.In(s.Warnings)...)}
+		Assumptions: append(slices.Clip(s.Assumptions), notice.OfScenario(s.Warnings)...)}
 	for _, in := range s.Inputs {
 		m.Inputs = append(m.Inputs, rundir.Input{Name: in.Name, Hash: "sha256:" + in.SHA256})
 	}
@@ -77,7 +79,8 @@ func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
 	for i, p := range s.Policies {
 		choices[i] = Choice{Label: p.Label, Name: p.Name, Params: p.Declaration.Complete(p.Params),
-			New: func() sim.Policy { return p.Declaration.New(p.Params) }}
+			Notices: notice.OfPolicy(p.Label, p.Declaration.Notes(p.Label, p.Params, s.Config)),
+			New:     func() sim.Policy { return p.Declaration.New(p.Params) }}
 	}
 	return choices
 }

@@ -16,6 +16,8 @@ type Choice struct {
 	Name   string            // of the policy
 	Params map[string]string // including defaults, for the manifest
 	New    func() sim.Policy // policies are stateful, so each run needs a new one
+
+	Notices []string // what the policy ignores of the scenario, as stored sentences
 }
 
 // Outcome is the result of running a Choice.

@@ -41,8 +41,7 @@ func Declaration() policies.Declaration {
 		Assumes: assumptions,
 		Unmapped: func(_ policies.Settings, cfg *sim.Config) []string {
 			return unmapped.Find(cfg, unmapped.Flavors, unmapped.StrictFIFO, unmapped.Preemption, unmapped.Weights,
-				unmapped.UsageBased, unmapped.PodsReady, unmapped.PodTerms, unmapped.Slices,
-				unmapped.OfPodSet("minimum pod counts", func(s *workloads.PodSet) bool { return s.MinCount > 0 && s.MinCount < s.Count }))
+				unmapped.UsageBased, unmapped.PodsReady, unmapped.PodTerms, unmapped.Slices, unmapped.MinCounts)
 		},
 	}
 }

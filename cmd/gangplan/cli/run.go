@@ -9,7 +9,6 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -208,7 +207,7 @@ func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warning
 
 // checkStrict fails a --strict run that has verdicts or input that is not modelled.
 func (f *runFlags) checkStrict(d *report.Document) error {
-	if f.strict && slices.ContainsFunc(notice.In(d.Assumptions, d.Warnings), notice.FailsStrict) {
+	if f.strict && slices.ContainsFunc(d.Notices, report.Notice.FailsStrict) {
 		return errFailed
 	}
 	for i := range d.Runs {

@@ -1,5 +1,7 @@
-// Package notice marks the assumptions and warnings that a reader must see before the numbers.
+// Package notice describes ignored and guessed input, which a reader must see before the numbers.
 //
-// A notice is a sentence with a fixed prefix. It travels in the lists of assumptions and warnings
-// that traces, scenarios, run directories and sweeps already carry. Renderers move it to the top.
+// A notice is stored as a sentence in the lists of assumptions and warnings that traces, scenarios,
+// run directories and sweeps carry. Kind.Sentence and PolicyIgnores write these sentences, and Of
+// reads them back as Notices. The forms of the sentences are therefore a stored format: Of must
+// recognise those of every release.
 package notice

@@ -3,6 +3,7 @@ package kubernetes
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -67,11 +68,20 @@ func (im *importer) readFabric() {
 	}
 	switch profiles := sorted(sources); {
 	case len(profiles) > 1:
-		im.note("no fabric: the GPU nodes are of several platforms; set fabric in the scenario")
+		im.noteFabric("no fabric: the GPU nodes are of several platforms; set fabric in the scenario")
 	case len(profiles) == 1 && profiles[0] != "":
 		im.file.Fabric = &scenario.Fabric{Profile: profiles[0]}
-		im.note("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
+		im.noteFabric("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
 	}
+}
+
+// asImported begins an assumption about a field that the user may well replace.
+const asImported = "as imported, "
+
+// noteFabric is note for the choice of the fabric, which results list among their assumptions.
+func (im *importer) noteFabric(format string, args ...any) {
+	im.note(format, args...)
+	im.file.Assumed = appendOnce(im.file.Assumed, asImported+fmt.Sprintf(format, args...))
 }
 
 // dropFabric removes the inferred fabric if it caused err, and reports whether it did.
@@ -82,6 +92,9 @@ func (im *importer) dropFabric(err error) bool {
 	}
 	im.file.Fabric = nil
 	im.notes = slices.DeleteFunc(im.notes, func(n *note) bool { return strings.HasPrefix(n.text, "the fabric is ") })
-	im.note("no fabric: %s", list[0].Msg)
+	im.file.Assumed = slices.DeleteFunc(im.file.Assumed, func(s string) bool {
+		return strings.HasPrefix(s, asImported+"the fabric is ")
+	})
+	im.noteFabric("no fabric: %s", list[0].Msg)
 	return true
 }

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -102,7 +103,7 @@ func (im *importer) linkHyperNodes() ([]*vertex, map[int32]string) {
 
 func (im *importer) adopt(o *kube.Object, p kube.Path, parent *vertex, members []*vertex) {
 	if len(members) == 0 {
-		im.noteName("member of a HyperNode matches nothing (in %s)",
+		im.noticeName(notice.KindNotImported, "member of a HyperNode matches nothing (in %s)",
 			"members of HyperNodes match nothing (in %s)", o.Name)
 	}
 	for _, v := range members {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -130,6 +131,7 @@ func (im *importer) finish() (*Import, error) {
 		return nil, im.locate(err)
 	}
 	im.shareLabels()
+	im.keepNotices(s)
 	im.File, im.Scenario, im.Notes = &im.file, s, im.sentences()
 	return &im.Import, nil
 }
@@ -190,7 +192,7 @@ func (im *importer) needQueues() {
 		return
 	}
 	if len(im.file.Flavors)+len(im.file.Cohorts) > 0 {
-		im.note("there are no ClusterQueues: one queue has all of the cluster, and flavors and cohorts are left out")
+		im.notice(notice.KindNotImported, "there are no ClusterQueues: one queue has all of the cluster, and flavors and cohorts are left out")
 	}
 	im.file.Flavors, im.file.Cohorts = nil, nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -24,10 +25,10 @@ func (im *importer) readJobs() {
 		return
 	}
 	for _, text := range demand.Notes {
-		if len(notice.In([]string{text})) > 0 {
-			im.assume("%s", text)
+		if strings.Contains(text, " left out") && !notice.Is(text) {
+			im.notice(notice.KindNotImported, "%s", text)
 		} else {
-			im.note("%s", text)
+			im.assume("%s", text)
 		}
 	}
 	im.subtractForeign(demand.Foreign)
@@ -66,7 +67,7 @@ func (im *importer) dropHousekeeping() {
 	if len(im.gpuNodes()) > 0 && !slices.ContainsFunc(im.Jobs, matters) &&
 		!slices.ContainsFunc(im.dump.LocalQueues, func(l kube.Item[kube.LocalQueue]) bool { return l.Name == "default" }) {
 		for i := range im.Jobs {
-			im.noteName("Job has no queue and no GPUs (%s): it is left out", "Jobs have no queue and no GPUs (%s): they are left out", im.Jobs[i].ID)
+			im.noticeName(notice.KindNotImported, "Job has no queue and no GPUs (%s): it is left out", "Jobs have no queue and no GPUs (%s): they are left out", im.Jobs[i].ID)
 		}
 		im.Jobs = nil
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -83,7 +84,7 @@ func (im *importer) inferLevels() []LevelLabel {
 		}
 	}
 	if len(nodes) > 1 {
-		im.note("no known topology labels were found, so the cluster is flat: name yours with --levels")
+		im.notice(notice.KindGuessed, "no known topology labels were found, so the cluster is flat: name yours with --levels")
 	}
 	return nil
 }

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
 )
 
 // maxListed is how many names a note lists before it counts the rest.
@@ -17,40 +19,63 @@ type note struct {
 	text      string
 	one, many string // singular and plural templates, with %s for the names
 	names     []string
+
+	kind notice.Kind // if set, the scenario keeps the note as a notice
 }
 
-// note records a difference from the real cluster, once.
-func (im *importer) note(format string, args ...any) {
+// note records a difference from the real cluster, once. Only the import prints it, so it suits
+// what cannot change a result or what the scenario itself shows.
+func (im *importer) note(format string, args ...any) { im.notice("", format, args...) }
+
+// notice is note for input that is left out or guessed, which every result of the scenario shows.
+func (im *importer) notice(kind notice.Kind, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	for _, n := range im.notes {
 		if n.text == text {
 			return
 		}
 	}
-	im.notes = append(im.notes, &note{text: text})
+	im.notes = append(im.notes, &note{text: text, kind: kind})
 }
 
 // noteName adds a name to the summary with the given templates.
-func (im *importer) noteName(one, many, name string) {
+func (im *importer) noteName(one, many, name string) { im.noticeName("", one, many, name) }
+
+// noticeName is noteName for a notice.
+func (im *importer) noticeName(kind notice.Kind, one, many, name string) {
 	for _, n := range im.notes {
 		if n.many == many {
 			n.names = append(n.names, name)
 			return
 		}
 	}
-	im.notes = append(im.notes, &note{one: one, many: many, names: []string{name}})
+	im.notes = append(im.notes, &note{one: one, many: many, names: []string{name}, kind: kind})
+}
+
+func (n *note) sentence() string {
+	if n.names == nil {
+		return n.text
+	}
+	return strings.Replace(text.CountOf(len(n.names), n.one, n.many), "%s", text.Few(n.names, maxListed), 1)
 }
 
 // sentences formats the notes in order of creation.
 func (im *importer) sentences() (list []string) {
 	for _, n := range im.notes {
-		if n.names == nil {
-			list = append(list, n.text)
-			continue
-		}
-		list = append(list, strings.Replace(text.CountOf(len(n.names), n.one, n.many), "%s", text.Few(n.names, maxListed), 1))
+		list = append(list, n.sentence())
 	}
 	return list
+}
+
+// keepNotices stores the notices in the file and in s, which was resolved from it.
+func (im *importer) keepNotices(s *scenario.Scenario) {
+	for _, n := range im.notes {
+		if n.kind != "" {
+			sentence := n.kind.Sentence(n.sentence())
+			im.file.Assumed = appendOnce(im.file.Assumed, sentence)
+			s.Assumptions = appendOnce(s.Assumptions, sentence)
+		}
+	}
 }
 
 // assume is note for what every run of the scenario should list among its assumptions.

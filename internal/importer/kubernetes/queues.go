@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -43,7 +44,7 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 		q.AdmissionMode = s.AdmissionMode
 	}
 	if !im.hasAdmissionFairSharing() && q.AdmissionMode == "UsageBasedAdmissionFairSharing" {
-		im.noteName("ClusterQueue has an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration",
+		im.noticeName(notice.KindNotImported, "ClusterQueue has an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration",
 			"ClusterQueues have an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration", c.Name)
 		q.AdmissionMode = ""
 	}

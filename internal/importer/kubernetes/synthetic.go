@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -16,7 +17,7 @@ func (im *importer) placeholderWorkload() {
 	hasGPUs := slices.ContainsFunc(im.file.Cluster.Nodes, func(n scenario.Node) bool { return n.GPUs > 0 })
 	const none = "there are no Jobs and no Workloads (`kubectl get workloads.kueue.x-k8s.io -A`)"
 	if !hasGPUs || len(shares) == 0 && len(im.file.Queues) > 0 {
-		im.note(none + ", and no GPUs with quota for a synthetic mix: the workload is one placeholder job")
+		im.notice(notice.KindGuessed, none+", and no GPUs with quota for a synthetic mix: the workload is one placeholder job")
 		pods := scenario.Pods{Pods: 1, GPUsPerPod: new(scenario.Milli), CPUPerPod: new(scenario.Milli), MemoryPerPod: new(scenario.Bytes)}
 		im.file.Workload.Jobs = []scenario.Job{{ID: "example", Duration: scenario.Duration(time.Hour), Pods: pods}}
 		return

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -102,6 +103,7 @@ type Start struct {
 	*scenario.Scenario
 	file *scenario.File
 	dir  string
+	kept []string // the sentences that Save adds to the field assumed
 }
 
 // New applies changes to the template, for the folder dir. A trace called - is read from stdin.
@@ -137,11 +139,40 @@ func New(c *Changes, dir string, stdin io.Reader) (s *Start, err error) {
 	}
 	if larger.list != nil {
 		has := s.Config.Cluster.Nodes[0].Allocatable
-		s.Assumptions = append(s.Assumptions, fmt.Sprintf("nodes have %d CPU and %d GiB, to fit the largest pod",
+		assumed = append(assumed, fmt.Sprintf("nodes have %d CPU and %d GiB, to fit the largest pod",
 			has[topology.CPU]/topology.Milli, has[topology.Memory]/topology.GiB))
 	}
 	s.Assumptions = slices.Concat(s.assumptions(), assumed, s.Assumptions)
+	for _, guess := range assumed {
+		// The file does not show that these values are guesses, and its user may replace them.
+		s.Keep("as generated, " + guess)
+	}
 	return s, nil
+}
+
+// Keep adds assumptions or notices to the saved scenario, so that every result of it shows them.
+func (s *Start) Keep(sentences ...string) {
+	for _, sentence := range sentences {
+		words := strings.FieldsFunc(sentence, unicode.IsControl) // names of files are user text
+		s.kept = append(s.kept, strings.Join(words, " "))
+	}
+}
+
+// source returns the text of the scenario with the kept sentences.
+func (s *Start) source() ([]byte, error) {
+	var c Changes
+	if s.kept != nil {
+		var list strings.Builder
+		for _, sentence := range slices.Concat(s.file.Assumed, s.kept) {
+			list.WriteString("- " + strconv.Quote(sentence) + "\n")
+		}
+		c.Set("the generated scenario", "assumed", list.String())
+	}
+	file, err := c.Apply(s.file)
+	if err != nil {
+		return nil, err
+	}
+	return file.Source()
 }
 
 // fitNodes enlarges default nodes to the largest pod, which the recorded cluster did hold.
@@ -188,7 +219,7 @@ func (s *Start) assumptions() (list []string) {
 
 // Save writes the scenario and a study of it, and returns their paths.
 func (s *Start) Save() ([]string, error) {
-	data, err := s.file.Source()
+	data, err := s.source()
 	if err != nil {
 		return nil, err
 	}

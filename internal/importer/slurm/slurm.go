@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -91,19 +92,34 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	if err != nil {
 		return nil, err
 	}
+	var kept []string // the notes as notices of the scenario
+	for _, note := range s.Notes {
+		kept = append(kept, notice.KindNotImported.Sentence(note))
+	}
 	var c quickstart.Changes
 	c.Set(s.path, "cluster", string(cluster))
 	switch len(s.logs) {
 	case 0:
-		s.Notes = append(s.Notes, "there is no output of sacct, so the workload is synthetic")
+		const synthetic = "there is no output of sacct, so the workload is synthetic"
+		s.Notes = append(s.Notes, synthetic)
+		kept = append(kept, notice.KindGuessed.Sentence(synthetic))
 	case 1:
 		c.SetTrace(s.logs[0], dir)
 	default:
 		return nil, fmt.Errorf("%s: expected one output of sacct: keep one, or join those of sacct -P with cat", text.List(s.logs))
 	}
 	if s.others != nil {
-		s.Notes = append(s.Notes, "files that were not used: "+text.Few(s.others, 5))
+		unused := "files that were not used: " + text.Few(s.others, 5)
+		s.Notes = append(s.Notes, unused)
+		kept = append(kept, notice.KindNotImported.Sentence(unused))
 	}
-	s.Notes = append(s.Notes, "partitions, QOS limits, priorities and reservations are not imported")
-	return quickstart.New(&c, dir, nil)
+	const omitted = "partitions, QOS limits, priorities and reservations"
+	s.Notes = append(s.Notes, omitted+" are not imported")
+	kept = append(kept, notice.KindNotImported.Sentence(omitted))
+	start, err := quickstart.New(&c, dir, nil)
+	if err != nil {
+		return nil, err
+	}
+	start.Keep(kept...)
+	return start, nil
 }

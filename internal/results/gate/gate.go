@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
@@ -30,6 +31,8 @@ type Scenario struct {
 	Baseline string   `json:"baseline,omitempty"` // after an update: new, rewritten, unchanged or removed
 	Policies []Policy `json:"policies,omitempty"`
 	Fresh    bool     `json:"-"` // an update found no comparable baseline
+
+	Notices []notice.Notice `json:"notices,omitempty"` // they never fail the gate
 }
 
 // Policy is one policy of a scenario, over all seeds.

@@ -32,6 +32,12 @@ func (g *Report) markdown(limit int, o Options) string {
 		return ""
 	}
 	sections := append(g.sections(o, true), g.sections(o, false)...)
+	notices := g.markdownNotices()
+	if len(notices) > limit/2 {
+		sections = append(sections, notices) // they must not displace the failures
+	} else if notices != "" {
+		sections = append([]string{notices}, sections...)
+	}
 	for i, s := range sections {
 		if b.Len()+len(s) > limit-truncationRoom {
 			cut := fmt.Sprintf("\n%d of %s are left out: a summary may have %d bytes. Run `gangplan check -o markdown` for the full report.\n",

@@ -51,6 +51,7 @@ type Manifest struct {
 	Timing      string            `json:"timing"` // the preset; overrides are in the scenario
 	UntilNanos  int64             `json:"until_ns,omitempty"`
 	Assumptions []string          `json:"assumptions"`
+	Notices     []string          `json:"notices,omitempty"` // what this run's policy ignores
 }
 
 // Input is a file that a run depends on, by name and by content.

@@ -32,7 +32,7 @@ var (
 // Page is a report, ready to be written.
 type Page struct {
 	Title, About string
-	Notices      []string
+	notices      []string // as stored sentences
 	Sections     []*section
 
 	timeline *timeline
@@ -81,13 +81,16 @@ var namespaces = regexp.MustCompile(`\s+xmlns(:xlink)?="http://www.w3.org/[^"]*"
 // assume adds assumptions and warnings, with the notices among them at the top of the page.
 func (p *Page) assume(lists ...[]string) {
 	all, s := slices.Concat(lists...), p.section(assumptions)
-	p.Notices = notice.In(p.Notices, all)
+	p.notices = notice.In(p.notices, all)
 	for _, sentence := range notice.Without(all) {
 		if !slices.Contains(s.Items, sentence) {
 			s.Items = append(s.Items, sentence)
 		}
 	}
 }
+
+// Notices returns the texts that stand at the top of the page.
+func (p *Page) Notices() []string { return notice.Texts(notice.Of(p.notices)) }
 
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {

@@ -105,6 +105,9 @@ func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) (*rep
 		p.section(title)
 	}
 	p.assume(runs[0].Manifest.Assumptions)
+	for _, r := range runs {
+		p.assume(r.Manifest.Notices)
+	}
 	if err := p.addReplay(ctx, runs, d, o); err != nil {
 		if _, broken := errors.AsType[*study.InternalError](err); broken || ctx.Err() != nil || o.Replay.File != nil {
 			return nil, err

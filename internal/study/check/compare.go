@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/gate"
@@ -21,7 +22,7 @@ const (
 )
 
 func (e *entry) compare(dir, version string) gate.Scenario {
-	g := gate.Scenario{Name: e.name, File: slash(e.file)}
+	g := gate.Scenario{Name: e.name, File: slash(e.file), Notices: e.notices()}
 	if problem := e.problem(); problem != "" {
 		g.Problem = problem + "; gangplan check " + dir + " --update accepts the current results"
 		return g
@@ -29,6 +30,10 @@ func (e *entry) compare(dir, version string) gate.Scenario {
 	g.Notes = e.notes(dir, version)
 	g.Policies = e.comparePolicies()
 	return g
+}
+
+func (e *entry) notices() []notice.Notice {
+	return notice.Of(e.scenario.Assumptions, e.scenario.Warnings)
 }
 
 // comparePolicies marks every metric as new if there is no baseline.

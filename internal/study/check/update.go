@@ -49,7 +49,7 @@ func (c *corpus) update(ctx context.Context, o Options) (g *gate.Report, err err
 // update stages a scenario's changed files and reports the changes.
 func (e *entry) update(s *stage, version string) (gate.Scenario, error) {
 	next := newBaseline(e, version)
-	g := gate.Scenario{Name: e.name, File: slash(e.file), Baseline: e.updateStatus(next)}
+	g := gate.Scenario{Name: e.name, File: slash(e.file), Baseline: e.updateStatus(next), Notices: e.notices()}
 	if problem := e.problem(); problem != "" {
 		if g.Fresh = true; e.baseline != nil {
 			g.Notes = append(g.Notes, problem)

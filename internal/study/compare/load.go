@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -105,6 +106,12 @@ func cellsOf(dir string) ([]run, error) {
 			}
 		}
 		runs = append(runs, r)
+	}
+	// Earlier releases stored what policies ignore only in the index of the sweep.
+	if !slices.ContainsFunc(runs, func(r run) bool { return r.Manifest.Notices != nil }) {
+		for _, r := range runs {
+			r.Manifest.Notices = notice.OfPolicy(r.Manifest.Label, s.Warnings)
+		}
 	}
 	return runs, nil
 }

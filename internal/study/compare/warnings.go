@@ -37,7 +37,7 @@ func (c *Comparison) warn() {
 		c.warnOfInputs(g)
 		c.warnOfJobs(g)
 		for _, run := range slices.Concat(g.runs.a, g.runs.b) {
-			for _, sentence := range notice.In(run.Manifest.Assumptions) {
+			for _, sentence := range notice.In(run.Manifest.Assumptions, run.Manifest.Notices) {
 				c.note("notice", "%s", sentence)
 			}
 		}

@@ -99,6 +99,8 @@ func (s *search) result() *PolicyResult {
 			f.steady = at
 		}
 		f.Curve = append(f.Curve, *p)
+		// A quota, for example, may bind only at some sizes of the cluster.
+		s.warnings = union(s.warnings, p.Seeds[0].notices)
 	}
 	f.conclude(s.q)
 	s.warn(f)

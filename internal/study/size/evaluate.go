@@ -32,6 +32,8 @@ type Seed struct {
 	neverFit []int  // positions of the jobs that never fit, ascending
 	cutShort bool   // a target was met only by a window that is cut short
 	arrived  int    // jobs submitted before the run ended
+
+	notices []string // what the policy ignores at this value
 }
 
 // Split divides GPU-hours into shares of capacity. The rest is stalled, lost, checkpoint or down.
@@ -133,6 +135,7 @@ func (s *search) simulate(ctx context.Context, t *task, progress func(share floa
 		return err
 	}
 	*t.to = s.q.measure(outcomes[0].Result)
+	t.to.notices = outcomes[0].Notices
 	return nil
 }
 

@@ -129,9 +129,7 @@ var Unmapped = []unmapped.Feature{
 	unmapped.OfQueue("quotas of extended resources", func(q *quota.Queue) bool {
 		return slices.ContainsFunc(q.Groups, func(g quota.Group) bool { return len(g.Extended) > 0 })
 	}),
-	unmapped.OfJob("Workload priorities (pod priorities apply)", func(j *workloads.Job) bool {
-		return j.PriorityOfPods() != j.Priority
-	}),
+	unmapped.WorkloadPriorities,
 	{Name: "stopped local queues", Used: func(c *sim.Config) bool {
 		return slices.ContainsFunc(c.Locals, func(l quota.LocalQueue) bool { return l.Stopped })
 	}},

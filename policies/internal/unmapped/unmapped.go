@@ -43,6 +43,12 @@ var (
 	PreferredTopology = OfPodSet("preferred topology", func(s *workloads.PodSet) bool {
 		return s.Topology.Mode == workloads.TopologyPreferred
 	})
+	MinCounts = OfPodSet("minimum pod counts", func(s *workloads.PodSet) bool {
+		return s.MinCount > 0 && s.MinCount < s.Count
+	})
+	WorkloadPriorities = OfJob("Workload priorities (pod priorities apply)", func(j *workloads.Job) bool {
+		return j.PriorityOfPods() != j.Priority
+	})
 	Slices = OfPodSet("topology slices and groups", func(s *workloads.PodSet) bool {
 		return s.Topology.Slices[0].Size > 0 || s.Topology.Group != ""
 	})
