@@ -37,7 +37,7 @@ func TestDumpsRunAsTheirClusters(t *testing.T) {
 			said += fmt.Sprintln(s.Assumptions, s.Warnings)
 			for line := range strings.SplitSeq(strings.TrimSpace(string(archive.Comment)), "\n") {
 				if text, ok := strings.CutPrefix(line, "says "); ok && !strings.Contains(said, text) ||
-					line == "strict" && slices.ContainsFunc(notice.In(s.Assumptions, s.Warnings), notice.FailsStrict) {
+					line == "strict" && slices.ContainsFunc(notice.Of(s.Assumptions, s.Warnings), notice.Notice.FailsStrict) {
 					t.Errorf("want %q, got\n%s", line, said)
 				} else if !ok && line != "strict" {
 					checkMetric(t, runs, line)
