@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/uint128"
@@ -53,31 +52,8 @@ type demand struct {
 }
 
 type task struct {
-	of   *sharedScenario
-	seed int
-	to   *Seed
-}
-
-// sharedScenario builds a value's scenario on first use and releases it after the last.
-type sharedScenario struct {
-	mu   sync.Mutex
-	make func() (*scenario.Scenario, error)
-	made *scenario.Scenario
-	err  error
-	left int
-}
-
-func (s *sharedScenario) take() (*scenario.Scenario, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.made == nil && s.err == nil {
-		s.made, s.err = s.make()
-	}
-	out := s.made
-	if s.left--; s.left == 0 {
-		s.made = nil
-	}
-	return out, s.err
+	trial study.Trial
+	to    *Seed
 }
 
 // evaluate runs a policy with some of the values, each under every seed.
@@ -89,9 +65,13 @@ func (s *search) evaluate(values []int) error {
 	var tasks []task
 	for _, i := range values {
 		s.points[i] = &Point{Values: s.q.Values[i], Seeds: make([]Seed, n)}
-		of := &sharedScenario{left: n, make: func() (*scenario.Scenario, error) { return s.q.Build(i) }}
+		variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return s.q.Build(i) }}
 		for k := range n {
-			tasks = append(tasks, task{of, k, &s.points[i].Seeds[k]})
+			trial := study.Trial{Variant: variant, Policy: s.label}
+			if s.q.Seeds != nil {
+				trial.Seed = &s.q.Seeds[k]
+			}
+			tasks = append(tasks, task{trial, &s.points[i].Seeds[k]})
 		}
 	}
 	before := s.begun
@@ -102,7 +82,15 @@ func (s *search) evaluate(values []int) error {
 		}
 	})
 	err := study.Each(s.ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
-		return s.simulate(ctx, &tasks[i], func(share float64) { progress(i, share) })
+		trial := tasks[i].trial
+		trial.Progress = func(share float64) { progress(i, share) }
+		outcome, _, err := s.q.evaluator.Evaluate(ctx, trial)
+		if err != nil {
+			return err
+		}
+		*tasks[i].to = s.q.measure(outcome.Result)
+		tasks[i].to.notices = outcome.Notices
+		return nil
 	})
 	if err != nil {
 		return err
@@ -111,31 +99,6 @@ func (s *search) evaluate(values []int) error {
 		s.points[i].sum(s.need)
 	}
 	s.markEligible()
-	return nil
-}
-
-func (s *search) simulate(ctx context.Context, t *task, progress func(share float64)) error {
-	sc, err := t.of.take()
-	if err != nil {
-		return err
-	}
-	own := *sc // Select must not modify the shared scenario
-	if err := own.Select([]string{s.label}); err != nil {
-		return err
-	}
-	if s.q.Seeds != nil {
-		seeded, err := own.WithSeed(s.q.Seeds[t.seed])
-		if err != nil {
-			return err
-		}
-		own = *seeded
-	}
-	outcomes, err := study.RunWithProgress(ctx, own.Config, study.Choices(&own), study.Options{Parallel: 1}, progress)
-	if err != nil {
-		return err
-	}
-	*t.to = s.q.measure(outcomes[0].Result)
-	t.to.notices = outcomes[0].Notices
 	return nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -38,15 +39,22 @@ type Question struct {
 
 	// With several seeds, the pass rate of a value must exceed Share at this Confidence.
 	Confidence, Share float64
+
+	evaluator study.Evaluator
 }
 
 // Of builds a question for a scenario whose relative paths start at dir.
 func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, error) {
-	build, err := v.builder(f, dir)
+	q := &Question{
+		Field: v.Field(), Extreme: v.Extreme(), JobsVary: v.ofWorkload(), SeedVaries: v.varies("seed"),
+		Targets: targets, Confidence: 0.95, Share: 0.5,
+		evaluator: study.Evaluator{Base: f, Dir: dir},
+	}
+	build, err := v.builder(&q.evaluator)
 	if err != nil {
 		return nil, err
 	}
-	q := &Question{Field: v.Field(), Extreme: v.Extreme(), Build: build, JobsVary: v.ofWorkload(), SeedVaries: v.varies("seed"), Targets: targets, Confidence: 0.95, Share: 0.5}
+	q.Build = build
 	for i := range v.Len() {
 		q.Values = append(q.Values, v.Values(i))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // Nodes is a pseudo-field that sets the node count through scale.cluster. Jobs are unchanged.
@@ -167,30 +168,25 @@ func (v *Vary) ofWorkload() bool {
 }
 
 // builder returns the constructor of the i-th scenario. It rejects conflicting fields.
-func (v *Vary) builder(f *scenario.File, dir string) (func(i int) (*scenario.Scenario, error), error) {
+func (v *Vary) builder(e *study.Evaluator) (func(i int) (*scenario.Scenario, error), error) {
 	base := 0
 	if v.varies(Nodes) {
 		var err error
-		if base, err = nodesOf(f, dir); err != nil {
+		if base, err = nodesOf(e.Base, e.Dir); err != nil {
 			return nil, err
 		}
 	}
 	for _, i := range []int{0, v.Len() - 1} {
-		if err := v.contradicts(f, i, base); err != nil {
+		if err := v.contradicts(e.Base, i, base); err != nil {
 			return nil, err
 		}
 	}
-	traces := &scenario.Traces{}
 	return func(i int) (*scenario.Scenario, error) {
 		overrides, err := v.overrides(i, base)
 		if err != nil {
 			return nil, err
 		}
-		changed, err := f.Vary(overrides...)
-		if err != nil {
-			return nil, err
-		}
-		s, err := changed.ResolveSharing(dir, traces)
+		s, _, err := e.Resolve(overrides)
 		if err != nil {
 			return nil, err
 		}

@@ -28,11 +28,12 @@ const (
 type Plan struct {
 	Axes []Axis
 
-	study    *scenario.Study
-	version  string
-	cells    []plannedCell // in the order of the study
-	tasks    []*task       // distinct runs, the most expensive first
-	variants []*variant    // the distinct scenarios
+	study     *scenario.Study
+	evaluator *study.Evaluator
+	version   string
+	cells     []plannedCell // in the order of the study
+	tasks     []*task       // distinct runs, the most expensive first
+	variants  []*variant    // the distinct scenarios
 
 	assumptions, warnings []string
 }
@@ -61,13 +62,13 @@ func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel in
 	if err != nil {
 		return nil, err
 	}
-	p := &Plan{study: s, version: version}
+	p := &Plan{study: s, version: version, evaluator: &study.Evaluator{Base: s.Base, Dir: s.Dir}}
 	for i := range s.Axes {
 		p.Axes = append(p.Axes, newAxis(&s.Axes[i]))
 	}
 	of := p.group()
 	if err := study.Each(ctx, len(p.variants), parallel, func(_ context.Context, i int) error {
-		return p.variants[i].describe()
+		return p.variants[i].describe(p.evaluator)
 	}); err != nil {
 		return nil, err
 	}
@@ -101,7 +102,6 @@ func (a *Axis) Sets(path string) bool { return len(a.Paths) == 1 && a.Paths[0] =
 
 // group returns each cell's variant. Cells that differ only in policy and seed share one.
 func (p *Plan) group() []*variant {
-	traces := &scenario.Traces{}
 	known := map[string]*variant{}
 	var of []*variant
 	for _, at := range p.study.Cells() {
@@ -117,7 +117,7 @@ func (p *Plan) group() []*variant {
 			}
 		}
 		if known[key] == nil {
-			known[key] = &variant{study: p.study, set: set, traces: traces}
+			known[key] = &variant{set: set}
 			p.variants = append(p.variants, known[key])
 		}
 		of = append(of, known[key])
@@ -136,18 +136,21 @@ func (p *Plan) allPolicies(axis int) scenario.Override {
 
 // collectNotes gathers the variants' distinct assumptions and warnings.
 func (p *Plan) collectNotes() {
-	add := func(to *[]string, sentences []string) {
-		for _, s := range sentences {
-			if !slices.Contains(*to, s) {
-				*to = append(*to, s)
-			}
-		}
-	}
 	p.assumptions, p.warnings = []string{}, []string{}
 	for _, s := range p.variants {
-		add(&p.assumptions, s.manifest.Assumptions)
-		add(&p.warnings, s.warnings)
+		p.assumptions = addNew(p.assumptions, s.manifest.Assumptions...)
+		p.warnings = addNew(p.warnings, s.warnings...)
 	}
+}
+
+// addNew appends the sentences that a list lacks.
+func addNew(list []string, sentences ...string) []string {
+	for _, s := range sentences {
+		if !slices.Contains(list, s) {
+			list = append(list, s)
+		}
+	}
+	return list
 }
 
 func (p *Plan) addCells(of []*variant) {

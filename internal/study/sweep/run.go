@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -123,18 +122,18 @@ func (r *runner) count(more Progress) {
 }
 
 func (p *Plan) execute(ctx context.Context, cells string, t *task) error {
-	s, err := t.variant.acquire()
-	if err != nil {
+	trial := study.Trial{
+		Variant: &t.variant.Variant,
+		Policy:  t.variant.policies[t.choice].Label,
+		Seed:    &t.seed,
+		Record:  p.study.Keep == "decisions",
+	}
+	outcome, s, err := p.evaluator.Evaluate(ctx, trial)
+	if errors.Is(err, context.Canceled) {
 		return err
 	}
-	defer t.variant.release()
-	own, err := s.WithSeed(t.seed)
 	if err != nil {
-		return err
-	}
-	outcome, err := p.simulate(ctx, own, t)
-	if err != nil {
-		return err
+		return fmt.Errorf("%s: %w", t.cell, err)
 	}
 	source, err := s.Text()
 	if err != nil {
@@ -142,16 +141,4 @@ func (p *Plan) execute(ctx context.Context, cells string, t *task) error {
 	}
 	outcome.Source = rundir.NewSource(source)
 	return p.write(cells, t, outcome)
-}
-
-func (p *Plan) simulate(ctx context.Context, s *scenario.Scenario, t *task) (*study.Outcome, error) {
-	choice := study.Choices(s)[t.choice]
-	outcomes, err := study.Run(ctx, s.Config, []study.Choice{choice}, study.Options{Record: p.study.Keep == "decisions", Parallel: 1})
-	if errors.Is(err, context.Canceled) {
-		return nil, err
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", t.cell, err)
-	}
-	return &outcomes[0], nil
 }

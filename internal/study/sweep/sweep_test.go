@@ -307,7 +307,7 @@ func TestMetricsAreThoseOfAComparison(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, _, err := p.variants[0].resolve()
+	r, _, err := p.evaluator.Resolve(p.variants[0].set)
 	if err != nil {
 		t.Fatal(err)
 	}

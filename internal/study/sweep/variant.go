@@ -16,11 +16,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// variant is one scenario of a study, shared by policies and seeds, and loaded only while in use.
+// variant is one scenario of a study, shared by policies and seeds.
 type variant struct {
-	study  *scenario.Study
-	set    []scenario.Override
-	traces *scenario.Traces
+	study.Variant
+	set []scenario.Override
 
 	// Set by describe.
 	manifest    rundir.Manifest // the fields common to all runs
@@ -29,30 +28,18 @@ type variant struct {
 	fingerprint string
 	cost        float64
 	warnings    []string
-
-	mu       sync.Mutex
-	users    int
-	resolved *scenario.Scenario
-}
-
-func (s *variant) resolve() (*scenario.Scenario, *scenario.File, error) {
-	f, err := s.study.Base.Vary(s.set...)
-	if err != nil {
-		return nil, nil, err
-	}
-	r, err := f.ResolveSharing(s.study.Dir, s.traces)
-	return r, f, err
 }
 
 // describe resolves the scenario and keeps only its metadata.
-func (s *variant) describe() error {
-	r, f, err := s.resolve()
+func (s *variant) describe(e *study.Evaluator) error {
+	r, f, err := e.Resolve(s.set)
 	if err != nil {
 		return err
 	}
 	s.manifest = *study.Manifest("", r)
 	s.policies, s.seed, s.fingerprint, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings
 	s.cost = cost(r.Config)
+	s.Load = func() (*scenario.Scenario, error) { return s.reload(e) }
 	return nil
 }
 
@@ -72,30 +59,16 @@ func cost(c *sim.Config) float64 {
 	return pods * (1 + requested/max(available, 1))
 }
 
-// acquire returns the resolved scenario. The caller must call release.
-func (s *variant) acquire() (*scenario.Scenario, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.resolved == nil {
-		r, _, err := s.resolve()
-		if err != nil {
-			return nil, err
-		}
-		if now := "sha256:" + r.Hash(); now != s.manifest.Scenario.Hash {
-			return nil, fmt.Errorf("the files of the study changed while it was running")
-		}
-		s.resolved = r
+// reload resolves the scenario again, for a run.
+func (s *variant) reload(e *study.Evaluator) (*scenario.Scenario, error) {
+	r, _, err := e.Resolve(s.set)
+	if err != nil {
+		return nil, err
 	}
-	s.users++
-	return s.resolved, nil
-}
-
-func (s *variant) release() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.users--; s.users == 0 {
-		s.resolved = nil
+	if "sha256:"+r.Hash() != s.manifest.Scenario.Hash {
+		return nil, fmt.Errorf("the files of the study changed while it was running")
 	}
+	return r, nil
 }
 
 // exactVersion adds the binary's hash to unversioned builds, which must not share cells.

@@ -1,0 +1,114 @@
+package study
+
+import (
+	"context"
+	"sync"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// An Evaluator runs variants of one scenario file, for sweeps and searches. It reads each trace
+// once, and keeps a variant in memory only while trials use it. It is safe for concurrent use.
+type Evaluator struct {
+	Base *scenario.File
+	Dir  string // the folder at which the scenario's relative paths start
+
+	traces scenario.Traces
+
+	mu sync.Mutex
+	// idle is the variant that lost its last user most recently. It stays loaded, because the
+	// next trial is usually another seed or policy of it.
+	idle *Variant
+}
+
+// Resolve applies overrides to the base file, and returns the scenario and the changed file.
+func (e *Evaluator) Resolve(overrides []scenario.Override) (*scenario.Scenario, *scenario.File, error) {
+	file, err := e.Base.Vary(overrides...)
+	if err != nil {
+		return nil, nil, err
+	}
+	s, err := file.ResolveSharing(e.Dir, &e.traces)
+	return s, file, err
+}
+
+// A Variant is a scenario that trials with different policies and seeds share.
+type Variant struct {
+	// Load makes the scenario, usually with Evaluator.Resolve. It may be called more than once.
+	Load func() (*scenario.Scenario, error)
+
+	users int // guarded by Evaluator.mu
+
+	mu     sync.Mutex // held while the scenario is loaded
+	loaded *scenario.Scenario
+}
+
+// A Trial is one run of a variant.
+type Trial struct {
+	Variant *Variant
+	Policy  string  // a label of the scenario, or a registered policy
+	Seed    *uint64 // nil keeps the scenario's seed
+	Record  bool    // as in Options
+
+	Progress func(share float64) // may be nil
+}
+
+// Evaluate runs a trial on the calling goroutine. It returns the outcome, and the scenario with the
+// trial's policy and seed. The error is that of loading the variant, or that of Run.
+func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.Scenario, error) {
+	e.acquire(t.Variant)
+	defer e.release(t.Variant)
+	shared, err := t.Variant.load()
+	if err != nil {
+		return nil, nil, err
+	}
+	own := new(*shared) // Select must not modify the shared scenario
+	if err := own.Select([]string{t.Policy}); err != nil {
+		return nil, nil, err
+	}
+	if t.Seed != nil {
+		own, err = own.WithSeed(*t.Seed)
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), Options{Record: t.Record, Parallel: 1}, t.Progress)
+	if err != nil {
+		return nil, nil, err
+	}
+	return &outcomes[0], own, nil
+}
+
+func (v *Variant) load() (*scenario.Scenario, error) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.loaded == nil {
+		s, err := v.Load()
+		if err != nil {
+			return nil, err
+		}
+		v.loaded = s
+	}
+	return v.loaded, nil
+}
+
+func (e *Evaluator) acquire(v *Variant) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	v.users++
+	if e.idle == v {
+		e.idle = nil
+	}
+}
+
+func (e *Evaluator) release(v *Variant) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	v.users--
+	if v.users > 0 {
+		return
+	}
+	if e.idle != nil {
+		e.idle.loaded = nil // it has no user, and gains none while e.mu is held
+	}
+	e.idle = v
+}
