@@ -142,3 +142,41 @@ func TestFoldersOfTheSecondReleaseAreRerun(t *testing.T) {
 		expectCommand(t, step[0], exitOK, step[1])
 	}
 }
+
+func TestShardsOfAReleaseAreMerged(t *testing.T) {
+	inReleasedFiles(t)
+	expectCommand(t, "sweep merge -f study.yaml --out half shard0", exitUsage, "name all shards of one version")
+	expectCommand(t, "sweep show shard0", exitUsage, "sweep merge")
+	expectCommand(t, "sweep merge -f study.yaml --out shard0 shard1", exitOK, "59m")
+	expectCommand(t, "sweep show shard0", exitOK, "ran these cells")
+	expectCommand(t, "report shard0 -o -", exitOK, "</html>")
+
+	t.Chdir("b68514a")
+	expectCommand(t, "sweep merge -f study.yaml --out merged shard0 shard1", exitOK, "16m10s")
+	expectCommand(t, "compare merged sweep", exitOK, "wait")
+	replaceIn(t, "jobs.csv", "a,0,3600", "a,0,3601")
+	expectCommand(t, "sweep merge -f study.yaml --out changed shard0 shard1", exitUsage, "another study")
+}
+
+// replaceIn replaces a text that a file must contain.
+func replaceIn(t *testing.T, path, old, replacement string) {
+	t.Helper()
+	content, err := os.ReadFile(path)
+	if err != nil || !strings.Contains(string(content), old) {
+		t.Fatalf("%s lacks %q: %v", path, old, err)
+	}
+	write(t, path, strings.ReplaceAll(string(content), old, replacement))
+}
+
+// A correction changes what a replay gives. Another parameter in the manifest has that effect here.
+func TestRunWhoseReplayDiffersIsStillReported(t *testing.T) {
+	inSecondRelease(t)
+	replaceIn(t, "runs/gang/manifest.json", `"strategy": "queue"`, `"strategy": "StrictFIFO"`)
+	for _, flags := range []string{"", " -f scenario.yaml"} {
+		for _, text := range []string{"simulates the scenario differently", "28m50s", "</svg>"} {
+			expectCommand(t, "report runs -o -"+flags, exitOK, text)
+		}
+	}
+	expectCommand(t, "plot runs --kind ledger-time --format svg -o -", exitOK, "</svg>")
+	expectCommand(t, "compare runs/gang runs/gang-topology", exitOK, "wait")
+}

@@ -109,7 +109,7 @@ func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) (*rep
 		p.assume(r.Manifest.Notices)
 	}
 	if err := p.addReplay(ctx, runs, d, o); err != nil {
-		if _, broken := errors.AsType[*study.InternalError](err); broken || ctx.Err() != nil || o.Replay.File != nil {
+		if _, broken := errors.AsType[*study.InternalError](err); broken || ctx.Err() != nil || wrongFile(err, o) {
 			return nil, err
 		}
 		p.section(hosts).say("The timeline and the table of tenants need a replay, which is not possible: " + err.Error() + ".")
@@ -124,6 +124,12 @@ func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) (*rep
 	}
 	p.describe(d)
 	return d, p.addFigures(in, d)
+}
+
+// wrongFile reports whether a replay failed because the user named another scenario than that of
+// the runs. If only the digest differs, this version simulates the right scenario differently.
+func wrongFile(err error, o Options) bool {
+	return o.Replay.File != nil && !errors.Is(err, replay.ErrCorrected)
 }
 
 // describe says what the sections mean, or why one is empty.

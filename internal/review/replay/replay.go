@@ -13,6 +13,9 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
+// ErrCorrected marks a replay that has the stored scenario and yet another digest.
+var ErrCorrected = errors.New("this version simulates the scenario differently")
+
 // Options say where the scenario and its inputs are. The zero value uses what the runs record.
 type Options struct {
 	File    *scenario.File // replaces the stored scenario
@@ -74,9 +77,14 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 	if err != nil {
 		return nil, err
 	}
-	if got := metrics.HexDigest(out[0].Result.Digest); got != r.Manifest.Digest {
-		return nil, fmt.Errorf("%s has the digest %s and its replay %s: the scenario has changed, or gangplan %s "+
-			"simulated it differently; run it again", r.Dir, r.Manifest.Digest, got, r.Manifest.Version)
+	got, stored := metrics.HexDigest(out[0].Result.Digest), &r.Manifest
+	if got == stored.Digest {
+		return out[0].Result, nil
 	}
-	return out[0].Result, nil
+	if "sha256:"+s.Hash() == stored.Scenario.Hash {
+		return nil, fmt.Errorf("%s has the digest %s and its replay %s: %w than gangplan %s did; run it again",
+			r.Dir, stored.Digest, got, ErrCorrected, stored.Version)
+	}
+	return nil, fmt.Errorf("%s has the digest %s and its replay %s: the scenario has changed, or gangplan %s "+
+		"simulated it differently; run it again", r.Dir, stored.Digest, got, stored.Version)
 }

@@ -72,6 +72,10 @@ func Read(dir string) (*Sweep, error) {
 	path := filepath.Join(dir, indexFile)
 	data, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
+		if _, absent := os.Stat(filepath.Join(dir, cellsDir)); absent == nil {
+			return nil, fmt.Errorf("%s: expected a finished sweep, not a shard or an interrupted one; "+
+				"`gangplan sweep merge` combines shards: %w", dir, err)
+		}
 		return nil, fmt.Errorf("%s: expected a finished sweep: %w", dir, err)
 	}
 	if err != nil {

@@ -21,17 +21,16 @@ import (
 )
 
 // Merge copies the shards' cells into dir and assembles the results. It fails before writing if a
-// cell is foreign, damaged or missing. It never modifies the sources.
+// cell is foreign, damaged or missing. It never modifies the sources. If cells are missing but
+// another version of gangplan ran all of them, the plan becomes that version's.
 func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel int) (*Sweep, error) {
-	m := &merger{plan: p, cells: filepath.Join(dir, cellsDir), byID: map[string]*task{}}
-	for _, t := range p.tasks {
-		m.byID[t.id] = t
-	}
-	if err := m.list(m.cells); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	m, err := p.newMerger(dir, sources)
+	if err != nil {
 		return nil, err
 	}
-	for _, source := range sources {
-		if err := m.list(filepath.Join(source, cellsDir)); err != nil {
+	if len(m.missing()) > 0 && p.adopt(m.unknown) {
+		m, err = p.newMerger(dir, sources)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -47,11 +46,29 @@ func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel
 	return p.Finish(dir)
 }
 
+// newMerger lists the cells of the destination and of the sources.
+func (p *Plan) newMerger(dir string, sources []string) (*merger, error) {
+	m := &merger{plan: p, cells: filepath.Join(dir, cellsDir), byID: map[string]*task{}}
+	for _, t := range p.tasks {
+		m.byID[t.id] = t
+	}
+	if err := m.list(m.cells); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	for _, source := range sources {
+		if err := m.list(filepath.Join(source, cellsDir)); err != nil {
+			return nil, err
+		}
+	}
+	return m, nil
+}
+
 type merger struct {
 	plan    *Plan
 	cells   string // the destination
 	byID    map[string]*task
 	found   []foundCell
+	unknown []string // folders of the cells whose ids the plan lacks
 	foreign []string // descriptions of cells from other studies
 	earlier []string // the same for cells of another version that this sweep supersedes
 }
@@ -75,13 +92,17 @@ func (m *merger) list(cells string) error {
 		slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return m.byID[e.Name()] != nil })
 	for _, e := range entries {
 		dir := filepath.Join(cells, e.Name())
-		switch t := m.byID[e.Name()]; {
-		case t != nil:
+		if t := m.byID[e.Name()]; t != nil {
 			m.found = append(m.found, foundCell{t, cells})
-		case !isID(e.Name()):
-		case reused && m.plan.ofAnotherVersion(dir):
+			continue
+		}
+		if !isID(e.Name()) {
+			continue
+		}
+		m.unknown = append(m.unknown, dir)
+		if reused && m.plan.ofAnotherVersion(dir) {
 			m.earlier = append(m.earlier, m.plan.foreign(dir))
-		default:
+		} else {
 			m.foreign = append(m.foreign, m.plan.foreign(dir))
 		}
 	}
@@ -91,21 +112,30 @@ func (m *merger) list(cells string) error {
 // maxListed bounds lists in errors.
 const maxListed = 10
 
+// missing describes the planned cells that no folder has.
+func (m *merger) missing() (cells []string) {
+	available := map[string]bool{}
+	for _, f := range m.found {
+		available[f.task.id] = true
+	}
+	for i := range m.plan.cells {
+		if c := &m.plan.cells[i]; !available[c.task.id] {
+			cells = append(cells, m.plan.describe(c))
+		}
+	}
+	return cells
+}
+
 // validate fails if a cell is foreign, missing or damaged.
 func (m *merger) validate(ctx context.Context, parallel int) error {
 	if len(m.foreign) > 0 {
-		return fmt.Errorf("cells from another study:\n%s", truncateLines(m.foreign))
-	}
-	available := map[*task]bool{}
-	for _, f := range m.found {
-		available[f.task] = true
-	}
-	var missing []string
-	for i := range m.plan.cells {
-		if c := &m.plan.cells[i]; !available[c.task] {
-			missing = append(missing, m.plan.describe(c))
+		heading := "cells from another study"
+		if slices.ContainsFunc(m.unknown, m.plan.ofAnotherVersion) {
+			heading = "cells from another study or version: name all shards of one version, or run the shards again"
 		}
+		return fmt.Errorf("%s:\n%s", heading, truncateLines(m.foreign))
 	}
+	missing := m.missing()
 	if len(missing) > 0 && len(m.earlier) > 0 {
 		return fmt.Errorf("%d of %s missing; run their shards with this version:\n%s\n%s",
 			len(missing), text.Count(len(m.plan.cells), "cell"), truncateLines(missing), truncateLines(m.earlier))
@@ -163,12 +193,21 @@ func copyCell(from, to string) error {
 	return nil
 }
 
-// sealedManifest returns the manifest in a cell's seal, or nil if the seal is missing or damaged.
-func sealedManifest(dir string) *rundir.Manifest {
+// readSeal returns a cell's seal and the identity in it, or nils if the seal is missing or damaged.
+func readSeal(dir string) (*seal, *identity) {
 	text, err := os.ReadFile(filepath.Join(dir, sealFile))
 	var s seal
 	var id identity
 	if err != nil || json.Unmarshal(text, &s) != nil || json.Unmarshal(s.Key, &id) != nil || !s.matches(filepath.Base(dir)) {
+		return nil, nil
+	}
+	return &s, &id
+}
+
+// sealedManifest returns the manifest in a cell's seal, or nil if the seal is missing or damaged.
+func sealedManifest(dir string) *rundir.Manifest {
+	_, id := readSeal(dir)
+	if id == nil {
 		return nil
 	}
 	return &id.Manifest

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -109,10 +110,27 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 			Policy: run.Summary.Policy, Seed: run.Summary.Seed, Digest: run.Summary.Digest, EndSeconds: run.Summary.EndSeconds,
 			Verdicts: len(run.Summary.Verdicts), Metrics: metrics, Dir: run.Dir}
 	}
+	if len(p.study.Metrics) == 0 {
+		s.Shown = storedDefaults(s.Cells[0].Metrics)
+	}
 	return s, nil
 }
 
 var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}
+
+// storedDefaults returns the default metrics that a cell has. The cells of an earlier version can
+// lack some, and then the metric of the whole run stands in for that of the window.
+func storedDefaults(cell report.Values) (names []string) {
+	wholeRun := map[string]string{"window.utilisation": "utilisation", "window.idle_gpu_hours": "gpu_hours.idle"}
+	for _, name := range defaultMetrics {
+		if slices.ContainsFunc(cell, func(v report.Value) bool { return v.Name == name }) {
+			names = append(names, name)
+		} else if wholeRun[name] != "" {
+			names = append(names, wholeRun[name])
+		}
+	}
+	return names
+}
 
 func (p *Plan) shown() []string {
 	if len(p.study.Metrics) > 0 {

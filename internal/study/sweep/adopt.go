@@ -1,0 +1,131 @@
+package sweep
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// A cell's id hashes the version that ran it, so the cells of another version never have the ids
+// of today's plan. This file matches them with the plan's runs by their content instead.
+
+// storedCell is a cell that another version of gangplan wrote.
+type storedCell struct {
+	identity
+	id  string
+	key json.RawMessage
+	// fingerprint is that of its stored scenario as this version computes it, or "" if it has none.
+	fingerprint string
+}
+
+// runName is what a cell and the run that it answers must share exactly.
+type runName struct {
+	label, policy, keep string
+	seed                uint64
+}
+
+// adopt makes the plan that of another version, if the cells in dirs have all its runs from one such
+// version. It reports whether they do.
+func (p *Plan) adopt(dirs []string) bool {
+	byVersion := map[string]map[runName][]*storedCell{}
+	for _, dir := range dirs {
+		c := readStoredCell(dir)
+		if c == nil || c.Manifest.Version == p.version {
+			continue
+		}
+		m := &c.Manifest
+		if byVersion[m.Version] == nil {
+			byVersion[m.Version] = map[runName][]*storedCell{}
+		}
+		name := runName{m.Label, m.Policy, c.Keep, m.Seed}
+		byVersion[m.Version][name] = append(byVersion[m.Version][name], c)
+	}
+	for _, version := range slices.Backward(slices.Sorted(maps.Keys(byVersion))) {
+		if matches := p.match(byVersion[version]); matches != nil {
+			p.takeOver(version, matches)
+			return true
+		}
+	}
+	return false
+}
+
+// readStoredCell returns nil for a folder that is no intact cell.
+func readStoredCell(dir string) *storedCell {
+	s, id := readSeal(dir)
+	if s == nil {
+		return nil
+	}
+	c := &storedCell{identity: *id, id: s.ID, key: s.Key}
+	source, err := (&rundir.Run{Dir: dir}).Source()
+	if err != nil {
+		return c
+	}
+	if file, err := scenario.Parse(dir, []byte(source.Scenario)); err == nil {
+		c.fingerprint = file.Fingerprint()
+	}
+	return c
+}
+
+// match returns a cell for each task, or nil if one has none.
+func (p *Plan) match(cells map[runName][]*storedCell) []*storedCell {
+	matches := make([]*storedCell, len(p.tasks))
+	for i, t := range p.tasks {
+		m := p.manifest(t)
+		for _, c := range cells[runName{m.Label, m.Policy, p.study.Keep, m.Seed}] {
+			if !c.answers(t) {
+				continue
+			}
+			if matches[i] == nil || len(c.otherDefaults(&m)) < len(matches[i].otherDefaults(&m)) {
+				matches[i] = c
+			}
+		}
+		if matches[i] == nil {
+			return nil
+		}
+	}
+	return matches
+}
+
+// answers reports whether the cell has the task's scenario, inputs and stated parameters.
+func (c *storedCell) answers(t *task) bool {
+	for name, value := range t.variant.policies[t.choice].Params {
+		if c.Manifest.Parameters[name] != value {
+			return false
+		}
+	}
+	planned := &t.variant.manifest
+	if c.fingerprint == "" {
+		return c.Manifest.Scenario.Hash == planned.Scenario.Hash
+	}
+	return c.fingerprint == t.variant.fingerprint && slices.Equal(c.Manifest.Inputs, planned.Inputs)
+}
+
+// otherDefaults lists the parameters in which the cell differs from a planned run, as name=value.
+func (c *storedCell) otherDefaults(planned *rundir.Manifest) (differing []string) {
+	for _, name := range slices.Sorted(maps.Keys(c.Manifest.Parameters)) {
+		stored := c.Manifest.Parameters[name]
+		if today, known := planned.Parameters[name]; known && today != stored {
+			differing = append(differing, fmt.Sprintf("%s=%q", name, stored))
+		}
+	}
+	return differing
+}
+
+// takeOver gives each task the identity of its cell.
+func (p *Plan) takeOver(version string, cells []*storedCell) {
+	p.assumptions = []string{}
+	p.warnings = addNew(p.warnings, fmt.Sprintf("gangplan %s ran these cells; this version may give other results", version))
+	for i, t := range p.tasks {
+		planned := p.manifest(t)
+		for _, setting := range cells[i].otherDefaults(&planned) {
+			p.warnings = addNew(p.warnings, fmt.Sprintf("%s ran with %s, which is not this version's default", planned.Label, setting))
+		}
+		p.assumptions = addNew(p.assumptions, cells[i].Manifest.Assumptions...)
+		t.id, t.key = cells[i].id, cells[i].key
+	}
+	p.version = version
+}
