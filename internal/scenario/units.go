@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"math/big"
@@ -8,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
@@ -67,10 +69,12 @@ type suffix struct {
 	num, den int64
 }
 
-var timeUnits = []suffix{
-	{"ns", 1, 1}, {"us", 1e3, 1}, {"µs", 1e3, 1}, {"ms", 1e6, 1}, {"s", 1e9, 1}, {"m", 60e9, 1},
-	{"h", 3600e9, 1}, {"d", 24 * 3600e9, 1}, {"w", 7 * 24 * 3600e9, 1},
-}
+var timeUnits = func() (units []suffix) {
+	for _, u := range duration.Units {
+		units = append(units, suffix{u.Name, u.Length, 1})
+	}
+	return units
+}()
 
 var quantityUnits = []suffix{
 	{"m", 1, 1000}, {"", 1, 1}, {"k", 1e3, 1}, {"M", 1e6, 1}, {"G", 1e9, 1}, {"T", 1e12, 1}, {"P", 1e15, 1}, {"E", 1e18, 1},
@@ -81,22 +85,11 @@ var quantityUnits = []suffix{
 const maxText = 64
 
 func (d *Duration) fromText(s string) error {
-	var sum int64
-	for rest := s; rest != "" || s == ""; {
-		number, unit, tail := split(rest)
-		if unit == "" && tail == "" && len(rest) == len(s) {
-			unit = "s"
-		}
-		n, err := scaled(number, unit, timeUnits, 1, workloads.MaxTime)
-		if err == nil && n > workloads.MaxTime-sum {
-			err = errTooLarge
-		}
-		if err != nil {
-			return d.explain(s, unit, err)
-		}
-		sum, rest = sum+n, tail
+	ns, err := duration.ParseExact(s)
+	if err != nil {
+		return d.explain(s, err)
 	}
-	*d = Duration(sum)
+	*d = Duration(ns)
 	return nil
 }
 
@@ -107,16 +100,20 @@ func ParseDuration(s string) (Duration, error) {
 	return d, err
 }
 
-func (d *Duration) explain(s, unit string, err error) error {
+func (d *Duration) explain(s string, err error) error {
 	switch err {
-	case errTooLarge:
+	case duration.ErrTooLong:
 		return fmt.Errorf("%s is too long: expected at most 100 years", decode.Quote(s))
-	case errTooFine:
+	case duration.ErrTooFine:
 		return fmt.Errorf("%s is not a whole number of nanoseconds", decode.Quote(s))
-	case errNegative:
+	case duration.ErrNegative:
 		return fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}
-	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.description(), unitHint(unit, timeUnits))
+	hint := ""
+	if syntax, ok := errors.AsType[*duration.SyntaxError](err); ok {
+		hint = unitHint(syntax.Unit, timeUnits)
+	}
+	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.description(), hint)
 }
 
 // String writes the duration in its largest units.
@@ -125,7 +122,10 @@ func (d Duration) String() string {
 		return "-" + Duration(-max(d, -math.MaxInt64)).String()
 	}
 	var b strings.Builder
-	for _, u := range []suffix{timeUnits[7], timeUnits[6], timeUnits[5], timeUnits[4], timeUnits[3], timeUnits[0]} {
+	for _, u := range slices.Backward(timeUnits) {
+		if u.name == "w" || u.num == 1e3 {
+			continue // weeks and microseconds are read, but not written
+		}
 		if n := int64(d) / u.num; n > 0 {
 			b.WriteString(strconv.FormatInt(n, 10) + u.name)
 			d -= Duration(n * u.num)

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -227,14 +227,11 @@ func annotated(o *Object, p Path, meta *Metadata, name string) (int64, error) {
 	if !ok {
 		return -1, nil
 	}
-	d, err := time.ParseDuration(text)
-	if ns, bad := clauses.ParseDuration(text); err != nil && bad == nil { // with days
-		d, err = time.Duration(ns), nil
-	}
-	if err != nil || d < 0 || int64(d) > workloads.MaxTime {
+	d, err := duration.Parse(text)
+	if err != nil {
 		return 0, o.Fail(p.To("metadata", "annotations", name), "%q: expected a duration such as 90s or 1h30m", text)
 	}
-	return int64(d), nil
+	return d, nil
 }
 
 func (m *Manifests) add(meta *Metadata, j workloads.Job) {

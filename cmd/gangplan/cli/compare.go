@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/spf13/cobra"
@@ -15,7 +16,7 @@ type compareFlags struct {
 	options   compare.Options
 	exitZero  bool
 	threshold string
-	minTime   time.Duration
+	minTime   string
 	format    string
 }
 
@@ -45,7 +46,7 @@ Exits with 1 if anything is worse: significantly, or exactly for a single seed.`
 	flags.Float64Var(&f.options.Confidence, "confidence", 0.95, "confidence level of intervals and tests")
 	flags.StringVar(&f.threshold, "threshold", fmt.Sprintf("%g%%", 100*compare.DefaultThreshold.Relative),
 		"smallest difference that matters, as a share of A; 0 judges every difference")
-	flags.DurationVar(&f.minTime, "threshold-time", time.Duration(compare.DefaultThreshold.Seconds)*time.Second,
+	flags.StringVar(&f.minTime, "threshold-time", fmt.Sprintf("%gs", compare.DefaultThreshold.Seconds),
 		"smallest difference in a time that matters")
 	flags.BoolVar(&f.exitZero, "exit-zero", false, "exit with 0 even if something is worse")
 	formatVar(cmd, &f.format, compare.Formats()...)
@@ -89,12 +90,13 @@ func (f *compareFlags) setThreshold(timeGiven bool) error {
 	if err != nil || !(share >= 0 && share < 1) {
 		return fmt.Errorf("compare: --threshold %q: expected a share below 100%%, as 5%% or 0.05", f.threshold)
 	}
-	if f.minTime < 0 {
-		return fmt.Errorf("compare: --threshold-time %s: expected 0s or more", f.minTime)
+	minTime, err := duration.Parse(f.minTime)
+	if err != nil {
+		return fmt.Errorf("compare: --threshold-time %q: %w", f.minTime, err)
 	}
 	f.options.Threshold.Relative = share
 	if share > 0 || timeGiven {
-		f.options.Threshold.Seconds = f.minTime.Seconds()
+		f.options.Threshold.Seconds = time.Duration(minTime).Seconds()
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -140,20 +141,14 @@ func (c *Clause) Duration(key string) int64 {
 	return d
 }
 
-// ParseDuration reads a duration of at most a year, in ns.
+// ParseDuration is duration.Parse with the limit of policy parameters, a year.
 func ParseDuration(text string) (int64, error) {
-	const year = 365 * 24 * time.Hour
-	days, rest, found := strings.Cut(text, "d")
-	if !found {
-		days, rest = "0", text
-	}
-	hours, dayErr := time.ParseDuration(days + "h")
-	d, err := time.ParseDuration("0" + rest)
-	if d += 24 * hours; dayErr != nil || err != nil || text == "" || hours.Abs() > year || d < 0 ||
-		d > year {
+	const year = int64(365 * 24 * time.Hour)
+	d, err := duration.Parse(text)
+	if err != nil || d > year {
 		return 0, fmt.Errorf("%q: expected a duration of at most 365d, such as 90s, 1h30m or 7d", text)
 	}
-	return int64(d), nil
+	return d, nil
 }
 
 // Limits is an optional amount of each resource, in the units of topology.Resources.

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -77,9 +78,9 @@ func parseRule(text, unit string) (rule, error) {
 		r.absolute = v
 		return r, nil
 	}
-	d, err := time.ParseDuration(text)
-	r.absolute = d.Seconds()
-	return r, ruleError(err == nil && d >= 0 && unit == "s", text)
+	d, err := duration.Parse(text)
+	r.absolute = time.Duration(d).Seconds()
+	return r, ruleError(err == nil && unit == "s", text)
 }
 
 // amount parses a finite, non-negative number.

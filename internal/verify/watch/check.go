@@ -8,7 +8,9 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -35,11 +37,13 @@ func ParseTolerance(text string) (t Tolerance, err error) {
 			}
 			t.PerMille += int64(math.Round(p * 10))
 		} else {
-			var d time.Duration
-			if d, err = time.ParseDuration(part); d < 0 || d > 24*time.Hour {
+			var d int64
+			d, err = duration.Parse(part)
+			lacksUnit := d > 0 && !strings.ContainsFunc(part, unicode.IsLetter) // 10 may mean 10%
+			if lacksUnit || d > int64(24*time.Hour) {
 				err = strconv.ErrRange
 			}
-			t.Absolute += int64(d)
+			t.Absolute += d
 		}
 		if err != nil {
 			return t, fmt.Errorf("%q: expected a percentage, a duration or both, such as 10%%+250ms", text)
