@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -112,6 +113,10 @@ type Param struct {
 	Only      string // the only value of the parameter profile under which it applies
 
 	Validate func(value string) error // optional; also applied to Default
+
+	// Packing marks the lists and mappings of the shipped policies, which a scenario may write as
+	// YAML. Their value is still text. Other policies leave it zero.
+	Packing clauses.Packing
 }
 
 func (p *Param) check(value string) error {
@@ -157,11 +162,12 @@ func (d *Declaration) Ignored(given map[string]string) (name, profile string) {
 	return "", ""
 }
 
-// Complete returns all parameters, with defaults for those not given.
+// Complete returns all parameters, with defaults for those not given. Lists and mappings have
+// their canonical spelling, so that equal settings compare equal.
 func (d *Declaration) Complete(given map[string]string) map[string]string {
 	all := make(map[string]string, len(d.Params))
 	for _, p := range d.Params {
-		all[p.Name] = Settings{d, given}.Get(p.Name)
+		all[p.Name] = p.Packing.Form.Canonical(Settings{d, given}.Get(p.Name))
 	}
 	return all
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/topology"
@@ -53,11 +54,14 @@ var customParams = []Param{
 	{Name: "fit", Doc: "strategy of NodeResourcesFit in profile custom", Only: onlyCustom,
 		Values: []string{"LeastAllocated", "MostAllocated", "RequestedToCapacityRatio"}, Default: "LeastAllocated"},
 	{Name: "resources", Doc: "resources of NodeResourcesFit and their weights", Only: onlyCustom,
-		Syntax: "such as gpu=5,cpu=1,memory=1", Default: "cpu=1,memory=1", Validate: validator(parseResources)},
+		Syntax: "such as gpu=5,cpu=1,memory=1", Default: "cpu=1,memory=1", Packing: clauses.Packing{Form: clauses.Pairs},
+		Validate: validator(parseResources)},
 	{Name: "shape", Doc: "shape of RequestedToCapacityRatio: utilisation in percent = score from 0 to 10", Only: onlyCustom,
-		Syntax: "such as 0=0,80=10,100=5", Default: "0=0,100=10", Validate: validator(parseShape)},
+		Syntax: "such as 0=0,80=10,100=5", Default: "0=0,100=10", Packing: clauses.Packing{Form: clauses.Pairs},
+		Validate: validator(parseShape)},
 	{Name: "weights", Doc: "weights of score plugins that differ from kube-scheduler's", Only: onlyCustom,
-		Syntax: "such as NodeResourcesFit=5,PodTopologySpread=0", Validate: validator(parseWeights)},
+		Syntax: "such as NodeResourcesFit=5,PodTopologySpread=0", Packing: clauses.Packing{Form: clauses.Pairs},
+		Validate: validator(parseWeights)},
 }
 
 // customProfile is the profile that the parameters describe. They were checked.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/policies/kueue"
@@ -28,8 +29,9 @@ var kueueParams = []Param{
 		Doc: "admit a job with min_pods at a reduced size, which becomes its gang size (gate PartialAdmission)"},
 	{Name: "fairStrategies", Values: []string{"both", "LessThanOrEqualToFinalShare", "LessThanInitialShare"}, Default: "both",
 		Doc: "preemptionStrategies of fair sharing: both in order, or one alone"},
-	{Name: "gates", Syntax: "such as PartialAdmission=false,stickyPreemptor=true", Validate: validator(parseGates),
-		Doc: "feature gates that override the version's defaults: " + strings.Join(kueue.GateNames(), ", ")},
+	{Name: "gates", Syntax: "such as PartialAdmission=false,stickyPreemptor=true", Packing: clauses.Packing{Form: clauses.Pairs},
+		Validate: validator(parseGates),
+		Doc:      "feature gates that override the version's defaults: " + strings.Join(kueue.GateNames(), ", ")},
 }
 
 // replacementNames is indexed by kueue.Replacement.

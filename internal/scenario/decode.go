@@ -88,7 +88,10 @@ func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
 		i := s.lookup(key.Value)
 		switch {
 		case i < 0 && s.rest != nil:
-			d.restField(s, key, value, v.FieldByIndex(s.rest.index))
+			rest := v.FieldByIndex(s.rest.index)
+			if v.Type() != reflect.TypeFor[Policy]() || !d.packedField(n, key, value, rest) {
+				d.restField(s, key, value, rest)
+			}
 		case i < 0:
 			d.Fail(key, "unknown field%s", d.unknownFieldHint(s, key.Value))
 			word, _ := text.Closest(key.Value, s.names())

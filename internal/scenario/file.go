@@ -255,7 +255,7 @@ type Quota struct {
 type Policy struct {
 	Name   string            `yaml:"name,required,short"`
 	As     string            `yaml:"as"`    // unique label in results; default: the name
-	Params map[string]string `yaml:",rest"` // policy parameter
+	Params map[string]string `yaml:",rest"` // policy parameter; some take a list or a mapping
 }
 
 // WaitForPodsReady evicts admitted jobs whose pods are not ready in time.

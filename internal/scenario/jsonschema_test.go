@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/santhosh-tekuri/jsonschema/v6"
@@ -81,14 +82,44 @@ func (c comments) definitions() map[string]object {
 	var known []object
 	for _, d := range policies.All() {
 		var params []string
+		values := object{}
 		for _, p := range d.Params {
 			params = append(params, p.Name)
+			values[p.Name] = ref(packedDefinitions[p.Packing.Form])
 		}
+		rules := onlyKeys[Policy](params...)
+		rules["properties"] = values
 		named := object{"properties": object{"name": object{"const": d.Name}}}
-		known = append(known, object{"if": named, "then": onlyKeys[Policy](params...)})
+		known = append(known, object{"if": named, "then": rules})
 	}
 	defs["Policy"]["allOf"] = known
+	long := defs["Policy"]["anyOf"].([]any)[1].(object)
+	long["additionalProperties"] = object{"description": long["additionalProperties"].(object)["description"]}
+	maps.Copy(defs, packedSchemas())
 	return defs
+}
+
+// packedDefinitions names the schema of each form of a policy parameter.
+var packedDefinitions = map[clauses.Form]string{
+	clauses.Single: "String", clauses.Names: "Names", clauses.Pairs: "Pairs", clauses.SpacedPairs: "Pairs",
+	clauses.Queues: "Entries", clauses.QueueTree: "Entries", clauses.Tiers: "Tiers",
+}
+
+// packedSchemas checks the structure of packed parameters. Their keys are left to each policy.
+func packedSchemas() map[string]object {
+	anyOf := func(options ...object) object { return object{"anyOf": options} }
+	list := func(item object) object { return object{"type": "array", "items": item} }
+	mapping := func(value object) object { return object{"type": "object", "additionalProperties": value} }
+	entryList := list(anyOf(ref("String"), object{"type": "object", "required": []string{"name"}}))
+	entryMap := mapping(object{"type": []string{"object", "null"}})
+	tier := object{"type": "object", "required": []string{"plugins"}, "additionalProperties": false,
+		"properties": object{"plugins": anyOf(entryList, entryMap)}}
+	return map[string]object{
+		"Names":   anyOf(ref("String"), list(ref("String"))),
+		"Pairs":   anyOf(ref("String"), mapping(ref("String"))),
+		"Entries": anyOf(ref("String"), entryList, entryMap),
+		"Tiers":   anyOf(ref("String"), list(anyOf(tier, entryList))),
+	}
 }
 
 func (c comments) structSchema(t reflect.Type) object {
@@ -297,6 +328,9 @@ func TestSchemasRejectTypos(t *testing.T) {
 		{"queues: [{name: q, quota: {nvidia.com/gpu: 8, memory: 1Ti}}]", "Ti", "TB"},
 		{"queues: [{name: q, strategy: StrictFIFO}]", "FIFO", "Fifo"},
 		{"policies: [per-pod, {name: gang, strategy: StrictFIFO}]", "strategy", "stratgy"},
+		{"policies: [{name: volcano, tiers: [{plugins: [gang]}]}]", "plugins", "plugin"},
+		{"policies: [{name: volcano, queues: [{name: default, weight: 2}]}]", "name: default", "nam: default"},
+		{"policies: [{name: yunikorn, weights: {gpu: 2}}]", "weights", "timeout"},
 		{"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8, model: h100}}", "racks", "rakcs"},
 		{"cluster: {nodes: [{name: a, gpus: 8, rack: r}]}", "rack", "rakc"},
 		{"cluster: {levels: [row, host], nodes: [{name: a, gpus: 8, row: r}]}", "gpus", "gpu"},

@@ -211,7 +211,7 @@ func (r *studyReader) addPolicies() {
 	word := func(s string) *yaml.Node {
 		return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: s, Line: at.Line, Column: at.Column}
 	}
-	v := axisValues{r, word(policyPath), nil}
+	v := axisValues{r, word(policyPath), nil, nil}
 	a := Axis{Name: policyPath, Paths: []string{policyPath}}
 	for _, label := range labels {
 		a.Points = append(a.Points, v.point(word(label)))
@@ -241,7 +241,7 @@ func (r *studyReader) axis(key, n *yaml.Node) Axis {
 	a := Axis{Name: key.Value, Paths: []string{key.Value}}
 	n = decode.Resolve(n)
 	before := len(r.errs.list)
-	switch v := (axisValues{r, key, typeAt(key.Value)}); {
+	switch v := (axisValues{r, key, typeAt(key.Value), rangeTypeAt(key.Value)}); {
 	case n.Kind == yaml.SequenceNode:
 		for i, c := range n.Content {
 			r.Step(i, func() { a.Points = append(a.Points, v.points(c)...) })

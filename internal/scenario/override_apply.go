@@ -127,7 +127,9 @@ func (l *overrider) descend(at **yaml.Node, t reflect.Type, above path, steps []
 	case t.Kind() == reflect.Slice:
 		l.descendEntry(*at, t, above, steps)
 	case l.openMapping(at, t, above) && t.Kind() == reflect.Struct:
-		l.descendField(*at, schemaOf(t), above, steps)
+		if t != reflect.TypeFor[Policy]() || !l.descendPacked(*at, above, steps) {
+			l.descendField(*at, schemaOf(t), above, steps)
+		}
 	case *at != nil && (*at).Kind == yaml.MappingNode:
 		l.descendKey(*at, steps[0].name, t.Elem(), above, steps)
 	}

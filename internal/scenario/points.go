@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
@@ -15,8 +16,9 @@ import (
 // axisValues makes the points of an axis that sets one field.
 type axisValues struct {
 	*studyReader
-	key *yaml.Node
-	of  reflect.Type // the field's type; nil if unknown
+	key    *yaml.Node
+	of     reflect.Type // the field's type; nil if unknown
+	ranged reflect.Type // the type of a range's bounds
 }
 
 // point sets the field to a value.
@@ -49,7 +51,7 @@ func labelOf(n *yaml.Node) string {
 // points returns the point of a value, or the points of a range such as 1..10.
 func (v *axisValues) points(n *yaml.Node) []Point {
 	from, to, found := strings.Cut(decode.Resolve(n).Value, "..")
-	if decode.Resolve(n).Kind != yaml.ScalarNode || !found || unitOf(v.of) != "" || !isNumber(v.of) {
+	if decode.Resolve(n).Kind != yaml.ScalarNode || !found || unitOf(v.ranged) != "" || !isNumber(v.ranged) {
 		return []Point{v.point(n)}
 	}
 	return v.between(n, [3]string{from, to, "1"}, [3]*yaml.Node{n, n, n})
@@ -64,7 +66,7 @@ type rangeSpec struct {
 
 // stepped expands {from, to, step}.
 func (v *axisValues) stepped(n *yaml.Node) []Point {
-	if !isNumber(v.of) {
+	if !isNumber(v.ranged) {
 		v.Fail(n, "expected a list of values: ranges are for numbers, durations and amounts")
 		return nil
 	}
@@ -79,7 +81,7 @@ func (v *axisValues) stepped(n *yaml.Node) []Point {
 // between expands from, to and step. The steps must reach the end exactly, or a truncated range
 // could pass for a complete one.
 func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node) []Point {
-	s := newScale(v.of, texts[:])
+	s := newScale(v.ranged, texts[:])
 	var amounts [3]int64
 	for i := range texts {
 		var err error
@@ -120,6 +122,9 @@ func typeAt(p string) reflect.Type {
 	steps, ok := splitPath(p)
 	if !ok {
 		return nil
+	}
+	if param, _ := paramAt(p); param != nil && param.Packing.Form != clauses.Single {
+		return nil // text, a list or a mapping
 	}
 	t := reflect.TypeFor[File]()
 	for _, s := range steps {

@@ -2,16 +2,19 @@ package scenario
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
 	_ "github.com/gangplan/gangplan/policies/all" // a scenario may name any shipped scheduler
 	"github.com/gangplan/gangplan/topology"
+	"gopkg.in/yaml.v3"
 )
 
 // resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
@@ -79,7 +82,7 @@ func (r *resolver) checkParam(p path, d *policies.Declaration, name, value strin
 		known = append(known, param.Name)
 		if param.Name == name {
 			if err := d.Check(name, value); err != nil && len(param.Values) == 0 {
-				r.fail(p.To(name), "%s", strings.TrimPrefix(err.Error(), name+": "))
+				r.failParam(p.To(name), &param, errors.Unwrap(err))
 			} else if err != nil {
 				r.fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), text.Hint(value, param.Values))
 			}
@@ -87,6 +90,20 @@ func (r *resolver) checkParam(p path, d *policies.Declaration, name, value strin
 		}
 	}
 	r.fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), text.Hint(name, known))
+}
+
+// failParam reports an error of a parameter's validator. In a list or a mapping it points to the
+// setting at fault.
+func (r *resolver) failParam(p path, param *policies.Param, err error) {
+	n := decode.Resolve(decode.Find(r.root, p))
+	if n != nil && n.Kind != yaml.ScalarNode && param.Packing.Form != clauses.Single {
+		if value := newDecoder(r.File).readPacked(param.Packing.Form, n); value != nil {
+			n = cmp.Or(value.blame(param.Validate, err), n)
+			r.errs.add(decode.Errorf(r.nameOf(n), n.Line, n.Column, decode.Dotted(p), "%v", err))
+			return
+		}
+	}
+	r.fail(p, "%v", err)
 }
 
 // checkLevels checks parameters that name a level. The requested level must not be below the leaf.

@@ -13,7 +13,7 @@ import (
 // than to. Bounds and step use scenario syntax; an empty step is 1 for integers. An unknown path is
 // treated as a plain number. More than most values is an error.
 func Steps(path, from, to, step string, most int) ([]string, error) {
-	of := typeAt(path)
+	of := rangeTypeAt(path)
 	if of == nil {
 		of = reflect.TypeFor[float64]()
 	}
@@ -51,7 +51,7 @@ func Steps(path, from, to, step string, most int) ([]string, error) {
 
 // NumberOf parses a value of the field at path, in seconds or bytes where those units apply. It
 // reports false if the value is not numeric.
-func NumberOf(path, value string) (float64, bool) { return numberOf(typeAt(path), value) }
+func NumberOf(path, value string) (float64, bool) { return numberOf(rangeTypeAt(path), value) }
 
 // ErrTooManySteps is wrapped by the error of Steps for a range with too many values.
 var ErrTooManySteps = errors.New("expected a larger step")

@@ -64,7 +64,12 @@ func encodeValue(v reflect.Value) *yaml.Node {
 	case v.Kind() == reflect.Slice:
 		n := &yaml.Node{Kind: yaml.SequenceNode}
 		for i := range v.Len() {
-			n.Content = append(n.Content, flow(encodeValue(v.Index(i))))
+			entry := encodeValue(v.Index(i))
+			needsBlock := v.Type().Elem() == reflect.TypeFor[Policy]() && encodePacked(entry)
+			if !needsBlock {
+				flow(entry)
+			}
+			n.Content = append(n.Content, entry)
 		}
 		if v.Type().Elem().Kind() != reflect.Struct {
 			return flow(n)

@@ -97,7 +97,7 @@ func TestTimelineConversion(t *testing.T) {
 		{"no readiness", config(`"waitForPodsReady":{"enable":false,"timeout":"6s"}`), "kueue: v0.17.0\ntiming"},
 		{"fair sharing", config(`"fairSharing":{"preemptionStrategies":["LessThanInitialShare"]}`), "fairSharing: on, fairStrategies: LessThanInitialShare"},
 		{"both", config(`"fairSharing":{"enable":true,"preemptionStrategies":["LessThanOrEqualToFinalShare","LessThanInitialShare"]}`), "fairStrategies: both"},
-		{"gates", config(`"featureGates":{"PartialAdmission":false}`), "gates: PartialAdmission=false"},
+		{"gates", config(`"featureGates":{"PartialAdmission":false}`), "gates: {PartialAdmission: false}"},
 	} {
 		text, err := timelineText(t, "z1", tt.given)
 		if err != nil || !strings.Contains(strings.ReplaceAll(text, `"on"`, "on"), tt.want) {

@@ -49,6 +49,7 @@ type networkConfig struct {
 	packing
 	enabled, scoresNodes, packsOrdinaryPods bool
 	fading                                  float64
+	onlyIfRequested                         bool // not in Volcano: the plugin is off unless a job or mode asks for a topology
 }
 
 func newConfig(s policies.Settings) config {
@@ -165,6 +166,7 @@ func (c *config) addPlugin(p *clauses.Clause) {
 		}
 	case "network-topology-aware":
 		c.network = networkConfig{enabled: true, scoresNodes: scores,
+			onlyIfRequested:   p.Choice("onlyIfRequested", "true", "false") == "true",
 			packing:           parsePacking(p, "weight", "hypernode.binpack."),
 			packsOrdinaryPods: p.Enabled("hypernode.binpack.normal-pod.enable"),
 			fading:            p.Number("hypernode.binpack.normal-pod.fading", 0.8, 0)}
@@ -187,15 +189,21 @@ type queueSpec struct {
 	weight, priority                int64
 	reclaimable                     bool
 	capability, deserved, guarantee clauses.Limits
+	fromQuota                       bool // what is unset, including a weight of 0, is derived from the quota
 }
 
 func parseQueues(text string) (map[string]queueSpec, error) {
 	list, err := clauses.Parse(text)
 	specs := map[string]queueSpec{}
 	for _, q := range list {
-		specs[q.Name] = queueSpec{weight: q.Integer("weight", 1, 1), priority: q.Integer("priority", 0, 0),
+		spec := queueSpec{weight: q.Integer("weight", 1, 1), priority: q.Integer("priority", 0, 0),
 			reclaimable: q.Enabled("reclaimable"), capability: q.Limits("capability"),
-			deserved: q.Limits("deserved"), guarantee: q.Limits("guarantee")}
+			deserved: q.Limits("deserved"), guarantee: q.Limits("guarantee"),
+			fromQuota: q.Choice(clauses.FromQuota, "true", "false") == "true"}
+		if spec.fromQuota && q.Text("weight") == "" {
+			spec.weight = 0
+		}
+		specs[q.Name] = spec
 		err = cmp.Or(err, q.Err())
 	}
 	return specs, err
@@ -203,11 +211,18 @@ func parseQueues(text string) (map[string]queueSpec, error) {
 
 // specOf returns the given spec of a scenario's queue, or else derives one from its quota.
 func (c *config) specOf(t *quota.Tree, index int32) queueSpec {
-	if spec, ok := c.queueSpecs[t.Name(index)]; ok {
+	spec, given := c.queueSpecs[t.Name(index)]
+	if !given {
+		spec = queueSpec{reclaimable: true, fromQuota: true}
+	}
+	if !spec.fromQuota {
 		return spec
 	}
 	q := batch.QuotaOf(t, index)
 	q.Max[topology.Pods], q.Nominal[topology.Pods] = quota.Limit{}, quota.Limit{}
-	return queueSpec{weight: max(1, q.Nominal[topology.GPU].N/topology.Milli), reclaimable: true,
-		capability: q.Max, deserved: q.Nominal, guarantee: q.Kept}
+	spec.weight = cmp.Or(spec.weight, max(1, q.Nominal[topology.GPU].N/topology.Milli))
+	spec.capability = spec.capability.Or(q.Max)
+	spec.deserved = spec.deserved.Or(q.Nominal)
+	spec.guarantee = spec.guarantee.Or(q.Kept)
+	return spec
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
-	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
@@ -58,8 +57,8 @@ func (a admitter) Reset(v sim.View) {
 	if s.period < 0 {
 		s.period = min(1, v.BinderCycle()) * second
 	}
-	if s.settings.Get("tiers") == "" && s.anyTopology() {
-		s.addPlugin(&clauses.Clause{Name: "network-topology-aware"})
+	if s.network.onlyIfRequested && !s.anyTopology() {
+		s.network = networkConfig{}
 	}
 	s.queueHeap.compare, s.victimHeap.compare = s.compareQueues, s.compareVictims
 	s.buffers.failed, s.peersOf = map[attempt]bool{}, map[string]*peers{}

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
@@ -15,7 +16,7 @@ import (
 )
 
 const defaultTiers = "priority, gang, conformance; " +
-	"overcommit, drf, predicates, proportion, nodeorder"
+	"overcommit, drf, predicates, proportion, nodeorder, network-topology-aware(onlyIfRequested=true)"
 
 // Declaration returns the policy volcano, for policies.Register.
 func Declaration() policies.Declaration {
@@ -24,12 +25,15 @@ func Declaration() policies.Declaration {
 		Doc:  "Volcano 1.15.1: a gang is bound only if all of it fits; queues share the cluster by weight",
 		Params: []policies.Param{
 			{Name: "actions", Default: "enqueue, allocate, backfill", Syntax: "ACTION, ...",
+				Packing:  clauses.Packing{Form: clauses.Names},
 				Validate: batch.Validator(parseActions), Doc: "the actions of a session; also preempt and reclaim"},
-			{Name: "tiers", Syntax: "PLUGIN(KEY=VALUE ...), ...; ...", Validate: batch.Validator(parseTiers),
+			{Name: "tiers", Syntax: "PLUGIN(KEY=VALUE ...), ...; ...", Packing: clauses.Packing{Form: clauses.Tiers, Empty: defaultTiers},
+				Validate: batch.Validator(parseTiers),
 				Doc: "plugins, with a semicolon between tiers; by default Volcano's, " +
 					"and network-topology-aware if a job requests a topology"},
-			{Name: "queues", Syntax: "QUEUE(KEY=VALUE ...), ...", Validate: batch.Validator(parseQueues),
-				Doc: "Volcano's settings of queues, instead of those derived from their quota"},
+			{Name: "queues", Syntax: "QUEUE(KEY=VALUE ...), ...", Packing: clauses.Packing{Form: clauses.Queues},
+				Validate: batch.Validator(parseQueues),
+				Doc:      "Volcano's settings of queues, instead of those derived from their quota"},
 			{Name: "mode", Values: []string{"none", "soft", "hard"}, Default: "none",
 				Doc: "network topology mode of jobs that request none"},
 			{Name: "level", Level: true, Doc: "highest level of mode hard; by default the one above the host"},
@@ -51,7 +55,7 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 	if c.sharing == "" {
 		features = append(features, unmapped.Quota)
 	}
-	if s.Get("tiers") != "" && !c.network.enabled {
+	if !c.network.enabled {
 		features = append(features, unmapped.RequiredTopology, unmapped.PreferredTopology,
 			unmapped.Feature{Name: "its parameter mode (tiers lacks network-topology-aware)",
 				Used: func(*sim.Config) bool { return s.Get("mode") != "none" }})

@@ -21,15 +21,23 @@ type config struct {
 	binpacking, reservations, preemption       bool
 	weights                                    [topology.NumResources]float64
 	queueSpecs                                 []queueSpec
+	adjustments                                []queueSpec // entries with fromQuota, which take no place in the tree
 }
 
 func newConfig(s policies.Settings) config {
 	duration := func(name string) int64 { return batch.Must(clauses.ParseDuration(s.Get(name))) }
-	return config{style: s.Get("style"), timeout: duration("timeout"),
+	c := config{style: s.Get("style"), timeout: duration("timeout"),
 		reservationDelay: duration("reservationDelay"), preemptionDelay: duration("preemptionDelay"),
 		binpacking: s.Get("nodeSort") == "binpacking", reservations: s.Get("reservations") == "on",
-		preemption: s.Get("preemption") == "on", weights: batch.Must(parseWeights(s.Get("weights"))),
-		queueSpecs: batch.Must(parseQueues(s.Get("queues")))}
+		preemption: s.Get("preemption") == "on", weights: batch.Must(parseWeights(s.Get("weights")))}
+	for _, spec := range batch.Must(parseQueues(s.Get("queues"))) {
+		if spec.fromQuota {
+			c.adjustments = append(c.adjustments, spec)
+		} else {
+			c.queueSpecs = append(c.queueSpecs, spec)
+		}
+	}
+	return c
 }
 
 func parsePositive(text string) (int64, error) {
@@ -60,6 +68,17 @@ type queueSpec struct {
 	priorityFence    bool
 	preemptionPolicy string // fence, disabled, default or ""
 	preemptionDelay  int64  // ns, or 0 to inherit
+	fromQuota        bool   // the entry changes single settings of the scenario's queue NAME, as root.NAME
+}
+
+// adjust takes over the settings that an entry with fromQuota gives.
+func (q *queueSpec) adjust(given *queueSpec) {
+	q.guaranteed, q.max = given.guaranteed.Or(q.guaranteed), given.max.Or(q.max)
+	q.sort = cmp.Or(given.sort, q.sort)
+	q.priorityOffset = cmp.Or(given.priorityOffset, q.priorityOffset)
+	q.priorityFence = given.priorityFence || q.priorityFence
+	q.preemptionPolicy = cmp.Or(given.preemptionPolicy, q.preemptionPolicy)
+	q.preemptionDelay = cmp.Or(given.preemptionDelay, q.preemptionDelay)
 }
 
 func parseQueues(text string) (specs []queueSpec, _ error) {
@@ -73,7 +92,8 @@ func parseQueues(text string) (specs []queueSpec, _ error) {
 			priorityOffset:   q.Integer("priority.offset", 0, math.MinInt32),
 			priorityFence:    q.Choice("priority.policy", "default", "fence") == "fence",
 			preemptionPolicy: q.Choice("preemption.policy", "default", "fence", "disabled"),
-			preemptionDelay:  q.Duration("preemption.delay")}
+			preemptionDelay:  q.Duration("preemption.delay"),
+			fromQuota:        q.Choice(clauses.FromQuota, "true", "false") == "true"}
 		if q.Name == "root" && (spec.max != clauses.Limits{} || spec.guaranteed != clauses.Limits{}) {
 			return nil, errors.New("root always has the whole cluster: remove its resources")
 		}

@@ -26,6 +26,7 @@ func Declaration() policies.Declaration {
 			{Name: "nodeSort", Values: []string{"fair", "binpacking"}, Default: "fair",
 				Doc: "fair tries the least used node first, binpacking the most used"},
 			{Name: "weights", Default: "cpu=1 memory=1", Syntax: "RESOURCE=WEIGHT ...",
+				Packing:  clauses.Packing{Form: clauses.SpacedPairs},
 				Validate: batch.Validator(parseWeights), Doc: "weights of gpu, cpu, memory and pods in a node's usage"},
 			{Name: "reservations", Values: onOff, Default: "on",
 				Doc: "whether a pod that fits on no node reserves one"},
@@ -35,8 +36,9 @@ func Declaration() policies.Declaration {
 				Doc: "whether a queue below its guarantee preempts; not compared with recordings"},
 			{Name: "preemptionDelay", Default: "30s", Syntax: "DURATION", Validate: positive,
 				Doc: "wait before a pod preempts, unless its queue sets preemption.delay"},
-			{Name: "queues", Syntax: "root.PATH(KEY=VALUE ...), ...", Validate: batch.Validator(parseQueues),
-				Doc: "YuniKorn's settings of queues, instead of those derived from their quota"},
+			{Name: "queues", Syntax: "root.PATH(KEY=VALUE ...), ...", Packing: clauses.Packing{Form: clauses.QueueTree},
+				Validate: batch.Validator(parseQueues),
+				Doc:      "YuniKorn's settings of queues, instead of those derived from their quota"},
 		},
 		Build: func(s policies.Settings) sim.Policy {
 			b := &binder{config: newConfig(s)}
@@ -55,6 +57,11 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 		}))...)
 	c := newConfig(s)
 	t := c.buildTree(quota.NewTree(cfg.Queues, cfg.Cohorts))
+	for _, spec := range c.adjustments {
+		if !slices.ContainsFunc(cfg.Queues, func(q quota.Queue) bool { return spec.path == "root."+q.Name }) {
+			names = append(names, fmt.Sprintf("the settings of %q (no such queue)", spec.path))
+		}
+	}
 	for _, spec := range c.queueSpecs {
 		if q := t.byPath[spec.path]; q != t.root && len(q.children) == 0 && !slices.Contains(t.leaves, q) {
 			names = append(names, fmt.Sprintf("the settings of %q (no such queue)", spec.path))

@@ -56,6 +56,11 @@ func (c *config) buildTree(quotas *quota.Tree) tree {
 		if leaf == nil {
 			leaf = derive(quotas, n, derived)
 		}
+		for i := range c.adjustments {
+			if c.adjustments[i].path == "root."+quotas.Name(n) {
+				leaf.adjust(&c.adjustments[i])
+			}
+		}
 		t.leaves = append(t.leaves, leaf)
 	}
 	root.inherit(&queueSpec{preemptionDelay: c.preemptionDelay})

@@ -166,7 +166,7 @@ func TestPolicyReference(t *testing.T) {
 	for _, title := range titles {
 		fmt.Fprintf(&b, "\n## Parameters of %s\n\n|Name|Values|Meaning|\n|---|---|---|\n%s", title, tables[title])
 	}
-	reporttest.GoldenFile(t, "../../../docs/reference/policies.md", b.String()+customProfile)
+	reporttest.GoldenFile(t, "../../../docs/reference/policies.md", b.String()+strings.ReplaceAll(packedSettings, "'", "`")+customProfile)
 }
 
 const customProfile = "\n## Custom scoring\n\n" +
