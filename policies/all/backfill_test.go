@@ -168,7 +168,7 @@ func TestBackfillRequeuesAfterANodeFailure(t *testing.T) {
 
 func TestDurationParameters(t *testing.T) {
 	d, _ := policies.Lookup("backfill")
-	for value, valid := range map[string]bool{"90s": true, "1.5d": true, "1d12h": true, "60": false, "": false, "-1h": false, "366d": false, "d": false} {
+	for value, valid := range map[string]bool{"90s": true, "1.5d": true, "1d12h": true, "60": true, "1w": true, "": false, "-1h": false, "366d": false, "d": false} {
 		if err := d.Check("defaultTime", value); (err == nil) != valid {
 			t.Errorf("%q: %v", value, err)
 		}
