@@ -7,6 +7,9 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/spf13/cobra"
@@ -54,6 +57,16 @@ Exits with 1 if anything is worse: significantly, or exactly for a single seed.`
 	return cmd
 }
 
+// policyNotices derives what a run's policy ignores from its stored scenario. A comparison needs
+// neither that scenario nor its inputs, so without them there are no notices and no error.
+func policyNotices(r *rundir.Run) []string {
+	s, err := replay.Load([]*rundir.Run{r}, replay.Options{})
+	if err != nil {
+		return nil
+	}
+	return notice.OfPolicy(r.Manifest.Label, s.Warnings)
+}
+
 func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 	if err := f.setThreshold(cmd.Flags().Changed("threshold-time")); err != nil {
 		return err
@@ -66,6 +79,8 @@ func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 	if err != nil {
 		return err
 	}
+	left.RecoverNotices(policyNotices)
+	right.RecoverNotices(policyNotices)
 	c, err := compare.Compare(left, right, f.options)
 	if err != nil {
 		return err

@@ -51,7 +51,10 @@ type Manifest struct {
 	Timing      string            `json:"timing"` // the preset; overrides are in the scenario
 	UntilNanos  int64             `json:"until_ns,omitempty"`
 	Assumptions []string          `json:"assumptions"`
-	Notices     []string          `json:"notices,omitempty"` // what this run's policy ignores
+
+	// Notices says what this run's policy ignores. It is nil for the runs of releases that did not
+	// store it, and in the identity of a sweep's cell.
+	Notices []string `json:"notices,omitzero"`
 }
 
 // Input is a file that a run depends on, by name and by content.
@@ -73,6 +76,9 @@ func (m Manifest) complete(label string, r *sim.Result) Manifest {
 	}
 	if m.Parameters == nil {
 		m.Parameters = map[string]string{}
+	}
+	if m.Notices == nil {
+		m.Notices = []string{}
 	}
 	if m.Assumptions == nil {
 		m.Assumptions = []string{}

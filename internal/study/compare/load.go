@@ -49,6 +49,23 @@ func (r *run) value(name string) string {
 	return ""
 }
 
+// RecoverNotices supplies the notices of runs that were stored without them. It calls find once for
+// each scenario and policy, because seeds do not change them.
+func (s *Side) RecoverNotices(find func(*rundir.Run) []string) {
+	type key struct{ scenario, label string }
+	found := map[key][]string{}
+	for _, r := range s.runs {
+		if r.Manifest.Notices != nil {
+			continue
+		}
+		k := key{r.Manifest.Scenario.Hash, r.Manifest.Label}
+		if _, known := found[k]; !known {
+			found[k] = find(r.Run)
+		}
+		r.Manifest.Notices = found[k]
+	}
+}
+
 // Load opens a run directory, a directory with runs one or two levels down, or a finished sweep.
 // Trailing NAME=VALUE elements filter the runs, as in results/policy=gang/load=0.9.
 func Load(path string) (*Side, error) {
@@ -99,6 +116,9 @@ func cellsOf(dir string) ([]run, error) {
 		if err != nil {
 			return nil, err
 		}
+		if stored.Manifest.Notices == nil { // earlier releases stored them only in the index
+			stored.Manifest.Notices = notice.OfPolicy(stored.Manifest.Label, s.Warnings)
+		}
 		r := run{Run: stored}
 		for k := range s.Axes {
 			if !s.Axes[k].Sets(seedPath) {
@@ -106,12 +126,6 @@ func cellsOf(dir string) ([]run, error) {
 			}
 		}
 		runs = append(runs, r)
-	}
-	// Earlier releases stored what policies ignore only in the index of the sweep.
-	if !slices.ContainsFunc(runs, func(r run) bool { return r.Manifest.Notices != nil }) {
-		for _, r := range runs {
-			r.Manifest.Notices = notice.OfPolicy(r.Manifest.Label, s.Warnings)
-		}
 	}
 	return runs, nil
 }
