@@ -112,10 +112,19 @@ func readingNotes(runs []Run) []string {
 	if !differ(runs, "window.idle_gpu_hours") && differ(runs, "window.wasted_gpu_hours") {
 		notes = append(notes, "every policy does the same work in the window, so idle is equal; wasted is idle less no demand")
 	}
+	if slices.ContainsFunc(runs, isCutOff) {
+		notes = append(notes, "until cuts jobs off, so outcome and waits are those at that time; the delays follow every job to its end")
+	}
 	if started && !slowdowns {
 		notes = append(notes, "no all-reduce slowdown: it needs fabric and workload.models in the scenario, and multi-GPU jobs")
 	}
 	return notes
+}
+
+// isCutOff reports whether until ended a run while jobs could still finish.
+func isCutOff(r Run) bool {
+	_, ok := r.Metrics.AtLeast("jct.max_seconds")
+	return ok
 }
 
 // differ reports whether a metric has more than one value among the runs.

@@ -87,6 +87,9 @@ func writeMarkdown(w io.Writer, d *Document) error {
 			notes = append(notes, d.Runs[i].Policy+": "+s.text())
 		}
 	}
+	if len(d.Runs) > 0 {
+		out.MarkdownList("Finding", d.finding().Sentences)
+	}
 	out.MarkdownList("Verdicts", notes)
 	out.MarkdownList("Notes", readingNotes(d.Runs))
 	out.MarkdownList("Assumed", notice.Without(d.Assumptions))
@@ -106,4 +109,5 @@ type Document struct {
 	Trades      []Trade  `json:"trades,omitempty"`   // each later run against the first, if requested
 	Backtest    []Group  `json:"backtest,omitempty"` // jobs with a recorded wait: by gang size, then all
 	Tenants     []Group  `json:"tenants,omitempty"`  // most GPU-hours first
+	Finding     *Finding `json:"finding,omitempty"`  // derived from Runs, which tables read
 }

@@ -61,7 +61,7 @@ func neutral(r row) row {
 func outcomeRows() []row {
 	rows := []row{
 		{"jobs finished", Higher, false, metric("jobs.finished"), writeFinished},
-		plain("jobs never started", "jobs.unstarted").onlyIfAny(),
+		plain("jobs not started", "jobs.unstarted").onlyIfAny(),
 		plain("jobs failed", "jobs.failed").onlyIfAny(),
 		plain("jobs deactivated", "jobs.deactivated").onlyIfAny(),
 		{"makespan", Lower, false, metric("makespan_seconds"), writeSpan},
@@ -84,10 +84,12 @@ func waitRows() []row {
 		duration("wait, p95", "wait.p95_seconds"),
 	}, sizeRows(), []row{
 		duration("wait, max", "wait.max_seconds"),
+		named("job delay", metrics.JobDelay, writeSpan).onlyIfAny(),
+		named("work delay", metrics.WorkDelay, writeSpan).onlyIfAny(),
 		duration("admission wait, p95", "admission_wait.p95_seconds"),
 		duration("completion time, p50", "jct.p50_seconds"),
 		duration("completion time, p95", "jct.p95_seconds"),
-		{"bounded slowdown, p95", Lower, false, metric("bounded_slowdown.p95"), writeSlowdown},
+		{"bounded slowdown, p95", Lower, false, metric("bounded_slowdown.p95"), orAtLeast("bounded_slowdown.p95", writeSlowdown)},
 	})
 }
 
@@ -146,7 +148,7 @@ func named(label, name string, write func(*tableStyle, float64, bool, Values) st
 }
 
 func plain(label, name string) row    { return named(label, name, writeCount) }
-func duration(label, name string) row { return named(label, name, writeWait) }
+func duration(label, name string) row { return named(label, name, orAtLeast(name, writeWait)) }
 func times(label, name string) row    { return named(label, name, writeTimes).onlyIfAny() }
 
 func account(label string, a ledger.Account) row {
@@ -181,6 +183,19 @@ func writeSpan(_ *tableStyle, v float64, ok bool, _ Values) string {
 		return tableprint.None
 	}
 	return tableprint.Duration(v)
+}
+
+// cellWriter formats a row's amount in one run; ok is false for null.
+type cellWriter = func(c *tableStyle, v float64, ok bool, vs Values) string
+
+// orAtLeast writes the lower bound of a metric that is null only because until cut jobs off.
+func orAtLeast(name string, write cellWriter) cellWriter {
+	return func(c *tableStyle, v float64, ok bool, vs Values) string {
+		if bound, cutOff := vs.AtLeast(name); cutOff {
+			return "at least " + write(c, bound, true, vs)
+		}
+		return write(c, v, ok, vs)
+	}
 }
 
 // writeWait writes "never" for a quantile that falls on a job that did not start or finish.
@@ -354,8 +369,9 @@ func sizeRows() []row {
 	for k := range metrics.NumSizes {
 		r := duration("  "+metrics.SizeLabel(k), "wait."+metrics.SizeName(k)+".p95_seconds").onlyIfAny()
 		r.amount = func(vs Values) (float64, bool) { return waitOfSize(vs, metrics.SizeName(k)) }
+		write := r.write
 		r.write = func(c *tableStyle, v float64, _ bool, vs Values) string {
-			return writeWait(c, v, !math.IsInf(v, 1), vs)
+			return write(c, v, !math.IsInf(v, 1), vs)
 		}
 		r.better = Neutral // the row above has the arrow
 		rows = append(rows, r)
@@ -384,6 +400,7 @@ func windowRows() []row {
 		named("utilisation", "window.utilisation", writeUtilisation),
 		named("idle GPU-hours", "window.idle_gpu_hours", writeHours),
 		named("wasted GPU-hours", "window.wasted_gpu_hours", writeHours),
+		named("badput GPU-hours", "window.badput_gpu_hours", writeHours).onlyIfAny(),
 	}
 }
 

@@ -42,7 +42,7 @@ func wantLine(t *testing.T, table, label, want string) {
 func TestTableOfNothing(t *testing.T) {
 	table := tableOf(t, reporttest.Result(3, 8), reporttest.Result(0, 8))
 	wantLine(t, table, "jobs finished", "↑ 0 of 3 0 of 0")
-	wantLine(t, table, "jobs never started", "↓ 3 0")
+	wantLine(t, table, "jobs not started", "↓ 3 0")
 	wantLine(t, table, "makespan", "↓ – –")
 	wantLine(t, table, "wait, p50", "↓ never –")
 	wantLine(t, table, "bounded slowdown, p95", "↓ never –")
@@ -157,12 +157,12 @@ func TestRowsReadTheRegistry(t *testing.T) {
 func TestOneWidePolicy(t *testing.T) {
 	r := NewRun(strings.Repeat("long", 40), reporttest.Result(1, 1), nil)
 	d := &Document{Scenario: strings.Repeat("what it is about ", 7), Version: "v1.0.0", Runs: []Run{r, r}}
-	table := render(t, "table", d)
+	table, _, _ := strings.Cut(render(t, "table", d), "\nfinding") // sentences keep a name whole
 	if shown := strings.Join(strings.Fields(table), ""); strings.Count(shown, r.Policy) != 2 {
 		t.Errorf("not both runs are shown:\n%s", table)
 	}
 	reporttest.FitsTerminal(t, table)
-	if table := render(t, "wide", d); strings.Count(table, r.Policy) != 2 {
+	if table := render(t, "wide", d); !strings.Contains(table, r.Policy+"  "+r.Policy) {
 		t.Errorf("a wide table breaks names:\n%s", table)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // summaryRows keeps the summary in a terminal to ten lines, with its header and rule.
@@ -50,19 +51,39 @@ func summaryGrid(runs []Run) *tableprint.Grid {
 			v, ok := c.amount(runs[i].Metrics)
 			cells = append(cells, c.write(style, v, ok, runs[i].Metrics))
 		}
+		if at, ok := endsInDeadlock(&runs[i]); ok {
+			// The idle and wasted hours of a window that a deadlock ends would look best of all.
+			cells[1], cells[2] = tableprint.None, "deadlock at "+tableprint.Duration(at)
+		}
 		g.Rows = append(g.Rows, cells)
 	}
 	return g
+}
+
+// endsInDeadlock returns the time, in seconds, of a deadlock that ends the run's window.
+func endsInDeadlock(r *Run) (float64, bool) {
+	held, _ := r.Metrics.Get("gpus.held")
+	windowEndsWithRun := r.Window == sim.WindowOwn.String()
+	for _, v := range slices.Backward(r.Verdicts) {
+		if v.Kind == sim.Deadlock.String() && held > 0 && windowEndsWithRun {
+			return float64(v.TimeNanos) / 1e9, true
+		}
+	}
+	return 0, false
 }
 
 func writeSummary(p *tableprint.Printer, runs []Run) {
 	if len(runs) == 0 {
 		return
 	}
-	g := summaryGrid(runs)
-	if len(runs) > summaryRows {
+	writeShortGrid(p, summaryGrid(runs))
+}
+
+// writeShortGrid writes a grid with a row per run, shortened to fit a terminal.
+func writeShortGrid(p *tableprint.Printer, g *tableprint.Grid) {
+	if len(g.Rows) > summaryRows {
 		more := make([]string, len(g.Header))
-		more[0] = fmt.Sprintf("%d more below", len(runs)-summaryRows+1)
+		more[0] = fmt.Sprintf("%d more below", len(g.Rows)-summaryRows+1)
 		g.Rows = append(g.Rows[:summaryRows-1], more)
 	}
 	longest := 0

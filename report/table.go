@@ -13,6 +13,8 @@ import (
 func writeTable(w io.Writer, d *Document) error {
 	out := &tableprint.Printer{W: w}
 	writeTitle(out, d)
+	finding := d.finding()
+	writeRanking(out, finding)
 	writeSummary(out, d.Runs)
 	lines := comparisonLines(d.Runs) // the same rows in every part
 	for from := 0; from < len(d.Runs); {
@@ -24,6 +26,7 @@ func writeTable(w io.Writer, d *Document) error {
 	writeTrades(out, d.Trades)
 	writeGroups(out, d, "table", shownTenants)
 	writeNotes(out, d)
+	writeFinding(out, d, finding)
 	return out.Err
 }
 
@@ -36,6 +39,7 @@ func writeWide(w io.Writer, d *Document) error {
 	writeTrades(out, d.Trades)
 	writeGroups(out, d, "table", math.MaxInt)
 	writeNotes(out, d)
+	writeFinding(out, d, d.finding())
 	return out.Err
 }
 

@@ -15,7 +15,9 @@ type Prices struct {
 // IdleTime divides the idle time of the measurement window by GPU model, in milli-GPU x ns.
 type IdleTime struct {
 	Accounts [][ledger.NumAccounts]ledger.Uint128 // by model; only idle accounts are filled
-	Tenants  []string
+	// Unproductive has, by model, the other accounts of badput: stalls, lost progress and checkpoints.
+	Unproductive [][ledger.NumAccounts]ledger.Uint128
+	Tenants      []string
 	// Allocated is the time that a tenant's pods were starting, held or terminating, and Claimed the
 	// free time that its pending jobs claimed or had reserved. The index is tenant x models + model.
 	Allocated, Claimed []ledger.Uint128
@@ -23,6 +25,7 @@ type IdleTime struct {
 
 func (t *IdleTime) copyFrom(o *IdleTime) {
 	t.Accounts = append(t.Accounts[:0], o.Accounts...)
+	t.Unproductive = append(t.Unproductive[:0], o.Unproductive...)
 	t.Allocated, t.Claimed = append(t.Allocated[:0], o.Allocated...), append(t.Claimed[:0], o.Claimed...)
 }
 
@@ -31,6 +34,7 @@ type idleMeter struct {
 	sums, atEnd IdleTime
 	tenantOf    []int32 // by job
 	rates       tenantRates
+	spent       []ledger.Spent // by model; settled, so never rewound
 
 	dt                           uint64
 	allocated, reserved, blocked []int64 // milli-GPU by model that extend has yet to attribute
@@ -51,6 +55,8 @@ func newIdleMeter(cfg *Config) *idleMeter {
 		m.tenantOf[j] = known[name]
 	}
 	m.sums.Accounts = make([][ledger.NumAccounts]ledger.Uint128, models)
+	m.sums.Unproductive = make([][ledger.NumAccounts]ledger.Uint128, models)
+	m.spent = make([]ledger.Spent, models)
 	m.sums.Allocated, m.sums.Claimed = make([]ledger.Uint128, models*len(known)), make([]ledger.Uint128, models*len(known))
 	cells := len(m.sums.Claimed)
 	m.rates = tenantRates{allocated: make([]tenantRate, cells), claimed: make([]tenantRate, cells),
@@ -78,6 +84,24 @@ func (m *idleMeter) addAccounts(model int, rates ledger.Rates) {
 			m.sums.Accounts[model][a].AddProduct(uint64(rates[a]), m.dt)
 		}
 	}
+	// Lost has a rate only after the end of a run that a livelock stopped.
+	for _, a := range [...]ledger.Account{ledger.Checkpoint, ledger.Lost} {
+		m.sums.Unproductive[model][a].AddProduct(uint64(rates[a]), m.dt)
+	}
+}
+
+// addSpent adds the running time that was settled inside the window.
+func (m *idleMeter) addSpent() {
+	for model, spent := range m.spent {
+		to := &m.sums.Unproductive[model]
+		to[ledger.Lost].Add(spent.Lost)
+		to[ledger.StallLocality].Add(spent.StallLocality)
+		contention := ledger.StallContention
+		if int64(spent.StallContention.Hi) < 0 { // as in closeWindow
+			contention = ledger.StallLocality
+		}
+		to[contention].Add(spent.StallContention)
+	}
 }
 
 // close returns the sums at the end of the window.
@@ -90,6 +114,7 @@ func (m *idleMeter) close(e *Engine) *IdleTime {
 	}
 	m.dt = uint64(max(0, e.window.To-max(e.now, e.window.From)))
 	m.extend(e)
+	m.addSpent()
 	return new(m.sums)
 }
 

@@ -170,6 +170,9 @@ func (e *Engine) settlePart(j int32, p *part) {
 	if e.window.contains(&p.Stretch) {
 		e.window.spent.Settle(&p.Stretch)
 		e.window.stalls.add(p)
+		if e.idle != nil {
+			e.idle.spent[p.model].Settle(&p.Stretch)
+		}
 	}
 }
 
@@ -188,6 +191,9 @@ func (e *Engine) losePart(j int32, p *part) {
 	e.settleBottlenecks(j, p, false)
 	if e.window.contains(&p.Stretch) {
 		e.window.spent.Lose(&p.Stretch)
+		if e.idle != nil {
+			e.idle.spent[p.model].Lose(&p.Stretch)
+		}
 	}
 }
 

@@ -54,7 +54,8 @@ type Result struct {
 	Window       WindowTotals
 	Idle         *IdleTime // nil without Config.Prices
 
-	rows *rowLog // nil once they are in Jobs
+	rows     *rowLog   // nil once they are in Jobs
+	followed *followed // nil unless Engine.Follow found jobs to follow
 }
 
 // Finish settles the time at risk, checks the ledger and returns the result. Call it once.

@@ -51,6 +51,8 @@ type File struct {
 	Prices      *Prices  `yaml:"prices" json:",omitempty"` // default: no costs are shown
 	// for all random draws, below 2^64; default: 1
 	Seed *uint64 `yaml:"seed"`
+	// runs of each policy, all but the first with submissions postponed by up to 59s at random; default: 1
+	Replays int `yaml:"replays,positive" json:",omitempty"`
 
 	name string     // for errors
 	root *yaml.Node // for positions; nil in a File built by a program

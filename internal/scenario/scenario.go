@@ -15,6 +15,7 @@ type Scenario struct {
 	Name     string
 	Config   *sim.Config
 	Policies []PolicyChoice
+	Replays  int // how often each policy runs; 0 means once
 
 	Warnings    []string // one sentence each
 	Assumptions []string // defaults and estimates that the results depend on

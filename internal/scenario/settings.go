@@ -102,8 +102,9 @@ func (r *resolver) seconds(field string, n int64) int64 {
 	return n * 1e9
 }
 
-// resolveLimits reads until, sample and starvation.
+// resolveLimits reads replays, until, sample and starvation.
 func (r *resolver) resolveLimits() {
+	r.out.Replays = r.Replays
 	r.out.Config.Until = int64(r.Until)
 	if r.out.Config.SampleEvery = int64(r.Sample); r.Sample != 0 && r.Sample < shortestSample {
 		r.fail(at("sample"), "%s: expected at least %s", r.Sample, shortestSample)

@@ -52,3 +52,10 @@ func (s *Scenario) SetPolicies(chosen []PolicyChoice) {
 	s.Warnings = slices.DeleteFunc(slices.Clone(s.Warnings), func(w string) bool { return slices.Contains(outdated, w) })
 	s.Warnings = append(s.Warnings, s.policyNotes()...)
 }
+
+// SetReplays replaces the number of replays, also in Text.
+func (s *Scenario) SetReplays(n int) {
+	file := *s.file
+	file.Replays = n
+	s.file, s.Replays = &file, n
+}

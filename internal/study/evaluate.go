@@ -71,7 +71,7 @@ func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.
 			return nil, nil, err
 		}
 	}
-	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), Options{Record: t.Record, Parallel: 1}, t.Progress)
+	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), Options{Record: t.Record, Parallel: 1, Replays: own.Replays}, t.Progress)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
@@ -20,9 +22,11 @@ func Compare(header report.Document, outcomes []Outcome) *report.Document {
 	header.Runs = make([]report.Run, len(outcomes))
 	for i, x := range Extend(results) {
 		header.Runs[i] = report.NewRun(outcomes[i].Label, x.Result, x.Totals)
+		metrics.AddReplays(&header.Runs[i], outcomes[i].Replays)
 		header.EndSeconds = float64(x.Totals.End) / 1e9
 	}
 	header.AddGroups(results)
+	header.Finding = ranking.Rank(ranking.ByPolicy(header.Runs))
 	header.Notices = notice.Of(header.Assumptions, header.Warnings)
 	return &header
 }
@@ -49,7 +53,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 		m.Parameters = outcomes[i].Params
 		m.Notices = outcomes[i].Notices
 		records[i] = rundir.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions,
-			Source: outcomes[i].Source}
+			Source: outcomes[i].Source, Replays: outcomes[i].Replays}
 	}
 	more, err := rundir.Write(dir, records)
 	return append(warnings, more...), err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -24,9 +25,10 @@ type Choice struct {
 type Outcome struct {
 	Choice
 	Result      *sim.Result
-	Transitions sim.Transitions // every transition in order; nil unless Options.Record asks for them
-	Source      *rundir.Source  // for Save; set by the caller
-	Dropped     bool            // the transitions exceeded Options.RecordLimit
+	Transitions sim.Transitions  // every transition in order; nil unless Options.Record asks for them
+	Source      *rundir.Source   // for Save; set by the caller
+	Replays     []metrics.Replay // those after the first, which is Result
+	Dropped     bool             // the transitions exceeded Options.RecordLimit
 }
 
 // Options configure Run. The zero value records no transitions.
@@ -34,8 +36,9 @@ type Options struct {
 	Record      bool // keep every transition: 32 bytes each
 	RecordLimit int  // a run with more transitions keeps none; 0 means no limit
 	Parallel    int  // concurrent runs, at most GOMAXPROCS; 0 means GOMAXPROCS
+	Replays     int  // of each choice, all but the first with jittered submissions; 0 means 1
 
-	Watcher Watcher // for a single choice
+	Watcher Watcher // for a single choice, which is then not followed past `until`
 }
 
 // stepsPerPoll is the number of steps between checks for cancellation: a few milliseconds.
@@ -54,13 +57,33 @@ func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) (
 func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options,
 	progress func(share float64)) ([]Outcome, error) {
 	outcomes := make([]Outcome, len(choices))
-	report := Shares(len(choices), progress)
-	err := Each(ctx, len(choices), opts.Parallel, func(ctx context.Context, i int) (err error) {
-		outcomes[i], err = simulate(ctx, cfg, choices[i], opts, func(share float64) { report(i, share) })
+	later := make([][]metrics.Replay, len(choices))
+	replays := max(1, opts.Replays)
+	if err := limits.Runs.Check(int64(replays) * int64(len(choices))); replays > 1 && err != nil {
+		return nil, fmt.Errorf("the replays make %w", err)
+	}
+	for i := range later {
+		later[i] = make([]metrics.Replay, replays-1)
+	}
+	report := Shares(len(choices)*replays, progress)
+	err := Each(ctx, len(choices)*replays, opts.Parallel, func(ctx context.Context, task int) (err error) {
+		i, replay := task%len(choices), task/len(choices)
+		done := func(share float64) { report(task, share) }
+		if replay == 0 {
+			outcomes[i], err = simulate(ctx, cfg, choices[i], opts, done)
+			return err
+		}
+		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{}, done)
+		if err == nil {
+			later[i][replay-1] = metrics.NewReplay(out.Result)
+		}
 		return err
 	})
 	if err != nil {
 		return nil, err
+	}
+	for i := range outcomes {
+		outcomes[i].Replays = later[i]
 	}
 	return outcomes, nil
 }
@@ -95,6 +118,12 @@ func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 		more = step()
 	}
 	r := e.Finish()
+	if opts.Watcher == nil {
+		e.Follow(r, func() bool { return ctx.Err() != nil })
+	}
+	if ctx.Err() != nil {
+		return Outcome{}, ctx.Err()
+	}
 	progress(1)
 	if r.Beyond && cfg.Until == 0 {
 		return Outcome{}, fmt.Errorf("%s: an event is due after 292 years, the limit of virtual time: give the scenario an `until`, or shorter times", c.Label)

@@ -192,6 +192,19 @@ runs:
       cost.capacity: null
       cost.idle: null
       cost.wasted: null
+      delay.job_seconds: 8500
+      delay.work_seconds: 8500
+      delay.max_seconds: 9900
+      work.undone_gpu_hours: 0.08333333333333333
+      work.undone_jobs: 3
+      work.submitted_gpu_hours: 0.22222222222222227
+      work.jobs: 8
+      work.endless_jobs: 0
+      work.unknown_jobs: 0
+      window.offered_load: 0.0003472222222222223
+      window.badput_gpu_hours: 304
+      cost.badput: null
+      gpus.capacity: 0
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -202,6 +215,33 @@ runs:
           - "job-C"
           - "job-B"
         detail: "these jobs hold GPUs, none has all its pods, and nothing is due that could change it"
+    largest_undone_jobs:
+      - "job-F"
+      - "job-G"
+      - "job-H"
+    groups:
+      - kind: "size"
+        name: "gpus_1"
+        metrics:
+          work.jobs: 8
+          delay.job_seconds: 8500
+          delay.work_seconds: 8500
+          work.undone_gpu_hours: 0.08333333333333333
+          wait.mean_seconds: 1400
+          wait.p50_seconds: 2100
+          wait.p95_seconds: null
+          wait.max_seconds: null
+      - kind: "queue"
+        name: "default"
+        metrics:
+          work.jobs: 8
+          delay.job_seconds: 8500
+          delay.work_seconds: 8500
+          work.undone_gpu_hours: 0.08333333333333333
+          wait.mean_seconds: 1400
+          wait.p50_seconds: 2100
+          wait.p95_seconds: null
+          wait.max_seconds: null
   - policy: "gang"
     seed: 1
     digest: "fedcba9876543210"
@@ -388,6 +428,19 @@ runs:
       cost.capacity: null
       cost.idle: null
       cost.wasted: null
+      delay.job_seconds: 4903
+      delay.work_seconds: 4902.999999999998
+      delay.max_seconds: 6303
+      work.undone_gpu_hours: 0
+      work.undone_jobs: 0
+      work.submitted_gpu_hours: 0.22222222222222227
+      work.jobs: 8
+      work.endless_jobs: 0
+      work.unknown_jobs: 0
+      window.offered_load: 0.0003472222222222223
+      window.badput_gpu_hours: 210
+      cost.badput: null
+      gpus.capacity: 0
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -404,6 +457,29 @@ runs:
         jobs:
           - "job-A"
         detail: "asks for more than there is"
+    groups:
+      - kind: "size"
+        name: "gpus_1"
+        metrics:
+          work.jobs: 8
+          delay.job_seconds: 4903
+          delay.work_seconds: 4902.999999999998
+          work.undone_gpu_hours: 0
+          wait.mean_seconds: 1403
+          wait.p50_seconds: 1203
+          wait.p95_seconds: 2803
+          wait.max_seconds: 2803
+      - kind: "queue"
+        name: "default"
+        metrics:
+          work.jobs: 8
+          delay.job_seconds: 4903
+          delay.work_seconds: 4902.999999999998
+          work.undone_gpu_hours: 0
+          wait.mean_seconds: 1403
+          wait.p50_seconds: 1203
+          wait.p95_seconds: 2803
+          wait.max_seconds: 2803
   - policy: "gang-topology"
     seed: 1
     digest: "0000000000000001"
@@ -590,4 +666,40 @@ runs:
       cost.capacity: null
       cost.idle: null
       cost.wasted: null
+      delay.job_seconds: 3250
+      delay.work_seconds: 3249.999999999999
+      delay.max_seconds: 3600
+      work.undone_gpu_hours: 0
+      work.undone_jobs: 0
+      work.submitted_gpu_hours: 0.22222222222222227
+      work.jobs: 8
+      work.endless_jobs: 0
+      work.unknown_jobs: 0
+      window.offered_load: 0.0003472222222222223
+      window.badput_gpu_hours: 20
+      cost.badput: null
+      gpus.capacity: 0
     verdicts: []
+    groups:
+      - kind: "size"
+        name: "gpus_1"
+        metrics:
+          work.jobs: 8
+          delay.job_seconds: 3250
+          delay.work_seconds: 3249.999999999999
+          work.undone_gpu_hours: 0
+          wait.mean_seconds: 350
+          wait.p50_seconds: 300
+          wait.p95_seconds: 700
+          wait.max_seconds: 700
+      - kind: "queue"
+        name: "default"
+        metrics:
+          work.jobs: 8
+          delay.job_seconds: 3250
+          delay.work_seconds: 3249.999999999999
+          work.undone_gpu_hours: 0
+          wait.mean_seconds: 350
+          wait.p50_seconds: 300
+          wait.p95_seconds: 700
+          wait.max_seconds: 700

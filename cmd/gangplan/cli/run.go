@@ -26,6 +26,7 @@ type runFlags struct {
 	file      string
 	policies  []string
 	seed      uint64
+	replays   int
 	out       string
 	report    string
 	decisions string
@@ -87,6 +88,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name, or all; default those of the scenario")
 	flags.Uint64Var(&f.seed, "seed", 0, "random seed; default from the scenario")
+	replaysVar(flags, &f.replays)
 	flags.StringVar(&f.out, "out", "", "folder to write a run directory per policy into")
 	flags.StringVar(&f.report, "report", "", "HTML file to write the report into")
 	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (up to 4 million), always or never")
@@ -157,6 +159,9 @@ func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.S
 			return nil, err
 		}
 	}
+	if f.replays > 0 {
+		s.SetReplays(f.replays)
+	}
 	if cmd.Flags().Changed("seed") {
 		return s.WithSeed(f.seed)
 	}
@@ -174,14 +179,15 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 	}
 	choices := study.Choices(s)
 	show := func(share float64) {
-		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, text.Count(len(choices), "run")))
+		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, text.Count(len(choices)*max(1, s.Replays), "run")))
 	}
 	if f.out == "" {
-		return study.RunWithProgress(ctx, s.Config, choices, study.Options{}, show)
+		return study.RunWithProgress(ctx, s.Config, choices, study.Options{Replays: s.Replays}, show)
 	}
 	if err := rundir.Check(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
 		return nil, err
 	}
+	options.Replays = s.Replays
 	return study.RunWithProgress(ctx, s.Config, choices, options, show)
 }
 

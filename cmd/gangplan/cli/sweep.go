@@ -20,6 +20,7 @@ type sweepFlags struct {
 	out      string
 	shard    string
 	parallel int
+	replays  int
 	plots    bool
 	metrics  []string
 	format   string
@@ -57,6 +58,7 @@ func (f *sweepFlags) add(cmd *cobra.Command) {
 
 func (f *sweepFlags) addResults(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "", "folder for cells and results")
+	replaysVar(cmd.Flags(), &f.replays)
 	cmd.Flags().BoolVar(&f.plots, "plots", true, "plot the study's metrics into DIR/plots")
 	f.addShow(cmd)
 }
@@ -111,6 +113,10 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 		return nil, err
 	}
 	s, err := loadStudy(cmd, f.file)
+	if err != nil {
+		return nil, err
+	}
+	s.Base, err = withReplays(s.Base, f.replays)
 	if err != nil {
 		return nil, err
 	}

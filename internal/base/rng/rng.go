@@ -25,6 +25,7 @@ const (
 	Bootstrap  Purpose = 15 // value of a resample, by position and resample
 	Latency    Purpose = 16 // how long a step of the control plane takes, by job and step
 	Identity   Purpose = 17 // tie-break between equal timestamps, by job
+	Jitter     Purpose = 18 // postponement of a submission, by job and replay
 )
 
 // golden is 2^64 divided by the golden ratio, made odd: the increment of splitmix64.

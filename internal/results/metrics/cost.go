@@ -17,6 +17,10 @@ type Cost struct {
 	Tenants  map[string]TenantCost `json:"wasted_by_tenant"`
 	// Unattributed can arise after a run's own end, if holds expire without a transition.
 	Unattributed float64 `json:"unattributed,omitempty"`
+
+	// Badput is Wasted plus the causes in Unproductive: stalls, lost progress and checkpoints.
+	Badput       float64            `json:"badput"`
+	Unproductive map[string]float64 `json:"unproductive_by_cause,omitempty"` // by account
 }
 
 // TenantCost is the part of the waste that concerns one tenant's jobs.
@@ -31,7 +35,8 @@ func newCost(r *sim.Result) *Cost {
 		return nil
 	}
 	prices, capacity := r.Config.Prices, r.Config.Cluster.GPUsByModel()
-	c := &Cost{Currency: prices.Currency, Causes: map[string]float64{}, Tenants: map[string]TenantCost{}}
+	c := &Cost{Currency: prices.Currency, Causes: map[string]float64{}, Tenants: map[string]TenantCost{},
+		Unproductive: map[string]float64{}}
 	for m, price := range prices.GPUHour {
 		cost := func(u ledger.Uint128) float64 { return float64(Hours(u) * price) } // never fused
 		t := totals{accounts: r.Idle.Accounts[m]}
@@ -41,6 +46,13 @@ func newCost(r *sim.Result) *Cost {
 		for a := range ledger.NoDemand {
 			if a.Idle() {
 				c.Causes[a.String()] += cost(t.accounts[a])
+			}
+		}
+		c.Badput += cost(t.wasted())
+		for a := range ledger.NumAccounts {
+			if IsBadput(a) && !a.Idle() && r.Idle.Unproductive != nil {
+				c.Unproductive[a.String()] += cost(r.Idle.Unproductive[m][a])
+				c.Badput += cost(r.Idle.Unproductive[m][a])
 			}
 		}
 		rest := t.wasted()
@@ -58,19 +70,20 @@ func newCost(r *sim.Result) *Cost {
 // Money is the unit of the metrics that need prices.
 const Money = "money"
 
+func pricedMetric(name, hours string, better Direction, of func(c *Cost) float64) Metric {
+	return Metric{name, Money, better, true, hours + " at the scenario's prices; null without prices",
+		func(f *aggregates) (float64, bool) {
+			if c := newCost(f.run); c != nil {
+				return of(c), true
+			}
+			return 0, false
+		}}
+}
+
 func costMetrics() []Metric {
-	priced := func(name, hours string, better Direction, of func(c *Cost) float64) Metric {
-		return Metric{name, Money, better, true, hours + " at the scenario's prices; null without prices",
-			func(f *aggregates) (float64, bool) {
-				if c := newCost(f.run); c != nil {
-					return of(c), true
-				}
-				return 0, false
-			}}
-	}
 	return []Metric{
-		priced("cost.capacity", "window.gpu_hours.capacity", Neutral, func(c *Cost) float64 { return c.Capacity }),
-		priced("cost.idle", "window.idle_gpu_hours", Lower, func(c *Cost) float64 { return c.Idle }),
-		priced("cost.wasted", "window.wasted_gpu_hours", Lower, func(c *Cost) float64 { return c.Wasted }),
+		pricedMetric("cost.capacity", "window.gpu_hours.capacity", Neutral, func(c *Cost) float64 { return c.Capacity }),
+		pricedMetric("cost.idle", "window.idle_gpu_hours", Lower, func(c *Cost) float64 { return c.Idle }),
+		pricedMetric("cost.wasted", "window.wasted_gpu_hours", Lower, func(c *Cost) float64 { return c.Wasted }),
 	}
 }

@@ -24,6 +24,8 @@ type aggregates struct {
 	evictions                                [sim.NumCauses]int
 	verdicts                                 [sim.NeverFits + 1]int
 
+	delays delays
+
 	wait, admissionWait, jct    stats.Sample // ns
 	waitOfSize                  [NumSizes]stats.Sample
 	allReduceOfSize, stepOfSize [NumSizes]stats.Weighted
@@ -32,18 +34,23 @@ type aggregates struct {
 }
 
 // Measure computes every metric in registry order, in O(n log n) for n jobs. If b is not nil, it
-// holds the same run's totals extended to a later end.
+// holds the same run's totals extended to a later end. If `until` cut jobs off, the values of
+// Values.AtLeast and Values.Followed come last.
 func Measure(r *sim.Result, b *LedgerTotals) Values {
 	f := aggregate(r, b)
 	values := make(Values, len(registry))
 	for i := range registry {
 		number, ok := registry[i].value(f)
-		values[i] = Value{Name: registry[i].Name, Number: number, Null: !ok}
-		if !ok {
-			values[i].Number = 0
-		}
+		values[i] = newValue(registry[i].Name, number, ok)
 	}
-	return values
+	return append(values, cutOffValues(r, values)...)
+}
+
+func newValue(name string, number float64, ok bool) Value {
+	if !ok {
+		return Value{Name: name, Null: true}
+	}
+	return Value{Name: name, Number: number}
 }
 
 func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
@@ -53,12 +60,20 @@ func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
 	f := &aggregates{run: r, whole: b.totals(), lastFinish: -1}
 	f.span, f.window = windowOf(r)
 	f.whole.stalls = r.Stalls
-	for _, row := range r.Rows() {
+	for j, row := range r.Rows() {
 		f.lastFinish = max(f.lastFinish, row.Finish)
 		f.addDisruptions(row)
 		f.addSpeed(row)
 		if row.State != sim.Future && !row.Carried {
 			f.addOutcome(row)
+		}
+		switch {
+		case !inWindow(row, f.span):
+		case row.State == sim.Finished:
+			f.delays.add(row, true)
+		default:
+			outcome, final := r.Outcome(j)
+			f.delays.add(&outcome, final)
 		}
 	}
 	for i := range r.Findings {

@@ -128,6 +128,7 @@ var registry = slices.Concat(
 	[]Metric{{"gpus.held", "GPUs", Neutral, true, "GPUs in the account held at the run's own end", (*aggregates).heldAtEnd}},
 	trafficMetrics(),
 	costMetrics(),
+	delayMetrics(),
 )
 
 var position = func() map[string]int {

@@ -20,6 +20,10 @@ type Run struct {
 	Metrics    Values    `json:"metrics"`
 	Verdicts   []Verdict `json:"verdicts"`
 	Cost       *Cost     `json:"cost,omitempty"` // nil without prices
+
+	Undone  []string `json:"largest_undone_jobs,omitempty"` // ids of a few jobs that can never finish
+	Groups  []Group  `json:"groups,omitempty"`
+	Replays []Replay `json:"replays,omitempty"` // nil for a single replay; else the run itself is the first
 }
 
 // Verdict is a finding on a run, such as a deadlock. Jobs are ids from the trace.
@@ -33,7 +37,8 @@ type Verdict struct {
 // NewRun measures a run and labels it. See Measure for b.
 func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
-		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: Measure(r, b), Verdicts: verdicts(r), Cost: newCost(r)}
+		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: Measure(r, b), Verdicts: verdicts(r), Cost: newCost(r),
+		Undone: largestUndone(r), Groups: measureGroups(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

@@ -20,9 +20,10 @@ type Record struct {
 	Label       string
 	Manifest    Manifest
 	Result      *sim.Result
-	Transitions sim.Transitions // nil: no decisions.parquet
-	Source      *Source         // nil: no replay.json
-	Slim        bool            // no tables at all
+	Transitions sim.Transitions  // nil: no decisions.parquet
+	Source      *Source          // nil: no replay.json
+	Replays     []metrics.Replay // those after the first, which is Result
+	Slim        bool             // no tables at all
 
 	named map[int32]string // verdicts by job; see verdictsOn
 }
@@ -75,6 +76,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 		return "", err
 	}
 	summary := metrics.NewSummary(r.Label, r.Result)
+	metrics.AddReplays(&summary.Run, r.Replays)
 	if err := writeFile(filepath.Join(to, summaryFile), func(w io.Writer) error { return tableprint.WriteJSON(w, summary) }); err != nil {
 		return "", err
 	}

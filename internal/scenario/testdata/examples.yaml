@@ -284,3 +284,5 @@ workload:
       microBatches: 16, pipeline: 4, interleave: 2, context: 2, expert: 8, topK: 2,
       expertShare: 0.96, windows: {expert: 0.2}}
 prices: {currency: USD, gpuHour: {default: 2.5}}
+---
+replays: 5

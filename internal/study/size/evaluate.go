@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -88,7 +89,7 @@ func (s *search) evaluate(values []int) error {
 		if err != nil {
 			return err
 		}
-		*tasks[i].to = s.q.measure(outcome.Result)
+		*tasks[i].to = s.q.measure(outcome)
 		tasks[i].to.notices = outcome.Notices
 		return nil
 	})
@@ -102,8 +103,10 @@ func (s *search) evaluate(values []int) error {
 	return nil
 }
 
-func (q *Question) measure(r *sim.Result) Seed {
+func (q *Question) measure(outcome *study.Outcome) Seed {
+	r := outcome.Result
 	run := report.NewRun("", r, nil)
+	metrics.AddReplays(&run, outcome.Replays)
 	d := demandOf(r)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),

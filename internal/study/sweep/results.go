@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
@@ -102,13 +103,13 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 	}
 	for i := range p.cells {
 		run := stored[p.cells[i].task]
-		metrics, err := run.Summary.Extended(ends[run.Manifest.UntilNanos])
+		values, err := run.Summary.Extended(ends[run.Manifest.UntilNanos])
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", run.Dir, err)
 		}
 		s.Cells[i] = Cell{ID: p.cells[i].task.id, At: p.cells[i].at, Values: p.cells[i].values,
 			Policy: run.Summary.Policy, Seed: run.Summary.Seed, Digest: run.Summary.Digest, EndSeconds: run.Summary.EndSeconds,
-			Verdicts: len(run.Summary.Verdicts), Metrics: metrics, Dir: run.Dir}
+			Verdicts: len(run.Summary.Verdicts), Metrics: values, Dir: run.Dir}
 	}
 	if len(p.study.Metrics) == 0 {
 		s.Shown = storedDefaults(s.Cells[0].Metrics)
@@ -166,26 +167,32 @@ func (s *Sweep) runsTable() *parquet.Table {
 		parquet.Column{Name: "digest", Doc: "digest of the run", Kind: parquet.String},
 		parquet.Column{Name: "end_seconds", Unit: "s", Doc: "the run's own end", Kind: parquet.Float64},
 		parquet.Column{Name: "verdicts", Unit: "count", Doc: "verdicts on the run", Kind: parquet.Int64})
+	// data_dir followed the last metric of release b68514a, and keeps its position.
+	partitionAt, metricAt := 0, map[string]int{}
 	for _, m := range report.Metrics() {
+		if m.Name == metrics.JobDelay {
+			partitionAt = len(columns)
+			columns = append(columns, partitionColumn)
+		}
+		metricAt[m.Name] = len(columns)
 		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: parquet.Float64})
 	}
-	columns = append(columns, partitionColumn)
 	t := parquet.NewTable(columns...)
 	for i := range s.Cells {
 		c := &s.Cells[i]
 		s.appendValues(t, c)
-		t.AppendString(len(columns)-1, partition(s.Axes, c.Values))
+		t.AppendString(partitionAt, partition(s.Axes, c.Values))
 		t.AppendString(of, c.Policy)
 		t.AppendString(of+1, fmt.Sprint(c.Seed))
 		t.AppendString(of+2, c.ID)
 		t.AppendString(of+3, c.Digest)
 		t.AppendFloat64(of+4, c.EndSeconds)
 		t.AppendInt64(of+5, int64(c.Verdicts))
-		for k, m := range report.Metrics() {
+		for _, m := range report.Metrics() {
 			if v, ok := c.Metrics.Get(m.Name); ok {
-				t.AppendFloat64(of+6+k, v)
+				t.AppendFloat64(metricAt[m.Name], v)
 			} else {
-				t.AppendNull(of + 6 + k)
+				t.AppendNull(metricAt[m.Name])
 			}
 		}
 	}

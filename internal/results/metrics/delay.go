@@ -1,0 +1,163 @@
+package metrics
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// The metrics that the ranking of runs rests on.
+const (
+	JobDelay     = "delay.job_seconds"
+	WorkDelay    = "delay.work_seconds"
+	LongestDelay = "delay.max_seconds"
+	UndoneWork   = "work.undone_gpu_hours"
+	UndoneJobs   = "work.undone_jobs"
+)
+
+// workPrefix begins the names of the metrics that describe the jobs submitted in the window.
+const workPrefix = "work."
+
+// delays sums the outcomes of some jobs that were submitted in the measurement window.
+type delays struct {
+	jobs     int
+	finished int
+	undone   int // can never finish
+	endless  int // never end by design, such as services
+	unknown  int // were cut off by until, and could not be followed to their end
+
+	// Ideal GPU-hours. Endless jobs have none.
+	submittedWork, finishedWork, undoneWork float64
+
+	sum, weighted, longest float64 // of the finished jobs' delays, s; weighted by their work
+}
+
+// inWindow reports whether the ranking covers a job.
+func inWindow(row *sim.JobRow, w sim.Window) bool {
+	return row.State != sim.Future && !row.Carried && w.From <= row.Submit && row.Submit <= w.To
+}
+
+// idealGPUHours is the work of a job at ideal speed.
+func idealGPUHours(row *sim.JobRow) float64 {
+	return float64(row.GPUs) / topology.Milli * float64(row.Work) / 3600e9
+}
+
+func isEndless(row *sim.JobRow) bool { return row.Work >= workloads.MaxTime }
+
+// add takes the results of sim.Result.Outcome.
+func (d *delays) add(row *sim.JobRow, final bool) {
+	d.jobs++
+	if isEndless(row) {
+		d.endless++
+		return
+	}
+	work := idealGPUHours(row)
+	d.submittedWork += work
+	switch {
+	case !final:
+		d.unknown++
+	case row.Finish < 0:
+		d.undone++
+		d.undoneWork += work
+	default:
+		delay := float64(row.Finish-row.Submit-row.Work) / 1e9
+		d.finished++
+		d.finishedWork += work
+		d.sum += delay
+		d.weighted += float64(delay * work)
+		d.longest = max(d.longest, delay)
+	}
+}
+
+// The jobs of unknown outcome are those that take longest, so a mean without them would flatter.
+
+func (d *delays) jobDelay() (float64, bool) {
+	return d.sum / float64(d.finished), d.unknown == 0 && d.finished > 0
+}
+
+func (d *delays) workDelay() (float64, bool) {
+	return d.weighted / d.finishedWork, d.unknown == 0 && d.finishedWork > 0
+}
+
+func (d *delays) undoneHours() (float64, bool) { return d.undoneWork, d.unknown == 0 }
+
+func delayMetrics() []Metric {
+	const of = " submitted in the window"
+	return []Metric{
+		{JobDelay, "s", Lower, false, "finish less submission less ideal duration; mean over the finished jobs" + of + ", followed past until",
+			func(f *aggregates) (float64, bool) { return f.delays.jobDelay() }},
+		{WorkDelay, "s", Lower, false, "the same mean, weighted by the jobs' ideal GPU-hours",
+			func(f *aggregates) (float64, bool) { return f.delays.workDelay() }},
+		{LongestDelay, "s", Lower, false, "the longest delay of those jobs",
+			func(f *aggregates) (float64, bool) {
+				return f.delays.longest, f.delays.unknown == 0 && f.delays.finished > 0
+			}},
+		{UndoneWork, "GPU-hours", Lower, true, "ideal GPU-hours of the jobs" + of + " that can never finish",
+			func(f *aggregates) (float64, bool) { return f.delays.undoneHours() }},
+		count(UndoneJobs, "jobs", Lower, "the number of those jobs", func(f *aggregates) int { return f.delays.undone }),
+		{"work.submitted_gpu_hours", "GPU-hours", Neutral, true, "ideal GPU-hours of the jobs" + of + ", except endless ones",
+			func(f *aggregates) (float64, bool) { return f.delays.submittedWork, true }},
+		count("work.jobs", "jobs", Neutral, "jobs"+of, func(f *aggregates) int { return f.delays.jobs }),
+		count("work.endless_jobs", "jobs", Neutral, "jobs"+of+" that never end, such as services; they prevent a ranking",
+			func(f *aggregates) int { return f.delays.endless }),
+		count("work.unknown_jobs", "jobs", Neutral, "jobs"+of+" that could not be followed to their end; they make the delays null",
+			func(f *aggregates) int { return f.delays.unknown }),
+		{"window.offered_load", "ratio", Neutral, true, "work.submitted_gpu_hours over the capacity in the window",
+			func(f *aggregates) (float64, bool) {
+				capacity := Hours(f.window.capacity())
+				return f.delays.submittedWork / capacity, capacity > 0
+			}},
+		hoursMetric("window.badput_gpu_hours", Lower, "GPU-hours in the window that were neither useful, without demand nor down; they explain losses and never rank",
+			func(f *aggregates) ledger.Uint128 { return f.window.sum(IsBadput) }),
+		pricedMetric("cost.badput", "window.badput_gpu_hours", Lower, func(c *Cost) float64 { return c.Badput }),
+		{"gpus.capacity", "GPUs", Neutral, true, "GPUs of the cluster", (*aggregates).clusterGPUs},
+	}
+}
+
+// IsBadput reports whether the time in an account is lost to the jobs.
+func IsBadput(a ledger.Account) bool {
+	return a != ledger.Useful && a != ledger.NoDemand && a != ledger.Down
+}
+
+func (f *aggregates) clusterGPUs() (float64, bool) {
+	if f.run.Config == nil || f.run.Config.Cluster == nil {
+		return 0, false
+	}
+	return float64(f.run.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, true
+}
+
+// namedUndone is how many of the jobs that can never finish a Run names.
+const namedUndone = 3
+
+// largestUndone returns the ids of the window's largest jobs that can never finish.
+func largestUndone(r *sim.Result) (ids []string) {
+	if !hasJobs(r) {
+		return nil
+	}
+	type job struct {
+		index int
+		work  float64
+	}
+	window, _ := windowOf(r)
+	var largest []job
+	for j, row := range r.Rows() {
+		if row.Finish >= 0 || !inWindow(row, window) || isEndless(row) {
+			continue
+		}
+		if outcome, final := r.Outcome(j); final && outcome.Finish < 0 {
+			largest = append(largest, job{j, idealGPUHours(row)})
+		}
+	}
+	slices.SortStableFunc(largest, func(a, b job) int { return cmp.Compare(b.work, a.work) })
+	for _, j := range largest[:min(len(largest), namedUndone)] {
+		ids = append(ids, r.Config.Job(j.index).ID)
+	}
+	return ids
+}
+
+// hasJobs reports whether a result has the job of each row. One that a program built may not.
+func hasJobs(r *sim.Result) bool { return r.Config != nil && r.Config.NumJobs() == r.NumJobs() }

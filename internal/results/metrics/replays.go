@@ -1,0 +1,86 @@
+package metrics
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Replay is what the ranking needs of one of several replays of a log.
+type Replay struct {
+	Digest  string `json:"digest"`
+	Metrics Values `json:"metrics"`
+
+	groups []Group
+}
+
+// replayed lists the metrics that become means over the replays.
+var replayed = []string{JobDelay, WorkDelay, LongestDelay, UndoneWork, UndoneJobs}
+
+// NewReplay measures a replay, so that its result need not be kept.
+func NewReplay(r *sim.Result) Replay {
+	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: Measure(r, nil), Groups: measureGroups(r)})
+}
+
+func replayOf(r *Run) Replay {
+	replay := Replay{Digest: r.Digest, groups: r.Groups}
+	for _, name := range slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock"}) {
+		number, ok := r.Metrics.Get(name)
+		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
+	}
+	return replay
+}
+
+// AddReplays makes the run the first of several replays. Its delays and its undone work, also those
+// of its groups, become means over all of them. Every other value stays that of the run itself.
+func AddReplays(r *Run, later []Replay) {
+	if len(later) == 0 {
+		return
+	}
+	r.Replays = append([]Replay{replayOf(r)}, later...)
+	type groupKey struct {
+		kind GroupKind
+		name string
+	}
+	var ofRun []Values
+	ofGroup := map[groupKey][]Values{}
+	for i := range r.Replays {
+		replay := &r.Replays[i]
+		ofRun = append(ofRun, replay.Metrics)
+		for _, g := range replay.groups {
+			key := groupKey{g.Kind, g.Name}
+			ofGroup[key] = append(ofGroup[key], g.Metrics)
+		}
+		replay.groups = nil
+	}
+	if !slices.ContainsFunc(ofRun, hasUnknownJobs) {
+		setMeans(r.Metrics, ofRun)
+	} else {
+		setMeans(r.Metrics, nil)
+	}
+	for _, g := range r.Groups {
+		setMeans(g.Metrics, ofGroup[groupKey{g.Kind, g.Name}])
+	}
+}
+
+func hasUnknownJobs(vs Values) bool {
+	n, _ := vs.Get("work.unknown_jobs")
+	return n > 0
+}
+
+// setMeans replaces each replayed metric by its mean over the replays that have it.
+func setMeans(to Values, replays []Values) {
+	for i := range to {
+		if !slices.Contains(replayed, to[i].Name) {
+			continue
+		}
+		sum, n := 0.0, 0.0
+		for _, vs := range replays {
+			if v, ok := vs.Get(to[i].Name); ok {
+				sum += v
+				n++
+			}
+		}
+		to[i] = newValue(to[i].Name, sum/n, n > 0)
+	}
+}

@@ -1,0 +1,129 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A Candidate is one way to run the jobs: a policy, a setting or a cluster.
+type Candidate struct {
+	Name string
+	Runs []*metrics.Run // one for each seed
+}
+
+// ByPolicy makes a candidate of the runs of each policy label, in the order of their first runs.
+func ByPolicy(runs []metrics.Run) (candidates []Candidate) {
+	for i := range runs {
+		r := &runs[i]
+		at := slices.IndexFunc(candidates, func(c Candidate) bool { return c.Name == r.Policy })
+		if at < 0 {
+			at = len(candidates)
+			candidates = append(candidates, Candidate{Name: r.Policy})
+		}
+		candidates[at].Runs = append(candidates[at].Runs, r)
+	}
+	return candidates
+}
+
+// mean averages a metric over the seeds that have it.
+func (c *Candidate) mean(metric string) (float64, bool) {
+	var values []float64
+	for _, r := range c.Runs {
+		if v, ok := r.Metrics.Get(metric); ok {
+			values = append(values, v)
+		}
+	}
+	return meanOf(values), values != nil
+}
+
+// amount is mean, with 0 for a metric that no seed has.
+func (c *Candidate) amount(metric string) float64 {
+	v, _ := c.mean(metric)
+	return v
+}
+
+func meanOf(values []float64) float64 {
+	sum := 0.0
+	for _, v := range values {
+		sum += v
+	}
+	return sum / float64(max(1, len(values)))
+}
+
+// observations returns a metric's value in each replay of some runs.
+func observations(metric string, runs ...*metrics.Run) (values []float64) {
+	add := func(vs metrics.Values) {
+		if v, ok := vs.Get(metric); ok {
+			values = append(values, v)
+		}
+	}
+	for _, r := range runs {
+		if r.Replays == nil {
+			add(r.Metrics)
+		}
+		for _, replay := range r.Replays {
+			add(replay.Metrics)
+		}
+	}
+	return values
+}
+
+// replays counts the candidate's replays, without those that repeat another exactly.
+func (c *Candidate) replays() int {
+	digests := map[string]bool{}
+	for _, r := range c.Runs {
+		digests[r.Digest] = true
+		for _, replay := range r.Replays {
+			digests[replay.Digest] = true
+		}
+	}
+	return len(digests)
+}
+
+// measured reports whether all runs have the metrics of the ranking. Those of a release do not.
+func (c *Candidate) measured() bool {
+	return !slices.ContainsFunc(c.Runs, func(r *metrics.Run) bool {
+		_, ok := r.Metrics.Get("work.jobs")
+		return !ok
+	})
+}
+
+// rankable reports whether the outcome of every job is known.
+func (c *Candidate) rankable() bool {
+	return c.measured() && c.amount("work.endless_jobs") == 0 && !c.hasUnknownJobs()
+}
+
+func (c *Candidate) hasUnknownJobs() bool {
+	return slices.ContainsFunc(observations("work.unknown_jobs", c.Runs...), func(n float64) bool { return n > 0 })
+}
+
+// hourlyCost is the price of the candidate's cluster for an hour, and false without prices.
+func (c *Candidate) hourlyCost() (float64, bool) {
+	cost, priced := c.mean("cost.capacity")
+	seconds := c.amount("window.seconds")
+	return cost / seconds * 3600, priced && seconds > 0
+}
+
+// costsMoreThan compares clusters by their prices or, without prices, by their GPUs.
+func (c *Candidate) costsMoreThan(other *Candidate) bool {
+	const rounding = 1.000001
+	own, ownPriced := c.hourlyCost()
+	others, otherPriced := other.hourlyCost()
+	if ownPriced && otherPriced {
+		return own > others*rounding
+	}
+	return c.amount("gpus.capacity") > other.amount("gpus.capacity")
+}
+
+// deadlock returns the first deadlock verdict of the first run that has one, or nil.
+func (c *Candidate) deadlock() *metrics.Verdict {
+	for _, r := range c.Runs {
+		for i := range r.Verdicts {
+			if r.Verdicts[i].Kind == "deadlock" {
+				return &r.Verdicts[i]
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,90 @@
+package ranking
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// measures are the job delay and the work delay in seconds, and the undone of 1,000 GPU-hours.
+type measures struct{ job, work, undone float64 }
+
+func (m measures) values() metrics.Values {
+	return metrics.Values{
+		{Name: metrics.JobDelay, Number: m.job}, {Name: metrics.WorkDelay, Number: m.work},
+		{Name: metrics.UndoneWork, Number: m.undone}, {Name: metrics.UndoneJobs, Number: min(1, m.undone)},
+		{Name: "work.jobs", Number: 10}, {Name: "work.submitted_gpu_hours", Number: 1000},
+	}
+}
+
+// seeds makes a candidate with a run for each of the measures.
+func seeds(name string, each ...measures) Candidate {
+	c := Candidate{Name: name}
+	for i, m := range each {
+		c.Runs = append(c.Runs, &metrics.Run{Seed: uint64(i), Digest: fmt.Sprint(m), Metrics: m.values()})
+	}
+	return c
+}
+
+// replays makes a candidate with one run, of which each of the measures is a replay.
+func replays(name string, each ...measures) Candidate {
+	c := seeds(name, each[0])
+	var later []metrics.Replay
+	for _, m := range each[1:] {
+		later = append(later, metrics.Replay{Digest: fmt.Sprint(m), Metrics: m.values()})
+	}
+	metrics.AddReplays(c.Runs[0], later)
+	return c
+}
+
+func with(c Candidate, name string, number float64) Candidate {
+	c.Runs[0].Metrics = append(c.Runs[0].Metrics, metrics.Value{Name: name, Number: number})
+	return c
+}
+
+func TestRank(t *testing.T) {
+	one := func(name string, job, work, undone float64) Candidate {
+		return seeds(name, measures{job, work, undone})
+	}
+	work := func(seconds ...float64) (each []measures) {
+		for _, s := range seconds {
+			each = append(each, measures{work: s})
+		}
+		return each
+	}
+	for _, c := range []struct {
+		name       string
+		candidates []Candidate
+		outcome    Outcome
+		best, says string
+	}{
+		{"one delay is better", []Candidate{one("a", 100, 900, 0), one("b", 100, 600, 0)}, Winner, "b", "one replay"},
+		{"within a minute", []Candidate{one("a", 0, 0, 0), one("b", 60, 60, 0)}, Tie, "a b", "tie"},
+		{"within a tenth", []Candidate{one("a", 9000, 9000, 0), one("b", 10000, 10000, 0)}, Tie, "a b", "tie"},
+		{"the delays disagree", []Candidate{one("a", 100, 900, 0), one("b", 900, 100, 0)}, TradeOff, "b a", "b has the lower work delay"},
+		{"a little undone cannot win", []Candidate{one("a", 0, 0, 10), one("b", 900, 900, 0)}, TradeOff, "b a", "a leaves more undone"},
+		{"more undone loses outright", []Candidate{one("a", 0, 0, 11), one("b", 900, 900, 0)}, Winner, "b", "against 11.0 under a"},
+		{"all leave work undone", []Candidate{one("a", 0, 0, 500), one("b", 0, 0, 500)}, Tie, "a b", "can never finish"},
+		{"a tie above a loser", []Candidate{one("a", 900, 900, 0), one("b", 0, 0, 0), one("c", 9, 9, 0)}, Tie, "b c", "a loses"},
+		{"replays apart", []Candidate{replays("a", work(100, 200, 300)...), replays("b", work(400, 500, 600)...)}, Winner, "a", "means of 3 replays"},
+		{"replays overlap", []Candidate{replays("a", work(100, 200, 450)...), replays("b", work(400, 500, 600)...)}, Tie, "a b", "no more than replays"},
+		{"a deadlock in some replays", []Candidate{replays("a", measures{}, measures{undone: 900}), replays("b", work(0, 1)...)}, Winner, "b", "in one replay"},
+		{"seeds agree", []Candidate{seeds("a", work(100, 2000)...), seeds("b", work(500, 3000)...)}, Winner, "a", "wins on 2 of them"},
+		{"seeds disagree", []Candidate{seeds("a", work(600, 2000)...), seeds("b", work(500, 3000)...)}, Tie, "a b", "no more than replays"},
+		{"seeds change nothing", []Candidate{seeds("a", work(0, 0)...), seeds("b", work(500, 500)...)}, Winner, "a", "2 seeds change nothing"},
+		{"less delay on more GPUs", []Candidate{with(one("a", 0, 0, 0), "gpus.capacity", 32), with(one("b", 900, 900, 0), "gpus.capacity", 16)}, TradeOff, "a b", "a has 32 GPUs against 16"},
+		{"an endless job", []Candidate{with(one("a", 0, 0, 0), "work.endless_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "never ends"},
+		{"a job that was not followed", []Candidate{with(one("a", 0, 0, 0), "work.unknown_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "could not be followed"},
+		{"a run of a release", []Candidate{{"a", []*metrics.Run{{}}}, one("b", 900, 900, 0)}, Unranked, "", "stored without delays"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := Rank(c.candidates)
+			said := strings.Join(f.Sentences, " ")
+			if f.Outcome != c.outcome || strings.Join(f.Best, " ") != c.best || !strings.Contains(said, c.says) {
+				t.Errorf("%s of %v, want %s of %s and %q in: %s", f.Outcome, f.Best, c.outcome, c.best, c.says, said)
+			}
+		})
+	}
+}

@@ -1,0 +1,210 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// headline returns the first paragraph of the finding. A reader may see nothing else, so it also has
+// every fact that would reverse a decision: work that the best leave undone, overload and chance.
+func (f *Finding) headline() string {
+	var first string
+	switch f.Outcome {
+	case Unranked:
+		return f.whyUnranked()
+	case Single:
+		first = f.singleSentence()
+	case Winner:
+		first = f.winnerSentence()
+	case Tie:
+		first = f.tieSentence()
+	case TradeOff:
+		first = f.tradeOffSentence()
+	}
+	parts := []string{first}
+	if f.Outcome != Winner && f.beaten != nil {
+		parts = append(parts, f.beatenSentence())
+	}
+	parts = append(parts, f.undoneSentences(f.best)...)
+	parts = append(parts, f.overload(), f.chance())
+	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
+}
+
+func isEmpty(s string) bool { return s == "" }
+
+func (f *Finding) whyUnranked() string {
+	if len(f.all) == 0 {
+		return "There is no run to rank."
+	}
+	var old, unfollowed []string
+	endless := 0.0
+	for _, c := range f.all {
+		if !c.measured() {
+			old = append(old, c.Name)
+		}
+		if c.hasUnknownJobs() {
+			unfollowed = append(unfollowed, c.Name)
+		}
+		endless = max(endless, c.amount("work.endless_jobs"))
+	}
+	switch {
+	case old != nil:
+		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
+			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
+	case endless > 0:
+		return fmt.Sprintf("There is no ranking, because the delay of a job that never ends is undefined, and the window has %s. "+
+			"Leave such jobs out, or give them a duration.", jobs(endless))
+	}
+	return fmt.Sprintf("There is no ranking, because under %s some jobs could not be followed from until to their end. "+
+		"Raise until, or remove it.", few(unfollowed))
+}
+
+func (f *Finding) singleSentence() string {
+	c := f.best[0]
+	if _, ok := c.mean(metrics.JobDelay); !ok {
+		return fmt.Sprintf("Under %s no job of the window finishes.", c.Name)
+	}
+	return fmt.Sprintf("Under %s the job delay is %s, the work delay %s and the longest delay %s.",
+		c.Name, delay(c, metrics.JobDelay), delay(c, metrics.WorkDelay), delay(c, metrics.LongestDelay))
+}
+
+func (f *Finding) winnerSentence() string {
+	winner := f.best[0]
+	// Another candidate may have beaten one with which the winner ties.
+	defeated := slices.DeleteFunc(slices.Clone(f.beaten), func(c *Candidate) bool { return !beats(winner, c) })
+	if len(defeated) == 0 {
+		defeated = f.beaten
+	}
+	s := fmt.Sprintf("%s wins over %s: %s", winner.Name, few(names(defeated)), advantage(winner, defeated[0]))
+	if losers := f.losers(winner); losers != "" {
+		s += ", but " + losers
+	}
+	return s + "."
+}
+
+// advantage says why one candidate wins against another.
+func advantage(winner, other *Candidate) string {
+	if compared(winner, other).Outright {
+		return fmt.Sprintf("it leaves %s GPU-hours undone against %s under %s",
+			hours(winner.amount(metrics.UndoneWork)), hours(other.amount(metrics.UndoneWork)), other.Name)
+	}
+	return delaysAgainst(winner, other)
+}
+
+// delaysAgainst gives both delays of two candidates, the one in which the first is better first.
+func delaysAgainst(c, other *Candidate) string {
+	order := []string{metrics.WorkDelay, metrics.JobDelay}
+	if comparison := compared(c, other); comparison.WorkDelay != A && comparison.JobDelay == A {
+		slices.Reverse(order)
+	}
+	return fmt.Sprintf("its %s is %s against %s under %s, and its %s %s against %s",
+		delayNames[order[0]], delay(c, order[0]), delay(other, order[0]), other.Name,
+		delayNames[order[1]], delay(c, order[1]), delay(other, order[1]))
+}
+
+func (f *Finding) tieSentence() string {
+	tied := text.List(names(f.best))
+	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { _, ok := c.mean(metrics.JobDelay); return ok }) {
+		return fmt.Sprintf("There is no winner: under %s no job of the window finishes.", tied)
+	}
+	s := fmt.Sprintf("%s tie, with a work delay of %s and a job delay of %s",
+		tied, span(f.best, metrics.WorkDelay), span(f.best, metrics.JobDelay))
+	overlaps := func(a *Candidate) bool {
+		return slices.ContainsFunc(f.best, func(b *Candidate) bool { return compared(a, b).Overlap })
+	}
+	if slices.ContainsFunc(f.best, overlaps) {
+		s += "; they differ no more than replays or seeds do"
+	}
+	if cheapest := f.cheapest(); cheapest != nil {
+		s += "; " + cheapest.Name + " has the cheapest cluster"
+	}
+	return s + "."
+}
+
+// cheapest returns the first of the best that none undercuts, or nil if all cost the same.
+func (f *Finding) cheapest() *Candidate {
+	cheapest := f.best[0]
+	for _, c := range f.best {
+		if cheapest.costsMoreThan(c) {
+			cheapest = c
+		}
+	}
+	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { return c.costsMoreThan(cheapest) }) {
+		return nil
+	}
+	return cheapest
+}
+
+func (f *Finding) tradeOffSentence() string {
+	a, b := f.opposed()
+	c := compared(a, b)
+	start := fmt.Sprintf("There is no winner, but a trade-off between %s: ", text.List(names(f.best)))
+	switch {
+	case c.Winner != Neither:
+		if c.Winner == B {
+			a, b = b, a
+		}
+		if !a.costsMoreThan(b) {
+			return start + "each is beaten by another."
+		}
+		return start + fmt.Sprintf("%s has %s against %s, and %s.", a.Name, cluster(a), cluster(b), advantage(a, b))
+	case c.JobDelay == -c.WorkDelay:
+		if c.WorkDelay == B {
+			a, b = b, a
+		}
+		return start + fmt.Sprintf("%s has the lower work delay (%s against %s), and %s the lower job delay (%s against %s).",
+			a.Name, delay(a, metrics.WorkDelay), delay(b, metrics.WorkDelay),
+			b.Name, delay(b, metrics.JobDelay), delay(a, metrics.JobDelay))
+	}
+	if c.Undone == A {
+		a, b = b, a
+	}
+	return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, delaysAgainst(a, b))
+}
+
+func (f *Finding) beatenSentence() string {
+	loser := f.beaten[0]
+	s := few(names(f.beaten)) + text.Plural(len(f.beaten), " loses", " lose")
+	if len(f.beaten) > 1 {
+		s += "; the best of them is " + loser.Name
+	}
+	if compared(f.best[0], loser).Outright {
+		return s + fmt.Sprintf(", with %s GPU-hours undone.", hours(loser.amount(metrics.UndoneWork)))
+	}
+	return s + fmt.Sprintf(", with a work delay of %s and a job delay of %s.", delay(loser, metrics.WorkDelay), delay(loser, metrics.JobDelay))
+}
+
+// A window with fewer jobs or seconds than these shows a burst, and no rate of demand.
+const steadyJobs, steadySeconds = 20, 3600
+
+// overload warns of a cluster that no policy can make keep up.
+func (f *Finding) overload() string {
+	least := f.best[0].amount("window.offered_load")
+	for _, c := range f.all {
+		// A window that ends with its run measures a batch, or is cut short by a deadlock.
+		burst := c.amount("work.jobs") < steadyJobs || c.amount("window.seconds") < steadySeconds
+		if c.Runs[0].Window == "own" || burst {
+			return ""
+		}
+		least = min(least, c.amount("window.offered_load"))
+	}
+	if least <= 1 {
+		return ""
+	}
+	return fmt.Sprintf("The window's jobs ask for %.0f%% of its capacity. If that demand lasts, delays grow without bound under every policy.", 100*least)
+}
+
+// chance says that a difference between candidates was seen only once.
+func (f *Finding) chance() string {
+	if f.Replays > 1 || f.Outcome == Single {
+		return ""
+	}
+	if f.Outcome == Tie && f.beaten == nil {
+		return "This rests on one replay; --replays 5 tests it."
+	}
+	return "This rests on one replay and may be chance; confirm it with --replays 5."
+}

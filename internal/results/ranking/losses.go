@@ -1,0 +1,117 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A Loss is a group of jobs that one of the best candidates serves worse than another candidate
+// does. Both means can hide such a group, for example a large job that is postponed again and again.
+type Loss struct {
+	Under   string            `json:"under"`   // the candidate
+	Against string            `json:"against"` // the candidate that serves the group best
+	Kind    metrics.GroupKind `json:"kind"`
+	Name    string            `json:"name"`
+	// Metric is the group's job delay in seconds, or its undone work in GPU-hours.
+	Metric       string  `json:"metric"`
+	Value        float64 `json:"value"`
+	AgainstValue float64 `json:"against_value"`
+
+	label string
+}
+
+type groupKey struct {
+	kind metrics.GroupKind
+	name string
+}
+
+// groupMeasures holds the measures of one group, by seed.
+type groupMeasures struct {
+	label          string
+	delays, undone []float64
+}
+
+// groups returns the candidate's groups, except those that are the only one of their kind.
+func (c *Candidate) groups() (keys []groupKey, measures map[groupKey]*groupMeasures) {
+	measures = map[groupKey]*groupMeasures{}
+	ofKind := map[metrics.GroupKind]int{}
+	for _, r := range c.Runs {
+		for i := range r.Groups {
+			g := &r.Groups[i]
+			key := groupKey{g.Kind, g.Name}
+			if measures[key] == nil {
+				measures[key] = &groupMeasures{label: g.Label()}
+				keys = append(keys, key)
+				ofKind[g.Kind]++
+			}
+			m := measures[key]
+			if v, ok := g.Metrics.Get(metrics.JobDelay); ok {
+				m.delays = append(m.delays, v)
+			}
+			if v, ok := g.Metrics.Get(metrics.UndoneWork); ok {
+				m.undone = append(m.undone, v)
+			}
+		}
+	}
+	return slices.DeleteFunc(keys, func(k groupKey) bool { return ofKind[k.kind] == 1 }), measures
+}
+
+// findLosses lists the losses under each of the best, the largest first.
+func (f *Finding) findLosses() {
+	keys := map[*Candidate][]groupKey{}
+	measures := map[*Candidate]map[groupKey]*groupMeasures{}
+	for _, c := range f.all {
+		keys[c], measures[c] = c.groups()
+	}
+	for _, c := range f.best {
+		var losses []Loss
+		for _, key := range keys[c] {
+			var worst *Loss
+			for _, other := range f.all {
+				loss := lossAgainst(measures[c][key], measures[other][key])
+				if loss != nil && (worst == nil || byLoss(*loss, *worst) < 0) {
+					loss.Under, loss.Against, loss.Kind, loss.Name = c.Name, other.Name, key.kind, key.name
+					worst = loss
+				}
+			}
+			if worst != nil {
+				losses = append(losses, *worst)
+			}
+		}
+		slices.SortStableFunc(losses, byLoss)
+		f.Losses = append(f.Losses, losses...)
+	}
+}
+
+// lossAgainst returns nil unless a group fares worse than under another candidate. A shorter delay
+// there does not count if it comes from leaving the group's work undone.
+func lossAgainst(own, other *groupMeasures) *Loss {
+	if other == nil {
+		return nil
+	}
+	const rounding = 1 + 1e-12
+	undone, otherUndone := meanOf(own.undone), meanOf(other.undone)
+	delay, otherDelay := meanOf(own.delays), meanOf(other.delays)
+	switch {
+	case undone > otherUndone*rounding:
+		return &Loss{Metric: metrics.UndoneWork, Value: undone, AgainstValue: otherUndone, label: own.label}
+	case otherUndone > undone*rounding, own.delays == nil, other.delays == nil:
+		return nil
+	case delay > otherDelay && farApart(delay, otherDelay):
+		return &Loss{Metric: metrics.JobDelay, Value: delay, AgainstValue: otherDelay, label: own.label}
+	}
+	return nil
+}
+
+// byLoss orders undone work before delay, and then the larger difference first.
+func byLoss(a, b Loss) int {
+	if a.Metric != b.Metric && a.Metric == metrics.UndoneWork {
+		return -1
+	}
+	if a.Metric != b.Metric {
+		return 1
+	}
+	return cmp.Compare(b.Value-b.AgainstValue, a.Value-a.AgainstValue)
+}

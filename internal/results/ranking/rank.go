@@ -1,0 +1,119 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Outcome is the kind of a finding.
+type Outcome string
+
+// The outcomes.
+const (
+	Winner   Outcome = "winner"    // one candidate is best
+	Tie      Outcome = "tie"       // the delays of the best do not differ
+	TradeOff Outcome = "trade-off" // each of the best is better in some measure, or is cheaper
+	Single   Outcome = "single"    // there is one candidate
+	Unranked Outcome = "unranked"  // the outcome of some jobs is unknown
+)
+
+// A Finding is the result of a ranking.
+type Finding struct {
+	Outcome Outcome  `json:"outcome"`
+	Best    []string `json:"best"`   // the winner, or the candidates of the tie or trade-off
+	Beaten  []string `json:"beaten"` // the other candidates, best first
+	Losses  []Loss   `json:"losses"` // the groups of jobs that are worse off under one of Best
+	// Replays counts the distinct replays and seeds of each candidate. With one, the finding may be
+	// chance.
+	Replays int `json:"replays"`
+	// Sentences state the finding. The first is the headline, and stands on its own.
+	Sentences []string `json:"sentences"`
+
+	all          []*Candidate // as given
+	best, beaten []*Candidate
+}
+
+// Rank compares candidates that ran the same jobs. Each needs at least one run.
+func Rank(candidates []Candidate) *Finding {
+	f := &Finding{Best: []string{}, Beaten: []string{}, Losses: []Loss{}}
+	for i := range candidates {
+		f.all = append(f.all, &candidates[i])
+		f.Replays = max(f.Replays, candidates[i].replays())
+	}
+	switch {
+	case len(f.all) == 0 || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
+		f.Outcome = Unranked
+	case len(f.all) == 1:
+		f.Outcome, f.best = Single, f.all
+	default:
+		f.separate()
+		f.Outcome = f.outcome()
+		f.findLosses()
+	}
+	f.Best = append(f.Best, names(f.best)...)
+	f.Beaten = append(f.Beaten, names(f.beaten)...)
+	f.Sentences = f.sentences()
+	return f
+}
+
+// compared is Compare for candidates that are known to be rankable.
+func compared(a, b *Candidate) Comparison {
+	c, _ := Compare(a, b)
+	return c
+}
+
+// beats reports whether a wins against b without a dearer cluster. Whether less delay is worth more
+// money is the planner's decision.
+func beats(a, b *Candidate) bool { return compared(a, b).Winner == A && !a.costsMoreThan(b) }
+
+// separate divides the candidates into those that nothing beats and the rest.
+func (f *Finding) separate() {
+	sorted := slices.Clone(f.all)
+	slices.SortStableFunc(sorted, func(a, b *Candidate) int {
+		undone, _ := lessUndone(b, a)
+		return cmp.Or(int(undone),
+			cmp.Compare(a.amount(metrics.WorkDelay), b.amount(metrics.WorkDelay)),
+			cmp.Compare(a.amount(metrics.JobDelay), b.amount(metrics.JobDelay)))
+	})
+	for _, c := range sorted {
+		if slices.ContainsFunc(sorted, func(other *Candidate) bool { return other != c && beats(other, c) }) {
+			f.beaten = append(f.beaten, c)
+		} else {
+			f.best = append(f.best, c)
+		}
+	}
+	if f.best == nil { // thresholds are not transitive, so wins can form a cycle
+		f.best, f.beaten = sorted, nil
+	}
+}
+
+func (f *Finding) outcome() Outcome {
+	if len(f.best) == 1 {
+		return Winner
+	}
+	if a, _ := f.opposed(); a != nil {
+		return TradeOff
+	}
+	return Tie
+}
+
+// opposed returns the first two of the best that do not tie, or nils.
+func (f *Finding) opposed() (a, b *Candidate) {
+	for i, a := range f.best {
+		for _, b := range f.best[i+1:] {
+			if c := compared(a, b); c.Winner != Neither || c.conflicts() {
+				return a, b
+			}
+		}
+	}
+	return nil, nil
+}
+
+func names(candidates []*Candidate) (list []string) {
+	for _, c := range candidates {
+		list = append(list, c.Name)
+	}
+	return list
+}

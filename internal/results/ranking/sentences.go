@@ -1,0 +1,285 @@
+package ranking
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// sentences returns the headline, and then who loses, what is lost and what the finding rests on.
+func (f *Finding) sentences() []string {
+	all := []string{f.headline()}
+	if f.Outcome != Unranked {
+		all = append(all, f.whoLoses()...)
+		all = append(all, f.undoneSentences(f.beaten)...)
+		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.basis())
+	}
+	return slices.DeleteFunc(all, isEmpty)
+}
+
+// shownNames bounds the lists in a sentence.
+const shownNames = 3
+
+// losers names the groups that lose under one of the best, or returns "".
+func (f *Finding) losers(c *Candidate) string {
+	losses := slices.DeleteFunc(slices.Clone(f.Losses), func(l Loss) bool { return l.Under != c.Name })
+	var parts []string
+	for i, l := range losses {
+		if i >= shownNames && !isFirstOfItsKind(losses, i) {
+			continue
+		}
+		amounts := fmt.Sprintf("a delay of %s against %s", tableprint.Duration(l.Value), tableprint.Duration(l.AgainstValue))
+		if l.Metric == metrics.UndoneWork {
+			amounts = fmt.Sprintf("%s GPU-hours undone against %s", hours(l.Value), hours(l.AgainstValue))
+		}
+		verb := ""
+		if i == 0 {
+			verb = " lose"
+		}
+		parts = append(parts, fmt.Sprintf("%s%s (%s under %s)", l.label, verb, amounts, l.Against))
+	}
+	if more := len(losses) - len(parts); more > 0 {
+		parts = append(parts, text.Count(more, "more group"))
+	}
+	if len(parts) < 2 {
+		return strings.Join(parts, "")
+	}
+	return parts[0] + ", as do " + text.List(parts[1:])
+}
+
+// isFirstOfItsKind keeps a losing size class or queue from being hidden behind many tenants.
+func isFirstOfItsKind(losses []Loss, i int) bool {
+	return slices.IndexFunc(losses, func(l Loss) bool { return l.Kind == losses[i].Kind }) == i
+}
+
+// whoLoses has a sentence for each set of the best with the same losers. The headline has those of
+// a winner.
+func (f *Finding) whoLoses() (sentences []string) {
+	if f.Outcome == Single || f.Outcome == Winner && len(f.Losses) > 0 {
+		return nil
+	}
+	for _, same := range partition(f.best, f.losers) {
+		under := text.List(names(same))
+		if losers := f.losers(same[0]); losers != "" {
+			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", under, losers))
+		} else if longest := f.longestDelay(same[0]); longest != "" {
+			sentences = append(sentences, longest)
+		} else if f.Outcome != TradeOff && slices.ContainsFunc(same[0].Runs, hasGroups) {
+			sentences = append(sentences, fmt.Sprintf("No size class, queue, tenant or priority loses under %s.", under))
+		}
+	}
+	return sentences
+}
+
+func hasGroups(r *metrics.Run) bool { return r.Groups != nil }
+
+// longestDelay names a loss that no group shows: that of the job which is delayed most.
+func (f *Finding) longestDelay(c *Candidate) string {
+	own := c.amount(metrics.LongestDelay)
+	for _, other := range f.all {
+		others, ok := other.mean(metrics.LongestDelay)
+		finishesAsMuch := compared(c, other).Undone != A
+		if ok && finishesAsMuch && own > others && farApart(own, others) {
+			return fmt.Sprintf("Single jobs lose under %s: its longest delay is %s against %s under %s.",
+				c.Name, tableprint.Duration(own), tableprint.Duration(others), other.Name)
+		}
+	}
+	return ""
+}
+
+// partition groups candidates by a text, in the order of first occurrence.
+func partition(candidates []*Candidate, by func(*Candidate) string) (parts [][]*Candidate) {
+	var texts []string
+	for _, c := range candidates {
+		own := by(c)
+		at := slices.Index(texts, own)
+		if at < 0 {
+			at = len(texts)
+			texts, parts = append(texts, own), append(parts, nil)
+		}
+		parts[at] = append(parts[at], c)
+	}
+	return parts
+}
+
+func (f *Finding) undoneSentences(candidates []*Candidate) (sentences []string) {
+	for _, same := range partition(candidates, undone) {
+		if what := undone(same[0]); what != "" {
+			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", text.List(names(same)), what))
+		}
+	}
+	return sentences
+}
+
+// undone describes the jobs that can never finish, or returns "".
+func undone(c *Candidate) string {
+	counts := observations(metrics.UndoneJobs, c.Runs...)
+	if slices.Max(counts) == 0 {
+		return ""
+	}
+	work, submitted := c.amount(metrics.UndoneWork), c.amount("work.submitted_gpu_hours")
+	s := fmt.Sprintf("%s with %s GPU-hours", jobs(meanOf(counts)), hours(work))
+	if submitted > 0 {
+		s += " (" + share(work, submitted) + " of the work)"
+	}
+	s += " can never finish"
+	if slices.Min(counts) != slices.Max(counts) {
+		s += fmt.Sprintf(" on average, and up to %s in one replay", jobs(slices.Max(counts)))
+	}
+	if first := c.Runs[0]; first.Undone != nil {
+		lead := ": "
+		if int(counts[0]) > len(first.Undone) {
+			lead = ", above all "
+		}
+		s += lead + text.List(first.Undone)
+	}
+	if v := c.deadlock(); v != nil {
+		s += "; there is a deadlock at " + tableprint.Duration(float64(v.TimeNanos)/1e9)
+	}
+	return s
+}
+
+// cluster gives the size of a candidate's cluster, and its price if it has one.
+func cluster(c *Candidate) string {
+	s := tableprint.Decimal(c.amount("gpus.capacity")) + " GPUs"
+	if cost, ok := c.hourlyCost(); ok {
+		s += " at " + money(c, cost) + " an hour"
+	}
+	return s
+}
+
+func (f *Finding) clusters() string {
+	parts := partition(f.all, cluster)
+	if len(parts) < 2 {
+		return ""
+	}
+	var list []string
+	for _, same := range parts {
+		list = append(list, cluster(same[0])+" under "+few(names(same)))
+	}
+	return "The clusters differ: " + text.List(list) + "."
+}
+
+// unequalWork warns where the candidates did not get the same jobs.
+func (f *Finding) unequalWork() string {
+	byWork := func(a, b *Candidate) int {
+		return cmp.Compare(a.amount("work.submitted_gpu_hours"), b.amount("work.submitted_gpu_hours"))
+	}
+	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
+	less, more := least.amount("work.submitted_gpu_hours"), most.amount("work.submitted_gpu_hours")
+	if more-less <= outrightShare*more {
+		return ""
+	}
+	return fmt.Sprintf("The work differs, with %s ideal GPU-hours under %s and %s under %s. Delays leave out a change in the "+
+		"jobs or in their ideal durations; the mean completion times are %s and %s.",
+		hours(less), least.Name, hours(more), most.Name, delay(least, "jct.mean_seconds"), delay(most, "jct.mean_seconds"))
+}
+
+// basis says how many replays and seeds the finding rests on, unless the headline has.
+func (f *Finding) basis() string {
+	seeds := len(f.all[0].Runs)
+	switch {
+	case f.Replays == 1 && seeds > 1:
+		return fmt.Sprintf("The %d seeds change nothing, so they are one observation.", seeds)
+	case f.Replays == 1 && f.Outcome == Single:
+		return "These figures come from one replay; --replays 5 shows how they vary."
+	case f.Replays == 1:
+		return ""
+	case seeds == 1:
+		return fmt.Sprintf("The delays are means of %d replays, whose submissions differ by up to a minute.", f.Replays)
+	}
+	s := fmt.Sprintf("The delays are means of %d seeds.", seeds)
+	if f.Outcome == Winner {
+		s += fmt.Sprintf(" Taken alone, %s wins on %d of them.", f.best[0].Name, f.seedsWon())
+	}
+	return s
+}
+
+// seedsWon counts the seeds on which the winner wins too.
+func (f *Finding) seedsWon() (won int) {
+	for _, own := range f.best[0].Runs {
+		single := &Finding{}
+		for _, c := range f.all {
+			at := slices.IndexFunc(c.Runs, func(r *metrics.Run) bool { return r.Seed == own.Seed })
+			if at >= 0 {
+				single.all = append(single.all, &Candidate{c.Name, c.Runs[at : at+1]})
+			}
+		}
+		single.separate()
+		if len(single.all) > 1 && slices.Equal(names(single.best), f.Best) {
+			won++
+		}
+	}
+	return won
+}
+
+var delayNames = map[string]string{metrics.JobDelay: "job delay", metrics.WorkDelay: "work delay"}
+
+func delay(c *Candidate, metric string) string {
+	if v, ok := c.mean(metric); ok {
+		return tableprint.Duration(v)
+	}
+	return "undefined"
+}
+
+// span gives a delay of several candidates as one value or as a range.
+func span(candidates []*Candidate, metric string) string {
+	byDelay := func(a, b *Candidate) int { return cmp.Compare(a.amount(metric), b.amount(metric)) }
+	least, most := delay(slices.MinFunc(candidates, byDelay), metric), delay(slices.MaxFunc(candidates, byDelay), metric)
+	if least == most {
+		return least
+	}
+	return least + " to " + most
+}
+
+// few lists words, and only counts those after the first few.
+func few(words []string) string {
+	if len(words) > shownNames+1 {
+		words = append(words[:shownNames:shownNames], fmt.Sprintf("%d more", len(words)-shownNames))
+	}
+	return text.List(words)
+}
+
+// jobs writes a count that may be a mean.
+func jobs(n float64) string {
+	if n == math.Trunc(n) {
+		return text.Count(int(n), "job")
+	}
+	return text.Number(n, 1) + " jobs"
+}
+
+// hours writes GPU-hours so that a small amount does not read as none.
+func hours(v float64) string {
+	switch {
+	case v == 0:
+		return "0"
+	case v < 0.005:
+		return "under 0.01"
+	case v < 1:
+		return text.Number(v, 2)
+	case v < 100:
+		return text.Number(v, 1)
+	}
+	return text.Number(v, 0)
+}
+
+func share(part, whole float64) string {
+	if part > 0 && part < 0.0005*whole {
+		return "under 0.1%"
+	}
+	return tableprint.Percent(part, whole)
+}
+
+func money(c *Candidate, amount float64) string {
+	currency := ""
+	if cost := c.Runs[0].Cost; cost != nil {
+		currency = cost.Currency
+	}
+	return strings.TrimSpace(text.Number(amount, 2) + " " + currency)
+}

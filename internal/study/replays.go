@@ -1,0 +1,83 @@
+package study
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// jitterSeconds bounds the postponement of a submission: it is 0 to 59 seconds.
+const jitterSeconds = 60
+
+// jittered returns the configuration of a later replay, counted from 1, in which each submission
+// is postponed at random. The draws depend on the seed and the job alone, so every policy and every
+// cluster sees the same ones.
+func jittered(cfg *sim.Config, replay int) *sim.Config {
+	source := &postponedJobs{of: cfg, order: make([]postponedJob, cfg.NumJobs())}
+	for j := range source.order {
+		job := cfg.Job(j)
+		id := job.StableID()
+		if cfg.Stable != nil {
+			id = cfg.Stable[j]
+		}
+		source.order[j] = postponedJob{index: int32(j), submit: job.Submit, duration: job.Duration}
+		if !job.Carried { // a carried job is running already
+			seconds := rng.Below(rng.Hash(cfg.Seed, rng.Jitter, id, uint64(replay)), jitterSeconds)
+			source.order[j].submit += int64(seconds) * 1e9
+		}
+	}
+	slices.SortStableFunc(source.order, func(a, b postponedJob) int { return cmp.Compare(a.submit, b.submit) })
+
+	out := *cfg
+	out.Source, out.Jobs, out.Stable = source, nil, nil
+	out.SampleEvery = 0 // nothing reads the samples of a replay
+	position := make([]int32, len(source.order))
+	for i, p := range source.order {
+		position[p.index] = int32(i)
+		if cfg.Stable != nil {
+			out.Stable = append(out.Stable, cfg.Stable[p.index])
+		}
+	}
+	out.Actions = slices.Clone(cfg.Actions)
+	for i := range out.Actions {
+		// An event that names a job moves with it, or it might precede the submission.
+		if a := &out.Actions[i]; a.Job >= 0 {
+			a.Time += source.order[position[a.Job]].submit - cfg.Job(int(a.Job)).Submit
+			a.Job = position[a.Job]
+		}
+	}
+	slices.SortStableFunc(out.Actions, func(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) })
+	return &out
+}
+
+// postponedJobs is a sim.JobSource with the jobs of another configuration at later times.
+type postponedJobs struct {
+	of    *sim.Config
+	order []postponedJob // by submit
+}
+
+type postponedJob struct {
+	index            int32 // in the other configuration
+	submit, duration int64
+}
+
+// Len implements sim.JobSource.
+func (p *postponedJobs) Len() int { return len(p.order) }
+
+// Job implements sim.JobSource.
+func (p *postponedJobs) Job(i int) workloads.Job {
+	job := p.of.Job(int(p.order[i].index))
+	job.Submit = p.order[i].submit
+	return job
+}
+
+// Template implements sim.JobSource.
+func (p *postponedJobs) Template(i int) *workloads.Job { return p.of.Template(int(p.order[i].index)) }
+
+// Times implements sim.JobSource.
+func (p *postponedJobs) Times(i int) (submit, duration int64) {
+	return p.order[i].submit, p.order[i].duration
+}
