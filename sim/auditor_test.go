@@ -341,9 +341,11 @@ func (a *auditor) compareRows(r *sim.Result) {
 	if a.events > len(r.Findings) {
 		a.Errorf("%d verdicts among the transitions, %d findings", a.events, len(r.Findings))
 	}
-	for _, f := range r.Findings[min(a.events, len(r.Findings)):] { // on jobs that are stalled at the end
+	for _, f := range r.Findings[min(a.events, len(r.Findings)):] { // storms, and jobs that are stalled at the end
 		for _, j := range f.Jobs {
-			if s := r.Jobs[j].State; s != sim.Queued && s != sim.Admitted || f.Kind != sim.Starvation && f.Kind != sim.Deadlock {
+			s := r.Jobs[j].State
+			waits := s == sim.Queued || s == sim.Admitted || s == sim.Backoff
+			if f.Kind == sim.NeverFits || f.Kind != sim.Livelock && !waits {
 				a.Errorf("the finding %+v has no transition, and job %d is in state %v", f, j, s)
 			}
 		}

@@ -28,7 +28,8 @@
 // The files share the state of one [Engine], so they form one package. They fall into these groups:
 //
 //   - Input: config.go and source.go describe a run. build.go, flavors.go and flavors_tas.go turn
-//     that into state, and feasible.go and neverfits.go find the jobs that can never run.
+//     that into state, and feasible.go finds the jobs that can never run; neverfits.go and
+//     toolarge.go say why.
 //   - The event loop: engine.go, event.go, eventqueue.go and dispatch.go. end.go decides when a run
 //     is over.
 //   - State: state.go counts free resources in planes, which planecopy.go helps policies to follow.
@@ -43,7 +44,7 @@
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by
 //     tenant. sample.go and fragment.go measure fragmentation.
-//   - Verdicts: deadlock.go, livelock.go, starvation.go and stalled.go.
+//   - Verdicts: deadlock.go, livelock.go, storm.go, starvation.go and stalled.go.
 //   - Output: transition.go, observer.go, result.go and rows.go. inspect.go shows the state between
 //     two instants.
 package sim

@@ -7,12 +7,13 @@ import (
 
 // activity counts the work that keeps a run going.
 type activity struct {
-	arrived, ended int // jobs
-	running        int // jobs whose barrier holds, and pods that run solo
-	startingPods   int // pods that will become ready
-	actions        int // actions that are not due yet
-	activations    int // those of the actions that activate a job
-	idleWakes      int // Admitter wake-ups since the last transition
+	arrived, ended int  // jobs
+	running        int  // jobs whose barrier holds, and pods that run solo
+	startingPods   int  // pods that will become ready
+	actions        int  // actions that are not due yet
+	activations    int  // those of the actions that activate a job
+	idleWakes      int  // Admitter wake-ups since the last transition
+	over           bool // a run without `until` has reached its end
 }
 
 // endSnapshot is the state at the last transition. The engine learns only later that no other

@@ -120,6 +120,7 @@ func (e *Engine) Step() bool {
 	e.dropStaleEvents()
 	t := e.events.peek()
 	if t == Never || e.cfg.Until > 0 && t > e.cfg.Until || e.done() {
+		e.activity.over = e.cfg.Until <= 0
 		return false
 	}
 	e.advanceTo(t)

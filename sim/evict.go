@@ -17,7 +17,7 @@ func (e *Engine) evict(j int32, c Cause) {
 		jb.requeueAt = e.cfg.Timing.clock(e.now) + e.cfg.PodsReady.backoff(jb.backoffs)
 	}
 	e.joinWaiting(j, &e.queued)
-	e.noteEviction(j)
+	e.noteEviction(j, c)
 	if jb.charged {
 		e.releaseLater(j, e.releaseDelay(j))
 	} else {
@@ -104,6 +104,7 @@ func (e *Engine) readyTimeout(j int32) {
 	limit := e.cfg.PodsReady.BackoffLimit
 	if limit >= 0 && jb.backoffs+1 > limit {
 		e.deactivate(j, CauseDeactivated)
+		e.noteEviction(j, CausePodsReady)
 		return
 	}
 	jb.backoffs++
@@ -117,7 +118,6 @@ func (e *Engine) deactivate(j int32, c Cause) {
 	e.interrupt(j)
 	e.stopAdmission(j, Deactivated)
 	e.activity.ended++
-	e.noteEviction(j)
 	e.releaseLater(j, e.releaseDelay(j))
 }
 

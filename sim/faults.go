@@ -150,6 +150,7 @@ func (e *Engine) refreshAll(node int32) {
 // losePods removes the pods in e.buf.lost, which stops the job if its barrier breaks.
 func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 	jb := &e.jobs[j]
+	jb.disrupted = true
 	e.breakBarrier(j, e.buf.lost)
 	for _, p := range e.buf.lost {
 		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods.At(p).node, 1)

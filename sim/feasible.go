@@ -1,6 +1,9 @@
 package sim
 
-import "github.com/gangplan/gangplan/topology"
+import (
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/topology"
+)
 
 // fitsEmpty reports whether a job may fit the empty cluster. It returns false only if one PodSet or
 // the total request does not fit, because packing PodSets together is too costly to decide at
@@ -51,20 +54,27 @@ func (e *Engine) eligible(s, node int32) bool {
 
 // placeEmpty reports whether the minimum count of a PodSet fits the empty cluster.
 func (e *Engine) placeEmpty(s int32) bool {
+	pods := e.fewestAtOnce(s)
+	return e.emptyRoom(s, pods) >= pods
+}
+
+func (e *Engine) fewestAtOnce(s int32) int64 {
 	st := &e.sets[s]
-	left := int64(st.min)
-	if e.spec(s).Role.IsTask() { // its pods can run one after another
-		left = int64(min(1, st.count))
+	if e.spec(s).Role.IsTask() {
+		return int64(podsets.FewestAtOnce(e.template(st.job), int(s-e.jobs[st.job].setBase)))
 	}
-	for n := range e.cfg.Cluster.Nodes {
+	return int64(st.min)
+}
+
+// emptyRoom counts the pods of a PodSet that fit the empty cluster, until it has found enough.
+func (e *Engine) emptyRoom(s int32, enough int64) (room int64) {
+	st := &e.sets[s]
+	for n := 0; n < len(e.cfg.Cluster.Nodes) && room < enough; n++ {
 		if e.eligible(s, int32(n)) {
-			left -= min(st.request.CountIn(&e.cfg.Cluster.Nodes[n].Allocatable), e.extendedRoom(Empty, int32(n), st.extended))
-		}
-		if left <= 0 {
-			return true
+			room += min(enough, st.request.CountIn(&e.cfg.Cluster.Nodes[n].Allocatable), e.extendedRoom(Empty, int32(n), st.extended))
 		}
 	}
-	return false
+	return room
 }
 
 // jobShape hashes what decides whether a job fits: shapes, counts and pins of its
@@ -82,7 +92,7 @@ func (e *Engine) jobShape(j int32) uint64 {
 		h = mix(h ^ uint64(st.min))
 		h = mix(h ^ uint64(st.pinned+1))
 		if e.spec(s).Role.IsTask() {
-			h = mix(h)
+			h = mix(h ^ uint64(e.fewestAtOnce(s)))
 		}
 		h = mix(h ^ st.tainted)
 		h = mix(h ^ st.mismatched)

@@ -75,6 +75,7 @@ func (e *Engine) admitted(j int32) {
 	jb.budgets = e.matchBudgets(j)
 	e.countInBudgets(jb.budgets, jb.slots, 0)
 	jb.admittedAt, jb.limitAt = e.now, Never
+	jb.disrupted = false
 	jb.podStep, jb.started, jb.podsReady, jb.statusDue = 0, false, false, false
 	e.stretch(j)
 	if jb.firstAdmit < 0 {
@@ -265,6 +266,7 @@ func (e *Engine) succeed(j int32) {
 	for p := jb.podBase; jb.roles != nil && p < jb.podBase+jb.slots; p++ {
 		e.stopSolo(p, (*Engine).settlePart)
 	}
+	e.withdrawNeverFits(j)
 	e.livelock.finishedAt = e.now
 	e.livelock.futile = 0
 	e.emit(Finish, j, -1, -1, jb.pods)

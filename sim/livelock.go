@@ -4,13 +4,28 @@ import "slices"
 
 // livelockDetector finds evictions that repeat without progress. Times are -1 before the first.
 type livelockDetector struct {
-	finishedAt int64  // last finish of any job
-	safeAt     int64  // last completed checkpoint of any job
-	futile     int    // evictions since any job made progress
-	since      int64  // start of the current batch of futileLimit evictions
-	checkAt    int    // value of futile at which that batch ends
-	paused     bool   // after a livelock within an instant, controllers wait for the next event
-	reported   []bool // by job
+	finishedAt int64     // last finish of any job
+	safeAt     int64     // last completed checkpoint of any job
+	futile     int       // evictions since any job made progress
+	since      int64     // start of the current batch of futileLimit evictions
+	checkAt    int       // value of futile at which that batch ends
+	paused     bool      // after a livelock within an instant, controllers wait for the next event
+	reported   []bool    // by job
+	storms     []Finding // see countRepeat
+}
+
+// evictionHistory is what the detectors keep of one job.
+type evictionHistory struct {
+	evictedAt  [3]int64 // the last three evictions that count, oldest first
+	burst      int32    // evictions within the instant burstAt
+	burstAt    int64
+	preemptor  int32 // of the last preemption
+	disrupted  bool  // a node or a pod has failed in this admission
+	safePoints int32 // checkpoints, waves and pods that it has completed
+	inStorm    bool
+
+	preemptions    map[evictionKey]repeatCount
+	otherEvictions repeatCount // outside the map, so that timeouts allocate nothing
 }
 
 // burstLimit is how often a job may be evicted within one instant.
@@ -25,21 +40,51 @@ func (e *Engine) futileLimit() int {
 	return max(minFutileEvictions, futileEvictionsPerJob*(len(e.jobs)-e.activity.ended))
 }
 
-// noteEviction detects burstLimit evictions in one instant, or three without any job's progress.
-func (e *Engine) noteEviction(j int32) {
+// noteSafeProgress records that a job has completed work that no eviction can discard.
+func (e *Engine) noteSafeProgress(j int32) {
+	e.jobs[j].safePoints++
+	e.livelock.safeAt = e.now
+	e.livelock.futile = 0
+}
+
+// noteEviction examines the eviction of a whole job. An eviction that follows a failure is no sign of
+// a livelock, whether the scheduler, recoveryTimeout or an operator reacts.
+func (e *Engine) noteEviction(j int32, c Cause) {
+	jb := &e.jobs[j]
+	switch {
+	case c == CausePreempted:
+		e.countEviction(j, e.countRepeat(j, evictionKey{c, jb.preemptor, wholeJob}))
+	case jb.disrupted:
+	case c == CauseNode:
+		e.countBurst(j) // no pod was lost, so the scheduler may choose the same node again
+	default:
+		e.countRepeat(j, evictionKey{c, noPreemptor, wholeJob})
+		e.countEviction(j, true)
+	}
+}
+
+// countEviction detects three evictions without any job's progress. The last must repeat an earlier
+// one, because three different preemptors are no cycle.
+func (e *Engine) countEviction(j int32, repeated bool) {
+	jb := &e.jobs[j]
+	e.countBurst(j)
+	jb.evictedAt = [3]int64{jb.evictedAt[1], jb.evictedAt[2], e.now}
+	if repeated && jb.evictedAt[0] >= 0 && e.stuckSince(jb.evictedAt[0]) {
+		e.reportLivelock(j, "evicted three times while no job finished, completed a checkpoint or ran throughout")
+	}
+}
+
+// countBurst counts an eviction towards the limits that keep a livelocked run finite.
+func (e *Engine) countBurst(j int32) {
 	jb := &e.jobs[j]
 	if jb.burstAt != e.now {
 		jb.burst, jb.burstAt = 0, e.now
 	}
 	jb.burst++
 	e.countFutileEviction()
-	jb.evictedAt = [3]int64{jb.evictedAt[1], jb.evictedAt[2], e.now}
-	switch {
-	case jb.burst >= burstLimit:
+	if jb.burst >= burstLimit {
 		e.livelock.paused = true
 		e.reportLivelock(j, "evicted sixteen times within one instant")
-	case jb.evictedAt[0] >= 0 && e.stuckSince(jb.evictedAt[0]):
-		e.reportLivelock(j, "evicted three times while no job finished, completed a checkpoint or ran throughout")
 	}
 }
 

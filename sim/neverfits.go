@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// whyNever returns the detail of the verdict NeverFits. It names the cause if that is not size.
+// whyNever returns the detail of the verdict NeverFits. A cause other than size goes first.
 func (e *Engine) whyNever(j int32) string {
 	jb := &e.jobs[j]
 	if e.policy.Readiness && e.tx.Stopped(j) {
@@ -28,6 +28,8 @@ func (e *Engine) whyNever(j int32) string {
 		ps := &e.template(j).PodSets[i]
 		if e.policy.Readiness {
 			why = cmp.Or(why, e.uncovered(ps, jb.queue))
+		} else if e.fewestAtOnce(jb.setBase+int32(i)) == 0 {
+			continue // the job can finish without these pods
 		}
 		why = cmp.Or(why, e.unmatched(ps))
 		if e.policy.Readiness {
@@ -35,10 +37,23 @@ func (e *Engine) whyNever(j int32) string {
 		}
 		why = cmp.Or(why, e.untolerated(ps))
 	}
-	if why == "" && e.fitsEmpty(j) {
-		why = e.diagnose(j)
+	switch {
+	case why != "":
+		return why
+	case !e.fitsEmpty(j):
+		return e.whyTooLarge(j)
 	}
-	return cmp.Or(why, "asks for more than the empty cluster or the whole quota can give")
+	return cmp.Or(e.diagnose(j), "the scheduler would not admit it even on the empty cluster")
+}
+
+// withdrawNeverFits corrects the verdict on a job that finishes. Admitter.CanEver may rest on a greedy
+// search, which can fail on the empty cluster and succeed on a busy one.
+func (e *Engine) withdrawNeverFits(j int32) {
+	if !e.jobs[j].neverFits {
+		return
+	}
+	e.jobs[j].neverFits = false
+	e.findings = slices.DeleteFunc(e.findings, func(f Finding) bool { return f.Kind == NeverFits && f.Jobs[0] == j })
 }
 
 func (e *Engine) anyNode(has func(n *topology.Node) bool) bool {

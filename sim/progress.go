@@ -264,8 +264,7 @@ func (e *Engine) endCheckpoint(j int32) {
 	e.moveRunning(j, ledger.Checkpoint, ledger.Running)
 	e.settle(j)
 	jb.safe = jb.remaining
-	e.livelock.safeAt = e.now
-	e.livelock.futile = 0
+	e.noteSafeProgress(j)
 	e.scheduleWork(j)
 }
 

@@ -19,6 +19,7 @@ func (e *Engine) restart(j int32, r *workloads.Restart) {
 	if e.buf.lost = failed; len(failed) == 0 {
 		return
 	}
+	jb.disrupted = true
 	e.breakBarrier(j, failed)
 	for _, p := range failed {
 		e.restartPod(p, r.Ready)

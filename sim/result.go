@@ -65,6 +65,7 @@ func (e *Engine) Finish() *Result {
 	since := e.lastTransition
 	e.findStuck()
 	e.findNotRetried()
+	e.findStorms()
 	e.findStalled(since)
 	r := &Result{Config: e.cfg, Policy: e.policy.Name, Seed: e.cfg.Seed, End: e.now, Books: e.ledger,
 		Beyond: e.events.beyond, Reserved: e.unusedQuota.sum, ReservedRate: e.reservedAfterEnd()}

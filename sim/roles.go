@@ -227,7 +227,7 @@ func (e *Engine) completePod(p int32) {
 	if jb.bound+jb.done == jb.pods {
 		e.leaveWaiting(j, &e.unbound)
 	}
-	e.livelock.safeAt, e.livelock.futile = e.now, 0
+	e.noteSafeProgress(j)
 	e.noteHolding(j)
 	e.watchStatus(j)
 	e.after(e.cfg.Timing.FinishLag, evReclaim, j)

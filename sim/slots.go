@@ -22,7 +22,8 @@ type jobSlots struct {
 var absentPod = pod{job: -1, set: -1, node: -1, pin: -1, within: -1, nominated: -1, pipelined: -1}
 
 func newJobState() jobState {
-	return jobState{firstAdmit: -1, firstStart: -1, finishedAt: -1, admittedAt: -1, limitAt: Never, evictedAt: [3]int64{-1, -1, -1}}
+	return jobState{firstAdmit: -1, firstStart: -1, finishedAt: -1, admittedAt: -1, limitAt: Never,
+		evictionHistory: evictionHistory{evictedAt: [3]int64{-1, -1, -1}, preemptor: noPreemptor}}
 }
 
 func (w *clusterState) live(j int32) bool { return w.jobs[j].jobState != &w.slots.dormant }

@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -19,40 +21,88 @@ func (e *Engine) diagnose(j int32) string {
 	return ""
 }
 
-// findStalled gives a verdict, at the end, on the jobs that wait for good and have none. It emits
+// findStalled gives a verdict, at the end, on the jobs that can never finish and have none. It emits
 // no transition, because stored digests of such runs must stay valid.
 func (e *Engine) findStalled(since int64) {
-	if e.activity.ended == len(e.jobs) || !e.stalled() {
+	if e.activity.ended == len(e.jobs) {
 		return
 	}
-	if e.deadlock.holding > 0 { // which also explains why the others wait
-		if !slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) {
-			e.findings = append(e.findings, e.deadlockAt(since))
+	livelocked := e.activity.over && (e.livelock.paused || e.livelock.futile >= e.futileLimit())
+	if !e.activity.over && !e.stalled() {
+		return
+	}
+	deadlocked := e.deadlock.holding > 0 && !livelocked
+	if deadlocked && !slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) {
+		e.findings = append(e.findings, e.deadlockAt(since))
+	}
+	situation := e.describeStall()
+	byDetail := map[string]int{}
+	for _, j := range e.unnamedJobs() {
+		detail := "is unfinished when a livelock ends the run"
+		if !livelocked {
+			why := e.whyStalled(j)
+			if e.jobs[j].running || why == "" && !e.activity.over && e.attemptDue(j) {
+				continue
+			}
+			detail = situation + ": " + cmp.Or(why, e.whyUntried(j))
 		}
-		return
+		if _, ok := byDetail[detail]; !ok {
+			byDetail[detail] = len(e.findings)
+			e.findings = append(e.findings, Finding{Kind: Starvation, Time: since, Detail: detail})
+		}
+		f := &e.findings[byDetail[detail]]
+		f.Jobs = append(f.Jobs, j)
 	}
-	named, byDetail := make([]bool, len(e.jobs)), map[string]int{}
+}
+
+// whyUntried explains a stalled job that no scheduler refuses.
+func (e *Engine) whyUntried(j int32) string {
+	if e.jobs[j].state == Admitted && e.jobs[j].disrupted {
+		return "its lost pods are never replaced"
+	}
+	return "the scheduler does not try it again"
+}
+
+// attemptDue reports whether the first attempt for a job, or a retry, is still scheduled.
+func (e *Engine) attemptDue(j int32) bool {
+	jb := &e.jobs[j]
+	return jb.state != Admitted && (!jb.visible || jb.state == Backoff)
+}
+
+// unnamedJobs lists the jobs that were submitted, have not ended and are in no verdict.
+func (e *Engine) unnamedJobs() (jobs []int32) {
+	named := make([]bool, len(e.jobs))
 	for _, f := range e.findings {
 		for _, j := range f.Jobs {
 			named[j] = true
 		}
 	}
 	for j := range int32(len(e.jobs)) {
-		if jb := &e.jobs[j]; named[j] || jb.running || jb.state != Queued && jb.state != Admitted {
-			continue
+		if jb := &e.jobs[j]; !named[j] && jb.state != Future && !jb.gone() {
+			jobs = append(jobs, j)
 		}
-		why := e.whyStalled(j)
-		if why == "" {
-			continue
-		}
-		if _, ok := byDetail[why]; !ok {
-			byDetail[why] = len(e.findings)
-			e.findings = append(e.findings, Finding{Kind: Starvation, Time: since,
-				Detail: "cannot start although no GPU is in use: " + why})
-		}
-		f := &e.findings[byDetail[why]]
-		f.Jobs = append(f.Jobs, j)
 	}
+	return jobs
+}
+
+// describeStall begins the detail of a stalled job. It names the first job that keeps GPUs idle.
+func (e *Engine) describeStall() string {
+	var holders []int32
+	for _, a := range e.tx.AppendAllocations(nil) {
+		if a.Job >= 0 && a.GPUs > 0 {
+			holders = append(holders, a.Job)
+		}
+	}
+	slices.Sort(holders)
+	holders = slices.Compact(holders)
+	if len(holders) == 0 {
+		return "cannot start although no GPU is in use"
+	}
+	who := e.cfg.Job(int(holders[0])).ID + " holds"
+	if len(holders) > 1 {
+		who = e.cfg.Job(int(holders[0])).ID + " and " + text.Count(len(holders)-1, "other job") + " hold"
+	}
+	return "cannot start while " + who + " GPUs without running"
 }
 
 // stalled reports whether nothing is due, and only endless jobs without GPUs run.
@@ -64,9 +114,13 @@ func (e *Engine) stalled() bool {
 		}
 	}
 	return e.activity.running == services && e.activity.startingPods == 0 && e.terminating.live == 0 &&
-		!e.livelock.paused && !e.admit.unfinished() && !e.bind.unfinished() && !e.policy.Binder.Undecided() &&
+		!e.livelock.paused && !e.cycleDue(&e.admit) && !e.cycleDue(&e.bind) && !e.policy.Binder.Undecided() &&
 		(e.cfg.Until == 0 || e.policy.Admitter.NextWake() == Never) && !e.changePendingUntil(workloads.MaxTime-1)
 }
+
+// cycleDue reports whether a controller goes on after its busy period. An idle controller may have
+// signals left too, such as the creation of pods, but those cause no cycle.
+func (e *Engine) cycleDue(d *driver) bool { return d.unfinished() && e.now < d.busyUntil }
 
 // whyStalled returns "" for a job that the scheduler has not tried yet.
 func (e *Engine) whyStalled(j int32) string {

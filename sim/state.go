@@ -124,15 +124,13 @@ type jobState struct {
 	backoffs    int32 // requeueState.count
 	evictions   [NumCauses]int32
 	requeues    int32
-	evictedAt   [3]int64 // the last three evictions, oldest first
-	burst       int32    // evictions within the present instant
-	burstAt     int64
 	deferred    Reason // set by the deprecated Tx.Defer
 	lostPods    int32  // pods lost since one succeeded, for the replacement backoff
 	noPodsUntil int64  // end of that backoff
 	lossKnown   int64  // when the Job controller sees the loss
 	paused      bool   // deactivated by a user
 
+	evictionHistory
 	progress
 }
 

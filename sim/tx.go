@@ -131,10 +131,15 @@ func (tx *Tx) HoldUntil(pod int32, t int64) {
 }
 
 // Evict evicts an admitted job on Commit. Its nodes and quota show as free until then.
-func (tx *Tx) Evict(j int32, c Cause) {
+func (tx *Tx) Evict(j int32, c Cause) { tx.evict(j, c, noPreemptor) }
+
+// EvictFor is Evict with CausePreempted. Verdicts and explanations name the preemptor, a job.
+func (tx *Tx) EvictFor(victim, preemptor int32) { tx.evict(victim, CausePreempted, preemptor) }
+
+func (tx *Tx) evict(j int32, c Cause, preemptor int32) {
 	tx.e.must(tx.e.jobs[j].state == Admitted, "evict a job that is not admitted")
 	tx.e.simulateEviction(j, -1)
-	tx.do(op{kind: opEvict, a: j, b: int32(c)})
+	tx.do(op{kind: opEvict, a: j, b: int32(c), at: int64(preemptor)})
 }
 
 func (tx *Tx) do(o op) { tx.ops = append(tx.ops, o) }
@@ -189,11 +194,12 @@ func (tx *Tx) Commit() {
 			}
 		case opEvict:
 			e.simulateEviction(o.a, 1)
+			e.jobs[o.a].preemptor = int32(o.at)
 			e.evict(o.a, Cause(o.b))
 		case opPipeline:
 			e.pipeline(o.a, -1)
 		case opEvictPod:
-			e.commitEviction(o.a, o.b)
+			e.commitEviction(o.a, o.b, int32(o.at))
 		}
 	}
 	tx.ops = tx.ops[:0]

@@ -67,12 +67,18 @@ func (e *Engine) addNominated(node int32, r topology.Resources) {
 }
 
 // Preempt deletes a bound pod gracefully, as kube-scheduler does. Its Job controller replaces it.
-func (tx *Tx) Preempt(pod int32) {
-	e := tx.e
+func (tx *Tx) Preempt(pod int32) { tx.e.preemptPod(pod, noPreemptor) }
+
+// PreemptFor is Preempt with the job that preempts, which verdicts and explanations name.
+func (tx *Tx) PreemptFor(pod, preemptor int32) { tx.e.preemptPod(pod, preemptor) }
+
+// preemptPod reports whether the preemptor has evicted this pod before.
+func (e *Engine) preemptPod(pod, preemptor int32) (repeated bool) {
 	pd := e.pods.At(pod)
 	j := pd.job
 	e.must(pd.state == PodStarting || pd.state == PodReady, "preempt a pod that is not bound")
 	e.buf.lost = append(e.buf.lost[:0], pod)
+	e.jobs[j].preemptor = preemptor
 	e.breakBarrier(j, e.buf.lost)
 	e.emitFor(CausePreempted.why(), Evict, j, pod-e.jobs[j].podBase, pd.node, 1)
 	e.jobs[j].evictions[CausePreempted]++
@@ -81,6 +87,7 @@ func (tx *Tx) Preempt(pod int32) {
 	e.removePod(pod, grace)
 	e.control.preempting = false
 	e.recoverGang(j, e.buf.lost, loss{shown: e.now, known: e.endOf(grace)})
+	return e.countRepeat(j, evictionKey{CausePreempted, preemptor, pod - e.jobs[j].podBase})
 }
 
 // TerminatingPod is a deleted pod that still uses its node.

@@ -43,13 +43,16 @@ func (tx *Tx) NominatePod(pod, node int32) {
 
 // EvictPod is a Preempt that takes effect on Commit. Until then the pod's request adds to its
 // node's FutureIdle.
-func (tx *Tx) EvictPod(pod int32) {
+func (tx *Tx) EvictPod(pod int32) { tx.EvictPodFor(pod, noPreemptor) }
+
+// EvictPodFor is EvictPod with the job that preempts, which verdicts and explanations name.
+func (tx *Tx) EvictPodFor(pod, preemptor int32) {
 	e := tx.e
 	state := e.pods.At(pod).state
 	e.must(state == PodStarting || state == PodReady, "evict a pod that is not bound")
 	e.must(!e.pods.At(pod).evicted, "evict a pod twice")
 	e.planEviction(pod, e.pods.At(pod).node, 1)
-	tx.do(op{kind: opEvictPod, a: pod, b: e.pods.At(pod).node})
+	tx.do(op{kind: opEvictPod, a: pod, b: e.pods.At(pod).node, at: int64(preemptor)})
 }
 
 func (e *Engine) planEviction(pod, node int32, sign int64) {
@@ -60,14 +63,14 @@ func (e *Engine) planEviction(pod, node int32, sign int64) {
 
 // commitEviction preempts a pod, unless its job was evicted first. The pods that a job loses in one
 // instant are one eviction to the livelock detector.
-func (e *Engine) commitEviction(pod, node int32) {
+func (e *Engine) commitEviction(pod, node, preemptor int32) {
 	e.planEviction(pod, node, -1)
 	if e.pods.At(pod).node != node {
 		return
 	}
-	e.tx.Preempt(pod)
+	repeated := e.preemptPod(pod, preemptor)
 	if j := e.pods.At(pod).job; e.jobs[j].evictedAt[2] != e.now {
-		e.noteEviction(j)
+		e.countEviction(j, repeated)
 	}
 }
 

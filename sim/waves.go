@@ -16,7 +16,7 @@ func (e *Engine) nextWave(j int32) bool {
 	}
 	e.settle(j)
 	e.stopRunning(j, ledger.Held)
-	e.livelock.safeAt, e.livelock.futile = e.now, 0
+	e.noteSafeProgress(j)
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if e.pods.At(p).state == PodReady || e.pods.At(p).state == PodStarting {
 			e.emit(Evict, j, p-jb.podBase, e.pods.At(p).node, 1)

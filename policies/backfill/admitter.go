@@ -209,11 +209,3 @@ func (a *admitter) refusal(v sim.View, j int32, c *class) sim.Reason {
 	}
 	return sim.ReasonOrder
 }
-
-// Diagnose gives a cause other than size for the engine's verdict.
-func (a *admitter) Diagnose(v sim.View, j int32) string {
-	if v.Stopped(j) {
-		return "its queue " + v.Template(j).Queue + " is stopped"
-	}
-	return ""
-}

@@ -1,8 +1,13 @@
 package backfill
 
 import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // limit is a queue's quota for one resource over all flavors, with what it may borrow. It acts as
@@ -100,20 +105,32 @@ func (a *admitter) usage(v sim.View, j int32) []quota.Item {
 }
 
 // CanEver implements sim.Admitter.
-func (a *admitter) CanEver(v sim.View, j int32) bool {
+func (a *admitter) CanEver(v sim.View, j int32) bool { return a.Diagnose(v, j) == "" }
+
+// Diagnose says why a job can never start, for the engine's verdict, or returns "".
+func (a *admitter) Diagnose(v sim.View, j int32) string {
+	if v.Stopped(j) {
+		return "its queue " + v.Template(j).Queue + " is stopped"
+	}
 	for _, l := range a.limits[v.Queue(j)] {
-		if l.charge(v, j) > l.most {
-			return false
+		if need := l.charge(v, j); need > l.most {
+			return obstacle.Quota(v, j, l.resource, need, l.most)
 		}
 	}
 	first, _ := v.SetsOf(j)
 	a.sets = a.podSets(v, j, a.sets[:0])
 	for _, s := range a.sets {
-		if v.Total(sim.Empty, s.shape) < int64(s.count) ||
-			s.pinned >= 0 && v.Fitting(sim.Empty, first+s.index, s.pinned) < s.count ||
-			s.required >= 0 && v.Index(sim.Empty).Smallest(s.shape, s.required, s.count) < 0 {
-			return false
+		room := v.Total(sim.Empty, s.shape)
+		if s.pinned >= 0 {
+			room = min(room, int64(v.Fitting(sim.Empty, first+s.index, s.pinned)))
+		}
+		if room < int64(s.count) {
+			return fmt.Sprintf("Slurm allocates %s at once, and the nodes that it may use have room for %d",
+				text.Count(int(s.count), "pod"), room)
+		}
+		if s.required >= 0 && v.Index(sim.Empty).Smallest(s.shape, s.required, s.count) < 0 {
+			return obstacle.Domain(v, s.shape, v.PodRequest(first + s.index)[topology.GPU], s.count, s.required)
 		}
 	}
-	return !v.Stopped(j)
+	return ""
 }

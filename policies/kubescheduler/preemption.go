@@ -27,7 +27,7 @@ func (k *binder) tryPreempt(tx *sim.Tx, pod int32) (made, waits bool) {
 	k.nominate(tx, pod, best.Node)
 	for i := range best.Victims {
 		if !best.Victims[i].Leaving {
-			tx.Preempt(best.Victims[i].Pod)
+			tx.PreemptFor(best.Victims[i].Pod, tx.JobOf(pod))
 		}
 	}
 	return true, true

@@ -262,7 +262,7 @@ func (k *admitter) preempt(tx *sim.Tx, q *clusterQueue, e *admission.Entry) {
 		if tx.State(victim) != sim.Admitted {
 			continue // already evicted
 		}
-		tx.Evict(victim, sim.CausePreempted)
+		tx.EvictFor(victim, k.work[e.Workload].job)
 		tx.Commit()
 		k.epoch++
 		k.markDirty(q.tree)

@@ -1,12 +1,18 @@
 package kueue
 
 import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // everKey identifies the jobs for which CanEver gives the same result.
-type everKey struct{ queue, class int32 }
+type everKey struct {
+	queue, class int32
+	barrier      string
+}
 
 // CanEver implements sim.Admitter. It returns false only if admission is certainly impossible.
 func (k *admitter) CanEver(v sim.View, j int32) bool {
@@ -16,13 +22,40 @@ func (k *admitter) CanEver(v sim.View, j int32) bool {
 	if v.Stopped(j) {
 		return false
 	}
-	key := everKey{v.Queue(j), k.classes.of(v, j)}
+	key := everKey{v.Queue(j), k.classes.of(v, j), barrierKey(v, j)}
 	can, known := k.ever[key]
 	if !known {
 		can = k.canEver(v, j) && (k.placer == nil || k.placer.canEver(v, j) || flavorAddsNodes(v, j))
 		k.ever[key] = can
 	}
 	return can
+}
+
+// fewestBound returns how many pods of a PodSet need nodes at once. Roles can make that fewer than
+// Kueue admits.
+func fewestBound(v sim.View, j, s int32) int32 {
+	first, _ := v.SetsOf(j)
+	return min(minPods(v, s), podsets.FewestAtOnce(v.Template(j), int(s-first)))
+}
+
+// barrierKey encodes the PodSets whose roles need fewer pods than Kueue admits. It is "" for most jobs.
+func barrierKey(v sim.View, j int32) string {
+	var key []byte
+	first, last := v.SetsOf(j)
+	for s := first; s < last; s++ {
+		if n := fewestBound(v, j, s); n != minPods(v, s) {
+			key = fmt.Appendf(key, "%d:%d,", s-first, n)
+		}
+	}
+	return string(key)
+}
+
+// fewestAdmitted returns the smallest count with which Kueue admits a PodSet.
+func (k *admitter) fewestAdmitted(v sim.View, s int32) int32 {
+	if k.partial {
+		return minPods(v, s)
+	}
+	return v.Count(s)
 }
 
 // flavorAddsNodes reports whether the tolerations of a flavor let a job onto further nodes. A
@@ -46,10 +79,7 @@ func (k *admitter) canEver(v sim.View, j int32) bool {
 	sets := k.podSets(v, j)
 	first, last := v.SetsOf(j)
 	for s := first; s < last; s++ {
-		n := v.Count(s)
-		if k.partial {
-			n = minPods(v, s)
-		}
+		n := k.fewestAdmitted(v, s)
 		set := &sets[s-first]
 		if !listed(v, v.Queue(j), set) {
 			return false
@@ -73,7 +103,7 @@ func (k *admitter) choicesOf(v sim.View, j, s int32, usage func(flavors uint64) 
 		if v.Flavors() == 0 {
 			flavors = 1
 		}
-		if coveredEver(v, v.Queue(j), usage(flavors)) && v.Room(sim.Empty, s, v.AssignedFlavors(s)) >= int64(minPods(v, s)) &&
+		if coveredEver(v, v.Queue(j), usage(flavors)) && v.Room(sim.Empty, s, v.AssignedFlavors(s)) >= int64(fewestBound(v, j, s)) &&
 			(k.placer == nil || k.placer.canEverHave(v, j, s)) {
 			count, choice = count+1, flavors
 		}

@@ -25,6 +25,7 @@ type placer struct {
 	extended topology.Vector    // scratch
 	partial  bool               // jobs may be admitted with fewer pods
 	fewest   bool               // search for the minimum pod counts
+	leading  int32              // the PodSet that is placed first; 0 except in canEver
 }
 
 // reset prepares for a run. A request without a level means the one above the host.
@@ -53,7 +54,8 @@ func (p *placer) findAssignment(tx *sim.Tx, plane sim.Plane, j int32, to []domai
 	first, last := tx.SetsOf(j)
 	failed := int32(-1)
 	to = to[:0]
-	for s := first; s < last && failed < 0; s++ {
+	for i := range last - first {
+		s := first + (p.leading+i)%(last-first)
 		workers, leader := p.group(tx.View, j, s)
 		if workers < 0 || tx.OutsideTAS(workers) {
 			continue
@@ -256,13 +258,35 @@ func (p *placer) canEverHave(v sim.View, j, s int32) bool {
 	return p.place(v, sim.Empty, j, s, -1)
 }
 
-// canEver reports whether all PodSets of a job fit the empty cluster together.
+// canEver reports whether all PodSets of a job fit the empty cluster together. Kueue places them
+// greedily, so an early one may take the only node of a later one, and yet go elsewhere on a busy
+// cluster. Each PodSet is then tried first once.
 func (p *placer) canEver(v sim.View, j int32) bool {
-	failed := int32(-1)
 	p.fewest = p.partial
-	v.DryRun(func(tx *sim.Tx) { p.found, failed = p.findAssignment(tx, sim.Empty, j, p.found) })
-	p.fewest = false
-	return failed < 0
+	defer func() { p.fewest, p.leading = false, 0 }()
+	first, last := v.SetsOf(j)
+	for p.leading = 0; p.leading < last-first; p.leading++ {
+		var failed int32
+		v.DryRun(func(tx *sim.Tx) { p.found, failed = p.findAssignment(tx, sim.Empty, j, p.found) })
+		if failed < 0 {
+			return true
+		}
+		if !loadRanksHosts(v, first, last-1) {
+			break
+		}
+	}
+	return false
+}
+
+// loadRanksHosts reports whether other jobs can change which hosts the PodSets in [first, last)
+// prefer. Hosts rank by the pods that fit, so all usable ones tie unless some host fits several.
+func loadRanksHosts(v sim.View, first, last int32) bool {
+	for s := first; s < last; s++ {
+		if slices.Max(v.Counts(sim.Empty, v.Shape(s))[v.Cluster().HostDomain(0):]) > 1 {
+			return true
+		}
+	}
+	return false
 }
 
 // explain returns Kueue's message for a job's first PodSet that does not fit, or "". It is slow.

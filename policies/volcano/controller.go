@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -183,7 +184,9 @@ func (a admitter) whyNever(v sim.View, id int32) string {
 	if tier < 0 || tier == a.hyperNodes[a.root].tier {
 		return ""
 	}
+	var largest int64
 	for h, end := a.below(a.root, tier); h < end; h++ {
+		largest = max(largest, a.hyperNodes[h].capacity[topology.GPU])
 		fits := need.FitsIn(&a.hyperNodes[h].capacity)
 		for set := first; set < last && fits; set++ {
 			fits = v.Counts(sim.Empty, v.Shape(set))[h] >= v.BarrierPods(set)
@@ -192,7 +195,11 @@ func (a admitter) whyNever(v sim.View, id int32) string {
 			return ""
 		}
 	}
-	return "exceeds every " + v.Cluster().Levels[v.Cluster().HostLevel()-tier] + ", the highest tier that it allows"
+	level := v.Cluster().Levels[v.Cluster().HostLevel()-tier]
+	if largest < need[topology.GPU] {
+		return obstacle.GPUsInDomain(level, need[topology.GPU], largest)
+	}
+	return "exceeds every " + level + ", the highest tier that it allows"
 }
 
 // Explain names the test of enqueue that each job last failed.

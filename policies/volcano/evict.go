@@ -185,7 +185,9 @@ func (s *scheduler) evictOn(pod, node int32, from scope) bool {
 			s.discard(start)
 			return false
 		}
-		s.decide(s.victimHeap.pop(), as, node)
+		victim := s.victimHeap.pop()
+		s.tasks.At(victim).preemptor = s.v.JobOf(pod)
+		s.decide(victim, as, node)
 	}
 	if len(s.journal) > start {
 		s.tx.NominatePod(pod, node)

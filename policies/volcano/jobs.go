@@ -35,9 +35,10 @@ type placement struct {
 
 type task struct {
 	placement
-	job      *job
-	role     *role
-	unscored bool // evicted in this session, even if that was rolled back
+	job       *job
+	role      *role
+	preemptor int32 // the job for which it was last chosen as a victim
+	unscored  bool  // evicted in this session, even if that was rolled back
 }
 
 // counts holds the pods in each status but absent.

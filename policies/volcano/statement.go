@@ -22,7 +22,7 @@ func (s *scheduler) decide(pod int32, to status, node int32) {
 	case to == held:
 		s.tx.Assume(pod, node)
 	case to.evicted():
-		s.tx.EvictPod(pod)
+		s.tx.EvictPodFor(pod, t.preemptor)
 		if !t.unscored { // Volcano's nodeorder does not restore the pod after a rollback
 			t.unscored, s.unscored = true, append(s.unscored, pod)
 			s.adjustScored(node, pod, -1)
@@ -98,7 +98,7 @@ func (s *scheduler) releaseHeld() {
 		case t.status == binding && c.to.status == held:
 			s.tx.AssumeGPUs(c.pod, t.node, s.v.GPUsOf(c.pod))
 		case t.status.evicted():
-			s.tx.EvictPod(c.pod)
+			s.tx.EvictPodFor(c.pod, t.preemptor)
 		case t.status == pipelined:
 			s.tx.NominatePod(c.pod, c.nominated)
 		}

@@ -89,12 +89,15 @@ func (a *admitter) Explain(tx *sim.Tx, jobs []int32, say func(job int32, message
 }
 
 // Diagnose gives the cause of a rejection for the engine's verdict.
-func (a *admitter) Diagnose(_ sim.View, job int32) string {
+func (a *admitter) Diagnose(v sim.View, job int32) string {
 	switch a.binder.rejection(job) {
 	case "sort":
 		return "rejected: a queue that sorts fair cannot run gangs"
 	case "max":
 		return "rejected: the placeholders exceed the max of a queue"
+	}
+	if v.NeverFits(job) && a.binder.exceedsMax(job, v.BarrierPods) {
+		return "the pods that it needs at once exceed the max of a queue"
 	}
 	return ""
 }

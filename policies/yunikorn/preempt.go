@@ -131,7 +131,7 @@ func (b *binder) preemptFor(g *group) bool {
 		return false
 	}
 	for _, pod := range b.fewest {
-		b.tx.EvictPod(pod)
+		b.tx.EvictPodFor(pod, g.app.job)
 	}
 	b.tx.Commit()
 	if b.nodes[best].reservedBy == nil {

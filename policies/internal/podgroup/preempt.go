@@ -35,7 +35,7 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 	}
 	for _, c := range victims {
 		b.simulateRemoval(tx, c, false)
-		tx.Evict(c, sim.CausePreempted)
+		tx.EvictFor(c, j)
 		b.unschedule(c)
 	}
 	tx.Commit()
