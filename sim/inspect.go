@@ -52,6 +52,33 @@ func (v View) Status(j int32) JobStatus {
 	return s
 }
 
+// Preemptor returns the job for which a job or one of its pods was last preempted, or -1 if the policy
+// named none. A Recorder may call it for the transition that it receives.
+func (v View) Preemptor(j int32) int32 { return v.e.jobs[j].preemptor }
+
+// Spent returns the running time of a live job that is settled as kept or lost.
+func (v View) Spent(j int32) ledger.Spent { return v.e.jobs[j].settled }
+
+// Stall is the part of a running job's time that its communication wastes at present.
+type Stall struct {
+	GPUs                 int64 // milli-GPU that work
+	Locality, Contention int64 // shares of the time, in units of 2^-32
+}
+
+// Stall returns zero for a job that does not run or that writes a checkpoint. It is for the View of
+// Engine.Inspect.
+func (v View) Stall(j int32) Stall {
+	jb := &v.e.jobs[j]
+	if !jb.running || jb.checkpointing || jb.rate == fullSpeed {
+		return Stall{}
+	}
+	s := Stall{Locality: int64(fullSpeed - jb.unshared), Contention: int64(jb.unshared - jb.rate)}
+	for _, milli := range v.e.runningGPUs(j) {
+		s.GPUs += milli
+	}
+	return s
+}
+
 // Allocation is the part of a node that a pod, a placeholder or a reservation takes.
 type Allocation struct {
 	Job, Node int32 // Job is -1 for a node that is down

@@ -48,7 +48,9 @@ type Job struct {
 	Events       []Event          `json:"events,omitempty"`
 	At           *Stretch         `json:"at,omitempty"` // the instant asked for, if the job is live then
 
-	started bool
+	started  bool
+	lost     float64 // GPU-hours that its events account for
+	lastLoss int     // index of the last event that can discard work
 }
 
 // Stretch is a period with one state and reason.
@@ -65,12 +67,31 @@ type Stretch struct {
 	Held        float64 `json:"held_gpus"`                  // by the job's own pods and placeholders, idle
 	Unavailable float64 `json:"unavailable_gpus,omitempty"` // on suitable nodes that are down or cordoned
 
+	// How long Held and Unavailable were not zero, and their sums over that time.
+	HeldFor             int64   `json:"held_ns,omitempty"`
+	HeldGPUHours        float64 `json:"held_gpu_hours,omitempty"`
+	UnavailableFor      int64   `json:"unavailable_ns,omitempty"`
+	UnavailableGPUHours float64 `json:"unavailable_gpu_hours,omitempty"`
+
+	PlacementStall  *Stall `json:"stall_placement,omitempty"`
+	ContentionStall *Stall `json:"stall_contention,omitempty"`
+
+	// QuotaIsCluster says that the GPU quota that it lacks is that of the whole cluster.
+	QuotaIsCluster bool `json:"quota_is_cluster,omitempty"`
+
 	Behind      []string `json:"behind,omitempty"`  // the first jobs that had to go before it
 	Holders     []Holder `json:"holders,omitempty"` // the largest, by GPU-time
 	HolderCount int      `json:"holder_count,omitempty"`
 
 	events int // of the job before the stretch
 	held   map[int32]*holding
+	meters meters
+}
+
+// Stall is running time that the network adds to the job's work.
+type Stall struct {
+	Duration int64   `json:"duration_ns"`
+	GPUHours float64 `json:"gpu_hours"`
 }
 
 // Holder is a job that had quota or nodes that the waiting job could have used.
@@ -79,6 +100,9 @@ type Holder struct {
 	GPUs     float64 `json:"gpus"` // the most at one time
 	Duration int64   `json:"duration_ns"`
 	Idle     bool    `json:"idle"` // it did not run at any time in that duration
+	// Unplaced is the most GPUs of quota that it had for pods that fit on no node. It is 0 unless that
+	// was so for at least half of the duration.
+	Unplaced float64 `json:"unplaced_gpus,omitempty"`
 }
 
 // Event is a transition of the job, the loss of some of its pods, or a verdict.
@@ -88,6 +112,9 @@ type Event struct {
 	Cause   string `json:"cause,omitempty"`
 	Pods    int32  `json:"pods,omitempty"`
 	Backoff *int64 `json:"backoff_ns,omitempty"` // of an eviction
+
+	Preemptor string  `json:"preemptor,omitempty"`      // a job's ID
+	Lost      float64 `json:"lost_gpu_hours,omitempty"` // the work that it discarded
 }
 
 // Question selects jobs by ID or by Worst. With neither it selects all jobs that are live at At.

@@ -11,7 +11,42 @@ import (
 
 func TestReasonsAndHolders(t *testing.T) {
 	const host = "cluster: {nodes: [{name: a, gpus: 8}]}\n"
+	const twoHosts = "cluster: {nodes: [{name: n, count: 2, gpus: 8}]}\n"
+	const preempting = host + "queues: [{name: q, preemption: {withinClusterQueue: LowerPriority}}]\n"
+	const urgent = "{id: x, gpus: 8, duration: 10h}, {id: urgent, submit: 9h, gpus: 8, duration: 1h, priority: 10}"
+	const preempted = "preempted by urgent, 72 GPU-hours lost"
 	for _, c := range []struct{ name, policy, settings, jobs, want string }{
+		{"Kueue preempts", "gang", preempting, urgent, "9h00m00s " + preempted},
+		{"Kueue preempts with topology", "gang-topology", preempting, urgent, preempted},
+		{"kube-scheduler preempts", "per-pod", host, urgent, "1 pod " + preempted},
+		{"a PodGroup preempts", "native-gang", host, urgent, preempted},
+		{"Volcano preempts", "{name: volcano, actions: 'allocate, preempt'}", host,
+			"{id: x, pods: 2, minPods: 1, gpusPerPod: 4, duration: 10h}, {id: urgent, submit: 9h, gpus: 4, duration: 1h, priority: 10}",
+			"1 pod preempted by urgent"},
+		{"YuniKorn preempts", "yunikorn", twoHosts + "queues: [{name: p, cohort: c, quota: {gpu: 8}}, " +
+			"{name: q, cohort: c, quota: {gpu: 8}, preemption: {reclaimWithinCohort: Any}}]\n",
+			"{id: x, queue: p, gpus: 16, duration: 10h}, {id: urgent, queue: q, submit: 9h, gpus: 8, duration: 1h}",
+			"1 pod preempted by urgent, 144 GPU-hours lost"},
+		{"a checkpoint limits the loss", "gang", twoHosts + "events: [{at: 90m, do: down, job: x, pod: 0}]\n",
+			"{id: x, gpus: 8, duration: 10h, checkpoint: {interval: 1h}}", ", 4 GPU-hours lost"},
+		{"a stall", "gang-topology", "cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}\n" +
+			"fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 16}}}\n",
+			"{id: a, gpus: 16, duration: 10m}, {id: b, gpus: 24, duration: 10m}, {id: x, submit: 1m, gpus: 24, duration: 4h, model: {communication: 0.4}}",
+			"8h48m running; stalled 4h48m (115 GPU-hours) by its placement"},
+		{"contention", "gang-topology", "cluster: {nodes: [{name: l, count: 2, gpus: 8, rack: l}, {name: r, count: 2, gpus: 8, rack: r}]}\n" +
+			"fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 16}}}\n",
+			"{id: a, duration: 4h, model: {communication: 0.4}, podSets: [{name: l, gpusPerPod: 8, node: l-0}, {name: r, gpusPerPod: 8, node: r-0}]}, " +
+				"{id: x, gpus: 16, duration: 4h, model: {communication: 0.4}}", "GPU-hours) by contention with other jobs"},
+		{"quota for pods without nodes", "gang", twoHosts,
+			"{id: a, gpus: 1, duration: 10h}, {id: b, gpus: 1, duration: 10h}, {id: c, submit: 1m, gpus: 8, duration: 1h}, {id: x, submit: 2m, gpus: 7, duration: 1h}",
+			"the quota is the whole cluster; in use by c (8 GPUs, booked for pods that fit on no node)"},
+		{"a brief outage", "native-gang", twoHosts + "events: [{at: 5h, do: down, node: n-1}, {at: 5h20s, do: up, node: n-1}]\n",
+			"{id: a, gpus: 8, duration: 10h, node: n-0}, {id: x, gpus: 16, duration: 1h}", "in use by a (8 GPUs); 8 GPUs down or cordoned for 20s"},
+		{"a brief holding", "per-pod", twoHosts,
+			"{id: a, gpus: 8, duration: 599m}, {id: b, gpus: 8, duration: 10h}, {id: x, submit: 1, gpus: 16, duration: 1h}", "it holds 8 of its 16 GPUs for 1m;"},
+		{"a holding that grows", "per-pod", host,
+			"{id: a, gpus: 6, duration: 9h}, {id: b, gpus: 1, duration: 10h}, {id: x, pods: 8, gpusPerPod: 1, duration: 1h}",
+			"it holds up to 7 of its 8 GPUs for 10h (16 GPU-hours)"},
 		{"a full cluster", "gang", host, "{id: a, gpus: 8, duration: 1h}, {id: x, submit: 1m, gpus: 1, duration: 1h}",
 			"59m insufficient: too few GPUs are free; in use by a (8 GPUs) 1h00m00s admitted"},
 		{"another GPU model is no holder", "gang", "cluster: {nodes: [{name: a, gpus: 8, gpuModel: A}, {name: b, gpus: 8, gpuModel: B}]}\n",

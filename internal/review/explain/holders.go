@@ -21,7 +21,8 @@ type cluster struct {
 	allocations []sim.Allocation
 	listed      bool // allocations is up to date
 	suitable    []bool
-	visits      int // counts the calls of observe
+	gpus        int64 // milli-GPU of all nodes
+	visits      int   // counts the calls of observe
 
 	arrived []int32            // jobs that entered a queue in this instant
 	queues  map[int32][]queued // in order; an entry is dropped when it is first and out of date
@@ -33,7 +34,8 @@ type queued struct {
 }
 
 func newCluster(cfg *sim.Config) cluster {
-	return cluster{cfg: cfg, suitable: make([]bool, len(cfg.Cluster.Nodes)), queues: map[int32][]queued{}}
+	return cluster{cfg: cfg, gpus: cfg.Cluster.Capacity()[topology.GPU],
+		suitable: make([]bool, len(cfg.Cluster.Nodes)), queues: map[int32][]queued{}}
 }
 
 func (c *cluster) update(v sim.View) {
@@ -68,11 +70,14 @@ type holding struct {
 	milli, most  int64
 	duration, to int64
 	ran          bool
+	unplaced     meter // GPUs of quota for pods that fit on no node
 }
 
 // observe adds the period from a time to the end of the stretch.
 func (c *cluster) observe(s *Stretch, j int32, status sim.JobStatus, from int64) {
-	if s.Bound = max(s.Bound, status.Bound); status.Running {
+	s.Bound = max(s.Bound, status.Bound)
+	if status.Running {
+		s.meters.setStall(from, c.Stall(j))
 		return
 	}
 	if !c.listed {
@@ -84,7 +89,7 @@ func (c *cluster) observe(s *Stretch, j int32, status sim.JobStatus, from int64)
 			own += a.GPUs
 		}
 	}
-	s.Held = max(s.Held, gpus(own))
+	s.meters.held.set(from, gpus(own))
 	c.visits++
 	add := func(other int32, milli int64, running bool) {
 		if other != j && other >= 0 {
@@ -93,14 +98,15 @@ func (c *cluster) observe(s *Stretch, j int32, status sim.JobStatus, from int64)
 	}
 	switch s.Reason {
 	case "quota":
-		c.quotaHolders(j, add)
+		c.quotaHolders(s, j, add)
+		c.observeUnplaced(s, from)
 	case "gate":
 		c.ahead(s, j)
 	case "order":
 		c.ahead(s, j)
-		c.nodeHolders(s, j, add)
+		c.nodeHolders(s, j, from, add)
 	case "insufficient", "shape", "topology", "preemption":
-		c.nodeHolders(s, j, add)
+		c.nodeHolders(s, j, from, add)
 	}
 }
 
@@ -123,6 +129,7 @@ func (s *Stretch) hold(job int32, visit int, from, milli int64, running bool) {
 // close ranks the holders. It may be called again after the stretch was cut short.
 func (s *Stretch) close(cfg *sim.Config) {
 	s.Duration = s.To - s.From
+	s.readMeters()
 	for i := range s.Holders {
 		s.Holders[i].Duration = min(s.Holders[i].Duration, s.Duration)
 	}
@@ -132,7 +139,11 @@ func (s *Stretch) close(cfg *sim.Config) {
 	var all []Holder
 	for _, j := range slices.Sorted(maps.Keys(s.held)) {
 		h := s.held[j]
-		all = append(all, Holder{cfg.Job(int(j)).ID, gpus(h.most), max(0, h.duration-max(0, h.to-s.To)), !h.ran})
+		holder := Holder{ID: cfg.Job(int(j)).ID, GPUs: gpus(h.most), Duration: max(0, h.duration-max(0, h.to-s.To)), Idle: !h.ran}
+		if _, ns := h.unplaced.until(min(h.to, s.To)); ns >= holder.Duration/2 {
+			holder.Unplaced = h.unplaced.most
+		}
+		all = append(all, holder)
 	}
 	slices.SortStableFunc(all, func(a, b Holder) int {
 		return cmp.Or(cmp.Compare(b.GPUs*float64(b.Duration), a.GPUs*float64(a.Duration)), cmp.Compare(b.GPUs, a.GPUs))
@@ -147,7 +158,7 @@ func running(a sim.Allocation) bool {
 }
 
 // nodeHolders reports the allocations on the nodes that a pending pod of the job could use.
-func (c *cluster) nodeHolders(s *Stretch, j int32, add addHolder) {
+func (c *cluster) nodeHolders(s *Stretch, j int32, from int64, add addHolder) {
 	clear(c.suitable)
 	var unavailable int64
 	for set, end := c.SetsOf(j); set < end; set++ {
@@ -164,7 +175,7 @@ func (c *cluster) nodeHolders(s *Stretch, j int32, add addHolder) {
 			}
 		}
 	}
-	s.Unavailable = max(s.Unavailable, gpus(unavailable))
+	s.meters.unavailable.set(from, gpus(unavailable))
 	for _, a := range c.allocations {
 		switch {
 		case !c.suitable[a.Node], s.Reason == "insufficient" && a.GPUs == 0:
@@ -176,12 +187,13 @@ func (c *cluster) nodeHolders(s *Stretch, j int32, add addHolder) {
 
 // quotaHolders reports the jobs that use the quota of the job's queue, and those of its cohort
 // unless the queue's own limit already excludes the job.
-func (c *cluster) quotaHolders(j int32, add addHolder) {
+func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 	tree, queue := c.Quota(), c.Queue(j)
 	var limit int64
 	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
 		limit += min(tree.Potential(queue, fr), 1<<50)
 	}
+	s.QuotaIsCluster = limit == c.gpus
 	atLimit := tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
 	shares := func(other int32) bool {
 		return other >= 0 && (c.Queue(other) == queue || !atLimit && tree.Root(c.Queue(other)) == tree.Root(queue))
@@ -195,6 +207,23 @@ func (c *cluster) quotaHolders(j int32, add addHolder) {
 		for set, end := c.SetsOf(other); set < end && shares(other) && c.Charged(other); set++ {
 			add(other, int64(c.Unbound(set))*c.PodRequest(set)[topology.GPU], false)
 		}
+	}
+}
+
+// observeUnplaced notes the quota that the present holders have for pods that fit on no node.
+func (c *cluster) observeUnplaced(s *Stretch, from int64) {
+	for _, other := range c.Active() {
+		h := s.held[other]
+		if h == nil || h.visit != c.visits {
+			continue
+		}
+		var milli int64
+		for set, end := c.SetsOf(other); set < end; set++ {
+			if c.Unbound(set) > 0 && !c.Gated(set) && c.Total(sim.Physical, c.Shape(set)) == 0 {
+				milli += int64(c.Unbound(set)) * c.PodRequest(set)[topology.GPU]
+			}
+		}
+		h.unplaced.set(from, gpus(milli))
 	}
 }
 

@@ -226,8 +226,16 @@ func (e *Event) text() string {
 			cause = metrics.CauseDocs[c]
 		}
 	}
-	if e.Cause != "" && e.Cause != s {
+	switch {
+	case e.Preemptor != "" && e.Kind == "pod_evict":
+		s = text.Count(int(e.Pods), "pod") + " preempted by " + name(e.Preemptor)
+	case e.Preemptor != "":
+		s = "preempted by " + name(e.Preemptor)
+	case e.Cause != "" && e.Cause != s:
 		s += " " + cause
+	}
+	if e.Lost > 0 {
+		s += ", " + gpuHourText(e.Lost) + " lost"
 	}
 	switch {
 	case e.Backoff == nil:
@@ -240,14 +248,18 @@ func (e *Event) text() string {
 
 func (p *printer) describe(j *Job, s *Stretch) string {
 	if s.Reason == "" {
-		return s.State
+		return s.State + s.stallText()
 	}
 	limit, parts := shownHolders, []string{s.Reason + ": " + reasons[s.Reason]}
 	if p.wide {
 		limit = keptHolders
 	}
+	if s.QuotaIsCluster {
+		parts = append(parts, "the quota is the whole cluster")
+	}
 	if s.Held > 0 && s.Reason != "starting" {
-		parts = append(parts, fmt.Sprintf("it holds %s of its %s", tableprint.Decimal(s.Held), gpuText(j.GPUs)))
+		held := fmt.Sprintf("%s of its %s", tableprint.Decimal(s.Held), gpuText(j.GPUs))
+		parts = append(parts, "it holds "+s.qualify(held, s.Held, s.HeldFor, s.HeldGPUHours))
 	}
 	if len(s.Behind) > limit {
 		parts = append(parts, "behind "+name(strings.Join(s.Behind[:limit], ", "))+" and others")
@@ -256,11 +268,7 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 	}
 	var holders []string
 	for _, h := range s.Holders[:min(limit, len(s.Holders))] {
-		amount := gpuText(h.GPUs)
-		if h.Idle {
-			amount += ", idle"
-		}
-		holders = append(holders, name(h.ID)+" ("+amount+")")
+		holders = append(holders, s.holderText(&h))
 	}
 	if more := s.HolderCount - len(holders); more > 0 {
 		holders = append(holders, text.Count(more, "other"))
@@ -269,7 +277,8 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 		parts = append(parts, "in use by "+text.List(holders))
 	}
 	if s.Unavailable > 0 {
-		parts = append(parts, gpuText(s.Unavailable)+" down or cordoned")
+		down := gpuText(s.Unavailable) + " down or cordoned"
+		parts = append(parts, s.qualify(down, s.Unavailable, s.UnavailableFor, s.UnavailableGPUHours))
 	}
 	return strings.Join(parts, "; ")
 }

@@ -3,8 +3,11 @@ package explain
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // watcher builds the lives of the chosen jobs.
@@ -37,7 +40,29 @@ func (w *watcher) Record(t sim.Transition) {
 	if job == nil {
 		return
 	}
+	w.addEvent(job, t)
+	// The engine discards work just before or just after the transition that causes it.
+	if t.Kind == sim.Evict || t.Kind == sim.Deactivate || t.Kind == sim.Fail {
+		job.lastLoss = len(job.Events) - 1
+	}
+	job.noteLoss(w.cluster.Spent(t.Job))
+}
+
+// noteLoss adds the work that was lost since the last call to the last event that can discard work.
+func (j *Job) noteLoss(spent ledger.Spent) {
+	lost := spent.Lost.Float64() / float64(topology.Milli*time.Hour)
+	if lost > j.lost {
+		j.Events[j.lastLoss].Lost += lost - j.lost
+		j.lost = lost
+	}
+}
+
+func (w *watcher) addEvent(job *Job, t sim.Transition) {
 	e := Event{Time: t.Time, Kind: t.Kind.String(), Cause: t.Why.String(), Pods: t.Count}
+	preempted := t.Kind == sim.Evict && e.Cause == sim.CausePreempted.String()
+	if by := w.cluster.Preemptor(t.Job); preempted && by >= 0 {
+		e.Preemptor = w.cluster.cfg.Job(int(by)).ID
+	}
 	switch {
 	case t.Kind == sim.Bind, t.Kind == sim.Ready, t.Kind == sim.Verdict:
 		return
@@ -53,7 +78,8 @@ func (w *watcher) Record(t sim.Transition) {
 		if e.Kind = "pod_evict"; t.Why == 0 {
 			e.Kind = "pod_exit"
 		}
-		if last := &job.Events[len(job.Events)-1]; last.Time == e.Time && last.Kind == e.Kind && last.Cause == e.Cause {
+		last := &job.Events[len(job.Events)-1]
+		if last.Time == e.Time && last.Kind == e.Kind && last.Cause == e.Cause && last.Preemptor == e.Preemptor {
 			last.Pods++
 			return
 		}
@@ -163,6 +189,9 @@ func (w *watcher) finish(r *sim.Result) []*Job {
 	}
 	for _, job := range w.jobs {
 		row, spec := r.Row(int(job.Index)), r.Config.Job(int(job.Index))
+		if !w.overview {
+			job.noteLoss(row.Spent)
+		}
 		job.ID, job.Tenant, job.GPUs, job.Pods = spec.ID, spec.Tenant, gpus(row.GPUs), row.Pods
 		job.Submit, job.Requeues, job.Message = row.Submit, row.Requeues, row.Message
 		if int(row.Queue) < len(r.Config.Queues) {
