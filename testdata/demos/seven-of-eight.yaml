@@ -37,4 +37,10 @@ workload:
     duration: 1h
     podSets: [{name: spread, pods: 8, gpusPerPod: 8, nodeSelector: {pool: c}}]
     topologySpreadConstraints: [{level: rack, maxSkew: 1}]
+  # Later, a job is admitted to the empty pool a, and loses a node while its pods start.
+  - {id: retry, queue: a, submit: 4h, duration: 1h, startup: 1m, pods: 8, gpusPerPod: 8, nodeSelector: {pool: a}}
+events:
+- {at: 4h30s, do: delete, node: a1-0}
+- {at: 4h5m30s, do: up, node: a1-0}
+waitForPodsReady: {timeout: 5m}
 policies: [per-pod, gang]

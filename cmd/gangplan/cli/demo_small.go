@@ -25,7 +25,13 @@ const demoSnapshot = 2 * time.Minute
 
 // runSmallDemo prints the comment that opens the scenario's text, and a line for each policy.
 func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
-	outcomes, err := study.RunWithProgress(cmd.Context(), s.Config, study.Choices(s), study.Options{Record: true}, func(float64) {})
+	// The table covers the time before the job whose timeline follows it.
+	before := *s.Config
+	timelineJob := jobIndex(s.Config, timelineJobs[s.Name])
+	if timelineJob >= 0 {
+		before.Until = s.Config.Job(timelineJob).Submit - 1
+	}
+	outcomes, err := study.Run(cmd.Context(), &before, study.Choices(s), study.Options{Record: true})
 	if err != nil {
 		return err
 	}
@@ -50,6 +56,9 @@ func runSmallDemo(cmd *cobra.Command, s *scenario.Scenario, text []byte) error {
 	p := &tableprint.Printer{W: cmd.OutOrStdout()}
 	p.Printf("%s\n\n", comment)
 	p.Cells(append(header, "outcome"), rows, 1)
+	if timelineJob >= 0 {
+		return printTimeline(cmd.Context(), p, s, timelineJob)
+	}
 	return p.Err
 }
 
@@ -86,7 +95,9 @@ func ending(r *sim.Result) string {
 	}
 	var last int64
 	for i := range r.NumJobs() {
-		if last = max(last, r.Row(i).Finish); r.Row(i).State != sim.Finished {
+		row := r.Row(i)
+		last = max(last, row.Finish)
+		if row.State != sim.Finished && row.State != sim.Future {
 			return "unfinished"
 		}
 	}
