@@ -13,6 +13,7 @@ import (
 
 var perPod = Declaration{
 	Name: "per-pod",
+	Pack: packByProfile,
 	Doc:  "default kube-scheduler: pods are scheduled one by one, without quota, gangs or timeout",
 	Params: slices.Concat(binderParams, []Param{{Name: "preemption", Values: []string{"on", "off"},
 		Default: "on", Doc: "whether an unschedulable pod preempts pods of lower priority"}}),
@@ -27,6 +28,7 @@ var podPreemption = []Param{{Name: "podPreemption", Values: []string{"off", "on"
 
 var gang = Declaration{
 	Name:   "gang",
+	Pack:   packByProfile,
 	Doc:    "Kueue: a job is admitted whole against its quota; its pods are then bound one by one, which can fail",
 	Params: slices.Concat([]Param{versionParam}, kueueParams, binderParams, podPreemption),
 	Configure: func(s Settings, o *Options) {
@@ -37,6 +39,7 @@ var gang = Declaration{
 
 var gangTopology = Declaration{
 	Name:   "gang-topology",
+	Pack:   packByTopology,
 	Doc:    "Kueue with topology-aware scheduling: a job is admitted whole and only with a node for every pod",
 	Params: slices.Concat(topologyParams, kueueParams, binderParams, podPreemption),
 	Configure: func(s Settings, o *Options) {

@@ -31,6 +31,10 @@ type Declaration struct {
 	// what the built-in controllers ignore. The jobs are in cfg.Source: read them with cfg.Templates
 	// or cfg.Job.
 	Unmapped, Assumes func(s Settings, cfg *sim.Config) []string
+
+	// Pack, if set, returns the parameters to change so that the policy packs pods onto few nodes,
+	// and none if it does so already. Results then say whether it packs, and --packing applies to it.
+	Pack func(s Settings) map[string]string
 }
 
 // Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.

@@ -1,6 +1,8 @@
 package report
 
 import (
+	"strings"
+
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -17,6 +19,11 @@ func (d *Document) finding() *Finding { return ranking.Rank(ranking.ByPolicy(d.R
 func writeRanking(p *tableprint.Printer, f *Finding) {
 	if g := f.Grid(); g != nil {
 		g.Header[0] = "ranking"
+		if tableprint.Width(g.Header, g.Rows) > tableprint.TerminalWidth { // with ranges and costs
+			for i := range g.Header {
+				g.Header[i] = strings.Replace(g.Header[i], " ", "\n", 1)
+			}
+		}
 		writeShortGrid(p, g)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -115,7 +116,8 @@ func readingNotes(runs []Run) []string {
 	if slices.ContainsFunc(runs, isCutOff) {
 		notes = append(notes, "until cuts jobs off, so outcome and waits are those at that time; the delays follow every job to its end")
 	}
-	if started && !slowdowns {
+	inFinding := len(runs) > 0 && runs[0].Setup.Excludes(metrics.NoFabric)
+	if started && !slowdowns && !inFinding {
 		notes = append(notes, "no all-reduce slowdown: it needs fabric and workload.models in the scenario, and multi-GPU jobs")
 	}
 	return notes

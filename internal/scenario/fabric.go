@@ -38,6 +38,7 @@ func (r *resolver) resolveFabric() {
 		return
 	}
 	r.out.Config.Fabric = compiled
+	r.out.LimitedUplinks = r.hasLimitedUplink(&profile)
 	r.out.Config.Sharing = enum(r, at("fabric", "contention"), r.Fabric.Contention,
 		[]string{"fluid", "flow", "none"}, sim.Fluid, sim.Flow, sim.NoSharing)
 	if profile.Order == fabric.Random && r.out.Config.Sharing == sim.Flow {
@@ -49,6 +50,16 @@ func (r *resolver) resolveFabric() {
 	if profile.Estimates != "" {
 		r.assume("fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
 	}
+}
+
+// hasLimitedUplink reports whether the profile or the scenario makes some uplink other than non-blocking.
+func (r *resolver) hasLimitedUplink(profile *fabric.Profile) bool {
+	for _, uplink := range r.Fabric.Levels {
+		if uplink.withDefaults() != (Uplink{}).withDefaults() {
+			return true
+		}
+	}
+	return slices.ContainsFunc(profile.Tiers[:], func(t fabric.Tier) bool { return t.Oversubscription > 1 })
 }
 
 // profile returns the built-in profile with the scenario's overrides.

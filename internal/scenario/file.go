@@ -25,8 +25,9 @@ type File struct {
 	Cohorts     []Cohort     `yaml:"cohorts"` // needed only for a parent or own quota
 	Flavors     []Flavor     `yaml:"flavors"` // at most 64
 	LocalQueues []LocalQueue `yaml:"localQueues"`
-	Policies    []Policy     `yaml:"policies"` // `--policy all` runs every one; default: per-pod, gang and gang-topology
-	Kueue       string       `yaml:"kueue"`    // version for policy and waitForPodsReady defaults
+	Policies    []Policy     `yaml:"policies"`                  // `--policy all` runs every one; default: per-pod, gang and gang-topology
+	Packing     bool         `yaml:"packing" json:",omitempty"` // every policy packs pods onto few nodes, as with `--packing`
+	Kueue       string       `yaml:"kueue"`                     // version for policy and waitForPodsReady defaults
 
 	Budgets []Budget `yaml:"podDisruptionBudgets"`
 	// Kueue's readiness timeout, which `{}` enables; default: off

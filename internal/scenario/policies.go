@@ -19,10 +19,12 @@ import (
 
 // resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
 func (r *resolver) resolvePolicies() {
+	r.out.packing = r.File.Packing
 	if r.File.Policies == nil {
 		for _, d := range policies.Builtin() {
 			r.out.Policies = append(r.out.Policies, r.out.defaultChoice(d))
 		}
+		r.out.Policies = r.out.packed(r.out.Policies)
 		return
 	}
 	if len(r.File.Policies) == 0 {
@@ -30,6 +32,9 @@ func (r *resolver) resolvePolicies() {
 	}
 	for i := range r.File.Policies {
 		r.resolvePolicy(at("policies", i), &r.File.Policies[i])
+	}
+	if len(r.errs.list) == 0 { // a policy may panic on invalid parameters
+		r.out.Policies = r.out.packed(r.out.Policies)
 	}
 }
 

@@ -17,11 +17,12 @@ type Scenario struct {
 	Policies []PolicyChoice
 	Replays  int // how often each policy runs; 0 means once
 
-	Warnings    []string // one sentence each
-	Assumptions []string // defaults and estimates that the results depend on
-	Inputs      []Input  // the files the scenario names
-	GPUResource string   // the resource that GPU quota counts, such as nvidia.com/gpu
-	TraceFormat string   // as detected; "" without a trace
+	Warnings       []string // one sentence each
+	Assumptions    []string // defaults and estimates that the results depend on
+	Inputs         []Input  // the files the scenario names
+	GPUResource    string   // the resource that GPU quota counts, such as nvidia.com/gpu
+	LimitedUplinks bool     // some uplink of the fabric is oversubscribed, or slow in another way
+	TraceFormat    string   // as detected; "" without a trace
 
 	// Hash returns the hex SHA-256 of every input of a run except its policy and seed. It does not
 	// depend on the scenario's formatting or on file locations.
@@ -34,8 +35,9 @@ type Scenario struct {
 	file *File
 	open opener
 
-	kueue  string                                 // Kueue version for the policies; "" keeps their default
-	redraw func(seed uint64) (*sim.Config, error) // nil if the jobs do not depend on the seed
+	packing bool                                   // every policy packs
+	kueue   string                                 // Kueue version for the policies; "" keeps their default
+	redraw  func(seed uint64) (*sim.Config, error) // nil if the jobs do not depend on the seed
 }
 
 // Input is a file that a scenario reads, with its name as written there.

@@ -48,7 +48,7 @@ func StoredChoice(label, name string, params map[string]string) (PolicyChoice, e
 // SetPolicies replaces the policies, and the warnings about them.
 func (s *Scenario) SetPolicies(chosen []PolicyChoice) {
 	outdated := s.policyNotes()
-	s.Policies = chosen
+	s.Policies = s.packed(chosen)
 	s.Warnings = slices.DeleteFunc(slices.Clone(s.Warnings), func(w string) bool { return slices.Contains(outdated, w) })
 	s.Warnings = append(s.Warnings, s.policyNotes()...)
 }

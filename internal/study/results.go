@@ -22,6 +22,7 @@ func Compare(header report.Document, outcomes []Outcome) *report.Document {
 	header.Runs = make([]report.Run, len(outcomes))
 	for i, x := range Extend(results) {
 		header.Runs[i] = report.NewRun(outcomes[i].Label, x.Result, x.Totals)
+		header.Runs[i].Setup = outcomes[i].Setup
 		metrics.AddReplays(&header.Runs[i], outcomes[i].Replays)
 		header.EndSeconds = float64(x.Totals.End) / 1e9
 	}
@@ -53,7 +54,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 		m.Parameters = outcomes[i].Params
 		m.Notices = outcomes[i].Notices
 		records[i] = rundir.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions,
-			Source: outcomes[i].Source, Replays: outcomes[i].Replays}
+			Source: outcomes[i].Source, Replays: outcomes[i].Replays, Setup: outcomes[i].Setup}
 	}
 	more, err := rundir.Write(dir, records)
 	return append(warnings, more...), err
@@ -81,10 +82,17 @@ func Labels(choices []Choice) []string {
 // Choices returns the policies that a scenario names, ready to be run.
 func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
+	excluded := metrics.Exclusions(s.Config, s.LimitedUplinks)
 	for i, p := range s.Policies {
-		choices[i] = Choice{Label: p.Label, Name: p.Name, Params: p.Declaration.Complete(p.Params),
-			Notices: notice.OfPolicy(p.Label, p.Declaration.Notes(p.Label, p.Params, s.Config)),
-			New:     func() sim.Policy { return p.Declaration.New(p.Params) }}
+		notices := notice.OfPolicy(p.Label, p.Declaration.Notes(p.Label, p.Params, s.Config))
+		choices[i] = Choice{
+			Label:   p.Label,
+			Name:    p.Name,
+			Params:  p.Declaration.Complete(p.Params),
+			Notices: notices,
+			Setup:   &metrics.Setup{Placement: p.Placement(), Ignores: notice.IgnoredSettings(notices), Excluded: excluded},
+			New:     func() sim.Policy { return p.Declaration.New(p.Params) },
+		}
 	}
 	return choices
 }

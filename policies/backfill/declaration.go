@@ -39,6 +39,7 @@ func Declaration() policies.Declaration {
 		},
 		Build:   build,
 		Assumes: assumptions,
+		Pack:    func(policies.Settings) map[string]string { return nil }, // it always packs
 		Unmapped: func(_ policies.Settings, cfg *sim.Config) []string {
 			return unmapped.Find(cfg, unmapped.Flavors, unmapped.StrictFIFO, unmapped.Preemption, unmapped.Weights,
 				unmapped.UsageBased, unmapped.PodsReady, unmapped.PodTerms, unmapped.Slices, unmapped.MinCounts)

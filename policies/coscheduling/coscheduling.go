@@ -16,6 +16,7 @@ func Declaration() policies.Declaration {
 		Name:   "coscheduling",
 		Doc:    "Coscheduling plugin, built from its specification: pods wait in Permit until their group has minMember",
 		Params: []policies.Param{timeout.Param, reject.Param, podgroup.Profile},
+		Pack:   podgroup.Pack,
 		Build: func(s policies.Settings) sim.Policy {
 			return podgroup.Options{PermitTimeout: timeout.Get(s), WaitPercent: reject.Get(s)}.Policy(s)
 		},

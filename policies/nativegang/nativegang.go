@@ -24,6 +24,7 @@ func Declaration() policies.Declaration {
 				Doc: "whether a group evicts whole jobs of lower priority if it then fits"},
 			podgroup.Profile,
 		},
+		Pack:  podgroup.Pack,
 		Build: func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
 		Unmapped: func(s policies.Settings, cfg *sim.Config) []string {
 			features := append(slices.Clone(unmapped.Queues), unmapped.Budgets, unmapped.PreferredTopology, unmapped.Slices)

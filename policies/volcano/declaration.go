@@ -46,6 +46,7 @@ func Declaration() policies.Declaration {
 		},
 		Unmapped: unmappedSettings,
 		Assumes:  assumptions,
+		Pack:     pack,
 	}
 }
 

@@ -46,6 +46,7 @@ func Declaration() policies.Declaration {
 		},
 		Unmapped: unmappedSettings,
 		Assumes:  assumptions,
+		Pack:     pack,
 	}
 }
 
@@ -82,4 +83,12 @@ func assumptions(s policies.Settings, cfg *sim.Config) (sentences []string) {
 		sentences = append(sentences, "queues that sort fair reject gangs, which then count as never fitting")
 	}
 	return sentences
+}
+
+// pack is policies.Declaration.Pack, with the weights of kube-scheduler's profile pack.
+func pack(s policies.Settings) map[string]string {
+	if s.Get("nodeSort") == "binpacking" {
+		return nil
+	}
+	return map[string]string{"nodeSort": "binpacking", "weights": "cpu=1 gpu=5 memory=1"}
 }

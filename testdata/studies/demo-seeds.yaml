@@ -5,5 +5,5 @@ name: demo
 scenario: ../scenarios/demo.yaml
 matrix:
   seed: 1..10
-metrics: [window.wasted_gpu_hours, step_slowdown.mean, requeues]
+metrics: [delay.work_seconds, delay.job_seconds, step_slowdown.mean, requeues]
 keep: summary

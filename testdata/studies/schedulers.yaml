@@ -11,5 +11,5 @@ scenario:
 matrix:
   policy: [per-pod, gang, gang-topology, volcano, yunikorn, backfill, coscheduling, native-gang]
   seed: 1..10
-metrics: [window.wasted_gpu_hours, wait.p95_seconds, wait.max_seconds]
+metrics: [delay.work_seconds, delay.job_seconds, wait.max_seconds]
 keep: summary

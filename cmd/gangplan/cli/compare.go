@@ -31,12 +31,14 @@ func newCompare() *cobra.Command {
 		Long: `Compare B with A: run directories, folders of them, or sweeps. Trailing NAME=VALUE path
 elements filter the runs, as in results/policy=gang.
 
-Runs are paired by policy and axes, or by seed where each side has one policy or value. Each
+The sides are ranked by job delay, work delay and undone work, as run ranks policies. Runs are
+paired by policy and axes, or by seed where each side has one policy or value. Each other
 metric is tested over the seeds by Wilcoxon's signed-rank test with Holm's correction; jobs
 are paired within each pair of runs. A count of a single seed is exact. A difference below
 --threshold, or one that the medians do not confirm, is neither better nor worse.
 
-Exits with 1 if anything is worse: significantly, or exactly for a single seed.`,
+Exits with 1 if anything is worse, unless B wins the ranking. Idle and wasted hours are not
+judged. With --metric, the named metrics alone decide.`,
 		Example: `  gangplan run -f scenario.yaml --out results
   gangplan compare results/gang results/gang-topology
   gangplan compare sweep/policy=gang sweep/policy=gang-topology -o markdown

@@ -26,7 +26,7 @@ type runFlags struct {
 	file      string
 	policies  []string
 	seed      uint64
-	replays   int
+	fairness  fairnessFlags
 	out       string
 	report    string
 	decisions string
@@ -88,7 +88,7 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name, or all; default those of the scenario")
 	flags.Uint64Var(&f.seed, "seed", 0, "random seed; default from the scenario")
-	replaysVar(flags, &f.replays)
+	f.fairness.add(flags)
 	flags.StringVar(&f.out, "out", "", "folder to write a run directory per policy into")
 	flags.StringVar(&f.report, "report", "", "HTML file to write the report into")
 	flags.StringVar(&f.decisions, "decisions", "auto", "with --out, keep every transition for diff: auto (up to 4 million), always or never")
@@ -159,9 +159,7 @@ func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.S
 			return nil, err
 		}
 	}
-	if f.replays > 0 {
-		s.SetReplays(f.replays)
-	}
+	f.fairness.applyTo(s)
 	if cmd.Flags().Changed("seed") {
 		return s.WithSeed(f.seed)
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 type sizeFlags struct {
-	replays           int
+	fairness          fairnessFlags
 	file, out         string
 	vary, targets     []string
 	policies          []string
@@ -52,7 +52,7 @@ Exits with 1 if a policy has no such value.`,
 	flags.StringVar(&f.seeds, "seeds", "", "random seeds, as 1..10 or 3,5,8; default from the scenario")
 	flags.Float64Var(&f.confidence, "confidence", 0.95, "confidence level for the pass rate over seeds")
 	flags.Float64Var(&f.share, "share", 0.5, "pass rate over seeds that a value must exceed")
-	replaysVar(flags, &f.replays)
+	f.fairness.add(flags)
 	flags.BoolVar(&f.all, "all", false, "evaluate every value")
 	flags.BoolVar(&f.neverFits, "allow-never-fits", false,
 		"accept a value at which jobs never fit, although another value fits them")
@@ -108,7 +108,7 @@ func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err = withReplays(file, f.replays)
+	file, err = f.fairness.override(file)
 	if err != nil {
 		return nil, err
 	}

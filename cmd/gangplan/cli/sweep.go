@@ -20,7 +20,7 @@ type sweepFlags struct {
 	out      string
 	shard    string
 	parallel int
-	replays  int
+	fairness fairnessFlags
 	plots    bool
 	metrics  []string
 	format   string
@@ -58,7 +58,7 @@ func (f *sweepFlags) add(cmd *cobra.Command) {
 
 func (f *sweepFlags) addResults(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "", "folder for cells and results")
-	replaysVar(cmd.Flags(), &f.replays)
+	f.fairness.add(cmd.Flags())
 	cmd.Flags().BoolVar(&f.plots, "plots", true, "plot the study's metrics into DIR/plots")
 	f.addShow(cmd)
 }
@@ -116,7 +116,7 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Base, err = withReplays(s.Base, f.replays)
+	s.Base, err = f.fairness.override(s.Base)
 	if err != nil {
 		return nil, err
 	}

@@ -23,6 +23,15 @@ func OfPolicy(label string, list []string) []string {
 	return slices.DeleteFunc(In(list), func(s string) bool { return !strings.HasPrefix(s, label+ignores) })
 }
 
+// IgnoredSettings returns the settings that some results of PolicyIgnores name.
+func IgnoredSettings(sentences []string) (settings []string) {
+	for _, sentence := range sentences {
+		_, list, _ := strings.Cut(sentence, ignores)
+		settings = append(settings, splitSettings(list)...)
+	}
+	return settings
+}
+
 // ignoredSettings lists settings in the order of their first mention.
 type ignoredSettings []ignoredSetting
 

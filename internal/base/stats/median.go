@@ -97,3 +97,12 @@ func signInterval(sorted []float64, confidence float64) Interval {
 	off = max(0, min(off, (len(sorted)-1)/2))
 	return Interval{sorted[off], sorted[len(sorted)-1-off]}
 }
+
+// Mean returns the arithmetic mean, and 0 for no values.
+func Mean(values []float64) float64 {
+	sum := 0.0
+	for _, v := range values {
+		sum += v
+	}
+	return sum / float64(max(1, len(values)))
+}

@@ -21,6 +21,7 @@ type Run struct {
 	Verdicts   []Verdict `json:"verdicts"`
 	Cost       *Cost     `json:"cost,omitempty"` // nil without prices
 
+	Setup   *Setup   `json:"setup,omitempty"`               // nil unless the run comes from a scenario
 	Undone  []string `json:"largest_undone_jobs,omitempty"` // ids of a few jobs that can never finish
 	Groups  []Group  `json:"groups,omitempty"`
 	Replays []Replay `json:"replays,omitempty"` // nil for a single replay; else the run itself is the first

@@ -3,6 +3,7 @@ package ranking
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -34,21 +35,13 @@ func (c *Candidate) mean(metric string) (float64, bool) {
 			values = append(values, v)
 		}
 	}
-	return meanOf(values), values != nil
+	return stats.Mean(values), values != nil
 }
 
 // amount is mean, with 0 for a metric that no seed has.
 func (c *Candidate) amount(metric string) float64 {
 	v, _ := c.mean(metric)
 	return v
-}
-
-func meanOf(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(max(1, len(values)))
 }
 
 // observations returns a metric's value in each replay of some runs.

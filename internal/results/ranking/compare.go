@@ -77,8 +77,8 @@ func (c *Comparison) conflicts() bool {
 // lower returns the side with the lower value.
 func lower(a, b float64) Side { return Side(cmp.Compare(b, a)) }
 
-// farApart reports whether two delays, in seconds, differ enough to matter.
-func farApart(a, b float64) bool {
+// FarApart reports whether two delays, in seconds, differ enough to matter.
+func FarApart(a, b float64) bool {
 	gap := math.Abs(a - b)
 	return gap > leastSeconds && gap > leastShare*max(a, b)
 }
@@ -87,7 +87,7 @@ func farApart(a, b float64) bool {
 func lowerDelay(metric string, a, b *Candidate) (side Side, overlap bool) {
 	meanA, inA := a.mean(metric)
 	meanB, inB := b.mean(metric)
-	if !inA || !inB || !farApart(meanA, meanB) {
+	if !inA || !inB || !FarApart(meanA, meanB) {
 		return Neither, false
 	}
 	side = lower(meanA, meanB)
@@ -116,8 +116,8 @@ func consistentlyLower(metric string, low, high *Candidate) bool {
 	inEverySeed := true
 	for _, p := range pairs {
 		lows, highs := observations(metric, p[0]), observations(metric, p[1])
-		differences = append(differences, meanOf(highs)-meanOf(lows))
-		inEverySeed = inEverySeed && rangeIsBelow(lows, highs) && farApart(meanOf(lows), meanOf(highs))
+		differences = append(differences, stats.Mean(highs)-stats.Mean(lows))
+		inEverySeed = inEverySeed && rangeIsBelow(lows, highs) && FarApart(stats.Mean(lows), stats.Mean(highs))
 	}
 	significant := stats.SignedRank(differences).P < significance && stats.Median(differences) > 0
 	return inEverySeed || significant

@@ -10,7 +10,7 @@ import (
 )
 
 // headline returns the first paragraph of the finding. A reader may see nothing else, so it also has
-// every fact that would reverse a decision: work that the best leave undone, overload and chance.
+// every fact that would reverse a decision: undone work, unequal settings, overload and chance.
 func (f *Finding) headline() string {
 	var first string
 	switch f.Outcome {
@@ -30,7 +30,10 @@ func (f *Finding) headline() string {
 		parts = append(parts, f.beatenSentence())
 	}
 	parts = append(parts, f.undoneSentences(f.best)...)
-	parts = append(parts, f.overload(), f.chance())
+	if f.packingMayDecide() {
+		parts = append(parts, f.packing())
+	}
+	parts = append(parts, f.otherRules(), f.overload(), f.chance())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 
@@ -107,12 +110,15 @@ func delaysAgainst(c, other *Candidate) string {
 }
 
 func (f *Finding) tieSentence() string {
-	tied := text.List(names(f.best))
+	tied := f.listBest()
 	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { _, ok := c.mean(metrics.JobDelay); return ok }) {
 		return fmt.Sprintf("There is no winner: under %s no job of the window finishes.", tied)
 	}
 	s := fmt.Sprintf("%s tie, with a work delay of %s and a job delay of %s",
 		tied, span(f.best, metrics.WorkDelay), span(f.best, metrics.JobDelay))
+	if tied != text.List(names(f.best)) {
+		s = "A" + s[1:]
+	}
 	overlaps := func(a *Candidate) bool {
 		return slices.ContainsFunc(f.best, func(b *Candidate) bool { return compared(a, b).Overlap })
 	}
@@ -122,7 +128,18 @@ func (f *Finding) tieSentence() string {
 	if cheapest := f.cheapest(); cheapest != nil {
 		s += "; " + cheapest.Name + " has the cheapest cluster"
 	}
+	if f.exclusions() != nil {
+		return s + ". The scenario rules out effects that could separate them, as stated below."
+	}
 	return s + "."
+}
+
+// listBest names the best, or counts them if they are many and all.
+func (f *Finding) listBest() string {
+	if f.beaten == nil && len(f.best) > shownNames {
+		return fmt.Sprintf("all %d", len(f.best))
+	}
+	return text.List(names(f.best))
 }
 
 // cheapest returns the first of the best that none undercuts, or nil if all cost the same.
@@ -142,7 +159,7 @@ func (f *Finding) cheapest() *Candidate {
 func (f *Finding) tradeOffSentence() string {
 	a, b := f.opposed()
 	c := compared(a, b)
-	start := fmt.Sprintf("There is no winner, but a trade-off between %s: ", text.List(names(f.best)))
+	start := fmt.Sprintf("There is no winner, but a trade-off between %s: ", f.listBest())
 	switch {
 	case c.Winner != Neither:
 		if c.Winner == B {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -92,14 +93,14 @@ func lossAgainst(own, other *groupMeasures) *Loss {
 		return nil
 	}
 	const rounding = 1 + 1e-12
-	undone, otherUndone := meanOf(own.undone), meanOf(other.undone)
-	delay, otherDelay := meanOf(own.delays), meanOf(other.delays)
+	undone, otherUndone := stats.Mean(own.undone), stats.Mean(other.undone)
+	delay, otherDelay := stats.Mean(own.delays), stats.Mean(other.delays)
 	switch {
 	case undone > otherUndone*rounding:
 		return &Loss{Metric: metrics.UndoneWork, Value: undone, AgainstValue: otherUndone, label: own.label}
 	case otherUndone > undone*rounding, own.delays == nil, other.delays == nil:
 		return nil
-	case delay > otherDelay && farApart(delay, otherDelay):
+	case delay > otherDelay && FarApart(delay, otherDelay):
 		return &Loss{Metric: metrics.JobDelay, Value: delay, AgainstValue: otherDelay, label: own.label}
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -18,6 +19,10 @@ func (f *Finding) sentences() []string {
 	if f.Outcome != Unranked {
 		all = append(all, f.whoLoses()...)
 		all = append(all, f.undoneSentences(f.beaten)...)
+		if !f.packingMayDecide() {
+			all = append(all, f.packing())
+		}
+		all = append(all, f.exclusions()...)
 		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.basis())
 	}
 	return slices.DeleteFunc(all, isEmpty)
@@ -66,6 +71,9 @@ func (f *Finding) whoLoses() (sentences []string) {
 	}
 	for _, same := range partition(f.best, f.losers) {
 		under := text.List(names(same))
+		if len(same) == len(f.best) {
+			under = f.listBest()
+		}
 		if losers := f.losers(same[0]); losers != "" {
 			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", under, losers))
 		} else if longest := f.longestDelay(same[0]); longest != "" {
@@ -85,7 +93,7 @@ func (f *Finding) longestDelay(c *Candidate) string {
 	for _, other := range f.all {
 		others, ok := other.mean(metrics.LongestDelay)
 		finishesAsMuch := compared(c, other).Undone != A
-		if ok && finishesAsMuch && own > others && farApart(own, others) {
+		if ok && finishesAsMuch && own > others && FarApart(own, others) {
 			return fmt.Sprintf("Single jobs lose under %s: its longest delay is %s against %s under %s.",
 				c.Name, tableprint.Duration(own), tableprint.Duration(others), other.Name)
 		}
@@ -124,7 +132,7 @@ func undone(c *Candidate) string {
 		return ""
 	}
 	work, submitted := c.amount(metrics.UndoneWork), c.amount("work.submitted_gpu_hours")
-	s := fmt.Sprintf("%s with %s GPU-hours", jobs(meanOf(counts)), hours(work))
+	s := fmt.Sprintf("%s with %s GPU-hours", jobs(stats.Mean(counts)), hours(work))
 	if submitted > 0 {
 		s += " (" + share(work, submitted) + " of the work)"
 	}

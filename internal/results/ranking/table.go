@@ -39,6 +39,7 @@ func (f *Finding) Grid() *tableprint.Grid {
 	if len(partition(ordered, cluster)) > 1 {
 		column("cluster", cluster)
 	}
+	column("placement", (*Candidate).placement)
 	column("result", f.result)
 	return g
 }

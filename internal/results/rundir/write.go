@@ -23,7 +23,8 @@ type Record struct {
 	Transitions sim.Transitions  // nil: no decisions.parquet
 	Source      *Source          // nil: no replay.json
 	Replays     []metrics.Replay // those after the first, which is Result
-	Slim        bool             // no tables at all
+	Setup       *metrics.Setup
+	Slim        bool // no tables at all
 
 	named map[int32]string // verdicts by job; see verdictsOn
 }
@@ -76,6 +77,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 		return "", err
 	}
 	summary := metrics.NewSummary(r.Label, r.Result)
+	summary.Setup = r.Setup
 	metrics.AddReplays(&summary.Run, r.Replays)
 	if err := writeFile(filepath.Join(to, summaryFile), func(w io.Writer) error { return tableprint.WriteJSON(w, summary) }); err != nil {
 		return "", err

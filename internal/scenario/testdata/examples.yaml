@@ -286,3 +286,4 @@ workload:
 prices: {currency: USD, gpuHour: {default: 2.5}}
 ---
 replays: 5
+packing: true

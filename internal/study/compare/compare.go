@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -18,6 +19,7 @@ type Options struct {
 
 // DefaultMetrics are few, because each added metric makes Holm's correction stricter for all.
 var DefaultMetrics = []string{
+	"delay.job_seconds", "delay.work_seconds", "work.undone_gpu_hours",
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held",
 	"jobs.finished", "makespan_seconds", "requeues", "preemptions",
 	"wait.mean_seconds", "wait.p50_seconds", "wait.p95_seconds", "wait.max_seconds",
@@ -48,16 +50,19 @@ type SideInfo struct {
 
 // Group compares the runs that have the same dimension values on both sides.
 type Group struct {
-	Of        []Dimension `json:"of"`               // the values that identify the group
-	Paired    bool        `json:"paired"`           // by seed
-	Seeds     []uint64    `json:"seeds"`            // side A's seed of each pair
-	Jobs      *JobPairs   `json:"jobs"`             // null without job tables
-	Window    string      `json:"window,omitempty"` // the period of the window.* metrics, in words
-	Rows      []Row       `json:"rows"`
-	Sentences []string    `json:"sentences"`
+	Of        []Dimension      `json:"of"`               // the values that identify the group
+	Paired    bool             `json:"paired"`           // by seed
+	Seeds     []uint64         `json:"seeds"`            // side A's seed of each pair
+	Jobs      *JobPairs        `json:"jobs"`             // null without job tables
+	Window    string           `json:"window,omitempty"` // the period of the window.* metrics, in words
+	Rows      []Row            `json:"rows"`
+	Sentences []string         `json:"sentences"`
+	Finding   *ranking.Finding `json:"finding"`
 
-	runs   *group
-	values *values
+	explicit bool // the user chose the metrics
+	bWins    bool // by delay and undone work, whatever its cluster costs
+	runs     *group
+	values   *values
 }
 
 // Compare pairs the runs of two sides and tests each metric. It fails if no runs match.
@@ -113,7 +118,7 @@ func (c *Comparison) add(g *group, explicit bool) error {
 	if err != nil {
 		return err
 	}
-	out := Group{Of: g.of, Paired: v.paired, Seeds: []uint64{}, runs: g, values: v}
+	out := Group{Of: g.of, Paired: v.paired, Seeds: []uint64{}, runs: g, values: v, explicit: explicit}
 	for _, p := range g.pairs {
 		out.Seeds = append(out.Seeds, p[0].Manifest.Seed)
 	}
@@ -122,6 +127,9 @@ func (c *Comparison) add(g *group, explicit bool) error {
 		if !v.stored(m.Name) {
 			missing = append(missing, m.Name)
 			continue
+		}
+		if v.follow(m.Name) {
+			c.note("cut-off", "until cuts jobs off%s, so %s is that of the jobs followed to their end", out.where(), m.Name)
 		}
 		if row, ok := v.row(m, c.Confidence); ok && (explicit || !row.empty()) {
 			if v.undefined(m) {
@@ -144,12 +152,16 @@ func (c *Comparison) add(g *group, explicit bool) error {
 	case v.paired:
 		out.Rows, out.Jobs = append(out.Rows, rows...), &count
 	}
+	c.applyRanking(&out)
 	adjust(out.Rows, 1-c.Confidence)
 	for i := range out.Rows {
 		c.Threshold.apply(&out.Rows[i])
 	}
 	c.discountUnfinished(&out)
 	c.applyWindow(&out, explicit)
+	if !explicit {
+		discountIdle(out.Rows)
+	}
 	c.Groups = append(c.Groups, out)
 	return nil
 }
@@ -168,12 +180,15 @@ func (v *values) row(m *report.Metric, confidence float64) (Row, bool) {
 	for i := range a {
 		ds[i] = minus(b[i], a[i])
 	}
+	if len(ds) > 1 && allEqual(a) && allEqual(b) {
+		return repeatedRow(m, a, b, ds), true
+	}
 	return pairedRow(m, a, b, ds, confidence), true
 }
 
 func (r *Row) empty() bool { return r.a == 0 && r.b == 0 && r.Verdict == Same }
 
-// chosen resolves metric patterns: window metrics first, then registry order.
+// chosen resolves metric patterns: those of the ranking, then of the window, then registry order.
 func chosen(words []string) ([]*report.Metric, error) {
 	if words == nil {
 		words = DefaultMetrics
@@ -189,14 +204,13 @@ func chosen(words []string) ([]*report.Metric, error) {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *report.Metric) int { return one(inWindow(b)) - one(inWindow(a)) })
+	slices.SortStableFunc(out, rankingFirst)
 	return out, nil
 }
 
-// Worsened reports whether anything is worse, significantly or exactly.
+// Worsened reports whether B is worse in some group.
 func (c *Comparison) Worsened() bool {
-	return slices.ContainsFunc(c.Groups, func(g Group) bool {
-		return slices.ContainsFunc(g.Rows, func(r Row) bool { return r.Verdict == Worse })
-	})
+	return slices.ContainsFunc(c.Groups, func(g Group) bool { return g.worsened() })
 }
 
 // where returns a suffix that names the group, or "" if there is only one.

@@ -88,7 +88,7 @@ func TestSeeds(t *testing.T) {
 // checkMirror checks that swapping the sides reverses the comparison.
 func checkMirror(t *testing.T, ab, ba *Comparison) {
 	t.Helper()
-	reverse := map[Verdict]Verdict{Better: Worse, Worse: Better, Same: Same, Unclear: Unclear, Changed: Changed}
+	reverse := map[Verdict]Verdict{Better: Worse, Worse: Better, Same: Same, Unclear: Unclear, Changed: Changed, Mixed: Mixed, Negligible: Negligible}
 	for i := range ab.Groups[0].Rows {
 		x, y := &ab.Groups[0].Rows[i], &ba.Groups[0].Rows[i]
 		if x.Metric != y.Metric || x.d != -y.d || x.a != y.b || reverse[x.Verdict] != y.Verdict || x.Lower != y.Higher {
@@ -301,7 +301,7 @@ func TestSentences(t *testing.T) {
 		t.Errorf("%s: no sentence %q in\n%s", r.Verdict, want, text)
 	}
 	same := compared(t, dir+"/policy=gang", dir+"/policy=gang", Options{})
-	if got := strings.Join(same.Groups[0].Sentences, "\n"); got != "A and B do not differ in any of 13 metrics." {
+	if got := strings.Join(same.Groups[0].Sentences, "\n"); got != "A and B do not differ in any of 15 metrics." {
 		t.Error(got)
 	}
 }

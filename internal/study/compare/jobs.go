@@ -27,6 +27,27 @@ type JobPairs struct {
 	OnlyA   int `json:"only_in_a"`
 	OnlyB   int `json:"only_in_b"`
 	Changed int `json:"changed"` // paired, with another submission, work or number of GPUs
+
+	Starts   JobChanges `json:"starts"`
+	Finishes JobChanges `json:"finishes"`
+}
+
+// JobChanges counts the paired jobs by whether they start, or finish, sooner in B.
+type JobChanges struct {
+	Sooner int `json:"sooner"`
+	Later  int `json:"later"`
+	Same   int `json:"same"`
+}
+
+// changes returns the counts of one of jobMetrics.
+func (p *JobPairs) changes(metric int) *JobChanges {
+	return []*JobChanges{&p.Starts, &p.Finishes}[metric]
+}
+
+func (c *JobChanges) add(difference float64) {
+	c.Sooner += one(difference < 0)
+	c.Later += one(difference > 0)
+	c.Same += one(difference == 0)
 }
 
 // jobTimes holds a job's wait and completion time in seconds (+Inf for never) and its demand.
@@ -106,7 +127,9 @@ func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 		for k := range out {
 			out[k].a = append(out[k].a, j.times[k])
 			out[k].b = append(out[k].b, other.times[k])
-			out[k].ds = append(out[k].ds, minus(other.times[k], j.times[k]))
+			difference := minus(other.times[k], j.times[k])
+			out[k].ds = append(out[k].ds, difference)
+			count.changes(k).add(difference)
 		}
 	}
 	count.OnlyB = count.OnlyB + len(b) - len(out[0].a)
@@ -116,7 +139,11 @@ func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 // jobRows compares the jobs of a group: those of its only pair, or the medians of several.
 func (g *group) jobRows(confidence float64) (rows []Row, count JobPairs, err error) {
 	var medians [2]paired
-	for _, p := range g.pairs {
+	pairs, repeated := g.pairs, g.seedsChangeNothing()
+	if repeated {
+		pairs = pairs[:1]
+	}
+	for _, p := range pairs {
 		of, err := pairJobs(p[0], p[1], &count)
 		if err != nil {
 			return nil, count, err
@@ -124,7 +151,7 @@ func (g *group) jobRows(confidence float64) (rows []Row, count JobPairs, err err
 		if len(of[0].ds) == 0 {
 			continue
 		}
-		if len(g.pairs) == 1 {
+		if len(pairs) == 1 {
 			medians = of
 			continue
 		}
@@ -135,9 +162,18 @@ func (g *group) jobRows(confidence float64) (rows []Row, count JobPairs, err err
 		}
 	}
 	for k, m := range jobMetrics {
-		if len(medians[k].ds) > 0 {
-			rows = append(rows, pairedRow(m, medians[k].a, medians[k].b, medians[k].ds, confidence))
+		of := &medians[k]
+		if len(of.ds) == 0 {
+			continue
 		}
+		row := pairedRow(m, of.a, of.b, of.ds, confidence)
+		if repeated || len(pairs) > 1 && allEqual(of.a) && allEqual(of.b) && allEqual(of.ds) {
+			row = repeatedRow(m, of.a, of.b, of.ds)
+		}
+		if changes := count.changes(k); row.Verdict == Same && changes.Sooner+changes.Later > 0 {
+			row.Verdict = Mixed // only the median job is unchanged
+		}
+		rows = append(rows, row)
 	}
 	return rows, count, nil
 }

@@ -135,3 +135,12 @@ func (g *group) pairSeeds() {
 		}
 	}
 }
+
+// seedsChangeNothing reports whether there are several pairs, and all repeat the first.
+func (g *group) seedsChangeNothing() bool {
+	differs := func(p [2]*run) bool {
+		first := g.pairs[0]
+		return p[0].Manifest.Digest != first[0].Manifest.Digest || p[1].Manifest.Digest != first[1].Manifest.Digest
+	}
+	return len(g.pairs) > 1 && !slices.ContainsFunc(g.pairs, differs)
+}

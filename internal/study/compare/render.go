@@ -43,6 +43,16 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 		if err := g.Write(w, format); err != nil {
 			return err
 		}
+		out := &tableprint.Printer{W: w}
+		if format == "markdown" {
+			out.MarkdownList("Finding", c.conclusion(&c.Groups[i]))
+		} else {
+			out.Printf("\n")
+			out.List("finding", c.conclusion(&c.Groups[i]))
+		}
+		if out.Err != nil {
+			return out.Err
+		}
 	}
 	return nil
 }
@@ -118,8 +128,8 @@ func (r *Row) cells() []string {
 	}
 	if r.Adjusted != nil {
 		cells[7] = pText(*r.Adjusted)
-	} else if r.Test == exact {
-		cells[7] = exact
+	} else if r.Test == exact || r.Test == byRanking {
+		cells[7] = r.Test
 	}
 	return cells
 }

@@ -2,6 +2,7 @@ package compare
 
 import (
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -31,6 +32,7 @@ const (
 	signedRank = "signed-rank"
 	rankSum    = "rank-sum"
 	exact      = "exact"
+	byRanking  = "ranking"
 	untested   = "none"
 )
 
@@ -39,13 +41,13 @@ type Row struct {
 	Metric     string   `json:"metric"`
 	Unit       string   `json:"unit"`
 	BetterWhen string   `json:"better"` // lower, higher or neutral
-	A          *float64 `json:"a"`      // the median over the seeds
+	A          *float64 `json:"a"`      // the median over the seeds; the mean if the test is the ranking
 	B          *float64 `json:"b"`
 	Difference *float64 `json:"difference"` // the median of the differences B - A of the pairs
 	Relative   *float64 `json:"relative"`   // to A
 	Low        *float64 `json:"low"`        // the confidence interval of the difference
 	High       *float64 `json:"high"`
-	Test       string   `json:"test"`  // signed-rank, rank-sum, exact or none
+	Test       string   `json:"test"`  // signed-rank, rank-sum, exact, ranking or none
 	Pairs      int      `json:"pairs"` // of runs, or of jobs where the metric is by job and there is one pair of runs
 	Lower      int      `json:"lower"` // pairs in which B is lower than A
 	Higher     int      `json:"higher"`
@@ -63,8 +65,8 @@ type Row struct {
 // bootstrapSeed makes intervals reproducible.
 const bootstrapSeed = 1
 
-// pairedRow compares a metric of pairs by their differences.
-func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
+// countedRow describes the differences of some pairs, without judging them.
+func countedRow(m *report.Metric, a, b, ds []float64) Row {
 	r := rowOf(m, a, b, stats.Median(ds))
 	r.Pairs = len(ds)
 	for _, d := range ds {
@@ -72,6 +74,29 @@ func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
 		r.Lower += one(d < 0)
 		r.Higher += one(d > 0)
 	}
+	return r
+}
+
+// repeatedRow compares pairs that every seed repeats. They are one observation and allow no test,
+// but no seed would change the difference.
+func repeatedRow(m *report.Metric, a, b, ds []float64) Row {
+	r := countedRow(m, a, b, ds)
+	switch {
+	case r.Lower+r.Higher == 0:
+		r.Verdict = Same
+	case r.d == 0:
+		r.Test, r.Verdict = exact, Changed
+	default:
+		r.Test, r.Verdict = exact, r.direction()
+	}
+	return r
+}
+
+func allEqual(values []float64) bool { return slices.Min(values) == slices.Max(values) }
+
+// pairedRow compares a metric of pairs by their differences.
+func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
+	r := countedRow(m, a, b, ds)
 	switch t := stats.SignedRank(ds); {
 	case t.Pairs == 0:
 		r.Verdict = Same
@@ -90,6 +115,9 @@ func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
 
 // samplesRow compares a metric of runs that are not paired.
 func samplesRow(m *report.Metric, a, b []float64) Row {
+	if allEqual(a) && allEqual(b) {
+		return repeatedRow(m, a[:1], b[:1], []float64{minus(b[0], a[0])})
+	}
 	r := rowOf(m, a, b, minus(stats.Median(b), stats.Median(a)))
 	t := stats.RankSum(b, a)
 	r.Test, r.P, r.Verdict = rankSum, &t.P, Unclear

@@ -61,6 +61,21 @@ func (v *values) add(a, b *run, end int64) error {
 	return nil
 }
 
+// follow replaces a metric that `until` made null in some run by its value with the jobs followed to
+// their end, in all runs. It reports whether it did.
+func (v *values) follow(metric string) bool {
+	runs := slices.Concat(v.a, v.b)
+	if !slices.ContainsFunc(runs, func(vs report.Values) bool { _, cutOff := vs.AtLeast(metric); return cutOff }) {
+		return false
+	}
+	for _, vs := range runs {
+		number, ok := vs.Followed(metric)
+		at := slices.IndexFunc(vs, func(x report.Value) bool { return x.Name == metric })
+		vs[at] = report.Value{Name: metric, Number: number, Null: !ok}
+	}
+	return true
+}
+
 // numbers returns one metric per run, +Inf for null ("never"). known is false if all are null.
 func numbers(runs []report.Values, metric string) (all []float64, known bool) {
 	for _, vs := range runs {
@@ -79,6 +94,9 @@ func numbers(runs []report.Values, metric string) (all []float64, known bool) {
 func (v *values) undefined(m *report.Metric) bool {
 	return slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
 		_, ok := vs.Get(m.Name)
+		if _, cutOff := vs.AtLeast(m.Name); cutOff {
+			return !ok // the jobs could not be followed
+		}
 		// The mean wait of a run that starts no job is infinite, as its quantiles are.
 		if median, known := report.LookupMetric(strings.Replace(m.Name, ".mean", ".p50", 1)); known {
 			return !ok && !median.Infinite(vs)

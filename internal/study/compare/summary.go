@@ -3,6 +3,7 @@ package compare
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -43,8 +44,10 @@ func (c *Comparison) sentences(g *Group) []string {
 	var out []string
 	for _, v := range []Verdict{Worse, Better, Changed} {
 		for i := range g.Rows {
-			if g.Rows[i].Verdict == v {
-				out = append(out, c.sentence(g, &g.Rows[i]))
+			r := &g.Rows[i]
+			inOtherSentences := r.Test == byRanking || isByJob(r.metric) && r.P == nil
+			if r.Verdict == v && !inOtherSentences {
+				out = append(out, c.sentence(g, r))
 			}
 		}
 	}
@@ -66,6 +69,23 @@ func named(rows []Row, v Verdict) []string {
 		}
 	}
 	return names
+}
+
+// statesJobs reports whether the sentence of a row counts the jobs that gain and lose.
+func statesJobs(g *Group, r *Row) bool {
+	judged := r.Verdict == Better || r.Verdict == Worse || r.Verdict == Changed
+	return judged && r.P != nil && len(g.runs.pairs) == 1
+}
+
+// jobChanges counts the jobs that gain, lose and stay in one of jobMetrics.
+func (c *Comparison) jobChanges(g *Group, r *Row) string {
+	changes := g.Jobs.changes(slices.Index(jobMetrics, r.metric))
+	line := fmt.Sprintf("%s %s %s sooner, %d later and %d at the same time as %s%s",
+		c.B.Name, jobVerbs[r.Metric], text.Count(changes.Sooner, "job"), changes.Later, changes.Same, c.A.Name, g.where())
+	if len(g.runs.pairs) > 1 && !g.runs.seedsChangeNothing() {
+		line += ", over all seeds"
+	}
+	return line + "."
 }
 
 // sentence states one difference and its evidence.
@@ -103,6 +123,9 @@ func (c *Comparison) sentence(g *Group, r *Row) string {
 	case rankSum:
 		line += fmt.Sprintf(", p%s, %s not paired", equation(*r.Adjusted), g.runs.sizes())
 	case exact:
+		if len(g.runs.a) > 1 {
+			return line + ", the same with every seed."
+		}
 		line += ", exactly, with one seed"
 	}
 	return line + "."

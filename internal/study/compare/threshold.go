@@ -3,6 +3,7 @@ package compare
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -47,6 +48,12 @@ func (t Threshold) apply(r *Row) {
 	if r.Verdict != Better && r.Verdict != Worse && r.Verdict != Changed {
 		return
 	}
+	if r.Test == byRanking { // its means have passed the ranking's own thresholds
+		if !t.matters(r, r.d) {
+			r.Verdict = Negligible
+		}
+		return
+	}
 	gap := minus(r.b, r.a)
 	paired, medians := t.matters(r, r.d), t.matters(r, gap)
 	agree := (gap < 0) == r.isLower()
@@ -71,7 +78,10 @@ func (c *Comparison) unjudged(g *Group) []string {
 	for i := range g.Rows {
 		r := &g.Rows[i]
 		values := r.metric.Text(r.a, r.A != nil) + " to " + r.metric.Text(r.b, r.B != nil)
-		if r.Verdict == Mixed {
+		if isByJob(r.metric) && r.Verdict != Same && !statesJobs(g, r) {
+			out = append(out, c.jobChanges(g, r))
+		}
+		if r.Verdict == Mixed && r.Lower+r.Higher > 0 {
 			line := fmt.Sprintf("%s is mixed%s: the median goes from %s", r.Metric, g.where(), values)
 			out = append(out, fmt.Sprintf("%s, the median pair differs by %s; %s is lower in %d of %s "+
 				"and higher in %d.", line, r.signed(r.d), c.B.Name, r.Lower, text.Count(r.Pairs, "pair"), r.Higher))
@@ -84,7 +94,8 @@ func (c *Comparison) unjudged(g *Group) []string {
 		out = append(out, fmt.Sprintf("With this seed%s %s takes %s; testing that needs more seeds.",
 			g.where(), c.B.Name, strings.Join(single, ", ")))
 	}
-	if small := named(g.Rows, Negligible); len(small) > 0 {
+	tested := slices.DeleteFunc(slices.Clone(g.Rows), func(r Row) bool { return r.Test == byRanking })
+	if small := named(tested, Negligible); len(small) > 0 {
 		out = append(out, fmt.Sprintf("Too small to matter%s (threshold %.4g%%, and %s for times): %s.",
 			g.where(), 100*c.Threshold.Relative, tableprint.Duration(c.Threshold.Seconds), strings.Join(small, ", ")))
 	}

@@ -68,6 +68,11 @@ func (c *Comparison) warnOfFewSeeds(g *Group, n int, level float64) {
 		c.note("one-seed", "one seed%s: counts and GPU-hours are exact for it, but other seeds may differ", g.where())
 		return
 	}
+	if g.runs.seedsChangeNothing() {
+		c.note("seeds-change-nothing", "the %d seeds%s change nothing, so they are one observation, without p or interval; "+
+			"--replays varies the submissions of a log", n, g.where())
+		return
+	}
 	tested := 0
 	for i := range g.Rows {
 		if g.Rows[i].P != nil {

@@ -320,3 +320,11 @@ func (b *binder) ClassReason(_ sim.View, c int32) (sim.Reason, bool) {
 	}
 	return sim.ReasonLatency, true
 }
+
+// Pack is policies.Declaration.Pack for a policy with the parameter Profile.
+func Pack(s policies.Settings) map[string]string {
+	if s.Get(Profile.Name) == "pack" {
+		return nil
+	}
+	return map[string]string{Profile.Name: "pack"}
+}

@@ -1,0 +1,43 @@
+package cli
+
+import (
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/spf13/pflag"
+)
+
+// fairnessFlags keep chance and unequal defaults from deciding a comparison. Each sets the scenario
+// field of its name.
+type fairnessFlags struct {
+	replays int // 0 without the flag
+	packing bool
+}
+
+func (f *fairnessFlags) add(flags *pflag.FlagSet) {
+	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or 1")
+	flags.BoolVar(&f.packing, "packing", false, "make every policy pack pods onto few nodes")
+}
+
+// applyTo changes a loaded scenario.
+func (f *fairnessFlags) applyTo(s *scenario.Scenario) {
+	if f.replays > 0 {
+		s.SetReplays(f.replays)
+	}
+	if f.packing {
+		s.SetPacking()
+	}
+}
+
+// override returns a scenario file with the flags.
+func (f *fairnessFlags) override(file *scenario.File) (*scenario.File, error) {
+	var changes quickstart.Changes
+	if f.replays > 0 {
+		changes.Set("--replays", "replays", strconv.Itoa(f.replays))
+	}
+	if f.packing {
+		changes.Set("--packing", "packing", "true")
+	}
+	return changes.Apply(file)
+}

@@ -1,0 +1,66 @@
+package metrics
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Setup holds the facts about a run's input that decide whether a comparison with it is fair.
+type Setup struct {
+	Placement string   `json:"placement,omitempty"` // "packs" or "spreads"
+	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
+	// Excluded lists the effects that the scenario makes impossible.
+	Excluded []Exclusion `json:"excluded_effects,omitempty"`
+}
+
+// Exclusion is a setting, usually a default, under which some effect cannot occur.
+type Exclusion string
+
+// The exclusions.
+const (
+	NoFabric      Exclusion = "no-fabric"      // placement cannot slow a job
+	OneRack       Exclusion = "one-rack"       // no job crosses an uplink
+	FullUplinks   Exclusion = "full-uplinks"   // no uplink is oversubscribed
+	InstantTiming Exclusion = "instant-timing" // the pods of two gangs cannot race
+)
+
+// Excludes reports whether the setup, which may be nil, has an exclusion.
+func (s *Setup) Excludes(e Exclusion) bool { return s != nil && slices.Contains(s.Excluded, e) }
+
+// Exclusions returns the exclusions of a configuration; limitedUplinks says whether its fabric has an
+// uplink that is slower than its hosts. No exclusion matters if every job has one pod.
+func Exclusions(c *sim.Config, limitedUplinks bool) (list []Exclusion) {
+	if !hasGangs(c) {
+		return nil
+	}
+	switch {
+	case c.Fabric == nil:
+		list = append(list, NoFabric)
+	case hasOneRack(c.Cluster):
+		list = append(list, OneRack)
+	case !limitedUplinks:
+		list = append(list, FullUplinks)
+	}
+	if c.Timing.Name == sim.Instant.Name && c.Creation == sim.Burst {
+		list = append(list, InstantTiming)
+	}
+	return list
+}
+
+func hasGangs(c *sim.Config) bool {
+	severalPods := func(s workloads.PodSet) bool { return s.Count > 1 }
+	for job := range c.Templates() {
+		if len(job.PodSets) > 1 || slices.ContainsFunc(job.PodSets, severalPods) {
+			return true
+		}
+	}
+	return false
+}
+
+func hasOneRack(c *topology.Cluster) bool {
+	rack := c.HostLevel() - 1
+	return rack < 0 || c.LevelStart[rack+1]-c.LevelStart[rack] == 1
+}

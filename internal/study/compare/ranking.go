@@ -1,0 +1,117 @@
+package compare
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report"
+)
+
+// rankingMetrics are judged by the rules of the ranking instead of a test.
+var rankingMetrics = []string{metrics.JobDelay, metrics.WorkDelay, metrics.UndoneWork}
+
+// idleMetrics fall when jobs run slower or are refused, so they are judged only on request.
+var idleMetrics = []string{
+	"window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held", "gpu_hours.held", "gpu_hours.idle",
+}
+
+// candidates returns the sides of a group for the ranking. Of paired sides it takes only the pairs.
+func (c *Comparison) candidates(g *group) []ranking.Candidate {
+	sides := []ranking.Candidate{{Name: c.A.Name}, {Name: c.B.Name}}
+	for i, runs := range [][]*run{g.a, g.b} {
+		for _, r := range runs {
+			if len(g.pairs) == 0 || !slices.Contains(g.unpaired[i], r) {
+				sides[i].Runs = append(sides[i].Runs, &r.Summary.Run)
+			}
+		}
+	}
+	return sides
+}
+
+// applyRanking ranks the sides of a group, and lets the ranking judge its own metrics.
+func (c *Comparison) applyRanking(g *Group) {
+	sides := c.candidates(g.runs)
+	g.Finding = ranking.Rank(sides)
+	ranked, ok := ranking.Compare(&sides[0], &sides[1])
+	if !ok {
+		return
+	}
+	g.bWins = ranked.Winner == ranking.B
+	better := map[string]ranking.Side{metrics.JobDelay: ranked.JobDelay, metrics.WorkDelay: ranked.WorkDelay}
+	if ranked.Outright {
+		better[metrics.UndoneWork] = ranked.Undone
+	}
+	for i := range g.Rows {
+		r := &g.Rows[i]
+		if slices.Contains(rankingMetrics, r.Metric) && r.Verdict != Same {
+			*r = g.values.rankedRow(r, better[r.Metric])
+		}
+	}
+}
+
+// rankedRow replaces the medians and the test of a row by the means and the verdict of the ranking.
+func (v *values) rankedRow(tested *Row, better ranking.Side) Row {
+	a, _ := numbers(v.a, tested.Metric)
+	b, _ := numbers(v.b, tested.Metric)
+	meanA, meanB := stats.Mean(a), stats.Mean(b)
+	r := rowOf(tested.metric, []float64{meanA}, []float64{meanB}, minus(meanB, meanA))
+	r.Pairs, r.Lower, r.Higher, r.Test = tested.Pairs, tested.Lower, tested.Higher, byRanking
+	switch {
+	case better == ranking.A:
+		r.Verdict = Worse
+	case better == ranking.B:
+		r.Verdict = Better
+	case r.Metric == metrics.UndoneWork:
+		r.Verdict = Changed
+	case ranking.FarApart(meanA, meanB):
+		r.Verdict = Unclear
+	default:
+		r.Verdict = Negligible
+	}
+	return r
+}
+
+// discountIdle withdraws the verdicts on idle time.
+func discountIdle(rows []Row) {
+	for i := range rows {
+		r := &rows[i]
+		if slices.Contains(idleMetrics, r.Metric) && (r.Verdict == Better || r.Verdict == Worse) {
+			r.Verdict = Changed
+			r.hidden = slices.Contains(extended, r.Metric) && slices.ContainsFunc(rows, showsWindow)
+		}
+	}
+}
+
+func showsWindow(r Row) bool { return inWindow(r.metric) }
+
+// worsened reports whether the group sets the exit code. Among the default metrics, a win of B
+// outweighs everything but a deadlock, since a better schedule often starts some job later.
+func (g *Group) worsened() bool {
+	return slices.ContainsFunc(g.Rows, func(r Row) bool {
+		outweighed := g.bWins && !g.explicit && r.Metric != "verdicts.deadlock"
+		return r.Verdict == Worse && !outweighed
+	})
+}
+
+// conclusion returns the finding, and says how it relates to the rows that are worse.
+func (c *Comparison) conclusion(g *Group) []string {
+	sentences := slices.Clone(g.Finding.Sentences)
+	worse := named(g.Rows, Worse)
+	switch {
+	case len(worse) == 0:
+	case !g.worsened():
+		sentences = append(sentences, "Because "+c.B.Name+" wins, the metrics in which it is worse do not fail the comparison.")
+	case g.explicit || g.Finding.Outcome != ranking.Winner:
+		sentences = append(sentences, "The comparison fails, because "+c.B.Name+" is worse in "+text.Few(worse, 4)+".")
+	}
+	return sentences
+}
+
+// rankingFirst orders the metrics of the ranking before the others.
+func rankingFirst(a, b *report.Metric) int {
+	return cmp.Compare(one(slices.Contains(rankingMetrics, b.Name)), one(slices.Contains(rankingMetrics, a.Name)))
+}
