@@ -169,17 +169,27 @@ func waitText(seconds *float64) string {
 // shownTenants is how many tenants the formats table and markdown show.
 const shownTenants = 8
 
-// groupGrids returns the costs, the backtest and the largest tenants. Those that are empty are nil.
+// groupGrids returns the waiting time, the costs, the backtest and the largest queues and tenants.
+// Those that are empty are nil.
 func groupGrids(d *Document, tenants int) []*tableprint.Grid {
-	title := "by tenant"
-	if len(d.Tenants) > tenants {
-		title += fmt.Sprintf(": the %d of %d with most GPU-hours; -o wide shows all", tenants, len(d.Tenants))
+	byTenant := shareGrid(d.Runs, metrics.ByTenant, tenants)
+	if byTenant == nil { // the runs were stored or made without their usage
+		title := "by tenant, whole run" + leftOut(tenants, len(d.Tenants))
+		byTenant = groupGrid(title, d.Tenants[:min(tenants, len(d.Tenants))], hoursRow, medianRow, tailRow)
 	}
 	return []*tableprint.Grid{
-		costByCause(d.Runs), costByTenant(d.Runs, tenants),
+		waitingGrid(d.Runs, tenants), costByCause(d.Runs), costByTenant(d.Runs, tenants),
 		groupGrid("backtest: recorded and simulated waits, by gang size", d.Backtest, meanRow, medianRow, tailRow),
-		groupGrid(title, d.Tenants[:min(tenants, len(d.Tenants))], hoursRow, medianRow, tailRow),
+		shareGrid(d.Runs, metrics.ByQueue, tenants), withRecordedWaits(byTenant, d.Tenants),
 	}
+}
+
+// leftOut completes the title of a table that shows only the largest groups.
+func leftOut(shown, all int) string {
+	if all <= shown {
+		return ""
+	}
+	return fmt.Sprintf(": the %d of %d with most GPU-hours; -o wide shows all", shown, all)
 }
 
 // writeGroups writes the groupGrids in a format of tableprint.Grid.

@@ -30,6 +30,7 @@ type Engine struct {
 	series      series
 	sampler     sampler
 	window      windowMeter
+	usage       *usageMeter // nil unless MeasureUsage was called
 
 	activity activity
 	atEnd    endSnapshot
@@ -139,6 +140,7 @@ func (e *Engine) Step() bool {
 	e.detectDeadlock()
 	e.plan(&e.admit)
 	e.plan(&e.bind)
+	e.updateWaits()
 	e.retireJobs()
 	return true
 }
@@ -159,6 +161,7 @@ func (e *Engine) dropStaleEvents() {
 }
 
 func (e *Engine) advanceTo(t int64) {
+	e.attributeWaits(t)
 	e.passWindowEdges(t)
 	e.moveClock(t)
 }
@@ -277,6 +280,9 @@ func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32)
 	t := Transition{Time: e.now, Kind: k, Job: j, Rank: rank, Place: place, Count: count, Why: why}
 	e.digest = e.digest.Add(t)
 	e.lastTransition, e.activity.idleWakes = e.now, 0
+	if k != Verdict {
+		e.mayChangeWait(j)
+	}
 	if e.recorder != nil {
 		e.recorder.Record(t)
 	}

@@ -57,6 +57,7 @@ func (e *Engine) run(j int32) {
 	jb.settledAt, jb.runningSince, jb.stretchFrom = e.now, e.now, e.now
 	e.activity.running++
 	e.count(j, RunningJobs, 1)
+	e.mayChangeWait(j)
 	e.setRates(j)
 	e.moveRunning(j, ledger.Held, ledger.Running)
 	e.scheduleWork(j)
@@ -168,6 +169,7 @@ func (e *Engine) settlePart(j int32, p *part) {
 	e.jobs[j].settled.Settle(&p.Stretch)
 	e.settleBottlenecks(j, p, true)
 	if e.window.contains(&p.Stretch) {
+		e.countRunning(j, &p.Stretch)
 		e.window.spent.Settle(&p.Stretch)
 		e.window.stalls.add(p)
 		if e.idle != nil {
@@ -190,6 +192,7 @@ func (e *Engine) losePart(j int32, p *part) {
 	e.jobs[j].settled.Lose(&p.Stretch)
 	e.settleBottlenecks(j, p, false)
 	if e.window.contains(&p.Stretch) {
+		e.countRunning(j, &p.Stretch)
 		e.window.spent.Lose(&p.Stretch)
 		if e.idle != nil {
 			e.idle.spent[p.model].Lose(&p.Stretch)
@@ -219,6 +222,7 @@ func (e *Engine) stopRunning(j int32, to ledger.Account) {
 	jb.finishGen++
 	e.activity.running--
 	e.count(j, RunningJobs, -1)
+	e.mayChangeWait(j)
 	e.leaveFabric(j)
 }
 

@@ -53,6 +53,7 @@ type Result struct {
 	Bounds       []Bounds         // the same by job; nil without a fabric or with a Config.Source, see BoundsOf
 	Window       WindowTotals
 	Idle         *IdleTime // nil without Config.Prices
+	Usage        *Usage    // nil without Engine.MeasureUsage
 
 	rows     *rowLog   // nil once they are in Jobs
 	followed *followed // nil unless Engine.Follow found jobs to follow
@@ -91,6 +92,7 @@ func (e *Engine) Finish() *Result {
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Window = e.network.stalls, e.closeWindow()
 	r.Idle = e.idle.close(e)
+	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {
 		if e.live(j) || e.jobs[j].state == Future {
 			e.writeRow(j)

@@ -158,6 +158,7 @@ func (e *Engine) outlivesWork(j int32) bool {
 	e.settle(j)
 	e.stopRunning(j, ledger.Held)
 	e.jobs[j].roles.workDone = true
+	e.mayChangeWait(j)
 	for p, end := e.tx.PodsOf(j); p < end; p++ {
 		switch {
 		case e.spec(e.pods.At(p).set).Role.IsTask():

@@ -131,6 +131,7 @@ type jobState struct {
 	paused      bool   // deactivated by a user
 
 	evictionHistory
+	usage jobUsage
 	progress
 }
 

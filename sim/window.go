@@ -107,6 +107,7 @@ func (e *Engine) passWindowEdges(t int64) {
 	for edges := w.edges(); w.passed < len(edges) && edges[w.passed] < t; w.passed++ {
 		e.moveClock(edges[w.passed])
 		w.readings[w.passed] = e.readLedger(e.now)
+		e.readBorrowed(w.passed)
 		for _, j := range e.active {
 			jb := &e.jobs[j]
 			if jb.advance(e.now); jb.running && jb.wall > 0 {

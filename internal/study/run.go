@@ -40,6 +40,8 @@ type Options struct {
 	Replays     int  // of each choice, all but the first with jittered submissions; 0 means 1
 
 	Watcher Watcher // for a single choice, which is then not followed past `until`
+
+	laterReplay bool // only its delays are kept
 }
 
 // stepsPerPoll is the number of steps between checks for cancellation: a few milliseconds.
@@ -74,7 +76,7 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 			outcomes[i], err = simulate(ctx, cfg, choices[i], opts, done)
 			return err
 		}
-		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{}, done)
+		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{laterReplay: true}, done)
 		if err == nil {
 			later[i][replay-1] = metrics.NewReplay(out.Result)
 		}
@@ -104,6 +106,9 @@ func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 	e, err := sim.New(cfg, c.New(), t)
 	if err != nil {
 		return Outcome{}, fmt.Errorf("%s: %w", c.Label, err)
+	}
+	if !opts.laterReplay {
+		e.MeasureUsage()
 	}
 	step := e.Step
 	if opts.Watcher != nil {

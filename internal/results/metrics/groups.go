@@ -5,9 +5,11 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // GroupKind is the property by which jobs are grouped.
@@ -22,7 +24,7 @@ const (
 )
 
 // Group measures the jobs of one size class, queue, tenant or priority that were submitted in the
-// measurement window, followed to their end.
+// measurement window, followed to their end. Its GPU-hours are those of all its jobs in the window.
 type Group struct {
 	Kind    GroupKind `json:"kind"`
 	Name    string    `json:"name"` // for a size class, its SizeName
@@ -42,13 +44,48 @@ func (g *Group) Label() string {
 // groupSums is what the metrics of a group are computed from.
 type groupSums struct {
 	delays delays
-	waits  stats.Sample // ns
+	waits  stats.Sample // ns; without the jobs of cutOff
+	cutOff []int64      // ns waited so far by jobs that could not be followed to their start
+	usage  usageSums
 }
 
-func (s *groupSums) add(row *sim.JobRow, final bool) {
+// add takes the results of sim.Result.Outcome, and the run's own end.
+func (s *groupSums) add(row *sim.JobRow, final bool, end int64) {
 	s.delays.add(row, final)
+	if !final && row.FirstStart < 0 {
+		s.cutOff = append(s.cutOff, end-row.Submit)
+		return
+	}
 	addSince(&s.waits, row.Submit, row.FirstStart)
 }
+
+// values measures the group once. As for a run, the bounds of waits that are cut off come last.
+func (s *groupSums) values() (values Values) {
+	bounded := groupSums{waits: s.waits}
+	for range s.cutOff {
+		s.waits.AddMissing()
+	}
+	for _, m := range groupMetrics {
+		number, ok := m.value(s)
+		values = append(values, newValue(m.name, number, ok))
+	}
+	if s.cutOff == nil {
+		return values
+	}
+	for _, waited := range s.cutOff {
+		bounded.waits.Add(waited)
+	}
+	for i, m := range groupMetrics {
+		bound, ok := m.value(&bounded)
+		if ok && values[i].Null && strings.HasPrefix(m.name, "wait.") {
+			values = append(values, Value{Name: m.name + atLeastSuffix, Number: bound})
+		}
+	}
+	return values
+}
+
+// groupJobs counts the jobs of a group that were submitted in the window.
+const groupJobs = "work.jobs"
 
 // groupMetric is a number that every group has. It has the name of the run's metric that it narrows.
 type groupMetric struct {
@@ -57,7 +94,7 @@ type groupMetric struct {
 }
 
 var groupMetrics = []groupMetric{
-	{"work.jobs", func(s *groupSums) (float64, bool) { return float64(s.delays.jobs), true }},
+	{groupJobs, func(s *groupSums) (float64, bool) { return float64(s.delays.jobs), true }},
 	{JobDelay, func(s *groupSums) (float64, bool) { return s.delays.jobDelay() }},
 	{WorkDelay, func(s *groupSums) (float64, bool) { return s.delays.workDelay() }},
 	{UndoneWork, func(s *groupSums) (float64, bool) { return s.delays.undoneHours() }},
@@ -81,23 +118,38 @@ func waitQuantile(percent int) func(s *groupSums) (float64, bool) {
 type grouping[K cmp.Ordered] map[K]*groupSums
 
 func (g grouping[K]) of(key K) *groupSums {
-	if g[key] == nil {
-		g[key] = &groupSums{}
+	sums := g[key]
+	if sums == nil {
+		sums = &groupSums{}
+		g[key] = sums
 	}
-	return g[key]
+	return sums
 }
 
-// groups measures the groups in the order of their keys.
-func (g grouping[K]) groups(kind GroupKind, name func(K) string) (list []Group) {
+// groups measures the groups in the order of their keys. all is nil if their usage is unknown.
+func (g grouping[K]) groups(kind GroupKind, all *usageSums, name func(K) string) (list []Group) {
 	for _, key := range slices.Sorted(maps.Keys(g)) {
-		group := Group{Kind: kind, Name: name(key)}
-		for _, m := range groupMetrics {
-			number, ok := m.value(g[key])
-			group.Metrics = append(group.Metrics, newValue(m.name, number, ok))
+		group := Group{Kind: kind, Name: name(key), Metrics: g[key].values()}
+		if own := &g[key].usage; all != nil {
+			group.Metrics = append(group.Metrics,
+				Value{Name: WindowGPUHours, Number: Hours(own.ran)},
+				newValue(WindowShare, own.ran.Float64()/all.ran.Float64(), !all.ran.IsZero()))
+			group.Metrics = append(group.Metrics, own.waiting()...)
 		}
 		list = append(list, group)
 	}
 	return list
+}
+
+// addQuotas completes the groups of the queues, which are in the order of their keys.
+func addQuotas(groups []Group, queues grouping[int32], r *sim.Result) {
+	hours := float64(r.Window.To-r.Window.From) / 3600e9
+	for i, queue := range slices.Sorted(maps.Keys(queues)) {
+		q := r.Usage.Queues[queue]
+		groups[i].Metrics = append(groups[i].Metrics,
+			newValue(QuotaGPUHours, float64(q.Nominal)/topology.Milli*hours, q.Nominal >= 0),
+			Value{Name: BorrowedGPUHours, Number: Hours(q.Borrowed)})
+	}
 }
 
 // maxPriorities is the number of distinct priorities above which they are no classes of jobs, as in
@@ -118,22 +170,39 @@ func measureGroups(r *sim.Result) []Group {
 		if !inWindow(&row, window) {
 			continue
 		}
-		sizes.of(SizeClass(row.GPUs)).add(&row, final)
+		sizes.of(SizeClass(row.GPUs)).add(&row, final, r.End)
 		if int(row.Queue) < len(r.Config.Queues) {
-			queues.of(row.Queue).add(&row, final)
+			queues.of(row.Queue).add(&row, final, r.End)
 		}
 		if hasTenants {
-			tenants.of(r.Config.Template(j).Tenant).add(&row, final)
+			tenants.of(r.Config.Template(j).Tenant).add(&row, final, r.End)
 		}
 		if hasPriorities {
-			priorities.of(r.Config.Template(j).Priority).add(&row, final)
+			priorities.of(r.Config.Template(j).Priority).add(&row, final, r.End)
 		}
 	}
+	var all *usageSums
+	if r.Usage != nil {
+		all = totalUsage(r.Usage)
+		for _, g := range r.Usage.Groups {
+			sizes.of(SizeClass(g.GPUs)).usage.add(g)
+			if int(g.Queue) < len(r.Config.Queues) {
+				queues.of(g.Queue).usage.add(g)
+			}
+			if hasTenants {
+				tenants.of(g.Tenant).usage.add(g)
+			}
+		}
+	}
+	ofQueues := queues.groups(ByQueue, all, func(q int32) string { return r.Config.Queues[q].Name })
+	if r.Usage != nil {
+		addQuotas(ofQueues, queues, r)
+	}
 	return slices.Concat(
-		sizes.groups(BySize, SizeName),
-		queues.groups(ByQueue, func(q int32) string { return r.Config.Queues[q].Name }),
-		tenants.groups(ByTenant, func(name string) string { return name }),
-		priorities.groups(ByPriority, func(p int32) string { return strconv.Itoa(int(p)) }),
+		sizes.groups(BySize, all, SizeName),
+		ofQueues,
+		tenants.groups(ByTenant, all, func(name string) string { return name }),
+		priorities.groups(ByPriority, nil, func(p int32) string { return strconv.Itoa(int(p)) }),
 	)
 }
 

@@ -62,6 +62,11 @@ func (m *Metric) Text(v float64, ok bool) string {
 // job that did not start or finish. Any other null is a statistic of no jobs. The other metrics of
 // the run, which may be nil, tell the two apart where the run has no such job.
 func (m *Metric) Infinite(run Values) bool {
+	if s := splitName(m.Name); s.kind != "" {
+		jobs, _ := run.Get(s.with(groupJobs))
+		isQuantile := strings.HasPrefix(s.metric, "wait.") && s.metric != "wait.mean_seconds"
+		return isQuantile && (jobs > 0 || run == nil)
+	}
 	family, statistic, _ := strings.Cut(m.Name, ".")
 	missing := "jobs.unfinished"
 	switch family {
@@ -81,11 +86,11 @@ func (m *Metric) Infinite(run Values) bool {
 // All returns the registry in display order. Callers must not modify it.
 func All() []Metric { return registry }
 
-// Lookup finds a metric by name.
+// Lookup finds a metric by name, in the registry or OnDemand.
 func Lookup(name string) (*Metric, bool) {
 	i, ok := position[name]
 	if !ok {
-		return nil, false
+		return lookupOnDemand(name)
 	}
 	return &registry[i], true
 }

@@ -25,6 +25,8 @@ type Run struct {
 	Undone  []string `json:"largest_undone_jobs,omitempty"` // ids of a few jobs that can never finish
 	Groups  []Group  `json:"groups,omitempty"`
 	Replays []Replay `json:"replays,omitempty"` // nil for a single replay; else the run itself is the first
+
+	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
 }
 
 // Verdict is a finding on a run, such as a deadlock. Jobs are ids from the trace.
@@ -39,7 +41,7 @@ type Verdict struct {
 func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: Measure(r, b), Verdicts: verdicts(r), Cost: newCost(r),
-		Undone: largestUndone(r), Groups: measureGroups(r)}
+		Undone: largestUndone(r), Groups: measureGroups(r), WaitingTime: newWaitingTime(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

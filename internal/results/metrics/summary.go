@@ -42,7 +42,7 @@ func (s *Summary) Extended(endNanos int64) (Values, error) {
 
 // growsWithEnd reports whether extending a run changes the metric. Stalls do not grow after the end.
 func (m *Metric) growsWithEnd() bool {
-	fixed := strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, workPrefix) ||
+	fixed := OnDemand(m.Name) || strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, workPrefix) ||
 		strings.HasPrefix(m.Name, "gpu_hours.stall_")
 	return m.Unit == "GPU-hours" && !fixed || m.Name == "utilisation"
 }

@@ -23,7 +23,7 @@ func (f *Finding) sentences() []string {
 			all = append(all, f.packing())
 		}
 		all = append(all, f.exclusions()...)
-		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.basis())
+		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.mainWait(), f.basis())
 	}
 	return slices.DeleteFunc(all, isEmpty)
 }

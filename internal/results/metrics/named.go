@@ -1,0 +1,217 @@
+package metrics
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// The metrics of groups, such as tenant.NAME.wait.p95_seconds, and those of waiting time are not in
+// the registry, which would put them into every CSV file and baseline. Lookup declares them on
+// demand, and Resolve finds their values.
+
+// The metrics of what a group got in the measurement window.
+const (
+	WindowGPUHours   = "window.running_gpu_hours"
+	WindowShare      = "window.share"
+	QuotaGPUHours    = "window.quota_gpu_hours"
+	BorrowedGPUHours = "window.borrowed_gpu_hours"
+)
+
+var shareMetrics = []Metric{
+	{Name: WindowGPUHours, Unit: "GPU-hours", Better: Higher, Exact: true, Doc: "running time in the measurement window, with stalls and lost progress"},
+	{Name: WindowShare, Unit: "ratio", Better: Neutral, Exact: true, Doc: "share of the running GPU-hours of all jobs in the measurement window"},
+}
+
+var quotaMetrics = []Metric{
+	{Name: QuotaGPUHours, Unit: "GPU-hours", Better: Neutral, Exact: true, Doc: "nominal quota times the length of the measurement window"},
+	{Name: BorrowedGPUHours, Unit: "GPU-hours", Better: Neutral, Exact: true, Doc: "quota reserved above the nominal quota in the measurement window"},
+}
+
+// metricsOf declares the metrics of a kind of group, or the whole run's for "".
+func metricsOf(kind GroupKind) (ms []Metric) {
+	if kind == "" {
+		return waitingMetrics()
+	}
+	for _, m := range groupMetrics {
+		narrowed := registry[position[m.name]]
+		narrowed.value = nil
+		ms = append(ms, narrowed)
+	}
+	switch kind {
+	case ByQueue:
+		return slices.Concat(ms, shareMetrics, quotaMetrics, waitingMetrics())
+	case ByPriority:
+		return ms
+	}
+	return slices.Concat(ms, shareMetrics, waitingMetrics())
+}
+
+// scopedName is KIND.GROUP.METRIC. Without a kind, it names a metric of the whole run.
+type scopedName struct {
+	kind          GroupKind
+	group, metric string
+}
+
+// splitName relies on every metric of a group having exactly one dot, so a group may have any name.
+func splitName(name string) scopedName {
+	parts := strings.Split(name, ".")
+	kind, n := GroupKind(parts[0]), len(parts)
+	if n < 4 || !slices.Contains([]GroupKind{BySize, ByQueue, ByTenant, ByPriority}, kind) {
+		return scopedName{metric: name}
+	}
+	return scopedName{kind, strings.Join(parts[1:n-2], "."), strings.Join(parts[n-2:], ".")}
+}
+
+// with returns the name of another metric of the same jobs.
+func (s scopedName) with(metric string) string {
+	if s.kind == "" {
+		return metric
+	}
+	return string(s.kind) + "." + s.group + "." + metric
+}
+
+// Scope splits a name into the prefix that names a group, which may be "", and the group's metric.
+func Scope(name string) (prefix, metric string) {
+	s := splitName(name)
+	return s.with(""), s.metric
+}
+
+func lookupOnDemand(name string) (*Metric, bool) {
+	s := splitName(name)
+	if s.kind == "" && !strings.HasPrefix(name, "waiting.") {
+		return nil, false
+	}
+	for _, m := range metricsOf(s.kind) {
+		if m.Name != s.metric {
+			continue
+		}
+		if s.kind != "" {
+			m.Doc += "; only " + (&Group{Kind: s.kind, Name: s.group}).Label()
+		}
+		m.Name = name
+		return &m, true
+	}
+	return nil, false
+}
+
+// OnDemand reports whether a name is that of a metric which a run has only after Resolve.
+func OnDemand(name string) bool {
+	_, ok := lookupOnDemand(name)
+	return ok
+}
+
+// Hint suggests a metric for an unknown name, as text.Hint does.
+func Hint(name string) string {
+	s := splitName(name)
+	candidates := metricsOf(s.kind)
+	if s.kind == "" {
+		candidates = slices.Concat(registry, candidates)
+	}
+	var names []string
+	for _, m := range candidates {
+		names = append(names, s.with(m.Name))
+	}
+	return text.Hint(name, names)
+}
+
+// Resolve adds the values of the OnDemand metrics among names to the Metrics of each run that has
+// them. It fails if no run has one of them.
+func Resolve(names []string, runs ...*Run) (err error) {
+	for _, name := range names {
+		if !OnDemand(name) {
+			continue
+		}
+		s, found := splitName(name), false
+		for _, r := range runs {
+			values := r.valuesOf(s)
+			found = found || values != nil
+			r.Metrics = r.Metrics.With(values)
+		}
+		if !found && err == nil {
+			err = fmt.Errorf("metric %q: %s", name, s.whyAbsent(runs))
+		}
+	}
+	return err
+}
+
+// Has reports whether there is a value of that name, which may be null.
+func (vs Values) Has(name string) bool {
+	return slices.ContainsFunc(vs, func(v Value) bool { return v.Name == name })
+}
+
+// With returns the values followed by those of more that they lack.
+func (vs Values) With(more Values) Values {
+	vs = slices.Clip(vs)
+	for _, v := range more {
+		if !vs.Has(v.Name) {
+			vs = append(vs, v)
+		}
+	}
+	return vs
+}
+
+// Group returns the group of a kind and name, or nil.
+func (r *Run) Group(kind GroupKind, name string) *Group {
+	for i := range r.Groups {
+		if g := &r.Groups[i]; g.Kind == kind && g.Name == name {
+			return g
+		}
+	}
+	return nil
+}
+
+// valuesOf returns a value and those that Metric.TextIn needs beside it, or nil if the run lacks it.
+func (r *Run) valuesOf(s scopedName) Values {
+	var source Values
+	if g := r.Group(s.kind, s.group); g != nil {
+		source = g.Metrics
+	} else if s.kind == "" && r.WaitingTime != nil {
+		source = r.WaitingTime.Metrics
+	}
+	tookNoTime := strings.HasPrefix(s.metric, "waiting.") && source.Has(WaitingTotal) && !source.Has(s.metric)
+	if tookNoTime {
+		return Values{{Name: s.with(s.metric)}}
+	}
+	if !source.Has(s.metric) {
+		return nil
+	}
+	_, known := source.Get(s.metric)
+	var values Values
+	for _, v := range source {
+		explainsNull := !known && (v.Name == groupJobs || v.Name == s.metric+atLeastSuffix)
+		if v.Name == s.metric || explainsNull {
+			v.Name = s.with(v.Name)
+			values = append(values, v)
+		}
+	}
+	return values
+}
+
+// shownGroups bounds the list of names in an error.
+const shownGroups = 8
+
+func (s scopedName) whyAbsent(runs []*Run) string {
+	var names []string
+	measured := false
+	for _, r := range runs {
+		measured = measured || r.WaitingTime != nil
+		for _, g := range r.Groups {
+			if g.Kind == s.kind && !slices.Contains(names, g.Name) {
+				names = append(names, g.Name)
+			}
+		}
+	}
+	if s.kind == "" || slices.Contains(names, s.group) || names == nil && !measured {
+		return "the results were stored without it: run them again"
+	}
+	expected := strings.Join(names[:min(len(names), shownGroups)], ", ")
+	if len(names) > shownGroups {
+		expected += ", ..."
+	}
+	return fmt.Sprintf("no %s %q has jobs in the measurement window%s; there are: %s",
+		s.kind, s.group, text.Hint(s.group, names), cmp.Or(expected, "none"))
+}

@@ -1,0 +1,69 @@
+package ranking
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A second cause is named if it has this share of the waiting time.
+const secondCauseShare = 0.25
+
+// notWaits are the causes of jobs that never run. The sentences on undone work cover those.
+var notWaits = []string{"waiting.never_fits_seconds", "waiting.deactivated_seconds"}
+
+// waitRemedies says what a cause implies, where it rules out the obvious remedy for another cause.
+var waitRemedies = map[string]string{
+	"waiting.insufficient_seconds": "Packing the free GPUs better would not start these jobs.",
+	"waiting.quota_seconds":        "Enough GPUs are free at those times, so the quota is the limit.",
+	"waiting.shape_seconds":        "Enough GPUs are free at those times, but not on nodes that suit the pods.",
+	"waiting.topology_seconds":     "Enough GPUs are free at those times, but not close enough together.",
+}
+
+// mainWait names the main cause of waiting under the first of the best candidates. It returns ""
+// if jobs wait less than a difference that the ranking would notice.
+func (f *Finding) mainWait() string {
+	if len(f.best) == 0 {
+		return ""
+	}
+	c := f.best[0]
+	seconds, total, jobs, about := map[string]float64{}, 0.0, 0.0, ""
+	for _, r := range c.Runs {
+		if r.WaitingTime == nil {
+			return ""
+		}
+		if r.WaitingTime.Estimated {
+			about = "about "
+		}
+		n, _ := r.Metrics.Get("work.jobs")
+		jobs += n
+		for _, cause := range metrics.WaitCauses() {
+			if v, _ := r.WaitingTime.Metrics.Get(cause.Metric); !slices.Contains(notWaits, cause.Metric) {
+				seconds[cause.Metric] += v
+				total += v
+			}
+		}
+	}
+	waitsMatter := total > leastSeconds*jobs && total > leastShare*c.amount(metrics.JobDelay)*jobs
+	if !waitsMatter || c.deadlock() != nil { // a deadlock is the cause, whatever the scheduler reports
+		return ""
+	}
+	causes := slices.Clone(metrics.WaitCauses())
+	slices.SortStableFunc(causes, func(a, b metrics.WaitCause) int { return cmp.Compare(seconds[b.Metric], seconds[a.Metric]) })
+	share := func(i int) float64 { return seconds[causes[i].Metric] / total }
+	subject := "Jobs"
+	if len(f.all) > 1 {
+		subject = "Under " + c.Name + ", jobs"
+	}
+	sentence := fmt.Sprintf("%s wait mainly because %s (%s%s%% of the waiting time)", subject, causes[0].Label, about, text.Number(100*share(0), 0))
+	if share(1) >= secondCauseShare {
+		return fmt.Sprintf("%s, and also because %s (%s%s%%).", sentence, causes[1].Label, about, text.Number(100*share(1), 0))
+	}
+	if remedy := waitRemedies[causes[0].Metric]; remedy != "" {
+		return sentence + ". " + remedy
+	}
+	return sentence + "."
+}
