@@ -57,28 +57,28 @@ type Point struct {
 	Set     []Override
 }
 
-// LoadStudy reads a study and its scenario, whose path is relative to the study. metrics lists the
-// valid metric names. The error is an Errors.
-func LoadStudy(name string, metrics []string) (*Study, error) {
+// LoadStudy reads a study and its scenario, whose path is relative to the study. checkMetric
+// validates a metric name. The error is an Errors.
+func LoadStudy(name string, checkMetric func(name string) error) (*Study, error) {
 	data, err := readFile(name)
 	if err != nil {
 		return nil, Errors{{File: name, Msg: "cannot be read: " + reason(err)}}
 	}
-	return ParseStudy(name, data, filepath.Dir(name), metrics)
+	return ParseStudy(name, data, filepath.Dir(name), checkMetric)
 }
 
 const expectedStudy = "a study with apiVersion, kind, scenario and matrix"
 
 // ParseStudy is like LoadStudy for data in memory. name appears in errors, and the scenario's path
 // is relative to dir.
-func ParseStudy(name string, data []byte, dir string, metrics []string) (*Study, error) {
+func ParseStudy(name string, data []byte, dir string, checkMetric func(name string) error) (*Study, error) {
 	s := &Study{Dir: dir}
 	doc, err := ParseDocument(name, data, StudyKind, expectedStudy, s)
 	if err != nil {
 		return nil, err
 	}
 	r := &studyReader{decoder: newDecoder(doc.file), Study: s}
-	r.read(metrics)
+	r.read(checkMetric)
 	if err := r.errs.err(name); err != nil {
 		return nil, err
 	}
@@ -91,10 +91,10 @@ type studyReader struct {
 	*Study
 }
 
-func (r *studyReader) read(metrics []string) {
+func (r *studyReader) read(checkMetric func(name string) error) {
 	for i, m := range r.Metrics {
-		if !slices.Contains(metrics, m) {
-			r.failAtPath(at("metrics", i), "unknown metric %s%s", decode.Quote(m), text.Hint(m, metrics))
+		if err := checkMetric(m); err != nil {
+			r.failAtPath(at("metrics", i), "%v", err)
 		}
 	}
 	if r.Keep = cmp.Or(r.Keep, Keeps[0]); !slices.Contains(Keeps, r.Keep) {

@@ -2,11 +2,20 @@ package scenario
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
-var someMetrics = []string{"wait.p95_seconds", "gpu_hours.idle"}
+func someMetrics(name string) error {
+	known := []string{"wait.p95_seconds", "gpu_hours.idle"}
+	if slices.Contains(known, name) {
+		return nil
+	}
+	return fmt.Errorf("unknown metric %q%s", name, text.Hint(name, known))
+}
 
 // showStudy completes a partial study and prints its axes, cells, and the overrides of the first
 // and last cell.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -18,12 +18,24 @@ func MetricNames() []string {
 	return names
 }
 
+// CheckMetric returns an error, with a suggestion, unless a name is that of a metric.
+func CheckMetric(name string) error {
+	if _, ok := metrics.Lookup(name); !ok {
+		return fmt.Errorf("unknown metric %q%s", name, metrics.Hint(name))
+	}
+	return nil
+}
+
 // ChooseMetrics expands names, prefixes ending in "." or "*", and "all" into distinct metric names.
+// Metrics of groups and of waiting time must be named in full; see metrics.Resolve.
 func ChooseMetrics(words []string) ([]string, error) {
 	var chosen []string
 	for _, word := range words {
-		found := false
-		for _, name := range MetricNames() {
+		found, names := false, MetricNames()
+		if metrics.OnDemand(word) {
+			names = []string{word}
+		}
+		for _, name := range names {
 			if !matchesMetric(word, name) {
 				continue
 			}
@@ -33,7 +45,7 @@ func ChooseMetrics(words []string) ([]string, error) {
 			}
 		}
 		if !found {
-			return nil, fmt.Errorf("unknown metric %q%s: expected a name, a prefix such as wait.*, or all", word, text.Hint(word, MetricNames()))
+			return nil, fmt.Errorf("unknown metric %q%s: expected a name, a prefix such as wait.*, or all", word, metrics.Hint(word))
 		}
 	}
 	return chosen, nil

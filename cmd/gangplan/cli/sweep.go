@@ -211,11 +211,11 @@ func requireFlags(cmd *cobra.Command, names ...string) error {
 // loadStudy reads a study file, or standard input for -.
 func loadStudy(cmd *cobra.Command, file string) (*scenario.Study, error) {
 	if file != "-" {
-		return scenario.LoadStudy(file, study.MetricNames())
+		return scenario.LoadStudy(file, study.CheckMetric)
 	}
 	data, err := scenario.ReadText(cmd.InOrStdin())
 	if err != nil {
 		return nil, err
 	}
-	return scenario.ParseStudy("-", data, "", study.MetricNames())
+	return scenario.ParseStudy("-", data, "", study.CheckMetric)
 }

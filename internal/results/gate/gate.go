@@ -62,7 +62,8 @@ type Metric struct {
 	Baseline *float64 `json:"baseline"`
 	Limit    Limit    `json:"limit"`
 	Value    *float64 `json:"value"`
-	Change   *Change  `json:"change,omitempty"` // of sampled metrics over several seeds
+	AtLeast  *float64 `json:"value_at_least,omitempty"` // for a Value that is null because `until` cut jobs off
+	Change   *Change  `json:"change,omitempty"`         // of sampled metrics over several seeds
 	Differ   int      `json:"seeds_that_differ,omitempty"`
 	Verdict  Verdict  `json:"verdict"`
 }

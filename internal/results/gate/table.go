@@ -281,6 +281,9 @@ func (m *Metric) texts() (baseline, value string) {
 	if m.Baseline != nil && m.Value != nil && baseline == value && *m.Baseline != *m.Value {
 		baseline, value = distinguish(*m.Baseline, *m.Value)
 	}
+	if m.AtLeast != nil {
+		value = "at least " + short(*m.AtLeast)
+	}
 	switch m.Verdict {
 	case New:
 		baseline = "new"

@@ -1,8 +1,10 @@
 package metrics
 
 import (
+	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -37,6 +39,33 @@ func (m *Metric) TextIn(run Values) string {
 		return "never"
 	}
 	return tableprint.None
+}
+
+// MedianBound returns the lower bound of a metric's median over some runs, for a median that is null.
+// It returns false if the median falls on a job that can never start or finish.
+func (m *Metric) MedianBound(runs ...Values) (float64, bool) {
+	var bounds []float64
+	for _, run := range runs {
+		bound, ok := run.Get(m.Name)
+		if !ok {
+			bound, ok = run.AtLeast(m.Name)
+		}
+		if ok {
+			bounds = append(bounds, bound)
+		} else if m.Infinite(run) {
+			bounds = append(bounds, math.Inf(1))
+		}
+	}
+	if bounds == nil {
+		return 0, false
+	}
+	median := stats.Median(bounds)
+	return median, !math.IsInf(median, 1)
+}
+
+// LowerBound returns the value from which Values.AtLeast reads the bound of a metric.
+func LowerBound(name string, bound float64) Value {
+	return Value{Name: name + atLeastSuffix, Number: bound}
 }
 
 // dependsOnCutOff reports whether a metric is a statistic of the jobs' starts or finishes.

@@ -17,7 +17,7 @@ var notWaits = []string{"waiting.never_fits_seconds", "waiting.deactivated_secon
 
 // waitRemedies says what a cause implies, where it rules out the obvious remedy for another cause.
 var waitRemedies = map[string]string{
-	"waiting.insufficient_seconds": "Packing the free GPUs better would not start these jobs.",
+	"waiting.insufficient_seconds": "At those times no packing of the free GPUs would start them.",
 	"waiting.quota_seconds":        "Enough GPUs are free at those times, so the quota is the limit.",
 	"waiting.shape_seconds":        "Enough GPUs are free at those times, but not on nodes that suit the pods.",
 	"waiting.topology_seconds":     "Enough GPUs are free at those times, but not close enough together.",

@@ -14,6 +14,7 @@ import (
 type waits struct {
 	name   string
 	values []float64
+	cutOff []float64 // lower bounds of those infinite values whose jobs may yet start
 }
 
 func (w *waits) started() int {
@@ -97,6 +98,9 @@ func collect(name string, jobs []job, of func(*job) bool) waits {
 	for i := range jobs {
 		if jobs[i].counted && of(&jobs[i]) {
 			w.values = append(w.values, jobs[i].wait)
+			if jobs[i].cutOff && math.IsInf(jobs[i].wait, 1) {
+				w.cutOff = append(w.cutOff, jobs[i].waitSoFar)
+			}
 		}
 	}
 	slices.Sort(w.values)
@@ -139,10 +143,11 @@ func waitTitle(all []waits) string {
 		if math.IsNaN(q) {
 			return "No job was submitted"
 		}
-		if math.IsInf(q, 1) {
+		tail := all[i].tailText()
+		if tail == "never" {
 			never++
 		}
-		entries[i] = titleValue{all[i].name, waited(q), q}
+		entries[i] = titleValue{all[i].name, tail, q}
 	}
 	if never == len(all) {
 		for i := range all {
@@ -167,7 +172,7 @@ func partsTitle(all []waits, parts [][]waits) string {
 				worst = p
 			}
 		}
-		entries[i] = titleValue{all[i].name, waited(worst.quantile(95)) + " (" + worst.name + ")", worst.quantile(95)}
+		entries[i] = titleValue{all[i].name, worst.tailText() + " (" + worst.name + ")", worst.quantile(95)}
 	}
 	return "Longest p95 wait: " + listValues(entries)
 }
@@ -187,7 +192,11 @@ func waitCaption(all []waits) string {
 	if len(missing) == 0 {
 		return caption
 	}
-	return caption + " Never started, so the line ends below 100%: " + text.List(missing) + "."
+	unstarted := " Never started"
+	if slices.ContainsFunc(all, func(w waits) bool { return w.cutOff != nil }) {
+		unstarted = " Not started by until"
+	}
+	return caption + unstarted + ", so the line ends below 100%: " + text.List(missing) + "."
 }
 
 // class is the job sizes (from, to], in GPUs.

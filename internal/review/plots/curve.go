@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -131,6 +132,8 @@ type best struct {
 	value  float64
 	some   bool
 	more   int // ties
+
+	infinity string // see table.infinity
 }
 
 func (b *best) observe(where string, v float64) {
@@ -152,7 +155,7 @@ func (b *best) title(over string) string {
 	case !b.some:
 		return "No " + title(b.metric)
 	case math.IsInf(b.value, 1):
-		return upper(title(b.metric)) + ": never, everywhere"
+		return upper(title(b.metric)) + ": " + b.infinity + ", everywhere"
 	case b.metric.Better == report.Neutral:
 		return upper(title(b.metric)) + " over " + over
 	}
@@ -195,7 +198,7 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 	}
 	x := t.axes[0]
 	p := figure.Panel{X: t.xAxis(x)}
-	top, over := best{metric: t.metric}, seeds{}
+	top, over := best{metric: t.metric, infinity: t.infinity()}, seeds{}
 	var values []float64
 	var never []string
 	for _, name := range t.names {
@@ -214,7 +217,7 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 			p.Lines[i].Band = nil
 		}
 	}
-	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.caption(true) + notDrawn(never)}, nil
+	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.caption(true) + t.notDrawn(never)}, nil
 }
 
 // curve builds the line of some cells. missing lists the X values at which it is infinite.
@@ -230,7 +233,7 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 			median, interval = math.NaN(), stats.Interval{}
 		}
 		if math.IsInf(median, 1) {
-			never = append(never, t.text(x, k))
+			never = append(never, withBound(t.text(x, k), t.bound(groups[k])))
 		}
 		top.observe(under(place, name)+caveat(metricsOf(groups[k])...), median)
 		l.Points = append(l.Points, figure.Point{X: t.position(x, k), Y: median})
@@ -253,7 +256,7 @@ func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
 		return nil, err
 	}
 	x, y := t.axes[0], t.axes[1]
-	top, over := best{metric: t.metric}, seeds{}
+	top, over := best{metric: t.metric, infinity: t.infinity()}, seeds{}
 	c := &figure.Chart{Columns: grid(len(t.names))}
 	for _, name := range t.names {
 		h := t.heat(name, x, y, t.groups[name], &top, &over)
@@ -263,7 +266,7 @@ func sweepHeat(in *Input, o *Options) (*figure.Chart, error) {
 	c.Title = top.title(t.Axes[x].Name + " and " + t.Axes[y].Name)
 	c.Caption = t.caption() + over.caption(false)
 	if anyCell(c.Panels, func(v float64) bool { return math.IsInf(v, 1) }) {
-		c.Caption += " Red: never, which is worse than any number."
+		c.Caption += " Red: " + t.infinity() + ", which is worse than any number."
 	}
 	if anyCell(c.Panels, math.IsNaN) {
 		c.Caption += " Crossed: no value, or not run."
@@ -290,7 +293,7 @@ func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over
 			values[j] = math.NaN()
 			over.observe(byColumn[k])
 			if median, _, ok := t.median(byColumn[k]); ok {
-				values[j], texts[j] = median, formatValue(t.metric, median)
+				values[j], texts[j] = median, cmp.Or(t.bound(byColumn[k]), formatValue(t.metric, median))
 				top.observe(under(fmt.Sprintf("%s %s, %s %s", t.Axes[x].Name, t.text(x, k), t.Axes[y].Name, t.text(y, rows[i])), name)+
 					caveat(metricsOf(byColumn[k])...), median)
 			}

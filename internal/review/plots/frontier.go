@@ -21,7 +21,8 @@ type candidate struct {
 	gpus, cost, y float64
 	neverFit      float64 // jobs, averaged over the seeds
 	caveat        string
-	excluded      bool // another size of the series fits more jobs
+	bound         string // see table.bound
+	excluded      bool   // another size of the series fits more jobs
 }
 
 // frontier draws a metric against cluster size or cost, per policy.
@@ -52,7 +53,7 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 		values = append(values, of.y)
 	}
 	p.Y = metricAxis(t.metric, values)
-	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.caption(false) + notDrawn(never)
+	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.caption(false) + t.notDrawn(never)
 	if slices.ContainsFunc(candidates, func(c candidate) bool { return c.excluded }) {
 		caption += " A size has no ring if jobs never fit there that fit another size."
 	}
@@ -68,7 +69,7 @@ func candidateLines(candidates []candidate) (lines []figure.Line, never []string
 		l := &lines[len(lines)-1]
 		l.Points = append(l.Points, figure.Point{X: of.cost, Y: of.y})
 		if math.IsInf(of.y, 1) {
-			never = append(never, under(gpus(of.gpus), of.seriesName))
+			never = append(never, under(withBound(gpus(of.gpus), of.bound), of.seriesName))
 		}
 		if !dominated(of, candidates) {
 			l.Marks = append(l.Marks, figure.Point{X: of.cost, Y: of.y})
@@ -115,7 +116,7 @@ func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.
 		if median, _, ok := t.median(groups[place]); ok {
 			runs := metricsOf(groups[place])
 			some = append(some, candidate{seriesName: name, gpus: size(groups[place][0]), y: median,
-				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...)})
+				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...), bound: t.bound(groups[place])})
 		}
 	}
 	for i := range some {
@@ -189,7 +190,7 @@ func (t *table) frontierTitle(candidates []candidate) string {
 	}
 	slices.SortStableFunc(on, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })
 	if len(on) == 0 {
-		return upper(title(t.metric)) + ": never, at every size"
+		return upper(title(t.metric)) + ": " + t.infinity() + ", at every size"
 	}
 	first, last := on[0], on[len(on)-1]
 	describe := func(o candidate) string {

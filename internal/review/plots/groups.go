@@ -92,7 +92,7 @@ func tenants(in *Input, _ *Options) (*figure.Chart, error) {
 			h.Values, h.Texts = append(h.Values, sums[name]), append(h.Texts, number(sums[name]))
 			length, label := 0.0, ""
 			if part := collect(name, jobs[i], func(j *job) bool { return j.tenant == name }); len(part.values) > 0 {
-				if parts[i], label = append(parts[i], part), waited(part.quantile(95)); !math.IsInf(part.quantile(95), 1) {
+				if parts[i], label = append(parts[i], part), part.tailText(); !math.IsInf(part.quantile(95), 1) {
 					length = part.quantile(95) / 3600
 				}
 			}

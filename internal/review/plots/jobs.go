@@ -16,6 +16,9 @@ type job struct {
 	evictions [sim.NumCauses]int64
 	run       float64 // s; its product with gpus is the weight of slowdowns
 
+	cutOff    bool    // it had not started by `until`, and may yet
+	waitSoFar float64 // s, if cutOff
+
 	tenant   string // set by readTenants, like gpuHours
 	gpuHours float64
 
@@ -50,7 +53,7 @@ func readJobs(r *Run) ([]job, error) {
 		}
 		j.allReduce, j.locality, j.contention = t.Float64s(7)[i], t.Float64s(8)[i], t.Float64s(9)[i]
 	}
-	return jobs, nil
+	return jobs, boundWaits(r, jobs)
 }
 
 func readAllJobs(in *Input) ([][]job, error) {

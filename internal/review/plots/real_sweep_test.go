@@ -38,7 +38,7 @@ metrics: [wait.p95_seconds, requeues, jobs.finished]
 
 // finish runs a study into a folder.
 func finish(dir, text string) error {
-	s, err := scenario.ParseStudy("study.yaml", []byte(text), "", study.MetricNames())
+	s, err := scenario.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)
 	if err != nil {
 		return err
 	}

@@ -34,10 +34,13 @@ func newTable(in *Input, o *Options) (*table, error) {
 			name = shown[0]
 		}
 	}
-	var ok bool
-	if t.metric, ok = report.LookupMetric(name); !ok {
-		return nil, fmt.Errorf("unknown metric %q%s", name, text.Hint(name, study.MetricNames()))
+	if err := study.CheckMetric(name); err != nil {
+		return nil, err
 	}
+	if err := t.Resolve(name); err != nil {
+		return nil, err
+	}
+	t.metric, _ = report.LookupMetric(name)
 	keep, err := t.where(o.Where)
 	if err != nil {
 		return nil, err
@@ -281,11 +284,11 @@ func (s *seeds) caption(band bool) string {
 }
 
 // notDrawn lists the points at which a metric is infinite.
-func notDrawn(never []string) string {
+func (t *table) notDrawn(never []string) string {
 	if len(never) == 0 {
 		return ""
 	}
-	return " Not drawn (never): " + strings.Join(never, "; ") + "."
+	return " Not drawn (" + t.infinity() + "): " + strings.Join(never, "; ") + "."
 }
 
 func tooMany(n int, what string) error {

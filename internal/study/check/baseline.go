@@ -134,7 +134,7 @@ func newBaseline(e *entry, version string) *baseline {
 		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds}
 	for i := range e.policies {
 		p := &e.policies[i]
-		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: p.values()}
+		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: e.values(p)}
 		for _, r := range p.runs {
 			out.Digests = append(out.Digests, metrics.HexDigest(r.digest))
 			out.Transitions = append(out.Transitions, r.transitions)
@@ -184,20 +184,24 @@ func (b *baseline) write(name string) []byte {
 		w.line("  transitions: %s", flow(p.Transitions, strconv.Itoa))
 		w.line("  metrics:")
 		for _, name := range p.names() {
-			w.line("    %s: %s", name, flow(p.values[name], value.text))
+			key := name
+			if metrics.OnDemand(name) {
+				key = quoted(name)
+			}
+			w.line("    %s: %s", key, flow(p.values[name], value.text))
 		}
 	}
 	return w.b
 }
 
-// names lists the metrics in registry order, then the unknown ones.
+// names lists the metrics in registry order, then those that rules name, then the unknown ones.
 func (p *basePolicy) names() (names []string) {
 	for _, m := range report.Metrics() {
 		if _, ok := p.values[m.Name]; ok {
 			names = append(names, m.Name)
 		}
 	}
-	return append(names, p.unknown()...)
+	return slices.Concat(names, onDemand(p.values), p.unknown())
 }
 
 // unknown lists the baseline's metrics that the registry lacks.

@@ -74,7 +74,7 @@ func (c *corpus) simulate(ctx context.Context, o Options) error {
 	}
 	var mu sync.Mutex
 	done := 0
-	return study.Each(ctx, len(cells), o.Parallel, func(ctx context.Context, i int) error {
+	err := study.Each(ctx, len(cells), o.Parallel, func(ctx context.Context, i int) error {
 		err := cells[i].simulate(ctx, o.Update)
 		mu.Lock()
 		defer mu.Unlock()
@@ -83,18 +83,24 @@ func (c *corpus) simulate(ctx context.Context, o Options) error {
 		}
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	return c.resolveNamed(len(o.Scenarios) == 0)
 }
 
 // simulate locates any divergence immediately, so that only an update retains transitions.
 func (c *cell) simulate(ctx context.Context, update bool) error {
 	p := &c.e.policies[c.policy]
-	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice()}, study.Options{Record: true})
+	outcomes, err := study.Run(ctx, c.e.configs[c.seed], []study.Choice{p.choice()}, study.Options{Record: true, Parallel: 1, Replays: c.e.scenario.Replays})
 	if err != nil {
 		return fmt.Errorf("%s: %w", slash(c.e.file), err)
 	}
 	r, ts := outcomes[0].Result, outcomes[0].Transitions
+	measured := report.NewRun(p.Label, r, nil)
+	metrics.AddReplays(&measured, outcomes[0].Replays)
 	out := &p.runs[c.seed]
-	*out = runResult{digest: r.Digest, transitions: len(ts), values: report.Measure(r, nil)}
+	*out = runResult{digest: r.Digest, transitions: len(ts), measured: &measured}
 	if update {
 		out.log = ts
 	}

@@ -114,11 +114,17 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 		g.Notes = differentPolicy(base, p)
 	}
 	g.Digests = e.compareDigests(base, p)
-	now := p.values()
-	for _, m := range report.Metrics() {
-		g.Metrics = append(g.Metrics, compareMetric(&m, e.rules.rule(&m), base.values[m.Name], now[m.Name]))
+	now, seeds := e.values(p), p.metrics()
+	for _, m := range e.gated(p) {
+		compared := compareMetric(&m, e.rules.rule(&m), base.values[m.Name], now[m.Name])
+		if bound, cutOff := m.MedianBound(seeds...); cutOff && compared.Value == nil {
+			compared.AtLeast = &bound
+		}
+		g.Metrics = append(g.Metrics, compared)
 	}
-	for _, name := range base.unknown() {
+	// A named metric leaves the gate with its rule, but not with its tenant or queue.
+	lost := slices.DeleteFunc(e.rules.onDemand(), func(name string) bool { return base.values[name] == nil || now[name] != nil })
+	for _, name := range append(lost, base.unknown()...) {
 		g.Metrics = append(g.Metrics, gate.Metric{Name: name, Better: report.Neutral.String(), Rule: "exact",
 			Baseline: tableprint.Finite(median(base.values[name], 1)), Verdict: gate.Missing})
 	}

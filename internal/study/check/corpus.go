@@ -47,7 +47,7 @@ type policy struct {
 type runResult struct {
 	digest      sim.Digest
 	transitions int
-	values      report.Values
+	measured    *report.Run      // nil until it is simulated
 	log         sim.Transitions  // for an update
 	divergence  *gate.Divergence // set if the digest changed and the baseline's transitions are available
 }
@@ -180,17 +180,6 @@ func loadRecord(file string) ([]runLog, error) {
 
 func (p *policy) choice() study.Choice {
 	return study.Choice{Label: p.Label, Name: p.Name, Params: p.Params, New: func() sim.Policy { return p.Declaration.New(p.Params) }}
-}
-
-// values are the metrics of all runs, by name.
-func (p *policy) values() map[string][]value {
-	out := map[string][]value{}
-	for _, r := range p.runs {
-		for _, v := range r.values {
-			out[v.Name] = append(out[v.Name], value{v.Number, v.Null})
-		}
-	}
-	return out
 }
 
 // base returns the baseline's policy with that label, or nil.

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -11,8 +12,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -133,7 +134,7 @@ func (s *settings) check(d *scenario.Document, under ...any) {
 		_, err := parseRule(s.Metrics[name], unit)
 		switch {
 		case !known:
-			d.Fail(at("metrics", name), "there is no such metric%s", text.Hint(name, metricNames()))
+			d.Fail(at("metrics", name), "there is no such metric%s", cmp.Or(metrics.Hint(name), text.Hint(name, []string{digestRule})))
 		case name == digestRule && s.Metrics[name] != "exact" && s.Metrics[name] != "any":
 			d.Fail(at("metrics", name), "%q: expected exact or any", s.Metrics[name])
 		case err != nil:
@@ -146,6 +147,9 @@ func (s *settings) check(d *scenario.Document, under ...any) {
 func unitOf(name string) (unit string, known bool) {
 	if name == digestRule {
 		return "", true
+	}
+	if m, ok := report.LookupMetric(name); ok {
+		return m.Unit, true
 	}
 	prefix, pattern := strings.CutSuffix(name, "*")
 	for _, m := range report.Metrics() {
@@ -163,8 +167,6 @@ func unitOf(name string) (unit string, known bool) {
 func matches(prefix, metric string) bool {
 	return strings.HasSuffix(prefix, ".") && strings.HasPrefix(metric, prefix)
 }
-
-func metricNames() []string { return append([]string{digestRule}, study.MetricNames()...) }
 
 // ruleSet is the effective settings of one scenario.
 type ruleSet struct {

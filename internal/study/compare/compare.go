@@ -77,6 +77,9 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := resolveNamed(o.Metrics, a, b); err != nil {
+		return nil, err
+	}
 	p, err := pair(a, b)
 	if err != nil {
 		return nil, err
@@ -198,8 +201,9 @@ func chosen(words []string) ([]*report.Metric, error) {
 		return nil, err
 	}
 	var out []*report.Metric
-	for _, name := range study.MetricNames() {
-		if m, _ := report.LookupMetric(name); slices.Contains(names, name) {
+	for _, name := range append(study.MetricNames(), names...) {
+		listed := slices.ContainsFunc(out, func(m *report.Metric) bool { return m.Name == name })
+		if m, _ := report.LookupMetric(name); slices.Contains(names, name) && !listed {
 			out = append(out, m)
 		}
 	}

@@ -37,7 +37,7 @@ type PolicyResult struct {
 	Monotone bool     `json:"monotone"`
 	// If the curve is not monotone, all evaluated values from Steady on meet the targets.
 	Steady     []string `json:"steady_from,omitempty"`
-	Confidence float64  `json:"confidence,omitempty"` // achieved at the answer, with several seeds
+	Confidence float64  `json:"confidence,omitempty"` // achieved at the answer, with seeds that differ
 
 	Curve     []Point  `json:"curve"`
 	Levels    []Level  `json:"levels"` // one per metric of a target
@@ -113,7 +113,7 @@ func (f *PolicyResult) conclude(q *Question) {
 	if f.answer >= 0 {
 		best := &f.Curve[f.answer]
 		f.Met, f.Answer = true, best.Values
-		if n := len(best.Seeds); n > 1 {
+		if n := len(best.Seeds); best.differs() {
 			f.Confidence = 1 - stats.BinomialTail(n, best.SeedsMet, q.Share)
 		}
 	}
@@ -158,11 +158,11 @@ func flats(metric string, curve []Point) []Flat {
 // warn adds caveats on changing demand and on seeds without effect.
 func (s *search) warn(f *PolicyResult) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
-	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
+	if !s.q.JobsVary && !first.Seeds[0].demand.equals(last.Seeds[0].demand) {
 		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())
 	}
 	if len(first.Seeds) > 1 && !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
-		s.warnings = append(s.warnings, "the seed changes nothing in this scenario: one is enough, and the confidence is meaningless")
+		s.warnings = append(s.warnings, "the seed changes nothing in this scenario: its runs are one observation")
 	}
 }
 
@@ -172,9 +172,4 @@ func (s *search) hint() string {
 		return ""
 	}
 	return "; a synthetic load scales with the declared cluster, so vary " + Nodes + " or scale.cluster"
-}
-
-// differs reports whether the seeds of a point made different runs.
-func (p *Point) differs() bool {
-	return slices.ContainsFunc(p.Seeds, func(s Seed) bool { return s.Digest != p.Seeds[0].Digest })
 }

@@ -3,6 +3,7 @@ package size
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
@@ -33,6 +34,10 @@ type Seed struct {
 	cutShort bool   // a target was met only by a window that is cut short
 	arrived  int    // jobs submitted before the run ended
 
+	hidesUndone bool // a delay target was met only by leaving work undone
+	followed    bool // following jobs past `until` changed a value of Metrics
+	replays     int
+
 	notices []string // what the policy ignores at this value
 }
 
@@ -50,6 +55,7 @@ type demand struct {
 	work        uint128.Uint128 // milli-GPU x ns
 	first, last int64
 	instants    int
+	until, end  int64 // of the run; until is 0 if it has none
 }
 
 type task struct {
@@ -89,9 +95,9 @@ func (s *search) evaluate(values []int) error {
 		if err != nil {
 			return err
 		}
-		*tasks[i].to = s.q.measure(outcome)
+		*tasks[i].to, err = s.q.measure(outcome)
 		tasks[i].to.notices = outcome.Notices
-		return nil
+		return err
 	})
 	if err != nil {
 		return err
@@ -103,23 +109,30 @@ func (s *search) evaluate(values []int) error {
 	return nil
 }
 
-func (q *Question) measure(outcome *study.Outcome) Seed {
+func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
 	r := outcome.Result
 	run := report.NewRun("", r, nil)
 	metrics.AddReplays(&run, outcome.Replays)
-	d := demandOf(r)
+	if err := q.resolve(&run); err != nil {
+		return Seed{}, err
+	}
+	d, values := demandOf(r), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
-		Metrics: pick(run.Metrics, q.metrics()), demand: d, OfferedLoad: d.load(r)}
+		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
+	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.measureUndone(r)
 	for _, t := range q.Targets {
-		holds := t.Meets(run.Metrics)
-		if holds && strings.HasPrefix(t.Metric, "window.") && windowCutShort(r, run.Metrics) {
+		holds := t.Meets(values)
+		if holds && q.hidesUndoneWork(t, values, &out) {
+			holds, out.hidesUndone = false, true
+		}
+		if holds && t.inWindow() && windowCutShort(r, run.Metrics) {
 			holds, out.cutShort = false, true
 		}
 		out.Met, out.each = out.Met && holds, append(out.each, holds)
 	}
-	return out
+	return out, nil
 }
 
 // windowCutShort reports whether the window is empty, or ends with a deadlock and so omits its cost.
@@ -130,7 +143,7 @@ func windowCutShort(r *sim.Result, metrics report.Values) bool {
 
 // demandOf sums the requests of submitted jobs, except carried ones.
 func demandOf(r *sim.Result) demand {
-	d := demand{last: -1}
+	d := demand{last: -1, until: r.Config.Until, end: r.End}
 	for _, row := range r.Rows() { // in the order of submission
 		if row.Carried || row.State == sim.Future {
 			continue
@@ -148,10 +161,20 @@ func demandOf(r *sim.Result) demand {
 	return d
 }
 
-// window spans the arrivals plus one mean gap. It is undefined if all jobs arrive at once.
+// equals reports whether two runs had the same jobs.
+func (d demand) equals(other demand) bool {
+	d.until, d.end = other.until, other.end
+	return d == other
+}
+
+// window spans the arrivals plus one mean gap, up to `until`. It is undefined if all jobs arrive at once.
 func (d *demand) window() (ns float64, ok bool) {
 	n := float64(d.instants)
-	return float64(d.last-d.first) * n / (n - 1), d.instants > 1
+	ns = float64(d.last-d.first) * n / (n - 1)
+	if d.until > 0 {
+		ns = min(ns, float64(d.until-d.first))
+	}
+	return ns, d.instants > 1
 }
 
 // load is the offered work divided by the capacity in the window.

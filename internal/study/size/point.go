@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -50,13 +51,46 @@ func (p *Point) sum(need int) {
 	if !math.IsInf(load, 1) {
 		p.OfferedLoad = &load
 	}
-	for k, v := range p.Seeds[0].Metrics {
-		of := func(s *Seed) float64 { return number(s.Metrics[k]) }
+	for _, v := range p.Seeds[0].Metrics {
+		if _, isMetric := report.LookupMetric(v.Name); !isMetric {
+			continue // a lower bound, which addBounds aggregates
+		}
+		of := func(s *Seed) float64 { return number(s.Metrics, v.Name) }
 		p.Metrics = append(p.Metrics, valueOf(v.Name, p.median(of)))
 		if len(p.Seeds) > 1 {
 			low, high := p.extremes(of)
 			p.Low = append(p.Low, valueOf(v.Name, low))
 			p.High = append(p.High, valueOf(v.Name, high))
+		}
+	}
+	p.addBounds()
+}
+
+// addBounds keeps a null that is merely cut off by `until` from reading as "never".
+func (p *Point) addBounds() {
+	var seeds []report.Values
+	for i := range p.Seeds {
+		seeds = append(seeds, p.Seeds[i].Metrics)
+	}
+	for k, v := range p.Metrics {
+		m, _ := report.LookupMetric(v.Name)
+		if bound, cutOff := m.MedianBound(seeds...); cutOff && v.Null && m.Infinite(nil) {
+			p.Metrics = append(p.Metrics, metrics.LowerBound(v.Name, bound))
+		}
+		if len(p.Seeds) == 1 || !p.High[k].Null || !m.Infinite(nil) {
+			continue
+		}
+		low, high := p.extremes(func(s *Seed) float64 {
+			if bound, ok := m.MedianBound(s.Metrics); ok {
+				return bound
+			}
+			return math.Inf(1)
+		})
+		if p.Low[k].Null && !math.IsInf(low, 1) {
+			p.Low = append(p.Low, metrics.LowerBound(v.Name, low))
+		}
+		if !math.IsInf(high, 1) {
+			p.High = append(p.High, metrics.LowerBound(v.Name, high))
 		}
 	}
 }
@@ -98,11 +132,11 @@ func (p *Point) extremes(of func(s *Seed) float64) (low, high float64) {
 }
 
 // number returns a metric as a number: infinity if it is null.
-func number(v report.Value) float64 {
-	if v.Null {
-		return math.Inf(1)
+func number(vs report.Values, name string) float64 {
+	if v, ok := vs.Get(name); ok {
+		return v
 	}
-	return v.Number
+	return math.Inf(1)
 }
 
 // valueOf is the inverse of number.

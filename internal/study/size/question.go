@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -160,6 +161,9 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		a.Policies = append(a.Policies, *found)
 		a.Warnings = union(a.Warnings, s.warnings)
 	}
+	if !a.SeedsDiffer() {
+		a.Confidence = 0
+	}
 	return a, nil
 }
 
@@ -186,11 +190,21 @@ func (q *Question) targetMetrics() []string {
 
 func (q *Question) metrics() []string { return union(q.targetMetrics(), Shown) }
 
+// pick returns the named values in order, and then what tells the reason of each null.
 func pick(vs report.Values, names []string) report.Values {
 	out := make(report.Values, len(names))
 	for i, name := range names {
 		v, ok := vs.Get(name)
 		out[i] = report.Value{Name: name, Number: v, Null: !ok}
+	}
+	for _, v := range out[:len(names)] {
+		if bound, cutOff := vs.AtLeast(v.Name); cutOff && v.Null {
+			out = append(out, metrics.LowerBound(v.Name, bound))
+		}
+		if group, _ := metrics.Scope(v.Name); group != "" && v.Null {
+			jobs, _ := vs.Get(group + "work.jobs")
+			out = out.With(report.Values{{Name: group + "work.jobs", Number: jobs}})
+		}
 	}
 	return out
 }

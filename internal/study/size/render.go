@@ -159,7 +159,7 @@ func (a *Answer) title(f *PolicyResult) string {
 	d := &f.Curve[0].Seeds[0].demand
 	demand := text.Count(d.jobs, "job")
 	if window, ok := d.window(); ok {
-		demand += " in " + tableprint.Duration(window/1e9)
+		demand += " in " + tableprint.Duration(min(window, float64(d.end-d.first))/1e9)
 	}
 	parts = append(parts, demand)
 	if a.Version != "" {

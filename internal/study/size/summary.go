@@ -25,22 +25,18 @@ func (p *Point) text(metric string) string { return metricText(p.Metrics, metric
 // metricText writes a metric, with a dash if the run has nothing for it to measure.
 func metricText(vs report.Values, metric string) string {
 	m, _ := report.LookupMetric(metric)
-	v, ok := vs.Get(metric)
-	if !ok && !m.Infinite(vs) {
-		return "–"
-	}
-	return m.Text(v, ok)
+	return m.TextIn(vs)
 }
 
 // at describes the target metrics at a point, with pass count and range if it has several seeds.
 func (q *Question) at(p *Point) string {
 	var parts []string
-	if n := len(p.Seeds); n > 1 {
+	if n := len(p.Seeds); p.differs() {
 		parts = append(parts, fmt.Sprintf("%d of %d seeds meet it", p.SeedsMet, n))
 	}
 	for _, name := range q.targetMetrics() {
 		text := name + " is " + p.text(name)
-		if len(p.Seeds) > 1 {
+		if p.differs() {
 			text += " at the median, " + p.ends(name)
 		}
 		parts = append(parts, text)
@@ -65,6 +61,7 @@ func (f *PolicyResult) sentences(q *Question) []string {
 		all = append(all, f.nonMonotoneText(q))
 	}
 	all = append(all, f.undoneSentences()...)
+	all = append(all, f.basisSentences(q)...)
 	if len(f.Curve) > 1 {
 		for i := range f.Levels {
 			all = append(all, f.levelText(&f.Levels[i]))
@@ -97,15 +94,17 @@ func (f *PolicyResult) answerText(q *Question) string {
 	if f.answer < 0 {
 		last := &f.Curve[len(f.Curve)-1]
 		at := label(last.Values)
-		if len(last.Seeds) > 1 {
+		if last.differs() {
 			at += "," // a number follows
 		}
 		return fmt.Sprintf("No value of %s from %s meets %s; at %s %s.", q.Field, span, condition, at, q.at(last))
 	}
 	best := &f.Curve[f.answer]
 	text := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), q.Extreme, span, condition, q.at(best))
-	if len(best.Seeds) > 1 {
+	if best.differs() {
 		text += fmt.Sprintf(" With confidence %s more than %s of all seeds meet it.", percent(f.Confidence), percent(q.Share))
+	} else if n := len(best.Seeds); n > 1 {
+		text += fmt.Sprintf(" The %d seeds give the same run, so they are one observation and give no confidence.", n)
 	}
 	return text
 }

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -65,10 +65,10 @@ func parseTarget(s string) (Target, error) {
 			continue
 		}
 		t := Target{Metric: strings.TrimSpace(name), Op: op.sign, text: strings.TrimSpace(value)}
-		m, known := report.LookupMetric(t.Metric)
-		if !known {
-			return t, fmt.Errorf("unknown metric %q%s", t.Metric, text.Hint(t.Metric, study.MetricNames()))
+		if err := study.CheckMetric(t.Metric); err != nil {
+			return t, err
 		}
+		m, _ := report.LookupMetric(t.Metric)
 		return t, t.read(m.Unit)
 	}
 	return Target{}, fmt.Errorf("expected METRIC and <=, <, >=, > or ==, as in 'wait.p95_seconds<=30m'")
@@ -82,7 +82,7 @@ func (t *Target) read(unit string) error {
 			return fmt.Errorf("a percentage of %s has no meaning: expected a number of %s", t.Metric, unit)
 		}
 		t.Of = whole
-		if unit == "GPU-hours" && strings.HasPrefix(t.Metric, "window.") {
+		if unit == "GPU-hours" && t.inWindow() {
 			t.Of = "window." + whole
 		}
 		if t.Value, err = strconv.ParseFloat(strings.TrimSpace(percent), 64); err != nil || notFinite(t.Value) {
@@ -100,6 +100,12 @@ func (t *Target) read(unit string) error {
 		return fmt.Errorf("%q: expected a number of %s", t.text, unit)
 	}
 	return nil
+}
+
+// inWindow reports whether the metric, of the run or of a group, covers the measurement window.
+func (t Target) inWindow() bool {
+	_, metric := metrics.Scope(t.Metric)
+	return strings.HasPrefix(metric, "window.")
 }
 
 func notFinite(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }

@@ -43,7 +43,7 @@ func planOf(t testing.TB, matrix string) *Plan {
 }
 
 func tryPlan(text, version string) (*Plan, error) {
-	s, err := scenario.ParseStudy("study.yaml", []byte(text), "testdata", study.MetricNames())
+	s, err := scenario.ParseStudy("study.yaml", []byte(text), "testdata", study.CheckMetric)
 	if err != nil {
 		return nil, err
 	}

@@ -3,6 +3,7 @@ package sweep
 import (
 	"errors"
 	"io/fs"
+	"net/url"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,9 +20,10 @@ var tableFiles = []string{
 // PlotKinds returns the kinds of plot that a sweep draws of each metric that it shows.
 func PlotKinds() []string { return []string{"curve", "heat"} }
 
-// PlotFile returns the name of a plot, relative to the sweep's folder.
+// PlotFile returns the name of a plot, relative to the sweep's folder. The name of a tenant or
+// queue in the metric may contain a slash.
 func PlotFile(metric, kind string) string {
-	return filepath.Join(PlotsDir, metric+"-"+kind+".svg")
+	return filepath.Join(PlotsDir, url.QueryEscape(metric)+"-"+kind+".svg")
 }
 
 // Plotted expands metric patterns into distinct names and skips unknown ones.

@@ -10,12 +10,15 @@ import (
 )
 
 // Window names the measurement window of some cells; "" if they were stored without one.
-func Window(cells []*Cell) string {
+func Window(cells []*Cell) string { return metrics.Period(Values(cells)...) }
+
+// Values returns the metrics of each cell.
+func Values(cells []*Cell) []report.Values {
 	values := make([]report.Values, len(cells))
 	for i, c := range cells {
 		values[i] = c.Metrics
 	}
-	return metrics.Period(values...)
+	return values
 }
 
 // inWindow returns the metric that measures the same as a whole-run metric, but in the window.

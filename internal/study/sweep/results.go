@@ -114,7 +114,7 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 	if len(p.study.Metrics) == 0 {
 		s.Shown = storedDefaults(s.Cells[0].Metrics)
 	}
-	return s, nil
+	return s, s.Resolve(s.Shown...)
 }
 
 var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}

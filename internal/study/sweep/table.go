@@ -25,6 +25,9 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	if err != nil {
 		return err
 	}
+	if err := s.Resolve(shown...); err != nil {
+		return err
+	}
 	switch format {
 	case "json":
 		return tableprint.WriteJSON(w, s)
@@ -132,7 +135,17 @@ func spread(m *report.Metric, cells []*Cell) string {
 	if len(values) == 0 {
 		return "–"
 	}
-	text := func(x float64) string { return m.Text(x, !math.IsInf(x, 1)) }
+	bound, cutOff := m.MedianBound(Values(cells)...)
+	if cutOff && math.IsInf(stats.Median(values), 1) {
+		return "at least " + m.Text(bound, true)
+	}
+	never := slices.ContainsFunc(cells, func(c *Cell) bool { return m.TextIn(c.Metrics) == "never" })
+	text := func(x float64) string {
+		if math.IsInf(x, 1) && !never {
+			return "cut off"
+		}
+		return m.Text(x, !math.IsInf(x, 1))
+	}
 	least, median, most := text(slices.Min(values)), text(stats.Median(values)), text(slices.Max(values))
 	if least == most {
 		return median
@@ -147,16 +160,15 @@ func (s *Sweep) allCells() *tableprint.Grid {
 		g.Header = append(g.Header, s.Axes[a].Name)
 	}
 	g.Header = append(g.Header, "cell", "digest", "end_seconds", "verdicts")
-	for _, m := range report.Metrics() {
-		g.Header = append(g.Header, m.Name)
-	}
+	names := s.columnNames()
+	g.Header = append(g.Header, names...)
 	exact := func(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
 	for i := range s.Cells {
 		c := &s.Cells[i]
 		row := append(slices.Clone(c.Values), c.ID, c.Digest, exact(c.EndSeconds), strconv.Itoa(c.Verdicts))
-		for _, m := range report.Metrics() {
+		for _, name := range names {
 			text := ""
-			if v, ok := c.Metrics.Get(m.Name); ok {
+			if v, ok := c.Metrics.Get(name); ok {
 				text = exact(v)
 			}
 			row = append(row, text)

@@ -1,0 +1,109 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report"
+)
+
+// followed returns the values by which a run is judged: those with its jobs followed past `until`.
+func followed(measured report.Values) report.Values {
+	values := slices.Clone(measured)
+	for i := range values {
+		number, ok := measured.Followed(values[i].Name)
+		values[i].Number, values[i].Null = number, !ok
+	}
+	return values
+}
+
+// isDelay reports whether a metric is a delay, of the run or of a group.
+func isDelay(name string) bool {
+	_, metric := metrics.Scope(name)
+	return strings.HasPrefix(metric, "delay.")
+}
+
+// undoneOf names the undone work of the jobs that a metric covers.
+func undoneOf(name string) string {
+	group, _ := metrics.Scope(name)
+	return group + metrics.UndoneWork
+}
+
+// resolve adds the metrics of groups that the targets need to a run.
+func (q *Question) resolve(run *report.Run) error {
+	names := q.targetMetrics()
+	for _, t := range q.Targets {
+		if isDelay(t.Metric) {
+			names = append(names, undoneOf(t.Metric))
+		}
+		if t.Of != "" {
+			names = append(names, t.Of)
+		}
+	}
+	if err := metrics.Resolve(names, run); err != nil {
+		return fmt.Errorf("--target: %w", err)
+	}
+	return nil
+}
+
+// hidesUndoneWork reports whether a target is a delay that leaves out jobs which never finish, and
+// the question does not accept those. A delay covers only the jobs that finish.
+func (q *Question) hidesUndoneWork(t Target, values report.Values, s *Seed) bool {
+	if !isDelay(t.Metric) {
+		return false
+	}
+	bounded := slices.ContainsFunc(q.Targets, func(other Target) bool {
+		return slices.Contains([]string{undoneOf(t.Metric), metrics.UndoneWork, metrics.UndoneJobs}, other.Metric)
+	})
+	hours, _ := values.Get(undoneOf(t.Metric))
+	jobs, _ := values.Get(metrics.UndoneJobs)
+	onlyNeverFits := int(jobs) <= s.Undone.NeverFits.Jobs
+	return hours > 0 && !bounded && !(q.AllowNeverFits && onlyNeverFits)
+}
+
+// differs reports whether the seeds of a point are different observations. Equal digests can
+// have different delays, because later replays depend on the seed.
+func (p *Point) differs() bool {
+	first := &p.Seeds[0]
+	return slices.ContainsFunc(p.Seeds, func(s Seed) bool {
+		return s.Digest != first.Digest || !slices.Equal(s.Metrics, first.Metrics)
+	})
+}
+
+// SeedsDiffer reports whether the seeds changed any run.
+func (a *Answer) SeedsDiffer() bool {
+	return slices.ContainsFunc(a.Policies, func(f PolicyResult) bool {
+		return slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() })
+	})
+}
+
+// basisSentences says where the answer rests on less than it seems to.
+func (f *PolicyResult) basisSentences(q *Question) (out []string) {
+	anySeed := func(is func(s Seed) bool) int {
+		return slices.IndexFunc(f.Curve, func(p Point) bool { return slices.ContainsFunc(p.Seeds, is) })
+	}
+	if i := anySeed(func(s Seed) bool { return s.hidesUndone }); i >= 0 {
+		out = append(out, fmt.Sprintf("At %s a delay is low enough only without the jobs that never finish, so it does "+
+			"not count; a target on %s accepts some undone work.", label(f.Curve[i].Values), metrics.UndoneWork))
+	}
+	if anySeed(func(s Seed) bool { return s.followed }) >= 0 {
+		out = append(out, "Jobs that until cuts off are followed to their end for waits and completion times.")
+	}
+	p := &f.Curve[len(f.Curve)-1]
+	if f.answer >= 0 {
+		p = &f.Curve[f.answer]
+	}
+	onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
+	switch replays := p.Seeds[0].replays; {
+	case p.differs():
+	case replays > 1 && onlyDelays:
+		out = append(out, fmt.Sprintf("The delays are means over %d replays of the jobs.", replays))
+	case replays > 1:
+		out = append(out, fmt.Sprintf("Only delays are means over the %d replays; other targets rest on one replay.", replays))
+	default:
+		out = append(out, "This rests on one replay of the jobs; other arrival times can change it.")
+	}
+	return out
+}
