@@ -8,12 +8,12 @@ import (
 
 const scenarioHead = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
 
-// sharedCluster gives two tenants weights of 3 to 1 for a window of 256 GPU-hours.
+// sharedCluster has two tenants that compete for a window of 256 GPU-hours.
 const sharedCluster = scenarioHead + `cluster: {synthetic: {racks: 1, hosts: 4, gpus: 8}}
 cohorts: [{name: c, quota: {gpu: 24}}]
 queues:
-- {name: a, cohort: c, quota: {gpu: 8}, fairWeight: 3}
-- {name: b, cohort: c, quota: {gpu: 0}, fairWeight: 1}
+- {name: a, cohort: c, quota: {gpu: 8}}
+- {name: b, cohort: c, quota: {gpu: 0}}
 workload:
   jobs:
   - {id: a, count: 30, queue: a, tenant: "ml/v1.2: x", gpus: 8, duration: 1h}
@@ -38,24 +38,24 @@ func says(t *testing.T, code int, args []string, texts ...string) string {
 func TestSharesAndWaitsOfGroups(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", sharedCluster)
-	// Queue a has all four nodes for an hour, and then three.
+	// Queue a has all four nodes for an hour, and then two, because each cycle admits a job of each queue.
 	says(t, 0, strings.Fields("run -f s.yaml --out out"),
-		"a 30 GPU-hours 200.0 share 78% quota GPU-hours 64.0 borrowed GPU-hours 136.0",
-		"b 30 GPU-hours 56.0 share 22%", "Jobs wait mainly because too few GPUs are free")
+		"a 30 GPU-hours 144.0 share 56% quota GPU-hours 64.0 borrowed GPU-hours 80.0",
+		"b 30 GPU-hours 112.0 share 44%", "Jobs wait mainly because too few GPUs are free")
 
 	const share, misspelt = "tenant.ml/v1.2: x.window.share", "tenant.ml/v1.3: x.window.share"
-	const suggestion = `did you mean "ml/v1.2: x"`
+	const suggestion = "did you mean ml/v1.2: x"
 	write(t, "study.yaml", "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\n"+
 		"matrix: {cluster.synthetic.hosts: [4, 5]}\nmetrics: ['"+share+"']\n")
-	says(t, 0, strings.Fields("sweep -f study.yaml --out sweep"), "0.781")
-	says(t, 0, strings.Fields("sweep show sweep -o csv --metric queue.b.window.borrowed_gpu_hours"), ",56 ")
-	for _, command := range []string{"sweep show sweep", "plot sweep --kind curve --out c.svg", "compare out out"} {
+	says(t, 0, strings.Fields("sweep -f study.yaml --out sweep"), "0.56")
+	says(t, 0, strings.Fields("sweep show sweep -o csv --metric queue.b.window.borrowed_gpu_hours"), ",112 ")
+	for _, command := range []string{"sweep show sweep", "plot sweep --kind curve --output c.svg", "compare out out"} {
 		says(t, 0, append(strings.Fields(command), "--metric", "queue.b.wait.p95_seconds"))
 		says(t, 2, append(strings.Fields(command), "--metric", misspelt), suggestion)
 	}
-	says(t, 0, strings.Fields("compare out out --metric queue.b.window.running_gpu_hours"), "queue.b.window.running_gpu_hours", "56.0")
+	says(t, 0, strings.Fields("compare out out --metric queue.b.window.running_gpu_hours"), "queue.b.window.running_gpu_hours", "112.0")
 	size := strings.Fields("size -f s.yaml --vary nodes=1..4 --target")
-	says(t, 0, append(size, "queue.a.window.running_gpu_hours>=200"), "nodes = 4 is the smallest")
+	says(t, 0, append(size, "queue.a.window.running_gpu_hours>=144"), "nodes = 4 is the smallest")
 	says(t, 2, append(size, misspelt+">=50%"), suggestion)
 
 	if err := os.Mkdir("corpus", 0o777); err != nil {
@@ -66,7 +66,7 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 	write(t, "corpus/corpus.yaml", rules+"'"+share+"': 0.01\n")
 	says(t, 0, strings.Fields("check corpus --update"))
 	says(t, 0, strings.Fields("check corpus"))
-	write(t, "corpus/s.yaml", strings.Replace(sharedCluster, "fairWeight: 1", "fairWeight: 9", 1))
+	write(t, "corpus/s.yaml", strings.Replace(sharedCluster, "to: 8h", "to: 4h", 1))
 	says(t, 1, strings.Fields("check corpus"), share)
 	write(t, "corpus/corpus.yaml", rules+"'"+misspelt+"': 0.01\n")
 	says(t, 2, strings.Fields("check corpus"), suggestion)

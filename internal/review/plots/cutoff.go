@@ -48,7 +48,7 @@ func (t *table) infinity() string {
 
 // boundWaits notes how long the jobs that `until` cut off had waited by then.
 func boundWaits(r *Run, jobs []job) error {
-	cutOff := slices.ContainsFunc([]string{"p50", "p90", "p95", "p99", "max"}, func(quantile string) bool {
+	cutOff := r.Summary != nil && slices.ContainsFunc([]string{"p50", "p90", "p95", "p99", "max"}, func(quantile string) bool {
 		_, bounded := r.Summary.Metrics.AtLeast("wait." + quantile + "_seconds")
 		return bounded
 	})

@@ -97,7 +97,7 @@ func TestPlaces(t *testing.T) {
 	wantText(t, "one", under("racks 2", ""), "racks 2")
 	wantText(t, "of a policy", under("racks 2", "gang"), "racks 2 under gang")
 	wantText(t, "of more", under("racks 2", "gang, load 1"), "racks 2 (gang, load 1)")
-	wantText(t, "some", notDrawn(nil)+notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
+	wantText(t, "some", (&table{}).notDrawn(nil)+(&table{}).notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
 	for n, want := range map[int]int{1: 1, 3: 1, 4: 2, 12: 2} {
 		if got := grid(n); got != want {
 			t.Errorf("%d panels are in %d columns", n, got)
