@@ -26,7 +26,7 @@ func waitingGrid(runs []Run, tenants int) *tableprint.Grid {
 	if all.most(metrics.WaitingTotal) == 0 {
 		return nil
 	}
-	grid := &tableprint.Grid{Title: "why jobs wait", Header: append([]string{"", ""}, policyLabels(runs)...), Words: 2}
+	grid := &tableprint.Grid{Title: "why jobs wait", Header: append([]string{"jobs", "cause"}, policyLabels(runs)...), Words: 2}
 	if slices.ContainsFunc(runs, func(r Run) bool { return r.WaitingTime.Estimated }) {
 		grid.Title += " (shares estimated from a sample)"
 	}
