@@ -131,9 +131,9 @@ func TestRealWaits(t *testing.T) {
 	}
 	m, _ := report.LookupMetric("wait.p95_seconds")
 	for _, r := range in.Runs {
-		v, ok := r.Summary.Metrics.Get(m.Name)
-		if !strings.Contains(c.Title, m.Text(v, ok)+" under "+r.Label) {
-			t.Errorf("the title %q does not say that %s takes %s", c.Title, r.Label, m.Text(v, ok))
+		want := m.TextIn(r.Summary.Metrics)
+		if !strings.Contains(c.Title, want+" under "+r.Label) {
+			t.Errorf("the title %q does not say that %s takes %s", c.Title, r.Label, want)
 		}
 	}
 }
