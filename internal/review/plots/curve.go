@@ -155,7 +155,7 @@ func (b *best) title(over string) string {
 	case !b.some:
 		return "No " + title(b.metric)
 	case math.IsInf(b.value, 1):
-		return upper(title(b.metric)) + ": " + b.infinity + ", everywhere"
+		return upper(title(b.metric)) + ": " + cmp.Or(b.infinity, "never") + ", everywhere"
 	case b.metric.Better == report.Neutral:
 		return upper(title(b.metric)) + " over " + over
 	}
