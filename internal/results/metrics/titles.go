@@ -1,0 +1,183 @@
+package metrics
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+)
+
+// titles has the metrics that follow no pattern.
+var titles = map[string]string{
+	"jobs.submitted":   "submitted jobs",
+	"jobs.finished":    "finished jobs",
+	"jobs.unstarted":   "jobs that did not start",
+	"jobs.unfinished":  "unfinished jobs",
+	"jobs.failed":      "failed jobs",
+	"jobs.deactivated": "deactivated jobs",
+	"makespan_seconds": "time of the last finish",
+
+	"gpus.capacity": "GPUs of the cluster",
+	"gpus.held":     "GPUs held at the end",
+	"gpus.stranded": "GPUs stranded at the end",
+
+	"fragmentation.stranded_mean":     "mean stranded GPUs",
+	"fragmentation.unusable_mean":     "mean unusable GPUs",
+	"fragmentation.largest_gang_mean": "mean size of the largest gang that fits",
+	"fragmentation.fgd_mean":          "fragmented share of the free GPUs",
+
+	"verdicts.never_fits": "verdicts that a job never fits",
+
+	"utilisation":                  "utilisation" + ofWholeRun,
+	"quota_reserved_unused":        "GPU-hours of unused reserved quota" + ofWholeRun,
+	"window.utilisation":           "utilisation",
+	"window.quota_reserved_unused": "GPU-hours of unused reserved quota",
+	"window.idle_gpu_hours":        "idle GPU-hours",
+	"window.wasted_gpu_hours":      "wasted GPU-hours",
+	"window.badput_gpu_hours":      "badput GPU-hours",
+	"window.offered_load":          "offered load",
+	"window.seconds":               "length of the window",
+	"window.from_seconds":          "start of the window",
+	"window.to_seconds":            "end of the window",
+
+	"cost.capacity": "cost of the capacity",
+	"cost.idle":     "cost of idle GPUs",
+	"cost.wasted":   "cost of wasted GPU-hours",
+	"cost.badput":   "cost of badput",
+
+	JobDelay:                   "job delay",
+	WorkDelay:                  "work delay",
+	LongestDelay:               "longest delay",
+	UndoneWork:                 "undone GPU-hours",
+	UndoneJobs:                 "jobs that can never finish",
+	"work.submitted_gpu_hours": "submitted GPU-hours",
+	"work.jobs":                "jobs submitted in the window",
+	"work.endless_jobs":        "endless jobs",
+	"work.unknown_jobs":        "jobs of unknown outcome",
+}
+
+const ofWholeRun = " over the whole run"
+
+// quantityTitles has the families whose metrics are statistics of one quantity.
+var quantityTitles = map[string]string{
+	"wait":                "wait",
+	"admission_wait":      "wait for admission",
+	"jct":                 "completion time",
+	"bounded_slowdown":    "bounded slowdown",
+	"allreduce_slowdown":  "all-reduce slowdown",
+	"locality_slowdown":   "slowdown from placement",
+	"contention_slowdown": "slowdown from contention",
+	"step_slowdown":       "step slowdown",
+}
+
+// accountTitles has the part of a name after "gpu_hours.".
+var accountTitles = map[string]string{
+	"capacity":             "GPU-hours of capacity",
+	"useful":               "useful GPU-hours",
+	"idle":                 "idle GPU-hours",
+	"at_risk":              "GPU-hours at risk",
+	"stall_locality":       "GPU-hours stalled by placement",
+	"stall_contention":     "GPU-hours stalled by contention",
+	"starting":             "GPU-hours of starting pods",
+	"held":                 "GPU-hours held by incomplete gangs",
+	"lost":                 "GPU-hours of discarded progress",
+	"checkpoint":           "GPU-hours of checkpoints",
+	"terminating":          "GPU-hours of terminating pods",
+	"down":                 "GPU-hours of nodes that are down",
+	"no_demand":            "GPU-hours without demand",
+	"blocked_insufficient": "free GPU-hours too few for the waiting jobs",
+}
+
+var bottleneckTitles = map[string]string{
+	"nvlink": "NVLink", "nic": "the NICs", "tier1": "first-level uplinks", "tier2": "second-level uplinks", "tier3": "higher uplinks",
+}
+
+// Title names a metric in words, without an article: "p95 wait", "GPU-hours of discarded progress".
+// A title that does not say otherwise counts the GPU-hours of the measurement window.
+func Title(name string) string {
+	if title, ok := titles[name]; ok {
+		return title
+	}
+	if account, ok := strings.CutPrefix(name, windowPrefix+"gpu_hours."); ok {
+		return accountTitle(account)
+	}
+	family, rest, _ := strings.Cut(name, ".")
+	if quantity, ok := quantityTitles[family]; ok {
+		return statisticTitle(quantity, rest)
+	}
+	switch family {
+	case "gpu_hours":
+		return accountTitle(rest) + ofWholeRun
+	case "jobs":
+		return "jobs of " + sizeTitle(rest)
+	case "evictions":
+		return "evictions (" + spaced(rest) + ")"
+	case "verdicts":
+		return spaced(rest) + " verdicts"
+	case string(ByTenant), string(ByQueue):
+		return groupTitle(family, rest)
+	}
+	return spaced(strings.TrimSuffix(name, "_seconds"))
+}
+
+var spaced = strings.NewReplacer(".", " ", "_", " ").Replace
+
+// statisticTitle takes the rest of a name, such as "p95_seconds" or "gpus_2_8.mean".
+func statisticTitle(quantity, rest string) string {
+	if size, statistic, ok := strings.Cut(rest, "."); ok {
+		return statisticTitle(quantity, statistic) + " of jobs of " + sizeTitle(size)
+	}
+	statistic := strings.TrimSuffix(rest, "_seconds")
+	words := map[string]string{"p50": "median", "max": "maximum"}
+	return cmp.Or(words[statistic], spaced(statistic)) + " " + quantity
+}
+
+func sizeTitle(name string) string {
+	for class := range NumSizes {
+		if SizeName(class) == name {
+			return SizeLabel(class)
+		}
+	}
+	return spaced(name)
+}
+
+func accountTitle(name string) string {
+	if title, ok := accountTitles[name]; ok {
+		return title
+	}
+	account, part, hasPart := strings.Cut(name, ".")
+	switch {
+	case account == "traffic_stall":
+		return "GPU-hours stalled by " + part + " traffic"
+	case hasPart:
+		return accountTitle(account) + " at " + cmp.Or(bottleneckTitles[part], spaced(part))
+	}
+	return "free GPU-hours blocked by " + spaced(strings.TrimPrefix(name, "blocked_"))
+}
+
+// groupTitle takes "NAME.METRIC", in which the name of the tenant or queue may have dots.
+func groupTitle(kind, rest string) string {
+	end := strings.LastIndex(rest, ".")
+	for i := range end {
+		_, isMetric := position[rest[i+1:]]
+		if rest[i] == '.' && isMetric {
+			end = i
+			break
+		}
+	}
+	if end < 0 {
+		return kind + " " + rest
+	}
+	return Title(rest[end+1:]) + " of " + kind + " " + rest[:end]
+}
+
+var dottedWord = regexp.MustCompile(`[a-z_]+(\.[\w-]+)+|makespan_seconds|quota_reserved_unused`)
+
+// InWords replaces the names of metrics in a text by their titles.
+func InWords(text string) string {
+	return dottedWord.ReplaceAllStringFunc(text, func(word string) string {
+		if _, ok := Lookup(word); ok {
+			return Title(word)
+		}
+		return word
+	})
+}
