@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies"
@@ -23,6 +24,9 @@ type Scenario struct {
 	GPUResource    string   // the resource that GPU quota counts, such as nvidia.com/gpu
 	LimitedUplinks bool     // some uplink of the fabric is oversubscribed, or slow in another way
 	TraceFormat    string   // as detected; "" without a trace
+
+	// Start is the date of time 0. It is zero unless a log has dates and keeps its pace.
+	Start time.Time
 
 	// Hash returns the hex SHA-256 of every input of a run except its policy and seed. It does not
 	// depend on the scenario's formatting or on file locations.

@@ -29,13 +29,20 @@ func (t *Trace) Options() (o traces.Options, err error) {
 const unixTimes = Duration(10 * 365 * 24 * time.Hour)
 
 // alignClocks keeps the Unix times of a trace if the scenario's own times are such too.
-func (r *resolver) alignClocks(t *loadedTrace, w *Window) {
+// It sets the date of time 0, in a zone that may be nil for UTC.
+func (r *resolver) alignClocks(t *loadedTrace, w *Window, zone *time.Location) {
 	w = cmp.Or(w, &Window{})
 	origin := Duration(t.Origin)
 	near := func(d Duration) bool { return d > origin-unixTimes/2 && d < origin+unixTimes }
 	given := near(w.From) || near(w.To) || near(r.Until)
 	for i := range r.Events {
 		given = given || near(r.Events[i].At)
+	}
+	hasDates := origin >= unixTimes && t.Format != "pai" // whose times are shifted by an undisclosed amount
+	if hasDates && !given {
+		r.out.Start = time.Unix(0, int64(origin+w.From)).In(cmp.Or(zone, time.UTC))
+	} else if hasDates {
+		r.out.Start = time.Unix(0, int64(w.From)).In(cmp.Or(zone, time.UTC))
 	}
 	if given && origin >= unixTimes {
 		t.Assumptions = slices.DeleteFunc(slices.Clone(t.Assumptions), func(s string) bool {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -105,6 +106,7 @@ func (r *resolver) scaleLoad(jobs *joblist.List) bool {
 	if x == 0 || x == 1 {
 		return true
 	}
+	r.out.Start = time.Time{} // the submissions leave their dates
 	return jobs.Transform(func(part []workloads.Job) bool {
 		err := workloads.ScaleLoad(part, x)
 		if err != nil {
@@ -131,7 +133,7 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 	format := enum(r, p.To("format"), given.Format, formats, formats...)
 	if t := r.trace(p, given, format, options); t != nil {
 		r.out.TraceFormat = t.Format
-		r.alignClocks(t, given.Window)
+		r.alignClocks(t, given.Window, options.Location)
 		r.out.Assumptions = append(r.out.Assumptions, t.Assumptions...)
 		jobs = r.window(p.To("window"), given.Window, t.jobs)
 		r.out.Warnings = append(r.out.Warnings, t.Warnings...)

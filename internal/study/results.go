@@ -2,6 +2,7 @@ package study
 
 import (
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -64,6 +65,9 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
 	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash()}, Seed: s.Config.Seed,
 		Assumptions: append(slices.Clip(s.Assumptions), notice.OfScenario(s.Warnings)...)}
+	if !s.Start.IsZero() {
+		m.Start = s.Start.Format(time.RFC3339)
+	}
 	for _, in := range s.Inputs {
 		m.Inputs = append(m.Inputs, rundir.Input{Name: in.Name, Hash: "sha256:" + in.SHA256})
 	}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
@@ -50,11 +51,21 @@ type Manifest struct {
 	Digest      string            `json:"digest"` // 16 hex digits
 	Timing      string            `json:"timing"` // the preset; overrides are in the scenario
 	UntilNanos  int64             `json:"until_ns,omitempty"`
+	Start       string            `json:"start,omitempty"` // the date of time 0 in RFC 3339, if the log has dates
 	Assumptions []string          `json:"assumptions"`
 
 	// Notices says what this run's policy ignores. It is nil for the runs of releases that did not
 	// store it, and in the identity of a sweep's cell.
 	Notices []string `json:"notices,omitzero"`
+}
+
+// StartTime returns the date of time 0, or the zero time if the run has none.
+func (m *Manifest) StartTime() time.Time {
+	start, err := time.ParseInLocation(time.RFC3339, m.Start, time.UTC) // never the host's zone
+	if err != nil {
+		return time.Time{}
+	}
+	return start
 }
 
 // Input is a file that a run depends on, by name and by content.
