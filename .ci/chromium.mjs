@@ -23,8 +23,17 @@ function shows(text, value) {
 // rowsOf returns the cells of a table without their small print.
 const rowsOf = table => table.evaluate(t => [...t.rows].map(r => [...r.cells].map(c => c.firstChild?.textContent ?? '')));
 
-async function checkNumbers(page, {runs, tenants}) {
+function costOf(cost, label) {
+  const key = label.replace(' in all', '').replace(', ', '_');
+  return cost[key] ?? cost.wasted_by_cause[key] ?? cost.unproductive_by_cause[key];
+}
+
+async function checkNumbers(page, {runs, tenants, finding}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
+  assert.equal(await page.textContent('.headline'), finding.sentences[0]);
+  const ranking = await table('ranking');
+  assert.deepEqual(ranking.map(row => row[0]), [...finding.best, ...finding.beaten]);
+  ranking.forEach(([policy, jobDelay]) => shows(jobDelay, runs.find(run => run.policy === policy).metrics['delay.job_seconds']));
   const summary = ['window.idle_gpu_hours', 'window.wasted_gpu_hours', 'allreduce_slowdown.mean', 'requeues', 'wait.p95_seconds'];
   const rows = await table('summary');
   assert.deepEqual(rows.map(row => row[0]).sort(), runs.map(run => run.policy).sort());
@@ -38,7 +47,7 @@ async function checkNumbers(page, {runs, tenants}) {
     (await table(title)).find(row => row[0] === label).slice(1).forEach((text, i) => shows(text, runs[i].metrics[name]));
   }
   for (const [label, ...cells] of runs[0].cost ? await table('cost of the window') : []) {
-    cells.forEach((text, i) => shows(text, runs[i].cost[label] ?? runs[i].cost.wasted_by_cause[label.replace(', ', '_')]));
+    cells.forEach((text, i) => shows(text, costOf(runs[i].cost, label)));
   }
   const keys = {'GPU-hours': 'gpu_hours', 'p50 wait': 'wait_p50_seconds', 'p95 wait': 'wait_p95_seconds', 'not started': 'unstarted'};
   let tenant;
@@ -99,6 +108,10 @@ const checks = {
   demo: page => checkNumbers(page, json('demo')),
   sweep: page => checkSelectors(page, json('sweep')),
   size: async page => assert.match(await page.textContent('#section-0'), /= 9 is the/),
+  proposal: async page => {
+    assert.match(await page.textContent('.headline'), /trade-off.* has 16 GPUs/);
+    assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
+  },
   old: async page => assert.match(await page.textContent('main'), /stored without its scenario/),
 };
 

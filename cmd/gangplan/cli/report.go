@@ -26,9 +26,10 @@ func newReport() *cobra.Command {
 		Use:   "report DIR... -o report.html",
 		Short: "Write runs, a sweep or a sizing result as one HTML page",
 		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep or size wrote with --out,
-or a file from size -o json. Several folders are runs of one scenario with different seeds.
-The runs are replayed for the timeline.`,
-		Example: "  gangplan report results -o report.html\n  gangplan report sweep --where timeout=5m -o report.html",
+or a file from size -o json. Folders of different scenarios, such as today's cluster and a proposal,
+are compared with their costs. Folders of one scenario are its seeds, and the first is replayed for
+the timeline.`,
+		Example: "  gangplan report results -o report.html\n  gangplan report today proposal -o report.html\n  gangplan report sweep --where timeout=5m -o report.html",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 || out == "" {
 				return errors.New("report: expected a folder of results and -o FILE, or -o - for standard output")
@@ -79,9 +80,9 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Pa
 		}
 		return htmlreport.Sweep(cmd.Context(), s, o)
 	}
-	runs, err := f.openRuns(paths...)
+	folders, err := f.openFolders(paths)
 	if err == nil {
-		return htmlreport.Runs(cmd.Context(), runs, o)
+		return htmlreport.Runs(cmd.Context(), folders, o)
 	}
 	for _, path := range []string{paths[0], filepath.Join(paths[0], size.File)} {
 		if info, absent := os.Stat(path); absent == nil && !info.IsDir() && len(paths) == 1 && f.where == nil {
@@ -93,6 +94,18 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Pa
 		}
 	}
 	return nil, err
+}
+
+// openFolders opens the runs at each path.
+func (f *replayFlags) openFolders(paths []string) (folders [][]*rundir.Run, err error) {
+	for _, path := range paths {
+		runs, err := f.openRuns(path)
+		if err != nil {
+			return nil, err
+		}
+		folders = append(folders, runs)
+	}
+	return folders, nil
 }
 
 func (f *runFlags) checkReport() error {
@@ -129,7 +142,7 @@ func (f *runFlags) writeReport(cmd *cobra.Command, s *scenario.Scenario, outcome
 	}
 	runs = slices.DeleteFunc(runs, func(r *rundir.Run) bool { return !slices.Contains(labels, r.Manifest.Label) })
 	sortRuns(runs, labels, func(m *rundir.Manifest) string { return m.Label })
-	page, err := htmlreport.Runs(cmd.Context(), runs,
+	page, err := htmlreport.Runs(cmd.Context(), [][]*rundir.Run{runs},
 		htmlreport.Options{Scenario: s, Trades: d.Trades, Command: commandLine(cmd), Progress: replayProgress(f.meter)})
 	if err != nil {
 		return err

@@ -53,6 +53,13 @@ var titles = map[string]string{
 	"work.jobs":                "jobs submitted in the window",
 	"work.endless_jobs":        "endless jobs",
 	"work.unknown_jobs":        "jobs of unknown outcome",
+
+	WaitingTotal:         "waiting time",
+	WaitingAfterEviction: "waiting time after evictions",
+	WindowGPUHours:       "running GPU-hours",
+	WindowShare:          "share of the running GPU-hours",
+	QuotaGPUHours:        "GPU-hours of quota",
+	BorrowedGPUHours:     "borrowed GPU-hours",
 }
 
 const ofWholeRun = " over the whole run"
@@ -97,6 +104,9 @@ func Title(name string) string {
 	if title, ok := titles[name]; ok {
 		return title
 	}
+	if s := splitName(name); s.kind != "" {
+		return Title(s.metric) + " of " + (&Group{Kind: s.kind, Name: s.group}).Label()
+	}
 	if account, ok := strings.CutPrefix(name, windowPrefix+"gpu_hours."); ok {
 		return accountTitle(account)
 	}
@@ -113,8 +123,8 @@ func Title(name string) string {
 		return "evictions (" + spaced(rest) + ")"
 	case "verdicts":
 		return spaced(rest) + " verdicts"
-	case string(ByTenant), string(ByQueue):
-		return groupTitle(family, rest)
+	case "waiting":
+		return waitingTitle(name)
 	}
 	return spaced(strings.TrimSuffix(name, "_seconds"))
 }
@@ -154,20 +164,13 @@ func accountTitle(name string) string {
 	return "free GPU-hours blocked by " + spaced(strings.TrimPrefix(name, "blocked_"))
 }
 
-// groupTitle takes "NAME.METRIC", in which the name of the tenant or queue may have dots.
-func groupTitle(kind, rest string) string {
-	end := strings.LastIndex(rest, ".")
-	for i := range end {
-		_, isMetric := position[rest[i+1:]]
-		if rest[i] == '.' && isMetric {
-			end = i
-			break
+func waitingTitle(name string) string {
+	for _, c := range waitCauses {
+		if c.Metric == name {
+			return "waiting time in which " + c.Label
 		}
 	}
-	if end < 0 {
-		return kind + " " + rest
-	}
-	return Title(rest[end+1:]) + " of " + kind + " " + rest[:end]
+	return spaced(name)
 }
 
 var dottedWord = regexp.MustCompile(`[a-z_]+(\.[\w-]+)+|makespan_seconds|quota_reserved_unused`)

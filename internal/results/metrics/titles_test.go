@@ -1,13 +1,14 @@
 package metrics
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
 
 func TestEveryMetricHasItsOwnTitle(t *testing.T) {
 	named := map[string]string{}
-	for _, m := range All() {
+	for _, m := range slices.Concat(All(), shareMetrics, quotaMetrics, waitingMetrics()) {
 		title := Title(m.Name)
 		if title == "" || strings.ContainsAny(title, "._") || named[title] != "" {
 			t.Errorf("%s has the title %q, which is a key or also that of %q", m.Name, title, named[title])
@@ -21,7 +22,7 @@ func TestTitles(t *testing.T) {
 		"wait.gpus_2_8.p95_seconds":   "p95 wait of jobs of 2 to 8 GPUs",
 		"window.gpu_hours.lost":       "GPU-hours of discarded progress",
 		"gpu_hours.blocked_quota":     "free GPU-hours blocked by quota over the whole run",
-		"tenant.a.b.wait.p95_seconds": "p95 wait of tenant a.b",
+		"tenant.a.b.wait.p95_seconds": "p95 wait of jobs of tenant a.b",
 	} {
 		if got := Title(name); got != want {
 			t.Errorf("%s: got %q, want %q", name, got, want)

@@ -103,7 +103,7 @@ func (c *Candidate) costsMoreThan(other *Candidate) bool {
 	const rounding = 1.000001
 	own, ownPriced := c.hourlyCost()
 	others, otherPriced := other.hourlyCost()
-	if ownPriced && otherPriced {
+	if ownPriced && otherPriced && currencyOf(c.Runs[0]) == currencyOf(other.Runs[0]) {
 		return own > others*rounding
 	}
 	return c.amount("gpus.capacity") > other.amount("gpus.capacity")

@@ -1,267 +1,215 @@
 package htmlreport
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
+	"time"
 
-	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/report"
 )
 
-const wasted, unfinished = "window.wasted_gpu_hours", "jobs.unfinished"
-
-// sample is one run of a scenario.
-type sample struct {
-	policy string
-	seed   uint64
-	values metrics.Values
+// conclude gives the section a finding: the headline, the ranking table, and then the other sentences.
+func (s *section) conclude(sentences []string, table *report.TextTable) {
+	s.Headline, s.Ranking = sentences[0], table
+	s.say(sentences[1:]...)
 }
 
-// series is runs that differ in their seed.
-type series []sample
+// rankingTable returns nil for runs that were stored without delays.
+func rankingTable(f *ranking.Finding, candidates string) *report.TextTable {
+	g := f.Grid()
+	if g == nil {
+		return nil
+	}
+	t := &report.TextTable{Title: "ranking", Header: g.Header, Rows: g.Rows, Labels: g.Words}
+	if f.Outcome == ranking.Unranked || f.Outcome == ranking.Single {
+		t.Title = "delays and undone work"
+	}
+	t.Header[0] = candidates
+	for i, heading := range t.Header {
+		t.Header[i] = strings.Replace(heading, "GPU-h", "GPU-hours", 1)
+	}
+	return t
+}
 
-// numbers returns the values of a metric, with +Inf for never and without undefined ones.
-func (s series) numbers(name string) (all []float64) {
-	m, _ := metrics.Lookup(name)
-	for _, run := range s {
-		if v, ok := run.values.Get(name); ok {
-			all = append(all, v)
-		} else if m.Infinite(run.values) {
-			all = append(all, math.Inf(1))
+// A subject is some runs that the top of the page describes together.
+type subject struct {
+	name    string
+	runs    []*metrics.Run
+	example *rundir.Run // one of them
+}
+
+func subjectOf(name string, runs []*rundir.Run) subject {
+	s := subject{name: name, example: runs[0]}
+	for _, r := range runs {
+		s.runs = append(s.runs, &r.Summary.Run)
+	}
+	return s
+}
+
+// facts describes the cluster, the jobs, the period and the load, with a column for each subject.
+func facts(subjects ...subject) *report.TextTable {
+	t := &report.TextTable{Labels: 1 + len(subjects)}
+	if len(subjects) > 1 {
+		t.Header = []string{""}
+		for _, s := range subjects {
+			t.Header = append(t.Header, s.name)
 		}
 	}
-	return all
-}
-
-// median is NaN if the metric is undefined.
-func (s series) median(name string) float64 {
-	if all := s.numbers(name); all != nil {
-		return stats.Median(all)
-	}
-	return math.NaN()
-}
-
-func (s series) name() string { return s[0].policy }
-
-// groupBy keeps the order of first occurrence.
-func groupBy[T any, K comparable](all []T, key func(T) K) (groups [][]T) {
-	at := map[K]int{}
-	for _, x := range all {
-		k := key(x)
-		if _, ok := at[k]; !ok {
-			at[k], groups = len(groups), append(groups, nil)
+	add := func(label string, fact func(s *subject) string) {
+		row := []string{label}
+		for i := range subjects {
+			row = append(row, fact(&subjects[i]))
 		}
-		groups[at[k]] = append(groups[at[k]], x)
-	}
-	return groups
-}
-
-// rank orders policies by waste. It sets apart those whose window ends early with work undone,
-// since their waste stops being counted.
-func rank(samples []sample) (ranked, stopped []series) {
-	var all []series
-	for _, g := range groupBy(samples, func(s sample) string { return s.policy }) {
-		all = append(all, g)
-	}
-	slices.SortStableFunc(all, func(a, b series) int { return cmp.Compare(a.median(wasted), b.median(wasted)) })
-	for _, s := range all {
-		if slices.ContainsFunc(all, func(o series) bool {
-			return o.median(unfinished) < s.median(unfinished) && o.median("window.seconds") > s.median("window.seconds")
-		}) {
-			stopped = append(stopped, s)
-		} else {
-			ranked = append(ranked, s)
+		if strings.Join(row[1:], "") != "" {
+			t.Rows = append(t.Rows, row)
 		}
 	}
-	return ranked, stopped
+	add("Cluster", (*subject).cluster)
+	add("Jobs", (*subject).jobs)
+	add("Period", (*subject).period)
+	add("Offered load", (*subject).load)
+	return t
 }
 
-// winners names the policies that share the least waste.
-func winners(samples []sample) (names []string) {
-	ranked, _ := rank(samples)
-	for _, s := range ranked {
-		if s.median(wasted) == ranked[0].median(wasted) {
-			names = append(names, s.name())
+// span writes a value as it is in all runs, or as its range. It returns "" if no run has one.
+func (s *subject) span(value func(metrics.Values) (float64, bool), format func(float64) string) string {
+	var values []float64
+	for _, r := range s.runs {
+		if v, ok := value(r.WindowMetrics()); ok {
+			values = append(values, v)
 		}
 	}
-	return names
+	if values == nil {
+		return ""
+	}
+	return strings.Join(slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))}), " to ")
 }
 
-// findings compares the policies of one scenario in sentences.
-func findings(samples []sample, currency string, tenants []report.Group) []string {
-	ranked, stopped := rank(samples)
-	best, tied := ranked[0], winners(samples)
-	out := []string{leastWaste(ranked, tied, currency)}
-	var unranked []string
-	for _, s := range stopped {
-		unranked = append(unranked, s.name()+" ("+jobs(s.median(unfinished))+")")
-	}
-	if unranked != nil {
-		out = append(out, "Not ranked, because a shorter window with more jobs unfinished hides waste: "+few(unranked)+".")
-	}
-	if n := best.median(unfinished); n > 0 {
-		sentence := fmt.Sprintf("%s leaves %s unfinished", best.name(), jobs(n))
-		fewest := slices.MinFunc(ranked, func(a, b series) int { return cmp.Compare(a.median(unfinished), b.median(unfinished)) })
-		if fewest.median(unfinished) < n {
-			sentence += fmt.Sprintf(", and %s %s", fewest.name(), jobs(fewest.median(unfinished)))
-		} else if len(ranked) > 1 {
-			sentence += "; none of the others leaves fewer"
-		}
-		out = append(out, sentence+".")
-	}
-	if len(ranked) > 1 {
-		out = append(out, whoWaits(best, ranked[1:], tenants))
-	}
-	const slowdown = "allreduce_slowdown.mean"
-	gap := func(s series) float64 { return s.median(slowdown) - best.median(slowdown) }
-	byGap := func(a, b series) int { return cmp.Compare(gap(a), gap(b)) }
-	other := slices.MinFunc(ranked, byGap)
-	if gap(other) > -0.05 { // none is clearly faster
-		other = slices.MaxFunc(ranked, byGap)
-	}
-	if math.Abs(gap(other)) >= 0.05 {
-		out = append(out, fmt.Sprintf("Waste leaves out slow communication: the mean all-reduce slowdown is %.2f× under %s and %.2f× under %s.",
-			best.median(slowdown), best.name(), other.median(slowdown), other.name()))
-	}
-	return append(out, seedAgreement(samples, best))
+func metric(name string) func(metrics.Values) (float64, bool) {
+	return func(vs metrics.Values) (float64, bool) { return vs.Get(name) }
 }
 
-// few lists words, and only counts those after the third.
-func few(words []string) string {
-	if len(words) > 3 {
-		words = append(words[:3:3], fmt.Sprintf("%d more", len(words)-3))
+// perHour divides a total of the window by its length.
+func perHour(name string) func(metrics.Values) (float64, bool) {
+	return func(vs metrics.Values) (float64, bool) {
+		total, ok := vs.Get(name)
+		seconds, _ := vs.Get("window.seconds")
+		return total / seconds * 3600, ok && seconds > 0
 	}
-	return text.List(words)
 }
 
-func jobs(n float64) string {
-	return tableprint.Decimal(n) + text.Plural(int(math.Ceil(n)), " job", " jobs")
+func whole(v float64) string { return text.Number(v, 0) }
+
+// amount keeps a decimal of small numbers.
+func amount(v float64) string {
+	if v < 100 {
+		return strings.TrimSuffix(text.Number(v, 1), ".0")
+	}
+	return whole(v)
 }
 
-func hours(v float64) string {
-	if v > 0 && v < 0.005 {
-		return "under 0.01"
-	} else if v > 0 && v < 1 {
-		return text.Number(v, 2)
+func (s *subject) cluster() string {
+	gpus := s.span(metric("gpus.capacity"), amount)
+	if gpus == "" {
+		gpus = s.span(perHour("window.gpu_hours.capacity"), amount)
 	}
-	return text.Number(v, 1)
-}
-
-func leastWaste(ranked []series, tied []string, currency string) string {
-	best := ranked[0]
-	least, verb := best.median(wasted), text.Plural(len(tied), "wastes least:", "waste least:")
-	if len(tied) == len(ranked) {
-		verb = text.Plural(len(tied), "wastes", "waste the same:")
+	if gpus == "" {
+		return ""
 	}
-	s := fmt.Sprintf("%s %s %s GPU-hours", few(tied), verb, hours(least))
-	if capacity := best.median("window.gpu_hours.capacity"); len(best) > 1 {
-		s += fmt.Sprintf(" at the median of %d seeds", len(best))
-	} else if capacity > 0 && len(tied) == 1 {
-		s += ", " + tableprint.Percent(least, capacity) + " of capacity"
-	}
-	shown := []series{best}
-	var less []string
-	for i, other := range ranked[len(tied):] {
-		if more := other.median(wasted); i == 0 || i == len(ranked)-len(tied)-1 {
-			less = append(less, fmt.Sprintf("%s (%s) less than %s", hours(more-least), tableprint.Percent(more-least, more), other.name()))
-			shown = append(shown, other)
+	description := gpus + " GPUs"
+	var models []string
+	for _, m := range s.example.Summary.Models {
+		if m.Model != "" && m.Model != "gpu" { // the model of nodes that name none
+			models = append(models, m.Model)
 		}
 	}
-	if len(less) == 2 {
-		less[0], less[1] = less[0]+", the next best,", less[1]+", the worst"
+	if models != nil {
+		description += " (" + text.Few(models, 4) + ")"
 	}
-	if less != nil {
-		s += ". That is " + text.List(less)
+	if price := s.price(1); price != "" {
+		description += " at " + price + " an hour"
 	}
-	var costs []string
-	for _, o := range shown {
-		if c := o.median("cost.wasted"); !math.IsNaN(c) {
-			costs = append(costs, strings.TrimSpace(text.Number(c, 2)+" "+currency)+" under "+o.name())
+	return description
+}
+
+// price is the cost of the cluster for some hours, or "" without prices.
+func (s *subject) price(hours float64) string {
+	price := s.span(perHour("cost.capacity"), func(v float64) string { return text.Number(v*hours, 2) })
+	if price == "" {
+		return ""
+	}
+	return strings.TrimSpace(price + " " + s.currency())
+}
+
+func (s *subject) currency() string {
+	if c := s.runs[0].Cost; c != nil {
+		return c.Currency
+	}
+	return ""
+}
+
+func (s *subject) jobs() string {
+	jobs := s.span(metric("work.jobs"), whole)
+	if jobs == "" {
+		return s.span(metric("jobs.submitted"), whole) + " submitted"
+	}
+	return fmt.Sprintf("%s submitted in the period, with %s GPU-hours of work", jobs, s.span(metric("work.submitted_gpu_hours"), amount))
+}
+
+func (s *subject) period() string {
+	from := s.span(metric("window.from_seconds"), tableprint.Duration)
+	length := s.span(metric("window.seconds"), tableprint.Duration)
+	start, window := s.example.Manifest.StartTime(), s.example.Summary.WindowMetrics()
+	date := func(name string) string {
+		seconds, _ := window.Get(name)
+		return start.Add(time.Duration(seconds * 1e9)).Format("2006-01-02 15:04")
+	}
+	sameForAll := !strings.Contains(from+length, " to ")
+	description := length
+	if strings.Contains(length, " to ") {
+		description += " long"
+	}
+	switch {
+	case !start.IsZero() && sameForAll:
+		description += ", from " + date("window.from_seconds") + " to " + date("window.to_seconds") + " " + plots.Zone(start)
+	case from != tableprint.Duration(0):
+		description += ", beginning " + from + " after the start"
+	}
+	rules := map[string]string{"arrivals": " (the first to the last submission)", "own": " (each run to its own end)"}
+	return description + rules[s.runs[0].Window]
+}
+
+func (s *subject) load() string {
+	if slices.ContainsFunc(s.runs, func(r *metrics.Run) bool { return r.Window == "own" }) {
+		// The work over a period that the work itself sets would be the utilisation.
+		batch := s.span(secondsOfWork, tableprint.Duration)
+		if batch == "" {
+			return ""
 		}
+		return "work that would fill the cluster for " + batch
 	}
-	if costs != nil {
-		s += ". The waste costs " + text.List(costs)
-	}
-	return s + "."
-}
-
-// whoWaits names the gang sizes and tenants whose p95 wait is shorter under another policy.
-func whoWaits(best series, others []series, tenants []report.Group) string {
-	type loss struct {
-		text    string
-		seconds float64
-	}
-	var losses []loss
-	compare := func(who string, p95 func(series) float64) {
-		other := slices.MinFunc(others, func(a, b series) int { return cmp.Compare(p95(a), p95(b)) })
-		if own, least := p95(best), p95(other); own > 1.05*least && waitText(own) != waitText(least) {
-			losses = append(losses, loss{fmt.Sprintf("%s (%s against %s under %s)", who, waitText(own), waitText(least), other.name()), own - least})
+	load := s.span(metric("window.offered_load"), func(v float64) string {
+		if v > 0 && v < 0.001 {
+			return "under 0.1%"
 		}
+		return amount(100*v) + "%"
+	})
+	if load == "" {
+		return ""
 	}
-	for k := range metrics.NumSizes {
-		compare("jobs of "+metrics.SizeLabel(k), func(s series) float64 { return s.median("wait." + metrics.SizeName(k) + ".p95_seconds") })
-	}
-	who := "gang size"
-	for _, g := range tenants {
-		who = "gang size or tenant"
-		compare("tenant "+cmp.Or(g.Name, "(none)"), func(s series) float64 {
-			w := g.Runs[slices.IndexFunc(g.Runs, func(w report.GroupWaits) bool { return w.Policy == s.name() })]
-			return *cmp.Or(w.P95, new(math.Inf(1)))
-		})
-	}
-	if losses == nil {
-		return fmt.Sprintf("No %s has a p95 wait more than 5%% longer under %s than under the others ranked.", who, best.name())
-	}
-	slices.SortStableFunc(losses, func(a, b loss) int { return cmp.Compare(b.seconds, a.seconds) })
-	var parts []string
-	for _, l := range losses {
-		parts = append(parts, l.text)
-	}
-	return fmt.Sprintf("Under %s the p95 wait is longer for %s.", best.name(), few(parts))
+	return load + " of the capacity in the period"
 }
 
-func waitText(seconds float64) string {
-	if math.IsInf(seconds, 1) {
-		return "never started"
-	}
-	return tableprint.Duration(seconds)
-}
-
-func seedAgreement(samples []sample, best series) string {
-	seeds := groupBy(samples, func(s sample) uint64 { return s.seed })
-	if len(seeds) == 1 {
-		return "This is one seed, so it does not show whether seeds agree. A sweep over seeds does."
-	}
-	if seeds = slices.DeleteFunc(seeds, func(g []sample) bool { return len(g) < 2 }); len(seeds) == 0 {
-		all := best.numbers(wasted)
-		return fmt.Sprintf("Over the seeds its waste ranges from %s to %s GPU-hours.", hours(slices.Min(all)), hours(slices.Max(all)))
-	}
-	if !slices.ContainsFunc(seeds, func(g []sample) bool { return !slices.Contains(winners(g), best.name()) }) {
-		return fmt.Sprintf("The seeds agree: nothing wastes less than %s on any of the %s.", best.name(), text.Count(len(seeds), "seed"))
-	}
-	return "The seeds disagree. " + tally(seeds, "seed")
-}
-
-// tally counts the comparisons in which each policy wastes least.
-func tally(comparisons [][]sample, noun string) string {
-	var all, parts []string
-	for _, samples := range comparisons {
-		all = append(all, winners(samples)...)
-	}
-	wins := groupBy(all, func(name string) string { return name })
-	slices.SortStableFunc(wins, func(a, b []string) int { return len(b) - len(a) })
-	for _, w := range wins {
-		parts = append(parts, fmt.Sprintf("%s in %d", w[0], len(w)))
-	}
-	s := fmt.Sprintf("Of %s, the least waste is under %s", text.Count(len(comparisons), noun), few(parts))
-	if len(all) > len(comparisons) {
-		s += ", ties included"
-	}
-	return s + "."
+// secondsOfWork returns the seconds for which the submitted work would use every GPU.
+func secondsOfWork(vs metrics.Values) (float64, bool) {
+	work, ok := vs.Get("work.submitted_gpu_hours")
+	gpus, _ := vs.Get("gpus.capacity")
+	return work / gpus * 3600, ok && gpus > 0
 }

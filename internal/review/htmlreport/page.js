@@ -21,7 +21,8 @@ function showSweep(root, {axes, points, metrics}) {
   const used = axes.map((_, a) => [...new Set(points.map(at => at[a]))].sort((x, y) => x - y));
   const longest = axes.map((_, a) => a).sort((a, b) => used[b].length - used[a].length);
   const names = axes.map(axis => axis.name);
-  const metric = select('metric', metrics.map(m => m.name), 0);
+  const metric = select('metric', metrics.map(m => m.title), 0);
+  metrics.forEach((m, i) => metric.options[i].value = m.name);
   const rows = select('rows', names, longest[0]);
   const columns = select('columns', [...names, '(none)'], longest[1] ?? axes.length);
   const fixed = axes.map((axis, a) => select(axis.name, used[a].map(k => axis.values[k]), 0));
@@ -39,7 +40,7 @@ function showSweep(root, {axes, points, metrics}) {
     add(table, 'caption', m.doc);
     const head = add(add(table, 'thead'), 'tr');
     add(head, 'th', axes[c] ? `${names[r]} ↓, ${names[c]} →` : names[r]);
-    across.forEach(x => add(head, 'th', axes[c]?.values[x] ?? m.name).className = 'number');
+    across.forEach(x => add(head, 'th', axes[c]?.values[x] ?? m.title).className = 'number');
     for (const y of used[r]) {
       const row = add(table, 'tr');
       add(row, 'th', axes[r].values[y]);

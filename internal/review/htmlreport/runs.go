@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/review/replay"
@@ -22,7 +24,8 @@ import (
 // The titles of the sections.
 const (
 	finding      = "Finding"
-	idle         = "Idle GPU-hours"
+	demand       = "Demand"
+	badput       = "Badput"
 	cost         = "Cost"
 	hosts        = "Timeline"
 	waits        = "Waits"
@@ -35,7 +38,7 @@ const (
 
 // sectionOf places a table of a report.Document by a word of its title. The first match applies.
 var sectionOf = [][2]string{
-	{"wait", waits}, {"summary", finding}, {"cost", cost}, {"tenant", waits}, {"window", idle},
+	{"wait", waits}, {"summary", badput}, {"cost", cost}, {"tenant", waits}, {"window", badput},
 	{"outcome", requeues}, {"verdicts", verdicts}, {"notes", assumptions}, {"", slowdowns},
 }
 
@@ -53,67 +56,67 @@ type Options struct {
 	Progress func(share float64)
 }
 
-// Runs makes the page of runs of one scenario. With several seeds, the finding covers all and the
-// details those of the first.
-func Runs(ctx context.Context, runs []*rundir.Run, o Options) (*Page, error) {
+// Runs makes the page of some folders of runs. Those of different scenarios are compared. With
+// several seeds of one scenario, the finding covers all and the details those of the first.
+func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error) {
+	sides, err := sidesOf(folders)
+	if err != nil {
+		return nil, err
+	}
+	if len(sides) > 1 {
+		return scenarios(sides, o)
+	}
+	runs := sides[0].runs
 	m := &runs[0].Manifest
-	var samples []sample
+	var summaries []metrics.Run
 	var first []*rundir.Run
 	for _, r := range runs {
-		s := sample{policy: r.Manifest.Label, seed: r.Manifest.Seed, values: r.Summary.WindowMetrics()}
-		if r.Manifest.Scenario.Hash != m.Scenario.Hash {
-			return nil, fmt.Errorf("%s and %s are runs of different scenarios: see `gangplan compare`", runs[0].Dir, r.Dir)
-		}
-		if slices.ContainsFunc(samples, func(o sample) bool { return o.policy == s.policy && o.seed == s.seed }) {
-			return nil, fmt.Errorf("%s: a second run of %s with seed %d", r.Dir, s.policy, s.seed)
-		}
-		if samples = append(samples, s); s.seed == m.Seed {
+		summaries = append(summaries, r.Summary.Run)
+		if r.Manifest.Seed == m.Seed {
 			first = append(first, r)
 		}
 	}
 	p := &Page{Title: cmp.Or(m.Scenario.Name, "Capacity review"), About: fmt.Sprintf("seed %d · gangplan %s", m.Seed, m.Version)}
-	p.section(finding)
-	d, err := p.addRuns(ctx, first, o)
-	if err != nil {
-		return nil, err
+	top, f := p.section(finding), ranking.Rank(ranking.ByPolicy(summaries))
+	top.Facts = facts(subjectOf("", runs))
+	top.conclude(f.Sentences, rankingTable(f, "policy"))
+	if len(first) < len(runs) {
+		top.say(fmt.Sprintf("The following tables and figures show seed %d.", m.Seed))
 	}
-	if len(first) == len(runs) {
-		p.section(finding).say(findings(samples, currency(d), d.Tenants)...)
-	} else {
-		p.section(finding).say(findings(samples, currency(d), nil)...)
-		p.section(finding).say(fmt.Sprintf("The tables and figures show seed %d.", m.Seed))
+	if err := p.addRuns(ctx, first, o); err != nil {
+		return nil, err
 	}
 	p.reproduce(runs, o)
 	return p, nil
 }
 
-func currency(d *report.Document) string {
-	if c := d.Runs[0].Cost; c != nil {
-		return c.Currency
-	}
-	return ""
-}
-
 // addRuns adds the sections on runs of one scenario and seed.
-func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) (*report.Document, error) {
-	d, in := &report.Document{Trades: o.Trades}, &plots.Input{}
-	for _, r := range runs {
-		d.Runs = append(d.Runs, r.Summary.Run)
-		in.Runs = append(in.Runs, plots.Run{Label: r.Manifest.Label, Summary: &r.Summary, Tables: r})
-	}
-	for _, title := range []string{idle, cost, hosts, waits, slowdowns, requeues, verdicts} {
-		p.section(title)
-	}
-	p.assume(runs[0].Manifest.Assumptions)
-	for _, r := range runs {
-		p.assume(r.Manifest.Notices)
-	}
+func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) error {
+	d := p.startDetails(runs, o.Trades)
 	if err := p.addReplay(ctx, runs, d, o); err != nil {
 		if _, broken := errors.AsType[*study.InternalError](err); broken || ctx.Err() != nil || wrongFile(err, o) {
-			return nil, err
+			return err
 		}
 		p.section(hosts).say("The timeline and the table of tenants need a replay, which is not possible: " + err.Error() + ".")
 	}
+	return p.finishDetails(runs, d)
+}
+
+// startDetails orders the sections on some runs, and returns the document that a replay can add to.
+func (p *Page) startDetails(runs []*rundir.Run, trades []report.Trade) *report.Document {
+	for _, title := range []string{demand, badput, cost, hosts, waits, slowdowns, requeues, verdicts} {
+		p.section(title)
+	}
+	d := &report.Document{Trades: trades}
+	for _, r := range runs {
+		d.Runs = append(d.Runs, r.Summary.Run)
+		p.assume(r.Manifest.Assumptions, r.Manifest.Notices)
+	}
+	return d
+}
+
+// finishDetails adds the document's tables and the figures of the runs.
+func (p *Page) finishDetails(runs []*rundir.Run, d *report.Document) error {
 	for _, t := range d.Tables(shownTenants) {
 		at := slices.IndexFunc(sectionOf, func(of [2]string) bool { return strings.Contains(t.Title, of[0]) })
 		s := p.section(sectionOf[at][1])
@@ -123,7 +126,11 @@ func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) (*rep
 		s.Tables = append(s.Tables, t)
 	}
 	p.describe(d)
-	return d, p.addFigures(in, d)
+	in := &plots.Input{}
+	for _, r := range runs {
+		in.Runs = append(in.Runs, plots.NewRun(r.Summary.Policy, r))
+	}
+	return p.addFigures(in, d)
 }
 
 // wrongFile reports whether a replay failed because the user named another scenario than that of
@@ -134,12 +141,22 @@ func wrongFile(err error, o Options) bool {
 
 // describe says what the sections mean, or why one is empty.
 func (p *Page) describe(d *report.Document) {
-	p.section(idle).say("Idle GPUs are free, or allocated to pods that do not run. They are wasted if a job wanted them.")
+	p.section(badput).say("Badput is GPU-time that jobs wanted and that did no useful work: stalls, discarded progress, checkpoints " +
+		"and waste, which is GPUs that were idle while a job held or wanted them. It explains the delays and does not rank, " +
+		"because a policy can lower it by refusing jobs.")
+	length := func(r report.Run) float64 {
+		seconds, _ := r.WindowMetrics().Get("window.seconds")
+		return seconds
+	}
+	if slices.ContainsFunc(d.Runs, func(r report.Run) bool { return length(r) != length(d.Runs[0]) }) {
+		p.section(badput).say("The windows differ in length, so GPU-hours and their costs cover different periods. " +
+			"A run that a deadlock ends has fewer of them only because it stops.")
+	}
 	if d.Runs[0].Window == "" {
-		p.section(idle).say("These runs were stored without a measurement window, so each covers 0 to its own end.")
+		p.section(badput).say("These runs were stored without a measurement window, so each covers 0 to its own end.")
 	}
 	for title, sentence := range map[string]string{
-		cost:      "The scenario has no prices. With prices: {gpuHour: {default: 2.5}} this section shows what the waste costs.",
+		cost:      "The scenario has no prices. With prices: {gpuHour: {default: 2.5}} this section shows the cost of badput by cause.",
 		slowdowns: "No job has an all-reduce slowdown. That needs a fabric, models and jobs with several GPUs.",
 		verdicts:  "No run has a deadlock, a livelock, a starved job or a job that never fits.",
 	} {
@@ -157,7 +174,8 @@ func (p *Page) addFigures(in *plots.Input, d *report.Document) error {
 		section, kind, by string
 		wanted            bool
 	}{
-		{idle, "ledger", "", true},
+		{demand, "demand", "", true},
+		{badput, "ledger", "", true},
 		{waits, "wait-cdf", "gang", true},
 		{waits, "tenants", "", d.Tenants != nil || p.timeline == nil},
 		{waits, "backtest", "", d.Backtest != nil && d.Runs[0].Window != ""},
@@ -189,7 +207,20 @@ func (s *section) plot(name string, in *plots.Input, o plots.Options) error {
 	if err != nil {
 		return err
 	}
+	chart.Title = cmp.Or(neutralTitle(kind, o), chart.Title)
 	return s.draw(chart)
+}
+
+// neutralTitle replaces the titles that name a best run or setting by another measure than the
+// finding's. It returns "" for the other kinds.
+func neutralTitle(kind *plots.Kind, o plots.Options) string {
+	switch {
+	case kind.Sweep:
+		return "The " + metrics.Title(o.Metric) + " across the sweep"
+	case kind.Name == "ledger":
+		return "Where the GPU-hours of the window went"
+	}
+	return ""
 }
 
 // addReplay records the timeline, and gives d its tenants and backtest.

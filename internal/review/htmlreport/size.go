@@ -18,6 +18,7 @@ func Size(a *size.Answer) (*Page, error) {
 	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version}
 	for i := range a.Policies {
 		f, g := &a.Policies[i], a.Grid(i)
+		inWords(g.Header, g.Sentences)
 		p.section(finding).say(f.Policy + ": " + g.Sentences[0])
 		s := p.section("Policy " + f.Policy)
 		s.say(g.Sentences[1:]...)
@@ -29,7 +30,7 @@ func Size(a *size.Answer) (*Page, error) {
 		}
 	}
 	if len(a.Seeds) == 1 {
-		p.section(finding).say("This is one seed, so it does not show whether seeds agree. The flag --seeds does.")
+		p.section(finding).say("This is one seed. If the scenario draws anything at random, --seeds shows how the answer varies.")
 	}
 	p.assume(a.Assumptions, a.Warnings)
 	s := p.section(reproduction)
@@ -45,8 +46,17 @@ func Size(a *size.Answer) (*Page, error) {
 	return p, nil
 }
 
+// inWords replaces the names of metrics in some lists of texts.
+func inWords(lists ...[]string) {
+	for _, list := range lists {
+		for i := range list {
+			list[i] = metrics.InWords(list[i])
+		}
+	}
+}
+
 func sizeCurve(a *size.Answer, f *size.PolicyResult, name string) *figure.Chart {
-	panel, line := figure.Panel{X: figure.Axis{Label: a.Field}, Y: figure.Axis{Label: name}}, figure.Line{Name: f.Policy}
+	panel, line := figure.Panel{X: figure.Axis{Label: a.Field}, Y: figure.Axis{Label: metrics.Title(name)}}, figure.Line{Name: f.Policy}
 	if m, _ := metrics.Lookup(name); m.Unit == "s" {
 		panel.Y.Scale, panel.Y.Format = figure.LogSeconds, tableprint.Duration
 	}
@@ -60,6 +70,6 @@ func sizeCurve(a *size.Answer, f *size.PolicyResult, name string) *figure.Chart 
 		panel.X.Names, line.Points = append(panel.X.Names, strings.Join(f.Curve[i].Values, " / ")), append(line.Points, at)
 	}
 	panel.Lines = []figure.Line{line}
-	return &figure.Chart{Title: name + " by " + a.Field, Height: 3.2, Panels: []figure.Panel{panel},
-		Caption: "Evaluated values, evenly spaced. Rings meet " + strings.Join(a.Targets, " and ") + "."}
+	return &figure.Chart{Title: "The " + metrics.Title(name) + " by " + a.Field, Height: 3.2, Panels: []figure.Panel{panel},
+		Caption: "Evaluated values, evenly spaced. Rings meet " + metrics.InWords(strings.Join(a.Targets, " and ")) + "."}
 }

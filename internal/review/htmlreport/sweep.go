@@ -17,7 +17,11 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report"
 )
+
+// shownSettings bounds the rows of the ranking table. The selectors show any number.
+const shownSettings = 24
 
 // Sweep makes the page of a sweep. Its details are the runs of one setting and seed.
 func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
@@ -27,16 +31,19 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	}
 	p := &Page{Title: cmp.Or(s.Name, "Sweep"), About: text.Count(len(cells), "cell") + " · gangplan " + s.Version}
 	top := p.section(finding)
-	if err := p.section("Sweep").addSweep(s, cells, o.Where); err != nil {
+	f, err := s.Finding(cells)
+	if err != nil {
+		return nil, err
+	}
+	var table *report.TextTable
+	if len(f.Rankings) == 1 && len(f.Rankings[0].Best)+len(f.Rankings[0].Beaten) <= shownSettings {
+		table = rankingTable(f.Rankings[0].Finding, "setting")
+	}
+	top.conclude(f.Sentences, table)
+	if err := p.section("Sweep").addSweep(s, cells, f.Metric, o.Where); err != nil {
 		return nil, err
 	}
 	settings := groupBy(cells, func(c *sweep.Cell) string { return setting(s, c) })
-	samples := make([][]sample, len(settings))
-	for i := range settings {
-		if samples[i], err = samplesOf(settings[i]); err != nil {
-			return nil, err
-		}
-	}
 	var runs []*rundir.Run
 	for _, c := range groupBy(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0] {
 		r, err := rundir.Open(c.Dir)
@@ -48,12 +55,14 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 	details, first := p.section("Details"), setting(s, cells[0])
 	details.say("The following sections show the runs with " + strings.TrimPrefix(fmt.Sprintf("%s, seed=%d", first, cells[0].Seed), ", ") +
 		". To see others, make the report with --where axis=value.")
-	d, err := p.addRuns(ctx, runs, o)
-	if err != nil {
+	if err := p.addRuns(ctx, runs, o); err != nil {
 		return nil, err
 	}
-	details.Tables, top.Tables = top.Tables, nil
-	top.say(sweepFindings(s, settings, samples, currency(d))...)
+	all := subject{example: runs[0]}
+	for _, c := range cells {
+		all.runs = append(all.runs, c.Run())
+	}
+	top.Facts = facts(all)
 	p.assume(s.Assumptions, s.Warnings)
 	o.Command = shell("sweep", "-f", "STUDY", "--out", o.Paths[0])
 	p.section(reproduction).say("A sweep does not record the name of its study file: put it in the place of STUDY.")
@@ -76,41 +85,6 @@ func setting(s *sweep.Sweep, c *sweep.Cell) string {
 	return strings.Join(parts, ", ")
 }
 
-func samplesOf(cells []*sweep.Cell) (samples []sample, err error) {
-	for _, c := range cells {
-		values := c.Metrics
-		if _, ok := values.Get(wasted); !ok { // the index has only totals that other cells extended
-			r, err := rundir.Open(c.Dir)
-			if err != nil {
-				return nil, err
-			}
-			values = r.Summary.WindowMetrics()
-		}
-		samples = append(samples, sample{c.Policy, c.Seed, values})
-	}
-	return samples, nil
-}
-
-// sweepFindings compares policies within each setting, or the settings if each has one policy.
-func sweepFindings(s *sweep.Sweep, settings [][]*sweep.Cell, samples [][]sample, currency string) []string {
-	if len(settings) == 1 {
-		return findings(samples[0], currency, nil)
-	}
-	var all []sample
-	for i := range samples {
-		for _, run := range samples[i] {
-			if run.policy != samples[i][0].policy {
-				first := findings(samples[0], currency, nil)
-				first[0] = "With " + setting(s, settings[0][0]) + ": " + first[0]
-				return []string{tally(samples, "setting"), strings.Join(first, " ")}
-			}
-			run.policy = "“" + setting(s, settings[i][0]) + "”"
-			all = append(all, run)
-		}
-	}
-	return findings(all, currency, nil)
-}
-
 // selectors is the data of page.js. A point is the cells that differ only in their seed.
 type selectors struct {
 	Axes    []sweep.Axis   `json:"axes"`
@@ -121,6 +95,7 @@ type selectors struct {
 // metricColumn has one entry per point in each list.
 type metricColumn struct {
 	Name    string     `json:"name"`
+	Title   string     `json:"title"`
 	Doc     string     `json:"doc"`
 	Medians []*float64 `json:"medians"`
 	Texts   []string   `json:"texts"`
@@ -130,7 +105,7 @@ type metricColumn struct {
 // sweepValues bounds points x metrics, beyond the metrics that the study shows.
 const sweepValues = 60_000
 
-func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, where []string) error {
+func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, leading string, where []string) error {
 	names, err := study.ChooseMetrics(s.Shown)
 	if err != nil {
 		return err
@@ -140,13 +115,15 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, where []string)
 	if seed >= 0 && len(s.Axes) > 1 {
 		data.Axes = slices.Delete(slices.Clone(s.Axes), seed, seed+1)
 		position = func(c *sweep.Cell) []int { return slices.Delete(slices.Clone(c.At), seed, seed+1) }
-		to.say("Each value is the median over the seeds, above their minimum and maximum.")
 	}
 	points := groupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(position(c)) })
+	if slices.ContainsFunc(points, func(seeds []*sweep.Cell) bool { return len(seeds) > 1 && !sweep.SeedsChangeNothing(seeds) }) {
+		to.say("Each value is the median over the seeds, above their minimum and maximum.")
+	}
 	for _, point := range points {
 		data.Points = append(data.Points, position(point[0]))
 	}
-	names = append([]string{wasted}, names...)
+	names = append([]string{leading}, names...)
 	if len(points)*len(metrics.All()) <= sweepValues {
 		names = append(names, study.MetricNames()...)
 	} else {
@@ -157,7 +134,10 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, where []string)
 			data.Metrics = append(data.Metrics, c)
 		}
 	}
-	for _, name := range []string{wasted, "wait.p95_seconds"} {
+	for _, name := range slices.Compact([]string{leading, metrics.WorkDelay, metrics.JobDelay}) {
+		if !slices.ContainsFunc(data.Metrics, func(c metricColumn) bool { return c.Name == name }) {
+			continue
+		}
 		for _, kind := range []string{"sweep-curve", "sweep-heat"} {
 			if to.plot(kind, &plots.Input{Sweep: s}, plots.Options{Metric: name, Where: where}) == nil {
 				break // a sweep need not have the axes for either kind
@@ -173,20 +153,13 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, where []string)
 
 func column(s *sweep.Sweep, name string, points [][]*sweep.Cell) (c metricColumn, defined bool) {
 	m, _ := metrics.Lookup(name)
-	c = metricColumn{Name: name, Doc: strings.TrimSpace(m.Doc + ". " + s.ExtensionNote(name))}
-	show := func(v float64) string { return m.Text(v, !math.IsInf(v, 1)) }
+	doc, _, _ := strings.Cut(m.Doc, ", null") // the table writes such values in words
+	c = metricColumn{Name: name, Title: metrics.Title(name), Doc: metrics.InWords(strings.TrimSpace(doc + ". " + s.ExtensionNote(name)))}
 	for _, cells := range points {
-		runs := make(series, len(cells))
-		for i := range cells {
-			runs[i].values = cells[i].Metrics
-		}
-		median, middle, ends := runs.median(name), tableprint.None, ""
-		if all := runs.numbers(name); all != nil {
-			if middle, defined = show(median), true; show(slices.Min(all)) != show(slices.Max(all)) {
-				ends = show(slices.Min(all)) + " – " + show(slices.Max(all))
-			}
-		}
-		c.Medians, c.Texts, c.Ranges = append(c.Medians, tableprint.Finite(median)), append(c.Texts, middle), append(c.Ranges, ends)
+		spread := sweep.SpreadOf(m, cells)
+		defined = defined || !math.IsNaN(spread.Median)
+		c.Medians = append(c.Medians, tableprint.Finite(spread.Median))
+		c.Texts, c.Ranges = append(c.Texts, spread.Text), append(c.Ranges, spread.Range)
 	}
 	return c, defined
 }

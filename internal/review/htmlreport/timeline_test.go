@@ -26,7 +26,7 @@ func pageOf(t *testing.T, s *scenario.Scenario) *Page {
 	for _, c := range s.Policies {
 		runs = append(runs, stored[slices.IndexFunc(stored, func(r *rundir.Run) bool { return r.Manifest.Label == c.Label })])
 	}
-	return must(Runs(t.Context(), runs, Options{Scenario: s}))
+	return must(Runs(t.Context(), [][]*rundir.Run{runs}, Options{Scenario: s}))
 }
 
 func TestSevenHeldGPUs(t *testing.T) {

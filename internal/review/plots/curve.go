@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -36,21 +37,7 @@ func axisOf(label, unit string, least, most float64) figure.Axis {
 	return a
 }
 
-// title returns a readable metric name, such as "wait, p95" or "idle GPU-hours".
-func title(m *report.Metric) string {
-	name := strings.TrimSuffix(m.Name, "_seconds")
-	if m.Unit != "s" {
-		name = strings.Replace(strings.TrimPrefix(name, "window."), "_gpu_hours", " GPU-hours", 1)
-	}
-	of, what, parts := strings.Cut(name, ".")
-	switch {
-	case parts && of == "gpu_hours":
-		name = what + " GPU-hours"
-	case parts && of == m.Unit:
-		name = of + " " + what
-	}
-	return strings.NewReplacer(".", ", ", "_", " ").Replace(name)
-}
+func title(m *report.Metric) string { return metrics.Title(m.Name) }
 
 // label is the title with the unit, unless the title or the numbers carry it.
 func label(m *report.Metric) string {
@@ -174,7 +161,7 @@ func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
 // doc returns a metric's description without its clause on nulls, which captions cover.
 func doc(m *report.Metric) string {
 	text, _, _ := strings.Cut(m.Doc, ", null")
-	return upper(text) + "."
+	return upper(metrics.InWords(text)) + "."
 }
 
 // under qualifies a location with the name of its series, if it has one.

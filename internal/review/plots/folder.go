@@ -2,8 +2,10 @@ package plots
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -36,6 +38,13 @@ func WriteDefaults(dir string, s *sweep.Sweep) error {
 
 // drawDefault draws a kind, or returns nil: not every sweep has the axes for every kind.
 func drawDefault(s *sweep.Sweep, name, metric string) []byte {
+	leavesWorkUndone := func(c sweep.Cell) bool {
+		undone, _ := c.Metrics.Get(metrics.UndoneWork)
+		return undone > 0
+	}
+	if metric == metrics.UndoneWork && !s.MetricIsNamed() && !slices.ContainsFunc(s.Cells, leavesWorkUndone) {
+		return nil
+	}
 	kind, err := Find(name)
 	if err != nil {
 		panic("plots: " + err.Error())

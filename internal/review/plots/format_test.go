@@ -35,8 +35,8 @@ func TestNumbers(t *testing.T) {
 // Every metric has a plot title and an axis label.
 func TestLabelsOfMetrics(t *testing.T) {
 	for name, want := range map[string]string{
-		"wait.p95_seconds": "wait, p95", "gpu_hours.useful": "useful GPU-hours", "jobs.finished": "jobs finished", "requeues": "requeues (count)",
-		"allreduce_slowdown.mean": "allreduce slowdown, mean", "utilisation": "utilisation (ratio)", "makespan_seconds": "makespan",
+		"wait.p95_seconds": "p95 wait", "window.gpu_hours.useful": "useful GPU-hours", "jobs.finished": "finished jobs", "requeues": "requeues (count)",
+		"allreduce_slowdown.mean": "mean all-reduce slowdown", "window.utilisation": "utilisation (ratio)", "makespan_seconds": "time of the last finish",
 	} {
 		m, ok := report.LookupMetric(name)
 		if !ok {

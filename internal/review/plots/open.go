@@ -33,7 +33,7 @@ func labelled(stored []*rundir.Run) []Run {
 	runs := make([]Run, len(stored))
 	same := map[string][]int{}
 	for i, r := range stored {
-		runs[i] = Run{Label: r.Manifest.Label, Summary: &r.Summary, Tables: r}
+		runs[i] = NewRun(r.Manifest.Label, r)
 		same[r.Manifest.Label] = append(same[r.Manifest.Label], i)
 	}
 	for label, of := range same {

@@ -47,14 +47,14 @@ func TestAxisOf(t *testing.T) {
 // Only finite positive values determine a metric's scale.
 func TestMetricAxis(t *testing.T) {
 	wait, _ := report.LookupMetric("wait.p95_seconds")
-	idle, _ := report.LookupMetric("gpu_hours.idle")
+	idle, _ := report.LookupMetric("window.idle_gpu_hours")
 	for _, c := range []struct {
 		metric *report.Metric
 		values []float64
 		want   string
 	}{
-		{wait, []float64{60, 120, math.Inf(1), math.NaN()}, "wait, p95 true false"},
-		{wait, []float64{0, 1, 7200}, "wait, p95, log scale false true"},
+		{wait, []float64{60, 120, math.Inf(1), math.NaN()}, "p95 wait true false"},
+		{wait, []float64{0, 1, 7200}, "p95 wait, log scale false true"},
 		{idle, []float64{10, 20}, "idle GPU-hours false false"},
 		{idle, nil, "idle GPU-hours false false"},
 	} {
@@ -71,15 +71,15 @@ func TestTitlesOfTheBest(t *testing.T) {
 		values []float64
 		want   string
 	}{
-		{"wait.p95_seconds", []float64{120, 60, 180}, "Lowest wait, p95: 1m at b"},
-		{"wait.p95_seconds", []float64{60, 60, inf}, "Lowest wait, p95: 1m at a, and at 1 other point"},
-		{"wait.p95_seconds", []float64{inf, inf}, "Wait, p95: never, everywhere"},
-		{"wait.p95_seconds", []float64{nan, 60}, "Lowest wait, p95: 1m at b"},
-		{"wait.p95_seconds", []float64{nan, nan}, "No wait, p95"},
-		{"jobs.finished", []float64{1, 5, 3}, "Highest jobs finished: 5 at b"},
-		{"utilisation", []float64{0.25, 0.5}, "Highest utilisation: 0.5 at b"},
-		{"jobs.submitted", []float64{1, 5, 3}, "Jobs submitted over axes"},
-		{"gpu_hours.idle", []float64{1000, 2000}, "Lowest idle GPU-hours: 1,000 at a"},
+		{"wait.p95_seconds", []float64{120, 60, 180}, "Lowest p95 wait: 1m at b"},
+		{"wait.p95_seconds", []float64{60, 60, inf}, "Lowest p95 wait: 1m at a, and at 1 other point"},
+		{"wait.p95_seconds", []float64{inf, inf}, "P95 wait: never, everywhere"},
+		{"wait.p95_seconds", []float64{nan, 60}, "Lowest p95 wait: 1m at b"},
+		{"wait.p95_seconds", []float64{nan, nan}, "No p95 wait"},
+		{"jobs.finished", []float64{1, 5, 3}, "Highest finished jobs: 5 at b"},
+		{"window.utilisation", []float64{0.25, 0.5}, "Highest utilisation: 0.5 at b"},
+		{"jobs.submitted", []float64{1, 5, 3}, "Submitted jobs over axes"},
+		{"window.idle_gpu_hours", []float64{1000, 2000}, "Lowest idle GPU-hours: 1,000 at a"},
 	} {
 		m, ok := report.LookupMetric(c.metric)
 		if !ok {
@@ -394,9 +394,9 @@ func TestTitlesOfFrontiers(t *testing.T) {
 		candidates []candidate
 		want       string
 	}{
-		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: inf}, {seriesName: "gang", gpus: 16, cost: 16, y: inf}}, "Wait, p95: never, at every size"},
-		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: 60}, {seriesName: "gang", gpus: 16, cost: 16, y: 60}}, "Wait, p95: 1m with 8 GPUs under gang, and no cluster is better"},
-		{[]candidate{{seriesName: "gang", gpus: 16, cost: 16, y: 60}, {seriesName: "per-pod", gpus: 8, cost: 8, y: 600}, {seriesName: "gang", gpus: 8, cost: 8, y: inf}}, "Wait, p95: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
+		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: inf}, {seriesName: "gang", gpus: 16, cost: 16, y: inf}}, "P95 wait: never, at every size"},
+		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: 60}, {seriesName: "gang", gpus: 16, cost: 16, y: 60}}, "P95 wait: 1m with 8 GPUs under gang, and no cluster is better"},
+		{[]candidate{{seriesName: "gang", gpus: 16, cost: 16, y: 60}, {seriesName: "per-pod", gpus: 8, cost: 8, y: 600}, {seriesName: "gang", gpus: 8, cost: 8, y: inf}}, "P95 wait: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
 	} {
 		wantText(t, "title", tb.frontierTitle(c.candidates), c.want)
 	}
@@ -427,8 +427,15 @@ func TestSeedsCaption(t *testing.T) {
 	} {
 		s := seeds{}
 		for _, n := range c.counts {
-			s.observe(make([]*sweep.Cell, n))
+			var cells []*sweep.Cell
+			for seed := range n {
+				cells = append(cells, &sweep.Cell{Digest: fmt.Sprint(seed)})
+			}
+			s.observe(cells)
 		}
 		wantText(t, fmt.Sprint(c.counts), s.caption(c.band), c.want)
 	}
+	var same seeds
+	same.observe([]*sweep.Cell{{Seed: 1}, {Seed: 2}})
+	wantText(t, "equal runs", same.caption(true), " The seeds change nothing, so they are one observation.")
 }

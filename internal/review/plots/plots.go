@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
@@ -19,6 +20,12 @@ type Run struct {
 	Label   string
 	Summary *report.Summary
 	Tables  Tables
+	Start   time.Time // the date of time 0; zero if the log has no dates
+}
+
+// NewRun labels a stored run.
+func NewRun(label string, r *rundir.Run) Run {
+	return Run{Label: label, Summary: &r.Summary, Tables: r, Start: r.Manifest.StartTime()}
 }
 
 // Tables reads a run's tables, as *rundir.Run does. The error is fs.ErrNotExist for a missing one.
@@ -68,6 +75,7 @@ var kinds = []Kind{
 	{"fragmentation", "largest gang that would fit, and unusable free GPUs, over time", false, []string{"level", "where"}, fragmentation},
 	{"tenants", "GPU-hours and p95 wait of the largest tenants, by policy", false, []string{"where"}, tenants},
 	{"backtest", "recorded waits of a log beside the simulated ones, by gang size", false, []string{"where"}, backtest},
+	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy", false, []string{"where"}, demand},
 	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "x", "where"}, sweepCurve},
 	{"sweep-heat", "a metric over two axes, a panel per policy", true, []string{"metric", "x", "y", "where"}, sweepHeat},
 	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against p95 wait", true, []string{"metric", "where", "cost-per-gpu-hour"}, frontier},
@@ -149,7 +157,7 @@ func cellsOf(in *Input, where []string) (*Input, error) {
 			return nil, err
 		}
 		label := cmp.Or(t.rest(c, nil), c.Policy)
-		out.Runs = append(out.Runs, Run{Label: label, Summary: &r.Summary, Tables: r})
+		out.Runs = append(out.Runs, NewRun(label, r))
 	}
 	return out, nil
 }

@@ -131,7 +131,7 @@ func TestRealHeat(t *testing.T) {
 			}
 		}
 	}
-	if !strings.HasPrefix(c.Title, "Highest jobs finished: "+number(most)+" at ") {
+	if !strings.HasPrefix(c.Title, "Highest finished jobs: "+number(most)+" at ") {
 		t.Errorf("the title is %q, and the most is %v", c.Title, most)
 	}
 }

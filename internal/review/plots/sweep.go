@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
@@ -65,7 +66,7 @@ func (t *table) caption() string {
 		return doc(t.metric) + " Window: " + sweep.Window(t.cells) + "."
 	}
 	if note := t.ExtensionNote(t.metric.Name); note != "" {
-		return doc(t.metric) + " The metric " + note + "."
+		return doc(t.metric) + " The " + metrics.InWords(note) + "."
 	}
 	return doc(t.metric)
 }
@@ -256,7 +257,10 @@ func (t *table) median(cells []*sweep.Cell) (median float64, interval stats.Inte
 }
 
 // seeds tracks the minimum and maximum number of cells per point.
-type seeds struct{ fewest, most int }
+type seeds struct {
+	fewest, most int
+	matter       bool // at some point
+}
 
 func (s *seeds) observe(cells []*sweep.Cell) {
 	switch {
@@ -265,6 +269,7 @@ func (s *seeds) observe(cells []*sweep.Cell) {
 	case s.most == 0:
 		s.fewest = len(cells)
 	}
+	s.matter = s.matter || len(cells) > 1 && !sweep.SeedsChangeNothing(cells)
 	s.fewest, s.most = min(s.fewest, len(cells)), max(s.most, len(cells))
 }
 
@@ -272,6 +277,9 @@ func (s *seeds) observe(cells []*sweep.Cell) {
 func (s *seeds) caption(band bool) string {
 	if s.most <= 1 {
 		return ""
+	}
+	if !s.matter {
+		return " The seeds change nothing, so they are one observation."
 	}
 	text := fmt.Sprintf(" Median over %d seeds", s.most)
 	if s.fewest != s.most {

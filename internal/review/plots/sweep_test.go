@@ -72,13 +72,13 @@ func falling() *Input {
 func TestSweepCurve(t *testing.T) {
 	c := drawn(t, "sweep-curve", falling(), Options{})
 	p := &c.Panels[0]
-	wantText(t, "title", c.Title, "Lowest wait, p95: 21m at racks 8 under gang")
+	wantText(t, "title", c.Title, "Lowest p95 wait: 21m at racks 8 under gang")
 	wantText(t, "gang", points(p, "gang"), "2:3660 4:1860 8:1260")
 	wantText(t, "per-pod", points(p, "per-pod"), "2:+Inf 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
 	wantText(t, "caption", c.Caption, "Submit to start, when the start barrier is first met; p95 over all jobs. Median over 3 seeds; band: its 95% interval (percentile bootstrap). "+
 		"Not drawn (never): racks 2 under per-pod.")
-	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] wait, p95 true")
+	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] p95 wait true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
 	if c.Panels[0].Lines[0].Band != nil || strings.Contains(c.Caption, "Median") {
 		t.Errorf("one seed has an interval: %q", c.Caption)
@@ -98,7 +98,7 @@ func TestSweepCurveOverWords(t *testing.T) {
 func TestWideRangeIsLogarithmic(t *testing.T) {
 	in := sweepOf("wait.p95_seconds", func(at []int) float64 { return math.Pow(60, float64(at[0])) }, numbers("timeout", "s", 30, 300, 3600))
 	p := drawn(t, "sweep-curve", in, Options{}).Panels[0]
-	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.LogSeconds && p.Y.Scale == figure.LogSeconds), "timeout, log scale; wait, p95, log scale true")
+	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.LogSeconds && p.Y.Scale == figure.LogSeconds), "timeout, log scale; p95 wait, log scale true")
 }
 
 func TestSweepHeat(t *testing.T) {
@@ -110,10 +110,10 @@ func TestSweepHeat(t *testing.T) {
 	}, numbers("timeout", "s", 60, 300), numbers("base", "s", 10, 60), words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2, 3))
 	c := drawn(t, "sweep-heat", in, Options{})
 	h := c.Panels[1].Heat
-	wantText(t, "title", c.Title, "Lowest wait, p95: 9m at timeout 1m, base 10s under gang")
+	wantText(t, "title", c.Title, "Lowest p95 wait: 9m at timeout 1m, base 10s under gang")
 	wantText(t, "panels", c.Panels[0].Title+" "+c.Panels[1].Title, "gang per-pod")
 	wantText(t, "heat", fmt.Sprint(h.Columns, h.Rows, h.Values, h.Texts), "[1m 5m] [1m 10s] [[900 960] [780 +Inf]] [[15m 16m] [13m never]]")
-	wantText(t, "scale", sprint(h.Label, c.Panels[0].Heat.Scale == h.Scale), "wait, p95 true")
+	wantText(t, "scale", sprint(h.Label, c.Panels[0].Heat.Scale == h.Scale), "p95 wait true")
 	c = drawn(t, "sweep-heat", in, Options{X: "base", Y: "timeout", Where: []string{"policy=gang"}})
 	wantText(t, "turned", sprint(c.Panels[0].Heat.Columns, c.Panels[0].Heat.Rows, c.Panels[0].Title), "[10s 1m] [5m 1m]")
 }
@@ -128,14 +128,14 @@ func TestHeatWithHoles(t *testing.T) {
 	in = sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2), numbers("seed", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:5]
 	c := drawn(t, "sweep-heat", in, Options{})
-	wantText(t, "caption", c.Caption, "Returns of evicted jobs to their queue; a backoff still pending at the end does not count. Median over 1 to 2 seeds. Crossed: no value, or not run.")
+	wantText(t, "caption", c.Caption, "Returns of evicted jobs to their queue; a backoff still pending at the end does not count. The seeds change nothing, so they are one observation. Crossed: no value, or not run.")
 }
 
 func TestFrontier(t *testing.T) {
 	defer func() { sized = sizeOf }()
 	sized = func(c *sweep.Cell) (float64, error) { return []float64{64, 128, 256}[c.At[0]], nil }
 	c := drawn(t, "frontier", falling(), Options{})
-	wantText(t, "title", c.Title, "Wait, p95: from 1h1m with 64 GPUs under gang to 21m with 256 GPUs under gang")
+	wantText(t, "title", c.Title, "P95 wait: from 1h1m with 64 GPUs under gang to 21m with 256 GPUs under gang")
 	wantText(t, "gang", points(&c.Panels[0], "gang"), "64:3660 128:1860 256:1260")
 	wantText(t, "rings", fmt.Sprint(c.Panels[0].Lines[0].Texts, c.Panels[0].Lines[1].Texts), "[64 GPUs 128 GPUs 256 GPUs] []")
 	wantText(t, "x", c.Panels[0].X.Label, "GPUs")

@@ -138,7 +138,11 @@ Assumed:
 		if err := fixedSweep(60, 3720, 120, -1, 30, -1).Write(&b, format); err != nil {
 			t.Fatal(err)
 		}
-		if diff := cmp.Diff(want, b.String()); diff != "" {
+		table, finding, _ := strings.Cut(strings.Replace(b.String(), "\nFinding:", "\nfinding", 1), "\nfinding\n")
+		if !strings.Contains(finding, "gang has the lowest p95 wait: 2m, against never") {
+			t.Errorf("%s: the finding is %q", format, finding)
+		}
+		if diff := cmp.Diff(want, table); diff != "" {
 			t.Errorf("%s:\n%s", format, diff)
 		}
 	}
@@ -159,7 +163,7 @@ func TestMedianOfTwo(t *testing.T) {
 		want string
 	}{{60, 120, "1m30s (1m – 2m)"}, {60, 60, "1m"}, {60, -1, "never (1m – never)"}, {-1, -1, "never"}} {
 		s := fixedSweep(c.b, c.a)
-		if got := spread(m, []*Cell{&s.Cells[0], &s.Cells[1]}); got != c.want {
+		if got := SpreadOf(m, []*Cell{&s.Cells[0], &s.Cells[1]}).String(); got != c.want {
 			t.Errorf("%v and %v: %s, want %s", c.a, c.b, got, c.want)
 		}
 	}

@@ -54,7 +54,11 @@ func (s *Sweep) fill(dir string) error {
 	if err := s.layOut(filepath.Join(dir, dataDir)); err != nil {
 		return err
 	}
-	text, err := indented(s)
+	finding, err := s.Finding(s.cells())
+	if err != nil {
+		return err
+	}
+	text, err := indented(withFinding{s, finding})
 	if err != nil {
 		return err
 	}
@@ -117,7 +121,8 @@ func (p *Plan) gather(dir string) (*Sweep, error) {
 	return s, s.Resolve(s.Shown...)
 }
 
-var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished"}
+var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished",
+	metrics.JobDelay, metrics.WorkDelay, metrics.UndoneWork}
 
 // storedDefaults returns the default metrics that a cell has. The cells of an earlier version can
 // lack some, and then the metric of the whole run stands in for that of the window.

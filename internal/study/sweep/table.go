@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/study"
@@ -19,8 +18,8 @@ import (
 func Formats() []string { return []string{"table", "wide", "json", "csv", "markdown"} }
 
 // Write renders the results. Table and Markdown aggregate seeds; wide and CSV have a row per cell.
+// All formats but CSV end with the finding.
 func (s *Sweep) Write(w io.Writer, format string) error {
-
 	shown, err := study.ChooseMetrics(s.Shown)
 	if err != nil {
 		return err
@@ -28,15 +27,42 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	if err := s.Resolve(shown...); err != nil {
 		return err
 	}
+	if format == "csv" {
+		return s.allCells().Write(w, "csv")
+	}
+	f, err := s.Finding(s.cells())
+	if err != nil {
+		return err
+	}
+	over := s.seedAxis()
 	switch format {
 	case "json":
-		return tableprint.WriteJSON(w, s)
-	case "csv":
-		return s.allCells().Write(w, "csv")
+		return tableprint.WriteJSON(w, withFinding{s, f})
 	case "wide":
-		return s.grid(-1, shown).Write(w, "table")
+		over, format = -1, "table"
 	}
-	return s.grid(s.seedAxis(), shown).Write(w, format)
+	out := &tableprint.Printer{W: w, Err: s.grid(over, shown).Write(w, format)}
+	if format == "markdown" {
+		out.MarkdownList("Finding", f.Sentences)
+	} else {
+		out.Printf("\n")
+		out.List("finding", f.Sentences)
+	}
+	return out.Err
+}
+
+// withFinding is a sweep as JSON has it. Read skips the finding, which depends on the chosen metrics.
+type withFinding struct {
+	*Sweep
+	Finding *Finding `json:"finding"`
+}
+
+func (s *Sweep) cells() []*Cell {
+	cells := make([]*Cell, len(s.Cells))
+	for i := range s.Cells {
+		cells[i] = &s.Cells[i]
+	}
+	return cells
 }
 
 // seedAxis returns the axis that tables aggregate over, or -1.
@@ -68,7 +94,7 @@ func (s *Sweep) grid(over int, shown []string) *tableprint.Grid {
 			}
 		}
 		for _, m := range metrics {
-			row = append(row, spread(m, cells))
+			row = append(row, SpreadOf(m, cells).String())
 		}
 		g.Rows = append(g.Rows, row)
 	}
@@ -81,12 +107,25 @@ func (s *Sweep) title(over int) string {
 		parts = []string{s.Name, parts[0]}
 	}
 	if over >= 0 {
-		parts = append(parts, "median (min – max) of "+seeds(s.rows(over)))
+		parts = append(parts, aggregation(s.rows(over)))
 	}
 	if period := Window(slices.Concat(s.rows(over)...)); period != "" {
 		parts = append(parts, "window: "+period)
 	}
 	return strings.Join(parts, " · ")
+}
+
+// aggregation says what a row shows of its seeds.
+func aggregation(rows [][]*Cell) string {
+	unchanged := unchangedRows(rows)
+	if unchanged == len(rows) {
+		return seeds(rows) + " that change nothing: one observation"
+	}
+	s := "median (min – max) of " + seeds(rows)
+	if unchanged > 0 {
+		s += ", which change nothing in " + text.Count(unchanged, "row")
+	}
+	return s
 }
 
 func seeds(rows [][]*Cell) string {
@@ -101,12 +140,14 @@ func seeds(rows [][]*Cell) string {
 }
 
 // rows groups the cells that differ only on one axis, in the order of the first of each.
-func (s *Sweep) rows(over int) [][]*Cell {
+func (s *Sweep) rows(over int) [][]*Cell { return rowsOf(s.cells(), over) }
+
+func rowsOf(cells []*Cell, over int) [][]*Cell {
 	var rows [][]*Cell
 	at := map[string]int{}
-	for i := range s.Cells {
+	for _, c := range cells {
 		var key strings.Builder
-		for a, k := range s.Cells[i].At {
+		for a, k := range c.At {
 			if a != over {
 				fmt.Fprint(&key, k, " ")
 			}
@@ -117,40 +158,9 @@ func (s *Sweep) rows(over int) [][]*Cell {
 			at[key.String()] = row
 			rows = append(rows, nil)
 		}
-		rows[row] = append(rows[row], &s.Cells[i])
+		rows[row] = append(rows[row], c)
 	}
 	return rows
-}
-
-// spread formats a metric's median and range. "Never" is infinite; undefined values are skipped.
-func spread(m *report.Metric, cells []*Cell) string {
-	var values []float64
-	for _, c := range cells {
-		if v, ok := c.Metrics.Get(m.Name); ok {
-			values = append(values, v)
-		} else if m.Infinite(c.Metrics) {
-			values = append(values, math.Inf(1))
-		}
-	}
-	if len(values) == 0 {
-		return "–"
-	}
-	bound, cutOff := m.MedianBound(Values(cells)...)
-	if cutOff && math.IsInf(stats.Median(values), 1) {
-		return "at least " + m.Text(bound, true)
-	}
-	never := slices.ContainsFunc(cells, func(c *Cell) bool { return m.TextIn(c.Metrics) == "never" })
-	text := func(x float64) string {
-		if math.IsInf(x, 1) && !never {
-			return "cut off"
-		}
-		return m.Text(x, !math.IsInf(x, 1))
-	}
-	least, median, most := text(slices.Min(values)), text(stats.Median(values)), text(slices.Max(values))
-	if least == most {
-		return median
-	}
-	return fmt.Sprintf("%s (%s – %s)", median, least, most)
 }
 
 // allCells returns every metric of every cell, unrounded.

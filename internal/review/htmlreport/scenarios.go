@@ -1,0 +1,289 @@
+package htmlreport
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/report"
+)
+
+// A side is the runs of one scenario, such as today's cluster or a proposal, with any number of
+// policies and seeds.
+type side struct {
+	name string
+	runs []*rundir.Run
+}
+
+// sidesOf joins the folders that hold further seeds or policies of the same scenario.
+func sidesOf(folders [][]*rundir.Run) (sides []*side, err error) {
+	for _, folder := range folders {
+		for _, runs := range groupBy(folder, func(r *rundir.Run) string { return r.Manifest.Scenario.Hash }) {
+			if slices.ContainsFunc(sides, func(s *side) bool { return s.hasAll(runs) }) {
+				m := &runs[0].Manifest
+				return nil, fmt.Errorf("%s: a second run of %s with seed %d: expected another scenario, policy or seed", runs[0].Dir, m.Label, m.Seed)
+			}
+			if at := slices.IndexFunc(sides, func(s *side) bool { return s.accepts(runs) }); at >= 0 {
+				sides[at].runs = append(sides[at].runs, runs...)
+			} else {
+				sides = append(sides, &side{runs: slices.Clone(runs)})
+			}
+		}
+	}
+	nameSides(sides)
+	return sides, nil
+}
+
+func samePolicy(a, b *rundir.Manifest) bool {
+	return a.Policy == b.Policy && maps.Equal(a.Parameters, b.Parameters)
+}
+
+// hasAll reports whether the runs only repeat those of the side.
+func (s *side) hasAll(runs []*rundir.Run) bool {
+	for _, r := range runs {
+		repeats := func(own *rundir.Run) bool {
+			a, b := &own.Manifest, &r.Manifest
+			return a.Scenario.Hash == b.Scenario.Hash && a.Label == b.Label && a.Seed == b.Seed && a.Digest == b.Digest && samePolicy(a, b)
+		}
+		if !slices.ContainsFunc(s.runs, repeats) {
+			return false
+		}
+	}
+	return true
+}
+
+// accepts reports whether runs have the side's scenario, and use its labels only for further seeds.
+func (s *side) accepts(runs []*rundir.Run) bool {
+	for _, own := range s.runs {
+		for _, r := range runs {
+			a, b := &own.Manifest, &r.Manifest
+			clashes := a.Label == b.Label && (a.Seed == b.Seed || !samePolicy(a, b))
+			if clashes || a.Scenario.Hash != b.Scenario.Hash {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// nameSides names each side after its folder, with as much of the path as tells them apart.
+func nameSides(sides []*side) {
+	folder := func(dir string) string {
+		if abs, err := filepath.Abs(dir); err == nil {
+			dir = abs
+		}
+		return filepath.Base(filepath.Dir(dir))
+	}
+	for _, name := range []func(dir string) string{folder, filepath.Base, filepath.Dir, filepath.Clean} {
+		seen := map[string]bool{}
+		for _, s := range sides {
+			s.name = filepath.ToSlash(name(s.runs[0].Dir))
+			seen[s.name] = true
+		}
+		if len(seen) == len(sides) {
+			return
+		}
+	}
+}
+
+func (s *side) byPolicy() [][]*rundir.Run {
+	return groupBy(s.runs, func(r *rundir.Run) string { return r.Manifest.Label })
+}
+
+// An option is one policy of one side.
+type option struct {
+	subject
+	policy string
+}
+
+func (o option) candidate() ranking.Candidate { return ranking.Candidate{Name: o.name, Runs: o.runs} }
+
+// optionsOf names an option after its side alone if all have the same policy.
+func optionsOf(sides []*side) (options []option) {
+	otherPolicy := func(r *rundir.Run) bool { return r.Manifest.Label != sides[0].runs[0].Manifest.Label }
+	severalPolicies := slices.ContainsFunc(sides, func(s *side) bool { return slices.ContainsFunc(s.runs, otherPolicy) })
+	for _, s := range sides {
+		for _, runs := range s.byPolicy() {
+			name, policy := s.name, runs[0].Manifest.Label
+			if severalPolicies {
+				name += "/" + policy
+			}
+			options = append(options, option{subjectOf(name, runs), policy})
+		}
+	}
+	return options
+}
+
+func candidatesOf(options []option) (candidates []ranking.Candidate) {
+	for _, o := range options {
+		candidates = append(candidates, o.candidate())
+	}
+	return candidates
+}
+
+// scenarios makes the page that compares several sides. It needs no replay, and has no timeline.
+func scenarios(sides []*side, o Options) (*Page, error) {
+	var names []string
+	var subjects []subject
+	for _, s := range sides {
+		names, subjects = append(names, s.name), append(subjects, subjectOf(s.name, s.runs))
+	}
+	p := &Page{Title: strings.Join(names, " against "), About: text.Count(len(sides), "scenario") + " · gangplan " + sides[0].runs[0].Manifest.Version}
+	top, options := p.section(finding), optionsOf(sides)
+	changes, unknown := differences(sides)
+	top.Facts = facts(subjects...)
+	top.compare(sides, options, changes)
+	top.say(priceSentences(subjects, changes)...)
+	p.section("What differs").listDifferences(names, changes, unknown)
+
+	var shown []*rundir.Run
+	for _, o := range options {
+		renamed := *o.example
+		renamed.Summary.Policy = o.name
+		if !haveOneCurrency(subjects) {
+			renamed.Summary.Cost = nil
+		}
+		shown = append(shown, &renamed)
+	}
+	if slices.ContainsFunc(options, func(o option) bool { return len(o.runs) > 1 }) {
+		top.say("The following tables and figures show the first seed of each.")
+	}
+	d := p.startDetails(shown, nil)
+	p.section(hosts).say("The report of a single scenario has its timeline.")
+	if err := p.finishDetails(shown, d); err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(subjects, isPriced) && !haveOneCurrency(subjects) {
+		p.section(cost).Sentences = []string{"The costs by cause need prices in one currency in every scenario."}
+	}
+	p.reproduceSides(sides, o)
+	return p, nil
+}
+
+// hoursOfMonth is the period for which the ranking table prices a cluster.
+const hoursOfMonth = 30 * 24
+
+// compare ranks all options, and then the sides under each policy that they share.
+func (s *section) compare(sides []*side, options []option, changes []difference) {
+	candidates := candidatesOf(options)
+	f := ranking.Rank(candidates)
+	sameJobs := haveSameJobs(sides, changes)
+	if !sameJobs {
+		f = ranking.Unrankable(candidates, "There is no winner, because the scenarios differ in their jobs, in the jobs' ideal "+
+			"durations or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. "+
+			"To rank clusters, give both the same jobs, window and reference.")
+	}
+	table := rankingTable(f, "scenario")
+	addColumn := func(heading string, cell func(o *option) string) {
+		table.Header = append(table.Header, heading)
+		for i, row := range table.Rows {
+			at := slices.IndexFunc(options, func(o option) bool { return o.name == row[0] })
+			table.Rows[i] = append(row, cell(&options[at]))
+		}
+	}
+	if table != nil {
+		dropColumn(table, "cluster") // the top of the page has it
+		if !sameJobs {
+			addColumn(metrics.Title("jct.mean_seconds"), (*option).completionTime)
+		}
+		addColumn("cost of 30 days", (*option).monthlyCost)
+	}
+	s.conclude(f.Sentences, table)
+	if f.Outcome == ranking.Unranked || len(options) == len(sides) {
+		return
+	}
+	for _, same := range groupBy(options, func(o option) string { return o.policy }) {
+		if len(same) > 1 {
+			s.say("With " + same[0].policy + " alone: " + ranking.Rank(candidatesOf(same)).Sentences[0])
+		}
+	}
+}
+
+func dropColumn(t *report.TextTable, heading string) {
+	at := slices.Index(t.Header, heading)
+	if at < 0 {
+		return
+	}
+	t.Header = slices.Delete(t.Header, at, at+1)
+	for i := range t.Rows {
+		t.Rows[i] = slices.Delete(t.Rows[i], at, at+1)
+	}
+}
+
+func haveSameJobs(sides []*side, changes []difference) bool {
+	if slices.ContainsFunc(changes, func(d difference) bool { return ranking.ChangesLoad(d.path) }) {
+		return false
+	}
+	candidate := func(s *side) *ranking.Candidate { return &ranking.Candidate{Runs: subjectOf("", s.byPolicy()[0]).runs} }
+	return !slices.ContainsFunc(sides, func(s *side) bool { return !ranking.SameJobs(candidate(sides[0]), candidate(s)) })
+}
+
+func isPriced(s subject) bool { return s.runs[0].Cost != nil }
+
+func haveOneCurrency(subjects []subject) bool {
+	return !slices.ContainsFunc(subjects, func(s subject) bool { return !isPriced(s) || s.currency() != subjects[0].currency() })
+}
+
+// priceSentences says what the costs leave out.
+func priceSentences(subjects []subject, changes []difference) []string {
+	var unpriced []string
+	for _, s := range subjects {
+		if !isPriced(s) {
+			unpriced = append(unpriced, s.name)
+		}
+	}
+	const byGPUs = ", so the clusters are compared by their GPUs alone."
+	switch {
+	case unpriced != nil:
+		return []string{"There are no prices in " + text.List(unpriced) + byGPUs + " To get costs, give each scenario " +
+			"prices: {currency: USD, gpuHour: {default: 2.5}}, with the network and other hardware included in the price of a GPU-hour."}
+	case !haveOneCurrency(subjects):
+		return []string{"The prices have different currencies" + byGPUs}
+	}
+	differs := func(field string) bool {
+		return slices.ContainsFunc(changes, func(d difference) bool { return strings.HasPrefix(d.path, field) })
+	}
+	if differs("fabric") && !differs("prices") {
+		return []string{"The networks differ and the prices do not. A cost covers only GPU-hours, so include the network in their price."}
+	}
+	return nil
+}
+
+func (p *Page) reproduceSides(sides []*side, o Options) {
+	s := p.section(reproduction)
+	t := report.TextTable{Title: "digests", Header: []string{"scenario", "policy", "seed", "digest"}, Labels: 2}
+	for _, side := range sides {
+		for _, r := range side.runs {
+			t.Rows = append(t.Rows, []string{side.name, r.Manifest.Label, fmt.Sprint(r.Manifest.Seed), r.Manifest.Digest})
+		}
+		for _, in := range side.runs[0].Manifest.Inputs {
+			s.Items = append(s.Items, side.name+": input "+in.Name+", "+in.Hash)
+		}
+		if _, err := side.runs[0].Source(); err != nil {
+			s.say("The runs of " + side.name + " do not record their scenario: give run -f its file instead.")
+		}
+	}
+	s.Tables = append(s.Tables, t)
+	for _, path := range o.Paths {
+		s.Command += shell("run", "-f", path)
+	}
+}
+
+func (o *option) monthlyCost() string {
+	if price := o.price(hoursOfMonth); price != "" {
+		return price
+	}
+	return "no prices"
+}
+
+func (o *option) completionTime() string {
+	m, _ := metrics.Lookup("jct.mean_seconds")
+	followed := func(vs metrics.Values) (float64, bool) { return vs.Followed(m.Name) }
+	return o.span(followed, func(v float64) string { return m.Text(v, true) })
+}

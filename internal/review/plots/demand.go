@@ -1,0 +1,133 @@
+package plots
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// demand stacks the GPUs that jobs have and those that they wait for, against the capacity.
+func demand(in *Input, _ *Options) (*figure.Chart, error) {
+	c := &figure.Chart{Title: "Demand against capacity", Columns: grid(len(in.Runs))}
+	var timelines []*timeline[amounts]
+	highest := 0.0
+	for i := range in.Runs {
+		accounts, err := readLedger(&in.Runs[i])
+		if err != nil {
+			return nil, err
+		}
+		queues, err := readQueues(&in.Runs[i])
+		if err != nil {
+			return nil, err
+		}
+		holdDeadlock(&in.Runs[i], latest(in.Runs), accounts, queues)
+		p, peak := demandPanel(accounts, queues)
+		p.Title, p.X = in.Runs[i].titleLabel(), dateAxis(in.Runs)
+		c.Panels, timelines, highest = append(c.Panels, p), append(timelines, accounts), max(highest, peak)
+	}
+	for i := range c.Panels {
+		c.Panels[i].Y = figure.Axis{Label: "GPUs", Format: number, Max: float64(1.05 * highest)}
+	}
+	c.Caption = averaged(timelines) + " Capacity leaves out nodes that are down. Waiting jobs include those that never fit. " +
+		"A panel ends with its run, unless a deadlock lasts."
+	return labelBelow(c), nil
+}
+
+// holdDeadlock continues a run that ends with GPUs held until a later end, in seconds. An empty panel
+// would suggest that its demand was met.
+func holdDeadlock(r *Run, end float64, accounts *timeline[amounts], queues *timeline[queued]) {
+	held, _ := r.Summary.Metrics.Get("gpus.held")
+	deadlocks, _ := r.Summary.Metrics.Get("verdicts.deadlock")
+	last := len(accounts.values) - 1
+	if held == 0 || deadlocks == 0 || last < 0 || len(queues.values) != last+1 || accounts.edges[last+1] >= end {
+		return
+	}
+	seconds := end - accounts.edges[last+1]
+	scale := seconds / accounts.seconds(last)
+	var stuck amounts
+	stuck[ledger.Held] = held * seconds / 3600
+	stuck[ledger.Down] = accounts.values[last][ledger.Down] * scale
+	stuck[ledger.NoDemand] = float64(accounts.values[last].sum()*scale) - stuck.sum()
+	accounts.edges, accounts.values = append(accounts.edges, end), append(accounts.values, stuck)
+	queues.edges, queues.values = append(queues.edges, end), append(queues.values, queued{gpus: queues.values[last].gpus * scale})
+}
+
+// demandPanel also returns the highest point of the panel, in GPUs.
+func demandPanel(accounts *timeline[amounts], queues *timeline[queued]) (p figure.Panel, peak float64) {
+	if len(accounts.values) == 0 {
+		return figure.Panel{Empty: "the run has no duration"}, 0
+	}
+	p.Stack = stackOf(accounts, []band{
+		{"running", blue, []ledger.Account{ledger.Useful, ledger.StallLocality, ledger.StallContention, ledger.Checkpoint, ledger.Lost}},
+		{"allocated, not running", orange, []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating}},
+	})
+	waiting := figure.Layer{Name: "asked for by waiting jobs", Color: purple, Values: make([]float64, len(accounts.values))}
+	for i := range min(len(waiting.Values), len(queues.values)) { // both tables have the same intervals
+		waiting.Values[i] = queues.values[i].gpus / queues.seconds(i)
+	}
+	p.Stack.Layers = append(p.Stack.Layers, waiting)
+	capacity := accounts.steps("capacity", func(i int, a *amounts) float64 {
+		return (a.sum() - a[ledger.Down]) * 3600 / accounts.seconds(i)
+	})
+	capacity.Style = capacityStyle
+	p.Lines = []figure.Line{capacity}
+	for i := range accounts.values {
+		total := 0.0
+		for _, layer := range p.Stack.Layers {
+			total += layer.Values[i]
+		}
+		peak = max(peak, total, capacity.Points[i].Y)
+	}
+	return p, peak
+}
+
+// capacityStyle is a line that stands out from the three areas.
+const capacityStyle = 7
+
+// dateAxis shows calendar dates if all runs begin at the same one, and else the time from the start.
+func dateAxis(runs []Run) figure.Axis {
+	axis, start := timeAxis(latest(runs)), runs[0].Start
+	otherStart := func(r Run) bool { return !r.Start.Equal(start) }
+	if start.IsZero() || slices.ContainsFunc(runs, otherStart) {
+		return axis
+	}
+	const minute, hour, day = 60, 3600, 86400
+	const mostTicks = 8
+	steps := []float64{minute, 5 * minute, 15 * minute, hour, 3 * hour, 6 * hour, 12 * hour, day, 2 * day, 7 * day, 14 * day, 28 * day}
+	step := steps[0]
+	for i := 1; axis.Max/step > mostTicks; i++ {
+		step *= 2
+		if i < len(steps) {
+			step = steps[i]
+		}
+	}
+	if axis.Max < 2*step {
+		return axis // too short for two ticks
+	}
+	h, m, s := start.Clock()
+	sinceMidnight := float64(h*hour+m*minute+s) + float64(start.Nanosecond())/1e9
+	unit := min(step, day)
+	for at := float64(math.Ceil(sinceMidnight/unit)*unit) - sinceMidnight; at <= axis.Max; at += step {
+		axis.Ticks = append(axis.Ticks, at)
+	}
+	layout := "2006-01-02"
+	if step < day {
+		layout = "Jan 2 15:04"
+	}
+	axis.Label = "date (" + Zone(start) + ")"
+	axis.Format = func(seconds float64) string {
+		return start.Add(time.Duration(seconds * 1e9)).Round(time.Second).Format(layout)
+	}
+	return axis
+}
+
+// Zone names the offset of a time: "UTC" or "UTC-07:00".
+func Zone(t time.Time) string {
+	if _, offset := t.Zone(); offset != 0 {
+		return t.Format("UTC-07:00")
+	}
+	return "UTC"
+}

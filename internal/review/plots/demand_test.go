@@ -1,0 +1,44 @@
+package plots
+
+import (
+	"slices"
+	"testing"
+	"time"
+)
+
+func TestDemandStacksWaitingGPUsOnAllocatedOnes(t *testing.T) {
+	p := drawn(t, "demand", smallRuns(), Options{}).Panels[1]
+	// In the second half hour, 12 of 16 GPU-hours are useful and 3 held, and two queues ask for 16 GPUs each.
+	for i, want := range []float64{24, 6, 32} {
+		if l := p.Stack.Layers[i]; l.Values[1] != want {
+			t.Errorf("%s: %v GPUs, want %v", l.Name, l.Values[1], want)
+		}
+	}
+	if got := p.Lines[0].Points[1].Y; got != 32 {
+		t.Errorf("a capacity of %v GPUs, want 32", got)
+	}
+}
+
+func TestDemandHasDatesOnlyIfAllRunsShareThem(t *testing.T) {
+	in := smallRuns()
+	start := time.Date(2024, 3, 1, 23, 50, 0, 0, time.FixedZone("", -7*3600))
+	in.Runs[0].Start = start
+	wantText(t, "one dated run", dateAxis(in.Runs).Label, "time from the start")
+	in.Runs[1].Start = start
+	axis := dateAxis(in.Runs)
+	wantText(t, "label", axis.Label, "date (UTC-07:00)")
+	wantText(t, "first tick", axis.Format(axis.Ticks[0]), "Mar 2 00:00")
+}
+
+func TestDemandOfADeadlockLasts(t *testing.T) {
+	in := smallRuns()
+	in.Runs[0].Summary.EndSeconds *= 2
+	stuck := in.Runs[1].Summary
+	stuck.Metrics = slices.Concat(metricValues("gpus.held", 6.0), metricValues("verdicts.deadlock", 1.0), stuck.Metrics)
+	stack := drawn(t, "demand", in, Options{}).Panels[1].Stack
+	for i, want := range []float64{0, 6, 16} {
+		if l := stack.Layers[i]; len(l.Values) != 4 || l.Values[3] != want {
+			t.Errorf("%s: %v GPUs, want %v after the end", l.Name, l.Values, want)
+		}
+	}
+}

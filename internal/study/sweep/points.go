@@ -1,0 +1,154 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+)
+
+// A point is the cells that differ only in their seed, which are the runs of one candidate.
+type point struct {
+	ranking.Candidate
+	cells []*Cell
+}
+
+func (p *point) at(axis int) int { return p.cells[0].At[axis] }
+
+// A pointGrid is the part of a sweep that a finding covers.
+type pointGrid struct {
+	*Sweep
+	points  []*point
+	varying []int // the axes with several values among the points, except the seed
+}
+
+func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
+	g := &pointGrid{Sweep: s}
+	for a := range s.Axes {
+		varies := slices.ContainsFunc(cells, func(c *Cell) bool { return c.At[a] != cells[0].At[a] })
+		if varies && !s.Axes[a].Sets(seedPath) {
+			g.varying = append(g.varying, a)
+		}
+	}
+	for _, row := range rowsOf(cells, s.seedAxis()) {
+		p := &point{cells: row}
+		p.Name = g.name(p, g.varying)
+		if p.Name == "" {
+			p.Name = row[0].Policy
+		}
+		for _, c := range row {
+			p.Runs = append(p.Runs, c.Run())
+		}
+		g.points = append(g.points, p)
+	}
+	return g
+}
+
+// Run returns the cell's summary, which has its groups and replays. An index can be shown without
+// its cells, and then the metrics of the index stand in.
+func (c *Cell) Run() *metrics.Run {
+	if stored, err := rundir.Open(c.Dir); err == nil {
+		return &stored.Summary.Run
+	}
+	return &metrics.Run{Policy: c.Policy, Seed: c.Seed, Digest: c.Digest, EndSeconds: c.EndSeconds, Metrics: c.Metrics}
+}
+
+// name gives a point's values on some axes, as in "gang", "hosts=2" or "gang/hosts=2/load=1". It has
+// no commas, because sentences list such names.
+func (g *pointGrid) name(p *point, axes []int) string {
+	var parts []string
+	for _, a := range axes {
+		value := p.cells[0].Values[a]
+		if g.Axes[a].Sets(policyPath) {
+			parts = slices.Insert(parts, 0, value)
+		} else {
+			parts = append(parts, g.Axes[a].Name+"="+value)
+		}
+	}
+	return strings.Join(parts, "/")
+}
+
+// policyAxis returns the axis of the policies if it varies, or -1.
+func (g *pointGrid) policyAxis() int {
+	for _, a := range g.varying {
+		if g.Axes[a].Sets(policyPath) {
+			return a
+		}
+	}
+	return -1
+}
+
+// except returns the varying axes without one.
+func (g *pointGrid) except(axis int) []int {
+	return slices.DeleteFunc(slices.Clone(g.varying), func(a int) bool { return a == axis })
+}
+
+// along groups the points that differ only on one axis.
+func (g *pointGrid) along(axis int) (lines [][]*point) {
+	others, at := g.except(axis), map[string]int{}
+	for _, p := range g.points {
+		var key strings.Builder
+		for _, a := range others {
+			fmt.Fprint(&key, p.at(a), " ")
+		}
+		line, ok := at[key.String()]
+		if !ok {
+			line = len(lines)
+			at[key.String()] = line
+			lines = append(lines, nil)
+		}
+		lines[line] = append(lines[line], p)
+	}
+	return lines
+}
+
+// byJobs groups the points that got the same jobs. Only those can be compared.
+func (g *pointGrid) byJobs() (groups [][]*point) {
+	loadAxes := slices.DeleteFunc(slices.Clone(g.varying), func(a int) bool {
+		return !slices.ContainsFunc(g.Axes[a].Paths, ranking.ChangesLoad)
+	})
+	for _, policies := range g.along(g.policyAxis()) { // the policies of one setting get the same jobs
+		p := policies[0]
+		at := slices.IndexFunc(groups, func(group []*point) bool {
+			otherLoad := slices.ContainsFunc(loadAxes, func(a int) bool { return p.at(a) != group[0].at(a) })
+			return !otherLoad && ranking.SameJobs(&p.Candidate, &group[0].Candidate)
+		})
+		if at < 0 {
+			at = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[at] = append(groups[at], policies...)
+	}
+	return groups
+}
+
+// nameWithin names the setting that some points share, and returns copies of them that are named by
+// what tells them apart.
+func (g *pointGrid) nameWithin(points []*point) (setting string, named []*point) {
+	var shared, own []int
+	for _, a := range g.varying {
+		if slices.ContainsFunc(points, func(p *point) bool { return p.at(a) != points[0].at(a) }) {
+			own = append(own, a)
+		} else {
+			shared = append(shared, a)
+		}
+	}
+	for _, p := range points {
+		renamed := *p
+		renamed.Name = cmp.Or(g.name(p, own), p.Name)
+		named = append(named, &renamed)
+	}
+	return g.name(points[0], shared), named
+}
+
+func candidates(points []*point) []ranking.Candidate {
+	list := make([]ranking.Candidate, len(points))
+	for i, p := range points {
+		list[i] = p.Candidate
+	}
+	return list
+}
