@@ -2,6 +2,7 @@ package cli
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -90,4 +91,33 @@ func TestSizeClaimsOnlyWhatItKnows(t *testing.T) {
 		"{id: b, count: 2, submit: 5m, pods: 8, gpusPerPod: 1, duration: 1h}]}")
 	says(t, 0, size("--target delay.job_seconds<=1h"), "nodes = 2 is the smallest", "jobs that never finish")
 	says(t, 0, size("--target delay.job_seconds<=1h --target work.undone_gpu_hours<=16"), "nodes = 1 is the smallest")
+}
+
+func TestFindingTellsQuotaFromPlacement(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const hosts = scenarioHead + "cluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\npolicies: [gang]\n"
+	run := strings.Fields("run -f s.yaml")
+	write(t, "s.yaml", hosts+"queues: [{name: q, quota: {gpu: 4}}]\nworkload: {jobs: [{id: a, count: 4, gpus: 4, duration: 1h}]}")
+	says(t, 0, run, "because the queue lacks quota (100% of the waiting time)", "the quota is the limit")
+
+	// The jobs a are spread over both nodes, so b holds the rest of the quota and no node.
+	write(t, "s.yaml", hosts+"workload: {jobs: [{id: a, count: 2, gpus: 4, duration: 9h}, {id: b, submit: 1m, gpus: 8, duration: 1m},"+
+		"{id: c, count: 8, submit: 2m, gpus: 1, duration: 1m}]}")
+	says(t, 0, run, "because the queue lacks quota", "placement may be the limit")
+}
+
+func TestCheckHonoursReplaysAndShowsBounds(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const file = scenarioHead + "cluster: {synthetic: {racks: 1, hosts: 1, gpus: 8}}\npolicies: [gang]\nuntil: 1h\n" +
+		"workload: {jobs: [{id: a, gpus: 8, duration: 61m}, {id: b, submit: 59m, gpus: 8, duration: 10m}]}\n"
+	write(t, "s.yaml", file)
+	says(t, 0, strings.Fields("check . --update"))
+	says(t, 0, strings.Fields("check . -o json"), `"value_at_least": 60`)
+	before := says(t, 0, strings.Fields("check . -o json"))
+	write(t, "s.yaml", file+"replays: 5\n")
+	says(t, 0, strings.Fields("check . --update"))
+	delay := regexp.MustCompile(`"delay.job_seconds".*?"value": [0-9.]+`)
+	if after := says(t, 0, strings.Fields("check . -o json")); delay.FindString(after) == delay.FindString(before) {
+		t.Errorf("the replays leave %s", delay.FindString(after))
+	}
 }

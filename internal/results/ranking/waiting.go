@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -12,13 +13,15 @@ import (
 // A second cause is named if it has this share of the waiting time.
 const secondCauseShare = 0.25
 
+const quotaWait = "waiting.quota_seconds"
+
 // notWaits are the causes of jobs that never run. The sentences on undone work cover those.
 var notWaits = []string{"waiting.never_fits_seconds", "waiting.deactivated_seconds"}
 
 // waitRemedies says what a cause implies, where it rules out the obvious remedy for another cause.
 var waitRemedies = map[string]string{
 	"waiting.insufficient_seconds": "At those times no packing of the free GPUs would start them.",
-	"waiting.quota_seconds":        "Enough GPUs are free at those times, so the quota is the limit.",
+	quotaWait:                      "Enough GPUs are free at those times, so the quota is the limit.",
 	"waiting.shape_seconds":        "Enough GPUs are free at those times, but not on nodes that suit the pods.",
 	"waiting.topology_seconds":     "Enough GPUs are free at those times, but not close enough together.",
 }
@@ -59,11 +62,23 @@ func (f *Finding) mainWait() string {
 		subject = "Under " + c.Name + ", jobs"
 	}
 	sentence := fmt.Sprintf("%s wait mainly because %s (%s%s%% of the waiting time)", subject, causes[0].Label, about, text.Number(100*share(0), 0))
+	remedy := waitRemedies[causes[0].Metric]
 	if share(1) >= secondCauseShare {
-		return fmt.Sprintf("%s, and also because %s (%s%s%%).", sentence, causes[1].Label, about, text.Number(100*share(1), 0))
+		sentence += fmt.Sprintf(", and also because %s (%s%s%%)", causes[1].Label, about, text.Number(100*share(1), 0))
+		remedy = ""
 	}
-	if remedy := waitRemedies[causes[0].Metric]; remedy != "" {
-		return sentence + ". " + remedy
+	if seconds[quotaWait] >= secondCauseShare*total {
+		remedy = cmp.Or(c.unusedQuota(), remedy)
 	}
-	return sentence + "."
+	return strings.TrimSpace(sentence + ". " + remedy)
+}
+
+// unusedQuota warns where quota is short because admitted jobs cannot be placed, and else is "".
+func (c *Candidate) unusedQuota() string {
+	unused := c.amount("window.quota_reserved_unused")
+	if unused == 0 || unused < c.amount("window.gpu_hours.blocked_quota")/2 {
+		return ""
+	}
+	return fmt.Sprintf("Admitted jobs reserve %s GPU-hours of quota for pods that have no node, "+
+		"so placement may be the limit rather than the quota.", hours(unused))
 }
