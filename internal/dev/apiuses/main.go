@@ -117,6 +117,12 @@ func (g *generator) variable(expression string, t types.Type) {
 				g.variable(expression+"."+f.Name(), f.Type())
 			}
 		}
+	case *types.Named:
+		if !t.Obj().Exported() && t.Obj().Pkg() != nil { // another package cannot spell it either
+			g.variable(expression, t.Underlying())
+			return
+		}
+		g.assign(types.NewPointer(t), "&"+expression)
 	default:
 		g.assign(types.NewPointer(t), "&"+expression)
 	}
