@@ -28,6 +28,13 @@ function costOf(cost, label) {
   return cost[key] ?? cost.wasted_by_cause[key] ?? cost.unproductive_by_cause[key];
 }
 
+// showsMetric expects the lower bound of a value that until cut off.
+function showsMetric(text, metrics, name) {
+  const bound = metrics[name + '.at_least'];
+  assert.equal(text.startsWith('at least '), bound !== undefined, `${name} reads ${text}`);
+  shows(text, bound ?? metrics[name]);
+}
+
 async function checkNumbers(page, {runs, tenants, finding}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
   assert.equal(await page.textContent('.headline'), finding.sentences[0]);
@@ -38,22 +45,24 @@ async function checkNumbers(page, {runs, tenants, finding}) {
   const rows = await table('summary');
   assert.deepEqual(rows.map(row => row[0]).sort(), runs.map(run => run.policy).sort());
   runs = rows.map(row => runs.find(run => run.policy === row[0]));
-  rows.forEach((row, i) => summary.forEach((name, k) => shows(row[k + 1], runs[i].metrics[name])));
+  rows.forEach((row, i) => summary.forEach((name, k) => showsMetric(row[k + 1], runs[i].metrics, name)));
   for (const [title, label, name] of [
     ['measurement', 'utilisation', 'window.utilisation'], ['GPU-hours', 'useful', 'window.gpu_hours.useful'],
     ['GPU-hours', 'held, gang incomplete', 'window.gpu_hours.held'], ['waits', 'wait, max', 'wait.max_seconds'],
     ['GPU-hours', 'insufficient', 'window.gpu_hours.blocked_insufficient'], ['outcome', 'makespan', 'makespan_seconds'],
   ]) {
-    (await table(title)).find(row => row[0] === label).slice(1).forEach((text, i) => shows(text, runs[i].metrics[name]));
+    (await table(title)).find(row => row[0] === label).slice(1).forEach((text, i) => showsMetric(text, runs[i].metrics, name));
   }
   for (const [label, ...cells] of runs[0].cost ? await table('cost of the window') : []) {
     cells.forEach((text, i) => shows(text, costOf(runs[i].cost, label)));
   }
-  const keys = {'GPU-hours': 'gpu_hours', 'p50 wait': 'wait_p50_seconds', 'p95 wait': 'wait_p95_seconds', 'not started': 'unstarted'};
+  const keys = {'GPU-hours': 'window.running_gpu_hours', 'share': 'window.share', 'job delay': 'delay.job_seconds',
+    'p50 wait': 'wait.p50_seconds', 'p95 wait': 'wait.p95_seconds'};
   let tenant;
   for (const [name, , label, ...cells] of tenants ? await table('by tenant') : []) {
-    tenant = name ? tenants.find(t => (t.name || '(none)') === name) : tenant;
-    cells.forEach((text, i) => shows(text, tenant.runs.find(run => run.policy === runs[i].policy)[keys[label]]));
+    tenant = name || tenant;
+    const groupOf = run => run.groups.find(g => g.kind === 'tenant' && (g.name || '(none)') === tenant);
+    cells.forEach((text, i) => showsMetric(text, groupOf(runs[i]).metrics, keys[label]));
   }
 }
 

@@ -38,7 +38,7 @@ const (
 
 // sectionOf places a table of a report.Document by a word of its title. The first match applies.
 var sectionOf = [][2]string{
-	{"wait", waits}, {"summary", badput}, {"cost", cost}, {"tenant", waits}, {"window", badput},
+	{"wait", waits}, {"summary", badput}, {"cost", cost}, {"tenant", waits}, {"queue", waits}, {"window", badput},
 	{"outcome", requeues}, {"verdicts", verdicts}, {"notes", assumptions}, {"", slowdowns},
 }
 
