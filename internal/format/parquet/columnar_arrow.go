@@ -49,7 +49,7 @@ func init() {
 // own, or names a column whose values cannot be stored.
 func WriteParquet(w io.Writer, t *Table, meta [][2]string) error {
 	if err := t.checkLengths(); err != nil {
-		return fmt.Errorf("columnar: %w", err)
+		return fmt.Errorf("parquet: %w", err)
 	}
 	return writeFile(w, t.columns, meta, func(fw *file.Writer) error {
 		for from := 0; from < t.Rows(); from += rowGroup {
@@ -73,7 +73,7 @@ func StreamParquet(w io.Writer, columns []Column, meta [][2]string, put func(t *
 				return nil
 			}
 			if err := t.checkLengths(); err != nil {
-				return fmt.Errorf("columnar: %w", err)
+				return fmt.Errorf("parquet: %w", err)
 			}
 			if err := t.writeGroup(fw.AppendRowGroup(), 0, t.Rows()); err != nil {
 				return err
@@ -174,10 +174,10 @@ func keyValues(columns []Column, meta [][2]string) (metadata.KeyValueMetadata, e
 	kv := metadata.NewKeyValueMetadata()
 	for _, m := range meta {
 		if m[0] == arrowSchemaKey {
-			return nil, fmt.Errorf("columnar: metadata key %s is reserved", arrowSchemaKey)
+			return nil, fmt.Errorf("parquet: metadata key %s is reserved", arrowSchemaKey)
 		}
 		if err := kv.Append(m[0], m[1]); err != nil {
-			return nil, fmt.Errorf("columnar: %w", err)
+			return nil, fmt.Errorf("parquet: %w", err)
 		}
 	}
 	return kv, kv.Append(arrowSchemaKey, arrowSchema(columns))
@@ -214,7 +214,7 @@ func (t *Table) writeGroup(g file.SerialRowGroupWriter, from, to int) error {
 			return err
 		}
 		if err := t.series[i].write(w, from, to); err != nil {
-			return fmt.Errorf("columnar: column %q: %w", t.columns[i].Name, err)
+			return fmt.Errorf("parquet: column %q: %w", t.columns[i].Name, err)
 		}
 		if err := w.Close(); err != nil {
 			return err

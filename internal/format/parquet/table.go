@@ -64,7 +64,7 @@ func NewTable(columns ...Column) *Table {
 	seen := make(map[string]bool, len(columns))
 	for _, c := range columns {
 		if c.Name == "" || seen[c.Name] {
-			panic(fmt.Sprintf("columnar: column name %q is empty or given twice", c.Name))
+			panic(fmt.Sprintf("parquet: column name %q is empty or given twice", c.Name))
 		}
 		seen[c.Name] = true
 	}
@@ -131,7 +131,7 @@ func (t *Table) AppendNull(column int) {
 // next counts a new row and returns the series to which the caller appends its value.
 func (t *Table) next(column int, kind Kind, null bool) *series {
 	if c := &t.columns[column]; c.Kind != kind {
-		panic(fmt.Sprintf("columnar: %s value for %s column %q", kind, c.Kind, c.Name))
+		panic(fmt.Sprintf("parquet: %s value for %s column %q", kind, c.Kind, c.Name))
 	}
 	s := &t.series[column]
 	if null && s.nulls == nil {
