@@ -82,7 +82,9 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 	for _, description := range r.NotModelled {
 		r.assume("%s", notice.NotModelled("%s", description))
 	}
-	r.out.Assumptions = append(r.out.Assumptions, r.Assumed...)
+	for _, sentence := range r.Assumed {
+		r.out.Assumptions = append(r.out.Assumptions, notice.Assumed(sentence))
+	}
 	r.resolveTiming()
 	kueue := r.kueueVersion()
 	if r.Kueue != "" {

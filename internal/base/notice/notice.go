@@ -43,6 +43,18 @@ func Guessed(format string, args ...any) string {
 	return KindGuessed.Sentence(fmt.Sprintf(format, args...))
 }
 
+// stated begins a user's sentence that would otherwise pass for one of KindIgnored.
+const stated = "the scenario says: "
+
+// Assumed returns the stored form of a sentence under a scenario's "assumed". The sentence may be a
+// notice that an importer wrote, but it never becomes the notice of a policy.
+func Assumed(sentence string) string {
+	if kindOf(sentence) == KindIgnored {
+		return stated + sentence
+	}
+	return sentence
+}
+
 // kindOf returns the kind of a sentence, or "" if it is no notice.
 func kindOf(sentence string) Kind {
 	for _, k := range prefixed {
@@ -50,7 +62,7 @@ func kindOf(sentence string) Kind {
 			return k
 		}
 	}
-	if strings.Contains(sentence, ignores) {
+	if strings.Contains(sentence, ignores) && !strings.HasPrefix(sentence, stated) {
 		return KindIgnored
 	}
 	return ""
