@@ -16,7 +16,8 @@ import (
 //
 // Path uses dots and brackets, as in workload.jobs[0].gpus. Brackets may also hold the name of a
 // list entry, as in queues[research].quota.gpu, or a key that contains dots. Missing mappings are
-// created; list entries are not. The value null removes the field. The path `policy` selects the
+// created; list entries are not, except a registered policy whose parameter is set.
+// The value null removes the field. The path `policy` selects the
 // policies to run: one or a list of labels, names or mappings with parameters. A path may
 // continue into a parameter that packs several settings, as in policies[volcano].queues[a].weight.
 type Override struct {

@@ -45,8 +45,46 @@ func (l *overrider) apply() {
 		l.failPath("expected the path of a field, such as waitForPodsReady.timeout or workload.jobs[0].gpus")
 		return
 	}
+	l.listPolicy(steps)
 	l.descend(&l.file.root, reflect.TypeFor[File](), nil, steps)
 	l.dropOtherLoad(steps)
+}
+
+// listPolicy adds a registered policy to the scenario's list if the override sets one of its
+// parameters and no entry has its name. --policy and the policy axis select such policies too.
+func (l *overrider) listPolicy(steps []step) {
+	setsParameter := len(steps) > 2 && steps[0].name == "policies" && steps[1].bracket
+	if !setsParameter {
+		return
+	}
+	name := steps[1].name
+	_, registered := policies.Lookup(name)
+	if !registered {
+		return
+	}
+	var listed []*yaml.Node
+	list := decode.Child(l.file.root, "policies")
+	switch {
+	case list == nil:
+		for _, d := range policies.Builtin() {
+			listed = append(listed, l.newNode(yaml.ScalarNode, "!!str", d.Name))
+		}
+	case list.Kind == yaml.SequenceNode:
+		listed = slices.Clone(list.Content)
+	default:
+		return
+	}
+	hasName := func(entry *yaml.Node) bool {
+		own := decode.Child(entry, "name")
+		return entryName(entry) == name || own != nil && own.Value == name
+	}
+	switch {
+	case !slices.ContainsFunc(listed, hasName):
+		listed = append(listed, l.newNode(yaml.ScalarNode, "!!str", name))
+	case list != nil:
+		return // the file's own list keeps its position, for errors
+	}
+	l.setPolicies(l.newNode(yaml.SequenceNode, "!!seq", "", listed...))
 }
 
 // dropOtherLoad makes an override of the load replace the scenario's, which may be written as
@@ -277,6 +315,11 @@ func (l *overrider) applyPolicy() {
 		}
 		list.Content = append(list.Content, n)
 	}
+	l.setPolicies(list)
+}
+
+// setPolicies replaces or adds the file's list of policies.
+func (l *overrider) setPolicies(list *yaml.Node) {
 	root := l.file.root
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		if root.Content[i].Value == "policies" {

@@ -44,7 +44,8 @@ from names to settings. 'nvidia.com/gpu' stands for 'gpu', and 'vcore' for 'cpu'
 with a space, a comma, a semicolon, a parenthesis or '=' is refused.
 
 '--set', the axes of a study and 'size --vary' reach a single setting, whether the scenario has
-YAML, text or the default. The policy must be listed in the scenario. A name with dots goes in
+YAML, text or the default. A policy that the scenario does not list is added to its list, so
+'--policy volcano' and a setting of Volcano work with any scenario or log. A name with dots goes in
 brackets. The value 'null' removes a setting or an entry, and a mapping replaces or adds an entry.
 
 '''
