@@ -2,6 +2,7 @@ package study
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
@@ -26,7 +27,7 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 		source.order[j] = postponedJob{index: int32(j), submit: job.Submit, duration: job.Duration}
 		if !job.Carried { // a carried job is running already
 			seconds := rng.Below(rng.Hash(cfg.Seed, rng.Jitter, id, uint64(replay)), jitterSeconds)
-			source.order[j].submit += int64(seconds) * 1e9
+			source.order[j].submit = min(job.Submit+int64(seconds)*1e9, latestSubmit(cfg, job.Submit))
 		}
 	}
 	slices.SortStableFunc(source.order, func(a, b postponedJob) int { return cmp.Compare(a.submit, b.submit) })
@@ -51,6 +52,22 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 	}
 	slices.SortStableFunc(out.Actions, func(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) })
 	return &out
+}
+
+// latestSubmit returns the last time to which a submission can move without passing until or an
+// edge of a fixed window. Every replay must measure the same jobs.
+func latestSubmit(cfg *sim.Config, submit int64) int64 {
+	edges := []int64{cfg.Until}
+	if w := cfg.Window; w.Kind == sim.WindowFixed {
+		edges = append(edges, w.From-1, w.To) // the window includes both of its ends
+	}
+	latest := int64(math.MaxInt64)
+	for _, edge := range edges {
+		if edge > 0 && submit <= edge { // 0 stands for no edge
+			latest = min(latest, edge)
+		}
+	}
+	return latest
 }
 
 // postponedJobs is a sim.JobSource with the jobs of another configuration at later times.
