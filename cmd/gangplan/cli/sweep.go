@@ -121,6 +121,9 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 		return nil, err
 	}
 	p, err := sweep.NewPlan(cmd.Context(), s, version(), f.parallel)
+	if err == nil {
+		err = p.CheckMetrics(f.metrics)
+	}
 	if err == nil && f.plots {
 		err = p.CheckPlots(f.out)
 	}

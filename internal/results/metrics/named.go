@@ -3,10 +3,12 @@ package metrics
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // The metrics of groups, such as tenant.NAME.wait.p95_seconds, and those of waiting time are not in
@@ -208,10 +210,54 @@ func (s scopedName) whyAbsent(runs []*Run) string {
 	if s.kind == "" || slices.Contains(names, s.group) || names == nil && !measured {
 		return "the results were stored without it: run them again"
 	}
+	return s.unknownGroup("has jobs in the measurement window", names)
+}
+
+// unknownGroup says that no group of the name meets a condition, and lists those that do.
+func (s scopedName) unknownGroup(condition string, names []string) string {
 	expected := strings.Join(names[:min(len(names), shownGroups)], ", ")
 	if len(names) > shownGroups {
 		expected += ", ..."
 	}
-	return fmt.Sprintf("no %s %q has jobs in the measurement window%s; there are: %s",
-		s.kind, s.group, text.Hint(s.group, names), cmp.Or(expected, "none"))
+	return fmt.Sprintf("no %s %q %s%s; there are: %s",
+		s.kind, s.group, condition, text.Hint(s.group, names), cmp.Or(expected, "none"))
+}
+
+// GroupNames holds the queues and tenants of some scenarios.
+type GroupNames map[GroupKind][]string
+
+// GroupNamesOf returns the queues and tenants that a run of a configuration can have.
+func GroupNamesOf(c *sim.Config) GroupNames {
+	names := GroupNames{}
+	for i := range c.Queues {
+		names[ByQueue] = append(names[ByQueue], c.Queues[i].Name)
+	}
+	tenants := map[string]bool{}
+	for job := range c.Templates() {
+		tenants[job.Tenant] = true
+	}
+	names[ByTenant] = slices.Sorted(maps.Keys(tenants))
+	return names
+}
+
+// CheckGroups fails if a metric names a queue or tenant that none of the scenarios has. It finds
+// most of the errors of Resolve before any run.
+func CheckGroups(metrics []string, scenarios []GroupNames) error {
+	for _, metric := range metrics {
+		s := splitName(metric)
+		if s.kind != ByQueue && s.kind != ByTenant || !OnDemand(metric) {
+			continue
+		}
+		var names []string
+		for _, scenario := range scenarios {
+			names = append(names, scenario[s.kind]...)
+		}
+		if slices.Contains(names, s.group) {
+			continue
+		}
+		slices.Sort(names)
+		names = slices.DeleteFunc(slices.Compact(names), func(name string) bool { return name == "" })
+		return fmt.Errorf("metric %q: %s", metric, s.unknownGroup("is in the scenario", names))
+	}
+	return nil
 }

@@ -7,6 +7,15 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 )
 
+// CheckMetrics fails if a name is that of a queue or tenant which no scenario of the study has.
+func (p *Plan) CheckMetrics(names []string) error {
+	var groups []metrics.GroupNames
+	for _, v := range p.variants {
+		groups = append(groups, v.groups)
+	}
+	return metrics.CheckGroups(names, groups)
+}
+
 // Resolve gives the cells the metrics among names that the index does not hold, such as those of a
 // tenant. It fails if no cell has one of them.
 func (s *Sweep) Resolve(names ...string) error {

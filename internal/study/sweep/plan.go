@@ -72,6 +72,9 @@ func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel in
 	}); err != nil {
 		return nil, err
 	}
+	if err := p.CheckMetrics(s.Metrics); err != nil {
+		return nil, err
+	}
 	p.collectNotes()
 	p.addCells(of)
 	p.sort()

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -28,6 +29,7 @@ type variant struct {
 	fingerprint string
 	cost        float64
 	warnings    []string
+	groups      metrics.GroupNames
 }
 
 // describe resolves the scenario and keeps only its metadata.
@@ -39,6 +41,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.manifest = *study.Manifest("", r)
 	s.policies, s.seed, s.fingerprint, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings
 	s.cost = cost(r.Config)
+	s.groups = metrics.GroupNamesOf(r.Config)
 	s.Load = func() (*scenario.Scenario, error) { return s.reload(e) }
 	return nil
 }
