@@ -45,7 +45,7 @@ func (c *Candidate) mainCause() (cause string) {
 // stopsEarly reports whether a window ends with a run that leaves work undone, so that it omits
 // most of what that costs.
 func (c *Candidate) stopsEarly() bool {
-	return c.Runs[0].Window == "own" && c.deadlock() != nil
+	return c.Runs[0].Window == "own" && c.verdict(deadlock) != nil
 }
 
 // badput explains the losses of the best candidate and of the one with most badput.

@@ -109,14 +109,8 @@ func (c *Candidate) costsMoreThan(other *Candidate) bool {
 	return c.amount("gpus.capacity") > other.amount("gpus.capacity")
 }
 
-// deadlock returns the first deadlock verdict of the first run that has one, or nil.
-func (c *Candidate) deadlock() *metrics.Verdict {
-	for _, r := range c.Runs {
-		for i := range r.Verdicts {
-			if r.Verdicts[i].Kind == "deadlock" {
-				return &r.Verdicts[i]
-			}
-		}
-	}
-	return nil
+// hasWorkDelay is false if no finished job used a GPU.
+func (c *Candidate) hasWorkDelay() bool {
+	_, ok := c.mean(metrics.WorkDelay)
+	return ok
 }

@@ -77,6 +77,8 @@ func TestRank(t *testing.T) {
 		{"less delay on more GPUs", []Candidate{with(one("a", 0, 0, 0), "gpus.capacity", 32), with(one("b", 900, 900, 0), "gpus.capacity", 16)}, TradeOff, "a b", "a has 32 GPUs against 16"},
 		{"an endless job", []Candidate{with(one("a", 0, 0, 0), "work.endless_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "never ends"},
 		{"a job that was not followed", []Candidate{with(one("a", 0, 0, 0), "work.unknown_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "could not be followed"},
+		{"wins are not transitive", []Candidate{one("a", 1000, 1000, 0), one("b", 930, 1200, 0), one("c", 850, 1400, 0)}, Winner, "a",
+			"c loses to b but not to a, with a work delay of 23m20s and a job delay of 14m10s."},
 		{"a run of a release", []Candidate{{"a", []*metrics.Run{{}}}, one("b", 900, 900, 0)}, Unranked, "", "stored without delays"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -86,5 +88,16 @@ func TestRank(t *testing.T) {
 				t.Errorf("%s of %v, want %s of %s and %q in: %s", f.Outcome, f.Best, c.outcome, c.best, c.says, said)
 			}
 		})
+	}
+}
+
+func TestHeadlineStatesTheLivelockOfAWinner(t *testing.T) {
+	winner := seeds("a", measures{})
+	winner.Runs[0].Verdicts = []metrics.Verdict{{Kind: livelock, TimeNanos: 180e9, Jobs: []string{"borrower"}}}
+	headline := Rank([]Candidate{winner, seeds("b", measures{job: 900})}).Sentences[0]
+	for _, want := range []string{"a wins over b", "Under a there is a livelock of borrower at 3m"} {
+		if !strings.Contains(headline, want) {
+			t.Errorf("%q is not in: %s", want, headline)
+		}
 	}
 }

@@ -36,20 +36,25 @@ func (f *Finding) packing() string {
 	if len(spreading) == 0 {
 		return ""
 	}
-	spread := few(names(spreading)) + text.Plural(len(spreading), " spreads", " spread")
+	spread := func(some []*Candidate) string {
+		return few(names(some)) + text.Plural(len(some), " spreads", " spread")
+	}
 	if len(packing) > 0 {
 		pack := few(names(packing)) + text.Plural(len(packing), " packs", " pack")
-		return fmt.Sprintf("%s pods onto few nodes and %s them, which can matter more than the scheduler; --packing packs with all.", pack, spread)
+		return fmt.Sprintf("%s pods onto few nodes and %s them, which can matter more than the scheduler; --packing packs with all.",
+			pack, spread(spreading))
 	}
-	if slices.ContainsFunc(spreading, (*Candidate).isFragmented) {
-		return spread + " pods, which leaves free GPUs on nodes where the waiting pods do not fit; try --packing."
+	if fragmented := filter(spreading, (*Candidate).isFragmented); len(fragmented) > 0 {
+		return spread(fragmented) + " pods, which leaves free GPUs on nodes where the waiting pods do not fit; try --packing."
 	}
 	return ""
 }
 
-// isFragmented reports whether most of the candidate's wasted GPU-hours are due to shape.
+// isFragmented reports whether most of the candidate's wasted GPU-hours are due to shape, and
+// jobs wait for that reason. A cluster that is too small wastes little, and all of it may be shape.
 func (c *Candidate) isFragmented() bool {
-	return c.amount("window.gpu_hours.blocked_shape") > c.amount("window.wasted_gpu_hours")/2
+	mostWaste := c.amount("window.gpu_hours.blocked_shape") > c.amount("window.wasted_gpu_hours")/2
+	return mostWaste && c.waitingSeconds(shapeWait) >= leastShare*c.waitingSeconds(metrics.WaitingTotal)
 }
 
 // otherRules warns if one of the best ignores a setting that a loser has to obey.
@@ -79,12 +84,39 @@ var exclusionSentences = map[metrics.Exclusion]string{
 	metrics.InstantTiming: "Instant timing hides races between gangs, which can end in a deadlock; try --set timing=kubernetes.",
 }
 
-// exclusions names the effects that cannot occur under any candidate.
-func (f *Finding) exclusions() (sentences []string) {
+var exclusionEffects = map[metrics.Exclusion]string{
+	metrics.NoFabric:      "slowdowns from placement",
+	metrics.OneRack:       "slowdowns between racks",
+	metrics.FullUplinks:   "slowdowns between racks",
+	metrics.InstantTiming: "races between gangs",
+}
+
+// excluded returns the defaults that rule out an effect under every candidate.
+func (f *Finding) excluded() (common []metrics.Exclusion) {
 	for _, e := range f.all[0].setup().Excluded {
 		if !slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.setup().Excludes(e) }) {
-			sentences = append(sentences, exclusionSentences[e])
+			common = append(common, e)
 		}
 	}
+	return common
+}
+
+// exclusions has a sentence for each effect that cannot occur, with the flag that allows it.
+func (f *Finding) exclusions() (sentences []string) {
+	for _, e := range f.excluded() {
+		sentences = append(sentences, exclusionSentences[e])
+	}
 	return sentences
+}
+
+// excludedEffects lists the effects that cannot occur, or returns "".
+func (f *Finding) excludedEffects() string {
+	var effects []string
+	for _, e := range f.excluded() {
+		effects = append(effects, exclusionEffects[e])
+	}
+	if effects == nil {
+		return ""
+	}
+	return text.List(slices.Compact(effects))
 }

@@ -10,7 +10,8 @@ import (
 )
 
 // headline returns the first paragraph of the finding. A reader may see nothing else, so it also has
-// every fact that would reverse a decision: undone work, unequal settings, overload and chance.
+// every fact that would reverse a decision: undone work, deadlocks and livelocks, unequal settings,
+// overload and chance.
 func (f *Finding) headline() string {
 	var first string
 	switch f.Outcome {
@@ -29,7 +30,9 @@ func (f *Finding) headline() string {
 	if f.Outcome != Winner && f.beaten != nil {
 		parts = append(parts, f.beatenSentence())
 	}
+	parts = append(parts, f.indirectLoss())
 	parts = append(parts, f.undoneSentences(f.best)...)
+	parts = append(parts, lockSentences(f.best)...)
 	if f.packingMayDecide() {
 		parts = append(parts, f.packing())
 	}
@@ -58,6 +61,8 @@ func (f *Finding) whyUnranked() string {
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
 			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
+	case f.windowIsEmpty():
+		return "There is no ranking, because no job is submitted in the measurement window. Move or widen the window."
 	case endless > 0:
 		return fmt.Sprintf("There is no ranking, because the delay of a job that never ends is undefined, and the window has %s. "+
 			"Leave such jobs out, or give them a duration.", jobs(endless))
@@ -70,6 +75,10 @@ func (f *Finding) singleSentence() string {
 	c := f.best[0]
 	if _, ok := c.mean(metrics.JobDelay); !ok {
 		return fmt.Sprintf("Under %s no job of the window finishes.", c.Name)
+	}
+	if !c.hasWorkDelay() {
+		return fmt.Sprintf("Under %s the job delay is %s and the longest delay %s.",
+			c.Name, delay(c, metrics.JobDelay), delay(c, metrics.LongestDelay))
 	}
 	return fmt.Sprintf("Under %s the job delay is %s, the work delay %s and the longest delay %s.",
 		c.Name, delay(c, metrics.JobDelay), delay(c, metrics.WorkDelay), delay(c, metrics.LongestDelay))
@@ -100,6 +109,9 @@ func advantage(winner, other *Candidate) string {
 
 // delaysAgainst gives both delays of two candidates, the one in which the first is better first.
 func delaysAgainst(c, other *Candidate) string {
+	if !c.hasWorkDelay() && !other.hasWorkDelay() {
+		return fmt.Sprintf("its job delay is %s against %s under %s", delay(c, metrics.JobDelay), delay(other, metrics.JobDelay), other.Name)
+	}
 	order := []string{metrics.WorkDelay, metrics.JobDelay}
 	if comparison := compared(c, other); comparison.WorkDelay != A && comparison.JobDelay == A {
 		slices.Reverse(order)
@@ -110,15 +122,10 @@ func delaysAgainst(c, other *Candidate) string {
 }
 
 func (f *Finding) tieSentence() string {
-	tied := f.listBest()
 	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { _, ok := c.mean(metrics.JobDelay); return ok }) {
-		return fmt.Sprintf("There is no winner: under %s no job of the window finishes.", tied)
+		return fmt.Sprintf("There is no winner: under %s no job of the window finishes.", f.listBest("all"))
 	}
-	s := fmt.Sprintf("%s tie, with a work delay of %s and a job delay of %s",
-		tied, span(f.best, metrics.WorkDelay), span(f.best, metrics.JobDelay))
-	if tied != text.List(names(f.best)) {
-		s = "A" + s[1:]
-	}
+	s := fmt.Sprintf("%s tie, with %s", f.listBest("All"), bothDelays(f.best...))
 	overlaps := func(a *Candidate) bool {
 		return slices.ContainsFunc(f.best, func(b *Candidate) bool { return compared(a, b).Overlap })
 	}
@@ -128,16 +135,17 @@ func (f *Finding) tieSentence() string {
 	if cheapest := f.cheapest(); cheapest != nil {
 		s += "; " + cheapest.Name + " has the cheapest cluster"
 	}
-	if f.exclusions() != nil {
-		return s + ". The scenario rules out effects that could separate them, as stated below."
+	if effects := f.excludedEffects(); effects != "" {
+		return s + ". The scenario rules out " + effects + ", which could separate them."
 	}
 	return s + "."
 }
 
-// listBest names the best, or counts them if they are many and all.
-func (f *Finding) listBest() string {
+// listBest names the best. If they are many and none is beaten, it counts them after the word all,
+// which the caller spells for its place in the sentence.
+func (f *Finding) listBest(all string) string {
 	if f.beaten == nil && len(f.best) > shownNames {
-		return fmt.Sprintf("all %d", len(f.best))
+		return fmt.Sprintf("%s %d", all, len(f.best))
 	}
 	return text.List(names(f.best))
 }
@@ -159,7 +167,7 @@ func (f *Finding) cheapest() *Candidate {
 func (f *Finding) tradeOffSentence() string {
 	a, b := f.opposed()
 	c := compared(a, b)
-	start := fmt.Sprintf("There is no winner, but a trade-off between %s: ", f.listBest())
+	start := fmt.Sprintf("There is no winner, but a trade-off between %s: ", f.listBest("all"))
 	switch {
 	case c.Winner != Neither:
 		if c.Winner == B {
@@ -192,7 +200,24 @@ func (f *Finding) beatenSentence() string {
 	if compared(f.best[0], loser).Outright {
 		return s + fmt.Sprintf(", with %s GPU-hours undone.", hours(loser.amount(metrics.UndoneWork)))
 	}
-	return s + fmt.Sprintf(", with a work delay of %s and a job delay of %s.", delay(loser, metrics.WorkDelay), delay(loser, metrics.JobDelay))
+	return s + ", with " + bothDelays(loser) + "."
+}
+
+// indirectLoss names the first loser that the winner does not beat itself. Wins are not transitive,
+// so that loser may tie with the winner or be better in one measure.
+func (f *Finding) indirectLoss() string {
+	if f.Outcome != Winner {
+		return ""
+	}
+	winner := f.best[0]
+	for _, loser := range f.beaten {
+		if beats(winner, loser) {
+			continue
+		}
+		by := filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
+		return fmt.Sprintf("%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), winner.Name, bothDelays(loser))
+	}
+	return ""
 }
 
 // A window with fewer jobs or seconds than these shows a burst, and no rate of demand.

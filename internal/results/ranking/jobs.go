@@ -26,6 +26,11 @@ func SameJobs(a, b *Candidate) bool {
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
+// DifferentJobs is the reason to give Unrankable for candidates that fail SameJobs.
+const DifferentJobs = "There is no winner, because the scenarios differ in their jobs, in the jobs' ideal " +
+	"durations or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. " +
+	"To rank clusters, give both the same jobs, window and reference."
+
 // ChangesLoad reports whether a field of a scenario moves the submissions, which SameJobs cannot
 // always see.
 func ChangesLoad(path string) bool {

@@ -16,7 +16,7 @@ const (
 	Tie      Outcome = "tie"       // the delays of the best do not differ
 	TradeOff Outcome = "trade-off" // each of the best is better in some measure, or is cheaper
 	Single   Outcome = "single"    // there is one candidate
-	Unranked Outcome = "unranked"  // the outcome of some jobs is unknown
+	Unranked Outcome = "unranked"  // there is no job, or the outcome of some is unknown
 )
 
 // A Finding is the result of a ranking.
@@ -43,7 +43,7 @@ func Rank(candidates []Candidate) *Finding {
 		f.Replays = max(f.Replays, candidates[i].replays())
 	}
 	switch {
-	case len(f.all) == 0 || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
+	case f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
 		f.Outcome = Unranked
 	case len(f.all) == 1:
 		f.Outcome, f.best = Single, f.all
@@ -56,6 +56,11 @@ func Rank(candidates []Candidate) *Finding {
 	f.Beaten = append(f.Beaten, names(f.beaten)...)
 	f.Sentences = f.sentences()
 	return f
+}
+
+// windowIsEmpty reports whether no candidate has a job to rank by.
+func (f *Finding) windowIsEmpty() bool {
+	return !slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.amount("work.jobs") > 0 })
 }
 
 // compared is Compare for candidates that are known to be rankable.

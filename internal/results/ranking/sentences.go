@@ -19,6 +19,7 @@ func (f *Finding) sentences() []string {
 	if f.Outcome != Unranked {
 		all = append(all, f.whoLoses()...)
 		all = append(all, f.undoneSentences(f.beaten)...)
+		all = append(all, lockSentences(f.beaten)...)
 		if !f.packingMayDecide() {
 			all = append(all, f.packing())
 		}
@@ -72,7 +73,7 @@ func (f *Finding) whoLoses() (sentences []string) {
 	for _, same := range partition(f.best, f.losers) {
 		under := text.List(names(same))
 		if len(same) == len(f.best) {
-			under = f.listBest()
+			under = f.listBest("all")
 		}
 		if losers := f.losers(same[0]); losers != "" {
 			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", under, losers))
@@ -147,7 +148,7 @@ func undone(c *Candidate) string {
 		}
 		s += lead + text.List(first.Undone)
 	}
-	if v := c.deadlock(); v != nil {
+	if v := c.verdict(deadlock); v != nil {
 		s += "; there is a deadlock at " + tableprint.Duration(float64(v.TimeNanos)/1e9)
 	}
 	return s
@@ -234,6 +235,15 @@ func delay(c *Candidate, metric string) string {
 		return tableprint.Duration(v)
 	}
 	return "undefined"
+}
+
+// bothDelays gives the delays of some candidates, without the work delay if none has one.
+func bothDelays(candidates ...*Candidate) string {
+	job := "a job delay of " + span(candidates, metrics.JobDelay)
+	if !slices.ContainsFunc(candidates, (*Candidate).hasWorkDelay) {
+		return job
+	}
+	return "a work delay of " + span(candidates, metrics.WorkDelay) + " and " + job
 }
 
 // span gives a delay of several candidates as one value or as a range.

@@ -13,7 +13,10 @@ import (
 // A second cause is named if it has this share of the waiting time.
 const secondCauseShare = 0.25
 
-const quotaWait = "waiting.quota_seconds"
+const (
+	quotaWait = "waiting.quota_seconds"
+	shapeWait = "waiting.shape_seconds"
+)
 
 // notWaits are the causes of jobs that never run. The sentences on undone work cover those.
 var notWaits = []string{"waiting.never_fits_seconds", "waiting.deactivated_seconds"}
@@ -22,7 +25,7 @@ var notWaits = []string{"waiting.never_fits_seconds", "waiting.deactivated_secon
 var waitRemedies = map[string]string{
 	"waiting.insufficient_seconds": "At those times no packing of the free GPUs would start them.",
 	quotaWait:                      "Enough GPUs are free at those times, so the quota is the limit.",
-	"waiting.shape_seconds":        "Enough GPUs are free at those times, but not on nodes that suit the pods.",
+	shapeWait:                      "Enough GPUs are free at those times, but not on nodes that suit the pods.",
 	"waiting.topology_seconds":     "Enough GPUs are free at those times, but not close enough together.",
 }
 
@@ -51,7 +54,7 @@ func (f *Finding) mainWait() string {
 		}
 	}
 	waitsMatter := total > leastSeconds*jobs && total > leastShare*c.amount(metrics.JobDelay)*jobs
-	if !waitsMatter || c.deadlock() != nil { // a deadlock is the cause, whatever the scheduler reports
+	if !waitsMatter || c.verdict(deadlock) != nil { // a deadlock is the cause, whatever the scheduler reports
 		return ""
 	}
 	causes := slices.Clone(metrics.WaitCauses())
@@ -81,4 +84,15 @@ func (c *Candidate) unusedQuota() string {
 	}
 	return fmt.Sprintf("Admitted jobs reserve %s GPU-hours of quota for pods that have no node, "+
 		"so placement may be the limit rather than the quota.", hours(unused))
+}
+
+// waitingSeconds sums a metric of waiting time over the runs that have it.
+func (c *Candidate) waitingSeconds(metric string) (sum float64) {
+	for _, r := range c.Runs {
+		if r.WaitingTime != nil {
+			v, _ := r.WaitingTime.Metrics.Get(metric)
+			sum += v
+		}
+	}
+	return sum
 }

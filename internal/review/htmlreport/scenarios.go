@@ -175,9 +175,7 @@ func (s *section) compare(sides []*side, options []option, changes []difference)
 	f := ranking.Rank(candidates)
 	sameJobs := haveSameJobs(sides, changes)
 	if !sameJobs {
-		f = ranking.Unrankable(candidates, "There is no winner, because the scenarios differ in their jobs, in the jobs' ideal "+
-			"durations or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. "+
-			"To rank clusters, give both the same jobs, window and reference.")
+		f = ranking.Unrankable(candidates, ranking.DifferentJobs)
 	}
 	table := rankingTable(f, "scenario")
 	addColumn := func(heading string, cell func(o *option) string) {

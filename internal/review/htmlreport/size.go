@@ -29,8 +29,11 @@ func Size(a *size.Answer) (*Page, error) {
 			}
 		}
 	}
-	if len(a.Seeds) == 1 {
-		p.section(finding).say("This is one seed. If the scenario draws anything at random, --seeds shows how the answer varies.")
+	switch {
+	case len(a.Seeds) == 1:
+		p.section(finding).say("This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random.")
+	case !a.SeedsDiffer():
+		p.section(finding).say(fmt.Sprintf("The %d seeds change nothing, so they are one observation.", len(a.Seeds)))
 	}
 	p.assume(a.Assumptions, a.Warnings)
 	s := p.section(reproduction)

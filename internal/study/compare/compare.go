@@ -163,7 +163,7 @@ func (c *Comparison) add(g *group, explicit bool) error {
 	c.discountUnfinished(&out)
 	c.applyWindow(&out, explicit)
 	if !explicit {
-		discountIdle(out.Rows)
+		out.discountIdle()
 	}
 	c.Groups = append(c.Groups, out)
 	return nil

@@ -19,6 +19,8 @@ var idleMetrics = []string{
 	"window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held", "gpu_hours.held", "gpu_hours.idle",
 }
 
+var utilisationMetrics = []string{"window.utilisation", "utilisation"}
+
 // candidates returns the sides of a group for the ranking. Of paired sides it takes only the pairs.
 func (c *Comparison) candidates(g *group) []ranking.Candidate {
 	sides := []ranking.Candidate{{Name: c.A.Name}, {Name: c.B.Name}}
@@ -40,7 +42,13 @@ func (c *Comparison) applyRanking(g *Group) {
 	if !ok {
 		return
 	}
-	g.bWins = ranked.Winner == ranking.B
+	// Unpaired seeds draw other jobs on purpose, and the ranking compares their ranges.
+	if len(g.runs.pairs) > 0 && !ranking.SameJobs(&sides[0], &sides[1]) {
+		g.Finding = ranking.Unrankable(sides, ranking.DifferentJobs)
+	} else {
+		g.bWins = ranked.Winner == ranking.B
+		g.Finding.Sentences[0] += g.changedJobs()
+	}
 	better := map[string]ranking.Side{metrics.JobDelay: ranked.JobDelay, metrics.WorkDelay: ranked.WorkDelay}
 	if ranked.Outright {
 		better[metrics.UndoneWork] = ranked.Undone
@@ -51,6 +59,15 @@ func (c *Comparison) applyRanking(g *Group) {
 			*r = g.values.rankedRow(r, better[r.Metric])
 		}
 	}
+}
+
+// changedJobs continues the headline if the sides have as many jobs and as much work, but not the
+// same jobs.
+func (g *Group) changedJobs() string {
+	if g.Jobs == nil || g.Jobs.Changed+g.Jobs.OnlyA+g.Jobs.OnlyB == 0 {
+		return ""
+	}
+	return " Some jobs differ between the sides in name, submission, work or size, which may explain the result."
 }
 
 // rankedRow replaces the medians and the test of a row by the means and the verdict of the ranking.
@@ -75,15 +92,30 @@ func (v *values) rankedRow(tested *Row, better ranking.Side) Row {
 	return r
 }
 
-// discountIdle withdraws the verdicts on idle time.
-func discountIdle(rows []Row) {
+// discountIdle withdraws the verdicts on idle time. Between clusters of different sizes it also
+// withdraws those on utilisation, which added GPUs lower however well they serve the jobs.
+func (g *Group) discountIdle() {
+	rows := g.Rows
+	sizesDiffer := slices.ContainsFunc(g.runs.pairs, capacitiesDiffer)
 	for i := range rows {
 		r := &rows[i]
-		if slices.Contains(idleMetrics, r.Metric) && (r.Verdict == Better || r.Verdict == Worse) {
+		if r.Verdict != Better && r.Verdict != Worse {
+			continue
+		}
+		if sizesDiffer && slices.Contains(utilisationMetrics, r.Metric) {
+			r.Verdict = Changed
+		}
+		if slices.Contains(idleMetrics, r.Metric) {
 			r.Verdict = Changed
 			r.hidden = slices.Contains(extended, r.Metric) && slices.ContainsFunc(rows, showsWindow)
 		}
 	}
+}
+
+func capacitiesDiffer(pair [2]*run) bool {
+	a, inA := pair[0].Summary.Metrics.Get("gpus.capacity")
+	b, inB := pair[1].Summary.Metrics.Get("gpus.capacity")
+	return inA && inB && a != b
 }
 
 func showsWindow(r Row) bool { return inWindow(r.metric) }

@@ -1,0 +1,62 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// The kinds of verdict that a finding states.
+const (
+	deadlock = "deadlock"
+	livelock = "livelock"
+)
+
+// verdict returns the first verdict of a kind in the first run that has one, or nil.
+func (c *Candidate) verdict(kind string) *metrics.Verdict {
+	for _, r := range c.Runs {
+		for i := range r.Verdicts {
+			if r.Verdicts[i].Kind == kind {
+				return &r.Verdicts[i]
+			}
+		}
+	}
+	return nil
+}
+
+// lockSentences states the deadlocks and livelocks that the measures do not show.
+func lockSentences(candidates []*Candidate) (sentences []string) {
+	for _, describe := range []func(*Candidate) string{deadlockOutsideWindow, futileEvictions} {
+		for _, same := range partition(candidates, describe) {
+			if what := describe(same[0]); what != "" {
+				sentences = append(sentences, fmt.Sprintf("Under %s there is %s.", few(names(same)), what))
+			}
+		}
+	}
+	return sentences
+}
+
+// deadlockOutsideWindow describes a deadlock that leaves no job of the window undone, or returns "".
+// The sentence on undone work has the other deadlocks.
+func deadlockOutsideWindow(c *Candidate) string {
+	v := c.verdict(deadlock)
+	if v == nil || slices.Max(observations(metrics.UndoneJobs, c.Runs...)) > 0 {
+		return ""
+	}
+	return describeVerdict(v) + ", which the ranking leaves out because every job of the window finishes"
+}
+
+// futileEvictions describes a livelock, or returns "".
+func futileEvictions(c *Candidate) string {
+	v := c.verdict(livelock)
+	if v == nil {
+		return ""
+	}
+	return describeVerdict(v) + ", in which evictions repeat to no effect"
+}
+
+func describeVerdict(v *metrics.Verdict) string {
+	return fmt.Sprintf("a %s of %s at %s", v.Kind, few(v.Jobs), tableprint.Duration(float64(v.TimeNanos)/1e9))
+}
