@@ -75,6 +75,33 @@ func (f *Finding) otherRules() string {
 	return ""
 }
 
+// unspentWork warns if one of the best finishes jobs with fewer GPU-hours than their work, and
+// another candidate does so less. A job with its minimum of pods runs at full speed, except under
+// partial admission, so the model favours a policy that starts it short of pods.
+func (f *Finding) unspentWork() string {
+	margin := outrightShare * f.best[0].amount("work.submitted_gpu_hours")
+	for _, best := range f.best {
+		unspent, known := best.unspentHours()
+		for _, other := range f.all {
+			others, otherKnown := other.unspentHours()
+			if known && otherKnown && unspent-others > margin {
+				return fmt.Sprintf("Under %s, jobs finish with %s GPU-hours less than their ideal work. That favours it over %s "+
+					"if the cause is the assumption that a job with its minimum of pods runs at full speed.", best.Name, hours(unspent), other.Name)
+			}
+		}
+	}
+	return ""
+}
+
+// unspentHours returns the finished work of the window less the useful GPU-hours of the run, or 0 if
+// those are more. It returns false if until cuts a job off, whose later hours no account has.
+func (c *Candidate) unspentHours() (float64, bool) {
+	useful, measured := c.mean("gpu_hours.useful")
+	finished := c.amount("work.submitted_gpu_hours") - c.amount(metrics.UndoneWork)
+	cutOff := c.amount("jobs.unfinished") > c.amount(metrics.UndoneJobs)
+	return max(0, finished-useful), measured && !cutOff
+}
+
 var exclusionSentences = map[metrics.Exclusion]string{
 	metrics.NoFabric: "Without a fabric, placement cannot slow a job; try --set fabric=h100-ndr --set workload.models=llm.",
 	metrics.OneRack: "With one rack, no uplink can slow a job; give racks, as with --nodes 4x8x8, and " +

@@ -36,7 +36,7 @@ func (f *Finding) headline() string {
 	if f.packingMayDecide() {
 		parts = append(parts, f.packing())
 	}
-	parts = append(parts, f.otherRules(), f.overload(), f.chance())
+	parts = append(parts, f.otherRules(), f.unspentWork(), f.overload(), f.chance())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 
