@@ -49,6 +49,7 @@ type Dump struct {
 	objects      int64     // read so far
 	leftOut      int       // objects that tolerate let pass
 	firstCreated time.Time // time 0 of Jobs
+	pods         podIndex
 	references
 }
 
@@ -328,6 +329,7 @@ func (d *Dump) store(o *Object) {
 		}
 		d.noteTimes(o)
 		d.readManager(o)
+		d.indexPods(o)
 		d.manifests = append(d.manifests, *o)
 		d.ignore(o.Kind)
 	}

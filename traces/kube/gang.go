@@ -7,9 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -26,8 +24,11 @@ type gang struct {
 	queue, class string // the operator's own queue and priority class
 	deadline     *int64 // seconds
 	minMember    int32
-	begin, end   time.Time // from the status
-	roughTimes   bool      // begin is only the creation or the end of a suspension
+
+	status jobStatus
+	pods   []*podRun
+	plain  bool   // a pod, which has no controller's status
+	run    jobRun // set with the duration
 }
 
 // part becomes a PodSet.
@@ -107,6 +108,9 @@ func (m *Manifests) readGang(o *Object) (gang, error) {
 		}
 	}
 	g.dropEmptyParts()
+	if err == nil && k.depth > cronDepth {
+		err = m.readHistory(o, &g)
+	}
 	return g, err
 }
 
@@ -199,17 +203,14 @@ func (m *Manifests) prioritySpec(g *gang) *PodSpec {
 func (m *Manifests) setWork(o *Object, g *gang, j *workloads.Job) error {
 	switch {
 	case j.Duration >= 0:
-	case g.service:
+	case g.service && g.status.deleted.to.IsZero():
 		j.Duration = workloads.MaxTime
-	case !g.begin.IsZero():
-		if m.observed(j, g.begin, g.end); g.roughTimes {
-			m.warn(notice.Guessed("the start of each %s, which its status lacks: its creation or resumption", o.Kind))
-		}
+	case m.observe(g, j):
 		return nil // the time of all completions
 	case m.options.Duration == 0 && !m.live && !o.served:
 		return o.Fail(nil, "the duration is unknown: expected the annotation %s, or a default duration (--duration)", DurationAnnotation)
 	default:
-		j.Duration, j.Guessed = m.options.Duration, true
+		j.Duration, j.Guessed, g.run.open = m.options.Duration, true, true
 	}
 	for i := range g.parts {
 		switch p := &g.parts[i]; {

@@ -31,7 +31,7 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 }
 
 func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
-	b := &jobBuilder{dump: d, levels: levels}
+	b := &jobBuilder{dump: d, levels: levels, doubts: map[doubt][]string{}}
 	for i := range d.Workloads {
 		b.add(&d.Workloads[i])
 	}
@@ -59,6 +59,7 @@ type jobBuilder struct {
 	levels map[string]string
 	rows   []row
 	errs   Errors
+	doubts map[doubt][]string // names of Workloads
 
 	noPods, unfinished, inconsistent, early, future, inactive, evicted []string // names of Workloads
 	withoutRequests                                                    int      // PodSets without a CPU or memory request
@@ -92,7 +93,7 @@ func (b *jobBuilder) add(w *Item[Workload]) {
 		return
 	}
 	b.checkTimes(&w.T)
-	open := b.setDuration(&w.T, &job)
+	open := b.setDuration(w, &job)
 	if w.T.deactivated() && job.Duration == 0 {
 		b.inactive = append(b.inactive, job.ID)
 		return
@@ -151,7 +152,7 @@ func (b *jobBuilder) notes() (notes []string) {
 	if b.withoutRequests > 0 {
 		notes = append(notes, text.CountOf(b.withoutRequests, "PodSet has no CPU or no memory request: it counts as zero", "PodSets have no CPU or no memory request: it counts as zero"))
 	}
-	return notes
+	return append(notes, doubtNotices(b.doubts)...)
 }
 
 // maxListed is how many names a message lists before it counts the rest.

@@ -20,21 +20,18 @@ type manifest[S any] struct {
 func readSpec[S any](m *Manifests, o *Object) (*S, gang, error) {
 	var v manifest[S]
 	err := m.decode(o, &v)
-	g := gang{meta: v.Metadata}
-	if err == nil {
-		err = g.readStatus(o)
-	}
-	return &v.Spec, g, err
+	return &v.Spec, gang{meta: v.Metadata}, err
 }
 
 func readPlainPod(m *Manifests, o *Object) (gang, error) {
 	var p Pod
 	err := m.decode(o, &p)
 	one := part{name: workloads.WorkersPodSet, count: 1, template: PodTemplate{Metadata: p.Metadata, Spec: p.Spec}}
-	if o.served && (p.Metadata.Labels[queueLabel] != "" || groupName(&one.template) != "") {
+	service := cmp.Or(p.Spec.RestartPolicy, "Always") == "Always" && !hasFinished(o)
+	if o.served && (p.Metadata.Labels[queueLabel] != "" || groupName(&one.template) != "" || isBatchPod(o)) {
 		one.template.Spec.NodeName = "" // where it ran, not where it must run
 	}
-	return gang{meta: p.Metadata, parts: []part{one}, service: cmp.Or(p.Spec.RestartPolicy, "Always") == "Always"}, err
+	return gang{meta: p.Metadata, parts: []part{one}, service: service}, err
 }
 
 // batchPart returns the pods that the batch Job at a path runs at a time.
@@ -64,10 +61,7 @@ func readBatchJob(m *Manifests, o *Object) (g gang, err error) {
 		}
 		p.minCount = int32(n)
 	}
-	end := cmp.Or(parseTime(c.Status.CompletionTime), condition(c.Status.Conditions, "Complete").since(),
-		condition(c.Status.Conditions, "Failed").since())
-	return gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline,
-		begin: parseTime(c.Status.StartTime), end: end}, nil
+	return gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline}, nil
 }
 
 // readReplicas reads a Deployment or the like. Pods without spread constraints get

@@ -29,6 +29,7 @@ type kubeflowSpec struct {
 		_ struct{} `quiet:"maxReplicas rdzvBackend rdzvPort rdzvHost rdzvId rdzvConf standalone nProcPerNode maxRestarts" also:"metrics"`
 	} `yaml:"elasticPolicy"`
 	Run struct {
+		CleanPods  string `yaml:"cleanPodPolicy"`
 		Deadline   *int64 `yaml:"activeDeadlineSeconds" min:"0"`
 		Scheduling struct {
 			MinAvailable  int32  `yaml:"minAvailable" min:"0"`
@@ -38,7 +39,7 @@ type kubeflowSpec struct {
 			_ struct{} `also:"minResources scheduleTimeoutSeconds"`
 		} `yaml:"schedulingPolicy"`
 
-		_ struct{} `quiet:"cleanPodPolicy ttlSecondsAfterFinished backoffLimit suspend managedBy"`
+		_ struct{} `quiet:"ttlSecondsAfterFinished backoffLimit suspend managedBy"`
 	} `yaml:"runPolicy"`
 
 	_ struct{} `quiet:"slotsPerWorker runLauncherAsWorker sshAuthMountPath mpiImplementation mainContainer cleanPodPolicy nprocPerNode successPolicy enableDynamicWorker jobMode"`
@@ -76,6 +77,9 @@ func readKubeflowJob(m *Manifests, o *Object) (gang, error) {
 	slices.SortStableFunc(g.parts, func(a, b part) int {
 		return slices.Index(replicaOrder, a.name) - slices.Index(replicaOrder, b.name)
 	})
+	if o.Kind == "MPIJob" && s.Run.CleanPods == "None" {
+		m.dump.unknown.add("the workers that a finished MPIJob keeps under the cleanPodPolicy None: their GPUs are free as soon as it ends")
+	}
 	policy := s.Run.Scheduling
 	g.deadline, g.minMember, g.queue, g.class = s.Run.Deadline, policy.MinAvailable, policy.Queue, policy.PriorityClass
 	return g, nil

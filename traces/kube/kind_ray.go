@@ -104,7 +104,8 @@ func readRayJob(m *Manifests, o *Object) (gang, error) {
 			g.parts[0].addContainer(raySubmitter)
 		}
 		if !s.Shutdown || s.TTL > 0 {
-			m.warn("the cluster of a RayJob ends with the job here, whatever shutdownAfterJobFinishes and its TTL say")
+			m.dump.unknown.add("the time for which a finished RayJob keeps its cluster, with a TTL or without " +
+				"shutdownAfterJobFinishes: its GPUs are free as soon as it ends")
 		}
 	}
 	if s.Mode == "" || s.Mode == "K8sJobMode" {

@@ -141,7 +141,7 @@ func TestOperatorErrors(t *testing.T) {
 		{volcanoGroup, "Job", "{tasks: [{name: a, replicas: 1, dependsOn: {name: [a]}, TEMPLATE}]}", "dependency cycle"},
 		{"workload.codeflare.dev", "AppWrapper", "{components: [{}]}", "components[0].template: expected an object"},
 		{"apps", "Deployment", "{replicas: 2147483647, TEMPLATE}", "more than 10000000 pods"},
-		{volcanoGroup, "Job", "{tasks: [{replicas: 1, TEMPLATE}]}, status: {startTime: '2025-01-31 12:00'}", "expected a time"},
+		{volcanoGroup, "Job", "{tasks: [{replicas: 1, TEMPLATE}]}, status: {conditions: [{status: Running, lastTransitionTime: '2025-01-31 12:00'}]}", "expected a time"},
 		{"batch", "CronJob", "{}", "spec.jobTemplate: missing"},
 	} {
 		_, _, err := manifests(t, document(c.group+"/v1", c.kind, "name: x", c.spec), ManifestOptions{Duration: hour})

@@ -74,8 +74,8 @@ func (d *Dump) isCounted(counted map[string]bool, o *Object) bool {
 		len(d.Workloads) > 0 && !isJob && (o.text("metadata", "labels", queueLabel) != "" || hasWorkloadMark(o))
 }
 
-// inGroup reports whether a pod, or the pods of a controller, belong to a pod group.
-func inGroup(o *Object) bool {
+// groupKey returns the key of the pod group of a pod, or of the pods of a controller, or "".
+func groupKey(o *Object) string {
 	pod := cmp.Or(decode.Child(o.node, "spec", "template"), o.node)
 	entries := func(field string) map[string]string {
 		all := map[string]string{}
@@ -88,7 +88,27 @@ func inGroup(o *Object) bool {
 	}
 	t := PodTemplate{Metadata: Metadata{Labels: entries("labels"), Annotations: entries("annotations")}}
 	t.Spec.SchedulingGroup.Name = scalar(decode.Child(pod, "spec", "schedulingGroup", "podGroupName"))
-	return groupName(&t) != ""
+	if name := groupName(&t); name != "" {
+		return keyOf("PodGroup", o.Namespace, name)
+	}
+	return ""
+}
+
+func hasFinished(pod *Object) bool {
+	phase := pod.text("status", "phase")
+	return phase == "Succeeded" || phase == "Failed"
+}
+
+// isBatchPod reports whether an object is a pod that has run on a device, and has ended or was deleted.
+func isBatchPod(o *Object) bool {
+	if o.Kind != "Pod" {
+		return false
+	}
+	p := readPodRun(o)
+	if p == nil || !p.device || p.started.IsZero() {
+		return false
+	}
+	return p.finished() || !o.deleted.to.IsZero()
 }
 
 // selectLive keeps the manifests that are jobs of their own, and returns the foreign pods.
@@ -100,7 +120,7 @@ func (m *Manifests) selectLive() (foreign []workloads.PodSet, err error) {
 	slices.SortStableFunc(all, func(a, b Object) int { return a.depth() - b.depth() }) // owners first
 	for i := range all {
 		o := &all[i]
-		queued, phase := o.text("metadata", "labels", queueLabel) != "", o.text("status", "phase")
+		queued := o.text("metadata", "labels", queueLabel) != ""
 		switch pod := o.Kind == "Pod"; {
 		case o.depth() == cronDepth:
 			if !o.served { // a cluster has the jobs of its schedules
@@ -108,10 +128,10 @@ func (m *Manifests) selectLive() (foreign []workloads.PodSet, err error) {
 			}
 		case d.isCounted(counted, o):
 			counted[o.key()] = o.Name != ""
-		case o.Kind == "Job", o.Kind == budgetKind, o.depth() < controllerDepth, queued, inGroup(o),
+		case o.Kind == "Job", o.Kind == budgetKind, o.depth() < controllerDepth, queued, groupKey(o) != "", isBatchPod(o),
 			pod && !o.served && o.text("spec", "nodeName") == "":
 			counted[o.key()], d.manifests = o.Name != "" && !pod, append(d.manifests, *o)
-		case pod && o.text("spec", "nodeName") != "" && phase != "Succeeded" && phase != "Failed":
+		case pod && o.text("spec", "nodeName") != "" && !hasFinished(o):
 			set, err := m.foreignPod(o)
 			if err != nil && !d.tolerate(o, err) {
 				return nil, err

@@ -44,6 +44,8 @@ type Manifests struct {
 	dump     *Dump
 	options  ManifestOptions
 	created  []time.Time // per job; zero without a creationTimestamp
+	runs     []jobRun    // per job
+	neverRan []string    // names of objects
 	podless  []string    // names of objects
 	replicas int64       // of all controllers so far
 	live     bool        // guess unknown durations, and tolerate odd objects
@@ -88,6 +90,7 @@ func (m *Manifests) convert() error {
 			if err := m.closeGroup(group); err != nil {
 				return err
 			}
+			m.observeGroup(key, group)
 		}
 	}
 	m.guess()
@@ -101,6 +104,9 @@ func (m *Manifests) convert() error {
 		m.warn("1 pod of a service never ends")
 	} else if endless > 1 {
 		m.warn(fmt.Sprintf("%d pods of services never end", endless))
+	}
+	if len(m.neverRan) > 0 {
+		m.warn("jobs that were aborted or deleted before they were seen to run were left out: " + text.Few(m.neverRan, maxListed))
 	}
 	if len(m.podless) > 0 {
 		m.warn("objects that are suspended or have no replicas were left out: " + text.Few(m.podless, maxListed))
@@ -134,8 +140,17 @@ func (m *Manifests) convertObject(o *Object) error {
 		return nil
 	}
 	j, err := m.job(o, &g)
+	annotated := j.Duration >= 0
 	if err == nil {
 		err = m.setWork(o, &g, &j)
+	}
+	if err == nil && group == nil && !annotated && g.endedWaiting() {
+		m.neverRan = append(m.neverRan, o.String())
+		return nil
+	}
+	if err == nil && group != nil {
+		group.annotated = group.annotated || annotated
+		group.end = later(group.end, g.status.end)
 	}
 	switch task := g.parts[0].template.Metadata.Annotations[taskGroupName]; {
 	case err != nil:
@@ -144,9 +159,12 @@ func (m *Manifests) convertObject(o *Object) error {
 		return m.addCopies(o, &g, j)
 	case group.job >= 0:
 		m.join(group, &j, task)
+		m.created[group.job] = earlier(m.created[group.job], parseTime(g.meta.CreationTimestamp))
+		m.runs[group.job].open = m.runs[group.job].open || g.run.open
+		m.runs[group.job].doubt = cmp.Or(m.runs[group.job].doubt, g.run.doubt)
 	default:
 		group.job, group.tasks, j.PlainPods = len(m.Jobs), []string{task}, o.Kind == "Pod"
-		m.add(&g.meta, j)
+		m.add(&g, j)
 	}
 	return nil
 }
@@ -168,7 +186,7 @@ func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 	if err := finishJob(o, &one); err != nil {
 		return err
 	} else if g.copies == nil {
-		m.add(&g.meta, one)
+		m.add(g, one)
 		return nil
 	}
 	m.replicas += int64(*g.copies)
@@ -180,7 +198,7 @@ func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 	for i := range int(*g.copies) {
 		j := one
 		j.ID, j.PodSets = j.ID+"-"+strconv.Itoa(i), slices.Clone(j.PodSets)
-		m.add(&g.meta, j)
+		m.add(g, j)
 	}
 	return nil
 }
@@ -234,10 +252,11 @@ func annotated(o *Object, p Path, meta *Metadata, name string) (int64, error) {
 	return d, nil
 }
 
-func (m *Manifests) add(meta *Metadata, j workloads.Job) {
+func (m *Manifests) add(g *gang, j workloads.Job) {
 	j.Row = int64(len(m.Jobs)) + 1
 	m.Jobs = append(m.Jobs, j)
-	m.created = append(m.created, parseTime(meta.CreationTimestamp))
+	m.created = append(m.created, parseTime(g.meta.CreationTimestamp))
+	m.runs = append(m.runs, g.run)
 }
 
 func (m *Manifests) budget(o *Object) error {

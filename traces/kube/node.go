@@ -46,9 +46,13 @@ func fingerprint(n *yaml.Node, budget *int) uint64 {
 	return h.Sum64()
 }
 
-// detached copies n without status, managedFields or references to the input text. The copy is
-// truncated at the budget.
-func detached(n *yaml.Node, budget *int) *yaml.Node {
+// detached copies an object without its status, managedFields or references to the input text. The
+// copy is truncated at the budget.
+func detached(n *yaml.Node, budget *int) *yaml.Node { return copyWithout(n, "status", budget) }
+
+// copyWithout is detached for any field. It omits that only at the top, as deeper fields of the same
+// name mean something else.
+func copyWithout(n *yaml.Node, field string, budget *int) *yaml.Node {
 	n = decode.Resolve(n)
 	if *budget--; *budget < 0 {
 		return &yaml.Node{Kind: yaml.ScalarNode, Line: n.Line, Column: n.Column}
@@ -56,13 +60,13 @@ func detached(n *yaml.Node, budget *int) *yaml.Node {
 	out := &yaml.Node{Kind: n.Kind, Style: n.Style, Tag: n.Tag, Value: strings.Clone(n.Value), Line: n.Line, Column: n.Column}
 	if n.Kind == yaml.SequenceNode {
 		for _, c := range n.Content {
-			out.Content = append(out.Content, detached(c, budget))
+			out.Content = append(out.Content, copyWithout(c, "", budget))
 		}
 	}
 	if n.Kind == yaml.MappingNode {
 		for _, m := range decode.Members(n) {
-			if key := m.Key.Value; key != "status" && key != "managedFields" {
-				out.Content = append(out.Content, detached(m.Key, budget), detached(m.Value, budget))
+			if key := m.Key.Value; (field == "" || key != field) && key != "managedFields" {
+				out.Content = append(out.Content, copyWithout(m.Key, "", budget), copyWithout(m.Value, "", budget))
 			}
 		}
 	}

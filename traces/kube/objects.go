@@ -18,6 +18,10 @@ type Object struct {
 	node   *yaml.Node
 	marks  []mark
 	served bool // an API server accepted it, or the ConfigMap that holds it
+
+	// deleted lies between the last dump that has the object and the next one. It is zero for an
+	// object of the latest dump.
+	deleted interval
 }
 
 // mark is the saved position of a value whose YAML node has been released.

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"regexp"
 	"strconv"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
@@ -28,6 +29,9 @@ type podGroup struct {
 	minimum int64            // 0 if nothing gives one
 	ofTask  map[string]int32 // YuniKorn's minimum by task group
 	tasks   []string         // the task group of each PodSet
+
+	annotated bool      // a member has a duration in an annotation
+	end       time.Time // the last end that the controller of a member records
 }
 
 type podGroupSpec struct {

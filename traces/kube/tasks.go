@@ -36,7 +36,10 @@ func (m *Manifests) setTasks(o *Object, g *gang, j *workloads.Job) error {
 		}
 		s := &j.PodSets[i]
 		if durations[i] < 0 {
-			if durations[i] = int64(taskGuess); s.Request[topology.GPU] > 0 && g.begin.IsZero() {
+			durations[i] = meanRunTime(g.pods, s.Name)
+		}
+		if durations[i] < 0 {
+			if durations[i] = int64(taskGuess); s.Request[topology.GPU] > 0 && g.status.begin.IsZero() {
 				durations[i] = cmp.Or(max(0, j.Duration), m.options.Duration, durations[i])
 			}
 			m.warn(notice.Guessed("the step %s of a %s takes %s: annotate its pod template with %s",
@@ -86,33 +89,17 @@ func waitsFor(j *workloads.Job, set, other int) bool {
 	return r != nil && slices.Contains(r.After, workloads.Dependency{PodSet: j.PodSets[other].Name})
 }
 
-// readStatus finds the times of an operator's job, for which each has its own fields.
-func (g *gang) readStatus(o *Object) (err error) {
-	checked := func(text string) time.Time {
-		t, bad := time.Parse(time.RFC3339, text)
-		if bad != nil && text != "" && text != "null" {
-			err = o.Fail(At("status"), "%s: expected a time such as 2025-01-31T12:00:00Z", decode.Quote(text))
-		}
-		return t
+// meanRunTime returns the ns for which the succeeded pods of a role ran, or -1 if none shows it.
+func meanRunTime(pods []*podRun, role string) int64 {
+	pods = podsWhere(pods, func(p *podRun) bool {
+		return strings.EqualFold(p.role, role) && p.phase == "Succeeded" && !p.ended.IsZero()
+	})
+	if len(pods) == 0 {
+		return -1
 	}
-	g.begin = checked(cmp.Or(o.text("status", "startTime"), o.text("status", "lastSubmissionAttemptTime")))
-	g.end = checked(cmp.Or(o.text("status", "completionTime"), o.text("status", "endTime"),
-		o.text("status", "terminationTime")))
-	resumed := parseTime(g.meta.CreationTimestamp)
-	for _, c := range decode.Items(decode.Child(o.node, "status", "conditions")) {
-		at := checked(scalar(decode.Child(c, "lastTransitionTime")))
-		// Volcano's conditions have no type, and the phase as their status.
-		switch scalar(decode.Child(c, "type")) + strings.TrimSuffix(scalar(decode.Child(c, "status")), "True") {
-		case "Running":
-			g.begin = cmp.Or(g.begin, at)
-		case "SuspendedFalse":
-			resumed = at
-		case "Complete", "Completed", "Succeeded", "Failed", "Aborted", "Terminated":
-			g.end = cmp.Or(g.end, at)
-		}
+	var mean time.Duration
+	for _, p := range pods {
+		mean += interval{p.started, p.ended}.length() / time.Duration(len(pods))
 	}
-	if g.begin.IsZero() && !g.end.IsZero() {
-		g.begin, g.roughTimes = resumed, true
-	}
-	return err
+	return int64(mean.Round(time.Millisecond))
 }

@@ -26,7 +26,7 @@ func redactObject(o object) bool {
 	}
 	switch o["kind"] {
 	case "Pod":
-		keepOnly(o["status"], "phase", "startTime")
+		redactPodStatus(o["status"])
 	case "ResourceClaim":
 		delete(o, "status")
 	case "ConfigMap":
@@ -35,6 +35,37 @@ func redactObject(o object) bool {
 	}
 	return true
 }
+
+// redactPodStatus keeps the times of a pod and its containers, and no addresses, IDs or messages.
+func redactPodStatus(value any) {
+	status := keepOnly(value, "phase", "reason", "startTime", "conditions", "containerStatuses")
+	conditions, _ := status["conditions"].([]any)
+	for _, c := range conditions {
+		keepOnly(c, "type", "status", "lastTransitionTime")
+	}
+	containers, _ := status["containerStatuses"].([]any)
+	for _, item := range containers {
+		c := keepOnly(item, "name", "restartCount", "state", "lastState")
+		for _, field := range []string{"state", "lastState"} {
+			for _, state := range keepOnly(c[field], "running", "terminated") {
+				keepOnly(state, "startedAt", "finishedAt", "exitCode")
+			}
+		}
+	}
+}
+
+// identityKey matches the names under which schedulers record a person, such as YuniKorn's
+// user.info and username.
+var identityKey = regexp.MustCompile(`(?i)[/._-](user([._-]?(info|name|id))?|e-?mail|creator|submitter)$`)
+
+// isSchedulers reports whether a scheduler defines a label or annotation.
+func isSchedulers(name string) bool {
+	domain, _, _ := strings.Cut(name, "/")
+	owns := func(d string) bool { return domain == d || strings.HasSuffix(domain, "."+d) }
+	return slices.ContainsFunc(schedulingDomains, owns) || name == "sla-waiting-time" // of Volcano
+}
+
+func namesPerson(name string) bool { return isSchedulers(name) && identityKey.MatchString(name) }
 
 func keepOnly(value any, keys ...string) object {
 	o, _ := value.(object)
@@ -50,17 +81,19 @@ func redact(value any) {
 	o, _ := value.(object)
 	for key, child := range o {
 		switch key {
-		case "labels", "matchLabels", "nodeSelector", "nodeLabels", "attributes": // their keys are the user's
+		case "labels":
+			labels, _ := child.(object)
+			maps.DeleteFunc(labels, func(name string, _ any) bool { return namesPerson(name) })
+		case "serviceAccount", "serviceAccountName":
+			delete(o, key)
+		case "matchLabels", "nodeSelector", "nodeLabels", "attributes": // their keys are the user's
 		case "managedFields", "images", "volumes", "imagePullSecrets", "ephemeralContainers", "message", "config":
 			delete(o, key)
 		case "containers", "initContainers", "sidecars":
 			redactContainers(child)
 		case "annotations":
 			annotations, _ := child.(object)
-			maps.DeleteFunc(annotations, func(name string, _ any) bool {
-				domain, _, _ := strings.Cut(name, "/")
-				return !slices.ContainsFunc(schedulingDomains, func(d string) bool { return strings.HasSuffix(domain, d) })
-			})
+			maps.DeleteFunc(annotations, func(name string, _ any) bool { return !isSchedulers(name) || namesPerson(name) })
 		default:
 			redact(child)
 		}
@@ -95,7 +128,9 @@ var (
 		priorityClassName priorityClass preemptionPolicy runtimeClassName schedulerName restartPolicy queue
 		dependsOn startupPolicy successPolicy launcherCreationPolicy submissionMode groupName path type
 		networkTopology topologyPolicy coreRequest memory memoryOverhead memoryOverheadFactor
-		lastTransitionTime startTime endTime completionTime terminationTime lastSubmissionAttemptTime`)
+		lastTransitionTime startTime endTime completionTime terminationTime lastSubmissionAttemptTime
+		resourceVersion deletionTimestamp phase event events action timeout cleanPodPolicy runningEstimate
+		minTaskMember`)
 	privateFields = strings.Fields(`env envVars envFrom envSecretKeyRefs secrets data stringData binaryData
 		hadoopConf rayStartParams gcsFaultToleranceOptions initializer lifecycle plugins`)
 	sparkSchedulingKey = regexp.MustCompile(`^spark\.(kubernetes\.)?(driver\.|executor\.)?(cores|request\.cores|` +

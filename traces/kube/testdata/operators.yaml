@@ -67,6 +67,7 @@ items:
   kind: RayJob
   metadata: {name: ray}
   spec:
+    shutdownAfterJobFinishes: true
     entrypoint: hunter2
     rayClusterSpec: &ray
       headGroupSpec: {template: *cpu, rayStartParams: {redis-password: hunter2}}
