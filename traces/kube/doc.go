@@ -7,5 +7,8 @@
 // Dump.Demand combines both for a live cluster. Every pod template goes through podRequests and
 // completePod, which apply LimitRanges, RuntimeClasses and DRA claims.
 //
+// Run times come from pods (podruns.go, attempts.go), and else from a controller's status (status.go).
+// history.go and expiry.go check that they can be true and complete. Merge adds up several dumps.
+//
 // ReadWatch reads the event stream of `kubectl get --watch`.
 package kube

@@ -50,6 +50,8 @@ type Dump struct {
 	leftOut      int       // objects that tolerate let pass
 	firstCreated time.Time // time 0 of Jobs
 	pods         podIndex
+	expiry       expiry
+	history      history
 	references
 }
 
@@ -76,6 +78,14 @@ func (d *Dump) NotModelled() []string { return d.unknown.list }
 
 // Add reads a file of objects. The error is an Errors for this file only.
 func (d *Dump) Add(name string, r io.Reader) error {
+	if list := d.addFile(name, r, d.add); len(list) > 0 {
+		return list
+	}
+	return nil
+}
+
+// addFile passes the objects of a file to each, and returns the errors of this file.
+func (d *Dump) addFile(name string, r io.Reader, each func(*Object) error) Errors {
 	var err error
 	if d.text, err = readAll(r); err != nil {
 		return Errors{{File: name, Msg: "cannot be read: " + err.Error()}}
@@ -83,13 +93,10 @@ func (d *Dump) Add(name string, r io.Reader) error {
 	before := len(d.errs)
 	d.devices = nil
 	defer func() { d.text, d.errs = "", d.errs[:before] }()
-	if e, ok := errors.AsType[*Error](read(name, d.text, d.add)); ok {
+	if e, ok := errors.AsType[*Error](read(name, d.text, each)); ok {
 		d.report(e)
 	}
-	if list := slices.Clone(d.errs[before:]); len(list) > 0 {
-		return list
-	}
-	return nil
+	return slices.Clone(d.errs[before:])
 }
 
 // readAll reads r to the end. It preallocates for regular files, since a dump can be 250 MB.
@@ -330,6 +337,7 @@ func (d *Dump) store(o *Object) {
 		d.noteTimes(o)
 		d.readManager(o)
 		d.indexPods(o)
+		d.expiry.noteRetention(o)
 		d.manifests = append(d.manifests, *o)
 		d.ignore(o.Kind)
 	}
@@ -390,8 +398,12 @@ func (d *Dump) convertWorkload(w *Item[Workload]) {
 	w.node, w.T.Spec.PodSets = nil, nil
 }
 
-// noteTimes advances d.latest to the object's condition times.
+// noteTimes advances d.latest to the times in the object's status.
 func (d *Dump) noteTimes(o *Object) {
+	for _, c := range decode.Items(decode.Child(o.node, "status", "containerStatuses")) {
+		d.latest = later(d.latest, parseTime(scalar(decode.Child(c, "state", "running", "startedAt"))))
+		d.latest = later(d.latest, parseTime(scalar(decode.Child(c, "state", "terminated", "finishedAt"))))
+	}
 	for _, field := range []string{"startTime", "completionTime", "endTime", "terminationTime"} {
 		if t := parseTime(o.text("status", field)); t.After(d.latest) {
 			d.latest = t

@@ -27,6 +27,7 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 			d.noteLost(&o, "it has no Workload, and only Workloads are read from a file that has any")
 		}
 	}
+	d.noteExpiry()
 	return d.workloadJobs(levels)
 }
 
@@ -61,8 +62,8 @@ type jobBuilder struct {
 	errs   Errors
 	doubts map[doubt][]string // names of Workloads
 
-	noPods, unfinished, inconsistent, early, future, inactive, evicted []string // names of Workloads
-	withoutRequests                                                    int      // PodSets without a CPU or memory request
+	noPods, unfinished, inconsistent, early, future, inactive, evicted, deleted []string // names of Workloads
+	withoutRequests                                                             int      // PodSets without a CPU or memory request
 }
 
 type row struct {
@@ -94,6 +95,10 @@ func (b *jobBuilder) add(w *Item[Workload]) {
 	}
 	b.checkTimes(&w.T)
 	open := b.setDuration(w, &job)
+	if open && !w.deleted.to.IsZero() && job.Duration == 0 && w.T.Since("Finished").IsZero() {
+		b.deleted = append(b.deleted, job.ID)
+		return
+	}
 	if w.T.deactivated() && job.Duration == 0 {
 		b.inactive = append(b.inactive, job.ID)
 		return
@@ -148,6 +153,7 @@ func (b *jobBuilder) notes() (notes []string) {
 	add(b.early, "Workload was admitted before it was created (%s): it is submitted when it was created", "Workloads were admitted before they were created (%s): they are submitted when they were created")
 	add(b.future, "Workload was created after every other timestamp in the dump (%s): its creation time is kept", "Workloads were created after every other timestamp in the dump (%s): their creation times are kept")
 	add(b.inactive, "Workload was deactivated before it ran (%s): it is left out", "Workloads were deactivated before they ran (%s): they are left out")
+	add(b.deleted, "Workload was deleted before it was seen to run (%s): it is left out", "Workloads were deleted before they were seen to run (%s): they are left out")
 	add(b.noPods, "Workload has no pods (%s): it is left out", "Workloads have no pods (%s): they are left out")
 	if b.withoutRequests > 0 {
 		notes = append(notes, text.CountOf(b.withoutRequests, "PodSet has no CPU or no memory request: it counts as zero", "PodSets have no CPU or no memory request: it counts as zero"))

@@ -23,6 +23,7 @@ type Demand struct {
 }
 
 // Demand combines Jobs and Manifests for the dump of a cluster. Unknown durations are guessed.
+// The notes and NotModelled report a history that cannot be true or complete.
 // Only the levels of Workloads are named. The error is an Errors or an *Error.
 func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	out, m := &Demand{}, &Manifests{dump: d, live: true}
@@ -45,8 +46,20 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 		m.Jobs = append(m.Jobs, j)
 	}
 	m.submit()
-	out.Jobs, out.Budgets, out.Notes = m.Jobs, m.Budgets, append(notes, m.Warnings...)
+	d.noteExpiry()
+	out.Jobs, out.Budgets = m.Jobs, m.Budgets
+	out.Notes = slices.Concat(notes, m.Warnings, d.checkHistory(out.permanentGPUs()))
 	return out, nil
+}
+
+// permanentGPUs returns the thousandths of GPUs that services and foreign pods hold.
+func (d *Demand) permanentGPUs() (gpus int64) {
+	for i := range d.Jobs {
+		if j := &d.Jobs[i]; j.Duration == workloads.MaxTime {
+			gpus += neededGPUs(j.PodSets)
+		}
+	}
+	return gpus + neededGPUs(d.Foreign)
 }
 
 func (o *Object) text(path ...string) string { return scalar(decode.Child(o.node, path...)) }
@@ -89,7 +102,7 @@ func groupKey(o *Object) string {
 	t := PodTemplate{Metadata: Metadata{Labels: entries("labels"), Annotations: entries("annotations")}}
 	t.Spec.SchedulingGroup.Name = scalar(decode.Child(pod, "spec", "schedulingGroup", "podGroupName"))
 	if name := groupName(&t); name != "" {
-		return keyOf("PodGroup", o.Namespace, name)
+		return o.keyOfRelative("PodGroup", name)
 	}
 	return ""
 }
@@ -99,16 +112,17 @@ func hasFinished(pod *Object) bool {
 	return phase == "Succeeded" || phase == "Failed"
 }
 
-// isBatchPod reports whether an object is a pod that has run on a device, and has ended or was deleted.
+// isBatchPod reports whether an object is a pod that has run on a device, and is no service.
 func isBatchPod(o *Object) bool {
-	if o.Kind != "Pod" {
+	if o.Kind != "Pod" || isReplica(o) {
 		return false
 	}
 	p := readPodRun(o)
 	if p == nil || !p.device || p.started.IsZero() {
 		return false
 	}
-	return p.finished() || !o.deleted.to.IsZero()
+	ends := cmp.Or(o.text("spec", "restartPolicy"), "Always") != "Always"
+	return ends || p.finished() || !o.deleted.to.IsZero()
 }
 
 // selectLive keeps the manifests that are jobs of their own, and returns the foreign pods.
@@ -116,7 +130,7 @@ func (m *Manifests) selectLive() (foreign []workloads.PodSet, err error) {
 	d, counted := m.dump, m.dump.workloadOwners()
 	all := d.manifests
 	d.manifests = nil
-	hasPods := slices.ContainsFunc(all, func(o Object) bool { return o.Kind == "Pod" })
+	hasPods := d.pods.exists || slices.ContainsFunc(all, func(o Object) bool { return o.Kind == "Pod" })
 	slices.SortStableFunc(all, func(a, b Object) int { return a.depth() - b.depth() }) // owners first
 	for i := range all {
 		o := &all[i]
@@ -131,6 +145,7 @@ func (m *Manifests) selectLive() (foreign []workloads.PodSet, err error) {
 		case o.Kind == "Job", o.Kind == budgetKind, o.depth() < controllerDepth, queued, groupKey(o) != "", isBatchPod(o),
 			pod && !o.served && o.text("spec", "nodeName") == "":
 			counted[o.key()], d.manifests = o.Name != "" && !pod, append(d.manifests, *o)
+		case !o.deleted.to.IsZero(): // it takes no capacity now
 		case pod && o.text("spec", "nodeName") != "" && !hasFinished(o):
 			set, err := m.foreignPod(o)
 			if err != nil && !d.tolerate(o, err) {

@@ -69,6 +69,7 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 		return nil, err
 	}
 	m.submit()
+	d.noteExpiry()
 	return m, nil
 }
 

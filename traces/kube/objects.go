@@ -22,6 +22,8 @@ type Object struct {
 	// deleted lies between the last dump that has the object and the next one. It is zero for an
 	// object of the latest dump.
 	deleted interval
+	// suffixes has, by key, what Merge added to the names of the owners and the pod group.
+	suffixes map[string]string
 }
 
 // mark is the saved position of a value whose YAML node has been released.

@@ -22,6 +22,12 @@ func qualified(apiVersion, kind string) string {
 
 func (o *Object) key() string { return keyOf(qualified(o.APIVersion, o.Kind), o.Namespace, o.Name) }
 
+// keyOfRelative returns the key of an owner or pod group that an object names.
+func (o *Object) keyOfRelative(kind, name string) string {
+	key := keyOf(kind, o.Namespace, name)
+	return key + o.suffixes[key]
+}
+
 func (o *Object) depth() int {
 	if k := kindIn(jobKinds, o); k != nil {
 		return k.depth
@@ -33,7 +39,7 @@ func (o *Object) depth() int {
 // owner even if the objects between the two are not in the files.
 func ownersOf(o *Object) (keys []string) {
 	add := func(kind, name string) {
-		if key := keyOf(kind, o.Namespace, name); name != "" && key != o.key() {
+		if key := o.keyOfRelative(kind, name); name != "" && key != o.key() {
 			keys = append(keys, key)
 		}
 	}
@@ -94,13 +100,13 @@ func (d *Dump) workloadOwners() map[string]bool {
 	for i := range d.Workloads {
 		w := &d.Workloads[i]
 		for _, o := range w.T.Metadata.OwnerReferences {
-			owners[keyOf(o.Kind, w.Namespace, o.Name)] = true
+			owners[w.keyOfRelative(o.Kind, o.Name)] = true
 		}
 		owners[keyOf("Job", w.Namespace, w.Name)] = true
 		kind, name, _ := strings.Cut(withoutSuffix(w.Name), "-") // KIND-NAME-HASH
 		for _, k := range jobKinds {
 			if name != "" && strings.EqualFold(k.name, kind) {
-				owners[keyOf(k.name, w.Namespace, name)] = true
+				owners[w.keyOfRelative(k.name, name)] = true
 			}
 		}
 	}

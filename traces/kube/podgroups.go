@@ -98,6 +98,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		labelQueue(meta, &g.meta)
 		return nil, nil
 	}
+	name += o.suffixes[keyOf("PodGroup", o.Namespace, name)]
 	key := keyOf("PodGroup", o.Namespace, name)
 	group := cmp.Or(m.groups[key], &podGroup{job: -1, first: o, total: meta.Annotations[groupTotal]})
 	g.queue = batchQueueOf(meta)

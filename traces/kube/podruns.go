@@ -121,7 +121,7 @@ func (p *podRun) readRequests(spec *yaml.Node) {
 			for _, m := range decode.Members(amounts) {
 				n, _ := Quantity(topology.GPU, scalar(m.Value))
 				p.device = p.device || n > 0 && isDevice(m.Key.Value)
-				if m.Key.Value == topology.GPU.String() {
+				if ResourceOf(m.Key.Value) == topology.GPU {
 					gpus = n
 				}
 			}
@@ -156,7 +156,7 @@ func (d *Dump) indexPods(o *Object) {
 		return
 	}
 	d.pods.exists = true
-	d.latest = later(d.latest, later(p.created, later(p.started, p.ended)))
+	d.latest = later(d.latest, p.created)
 	// A pod, such as a Spark driver, does not include the pods that it creates.
 	keys := slices.DeleteFunc(ownersOf(o), func(key string) bool { return strings.HasPrefix(key, "Pod/") })
 	keys = append(keys, o.key())

@@ -2,12 +2,9 @@ package kube
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -98,9 +95,9 @@ func (w *Workload) atFullSize(job *workloads.Job, d time.Duration) time.Duration
 }
 
 // ownerKeys returns the keys of the objects that a Workload stands for.
-func (w *Workload) ownerKeys(namespace string) (keys []string) {
-	for _, o := range w.Metadata.OwnerReferences {
-		keys = append(keys, keyOf(o.Kind, namespace, o.Name))
+func ownerKeys(w *Item[Workload]) (keys []string) {
+	for _, o := range w.T.Metadata.OwnerReferences {
+		keys = append(keys, w.keyOfRelative(o.Kind, o.Name))
 	}
 	return keys
 }
@@ -118,18 +115,19 @@ func (d *Dump) lastAdmission(w *Item[Workload], job *workloads.Job) jobRun {
 	for i := range sets {
 		sets[i].Count, _ = w.T.assignment(&sets[i])
 	}
-	pods := podsWhere(d.pods.of(time.Time{}, w.T.ownerKeys(w.Namespace)...), func(p *podRun) bool {
+	pods := podsWhere(d.pods.of(time.Time{}, ownerKeys(w)...), func(p *podRun) bool {
 		return p.started.IsZero() || !p.started.Before(admitted.Add(-controllerLag))
 	})
 	size := sizeOf(sets)
 	// A Workload does not say how many completions its job needs, or which PodSets wait for others.
 	size.staged = len(sets) > 1
 	r, complete := d.runOfGang(pods, size, status)
-	if complete {
-		return r
+	if !complete {
+		status.begin = begin
+		r = d.runOfStatus(status)
 	}
-	status.begin = begin
-	return d.runOfStatus(status)
+	r.admitted = admitted
+	return r
 }
 
 // setDuration sets the work that a Workload has had, and reports whether it may need more.
@@ -155,6 +153,7 @@ func (b *jobBuilder) setDuration(item *Item[Workload], job *workloads.Job) (open
 	}
 	b.dump.keepRecord(job, w.trace.created, &r)
 	switch job.Duration = int64(work); {
+	case finished.IsZero() && !item.deleted.to.IsZero(): // it is left out
 	case finished.IsZero() && !w.deactivated():
 		b.unfinished = append(b.unfinished, job.ID)
 	case !finished.IsZero() && !ran && work == 0:
@@ -181,133 +180,4 @@ func guessDurations(open []*workloads.Job, known []int64) {
 			j.Duration = int64(time.Hour)
 		}
 	}
-}
-
-// readHistory finds the status and the pods of a job.
-func (m *Manifests) readHistory(o *Object, g *gang) (err error) {
-	g.pods = m.dump.pods.of(parseTime(g.meta.CreationTimestamp), o.key())
-	if o.Kind == "Pod" {
-		g.status.deleted = o.deleted
-		g.plain = true
-		return nil
-	}
-	var pods int64
-	for i := range g.parts {
-		pods += g.parts[i].count
-	}
-	g.status, err = readStatus(o, pods)
-	return err
-}
-
-// runOfPlainPods is runOf for pods that have no controller, or several.
-func (d *Dump) runOfPlainPods(pods []*podRun, size gangSize) jobRun {
-	status, known := statusOfPods(pods)
-	r := d.runOf(pods, size, status)
-	if !known {
-		return jobRun{first: r.first, open: true}
-	}
-	return r
-}
-
-// observe sets the duration of a job from its run, and reports whether it has started.
-func (m *Manifests) observe(g *gang, j *workloads.Job) bool {
-	size := sizeOf(j.PodSets)
-	if p := &g.parts[0]; len(g.parts) == 1 && p.completions > p.count {
-		size.completions = int(min(p.completions, math.MaxInt32))
-	}
-	if g.plain {
-		g.run = m.dump.runOfPlainPods(g.pods, size)
-	} else {
-		g.run = m.dump.runOf(g.pods, size, g.status)
-	}
-	if g.run.last.from.IsZero() {
-		return false
-	}
-	m.setObserved(j, &g.run)
-	return true
-}
-
-// endedWaiting reports whether a job was aborted or deleted, and nothing shows that it ever ran.
-func (g *gang) endedWaiting() bool {
-	if slices.ContainsFunc(g.pods, func(p *podRun) bool { return !p.started.IsZero() }) {
-		return false
-	}
-	return g.status.neverRan || !g.status.deleted.to.IsZero() && g.run.last.from.IsZero()
-}
-
-func (m *Manifests) setObserved(j *workloads.Job, r *jobRun) {
-	j.Duration = min(int64(r.work), workloads.MaxTime-1)
-	j.Guessed = r.open || r.doubt != ""
-	if r.open {
-		j.Duration = max(j.Duration, m.options.Duration)
-	}
-}
-
-// observeGroup replaces the durations of a group's members with that of the whole gang.
-func (m *Manifests) observeGroup(key string, group *podGroup) {
-	j, r := &m.Jobs[group.job], &m.runs[group.job]
-	pods := m.dump.pods.of(time.Time{}, key)
-	if len(pods) == 0 || group.annotated || j.Duration == workloads.MaxTime {
-		return
-	}
-	size := sizeOf(j.PodSets)
-	if group.minimum > 0 && group.minimum < int64(size.pods) {
-		size.pods = int(group.minimum)
-	}
-	if group.end.IsZero() {
-		*r = m.dump.runOfPlainPods(pods, size)
-	} else {
-		*r = m.dump.runOf(pods, size, jobStatus{end: group.end})
-	}
-	m.setObserved(j, r)
-}
-
-// minStartup is the shortest start-up that a job keeps. Shorter ones are left to the scenario's
-// timing, since jobs that differ in it cannot share a template.
-const minStartup = time.Minute
-
-// keepRecord gives a job its recorded wait and start-up, and keeps the run for checkHistory.
-func (d *Dump) keepRecord(j *workloads.Job, created time.Time, r *jobRun) {
-	if j.Startup < 0 && r.startup >= minStartup {
-		j.Startup = min(int64(r.startup), workloads.MaxTime)
-	}
-	if !created.IsZero() && !r.first.IsZero() && !r.first.Before(created) {
-		j.RecordedWait = workloads.DelayOf(min(int64(r.first.Sub(created)), workloads.MaxTime))
-	}
-}
-
-// guess completes the jobs that have not ended, unless the user gave a default duration, and
-// reports every run time that is a guess.
-func (m *Manifests) guess() {
-	var open []*workloads.Job
-	var known []int64
-	doubts := map[doubt][]string{}
-	for i := range m.Jobs {
-		j, r := &m.Jobs[i], &m.runs[i]
-		if j.Submit < 0 {
-			m.dump.keepRecord(j, m.created[i], r)
-		}
-		switch {
-		case j.Duration >= workloads.MaxTime:
-		case r.open && m.options.Duration == 0:
-			open = append(open, j)
-			doubts[doubtOpen] = append(doubts[doubtOpen], j.ID)
-		case !r.open:
-			known = append(known, j.Duration)
-			doubts[r.doubt] = append(doubts[r.doubt], j.ID)
-		}
-	}
-	guessDurations(open, known)
-	m.Warnings = append(m.Warnings, doubtNotices(doubts)...)
-}
-
-// doubtNotices returns a notice for each reason for which the run times of some jobs are guesses.
-func doubtNotices(jobs map[doubt][]string) (notices []string) {
-	for _, why := range sortedKeys(jobs) {
-		if names := jobs[why]; why != "" {
-			notices = append(notices, notice.Guessed("the run time of %s (%s): %s",
-				text.Count(len(names), "job"), text.Few(names, maxListed), why))
-		}
-	}
-	return notices
 }

@@ -22,7 +22,7 @@ func newClusterImport() *cobra.Command {
 	var out, levels, kueue string
 	var gpus int
 	cmd := &cobra.Command{
-		Use:   "import DIR [--out DIR]",
+		Use:   "import DIR... [--out DIR]",
 		Short: "Convert the output of kubectl or Slurm into a scenario",
 		Long: `Convert kubectl output into a scenario: nodes, Kueue's objects and
 configuration, and Workloads and Jobs as the trace. DIR is the output of cluster dump, or
@@ -32,6 +32,9 @@ any YAML and JSON files, such as those of:
   kubectl get clusterqueues.kueue.x-k8s.io,resourceflavors.kueue.x-k8s.io -o json > kueue.json
   kubectl get localqueues.kueue.x-k8s.io,workloads.kueue.x-k8s.io -A -o json > workloads.json
 
+Several dumps of one cluster, or a folder of them, add up to one history. Jobs and pods are merged
+by UID; nodes and configuration come from the latest dump.
+
 Volcano's scheduler ConfigMap, Queues and HyperNodes, and YuniKorn's queues.yaml are read too.
 
 For Slurm, DIR holds the output of scontrol show nodes or sinfo, topology.conf, and the output
@@ -39,14 +42,21 @@ of sacct; see docs/guides/slurm.md.
 
 Features that gangplan does not model are listed here and above the result of every run.`,
 		Example: "  gangplan cluster import dump --out mine\n  gangplan run -f mine/scenario.yaml",
-		Args:    exactly(1, "a folder of kubectl output"),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return nil
+			}
+			return exactly(1, "a folder of kubectl output")(cmd, args)
+		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if s, notes, err := importSlurm(args[0], out, levels, gpus); err != nil {
+			s, notes, err := importSlurm(args[0], out, levels, gpus, args[1:]...)
+			if err != nil {
 				return err
-			} else if s != nil {
+			}
+			if s != nil {
 				return writeStart(cmd.OutOrStdout(), s, out != "", notes)
 			}
-			im, err := importCluster(args[0], levels, kueue)
+			im, err := importCluster(args, levels, kueue)
 			if err != nil {
 				return err
 			}
@@ -70,8 +80,8 @@ func addLevels(cmd *cobra.Command, levels *string) {
 	cmd.Flags().StringVar(levels, "levels", "", "levels above the host, outermost first, as block=LABEL,rack=LABEL; default from Kueue's Topology or cloud labels")
 }
 
-func importCluster(path, levels, kueue string) (*kubernetes.Import, error) {
-	dump, err := kubernetes.Read(path)
+func importCluster(paths []string, levels, kueue string) (*kubernetes.Import, error) {
+	dump, err := kubernetes.Read(paths...)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +164,7 @@ func inspected(path, levels string) (*scenario.Scenario, []string, error) {
 	} else if s != nil {
 		return s.Scenario, notes, nil
 	}
-	im, err := importCluster(path, levels, "")
+	im, err := importCluster([]string{path}, levels, "")
 	if err != nil {
 		return nil, nil, err
 	}

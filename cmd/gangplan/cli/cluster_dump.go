@@ -16,8 +16,9 @@ func newClusterDump() *cobra.Command {
 		Short: "Save what cluster import needs, using your kubectl",
 		Long: `Save a cluster's nodes, pods, Jobs, devices and Kueue objects for cluster import. The command
 runs only kubectl get, and skips resources that are not installed or that you may not list.
-The files have no environment variables, commands, arguments, volumes or status messages,
-and only the annotations of schedulers.`,
+The files have no environment variables, commands, arguments, volumes, status messages or
+submitters, and only the annotations of schedulers. Finished jobs expire, so dump regularly
+into a new folder each time, and import the folders together.`,
 		Example: "  gangplan cluster dump --out dump\n  gangplan cluster import dump --out mine",
 		Args:    noArguments("the folder is given as --out"),
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -207,10 +207,13 @@ func writeStart(w io.Writer, s *quickstart.Start, save bool, notes []string) err
 }
 
 // importSlurm returns nil if path has no files of Slurm.
-func importSlurm(path, dir, levels string, gpus int) (*quickstart.Start, []string, error) {
+func importSlurm(path, dir, levels string, gpus int, morePaths ...string) (*quickstart.Start, []string, error) {
 	files, err := slurm.Read(path)
 	if files == nil {
 		return nil, nil, err
+	}
+	if len(morePaths) > 0 {
+		return nil, nil, errors.New("only dumps of Kubernetes add up: put the files of a Slurm cluster into one folder")
 	}
 	if levels != "" {
 		return nil, nil, errors.New("--levels names labels of Kubernetes: Slurm's levels come from topology.conf")

@@ -73,10 +73,15 @@ func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err err
 	return rows, staging.WriteFiles(dir, append(files, checksums))
 }
 
+// ofKueueNamespace reports whether a dump lists a resource only to find Kueue's manager.
+func ofKueueNamespace(resource string) bool {
+	return resource == "configmaps" || resource == "deployments.apps"
+}
+
 // get returns the redacted objects of a resource as JSON.
 func (k Kubectl) get(ctx context.Context, resource string) ([][]byte, error) {
 	scope := "--all-namespaces"
-	if resource == "configmaps" || resource == "deployments.apps" {
+	if ofKueueNamespace(resource) {
 		scope = "--namespace=" + k.KueueNamespace
 	}
 	cmd := exec.CommandContext(ctx, k.Program, slices.Concat([]string{"get", resource, scope, "-o", "json"}, k.Flags)...)

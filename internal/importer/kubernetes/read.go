@@ -3,6 +3,7 @@ package kubernetes
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,45 +13,72 @@ import (
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
-// Read reads kubectl output from a file, or from all .yaml, .yml and .json files under a directory
-// in name order. It follows links to files and skips dotfiles. The error is a kube.Errors or a read
-// error.
-func Read(path string) (*kube.Dump, error) {
-	names := []string{path}
+// Read reads kubectl output from files, or from all .yaml, .yml and .json files under directories
+// in name order. It follows links to files and skips dotfiles. Each path is one dump, unless it holds
+// several folders that Kubectl.Dump wrote, and kube.Merge adds them up. The error is a kube.Errors or
+// a read error.
+func Read(paths ...string) (*kube.Dump, error) {
+	var sources []kube.Source
+	for _, path := range paths {
+		dumps, err := dumpsOf(path)
+		if err != nil {
+			return nil, err
+		}
+		for _, dump := range dumps {
+			sources = append(sources, dump.read)
+		}
+	}
+	return kube.Merge(sources...)
+}
+
+// dumpFiles are the paths of the files of one dump.
+type dumpFiles []string
+
+func (names dumpFiles) read(add func(name string, r io.Reader) error) error {
+	for _, name := range names {
+		f, err := os.Open(name)
+		if err != nil {
+			return fmt.Errorf("%s cannot be read: %w", name, cause(err))
+		}
+		err = add(name, f)
+		f.Close()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func dumpsOf(path string) ([]dumpFiles, error) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("%s cannot be read: %w", path, cause(err))
-	case !info.IsDir() && !info.Mode().IsRegular():
+	case info.Mode().IsRegular():
+		return []dumpFiles{{path}}, nil
+	case !info.IsDir():
 		return nil, fmt.Errorf("%s is neither a file nor a folder", path)
-	case info.IsDir():
-		if names, err = filesOf(path); err != nil {
-			return nil, err
-		}
 	}
-	d := &kube.Dump{}
-	var wrong kube.Errors
-	for _, name := range names {
-		err := readFile(d, name)
-		if list, ok := errors.AsType[kube.Errors](err); ok {
-			wrong = append(wrong, list...)
-		} else if err != nil {
-			return nil, err
-		}
-	}
-	if len(wrong) > 0 {
-		return nil, wrong[:min(len(wrong), kube.MaxErrors)]
-	}
-	return d, nil
-}
-
-func readFile(d *kube.Dump, name string) error {
-	f, err := os.Open(name)
+	names, err := filesOf(path)
 	if err != nil {
-		return fmt.Errorf("%s cannot be read: %w", name, cause(err))
+		return nil, err
 	}
-	defer f.Close()
-	return d.Add(name, f)
+	byFolder := map[string]dumpFiles{} // "" has the files outside the folders of Kubectl.Dump
+	for _, name := range names {
+		folder := filepath.Dir(name)
+		if _, err := os.Stat(filepath.Join(folder, checksumFile)); err != nil {
+			folder = ""
+		}
+		byFolder[folder] = append(byFolder[folder], name)
+	}
+	if len(byFolder)-min(1, len(byFolder[""])) < 2 {
+		return []dumpFiles{names}, nil
+	}
+	var dumps []dumpFiles
+	for _, folder := range sorted(byFolder) {
+		dumps = append(dumps, byFolder[folder])
+	}
+	return dumps, nil
 }
 
 var extensions = []string{".yaml", ".yml", ".json"}

@@ -39,3 +39,34 @@ func TestRedactionKeepsTheJobsOfOperators(t *testing.T) {
 		t.Errorf("%d jobs, want 11\n%s", len(want.Jobs), diff)
 	}
 }
+
+func TestRedactionKeepsEvidenceAndNoIdentities(t *testing.T) {
+	list, err := yaml.YAMLToJSON([]byte(`items:
+- apiVersion: v1
+  kind: Pod
+  metadata:
+    labels: {yunikorn.apache.org/username: hidden, queue: kept1}
+    annotations: {yunikorn.apache.org/user.info: hidden, notvolcano.sh/a: hidden, volcano.sh/preemptable: kept2}
+  spec: {serviceAccountName: hidden}
+  status:
+    podIP: hidden
+    conditions: [{type: PodScheduled, message: hidden, lastTransitionTime: kept3}]
+    containerStatuses:
+    - containerID: hidden
+      state: {terminated: {containerID: hidden, message: hidden, finishedAt: kept4}}
+      lastState: {terminated: {startedAt: kept5}, waiting: {reason: hidden}}
+- apiVersion: batch.volcano.sh/v1alpha1
+  kind: Job
+  metadata: {uid: kept6}
+  spec:
+    plugins: {ssh: [hidden]}
+    policies: [{event: kept7, action: kept8, timeout: kept9}]
+    tasks: [{policies: [{events: [kept10]}]}]
+  status: {state: {phase: kept11, message: hidden}}
+`))
+	check(t, err)
+	got := redacted(t, list)
+	if bytes.Contains(got, []byte("hidden")) || bytes.Count(got, []byte("kept")) != bytes.Count(list, []byte("kept")) {
+		t.Errorf("got %s", got)
+	}
+}

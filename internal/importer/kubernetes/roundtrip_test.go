@@ -158,7 +158,9 @@ func TestImportedScenarioGivesTheSameAdmissions(t *testing.T) {
 		text, err := im.File.Text()
 		check(t, err)
 		got := digests(t, resolveText(t, string(text), memoryFS{TraceFile: im.trace, objectsFile: im.objects}))
-		if want := digests(t, resolveText(t, w.scenario.String(), nil)); !slices.Equal(got, want) || len(im.File.NotModelled) > 0 {
+		// A twin's Workloads are all admitted at once, which no cluster could have done.
+		notModelled := slices.DeleteFunc(im.File.NotModelled, func(s string) bool { return strings.Contains(s, "more GPUs in use") })
+		if want := digests(t, resolveText(t, w.scenario.String(), nil)); !slices.Equal(got, want) || len(notModelled) > 0 {
 			t.Fatalf("seed %d: digests %v, want %v\n%s\n%s", seed, got, want, text, &w.scenario)
 		}
 	}

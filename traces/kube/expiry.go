@@ -1,0 +1,121 @@
+package kube
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"gopkg.in/yaml.v3"
+)
+
+// expiry collects the signs that a cluster deletes its finished jobs.
+type expiry struct {
+	rules      map[string]*retention // by the name of the field
+	scheduled  int                   // jobs of CronJobs, which keep only the last few
+	firstJob   time.Time             // the first creation of a job or Workload
+	firstDump  time.Time             // zero for a single dump
+	longestGap time.Duration         // between two dumps
+}
+
+// retention is how long the jobs that set a field are kept after they finish.
+type retention struct {
+	shortest time.Duration
+	jobs     int
+}
+
+// ttlFields are the fields of a spec that delete a finished job after a number of seconds.
+var ttlFields = [][]string{{"ttlSecondsAfterFinished"}, {"runPolicy", "ttlSecondsAfterFinished"}, {"timeToLiveSeconds"}}
+
+// noteRetention records when a job will be deleted. It ignores manifests that were never applied,
+// and jobs without a queue or device, such as installation hooks.
+func (e *expiry) noteRetention(o *Object) {
+	created := parseTime(o.text("metadata", "creationTimestamp"))
+	if created.IsZero() || o.Kind != "Job" && o.depth() >= controllerDepth {
+		return
+	}
+	spec, budget := decode.Child(o.node, "spec"), decode.MaxAliased
+	if o.text("metadata", "labels", queueLabel) == "" && !requestsDevice(spec, &budget) {
+		return
+	}
+	e.firstJob = earlier(e.firstJob, created)
+	if slices.ContainsFunc(ownersOf(o), func(key string) bool { return strings.HasPrefix(key, "CronJob") }) {
+		e.scheduled++
+	}
+	for _, path := range ttlFields {
+		seconds, err := strconv.ParseUint(scalar(decode.Child(spec, path...)), 10, 31)
+		if err == nil && o.Kind != "RayJob" { // its TTL deletes only its cluster
+			e.addRule(path[len(path)-1], time.Duration(seconds)*time.Second)
+		}
+	}
+}
+
+func (e *expiry) addRule(field string, keep time.Duration) {
+	if e.rules == nil {
+		e.rules = map[string]*retention{}
+	}
+	r := cmp.Or(e.rules[field], &retention{shortest: keep})
+	r.shortest, r.jobs = min(r.shortest, keep), r.jobs+1
+	e.rules[field] = r
+}
+
+// requestsDevice looks for a GPU, another extended resource or a claim anywhere in a spec.
+func requestsDevice(n *yaml.Node, budget *int) bool {
+	*budget--
+	if n == nil || *budget < 0 {
+		return false
+	}
+	n = decode.Resolve(n)
+	for _, field := range []string{"limits", "requests"} {
+		amounts := decode.Child(n, field)
+		if amounts != nil && slices.ContainsFunc(amounts.Content, func(c *yaml.Node) bool { return isDevice(c.Value) }) {
+			return true
+		}
+	}
+	return decode.Child(n, "gpu", "quantity") != nil || len(decode.Items(decode.Child(n, "resourceClaims"))) > 0 ||
+		slices.ContainsFunc(n.Content, func(c *yaml.Node) bool { return requestsDevice(c, budget) })
+}
+
+// noteExpiry reports the rules that can have deleted jobs from the time that the trace covers.
+func (d *Dump) noteExpiry() {
+	e := &d.expiry
+	for i := range d.Workloads {
+		e.firstJob = earlier(e.firstJob, d.Workloads[i].T.trace.created)
+	}
+	for _, field := range sortedKeys(e.rules) {
+		r := e.rules[field]
+		d.noteExpired(fmt.Sprintf("%s of %s", field, text.Count(r.jobs, "job")), r.shortest)
+	}
+	if c := d.Configuration; c != nil && c.T.ObjectRetention != nil && c.T.ObjectRetention.Workloads != nil {
+		if keep, err := time.ParseDuration(c.T.ObjectRetention.Workloads.AfterFinished); err == nil {
+			d.noteExpired("Kueue's objectRetentionPolicies", keep)
+		}
+	}
+	if e.scheduled > 0 && e.firstDump.IsZero() {
+		d.unknown.add("expired jobs: a CronJob keeps only its last runs, so past load is understated; " + expiryRemedy)
+	}
+}
+
+const expiryRemedy = "import regular dumps together"
+
+func (d *Dump) noteExpired(rule string, keep time.Duration) {
+	e := &d.expiry
+	completeFrom := cmp.Or(e.firstDump, d.latest).Add(-keep)
+	cause := fmt.Sprintf("expired jobs: finished jobs are deleted after %s (%s)", keep, rule)
+	switch {
+	case e.firstJob.IsZero():
+	case e.longestGap > keep:
+		d.unknown.add(fmt.Sprintf("%s and dumps lie up to %s apart, so the load is understated; dump more often",
+			cause, e.longestGap))
+	case e.firstJob.Before(completeFrom) && e.firstDump.IsZero():
+		d.unknown.add(fmt.Sprintf("%s, so the load is understated in all but the last %s of the trace; %s",
+			cause, keep, expiryRemedy))
+	case e.firstJob.Before(completeFrom):
+		d.unknown.add(fmt.Sprintf("%s, so the load is understated in the first %s of the trace",
+			cause, completeFrom.Sub(e.firstJob)))
+	}
+}

@@ -1,0 +1,121 @@
+package kube
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// dumpAt is a dump with a node of 8 GPUs, whose heartbeat gives the minute.
+func dumpAt(minute int, objects ...string) Source {
+	text := nodeAt(minute, 8) + strings.Join(objects, "")
+	return func(add func(string, io.Reader) error) error {
+		return add(fmt.Sprint(minute, ".yaml"), strings.NewReader(text))
+	}
+}
+
+func mustMerge(t testing.TB, sources ...Source) *Dump {
+	t.Helper()
+	d, err := Merge(sources...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return d
+}
+
+func TestDumpsAddUp(t *testing.T) {
+	const ttl = "ttlSecondsAfterFinished: 7200,"
+	grouped := func(pod string) string {
+		return strings.Replace(pod, "labels: {", "labels: {scheduling.x-k8s.io/pod-group: g,", 1)
+	}
+	for _, c := range []struct {
+		name  string
+		dumps []Source
+		want  string
+	}{
+		{"the latest state wins, and an expired job stays", []Source{
+			dumpAt(60, batchJob("a", "1", 0, none, 1, ttl), podOf("Job/a", "p", 0, 10, none)),
+			dumpAt(120, batchJob("a", "1", 0, 70, 1, ttl), podOf("Job/a", "p", 0, 10, 70)),
+			dumpAt(240, batchJob("b", "2", 200, 230, 1, ttl), podOf("Job/b", "q", 200, 200, 230)),
+		}, "a 60 after 10; b 30 after 0"},
+		{"a reused name stays apart, with its own pods", []Source{
+			dumpAt(60, batchJob("a", "1", 0, 50, 1, ""), podOf("Job/a", "p", 0, 10, 50)),
+			dumpAt(90, batchJob("a", "1", 0, 50, 1, ""), podOf("Job/a", "p", 0, 10, 50)),
+			dumpAt(120, batchJob("a", "2", 100, 105, 1, ""), podOf("Job/a", "p", 100, 100, 105)),
+		}, "a" + suffixOf("1") + " 40 after 10; a 5 after 0"},
+		{"pods that were cleaned up give the start", []Source{
+			dumpAt(60, batchJob("a", "1", 0, none, 1, ""), podOf("Job/a", "p", 0, 40, none)),
+			dumpAt(120, batchJob("a", "1", 0, 100, 1, "")),
+		}, "a 60 after 40"},
+		{"an evicted pod gives the first start", []Source{
+			dumpAt(60, batchJob("a", "1", 0, none, 1, ""), podOf("Job/a", "p", 0, 5, none)),
+			dumpAt(120, batchJob("a", "1", 0, 110, 1, ""), podOf("Job/a", "p", 70, 80, 110)),
+		}, "a 30? after 5"},
+		{"a job that vanished ends halfway, and one that never ran is left out", []Source{
+			dumpAt(60, batchJob("a", "1", 0, none, 1, ""), podOf("Job/a", "p", 0, 0, none),
+				batchJob("b", "2", 0, none, 1, ""), podOf("Job/b", "q", 0, none, none)),
+			dumpAt(120),
+		}, "a 90? after 0"},
+		{"a Workload is counted once", []Source{
+			dumpAt(60, workloadOf("a", 0, 5, 50), batchJob("a", "1", 0, 50, 1, ""), podOf("Job/a", "p", 5, 20, 50)),
+			dumpAt(120, batchJob("a", "2", 100, 105, 1, ""), podOf("Job/a", "p", 100, 100, 105)),
+		}, "default/job-a-x 30 after 20; a 5 after 0"},
+		{"a reused pod group stays apart", []Source{
+			dumpAt(60, grouped(podOf("", "p", 0, 5, 50)), grouped(podOf("", "q", 0, 10, 50))),
+			dumpAt(120, grouped(podOf("", "p", 70, 70, 80)), grouped(podOf("", "q", 70, 70, 80))),
+		}, "g" + suffixOf("p-0") + " 40 after 10; g 10 after 0"},
+		{"a bare pod stays", []Source{dumpAt(60, podOf("", "p", 0, 5, 50)), dumpAt(120)}, "p 45 after 5"},
+	} {
+		for range 2 {
+			if got, _ := historyOf(t, mustMerge(t, c.dumps...)); got != c.want {
+				t.Errorf("%s: %s", c.name, cmp.Diff(c.want, got))
+			}
+			slices.Reverse(c.dumps)
+		}
+	}
+}
+
+func TestNodesComeFromTheLatestDump(t *testing.T) {
+	of := func(text string) Source {
+		return func(add func(string, io.Reader) error) error { return add("f", strings.NewReader(text)) }
+	}
+	d := mustMerge(t, of(nodeAt(120, 4)), of("actions: allocate\ntiers: []\n"), of(nodeAt(60, 8)))
+	if len(d.Nodes) != 1 || d.gpuCapacity() != 4000 || len(d.Batch(volcanoConfig)) != 1 {
+		t.Errorf("%d nodes with %d milli-GPUs, %d configurations", len(d.Nodes), d.gpuCapacity(), len(d.Batch(volcanoConfig)))
+	}
+}
+
+func TestDumpsOfTwoClustersAreRefused(t *testing.T) {
+	const system = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: kube-system, uid: %s}}\n"
+	_, err := Merge(dumpAt(0, fmt.Sprintf(system, "a")), dumpAt(60, fmt.Sprintf(system, "b")))
+	if err == nil || !strings.Contains(err.Error(), "expected dumps of one cluster") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestExpiryBetweenDumps(t *testing.T) {
+	for ttl, want := range map[int]string{600: "dumps lie up to 1h0m0s apart", 3600: ""} {
+		job := batchJob("a", "1", 0, 55, 1, fmt.Sprintf("ttlSecondsAfterFinished: %d,", ttl))
+		_, said := historyOf(t, mustMerge(t, dumpAt(60, job), dumpAt(120), dumpAt(180)))
+		if !strings.Contains(said, want) || want == "" && strings.Contains(said, "expired") {
+			t.Errorf("a TTL of %d s: want %q, got %s", ttl, want, said)
+		}
+	}
+}
+
+// What a merged dump holds must not depend on how often it saw the same jobs, or other pods.
+func TestMergeKeepsEachObjectOnce(t *testing.T) {
+	var dumps []Source
+	for i := range 20 {
+		other := strings.Replace(podOf("ReplicaSet/web-1", "web", i, i, none), "nvidia.com/gpu", "cpu", 1)
+		dumps = append(dumps, dumpAt(60+i, batchJob("a", "1", 0, 50, 1, ""), podOf("Job/a", "p", 0, 10, 50), other))
+	}
+	size := func(d *Dump) [3]int { return [3]int{len(d.manifests), len(d.seen), len(d.pods.runs)} }
+	if few, many := size(mustMerge(t, dumps[:2]...)), size(mustMerge(t, dumps...)); few != many {
+		t.Errorf("2 dumps keep %v, and 20 keep %v", few, many)
+	}
+}
