@@ -133,7 +133,7 @@ type Controller struct {
 		Conditions     []Condition `yaml:"conditions"`
 
 		_ struct{} `core:"yes" quiet:"*"`
-	} `yaml:"status"`
+	} `yaml:"status" irrelevant:"yes"` // only validated: readStatus reads the times of every kind
 }
 
 // Pod is v1 Pod.
