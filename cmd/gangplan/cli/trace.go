@@ -19,8 +19,8 @@ import (
 )
 
 func newTrace() *cobra.Command {
-	cmd := &cobra.Command{Use: "trace", Short: "Inspect and convert job logs, or compare a recording with the simulator"}
-	cmd.AddCommand(newTraceInspect(), newTraceConvert(), newTraceValidate())
+	cmd := &cobra.Command{Use: "trace", Short: "Inspect, convert and fetch job logs, or compare a recording with the simulator"}
+	cmd.AddCommand(newTraceInspect(), newTraceConvert(), newTraceFetch(), newTraceValidate())
 	return cmd
 }
 

@@ -114,8 +114,14 @@ func (f *convertFlags) check(cmd *cobra.Command, args []string) (write func(io.W
 	if f.to != "" && f.filter.To <= f.filter.From {
 		return nil, fmt.Errorf("--to %s: expected a time after --from", f.to)
 	}
-	format := cmp.Or(f.format, strings.ToLower(strings.TrimPrefix(filepath.Ext(f.out), ".")), "csv")
-	if write = traceWriters[format]; write == nil {
+	return traceWriter(f.format, f.out)
+}
+
+// traceWriter returns the writer of a format, which by default follows from the name of the file.
+func traceWriter(format, file string) (func(io.Writer, []workloads.Job) error, error) {
+	format = cmp.Or(format, strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")), "csv")
+	write := traceWriters[format]
+	if write == nil {
 		return nil, unknownValue("output format", format, slices.Sorted(maps.Keys(traceWriters)))
 	}
 	return write, nil

@@ -1,0 +1,182 @@
+package prometheus
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// log turns the history of a period into jobs.
+func (h *history) log(from, to instant, serverWarnings []string) (*Log, error) {
+	if len(h.coverage.spans) == 0 {
+		return nil, errors.New("the period has no series kube_pod_status_phase: check that the server scrapes " +
+			"kube-state-metrics and still keeps that period, and check --filter")
+	}
+	b := &builder{period: span{from, to}, interval: h.coverage.interval(), names: map[string]int{}, withPods: map[*batchJob]bool{}}
+	for _, g := range h.gangs(b.interval) {
+		b.add(g)
+	}
+	if len(b.log.Jobs) == 0 {
+		return nil, errors.New("no pod with a request of GPUs ran in the period: check --filter, and that the server " +
+			"keeps kube_pod_container_resource_requests; claims of DRA and MIG slices are not read")
+	}
+	slices.SortStableFunc(b.log.Jobs, func(a, b workloads.Job) int { return cmp.Compare(a.Submit, b.Submit) })
+	for i := range b.log.Jobs {
+		b.log.Jobs[i].Row = int64(i)
+	}
+	b.log.Nodes = h.nodeShape()
+	b.writeNotes(h, serverWarnings)
+	return &b.log, nil
+}
+
+// builder makes the jobs, and tallies what the notes report.
+type builder struct {
+	period   span
+	interval float64
+	log      Log
+	names    map[string]int // how many jobs have had each
+	withPods map[*batchJob]bool
+	tally
+}
+
+// nanos rounds seconds to milliseconds.
+func nanos(seconds float64) int64 { return int64(math.Round(seconds*1e3)) * 1e6 }
+
+func (b *builder) add(g *gang) {
+	for _, job := range g.jobs {
+		b.withPods[job] = true
+	}
+	name, milliGPUSeconds := g.namespace+"/"+g.name, 0.0
+	for _, p := range g.pods {
+		milliGPUSeconds += float64(float64(p.shape.milliGPU) * p.ran.within(b.period))
+	}
+	ranInPeriod := func(p *podLife) bool { return p.didRun() && p.ran.to >= b.period.from && p.ran.from <= b.period.to }
+	if !slices.ContainsFunc(g.pods, ranInPeriod) {
+		if slices.ContainsFunc(g.pods, func(p *podLife) bool { return !p.didRun() && p.exists.to >= b.period.from }) {
+			b.neverRan = append(b.neverRan, name)
+		}
+		return
+	}
+	b.names[name]++
+	if n := b.names[name]; n > 1 {
+		name = fmt.Sprintf("%s#%d", name, n)
+	}
+	members := g.members()
+	job := workloads.Job{ID: name, Namespace: g.namespace, Tenant: g.namespace, PodSets: podSets(members), Startup: startup(g)}
+	// This duration conserves the GPU-hours, also if pods start one by one or are replaced.
+	job.Duration = nanos(milliGPUSeconds / float64(job.TotalGPUs()))
+	b.log.GPUHours += milliGPUSeconds / topology.Milli / 3600
+	b.setQueue(&job, g)
+	b.setTimes(&job, g, len(members))
+	b.countPods(name, g, len(members))
+	b.log.Jobs = append(b.log.Jobs, job)
+}
+
+// podSets groups pods by their requests.
+func podSets(members []*podLife) (sets []workloads.PodSet) {
+	for _, p := range members {
+		request := topology.Resources{
+			topology.GPU:    p.shape.milliGPU,
+			topology.CPU:    p.shape.milliCPU,
+			topology.Memory: p.shape.memory,
+			topology.Pods:   1,
+		}
+		at := slices.IndexFunc(sets, func(s workloads.PodSet) bool { return s.Request == request })
+		if at < 0 {
+			at = len(sets)
+			sets = append(sets, workloads.PodSet{Name: fmt.Sprintf("pods-%d", at+1), Request: request})
+		}
+		sets[at].Count++
+	}
+	if len(sets) == 1 {
+		sets[0].Name = workloads.WorkersPodSet
+	}
+	return sets
+}
+
+// startup returns the shortest time from binding to a container's start, if some pod has both.
+// Longer ones can include waiting for other pods.
+func startup(g *gang) int64 {
+	shortest := math.Inf(1)
+	for _, p := range g.pods {
+		if p.bound > 0 && p.started >= p.bound {
+			shortest = min(shortest, p.started-p.bound)
+		}
+	}
+	if math.IsInf(shortest, 1) {
+		return workloads.StartupFromTiming
+	}
+	return nanos(shortest)
+}
+
+func (b *builder) setQueue(job *workloads.Job, g *gang) {
+	for _, j := range g.jobs {
+		job.Queue = cmp.Or(job.Queue, j.queue)
+	}
+	for _, p := range g.pods {
+		job.Queue = cmp.Or(job.Queue, p.queue)
+	}
+	if job.Queue == "" {
+		job.Queue = g.namespace
+		b.withoutQueue++
+	}
+}
+
+// setTimes sets the submission and the recorded wait, and marks a job that an edge cuts.
+func (b *builder) setTimes(job *workloads.Job, g *gang, size int) {
+	first := g.pods[0]
+	submit, exact := first.exists.from, false
+	for _, j := range g.jobs {
+		submit, exact = min(submit, j.created), exact || j.exact
+	}
+	switch {
+	case exact:
+	case len(g.jobs) > 0:
+		b.submittedAtJobSample++
+	case first.created > 0:
+		b.submittedAtPodCreation++
+	default:
+		b.submittedAtPodSample++
+	}
+	job.Submit = nanos(max(0, submit-b.period.from))
+	start := g.firstStart(size)
+	if start == 0 {
+		b.incomplete = append(b.incomplete, job.ID)
+		job.Guessed = true
+	} else if submit >= b.period.from {
+		job.RecordedWait = workloads.DelayOf(nanos(max(0, start-submit)))
+	}
+	if slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.didRun() && p.ran.from < b.period.from }) {
+		b.cutAtStart = append(b.cutAtStart, job.ID)
+		job.Guessed, job.Startup = true, 0
+	}
+	if slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.unfinished }) {
+		b.unfinished = append(b.unfinished, job.ID)
+		job.Guessed = true
+	}
+}
+
+// nodeShape returns the GPU nodes of the last piece that has any, if they are equal.
+func (h *history) nodeShape() string {
+	var last instant
+	for _, n := range h.nodes {
+		last = max(last, n.seenAt)
+	}
+	counts := map[float64]int{}
+	for _, n := range h.nodes {
+		if n.seenAt == last {
+			counts[n.gpus]++
+		}
+	}
+	for gpus, nodes := range counts {
+		if len(counts) == 1 {
+			return fmt.Sprintf("%dx%.0f", nodes, gpus)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,130 @@
+package prometheus
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// tally counts the fallbacks, and lists jobs by what is uncertain about them.
+type tally struct {
+	submittedAtJobSample, submittedAtPodCreation, submittedAtPodSample int // jobs
+	withoutQueue                                                       int // jobs
+	sampledStarts, sampledEnds, withoutUID, withoutOwner, withoutCPU   int // pods
+
+	neverRan, incomplete, cutAtStart, unfinished, restarted []string
+	priorityClasses, clusters                               map[string]bool
+}
+
+func (t *tally) countPods(name string, g *gang, size int) {
+	if t.clusters == nil {
+		t.clusters, t.priorityClasses = map[string]bool{}, map[string]bool{}
+	}
+	t.clusters[g.cluster] = true
+	ran := 0
+	for _, p := range g.pods {
+		t.priorityClasses[p.priorityClass] = true
+		t.sampledStarts += oneIf(p.didRun() && p.sampledStart)
+		t.sampledEnds += oneIf(p.didRun() && p.sampledEnd)
+		t.withoutUID += oneIf(p.uid == "")
+		t.withoutOwner += oneIf(p.ownerKind == "" && p.group == "")
+		t.withoutCPU += oneIf(p.shape.milliCPU == 0 || p.shape.memory == 0)
+		ran += oneIf(p.didRun())
+	}
+	if ran > size {
+		t.restarted = append(t.restarted, name)
+	}
+}
+
+func oneIf(condition bool) int {
+	if condition {
+		return 1
+	}
+	return 0
+}
+
+func (b *builder) writeNotes(h *history, serverWarnings []string) {
+	assumed := &b.log.Assumptions
+	count := func(to *[]string, n int, noun, what string) {
+		if n > 0 {
+			*to = append(*to, text.Count(n, noun)+": "+what)
+		}
+	}
+	list := func(to *[]string, jobs []string, what string) {
+		if jobs != nil {
+			*to = append(*to, fmt.Sprintf("%s (%s): %s", text.Count(len(jobs), "job"), text.Few(jobs, 3), what))
+		}
+	}
+	interval := tableprint.Duration(b.interval)
+	*assumed = append(*assumed, "samples are "+interval+" apart; a pod that came and went between two is missing",
+		"pods without a request of GPUs are left out, and so are those that claim GPUs through DRA")
+	count(assumed, b.submittedAtJobSample, "job", "no kube_job_created, so the submission is the Job's first sample")
+	count(assumed, b.submittedAtPodCreation, "job", "no kube_job_created, so the submission is the first pod's creation, which hides a wait for admission")
+	count(assumed, b.submittedAtPodSample, "job", "no kube_job_created and no kube_pod_created, so the submission is the first pod's first sample, which hides a wait for admission")
+	count(assumed, b.sampledStarts, "pod", "no kube_pod_container_state_started, so the start comes from the binding or from the samples")
+	count(assumed, b.sampledEnds, "pod", "no kube_pod_completion_time in a final phase, so the end is half an interval after the last sample in Running")
+	count(assumed, b.withoutQueue, "job", "no queue label, so the queue is the namespace; kube-state-metrics exports labels only with --metric-labels-allowlist")
+	count(assumed, b.withoutOwner, "pod", "no owner in kube_pod_owner, so each is a job of its own")
+	count(assumed, b.withoutCPU, "pod", "no request of CPU or of memory, so a run assumes one")
+	count(assumed, b.withoutUID, "pod", "no label uid, so pods that reuse a name count as one")
+	list(assumed, b.restarted, "more pods ran than the gang has, and all their time counts as work, also that of interrupted attempts")
+
+	warnings := &b.log.Warnings
+	b.warnOfGaps(h)
+	list(warnings, b.cutAtStart, "running before --from; only the rest is in the log, marked as guessed")
+	list(warnings, b.unfinished, "still running at the last sample; the duration so far is marked as guessed")
+	list(warnings, b.incomplete, "the pods never all ran at once; the duration is marked as guessed")
+	list(warnings, slices.Concat(b.neverRan, b.neverAdmitted(h)), "never seen running, so left out for lack of a duration; the log understates demand")
+	count(warnings, len(h.migPods), "pod", "requests of MIG slices are left out")
+	if len(b.priorityClasses) > 1 {
+		*warnings = append(*warnings, "pods have different priority classes, whose values the series lack; all jobs have priority 0")
+	}
+	if len(b.clusters) > 1 {
+		clusters := text.Few(slices.Sorted(maps.Keys(b.clusters)), 5)
+		*warnings = append(*warnings, "the log mixes the clusters "+clusters+`; choose one, as with --filter 'cluster="NAME"'`)
+	}
+	for _, w := range serverWarnings {
+		*warnings = append(*warnings, "the server warns: "+w)
+	}
+}
+
+// listedGaps bounds the gaps that get a warning each.
+const listedGaps = 20
+
+func (b *builder) warnOfGaps(h *history) {
+	gaps := h.coverage.gaps(b.period)
+	for _, gap := range gaps[:min(len(gaps), listedGaps)] {
+		cause := "the server or the exporter was down, or no pod existed"
+		if gap.from == b.period.from {
+			cause = "the server may not keep data that old"
+		}
+		b.log.Warnings = append(b.log.Warnings, fmt.Sprintf("gap: no samples from %s to %s (%s); %s",
+			utc(gap.from), utc(gap.to), tableprint.Duration(gap.to-gap.from), cause))
+	}
+	if len(gaps) > listedGaps {
+		total := 0.0
+		for _, gap := range gaps[listedGaps:] {
+			total += gap.to - gap.from
+		}
+		b.log.Warnings = append(b.log.Warnings, fmt.Sprintf("%s, of %s in all", text.Count(len(gaps)-listedGaps, "more gap"), tableprint.Duration(total)))
+	}
+}
+
+func utc(t instant) string { return time.Unix(int64(t), 0).UTC().Format(time.RFC3339) }
+
+// neverAdmitted lists the Jobs that stayed suspended. They have no pods, and so no size.
+func (b *builder) neverAdmitted(h *history) (names []string) {
+	for key, name := range h.jobs {
+		for _, job := range name.jobs {
+			if job.suspended && !b.withPods[job] {
+				names = append(names, key.namespace+"/"+key.name)
+			}
+		}
+	}
+	slices.Sort(names)
+	return names
+}

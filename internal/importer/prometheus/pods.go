@@ -1,0 +1,86 @@
+package prometheus
+
+import (
+	"cmp"
+	"math"
+)
+
+// podLife is what follows from a pod's series.
+type podLife struct {
+	*pod
+	shape podShape
+	// exists is the period in which the pod surely was a member of its gang. A replacement is created
+	// when a pod's deletion begins, so the period ends before that.
+	exists span
+	ran    span // zero if it never ran
+
+	sampledStart, sampledEnd bool // the time is estimated from samples
+	unfinished               bool // it still ran at the last sample before a gap or the end
+}
+
+// podShape is a pod's request, in the units of topology.Resources.
+type podShape struct{ milliGPU, milliCPU, memory int64 }
+
+func (p *pod) shape() (s podShape) {
+	for _, r := range p.requests {
+		switch r.resource {
+		case "cpu":
+			s.milliCPU += int64(math.Round(1000 * r.amount))
+		case "memory":
+			s.memory += int64(r.amount)
+		default:
+			s.milliGPU += int64(math.Round(1000 * r.amount))
+		}
+	}
+	return s
+}
+
+// life derives a pod's times. One that lies between two samples is put in the middle, so that the
+// errors of many pods cancel.
+func (p *pod) life(c *coverage, interval float64) podLife {
+	l := podLife{pod: p, shape: p.shape()}
+	// A completion time appears as soon as one container ends, so only a final phase confirms it.
+	completed := p.final && p.completed > 0
+	switch {
+	case completed:
+		l.ran.to = p.completed
+	case p.lastRunning > 0:
+		l.unfinished = p.lastRunning == p.lastSeen && c.endsAt(p.lastRunning, interval)
+		l.ran.to, l.sampledEnd = p.lastRunning, !l.unfinished
+		if l.sampledEnd {
+			l.ran.to += interval / 2
+		}
+	}
+	boundJustBefore := p.bound > 0 && p.bound >= p.firstRunning-interval
+	runningFromTheStart := p.bound > 0 && p.firstRunning == p.firstSeen && c.beginsAt(p.firstSeen, interval)
+	switch {
+	case p.started > 0:
+		l.ran.from = p.started
+	case boundJustBefore, runningFromTheStart:
+		l.ran.from, l.sampledStart = p.bound, true
+	case p.firstRunning > 0:
+		l.ran.from, l.sampledStart = p.firstRunning-interval/2, true
+	}
+	if l.ran.from == 0 || l.ran.to < l.ran.from {
+		l.ran = span{}
+	}
+
+	l.exists = span{cmp.Or(p.created, earliest(p.firstSeen, l.ran.from)), cmp.Or(p.lastRunning, p.lastSeen)}
+	if completed {
+		l.exists.to = p.completed
+	} else if p.final && p.lastRunning == 0 {
+		l.exists.to = l.exists.from // it lingers, but was rejected or ran between two scrapes
+	}
+	if p.firstDeleting > 0 {
+		l.exists.to = min(l.exists.to, p.firstDeleting-interval)
+	}
+	l.exists.to = max(l.exists.to, l.exists.from)
+	return l
+}
+
+func (l *podLife) didRun() bool { return l.ran.to > 0 }
+
+// within returns the seconds of a span that lie in a period.
+func (s span) within(period span) float64 {
+	return max(0, min(s.to, period.to)-max(s.from, period.from))
+}
