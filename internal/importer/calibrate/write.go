@@ -37,6 +37,10 @@ func (f *Fit) YAML() string {
 		fmt.Fprintf(&b, "  hop: %.3fus\n", f.HopMicros)
 	}
 	fmt.Fprintf(&b, "# for hosts of %s\n", text.Count(f.HostGPUs(), "GPU"))
+	if f.onlyTwoDomains() {
+		b.WriteString("# warning: two hosts leave nicGBps undetermined. It is fitted for a tree, and is nearly twice\n" +
+			"# as high if NCCL used a ring. Add a run on four hosts or more.\n")
+	}
 	if f.mixed != "" {
 		fmt.Fprintf(&b, "# warning: the runs mix %s; calibrate each system apart\n", f.mixed)
 	}
@@ -79,4 +83,11 @@ func (f *Fit) gaps() (list []string) {
 		list = append(list, "nicGBps, because the NICs limit none of these runs")
 	}
 	return append(list, "oversubscription; set it under levels")
+}
+
+// onlyTwoDomains reports whether no run spans more than two NVLink domains. Between two, a tree sends
+// half as much over the network as a ring does, and a log does not say which NCCL chose.
+func (f *Fit) onlyTwoDomains() bool {
+	determines := func(r Run) bool { return r.Nodes > 2*max(1, f.DomainHosts) || r.Op != fabric.AllReduce }
+	return f.between != nil && !slices.ContainsFunc(f.between, determines)
 }
