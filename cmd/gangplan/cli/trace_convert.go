@@ -74,7 +74,9 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if f.anonymize {
-		tracetool.Anonymize(jobs)
+		if kept := tracetool.Anonymize(jobs); kept != nil {
+			t.Warnings = append(t.Warnings, "--anonymize kept these names of hardware and models: "+strings.Join(kept, ", "))
+		}
 	}
 	notes := cmd.OutOrStdout()
 	if f.out == "" || f.out == "-" {

@@ -2,57 +2,110 @@ package tracetool
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // Anonymize numbers all names in the order of their appearance, so equal names stay equal and
-// nothing can be guessed from a hash. It keeps the names of hardware, levels and model profiles.
-func Anonymize(jobs []workloads.Job) {
-	names := aliases{}
+// nothing can be guessed from a hash. It returns the names that it keeps, because they have a meaning
+// to gangplan, although a site may have chosen them: GPU models, model profiles and vendors' resources.
+func Anonymize(jobs []workloads.Job) (kept []string) {
+	a := &aliases{byPrefix: map[string]map[string]string{}, kept: map[string]bool{}, levels: map[string]string{}}
 	for i := range jobs {
-		names.replace(reflect.ValueOf(&jobs[i]).Elem(), "")
+		a.replace(reflect.ValueOf(&jobs[i]).Elem(), "")
 	}
+	return slices.Sorted(maps.Keys(a.kept))
 }
 
-// aliases maps a prefix and a name to its replacement.
-type aliases map[string]map[string]string
+type aliases struct {
+	byPrefix map[string]map[string]string // from a prefix and a name to its replacement
+	kept     map[string]bool
+	levels   map[string]string // from a usual name of a level to the key that has got it
+}
 
 // Any other field is replaced, so that a new field of a job cannot leak.
 var (
-	keptFields = []string{"Model", "Models", "Level", "Operator", "Effect"}
+	keptFields = []string{"Operator", "Effect"}
 	prefixes   = map[string]string{"ID": "job", "Tenant": "tenant", "Queue": "queue", "Image": "image",
-		"Namespace": "namespace", "Namespaces": "namespace", "Node": "node", "Extended": "example.com/resource"}
+		"Namespace": "namespace", "Namespaces": "namespace", "Node": "node"}
 
-	// Other resources are named after their owner's domain.
-	vendorResource = regexp.MustCompile(
-		`^(ephemeral-storage$|hugepages-|rdma/|([\w.-]+\.)?(nvidia|amd|intel|google|amazon|amazonaws)\.com/)`)
+	standardResource = regexp.MustCompile(`^(ephemeral-storage|hugepages-\d+\w*)$`)
+	vendorResource   = regexp.MustCompile(`^([\w.-]+\.)?(nvidia|amd|intel|google|amazon|amazonaws)\.com/`)
+
+	standardLevel = regexp.MustCompile(`^(kubernetes\.io/hostname|topology\.kubernetes\.io/(zone|region))$`)
+	usualLevel    = regexp.MustCompile(`^(host|node|rack|row|leaf|spine|core|switch|pod|(sub)?block|zone|region|clique|tier-\d+)$`)
 )
 
-func (a aliases) of(name, field string) string {
+func (a *aliases) of(name, field string) string {
 	ofPodSet := field == "Name" || field == "PodSet"
-	if name == "" || field == "Extended" && vendorResource.MatchString(name) ||
-		ofPodSet && (name == workloads.WorkersPodSet || name == workloads.RestPodSet) {
+	switch {
+	case name == "", ofPodSet && (name == workloads.WorkersPodSet || name == workloads.RestPodSet):
+		return name
+	case field == "Models":
+		a.kept[name] = true
+		return name
+	case field == "Extended":
+		return a.resource(name)
+	case field == "Level":
+		return a.level(name)
+	}
+	return a.number(cmp.Or(prefixes[field], "name"), name)
+}
+
+func (a *aliases) number(prefix, name string) string {
+	if a.byPrefix[prefix] == nil {
+		a.byPrefix[prefix] = map[string]string{}
+	}
+	numbered := a.byPrefix[prefix]
+	if numbered[name] == "" {
+		numbered[name] = prefix + "-" + strconv.Itoa(len(numbered)+1)
+	}
+	return numbered[name]
+}
+
+// resource keeps what makes a resource a GPU or an RDMA device.
+func (a *aliases) resource(name string) string {
+	switch {
+	case standardResource.MatchString(name):
+		return name
+	case vendorResource.MatchString(name):
+		a.kept[name] = true
+		return name
+	case strings.HasSuffix(name, "/gpu"):
+		return a.number("vendor", name) + ".example.com/gpu"
+	case strings.HasPrefix(name, "rdma/"):
+		return a.number("rdma/resource", name)
+	}
+	return a.number("example.com/resource", name)
+}
+
+// level shortens a topology key to a usual name such as rack, unless another key has that name.
+func (a *aliases) level(key string) string {
+	if standardLevel.MatchString(key) {
+		return key
+	}
+	name := key[strings.LastIndex(key, "/")+1:]
+	if usualLevel.MatchString(name) && cmp.Or(a.levels[name], key) == key {
+		a.levels[name] = key
 		return name
 	}
-	prefix := cmp.Or(prefixes[field], "name")
-	if a[prefix] == nil {
-		a[prefix] = map[string]string{}
-	}
-	if a[prefix][name] == "" {
-		a[prefix][name] = prefix + "-" + strconv.Itoa(len(a[prefix])+1)
-	}
-	return a[prefix][name]
+	return a.number("level", key)
 }
 
 // replace copies slices, maps and pointers before it changes them, since jobs share them.
-func (a aliases) replace(v reflect.Value, field string) {
+func (a *aliases) replace(v reflect.Value, field string) {
 	if v.IsZero() || slices.Contains(keptFields, field) {
+		return
+	}
+	if model, ok := v.Interface().(*workloads.ModelProfile); ok {
+		a.kept[model.Name] = true
 		return
 	}
 	switch v.Kind() {
@@ -85,7 +138,7 @@ func (a aliases) replace(v reflect.Value, field string) {
 	}
 }
 
-func (a aliases) copyOf(v reflect.Value, field string) reflect.Value {
+func (a *aliases) copyOf(v reflect.Value, field string) reflect.Value {
 	own := reflect.New(v.Type()).Elem()
 	own.Set(v)
 	a.replace(own, field)

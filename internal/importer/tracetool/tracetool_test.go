@@ -73,7 +73,7 @@ func TestQuantilesAcrossChunks(t *testing.T) {
 
 func TestAnonymizeLeavesNoNameAndKeepsMatches(t *testing.T) {
 	const log = "id,submit_s,duration_s,pods,gpus_per_pod,tenant,queue,image,namespace,labels,pod_affinity,node,node_affinity,tolerations,podset,resources\n" +
-		"Xa,0,1,1,1,Xt,Xq,Xi,Xn,Xk=Xv,rack@Xn#Xk=Xv,Xh,Xg>8,Xs=Xc:NoSchedule,Xp,corp.com/X=1|rdma/hca=1\n"
+		"Xa,0,1,1,1,Xt,Xq,Xi,Xn,Xk=Xv,rack@Xn#Xk=Xv,Xh,Xg>8,Xs=Xc:NoSchedule,Xp,corp.com/X=1|rdma/Xhca=1\n"
 	trace, err := traces.Read(strings.NewReader(log), "t", "", traces.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +81,7 @@ func TestAnonymizeLeavesNoNameAndKeepsMatches(t *testing.T) {
 	jobs := slices.Repeat(trace.Jobs, 2) // they share their slices
 	Anonymize(jobs)
 	var b strings.Builder
-	if err := traces.WriteCSV(&b, jobs); err != nil || strings.Contains(b.String(), "X") || !strings.Contains(b.String(), "rdma/hca") ||
+	if err := traces.WriteCSV(&b, jobs); err != nil || strings.Contains(b.String(), "X") || !strings.Contains(b.String(), "rdma/resource-1") ||
 		strings.Count(b.String(), "namespace-1,name-1=name-2,image-1,rack@namespace-1#name-1=name-2") != 2 {
 		t.Errorf("%v\n%s", err, &b)
 	}
