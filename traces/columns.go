@@ -2,6 +2,7 @@ package traces
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -60,8 +61,9 @@ var commonNames = []struct{ field, names string }{
 
 // binding is the column of a field.
 type binding struct {
-	column int   // -1 if there is none
-	unit   int64 // ns of a plain number; 0 if nothing states it
+	column int    // -1 if there is none
+	unit   int64  // ns of a plain number; 0 if nothing states it
+	key    string // if not empty, the cell is a list of KEY=VALUE, and this key has the value
 
 	// Points in time only.
 	utc    bool // the column's name says so
@@ -150,6 +152,9 @@ func (r *reading) bindGiven() error {
 		}
 		b := binding{column: -1, unit: unit}
 		if column := r.Columns[name]; column != "none" {
+			if m := keyedColumn.FindStringSubmatch(column); m != nil && field == "gpus" && tableread.Column(r.header, column) < 0 {
+				column, b.key = m[1], m[2]
+			}
 			if b.column = tableread.Column(r.header, column); b.column < 0 {
 				return r.missingColumn(column, "")
 			}
@@ -163,6 +168,7 @@ func (r *reading) bindGiven() error {
 }
 
 var (
+	keyedColumn = regexp.MustCompile(`^(.+)\[(.+)\]$`) // as in tres_alloc[1002]
 	// remark is a layout or "local" after the name of a time.
 	remark      = regexp.MustCompile(`(?i)[(\[](hh?:mm?(:ss?)?|mm?:ss?|local( time)?)[)\]]$`)
 	daysInClock = regexp.MustCompile(`(?i)\bdd?:h`)
@@ -230,7 +236,7 @@ func (m *mapping) settlePods() {
 func (m *mapping) index() (numeric []int) {
 	for f, name := range roleNames {
 		m.set(name, binding{column: -1})
-		if m.roles[f] = m.bound[name]; m.has(role(f)) && (isTime(name) || role(f) == roleGPUs) {
+		if m.roles[f] = m.bound[name]; m.has(role(f)) && (isTime(name) || role(f) == roleGPUs && m.roles[f].key == "") {
 			numeric = append(numeric, m.roles[f].column)
 		}
 	}
@@ -259,14 +265,21 @@ func (r *reading) warnUnused(expected []string) {
 	}
 	var names []string
 	for i, name := range r.header {
-		if name != "" && !r.uses(i) && tableread.Column(expected, name) < 0 {
-			names = append(names, quoteName(name)+text.Hint(name, fields))
+		if name == "" || name == escapedColumn || r.uses(i) || tableread.Column(expected, name) >= 0 {
+			continue
 		}
+		hint := text.Hint(name, fields)
+		if wallTime.MatchString(tableread.Key(name)) && r.has(roleDuration) && !r.has(roleRequested) {
+			hint = fmt.Sprintf(" (if it is the limit, use --columns requested_time_%s=%s)", r.likelyUnit(roleRequested, name), quoteName(name))
+		}
+		names = append(names, quoteName(name)+hint)
 	}
 	if len(names) > 0 {
 		r.warn("columns that are not used: %s", text.Few(names, maxListed))
 	}
 }
+
+var wallTime = regexp.MustCompile(`^wall(time|clock)`)
 
 // maxListed bounds the names in a message.
 const maxListed = 20

@@ -28,6 +28,10 @@ func (r *reading) requireColumns() error {
 	if missing == nil {
 		return nil
 	}
+	if slices.ContainsFunc(r.header, keyValueRecord.MatchString) {
+		return r.table.HeaderError(-1, "", "the file is no table, but records of KEY=VALUE, as PBS and Torque log them: "+
+			"convert it to CSV with a row for each job and columns such as id, submit, start, end and gpus")
+	}
 	if len(r.header) == 1 && r.table.Kind == "csv" {
 		return r.table.HeaderError(-1, "", "the format is not recognised: expected columns separated by "+
 			"commas, semicolons, tabs or pipes, or JSON, SWF, xlsx or Parquet")
@@ -40,6 +44,10 @@ func (r *reading) requireColumns() error {
 	if missing[0] == "submit" {
 		remedy += ". Arrival times cannot be derived from starts, delays or hours of presence: if the " +
 			"log has none, --arrivals synthetic:poisson:60/h (workload.trace.arrivals) draws them"
+	}
+	if at := slices.IndexFunc(r.header, tresColumn.MatchString); at >= 0 && slices.Contains(missing, "gpus") {
+		remedy += ". Slurm keeps the GPUs in " + quoteName(r.header[at]) + ", under an id that differs by site: " +
+			"put in the place of ID what `sacctmgr show tres` gives for gres/gpu, such as 1001"
 	}
 	if slices.Contains(r.header, "JobID") {
 		remedy += ". From Slurm, use " + sacctCommand
@@ -72,10 +80,13 @@ func (r *reading) proposal(missing []string) string {
 	r.table.Peek(func(cells []string) bool { copy(first, cells); return tableread.First(cells) == "" })
 	columns := map[string]string{}
 	maps.Copy(columns, r.Columns)
+	if at := slices.IndexFunc(r.header, tresColumn.MatchString); at >= 0 && slices.Contains(missing, "gpus") {
+		columns["gpus"] = r.header[at] + "[ID]"
+	}
 	for clue, cells := range [][]string{r.header, first} {
 		for _, field := range missing {
 			for i, cell := range cells {
-				if columns[field] == "" && r.header[i] != "" && !r.uses(i) && numberStart.MatchString(first[i]) &&
+				if columns[field] == "" && r.header[i] != "" && !r.uses(i) && mayHold(field, r.header[i], first[i]) &&
 					clues[field][clue].MatchString(cell) && !usage.MatchString(r.header[i]) {
 					columns[field], r.bound[field] = r.header[i], binding{column: i}
 				}
@@ -96,7 +107,27 @@ func (r *reading) proposal(missing []string) string {
 	return formatMapping(columns)
 }
 
+// mayHold rules out a column by its first value, and as GPUs one that counts something else.
+func mayHold(field, name, first string) bool {
+	switch {
+	case field == "gpus" && otherCount.MatchString(name) && !clues["gpus"][0].MatchString(name):
+		return false
+	case isMissing(first):
+		return first == ""
+	case field == "gpus":
+		return isNumber(strings.Replace(first, ",", ".", 1))
+	case field == "duration_seconds":
+		_, err := parseDuration(strings.Replace(first, ",", ".", 1), minute)
+		return err == nil
+	}
+	return numberStart.MatchString(first)
+}
+
 var (
+	keyValueRecord = regexp.MustCompile(`(\w=\S* +\S*){3}`)
+	tresColumn     = regexp.MustCompile(`(?i)^tres_?alloc$`)
+	otherCount     = regexp.MustCompile(`(?i)node|host|cpu|core|proc|task|pod|prio|user|(^|_)id(_|$)`)
+
 	perNode = regexp.MustCompile(`(?i)/|[ _](per|pro|par|each)([ _]|$)|pernode`)
 	usage   = regexp.MustCompile(`(?i)%|[gc]pu.?(h$|hour|hrs|min|sec|time|util|mem)`)
 )

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // conclude completes the counts and tells the user what the rows have shown.
@@ -22,10 +23,14 @@ func (r *reading) conclude(src *tableread.Source) error {
 			t.Rows, t.Skipped[reason] = t.Rows+n, n
 		}
 	}
+	if r.jobs == 0 && r.firstBadRow != nil {
+		return r.firstBadRow
+	}
 	if r.jobs == 0 {
 		return src.Errorf(1, 1, "", "no jobs in the trace: %s", cmp.Or(r.leftOut(), "expected rows after the header"))
 	}
-	if s := r.leftOut(jobStep, furtherAttempt, furtherPart, "empty row", "repeated header"); s != "" {
+	r.noteBadRows()
+	if s := r.leftOut(badRow, jobStep, furtherAttempt, furtherPart, "empty row", "repeated header"); s != "" {
 		r.warn("%s", s)
 	}
 	for _, s := range t.Suspicious {
@@ -44,6 +49,14 @@ func (r *reading) conclude(src *tableread.Source) error {
 	if r.cpuJobs > 0 && r.format != nil && r.format.columns != "" {
 		r.warn("%d of %d jobs have no GPUs, but take CPUs and count in the waits: gpuJobsOnly "+
 			"(--gpu-jobs-only) leaves them out", r.cpuJobs, r.jobs)
+	}
+	if r.splitByNodeSize {
+		r.assume("jobs with constraints and only a total of GPUs have pods of %d", cmp.Or(r.NodeGPUs, workloads.DefaultNodeGPUs))
+	}
+	for _, f := range []role{roleWait, roleRequested} {
+		if r.unitless[f] { // checkUnits says that it was not used
+			r.renamed = slices.DeleteFunc(r.renamed, func(s string) bool { return strings.HasPrefix(s, roleNames[f]+" from ") })
+		}
 	}
 	if len(r.renamed) > 0 {
 		r.assume("columns: %s", strings.Join(r.renamed, ", "))
@@ -83,7 +96,7 @@ func (r *reading) checkUnits() error {
 		}
 		name, unit := r.header[r.roles[f].column], "_seconds"
 		if f > roleDuration {
-			r.warn("column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, "minutes"))
+			r.warn("column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, r.likelyUnit(f, name)))
 			continue
 		}
 		if f < roleDuration && r.unitless[roleSubmit] && !r.notSerial {
@@ -97,6 +110,21 @@ func (r *reading) checkUnits() error {
 	}
 	return r.table.HeaderError(slices.Index(r.header, names[0]), strings.Join(names, ", "),
 		"the unit is ambiguous%s: name it (ms, seconds, minutes, hours or days), as in %s", hint, formatMapping(columns))
+}
+
+// likelyUnit proposes a unit for a column that states none: that of the duration, if it is stated.
+func (r *reading) likelyUnit(f role, column string) string {
+	if strings.EqualFold(strings.ReplaceAll(column, "_", ""), "timelimit") {
+		return "minutes" // Slurm's column, whatever the unit of the others
+	}
+	units := map[int64]string{1e6: "ms", second: "seconds", minute: "minutes", hour: "hours", day: "days"}
+	if unit := units[r.roles[roleDuration].unit]; unit != "" {
+		return unit
+	}
+	if f == roleWait && r.clocks == unix {
+		return "seconds"
+	}
+	return "minutes"
 }
 
 // concludeClocks decides which time of the file is time 0.

@@ -15,7 +15,8 @@ import (
 // WriteCSV writes jobs so that reading them back gives equal jobs, if they are in the
 // order of workloads.Sort and the reader finds their models by name. Optional columns that
 // no job uses are left out. A job that CSV cannot express is an error that names it, and
-// nothing is written.
+// nothing is written. Text that a spreadsheet would evaluate gets a leading apostrophe, which the
+// reader removes.
 func WriteCSV(w io.Writer, jobs []workloads.Job) error {
 	columns, err := usedColumns(jobs)
 	if err != nil {
@@ -23,15 +24,21 @@ func WriteCSV(w io.Writer, jobs []workloads.Job) error {
 	}
 	out := csv.NewWriter(w)
 	record := make([]string, len(columns))
-	write := func(cells []string) {
+	escaped := needsEscapes(jobs)
+	write := func(cells []string, mark string) {
+		record = record[:len(columns)]
 		for k, slot := range columns {
 			record[k] = cells[slot]
 		}
+		if escaped {
+			escapeCells(record)
+			record = append(record, mark)
+		}
 		out.Write(record) // out.Error reports write errors
 	}
-	write(columnNames)
+	write(columnNames, escapedColumn)
 	for i := range jobs {
-		write(cellsOf(jsonTexts(&jobs[i])))
+		write(cellsOf(jsonTexts(&jobs[i])), "true")
 	}
 	out.Flush()
 	return out.Error()

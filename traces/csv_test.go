@@ -115,7 +115,6 @@ func TestCSVRowErrors(t *testing.T) {
 		{header + "\"a\nb\",0,1,1\n", `t:2:1: id: "a\nb" has a control character: expected one line of text`},
 		{more + "a,0,1,,2,,,,,,,,,,\n", "t:2:10: gpus_per_pod: missing"},
 		{more + "a,0,1,,,1,,,,,,,,,\n", "t:2:8: pods: missing"},
-		{more + "a,0,1,8,,,,96GiB,,,,,,,\n", "t:2:9: pods: missing"},
 		{more + "a,0,1,8,2,2,,,,,,,,,\n", "t:2:7: gpus: 8 contradicts the pods, which request 4"},
 		{more + "a,0,1,,2,1,,96G,,,,,,,\n", `t:2:13: memory_per_pod: "96G" is not an amount of memory: expected KiB, MiB, GiB, TiB or bytes without a unit`},
 		{more + "a,0,1,,2,1,,,requird:rack,,,,,,\n", `t:2:14: topology: "requird:rack" is not a topology request: expected required:LEVEL, preferred:LEVEL, unconstrained or slice-only (did you mean required?)`},

@@ -23,6 +23,9 @@ type reading struct {
 	cells []string // the current row
 	err   error    // its first error
 
+	firstBadRow     error // of those that were skipped
+	splitByNodeSize bool  // some row has constraints on its pods, but only a total of GPUs
+
 	arrivals              arrivals
 	clocks                clock
 	unitless              [numRoles]bool // a plain number had no stated unit
@@ -90,13 +93,22 @@ func (r *reading) eachRow(read func() error) (err error) {
 		}
 	}
 	for {
-		if r.cells, err = r.table.Next(); r.cells == nil {
+		r.cells, err = r.table.Next()
+		if r.table.BadWidth {
+			r.trace.Rows++
+			if err := r.badRow(err); err != nil {
+				return err
+			}
+			continue
+		}
+		if r.cells == nil {
 			return err
 		}
 		if r.trace.Rows++; r.limit != nil && r.trace.Rows > r.limit.Max() {
 			return r.table.CellError(-1, "rows", "the file has %v", r.limit.Exceeded())
 		}
 		r.err = nil
+		clocks := r.clocks
 		if err = read(); err == nil {
 			continue
 		}
@@ -105,8 +117,10 @@ func (r *reading) eachRow(read func() error) (err error) {
 			r.table.Filler[tableread.TotalRow]++
 		} else if ok {
 			r.trace.Skipped[string(reason)]++
+		} else if err := r.badRow(r.locate(err)); err != nil {
+			return err
 		} else {
-			return r.locate(err)
+			r.clocks = clocks // a skipped row says nothing about the others
 		}
 	}
 }
@@ -145,6 +159,7 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		return err
 	}
 	var e entry
+	escaped := slices.Contains(header, escapedColumn)
 	err := r.eachRow(func() error {
 		if !rewritten && len(r.cells) > len(r.header) {
 			if err := r.bind(r.table.Header); err != nil {
@@ -155,6 +170,9 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 			for i, cell := range r.cells {
 				r.cells[i] = strings.TrimSpace(cell)
 			}
+		}
+		if escaped {
+			unescapeCells(r.cells)
 		}
 		e = entry{draft: newDraft(r.trace.Rows)}
 		return read(&e)

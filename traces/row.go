@@ -32,10 +32,27 @@ const (
 )
 
 func (r *reading) cell(f role) string {
-	if at := r.roles[f].column; at >= 0 {
-		return r.cells[at]
+	switch b := &r.roles[f]; {
+	case b.column < 0:
+		return ""
+	case b.key != "":
+		return valueOfKey(r.cells[b.column], b.key)
+	default:
+		return r.cells[b.column]
 	}
-	return ""
+}
+
+// valueOfKey reads a list such as 1=20,1002=2. A list without the key has none of that resource.
+func valueOfKey(list, key string) string {
+	for pair := range strings.SplitSeq(list, ",") {
+		if value, ok := strings.CutPrefix(strings.TrimSpace(pair), key+"="); ok {
+			return value
+		}
+	}
+	if list == "" {
+		return ""
+	}
+	return "0"
 }
 
 // readJob makes a job of a row whose columns say everything.
@@ -234,6 +251,10 @@ func (r *reading) readShape(e *entry) {
 	shared := milli > 0 && milli < max(1, nodes)*topology.Milli
 	if e.seen&podSlots != 0 && e.sets == nil {
 		e.completePods(milli, nodes)
+		if !e.has("pods") && !e.has("gpus_per_pod") && r.err == nil {
+			r.shapeConstrainedPods(e, total, nodes)
+			return
+		}
 	}
 	switch {
 	case e.sets != nil || e.seen&podSlots != 0 || nodes == 0 && !shared:
@@ -247,6 +268,31 @@ func (r *reading) readShape(e *entry) {
 		}
 		e.sets = spread(total, nodes)
 	}
+}
+
+// shapeConstrainedPods divides a total of GPUs among pods for which the row has other fields. A job
+// can keep those only in PodSets, so the division cannot be left to the scenario.
+func (r *reading) shapeConstrainedPods(e *entry, total topology.Resources, nodes int64) {
+	var shapes []podSet
+	switch milli := total[topology.GPU]; {
+	case milli%topology.Milli != 0:
+		n := max(1, nodes)
+		shapes = []podSet{r.sharingPods(n, (milli+n/2)/n, total[topology.CPU]/n)}
+	case nodes > 0 || milli == 0:
+		shapes = spread(total, max(1, nodes))
+	default:
+		shapes = workloads.Shape(int32(r.amount("gpus", r.cell(roleGPUs), gpus)), r.NodeGPUs, topology.Resources{})
+		r.splitByNodeSize = true
+	}
+	for _, shape := range shapes {
+		set := e.pod
+		set.Count, set.Request[topology.GPU] = shape.Count, shape.Request[topology.GPU]
+		if shape.Name == workloads.RestPodSet {
+			set.Name = shape.Name
+		}
+		e.sets = append(e.sets, set)
+	}
+	e.seen &^= podSlots
 }
 
 // completePods derives the number of pods or their GPUs from the other and the job's total.

@@ -58,6 +58,8 @@ func readSWF(r *reading) error {
 			return skip("partial execution") // another row sums them up
 		case c[swfRunTime] == "", status == "5" && c[swfRunTime] == "0" && (!allocated || c[swfWait] == ""):
 			return neverStarted
+		case strings.HasPrefix(c[swfRunTime], "-"):
+			return endsTooEarly
 		case c[swfProcessors] == "":
 			return skip("unknown size")
 		}

@@ -138,7 +138,7 @@ func parseDuration(s string, unit int64) (total int64, err error) {
 				"of at most 100 years", decode.Quote(s))
 		}
 	}
-	rest := strings.ToLower(s)
+	rest := strings.ReplaceAll(strings.ToLower(s), "(s)", "s") // LSF writes "60 second(s)"
 	if strings.HasPrefix(rest, "p") && strings.Contains(rest, "t") {
 		rest = isoDuration.ReplaceAllString(rest, "$1$2")
 	}
@@ -190,7 +190,9 @@ func (r *reading) parseInstant(f role, cell string, unit, earliest int64) (int64
 	if err != nil {
 		return 0, err
 	}
-	if isNumber(s) {
+	// A number of 12 or 14 digits is too large for seconds, and is no Unix time in a smaller unit.
+	compactDate := unit == 0 && (len(s) == 12 || len(s) == 14) && strings.HasPrefix(s, "20") && tableread.Digits(s)
+	if isNumber(s) && !compactDate {
 		if unit != day || !isSerial(s) {
 			return r.numericInstant(f, s, unit, earliest)
 		}
@@ -199,7 +201,7 @@ func (r *reading) parseInstant(f role, cell string, unit, earliest int64) (int64
 	}
 	wall, zoned, err := r.date(s)
 	if errors.Is(err, tableread.ErrNoDate) {
-		if t, err := parseDuration(s, unit); err == nil {
+		if t, err := parseDuration(s, unit); err == nil && !compactDate {
 			r.timesOfDay = r.timesOfDay || unit != second && asTimeOfDay(s) != ""
 			return t, r.noteClock(relative, s)
 		}

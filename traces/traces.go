@@ -53,6 +53,11 @@ type Options struct {
 	Arrivals string
 
 	GPUJobsOnly bool // skips jobs without GPUs
+	SkipBadRows bool // skips and counts the rows of a table that would be errors
+
+	// NodeGPUs is the size of the pods of a row that constrains them, as by a topology, but gives only
+	// a total of GPUs. 0 selects workloads.DefaultNodeGPUs.
+	NodeGPUs int64
 }
 
 func (o Options) withDefaults() Options {

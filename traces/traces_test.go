@@ -48,7 +48,8 @@ func wantError(t *testing.T, text, format, want string) {
 	if tr != nil {
 		t.Error("something half-read came with the error")
 	}
-	if err.Error() != want {
+	const remedy = "; skipBadRows (--skip-bad-rows) leaves such rows out"
+	if strings.TrimSuffix(err.Error(), remedy) != want {
 		t.Errorf("error\n got %s\nwant %s", err, want)
 	}
 }

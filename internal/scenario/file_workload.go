@@ -50,6 +50,8 @@ type Trace struct {
 	Arrivals string `yaml:"arrivals" json:",omitzero"`
 	// leaves out jobs without GPUs
 	GPUJobsOnly bool `yaml:"gpuJobsOnly" json:",omitzero"`
+	// leaves out and counts the rows of a table that would be errors
+	SkipBadRows bool `yaml:"skipBadRows" json:",omitzero"`
 }
 
 // Window keeps trace jobs submitted in [from, to).

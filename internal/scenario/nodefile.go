@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -29,6 +31,10 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 		for _, w := range f.warnings {
 			r.warn("%s: %s", from.File, w)
 		}
+		if len(f.withoutGPUs) > 0 {
+			r.warn("%s", notice.Guessed("no GPUs for %d of %s in %s, whose cell is empty (%s)",
+				len(f.withoutGPUs), text.Count(len(f.Nodes), "row"), from.File, text.Few(f.withoutGPUs, 3)))
+		}
 		list = r.listedNodes(f.Nodes, firstNonNil(f.declared, f.Levels), func(entry int, field, msg string) {
 			r.errs.add(decode.Errorf(shown, f.lines[entry], 1, field, "%s", msg))
 		})
@@ -37,9 +43,10 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 }
 
 type nodeFile struct {
-	Cluster        // its Nodes and Levels
-	lines    []int // of each node
-	warnings []string
+	Cluster           // its Nodes and Levels
+	lines       []int // of each node
+	warnings    []string
+	withoutGPUs []string // names in the rows whose count of GPUs is empty, and has no default
 
 	name     string
 	errs     *errorList
@@ -128,6 +135,8 @@ func (f *nodeFile) readTable(src *tableread.Source) (err error) {
 			f.warn("line %d is a row of totals: left out", f.table.Line())
 		} else if err := f.add(n); err != nil {
 			return err
+		} else if at := slices.Index(f.header, "gpus"); at >= 0 && cells[at] == "" && f.gpus == 0 {
+			f.withoutGPUs = append(f.withoutGPUs, n.Name)
 		}
 		sum += n.GPUs
 	}

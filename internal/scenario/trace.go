@@ -15,7 +15,8 @@ import (
 // "Local" is rejected because results must not depend on the host.
 func (t *Trace) Options() (o traces.Options, err error) {
 	o = traces.Options{ArrivalsOnly: t.ArrivalsOnly, Duration: int64(t.Duration), Columns: t.Columns,
-		Sheet: t.Sheet, DateOrder: t.DateOrder, Decimal: t.Decimal, Arrivals: t.Arrivals, GPUJobsOnly: t.GPUJobsOnly}
+		Sheet: t.Sheet, DateOrder: t.DateOrder, Decimal: t.Decimal, Arrivals: t.Arrivals, GPUJobsOnly: t.GPUJobsOnly,
+		SkipBadRows: t.SkipBadRows}
 	if t.Timezone == "" {
 		return o, nil
 	}

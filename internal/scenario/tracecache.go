@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"fmt"
 	"io"
 	"sync"
 
@@ -47,13 +48,13 @@ func (t *Traces) of(key traceKey) *sharedTrace {
 
 // trace returns a trace whose jobs may be changed, or nil.
 func (r *resolver) trace(p path, given *Trace, format string, options traces.Options) *loadedTrace {
-	options.Objects = r.objects
+	options.Objects, options.NodeGPUs = r.objects, r.nodeGPUs()
 	if r.traces == nil {
 		return r.readTrace(p, given, format, options)
 	}
 	key := *given
 	key.Format, key.Window = format, nil
-	s := r.traces.of(traceKey(canonical(key)) + traceKey(r.objects))
+	s := r.traces.of(traceKey(canonical(key)) + traceKey(fmt.Sprint(options.NodeGPUs, " ", r.objects)))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.trace == nil {

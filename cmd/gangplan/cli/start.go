@@ -50,6 +50,7 @@ func (f *readFlags) add(flags *pflag.FlagSet) {
 	}
 	flags.StringArrayVar(&f.columns, "columns", nil, "columns of the trace, as submit=Queued,duration_minutes=Runtime")
 	flags.BoolVar(&f.trace.GPUJobsOnly, "gpu-jobs-only", false, "leave out jobs without GPUs")
+	flags.BoolVar(&f.trace.SkipBadRows, "skip-bad-rows", false, "leave out and count the rows that would be errors")
 	flags.BoolVar(&f.trace.ArrivalsOnly, "arrivals-only", false, "the pods of an openb trace never end")
 }
 
@@ -101,6 +102,9 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 	}
 	if f.read.trace.GPUJobsOnly {
 		c.Set("--gpu-jobs-only", trace+"gpuJobsOnly", "true")
+	}
+	if f.read.trace.SkipBadRows {
+		c.Set("--skip-bad-rows", trace+"skipBadRows", "true")
 	}
 	if f.read.trace.ArrivalsOnly {
 		c.Set("--arrivals-only", trace+"arrivalsOnly", "true")

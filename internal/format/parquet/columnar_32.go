@@ -22,4 +22,6 @@ func OpenParquet(string, ...string) (*Table, [][2]string, error) {
 }
 
 // TextRows returns ErrUnsupported, as WriteParquet does.
-func TextRows([]byte) ([]string, func([]string) error, error) { return nil, nil, ErrUnsupported }
+func TextRows([]byte, func(int64) error) ([]string, func([]string) error, error) {
+	return nil, nil, ErrUnsupported
+}

@@ -21,11 +21,21 @@ import (
 
 // TextRows reads any Parquet file row by row. next fills one cell per column, and returns io.EOF
 // at the end. Timestamps are ISO dates, durations end in their unit, and nulls and lists are empty.
-func TextRows(data []byte) (header []string, next func(cells []string) error, err error) {
+// checkSize receives the bytes of all pages after decompression, before any is read.
+func TextRows(data []byte, checkSize func(bytes int64) error) (header []string, next func(cells []string) error, err error) {
 	defer recoverCorrupt(&err)
 	f, err := file.NewParquetReader(bytes.NewReader(data))
 	if err != nil {
 		return nil, nil, fmt.Errorf("not a valid Parquet file: %w", err)
+	}
+	var size int64
+	for _, group := range f.MetaData().RowGroups {
+		for _, column := range group.Columns {
+			size += column.GetMetaData().GetTotalUncompressedSize()
+		}
+	}
+	if err := checkSize(size); err != nil {
+		return nil, nil, err
 	}
 	t := &textRows{file: f, units: map[string]string{}}
 	for _, field := range arrowFields(f) {

@@ -15,6 +15,12 @@ var (
 	signedValue    = regexp.MustCompile(`^[+-](?:[0-9.]+(?:e[+-]?[0-9]+)?%?|Inf)?$`)
 )
 
+// IsFormula reports whether a spreadsheet would evaluate a cell of text.
+func IsFormula(cell string) bool {
+	mayBe := cell != "" && strings.ContainsAny(cell[:1], "=+@- \t\r\n\f") // spares most cells the expressions
+	return mayBe && formulaStart.MatchString(cell) && !negativeNumber.MatchString(cell)
+}
+
 // WriteCSV writes records that begin with textColumns columns of text. Text that a spreadsheet
 // would evaluate gets a leading apostrophe; numbers keep their signs.
 func WriteCSV(w io.Writer, records [][]string, textColumns int) error {

@@ -20,6 +20,19 @@ var (
 		"Jan 2, 2006", "January 2, 2006", "Jan 2 2006", "Mon, 2 Jan 2006"}
 )
 
+// productDates rewrites the dates of particular products into a usual form.
+var productDates = []struct {
+	pattern *regexp.Regexp
+	usual   string
+}{
+	// LSF, which marks an estimated or a limited time with a letter.
+	{regexp.MustCompile(`^([A-Z][a-z]{2}) +(\d\d?) (\d\d?:[\d:]+) (\d{4})(?: [ELX])?$`), "$1 $2 $4 $3"},
+	{regexp.MustCompile(`^(.+) (?:@|at) (\d\d?:.+)$`), "$1 $2"},                         // Kibana, and Apple's formats
+	{regexp.MustCompile(`^(\d\d)/([A-Z][a-z]{2})/(\d{4}):(.+)$`), "$1 $2 $3 $4"},        // web servers
+	{regexp.MustCompile(`^(20\d\d)(\d\d)(\d\d)[T _-]?(\d\d)(\d\d)$`), "$1-$2-$3 $4:$5"}, // without separators
+	{regexp.MustCompile(`^(20\d\d)(\d\d)(\d\d)[T _-]?(\d\d)(\d\d)(\d\d(?:\.\d+)?(?:Z|[-+]\d{4})?)$`), "$1-$2-$3 $4:$5:$6"},
+}
+
 // Date parses a date with an optional time. Without an offset, zoned is false and t is the wall
 // clock in UTC. The error has no position.
 func (r *Reader) Date(s string) (t time.Time, zoned bool, err error) {
@@ -28,6 +41,9 @@ func (r *Reader) Date(s string) (t time.Time, zoned bool, err error) {
 	}
 	if t, err := time.Parse(time.ANSIC, s); err == nil {
 		return t, false, nil
+	}
+	for _, form := range productDates {
+		s = form.pattern.ReplaceAllString(s, form.usual)
 	}
 	m := dateAndTime.FindStringSubmatch(s)
 	if m == nil {

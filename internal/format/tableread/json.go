@@ -46,7 +46,16 @@ func (r *Reader) openJSON() error {
 	if r.err != io.EOF {
 		return r.err
 	}
+	if len(r.ahead) == 1 && len(r.Header) > 1 && !slices.ContainsFunc(r.ahead[0].cells, isScalar) {
+		return r.Errorf(r.ahead[0].line, 1, "", "one object holds whole columns or rows: expected %s", oneObjectPerRow)
+	}
 	return nil
+}
+
+const oneObjectPerRow = `one object for each row, as pandas writes with to_json(orient="records")`
+
+func isScalar(cell string) bool {
+	return !strings.HasPrefix(cell, "{") && !strings.HasPrefix(cell, "[")
 }
 
 // enterArray reads up to the first row of an array and returns its depth, or 0 if there is none.
@@ -80,6 +89,9 @@ func (o *objects) read(to *row) error {
 	}
 	start, text := o.dec.InputOffset()-int64(len(o.raw)), string(o.raw)
 	at := o.lines.position(start)
+	if text[0] == '[' {
+		return o.r.Errorf(at.line, at.column, "", "a list without names: expected %s", oneObjectPerRow)
+	}
 	if text[0] != '{' {
 		return o.r.Errorf(at.line, at.column, "", "expected an object of fields in braces")
 	}

@@ -11,7 +11,7 @@ func (r *Reader) openParquet() error {
 	if err != nil {
 		return r.readError(1, err)
 	}
-	header, next, err := parquet.TextRows(data)
+	header, next, err := parquet.TextRows(data, r.size.Check)
 	if err != nil {
 		return r.readError(1, err)
 	}

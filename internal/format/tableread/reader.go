@@ -26,16 +26,19 @@ type Reader struct {
 	// Filler counts, by reason, the rows that Next left out because they hold no data. A blank
 	// line is no row.
 	Filler map[string]int64
+	// BadWidth is whether the last error of Next was a row of another width, after which it can go on.
+	BadWidth bool
 
-	read    func(*row) error // io.EOF at the end
-	header  row
-	row     row
-	ahead   []row // read by Peek
-	err     error // of the read that follows ahead
-	comma   rune
-	ragged  bool // short rows are complete
-	recoded bool
-	quoted  bool // the header has quotes
+	read      func(*row) error // io.EOF at the end
+	header    row
+	row       row
+	ahead     []row // read by Peek
+	err       error // of the read that follows ahead
+	textBytes int64 // see countText
+	comma     rune
+	ragged    bool // short rows are complete
+	recoded   bool
+	quoted    bool // the header has quotes
 }
 
 // row is cells with their positions. Without positions, a cell's column is its number.
@@ -109,6 +112,7 @@ func (r *Reader) warn(format string, args ...any) {
 // Next returns the cells of the next row, one per column and valid until the next call, or nil at
 // the end. Except in JSONL they are trimmed.
 func (r *Reader) Next() ([]string, error) {
+	r.BadWidth = false
 	for {
 		if len(r.ahead) > 0 {
 			r.row, r.ahead = r.ahead[0], r.ahead[1:]
@@ -133,7 +137,18 @@ func (r *Reader) fetch(to *row) bool {
 			r.clean(to.cells)
 		}
 	}
+	if r.err == nil && (r.Kind == "parquet" || r.Kind == "xlsx") {
+		r.err = r.countText(to.cells)
+	}
 	return r.err == nil
+}
+
+// countText applies the limit on bytes to the cells of a format that stores a repeated value once.
+func (r *Reader) countText(cells []string) error {
+	for _, cell := range cells {
+		r.textBytes += int64(len(cell))
+	}
+	return r.size.Check(r.textBytes)
 }
 
 // maxAhead bounds the rows that Peek holds in memory.
@@ -206,6 +221,7 @@ func (r *Reader) fit() ([]string, error) {
 	}
 	both := min(n, len(cells))
 	if !r.ragged && First(cells[both:])+First(r.Header[both:]) != "" {
+		r.BadWidth = true
 		return nil, r.CellError(-1, "", "%d fields: expected %d as in the header", len(cells), n)
 	}
 	r.row.cells = append(cells[:both], make([]string, n-both)...)

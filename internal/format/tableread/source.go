@@ -78,6 +78,8 @@ func (s *Source) unpack() (err error) {
 		r, err = zstd.NewReader(r, zstd.WithDecoderConcurrency(1)) // starts no goroutine
 	case s.begins("BZh") && bytes.Index(s.Head(), []byte("1AY&SY")) == 4:
 		r = bzip2.NewReader(r)
+	case s.begins(zipMagic):
+		r, err = unzip(s.size.Reader(r))
 	}
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package tableread
 
 import (
+	"archive/zip"
 	"bytes"
 	"compress/gzip"
 	"errors"
@@ -87,4 +88,33 @@ func gzipped(t *testing.T, text string) []byte {
 		t.Fatal(err)
 	}
 	return b.Bytes()
+}
+
+func zipped(t *testing.T, text string, names ...string) io.Reader {
+	t.Helper()
+	var b bytes.Buffer
+	archive := zip.NewWriter(&b)
+	for _, name := range names {
+		w, err := archive.Create(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		io.WriteString(w, text) // Close reports write errors
+	}
+	if err := archive.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return &b
+}
+
+func TestSourceReadsTheOnlyFileOfAZip(t *testing.T) {
+	const text = "id,gpus\na,8\n"
+	got, err := readAll(t, zipped(t, text, "jobs.csv", "__MACOSX/._jobs.csv", ".DS_Store"))
+	if got != text || err != nil {
+		t.Errorf("one file: %q, %v", got, err)
+	}
+	_, err = readAll(t, zipped(t, text, "a.csv", "b.csv"))
+	if err == nil || !strings.Contains(err.Error(), "a.csv, b.csv") {
+		t.Errorf("two files: %v, want an error that names them", err)
+	}
 }

@@ -258,6 +258,7 @@ workload:
     decimal: comma
     arrivals: synthetic:poisson:30/h
     gpuJobsOnly: true
+    skipBadRows: true
 ---
 workload:
   jobs:

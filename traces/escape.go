@@ -1,0 +1,36 @@
+package traces
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// A spreadsheet evaluates a cell such as =1+1. A CSV file with such a cell gets the column
+// escapedColumn, and in it a leading apostrophe is no part of a value. Without that column, as in the
+// files of earlier releases, it is.
+const escapedColumn = "escaped_text"
+
+func needsEscapes(jobs []job) bool {
+	for i := range jobs {
+		if slices.ContainsFunc(cellsOf(jsonTexts(&jobs[i])), tableprint.IsFormula) {
+			return true
+		}
+	}
+	return false
+}
+
+func escapeCells(cells []string) {
+	for i, cell := range cells {
+		if tableprint.IsFormula(cell) || strings.HasPrefix(cell, "'") {
+			cells[i] = "'" + cell
+		}
+	}
+}
+
+func unescapeCells(cells []string) {
+	for i, cell := range cells {
+		cells[i] = strings.TrimPrefix(cell, "'")
+	}
+}
