@@ -265,7 +265,7 @@ func (r *reading) warnUnused(expected []string) {
 	}
 	var names []string
 	for i, name := range r.header {
-		if name == "" || name == escapedColumn || r.uses(i) || tableread.Column(expected, name) >= 0 {
+		if name == "" || tableread.Key(name) == tableread.Key(escapedColumn) || r.uses(i) || tableread.Column(expected, name) >= 0 {
 			continue
 		}
 		hint := text.Hint(name, fields)

@@ -159,7 +159,7 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		return err
 	}
 	var e entry
-	escaped := slices.Contains(header, escapedColumn)
+	escaped := tableread.Column(header, escapedColumn) >= 0
 	err := r.eachRow(func() error {
 		if !rewritten && len(r.cells) > len(r.header) {
 			if err := r.bind(r.table.Header); err != nil {
