@@ -129,7 +129,7 @@ workload:
   - {id: b, duration: 3600, gpusPerPod: 2}
   - {id: c, submit: 1649, duration: 900, gpusPerPod: 4, resources: {rdma/hca: 1}}
 policies: [{name: volcano, actions: "enqueue, allocate, preempt, reclaim, backfill"}]
-`, []string{"livelock victim: the same pod was preempted 10 times by a"}},
+`, []string{"livelock victim: the same pod was preempted 10 times by c"}},
 		{"larger than a rack", twoRacks + job("gpus: 32, topology: {required: rack}") + "policies: [gang-topology, volcano, {name: backfill, topology: on}]",
 			[]string{"never_fits x: needs 32 GPUs in one rack, and the largest has 16"}},
 		{"larger than the quota", twoRacks + "queues: [{name: q, quota: {gpu: 8}}]\n" + job("gpus: 16") + "policies: [gang, gang-topology, backfill]",

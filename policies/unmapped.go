@@ -30,7 +30,7 @@ func (o *Options) unmapped(cfg *sim.Config) []string {
 	if o.Kueue.PassThrough || set && !partialAdmission {
 		features = append(features, unmapped.MinCounts)
 	}
-	return unmapped.Find(cfg, features...)
+	return unmapped.Find(cfg, append(features, unmapped.NotPreemptable)...)
 }
 
 // Only kube-scheduler consults disruption budgets. Kueue chooses its victims without them.

@@ -104,11 +104,11 @@ func (e *Engine) endPods(a *Action) {
 	if e.buf.lost = lost; len(lost) == 0 {
 		return
 	}
-	grace := int64(0)
+	grace, event := int64(0), workloads.PodFailed
 	if a.Do == DoDeletePod {
-		grace = e.termination(a.Job)
+		grace, event = e.termination(a.Job), workloads.PodEvicted
 	}
-	e.losePods(a.Job, CauseFailure, grace, loss{shown: e.now, known: e.endOf(grace)})
+	e.losePods(a.Job, CauseFailure, grace, e.deletion(grace, event))
 }
 
 // endOf returns the finish time that the Job controller sees for a deleted pod: its exit if it

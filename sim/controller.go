@@ -1,5 +1,7 @@
 package sim
 
+import "github.com/gangplan/gangplan/workloads"
+
 // Reason says why a job is pending. The ledger attributes free GPUs by it.
 type Reason uint8
 
@@ -106,4 +108,8 @@ type Policy struct {
 	TAS bool
 	// NoGangs says that the policy ignores a job's MinMember.
 	NoGangs bool
+	// PodsAtOnce, if set, tells the two kinds of job under Volcano apart. The pods of a job for which
+	// it is true exist before admission, so their creation takes no time. Any other job is a Volcano
+	// Job, which replaces a pod as soon as it is gone, without a backoff.
+	PodsAtOnce func(*workloads.Job) bool
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // controlPlane is the state of the controllers that create and delete pods.
@@ -96,12 +97,27 @@ func (e *Engine) reconcile(j int32, median int64, step uint64) int64 {
 
 // unsuspend starts pod creation for an admitted job. A job outside Kueue was never suspended.
 func (e *Engine) unsuspend(j int32) {
+	if e.policy.PodsAtOnce != nil && e.policy.PodsAtOnce(e.jobs[j].template) {
+		e.makeInitialPods(j)
+		return
+	}
 	at := e.now
 	if e.policy.Readiness {
 		at = e.reconcile(j, e.cfg.Timing.Unsuspend, stepUnsuspend)
 		e.observeJob(ObservedJobUnsuspended, j, at)
 	}
 	e.firstWave(j, at-e.now)
+}
+
+// makeInitialPods makes the pods that existed before the admission known to the Binder.
+func (e *Engine) makeInitialPods(j int32) {
+	jb := &e.jobs[j]
+	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
+		if e.createdAtStart(p) {
+			e.makePod(p)
+		}
+	}
+	jb.podStep = jb.slots
 }
 
 // firstWave schedules pod creation after a delay and after any pod failure backoff.
@@ -170,6 +186,7 @@ func (e *Engine) makePod(p int32) {
 	pd.state, pd.ungated = PodPending, false
 	pd.gen++
 	e.observePod(ObservedPodCreated, p, -1)
+	e.triggerPolicy(p, workloads.PodPending, e.now, CauseDeadline)
 	if pd.assigned && e.cfg.Timing.Ungate > 0 {
 		e.jobs[pd.job].hasGates = true
 		e.events.push(e.now+e.cfg.Timing.Ungate, evPodVisible, pd.job, e.jobs[pd.job].gen)

@@ -90,6 +90,8 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 		e.endCheckpoint(j)
 	case evReadyDeadline:
 		e.readyTimeout(j)
+	case evJobPolicy:
+		e.applyPolicy(j)
 	case evNotice:
 		e.noticed(j)
 	case evReclaim:

@@ -17,7 +17,7 @@ var contract = []struct {
 	{1, "completions of jobs, checkpoints, start-ups, terminations; quota release",
 		[]eventKind{evPodReady, evJobFinish, evPodComplete, evRoles, evCheckpointEnd, evPodGone, evQuotaRelease, evReclaim, evPodsReadySeen}},
 	{2, "a node comes up", []eventKind{evBringUp, evUntaint}},
-	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart}},
+	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy}},
 	{4, "quota, calendar and configuration changes", []eventKind{evConfigure}},
 	{5, "arrivals", []eventKind{evArrival}},
 	{6, "all other timers", []eventKind{evReadyDeadline, evBackoffEnd, evVisible, evPodWave, evPodCreate, evPodVisible, evPodUngate, evReplace, evNodeNoticed,

@@ -18,7 +18,12 @@ func (e *Engine) evict(j int32, c Cause) {
 	}
 	e.joinWaiting(j, &e.queued)
 	e.noteEviction(j, c)
-	if jb.charged {
+	e.releaseOrRequeue(j)
+}
+
+// releaseOrRequeue returns an evicted job to its queue, after the release of any quota.
+func (e *Engine) releaseOrRequeue(j int32) {
+	if e.jobs[j].charged {
 		e.releaseLater(j, e.releaseDelay(j))
 	} else {
 		e.requeueLater(j)

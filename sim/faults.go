@@ -35,22 +35,36 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 	}
 }
 
-// loss holds when lost pods show as not ready, and when the Job controller sees them end, or Never.
-type loss struct{ shown, known int64 }
+// loss describes pods that a job loses. Its times may be Never.
+type loss struct {
+	shown int64                    // when they show as not ready
+	known int64                    // when the Job controller sees them end
+	gone  int64                    // when they no longer exist
+	event workloads.LifecycleEvent // for the job's policies; empty triggers none
+}
+
+// deletion is the loss of pods that end now, after a grace period.
+func (e *Engine) deletion(grace int64, event workloads.LifecycleEvent) loss {
+	return loss{shown: e.now, known: e.endOf(grace), gone: e.now + grace, event: event}
+}
+
+func nodeLoss(shown, gone int64) loss {
+	return loss{shown: shown, known: gone, gone: gone, event: workloads.PodEvicted}
+}
 
 func (e *Engine) lossOf(j int32, do ActionKind) loss {
 	t := &e.cfg.Timing
 	if do == DoDelete {
-		return loss{e.now + t.PodGC, e.now + t.PodGC}
+		return nodeLoss(e.now+t.PodGC, e.now+t.PodGC)
 	}
 	gone := int64(Never)
 	if d := e.toleration(j); d < workloads.MaxTime {
 		gone = e.now + e.condition(do) + t.NodeTaint + d
 	}
 	if do == DoUnreachable {
-		return loss{gone, gone}
+		return nodeLoss(gone, gone)
 	}
-	return loss{e.now + e.condition(do), gone}
+	return nodeLoss(e.now+e.condition(do), gone)
 }
 
 // condition returns the delay until the node is NotReady. DoUnreachable sets the condition
@@ -156,13 +170,16 @@ func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods.At(p).node, 1)
 		e.removePod(p, grace)
 	}
-	e.recoverGang(j, e.buf.lost, l)
+	e.recoverGang(j, e.buf.lost, c, l)
 }
 
 // recoverGang schedules replacements for lost pods. The times in the loss may be in the future.
-func (e *Engine) recoverGang(j int32, lost []int32, l loss) {
+func (e *Engine) recoverGang(j int32, lost []int32, c Cause, l loss) {
 	e.noteHolding(j)
-	at := e.replaceLost(j, lost, l.known)
+	for _, p := range lost {
+		e.triggerPolicy(p, l.event, l.gone, c)
+	}
+	at := e.replaceLost(j, lost, l)
 	switch {
 	case e.cfg.Timing.FrozenStatus:
 		e.startRecovery(j, at)
@@ -218,14 +235,17 @@ func (e *Engine) breakBarrier(j int32, lost []int32) {
 // replaceLost creates lost pods again, at once or after the Job controller's backoff, and
 // returns when. The backoff doubles with every pod that was lost since one succeeded, and
 // outlives an eviction.
-func (e *Engine) replaceLost(j int32, lost []int32, known int64) (at int64) {
-	jb := &e.jobs[j]
+func (e *Engine) replaceLost(j int32, lost []int32, l loss) (at int64) {
+	jb, known := &e.jobs[j], l.known
 	e.joinWaiting(j, &e.unbound)
 	if known == Never {
 		return Never
 	}
 	t := &e.cfg.Timing
-	if at = known; t.Replace > 0 {
+	at = known
+	if isVolcanoJob := e.policy.PodsAtOnce != nil && !e.policy.PodsAtOnce(jb.template); isVolcanoJob {
+		at = l.gone
+	} else if t.Replace > 0 {
 		jb.lostPods += int32(len(lost))
 		d := t.Replace
 		for n := jb.lostPods; n > 1 && d < t.ReplaceMax; n-- {

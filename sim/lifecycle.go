@@ -75,7 +75,7 @@ func (e *Engine) admitted(j int32) {
 	jb.budgets = e.matchBudgets(j)
 	e.countInBudgets(jb.budgets, jb.slots, 0)
 	jb.admittedAt, jb.limitAt = e.now, Never
-	jb.disrupted = false
+	jb.disrupted, jb.dueActions = false, nil
 	jb.podStep, jb.started, jb.podsReady, jb.statusDue = 0, false, false, false
 	e.stretch(j)
 	if jb.firstAdmit < 0 {
@@ -110,6 +110,7 @@ func (e *Engine) bindPod(p, node int32) {
 	e.listPod(p, node, true)
 	pd.gen++
 	e.nominate(p, -1)
+	jb.cancelTimeouts(p)
 	e.emitFor(Why(jb.waited), Bind, pd.job, p-jb.podBase, node, 1)
 	e.signalPod(PodBound, p)
 	e.allocate(pd.job, node, st.request[topology.GPU], ledger.Starting)
@@ -284,9 +285,13 @@ func (e *Engine) finishLag(pods int32) int64 {
 }
 
 func (e *Engine) fail(j int32, c Cause) {
+	e.jobs[j].evictions[c]++
+	e.endFailed(j, c)
+}
+
+func (e *Engine) endFailed(j int32, c Cause) {
 	jb := &e.jobs[j]
 	e.interrupt(j)
-	jb.evictions[c]++
 	e.emitFor(c.why(), Fail, j, -1, -1, jb.pods)
 	e.end(j, Failed, e.termination(j))
 	e.releaseLater(j, e.releaseDelay(j))

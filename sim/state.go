@@ -128,7 +128,10 @@ type jobState struct {
 	lostPods    int32  // pods lost since one succeeded, for the replacement backoff
 	noPodsUntil int64  // end of that backoff
 	lossKnown   int64  // when the Job controller sees the loss
-	paused      bool   // deactivated by a user
+
+	dueActions []dueAction // of its lifecycle policies, in this admission
+	retries    int32       // actions that these have taken
+	paused     bool        // deactivated by a user
 
 	evictionHistory
 	usage jobUsage

@@ -3,6 +3,7 @@ package sim
 import (
 	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // The operations in this file take effect at once. Rollback does not undo them.
@@ -86,7 +87,7 @@ func (e *Engine) preemptPod(pod, preemptor int32) (repeated bool) {
 	grace := e.termination(j)
 	e.removePod(pod, grace)
 	e.control.preempting = false
-	e.recoverGang(j, e.buf.lost, loss{shown: e.now, known: e.endOf(grace)})
+	e.recoverGang(j, e.buf.lost, CausePreempted, e.deletion(grace, workloads.PodEvicted))
 	return e.countRepeat(j, evictionKey{CausePreempted, preemptor, pod - e.jobs[j].podBase})
 }
 

@@ -11,3 +11,9 @@ var Volcano []byte
 //
 //go:embed conformance/yunikorn_cases.jsonl.gz
 var YuniKorn []byte
+
+// Live are whole runs of real schedulers, one per line, gzipped: the cluster's dump after the run,
+// and when each job started.
+//
+//go:embed conformance/live_runs.jsonl.gz
+var Live []byte

@@ -44,12 +44,27 @@ type draft struct {
 	job   job
 	pod   podSet   // the PodSet being read
 	sets  []podSet // completed PodSets
-	seen  uint64   // a bit per slot with a value
+	seen  slotSet  // the slots with a value
 	short string   // the text of shortForm
 }
 
-// podSlots are the bits of podFields.
-var podSlots = (uint64(1)<<len(podFields) - 1) << firstPodSlot
+// slotSet has a bit for each of up to 64 jobFields and 64 podFields.
+type slotSet struct{ job, pod uint64 }
+
+func (s *slotSet) add(slot int) {
+	if slot < firstPodSlot {
+		s.job |= 1 << slot
+	} else {
+		s.pod |= 1 << (slot - firstPodSlot)
+	}
+}
+
+func (s *slotSet) has(slot int) bool {
+	if slot < firstPodSlot {
+		return s.job&(1<<slot) != 0
+	}
+	return s.pod&(1<<(slot-firstPodSlot)) != 0
+}
 
 func newDraft(row int64) draft {
 	return draft{job: workloads.NewJob("", row), pod: emptyPodSet()}
@@ -59,11 +74,11 @@ func emptyPodSet() podSet {
 	return podSet{Name: workloads.WorkersPodSet, Request: topology.Resources{topology.Pods: 1}}
 }
 
-func (d *draft) has(name string) bool { return d.seen&(1<<slots[name]) != 0 }
+func (d *draft) has(name string) bool { return d.seen.has(slots[name]) }
 
 // put sets a field from its text, which must not be empty. The error is a *fieldError.
 func (d *draft) put(c *context, slot int, s string) error {
-	d.seen |= 1 << slot
+	d.seen.add(slot)
 	var err error
 	if slot == shortFormSlot {
 		d.short = s
@@ -95,7 +110,7 @@ func (d *draft) closePodSet() error {
 	}
 	d.sets = append(d.sets, d.pod)
 	d.pod = emptyPodSet()
-	d.seen &^= podSlots
+	d.seen.pod = 0
 	return nil
 }
 
@@ -106,12 +121,12 @@ func (d *draft) finish() error {
 	if d.job.ID == "" {
 		return &fieldError{"id", "missing"}
 	}
-	if d.seen&podSlots != 0 {
+	if d.seen.pod != 0 {
 		if err := d.closePodSet(); err != nil {
 			return err
 		}
 	}
-	hasTotal := d.seen&(1<<gpusSlot) != 0
+	hasTotal := d.seen.has(gpusSlot)
 	if d.sets == nil && !hasTotal {
 		return &fieldError{"gpus", "missing: expected gpus, or pods and gpus_per_pod"}
 	}

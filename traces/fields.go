@@ -75,10 +75,14 @@ var jobFields = []field[job]{
 	boolField("guessed", func(j *job) *bool { return &j.Guessed }),
 	count("min_member", func(j *job) *int32 { return &j.MinMember }),
 	shortForm,
+	boolField("pods_at_once", func(j *job) *bool { return &j.PodsAtOnce }),
+	boolField("no_min_resources", func(j *job) *bool { return &j.NoMinResources }),
+	{"job_policies", list, setPolicies, getPolicies},
+	{"max_retry", number, setMaxRetry, func(j *job) string { return nonZero(int64(j.MaxRetry)) }},
 }
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.
-var podFields = append([]field[podSet]{
+var podFields = slices.Concat([]field[podSet]{
 	count("pods", func(p *podSet) *int32 { return &p.Count }),
 	always(quantity("gpus_per_pod", devices, func(p *podSet) *int64 { return &p.Request[topology.GPU] })),
 	{"podset", word, setPodSetName, getPodSetName},
@@ -95,7 +99,9 @@ var podFields = append([]field[podSet]{
 	nameField("node", func(p *podSet) *string { return &p.Node }),
 	count("never_ready", func(p *podSet) *int32 { return &p.NeverReady }),
 	{"resources", list, setExtended, getExtended},
-}, roleFields...)
+}, roleFields, []field[podSet]{
+	boolField("not_preemptable", func(p *podSet) *bool { return &p.NotPreemptable }),
+})
 
 // context is the state shared by all rows of a trace.
 type context struct {

@@ -90,6 +90,11 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"never_ready", "1", "1"},
 		{"min_member", "5", "5"},
 		{"pod_roles", "mpi", ""},
+		{"pods_at_once", "true", "true"},
+		{"no_min_resources", "true", "true"},
+		{"job_policies", "PodEvicted:RestartJob|PodPending:AbortJob+60.0@w", "PodEvicted:RestartJob|PodPending:AbortJob+60@w"},
+		{"max_retry", "5", "5"},
+		{"not_preemptable", "true", "true"},
 		{"created_after", "a:complete|b", "a:complete|b"},
 		{"min_ready", "2", "2"},
 		{"podset_optional", "true", "true"},
@@ -139,8 +144,8 @@ func TestAFieldChangesNothingElse(t *testing.T) {
 }
 
 func TestFieldNamesAreDistinctWords(t *testing.T) {
-	if len(slots) != len(slotNames) || len(slotNames) > 64 {
-		t.Fatalf("%d names for %d fields: want as many, and at most 64", len(slots), len(slotNames))
+	if len(slots) != len(slotNames) || len(jobFields) > 64 || len(podFields) > 64 {
+		t.Fatalf("%d names for %d fields: want as many, and at most 64 each of a job and of a PodSet", len(slots), len(slotNames))
 	}
 	for _, name := range slotNames {
 		if name == podSetsKey || quoteName(name) != name || name != strings.ToLower(name) {

@@ -102,7 +102,9 @@ func TestWriteJSONLRejectsLossyJobs(t *testing.T) {
 func everyField() workloads.Job {
 	m, _ := workloads.LookupModel(workloads.ModelNames()[0])
 	return workloads.Job{
-		RequestedTime: 7, RecordedWait: 8, MinMember: 2,
+		RequestedTime: 7, RecordedWait: 8, MinMember: 2, PodsAtOnce: true, NoMinResources: true, MaxRetry: 5,
+		Policies: []workloads.LifecyclePolicy{{Event: workloads.PodEvicted, Action: workloads.RestartJob},
+			{Event: workloads.PodPending, Action: workloads.AbortJob, Timeout: 15e8, PodSet: "n"}},
 		ID: "all", Row: 9, Submit: 1, Duration: 2, GPUs: 6, Queue: "q", Tenant: "t", Priority: 1,
 		TimeLimit: 3, AdmittedLimit: 8, Completions: 9, PlainPods: true, Termination: workloads.AtOnce, Tolerate: 5, Restarts: []workloads.Restart{{Time: 5, Rank: workloads.AllPods, Ready: 6}, {Time: 7, Rank: 2}}, CheckpointInterval: 4, CheckpointCost: 5, Startup: 6, Image: "i", ImageBytes: 7, Model: m, Carried: true,
 		Namespace: "ns", Labels: map[string]string{"k": "v"}, NoPreempt: true, Guessed: true, PodPriority: new(int32(-2)),
@@ -110,7 +112,7 @@ func everyField() workloads.Job {
 		Spread: []workloads.SpreadConstraint{{Level: "rack", MaxSkew: 2}, {Level: "zone", MaxSkew: 1, Soft: true, MinDomains: 2, Taints: true, AllNodes: true, Of: &workloads.PodSelector{}}},
 		PodSets: []workloads.PodSet{{Name: "n", Count: 3, MinCount: 2, Request: request(2000, 1, 0), None: [topology.NumResources]bool{topology.Memory: true}, Models: []string{"A"},
 			Topology: workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: "l",
-				Slices: [workloads.MaxSliceLayers]workloads.Slice{{Level: "l", Size: 3}}}, NeverReady: 1, Extended: map[string]int64{"rdma/hca": 2}, Node: "n",
+				Slices: [workloads.MaxSliceLayers]workloads.Slice{{Level: "l", Size: 3}}}, NeverReady: 1, NotPreemptable: true, Extended: map[string]int64{"rdma/hca": 2}, Node: "n",
 			Terms:        &workloads.Terms{Labels: map[string]string{"a": "b"}, AntiAffinity: []workloads.PodTerm{{Level: "host"}}},
 			NodeSelector: []topology.Requirement{{Key: "k", Operator: topology.In, Values: []string{"v"}}},
 			NodeAffinity: topology.NodeAffinity{Required: []topology.Term{{{Key: "k", Operator: topology.Exists}}},

@@ -23,7 +23,7 @@ func (r *reading) readPodSets(e *entry, cell string) error {
 	if json.Unmarshal([]byte(cell), &sets) != nil || slices.ContainsFunc(sets, notObject) {
 		return &fieldError{podSetsKey, `expected a list such as [{"podset": "workers", "pods": 4, "gpus_per_pod": 8}]`}
 	}
-	if e.seen&podSlots != 0 {
+	if e.seen.pod != 0 {
 		return &fieldError{podSetsKey, "pod fields are also at the top level: expected them inside, or no " + podSetsKey}
 	}
 	for i, set := range sets {
@@ -65,7 +65,7 @@ var listExamples = map[string]string{
 	"restarts": "7200+60@3", "gpu_models": "H100", "slices": "rack:4", "node_selector": "pool=spot",
 	"node_affinity": "zone=a;b&!spot", "tolerations": "spot=cheap:NoSchedule", "resources": "rdma/hca=1",
 	"created_after": "driver", "podset_labels": "app=web", "podset_affinity": "rack:50",
-	"podset_anti_affinity": "host", "podset_spread": "rack:1",
+	"podset_anti_affinity": "host", "podset_spread": "rack:1", "job_policies": "PodEvicted:RestartJob",
 }
 
 // joinList converts a JSON list to its text in CSV.

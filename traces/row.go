@@ -249,7 +249,7 @@ func (r *reading) readShape(e *entry) {
 		topology.CPU: r.amount("cpus", r.cell(roleCPUs), cores)}
 	nodes, milli := r.amount("nodes", r.cell(roleNodes), pods), total[topology.GPU]
 	shared := milli > 0 && milli < max(1, nodes)*topology.Milli
-	if e.seen&podSlots != 0 && e.sets == nil {
+	if e.seen.pod != 0 && e.sets == nil {
 		e.completePods(milli, nodes)
 		if !e.has("pods") && !e.has("gpus_per_pod") && r.err == nil {
 			r.shapeConstrainedPods(e, total, nodes)
@@ -257,8 +257,9 @@ func (r *reading) readShape(e *entry) {
 		}
 	}
 	switch {
-	case e.sets != nil || e.seen&podSlots != 0 || nodes == 0 && !shared:
-		e.job.GPUs, e.seen = int32(r.amount("gpus", cell, gpus)), e.seen|1<<gpusSlot
+	case e.sets != nil || e.seen.pod != 0 || nodes == 0 && !shared:
+		e.job.GPUs = int32(r.amount("gpus", cell, gpus))
+		e.seen.add(gpusSlot)
 	case r.format.name == "pai" || shared && milli%topology.Milli != 0:
 		n := max(1, nodes)
 		e.sets = []podSet{r.sharingPods(n, (milli+n/2)/n, total[topology.CPU]/n)}
@@ -292,7 +293,7 @@ func (r *reading) shapeConstrainedPods(e *entry, total topology.Resources, nodes
 		}
 		e.sets = append(e.sets, set)
 	}
-	e.seen &^= podSlots
+	e.seen.pod = 0
 }
 
 // completePods derives the number of pods or their GPUs from the other and the job's total.
@@ -309,7 +310,8 @@ func (e *entry) completePods(milliGPUs, nodes int64) {
 		return
 	}
 	e.pod.Count, e.pod.Request[topology.GPU] = int32(nodes), each
-	e.seen |= 1<<slots["pods"] | 1<<slots["gpus_per_pod"]
+	e.seen.add(slots["pods"])
+	e.seen.add(slots["gpus_per_pod"])
 }
 
 // sharingPods returns n pods that may each ask for a part of a GPU.

@@ -152,7 +152,8 @@ func (s *sacct) allocate(e *entry, tres slurm.TRES) {
 		tres.Nodes = s.amount("nodes", s.cell(roleNodes), pods)
 	}
 	if tres.Nodes == 0 && !strings.Contains(s.cell(roleID), "+") {
-		e.job.GPUs, e.seen = int32(min(tres.GPUs, math.MaxInt32)), e.seen|1<<gpusSlot
+		e.job.GPUs = int32(min(tres.GPUs, math.MaxInt32))
+		e.seen.add(gpusSlot)
 		return
 	}
 	e.sets = spread(topology.Resources{topology.GPU: tres.GPUs * topology.Milli,

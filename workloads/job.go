@@ -67,6 +67,8 @@ type PodSet struct {
 
 	Role  *Role  `json:",omitempty"` // nil: a member of the gang
 	Terms *Terms `json:",omitempty"`
+
+	NotPreemptable bool `json:",omitzero"` // volcano.sh/preemptable is false: Volcano never evicts its pods
 }
 
 // Job is one gang: it makes progress only while its start barrier holds. All times are
@@ -119,6 +121,17 @@ type Job struct {
 	Guessed bool `json:",omitzero"` // Duration is an estimate or a lower bound
 
 	PodPriority *int32 `json:",omitempty"` // of the pods, if it differs from Priority, the Workload's
+
+	// PodsAtOnce says that its pods exist before Volcano enqueues the job, as those of a batch Job
+	// do. Otherwise Volcano takes it for a Volcano Job, unless it has PlainPods.
+	PodsAtOnce bool `json:",omitzero"`
+	// NoMinResources says that its PodGroup has no minResources, so Volcano enqueues it at once.
+	NoMinResources bool `json:",omitzero"`
+	// Policies say what its controller does when a pod is lost or stays pending. Without a matching
+	// one, only the lost pod is replaced.
+	Policies []LifecyclePolicy `json:",omitempty"`
+	// MaxRetry is the restart by Policies at which the job fails instead; 0 means DefaultMaxRetry.
+	MaxRetry int32 `json:",omitzero"`
 }
 
 // Restart is a container failure that the kubelet restarts in place, in one pod or, as some

@@ -48,7 +48,7 @@ func Validate(j *Job) error {
 	if n := j.Pods(); j.Completions != 0 && (len(j.PodSets) != 1 || j.Completions < n || int64(j.Completions)/int64(max(n, 1)) > maxCheckpoints) {
 		return fieldError("completions", "%d: expected one PodSet, and 1 to 1,000,000 times its %d pods", j.Completions, n)
 	}
-	if err := cmp.Or(validateRestarts(j), validateRoles(j)); err != nil {
+	if err := cmp.Or(validateRestarts(j), validateRoles(j), validateLifecycle(j)); err != nil {
 		return err
 	}
 	return validateModel(j.Model)

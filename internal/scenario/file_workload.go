@@ -145,6 +145,26 @@ type Job struct {
 	Checkpoint *Checkpoint `yaml:"checkpoint"`
 	Image      string      `yaml:"image"`
 	ImageSize  Bytes       `yaml:"imageSize"` // pulled at timing.pullBytesSec
+
+	// under `volcano`, its pods exist before enqueue, as a batch Job's; default: a Volcano Job
+	PodsAtOnce bool `yaml:"podsAtOnce" json:",omitzero"`
+	// its PodGroup has no minResources, so `volcano` enqueues it at once
+	NoMinResources bool `yaml:"noMinResources" json:",omitzero"`
+	// default: only a lost pod is replaced
+	Policies []JobPolicy `yaml:"policies" json:",omitzero"`
+	// the restart by policies at which the job fails instead; default: 3
+	MaxRetry int32 `yaml:"maxRetry,positive" json:",omitzero"`
+}
+
+// JobPolicy is what a job's controller does about a pod, as in a
+// [Volcano Job](../concepts/volcano.md#job-policies). It applies under every scheduler.
+type JobPolicy struct {
+	Event string `yaml:"event,required"` // one of PodEvicted, PodFailed, PodPending
+	// one of RestartJob, RestartTask, RestartPod, AbortJob, TerminateJob, CompleteJob
+	Action string `yaml:"action,required"`
+	// for the pod to get a node before the action; required with PodPending
+	Timeout Duration `yaml:"timeout,positive"`
+	PodSet  string   `yaml:"podSet"` // default: all
 }
 
 // Restart restarts containers in place.
@@ -294,6 +314,9 @@ type Pods struct {
 	NodeAffinity *NodeAffinity     `yaml:"nodeAffinity"`
 	Tolerations  []Toleration      `yaml:"tolerations"`
 	Resources    map[string]Amount `yaml:"resources"` // up to 8 extended resources, per pod
+
+	// by `volcano`; default: true
+	Preemptable *bool `yaml:"preemptable" json:",omitzero"`
 }
 
 // NodeAffinity needs one required term to match. Preferred terms add to the score.

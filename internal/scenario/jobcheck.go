@@ -151,7 +151,7 @@ func (c *jobChecker) checkSet(s *workloads.PodSet) (field, problem string) {
 }
 
 // accelerator matches the resources of common accelerators that do not count as GPUs by default.
-var accelerator = regexp.MustCompile(`/(tpu|gaudi|neuron|Ascend)`)
+var accelerator = regexp.MustCompile(`/(tpu|gaudi|neuron|Ascend)|^volcano\.sh/v?gpu-number$`)
 
 // checkAccelerators warns of jobs whose work is missing from the GPU-hours.
 func (c *jobChecker) checkAccelerators(s *workloads.PodSet) {

@@ -129,10 +129,20 @@ func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
 		job.CheckpointInterval, job.CheckpointCost = int64(c.Interval), int64(c.Cost)
 	}
 	job.Restarts, job.Completions, job.PlainPods = restarts(j.Restarts), j.Completions, j.PlainPods
+	job.PodsAtOnce, job.NoMinResources = j.PodsAtOnce, j.NoMinResources
+	job.Policies, job.MaxRetry = jobPolicies(j.Policies), j.MaxRetry
 	job.Model = r.model(p.To("model"), j.Model)
 	r.onGPU(&job)
 	r.setWork(p, j, &job)
 	return job, len(r.errs.list) == before
+}
+
+func jobPolicies(given []JobPolicy) (out []workloads.LifecyclePolicy) {
+	for _, p := range given {
+		out = append(out, workloads.LifecyclePolicy{Event: workloads.LifecycleEvent(p.Event),
+			Action: workloads.LifecycleAction(p.Action), Timeout: int64(p.Timeout), PodSet: p.PodSet})
+	}
+	return out
 }
 
 func restarts(given []Restart) []workloads.Restart {
@@ -183,6 +193,7 @@ func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
 		sets[i].Node, sets[i].Models, sets[i].Topology = j.Pods.Node, j.Pods.GPUModels, request
 		sets[i].NodeSelector, sets[i].NodeAffinity, sets[i].Tolerations = selector(j.Pods.NodeSelector), affinity, tolerations
 		sets[i].Extended = amountsOf(j.Pods.Resources)
+		sets[i].NotPreemptable = !or(j.Pods.Preemptable, true)
 	}
 	return sets
 }
@@ -198,7 +209,7 @@ func setField(s *Pods, all bool) string {
 		{"minPods", s.MinPods != 0}, {"neverReady", s.NeverReady != 0},
 		{"node", all && s.Node != ""}, {"gpuModels", all && s.GPUModels != nil}, {"topology", all && s.Topology != nil},
 		{"nodeSelector", all && s.NodeSelector != nil}, {"nodeAffinity", all && s.NodeAffinity != nil}, {"tolerations", all && s.Tolerations != nil},
-		{"resources", all && s.Resources != nil},
+		{"resources", all && s.Resources != nil}, {"preemptable", all && s.Preemptable != nil},
 	} {
 		if f.set {
 			return f.name
@@ -215,7 +226,8 @@ func (r *resolver) podSet(p path, name string, s *Pods) workloads.PodSet {
 	out := workloads.PodSet{Name: name, Count: max(1, s.Pods), MinCount: s.MinPods, Models: s.GPUModels, Node: s.Node,
 		NeverReady: int32(s.NeverReady), Topology: r.topology(p.To("topology"), s.Topology),
 		NodeSelector: selector(s.NodeSelector), NodeAffinity: r.nodeAffinity(p.To("nodeAffinity"), s.NodeAffinity),
-		Tolerations: r.tolerations(p.To("tolerations"), s.Tolerations), Extended: amountsOf(s.Resources)}
+		Tolerations: r.tolerations(p.To("tolerations"), s.Tolerations), Extended: amountsOf(s.Resources),
+		NotPreemptable: !or(s.Preemptable, true)}
 	if s.NeverReady == AllPods {
 		out.NeverReady = out.Count
 	}

@@ -45,7 +45,7 @@ func parameters(t *testing.T, f *File, err error) map[string]string {
 func TestPackedFormsAgree(t *testing.T) {
 	const (
 		tree     = "{name: yunikorn, queues: 'root, root.lab(max.gpu=8), root.lab.a(priority.offset=1)'}"
-		defaults = "priority, gang, conformance; overcommit, drf, predicates, proportion, nodeorder"
+		defaults = "priority, gang(enablePreemptable=false), conformance; overcommit, drf(enablePreemptable=false), predicates, proportion, nodeorder"
 		onDemand = ", network-topology-aware(onlyIfRequested=true)"
 	)
 	for _, c := range []struct{ policy, sets, want string }{
@@ -65,8 +65,8 @@ func TestPackedFormsAgree(t *testing.T) {
 		{"volcano", "actions[backfill]=reclaim", "actions: enqueue allocate reclaim"},
 		{"volcano", "queues[b.c].weight=3", "queues: b.c(weight=3 fromQuota=true)"},
 		{"volcano", "tiers[nodeorder].arguments.leastrequested.weight=0",
-			"tiers: '" + defaults + "(leastrequested.weight=0)" + onDemand + "'"},
-		{"volcano", "tiers[1].plugins[binpack]={} tiers[binpack].binpack.weight=2",
+			"tiers: '" + defaults + "(leastrequested.weight=0) binpack" + onDemand + "'"},
+		{"volcano", "tiers[binpack]=null tiers[1].plugins[binpack]={} tiers[binpack].binpack.weight=2",
 			"tiers: '" + defaults + onDemand + " binpack(binpack.weight=2)'"},
 		{"{name: volcano, tiers: 'gang; drf'}", "tiers[0]=[priority] tiers[1].plugins[0]=gang", "tiers: priority;gang"},
 		{"{name: volcano, tiers: binpack(binpack.resources.nvidia.com/gpu=5)}", "tiers[binpack].binpack.resources=nvidia.com/gpu",
@@ -119,7 +119,7 @@ func TestPackedErrors(t *testing.T) {
 		{"{name: volcano, period: [1s]}", "", "expected a string, got a list"},
 		{"{name: yunikorn, queues: [{name: root, queues: [x.y]}]}", "", "expected a name without dots below root"},
 		{"volcano", "queues[z].weight=2", "has no entry z: expected one of a, b.c"},
-		{"volcano", "tiers[binpack].binpack.weight=2", "add it with tiers[1].plugins[binpack]={}"},
+		{"volcano", "tiers[capacity].enableHierarchy=true", "add it with tiers[1].plugins[capacity]={}"},
 		{"volcano", "tiers[2].plugins[gang]={}", "there is no tier 2: expected 0 to 1"},
 		{"{name: volcano, tiers: gang}", "tiers[gang]=null", "no plugin is listed"},
 		{"{name: yunikorn, queues: root.x.a root.y.a}", "queues[a].max.gpu=1", "a matches 2 queues"},

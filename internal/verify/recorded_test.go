@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
 
@@ -29,6 +30,24 @@ func TestRecordedSchedulersAreExact(t *testing.T) {
 		if r.Exact != c.cases {
 			t.Errorf("%s: %d exact cases, want %d", r.Suite, r.Exact, c.cases)
 		}
+	}
+}
+
+// The sessions take the size of a gang from the job, as simulations do.
+func TestVolcanoSessionsFailWithoutGangs(t *testing.T) {
+	withoutGangs := func(c *volcanoCase) (Outcome, error) {
+		return c.checkEdited(func(cfg *sim.Config) {
+			for i := range cfg.Jobs {
+				cfg.Jobs[i].MinMember = 1
+			}
+		})
+	}
+	r, err := Suite{Run: recordedSuite(testdata.Volcano, withoutGangs)}.Check(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Outside < r.Cases/2 {
+		t.Errorf("only %d of %d sessions differ without gangs", r.Outside, r.Cases)
 	}
 }
 

@@ -18,7 +18,10 @@ var volcanoSuite = Suite{
 	Run:  recordedSuite(testdata.Volcano, (*volcanoCase).check),
 }
 
-func (c *volcanoCase) check() (Outcome, error) {
+func (c *volcanoCase) check() (Outcome, error) { return c.checkEdited(func(*sim.Config) {}) }
+
+// checkEdited lets a test change the scenario of the case.
+func (c *volcanoCase) checkEdited(edit func(*sim.Config)) (Outcome, error) {
 	if c.Expected["jobs"] == nil {
 		return Outcome{}, errors.New(`"expected" has no jobs`)
 	}
@@ -26,6 +29,7 @@ func (c *volcanoCase) check() (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
+	edit(cfg)
 	p, err := checkedPolicy(volcano.Declaration(), c.Input.params())
 	if err != nil {
 		return Outcome{}, err
@@ -87,7 +91,10 @@ func (r *volcanoRun) Cycle(tx *sim.Tx) bool {
 			for index, name := range slices.Concat(role.Running, role.Releasing) {
 				node := slices.IndexFunc(tx.Cluster().Nodes,
 					func(n topology.Node) bool { return n.Name == name })
-				tx.Assume(tx.FirstPod(set+int32(k))+int32(index), int32(node))
+				pod := tx.FirstPod(set+int32(k)) + int32(index)
+				if tx.PodState(pod) == sim.PodPending { // time 0 can have several cycles
+					tx.Assume(pod, int32(node))
+				}
 			}
 		}
 	}
@@ -95,10 +102,16 @@ func (r *volcanoRun) Cycle(tx *sim.Tx) bool {
 	return false
 }
 
-func (r *volcanoRun) PodGroup(job int32) probe.PodGroup {
+func (r *volcanoRun) PodGroup(job int32, g probe.PodGroup) probe.PodGroup {
 	j := &r.in.Jobs[job]
-	g := probe.PodGroup{MinMember: j.MinMember, MinResources: volcanoUnits.resources(j.MinResources),
-		Running: j.Phase == "Running", Protected: !j.Preemptable}
+	g.Running = j.Phase == "Running"
+	if !j.hasDerivedResources() {
+		g.MinResources = volcanoUnits.resources(j.MinResources)
+	}
+	if j.barrier() != nil {
+		return g
+	}
+	g.MinMember, g.MinTaskMember = j.MinMember, nil
 	for _, role := range j.Roles {
 		g.MinTaskMember = append(g.MinTaskMember, role.Min)
 	}

@@ -70,6 +70,38 @@ type volcanoJob struct {
 	}
 }
 
+// barrier returns the pods of each role that make the job's gang, from which simulations derive the
+// PodGroup. It is nil if the recorded minima contradict each other or leave the roles open.
+func (j *volcanoJob) barrier() []int32 {
+	var minima []int32
+	var sum int32
+	for _, r := range j.Roles {
+		n := r.Min
+		if len(j.Roles) == 1 && n == 0 {
+			n = j.MinMember
+		}
+		if n < 0 || int(n) > len(r.Running)+len(r.Releasing)+int(r.Pending) {
+			return nil
+		}
+		minima, sum = append(minima, n), sum+n
+	}
+	if sum == 0 || sum != j.MinMember {
+		return nil
+	}
+	return minima
+}
+
+// hasDerivedResources reports whether minResources is absent or that of the barrier's pods.
+func (j *volcanoJob) hasDerivedResources() bool {
+	var sum topology.Resources
+	for i, n := range j.barrier() {
+		sum = sum.Plus(volcanoUnits.resources(j.Roles[i].Request).Times(int64(n)))
+	}
+	recorded := volcanoUnits.resources(j.MinResources)
+	recorded[topology.Pods] = sum[topology.Pods] // enqueue does not count pods
+	return j.MinResources == nil || j.barrier() != nil && sum == recorded
+}
+
 // params writes the configuration as a scenario would.
 func (in *volcanoInput) params() map[string]string {
 	var tiers []string
@@ -145,9 +177,12 @@ func (in *volcanoInput) config() (*sim.Config, error) {
 	modes := map[string]workloads.TopologyMode{"hard": workloads.TopologyRequired,
 		"soft": workloads.TopologyPreferred}
 	for i, j := range in.Jobs {
-		job := workloads.Job{ID: j.Name, Queue: j.Queue, Priority: j.Priority, Duration: long}
-		request := workloads.TopologyRequest{Mode: modes[j.Topology.Mode],
-			Level: fmt.Sprint("tier", j.Topology.HighestTier)}
+		job := workloads.Job{ID: j.Name, Queue: j.Queue, Priority: j.Priority, Duration: long,
+			PodsAtOnce: true, NoMinResources: j.MinResources == nil}
+		request := workloads.TopologyRequest{Mode: modes[j.Topology.Mode]}
+		if request.Mode != workloads.TopologyNone {
+			request.Level = fmt.Sprint("tier", j.Topology.HighestTier)
+		}
 		for _, r := range j.Roles {
 			for k := range r.Releasing {
 				cfg.Actions = append(cfg.Actions, sim.Action{Time: sessionAt, Do: sim.DoDeletePod, Node: -1,
@@ -157,7 +192,13 @@ func (in *volcanoInput) config() (*sim.Config, error) {
 				return nil, fmt.Errorf("job %q: expected 0 to %d pending pods", j.Name, maxCasePods)
 			}
 			job.PodSets = append(job.PodSets, workloads.PodSet{Name: r.Name, Topology: request,
-				Count: int32(len(r.Running)+len(r.Releasing)) + r.Pending, Request: volcanoUnits.resources(r.Request)})
+				Count: int32(len(r.Running)+len(r.Releasing)) + r.Pending, Request: volcanoUnits.resources(r.Request),
+				NotPreemptable: !j.Preemptable})
+		}
+		for k, n := range j.barrier() {
+			if n < job.PodSets[k].Count {
+				job.PodSets[k].Role = &workloads.Role{MinReady: n, Optional: n == 0}
+			}
 		}
 		cfg.Jobs = append(cfg.Jobs, job)
 	}

@@ -18,7 +18,7 @@ func wantVerdict(t *testing.T, cfg *sim.Config, policy string, p params, detail 
 
 func TestVerdictNamesTheSchedulersRule(t *testing.T) {
 	cfg := twoTeams(cluster(t, 1, 8, job(0, 100, 6), job(0, 100, 6)), 4, "all")
-	wantVerdict(t, cfg, "volcano", nil, "the plugin proportion")
+	wantVerdict(t, cfg, "volcano", params{"pods": "at-once"}, "the plugin proportion")
 	wantVerdict(t, cfg, "yunikorn", params{"queues": "root.q(application.sort.policy=fair)"}, "sorts fair")
 	cfg.Until = 50 * second
 	if got := run(t, cfg, "volcano", params{"tiers": capacityTiers}).Findings; got != nil {

@@ -30,7 +30,7 @@ func twoTeams(cfg *sim.Config, gpus int64, cohort string) *sim.Config {
 
 func TestVolcanoSkipsIdleSessions(t *testing.T) {
 	cfg := cluster(t, 1, 4, job(1, 1e6, 4), job(12, 10, 4))
-	if o := run(t, cfg, "volcano", params{"period": "10s"}).wantStarts(t, 10, 1e6+10); o.instants > 12 {
+	if o := run(t, cfg, "volcano", params{"period": "10s"}).wantStarts(t, 20, 1e6+30); o.instants > 14 {
 		t.Errorf("%d instants for 100,000 periods in which nothing changes", o.instants)
 	}
 }
@@ -49,7 +49,8 @@ func TestQuotaMapsOntoVolcanoAndYuniKorn(t *testing.T) {
 
 func TestProportionStallsGangsAboveTheirShare(t *testing.T) {
 	cfg := twoTeams(cluster(t, 1, 8, job(0, 100, 6), job(0, 100, 6)), 4, "all")
-	run(t, cfg, "volcano", nil).wantStarts(t, -1, -1)
+	run(t, cfg, "volcano", params{"pods": "at-once"}).wantStarts(t, -1, -1)
+	run(t, cfg, "volcano", nil).wantStarts(t, 0, 100) // the job that enqueue refuses has no pods
 	run(t, cfg, "volcano", params{"tiers": capacityTiers}).wantStarts(t, 0, 100)
 }
 

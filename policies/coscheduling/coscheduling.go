@@ -22,7 +22,7 @@ func Declaration() policies.Declaration {
 		},
 		Unmapped: func(_ policies.Settings, cfg *sim.Config) []string {
 			return append(unmapped.Find(cfg, unmapped.Queues...), unmapped.Find(cfg, unmapped.Priorities,
-				unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices)...)
+				unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices, unmapped.NotPreemptable)...)
 		},
 	}
 }

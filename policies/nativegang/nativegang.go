@@ -27,7 +27,8 @@ func Declaration() policies.Declaration {
 		Pack:  podgroup.Pack,
 		Build: func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
 		Unmapped: func(s policies.Settings, cfg *sim.Config) []string {
-			features := append(slices.Clone(unmapped.Queues), unmapped.Budgets, unmapped.PreferredTopology, unmapped.Slices)
+			features := append(slices.Clone(unmapped.Queues), unmapped.Budgets, unmapped.PreferredTopology, unmapped.Slices,
+				unmapped.NotPreemptable)
 			if !options(s).Topology {
 				features = append(features, unmapped.RequiredTopology)
 			}

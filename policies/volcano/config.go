@@ -29,6 +29,9 @@ type config struct {
 	period     int64 // ns; negative: by the timing
 	queueSpecs map[string]queueSpec
 
+	allPodsAtOnce bool // every job counts as a batch Job
+	randomTies    bool
+
 	jobOrder                 []string // plugins
 	preemptable, reclaimable []voterTier
 	enqueueVoters            []string // of the first tier that has any
@@ -39,6 +42,7 @@ type config struct {
 
 	sharing                                                     string // proportion, capacity or ""
 	ordersQueues, checksOverused, checksQuota, checksPreemptive bool
+	hierarchy                                                   bool
 
 	leastWeight, mostWeight, balancedWeight int64
 	binpack                                 packing
@@ -57,6 +61,8 @@ func newConfig(s policies.Settings) config {
 	c.actions = batch.Must(parseActions(s.Get("actions")))
 	c.period = batch.Must(parsePeriod(s.Get("period")))
 	c.queueSpecs = batch.Must(parseQueues(s.Get("queues")))
+	c.allPodsAtOnce = s.Get("pods") == "at-once"
+	c.randomTies = s.Get("ties") == "random"
 	if c.actions[0] != "enqueue" {
 		c.enqueueVoters = nil
 	}
@@ -155,6 +161,9 @@ func (c *config) addPlugin(p *clauses.Clause) {
 		c.sharing, c.ordersQueues = p.Name, p.Enabled("enableQueueOrder")
 		c.checksOverused = p.Enabled("enabledOverused") && p.Name == "proportion"
 		c.checksQuota, c.checksPreemptive = p.Enabled("enabledAllocatable"), p.Enabled("enablePreemptive")
+		if p.Name == "capacity" {
+			c.hierarchy = p.Choice("enableHierarchy", "true", "false") == "true"
+		}
 	case "nodeorder":
 		least, most := p.Integer("leastrequested.weight", 1, 0), p.Integer("mostrequested.weight", 0, 0)
 		if balanced := p.Integer("balancedresource.weight", 1, 0); scores {
@@ -187,7 +196,8 @@ func parsePacking(p *clauses.Clause, weightKey, prefix string) (w packing) {
 // queueSpec is the spec of a Queue.
 type queueSpec struct {
 	weight, priority                int64
-	reclaimable                     bool
+	reclaimable, closed             bool
+	parent                          string
 	capability, deserved, guarantee clauses.Limits
 	fromQuota                       bool // what is unset, including a weight of 0, is derived from the quota
 }
@@ -199,6 +209,7 @@ func parseQueues(text string) (map[string]queueSpec, error) {
 		spec := queueSpec{weight: q.Integer("weight", 1, 1), priority: q.Integer("priority", 0, 0),
 			reclaimable: q.Enabled("reclaimable"), capability: q.Limits("capability"),
 			deserved: q.Limits("deserved"), guarantee: q.Limits("guarantee"),
+			parent: q.Text("parent"), closed: q.Choice("state", "Open", "Closed") == "Closed",
 			fromQuota: q.Choice(clauses.FromQuota, "true", "false") == "true"}
 		if spec.fromQuota && q.Text("weight") == "" {
 			spec.weight = 0
@@ -206,17 +217,23 @@ func parseQueues(text string) (map[string]queueSpec, error) {
 		specs[q.Name] = spec
 		err = cmp.Or(err, q.Err())
 	}
-	return specs, err
+	return specs, cmp.Or(err, checkParents(specs))
 }
 
-// specOf returns the given spec of a scenario's queue, or else derives one from its quota.
+// specOf returns the given spec of a scenario's queue or cohort, or else derives one from its quota.
 func (c *config) specOf(t *quota.Tree, index int32) queueSpec {
 	spec, given := c.queueSpecs[t.Name(index)]
 	if !given {
 		spec = queueSpec{reclaimable: true, fromQuota: true}
 	}
+	if int(index) < t.Len() && t.Queue(index).Stopped {
+		spec.closed = true
+	}
 	if !spec.fromQuota {
 		return spec
+	}
+	if cohort := t.Parent(index); c.hierarchy && cohort != quota.None {
+		spec.parent = cmp.Or(spec.parent, t.Name(cohort))
 	}
 	q := batch.QuotaOf(t, index)
 	q.Max[topology.Pods], q.Nominal[topology.Pods] = quota.Limit{}, quota.Limit{}

@@ -20,7 +20,8 @@ type scheduler struct {
 	v  sim.View
 	tx *sim.Tx
 
-	queues      []*queue
+	queues      []*queue // of the scenario
+	allQueues   []*queue // with their ancestors
 	jobs        slots.Table[job]
 	tasks       slots.Table[task] // by pod
 	classes     []*class          // by id
@@ -36,13 +37,16 @@ type scheduler struct {
 	isStale   []bool
 	delivered [2]int64 // signals that each controller has received
 
-	open                                   bool // enqueue has run, and the other actions have not
+	open                                   bool    // enqueue has run, and the other actions have not
+	yields                                 bool    // the Binder lets the Admitter open the next session
+	deferred                               []int32 // jobs that are justEnqueued
 	nextSession, lastSession, lastEviction int64
 
-	journal    []change
-	queueHeap  priorityQueue[*queue]
-	victimHeap priorityQueue[int32]
-	buffers    evictionBuffers
+	journal        []change
+	queueHeap      priorityQueue[*queue]
+	victimHeap     priorityQueue[int32]
+	preemptorQueue *queue // for the order of victimHeap
+	buffers        evictionBuffers
 }
 
 type (
@@ -108,7 +112,10 @@ func (s *scheduler) requestSession(at int64) {
 	s.nextSession = min(s.nextSession, at)
 }
 
-func (a admitter) Cycle(tx *sim.Tx) bool { return a.openSession(tx) }
+func (a admitter) Cycle(tx *sim.Tx) bool {
+	a.yields = false
+	return a.openSession(tx)
+}
 
 // openSession runs enqueue if a session is due, and reports whether it admitted a job.
 func (s *scheduler) openSession(tx *sim.Tx) bool {
@@ -120,22 +127,38 @@ func (s *scheduler) openSession(tx *sim.Tx) bool {
 	return s.pending > 0 && s.enqueue()
 }
 
+// Cycle completes a session. Without a period, the next one can follow in the same instant. The
+// engine creates pods only between the Admitter's turn and the Binder's, so the Binder ends its turn.
 func (b binder) Cycle(tx *sim.Tx) bool {
+	if b.yields {
+		b.yields = false
+		return false
+	}
 	admitted := b.openSession(tx)
 	if !b.open {
 		return false
 	}
 	b.open, b.nextSession, b.lastSession = false, sim.Never, tx.Now()
-	if b.syncJobs(); len(b.waiting) == 0 && b.probe == nil {
-		return admitted
+	changed := b.runActions()
+	b.revealPods()
+	progress := changed || admitted || b.nextSession <= tx.Now()
+	b.yields = progress && b.period == 0 && tx.BinderCycle() == 0
+	return progress
+}
+
+// runActions runs the actions after enqueue, and reports whether they bound or evicted a pod.
+func (s *scheduler) runActions() bool {
+	s.syncJobs()
+	if len(s.waiting) == 0 && s.probe == nil {
+		return false
 	}
-	b.syncNodes()
-	b.shareCluster()
-	b.snapshotIdle()
-	for _, action := range b.actions {
-		b.run(action)
+	s.syncNodes()
+	s.shareCluster()
+	s.snapshotIdle()
+	for _, action := range s.actions {
+		s.run(action)
 	}
-	return b.closeSession() || admitted
+	return s.closeSession()
 }
 
 func (s *scheduler) run(action string) {
@@ -164,7 +187,7 @@ func (a admitter) CanEver(v sim.View, id int32) bool { return a.whyNever(v, id) 
 // Diagnose names the rule that keeps a job from starting, for the engine's verdict.
 func (a admitter) Diagnose(v sim.View, id int32) string {
 	if j := a.job(id); j != nil && j.class == nil && a.reasonOf(j) == sim.ReasonQuota &&
-		a.sharing == "proportion" {
+		a.sharing == "proportion" && j.queue.takesJobs() {
 		return "the plugin proportion limits its queue to a share that is smaller than the gang"
 	}
 	return a.whyNever(v, id)
@@ -177,7 +200,16 @@ func (a admitter) whyNever(v sim.View, id int32) string {
 	for set := first; set < last; set++ {
 		need = need.Plus(v.PodRequest(set).Times(int64(v.BarrierPods(set))))
 	}
-	if a.checksQuota && !within(need, &need, &a.queues[v.Queue(id)].fullCeiling) {
+	switch q := a.queues[v.Queue(id)]; {
+	case !a.checksQuota:
+	case q.spec.closed:
+		return "its queue is closed"
+	case len(q.children) > 0:
+		return "its queue is the parent of other queues, and only leaves take jobs"
+	case within(need, &need, &q.fullCeiling):
+	case a.hierarchy:
+		return "exceeds the capability of its queue or of an ancestor, or what the guarantees of other queues leave"
+	default:
 		return "exceeds the capability of its queue, or what the guarantees of other queues leave"
 	}
 	tier := a.highestTier(id)
@@ -207,6 +239,8 @@ func (a admitter) Explain(_ *sim.Tx, jobs []int32, say func(job int32, message s
 	for _, id := range jobs {
 		switch j := a.job(id); {
 		case j == nil || j.class == nil:
+		case j.class.overQuota && j.queue.spec.closed:
+			say(id, "queue is not in open state")
 		case j.class.overQuota:
 			say(id, "queue resource quota insufficient")
 		default:

@@ -15,8 +15,10 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-const defaultTiers = "priority, gang, conformance; " +
-	"overcommit, drf, predicates, proportion, nodeorder, network-topology-aware(onlyIfRequested=true)"
+// defaultTiers are those that Volcano's Helm chart and its installation manifest write.
+const defaultTiers = "priority, gang(enablePreemptable=false), conformance; " +
+	"overcommit, drf(enablePreemptable=false), predicates, proportion, nodeorder, binpack, " +
+	"network-topology-aware(onlyIfRequested=true)"
 
 // Declaration returns the policy volcano, for policies.Register.
 func Declaration() policies.Declaration {
@@ -29,7 +31,7 @@ func Declaration() policies.Declaration {
 				Validate: batch.Validator(parseActions), Doc: "the actions of a session; also preempt and reclaim"},
 			{Name: "tiers", Syntax: "PLUGIN(KEY=VALUE ...), ...; ...", Packing: clauses.Packing{Form: clauses.Tiers, Empty: defaultTiers},
 				Validate: batch.Validator(parseTiers),
-				Doc: "plugins, with a semicolon between tiers; by default Volcano's, " +
+				Doc: "plugins, with a semicolon between tiers; by default those of Volcano's installer, " +
 					"and network-topology-aware if a job requests a topology"},
 			{Name: "queues", Syntax: "QUEUE(KEY=VALUE ...), ...", Packing: clauses.Packing{Form: clauses.Queues},
 				Validate: batch.Validator(parseQueues),
@@ -39,10 +41,14 @@ func Declaration() policies.Declaration {
 			{Name: "level", Level: true, Doc: "highest level of mode hard; by default the one above the host"},
 			{Name: "period", Syntax: "DURATION", Validate: batch.Validator(parsePeriod),
 				Doc: "time between sessions; by default 1s, or 0s if scheduling cycles take no time"},
+			{Name: "pods", Values: []string{"by-job", "at-once"}, Default: "by-job",
+				Doc: "when pods exist: after enqueue unless the job has podsAtOnce, or at once for all, as for batch Jobs"},
+			{Name: "ties", Values: []string{"first", "random"}, Default: "first",
+				Doc: "choice among nodes with equal scores and equal load: the first in the cluster, or one at random (seeded)"},
 		},
 		Build: func(s policies.Settings) sim.Policy {
-			sched := &scheduler{settings: s}
-			return sim.Policy{Admitter: admitter{sched}, Binder: binder{sched}, NoGangs: !newConfig(s).gang}
+			sched, c := &scheduler{settings: s}, newConfig(s)
+			return sim.Policy{Admitter: admitter{sched}, Binder: binder{sched}, NoGangs: !c.gang, PodsAtOnce: c.podsAtOnce}
 		},
 		Unmapped: unmappedSettings,
 		Assumes:  assumptions,
@@ -54,7 +60,8 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 	c := newConfig(s)
 	features := slices.Clone(batch.Unmapped)
 	if c.sharing == "" {
-		features = append(features, unmapped.Quota)
+		features = append(features, unmapped.Quota,
+			unmapped.OfQueue("stopped queues", func(q *quota.Queue) bool { return q.Stopped }))
 	}
 	if !c.network.enabled {
 		features = append(features, unmapped.RequiredTopology, unmapped.PreferredTopology,
@@ -66,29 +73,43 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 		names = append(names, "queue preemption (its parameter actions decides)")
 	}
 	tree, capacity := quota.NewTree(cfg.Queues, cfg.Cohorts), cfg.Cluster.Capacity()
+	queues := c.buildQueues(tree)
+	isUsed := func(name string) bool {
+		return slices.ContainsFunc(queues[tree.Len():], func(q *queue) bool { return q.name == name && q.children != nil })
+	}
 	for n := range int32(tree.Nodes()) {
 		limits := batch.QuotaOf(tree, n).Max
-		if int(n) >= tree.Len() && batch.Exceeds(&topology.Resources{}, &capacity, &limits) {
+		if int(n) >= tree.Len() && !isUsed(tree.Name(n)) && batch.Exceeds(&topology.Resources{}, &capacity, &limits) {
 			names = append(names, "the combined limit of a cohort")
 		} else if l := limits[topology.Pods]; l.Set && l.N < capacity[topology.Pods] {
 			names = append(names, "pod quotas")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.queueSpecs)) {
-		if !slices.ContainsFunc(cfg.Queues, func(q quota.Queue) bool { return q.Name == name }) {
+		if name != rootQueue && !slices.ContainsFunc(queues, func(q *queue) bool { return q.name == name }) {
 			names = append(names, fmt.Sprintf("the settings of %q (no such queue)", name))
+		}
+		if c.sharing == "" && c.queueSpecs[name].closed {
+			names = append(names, fmt.Sprintf("the state of %q (tiers lacks proportion and capacity)", name))
 		}
 	}
 	return slices.Compact(names)
 }
 
-func assumptions(_ policies.Settings, cfg *sim.Config) []string {
+func assumptions(s policies.Settings, cfg *sim.Config) (sentences []string) {
 	for j := range cfg.Templates() {
 		if len(j.PodSets) > 1 && slices.ContainsFunc(j.PodSets, requestsTopology) {
-			return []string{"the topology request of a PodSet applies to its whole job"}
+			sentences = append(sentences, "the topology request of a PodSet applies to its whole job")
+			break
 		}
 	}
-	return nil
+	c := newConfig(s)
+	for _, q := range c.buildQueues(quota.NewTree(cfg.Queues, cfg.Cohorts)) {
+		if !c.hierarchy && q.spec.parent != "" && q.spec.parent != rootQueue {
+			return append(sentences, "parent queues limit nothing, as in Volcano without enableHierarchy in the plugin capacity")
+		}
+	}
+	return sentences
 }
 
 func requestsTopology(s workloads.PodSet) bool {

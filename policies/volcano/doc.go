@@ -2,7 +2,7 @@
 //
 // A session is split between the two controllers. The Admitter runs enqueue, so that admission is
 // the phase Inqueue. The Binder runs the other actions in one transaction, in which a statement is
-// a savepoint.
+// a savepoint. The pods of a Volcano Job exist from the session after the one that enqueues it.
 //
 // Volcano rebuilds its state every period. Here signals mark the jobs to read again, and a session
 // runs only if something changed while a job waits. Shares and scores are float64, as upstream;

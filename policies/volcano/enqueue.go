@@ -30,7 +30,7 @@ func (s *scheduler) register(j *job, enqueued bool) {
 		switch has := min(n, j.allocated[r]); {
 		case enqueued && !j.Running:
 			reg.inqueue[r], reg.committed[r] = n, n
-		case enqueued && j.count.ready() >= j.MinMember:
+		case enqueued && j.count.ready() >= j.MinMember-j.laterMembers:
 			reg.inqueue[r], reg.committed[r] = n-has, n
 		default:
 			reg.committed[r] = has
@@ -74,7 +74,9 @@ func (s *scheduler) addToTotals(j *job, sign int64) {
 	q := j.queue
 	q.jobs += sign
 	q.enqueued += sign * j.enqueued
-	q.committed = q.committed.Plus(j.committed.Times(sign))
+	for ; q != nil; q = q.parent {
+		q.committed = q.committed.Plus(j.committed.Times(sign))
+	}
 	s.inqueue = s.inqueue.Plus(j.inqueue.Times(sign))
 }
 
@@ -97,6 +99,7 @@ func (s *scheduler) enqueue() (admitted bool) {
 			if s.v.State(j.id) == sim.Queued {
 				s.tx.AdmitFree(j.id)
 			}
+			s.deferPods(j)
 			s.withdraw(j)
 			s.register(j, true)
 			s.markStale(j.id)
@@ -107,13 +110,26 @@ func (s *scheduler) enqueue() (admitted bool) {
 	return admitted
 }
 
+// canEnqueue reports whether a queue takes jobs, and whether it and its ancestors have room.
+func (q *queue) canEnqueue(need *topology.Resources) bool {
+	if !q.takesJobs() {
+		return false
+	}
+	for ; q != nil; q = q.parent {
+		if !within(q.committed.Plus(*need), need, &q.ceiling) {
+			return false
+		}
+	}
+	return true
+}
+
 func (s *scheduler) firstEnqueueable(q *queue, idle *amounts) (first *job) {
 	byQuota := slices.Contains(s.enqueueVoters, s.sharing)
 	byOvercommit := slices.Contains(s.enqueueVoters, "overcommit")
 	for _, c := range q.classes {
 		j := c.jobs.First()
 		need := &j.MinResources
-		c.overQuota = byQuota && !within(q.committed.Plus(*need), need, &q.ceiling)
+		c.overQuota = byQuota && !q.canEnqueue(need)
 		if c.overQuota || byOvercommit && !within(s.inqueue.Plus(*need), need, idle) {
 			continue
 		}

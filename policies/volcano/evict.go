@@ -178,7 +178,7 @@ func (s *scheduler) evictOn(pod, node int32, from scope) bool {
 		as = reclaimed
 	}
 	victims, _ := s.victimsOn(pod, node, from)
-	s.victimHeap.reset(victims)
+	s.orderVictims(victims, pod)
 	for !s.v.FitsFutureIdle(s.v.SetOf(pod), node) ||
 		as == preempted && !s.isAllocatable(s.jobOf(pod).queue, s.request(pod)) {
 		if s.victimHeap.Len() == 0 {
@@ -203,7 +203,7 @@ func (s *scheduler) victimsOn(pod, node int32, from scope) (victims []int32, eno
 	onlyBestEffort := from != otherQueues && s.roleOf(pod).bestEffort
 	for _, p := range s.nodes[node].pods {
 		if owner := s.jobOf(p); from.includes(j, owner) && s.tasks.At(p).status == running &&
-			!owner.Protected && (!onlyBestEffort || s.roleOf(p).bestEffort) {
+			!s.roleOf(p).protected && (!onlyBestEffort || s.roleOf(p).bestEffort) {
 			candidates = append(candidates, p)
 		}
 	}

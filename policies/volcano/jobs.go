@@ -51,6 +51,7 @@ type role struct {
 	request    topology.Resources
 	count      counts
 	bestEffort bool
+	protected  bool // its pods are not preemptable
 	failed     bool // one of its pods fitted on no node
 }
 
@@ -63,7 +64,10 @@ type job struct {
 	class           *class // non-nil in the phase Pending
 	roles           []role
 	roleMinima      bool // MinTaskMember applies, because its sum is within MinMember
+	critical        bool // conformance protects its pods
+	justEnqueued    bool // in this session, which therefore sees none of its pods
 	pods            int32
+	laterMembers    int32 // of MinMember: pods that depend on others, which a real minMember leaves out
 	count           counts
 	allocated       topology.Resources
 	share           float64 // see shareOf
@@ -134,10 +138,9 @@ func (s *scheduler) syncJob(id int32) {
 		s.jobs.Release(id)
 		return
 	}
-	s.syncPods(j, state == sim.Queued)
-	// A PodGroup that loses all its pods is Pending again. Completed ones still count.
-	lostAll := j.Running && j.count[running] == 0 && !s.hasCompletedPods(id)
-	enqueued := state == sim.Admitted && !wasPending && (!lostAll || s.probe != nil)
+	j.created = s.v.QueueTime(id) // a job that restarts gets a new PodGroup
+	enqueued := state == sim.Admitted && !wasPending && (s.probe != nil || !s.hasLostAllPods(j))
+	s.syncPods(j, enqueued)
 	s.derivePodGroup(j, enqueued)
 	s.syncDomain(j)
 	if j.count[pending] == 0 || !enqueued {
@@ -146,73 +149,23 @@ func (s *scheduler) syncJob(id int32) {
 	s.register(j, enqueued)
 }
 
-func (s *scheduler) hasCompletedPods(id int32) bool {
-	for set, last := s.v.SetsOf(id); set < last; set++ {
-		if s.v.Completed(set) > 0 {
-			return true
-		}
-	}
-	return s.v.Template(id).Completions > 0
-}
-
 func (s *scheduler) newJob(id int32) *job {
 	j := s.jobs.Take(id)
 	first, last := s.v.SetsOf(id)
 	*j = job{id: id, firstSet: first, priority: s.v.Template(id).PriorityOfPods(),
-		created: s.v.Created(id), serial: s.v.Serial(id),
+		critical: isCritical(s.v.Template(id)), serial: s.v.Serial(id),
 		queue: s.queues[s.v.Queue(id)], highestTier: s.highestTier(id), domain: -1,
 		roles: j.roles[:0], todo: j.todo, PodGroup: probe.PodGroup{MinTaskMember: j.MinTaskMember}}
 	for set := first; set < last; set++ {
 		empty := *s.v.PodRequest(set) == topology.Resources{topology.Pods: 1}
 		j.roles = append(j.roles, role{request: *s.v.PodRequest(set),
-			bestEffort: empty && s.v.Extended(set) == nil})
+			bestEffort: empty && s.v.Extended(set) == nil,
+			protected:  s.v.Template(id).PodSets[set-first].NotPreemptable})
 	}
 	for pod, end := s.v.PodsOf(id); pod < end; pod++ {
 		*s.tasks.Take(pod) = task{job: j, role: &j.roles[s.v.SetOf(pod)-first]}
 	}
 	return j
-}
-
-// syncPods counts the pods of a queued job as pending, because they enter its queue's request.
-func (s *scheduler) syncPods(j *job, queued bool) {
-	for pod, last := s.v.PodsOf(j.id); pod < last; pod++ {
-		switch state, set := s.v.PodState(pod), s.v.SetOf(pod); {
-		case state == sim.PodPending ||
-			queued && !s.v.Gated(set) && s.index(pod) < s.v.Count(set)-s.v.Completed(set):
-			s.setStatus(pod, pending, -1)
-		case state == sim.PodAbsent:
-			s.setStatus(pod, absent, -1)
-		default:
-			s.setStatus(pod, running, s.v.NodeOf(pod))
-			s.forgetBounds(s.v.NodeOf(pod))
-		}
-	}
-}
-
-// derivePodGroup does what the Job controller does. The minimum follows a job's smaller last wave.
-func (s *scheduler) derivePodGroup(j *job, enqueued bool) {
-	g := probe.PodGroup{MinTaskMember: j.MinTaskMember[:0]}
-	j.pods = 0
-	for set, last := s.v.SetsOf(j.id); set < last; set++ {
-		n := s.v.MinMember(set)
-		g.MinTaskMember, g.MinMember = append(g.MinTaskMember, n), g.MinMember+n
-		if r := s.v.Template(j.id).PodSets[set-j.firstSet].Role; r != nil && len(r.After) > 0 {
-			n = s.v.BarrierPods(set) // the Spark operator, too, includes pods that come later
-		}
-		g.MinResources = g.MinResources.Plus(s.v.PodRequest(set).Times(int64(n)))
-		if !s.v.Gated(set) {
-			j.pods += s.v.Count(set) - s.v.Completed(set)
-		}
-	}
-	g.Running = enqueued && (j.Running || j.count.ready() >= max(1, g.MinMember))
-	if s.probe != nil {
-		g = s.probe.PodGroup(j.id)
-	}
-	var sum int32
-	for _, n := range g.MinTaskMember {
-		sum += n
-	}
-	j.PodGroup, j.roleMinima = g, sum <= g.MinMember
 }
 
 // setStatus is the only place that changes a pod's status and the totals that follow from it.
@@ -247,7 +200,10 @@ func (s *scheduler) countPod(pod, sign int32) {
 	if t.status.allocated() {
 		s.terms.Count(s.v.SetOf(pod), t.node, sign)
 		j.shareIn = 0
-		j.allocated, j.queue.allocated = j.allocated.Plus(r), j.queue.allocated.Plus(r)
+		j.allocated = j.allocated.Plus(r)
+		for q := j.queue; q != nil; q = q.parent {
+			q.allocated = q.allocated.Plus(r)
+		}
 	}
 	if t.status == pipelined {
 		s.adjustScored(t.node, pod, int64(sign))

@@ -3,6 +3,7 @@ package volcano
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
@@ -13,6 +14,7 @@ import (
 const scoreRows = 64
 
 type node struct {
+	id         uint64  // for draws
 	pods       []int32 // bound before this session
 	used       topology.Resources
 	bounds     voteBounds
@@ -135,13 +137,48 @@ func (s *scheduler) selectNode(pod, h, domain int32) (int32, status) {
 		list, as = s.later, pipelined
 	}
 	s.scoreNodes(pod, domain, list)
-	best := list[0]
+	return s.bestNode(pod, list), as
+}
+
+// bestNode returns a node with the highest score. Volcano draws one. Unless ties are random, the first
+// stands for all that have the same load. The default scores also tie between fuller and emptier
+// nodes, and there the first would pack better than Volcano does, so the load is still drawn.
+func (s *scheduler) bestNode(pod int32, list []candidate) int32 {
+	best, loadsDiffer := list[0], false
 	for _, c := range list {
-		if c.score > best.score || c.score == best.score && c.node < best.node {
-			best = c
+		switch {
+		case c.score > best.score:
+			best, loadsDiffer = c, false
+		case c.score == best.score:
+			loadsDiffer = loadsDiffer || s.nodes[c.node].used != s.nodes[best.node].used
+			best.node = min(best.node, c.node)
 		}
 	}
-	return best.node, as
+	if !loadsDiffer && !s.randomTies {
+		return best.node
+	}
+	tied := slices.DeleteFunc(list, func(c candidate) bool { return c.score < best.score })
+	chosen := s.drawNode(pod, tied)
+	for _, c := range tied {
+		if !s.randomTies && c.node < chosen && s.nodes[c.node].used == s.nodes[chosen].used {
+			chosen = c.node
+		}
+	}
+	return chosen
+}
+
+// drawNode picks a node regardless of the list's order. It uses indexes, so that names never matter.
+func (s *scheduler) drawNode(pod int32, list []candidate) (node int32) {
+	job := s.jobOf(pod).id
+	first, _ := s.v.PodsOf(job)
+	seed := rng.Hash(s.v.Seed(), rng.Tie, rng.ID2(uint64(job), uint64(pod-first)), uint64(s.v.Attempt(pod)))
+	var highest uint64
+	for _, c := range list {
+		if draw := rng.ID2(seed, uint64(c.node)); draw >= highest {
+			node, highest = c.node, draw
+		}
+	}
+	return node
 }
 
 // findFeasible fills idle and later from a rotating sample of the nodes [first, last).

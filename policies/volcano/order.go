@@ -67,8 +67,9 @@ func (s *scheduler) compareQueues(a, b *queue) int {
 	if !s.ordersQueues {
 		return cmp.Compare(a.index, b.index)
 	}
-	return cmp.Or(cmp.Compare(b.spec.priority, a.spec.priority), cmp.Compare(a.share(), b.share()),
-		falseFirst(a.bestEffort, b.bestEffort), cmp.Compare(a.index, b.index))
+	x, y := branches(a, b)
+	return cmp.Or(cmp.Compare(b.spec.priority, a.spec.priority), cmp.Compare(x.share(), y.share()),
+		falseFirst(x.bestEffort, y.bestEffort), cmp.Compare(a.index, b.index))
 }
 
 func (s *scheduler) compareJobs(a, b *job) int {
@@ -112,11 +113,17 @@ func (s *scheduler) comparePods(a, b int32) int {
 		cmp.Compare(name(a), name(b)), cmp.Compare(a, b))
 }
 
+// orderVictims fills victimHeap with the victims for a pod.
+func (s *scheduler) orderVictims(victims []int32, preemptor int32) {
+	s.preemptorQueue = s.jobOf(preemptor).queue
+	s.victimHeap.reset(victims)
+}
+
 // compareVictims reverses the orders of queues, of jobs without their age, and of pods.
 func (s *scheduler) compareVictims(a, b int32) int {
 	x, y := s.jobOf(a), s.jobOf(b)
 	if x.queue != y.queue {
-		return s.compareQueues(y.queue, x.queue)
+		return cmp.Or(compareKinship(x.queue, y.queue, s.preemptorQueue), s.compareQueues(y.queue, x.queue))
 	}
 	return cmp.Or(s.compareByPlugins(y, x), s.comparePods(b, a))
 }

@@ -17,15 +17,19 @@ var quotaResources = []topology.Resource{topology.CPU, topology.Memory, topology
 
 type queue struct {
 	index              int32
+	name               string
 	spec               queueSpec
+	parent             *queue // nil without a hierarchy
+	children           []*queue
 	jobs, enqueued     int64 // all jobs, and the valid ones beyond the phase Pending
 	allocated, request topology.Resources
 	committed          topology.Resources // what enqueue counts against the ceiling
 
 	ceiling, fullCeiling amounts // with the nodes that are up, and with all
 	deserved             amounts
-	bestEffort           bool // under capacity, it deserves nothing
-	satisfied            bool // during divide
+	bestEffort           bool    // under capacity, it deserves nothing
+	satisfied            bool    // during divide
+	shareAtOpen          float64 // of a parent, which Volcano does not update during a session
 
 	classes []*class
 	classOf map[topology.Resources]*class
@@ -81,7 +85,17 @@ func (s *scheduler) shareOf(j *job) float64 {
 	return j.share
 }
 
+// takesJobs reports whether the plugins proportion and capacity serve a queue.
+func (q *queue) takesJobs() bool { return !q.spec.closed && len(q.children) == 0 }
+
 func (q *queue) share() float64 {
+	if len(q.children) > 0 {
+		return q.shareAtOpen
+	}
+	return q.currentShare()
+}
+
+func (q *queue) currentShare() float64 {
 	if q.bestEffort {
 		return 1
 	}
@@ -89,10 +103,11 @@ func (q *queue) share() float64 {
 }
 
 func (s *scheduler) resetQueues() {
-	for i := range int32(s.v.Quota().Len()) {
-		q := &queue{index: i, spec: s.specOf(s.v.Quota(), i), classOf: map[topology.Resources]*class{}}
+	s.allQueues = s.buildQueues(s.v.Quota())
+	s.queues = s.allQueues[:s.v.Quota().Len()]
+	for _, q := range s.queues {
+		q.classOf = map[topology.Resources]*class{}
 		q.jobHeap.compare = s.compareJobs
-		s.queues = append(s.queues, q)
 	}
 	s.setCeilings(s.hyperNodes[s.root].capacity)
 	for _, q := range s.queues {
@@ -100,15 +115,24 @@ func (s *scheduler) resetQueues() {
 	}
 }
 
-// setCeilings limits each queue to its capability and to what is not guaranteed to others.
 func (s *scheduler) setCeilings(total topology.Resources) {
 	s.ceilingsFor = total
+	if s.hierarchy {
+		s.setHierarchyCeilings()
+	} else {
+		limitCeilings(s.allQueues, toAmounts(total))
+	}
+}
+
+// limitCeilings limits each of the queues that share a total to its capability, and to what is not
+// guaranteed to the others.
+func limitCeilings(queues []*queue, total amounts) {
 	for r, open := range total {
-		for _, q := range s.queues {
-			open = max(0, open-q.spec.guarantee[r].N)
+		for _, q := range queues {
+			open = max(0, open-float64(q.spec.guarantee[r].N))
 		}
-		for _, q := range s.queues {
-			q.ceiling[r] = float64(open + q.spec.guarantee[r].N)
+		for _, q := range queues {
+			q.ceiling[r] = open + float64(q.spec.guarantee[r].N)
 			if l := q.spec.capability[r]; l.Set {
 				q.ceiling[r] = min(q.ceiling[r], float64(l.N))
 			}
@@ -125,13 +149,10 @@ func (s *scheduler) shareCluster() {
 			s.forgetBounds(int32(n))
 		}
 	}
-	for _, q := range s.queues {
+	for _, q := range s.allQueues {
 		q.deserved, q.satisfied = amounts{}, q.jobs == 0
 		if s.sharing == "capacity" {
-			for r, l := range q.spec.deserved {
-				q.deserved[r] = q.clip(r, float64(l.N))
-			}
-			q.bestEffort = isEmpty(q.deserved)
+			s.setDeserved(q)
 		}
 	}
 	for left, before := toAmounts(total), (amounts{}); s.sharing == "proportion" && left != before; {
@@ -144,6 +165,19 @@ func (s *scheduler) shareCluster() {
 			s.probe.Deserved(q.index, q.deserved)
 		}
 	}
+}
+
+// setDeserved takes what a queue deserves from its spec. A hierarchy does not limit it to the ceiling.
+func (s *scheduler) setDeserved(q *queue) {
+	for r, l := range q.spec.deserved {
+		if s.hierarchy {
+			q.deserved[r] = float64(max(l.N, q.spec.guarantee[r].N))
+		} else {
+			q.deserved[r] = q.clip(r, float64(l.N))
+		}
+	}
+	q.bestEffort = isEmpty(q.deserved)
+	q.shareAtOpen = q.currentShare()
 }
 
 func (q *queue) clip(r int, n float64) float64 {
@@ -182,10 +216,22 @@ func (s *scheduler) isOverused(q *queue) bool {
 }
 
 func (s *scheduler) isAllocatable(q *queue, request *topology.Resources) bool {
-	return !s.checksQuota || s.hasQuota(q, request)
+	if !s.checksQuota {
+		return true
+	}
+	for ancestor := q.parent; ancestor != nil; ancestor = ancestor.parent {
+		if !within(ancestor.allocated.Plus(*request), request, &ancestor.ceiling) {
+			return false
+		}
+	}
+	return s.hasQuota(q, request)
 }
 
+// hasQuota tests a queue alone, without its ancestors.
 func (s *scheduler) hasQuota(q *queue, request *topology.Resources) bool {
+	if !q.takesJobs() {
+		return false
+	}
 	limit := &q.deserved
 	if s.sharing == "capacity" {
 		limit = &q.ceiling

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // shareDelta is the difference below which drf takes two shares as equal.
@@ -49,13 +50,15 @@ func (s *scheduler) poll(tiers []voterTier, preemptor int32, candidates []int32)
 func (s *scheduler) vote(plugin string, preemptor int32, candidates []int32) []int32 {
 	j, vote := s.jobOf(preemptor), s.buffers.vote[:0]
 	if plugin == "capacity" {
-		s.victimHeap.reset(candidates)
+		s.orderVictims(candidates, preemptor)
 	}
 	for i, pod := range candidates {
 		owner, allowed := s.jobOf(pod), true
 		switch plugin {
 		case "priority":
 			allowed = owner.priority < j.priority
+		case "conformance":
+			allowed = !owner.critical
 		case "gang":
 			gone := s.sumOf(vote, owner, sameJob)[topology.Pods]
 			allowed = owner.count.ready()-int32(gone) > owner.MinMember
@@ -77,6 +80,12 @@ func (s *scheduler) vote(plugin string, preemptor int32, candidates []int32) []i
 	}
 	s.buffers.vote = vote
 	return vote
+}
+
+// isCritical reports whether a job is in kube-system or has one of the system's priority classes.
+func isCritical(j *workloads.Job) bool {
+	const systemClusterCritical = 2_000_000_000
+	return j.Namespace == "kube-system" || j.PriorityOfPods() >= systemClusterCritical
 }
 
 // sumOf sums the requests of the pods that belong to a job, or to its queue.

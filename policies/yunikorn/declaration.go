@@ -52,7 +52,7 @@ func Declaration() policies.Declaration {
 
 func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 	names := unmapped.Find(cfg, batch.Unmapped...)
-	names = append(names, unmapped.Find(cfg, unmapped.RequiredTopology, unmapped.PreferredTopology,
+	names = append(names, unmapped.Find(cfg, unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.NotPreemptable,
 		unmapped.OfQueue("preemption within a queue or while borrowing", func(q *quota.Queue) bool {
 			return q.Preemption.Within != quota.Never || q.Preemption.WhileBorrow
 		}))...)

@@ -41,7 +41,7 @@ func (d *Dump) Batch(kind string) []*Object {
 
 func (d *Dump) storeBatch(o *Object) {
 	budget := decode.MaxAliased
-	o.node = detached(o.node, &budget)
+	o.node = copyWithout(o.node, "", &budget) // the status says whether a Queue is open
 	for _, tier := range decode.Items(decode.Child(o.node, "tiers")) {
 		for _, plugin := range decode.Items(decode.Child(tier, "plugins")) {
 			flattenArguments(decode.Resolve(plugin))

@@ -52,6 +52,7 @@ type Dump struct {
 	pods         podIndex
 	expiry       expiry
 	history      history
+	schedulers   []string // that the pods name
 	references
 }
 

@@ -25,6 +25,10 @@ type gang struct {
 	deadline     *int64 // seconds
 	minMember    int32
 
+	podGroup *podGroupSpec // that its pods name, if it is Volcano's
+	policies []workloads.LifecyclePolicy
+	maxRetry int32
+
 	status jobStatus
 	pods   []*podRun
 	plain  bool   // a pod, which has no controller's status
@@ -158,6 +162,7 @@ func (m *Manifests) job(o *Object, g *gang) (j workloads.Job, err error) {
 		t.Labels = merged(t.Labels, g.parts[i].labels)
 	}
 	m.dump.noteGeneratedLabels(&j)
+	m.setVolcanoFields(o, g, &j)
 	m.setPriority(&j, meta, m.prioritySpec(g))
 	return j, m.setTasks(o, g, &j)
 }
@@ -173,6 +178,9 @@ func (m *Manifests) addPart(j *workloads.Job, p *part) (err error) {
 	}
 	m.dump.completePod(j.Namespace, &t.Spec, nil, &set)
 	m.dump.notePod(&t.Spec)
+	if p.in.group() != volcanoGroup || t.Spec.SchedulerName != "" {
+		m.dump.noteScheduler(t.Spec.SchedulerName, &set)
+	}
 	m.dump.noteKueueKeys(&t.Metadata)
 	if set.Topology, err = annotatedTopology(p.in, p.at.To("metadata", "annotations"), &t.Metadata); err != nil {
 		return err

@@ -15,20 +15,25 @@ type volcanoJobSpec struct {
 	Queue         string           `yaml:"queue"`
 	PriorityClass string           `yaml:"priorityClassName"`
 	Network       *networkTopology `yaml:"networkTopology"`
+	Scheduler     string           `yaml:"schedulerName"`
+	Policies      []volcanoPolicy  `yaml:"policies"`
+	MaxRetry      int32            `yaml:"maxRetry" min:"0"`
 	Tasks         []struct {
-		Name         string      `yaml:"name"`
-		Replicas     int32       `yaml:"replicas" min:"0"`
-		MinAvailable *int32      `yaml:"minAvailable" min:"0"`
-		Template     PodTemplate `yaml:"template" need:"yes"`
+		Name         string          `yaml:"name"`
+		Replicas     int32           `yaml:"replicas" min:"0"`
+		MinAvailable *int32          `yaml:"minAvailable" min:"0"`
+		Template     PodTemplate     `yaml:"template" need:"yes"`
+		Policies     []volcanoPolicy `yaml:"policies"`
 		DependsOn    struct {
 			Names     []string `yaml:"name"`
 			Iteration string   `yaml:"iteration" one:"any all"`
 		} `yaml:"dependsOn"`
 
-		_ struct{} `quiet:"policies maxRetry" also:"topologyPolicy partitionPolicy"`
+		// A task's maxRetry only raises the event TaskFailed, for which a policy is reported.
+		_ struct{} `quiet:"maxRetry" also:"topologyPolicy partitionPolicy"`
 	} `yaml:"tasks" need:"yes"`
 
-	_ struct{} `quiet:"schedulerName volumes policies plugins runningEstimate maxRetry ttlSecondsAfterFinished minSuccess"`
+	_ struct{} `quiet:"volumes plugins runningEstimate ttlSecondsAfterFinished minSuccess"`
 }
 
 type networkTopology struct {
@@ -55,6 +60,9 @@ func (n *networkTopology) request() (t workloads.TopologyRequest) {
 // that depend on others too, so such a gang never forms while the plugin gang is on.
 func readVolcanoJob(m *Manifests, o *Object) (gang, error) {
 	s, g, err := readSpec[volcanoJobSpec](m, o)
+	if err != nil {
+		return g, err
+	}
 	g.queue, g.class, g.parts = s.Queue, s.PriorityClass, make([]part, len(s.Tasks))
 	var roles []*workloads.Role
 	var counts []int64
@@ -63,6 +71,12 @@ func readVolcanoJob(m *Manifests, o *Object) (gang, error) {
 		p := &g.parts[i]
 		*p = part{name: cmp.Or(t.Name, "default"+strconv.Itoa(i)), count: int64(t.Replicas), template: t.Template,
 			at: specPath.To("tasks", i, "template"), topology: s.Network.request()}
+		if s.Scheduler != volcanoScheduler {
+			p.template.Spec.SchedulerName = cmp.Or(t.Template.Spec.SchedulerName, s.Scheduler)
+		}
+		if err := m.addPolicies(o, specPath.To("tasks", i, "policies"), t.Policies, p.name, &g); err != nil {
+			return g, err
+		}
 		p.labels = map[string]string{"volcano.sh/task-spec": p.name}
 		p.role.MinReady = min(t.Replicas, *cmp.Or(t.MinAvailable, &t.Replicas))
 		if p.after(t.DependsOn.Names...); t.DependsOn.Iteration == "any" && len(t.DependsOn.Names) > 1 {
@@ -77,6 +91,10 @@ func readVolcanoJob(m *Manifests, o *Object) (gang, error) {
 		g.minMember = int32(min(needed, workloads.MaxPods))
 	} else {
 		setMinimum(roles, counts, needed)
+	}
+	err = m.addPolicies(o, specPath.To("policies"), s.Policies, "", &g)
+	if len(g.policies) > 0 && s.MaxRetry != workloads.DefaultMaxRetry {
+		g.maxRetry = s.MaxRetry
 	}
 	return g, err
 }

@@ -30,7 +30,7 @@ var (
 
 // placementKey matches the annotations with which other controllers constrain placement, set a
 // gang's timeout or share a GPU.
-var placementKey = regexp.MustCompile(`exclusive-topology$|^scheduling\.volcano\.sh/group-min-member$|^volcano\.sh/(task|network)-topology|` +
+var placementKey = regexp.MustCompile(`exclusive-topology$|` +
 	`^yunikorn\.apache\.org/(schedulingPolicyParameters|allow-preemption)$|^gpu-(fraction|memory)$|` +
 	`^pod-group\.scheduling\.(sigs\.k8s|x-k8s)\.io/min-available$`)
 
@@ -60,12 +60,13 @@ func (d *Dump) noteGeneratedLabels(j *workloads.Job) {
 	}
 }
 
-// noteKueueKeys reports every other label or annotation of Kueue or gangplan, and those of
+// noteKueueKeys reports every other label or annotation of Kueue, Volcano or gangplan, and those of
 // placementKey.
 func (d *Dump) noteKueueKeys(meta *Metadata) {
 	for _, key := range slices.Concat(sortedKeys(meta.Labels), sortedKeys(meta.Annotations)) {
 		name, ours := strings.CutPrefix(key, kueueGroup+"/")
-		if ours && !slices.Contains(readKeys, key) && !slices.Contains(bookkeepingKeys, name) || placementKey.MatchString(key) {
+		unread := ours && !slices.Contains(readKeys, key) && !slices.Contains(bookkeepingKeys, name)
+		if unread || isUnreadVolcanoKey(key) || placementKey.MatchString(key) {
 			d.unknown.add("the label or annotation " + key)
 		}
 		known := key == DurationAnnotation || key == SubmitAnnotation || key == StartupAnnotation

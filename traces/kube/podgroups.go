@@ -30,16 +30,18 @@ type podGroup struct {
 	ofTask  map[string]int32 // YuniKorn's minimum by task group
 	tasks   []string         // the task group of each PodSet
 
-	annotated bool      // a member has a duration in an annotation
-	end       time.Time // the last end that the controller of a member records
+	volcano   *podGroupSpec // if its PodGroup is Volcano's
+	annotated bool          // a member has a duration in an annotation
+	end       time.Time     // the last end that the controller of a member records
 }
 
 type podGroupSpec struct {
-	MinMember     int32            `yaml:"minMember" min:"0"`
-	Queue         string           `yaml:"queue"`
-	PriorityClass string           `yaml:"priorityClassName"`
-	Network       *networkTopology `yaml:"networkTopology"`
-	Policy        struct {         // of Kubernetes' own PodGroup
+	MinMember     int32             `yaml:"minMember" min:"0"`
+	Queue         string            `yaml:"queue"`
+	PriorityClass string            `yaml:"priorityClassName"`
+	Network       *networkTopology  `yaml:"networkTopology"`
+	MinResources  map[string]string `yaml:"minResources" is:"amount"`
+	Policy        struct {          // of Kubernetes' own PodGroup
 		Gang struct {
 			MinCount int32 `yaml:"minCount" min:"0"`
 		} `yaml:"gang"`
@@ -47,7 +49,7 @@ type podGroupSpec struct {
 		_ struct{} `quiet:"basic"`
 	} `yaml:"schedulingPolicy"`
 
-	_ struct{} `also:"minResources minTaskMember scheduleTimeoutSeconds subGroupPolicy" quiet:"podGroupTemplateRef"`
+	_ struct{} `also:"minTaskMember scheduleTimeoutSeconds subGroupPolicy" quiet:"podGroupTemplateRef"`
 }
 
 // groupName returns a pod's Kueue group, PodGroup or YuniKorn application, or "".
@@ -110,6 +112,11 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		group.minimum, g.queue, g.class = int64(max(1, s.MinMember, s.Policy.Gang.MinCount)), cmp.Or(s.Queue, g.queue), s.PriorityClass
 		g.meta.Annotations = merged(own.meta.Annotations, g.meta.Annotations)
 		g.parts[0].topology = s.Network.request()
+		if object.group() == "scheduling.volcano.sh" {
+			g.podGroup, group.volcano = s, s
+		} else if len(s.MinResources) > 0 {
+			m.dump.unknown.add("PodGroup.spec.minResources")
+		}
 		if group.minimum == 1 { // no gang: each pod runs for itself
 			return nil, nil
 		}
@@ -177,5 +184,6 @@ func (m *Manifests) closeGroup(group *podGroup) error {
 			j.PodSets[i].Role = podsets.OrNil(*r)
 		}
 	}
+	m.noteMinResources(group.volcano, j)
 	return finishJob(group.first, j)
 }

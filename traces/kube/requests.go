@@ -1,7 +1,6 @@
 package kube
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -178,9 +177,6 @@ func (d *Dump) isOutput(name string) bool {
 
 // notePod reports the values of a pod's fields that are not modelled.
 func (d *Dump) notePod(spec *PodSpec) {
-	if name := cmp.Or(spec.SchedulerName, "default-scheduler"); name != "default-scheduler" {
-		d.unknown.add("schedulerName " + name + ": each policy schedules all pods")
-	}
 	for _, c := range spec.Containers {
 		for _, p := range c.Ports {
 			if p.HostPort != 0 || spec.HostNetwork {

@@ -24,7 +24,8 @@ type volcanoConfig struct {
 }
 
 type volcanoQueue struct {
-	Spec struct {
+	Metadata kube.Metadata `yaml:"metadata"`
+	Spec     struct {
 		Weight      int32             `yaml:"weight" min:"0"`
 		Priority    int32             `yaml:"priority" min:"0"`
 		Reclaimable *bool             `yaml:"reclaimable"`
@@ -44,7 +45,7 @@ type volcanoQueue struct {
 		_ struct{} `quiet:"*"`
 	} `yaml:"status"`
 
-	_ struct{} `quiet:"apiVersion kind metadata"`
+	_ struct{} `quiet:"apiVersion kind"`
 }
 
 func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
@@ -55,7 +56,7 @@ func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
 	d, params := volcano.Declaration(), map[string]string{}
 	var c volcanoConfig
 	if len(configs) == 0 {
-		im.assume("Volcano has its default actions and plugins: its ConfigMap is not among the files")
+		im.assume("Volcano has the actions and plugins of its installer: its ConfigMap is not among the files")
 	} else if im.decodeBatch(configs[0], &c) {
 		params["actions"], params["tiers"] = im.volcanoActions(c.Actions), im.volcanoTiers(configs[0], &c)
 		for _, name := range sorted(params) {
@@ -72,14 +73,40 @@ func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
 		im.decodeBatch(o, &decoded[i])
 		parents[decoded[i].Spec.Parent] = true
 	}
-	for i, o := range objects {
+	for _, i := range byAge(objects, decoded) {
+		o := objects[i]
+		spec, q := im.volcanoQueue(o, &decoded[i])
+		if o.Name != "root" || len(decoded[i].Spec.Capability) > 0 {
+			specs = append(specs, spec)
+		}
 		if !parents[o.Name] {
-			spec, q := im.volcanoQueue(o, &decoded[i])
-			specs, queues = append(specs, spec), append(queues, q)
+			queues = append(queues, q)
+		} else if len(decoded[i].Spec.Capability) > 0 {
+			im.assume("the capability of Volcano's parent queues limits no other policy")
 		}
 	}
 	params["queues"] = clauses.Format(specs...)
+	if err := d.Check("queues", params["queues"]); err != nil && len(im.errs) == 0 {
+		im.report(objects[0].Fail(nil, "%v", errors.Unwrap(err)))
+	}
 	return &scenario.Policy{Name: d.Name, Params: params}, queues
+}
+
+// byAge returns the indexes of the queues in the order in which Volcano breaks ties between them:
+// older first, then by name. Queues that a user wrote keep their order.
+func byAge(objects []*kube.Object, queues []volcanoQueue) []int {
+	order := make([]int, len(queues))
+	for i := range order {
+		order[i] = i
+	}
+	key := func(i int) string {
+		if created := queues[i].Metadata.CreationTimestamp; created != "" {
+			return created + objects[i].Name // the API server writes UTC, which sorts as text
+		}
+		return ""
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(key(a), key(b)) })
+	return order
 }
 
 // volcanoActions keeps the modelled actions. A later enqueue only delays jobs by one session, so it
@@ -133,7 +160,8 @@ func (im *importer) volcanoPlugin(settings map[string]string) *clauses.Clause {
 		}
 		isDefault := strings.HasPrefix(key, "enable") &&
 			value == strconv.FormatBool(key != "enableHierarchy")
-		if key == "name" || isDefault || isWeight && resource != im.gpu {
+		hasNoEffect := key == "enableHierarchy" && c.Name != "drf" && c.Name != "capacity"
+		if key == "name" || hasNoEffect || isDefault || isWeight && resource != im.gpu {
 			continue
 		}
 		if !setIfModelled(volcano.Declaration(), "tiers", c, key, value) {
@@ -161,13 +189,14 @@ func (im *importer) volcanoQueue(o *kube.Object, q *volcanoQueue) (*clauses.Clau
 		im.report(o.Fail(kube.At("metadata", "name"), "expected a name of letters, digits, - and ."))
 	}
 	if cmp.Or(spec.Parent, "root") != "root" {
-		im.notModelled("Volcano's hierarchical queues: only the leaves count")
+		c.Set("parent", spec.Parent)
 	}
 	if cmp.Or(spec.Dequeue, "traverse") != "traverse" {
 		im.notModelled("dequeueStrategy %s of Volcano's queues", spec.Dequeue)
 	}
 	if cmp.Or(q.Status.State, "Open") != "Open" {
-		im.notModelled("the state %s of Queue %s: it is open", q.Status.State, o.Name)
+		c.Set("state", "Closed") // Volcano treats Closing and Unknown alike
+		im.assume("Queue %s is %s, so Volcano starts none of its jobs", o.Name, q.Status.State)
 	}
 	capability, deserved := im.batchLimits(spec.Capability), im.batchLimits(spec.Deserved)
 	for _, r := range []topology.Resource{topology.CPU, topology.Memory} {

@@ -81,6 +81,8 @@ func sameTemplate(a, b *workloads.Job) bool {
 		a.CheckpointCost == b.CheckpointCost && a.Startup == b.Startup && a.Termination == b.Termination &&
 		a.Tolerate == b.Tolerate && a.Completions == b.Completions && a.PlainPods == b.PlainPods &&
 		a.Image == b.Image && a.ImageBytes == b.ImageBytes && a.Carried == b.Carried && a.Guessed == b.Guessed &&
+		a.PodsAtOnce == b.PodsAtOnce && a.NoMinResources == b.NoMinResources && a.MaxRetry == b.MaxRetry &&
+		sameList(a.Policies, b.Policies) &&
 		sameValue(a.PodPriority, b.PodPriority) && sameMap(a.Labels, b.Labels) && sameList(a.Restarts, b.Restarts) &&
 		sameList(a.Affinity, b.Affinity) && sameList(a.AntiAffinity, b.AntiAffinity) && sameList(a.Spread, b.Spread) &&
 		(identical(a.PodSets, b.PodSets) || len(a.PodSets) > 0 && slices.EqualFunc(a.PodSets, b.PodSets, samePodSet))
@@ -93,7 +95,7 @@ func samePodSet(a, b workloads.PodSet) bool {
 		sameList(a.NodeAffinity.Required, b.NodeAffinity.Required) &&
 		sameList(a.NodeAffinity.Preferred, b.NodeAffinity.Preferred) && sameList(a.Tolerations, b.Tolerations) &&
 		sameMap(a.Extended, b.Extended) && sameValue(a.Charge, b.Charge) && sameValue(a.Role, b.Role) &&
-		sameValue(a.Terms, b.Terms)
+		sameValue(a.Terms, b.Terms) && a.NotPreemptable == b.NotPreemptable
 }
 
 func identical[T any](a, b []T) bool {

@@ -120,6 +120,12 @@ workload:
     image: pytorch
     imageSize: 10Gi
   - {id: tasks, completions: 100, pods: 16, gpusPerPod: 1, duration: 20m, plainPods: true}
+  - {id: batch, gpus: 8, duration: 1h, podsAtOnce: true, noMinResources: true, preemptable: false}
+  - id: restarting
+    gpus: 16
+    duration: 1h
+    maxRetry: 5
+    policies: [{event: PodEvicted, action: RestartJob, timeout: 1m, podSet: workers}]
   - id: mpi
     duration: 1h
     podAffinity: [{level: rack}, {topologyKey: zone, weight: 50}]

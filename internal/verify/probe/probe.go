@@ -11,12 +11,12 @@ type PodGroup struct {
 	MinTaskMember []int32 // by PodSet
 	MinResources  topology.Resources
 	Running       bool // the phase of an admitted job; otherwise Inqueue
-	Protected     bool // its pods are not preemptable
 }
 
 // Session receives what a Volcano session leaves no trace of.
 type Session interface {
-	PodGroup(job int32) PodGroup
+	// PodGroup replaces the parts of a derived PodGroup that a job cannot express.
+	PodGroup(job int32, derived PodGroup) PodGroup
 	Deserved(queue int32, amounts [topology.NumResources]float64)
 	// Decided reports a pod as "held" or "pipelined", or as a victim of "preempt" or "reclaim".
 	Decided(pod, node int32, outcome string)

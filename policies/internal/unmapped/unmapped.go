@@ -59,6 +59,9 @@ var Priorities = Feature{"preemption by priority", func(c *sim.Config) bool {
 	return someJob(c, func(j *workloads.Job) bool { return j.PriorityOfPods() != c.Template(0).PriorityOfPods() })
 }}
 
+// NotPreemptable is Volcano's protection of pods, which the other schedulers do not read.
+var NotPreemptable = OfPodSet("preemptable: false", func(s *workloads.PodSet) bool { return s.NotPreemptable })
+
 // Stopped is the stopPolicy of a ClusterQueue or LocalQueue.
 var Stopped = Feature{"stopped queues", func(c *sim.Config) bool {
 	return some(c.Queues, func(q *quota.Queue) bool { return q.Stopped }) ||

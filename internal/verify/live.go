@@ -1,0 +1,132 @@
+package verify
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/testdata"
+)
+
+var liveSuite = Suite{
+	Name: "live",
+	Doc:  "whole runs of real schedulers with their controllers, imported from the cluster's dump: first starts",
+	Run:  recordedSuite(testdata.Live, (*liveCase).check),
+}
+
+// liveCase is a run on a real control plane. Times are seconds from the first submission.
+type liveCase struct {
+	ID            string                     `json:"id"`
+	Policy        string                     `json:"policy"`
+	RecordedUntil float64                    `json:"recorded_until"`
+	Jobs          []liveJob                  `json:"jobs"`
+	Dump          map[string]json.RawMessage `json:"dump"` // by file name, taken after the run
+}
+
+type liveJob struct {
+	ID        string   `json:"id"`
+	Submit    float64  `json:"submit"`
+	Start     *float64 `json:"start"`     // nil if it never started
+	Tolerance float64  `json:"tolerance"` // the lag that the control plane had accumulated, plus 2 s
+	Stable    bool     `json:"stable"`    // all repetitions agree on its start; others are not compared
+}
+
+func (c *liveCase) check() (Outcome, error) { return c.checkEdited(func(map[string]string) {}) }
+
+// checkEdited lets a test change the parameters of the imported policy.
+func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, error) {
+	if !slices.ContainsFunc(c.Jobs, func(j liveJob) bool { return j.Stable }) {
+		return Outcome{}, errors.New(`"jobs" has no stable job`)
+	}
+	dir, err := os.MkdirTemp("", "gangplan-live")
+	if err != nil {
+		return Outcome{}, err
+	}
+	defer os.RemoveAll(dir)
+	imported, err := c.importInto(dir)
+	if err != nil {
+		return Outcome{}, err
+	}
+	choice := imported.Policies[0]
+	params := choice.Declaration.Complete(choice.Params)
+	edit(params)
+	e, err := sim.New(imported.Config, choice.Declaration.New(params), nil)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if misses := c.misses(e.Run()); misses != nil {
+		return Outcome{ID: c.ID, Verdict: Outside, Reason: strings.Join(misses, "; "), Want: c.Jobs, Got: misses}, nil
+	}
+	return Outcome{ID: c.ID, Verdict: Within}, nil
+}
+
+// importInto does what `cluster import` does, and loads the scenario that it writes.
+func (c *liveCase) importInto(dir string) (*scenario.Scenario, error) {
+	for name, objects := range c.Dump {
+		if name != filepath.Base(name) || !filepath.IsLocal(name) {
+			return nil, fmt.Errorf(`%q in "dump": expected the name of a file, without a folder`, name)
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), objects, 0o600); err != nil {
+			return nil, err
+		}
+	}
+	dump, err := kubernetes.Read(dir)
+	if err != nil {
+		return nil, err
+	}
+	imported, err := kubernetes.New(dump, "live")
+	if err != nil {
+		return nil, err
+	}
+	out := filepath.Join(dir, "imported")
+	if _, err := imported.Save(out); err != nil {
+		return nil, err
+	}
+	s, err := scenario.Load(filepath.Join(out, kubernetes.ScenarioFile))
+	if err != nil {
+		return nil, err
+	}
+	return s, s.Select([]string{c.Policy})
+}
+
+// misses describes the stable jobs that do not start as recorded. One that never started is right
+// if the import leaves it out, or if it does not start before the recording ends.
+func (c *liveCase) misses(r *sim.Result) (misses []string) {
+	starts := map[string]float64{}
+	for j := range r.NumJobs() {
+		starts[r.Config.Job(j).ID] = math.Inf(1)
+		if at := r.Row(j).FirstStart; at >= 0 {
+			starts[r.Config.Job(j).ID] = float64(at) / 1e9
+		}
+	}
+	origin := math.Inf(1) // of the simulation: the submission of the first imported job
+	for _, j := range c.Jobs {
+		if _, imported := starts[j.ID]; imported {
+			origin = min(origin, j.Submit)
+		}
+	}
+	for _, j := range c.Jobs {
+		start, imported := starts[j.ID]
+		start += origin
+		switch {
+		case !j.Stable:
+		case j.Start == nil:
+			if imported && start <= c.RecordedUntil {
+				misses = append(misses, fmt.Sprintf("%s starts at %.0f s, recorded never", j.ID, start))
+			}
+		case !imported || math.IsInf(start, 1):
+			misses = append(misses, fmt.Sprintf("%s never starts, recorded %.0f s", j.ID, *j.Start))
+		case math.Abs(start-*j.Start) > j.Tolerance:
+			misses = append(misses, fmt.Sprintf("%s starts at %.0f s, recorded %.0f s", j.ID, start, *j.Start))
+		}
+	}
+	return misses
+}

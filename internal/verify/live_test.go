@@ -1,0 +1,51 @@
+package verify
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/testdata"
+)
+
+func TestLiveRunsAgree(t *testing.T) {
+	r, err := liveSuite.Check(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range r.Results {
+		if o.Verdict != Within {
+			t.Errorf("%s: %s", o.ID, o.Reason)
+		}
+	}
+	if r.Cases < 18 {
+		t.Errorf("%d cases, want at least 18", r.Cases)
+	}
+}
+
+// withoutGangs switches gang scheduling off in the parameters of each policy.
+var withoutGangs = map[string]func(params map[string]string){
+	"volcano": func(params map[string]string) {
+		const off = "enableJobReady=false enableJobPipelined=false"
+		params["tiers"] = strings.NewReplacer("gang(", "gang("+off+" ", "gang,", "gang("+off+"),").Replace(params["tiers"])
+	},
+}
+
+func TestLiveRunsFailWithoutGangs(t *testing.T) {
+	check := func(c *liveCase) (Outcome, error) { return c.checkEdited(withoutGangs[c.Policy]) }
+	r, err := Suite{Run: recordedSuite(testdata.Live, check)}.Check(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	differing := map[string]int{}
+	for _, o := range r.Results {
+		if policy, _, _ := strings.Cut(o.ID, "/"); o.Got != nil { // it ran, and starts differ
+			differing[policy]++
+		}
+	}
+	for policy := range withoutGangs {
+		if differing[policy] == 0 {
+			t.Errorf("all runs of %s agree with their recordings without gangs", policy)
+		}
+	}
+	t.Log(differing)
+}
