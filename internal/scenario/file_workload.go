@@ -10,6 +10,9 @@ type Workload struct {
 	Scale     LoadScale      `yaml:"scale"`
 	Gang      *Gang          `yaml:"gang"`
 	Models    *Models        `yaml:"models"`
+
+	// warm adds the jobs that are [running at the start](../guides/size.md#a-warm-start); one of empty, warm
+	Start string `yaml:"start" json:",omitzero"`
 }
 
 // Models draws, by seed and job ID, a model for each multi-GPU job without one. Two replicas must
@@ -92,6 +95,11 @@ type Scale struct {
 	Load float64 `yaml:"load,positive"` // divides interarrival times; default: 1
 	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1
 	Cluster float64 `yaml:"cluster,positive"`
+
+	// [multiplies the jobs](../guides/size.md#growth) over the same period; default: 1
+	Demand float64 `yaml:"demand,positive" json:",omitzero"`
+	// tenant: its own factor, in place of demand
+	TenantDemand map[string]float64 `yaml:"tenantDemand" json:",omitzero"`
 }
 
 // Job takes one of gpus, gpusPerPod and podSets. Every policy but backfill honours required

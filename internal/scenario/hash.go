@@ -31,6 +31,8 @@ type identity struct {
 	Synthetic           *SyntheticJobs
 	JobGPUs, NodeGPUs   int64 // before scale.cluster
 	Load                float64
+	Growth              Scale // only the factors of demand
+	Warm                bool
 	Queues              []quota.Queue
 	Cohorts             []quota.Cohort
 	Flavors             []topology.Flavor
@@ -61,7 +63,7 @@ func (id *identity) demand() *identity {
 		jobs[i].Queue = ""
 	}
 	return &identity{Levels: id.Levels, Nodes: id.Nodes, Jobs: jobs, Trace: id.Trace, Gang: id.Gang, Models: id.Models,
-		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load}
+		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load, Growth: id.Growth, Warm: id.Warm}
 }
 
 func (id *identity) hash() string {
@@ -118,6 +120,10 @@ func (r *resolver) identifyJobs(id *identity) {
 	if id.Load == 1 {
 		id.Load = 0
 	}
+	if r.Scale.changesDemand() {
+		id.Growth = Scale{Demand: r.Scale.Demand, TenantDemand: r.Scale.TenantDemand}
+	}
+	id.Warm = r.warm
 	if w.Trace != nil {
 		t := *w.Trace
 		t.File, t.SHA256 = r.out.Inputs[len(r.out.Inputs)-1].SHA256, ""

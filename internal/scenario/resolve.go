@@ -71,6 +71,9 @@ type resolver struct {
 	shareModels map[*workloads.ModelProfile]shareModel
 	plans       *training.Planner // nil until needed
 	reference   *identity         // of the reference fabric
+
+	warm        bool // workload.start asks for a warm start
+	warmedByLog bool // and the part of the log before its window has given one
 }
 
 func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {

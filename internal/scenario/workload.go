@@ -33,6 +33,7 @@ func (r *resolver) resolveWorkload() {
 		r.fail(at("workload", "gang"), "only the jobs of a trace can be given another shape")
 	}
 	before := len(r.errs.list)
+	r.warm = r.startsWarm()
 	var list jobList
 	switch kind {
 	case "trace":
@@ -53,7 +54,7 @@ func (r *resolver) resolveWorkload() {
 func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
 	config := *r.out.Config
 	config.Seed = seed
-	again := &resolver{File: r.File, open: r.open, jobNodes: r.jobNodes, cluster: r.cluster, out: Scenario{Config: &config}}
+	again := &resolver{File: r.File, open: r.open, jobNodes: r.jobNodes, cluster: r.cluster, warm: r.warm, out: Scenario{Config: &config}}
 	if list := again.syntheticJobs(r.File.Workload.Synthetic); len(again.errs.list) == 0 {
 		again.finish(list)
 	}
@@ -76,9 +77,16 @@ func (r *resolver) finish(list jobList) {
 		r.checkEnd(list.jobs)
 	}
 	r.noteGuesses(list.jobs)
-	r.limitSamples(list.jobs)
-	list.jobs.Sort()
-	r.out.Config.Source = list.jobs
+	jobs := list.jobs
+	jobs.Sort()
+	if len(r.errs.list) == 0 {
+		jobs = r.scaleDemand(jobs)
+	}
+	if len(r.errs.list) == 0 && r.warm && !r.warmedByLog {
+		r.carryEarlierCycles(jobs)
+	}
+	r.limitSamples(jobs)
+	r.out.Config.Source = jobs
 }
 
 // checkEnd requires until if the trace has jobs that never end, such as services.
@@ -182,6 +190,9 @@ func (r *resolver) window(p path, w *Window, jobs *joblist.List) *joblist.List {
 	}
 	if carry == workloads.CarryRunning {
 		r.assume("carried jobs started without waiting")
+	} else if r.warm {
+		r.carryEarlierPart(jobs, from, kept)
+		kept.Sort()
 	}
 	return kept
 }

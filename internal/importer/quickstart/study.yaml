@@ -5,4 +5,4 @@ name: demand
 scenario: scenario.yaml
 # Every combination runs under each policy. An axis is any field of the scenario.
 matrix:
-  scale.load: [0.75, 1, 1.25, 1.5]
+  scale.demand: [0.75, 1, 1.25, 1.5]

@@ -3,6 +3,7 @@ package ranking
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -34,7 +35,8 @@ const DifferentJobs = "There is no winner, because the scenarios differ in their
 // ChangesLoad reports whether a field of a scenario moves the submissions, which SameJobs cannot
 // always see.
 func ChangesLoad(path string) bool {
-	return slices.Contains([]string{"scale.load", "workload.scale.load", "workload.synthetic.load"}, path)
+	loads := []string{"scale.load", "scale.demand", "workload.scale.load", "workload.synthetic.load"}
+	return slices.Contains(loads, path) || strings.HasPrefix(path, "scale.tenantDemand")
 }
 
 // Unrankable returns the finding on candidates that must not be ranked, for a reason that the caller

@@ -157,6 +157,11 @@ workload:
 ---
 scale: {load: 1.5, cluster: 2}
 ---
+scale: {demand: 1.5, tenantDemand: {vision: 2}}
+workload:
+  start: warm
+  jobs: [{id: a, count: 4, submitEvery: 1d, duration: 2d, gpus: 8, tenant: vision}]
+---
 queues:
 - {name: research, quota: {gpu: 64, cpu: 1000, memory: 10Ti}}
 - {name: prod, strategy: StrictFIFO, quota: {gpu: 448, pods: 500}}

@@ -1,0 +1,84 @@
+package scenario
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/workloads"
+)
+
+func resolveWorkload(t *testing.T, fields string) *Scenario {
+	t.Helper()
+	f, err := Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 32, gpus: 8}}\n"+fields))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := f.Resolve(".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func submissions(s *Scenario) string {
+	var list []string
+	for _, j := range s.Config.Expanded().Jobs {
+		list = append(list, fmt.Sprintf("%s@%s+%s", j.ID, Duration(j.Submit), Duration(j.Duration)))
+	}
+	return strings.Join(list, " ")
+}
+
+func TestDemandAndWarmStart(t *testing.T) {
+	const twoWeeks = "workload: {jobs: [{id: a, count: 2, submitEvery: 13d, gpus: 8, duration: 10h}]}\n"
+	const twoTenants = "workload: {jobs: [{id: a, tenant: x, gpus: 1, duration: 1h}, {id: b, tenant: y, submit: 2h, gpus: 1, duration: 1h}]}\n"
+	for _, c := range []struct{ fields, want, assumed string }{
+		{twoWeeks + "scale: {demand: 2}", "a-0@0s+10h a-1~2@6d+10h a-0~2@7d+10h a-1@13d+10h", "whole weeks"},
+		{twoWeeks + "scale: {demand: 3}", "a-0@0s+10h a-1~3@2d+10h a-0~3@3d+10h a-1~2@6d+10h a-0~2@7d+10h a-1@13d+10h", "rotated by days"},
+		{twoTenants + "scale: {tenantDemand: {y: 2}}", "a@0s+1h b~2@0s+1h b@2h+1h", "rotated by hours"},
+		{twoTenants + "scale: {demand: 2, tenantDemand: {y: 0}}", "a@0s+1h a~2@2h+1h", "1.00 times"},
+		{"workload: {jobs: [{id: a, gpus: 1, duration: 1h}]}\nscale: {demand: 2}", "a@0s+1h a~2@0s+1h", "submitted at once"},
+		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 1h, gpus: 1, duration: 210m}]}",
+			"a-0~-1@0s+1h30m a-1~-1@0s+2h30m a-1~-2@0s+30m a-0@0s+3h30m a-1@1h+3h30m", "repeated every 2h"},
+		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 1s, gpus: 1, duration: 1h}]}", "a-0@0s+1h a-1@1s+1h", "one batch"},
+	} {
+		s := resolveWorkload(t, c.fields)
+		if got := submissions(s); got != c.want {
+			t.Errorf("%s\n got %s\nwant %s", c.fields, got, c.want)
+		}
+		if assumed := strings.Join(s.Assumptions, "\n"); !strings.Contains(assumed, c.assumed) {
+			t.Errorf("%s\nno assumption says %q:\n%s", c.fields, c.assumed, assumed)
+		}
+	}
+}
+
+// A search over the factor needs both properties.
+func TestMoreDemandAddsJobsAndTheIntendedWork(t *testing.T) {
+	var original float64
+	var before []workloads.Job
+	hashes := map[string]bool{}
+	for _, factor := range []float64{1, 1.2, 1.5, 2, 2.7} {
+		s := resolveWorkload(t, fmt.Sprintf("workload: {synthetic: {mix: llm, jobs: 2000, load: 0.2}}\nscale: {demand: %v}", factor))
+		jobs, work := s.Config.Expanded().Jobs, 0.0
+		submitted := map[string]int64{}
+		for _, j := range jobs {
+			work += float64(j.TotalGPUs()) * float64(j.Duration)
+			submitted[j.ID] = j.Submit
+		}
+		if factor == 1 {
+			original = work
+		}
+		if math.Abs(work/original/factor-1) > 0.05 {
+			t.Errorf("a factor of %v gives %.2f times the work", factor, work/original)
+		}
+		if slices.ContainsFunc(before, func(j workloads.Job) bool { return submitted[j.ID] != j.Submit }) {
+			t.Errorf("a factor of %v moves or removes a job of the smaller one", factor)
+		}
+		if hashes[s.Demand()] {
+			t.Errorf("a factor of %v has the hash of another", factor)
+		}
+		before, hashes[s.Demand()] = jobs, true
+	}
+}

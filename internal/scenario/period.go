@@ -1,0 +1,69 @@
+package scenario
+
+import (
+	"time"
+
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+const (
+	dayNanos  = int64(24 * time.Hour)
+	weekNanos = 7 * dayNanos
+)
+
+// arrives reports whether a job belongs to the stream of submissions. A carried job or a service is
+// there from the start instead.
+func arrives(j *workloads.Job) bool { return !j.Carried && j.Duration < workloads.MaxTime }
+
+// arrivingWork returns the work of a job that arrives in milli-GPU x ns, or else 0.
+func arrivingWork(j *workloads.Job) float64 {
+	if !arrives(j) {
+		return 0
+	}
+	return float64(float64(j.TotalGPUs()) * float64(j.Work()))
+}
+
+// arrivals describes when the jobs of a workload are submitted, in ns.
+type arrivals struct {
+	first, last int64
+	instants    int64
+}
+
+// arrivalsOf needs sorted jobs.
+func arrivalsOf(jobs *joblist.List) (a arrivals) {
+	for _, j := range jobs.All() {
+		if !arrives(j) {
+			continue
+		}
+		if a.instants == 0 {
+			a.first = j.Submit
+		}
+		if a.instants == 0 || j.Submit != a.last {
+			a.instants++
+		}
+		a.last = j.Submit
+	}
+	return a
+}
+
+// period returns the time after which the submissions could repeat at the same rate: their span and
+// one mean gap, or 0 if all are at one instant. A period that is nearly a whole number of weeks or days
+// becomes one, so that repeated jobs keep their weekday or time of day.
+func (a arrivals) period() int64 {
+	if a.instants < 2 {
+		return 0
+	}
+	span := a.last - a.first
+	period := span + span/(a.instants-1)
+	for _, unit := range []int64{weekNanos, dayNanos} {
+		whole := a.spanIn(unit)
+		if max(whole-period, period-whole) <= period/50 {
+			return whole
+		}
+	}
+	return period
+}
+
+// spanIn returns the least multiple of a unit that is longer than the span of the submissions.
+func (a arrivals) spanIn(unit int64) int64 { return ((a.last-a.first)/unit + 1) * unit }

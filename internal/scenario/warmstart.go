@@ -1,0 +1,111 @@
+package scenario
+
+import (
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// startsWarm reads workload.start.
+func (r *resolver) startsWarm() bool {
+	return enum(r, at("workload", "start"), r.File.Workload.Start, []string{"empty", "warm"}, false, true)
+}
+
+// leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
+// job at time 0.
+func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
+	j.Restarts, j.RecordedWait = nil, 0
+	kept := workloads.Window([]workloads.Job{j}, at, math.MaxInt64, workloads.CarryRunning)
+	if len(kept) == 0 {
+		return left, false
+	}
+	kept[0].Carried = true
+	return kept[0], true
+}
+
+// carryEarlierPart adds to kept the jobs of a log that were running or waiting at the time from, by their
+// recorded waits.
+func (r *resolver) carryEarlierPart(log *joblist.List, from int64, kept *joblist.List) {
+	carried := 0
+	for _, j := range log.All() {
+		if j.Submit >= from {
+			break
+		}
+		r.warmedByLog = true
+		started := *j
+		started.Submit += j.RecordedWait.Or(0)
+		left, ok := leftAt(started, from)
+		if !ok {
+			continue
+		}
+		if started.Submit > from {
+			left.Submit = 1 // it was waiting, so it must not take the GPUs of a job that was running
+		}
+		kept.Append(&left)
+		carried++
+	}
+	if r.warmedByLog {
+		r.assume("warm start: %s from the earlier part of the log", text.Count(carried, "job"))
+	}
+}
+
+// carryEarlierCycles adds the jobs that would still run at the first submission if the workload had
+// repeated before it, and none of them had waited. The jobs must be sorted, and stay so.
+func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
+	for i := range jobs.Len() {
+		if jobs.Template(i).Carried {
+			return // the workload says itself what is running
+		}
+	}
+	submitted := arrivalsOf(jobs)
+	period, own := submitted.period(), jobs.Len()
+	if period == 0 || isBatch(jobs, submitted) {
+		r.assume("no warm start: the jobs are submitted as one batch")
+		return
+	}
+	var ownWork, addedWork float64
+	for i := range own {
+		j := jobs.Job(i)
+		ownWork += arrivingWork(&j)
+		for cycle := int64(1); arrives(&j); cycle++ {
+			left, ok := leftAt(j, submitted.first+cycle*period)
+			if !ok {
+				break
+			}
+			left.ID, left.Submit = fmt.Sprintf("%s~-%d", j.ID, cycle), submitted.first
+			jobs.Append(&left)
+			addedWork += float64(float64(left.TotalGPUs()) * float64(left.Work()))
+			if !r.within(at("workload", "start"), limits.Jobs, int64(jobs.Len())) {
+				return
+			}
+		}
+	}
+	r.limitPods(jobs)
+	jobs.Sort()
+	sentence := fmt.Sprintf("warm start: %s from earlier cycles, as if the jobs repeated every %s",
+		text.Count(jobs.Len()-own, "job"), Duration(period/1e9*1e9))
+	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
+		sentence = notice.Guessed("%s; they add %.0f %% to the work of so short a log", sentence, 100*addedWork/ownWork)
+	}
+	r.assume("%s", sentence)
+}
+
+func isBatch(jobs *joblist.List, submitted arrivals) bool {
+	var total, n float64
+	for _, j := range jobs.All() {
+		if arrives(j) {
+			total, n = total+float64(j.Work()), n+1
+		}
+	}
+	return IsBatch(float64(submitted.last-submitted.first), total/n)
+}
+
+// IsBatch reports whether jobs are one batch rather than a demand that goes on: their submissions span
+// less than an hour, and less than half of their mean duration. Both are in ns.
+func IsBatch(span, meanDuration float64) bool { return span < min(float64(time.Hour), meanDuration/2) }
