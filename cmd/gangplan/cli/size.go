@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -13,7 +15,10 @@ import (
 )
 
 type sizeFlags struct {
+	start             startFlags
 	fairness          fairnessFlags
+	headroom, growth  string
+	overload          bool
 	file, out         string
 	vary, targets     []string
 	policies          []string
@@ -27,26 +32,27 @@ type sizeFlags struct {
 func newSize() *cobra.Command {
 	var f sizeFlags
 	cmd := &cobra.Command{
-		Use:   "size -f scenario.yaml --vary FIELD=LO..HI --target 'METRIC<=VALUE'",
+		Use:   "size (-f scenario.yaml | --trace FILE --nodes 32x8) --target 'METRIC<=VALUE'",
 		Short: "Find the smallest value of a field that meets the targets",
 		Long: `Find the first value of a scenario field, in the given order, that meets all targets: for
 example the fewest nodes for a wait time, or the highest load that a cluster sustains.
 
-FIELD is a path such as waitForPodsReady.timeout, or nodes, which scales the cluster. Several
+Without --vary the field is nodes, which scales the cluster, and the answer comes with a
+recommendation that has headroom. FIELD may be any path, such as waitForPodsReady.timeout. Several
 --vary flags advance together. A null metric meets no target. With several seeds, the pass rate
-must exceed --share at --confidence. A value at which jobs never fit is rejected if another
-value in the range fits them. See docs/guides/size.md.
+must exceed --share at --confidence. A value is rejected if more work arrives than its cluster can
+do, or if jobs never fit that fit at another value. See docs/guides/size.md.
 
 Exits with 1 if a policy has no such value.`,
-		Example: `  gangplan size -f scenario.yaml --vary nodes=4..32 --target 'wait.p95_seconds<=30m'
-  gangplan size -f scenario.yaml --vary scale.load=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
+		Example: `  gangplan size --trace jobs.csv --nodes 32x8 --target 'wait.p95_seconds<=30m' --growth 5%
+  gangplan size -f scenario.yaml --vary scale.demand=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
   gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,
 		Args: noArguments("the scenario is given as -f"),
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C")
+	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C; default nodes, in a range that suits the jobs")
 	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==")
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
 	flags.StringVar(&f.seeds, "seeds", "", "random seeds, as 1..10 or 3,5,8; default from the scenario")
@@ -56,6 +62,10 @@ Exits with 1 if a policy has no such value.`,
 	flags.BoolVar(&f.all, "all", false, "evaluate every value")
 	flags.BoolVar(&f.neverFits, "allow-never-fits", false,
 		"accept a value at which jobs never fit, although another value fits them")
+	flags.BoolVar(&f.overload, "allow-overload", false, "accept a value at which more work arrives than the cluster can do")
+	flags.StringVar(&f.headroom, "headroom", "20%", "what the recommendation adds to the fewest nodes")
+	flags.StringVar(&f.growth, "growth", "0%", "monthly growth of demand; gives the month in which the targets break")
+	f.start.add(flags)
 	flags.StringVar(&f.out, "out", "", "folder to write size.json into, for report")
 	countVar(flags, &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
 	formatVar(cmd, &f.format, size.Formats()...)
@@ -68,7 +78,7 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
 	defer meter.Stop()
-	q, err := f.question(cmd.InOrStdin())
+	q, err := f.question(cmd)
 	if err != nil {
 		return err
 	}
@@ -95,7 +105,7 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 	return nil
 }
 
-func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
+func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	targets, err := size.ParseTargets(f.targets)
 	if err != nil {
 		return nil, err
@@ -104,7 +114,15 @@ func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err := readScenario("size", f.file, in)
+	headroom, err := size.ParsePercent("--headroom", f.headroom)
+	if err != nil {
+		return nil, err
+	}
+	growth, err := size.ParsePercent("--growth", f.growth)
+	if err != nil {
+		return nil, err
+	}
+	file, err := f.scenarioFile(cmd)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +130,11 @@ func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	vary, err := size.ParseVary(f.vary, file)
+	specs, err := f.varied(file)
+	if err != nil {
+		return nil, err
+	}
+	vary, err := size.ParseVary(specs, file)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +144,47 @@ func (f *sizeFlags) question(in io.Reader) (*size.Question, error) {
 	}
 	q.Labels, q.Seeds, q.Confidence, q.Share = f.policies, seeds, f.confidence, f.share
 	q.All, q.Parallel, q.AllowNeverFits = f.all, f.parallel, f.neverFits
+	q.AllowOverload, q.Headroom, q.Growth = f.overload, headroom, growth
 	return q, nil
+}
+
+// scenarioFile returns the scenario of -f with the flags applied, or else one for --trace that starts warm.
+func (f *sizeFlags) scenarioFile(cmd *cobra.Command) (*scenario.File, error) {
+	switch {
+	case f.start.trace == "-":
+		return nil, errors.New("size: --trace -: expected a file, since the log is read more than once")
+	case f.file == "" && f.start.trace == "":
+		return nil, errors.New("size: expected -f scenario.yaml, or --trace FILE with --nodes")
+	case f.file == "":
+		f.start.set = slices.Insert(f.start.set, 0, "workload.start=warm")
+		start, err := f.start.generate(cmd, ".")
+		if err != nil {
+			return nil, err
+		}
+		return start.File()
+	}
+	changes, err := f.start.changes(filepath.Dir(f.file))
+	if err != nil {
+		return nil, err
+	}
+	file, err := readScenario("size", f.file, cmd.InOrStdin())
+	if err != nil {
+		return nil, err
+	}
+	return changes.Apply(file)
+}
+
+// varied returns the values of --vary, or the default.
+func (f *sizeFlags) varied(file *scenario.File) ([]string, error) {
+	if f.vary != nil {
+		return f.vary, nil
+	}
+	s, err := file.Resolve(filepath.Dir(f.file))
+	if err != nil {
+		return nil, err
+	}
+	spec, err := size.DefaultVary(s)
+	return []string{spec}, err
 }
 
 // readScenario reads a scenario file, or standard input for -, and does not resolve it.

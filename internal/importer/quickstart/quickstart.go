@@ -158,8 +158,8 @@ func (s *Start) Keep(sentences ...string) {
 	}
 }
 
-// source returns the text of the scenario with the kept sentences.
-func (s *Start) source() ([]byte, error) {
+// File returns the scenario with the kept sentences.
+func (s *Start) File() (*scenario.File, error) {
 	var c Changes
 	if s.kept != nil {
 		var list strings.Builder
@@ -168,7 +168,11 @@ func (s *Start) source() ([]byte, error) {
 		}
 		c.Set("the generated scenario", "assumed", list.String())
 	}
-	file, err := c.Apply(s.file)
+	return c.Apply(s.file)
+}
+
+func (s *Start) source() ([]byte, error) {
+	file, err := s.File()
 	if err != nil {
 		return nil, err
 	}
@@ -202,8 +206,11 @@ func (s *Start) fitNodes() *Changes {
 // assumptions states what a scenario's author would have decided.
 func (s *Start) assumptions() (list []string) {
 	if given := s.file.Cluster.Synthetic; given != nil {
-		list = append(list, fmt.Sprintf("%s of %s, %d to a rack, empty at the start",
-			text.Count(len(s.Config.Cluster.Nodes), "node"), text.Count(given.GPUs, "GPU"), given.Counts["hosts"]))
+		cluster := fmt.Sprintf("%s of %s, %d to a rack", text.Count(len(s.Config.Cluster.Nodes), "node"), text.Count(given.GPUs, "GPU"), given.Counts["hosts"])
+		if s.file.Workload.Start != "warm" {
+			cluster += ", empty at the start"
+		}
+		list = append(list, cluster)
 	}
 	if s.file.Queues == nil {
 		list = append(list, "one queue for all jobs, without quotas for tenants")

@@ -19,9 +19,9 @@ func Size(a *size.Answer) (*Page, error) {
 	for i := range a.Policies {
 		f, g := &a.Policies[i], a.Grid(i)
 		inWords(g.Header, g.Sentences)
-		p.section(finding).say(f.Policy + ": " + g.Sentences[0])
+		p.section(finding).say(f.Policy + ": " + strings.Join(g.Sentences[:f.Headline], " "))
 		s := p.section("Policy " + f.Policy)
-		s.say(g.Sentences[1:]...)
+		s.say(g.Sentences[f.Headline:]...)
 		s.Tables = []report.TextTable{{Title: g.Title, Header: g.Header, Rows: g.Rows, Labels: 1}}
 		for _, l := range a.Policies[0].Levels {
 			if err := s.draw(sizeCurve(a, f, l.Metric)); err != nil {
@@ -71,6 +71,13 @@ func sizeCurve(a *size.Answer, f *size.PolicyResult, name string) *figure.Chart 
 			}
 		}
 		panel.X.Names, line.Points = append(panel.X.Names, strings.Join(f.Curve[i].Values, " / ")), append(line.Points, at)
+	}
+	for _, written := range a.Targets {
+		// A share of another metric differs from run to run, so it has no line.
+		t, err := size.ParseTarget(written)
+		if err == nil && t.Metric == name && t.Of == "" {
+			panel.Guides = append(panel.Guides, figure.Guide{Y: t.Value, Text: "target"})
+		}
 	}
 	panel.Lines = []figure.Line{line}
 	return &figure.Chart{Title: "The " + metrics.Title(name) + " by " + a.Field, Height: 3.2, Panels: []figure.Panel{panel},

@@ -2,6 +2,7 @@ package size
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -42,6 +43,14 @@ type PolicyResult struct {
 	Curve     []Point  `json:"curve"`
 	Levels    []Level  `json:"levels"` // one per metric of a target
 	Sentences []string `json:"sentences"`
+
+	// Recommended is the answer with headroom, in a search for the fewest nodes; otherwise null.
+	Recommended []string  `json:"recommended"`
+	Purchase    *Purchase `json:"purchase,omitempty"`
+	// AllGroups is the first value at which each size class and tenant meets the targets too; null if none.
+	AllGroups []string `json:"all_groups_from"`
+	// Headline counts the first Sentences, which state the answer and its caveats.
+	Headline int `json:"headline_sentences"`
 
 	answer, steady int // positions in Curve; -1 if there is none
 }
@@ -84,8 +93,11 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	return a
 }
 
-func (s *search) result() *PolicyResult {
-	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, answer: -1, steady: -1}
+func (s *search) result(purchase *Purchase) *PolicyResult {
+	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, Purchase: purchase, answer: -1, steady: -1}
+	if purchase != nil {
+		f.Recommended = []string{strconv.Itoa(purchase.Today + purchase.Difference)}
+	}
 	first, steady := s.first(), s.steady()
 	for i, p := range s.points {
 		if p == nil {
@@ -97,6 +109,9 @@ func (s *search) result() *PolicyResult {
 		}
 		if i == steady {
 			f.steady = at
+		}
+		if f.AllGroups == nil && p.servesAll() {
+			f.AllGroups = p.Values
 		}
 		f.Curve = append(f.Curve, *p)
 		// A quota, for example, may bind only at some sizes of the cluster.
@@ -123,7 +138,8 @@ func (f *PolicyResult) conclude(q *Question) {
 	for _, metric := range q.targetMetrics() {
 		f.Levels = append(f.Levels, f.level(metric))
 	}
-	f.Sentences = f.sentences(q)
+	headline := f.headline(q)
+	f.Headline, f.Sentences = len(headline), append(headline, f.details(q)...)
 }
 
 func (f *PolicyResult) level(metric string) Level {

@@ -38,6 +38,10 @@ type Seed struct {
 	followed    bool // following jobs past `until` changed a value of Metrics
 	replays     int
 
+	steady     steadyState
+	misses     []Miss
+	quotaLimit string
+
 	notices []string // what the policy ignores at this value
 }
 
@@ -122,6 +126,7 @@ func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
 		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.measureUndone(r)
+	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
 	for _, t := range q.Targets {
 		holds := t.Meets(values)
 		if holds && q.hidesUndoneWork(t, values, &out) {

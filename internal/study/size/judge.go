@@ -91,10 +91,7 @@ func (f *PolicyResult) basisSentences(q *Question) (out []string) {
 	if anySeed(func(s Seed) bool { return s.followed }) >= 0 {
 		out = append(out, "Jobs that until cuts off are followed to their end for waits and completion times.")
 	}
-	p := &f.Curve[len(f.Curve)-1]
-	if f.answer >= 0 {
-		p = &f.Curve[f.answer]
-	}
+	p := f.decisive()
 	onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
 	switch replays := p.Seeds[0].replays; {
 	case p.differs():

@@ -23,9 +23,13 @@ type Point struct {
 	Low         report.Values `json:"low,omitempty"`
 	High        report.Values `json:"high,omitempty"`
 	Seeds       []Seed        `json:"seeds"`
+	Overloaded  bool          `json:"overloaded"` // it is no answer, because more work arrives than the cluster can do
+	Misses      []Miss        `json:"missed_by,omitempty"`
 
 	each       []bool // whether enough seeds meet each target
 	passedOver bool   // excluded, although the targets hold
+
+	onlyOverloaded bool // overloaded, although all else holds
 }
 
 // sum aggregates the seeds.
@@ -40,6 +44,7 @@ func (p *Point) sum(need int) {
 	for t := range p.Seeds[0].each {
 		p.each = append(p.each, p.meeting(t) >= need)
 	}
+	p.Misses = p.misses(need)
 	p.Split = p.medianSplit(func(s *Seed) Split { return s.Split })
 	p.WindowSplit = p.medianSplit(func(s *Seed) Split { return s.WindowSplit })
 	load := p.median(func(s *Seed) float64 {

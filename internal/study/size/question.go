@@ -34,6 +34,12 @@ type Question struct {
 
 	// AllowNeverFits accepts a value at which jobs never fit, although another value fits them.
 	AllowNeverFits bool
+	// AllowOverload accepts a value at which more work arrives than the cluster can do.
+	AllowOverload bool
+
+	// For a search for the fewest nodes: the share that is added to the answer, and the monthly growth
+	// of demand, or 0.
+	Headroom, Growth float64
 
 	// Progress, if not nil, receives the fractional number of finished runs. Calls do not overlap.
 	Progress func(done float64, begun int)
@@ -41,7 +47,9 @@ type Question struct {
 	// With several seeds, the pass rate of a value must exceed Share at this Confidence.
 	Confidence, Share float64
 
-	evaluator study.Evaluator
+	evaluator  study.Evaluator
+	loadVaries bool // the varied field changes the jobs or the cluster
+	baseNodes  int  // before scale.cluster; 0 unless nodes is varied
 }
 
 // Of builds a question for a scenario whose relative paths start at dir.
@@ -49,9 +57,15 @@ func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, err
 	q := &Question{
 		Field: v.Field(), Extreme: v.Extreme(), JobsVary: v.ofWorkload(), SeedVaries: v.varies("seed"),
 		Targets: targets, Confidence: 0.95, Share: 0.5,
-		evaluator: study.Evaluator{Base: f, Dir: dir},
+		evaluator: study.Evaluator{Base: f, Dir: dir}, loadVaries: v.changesLoad(),
 	}
-	build, err := v.builder(&q.evaluator)
+	if v.varies(Nodes) {
+		var err error
+		if q.baseNodes, err = nodesOf(&q.evaluator); err != nil {
+			return nil, err
+		}
+	}
+	build, err := v.builder(&q.evaluator, q.baseNodes)
 	if err != nil {
 		return nil, err
 	}
@@ -138,6 +152,9 @@ func fewest(share, confidence float64) int {
 func Find(ctx context.Context, q *Question) (*Answer, error) {
 	need, err := q.check()
 	if err != nil {
+		return nil, err
+	}
+	if err := q.checkGrowth(); err != nil {
 		return nil, err
 	}
 	first, err := q.Build(0)

@@ -135,6 +135,9 @@ func (a *Answer) metText(p *Point) string {
 	if p.passedOver {
 		return "no fit"
 	}
+	if p.onlyOverloaded {
+		return "overload"
+	}
 	mark := map[bool]string{false: "no", true: "yes"}[p.Met]
 	if len(p.Seeds) > 1 {
 		return fmt.Sprintf("%s %d/%d", mark, p.SeedsMet, len(p.Seeds))

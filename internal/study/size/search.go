@@ -41,7 +41,20 @@ func (s *search) run() (*PolicyResult, error) {
 	if err := s.level(); err != nil {
 		return nil, err
 	}
-	return s.result(), nil
+	if err := s.findServingAll(); err != nil {
+		return nil, err
+	}
+	nodes, simulated, err := s.recommend()
+	if err != nil {
+		return nil, err
+	}
+	var purchase *Purchase
+	if nodes > 0 {
+		if purchase, err = s.purchase(nodes, simulated); err != nil {
+			return nil, err
+		}
+	}
+	return s.result(purchase), nil
 }
 
 // scan returns min(n, most) evenly spaced positions, including both ends.
@@ -74,7 +87,7 @@ func (s *search) first() int {
 // narrow bisects between the first passing value and its evaluated predecessor. If none passes, it
 // first bisects each target separately, because all may hold only between two scanned values.
 func (s *search) narrow() error {
-	fits := func(p *Point) bool { return p != nil && !p.Excluded }
+	fits := func(p *Point) bool { return p != nil && !p.Excluded && !p.Overloaded }
 	if yes := slices.IndexFunc(s.points, fits); yes > 0 && s.first() < 0 {
 		if err := s.bisect(s.before(yes), yes, fits); err != nil {
 			return err
@@ -84,7 +97,7 @@ func (s *search) narrow() error {
 		if s.first() >= 0 {
 			break
 		}
-		holds := func(p *Point) bool { return p.each[t] && !p.Excluded }
+		holds := func(p *Point) bool { return p.each[t] && fits(p) }
 		yes := slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && holds(p) })
 		if yes < 0 {
 			return nil // this target never holds

@@ -49,10 +49,13 @@ func Read(path string) (*Answer, error) {
 		}
 		a.question.Targets = append(a.question.Targets, Target{Metric: l.Metric})
 	}
-	for _, f := range a.Policies {
+	for k := range a.Policies {
+		f := &a.Policies[k]
+		f.Headline = min(max(1, f.Headline), len(f.Sentences)) // earlier releases stored none
 		for i := range f.Curve {
 			p := &f.Curve[i]
 			p.passedOver = p.Excluded && p.SeedsMet >= max(1, a.Needed)
+			p.onlyOverloaded = p.Overloaded && !p.Excluded && p.SeedsMet >= max(1, a.Needed)
 			if p.WindowSplit == (Split{}) { // stored before there were windows
 				p.WindowSplit = p.Split
 			}

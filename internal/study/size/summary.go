@@ -44,6 +44,9 @@ func (q *Question) at(p *Point) string {
 	if p.passedOver {
 		parts = append(parts, text.Count(p.Undone.NeverFits.Jobs, "job")+" can never fit")
 	}
+	if p.onlyOverloaded {
+		parts = append(parts, "the cluster is overloaded")
+	}
 	return strings.Join(parts, "; ")
 }
 
@@ -52,8 +55,14 @@ func (p *Point) ends(metric string) string {
 	return metricText(p.Low, metric) + "–" + metricText(p.High, metric)
 }
 
-func (f *PolicyResult) sentences(q *Question) []string {
-	all := []string{f.answerText(q)}
+// headline returns the answer, and what a reader must know before acting on it.
+func (f *PolicyResult) headline(q *Question) []string {
+	return slices.Concat([]string{f.answerText(q)}, f.missSentences(), f.overloadSentences(), f.emptyStartSentences(),
+		f.quotaSentences(q), f.purchaseSentences(q))
+}
+
+// details returns the sentences that follow the headline.
+func (f *PolicyResult) details(q *Question) (all []string) {
 	if f.answer >= 0 {
 		all = append(all, f.exactlyMet(q)...)
 	}
@@ -90,6 +99,9 @@ func (f *PolicyResult) answerText(q *Question) string {
 	condition := q.condition()
 	if slices.ContainsFunc(f.Curve, func(p Point) bool { return p.passedOver }) {
 		condition += " and fits the jobs that other values fit"
+	}
+	if slices.ContainsFunc(f.Curve, func(p Point) bool { return p.onlyOverloaded }) {
+		condition += " without overload"
 	}
 	if f.answer < 0 {
 		last := &f.Curve[len(f.Curve)-1]

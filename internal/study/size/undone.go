@@ -84,7 +84,10 @@ func (s *search) markEligible() {
 		}
 		p.Excluded = !s.q.AllowNeverFits && p.Undone.NeverFits.Jobs > 0 &&
 			slices.ContainsFunc(s.points, p.fitsFewerThan)
-		p.Met = p.SeedsMet >= s.need && !p.Excluded
+		// Where no value changes the load, rejecting overload would reject them all.
+		p.Overloaded = s.q.loadVaries && !s.q.AllowOverload && p.isOverloaded() && p.Seeds[0].steady.sustained
+		p.Met = p.SeedsMet >= s.need && !p.Excluded && !p.Overloaded
+		p.onlyOverloaded = p.SeedsMet >= s.need && !p.Excluded && p.Overloaded
 		p.passedOver = p.SeedsMet >= s.need && p.Excluded
 	}
 }
@@ -117,10 +120,7 @@ func (f *PolicyResult) undoneSentences() []string {
 
 // warnOfNeverFits warns of jobs that never fit at the answer or, without one, at the last value.
 func (s *search) warnOfNeverFits(f *PolicyResult) {
-	p := &f.Curve[len(f.Curve)-1]
-	if f.answer >= 0 {
-		p = &f.Curve[f.answer]
-	}
+	p := f.decisive()
 	if p.Undone.NeverFits.Jobs == 0 {
 		return
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 )
@@ -164,18 +165,19 @@ func (v *Vary) Extreme() string {
 
 // ofWorkload reports whether a field changes the jobs on purpose.
 func (v *Vary) ofWorkload() bool {
-	return slices.ContainsFunc(v.axes, func(a axis) bool { return strings.HasPrefix(a.path, "workload") || a.path == "scale.load" })
+	return slices.ContainsFunc(v.axes, func(a axis) bool { return strings.HasPrefix(a.path, "workload") || ranking.ChangesLoad(a.path) })
+}
+
+// changesLoad reports whether a field changes the jobs or the cluster.
+func (v *Vary) changesLoad() bool {
+	ofCluster := func(a axis) bool {
+		return a.path == Nodes || a.path == "scale.cluster" || strings.HasPrefix(a.path, "cluster")
+	}
+	return v.ofWorkload() || slices.ContainsFunc(v.axes, ofCluster)
 }
 
 // builder returns the constructor of the i-th scenario. It rejects conflicting fields.
-func (v *Vary) builder(e *study.Evaluator) (func(i int) (*scenario.Scenario, error), error) {
-	base := 0
-	if v.varies(Nodes) {
-		var err error
-		if base, err = nodesOf(e.Base, e.Dir); err != nil {
-			return nil, err
-		}
-	}
+func (v *Vary) builder(e *study.Evaluator, base int) (func(i int) (*scenario.Scenario, error), error) {
 	for _, i := range []int{0, v.Len() - 1} {
 		if err := v.contradicts(e.Base, i, base); err != nil {
 			return nil, err
@@ -236,21 +238,20 @@ func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 }
 
 // nodesOf counts the nodes that the scenario has before scaling.
-func nodesOf(f *scenario.File, dir string) (int, error) {
+func nodesOf(e *study.Evaluator) (int, error) {
 	unscaled, err := scenario.Set("--vary", "scale.cluster", "1")
 	if err != nil {
 		return 0, err
 	}
-	file, err := f.With(unscaled)
-	if err != nil {
-		return 0, err
-	}
-	s, err := file.Resolve(dir)
+	s, _, err := e.Resolve([]scenario.Override{unscaled})
 	if err != nil {
 		return 0, err
 	}
 	return len(s.Config.Cluster.Nodes), nil
 }
+
+// scaleFor returns the value of scale.cluster that turns base nodes into n.
+func scaleFor(n, base int) string { return strconv.FormatFloat(float64(n)/float64(base), 'g', -1, 64) }
 
 func (v *Vary) overrides(i, base int) ([]scenario.Override, error) {
 	out := make([]scenario.Override, len(v.axes))
@@ -261,7 +262,7 @@ func (v *Vary) overrides(i, base int) ([]scenario.Override, error) {
 			if err != nil || n == 0 {
 				return nil, fmt.Errorf("--vary: nodes: %q: expected a whole number above 0", value)
 			}
-			path, value = "scale.cluster", strconv.FormatFloat(float64(n)/float64(base), 'g', -1, 64)
+			path, value = "scale.cluster", scaleFor(int(n), base)
 		}
 		var err error
 		if out[k], err = scenario.Set("--vary", path, value); err != nil {

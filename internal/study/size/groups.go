@@ -1,0 +1,145 @@
+package size
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// A Miss is a size class or tenant whose own jobs miss a target. A quantile over all jobs can hide one,
+// because most jobs are small.
+type Miss struct {
+	Kind   metrics.GroupKind `json:"kind"`
+	Name   string            `json:"name"`
+	Metric string            `json:"metric"`
+	Share  float64           `json:"share_of_work"` // of the GPU-hours of all submitted jobs
+
+	value string // of the metric, for display
+}
+
+type groupKey struct {
+	kind metrics.GroupKind
+	name string
+}
+
+// missesOf applies the upper bounds on waits and delays of the whole run to each size class and tenant.
+func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
+	for _, g := range run.Groups {
+		jobs, _ := g.Metrics.Get("work.jobs")
+		if jobs == 0 || g.Kind != metrics.BySize && g.Kind != metrics.ByTenant {
+			continue
+		}
+		missed := slices.IndexFunc(q.Targets, func(t Target) bool {
+			ofTime := strings.HasPrefix(t.Metric, "wait.") || strings.HasPrefix(t.Metric, "delay.")
+			return ofTime && strings.HasPrefix(t.Op, "<") && g.Metrics.Has(t.Metric) && !t.Meets(g.Metrics)
+		})
+		if missed >= 0 {
+			metric := q.Targets[missed].Metric
+			misses = append(misses, Miss{Kind: g.Kind, Name: g.Name, Metric: metric, value: metricText(g.Metrics, metric)})
+		}
+	}
+	if misses == nil {
+		return nil
+	}
+	work, total := map[groupKey]float64{}, 0.0
+	for j, row := range r.Rows() {
+		if row.State == sim.Future || row.Carried {
+			continue
+		}
+		amount := float64(float64(row.GPUs) * float64(row.Work))
+		work[groupKey{metrics.BySize, metrics.SizeName(metrics.SizeClass(row.GPUs))}] += amount
+		work[groupKey{metrics.ByTenant, r.Config.Template(j).Tenant}] += amount
+		total += amount
+	}
+	for i := range misses {
+		misses[i].Share = work[groupKey{misses[i].Kind, misses[i].Name}] / max(1, total)
+	}
+	return misses
+}
+
+// misses returns the groups that meet the targets in fewer seeds than needed, those with most work first.
+// The figures of each are those of the first seed in which it misses.
+func (p *Point) misses(need int) (list []Miss) {
+	seeds := map[groupKey]int{}
+	for i := range p.Seeds {
+		for _, m := range p.Seeds[i].misses {
+			key := groupKey{m.Kind, m.Name}
+			if seeds[key] == 0 {
+				list = append(list, m)
+			}
+			seeds[key]++
+		}
+	}
+	list = slices.DeleteFunc(list, func(m Miss) bool { return len(p.Seeds)-seeds[groupKey{m.Kind, m.Name}] >= need })
+	slices.SortStableFunc(list, func(a, b Miss) int { return cmp.Compare(b.Share, a.Share) })
+	return list
+}
+
+func (p *Point) servesAll() bool { return p.Met && len(p.Misses) == 0 }
+
+// findServingAll bisects for the first value at which every group meets the targets too.
+func (s *search) findServingAll() error {
+	yes := slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && p.servesAll() })
+	if yes < 0 {
+		return nil
+	}
+	return s.bisect(s.before(yes), yes, (*Point).servesAll)
+}
+
+// shownMisses bounds the groups that a sentence names. JSON has all.
+const shownMisses = 4
+
+func (f *PolicyResult) missSentences() []string {
+	if f.answer < 0 || f.Curve[f.answer].servesAll() {
+		return nil
+	}
+	p := &f.Curve[f.answer]
+	var groups []string
+	for _, m := range p.Misses {
+		group := metrics.Group{Kind: m.Kind, Name: m.Name}
+		groups = append(groups, fmt.Sprintf("%s (%.0f%% of the work; %s is %s)", group.Label(), 100*m.Share, m.Metric, m.value))
+	}
+	remedy := "No evaluated value serves every size class and tenant."
+	if f.AllGroups != nil {
+		remedy = "Every size class and tenant meets it at " + label(f.AllGroups) + "."
+	}
+	return []string{fmt.Sprintf("At %s the target is missed by %s. %s", label(p.Values), text.Few(groups, shownMisses), remedy)}
+}
+
+// quotaLimit returns the queue that waits longest for quota, or "" unless quota causes more than half
+// of all waiting.
+func quotaLimit(run *report.Run) (queue string) {
+	if run.WaitingTime == nil {
+		return ""
+	}
+	cause := metrics.WaitCauses()[sim.ReasonQuota].Metric
+	total, _ := run.WaitingTime.Metrics.Get(metrics.WaitingTotal)
+	forQuota, _ := run.WaitingTime.Metrics.Get(cause)
+	if forQuota <= total/2 {
+		return ""
+	}
+	most := 0.0
+	for _, g := range run.Groups {
+		if seconds, _ := g.Metrics.Get(cause); g.Kind == metrics.ByQueue && seconds > most {
+			queue, most = g.Name, seconds
+		}
+	}
+	return queue
+}
+
+// quotaSentences says that no answer was found because quota does not grow with the cluster.
+func (f *PolicyResult) quotaSentences(q *Question) []string {
+	last := f.decisive()
+	queue := last.Seeds[0].quotaLimit
+	if f.answer >= 0 || queue == "" || !q.loadVaries || strings.Contains(q.Field, "quota") {
+		return nil
+	}
+	return []string{fmt.Sprintf("At %s most waiting is for quota, above all in queue %s, and more nodes add no quota. "+
+		"Vary it too, with a second --vary 'queues[%s].quota.gpu=...' of as many values.", label(last.Values), queue, queue)}
+}

@@ -1,0 +1,161 @@
+package size
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Purchase compares the recommended number of nodes with the scenario's own.
+type Purchase struct {
+	Headroom   float64 `json:"headroom"` // 0.2 is 20 %
+	Today      int     `json:"today"`
+	Difference int     `json:"difference"`
+
+	// The price of the difference for 30 days; nil without prices.
+	Cost     *float64 `json:"cost_of_30_days"`
+	Currency string   `json:"currency,omitempty"`
+
+	// With a monthly growth of demand, when today's and the recommended cluster miss the targets.
+	Lifetimes []Lifetime `json:"lifetimes,omitempty"`
+
+	simulated bool
+}
+
+// buysNodes reports whether the question asks for the fewest nodes and nothing else.
+func (q *Question) buysNodes() bool {
+	return q.Field == Nodes && q.Extreme == "smallest" && q.baseNodes > 0
+}
+
+func (q *Question) nodesAt(i int) int {
+	n, _ := strconv.Atoi(q.Values[i][0]) // Build has checked it
+	return n
+}
+
+// withNodes returns the scenario on a number of nodes, with further overrides.
+func (q *Question) withNodes(n int, more ...scenario.Override) (*scenario.Scenario, error) {
+	scale, err := scenario.Set("--vary", "scale.cluster", scaleFor(n, q.baseNodes))
+	if err != nil {
+		return nil, err
+	}
+	s, _, err := q.evaluator.Resolve(append(more, scale))
+	return s, err
+}
+
+// recommend returns the answer plus headroom, or 0. If the range has that value, it is simulated, and
+// gives way to the next larger one that meets the targets.
+func (s *search) recommend() (nodes int, simulated bool, err error) {
+	answer := s.first()
+	if answer < 0 || !s.q.buysNodes() {
+		return 0, false, nil
+	}
+	const rounding = 1e-9
+	nodes = int(math.Ceil(float64(float64(s.q.nodesAt(answer))*(1+s.q.Headroom)) - rounding))
+	at := answer
+	for at < len(s.points) && s.q.nodesAt(at) < nodes {
+		at++
+	}
+	if at == len(s.points) {
+		if s.steady() < 0 { // more nodes break a target, such as one on utilisation
+			return 0, false, nil
+		}
+		return nodes, false, nil
+	}
+	if err := s.visit(at); err != nil {
+		return 0, false, err
+	}
+	further := slices.IndexFunc(s.points[at:], func(p *Point) bool { return p != nil && p.Met })
+	if further < 0 {
+		return 0, false, nil
+	}
+	return s.q.nodesAt(at + further), true, nil
+}
+
+// purchase prices the recommended nodes against today's.
+func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
+	today, _, err := s.q.evaluator.Resolve(nil)
+	if err != nil {
+		return nil, err
+	}
+	n := len(today.Config.Cluster.Nodes)
+	p := &Purchase{Headroom: s.q.Headroom, Today: n, Difference: nodes - n, simulated: simulated}
+	if prices := today.Config.Prices; prices != nil {
+		proposed, err := s.q.withNodes(nodes)
+		if err != nil {
+			return nil, err
+		}
+		p.Cost, p.Currency = new(priceOf30Days(proposed)-priceOf30Days(today)), prices.Currency
+	}
+	if s.q.Growth == 0 {
+		return p, nil
+	}
+	for _, size := range slices.Compact([]int{n, nodes}) {
+		l, err := s.lifetime(size)
+		if err != nil {
+			return nil, err
+		}
+		p.Lifetimes = append(p.Lifetimes, l)
+	}
+	return p, nil
+}
+
+func priceOf30Days(s *scenario.Scenario) (price float64) {
+	const hours = 30 * 24
+	for _, node := range s.Config.Cluster.Nodes {
+		if node.Model >= 0 {
+			gpuHours := float64(node.Allocatable[topology.GPU]*hours) / topology.Milli
+			price += float64(gpuHours * s.Config.Prices.GPUHour[node.Model])
+		}
+	}
+	return price
+}
+
+func (f *PolicyResult) purchaseSentences(q *Question) []string {
+	p := f.Purchase
+	if p == nil && f.answer >= 0 && q.buysNodes() {
+		return []string{"No size is recommended, because the larger clusters that headroom would need miss a target."}
+	}
+	if p == nil {
+		return nil
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "Recommended: %s, with %s headroom", text.Count(p.Today+p.Difference, "node"), percentOf(p.Headroom))
+	if !p.simulated {
+		b.WriteString(" (beyond the range, so not simulated)")
+	}
+	direction, verb := "more", "cost"
+	if p.Difference < 0 {
+		direction, verb = "fewer", "save"
+	}
+	if p.Difference == 0 {
+		b.WriteString(". The scenario has as many")
+	} else {
+		fmt.Fprintf(&b, ". That is %d %s than the scenario's %d", max(p.Difference, -p.Difference), direction, p.Today)
+	}
+	if p.Cost != nil && p.Difference != 0 {
+		fmt.Fprintf(&b, ", and would %s %s in 30 days", verb, strings.TrimSpace(text.Number(math.Abs(*p.Cost), 0)+" "+p.Currency))
+	}
+	sentences := []string{b.String() + "."}
+	for _, l := range p.Lifetimes {
+		sentences = append(sentences, l.sentence(q.Growth))
+	}
+	return sentences
+}
+
+func percentOf(share float64) string { return strconv.FormatFloat(100*share, 'g', 6, 64) + "%" }
+
+// ParsePercent parses the value of a flag, such as 20% or 20, into a share from 0 to 10.
+func ParsePercent(flag, s string) (float64, error) {
+	v, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimSuffix(s, "%")), 64)
+	mayBeShare := v > 0 && v < 1 && !strings.HasSuffix(s, "%")
+	if err != nil || !(v >= 0 && v <= 1000) || mayBeShare {
+		return 0, fmt.Errorf("%s %s: expected a percentage from 0%% to 1000%%, such as 20%%", flag, s)
+	}
+	return v / 100, nil
+}
