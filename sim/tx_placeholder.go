@@ -36,6 +36,15 @@ func (tx *Tx) RemovePlaceholder(set int32) (node int32) {
 	return node
 }
 
+// RemovePlaceholderOn deletes the oldest placeholder of a PodSet on a node.
+func (tx *Tx) RemovePlaceholderOn(set, node int32) {
+	st := &tx.e.sets[set]
+	i := slices.IndexFunc(st.placeholders, func(pd pod) bool { return pd.node == node })
+	tx.e.must(i >= 0, "remove a placeholder that does not exist")
+	tx.e.endPlaceholder(&st.placeholders[i])
+	st.placeholders = slices.Delete(st.placeholders, i, i+1)
+}
+
 // Placeholders counts the placeholders of a PodSet.
 func (v View) Placeholders(set int32) int32 {
 	return int32(len(v.e.sets[set].placeholders))

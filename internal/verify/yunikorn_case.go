@@ -51,9 +51,11 @@ type yunikornGroup struct {
 	Request   map[string]int64
 }
 
-// params writes the configuration as a scenario would. No timer fires by itself.
+// params writes the configuration as a scenario would. No timer fires by itself, and the
+// recordings have no shim whose rounds would delay a pod.
 func (c *yunikornCase) params() map[string]string {
-	params := map[string]string{"nodeSort": c.NodeSort, "preemption": "off", "timeout": "8760h"}
+	params := map[string]string{"nodeSort": c.NodeSort, "preemption": "off", "timeout": "8760h",
+		"schedulingInterval": "0s"}
 	if !c.Reservations {
 		params["reservations"] = "off"
 	}

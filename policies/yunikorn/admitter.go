@@ -42,13 +42,22 @@ func (a *admitter) CanEver(v sim.View, job int32) bool {
 		!a.binder.exceedsMax(job, v.BarrierPods)
 }
 
-// minMember returns the placeholders of a PodSet. A single pod is no gang.
+// minMember returns the placeholders of a PodSet. Unless its job says otherwise, they are the pods
+// that it needs at once, and a single pod is no gang.
 func (b *binder) minMember(set int32) int32 {
 	if b.shim != nil {
 		return b.shim.MinMember(set)
 	}
-	if b.style == "none" || b.v.Count(set) == 0 ||
-		b.v.Request(b.v.JobOf(b.v.FirstPod(set)))[topology.Pods] == 1 {
+	if b.style == "none" || b.v.Count(set) == 0 {
+		return 0
+	}
+	job := b.v.JobOf(b.v.FirstPod(set))
+	first, _ := b.v.SetsOf(job)
+	own, given := ownPlaceholders(b.v.Template(job), int(set-first))
+	if given {
+		return min(own, b.v.Count(set))
+	}
+	if b.v.Request(job)[topology.Pods] == 1 {
 		return 0
 	}
 	return b.v.BarrierPods(set)

@@ -17,6 +17,7 @@ func (b *binder) place(g *group, node int32) {
 	if g.app.collecting {
 		b.tx.AddPlaceholder(g.set, node)
 	} else {
+		g.unplaced = max(0, g.unplaced-1)
 		b.bind(g, node)
 	}
 	b.update(g.app)
@@ -87,9 +88,9 @@ func (b *binder) placeOnReserved(a *application) bool {
 	return false
 }
 
-// firstOrdinary returns the position of a reservation that waits for no victims, or -1.
+// firstOrdinary returns the position of a reservation whose ask has not preempted, or -1.
 func (b *binder) firstOrdinary(g *group) int {
-	return slices.IndexFunc(g.reserved, func(n int32) bool { return !b.nodes[n].preempting })
+	return slices.IndexFunc(g.reserved, func(n int32) bool { return !b.nodes[n].triggered })
 }
 
 // placeOrReserve serves a leaf's first ask that fits on a node or can reserve one.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
@@ -12,19 +13,22 @@ import (
 
 // application is one admission of a job. Times are ns.
 type application struct {
-	job       int32
-	firstPod  int32
-	queue     *queue
-	priority  int64
-	submitted int64
-	serial    int64
-	groups    []group
-	places    []int32                        // by rank of a pod: its node, unbound or absent
-	shares    [topology.NumResources]float64 // descending; only in a queue that sorts fair
+	job        int32
+	firstPod   int32
+	queue      *queue
+	priority   int64
+	submitted  int64
+	serial     int64
+	groups     []group
+	places     []int32                        // by rank of a pod: its node, unbound or absent
+	created    []int64                        // by rank of a pod
+	originator int32                          // its first pod, or noPod once that is gone
+	shares     [topology.NumResources]float64 // descending; only in a queue that sorts fair
 
 	collecting bool  // it asks for placeholders, and its real pods are withheld
 	running    bool  // it has had all placeholders or a real pod
 	deadline   int64 // of the placeholders, or sim.Never while it has none
+	resumesAt  int64 // when the shim sends the real pods after a timeout; 0 at other times
 	stale      bool
 }
 
@@ -38,15 +42,18 @@ type group struct {
 	ownTerms     bool       // it has terms, and they change only with its application
 	failed       [2]failure // to fit, and to reserve
 	minMember    int32
-	placeholders []int32 // nodes, as inter-pod terms count them
+	optedOut     bool    // of preemption, which only makes its pods the last victims
+	placeholders []int32 // nodes, as the node cache and inter-pod terms count them
+	unplaced     int32   // placeholders that still lacked a node when the real pods were sent
 	pods         []int32 // pending real pods
 	bound        int32
 	reserved     []int32 // nodes
 	listed       [numLists]bool
 
 	// What the queues count of the group; see update.
-	asks, charged int32
-	askedAt       int64 // when asks last rose from 0
+	asks, charged, awaited int32
+
+	firstAttempt, nextAttempt int64 // to preempt; the latter has a timer
 }
 
 // The lists of a class. A task group can be in both.
@@ -65,7 +72,7 @@ type classKey struct {
 type class struct {
 	id     int32
 	groups [numLists]batch.Sorted[*group]
-	// The last cycle in which the shape found no victims on unreserved nodes.
+	// The last search round in which the shape found no victims on unreserved nodes.
 	noVictims int64
 }
 
@@ -86,6 +93,7 @@ func (b *binder) submit(job int32) *application {
 	for set, last := b.v.SetsOf(job); set < last; set++ {
 		g := group{app: a, set: set, request: b.v.PodRequest(set), minMember: b.minMember(set),
 			restricted: b.v.PinnedNode(set) >= 0 || b.terms.Filter(set) != nil, ownTerms: b.terms.OwnOnly(set)}
+		g.optedOut = podsets.Label(b.v.Template(job), len(a.groups), podsets.AllowPreemptionLabel) == "false"
 		key := classKey{b.v.Shape(set), g.restricted}
 		if g.class = a.queue.classOf[key]; g.class == nil {
 			g.class = &class{id: int32(len(b.classes))}
@@ -95,6 +103,7 @@ func (b *binder) submit(job int32) *application {
 	}
 	first, last := b.v.PodsOf(job)
 	a.firstPod, a.places = first, slices.Repeat([]int32{absent}, int(last-first))
+	a.created, a.originator = make([]int64, last-first), first
 	*b.apps.Take(job) = a
 	return a
 }
@@ -104,7 +113,7 @@ func (b *binder) remove(a *application) {
 	for rank := range int32(len(a.places)) {
 		b.track(a, a.firstPod+rank, absent)
 	}
-	a.collecting = false
+	a.collecting, a.resumesAt = false, 0
 	b.update(a)
 	b.apps.Release(a.job)
 }
@@ -123,14 +132,23 @@ func (b *binder) track(a *application, pod, place int32) {
 	switch {
 	case was == place:
 		return
+	case was == absent:
+		a.created[pod-a.firstPod] = b.v.Now()
 	case was == unbound:
 		g.pods = batch.Remove(g.pods, pod)
 	case was >= 0:
 		b.nodes[was].pods = batch.Remove(b.nodes[was].pods, pod)
 		g.bound--
+		if pod == a.originator {
+			a.originator = noPod
+		}
 		b.terms.Count(g.set, was, -1)
 	}
-	if a.places[pod-a.firstPod] = place; place == unbound {
+	if was >= 0 && place == unbound { // a replacement
+		a.created[pod-a.firstPod] = b.v.Now()
+	}
+	a.places[pod-a.firstPod] = place
+	if place == unbound {
 		g.pods = append(g.pods, pod)
 	} else if place >= 0 {
 		b.nodes[place].pods = append(b.nodes[place].pods, pod)
@@ -165,20 +183,34 @@ func (b *binder) update(a *application) {
 	if placeholders == 0 {
 		a.deadline = sim.Never
 	} else if a.deadline == sim.Never {
-		b.setDeadline(a, b.v.Now()+b.timeout)
+		b.setDeadline(a, b.v.Now()+b.timeoutOf(b.v.Template(a.job)))
 	}
 }
 
 func (b *binder) asksOf(g *group) int32 {
-	if g.app.collecting {
+	switch {
+	case g.app.collecting:
 		return g.minMember - b.v.Placeholders(g.set)
+	case g.app.resumesAt > 0:
+		return 0
+	case g.unplaced > 0: // real pods wait until they have replaced these
+		return min(g.unplaced, int32(len(g.pods)))
 	}
 	return int32(len(g.pods))
 }
 
+// createdAt returns the creation time of the oldest ask of a group that has one.
+func (b *binder) createdAt(g *group) int64 {
+	if g.app.collecting {
+		return g.app.submitted
+	}
+	return g.app.created[g.pods[0]-g.app.firstPod]
+}
+
 // replacePlaceholders binds real pods where their placeholders are, unless the node was cordoned.
 func (b *binder) replacePlaceholders(g *group) {
-	for !g.app.collecting && len(g.pods) > 0 && b.v.Placeholders(g.set) > 0 {
+	sent := !g.app.collecting && g.app.resumesAt == 0
+	for sent && len(g.pods) > 0 && b.v.Placeholders(g.set) > 0 {
 		b.progress = true
 		if node := b.tx.RemovePlaceholder(g.set); !b.v.Unschedulable(node) {
 			b.bind(g, node)
@@ -200,31 +232,40 @@ func (b *binder) recount(g *group) {
 	for len(g.reserved) > int(asks) {
 		b.unreserve(g.reserved[0])
 	}
+	var awaited int32
 	for _, n := range g.reserved {
 		if b.nodes[n].preempting {
-			charged++
+			awaited++
 		}
 	}
+	charged += awaited
+	for q := g.app.queue; q != nil && awaited != g.awaited; q = q.parent {
+		q.awaited = q.awaited.Plus(g.request.Times(int64(awaited - g.awaited)))
+	}
 	if g.asks == 0 && asks > 0 {
-		g.askedAt = b.v.Now()
-		b.startDelays(g.app)
+		b.startDelays(g)
 	}
 	g.app.queue.add(g.request.Times(int64(charged-g.charged)), g.request.Times(int64(asks-g.asks)))
-	g.asks, g.charged = asks, charged
+	g.asks, g.charged, g.awaited = asks, charged, awaited
 }
 
-// countPlaceholders gives placeholders the labels and terms of their pods.
+// countPlaceholders lists placeholders on their nodes, with the labels and terms of their pods.
 func (b *binder) countPlaceholders(g *group) {
-	if b.terms == nil {
-		return
+	count := b.v.Placeholders(g.set)
+	var kept int32
+	for kept < min(count, int32(len(g.placeholders))) && g.placeholders[kept] == b.v.PlaceholderNode(g.set, kept) {
+		kept++
 	}
-	for _, n := range g.placeholders {
+	for _, n := range g.placeholders[kept:] {
+		b.nodes[n].placeholders = batch.Remove(b.nodes[n].placeholders, g)
 		b.terms.Count(g.set, n, -1)
 	}
-	g.placeholders = g.placeholders[:0]
-	for i := range b.v.Placeholders(g.set) {
-		g.placeholders = append(g.placeholders, b.v.PlaceholderNode(g.set, i))
-		b.terms.Count(g.set, g.placeholders[i], 1)
+	g.placeholders = g.placeholders[:kept]
+	for i := kept; i < count; i++ {
+		n := b.v.PlaceholderNode(g.set, i)
+		g.placeholders = append(g.placeholders, n)
+		b.nodes[n].placeholders = append(b.nodes[n].placeholders, g)
+		b.terms.Count(g.set, n, 1)
 	}
 }
 

@@ -25,14 +25,17 @@ type binder struct {
 	timers      []timer  // by time
 	signals     []sim.Signal
 	stale       []*application
+	expired     []*application // their placeholders have timed out, and are about to be deleted
 
-	cycle    int64
-	progress bool // of the current cycle
-	settled  bool // the last search failed, and nothing has changed since
+	cycle       int64
+	progress    bool  // of the current cycle
+	settled     bool  // the last search failed, and nothing has changed since
+	preempted   bool  // the last cycle ended with a preemption
+	searchRound int64 // counts the searches for a preemptor
 
 	// Buffers of preemption.
-	preemptors                  []*group
-	candidates, victims, fewest []int32
+	preemptors             []*group
+	candidates, everywhere []victim
 }
 
 func (b *binder) Reset(v sim.View) {
@@ -50,14 +53,34 @@ func (b *binder) Cycle(tx *sim.Tx) bool {
 	b.readSignals()
 	b.fireTimers()
 	if b.root.pending[topology.Pods] == 0 {
+		b.releaseExpired()
 		return b.progress
 	}
-	if b.syncNodes(); !b.settled {
+	b.syncNodes()
+	if !b.settled {
 		sortQueues(b.root, b.capacity)
-		b.settled = !b.root.anyLeaf(b.placeReserving) && !b.root.anyLeaf(b.placeOrReserve) &&
-			!(b.preemption && b.root.anyLeaf(b.preempt))
+		b.settled = !b.decide()
+	}
+	if b.settled {
+		b.releaseExpired()
 	}
 	return b.progress || !b.settled
+}
+
+// decide makes one placement, reservation or preemption, and reports whether there was any.
+func (b *binder) decide() bool {
+	// The core's cycles are much shorter than the deletion of a pod, so all asks that are due
+	// preempt before the first of them gets its node.
+	if b.preempted && b.preemptForAny() {
+		return true
+	}
+	return b.root.anyLeaf(b.placeReserving) || b.root.anyLeaf(b.placeOrReserve) || b.preemptForAny()
+}
+
+func (b *binder) preemptForAny() bool {
+	b.searchRound++
+	b.preempted = b.preemption && b.root.anyLeaf(b.preempt)
+	return b.preempted
 }
 
 // readSignals reads the current state of every pod that a signal names.

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -18,6 +19,7 @@ import (
 type config struct {
 	style                                      string
 	timeout, reservationDelay, preemptionDelay int64
+	schedulingInterval                         int64
 	binpacking, reservations, preemption       bool
 	weights                                    [topology.NumResources]float64
 	queueSpecs                                 []queueSpec
@@ -28,7 +30,8 @@ func newConfig(s policies.Settings) config {
 	duration := func(name string) int64 { return batch.Must(clauses.ParseDuration(s.Get(name))) }
 	c := config{style: s.Get("style"), timeout: duration("timeout"),
 		reservationDelay: duration("reservationDelay"), preemptionDelay: duration("preemptionDelay"),
-		binpacking: s.Get("nodeSort") == "binpacking", reservations: s.Get("reservations") == "on",
+		schedulingInterval: duration("schedulingInterval"),
+		binpacking:         s.Get("nodeSort") == "binpacking", reservations: s.Get("reservations") == "on",
 		preemption: s.Get("preemption") == "on", weights: batch.Must(parseWeights(s.Get("weights")))}
 	for _, spec := range batch.Must(parseQueues(s.Get("queues"))) {
 		if spec.fromQuota {
@@ -69,6 +72,18 @@ type queueSpec struct {
 	preemptionPolicy string // fence, disabled, default or ""
 	preemptionDelay  int64  // ns, or 0 to inherit
 	fromQuota        bool   // the entry changes single settings of the scenario's queue NAME, as root.NAME
+}
+
+// dropZeroLimits removes a max or guarantee without any positive amount, as YuniKorn does. It
+// reports whether there was one.
+func (q *queueSpec) dropZeroLimits() (dropped bool) {
+	for _, limits := range []*clauses.Limits{&q.guaranteed, &q.max} {
+		positive := slices.ContainsFunc(limits[:], func(l quota.Limit) bool { return l.N > 0 })
+		if !positive && *limits != (clauses.Limits{}) {
+			*limits, dropped = clauses.Limits{}, true
+		}
+	}
+	return dropped
 }
 
 // adjust takes over the settings that an entry with fromQuota gives.

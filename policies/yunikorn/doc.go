@@ -5,5 +5,6 @@
 // each leaf queue files task groups by pod shape: a backlog costs one test per shape. A reserved
 // node is tried only once it has the resources for its ask.
 //
-// Preemption follows YuniKorn's documentation and was not compared with recordings.
+// Preemption follows the core's source: guarantees.go says which queues may yield, victims.go selects
+// the pods, and preempt.go the ask and the node.
 package yunikorn

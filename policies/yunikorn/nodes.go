@@ -12,12 +12,14 @@ import (
 )
 
 type node struct {
-	order      float64 // lower goes first
-	rank       int32   // by name
-	reservedBy *group
-	vacatedIn  *queue // the leaf that lists it as vacated, or nil
-	preempting bool   // the reservation waits for victims, and already counts as usage
-	pods       []int32
+	order        float64 // lower goes first
+	rank         int32   // by name
+	reservedBy   *group
+	vacatedIn    *queue // the leaf that lists it as vacated, or nil
+	triggered    bool   // the reserving ask has preempted, which it does only once
+	preempting   bool   // its victims make enough room, so it already counts against every max
+	pods         []int32
+	placeholders []*group // one entry for each
 }
 
 // nodeCache follows the engine's nodes.
@@ -157,7 +159,8 @@ func (b *binder) interval(g *group, n int32) sim.Interval {
 // unreserve ends one reservation. The engine can only drop all of a job, so the rest are renewed.
 func (b *binder) unreserve(n int32) {
 	g := b.nodes[n].reservedBy
-	b.nodes[n].reservedBy, b.nodes[n].preempting, g.reserved = nil, false, batch.Remove(g.reserved, n)
+	b.nodes[n].reservedBy, g.reserved = nil, batch.Remove(g.reserved, n)
+	b.nodes[n].triggered, b.nodes[n].preempting = false, false
 	b.classify(n)
 	b.tx.Unreserve(g.app.job)
 	for i := range g.app.groups {

@@ -1,79 +1,20 @@
 package yunikorn
 
 import (
-	"cmp"
 	"slices"
+	"time"
 
-	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 )
 
-// guarantor returns the nearest queue from q upwards that has a guarantee, or nil.
-func (q *queue) guarantor() *queue {
-	for q != nil && q.guaranteed == (clauses.Limits{}) {
-		q = q.parent
-	}
-	return q
-}
-
-// fence returns the queue beyond which asks of q find no victims.
-func (q *queue) fence() *queue {
-	for q.parent != nil && q.preemptionPolicy != "fence" {
-		q = q.parent
-	}
-	return q
-}
-
-func (q *queue) contains(other *queue) bool {
-	for other != nil && other != q {
-		other = other.parent
-	}
-	return other == q
-}
-
-func (q *queue) canPreempt() bool { return q.guarantor() != nil && q.fence() != q }
-
-// guarantees reports whether a queue's guarantee names a requested resource and covers the request.
-func (q *queue) guarantees(request *topology.Resources) (named bool) {
-	for r, l := range q.guaranteed {
-		named = named || l.Set && request[r] > 0
-	}
-	return named && !batch.Exceeds(&q.usage, request, &q.guaranteed)
-}
-
-// canSpare reports whether a queue is over its guarantee, and would not fall below without a pod.
-func (q *queue) canSpare(request *topology.Resources) bool {
-	over := q.guaranteed == clauses.Limits{}
-	for r, l := range q.guaranteed {
-		if l.Set && request[r] > 0 && q.usage[r] >= l.N {
-			if over = true; q.usage[r]-request[r] < l.N {
-				return false
-			}
-		}
-	}
-	return over
-}
-
-// mayPreempt applies the laws of preemption, up to the queue where the two paths meet.
-func mayPreempt(ask, victim *group) bool {
-	from, to := victim.app.queue, ask.app.queue
-	if from.preemptionPolicy == "disabled" || to.guarantor().contains(from) ||
-		!to.fence().contains(from) {
-		return false
-	}
-	low, high := victim.app.priority, ask.app.priority
-	for ; !from.contains(to); from = from.parent {
-		if low = from.offset(low); !from.canSpare(victim.request) {
-			return false
-		}
-	}
-	for ; to != from; to = to.parent {
-		high = to.offset(high)
-	}
-	return low <= high
-}
+const (
+	// attemptInterval is the time between two attempts of an ask to preempt.
+	attemptInterval = int64(15 * time.Second)
+	// reservationLife is the age from which an ask loses its reserved node to a preemptor of a
+	// higher priority.
+	reservationLife = int64(2 * time.Hour)
+)
 
 // preempt evicts pods for one ask of a leaf that is below its guarantee.
 func (b *binder) preempt(leaf *queue) bool {
@@ -81,11 +22,13 @@ func (b *binder) preempt(leaf *queue) bool {
 		return false
 	}
 	due := func(g *group) bool {
-		return g.askedAt+leaf.preemptionDelay <= b.v.Now() && !b.v.Template(g.app.job).NoPreempt
+		return g.firstAttempt <= b.v.Now() && !b.v.Template(g.app.job).NoPreempt
 	}
+	// This test spares the search for most asks; withinGuarantee has the whole rule.
+	hopeless := func(g *group) bool { return leaf.hasGuarantee() && !leaf.remaining(leaf).covers(g.request) }
 	asks := b.preemptors[:0]
 	for _, c := range leaf.classes[reserving] {
-		if !leaf.guarantor().guarantees(c.groups[reserving].First().request) {
+		if hopeless(c.groups[reserving].First()) {
 			continue
 		}
 		for g := range c.groups[reserving].All() {
@@ -95,133 +38,171 @@ func (b *binder) preempt(leaf *queue) bool {
 		}
 	}
 	for _, c := range leaf.classes[asking] {
+		if hopeless(c.groups[asking].First()) {
+			continue
+		}
 		for g := range c.groups[asking].All() {
-			if due(g) {
-				if asks = append(asks, g); !g.restricted {
-					break
-				}
+			if !due(g) {
+				continue
+			}
+			asks = append(asks, g)
+			if !g.restricted {
+				break
 			}
 		}
 	}
-	asks = slices.DeleteFunc(asks, func(g *group) bool { return !leaf.guarantor().guarantees(g.request) })
 	slices.SortStableFunc(asks, compareGroups)
 	b.preemptors = asks
 	return slices.ContainsFunc(asks, b.preemptFor)
 }
 
-// preemptFor evicts the victims of the node that needs the fewest, and reserves that node.
+// preemptFor evicts the victims for one ask of a group, and reserves their node.
 func (b *binder) preemptFor(g *group) bool {
-	best := int32(-1)
-	try := func(n int32) {
-		if nd := &b.nodes[n]; !nd.preempting && b.findVictims(g, n) && (best < 0 || len(b.victims) < len(b.fewest) ||
-			len(b.victims) == len(b.fewest) && nd.before(&b.nodes[best])) {
-			best, b.fewest = n, append(b.fewest[:0], b.victims...)
-		}
-	}
-	for _, n := range g.reserved {
-		try(n)
-	}
-	for n, last := b.span(g); n < last && (g.restricted || g.class.noVictims != b.cycle); n++ {
-		if b.nodes[n].reservedBy == nil {
-			try(n)
-		}
-	}
-	if best < 0 {
-		g.class.noVictims = b.cycle
+	if !b.markVictimQueues(g) || !b.withinGuarantee(g) || b.canBePlaced(g) {
 		return false
 	}
-	for _, pod := range b.fewest {
-		b.tx.EvictPodFor(pod, g.app.job)
+	node, victims := b.nodeToPreempt(g)
+	if node < 0 {
+		return false
 	}
-	b.tx.Commit()
-	if b.nodes[best].reservedBy == nil {
-		if len(g.reserved) == int(g.asks) {
-			b.unreserve(g.reserved[b.firstOrdinary(g)])
-		}
-		b.reserve(g, best)
+	victims = b.finalVictims(g, node, append(victims, b.additionalVictims(g, victims)...))
+	if victims == nil || !b.attemptsNow(g) {
+		return false
 	}
-	b.nodes[best].preempting = true
+	suffice := b.fitsWithout(g, node, victims)
+	b.reserveForPreemptor(g, node)
+	b.nodes[node].triggered = true
+	b.nodes[node].preempting = suffice
+	b.evict(victims, g.app.job)
 	b.update(g.app)
 	return true
 }
 
-// findVictims lists in b.victims the pods to evict so that an ask fits on a node and under every
-// max. It changes nothing else.
-func (b *binder) findVictims(g *group, node int32) (found bool) {
-	if b.v.Unschedulable(node) || batch.Room(b.v, sim.Empty, g.set)[node] == 0 ||
-		!b.terms.Filter(g.set).Allows(node) {
+// canBePlaced reports whether an ask that has not preempted yet needs no victims.
+func (b *binder) canBePlaced(g *group) bool {
+	if !b.hasHeadroom(g) {
 		return false
 	}
-	b.victims = b.victims[:0]
-	for _, pod := range b.candidatesOn(g, b.nodes[node:node+1]) {
-		if idle := b.v.FutureIdle(node); !b.v.FitsFutureIdle(g.set, node) &&
-			(g.request.FitsIn(&idle) || relieves(b.groupOf(pod).request, g.request, idle)) {
-			b.addVictim(g, pod)
-		}
-	}
-	found = b.v.FitsFutureIdle(g.set, node) && b.freeHeadroom(g)
-	for _, pod := range b.victims {
-		victim := b.groupOf(pod)
-		victim.app.queue.add(*victim.request, topology.Resources{})
-	}
-	b.tx.Rollback(0)
-	return found
+	fits := func(n int32) bool { return !b.nodes[n].triggered && b.fitsOnReserved(g, n) }
+	return slices.ContainsFunc(g.reserved, fits) || b.mayFit(g) && b.firstFit(g) >= 0
 }
 
-// freeHeadroom adds victims on any node while a max refuses the ask.
-func (b *binder) freeHeadroom(g *group) bool {
-	q := g.app.queue.limiting(g.request)
-	if q == nil {
-		return true
+// attemptsNow reports whether one of a group's periodic attempts is due, and else sets a timer for
+// the next. Attempts that would fail are never simulated.
+func (b *binder) attemptsNow(g *group) bool {
+	sinceLast := (b.v.Now() - g.firstAttempt) % attemptInterval
+	next := b.v.Now() - sinceLast + attemptInterval
+	if sinceLast > 0 && g.nextAttempt != next {
+		g.nextAttempt = next
+		b.addTimer(timer{at: next, app: g.app})
 	}
-	for _, pod := range b.candidatesOn(g, b.nodes) {
-		victim, headroom := b.groupOf(pod), *g.request
-		for r, l := range q.max {
-			if l.Set {
-				headroom[r] = l.N - q.usage[r]
-			}
-		}
-		if q.contains(victim.app.queue) && relieves(victim.request, g.request, headroom) {
-			b.addVictim(g, pod)
-		}
-		if q = g.app.queue.limiting(g.request); q == nil {
-			return true
-		}
-	}
-	return false
+	return sinceLast == 0
 }
 
-// relieves reports whether a victim has a resource of which a request needs more than is available.
-func relieves(victim, request *topology.Resources, available topology.Resources) bool {
-	for r := range available {
-		if victim[r] > 0 && request[r] > available[r] {
-			return true
+// nodeToPreempt returns the node whose victims cost least, then the first by name, or -1. A node
+// needs no victims if the ask lacks only headroom in its queues.
+func (b *binder) nodeToPreempt(g *group) (best int32, victims []victim) {
+	best = -1
+	var least int64
+	try := func(n int32) {
+		list, cost, ok := b.costOf(g, n)
+		if ok && (best < 0 || cost < least || cost == least && b.nodes[n].rank < b.nodes[best].rank) {
+			best, victims, least = n, list, cost
 		}
 	}
-	return false
-}
-
-// candidatesOn lists the pods that an ask may preempt, lowest priority and newest first.
-func (b *binder) candidatesOn(g *group, nodes []node) []int32 {
-	b.candidates = b.candidates[:0]
-	for i := range nodes {
-		for _, pod := range nodes[i].pods {
-			if mayPreempt(g, b.groupOf(pod)) && !slices.Contains(b.victims, pod) {
-				b.candidates = append(b.candidates, pod)
+	// Asks come by descending priority, so what failed for one of a class fails for the next.
+	if g.restricted || g.class.noVictims != b.searchRound {
+		for n, last := b.span(g); n < last; n++ {
+			if b.nodes[n].reservedBy == nil || b.losesReservation(n, g) {
+				try(n)
 			}
 		}
 	}
-	slices.SortStableFunc(b.candidates, func(x, y int32) int {
-		return cmp.Or(cmp.Compare(b.groupOf(x).app.priority, b.groupOf(y).app.priority), cmp.Compare(y, x))
-	})
-	return b.candidates
+	if best < 0 {
+		g.class.noVictims = b.searchRound
+	}
+	for _, n := range g.reserved {
+		if !b.nodes[n].triggered {
+			try(n)
+		}
+	}
+	return best, victims
 }
 
-// addVictim checks the laws again, because earlier victims may have used up a queue's surplus.
-func (b *binder) addVictim(g *group, pod int32) {
-	if victim := b.groupOf(pod); mayPreempt(g, victim) {
-		b.tx.EvictPod(pod)
-		victim.app.queue.add(victim.request.Times(-1), topology.Resources{})
-		b.victims = append(b.victims, pod)
+// losesReservation reports whether a preemptor may take a reserved node.
+func (b *binder) losesReservation(n int32, preemptor *group) bool {
+	holder := b.nodes[n].reservedBy
+	return !b.nodes[n].triggered && holder.app.priority < preemptor.app.priority &&
+		b.v.Now() > b.createdAt(holder)+b.reservationDelay+reservationLife
+}
+
+// costOf returns the victims that an ask needs on a node, and their cost.
+func (b *binder) costOf(g *group, n int32) (victims []victim, cost int64, ok bool) {
+	if b.v.Unschedulable(n) || batch.Room(b.v, sim.Empty, g.set)[n] == 0 {
+		return nil, 0, false
 	}
+	b.candidates = b.appendCandidates(b.candidates[:0], n)
+	fits := b.v.Fitting(sim.Physical, g.set, n) > 0
+	if !fits && len(b.candidates) == 0 || !b.terms.Filter(g.set).Allows(n) {
+		return nil, 0, false
+	}
+	if fits {
+		return nil, 0, !b.hasHeadroom(g)
+	}
+	slices.SortStableFunc(b.candidates, compareVictims)
+	victims = b.victimsOn(g, n, b.candidates)
+	// YuniKorn charges for as many of the first candidates, whichever of them are the victims.
+	for _, v := range b.candidates[:len(victims)] {
+		cost |= v.cost
+	}
+	return victims, cost + int64(len(victims)), victims != nil
+}
+
+// reserveForPreemptor reserves a node for an ask, which gives up any other.
+func (b *binder) reserveForPreemptor(g *group, node int32) {
+	holder := b.nodes[node].reservedBy
+	if holder == g {
+		return
+	}
+	if holder != nil {
+		b.unreserve(node)
+		b.update(holder.app)
+	}
+	if len(g.reserved) == int(g.asks) {
+		b.unreserve(g.reserved[b.firstOrdinary(g)])
+	}
+	b.reserve(g, node)
+}
+
+// evict deletes victims. When a gang loses a placeholder, the shim sends its real pods without
+// waiting for the other placeholders, so it is no gang from then on.
+func (b *binder) evict(victims []victim, preemptor int32) {
+	for _, v := range victims {
+		if v.pod == noPod {
+			b.stopCollecting(v.group.app)
+			b.tx.RemovePlaceholderOn(v.group.set, v.node)
+		}
+	}
+	for _, v := range victims {
+		if v.pod == noPod {
+			b.update(v.group.app)
+		}
+	}
+	for _, v := range victims {
+		if v.pod != noPod {
+			b.tx.EvictPodFor(v.pod, preemptor)
+		}
+	}
+	b.tx.Commit()
+}
+
+// stopCollecting sends an application's real pods while some placeholders still lack a node.
+func (b *binder) stopCollecting(a *application) {
+	if !a.collecting {
+		return
+	}
+	for i := range a.groups {
+		a.groups[i].unplaced = b.asksOf(&a.groups[i])
+	}
+	a.collecting = false
 }

@@ -17,6 +17,7 @@ type queue struct {
 	children []*queue
 
 	usage   topology.Resources // pods, placeholders, and asks whose victims are terminating
+	awaited topology.Resources // the last of these
 	pending topology.Resources // asks
 
 	// The order of the current cycle.
@@ -25,9 +26,10 @@ type queue struct {
 	share    float64
 
 	// Leaves only.
-	classes [numLists][]*class // that have task groups in the list
-	classOf map[classKey]*class
-	vacated []int32 // reserved nodes that have the resources for their ask, and suit its own terms
+	classes        [numLists][]*class // that have task groups in the list
+	classOf        map[classKey]*class
+	vacated        []int32 // reserved nodes that have the resources for their ask, and suit its own terms
+	victimPriority int64   // the highest that the current preemptor may evict here
 }
 
 type tree struct {
@@ -48,6 +50,7 @@ func (c *config) buildTree(quotas *quota.Tree) tree {
 	root := &queue{}
 	t := tree{root: root, byPath: map[string]*queue{"root": root}}
 	for _, spec := range c.queueSpecs {
+		spec.dropZeroLimits()
 		t.at(spec.path).queueSpec = spec
 	}
 	derived := map[int32]*queue{-1: root}

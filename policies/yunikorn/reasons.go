@@ -25,7 +25,7 @@ func (b *binder) groupsOf(job int32) []group {
 	return nil
 }
 
-func (b *binder) awaitsVictims(g *group) bool { return g.charged > g.bound+b.v.Placeholders(g.set) }
+func (b *binder) awaitsVictims(g *group) bool { return g.awaited > 0 }
 
 // whyUnplaced returns the reason that all groups of a class share.
 func (b *binder) whyUnplaced(g *group) sim.Reason {

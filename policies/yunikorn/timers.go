@@ -8,16 +8,26 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// timer is a placeholder timeout, or the end of a delay after which an ask has more rights.
 type timer struct {
-	at      int64
-	app     *application
-	timeout bool
+	at   int64
+	app  *application
+	kind timerKind
 }
 
+type timerKind uint8
+
+const (
+	askDelay timerKind = iota // an ask may now reserve or preempt
+	placeholderTimeout
+	resumption // the shim sends the real pods
+)
+
 func (t timer) armed() bool {
-	if t.timeout {
+	switch t.kind {
+	case placeholderTimeout:
 		return t.app.deadline == t.at
+	case resumption:
+		return t.app.resumesAt == t.at
 	}
 	return t.app.hasAsks()
 }
@@ -29,15 +39,17 @@ func (b *binder) addTimer(t timer) {
 
 func (b *binder) setDeadline(a *application, at int64) {
 	a.deadline = at
-	b.addTimer(timer{at, a, true})
+	b.addTimer(timer{at, a, placeholderTimeout})
 }
 
-func (b *binder) startDelays(a *application) {
+func (b *binder) startDelays(g *group) {
+	a := g.app
 	if at := a.submitted + b.reservationDelay; b.reservations && at > b.v.Now() {
 		b.addTimer(timer{at: at, app: a})
 	}
-	if b.preemption && a.queue.canPreempt() {
-		b.addTimer(timer{at: b.v.Now() + a.queue.preemptionDelay, app: a})
+	g.firstAttempt = max(b.v.Now(), b.createdAt(g)+a.queue.preemptionDelay)
+	if b.preemption && a.queue.canPreempt() && g.firstAttempt > b.v.Now() {
+		b.addTimer(timer{at: g.firstAttempt, app: a})
 	}
 }
 
@@ -48,16 +60,50 @@ func (b *binder) fireTimers() {
 		if b.timers = batch.Remove(b.timers, t); !t.armed() {
 			continue
 		}
-		if b.settled = false; t.timeout {
+		b.settled = false
+		switch t.kind {
+		case placeholderTimeout:
 			b.expire(t.app)
+		case resumption:
+			b.progress = true
+			t.app.resumesAt = 0
+			b.update(t.app)
 		}
 	}
 }
 
-// expire ends the placeholders. An incomplete gang fails, or goes on as ordinary pods.
+// expire handles a placeholder timeout. An incomplete gang loses its asks and reservations at
+// once, its placeholders when the shim has deleted them, and under Soft gets its real pods in the
+// shim's next round. Other applications reserve the nodes that it gives up in between.
 func (b *binder) expire(a *application) {
 	b.progress = true
-	if a.collecting && (b.style == "Hard" || b.shim != nil && b.shim.Hard(a.job)) {
+	if !a.collecting || b.schedulingInterval == 0 {
+		b.release(a, a.collecting)
+		return
+	}
+	a.collecting = false
+	a.resumesAt = b.v.Now() + b.schedulingInterval
+	b.addTimer(timer{a.resumesAt, a, resumption})
+	b.expired = append(b.expired, a)
+	b.update(a)
+}
+
+// releaseExpired deletes the placeholders that have timed out. That takes no simulated time, but
+// comes after all that the core can decide without their room.
+func (b *binder) releaseExpired() {
+	for _, a := range b.expired {
+		if *b.apps.At(a.job) == a {
+			b.progress, b.settled = true, false
+			b.release(a, true)
+		}
+	}
+	b.expired = b.expired[:0]
+}
+
+// release ends an application's placeholders. An incomplete gang fails, or goes on as ordinary pods.
+func (b *binder) release(a *application, incomplete bool) {
+	hard := b.isHard(b.v.Template(a.job)) || b.shim != nil && b.shim.Hard(a.job)
+	if incomplete && hard {
 		b.tx.Fail(a.job, sim.CausePodsReady)
 		b.remove(a)
 		return
@@ -67,7 +113,7 @@ func (b *binder) expire(a *application) {
 		for b.v.Placeholders(g.set) > 0 {
 			b.tx.RemovePlaceholder(g.set)
 		}
-		for a.collecting && len(g.reserved) > 0 {
+		for incomplete && len(g.reserved) > 0 {
 			b.unreserve(g.reserved[0])
 		}
 	}
