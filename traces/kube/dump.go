@@ -435,6 +435,12 @@ func (d *Dump) addConfigMap(o *Object) {
 			if m.Key.Value == "service.disableGangScheduling" && m.Value.Value == "true" {
 				d.unknown.add(m.Key.Value + ": give the policy yunikorn the style none")
 			}
+			if m.Key.Value == "service.schedulingInterval" && m.Value.Value != "1s" {
+				d.unknown.add(m.Key.Value + ": give the policy yunikorn the same schedulingInterval")
+			}
+			if strings.HasPrefix(m.Key.Value, "admissionController.filtering.") {
+				d.unknown.add(decode.Printable(m.Key.Value) + ": the policy yunikorn schedules all pods, each job as one application")
+			}
 			if d.Scheduler == nil && strings.Contains(m.Value.Value, "kind: "+schedulerKind) || holdsBatchConfig(m.Key.Value) {
 				key, text = m.Key.Value, m.Value
 			}

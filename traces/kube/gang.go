@@ -21,9 +21,11 @@ type gang struct {
 	service bool                         // endless unless annotated
 	spread  []workloads.SpreadConstraint // kube-scheduler's defaults
 
-	queue, class string // the operator's own queue and priority class
-	deadline     *int64 // seconds
-	minMember    int32
+	queue, class   string // the operator's own queue and priority class
+	deadline       *int64 // seconds
+	minMember      int32
+	batchScheduler string // for which the operator prepares the pods
+	grouped        bool   // its pods join a podGroup
 
 	podGroup *podGroupSpec // that its pods name, if it is Volcano's
 	policies []workloads.LifecyclePolicy
@@ -163,6 +165,9 @@ func (m *Manifests) job(o *Object, g *gang) (j workloads.Job, err error) {
 	}
 	m.dump.noteGeneratedLabels(&j)
 	m.setVolcanoFields(o, g, &j)
+	if err := m.setYuniKornLabels(g, &j); err != nil {
+		return j, err
+	}
 	m.setPriority(&j, meta, m.prioritySpec(g))
 	return j, m.setTasks(o, g, &j)
 }

@@ -26,14 +26,15 @@ type sparkSpec struct {
 
 		_ struct{} `quiet:"shuffleTrackingEnabled shuffleTrackingTimeout"`
 	} `yaml:"dynamicAllocation"`
-	Batch struct {
+	Scheduler string `yaml:"batchScheduler"`
+	Batch     struct {
 		Queue         string `yaml:"queue"`
 		PriorityClass string `yaml:"priorityClassName"`
 
 		_ struct{} `also:"resources"`
 	} `yaml:"batchSchedulerOptions"`
 
-	_ struct{} `quiet:"suspend sparkVersion mode proxyUser image imagePullPolicy imagePullSecrets mainClass mainApplicationFile arguments hadoopConf sparkConfigMap hadoopConfigMap volumes deps restartPolicy failureRetries retryInterval pythonVersion monitoring batchScheduler timeToLiveSeconds sparkUIOptions driverIngressOptions" also:"driverPodDisruptionBudget"`
+	_ struct{} `quiet:"suspend sparkVersion mode proxyUser image imagePullPolicy imagePullSecrets mainClass mainApplicationFile arguments hadoopConf sparkConfigMap hadoopConfigMap volumes deps restartPolicy failureRetries retryInterval pythonVersion monitoring timeToLiveSeconds sparkUIOptions driverIngressOptions" also:"driverPodDisruptionBudget"`
 }
 
 // sparkPod has the placement fields of a PodSpec at its own level. Numbers are text, like the
@@ -198,5 +199,6 @@ func readSpark(m *Manifests, o *Object) (gang, error) {
 	}
 	executors.role.MinReady = int32(max(1, least))
 	g.parts, g.queue, g.class = []part{driver, executors}, s.Batch.Queue, s.Batch.PriorityClass
+	g.batchScheduler = s.Scheduler
 	return g, r.err
 }

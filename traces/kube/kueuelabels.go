@@ -29,9 +29,8 @@ var (
 )
 
 // placementKey matches the annotations with which other controllers constrain placement, set a
-// gang's timeout or share a GPU.
-var placementKey = regexp.MustCompile(`exclusive-topology$|` +
-	`^yunikorn\.apache\.org/(schedulingPolicyParameters|allow-preemption)$|^gpu-(fraction|memory)$|` +
+// gang's minimum or share a GPU.
+var placementKey = regexp.MustCompile(`exclusive-topology$|^gpu-(fraction|memory)$|` +
 	`^pod-group\.scheduling\.(sigs\.k8s|x-k8s)\.io/min-available$`)
 
 // generatedLabel matches the keys of labels that controllers add to pods.
@@ -60,13 +59,13 @@ func (d *Dump) noteGeneratedLabels(j *workloads.Job) {
 	}
 }
 
-// noteKueueKeys reports every other label or annotation of Kueue, Volcano or gangplan, and those of
-// placementKey.
+// noteKueueKeys reports every other label or annotation of Kueue, Volcano, YuniKorn or gangplan, and
+// those of placementKey.
 func (d *Dump) noteKueueKeys(meta *Metadata) {
 	for _, key := range slices.Concat(sortedKeys(meta.Labels), sortedKeys(meta.Annotations)) {
 		name, ours := strings.CutPrefix(key, kueueGroup+"/")
 		unread := ours && !slices.Contains(readKeys, key) && !slices.Contains(bookkeepingKeys, name)
-		if unread || isUnreadVolcanoKey(key) || placementKey.MatchString(key) {
+		if unread || isUnreadVolcanoKey(key) || isUnreadYuniKornKey(key) || placementKey.MatchString(key) {
 			d.unknown.add("the label or annotation " + key)
 		}
 		known := key == DurationAnnotation || key == SubmitAnnotation || key == StartupAnnotation

@@ -129,6 +129,9 @@ func (m *Manifests) convertObject(o *Object) error {
 	if o.Kind == budgetKind {
 		return m.budget(o)
 	}
+	if isPlaceholder(o) { // the policy creates its own
+		return nil
+	}
 	g, err := m.readGang(o)
 	if err != nil {
 		return err

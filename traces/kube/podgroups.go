@@ -2,7 +2,6 @@ package kube
 
 import (
 	"cmp"
-	"encoding/json"
 	"maps"
 	"math"
 	"reflect"
@@ -14,12 +13,7 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-const (
-	volcanoQueue   = "scheduling.volcano.sh/queue-name"
-	yunikornPrefix = "yunikorn.apache.org/"
-	taskGroupName  = yunikornPrefix + "task-group-name"
-	taskGroups     = yunikornPrefix + "task-groups"
-)
+const volcanoQueue = "scheduling.volcano.sh/queue-name"
 
 // podGroup is one gang made of the pods of any number of objects.
 type podGroup struct {
@@ -29,6 +23,9 @@ type podGroup struct {
 	minimum int64            // 0 if nothing gives one
 	ofTask  map[string]int32 // YuniKorn's minimum by task group
 	tasks   []string         // the task group of each PodSet
+
+	app         application // of YuniKorn
+	forYuniKorn bool        // a member was written for it
 
 	volcano   *podGroupSpec // if its PodGroup is Volcano's
 	annotated bool          // a member has a duration in an annotation
@@ -94,7 +91,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		g.queue = cmp.Or(g.queue, batchQueueOf(&g.meta), batchQueueOf(&g.parts[0].template.Metadata))
 		return nil, nil
 	}
-	meta, at := &g.parts[0].template.Metadata, g.parts[0].at
+	meta := &g.parts[0].template.Metadata
 	name := groupName(&g.parts[0].template)
 	if name == "" {
 		labelQueue(meta, &g.meta)
@@ -121,19 +118,17 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 			return nil, nil
 		}
 	}
-	if text := meta.Annotations[taskGroups]; text != "" {
-		var list []struct {
-			Name      string
-			MinMember uint16
-		}
-		if json.Unmarshal([]byte(text), &list) != nil {
-			return nil, o.Fail(at.To("metadata", "annotations", taskGroups), "expected a JSON list of objects with name and minMember")
-		}
+	if err := m.readApplication(&group.app, o, &g.parts[0]); err != nil {
+		return nil, err
+	}
+	if group.app.taskGroups != nil {
 		group.minimum, group.ofTask = 0, map[string]int32{}
-		for _, t := range list {
+		for _, t := range group.app.taskGroups {
 			group.minimum, group.ofTask[t.Name] = group.minimum+int64(t.MinMember), int32(t.MinMember)
 		}
 	}
+	group.forYuniKorn = group.forYuniKorn || m.isForYuniKorn(g)
+	g.grouped = true
 	m.groups[key], g.meta.Name = group, name
 	g.uniteCopies()
 	return group, nil
@@ -164,6 +159,9 @@ func (m *Manifests) join(group *podGroup, member *workloads.Job, task string) {
 // closeGroup applies a group's minimum once all its pods are known.
 func (m *Manifests) closeGroup(group *podGroup) error {
 	j := &m.Jobs[group.job]
+	if group.forYuniKorn {
+		m.applyApplication(&group.app, group.tasks, j)
+	}
 	switch pods := int64(j.Pods()); {
 	case group.minimum == 0 && group.total == strconv.FormatInt(pods, 10):
 	case group.minimum == 0, group.minimum > pods && (group.first.served || group.ofTask != nil):

@@ -53,8 +53,7 @@ var roleLabels = []string{"volcano.sh/task-spec", "training.kubeflow.org/replica
 // readPodRun returns nil for a pod that has no status, and for a placeholder of YuniKorn.
 func readPodRun(o *Object) *podRun {
 	status := decode.Child(o.node, "status")
-	placeholder := o.text("metadata", "annotations", yunikornPrefix+"placeholder") == "true"
-	if decode.IsNull(status) || empty(status) || placeholder {
+	if decode.IsNull(status) || empty(status) || isPlaceholder(o) {
 		return nil
 	}
 	p := &podRun{phase: stringField(status, "phase"), deleted: o.deleted}

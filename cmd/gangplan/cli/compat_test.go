@@ -111,11 +111,11 @@ func TestFilesOfTheSecondReleaseAreRead(t *testing.T) {
 		{"compare runs/gang new/gang", "wait"},
 		{"explain runs/gang e", "running"},
 		{"plot runs --kind wait-cdf --format svg -o -", "</svg>"},
-		{"report runs -o -", `id="timeline"`},
+		{"report runs/gang -o -", `id="timeline"`},
+		{"report runs -o -", "simulates the scenario differently"}, // under yunikorn
 		{"sweep show sweep", "volcano"},
 		{"report sweep -o -", "</html>"},
 		{"report size -o -", "wait"},
-		{"check corpus", "passed"},
 		{"run -f imported/dump/scenario.yaml", "gang"},
 		{"run -f imported/kueue/scenario.yaml", "gang-topology"},
 		{"run -f imported/slurm/scenario.yaml", "gang-topology"},
@@ -124,6 +124,9 @@ func TestFilesOfTheSecondReleaseAreRead(t *testing.T) {
 	} {
 		expectCommand(t, step[0], exitOK, step[1])
 	}
+	// A gang of this corpus reaches YuniKorn's placeholder timeout, which was corrected.
+	expectCommand(t, "check corpus", exitFailed, "✗ eight · yunikorn")
+	expectCommand(t, "check corpus", exitFailed, "1 of 8 runs")
 }
 
 func TestFoldersOfTheSecondReleaseAreRerun(t *testing.T) {

@@ -3,6 +3,7 @@ package kubernetes
 import (
 	"errors"
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -44,8 +45,10 @@ type yunikornQueue struct {
 	} `yaml:"resources"`
 	Properties map[string]string `yaml:"properties"`
 	Queues     []yunikornQueue   `yaml:"queues"`
+	SubmitACL  string            `yaml:"submitacl"`
+	AdminACL   string            `yaml:"adminacl"`
 
-	_ struct{} `also:"maxapplications limits childtemplate" quiet:"adminacl submitacl"`
+	_ struct{} `also:"maxapplications limits childtemplate"`
 }
 
 var queueName = regexp.MustCompile(`^[\w:#/@-]+$`)
@@ -82,7 +85,7 @@ func (im *importer) readYuniKorn() (*scenario.Policy, []batchQueue) {
 	if len(p.Queues) == 1 && strings.EqualFold(p.Queues[0].Name, "root") {
 		prefix = ""
 	}
-	t.add(p.Queues, kube.At("partitions", i), prefix, quota.Limit{})
+	t.add(p.Queues, kube.At("partitions", i), prefix, quota.Limit{}, false)
 	params["queues"] = clauses.Format(t.specs...)
 	return &scenario.Policy{Name: d.Name, Params: params}, t.leaves
 }
@@ -95,8 +98,9 @@ type yunikornTree struct {
 	leaves []batchQueue
 }
 
-// add reads siblings. above is the lowest GPU max of their ancestors.
-func (t *yunikornTree) add(queues []yunikornQueue, parent kube.Path, prefix string, above quota.Limit) {
+// add reads siblings. above is the lowest GPU max of their ancestors, and public says that one
+// of these admits all users.
+func (t *yunikornTree) add(queues []yunikornQueue, parent kube.Path, prefix string, above quota.Limit, public bool) {
 	seen := map[string]bool{}
 	for i, q := range queues {
 		at, c := parent.To("queues", i), &clauses.Clause{Name: prefix + strings.ToLower(q.Name)}
@@ -110,7 +114,11 @@ func (t *yunikornTree) add(queues []yunikornQueue, parent kube.Path, prefix stri
 				"root always has the whole cluster: remove its resources"))
 		}
 		t.setProperties(c, q.Properties)
-		guaranteed, most := t.im.batchLimits(q.Resources.Guaranteed), t.im.batchLimits(q.Resources.Max)
+		guaranteed, most := t.limits(c.Name, "guarantee", q.Resources.Guaranteed), t.limits(c.Name, "max", q.Resources.Max)
+		open := public || q.SubmitACL == "*" || q.AdminACL == "*"
+		if !open && strings.TrimSpace(q.SubmitACL) != "" {
+			t.im.notModelled("YuniKorn's access lists: every job may use its queue")
+		}
 		c.SetLimits("guaranteed", guaranteed)
 		c.SetLimits("max", most)
 		limit := most[topology.GPU]
@@ -118,7 +126,7 @@ func (t *yunikornTree) add(queues []yunikornQueue, parent kube.Path, prefix stri
 			limit = above
 		}
 		if t.specs = append(t.specs, c); len(q.Queues) > 0 || c.Name == "root" {
-			t.add(q.Queues, at, c.Name+".", limit)
+			t.add(q.Queues, at, c.Name+".", limit, open)
 			continue
 		}
 		if q.Parent {
@@ -127,6 +135,25 @@ func (t *yunikornTree) add(queues []yunikornQueue, parent kube.Path, prefix stri
 		t.leaves = append(t.leaves, batchQueue{t.origin, strings.TrimPrefix(c.Name, "root."), 1,
 			guaranteed[topology.GPU], limit})
 	}
+}
+
+// limits converts a queue's max or guarantee. YuniKorn ignores one without any amount above 0.
+func (t *yunikornTree) limits(queue, kind string, amounts map[string]string) clauses.Limits {
+	positive := false
+	for _, amount := range amounts {
+		milli, _ := kube.Quantity(topology.CPU, amount)
+		positive = positive || milli > 0 || units(amount) > 0
+	}
+	if len(amounts) > 0 && !positive {
+		t.im.assume("the %s of %s has no effect in YuniKorn, as it has no amount above 0", kind, queue)
+		return clauses.Limits{}
+	}
+	limits := t.im.batchLimits(amounts)
+	onlyZeros := limits != clauses.Limits{} && !slices.ContainsFunc(limits[:], func(l quota.Limit) bool { return l.N > 0 })
+	if onlyZeros { // its positive amounts are not modelled, so a limit that never binds keeps it in effect
+		limits[topology.Pods] = quota.Max(math.MaxInt32)
+	}
+	return limits
 }
 
 func (t *yunikornTree) setProperties(c *clauses.Clause, properties map[string]string) {
