@@ -13,7 +13,7 @@ var Volcano []byte
 var YuniKorn []byte
 
 // Live are whole runs of real schedulers, one per line, gzipped: the cluster's dump after the run,
-// and when each job started.
+// and when each job started. YuniKorn's runs also give the end of each job.
 //
 //go:embed conformance/live_runs.jsonl.gz
 var Live []byte

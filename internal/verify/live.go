@@ -26,6 +26,7 @@ var liveSuite = Suite{
 type liveCase struct {
 	ID            string                     `json:"id"`
 	Policy        string                     `json:"policy"`
+	Fitted        bool                       `json:"fitted"` // the model was corrected until this run agreed
 	RecordedUntil float64                    `json:"recorded_until"`
 	Jobs          []liveJob                  `json:"jobs"`
 	Dump          map[string]json.RawMessage `json:"dump"` // by file name, taken after the run
@@ -37,6 +38,10 @@ type liveJob struct {
 	Start     *float64 `json:"start"`     // nil if it never started
 	Tolerance float64  `json:"tolerance"` // the lag that the control plane had accumulated, plus 2 s
 	Stable    bool     `json:"stable"`    // all repetitions agree on its start; others are not compared
+
+	// A job with an end must also finish then, after that many preemptions.
+	End       *float64 `json:"end"`
+	Evictions int32    `json:"evictions"`
 }
 
 func (c *liveCase) check() (Outcome, error) { return c.checkEdited(func(map[string]string) {}) }
@@ -65,7 +70,7 @@ func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, er
 	if misses := c.misses(e.Run()); misses != nil {
 		return Outcome{ID: c.ID, Verdict: Outside, Reason: strings.Join(misses, "; "), Want: c.Jobs, Got: misses}, nil
 	}
-	return Outcome{ID: c.ID, Verdict: Within}, nil
+	return Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted)}, nil
 }
 
 // importInto does what `cluster import` does, and loads the scenario that it writes.
@@ -126,6 +131,28 @@ func (c *liveCase) misses(r *sim.Result) (misses []string) {
 			misses = append(misses, fmt.Sprintf("%s never starts, recorded %.0f s", j.ID, *j.Start))
 		case math.Abs(start-*j.Start) > j.Tolerance:
 			misses = append(misses, fmt.Sprintf("%s starts at %.0f s, recorded %.0f s", j.ID, start, *j.Start))
+		case j.End != nil:
+			misses = append(misses, j.missesOfEnd(r, origin)...)
+		}
+	}
+	return misses
+}
+
+// missesOfEnd compares the finish and the preemptions of a job.
+func (j *liveJob) missesOfEnd(r *sim.Result, origin float64) (misses []string) {
+	for i := range r.NumJobs() {
+		if r.Config.Job(i).ID != j.ID {
+			continue
+		}
+		row := r.Row(i)
+		end := origin + float64(row.Finish)/1e9
+		if row.State != sim.Finished {
+			misses = append(misses, fmt.Sprintf("%s does not finish, recorded %.0f s", j.ID, *j.End))
+		} else if math.Abs(end-*j.End) > j.Tolerance {
+			misses = append(misses, fmt.Sprintf("%s finishes at %.0f s, recorded %.0f s", j.ID, end, *j.End))
+		}
+		if n := row.Evictions[sim.CausePreempted]; n != j.Evictions {
+			misses = append(misses, fmt.Sprintf("%s has %d preemptions, recorded %d", j.ID, n, j.Evictions))
 		}
 	}
 	return misses

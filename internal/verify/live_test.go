@@ -17,8 +17,8 @@ func TestLiveRunsAgree(t *testing.T) {
 			t.Errorf("%s: %s", o.ID, o.Reason)
 		}
 	}
-	if r.Cases < 18 {
-		t.Errorf("%d cases, want at least 18", r.Cases)
+	if r.Cases < 23 {
+		t.Errorf("%d cases, want at least 23", r.Cases)
 	}
 }
 
@@ -28,6 +28,7 @@ var withoutGangs = map[string]func(params map[string]string){
 		const off = "enableJobReady=false enableJobPipelined=false"
 		params["tiers"] = strings.NewReplacer("gang(", "gang("+off+" ", "gang,", "gang("+off+"),").Replace(params["tiers"])
 	},
+	"yunikorn": func(params map[string]string) { params["style"] = "none" },
 }
 
 func TestLiveRunsFailWithoutGangs(t *testing.T) {
