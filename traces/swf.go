@@ -56,7 +56,9 @@ func readSWF(r *reading) error {
 		switch status := c[swfStatus]; {
 		case status == "2", status == "3", status == "4":
 			return skip("partial execution") // another row sums them up
-		case c[swfRunTime] == "", status == "5" && c[swfRunTime] == "0" && (!allocated || c[swfWait] == ""):
+		case c[swfRunTime] == "", c[swfRunTime] == "0" && !allocated && (status == "0" || status == "5"):
+			return neverStarted
+		case status == "5" && c[swfRunTime] == "0" && c[swfWait] == "":
 			return neverStarted
 		case strings.HasPrefix(c[swfRunTime], "-"):
 			return endsTooEarly

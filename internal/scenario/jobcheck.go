@@ -46,6 +46,7 @@ type jobChecker struct {
 	ignored       map[string]bool // unknown queues and GPU models already recorded
 	unknownModels []string        // in job order
 	unknownQueues []string        // in job order
+	unusedQueues  []string        // named after a tenant whose jobs name no queue
 }
 
 // check validates a job and assigns its queue. problem is empty on success.
@@ -179,6 +180,10 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 	case len(c.queues) == 0: // reported by resolveQueues
 	case j.Queue == "":
 		j.Queue = c.r.out.Config.Queues[0].Name
+		hasOwnQueue := j.Tenant != j.Queue && c.queues[j.Tenant]
+		if hasOwnQueue && !slices.Contains(c.unusedQueues, j.Tenant) {
+			c.unusedQueues = append(c.unusedQueues, j.Tenant)
+		}
 	case !c.queues[j.Queue]:
 		var known []string
 		for _, q := range c.r.out.Config.Queues {
@@ -196,6 +201,11 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 func (c *jobChecker) warn() {
 	if len(c.unknownQueues) > 0 {
 		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, maxListed), defaultQueue)
+	}
+	if len(c.unusedQueues) > 0 {
+		c.r.warn("%s", notice.Guessed("jobs without a queue go to the first, %s, although their tenant has a queue of its name (%s): "+
+			"give the jobs a queue, or map a trace's column to both, as in columns: {queue: team, tenant: team}",
+			c.r.out.Config.Queues[0].Name, text.Few(c.unusedQueues, maxListed)))
 	}
 	if len(c.unknownModels) > 0 {
 		c.r.warn("jobs request GPU models that no node has: %s", text.Few(c.unknownModels, maxListed))

@@ -185,6 +185,7 @@ func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
 		r.fail(p.To(field), "expected pods and gpusPerPod beside it, in place of gpus")
 	}
 	r.assume("job shapes from GPU totals: pods of %d", r.nodeGPUs())
+	r.shapedPodGPUs = r.nodeGPUs()
 	r.assumePods()
 	sets := workloads.Shape(*j.GPUs, r.nodeGPUs(), workloads.PerGPU())
 	request, tolerations := r.topology(p.To("topology"), j.Pods.Topology), r.tolerations(p.To("tolerations"), j.Pods.Tolerations)

@@ -62,6 +62,7 @@ func (r *resolver) shape(jobs *joblist.List) {
 	switch {
 	case shaped > 0:
 		r.assume("job shapes from GPU totals: pods of %d", c.size)
+		r.shapedPodGPUs = c.size
 		if c.defaulted {
 			r.assumePods()
 		}

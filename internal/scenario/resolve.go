@@ -72,6 +72,8 @@ type resolver struct {
 	plans       *training.Planner // nil until needed
 	reference   *identity         // of the reference fabric
 
+	shapedPodGPUs int64 // the size of the pods into which totals of GPUs were divided, or 0
+
 	warm        bool // workload.start asks for a warm start
 	warmedByLog bool // and the part of the log before its window has given one
 }

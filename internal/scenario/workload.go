@@ -77,6 +77,7 @@ func (r *resolver) finish(list jobList) {
 		r.checkEnd(list.jobs)
 	}
 	r.noteGuesses(list.jobs)
+	r.checkSmallNodes(list.jobs)
 	jobs := list.jobs
 	jobs.Sort()
 	if len(r.errs.list) == 0 {
@@ -155,6 +156,9 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 	}
 	r.shape(jobs)
 	r.fillPods(jobs)
+	if !r.File.Cluster.Imported { // an import has checked its history already
+		r.checkRecordedUse(jobs)
+	}
 	list.jobs = jobs
 	return list
 }

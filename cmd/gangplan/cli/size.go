@@ -161,6 +161,7 @@ func (f *sizeFlags) scenarioFile(cmd *cobra.Command) (*scenario.File, error) {
 		if err != nil {
 			return nil, err
 		}
+		start.Keep(start.Simplifications()...)
 		return start.File()
 	}
 	changes, err := f.start.changes(filepath.Dir(f.file))

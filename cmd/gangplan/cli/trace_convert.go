@@ -73,6 +73,9 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	if dropped := f.filter.RunningAtFrom(t.Jobs); dropped != "" {
+		t.Warnings = append(t.Warnings, dropped)
+	}
 	if f.anonymize {
 		if kept := tracetool.Anonymize(jobs); kept != nil {
 			t.Warnings = append(t.Warnings, "--anonymize kept these names of hardware and models: "+strings.Join(kept, ", "))

@@ -212,6 +212,11 @@ func (s *Start) assumptions() (list []string) {
 		}
 		list = append(list, cluster)
 	}
+	return append(list, s.Simplifications()...)
+}
+
+// Simplifications returns what the scenario leaves out of a real cluster of any size.
+func (s *Start) Simplifications() (list []string) {
 	if s.file.Queues == nil {
 		list = append(list, "one queue for all jobs, without quotas for tenants")
 	}

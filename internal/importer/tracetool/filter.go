@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -46,4 +47,24 @@ func (f *Filter) Apply(jobs []workloads.Job) ([]workloads.Job, error) {
 			text.Count(len(jobs), "job"), tableprint.Duration(float64(jobs[len(jobs)-1].Submit)/1e9))
 	}
 	return kept, nil
+}
+
+// RunningAtFrom describes the work that From leaves out although it had not ended, or returns "".
+func (f *Filter) RunningAtFrom(jobs []workloads.Job) string {
+	running, hours := 0, 0.0
+	for i := range jobs {
+		j := &jobs[i]
+		left := min(j.Work(), j.Submit+j.RecordedWait.Or(0)+j.Work()-f.From)
+		selected := f.Tenants == nil || slices.Contains(f.Tenants, j.Tenant)
+		if j.Submit < f.From && left > 0 && selected {
+			running++
+			milli := max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) // a job may have only a total
+			hours += float64(milli) * float64(left) / (topology.Milli * 3600e9)
+		}
+	}
+	if running == 0 {
+		return ""
+	}
+	return fmt.Sprintf("--from leaves out %s that had not ended, with %s GPU-hours to go: to keep that work, "+
+		"cut the log in the scenario with workload.trace.window, and set workload.start to warm", text.Count(running, "job"), text.Number(hours, 0))
 }

@@ -26,6 +26,7 @@ type Purchase struct {
 	Lifetimes []Lifetime `json:"lifetimes,omitempty"`
 
 	simulated bool
+	pooledLog bool // the jobs come from a log, and share one queue
 }
 
 // buysNodes reports whether the question asks for the fewest nodes and nothing else.
@@ -85,6 +86,7 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 	}
 	n := len(today.Config.Cluster.Nodes)
 	p := &Purchase{Headroom: s.q.Headroom, Today: n, Difference: nodes - n, simulated: simulated}
+	p.pooledLog = today.TraceFormat != "" && len(today.Config.Queues) == 1
 	if prices := today.Config.Prices; prices != nil {
 		proposed, err := s.q.withNodes(nodes)
 		if err != nil {
@@ -142,6 +144,10 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 		fmt.Fprintf(&b, ", and would %s %s in 30 days", verb, strings.TrimSpace(text.Number(math.Abs(*p.Cost), 0)+" "+p.Currency))
 	}
 	sentences := []string{b.String() + "."}
+	if p.pooledLog {
+		sentences = append(sentences, "All jobs share one pool here. Quotas, limits per user and outages make real waits "+
+			"longer, so check with run that today's cluster gives today's waits.")
+	}
 	for _, l := range p.Lifetimes {
 		sentences = append(sentences, l.sentence(q.Growth))
 	}
