@@ -32,7 +32,7 @@ type aliases struct {
 
 // Any other field is replaced, so that a new field of a job cannot leak.
 var (
-	keptFields = []string{"Operator", "Effect"}
+	keptFields = []string{"Operator", "Effect", "Event", "Action"}
 	prefixes   = map[string]string{"ID": "job", "Tenant": "tenant", "Queue": "queue", "Image": "image",
 		"Namespace": "namespace", "Namespaces": "namespace", "Node": "node"}
 

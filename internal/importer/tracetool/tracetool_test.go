@@ -87,6 +87,19 @@ func TestAnonymizeLeavesNoNameAndKeepsMatches(t *testing.T) {
 	}
 }
 
+func TestAnonymizeKeepsJobPolicies(t *testing.T) {
+	const log = "id,submit_s,duration_s,pods,gpus_per_pod,podset,job_policies\na,0,1,1,1,secret,PodEvicted:RestartJob@secret\n"
+	trace, err := traces.Read(strings.NewReader(log), "t", "", traces.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	Anonymize(trace.Jobs)
+	var b strings.Builder
+	if err := traces.WriteCSV(&b, trace.Jobs); err != nil || !strings.Contains(b.String(), "PodEvicted:RestartJob@name-1") {
+		t.Errorf("%v\n%s", err, &b)
+	}
+}
+
 // BenchmarkInspect reports the memory that the process takes for 5 million rows.
 func BenchmarkInspect(b *testing.B) {
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // as the command does
