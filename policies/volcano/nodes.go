@@ -14,7 +14,6 @@ import (
 const scoreRows = 64
 
 type node struct {
-	id         uint64  // for draws
 	pods       []int32 // bound before this session
 	used       topology.Resources
 	bounds     voteBounds

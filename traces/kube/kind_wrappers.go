@@ -79,6 +79,9 @@ func readAppWrapper(m *Manifests, o *Object) (gang, error) {
 		g.service, g.class = g.service && inner.service, cmp.Or(g.class, inner.class)
 		g.meta.Annotations = merged(inner.meta.Annotations, g.meta.Annotations)
 		g.deadline = cmp.Or(g.deadline, inner.deadline)
+		if len(inner.policies) > 0 {
+			m.dump.unknown.add("the policies of a Volcano Job in an AppWrapper")
+		}
 		suffix := "-" + strconv.Itoa(i)
 		for _, p := range inner.parts {
 			for k := range p.role.After {

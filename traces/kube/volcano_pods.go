@@ -100,8 +100,11 @@ func (m *Manifests) setGeneratedMinimum(o *Object, g *gang, j *workloads.Job) {
 		}
 	case annotated:
 		m.dump.unknown.add("the label or annotation " + volcanoMinMember + " of a " + o.Kind)
-	case g.podGroup != nil && g.podGroup.MinMember <= 1 && j.Pods() > 1:
-		j.MinMember = 1
+	case g.podGroup != nil && g.podGroup.MinMember <= 1: // such pods join no group
+		m.noteMinResources(g.podGroup, j)
+		if j.Pods() > 1 {
+			j.MinMember = 1
+		}
 	}
 }
 

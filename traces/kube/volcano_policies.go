@@ -42,6 +42,10 @@ func (m *Manifests) addPolicies(o *Object, at Path, list []volcanoPolicy, podSet
 		if given.ExitCode != nil {
 			m.dump.unknown.add("policies of a Volcano Job for an exitCode: simulated pods fail without one")
 		}
+		if given.Action == "" {
+			m.dump.unknown.add("policies of a Volcano Job without an action, as in dumps of earlier versions: dump the cluster again")
+			continue
+		}
 		for _, event := range given.events() {
 			policy.Event = workloads.LifecycleEvent(event)
 			switch {

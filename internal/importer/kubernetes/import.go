@@ -41,6 +41,7 @@ type importer struct {
 
 	supply       map[string]*supply            // by node
 	gpu          string                        // the resource that the scenario calls gpu
+	vgpuMemory   int64                         // of one device; 0 if vGPUs are not converted
 	nodeShares   map[string]scenario.LoadShare // cache of shareOfNodes
 	batchShares  []scenario.LoadShare          // of the queues of Volcano or YuniKorn
 	inactive     map[string]bool               // flavors that make a ClusterQueue inactive
@@ -60,6 +61,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	im.file.Cluster.Imported = true
 	im.readVersion()
 	im.readSupply()
+	im.readVGPUs()
 	im.checkNames()
 	im.readHyperNodes()
 	im.nameLevels()

@@ -31,6 +31,7 @@ func (im *importer) readJobs() {
 			im.assume("%s", text)
 		}
 	}
+	im.convertVGPURequests(demand.Jobs, demand.Foreign)
 	im.subtractForeign(demand.Foreign)
 	im.Jobs = im.inQueues(demand.Jobs)
 	im.dropHousekeeping()

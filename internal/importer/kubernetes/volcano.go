@@ -53,6 +53,7 @@ func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
 	if len(configs)+len(im.dump.Batch("Queue"))+len(im.dump.Batch("HyperNode")) == 0 {
 		return nil, nil
 	}
+	im.noteVolcanoNodes()
 	d, params := volcano.Declaration(), map[string]string{}
 	var c volcanoConfig
 	if len(configs) == 0 {
@@ -90,6 +91,19 @@ func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
 		im.report(objects[0].Fail(nil, "%v", errors.Unwrap(err)))
 	}
 	return &scenario.Policy{Name: d.Name, Params: params}, queues
+}
+
+// noteVolcanoNodes reports the keys with which Volcano changes what a node offers, or to whom.
+func (im *importer) noteVolcanoNodes() {
+	for i := range im.dump.Nodes {
+		meta := &im.dump.Nodes[i].T.Metadata
+		for _, name := range []string{"oversubscription", "offline-job-evicting", "revocable-zone"} {
+			key := "volcano.sh/" + name
+			if value := cmp.Or(meta.Labels[key], meta.Annotations[key]); value != "" && value != "false" {
+				im.notModelled("the label or annotation %s of nodes", key)
+			}
+		}
+	}
 }
 
 // byAge returns the indexes of the queues in the order in which Volcano breaks ties between them:
