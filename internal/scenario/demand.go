@@ -163,16 +163,11 @@ func (rot *rotation) copyOf(j *workloads.Job, layer int) *workloads.Job {
 	if layer == 0 {
 		return j
 	}
-	c := *j
-	c.ID, c.RecordedWait = fmt.Sprintf("%s~%d", j.ID, layer+1), 0
+	submit := j.Submit
 	if arrives(j) && rot.period > 0 {
-		c.Submit = rot.first + (j.Submit-rot.first+rot.shifts[layer])%rot.period
+		submit = rot.first + (j.Submit-rot.first+rot.shifts[layer])%rot.period
 	}
-	c.Restarts = slices.Clone(j.Restarts)
-	for k := range c.Restarts {
-		c.Restarts[k].Time = max(0, c.Restarts[k].Time+c.Submit-j.Submit)
-	}
-	return &c
+	return movedCopy(j, fmt.Sprintf("%s~%d", j.ID, layer+1), submit)
 }
 
 // describe continues the assumption about the scaled demand.

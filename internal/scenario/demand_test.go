@@ -82,3 +82,62 @@ func TestMoreDemandAddsJobsAndTheIntendedWork(t *testing.T) {
 		before, hashes[s.Demand()] = jobs, true
 	}
 }
+
+func TestAdditionsAreNotScaledAndRulesReachThem(t *testing.T) {
+	s := resolveWorkload(t, `scale: {demand: 2}
+workload:
+  jobs: [{id: a, count: 2, submitEvery: 1h, gpus: 16, duration: 1h}, {id: b, gpus: 1, duration: 1h}]
+  synthetic: {mix: llm, jobs: 50, load: 0.1, submit: 30d}
+  rules:
+  - {when: {minGPUs: 16}, set: {priority: 7, topology: {required: rack}}}
+  - {when: {maxGPUs: 8}, set: {requestedTime: 5h}}
+events: [{at: 100d, do: deleteJob, job: b}]`)
+	other, err := s.WithSeed(2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if submissions(other) == submissions(s) {
+		t.Error("the seed does not change the synthetic jobs")
+	}
+	for _, s := range []*Scenario{s, other} {
+		jobs, drawn := s.Config.Expanded().Jobs, 0
+		for _, j := range jobs {
+			if strings.HasPrefix(j.ID, "synthetic-") && j.Submit >= 30*dayNanos {
+				drawn++
+			}
+			large := j.TotalGPUs() >= 16_000
+			if (j.Priority == 7) != large || (j.PodSets[0].Topology.Level == "rack") != large || (j.RequestedTime != 0) != (j.TotalGPUs() <= 8000) {
+				t.Errorf("the rules are not applied to %+v", j)
+			}
+		}
+		if drawn != 50 || len(jobs) != 56 || jobs[s.Config.Actions[0].Job].ID != "b" {
+			t.Errorf("%d of %d jobs are drawn, want 50 of 56, and the event names %s", drawn, len(jobs), jobs[s.Config.Actions[0].Job].ID)
+		}
+	}
+}
+
+func TestResampledDaysKeepWeekdayAndTimeOfDay(t *testing.T) {
+	const workload = "workload: {resample: days, jobs: [{id: a, count: 28, submit: 9h, submitEvery: 1d, gpus: 1, duration: 1h}]}\n"
+	first := resolveWorkload(t, workload)
+	second, err := first.WithSeed(2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	direct := resolveWorkload(t, workload+"seed: 2")
+	if submissions(second) == submissions(first) || submissions(second) != submissions(direct) || first.Hash() != direct.Hash() {
+		t.Errorf("seed 2 must differ from seed 1 in its jobs alone, however it is set:\n%s\n%s", submissions(second), submissions(direct))
+	}
+	jobs := second.Config.Expanded().Jobs
+	if len(jobs) != 28 {
+		t.Fatalf("%d jobs, want one for each of 28 days", len(jobs))
+	}
+	for day, j := range jobs {
+		var source, target int
+		if _, err := fmt.Sscanf(j.ID, "a-%d@%d", &source, &target); err != nil {
+			t.Fatal(j.ID, err)
+		}
+		if target != day || source%7 != day%7 || j.Submit != int64(day)*dayNanos+9*3600e9 {
+			t.Errorf("day %d has %s at %s", day, j.ID, Duration(j.Submit))
+		}
+	}
+}

@@ -1,7 +1,7 @@
 package scenario
 
-// Workload takes exactly one of trace, jobs and synthetic, with at most 10,000,000 pods. A GPU
-// total is split into pods of the node size holding most GPUs, plus a remainder pod. Jobs that
+// Workload takes [one or more](../guides/what-if.md#other-jobs) of trace, jobs and synthetic, with at
+// most 10,000,000 pods. A GPU total is split into pods of the node size holding most GPUs, plus a remainder pod. Jobs that
 // never fit get a verdict.
 type Workload struct {
 	Trace     *Trace         `yaml:"trace"`
@@ -13,6 +13,9 @@ type Workload struct {
 
 	// warm adds the jobs that are [running at the start](../guides/size.md#a-warm-start); one of empty, warm
 	Start string `yaml:"start" json:",omitzero"`
+	// lets the seed [draw the days](../guides/what-if.md#other-days); one of none, days
+	Resample string `yaml:"resample" json:",omitzero"`
+	Rules    []Rule `yaml:"rules" json:",omitzero"`
 }
 
 // Models draws, by seed and job ID, a model for each multi-GPU job without one. Two replicas must
@@ -74,6 +77,8 @@ type SyntheticJobs struct {
 	Load      float64 `yaml:"load,required,positive"`
 	StartHour int     `yaml:"startHour"` // hour of day at time 0; default: 0
 
+	Submit Duration `yaml:"submit" json:",omitzero"` // postpones all its jobs; default: 0
+
 	Shares []LoadShare `yaml:"shares"` // default: all jobs go to the first queue
 }
 
@@ -96,7 +101,7 @@ type Scale struct {
 	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1
 	Cluster float64 `yaml:"cluster,positive"`
 
-	// [multiplies the jobs](../guides/size.md#growth) over the same period; default: 1
+	// [multiplies the jobs](../guides/what-if.md#more-of-the-same-jobs) over the same period; default: 1
 	Demand float64 `yaml:"demand,positive" json:",omitzero"`
 	// tenant: its own factor, in place of demand
 	TenantDemand map[string]float64 `yaml:"tenantDemand" json:",omitzero"`

@@ -27,7 +27,7 @@ func (r *resolver) noteGuesses(jobs *joblist.List) {
 	if len(names) > 0 {
 		r.assume("%s", notice.Guessed("%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
 			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
-	} else if r.File.Cluster.Imported && r.File.Workload.Synthetic != nil {
+	} else if r.File.Cluster.Imported && r.File.Workload.Synthetic != nil && len(r.sources) == 1 {
 		r.assume("%s", notice.Guessed("100 %% of the GPU-hours: the jobs are synthetic"))
 	} else if r.File.Cluster.Imported {
 		r.assume("0 %% of the GPU-hours rest on a guessed duration")

@@ -32,7 +32,8 @@ type identity struct {
 	JobGPUs, NodeGPUs   int64 // before scale.cluster
 	Load                float64
 	Growth              Scale // only the factors of demand
-	Warm                bool
+	Warm, Resampled     bool
+	Rules               []Rule
 	Queues              []quota.Queue
 	Cohorts             []quota.Cohort
 	Flavors             []topology.Flavor
@@ -63,7 +64,8 @@ func (id *identity) demand() *identity {
 		jobs[i].Queue = ""
 	}
 	return &identity{Levels: id.Levels, Nodes: id.Nodes, Jobs: jobs, Trace: id.Trace, Gang: id.Gang, Models: id.Models,
-		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load, Growth: id.Growth, Warm: id.Warm}
+		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load, Growth: id.Growth, Warm: id.Warm,
+		Resampled: id.Resampled, Rules: id.Rules}
 }
 
 func (id *identity) hash() string {
@@ -74,11 +76,11 @@ func (id *identity) hash() string {
 // hashes returns Scenario.Hash and Demand. They take as long as a short run, and only stored results
 // need them, so each is computed at its first call.
 func (r *resolver) hashes() (hash, demand func() string) {
-	base, config, listed := *r.identify(), *r.out.Config, r.File.Workload.Jobs != nil
+	base, listed := *r.identify(), r.listed
 	whole := func() *identity {
 		id := base
-		if listed {
-			id.Jobs = config.Expanded().Jobs
+		if listed != nil {
+			id.Jobs = (&sim.Config{Source: listed}).Expanded().Jobs
 		}
 		return &id
 	}
@@ -123,7 +125,7 @@ func (r *resolver) identifyJobs(id *identity) {
 	if r.Scale.changesDemand() {
 		id.Growth = Scale{Demand: r.Scale.Demand, TenantDemand: r.Scale.TenantDemand}
 	}
-	id.Warm = r.warm
+	id.Warm, id.Resampled, id.Rules = r.warm, r.resamples, w.Rules
 	if w.Trace != nil {
 		t := *w.Trace
 		t.File, t.SHA256 = r.out.Inputs[len(r.out.Inputs)-1].SHA256, ""

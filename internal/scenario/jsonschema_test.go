@@ -210,7 +210,7 @@ func rootSchema(title string, root object, defs map[string]object) object {
 // matrix can supply fields.
 func (c comments) scenarioSchema() object {
 	defs := c.definitions()
-	defs["Workload"]["oneOf"] = exactlyOne("trace", "jobs", "synthetic")
+	defs["Workload"]["anyOf"] = exactlyOne("trace", "jobs", "synthetic")
 	var counts []string
 	for _, level := range syntheticLevels {
 		counts = append(counts, plural(level))

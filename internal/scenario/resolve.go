@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -73,6 +74,11 @@ type resolver struct {
 	reference   *identity         // of the reference fabric
 
 	shapedPodGPUs int64 // the size of the pods into which totals of GPUs were divided, or 0
+
+	sources   []*joblist.List // see sources.go
+	listed    *joblist.List   // the source of workload.jobs, or nil
+	selected  []int           // the number of jobs that each rule selects
+	resamples bool
 
 	warm        bool // workload.start asks for a warm start
 	warmedByLog bool // and the part of the log before its window has given one

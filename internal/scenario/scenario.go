@@ -118,7 +118,7 @@ func (s *Scenario) policyNames() []string {
 	return names
 }
 
-// WithSeed returns a copy with another seed and regenerated synthetic jobs. Everything else is
+// WithSeed returns a copy with another seed and the jobs that it draws. Everything else is
 // shared with s. The error is an Errors.
 func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 	out, config := *s, *s.Config
@@ -129,7 +129,7 @@ func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 		if err != nil {
 			return nil, err
 		}
-		config.Source = drawn.Source
+		config.Source, config.Actions = drawn.Source, drawn.Actions
 	}
 	return &out, nil
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -21,73 +20,6 @@ import (
 type jobList struct {
 	jobs   *joblist.List
 	report func(job int, field, msg string)
-}
-
-func (r *resolver) resolveWorkload() {
-	w := &r.File.Workload
-	kind, ok := r.oneOf(at("workload"), []string{"trace", "jobs", "synthetic"}, w.Trace != nil, w.Jobs != nil, w.Synthetic != nil)
-	if !ok {
-		return
-	}
-	if w.Gang != nil && kind != "trace" {
-		r.fail(at("workload", "gang"), "only the jobs of a trace can be given another shape")
-	}
-	before := len(r.errs.list)
-	r.warm = r.startsWarm()
-	var list jobList
-	switch kind {
-	case "trace":
-		r.readObjects()
-		list = r.traceJobs(w.Trace)
-	case "jobs":
-		list = r.listedJobs(w.Jobs)
-	case "synthetic":
-		list = r.syntheticJobs(w.Synthetic)
-		r.out.redraw = r.redraw
-	}
-	if len(r.errs.list) == before && list.jobs != nil {
-		r.finish(list)
-	}
-}
-
-// redraw returns the Config with the jobs of a synthetic workload for another seed.
-func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
-	config := *r.out.Config
-	config.Seed = seed
-	again := &resolver{File: r.File, open: r.open, jobNodes: r.jobNodes, cluster: r.cluster, warm: r.warm, out: Scenario{Config: &config}}
-	if list := again.syntheticJobs(r.File.Workload.Synthetic); len(again.errs.list) == 0 {
-		again.finish(list)
-	}
-	return &config, again.errs.err(r.name)
-}
-
-// finish scales, checks and sorts the jobs.
-func (r *resolver) finish(list jobList) {
-	if !r.limitPods(list.jobs) || !r.scaleLoad(list.jobs) {
-		return
-	}
-	r.assignModels(list.jobs)
-	r.onGPUs(list.jobs)
-	r.checkReplicas(list.jobs)
-	if r.checkJobs(list); len(r.errs.list) == 0 {
-		r.resolveRequests(list.jobs)
-		r.applyReference(list.jobs)
-	}
-	if r.File.Workload.Trace != nil {
-		r.checkEnd(list.jobs)
-	}
-	r.noteGuesses(list.jobs)
-	r.checkSmallNodes(list.jobs)
-	jobs := list.jobs
-	jobs.Sort()
-	if len(r.errs.list) == 0 {
-		jobs = r.scaleDemand(jobs)
-	}
-	if len(r.errs.list) == 0 && r.warm && !r.warmedByLog {
-		r.carryEarlierCycles(jobs)
-	}
-	r.limitSamples(jobs)
-	r.out.Config.Source = jobs
 }
 
 // checkEnd requires until if the trace has jobs that never end, such as services.
@@ -232,8 +164,14 @@ func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
 		return jobList{}
 	}
 	jobs := &joblist.List{}
-	for j := range stream {
-		jobs.Append(j)
+	isAddition := r.File.Workload.Trace != nil || r.File.Workload.Jobs != nil
+	for drawn := range stream {
+		j := *drawn
+		j.Submit += int64(given.Submit)
+		if isAddition {
+			j.ID = "synthetic-" + j.ID
+		}
+		jobs.Append(&j)
 	}
 	if len(given.Shares) > 0 {
 		r.spreadLoad(p.To("shares"), jobs, given.Shares)

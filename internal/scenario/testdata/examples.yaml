@@ -160,6 +160,12 @@ scale: {load: 1.5, cluster: 2}
 scale: {demand: 1.5, tenantDemand: {vision: 2}}
 workload:
   start: warm
+  resample: days
+  synthetic: {mix: llm, jobs: 10, load: 0.5, submit: 2d}
+  rules:
+  - when: {tenant: vision, minGPUs: 2, maxGPUs: 8}
+    set: {queue: default, priority: 5, checkpoint: {interval: 1h}, topology: {preferred: rack}, model: llama-3-8b, requestedTime: 3d}
+  - {when: {queue: default}, set: {priority: 6}}
   jobs: [{id: a, count: 4, submitEvery: 1d, duration: 2d, gpus: 8, tenant: vision}]
 ---
 queues:

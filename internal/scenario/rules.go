@@ -1,0 +1,101 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Rule [changes some jobs](../guides/what-if.md#change-some-jobs). A later rule sees the changes of
+// the earlier ones.
+type Rule struct {
+	When JobSelector `yaml:"when"` // default: all jobs
+	Set  JobChanges  `yaml:"set,required"`
+}
+
+// JobSelector selects the jobs that meet all its conditions.
+type JobSelector struct {
+	Tenant  string `yaml:"tenant"`
+	Queue   string `yaml:"queue"`            // as the job names it
+	MinGPUs int32  `yaml:"minGPUs,positive"` // of the whole job
+	MaxGPUs int32  `yaml:"maxGPUs,positive"`
+}
+
+// JobChanges replace the fields of a job that have their names.
+type JobChanges struct {
+	Queue         string      `yaml:"queue"`
+	Priority      *int32      `yaml:"priority,signed"`
+	Checkpoint    *Checkpoint `yaml:"checkpoint"`
+	Topology      *Topology   `yaml:"topology"` // of the pods that have GPUs
+	Model         *Model      `yaml:"model"`
+	RequestedTime Duration    `yaml:"requestedTime,positive"`
+}
+
+func (s *JobSelector) selects(j *workloads.Job) bool {
+	gpus := j.TotalGPUs()
+	switch {
+	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != j.Queue:
+		return false
+	case s.MaxGPUs != 0 && gpus > int64(s.MaxGPUs)*topology.Milli:
+		return false
+	}
+	return gpus >= int64(s.MinGPUs)*topology.Milli
+}
+
+// applyRules adds the number of jobs that each rule selects to r.selected.
+func (r *resolver) applyRules(jobs *joblist.List) {
+	for i := range r.File.Workload.Rules {
+		rule, p := &r.File.Workload.Rules[i], at("workload", "rules", i, "set")
+		set := &rule.Set
+		if *set == (JobChanges{}) {
+			r.fail(p, "expected a field to change, such as priority")
+		}
+		request, model := r.topology(p.To("topology"), set.Topology), r.model(p.To("model"), set.Model)
+		for _, j := range jobs.Edit() {
+			if !rule.When.selects(j) {
+				continue
+			}
+			r.selected[i]++
+			if set.Queue != "" {
+				j.Queue = set.Queue
+			}
+			if set.Priority != nil {
+				j.Priority, j.PodPriority = *set.Priority, nil
+			}
+			if c := set.Checkpoint; c != nil {
+				j.CheckpointInterval, j.CheckpointCost = int64(c.Interval), int64(c.Cost)
+			}
+			if set.Topology != nil {
+				j.PodSets = withTopology(j.PodSets, request)
+			}
+			if set.Model != nil {
+				j.Model = model
+			}
+			if set.RequestedTime != 0 {
+				j.RequestedTime = int64(set.RequestedTime)
+			}
+		}
+	}
+}
+
+// withTopology returns a copy, because jobs of one shape share their PodSets.
+func withTopology(sets []workloads.PodSet, request workloads.TopologyRequest) []workloads.PodSet {
+	sets = slices.Clone(sets)
+	for k := range sets {
+		if sets[k].Request[topology.GPU] > 0 {
+			sets[k].Topology = request
+		}
+	}
+	return sets
+}
+
+// checkRules refuses a rule that selects no job, which would make a what-if seem to have no effect.
+func (r *resolver) checkRules() {
+	for i, n := range r.selected {
+		if n == 0 {
+			r.fail(at("workload", "rules", i, "when"), "no job is selected: check the names and sizes with gangplan trace inspect, or remove the rule")
+		}
+	}
+}

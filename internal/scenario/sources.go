@@ -1,0 +1,130 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// A workload has up to three sources: a trace, listed jobs and a synthetic mix, in this order. The
+// first that it has is the base, which scale, resample and the warm start change. The others are
+// additions, whose size and time the user has stated.
+
+func (r *resolver) resolveWorkload() {
+	w := &r.File.Workload
+	if w.Trace == nil && w.Jobs == nil && w.Synthetic == nil {
+		r.fail(at("workload"), "missing: expected one of trace, jobs, synthetic")
+		return
+	}
+	if w.Gang != nil && w.Trace == nil {
+		r.fail(at("workload", "gang"), "only the jobs of a trace can be given another shape")
+	}
+	before := len(r.errs.list)
+	r.warm = r.startsWarm()
+	r.resamples = enum(r, at("workload", "resample"), w.Resample, []string{"none", "days"}, false, true)
+	r.selected = make([]int, len(w.Rules))
+	add := func(list jobList) {
+		if len(r.errs.list) == before && list.jobs != nil {
+			r.addSource(list)
+		}
+	}
+	if w.Trace != nil {
+		r.readObjects()
+		add(r.traceJobs(w.Trace))
+	}
+	if w.Jobs != nil {
+		list := r.listedJobs(w.Jobs)
+		r.listed = list.jobs
+		add(list)
+	}
+	if w.Synthetic != nil {
+		add(r.syntheticJobs(w.Synthetic))
+	}
+	if len(r.errs.list) > before || r.sources == nil {
+		return
+	}
+	r.checkRules()
+	if w.Synthetic != nil || r.resamples {
+		r.out.redraw = r.redraw
+	}
+	r.assemble()
+}
+
+// redraw returns the Config with the jobs that another seed draws.
+func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
+	config := *r.out.Config
+	config.Seed = seed
+	again := &resolver{File: r.File, open: r.open, jobNodes: r.jobNodes, cluster: r.cluster, out: Scenario{Config: &config},
+		warm: r.warm, warmedByLog: r.warmedByLog, resamples: r.resamples, sources: r.sources, selected: make([]int, len(r.selected))}
+	if given := r.File.Workload.Synthetic; given != nil {
+		again.sources = slices.Clip(r.sources[:len(r.sources)-1])
+		if list := again.syntheticJobs(given); len(again.errs.list) == 0 {
+			again.addSource(list)
+		}
+	}
+	if len(again.errs.list) == 0 {
+		again.assemble()
+	}
+	movesJobs := len(r.sources) > 1 || r.resamples
+	if movesJobs && len(again.errs.list) == 0 {
+		again.resolveEvents() // an action has the position of its job
+	}
+	return &config, again.errs.err(r.name)
+}
+
+// addSource completes, checks and sorts the jobs of a source. Nothing changes them afterwards.
+func (r *resolver) addSource(list jobList) {
+	isBase := len(r.sources) == 0
+	if !r.limitPods(list.jobs) || isBase && !r.scaleLoad(list.jobs) {
+		return
+	}
+	r.applyRules(list.jobs)
+	r.assignModels(list.jobs)
+	r.onGPUs(list.jobs)
+	r.checkReplicas(list.jobs)
+	if r.checkJobs(list); len(r.errs.list) == 0 {
+		r.resolveRequests(list.jobs)
+		r.applyReference(list.jobs)
+	}
+	if isBase && r.File.Workload.Trace != nil {
+		r.checkEnd(list.jobs)
+	}
+	list.jobs.Sort()
+	r.sources = append(r.sources, list.jobs)
+}
+
+// assemble makes the jobs of the run from the sources.
+func (r *resolver) assemble() {
+	jobs := r.sources[0]
+	r.noteGuesses(jobs)
+	if r.resamples {
+		jobs = r.resampleDays(jobs)
+	}
+	jobs = r.scaleDemand(jobs)
+	cycles := r.warm && !r.warmedByLog
+	if jobs == r.sources[0] && (cycles || len(r.sources) > 1) {
+		jobs = jobs.Clone()
+	}
+	if cycles {
+		r.carryEarlierCycles(jobs)
+	}
+	for _, addition := range r.sources[1:] {
+		r.addJobs(jobs, addition)
+	}
+	r.checkSmallNodes(jobs)
+	r.limitSamples(jobs)
+	r.out.Config.Source = jobs
+}
+
+func (r *resolver) addJobs(jobs, addition *joblist.List) {
+	r.assume("a further source adds %s to the workload's %s", text.Count(addition.Len(), "job"), text.Number(float64(jobs.Len()), 0))
+	for _, j := range addition.All() {
+		jobs.Append(j)
+	}
+	r.within(at("workload"), limits.Jobs, int64(jobs.Len()))
+	r.limitPods(jobs)
+	jobs.Sort()
+}
