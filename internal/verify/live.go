@@ -68,7 +68,8 @@ func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, er
 		return Outcome{}, err
 	}
 	if misses := c.misses(e.Run()); misses != nil {
-		return Outcome{ID: c.ID, Verdict: Outside, Reason: strings.Join(misses, "; "), Want: c.Jobs, Got: misses}, nil
+		return Outcome{ID: c.ID, Verdict: Outside, Basis: basisOf(c.Fitted), Reason: strings.Join(misses, "; "),
+			Want: c.Jobs, Got: misses}, nil
 	}
 	return Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted)}, nil
 }
