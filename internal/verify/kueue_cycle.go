@@ -188,7 +188,7 @@ func (r *cycleRun) recordedMessages(n int, name string) any {
 func (r *cycleRun) updateStatus(e *admission.Entry) {
 	message := r.messageOf(e)
 	if r.case_.StatusEvents && r.texts[e.Workload] != message {
-		r.Forget(e.Workload)
+		r.admitter.StatusChanged(e.Workload)
 	}
 	r.texts[e.Workload] = message
 }

@@ -21,6 +21,7 @@ type inspectedAdmitter interface {
 	Restore(tx *sim.Tx, job int32, at int64, usage []quota.Item)
 	Sync(v sim.View)
 	CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged []int32)
+	StatusChanged(job int32)
 	Waiting(v sim.View, queue int32) (active, inadmissible []int32)
 }
 

@@ -18,6 +18,11 @@ func TestKueueCorners(t *testing.T) {
 	exactly(t, "kueue-cycle", Options{Cases: "../../testdata/conformance/kueue_cycle_corners.jsonl.gz"})
 }
 
+// In these recordings, status events make a head try the same flavors twice in a row, which is no loop.
+func TestKueueStatusEvents(t *testing.T) {
+	exactly(t, "kueue-cycle", Options{Cases: "../../testdata/conformance/kueue_cycle_status.jsonl.gz"})
+}
+
 func exactly(t *testing.T, name string, o Options) {
 	t.Helper()
 	s, ok := Lookup(name)

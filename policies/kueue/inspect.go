@@ -46,6 +46,17 @@ func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged [
 	return k.entries, unchanged
 }
 
+// StatusChanged handles the event that follows an update of a pending job's status: Kueue forgets the
+// flavors that it has tried. Simulations have no such event, so it counts as a change from outside,
+// after which a repetition of the tried flavors proves no loop.
+func (k *admitter) StatusChanged(j int32) {
+	if k.scheduler.Pending(j) {
+		k.epoch++
+		k.markDirty(k.queueOf(j).tree)
+	}
+	k.scheduler.Forget(j)
+}
+
 // Waiting returns the active and the inadmissible jobs of a ClusterQueue, in queue order.
 func (k *admitter) Waiting(v sim.View, queue int32) (active, inadmissible []int32) {
 	q := &k.queues[queue]
