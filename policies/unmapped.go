@@ -13,7 +13,7 @@ import (
 func (o *Options) unmapped(cfg *sim.Config) []string {
 	var features []unmapped.Feature
 	if o.Kueue.PassThrough {
-		features = append(slices.Clone(unmapped.Queues), unmapped.WorkloadPriorities)
+		features = append(slices.Clone(unmapped.Queues), unmapped.WorkloadPriorities, unmapped.WholeGroups)
 	} else {
 		features = append(features, budgetsUnderKueue)
 		if !o.Kueue.FairSharing {

@@ -26,7 +26,7 @@ func (e *Engine) arrive(j int32) {
 	jb.safe = jb.remaining
 	e.emit(Submit, j, -1, jb.queue, jb.pods)
 	e.countPending(j, 1)
-	if e.lacksQuorum(j) || !e.fitsEmpty(j) || !e.policy.Admitter.CanEver(e.tx.View, j) {
+	if e.lacksQuorum(j) || !e.fitsEmpty(j) || !e.policy.Admitter.CanEver(e.tx.View, j) || e.whyNeverBound(j) != "" {
 		jb.neverFits = true
 		e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: e.whyNever(j)})
 	}
@@ -107,6 +107,7 @@ func (e *Engine) bindPod(p, node int32) {
 	jb := &e.jobs[pd.job]
 	st := &e.sets[pd.set]
 	pd.state, pd.node = PodStarting, node
+	pd.boundAt = e.now
 	e.listPod(p, node, true)
 	pd.gen++
 	e.nominate(p, -1)

@@ -43,7 +43,20 @@ func (e *Engine) whyNever(j int32) string {
 	case !e.fitsEmpty(j):
 		return e.whyTooLarge(j)
 	}
-	return cmp.Or(e.diagnose(j), "the scheduler would not admit it even on the empty cluster")
+	return cmp.Or(e.diagnose(j), e.whyNeverBound(j), "the scheduler would not admit it even on the empty cluster")
+}
+
+// gangBinder is a Binder with rules for whole jobs. WhyNeverBound names the one by which a job cannot
+// start even on the empty cluster, or returns "".
+type gangBinder interface {
+	WhyNeverBound(v View, job int32) string
+}
+
+func (e *Engine) whyNeverBound(j int32) string {
+	if b, ok := e.policy.Binder.(gangBinder); ok {
+		return b.WhyNeverBound(e.tx.View, j)
+	}
+	return ""
 }
 
 // withdrawNeverFits corrects the verdict on a job that finishes. Admitter.CanEver may rest on a greedy

@@ -85,6 +85,7 @@ type slot struct {
 	pod      int32 // its index, which may be reused by now
 	preempt  bool  // it is a victim
 	node     int32 // -1 once the pod is gone
+	boundAt  int64
 	goneAt   int64
 	gpus     devices.Mask
 	milli    int32 // per GPU
@@ -166,7 +167,8 @@ func (e *Engine) unbind(p int32, grace int64) {
 	}
 	e.signalPod(PodTerminating, p)
 	e.transfer(pd.job, pd.node, gpus, from, ledger.Terminating)
-	e.terminate(slot{job: pd.job, set: pd.set, pod: p, preempt: e.control.preempting, node: pd.node, gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
+	e.terminate(slot{job: pd.job, set: pd.set, pod: p, preempt: e.control.preempting, node: pd.node, boundAt: pd.boundAt,
+		gpus: pd.gpus, milli: st.ask.Milli, request: st.request}, grace)
 }
 
 // unstarted returns the grace period of a pod that is not ready yet.

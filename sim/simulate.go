@@ -39,6 +39,21 @@ func (tx *Tx) SimulateRemoval(j int32, gone bool) {
 	tx.e.simulatePodRemoval(j, by)
 }
 
+// SimulatePodRemoval is SimulateRemoval for one pod that has a node. Its assignment stays.
+func (tx *Tx) SimulatePodRemoval(pod int32, gone bool) {
+	by := int64(1)
+	if gone {
+		by = -1
+	}
+	tx.simulatedRemovals -= by
+	tx.e.simulateOnNode(tx.e.pods.At(pod), by)
+}
+
+func (e *Engine) simulateOnNode(pd *pod, by int64) {
+	e.takePod(Physical, pd.node, pd.set, by)
+	e.releaseGPUs(pd.node, pd.gpus, -e.sets[pd.set].ask.Milli*int32(by))
+}
+
 // simulateEviction releases a job's nodes and quota if by is -1, and restores them if it is 1.
 func (e *Engine) simulateEviction(j int32, by int64) {
 	e.simulatePodRemoval(j, by)
@@ -56,8 +71,7 @@ func (e *Engine) simulatePodRemoval(j int32, by int64) {
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		pd := e.pods.At(p)
 		if pd.node >= 0 {
-			e.takePod(Physical, pd.node, pd.set, by)
-			e.releaseGPUs(pd.node, pd.gpus, -e.sets[pd.set].ask.Milli*int32(by))
+			e.simulateOnNode(pd, by)
 		}
 		if pd.assigned {
 			e.takeAssigned(p, by)

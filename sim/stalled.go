@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -37,10 +38,11 @@ func (e *Engine) findStalled(since int64) {
 	}
 	situation := e.describeStall()
 	byDetail := map[string]int{}
+	effects := podsets.NewTermEffects(e.cfg.Cluster, len(e.jobs), e.template)
 	for _, j := range e.unnamedJobs() {
 		detail := "is unfinished when a livelock ends the run"
 		if !livelocked {
-			why := e.whyStalled(j)
+			why := e.whyStalled(j, effects)
 			if e.jobs[j].running || why == "" && !e.activity.over && e.attemptDue(j) {
 				continue
 			}
@@ -123,7 +125,8 @@ func (e *Engine) stalled() bool {
 func (e *Engine) cycleDue(d *driver) bool { return d.unfinished() && e.now < d.busyUntil }
 
 // whyStalled returns "" for a job that the scheduler has not tried yet.
-func (e *Engine) whyStalled(j int32) string {
+func (e *Engine) whyStalled(j int32, effects *podsets.TermEffects) string {
+	hasTerms := effects.Prune(e.template(j)).HasTerms()
 	var reason Reason
 	if e.jobs[j].state == Admitted {
 		reason = e.whyUnbound(j)
@@ -141,11 +144,11 @@ func (e *Engine) whyStalled(j int32) string {
 		return "its queue has too little quota left"
 	case reason == ReasonOrder:
 		return "it waits behind a job that cannot start"
-	case reason == ReasonTopology && !e.template(j).HasTerms():
+	case reason == ReasonTopology && !hasTerms:
 		return "no domain of its required level has room for all its pods"
 	case reason != ReasonShape && reason != ReasonTopology:
 		return "it is blocked by " + reason.String()
-	case e.template(j).HasTerms():
+	case hasTerms:
 		return "too few nodes satisfy its requests, pod affinity, anti-affinity and spread constraints"
 	case e.jobs[j].sets > 1:
 		return "the scheduler finds no nodes for all its PodSets together"

@@ -169,6 +169,7 @@ type pod struct {
 	evicted    bool         // by the open transaction
 	solo, done bool         // see roles.go
 	gpus       devices.Mask // of its node, where GPUs are shared
+	boundAt    int64
 }
 
 // set is a PodSet of a job, resolved against the cluster.

@@ -99,13 +99,17 @@ type TerminatingPod struct {
 	Request   topology.Resources
 	GPUs      devices.Mask
 	Milli     int32 // per device in GPUs
+	BoundAt   int64 // ns; its own time, not that of its replacement
 }
+
+// BoundAt returns the time in ns at which a starting or ready pod got its node.
+func (v View) BoundAt(pod int32) int64 { return v.e.pods.At(pod).boundAt }
 
 // EachTerminating calls f with every terminating pod.
 func (v View) EachTerminating(f func(l *TerminatingPod)) {
 	for i := range v.e.terminating.all {
 		if s := &v.e.terminating.all[i]; s.node >= 0 {
-			f(&TerminatingPod{s.job, s.pod, s.node, s.preempt, s.request, s.gpus, s.milli})
+			f(&TerminatingPod{s.job, s.pod, s.node, s.preempt, s.request, s.gpus, s.milli, s.boundAt})
 		}
 	}
 }

@@ -46,7 +46,7 @@ func TestGroupBindsAtItsMinimum(t *testing.T) {
 func TestWorkloadAwarePreemption(t *testing.T) {
 	cfg := cluster(t, 1, 4, job(0, 100, 2), job(1, 100, 2), job(2, 10, 5), job(3, 10, 2))
 	cfg.Jobs[2].Priority, cfg.Jobs[3].Priority, cfg.Timing.Termination = 1, 1, 30*second
-	o := run(t, cfg, "native-gang", nil).wantStarts(t, 0, 1, -1, 33)
+	o := run(t, cfg, "native-gang", params{"disruptionMode": "PodGroup"}).wantStarts(t, 0, 1, -1, 33)
 	if o.Jobs[0].Requeues != 0 || o.Jobs[1].Requeues != 1 || o.Jobs[1].Finish != 143*second {
 		t.Errorf("the newer job alone should be the victim, once: %+v", o.Jobs[:2])
 	}
@@ -64,6 +64,15 @@ func TestRequiredTopology(t *testing.T) {
 	d, _ := policies.Lookup("coscheduling")
 	if got := d.Notes("c", nil, cfg); !slices.Equal(got, []string{"c ignores queue quotas, required topology"}) {
 		t.Errorf("notes %q", got)
+	}
+}
+
+func TestGroupLargerThanItsDomainNeverFits(t *testing.T) {
+	cfg := cluster(t, 4, 1, job(0, 10, 3))
+	cfg.Jobs[0].PodSets[0].Topology = workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: "rack"}
+	o := run(t, cfg, "native-gang", nil).wantStarts(t, -1)
+	if len(o.Findings) != 1 || o.Findings[0].Detail != "needs 3 GPUs in one rack, and the largest has 2" {
+		t.Errorf("findings %v", o.Findings)
 	}
 }
 

@@ -12,17 +12,25 @@ import (
 func Declaration() policies.Declaration {
 	timeout := param.Duration("permitTimeout", "60s", "how long pods keep their nodes while they wait for the rest of their group")
 	reject := param.Whole("rejectPercentage", 10, 0, 100, "a group that lacks more than this share of minMember is rejected at once")
+	preemption := policies.Param{Name: "preemption", Values: []string{"on", "off"}, Default: "on",
+		Doc: "whether kube-scheduler's DefaultPreemption evicts pods of lower priority"}
+	minResources := policies.Param{Name: "minResources", Values: []string{"on", "off"}, Default: "off",
+		Doc: "whether PodGroups set minResources: a group then neither waits in Permit nor preempts while the cluster has too little free"}
+	options := func(s policies.Settings) podgroup.Options {
+		return podgroup.Options{PermitTimeout: timeout.Get(s), WaitPercent: reject.Get(s),
+			Preemption: s.Get(preemption.Name) == "on", MinResources: s.Get(minResources.Name)}
+	}
 	return policies.Declaration{
-		Name:   "coscheduling",
-		Doc:    "Coscheduling plugin, built from its specification: pods wait in Permit until their group has minMember",
-		Params: []policies.Param{timeout.Param, reject.Param, podgroup.Profile},
-		Pack:   podgroup.Pack,
-		Build: func(s policies.Settings) sim.Policy {
-			return podgroup.Options{PermitTimeout: timeout.Get(s), WaitPercent: reject.Get(s)}.Policy(s)
-		},
+		Name:    "coscheduling",
+		Doc:     "Coscheduling plugin, built from its specification: pods wait in Permit until their group has minMember",
+		Params:  []policies.Param{timeout.Param, reject.Param, podgroup.Profile, preemption, minResources},
+		Pack:    podgroup.Pack,
+		Build:   func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
+		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },
 		Unmapped: func(_ policies.Settings, cfg *sim.Config) []string {
-			return append(unmapped.Find(cfg, unmapped.Queues...), unmapped.Find(cfg, unmapped.Priorities,
-				unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices, unmapped.NotPreemptable)...)
+			return append(unmapped.Find(cfg, unmapped.Queues...), unmapped.Find(cfg, unmapped.WorkloadPriorities, unmapped.WholeGroups,
+				unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices,
+				unmapped.NotPreemptable)...)
 		},
 	}
 }

@@ -56,10 +56,10 @@ type binder struct {
 	helped    func(class int32) bool
 
 	preempts  bool               // preemption is on, and priorities differ
-	started   slots.Table[int64] // per pod of a scheduled job: when it was last bound
 	onNodes   slots.Table[int32] // per scheduled job: its pods on nodes, terminating ones included
 	scheduled order.List         // jobs with pods on nodes, lowest priority first
 	victims   victimCache
+	removed   map[int32]bool // of a Placer: the pods that a victim search has taken off their nodes
 
 	counters *counters // nil if no job has affinity terms or spread constraints
 	fewest   []int32   // per spread constraint of the current pod: the global minimum
@@ -70,7 +70,7 @@ func (k *binder) Reset(v sim.View) {
 	k.resetWaiting(v)
 	k.start, k.preempts = 0, k.preemption && PrioritiesDiffer(v)
 	if k.preempts {
-		k.started, k.onNodes = slots.New[int64](v.Pods()), slots.New[int32](v.Jobs())
+		k.onNodes = slots.New[int32](v.Jobs())
 		k.victims = newVictimCache(v)
 		k.scheduled = order.NewList(order.NewCompactArena(v.Jobs()))
 	}

@@ -25,8 +25,8 @@ func TestPinnedPodsLeaveNoState(t *testing.T) {
 	}
 	e.Run()
 	k := policy.Binder.(*binder)
-	got := [...]int{len(k.classes), k.fleet.Classes(), k.onNodes.Peak(), k.started.Peak()}
-	if want := [...]int{1, 0, 1, 2}; got != want {
-		t.Errorf("pod classes, node classes, job slots and pod slots are %v, want %v", got, want)
+	got := [...]int{len(k.classes), k.fleet.Classes(), k.onNodes.Peak()}
+	if want := [...]int{1, 0, 1}; got != want {
+		t.Errorf("pod classes, node classes and job slots are %v, want %v", got, want)
 	}
 }

@@ -16,7 +16,7 @@ type Placer struct {
 
 // NewPlacer returns a Placer for one run. It breaks ties by node index.
 func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
-	p := &Placer{k: binder{profile: profile, sampling: true, counters: newCounters(v)}}
+	p := &Placer{k: binder{profile: profile, sampling: true, counters: newCounters(v), removed: map[int32]bool{}}}
 	p.k.resetSearch(v)
 	if p.k.counters != nil {
 		p.assumedOn = slots.New[int32](v.Pods())

@@ -32,6 +32,37 @@ func (p *Placer) WithoutLowerPriority(v sim.View, priority int32, held []int32, 
 	p.k.fleet = actual
 }
 
+// SimulateRemoval calls Tx.SimulatePodRemoval, and hides the pod from terms and from Victims. The
+// caller restores it before the cycle ends.
+func (p *Placer) SimulateRemoval(tx *sim.Tx, pod int32, gone bool) {
+	tx.SimulatePodRemoval(pod, gone)
+	if gone {
+		p.k.removed[pod] = true
+		p.Count(tx.View, pod, tx.NodeOf(pod), -1)
+	} else {
+		delete(p.k.removed, pod)
+		p.Count(tx.View, pod, tx.NodeOf(pod), 1)
+	}
+}
+
+// Victims returns the node that DefaultPreemption chooses for a pod, or -1, and the bound pods that
+// must leave it. It must not be called within WithoutLowerPriority.
+func (p *Placer) Victims(v sim.View, pod int32) (node int32, victims []int32) {
+	if p.k.victims.runs == nil {
+		p.k.victims = newVictimCache(v)
+	}
+	p.open(v.JobOf(pod))
+	p.k.begin(v, pod)
+	best := p.k.bestVictims(v, pod)
+	if best == nil {
+		return -1, nil
+	}
+	for i := range best.Victims {
+		victims = append(victims, best.Victims[i].Pod)
+	}
+	return best.Node, victims
+}
+
 // SeesOtherJobs returns the test of whether a job's terms count the pods of another job, or nil if
 // they count none.
 func (p *Placer) SeesOtherJobs(j int32) func(other int32) bool {

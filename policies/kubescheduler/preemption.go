@@ -213,14 +213,6 @@ func PrioritiesDiffer(v sim.View) bool {
 
 // noteScheduled makes a pod a possible victim.
 func (k *binder) noteScheduled(v sim.View, pod int32) {
-	if k.started.Has(pod) { // its terminating predecessors share the start time
-		v.EachTerminating(func(l *sim.TerminatingPod) {
-			if l.Pod == pod {
-				k.victims.invalidate(l.Node)
-			}
-		})
-	}
-	*k.started.Take(pod) = v.Now()
 	j := v.JobOf(pod)
 	if !k.onNodes.Has(j) {
 		k.scheduled.Insert(j, order.Key{Time: int64(v.Template(j).PriorityOfPods()), Seq: int64(j)})
@@ -229,16 +221,13 @@ func (k *binder) noteScheduled(v sim.View, pod int32) {
 }
 
 // noteGone counts a pod that has left its node, and forgets a job with its last pod.
-func (k *binder) noteGone(v sim.View, j int32) {
+func (k *binder) noteGone(j int32) {
 	pods := k.onNodes.At(j)
 	if *pods--; *pods > 0 {
 		return
 	}
 	k.onNodes.Release(j)
 	k.scheduled.Remove(j)
-	for p, last := v.PodsOf(j); p < last; p++ {
-		k.started.Release(p)
-	}
 }
 
 // markViolations marks the pods, sorted by descending priority, that would exceed a budget.

@@ -253,7 +253,7 @@ func nearOnly(v sim.View, pod, node int32) bool {
 
 func (w *preempting) importance(v sim.View, a, b int32) int {
 	pa, pb := v.Job(v.JobOf(a)).Priority, v.Job(v.JobOf(b)).Priority
-	return cmp.Or(cmp.Compare(pb, pa), cmp.Compare(*w.started.At(a), *w.started.At(b)), cmp.Compare(a, b))
+	return cmp.Or(cmp.Compare(pb, pa), cmp.Compare(v.BoundAt(a), v.BoundAt(b)), cmp.Compare(a, b))
 }
 
 // violating returns the pods that, in this order, would exceed a budget.
@@ -298,7 +298,7 @@ func (w *preempting) cheaper(v sim.View, a, b *candidate) bool {
 		at := int64(math.MaxInt64)
 		for _, p := range o.gone {
 			if v.Job(v.JobOf(p)).Priority == highest(o) {
-				at = min(at, *w.started.At(p))
+				at = min(at, v.BoundAt(p))
 			}
 		}
 		return at

@@ -115,7 +115,7 @@ func (k *binder) drop(v sim.View, p int32, at int64) {
 // ended notes that a pod is gone from a node.
 func (k *binder) ended(v sim.View, s sim.Signal) {
 	if k.preempts && s.Job >= 0 && k.onNodes.Has(s.Job) {
-		k.noteGone(v, s.Job)
+		k.noteGone(s.Job)
 	}
 	k.freedOn(s.Place, order.Highest, s.At)
 	k.podRemoved(v, s)

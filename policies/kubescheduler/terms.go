@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -127,15 +128,16 @@ type termIndex struct {
 	refOf     map[counterKey]ref
 	distinct  []*jobTerms
 	indexOf   []int32 // per job: its terms in distinct
+	effects   *podsets.TermEffects
 }
 
-// newTermIndex returns nil if no job has terms.
+// newTermIndex returns nil if no job has terms that can have an effect.
 func newTermIndex(v sim.View) *termIndex {
 	f := &termIndex{v: v, matcherOf: map[string]int32{}, termOf: map[ownedTerm]int32{}, scopes: []scope{nil}, scopeOf: map[string]int32{},
-		refOf: map[counterKey]ref{}}
+		refOf: map[counterKey]ref{}, effects: podsets.NewTermEffects(v.Cluster(), v.Jobs(), v.Template)}
 	collected := map[*workloads.Job]bool{}
 	for j := range int32(v.Jobs()) {
-		if job := v.Template(j); job.HasTerms() && !collected[job] {
+		if job := f.template(j); job.HasTerms() && !collected[job] {
 			collected[job] = true
 			for i := range job.PodSets {
 				f.collect(podsOf(job, i))
@@ -149,7 +151,7 @@ func newTermIndex(v sim.View) *termIndex {
 	byText, byTemplate := map[string]int32{}, map[*workloads.Job]int32{}
 	var firsts []int32 // one job per distinct jobTerms
 	for j := range int32(v.Jobs()) {
-		job := v.Template(j)
+		job := f.template(j)
 		n, ok := byTemplate[job]
 		if !ok {
 			text := ""
@@ -168,6 +170,9 @@ func newTermIndex(v sim.View) *termIndex {
 	}
 	return f
 }
+
+// template returns a job without the terms that have no effect.
+func (f *termIndex) template(j int32) *workloads.Job { return f.effects.Prune(f.v.Template(j)) }
 
 // of returns the terms of a job.
 func (f *termIndex) of(j int32) *jobTerms { return f.distinct[f.indexOf[j]] }

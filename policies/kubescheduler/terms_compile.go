@@ -20,7 +20,7 @@ func (f *termIndex) compile(j int32) *jobTerms {
 	fill := termBuilder{termIndex: f, job: f.v.Template(j), out: &jobTerms{}}
 	fill.out.sets = make([]podTerms, len(fill.job.PodSets))
 	for i := range fill.out.sets {
-		fill.job, fill.pod, fill.set = podsOf(f.v.Template(j), i), &fill.out.sets[i], int32(i)
+		fill.job, fill.pod, fill.set = podsOf(f.template(j), i), &fill.out.sets[i], int32(i)
 		fill.affinity()
 		fill.spread(&fill.job.PodSets[i])
 		fill.symmetric()
@@ -157,7 +157,7 @@ func (f *termBuilder) listReads() {
 // count lists the counters that a job's pods increment. All counters must be registered.
 func (f *termIndex) count(j int32) {
 	for i := range f.of(j).sets {
-		out, pods := &f.of(j).sets[i], podsOf(f.v.Template(j), i)
+		out, pods := &f.of(j).sets[i], podsOf(f.template(j), i)
 		for n, k := range f.of(j).own {
 			if k.matcher == self || int(k.set) == i {
 				out.counted = append(out.counted, ownRef(n))

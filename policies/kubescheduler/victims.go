@@ -154,22 +154,28 @@ func (k *binder) lowerPriorityPods(v sim.View, node, priority int32) []plugins.V
 	return c.lower
 }
 
+// appendPods lists the possible victims on a node. A Placer has no terminating ones, because its
+// caller goes on as if the victims were gone.
 func (k *binder) appendPods(pods []plugins.Victim, v sim.View, node int32) []plugins.Victim {
+	ofPlacer := k.removed != nil
 	for _, p := range v.PodsOn(node) {
-		if j, set := v.JobOf(p), v.SetOf(p); k.onNodes.Has(j) { // else an Admitter bound it
-			pods = append(pods, plugins.Victim{Pod: p, Job: j, Request: *v.PodRequest(set), GPUs: v.GPUsOf(p), Milli: v.Ask(set).Milli})
+		j, set := v.JobOf(p), v.SetOf(p)
+		if k.removed[p] || !ofPlacer && !k.onNodes.Has(j) { // an Admitter has bound the latter
+			continue
 		}
+		pods = append(pods, plugins.Victim{Pod: p, Job: j, Started: v.BoundAt(p),
+			Request: *v.PodRequest(set), GPUs: v.GPUsOf(p), Milli: v.Ask(set).Milli})
 	}
-	if v.Releasing(node)[topology.Pods] > 0 {
+	if !ofPlacer && v.Releasing(node)[topology.Pods] > 0 {
 		v.EachTerminating(func(l *sim.TerminatingPod) {
 			if l.Node == node {
-				pods = append(pods, plugins.Victim{Pod: l.Pod, Job: l.Job, Leaving: true, Request: l.Request, GPUs: l.GPUs, Milli: l.Milli})
+				pods = append(pods, plugins.Victim{Pod: l.Pod, Job: l.Job, Started: l.BoundAt, Leaving: true,
+					Request: l.Request, GPUs: l.GPUs, Milli: l.Milli})
 			}
 		})
 	}
 	for i := range pods {
-		p := &pods[i]
-		p.Node, p.Priority, p.Started = node, v.Template(p.Job).PriorityOfPods(), *k.started.At(p.Pod)
+		pods[i].Node, pods[i].Priority = node, v.Template(pods[i].Job).PriorityOfPods()
 	}
 	slices.SortStableFunc(pods, plugins.MoreImportant)
 	return pods

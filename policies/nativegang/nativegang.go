@@ -1,12 +1,15 @@
 package nativegang
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/podgroup"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // permitTimeout is not configurable in Kubernetes 1.35.
@@ -21,32 +24,38 @@ func Declaration() policies.Declaration {
 			{Name: "kubernetes", Values: []string{"1.35", "1.36"}, Default: "1.36",
 				Doc: "1.36 schedules a group in one cycle; in 1.35 its pods keep their nodes in Permit for up to 5 minutes"},
 			{Name: "preemption", Values: []string{"on", "off"}, Default: "on",
-				Doc: "whether a group evicts whole jobs of lower priority if it then fits"},
+				Doc: "whether a group evicts pods of lower priority if it then fits"},
 			podgroup.Profile,
+			{Name: "disruptionMode", Values: []string{"Pod", "PodGroup"}, Default: "Pod",
+				Doc: "whether 1.36 evicts single pods or whole jobs, for jobs whose PodGroup does not say"},
 		},
 		Pack:  podgroup.Pack,
 		Build: func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
 		Unmapped: func(s policies.Settings, cfg *sim.Config) []string {
-			features := append(slices.Clone(unmapped.Queues), unmapped.Budgets, unmapped.PreferredTopology, unmapped.Slices,
+			features := append(slices.Clone(unmapped.Queues), unmapped.WorkloadPriorities, unmapped.PreferredTopology, unmapped.Slices,
 				unmapped.NotPreemptable)
-			if !options(s).Topology {
-				features = append(features, unmapped.RequiredTopology)
+			if s.Get("kubernetes") == "1.35" {
+				features = append(features, unmapped.RequiredTopology, wholeGroups(s))
+			} else {
+				features = append(features, unmapped.Budgets)
 			}
 			return unmapped.Find(cfg, features...)
 		},
-		Assumes: func(s policies.Settings, cfg *sim.Config) []string {
-			if o := options(s); o.Preemption && o.PermitTimeout > 0 && unmapped.Priorities.Used(cfg) {
-				return []string{"victims are whole jobs, as in 1.36; the real 1.35 preempts pod by pod"}
-			}
-			return nil
-		},
+		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },
 	}
 }
 
+// wholeGroups is the disruptionMode that Kubernetes 1.35 lacks.
+func wholeGroups(s policies.Settings) unmapped.Feature {
+	return unmapped.OfJob(unmapped.WholeGroups.Name, func(j *workloads.Job) bool {
+		return cmp.Or(podsets.GroupLabel(j, podsets.DisruptionModeLabel), s.Get("disruptionMode")) == "PodGroup"
+	})
+}
+
 func options(s policies.Settings) podgroup.Options {
-	o := podgroup.Options{Preemption: s.Get("preemption") == "on", Topology: true}
+	preemption := s.Get("preemption") == "on"
 	if s.Get("kubernetes") == "1.35" {
-		o.PermitTimeout, o.WaitPercent, o.Topology = permitTimeout, 100, false
+		return podgroup.Options{Preemption: preemption, PermitTimeout: permitTimeout, WaitPercent: 100}
 	}
-	return o
+	return podgroup.Options{Preemption: preemption, WorkloadAware: true, Topology: true, DisruptionMode: s.Get("disruptionMode")}
 }

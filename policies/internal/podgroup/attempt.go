@@ -1,6 +1,11 @@
 package podgroup
 
 import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -10,27 +15,47 @@ type placement struct{ pod, node int32 }
 
 // attempt binds a group, preempts for it, lets it wait in Permit, or rejects it.
 func (b *binder) attempt(tx *sim.Tx, j int32) {
-	awaited := b.clearNominations(tx, j)
-	if b.placeMinimum(tx, j) {
-		if len(awaited) > 0 { // it may have left its nominated nodes to others
-			b.wake(false)
-		}
+	plan, terminating := b.clearNominations(tx, j)
+	refused := b.lacksMinResources(tx.View, j)
+	bound := !refused && (b.placeNominated(tx, j, plan) || b.placeMinimum(tx, j))
+	// Groups that only go on waiting for their victims must not wake each other.
+	mayLeaveNominatedNodes := len(plan) > 0 && (len(b.placed) > 0 || !terminating)
+	if mayLeaveNominatedNodes {
+		b.wake(false)
+	}
+	if bound {
 		b.bind(tx, j)
 		b.requeue(tx.View, j)
-		b.park(j, sim.ReasonShape) // pods above the minimum may be left
-		return
 	}
-	if len(awaited) == 0 && b.preempts {
-		awaited = b.preempt(tx, j)
+	switch {
+	case bound && (b.WorkloadAware || !b.queue.Contains(j)):
+		plan = nil
+	case terminating:
+		plan = slices.DeleteFunc(plan, func(p placement) bool { return !b.pending(tx.View, p.pod) })
+	case refused:
+		plan = nil
+	default: // DefaultPreemption also serves the pods above the minimum
+		plan = b.preempt(tx, j)
 	}
-	if len(awaited) > 0 {
-		for _, p := range awaited {
+	switch {
+	case len(plan) > 0:
+		for _, p := range plan {
 			b.placer.Nominate(tx, p.pod, p.node)
 		}
 		b.requeue(tx.View, j)
 		b.park(j, sim.ReasonPreemption)
-		return
+	case bound:
+		b.park(j, sim.ReasonShape) // pods above the minimum may be left
+	case refused:
+		b.reject(tx, j)
+		b.park(j, sim.ReasonShape)
+	default:
+		b.fail(tx, j)
 	}
+}
+
+// fail handles a group that neither fits nor preempts.
+func (b *binder) fail(tx *sim.Tx, j int32) {
 	why, short := sim.ReasonShape, b.shortfall(tx.View, j)
 	if short == 0 && (b.requiredLevel(tx.View, j) >= 0 || b.classes[b.queue.Class(j)].terms) {
 		why = sim.ReasonTopology
@@ -39,6 +64,52 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 		b.waitOrReject(tx, j, short)
 	}
 	b.park(j, why)
+}
+
+// hasMinResources reports whether the plugin checks a job's minResources.
+func (b *binder) hasMinResources(v sim.View, j int32) bool {
+	return b.MinResources != "" && cmp.Or(podsets.GroupLabel(v.Template(j), podsets.MinResourcesLabel), b.MinResources) == "on"
+}
+
+// lacksMinResources is the check of Coscheduling's PreFilter: the free resources of all nodes
+// together must cover the pods that the group lacks. A group that fails it does not preempt.
+func (b *binder) lacksMinResources(v sim.View, j int32) bool {
+	if !b.hasMinResources(v, j) {
+		return false
+	}
+	var needed, free topology.Resources
+	for set, end := v.SetsOf(j); set < end; set++ {
+		_, missing := b.members(v, set)
+		needed = needed.Plus(v.PodRequest(set).Times(int64(missing)))
+	}
+	for _, r := range v.Free(sim.Physical) {
+		free = free.Plus(r)
+	}
+	return !needed.FitsIn(&free)
+}
+
+// placeNominated is placeMinimum with pods on their nominated nodes, which kube-scheduler tries first.
+// Scores alone may not find the placement for which the victims were evicted.
+func (b *binder) placeNominated(tx *sim.Tx, j int32, plan []placement) bool {
+	if len(plan) == 0 || b.shortfall(tx.View, j) > 0 {
+		return false
+	}
+	for _, p := range plan {
+		if !b.pending(tx.View, p.pod) || !b.placer.Fits(tx.View, p.pod, p.node) {
+			b.rollback(tx)
+			return false
+		}
+		b.assume(tx, p)
+	}
+	domain := int32(-1)
+	if level := b.requiredLevel(tx.View, j); level >= 0 {
+		domain = tx.Cluster().DomainOf(plan[0].node, level)
+	}
+	if b.place(tx, j, domain) > 0 {
+		b.rollback(tx)
+		return false
+	}
+	return true
 }
 
 // shortfall is a lower bound on the pods that a group would lack after an attempt.
@@ -70,13 +141,18 @@ func (b *binder) placeMinimum(tx *sim.Tx, j int32) bool {
 
 // place assumes the pending pods that fit, in rank order, and returns how many the group lacks.
 func (b *binder) place(tx *sim.Tx, j, domain int32) (short int64) {
+	return b.placeWith(tx, j, func(pod int32) int32 { return b.placer.Pick(tx.View, pod, domain) })
+}
+
+// placeWith is place with a function that returns the node of a pod, or -1.
+func (b *binder) placeWith(tx *sim.Tx, j int32, pick func(pod int32) int32) (short int64) {
 	for set, end := tx.SetsOf(j); set < end; set++ {
 		_, missing := b.members(tx.View, set)
 		for pod, last := tx.FirstPod(set), tx.FirstPod(set)+tx.Count(set); pod < last; pod++ {
 			if !b.pending(tx.View, pod) {
 				continue
 			}
-			node := b.placer.Pick(tx.View, pod, domain)
+			node := pick(pod)
 			if node < 0 {
 				break // the other pods of the PodSet are equal
 			}
@@ -118,16 +194,33 @@ func (b *binder) bind(tx *sim.Tx, j int32) {
 }
 
 // requiredLevel returns the highest level that a PodSet requires, or -1: a PodGroup has one key.
+// A level with a single domain excludes no node, and counts as none.
 func (b *binder) requiredLevel(v sim.View, j int32) int32 {
 	level, sets := int32(-1), v.Template(j).PodSets
 	for i := range sets {
 		if t := &sets[i].Topology; b.Topology && t.Mode == workloads.TopologyRequired {
-			if l := v.Cluster().Level(t.Level); level < 0 || l < level {
+			l := v.Cluster().Level(t.Level)
+			first, last := v.Cluster().DomainsAt(l)
+			if last-first > 1 && (level < 0 || l < level) {
 				level = l
 			}
 		}
 	}
 	return level
+}
+
+// WhyNeverBound gives the engine the verdict on a job with a PodSet that fits no domain of its level.
+func (b *binder) WhyNeverBound(v sim.View, j int32) string {
+	level := b.requiredLevel(v, j)
+	if level < 0 {
+		return ""
+	}
+	why := ""
+	for set, end := v.SetsOf(j); set < end && why == ""; set++ {
+		pods := max(v.MinMember(set), v.BarrierPods(set))
+		why = obstacle.Domain(v, v.Shape(set), v.PodRequest(set)[topology.GPU], pods, level)
+	}
+	return why
 }
 
 // bestDomain returns the domain that takes the most pods and is then the fullest, or -1 if none

@@ -19,8 +19,14 @@ type Options struct {
 	PermitTimeout int64 // ns
 	// WaitPercent is the largest share of its minimum that a group may lack and still wait in Permit.
 	WaitPercent int64
-	Preemption  bool // evict whole jobs of lower priority if the group then fits
-	Topology    bool // honour a required topology level
+	Preemption  bool // evict pods of lower priority if the group then fits
+	// WorkloadAware chooses the victims for the whole group. Otherwise each pod chooses its own.
+	WorkloadAware bool
+	Topology      bool // honour a required topology level
+
+	// The values of podsets.DisruptionModeLabel and MinResourcesLabel for jobs without them. The
+	// latter is empty if the plugin has no minResources.
+	DisruptionMode, MinResources string
 }
 
 // Profile is the parameter that Policy reads.
@@ -258,6 +264,9 @@ func (b *binder) sharedClass(v sim.View, j int32) int32 {
 	if v.Template(j).NoPreempt {
 		b.key = append(b.key, 0)
 	}
+	if b.hasMinResources(v, j) {
+		b.key = append(b.key, 1)
+	}
 	c, known := b.classOf[string(b.key)]
 	if !known {
 		c = int32(len(b.classes))
@@ -319,6 +328,25 @@ func (b *binder) ClassReason(_ sim.View, c int32) (sim.Reason, bool) {
 		return b.classes[c].reason, true
 	}
 	return sim.ReasonLatency, true
+}
+
+// PodByPodNotes is policies.Declaration.Assumes for a plugin that leaves preemption to DefaultPreemption.
+func (o Options) PodByPodNotes(cfg *sim.Config) []string {
+	if !o.Preemption || o.WorkloadAware {
+		return nil
+	}
+	lowest, highestGang := int32(math.MaxInt32), int32(math.MinInt32)
+	for j := range cfg.Templates() {
+		lowest = min(lowest, j.PriorityOfPods())
+		if j.Pods() > 1 && !j.NoPreempt {
+			highestGang = max(highestGang, j.PriorityOfPods())
+		}
+	}
+	if highestGang <= lowest {
+		return nil
+	}
+	return []string{"a group preempts only if it then fits; the real scheduler also evicts pods for a group " +
+		"that still cannot start, so it may lose more work"}
 }
 
 // Pack is policies.Declaration.Pack for a policy with the parameter Profile.

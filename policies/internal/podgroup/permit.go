@@ -66,12 +66,17 @@ func (b *binder) expire(tx *sim.Tx) bool {
 		return false
 	}
 	j := b.permits[i].job
-	b.reject(tx, j)
 	b.timedOut = append(b.timedOut, j)
+	b.backOff(tx, j)
+	return true
+}
+
+// backOff rejects a group that waits in Permit, and lets all other groups go first.
+func (b *binder) backOff(tx *sim.Tx, j int32) {
+	b.reject(tx, j)
 	b.dequeue(j)
 	tx.Reclassify(j)
 	b.backingOff = append(b.backingOff, j)
-	return true
 }
 
 // resumePermits gives idle waits the deadline of the round that they are in by now, and drops

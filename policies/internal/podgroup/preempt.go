@@ -1,7 +1,6 @@
 package podgroup
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/sim"
@@ -9,51 +8,76 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// preempt is workload-aware preemption. It places a group as if all jobs of lower priority were
-// gone, reprieves those that fit beside that placement, evicts the rest and returns the placement.
+// preempt evicts victims if a group then has its minimum, and returns the placement that they allow.
 func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
-	if !b.mayPreempt(tx.View, j) {
+	if !b.preempts || tx.Template(j).NoPreempt {
 		return nil
 	}
-	counted, held := b.countedByTerms(tx.View, j), b.heldBelow(tx.View, j)
-	b.count(tx.View, -1, counted...)
-	b.placer.WithoutLowerPriority(tx.View, priority(tx.View, j), held, func(tx *sim.Tx) {
+	held := b.heldBelow(tx.View, j)
+	hasCandidates := len(held) > 0 || b.runsBelow(tx.View, j)
+	if !hasCandidates {
+		return nil
+	}
+	pods := b.placedAlone(tx.View, j, held)
+	switch {
+	case pods == 0:
+		return nil
+	case b.WorkloadAware:
+		return b.preemptForGroup(tx, j, pods)
+	}
+	return b.preemptPodByPod(tx, j, held)
+}
+
+// placedAlone counts the pods that a group would bind if all pods of lower priority were gone.
+func (b *binder) placedAlone(v sim.View, j int32, held []int32) (pods int) {
+	counted := slices.Concat(b.countedByTerms(v, j), held)
+	b.count(v, -1, counted)
+	b.placer.WithoutLowerPriority(v, priority(v, j), held, func(tx *sim.Tx) {
 		b.placeMinimum(tx, j)
-		plan = slices.Clone(b.placed)
+		pods = len(b.placed)
 		b.rollback(tx)
 	})
-	b.count(tx.View, 1, counted...)
-	if len(plan) == 0 {
+	b.count(v, 1, counted)
+	return pods
+}
+
+// preemptPodByPod runs DefaultPreemption for each pod that finds no node. Pods in Permit have not
+// started, so they are the first victims, and losing one rejects its whole group.
+func (b *binder) preemptPodByPod(tx *sim.Tx, j int32, held []int32) (plan []placement) {
+	var victims []int32
+	b.simulateRemoval(tx, held, true)
+	short := b.placeWith(tx, j, func(pod int32) int32 {
+		node := b.placer.Pick(tx.View, pod, -1)
+		if node >= 0 {
+			return node
+		}
+		node, pods := b.placer.Victims(tx.View, pod)
+		b.simulateRemoval(tx, pods, true)
+		victims = append(victims, pods...)
+		return node
+	})
+	plan = slices.Clone(b.placed)
+	b.rollback(tx)
+	b.simulateRemoval(tx, slices.Concat(victims, held), false)
+	if short > 0 {
 		return nil
 	}
+	rejected := false
 	for _, pod := range held {
-		counted = append(counted, tx.JobOf(pod))
+		inTheWay := slices.ContainsFunc(plan, func(p placement) bool { return p.node == tx.NodeOf(pod) })
+		if inTheWay {
+			b.backOff(tx, tx.JobOf(pod))
+			rejected = true
+		}
 	}
-	victims := b.reprieve(tx, b.candidates(tx.View, j, plan, counted), plan)
-	if len(victims) == 0 {
+	if len(victims) == 0 && !rejected {
 		return nil
 	}
-	for _, c := range victims {
-		b.simulateRemoval(tx, c, false)
-		tx.EvictFor(c, j)
-		b.unschedule(c)
+	for _, pod := range victims {
+		tx.EvictPodFor(pod, j)
 	}
 	tx.Commit()
 	return plan
-}
-
-// reprieve removes the candidates and restores each that fits beside a plan. It returns the others.
-func (b *binder) reprieve(tx *sim.Tx, candidates []int32, plan []placement) (victims []int32) {
-	for _, c := range candidates {
-		b.simulateRemoval(tx, c, true)
-	}
-	for _, c := range candidates {
-		if b.simulateRemoval(tx, c, false); !b.fits(tx, plan) {
-			b.simulateRemoval(tx, c, true)
-			victims = append(victims, c)
-		}
-	}
-	return victims
 }
 
 // noteScheduled makes a job a possible victim.
@@ -72,8 +96,8 @@ func (b *binder) unschedule(j int32) {
 	}
 }
 
-// noteStopped forgets a job that has ended. An evicted one keeps its place in the reprieve order if
-// it is admitted again before the next victim search.
+// noteStopped forgets a job that has ended. An evicted one stays listed if it is admitted
+// again before the next victim search.
 func (b *binder) noteStopped(v sim.View, s sim.Signal) {
 	if state := v.State(s.Job); state == sim.Finished || state == sim.Failed {
 		b.unschedule(s.Job)
@@ -82,9 +106,9 @@ func (b *binder) noteStopped(v sim.View, s sim.Signal) {
 	}
 }
 
-// mayPreempt reports whether a job may preempt and one of lower priority is scheduled.
-func (b *binder) mayPreempt(v sim.View, j int32) bool {
-	if v.Template(j).NoPreempt || priority(v, j) <= b.lowest {
+// runsBelow reports whether a job of lower priority than another is scheduled.
+func (b *binder) runsBelow(v sim.View, j int32) bool {
+	if priority(v, j) <= b.lowest {
 		return false
 	}
 	for _, c := range b.evicted {
@@ -102,10 +126,10 @@ func (b *binder) mayPreempt(v sim.View, j int32) bool {
 	return false
 }
 
-// heldBelow lists the pods in Permit of the scheduled jobs with a lower priority than a job.
+// heldBelow lists the pods in Permit that have a lower priority than a job.
 func (b *binder) heldBelow(v sim.View, j int32) (pods []int32) {
 	for _, p := range b.permits {
-		if !b.serialOf.Has(p.job) || priority(v, p.job) >= priority(v, j) {
+		if priority(v, p.job) >= priority(v, j) {
 			continue
 		}
 		for pod, end := v.PodsOf(p.job); pod < end; pod++ {
@@ -117,71 +141,49 @@ func (b *binder) heldBelow(v sim.View, j int32) (pods []int32) {
 	return pods
 }
 
-// countedByTerms lists the jobs of lower priority whose pods a job's terms count.
-func (b *binder) countedByTerms(v sim.View, j int32) (jobs []int32) {
+// countedByTerms lists the bound pods of lower priority that a job's terms count.
+func (b *binder) countedByTerms(v sim.View, j int32) (pods []int32) {
 	sees := b.placer.SeesOtherJobs(j)
 	if sees == nil {
 		return nil
 	}
 	for c := b.scheduled.First(); c != order.None && priority(v, c) < priority(v, j); c = b.scheduled.Next(c) {
-		if sees(c) && v.State(c) == sim.Admitted {
-			jobs = append(jobs, c)
+		if sees(c) {
+			pods = appendBound(pods, v, c)
 		}
 	}
-	return jobs
+	return pods
 }
 
-// candidates adds the jobs of lower priority on a plan's nodes to others that may be in its way.
-// It returns them in reprieve order: higher priority, then scheduled earlier.
-func (b *binder) candidates(v sim.View, j int32, plan []placement, jobs []int32) []int32 {
-	for _, p := range plan {
-		for _, pod := range v.PodsOn(p.node) {
-			if c := v.JobOf(pod); priority(v, c) < priority(v, j) {
-				jobs = append(jobs, c)
-			}
+// appendBound appends the starting and ready pods of a job.
+func appendBound(pods []int32, v sim.View, j int32) []int32 {
+	if v.State(j) != sim.Admitted {
+		return pods
+	}
+	for pod, end := v.PodsOf(j); pod < end; pod++ {
+		if state := v.PodState(pod); state == sim.PodStarting || state == sim.PodReady {
+			pods = append(pods, pod)
 		}
 	}
-	slices.SortStableFunc(jobs, func(x, y int32) int {
-		return cmp.Or(cmp.Compare(priority(v, y), priority(v, x)), cmp.Compare(*b.serialOf.At(x), *b.serialOf.At(y)), cmp.Compare(x, y))
-	})
-	return slices.Compact(jobs)
+	return pods
 }
 
-func (b *binder) simulateRemoval(tx *sim.Tx, j int32, gone bool) {
-	tx.SimulateRemoval(j, gone)
-	by := int32(1)
-	if gone {
-		by = -1
-	}
-	b.count(tx.View, by, j)
-}
-
-// count makes terms see the pods of jobs removed (by -1) or restored (by 1).
-func (b *binder) count(v sim.View, by int32, jobs ...int32) {
-	for _, j := range jobs {
-		for pod, end := v.PodsOf(j); pod < end; pod++ {
-			if node := v.NodeOf(pod); node >= 0 {
-				b.placer.Count(v, pod, node, by)
-			}
-		}
+func (b *binder) simulateRemoval(tx *sim.Tx, pods []int32, gone bool) {
+	for _, pod := range pods {
+		b.placer.SimulateRemoval(tx, pod, gone)
 	}
 }
 
-func (b *binder) fits(tx *sim.Tx, plan []placement) bool {
-	defer b.rollback(tx)
-	for _, p := range plan {
-		if !b.placer.Fits(tx.View, p.pod, p.node) {
-			return false
-		}
-		b.assume(tx, p)
+// count makes terms see pods removed (by -1) or restored (by 1).
+func (b *binder) count(v sim.View, by int32, pods []int32) {
+	for _, pod := range pods {
+		b.placer.Count(v, pod, v.NodeOf(pod), by)
 	}
-	return true
 }
 
 // clearNominations keeps a group's pods from counting twice during an attempt. It returns the
-// nominations if victims are still terminating on one of their nodes.
-func (b *binder) clearNominations(tx *sim.Tx, j int32) (plan []placement) {
-	terminating := false
+// nominations, and whether victims are still terminating on one of their nodes.
+func (b *binder) clearNominations(tx *sim.Tx, j int32) (plan []placement, terminating bool) {
 	for pod, end := tx.PodsOf(j); pod < end; pod++ {
 		if node := tx.NominatedNode(pod); node >= 0 {
 			plan = append(plan, placement{pod, node})
@@ -189,11 +191,7 @@ func (b *binder) clearNominations(tx *sim.Tx, j int32) (plan []placement) {
 			b.placer.Nominate(tx, pod, -1)
 		}
 	}
-	if len(plan) > 0 && !terminating {
-		b.wake(false)
-		return nil
-	}
-	return plan
+	return plan, terminating
 }
 
 func nominated(v sim.View, j int32) bool {

@@ -3,6 +3,7 @@ package unmapped
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/workloads"
@@ -54,10 +55,10 @@ var (
 	})
 )
 
-// Priorities stands for preemption by priority, which can happen only if priorities differ.
-var Priorities = Feature{"preemption by priority", func(c *sim.Config) bool {
-	return someJob(c, func(j *workloads.Job) bool { return j.PriorityOfPods() != c.Template(0).PriorityOfPods() })
-}}
+// WholeGroups is a setting of Kubernetes' own PodGroup, which only its scheduler reads.
+var WholeGroups = OfJob("disruptionMode PodGroup", func(j *workloads.Job) bool {
+	return podsets.GroupLabel(j, podsets.DisruptionModeLabel) == "PodGroup"
+})
 
 // NotPreemptable is Volcano's protection of pods, which the other schedulers do not read.
 var NotPreemptable = OfPodSet("preemptable: false", func(s *workloads.PodSet) bool { return s.NotPreemptable })

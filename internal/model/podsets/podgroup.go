@@ -1,0 +1,17 @@
+package podsets
+
+import "github.com/gangplan/gangplan/workloads"
+
+// The pod labels that carry the settings of a job's own PodGroup, an object that jobs do not keep.
+const (
+	DisruptionModeLabel = "podgroup.gangplan.io/disruption-mode" // Pod or PodGroup
+	MinResourcesLabel   = "podgroup.gangplan.io/min-resources"   // on or off
+)
+
+// GroupLabel returns the value that the pods of a job's first PodSet have for a label, or "".
+func GroupLabel(j *workloads.Job, key string) string {
+	if len(j.PodSets) > 0 && j.PodSets[0].Terms != nil && j.PodSets[0].Terms.Labels[key] != "" {
+		return j.PodSets[0].Terms.Labels[key]
+	}
+	return j.Labels[key]
+}
