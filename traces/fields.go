@@ -101,6 +101,8 @@ var podFields = slices.Concat([]field[podSet]{
 	{"resources", list, setExtended, getExtended},
 }, roleFields, []field[podSet]{
 	boolField("not_preemptable", func(p *podSet) *bool { return &p.NotPreemptable }),
+	optionalAmount(quantity("quota_cpus_per_pod", cores, itself), func(p *podSet) **int64 { return &p.QuotaCPU }),
+	optionalAmount(bytesField("quota_memory_per_pod", itself), func(p *podSet) **int64 { return &p.QuotaMemory }),
 })
 
 // context is the state shared by all rows of a trace.
@@ -192,6 +194,24 @@ func explicitZero(r topology.Resource, f field[podSet]) field[podSet] {
 		return get(p)
 	}
 	return f
+}
+
+func itself(n *int64) *int64 { return n }
+
+// optionalAmount stores an amount behind a pointer, so that zero differs from a missing value.
+func optionalAmount(amount field[int64], at func(*podSet) **int64) field[podSet] {
+	amount = always(amount)
+	set := func(c *context, p *podSet, s string) error {
+		*at(p) = new(int64)
+		return amount.set(c, *at(p), s)
+	}
+	get := func(p *podSet) string {
+		if *at(p) == nil {
+			return ""
+		}
+		return amount.get(*at(p))
+	}
+	return field[podSet]{amount.name, amount.form, set, get}
 }
 
 // count is a field that holds a number of pods.

@@ -59,6 +59,9 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"cpus_per_pod", "0", "0"}, // explicit zero, not unknown
 		{"memory_per_pod", "0.5GiB", "512MiB"},
 		{"memory_per_pod", "0GiB", "0"},
+		{"quota_cpus_per_pod", "0", "0"},
+		{"quota_cpus_per_pod", "1.50", "1.5"},
+		{"quota_memory_per_pod", "0.5GiB", "512MiB"},
 		{"maximum_execution_seconds", "90.5", "90.5"},
 		{"termination_seconds", "0", "0"}, // immediate, not the timing's default
 		{"termination_seconds", "30", "30"},

@@ -112,7 +112,7 @@ func everyField() workloads.Job {
 		Spread: []workloads.SpreadConstraint{{Level: "rack", MaxSkew: 2}, {Level: "zone", MaxSkew: 1, Soft: true, MinDomains: 2, Taints: true, AllNodes: true, Of: &workloads.PodSelector{}}},
 		PodSets: []workloads.PodSet{{Name: "n", Count: 3, MinCount: 2, Request: request(2000, 1, 0), None: [topology.NumResources]bool{topology.Memory: true}, Models: []string{"A"},
 			Topology: workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: "l",
-				Slices: [workloads.MaxSliceLayers]workloads.Slice{{Level: "l", Size: 3}}}, NeverReady: 1, NotPreemptable: true, Extended: map[string]int64{"rdma/hca": 2}, Node: "n",
+				Slices: [workloads.MaxSliceLayers]workloads.Slice{{Level: "l", Size: 3}}}, NeverReady: 1, NotPreemptable: true, QuotaCPU: new(int64(0)), QuotaMemory: new(int64(1 << 30)), Extended: map[string]int64{"rdma/hca": 2}, Node: "n",
 			Terms:        &workloads.Terms{Labels: map[string]string{"a": "b"}, AntiAffinity: []workloads.PodTerm{{Level: "host"}}},
 			NodeSelector: []topology.Requirement{{Key: "k", Operator: topology.In, Values: []string{"v"}}},
 			NodeAffinity: topology.NodeAffinity{Required: []topology.Term{{{Key: "k", Operator: topology.Exists}}},

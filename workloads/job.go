@@ -69,6 +69,11 @@ type PodSet struct {
 	Terms *Terms `json:",omitempty"`
 
 	NotPreemptable bool `json:",omitzero"` // volcano.sh/preemptable is false: Volcano never evicts its pods
+
+	// QuotaCPU, in millicores, and QuotaMemory, in bytes, are what Kueue books for a pod if that is not
+	// its Request, as for Spark. A scenario derives Charge from them.
+	QuotaCPU    *int64 `json:",omitempty"`
+	QuotaMemory *int64 `json:",omitempty"`
 }
 
 // Job is one gang: it makes progress only while its start barrier holds. All times are

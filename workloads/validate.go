@@ -140,7 +140,15 @@ func validatePodSet(field string, p *PodSet) error {
 	if err != nil {
 		return err
 	}
-	return cmp.Or(validateExtended(field, p), validateTopology(field, p))
+	return cmp.Or(validateExtended(field, p), validateTopology(field, p),
+		validateBooked(field, ".quota_cpu", p.QuotaCPU, p.Count), validateBooked(field, ".quota_memory", p.QuotaMemory, p.Count))
+}
+
+func validateBooked(field, name string, amount *int64, pods int32) error {
+	if amount == nil {
+		return nil
+	}
+	return checkRanges(limit{field + name, *amount, 0, MaxQuantity / int64(max(1, pods)), "per pod"})
 }
 
 // requestLimits bounds the sum of each resource over a job's pods.

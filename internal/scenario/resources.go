@@ -122,7 +122,7 @@ func (r *resolver) resolveRequests(jobs *joblist.List) {
 	}
 	every := len(x.shares) > 0 || len(x.config.Transformations) > 0
 	for _, j := range jobs.Edit() {
-		if !every && j.Queue != OutsideKueue && !slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool { return s.Extended != nil }) {
+		if !every && j.Queue != OutsideKueue && !slices.ContainsFunc(j.PodSets, needsResolving) {
 			continue
 		}
 		j.PodSets = slices.Clone(j.PodSets) // copies of a listed job share them
@@ -144,10 +144,17 @@ func (r *resolver) resolveRequests(jobs *joblist.List) {
 	}
 }
 
+func needsResolving(s workloads.PodSet) bool {
+	return s.Extended != nil || s.QuotaCPU != nil || s.QuotaMemory != nil
+}
+
 func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
 	gpus, named := x.splitGPUs(s)
 	s.Request[topology.GPU] = gpus
-	charge := x.chargeOf(s.Request, named)
+	booked := s.Request
+	booked[topology.CPU] = or(s.QuotaCPU, booked[topology.CPU])
+	booked[topology.Memory] = or(s.QuotaMemory, booked[topology.Memory])
+	charge := x.chargeOf(booked, named)
 	if j.Queue == OutsideKueue {
 		charge = workloads.Charge{}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -50,6 +51,7 @@ type part struct {
 	minCount    int32
 	completions int64
 	labels      map[string]string // that the operator adds to the pods
+	booked      *PodSpec          // the pod from which Kueue computes the quota; nil is the template's
 }
 
 func (p *part) after(names ...string) {
@@ -182,6 +184,11 @@ func (m *Manifests) addPart(j *workloads.Job, p *part) (err error) {
 		return err
 	}
 	m.dump.completePod(j.Namespace, &t.Spec, nil, &set)
+	if p.booked != nil {
+		booked := m.dump.podRequests(j.Namespace, p.booked)
+		set.QuotaCPU = unlessEqual(booked["cpu"], set.Request[topology.CPU])
+		set.QuotaMemory = unlessEqual(booked["memory"], set.Request[topology.Memory])
+	}
 	m.dump.notePod(&t.Spec)
 	if p.in.group() != volcanoGroup || t.Spec.SchedulerName != "" {
 		m.dump.noteScheduler(t.Spec.SchedulerName, &set)
@@ -195,6 +202,13 @@ func (m *Manifests) addPart(j *workloads.Job, p *part) (err error) {
 	set.Terms, err = termsOf(p.in, p.at, t)
 	j.PodSets = append(j.PodSets, set)
 	return err
+}
+
+func unlessEqual(amount, usual int64) *int64 {
+	if amount == usual {
+		return nil
+	}
+	return &amount
 }
 
 // prioritySpec returns the pod that gives a job its priority: as in Kueue, the first with a class.

@@ -49,6 +49,7 @@ type sparkPod struct {
 	Instances      string `yaml:"instances"`
 	Cores          string `yaml:"cores" is:"amount"`
 	CoreRequest    string `yaml:"coreRequest" is:"amount"`
+	CoreLimit      string `yaml:"coreLimit" is:"amount"`
 	Memory         string `yaml:"memory"`
 	MemoryOverhead string `yaml:"memoryOverhead"`
 	GPU            struct {
@@ -56,7 +57,7 @@ type sparkPod struct {
 		Quantity string `yaml:"quantity" need:"yes" is:"amount"`
 	} `yaml:"gpu"`
 
-	_ struct{} `quiet:"coreLimit memoryLimit image configMaps secrets env envVars envFrom envSecretKeyRefs volumeMounts podSecurityContext podName javaOptions lifecycle kubernetesMaster serviceAnnotations serviceLabels ports deleteOnTermination"`
+	_ struct{} `quiet:"memoryLimit image configMaps secrets env envVars envFrom envSecretKeyRefs volumeMounts podSecurityContext podName javaOptions lifecycle kubernetesMaster serviceAnnotations serviceLabels ports deleteOnTermination"`
 }
 
 // sparkReader resolves the settings of a SparkApplication and keeps the first error.
@@ -170,7 +171,25 @@ func (r *sparkReader) part(role string, p *sparkPod) part {
 	own := &spec.Containers[main].Resources
 	own.Requests = merged(own.Requests, r.requests(role, p))
 	spec.Containers, spec.InitContainers = append(spec.Containers, p.Sidecars...), append(spec.InitContainers, p.InitContainers...)
+	booked := *spec
+	booked.Containers = slices.Clone(spec.Containers)
+	booked.Containers[main].Resources = Resources{Requests: r.bookedRequests(role, p)}
+	out.booked = &booked
 	return out
+}
+
+// bookedRequests returns the CPU and memory that Kueue books for Spark's container. It reads neither
+// cores nor sparkConf, and adds no overhead.
+func (r *sparkReader) bookedRequests(role string, p *sparkPod) Amounts {
+	a := Amounts{}
+	if cpu := cmp.Or(p.CoreRequest, p.CoreLimit); cpu != "" {
+		a["cpu"] = cpu
+	}
+	if p.Memory != "" {
+		heap := r.mebibytes(r.setting(role+".memory", p.Memory, role, "memory"), "m", 0)
+		a["memory"] = strconv.FormatInt(heap, 10) + "Mi"
+	}
+	return a
 }
 
 // readSpark makes the driver create the executors. The job needs all of them, unless dynamic

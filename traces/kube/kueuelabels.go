@@ -30,8 +30,16 @@ var (
 
 // placementKey matches the annotations with which other controllers constrain placement, set a
 // gang's minimum or share a GPU.
-var placementKey = regexp.MustCompile(`exclusive-topology$|^gpu-(fraction|memory)$|` +
-	`^pod-group\.scheduling\.(sigs\.k8s|x-k8s)\.io/min-available$`)
+var placementKey = regexp.MustCompile(`exclusive-topology$|^gpu-(fraction|memory)$`)
+
+// pluginKey matches the keys of the scheduler plugins, of Kubernetes' own groups and of Kueue's
+// admission checks. Of these, only groupKeys are read.
+var (
+	pluginKey = regexp.MustCompile(`^([a-z-]+\.)?scheduling\.(x-k8s|sigs\.k8s|k8s)\.io/|\.kueue\.x-k8s\.io/`)
+	groupKeys = []string{"scheduling.x-k8s.io/pod-group", "scheduling.k8s.io/group-name"}
+)
+
+const retriableInGroup = kueueGroup + "/retriable-in-group"
 
 // generatedLabel matches the keys of labels that controllers add to pods.
 var generatedLabel = regexp.MustCompile(`^(job-name|controller-uid|spark-role|spark-app-selector)$|` +
@@ -60,11 +68,15 @@ func (d *Dump) noteGeneratedLabels(j *workloads.Job) {
 }
 
 // noteKueueKeys reports every other label or annotation of Kueue, Volcano, YuniKorn or gangplan, and
-// those of placementKey.
+// those of placementKey and pluginKey.
 func (d *Dump) noteKueueKeys(meta *Metadata) {
+	if meta.Annotations[retriableInGroup] == "false" {
+		d.unknown.add("the label or annotation " + retriableInGroup + ": a pod that fails is replaced")
+	}
 	for _, key := range slices.Concat(sortedKeys(meta.Labels), sortedKeys(meta.Annotations)) {
 		name, ours := strings.CutPrefix(key, kueueGroup+"/")
 		unread := ours && !slices.Contains(readKeys, key) && !slices.Contains(bookkeepingKeys, name)
+		unread = unread || pluginKey.MatchString(key) && !slices.Contains(groupKeys, key)
 		if unread || isUnreadVolcanoKey(key) || isUnreadYuniKornKey(key) || placementKey.MatchString(key) {
 			d.unknown.add("the label or annotation " + key)
 		}

@@ -27,7 +27,7 @@ type podGroup struct {
 	app         application // of YuniKorn
 	forYuniKorn bool        // a member was written for it
 
-	volcano   *podGroupSpec // if its PodGroup is Volcano's
+	spec      *podGroupSpec // nil without a PodGroup
 	annotated bool          // a member has a duration in an annotation
 	end       time.Time     // the last end that the controller of a member records
 }
@@ -45,8 +45,15 @@ type podGroupSpec struct {
 
 		_ struct{} `quiet:"basic"`
 	} `yaml:"schedulingPolicy"`
+	Constraints struct {
+		Topology []struct {
+			Key string `yaml:"key" need:"yes" is:"key"`
+		} `yaml:"topology" max:"1"`
+	} `yaml:"schedulingConstraints"`
+	Priority *int32 `yaml:"priority"`
 
-	_ struct{} `also:"minTaskMember scheduleTimeoutSeconds subGroupPolicy" quiet:"podGroupTemplateRef"`
+	// disruptionMode is read by hand: it is a word in v1alpha2, and later an object with one key.
+	_ struct{} `also:"minTaskMember scheduleTimeoutSeconds subGroupPolicy resourceClaims" quiet:"podGroupTemplateRef disruptionMode"`
 }
 
 // groupName returns a pod's Kueue group, PodGroup or YuniKorn application, or "".
@@ -89,7 +96,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		return nil, nil
 	} else if o.depth() < controllerDepth {
 		g.queue = cmp.Or(g.queue, batchQueueOf(&g.meta), batchQueueOf(&g.parts[0].template.Metadata))
-		return nil, nil
+		return nil, m.applyNamedGroups(o, g)
 	}
 	meta := &g.parts[0].template.Metadata
 	name := groupName(&g.parts[0].template)
@@ -110,10 +117,13 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		g.meta.Annotations = merged(own.meta.Annotations, g.meta.Annotations)
 		g.parts[0].topology = s.Network.request()
 		if object.group() == "scheduling.volcano.sh" {
-			g.podGroup, group.volcano = s, s
-		} else if len(s.MinResources) > 0 {
-			m.dump.unknown.add("PodGroup.spec.minResources")
+			g.podGroup = s
+		} else if err := applyGroupSpec(object, s, &g.parts[0]); err != nil {
+			return nil, err
+		} else if group.minimum == 1 && g.parts[0].count > 1 {
+			g.minMember = 1
 		}
+		group.spec = s
 		if group.minimum == 1 { // no gang: each pod runs for itself
 			return nil, nil
 		}
@@ -182,6 +192,6 @@ func (m *Manifests) closeGroup(group *podGroup) error {
 			j.PodSets[i].Role = podsets.OrNil(*r)
 		}
 	}
-	m.noteMinResources(group.volcano, j)
+	m.noteMinResources(group.spec, j)
 	return finishJob(group.first, j)
 }

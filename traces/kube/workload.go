@@ -187,6 +187,7 @@ func (d *Dump) podSet(o *Object, p Path, given *PodSet) (set workloads.PodSet, e
 		}
 	}
 	d.notePod(&given.Template.Spec)
+	d.noteKueueKeys(&given.Template.Metadata)
 	d.noteOtherScheduler(given.Template.Spec.SchedulerName)
 	d.podRequests("", &given.Template.Spec).put(&set)
 	if err := setNodeConstraints(o, p.To("template", "spec"), &given.Template.Spec, &set); err != nil {

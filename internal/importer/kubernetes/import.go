@@ -173,7 +173,8 @@ func (im *importer) readPolicies() {
 		im.fairSharing(c, gang)
 	}
 	im.gates(gang)
-	im.file.Policies = []scenario.Policy{{Name: "per-pod", Params: perPod}, {Name: "gang", Params: gang}}
+	im.file.Policies = append(im.file.Policies, scenario.Policy{Name: "per-pod", Params: perPod},
+		scenario.Policy{Name: "gang", Params: gang})
 	if len(im.dump.Topologies) == 0 || !im.enabled(topologyGate, true) {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -34,7 +35,11 @@ type schedulerProfile struct {
 			Strategy *scoringStrategy `yaml:"scoringStrategy"`
 			Ignored  []string         `yaml:"ignoredResources"`
 
-			_ struct{} `quiet:"apiVersion kind bindTimeoutSeconds" also:"resources ignoredResourceGroups"`
+			// Of Coscheduling.
+			PermitSeconds *int64 `yaml:"permitWaitingTimeSeconds" min:"0" max:"31536000"`
+			RejectPercent *int64 `yaml:"podGroupRejectPercentage" min:"0" max:"100"`
+
+			_ struct{} `quiet:"apiVersion kind bindTimeoutSeconds" also:"resources ignoredResourceGroups podGroupBackoffSeconds"`
 		} `yaml:"args"`
 	} `yaml:"pluginConfig"`
 }
@@ -93,7 +98,34 @@ func (im *importer) readScheduler() (params map[string]string, preempts bool) {
 	} else if percentage != 0 {
 		im.notModelled("percentageOfNodesToScore %d: the default applies", percentage)
 	}
+	im.readCoscheduling(p, preempts, len(params) > 0)
 	return params, preempts
+}
+
+const coschedulingPlugin = "Coscheduling"
+
+// readCoscheduling lists the policy coscheduling if a profile enables that plugin.
+func (im *importer) readCoscheduling(p *schedulerProfile, preempts, customScores bool) {
+	isPlugin := func(w weighted) bool { return w.Name == coschedulingPlugin }
+	if !slices.ContainsFunc(slices.Concat(p.Plugins["multiPoint"].Enabled, p.Plugins["permit"].Enabled), isPlugin) {
+		return
+	}
+	params := map[string]string{}
+	if !preempts {
+		params["preemption"] = "off"
+	}
+	for _, config := range p.PluginConfig {
+		if n := config.Args.PermitSeconds; config.Name == coschedulingPlugin && n != nil && *n > 0 {
+			params["permitTimeout"] = fmt.Sprintf("%ds", *n)
+		}
+		if n := config.Args.RejectPercent; config.Name == coschedulingPlugin && n != nil {
+			params["rejectPercentage"] = fmt.Sprint(*n)
+		}
+	}
+	if customScores {
+		im.notModelled("the scheduler's scores and sampling under coscheduling: the defaults apply, or set its profile to pack")
+	}
+	im.file.Policies = append(im.file.Policies, scenario.Policy{Name: "coscheduling", Params: params})
 }
 
 // mainProfile returns the profile default-scheduler, or else the first.
@@ -148,6 +180,7 @@ func (im *importer) readPlugins(p *schedulerProfile, params map[string]string) (
 func (im *importer) notePlugin(point, name string, on bool, scorers []string) {
 	filters := !slices.Contains([]string{"DefaultPreemption", "ImageLocality", "NodeResourcesBalancedAllocation"}, name)
 	switch {
+	case name == coschedulingPlugin, point == "queueSort" && !on: // it sorts by priority too
 	case on && !slices.Contains(scorers, name) && !slices.Contains(defaultPlugins, name):
 		im.notModelled("scheduler plugin %s", name)
 	case !on && filters && !slices.Contains([]string{"score", "preScore", "postFilter"}, point):

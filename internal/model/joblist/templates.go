@@ -95,7 +95,8 @@ func samePodSet(a, b workloads.PodSet) bool {
 		sameList(a.NodeAffinity.Required, b.NodeAffinity.Required) &&
 		sameList(a.NodeAffinity.Preferred, b.NodeAffinity.Preferred) && sameList(a.Tolerations, b.Tolerations) &&
 		sameMap(a.Extended, b.Extended) && sameValue(a.Charge, b.Charge) && sameValue(a.Role, b.Role) &&
-		sameValue(a.Terms, b.Terms) && a.NotPreemptable == b.NotPreemptable
+		sameValue(a.Terms, b.Terms) && a.NotPreemptable == b.NotPreemptable &&
+		sameValue(a.QuotaCPU, b.QuotaCPU) && sameValue(a.QuotaMemory, b.QuotaMemory)
 }
 
 func identical[T any](a, b []T) bool {

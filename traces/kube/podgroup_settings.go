@@ -1,0 +1,77 @@
+package kube
+
+import (
+	"cmp"
+
+	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// applyGroupSpec gives pods the settings of their PodGroup, which is Coscheduling's or Kubernetes' own.
+func applyGroupSpec(group *Object, s *podGroupSpec, pods *part) error {
+	labels := map[string]string{}
+	if len(s.MinResources) > 0 {
+		labels[podsets.MinResourcesLabel] = "on"
+	}
+	given := decode.Resolve(decode.Child(decode.Child(group.node, "spec"), "disruptionMode"))
+	if given != nil && given.Tag != "!!null" {
+		mode := disruptionMode(given)
+		if mode == "" {
+			return group.Fail(specPath.To("disruptionMode"), "expected Pod or PodGroup, or an object with the key single or all")
+		}
+		labels[podsets.DisruptionModeLabel] = mode
+	}
+	pods.template.Metadata.Labels = merged(pods.template.Metadata.Labels, labels)
+	for _, t := range s.Constraints.Topology {
+		pods.topology = workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: t.Key}
+	}
+	// The API server writes 0 for a PodGroup without a class, which says nothing about its pods.
+	if s.Priority != nil && (*s.Priority != 0 || s.PriorityClass != "") {
+		pods.template.Spec.Priority = s.Priority
+	}
+	return nil
+}
+
+// disruptionMode returns Pod or PodGroup, or "" for an invalid value.
+func disruptionMode(n *yaml.Node) string {
+	word := n.Value
+	if n.Kind == yaml.MappingNode && len(n.Content) == 2 {
+		word = n.Content[0].Value
+	}
+	return map[string]string{"Pod": "Pod", "single": "Pod", "PodGroup": "PodGroup", "all": "PodGroup"}[word]
+}
+
+// applyNamedGroups applies the PodGroups that the pod templates of an operator's job name. The job
+// stays one gang, so a PodGroup that makes another one is reported.
+func (m *Manifests) applyNamedGroups(o *Object, g *gang) error {
+	var pods, minimum int64
+	counted := map[*Object]bool{}
+	for i := range g.parts {
+		p := &g.parts[i]
+		pods += p.count
+		group := m.dump.auxiliary[keyOf("PodGroup", o.Namespace, groupName(&p.template))]
+		if group == nil || group.group() == "scheduling.volcano.sh" {
+			continue
+		}
+		s, _, err := readSpec[podGroupSpec](m, group)
+		if err != nil {
+			return err
+		}
+		if err := applyGroupSpec(group, s, p); err != nil {
+			return err
+		}
+		g.class = cmp.Or(g.class, s.PriorityClass)
+		counted[group] = true
+		minimum = int64(max(1, s.MinMember, s.Policy.Gang.MinCount))
+	}
+	switch {
+	case len(counted) > 1:
+		m.dump.unknown.add("several PodGroups within one " + o.Kind + ": its pods are one gang")
+	case len(counted) == 1 && minimum != pods:
+		g.minMember = int32(min(minimum, workloads.MaxPods))
+	}
+	return nil
+}
