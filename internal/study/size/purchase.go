@@ -146,7 +146,7 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	sentences := []string{b.String() + "."}
 	if p.pooledLog {
 		sentences = append(sentences, "All jobs share one pool here. Quotas, limits per user and outages make real waits "+
-			"longer, so check with run that today's cluster gives today's waits.")
+			"longer, so check with backtest that today's cluster gives today's waits.")
 	}
 	for _, l := range p.Lifetimes {
 		sentences = append(sentences, l.sentence(q.Growth))

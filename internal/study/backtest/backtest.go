@@ -1,0 +1,180 @@
+package backtest
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim"
+)
+
+const (
+	// slack is added to every wait before a ratio is taken, so that 2 s against 20 s is no error of ten.
+	slack = 600 // seconds
+
+	// fewestInClass is the least number of scored jobs for which a size class has rows of its own.
+	fewestInClass = 100
+)
+
+// Report is the result of a backtest. Times are in seconds.
+type Report struct {
+	Policy  string  `json:"policy"`
+	Cut     float64 `json:"cut_seconds"`
+	Learned int     `json:"learned_jobs"` // that started before the cut
+	Scored  int     `json:"scored_jobs"`  // that were submitted after it
+
+	// Unstarted counts the jobs with a recorded start that never start in the simulation. They are in no row.
+	Unstarted int `json:"unstarted_jobs"`
+
+	Error Errors `json:"error"`
+	Rows  []Row  `json:"rows"`
+
+	Sentences   []string `json:"sentences"`
+	Assumptions []string `json:"assumptions"`
+	Warnings    []string `json:"warnings"`
+}
+
+// Errors holds the geometric means of the factors by which the rows miss the recorded waits. 1 is perfect.
+type Errors struct {
+	Raw       float64 `json:"raw"`
+	Corrected float64 `json:"corrected"`
+	Naive     float64 `json:"naive"`
+}
+
+// Row is one statistic of the waits of the scored jobs in a size class.
+type Row struct {
+	Size      string `json:"size"`      // as in the names of metrics, or all
+	Statistic string `json:"statistic"` // mean or p90
+	Jobs      int    `json:"jobs"`
+
+	Recorded  float64 `json:"recorded_seconds"`
+	Raw       float64 `json:"raw_seconds"`       // as simulated
+	Corrected float64 `json:"corrected_seconds"` // Raw, corrected by Factor
+	Naive     float64 `json:"naive_seconds"`     // the recorded value of the first part
+	Factor    float64 `json:"factor"`            // recorded over simulated in the first part
+
+	label string
+}
+
+// waits holds the waits of the same jobs in seconds.
+type waits struct{ recorded, simulated []float64 }
+
+// part holds the waits of each size class, and then those of all jobs.
+type part [metrics.NumSizes + 1]waits
+
+const all = metrics.NumSizes
+
+func (p *part) add(class int, recorded, simulated int64) {
+	for _, w := range []*waits{&p[class], &p[all]} {
+		w.recorded = append(w.recorded, float64(recorded)/1e9)
+		w.simulated = append(w.simulated, float64(simulated)/1e9)
+	}
+}
+
+var statistics = []struct {
+	name string
+	of   func(waits []float64) float64
+}{{"mean", stats.Mean}, {"p90", p90}}
+
+// p90 takes the nearest rank, as the metrics of a run do.
+func p90(waits []float64) float64 {
+	return slices.Sorted(slices.Values(waits))[(9*len(waits)+9)/10-1]
+}
+
+// Check returns an error if no job has a recorded wait, so that a run would be in vain.
+func Check(c *sim.Config) error {
+	for j := range c.NumJobs() {
+		if c.Job(j).RecordedWait != 0 {
+			return nil
+		}
+	}
+	return errors.New("no job has a recorded wait: expected a log with a column of start times or waits, " +
+		"which --columns start=NAME or recorded_wait_seconds=NAME can name")
+}
+
+// Of scores a run. It fails if one of the two parts has no job with a recorded wait.
+func Of(policy string, r *sim.Result) (*Report, error) {
+	c := r.Config
+	first := c.Job(0).Submit
+	cut := first + (c.Job(c.NumJobs()-1).Submit-first)/10*6
+	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
+	var learned, scored part
+	for j, row := range r.Rows() {
+		job := c.Job(j)
+		recorded, class := job.RecordedWait.Or(0), metrics.SizeClass(row.GPUs)
+		switch {
+		case job.RecordedWait == 0 || job.Carried:
+		case row.FirstStart < 0:
+			report.Unstarted++
+		case job.Submit > cut:
+			scored.add(class, recorded, row.FirstStart-row.Submit)
+		case job.Submit+recorded < cut:
+			learned.add(class, recorded, row.FirstStart-row.Submit)
+		}
+	}
+	report.Learned, report.Scored = len(learned[all].recorded), len(scored[all].recorded)
+	if report.Learned == 0 || report.Scored == 0 {
+		return nil, fmt.Errorf("%d jobs with a recorded wait start in the first 60 %% of the log, and %d are submitted after it; "+
+			"%d never start in the simulation: expected a longer log, on the cluster that it came from",
+			report.Learned, report.Scored, report.Unstarted)
+	}
+	report.addRows(all, &learned, &scored)
+	for class := range metrics.NumSizes {
+		if len(scored[class].recorded) >= fewestInClass {
+			report.addRows(class, &learned, &scored)
+		}
+	}
+	report.Error = Errors{
+		Raw:       report.errorOf(func(row *Row) float64 { return row.Raw }),
+		Corrected: report.errorOf(func(row *Row) float64 { return row.Corrected }),
+		Naive:     report.errorOf(func(row *Row) float64 { return row.Naive }),
+	}
+	report.Sentences = report.sentences()
+	return report, nil
+}
+
+func (r *Report) addRows(class int, learned, scored *part) {
+	name, label := "all", "all"
+	if class != all {
+		name, label = metrics.SizeName(class), metrics.SizeLabel(class)
+	}
+	before, after := &learned[class], &scored[class]
+	if len(before.recorded) == 0 {
+		before = &learned[all]
+	}
+	for _, s := range statistics {
+		row := Row{Size: name, label: label, Statistic: s.name, Jobs: len(after.recorded),
+			Recorded: s.of(after.recorded), Raw: s.of(after.simulated), Naive: s.of(before.recorded)}
+		row.Factor = (row.Naive + slack) / (s.of(before.simulated) + slack)
+		row.Corrected = max(0, float64(row.Factor*(row.Raw+slack))-slack)
+		r.Rows = append(r.Rows, row)
+	}
+}
+
+func (r *Report) errorOf(predicted func(row *Row) float64) float64 {
+	product := 1.0
+	for i := range r.Rows {
+		a, b := predicted(&r.Rows[i])+slack, r.Rows[i].Recorded+slack
+		product *= max(a, b) / min(a, b)
+	}
+	return root(product, len(r.Rows))
+}
+
+// root returns the n-th root of x >= 1. It bisects, because math.Pow differs between processors.
+func root(x float64, n int) float64 {
+	low, high := 1.0, x
+	for middle := (low + high) / 2; low < middle && middle < high; middle = (low + high) / 2 {
+		power := 1.0
+		for range n {
+			power *= middle
+		}
+		if power > x {
+			high = middle
+		} else {
+			low = middle
+		}
+	}
+	return low
+}

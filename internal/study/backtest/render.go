@@ -1,0 +1,61 @@
+package backtest
+
+import (
+	"fmt"
+	"io"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// Formats returns the formats of Render, the default first.
+func Formats() []string { return []string{"table", "json", "markdown"} }
+
+// Render writes the report in a format.
+func (r *Report) Render(w io.Writer, format string) error {
+	if format == "json" {
+		return tableprint.WriteJSON(w, r)
+	}
+	g := &tableprint.Grid{
+		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
+			text.Count(r.Learned, "job"), tableprint.Duration(r.Cut), text.Count(r.Scored, "job")),
+		Header:    []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"},
+		Sentences: r.Sentences, Assumptions: r.Assumptions, Warnings: r.Warnings,
+	}
+	for _, row := range r.Rows {
+		cells := []string{row.label, row.Statistic, text.Number(float64(row.Jobs), 0)}
+		for _, seconds := range []float64{row.Recorded, row.Raw, row.Corrected, row.Naive} {
+			cells = append(cells, tableprint.Duration(seconds))
+		}
+		g.Rows = append(g.Rows, cells)
+	}
+	return g.Write(w, format)
+}
+
+func (r *Report) sentences() []string {
+	e, mean := r.Error, &r.Rows[0]
+	list := []string{fmt.Sprintf("Simulated waits miss the recorded ones by a factor of %.2f, and by %.2f once they are corrected "+
+		"from the first part. Repeating the first part's waits (naive) misses by %.2f.", e.Raw, e.Corrected, e.Naive)}
+	if e.Naive < min(e.Raw, e.Corrected) {
+		list = append(list, "Naive wins: on this log the simulation predicts waits worse than their own past does.")
+	}
+	const clearly = 1.25
+	switch ratio := (mean.Recorded + slack) / (mean.Raw + slack); {
+	case ratio > clearly:
+		list = append(list, "The simulated mean wait is too short, so size would answer with too small a cluster. "+
+			"The scenario may lack quotas, limits per user, dependencies or outages.")
+	case ratio < 1/clearly:
+		list = append(list, "The simulated mean wait is too long, so size would answer with too large a cluster. "+
+			"Check the nodes and the policy.")
+	}
+	if mean.Recorded < slack && mean.Raw < slack {
+		list = append(list, "Jobs hardly wait in this log, so it does not show how well waits under contention are predicted.")
+	}
+	if r.Scored < fewestInClass {
+		list = append(list, "With "+text.Count(r.Scored, "job")+" scored, these factors are mostly chance.")
+	}
+	if r.Unstarted > 0 {
+		list = append(list, "The figures leave out "+text.Count(r.Unstarted, "job")+" that really ran but never start in the simulation: check the nodes.")
+	}
+	return list
+}
