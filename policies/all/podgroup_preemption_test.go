@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -91,6 +92,25 @@ func TestGroupsThatAwaitVictimsDoNotWakeEachOther(t *testing.T) {
 	cfg.Jobs[2].PodSets[0].MinCount, cfg.Jobs[2].PodSets[0].Node = 1, "n1"
 	cfg.Timing.Termination = 30 * second
 	run(t, cfg, "coscheduling", nil).wantPreemptions(t, 2, 0, 0, 0)
+}
+
+// The victim's replacement would fit beside its terminating pod, but the nominated pod repels it.
+func TestNominatedGroupRepelsItsVictim(t *testing.T) {
+	cfg := cluster(t, 1, 4, job(0, 100, 1), withPriority(job(10, 10, 1), 1))
+	cfg.Jobs[0].Labels, cfg.Timing.Termination = map[string]string{"app": "low"}, 30*second
+	low := []topology.Requirement{{Key: "app", Operator: topology.In, Values: []string{"low"}}}
+	cfg.Jobs[1].AntiAffinity = []workloads.PodTerm{{Level: "host", Of: &workloads.PodSelector{Match: low}}}
+	run(t, cfg, "native-gang", params{"disruptionMode": "PodGroup"}).wantStarts(t, 0, 40).wantPreemptions(t, 1, 0)
+}
+
+// The group in Permit is on other nodes than the preemptor's, and repels it from the whole rack.
+func TestPreemptionRejectsAGroupInPermitThatRepels(t *testing.T) {
+	cfg := cluster(t, 2, 1, job(0, 10, 2), withPriority(job(10, 5, 1), 1))
+	cfg.Jobs[0].Labels, cfg.Jobs[0].PodSets[0].Node = map[string]string{"app": "low"}, "n0"
+	low := []topology.Requirement{{Key: "app", Operator: topology.In, Values: []string{"low"}}}
+	cfg.Jobs[1].AntiAffinity = []workloads.PodTerm{{Level: "rack", Of: &workloads.PodSelector{Match: low}}}
+	cfg.Jobs[1].PodSets[0].Node = "n1"
+	run(t, cfg, "native-gang", params{"kubernetes": "1.35"}).wantStarts(t, -1, 10)
 }
 
 // The first job's pod is deleted and terminates for ten minutes, while its replacement starts on

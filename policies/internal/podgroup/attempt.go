@@ -16,6 +16,9 @@ type placement struct{ pod, node int32 }
 // attempt binds a group, preempts for it, lets it wait in Permit, or rejects it.
 func (b *binder) attempt(tx *sim.Tx, j int32) {
 	plan, terminating := b.clearNominations(tx, j)
+	ahead := b.nominatedAhead(tx.View, j)
+	b.countNominated(tx.View, ahead, 1)
+	defer b.countNominated(tx.View, ahead, -1)
 	refused := b.lacksMinResources(tx.View, j)
 	bound := !refused && (b.placeNominated(tx, j, plan) || b.placeMinimum(tx, j))
 	// Groups that only go on waiting for their victims must not wake each other.
@@ -39,9 +42,7 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 	}
 	switch {
 	case len(plan) > 0:
-		for _, p := range plan {
-			b.placer.Nominate(tx, p.pod, p.node)
-		}
+		b.nominate(tx, j, plan)
 		b.requeue(tx.View, j)
 		b.park(j, sim.ReasonPreemption)
 	case bound:

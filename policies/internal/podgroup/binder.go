@@ -70,7 +70,8 @@ type state struct {
 	timedOut   []int32 // groups that timed out in this epoch
 	epoch      int64   // counts changes that this Binder's timeouts did not cause
 
-	placed []placement // of the current attempt
+	placed   []placement // of the current attempt
+	nominees []int32     // groups that have, or had, nominated pods
 
 	preempts  bool               // Preemption is on, and priorities differ
 	scheduled order.List         // jobs that have, or had, a bound pod, lowest priority first

@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // preempt evicts victims if a group then has its minimum, and returns the placement that they allow.
@@ -58,26 +57,47 @@ func (b *binder) preemptPodByPod(tx *sim.Tx, j int32, held []int32) (plan []plac
 	})
 	plan = slices.Clone(b.placed)
 	b.rollback(tx)
-	b.simulateRemoval(tx, slices.Concat(victims, held), false)
-	if short > 0 {
+	rejected := b.keepPermits(tx, j, plan, held)
+	// A later victim may have been what an earlier pod's affinity or spread relied on.
+	valid := short == 0 && b.holds(tx, j, plan)
+	b.simulateRemoval(tx, slices.Concat(victims, rejected), false)
+	if !valid || len(victims)+len(rejected) == 0 {
 		return nil
 	}
-	rejected := false
-	for _, pod := range held {
-		inTheWay := slices.ContainsFunc(plan, func(p placement) bool { return p.node == tx.NodeOf(pod) })
-		if inTheWay {
+	for _, pod := range rejected {
+		if tx.PodState(pod) == sim.PodAssumed {
 			b.backOff(tx, tx.JobOf(pod))
-			rejected = true
 		}
-	}
-	if len(victims) == 0 && !rejected {
-		return nil
 	}
 	for _, pod := range victims {
 		tx.EvictPodFor(pod, j)
 	}
 	tx.Commit()
 	return plan
+}
+
+// keepPermits restores each group in Permit that a plan can do without. It returns the pods of the
+// others, which stay removed. The pods of a group are adjacent in held.
+func (b *binder) keepPermits(tx *sim.Tx, j int32, plan []placement, held []int32) (rejected []int32) {
+	for len(held) > 0 {
+		n := 1
+		for n < len(held) && tx.JobOf(held[n]) == tx.JobOf(held[0]) {
+			n++
+		}
+		b.simulateRemoval(tx, held[:n], false)
+		if !b.holds(tx, j, plan) {
+			b.simulateRemoval(tx, held[:n], true)
+			rejected = append(rejected, held[:n]...)
+		}
+		held = held[n:]
+	}
+	return rejected
+}
+
+// holds reports whether a group could bind by a plan now.
+func (b *binder) holds(tx *sim.Tx, j int32, plan []placement) bool {
+	defer b.rollback(tx)
+	return b.placeNominated(tx, j, plan)
 }
 
 // noteScheduled makes a job a possible victim.
@@ -179,26 +199,4 @@ func (b *binder) count(v sim.View, by int32, pods []int32) {
 	for _, pod := range pods {
 		b.placer.Count(v, pod, v.NodeOf(pod), by)
 	}
-}
-
-// clearNominations keeps a group's pods from counting twice during an attempt. It returns the
-// nominations, and whether victims are still terminating on one of their nodes.
-func (b *binder) clearNominations(tx *sim.Tx, j int32) (plan []placement, terminating bool) {
-	for pod, end := tx.PodsOf(j); pod < end; pod++ {
-		if node := tx.NominatedNode(pod); node >= 0 {
-			plan = append(plan, placement{pod, node})
-			terminating = terminating || tx.Releasing(node) != topology.Resources{}
-			b.placer.Nominate(tx, pod, -1)
-		}
-	}
-	return plan, terminating
-}
-
-func nominated(v sim.View, j int32) bool {
-	for pod, end := v.PodsOf(j); pod < end; pod++ {
-		if v.NominatedNode(pod) >= 0 {
-			return true
-		}
-	}
-	return false
 }
