@@ -21,8 +21,12 @@ type owner struct {
 	uid  string    // for a pod that is
 }
 
-// independentKinds own pods that do not wait for each other.
-var independentKinds = []string{"", "ReplicaSet", "ReplicationController", "DaemonSet", "StatefulSet", "Node"}
+// independentKinds own pods that do not wait for each other. A Workflow is Argo's.
+var independentKinds = []string{"", "ReplicaSet", "ReplicationController", "DaemonSet", "StatefulSet", "Node", "Workflow"}
+
+// gangsOfJobs own batch Jobs that run together. The Jobs of other owners, such as a CronJob or KEDA's
+// ScaledJob, are separate jobs.
+var gangsOfJobs = []string{"JobSet", "MPIJob", "AppWrapper"}
 
 // ownerOf returns a pod's owner, and its batch Job if the series show one.
 func (h *history) ownerOf(p *podLife) (owner, *batchJob) {
@@ -41,7 +45,7 @@ func (h *history) ownerOf(p *podLife) (owner, *batchJob) {
 		return direct, nil
 	}
 	job := name.existingAt(p)
-	if name.ownerKind != "" && name.ownerKind != "CronJob" { // a CronJob's runs are separate jobs
+	if slices.Contains(gangsOfJobs, name.ownerKind) {
 		return named(name.ownerKind, name.ownerName), job
 	}
 	direct.job = job
@@ -77,7 +81,7 @@ func (h *history) gangs(interval float64) (all []*gang) {
 		p := &lives[i]
 		o, job := h.ownerOf(p)
 		g := open[o]
-		if g.gang == nil || o.job == nil && startsAnotherJob(p, g.last, interval) {
+		if g.gang == nil || o.job == nil && g.endsBefore(p, g.last, interval) {
 			g = openGang{&gang{objectKey: o.objectKey}, p}
 			all = append(all, g.gang)
 		}
@@ -97,10 +101,15 @@ func (h *history) gangs(interval float64) (all []*gang) {
 // another job of the same name, rather than to another attempt.
 const longestPause = 7 * 24 * 3600
 
-// startsAnotherJob tells a reused name from a restart, for an owner that has no creation time.
-func startsAnotherJob(next, last *podLife, interval float64) bool {
+// endsBefore tells a reused name from a restart, for an owner that has no creation time. A restart
+// repeats the requests of earlier pods.
+func (g *gang) endsBefore(next, last *podLife, interval float64) bool {
 	pause := next.exists.from - last.exists.to
-	return last.succeeded && pause > interval || pause > longestPause
+	if pause <= interval {
+		return false
+	}
+	repeats := slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.shape.milliGPU == next.shape.milliGPU })
+	return last.succeeded || !repeats || pause > longestPause
 }
 
 // members returns the pods at the moment when the gang had most of them, and the first such moment.

@@ -17,7 +17,13 @@ func (h *history) log(from, to instant, serverWarnings []string) (*Log, error) {
 		return nil, errors.New("the period has no series kube_pod_status_phase: check that the server scrapes " +
 			"kube-state-metrics and still keeps that period, and check --filter")
 	}
-	b := &builder{period: span{from, to}, interval: h.coverage.interval(), names: map[string]int{}, withPods: map[*batchJob]bool{}}
+	b := &builder{
+		period:   span{from, to},
+		coverage: &h.coverage,
+		interval: h.coverage.interval(),
+		names:    map[string]int{},
+		withPods: map[*batchJob]bool{},
+	}
 	for _, g := range h.gangs(b.interval) {
 		b.add(g)
 	}
@@ -37,6 +43,7 @@ func (h *history) log(from, to instant, serverWarnings []string) (*Log, error) {
 // builder makes the jobs, and tallies what the notes report.
 type builder struct {
 	period   span
+	coverage *coverage
 	interval float64
 	log      Log
 	names    map[string]int // how many jobs have had each
@@ -145,15 +152,22 @@ func (b *builder) setTimes(job *workloads.Job, g *gang, size int) {
 	}
 	job.Submit = nanos(max(0, submit-b.period.from))
 	start := g.firstStart(size)
+	// What is first seen when the samples begin may be of any age.
+	sampled := !exact && submit != first.created
+	submitHidden := submit < b.period.from || sampled && b.coverage.beginsAt(submit, b.interval)
+	startHidden := slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.didRun() && p.startHidden })
 	if start == 0 {
 		b.incomplete = append(b.incomplete, job.ID)
 		job.Guessed = true
-	} else if submit >= b.period.from {
+	} else if !submitHidden && !startHidden {
 		job.RecordedWait = workloads.DelayOf(nanos(max(0, start-submit)))
 	}
 	if slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.didRun() && p.ran.from < b.period.from }) {
 		b.cutAtStart = append(b.cutAtStart, job.ID)
 		job.Guessed, job.Startup = true, 0
+	} else if startHidden {
+		b.startHidden = append(b.startHidden, job.ID)
+		job.Guessed = true
 	}
 	if slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.unfinished }) {
 		b.unfinished = append(b.unfinished, job.ID)

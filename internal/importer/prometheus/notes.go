@@ -16,8 +16,8 @@ type tally struct {
 	withoutQueue                                                       int // jobs
 	sampledStarts, sampledEnds, withoutUID, withoutOwner, withoutCPU   int // pods
 
-	neverRan, incomplete, cutAtStart, unfinished, restarted []string
-	priorityClasses, clusters                               map[string]bool
+	neverRan, incomplete, cutAtStart, startHidden, unfinished, restarted []string
+	priorityClasses, clusters                                            map[string]bool
 }
 
 func (t *tally) countPods(name string, g *gang, size int) {
@@ -76,7 +76,8 @@ func (b *builder) writeNotes(h *history, serverWarnings []string) {
 	warnings := &b.log.Warnings
 	b.warnOfGaps(h)
 	list(warnings, b.cutAtStart, "running before --from; only the rest is in the log, marked as guessed")
-	list(warnings, b.unfinished, "still running at the last sample; the duration so far is marked as guessed")
+	list(warnings, b.startHidden, "already running when the samples begin or resume; only the rest is in the log, marked as guessed")
+	list(warnings, b.unfinished, "still running at the last sample or before a gap; the duration so far is marked as guessed")
 	list(warnings, b.incomplete, "the pods never all ran at once; the duration is marked as guessed")
 	list(warnings, slices.Concat(b.neverRan, b.neverAdmitted(h)), "never seen running, so left out for lack of a duration; the log understates demand")
 	count(warnings, len(h.migPods), "pod", "requests of MIG slices are left out")

@@ -16,6 +16,7 @@ type podLife struct {
 
 	sampledStart, sampledEnd bool // the time is estimated from samples
 	unfinished               bool // it still ran at the last sample before a gap or the end
+	startHidden              bool // it already ran at the first sample after a gap or the start
 }
 
 // podShape is a pod's request, in the units of topology.Resources.
@@ -35,31 +36,38 @@ func (p *pod) shape() (s podShape) {
 	return s
 }
 
+// statusLag is how long, in seconds, the phase of a pod may stay Running after its containers ended.
+const statusLag = 60
+
 // life derives a pod's times. One that lies between two samples is put in the middle, so that the
 // errors of many pods cancel.
 func (p *pod) life(c *coverage, interval float64) podLife {
 	l := podLife{pod: p, shape: p.shape()}
-	// A completion time appears as soon as one container ends, so only a final phase confirms it.
-	completed := p.final && p.completed > 0
+	// A completion time appears as soon as one container ends, so only a final phase confirms it. A pod
+	// that fails with its node keeps the time of a container that ended long before.
+	ranOn := p.lastRunning > p.completed+interval+statusLag
+	completed := p.final && p.completed > 0 && !ranOn
 	switch {
 	case completed:
 		l.ran.to = p.completed
 	case p.lastRunning > 0:
-		l.unfinished = p.lastRunning == p.lastSeen && c.endsAt(p.lastRunning, interval)
+		seenToEnd := p.lastSeen > p.lastRunning && p.lastSeen-p.lastRunning <= 2*interval
+		l.unfinished = !seenToEnd && c.endsAt(p.lastRunning, interval)
 		l.ran.to, l.sampledEnd = p.lastRunning, !l.unfinished
 		if l.sampledEnd {
 			l.ran.to += interval / 2
 		}
 	}
 	boundJustBefore := p.bound > 0 && p.bound >= p.firstRunning-interval
-	runningFromTheStart := p.bound > 0 && p.firstRunning == p.firstSeen && c.beginsAt(p.firstSeen, interval)
+	runningFromTheStart := p.firstRunning > 0 && c.beginsAt(p.firstRunning, interval)
 	switch {
 	case p.started > 0:
 		l.ran.from = p.started
-	case boundJustBefore, runningFromTheStart:
+	case boundJustBefore, runningFromTheStart && p.bound > 0:
 		l.ran.from, l.sampledStart = p.bound, true
 	case p.firstRunning > 0:
 		l.ran.from, l.sampledStart = p.firstRunning-interval/2, true
+		l.startHidden = runningFromTheStart && p.created < p.firstRunning-interval
 	}
 	if l.ran.from == 0 || l.ran.to < l.ran.from {
 		l.ran = span{}
