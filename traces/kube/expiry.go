@@ -16,7 +16,8 @@ import (
 // expiry collects the signs that a cluster deletes its finished jobs.
 type expiry struct {
 	rules      map[string]*retention // by the name of the field
-	scheduled  int                   // jobs of CronJobs, which keep only the last few
+	cronJobs   map[string]bool       // the keys of the CronJobs that own a job; they keep only the last few
+	runsLost   bool                  // a CronJob replaced all its runs between two dumps
 	firstJob   time.Time             // the first creation of a job or Workload
 	firstDump  time.Time             // zero for a single dump
 	longestGap time.Duration         // between two dumps
@@ -43,14 +44,36 @@ func (e *expiry) noteRetention(o *Object) {
 		return
 	}
 	e.firstJob = earlier(e.firstJob, created)
-	if slices.ContainsFunc(ownersOf(o), func(key string) bool { return strings.HasPrefix(key, "CronJob") }) {
-		e.scheduled++
+	if cronJob := cronJobOf(o); cronJob != "" {
+		if e.cronJobs == nil {
+			e.cronJobs = map[string]bool{}
+		}
+		e.cronJobs[cronJob] = true
 	}
 	for _, path := range ttlFields {
 		seconds, err := strconv.ParseUint(scalar(decode.Child(spec, path...)), 10, 31)
 		if err == nil && o.Kind != "RayJob" { // its TTL deletes only its cluster
 			e.addRule(path[len(path)-1], time.Duration(seconds)*time.Second)
 		}
+	}
+}
+
+// cronJobOf returns the key of the CronJob that owns an object, or "".
+func cronJobOf(o *Object) string {
+	for _, key := range ownersOf(o) {
+		if strings.HasPrefix(key, "CronJob") {
+			return key
+		}
+	}
+	return ""
+}
+
+// noteOverlap takes the CronJobs of an earlier dump, and whether a later dump has one of the same
+// runs. Without such a run, nothing shows that no other came and went between the dumps. The jobs of
+// the earlier dump must not have been added yet.
+func (e *expiry) noteOverlap(overlaps map[string]bool) {
+	for cronJob, overlap := range overlaps {
+		e.runsLost = e.runsLost || e.cronJobs[cronJob] && !overlap
 	}
 }
 
@@ -95,8 +118,12 @@ func (d *Dump) noteExpiry() {
 			d.noteExpired("Kueue's objectRetentionPolicies", keep)
 		}
 	}
-	if e.scheduled > 0 && e.firstDump.IsZero() {
+	if len(e.cronJobs) > 0 && e.firstDump.IsZero() {
 		d.unknown.add("expired jobs: a CronJob keeps only its last runs, so past load is understated; " + expiryRemedy)
+	}
+	if e.runsLost {
+		d.unknown.add("expired jobs: a CronJob replaced all the runs that it keeps between two dumps, " +
+			"so the load may be understated; dump more often")
 	}
 }
 

@@ -177,6 +177,7 @@ func (m *merger) addEarlier(source Source, between interval) error {
 	// Objects refer to each other by name, so all names must be known before any is stored.
 	renamed := map[string]string{} // the suffix by key, of all history in this dump
 	groups := map[string]string{}  // likewise of the pod groups that a later dump continues
+	overlaps := map[string]bool{}  // by CronJob: a later dump has one of these runs
 	var deleted []*Object
 	err := d.addSources(func(o *Object) error {
 		if !isHistory(o) && !(isTemplate(o) && !m.taken[o.key()]) || isBackground(o) {
@@ -184,6 +185,9 @@ func (m *merger) addEarlier(source Source, between interval) error {
 		}
 		id := identity(o)
 		known, seen := m.seen[id]
+		if cronJob := cronJobOf(o); cronJob != "" {
+			overlaps[cronJob] = overlaps[cronJob] || seen
+		}
 		if seen {
 			groups[groupKey(o)] = known.group
 		} else {
@@ -200,6 +204,7 @@ func (m *merger) addEarlier(source Source, between interval) error {
 	if err != nil {
 		return err
 	}
+	d.expiry.noteOverlap(overlaps)
 	for _, o := range deleted {
 		m.nameGroup(o, renamed, groups)
 	}

@@ -51,6 +51,10 @@ func TestDumpsAddUp(t *testing.T) {
 			dumpAt(60, batchJob("a", "1", 0, none, 1, ""), podOf("Job/a", "p", 0, 40, none)),
 			dumpAt(120, batchJob("a", "1", 0, 100, 1, "")),
 		}, "a 60 after 40"},
+		{"a wait that a dump shows is no work", []Source{
+			dumpAt(60, batchJob("a", "1", 0, none, 1, ""), podOf("Job/a", "p", 0, none, none)),
+			dumpAt(120, batchJob("a", "1", 0, 70, 1, "")),
+		}, "a 10?"},
 		{"an evicted pod gives the first start", []Source{
 			dumpAt(60, batchJob("a", "1", 0, none, 1, ""), podOf("Job/a", "p", 0, 5, none)),
 			dumpAt(120, batchJob("a", "1", 0, 110, 1, ""), podOf("Job/a", "p", 70, 80, 110)),
@@ -103,6 +107,26 @@ func TestExpiryBetweenDumps(t *testing.T) {
 		_, said := historyOf(t, mustMerge(t, dumpAt(60, job), dumpAt(120), dumpAt(180)))
 		if !strings.Contains(said, want) || want == "" && strings.Contains(said, "expired") {
 			t.Errorf("a TTL of %d s: want %q, got %s", ttl, want, said)
+		}
+	}
+}
+
+func TestRunsOfACronJobBetweenDumps(t *testing.T) {
+	run := func(at int) string {
+		job := batchJob(fmt.Sprint("c-", at), fmt.Sprint(at), at, at+4, 1, "")
+		return strings.Replace(job, "metadata: {", "metadata: {ownerReferences: [{kind: CronJob, name: c}], ", 1)
+	}
+	for _, c := range []struct {
+		name, next string
+		lost       bool
+	}{
+		{"all runs are replaced", run(110) + run(115), true},
+		{"one run is in both dumps", run(55) + run(115), false},
+		{"the CronJob was deleted", "", false},
+	} {
+		_, said := historyOf(t, mustMerge(t, dumpAt(60, run(50), run(55)), dumpAt(120, c.next)))
+		if strings.Contains(said, "expired jobs: a CronJob") != c.lost {
+			t.Errorf("%s: got %s", c.name, said)
 		}
 	}
 }

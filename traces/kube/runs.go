@@ -132,6 +132,9 @@ func (d *Dump) runOfRemains(pods []*podRun, size gangSize, status jobStatus) job
 	for _, p := range pods {
 		status.begin = later(status.begin, p.started)
 	}
+	if waited := lastSeenWaiting(pods); waited.Before(status.end) {
+		status.begin = later(status.begin, waited)
+	}
 	r := d.runOfStatus(status)
 	r.first, r.doubt = time.Time{}, doubtNoPods
 	if slices.ContainsFunc(pods, func(p *podRun) bool { return !p.started.IsZero() }) {
@@ -145,6 +148,18 @@ func (d *Dump) runOfRemains(pods []*podRun, size gangSize, status jobStatus) job
 		r.work = rounds.work
 	}
 	return r
+}
+
+// lastSeenWaiting returns the time of the last dump that has one of some deleted pods, if none of
+// them was seen to start. Otherwise it returns the zero time.
+func lastSeenWaiting(pods []*podRun) (at time.Time) {
+	for _, p := range pods {
+		if p.phase != "Pending" {
+			return time.Time{}
+		}
+		at = later(at, p.deleted.from)
+	}
+	return at
 }
 
 func (d *Dump) runOfStatus(status jobStatus) jobRun {
