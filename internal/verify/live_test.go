@@ -20,6 +20,9 @@ func TestLiveRunsAgree(t *testing.T) {
 	if r.Cases < 23 {
 		t.Errorf("%d cases, want at least 23", r.Cases)
 	}
+	if r.Independent > 0 {
+		t.Errorf("%d cases count as independent, although all were at hand when the rules were written", r.Independent)
+	}
 }
 
 // withoutGangs switches gang scheduling off in the parameters of each policy.

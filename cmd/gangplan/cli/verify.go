@@ -18,8 +18,8 @@ func newVerify() *cobra.Command {
 		Short: "Compare the simulator with recorded answers",
 		Long: `Compare the simulator with recorded answers of real schedulers, of independent tools and
 of model-derived scenarios. Exits with 1 if any case is outside its tolerance or unreadable,
-and with 2 if no case can be read. A case is marked fitted if a constant of the model was
-chosen from its answer, and independent otherwise.
+and with 2 if no case can be read. A case is marked fitted if a constant or rule of the model
+was chosen from its answer, and independent otherwise.
 
 Suites:
 ` + listSuites(),
