@@ -40,6 +40,7 @@ type Config struct {
 	SampleEvery     int64 // ns between fragmentation samples; 0: none
 	Window          Window
 	Seed            uint64
+	PolicySeed      uint64  // replaces Seed in the draws of the policy, such as ties; 0: none
 	Prices          *Prices // nil: no costs
 }
 

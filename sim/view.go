@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -15,8 +17,8 @@ type View struct{ e *Engine }
 // Now is the time of the present instant.
 func (v View) Now() int64 { return v.e.now }
 
-// Seed is the seed of the run.
-func (v View) Seed() uint64 { return v.e.cfg.Seed }
+// Seed is the seed for a policy's draws: that of the run, unless it has a PolicySeed.
+func (v View) Seed() uint64 { return cmp.Or(v.e.cfg.PolicySeed, v.e.cfg.Seed) }
 
 // Cluster is the topology of the run.
 func (v View) Cluster() *topology.Cluster { return v.e.cfg.Cluster }

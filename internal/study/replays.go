@@ -15,7 +15,7 @@ const jitterSeconds = 60
 
 // jittered returns the configuration of a later replay, counted from 1, in which each submission
 // is postponed at random. The draws depend on the seed and the job alone, so every policy and every
-// cluster sees the same ones.
+// cluster sees the same ones. A policy draws its ties anew, or all replays would repeat a lucky draw.
 func jittered(cfg *sim.Config, replay int) *sim.Config {
 	source := &postponedJobs{of: cfg, order: make([]postponedJob, cfg.NumJobs())}
 	for j := range source.order {
@@ -34,6 +34,7 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 
 	out := *cfg
 	out.Source, out.Jobs, out.Stable = source, nil, nil
+	out.PolicySeed = rng.Hash(cfg.Seed, rng.Tie, 0, uint64(replay))
 	out.SampleEvery = 0 // nothing reads the samples of a replay
 	position := make([]int32, len(source.order))
 	for i, p := range source.order {
