@@ -154,6 +154,10 @@ func (c *jobChecker) checkSet(s *workloads.PodSet) (field, problem string) {
 // accelerator matches the resources of common accelerators that do not count as GPUs by default.
 var accelerator = regexp.MustCompile(`/(tpu|gaudi|neuron|Ascend)|^volcano\.sh/v?gpu-number$`)
 
+// gpuPart matches the resources with which Volcano hands out a GPU, or the memory of one. A pod that
+// also requests GPUs has them in the GPU-hours, as after an import of vGPUs.
+var gpuPart = regexp.MustCompile(`^volcano\.sh/(vgpu-number|gpu-memory)$`)
+
 // checkAccelerators warns of jobs whose work is missing from the GPU-hours.
 func (c *jobChecker) checkAccelerators(s *workloads.PodSet) {
 	if len(s.Extended) == 0 {
@@ -161,8 +165,18 @@ func (c *jobChecker) checkAccelerators(s *workloads.PodSet) {
 	}
 	for _, name := range sortedKeys(s.Extended) {
 		counts := func(n topology.Node) bool { return n.GPUShares[name] > 0 }
-		if !c.ignored["resource "+name] && accelerator.MatchString(name) && !slices.ContainsFunc(c.r.cluster.Nodes, counts) {
+		if c.ignored["resource "+name] {
+			continue
+		}
+		isPart := gpuPart.MatchString(name)
+		switch {
+		case isPart && s.Request[topology.GPU] > 0:
+			continue
+		case slices.ContainsFunc(c.r.cluster.Nodes, counts):
+		case accelerator.MatchString(name):
 			c.r.warn("%s is in no GPU-hours: to count it, give its nodes gpus and gpuShares: {%[1]s: 1}", name)
+		case isPart:
+			c.r.warn("%s is in no GPU-hours: to count it, give its nodes gpus, and its pods a fraction in gpusPerPod", name)
 		}
 		c.ignored["resource "+name] = true
 	}
