@@ -63,6 +63,16 @@ func TestClosedQueueStartsNoJob(t *testing.T) {
 	wantVerdict(t, cfg, "volcano", nil, "its queue is closed")
 }
 
+func TestClosedParentClosesItsDescendants(t *testing.T) {
+	const queues = "org(state=Closed), lab(parent=org), other(parent=lab)"
+	cfg := twoTeams(cluster(t, 1, 8, job(0, 10, 1), job(0, 10, 1)), 4, "all")
+	for _, tiers := range []string{hierarchyTiers, capacityTiers} {
+		closed := params{"tiers": tiers, "queues": queues}
+		run(t, cfg, "volcano", closed).wantStarts(t, 0, -1)
+		wantVerdict(t, cfg, "volcano", closed, "its queue is closed")
+	}
+}
+
 func TestParentQueueLimitsItsChildren(t *testing.T) {
 	const queues = "lab(capability.gpu=4), q(parent=lab), other(parent=lab)"
 	cfg := twoTeams(cluster(t, 1, 8, job(0, 100, 4), job(1, 10, 4)), 4, "all")

@@ -11,7 +11,7 @@ import (
 )
 
 // Only the plugin capacity with enableHierarchy reads the parents of queues. Without it every queue
-// stands alone, and a parent matters only through its guarantee.
+// stands alone, and a parent matters only through its guarantee and its state.
 
 // rootQueue is the parent of every queue that names none.
 const rootQueue = "root"
@@ -52,6 +52,7 @@ func (c *config) buildQueues(t *quota.Tree) []*queue {
 	}
 	// A cohort may have the name of a queue, so ancestors from cohorts are kept apart.
 	fromCohort := map[string]*queue{}
+	below := map[*queue][]*queue{} // also without a hierarchy
 	for i := 0; i < len(all); i++ {
 		q := all[i]
 		name := q.spec.parent
@@ -73,12 +74,28 @@ func (c *config) buildQueues(t *quota.Tree) []*queue {
 		default:
 			known[name] = add(name, c.queueSpecs[name])
 		}
+		below[known[name]] = append(below[known[name]], q)
 		if c.hierarchy && !known[name].descendsFrom(q) {
 			q.parent = known[name]
 			q.parent.children = append(q.parent.children, q)
 		}
 	}
+	for _, q := range all {
+		if q.spec.closed {
+			closeDescendants(q, below)
+		}
+	}
 	return all
+}
+
+// closeDescendants does what Volcano's queue controller does to a closed queue, whatever the plugins are.
+func closeDescendants(q *queue, below map[*queue][]*queue) {
+	for _, child := range below[q] {
+		if !child.spec.closed {
+			child.spec.closed = true
+			closeDescendants(child, below)
+		}
+	}
 }
 
 // descendsFrom reports whether a queue is another one or lies below it.

@@ -118,7 +118,7 @@ func (g *gang) getsTaskGroups() bool {
 func (m *Manifests) setYuniKornLabels(g *gang, j *workloads.Job) error {
 	var app application
 	var tasks []string
-	m.dump.noteYuniKornNamespace(j.Namespace)
+	m.dump.noteNamespace(j.Namespace)
 	for i := range g.parts {
 		p := &g.parts[i]
 		if err := m.readApplication(&app, p.in, p); err != nil {
@@ -213,15 +213,15 @@ func (t *taskGroup) requestsLike(set *workloads.PodSet) bool {
 		amount(topology.Memory, "memory") == set.Request[topology.Memory]
 }
 
-// noteYuniKornNamespace reports the annotations with which a namespace sets the limits or the parent
-// of its queue, or keeps its pods from YuniKorn.
-func (d *Dump) noteYuniKornNamespace(name string) {
+// noteNamespace reports the annotations with which a namespace sets the limits or the parent of its
+// YuniKorn queue, keeps its pods from YuniKorn, or replaces Volcano's default queue.
+func (d *Dump) noteNamespace(name string) {
 	ns := find(d.namespaces, "Namespace", "", name)
 	if ns == nil {
 		return
 	}
 	for _, key := range sortedKeys(ns.Metadata.Annotations) {
-		if strings.HasPrefix(key, yunikornPrefix) {
+		if strings.HasPrefix(key, yunikornPrefix) || volcanoKey.MatchString(key) {
 			d.unknown.add("the annotation " + key + " of a namespace")
 		}
 	}

@@ -42,6 +42,8 @@ func TestYuniKornSettingsBecomeLabels(t *testing.T) {
 		{"other constraints", job(inGroup+twoOfW+"}", ours+", nodeSelector: {pool: a}"), "3 2", "constraints"},
 		{"namespace quota", job("", ours) + document("v1", "Namespace",
 			"name: default, annotations: {yunikorn.apache.org/namespace.quota: '{}'}", "{}"), "3 0", "namespace.quota"},
+		{"namespace queue of Volcano", job("", ours) + document("v1", "Namespace",
+			"name: default, annotations: {"+volcanoQueue+": a}", "{}"), "3 0", volcanoQueue},
 	} {
 		m, d, err := manifests(t, c.objects, ManifestOptions{Duration: hour})
 		if err != nil || len(m.Jobs) != 1 {

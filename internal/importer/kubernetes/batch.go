@@ -96,7 +96,10 @@ func (im *importer) assignBatchQueues() {
 		choices := []string{strings.TrimPrefix(strings.ToLower(name), "root."), j.Namespace, "default",
 			im.file.Queues[0].Name}
 		k := slices.IndexFunc(choices, func(name string) bool { return exists[name] })
-		if j.Queue = choices[k]; k > 0 && len(exists) > 1 {
+		j.Queue = choices[k]
+		// With a single queue, only a job that asks for another one can be in the wrong place.
+		namesQueue := name != "" && choices[0] != "default"
+		if k > 0 && (len(exists) > 1 || namesQueue) {
 			im.notModelled("the queue of jobs that name no known one: they use their namespace's, default, or the first")
 		}
 	}

@@ -55,6 +55,17 @@ func TestClosedQueueIsImported(t *testing.T) {
 	}
 }
 
+func TestUnknownQueueIsReportedBesideASingleOne(t *testing.T) {
+	for queue, want := range map[string]bool{"team": false, "default": false, "lab": true, "absent": true} {
+		im, _ := importAndRun(t, oneNode, volcanoQueueOf("lab", "weight: 1", "Open"),
+			volcanoQueueOf("team", "parent: lab", "Open"), volcanoJobOf("a", queue, "nvidia.com/gpu: 1"))
+		notModelled := strings.Join(im.File.NotModelled, "; ")
+		if strings.Contains(notModelled, "name no known one") != want {
+			t.Errorf("a job in the queue %s: not modelled %q", queue, notModelled)
+		}
+	}
+}
+
 func TestVGPUsShareSingleGPUs(t *testing.T) {
 	node := func(annotations string) string {
 		return `{apiVersion: v1, kind: Node, metadata: {name: n, annotations: {` + annotations + `}}, status: {allocatable:
