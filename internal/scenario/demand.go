@@ -41,7 +41,8 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 	if !ok {
 		return jobs
 	}
-	submitted := arrivalsOf(jobs)
+	// Copies that were rotated into an almost empty stretch would compete with nothing.
+	submitted := mainArrivalsOf(jobs)
 	rot := newRotation(submitted, layers)
 	draws := evenDraws(jobs)
 	out := &joblist.List{}
@@ -64,6 +65,10 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 	}
 	r.limitPods(out)
 	r.assume("the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
+	if layers > 1 && submitted != arrivalsOf(jobs) {
+		r.assume("most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
+			Duration(submitted.first/1e9*1e9), Duration(submitted.last/1e9*1e9))
+	}
 	if layers > 2 {
 		r.warn("demand is more than doubled: copies of the same jobs are a weak guide to so much growth")
 	}
@@ -164,7 +169,8 @@ func (rot *rotation) copyOf(j *workloads.Job, layer int) *workloads.Job {
 		return j
 	}
 	submit := j.Submit
-	if arrives(j) && rot.period > 0 {
+	inPeriod := j.Submit >= rot.first && j.Submit-rot.first < rot.period
+	if arrives(j) && inPeriod {
 		submit = rot.first + (j.Submit-rot.first+rot.shifts[layer])%rot.period
 	}
 	return movedCopy(j, fmt.Sprintf("%s~%d", j.ID, layer+1), submit)

@@ -54,6 +54,21 @@ func TestDemandAndWarmStart(t *testing.T) {
 	}
 }
 
+func TestCopiesStayWhereTheLogHasItsJobs(t *testing.T) {
+	s := resolveWorkload(t, `scale: {demand: 2}
+workload:
+  jobs:
+  - {id: stray, gpus: 8, duration: 1h}
+  - {id: a, count: 48, submit: 300d, submitEvery: 1h, gpus: 8, duration: 1h}`)
+	perDay := map[int64]int{}
+	for _, j := range s.Config.Expanded().Jobs {
+		perDay[j.Submit/dayNanos]++
+	}
+	if got, want := fmt.Sprint(perDay), "map[0:2 300:48 301:48]"; got != want {
+		t.Errorf("jobs by day: %s, want %s", got, want)
+	}
+}
+
 // A search over the factor needs both properties.
 func TestMoreDemandAddsJobsAndTheIntendedWork(t *testing.T) {
 	var original float64

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -45,6 +46,27 @@ func arrivalsOf(jobs *joblist.List) (a arrivals) {
 		a.last = j.Submit
 	}
 	return a
+}
+
+// mainArrivalsOf leaves out submissions that lie far from the rest, such as that of a job which has run
+// for months when a dump is taken. Far is beyond Tukey's fences: 1.5 times the distance between the
+// quartiles, outside them. The jobs must be sorted.
+func mainArrivalsOf(jobs *joblist.List) arrivals {
+	const fewest = 20 // instants whose quartiles mean something
+	var instants []int64
+	for _, j := range jobs.All() {
+		if arrives(j) {
+			instants = append(instants, j.Submit)
+		}
+	}
+	instants = slices.Compact(instants)
+	if len(instants) < fewest {
+		return arrivalsOf(jobs)
+	}
+	lower, upper := instants[len(instants)/4], instants[len(instants)*3/4]
+	reach := 1.5 * float64(upper-lower)
+	instants = slices.DeleteFunc(instants, func(at int64) bool { return float64(max(lower-at, at-upper)) > reach })
+	return arrivals{instants[0], instants[len(instants)-1], int64(len(instants))}
 }
 
 // period returns the time after which the submissions could repeat at the same rate: their span and
