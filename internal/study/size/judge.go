@@ -100,7 +100,7 @@ func (f *PolicyResult) basisSentences(q *Question) (out []string) {
 	case replays > 1:
 		out = append(out, fmt.Sprintf("Only delays are means over the %d replays; other targets rest on one replay.", replays))
 	default:
-		out = append(out, "This rests on one replay of the jobs; other arrival times can change it.")
+		out = append(out, "This rests on one replay of the jobs; other arrival times or --seeds can change it.")
 	}
 	return out
 }

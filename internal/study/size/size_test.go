@@ -111,7 +111,7 @@ cluster.nodes[0].count = 5 is the smallest from 4 to 10 that meets wait.p95_seco
 wait.p95_seconds is 30m.
 wait.p95_seconds <= 30m is met exactly: with < instead of <= it would not be.
 Work left undone at 5: none, every submitted job finishes.
-This rests on one replay of the jobs; other arrival times can change it.
+This rests on one replay of the jobs; other arrival times or --seeds can change it.
 wait.p95_seconds: from 5 to 9 it stays 30m; it still changes at the last value, 10.
 Evaluated all 7 values.
 The last four columns are shares of capacity in the window: 0s to 23h.
