@@ -43,6 +43,7 @@ func TestDemandAndWarmStart(t *testing.T) {
 		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 1h, gpus: 1, duration: 210m}]}",
 			"a-0~-1@0s+1h30m a-1~-1@0s+2h30m a-1~-2@0s+30m a-0@0s+3h30m a-1@1h+3h30m", "repeated every 2h"},
 		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 1s, gpus: 1, duration: 1h}]}", "a-0@0s+1h a-1@1s+1h", "one batch"},
+		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 2h, gpus: 1, duration: 30d}]}", "a-0@0s+30d a-1@2h+30d", "too short"},
 	} {
 		s := resolveWorkload(t, c.fields)
 		if got := submissions(s); got != c.want {

@@ -65,8 +65,13 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 	}
 	submitted := arrivalsOf(jobs)
 	period, own := submitted.period(), jobs.Len()
-	if period == 0 || isBatch(jobs, submitted) {
+	duration := meanDuration(jobs)
+	if period == 0 || IsBatch(float64(submitted.last-submitted.first), duration) {
 		r.assume("no warm start: the jobs are submitted as one batch")
+		return
+	}
+	if duration > maxCycles*float64(period) {
+		r.assume("%s", notice.Guessed("an empty cluster at the start: the log is too short against its jobs to show what ran before"))
 		return
 	}
 	var ownWork, addedWork float64
@@ -96,14 +101,19 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 	r.assume("%s", sentence)
 }
 
-func isBatch(jobs *joblist.List, submitted arrivals) bool {
+// maxCycles bounds the mean number of earlier cycles in which a job still runs. Beyond it the start would
+// consist almost wholly of repetitions of a few jobs.
+const maxCycles = 5
+
+// meanDuration returns the mean work of the jobs that arrive, in ns.
+func meanDuration(jobs *joblist.List) float64 {
 	var total, n float64
 	for _, j := range jobs.All() {
 		if arrives(j) {
 			total, n = total+float64(j.Work()), n+1
 		}
 	}
-	return IsBatch(float64(submitted.last-submitted.first), total/n)
+	return total / max(1, n)
 }
 
 // IsBatch reports whether jobs are one batch rather than a demand that goes on: their submissions span
