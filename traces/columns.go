@@ -155,7 +155,8 @@ func (r *reading) bindGiven() error {
 			if m := keyedColumn.FindStringSubmatch(column); m != nil && field == "gpus" && tableread.Column(r.header, column) < 0 {
 				column, b.key = m[1], m[2]
 			}
-			if b.column = tableread.Column(r.header, column); b.column < 0 {
+			b.column = tableread.Column(r.header, column)
+			if b.column < 0 {
 				return r.missingColumn(column, "")
 			}
 			b.unit = cmp.Or(unit, unitInName(column))
