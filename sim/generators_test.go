@@ -258,7 +258,7 @@ func (s *randomCase) drawSchedulerParams(t *rapid.T, o options) {
 			"tiers":   draw("", "priority, conformance; drf, capacity, binpack", "priority; gang, capacity")}
 	case s.policy == "yunikorn":
 		s.params = map[string]string{"style": draw("Soft", "Hard", "none"), "timeout": draw("5s", "15m"),
-			"nodeSort": draw("fair", "binpacking"), "reservationDelay": "2s", "preemptionDelay": "3s"}
+			"nodeSort": draw("fair", "binpacking"), "reservationDelay": "2s", "preemptionDelay": "3s", "schedulingInterval": "1s"}
 		if o.fullModels {
 			s.params["reservations"] = "off"
 		}
