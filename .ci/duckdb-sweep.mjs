@@ -30,7 +30,13 @@ const runs = await rows(`select * from '${join(dir, 'runs.parquet')}'`)
 check('rows of runs.parquet', runs.length, index.cells.length)
 for (const [i, cell] of index.cells.entries()) {
   for (const [name, value] of Object.entries(cell.metrics)) {
-    check(`${cell.values}: ${name}`, runs[i][name], value)
+    // The columns are the same for every cell, so what follows a job past `until` is in the index alone.
+    const qualified = name.match(/^(.+)\.(at_least|followed)$/)
+    if (qualified) {
+      check(`${cell.values}: a column for the metric of ${name}`, qualified[1] in runs[i], true)
+    } else {
+      check(`${cell.values}: ${name}`, runs[i][name], value)
+    }
   }
 }
 
