@@ -25,9 +25,9 @@ dist: ## build archives for Linux, macOS and Windows, with checksums, into dist/
 demo: ## replay the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
 
-# Most of a first run is compilation, so vet is left to lint.
+# Most of a first run is compilation, so vet is left to lint, and the compiler collects less garbage.
 test: ## run the tests on small samples (PKGS=./sim/... for some)
-	$(GO) test -vet=off -short $(PKGS)
+	GOGC=400 $(GO) test -vet=off -short $(PKGS)
 
 long: ## run the tests on full samples and on the public traces
 	DATADRIVEN_QUIET_LOG=true $(GO) test -vet=off -v $(PKGS) | awk -f .ci/summary.awk
