@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
@@ -19,10 +20,10 @@ import (
 
 const sec = int64(1e9)
 
-// TestMain fixes the defaults of -rapid.seed and -rapid.checks.
+// TestMain fixes the default of -rapid.checks.
 func TestMain(m *testing.M) {
 	flag.Parse()
-	defaults := map[string]string{"rapid.seed": "1", "rapid.checks": "200", "rapid.nofailfile": "true"}
+	defaults := map[string]string{"rapid.checks": "200"}
 	flag.Visit(func(f *flag.Flag) { delete(defaults, f.Name) })
 	for name, value := range defaults {
 		if err := flag.Set(name, value); err != nil {

@@ -3,6 +3,7 @@ package study
 import (
 	"testing"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
 
 	"github.com/gangplan/gangplan/sim"

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 	"pgregory.net/rapid"

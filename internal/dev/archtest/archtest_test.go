@@ -81,3 +81,14 @@ func TestEveryPackageHasADocFile(t *testing.T) {
 		}
 	}
 }
+
+// Without a fixed seed, a property test can fail on a commit that did not cause the failure.
+func TestPropertyTestsAreSeeded(t *testing.T) {
+	const seeded = module + "/internal/dev/seeded"
+	for _, p := range load(t).pkgs {
+		usesRapid := slices.Contains(p.testImports, "pgregory.net/rapid")
+		if usesRapid && !slices.Contains(p.testImports, seeded) {
+			t.Errorf("the tests of %s use rapid: import _ %q in one of them", p.path, seeded)
+		}
+	}
+}

@@ -82,7 +82,7 @@ var libraries = []library{
 	{prefix: "github.com/cockroachdb/datadriven", anyTests: true},
 	{prefix: "github.com/google/go-cmp", anyTests: true},
 	{prefix: "github.com/rogpeppe/go-internal", anyTests: true},
-	{prefix: "pgregory.net/rapid", anyTests: true},
+	{prefix: "pgregory.net/rapid", users: []string{"internal/dev/seeded"}, anyTests: true},
 	{prefix: "k8s.io/apimachinery", users: []string{"traces/kube"}},
 	{prefix: "github.com/santhosh-tekuri/jsonschema", anyTests: true},
 	{prefix: "k8s.io/api", anyTests: true},

@@ -13,6 +13,7 @@ import (
 	"github.com/apache/arrow/go/v17/parquet/compress"
 	"github.com/apache/arrow/go/v17/parquet/file"
 	"github.com/apache/arrow/go/v17/parquet/schema"
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
 )
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
 )
 

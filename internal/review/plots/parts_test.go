@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
 
 	"github.com/gangplan/gangplan/internal/study/sweep"

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
