@@ -197,11 +197,11 @@ runs:
       delay.max_seconds: 9900
       work.undone_gpu_hours: 0.08333333333333333
       work.undone_jobs: 3
-      work.submitted_gpu_hours: 0.22222222222222227
+      work.submitted_gpu_hours: 0.2222222222222222
       work.jobs: 8
       work.endless_jobs: 0
       work.unknown_jobs: 0
-      window.offered_load: 0.0003472222222222223
+      window.offered_load: 0.0003472222222222222
       window.badput_gpu_hours: 304
       cost.badput: null
       gpus.capacity: 0
@@ -429,15 +429,15 @@ runs:
       cost.idle: null
       cost.wasted: null
       delay.job_seconds: 4903
-      delay.work_seconds: 4902.999999999998
+      delay.work_seconds: 4903
       delay.max_seconds: 6303
       work.undone_gpu_hours: 0
       work.undone_jobs: 0
-      work.submitted_gpu_hours: 0.22222222222222227
+      work.submitted_gpu_hours: 0.2222222222222222
       work.jobs: 8
       work.endless_jobs: 0
       work.unknown_jobs: 0
-      window.offered_load: 0.0003472222222222223
+      window.offered_load: 0.0003472222222222222
       window.badput_gpu_hours: 210
       cost.badput: null
       gpus.capacity: 0
@@ -463,7 +463,7 @@ runs:
         metrics:
           work.jobs: 8
           delay.job_seconds: 4903
-          delay.work_seconds: 4902.999999999998
+          delay.work_seconds: 4903
           work.undone_gpu_hours: 0
           wait.mean_seconds: 1403
           wait.p50_seconds: 1203
@@ -474,7 +474,7 @@ runs:
         metrics:
           work.jobs: 8
           delay.job_seconds: 4903
-          delay.work_seconds: 4902.999999999998
+          delay.work_seconds: 4903
           work.undone_gpu_hours: 0
           wait.mean_seconds: 1403
           wait.p50_seconds: 1203
@@ -667,15 +667,15 @@ runs:
       cost.idle: null
       cost.wasted: null
       delay.job_seconds: 3250
-      delay.work_seconds: 3249.999999999999
+      delay.work_seconds: 3250
       delay.max_seconds: 3600
       work.undone_gpu_hours: 0
       work.undone_jobs: 0
-      work.submitted_gpu_hours: 0.22222222222222227
+      work.submitted_gpu_hours: 0.2222222222222222
       work.jobs: 8
       work.endless_jobs: 0
       work.unknown_jobs: 0
-      window.offered_load: 0.0003472222222222223
+      window.offered_load: 0.0003472222222222222
       window.badput_gpu_hours: 20
       cost.badput: null
       gpus.capacity: 0
@@ -686,7 +686,7 @@ runs:
         metrics:
           work.jobs: 8
           delay.job_seconds: 3250
-          delay.work_seconds: 3249.999999999999
+          delay.work_seconds: 3250
           work.undone_gpu_hours: 0
           wait.mean_seconds: 350
           wait.p50_seconds: 300
@@ -697,7 +697,7 @@ runs:
         metrics:
           work.jobs: 8
           delay.job_seconds: 3250
-          delay.work_seconds: 3249.999999999999
+          delay.work_seconds: 3250
           work.undone_gpu_hours: 0
           wait.mean_seconds: 350
           wait.p50_seconds: 300

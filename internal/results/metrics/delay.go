@@ -2,8 +2,10 @@ package metrics
 
 import (
 	"cmp"
+	"math/big"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -30,10 +32,14 @@ type delays struct {
 	endless  int // never end by design, such as services
 	unknown  int // were cut off by until, and could not be followed to their end
 
-	// Ideal GPU-hours. Endless jobs have none.
-	submittedWork, finishedWork, undoneWork float64
+	// The sums are exact integers, so that the order of the jobs changes no digit of a metric.
+	submittedWork, finishedWork, undoneWork uint128.Uint128 // ideal milli-GPU-ns; endless jobs have none
 
-	sum, weighted, longest float64 // of the finished jobs' delays, s; weighted by their work
+	sum      big.Int // of the finished jobs' delays, ns
+	weighted big.Int // of the same delays, each times the job's ideal milli-GPU-ns
+	longest  int64   // ns
+
+	term, factor big.Int // reused by addFinished, to spare an allocation for each job
 }
 
 // inWindow reports whether the ranking covers a job.
@@ -55,35 +61,55 @@ func (d *delays) add(row *sim.JobRow, final bool) {
 		d.endless++
 		return
 	}
-	work := idealGPUHours(row)
-	d.submittedWork += work
+	work := uint128.Product(uint64(row.GPUs), uint64(row.Work))
+	d.submittedWork.Add(work)
 	switch {
 	case !final:
 		d.unknown++
 	case row.Finish < 0:
 		d.undone++
-		d.undoneWork += work
+		d.undoneWork.Add(work)
 	default:
-		delay := float64(row.Finish-row.Submit-row.Work) / 1e9
-		d.finished++
-		d.finishedWork += work
-		d.sum += delay
-		d.weighted += float64(delay * work)
-		d.longest = max(d.longest, delay)
+		d.finishedWork.Add(work)
+		d.addFinished(row)
 	}
+}
+
+func (d *delays) addFinished(row *sim.JobRow) {
+	delay := row.Finish - row.Submit - row.Work
+	d.finished++
+	d.longest = max(d.longest, delay)
+	d.term.SetInt64(delay)
+	d.sum.Add(&d.sum, &d.term)
+	d.term.Mul(&d.term, d.factor.SetInt64(row.GPUs))
+	d.term.Mul(&d.term, d.factor.SetInt64(row.Work))
+	d.weighted.Add(&d.weighted, &d.term)
+}
+
+// meanSeconds divides a sum of ns by its total weight, which must not be 0.
+func meanSeconds(sum, weight *big.Int) float64 {
+	divisor := new(big.Int).Mul(weight, big.NewInt(1e9))
+	mean, _ := new(big.Rat).SetFrac(sum, divisor).Float64()
+	return mean
 }
 
 // The jobs of unknown outcome are those that take longest, so a mean without them would flatter.
 
 func (d *delays) jobDelay() (float64, bool) {
-	return d.sum / float64(d.finished), d.unknown == 0 && d.finished > 0
+	if d.unknown > 0 || d.finished == 0 {
+		return 0, false
+	}
+	return meanSeconds(&d.sum, big.NewInt(int64(d.finished))), true
 }
 
 func (d *delays) workDelay() (float64, bool) {
-	return d.weighted / d.finishedWork, d.unknown == 0 && d.finishedWork > 0
+	if d.unknown > 0 || d.finishedWork.IsZero() {
+		return 0, false
+	}
+	return meanSeconds(&d.weighted, bigInt(d.finishedWork)), true
 }
 
-func (d *delays) undoneHours() (float64, bool) { return d.undoneWork, d.unknown == 0 }
+func (d *delays) undoneHours() (float64, bool) { return Hours(d.undoneWork), d.unknown == 0 }
 
 func delayMetrics() []Metric {
 	const of = " submitted in the window"
@@ -94,13 +120,13 @@ func delayMetrics() []Metric {
 			func(f *aggregates) (float64, bool) { return f.delays.workDelay() }},
 		{LongestDelay, "s", Lower, false, "the longest delay of those jobs",
 			func(f *aggregates) (float64, bool) {
-				return f.delays.longest, f.delays.unknown == 0 && f.delays.finished > 0
+				return float64(f.delays.longest) / 1e9, f.delays.unknown == 0 && f.delays.finished > 0
 			}},
 		{UndoneWork, "GPU-hours", Lower, true, "ideal GPU-hours of the jobs" + of + " that can never finish",
 			func(f *aggregates) (float64, bool) { return f.delays.undoneHours() }},
 		count(UndoneJobs, "jobs", Lower, "the number of those jobs", func(f *aggregates) int { return f.delays.undone }),
 		{"work.submitted_gpu_hours", "GPU-hours", Neutral, true, "ideal GPU-hours of the jobs" + of + ", except endless ones",
-			func(f *aggregates) (float64, bool) { return f.delays.submittedWork, true }},
+			func(f *aggregates) (float64, bool) { return Hours(f.delays.submittedWork), true }},
 		count("work.jobs", "jobs", Neutral, "jobs"+of, func(f *aggregates) int { return f.delays.jobs }),
 		count("work.endless_jobs", "jobs", Neutral, "jobs"+of+" that never end, such as services; they prevent a ranking",
 			func(f *aggregates) int { return f.delays.endless }),
@@ -109,7 +135,7 @@ func delayMetrics() []Metric {
 		{"window.offered_load", "ratio", Neutral, true, "work.submitted_gpu_hours over the capacity in the window",
 			func(f *aggregates) (float64, bool) {
 				capacity := Hours(f.window.capacity())
-				return f.delays.submittedWork / capacity, capacity > 0
+				return Hours(f.delays.submittedWork) / capacity, capacity > 0
 			}},
 		hoursMetric("window.badput_gpu_hours", Lower, "GPU-hours in the window that were neither useful, without demand nor down; they explain losses and never rank",
 			func(f *aggregates) ledger.Uint128 { return f.window.sum(IsBadput) }),

@@ -116,8 +116,9 @@ func Hours(u ledger.Uint128) float64 {
 	return float64(whole) + float64(rest)/float64(milliNanosPerHour)
 }
 
-func formatUint128(u ledger.Uint128) string {
+func formatUint128(u ledger.Uint128) string { return bigInt(u).String() }
+
+func bigInt(u ledger.Uint128) *big.Int {
 	n := new(big.Int).SetUint64(u.Hi)
-	n.Lsh(n, 64).Or(n, new(big.Int).SetUint64(u.Lo))
-	return n.String()
+	return n.Lsh(n, 64).Or(n, new(big.Int).SetUint64(u.Lo))
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"pgregory.net/rapid"
@@ -163,4 +164,30 @@ func TestHours(t *testing.T) {
 			t.Fatalf("%v is %v hours, about %v", u, got, near)
 		}
 	})
+}
+
+// These delays and weights have no exact sum in floating point.
+func TestDelaysIgnoreTheOrderOfJobs(t *testing.T) {
+	var rows []sim.JobRow
+	for i := range int64(50) {
+		work := 1e9 + 7*i*i
+		rows = append(rows, sim.JobRow{State: sim.Finished, GPUs: 1000 + i, Work: work, Finish: work + 100_000_001*i})
+	}
+	measure := func() [3]float64 {
+		var d delays
+		for i := range rows {
+			d.add(&rows[i], true)
+		}
+		job, _ := d.jobDelay()
+		work, _ := d.workDelay()
+		return [3]float64{job, work, Hours(d.submittedWork)}
+	}
+	want := measure()
+	if want[0] != 2.4500000245 {
+		t.Errorf("the job delay is %v s, want 2.4500000245", want[0])
+	}
+	slices.Reverse(rows)
+	if got := measure(); got != want {
+		t.Errorf("%v in reverse, %v before", got, want)
+	}
 }
