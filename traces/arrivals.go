@@ -43,6 +43,7 @@ func (r *reading) setArrivals() error {
 // policy sees one trace.
 func (a *arrivals) submit(j *job) {
 	j.Submit, j.RecordedWait = a.next, 0
+	j.Conditions = j.Conditions.ForCopy("")
 	gap := a.gap
 	if a.poisson {
 		gap *= rng.Exp(rng.Hash(0, rng.Arrival, uint64(j.Row), 0))

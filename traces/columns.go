@@ -22,6 +22,8 @@ const (
 	roleEnd
 	roleDuration
 	roleWait
+	roleEligible
+	roleNotBefore
 	roleRequested // the last that has a unit of time
 	roleID
 	roleGPUs
@@ -33,7 +35,7 @@ const (
 )
 
 var roleNames = [numRoles]string{"submit", "start", "end", "duration", "recorded_wait",
-	"requested_time", "id", "gpus", "nodes", "cpus", "state", podSetsKey}
+	"eligible", "not_before", "requested_time", "id", "gpus", "nodes", "cpus", "state", podSetsKey}
 
 // commonNames lists the tableread.Key of columns by field, the best first. A unit may follow the name
 // of a time. walltime is absent: it means a limit as often as a duration.
@@ -55,6 +57,8 @@ var commonNames = []struct{ field, names string }{
 	{"nodes", "nodes numnodes nnodes nodecount nodenum numpods workers numworkers workernum replicas " +
 		"numberofnodes noofnodes hosts numhosts servers"},
 	{"tenant", "team account project organization user username userid owner"},
+	{"eligible", "eligible eligibletime timeeligible eligibleat"},
+	{"recorded_queue", "vc virtualcluster"},
 	{"state", "state status jobstate"},
 	{podSetsKey, podSetsKey},
 }
@@ -127,6 +131,7 @@ func (r *reading) bind(header []string) error {
 	}
 	if r.format.columns == "" {
 		r.bindCommon()
+		r.bindOwners()
 	}
 	r.settlePods()
 	r.table.Notation.Columns = append(r.index(), r.pairDates()...)
@@ -188,7 +193,7 @@ func unitInName(name string) int64 {
 
 func (m *mapping) bindCommon() {
 	for _, name := range slotNames {
-		if at := tableread.Column(m.header, name); at >= 0 && !m.uses(at) {
+		if at := tableread.Column(m.header, name); at >= 0 && !m.uses(at) && !isOwnerField(name) {
 			field, unit := splitUnit(name)
 			m.set(field, binding{column: at, unit: unit})
 		}

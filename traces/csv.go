@@ -62,16 +62,24 @@ func usedColumns(jobs []job) (columns []int, err error) {
 			}
 			used[slot] = used[slot] || s != ""
 		}
+		if needsEmptyTenant(texts[0]) {
+			used[slots["tenant"]] = true
+		}
 		if err := checkReadBack(&jobs[i], texts...); err != nil {
 			return nil, err
 		}
 	}
+	var last []int // the columns of a site and of conditions must not move those of the pods
 	for slot, is := range used {
-		if is {
+		switch {
+		case !is:
+		case slot >= slots[siteFields[0].name] && slot < firstPodSlot:
+			last = append(last, slot)
+		default:
 			columns = append(columns, slot)
 		}
 	}
-	return columns, nil
+	return append(columns, last...), nil
 }
 
 // cellsOf arranges the result of jsonTexts by columnNames.

@@ -134,6 +134,9 @@ func (d *draft) finish() error {
 		return err
 	}
 	d.job.PodSets = d.sets
+	if d.job.Conditions.IsZero() {
+		d.job.Conditions = nil
+	}
 	if err := workloads.Validate(&d.job); err != nil {
 		return toColumnError(err)
 	}
@@ -247,6 +250,9 @@ func normalize(j job) job {
 	}
 	if len(j.PodSets) == 0 {
 		j.PodSets = nil
+	}
+	if j.Conditions.IsZero() {
+		j.Conditions = nil
 	}
 	for i := range j.PodSets {
 		if j.PodSets[i].Models != nil && len(j.PodSets[i].Models) == 0 {

@@ -40,7 +40,7 @@ type (
 )
 
 // jobFields are the fields of a job, in the order in which they are written.
-var jobFields = []field[job]{
+var jobFields = slices.Concat([]field[job]{
 	nameField("id", func(j *job) *string { return &j.ID }),
 	always(quantity("row", rows, func(j *job) *int64 { return &j.Row })),
 	always(quantity("submit_seconds", seconds, func(j *job) *int64 { return &j.Submit })),
@@ -79,7 +79,7 @@ var jobFields = []field[job]{
 	boolField("no_min_resources", func(j *job) *bool { return &j.NoMinResources }),
 	{"job_policies", list, setPolicies, getPolicies},
 	{"max_retry", number, setMaxRetry, func(j *job) string { return nonZero(int64(j.MaxRetry)) }},
-}
+}, siteFields, conditionFields)
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.
 var podFields = slices.Concat([]field[podSet]{

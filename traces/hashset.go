@@ -26,6 +26,17 @@ func (s *hashSet) add(h uint64) bool {
 	return p.add(h | 1)
 }
 
+func (s *hashSet) has(h uint64) bool {
+	p := &s[h%uint64(len(s))]
+	n := uint64(len(p.slots))
+	for i, _ := bits.Mul64(h|1, n); n > 0 && p.slots[i] != 0; i = (i + 1) % n {
+		if p.slots[i] == h|1 {
+			return true
+		}
+	}
+	return false
+}
+
 func (p *hashPart) add(h uint64) bool {
 	n := uint64(len(p.slots))
 	for i, _ := bits.Mul64(h, n); p.slots[i] != h; i = (i + 1) % n {

@@ -45,6 +45,9 @@ func jsonTexts(j *job) [][]string {
 // appendJSON appends the line of a job.
 func appendJSON(b []byte, all [][]string) []byte {
 	b = appendFields(append(b, '{'), all[0])
+	if needsEmptyTenant(all[0]) {
+		b = append(b, `,"tenant":""`...)
+	}
 	if len(all) > 1 {
 		b = appendPodSets(append(b, `,"`+podSetsKey+`":`...), all[1:])
 	}

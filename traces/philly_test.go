@@ -21,7 +21,7 @@ func TestPhilly(t *testing.T) {
 		t.Fatalf("order %s, want by time, and equal rows kept in order", got)
 	}
 	want := workloads.Job{ID: "philly-3", Row: 3, Submit: 3600e9, Duration: 10_500_000_000, GPUs: 2,
-		Tenant: "aaaaaa", Startup: workloads.StartupFromTiming}
+		Tenant: "aaaaaa", RecordedQueue: "aaaaaa", Startup: workloads.StartupFromTiming}
 	if got := tr.Jobs[2]; fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("job\n got %+v\nwant %+v", got, want)
 	}

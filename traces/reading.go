@@ -202,7 +202,7 @@ func (r *reading) locate(err error) error {
 
 // emit passes on a finished job.
 func (r *reading) emit(j *job) {
-	if j.GPUs == 0 && j.TotalGPUs() == 0 {
+	if j.GPUs == 0 && j.TotalGPUs() == 0 && j.Slurm.Shards == 0 {
 		if r.GPUJobsOnly {
 			r.trace.Skipped["no GPUs"]++
 			return

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -21,6 +22,8 @@ type entry struct {
 	// Slurm only.
 	key         string // cluster and id
 	lastAttempt int64  // its duration
+	preempted   bool   // that attempt was
+	options     slurm.SubmitLine
 }
 
 // Reasons for suspecting a row that are ordinary in a log, and need no warning.
@@ -114,6 +117,9 @@ func (r *reading) readTimes(e *entry) {
 	if r.err != nil {
 		return
 	}
+	if r.has(roleEligible) || r.has(roleNotBefore) {
+		r.readEligible(j, submit)
+	}
 	if start != absent && submit != absent {
 		if wait = start - submit; wait < 0 {
 			r.suspect("starts before its submission, so it has no recorded wait" + r.zoneHint())
@@ -188,6 +194,7 @@ func (r *reading) readFields(e *entry) {
 	}
 	if !r.own {
 		e.job.Tenant = tableread.Composed(e.job.Tenant)
+		e.job.User, e.job.Account = tableread.Composed(e.job.User), tableread.Composed(e.job.Account)
 	}
 }
 

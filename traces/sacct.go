@@ -20,7 +20,8 @@ const (
 	sacctCommand = "sacct -a -D -X -P -S START -o JobID,User,Account,State,Submit,Start,End,Elapsed,Timelimit,AllocTRES"
 	sacctColumns = "id=JobID id=JobIDRaw tenant=Account tenant=User state=State submit=Submit start=Start " +
 		"end=End duration_s=ElapsedRaw duration_s=Elapsed requested_time_min=Timelimit " +
-		"requested_time_min=TimelimitRaw gpus=AllocTRES gpus=ReqTRES nodes=NNodes nodes=AllocNodes"
+		"requested_time_min=TimelimitRaw gpus=AllocTRES gpus=ReqTRES nodes=NNodes nodes=AllocNodes " +
+		"eligible=Eligible user=User account=Account partition=Partition qos=QOS slurm_reservation=Reservation"
 
 	// sameJobWithin separates the records of one job from those of a job with a recycled id.
 	sameJobWithin = 7 * day
@@ -47,11 +48,21 @@ var sacctShapes = []struct {
 // sacct joins the records of Slurm's accounting into jobs.
 type sacct struct {
 	*reading
-	user, cluster, eligible, requested int // columns, or -1
+
+	// Columns, or -1.
+	user, cluster, requested, submitLine, reason, jobName, constraints int
 
 	interrupted map[string]*entry // jobs that may have a further attempt, by cluster and id
 	components  map[string]*entry // heterogeneous jobs, likewise
-	gpuTypes    map[string]bool
+	gpuTypes    map[string]bool   // that jobs got without asking for a type
+
+	known      hashSet           // jobs and arrays of earlier rows, by jobKey
+	singletons map[uint64]string // the last such job of a user and a name
+	arrayHolds map[uint64]int64  // the shortest hold of the tasks of a throttled array, in ns
+	unmodelled map[string]int    // records by option
+
+	heldAsRecorded      int // jobs
+	summed, preemptions int // attempts
 }
 
 func readSacct(r *reading) error {
@@ -70,7 +81,10 @@ func readSacct(r *reading) error {
 // readRecords reads rows that prepare has brought into the form of sacct -P.
 func readRecords(r *reading, header []string, prepare func() error) error {
 	s := &sacct{reading: r, user: tableread.Column(header, "User"), cluster: tableread.Column(header, "Cluster"),
-		eligible: tableread.Column(header, "Eligible"), requested: tableread.Column(header, "ReqTRES"),
+		requested: tableread.Column(header, "ReqTRES"), submitLine: tableread.Column(header, "SubmitLine"),
+		reason: tableread.Column(header, "Reason"), jobName: tableread.Column(header, "JobName"),
+		constraints: tableread.Column(header, "Constraints"),
+		singletons:  map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
 		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{}}
 	err := r.mapRows(header, func(e *entry) error {
 		if err := prepare(); err != nil {
@@ -88,9 +102,13 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		r.emit(&e.job)
 	}
 	r.unsorted = 0 // sacct promises no order
-	if r.trace.Requeues > 0 {
+	if s.summed > 0 {
 		r.assume("a requeued job runs once, for the sum of its attempts")
 	}
+	if s.preemptions > 0 {
+		r.assume("a preempted job reruns from the beginning, so its work leaves out %s", text.Count(s.preemptions, "preempted attempt"))
+	}
+	s.noteOptions()
 	if len(s.gpuTypes) > 1 {
 		r.warn("jobs ran on several GPU types (%s), but may run on any in the simulation",
 			text.Few(slices.Sorted(maps.Keys(s.gpuTypes)), maxListed))
@@ -108,7 +126,7 @@ func (s *sacct) optional(column int) string {
 	return s.cells[column]
 }
 
-// record reads one allocation.
+// record reads one allocation, or a job that was cancelled while it waited.
 func (s *sacct) record(e *entry) error {
 	id, state, list := s.cell(roleID), s.cell(roleState), s.cell(roleGPUs)
 	switch {
@@ -120,16 +138,24 @@ func (s *sacct) record(e *entry) error {
 		return unfinished
 	}
 	s.readTimes(e)
+	cancelled := strings.HasPrefix(state, "CANCELLED")
+	unallocated := list == "" || s.roles[roleGPUs].column == s.requested && cancelled
+	if s.err == nil && e.job.Duration == 0 && unallocated {
+		s.err = neverStarted // Slurm sets the start of such a job to its end
+	}
+	if s.err == neverStarted && cancelled {
+		s.err = s.readCancelled(e)
+	}
+	list = cmp.Or(list, s.optional(s.requested))
 	switch {
 	case s.err != nil:
 		return s.err
-	case e.job.Duration == 0 && (list == "" ||
-		s.roles[roleGPUs].column == s.requested && strings.HasPrefix(state, "CANCELLED")):
-		return neverStarted // Slurm sets the start of such a job to its end
 	case s.has(roleEnd) && e.end == absent:
 		return unfinished
+	case list == "":
+		return skip("no allocation")
 	}
-	tres, err := slurm.ParseTRES(cmp.Or(list, s.optional(s.requested)))
+	tres, err := slurm.ParseTRES(list)
 	if err != nil {
 		return &fieldError{"gpus", err.Error()}
 	}
@@ -141,21 +167,48 @@ func (s *sacct) record(e *entry) error {
 	if s.err == nil && !s.seen.add(rng.ID2(rng.StableID(e.key, e.job.Submit), uint64(e.end^e.job.Duration))) {
 		return skip("repeated record") // exports of adjacent periods overlap
 	}
+	e.options = s.readOptions(&e.job)
+	for _, kind := range tres.Others {
+		s.unmodelled[kind]++
+	}
 	return s.validate(e)
 }
 
-func (s *sacct) allocate(e *entry, tres slurm.TRES) {
-	if tres.GPUType != "" {
-		s.gpuTypes[quoteName(tres.GPUType)] = true
+// readCancelled keeps a job that was cancelled while it was eligible, because it held its place in the
+// queue until then. The error is neverStarted if the row does not say enough, or the job was never eligible.
+func (s *sacct) readCancelled(e *entry) error {
+	j := &e.job
+	neverEligible := s.has(roleEligible) && isMissing(s.cell(roleEligible))
+	if s.optional(s.requested) == "" || e.end == absent || neverEligible {
+		return neverStarted
 	}
+	c := conditionsOf(j)
+	c.CancelAfter = e.end - j.Submit
+	if c.CancelAfter <= c.RecordedHold {
+		return neverStarted
+	}
+	j.RecordedWait = 0
+	runUntilCancelled(j)
+	return nil
+}
+
+// runUntilCancelled guesses the duration of a cancelled job, for a run in which it does start.
+func runUntilCancelled(j *job) {
+	j.Duration = min(j.Conditions.CancelAfter, cmp.Or(j.RequestedTime, workloads.MaxTime))
+	j.Guessed = true
+}
+
+func (s *sacct) allocate(e *entry, tres slurm.TRES) {
+	e.job.Slurm.GPUType, e.job.Slurm.Shards = s.name("gpus", s.gpuType(tres)), int32(tres.Shards)
 	if tres.Nodes == 0 {
 		tres.Nodes = s.amount("nodes", s.cell(roleNodes), pods)
 	}
-	if tres.Nodes == 0 && !strings.Contains(s.cell(roleID), "+") {
+	if tres.Nodes == 0 && tres.Shards == 0 && !strings.Contains(s.cell(roleID), "+") {
 		e.job.GPUs = int32(min(tres.GPUs, math.MaxInt32))
 		e.seen.add(gpusSlot)
 		return
 	}
+	e.job.OnePodPerNode = tres.Nodes > 1
 	e.sets = spread(topology.Resources{topology.GPU: tres.GPUs * topology.Milli,
 		topology.CPU: tres.CPUs * topology.Milli, topology.Memory: tres.Memory}, max(1, tres.Nodes))
 	for i := range e.sets { // a cluster that does not allocate memory lists only CPUs
@@ -163,25 +216,40 @@ func (s *sacct) allocate(e *entry, tres slurm.TRES) {
 	}
 }
 
+// gpuType returns the type of GPU that a job needs: that of its allocation, unless the log shows that it
+// would have taken any. A MIG slice is less than a GPU, so it is always kept.
+func (s *sacct) gpuType(allocated slurm.TRES) string {
+	if allocated.GPUType == "" {
+		return ""
+	}
+	request := s.optional(s.requested)
+	acceptsAny := strings.Contains(request, "gres/gpu=") && !strings.Contains(request, "gres/gpu:")
+	if _, parts := slurm.MIGProfile(allocated.GPUType); parts > 0 || !acceptsAny {
+		return allocated.GPUType
+	}
+	s.gpuTypes[quoteName(allocated.GPUType)] = true
+	return ""
+}
+
 // attempt adds a record to the interrupted job that it continues, if there is one. Slurm gives a
 // requeued job a new submission time.
 func (s *sacct) attempt(e *entry) (err error) {
 	before := s.interrupted[e.key]
 	delete(s.interrupted, e.key)
-	e.end, e.lastAttempt = max(e.end, e.job.Submit+e.job.RecordedWait.Or(0)+e.job.Duration), e.job.Duration
+	if !e.job.Cancels() {
+		e.end, e.lastAttempt = max(e.end, e.job.Submit+e.job.RecordedWait.Or(0)+e.job.Duration), e.job.Duration
+	}
 	switch {
 	case before == nil:
-		s.checkEligible(e)
+		s.readHolds(e)
 	case e.job.Submit < before.job.Submit || e.job.Submit > before.end+sameJobWithin ||
-		milliGPUs(&e.job) != milliGPUs(&before.job):
+		milliGPUs(&e.job) != milliGPUs(&before.job) && !e.job.Cancels():
 		err = s.component(before)
+		s.readHolds(e)
 	default:
-		s.trace.Requeues++
-		s.trace.Skipped[string(furtherAttempt)]++
-		s.trace.RequeuedGPUSeconds += float64(milliGPUs(&e.job)) * float64(before.lastAttempt) / 1e12
-		before.job.Duration = min(before.job.Duration+e.job.Duration, workloads.MaxTime)
-		e.job = before.job
+		s.join(before, e)
 	}
+	e.preempted = s.cell(roleState) == "PREEMPTED"
 	switch s.cell(roleState) {
 	case "REQUEUED", "PREEMPTED", "NODE_FAIL", "BOOT_FAIL":
 		s.interrupted[e.key] = new(*e)
@@ -190,21 +258,40 @@ func (s *sacct) attempt(e *entry) (err error) {
 	return cmp.Or(err, s.component(e))
 }
 
-func milliGPUs(j *job) int64 { return max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) }
-
-// checkEligible finds waits that no scheduler caused.
-func (s *sacct) checkEligible(e *entry) {
-	if cell := s.optional(s.eligible); isMissing(cell) || cell == s.cell(roleSubmit) {
-		return
+// join makes next the whole job, from its earlier attempts and its own. A preempted attempt is lost,
+// because preempting is the policy's part in a run. No policy causes the other interruptions, so those
+// attempts remain work, each with its own time limit.
+func (s *sacct) join(before, next *entry) {
+	j := &before.job
+	s.trace.Requeues++
+	s.trace.Skipped[string(furtherAttempt)]++
+	s.trace.RequeuedGPUSeconds += float64(milliGPUs(j)) * float64(before.lastAttempt) / 1e12
+	switch {
+	case next.job.Cancels() && before.preempted:
+		conditionsOf(j).CancelAfter = next.end - j.Submit
+		runUntilCancelled(j)
+	case next.job.Cancels():
+	case before.preempted:
+		s.preemptions++
+		j.Duration = min(j.Duration-before.lastAttempt+next.job.Duration, workloads.MaxTime)
+		if next.job.Duration < before.lastAttempt && s.cell(roleState) == "COMPLETED" {
+			s.suspect("completed in less time than it had run before a preemption; if it resumed from a checkpoint, its work is understated")
+		}
+	default:
+		s.summed++
+		j.Duration = min(j.Duration+next.job.Duration, workloads.MaxTime)
+		if j.RequestedTime > 0 {
+			j.RequestedTime = min(j.RequestedTime+next.job.RequestedTime, workloads.MaxTime)
+		}
 	}
-	if t, err := s.parseInstant(roleStart, s.cells[s.eligible], 0, e.job.Submit); err == nil && t > e.job.Submit+minute {
-		s.suspect("held by a dependency or a begin time, which is not simulated; " +
-			"--columns submit=Eligible leaves out that wait")
-	}
+	next.job = *j
 }
+
+func milliGPUs(j *job) int64 { return max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) }
 
 // component emits a job, or keeps it if it is part of a heterogeneous job.
 func (s *sacct) component(e *entry) error {
+	e.job.Guessed = e.job.Guessed || e.preempted // it would have run for longer
 	id, offset, heterogeneous := strings.Cut(e.job.ID, "+")
 	if !heterogeneous || id == "" {
 		s.emit(&e.job)
@@ -216,6 +303,10 @@ func (s *sacct) component(e *entry) error {
 		s.trace.Skipped[string(furtherPart)]++
 		first.job.Duration = max(first.job.Duration, e.job.Duration)
 		first.job.RequestedTime = max(first.job.RequestedTime, e.job.RequestedTime)
+		first.job.OnePodPerNode = first.job.OnePodPerNode || e.job.OnePodPerNode
+		if first.job.Slurm.GPUType != e.job.Slurm.GPUType {
+			first.job.Slurm.GPUType = ""
+		}
 		return addParts(&first.job, e.job.PodSets)
 	}
 	if first != nil {

@@ -46,24 +46,31 @@ type slurmRecord struct {
 		Task   slurmValue `json:"task_id"`
 		Offset slurmValue `json:"job_offset"`
 	}
-	state struct{ Current slurmValue }
-	time  struct{ Submission, Eligible, Start, End, Elapsed, Limit slurmValue }
-	tres  struct {
-		Allocated []struct{ Type, Name, Count slurmValue }
+	reservation struct{ Name slurmValue }
+	state       struct{ Current, Reason slurmValue }
+	time        struct{ Submission, Eligible, Start, End, Elapsed, Limit slurmValue }
+	tres        struct {
+		Allocated, Requested []slurmTRES
 	}
 }
+
+type slurmTRES struct{ Type, Name, Count slurmValue }
 
 // readSacctJSON puts the columns of sacct -P in front of each object's own.
 func readSacctJSON(r *reading) error {
 	own := slices.Clone(r.table.Header)
-	header := append(strings.Fields("JobID State Submit Eligible Start End ElapsedRaw TimelimitRaw AllocTRES"), own...)
-	if i := slices.Index(header, "state"); i >= 0 {
-		header[i] = ""
+	header := append(strings.Fields("JobID State Submit Eligible Start End ElapsedRaw TimelimitRaw Reason Reservation "+
+		"AllocTRES ReqTRES"), own...)
+	for key, column := range map[string]string{"state": "", "reservation": "", "name": "JobName"} {
+		if i := slices.Index(header, key); i >= 0 {
+			header[i] = column
+		}
 	}
 	id := tableread.Column(own, "job_id")
 	return readRecords(r, header, func() error {
 		var v slurmRecord
-		members := map[string]any{"array": &v.array, "het": &v.het, "state": &v.state, "time": &v.time, "tres": &v.tres}
+		members := map[string]any{"array": &v.array, "het": &v.het, "state": &v.state, "time": &v.time, "tres": &v.tres,
+			"reservation": &v.reservation}
 		for i, key := range own {
 			if to := members[key]; to != nil && r.cells[i] != "" && json.Unmarshal([]byte(r.cells[i]), to) != nil {
 				return &fieldError{key, "expected an object as sacct --json prints it"}
@@ -84,11 +91,16 @@ func (v *slurmRecord) cells(id slurmValue) (cells []string) {
 	for _, value := range []slurmValue{id, v.state.Current, t.Submission, t.Eligible, t.Start, t.End, t.Elapsed, t.Limit} {
 		cells = append(cells, string(value))
 	}
+	cells = append(cells, string(v.state.Reason), string(v.reservation.Name))
+	return append(cells, tresText(v.tres.Allocated), tresText(v.tres.Requested))
+}
+
+func tresText(list []slurmTRES) string {
 	var tres []string
-	for _, a := range v.tres.Allocated {
+	for _, a := range list {
 		if a.Count != "" {
 			tres = append(tres, strings.TrimSuffix(string(a.Type+"/"+a.Name), "/")+"="+string(a.Count))
 		}
 	}
-	return append(cells, strings.Join(tres, ","))
+	return strings.Join(tres, ",")
 }

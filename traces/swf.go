@@ -15,7 +15,7 @@ const (
 	swfHeader = "job submit wait run_time processors cpu_time used_memory requested_processors " +
 		"requested_time requested_memory status user group executable queue partition preceding_job think_time"
 	swfColumns = "id=job submit_s=submit recorded_wait_s=wait duration_s=run_time gpus=processors " +
-		"requested_time_s=requested_time tenant=user"
+		"requested_time_s=requested_time tenant=user user=user recorded_queue=queue partition=partition"
 
 	swfWait, swfRunTime, swfProcessors, swfRequested, swfStatus = 2, 3, 4, 7, 10
 )

@@ -137,6 +137,20 @@ type Job struct {
 	Policies []LifecyclePolicy `json:",omitempty"`
 	// MaxRetry is the restart by Policies at which the job fails instead; 0 means DefaultMaxRetry.
 	MaxRetry int32 `json:",omitzero"`
+
+	// User, Account, Partition and QOS are the names under which a batch system knows the job. Only a
+	// policy with that system's rules reads them. Partition may list several, separated by commas.
+	User      string       `json:",omitzero"`
+	Account   string       `json:",omitzero"`
+	Partition string       `json:",omitzero"`
+	QOS       string       `json:",omitzero"`
+	Slurm     SlurmOptions `json:",omitzero"`
+	// RecordedQueue is the queue or virtual cluster in the job's log. Unlike Queue it need not exist in
+	// a scenario, and does not affect a run.
+	RecordedQueue string `json:",omitzero"`
+
+	OnePodPerNode bool        `json:",omitzero"`  // no two of its pods share a node
+	Conditions    *Conditions `json:",omitempty"` // nil: it is eligible at once, and never cancelled
 }
 
 // Restart is a container failure that the kubelet restarts in place, in one pod or, as some

@@ -83,6 +83,9 @@ func Window(jobs []Job, from, to int64, carry Carry) []Job {
 // neither finished nor met its time limit.
 func (j *Job) runsAt(t int64) bool {
 	ran := t - j.Submit
+	if j.Cancels() && ran >= j.Conditions.CancelAfter {
+		return false
+	}
 	return ran < j.Work() && (j.TimeLimit == 0 || ran < j.TimeLimit)
 }
 
@@ -90,6 +93,7 @@ func (j *Job) runsAt(t int64) bool {
 func (j Job) remainder(t int64) Job {
 	ran := t - j.Submit
 	j.Submit, j.Carried = 0, true
+	j.Conditions = j.Conditions.running(ran)
 	j.Duration, j.Completions = j.Work()-ran, min(j.Completions, j.Pods())
 	if j.TimeLimit > 0 {
 		j.TimeLimit -= ran

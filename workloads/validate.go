@@ -51,6 +51,9 @@ func Validate(j *Job) error {
 	if err := cmp.Or(validateRestarts(j), validateRoles(j), validateLifecycle(j)); err != nil {
 		return err
 	}
+	if err := cmp.Or(validateSlurm(&j.Slurm), validateConditions(j.Conditions)); err != nil {
+		return err
+	}
 	return validateModel(j.Model)
 }
 

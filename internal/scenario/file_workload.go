@@ -167,6 +167,26 @@ type Job struct {
 	Policies []JobPolicy `yaml:"policies" json:",omitzero"`
 	// the restart by policies at which the job fails instead; default: 3
 	MaxRetry int32 `yaml:"maxRetry,positive" json:",omitzero"`
+
+	User    string `yaml:"user" json:",omitzero"`
+	Account string `yaml:"account" json:",omitzero"`
+	// of Slurm; several are separated by commas
+	Partition string    `yaml:"partition" json:",omitzero"`
+	QOS       string    `yaml:"qos" json:",omitzero"`
+	Slurm     *SlurmJob `yaml:"slurm" json:",omitzero"`
+	// no two of its pods share a node
+	OnePodPerNode bool `yaml:"onePodPerNode" json:",omitzero"`
+
+	// hold the job until all are met
+	AfterJobs []JobDependency `yaml:"afterJobs" json:",omitzero"`
+	// the first of afterJobs to be met releases the job
+	AfterAnyJob bool `yaml:"afterAnyJob" json:",omitzero"`
+	// holds the job for this long after its submission
+	BeginAfter Duration `yaml:"beginAfter,positive" json:",omitzero"`
+	// how many of the copies may be eligible or running at once; default: all
+	ArrayLimit int32 `yaml:"arrayLimit,positive" json:",omitzero"`
+	// cancels the job this long after its submission, unless it has ended
+	CancelAfter Duration `yaml:"cancelAfter,positive" json:",omitzero"`
 }
 
 // JobPolicy is what a job's controller does about a pod, as in a

@@ -32,6 +32,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 		r.fail(p.To(i).To(entries[i].fieldPath(field, msg)...), "%s", msg)
 	}
 	ids := make(map[string]bool, total)
+	conditions := r.listedConditions(p, entries)
 	for i := range entries {
 		if r.errs.full() || !r.checkCount(p.To(i), &entries[i]) {
 			break
@@ -42,6 +43,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 				break
 			}
 			ids[job.ID] = true
+			job.Conditions = conditions[i]
 			list.jobs.Append(job)
 			entryOf = append(entryOf, i)
 		}
@@ -131,6 +133,8 @@ func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
 	job.Restarts, job.Completions, job.PlainPods = restarts(j.Restarts), j.Completions, j.PlainPods
 	job.PodsAtOnce, job.NoMinResources = j.PodsAtOnce, j.NoMinResources
 	job.Policies, job.MaxRetry = jobPolicies(j.Policies), j.MaxRetry
+	job.User, job.Account, job.Partition, job.QOS = j.User, j.Account, j.Partition, j.QOS
+	job.Slurm, job.OnePodPerNode = j.Slurm.options(), j.OnePodPerNode
 	job.Model = r.model(p.To("model"), j.Model)
 	r.onGPU(&job)
 	r.setWork(p, j, &job)

@@ -3,6 +3,7 @@ package scenario
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/rng"
@@ -65,10 +66,11 @@ func (r *resolver) resampleDays(jobs *joblist.List) *joblist.List {
 	return out
 }
 
-// movedCopy returns a job with another name and submission. No wait was recorded for that.
+// movedCopy returns a job with a suffix on its name and another submission. No wait was recorded for that.
 func movedCopy(j *workloads.Job, id string, submit int64) *workloads.Job {
 	c := *j
 	c.ID, c.Submit, c.RecordedWait = id, submit, 0
+	c.Conditions = j.Conditions.ForCopy(strings.TrimPrefix(id, j.ID))
 	c.Restarts = slices.Clone(j.Restarts)
 	for k := range c.Restarts {
 		c.Restarts[k].Time = max(0, c.Restarts[k].Time+submit-j.Submit)

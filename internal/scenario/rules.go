@@ -21,6 +21,11 @@ type JobSelector struct {
 	Queue   string `yaml:"queue"`            // as the job names it
 	MinGPUs int32  `yaml:"minGPUs,positive"` // of the whole job
 	MaxGPUs int32  `yaml:"maxGPUs,positive"`
+
+	User      string `yaml:"user" json:",omitzero"`
+	Account   string `yaml:"account" json:",omitzero"`
+	Partition string `yaml:"partition" json:",omitzero"` // among those that the job names
+	QOS       string `yaml:"qos" json:",omitzero"`
 }
 
 // JobChanges replace the fields of a job that have their names.
@@ -37,6 +42,10 @@ func (s *JobSelector) selects(j *workloads.Job) bool {
 	gpus := j.TotalGPUs()
 	switch {
 	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != j.Queue:
+		return false
+	case s.User != "" && s.User != j.User, s.Account != "" && s.Account != j.Account, s.QOS != "" && s.QOS != j.QOS:
+		return false
+	case s.Partition != "" && !j.InPartition(s.Partition):
 		return false
 	case s.MaxGPUs != 0 && gpus > int64(s.MaxGPUs)*topology.Milli:
 		return false

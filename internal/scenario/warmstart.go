@@ -20,7 +20,10 @@ func (r *resolver) startsWarm() bool {
 // leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
 // job at time 0.
 func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
-	j.Restarts, j.RecordedWait = nil, 0
+	if j.Cancels() && j.RecordedWait == 0 {
+		return left, false // it never ran
+	}
+	j.Restarts, j.RecordedWait, j.Conditions = nil, 0, nil
 	kept := workloads.Window([]workloads.Job{j}, at, math.MaxInt64, workloads.CarryRunning)
 	if len(kept) == 0 {
 		return left, false

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -15,13 +16,15 @@ import (
 type TRES struct {
 	Nodes, GPUs, CPUs int64
 	Memory            int64  // bytes
-	GPUType           string // the last one named
+	GPUType           string // "" unless all GPUs are of one named type
+	Shards            int64
+	Others            []string // the kinds of other resources that jobs wait for: gres/mps and license
 }
 
 // ParseTRES reads a list such as cpu=32,gres/gpu:h100=8,gres/gpu=8,mem=256G,node=2. The untyped
 // count of GPUs includes the typed ones, which are summed only in its absence.
 func ParseTRES(list string) (t TRES, err error) {
-	var typed int64
+	var typed, typedShards, types int64
 	for item := range strings.SplitSeq(list, ",") {
 		name, value, ok := strings.Cut(strings.TrimSpace(item), "=")
 		switch kind, isTyped := strings.CutPrefix(name, "gres/gpu:"); {
@@ -29,6 +32,15 @@ func ParseTRES(list string) (t TRES, err error) {
 			var n int64
 			n, ok = amount(value, 1, maxCount)
 			typed, t.GPUType = typed+n, kind
+			types++
+		case name == "gres/shard":
+			t.Shards, ok = amount(value, 1, maxCount)
+		case strings.HasPrefix(name, "gres/shard:"):
+			var n int64
+			n, ok = amount(value, 1, maxCount)
+			typedShards += n
+		case name == "gres/mps", strings.HasPrefix(name, "license/"):
+			t.Others = append(t.Others, otherKind(name))
 		case name == "gres/gpu":
 			t.GPUs, ok = amount(value, 1, maxCount)
 		case name == "node":
@@ -42,8 +54,30 @@ func ParseTRES(list string) (t TRES, err error) {
 			return t, fmt.Errorf("%s is not a TRES: expected one such as gres/gpu=8", decode.Quote(item))
 		}
 	}
-	t.GPUs = cmp.Or(t.GPUs, typed)
+	t.GPUs, t.Shards = cmp.Or(t.GPUs, typed), cmp.Or(t.Shards, typedShards)
+	if types > 1 || typed < t.GPUs {
+		t.GPUType = ""
+	}
 	return t, nil
+}
+
+func otherKind(name string) string {
+	if strings.HasPrefix(name, "license/") {
+		return "license"
+	}
+	return name
+}
+
+var migProfile = regexp.MustCompile(`(?:^|[^a-z0-9])([1-7])g\.(\d+)gb`)
+
+// MIGProfile returns the profile in a GPU type such as nvidia_a100_1g.10gb, and its compute slices. For
+// a whole GPU it returns "" and 0.
+func MIGProfile(gpuType string) (profile string, computeSlices int64) {
+	m := migProfile.FindStringSubmatch(strings.ToLower(gpuType))
+	if m == nil {
+		return "", 0
+	}
+	return m[1] + "g." + m[2] + "gb", int64(m[1][0] - '0')
 }
 
 const mebibyte, maxCount, maxBytes = 1 << 20, 1 << 30, 1 << 60

@@ -32,9 +32,10 @@ type aliases struct {
 
 // Any other field is replaced, so that a new field of a job cannot leak.
 var (
-	keptFields = []string{"Operator", "Effect", "Event", "Action"}
+	keptFields = []string{"Operator", "Effect", "Event", "Action", "Kind"}
 	prefixes   = map[string]string{"ID": "job", "Tenant": "tenant", "Queue": "queue", "Image": "image",
-		"Namespace": "namespace", "Namespaces": "namespace", "Node": "node"}
+		"Namespace": "namespace", "Namespaces": "namespace", "Node": "node", "Job": "job", "Array": "job", "User": "user",
+		"Account": "tenant", "RecordedQueue": "queue", "QOS": "qos", "Reservation": "reservation"}
 
 	standardResource = regexp.MustCompile(`^(ephemeral-storage|hugepages-\d+\w*)$`)
 	vendorResource   = regexp.MustCompile(`^([\w.-]+\.)?(nvidia|amd|intel|google|amazon|amazonaws)\.com/`)
@@ -48,9 +49,15 @@ func (a *aliases) of(name, field string) string {
 	switch {
 	case name == "", ofPodSet && (name == workloads.WorkersPodSet || name == workloads.RestPodSet):
 		return name
-	case field == "Models":
+	case field == "Models", field == "GPUType":
 		a.kept[name] = true
 		return name
+	case field == "Partition":
+		names := strings.Split(name, ",")
+		for i := range names {
+			names[i] = a.number("partition", names[i])
+		}
+		return strings.Join(names, ",")
 	case field == "Extended":
 		return a.resource(name)
 	case field == "Level":

@@ -22,6 +22,8 @@ const pageJobs = 256
 type page struct {
 	entries []entry
 	ids     *strings.Builder // concatenated
+
+	conditions *[pageJobs]*workloads.Conditions // nil until a job of the page has some
 }
 
 // entry holds the fields of a job that its template lacks.
@@ -34,18 +36,37 @@ type entry struct {
 
 // Append adds a job, whose slices and maps the list then shares.
 func (l *List) Append(j *workloads.Job) {
-	l.add(j.ID, entry{j.Row, j.Submit, j.Duration, j.RecordedWait, l.intern(j, nil), 0})
+	l.add(j.ID, entry{j.Row, j.Submit, j.Duration, j.RecordedWait, l.intern(j, nil), 0}, j.Conditions)
 }
 
-func (l *List) add(id string, e entry) {
+func (l *List) add(id string, e entry, c *workloads.Conditions) {
 	if l.size%pageJobs == 0 {
-		l.pages = append(l.pages, page{make([]entry, 0, min(l.size, pageJobs)), new(strings.Builder)})
+		l.pages = append(l.pages, page{entries: make([]entry, 0, min(l.size, pageJobs)), ids: new(strings.Builder)})
 	}
 	p := &l.pages[len(l.pages)-1]
 	p.ids.WriteString(id)
 	e.idEnd = uint32(p.ids.Len())
 	p.entries = append(p.entries, e)
+	l.setConditions(l.size, c)
 	l.size++
+}
+
+func (l *List) setConditions(i int, c *workloads.Conditions) {
+	p := &l.pages[i/pageJobs]
+	if p.conditions == nil && c != nil {
+		p.conditions = new([pageJobs]*workloads.Conditions)
+	}
+	if p.conditions != nil {
+		p.conditions[i%pageJobs] = c
+	}
+}
+
+// Conditions returns the Conditions of job i, which are shared, or nil.
+func (l *List) Conditions(i int) *workloads.Conditions {
+	if p := &l.pages[uint(i)/pageJobs]; p.conditions != nil {
+		return p.conditions[uint(i)%pageJobs]
+	}
+	return nil
 }
 
 func (l *List) id(i int) string {
@@ -61,7 +82,7 @@ func (l *List) entry(i int) *entry { return &l.pages[uint(i)/pageJobs].entries[u
 // Len returns the number of jobs.
 func (l *List) Len() int { return l.size }
 
-// Template returns job i with a zero ID, Row, Submit, Duration and RecordedWait. It is shared.
+// Template returns job i with a zero ID, Row, Submit, Duration, RecordedWait and Conditions. It is shared.
 func (l *List) Template(i int) *workloads.Job { return l.all[l.entry(i).template] }
 
 // Times returns the Submit and the Duration of job i, in ns.
@@ -81,6 +102,7 @@ func (l *List) read(i int, j *workloads.Job) {
 	*j = *l.all[e.template]
 	j.ID, j.Row, j.Submit = l.id(i), e.row, e.submit
 	j.Duration, j.RecordedWait = e.duration, e.recordedWait
+	j.Conditions = l.Conditions(i)
 }
 
 // All yields a copy of each job, which is valid until the next.
@@ -119,6 +141,7 @@ func (l *List) Edit() iter.Seq2[int, *workloads.Job] {
 				*to = edited.intern(&j, nil)
 			}
 			*e = entry{j.Row, j.Submit, j.Duration, j.RecordedWait, *to, e.idEnd}
+			l.setConditions(i, j.Conditions)
 		}
 		l.templates = edited
 	}
@@ -149,7 +172,7 @@ func (l *List) Sort() {
 	slices.SortStableFunc(order, l.compare)
 	sorted := List{templates: l.templates}
 	for _, i := range order {
-		sorted.add(l.id(int(i)), *l.entry(int(i)))
+		sorted.add(l.id(int(i)), *l.entry(int(i)), l.Conditions(int(i)))
 	}
 	*l = sorted
 }
@@ -174,7 +197,7 @@ func (l *List) Clone() *List {
 		own.all[i].PodSets = slices.Clone(t.PodSets)
 	}
 	for i := range l.size {
-		own.add(l.id(i), *l.entry(i))
+		own.add(l.id(i), *l.entry(i), l.Conditions(i))
 	}
 	return own
 }

@@ -42,7 +42,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	plain := workloads.Job{PodSets: make([]workloads.PodSet, 2)}
 	job := workloads.Job{PodSets: make([]workloads.PodSet, 2)}
 	changeEach(reflect.ValueOf(&job).Elem(), "", func(path string) {
-		own := slices.Contains([]string{".ID", ".Row", ".Submit", ".Duration", ".RecordedWait"}, path)
+		own := slices.Contains([]string{".ID", ".Row", ".Submit", ".Duration", ".RecordedWait", ".Conditions"}, path)
 		if sameTemplate(&plain, &job) != own {
 			t.Errorf("%s: sameTemplate is %v", path, !own)
 		}

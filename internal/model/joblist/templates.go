@@ -35,6 +35,7 @@ func (t *templates) intern(j, room *workloads.Job) int32 {
 		t.newest = map[uint64]int32{}
 	}
 	room.ID, room.Row, room.Submit, room.Duration, room.RecordedWait = "", 0, 0, 0, 0
+	room.Conditions = nil
 	t.all, t.older = append(t.all, room), append(t.older, t.newest[h])
 	t.newest[h] = int32(len(t.all))
 	return int32(len(t.all) - 1)
@@ -44,6 +45,7 @@ func (t *templates) intern(j, room *workloads.Job) int32 {
 func hash(j *workloads.Job) uint64 {
 	h := hasher(1).add(int64(j.GPUs)).add(int64(j.Priority)).add(j.TimeLimit).add(j.RequestedTime).
 		add(j.CheckpointInterval).add(j.Startup).text(j.Queue).text(j.Tenant).text(j.Namespace).text(j.Image)
+	h = h.text(j.User).text(j.Partition).text(j.QOS).text(j.RecordedQueue).text(j.Slurm.GPUType).add(int64(j.Slurm.Nice))
 	if j.Model != nil {
 		h = h.text(j.Model.Name)
 	}
@@ -82,7 +84,8 @@ func sameTemplate(a, b *workloads.Job) bool {
 		a.Tolerate == b.Tolerate && a.Completions == b.Completions && a.PlainPods == b.PlainPods &&
 		a.Image == b.Image && a.ImageBytes == b.ImageBytes && a.Carried == b.Carried && a.Guessed == b.Guessed &&
 		a.PodsAtOnce == b.PodsAtOnce && a.NoMinResources == b.NoMinResources && a.MaxRetry == b.MaxRetry &&
-		sameList(a.Policies, b.Policies) &&
+		a.User == b.User && a.Account == b.Account && a.Partition == b.Partition && a.QOS == b.QOS && a.Slurm == b.Slurm &&
+		a.RecordedQueue == b.RecordedQueue && a.OnePodPerNode == b.OnePodPerNode && sameList(a.Policies, b.Policies) &&
 		sameValue(a.PodPriority, b.PodPriority) && sameMap(a.Labels, b.Labels) && sameList(a.Restarts, b.Restarts) &&
 		sameList(a.Affinity, b.Affinity) && sameList(a.AntiAffinity, b.AntiAffinity) && sameList(a.Spread, b.Spread) &&
 		(identical(a.PodSets, b.PodSets) || len(a.PodSets) > 0 && slices.EqualFunc(a.PodSets, b.PodSets, samePodSet))

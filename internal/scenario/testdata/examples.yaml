@@ -305,3 +305,17 @@ prices: {currency: USD, gpuHour: {default: 2.5}}
 ---
 replays: 5
 packing: true
+---
+workload:
+  jobs:
+  - {id: prepare, count: 4, arrayLimit: 2, duration: 1h, gpus: 1, beginAfter: 10m, user: ann, account: lab, partition: short, qos: low}
+  - id: train
+    duration: 1h
+    gpus: 16
+    onePodPerNode: true
+    afterJobs: [{job: prepare, kind: afterok, delay: 1m}, prepare-0]
+    afterAnyJob: true
+    cancelAfter: 1d
+    slurm: {reservation: course, nice: -5, switches: 1, switchesWait: 5m, segment: 2, exclusive: true, requeue: false}
+  rules:
+  - {when: {user: ann, account: lab, partition: short, qos: low}, set: {priority: 1}}

@@ -1,0 +1,105 @@
+package traces
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+type conditions = workloads.Conditions
+
+// conditionFields say when a job becomes eligible, and when it is cancelled.
+var conditionFields = []field[job]{
+	ofConditions(field[conditions]{"after_jobs", list, setAfterJobs, getAfterJobs}),
+	ofConditions(boolField("after_any_job", func(c *conditions) *bool { return &c.AnyOf })),
+	ofConditions(quantity("begin_after_seconds", seconds, func(c *conditions) *int64 { return &c.Begin })),
+	ofConditions(nameField("job_array", func(c *conditions) *string { return &c.Array })),
+	ofConditions(count("array_limit", func(c *conditions) *int32 { return &c.ArrayLimit })),
+	ofConditions(quantity("cancel_after_seconds", seconds, func(c *conditions) *int64 { return &c.CancelAfter })),
+	ofConditions(quantity("recorded_hold_seconds", seconds, func(c *conditions) *int64 { return &c.RecordedHold })),
+}
+
+// ofConditions makes a field of a job from one of its Conditions, which most jobs lack.
+func ofConditions(f field[conditions]) field[job] {
+	set := func(c *context, j *job, s string) error { return f.set(c, conditionsOf(j), s) }
+	get := func(j *job) string {
+		if j.Conditions == nil {
+			return ""
+		}
+		return f.get(j.Conditions)
+	}
+	return field[job]{f.name, f.form, set, get}
+}
+
+// conditionsOf returns the Conditions of a job that is being read, which no other job shares yet.
+func conditionsOf(j *job) *conditions {
+	if j.Conditions == nil {
+		j.Conditions = &conditions{}
+	}
+	return j.Conditions
+}
+
+// setAfterJobs reads dependencies, each KIND:JOB or KIND+DELAY:JOB with the delay in seconds.
+func setAfterJobs(_ *context, c *conditions, s string) (err error) {
+	for item := range strings.SplitSeq(s, "|") {
+		event, id, ok := strings.Cut(item, ":")
+		if !ok {
+			return fmt.Errorf("%s is not a dependency: expected KIND:JOB, such as afterok:17", decode.Quote(item))
+		}
+		if err := checkName(id); err != nil {
+			return err
+		}
+		kind, delay, delayed := strings.Cut(event, "+")
+		d := workloads.JobDependency{Kind: workloads.DependencyKind(strings.Clone(kind)), Job: strings.Clone(id)}
+		if delayed {
+			if d.Delay, err = seconds.parse(delay); err != nil {
+				return err
+			}
+		}
+		c.After = append(c.After, d)
+	}
+	return nil
+}
+
+func getAfterJobs(c *conditions) string {
+	items := make([]string, len(c.After))
+	for i, d := range c.After {
+		items[i] = string(d.Kind)
+		if d.Delay > 0 {
+			items[i] += "+" + seconds.format(d.Delay)
+		}
+		items[i] += ":" + d.Job
+	}
+	return strings.Join(items, "|")
+}
+
+// readEligible keeps the time for which the log shows a job as held. Only a column that the user maps
+// to not_before holds the job in a run.
+func (r *reading) readEligible(j *job, submit int64) {
+	if submit == absent {
+		return
+	}
+	if at := r.instant(roleNotBefore, submit); at > submit && !r.unitless[roleNotBefore] {
+		c := conditionsOf(j)
+		c.Begin, c.RecordedHold = at-submit, at-submit
+	}
+	// The column is found without being asked for, so a cell that is no time must not stop the file.
+	before, clocks, unitless := r.err, r.clocks, r.unitless
+	at := r.instant(roleEligible, submit)
+	if r.err != before || r.clocks != clocks || r.unitless != unitless {
+		r.err, r.clocks, r.unitless = before, clocks, unitless
+		r.suspect("the eligible time is not written like the submission, and was not used")
+		return
+	}
+	if at <= submit {
+		return
+	}
+	c := conditionsOf(j)
+	c.RecordedHold = at - submit
+	if c.RecordedHold > minute && c.Begin == 0 && r.format.name != "sacct" {
+		r.suspect("became eligible after its submission, but is not held in a run: --columns not_before=" +
+			quoteName(r.header[r.roles[roleEligible].column]) + " holds it")
+	}
+}
