@@ -42,6 +42,10 @@ type Config struct {
 	Seed            uint64
 	PolicySeed      uint64  // replaces Seed in the draws of the policy, such as ties; 0: none
 	Prices          *Prices // nil: no costs
+
+	// Warm says that the first carried jobs are running at their submission. The policy places them
+	// before it sees any other job, and they pay no latency or start-up.
+	Warm bool
 }
 
 // DefaultStarvationAfter is the wait, in ns, after which an overtaken job is starved: 7 days.

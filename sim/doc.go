@@ -39,6 +39,7 @@
 //     answers what-if questions, and reserve.go holds reservations of nodes.
 //   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
+//     restore.go places the jobs that are running at a warm start.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go.
 //   - The network: traffic.go, contention.go and bottleneck.go.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to

@@ -32,6 +32,8 @@ type Engine struct {
 	window      windowMeter
 	usage       *usageMeter // nil unless MeasureUsage was called
 
+	restoration restoration
+
 	activity activity
 	atEnd    endSnapshot
 	buf      buffers
@@ -90,6 +92,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.bind = driver{controller: policy.Binder, cost: cfg.Timing.cycle(looks), wakeKind: evBinderWake, wakeAt: Never}
 	e.window.Window = resolveWindow(cfg)
 	e.idle = newIdleMeter(cfg)
+	e.restoration = newRestoration(cfg)
 	e.newSampler()
 	e.newTimeline()
 	policy.Admitter.Reset(e.tx.View)
@@ -126,15 +129,10 @@ func (e *Engine) Step() bool {
 	}
 	e.advanceTo(t)
 	e.livelock.paused = false
-	for {
-		progress := e.runController(&e.admit)
-		e.drain()
-		e.createPods()
-		progress = e.runController(&e.bind) || progress
-		if !progress {
-			break
-		}
+	if t == e.restoration.at {
+		e.restore()
 	}
+	e.runControllers()
 	e.shareLinks()
 	e.claim()
 	e.detectDeadlock()
@@ -193,6 +191,19 @@ func (e *Engine) drain() {
 		ev := event{id: first.id, gen: first.gen, kind: first.kind}
 		e.events.drop()
 		e.handle(&ev)
+	}
+}
+
+// runControllers alternates the Admitter, the creation of pods and the Binder until none makes progress.
+func (e *Engine) runControllers() {
+	for {
+		progress := e.runController(&e.admit)
+		e.drain()
+		e.createPods()
+		progress = e.runController(&e.bind) || progress
+		if !progress {
+			return
+		}
 	}
 }
 

@@ -7,6 +7,9 @@ import (
 
 // arrive submits the next job of the trace and schedules the arrival after it.
 func (e *Engine) arrive(j int32) {
+	if e.defersArrival(j) {
+		return
+	}
 	jb := &e.jobs[j]
 	e.takeSlot(j)
 	e.activity.arrived++
@@ -31,7 +34,7 @@ func (e *Engine) arrive(j int32) {
 		e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: e.whyNever(j)})
 	}
 	e.joinWaiting(j, &e.queued)
-	e.after(visible, evVisible, j)
+	e.reveal(j, visible)
 	e.starvation.timers++
 	e.events.push(e.now+e.starvationAfter(), evStarvation, j, 0)
 }

@@ -17,6 +17,9 @@ func (e *Engine) startUp(p int32) int64 {
 	t := &e.cfg.Timing
 	held := e.control.limits.scheduler.next(e.now) - e.now // the scheduler's rate limit
 	d := t.Bind + e.pull(p) + held
+	if e.restoration.active {
+		return 0
+	}
 	if spec.Startup >= 0 {
 		return spec.Startup + held
 	}

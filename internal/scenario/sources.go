@@ -24,6 +24,7 @@ func (r *resolver) resolveWorkload() {
 	}
 	before := len(r.errs.list)
 	r.warm = r.startsWarm()
+	r.out.Config.Warm = r.warm
 	r.resamples = enum(r, at("workload", "resample"), w.Resample, []string{"none", "days"}, false, true)
 	r.selected = make([]int, len(w.Rules))
 	add := func(list jobList) {
@@ -100,6 +101,7 @@ func (r *resolver) addSource(list jobList) {
 func (r *resolver) assemble() {
 	jobs := r.sources[0]
 	r.noteGuesses(jobs)
+	r.checkEmptyStart(jobs)
 	if r.resamples {
 		jobs = r.resampleDays(jobs)
 	}

@@ -122,3 +122,34 @@ func meanDuration(jobs *joblist.List) float64 {
 // IsBatch reports whether jobs are one batch rather than a demand that goes on: their submissions span
 // less than an hour, and less than half of their mean duration. Both are in ns.
 func IsBatch(span, meanDuration float64) bool { return span < min(float64(time.Hour), meanDuration/2) }
+
+// EmptyStartMatters is the share of the work that must lie after the last submission for an empty start
+// to get a warning. About as much is missing at the start.
+const EmptyStartMatters = 0.1
+
+// checkEmptyStart warns of a log that is short against its jobs. The jobs must be sorted.
+func (r *resolver) checkEmptyStart(jobs *joblist.List) {
+	// A dump of Kubernetes has the jobs that were running, however old they are.
+	if r.warm || r.File.Workload.Trace == nil || r.File.Cluster.Imported {
+		return
+	}
+	submitted := arrivalsOf(jobs)
+	period := submitted.period()
+	if period == 0 || IsBatch(float64(submitted.last-submitted.first), meanDuration(jobs)) {
+		return
+	}
+	var work, late float64
+	for _, j := range jobs.All() {
+		if j.Carried {
+			return
+		}
+		if arrives(j) {
+			work += arrivingWork(j)
+			late += float64(float64(j.TotalGPUs()) * float64(max(0, j.Submit+j.Work()-submitted.first-period)))
+		}
+	}
+	if work > 0 && late >= EmptyStartMatters*work {
+		r.warn("the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
+			"before too, waits are too short; --set workload.start=warm adds them", 100*late/work)
+	}
+}

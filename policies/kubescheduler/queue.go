@@ -159,7 +159,7 @@ func (k *binder) head(now int64) int32 {
 // bound removes a scheduled pod from the queue.
 func (k *binder) bound(v sim.View, pod int32) {
 	class := k.waiting.Class(pod)
-	if k.queue != nil {
+	if k.queue != nil && !v.Restoring() { // restoring a pod takes no time
 		k.queue.Bound(pod, v.Now())
 	} else {
 		k.waiting.Remove(pod)

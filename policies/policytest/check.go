@@ -10,8 +10,8 @@ import (
 )
 
 // Check runs a new policy twice on each configuration, or on 50 small seeded ones if none is given.
-// These have racks, two queues in a cohort, priorities, node failures and both timings. The test
-// fails at the first configuration on which
+// These have racks, two queues in a cohort, priorities, node failures, warm starts and both
+// timings. The test fails at the first configuration on which
 //   - the ledger does not sum to capacity x time,
 //   - the pods of a node request more than it has,
 //   - the two runs differ in their digests or ledgers, or

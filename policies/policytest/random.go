@@ -45,6 +45,10 @@ func randomConfig(seed uint64) *sim.Config {
 		cfg.Jobs = append(cfg.Jobs, workloads.Job{ID: fmt.Sprint("job-", i), Row: i, Submit: below(40) * minute, Duration: below(40) * minute,
 			Priority: int32(below(3)), Queue: cfg.Queues[below(2)].Name, PodSets: []workloads.PodSet{pods}})
 	}
+	cfg.Warm = below(3) == 0
+	for i := 0; cfg.Warm && i < len(cfg.Jobs)/2; i++ {
+		cfg.Jobs[i].Submit, cfg.Jobs[i].Carried = 0, true
+	}
 	workloads.Sort(cfg.Jobs)
 	return cfg
 }

@@ -106,7 +106,7 @@ func (s *scheduler) receive(controller int, signals []sim.Signal) {
 
 // requestSession plans a session at the first tick from a time on.
 func (s *scheduler) requestSession(at int64) {
-	if s.period > 0 {
+	if s.period > 0 && !s.v.Restoring() {
 		at = (max(at, s.lastSession+1) + s.period - 1) / s.period * s.period
 	}
 	s.nextSession = min(s.nextSession, at)
@@ -142,7 +142,7 @@ func (b binder) Cycle(tx *sim.Tx) bool {
 	changed := b.runActions()
 	b.revealPods()
 	progress := changed || admitted || b.nextSession <= tx.Now()
-	b.yields = progress && b.period == 0 && tx.BinderCycle() == 0
+	b.yields = progress && (b.period == 0 || tx.Restoring()) && tx.BinderCycle() == 0
 	return progress
 }
 
