@@ -100,6 +100,8 @@ type Scale struct {
 	Load float64 `yaml:"load,positive"` // divides interarrival times; default: 1
 	// 0.5 keeps the first half of the nodes, 2 copies every rack; default: 1
 	Cluster float64 `yaml:"cluster,positive"`
+	// whether the quotas of queues and cohorts change with cluster; one of fixed, proportional
+	Quotas string `yaml:"quotas" json:",omitzero"`
 
 	// [multiplies the jobs](../guides/what-if.md#more-of-the-same-jobs) over the same period; default: 1
 	Demand float64 `yaml:"demand,positive" json:",omitzero"`

@@ -19,6 +19,7 @@ func (r *resolver) resolveQueues() {
 	}
 	if r.Queues == nil {
 		r.out.Config.Queues = []quota.Queue{r.wholeCluster(defaultQueue)}
+		r.scalesQuotas() // only checks the field, since this quota always follows the cluster
 		return
 	}
 	if len(r.Queues) == 0 {
@@ -32,6 +33,7 @@ func (r *resolver) resolveQueues() {
 		r.out.Config.Queues = append(r.out.Config.Queues, r.resolveQueue(p, &r.Queues[i]))
 	}
 	r.resolveCohorts()
+	r.scaleQuotas()
 	r.resolveLocalQueues()
 }
 

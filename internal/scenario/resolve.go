@@ -106,6 +106,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 	r.resolveBudgets()
 	r.resolveLimits()
 	r.resolvePolicies()
+	r.resolveCorrection()
 	if r.resolveCluster() {
 		r.resolveFabric()
 		r.resolveReference()

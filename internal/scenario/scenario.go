@@ -25,6 +25,8 @@ type Scenario struct {
 	LimitedUplinks bool     // some uplink of the fabric is oversubscribed, or slow in another way
 	TraceFormat    string   // as detected; "" without a trace
 
+	Correction *Correction // nil unless a backtest has written one
+
 	// Start is the date of time 0. It is zero unless a log has dates and keeps its pace.
 	Start time.Time
 

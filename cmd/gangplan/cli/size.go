@@ -1,11 +1,9 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -122,7 +120,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err := f.scenarioFile(cmd)
+	file, err := f.start.file(cmd, f.file)
 	if err != nil {
 		return nil, err
 	}
@@ -144,35 +142,9 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	}
 	q.Labels, q.Seeds, q.Confidence, q.Share = f.policies, seeds, f.confidence, f.share
 	q.All, q.Parallel, q.AllowNeverFits = f.all, f.parallel, f.neverFits
+	q.Bisect = f.vary == nil
 	q.AllowOverload, q.Headroom, q.Growth = f.overload, headroom, growth
 	return q, nil
-}
-
-// scenarioFile returns the scenario of -f with the flags applied, or else one for --trace that starts warm.
-func (f *sizeFlags) scenarioFile(cmd *cobra.Command) (*scenario.File, error) {
-	switch {
-	case f.start.trace == "-":
-		return nil, errors.New("size: --trace -: expected a file, since the log is read more than once")
-	case f.file == "" && f.start.trace == "":
-		return nil, errors.New("size: expected -f scenario.yaml, or --trace FILE with --nodes")
-	case f.file == "":
-		f.start.set = slices.Insert(f.start.set, 0, "workload.start=warm")
-		start, err := f.start.generate(cmd, ".")
-		if err != nil {
-			return nil, err
-		}
-		start.Keep(start.Simplifications()...)
-		return start.File()
-	}
-	changes, err := f.start.changes(filepath.Dir(f.file))
-	if err != nil {
-		return nil, err
-	}
-	file, err := readScenario("size", f.file, cmd.InOrStdin())
-	if err != nil {
-		return nil, err
-	}
-	return changes.Apply(file)
 }
 
 // varied returns the values of --vary, or the default.

@@ -123,6 +123,38 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 	return c, err
 }
 
+// startWarm asks for a warm start, which a --set can still undo.
+func (f *startFlags) startWarm() { f.set = slices.Insert(f.set, 0, "workload.start=warm") }
+
+// file returns the scenario in a file with the flags applied or, without a name, one for --trace that
+// starts warm. Its paths start at the folder of name. It serves the commands that run many variants.
+func (f *startFlags) file(cmd *cobra.Command, name string) (*scenario.File, error) {
+	command := commandName(cmd)
+	switch {
+	case f.trace == "-":
+		return nil, fmt.Errorf("%s: --trace -: expected a file, since the log is read more than once", command)
+	case name == "" && f.trace == "":
+		return nil, fmt.Errorf("%s: expected -f scenario.yaml, or --trace FILE with --nodes", command)
+	case name == "":
+		f.startWarm()
+		start, err := f.generate(cmd, ".")
+		if err != nil {
+			return nil, err
+		}
+		start.Keep(start.Simplifications()...)
+		return start.File()
+	}
+	changes, err := f.changes(filepath.Dir(name))
+	if err != nil {
+		return nil, err
+	}
+	file, err := readScenario(command, name, cmd.InOrStdin())
+	if err != nil {
+		return nil, err
+	}
+	return changes.Apply(file)
+}
+
 // generate makes a scenario of the flags alone.
 func (f *startFlags) generate(cmd *cobra.Command, dir string) (*quickstart.Start, error) {
 	if f.nodes == "" {
@@ -171,13 +203,16 @@ func newInit() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "init --trace FILE --nodes 32x8",
 		Short: "Write a commented scenario and a study for a job log",
-		Long: `Write scenario.yaml, which is what run simulates with the same flags, and study.yaml, which
-varies its load. Without --trace the workload is synthetic.`,
+		Long: `Write scenario.yaml, which is what run simulates with the same flags but has a warm start for a
+log, and study.yaml, which varies its demand. Without --trace the workload is synthetic.`,
 		Example: "  gangplan init --trace jobs.csv --nodes 32x8\n  gangplan sweep -f study.yaml --out results",
 		Args:    noArguments("the folder is given as --out"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if f.trace == "-" {
 				return errors.New("init: --trace -: expected a file, which the scenario can name")
+			}
+			if f.trace != "" {
+				f.startWarm()
 			}
 			s, err := f.generate(cmd, out)
 			if err != nil {

@@ -62,14 +62,7 @@ func (c *Changes) SetNodes(nodes, dir string) {
 
 // quotePath returns the YAML by which a scenario in dir names a file.
 func quotePath(path, dir string) string {
-	if path != "-" && !filepath.IsAbs(path) {
-		from, _ := filepath.Abs(dir)
-		path, _ = filepath.Abs(path)
-		if relative, err := filepath.Rel(from, path); err == nil {
-			path = relative
-		}
-	}
-	return strconv.Quote(filepath.ToSlash(path))
+	return strconv.Quote(scenario.RelativePath(path, dir))
 }
 
 // Apply returns a copy of a file with the changes.

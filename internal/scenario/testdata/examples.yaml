@@ -304,6 +304,8 @@ workload:
 prices: {currency: USD, gpuHour: {default: 2.5}}
 ---
 replays: 5
+scale: {cluster: 2, quotas: proportional}
+correction: {policy: backfill, factors: {all: {mean: 1.9, p90: 1.2}, gpus_2_8: {mean: 2, p90: 1}}}
 packing: true
 ---
 workload:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -136,7 +137,7 @@ func Of(policy string, r *sim.Result) (*Report, error) {
 }
 
 func (r *Report) addRows(class int, learned, scored *part) {
-	name, label := "all", "all"
+	name, label := scenario.AllSizes, "all"
 	if class != all {
 		name, label = metrics.SizeName(class), metrics.SizeLabel(class)
 	}
@@ -148,7 +149,7 @@ func (r *Report) addRows(class int, learned, scored *part) {
 		row := Row{Size: name, label: label, Statistic: s.name, Jobs: len(after.recorded),
 			Recorded: s.of(after.recorded), Raw: s.of(after.simulated), Naive: s.of(before.recorded)}
 		row.Factor = (row.Naive + slack) / (s.of(before.simulated) + slack)
-		row.Corrected = max(0, float64(row.Factor*(row.Raw+slack))-slack)
+		row.Corrected = corrected(row.Factor, row.Raw)
 		r.Rows = append(r.Rows, row)
 	}
 }

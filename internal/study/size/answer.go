@@ -48,11 +48,13 @@ type PolicyResult struct {
 	Recommended []string  `json:"recommended"`
 	Purchase    *Purchase `json:"purchase,omitempty"`
 	// AllGroups is the first value at which each size class and tenant meets the targets too; null if none.
-	AllGroups []string `json:"all_groups_from"`
+	AllGroups []string   `json:"all_groups_from"`
+	Corrected *Corrected `json:"corrected,omitempty"` // only if the scenario has the factors of a backtest
 	// Headline counts the first Sentences, which state the answer and its caveats.
 	Headline int `json:"headline_sentences"`
 
 	answer, steady int // positions in Curve; -1 if there is none
+	bisected       bool
 }
 
 // Level lists the ranges in which a metric stays within 1 %.
@@ -94,7 +96,7 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 }
 
 func (s *search) result(purchase *Purchase) *PolicyResult {
-	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, Purchase: purchase, answer: -1, steady: -1}
+	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, Purchase: purchase, answer: -1, steady: -1, bisected: s.bisected}
 	if purchase != nil {
 		f.Recommended = []string{strconv.Itoa(purchase.Today + purchase.Difference)}
 	}
@@ -138,6 +140,7 @@ func (f *PolicyResult) conclude(q *Question) {
 	for _, metric := range q.targetMetrics() {
 		f.Levels = append(f.Levels, f.level(metric))
 	}
+	f.Corrected = f.correctedAnswer(q)
 	headline := f.headline(q)
 	f.Headline, f.Sentences = len(headline), append(headline, f.details(q)...)
 }

@@ -2,11 +2,9 @@ package size
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -42,6 +40,9 @@ type Seed struct {
 	misses     []Miss
 	quotaLimit string
 
+	corrected    report.Values // of the targets on waits and delays; nil without a correction
+	metCorrected bool
+
 	notices []string // what the policy ignores at this value
 }
 
@@ -70,8 +71,8 @@ type task struct {
 // evaluate runs a policy with some of the values, each under every seed.
 func (s *search) evaluate(values []int) error {
 	n := max(1, len(s.q.Seeds))
-	if err := limits.Runs.Check(int64(s.begun) + int64(n)*int64(len(values))); err != nil {
-		return fmt.Errorf("--vary and --seeds make %w", err)
+	if err := s.runs.plan(int64(n) * int64(len(values))); err != nil {
+		return err
 	}
 	var tasks []task
 	for _, i := range values {
@@ -85,23 +86,18 @@ func (s *search) evaluate(values []int) error {
 			tasks = append(tasks, task{trial, &s.points[i].Seeds[k]})
 		}
 	}
-	before := s.begun
-	s.begun += len(tasks)
-	progress := study.Shares(len(tasks), func(mean float64) {
-		if s.q.Progress != nil {
-			s.q.Progress(float64(before)+float64(mean*float64(len(tasks))), s.begun)
-		}
-	})
 	err := study.Each(s.ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
-		trial := tasks[i].trial
-		trial.Progress = func(share float64) { progress(i, share) }
-		outcome, _, err := s.q.evaluator.Evaluate(ctx, trial)
-		if err != nil {
+		return s.runs.do(func(progress func(share float64)) error {
+			trial := tasks[i].trial
+			trial.Progress = progress
+			outcome, _, err := s.q.evaluator.Evaluate(ctx, trial)
+			if err != nil {
+				return err
+			}
+			*tasks[i].to, err = s.q.measure(outcome)
+			tasks[i].to.notices = outcome.Notices
 			return err
-		}
-		*tasks[i].to, err = s.q.measure(outcome)
-		tasks[i].to.notices = outcome.Notices
-		return err
+		})
 	})
 	if err != nil {
 		return err
@@ -137,6 +133,7 @@ func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
 		}
 		out.Met, out.each = out.Met && holds, append(out.each, holds)
 	}
+	out.corrected, out.metCorrected = q.correct(values, out.each)
 	return out, nil
 }
 

@@ -36,8 +36,7 @@ func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
 			continue
 		}
 		missed := slices.IndexFunc(q.Targets, func(t Target) bool {
-			ofTime := strings.HasPrefix(t.Metric, "wait.") || strings.HasPrefix(t.Metric, "delay.")
-			return ofTime && strings.HasPrefix(t.Op, "<") && g.Metrics.Has(t.Metric) && !t.Meets(g.Metrics)
+			return t.boundsTime() && g.Metrics.Has(t.Metric) && !t.Meets(g.Metrics)
 		})
 		if missed >= 0 {
 			metric := q.Targets[missed].Metric
@@ -141,5 +140,5 @@ func (f *PolicyResult) quotaSentences(q *Question) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("At %s most waiting is for quota, above all in queue %s, and more nodes add no quota. "+
-		"Vary it too, with a second --vary 'queues[%s].quota.gpu=...' of as many values.", label(last.Values), queue, queue)}
+		"--set scale.quotas=proportional lets all quotas grow with the cluster, or vary one with a second --vary 'queues[%s].quota.gpu=...' of as many values.", label(last.Values), queue, queue)}
 }

@@ -43,7 +43,7 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 		factors = append(factors, factors[len(factors)-1]*(1+s.q.Growth))
 	}
 	today := cmp.Or(s.q.evaluator.Base.Scale.Demand, 1)
-	q := &Question{Targets: s.q.Targets, Seeds: s.q.Seeds, Parallel: s.q.Parallel, Progress: s.q.Progress,
+	q := &Question{Targets: s.q.Targets, Seeds: s.q.Seeds, Parallel: s.q.Parallel,
 		AllowNeverFits: s.q.AllowNeverFits, AllowOverload: s.q.AllowOverload, loadVaries: true}
 	for _, factor := range factors {
 		q.Values = append(q.Values, []string{strconv.FormatFloat(today*factor, 'g', 6, 64)})
@@ -55,8 +55,7 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 		}
 		return s.q.withNodes(nodes, demand)
 	}
-	months := &search{ctx: s.ctx, q: q, label: s.label, need: s.need, points: make([]*Point, len(factors)), begun: s.begun}
-	defer func() { s.begun = months.begun }()
+	months := &search{ctx: s.ctx, q: q, label: s.label, need: s.need, points: make([]*Point, len(factors)), runs: s.runs}
 	// Copies renumber the jobs, so Excluded, which compares the jobs that never fit, has no meaning here.
 	breaks := func(p *Point) bool { return p.SeedsMet < s.need || p.Overloaded }
 

@@ -86,12 +86,9 @@ func (f *PolicyResult) overloadSentences() []string {
 		label(p.Values), p.steadyLoad())}
 }
 
-// emptyStartMatters is the share of missing work from which an empty start gets a sentence.
-const emptyStartMatters = 0.1
-
 func (f *PolicyResult) emptyStartSentences() []string {
 	spill := f.decisive().median(func(s *Seed) float64 { return s.steady.spill })
-	if spill < emptyStartMatters {
+	if spill < scenario.EmptyStartMatters {
 		return nil
 	}
 	return []string{fmt.Sprintf("The cluster starts empty, and the log is short against its jobs: %.0f%% of their work lies after "+

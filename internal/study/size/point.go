@@ -25,11 +25,14 @@ type Point struct {
 	Seeds       []Seed        `json:"seeds"`
 	Overloaded  bool          `json:"overloaded"` // it is no answer, because more work arrives than the cluster can do
 	Misses      []Miss        `json:"missed_by,omitempty"`
+	// Corrected has the metrics of the targets on waits and delays, corrected by a backtest.
+	Corrected report.Values `json:"corrected,omitempty"`
 
 	each       []bool // whether enough seeds meet each target
 	passedOver bool   // excluded, although the targets hold
 
 	onlyOverloaded bool // overloaded, although all else holds
+	metCorrected   bool // enough seeds meet the targets with Corrected
 }
 
 // sum aggregates the seeds.
@@ -69,6 +72,7 @@ func (p *Point) sum(need int) {
 		}
 	}
 	p.addBounds()
+	p.sumCorrected(need)
 }
 
 // addBounds keeps a null that is merely cut off by `until` from reading as "never".

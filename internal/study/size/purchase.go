@@ -26,6 +26,7 @@ type Purchase struct {
 	Lifetimes []Lifetime `json:"lifetimes,omitempty"`
 
 	simulated bool
+	servesAll bool // every size class and tenant meets the targets on the recommended nodes
 	pooledLog bool // the jobs come from a log, and share one queue
 }
 
@@ -49,6 +50,11 @@ func (q *Question) withNodes(n int, more ...scenario.Override) (*scenario.Scenar
 	return s, err
 }
 
+func (q *Question) withHeadroom(nodes int) int {
+	const rounding = 1e-9
+	return int(math.Ceil(float64(float64(nodes)*(1+q.Headroom)) - rounding))
+}
+
 // recommend returns the answer plus headroom, or 0. If the range has that value, it is simulated, and
 // gives way to the next larger one that meets the targets.
 func (s *search) recommend() (nodes int, simulated bool, err error) {
@@ -56,8 +62,7 @@ func (s *search) recommend() (nodes int, simulated bool, err error) {
 	if answer < 0 || !s.q.buysNodes() {
 		return 0, false, nil
 	}
-	const rounding = 1e-9
-	nodes = int(math.Ceil(float64(float64(s.q.nodesAt(answer))*(1+s.q.Headroom)) - rounding))
+	nodes = s.q.withHeadroom(s.q.nodesAt(answer))
 	at := answer
 	for at < len(s.points) && s.q.nodesAt(at) < nodes {
 		at++
@@ -86,7 +91,9 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 	}
 	n := len(today.Config.Cluster.Nodes)
 	p := &Purchase{Headroom: s.q.Headroom, Today: n, Difference: nodes - n, simulated: simulated}
-	p.pooledLog = today.TraceFormat != "" && len(today.Config.Queues) == 1
+	at := slices.IndexFunc(s.points, func(point *Point) bool { return point != nil && point.Values[0] == strconv.Itoa(nodes) })
+	p.servesAll = at < 0 || s.points[at].servesAll()
+	p.pooledLog = today.TraceFormat != "" && len(today.Config.Queues) == 1 && today.Correction == nil
 	if prices := today.Config.Prices; prices != nil {
 		proposed, err := s.q.withNodes(nodes)
 		if err != nil {
@@ -142,6 +149,9 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	}
 	if p.Cost != nil && p.Difference != 0 {
 		fmt.Fprintf(&b, ", and would %s %s in 30 days", verb, strings.TrimSpace(text.Number(math.Abs(*p.Cost), 0)+" "+p.Currency))
+	}
+	if !p.servesAll {
+		b.WriteString(". Some size classes or tenants still miss the target there")
 	}
 	sentences := []string{b.String() + "."}
 	if p.pooledLog {

@@ -31,6 +31,7 @@ type Question struct {
 	JobsVary bool                                    // the varied field changes the jobs on purpose
 
 	SeedVaries bool // the varied field is the seed
+	Bisect     bool // skip the scan and the checks of neighbours, where the targets allow
 
 	// AllowNeverFits accepts a value at which jobs never fit, although another value fits them.
 	AllowNeverFits bool
@@ -48,8 +49,9 @@ type Question struct {
 	Confidence, Share float64
 
 	evaluator  study.Evaluator
-	loadVaries bool // the varied field changes the jobs or the cluster
-	baseNodes  int  // before scale.cluster; 0 unless nodes is varied
+	correction *scenario.Correction // nil if the scenario has none
+	loadVaries bool                 // the varied field changes the jobs or the cluster
+	baseNodes  int                  // before scale.cluster; 0 unless nodes is varied
 }
 
 // Of builds a question for a scenario whose relative paths start at dir.
@@ -57,7 +59,7 @@ func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, err
 	q := &Question{
 		Field: v.Field(), Extreme: v.Extreme(), JobsVary: v.ofWorkload(), SeedVaries: v.varies("seed"),
 		Targets: targets, Confidence: 0.95, Share: 0.5,
-		evaluator: study.Evaluator{Base: f, Dir: dir}, loadVaries: v.changesLoad(),
+		evaluator: study.Evaluator{Base: f, Dir: dir}, loadVaries: v.changesLoad(), correction: f.Correction,
 	}
 	if v.varies(Nodes) {
 		var err error
@@ -167,15 +169,20 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		}
 	}
 	a := newAnswer(q, first, need)
-	done := 0
-	for _, p := range first.Policies {
-		s := &search{ctx: ctx, q: q, label: p.Label, need: need, points: make([]*Point, len(q.Values)), begun: done}
-		found, err := s.run()
-		done = s.begun
-		if err != nil {
-			return nil, err
+	a.Policies = make([]PolicyResult, len(first.Policies))
+	searches, shared := make([]*search, len(first.Policies)), newRuns(q)
+	err = study.Each(ctx, len(searches), q.Parallel, func(ctx context.Context, i int) error {
+		searches[i] = &search{ctx: ctx, q: q, runs: shared, label: first.Policies[i].Label, need: need, points: make([]*Point, len(q.Values))}
+		found, err := searches[i].run()
+		if err == nil {
+			a.Policies[i] = *found
 		}
-		a.Policies = append(a.Policies, *found)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range searches {
 		a.Warnings = union(a.Warnings, s.warnings)
 	}
 	if !a.SeedsDiffer() {

@@ -65,6 +65,7 @@ func (a *Answer) columns() []column {
 		if isTarget && len(a.Seeds) > 1 {
 			all = append(all, column{"range", func(p *Point) string { return p.ends(name) }})
 		}
+		all = append(all, a.correctedColumns(name)...)
 	}
 	if a.leavesWork() {
 		all = append(all, column{"undone", func(p *Point) string { return percent(p.Undone.Unfinished.Share) }})

@@ -20,28 +20,18 @@ type search struct {
 	points   []*Point
 	warnings []string
 
-	begun int // runs started, including those of earlier policies
+	runs     *runs
+	bisected bool // the answer was found by bisection alone
 }
 
-// run scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.
-func (s *search) run() (*PolicyResult, error) {
-	first := scanPoints
-	if s.q.All {
-		first = len(s.points)
+func (s *search) run() (result *PolicyResult, err error) {
+	if s.q.bisects() {
+		s.bisected, err = s.bisectRange()
 	}
-	if err := s.visit(scan(len(s.points), first)...); err != nil {
-		return nil, err
+	if err == nil && !s.bisected {
+		err = s.scanRange()
 	}
-	if err := s.narrow(); err != nil {
-		return nil, err
-	}
-	if err := s.checkNeighbours(); err != nil {
-		return nil, err
-	}
-	if err := s.level(); err != nil {
-		return nil, err
-	}
-	if err := s.findServingAll(); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	nodes, simulated, err := s.recommend()
@@ -55,6 +45,23 @@ func (s *search) run() (*PolicyResult, error) {
 		}
 	}
 	return s.result(purchase), nil
+}
+
+// scanRange scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.
+func (s *search) scanRange() error {
+	first := scanPoints
+	if s.q.All || s.q.Bisect && len(s.points) <= fewValues {
+		first = len(s.points)
+	}
+	if err := s.visit(scan(len(s.points), first)...); err != nil {
+		return err
+	}
+	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, s.findServingAll, s.findCorrected} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // scan returns min(n, most) evenly spaced positions, including both ends.

@@ -58,7 +58,7 @@ func (p *Point) ends(metric string) string {
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
 	return slices.Concat([]string{f.answerText(q)}, f.missSentences(), f.overloadSentences(), f.emptyStartSentences(),
-		f.quotaSentences(q), f.purchaseSentences(q))
+		f.quotaSentences(q), f.purchaseSentences(q), f.correctedSentences())
 }
 
 // details returns the sentences that follow the headline.
@@ -112,7 +112,11 @@ func (f *PolicyResult) answerText(q *Question) string {
 		return fmt.Sprintf("No value of %s from %s meets %s; at %s %s.", q.Field, span, condition, at, q.at(last))
 	}
 	best := &f.Curve[f.answer]
-	text := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), q.Extreme, span, condition, q.at(best))
+	extreme := q.Extreme
+	if f.bisected {
+		extreme += " evaluated"
+	}
+	text := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), extreme, span, condition, q.at(best))
 	if best.differs() {
 		text += fmt.Sprintf(" With confidence %s more than %s of all seeds meet it.", percent(f.Confidence), percent(q.Share))
 	} else if n := len(best.Seeds); n > 1 {
@@ -171,6 +175,8 @@ func (f *PolicyResult) coverage(q *Question) string {
 		return "the only value"
 	case n == len(q.Values):
 		return fmt.Sprintf("all %d values", n)
+	case f.bisected:
+		return fmt.Sprintf("%d of %d values, by bisection. Neighbouring sizes can differ by chance; --vary with --all tries each", n, len(q.Values))
 	}
 	return fmt.Sprintf("%d of %d values: %d evenly spaced, then by bisection and beside any answer", n, len(q.Values), scanPoints)
 }

@@ -1,0 +1,50 @@
+package scenario
+
+import (
+	"path/filepath"
+	"slices"
+
+	"gopkg.in/yaml.v3"
+)
+
+// fileKeys are the keys whose value, in a long or a short form, can be the name of a file.
+var fileKeys = []string{"file", "trace", "from", "objects"}
+
+// Relocated returns a copy of a file for another folder. The relative names of its inputs, which are
+// those of its Scenario, lead from there to the same files.
+func (f *File) Relocated(inputs []Input, from, to string) (*File, error) {
+	moved, err := f.With()
+	if err != nil {
+		return nil, err
+	}
+	var names []*yaml.Node
+	visit(moved.root, func(n *yaml.Node) {
+		for i := 0; n.Kind == yaml.MappingNode && i < len(n.Content); i += 2 {
+			key, value := n.Content[i], n.Content[i+1]
+			isInput := slices.ContainsFunc(inputs, func(in Input) bool { return in.Name == value.Value })
+			if value.Kind == yaml.ScalarNode && isInput && slices.Contains(fileKeys, key.Value) {
+				names = append(names, value)
+			}
+		}
+	})
+	for _, name := range names {
+		if !filepath.IsAbs(name.Value) {
+			name.SetString(RelativePath(filepath.Join(from, name.Value), to))
+		}
+	}
+	return moved.With() // decodes the changed names
+}
+
+// RelativePath returns the name by which a scenario in the folder dir refers to a file. A
+// relative path starts at the working directory, and an absolute one stays as it is.
+func RelativePath(path, dir string) string {
+	if path == "-" || filepath.IsAbs(path) {
+		return filepath.ToSlash(path)
+	}
+	from, _ := filepath.Abs(dir) // fails only without a working directory, and Rel then fails too
+	path, _ = filepath.Abs(path)
+	if relative, err := filepath.Rel(from, path); err == nil {
+		path = relative
+	}
+	return filepath.ToSlash(path)
+}

@@ -1,0 +1,66 @@
+package size
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Forty jobs of a node each arrive together and run for an hour, so the longest wait is an hour on 20
+// to 39 nodes, and 0 from 40.
+const fortyJobs = `cluster: {synthetic: {hosts: 30, gpus: 8}}
+policies: [gang-topology]
+workload: {jobs: [{id: a, count: 40, gpus: 8, duration: 1h}]}
+`
+
+func TestBisectionFindsTheAnswerInFewRuns(t *testing.T) {
+	for target, want := range map[string]string{"wait.max_seconds<=1h": "20", "wait.max_seconds<=1m": "40", "wait.max_seconds<=40h": "1"} {
+		q := askOf(t, parse(t, fortyJobs), []string{"nodes=1..200"}, target)
+		q.Bisect, q.Headroom = true, 0.2
+		_, f := answer(t, q)
+		if label(f.Answer) != want || len(f.Curve) > 14 {
+			t.Errorf("%s: the answer is %v, want %s; evaluated %s", target, f.Answer, want, evaluated(f))
+		}
+	}
+}
+
+func TestBisectionLeavesOtherTargetsToTheScan(t *testing.T) {
+	q := askOf(t, parse(t, fortyJobs), []string{"nodes=1..200"}, "wait.max_seconds<=1m", "utilisation>=99%")
+	q.Bisect = true
+	if _, f := answer(t, q); label(f.Answer) != "40" {
+		t.Errorf("the answer is %v, want 40", f.Answer)
+	}
+}
+
+func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
+	for _, c := range []struct {
+		p90, want, sentence string
+	}{
+		{"2", "40", "the range from raw to corrected is 20 to 40, or 24 to 48 with headroom"}, // 2 x 70m - 10m
+		{"1", "20", "the answer is the same"},
+		{"8", "", "no evaluated value meets the targets"}, // 70m even without a wait
+	} {
+		for _, bisect := range []bool{false, true} {
+			f := parse(t, fortyJobs+"correction: {policy: gang, factors: {all: {mean: 1, p90: "+c.p90+"}}}")
+			q := askOf(t, f, []string{"nodes=1..50"}, "wait.max_seconds<=1h")
+			q.Bisect, q.Headroom = bisect, 0.2
+			_, result := answer(t, q)
+			if label(result.Answer) != "20" || label(result.Corrected.Answer) != c.want {
+				t.Errorf("factor %s: raw %v and corrected %v, want 20 and %s", c.p90, result.Answer, result.Corrected.Answer, c.want)
+			}
+			if !slices.ContainsFunc(result.Sentences[:result.Headline], func(s string) bool { return strings.Contains(s, c.sentence) }) {
+				t.Errorf("factor %s: the headline lacks %q: %q", c.p90, c.sentence, result.Sentences)
+			}
+		}
+	}
+}
+
+func TestProportionalQuotaGrowsWithTheCluster(t *testing.T) {
+	const queues = "queues: [{name: a, quota: {gpu: 120}}, {name: b, quota: {gpu: 120}}]\n"
+	for scale, want := range map[string]string{"fixed": "", "proportional": "80"} {
+		f := parse(t, fortyJobs+queues+"scale: {quotas: "+scale+"}")
+		if _, result := answer(t, askOf(t, f, []string{"nodes=30..100"}, "wait.max_seconds<=1m")); label(result.Answer) != want {
+			t.Errorf("%s: the answer is %v, want %q", scale, result.Answer, want)
+		}
+	}
+}
