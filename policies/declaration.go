@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -32,6 +33,10 @@ type Declaration struct {
 	// or cfg.Job.
 	Unmapped, Assumes func(s Settings, cfg *sim.Config) []string
 
+	// SlurmRules says that the policy obeys the scenario's field slurm. For any other policy, results
+	// name the rules that it ignores.
+	SlurmRules bool
+
 	// Pack, if set, returns the parameters to change so that the policy packs pods onto few nodes,
 	// and none if it does so already. Results then say whether it packs, and --packing applies to it.
 	Pack func(s Settings) map[string]string
@@ -40,6 +45,9 @@ type Declaration struct {
 // Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.
 func (d *Declaration) Notes(label string, given map[string]string, cfg *sim.Config) (notes []string) {
 	names := d.unmapped(given, cfg)
+	if !d.SlurmRules {
+		names = append(names, unmapped.SlurmRules(cfg)...)
+	}
 	if len(names) > 0 {
 		notes = append(notes, notice.PolicyIgnores(label, names))
 	}

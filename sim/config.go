@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -34,6 +35,9 @@ type Config struct {
 	ExtendedWeights map[string]float64 // Usage.Weights of extended resources; 1 if absent
 	Notice          Notice
 	Creation        Creation
+
+	// Slurm holds the rules of a Slurm site, which only a scenario can set. Nil means Slurm's defaults.
+	Slurm *slurmsite.Site
 
 	StarvationAfter int64 // 0 means DefaultStarvationAfter
 	Until           int64 // 0: the run ends with its last transition

@@ -36,7 +36,8 @@
 //     gpus.go, extended.go and budgets.go add single GPUs, extended resources and disruption budgets.
 //     slots.go reuses the memory of jobs that have ended.
 //   - The interface of policies: controller.go, view.go, tx.go and the tx_*.go files. simulate.go
-//     answers what-if questions, and reserve.go holds reservations of nodes.
+//     answers what-if questions, and reserve.go holds reservations of nodes. slurm.go has what only
+//     Slurm needs.
 //   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
 //     restore.go places the jobs that are running at a warm start.

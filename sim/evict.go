@@ -12,7 +12,7 @@ func (e *Engine) evict(j int32, c Cause) {
 	if c == CausePodsReady && !e.cfg.PodsReady.FromCreation {
 		jb.queueTime = e.cfg.Timing.clock(e.now)
 	}
-	jb.requeueAt = e.now
+	jb.requeueAt = e.now + e.requeueDelay()
 	if c == CausePodsReady {
 		jb.requeueAt = e.cfg.Timing.clock(e.now) + e.cfg.PodsReady.backoff(jb.backoffs)
 	}

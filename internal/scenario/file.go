@@ -28,6 +28,8 @@ type File struct {
 	Policies    []Policy     `yaml:"policies"`                  // `--policy all` runs every one; default: per-pod, gang and gang-topology
 	Packing     bool         `yaml:"packing" json:",omitempty"` // every policy packs pods onto few nodes, as with `--packing`
 	Kueue       string       `yaml:"kueue"`                     // version for policy and waitForPodsReady defaults
+	// the rules of a Slurm site; default: those of an empty slurm.conf
+	Slurm *Slurm `yaml:"slurm" json:",omitzero"`
 
 	Budgets []Budget `yaml:"podDisruptionBudgets"`
 	// Kueue's readiness timeout, which `{}` enables; default: off

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -55,6 +56,8 @@ type identity struct {
 	LevelLabels     map[string]string
 	Objects         string
 	Imported        bool
+
+	Slurm *slurmsite.Site
 }
 
 // demand returns only the nodes and jobs, without the queues of listed jobs.
@@ -99,6 +102,7 @@ func (r *resolver) identify() *identity {
 		LevelLabels: r.File.Cluster.LevelLabels, Objects: r.objects, Imported: r.File.Cluster.Imported,
 	}
 	id.Resources.QuotaCheckStrategy, id.Resources.ExcludeResourcePrefixes = "", r.extendedPrefixes()
+	id.Slurm = c.Slurm
 	r.identifyFabric(id)
 	r.identifyJobs(id)
 	return id

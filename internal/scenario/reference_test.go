@@ -66,7 +66,7 @@ func readComments(t *testing.T) comments {
 			spec := d.Specs[0].(*ast.TypeSpec)
 			add(spec.Name.Name, d.Doc.Text())
 			for n := range ast.Preorder(spec) {
-				if f, ok := n.(*ast.Field); ok && f.Tag != nil {
+				if f, ok := n.(*ast.Field); ok && f.Tag != nil && f.Names != nil {
 					add(spec.Name.Name+"."+f.Names[0].Name, f.Doc.Text()+f.Comment.Text())
 				}
 			}

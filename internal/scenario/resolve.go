@@ -114,6 +114,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		r.checkLevels()
 		r.resolveWorkload()
 		r.resolveEvents()
+		r.resolveSlurm()
 		r.resolveWindow()
 		r.resolvePrices()
 	}

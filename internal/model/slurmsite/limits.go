@@ -1,0 +1,59 @@
+package slurmsite
+
+// Resource is something that a limit counts.
+type Resource uint8
+
+// The resources. CPU and GPU count thousandths, Memory bytes, and Wall the ns of a time limit.
+const (
+	Jobs Resource = iota
+	CPU
+	Memory
+	Nodes
+	GPU
+	Wall
+	NumResources
+)
+
+// Amounts has a number for each Resource.
+type Amounts [NumResources]int64
+
+// Unlimited is the amount of a limit that is not set.
+const Unlimited = -1
+
+// Scope says which jobs count against a limit together.
+type Scope uint8
+
+// The scopes. Slurm's names for their limits begin with Grp for Group, and with Max for the others.
+const (
+	Group Scope = iota
+	PerAccount
+	PerUser
+	PerJob
+	PerNode
+	NumScopes
+)
+
+// Limits holds the limits of a QOS or an association.
+type Limits [NumScopes]Amounts
+
+// NoLimits returns limits that are all Unlimited.
+func NoLimits() (l Limits) {
+	for scope := range l {
+		for r := range l[scope] {
+			l[scope][r] = Unlimited
+		}
+	}
+	return l
+}
+
+// Inherit fills the limits that an association does not set from those of its parent. Group limits
+// are not inherited, because they bind at each level.
+func (l *Limits) Inherit(parent *Limits) {
+	for scope := Group + 1; scope < NumScopes; scope++ {
+		for r, most := range l[scope] {
+			if most == Unlimited {
+				l[scope][r] = parent[scope][r]
+			}
+		}
+	}
+}

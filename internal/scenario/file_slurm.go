@@ -1,0 +1,199 @@
+package scenario
+
+// Slurm is the rules of a Slurm site. The policy `slurm` obeys them, and every policy obeys the
+// drains. Names and defaults are those of slurm.conf and sacctmgr. Times count from the first
+// submission of the log, whichever part of it is replayed.
+type Slurm struct {
+	Scheduler  SlurmScheduler  `yaml:"scheduler"`
+	Priority   SlurmPriority   `yaml:"priority"`
+	Preemption SlurmPreemption `yaml:"preemption"`
+	Topology   SlurmTopology   `yaml:"topology"`
+
+	Partitions   []SlurmPartition   `yaml:"partitions"` // default: one with all nodes
+	QOS          []SlurmQOS         `yaml:"qos"`
+	Accounts     []SlurmAccount     `yaml:"accounts"` // accounts and users that only jobs name get one share and no limits
+	Reservations []SlurmReservation `yaml:"reservations"`
+	Drains       []SlurmDrain       `yaml:"drains"`
+	NodeWeights  []SlurmNodeWeight  `yaml:"nodeWeights"` // default: 1 for every node
+}
+
+// SlurmScheduler holds SchedulerType and SchedulerParameters.
+type SlurmScheduler struct {
+	Type string `yaml:"type"` // one of backfill, builtin
+	// between runs of the main scheduler over the whole queue; default: 1m
+	SchedInterval Duration `yaml:"schedInterval,positive"`
+	// least time from one run of the main scheduler to one for new jobs; default: 3s
+	BatchSchedDelay *Duration `yaml:"batchSchedDelay"`
+	// jobs that the main scheduler tries after an event; default: 100
+	DefaultQueueDepth int  `yaml:"defaultQueueDepth,positive"`
+	Defer             bool `yaml:"defer"` // the main scheduler does not run at once when a job ends
+
+	BfInterval    Duration `yaml:"bfInterval,positive"`    // between backfill cycles; default: 30s
+	BfWindow      Duration `yaml:"bfWindow,positive"`      // a job that would start later reserves nothing; default: 1d
+	BfResolution  Duration `yaml:"bfResolution,positive"`  // to which reserved times are rounded down; default: 1m
+	BfMaxJobTest  int      `yaml:"bfMaxJobTest,positive"`  // jobs that a cycle tries; default: 500
+	BfMaxJobUser  int      `yaml:"bfMaxJobUser,positive"`  // the same for each user; default: unlimited
+	BfMaxJobPart  int      `yaml:"bfMaxJobPart,positive"`  // the same for each partition; default: unlimited
+	BfMaxJobStart int      `yaml:"bfMaxJobStart,positive"` // jobs that a cycle starts; default: unlimited
+
+	MaxSwitchWait *Duration `yaml:"maxSwitchWait"` // longest wait for `--switches`; default: 5m
+}
+
+// SlurmPriority configures priority/multifactor. Without weights, jobs go in order of submission.
+type SlurmPriority struct {
+	WeightAge       uint32       `yaml:"weightAge"`
+	WeightAssoc     uint32       `yaml:"weightAssoc"`
+	WeightFairShare uint32       `yaml:"weightFairShare"` // of the fair tree
+	WeightJobSize   uint32       `yaml:"weightJobSize"`
+	WeightPartition uint32       `yaml:"weightPartition"`
+	WeightQOS       uint32       `yaml:"weightQOS"`
+	WeightTRES      SlurmWeights `yaml:"weightTRES"` // of the job's share of each resource of its partition
+
+	FavorSmall    bool      `yaml:"favorSmall"`
+	MaxTRES       bool      `yaml:"maxTRES"`             // billing is the largest weighted resource, not their sum
+	MaxAge        Duration  `yaml:"maxAge,positive"`     // wait that earns the full age weight; default: 7d
+	DecayHalfLife *Duration `yaml:"decayHalfLife"`       // of usage, 0 disables decay; default: 7d
+	CalcPeriod    Duration  `yaml:"calcPeriod,positive"` // between calculations of priorities; default: 5m
+	CalcOffset    Duration  `yaml:"calcOffset"`          // time of one calculation; default: 0
+}
+
+// SlurmWeights has a factor for each trackable resource. In billing, that of memory is per GiB.
+type SlurmWeights struct {
+	CPU    float64 `yaml:"cpu"`
+	Memory float64 `yaml:"memory"`
+	Node   float64 `yaml:"node"`
+	GPU    float64 `yaml:"gpu"`
+}
+
+// SlurmPreemption holds the settings of the whole cluster.
+type SlurmPreemption struct {
+	Type       string   `yaml:"type"`       // one of none, qos, partition_prio
+	Mode       string   `yaml:"mode"`       // what happens to a victim; one of requeue, cancel, off
+	ExemptTime Duration `yaml:"exemptTime"` // a job that has run for less is no victim; default: 0
+	// for which a requeued job is not eligible: cred_expire and a second; default: 2m1s
+	RequeueDelay *Duration `yaml:"requeueDelay"`
+	// if false, a victim that did not ask for `--requeue` is cancelled; default: true
+	JobRequeue    *bool `yaml:"jobRequeue"`
+	YoungestFirst bool  `yaml:"youngestFirst"` // order victims by start, not by priority and size
+}
+
+// SlurmTopology says how the levels of the cluster decide the choice of nodes. The lowest level
+// above the host holds the leaf switches or base blocks.
+type SlurmTopology struct {
+	Plugin string `yaml:"plugin,short"` // one of none, tree, block
+	Within string `yaml:"within"`       // level whose domains no switch joins, so that no job spans them
+}
+
+// SlurmPartition is a set of nodes with the rules for its jobs.
+type SlurmPartition struct {
+	Name string `yaml:"name,required"`
+	// a hostlist such as `gpu[01-04]`, which includes the copies that `count` and `scale.cluster` make; default: all
+	Nodes   string `yaml:"nodes"`
+	Default bool   `yaml:"default"` // takes the jobs that name none; default: the first
+	Down    bool   `yaml:"down"`    // starts no jobs
+
+	PriorityTier      *uint16 `yaml:"priorityTier"`      // default: 1
+	PriorityJobFactor *uint16 `yaml:"priorityJobFactor"` // default: 1
+	QOS               string  `yaml:"qos"`               // whose limits its jobs have too
+
+	DefaultTime Duration `yaml:"defaultTime,positive"` // of a job that requests none; default: maxTime
+	MaxTime     Duration `yaml:"maxTime,positive"`     // default: unlimited
+	MinNodes    int64    `yaml:"minNodes"`
+	MaxNodes    int64    `yaml:"maxNodes,positive"` // default: unlimited
+
+	AllowAccounts []string `yaml:"allowAccounts"` // with the accounts below them; default: all
+	DenyAccounts  []string `yaml:"denyAccounts"`
+	AllowQOS      []string `yaml:"allowQOS"` // default: all
+	DenyQOS       []string `yaml:"denyQOS"`
+
+	PreemptMode    string       `yaml:"preemptMode"`    // under partition_prio; one of cluster, requeue, cancel, off
+	GraceTime      Duration     `yaml:"graceTime"`      // for which a victim runs on, under partition_prio
+	BillingWeights SlurmWeights `yaml:"billingWeights"` // for fair share; default: 1 for each CPU
+}
+
+// SlurmQOS is a quality of service. Limits that are not given do not apply. A job that names no QOS
+// gets its user's default, else the one called normal.
+type SlurmQOS struct {
+	Name     string `yaml:"name,required"`
+	Priority uint32 `yaml:"priority"`
+	// some of OverPartQOS, NoReserve, PartitionTimeLimit, PartitionMaxNodes and PartitionMinNodes
+	Flags       []string `yaml:"flags"`
+	UsageFactor *float64 `yaml:"usageFactor"` // multiplies the usage of its jobs; default: 1
+
+	Preempt           []string  `yaml:"preempt"`           // the QOS whose jobs may be its victims
+	PreemptMode       string    `yaml:"preemptMode"`       // of its own jobs; one of cluster, requeue, cancel, off
+	PreemptExemptTime *Duration `yaml:"preemptExemptTime"` // default: the cluster's
+	GraceTime         Duration  `yaml:"graceTime"`         // for which a victim runs on
+
+	SlurmLimits       `yaml:",inline"`
+	MaxTRESPerUser    SlurmTRES `yaml:"maxTRESPerUser"`
+	MaxJobsPerUser    *int64    `yaml:"maxJobsPerUser"`
+	MaxTRESPerAccount SlurmTRES `yaml:"maxTRESPerAccount"`
+	MaxJobsPerAccount *int64    `yaml:"maxJobsPerAccount"`
+}
+
+// SlurmLimits holds the limits that both a QOS and an association can have.
+type SlurmLimits struct {
+	GrpTRES        SlurmTRES `yaml:"grpTRES"` // of all its running jobs together
+	GrpJobs        *int64    `yaml:"grpJobs"` // running jobs
+	MaxTRES        SlurmTRES `yaml:"maxTRES"` // of one job
+	MaxTRESPerNode SlurmTRES `yaml:"maxTRESPerNode"`
+	MaxWall        Duration  `yaml:"maxWall,positive"` // longest requested time
+}
+
+// SlurmTRES limits only the listed resources.
+type SlurmTRES struct {
+	CPU    *Milli `yaml:"cpu"`
+	Memory *Bytes `yaml:"memory"`
+	Node   *int64 `yaml:"node"`
+	GPU    *Milli `yaml:"gpu"`
+}
+
+// SlurmAccount is an account with its users.
+type SlurmAccount struct {
+	Name             string `yaml:"name,required"`
+	Parent           string `yaml:"parent"` // default: root, which need not be listed
+	SlurmAssociation `yaml:",inline"`
+	SlurmLimits      `yaml:",inline"`
+	Users            []SlurmUser `yaml:"users"`
+}
+
+// SlurmUser is the association of a user with an account.
+type SlurmUser struct {
+	Name             string `yaml:"name,required,short"`
+	Partition        string `yaml:"partition"` // the only one in which it applies; default: all
+	SlurmAssociation `yaml:",inline"`
+	SlurmLimits      `yaml:",inline"`
+}
+
+// SlurmAssociation holds what accounts and users have in common. The priority, the default QOS and
+// the limits that begin with max pass down to those that do not set them.
+type SlurmAssociation struct {
+	Shares       *uint32 `yaml:"shares"`       // default: 1
+	ParentShares bool    `yaml:"parentShares"` // Fairshare=parent
+	Usage        float64 `yaml:"usage"`        // its own decayed billing-seconds at time 0
+	Priority     *uint32 `yaml:"priority"`     // for weightAssoc; default: 0
+	DefaultQOS   string  `yaml:"defaultQOS"`
+	MaxJobs      *int64  `yaml:"maxJobs"` // running jobs of each user
+}
+
+// SlurmReservation keeps whole nodes for the jobs that name it. A name may recur.
+type SlurmReservation struct {
+	Name  string   `yaml:"name,required"`
+	Nodes string   `yaml:"nodes"` // a hostlist; default: all
+	Start Duration `yaml:"start"`
+	End   Duration `yaml:"end,required,positive"`
+}
+
+// SlurmDrain is a time in which nodes finish their jobs and take no others.
+type SlurmDrain struct {
+	Nodes string   `yaml:"nodes,required"` // a hostlist
+	Start Duration `yaml:"start"`
+	End   Duration `yaml:"end,positive"` // default: never
+}
+
+// SlurmNodeWeight makes jobs take nodes only if those of lower weight do not suffice.
+type SlurmNodeWeight struct {
+	Nodes  string `yaml:"nodes,required"` // a hostlist
+	Weight uint32 `yaml:"weight,required"`
+}
