@@ -64,6 +64,7 @@ func outcomeRows() []row {
 		plain("jobs not started", "jobs.unstarted").onlyIfAny(),
 		plain("jobs failed", "jobs.failed").onlyIfAny(),
 		plain("jobs deactivated", "jobs.deactivated").onlyIfAny(),
+		plain("jobs cancelled", "jobs.cancelled").onlyIfAny(),
 		{"makespan", Lower, false, metric("makespan_seconds"), writeSpan},
 		plain("requeues", "requeues"),
 	}

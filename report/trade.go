@@ -51,13 +51,16 @@ type tradeSample struct {
 	waits, longer, finishes stats.Sample
 }
 
-// NewTrade compares two runs of the same jobs. Jobs carried into the window are left out.
+// NewTrade compares two runs of the same jobs. Jobs carried into the window, or cancelled, are left out.
 func NewTrade(baseLabel string, base *sim.Result, label string, r *sim.Result) Trade {
 	classes := make([]tradeSample, metrics.NumSizes+1)
 	all := len(classes) - 1
 	for j := range r.NumJobs() {
 		a, b := new(base.Row(j)), new(r.Row(j))
 		if b.Carried || b.State == sim.Future && a.State == sim.Future {
+			continue
+		}
+		if a.State == sim.Cancelled || b.State == sim.Cancelled {
 			continue
 		}
 		classes[metrics.SizeClass(b.GPUs)].add(a, b)

@@ -98,7 +98,7 @@ func (d *Document) group(name string, jobs []int, results []*sim.Result) Group {
 	var recorded groupSample
 	for _, j := range jobs {
 		if job := new(results[0].Config.Job(j)); job.RecordedWait != 0 {
-			recorded.waits.Add(job.RecordedWait.Or(0))
+			recorded.waits.Add(job.RecordedQueueWait())
 			podsets.GPUTime(job, recorded.ran.AddProduct)
 		}
 	}
@@ -123,10 +123,10 @@ type groupSample struct {
 func (s *groupSample) add(row *sim.JobRow) {
 	s.ran.Add(row.Spent.Kept())
 	s.ran.Add(row.Spent.Lost)
-	if row.FirstStart < 0 {
+	if row.Wait() < 0 {
 		s.waits.AddMissing()
 	} else {
-		s.waits.Add(row.FirstStart - row.Submit)
+		s.waits.Add(row.Wait())
 	}
 }
 

@@ -132,6 +132,8 @@ func (e *Engine) deleteJob(j int32) {
 	case Queued, Backoff:
 		e.emit(Fail, j, -1, -1, jb.pods)
 		e.withdraw(j, Failed)
+	case Held:
+		e.endHeld(j, Failed)
 	case Deactivated:
 		jb.paused = false
 	}

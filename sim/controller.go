@@ -32,7 +32,7 @@ const (
 	JobQueued      SignalKind = iota // Job was submitted or requeued
 	JobReady                         // Job's Workload became PodsReady
 	JobEvicted                       // Job lost its admission
-	JobWithdrawn                     // pending Job was deleted or deactivated
+	JobWithdrawn                     // pending Job was deleted, deactivated or cancelled
 	QuotaFreed                       // Job released its quota in queue Place
 	QuotaReclaimed                   // running Job released part of its quota in queue Place
 	PodCreated                       // Pod waits for a node

@@ -15,6 +15,10 @@ func (e *Engine) alive(ev *event) bool {
 	switch ev.kind {
 	case evBringUp, evTakeDown, evConfigure, evArrival, evStarvation, evAdmitterWake, evBinderWake, evNodeNoticed, evQuotaRelease:
 		return true // these have no generation
+	case evEligible:
+		return e.jobs[ev.id].state == Held
+	case evCancel:
+		return !e.jobs[ev.id].state.final()
 	case evPodRestart:
 		return e.jobs[ev.id].state == Admitted
 	case evUntaint:
@@ -72,6 +76,10 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	switch kind {
 	case evArrival:
 		e.arrive(j)
+	case evEligible:
+		e.checkEligible(j)
+	case evCancel:
+		e.cancel(j)
 	case evVisible:
 		e.enqueue(j)
 	case evPodWave:

@@ -40,6 +40,7 @@
 //     Slurm needs.
 //   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
+//     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
 //     restore.go places the jobs that are running at a warm start.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go.
 //   - The network: traffic.go, contention.go and bottleneck.go.

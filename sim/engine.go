@@ -14,6 +14,7 @@ type Engine struct {
 	events      eventQueue
 	control     controlPlane
 	network     network
+	conditions  *conditionTable // nil if no job is held or cancelled
 
 	recorder       Recorder
 	observer       Observer // the recorder, if it is one
@@ -92,6 +93,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.bind = driver{controller: policy.Binder, cost: cfg.Timing.cycle(looks), wakeKind: evBinderWake, wakeAt: Never}
 	e.window.Window = resolveWindow(cfg)
 	e.idle = newIdleMeter(cfg)
+	e.conditions = newConditionTable(cfg)
 	e.restoration = newRestoration(cfg)
 	e.newSampler()
 	e.newTimeline()
@@ -293,6 +295,9 @@ func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32)
 	e.lastTransition, e.activity.idleWakes = e.now, 0
 	if k != Verdict {
 		e.mayChangeWait(j)
+	}
+	if e.conditions != nil && k != Verdict && e.jobs[j].conditions != nil {
+		e.informDependents(k, j)
 	}
 	if e.recorder != nil {
 		e.recorder.Record(t)

@@ -32,6 +32,8 @@ const (
 	evPodRestart                       // 3: containers of a job fail and start again
 	evJobPolicy                        // 3: a lifecycle policy acts, before a lost pod is replaced
 	evConfigure                        // 4: an action on a job
+	evCancel                           // 4
+	evEligible                         // 5: a held job may have become eligible
 	evArrival                          // 5
 	evReadyDeadline                    // 6
 	evBackoffEnd                       // 6
@@ -56,14 +58,14 @@ const (
 var rankOf = [numEventKinds]uint8{
 	evPodReady: 1, evJobFinish: 1, evPodComplete: 1, evRoles: 1,
 	evCheckpointEnd: 1, evPodGone: 1, evQuotaRelease: 1, evReclaim: 1, evPodsReadySeen: 1,
-	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evArrival: 5,
+	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
 	evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
 }
 
 // passive reports whether the kind frees nothing, and so cannot end a deadlock.
 func (k eventKind) passive() bool {
-	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival
+	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival || k == evEligible
 }
 
 // event is a scheduled change. It is ignored once its subject has a newer generation, which is

@@ -18,8 +18,8 @@ var contract = []struct {
 		[]eventKind{evPodReady, evJobFinish, evPodComplete, evRoles, evCheckpointEnd, evPodGone, evQuotaRelease, evReclaim, evPodsReadySeen}},
 	{2, "a node comes up", []eventKind{evBringUp, evUntaint}},
 	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy}},
-	{4, "quota, calendar and configuration changes", []eventKind{evConfigure}},
-	{5, "arrivals", []eventKind{evArrival}},
+	{4, "quota, calendar and configuration changes", []eventKind{evConfigure, evCancel}},
+	{5, "arrivals", []eventKind{evArrival, evEligible}},
 	{6, "all other timers", []eventKind{evReadyDeadline, evBackoffEnd, evVisible, evPodWave, evPodCreate, evPodVisible, evPodUngate, evReplace, evNodeNoticed,
 		evCheckpointStart, evTimeLimit, evBudget, evNotice, evHoldEnd, evStarvation, evAdmitterWake, evBinderWake}},
 }
@@ -71,7 +71,7 @@ func TestTimeComesBeforeRank(t *testing.T) {
 
 // Passive events cannot free a GPU, so they do not keep a run alive.
 func TestPassiveKinds(t *testing.T) {
-	passive := []eventKind{evArrival, evVisible, evStarvation, evAdmitterWake, evBinderWake}
+	passive := []eventKind{evArrival, evEligible, evVisible, evStarvation, evAdmitterWake, evBinderWake}
 	for k := range numEventKinds {
 		if k.passive() != slices.Contains(passive, k) {
 			t.Errorf("kind %d: passive %v", k, k.passive())

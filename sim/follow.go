@@ -31,7 +31,7 @@ func (e *Engine) Follow(r *Result, cancelled func() bool) {
 	}
 	f := &followed{complete: true}
 	for j := range int32(len(e.jobs)) {
-		if state := e.jobs[j].state; state != Future && state != Finished && state != Failed {
+		if state := e.jobs[j].state; state != Future && !state.final() {
 			f.jobs = append(f.jobs, j)
 		}
 	}
@@ -66,8 +66,10 @@ func (e *Engine) Follow(r *Result, cancelled func() bool) {
 func (e *Engine) mayStillEnd(j int32) bool {
 	jb := &e.jobs[j]
 	switch {
-	case jb.state == Finished, jb.state == Failed:
+	case jb.state.final():
 		return false
+	case jb.cancels():
+		return true
 	case jb.state == Deactivated:
 		return e.activity.activations > 0
 	case jb.duration >= workloads.MaxTime:
@@ -101,7 +103,7 @@ func (r *Result) Outcome(j int) (row JobRow, final bool) {
 	} else {
 		row = r.Row(j)
 	}
-	return row, final || row.State == Finished || row.State == Failed || row.NeverFits
+	return row, final || row.State.final() || row.NeverFits
 }
 
 func (f *followed) has(j int) bool {

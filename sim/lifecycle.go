@@ -28,11 +28,23 @@ func (e *Engine) arrive(j int32) {
 	jb.remaining = ledger.Shl32(jb.duration)
 	jb.safe = jb.remaining
 	e.emit(Submit, j, -1, jb.queue, jb.pods)
-	e.countPending(j, 1)
+	if e.conditions != nil {
+		e.trackConditions(j)
+	}
 	if e.lacksQuorum(j) || !e.fitsEmpty(j) || !e.policy.Admitter.CanEver(e.tx.View, j) || e.whyNeverBound(j) != "" {
 		jb.neverFits = true
-		e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: e.whyNever(j)})
+		if !jb.cancels() { // its user gives up on it, so it leaves no work undone
+			e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: e.whyNever(j)})
+		}
 	}
+	if !e.startHold(j) {
+		e.joinQueue(j, visible)
+	}
+}
+
+// joinQueue makes an eligible job wait. The Admitter hears of it after the delay visible.
+func (e *Engine) joinQueue(j int32, visible int64) {
+	e.countPending(j, 1)
 	e.joinWaiting(j, &e.queued)
 	e.reveal(j, visible)
 	e.starvation.timers++
@@ -263,14 +275,7 @@ func (e *Engine) finish(j int32) {
 // succeed completes a job. Its pods exit at once; its quota is released after finishLag.
 func (e *Engine) succeed(j int32) {
 	jb := &e.jobs[j]
-	if jb.running {
-		jb.advance(e.now)
-		e.settle(j)
-		e.stopRunning(j, ledger.Held)
-	}
-	for p := jb.podBase; jb.roles != nil && p < jb.podBase+jb.slots; p++ {
-		e.stopSolo(p, (*Engine).settlePart)
-	}
+	e.keepProgress(j)
 	e.withdrawNeverFits(j)
 	e.livelock.finishedAt = e.now
 	e.livelock.futile = 0

@@ -30,6 +30,12 @@ type JobRow struct {
 	NeverFits  bool
 	Carried    bool   // running before the trace window; not in wait statistics
 	Message    string // the scheduler's message for a job still queued, or ""
+
+	Held        int64 // ns after Submit in which it was not eligible; see Eligible and Wait
+	CancelledAt int64 // 0 unless its State is Cancelled
+	// Abandoned says that the job has a time of cancellation and a guessed duration, as one has that was
+	// cancelled in its log while it waited. Whatever its outcome, its Work is no part of the offered load.
+	Abandoned bool
 }
 
 // Result is a finished run.
@@ -136,6 +142,11 @@ func (e *Engine) writeRow(j int32) {
 	if jb.state == Finished {
 		r.Finish = jb.finishedAt
 	}
+	if jb.state == Cancelled {
+		r.CancelledAt = jb.finishedAt
+	}
+	r.Held, r.NeverFits = e.heldFor(j), r.NeverFits && !jb.cancels()
+	r.Abandoned = jb.cancels() && spec.Guessed
 	if jb.idealAllReduce > 0 && jb.runNanos > 0 {
 		r.AllReduce, _ = jb.allReduceSum.CeilDiv(uint64(jb.runNanos))
 		r.Locality, _ = jb.localitySum.CeilDiv(uint64(jb.runNanos))

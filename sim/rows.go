@@ -92,7 +92,7 @@ type rowLog struct {
 type rowPlace struct{ page, offset uint32 }
 
 // A page has up to rowPageBytes. It is full once it may lack the room for a row with its Bounds.
-const rowPageBytes, maxRowBytes = 1 << 20, 640
+const rowPageBytes, maxRowBytes = 1 << 20, 672
 
 // write stores a row without its Message. bounds is nil without a fabric.
 func (l *rowLog) write(j int32, r *JobRow, bounds *Bounds) {
@@ -102,7 +102,10 @@ func (l *rowLog) write(j int32, r *JobRow, bounds *Bounds) {
 		last++
 	}
 	l.at[j] = rowPlace{uint32(last), uint32(len(l.pages[last]))}
-	flags := int64(r.State)<<2 | int64(r.Refusal)<<10 | bit(r.NeverFits) | bit(r.Carried)<<1
+	flags := int64(r.State)<<2 | int64(r.Refusal)<<10 | bit(r.NeverFits) | bit(r.Carried)<<1 | bit(r.Abandoned)<<19
+	if r.Held != 0 || r.CancelledAt != 0 {
+		flags |= hasConditionWords
+	}
 	w := [rowWords]int64{flags, int64(r.Queue), int64(r.Pods), int64(r.Pods - r.Admitted), int64(r.Requeues), r.GPUs,
 		r.Submit, r.FirstAdmit - r.Submit, r.FirstStart - r.FirstAdmit, r.Work, r.RunNanos - r.Work,
 		r.Finish - r.FirstStart - r.RunNanos, r.AllReduce, r.Locality, r.Step}
@@ -111,6 +114,9 @@ func (l *rowLog) write(j int32, r *JobRow, bounds *Bounds) {
 		w[evictionsAt+c] = int64(n)
 	}
 	l.pages[last] = pack(l.pages[last], w[:])
+	if flags&hasConditionWords != 0 {
+		l.pages[last] = pack(l.pages[last], []int64{r.Held, r.CancelledAt})
+	}
 	if bounds != nil {
 		for p := range NumBottlenecks {
 			putSums(w[4*p:], bounds.Ran[p], bounds.Stalled[p])
@@ -118,6 +124,9 @@ func (l *rowLog) write(j int32, r *JobRow, bounds *Bounds) {
 		l.pages[last] = pack(l.pages[last], w[:boundsWords])
 	}
 }
+
+// hasConditionWords is the flag of a row that Held and CancelledAt follow. Most rows have neither.
+const hasConditionWords = 1 << 18
 
 // The layout of a row and of Bounds as words.
 const (
@@ -141,6 +150,12 @@ func (l *rowLog) read(j int, r *JobRow) []byte {
 	for c := range r.Evictions {
 		r.Evictions[c] = int32(w[evictionsAt+c])
 	}
+	var conditions [2]int64
+	if w[0]&hasConditionWords != 0 {
+		rest = unpack(rest, conditions[:])
+	}
+	r.Held, r.CancelledAt = conditions[0], conditions[1]
+	r.Abandoned = w[0]>>19&1 != 0
 	r.Message = l.messages[j]
 	return rest
 }

@@ -85,7 +85,7 @@ func (s *jobSlots) grow(n int, withBounds bool) {
 func (e *Engine) retireJobs() {
 	for _, j := range e.slots.ended {
 		jb := &e.jobs[j]
-		if jb.state != Finished && jb.state != Failed || jb.charged || !e.live(j) {
+		if !jb.state.final() || jb.charged || !e.live(j) {
 			continue
 		}
 		e.writeRow(j)

@@ -12,8 +12,8 @@ import (
 type JobSource interface {
 	Len() int
 	Job(i int) workloads.Job
-	// Template returns a job that equals job i except in ID, Row, Submit, Duration and RecordedWait.
-	// It must not change. Jobs that share a template also share what a run derives from it.
+	// Template returns a job that equals job i except in ID, Row, Submit, Duration, RecordedWait
+	// and Conditions. It must not change. Jobs that share a template also share what a run derives from it.
 	Template(i int) *workloads.Job
 	// Times returns the Submit and the Duration of job i, in ns.
 	Times(i int) (submit, duration int64)

@@ -41,7 +41,12 @@ func (e *Engine) findStalled(since int64) {
 	effects := podsets.NewTermEffects(e.cfg.Cluster, len(e.jobs), e.template)
 	for _, j := range e.unnamedJobs() {
 		detail := "is unfinished when a livelock ends the run"
-		if !livelocked {
+		if e.jobs[j].state == Held {
+			if !e.activity.over {
+				continue
+			}
+			detail = "is held for a job that never ends"
+		} else if !livelocked {
 			why := e.whyStalled(j, effects)
 			if e.jobs[j].running || why == "" && !e.activity.over && e.attemptDue(j) {
 				continue

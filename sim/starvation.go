@@ -77,7 +77,7 @@ func (e *Engine) checkOverdue(q int32) {
 	e.starvation.overdue[q] = list
 }
 
-func (jb *job) gone() bool { return jb.state >= Finished }
+func (jb *job) gone() bool { return jb.state.final() || jb.state == Deactivated }
 
 // starved gives the verdict once a hundred later jobs of the queue have started.
 func (e *Engine) starved(j int32) bool {

@@ -68,6 +68,8 @@ const (
 	Finished
 	Failed
 	Deactivated
+	Cancelled // withdrawn by its user, see workloads.Conditions
+	Held      // submitted, and not yet eligible
 )
 
 // job is what the engine keeps of every job of the trace.
@@ -132,6 +134,8 @@ type jobState struct {
 	dueActions []dueAction // of its lifecycle policies, in this admission
 	retries    int32       // actions that these have taken
 	paused     bool        // deactivated by a user
+
+	conditions *jobConditions // nil unless it has Conditions or dependents
 
 	evictionHistory
 	usage jobUsage

@@ -16,10 +16,12 @@ const (
 	Finish     TransitionKind = 9
 	Fail       TransitionKind = 10
 	Verdict    TransitionKind = 11
+	Release    TransitionKind = 12 // a held job becomes eligible
+	Cancel     TransitionKind = 13
 )
 
 var transitionNames = [...]string{"", "submit", "admit", "bind", "ready", "barrier", "evict",
-	"requeue", "deactivate", "finish", "fail", "verdict"}
+	"requeue", "deactivate", "finish", "fail", "verdict", "release", "cancel"}
 
 // String returns the transition's name.
 func (k TransitionKind) String() string {

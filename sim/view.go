@@ -38,7 +38,7 @@ func (v View) PodSets() int { return len(v.e.sets) }
 func (v View) Job(j int32) *workloads.Job { return v.e.whole(j) }
 
 // Template returns what a job shares with similar jobs: all fields but ID, Row, Submit, Duration
-// and RecordedWait, which are unspecified. Unlike Job it never allocates.
+// RecordedWait and Conditions, which are unspecified. Unlike Job it never allocates.
 func (v View) Template(j int32) *workloads.Job { return v.e.template(j) }
 
 // State returns a job's phase.

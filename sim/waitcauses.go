@@ -95,7 +95,7 @@ func (e *Engine) updateWaits() {
 func (e *Engine) countsAsWaiting(j int32) bool {
 	jb := &e.jobs[j]
 	switch jb.state {
-	case Future, Finished, Failed:
+	case Future, Finished, Failed, Cancelled, Held:
 		return false
 	case Admitted:
 		if jb.running || jb.roles != nil && jb.roles.workDone {

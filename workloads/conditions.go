@@ -27,8 +27,8 @@ type Conditions struct {
 	RecordedHold int64 `json:",omitzero"`
 }
 
-// JobDependency waits for another job, or for all tasks of an array. Only jobs that are submitted no
-// later than the dependent job count. Without one the dependency is met, as it is for a job that
+// JobDependency waits for another job, or for all tasks of an array. Only jobs that precede the
+// dependent job in the order of Sort count. Without one the dependency is met, as it is for a job that
 // ended before the trace began.
 type JobDependency struct {
 	Kind  DependencyKind

@@ -18,6 +18,7 @@ const jitterSeconds = 60
 // cluster sees the same ones. A policy draws its ties anew, or all replays would repeat a lucky draw.
 func jittered(cfg *sim.Config, replay int) *sim.Config {
 	source := &postponedJobs{of: cfg, order: make([]postponedJob, cfg.NumJobs())}
+	var latest int64 // of the postponed submissions so far
 	for j := range source.order {
 		job := cfg.Job(j)
 		id := job.StableID()
@@ -29,6 +30,10 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 			seconds := rng.Below(rng.Hash(cfg.Seed, rng.Jitter, id, uint64(replay)), jitterSeconds)
 			source.order[j].submit = min(job.Submit+int64(seconds)*1e9, latestSubmit(cfg, job.Submit))
 		}
+		if job.Conditions != nil && len(job.Conditions.After) > 0 { // it must stay behind the jobs that it waits for
+			source.order[j].submit = max(source.order[j].submit, latest)
+		}
+		latest = max(latest, source.order[j].submit)
 	}
 	slices.SortStableFunc(source.order, func(a, b postponedJob) int { return cmp.Compare(a.submit, b.submit) })
 
@@ -94,6 +99,11 @@ func (p *postponedJobs) Job(i int) workloads.Job {
 
 // Template implements sim.JobSource.
 func (p *postponedJobs) Template(i int) *workloads.Job { return p.of.Template(int(p.order[i].index)) }
+
+// Conditions spares the engine a copy of every job.
+func (p *postponedJobs) Conditions(i int) *workloads.Conditions {
+	return p.of.Conditions(int(p.order[i].index))
+}
 
 // Times implements sim.JobSource.
 func (p *postponedJobs) Times(i int) (submit, duration int64) {

@@ -161,7 +161,7 @@ func (t *recorder) Record(x sim.Transition) {
 	if t.last = x; t.watcher != nil {
 		t.watcher.Record(x)
 	}
-	if x.Kind == sim.Finish || x.Kind == sim.Fail || x.Kind == sim.Deactivate {
+	if x.Kind == sim.Finish || x.Kind == sim.Fail || x.Kind == sim.Deactivate || x.Kind == sim.Cancel {
 		t.ended++
 	}
 	if t.keep && t.limit > 0 && len(t.all) == t.limit {

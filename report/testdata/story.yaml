@@ -205,6 +205,7 @@ runs:
       window.badput_gpu_hours: 304
       cost.badput: null
       gpus.capacity: 0
+      jobs.cancelled: 0
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -441,6 +442,7 @@ runs:
       window.badput_gpu_hours: 210
       cost.badput: null
       gpus.capacity: 0
+      jobs.cancelled: 0
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -679,6 +681,7 @@ runs:
       window.badput_gpu_hours: 20
       cost.badput: null
       gpus.capacity: 0
+      jobs.cancelled: 0
     verdicts: []
     groups:
       - kind: "size"

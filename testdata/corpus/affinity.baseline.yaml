@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [1082.8]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "pack"
   policy: "per-pod"
   parameters:
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [194.2]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["4c7659e9faf76e77"]
@@ -602,3 +604,4 @@ policies:
     window.badput_gpu_hours: [192]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]

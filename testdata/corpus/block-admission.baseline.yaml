@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [74.54444444444445]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["147bb83ea07629f6"]
@@ -402,3 +403,4 @@ policies:
     window.badput_gpu_hours: [63.022222222222226]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [380.6666666666667]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["cf15c8f8c34d7bcb"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [242.8]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "gang-0.13"
   policy: "gang"
   parameters:
@@ -602,3 +604,4 @@ policies:
     window.badput_gpu_hours: [473.8666666666667]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]

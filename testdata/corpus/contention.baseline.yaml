@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [293.84719388077275, 215.46636272696443, 162.41678090802418]
     cost.badput: [none, none, none]
     gpus.capacity: [256, 256, 256]
+    jobs.cancelled: [0, 0, 0]
 - label: "gang"
   policy: "gang"
   digests: ["856f48d4eeda2722", "d1e5def01f580991", "29eb34ba8300fdad"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [326.7525814141817, 268.47103001891554, 249.95051019768889]
     cost.badput: [none, none, none]
     gpus.capacity: [256, 256, 256]
+    jobs.cancelled: [0, 0, 0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["6b3cc5ca4eb528b1", "e7c4da10d8831320", "8a907cc5ddd04c03"]
@@ -600,3 +602,4 @@ policies:
     window.badput_gpu_hours: [225.91363194444443, 134.96375435668057, 66.51080416666667]
     cost.badput: [none, none, none]
     gpus.capacity: [256, 256, 256]
+    jobs.cancelled: [0, 0, 0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [142.27089081705665]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["e180a4f6ddbce24f"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [45.07736719662111]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["f1983ff7c0efe558"]
@@ -600,3 +602,4 @@ policies:
     window.badput_gpu_hours: [43.59428586648778]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]

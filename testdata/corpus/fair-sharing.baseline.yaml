@@ -206,6 +206,7 @@ policies:
     window.badput_gpu_hours: [36.266666666666666]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "priority"
   policy: "gang"
   digests: ["fd70ba0bc4bb2d5f"]
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [6.933333333333334]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "fair-topology"
   policy: "gang-topology"
   parameters:
@@ -604,3 +606,4 @@ policies:
     window.badput_gpu_hours: [36.266666666666666]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]

@@ -206,6 +206,7 @@ policies:
     window.badput_gpu_hours: [101]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "best-effort"
   policy: "gang"
   parameters:
@@ -406,6 +407,7 @@ policies:
     window.badput_gpu_hours: [8.8]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "strict-topology"
   policy: "gang-topology"
   parameters:
@@ -606,6 +608,7 @@ policies:
     window.badput_gpu_hours: [57.8]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "best-effort-topology"
   policy: "gang-topology"
   parameters:
@@ -806,3 +809,4 @@ policies:
     window.badput_gpu_hours: [0]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [206.4339200847111]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["6ea5b344c3bbe236"]
@@ -402,3 +403,4 @@ policies:
     window.badput_gpu_hours: [195.08154898738889]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]

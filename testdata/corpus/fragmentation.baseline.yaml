@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [60.520833333333336]
     cost.badput: [none]
     gpus.capacity: [80]
+    jobs.cancelled: [0]
 - label: "best-fit"
   policy: "per-pod"
   parameters:
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [51.925]
     cost.badput: [none]
     gpus.capacity: [80]
+    jobs.cancelled: [0]
 - label: "fgd"
   policy: "per-pod"
   parameters:
@@ -604,6 +606,7 @@ policies:
     window.badput_gpu_hours: [41.895833333333336]
     cost.badput: [none]
     gpus.capacity: [80]
+    jobs.cancelled: [0]
 - label: "gpu-packing"
   policy: "per-pod"
   parameters:
@@ -804,6 +807,7 @@ policies:
     window.badput_gpu_hours: [49.075]
     cost.badput: [none]
     gpus.capacity: [80]
+    jobs.cancelled: [0]
 - label: "dot-product"
   policy: "per-pod"
   parameters:
@@ -1004,6 +1008,7 @@ policies:
     window.badput_gpu_hours: [47.125]
     cost.badput: [none]
     gpus.capacity: [80]
+    jobs.cancelled: [0]
 - label: "random"
   policy: "per-pod"
   parameters:
@@ -1204,3 +1209,4 @@ policies:
     window.badput_gpu_hours: [51.391666666666666]
     cost.badput: [none]
     gpus.capacity: [80]
+    jobs.cancelled: [0]

@@ -206,6 +206,7 @@ policies:
     window.badput_gpu_hours: [36211.8525]
     cost.badput: [none]
     gpus.capacity: [512]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["acc33cf1c2ee0776"]
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [19277.938055555554]
     cost.badput: [none]
     gpus.capacity: [512]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["0e8a0000077bdfba"]
@@ -602,3 +604,4 @@ policies:
     window.badput_gpu_hours: [17582.187777777777]
     cost.badput: [none]
     gpus.capacity: [512]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [29.333333333333332]
     cost.badput: [none]
     gpus.capacity: [32]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["87e749fb5462b97e"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [0]
     cost.badput: [none]
     gpus.capacity: [32]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["25db21a59390b40e"]
@@ -600,3 +602,4 @@ policies:
     window.badput_gpu_hours: [0]
     cost.badput: [none]
     gpus.capacity: [32]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [79.2]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "min-resources"
   policy: "coscheduling"
   parameters:
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [23.2]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "native-gang"
   policy: "native-gang"
   digests: ["813d77a0e8458f01"]
@@ -602,6 +604,7 @@ policies:
     window.badput_gpu_hours: [79.2]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "whole-groups"
   policy: "native-gang"
   parameters:
@@ -802,3 +805,4 @@ policies:
     window.badput_gpu_hours: [89.6]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]

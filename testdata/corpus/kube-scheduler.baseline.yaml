@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [27.146142165989723]
     cost.badput: [none]
     gpus.capacity: [76]
+    jobs.cancelled: [0]
 - label: "late"
   policy: "per-pod"
   parameters:
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [25.540337676755]
     cost.badput: [none]
     gpus.capacity: [76]
+    jobs.cancelled: [0]
 - label: "pack"
   policy: "per-pod"
   parameters:
@@ -606,6 +608,7 @@ policies:
     window.badput_gpu_hours: [21.329232778128333]
     cost.badput: [none]
     gpus.capacity: [76]
+    jobs.cancelled: [0]
 - label: "polite"
   policy: "per-pod"
   parameters:
@@ -806,3 +809,4 @@ policies:
     window.badput_gpu_hours: [11.987191535578889]
     cost.badput: [none]
     gpus.capacity: [76]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [777.1333333333333]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["95a20f3025739e13"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [376.2]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "retry"
   policy: "gang-topology"
   parameters:
@@ -602,6 +604,7 @@ policies:
     window.badput_gpu_hours: [465.26666666666665]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "fail-fast"
   policy: "gang-topology"
   parameters:
@@ -802,6 +805,7 @@ policies:
     window.badput_gpu_hours: [490.06666666666666]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "evict"
   policy: "gang-topology"
   parameters:
@@ -1002,3 +1006,4 @@ policies:
     window.badput_gpu_hours: [490.26666666666665]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [222.02820761486666]
     cost.badput: [none]
     gpus.capacity: [216]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["5c64466e4f5c10d3"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [243.95332449776666]
     cost.badput: [none]
     gpus.capacity: [216]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   parameters:
@@ -602,3 +604,4 @@ policies:
     window.badput_gpu_hours: [56.234438027146666]
     cost.badput: [none]
     gpus.capacity: [216]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [66.93333333333334]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["6431756b36718792"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [49.333333333333336]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]
 - label: "strict"
   policy: "gang"
   parameters:
@@ -602,3 +604,4 @@ policies:
     window.badput_gpu_hours: [71.68888888888888]
     cost.badput: [none]
     gpus.capacity: [64]
+    jobs.cancelled: [0]

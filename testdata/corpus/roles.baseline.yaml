@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [24]
     cost.badput: [none]
     gpus.capacity: [48]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["e3a0cec63aa5fc7d"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [26.666666666666668]
     cost.badput: [none]
     gpus.capacity: [48]
+    jobs.cancelled: [0]
 - label: "gang-topology"
   policy: "gang-topology"
   digests: ["49498d90aa4c4971"]
@@ -600,6 +602,7 @@ policies:
     window.badput_gpu_hours: [26.666666666666668]
     cost.badput: [none]
     gpus.capacity: [48]
+    jobs.cancelled: [0]
 - label: "volcano"
   policy: "volcano"
   digests: ["f25965c0809a03d7"]
@@ -798,6 +801,7 @@ policies:
     window.badput_gpu_hours: [24]
     cost.badput: [none]
     gpus.capacity: [48]
+    jobs.cancelled: [0]
 - label: "yunikorn"
   policy: "yunikorn"
   digests: ["402385e1be477a36"]
@@ -996,3 +1000,4 @@ policies:
     window.badput_gpu_hours: [26.666666666666668]
     cost.badput: [none]
     gpus.capacity: [48]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [682.5730133636506]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "yunikorn"
   policy: "yunikorn"
   digests: ["68b57557e6c73e56"]
@@ -402,6 +403,7 @@ policies:
     window.badput_gpu_hours: [3514.0248764415555]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "backfill"
   policy: "backfill"
   digests: ["4d952a6cf129f916"]
@@ -600,6 +602,7 @@ policies:
     window.badput_gpu_hours: [363.49762143203776]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "conservative"
   policy: "backfill"
   parameters:
@@ -802,6 +805,7 @@ policies:
     window.badput_gpu_hours: [201.73378446173334]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "coscheduling"
   policy: "coscheduling"
   digests: ["2dc55da3f4f5f607"]
@@ -1000,6 +1004,7 @@ policies:
     window.badput_gpu_hours: [473.9191956527822]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "native-gang"
   policy: "native-gang"
   digests: ["2dc55da3f4f5f607"]
@@ -1198,6 +1203,7 @@ policies:
     window.badput_gpu_hours: [473.9191956527822]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]
 - label: "native-1-35"
   policy: "native-gang"
   parameters:
@@ -1398,3 +1404,4 @@ policies:
     window.badput_gpu_hours: [456.03678573718776]
     cost.badput: [none]
     gpus.capacity: [128]
+    jobs.cancelled: [0]

@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [651.6]
     cost.badput: [none]
     gpus.capacity: [112]
+    jobs.cancelled: [0]
 - label: "v0.17"
   policy: "gang-topology"
   parameters:
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [591.85]
     cost.badput: [none]
     gpus.capacity: [112]
+    jobs.cancelled: [0]
 - label: "v0.13"
   policy: "gang-topology"
   parameters:
@@ -604,6 +606,7 @@ policies:
     window.badput_gpu_hours: [591.85]
     cost.badput: [none]
     gpus.capacity: [112]
+    jobs.cancelled: [0]
 - label: "balanced"
   policy: "gang-topology"
   parameters:
@@ -804,6 +807,7 @@ policies:
     window.badput_gpu_hours: [651.6]
     cost.badput: [none]
     gpus.capacity: [112]
+    jobs.cancelled: [0]
 - label: "retry"
   policy: "gang-topology"
   parameters:
@@ -1005,3 +1009,4 @@ policies:
     window.badput_gpu_hours: [672.4333333333333]
     cost.badput: [none]
     gpus.capacity: [112]
+    jobs.cancelled: [0]

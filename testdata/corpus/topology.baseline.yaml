@@ -204,6 +204,7 @@ policies:
     window.badput_gpu_hours: [137.81666666666666]
     cost.badput: [none]
     gpus.capacity: [256]
+    jobs.cancelled: [0]
 - label: "kueue-0.13"
   policy: "gang-topology"
   parameters:
@@ -404,6 +405,7 @@ policies:
     window.badput_gpu_hours: [174.08333333333334]
     cost.badput: [none]
     gpus.capacity: [256]
+    jobs.cancelled: [0]
 - label: "balanced"
   policy: "gang-topology"
   parameters:
@@ -604,6 +606,7 @@ policies:
     window.badput_gpu_hours: [137.81666666666666]
     cost.badput: [none]
     gpus.capacity: [256]
+    jobs.cancelled: [0]
 - label: "keep-whole"
   policy: "gang-topology"
   parameters:
@@ -804,6 +807,7 @@ policies:
     window.badput_gpu_hours: [111.15]
     cost.badput: [none]
     gpus.capacity: [256]
+    jobs.cancelled: [0]
 - label: "gang"
   policy: "gang"
   digests: ["00b0ddfe4ad21a84"]
@@ -1002,3 +1006,4 @@ policies:
     window.badput_gpu_hours: [395.4166666666667]
     cost.badput: [none]
     gpus.capacity: [256]
+    jobs.cancelled: [0]

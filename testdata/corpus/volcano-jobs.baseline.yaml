@@ -207,3 +207,4 @@ policies:
     window.badput_gpu_hours: [4]
     cost.badput: [none]
     gpus.capacity: [24]
+    jobs.cancelled: [0]

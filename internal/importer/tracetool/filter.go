@@ -56,7 +56,7 @@ func (f *Filter) RunningAtFrom(jobs []workloads.Job) string {
 		j := &jobs[i]
 		left := min(j.Work(), j.Submit+j.RecordedWait.Or(0)+j.Work()-f.From)
 		selected := f.Tenants == nil || slices.Contains(f.Tenants, j.Tenant)
-		if j.Submit < f.From && left > 0 && selected {
+		if j.Submit < f.From && left > 0 && selected && !j.Cancels() {
 			running++
 			milli := max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) // a job may have only a total
 			hours += float64(milli) * float64(left) / (topology.Milli * 3600e9)

@@ -86,14 +86,17 @@ func (in *Inspector) Add(j *workloads.Job) {
 		size = &Size{GPUs: float64(milli) / topology.Milli, milli: milli}
 		in.sizes[milli] = size
 	}
-	if size.Jobs++; j.Duration >= workloads.MaxTime {
+	size.Jobs++
+	switch {
+	case j.Duration >= workloads.MaxTime:
 		in.sum.Endless++
-	} else {
+	case j.Cancels() && j.Guessed: // it never ran to its end, so the log shows no work of it
+	default:
 		podsets.GPUTime(j, size.work.AddProduct)
 		in.durations.add(j.Work())
 	}
 	if j.RecordedWait != 0 {
-		in.waits.add(j.RecordedWait.Or(0))
+		in.waits.add(j.RecordedQueueWait())
 	}
 	if j.Tenant != "" {
 		in.tenants[j.Tenant] = true

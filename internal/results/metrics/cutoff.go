@@ -108,7 +108,8 @@ func cutOffValues(r *sim.Result, measured Values) (more Values) {
 // boundedRow sets each time that a job reaches after the end, or may yet reach, to the end.
 func boundedRow(row sim.JobRow, outcome *sim.JobRow, final bool, end int64) *sim.JobRow {
 	bound := func(atEnd, later int64) int64 {
-		if atEnd < 0 && (later >= 0 || !final) {
+		cancelledLater := outcome.State == sim.Cancelled && row.State != sim.Cancelled
+		if atEnd < 0 && (later >= 0 || !final || cancelledLater) {
 			return end
 		}
 		return atEnd

@@ -27,7 +27,7 @@ const workPrefix = "work."
 // delays sums the outcomes of some jobs that were submitted in the measurement window.
 type delays struct {
 	jobs     int
-	finished int
+	finished int // or cancelled
 	undone   int // can never finish
 	endless  int // never end by design, such as services
 	unknown  int // were cut off by until, and could not be followed to their end
@@ -39,7 +39,7 @@ type delays struct {
 	weighted big.Int // of the same delays, each times the job's ideal milli-GPU-ns
 	longest  int64   // ns
 
-	term, factor big.Int // reused by addFinished, to spare an allocation for each job
+	term, factor big.Int // reused by addDelay, to spare an allocation for each job
 }
 
 // inWindow reports whether the ranking covers a job.
@@ -62,8 +62,14 @@ func (d *delays) add(row *sim.JobRow, final bool) {
 		return
 	}
 	work := uint128.Product(uint64(row.GPUs), uint64(row.Work))
-	d.submittedWork.Add(work)
+	if !row.Abandoned {
+		d.submittedWork.Add(work)
+	}
 	switch {
+	case row.State == sim.Cancelled:
+		// Its work is not wanted any more, but its wait counts, so that every policy is judged by the same jobs.
+		d.finishedWork.Add(work)
+		d.addDelay(row, row.CancelledAt-row.Eligible()-row.RunNanos)
 	case !final:
 		d.unknown++
 	case row.Finish < 0:
@@ -71,12 +77,11 @@ func (d *delays) add(row *sim.JobRow, final bool) {
 		d.undoneWork.Add(work)
 	default:
 		d.finishedWork.Add(work)
-		d.addFinished(row)
+		d.addDelay(row, row.Finish-row.Eligible()-row.Work)
 	}
 }
 
-func (d *delays) addFinished(row *sim.JobRow) {
-	delay := row.Finish - row.Submit - row.Work
+func (d *delays) addDelay(row *sim.JobRow, delay int64) {
 	d.finished++
 	d.longest = max(d.longest, delay)
 	d.term.SetInt64(delay)
@@ -174,7 +179,7 @@ func largestUndone(r *sim.Result) (ids []string) {
 		if row.Finish >= 0 || !inWindow(row, window) || isEndless(row) {
 			continue
 		}
-		if outcome, final := r.Outcome(j); final && outcome.Finish < 0 {
+		if outcome, final := r.Outcome(j); final && outcome.Finish < 0 && outcome.State != sim.Cancelled {
 			largest = append(largest, job{j, idealGPUHours(row)})
 		}
 	}

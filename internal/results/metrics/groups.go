@@ -53,10 +53,10 @@ type groupSums struct {
 func (s *groupSums) add(row *sim.JobRow, final bool, end int64) {
 	s.delays.add(row, final)
 	if !final && row.FirstStart < 0 {
-		s.cutOff = append(s.cutOff, end-row.Submit)
+		s.cutOff = append(s.cutOff, max(0, end-row.Eligible()))
 		return
 	}
-	addSince(&s.waits, row.Submit, row.FirstStart)
+	addWait(&s.waits, row.Wait())
 }
 
 // values measures the group once. As for a run, the bounds of waits that are cut off come last.

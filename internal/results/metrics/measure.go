@@ -20,6 +20,7 @@ type aggregates struct {
 	lastFinish    int64 // ns; -1 if no job finished
 
 	submitted, finished, failed, deactivated int
+	cancelled                                int
 	requeues                                 int
 	evictions                                [sim.NumCauses]int
 	verdicts                                 [sim.NeverFits + 1]int
@@ -122,12 +123,19 @@ func (f *aggregates) addOutcome(row *sim.JobRow) {
 	case sim.Deactivated:
 		f.deactivated++
 	}
-	addSince(&f.wait, row.Submit, row.FirstStart)
-	addSince(&f.waitOfSize[SizeClass(row.GPUs)], row.Submit, row.FirstStart)
-	addSince(&f.admissionWait, row.Submit, row.FirstAdmit)
-	addSince(&f.jct, row.Submit, row.Finish)
+	addWait(&f.wait, row.Wait())
+	addWait(&f.waitOfSize[SizeClass(row.GPUs)], row.Wait())
+	addWait(&f.admissionWait, row.AdmissionWait())
+	if row.State == sim.Cancelled {
+		f.cancelled++
+		return // it has no completion time, and none is missing
+	}
+	addSince(&f.jct, row.Eligible(), row.Finish)
 	f.bounded.Add(BoundedSlowdown(row), uint128.Uint128{Lo: 1})
 }
+
+// addWait adds a result of sim.JobRow.Wait.
+func addWait(s *stats.Sample, wait int64) { addSince(s, 0, wait) }
 
 // addSince adds to - from, or a missing value if to is negative.
 func addSince(s *stats.Sample, from, to int64) {
@@ -143,7 +151,7 @@ func BoundedSlowdown(row *sim.JobRow) float64 {
 	if row.Finish < 0 {
 		return math.Inf(1)
 	}
-	return max(1, float64(row.Finish-row.Submit)/float64(max(row.Work, shortestWork)))
+	return max(1, float64(row.Finish-row.Eligible())/float64(max(row.Work, shortestWork)))
 }
 
 // makespan returns the last finish in seconds, and false if no job finished.

@@ -134,6 +134,8 @@ var registry = slices.Concat(
 	trafficMetrics(),
 	costMetrics(),
 	delayMetrics(),
+	[]Metric{count("jobs.cancelled", "jobs", Neutral, "submitted jobs that their users cancelled; they are neither unstarted, unfinished nor failed",
+		func(f *aggregates) int { return f.cancelled })},
 )
 
 var position = func() map[string]int {

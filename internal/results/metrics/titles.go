@@ -13,6 +13,7 @@ var titles = map[string]string{
 	"jobs.unstarted":   "jobs that did not start",
 	"jobs.unfinished":  "unfinished jobs",
 	"jobs.failed":      "failed jobs",
+	"jobs.cancelled":   "cancelled jobs",
 	"jobs.deactivated": "deactivated jobs",
 	"makespan_seconds": "time of the last finish",
 

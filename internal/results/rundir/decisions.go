@@ -88,7 +88,7 @@ func (r *Run) steps() ([]Step, error) {
 
 // kindNamed is the inverse of TransitionKind.String. It returns 0 for an unknown name.
 func kindNamed(name string) sim.TransitionKind {
-	for k := sim.Submit; k <= sim.Verdict; k++ {
+	for k := sim.Submit; k <= sim.Cancel; k++ {
 		if k.String() == name {
 			return k
 		}

@@ -29,13 +29,13 @@ func timed(of func(j *jobView) int64) func(j *jobView) (int64, bool) {
 	return func(j *jobView) (int64, bool) { return of(j), of(j) >= 0 }
 }
 
-// since is the time from submission to an instant; null if never reached or the job was carried.
+// since is the time from eligibility to an instant; null if never reached or the job was carried.
 func since(of func(j *jobView) int64) func(j *jobView) (int64, bool) {
-	return func(j *jobView) (int64, bool) { return of(j) - j.Submit, of(j) >= 0 && !j.Carried }
+	return func(j *jobView) (int64, bool) { return of(j) - j.Eligible(), of(j) >= 0 && !j.Carried }
 }
 
 var stateNames = [...]string{sim.Future: "future", sim.Queued: "queued", sim.Backoff: "backoff", sim.Admitted: "admitted",
-	sim.Finished: "finished", sim.Failed: "failed", sim.Deactivated: "deactivated"}
+	sim.Finished: "finished", sim.Failed: "failed", sim.Deactivated: "deactivated", sim.Cancelled: "cancelled", sim.Held: "held"}
 
 var jobsTable = newTable(jobsFile, "a job of the trace, in the order of submission", "",
 	slices.Concat(identityFields, lifecycleFields, disruptionFields(), speedFields, spentFields, stalledFields(), verdictFields, logFields),
@@ -46,7 +46,7 @@ func viewJob(r *Record, i int) *jobView {
 	spec := cfg.Job(i)
 	v := &jobView{JobRow: row, position: int64(i), source: spec.Row, stable: int64(spec.StableID()), id: spec.ID,
 		queue: queueName(cfg, row.Queue), tenant: spec.Tenant, priority: spec.Priority, verdicts: r.verdictsOn(i),
-		recordedWait: spec.RecordedWait.Or(-1)}
+		recordedWait: spec.RecordedQueueWait()}
 	if bounds, ok := r.Result.BoundsOf(i); ok {
 		v.bounds, v.levels = new(bounds), cfg.Cluster.Levels
 	}
@@ -105,14 +105,14 @@ var identityFields = []field[*jobView]{
 }
 
 var lifecycleFields = []field[*jobView]{
-	str("state", "final state: future, queued, backoff, admitted, finished, failed, deactivated", true, func(j *jobView) string { return stateNames[j.State] }),
+	str("state", "final state: future, queued, backoff, admitted, finished, failed, deactivated, cancelled, held", true, func(j *jobView) string { return stateNames[j.State] }),
 	number("submit_ns", "ns", "submit, from the start of the scenario", always(func(j *jobView) int64 { return j.Submit })),
 	number("first_admit_ns", "ns", "first admission; null if never reached", timed(func(j *jobView) int64 { return j.FirstAdmit })),
 	number("start_ns", "ns", "first time the start barrier was met", timed(func(j *jobView) int64 { return j.FirstStart })),
 	number("finish_ns", "ns", "end of a finished job", timed(func(j *jobView) int64 { return j.Finish })),
-	number("admission_wait_ns", "ns", "submit to first admission", since(func(j *jobView) int64 { return j.FirstAdmit })),
-	number("wait_ns", "ns", "submit to start", since(func(j *jobView) int64 { return j.FirstStart })),
-	number("jct_ns", "ns", "job completion time: submit to finish", since(func(j *jobView) int64 { return j.Finish })),
+	number("admission_wait_ns", "ns", "submit to first admission, less held_ns", since(func(j *jobView) int64 { return j.FirstAdmit })),
+	number("wait_ns", "ns", "submit to start, less held_ns", since(func(j *jobView) int64 { return j.FirstStart })),
+	number("jct_ns", "ns", "job completion time: submit to finish, less held_ns", since(func(j *jobView) int64 { return j.Finish })),
 	float("bounded_slowdown", "ratio", "jct_ns over work_ns (at least 10 s), at least 1",
 		func(j *jobView) (float64, bool) {
 			return metrics.BoundedSlowdown(j.JobRow), j.Finish >= 0 && !j.Carried
@@ -152,7 +152,9 @@ var verdictFields = []field[*jobView]{
 }
 
 var logFields = []field[*jobView]{
-	number("recorded_wait_ns", "ns", "wait in the log that the job comes from; null if it has none", timed(func(j *jobView) int64 { return j.recordedWait })),
+	number("recorded_wait_ns", "ns", "wait in the log that the job comes from, less its recorded hold; null if it has none", timed(func(j *jobView) int64 { return j.recordedWait })),
+	number("held_ns", "ns", "time after submit in which a dependency, a begin time or its array held it", always(func(j *jobView) int64 { return j.Held })),
+	number("cancel_ns", "ns", "when it was cancelled; null if it was not", func(j *jobView) (int64, bool) { return j.CancelledAt, j.State == sim.Cancelled }),
 }
 
 // bottleneck names the link class that limited the job longest; "" if it does not communicate.

@@ -111,13 +111,13 @@ func checkJob(t *testing.T, job *Job, row *sim.JobRow, end int64) {
 		switch e.Kind {
 		case "requeue":
 			requeues++
-		case "fail", "finish":
+		case "fail", "finish", "cancel":
 			end = e.Time
 		}
 	}
-	want := row.FirstStart - row.Submit
-	if row.FirstStart < 0 {
-		want = end - row.Submit
+	want := row.Wait()
+	if want < 0 {
+		want = end - row.Eligible()
 	}
 	if row.State != sim.Future && (wait != want || at != end || requeues != row.Requeues) {
 		t.Errorf("%s: wait %d, end %d, %d requeues; want %d, %d, %d", job.ID, wait, at, requeues, want, end, row.Requeues)

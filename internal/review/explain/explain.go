@@ -180,12 +180,12 @@ func (q *Question) worst(r *sim.Result) (jobs []int32) {
 		switch {
 		case q.Worst == "requeues":
 			return int64(row.Requeues)
-		case row.FirstStart >= 0:
-			return row.FirstStart - row.Submit
+		case row.Wait() >= 0:
+			return row.Wait()
 		case row.NeverFits || row.State == sim.Failed || row.State == sim.Deactivated:
 			return 1
 		default:
-			return r.End - row.Submit + 1
+			return r.End - row.Eligible() + 1
 		}
 	}
 	scores := make([]int64, r.NumJobs())

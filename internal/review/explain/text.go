@@ -29,11 +29,15 @@ var reasons = map[string]string{
 	"starting":     "its pods are bound and not all ready",
 	"never_fits":   "it could not run on the empty cluster",
 	"deactivated":  "it is in no queue",
+	"dependency":   "it is held for another job",
+	"begin_time":   "it is held until its begin time",
+	"array_limit":  "it is held while its array is at its limit",
 }
 
 var eventTexts = map[string]string{
 	"submit": "submitted", "admit": "admitted", "start": "started", "evict": "evicted", "requeue": "requeued",
 	"deactivate": "deactivated", "finish": "finished", "fail": "ended unfinished",
+	"release": "eligible", "cancel": "cancelled",
 	"pod_evict": "lost", "pod_exit": "completed or restarted",
 	"deadlock": "verdict: deadlock", "livelock": "verdict: livelock", "starvation": "verdict: starvation",
 	"never_fits": "verdict: never fits",
@@ -181,7 +185,7 @@ func (p *printer) life(r *Run, j *Job) {
 		rest = rest[n:]
 	}
 	p.stretches(j, rest)
-	if !slices.ContainsFunc(j.Events, func(e Event) bool { return e.Kind == "finish" || e.Kind == "fail" }) {
+	if !slices.ContainsFunc(j.Events, func(e Event) bool { return e.Kind == "finish" || e.Kind == "fail" || e.Kind == "cancel" }) {
 		p.line(r.End, "", "the run ends")
 	}
 	if j.Message != "" {

@@ -33,7 +33,7 @@ func newWatcher(cfg *sim.Config, chosen []int32, at *int64) *watcher {
 
 // Record turns the transitions of the chosen jobs into events.
 func (w *watcher) Record(t sim.Transition) {
-	if t.Kind == sim.Submit || t.Kind == sim.Requeue {
+	if t.Kind == sim.Submit || t.Kind == sim.Requeue || t.Kind == sim.Release {
 		w.cluster.arrived = append(w.cluster.arrived, t.Job)
 	}
 	job := w.byIndex[t.Job]
@@ -116,7 +116,7 @@ func (w *watcher) Between(v sim.View, from, to int64) {
 
 // stateNames has the states of live jobs.
 var stateNames = [...]string{
-	sim.Queued: "queued", sim.Backoff: "backoff", sim.Admitted: "admitted", sim.Deactivated: "deactivated",
+	sim.Queued: "queued", sim.Backoff: "backoff", sim.Admitted: "admitted", sim.Deactivated: "deactivated", sim.Held: "held",
 }
 
 // begin returns an empty stretch with a job's present state and reason.
@@ -125,6 +125,8 @@ func begin(v sim.View, j int32, status sim.JobStatus, at int64) Stretch {
 	switch {
 	case status.Running:
 		s.State = "running"
+	case v.State(j) == sim.Held:
+		s.Reason = v.HoldCause(j).String()
 	case v.State(j) == sim.Deactivated:
 		s.Reason = "deactivated"
 	case status.Reason == sim.ReasonNone:
@@ -141,7 +143,7 @@ func begin(v sim.View, j int32, status sim.JobStatus, at int64) Stretch {
 
 func (w *watcher) extend(job *Job, status sim.JobStatus, from, to int64) {
 	next := begin(w.cluster.View, job.Index, status, from)
-	next.InWait, next.events = !job.started, len(job.Events)
+	next.InWait, next.events = !job.started && next.State != "held", len(job.Events)
 	s := job.last()
 	if s == nil || s.State != next.State || s.Reason != next.Reason || s.events != next.events {
 		if s != nil {
@@ -198,10 +200,10 @@ func (w *watcher) finish(r *sim.Result) []*Job {
 			job.Queue = r.Config.Queues[row.Queue].Name
 		}
 		if row.FirstStart >= 0 {
-			job.Wait = new(row.FirstStart - row.Submit)
+			job.Wait = new(row.Wait())
 		}
 		if job.At != nil {
-			job.At.InWait = row.FirstStart < 0 || job.At.From < row.FirstStart
+			job.At.InWait = job.At.State != "held" && (row.FirstStart < 0 || job.At.From < row.FirstStart)
 		}
 		slices.SortStableFunc(job.Events, func(a, b Event) int { return cmp.Compare(a.Time, b.Time) })
 		job.endAt(r)

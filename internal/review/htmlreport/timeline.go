@@ -216,7 +216,7 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 		p := panelData{Policy: t.panels[i].label, End: seconds(t.panels[i].end), Waits: make([]string, len(jobs))}
 		for k, j := range jobs {
 			if row := t.results[i].Row(j); row.FirstStart >= 0 {
-				p.Waits[k] = tableprint.Duration(seconds(row.FirstStart - row.Submit))
+				p.Waits[k] = tableprint.Duration(seconds(row.Wait()))
 			}
 		}
 		var last segment

@@ -104,15 +104,15 @@ func Of(policy string, r *sim.Result) (*Report, error) {
 	var learned, scored part
 	for j, row := range r.Rows() {
 		job := c.Job(j)
-		recorded, class := job.RecordedWait.Or(0), metrics.SizeClass(row.GPUs)
+		recorded, class := job.RecordedQueueWait(), metrics.SizeClass(row.GPUs)
 		switch {
 		case job.RecordedWait == 0 || job.Carried:
 		case row.FirstStart < 0:
 			report.Unstarted++
 		case job.Submit > cut:
-			scored.add(class, recorded, row.FirstStart-row.Submit)
-		case job.Submit+recorded < cut:
-			learned.add(class, recorded, row.FirstStart-row.Submit)
+			scored.add(class, recorded, row.Wait())
+		case job.Submit+job.RecordedWait.Or(0) < cut:
+			learned.add(class, recorded, row.Wait())
 		}
 	}
 	report.Learned, report.Scored = len(learned[all].recorded), len(scored[all].recorded)

@@ -46,7 +46,7 @@ func (s *Seed) measureUndone(r *sim.Result) {
 		s.arrived = j + 1
 		hours := float64(row.GPUs) * float64(row.Work) / gpuHour
 		total += hours
-		if row.State == sim.Finished {
+		if row.State == sim.Finished || row.State == sim.Cancelled {
 			continue
 		}
 		u.Unfinished.add(max(0, hours-row.Spent.Useful.Float64()/gpuHour))

@@ -119,7 +119,7 @@ func (b *binder) unschedule(j int32) {
 // noteStopped forgets a job that has ended. An evicted one stays listed if it is admitted
 // again before the next victim search.
 func (b *binder) noteStopped(v sim.View, s sim.Signal) {
-	if state := v.State(s.Job); state == sim.Finished || state == sim.Failed {
+	if state := v.State(s.Job); state == sim.Finished || state == sim.Failed || state == sim.Cancelled {
 		b.unschedule(s.Job)
 	} else if s.Kind == sim.JobEvicted && b.serialOf.Has(s.Job) {
 		b.evicted = append(b.evicted, s.Job)
