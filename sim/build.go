@@ -158,8 +158,9 @@ func (w *clusterState) nodeNames() map[string]int32 {
 
 // templateKey identifies a PodSet that several jobs of a queue share.
 type templateKey struct {
-	spec  *workloads.PodSet
-	queue int32
+	spec       *workloads.PodSet
+	queue      int32
+	onePerNode bool
 }
 
 // maxTemplates bounds the map of templates in a trace whose jobs share no PodSets.
@@ -173,7 +174,7 @@ func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32, templates 
 		}
 	}
 	for k := range spec.PodSets {
-		key := templateKey{&spec.PodSets[k], w.jobs[j].queue}
+		key := templateKey{&spec.PodSets[k], w.jobs[j].queue, spec.OnePodPerNode}
 		s := set{setState: templates[key], job: j, first: w.jobs[j].slots}
 		if s.setState == nil {
 			if err := w.buildTemplate(&s, key, nodeIndex); err != nil {
@@ -194,7 +195,7 @@ func (w *clusterState) buildTemplate(s *set, key templateKey, nodeIndex map[stri
 	ps, id := key.spec, w.cfg.Job(int(s.job)).ID
 	s.setState = &setState{full: ps.Count, count: ps.Count, min: ps.BarrierPods(), gated: ps.Role != nil && len(ps.Role.After) > 0,
 		request: ps.Request, neverReady: ps.NeverReady, pinned: -1, extended: w.extended.intern(ps)}
-	s.request[topology.Pods] = 1
+	s.request[topology.Pods], s.onePerNode = 1, key.onePerNode
 	if ps.Node != "" {
 		n, ok := nodeIndex[ps.Node]
 		if !ok {
@@ -232,7 +233,7 @@ func (w *clusterState) modelMask(id string, models []string) (uint64, error) {
 
 // shapeOf registers a pod shape in every plane, under the same number.
 func (w *clusterState) shapeOf(st *set, filter int32) capacity.Shape {
-	key := shapeKey{st.request, st.models, filter, st.extended}
+	key := shapeKey{st.request, st.models, filter, st.extended, st.onePerNode}
 	if s, ok := w.shapes[key]; ok {
 		return s
 	}
@@ -244,12 +245,20 @@ func (w *clusterState) shapeOf(st *set, filter int32) capacity.Shape {
 		}
 		index := w.nodes.planes[p].index
 		s = index.RegisterBarred(st.request, st.models, barred)
-		if r := st.extended; r != nil {
-			index.Limit(s, r.sliced, func(node int32) int64 { return w.extendedRoom(Plane(p), node, r) })
+		if r, most := st.extended, st.mostPerNode(); r != nil || st.onePerNode {
+			index.Limit(s, r != nil && r.sliced, func(node int32) int64 { return min(most, w.extendedRoom(Plane(p), node, r)) })
 		}
 	}
 	w.shapes[key] = s
 	return s
+}
+
+// mostPerNode bounds the pods of a PodSet that are counted as fitting on a node.
+func (s *setState) mostPerNode() int64 {
+	if s.onePerNode {
+		return 1
+	}
+	return topology.NoLimit
 }
 
 // filterKey serialises a PodSet's node selector, tolerations and required node affinity.

@@ -71,7 +71,7 @@ func (e *Engine) emptyRoom(s int32, enough int64) (room int64) {
 	st := &e.sets[s]
 	for n := 0; n < len(e.cfg.Cluster.Nodes) && room < enough; n++ {
 		if e.eligible(s, int32(n)) {
-			room += min(enough, st.request.CountIn(&e.cfg.Cluster.Nodes[n].Allocatable), e.extendedRoom(Empty, int32(n), st.extended))
+			room += min(enough, st.mostPerNode(), st.request.CountIn(&e.cfg.Cluster.Nodes[n].Allocatable), e.extendedRoom(Empty, int32(n), st.extended))
 		}
 	}
 	return room

@@ -205,6 +205,7 @@ type setState struct {
 	mismatched   uint64  // flavors whose labels do not match
 	pinned       int32
 	outsideTAS   bool
+	onePerNode   bool             // a node has room for at most one of its pods
 	placeholders []pod            // oldest first
 	extended     *extendedRequest // nil if it requests none
 }
@@ -251,10 +252,11 @@ type clusterState struct {
 }
 
 type shapeKey struct {
-	request  topology.Resources
-	models   uint64
-	filter   int32
-	extended *extendedRequest
+	request    topology.Resources
+	models     uint64
+	filter     int32
+	extended   *extendedRequest
+	onePerNode bool
 }
 
 // take adds r x by, which may be negative, to a node's usage in a plane.

@@ -224,7 +224,7 @@ func (s *sacct) gpuType(allocated slurm.TRES) string {
 	}
 	request := s.optional(s.requested)
 	acceptsAny := strings.Contains(request, "gres/gpu=") && !strings.Contains(request, "gres/gpu:")
-	if _, parts := slurm.MIGProfile(allocated.GPUType); parts > 0 || !acceptsAny {
+	if _, isSlice := slurm.ParseMIG(allocated.GPUType); isSlice || !acceptsAny {
 		return allocated.GPUType
 	}
 	s.gpuTypes[quoteName(allocated.GPUType)] = true
@@ -304,8 +304,12 @@ func (s *sacct) component(e *entry) error {
 		first.job.Duration = max(first.job.Duration, e.job.Duration)
 		first.job.RequestedTime = max(first.job.RequestedTime, e.job.RequestedTime)
 		first.job.OnePodPerNode = first.job.OnePodPerNode || e.job.OnePodPerNode
-		if first.job.Slurm.GPUType != e.job.Slurm.GPUType {
-			first.job.Slurm.GPUType = ""
+		switch own := &first.job.Slurm.GPUType; {
+		case first.job.TotalGPUs() == 0:
+			*own = e.job.Slurm.GPUType
+		case e.job.TotalGPUs() > 0 && *own != e.job.Slurm.GPUType:
+			*own = ""
+			s.unmodelled["components on different GPU types"]++
 		}
 		return addParts(&first.job, e.job.PodSets)
 	}

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -12,10 +13,29 @@ import (
 func SlurmCluster(c *slurm.Cluster) Cluster {
 	out := Cluster{Levels: append(slices.Clone(c.Levels), hostLevel)}
 	for _, n := range c.Nodes {
-		out.Nodes = append(out.Nodes, Node{Name: n.Name, GPUs: n.GPUs, GPUModel: n.GPUModel,
-			CPU: Milli(n.CPUs * topology.Milli), Memory: Bytes(n.Memory), Path: n.Path, NVLinkDomain: n.NVLinkDomain})
+		node := Node{Name: n.Name, GPUs: n.GPUs, GPUModel: n.GPUModel,
+			CPU: Milli(n.CPUs * topology.Milli), Memory: Bytes(n.Memory), Path: n.Path, NVLinkDomain: n.NVLinkDomain}
+		if n.Shards > 0 && n.GPUs > 0 {
+			node.Labels = map[string]string{shardsLabel: strconv.FormatInt(max(1, n.Shards/int64(n.GPUs)), 10)}
+		}
+		addSlices(&node, &n)
+		out.Nodes = append(out.Nodes, node)
 	}
 	return out
+}
+
+// addSlices lists a node's MIG slices, and beside them the GPUs that remain whole.
+func addSlices(node *Node, n *slurm.Node) {
+	if n.Slices == nil {
+		return
+	}
+	node.Resources, node.GPUShares = map[string]Amount{}, map[string]Milli{}
+	for profile, s := range n.Slices {
+		node.Resources[migPrefix+profile], node.GPUShares[migPrefix+profile] = Amount(s.Count), Milli(s.Milli)
+	}
+	if whole := n.GPUs - n.SlicedGPUs; whole > 0 {
+		node.Resources[topology.GPU.String()] = Amount(whole)
+	}
 }
 
 func (f *nodeFile) readSlurm(src *tableread.Source) error {

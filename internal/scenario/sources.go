@@ -82,6 +82,7 @@ func (r *resolver) addSource(list jobList) {
 	if !r.limitPods(list.jobs) || isBase && !r.scaleLoad(list.jobs) {
 		return
 	}
+	r.separatePods(list.jobs)
 	r.applyRules(list.jobs)
 	r.assignModels(list.jobs)
 	r.onGPUs(list.jobs)

@@ -87,6 +87,7 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 		}
 	}
 	r.shape(jobs)
+	r.resolveAllocations(jobs)
 	r.fillPods(jobs)
 	if !r.File.Cluster.Imported { // an import has checked its history already
 		r.checkRecordedUse(jobs)

@@ -27,6 +27,9 @@ func (s *selector) room(v sim.View, set *podSet, node int32) int32 {
 	if v.Unschedulable(node) || set.pinned >= 0 && set.pinned != node {
 		return 0
 	}
+	if set.index > 0 && v.Template(s.trial.job).OnePodPerNode && slices.ContainsFunc(s.trial.parts, func(p part) bool { return p.node == node }) {
+		return 0
+	}
 	planned := s.fitting(v, set, node, s.trial.from, s.trial.to)
 	if planned == 0 {
 		return 0

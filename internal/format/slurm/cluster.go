@@ -24,6 +24,10 @@ type Node struct {
 	Path           []string // by Cluster.Levels
 	NVLinkDomain   string   // "" if it is the host
 
+	Slices     map[string]Slices // by MIG profile
+	SlicedGPUs int               // those of GPUs that the slices are cut from
+	Shards     int64             // of all its GPUs
+
 	source *record
 	state  string
 	mixed  bool // has several types of GPU
@@ -38,22 +42,38 @@ type Cluster struct {
 	Levels []string // above the host, highest first
 	Notes  []string
 
-	index            map[string]int // of Nodes
+	index map[string]int // of Nodes
+	topologyRecords
+	fromYAML *topologyRecords // takes precedence, as it does in Slurm
+}
+
+// topologyRecords are the lines of topology.conf or of scontrol show topology.
+type topologyRecords struct {
 	switches, blocks []*record
+	aggregated       []*record // blocks that join base blocks
 	blockSizes       *record
 }
 
-// Add reads the output of sinfo, scontrol show nodes or scontrol show topology, or topology.conf
-// or the nodes of slurm.conf.
+// HasBlocks reports whether the topology of a finished cluster is one of topology/block.
+func (c *Cluster) HasBlocks() bool { return c.blocks != nil }
+
+// HasSwitches reports whether it is one of topology/tree.
+func (c *Cluster) HasSwitches() bool { return c.switches != nil }
+
+// Add reads the output of sinfo, scontrol show nodes (also as JSON) or scontrol show topology, or
+// topology.conf, topology.yaml or the nodes of slurm.conf.
 func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 	data, readErr := io.ReadAll(src)
 	if readErr != nil {
 		return decode.Errorf(src.Name, 0, 0, "", "cannot be read: %v", readErr)
 	}
+	if topologyYAML.Match(data) {
+		return c.addTopologyYAML(src.Name, data)
+	}
 	if include.Match(data) {
 		c.note("%s: Include is not followed", src.Name)
 	}
-	records, err := parseRecords(src.Name, string(data))
+	records, err := parseFile(src.Name, data)
 	defaults := map[string]string{}
 	for i := 0; i < len(records) && err == nil; i++ {
 		switch r := &records[i]; {
@@ -61,6 +81,8 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 			c.switches = append(c.switches, r)
 		case r.get("blockname") != "":
 			c.blocks = append(c.blocks, r)
+		case r.get("aggregatedblock") != "":
+			c.aggregated = append(c.aggregated, r)
 		case r.get("blocksizes") != "":
 			c.blockSizes = r
 		case r.get("file", "autodetect", "count") != "": // gres.conf
@@ -68,7 +90,9 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 			maps.Copy(defaults, r.fields)
 		default:
 			for key, value := range defaults {
-				r.fields[key] = cmp.Or(r.fields[key], value)
+				if _, own := r.fields[key]; !own { // an empty value overrides the default too
+					r.fields[key] = value
+				}
 			}
 			err = c.addNodes(r)
 		}
@@ -114,7 +138,11 @@ func (c *Cluster) add(n Node, names []string) *decode.Error {
 				decode.Quote(n.Name), n.GPUs, old.GPUs, old.source.file, old.source.line)
 		}
 		old.GPUs, old.GPUModel = max(old.GPUs, n.GPUs), cmp.Or(old.GPUModel, n.GPUModel)
-		old.CPUs, old.Memory, old.state = max(old.CPUs, n.CPUs), max(old.Memory, n.Memory), old.state+n.state
+		old.CPUs, old.Memory, old.state = leastKnown(old.CPUs, n.CPUs), leastKnown(old.Memory, n.Memory), old.state+n.state
+		old.Shards = max(old.Shards, n.Shards)
+		if old.Slices == nil {
+			old.Slices, old.SlicedGPUs = n.Slices, n.SlicedGPUs
+		}
 	}
 	if err := limits.Nodes.Check(int64(len(c.Nodes))); err != nil {
 		return n.source.errorf("", "the cluster has %v", err)
@@ -122,7 +150,9 @@ func (c *Cluster) add(n Node, names []string) *decode.Error {
 	return nil
 }
 
-var gpuGres = regexp.MustCompile(`^(?:gres[/:])?gpu(?::([^:(]+))?:(\d{1,4})(?:\(.*)?$`)
+// leastKnown merges two amounts, of which 0 is unknown. The smaller one leaves out what is reserved for the
+// system, which sinfo does not show.
+func leastKnown(a, b int64) int64 { return min(cmp.Or(a, b), cmp.Or(b, a)) }
 
 func (n *Node) setResources(r *record) (err *decode.Error) {
 	number := func(unit, most float64, keys ...string) int64 {
@@ -133,24 +163,19 @@ func (n *Node) setResources(r *record) (err *decode.Error) {
 		return v
 	}
 	const most = 1 << 12
-	n.CPUs = cmp.Or(number(1, maxCount, "cpuefctv", "cputot", "procs", "cpus"),
-		number(1, most, "sockets")*number(1, most, "corespersocket")*max(1, number(1, most, "threadspercore")))
+	n.CPUs = number(1, maxCount, "cpuefctv", "cputot", "procs", "cpus")
+	if n.CPUs == 0 && r.get("sockets", "socketsperboard", "corespersocket") != "" {
+		factor := func(key string) int64 { return max(1, number(1, most, key)) }
+		sockets := cmp.Or(number(1, most, "sockets"), factor("boards")*factor("socketsperboard"))
+		n.CPUs = sockets * factor("corespersocket") * factor("threadspercore")
+	}
 	if n.Memory = number(mebibyte, maxBytes, "realmemory", "memory"); n.Memory == mebibyte {
 		n.Memory = 0 // Slurm's default, on clusters that do not allocate memory
 	}
-	if _, stated := r.fields["gres"]; stated || r.get("nodename") != "" {
-		n.GPUs = 0
+	if reserved := number(mebibyte, maxBytes, "memspeclimit"); reserved < n.Memory {
+		n.Memory -= reserved
 	}
-	for _, item := range splitOutside(r.get("gres"), '(', ')') {
-		if m := gpuGres.FindStringSubmatch(item); m != nil {
-			count, _ := strconv.Atoi(m[2])
-			n.mixed = n.mixed || n.GPUs > 0 && m[1] != n.GPUModel
-			n.GPUs, n.GPUModel = n.GPUs+count, cmp.Or(n.GPUModel, m[1])
-		} else if item == "gpu" || strings.HasPrefix(item, "gpu:") {
-			return r.errorf("gres", "%s: expected gpu:COUNT or gpu:TYPE:COUNT, as from %s", decode.Quote(item), sinfoCommand)
-		}
-	}
-	return err
+	return cmp.Or(err, n.setGres(r))
 }
 
 var unavailable = regexp.MustCompile(`(?i)(^|[^_])down|drain|drng|fail|maint|fut`)

@@ -38,14 +38,22 @@ func (r *record) hosts(keys ...string) ([]string, *decode.Error) {
 }
 
 var (
-	recordStart = regexp.MustCompile(`(?im)^[ \t]*(NodeName|SwitchName|BlockName|BlockSizes)[ \t]*=`)
+	recordStart = regexp.MustCompile(`(?im)^[ \t]*(NodeName|SwitchName|BlockName|AggregatedBlock|BlockSizes)[ \t]*=`)
 	sinfoHeader = regexp.MustCompile(`(?m)^[-A-Z_:/()| \t,;]*\b(NODELIST|HOSTNAMES)\b[-A-Z_:/()| \t,;]*\r?$`)
 	setting     = regexp.MustCompile(`(?:^|\s)(\w+)(?: += *|=)("[^"]*"|\S*)`)
 )
 
 // Describes reports whether a text begins like one that Cluster.Add reads.
 func Describes(head []byte) bool {
-	return (recordStart.Match(head) || sinfoHeader.Match(head)) && !bytes.Contains(head, []byte("apiVersion"))
+	known := recordStart.Match(head) || sinfoHeader.Match(head) || nodesJSON.Match(head) || topologyYAML.Match(head)
+	return known && !bytes.Contains(head, []byte("apiVersion"))
+}
+
+func parseFile(file string, data []byte) ([]record, *decode.Error) {
+	if nodesJSON.Match(data) {
+		return parseNodesJSON(file, data)
+	}
+	return parseRecords(file, string(data))
 }
 
 // parseRecords reads KEY=VALUE settings, which continue on indented lines, and sinfo's tables.

@@ -33,6 +33,23 @@ func read(text string) (c Cluster, err error) {
 }
 
 var clusters = map[string]string{
+	// An empty Gres overrides the default, and MemSpecLimit is not for jobs.
+	"NodeName=DEFAULT Gres=gpu:8 RealMemory=4096\nNodeName=a Boards=2 SocketsPerBoard=2 CoresPerSocket=3 MemSpecLimit=1024\n" +
+		"NodeName=b CPUs=1 Gres=\"\"": "[] a:8:12:3[] b:0:1:4[] ",
+	// Two slices of 3g fill a card, and an A30 has four compute slices.
+	"NodeName=a Gres=gpu:a100:2,gpu:nvidia_a100_3g.40gb:16\nNodeName=b Gres=gpu:a30_1g.6gb:8(S:0)":                "[] a:10a100:0:0[] b:2a30:0:0[] ",
+	"BlockName=x Nodes=a BlockSize=1\nBlockName=y Nodes=b BlockSize=1\nAggregatedBlock=x,y Nodes=a,b BlockSize=2": "[block2 block] a:8:0:0[block2-0 x] b:8:0:0[block2-0 y] ",
+
+	`{"nodes": [{"name": "a", "cpus": 8, "effective_cpus": 6, "real_memory": {"set": true, "number": 2048}, "gres": "gpu:h100:4(S:0)",
+	  "state": "idle", "state_flags": ["DRAIN"]}]}`: "[] a:4h100:6:2[] nodes that are down or drained",
+	"{\"nodes\": [{\"name\": \"a\", \"real_memory\": 1},\n{\"cpus\": 1}]}": "t:2:1: name: missing",
+	`{"sinfo": []}`: "t:1:1: nodes: expected a list of nodes: use scontrol show nodes",
+
+	"- topology: t\n  flat: true\n- cluster_default: true\n  topology: u\n  block:\n    block_sizes: [1, 2]\n" +
+		"    blocks: [{block: x, nodes: a}, {block: y, nodes: b}]": "[block2 block] a:8:0:0[block2-0 x] b:8:0:0[block2-0 y] all partitions use the default",
+	"- topology: t\n  tree:\n    switches:\n    - {switch: s, children: l}\n    - {switch: l, nodes: a}": "[spine leaf] a:8:0:0[s l] ",
+	"- topology: t\n  tree:\n    switches:\n    - {nodes: a}":                                            "t:4:1: switch: expected a name",
+
 	"NodeName=a Arch=x\n   CPUEfctv=6 CPUTot=8\n   Gres=gpu:h100:4(S:0,1),shard:h100:8\n   AllocTRES= RealMemory=2048\n" +
 		"   State=IDLE+DRAIN\n   Reason=Gres=gpu:1\n\nNodeName=b Gres=(null)": "[] a:4h100:6:2[] b:0:0:0[] nodes that are down or drained count as available: a",
 	"NodeName=DEFAULT Sockets=2 CoresPerSocket=4\nnodename=a \\\nGres=gpu:2 # two\nPartitionName=p State=DOWN": "[] a:2:8:0[] ",

@@ -24,6 +24,9 @@ type leaf struct {
 
 // place sets Levels and each node's Path. Without a list of nodes, the topology is that list.
 func (c *Cluster) place() *decode.Error {
+	if c.fromYAML != nil {
+		c.topologyRecords = *c.fromYAML
+	}
 	leaves, err := c.leaves()
 	if err != nil || leaves == nil {
 		return err
@@ -81,6 +84,9 @@ func (c *Cluster) blockLeaves() (leaves []leaf, err *decode.Error) {
 	for _, b := range c.blocks {
 		leaves = append(leaves, leaf{b, []string{b.get("blockname")}})
 	}
+	if c.blockSizes == nil && c.aggregated != nil {
+		c.blockSizes = c.aggregatedSizes()
+	}
 	if c.blockSizes == nil {
 		return leaves, nil
 	}
@@ -100,6 +106,18 @@ func (c *Cluster) blockLeaves() (leaves []leaf, err *decode.Error) {
 		}
 	}
 	return leaves, nil
+}
+
+// aggregatedSizes returns the BlockSizes that scontrol show topology implies, which lists each larger
+// block instead.
+func (c *Cluster) aggregatedSizes() *record {
+	sizes := []string{c.blocks[0].get("blocksize")}
+	for _, b := range c.aggregated {
+		sizes = append(sizes, b.get("blocksize"))
+	}
+	slices.SortFunc(sizes, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
+	first := c.aggregated[0]
+	return &record{first.file, first.line, map[string]string{"blocksizes": strings.Join(slices.Compact(sizes), ",")}}
 }
 
 var tierNames = []string{"leaf", "spine", "core", "tier4", "tier5", "tier6", "tier7", "tier8"}

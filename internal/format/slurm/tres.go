@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -66,18 +65,6 @@ func otherKind(name string) string {
 		return "license"
 	}
 	return name
-}
-
-var migProfile = regexp.MustCompile(`(?:^|[^a-z0-9])([1-7])g\.(\d+)gb`)
-
-// MIGProfile returns the profile in a GPU type such as nvidia_a100_1g.10gb, and its compute slices. For
-// a whole GPU it returns "" and 0.
-func MIGProfile(gpuType string) (profile string, computeSlices int64) {
-	m := migProfile.FindStringSubmatch(strings.ToLower(gpuType))
-	if m == nil {
-		return "", 0
-	}
-	return m[1] + "g." + m[2] + "gb", int64(m[1][0] - '0')
 }
 
 const mebibyte, maxCount, maxBytes = 1 << 20, 1 << 30, 1 << 60

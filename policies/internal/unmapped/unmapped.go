@@ -37,7 +37,7 @@ var (
 	UsageBased = OfQueue("admission fair sharing", func(q *quota.Queue) bool { return q.UsageBased })
 
 	ExecutionLimit   = OfJob("maximum execution times", func(j *workloads.Job) bool { return j.AdmittedLimit > 0 })
-	PodTerms         = OfJob("pod affinity and spread", (*workloads.Job).HasTerms)
+	PodTerms         = OfJob("pod affinity and spread", hasOwnTerms)
 	RequiredTopology = OfPodSet("required topology", func(s *workloads.PodSet) bool {
 		return s.Topology.Mode == workloads.TopologyRequired
 	})
@@ -71,6 +71,18 @@ var Stopped = Feature{"stopped queues", func(c *sim.Config) bool {
 
 // Queues holds the features that a scheduler without queues lacks.
 var Queues = []Feature{Quota, Flavors, StrictFIFO, Preemption, Weights, UsageBased, Stopped, PodsReady, ExecutionLimit}
+
+// hasOwnTerms leaves out the anti-affinity that a scenario derives from OnePodPerNode. A policy without
+// terms obeys that field through the engine's counts.
+func hasOwnTerms(j *workloads.Job) bool {
+	if !j.OnePodPerNode || !j.HasTerms() {
+		return j.HasTerms()
+	}
+	isOwn := func(s *workloads.PodSet) bool {
+		return s.Terms != nil && (len(s.Terms.AntiAffinity) != 1 || s.Terms.Affinity != nil || s.Terms.Spread != nil)
+	}
+	return len(j.Affinity)+len(j.AntiAffinity)+len(j.Spread) > 0 || some(j.PodSets, isOwn)
+}
 
 // OfQueue returns a feature that is used if any queue uses it.
 func OfQueue(name string, uses func(*quota.Queue) bool) Feature {
