@@ -11,18 +11,24 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// BenchmarkRICC simulates the log under EASY backfill. Reading it is not timed.
-func BenchmarkRICC(b *testing.B) {
+// BenchmarkRICC simulates the log under EASY backfill, and under Slurm with its default parameters.
+func BenchmarkRICC(b *testing.B) { benchmarkLog(b, "swf/RICC-2010-2.swf.gz", 1024, 8) }
+
+// BenchmarkCTC does the same for CTC-SP2, with a node for each processor.
+func BenchmarkCTC(b *testing.B) { benchmarkLog(b, "ctc-sp2/jobs.swf.gz", 338, 1) }
+
+// benchmarkLog does not time the reading of the log.
+func benchmarkLog(b *testing.B, name string, hosts, gpus int) {
 	if os.Getenv("GANGPLAN_SHARED") == "" {
 		b.Skip("GANGPLAN_SHARED is not set: the log is not shipped")
 	}
-	log, err := filepath.Abs(filepath.Join(os.Getenv("GANGPLAN_SHARED"), "traces/swf/RICC-2010-2.swf.gz"))
+	log, err := filepath.Abs(filepath.Join(os.Getenv("GANGPLAN_SHARED"), "traces", name))
 	if err != nil {
 		b.Fatal(err)
 	}
-	file := filepath.Join(b.TempDir(), "ricc.yaml")
+	file := filepath.Join(b.TempDir(), "scenario.yaml")
 	text := fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+
-		"cluster: {synthetic: {hosts: 1024, gpus: 8}}\nworkload: {trace: {file: %q}}\n", log)
+		"cluster: {synthetic: {hosts: %d, gpus: %d}}\nworkload: {trace: {file: %q}}\n", hosts, gpus, log)
 	if err := os.WriteFile(file, text, 0o666); err != nil {
 		b.Fatal(err)
 	}
@@ -30,13 +36,17 @@ func BenchmarkRICC(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	backfill, _ := policies.Lookup("backfill")
-	for b.Loop() {
-		e, err := sim.New(s.Config(), backfill.New(nil), nil)
-		if err != nil {
-			b.Fatal(err)
-		}
-		e.Run()
+	for _, name := range []string{"backfill", "slurm"} {
+		policy, _ := policies.Lookup(name)
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				e, err := sim.New(s.Config(), policy.New(nil), nil)
+				if err != nil {
+					b.Fatal(err)
+				}
+				e.Run()
+			}
+			b.ReportMetric(float64(b.N*s.Config().NumJobs())/b.Elapsed().Seconds(), "jobs/s")
+		})
 	}
-	b.ReportMetric(float64(b.N*s.Config().NumJobs())/b.Elapsed().Seconds(), "jobs/s")
 }

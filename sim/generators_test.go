@@ -83,6 +83,7 @@ func drawCase(t *rapid.T, o options) *randomCase {
 	s.drawActions(t)
 	slices.SortStableFunc(s.cfg.Actions, compareTimes)
 	drawTimeouts(t, &s.cfg)
+	s.drawSite(t)
 	return s
 }
 

@@ -174,7 +174,7 @@ func (s *randomCase) scale(k int64) {
 	for i := range s.cfg.Actions {
 		times = append(times, &s.cfg.Actions[i].Time)
 	}
-	for _, x := range times {
+	for _, x := range append(times, s.siteTimes()...) {
 		*x *= k
 	}
 }

@@ -230,7 +230,7 @@ func TestProgramErrors(t *testing.T) {
 		Policies: []Policy{{Name: "gnag"}},
 	}
 	_, err := f.Resolve(".")
-	const want = `policies[0].name: unknown policy "gnag": expected one of per-pod, gang, gang-topology, volcano, yunikorn, backfill, coscheduling, native-gang (did you mean gang?)
+	const want = `policies[0].name: unknown policy "gnag": expected one of per-pod, gang, gang-topology, volcano, yunikorn, backfill, coscheduling, native-gang, slurm (did you mean gang?)
 cluster.nodes[0].gpus: -1: expected 0 to 1024`
 	if err == nil || err.Error() != want {
 		t.Errorf("got  %v\nwant %s", err, want)

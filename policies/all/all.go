@@ -5,6 +5,7 @@ import (
 	"github.com/gangplan/gangplan/policies/backfill"
 	"github.com/gangplan/gangplan/policies/coscheduling"
 	"github.com/gangplan/gangplan/policies/nativegang"
+	"github.com/gangplan/gangplan/policies/slurm"
 	"github.com/gangplan/gangplan/policies/volcano"
 	"github.com/gangplan/gangplan/policies/yunikorn"
 )
@@ -17,6 +18,7 @@ func init() {
 		backfill.Declaration(),
 		coscheduling.Declaration(),
 		nativegang.Declaration(),
+		slurm.Declaration(),
 	} {
 		if err := policies.Register(d); err != nil {
 			panic(err)

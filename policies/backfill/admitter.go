@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 )
@@ -12,7 +13,7 @@ type admitter struct {
 	options
 	selector
 	queue   pendingQueue
-	limits  [][]limit
+	quotas  slurmcore.Quotas
 	signals []sim.Signal
 
 	reported *allocation   // the reservation that the ledger knows
@@ -25,7 +26,7 @@ type admitter struct {
 }
 
 func (a *admitter) Reset(v sim.View) {
-	*a = admitter{options: a.options, limits: queueLimits(v), epoch: 1, wake: sim.Never,
+	*a = admitter{options: a.options, quotas: slurmcore.NewQuotas(v), epoch: 1, wake: sim.Never,
 		selector: selector{plan: newPlan(v), spare: newSpareIndex(v), bound: make([]int32, len(v.Cluster().Nodes))},
 		queue: pendingQueue{priorities: newPriorities(v, a.weights), classOf: slots.New[*class](v.Jobs()),
 			classes: map[classKey]*class{}, families: map[string]*family{}}}
@@ -109,8 +110,7 @@ func (a *admitter) bill(r *allocation, sign, now int64) {
 	}
 }
 
-// extendOverruns plans more time for jobs that are past their requested time, which is not
-// enforced: as much again as they are over, and at least a sixteenth of the request.
+// extendOverruns plans more time for jobs that are past their requested time.
 func (a *admitter) extendOverruns(now int64) {
 	if j := a.ends.First(); j != order.None && a.of(j).to <= now {
 		a.dropReservations(0)
@@ -118,7 +118,7 @@ func (a *admitter) extendOverruns(now int64) {
 	for j := a.ends.First(); j != order.None && a.of(j).to <= now; j = a.ends.First() {
 		r := a.of(j)
 		a.remove(r)
-		r.to = max(now+1, after(now, max(r.class.length/16, now-r.from-r.class.length)))
+		r.to = slurmcore.OverrunEnd(r.from, r.class.length, now)
 		a.add(r)
 	}
 }
@@ -162,7 +162,7 @@ func (a *admitter) Why(v sim.View, j int32) sim.Reason {
 		return sim.ReasonShape
 	case c == nil:
 		return sim.ReasonLatency
-	case !a.hasQuota(v, j):
+	case !a.quotas.Allow(v, j):
 		return sim.ReasonQuota
 	default:
 		return a.refusal(v, j, c)

@@ -2,11 +2,10 @@ package backfill
 
 import (
 	"cmp"
-	"fmt"
 
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/param"
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -62,7 +61,7 @@ func build(s policies.Settings) sim.Policy {
 	if s.Get("reservations") == "conservative" {
 		o.depth = int(depthParam.Get(s))
 	}
-	return sim.Policy{Admitter: &admitter{options: o}, Binder: &binder{}}
+	return sim.Policy{Admitter: &admitter{options: o}, Binder: slurmcore.NewBinder()}
 }
 
 // length returns how long the plan expects a job to keep its nodes.
@@ -70,27 +69,12 @@ func (o *options) length(j *workloads.Job) int64 {
 	if o.actual {
 		return max(1, j.Work())
 	}
-	return cmp.Or(requested(j), o.defaultTime)
+	return cmp.Or(slurmcore.Requested(j), o.defaultTime)
 }
-
-func requested(j *workloads.Job) int64 { return cmp.Or(j.RequestedTime, j.TimeLimit, j.AdmittedLimit) }
 
 func assumptions(s policies.Settings, cfg *sim.Config) []string {
 	if s.Get("estimates") == "actual" {
 		return []string{"plans with true run times, which no real scheduler knows"}
 	}
-	without := 0
-	for j := range cfg.Templates() {
-		if requested(j) == 0 {
-			without++
-		}
-	}
-	if without == 0 {
-		return nil
-	}
-	jobs := text.Count(without, "job")
-	if without == cfg.NumJobs() { // without a count, because another seed may draw another number
-		jobs = "every job"
-	}
-	return []string{fmt.Sprintf("assumes a requested time of %s (defaultTime) for %s, as none is given", s.Get(defaultTime.Name), jobs)}
+	return slurmcore.AssumedTimes(cfg, s.Get(defaultTime.Name), func(*workloads.Job) bool { return false })
 }

@@ -3,6 +3,7 @@ package backfill
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -59,10 +60,10 @@ func (a *admitter) followFamily(v sim.View, at cursor, mayReserve bool) {
 // serve. It is -1 if there are none. Room and quota only shrink during a pass.
 func (a *admitter) longestViable(v sim.View, at cursor, mayReserve bool) int64 {
 	c := at.class
-	if !mayReserve && !c.mayFit(v) || !c.ownCharges && !a.hasQuota(v, at.job) {
+	if !mayReserve && !c.mayFit(v) || !c.ownCharges && !a.quotas.Allow(v, at.job) {
 		return -1
 	}
-	if !mayReserve && !a.hasRoom(v, c, horizon) {
+	if !mayReserve && !a.hasRoom(v, c, slurmcore.Horizon) {
 		return a.reserved[0].from - v.Now()
 	}
 	return sim.Never

@@ -3,6 +3,7 @@ package backfill
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -42,11 +43,11 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 // reserve returns a job's earliest allocation, which is then in the plan and not in a.reserved, or
 // nil if it has none. Reservations from position i on have lower priority, or are its own.
 func (a *admitter) reserve(v sim.View, j int32, c *class, i int) *allocation {
-	if !a.hasQuota(v, j) {
+	if !a.quotas.Allow(v, j) {
 		return nil
 	}
 	var old *allocation
-	before := int64(horizon)
+	before := int64(slurmcore.Horizon)
 	if i < len(a.reserved) && a.reserved[i].job == j && a.valid(v, a.reserved[i]) {
 		old, before = a.reserved[i], a.reserved[i].from
 		a.reserved = slices.Delete(a.reserved, i, i+1)
@@ -109,7 +110,7 @@ func (a *admitter) placeNow(v sim.View, j int32, c *class) *allocation {
 		c.failedIn = a.epoch
 		return nil
 	}
-	if !a.hasQuota(v, j) {
+	if !a.quotas.Allow(v, j) {
 		return nil
 	}
 	a.begin(j, c, v.Now())
@@ -152,7 +153,7 @@ func (a *admitter) start(tx *sim.Tx, r *allocation) {
 			}
 		}
 	}
-	tx.AdmitUsing(r.job, a.usage(tx.View, r.job))
+	tx.AdmitUsing(r.job, a.quotas.Usage(tx.View, r.job))
 	tx.Commit()
 	a.bill(r, 1, tx.Now())
 	a.queue.remove(tx.View, r.job)

@@ -41,11 +41,6 @@ func newPlan(v sim.View) plan {
 // of returns a job's allocation, or nil.
 func (p *plan) of(j int32) *allocation { return *p.byJob.At(j) }
 
-// horizon bounds planned times, so that sums of them cannot overflow.
-const horizon = sim.Never / 2
-
-func after(t, d int64) int64 { return min(t+min(d, horizon), horizon) }
-
 func (p *plan) add(a *allocation) {
 	for _, pt := range a.parts {
 		p.addPart(a, pt)

@@ -2,8 +2,8 @@ package backfill
 
 import (
 	"cmp"
-	"math"
 
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -78,7 +78,7 @@ func (p *priorities) use(id int32, units, now int64) {
 
 func (p *priorities) accrue(t *tenant, now int64) {
 	if t.since < now {
-		kept := halve(float64(now-t.since) / float64(p.halfLife))
+		kept := slurmcore.Halve(float64(now-t.since) / float64(p.halfLife))
 		t.usage, t.since = float64(t.usage*kept)+float64(float64(t.rate)*(1-kept)), now
 	}
 }
@@ -102,7 +102,7 @@ func (p *priorities) score(id int32, now int64) float64 {
 		p.accrue(&p.all, now)
 		t.round, t.score = p.round, float64(p.fairShare)
 		if p.all.usage > 0 {
-			t.score *= halve(float64(t.usage / p.all.usage * float64(len(p.tenants))))
+			t.score *= slurmcore.Halve(float64(t.usage / p.all.usage * float64(len(p.tenants))))
 		}
 	}
 	return t.score
@@ -123,15 +123,4 @@ func (p *priorities) rank(v sim.View, j, tenant int32) rank {
 
 func (r rank) compare(o rank) int {
 	return cmp.Or(cmp.Compare(o.priority, r.priority), cmp.Compare(o.score, r.score), cmp.Compare(r.job, o.job))
-}
-
-// halve returns 2^-x for x >= 0. math.Exp2 differs between processors in its last bit.
-func halve(x float64) float64 {
-	whole, part := math.Modf(min(x, 1000))
-	sum, term := 1.0, 1.0
-	for n := 1.0; math.Abs(term) > 1e-17; n++ {
-		term = term * part * -math.Ln2 / n
-		sum += term
-	}
-	return math.Ldexp(sum, -int(whole))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/order"
@@ -47,7 +48,7 @@ func (s *selector) room(v sim.View, set *podSet, node int32) int32 {
 }
 
 func (s *selector) begin(j int32, c *class, from int64) {
-	s.trial = allocation{job: j, class: c, from: from, to: after(from, c.length), parts: s.trial.parts[:0]}
+	s.trial = allocation{job: j, class: c, from: from, to: slurmcore.After(from, c.length), parts: s.trial.parts[:0]}
 }
 
 // place completes the trial, PodSet after PodSet, and returns a copy of it or nil.
@@ -103,7 +104,7 @@ func (s *selector) gather(v sim.View, i int32) (total int32) {
 
 // index returns the counts that bound the room of a PodSet that starts now and stays for a time.
 func (s *selector) index(v sim.View, set *podSet, length int64) (*capacity.Index, capacity.Shape) {
-	if len(s.reserved) == 0 || after(v.Now(), length) <= s.reserved[0].from {
+	if len(s.reserved) == 0 || slurmcore.After(v.Now(), length) <= s.reserved[0].from {
 		return v.Index(sim.Assigned), set.shape
 	}
 	return s.spare.Index, s.spare.sync(v, &s.plan, s.reserved[0], set)

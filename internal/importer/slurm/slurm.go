@@ -19,6 +19,7 @@ import (
 // Files are the files of a Slurm cluster.
 type Files struct {
 	slurm.Cluster
+	rules        slurm.Rules
 	path         string
 	logs, others []string
 	kubernetes   bool // some file has Kubernetes objects
@@ -56,6 +57,10 @@ func Read(path string) (*Files, error) {
 }
 
 func (s *Files) read(path string) (describes bool, err error) {
+	onlyRules, err := s.readRules(path)
+	if onlyRules || err != nil {
+		return false, err
+	}
 	var src *tableread.Source
 	f, err := os.Open(path)
 	if err == nil {
@@ -113,9 +118,12 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 		s.Notes = append(s.Notes, unused)
 		kept = append(kept, notice.KindNotImported.Sentence(unused))
 	}
-	const omitted = "partitions, QOS limits, priorities and reservations"
-	s.Notes = append(s.Notes, omitted+" are not imported")
-	kept = append(kept, notice.KindNotImported.Sentence(omitted))
+	_, ruleNotices, err := s.setRules(&c, dir)
+	if err != nil {
+		return nil, err
+	}
+	s.Notes = append(s.Notes, ruleNotices...)
+	kept = append(kept, ruleNotices...)
 	start, err := quickstart.New(&c, dir, nil)
 	if err != nil {
 		return nil, err

@@ -108,6 +108,7 @@ type Scheduler struct {
 	BackfillInterval int64
 	Window           int64
 	Resolution       int64
+	FirstBatch       int64 // within which backfill takes the next ends of running jobs to be one
 	MaxJobTest       int
 	// Further bounds of a backfill cycle; 0: none.
 	MaxJobUser, MaxJobPartition, MaxJobStart int
@@ -175,7 +176,7 @@ func Default() *Site {
 		Scheduler: Scheduler{
 			Interval: minute, BatchDelay: 3 * second, QueueDepth: 100,
 			Backfill: true, BackfillInterval: 30 * second, Window: day, Resolution: minute, MaxJobTest: 500,
-			MaxSwitchWait: 5 * minute,
+			FirstBatch: 30 * second, MaxSwitchWait: 5 * minute,
 		},
 		Preemption: Preemption{RequeueDelay: 121 * second, JobRequeue: true},
 		Topology:   Topology{Within: None},

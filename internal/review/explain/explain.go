@@ -62,6 +62,9 @@ type Stretch struct {
 	Reason   string `json:"reason,omitempty"` // a key of reasons; "" while the job runs
 	InWait   bool   `json:"in_wait"`          // before the first start
 
+	// SchedulerReason is the real scheduler's name for the reason, such as Slurm's AssocGrpGRES.
+	SchedulerReason string `json:"scheduler_reason,omitempty"`
+
 	// The largest values in the stretch.
 	Bound       int32   `json:"bound_pods"`
 	Held        float64 `json:"held_gpus"`                  // by the job's own pods and placeholders, idle

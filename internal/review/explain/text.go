@@ -199,7 +199,7 @@ func (p *printer) stretches(j *Job, list []*Stretch) {
 	for _, s := range list {
 		at := -1
 		if !p.wide && len(list) > shownStretches {
-			at = slices.IndexFunc(groups, func(g []*Stretch) bool { return g[0].Reason == s.Reason })
+			at = slices.IndexFunc(groups, func(g []*Stretch) bool { return g[0].label() == s.label() })
 		}
 		if at < 0 {
 			at, groups = len(groups), append(groups, nil)
@@ -250,11 +250,31 @@ func (e *Event) text() string {
 	return s + "; backoff " + span(*e.Backoff)
 }
 
+// label is the reason, with the real scheduler's name for it.
+func (s *Stretch) label() string {
+	if s.SchedulerReason == "" {
+		return s.Reason
+	}
+	return s.Reason + " (" + s.SchedulerReason + ")"
+}
+
+func (s *Stretch) meaning() string {
+	switch {
+	case s.Reason == "quota" && s.SchedulerReason != "":
+		return "it would exceed that limit"
+	case s.SchedulerReason == "ReqNodeNotAvail":
+		return "nodes that it needs are drained, or reserved before it would end"
+	case s.SchedulerReason == "Reservation":
+		return "its reservation has not begun"
+	}
+	return reasons[s.Reason]
+}
+
 func (p *printer) describe(j *Job, s *Stretch) string {
 	if s.Reason == "" {
 		return s.State + s.stallText()
 	}
-	limit, parts := shownHolders, []string{s.Reason + ": " + reasons[s.Reason]}
+	limit, parts := shownHolders, []string{s.label() + ": " + s.meaning()}
 	if p.wide {
 		limit = keptHolders
 	}

@@ -122,6 +122,7 @@ var stateNames = [...]string{
 // begin returns an empty stretch with a job's present state and reason.
 func begin(v sim.View, j int32, status sim.JobStatus, at int64) Stretch {
 	s := Stretch{From: at, To: at, State: stateNames[v.State(j)], Reason: status.Reason.String()}
+	s.SchedulerReason = v.SchedulerReason(j)
 	switch {
 	case status.Running:
 		s.State = "running"
@@ -145,7 +146,8 @@ func (w *watcher) extend(job *Job, status sim.JobStatus, from, to int64) {
 	next := begin(w.cluster.View, job.Index, status, from)
 	next.InWait, next.events = !job.started && next.State != "held", len(job.Events)
 	s := job.last()
-	if s == nil || s.State != next.State || s.Reason != next.Reason || s.events != next.events {
+	sameReason := s != nil && s.Reason == next.Reason && s.SchedulerReason == next.SchedulerReason
+	if !sameReason || s.State != next.State || s.events != next.events {
 		if s != nil {
 			s.close(w.cluster.cfg)
 		}

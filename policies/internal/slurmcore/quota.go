@@ -1,13 +1,11 @@
-package backfill
+package slurmcore
 
 import (
-	"fmt"
+	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // limit is a queue's quota for one resource over all flavors, with what it may borrow. It acts as
@@ -19,8 +17,11 @@ type limit struct {
 	binds    bool // it is less than the cluster
 }
 
-// queueLimits returns the limits by queue.
-func queueLimits(v sim.View) [][]limit {
+// Quotas holds the limits by queue.
+type Quotas [][]limit
+
+// NewQuotas returns the limits of the scenario's queues.
+func NewQuotas(v sim.View) Quotas {
 	tree, capacity := v.Quota(), v.Cluster().Capacity()
 	totals := capacity[:]
 	for _, name := range tree.Extended() {
@@ -70,10 +71,11 @@ func (l *limit) charge(v sim.View, j int32) (sum int64) {
 	return sum
 }
 
-func (a *admitter) hasQuota(v sim.View, j int32) bool {
+// Allow reports whether a job's queue has quota for it now.
+func (limits Quotas) Allow(v sim.View, j int32) bool {
 	q := v.Queue(j)
-	for i := range a.limits[q] {
-		if l := &a.limits[q][i]; l.binds {
+	for i := range limits[q] {
+		if l := &limits[q][i]; l.binds {
 			left := l.charge(v, j)
 			for _, fr := range l.flavors {
 				left -= v.Quota().Available(q, fr)
@@ -86,10 +88,10 @@ func (a *admitter) hasQuota(v sim.View, j int32) bool {
 	return true
 }
 
-// usage spreads a job's request over the flavors of its queue, in their order.
-func (a *admitter) usage(v sim.View, j int32) []quota.Item {
-	items := make([]quota.Item, 0, len(a.limits[v.Queue(j)]))
-	for _, l := range a.limits[v.Queue(j)] {
+// Usage spreads a job's request over the flavors of its queue, in their order.
+func (limits Quotas) Usage(v sim.View, j int32) []quota.Item {
+	items := make([]quota.Item, 0, len(limits[v.Queue(j)]))
+	for _, l := range limits[v.Queue(j)] {
 		left := l.charge(v, j)
 		for i, fr := range l.flavors {
 			amount := left
@@ -104,32 +106,19 @@ func (a *admitter) usage(v sim.View, j int32) []quota.Item {
 	return items
 }
 
-// CanEver implements sim.Admitter.
-func (a *admitter) CanEver(v sim.View, j int32) bool { return a.Diagnose(v, j) == "" }
+// Bind reports whether a queue has less than the cluster.
+func (limits Quotas) Bind(queue int32) bool {
+	return slices.ContainsFunc(limits[queue], func(l limit) bool { return l.binds })
+}
 
-// Diagnose says why a job can never start, for the engine's verdict, or returns "".
-func (a *admitter) Diagnose(v sim.View, j int32) string {
+// Obstacle says why a job's queue can never admit it, or returns "".
+func (limits Quotas) Obstacle(v sim.View, j int32) string {
 	if v.Stopped(j) {
 		return "its queue " + v.Template(j).Queue + " is stopped"
 	}
-	for _, l := range a.limits[v.Queue(j)] {
+	for _, l := range limits[v.Queue(j)] {
 		if need := l.charge(v, j); need > l.most {
 			return obstacle.Quota(v, j, l.resource, need, l.most)
-		}
-	}
-	first, _ := v.SetsOf(j)
-	a.sets = a.podSets(v, j, a.sets[:0])
-	for _, s := range a.sets {
-		room := v.Total(sim.Empty, s.shape)
-		if s.pinned >= 0 {
-			room = min(room, int64(v.Fitting(sim.Empty, first+s.index, s.pinned)))
-		}
-		if room < int64(s.count) {
-			return fmt.Sprintf("Slurm allocates %s at once, and the nodes that it may use have room for %d",
-				text.Count(int(s.count), "pod"), room)
-		}
-		if s.required >= 0 && v.Index(sim.Empty).Smallest(s.shape, s.required, s.count) < 0 {
-			return obstacle.Domain(v, s.shape, v.PodRequest(first + s.index)[topology.GPU], s.count, s.required)
 		}
 	}
 	return ""

@@ -1,10 +1,13 @@
-package backfill
+package slurmcore
 
 import (
 	"slices"
 
 	"github.com/gangplan/gangplan/sim"
 )
+
+// NewBinder returns a Binder for one run.
+func NewBinder() sim.Binder { return &binder{} }
 
 // binder binds each pod to the node that the Admitter assigned, once terminating pods have left it.
 // It requeues a job that loses a node, as Slurm does.

@@ -1,0 +1,174 @@
+package slurm
+
+import (
+	"bufio"
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// member is a user in an account.
+type member struct{ account, user string }
+
+const (
+	// usageNoise is the part of a user's usage that the whole seconds of a log and the period of
+	// Slurm's calculation can leave unexplained.
+	usageNoise = 0.03
+	// mostHalfLives is the longest log from whose end the usage at its start can be worked back.
+	mostHalfLives = 2
+)
+
+// usage sets the usage of each user at time 0. sshare shows it at the dump, when it includes the
+// jobs of the log. A run would count those twice, so they are taken out and the decay is undone.
+func (m *ruleImport) usage(log string) {
+	if m.out.Priority.WeightFairShare == 0 {
+		return
+	}
+	if m.Shares == nil {
+		m.notices = append(m.notices, notice.Guessed("fair share starts without usage, since there is no output of sshare"))
+		return
+	}
+	usage := m.usageAtDump()
+	if log != "" && !m.subtractLog(usage, log) {
+		m.notices = append(m.notices, notice.Guessed("fair share starts with the usage at the dump, since that at the start of the log cannot be derived"))
+	}
+	for i := range m.out.Accounts {
+		account := &m.out.Accounts[i]
+		for k := range account.Users {
+			who := member{account.Name, account.Users[k].Name}
+			account.Users[k].Usage = math.Round(usage[who])
+			delete(usage, who) // a user with an association for each partition has it once
+		}
+	}
+}
+
+func (m *ruleImport) usageAtDump() map[member]float64 {
+	usage := map[member]float64{}
+	for _, e := range m.Shares {
+		if get(e, "User") == "" {
+			continue
+		}
+		raw, err := strconv.ParseUint(cmp.Or(get(e, "RawUsage"), "0"), 10, 63)
+		if err != nil {
+			m.fail(e, "RawUsage", fmt.Errorf("%s: expected a whole number", decode.Quote(get(e, "RawUsage"))))
+		}
+		usage[member{get(e, "Account"), get(e, "User")}] += float64(raw)
+	}
+	return usage
+}
+
+// subtractLog turns the usage at the dump into that at time 0, or reports that it cannot.
+func (m *ruleImport) subtractLog(usage map[member]float64, log string) bool {
+	runs, err := m.readRuns(log)
+	if err != nil || m.origin.IsZero() {
+		return false
+	}
+	var dump float64
+	for _, r := range runs {
+		dump = max(dump, r.end)
+	}
+	rate := math.Ln2 / (7 * 24 * time.Hour).Seconds()
+	if halfLife := m.out.Priority.DecayHalfLife; halfLife != nil {
+		rate = 0
+		if *halfLife > 0 {
+			rate = math.Ln2 / time.Duration(*halfLife).Seconds()
+		}
+	}
+	if dump*rate > mostHalfLives*math.Ln2 {
+		return false
+	}
+	logged := map[member]float64{}
+	for _, r := range runs {
+		decayed := r.end - r.start
+		if rate > 0 {
+			decayed = (math.Exp(rate*(r.end-dump)) - math.Exp(rate*(r.start-dump))) / rate
+		}
+		logged[r.member] += float64(r.billing * decayed)
+	}
+	for who, atDump := range usage {
+		earlier := atDump - logged[who]
+		if earlier < usageNoise*atDump {
+			earlier = 0
+		}
+		usage[who] = earlier * math.Exp(rate*dump)
+	}
+	return true
+}
+
+// billedRun is one attempt of a job, in seconds from time 0.
+type billedRun struct {
+	member
+	start, end float64
+	billing    float64 // with the usage factor of its QOS
+}
+
+// readRuns reads the output of sacct -P itself, because a trace keeps neither billing nor the
+// attempts that were preempted.
+func (m *ruleImport) readRuns(log string) (runs []billedRun, err error) {
+	file, err := os.Open(log)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	src, err := tableread.Open(file, log, limits.InputBytes)
+	if err != nil {
+		return nil, err
+	}
+	lines := bufio.NewScanner(src)
+	lines.Buffer(nil, 1<<24)
+	lines.Scan()
+	header := strings.Split(lines.Text(), "|")
+	for _, column := range []string{"User", "Account", "Start", "End", "AllocTRES"} {
+		if !slices.Contains(header, column) {
+			return nil, errors.New("no column " + column)
+		}
+	}
+	for lines.Scan() {
+		row := strings.Split(lines.Text(), "|")
+		cell := func(column string) string {
+			if i := slices.Index(header, column); i >= 0 && i < len(row) {
+				return row[i]
+			}
+			return ""
+		}
+		if r, ok := m.billedRun(cell); ok {
+			runs = append(runs, r)
+		}
+	}
+	return runs, lines.Err()
+}
+
+// billedRun reports false for a job that never started, and for a step, which has no user.
+func (m *ruleImport) billedRun(cell func(column string) string) (r billedRun, ok bool) {
+	start, err := parseDate(cell("Start"))
+	amounts, badTRES := slurm.ParseTRESLimits(cell("AllocTRES"))
+	if err != nil || badTRES != nil || cell("User") == "" {
+		return r, false
+	}
+	end, err := parseDate(cell("End"))
+	if err != nil { // it still runs
+		elapsed, _ := slurm.ParseTimeSpan(cell("Elapsed"))
+		end = start.Add(time.Duration(seconds(elapsed)))
+	}
+	r.member = member{cell("Account"), cell("User")}
+	r.start, r.end = start.Sub(m.origin).Seconds(), end.Sub(m.origin).Seconds()
+	r.billing = float64(cmp.Or(amounts["billing"], amounts["cpu"]))
+	for i := range m.out.QOS {
+		if q := &m.out.QOS[i]; q.Name == cell("QOS") && q.UsageFactor != nil {
+			r.billing *= *q.UsageFactor
+		}
+	}
+	return r, true
+}

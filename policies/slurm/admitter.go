@@ -1,0 +1,341 @@
+package slurm
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+// admitter stands for slurmctld.
+type admitter struct {
+	defaultTime int64
+	view        sim.View
+	site        *slurmsite.Site
+	quotas      slurmcore.Quotas // nil if the site's own rules replace the queues
+
+	partitions   []*partition
+	accounts     accounts
+	counters     map[counterKey]*slurmsite.Amounts
+	reservations reservations
+	largest      largestFactors
+	calculated   int64 // the time of the last calculation of priorities
+
+	nodes       nodeTable
+	kinds       availabilities
+	classes     classes
+	queue       queue
+	jobs        slots.Table[jobState]
+	preemptors  map[preemptorKey]*preemptor
+	preemptions []*preemption
+
+	signals []sim.Signal
+	timers  []timer // by time
+	clock   clock
+	epoch   int64 // grows with every change of what is free
+
+	placer  placer
+	planner planner
+	work    struct{ open, allowed, usable nodeSet }
+}
+
+// jobState is what the admitter keeps of a live job.
+type jobState struct {
+	pending    *pendingJob
+	run        *run
+	requeuedAt int64 // a requeued job counts as submitted then
+}
+
+// timer is a time at which a job stops waiting for its switches, or at which a job can be preempted.
+type timer struct {
+	at      int64
+	job     int32
+	waiting *pendingJob // nil in the second case
+}
+
+func (a *admitter) Reset(v sim.View) {
+	site, nodes := v.Slurm(), len(v.Cluster().Nodes)
+	if site == nil {
+		site = slurmsite.Default()
+	}
+	*a = admitter{
+		defaultTime: a.defaultTime, view: v, site: site, epoch: 1,
+		partitions:   newPartitions(v, site),
+		accounts:     newAccounts(site),
+		counters:     map[counterKey]*slurmsite.Amounts{},
+		reservations: newReservations(site, nodes),
+		calculated:   site.Priority.Offset - site.Priority.Period,
+		nodes:        newNodeTable(v),
+		kinds:        availabilities{byKey: map[availabilityKey]*availability{}, ready: newNodeSet(nodes)},
+		classes:      classes{byKey: map[string]*class{}, demands: map[demandKey]*demand{}},
+		jobs:         slots.New[jobState](v.Jobs()),
+		preemptors:   map[preemptorKey]*preemptor{},
+		clock:        newClock(&site.Scheduler),
+		planner:      newPlanner(nodes),
+	}
+	if obeysQueues(site) {
+		a.quotas = slurmcore.NewQuotas(v)
+	}
+	a.largest = a.findLargestFactors()
+	a.placer = a.newPlacer()
+	a.work.open, a.work.allowed, a.work.usable = newNodeSet(nodes), newNodeSet(nodes), newNodeSet(nodes)
+	a.accounts.sumUsage(0)
+}
+
+func (a *admitter) Signals(batch []sim.Signal) {
+	for _, s := range batch {
+		switch s.Kind {
+		case sim.JobQueued, sim.JobEvicted, sim.JobWithdrawn, sim.QuotaFreed:
+			a.signals = append(a.signals, s)
+		case sim.NodeFreed:
+			if a.planner.lackedDevices {
+				a.signals = append(a.signals, s)
+			}
+		}
+	}
+}
+
+// RequeueDelay tells the engine for how long a requeued job is not eligible.
+func (a *admitter) RequeueDelay() int64 { return a.site.Preemption.RequeueDelay }
+
+// Cycle implements sim.Controller. It runs the schedulers that are due.
+func (a *admitter) Cycle(tx *sim.Tx) (progress bool) {
+	now := tx.Now()
+	a.trimAvailabilities()
+	a.calculate(now)
+	if a.nodes.followEngine() {
+		a.noteRelease()
+	}
+	if a.reservations.advance(now) {
+		a.reconsider()
+	}
+	for _, s := range a.signals {
+		a.handle(s)
+	}
+	a.signals = a.signals[:0]
+	a.fireTimers(tx)
+	if a.accounts.grown && a.site.Priority.FairShare > 0 {
+		a.reprioritise()
+	}
+	if a.queue.jobs == 0 {
+		a.clock.cancel()
+		return false
+	}
+	a.extendOverruns(now)
+	if tx.Restoring() {
+		return a.restore(tx)
+	}
+	if a.advancePreemptions(tx) {
+		return true
+	}
+
+	if due, wholeQueue := a.clock.takeMain(now); due {
+		depth := a.site.Scheduler.QueueDepth
+		if wholeQueue {
+			depth = math.MaxInt
+		}
+		progress = a.schedule(tx, depth)
+	}
+	// Victims leave before the backfill scheduler looks at their nodes.
+	victimsDue := a.nextEviction() <= now
+	if !victimsDue && a.clock.takeBackfill(now) {
+		progress = a.backfill(tx) || progress
+	}
+	return progress
+}
+
+func (a *admitter) handle(s sim.Signal) {
+	state := a.jobs.At(max(0, s.Job))
+	switch s.Kind {
+	case sim.JobQueued:
+		if !a.view.NeverFits(s.Job) { // Slurm rejects such a job, or never looks at it
+			a.submit(s.Job)
+		}
+	case sim.JobEvicted:
+		if state.run != nil && a.view.State(s.Job) != sim.Deactivated {
+			state.requeuedAt = s.At
+		}
+	case sim.JobWithdrawn:
+		if state.pending != nil {
+			a.leave(state.pending)
+			a.noteRelease()
+		}
+		a.jobs.Release(s.Job)
+	case sim.QuotaFreed:
+		if state.run != nil {
+			a.release(state.run)
+			state.run = nil
+		}
+		if state.requeuedAt == 0 || a.view.State(s.Job) == sim.Failed {
+			a.jobs.Release(s.Job)
+		}
+		a.noteRelease()
+	case sim.NodeFreed:
+		a.planner.lackedDevices = false
+		a.noteRelease()
+	}
+}
+
+func (a *admitter) noteRelease() {
+	a.epoch++
+	a.clock.noteRelease(a.view.Now())
+}
+
+// reconsider asks for the periodic runs of both schedulers, after a change that is no event in Slurm.
+func (a *admitter) reconsider() {
+	a.epoch++
+	a.clock.noteChange(a.view.Now())
+}
+
+func (a *admitter) submit(j int32) {
+	v, spec := a.view, a.view.Template(j)
+	job := &pendingJob{id: j, submitted: max(v.Created(j), a.jobs.At(j).requeuedAt), eligible: v.Now(),
+		requested: slurmcore.Requested(spec), nice: spec.Slurm.Nice}
+	if obeysQueues(a.site) {
+		job.ownPriority = spec.Priority
+	}
+	job.class = a.classOf(j, 0)
+	longest := a.site.Scheduler.MaxSwitchWait
+	if wait := min(cmp.Or(spec.Slurm.SwitchesWait, longest), longest); spec.Slurm.Switches > 0 && wait > 0 {
+		if strict := a.classOf(j, spec.Slurm.Switches); a.refusalOf(strict, job.requested) == "" {
+			job.class = strict
+			a.addTimer(timer{v.Now() + wait, j, job})
+		}
+	}
+	a.enter(job)
+	a.clock.noteSubmission(v.Now())
+}
+
+func (a *admitter) enter(job *pendingJob) {
+	*a.jobs.Take(job.id) = jobState{pending: job}
+	a.queue.jobs++
+	for _, o := range job.class.options {
+		if o.refuses(job.requested) != "" {
+			continue
+		}
+		e := &entry{job: job, option: o, length: a.lengthIn(o, job.requested), inReserved: o.reservation != ""}
+		e.priority = a.priorityOf(e)
+		a.queue.added = append(a.queue.added, e)
+	}
+}
+
+// lengthIn returns the time limit of a job in a partition.
+func (a *admitter) lengthIn(o *option, requested int64) int64 {
+	if requested > 0 {
+		return requested
+	}
+	length := cmp.Or(o.partition.DefaultTime, a.defaultTime)
+	return min(length, cmp.Or(o.maxTime, length))
+}
+
+func (a *admitter) leave(job *pendingJob) {
+	job.left = true
+	a.queue.jobs--
+	a.jobs.At(job.id).pending = nil
+	if job.preemption != nil {
+		a.endPreemption(job.preemption)
+	}
+}
+
+func (a *admitter) addTimer(t timer) {
+	a.timers = batch.SetMember(a.timers, t, true, func(x, y timer) int {
+		return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(x.job, y.job), before(x.waiting == nil, y.waiting == nil))
+	})
+}
+
+func (a *admitter) fireTimers(tx *sim.Tx) {
+	for len(a.timers) > 0 && a.timers[0].at <= tx.Now() {
+		job := a.timers[0].waiting
+		a.timers = a.timers[1:]
+		if job != nil && job.left {
+			continue
+		}
+		if job != nil {
+			a.leave(job)
+			relaxed := *job
+			relaxed.left, relaxed.class = false, a.classOf(job.id, 0)
+			a.enter(&relaxed)
+			tx.Reclassify(job.id)
+		}
+		a.reconsider()
+	}
+}
+
+// start admits a job, with the ranks of each PodSet in node order.
+func (a *admitter) start(tx *sim.Tx, e *entry, parts []part) {
+	j, o, now := e.job.id, e.option, tx.Now()
+	r := &run{job: j, option: o, parts: slices.Clone(parts), start: now, requested: e.length, end: slurmcore.After(now, e.length)}
+	slices.SortStableFunc(r.parts, func(x, y part) int { return cmp.Or(cmp.Compare(x.set, y.set), cmp.Compare(x.node, y.node)) })
+	firstSet, _ := tx.SetsOf(j)
+	var pod int32
+	for i, pt := range r.parts {
+		if i == 0 || pt.set != r.parts[i-1].set {
+			pod = tx.FirstPod(firstSet + o.sets[pt.set].index)
+		}
+		for range pt.pods {
+			tx.Assign(pod, pt.node)
+			pod++
+		}
+	}
+	var usage []quota.Item
+	if a.quotas != nil {
+		usage = a.quotas.Usage(a.view, j)
+	}
+	tx.AdmitUsing(j, usage)
+	tx.Commit()
+
+	a.leave(e.job)
+	a.jobs.At(j).run = r
+	a.nodes.add(r)
+	a.count(r, 1)
+	if o.exempt > 0 && o.mode != slurmsite.ModeOff {
+		a.addTimer(timer{at: slurmcore.After(now, o.exempt), job: j})
+	}
+	a.epoch++
+	a.clock.noteStart(now)
+}
+
+func (a *admitter) release(r *run) {
+	r.ended = true
+	a.nodes.remove(r)
+	a.count(r, -1)
+}
+
+// count adds a job to the limits and the usage, or removes it if jobs is -1.
+func (a *admitter) count(r *run, jobs int) {
+	r.option.count(int64(jobs))
+	if a.site.Priority.FairShare > 0 {
+		a.accounts.bill(r.option.association, r.option.billing, jobs, a.view.Now())
+	}
+}
+
+func (a *admitter) extendOverruns(now int64) {
+	for len(a.nodes.running) > 0 && a.nodes.running[0].end <= now {
+		r := a.nodes.running[0]
+		a.nodes.remove(r)
+		r.end = slurmcore.OverrunEnd(r.start, r.requested, now)
+		a.nodes.add(r)
+	}
+}
+
+// NextWake implements sim.Controller.
+func (a *admitter) NextWake() int64 {
+	if a.queue.jobs == 0 {
+		return sim.Never
+	}
+	wake := min(a.clock.next(), a.reservations.nextChange, a.nextEviction())
+	if len(a.timers) > 0 {
+		wake = min(wake, a.timers[0].at)
+	}
+	// In an idle cluster, a new order would only keep the run from ending.
+	if a.prioritiesChange() && a.queue.jobs > 1 && len(a.nodes.running) > 0 {
+		wake = min(wake, a.calculated+a.site.Priority.Period)
+	}
+	return wake
+}

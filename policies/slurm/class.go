@@ -1,0 +1,281 @@
+package slurm
+
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// class holds what jobs share that differ only in their times and priorities.
+type class struct {
+	id      int32 // from 1
+	queue   int32
+	options []*option
+
+	reason   sim.Reason // as of reasonIn, an epoch of the admitter
+	reasonIn int64
+}
+
+// option is a class in one partition.
+type option struct {
+	*demand
+	qos         *slurmsite.QOS // nil if the job has none
+	association *association
+	amounts     slurmsite.Amounts // without Wall
+	limits
+
+	mode          slurmsite.PreemptMode // as a victim
+	grace, exempt int64
+	billing       float64 // with the usage factor
+	factors       float64 // the part of the priority that never changes
+}
+
+// demand is what decides which nodes a job can get.
+type demand struct {
+	sets        []podSet // in the order of placement
+	onePerNode  bool
+	partition   *partition
+	reservation string
+	preemptor   *preemptor // nil if it can preempt no job
+	shape       topologyRules
+
+	need      int  // the fewest nodes that hold the first PodSet
+	nodeCount int  // the same for all PodSets
+	fitsEmpty bool // the partition has nodes for it
+
+	free, future *availability // those of the first PodSet
+	backfillMemo
+}
+
+type podSet struct {
+	index     int32 // within the job
+	shape     capacity.Shape
+	request   topology.Resources
+	extended  topology.Vector
+	count     int32
+	pinned    int32 // node, or -1
+	required  int32 // level, or -1
+	compact   bool  // it asks for a topology
+	exclusive bool
+	single    bool // no node takes more than one of its pods
+
+	free, future *availability // without preemption and with it
+}
+
+func (s *podSet) sharesGPU() bool { return s.request[topology.GPU]%topology.Milli != 0 }
+
+// partition adds what a run needs to the site's description.
+type partition struct {
+	*slurmsite.Partition
+	nodes    nodeSet
+	capacity topology.Resources
+	failedIn int64 // the last pass of the main scheduler in which a job blocked it
+	tested   cycleCount
+}
+
+func newPartitions(v sim.View, site *slurmsite.Site) (partitions []*partition) {
+	nodes := v.Cluster().Nodes
+	described := site.Partitions
+	if len(described) == 0 {
+		all := slurmsite.Partition{Default: true, Tier: 1, JobFactor: 1, QOS: slurmsite.None, PreemptMode: site.Preemption.Mode}
+		for node := range int32(len(nodes)) {
+			all.Nodes = append(all.Nodes, node)
+		}
+		described = []slurmsite.Partition{all}
+	}
+	for i := range described {
+		p := &partition{Partition: &described[i], nodes: nodeSetOf(len(nodes), described[i].Nodes)}
+		for _, node := range p.Nodes {
+			p.capacity = p.capacity.Plus(nodes[node].Allocatable)
+		}
+		partitions = append(partitions, p)
+	}
+	return partitions
+}
+
+// partitionsOf returns the indexes of the partitions that a job names, else that of the default.
+func partitionsOf(site *slurmsite.Site, j *workloads.Job) (indexes []int) {
+	for _, name := range j.Partitions() {
+		i := slices.IndexFunc(site.Partitions, func(p slurmsite.Partition) bool { return p.Name == name })
+		if i >= 0 && !slices.Contains(indexes, i) {
+			indexes = append(indexes, i)
+		}
+	}
+	if indexes != nil {
+		return indexes
+	}
+	return []int{max(0, slices.IndexFunc(site.Partitions, func(p slurmsite.Partition) bool { return p.Default }))}
+}
+
+// classes finds the class of a job.
+type classes struct {
+	byKey   map[string]*class
+	byID    []*class // at id-1
+	demands map[demandKey]*demand
+	key     []byte
+}
+
+type demandKey struct {
+	request   string
+	partition *partition
+	preemptor *preemptor
+}
+
+func (c *classes) addNumbers(numbers ...int32) {
+	for _, n := range numbers {
+		c.key = binary.AppendVarint(c.key, int64(n))
+	}
+}
+
+func (c *classes) addNames(names ...string) {
+	for _, name := range names {
+		c.addNumbers(int32(len(name)))
+		c.key = append(c.key, name...)
+	}
+}
+
+func (c *classes) addFlags(flags ...bool) {
+	var set byte
+	for i, flag := range flags {
+		if flag {
+			set |= 1 << i
+		}
+	}
+	c.key = append(c.key, set)
+}
+
+// classOf returns the class of a live job that accepts some number of leaf switches, or any with 0.
+func (a *admitter) classOf(j, switches int32) *class {
+	v, c, spec := a.view, &a.classes, a.view.Template(j)
+	c.key = c.key[:0]
+	first, end := v.SetsOf(j)
+	c.addNumbers(end-first, switches, spec.Slurm.Segment)
+	for set := first; set < end; set++ {
+		t := &spec.PodSets[set-first].Topology
+		c.addNumbers(int32(v.Shape(set)), v.Count(set), v.PinnedNode(set), int32(t.Mode))
+		c.addNames(t.Level)
+	}
+	c.addFlags(spec.OnePodPerNode, spec.Slurm.Exclusive)
+	c.addNames(spec.Slurm.Reservation)
+	requestLength := len(c.key)
+	c.addNumbers(v.Queue(j), int32(spec.Slurm.Requeue))
+	c.addNames(spec.Partition, spec.QOS, spec.Account, userOf(spec))
+	if known := c.byKey[string(c.key)]; known != nil {
+		return known
+	}
+
+	key := string(c.key)
+	added := &class{id: int32(len(c.byID)) + 1, queue: v.Queue(j)}
+	for _, i := range partitionsOf(a.site, spec) {
+		p := a.partitions[i]
+		o := &option{association: a.accounts.find(spec.Account, userOf(spec), p.Name)}
+		o.qos = a.qosOf(spec, o.association)
+		o.demand = a.demandOf(j, switches, demandKey{key[:requestLength], p, a.preemptorFor(p, o.qos)})
+		o.amounts = amountsOf(o.demand)
+		o.limits = a.limitsOf(o)
+		o.billing = a.billing(o)
+		o.factors = a.fixedFactors(o)
+		a.setVictimRules(o, spec.Slurm.Requeue)
+		added.options = append(added.options, o)
+	}
+	c.byKey[key], c.byID = added, append(c.byID, added)
+	return added
+}
+
+// userOf lets the tenant stand for the user in a workload that does not come from Slurm.
+func userOf(j *workloads.Job) string { return cmp.Or(j.User, j.Tenant) }
+
+func (a *admitter) qosOf(j *workloads.Job, own *association) *slurmsite.QOS {
+	if j.QOS == "" && own.DefaultQOS != slurmsite.None {
+		return &a.site.QOS[own.DefaultQOS]
+	}
+	name := cmp.Or(j.QOS, "normal")
+	if i := slices.IndexFunc(a.site.QOS, func(q slurmsite.QOS) bool { return q.Name == name }); i >= 0 {
+		return &a.site.QOS[i]
+	}
+	return nil
+}
+
+func (a *admitter) demandOf(j, switches int32, key demandKey) *demand {
+	if known := a.classes.demands[key]; known != nil {
+		return known
+	}
+	spec := a.view.Template(j)
+	d := &demand{sets: a.podSets(j), onePerNode: spec.OnePodPerNode, partition: key.partition,
+		reservation: spec.Slurm.Reservation, preemptor: key.preemptor}
+	a.countNodes(d)
+	d.shape = a.topologyRulesFor(d.nodeCount, switches, spec.Slurm.Segment)
+	for i := range d.sets {
+		set := &d.sets[i]
+		set.free, set.future = a.availabilityOf(set, nil), a.availabilityOf(set, d.preemptor)
+	}
+	d.free, d.future = d.sets[0].free, d.sets[0].future
+	a.work.usable.setToBoth(d.partition.nodes, a.current(d.free).suitable)
+	d.fitsEmpty = a.place(d, d.partition.nodes, a.work.usable, moment{time: sim.Never}) != nil
+	a.classes.demands[key] = d
+	return d
+}
+
+// podSets returns a job's PodSets in the order of placement: pinned ones, then the largest pods.
+func (a *admitter) podSets(j int32) (sets []podSet) {
+	v, spec := a.view, a.view.Template(j)
+	first, end := v.SetsOf(j)
+	for set := first; set < end; set++ {
+		t := &spec.PodSets[set-first].Topology
+		s := podSet{index: set - first, shape: v.Shape(set), request: *v.PodRequest(set), extended: v.Extended(set),
+			count: v.Count(set), pinned: v.PinnedNode(set), required: -1, exclusive: spec.Slurm.Exclusive}
+		s.compact = t.Mode == workloads.TopologyPreferred || t.Mode == workloads.TopologyRequired
+		if t.Mode == workloads.TopologyRequired {
+			s.required = v.Cluster().Level(t.Level)
+		}
+		sets = append(sets, s)
+	}
+	slices.SortStableFunc(sets, func(x, y podSet) int {
+		return cmp.Or(cmp.Compare(y.pinned, x.pinned), slices.Compare(y.request[:], x.request[:]))
+	})
+	return sets
+}
+
+// countNodes sets the numbers of nodes of a demand, from the largest nodes of its partition.
+func (a *admitter) countNodes(d *demand) {
+	for i := range d.sets {
+		set, perNode := &d.sets[i], int32(1)
+		for _, node := range d.partition.Nodes {
+			if d.onePerNode || perNode >= set.count {
+				break
+			}
+			perNode = max(perNode, a.view.Index(sim.Empty).On(set.shape, node))
+		}
+		set.single = perNode == 1
+		nodes := int((set.count + perNode - 1) / perNode)
+		if i == 0 {
+			d.need = nodes
+		}
+		d.nodeCount += nodes
+	}
+	if d.onePerNode || len(d.sets) == 1 {
+		return
+	}
+	// PodSets may share nodes, so only the total request bounds their number.
+	var total, largest topology.Resources
+	for i := range d.sets {
+		total = total.Plus(d.sets[i].request.Times(int64(d.sets[i].count)))
+	}
+	for _, node := range d.partition.Nodes {
+		for r, has := range a.view.Cluster().Nodes[node].Allocatable {
+			largest[r] = max(largest[r], has)
+		}
+	}
+	d.nodeCount = d.need
+	for r, has := range largest {
+		if has > 0 {
+			d.nodeCount = max(d.nodeCount, int((total[r]+has-1)/has))
+		}
+	}
+}

@@ -1,0 +1,207 @@
+package slurm
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// limits holds the limits of an option.
+type limits struct {
+	counters []*slurmsite.Amounts // against which a running job counts
+	checks   []check              // on what those counters hold
+
+	refusal    string // the reason for which no job of the option ever starts, or ""
+	maxTime    int64  // the longest time that a job may request; 0 means any
+	timeReason string
+}
+
+// check is one limit on running jobs.
+type check struct {
+	used   *int64
+	most   int64 // that others may use while a job of the option starts
+	reason string
+}
+
+// exceeded returns the reason of the first limit that one more job would exceed, or "".
+func (l *limits) exceeded() string {
+	for i := range l.checks {
+		if c := &l.checks[i]; *c.used > c.most {
+			return c.reason
+		}
+	}
+	return ""
+}
+
+func (o *option) count(jobs int64) {
+	for _, counter := range o.counters {
+		for r, amount := range o.amounts {
+			counter[r] += jobs * amount
+		}
+	}
+}
+
+func amountsOf(d *demand) slurmsite.Amounts {
+	total := slurmsite.Amounts{slurmsite.Jobs: 1, slurmsite.Nodes: int64(d.nodeCount)}
+	for i := range d.sets {
+		s := &d.sets[i]
+		total[slurmsite.CPU] += int64(s.count) * s.request[topology.CPU]
+		total[slurmsite.Memory] += int64(s.count) * s.request[topology.Memory]
+		total[slurmsite.GPU] += int64(s.count) * s.request[topology.GPU]
+	}
+	return total
+}
+
+// counterKey names the running jobs of a QOS, or those of one of its users or accounts.
+type counterKey struct {
+	qos   *slurmsite.QOS
+	scope slurmsite.Scope
+	name  string
+}
+
+func (a *admitter) counter(key counterKey) *slurmsite.Amounts {
+	if a.counters[key] == nil {
+		a.counters[key] = new(slurmsite.Amounts)
+	}
+	return a.counters[key]
+}
+
+// limitsOf applies Slurm's hierarchy: for each limit the first definition holds, even if a later one
+// is stricter. The order is the partition's QOS, the job's QOS, the user, and then its accounts.
+func (a *admitter) limitsOf(o *option) limits {
+	b := limitBuilder{option: o}
+	for _, q := range a.qosOrder(o) {
+		owners := [...]string{slurmsite.Group: "", slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
+		for scope, name := range owners {
+			used := a.counter(counterKey{q, slurmsite.Scope(scope), name})
+			b.counters = append(b.counters, used)
+			b.add("QOS", &q.Limits, slurmsite.Scope(scope), used)
+		}
+		b.add("QOS", &q.Limits, slurmsite.PerJob, nil)
+		b.add("QOS", &q.Limits, slurmsite.PerNode, nil)
+		b.markDefined(&q.Limits)
+	}
+
+	// The group limits of all accounts above a user bind together.
+	for at := o.association; at != nil; at = at.parent {
+		b.counters = append(b.counters, &at.used)
+		b.add("Assoc", &at.Limits, slurmsite.Group, &at.used)
+	}
+	if !b.defined[slurmsite.PerAccount][slurmsite.Jobs] {
+		b.add("Assoc", &o.association.Limits, slurmsite.PerUser, &o.association.used)
+	}
+	b.add("Assoc", &o.association.Limits, slurmsite.PerJob, nil)
+	b.add("Assoc", &o.association.Limits, slurmsite.PerNode, nil)
+	b.addPartition()
+	return b.limits
+}
+
+func (a *admitter) qosOrder(o *option) (order []*slurmsite.QOS) {
+	if i := o.partition.QOS; i != slurmsite.None && &a.site.QOS[i] != o.qos {
+		order = append(order, &a.site.QOS[i])
+	}
+	if o.qos != nil {
+		order = append(order, o.qos)
+		if o.qos.OverPartQOS {
+			slices.Reverse(order)
+		}
+	}
+	return order
+}
+
+type limitBuilder struct {
+	limits
+	option  *option
+	defined [slurmsite.NumScopes][slurmsite.NumResources]bool // by an earlier QOS
+}
+
+func (b *limitBuilder) markDefined(l *slurmsite.Limits) {
+	for scope := range l {
+		for r, most := range l[scope] {
+			b.defined[scope][r] = b.defined[scope][r] || most != slurmsite.Unlimited
+		}
+	}
+}
+
+// add applies the limits of one scope. used is nil for a scope within one job.
+func (b *limitBuilder) add(owner string, l *slurmsite.Limits, scope slurmsite.Scope, used *slurmsite.Amounts) {
+	for r := range slurmsite.NumResources {
+		most, need := l[scope][r], b.option.amounts[r]
+		if most == slurmsite.Unlimited || b.defined[scope][r] {
+			continue
+		}
+		if scope == slurmsite.PerNode {
+			need /= int64(max(1, b.option.nodeCount))
+		}
+		switch reason := reasonName(owner, scope, r); {
+		case r == slurmsite.Wall:
+			b.limitTime(most, reason)
+		case need > most:
+			b.refuse(reason)
+		case used != nil:
+			b.checks = append(b.checks, check{&used[r], most - need, reason})
+		}
+	}
+}
+
+func (b *limitBuilder) refuse(reason string) {
+	if b.refusal == "" {
+		b.refusal = reason
+	}
+}
+
+func (b *limitBuilder) limitTime(most int64, reason string) {
+	if most > 0 && (b.maxTime == 0 || most < b.maxTime) {
+		b.maxTime, b.timeReason = most, reason
+	}
+}
+
+func (b *limitBuilder) addPartition() {
+	o, p := b.option, b.option.partition
+	qos := o.qos
+	if qos == nil {
+		qos = &slurmsite.QOS{}
+	}
+	if !qos.PartitionTimeLimit {
+		b.limitTime(p.MaxTime, "PartitionTimeLimit")
+	}
+	nodes := o.amounts[slurmsite.Nodes]
+	tooMany := p.MaxNodes > 0 && nodes > p.MaxNodes && !qos.PartitionMaxNodes
+	tooFew := nodes < p.MinNodes && !qos.PartitionMinNodes
+	switch {
+	case p.Down:
+		b.refuse("PartitionDown")
+	case tooMany || tooFew:
+		b.refuse("PartitionNodeLimit")
+	case p.AllowAccounts != nil && !o.association.below(p.AllowAccounts), o.association.below(p.DenyAccounts):
+		b.refuse("AccountNotAllowed")
+	case p.AllowQOS != nil && !slices.Contains(p.AllowQOS, qos.Name), slices.Contains(p.DenyQOS, qos.Name):
+		b.refuse("QOSNotAllowed")
+	case !o.fitsEmpty:
+		b.refuse(reasonConfig)
+	}
+}
+
+// reasonNames has what squeue shows for each limit, without the owner at the front.
+var reasonNames = [slurmsite.NumScopes][slurmsite.NumResources]string{
+	slurmsite.Group:      {"GrpJobsLimit", "GrpCpuLimit", "GrpMemLimit", "GrpNodeLimit", "GrpGRES"},
+	slurmsite.PerAccount: {"MaxJobsPerAccount", "MaxCpuPerAccount", "MaxMemoryPerAccount", "MaxNodePerAccount", "MaxGRESPerAccount"},
+	slurmsite.PerUser:    {"MaxJobsPerUserLimit", "MaxCpuPerUserLimit", "MaxMemoryPerUser", "MaxNodePerUserLimit", "MaxGRESPerUser"},
+	slurmsite.PerJob:     {"", "MaxCpuPerJobLimit", "MaxMemoryPerJob", "MaxNodePerJobLimit", "MaxGRESPerJob", "MaxWallDurationPerJobLimit"},
+	slurmsite.PerNode:    {"", "MaxCpuPerNode", "MaxMemoryPerNode", "MaxNodePerJobLimit", "MaxGRESPerNode"},
+}
+
+func reasonName(owner string, scope slurmsite.Scope, r slurmsite.Resource) string {
+	switch {
+	case scope == slurmsite.PerAccount:
+		return reasonNames[scope][r]
+	case owner == "Assoc" && scope == slurmsite.PerUser:
+		return "AssocMaxJobsLimit"
+	case owner == "Assoc" && scope == slurmsite.PerJob && r == slurmsite.Memory:
+		return "AssocMaxMemPerJob"
+	case owner == "Assoc" && scope == slurmsite.PerNode && r == slurmsite.Memory:
+		return "AssocMaxMemPerNode"
+	}
+	return owner + reasonNames[scope][r]
+}

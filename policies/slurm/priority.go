@@ -1,0 +1,114 @@
+package slurm
+
+import (
+	"math"
+
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Floating-point products are converted explicitly, as in accounts.
+
+// largestFactors holds what Slurm divides the factors of a priority by.
+type largestFactors struct{ qos, partition, association int64 }
+
+func (a *admitter) findLargestFactors() (l largestFactors) {
+	for i := range a.site.QOS {
+		l.qos = max(l.qos, a.site.QOS[i].Priority)
+	}
+	for _, p := range a.partitions {
+		l.partition = max(l.partition, p.JobFactor)
+	}
+	for i := range a.site.Associations {
+		l.association = max(l.association, a.site.Associations[i].Priority)
+	}
+	return l
+}
+
+// share returns part / whole, and 0 if there is no whole.
+func share(part, whole int64) float64 {
+	if whole == 0 {
+		return 0
+	}
+	return float64(part) / float64(whole)
+}
+
+// fixedFactors returns the weighted factors of a priority but for age and fair share.
+func (a *admitter) fixedFactors(o *option) (sum float64) {
+	w, cluster := &a.site.Priority, a.view.Cluster()
+	add := func(weight, factor float64) { sum += float64(weight * factor) }
+
+	add(float64(w.Assoc), share(o.association.Priority, a.largest.association))
+	add(float64(w.Partition), share(o.partition.JobFactor, a.largest.partition))
+	if o.qos != nil {
+		add(float64(w.QOS), share(o.qos.Priority, a.largest.qos))
+	}
+	if w.JobSize > 0 {
+		nodes := share(o.amounts[slurmsite.Nodes], int64(len(cluster.Nodes)))
+		size := min(1, (nodes+share(o.amounts[slurmsite.CPU], cluster.Capacity()[topology.CPU]))/2)
+		if w.FavorSmall {
+			size = 1 - float64(size)
+		}
+		add(float64(w.JobSize), size)
+	}
+	p := o.partition
+	add(w.TRES.CPU, share(o.amounts[slurmsite.CPU], p.capacity[topology.CPU]))
+	add(w.TRES.Memory, share(o.amounts[slurmsite.Memory], p.capacity[topology.Memory]))
+	add(w.TRES.GPU, share(o.amounts[slurmsite.GPU], p.capacity[topology.GPU]))
+	add(w.TRES.Node, share(o.amounts[slurmsite.Nodes], int64(len(p.Nodes))))
+	return sum
+}
+
+// billing returns the usage that a running job adds in a second.
+func (a *admitter) billing(o *option) float64 {
+	w := o.partition.Billing
+	if w == (slurmsite.Weights{}) {
+		w.CPU = 1
+	}
+	cpu := float64(w.CPU * share(o.amounts[slurmsite.CPU], topology.Milli))
+	memory := float64(w.Memory * share(o.amounts[slurmsite.Memory], topology.GiB))
+	gpu := float64(w.GPU * share(o.amounts[slurmsite.GPU], topology.Milli))
+	nodes := float64(w.Node * float64(o.amounts[slurmsite.Nodes]))
+	billing := cpu + memory + gpu + nodes
+	if a.site.Priority.MaxTRES {
+		billing = max(cpu, memory, gpu, nodes)
+	}
+	if o.qos != nil {
+		billing *= o.qos.UsageFactor
+	}
+	return billing
+}
+
+// priorityOf returns an entry's priority as of the last calculation.
+func (a *admitter) priorityOf(e *entry) int64 {
+	w := &a.site.Priority
+	age := share(min(max(0, a.calculated-e.job.eligible), w.MaxAge), w.MaxAge)
+	sum := e.option.factors + float64(float64(w.Age)*age) + float64(float64(w.FairShare)*e.option.association.factor)
+	return max(1, int64(min(sum, math.MaxUint32))-int64(e.job.nice))
+}
+
+// prioritiesChange reports whether the order of the queue can change with time.
+func (a *admitter) prioritiesChange() bool { return a.site.Priority.Age+a.site.Priority.FairShare > 0 }
+
+// calculate applies the last calculation of priorities that is due, if there is a new one. It must
+// precede the starts and ends of an instant, so that usage is summed in the order of time.
+func (a *admitter) calculate(now int64) {
+	period := a.site.Priority.Period
+	if !a.prioritiesChange() || now < a.calculated+period {
+		return
+	}
+	a.calculated += (now - a.calculated) / period * period
+	if a.site.Priority.FairShare > 0 {
+		a.accounts.sumUsage(a.calculated)
+	}
+	a.reprioritise()
+}
+
+func (a *admitter) reprioritise() {
+	if a.site.Priority.FairShare > 0 {
+		a.accounts.rank()
+	}
+	if a.queue.reorder(a.priorityOf) {
+		a.reconsider()
+	}
+}

@@ -1,0 +1,126 @@
+package slurm
+
+import "github.com/gangplan/gangplan/sim"
+
+// schedule is a pass of the main scheduler over the first entries of the queue. It knows nothing of
+// backfill's plans. Instead, a job that must wait for resources blocks its partition, whose nodes
+// no later job gets in this pass.
+func (a *admitter) schedule(tx *sim.Tx, depth int) (progress bool) {
+	a.planner.mainPasses++
+	open := a.work.open
+	openNodes := a.findOpenNodes(open)
+	entries, walked, tried := a.queue.inOrder(), 0, 0
+	for ; walked < len(entries) && openNodes > 0; walked++ {
+		e := entries[walked]
+		if e.job.left || e.job.preemption != nil {
+			continue
+		}
+		if tried > depth {
+			a.clock.askWholeQueue(tx.Now() + 1)
+			break
+		}
+		tried++
+		own := a.reservations.named(e.option.reservation)
+		failedIn, nodes := &e.option.partition.failedIn, e.option.partition.nodes
+		if own != nil {
+			failedIn, nodes = &own.failedIn, own.nodes
+		}
+		if *failedIn == a.planner.mainPasses || !a.withinLimits(e) {
+			continue
+		}
+		result, refusal := a.attempt(tx, e, own)
+		progress = progress || result != waits
+		if result == started {
+			continue
+		}
+		e.job.refusal, e.job.refusedIn = refusal, a.planner.mainPasses
+		if refusal == reasonResources {
+			*failedIn = a.planner.mainPasses
+			openNodes = open.subtract(nodes)
+		}
+	}
+	a.queue.tidy(walked)
+	return progress
+}
+
+// findOpenNodes sets the nodes that are up and not being cleared for a preemptor, and counts them.
+func (a *admitter) findOpenNodes(open nodeSet) int {
+	copy(open, a.nodes.up)
+	for _, p := range a.preemptions {
+		p.exclude(open)
+	}
+	return open.common(open)
+}
+
+func (a *admitter) withinLimits(e *entry) bool {
+	return e.option.exceeded() == "" && (a.quotas == nil || a.quotas.Allow(a.view, e.job.id))
+}
+
+// attempt tries a job for the main scheduler, and gives Slurm's reason unless it starts.
+func (a *admitter) attempt(tx *sim.Tx, e *entry, own *reservation) (outcome, string) {
+	d, allowed := e.option.demand, a.work.allowed
+	if own != nil && own.Start > tx.Now() {
+		return waits, reasonReservation
+	}
+	if allowed.setToBoth(a.work.open, d.partition.nodes) < d.nodeCount {
+		return waits, reasonResources
+	}
+	a.reservations.restrict(allowed, own, tx.Now(), e.length)
+	if allowed.common(allowed) < d.nodeCount || allowed.common(a.current(d.free).suitable) < d.need {
+		return waits, reasonNodeNotAvailable
+	}
+	return a.startOrPreempt(tx, e, allowed), reasonResources
+}
+
+// outcome is the result of an attempt to start a job.
+type outcome uint8
+
+const (
+	waits outcome = iota
+	started
+	preempts // it starts once its victims have left
+)
+
+// startOrPreempt tries free resources first. A preemptor's nodes leave a.work.open.
+func (a *admitter) startOrPreempt(tx *sim.Tx, e *entry, allowed nodeSet) outcome {
+	if a.startOnFree(tx, e, allowed) {
+		return started
+	}
+	if e.option.preemptor != nil && a.preempt(tx, e, allowed) {
+		e.job.preemption.exclude(a.work.open)
+		return preempts
+	}
+	return waits
+}
+
+func (a *admitter) startOnFree(tx *sim.Tx, e *entry, allowed nodeSet) bool {
+	d := e.option.demand
+	if a.work.usable.setToBoth(allowed, a.current(d.free).free) < d.need {
+		return false
+	}
+	parts := a.place(d, allowed, a.work.usable, moment{time: tx.Now(), actual: true})
+	if parts != nil {
+		a.start(tx, e, parts)
+		return true
+	}
+	for i := range d.sets {
+		a.planner.lackedDevices = a.planner.lackedDevices || d.sets[i].sharesGPU()
+	}
+	return false
+}
+
+// restore places the jobs that were running when a warm start begins. They had their nodes before
+// any job waited, so neither the order nor later reservations hold them back.
+func (a *admitter) restore(tx *sim.Tx) (progress bool) {
+	entries, allowed := a.queue.inOrder(), a.work.allowed
+	for _, e := range entries {
+		if !a.awaitsPlan(e) {
+			continue
+		}
+		allowed.setToBoth(a.nodes.up, e.option.partition.nodes)
+		a.reservations.restrict(allowed, a.reservations.named(e.option.reservation), tx.Now(), 1)
+		progress = a.startOnFree(tx, e, allowed) || progress
+	}
+	a.queue.tidy(len(entries))
+	return progress
+}
