@@ -54,10 +54,13 @@ func costByCause(runs []Run) *tableprint.Grid {
 	for a := range ledger.NoDemand {
 		g.addIfAny(func(c *metrics.Cost) float64 { return c.Causes[a.String()] }, "  "+strings.ReplaceAll(a.String(), "_", ", "))
 	}
-	for a := range ledger.NumAccounts {
+	for _, a := range ledger.Accounts() {
 		g.addIfAny(func(c *metrics.Cost) float64 { return c.Unproductive[a.String()] }, strings.ReplaceAll(a.String(), "_", ", "))
 	}
 	g.addIfAny(func(c *metrics.Cost) float64 { return c.Badput }, "badput in all")
+	for _, a := range ledger.Accounts() {
+		g.addIfAny(func(c *metrics.Cost) float64 { return c.OutOfService[a.String()] }, a.String())
+	}
 	return g.Grid
 }
 

@@ -40,6 +40,7 @@ var comparison = []group{
 	{"outcome", outcomeRows()},
 	{"waits", waitRows()},
 	{"GPU-hours in the window", gpuHourRows()},
+	{"failures in the window", failureRows()},
 	{"speed of running jobs", slices.Concat([]row{
 		times("all-reduce slowdown, mean", "allreduce_slowdown.mean"),
 		times("all-reduce slowdown, p95", "allreduce_slowdown.p95"),
@@ -114,6 +115,9 @@ func gpuHourRows() []row {
 	rows = append(rows, causes(blocked)...)
 	return append(rows,
 		account("free, no demand", ledger.NoDemand),
+		account("reserved, idle", ledger.Reserved).onlyIfAny(),
+		account("cordoned, idle", ledger.Cordoned).onlyIfAny(),
+		account("spare", ledger.Spare).onlyIfAny(),
 		account("down", ledger.Down).onlyIfAny(),
 		row{"capacity", Neutral, false, metric("window.gpu_hours.capacity"), writeAmount},
 		row{"quota reserved, unused", Lower, true, metric("window.quota_reserved_unused"), writeHours},

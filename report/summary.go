@@ -53,6 +53,9 @@ func isNetworkSlowdown(v Value) bool {
 func summaryGrid(runs []Run) *tableprint.Grid {
 	runs = windowed(runs)
 	columns, style := summaryColumns, newTableStyle(runs)
+	if interruptions := plain("interruptions", metrics.Interruptions).onlyIfAny(); interruptions.visible(runs) {
+		columns = withFailures(columns, interruptions, runs)
+	}
 	if unfinished := plain("unfinished", "jobs.unfinished").onlyIfAny(); unfinished.visible(runs) {
 		columns = append(slices.Clip(columns), unfinished)
 	}

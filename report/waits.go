@@ -178,7 +178,7 @@ func groupGrids(d *Document, tenants int) []*tableprint.Grid {
 		byTenant = groupGrid(title, d.Tenants[:min(tenants, len(d.Tenants))], hoursRow, medianRow, tailRow)
 	}
 	return []*tableprint.Grid{
-		waitingGrid(d.Runs, tenants), costByCause(d.Runs), costByTenant(d.Runs, tenants),
+		waitingGrid(d.Runs, tenants), failuresBySize(d.Runs), costByCause(d.Runs), costByTenant(d.Runs, tenants),
 		groupGrid("backtest: recorded and simulated waits, by gang size", d.Backtest, meanRow, medianRow, tailRow),
 		shareGrid(d.Runs, metrics.ByQueue, tenants), withRecordedWaits(byTenant, d.Tenants),
 	}

@@ -29,12 +29,17 @@ const (
 	DoDeleteJob
 	DoDeactivate
 	DoActivate
+	DoAdd      // DoUp, also for a node that is retired
+	DoRetire   // DoDelete, after which the node is no part of the capacity
+	DoMaintain // the node goes down, and the controllers know at once
+	DoReserve  // only in a CalendarEntry
+	DoSetQuota // only in a CalendarEntry
 )
 
 // kind returns the event kind, which orders the action within its instant.
 func (a *Action) kind() eventKind {
 	switch a.Do {
-	case DoUp, DoUncordon:
+	case DoUp, DoAdd, DoUncordon:
 		return evBringUp
 	case DoDeleteJob, DoDeactivate, DoActivate:
 		return evConfigure
@@ -72,19 +77,6 @@ func (e *Engine) act(a *Action) {
 	}
 	if node >= 0 {
 		e.changeNode(a.Do, node)
-	}
-}
-
-func (e *Engine) changeNode(do ActionKind, node int32) {
-	switch do {
-	case DoUp:
-		e.nodeUp(node)
-	case DoCordon:
-		e.cordon(node)
-	case DoUncordon:
-		e.uncordon(node)
-	default:
-		e.nodeDown(node, do)
 	}
 }
 

@@ -28,9 +28,12 @@ func newClusterState(cfg *Config, policy *Policy) (*clusterState, error) {
 	}
 	w := &clusterState{cfg: cfg, quota: quota.NewTree(cfg.Queues, cfg.Cohorts), shapes: map[shapeKey]capacity.Shape{},
 		fitKnown: map[uint64]bool{}, filterIDs: map[string]int32{}, excluded: [][]bool{nil}, excludedAtAdmission: [][]bool{nil},
-		ignoresAffinity: policy.Blind, tasByFlavor: policy.TAS && namesTopology(cfg.Flavors)}
+		excludedIfEmpty: [][]bool{nil}, ignoresAffinity: policy.Blind, tasByFlavor: policy.TAS && namesTopology(cfg.Flavors)}
 	w.buildNodes()
 	w.buildExtended()
+	if err := w.buildOwners(); err != nil {
+		return nil, err
+	}
 	if err := w.buildFlavors(); err != nil {
 		return nil, err
 	}
@@ -52,6 +55,7 @@ func (w *clusterState) buildNodes() {
 	w.budgets = make([]budgetStatus, len(w.cfg.Budgets))
 	w.nodes = nodes{down: make([]bool, n), cordoned: make([]bool, n), cordonGen: make([]uint32, n), releasing: make([]topology.Resources, n), nominated: make([]topology.Resources, n),
 		images: make([][]int32, n)}
+	w.nodes.status = slices.Repeat([]nodeStatus{{idleIn: ledger.NoDemand}}, n)
 	for i := range c.Nodes {
 		w.nodes.model = append(w.nodes.model, c.Nodes[i].Model)
 	}
@@ -161,6 +165,7 @@ type templateKey struct {
 	spec       *workloads.PodSet
 	queue      int32
 	onePerNode bool
+	owners     uint64
 }
 
 // maxTemplates bounds the map of templates in a trace whose jobs share no PodSets.
@@ -174,7 +179,7 @@ func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32, templates 
 		}
 	}
 	for k := range spec.PodSets {
-		key := templateKey{&spec.PodSets[k], w.jobs[j].queue, spec.OnePodPerNode}
+		key := templateKey{&spec.PodSets[k], w.jobs[j].queue, spec.OnePodPerNode, w.ownersOf(j)}
 		s := set{setState: templates[key], job: j, first: w.jobs[j].slots}
 		if s.setState == nil {
 			if err := w.buildTemplate(&s, key, nodeIndex); err != nil {
@@ -206,7 +211,8 @@ func (w *clusterState) buildTemplate(s *set, key templateKey, nodeIndex map[stri
 	if s.models, err = w.modelMask(id, ps.Models); err != nil {
 		return err
 	}
-	s.filter = w.filterOf(ps, 0)
+	s.owners = key.owners
+	s.filter = w.filterOf(ps, 0, s.owners)
 	s.shape = w.shapeOf(s, s.filter)
 	w.flavorSet(s, ps, key.queue)
 	return nil
@@ -243,6 +249,9 @@ func (w *clusterState) shapeOf(st *set, filter int32) capacity.Shape {
 		if w.ignoresAffinity && (Plane(p) == Assigned || Plane(p) == Vacant) {
 			barred = w.excludedAtAdmission[filter]
 		}
+		if Plane(p) == Empty {
+			barred = w.excludedIfEmpty[filter]
+		}
 		index := w.nodes.planes[p].index
 		s = index.RegisterBarred(st.request, st.models, barred)
 		if r, most := st.extended, st.mostPerNode(); r != nil || st.onePerNode {
@@ -278,10 +287,10 @@ func (w *clusterState) filterKey(ps *workloads.PodSet) string {
 
 // filterOf interns the node filter of a PodSet with a flavor choice, and caches the nodes that it
 // excludes by label or taint.
-func (w *clusterState) filterOf(ps *workloads.PodSet, choice uint64) int32 {
+func (w *clusterState) filterOf(ps *workloads.PodSet, choice, owners uint64) int32 {
 	text := w.filterKey(ps)
-	if choice != 0 {
-		text += fmt.Sprintf(" %x", choice)
+	if choice != 0 || owners != 0 {
+		text += fmt.Sprintf(" %x %x", choice, owners)
 	}
 	if f, ok := w.filterIDs[text]; ok {
 		return f
@@ -300,9 +309,8 @@ func (w *clusterState) filterOf(ps *workloads.PodSet, choice uint64) int32 {
 		some = some || barred[i]
 	}
 	f := int32(0)
-	if some {
-		f = int32(len(w.excluded))
-		w.excluded, w.excludedAtAdmission = append(w.excluded, barred), append(w.excludedAtAdmission, believed)
+	if some || w.owners.nodes != nil {
+		f = w.addFilter(barred, believed, owners)
 	}
 	w.filterIDs[text] = f
 	return f

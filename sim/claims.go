@@ -118,7 +118,7 @@ func (e *Engine) refineReason(j int32, r Reason) Reason {
 		return r
 	}
 	jb := &e.jobs[j]
-	if len(e.unalloc) == 1 && !jb.neverFits && jb.request[topology.GPU] <= e.unalloc[0] {
+	if len(e.unalloc) == 1 && e.owners.free == nil && !jb.neverFits && jb.request[topology.GPU] <= e.unalloc[0] {
 		return r
 	}
 	var want int64
@@ -136,7 +136,7 @@ func (e *Engine) refineReason(j int32, r Reason) Reason {
 	if accepted == ^uint64(0) {
 		accepted = 0
 	}
-	if e.freeGPUs(accepted) < want {
+	if e.freeGPUs(accepted)-e.reservedForOthers(j, accepted) < want {
 		return ReasonInsufficient
 	}
 	return r
@@ -194,7 +194,7 @@ func (e *Engine) claimFor(w *waiter, models uint64, want int64, to ledger.Accoun
 	}
 }
 
-// freeGPUs is the milli-GPU on nodes that are up, unallocated and of an accepted model.
+// freeGPUs is the milli-GPU on schedulable nodes, unallocated and of an accepted model.
 func (w *clusterState) freeGPUs(models uint64) int64 {
 	var n int64
 	if models == 0 {

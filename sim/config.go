@@ -27,6 +27,10 @@ type Config struct {
 	Flavors []topology.Flavor // ResourceFlavors; empty: one that matches all nodes
 	Actions []Action          // sorted by time
 
+	Failures *Failures // nil: only Actions and the Calendar take nodes down
+	Spares   []SparePool
+	Calendar []CalendarEntry
+
 	Timing          Timing
 	Budgets         []workloads.Budget // pod disruption budgets
 	PodsReady       PodsReady

@@ -43,6 +43,7 @@ const (
 	HoldEnded      // Pod's hold expired and its node was released
 	PodBound       // Pod was bound to Place
 	PodTerminating // Pod was deleted and keeps Place for its grace period
+	QuotaChanged   // the nominal quota of queue Place was set
 )
 
 // Signal is one change since a controller's last cycle. Subjects that do not apply are -1.
@@ -50,7 +51,7 @@ type Signal struct {
 	Kind SignalKind
 	Job  int32
 	Pod  int32
-	// Place is the queue of QuotaFreed and QuotaReclaimed, and the node of all others.
+	// Place is the queue of the signals about quota, and the node of all others.
 	Place int32
 	At    int64 // when it happened: earlier than the cycle if the controller was busy
 	Set   int32 // the PodSet, in a signal about a pod and in a NodeFreed that has a Job

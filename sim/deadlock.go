@@ -16,7 +16,8 @@ type deadlockDetector struct {
 // detectDeadlock reports jobs that hold GPUs while nothing runs, starts, terminates or is due.
 func (e *Engine) detectDeadlock() {
 	if e.deadlock.holding == 0 || e.activity.running > 0 || e.activity.startingPods > 0 || e.terminating.live > 0 ||
-		slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) || e.admit.unfinished() || e.bind.unfinished() || e.policy.Binder.Undecided() || e.changePending() {
+		slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) || e.admit.unfinished() || e.bind.unfinished() || e.policy.Binder.Undecided() ||
+		e.changePending() || e.holderAwaitsCapacity() {
 		return
 	}
 	e.deadlock.reported = append(e.deadlock.reported, e.deadlock.holdingSet)

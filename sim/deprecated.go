@@ -169,7 +169,7 @@ func (tx *Tx) Move(pod, node int32) {
 	j := e.pods.At(pod).job
 	e.must(e.pods.At(pod).state == PodStarting || e.pods.At(pod).state == PodReady, "move a pod that is not bound")
 	e.buf.lost = append(e.buf.lost[:0], pod)
-	e.breakBarrier(j, e.buf.lost)
+	e.breakBarrier(j, e.buf.lost, CausePreempted)
 	e.removePod(pod, 0)
 	e.pods.At(pod).state = PodPending
 	e.assume(pod, node)

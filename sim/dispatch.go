@@ -19,6 +19,10 @@ func (e *Engine) alive(ev *event) bool {
 		return e.jobs[ev.id].state == Held
 	case evCancel:
 		return !e.jobs[ev.id].state.final()
+	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed:
+		return true
+	case evBackoffLimit:
+		return !e.jobs[ev.id].gone()
 	case evPodRestart:
 		return e.jobs[ev.id].state == Admitted
 	case evUntaint:
@@ -31,7 +35,7 @@ func (e *Engine) alive(ev *event) bool {
 		return e.pods.At(ev.id).gen == ev.gen
 	case evJobFinish:
 		return e.jobs[ev.id].finishGen == ev.gen
-	case evCheckpointStart, evCheckpointEnd:
+	case evCheckpointStart, evFreeCheckpoint, evCheckpointEnd:
 		return e.jobs[ev.id].runGen == ev.gen
 	case evReadyDeadline:
 		return e.jobs[ev.id].deadlineGen == ev.gen
@@ -53,7 +57,19 @@ func (e *Engine) handleAlive(ev *event) {
 		e.bind.woken(e.now)
 	case evUntaint:
 		e.untaint(ev.id)
-	case evNodeNoticed:
+	case evOutageStart:
+		e.startOutage(ev.id)
+	case evOutageEnd:
+		e.endOutage(ev.id)
+	case evDrain:
+		e.startDrain(ev.id)
+	case evEntryGives, evEntryTakes:
+		e.startEntry(ev.id)
+	case evEntryEnd:
+		e.endEntry(ev.id)
+	case evBackoffLimit:
+		e.exceedBackoffLimit(ev.id, Cause(ev.gen))
+	case evNodeNoticed, evIdleNodeNoticed:
 		e.noticeDown(ev.id, int32(ev.gen)-1)
 	case evPodReady:
 		e.podReady(ev.id)
@@ -92,7 +108,7 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 		e.finishDue(j)
 	case evRoles:
 		e.advanceRoles(j)
-	case evCheckpointStart:
+	case evCheckpointStart, evFreeCheckpoint:
 		e.startCheckpoint(j)
 	case evCheckpointEnd:
 		e.endCheckpoint(j)

@@ -37,12 +37,21 @@ func (e *Engine) done() bool {
 		return false
 	}
 	if e.activity.idleWakes >= wakeLimit {
-		if e.activity.idleWakes = 0; e.starvation.timers == 0 && !e.changePending() {
+		e.activity.idleWakes = 0
+		if e.starvation.timers == 0 && !e.changePending() && !e.waiterAwaitsCapacity() {
 			return true
 		}
 	}
-	return e.activity.ended == len(e.jobs) && e.activity.activations == 0 || e.events.len() == e.starvation.timers ||
-		e.activity.actions == 0 && (e.livelock.futile >= e.futileLimit() && e.activity.running == 0 || e.livelock.futile >= 2*e.futileLimit())
+	allEnded := e.activity.ended == len(e.jobs) && e.activity.activations == 0
+	onlyStarvationTimers := e.events.len() == e.starvation.timers
+	return allEnded || onlyStarvationTimers || e.livelocked() || e.onlyEndlessLeft()
+}
+
+// livelocked reports whether evictions have been futile for so long that the run may end.
+func (e *Engine) livelocked() bool {
+	futile, limit := e.livelock.futile, e.futileLimit()
+	exhausted := futile >= limit && e.activity.running == 0 || futile >= 2*limit
+	return exhausted && e.activity.actions == 0 && !e.calendarMayHelp()
 }
 
 // reservedAfterEnd is the quota, in milli-GPU, that admitted jobs hold for unbound pods. It leaves

@@ -27,6 +27,13 @@ type Engine struct {
 	starvation starvationDetector
 	findings   []Finding
 
+	feeds        []outageFeed
+	pools        []pool
+	calendar     []occurrence // as Config.Calendar
+	quotas       quotaHistory
+	endless      endlessWatch
+	availability availabilityLog
+
 	unusedQuota unusedQuota
 	series      series
 	sampler     sampler
@@ -97,12 +104,15 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.restoration = newRestoration(cfg)
 	e.newSampler()
 	e.newTimeline()
-	policy.Admitter.Reset(e.tx.View)
-	policy.Binder.Reset(e.tx.View)
+	e.resetControllers()
+	e.endless.on = cfg.Failures != nil || len(cfg.Calendar) > 0
+	e.startSpares()
 	for i := range cfg.Actions {
 		e.events.push(cfg.Actions[i].Time, cfg.Actions[i].kind(), int32(i), 0)
 		e.countAction(&cfg.Actions[i], 1)
 	}
+	e.startCalendar()
+	e.startFailures()
 	for j := range cfg.NumJobs() {
 		for i, restart := range cfg.Template(j).Restarts {
 			e.events.push(restart.Time, evPodRestart, int32(j), uint32(i))
@@ -137,6 +147,7 @@ func (e *Engine) Step() bool {
 	e.runControllers()
 	e.shareLinks()
 	e.claim()
+	e.watchEndless()
 	e.detectDeadlock()
 	e.plan(&e.admit)
 	e.plan(&e.bind)

@@ -477,7 +477,7 @@ func (s *testEnv) ledger(t *testing.T, d *datadriven.TestData) string {
 		if len(s.cfg.Cluster.Models) > 1 {
 			prefix = model + " "
 		}
-		for a := range ledger.NumAccounts {
+		for _, a := range ledger.Accounts() {
 			if sum := s.result.Books.Sum(m, a); !sum.IsZero() {
 				fmt.Fprintf(&b, "%s%-20s %s\n", prefix, a, gpuSeconds(sum))
 			}

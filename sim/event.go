@@ -28,6 +28,14 @@ const (
 	evPodsReadySeen                    // 1: a Workload becomes PodsReady
 	evBringUp                          // 2: an action that gives capacity
 	evUntaint                          // 2: a node that was uncordoned takes pods
+	evFreeCheckpoint                   // 2: a checkpoint without a cost, which is complete before a failure at its instant
+	evOutageEnd                        // 2
+	evEntryEnd                         // 2: of the calendar
+	evEntryGives                       // 2: the start of an entry that adds capacity
+	evOutageStart                      // 3
+	evDrain                            // 3
+	evEntryTakes                       // 3: the start of any other entry
+	evBackoffLimit                     // 3: before a lost pod is replaced
 	evTakeDown                         // 3: an action that removes capacity or pods
 	evPodRestart                       // 3: containers of a job fail and start again
 	evJobPolicy                        // 3: a lifecycle policy acts, before a lost pod is replaced
@@ -44,6 +52,7 @@ const (
 	evPodUngate                        // 6: a throttled removal of a scheduling gate
 	evReplace                          // 6: a lost pod is replaced
 	evNodeNoticed                      // 6: the control plane sees that a node is down
+	evIdleNodeNoticed                  // 6: the same for a node that had no pods
 	evCheckpointStart                  // 6
 	evTimeLimit                        // 6
 	evBudget                           // 6: maximumExecutionTimeSeconds is reached
@@ -58,6 +67,8 @@ const (
 var rankOf = [numEventKinds]uint8{
 	evPodReady: 1, evJobFinish: 1, evPodComplete: 1, evRoles: 1,
 	evCheckpointEnd: 1, evPodGone: 1, evQuotaRelease: 1, evReclaim: 1, evPodsReadySeen: 1,
+	evFreeCheckpoint: 2, evOutageEnd: 2, evEntryEnd: 2, evEntryGives: 2,
+	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
 	evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
@@ -65,7 +76,16 @@ var rankOf = [numEventKinds]uint8{
 
 // passive reports whether the kind frees nothing, and so cannot end a deadlock.
 func (k eventKind) passive() bool {
-	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival || k == evEligible
+	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival || k == evEligible || k.endless()
+}
+
+// endless reports whether the kind comes from failures or the calendar; see endless.go.
+func (k eventKind) endless() bool {
+	switch k {
+	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed:
+		return true
+	}
+	return false
 }
 
 // event is a scheduled change. It is ignored once its subject has a newer generation, which is

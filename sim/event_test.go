@@ -16,12 +16,12 @@ var contract = []struct {
 }{
 	{1, "completions of jobs, checkpoints, start-ups, terminations; quota release",
 		[]eventKind{evPodReady, evJobFinish, evPodComplete, evRoles, evCheckpointEnd, evPodGone, evQuotaRelease, evReclaim, evPodsReadySeen}},
-	{2, "a node comes up", []eventKind{evBringUp, evUntaint}},
-	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy}},
+	{2, "a node comes up; a free checkpoint, after the completions", []eventKind{evBringUp, evUntaint, evFreeCheckpoint, evOutageEnd, evEntryEnd, evEntryGives}},
+	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy, evOutageStart, evDrain, evEntryTakes, evBackoffLimit}},
 	{4, "quota, calendar and configuration changes", []eventKind{evConfigure, evCancel}},
 	{5, "arrivals", []eventKind{evArrival, evEligible}},
 	{6, "all other timers", []eventKind{evReadyDeadline, evBackoffEnd, evVisible, evPodWave, evPodCreate, evPodVisible, evPodUngate, evReplace, evNodeNoticed,
-		evCheckpointStart, evTimeLimit, evBudget, evNotice, evHoldEnd, evStarvation, evAdmitterWake, evBinderWake}},
+		evIdleNodeNoticed, evCheckpointStart, evTimeLimit, evBudget, evNotice, evHoldEnd, evStarvation, evAdmitterWake, evBinderWake}},
 }
 
 func contractRank(k eventKind) int {
@@ -71,7 +71,8 @@ func TestTimeComesBeforeRank(t *testing.T) {
 
 // Passive events cannot free a GPU, so they do not keep a run alive.
 func TestPassiveKinds(t *testing.T) {
-	passive := []eventKind{evArrival, evEligible, evVisible, evStarvation, evAdmitterWake, evBinderWake}
+	passive := []eventKind{evArrival, evEligible, evVisible, evStarvation, evAdmitterWake, evBinderWake,
+		evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed}
 	for k := range numEventKinds {
 		if k.passive() != slices.Contains(passive, k) {
 			t.Errorf("kind %d: passive %v", k, k.passive())

@@ -6,7 +6,7 @@ func (e *Engine) evict(j int32, c Cause) {
 	jb := &e.jobs[j]
 	jb.evictions[c]++
 	e.emitFor(c.why(), Evict, j, -1, -1, jb.pods)
-	e.interrupt(j)
+	e.interruptFor(j, c)
 	e.stopAdmission(j, Backoff)
 	jb.queueTime = jb.created
 	if c == CausePodsReady && !e.cfg.PodsReady.FromCreation {

@@ -8,11 +8,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// nodeDown removes a node and its pods, and moves all its GPUs to the account down.
+// nodeDown removes a node that is up, and its pods.
 func (e *Engine) nodeDown(node int32, do ActionKind) {
-	if e.nodes.down[node] {
-		return
-	}
+	concernsJobs := !e.endless.on || !e.isEmpty(node)
 	e.control.nodeFailing = true
 	for _, j := range e.jobsOn(node) {
 		e.podsOn(j, node)
@@ -26,13 +24,23 @@ func (e *Engine) nodeDown(node int32, do ActionKind) {
 	e.dropPlaceholders(node, e.active...)
 	e.control.nodeFailing = false
 	e.nodes.down[node] = true
-	e.refreshAll(node)
-	e.allocate(-1, node, e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
-	if do == DoDelete {
-		e.noticeLater(node, -1, e.now+e.cfg.Timing.NodeGone)
+	if at := e.now + e.noticeDelay(do); concernsJobs || at == e.now {
+		e.noticeLater(node, -1, at)
 	} else {
-		e.noticeLater(node, -1, e.now+e.condition(do)+e.cfg.Timing.NodeTaint+e.cfg.Timing.Tolerate)
+		e.events.push(at, evIdleNodeNoticed, node, 0)
 	}
+}
+
+// noticeDelay returns the time until the control plane gives a node up.
+func (e *Engine) noticeDelay(do ActionKind) int64 {
+	t := &e.cfg.Timing
+	switch do {
+	case DoDelete:
+		return t.NodeGone
+	case DoMaintain:
+		return 0
+	}
+	return e.condition(do) + t.NodeTaint + t.Tolerate
 }
 
 // loss describes pods that a job loses. Its times may be Never.
@@ -54,8 +62,11 @@ func nodeLoss(shown, gone int64) loss {
 
 func (e *Engine) lossOf(j int32, do ActionKind) loss {
 	t := &e.cfg.Timing
-	if do == DoDelete {
+	switch do {
+	case DoDelete:
 		return nodeLoss(e.now+t.PodGC, e.now+t.PodGC)
+	case DoMaintain:
+		return nodeLoss(e.now, e.now)
 	}
 	gone := int64(Never)
 	if d := e.toleration(j); d < workloads.MaxTime {
@@ -92,43 +103,14 @@ func (e *Engine) noticeLater(node, j int32, at int64) {
 	}
 }
 
-func (e *Engine) cordon(node int32) {
-	e.nodes.cordonGen[node]++
-	e.nodes.cordoned[node] = true
-	e.refreshAll(node)
-}
-
-// uncordon wakes the schedulers at once, although the taint stays until the node controller acts.
-func (e *Engine) uncordon(node int32) {
-	if !e.nodes.cordoned[node] {
-		return
-	}
-	e.signalUp(node)
-	if d := e.cfg.Timing.Untaint; d > 0 {
-		e.events.push(e.now+d, evUntaint, node, e.nodes.cordonGen[node])
-		return
-	}
-	e.untaint(node)
-}
-
-func (e *Engine) untaint(node int32) {
-	e.nodes.cordoned[node] = false
-	e.refreshAll(node)
-	e.signalUp(node)
-}
-
-func (e *Engine) signalUp(node int32) {
-	if !e.nodes.down[node] {
-		e.signalPlace(NodeUp, node)
-	}
-}
-
 // jobsOn lists the admitted jobs with a pod on a node, in the order of the trace.
 func (e *Engine) jobsOn(node int32) []int32 {
 	var jobs []int32
-	for _, j := range e.active {
-		if len(e.podsOn(j, node)) > 0 {
-			jobs = append(jobs, j)
+	left := int(e.nodes.planes[Physical].used[node][topology.Pods]) // with terminating pods and placeholders
+	for i := 0; left > 0 && i < len(e.active); i++ {
+		if pods := len(e.podsOn(e.active[i], node)); pods > 0 {
+			jobs = append(jobs, e.active[i])
+			left -= pods
 		}
 	}
 	slices.Sort(jobs)
@@ -144,32 +126,16 @@ func (e *Engine) dropTerminating(node int32) {
 	}
 }
 
-// nodeUp brings a node back empty.
-func (e *Engine) nodeUp(node int32) {
-	if !e.nodes.down[node] {
-		return
-	}
-	e.nodes.down[node] = false
-	e.refreshAll(node)
-	e.allocate(-1, node, -e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU], ledger.Down)
-	e.signalPlace(NodeUp, node)
-}
-
-func (e *Engine) refreshAll(node int32) {
-	e.refresh(Physical, node)
-	e.refresh(Assigned, node)
-	e.refresh(Vacant, node)
-}
-
 // losePods removes the pods in e.buf.lost, which stops the job if its barrier breaks.
 func (e *Engine) losePods(j int32, c Cause, grace int64, l loss) {
 	jb := &e.jobs[j]
 	jb.disrupted = true
-	e.breakBarrier(j, e.buf.lost)
+	e.breakBarrier(j, e.buf.lost, c)
 	for _, p := range e.buf.lost {
 		e.emitFor(c.why(), Evict, j, p-jb.podBase, e.pods.At(p).node, 1)
 		e.removePod(p, grace)
 	}
+	e.countFailedPods(j, len(e.buf.lost), c, l)
 	e.recoverGang(j, e.buf.lost, c, l)
 }
 
@@ -201,7 +167,7 @@ func (e *Engine) podsOn(j, node int32) []int32 {
 }
 
 // breakBarrier stops a running job that needs the lost pods, and resizes one that does not.
-func (e *Engine) breakBarrier(j int32, lost []int32) {
+func (e *Engine) breakBarrier(j int32, lost []int32, c Cause) {
 	jb := &e.jobs[j]
 	if !jb.running {
 		return
@@ -221,7 +187,7 @@ func (e *Engine) breakBarrier(j int32, lost []int32) {
 		}
 	}
 	if !holds {
-		e.interrupt(j)
+		e.interruptFor(j, c)
 		return
 	}
 	e.resize(j)

@@ -80,7 +80,7 @@ func (w *clusterState) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
 	if _, ok := w.variants[key]; !ok {
 		var list []variant
 		for _, c := range w.choices[queue] {
-			filter := w.filterOf(ps, c)
+			filter := w.filterOf(ps, c, s.owners)
 			list = append(list, variant{c, filter, w.shapeOf(s, filter)})
 		}
 		w.variants[key] = list
@@ -123,11 +123,11 @@ func (w *clusterState) suits(s *set, charge *workloads.Charge, queue int32, choi
 // the PodSet's own filter does not decide, because a flavor can add tolerations.
 func (e *Engine) offered(st *set, node int32) bool {
 	if st.variants == nil || !e.policy.Readiness {
-		return st.filter == 0 || !e.excluded[st.filter][node]
+		return st.filter == 0 || !e.excludedIfEmpty[st.filter][node]
 	}
 	return slices.ContainsFunc(st.suited, func(i int32) bool {
 		filter := st.variants[i].filter
-		return filter == 0 || !e.excluded[filter][node]
+		return filter == 0 || !e.excludedIfEmpty[filter][node]
 	})
 }
 

@@ -94,7 +94,7 @@ func (v View) AppendAllocations(list []Allocation) []Allocation {
 		list = e.appendPods(list, j)
 	}
 	for n, down := range e.nodes.down {
-		if down {
+		if down && !e.nodes.status[n].absent {
 			gpus := e.cfg.Cluster.Nodes[n].Allocatable[topology.GPU]
 			list = append(list, Allocation{-1, int32(n), gpus, ledger.Down})
 		}

@@ -102,7 +102,7 @@ func (e *Engine) restartJob(j int32, c Cause) {
 		requeueAt += e.grace(j)
 	}
 	e.emitFor(c.why(), Evict, j, -1, -1, jb.pods)
-	e.interrupt(j)
+	e.interruptFor(j, c)
 	e.stopAdmission(j, Backoff)
 	jb.queueTime, jb.requeueAt = e.cfg.Timing.clock(e.now), requeueAt
 	e.joinWaiting(j, &e.queued)

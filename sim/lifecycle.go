@@ -31,12 +31,14 @@ func (e *Engine) arrive(j int32) {
 	if e.conditions != nil {
 		e.trackConditions(j)
 	}
-	if e.lacksQuorum(j) || !e.fitsEmpty(j) || !e.policy.Admitter.CanEver(e.tx.View, j) || e.whyNeverBound(j) != "" {
-		jb.neverFits = true
-		if !jb.cancels() { // its user gives up on it, so it leaves no work undone
-			e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: e.whyNever(j)})
+	e.atFullCapacity(func() {
+		if e.lacksQuorum(j) || !e.fitsEmpty(j) || !e.policy.Admitter.CanEver(e.tx.View, j) || e.whyNeverBound(j) != "" {
+			jb.neverFits = true
+			if !jb.cancels() { // its user gives up on it, so it leaves no work undone
+				e.addVerdict(Finding{Kind: NeverFits, Time: e.now, Jobs: []int32{j}, Detail: e.whyNever(j)})
+			}
 		}
-	}
+	})
 	if !e.startHold(j) {
 		e.joinQueue(j, visible)
 	}
@@ -300,7 +302,7 @@ func (e *Engine) fail(j int32, c Cause) {
 
 func (e *Engine) endFailed(j int32, c Cause) {
 	jb := &e.jobs[j]
-	e.interrupt(j)
+	e.interruptFor(j, c)
 	e.emitFor(c.why(), Fail, j, -1, -1, jb.pods)
 	e.end(j, Failed, e.termination(j))
 	e.releaseLater(j, e.releaseDelay(j))

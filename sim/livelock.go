@@ -57,6 +57,7 @@ func (e *Engine) noteEviction(j int32, c Cause) {
 	case jb.disrupted:
 	case c == CauseNode:
 		e.countBurst(j) // no pod was lost, so the scheduler may choose the same node again
+	case e.timedOutForOutage(j):
 	default:
 		e.countRepeat(j, evictionKey{c, noPreemptor, wholeJob})
 		e.countEviction(j, true)

@@ -23,11 +23,14 @@ func (e *Engine) startUp(p int32) int64 {
 	if spec.Startup >= 0 {
 		return spec.Startup + held
 	}
-	if s := &t.Start; s.Median > 0 {
-		id, attempt := e.jobs[pd.job].stableID, uint64(pd.attempt)
+	s := &t.Start
+	id, attempt := e.jobs[pd.job].stableID, uint64(pd.attempt)
+	if s.Median > 0 {
 		rank := uint64(p - e.jobs[pd.job].podBase)
 		pod := rng.Hash(e.cfg.Seed, rng.StartUp, rng.ID2(id, rank), attempt)
 		d += rng.QuantiseMillis(rng.LogNormal(pod, float64(s.Median)/1e9, float64(s.P99)/1e9))
+	}
+	if s.InitMax > 0 {
 		init := rng.Uniform(rng.Hash(e.cfg.Seed, rng.StartUp, id, attempt))
 		d += s.InitMin + rng.QuantiseMillis(init*float64(s.InitMax-s.InitMin)/1e9)
 	}

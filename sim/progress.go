@@ -54,6 +54,7 @@ const ppm = 1_000_000
 func (e *Engine) run(j int32) {
 	jb := &e.jobs[j]
 	jb.running = true
+	e.endRecovery(j, e.now)
 	jb.settledAt, jb.runningSince, jb.stretchFrom = e.now, e.now, e.now
 	e.activity.running++
 	e.count(j, RunningJobs, 1)
@@ -68,8 +69,12 @@ func (e *Engine) scheduleWork(j int32) {
 	jb := &e.jobs[j]
 	jb.runGen++
 	e.scheduleFinish(j)
-	if every := e.jobs[j].template.CheckpointInterval; every > 0 {
-		e.events.push(e.now+every, evCheckpointStart, j, jb.runGen)
+	if every := jb.template.CheckpointInterval; every > 0 {
+		kind := evCheckpointStart
+		if jb.template.CheckpointCost == 0 {
+			kind = evFreeCheckpoint
+		}
+		e.events.push(e.now+every, kind, j, jb.runGen)
 	}
 }
 
@@ -169,7 +174,7 @@ func (e *Engine) settlePart(j int32, p *part) {
 	e.jobs[j].settled.Settle(&p.Stretch)
 	e.settleBottlenecks(j, p, true)
 	if e.window.contains(&p.Stretch) {
-		e.countRunning(j, &p.Stretch)
+		e.countRunning(j, &p.Stretch, p.Useful)
 		e.window.spent.Settle(&p.Stretch)
 		e.window.stalls.add(p)
 		if e.idle != nil {
@@ -192,7 +197,8 @@ func (e *Engine) losePart(j int32, p *part) {
 	e.jobs[j].settled.Lose(&p.Stretch)
 	e.settleBottlenecks(j, p, false)
 	if e.window.contains(&p.Stretch) {
-		e.countRunning(j, &p.Stretch)
+		e.countRunning(j, &p.Stretch, 0)
+		e.countLost(j, p)
 		e.window.spent.Lose(&p.Stretch)
 		if e.idle != nil {
 			e.idle.spent[p.model].Lose(&p.Stretch)
@@ -216,6 +222,7 @@ func (e *Engine) interrupt(j int32) {
 // stopRunning moves the job's ready pods to an account and cancels its finish and checkpoints.
 func (e *Engine) stopRunning(j int32, to ledger.Account) {
 	jb := &e.jobs[j]
+	e.countCheckpoint(j)
 	e.moveRunning(j, jb.runAccount(), to)
 	jb.running, jb.checkpointing = false, false
 	jb.runGen++
@@ -255,7 +262,7 @@ func (e *Engine) startCheckpoint(j int32) {
 	jb := &e.jobs[j]
 	jb.advance(e.now)
 	e.moveRunning(j, ledger.Running, ledger.Checkpoint)
-	jb.checkpointing = true
+	jb.checkpointing, jb.usage.checkpointFrom = true, e.now
 	jb.runGen++
 	jb.finishGen++
 	e.events.push(e.now+e.jobs[j].template.CheckpointCost, evCheckpointEnd, j, jb.runGen)
@@ -263,6 +270,7 @@ func (e *Engine) startCheckpoint(j int32) {
 
 func (e *Engine) endCheckpoint(j int32) {
 	jb := &e.jobs[j]
+	e.countCheckpoint(j)
 	jb.settledAt = e.now
 	jb.checkpointing = false
 	e.moveRunning(j, ledger.Checkpoint, ledger.Running)

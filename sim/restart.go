@@ -20,7 +20,7 @@ func (e *Engine) restart(j int32, r *workloads.Restart) {
 		return
 	}
 	jb.disrupted = true
-	e.breakBarrier(j, failed)
+	e.breakBarrier(j, failed, CauseFailure)
 	for _, p := range failed {
 		e.restartPod(p, r.Ready)
 	}

@@ -61,8 +61,14 @@ type Result struct {
 	Idle         *IdleTime // nil without Config.Prices
 	Usage        *Usage    // nil without Engine.MeasureUsage
 
-	rows     *rowLog   // nil once they are in Jobs
-	followed *followed // nil unless Engine.Follow found jobs to follow
+	// Unavailable has, by GPU model, the time of the measurement window in Down, Absent and the
+	// accounts of ledger.Withheld, which Window.Accounts has no room for.
+	Unavailable  []ledger.Sums
+	Availability Availability
+
+	quotas   [][]quotaStep // nil unless the calendar changes quota
+	rows     *rowLog       // nil once they are in Jobs
+	followed *followed     // nil unless Engine.Follow found jobs to follow
 }
 
 // Finish settles the time at risk, checks the ledger and returns the result. Call it once.
@@ -97,6 +103,8 @@ func (e *Engine) Finish() *Result {
 	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Window = e.network.stalls, e.closeWindow()
+	r.Unavailable, r.Availability = e.window.unavailable(), e.closeAvailability()
+	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
 	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {

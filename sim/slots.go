@@ -88,6 +88,7 @@ func (e *Engine) retireJobs() {
 		if !jb.state.final() || jb.charged || !e.live(j) {
 			continue
 		}
+		e.endRecovery(j, jb.finishedAt)
 		e.writeRow(j)
 		for p := jb.podBase + jb.slots - 1; p >= jb.podBase; p-- { // the next gang gets them in order
 			if n := e.pods.At(p).attempt; n != 1 {

@@ -32,7 +32,7 @@ func (e *Engine) findStalled(since int64) {
 	if !e.activity.over && !e.stalled() {
 		return
 	}
-	deadlocked := e.deadlock.holding > 0 && !livelocked
+	deadlocked := e.deadlock.holding > 0 && !livelocked && !e.endless.hopeless && !e.holderAwaitsCapacity()
 	if deadlocked && !slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) {
 		e.findings = append(e.findings, e.deadlockAt(since))
 	}
@@ -46,6 +46,8 @@ func (e *Engine) findStalled(since int64) {
 				continue
 			}
 			detail = "is held for a job that never ends"
+		} else if e.endless.hopeless {
+			detail = "is unfinished when the run ends, because failures keep interrupting the jobs before any can save its progress"
 		} else if !livelocked {
 			why := e.whyStalled(j, effects)
 			if e.jobs[j].running || why == "" && !e.activity.over && e.attemptDue(j) {
@@ -122,7 +124,8 @@ func (e *Engine) stalled() bool {
 	}
 	return e.activity.running == services && e.activity.startingPods == 0 && e.terminating.live == 0 &&
 		!e.livelock.paused && !e.cycleDue(&e.admit) && !e.cycleDue(&e.bind) && !e.policy.Binder.Undecided() &&
-		(e.cfg.Until == 0 || e.policy.Admitter.NextWake() == Never) && !e.changePendingUntil(workloads.MaxTime-1)
+		(e.cfg.Until == 0 || e.policy.Admitter.NextWake() == Never) && !e.changePendingUntil(workloads.MaxTime-1) &&
+		!e.waiterAwaitsCapacity()
 }
 
 // cycleDue reports whether a controller goes on after its busy period. An idle controller may have

@@ -38,6 +38,7 @@ type nodes struct {
 	down       []bool
 	cordoned   []bool
 	cordonGen  []uint32
+	status     []nodeStatus
 	planes     [numPlanes]plane
 	releasing  []topology.Resources // requests of terminating pods
 	nominated  []topology.Resources // requests of nominated pods
@@ -128,6 +129,7 @@ type jobState struct {
 	requeues    int32
 	deferred    Reason // set by the deprecated Tx.Defer
 	lostPods    int32  // pods lost since one succeeded, for the replacement backoff
+	failedPods  int32  // over all admissions, for its BackoffLimit
 	noPodsUntil int64  // end of that backoff
 	lossKnown   int64  // when the Job controller sees the loss
 
@@ -206,6 +208,7 @@ type setState struct {
 	pinned       int32
 	outsideTAS   bool
 	onePerNode   bool             // a node has room for at most one of its pods
+	owners       uint64           // of reservations that admit its job, as a bit set
 	placeholders []pod            // oldest first
 	extended     *extendedRequest // nil if it requests none
 }
@@ -233,7 +236,7 @@ type clusterState struct {
 
 	ledger              *ledger.Ledger
 	idle                *idleMeter // nil without prices
-	unalloc             []int64    // free milli-GPU on nodes that are up, per model
+	unalloc             []int64    // free milli-GPU on schedulable nodes, per model
 	reserved            []int64    // of those, held by the policy (assumed pods, placeholders, reservations)
 	imageOf             []int32    // per job: a dense number of its image
 	waitArena           *order.Arena
@@ -246,9 +249,11 @@ type clusterState struct {
 	filterIDs           map[string]int32 // index into excluded, by filterKey
 	excluded            [][]bool         // by filter and node
 	excludedAtAdmission [][]bool         // the same, ignoring node affinity
+	excludedIfEmpty     [][]bool         // excluded, for the plane Empty
 	ignoresAffinity     bool             // Policy.Blind
 	tasByFlavor         bool             // Policy.TAS, and some flavor has a TopologyName
 	extended            extendedState
+	owners              owners
 }
 
 type shapeKey struct {
@@ -299,12 +304,13 @@ func (w *clusterState) refresh(p Plane, node int32) {
 	pl.index.Touch(node)
 }
 
-// allocate moves GPUs of a node from unallocated into an account, and back with a
-// negative amount. The job is -1 for a node that is down.
+// allocate moves idle GPUs of a node into an account of a job, and back with a negative amount.
 func (w *clusterState) allocate(j, node int32, milli int64, to ledger.Account) {
 	if m := w.nodes.model[node]; m >= 0 && milli != 0 {
-		w.unalloc[m] -= milli
-		w.ledger.Move(m, ledger.NoDemand, to, milli)
+		s := &w.nodes.status[node]
+		s.allocated += milli
+		w.countIdle(s, m, -milli)
+		w.ledger.Move(m, s.idleIn, to, milli)
 		w.idle.allocate(j, m, to, milli)
 	}
 }

@@ -55,18 +55,22 @@ func (e *Engine) newTimeline() {
 }
 
 // accountLane is the first lane of a model's accounts, queueLane a lane of a queue.
-func accountLane(model int32) int { return int(model) * int(ledger.NumAccounts) }
+func accountLane(model int32) int { return int(model) * ledger.Slots }
 
 func (e *Engine) queueLane(q int32, lane QueueLane) int {
 	return accountLane(int32(e.ledger.Models())) + int(q)*int(NumQueueLanes) + int(lane)
 }
 
 func (e *Engine) count(j int32, lane QueueLane, by int64) {
-	q := &e.series.queues[e.jobs[j].queue]
+	e.countInQueue(e.jobs[j].queue, lane, by)
+}
+
+func (e *Engine) countInQueue(queue int32, lane QueueLane, by int64) {
+	q := &e.series.queues[queue]
 	q.present[lane] += by
 	if !q.changed {
 		q.changed = true
-		e.series.changed = append(e.series.changed, e.jobs[j].queue)
+		e.series.changed = append(e.series.changed, queue)
 	}
 }
 
@@ -124,7 +128,7 @@ func (e *Engine) turnTimeline(t int64) {
 // recordLedger records the accounts that are not settled afterwards.
 func (e *Engine) recordLedger() {
 	for m := range e.ledger.Models() {
-		for a := range ledger.NumAccounts {
+		for _, a := range ledger.Accounts() {
 			if !a.Settled() {
 				e.series.timeline.Record(accountLane(int32(m))+int(a), e.ledger.Sum(m, a))
 			}

@@ -99,7 +99,7 @@ func (a *auditor) queueOf(j int32) int32 {
 func (a *auditor) compareTimeline(r *sim.Result) {
 	a.Helper()
 	for m := range a.cfg.Cluster.Models {
-		for account := range ledger.NumAccounts {
+		for _, account := range ledger.Accounts() {
 			var sum ledger.Uint128
 			for b := range r.Timeline.Buckets() {
 				sum.Add(r.Account(b, m, account))
@@ -132,7 +132,7 @@ func (a *auditor) compareBucket(r *sim.Result, b, m int) {
 		}
 		return u
 	}
-	for x := range ledger.NumAccounts {
+	for _, x := range ledger.Accounts() {
 		whole.Add(sum(x))
 	}
 	capacity.AddProduct(uint64(a.cfg.Cluster.GPUsByModel()[m]), uint64(to-from))

@@ -80,7 +80,7 @@ func (e *Engine) preemptPod(pod, preemptor int32) (repeated bool) {
 	e.must(pd.state == PodStarting || pd.state == PodReady, "preempt a pod that is not bound")
 	e.buf.lost = append(e.buf.lost[:0], pod)
 	e.jobs[j].preemptor = preemptor
-	e.breakBarrier(j, e.buf.lost)
+	e.breakBarrier(j, e.buf.lost, CausePreempted)
 	e.emitFor(CausePreempted.why(), Evict, j, pod-e.jobs[j].podBase, pd.node, 1)
 	e.jobs[j].evictions[CausePreempted]++
 	e.control.preempting = true

@@ -20,6 +20,9 @@ type GroupUsage struct {
 
 	// Ran is the running time inside the measurement window, kept or lost, in milli-GPU x ns.
 	Ran ledger.Uint128
+	// Useful is the part of Ran in that account, and Checkpoints the time spent on those.
+	Useful, Checkpoints ledger.Uint128
+	Interruptions       Interruptions
 
 	// The rest is in ns, and sums the time for which the jobs submitted in the window did not run,
 	// up to the run's own end. Waited and AfterStart are exact.
@@ -83,12 +86,17 @@ type jobUsage struct {
 	afterStart bool        // its present wait began after its first start
 	position   int32       // in waitMeter.jobs
 	since      int64       // start of its present wait
+
+	recovery       recovery
+	checkpointFrom int64
 }
 
 // countRunning adds a stretch inside the window to the job's group.
-func (e *Engine) countRunning(j int32, s *ledger.Stretch) {
+func (e *Engine) countRunning(j int32, s *ledger.Stretch, useful int64) {
 	if e.usage != nil {
-		e.usageOf(j).Ran.AddProduct(uint64(s.Milli), uint64(s.Wall))
+		group := e.usageOf(j)
+		group.Ran.AddProduct(uint64(s.Milli), uint64(s.Wall))
+		group.Useful.AddProduct(uint64(s.Milli), uint64(useful))
 	}
 }
 
@@ -136,6 +144,7 @@ func (e *Engine) closeUsage() *Usage {
 		return nil
 	}
 	e.closeWaits()
+	e.closeRecoveries()
 	u := &Usage{Groups: m.groups, Queues: make([]QueueUsage, len(e.cfg.Queues))}
 	for queue := range int32(len(u.Queues)) {
 		for i, edge := range e.window.edges() {

@@ -124,7 +124,7 @@ func (v View) Filters() int32 { return int32(len(v.e.excluded)) }
 // Filter returns the filter of a PodSet.
 func (v View) Filter(set int32) int32 { return v.e.sets[set].filter }
 
-// Excludes reports whether a filter rejects a node for its labels or taints.
+// Excludes reports whether a filter rejects a node for its labels, its taints or its reservation.
 func (v View) Excludes(filter, node int32) bool { return filter != 0 && v.e.excluded[filter][node] }
 
 // Flavors returns the number of ResourceFlavors, 0 if the scenario has none.
@@ -233,7 +233,8 @@ func (v View) Stable(j int32) uint64 { return v.e.stableID(j) }
 // Timing.WholeSeconds.
 func (v View) Serial(j int32) int64 { return v.e.serial(j) }
 
-// Down reports whether a node is down, and Unschedulable whether it is down or cordoned.
+// Down reports whether a node is down or absent, and Unschedulable whether it is that, cordoned or
+// a spare that stands by.
 func (v View) Down(node int32) bool          { return v.e.nodes.down[node] }
 func (v View) Unschedulable(node int32) bool { return v.e.nodes.unschedulable(node) }
 
@@ -292,7 +293,7 @@ func (v View) Releasing(node int32) topology.Resources { return v.e.nodes.releas
 // Nominated returns the requests of the pods nominated to a node.
 func (v View) Nominated(node int32) topology.Resources { return v.e.nodes.nominated[node] }
 
-// FreeGPUs returns the free milli-GPU of the accepted models on nodes that are up.
+// FreeGPUs returns the free milli-GPU of the accepted models on schedulable nodes.
 func (v View) FreeGPUs(models uint64) int64 { return v.e.freeGPUs(models) }
 
 // ExpectedEnd returns when a running job's work ends if nothing changes, at the latest at

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
@@ -93,13 +95,20 @@ type windowMeter struct {
 
 // ledgerReading holds the cumulative sums at one time.
 type ledgerReading struct {
-	accounts [ledger.NumAccounts]ledger.Uint128
-	reserved ledger.Uint128
+	accounts    [ledger.NumAccounts]ledger.Uint128
+	reserved    ledger.Uint128
+	unavailable []ledger.Sums // see Result.Unavailable
 }
 
 func (w *windowMeter) edges() [2]int64 { return [2]int64{w.From, w.To} }
 
 func (w *windowMeter) contains(s *ledger.Stretch) bool { return w.From <= s.From && s.From < w.To }
+
+// has reports whether an instant is in the window, which includes both of its ends.
+func (w *windowMeter) has(t int64) bool { return w.From <= t && t <= w.To }
+
+// overlap returns the ns of a period that are in the window.
+func (w *windowMeter) overlap(from, to int64) int64 { return max(0, min(to, w.To)-max(from, w.From)) }
 
 // passWindowEdges stops the clock at every edge of the window before t.
 func (e *Engine) passWindowEdges(t int64) {
@@ -130,8 +139,25 @@ func (e *Engine) readLedger(t int64) ledgerReading {
 			}
 			r.accounts[a].AddProduct(uint64(rates[a]), after)
 		}
+		var sums ledger.Sums
+		for _, a := range append([]ledger.Account{ledger.Down, ledger.Absent}, ledger.Withheld()...) {
+			sums[a] = e.ledger.Sum(m, a)
+			sums[a].AddProduct(uint64(e.ledger.Rate(m, a)), after)
+		}
+		r.unavailable = append(r.unavailable, sums)
 	}
 	return r
+}
+
+// unavailable returns Result.Unavailable once both edges have been read.
+func (w *windowMeter) unavailable() []ledger.Sums {
+	sums := slices.Clone(w.readings[1].unavailable)
+	for m := range sums {
+		for a := range sums[m] {
+			sums[m][a].Sub(w.readings[0].unavailable[m][a])
+		}
+	}
+	return sums
 }
 
 // closeWindow returns the totals once the clock is at the run's own end and all time is settled.
@@ -159,12 +185,17 @@ func (e *Engine) closeWindow() WindowTotals {
 		contention = ledger.StallLocality
 	}
 	t.Accounts[contention].Add(w.spent.StallContention)
-	e.must(t.balanced(e.cfg.Cluster.GPUsByModel()), "the accounts of the window do not sum to capacity x time")
+	e.must(t.balanced(e.cfg.Cluster.GPUsByModel(), w.unavailable()), "the accounts of the window do not sum to capacity x time")
 	return t
 }
 
-func (t *WindowTotals) balanced(capacity []int64) bool {
+func (t *WindowTotals) balanced(capacity []int64, unavailable []ledger.Sums) bool {
 	var got, want ledger.Uint128
+	for m := range unavailable {
+		for _, sum := range unavailable[m][ledger.Cordoned:] {
+			got.Add(sum)
+		}
+	}
 	for _, sum := range t.Accounts {
 		got.Add(sum)
 	}

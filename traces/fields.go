@@ -79,7 +79,9 @@ var jobFields = slices.Concat([]field[job]{
 	boolField("no_min_resources", func(j *job) *bool { return &j.NoMinResources }),
 	{"job_policies", list, setPolicies, getPolicies},
 	{"max_retry", number, setMaxRetry, func(j *job) string { return nonZero(int64(j.MaxRetry)) }},
-}, siteFields, conditionFields)
+}, siteFields, conditionFields, []field[job]{
+	{"backoff_limit", number, setBackoffLimit, getBackoffLimit},
+})
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.
 var podFields = slices.Concat([]field[podSet]{

@@ -97,6 +97,7 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"no_min_resources", "true", "true"},
 		{"job_policies", "PodEvicted:RestartJob|PodPending:AbortJob+60.0@w", "PodEvicted:RestartJob|PodPending:AbortJob+60@w"},
 		{"max_retry", "5", "5"},
+		{"backoff_limit", "0", "0"},
 		{"user", "ann", "ann"},
 		{"account", "lab", "lab"},
 		{"partition", "a,b", "a,b"},

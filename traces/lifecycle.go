@@ -59,3 +59,19 @@ func setMaxRetry(_ *context, j *job, s string) error {
 	j.MaxRetry = int32(n)
 	return nil
 }
+
+func setBackoffLimit(_ *context, j *job, s string) error {
+	n, err := strconv.ParseInt(s, 10, 32)
+	if err != nil || n < 0 {
+		return fmt.Errorf("%s is not a number of pods: expected a whole number such as 6", decode.Quote(s))
+	}
+	j.BackoffLimit = new(int32(n))
+	return nil
+}
+
+func getBackoffLimit(j *job) string {
+	if j.BackoffLimit == nil {
+		return ""
+	}
+	return strconv.Itoa(int(*j.BackoffLimit))
+}

@@ -137,6 +137,9 @@ type Job struct {
 	Policies []LifecyclePolicy `json:",omitempty"`
 	// MaxRetry is the restart by Policies at which the job fails instead; 0 means DefaultMaxRetry.
 	MaxRetry int32 `json:",omitzero"`
+	// BackoffLimit is how many pods it may lose to failures of nodes and pods; one more fails it, as
+	// it does a batch Job. Nil is unlimited.
+	BackoffLimit *int32 `json:",omitempty"`
 
 	// User, Account, Partition and QOS are the names under which a batch system knows the job. Only a
 	// policy with that system's rules reads them. Partition may list several, separated by commas.

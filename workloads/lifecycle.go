@@ -67,5 +67,8 @@ func validateLifecycle(j *Job) error {
 			return fieldError("policies", "%q: expected the name of a PodSet of the job", p.PodSet)
 		}
 	}
+	if j.BackoffLimit != nil && *j.BackoffLimit < 0 {
+		return fieldError("backoff_limit", "%d: expected 0 or more", *j.BackoffLimit)
+	}
 	return checkRanges(limit{"max_retry", int64(j.MaxRetry), 0, math.MaxInt32, "restarts"})
 }

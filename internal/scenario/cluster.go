@@ -38,11 +38,15 @@ func (r *resolver) resolveCluster() bool {
 		return false
 	}
 	r.nameGPUs(list.nodes)
-	r.jobNodes = r.build(list)
+	r.jobNodes, r.listedNames = r.build(list), namesOf(list.nodes)
 	r.cluster = r.jobNodes
 	if y := r.Scale.Cluster; r.cluster != nil && y != 0 && y != 1 {
-		r.scaleCluster(list, y)
+		list = r.scaleCluster(list, y)
 	}
+	if r.cluster != nil && r.Spares != nil {
+		list = r.addSpares(list)
+	}
+	r.nodeNames = namesOf(list.nodes)
 	if r.cluster == nil {
 		return false
 	}
@@ -54,7 +58,7 @@ func (r *resolver) resolveCluster() bool {
 	return true
 }
 
-func (r *resolver) scaleCluster(list nodeList, y float64) {
+func (r *resolver) scaleCluster(list nodeList, y float64) nodeList {
 	var err error
 	count := len(list.nodes)
 	if list.nodes, err = topology.Multiply(list.nodes, y); err != nil {
@@ -63,11 +67,12 @@ func (r *resolver) scaleCluster(list nodeList, y float64) {
 			msg = e.Problem
 		}
 		r.fail(at("scale", "cluster"), "%s", msg)
-		return
+		return list
 	}
 	report := list.report
 	list.report = func(node int, field, msg string) { report(node%count, field, msg) }
 	r.cluster = r.build(list)
+	return list
 }
 
 // build returns the topology tree, or nil after an error.

@@ -2,8 +2,10 @@ package scenario
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -11,47 +13,156 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Event is an external action on a node, on pods or on a job. An action on a node takes node, or
-// job and pod for the node of that pod. Actions that no longer apply are skipped.
+// Event is an external action on nodes, on pods, on a job or on quota. An action on nodes takes node,
+// or some of nodes, domain and selector, or job and pod for the node of that pod. Actions that no
+// longer apply are skipped. [Examples](../guides/failures.md#capacity-over-time).
 type Event struct {
 	At   Duration `yaml:"at,required"` // in any order, after the job's submit
 	Do   string   `yaml:"do,required"` // the action
 	Node string   `yaml:"node"`
 	Job  string   `yaml:"job"`
 	Pod  *int32   `yaml:"pod"` // rank
+
+	Nodes  string `yaml:"nodes"`  // a hostlist, whose names may end in `*`
+	Domain string `yaml:"domain"` // its name, or its path as in `zone-0/rack-3`
+	// label, level or `gpuModel`: the value that the nodes have
+	Selector map[string]string `yaml:"selector"`
+
+	// until the action is taken back. Such periods may overlap; default: until the opposite event
+	For   *Duration `yaml:"for"`
+	Drain Duration  `yaml:"drain,positive"` // the nodes are cordoned for this long before `at`
+	Every Duration  `yaml:"every,positive"` // from one start to the next; default: once
+	Times int       `yaml:"times,positive"` // with every; default: without end
+
+	Tenant string `yaml:"tenant"` // for reserve
+	Queue  string `yaml:"queue"`  // a ClusterQueue, for reserve and setQuota
+	Flavor string `yaml:"flavor"` // for setQuota, among several flavors
+	Quota  *Quota `yaml:"quota"`  // for setQuota: the nominal quotas that change
 }
 
-// actionNames are the values of an event's do field.
-var actionNames = []string{"down", "up", "add", "delete", "unreachable", "cordon", "uncordon",
-	"deletePod", "failPod", "deleteJob", "deactivate", "activate"}
+// actionSpec is a value of an event's do field, with the options that it takes and those it needs.
+type actionSpec struct {
+	name         string
+	kind         sim.ActionKind
+	takes, needs []string
+}
 
-var actionKinds = []sim.ActionKind{sim.DoDown, sim.DoUp, sim.DoUp, sim.DoDelete, sim.DoUnreachable, sim.DoCordon, sim.DoUncordon,
-	sim.DoDeletePod, sim.DoFailPod, sim.DoDeleteJob, sim.DoDeactivate, sim.DoActivate}
+var (
+	recurs   = []string{"every", "times"}
+	lasts    = []string{"every", "times", "for"}
+	disrupts = []string{"every", "times", "for", "drain"}
+)
 
-// resolveEvents orders the events by time. A node whose first event is add starts out deleted.
+var actions = []actionSpec{
+	{name: "down", kind: sim.DoDown, takes: disrupts},
+	{name: "up", kind: sim.DoUp, takes: recurs},
+	{name: "add", kind: sim.DoAdd, takes: lasts},
+	{name: "delete", kind: sim.DoDelete, takes: disrupts},
+	{name: "unreachable", kind: sim.DoUnreachable, takes: disrupts},
+	{name: "cordon", kind: sim.DoCordon, takes: lasts},
+	{name: "uncordon", kind: sim.DoUncordon, takes: recurs},
+	{name: "deletePod", kind: sim.DoDeletePod},
+	{name: "failPod", kind: sim.DoFailPod},
+	{name: "deleteJob", kind: sim.DoDeleteJob},
+	{name: "deactivate", kind: sim.DoDeactivate},
+	{name: "activate", kind: sim.DoActivate},
+	{name: "retire", kind: sim.DoRetire, takes: []string{"every", "times", "drain"}},
+	{name: "maintenance", kind: sim.DoMaintain, takes: disrupts, needs: []string{"for"}},
+	{name: "reserve", kind: sim.DoReserve, takes: []string{"every", "times", "for", "tenant", "queue"}},
+	{name: "setQuota", kind: sim.DoSetQuota, takes: []string{"every", "times", "queue", "flavor", "quota"}, needs: []string{"queue", "quota"}},
+}
+
+var actionNames = func() (names []string) {
+	for _, a := range actions {
+		names = append(names, a.name)
+	}
+	return names
+}()
+
+// resolveEvents orders the events by time, and makes Actions and calendar entries of them.
 func (r *resolver) resolveEvents() {
 	if len(r.Events) == 0 {
 		return
 	}
-	nodes, jobs := nodeIndex(r.cluster), r.jobIndex()
-	seen := map[int32]bool{}
-	var absent, list []sim.Action
-	order := slices.Clone(r.Events)
-	index := make([]int, len(order))
+	find, jobs := newNodeFinder(namesOf(r.cluster.Nodes)), r.jobIndex()
+	index := make([]int, len(r.Events))
 	for i := range index {
 		index[i] = i
 	}
-	slices.SortStableFunc(index, func(a, b int) int { return cmp.Compare(order[a].At, order[b].At) })
+	slices.SortStableFunc(index, func(a, b int) int { return cmp.Compare(r.Events[a].At, r.Events[b].At) })
+	var list []sim.Action
+	var calendar []sim.CalendarEntry
+	deliveries := deliveries{known: map[int32]bool{}}
 	for _, i := range index {
-		e := &order[i]
-		a := r.action(at("events", i), e, nodes, jobs)
-		if a.Node >= 0 && !seen[a.Node] && e.Do == "add" {
-			absent = append(absent, sim.Action{Do: sim.DoDelete, Node: a.Node, Job: -1})
+		p, e := at("events", i), &r.Events[i]
+		spec := enum(r, p.To("do"), e.Do, actionNames, actions...)
+		nodes, a := r.eventNodes(p, e, find), r.action(p, e, spec.kind, jobs)
+		if spec.name != e.Do || !r.checkOptions(p, e, &spec) {
+			continue
 		}
-		seen[a.Node] = true
-		list = append(list, a)
+		r.checkTarget(p, e, spec.kind)
+		deliveries.note(e, spec.kind, nodes)
+		if e.needsCalendar(spec.kind) {
+			calendar = append(calendar, r.calendarEntry(p, e, spec.kind, nodes))
+			continue
+		}
+		if nodes == nil {
+			list = append(list, a)
+		}
+		for _, a.Node = range nodes {
+			list = append(list, a)
+		}
 	}
-	r.out.Config.Actions = append(absent, list...)
+	c := r.out.Config
+	c.Actions, c.Calendar = append(deliveries.absent, list...), calendar
+	r.checkSkipped(c.Actions, calendar)
+	r.checkQuotaFollowsNodes(r.Events)
+}
+
+// deliveries finds the nodes that are absent at time 0: those whose first event is add.
+type deliveries struct {
+	known  map[int32]bool
+	absent []sim.Action
+}
+
+func (d *deliveries) note(e *Event, do sim.ActionKind, nodes []int32) {
+	// A maintenance of the whole cluster, for example, does not show that each node exists.
+	showsPresence := e.Node != "" && !e.needsCalendar(do) || do == sim.DoRetire || do == sim.DoDelete && e.For == nil
+	for _, node := range nodes {
+		if do == sim.DoAdd && !d.known[node] && e.At > 0 {
+			d.absent = append(d.absent, sim.Action{Do: sim.DoRetire, Node: node, Job: -1})
+		}
+		d.known[node] = d.known[node] || do == sim.DoAdd || showsPresence
+	}
+}
+
+// checkSkipped warns of the events down and up that find their node in that state already. They are
+// what remains of outages that overlap or have no length.
+func (r *resolver) checkSkipped(list []sim.Action, calendar []sim.CalendarEntry) {
+	fails := func(do sim.ActionKind) bool { return do == sim.DoDown || do == sim.DoUnreachable || do == sim.DoDelete }
+	ofPod := func(a sim.Action) bool { return a.Node < 0 && fails(a.Do) }
+	endless := func(c sim.CalendarEntry) bool { return !c.Ends && (fails(c.Do) || c.Do == sim.DoUp) }
+	if slices.ContainsFunc(list, ofPod) || slices.ContainsFunc(calendar, endless) {
+		return // the states of the nodes are not known
+	}
+	rank := map[sim.ActionKind]int{sim.DoUp: -1, sim.DoAdd: -1}
+	list = slices.Clone(list)
+	slices.SortStableFunc(list, func(a, b sim.Action) int { return cmp.Or(cmp.Compare(a.Time, b.Time), rank[a.Do]-rank[b.Do]) })
+	down := map[int32]bool{}
+	var skipped []string
+	for _, a := range list {
+		verb := map[sim.ActionKind]string{sim.DoUp: "up", sim.DoDown: "down"}[a.Do]
+		if verb != "" && down[a.Node] == (a.Do == sim.DoDown) {
+			skipped = append(skipped, fmt.Sprintf("%s of %s at %s", verb, r.cluster.Nodes[a.Node].Name, Duration(a.Time)))
+		}
+		if fails(a.Do) || rank[a.Do] != 0 {
+			down[a.Node] = fails(a.Do)
+		}
+	}
+	if skipped != nil {
+		r.warn("%s skipped, because the node is in that state already (%s); write an outage as down with for, "+
+			"which may overlap others or be 0", text.CountOf(len(skipped), "event is", "events are"), text.Few(skipped, 3))
+	}
 }
 
 // jobIndex maps job IDs to indexes. The workload must already be resolved and sorted.
@@ -66,15 +177,9 @@ func (r *resolver) jobIndex() map[string]int32 {
 	return jobs
 }
 
-func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Action {
-	a := sim.Action{Time: int64(e.At), Do: enum(r, p.To("do"), e.Do, actionNames, actionKinds...), Node: -1, Job: -1, Rank: workloads.AllPods}
-	if e.Node != "" {
-		n, ok := nodes[e.Node]
-		if !ok {
-			r.fail(p.To("node"), "%s", unknownNode(e.Node, r.cluster))
-		}
-		a.Node = n
-	}
+// action returns an event's Action without its node.
+func (r *resolver) action(p path, e *Event, do sim.ActionKind, jobs map[string]int32) sim.Action {
+	a := sim.Action{Time: int64(e.At), Do: do, Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Job != "" {
 		a.Job = r.eventJob(p, e, jobs)
 		r.checkSubmitted(p, e, a.Job)
@@ -83,7 +188,6 @@ func (r *resolver) action(p path, e *Event, nodes, jobs map[string]int32) sim.Ac
 		a.Rank = *e.Pod
 		r.checkPod(p, &a)
 	}
-	r.checkTarget(p, e, a.Do)
 	return a
 }
 
@@ -117,9 +221,31 @@ func (r *resolver) checkPod(p path, a *sim.Action) {
 	}
 }
 
+// checkOptions reports whether an event has the options that its action needs, and no others.
+func (r *resolver) checkOptions(p path, e *Event, spec *actionSpec) bool {
+	before := len(r.errs.list)
+	names := []string{"for", "drain", "every", "times", "tenant", "queue", "flavor", "quota"}
+	given := []bool{e.For != nil, e.Drain != 0, e.Every != 0, e.Times != 0, e.Tenant != "", e.Queue != "", e.Flavor != "", e.Quota != nil}
+	for i, name := range names {
+		switch {
+		case given[i] && !slices.Contains(spec.takes, name):
+			r.fail(p.To(name), "%s does not take it: expected %s", e.Do, cmp.Or(strings.Join(spec.takes, ", "), "only at and its target"))
+		case !given[i] && slices.Contains(spec.needs, name):
+			r.fail(p.To(name), "missing: %s needs it", e.Do)
+		}
+	}
+	if e.Times != 0 && e.Every == 0 {
+		r.fail(p.To("times"), "expected every beside it")
+	}
+	return len(r.errs.list) == before
+}
+
 // checkTarget rejects an event whose target does not suit its action.
 func (r *resolver) checkTarget(p path, e *Event, do sim.ActionKind) {
-	node, job, pod := e.Node != "", e.Job != "", e.Pod != nil
+	node, job, pod := e.Node != "" || e.selectsNodes(), e.Job != "", e.Pod != nil
+	if e.Node != "" && e.selectsNodes() {
+		r.fail(p.To("node"), "expected either node, or some of nodes, domain and selector")
+	}
 	switch do {
 	case sim.DoDeletePod, sim.DoFailPod:
 		if !job || node == pod {
@@ -129,9 +255,17 @@ func (r *resolver) checkTarget(p path, e *Event, do sim.ActionKind) {
 		if !job || node || pod {
 			r.fail(p, "%s: expected job, and nothing else", e.Do)
 		}
+	case sim.DoSetQuota:
+		if node || job {
+			r.fail(p, "%s: expected neither nodes nor a job", e.Do)
+		}
+	case sim.DoRetire, sim.DoMaintain, sim.DoReserve:
+		if !node || job {
+			r.fail(p, "%s: expected node, or some of nodes, domain and selector", e.Do)
+		}
 	default:
 		if node == pod || job != pod {
-			r.fail(p, "%s: expected node, or job and pod", e.Do)
+			r.fail(p, "%s: expected node, or job and pod, or some of nodes, domain and selector", e.Do)
 		}
 	}
 }

@@ -38,7 +38,9 @@ type File struct {
 	Resources            *Resources            `yaml:"resources"`
 	Notice               *Notice               `yaml:"notice"`
 	Events               []Event               `yaml:"events"`
-	Timing               Timing                `yaml:"timing"` // default: instant
+	Failures             *Failures             `yaml:"failures" json:",omitzero"` // default: only events take nodes down
+	Spares               *Spares               `yaml:"spares" json:",omitzero"`   // default: none
+	Timing               Timing                `yaml:"timing"`                    // default: instant
 	// pod order across jobs: job by job, waves of 1, 2, 4..., or round-robin; one of burst,
 	// slow-start, interleaved; default: burst (kubernetes timing: slow-start)
 	PodCreation string      `yaml:"podCreation"`

@@ -169,6 +169,8 @@ type Job struct {
 	Policies []JobPolicy `yaml:"policies" json:",omitzero"`
 	// the restart by policies at which the job fails instead; default: 3
 	MaxRetry int32 `yaml:"maxRetry,positive" json:",omitzero"`
+	// pods that it may lose to failures before it fails, as a batch Job; default: unlimited
+	BackoffLimit *int32 `yaml:"backoffLimit" json:",omitzero"`
 
 	User    string `yaml:"user" json:",omitzero"`
 	Account string `yaml:"account" json:",omitzero"`
@@ -402,6 +404,7 @@ type Slice struct {
 
 // Checkpoint saves progress periodically.
 type Checkpoint struct {
-	Interval Duration `yaml:"interval,required,positive"`
+	// from the end of one to the next, or `optimal` for the scenario's failures
+	Interval Interval `yaml:"interval,required,positive"`
 	Cost     Duration `yaml:"cost"` // default: 0
 }

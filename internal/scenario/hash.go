@@ -42,6 +42,9 @@ type identity struct {
 	Usage               sim.AdmissionFairSharing
 	Check               sim.QuotaCheck
 	Actions             []sim.Action
+	Failures            *sim.Failures
+	Spares              []sim.SparePool
+	Calendar            []sim.CalendarEntry
 	Timing              sim.Timing
 	Budgets             []workloads.Budget `json:",omitzero"`
 	PodsReady           sim.PodsReady
@@ -103,6 +106,7 @@ func (r *resolver) identify() *identity {
 	}
 	id.Resources.QuotaCheckStrategy, id.Resources.ExcludeResourcePrefixes = "", r.extendedPrefixes()
 	id.Slurm = c.Slurm
+	id.Failures, id.Spares, id.Calendar = c.Failures, c.Spares, c.Calendar
 	r.identifyFabric(id)
 	r.identifyJobs(id)
 	return id

@@ -127,9 +127,10 @@ func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
 	}
 	job.Tolerate = unreachableToleration(j)
 	r.terms(p, j, &job)
-	if c := j.Checkpoint; c != nil {
-		job.CheckpointInterval, job.CheckpointCost = int64(c.Interval), int64(c.Cost)
+	if r.checkCheckpoint(p.To("checkpoint"), j.Checkpoint) {
+		r.setCheckpoint(&job, j.Checkpoint)
 	}
+	job.BackoffLimit = j.BackoffLimit
 	job.Restarts, job.Completions, job.PlainPods = restarts(j.Restarts), j.Completions, j.PlainPods
 	job.PodsAtOnce, job.NoMinResources = j.PodsAtOnce, j.NoMinResources
 	job.Policies, job.MaxRetry = jobPolicies(j.Policies), j.MaxRetry

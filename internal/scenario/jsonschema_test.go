@@ -66,6 +66,7 @@ func (c comments) definitions() map[string]object {
 	}
 	defs := map[string]object{
 		"Duration":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+", "number"),
+		"Interval":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+|optimal", "number"),
 		"Milli":      unit(unitPattern(quantityUnits), "number"),
 		"Amount":     unit(unitPattern(quantityUnits), "integer"),
 		"Bytes":      unit(unitPattern(quantityUnits), "integer"),

@@ -144,7 +144,11 @@ func typeAt(p string) reflect.Type {
 			}
 		}
 	}
-	return decode.Indirect(t)
+	t = decode.Indirect(t)
+	if t == reflect.TypeFor[Spares]() { // its short form, so that spares=0..8 is a range
+		return schemaOf(t).short.typ
+	}
+	return t
 }
 
 // isNumber reports whether values of a type are numbers, with or without a unit.
@@ -158,7 +162,7 @@ func isNumber(t reflect.Type) bool {
 
 func unitOf(t reflect.Type) string {
 	switch t {
-	case reflect.TypeFor[Duration]():
+	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval]():
 		return "s"
 	case reflect.TypeFor[Bytes]():
 		return "B"
@@ -188,7 +192,7 @@ type scale struct {
 func newScale(t reflect.Type, texts []string) scale {
 	s := scale{of: t, perUnit: 1}
 	switch t {
-	case reflect.TypeFor[Duration]():
+	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval]():
 		s.perUnit = 1e9
 	case reflect.TypeFor[Milli]():
 		s.perUnit = 1000
@@ -209,6 +213,9 @@ func (s scale) parse(text string) (int64, error) {
 	v := reflect.New(s.of)
 	if t, ok := v.Interface().(textual); ok {
 		err := t.fromText(text)
+		if interval, ok := t.(*Interval); ok && *interval == Optimal {
+			err = unitError(`"optimal" is no number: expected a duration`)
+		}
 		return v.Elem().Int(), err
 	}
 	unscaled := text
@@ -225,7 +232,7 @@ func (s scale) parse(text string) (int64, error) {
 
 func (s scale) write(n int64) string {
 	switch s.of {
-	case reflect.TypeFor[Duration]():
+	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval]():
 		return Duration(n).String()
 	case reflect.TypeFor[Milli]():
 		return decimal(n, 3)

@@ -92,11 +92,17 @@ func (r *resolver) resolveQuota(p path, given *Quota) (nominal quota.Amounts, co
 func (r *resolver) wholeCluster(name string) quota.Queue {
 	r.assume("queue %s: the quota is all GPUs, CPU and memory of the cluster", name)
 	q := quota.Queue{Name: name, Nominal: quota.Amounts(r.cluster.Capacity())}
-	q.Nominal[topology.Pods] = 0
 	var units int64 // slices of a GPU each take one unit of quota
 	for i := range r.cluster.Nodes {
 		units += r.cluster.Nodes[i].Extended[r.gpuResource()]
 	}
+	for _, pool := range r.out.Config.Spares { // they add nothing to what can run at once
+		for _, spare := range pool.Spares {
+			q.Nominal = topology.Resources(q.Nominal).Minus(r.cluster.Nodes[spare].Allocatable)
+			units -= r.cluster.Nodes[spare].Extended[r.gpuResource()]
+		}
+	}
+	q.Nominal[topology.Pods] = 0
 	q.Nominal[topology.GPU] = max(q.Nominal[topology.GPU], units)
 	q.Covers = [4]bool{topology.GPU: true, topology.CPU: true, topology.Memory: true}
 	return q

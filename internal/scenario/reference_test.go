@@ -214,11 +214,15 @@ func versionDefaults() string {
 var actionDocs = map[string]struct{ target, effect string }{
 	"down":        {"a node", "The node fails with its pods. Controllers see it after `timing.nodeDetect`."},
 	"up":          {"a node", "A failed or deleted node returns, empty."},
-	"add":         {"a node", "The node joins the cluster. If this is its first event, it counts as down until then."},
+	"add":         {"a node", "The node joins the cluster. If this is its first event, it is neither capacity nor cost until then. With `for` it leaves again."},
 	"delete":      {"a node", "The Node object is deleted. Its pods are removed after `timing.podGC`."},
 	"unreachable": {"a node", "The node fails, and its condition says so at once. Its pods appear ready until they are deleted."},
-	"cordon":      {"a node", "The node takes no new pods and keeps those it has. Its idle GPUs count as free."},
+	"cordon":      {"a node", "The node takes no new pods and keeps those it has. Its idle GPUs count as `cordoned`."},
 	"uncordon":    {"a node", "A cordoned node takes pods again."},
+	"retire":      {"a node", "The node is deleted, and is neither capacity nor cost from then on."},
+	"maintenance": {"a node, and `for`", "The node goes down with its pods, and the controllers know at once. It is no failure of a node."},
+	"reserve":     {"a node, and `tenant` or `queue`", "Only the jobs of that tenant or queue get new pods there. Its idle GPUs count as `reserved`."},
+	"setQuota":    {"`queue` and `quota`", "The queue has that nominal quota. No job is evicted for it."},
 	"deletePod":   {"`job`, with `pod` or `node`", "The pod, or the job's pods on the node, terminate gracefully and are replaced."},
 	"failPod":     {"`job`, with `pod` or `node`", "The pod, or the job's pods on the node, exit at once and are replaced."},
 	"deleteJob":   {"`job`", "The job ends for good, counts as failed, and frees its quota at once."},
@@ -243,7 +247,7 @@ func TestEveryActionIsDocumented(t *testing.T) {
 }
 
 var scalarNames = map[string]string{
-	"Duration": "duration", "Milli": "quantity", "Bytes": "bytes", "Amount": "quantity", "Share": "share",
+	"Duration": "duration", "Interval": "duration", "Milli": "quantity", "Bytes": "bytes", "Amount": "quantity", "Share": "share",
 	"Value": "YAML", "string": "string", "bool": "boolean", "float64": "number",
 }
 

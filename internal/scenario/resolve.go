@@ -64,6 +64,9 @@ type resolver struct {
 	// jobs do not change when the cluster grows.
 	jobNodes *topology.Cluster
 	cluster  *topology.Cluster
+	// nodeNames lists the nodes of cluster in an order that growth keeps: as given, then copies and spares.
+	// listedNames has those of jobNodes.
+	nodeNames, listedNames []string
 
 	objects string  // text of cluster.objects
 	gpus    []int64 // milli-GPU by model; nil until needed
@@ -112,10 +115,13 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		r.resolveReference()
 		r.resolveQueues()
 		r.checkLevels()
+		outages := r.readFailures()
 		r.resolveWorkload()
+		r.finishFailures(outages)
 		r.resolveEvents()
 		r.resolveSlurm()
 		r.resolveWindow()
+		r.checkFrozenCapacity()
 		r.resolvePrices()
 	}
 	if err := r.errs.err(r.name); err != nil {
@@ -174,9 +180,14 @@ func (r *resolver) oneOf(p path, names []string, given ...bool) (string, bool) {
 
 // input passes a file to read, verifies its optional checksum and adds it to Scenario.Inputs.
 func (r *resolver) input(p path, name, checksum string, read func(shown string, in io.Reader)) {
+	r.inputAt(p.To("file"), p.To("sha256"), name, checksum, read)
+}
+
+// inputAt is input, given the fields of the name and of the checksum.
+func (r *resolver) inputAt(nameAt, checksumAt path, name, checksum string, read func(shown string, in io.Reader)) {
 	shown, file, err := r.open(name)
 	if err != nil {
-		r.fail(p.To("file"), "%s cannot be read: %s", decode.Quote(name), reason(err))
+		r.fail(nameAt, "%s cannot be read: %s", decode.Quote(name), reason(err))
 		return
 	}
 	defer file.Close()
@@ -187,13 +198,13 @@ func (r *resolver) input(p path, name, checksum string, read func(shown string, 
 		return
 	}
 	if _, err := io.Copy(io.Discard, in); err != nil {
-		r.fail(p.To("file"), "%s cannot be read: %s", decode.Quote(name), reason(err))
+		r.fail(nameAt, "%s cannot be read: %s", decode.Quote(name), reason(err))
 		return
 	}
 	got := hex.EncodeToString(sum.Sum(nil))
 	if problem := compareChecksums(name, checksum, got); problem != "" {
 		r.errs.list = r.errs.list[:before] // errors in the wrong file would mislead
-		r.fail(p.To("sha256"), "%s", problem)
+		r.fail(checksumAt, "%s", problem)
 		return
 	}
 	r.out.Inputs = append(r.out.Inputs, Input{name, got})

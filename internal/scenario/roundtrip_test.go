@@ -155,6 +155,8 @@ func (g *writer) textOf(v reflect.Value) string {
 			return fmt.Sprintf("%d.%09d", int64(*x)/1e9, int64(*x)%1e9)
 		}
 		return x.String()
+	case *Interval:
+		return x.String()
 	case *Milli:
 		if g.rand.IntN(2) == 0 {
 			return fmt.Sprintf("%dm", int64(*x))

@@ -62,6 +62,7 @@ func (r *resolver) applyRules(jobs *joblist.List) {
 			r.fail(p, "expected a field to change, such as priority")
 		}
 		request, model := r.topology(p.To("topology"), set.Topology), r.model(p.To("model"), set.Model)
+		setsCheckpoint := r.checkCheckpoint(p.To("checkpoint"), set.Checkpoint)
 		for _, j := range jobs.Edit() {
 			if !rule.When.selects(j) {
 				continue
@@ -73,8 +74,8 @@ func (r *resolver) applyRules(jobs *joblist.List) {
 			if set.Priority != nil {
 				j.Priority, j.PodPriority = *set.Priority, nil
 			}
-			if c := set.Checkpoint; c != nil {
-				j.CheckpointInterval, j.CheckpointCost = int64(c.Interval), int64(c.Cost)
+			if setsCheckpoint {
+				r.setCheckpoint(j, set.Checkpoint)
 			}
 			if set.Topology != nil {
 				j.PodSets = withTopology(j.PodSets, request)

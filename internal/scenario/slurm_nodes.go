@@ -34,6 +34,10 @@ func (r *resolver) newHostIndex() hostIndex {
 		name = copySuffix.ReplaceAllString(name, "")
 		x.copies[name] = append(x.copies[name], int32(i))
 	}
+	for _, pool := range r.out.Config.Spares { // they join the partitions of the node that they copy
+		name := copySuffix.ReplaceAllString(r.cluster.Nodes[pool.Nodes[len(pool.Nodes)-1]].Name, "")
+		x.copies[name] = append(x.copies[name], pool.Spares...)
+	}
 	for _, entry := range r.File.Cluster.Nodes {
 		for k := range entry.Count {
 			name := numbered(entry.Name, k, entry.Count)

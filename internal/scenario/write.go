@@ -151,6 +151,8 @@ func textOf(v reflect.Value) string {
 	switch x := v.Addr().Interface().(type) {
 	case *Duration:
 		return x.String()
+	case *Interval:
+		return x.String()
 	case *Milli:
 		if *x%1000 == 0 {
 			return strconv.FormatInt(int64(*x)/1000, 10)

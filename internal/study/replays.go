@@ -40,6 +40,11 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 	out := *cfg
 	out.Source, out.Jobs, out.Stable = source, nil, nil
 	out.PolicySeed = rng.Hash(cfg.Seed, rng.Tie, 0, uint64(replay))
+	if cfg.Failures != nil { // replays that shared their failures would agree for no good reason
+		failures := *cfg.Failures
+		failures.Draw = uint64(replay)
+		out.Failures = &failures
+	}
 	out.SampleEvery = 0 // nothing reads the samples of a replay
 	position := make([]int32, len(source.order))
 	for i, p := range source.order {

@@ -94,8 +94,9 @@ func Choices(s *scenario.Scenario) []Choice {
 			Name:    p.Name,
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
-			Setup:   &metrics.Setup{Placement: p.Placement(), Ignores: notice.IgnoredSettings(notices), Excluded: excluded},
-			New:     func() sim.Policy { return p.Declaration.New(p.Params) },
+			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notice.IgnoredSettings(notices), Excluded: excluded,
+				RandomFailures: s.Config.Failures.IsRandom()},
+			New: func() sim.Policy { return p.Declaration.New(p.Params) },
 		}
 	}
 	return choices

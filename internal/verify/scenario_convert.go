@@ -240,7 +240,7 @@ func convertJob(job map[string]any) (*scenario.Job, error) {
 		return nil, err
 	}
 	if job["checkpoint_interval"] != nil {
-		out.Checkpoint = &scenario.Checkpoint{Interval: seconds(job["checkpoint_interval"]), Cost: seconds(job["checkpoint_cost"])}
+		out.Checkpoint = &scenario.Checkpoint{Interval: scenario.Interval(seconds(job["checkpoint_interval"])), Cost: seconds(job["checkpoint_cost"])}
 	}
 	return out, nil
 }

@@ -13,6 +13,7 @@ type conditions struct {
 	byQuota    Mode  // before the topology was checked
 	unplaced   int32 // the result of Topology.Fits, if byQuota is Fit
 	generation int64 // of the queue, which had no candidates
+	version    int64 // of the quota tree
 	checks     []quotaCheck
 }
 
@@ -55,7 +56,7 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 	}
 	// Most workloads are admitted at once, so a first nomination is not saved.
 	k.depends.complete = wl.stable && wl.last.cycle != 0 && !k.Pending(w)
-	k.depends.generation = k.generation[wl.Queue]
+	k.depends.generation, k.depends.version = k.generation[wl.Queue], k.Tree.Version()
 	e.Workload = w
 	k.nominate(w, &e.Assignment)
 	if k.saveLastAssignment(e); k.depends.complete {
@@ -68,7 +69,7 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 // entry's reasons and its topology assignment are up to date.
 func (k *Scheduler) stillHolds(w int32, s *savedNomination) bool {
 	q, a := k.Work[w].Queue, &s.entry.Assignment
-	if !s.complete || s.generation != k.generation[q] {
+	if !s.complete || s.generation != k.generation[q] || s.version != k.Tree.Version() {
 		return false
 	}
 	for i := range s.checks {

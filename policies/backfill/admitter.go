@@ -35,7 +35,7 @@ func (a *admitter) Reset(v sim.View) {
 func (a *admitter) Signals(batch []sim.Signal) {
 	for _, s := range batch {
 		switch s.Kind {
-		case sim.JobQueued, sim.JobWithdrawn, sim.QuotaFreed, sim.QuotaReclaimed, sim.NodeUp, sim.NodeDown, sim.NodeFreed:
+		case sim.JobQueued, sim.JobWithdrawn, sim.QuotaFreed, sim.QuotaReclaimed, sim.NodeUp, sim.NodeDown, sim.NodeFreed, sim.QuotaChanged:
 			a.signals = append(a.signals, s)
 		}
 	}

@@ -81,7 +81,7 @@ func (k *admitter) Signals(batch []sim.Signal) {
 				continue
 			}
 			k.changes = append(k.changes, s)
-		case sim.NodeUp:
+		case sim.NodeUp, sim.QuotaChanged:
 			k.epoch++
 			k.freed(k.trees...)
 		case sim.NodeDown:

@@ -27,6 +27,9 @@ type Fleet struct {
 	groups      *Groups[NodeState]
 	kinds       []nodeKind
 	kindOf      []int32
+	versions    []uint32 // by node: the View.FilterVersion of its kind
+	preferences []NodePreferences
+	view        sim.View
 	rawScores   [][]preferenceScore // per kind and NodePreferences
 	plain       []bool              // per NodePreferences: all nodes score the same
 	nominated   []int32
@@ -56,7 +59,7 @@ type NodeState struct {
 	gpus            devices.Set
 }
 
-// nodeKind holds the immutable properties of a node.
+// nodeKind holds the properties of a node that its pods do not change.
 type nodeKind struct {
 	offers    topology.Resources
 	model     int32
@@ -100,6 +103,7 @@ func NewFleet(v sim.View, p *Profile, d DeviceScorer, preferences []NodePreferen
 	n := len(v.Cluster().Nodes)
 	f := &Fleet{profile: p, devices: d, groups: NewGroups[NodeState](n), kindOf: make([]int32, n), seen: -1,
 		rowOf: slices.Repeat([]int32{-1}, int(v.Shapes())), plain: make([]bool, len(preferences)), extended: newExtendedFilter(v)}
+	f.versions, f.preferences, f.view = make([]uint32, n), preferences, v
 	order := make([]int32, n)
 	for i := range n {
 		order[i], f.kindOf[i] = int32(i), f.addKind(v, int32(i), preferences)
@@ -133,6 +137,19 @@ func (f *Fleet) addKind(v sim.View, node int32, preferences []NodePreferences) i
 	}
 	f.kinds, f.rawScores = append(f.kinds, k), append(f.rawScores, rawScores)
 	return int32(len(f.kinds) - 1)
+}
+
+// kind returns the kind of a node, which changes with its reservations.
+func (f *Fleet) kind(node int32) int32 {
+	if version := f.view.FilterVersion(node); version != 0 && version != f.versions[node] {
+		f.versions[node], f.kindOf[node] = version, f.addKind(f.view, node, f.preferences)
+	}
+	return f.kindOf[node]
+}
+
+func (f *Fleet) kindAt(node int32) *nodeKind {
+	kind := f.kind(node) // it may append to f.kinds
+	return &f.kinds[kind]
 }
 
 // Sync applies the node changes since the last call.
@@ -202,7 +219,7 @@ func (f *Fleet) classify(v sim.View, n int32) {
 
 // readFiltered sets the part of a node's state that the filters read.
 func (f *Fleet) readFiltered(v sim.View, n int32, s *NodeState) {
-	s.kind, s.real = f.kindOf[n], v.Used(sim.Physical)[n]
+	s.kind, s.real = f.kind(n), v.Used(sim.Physical)[n]
 	if gpus := v.GPUs(); gpus != nil {
 		s.gpus, s.gpuPods = gpus[n], v.GPUPods(n)
 	}
@@ -226,12 +243,12 @@ func (f *Fleet) passes(w *PodRequest, s *NodeState) bool {
 
 // Resolvable reports whether a pod would fit on a node if the node were empty.
 func (f *Fleet) Resolvable(w *PodRequest, node int32) bool {
-	k := &f.kinds[f.kindOf[node]]
+	k := f.kindAt(node)
 	return !k.refuses(w) && w.Demand.Real.FitsIn(&k.offers) && f.extended.fitsEmpty(w, node)
 }
 
 // Refuses reports whether a node's labels, taints or model keep a pod off.
-func (f *Fleet) Refuses(w *PodRequest, node int32) bool { return f.kinds[f.kindOf[node]].refuses(w) }
+func (f *Fleet) Refuses(w *PodRequest, node int32) bool { return f.kindAt(node).refuses(w) }
 
 // Score returns NotFeasible, or the part of a node's score that needs no normalising.
 func (f *Fleet) Score(w *PodRequest, node int32) int32 {

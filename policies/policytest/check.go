@@ -48,7 +48,7 @@ func check(cfg *sim.Config, newPolicy func() sim.Policy) error {
 	for m, milli := range cfg.Cluster.GPUsByModel() {
 		var got, want ledger.Uint128
 		want.AddProduct(uint64(milli), uint64(first.End))
-		for a := range ledger.NumAccounts {
+		for a := range ledger.Account(ledger.Slots) {
 			got.Add(first.Books.Sum(m, a))
 		}
 		if got != want {

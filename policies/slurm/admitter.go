@@ -91,7 +91,7 @@ func (a *admitter) Reset(v sim.View) {
 func (a *admitter) Signals(batch []sim.Signal) {
 	for _, s := range batch {
 		switch s.Kind {
-		case sim.JobQueued, sim.JobEvicted, sim.JobWithdrawn, sim.QuotaFreed:
+		case sim.JobQueued, sim.JobEvicted, sim.JobWithdrawn, sim.QuotaFreed, sim.QuotaChanged:
 			a.signals = append(a.signals, s)
 		case sim.NodeFreed:
 			if a.planner.lackedDevices {
@@ -175,6 +175,8 @@ func (a *admitter) handle(s sim.Signal) {
 		if state.requeuedAt == 0 || a.view.State(s.Job) == sim.Failed {
 			a.jobs.Release(s.Job)
 		}
+		a.noteRelease()
+	case sim.QuotaChanged:
 		a.noteRelease()
 	case sim.NodeFreed:
 		a.planner.lackedDevices = false

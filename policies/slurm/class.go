@@ -216,6 +216,7 @@ func (a *admitter) demandOf(j, switches int32, key demandKey) *demand {
 		set.free, set.future = a.availabilityOf(set, nil), a.availabilityOf(set, d.preemptor)
 	}
 	d.free, d.future = d.sets[0].free, d.sets[0].future
+	a.nodes.followFilters()
 	a.work.usable.setToBoth(d.partition.nodes, a.current(d.free).suitable)
 	d.fitsEmpty = a.place(d, d.partition.nodes, a.work.usable, moment{time: sim.Never}) != nil
 	a.classes.demands[key] = d

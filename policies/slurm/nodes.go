@@ -46,7 +46,9 @@ type nodeTable struct {
 	changed   []int32
 	forgotten int
 
-	enginePosition int // in the engine's log of schedulable nodes
+	enginePosition int  // in the engine's log of schedulable nodes
+	filterPosition int  // in its log of the empty cluster
+	filtersChanged bool // since the last call of followEngine
 	leaving        []hold
 }
 
@@ -74,7 +76,23 @@ func (t *nodeTable) followEngine() (changed bool) {
 	for _, node := range nodes {
 		follow(node)
 	}
+	t.followFilters()
+	changed = changed || t.filtersChanged
+	t.filtersChanged = false
 	return changed
+}
+
+// followFilters notes the nodes that suit other pods than before, because an event has reserved them.
+func (t *nodeTable) followFilters() {
+	nodes, position, logged := t.view.Changes(sim.Empty, t.filterPosition)
+	t.filterPosition = position
+	for node := int32(0); !logged && int(node) < len(t.holds); node++ {
+		t.touch(node)
+	}
+	for _, node := range nodes {
+		t.touch(node)
+	}
+	t.filtersChanged = t.filtersChanged || !logged || len(nodes) > 0
 }
 
 func (t *nodeTable) touch(node int32) {

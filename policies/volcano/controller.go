@@ -33,9 +33,10 @@ type scheduler struct {
 	nodeCache
 	waitingJobs
 
-	stale     []int32 // jobs to read again
-	isStale   []bool
-	delivered [2]int64 // signals that each controller has received
+	stale        []int32 // jobs to read again
+	isStale      []bool
+	quotaChanged bool     // since the last session
+	delivered    [2]int64 // signals that each controller has received
 
 	open                                   bool    // enqueue has run, and the other actions have not
 	yields                                 bool    // the Binder lets the Admitter open the next session
@@ -95,6 +96,7 @@ func (s *scheduler) receive(controller int, signals []sim.Signal) {
 		if sig.Job >= 0 && sig.Kind != sim.JobReady {
 			s.markStale(sig.Job)
 		}
+		s.quotaChanged = s.quotaChanged || sig.Kind == sim.QuotaChanged
 		if sig.Kind == sim.PodTerminating {
 			s.markUnsettled(sig.Place)
 		}
@@ -123,6 +125,7 @@ func (s *scheduler) openSession(tx *sim.Tx) bool {
 		return false
 	}
 	s.tx, s.open = tx, true
+	s.syncQuota()
 	s.syncJobs()
 	return s.pending > 0 && s.enqueue()
 }

@@ -115,6 +115,22 @@ func (s *scheduler) resetQueues() {
 	}
 }
 
+// syncQuota derives the queues' specs again after the scenario's quota has changed.
+func (s *scheduler) syncQuota() {
+	if !s.quotaChanged {
+		return
+	}
+	s.quotaChanged = false
+	for i, fresh := range s.buildQueues(s.v.Quota().Unused()) {
+		s.allQueues[i].spec = fresh.spec
+	}
+	s.setCeilings(s.ceilingsFor)
+	s.totals++
+	for n := range s.nodes {
+		s.forgetBounds(int32(n))
+	}
+}
+
 func (s *scheduler) setCeilings(total topology.Resources) {
 	s.ceilingsFor = total
 	if s.hierarchy {

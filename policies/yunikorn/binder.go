@@ -86,6 +86,9 @@ func (b *binder) preemptForAny() bool {
 // readSignals reads the current state of every pod that a signal names.
 func (b *binder) readSignals() {
 	for _, s := range b.signals {
+		if s.Kind == sim.QuotaChanged {
+			b.syncQuota()
+		}
 		if s.Job < 0 || s.Kind == sim.JobReady || s.Kind == sim.PodBound {
 			continue
 		}

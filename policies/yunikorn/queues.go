@@ -70,6 +70,16 @@ func (c *config) buildTree(quotas *quota.Tree) tree {
 	return t
 }
 
+// syncQuota derives the limits of the queues again after the scenario's quota has changed.
+func (b *binder) syncQuota() {
+	for i, fresh := range b.buildTree(b.v.Quota().Unused()).leaves {
+		for q := b.leaves[i]; q != nil; q, fresh = q.parent, fresh.parent {
+			q.guaranteed, q.max = fresh.guaranteed, fresh.max
+		}
+	}
+	b.settled = false
+}
+
 // at returns the queue of a path, and creates it and its parents if necessary.
 func (t *tree) at(path string) *queue {
 	if t.byPath[path] == nil {

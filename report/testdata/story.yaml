@@ -206,6 +206,21 @@ runs:
       cost.badput: null
       gpus.capacity: 0
       jobs.cancelled: 0
+      gpu_hours.cordoned: 0
+      gpu_hours.reserved: 0
+      gpu_hours.spare: 0
+      window.gpu_hours.cordoned: 0
+      window.gpu_hours.reserved: 0
+      window.gpu_hours.spare: 0
+      window.availability: null
+      failures.nodes: 0
+      failures.nodes_down_p99: null
+      failures.interruptions: null
+      failures.lost_gpu_hours: null
+      failures.recovery_gpu_hours: null
+      failures.recovery_seconds: null
+      failures.cost: null
+      window.goodput: null
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -443,6 +458,21 @@ runs:
       cost.badput: null
       gpus.capacity: 0
       jobs.cancelled: 0
+      gpu_hours.cordoned: 0
+      gpu_hours.reserved: 0
+      gpu_hours.spare: 0
+      window.gpu_hours.cordoned: 0
+      window.gpu_hours.reserved: 0
+      window.gpu_hours.spare: 0
+      window.availability: null
+      failures.nodes: 0
+      failures.nodes_down_p99: null
+      failures.interruptions: null
+      failures.lost_gpu_hours: null
+      failures.recovery_gpu_hours: null
+      failures.recovery_seconds: null
+      failures.cost: null
+      window.goodput: null
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -682,6 +712,21 @@ runs:
       cost.badput: null
       gpus.capacity: 0
       jobs.cancelled: 0
+      gpu_hours.cordoned: 0
+      gpu_hours.reserved: 0
+      gpu_hours.spare: 0
+      window.gpu_hours.cordoned: 0
+      window.gpu_hours.reserved: 0
+      window.gpu_hours.spare: 0
+      window.availability: null
+      failures.nodes: 0
+      failures.nodes_down_p99: null
+      failures.interruptions: null
+      failures.lost_gpu_hours: null
+      failures.recovery_gpu_hours: null
+      failures.recovery_seconds: null
+      failures.cost: null
+      window.goodput: null
     verdicts: []
     groups:
       - kind: "size"

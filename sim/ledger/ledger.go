@@ -42,11 +42,42 @@ const (
 	Running = NumAccounts
 )
 
-var names = [NumAccounts]string{
+// The accounts of idle GPUs that are withheld from the schedulers. They follow Running, because
+// programs rely on its number and on NumAccounts; Accounts lists all. Absent holds the GPUs of nodes
+// that are not delivered or are retired. It is no account, and no part of the capacity.
+const (
+	Cordoned Account = Running + 1 + iota
+	Reserved
+	Spare
+	Absent
+
+	// Slots is the length of an array that any Account can index.
+	Slots = int(Absent) + 1
+)
+
+// Sums is an amount for each Account, in milli-GPU x ns.
+type Sums [Slots]Uint128
+
+// Accounts returns the accounts that sum to the capacity, in the order in which files store them.
+// Callers must not modify the list.
+func Accounts() []Account { return accounts }
+
+// Withheld returns the accounts beyond NumAccounts. Callers must not modify the list.
+func Withheld() []Account { return accounts[NumAccounts:] }
+
+var accounts = func() (all []Account) {
+	for a := range NumAccounts {
+		all = append(all, a)
+	}
+	return append(all, Cordoned, Reserved, Spare)
+}()
+
+var names = [Slots]string{
 	"useful", "stall_locality", "stall_contention", "starting", "held", "lost", "checkpoint",
 	"terminating", "down", "blocked_reserved", "blocked_backoff", "blocked_gate", "blocked_order",
 	"blocked_latency", "blocked_preemption", "blocked_insufficient", "blocked_quota",
 	"blocked_shape", "blocked_topology", "no_demand",
+	Running: "running", Cordoned: "cordoned", Reserved: "reserved", Spare: "spare", Absent: "absent",
 }
 
 // String returns the account's name in summary.json, without its gpu_hours prefix.
@@ -80,9 +111,9 @@ func (r Rates) AfterEnd() Rates {
 // Ledger integrates the rates of every GPU model. Models are dense indexes.
 type Ledger struct {
 	now    int64
-	rates  []Rates
+	rates  [][Slots]int64
 	used   uint32 // bit set of the accounts whose rate may not be zero, which are few
-	sums   [][NumAccounts]Uint128
+	sums   []Sums
 	opened []int64 // capacity of each model when the ledger was opened
 }
 
@@ -90,8 +121,8 @@ type Ledger struct {
 func New(capacity []int64) *Ledger {
 	l := &Ledger{
 		used:   1 << NoDemand,
-		rates:  make([]Rates, len(capacity)),
-		sums:   make([][NumAccounts]Uint128, len(capacity)),
+		rates:  make([][Slots]int64, len(capacity)),
+		sums:   make([]Sums, len(capacity)),
 		opened: append([]int64(nil), capacity...),
 	}
 	for m, c := range capacity {
@@ -184,12 +215,15 @@ func (l *Ledger) Lose(model int32, s *Stretch) {
 func (l *Ledger) Models() int { return len(l.rates) }
 
 // Rates returns the current rates of a model.
-func (l *Ledger) Rates(model int) Rates { return l.rates[model] }
+func (l *Ledger) Rates(model int) Rates { return Rates(l.rates[model][:Running+1]) }
+
+// Rate returns the milli-GPU of a model that are in any Account now.
+func (l *Ledger) Rate(model int, a Account) int64 { return l.rates[model][a] }
 
 // Sum returns an account of one model in milli-GPU x ns.
 func (l *Ledger) Sum(model int, a Account) Uint128 { return l.sums[model][a] }
 
-// Balanced reports whether every model's accounts sum to its capacity x time. It holds
+// Balanced reports whether every model's accounts, with Absent, sum to its GPUs x time. It holds
 // once all running time is settled.
 func (l *Ledger) Balanced() bool {
 	for m := range l.sums {

@@ -31,7 +31,10 @@ type Tree struct {
 
 	cells              []cell
 	nominal, potential []int64
+	lending            []int64 // lending limits
 	lendable           []int64 // per node and resource, of its parent
+
+	version int64
 
 	log  []change
 	open int
@@ -153,21 +156,23 @@ func (t *Tree) allocate() {
 
 // fill computes, from the leaves up and from the roots down, what depends on quota alone.
 func (t *Tree) fill() {
-	lending := make([]int64, len(t.cells))
-	for i := range lending {
-		lending[i] = unlimited
-	}
+	t.lending = slices.Repeat([]int64{unlimited}, len(t.cells))
 	for q := range t.queues {
 		if !t.queues[q].Stopped {
-			t.own(int32(q), t.groups[q], lending)
+			t.own(int32(q), t.groups[q], t.lending)
 		}
 	}
 	for c := range t.cohorts {
-		t.own(int32(len(t.queues)+c), t.cohorts[c].Groups, lending)
+		t.own(int32(len(t.queues)+c), t.cohorts[c].Groups, t.lending)
 	}
+	t.derive()
+}
+
+// derive computes the quotas of subtrees from the nodes' own.
+func (t *Tree) derive() {
 	for node := range t.parent {
 		if t.parent[node] == None {
-			t.gather(int32(node), lending)
+			t.gather(int32(node), t.lending)
 			t.spread(int32(node))
 		}
 	}

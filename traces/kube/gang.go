@@ -24,6 +24,7 @@ type gang struct {
 
 	queue, class   string // the operator's own queue and priority class
 	deadline       *int64 // seconds
+	backoffLimit   *int32
 	minMember      int32
 	batchScheduler string // for which the operator prepares the pods
 	grouped        bool   // its pods join a podGroup
@@ -150,6 +151,7 @@ func (m *Manifests) job(o *Object, g *gang) (j workloads.Job, err error) {
 	if err := cmp.Or(cmp.Or(errs[:]...), setAdmittedLimit(o, meta, &j)); err != nil {
 		return j, err
 	}
+	j.BackoffLimit = g.backoffLimit
 	if g.deadline != nil {
 		j.TimeLimit = min(*g.deadline, workloads.MaxTime/1e9) * 1e9
 	}

@@ -61,7 +61,7 @@ func readBatchJob(m *Manifests, o *Object) (g gang, err error) {
 		}
 		p.minCount = int32(n)
 	}
-	return gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline}, nil
+	return gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline, backoffLimit: backoffLimit(&c)}, nil
 }
 
 // readReplicas reads a Deployment or the like. Pods without spread constraints get

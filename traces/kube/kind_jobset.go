@@ -71,6 +71,9 @@ func (m *Manifests) addReplicatedJobs(o *Object, at Path, s *jobSetSpec, g *gang
 		} else if deadline != nil {
 			m.dump.unknown.add("the activeDeadlineSeconds of one replicated Job among several")
 		}
+		if r.Template.Spec.FailurePolicy.Rules != nil {
+			m.dump.unknown.add("the podFailurePolicy of a replicated Job")
+		}
 		m.dump.noteKueueKeys(&r.Template.Metadata)
 		g.parts = append(g.parts, p)
 	}

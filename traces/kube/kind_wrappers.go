@@ -79,6 +79,7 @@ func readAppWrapper(m *Manifests, o *Object) (gang, error) {
 		g.service, g.class = g.service && inner.service, cmp.Or(g.class, inner.class)
 		g.meta.Annotations = merged(inner.meta.Annotations, g.meta.Annotations)
 		g.deadline = cmp.Or(g.deadline, inner.deadline)
+		g.backoffLimit = cmp.Or(g.backoffLimit, inner.backoffLimit)
 		if len(inner.policies) > 0 {
 			m.dump.unknown.add("the policies of a Volcano Job in an AppWrapper")
 		}

@@ -79,7 +79,8 @@ preemptionPolicy: Never
 		Tolerations:  []topology.Toleration{{Key: "gpu", Exists: true}}}
 	// Eight completions by four pods are two rounds.
 	want := workloads.Job{ID: "ml/train", Row: 1, Submit: hour / 6, Duration: 2 * hour, Queue: "research", Tenant: "ml", Namespace: "ml",
-		Labels: map[string]string{"app": "train"}, Priority: 1000, NoPreempt: true, TimeLimit: 2 * hour, Startup: 5e9, PodSets: []workloads.PodSet{set}}
+		Labels: map[string]string{"app": "train"}, Priority: 1000, NoPreempt: true, TimeLimit: 2 * hour, Startup: 5e9, PodSets: []workloads.PodSet{set},
+		BackoffLimit: new(int32(6))}
 	if diff := cmp.Diff([]workloads.Job{want}, m.Jobs); diff != "" {
 		t.Error(diff)
 	}

@@ -123,9 +123,14 @@ type Controller struct {
 		Completions    *int32 `yaml:"completions" min:"0"`
 		ActiveDeadline *int64 `yaml:"activeDeadlineSeconds" min:"0"`
 
+		BackoffLimit  *int32 `yaml:"backoffLimit" min:"0"`
+		FailurePolicy struct {
+			Rules []failureRule `yaml:"rules"`
+		} `yaml:"podFailurePolicy"`
+
 		// Irrelevant to scheduling; suspend lasts only until admission.
-		_ struct{} `core:"yes" quiet:"suspend backoffLimit ttlSecondsAfterFinished completionMode manualSelector podReplacementPolicy strategy revisionHistoryLimit progressDeadlineSeconds serviceName updateStrategy podManagementPolicy persistentVolumeClaimRetentionPolicy ordinals minReadySeconds"`
-		_ struct{} `also:"podFailurePolicy successPolicy backoffLimitPerIndex maxFailedIndexes managedBy paused volumeClaimTemplates"`
+		_ struct{} `core:"yes" quiet:"suspend ttlSecondsAfterFinished completionMode manualSelector podReplacementPolicy strategy revisionHistoryLimit progressDeadlineSeconds serviceName updateStrategy podManagementPolicy persistentVolumeClaimRetentionPolicy ordinals minReadySeconds"`
+		_ struct{} `also:"successPolicy backoffLimitPerIndex maxFailedIndexes managedBy paused volumeClaimTemplates"`
 	} `yaml:"spec"`
 	Status struct {
 		StartTime      string      `yaml:"startTime" is:"time"`

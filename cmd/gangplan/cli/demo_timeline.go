@@ -53,7 +53,7 @@ func printTimeline(ctx context.Context, p *tableprint.Printer, s *scenario.Scena
 }
 
 func nodeLines(cfg *sim.Config) (lines []timelineLine) {
-	verbs := map[sim.ActionKind]string{sim.DoDelete: "disappears", sim.DoUp: "is back"}
+	verbs := map[sim.ActionKind]string{sim.DoDelete: "disappears", sim.DoUp: "is back", sim.DoAdd: "is back"}
 	for _, a := range cfg.Actions {
 		if verb := verbs[a.Do]; verb != "" && a.Node >= 0 {
 			lines = append(lines, timelineLine{a.Time, "node " + cfg.Cluster.Nodes[a.Node].Name + " " + verb})

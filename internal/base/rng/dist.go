@@ -65,6 +65,19 @@ func LogNormal(h uint64, median, p99 float64) float64 {
 // maxTime is 2^62 ns, about 146 years, in whole milliseconds.
 const maxTime = int64(1<<62) / 1e6 * 1e6
 
+// UnitLogNormal maps a hash to a log-normal variate of mean 1, whose logarithm has the standard
+// deviation sigma.
+func UnitLogNormal(h uint64, sigma float64) float64 {
+	return exp(float64(sigma*Normal(h)) - float64(sigma*sigma)/2)
+}
+
+// UnitWeibull maps a hash to a Weibull variate of mean 1 and a positive shape.
+func UnitWeibull(h uint64, shape float64) float64 {
+	// The last bits of Gamma differ between processors, so they are dropped.
+	mean := float64(float32(math.Gamma(1 + 1/shape)))
+	return exp(ln(Exp(h))/shape) / mean
+}
+
 // QuantiseMillis converts seconds to nanoseconds, rounded to whole milliseconds (halves away from
 // zero) and clamped to [0, 2^62]. NaN gives 0. Quantising lets a generated trace round-trip through
 // a file in milliseconds.

@@ -49,3 +49,17 @@ func Few(words []string, limit int) string {
 	}
 	return strings.Join(words[:limit], ", ") + " and " + Group(strconv.Itoa(len(words)-limit)) + " more"
 }
+
+// Unpadded removes the leading zeros of each number in a name: rack-07 becomes rack-7.
+func Unpadded(name string) string {
+	isDigit := func(c byte) bool { return '0' <= c && c <= '9' }
+	out := make([]byte, 0, len(name))
+	for i := range len(name) {
+		begins := len(out) == 0 || !isDigit(out[len(out)-1])
+		pads := name[i] == '0' && begins && i+1 < len(name) && isDigit(name[i+1])
+		if !pads {
+			out = append(out, name[i])
+		}
+	}
+	return string(out)
+}

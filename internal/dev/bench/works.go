@@ -42,6 +42,7 @@ func works(shared string) []work {
 		{name: "per-pod-backlog", scenario: stored("per-pod-backlog")},
 		{name: "priorities", scenario: stored("priorities")},
 		{name: "scale-100k-priced", scenario: stored("scale-100k", "seed: 1", "prices: {gpuHour: {default: 1}}")},
+		{name: "scale-100k-failures", scenario: stored("scale-100k", "seed: 1", "failures: {meanUptime: 240d, meanRepair: 2d}")},
 	}
 	others := []string{"per-pod", "gang", "volcano", "yunikorn", "backfill", "coscheduling", "native-gang"}
 	for _, policy := range others {

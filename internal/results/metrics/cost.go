@@ -18,9 +18,12 @@ type Cost struct {
 	// Unattributed can arise after a run's own end, if holds expire without a transition.
 	Unattributed float64 `json:"unattributed,omitempty"`
 
-	// Badput is Wasted plus the causes in Unproductive: stalls, lost progress and checkpoints.
+	// Badput is Wasted plus the causes in Unproductive: stalls, lost progress, checkpoints and reserved nodes.
 	Badput       float64            `json:"badput"`
 	Unproductive map[string]float64 `json:"unproductive_by_cause,omitempty"` // by account
+
+	// OutOfService is the capacity that was down, cordoned or spare, by account. It is no badput.
+	OutOfService map[string]float64 `json:"out_of_service_by_cause,omitempty"`
 }
 
 // TenantCost is the part of the waste that concerns one tenant's jobs.
@@ -39,8 +42,14 @@ func newCost(r *sim.Result) *Cost {
 		Unproductive: map[string]float64{}}
 	for m, price := range prices.GPUHour {
 		cost := func(u ledger.Uint128) float64 { return float64(Hours(u) * price) } // never fused
-		t := totals{accounts: r.Idle.Accounts[m]}
-		c.Capacity += cost(uint128.Product(uint64(capacity[m]), uint64(r.Window.To-r.Window.From)))
+		var t totals
+		copy(t.accounts[:], r.Idle.Accounts[m][:])
+		present := uint128.Product(uint64(capacity[m]), uint64(r.Window.To-r.Window.From))
+		if r.Unavailable != nil {
+			present.Sub(r.Unavailable[m][ledger.Absent])
+			c.addUnavailable(&r.Unavailable[m], cost)
+		}
+		c.Capacity += cost(present)
 		c.Idle += cost(t.idle())
 		c.Wasted += cost(t.wasted())
 		for a := range ledger.NoDemand {
@@ -65,6 +74,22 @@ func newCost(r *sim.Result) *Cost {
 		c.Unattributed += cost(rest)
 	}
 	return c
+}
+
+func (c *Cost) addUnavailable(sums *ledger.Sums, cost func(ledger.Uint128) float64) {
+	for _, a := range ledger.Accounts() {
+		switch {
+		case sums[a].IsZero():
+		case IsBadput(a):
+			c.Unproductive[a.String()] += cost(sums[a])
+			c.Badput += cost(sums[a])
+		default:
+			if c.OutOfService == nil {
+				c.OutOfService = map[string]float64{}
+			}
+			c.OutOfService[a.String()] += cost(sums[a])
+		}
+	}
 }
 
 // Money is the unit of the metrics that need prices.

@@ -142,23 +142,27 @@ func delayMetrics() []Metric {
 				capacity := Hours(f.window.capacity())
 				return Hours(f.delays.submittedWork) / capacity, capacity > 0
 			}},
-		hoursMetric("window.badput_gpu_hours", Lower, "GPU-hours in the window that were neither useful, without demand nor down; they explain losses and never rank",
+		hoursMetric("window.badput_gpu_hours", Lower, "GPU-hours in the window that were neither useful, without demand, down, cordoned nor spare; they explain losses and never rank",
 			func(f *aggregates) ledger.Uint128 { return f.window.sum(IsBadput) }),
 		pricedMetric("cost.badput", "window.badput_gpu_hours", Lower, func(c *Cost) float64 { return c.Badput }),
-		{"gpus.capacity", "GPUs", Neutral, true, "GPUs of the cluster", (*aggregates).clusterGPUs},
+		{"gpus.capacity", "GPUs", Neutral, true, "GPUs of the cluster; their mean in the window if nodes are delivered or retired", (*aggregates).clusterGPUs},
 	}
 }
 
 // IsBadput reports whether the time in an account is lost to the jobs.
 func IsBadput(a ledger.Account) bool {
-	return a != ledger.Useful && a != ledger.NoDemand && a != ledger.Down
+	return a != ledger.Useful && a != ledger.NoDemand && a != ledger.Down && a != ledger.Cordoned && a != ledger.Spare
 }
 
 func (f *aggregates) clusterGPUs() (float64, bool) {
 	if f.run.Config == nil || f.run.Config.Cluster == nil {
 		return 0, false
 	}
-	return float64(f.run.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, true
+	milli := float64(f.run.Config.Cluster.Capacity()[topology.GPU])
+	if absent := f.window.accounts[ledger.Absent]; !absent.IsZero() {
+		milli -= absent.Float64() / float64(f.span.To-f.span.From)
+	}
+	return milli / topology.Milli, true
 }
 
 // namedUndone is how many of the jobs that can never finish a Run names.

@@ -135,6 +135,9 @@ func (g grouping[K]) groups(kind GroupKind, all *usageSums, name func(K) string)
 				Value{Name: WindowGPUHours, Number: Hours(own.ran)},
 				newValue(WindowShare, own.ran.Float64()/all.ran.Float64(), !all.ran.IsZero()))
 			group.Metrics = append(group.Metrics, own.waiting()...)
+			if all.listsFailures {
+				group.Metrics = append(group.Metrics, own.failures.values(all.prices)...)
+			}
 		}
 		list = append(list, group)
 	}
@@ -146,8 +149,12 @@ func addQuotas(groups []Group, queues grouping[int32], r *sim.Result) {
 	hours := float64(r.Window.To-r.Window.From) / 3600e9
 	for i, queue := range slices.Sorted(maps.Keys(queues)) {
 		q := r.Usage.Queues[queue]
+		nominal, changes := r.MeanQuota(int(queue), r.Window.From, r.Window.To)
+		if !changes {
+			nominal = float64(q.Nominal)
+		}
 		groups[i].Metrics = append(groups[i].Metrics,
-			newValue(QuotaGPUHours, float64(q.Nominal)/topology.Milli*hours, q.Nominal >= 0),
+			newValue(QuotaGPUHours, nominal/topology.Milli*hours, q.Nominal >= 0),
 			Value{Name: BorrowedGPUHours, Number: Hours(q.Borrowed)})
 	}
 }
@@ -184,6 +191,7 @@ func measureGroups(r *sim.Result) []Group {
 	var all *usageSums
 	if r.Usage != nil {
 		all = totalUsage(r.Usage)
+		all.listsFailures, all.prices = mayBeInterrupted(r), r.Config.Prices
 		for _, g := range r.Usage.Groups {
 			sizes.of(SizeClass(g.GPUs)).usage.add(g)
 			if int(g.Queue) < len(r.Config.Queues) {

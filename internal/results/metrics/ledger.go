@@ -22,13 +22,22 @@ type LedgerTotals struct {
 	finalRates []ledger.Rates // milli-GPU in each account at the end, per GPU model
 	reserved   int64          // milli-GPU of unused reserved quota at the end
 	livelock   bool           // see endsInLivelock
+
+	// The accounts of ledger.Withheld over all GPU models, and their milli-GPU at the end.
+	withheld      ledger.Sums
+	withheldRates [ledger.Slots]int64
 }
 
-// endsInLivelock reports whether a livelock, and not `until`, may have ended a run while jobs were
-// running. Such jobs would go on losing their progress.
+// endsInLivelock reports whether a livelock or ceaseless failures, and not `until`, may have ended a
+// run while jobs were running. Such jobs would go on losing their progress.
 func endsInLivelock(r *sim.Result) bool {
-	return slices.ContainsFunc(r.Findings, func(f sim.Finding) bool { return f.Kind == sim.Livelock }) &&
-		r.Config != nil && r.Config.Until == 0
+	if r.Config == nil || r.Config.Until != 0 {
+		return false
+	}
+	endless := r.Config.Failures != nil || len(r.Config.Calendar) > 0
+	return slices.ContainsFunc(r.Findings, func(f sim.Finding) bool {
+		return f.Kind == sim.Livelock || endless && f.Kind == sim.Starvation
+	})
 }
 
 // NewLedgerTotals copies the accounts of a run at its own end.
@@ -43,6 +52,10 @@ func NewLedgerTotals(r *sim.Result) *LedgerTotals {
 			b.Sums[m][a] = r.Books.Sum(m, a)
 		}
 		b.finalRates = append(b.finalRates, r.Books.Rates(m))
+		for _, a := range ledger.Withheld() {
+			b.withheld[a].Add(r.Books.Sum(m, a))
+			b.withheldRates[a] += r.Books.Rate(m, a)
+		}
 	}
 	return b
 }
@@ -57,6 +70,9 @@ func (b *LedgerTotals) ExtendTo(end int64) {
 	if dt == 0 {
 		return
 	}
+	for _, a := range ledger.Withheld() {
+		b.withheld[a].AddProduct(uint64(b.withheldRates[a]), dt)
+	}
 	for m := range b.Sums {
 		if b.finalRates[m][ledger.Running] != 0 && !b.livelock {
 			panic("metrics: cannot extend a ledger while jobs are running")
@@ -70,15 +86,15 @@ func (b *LedgerTotals) ExtendTo(end int64) {
 
 // totals is the ledger of one period over all GPU models, in milli-GPU x ns.
 type totals struct {
-	accounts [ledger.NumAccounts]ledger.Uint128
+	accounts ledger.Sums
 	reserved ledger.Uint128
 	stalls   sim.Stalls
 }
 
 func (b *LedgerTotals) totals() totals {
-	t := totals{reserved: b.Reserved}
+	t := totals{accounts: b.withheld, reserved: b.Reserved}
 	for m := range b.Sums {
-		for a := range t.accounts {
+		for a := range b.Sums[m] {
 			t.accounts[a].Add(b.Sums[m][a])
 		}
 	}
@@ -86,7 +102,7 @@ func (b *LedgerTotals) totals() totals {
 }
 
 func (t *totals) sum(include func(ledger.Account) bool) (sum ledger.Uint128) {
-	for a := range ledger.NumAccounts {
+	for _, a := range ledger.Accounts() {
 		if include(a) {
 			sum.Add(t.accounts[a])
 		}

@@ -136,6 +136,8 @@ var registry = slices.Concat(
 	delayMetrics(),
 	[]Metric{count("jobs.cancelled", "jobs", Neutral, "submitted jobs that their users cancelled; they are neither unstarted, unfinished nor failed",
 		func(f *aggregates) int { return f.cancelled })},
+	capacityMetrics(),
+	failureMetrics(),
 )
 
 var position = func() map[string]int {
@@ -217,7 +219,7 @@ func disruptionMetrics() []Metric {
 		func(f *aggregates) int { return f.evictions[sim.CausePreempted] }))
 }
 
-var accountDocs = [ledger.NumAccounts]struct {
+var accountDocs = [ledger.Slots]struct {
 	better Direction
 	doc    string
 }{
@@ -241,6 +243,9 @@ var accountDocs = [ledger.NumAccounts]struct {
 	ledger.BlockedShape:        {Lower, "free, on hosts where the pending pods do not fit"},
 	ledger.BlockedTopology:     {Lower, "free, but violating the topology constraints of pending jobs"},
 	ledger.NoDemand:            {Neutral, "free, requested by no job"},
+	ledger.Cordoned:            {Neutral, "idle on cordoned or draining nodes"},
+	ledger.Reserved:            {Lower, "idle on nodes that were reserved for a tenant or queue"},
+	ledger.Spare:               {Neutral, "on nodes that stood by to replace failed ones"},
 }
 
 // period selects the totals that a metric reads: of the whole run or of its measurement window.
@@ -254,13 +259,17 @@ func hoursMetric(name string, better Direction, doc string, of func(f *aggregate
 
 // accountMetrics declares the accounts of the ledger, over all GPU models.
 func accountMetrics(in period) []Metric {
-	ms := []Metric{hoursMetric("gpu_hours.capacity", Neutral, "all GPUs times the length of the run",
+	ms := []Metric{hoursMetric("gpu_hours.capacity", Neutral, "all GPUs times the part of the run between their delivery and their retirement",
 		func(f *aggregates) ledger.Uint128 { return in(f).capacity() })}
 	for a := range ledger.NumAccounts {
-		ms = append(ms, hoursMetric("gpu_hours."+a.String(), accountDocs[a].better, accountDocs[a].doc,
-			func(f *aggregates) ledger.Uint128 { return in(f).accounts[a] }))
+		ms = append(ms, accountMetric(in, a))
 	}
 	return append(ms, bottleneckMetrics(in)...)
+}
+
+func accountMetric(in period, a ledger.Account) Metric {
+	return hoursMetric("gpu_hours."+a.String(), accountDocs[a].better, accountDocs[a].doc,
+		func(f *aggregates) ledger.Uint128 { return in(f).accounts[a] })
 }
 
 func reservedMetric(in period) Metric {

@@ -45,11 +45,11 @@ func metricsOf(kind GroupKind) (ms []Metric) {
 	}
 	switch kind {
 	case ByQueue:
-		return slices.Concat(ms, shareMetrics, quotaMetrics, waitingMetrics())
+		return slices.Concat(ms, shareMetrics, quotaMetrics, waitingMetrics(), groupFailureMetrics())
 	case ByPriority:
 		return ms
 	}
-	return slices.Concat(ms, shareMetrics, waitingMetrics())
+	return slices.Concat(ms, shareMetrics, waitingMetrics(), groupFailureMetrics())
 }
 
 // scopedName is KIND.GROUP.METRIC. Without a kind, it names a metric of the whole run.
@@ -206,6 +206,9 @@ func (s scopedName) whyAbsent(runs []*Run) string {
 				names = append(names, g.Name)
 			}
 		}
+	}
+	if slices.Contains(names, s.group) && strings.HasPrefix(s.metric, failuresPrefix) {
+		return "nothing can fail in these runs: give the scenario failures"
 	}
 	if s.kind == "" || slices.Contains(names, s.group) || names == nil && !measured {
 		return "the results were stored without it: run them again"

@@ -14,6 +14,8 @@ type Setup struct {
 	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
 	// Excluded lists the effects that the scenario makes impossible.
 	Excluded []Exclusion `json:"excluded_effects,omitempty"`
+	// RandomFailures says that the outages of a run are one draw, which the seed or a replay changes.
+	RandomFailures bool `json:"random_failures,omitempty"`
 }
 
 // Exclusion is a setting, usually a default, under which some effect cannot occur.

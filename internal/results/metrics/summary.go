@@ -43,7 +43,7 @@ func (s *Summary) Extended(endNanos int64) (Values, error) {
 // growsWithEnd reports whether extending a run changes the metric. Stalls do not grow after the end.
 func (m *Metric) growsWithEnd() bool {
 	fixed := OnDemand(m.Name) || strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, workPrefix) ||
-		strings.HasPrefix(m.Name, "gpu_hours.stall_")
+		strings.HasPrefix(m.Name, "gpu_hours.stall_") || strings.HasPrefix(m.Name, failuresPrefix)
 	return m.Unit == "GPU-hours" && !fixed || m.Name == "utilisation"
 }
 
@@ -59,18 +59,24 @@ func (s *Summary) ledgerTotals() (*LedgerTotals, error) {
 	for _, m := range s.Models {
 		var sums [ledger.NumAccounts]ledger.Uint128
 		var finalRates ledger.Rates
-		if len(m.Accounts) != len(sums) {
-			return nil, fmt.Errorf("gpu_models: %s has %d accounts, expected %d", m.Model, len(m.Accounts), len(sums))
+		if n := len(m.Accounts); n != len(sums) && n != len(ledger.Accounts()) { // releases stored the former
+			return nil, fmt.Errorf("gpu_models: %s has %d accounts, expected %d", m.Model, n, len(ledger.Accounts()))
 		}
-		for a := range ledger.NumAccounts {
-			account := m.Accounts[a]
+		for i, account := range m.Accounts {
+			a := ledger.Accounts()[i]
 			if account.Account != a.String() {
 				return nil, fmt.Errorf("gpu_models: %s: account %s in the place of %s", m.Model, account.Account, a)
 			}
-			if sums[a], err = parseUint128(account.Sum); err != nil {
+			sum, err := parseUint128(account.Sum)
+			if err != nil {
 				return nil, err
 			}
-			finalRates[a] = account.Held
+			if a < ledger.NumAccounts {
+				sums[a], finalRates[a] = sum, account.Held
+			} else {
+				b.withheld[a].Add(sum)
+				b.withheldRates[a] += account.Held
+			}
 		}
 		finalRates[ledger.Running] = m.Running
 		b.Sums, b.finalRates = append(b.Sums, sums), append(b.finalRates, finalRates)
@@ -123,8 +129,8 @@ func NewSummary(label string, r *sim.Result) *Summary {
 	for m := range s.Models {
 		rates := r.Books.Rates(m)
 		s.Models[m] = ModelTotals{Model: r.Config.Cluster.Models[m], Running: rates[ledger.Running]}
-		for a := range ledger.NumAccounts {
-			s.Models[m].Accounts = append(s.Models[m].Accounts, AccountTotals{a.String(), formatUint128(r.Books.Sum(m, a)), rates[a]})
+		for _, a := range ledger.Accounts() {
+			s.Models[m].Accounts = append(s.Models[m].Accounts, AccountTotals{a.String(), formatUint128(r.Books.Sum(m, a)), r.Books.Rate(m, a)})
 		}
 	}
 	return s

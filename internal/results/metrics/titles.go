@@ -55,6 +55,16 @@ var titles = map[string]string{
 	"work.endless_jobs":        "endless jobs",
 	"work.unknown_jobs":        "jobs of unknown outcome",
 
+	Availability:   "availability",
+	NodeFailures:   "node failures",
+	NodesDownP99:   "p99 of the nodes down at once",
+	Interruptions:  "interruptions",
+	LostToFailures: "GPU-hours of work lost to failures",
+	RecoveryHours:  "GPU-hours of recovery",
+	MeanRecovery:   "mean time to recover",
+	FailureCost:    "cost of interruptions",
+	Goodput:        "goodput",
+
 	WaitingTotal:         "waiting time",
 	WaitingAfterEviction: "waiting time after evictions",
 	WindowGPUHours:       "running GPU-hours",
@@ -91,6 +101,9 @@ var accountTitles = map[string]string{
 	"checkpoint":           "GPU-hours of checkpoints",
 	"terminating":          "GPU-hours of terminating pods",
 	"down":                 "GPU-hours of nodes that are down",
+	"cordoned":             "idle GPU-hours of cordoned nodes",
+	"reserved":             "idle GPU-hours of reserved nodes",
+	"spare":                "GPU-hours of spares that stand by",
 	"no_demand":            "GPU-hours without demand",
 	"blocked_insufficient": "free GPU-hours too few for the waiting jobs",
 }

@@ -67,10 +67,16 @@ func waitingMetrics() []Metric {
 type usageSums struct {
 	ran, waited, afterStart ledger.Uint128
 	counted, sampled        [sim.NumWaitCauses]ledger.Uint128
+	failures                failureSums
+
+	// Only in the sum of all groups.
+	listsFailures bool // the groups get the failureCosts
+	prices        *sim.Prices
 }
 
 func (s *usageSums) add(g *sim.GroupUsage) {
 	s.ran.Add(g.Ran)
+	s.failures.add(g)
 	s.waited.Add(g.Waited)
 	s.afterStart.Add(g.AfterStart)
 	for c := range s.counted {

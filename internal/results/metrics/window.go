@@ -16,7 +16,14 @@ const windowPrefix = "window."
 // without the engine has none, and is measured from 0 to its end.
 func windowOf(r *sim.Result) (sim.Window, totals) {
 	if w := &r.Window; w.Kind != sim.WindowAuto {
-		return w.Window, totals{w.Accounts, w.Reserved, w.Stalls}
+		t := totals{reserved: w.Reserved, stalls: w.Stalls}
+		copy(t.accounts[:], w.Accounts[:])
+		for m := range r.Unavailable {
+			for a := ledger.Cordoned; a <= ledger.Absent; a++ {
+				t.accounts[a].Add(r.Unavailable[m][a])
+			}
+		}
+		return w.Window, t
 	}
 	t := NewLedgerTotals(r).totals()
 	t.stalls = r.Stalls
@@ -40,8 +47,14 @@ func windowMetrics() []Metric {
 		seconds("from_seconds", "start of the measurement window", func(w sim.Window) int64 { return w.From }),
 		seconds("to_seconds", "end of the measurement window", func(w sim.Window) int64 { return w.To }),
 	}
-	inWindow := func(f *aggregates) *totals { return &f.window }
-	for _, m := range append(accountMetrics(inWindow), reservedMetric(inWindow)) {
+	return append(ms, ofWindow(append(accountMetrics(windowPeriod), reservedMetric(windowPeriod)))...)
+}
+
+func windowPeriod(f *aggregates) *totals { return &f.window }
+
+// ofWindow names metrics that read the windowPeriod.
+func ofWindow(list []Metric) (ms []Metric) {
+	for _, m := range list {
 		m.Name, m.Doc = windowPrefix+m.Name, m.Name+" in the measurement window"
 		ms = append(ms, m)
 	}

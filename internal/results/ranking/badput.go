@@ -23,13 +23,14 @@ var badputCauses = map[ledger.Account]string{
 	ledger.Checkpoint:      "checkpoints",
 	ledger.Held:            "GPUs held by incomplete gangs",
 	ledger.Starting:        "starting pods",
+	ledger.Reserved:        "idle GPUs of reserved nodes",
 	ledger.Terminating:     "terminating pods",
 }
 
 // mainCause returns the largest part of the candidate's badput.
 func (c *Candidate) mainCause() (cause string) {
 	sums := map[string]float64{}
-	for a := range ledger.NumAccounts {
+	for _, a := range ledger.Accounts() {
 		if !metrics.IsBadput(a) {
 			continue
 		}

@@ -245,6 +245,9 @@ func (f *Finding) chance() string {
 	if f.Replays > 1 || f.Outcome == Single {
 		return ""
 	}
+	if f.drawsFailures() {
+		return "This rests on one draw of the failures and may be chance; confirm it with --replays 5."
+	}
 	if f.Outcome == Tie && f.beaten == nil {
 		return "This rests on one replay; --replays 5 tests it."
 	}

@@ -196,10 +196,14 @@ func (f *Finding) basis() string {
 	switch {
 	case f.Replays == 1 && seeds > 1:
 		return fmt.Sprintf("The %d seeds change nothing, so they are one observation.", seeds)
+	case f.Replays == 1 && f.Outcome == Single && f.drawsFailures():
+		return "These figures come from one draw of the failures; --replays 5 shows how they vary."
 	case f.Replays == 1 && f.Outcome == Single:
 		return "These figures come from one replay; --replays 5 shows how they vary."
 	case f.Replays == 1:
 		return ""
+	case seeds == 1 && f.drawsFailures():
+		return fmt.Sprintf("The delays are means of %d replays, each with its own draw of the failures. All other figures are those of the first draw.", f.Replays)
 	case seeds == 1:
 		return fmt.Sprintf("The delays are means of %d replays, whose submissions differ by up to a minute.", f.Replays)
 	}

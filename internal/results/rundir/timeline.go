@@ -45,10 +45,10 @@ var ledgerTable = newTable(ledgerFile, "one account of a GPU model in a time buc
 		exact("milli_gpu_ns", "exact GPU-time: accounts sum to capacity x time, buckets to summary.json", (*ledgerRow).sum),
 		gpuHours("gpu_hours", "milli_gpu_ns / 3.6e15", (*ledgerRow).sum),
 	},
-	func(r *Record) int { return buckets(r) * r.Result.Books.Models() * int(ledger.NumAccounts) },
+	func(r *Record) int { return buckets(r) * r.Result.Books.Models() * len(ledger.Accounts()) },
 	func(r *Record, i int) *ledgerRow {
-		accounts, models := int(ledger.NumAccounts), r.Result.Books.Models()
-		return &ledgerRow{bucketOf(r, i/accounts/models), i / accounts % models, ledger.Account(i % accounts)}
+		accounts, models := len(ledger.Accounts()), r.Result.Books.Models()
+		return &ledgerRow{bucketOf(r, i/accounts/models), i / accounts % models, ledger.Accounts()[i%accounts]}
 	})
 
 // queueRow is a queue within a bucket.
@@ -77,6 +77,9 @@ func (q *queueRow) mean(lane sim.QueueLane, unit float64) (float64, bool) {
 
 // nominal returns the queue's nominal GPU quota over all flavors, and false if it has none.
 func (q *queueRow) nominal() (gpus float64, ok bool) {
+	if milli, changes := q.run.MeanQuota(q.queue, q.from, q.to); changes {
+		return milli / 1000, true
+	}
 	for _, g := range q.spec().Resolved() {
 		if !g.Covers[gpuResource] {
 			continue

@@ -265,7 +265,7 @@ func TestLedgerParquet(t *testing.T) {
 	mustWrite(t, dir, r)
 	table := open(t, filepath.Join(dir, "per-pod", "ledger.parquet"))
 	from, to, account, amount := table.Int64s(0), table.Int64s(1), table.Strings(3), table.Decimals(4)
-	if table.Rows() != 720*int(ledger.NumAccounts) {
+	if table.Rows() != 720*len(ledger.Accounts()) {
 		t.Fatalf("%d rows, want a row per account and 5 s of an hour", table.Rows())
 	}
 	accounts, buckets := map[string]ledger.Uint128{}, map[int64]ledger.Uint128{}
@@ -279,7 +279,7 @@ func TestLedgerParquet(t *testing.T) {
 			t.Errorf("row %d: %v", row, from[row])
 		}
 	}
-	for a := range ledger.NumAccounts {
+	for _, a := range ledger.Accounts() {
 		if sum := r.Result.Books.Sum(0, a); accounts[a.String()] != sum {
 			t.Errorf("the buckets of %s sum to %v, want %v", a, accounts[a.String()], sum)
 		}
@@ -336,7 +336,7 @@ func TestQueueWithoutQuota(t *testing.T) {
 func TestTablesOfNoTime(t *testing.T) {
 	r, _ := reporttest.Simulate(t, "gang", nil, reporttest.Gang("huge", 0, 9, 60))
 	ledgerTotals, queues := wholeTable(ledgerTable, &Record{Result: r}), wholeTable(queuesTable, &Record{Result: r})
-	if ledgerTotals.Rows() != int(ledger.NumAccounts) || queues.Rows() != 1 || !queues.IsNull(queues.Index("pending_jobs"), 0) {
+	if ledgerTotals.Rows() != len(ledger.Accounts()) || queues.Rows() != 1 || !queues.IsNull(queues.Index("pending_jobs"), 0) {
 		t.Errorf("%d and %d rows", ledgerTotals.Rows(), queues.Rows())
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // amounts are GPU-hours, or other amounts, by account.
-type amounts [ledger.NumAccounts]float64
+type amounts [ledger.Slots]float64
 
 func (a *amounts) sum() (s float64) {
 	for _, v := range a {
@@ -40,6 +40,7 @@ var (
 	red    = figure.Color{R: 213, G: 94, B: 0}
 	orange = figure.Color{R: 230, G: 159, B: 0}
 	purple = figure.Color{R: 190, G: 100, B: 150}
+	olive  = figure.Color{R: 140, G: 130, B: 50}
 	light  = figure.Color{R: 224, G: 224, B: 224}
 	dark   = figure.Color{R: 95, G: 95, B: 95}
 )
@@ -47,6 +48,7 @@ var (
 // bandsOf returns the non-empty bands, bottom first: running, allocated idle, blocked, free, down.
 func bandsOf(all []amounts) []band {
 	stalls, allocated := figure.Shades(sky, 2), figure.Shades(orange, 3)
+	withheld := figure.Shades(olive, 3)
 	bands := []band{
 		{"useful", blue, []ledger.Account{ledger.Useful}},
 		{"stall, locality", stalls[0], []ledger.Account{ledger.StallLocality}},
@@ -58,7 +60,11 @@ func bandsOf(all []amounts) []band {
 		{"terminating", allocated[2], []ledger.Account{ledger.Terminating}},
 	}
 	bands = append(bands, blockedBands(all)...)
-	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}}, band{"down", dark, []ledger.Account{ledger.Down}})
+	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}},
+		band{"reserved, idle", withheld[0], []ledger.Account{ledger.Reserved}},
+		band{"cordoned, idle", withheld[1], []ledger.Account{ledger.Cordoned}},
+		band{"spare", withheld[2], []ledger.Account{ledger.Spare}},
+		band{"down", dark, []ledger.Account{ledger.Down}})
 	return slices.DeleteFunc(bands, func(b band) bool {
 		return !slices.ContainsFunc(all, func(a amounts) bool { return b.of(&a) > 0 })
 	})
@@ -100,7 +106,7 @@ func blockedBands(all []amounts) []band {
 // windowHours returns the GPU-hours of a run's measurement window by account.
 func windowHours(r *Run) (hours amounts) {
 	metrics := r.Summary.WindowMetrics()
-	for a := range ledger.NumAccounts {
+	for _, a := range ledger.Accounts() {
 		hours[a], _ = metrics.Get("window.gpu_hours." + a.String())
 	}
 	return hours
@@ -121,7 +127,7 @@ func windowCaption(runs []Run) string {
 
 // accountNamed is the inverse of Account.String. It returns -1 for an unknown name.
 func accountNamed(name string) int {
-	for a := range ledger.NumAccounts {
+	for _, a := range ledger.Accounts() {
 		if a.String() == name {
 			return int(a)
 		}

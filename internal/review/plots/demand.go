@@ -49,7 +49,9 @@ func holdDeadlock(r *Run, end float64, accounts *timeline[amounts], queues *time
 	scale := seconds / accounts.seconds(last)
 	var stuck amounts
 	stuck[ledger.Held] = held * seconds / 3600
-	stuck[ledger.Down] = accounts.values[last][ledger.Down] * scale
+	for _, a := range append([]ledger.Account{ledger.Down}, ledger.Withheld()...) {
+		stuck[a] = accounts.values[last][a] * scale
+	}
 	stuck[ledger.NoDemand] = float64(accounts.values[last].sum()*scale) - stuck.sum()
 	accounts.edges, accounts.values = append(accounts.edges, end), append(accounts.values, stuck)
 	queues.edges, queues.values = append(queues.edges, end), append(queues.values, queued{gpus: queues.values[last].gpus * scale})
@@ -70,7 +72,7 @@ func demandPanel(accounts *timeline[amounts], queues *timeline[queued]) (p figur
 	}
 	p.Stack.Layers = append(p.Stack.Layers, waiting)
 	capacity := accounts.steps("capacity", func(i int, a *amounts) float64 {
-		return (a.sum() - a[ledger.Down]) * 3600 / accounts.seconds(i)
+		return (a.sum() - a[ledger.Down] - a[ledger.Cordoned] - a[ledger.Spare]) * 3600 / accounts.seconds(i)
 	})
 	capacity.Style = capacityStyle
 	p.Lines = []figure.Line{capacity}

@@ -144,8 +144,8 @@ func TestBandsHoldEverything(t *testing.T) {
 	for seed := range 200 {
 		all := make([]amounts, 3)
 		for i := range all {
-			for a := range all[i] {
-				all[i][a] = math.Pow(10, float64((seed*31+i*7+a*13)%9)-4) * float64((seed+a)%3)
+			for a, account := range ledger.Accounts() {
+				all[i][account] = math.Pow(10, float64((seed*31+i*7+a*13)%9)-4) * float64((seed+a)%3)
 			}
 		}
 		bands := bandsOf(all)

@@ -344,3 +344,26 @@ slurm:
   reservations: [{name: maintenance, nodes: a, start: 2d, end: 2d4h}]
   drains: [{nodes: a-0, start: 1h, end: 3h}]
   nodeWeights: [{nodes: b, weight: 10}]
+---
+failures:
+  meanUptime: 240d
+  meanRepair: 2d
+  uptimeDistribution: {name: weibull, shape: 0.7}
+  repairDistribution: lognormal
+  levels: {rack: {meanUptime: 1000d, meanRepair: 4h}}
+spares: {count: 1, per: rack}
+workload: {jobs: [{id: a, gpus: 64, duration: 9d, checkpoint: {interval: optimal, cost: 1m}, backoffLimit: 6}]}
+---
+failures: {trace: outages.csv, traceNodes: 16, period: 30d, start: 2025/03/01, resample: 7d}
+spares: 2
+---
+failures: {trace: outages.csv, traceNodes: 16, repeat: true}
+---
+flavors: [{name: h100}]
+queues: [{name: q, resourceGroups: [{flavors: [{name: h100, quota: {gpu: 96}}]}]}]
+events:
+- {at: 30d, do: add, domain: rack-3}
+- {at: 30d, do: setQuota, queue: q, flavor: h100, quota: {gpu: 128}}
+- {at: 7d, do: maintenance, selector: {zone: zone-0}, for: 8h, drain: 12h, every: 4w, times: 6}
+- {at: 1d, do: reserve, nodes: host-03, tenant: vision, for: 2d}
+- {at: 90d, do: retire, nodes: host-0*, drain: 1d}

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // Seed is one run of a point.
@@ -39,6 +38,7 @@ type Seed struct {
 	steady     steadyState
 	misses     []Miss
 	quotaLimit string
+	failures   *sim.Failures
 
 	corrected    report.Values // of the targets on waits and delays; nil without a correction
 	metCorrected bool
@@ -122,6 +122,7 @@ func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
 		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.measureUndone(r)
+	out.failures = r.Config.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
 	for _, t := range q.Targets {
 		holds := t.Meets(values)
@@ -182,7 +183,7 @@ func (d *demand) window() (ns float64, ok bool) {
 // load is the offered work divided by the capacity in the window.
 func (d *demand) load(r *sim.Result) *float64 {
 	window, ok := d.window()
-	capacity := float64(r.Config.Cluster.Capacity()[topology.GPU])
+	capacity := usableGPUs(r)
 	if !ok || capacity == 0 {
 		return nil
 	}

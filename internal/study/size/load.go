@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -27,7 +26,7 @@ const fewestSustaining = 2.9
 
 func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
 	window, ok := d.window()
-	capacity := float64(r.Config.Cluster.Capacity()[topology.GPU])
+	capacity := usableGPUs(r)
 	if !ok || capacity == 0 {
 		return s
 	}

@@ -89,7 +89,7 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := len(today.Config.Cluster.Nodes)
+	n := today.Nodes()
 	p := &Purchase{Headroom: s.q.Headroom, Today: n, Difference: nodes - n, simulated: simulated}
 	at := slices.IndexFunc(s.points, func(point *Point) bool { return point != nil && point.Values[0] == strconv.Itoa(nodes) })
 	p.servesAll = at < 0 || s.points[at].servesAll()

@@ -17,7 +17,7 @@ import (
 // waited, which leaves room for fragmentation and headroom.
 func DefaultVary(s *scenario.Scenario) (string, error) {
 	c := s.Config
-	nodes, capacity := float64(len(c.Cluster.Nodes)), float64(c.Cluster.Capacity()[topology.GPU])
+	nodes, capacity := float64(s.Nodes()), float64(c.Cluster.Capacity()[topology.GPU])
 	if capacity == 0 {
 		return "", errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
 	}
@@ -44,7 +44,7 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	if scenario.IsBatch(float64(last-first), float64(end-first)) {
 		mean = 0 // a batch may wait as long as the targets allow
 	}
-	perNode := capacity / nodes
+	perNode := capacity / float64(len(c.Cluster.Nodes))
 	low := max(1, min(nodes, math.Floor(mean/perNode)))
 	high := max(nodes, math.Ceil(2*float64(peak)/perNode), low+1)
 	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), nil

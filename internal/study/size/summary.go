@@ -58,7 +58,7 @@ func (p *Point) ends(metric string) string {
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
 	return slices.Concat([]string{f.answerText(q)}, f.missSentences(), f.overloadSentences(), f.emptyStartSentences(),
-		f.quotaSentences(q), f.purchaseSentences(q), f.correctedSentences())
+		f.quotaSentences(q), f.purchaseSentences(q), f.correctedSentences(), f.failureSentences())
 }
 
 // details returns the sentences that follow the headline.

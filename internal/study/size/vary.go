@@ -230,7 +230,7 @@ func (v *Vary) contradicts(f *scenario.File, i, base int) error {
 // checkNodes verifies the node count, which another varied field may have changed.
 func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 	for _, a := range v.axes {
-		if got := strconv.Itoa(len(s.Config.Cluster.Nodes)); a.path == Nodes && got != a.values[i] {
+		if got := strconv.Itoa(s.Nodes()); a.path == Nodes && got != a.values[i] {
 			return fmt.Errorf("--vary: %s: with %s there are %s nodes: vary %s, or the cluster, not both", v.Field(), label(v.Values(i)), got, Nodes)
 		}
 	}
@@ -247,7 +247,7 @@ func nodesOf(e *study.Evaluator) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	return len(s.Config.Cluster.Nodes), nil
+	return s.Nodes(), nil
 }
 
 // scaleFor returns the value of scale.cluster that turns base nodes into n.

@@ -75,15 +75,15 @@ func (o *observer) act(a *sim.Action) {
 		return
 	}
 	switch a.Do {
-	case sim.DoDown, sim.DoUnreachable, sim.DoDelete:
-		if a.Do == sim.DoDelete {
+	case sim.DoDown, sim.DoUnreachable, sim.DoDelete, sim.DoRetire:
+		if a.Do == sim.DoDelete || a.Do == sim.DoRetire {
 			o.collectLater(node, a.Time+o.cfg.Timing.PodGC)
 		}
 		if o.lost.nodes == nil {
 			o.lost.nodes = map[int32]bool{}
 		}
 		o.lost.nodes[node] = true
-	case sim.DoUp:
+	case sim.DoUp, sim.DoAdd:
 		if o.lost.nodes[node] {
 			delete(o.lost.nodes, node)
 			o.lost.ends = slices.DeleteFunc(o.lost.ends, func(c collection) bool { return c.node == node })

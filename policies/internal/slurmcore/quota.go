@@ -43,7 +43,7 @@ func NewQuotas(v sim.View) Quotas {
 					l.flavors = append(l.flavors, tree.Of(f.Flavor, r))
 					l.most += tree.Potential(q, tree.Of(f.Flavor, r))
 				}
-				l.binds = l.most < total || total == 0
+				l.binds = l.most < total || total == 0 || v.QuotaChanges()
 				limits[q] = append(limits[q], l)
 			}
 		}

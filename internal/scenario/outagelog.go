@@ -1,0 +1,232 @@
+package scenario
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/sim"
+)
+
+const (
+	wholeDay      = int64(24 * time.Hour)
+	shortestBlock = Duration(time.Hour)
+)
+
+// readOutages sets Failures.Log, except for its beginning. It returns nil if there is none.
+func (r *resolver) readOutages(given *Failures) (log *outageLog) {
+	r.inputAt(at("failures", "trace"), at("failures", "sha256"), given.Trace, given.SHA256, func(shown string, in io.Reader) {
+		var err error
+		log, err = readOutageLog(in, shown)
+		if positioned, ok := errors.AsType[*decode.Error](err); ok {
+			r.errs.add(positioned)
+		} else if err != nil {
+			r.errs.add(decode.Errorf(shown, 0, 0, "", "%v", err))
+		}
+	})
+	if len(r.errs.list) > 0 {
+		return nil
+	}
+	for _, warning := range log.warnings {
+		r.warn("%s: %s", given.Trace, warning)
+	}
+	if len(log.rows) == 0 {
+		r.warn("%s has no outage, so no node fails", given.Trace)
+		return nil
+	}
+	out := &sim.OutageLog{Period: r.logPeriod(given, log), Repeat: given.Repeat, Block: int64(given.Resample)}
+	switch {
+	case given.Resample != 0 && given.Repeat:
+		r.fail(at("failures", "repeat"), "a resampled log never ends: expected either repeat or resample")
+	case given.Resample != 0 && (given.Resample < shortestBlock || out.Block > out.Period):
+		r.fail(at("failures", "resample"), "%s: expected from %s to the %s that the log covers", given.Resample, shortestBlock, Duration(out.Period))
+	}
+	log.merge(log.origin + out.Period)
+	slotOf, slots := r.assignSlots(given, log)
+	if len(r.errs.list) > 0 {
+		return nil
+	}
+	for _, row := range log.rows {
+		out.Outages = append(out.Outages, sim.Outage{Slot: slotOf[row.node], From: row.from - log.origin, To: row.to - log.origin})
+	}
+	slices.SortStableFunc(out.Outages, func(a, b sim.Outage) int { return cmp.Compare(a.From, b.From) })
+	out.Copies = r.copies(slots)
+	r.out.Config.Failures.Log = out
+	r.describeLog(given, log, out)
+	return log
+}
+
+// logPeriod sets the origin of the log, and returns the time that it covers.
+func (r *resolver) logPeriod(given *Failures, log *outageLog) int64 {
+	first, last, open := log.rows[0].from, int64(0), 0
+	for _, row := range log.rows {
+		first, last = min(first, row.from), max(last, row.from+1, row.to)
+		if row.to == stillDown {
+			open++
+		}
+	}
+	if log.dated {
+		log.origin = first - first%wholeDay
+	}
+	period := cmp.Or(int64(given.Period), (last-log.origin+wholeDay-1)/wholeDay*wholeDay)
+	switch {
+	case given.Period != 0 && given.Period < shortestCycle:
+		r.fail(at("failures", "period"), "%s: expected at least %s; a number without a unit is seconds", given.Period, shortestCycle)
+	case first-log.origin >= period:
+		r.fail(at("failures", "period"), "%s: the first outage begins later, at %s", given.Period, Duration(first-log.origin))
+	case last-log.origin > period:
+		r.warn("%s goes on for longer than failures.period, %s: the rest is left out", given.Trace, given.Period)
+	}
+	if open > 0 {
+		r.assume("%s: an outage without an end lasts until the log ends, after %s (it has %d)", given.Trace, Duration(period), open)
+	}
+	return period
+}
+
+// assignSlots gives each node of the log a position in r.nodeNames, and returns the number of
+// positions. A node that the cluster has keeps its own. The others are spread over the positions
+// that are left: all of them in the log of another cluster, else those beyond the cluster.
+func (r *resolver) assignSlots(given *Failures, log *outageLog) (slotOf map[string]int32, slots int) {
+	own := len(r.listedNames)
+	find := newNodeFinder(r.listedNames)
+	slotOf = map[string]int32{}
+	var foreign []string
+	for _, row := range log.rows { // sorted by node
+		if slot, ok := find(row.node); ok {
+			slotOf[row.node] = slot
+		} else if foreign == nil || foreign[len(foreign)-1] != row.node {
+			foreign = append(foreign, row.node)
+		}
+	}
+	named, firstFree := len(slotOf)+len(foreign), 0
+	if len(slotOf) > 0 {
+		firstFree = own
+	}
+	slots = cmp.Or(given.TraceNodes, max(own, named))
+	switch {
+	case slots < named:
+		r.fail(at("failures", "traceNodes"), "%d: the log names %s", slots, text.Count(named, "node"))
+		return nil, 0
+	case limits.Nodes.Check(int64(slots)) != nil:
+		r.fail(at("failures", "traceNodes"), "the log would cover %v", limits.Nodes.Exceeded())
+		return nil, 0
+	case given.TraceNodes == 0:
+		r.warn("%s", notice.Guessed("%s covers %s, of which %d fail; failures.traceNodes gives the number",
+			given.Trace, text.Count(slots, "node"), named))
+	}
+	if firstFree > 0 && len(foreign) > 0 {
+		r.warn("%s names %s that the cluster lacks (%s); they fail only as spares or in a larger cluster",
+			given.Trace, text.Count(len(foreign), "node"), text.Few(foreign, 3))
+	} else if len(foreign) > 0 {
+		r.assume("no node of %s is in the cluster, so its nodes are spread over the cluster's regardless of racks", given.Trace)
+	}
+	for _, slot := range slotOf {
+		slots = max(slots, int(slot)+1)
+	}
+	if len(foreign) > 0 {
+		slots = max(slots, firstFree+len(foreign))
+	}
+	for i, slot := range shuffled(min(firstFree, slots), slots)[:len(foreign)] {
+		slotOf[foreign[i]] = slot
+	}
+	return slotOf, slots
+}
+
+// shuffled returns the numbers [from, to) in a fixed order that looks random.
+func shuffled(from, to int) (list []int32) {
+	for n := from; n < to; n++ {
+		list = append(list, int32(n))
+	}
+	slices.SortStableFunc(list, func(a, b int32) int { return cmp.Compare(rng.ID2(uint64(a), 0), rng.ID2(uint64(b), 0)) })
+	return list
+}
+
+// copies lays the log's slots over the nodes, as often as the cluster needs.
+func (r *resolver) copies(slots int) (copies [][]int32) {
+	index := nodeIndex(r.cluster)
+	for names := range slices.Chunk(r.nodeNames, slots) {
+		nodes := slices.Repeat([]int32{-1}, slots)
+		copy(nodes, indexesOf(names, index))
+		copies = append(copies, nodes)
+	}
+	return copies
+}
+
+func (r *resolver) describeLog(given *Failures, log *outageLog, out *sim.OutageLog) {
+	const nodeDays = 1000
+	slots := len(out.Copies[0])
+	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(wholeDay))
+	r.assume("%s has %s on %s in %s: %.2f per 1,000 node-days", given.Trace,
+		text.Count(len(out.Outages), "outage"), text.Count(slots, "node"), Duration(out.Period), rate)
+	if log.hasState {
+		r.assume("every event of %s counts as a failure that ends the node's pods, drains too", given.Trace)
+	}
+	if len(out.Copies) > 1 {
+		r.assume("the nodes beyond the %d of %s repeat its outages at other times, independently of each other", slots, given.Trace)
+	}
+	if given.Resample != 0 {
+		r.assume("resampling keeps the bursts of failures that are shorter than %s, and breaks up longer ones", given.Resample)
+	}
+}
+
+// alignOutages places the log in the run's time, once the workload has said which date time 0 is.
+func (r *resolver) alignOutages(log *outageLog, out *sim.OutageLog) {
+	given := r.Failures
+	start := r.out.Start
+	if given.Start != "" {
+		start = r.logStart(log)
+	}
+	if log.dated && !start.IsZero() {
+		out.Begin = log.origin - start.UnixNano()
+		if _, offset := start.Zone(); !log.zoned { // the log has the wall clock of the workload
+			out.Begin -= int64(offset) * int64(time.Second)
+		}
+	}
+	if out.Repeat || out.Block > 0 {
+		return
+	}
+	end, last := out.Begin+out.Period, r.lastWork()
+	switch {
+	case end <= 0 || out.Begin > last:
+		r.fail(at("failures", "trace"), "the log begins on %s and covers %s, which is outside the run from %s: set failures.start, repeat or resample",
+			time.Unix(0, log.origin).UTC().Format(time.DateOnly), Duration(out.Period), start.Format(time.DateOnly))
+	case end < last:
+		r.warn("no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", Duration(end), given.Trace)
+	case out.Begin >= wholeDay:
+		r.warn("no node fails before %s, where %s begins", Duration(out.Begin), given.Trace)
+	}
+}
+
+// logStart parses failures.start as the log's own dates are parsed.
+func (r *resolver) logStart(log *outageLog) time.Time {
+	start, _, err := log.table.Date(r.Failures.Start)
+	switch {
+	case !log.dated:
+		r.fail(at("failures", "start"), "the log has no dates: its times count from time 0")
+	case err != nil || start.Year() < 1980 || start.Year() > 2069:
+		r.fail(at("failures", "start"), "%s: expected a date such as 2025-03-01 or 2025-03-01T12:00:00", decode.Quote(r.Failures.Start))
+	default:
+		return start
+	}
+	return time.Time{}
+}
+
+// lastWork returns until, or else the end of the last job if none waits.
+func (r *resolver) lastWork() (last int64) {
+	c := r.out.Config
+	if c.Until > 0 {
+		return c.Until
+	}
+	for j := range c.NumJobs() {
+		submit, duration := c.Source.Times(j)
+		last = max(last, submit+duration)
+	}
+	return last
+}

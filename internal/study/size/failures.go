@@ -1,0 +1,42 @@
+package size
+
+import (
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// usableGPUs returns the milli-GPU against which a load is measured. Where nodes fail, come and go,
+// that is the mean of those in service during the window.
+func usableGPUs(r *sim.Result) float64 {
+	c := r.Config
+	all := float64(c.Cluster.Capacity()[topology.GPU])
+	accounts := []ledger.Account{ledger.Absent, ledger.Spare}
+	if c.Failures != nil || len(c.Calendar) > 0 || len(c.Spares) > 0 {
+		accounts = append(accounts, ledger.Down, ledger.Cordoned)
+	}
+	var lacking ledger.Uint128
+	for m := range r.Unavailable {
+		for _, a := range accounts {
+			lacking.Add(r.Unavailable[m][a])
+		}
+	}
+	if lacking.IsZero() {
+		return all
+	}
+	return max(0, all-lacking.Float64()/float64(r.Window.To-r.Window.From))
+}
+
+// failureSentences says what an answer under random failures rests on.
+func (f *PolicyResult) failureSentences() (sentences []string) {
+	seeds := f.decisive().Seeds
+	failures := seeds[0].failures
+	if failures.IsRandom() && len(seeds) == 1 {
+		sentences = append(sentences, "This rests on one draw of the failures, and another may give another answer; use --seeds.")
+	}
+	if failures != nil && len(failures.Rates) > 0 {
+		sentences = append(sentences, "It assumes independent failures. Real ones cluster, and can need twice the spares; "+
+			"failures.trace replays a log.")
+	}
+	return sentences
+}

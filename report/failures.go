@@ -1,0 +1,100 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// failureRows appear only if a node failed or a job was interrupted.
+func failureRows() []row {
+	return []row{
+		plain("node failures", metrics.NodeFailures).onlyIfAny(),
+		ifAnyFailed(plain("nodes down at once, p99", metrics.NodesDownP99)),
+		ifAnyFailed(named("availability", metrics.Availability, writeFineShare)),
+		ifAnyFailed(plain("interruptions", metrics.Interruptions)),
+		named("time to recover, mean", metrics.MeanRecovery, writeSpan).onlyIfAny(),
+		named("GPU-hours of lost work", metrics.LostToFailures, writeHours).onlyIfAny(),
+		named("GPU-hours of recovery", metrics.RecoveryHours, writeHours).onlyIfAny(),
+		named("cost of both", metrics.FailureCost, writeMoney).onlyIfAny(),
+		ifAnyFailed(named("goodput", metrics.Goodput, writeUtilisation)),
+	}
+}
+
+// ifAnyFailed shows a row, whatever its values, if something failed in one of the runs.
+func ifAnyFailed(r row) row {
+	own, write := r.amount, r.write
+	r.amount = func(vs Values) (float64, bool) {
+		failures, _ := vs.Get(metrics.NodeFailures)
+		interruptions, _ := vs.Get(metrics.Interruptions)
+		return failures + interruptions, true
+	}
+	r.write = func(c *tableStyle, _ float64, _ bool, vs Values) string {
+		v, ok := own(vs)
+		return write(c, v, ok, vs)
+	}
+	return r.onlyIfAny()
+}
+
+func writeFineShare(_ *tableStyle, v float64, ok bool, _ Values) string {
+	if !ok {
+		return tableprint.None
+	}
+	return text.Number(100*v, 2) + "%"
+}
+
+func writeMoney(_ *tableStyle, v float64, ok bool, _ Values) string {
+	if !ok {
+		return tableprint.None
+	}
+	return text.Number(v, 2)
+}
+
+// withFailures adds interruptions and lost work to the columns of the summary. They take the place
+// of the optional columns that are empty.
+func withFailures(columns []row, interruptions row, runs []Run) []row {
+	columns = slices.DeleteFunc(slices.Clone(columns), func(c row) bool { return !c.visible(runs) })
+	lost := named("lost GPU-h", "window.gpu_hours.lost", writeBareHours)
+	return slices.Insert(columns, 2, lost, interruptions)
+}
+
+// failuresBySize returns nil unless jobs were interrupted, and the jobs span several size classes.
+func failuresBySize(runs []Run) *tableprint.Grid {
+	var classes []int
+	for class := range metrics.NumSizes {
+		if slices.ContainsFunc(runs, func(r Run) bool { return r.Group(metrics.BySize, metrics.SizeName(class)) != nil }) {
+			classes = append(classes, class)
+		}
+	}
+	interruptions := plain("interruptions", metrics.Interruptions).onlyIfAny()
+	if len(classes) < 2 || !interruptions.visible(runs) {
+		return nil
+	}
+	rows := []row{
+		interruptions,
+		named("lost GPU-hours", metrics.LostToFailures, writeBareHours),
+		named("time to recover", metrics.MeanRecovery, writeSpan),
+		named("goodput", metrics.Goodput, writeUtilisation),
+	}
+	if priced(runs) {
+		rows = append(rows, named("cost", metrics.FailureCost, writeMoney))
+	}
+	g, style := &tableprint.Grid{Title: "failures by job size", Header: runHeader(runs), Words: 2}, newTableStyle(runs)
+	for _, r := range rows {
+		for _, class := range classes {
+			cells := []string{r.label, metrics.SizeLabel(class)}
+			for i := range runs {
+				var own Values
+				if group := runs[i].Group(metrics.BySize, metrics.SizeName(class)); group != nil {
+					own = group.Metrics
+				}
+				v, ok := r.amount(own)
+				cells = append(cells, r.write(style, v, ok, own))
+			}
+			g.Rows = append(g.Rows, cells)
+		}
+	}
+	return g
+}

@@ -1,0 +1,127 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// Interruptions is what failures of nodes and pods cost a group of jobs in the measurement window.
+// Maintenance and retirement count too; preemptions do not.
+type Interruptions struct {
+	Count int64 // times that a running job was stopped, whether or not it stayed admitted
+	// RecoveryNanos is the time from each interruption until its job ran again.
+	RecoveryNanos ledger.Uint128
+	// Lost is the running time that was discarded, and Recovery the time of RecoveryNanos on the GPUs that
+	// the job had run on. Both are milli-GPU x ns by GPU model, and nil until a job is interrupted.
+	Lost, Recovery []ledger.Uint128
+}
+
+// recovery is the time after an interruption for which a job does not run.
+type recovery struct {
+	since int64
+	gpus  []int64 // by model; nil unless the job is recovering
+}
+
+func (c Cause) isFailure() bool { return c == CauseNode || c == CauseFailure }
+
+// interruptFor is interrupt, and books the cost if the cause is a failure.
+func (e *Engine) interruptFor(j int32, c Cause) {
+	if !e.jobs[j].running || !c.isFailure() {
+		e.interrupt(j)
+		return
+	}
+	if e.usage != nil {
+		e.beginRecovery(j)
+	}
+	e.interrupt(j)
+	e.countInterruption()
+}
+
+func (e *Engine) beginRecovery(j int32) {
+	cost := &e.usageOf(j).Interruptions
+	if cost.Lost == nil {
+		cost.Lost = make([]ledger.Uint128, len(e.unalloc))
+		cost.Recovery = make([]ledger.Uint128, len(e.unalloc))
+	}
+	if e.window.has(e.now) {
+		cost.Count++
+	}
+	e.jobs[j].usage.recovery = recovery{e.now, slices.Clone(e.runningGPUs(j))}
+}
+
+// endRecovery does nothing for a job that is not recovering.
+func (e *Engine) endRecovery(j int32, at int64) {
+	r := &e.jobs[j].usage.recovery
+	if r.gpus == nil || e.usage == nil {
+		return
+	}
+	cost, nanos := &e.usageOf(j).Interruptions, uint64(e.window.overlap(r.since, at))
+	cost.RecoveryNanos.Add(ledger.Uint128{Lo: nanos})
+	for m, milli := range r.gpus {
+		cost.Recovery[m].AddProduct(uint64(milli), nanos)
+	}
+	r.gpus = nil
+}
+
+// countLost adds a discarded stretch inside the window, if an interruption discarded it.
+func (e *Engine) countLost(j int32, p *part) {
+	if e.usage != nil && e.jobs[j].usage.recovery.gpus != nil {
+		e.usageOf(j).Interruptions.Lost[p.model].AddProduct(uint64(p.Milli), uint64(p.Wall))
+	}
+}
+
+// countCheckpoint adds the checkpoint that a job is writing, up to now.
+func (e *Engine) countCheckpoint(j int32) {
+	jb := &e.jobs[j]
+	if e.usage == nil || !jb.checkpointing {
+		return
+	}
+	nanos := e.window.overlap(jb.usage.checkpointFrom, e.now)
+	if nanos == 0 {
+		return
+	}
+	for _, milli := range e.runningGPUs(j) {
+		e.usageOf(j).Checkpoints.AddProduct(uint64(milli), uint64(nanos))
+	}
+}
+
+// closeRecoveries ends the recoveries and checkpoints that are open when the window is closed.
+func (e *Engine) closeRecoveries() {
+	for j := range int32(e.activity.arrived) {
+		jb := &e.jobs[j]
+		switch {
+		case !e.live(j):
+		case jb.state.final():
+			e.endRecovery(j, jb.finishedAt)
+		default:
+			e.endRecovery(j, e.window.To)
+			e.countCheckpoint(j)
+		}
+	}
+}
+
+// countFailedPods schedules the end of a job that has lost more pods than its BackoffLimit allows.
+func (e *Engine) countFailedPods(j int32, pods int, c Cause, l loss) {
+	jb := &e.jobs[j]
+	limit := jb.template.BackoffLimit
+	restartedByPolicy := l.event == ""
+	if limit == nil || !c.isFailure() || restartedByPolicy || l.known == Never {
+		return
+	}
+	jb.failedPods += int32(pods)
+	if jb.failedPods > *limit {
+		e.events.push(l.known, evBackoffLimit, j, uint32(c))
+	}
+}
+
+// exceedBackoffLimit fails a job, which its scheduler may have evicted in the meantime.
+func (e *Engine) exceedBackoffLimit(j int32, c Cause) {
+	jb := &e.jobs[j]
+	if jb.state == Admitted {
+		e.fail(j, c)
+		return
+	}
+	e.emitFor(c.why(), Fail, j, -1, -1, jb.pods)
+	e.withdraw(j, Failed)
+}
