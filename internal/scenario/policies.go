@@ -144,3 +144,18 @@ func unknownLevel(level string, c *topology.Cluster) string {
 	}
 	return decode.Quote(level) + ": expected a level of the cluster, one of " + strings.Join(c.Levels, ", ") + hint
 }
+
+// UsualPolicy returns the label of the policy that the cluster most likely runs. That is the first,
+// except where an import lists plain kube-scheduler before the Kueue that it has found.
+func (s *Scenario) UsualPolicy() string {
+	first := s.Policies[0]
+	if !s.file.Cluster.Imported || first.Name != "per-pod" || s.file.LocalQueues == nil {
+		return first.Label
+	}
+	name := "gang"
+	if slices.ContainsFunc(s.file.Flavors, func(f Flavor) bool { return f.TopologyName != "" }) {
+		name = "gang-topology"
+	}
+	at := slices.IndexFunc(s.Policies, func(c PolicyChoice) bool { return c.Name == name })
+	return s.Policies[max(0, at)].Label
+}

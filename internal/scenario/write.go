@@ -40,6 +40,18 @@ func (f *File) Text() ([]byte, error) {
 // Text encodes the cluster as File.Text does.
 func (c *Cluster) Text() ([]byte, error) { return yamlText(encodeStruct(reflect.ValueOf(c).Elem())) }
 
+// Inline encodes the value of a field, such as a []Cohort, on one line, for an Override.
+func Inline[T any](field T) string { return Value{node: encodeValue(reflect.ValueOf(&field))}.String() }
+
+// Block is Inline with a line for each entry of a list, for a value that a user will read in a file.
+func Block[T any](field T) string {
+	text, err := yamlText(encodeValue(reflect.ValueOf(&field)))
+	if err != nil {
+		panic("scenario: a value of a file cannot be written: " + err.Error())
+	}
+	return string(text)
+}
+
 // Source returns the YAML of a parsed file with its comments, after any overrides.
 func (f *File) Source() ([]byte, error) { return yamlText(f.root) }
 

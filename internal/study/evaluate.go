@@ -49,10 +49,11 @@ type Trial struct {
 	Seed    *uint64 // nil keeps the scenario's seed
 	Record  bool    // as in Options
 
-	Progress func(share float64) // may be nil
+	ParallelReplays int                 // the most replays at once; 0 means 1
+	Progress        func(share float64) // may be nil
 }
 
-// Evaluate runs a trial on the calling goroutine. It returns the outcome, and the scenario with the
+// Evaluate runs a trial. It returns the outcome, and the scenario with the
 // trial's policy and seed. The error is that of loading the variant, or that of Run.
 func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.Scenario, error) {
 	e.acquire(t.Variant)
@@ -71,7 +72,7 @@ func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.
 			return nil, nil, err
 		}
 	}
-	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), Options{Record: t.Record, Parallel: 1, Replays: own.Replays}, t.Progress)
+	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), Options{Record: t.Record, Parallel: max(1, t.ParallelReplays), Replays: own.Replays}, t.Progress)
 	if err != nil {
 		return nil, nil, err
 	}

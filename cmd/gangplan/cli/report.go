@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -24,11 +25,11 @@ func newReport() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "report DIR... -o report.html",
-		Short: "Write runs, a sweep or a sizing result as one HTML page",
-		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep or size wrote with --out,
-or a file from size -o json. Folders of different scenarios, such as today's cluster and a proposal,
-are compared with their costs. Folders of one scenario are its seeds, and the first is replayed for
-the timeline.`,
+		Short: "Write runs, a sweep, an advice or a sizing result as one HTML page",
+		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep, advise or size wrote with
+--out, or the JSON of advise or size. Folders of different scenarios, such as today's cluster and a
+proposal, are compared with their costs. Folders of one scenario are its seeds, and the first is
+replayed for the timeline.`,
 		Example: "  gangplan report results -o report.html\n  gangplan report today proposal -o report.html\n  gangplan report sweep --where timeout=5m -o report.html",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 || out == "" {
@@ -84,16 +85,28 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Pa
 	if err == nil {
 		return htmlreport.Runs(cmd.Context(), folders, o)
 	}
-	for _, path := range []string{paths[0], filepath.Join(paths[0], size.File)} {
+	for _, path := range []string{paths[0], filepath.Join(paths[0], size.File), filepath.Join(paths[0], advise.File)} {
 		if info, absent := os.Stat(path); absent == nil && !info.IsDir() && len(paths) == 1 && f.where == nil {
-			a, err := size.Read(path)
-			if err != nil {
-				return nil, err
-			}
-			return htmlreport.Size(a)
+			return answerPage(path)
 		}
 	}
 	return nil, err
+}
+
+// answerPage makes the page of the JSON of advise or size.
+func answerPage(path string) (*htmlreport.Page, error) {
+	advice, err := advise.Read(path)
+	if err != nil {
+		return nil, err
+	}
+	if advice != nil {
+		return htmlreport.Advice(advice), nil
+	}
+	sizing, err := size.Read(path)
+	if err != nil {
+		return nil, err
+	}
+	return htmlreport.Size(sizing)
 }
 
 // openFolders opens the runs at each path.
@@ -108,16 +121,19 @@ func (f *replayFlags) openFolders(paths []string) (folders [][]*rundir.Run, err 
 	return folders, nil
 }
 
-func (f *runFlags) checkReport() error {
+func (f *runFlags) checkReport() error { return checkReport(f.report, f.out) }
+
+// checkReport checks the value of --report, beside that of --out.
+func checkReport(page, out string) error {
 	switch {
-	case f.report == "":
+	case page == "":
 		return nil
-	case f.report == "-":
+	case page == "-":
 		return errors.New("--report -: expected a file, because the table goes to standard output")
-	case f.out != "" && filepath.Dir(f.report) == filepath.Clean(f.out): // the run makes that folder
-		return staging.CheckFile(f.report, staging.HTML)
+	case out != "" && filepath.Dir(page) == filepath.Clean(out): // the command makes that folder
+		return staging.CheckFile(page, staging.HTML)
 	}
-	return checkPage(f.report)
+	return checkPage(page)
 }
 
 // writeReport writes the page of --report. Figures are drawn from run directories, so without --out

@@ -120,6 +120,9 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
+	if f.file == "" {
+		f.start.startWarm()
+	}
 	file, err := f.start.file(cmd, f.file)
 	if err != nil {
 		return nil, err

@@ -126,8 +126,8 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 // startWarm asks for a warm start, which a --set can still undo.
 func (f *startFlags) startWarm() { f.set = slices.Insert(f.set, 0, "workload.start=warm") }
 
-// file returns the scenario in a file with the flags applied or, without a name, one for --trace that
-// starts warm. Its paths start at the folder of name. It serves the commands that run many variants.
+// file returns the scenario in a file with the flags applied or, without a name, one for --trace.
+// Its paths start at the folder of name. It serves the commands that run many variants.
 func (f *startFlags) file(cmd *cobra.Command, name string) (*scenario.File, error) {
 	command := commandName(cmd)
 	switch {
@@ -136,7 +136,6 @@ func (f *startFlags) file(cmd *cobra.Command, name string) (*scenario.File, erro
 	case name == "" && f.trace == "":
 		return nil, fmt.Errorf("%s: expected -f scenario.yaml, or --trace FILE with --nodes", command)
 	case name == "":
-		f.startWarm()
 		start, err := f.generate(cmd, ".")
 		if err != nil {
 			return nil, err

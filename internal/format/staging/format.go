@@ -34,10 +34,13 @@ const (
 	replay      Format = "replay.json"
 	sizing      Format = "size.json"
 	inputs      Format = ".inputs.json"
+	advice      Format = "advice.json"
+	patches     Format = "-patches.sh"
+	changes     Format = "-changes.txt"
 )
 
 func formatOf(path string) Format {
-	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs} {
+	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs, advice, patches, changes} {
 		if strings.HasSuffix(path, string(f)) {
 			return f
 		}
@@ -55,6 +58,7 @@ var heads = map[Format]*regexp.Regexp{
 	summary:    regexp.MustCompile(`^\{\s*"policy": ".*",\s*"seed": \d+,\s*"digest": "\w{16}"`),
 	replay:     regexp.MustCompile(`^\{\s*"apiVersion": "gangplan/\w+",\s*"kind": "Replay"`),
 	sizing:     regexp.MustCompile(`^\{\s*"command": "gangplan size `),
+	advice:     regexp.MustCompile(`^\{\s*"command": "gangplan advise `),
 	inputs:     regexp.MustCompile(`^\{\s*"gangplan_inputs": ?"`),
 	baseline:   regexp.MustCompile(`(?ms)^apiVersion: "?gangplan/.*^kind: "?Baseline\b`),
 	JUnit:      regexp.MustCompile(`^<\?xml .*\s*<testsuites name="gangplan check `),

@@ -14,6 +14,8 @@ const stampPrefix = "written by gangplan, sha256:"
 
 var stampPattern = regexp.MustCompile(stampPrefix + `([0-9a-f]{64})`)
 
+var stampLine = regexp.MustCompile(`(?m)^ *# ` + stampPrefix + `[0-9a-f]{64}\n`)
+
 // Checksum returns the SHA-256 of data in hexadecimal.
 func Checksum(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
@@ -22,7 +24,10 @@ func Checksum(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)
 func (f Format) Stamp(data []byte) []byte {
 	at := -1
 	switch f {
-	case scenario, HTML:
+	case scenario:
+		data = stampLine.ReplaceAll(data, nil) // of the scenario that this one was derived from
+		at = len(data)
+	case patches, changes, HTML:
 		at = len(data)
 	case SVG:
 		at = bytes.LastIndex(data, []byte("</svg>"))
@@ -41,7 +46,7 @@ func (f Format) Stamp(data []byte) []byte {
 func (f Format) comment(checksum string) []byte {
 	text := stampPrefix + checksum
 	switch f {
-	case scenario:
+	case scenario, patches, changes:
 		return []byte("# " + text + "\n")
 	case SVG, HTML:
 		return []byte("<!-- " + text + " -->\n")

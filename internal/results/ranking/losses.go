@@ -86,6 +86,13 @@ func (f *Finding) findLosses() {
 	}
 }
 
+// Losses lists the groups that fare worse under one candidate than under another, the largest first.
+func Losses(under, against *Candidate) []Loss {
+	f := &Finding{all: []*Candidate{under, against}, best: []*Candidate{under}}
+	f.findLosses()
+	return f.Losses
+}
+
 // lossAgainst returns nil unless a group fares worse than under another candidate. A shorter delay
 // there does not count if it comes from leaving the group's work undone.
 func lossAgainst(own, other *groupMeasures) *Loss {

@@ -1,0 +1,156 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/review/htmlreport"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/spf13/cobra"
+)
+
+type adviseFlags struct {
+	start                startFlags
+	file, policy, format string
+	out, report          string
+	forbid               []string
+	runs, parallel       int
+}
+
+func newAdvise() *cobra.Command {
+	var f adviseFlags
+	cmd := &cobra.Command{
+		Use:   "advise (-f scenario.yaml | --trace FILE --nodes 32x8)",
+		Short: "Find the scheduler settings that lower the delays",
+		Long: `Try the changes that an administrator can make to the cluster's scheduler. The search chooses on the
+first 60 % of the log, and confirms each change on the rest. The answer gives the hours that a change
+saves, who loses, and the work that it discards. gangplan applies nothing. See docs/guides/advise.md.
+
+The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
+		Example: `  gangplan advise --trace jobs.csv --nodes 32x8 --policy gang
+  gangplan advise -f scenario.yaml --forbid reclaim --out advice`,
+		Args: noArguments("the scenario is given as -f"),
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+	}
+	flags := cmd.Flags()
+	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
+	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage)
+	flags.StringSliceVar(&f.forbid, "forbid", nil, "candidates to leave out, with those that need them")
+	countVar(flags, &f.runs, "runs", advise.DefaultRuns, 1, "the most runs to spend; each replay counts")
+	f.start.add(flags)
+	flags.StringVar(&f.out, "out", "", "folder for the changed scenario, the scheduler's patches or lines, and advice.json")
+	flags.StringVar(&f.report, "report", "", "HTML page to write")
+	countVar(flags, &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
+	formatVar(cmd, &f.format, advise.Formats()...)
+	return cmd
+}
+
+func (f *adviseFlags) run(cmd *cobra.Command) error {
+	if err := f.checkOutputs(); err != nil {
+		return err
+	}
+	meter := progress.Start(cmd.ErrOrStderr(), "loading")
+	defer meter.Stop()
+	if f.file == "" {
+		f.start.startWarm()
+	}
+	file, err := f.start.file(cmd, f.file)
+	if err != nil {
+		return err
+	}
+	q := advise.Of(file, filepath.Dir(f.file))
+	q.Forbid, q.Runs, q.Parallel = f.forbid, f.runs, f.parallel
+	q.Policy = func(s *scenario.Scenario) error {
+		usual := s.UsualPolicy()
+		if f.file == "" && isBatchLog(s.TraceFormat) {
+			usual = "backfill"
+		}
+		return selectToday(cmd, s, f.policy, usual)
+	}
+	q.Progress = func(done float64) {
+		meter.Set(done/float64(f.runs), fmt.Sprintf("%.2f of at most %d runs", done, f.runs))
+	}
+	answer, err := advise.Find(cmd.Context(), q)
+	meter.Stop()
+	if err != nil {
+		return err
+	}
+	answer.Version = version()
+	names, err := f.write(cmd, answer)
+	if err != nil {
+		return err
+	}
+	if err := answer.Render(cmd.OutOrStdout(), f.format); err != nil {
+		return err
+	}
+	if names != nil && f.format != "json" {
+		_, err = fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s in %s\n", strings.Join(names, ", "), f.out)
+	}
+	return err
+}
+
+// isBatchLog reports whether a format of traces comes only from batch systems.
+func isBatchLog(format string) bool { return strings.HasPrefix(format, "sacct") || format == "swf" }
+
+const todaysPolicyUsage = "the scheduler that the cluster runs today; default the scenario's first, or the imported cluster's own"
+
+// selectToday leaves a scenario with the policy of --policy, or else the usual one.
+func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) error {
+	label := given
+	if label == "" {
+		label = usual
+	}
+	guessed := given == "" && len(s.Policies) > 1
+	if err := s.Select([]string{label}); err != nil {
+		return err
+	}
+	if len(s.Policies) > 1 {
+		return fmt.Errorf("%s: --policy %s selects %d policies: expected the one that the cluster runs", commandName(cmd), label, len(s.Policies))
+	}
+	if guessed {
+		s.Warnings = append(s.Warnings, "the cluster is taken to run "+label+": if it runs another scheduler, name that with --policy")
+	}
+	return nil
+}
+
+// checkOutputs fails before the search if its results could not be written.
+func (f *adviseFlags) checkOutputs() error {
+	if f.out != "" {
+		if err := checkNotInput(filepath.Join(f.out, advise.ScenarioFile), f.file); err != nil {
+			return err
+		}
+		if err := advise.CheckOut(f.out); err != nil {
+			return err
+		}
+	}
+	return checkReport(f.report, f.out)
+}
+
+// checkNotInput keeps a changed scenario from replacing the one that it is compared with.
+func checkNotInput(output, input string) error {
+	written, absentOutput := os.Stat(output)
+	read, absentInput := os.Stat(input)
+	if errors.Join(absentOutput, absentInput) == nil && os.SameFile(written, read) {
+		return fmt.Errorf("--out would replace %s, the scenario of -f: expected another folder", output)
+	}
+	return nil
+}
+
+// write returns the names of the files in the folder of --out.
+func (f *adviseFlags) write(cmd *cobra.Command, answer *advise.Answer) (names []string, err error) {
+	if f.out != "" {
+		names, err = answer.Save(f.out, commandLine(cmd))
+	}
+	if err != nil || f.report == "" {
+		return names, err
+	}
+	shown := *answer
+	shown.Command = commandLine(cmd)
+	return names, staging.WriteFile(f.report, staging.HTML, htmlreport.Advice(&shown).Write)
+}

@@ -1,0 +1,237 @@
+package advise
+
+import (
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/policies"
+)
+
+func parse(t *testing.T, fields string) *scenario.File {
+	t.Helper()
+	f, err := scenario.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+fields))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+func ask(f *scenario.File, dir, policy string, forbid ...string) *Question {
+	q := Of(f, dir)
+	q.Policy = func(s *scenario.Scenario) error { return s.Select([]string{policy}) }
+	q.Forbid = forbid
+	return q
+}
+
+func find(t *testing.T, q *Question) *Answer {
+	t.Helper()
+	a, err := Find(t.Context(), q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if a.Runs > q.Runs {
+		t.Errorf("%d runs exceed the budget of %d", a.Runs, q.Runs)
+	}
+	return a
+}
+
+func want(t *testing.T, a *Answer, verdict Verdict, changes ...string) {
+	t.Helper()
+	var got []string
+	for _, c := range a.Changes {
+		got = append(got, label(c.Name, c.Includes))
+	}
+	if a.Verdict != verdict || !slices.Equal(got, changes) {
+		t.Fatalf("%s %q, want %s %q:\n%s", a.Verdict, got, verdict, changes, strings.Join(a.Sentences, "\n"))
+	}
+}
+
+func near(a, b float64) bool { return math.Abs(a-b) < 0.01 }
+
+// Two queues have a node each.
+const twoQueues = `cluster: {synthetic: {hosts: 2, gpus: 8}}
+queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]
+`
+
+// pairs returns n pairs of one-hour jobs in queue a, from an hour on. One of each pair waits for quota.
+func pairs(id string, n, from int) string {
+	job := "  - {id: %s%s, queue: a, count: %d, submit: %dh, submitEvery: 3h, gpus: 8, duration: 1h}\n"
+	return fmt.Sprintf(job, id, "x", n, from) + fmt.Sprintf(job, id, "y", n, from)
+}
+
+// singles returns n jobs that never wait.
+func singles(id string, n, from int) string {
+	return fmt.Sprintf("  - {id: %s, queue: a, count: %d, submit: %dh, submitEvery: 3h, gpus: 8, duration: 1h}\n", id, n, from)
+}
+
+const listed = "workload:\n  jobs:\n"
+
+func TestTheLenderIsNamed(t *testing.T) {
+	f := parse(t, twoQueues+listed+`  - {id: a, queue: a, count: 4, gpus: 8, duration: 10h}
+  - {id: b, queue: b, submit: 1h, gpus: 8, duration: 1h}`)
+	a := find(t, ask(f, "", "gang-topology", "reclaim"))
+	want(t, a, Change, "borrowing")
+	if !slices.Contains(a.Losers, Loser{metrics.ByQueue, "b", 0, 9}) {
+		t.Errorf("the losers are %v", a.Losers)
+	}
+	if a.Changes[0].Confirmed {
+		t.Error("five jobs confirm a change")
+	}
+
+	a = find(t, ask(f, "", "gang-topology"))
+	want(t, a, Change, "borrowing", "reclaim")
+	if !near(a.After.WorkDelay, 5.85) || !near(a.After.JobDelay, 4.8) || a.Changes[1].Discards != 8 || len(a.Losers) > 0 {
+		t.Errorf("with reclaim: %+v, losers %v", a.After, a.Losers)
+	}
+}
+
+func TestAChangeIsConfirmedOnTheHeldOutJobs(t *testing.T) {
+	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology"))
+	want(t, a, Change, "borrowing")
+	if c := a.Changes[0]; !c.Confirmed || !near(c.SavedWorkDelay, 0.5) || a.FirstJobs != 60 || a.HeldOutJobs != 40 {
+		t.Errorf("%+v, chosen on %d jobs and confirmed on %d", c, a.FirstJobs, a.HeldOutJobs)
+	}
+}
+
+func TestForbiddingACandidateForbidsThoseThatNeedIt(t *testing.T) {
+	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology", "borrowing"))
+	want(t, a, Nothing)
+	if !slices.Contains(a.Untried, Untried{"reclaim", "forbidden"}) {
+		t.Errorf("untried: %v", a.Untried)
+	}
+}
+
+func TestAnUncontendedClusterChangesNothing(t *testing.T) {
+	for _, d := range policies.All() {
+		want(t, find(t, ask(parse(t, twoQueues+listed+singles("s", 100, 0)), "", d.Name)), Nothing)
+	}
+}
+
+func TestDelayInOnePartAloneCannotTell(t *testing.T) {
+	for _, jobs := range []string{pairs("p", 60, 0) + singles("s", 40, 180), singles("s", 60, 0) + pairs("p", 40, 180)} {
+		want(t, find(t, ask(parse(t, twoQueues+listed+jobs), "", "gang-topology")), TooShort)
+	}
+}
+
+func TestAShortLogSupportsNoAdvice(t *testing.T) {
+	dir := t.TempDir()
+	const log = "id,submit_seconds,duration_seconds,gpus,queue\n1,0,36000,8,a\n2,60,36000,8,a\n"
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	want(t, find(t, ask(parse(t, twoQueues+"workload: {trace: log.csv}"), dir, "gang")), TooShort)
+}
+
+func TestAChangeThatLeavesWorkUndoneIsNotAdvised(t *testing.T) {
+	before := &trial{run: runOf(10*3600, 0)}
+	for _, c := range []struct {
+		after *trial
+		want  Result
+	}{
+		{&trial{run: runOf(0, 0)}, Wins},
+		{&trial{run: runOf(0, 0.001)}, LeavesUndone},
+		{&trial{run: runOf(0, 0), undone: 1}, LeavesUndone}, // of a job outside the window
+	} {
+		if got := c.after.against(before); got != c.want {
+			t.Errorf("%+v: %s, want %s", c.after, got, c.want)
+		}
+	}
+}
+
+func runOf(delay, undone float64) metrics.Run {
+	return metrics.Run{Metrics: metrics.Values{{Name: "work.jobs", Number: 100}, {Name: "work.submitted_gpu_hours", Number: 1000},
+		{Name: metrics.JobDelay, Number: delay}, {Name: metrics.WorkDelay, Number: delay}, {Name: metrics.UndoneWork, Number: undone}}}
+}
+
+func TestTheBudgetBoundsTheSearch(t *testing.T) {
+	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology")
+	q.Runs = fewestRuns
+	a := find(t, q)
+	if !strings.Contains(strings.Join(a.Sentences[:a.Headline], " "), "a larger --runs may find more") {
+		t.Errorf("the headline does not say that the budget ended the search: %q", a.Sentences)
+	}
+}
+
+// Every row of the table must apply to some scenario, change it, and say what to do.
+func TestEveryCandidateApplies(t *testing.T) {
+	const cluster = `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
+fabric: h100-ndr
+workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h, requestedTime: 3d}, {id: b, tenant: y, gpus: 8, duration: 1h}]}
+`
+	const separate = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}, strategy: StrictFIFO}]\n"
+	const limited = `queues: [{name: a, cohort: x, quota: {gpu: 8}, borrowingLimit: {gpu: 0}}, {name: b, cohort: y, quota: {gpu: 8}}]
+waitForPodsReady: {timeout: 10m}
+`
+	applied := map[string]bool{}
+	for _, fields := range []string{
+		separate + "policies: [per-pod, gang, {name: gang-topology, mode: unconstrained}, volcano, yunikorn, backfill, coscheduling, native-gang]",
+		limited + "policies: [gang, gang-topology, volcano, yunikorn, backfill]",
+		separate + `policies:
+- {name: volcano, tiers: "priority; proportion, predicates", queues: [{name: a, capability: {gpu: 8}}]}
+- {name: yunikorn, style: none, queues: [{name: root.a, resources: {max: {gpu: 8}}, properties: {preemption.policy: fence}}]}`,
+		"policies: [slurm]\nslurm: {scheduler: {type: builtin}, accounts: [{name: x, grpTRES: {gpu: 8}}], qos: [{name: normal, grpTRES: {gpu: 8}}]}",
+		"policies: [slurm]",
+	} {
+		q := Of(parse(t, cluster+fields), "")
+		given, _, err := q.evaluator.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, p := range given.Policies {
+			today, err := startingSetup(&q.evaluator, &given.Policies[i])
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, name := range Names() {
+				st, err := q.apply(name, today)
+				if err != nil {
+					t.Errorf("%s of %s: %v", name, p.Name, err)
+				}
+				if st == nil || err != nil {
+					continue
+				}
+				applied[name+" "+p.Name] = true
+				own := st.edits[len(st.edits)-1]
+				if own.text == "" || len(own.lines) == 0 {
+					t.Errorf("%s of %s says nothing", name, p.Name)
+				}
+				sameScenario := st.to.Hash() == today.Hash()
+				if sameScenario && fmt.Sprint(st.to.policy().Name, st.to.policy().Params) == fmt.Sprint(p.Name, p.Params) {
+					t.Errorf("%s of %s changes nothing", name, p.Name)
+				}
+			}
+		}
+	}
+	for _, c := range candidates {
+		if !slices.ContainsFunc(c.policies, func(p string) bool { return applied[c.name+" "+p] }) {
+			t.Errorf("%s of %v applies to no scenario", c.name, c.policies)
+		}
+	}
+}
+
+func TestVenus(t *testing.T) {
+	shared := os.Getenv("GANGPLAN_SHARED")
+	if shared == "" || testing.Short() {
+		t.Skip("needs GANGPLAN_SHARED, and takes some seconds")
+	}
+	dir := filepath.Join(shared, "traces", "helios-venus")
+	f, err := scenario.LoadFile(filepath.Join(dir, "scenario.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	a := find(t, ask(f, dir, "gang"))
+	want(t, a, Change, "borrowing", "packing")
+	if a.After.WorkDelay > a.Before.WorkDelay/4 {
+		t.Errorf("the work delay falls from %.2f to %.2f hours, by less than 75 %%", a.Before.WorkDelay, a.After.WorkDelay)
+	}
+	if lender := a.Changes[0].Losers[0]; lender.Kind != metrics.ByQueue || !strings.Contains(strings.Join(a.Sentences, " "), lender.Name) {
+		t.Errorf("no sentence names a queue that loses by borrowing: %q", a.Sentences)
+	}
+}

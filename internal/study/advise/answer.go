@@ -1,0 +1,204 @@
+package advise
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// Verdict is the kind of an answer.
+type Verdict string
+
+// The verdicts.
+const (
+	Change   Verdict = "change"
+	Nothing  Verdict = "change-nothing"
+	TooShort Verdict = "too-short" // the workload cannot both choose and confirm a change
+	Unranked Verdict = "unranked"  // the outcome of some jobs is unknown
+)
+
+// Answer is the result of Find.
+type Answer struct {
+	Command  string  `json:"command,omitempty"` // only in a stored answer
+	Version  string  `json:"version,omitempty"`
+	Scenario string  `json:"scenario,omitempty"`
+	Policy   string  `json:"policy"` // today's
+	Verdict  Verdict `json:"verdict"`
+
+	Changes []Advice `json:"changes"` // in the order in which to make them
+	// Before and After measure the held-out jobs, or all jobs if none are held out.
+	Before Measures `json:"before"`
+	After  Measures `json:"after"`
+	Losers []Loser  `json:"losers"` // of all changes together
+
+	Cut         float64 `json:"cut_seconds"`
+	FirstJobs   int     `json:"first_jobs"`
+	HeldOutJobs int     `json:"held_out_jobs"`
+	Runs        int     `json:"runs"`
+	Budget      int     `json:"budget"`
+
+	Tried   []Tried   `json:"tried"`
+	Untried []Untried `json:"untried"`
+
+	Sentences   []string `json:"sentences"`
+	Headline    int      `json:"headline_sentences"` // counts the first Sentences, which state the answer
+	Assumptions []string `json:"assumptions"`
+	Warnings    []string `json:"warnings"`
+
+	first       Measures // today's on the first part
+	whyUnranked string
+	advised     *setup
+	edits       []*edit
+	dir         string // at which the scenario's relative paths start
+}
+
+// Measures are means over the replays, except Discarded, which is that of the first.
+type Measures struct {
+	JobDelay  float64 `json:"job_delay_hours"`
+	WorkDelay float64 `json:"work_delay_hours"`
+	Undone    float64 `json:"undone_gpu_hours"`
+	Discarded float64 `json:"discarded_gpu_hours"` // progress that evicted jobs lose
+}
+
+// Advice is one change, measured on top of those before it.
+type Advice struct {
+	Name      string   `json:"name"`
+	Includes  []string `json:"includes"` // the candidates that it needs, and makes too
+	Text      string   `json:"text"`
+	Caveats   []string `json:"caveats"`
+	Set       []string `json:"set"` // as for --set, on a scenario that lists only today's policy
+	Confirmed bool     `json:"confirmed"`
+
+	Before         Measures `json:"before"`
+	After          Measures `json:"after"`
+	SavedJobDelay  float64  `json:"saved_job_delay_hours"`
+	SavedWorkDelay float64  `json:"saved_work_delay_hours"`
+	Discards       float64  `json:"discards_gpu_hours"` // more than before; negative if less
+	Losers         []Loser  `json:"losers"`
+}
+
+// A Loser is a queue, size class or tenant whose job delay rises.
+type Loser struct {
+	Kind   metrics.GroupKind `json:"kind"`
+	Name   string            `json:"name"`
+	Before float64           `json:"job_delay_before_hours"`
+	After  float64           `json:"job_delay_after_hours"`
+}
+
+// Stage says on which jobs a candidate was tried.
+type Stage string
+
+// The stages. Choosing covers all jobs if none are held out.
+const (
+	Choosing   Stage = "choosing"
+	Confirming Stage = "confirming"
+)
+
+// Tried is one trial of a candidate.
+type Tried struct {
+	Stage    Stage    `json:"stage"`
+	Name     string   `json:"name"`
+	Includes []string `json:"includes"`
+	OnTopOf  []string `json:"on_top_of"`
+	Before   Measures `json:"before"`
+	After    Measures `json:"after"`
+	Result   Result   `json:"result"`
+	Losers   []Loser  `json:"losers"`
+}
+
+// Untried is a candidate that applies to the scheduler, and that some round of the search left out.
+type Untried struct {
+	Name   string `json:"name"`
+	Reason string `json:"reason"`
+}
+
+// Two of the reasons of Untried.
+const (
+	forbidden  = "forbidden"
+	overBudget = "the budget of runs was spent"
+)
+
+func newAnswer(q *Question, given *scenario.Scenario, today *setup) *Answer {
+	return &Answer{Scenario: given.Name, Policy: given.Policies[0].Label, Budget: q.Runs,
+		Changes: []Advice{}, Losers: []Loser{}, Tried: []Tried{}, Untried: []Untried{},
+		Assumptions: append([]string{}, given.Assumptions...), Warnings: append([]string{}, given.Warnings...),
+		advised: today, dir: q.evaluator.Dir}
+}
+
+const secondsPerHour = 3600
+
+func measuresOf(t *trial) Measures {
+	discarded := "gpu_hours.lost"
+	if t.run.Replays != nil { // the run has more jobs than those that are measured
+		discarded = "window." + discarded
+	}
+	return Measures{JobDelay: t.value(metrics.JobDelay) / secondsPerHour, WorkDelay: t.value(metrics.WorkDelay) / secondsPerHour,
+		Undone: t.value(metrics.UndoneWork), Discarded: t.value(discarded)}
+}
+
+// losersOf lists queues first, then size classes, then tenants, each with the largest loss first.
+func losersOf(losses []ranking.Loss) []Loser {
+	losers := []Loser{}
+	for _, kind := range []metrics.GroupKind{metrics.ByQueue, metrics.BySize, metrics.ByTenant} {
+		for _, l := range losses {
+			if l.Kind == kind && l.Metric == metrics.JobDelay {
+				losers = append(losers, Loser{l.Kind, l.Name, l.AgainstValue / secondsPerHour, l.Value / secondsPerHour})
+			}
+		}
+	}
+	return losers
+}
+
+func (a *Answer) addTried(stage Stage, st *step, earlier []choice, after, before *trial) Result {
+	t := Tried{Stage: stage, Name: st.name, Includes: append([]string{}, st.includes...), OnTopOf: []string{},
+		Before: measuresOf(before), After: measuresOf(after), Result: after.against(before), Losers: losersOf(after.losers(before))}
+	for _, c := range earlier {
+		t.OnTopOf = append(t.OnTopOf, c.name)
+	}
+	a.Tried = append(a.Tried, t)
+	return t.Result
+}
+
+func (a *Answer) addUntried(name, reason string) {
+	if u := (Untried{name, reason}); !slices.Contains(a.Untried, u) {
+		a.Untried = append(a.Untried, u)
+	}
+}
+
+// record makes some choices the advice.
+func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
+	a.Before, a.After = measuresOf(today), measuresOf(today)
+	for _, c := range choices {
+		a.Changes = append(a.Changes, adviceOf(c, confirmed))
+		a.After, a.Losers = measuresOf(c.after), losersOf(c.after.losers(today))
+		a.advised, a.edits = c.to, append(a.edits, c.edits...)
+	}
+	for _, w := range a.advised.Warnings {
+		if len(choices) > 0 && !slices.Contains(a.Warnings, w) {
+			a.Warnings = append(a.Warnings, w)
+		}
+	}
+}
+
+func adviceOf(c choice, confirmed bool) Advice {
+	before, after := measuresOf(c.before), measuresOf(c.after)
+	advice := Advice{Name: c.name, Includes: append([]string{}, c.includes...), Caveats: []string{}, Confirmed: confirmed,
+		Before: before, After: after, Losers: losersOf(c.after.losers(c.before)),
+		SavedJobDelay: before.JobDelay - after.JobDelay, SavedWorkDelay: before.WorkDelay - after.WorkDelay,
+		Discards: after.Discarded - before.Discarded}
+	for i, e := range c.edits {
+		if i > 0 {
+			advice.Text += " "
+		}
+		advice.Text += e.text
+		if e.caveat != "" {
+			advice.Caveats = append(advice.Caveats, e.caveat)
+		}
+		for _, set := range e.sets {
+			advice.Set = append(advice.Set, set.path+"="+set.value)
+		}
+	}
+	return advice
+}

@@ -1,0 +1,98 @@
+package advise
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// A candidate is a change that an administrator can make to some schedulers.
+type candidate struct {
+	name     string
+	policies []string
+	needs    []string // candidates that are made with it, unless they are in place already
+
+	// edit returns nil if the change is in place, or can have no effect.
+	edit func(s *setup) *edit
+}
+
+var (
+	kueue         = []string{"gang", "gang-topology"}
+	kubeScheduler = []string{"per-pod", "gang", "gang-topology", "coscheduling", "native-gang"}
+	mayGetKueue   = []string{"per-pod", "gang", "gang-topology"}
+	volcano       = []string{"volcano"}
+	yunikorn      = []string{"yunikorn"}
+	backfill      = []string{"backfill"}
+	slurm         = []string{"slurm"}
+)
+
+// candidates is in the order that breaks ties: a change that asks less of a site comes first.
+var candidates = []candidate{
+	{"packing", kubeScheduler, nil, packWithKubeScheduler},
+	{"packing", volcano, nil, packWithVolcano},
+	{"packing", yunikorn, nil, packWithYuniKorn},
+
+	{"gang-admission", mayGetKueue, nil, admitWithKueue},
+	{"gang-admission", volcano, nil, addVolcanoGangs},
+	{"gang-admission", yunikorn, nil, addTaskGroups},
+
+	{"topology", mayGetKueue, []string{"gang-admission"}, enableTAS},
+	{"topology", backfill, nil, useTopologyTree},
+	{"topology", slurm, nil, useSiteTopology},
+
+	{"locality", mayGetKueue, []string{"gang-admission", "topology"}, preferTopology},
+	{"locality", volcano, nil, preferHyperNodes},
+
+	{"strategy", kueue, nil, switchQueueingStrategy},
+	{"strategy", volcano, nil, useCapacityPlugin},
+	{"strategy", yunikorn, nil, switchReservations},
+	{"strategy", slurm, nil, useSiteBackfill},
+
+	{"backfill-window", slurm, nil, widenBackfill},
+
+	{"fair-share", backfill, nil, switchFairShare},
+	{"fair-share", slurm, nil, switchSiteFairShare},
+
+	{"borrowing", mayGetKueue, []string{"gang-admission"}, borrowWithKueue},
+	{"borrowing", volcano, nil, borrowWithVolcano},
+	{"borrowing", yunikorn, nil, borrowWithYuniKorn},
+	{"borrowing", backfill, nil, shareQueueLimits},
+	{"borrowing", slurm, nil, removeGroupLimits},
+
+	{"reclaim", mayGetKueue, []string{"gang-admission", "borrowing"}, reclaimWithKueue},
+	{"reclaim", volcano, []string{"borrowing"}, reclaimWithVolcano},
+	{"reclaim", yunikorn, []string{"borrowing"}, reclaimWithYuniKorn},
+
+	{"timeout", kueue, nil, shortenReadinessTimeout},
+	{"timeout", yunikorn, nil, shortenPlaceholderTimeout},
+
+	{"longer-timeout", kueue, nil, lengthenReadinessTimeout},
+}
+
+// Names returns the names of the candidates, in the order that breaks ties.
+func Names() (names []string) {
+	for _, c := range candidates {
+		names = append(names, c.name)
+	}
+	return slices.Compact(names)
+}
+
+func checkNames(given []string) error {
+	for _, name := range given {
+		if names := Names(); !slices.Contains(names, name) {
+			return fmt.Errorf("--forbid %q: expected some of %s%s", name, strings.Join(names, ", "), text.Hint(name, names))
+		}
+	}
+	return nil
+}
+
+// lookUp returns the candidate of a name for a policy, or nil.
+func lookUp(name, policy string) *candidate {
+	at := slices.IndexFunc(candidates, func(c candidate) bool { return c.name == name && slices.Contains(c.policies, policy) })
+	if at < 0 {
+		return nil
+	}
+	return &candidates[at]
+}

@@ -1,0 +1,132 @@
+package advise
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+// sharing is what it takes for all queues to borrow each other's unused quota without limits.
+type sharing struct {
+	root    string   // the cohort that then holds all queues
+	queues  []string // that join it
+	cohorts []string // that get it as their parent
+	limited []string // the queues that lose a borrowing or lending limit
+}
+
+// shareQuota adds the overrides by which the scenario's queues share their quota.
+func (e *edit) shareQuota(f *scenario.File) (s sharing) {
+	if len(f.Queues) < 2 {
+		return s
+	}
+	roots := rootCohorts(f)
+	s.root = unusedCohortName(f)
+	if len(roots) == 1 {
+		s.root = roots[0]
+	}
+	for i := range f.Queues {
+		q := &f.Queues[i]
+		if q.Cohort == "" {
+			e.set(strconv.Quote(s.root), "queues[%d].cohort", i)
+			s.queues = append(s.queues, q.Name)
+		}
+		if e.removeLimits(i, q) {
+			s.limited = append(s.limited, q.Name)
+		}
+	}
+	if len(roots) > 1 {
+		s.cohorts = roots
+		e.setParents(f, roots, s.root)
+	}
+	return s
+}
+
+// rootCohorts returns the cohorts without a parent that have queues below them.
+func rootCohorts(f *scenario.File) (roots []string) {
+	parents := map[string]string{}
+	for _, c := range f.Cohorts {
+		parents[c.Name] = c.Parent
+	}
+	for _, q := range f.Queues {
+		root := q.Cohort
+		for parents[root] != "" {
+			root = parents[root]
+		}
+		if root != "" && !slices.Contains(roots, root) {
+			roots = append(roots, root)
+		}
+	}
+	return roots
+}
+
+func unusedCohortName(f *scenario.File) string {
+	name := "shared"
+	taken := func() bool {
+		return slices.ContainsFunc(f.Queues, func(q scenario.Queue) bool { return q.Cohort == name || q.Name == name }) ||
+			slices.ContainsFunc(f.Cohorts, func(c scenario.Cohort) bool { return c.Name == name || c.Parent == name })
+	}
+	for taken() {
+		name += "-all"
+	}
+	return name
+}
+
+// setParents replaces the list of cohorts, because an override cannot add an entry to it.
+func (e *edit) setParents(f *scenario.File, roots []string, parent string) {
+	cohorts := slices.Clone(f.Cohorts)
+	for _, root := range roots {
+		at := slices.IndexFunc(cohorts, func(c scenario.Cohort) bool { return c.Name == root })
+		if at < 0 {
+			at, cohorts = len(cohorts), append(cohorts, scenario.Cohort{Name: root})
+		}
+		cohorts[at].Parent = parent
+	}
+	e.set(scenario.Inline(cohorts), "cohorts")
+}
+
+// removeLimits reports whether the i-th queue had a borrowing or lending limit.
+func (e *edit) removeLimits(i int, q *scenario.Queue) bool {
+	before := len(e.sets)
+	remove := func(path string, borrowing, lending *scenario.Quota) {
+		if borrowing != nil {
+			e.set("null", "queues[%d].%sborrowingLimit", i, path)
+		}
+		if lending != nil {
+			e.set("null", "queues[%d].%slendingLimit", i, path)
+		}
+	}
+	remove("", q.BorrowingLimit, q.LendingLimit)
+	for g, group := range q.ResourceGroups {
+		for k, f := range group.Flavors {
+			remove("resourceGroups["+strconv.Itoa(g)+"].flavors["+strconv.Itoa(k)+"].", f.BorrowingLimit, f.LendingLimit)
+		}
+	}
+	return len(e.sets) > before
+}
+
+// reclaimQuota adds the overrides by which every queue of a cohort reclaims, and returns those that did not.
+func (e *edit) reclaimQuota(f *scenario.File) (queues []string) {
+	for i, q := range f.Queues {
+		reclaims := q.Preemption != nil && q.Preemption.ReclaimWithinCohort == "Any"
+		if len(f.Queues) > 1 && q.Cohort != "" && !reclaims {
+			e.set("Any", "queues[%d].preemption.reclaimWithinCohort", i)
+			queues = append(queues, q.Name)
+		}
+	}
+	return queues
+}
+
+const (
+	borrowingText = "Let every queue borrow the quota that the others do not use."
+	reclaimText   = "Let a queue take its quota back by evicting the jobs that borrowed it."
+	reclaimCaveat = "An evicted job loses its progress since its last checkpoint, and must be able to start again."
+)
+
+// orNil returns nil for an edit that changes nothing.
+func (e *edit) orNil() *edit {
+	if len(e.sets) == 0 {
+		return nil
+	}
+	return e
+}

@@ -1,0 +1,249 @@
+package advise
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// DefaultRuns is the usual budget of runs. fewestRuns tries and confirms one change.
+const (
+	DefaultRuns = 40
+	fewestRuns  = 2 + 2*replays
+)
+
+// Question asks which settings of a scheduler to change.
+type Question struct {
+	// Policy selects the scheduler that the cluster runs today. It leaves the scenario one policy.
+	Policy   func(s *scenario.Scenario) error
+	Forbid   []string // names of candidates
+	Runs     int      // the budget; each replay counts
+	Parallel int      // as in study.Options
+
+	// Progress, if not nil, receives the fractional number of finished runs. Calls do not overlap.
+	Progress func(done float64)
+
+	evaluator study.Evaluator
+}
+
+// Of returns the question for a scenario whose relative paths start at dir.
+func Of(f *scenario.File, dir string) *Question {
+	return &Question{Runs: DefaultRuns, evaluator: study.Evaluator{Base: f, Dir: dir}}
+}
+
+type search struct {
+	*Question
+	ctx    context.Context
+	answer *Answer
+}
+
+// A choice is a step that has won, with the trials before and after it.
+type choice struct {
+	*step
+	before, after *trial
+}
+
+// Find answers a question. It fails on an invalid question, scenario or run.
+func Find(ctx context.Context, q *Question) (*Answer, error) {
+	if q.Runs < fewestRuns {
+		return nil, fmt.Errorf("--runs %d: expected at least %d, which try and confirm one change", q.Runs, fewestRuns)
+	}
+	if err := checkNames(q.Forbid); err != nil {
+		return nil, err
+	}
+	given, _, err := q.evaluator.Resolve(nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := q.Policy(given); err != nil {
+		return nil, err
+	}
+	today, err := startingSetup(&q.evaluator, &given.Policies[0])
+	if err != nil {
+		return nil, err
+	}
+	s := &search{Question: q, ctx: ctx, answer: newAnswer(q, given, today)}
+	parts, canSplit := splitOf(today.Config)
+	s.answer.FirstJobs, s.answer.HeldOutJobs, s.answer.Cut = parts.first, parts.heldOut, float64(parts.cut)/1e9
+	if canSplit {
+		err = s.chooseAndConfirm(today, parts)
+	} else {
+		err = s.chooseOnAll(today)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s.answer.conclude()
+	return s.answer, nil
+}
+
+func (s *search) chooseAndConfirm(today *setup, parts split) error {
+	first, chosen, err := s.choose(today, parts.firstPart, replays)
+	if err != nil || s.answer.Verdict == Unranked {
+		return err
+	}
+	trials, err := s.measure(parts.heldOutPart, today)
+	if err != nil || !s.isRankable(trials[0]) {
+		return err
+	}
+	heldOut := trials[0]
+	confirmed, err := s.confirm(today, heldOut, chosen, parts.heldOutPart)
+	if err != nil {
+		return err
+	}
+	s.answer.first = measuresOf(first)
+	s.answer.record(heldOut, confirmed, true)
+	switch {
+	case len(confirmed) > 0:
+		s.answer.Verdict = Change
+	case first.hasDelay() != heldOut.hasDelay() && (len(chosen) > 0 || heldOut.hasDelay()):
+		s.answer.Verdict = TooShort
+	default:
+		s.answer.Verdict = Nothing
+	}
+	return nil
+}
+
+// chooseOnAll serves a workload that cannot be cut. Listed jobs are the whole question, so what wins
+// on them is the answer. A log is a sample, and one so short supports no advice.
+func (s *search) chooseOnAll(today *setup) error {
+	before, chosen, err := s.choose(today, whole, 0)
+	if err != nil || s.answer.Verdict == Unranked {
+		return err
+	}
+	w := &today.file.Workload
+	isSample := w.Trace != nil || w.Synthetic != nil
+	switch {
+	case isSample:
+		s.answer.Verdict, chosen = TooShort, nil
+	case len(chosen) > 0:
+		s.answer.Verdict = Change
+	default:
+		s.answer.Verdict = Nothing
+	}
+	s.answer.record(before, chosen, false)
+	return nil
+}
+
+// isRankable makes the verdict Unranked unless the outcome of every job of a trial is known.
+func (s *search) isRankable(t *trial) bool {
+	finding := ranking.Rank([]ranking.Candidate{t.as(s.answer.Policy)})
+	if finding.Outcome != ranking.Unranked {
+		return true
+	}
+	s.answer.Verdict, s.answer.whyUnranked = Unranked, finding.Sentences[0]
+	return false
+}
+
+// choose is the greedy search. It keeps enough of the budget to confirm each change at a cost in runs.
+func (s *search) choose(today *setup, on part, confirmation int) (first *trial, chosen []choice, err error) {
+	trials, err := s.measure(on, today)
+	if err != nil || !s.isRankable(trials[0]) {
+		return nil, nil, err
+	}
+	first = trials[0]
+	at, current := today, first
+	for current.hasDelay() {
+		reserved := confirmation * (len(chosen) + 2) // today's setup, the changes so far, and one more
+		steps := s.nextSteps(at, chosen, s.Runs-s.answer.Runs-reserved)
+		if len(steps) == 0 {
+			break
+		}
+		var setups []*setup
+		for _, st := range steps {
+			setups = append(setups, st.to)
+		}
+		trials, err = s.measure(on, setups...)
+		if err != nil {
+			return nil, nil, err
+		}
+		for i, st := range steps {
+			s.answer.addTried(Choosing, st, chosen, trials[i], current)
+		}
+		best := bestOf(trials, current)
+		if best < 0 {
+			break
+		}
+		chosen = append(chosen, choice{steps[best], current, trials[best]})
+		at, current = steps[best].to, trials[best]
+	}
+	return first, chosen, nil
+}
+
+// nextSteps returns up to a number of the candidates that apply to a setup, and records why others
+// that apply are left out.
+func (s *search) nextSteps(at *setup, chosen []choice, most int) (steps []*step) {
+	for _, name := range Names() {
+		if slices.ContainsFunc(chosen, func(c choice) bool { return c.name == name }) {
+			continue
+		}
+		st, err := s.apply(name, at)
+		switch {
+		case errors.Is(err, errForbidden):
+			s.answer.addUntried(name, forbidden)
+		case err != nil:
+			s.answer.addUntried(name, "it cannot be applied: "+err.Error())
+		case st == nil:
+		case len(steps) >= most:
+			s.answer.addUntried(name, overBudget)
+		default:
+			steps = append(steps, st)
+		}
+	}
+	return steps
+}
+
+// bestOf returns the winning trial with the least work delay, or -1. Among those that are as good, it
+// returns the first.
+func bestOf(trials []*trial, before *trial) int {
+	winners := slices.DeleteFunc(slices.Clone(trials), func(t *trial) bool { return t.against(before) != Wins })
+	if len(winners) == 0 {
+		return -1
+	}
+	least := winners[0]
+	for _, t := range winners {
+		if t.isAhead(least) {
+			least = t
+		}
+	}
+	asGood := func(t *trial) bool { return least.against(t) == Same }
+	return slices.Index(trials, winners[slices.IndexFunc(winners, asGood)])
+}
+
+// isAhead orders by undone work, and then by work delay.
+func (t *trial) isAhead(other *trial) bool {
+	undone, otherUndone := t.value(metrics.UndoneWork), other.value(metrics.UndoneWork)
+	if undone != otherUndone {
+		return undone < otherUndone
+	}
+	return t.value(metrics.WorkDelay) < other.value(metrics.WorkDelay)
+}
+
+// confirm keeps each chosen change that wins on the held-out part too, on top of those kept before it.
+func (s *search) confirm(today *setup, heldOut *trial, chosen []choice, on part) (confirmed []choice, err error) {
+	at, current := today, heldOut
+	for _, c := range chosen {
+		st, err := s.apply(c.name, at)
+		if err != nil && !errors.Is(err, errForbidden) {
+			return nil, err
+		}
+		if st == nil { // it rests on a change that was not confirmed
+			continue
+		}
+		trials, err := s.measure(on, st.to)
+		if err != nil {
+			return nil, err
+		}
+		if s.answer.addTried(Confirming, st, confirmed, trials[0], current) == Wins {
+			confirmed = append(confirmed, choice{st, current, trials[0]})
+			at, current = st.to, trials[0]
+		}
+	}
+	return confirmed, nil
+}

@@ -1,0 +1,232 @@
+package advise
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// fewHeldOut is the number of held-out jobs below which the answer warns of chance.
+const fewHeldOut = 200
+
+// conclude writes the sentences.
+func (a *Answer) conclude() {
+	switch a.Verdict {
+	case Change:
+		a.Sentences = a.changeSentences()
+	case Nothing:
+		a.Sentences = a.nothingSentences()
+	case TooShort:
+		a.Sentences = a.tooShortSentences()
+	case Unranked:
+		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
+	}
+	if a.Verdict != TooShort {
+		a.Sentences = append(a.Sentences, a.tradeOffSentences()...)
+	}
+	a.Sentences = append(a.Sentences, a.untriedSentences()...)
+	a.Headline = len(a.Sentences)
+	a.Sentences = append(a.Sentences, a.details()...)
+}
+
+func hours(h float64) string { return tableprint.Duration(h * secondsPerHour) }
+
+func gpuHours(h float64) string { return text.Number(h, 0) + " GPU-hours" }
+
+// label names a candidate with those that it includes.
+func label(name string, includes []string) string {
+	return strings.Join(append(slices.Clone(includes), name), " + ")
+}
+
+func (a *Answer) measuredJobs() string {
+	if a.HeldOutJobs == 0 {
+		return "On these " + text.Count(a.FirstJobs, "job")
+	}
+	return "On the " + text.Count(a.HeldOutJobs, "held-out job")
+}
+
+// movement describes how a delay in hours changes.
+func movement(before, after float64) string {
+	switch {
+	case hours(before) == hours(after):
+		return "stays at " + hours(after)
+	case after < before:
+		return fmt.Sprintf("falls from %s to %s", hours(before), hours(after))
+	}
+	return fmt.Sprintf("rises from %s to %s", hours(before), hours(after))
+}
+
+func (a *Answer) changeSentences() []string {
+	var names, steps []string
+	for i, c := range a.Changes {
+		names = append(names, label(c.Name, c.Includes))
+		parts := append([]string{fmt.Sprintf("(%d) %s", i+1, c.Text)}, c.Caveats...)
+		groups := slices.DeleteFunc(slices.Clone(c.Losers), func(l Loser) bool { return l.Kind == metrics.ByTenant })
+		if len(a.Changes) > 1 && len(groups) > 0 {
+			parts = append(parts, "This step raises the job delay of "+losersText(groups)+".")
+		}
+		steps = append(steps, strings.Join(parts, " "))
+	}
+	effect := fmt.Sprintf("Advised: %s. %s, the work delay %s, and the job delay %s.", strings.Join(names, ", then "), a.measuredJobs(),
+		movement(a.Before.WorkDelay, a.After.WorkDelay), movement(a.Before.JobDelay, a.After.JobDelay))
+	if a.After.Undone < a.Before.Undone {
+		effect += fmt.Sprintf(" Undone work falls from %s to %s; delays cover only the jobs that finish.",
+			text.Number(a.Before.Undone, 0), gpuHours(a.After.Undone))
+	}
+	cost := "Against today, no queue, size class or tenant loses."
+	if len(a.Losers) > 0 {
+		cost = "Against today, the job delay rises for " + losersText(a.Losers) + "."
+	}
+	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
+		cost += " Evictions discard " + gpuHours(more) + " more of work."
+	}
+	return slices.Concat([]string{effect}, steps, []string{cost}, a.evidenceSentences())
+}
+
+// losersText names every queue and size class, and a few tenants, of which a log can have hundreds.
+func losersText(losers []Loser) string {
+	const shownTenants = 3
+	var groups []string
+	shown := shownTenants
+	for _, l := range losers {
+		group := metrics.Group{Kind: l.Kind, Name: l.Name}
+		groups = append(groups, fmt.Sprintf("%s (%s to %s)", group.Label(), hours(l.Before), hours(l.After)))
+		if l.Kind != metrics.ByTenant {
+			shown++
+		}
+	}
+	return text.Few(groups, shown)
+}
+
+// evidenceSentences say where a verdict rests on few jobs.
+func (a *Answer) evidenceSentences() []string {
+	switch {
+	case a.HeldOutJobs == 0:
+		return []string{"The jobs are too few, or too close in time, to hold some out, so the scenario is too short to tell whether this holds for other jobs."}
+	case a.HeldOutJobs < fewHeldOut:
+		return []string{"So few held-out jobs can agree by chance: check this on a longer log."}
+	}
+	return nil
+}
+
+func (a *Answer) nothingSentences() []string {
+	today := fmt.Sprintf("%s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
+	if a.Before.Undone > 0 {
+		today += " Jobs of " + gpuHours(a.Before.Undone) + " can never finish; run says why."
+	}
+	if !a.Before.hasDelay() && len(a.Tried) == 0 {
+		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}
+	}
+	why := "no candidate that was tried wins"
+	switch failed := a.names(func(t *Tried) bool { return t.Stage == Confirming }); {
+	case failed != nil:
+		why = strings.Join(failed, " and ") + " won on the first part, but not on the held-out jobs"
+	case len(a.Tried) == 0:
+		why = "there is no candidate to try for " + a.Policy + " on this scenario"
+	}
+	sentences := []string{fmt.Sprintf("Change nothing: %s. %s", why, today)}
+	if a.Before.hasDelay() && len(a.Untried) == 0 {
+		sentences = append(sentences, "What remains may need more nodes (size) or another scheduler (run --policy all).")
+	}
+	return append(sentences, a.evidenceSentences()...)
+}
+
+func (m Measures) hasDelay() bool {
+	return ranking.FarApart(max(m.JobDelay, m.WorkDelay)*secondsPerHour, 0) || m.Undone > 0
+}
+
+func (a *Answer) tooShortSentences() []string {
+	const opening = "This log is too short to tell. "
+	switch {
+	case a.HeldOutJobs == 0:
+		sentence := fmt.Sprintf("It has %s. Choosing a change and confirming it take %d each, submitted over some hours at least.",
+			text.Count(a.FirstJobs, "job"), fewestJobs)
+		if len(a.Tried) > 0 {
+			sentence += " The trials on all its jobs are no evidence for other jobs."
+		}
+		return []string{opening + sentence}
+	case a.Before.hasDelay():
+		return []string{opening + fmt.Sprintf("Its first part has hardly any delay to choose a change by, although the held-out jobs "+
+			"have a work delay of %s. Use a log with several busy periods.", hours(a.Before.WorkDelay))}
+	}
+	winners := a.names(func(t *Tried) bool { return t.Stage == Confirming })
+	return []string{opening + fmt.Sprintf("On its first part %s lowered a work delay of %s, but the held-out jobs have hardly any "+
+		"delay to confirm that by. Use a log with several busy periods.", strings.Join(winners, " and "), hours(a.first.WorkDelay))}
+}
+
+// names returns the labels of some trials, each once.
+func (a *Answer) names(selects func(t *Tried) bool) (names []string) {
+	for i := range a.Tried {
+		t := &a.Tried[i]
+		if name := label(t.Name, t.Includes); selects(t) && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func (a *Answer) untriedSentences() (sentences []string) {
+	var skipped, ruledOut []string
+	for _, u := range a.Untried {
+		switch u.Reason {
+		case overBudget:
+			skipped = append(skipped, u.Name)
+		case forbidden:
+			ruledOut = append(ruledOut, u.Name)
+		default:
+			sentences = append(sentences, fmt.Sprintf("The search left out %s, because %s.", u.Name, u.Reason))
+		}
+	}
+	if ruledOut != nil {
+		sentences = append(sentences, "--forbid rules out "+strings.Join(ruledOut, ", ")+".")
+	}
+	if skipped != nil {
+		sentences = append(sentences, fmt.Sprintf("The budget of %d runs ended the search before its last round had tried %s; "+
+			"a larger --runs may find more.", a.Budget, strings.Join(skipped, ", ")))
+	}
+	return sentences
+}
+
+func (a *Answer) tradeOffSentences() (sentences []string) {
+	for _, t := range a.lastRound() {
+		if t.Result == TradeOff {
+			sentences = append(sentences, fmt.Sprintf("Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
+				"and the job delay %s.", label(t.Name, t.Includes), movement(t.Before.WorkDelay, t.After.WorkDelay),
+				movement(t.Before.JobDelay, t.After.JobDelay)))
+		}
+	}
+	return sentences
+}
+
+// details returns the sentences that follow the headline.
+func (a *Answer) details() (sentences []string) {
+	unconfirmed := a.names(func(t *Tried) bool { return t.Stage == Confirming && t.Result != Wins })
+	if a.Verdict == Change && unconfirmed != nil {
+		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the held-out jobs.")
+	}
+	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
+	if a.HeldOutJobs > 0 {
+		method += fmt.Sprintf(" It chose on the %s before %s, and confirmed with %d replays of the whole log.",
+			text.Count(a.FirstJobs, "job"), tableprint.Duration(a.Cut), replays)
+	}
+	return append(sentences, method)
+}
+
+// lastRound returns the trials of the last round of choosing.
+func (a *Answer) lastRound() (round []Tried) {
+	for _, t := range a.Tried {
+		if t.Stage != Choosing {
+			continue
+		}
+		if len(round) > 0 && len(t.OnTopOf) > len(round[0].OnTopOf) {
+			round = nil
+		}
+		round = append(round, t)
+	}
+	return round
+}

@@ -1,0 +1,129 @@
+package advise
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// A setup is the scenario with one policy, after some changes.
+type setup struct {
+	*scenario.Scenario
+	file      *scenario.File
+	overrides []scenario.Override // from the user's file
+}
+
+func (s *setup) policy() *scenario.PolicyChoice { return &s.Policies[0] }
+
+// param returns a parameter of the policy, or its default.
+func (s *setup) param(name string) string {
+	return s.policy().Declaration.Complete(s.policy().Params)[name]
+}
+
+// An edit is a candidate as it applies to one setup.
+type edit struct {
+	text   string // an imperative sentence
+	caveat string // what the simulation cannot show about it; may be empty
+	sets   []setting
+	lines  []lines
+}
+
+// A setting is an override of the scenario, whose value is YAML.
+type setting struct{ path, value string }
+
+// lines are a part of a file that tells an administrator what to do.
+type lines struct{ file, text string }
+
+func (e *edit) set(value, path string, args ...any) {
+	e.sets = append(e.sets, setting{fmt.Sprintf(path, args...), value})
+}
+
+func (e *edit) setParam(name, value string) { e.set(strconv.Quote(value), "policies[0].%s", name) }
+
+// setParams changes the parameters of the policy to others.
+func (e *edit) setParams(from, to map[string]string) {
+	for _, name := range slices.Sorted(maps.Keys(from)) {
+		if _, stays := to[name]; !stays {
+			e.set("null", "policies[0].%s", name)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(to)) {
+		if from[name] != to[name] {
+			e.setParam(name, to[name])
+		}
+	}
+}
+
+func (e *edit) write(file, format string, args ...any) {
+	e.lines = append(e.lines, lines{file, fmt.Sprintf(format, args...) + "\n"})
+}
+
+// with returns the setup after some overrides.
+func (s *setup) with(evaluator *study.Evaluator, sets []setting) (*setup, error) {
+	overrides := slices.Clone(s.overrides)
+	for _, set := range sets {
+		o, err := scenario.Set("advise", set.path, set.value)
+		if err != nil {
+			return nil, err
+		}
+		overrides = append(overrides, o)
+	}
+	resolved, file, err := evaluator.Resolve(overrides)
+	return &setup{resolved, file, overrides}, err
+}
+
+// startingSetup returns the scenario with nothing but a policy, which is then policies[0].
+func startingSetup(evaluator *study.Evaluator, c *scenario.PolicyChoice) (*setup, error) {
+	fields := []string{"name: " + c.Name}
+	for _, name := range slices.Sorted(maps.Keys(c.Params)) {
+		fields = append(fields, name+": "+strconv.Quote(c.Params[name]))
+	}
+	return new(setup).with(evaluator, []setting{{"policies", "[{" + strings.Join(fields, ", ") + "}]"}})
+}
+
+// A step is a candidate, with those that it needs, applied to a setup.
+type step struct {
+	name     string
+	includes []string // the needed candidates that were not in place
+	edits    []*edit  // the candidate's own is the last
+	to       *setup
+}
+
+// errForbidden says that a step needs a candidate that the user has forbidden.
+var errForbidden = errors.New("forbidden")
+
+// apply returns nil if a candidate does not apply to a setup.
+func (q *Question) apply(name string, from *setup) (*step, error) {
+	c := lookUp(name, from.policy().Name)
+	if c == nil {
+		return nil, nil
+	}
+	st := &step{name: name, to: from}
+	for _, part := range append(slices.Clone(c.needs), name) {
+		e := lookUp(part, st.to.policy().Name).edit(st.to)
+		switch {
+		case e == nil && part == name:
+			return nil, nil
+		case e == nil:
+			continue
+		case part != name:
+			st.includes = append(st.includes, part)
+		}
+		var err error
+		st.to, err = st.to.with(&q.evaluator, e.sets)
+		if err != nil {
+			return nil, err
+		}
+		st.edits = append(st.edits, e)
+	}
+	if slices.ContainsFunc(q.Forbid, func(f string) bool { return f == name || slices.Contains(st.includes, f) }) {
+		return nil, errForbidden
+	}
+	return st, nil
+}

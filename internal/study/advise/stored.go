@@ -1,0 +1,122 @@
+package advise
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// The files of `advise --out` that every answer has.
+const (
+	File         = "advice.json"
+	ScenarioFile = "scenario.yaml"
+)
+
+// The files that give the changes in a scheduler's own words.
+const (
+	kueueFile         = "kueue-patches.sh"
+	kubeSchedulerFile = "kube-scheduler.yaml"
+	volcanoFile       = "volcano-changes.txt"
+	yunikornFile      = "yunikorn-changes.txt"
+	slurmFile         = "slurm-changes.txt"
+)
+
+var schedulerFiles = []string{kueueFile, kubeSchedulerFile, volcanoFile, yunikornFile, slurmFile}
+
+// CheckOut fails before a search if Save could not write into a folder after it.
+func CheckOut(dir string) error { return staging.Check(dir, File, ScenarioFile) }
+
+// Save writes the answer, the advised scenario and the scheduler's files into a folder, and returns
+// their names. It removes the unedited files of an earlier answer that no longer apply.
+func (a *Answer) Save(dir, command string) (names []string, err error) {
+	stored := *a
+	stored.Command = command
+	var answer bytes.Buffer
+	if err := tableprint.WriteJSON(&answer, &stored); err != nil {
+		return nil, err
+	}
+	moved, err := a.advised.file.Relocated(a.advised.Inputs, a.dir, dir)
+	if err != nil {
+		return nil, err
+	}
+	source, err := moved.Source()
+	if err != nil {
+		return nil, err
+	}
+	files := []staging.File{{Name: File, Data: answer.Bytes()}, {Name: ScenarioFile, Data: source}}
+	var outdated []string
+	for _, name := range schedulerFiles {
+		if data := a.schedulerFile(name); data != nil {
+			files = append(files, staging.File{Name: name, Data: data})
+		} else {
+			outdated = append(outdated, name)
+		}
+	}
+	if err := staging.WriteFiles(dir, files); err != nil {
+		return nil, err
+	}
+	for _, f := range files {
+		names = append(names, f.Name)
+	}
+	return names, staging.Remove(dir, outdated...)
+}
+
+// schedulerFile returns nil if no change concerns a file.
+func (a *Answer) schedulerFile(name string) []byte {
+	var b strings.Builder
+	for _, e := range a.edits {
+		if !slices.ContainsFunc(e.lines, func(l lines) bool { return l.file == name }) {
+			continue
+		}
+		b.WriteString("\n# " + e.text + "\n")
+		for _, l := range e.lines {
+			if l.file == name {
+				b.WriteString(l.text)
+			}
+		}
+	}
+	if b.Len() == 0 {
+		return nil
+	}
+	head := "# gangplan has changed nothing in your cluster. Review these lines before you use them.\n"
+	if name == kueueFile {
+		head = "#!/bin/sh\n" + head + "# They apply to the current context of kubectl.\nset -eu\n"
+	}
+	return []byte(head + b.String())
+}
+
+// Read reads an answer in the format json. It returns nil without an error for any other JSON.
+func Read(path string) (*Answer, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	text, err := tableread.Open(file, path, limits.InputBytes) // PowerShell redirects into UTF-16
+	if err != nil {
+		return nil, err
+	}
+	text.AllowLongLines()
+	data, err := io.ReadAll(text)
+	if err != nil {
+		return nil, err
+	}
+	a := &Answer{}
+	err = json.Unmarshal(data, a)
+	switch {
+	case a.Verdict == "":
+		return nil, nil
+	case err != nil || a.Headline < 1 || a.Headline > len(a.Sentences):
+		return nil, fmt.Errorf("%s: expected the output of `gangplan advise -o json`, or a folder written with --out", path)
+	}
+	return a, nil
+}

@@ -1,0 +1,126 @@
+package advise
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A trial is a setup's result on a part of the workload.
+type trial struct {
+	run metrics.Run
+	// undone is the GPU-hours of all jobs that can never finish in the first replay, also of those
+	// outside the window.
+	undone float64
+}
+
+// measure runs some setups on a part. Either the setups or the replays of one run in parallel.
+func (s *search) measure(on part, setups ...*setup) ([]*trial, error) {
+	trials := make([]*trial, len(setups))
+	each, before := max(1, on(setups[0].Scenario).Replays), s.answer.Runs
+	s.answer.Runs += each * len(setups)
+	progress := study.Shares(len(setups), func(mean float64) {
+		if s.Progress != nil {
+			s.Progress(float64(before) + float64(mean*float64(each*len(setups))))
+		}
+	})
+	err := study.Each(s.ctx, len(setups), s.Parallel, func(ctx context.Context, i int) error {
+		variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return on(setups[i].Scenario), nil }}
+		outcome, _, err := s.evaluator.Evaluate(ctx, study.Trial{Variant: variant, Policy: setups[i].policy().Label,
+			ParallelReplays: s.replaysAtOnce(), Progress: func(share float64) { progress(i, share) }})
+		if err != nil {
+			return err
+		}
+		trials[i] = &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: undoneHours(outcome.Result)}
+		metrics.AddReplays(&trials[i].run, outcome.Replays)
+		return nil
+	})
+	return trials, err
+}
+
+func (s *search) replaysAtOnce() int {
+	if s.Parallel == 0 {
+		return replays
+	}
+	return s.Parallel
+}
+
+func undoneHours(r *sim.Result) (hours float64) {
+	for j, row := range r.Rows() {
+		if row.State == sim.Future || row.State == sim.Finished || row.Work >= workloads.MaxTime {
+			continue
+		}
+		if outcome, final := r.Outcome(j); final && outcome.Finish < 0 {
+			hours += float64(row.GPUs) / topology.Milli * float64(row.Work) / 3600e9
+		}
+	}
+	return hours
+}
+
+func (t *trial) as(name string) ranking.Candidate {
+	return ranking.Candidate{Name: name, Runs: []*metrics.Run{&t.run}}
+}
+
+func (t *trial) value(metric string) float64 {
+	v, _ := t.run.Metrics.Get(metric)
+	return v
+}
+
+// hasDelay reports whether there is enough delay for a change to lower it.
+func (t *trial) hasDelay() bool {
+	return ranking.FarApart(t.value(metrics.JobDelay), 0) || ranking.FarApart(t.value(metrics.WorkDelay), 0) ||
+		t.value(metrics.UndoneJobs) > 0
+}
+
+// Result says how a change compares with the setup before it.
+type Result string
+
+// The results.
+const (
+	Wins         Result = "wins"
+	Loses        Result = "loses"
+	Same         Result = "no difference"
+	Uncertain    Result = "within chance" // the means differ, but the replays overlap
+	TradeOff     Result = "trade-off"     // one delay falls and the other rises
+	LeavesUndone Result = "leaves work undone"
+	Unknown      Result = "unknown" // some jobs could not be followed to their end
+)
+
+// against compares a trial with the one before the change. It is stricter than the ranking: no group
+// of jobs, and no job outside the window, may pay with more undone work.
+func (t *trial) against(before *trial) Result {
+	after, earlier := t.as("after"), before.as("before")
+	c, ok := ranking.Compare(&after, &earlier)
+	const rounding = 1 + 1e-12
+	switch {
+	case !ok:
+		return Unknown
+	case c.Undone == ranking.B, t.undone > before.undone*rounding, hasUndone(t.losers(before)):
+		return LeavesUndone
+	case c.Winner == ranking.A:
+		return Wins
+	case c.Winner == ranking.B:
+		return Loses
+	case c.JobDelay != ranking.Neither || c.WorkDelay != ranking.Neither:
+		return TradeOff
+	case c.Overlap:
+		return Uncertain
+	}
+	return Same
+}
+
+// losers returns the groups that fare worse than before a change.
+func (t *trial) losers(before *trial) []ranking.Loss {
+	after, earlier := t.as("after"), before.as("before")
+	return ranking.Losses(&after, &earlier)
+}
+
+func hasUndone(losses []ranking.Loss) bool {
+	return len(losses) > 0 && losses[0].Metric == metrics.UndoneWork // such losses come first
+}
