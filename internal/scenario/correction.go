@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Correction is what [`backtest --out`](../guides/job-log.md#backtest) has learned of a log. It changes
+// Correction is what [`backtest --out`](../guides/backtest.md) has learned of a log. It changes
 // no run; `size` shows corrected waits beside the simulated ones.
 type Correction struct {
 	Policy string `yaml:"policy,required"` // under which the factors were fitted

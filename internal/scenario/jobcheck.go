@@ -190,6 +190,9 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 			c.ignored["queue "+j.Queue] = true
 			c.unknownQueues = append(c.unknownQueues, j.Queue)
 		}
+		if c.r.File.Workload.Jobs == nil { // listed jobs are hashed as they are
+			j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
+		}
 		j.Queue = defaultQueue
 	case len(c.queues) == 0: // reported by resolveQueues
 	case j.Queue == "":

@@ -11,6 +11,9 @@ import (
 // defaultQueue is the queue of a scenario that names none.
 const defaultQueue = "default"
 
+// OneQueue is the assumption that a generated scenario states while it has no queues.
+const OneQueue = "one queue for all jobs, without quotas for tenants"
+
 // resolveQueues reads the queues. Without any there is one that covers the cluster.
 func (r *resolver) resolveQueues() {
 	r.resolveFlavors()

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -18,7 +19,7 @@ type Rule struct {
 // JobSelector selects the jobs that meet all its conditions.
 type JobSelector struct {
 	Tenant  string `yaml:"tenant"`
-	Queue   string `yaml:"queue"`            // as the job names it
+	Queue   string `yaml:"queue"`            // as the job or its log names it
 	MinGPUs int32  `yaml:"minGPUs,positive"` // of the whole job
 	MaxGPUs int32  `yaml:"maxGPUs,positive"`
 
@@ -41,7 +42,7 @@ type JobChanges struct {
 func (s *JobSelector) selects(j *workloads.Job) bool {
 	gpus := j.TotalGPUs()
 	switch {
-	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != j.Queue:
+	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != cmp.Or(j.Queue, j.RecordedQueue):
 		return false
 	case s.User != "" && s.User != j.User, s.Account != "" && s.Account != j.Account, s.QOS != "" && s.QOS != j.QOS:
 		return false

@@ -1,18 +1,19 @@
 package cli
 
 import (
-	"cmp"
-	"errors"
 	"fmt"
+	"path/filepath"
 
-	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/spf13/cobra"
 )
 
 type backtestFlags struct {
-	start                startFlags
-	file, policy, format string
+	start                     startFlags
+	file, policy, out, format string
 }
 
 func newBacktest() *cobra.Command {
@@ -21,50 +22,69 @@ func newBacktest() *cobra.Command {
 		Use:   "backtest (-f scenario.yaml | --trace FILE --nodes 32x8)",
 		Short: "Measure how well simulated waits predict those of a job log",
 		Long: `Replay a log that has recorded waits on the cluster that it came from. The first 60 % of the log
-give a correction by job size, and the rest scores three predictions: the simulated waits, the
-corrected ones, and a repetition of the first part. See docs/guides/job-log.md.`,
-		Example: "  gangplan backtest --trace jobs.csv --nodes 32x8",
+suggest quotas and a correction by job size, and the rest scores three predictions: the simulated
+waits, the corrected ones, and a repetition of the first part. See docs/guides/backtest.md.`,
+		Example: "  gangplan backtest --trace jobs.csv --nodes 32x8 --out checked",
 		Args:    noArguments("the scenario is given as -f"),
 		RunE:    func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringVar(&f.policy, "policy", "", "the cluster's scheduler; default the first of the scenario, or backfill for a log alone")
+	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage+", or backfill for a log alone")
 	f.start.add(flags)
+	flags.StringVar(&f.out, "out", "", "folder, or name of a .yaml file, for the scenario with the quotas and the correction")
 	formatVar(cmd, &f.format, backtest.Formats()...)
 	return cmd
 }
 
+// outFile returns the folder and the name of the scenario that --out asks for.
+func (f *backtestFlags) outFile() (dir, name string) {
+	if filepath.Ext(f.out) == ".yaml" {
+		return filepath.Dir(f.out), filepath.Base(f.out)
+	}
+	return f.out, "scenario.yaml"
+}
+
 func (f *backtestFlags) run(cmd *cobra.Command) error {
-	if f.file == "" && f.start.trace == "" {
-		return errors.New("backtest: expected -f scenario.yaml, or --trace FILE with --nodes")
+	dir, name := f.outFile()
+	if f.out != "" {
+		if err := checkNotInput(filepath.Join(dir, name), f.file); err != nil {
+			return err
+		}
+		if err := staging.Check(dir, name); err != nil {
+			return err
+		}
 	}
-	s, err := f.start.scenario(cmd, f.file)
+	meter := progress.Start(cmd.ErrOrStderr(), "replaying the log")
+	defer meter.Stop()
+	file, err := f.start.file(cmd, f.file)
 	if err != nil {
 		return err
 	}
-	if err := backtest.Check(s.Config); err != nil {
-		return fmt.Errorf("backtest: %w", err)
-	}
-	usual := "backfill"
-	if f.file != "" {
-		usual = s.Policies[0].Label
-	}
-	if err := s.Select([]string{cmp.Or(f.policy, usual)}); err != nil {
-		return err
-	}
-	if len(s.Policies) > 1 {
-		return fmt.Errorf("backtest: --policy %s selects %d policies: expected the one that the cluster ran", f.policy, len(s.Policies))
-	}
-	outcomes, err := study.Run(cmd.Context(), s.Config, study.Choices(s), study.Options{})
+	report, err := backtest.Run(cmd.Context(), file, filepath.Dir(f.file), func(s *scenario.Scenario) error {
+		usual := "backfill"
+		if f.file != "" {
+			usual = s.UsualPolicy()
+		}
+		return selectToday(cmd, s, f.policy, usual)
+	})
+	meter.Stop()
 	if err != nil {
 		return err
 	}
-	report, err := backtest.Of(s.Policies[0].Label, outcomes[0].Result)
-	if err != nil {
-		return fmt.Errorf("backtest: %w", err)
+	if f.out == "" {
+		return report.Render(cmd.OutOrStdout(), f.format)
 	}
-	report.Assumptions = append([]string{}, s.Assumptions...)
-	report.Warnings = append([]string{}, s.Warnings...)
-	return report.Render(cmd.OutOrStdout(), f.format)
+	source, err := report.Scenario(dir, f.file == "" && file.Workload.Start == "")
+	if err != nil {
+		return err
+	}
+	if err := staging.WriteFiles(dir, []staging.File{{Name: name, Data: source}}); err != nil {
+		return err
+	}
+	if err := report.Render(cmd.OutOrStdout(), f.format); err != nil || f.format == "json" {
+		return err
+	}
+	_, err = fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s\n", filepath.Join(dir, name))
+	return err
 }

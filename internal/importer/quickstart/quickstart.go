@@ -211,7 +211,7 @@ func (s *Start) assumptions() (list []string) {
 // Simplifications returns what the scenario leaves out of a real cluster of any size.
 func (s *Start) Simplifications() (list []string) {
 	if s.file.Queues == nil {
-		list = append(list, "one queue for all jobs, without quotas for tenants")
+		list = append(list, scenario.OneQueue)
 	}
 	if s.Config.Timing.Name == sim.Instant.Name {
 		list = append(list, "timing instant: pods start and stop without delay")

@@ -1,7 +1,6 @@
 package backtest
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -32,9 +31,17 @@ type Report struct {
 	Error Errors `json:"error"`
 	Rows  []Row  `json:"rows"`
 
+	Quotas      []Quota `json:"quotas"`      // proposed from the first part
+	QuotasUsed  bool    `json:"quotas_used"` // they fit the first part better, so Error and Rows rest on them
+	PooledError *Errors `json:"error_without_quotas,omitempty"`
+	Use         Use     `json:"recorded_use"`
+
 	Sentences   []string `json:"sentences"`
 	Assumptions []string `json:"assumptions"`
 	Warnings    []string `json:"warnings"`
+
+	variant *variant
+	dir     string // at which the relative paths of its file start
 }
 
 // Errors holds the geometric means of the factors by which the rows miss the recorded waits. 1 is perfect.
@@ -67,8 +74,9 @@ type part [metrics.NumSizes + 1]waits
 
 const all = metrics.NumSizes
 
-func (p *part) add(class int, recorded, simulated int64) {
-	for _, w := range []*waits{&p[class], &p[all]} {
+// add takes a job's milli-GPU and its waits in ns.
+func (p *part) add(gpus, recorded, simulated int64) {
+	for _, w := range []*waits{&p[metrics.SizeClass(gpus)], &p[all]} {
 		w.recorded = append(w.recorded, float64(recorded)/1e9)
 		w.simulated = append(w.simulated, float64(simulated)/1e9)
 	}
@@ -84,35 +92,22 @@ func p90(waits []float64) float64 {
 	return slices.Sorted(slices.Values(waits))[(9*len(waits)+9)/10-1]
 }
 
-// Check returns an error if no job has a recorded wait, so that a run would be in vain.
-func Check(c *sim.Config) error {
-	for j := range c.NumJobs() {
-		if c.Job(j).RecordedWait != 0 {
-			return nil
-		}
-	}
-	return errors.New("no job has a recorded wait: expected a log with a column of start times or waits, " +
-		"which --columns start=NAME or recorded_wait_seconds=NAME can name")
-}
-
-// Of scores a run. It fails if one of the two parts has no job with a recorded wait.
-func Of(policy string, r *sim.Result) (*Report, error) {
+// score fails if one of the two parts of a run has no job with a recorded wait.
+func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	c := r.Config
-	first := c.Job(0).Submit
-	cut := first + (c.Job(c.NumJobs()-1).Submit-first)/10*6
 	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
 	for j, row := range r.Rows() {
 		job := c.Job(j)
-		recorded, class := job.RecordedQueueWait(), metrics.SizeClass(row.GPUs)
+		recorded := job.RecordedQueueWait()
 		switch {
 		case job.RecordedWait == 0 || job.Carried:
 		case row.FirstStart < 0:
 			report.Unstarted++
 		case job.Submit > cut:
-			scored.add(class, recorded, row.Wait())
+			scored.add(row.GPUs, recorded, row.Wait())
 		case job.Submit+job.RecordedWait.Or(0) < cut:
-			learned.add(class, recorded, row.Wait())
+			learned.add(row.GPUs, recorded, row.Wait())
 		}
 	}
 	report.Learned, report.Scored = len(learned[all].recorded), len(scored[all].recorded)
@@ -121,19 +116,22 @@ func Of(policy string, r *sim.Result) (*Report, error) {
 			"%d never start in the simulation: expected a longer log, on the cluster that it came from",
 			report.Learned, report.Scored, report.Unstarted)
 	}
-	report.addRows(all, &learned, &scored)
-	for class := range metrics.NumSizes {
-		if len(scored[class].recorded) >= fewestInClass {
-			report.addRows(class, &learned, &scored)
-		}
-	}
+	report.addAllRows(&learned, &scored)
 	report.Error = Errors{
 		Raw:       report.errorOf(func(row *Row) float64 { return row.Raw }),
 		Corrected: report.errorOf(func(row *Row) float64 { return row.Corrected }),
 		Naive:     report.errorOf(func(row *Row) float64 { return row.Naive }),
 	}
-	report.Sentences = report.sentences()
 	return report, nil
+}
+
+func (r *Report) addAllRows(learned, scored *part) {
+	r.addRows(all, learned, scored)
+	for class := range metrics.NumSizes {
+		if len(scored[class].recorded) >= fewestInClass {
+			r.addRows(class, learned, scored)
+		}
+	}
 }
 
 func (r *Report) addRows(class int, learned, scored *part) {

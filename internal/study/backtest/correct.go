@@ -27,18 +27,3 @@ func Correct(c *scenario.Correction, metric string, seconds float64) float64 {
 	}
 	return corrected(factors.P90, seconds)
 }
-
-// Correction returns the factors of the report, as a scenario keeps them.
-func (r *Report) Correction() *scenario.Correction {
-	c := &scenario.Correction{Policy: r.Policy, Factors: map[string]scenario.WaitFactors{}}
-	for _, row := range r.Rows {
-		factors := c.Factors[row.Size]
-		if row.Statistic == "mean" {
-			factors.Mean = row.Factor
-		} else {
-			factors.P90 = row.Factor
-		}
-		c.Factors[row.Size] = factors
-	}
-	return c
-}

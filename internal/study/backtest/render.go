@@ -3,6 +3,7 @@ package backtest
 import (
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -39,6 +40,7 @@ func (r *Report) sentences() []string {
 	if e.Naive < min(e.Raw, e.Corrected) {
 		list = append(list, "Naive wins: on this log the simulation predicts waits worse than their own past does.")
 	}
+	list = append(list, r.quotaSentences()...)
 	const clearly = 1.25
 	switch ratio := (mean.Recorded + slack) / (mean.Raw + slack); {
 	case ratio > clearly:
@@ -57,5 +59,45 @@ func (r *Report) sentences() []string {
 	if r.Unstarted > 0 {
 		list = append(list, "The figures leave out "+text.Count(r.Unstarted, "job")+" that really ran but never start in the simulation: check the nodes.")
 	}
-	return list
+	return append(list, r.Use.sentences()...)
+}
+
+func (r *Report) quotaSentences() []string {
+	if len(r.Quotas) == 0 {
+		return nil
+	}
+	const shown = 6
+	var quotas []string
+	for _, q := range r.Quotas {
+		quotas = append(quotas, fmt.Sprintf("%s (%g GPUs)", q.Name, q.GPUs))
+	}
+	proposed := fmt.Sprintf("Each %s whose jobs waited", r.Quotas[0].Kind)
+	limits := fmt.Sprintf("its peak use in the first part: %s.", text.Few(quotas, shown))
+	if !r.QuotasUsed {
+		return []string{proposed + " may have been limited to " + limits + " Those quotas fit the first part no better, so they are not used."}
+	}
+	return []string{fmt.Sprintf("%s is limited to %s Without these quotas the factors are %.2f and %.2f. If you know the real "+
+		"limits, state them as queues.", proposed, limits, r.PooledError.Raw, r.PooledError.Corrected)}
+}
+
+func (u *Use) sentences() (list []string) {
+	low, high := slices.Min(u.MonthlyPeaks), slices.Max(u.MonthlyPeaks)
+	peak := fmt.Sprintf("The recorded use peaks at %g of the %g GPUs.", high, u.GPUs)
+	if low < high {
+		peak = fmt.Sprintf("The monthly peaks of the recorded use lie between %g and %g of the %g GPUs.", low, high, u.GPUs)
+	}
+	const nearlyAll = 0.9
+	if low < nearlyAll*u.GPUs {
+		peak += " If jobs waited meanwhile, fewer GPUs may have been usable."
+	}
+	list = append(list, peak)
+	if len(u.Outages) == 0 {
+		return list
+	}
+	var seconds float64
+	for _, o := range u.Outages {
+		seconds += o.To - o.From
+	}
+	return append(list, fmt.Sprintf("The log shows %s, of %s in all, in which jobs waited on a nearly idle cluster. "+
+		"The simulation has them only if the scenario does.", text.Count(len(u.Outages), "outage"), tableprint.Duration(seconds)))
 }

@@ -1,0 +1,154 @@
+package backtest
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Quota is a limit that the first part of a log suggests for a partition or queue.
+type Quota struct {
+	Kind string  `json:"kind"` // partition or queue
+	Name string  `json:"name"`
+	GPUs float64 `json:"gpus"`
+}
+
+// mostGroups bounds the partitions or queues of a log. More are hardly the pools of a cluster.
+const mostGroups = 200
+
+// A grouping divides the jobs of a log as its site did.
+type grouping struct {
+	kind     string
+	of       func(j *workloads.Job) string
+	selector func(name string) scenario.JobSelector
+}
+
+// groupings are in the order of preference.
+var groupings = []grouping{
+	{"partition", lastPartition, func(name string) scenario.JobSelector { return scenario.JobSelector{Partition: name} }},
+	{"queue", func(j *workloads.Job) string { return j.RecordedQueue },
+		func(name string) scenario.JobSelector { return scenario.JobSelector{Queue: name} }},
+}
+
+// lastPartition is the partition whose rule applies last to a job that names several.
+func lastPartition(j *workloads.Job) string { return slices.Max(append(j.Partitions(), "")) }
+
+// A proposal is the quotas for the groups of a log.
+type proposal struct {
+	grouping
+	groups []string // all that have a name, sorted
+	quotas []Quota
+}
+
+// propose returns no quotas for a log without several groups.
+func propose(s *scenario.Scenario, cut int64) (p proposal) {
+	c := s.Config
+	for _, g := range groupings {
+		if g.kind == "queue" && s.TraceFormat == "swf" {
+			continue // its queues are classes of jobs, and its partitions the pools of nodes
+		}
+		evidence := map[string]*groupEvidence{}
+		for j := range c.NumJobs() {
+			job := c.Job(j)
+			name := g.of(&job)
+			if evidence[name] == nil {
+				evidence[name] = &groupEvidence{}
+			}
+			evidence[name].add(&job, cut)
+		}
+		delete(evidence, "")
+		if len(evidence) < 2 || len(evidence) > mostGroups {
+			continue
+		}
+		p = proposal{grouping: g, groups: slices.Sorted(maps.Keys(evidence))}
+		for _, name := range p.groups {
+			if milli, ok := evidence[name].quota(c, cut); ok {
+				p.quotas = append(p.quotas, Quota{g.kind, name, float64(milli) / topology.Milli})
+			}
+		}
+		break
+	}
+	return p
+}
+
+// groupEvidence has no recorded start that lies after the cut.
+type groupEvidence struct {
+	changes []change
+	waited  bool
+	largest int64    // milli-GPU of a job, in either part
+	later   []change // of the jobs after the cut, as if none waited
+}
+
+func (e *groupEvidence) add(j *workloads.Job, cut int64) {
+	e.largest = max(e.largest, j.TotalGPUs())
+	start, recorded := recordedStart(j)
+	switch {
+	case j.Submit > cut:
+		e.later = append(e.later, change{j.Submit, j.TotalGPUs(), 0}, change{j.Submit + j.Duration, -j.TotalGPUs(), 0})
+	case !recorded:
+	case start < cut:
+		e.changes = append(e.changes, changesOf(j)...)
+		e.waited = e.waited || j.RecordedQueueWait() > 0
+	default:
+		e.waited = e.waited || start-j.RecordedQueueWait() < cut
+	}
+}
+
+// quota returns the group's peak use, raised to its largest job. It returns false if no job waited, if
+// that is no limit, or if the later jobs ask for more on average, since the limit cannot have stayed then.
+func (e *groupEvidence) quota(c *sim.Config, cut int64) (milli int64, ok bool) {
+	milli = e.largest
+	eachStretch(e.changes, func(_, _, gpus int64, _ int) { milli = max(milli, gpus) })
+	end := c.Job(c.NumJobs() - 1).Submit
+	var demand float64
+	eachStretch(e.later, func(from, to, gpus int64, _ int) {
+		demand += float64(float64(gpus) * float64(min(to, end)-min(from, end)))
+	})
+	limits := 0 < milli && milli < c.Cluster.Capacity()[topology.GPU]
+	return milli, e.waited && limits && demand <= float64(milli)*float64(end-cut)
+}
+
+// overrides give each group with a quota a queue. The other jobs share a queue with the whole cluster.
+func (p *proposal) overrides(f *scenario.File, c *sim.Config) ([]scenario.Override, error) {
+	others := "others"
+	for slices.Contains(p.groups, others) {
+		others += "-too"
+	}
+	queue := func(name string, milli float64) scenario.Queue {
+		return scenario.Queue{Name: name, Quota: &scenario.Quota{GPU: new(scenario.Milli(milli))}}
+	}
+	queues := []scenario.Queue{queue(others, float64(c.Cluster.Capacity()[topology.GPU]))}
+	queueOf := map[string]string{}
+	for _, q := range p.quotas {
+		queues, queueOf[q.Name] = append(queues, queue(q.Name, math.Round(q.GPUs*topology.Milli))), q.Name
+	}
+	rules := slices.Clone(f.Workload.Rules)
+	if p.kind == "partition" { // the log's own queues are none of the scenario
+		rules = append(rules, scenario.Rule{Set: scenario.JobChanges{Queue: others}})
+	}
+	for _, name := range p.groups {
+		rules = append(rules, scenario.Rule{When: p.selector(name), Set: scenario.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
+	}
+	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(s string) bool { return s == scenario.OneQueue })
+	assumed = append(assumed, "the quotas are peaks of recorded use that backtest has found, not the site's own limits")
+	return sets("queues", scenario.Block(queues), "workload.rules", scenario.Block(rules),
+		"scale.quotas", "proportional", "assumed", scenario.Block(assumed))
+}
+
+// sets parses pairs of a path and a value.
+func sets(pairs ...string) (overrides []scenario.Override, err error) {
+	for pair := range slices.Chunk(pairs, 2) {
+		o, err := scenario.Set("backtest", pair[0], pair[1])
+		if err != nil {
+			return nil, err
+		}
+		overrides = append(overrides, o)
+	}
+	return overrides, nil
+}

@@ -1,0 +1,97 @@
+package backtest
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A change is a step in the recorded use of a cluster.
+type change struct {
+	time    int64 // ns
+	gpus    int64 // milli-GPU
+	waiting int   // eligible jobs
+}
+
+// recordedStart returns the time at which a job started in its log, and false if the log has none.
+func recordedStart(j *workloads.Job) (int64, bool) {
+	return j.Submit + j.RecordedWait.Or(0), j.RecordedWait != 0 && !j.Carried
+}
+
+// changesOf returns the steps that a job with a recorded start makes.
+func changesOf(j *workloads.Job) []change {
+	start, _ := recordedStart(j)
+	return []change{{start - j.RecordedQueueWait(), 0, 1}, {start, j.TotalGPUs(), -1}, {start + j.Duration, -j.TotalGPUs(), 0}}
+}
+
+// eachStretch sorts the changes, and calls f with the use and the queue from each change to the next.
+func eachStretch(changes []change, f func(from, to, gpus int64, waiting int)) {
+	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.time, b.time) })
+	var gpus int64
+	waiting := 0
+	for i := 0; i+1 < len(changes); i++ {
+		gpus, waiting = gpus+changes[i].gpus, waiting+changes[i].waiting
+		if from, to := changes[i].time, changes[i+1].time; from < to {
+			f(from, to, gpus, waiting)
+		}
+	}
+}
+
+// Use is what a log's recorded starts show of its cluster. No prediction reads it.
+type Use struct {
+	GPUs         float64   `json:"cluster_gpus"`
+	MonthlyPeaks []float64 `json:"monthly_peak_gpus"` // in each 30 days from the first submission
+	Outages      []Outage  `json:"outages"`
+}
+
+// An Outage is an hour or more in which less than 5 % of the GPUs were in use, while three jobs waited.
+type Outage struct {
+	From float64 `json:"from_seconds"`
+	To   float64 `json:"to_seconds"`
+}
+
+const (
+	month          = int64(30 * 24 * time.Hour)
+	shortestOutage = int64(time.Hour)
+	fewestWaiting  = 3
+)
+
+func useOf(c *sim.Config) Use {
+	var changes []change
+	for j := range c.NumJobs() {
+		job := c.Job(j)
+		if _, ok := recordedStart(&job); ok {
+			changes = append(changes, changesOf(&job)...)
+		}
+	}
+	capacity := c.Cluster.Capacity()[topology.GPU]
+	first, last := c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
+	// The rest of a month is too short to show a peak, and joins the month before it.
+	months := max(1, (last-first+month/2)/month)
+	use := Use{GPUs: float64(capacity) / topology.Milli, MonthlyPeaks: make([]float64, months), Outages: []Outage{}}
+	idleFrom, idleTo := int64(-1), int64(-1)
+	endIdle := func() {
+		if idleTo-idleFrom >= shortestOutage {
+			use.Outages = append(use.Outages, Outage{float64(idleFrom) / 1e9, float64(idleTo) / 1e9})
+		}
+	}
+	eachStretch(changes, func(from, to, gpus int64, waiting int) {
+		for m := min(months-1, (from-first)/month); m <= min(months-1, (to-1-first)/month); m++ {
+			use.MonthlyPeaks[m] = max(use.MonthlyPeaks[m], float64(gpus)/topology.Milli)
+		}
+		if idle := 20*gpus < capacity && waiting >= fewestWaiting; !idle {
+			return
+		}
+		if from != idleTo {
+			endIdle()
+			idleFrom = from
+		}
+		idleTo = to
+	})
+	endIdle()
+	return use
+}
