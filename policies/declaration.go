@@ -46,7 +46,7 @@ type Declaration struct {
 func (d *Declaration) Notes(label string, given map[string]string, cfg *sim.Config) (notes []string) {
 	names := d.unmapped(given, cfg)
 	if !d.SlurmRules {
-		names = append(names, unmapped.SlurmRules(cfg)...)
+		names = append(names, unmapped.SlurmRules(cfg, names)...)
 	}
 	if len(names) > 0 {
 		notes = append(notes, notice.PolicyIgnores(label, names))

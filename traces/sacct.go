@@ -29,22 +29,6 @@ const (
 
 var sacctForScreen = regexp.MustCompile(`^[ \w]*JobID[ \w]*\r?\n-+ -+`)
 
-// sacctShapes says which columns hold a user's text, and how those around them look.
-var sacctShapes = []struct {
-	columns string
-	tableread.Shape
-}{
-	{"JobName SubmitLine Comment AdminComment SystemComment Constraints WorkDir Container Extra " +
-		"Licenses StdIn StdOut StdErr", tableread.Shape{Free: true}},
-	{"JobID JobIDRaw", tableread.Shape{Pattern: regexp.MustCompile(`^\d+([_+.]\S+)?$`)}},
-	{"Submit Eligible Start End Elapsed Timelimit Suspended CPUTime",
-		tableread.Shape{Pattern: regexp.MustCompile(`^([-\d:T./ +]*|Unknown|None|UNLIMITED|INVALID|Partition_Limit)$`)}},
-	{"AllocTRES ReqTRES", tableread.Shape{Pattern: regexp.MustCompile(`^(\S+=\S+)?$`)}},
-	{"State", tableread.Shape{Pattern: regexp.MustCompile(`^[A-Z_]+( by \S+)?$`)}},
-	{"NNodes NCPUS AllocCPUS AllocNodes ElapsedRaw", tableread.Shape{Pattern: regexp.MustCompile(`^[-\d.KM]*$`)}},
-	{"User Account Partition Cluster QOS", tableread.Shape{Pattern: regexp.MustCompile(`^\S*$`)}},
-}
-
 // sacct joins the records of Slurm's accounting into jobs.
 type sacct struct {
 	*reading
@@ -66,15 +50,7 @@ type sacct struct {
 }
 
 func readSacct(r *reading) error {
-	shapes := make([]tableread.Shape, len(r.table.Header))
-	for _, s := range sacctShapes {
-		for name := range strings.FieldsSeq(s.columns) {
-			if at := tableread.Column(r.table.Header, name); at >= 0 {
-				shapes[at] = s.Shape
-			}
-		}
-	}
-	r.table.Unquoted(shapes)
+	slurm.RestoreSacctRows(r.table)
 	return readRecords(r, r.table.Header, func() error { return nil })
 }
 

@@ -15,6 +15,9 @@ type Slurm struct {
 	Reservations []SlurmReservation `yaml:"reservations"`
 	Drains       []SlurmDrain       `yaml:"drains"`
 	NodeWeights  []SlurmNodeWeight  `yaml:"nodeWeights"` // default: 1 for every node
+
+	// gives the other policies [flavors, queues and priorities](../guides/slurm.md#what-if-we-move-to-kueue) for these rules
+	MapToQueues bool `yaml:"mapToQueues"`
 }
 
 // SlurmScheduler holds SchedulerType and SchedulerParameters.

@@ -91,9 +91,13 @@ func (r *resolver) resolveQuota(p path, given *Quota) (nominal quota.Amounts, co
 	return nominal, covers
 }
 
+func wholeClusterQuota(queue string) string {
+	return "queue " + queue + ": the quota is all GPUs, CPU and memory of the cluster"
+}
+
 // wholeCluster returns a queue whose quota is the cluster's capacity.
 func (r *resolver) wholeCluster(name string) quota.Queue {
-	r.assume("queue %s: the quota is all GPUs, CPU and memory of the cluster", name)
+	r.assume("%s", wholeClusterQuota(name))
 	q := quota.Queue{Name: name, Nominal: quota.Amounts(r.cluster.Capacity())}
 	var units int64 // slices of a GPU each take one unit of quota
 	for i := range r.cluster.Nodes {

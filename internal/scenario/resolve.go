@@ -85,6 +85,8 @@ type resolver struct {
 
 	warm        bool // workload.start asks for a warm start
 	warmedByLog bool // and the part of the log before its window has given one
+
+	siteMapping *siteMapping // nil without slurm.mapToQueues, and until the site is resolved
 }
 
 func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
@@ -120,6 +122,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		r.finishFailures(outages)
 		r.resolveEvents()
 		r.resolveSlurm()
+		r.mapSlurm()
 		r.resolveWindow()
 		r.checkFrozenCapacity()
 		r.resolvePrices()

@@ -64,6 +64,9 @@ func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
 		again.sources = slices.Clip(r.sources[:len(r.sources)-1])
 		if list := again.syntheticJobs(given); len(again.errs.list) == 0 {
 			again.addSource(list)
+			if r.siteMapping != nil {
+				r.siteMapping.assign(list.jobs)
+			}
 		}
 	}
 	if len(again.errs.list) == 0 {

@@ -42,7 +42,7 @@ func ignored(_ policies.Settings, cfg *sim.Config) []string {
 		features = append(features, unmapped.Flavors, unmapped.StrictFIFO, unmapped.Preemption, unmapped.Weights, unmapped.UsageBased)
 	} else {
 		features = append(features, unmapped.Feature{Name: "queues (the site's own rules apply)", Used: func(c *sim.Config) bool {
-			return unmapped.Find(c, unmapped.Queues...) != nil
+			return c.Slurm.Mapping == nil && unmapped.Find(c, unmapped.Queues...) != nil
 		}})
 	}
 	return unmapped.Find(cfg, features...)

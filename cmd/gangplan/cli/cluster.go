@@ -21,6 +21,7 @@ func newCluster() *cobra.Command {
 func newClusterImport() *cobra.Command {
 	var out, levels, kueue string
 	var gpus int
+	var anonymize bool
 	cmd := &cobra.Command{
 		Use:   "import DIR... [--out DIR]",
 		Short: "Convert the output of kubectl or Slurm into a scenario",
@@ -37,8 +38,8 @@ by UID; nodes and configuration come from the latest dump.
 
 Volcano's scheduler ConfigMap, Queues and HyperNodes, and YuniKorn's queues.yaml are read too.
 
-For Slurm, DIR holds the output of scontrol show nodes or sinfo, topology.conf, and the output
-of sacct; see docs/guides/slurm.md.
+For Slurm, DIR is the output of cluster dump --slurm, or holds that of scontrol show nodes or sinfo,
+topology.conf or topology.yaml, and that of sacct; see docs/guides/slurm.md.
 
 Features that gangplan does not model are listed here and above the result of every run.`,
 		Example: "  gangplan cluster import dump --out mine\n  gangplan run -f mine/scenario.yaml",
@@ -49,12 +50,20 @@ Features that gangplan does not model are listed here and above the result of ev
 			return exactly(1, "a folder of kubectl output")(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			var ownNotes []string
+			if anonymize {
+				dir, notes, err := anonymizeSlurm(args, out, gpus)
+				if err != nil {
+					return err
+				}
+				args, ownNotes = []string{dir}, notes
+			}
 			s, notes, err := importSlurm(args[0], out, levels, gpus, args[1:]...)
 			if err != nil {
 				return err
 			}
 			if s != nil {
-				return writeStart(cmd.OutOrStdout(), s, out != "", notes)
+				return writeStart(cmd.OutOrStdout(), s, out != "", append(ownNotes, notes...))
 			}
 			im, err := importCluster(args, levels, kueue)
 			if err != nil {
@@ -72,6 +81,7 @@ Features that gangplan does not model are listed here and above the result of ev
 	addLevels(cmd, &levels)
 	cmd.Flags().StringVar(&kueue, "kueue", "", "version of Kueue, such as 0.17; default from the dump, else 0.19")
 	countVar(cmd.Flags(), &gpus, "gpus", 0, 1, "Slurm: GPUs of each node, if no file gives them")
+	cmd.Flags().BoolVar(&anonymize, "anonymize", false, "Slurm: import copies of the files whose names of users, accounts, nodes and the like are numbers")
 	cmd.Flags().StringVar(&out, "out", "", "folder for the scenario and its trace; omit for a dry run")
 	return cmd
 }

@@ -48,6 +48,7 @@ for d in oneline sinfo grouped; do cp ../topology.conf $d; done`)
 			t.Errorf("%s: no backtest in:\n%s", dir, out)
 		}
 	}
+	checkDump(c)
 }
 
 // runLoggedJobs runs a gang with steps, an array, a heterogeneous job and a requeued job, and

@@ -9,7 +9,7 @@ import (
 // Kind says why an input does not reach the result as it was given.
 type Kind string
 
-// The kinds of notice. Only KindNotModelled fails --strict.
+// The kinds of notice. KindNotModelled fails --strict, and so does an ignored SiteRule.
 const (
 	KindNotModelled Kind = "not modelled" // can change the result, and no policy simulates it
 	KindNotImported Kind = "not imported" // an importer left it out of the scenario
@@ -28,7 +28,13 @@ type Notice struct {
 }
 
 // FailsStrict reports whether the notice makes --strict exit with 1.
-func (n Notice) FailsStrict() bool { return n.Kind == KindNotModelled }
+func (n Notice) FailsStrict() bool {
+	return n.Kind == KindNotModelled || n.Kind == KindIgnored && strings.Contains(n.Text, SiteRule)
+}
+
+// SiteRule begins the name of a rule of a Slurm site. A policy that ignores one fails --strict: the user
+// chose none of these rules, and may take the result for that of the same site under another scheduler.
+const SiteRule = "Slurm's "
 
 // Sentence returns the stored form of a notice. For KindIgnored, use PolicyIgnores.
 func (k Kind) Sentence(what string) string { return string(k) + ": " + what }

@@ -79,7 +79,7 @@ func (u *unquoted) read(to *row) error {
 
 // beginsRow reports whether a line is as wide as a row, or fits the first pattern.
 func (u *unquoted) beginsRow(parts []string) bool {
-	i := slices.IndexFunc(u.shapes, func(s Shape) bool { return s.Pattern != nil })
+	i := slices.IndexFunc(u.shapes, func(s Shape) bool { return s.Pattern != nil && !s.Free })
 	return len(parts) >= len(u.shapes) ||
 		i >= 0 && i < len(parts) && len(parts) > 1 && u.shapes[i].Pattern.MatchString(parts[i])
 }
@@ -109,6 +109,9 @@ func (u *unquoted) align(parts []string) []string {
 				(s.Pattern == nil || s.Pattern.MatchString(parts[at])) && fill(column+1, shift)
 		}
 		for n := surplus - shift; n >= 0; n-- {
+			if s.Pattern != nil && !s.Pattern.MatchString(strings.Join(parts[at:at+n+1], "|")) {
+				continue
+			}
 			if fill(column+1, shift+n) {
 				cells[column] = strings.Join(parts[at:at+n+1], "|")
 				return true

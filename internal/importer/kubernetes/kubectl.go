@@ -10,7 +10,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -30,9 +29,6 @@ var dumped = append(strings.Fields(`nodes namespaces pods limitranges configmaps
 	workloadpriorityclasses.kueue.x-k8s.io workloads.kueue.x-k8s.io queues.scheduling.volcano.sh
 	hypernodes.topology.volcano.sh`), kube.OperatorResources()...)
 
-// checksumFile lets a later dump recognise the files that it may replace. Read skips hidden files.
-const checksumFile = ".checksums.yaml"
-
 // forbiddenKind, followed by a resource, is the kind of the object that stands in for a list that
 // the user may not read, so that an import reports the gap.
 const forbiddenKind = "Forbidden/"
@@ -47,8 +43,6 @@ type Kubectl struct {
 // Dump writes one file per resource to dir, and returns a row with the name and outcome of each.
 // It runs only `kubectl get`. After an error dir is unchanged.
 func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err error) {
-	earlier, _ := os.ReadFile(filepath.Join(dir, checksumFile)) // absent before the first dump
-	checksums := staging.File{Name: checksumFile}
 	var files []staging.File
 	for _, resource := range dumped {
 		items, err := k.get(ctx, resource)
@@ -66,11 +60,10 @@ func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err err
 			return nil, fmt.Errorf("%s get %s: %w", k.Program, resource, err)
 		}
 		data := fmt.Appendf(nil, `{"apiVersion":"v1","kind":"List","items":[`+"\n%s\n]}\n", bytes.Join(items, []byte(",\n")))
-		files = append(files, staging.File{Name: resource + ".json", Data: data, Replaces: strings.Fields(string(earlier))})
-		checksums.Data = fmt.Appendf(checksums.Data, "%s.json: %s\n", resource, staging.Checksum(data))
+		files = append(files, staging.File{Name: resource + ".json", Data: data})
 		rows = append(rows, []string{resource, outcome})
 	}
-	return rows, staging.WriteFiles(dir, append(files, checksums))
+	return rows, staging.WriteListed(dir, files)
 }
 
 // ofKueueNamespace reports whether a dump lists a resource only to find Kueue's manager.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -66,7 +67,7 @@ func dumpsOf(path string) ([]dumpFiles, error) {
 	byFolder := map[string]dumpFiles{} // "" has the files outside the folders of Kubectl.Dump
 	for _, name := range names {
 		folder := filepath.Dir(name)
-		if _, err := os.Stat(filepath.Join(folder, checksumFile)); err != nil {
+		if _, err := os.Stat(filepath.Join(folder, staging.ChecksumFile)); err != nil {
 			folder = ""
 		}
 		byFolder[folder] = append(byFolder[folder], name)

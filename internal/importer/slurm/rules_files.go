@@ -52,6 +52,7 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (*scenario.Slurm, []
 	if err != nil {
 		return nil, nil, err
 	}
+	rules.MapToQueues = len(rules.Partitions) > 0
 	text, err := rules.Text()
 	if err != nil {
 		return nil, nil, err

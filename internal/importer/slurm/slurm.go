@@ -22,7 +22,8 @@ type Files struct {
 	rules        slurm.Rules
 	path         string
 	logs, others []string
-	kubernetes   bool // some file has Kubernetes objects
+	used         []string // the files with nodes, topology or rules
+	kubernetes   bool     // some file has Kubernetes objects
 }
 
 var kubernetesHead = regexp.MustCompile(`apiVersion"?: ?"?v1`)
@@ -59,6 +60,7 @@ func Read(path string) (*Files, error) {
 func (s *Files) read(path string) (describes bool, err error) {
 	onlyRules, err := s.readRules(path)
 	if onlyRules || err != nil {
+		s.used = append(s.used, path)
 		return false, err
 	}
 	var src *tableread.Source
@@ -77,6 +79,7 @@ func (s *Files) read(path string) (describes bool, err error) {
 	case !slurm.Describes(src.Head()):
 		s.others = append(s.others, filepath.Base(path))
 	default:
+		s.used = append(s.used, path)
 		if err := s.Add(src); err != nil {
 			return true, err
 		}

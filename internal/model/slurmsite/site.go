@@ -12,6 +12,13 @@ type Site struct {
 	Scheduler  Scheduler
 	Preemption Preemption
 	Topology   Topology
+
+	Mapping *Mapping // nil unless the scenario has derived queues from the rules
+}
+
+// Mapping says that flavors, queues and priorities stand for the partitions, limits and preemption.
+type Mapping struct {
+	Lacks []string // what they cannot express, each to follow "Slurm's"
 }
 
 // None is the index of a QOS, parent or level that does not exist.

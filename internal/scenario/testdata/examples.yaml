@@ -367,3 +367,5 @@ events:
 - {at: 7d, do: maintenance, selector: {zone: zone-0}, for: 8h, drain: 12h, every: 4w, times: 6}
 - {at: 1d, do: reserve, nodes: host-03, tenant: vision, for: 2d}
 - {at: 90d, do: retire, nodes: host-0*, drain: 1d}
+---
+slurm: {mapToQueues: true, partitions: [{name: all}]}

@@ -1,35 +1,58 @@
 package unmapped
 
 import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
-// SlurmRules names the rules of the scenario's Slurm site that can decide which job starts where.
-// The intervals of Slurm's schedulers are not among them, since every scheduler has its own.
-func SlurmRules(cfg *sim.Config) (names []string) {
+// SlurmRules names the rules of the scenario's Slurm site that can decide which job starts where, and
+// that do not reach a policy which ignores the settings in ignored. The intervals of Slurm's schedulers
+// are not among them, since every scheduler has its own.
+func SlurmRules(cfg *sim.Config, ignored []string) (names []string) {
 	site := cfg.Slurm
 	if site == nil {
 		return nil
 	}
 	add := func(name string, used bool) {
 		if used {
-			names = append(names, name)
+			names = append(names, notice.SiteRule+name)
 		}
 	}
-	restricts := func(p *slurmsite.Partition) bool {
-		hasAccessRules := len(p.AllowAccounts)+len(p.DenyAccounts)+len(p.AllowQOS)+len(p.DenyQOS) > 0
-		return len(site.Partitions) > 1 || len(p.Nodes) < len(cfg.Cluster.Nodes) || p.Down || p.MaxNodes > 0 || hasAccessRules
+	w := &site.Priority
+	if site.Mapping == nil {
+		restricts := func(p *slurmsite.Partition) bool {
+			hasAccessRules := len(p.AllowAccounts)+len(p.DenyAccounts)+len(p.AllowQOS)+len(p.DenyQOS) > 0
+			return len(site.Partitions) > 1 || len(p.Nodes) < len(cfg.Cluster.Nodes) || p.Down || p.MaxNodes > 0 || hasAccessRules
+		}
+		none := slurmsite.NoLimits()
+		add("partitions", some(site.Partitions, restricts))
+		add("QOS limits", some(site.QOS, func(q *slurmsite.QOS) bool { return q.Limits != none }))
+		add("association limits", some(site.Associations, func(a *slurmsite.Association) bool { return a.Limits != none }))
+		add("QOS priorities", w.QOS > 0)
+		add("preemption", site.Preemption.Type != slurmsite.PreemptNone)
+	} else {
+		for _, rule := range site.Mapping.Lacks {
+			add(rule, true)
+		}
+		add("limits as quotas", len(cfg.Cohorts) > 0 && slices.Contains(ignored, Quota.Name))
+		add("preemption between queues", slices.Contains(ignored, Preemption.Name) && site.Preemption.Type != slurmsite.PreemptNone)
 	}
-	none, w := slurmsite.NoLimits(), &site.Priority
-	add("Slurm's partitions", some(site.Partitions, restricts))
-	add("Slurm's QOS limits", some(site.QOS, func(q *slurmsite.QOS) bool { return q.Limits != none }))
-	add("Slurm's association limits", some(site.Associations, func(a *slurmsite.Association) bool { return a.Limits != none }))
-	add("Slurm's priority weights", w.Age+w.Assoc+w.FairShare+w.JobSize+w.Partition+w.QOS > 0 || w.TRES != slurmsite.Weights{})
-	add("Slurm's preemption", site.Preemption.Type != slurmsite.PreemptNone)
-	add("Slurm's reservations", some(site.Reservations, func(r *slurmsite.Reservation) bool { return r.End > 0 }))
-	add("Slurm's node weights", site.NodeWeights != nil)
-	add("Slurm's topology/tree", site.Topology.Plugin == slurmsite.Tree)
-	add("Slurm's topology/block (blocks are not enforced)", site.Topology.Plugin == slurmsite.Block)
+	add("fair share", w.FairShare > 0)
+	// By itself the age gives the order of submission, which every policy has.
+	ageCompetes := w.Age > 0 && w.QOS > 0
+	add("priority weights", ageCompetes || w.Assoc+w.JobSize+w.Partition > 0 || w.TRES != slurmsite.Weights{})
+	add("reservations", some(site.Reservations, func(r *slurmsite.Reservation) bool { return r.End > 0 }))
+	add("node weights", site.NodeWeights != nil)
+	if site.Topology.Plugin == slurmsite.Tree {
+		// The switches are mapped, as levels. Choosing among them is each scheduler's own part.
+		names = append(names, "the node choice of topology/tree")
+	}
+	add("topology/block (blocks are not enforced)", site.Topology.Plugin == slurmsite.Block)
+	add("option --nice", someJob(cfg, func(j *workloads.Job) bool { return j.Slurm.Nice != 0 }))
+	add("option --switches", someJob(cfg, func(j *workloads.Job) bool { return j.Slurm.Switches > 0 }))
 	return names
 }

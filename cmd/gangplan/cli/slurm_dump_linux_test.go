@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// checkDump gives a site with accounting some rules and jobs that depend on them, and takes it through
+// cluster dump --slurm, the import and a run.
+func checkDump(c *slurmCluster) {
+	c.shell(`set -e
+sacctmgr -i add account falcon GrpTRES=gres/gpu=6
+sacctmgr -i add qos osprey Priority=7 MaxTRESPerUser=gres/gpu=4
+scontrol create reservation ReservationName=kestrel StartTime=now+1day Duration=60 Nodes=gpu02 Users=root
+scontrol create reservation ReservationName=heron StartTime=now Duration=60 Nodes=gpu02 Users=root
+scontrol update NodeName=gpu02 State=DRAIN Reason='fan | bearing'
+sleep 2
+scontrol update NodeName=gpu02 State=RESUME
+scontrol delete ReservationName=heron
+first=$(sbatch --parsable -p gpu --gres=gpu:4 -t 5 --nice=3 --export=TOKEN=secret --wrap 'sleep 4')
+waiting=$(sbatch --parsable -p gpu -N2 --gres=gpu:4 -t 5 --wrap 'echo secret | cat')
+sbatch -p gpu --gres=gpu:1 -t 5 -d afterok:$first --array=1-2%1 het.sh secret
+sleep 2
+scancel $waiting`)
+	c.until("the jobs are accounted for", func() bool {
+		return strings.Count(c.run("sacct", "-a", "-X", "-S", "now-1hour", "-o", "State"), "COMPLETED") == 9
+	})
+	if out := c.run("gangplan", "cluster", "dump", "--slurm", "--out", "dump"); strings.Contains(out, "refused") {
+		c.t.Errorf("a command was refused:\n%s", out)
+	}
+	c.run("gangplan", "cluster", "import", "dump", "--out", "site")
+	c.wantIn(c.readAll("site"), "falcon", "osprey", "kestrel", "heron", "drains:", "mapToQueues: true")
+	c.wantIn(c.run("gangplan", "trace", "convert", "dump/sacct.txt", "-o", "jsonl"),
+		`"slurm_nice":3`, `"after_jobs":["afterok:`, `"array_limit":1`, `"cancel_after_seconds"`, `"partition":"gpu"`)
+	c.wantNotIn(c.readAll("dump"), "secret", "sleep")
+
+	c.run("gangplan", "cluster", "dump", "--slurm", "--anonymize", "--out", "hidden")
+	c.run("gangplan", "cluster", "import", "hidden", "--out", "hidden-site")
+	host, _ := os.Hostname()
+	c.wantNotIn(c.readAll("hidden"), "falcon", "osprey", "kestrel", "heron", "bearing", "gpu01", "127.0.0.1", "="+host, c.path(""))
+	for _, dir := range []string{"site", "hidden-site"} {
+		c.wantIn(c.run("gangplan", "run", "-f", dir+"/scenario.yaml", "--policy", "slurm"), "8 of 9", "jobs cancelled")
+	}
+}
+
+// readAll joins the files of a folder.
+func (c *slurmCluster) readAll(dir string) (text string) {
+	files, _ := filepath.Glob(filepath.Join(c.dir, dir, "*"))
+	for _, file := range files {
+		data, err := os.ReadFile(file)
+		if err != nil {
+			c.t.Fatal(err)
+		}
+		text += string(data)
+	}
+	return text
+}
+
+func (c *slurmCluster) wantIn(text string, parts ...string) {
+	c.t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			c.t.Errorf("no %s in:\n%s", part, text)
+		}
+	}
+}
+
+func (c *slurmCluster) wantNotIn(text string, parts ...string) {
+	c.t.Helper()
+	for _, part := range parts {
+		if at := strings.Index(text, part); at >= 0 {
+			c.t.Errorf("%s is given away in: %s", part, text[max(0, at-60):min(len(text), at+60)])
+		}
+	}
+}

@@ -1,0 +1,139 @@
+package slurm
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Anonymizer replaces the names in the files of one site by numbers, in the order of their appearance, so
+// that equal names stay equal and nothing can be guessed from a hash. A value stays only if its field or
+// its form shows that it is no name. Give it the list of nodes first, whose order decides where jobs run.
+type Anonymizer struct {
+	aliases map[string]map[string]string // by kind and name
+}
+
+// nameKinds gives the kind of the names in a field, by its key in lower case.
+var nameKinds = func() map[string]string {
+	kinds := map[string]string{}
+	for kind, keys := range map[string]string{
+		"node":        "nodename nodelist nodes hostnames exclude",
+		"switch":      "switchname switches blockname aggregatedblock",
+		"user":        "user users uid",
+		"account":     "account accounts parentname parname allowaccounts denyaccounts",
+		"partition":   "partition partitions partitionname alternate",
+		"qos":         "qos defqos defaultqos allowqos denyqos preempt",
+		"reservation": "reservation reservationname",
+		"cluster":     "cluster clustername",
+		"job":         "jobname",
+	} {
+		for key := range strings.FieldsSeq(keys) {
+			kinds[key] = kind
+		}
+	}
+	return kinds
+}()
+
+// reservedNames have a meaning to Slurm, in any field.
+var reservedNames = []string{"", "root", "normal", "ALL", "DEFAULT", "NONE", "N/A", "(null)", "None assigned"}
+
+var (
+	// plainKey matches the fields whose values are words of Slurm's own, or resources and GPU types.
+	plainKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology.|accountingstorageenforce|jobid|slurm_version|` +
+		`version$|gres$|share$|rawshares$|oversubscribe$|jobdefaults$)|tres|(type|plugins?|flags|mode|state)$`)
+	// freeKey matches the fields that hold a user's text even if it looks like a number.
+	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|wckey)$`)
+	// plainValue matches amounts, times and Slurm's words for no value.
+	plainValue = regexp.MustCompile(`(?i)^(-?\d[-\d:,T+]*(\.\d+)?[KMGTP]?[nc]?( (sec|min))?|yes|no|none|unlimited|infinite|unknown|invalid|` +
+		`partition_limit|all|any|inf|n/a|\(null\)|)$`)
+	licenseName  = regexp.MustCompile(`(?i)license/[^=,]+`)
+	credExpire   = regexp.MustCompile(`cred_expire=\d+`)
+	pendingCause = regexp.MustCompile(`^(None|BeginTime|Dependency\w*|JobHeld\w+|JobArrayTaskLimit|Priority|Resources|Reservation|(QOS|Assoc|Partition)[A-Z]\w+)$`)
+)
+
+// value returns what may be shown of a field.
+func (a *Anonymizer) value(key, value string) string {
+	key = strings.ToLower(strings.ReplaceAll(key, " ", ""))
+	switch kind := nameKinds[key]; {
+	case slices.Contains(reservedNames, value):
+		return value
+	case kind == "node" || kind == "switch":
+		return a.hostlist(kind, value)
+	case kind == "job":
+		return a.alias(kind, value)
+	case kind != "":
+		return a.list(kind, value)
+	case key == "authinfo":
+		return credExpire.FindString(value)
+	case key == "state":
+		state, _, _ := strings.Cut(value, " by ")
+		return state
+	case key == "reason" && pendingCause.MatchString(value):
+		return value
+	case plainKey.MatchString(key):
+		return licenseName.ReplaceAllStringFunc(value, func(name string) string { return "license/" + a.alias("license", name) })
+	case plainValue.MatchString(value) && !freeKey.MatchString(key):
+		return value
+	}
+	return a.alias("text", value)
+}
+
+// AddNode gives a node the next number.
+func (a *Anonymizer) AddNode(name string) { a.alias("node", name) }
+
+func (a *Anonymizer) alias(kind, name string) string {
+	if slices.Contains(reservedNames, name) {
+		return name
+	}
+	if a.aliases == nil {
+		a.aliases = map[string]map[string]string{}
+	}
+	if a.aliases[kind] == nil {
+		a.aliases[kind] = map[string]string{}
+	}
+	known := a.aliases[kind]
+	if known[name] == "" {
+		known[name] = fmt.Sprintf("%s-%06d", kind, len(known)+1) // padded, so that the names sort as they appear
+	}
+	return known[name]
+}
+
+// list replaces names that commas separate. It keeps the signs that add or remove one, and the indentation
+// of sshare.
+func (a *Anonymizer) list(kind, value string) string {
+	names := strings.Split(value, ",")
+	for i, item := range names {
+		name := strings.TrimLeft(item, " +-")
+		names[i] = item[:len(item)-len(name)] + a.alias(kind, name)
+	}
+	return strings.Join(names, ",")
+}
+
+func (a *Anonymizer) hostlist(kind, value string) string {
+	hosts, err := Hosts(value)
+	if err != nil {
+		return a.alias("text", value)
+	}
+	for i := range hosts {
+		hosts[i] = a.alias(kind, hosts[i])
+	}
+	return Hostlist(hosts)
+}
+
+// plainOptions are the options of sbatch whose values are ids, counts and resources.
+var plainOptions = setOf("array dependency gpus gpus-per-node gpus-per-task gres nodes switches")
+
+// submitLine replaces the names among some options. A nil Anonymizer keeps them.
+func (a *Anonymizer) submitLine(line SubmitLine) SubmitLine {
+	if a == nil {
+		return line
+	}
+	for _, name := range slices.Sorted(maps.Keys(line)) {
+		if !plainOptions[name] {
+			line[name] = a.value(name, line[name])
+		}
+	}
+	return line
+}

@@ -1,0 +1,78 @@
+package slurm
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+)
+
+// WriteAnonymous writes copies without names of the files that Read has used into dir. An import of those
+// cannot show a name, not even in a notice.
+func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
+	var a slurm.Anonymizer
+	for i := range s.Nodes {
+		a.AddNode(s.Nodes[i].Name)
+	}
+	contents := make([][]byte, len(s.used))
+	for i, path := range s.used {
+		err := withSource(path, func(src *tableread.Source) (err error) {
+			contents[i], err = io.ReadAll(src)
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	var files []staging.File
+	hasYAML := slices.ContainsFunc(contents, slurm.IsTopologyYAML)
+	for i, path := range s.used {
+		data, err := a.File(path, contents[i], hasYAML)
+		if err != nil {
+			return nil, err
+		}
+		files = append(files, staging.File{Name: anonymousName(path, i), Data: data})
+	}
+	for _, path := range s.logs { // Start allows at most one
+		err := withSource(path, func(src *tableread.Source) error {
+			data, dropped, err := slurm.CleanSacct(src, &a)
+			if dropped > 0 {
+				notes = append(notes, droppedRows(logFile, dropped))
+			}
+			files = append(files, staging.File{Name: logFile, Data: data})
+			return err
+		})
+		if err != nil {
+			return nil, fmt.Errorf("--anonymize: %w", err)
+		}
+	}
+	return notes, staging.WriteListed(dir, files)
+}
+
+// anonymousName keeps only the names that Dump gives to files, since another may name the site.
+func anonymousName(path string, index int) string {
+	name := filepath.Base(path)
+	if name != logFile && slices.ContainsFunc(dumpedFiles, func(f dumpedFile) bool { return f.name == name }) {
+		return name
+	}
+	return fmt.Sprintf("file-%02d.txt", index+1)
+}
+
+func withSource(path string, use func(*tableread.Source) error) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	src, err := tableread.Open(f, path, limits.InputBytes)
+	if err != nil {
+		return err
+	}
+	return use(src)
+}
