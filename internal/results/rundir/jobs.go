@@ -34,6 +34,11 @@ func since(of func(j *jobView) int64) func(j *jobView) (int64, bool) {
 	return func(j *jobView) (int64, bool) { return of(j) - j.Eligible(), of(j) >= 0 && !j.Carried }
 }
 
+// waited is a wait as the metrics count it; null if it never ends or the job was carried.
+func waited(of func(*sim.JobRow) int64) func(j *jobView) (int64, bool) {
+	return func(j *jobView) (int64, bool) { return of(j.JobRow), of(j.JobRow) >= 0 && !j.Carried }
+}
+
 var stateNames = [...]string{sim.Future: "future", sim.Queued: "queued", sim.Backoff: "backoff", sim.Admitted: "admitted",
 	sim.Finished: "finished", sim.Failed: "failed", sim.Deactivated: "deactivated", sim.Cancelled: "cancelled", sim.Held: "held"}
 
@@ -110,8 +115,8 @@ var lifecycleFields = []field[*jobView]{
 	number("first_admit_ns", "ns", "first admission; null if never reached", timed(func(j *jobView) int64 { return j.FirstAdmit })),
 	number("start_ns", "ns", "first time the start barrier was met", timed(func(j *jobView) int64 { return j.FirstStart })),
 	number("finish_ns", "ns", "end of a finished job", timed(func(j *jobView) int64 { return j.Finish })),
-	number("admission_wait_ns", "ns", "submit to first admission, less held_ns", since(func(j *jobView) int64 { return j.FirstAdmit })),
-	number("wait_ns", "ns", "submit to start, less held_ns", since(func(j *jobView) int64 { return j.FirstStart })),
+	number("admission_wait_ns", "ns", "submit to first admission or else cancellation, less held_ns", waited((*sim.JobRow).AdmissionWait)),
+	number("wait_ns", "ns", "submit to start or else cancellation, less held_ns", waited((*sim.JobRow).Wait)),
 	number("jct_ns", "ns", "job completion time: submit to finish, less held_ns", since(func(j *jobView) int64 { return j.Finish })),
 	float("bounded_slowdown", "ratio", "jct_ns over work_ns (at least 10 s), at least 1",
 		func(j *jobView) (float64, bool) {
