@@ -100,7 +100,9 @@ func (r *studyReader) read(checkMetric func(name string) error) {
 	if r.Keep = cmp.Or(r.Keep, Keeps[0]); !slices.Contains(Keeps, r.Keep) {
 		r.failAtPath(at("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), text.Hint(r.Keep, Keeps))
 	}
-	r.Step("scenario", r.readScenario)
+	if r.Base == nil {
+		r.Step("scenario", r.readScenario)
+	}
 	r.Step("matrix", r.readMatrix)
 	if len(r.errs.list) > 0 {
 		return

@@ -38,11 +38,13 @@ func ParseValue(origin, text string) (Value, error) {
 			err.Line, err.Column = 0, 0
 			return Value{}, Errors{err}
 		}
-		visit(doc, func(n *yaml.Node) { n.Line, n.Column = 0, 0 })
+		visit(doc, forgetPosition)
 		return Value{origin, doc.Content[0]}, nil
 	}
 	return Value{}, Errors{{File: origin, Msg: "empty: expected a value"}}
 }
+
+func forgetPosition(n *yaml.Node) { n.Line, n.Column = 0, 0 }
 
 // Set parses an override from a source such as a flag.
 func Set(origin, path, value string) (Override, error) {

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/report"
 )
 
 func TestValidationPageHasTheBacktests(t *testing.T) {

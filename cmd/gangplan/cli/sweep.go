@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -24,21 +26,25 @@ type sweepFlags struct {
 	plots    bool
 	metrics  []string
 	format   string
+
+	vary  []string // the axes, if file is a scenario
+	start startFlags
 }
 
 func newSweep() *cobra.Command {
 	var f sweepFlags
 	cmd := &cobra.Command{
-		Use:   "sweep -f study.yaml --out DIR",
+		Use:   "sweep (-f study.yaml | -f scenario.yaml --vary FIELD=A,B) --out DIR",
 		Short: "Run a scenario under every combination of a study's values",
 		Long: `Run a scenario under every combination of the values of a study, on all cores, and show the
 results in a table. The folder gets a run directory per cell, all results as Parquet, plots,
-and an index, sweep.json.
+and an index, sweep.json. With --vary, -f is a scenario and needs no study file.
 
 Repeat the command to resume an interrupted sweep; a changed study runs only its new cells.
 --shard runs one part of the cells, "sweep merge" combines the parts, and "sweep plan" generates
 launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 		Example: `  gangplan sweep -f study.yaml --out results
+  gangplan sweep -f scenario.yaml --vary scale.demand=1,1.5 --vary seed=1..5 --out results
   gangplan sweep -f study.yaml --out results --shard 2/6
   gangplan sweep merge -f study.yaml --out results`,
 		Args: noArguments("the study is given as -f"),
@@ -47,6 +53,9 @@ launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 	f.add(cmd)
 	f.addResults(cmd)
 	cmd.Flags().StringVar(&f.shard, "shard", "", "run only part i of n, as in 0/6; auto/6 takes i from the job index of Kubernetes or Slurm")
+	cmd.Flags().StringArrayVar(&f.vary, "vary", nil, "an axis: FIELD=A,B,C or FIELD=LO..HI[:STEP]; may be repeated")
+	cmd.Flags().StringArrayVar(&f.start.set, "set", nil, "with --vary, override a field of the scenario, as path=value; may be repeated")
+	cmd.Flags().Lookup("file").Usage = "the study or, with --vary, the scenario; - reads standard input"
 	cmd.AddCommand(newSweepMerge(), newSweepPlan(), newSweepShow())
 	return cmd
 }
@@ -112,7 +121,7 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 	if err := f.check(); err != nil {
 		return nil, err
 	}
-	s, err := loadStudy(cmd, f.file)
+	s, err := f.study(cmd)
 	if err != nil {
 		return nil, err
 	}
@@ -128,6 +137,23 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 		err = p.CheckPlots(f.out)
 	}
 	return p, err
+}
+
+// study reads the study, or makes one of a scenario and --vary.
+func (f *sweepFlags) study(cmd *cobra.Command) (*scenario.Study, error) {
+	switch {
+	case f.vary == nil && f.start.set != nil:
+		return nil, errors.New("sweep: --set needs --vary: in a study, give the field an axis with one value")
+	case f.vary == nil:
+		return loadStudy(cmd, f.file)
+	case f.shard != "":
+		return nil, errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
+	}
+	base, err := f.start.file(cmd, f.file)
+	if err != nil {
+		return nil, err
+	}
+	return scenario.StudyOf(base, filepath.Dir(f.file), f.vary)
 }
 
 func (f *sweepFlags) run(cmd *cobra.Command) error {

@@ -1,0 +1,49 @@
+package scenario
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+// StudyOf makes a study of a scenario whose relative paths start at dir. Each axis is the value of a
+// flag --vary: FIELD=LO..HI[:STEP], or FIELD=A,B,C with values in YAML.
+func StudyOf(base *File, dir string, axes []string) (*Study, error) {
+	var matrix []string
+	for _, axis := range axes {
+		path, values, ok := strings.Cut(axis, "=")
+		if !ok || path == "" || values == "" {
+			return nil, fmt.Errorf("--vary %q: expected FIELD=A,B,C or FIELD=LO..HI:STEP, as in scale.demand=1,1.5", axis)
+		}
+		entry := strconv.Quote(strings.TrimSpace(path)) + ": " + axisText(values)
+		if _, err := ParseValue("--vary "+axis, entry); err != nil {
+			return nil, err
+		}
+		matrix = append(matrix, entry)
+	}
+	const origin = "--vary"
+	text := fmt.Sprintf("apiVersion: %s\nkind: %s\nscenario: given\nmatrix:\n  %s\n", APIVersion, StudyKind, strings.Join(matrix, "\n  "))
+	s := &Study{Dir: dir}
+	doc, err := ParseDocument(origin, []byte(text), StudyKind, expectedStudy, s)
+	if err != nil {
+		return nil, err
+	}
+	visit(doc.file.root, forgetPosition) // the user has not seen this text
+	s.Name, s.Base = base.Name, base
+	r := &studyReader{decoder: newDecoder(doc.file), Study: s}
+	r.read(nil)
+	if err := r.errs.err(origin); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// axisText writes the values of --vary as a study does.
+func axisText(values string) string {
+	from, rest, isRange := strings.Cut(values, "..")
+	to, step, hasStep := strings.Cut(rest, ":")
+	if isRange && hasStep && !strings.ContainsAny(values, ",{[") {
+		return fmt.Sprintf("{from: %s, to: %s, step: %s}", from, to, step)
+	}
+	return "[" + strings.ReplaceAll(values, "\n", " ") + "]"
+}
