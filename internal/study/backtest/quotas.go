@@ -44,6 +44,8 @@ type proposal struct {
 	grouping
 	groups []string // all that have a name, sorted
 	quotas []Quota
+
+	hasOthers bool // some jobs are in no group with a quota
 }
 
 // propose returns no quotas for a log without several groups.
@@ -62,6 +64,7 @@ func propose(s *scenario.Scenario, cut int64) (p proposal) {
 			}
 			evidence[name].add(&job, cut)
 		}
+		_, hasUnnamed := evidence[""]
 		delete(evidence, "")
 		if len(evidence) < 2 || len(evidence) > mostGroups {
 			continue
@@ -72,6 +75,7 @@ func propose(s *scenario.Scenario, cut int64) (p proposal) {
 				p.quotas = append(p.quotas, Quota{g.kind, name, float64(milli) / topology.Milli})
 			}
 		}
+		p.hasOthers = hasUnnamed || len(p.quotas) < len(p.groups)
 		break
 	}
 	return p
@@ -123,13 +127,16 @@ func (p *proposal) overrides(f *scenario.File, c *sim.Config) ([]scenario.Overri
 	queue := func(name string, milli float64) scenario.Queue {
 		return scenario.Queue{Name: name, Quota: &scenario.Quota{GPU: new(scenario.Milli(milli))}}
 	}
-	queues := []scenario.Queue{queue(others, float64(c.Cluster.Capacity()[topology.GPU]))}
+	var queues []scenario.Queue
+	if p.hasOthers { // the first queue takes the jobs that name none
+		queues = append(queues, queue(others, float64(c.Cluster.Capacity()[topology.GPU])))
+	}
 	queueOf := map[string]string{}
 	for _, q := range p.quotas {
 		queues, queueOf[q.Name] = append(queues, queue(q.Name, math.Round(q.GPUs*topology.Milli))), q.Name
 	}
 	rules := slices.Clone(f.Workload.Rules)
-	if p.kind == "partition" { // the log's own queues are none of the scenario
+	if p.kind == "partition" && p.hasOthers { // the log's own queues are none of the scenario
 		rules = append(rules, scenario.Rule{Set: scenario.JobChanges{Queue: others}})
 	}
 	for _, name := range p.groups {

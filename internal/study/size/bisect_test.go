@@ -59,8 +59,12 @@ func TestProportionalQuotaGrowsWithTheCluster(t *testing.T) {
 	const queues = "queues: [{name: a, quota: {gpu: 120}}, {name: b, quota: {gpu: 120}}]\n"
 	for scale, want := range map[string]string{"fixed": "", "proportional": "80"} {
 		f := parse(t, fortyJobs+queues+"scale: {quotas: "+scale+"}")
-		if _, result := answer(t, askOf(t, f, []string{"nodes=30..100"}, "wait.max_seconds<=1m")); label(result.Answer) != want {
+		_, result := answer(t, askOf(t, f, []string{"nodes=30..100"}, "wait.max_seconds<=1m"))
+		if label(result.Answer) != want {
 			t.Errorf("%s: the answer is %v, want %q", scale, result.Answer, want)
+		}
+		if headline := strings.Join(result.Sentences[:result.Headline], " "); !strings.Contains(headline, "most waiting is for quota") {
+			t.Errorf("%s: the headline does not blame the quota: %s", scale, headline)
 		}
 	}
 }

@@ -132,8 +132,13 @@ func quotaLimit(run *report.Run) (queue string) {
 	return queue
 }
 
-// quotaSentences says that no answer was found because quota does not grow with the cluster.
+// quotaSentences says that no answer was found because quota does not grow with the cluster, or that
+// the last nodes of an answer are bought only for their quota.
 func (f *PolicyResult) quotaSentences(q *Question) []string {
+	if f.answer > 0 && q.buysNodes() && f.Curve[f.answer-1].Seeds[0].quotaLimit != "" {
+		return []string{fmt.Sprintf("At %s most waiting is for quota, while enough GPUs are free. If the queues could borrow "+
+			"from each other, fewer nodes might do: run advise before you buy.", label(f.Curve[f.answer-1].Values))}
+	}
 	last := f.decisive()
 	queue := last.Seeds[0].quotaLimit
 	if f.answer >= 0 || queue == "" || !q.loadVaries || strings.Contains(q.Field, "quota") {
