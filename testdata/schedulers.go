@@ -17,3 +17,9 @@ var YuniKorn []byte
 //
 //go:embed conformance/live_runs.jsonl.gz
 var Live []byte
+
+// Slurm are whole runs of Slurm 22.05.8, one per line, gzipped: the output of its commands after the
+// run, and the starts, nodes and pending reasons of each job.
+//
+//go:embed conformance/slurm_runs.jsonl.gz
+var Slurm []byte
