@@ -6,8 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 )
 
-// drawSite gives a case of the policy slurm a site with preemption, limits and a reservation. It has
-// no partitions, which would replace the queues that the auditor checks.
+// drawSite gives a case of the policy slurm a site with preemption, limits and a reservation.
 func (s *randomCase) drawSite(t *rapid.T) {
 	if s.policy != "slurm" {
 		return

@@ -16,9 +16,10 @@ import (
 // admitter stands for slurmctld.
 type admitter struct {
 	defaultTime int64
+	plansAll    bool // backfill takes every earlier job for a rival; tests compare with this
 	view        sim.View
 	site        *slurmsite.Site
-	quotas      slurmcore.Quotas // nil if the site's own rules replace the queues
+	quotas      slurmcore.Quotas // nil if the queues only repeat the site's rules
 
 	partitions   []*partition
 	accounts     accounts
@@ -34,6 +35,7 @@ type admitter struct {
 	jobs        slots.Table[jobState]
 	preemptors  map[preemptorKey]*preemptor
 	preemptions []*preemption
+	arrays      map[string]*array
 
 	signals []sim.Signal
 	timers  []timer // by time
@@ -65,17 +67,18 @@ func (a *admitter) Reset(v sim.View) {
 		site = slurmsite.Default()
 	}
 	*a = admitter{
-		defaultTime: a.defaultTime, view: v, site: site, epoch: 1,
+		defaultTime: a.defaultTime, plansAll: a.plansAll, view: v, site: site, epoch: 1,
 		partitions:   newPartitions(v, site),
 		accounts:     newAccounts(site),
 		counters:     map[counterKey]*slurmsite.Amounts{},
 		reservations: newReservations(site, nodes),
 		calculated:   site.Priority.Offset - site.Priority.Period,
 		nodes:        newNodeTable(v),
-		kinds:        availabilities{byKey: map[availabilityKey]*availability{}, ready: newNodeSet(nodes)},
+		kinds:        availabilities{byKey: map[availabilityKey]*availability{}},
 		classes:      classes{byKey: map[string]*class{}, demands: map[demandKey]*demand{}},
 		jobs:         slots.New[jobState](v.Jobs()),
 		preemptors:   map[preemptorKey]*preemptor{},
+		arrays:       map[string]*array{},
 		clock:        newClock(&site.Scheduler),
 		planner:      newPlanner(nodes),
 	}
@@ -158,7 +161,7 @@ func (a *admitter) handle(s sim.Signal) {
 			a.submit(s.Job)
 		}
 	case sim.JobEvicted:
-		if state.run != nil && a.view.State(s.Job) != sim.Deactivated {
+		if state.run != nil {
 			state.requeuedAt = s.At
 		}
 	case sim.JobWithdrawn:
@@ -172,7 +175,7 @@ func (a *admitter) handle(s sim.Signal) {
 			a.release(state.run)
 			state.run = nil
 		}
-		if state.requeuedAt == 0 || a.view.State(s.Job) == sim.Failed {
+		if phase := a.view.State(s.Job); phase != sim.Backoff && phase != sim.Queued {
 			a.jobs.Release(s.Job)
 		}
 		a.noteRelease()
@@ -217,6 +220,7 @@ func (a *admitter) submit(j int32) {
 func (a *admitter) enter(job *pendingJob) {
 	*a.jobs.Take(job.id) = jobState{pending: job}
 	a.queue.jobs++
+	job.array = a.arrayOf(job.id)
 	for _, o := range job.class.options {
 		if o.refuses(job.requested) != "" {
 			continue
@@ -239,6 +243,7 @@ func (a *admitter) lengthIn(o *option, requested int64) int64 {
 func (a *admitter) leave(job *pendingJob) {
 	job.left = true
 	a.queue.jobs--
+	a.leaveArray(job.array)
 	a.jobs.At(job.id).pending = nil
 	if job.preemption != nil {
 		a.endPreemption(job.preemption)
@@ -274,6 +279,7 @@ func (a *admitter) start(tx *sim.Tx, e *entry, parts []part) {
 	j, o, now := e.job.id, e.option, tx.Now()
 	r := &run{job: j, option: o, parts: slices.Clone(parts), start: now, requested: e.length, end: slurmcore.After(now, e.length)}
 	slices.SortStableFunc(r.parts, func(x, y part) int { return cmp.Or(cmp.Compare(x.set, y.set), cmp.Compare(x.node, y.node)) })
+	r.nodes = r.nodes.appendNodes(r.parts)
 	firstSet, _ := tx.SetsOf(j)
 	var pod int32
 	for i, pt := range r.parts {

@@ -3,8 +3,8 @@ package slurm
 import (
 	"cmp"
 	"slices"
-	"sort"
 
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim/capacity"
 )
 
@@ -20,12 +20,14 @@ type availability struct {
 	position int     // in the log of the nodeTable
 
 	order []int32 // the suitable nodes by from, but for those that have moved
+	times []int64 // from, in that order
 	moved nodeSet
 	dirty bool // some node has moved
 
-	// prefixes holds, at i, the first i*stride nodes of the order. Only the first validPrefixes do.
-	prefixes      []nodeSet
-	validPrefixes int
+	// answers holds the results of readyBy for the present order, by their size. A cycle asks for few
+	// distinct times, and each new answer is built from the next smaller one.
+	answers []nodeSet
+	sizes   []int
 }
 
 type availabilityKey struct {
@@ -40,8 +42,8 @@ type availabilities struct {
 	byKey map[availabilityKey]*availability
 	inUse []*availability // those that have from
 
-	moved, merged []int32
-	ready         nodeSet
+	moved []int32
+	spare setPool // of forgotten answers
 }
 
 // mostEntries bounds the nodes over all availabilities in use, for logs with very many kinds of pod.
@@ -117,42 +119,57 @@ func (a *admitter) ordered(x *availability) *availability {
 	a.kinds.moved = moved
 	slices.SortStableFunc(moved, func(m, n int32) int { return cmp.Compare(x.from[m], x.from[n]) })
 
-	merged := a.kinds.merged[:0]
-	for _, node := range x.order {
-		if x.moved.has(node) {
-			continue
+	kept := 0
+	for i, node := range x.order {
+		x.order[kept], x.times[kept] = node, x.times[i]
+		if !x.moved.has(node) {
+			kept++
 		}
-		for len(moved) > 0 && x.from[moved[0]] < x.from[node] {
-			merged, moved = append(merged, moved[0]), moved[1:]
-		}
-		merged = append(merged, node)
 	}
-	x.order, a.kinds.merged = append(merged, moved...), x.order
+	x.order = append(x.order[:kept], moved...)
+	x.times = slices.Grow(x.times[:kept], len(moved))[:len(x.order)]
+	for i, node := range slices.Backward(moved) { // i others go in before it
+		at, _ := slices.BinarySearch(x.times[:kept], x.from[node])
+		copy(x.order[at+i+1:], x.order[at:kept])
+		copy(x.times[at+i+1:], x.times[at:kept])
+		x.order[at+i], x.times[at+i], kept = node, x.from[node], at
+	}
 	clear(x.moved)
-	x.dirty, x.validPrefixes = false, 0
+	x.dirty = false
+	a.forgetAnswers(x)
 	return x
 }
 
-// prefixesPerOrder balances the memory of prefixes against the nodes that readyBy adds one by one.
-const prefixesPerOrder = 64
+func (a *admitter) forgetAnswers(x *availability) {
+	a.kinds.spare = append(a.kinds.spare, x.answers...)
+	x.answers, x.sizes = x.answers[:0], x.sizes[:0]
+}
 
-// readyBy returns the nodes that have room by a time. The next call overwrites the result.
+// mostAnswers bounds the memory of an availability.
+const mostAnswers = 128
+
+// readyBy returns the nodes that have room by a time. The result lasts until the next call.
 func (a *admitter) readyBy(x *availability, time int64) nodeSet {
 	if x.preemptor == nil && time <= a.view.Now() {
 		return a.current(x).free
 	}
-	order := a.ordered(x).order
-	size := sort.Search(len(order), func(i int) bool { return x.from[order[i]] > time })
-	stride := len(order)/prefixesPerOrder + 1
-	for ; x.validPrefixes <= size/stride; x.validPrefixes++ {
-		i := x.validPrefixes
-		if i == len(x.prefixes) {
-			x.prefixes = append(x.prefixes, newNodeSet(len(x.from)))
-		}
-		if i > 0 {
-			x.prefixes[i].setTo(x.prefixes[i-1], order[(i-1)*stride:i*stride])
-		}
+	size, _ := slices.BinarySearch(a.ordered(x).times, min(time, slurmcore.Horizon)+1)
+	at, known := slices.BinarySearch(x.sizes, size)
+	if known {
+		return x.answers[at]
 	}
-	a.kinds.ready.setTo(x.prefixes[size/stride], order[size/stride*stride:size])
-	return a.kinds.ready
+	if len(x.answers) == mostAnswers {
+		a.forgetAnswers(x)
+		at = 0
+	}
+	nodes, have := a.kinds.spare.take(len(x.from)), 0
+	if at > 0 {
+		have = x.sizes[at-1]
+		copy(nodes, x.answers[at-1])
+	}
+	for _, node := range x.order[have:size] {
+		nodes.add(node)
+	}
+	x.sizes, x.answers = slices.Insert(x.sizes, at, size), slices.Insert(x.answers, at, nodes)
+	return nodes
 }

@@ -1,10 +1,6 @@
 package slurm
 
 import (
-	"slices"
-	"sort"
-
-	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -17,10 +13,21 @@ type planner struct {
 	profile profile
 	tested  []*entry
 	base    nodeSet
+	chosen  sparseSet
+
+	// unplanned holds the jobs of the cycle that did not start. The first of them are planned already.
+	unplanned  []*entry
+	planned    int
+	overtakers []overtaker
+
+	hopeful  nodeSet // where the first PodSet of the job that may start next has room
+	wanted   nodeSet // the same for all its PodSets
+	searches int64   // calls of lastRival
 }
 
 func newPlanner(nodes int) planner {
-	return planner{profile: profile{nodes: nodes}, base: newNodeSet(nodes)}
+	return planner{profile: profile{nodes: nodes, answer: newNodeSet(nodes)},
+		base: newNodeSet(nodes), hopeful: newNodeSet(nodes), wanted: newNodeSet(nodes)}
 }
 
 // backfillMemo is what a cycle has learnt about a demand. Free nodes only shrink during a cycle, so
@@ -32,6 +39,10 @@ type backfillMemo struct {
 
 	plannedLength int64 // of the last job that was planned
 	plannedFrom   int64 // where its search succeeded, or sim.Never
+	progress      searchProgress
+
+	// The last search for a rival that it was not, and the shortest time limit for which that held.
+	harmlessIn, harmlessLength int64
 }
 
 func (a *admitter) memo(d *demand) *backfillMemo {
@@ -55,22 +66,25 @@ func (c *cycleCount) full(cycle int64, bound int) bool {
 	return bound > 0 && c.jobs >= bound
 }
 
-// backfill is a cycle of the backfill scheduler.
+// backfill is a cycle of the backfill scheduler. Slurm plans every job that cannot start. Here such
+// a job is planned only once a later one could start on nodes that it, or a job after it, might
+// reserve. The starts are the same.
 func (a *admitter) backfill(tx *sim.Tx) (progress bool) {
-	a.planner.cycles++
-	a.planner.profile.reset()
+	p := &a.planner
+	p.cycles++
+	p.profile.reset()
+	p.unplanned, p.planned, p.overtakers = p.unplanned[:0], 0, p.overtakers[:0]
 	a.findOpenNodes(a.work.open)
-	tested, starts := a.entriesToTest(), 0
-	hopeful := 0 // no entry between the present one and this can start
-	for i, e := range tested {
-		hopeful = max(hopeful, i)
-		for hopeful < len(tested) && !a.mayStartNow(tested[hopeful]) {
-			hopeful++
+	starts := 0
+	for _, e := range a.entriesToTest() {
+		if !a.awaitsPlan(e) || e.job.array.isThrough(p.cycles) {
+			continue
 		}
-		if hopeful == len(tested) {
-			break
-		}
-		if !a.awaitsPlan(e) || a.plan(tx, e, hopeful == i) == waits {
+		if !a.mayStartNow(e) || !a.planRivals(e) || !a.startBesidePlans(tx, e) {
+			p.unplanned = append(p.unplanned, e)
+			if x := e.job.array; x != nil {
+				x.reserved.jobs++
+			}
 			continue
 		}
 		progress = true
@@ -82,6 +96,24 @@ func (a *admitter) backfill(tx *sim.Tx) (progress bool) {
 	return progress
 }
 
+// startBesidePlans starts a job, or has it preempt, on nodes that no earlier job has reserved.
+func (a *admitter) startBesidePlans(tx *sim.Tx, e *entry) bool {
+	d, allowed := e.option.demand, a.work.allowed
+	allowed.setToBoth(a.work.open, d.partition.nodes)
+	a.reservations.restrict(allowed, a.reservations.named(d.reservation), tx.Now(), e.length)
+	allowed.subtract(a.reservedDuring(tx.Now(), e.length))
+	switch a.startOrPreempt(tx, e, allowed) {
+	case waits:
+		a.memo(d).tooLong = e.length
+		return false
+	case started:
+		if p := &a.planner; p.planned < len(p.unplanned) {
+			p.overtakers = append(p.overtakers, overtaker{a.jobs.At(e.job.id).run, len(p.unplanned)})
+		}
+	}
+	return true
+}
+
 func (a *admitter) awaitsPlan(e *entry) bool {
 	return !e.job.left && e.job.preemption == nil && a.withinLimits(e)
 }
@@ -90,10 +122,15 @@ func (a *admitter) awaitsPlan(e *entry) bool {
 func (a *admitter) entriesToTest() []*entry {
 	s, cycle := &a.site.Scheduler, a.planner.cycles
 	bounded := s.MaxJobUser > 0 || s.MaxJobPartition > 0
-	entries, tested, walked := a.queue.inOrder(), a.planner.tested[:0], 0
-	for ; walked < len(entries) && len(tested) < s.MaxJobTest; walked++ {
+	entries, tested := a.queue.inOrder(), a.planner.tested[:0]
+	walked, depth := 0, 0
+	for ; walked < len(entries) && depth < s.MaxJobTest; walked++ {
 		e := entries[walked]
 		if !a.awaitsPlan(e) {
+			continue
+		}
+		if !e.job.array.countsInCycle(cycle) {
+			tested = append(tested, e)
 			continue
 		}
 		if bounded {
@@ -104,7 +141,11 @@ func (a *admitter) entriesToTest() []*entry {
 			ofUser.jobs++
 			ofPartition.jobs++
 		}
+		if x := e.job.array; x != nil {
+			x.tested.jobs++
+		}
 		tested = append(tested, e)
+		depth++
 	}
 	a.queue.tidy(walked)
 	a.planner.tested = tested
@@ -115,10 +156,10 @@ func (a *admitter) entriesToTest() []*entry {
 func (a *admitter) mayStartNow(e *entry) bool {
 	d, now := e.option.demand, a.view.Now()
 	memo := a.memo(d)
-	if e.length >= memo.tooLong || !a.awaitsPlan(e) {
+	if e.length >= memo.tooLong {
 		return false
 	}
-	nodes := a.work.usable
+	nodes := a.planner.hopeful
 	nodes.setToBoth(a.work.open, d.partition.nodes)
 	if nodes.setToBoth(nodes, a.readyBy(d.future, now)) < d.need || d.preemptor == nil && !a.hasTotalRoom(d) {
 		memo.tooLong = 0
@@ -126,7 +167,7 @@ func (a *admitter) mayStartNow(e *entry) bool {
 	}
 	memo.hadNodes = true
 	a.reservations.restrict(nodes, a.reservations.named(d.reservation), now, e.length)
-	if !a.planner.profile.keepUnreserved(nodes, now, slurmcore.After(now, e.length), d.need) {
+	if nodes.subtract(a.reservedDuring(now, e.length)) < d.need {
 		memo.tooLong = e.length
 		return false
 	}
@@ -143,131 +184,4 @@ func (a *admitter) hasTotalRoom(d *demand) bool {
 		}
 	}
 	return true
-}
-
-// plan starts a job, or reserves the nodes of its earliest start. Like Slurm, it looks for nodes
-// that are unreserved from some time on, asks when the running jobs leave enough of them, and tries
-// again later if by then other reservations have ended or begun.
-func (a *admitter) plan(tx *sim.Tx, e *entry, mayStart bool) outcome {
-	d, p, now := e.option.demand, &a.planner, tx.Now()
-	memo, own := a.memo(d), a.reservations.named(d.reservation)
-	windowEnd := slurmcore.After(now, a.site.Scheduler.Window)
-	allowed := a.work.allowed
-	p.base.setToBoth(a.work.open, d.partition.nodes)
-	if mayStart {
-		copy(allowed, p.base)
-		a.reservations.restrict(allowed, own, now, e.length)
-		p.profile.keepUnreserved(allowed, now, slurmcore.After(now, e.length), 0)
-		if result := a.startOrPreempt(tx, e, allowed); result != waits {
-			return result
-		}
-		memo.tooLong = min(memo.tooLong, e.length)
-	}
-	if e.option.qos != nil && e.option.qos.NoReserve {
-		return waits
-	}
-
-	from := now
-	if own != nil {
-		from = max(from, own.Start)
-	}
-	if e.length >= memo.plannedLength {
-		from = max(from, memo.plannedFrom)
-	}
-	memo.plannedLength, memo.plannedFrom = e.length, sim.Never
-	for from <= windowEnd {
-		copy(allowed, p.base)
-		later := min(a.reservations.restrict(allowed, own, from, e.length), p.profile.nextRelease(p.base, from))
-		parts, start := a.earliest(e, allowed, from, min(later, windowEnd))
-		if parts == nil {
-			from = later
-			continue
-		}
-		if a.reserve(parts, start, e.length, windowEnd) {
-			memo.plannedFrom = from
-			break
-		}
-		if start > from {
-			from = start
-		} else {
-			from = later
-		}
-	}
-	return waits
-}
-
-// reserve adds a job to the profile unless it overlaps another.
-func (a *admitter) reserve(parts []part, start, length, windowEnd int64) bool {
-	resolution := a.site.Scheduler.Resolution
-	from := start / resolution * resolution
-	to := min(slurmcore.After(start, length), slurmcore.After(windowEnd, resolution)) / resolution * resolution
-	to = max(to, from+resolution)
-	if a.planner.profile.overlaps(parts, from, to) {
-		return false
-	}
-	a.planner.profile.reserve(parts, from, to)
-	return true
-}
-
-// earliest returns nodes that are unreserved for a job's time from one time on, and when it can
-// start on them. The parts are nil if that is after a deadline.
-func (a *admitter) earliest(e *entry, allowed nodeSet, from, deadline int64) (parts []part, start int64) {
-	d, p := e.option.demand, &a.planner
-	to := slurmcore.After(from, e.length)
-	inTime := a.work.usable
-	if inTime.setToBoth(allowed, a.readyBy(d.future, deadline)) < d.need || !p.profile.keepUnreserved(inTime, from, to, d.need) {
-		return nil, 0
-	}
-	if !p.profile.keepUnreserved(allowed, from, to, d.nodeCount) {
-		return nil, 0
-	}
-	parts, start = a.afterRunningJobs(d, allowed, deadline)
-	return parts, max(start, from)
-}
-
-// afterRunningJobs returns the nodes that a job gets once running jobs have left enough, and the
-// time at which they have. Slurm does not try each end. It removes the running jobs in batches, each
-// reaching twice as far as the last, so the time is that of the last end in a batch.
-func (a *admitter) afterRunningJobs(d *demand, allowed nodeSet, deadline int64) ([]part, int64) {
-	now, firstBatch := a.view.Now(), a.site.Scheduler.FirstBatch
-	placeAt := func(time int64) []part {
-		if a.work.usable.setToBoth(allowed, a.readyBy(d.future, time)) < d.need {
-			return nil
-		}
-		return a.place(d, allowed, a.work.usable, moment{time: time, preemptor: d.preemptor})
-	}
-	if parts := placeAt(now); parts != nil {
-		return parts, now
-	}
-	inTheWay := func(r *run) bool { return d.preemptor.leaves(r) > now && allowed.touches(r.parts) }
-	running := a.nodes.running
-	first := slices.IndexFunc(running, inTheWay)
-	if first < 0 {
-		return nil, 0
-	}
-	base := (running[first].end/firstBatch + 1) * firstBatch
-	running = running[first:]
-	for reach := firstBatch; len(running) > 0 && running[0].end <= deadline; reach = slurmcore.After(reach, reach) {
-		bound := slurmcore.After(base, reach)
-		size := sort.Search(len(running), func(i int) bool { return running[i].end > bound })
-		ending := running[:size]
-		running = running[size:]
-		if size == 0 || allowed.common(a.readyBy(d.future, bound)) < d.need {
-			continue
-		}
-		last := size - 1
-		for last >= 0 && !inTheWay(ending[last]) {
-			last--
-		}
-		if last < 0 {
-			continue
-		}
-		if ending[last].end > deadline {
-			break
-		}
-		if parts := placeAt(bound); parts != nil {
-			return parts, ending[last].end
-		}
-	}
-	return nil, 0
 }

@@ -14,9 +14,9 @@ import (
 
 // class holds what jobs share that differ only in their times and priorities.
 type class struct {
-	id      int32 // from 1
-	queue   int32
-	options []*option
+	id         int32 // from 1
+	quotaBinds bool  // its queue has less than the cluster
+	options    []*option
 
 	reason   sim.Reason // as of reasonIn, an epoch of the admitter
 	reasonIn int64
@@ -171,7 +171,7 @@ func (a *admitter) classOf(j, switches int32) *class {
 	}
 
 	key := string(c.key)
-	added := &class{id: int32(len(c.byID)) + 1, queue: v.Queue(j)}
+	added := &class{id: int32(len(c.byID)) + 1, quotaBinds: a.quotas != nil && a.quotas.Bind(v.Queue(j))}
 	for _, i := range partitionsOf(a.site, spec) {
 		p := a.partitions[i]
 		o := &option{association: a.accounts.find(spec.Account, userOf(spec), p.Name)}

@@ -32,18 +32,14 @@ func Declaration() policies.Declaration {
 	}
 }
 
-// obeysQueues is false for a site with partitions, whose queues and priorities of jobs describe the
-// same rules to other policies.
-func obeysQueues(site *slurmsite.Site) bool { return site == nil || len(site.Partitions) == 0 }
+// obeysQueues is false if the queues and the priorities of jobs were derived from the site's rules,
+// for other policies.
+func obeysQueues(site *slurmsite.Site) bool { return site == nil || site.Mapping == nil }
 
 func ignored(_ policies.Settings, cfg *sim.Config) []string {
 	features := []unmapped.Feature{unmapped.PodsReady, unmapped.PodTerms, unmapped.Slices, unmapped.MinCounts}
 	if obeysQueues(cfg.Slurm) {
 		features = append(features, unmapped.Flavors, unmapped.StrictFIFO, unmapped.Preemption, unmapped.Weights, unmapped.UsageBased)
-	} else {
-		features = append(features, unmapped.Feature{Name: "queues (the site's own rules apply)", Used: func(c *sim.Config) bool {
-			return c.Slurm.Mapping == nil && unmapped.Find(c, unmapped.Queues...) != nil
-		}})
 	}
 	return unmapped.Find(cfg, features...)
 }

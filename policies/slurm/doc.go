@@ -6,8 +6,8 @@
 // profile of reserved nodes, and starts those that delay no job before them. As in Slurm, a job
 // reserves whole nodes, and no reservation outlives its cycle.
 //
-// A cycle shows only in the jobs that it starts. It therefore ends as soon as no job in the rest of
-// the queue could start, which in a full cluster is before the first job.
+// A cycle shows only in the jobs that it starts. It therefore plans (plan.go) only the jobs that can
+// take nodes from one that could start (rivals.go), which in a full cluster is none.
 //
 // Jobs that differ only in their times and priorities share a class. A class has an option for each
 // partition, which holds the limits, and options that need the same nodes share a demand.

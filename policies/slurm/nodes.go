@@ -17,6 +17,7 @@ type run struct {
 	job    int32
 	option *option
 	parts  []part
+	nodes  sparseSet
 
 	start, requested int64
 	end              int64 // as planned, always after the present

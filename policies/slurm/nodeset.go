@@ -18,6 +18,21 @@ func nodeSetOf(nodes int, members []int32) nodeSet {
 	return s
 }
 
+// setPool holds sets for reuse.
+type setPool []nodeSet
+
+// take returns an empty set.
+func (p *setPool) take(nodes int) nodeSet {
+	last := len(*p) - 1
+	if last < 0 {
+		return newNodeSet(nodes)
+	}
+	s := (*p)[last]
+	*p = (*p)[:last]
+	clear(s)
+	return s
+}
+
 func (s nodeSet) has(node int32) bool { return s[node>>6]>>(node&63)&1 != 0 }
 func (s nodeSet) add(node int32)      { s[node>>6] |= 1 << (node & 63) }
 func (s nodeSet) remove(node int32)   { s[node>>6] &^= 1 << (node & 63) }
@@ -32,46 +47,82 @@ func (s nodeSet) put(node int32, member bool) {
 
 // setToBoth makes s the intersection of a and b, either of which may be s, and returns its size.
 func (s nodeSet) setToBoth(a, b nodeSet) (size int) {
+	a, b = a[:len(s)], b[:len(s)]
 	for i := range s {
-		s[i] = a[i] & b[i]
-		size += bits.OnesCount64(s[i])
+		word := a[i] & b[i]
+		s[i] = word
+		size += bits.OnesCount64(word)
 	}
 	return size
 }
 
-// setTo makes s a copy of o with some more nodes.
-func (s nodeSet) setTo(o nodeSet, more []int32) {
-	copy(s, o)
-	for _, node := range more {
-		s.add(node)
-	}
-}
-
 // subtract removes the nodes of o, and returns how many are left.
 func (s nodeSet) subtract(o nodeSet) (size int) {
+	o = o[:len(s)]
 	for i := range s {
-		s[i] &^= o[i]
-		size += bits.OnesCount64(s[i])
+		word := s[i] &^ o[i]
+		s[i] = word
+		size += bits.OnesCount64(word)
 	}
 	return size
 }
 
 // common returns the size of the intersection.
 func (s nodeSet) common(o nodeSet) (size int) {
+	o = o[:len(s)]
 	for i := range s {
 		size += bits.OnesCount64(s[i] & o[i])
 	}
 	return size
 }
 
-// touches reports whether a part is on a node of the set.
-func (s nodeSet) touches(parts []part) bool {
+func (s nodeSet) include(o nodeSet) {
+	o = o[:len(s)]
+	for i := range s {
+		s[i] |= o[i]
+	}
+}
+
+// sparseSet is a set of few nodes, as the words of a nodeSet that are not zero. A word may recur.
+type sparseSet []setWord
+
+type setWord struct {
+	index int32
+	bits  uint64
+}
+
+// appendNodes adds the nodes of some parts.
+func (few sparseSet) appendNodes(parts []part) sparseSet {
 	for _, pt := range parts {
-		if s.has(pt.node) {
+		if len(few) == 0 || few[len(few)-1].index != pt.node>>6 {
+			few = append(few, setWord{index: pt.node >> 6})
+		}
+		few[len(few)-1].bits |= 1 << (pt.node & 63)
+	}
+	return few
+}
+
+func (s nodeSet) touches(few sparseSet) bool {
+	for _, w := range few {
+		if s[w.index]&w.bits != 0 {
 			return true
 		}
 	}
 	return false
+}
+
+// subtractAll removes some nodes, and returns how many are left.
+func (s nodeSet) subtractAll(few sparseSet) int {
+	for _, w := range few {
+		s[w.index] &^= w.bits
+	}
+	return s.common(s)
+}
+
+func (s nodeSet) addAll(few sparseSet) {
+	for _, w := range few {
+		s[w.index] |= w.bits
+	}
 }
 
 // all yields the nodes in ascending order.
@@ -87,16 +138,33 @@ func (s nodeSet) all() iter.Seq[int32] {
 	}
 }
 
+// runs yields the ranges [first, end) of consecutive nodes in the set.
+func (s nodeSet) runs() iter.Seq2[int32, int32] {
+	return func(yield func(first, end int32) bool) {
+		var first int32
+		var carry uint64 // the last bit of the word before
+		for i, word := range s {
+			for edges := word ^ (word<<1 | carry); edges != 0; edges &= edges - 1 {
+				node := int32(i<<6 + bits.TrailingZeros64(edges))
+				if begins := word&edges&-edges != 0; begins {
+					first = node
+				} else if !yield(first, node) {
+					return
+				}
+			}
+			carry = word >> 63
+		}
+		if carry != 0 {
+			yield(first, int32(len(s)<<6))
+		}
+	}
+}
+
 // nextIn returns the first node of the set from a node on, or a number past all nodes.
-func (s nodeSet) nextIn(from int32) int32 { return s.next(from, 0) }
-
-// nextOut is nextIn for the nodes that are not in the set.
-func (s nodeSet) nextOut(from int32) int32 { return s.next(from, ^uint64(0)) }
-
-func (s nodeSet) next(from int32, invert uint64) int32 {
+func (s nodeSet) nextIn(from int32) int32 {
 	wanted := ^uint64(0) << (from & 63)
 	for i := int(from >> 6); i < len(s); i++ {
-		if word := (s[i] ^ invert) & wanted; word != 0 {
+		if word := s[i] & wanted; word != 0 {
 			return int32(i<<6 + bits.TrailingZeros64(word))
 		}
 		wanted = ^uint64(0)

@@ -1,9 +1,12 @@
 package slurm
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // placer holds the buffers of place.
@@ -115,10 +118,15 @@ func (a *admitter) placeSet(d *demand, i int32, nodes nodeSet, m moment) bool {
 		return a.takeDomains(d, set, all)
 	}
 	p.groups = p.groups[:0]
-	for first := p.candidates.nextIn(0); first < all.end; {
-		end := p.candidates.nextOut(first)
-		p.groups = append(p.groups, p.groupOf(first, end))
-		first = p.candidates.nextIn(end)
+	for first, end := range p.candidates.runs() {
+		g := group{first, end, end - first}
+		if !p.single {
+			g = p.groupOf(first, end)
+		}
+		p.groups = append(p.groups, g)
+		if g.pods == set.count { // no later one fits better
+			break
+		}
 	}
 	p.take(p.takeLargest(set.count))
 	return true
@@ -138,7 +146,7 @@ func (a *admitter) findCandidates(d *demand, i int32, nodes nodeSet, m moment) {
 		}
 		p.candidates.setToBoth(nodes, a.readyBy(ready, m.time))
 		for _, pt := range p.parts {
-			p.candidates.put(pt.node, p.candidates.has(pt.node) && a.room(d, i, pt.node, m) > 0)
+			p.candidates.put(pt.node, p.candidates.has(pt.node) && a.mayShare(d, pt, set) && a.room(d, i, pt.node, m) > 0)
 		}
 	}
 	if known && !m.actual {
@@ -155,6 +163,13 @@ func (a *admitter) findCandidates(d *demand, i int32, nodes nodeSet, m moment) {
 		p.rooms[node] = pods
 		p.candidates.put(node, pods > 0)
 	}
+}
+
+// mayShare is false if a part alone leaves no room on its node for a pod of a later PodSet.
+func (a *admitter) mayShare(d *demand, pt part, later *podSet) bool {
+	first := &d.sets[pt.set]
+	gpus := int64(pt.pods)*first.request[topology.GPU] + later.request[topology.GPU]
+	return !d.onePerNode && gpus <= a.view.Free(sim.Empty)[pt.node][topology.GPU]
 }
 
 // room returns how many pods of the i-th PodSet a node can take beside the parts chosen so far.
@@ -193,28 +208,34 @@ const mostPods = 1 << 30
 
 // bestFit returns the first of the smallest groups that hold some pods, or else the first of the
 // largest.
-func (p *placer) bestFit(pods int32) *group {
-	best := &p.groups[0]
-	for i := range p.groups {
-		g := &p.groups[i]
-		if best.pods < pods && g.pods > best.pods || g.pods >= pods && g.pods < best.pods {
-			best = g
-		}
+func (p *placer) bestFit(pods int32) group {
+	// The unsigned difference puts every group that is too small behind all that are large enough.
+	largest, leastSpare := int32(0), uint32(math.MaxUint32)
+	for _, g := range p.groups {
+		largest, leastSpare = max(largest, g.pods), min(leastSpare, uint32(g.pods-pods))
 	}
-	return best
+	size := largest
+	if largest >= pods {
+		size = pods + int32(leastSpare)
+	}
+	return p.groups[slices.IndexFunc(p.groups, func(g group) bool { return g.pods == size })]
 }
 
 // takeLargest takes whole groups until one holds the rest of the pods, and returns both. The groups
 // must hold all pods together.
 func (p *placer) takeLargest(pods int32) (last group, rest int32) {
 	for {
-		g := p.bestFit(pods)
-		if g.pods >= pods {
-			return *g, pods
+		best := p.bestFit(pods)
+		if best.pods >= pods {
+			return best, pods
 		}
-		p.take(*g, g.pods)
-		pods -= g.pods
-		g.pods = 0
+		for i := 0; i < len(p.groups) && pods > best.pods; i++ {
+			if g := &p.groups[i]; g.pods == best.pods {
+				p.take(*g, g.pods)
+				pods -= g.pods
+				g.pods = 0
+			}
+		}
 	}
 }
 

@@ -119,7 +119,7 @@ func (a *admitter) preempt(tx *sim.Tx, e *entry, allowed nodeSet) bool {
 func (a *admitter) candidates(d *demand, now int64) (list []*run) {
 	for _, r := range a.nodes.running {
 		eligible := d.preemptor.leaves(r) <= now && !r.victim && a.view.State(r.job) == sim.Admitted
-		if eligible && d.partition.nodes.touches(r.parts) {
+		if eligible && d.partition.nodes.touches(r.nodes) {
 			list = append(list, r)
 		}
 	}
@@ -155,7 +155,7 @@ func (a *admitter) chooseVictims(d *demand, allowed nodeSet, candidates []*run) 
 			chosen.add(pt.node)
 		}
 		if round == reorderings || round+1 >= len(candidates) {
-			victims = slices.DeleteFunc(candidates[:needed], func(r *run) bool { return !chosen.touches(r.parts) })
+			victims = slices.DeleteFunc(candidates[:needed], func(r *run) bool { return !chosen.touches(r.nodes) })
 			return slices.Clone(parts), victims
 		}
 		sharedNodes := func(r *run) (n int) {
@@ -247,10 +247,8 @@ func stop(tx *sim.Tx, victim *run, preemptor int32) {
 }
 
 func (a *admitter) stillFits(p *preemption) bool {
-	lacksRoom := func(pt part) bool {
-		return !a.nodes.up.has(pt.node) || a.nodes.actualRoom(pt.node, &p.entry.option.sets[pt.set]) < pt.pods
-	}
-	return a.withinLimits(p.entry) && !slices.ContainsFunc(p.parts, lacksRoom)
+	lostNode := slices.ContainsFunc(p.parts, func(pt part) bool { return !a.nodes.up.has(pt.node) })
+	return !lostNode && a.withinLimits(p.entry) && a.engineHasRoom(p.entry.option.demand, p.parts)
 }
 
 // endPreemption spares the victims that are still in their grace time.

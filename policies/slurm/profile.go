@@ -9,10 +9,17 @@ import (
 
 // profile holds the nodes that a backfill cycle has reserved over time. Running jobs are not in it.
 type profile struct {
-	steps []step    // by time; the last lasts for ever
-	spare []nodeSet // from earlier cycles
+	steps []step  // by time; the last lasts for ever
+	spare setPool // from earlier cycles
 	nodes int
+
+	// The last answer of reservedWithin, which reserve keeps right. Similar jobs follow each other.
+	asked  period
+	answer nodeSet
 }
+
+// period is the times [from, to].
+type period struct{ from, to int64 }
 
 type step struct {
 	from     int64
@@ -23,19 +30,8 @@ func (p *profile) reset() {
 	for _, s := range p.steps {
 		p.spare = append(p.spare, s.reserved)
 	}
-	p.steps = append(p.steps[:0], step{0, p.newSet()})
-	clear(p.steps[0].reserved)
-}
-
-// newSet returns a set with any content.
-func (p *profile) newSet() nodeSet {
-	last := len(p.spare) - 1
-	if last < 0 {
-		return newNodeSet(p.nodes)
-	}
-	s := p.spare[last]
-	p.spare = p.spare[:last]
-	return s
+	p.steps = append(p.steps[:0], step{0, p.spare.take(p.nodes)})
+	clear(p.answer)
 }
 
 // at returns the index of the step that includes a time.
@@ -49,41 +45,41 @@ func (p *profile) split(time int64) int {
 	if p.steps[i].from == time {
 		return i
 	}
-	added := step{time, p.newSet()}
+	added := step{time, p.spare.take(p.nodes)}
 	copy(added.reserved, p.steps[i].reserved)
 	p.steps = slices.Insert(p.steps, i+1, added)
 	return i + 1
 }
 
-// reserve takes the nodes of some parts for [from, to).
-func (p *profile) reserve(parts []part, from, to int64) {
-	first, end := p.split(from), p.split(to)
-	for _, s := range p.steps[first:end] {
-		for _, pt := range parts {
-			s.reserved.add(pt.node)
-		}
-	}
-}
-
-// overlaps reports whether a node of some parts is reserved within [from, to).
-func (p *profile) overlaps(parts []part, from, to int64) bool {
+// reserve takes some nodes for [from, to), unless one of them is reserved then.
+func (p *profile) reserve(nodes sparseSet, from, to int64) bool {
 	for i := p.at(from); i < len(p.steps) && p.steps[i].from < to; i++ {
-		if p.steps[i].reserved.touches(parts) {
-			return true
-		}
-	}
-	return false
-}
-
-// keepUnreserved removes the nodes that are reserved within [from, to], and reports whether some
-// number of them is left. If not, it may stop early.
-func (p *profile) keepUnreserved(nodes nodeSet, from, to int64, number int) bool {
-	for i := p.at(from); i < len(p.steps) && p.steps[i].from <= to; i++ {
-		if nodes.subtract(p.steps[i].reserved) < number {
+		if p.steps[i].reserved.touches(nodes) {
 			return false
 		}
 	}
+	first, end := p.split(from), p.split(to)
+	for _, s := range p.steps[first:end] {
+		s.reserved.addAll(nodes)
+	}
+	if from <= p.asked.to && p.asked.from < to {
+		p.answer.addAll(nodes)
+	}
 	return true
+}
+
+// reservedWithin returns the nodes that are reserved at some time in a period. The next call
+// overwrites the result.
+func (p *profile) reservedWithin(asked period) nodeSet {
+	if asked == p.asked {
+		return p.answer
+	}
+	p.asked = asked
+	clear(p.answer)
+	for i := p.at(asked.from); i < len(p.steps) && p.steps[i].from <= asked.to; i++ {
+		p.answer.include(p.steps[i].reserved)
+	}
+	return p.answer
 }
 
 // nextRelease returns the first time after another at which the reservation of one of some nodes

@@ -10,6 +10,7 @@ import (
 type pendingJob struct {
 	id    int32
 	class *class
+	array *array // nil unless it is a task of one
 
 	submitted, eligible int64
 	requested           int64 // 0 if it has no time of its own

@@ -92,7 +92,7 @@ func (a *admitter) Why(v sim.View, j int32) sim.Reason {
 		return sim.ReasonLatency
 	case job.preemption != nil:
 		return sim.ReasonPreemption
-	case a.quotas != nil && !a.quotas.Allow(v, j):
+	case !a.hasQuota(job):
 		return sim.ReasonQuota
 	default:
 		return a.classReason(job.class)
@@ -117,7 +117,7 @@ func (a *admitter) ClassReason(_ sim.View, id int32) (sim.Reason, bool) {
 		return sim.ReasonPreemption, true
 	}
 	c := a.classes.byID[id-1]
-	return a.classReason(c), a.quotas == nil || !a.quotas.Bind(c.queue)
+	return a.classReason(c), !c.quotaBinds
 }
 
 // classReason returns the reason in the partition in which a class is closest to a start.
@@ -170,7 +170,7 @@ func (a *admitter) ReasonName(v sim.View, j int32) string {
 		return reasonBeginTime
 	case v.State(j) == sim.Queued && v.NeverFits(j):
 		return a.refusalOf(a.classOf(j, 0), slurmcore.Requested(v.Template(j)))
-	case job == nil, a.quotas != nil && !a.quotas.Allow(v, j):
+	case job == nil, !a.hasQuota(job):
 		return ""
 	case job.preemption != nil:
 		return reasonResources

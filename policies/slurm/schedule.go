@@ -1,6 +1,10 @@
 package slurm
 
-import "github.com/gangplan/gangplan/sim"
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/sim"
+)
 
 // schedule is a pass of the main scheduler over the first entries of the queue. It knows nothing of
 // backfill's plans. Instead, a job that must wait for resources blocks its partition, whose nodes
@@ -19,7 +23,9 @@ func (a *admitter) schedule(tx *sim.Tx, depth int) (progress bool) {
 			a.clock.askWholeQueue(tx.Now() + 1)
 			break
 		}
-		tried++
+		if e.job.array.countsInPass(a.planner.mainPasses) {
+			tried++
+		}
 		own := a.reservations.named(e.option.reservation)
 		failedIn, nodes := &e.option.partition.failedIn, e.option.partition.nodes
 		if own != nil {
@@ -53,7 +59,11 @@ func (a *admitter) findOpenNodes(open nodeSet) int {
 }
 
 func (a *admitter) withinLimits(e *entry) bool {
-	return e.option.exceeded() == "" && (a.quotas == nil || a.quotas.Allow(a.view, e.job.id))
+	return e.option.exceeded() == "" && a.hasQuota(e.job)
+}
+
+func (a *admitter) hasQuota(job *pendingJob) bool {
+	return !job.class.quotaBinds || a.quotas.Allow(a.view, job.id)
 }
 
 // attempt tries a job for the main scheduler, and gives Slurm's reason unless it starts.
@@ -98,7 +108,10 @@ func (a *admitter) startOnFree(tx *sim.Tx, e *entry, allowed nodeSet) bool {
 	if a.work.usable.setToBoth(allowed, a.current(d.free).free) < d.need {
 		return false
 	}
-	parts := a.place(d, allowed, a.work.usable, moment{time: tx.Now(), actual: true})
+	parts := a.place(d, allowed, a.work.usable, moment{time: tx.Now()})
+	if !a.engineHasRoom(d, parts) {
+		parts = a.place(d, allowed, a.work.usable, moment{time: tx.Now(), actual: true})
+	}
 	if parts != nil {
 		a.start(tx, e, parts)
 		return true
@@ -123,4 +136,9 @@ func (a *admitter) restore(tx *sim.Tx) (progress bool) {
 	}
 	a.queue.tidy(len(entries))
 	return progress
+}
+
+// engineHasRoom is false where the sums of the nodeTable miss something, such as single GPUs.
+func (a *admitter) engineHasRoom(d *demand, parts []part) bool {
+	return !slices.ContainsFunc(parts, func(pt part) bool { return a.nodes.actualRoom(pt.node, &d.sets[pt.set]) < pt.pods })
 }

@@ -67,7 +67,7 @@ func (a *admitter) takeDomains(d *demand, set *podSet, all group) bool {
 	for level := max(a.leafLevel(), required); level >= max(0, required); level-- {
 		a.groupByDomain(all, level)
 		if g := a.placer.bestFit(set.count); g.pods >= set.count {
-			a.fill(d, *g, level+1, set.count)
+			a.fill(d, g, level+1, set.count)
 			return true
 		}
 	}

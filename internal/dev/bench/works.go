@@ -58,6 +58,7 @@ func works(shared string) []work {
 	return append(list,
 		work{name: "philly-x4", scenario: replay(philly, 20, 16, 4)},
 		work{name: "ricc", scenario: replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1), policy: "backfill"},
+		work{name: "ricc-slurm", scenario: replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1), policy: "slurm"},
 		work{name: "openb-100k", scenario: openb(shared, 100_000), policy: "per-pod"},
 		work{name: "openb-10k", scenario: openb(shared, 10_000), policy: "per-pod"})
 }

@@ -1,0 +1,197 @@
+package slurm_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// outcome has what a case states of each job: its starts, and the reasons for which it waited.
+type outcome struct {
+	cfg     *sim.Config
+	starts  map[string][]string
+	nodes   map[string][]string
+	reasons map[string][]string
+}
+
+func (o *outcome) Record(t sim.Transition) {
+	if t.Kind == sim.Barrier {
+		id := o.cfg.Job(int(t.Job)).ID
+		o.starts[id] = append(o.starts[id], scenario.Duration(t.Time/int64(time.Second)*int64(time.Second)).String())
+	}
+	if t.Kind == sim.Bind {
+		id := o.cfg.Job(int(t.Job)).ID
+		o.nodes[id] = append(o.nodes[id], o.cfg.Cluster.Nodes[t.Place].Name)
+	}
+}
+
+func simulate(t *testing.T, text string) *outcome {
+	t.Helper()
+	file, err := scenario.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [slurm]\n"+text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := file.Resolve(".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := &outcome{s.Config, map[string][]string{}, map[string][]string{}, map[string][]string{}}
+	e, err := sim.New(s.Config, s.Policies[0].Declaration.New(nil), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for e.Step() {
+		v, _ := e.Inspect()
+		for j := range s.Config.NumJobs() {
+			id, reason := s.Config.Job(j).ID, v.SchedulerReason(int32(j))
+			if reason != "" && !slices.Contains(o.reasons[id], reason) {
+				o.reasons[id] = append(o.reasons[id], reason)
+			}
+		}
+	}
+	return o
+}
+
+// hosts is a cluster of nodes n-0, n-1, ... with 8 GPUs each.
+func hosts(n int) string {
+	return fmt.Sprintf("cluster: {nodes: [{name: n, count: %d, gpus: 8}]}\n", n)
+}
+
+// racks is one of the nodes a-0 to a-3, b-0 to b-3, c-0 to c-3 and d-0 to d-3, in two rows.
+const racks = `cluster:
+  levels: [row, rack, host]
+  nodes:
+  - {name: a, count: 4, gpus: 8, path: [x, a]}
+  - {name: b, count: 4, gpus: 8, path: [x, b]}
+  - {name: c, count: 4, gpus: 8, path: [y, c]}
+  - {name: d, count: 4, gpus: 8, path: [y, d]}
+`
+
+// Each case covers a rule that no recording shows. want has one line for each job that matters:
+// its id, and then its starts, some reason after "for" or its nodes after "on".
+var ruleCases = []struct {
+	name, cluster, slurm string
+	jobs, want           []string
+}{
+	{"backfill waits for its interval, and a new job for batch_sched_delay", hosts(2), "{}",
+		[]string{"a, gpus: 8", "wide, gpus: 16, submit: 1s", "short, gpus: 8, submit: 10s, requestedTime: 30m, duration: 5m"},
+		[]string{"short 30s", "short for Priority", "wide 1h", "wide for Resources"}},
+	{"a job beyond the window reserves nothing", hosts(2), "{scheduler: {bfWindow: 30m}}",
+		[]string{"a, gpus: 8", "wide, gpus: 16", "long, gpus: 8, requestedTime: 2h, duration: 2h"},
+		[]string{"long 0s", "wide 2h"}},
+	{"a job beyond the depth is not tried", hosts(2), "{scheduler: {bfMaxJobTest: 1}}",
+		[]string{"a, gpus: 8", "wide, gpus: 16", "short, gpus: 8, requestedTime: 5m, duration: 5m"},
+		[]string{"short 2h"}},
+	{"an array counts once against the depth", hosts(2), "{scheduler: {bfMaxJobTest: 2}}",
+		[]string{"a, gpus: 8", "wide, gpus: 16, count: 5, arrayLimit: 5", "short, gpus: 8, requestedTime: 5m, duration: 5m"},
+		[]string{"short 0s"}},
+	{"the depth for each user", hosts(2), "{scheduler: {bfMaxJobUser: 1}}",
+		[]string{"a, gpus: 8", "wide, gpus: 16, user: u", "own, gpus: 4, user: u, requestedTime: 5m, duration: 5m",
+			"other, gpus: 4, user: v, requestedTime: 5m, duration: 5m"},
+		[]string{"other 0s", "own 2h"}},
+	// The first pass ends after the three limited jobs; the periodic one goes through the whole queue.
+	{"the depth of the main scheduler", hosts(2),
+		"{scheduler: {type: builtin, defaultQueueDepth: 2}, qos: [{name: one, grpJobs: 1}]}",
+		[]string{"limited, count: 3, gpus: 1, qos: one, submit: 10s", "b, gpus: 1, submit: 10s"},
+		[]string{"b 1m", "limited-1 1h10s", "limited-1 for QOSGrpJobsLimit"}},
+	// At 1h old has 3600 for its age, and new 600 + 2000.
+	{"age outweighs a QOS", hosts(1), "{priority: {weightAge: 7200, maxAge: 2h, weightQOS: 2000}, qos: [{name: high, priority: 1}]}",
+		[]string{"a, gpus: 8", "old, gpus: 8", "new, gpus: 8, submit: 50m, qos: high"},
+		[]string{"old 1h", "new 2h"}},
+	{"age stops at maxAge", hosts(1), "{priority: {weightAge: 7200, maxAge: 10m, weightQOS: 2000}, qos: [{name: high, priority: 1}]}",
+		[]string{"a, gpus: 8", "old, gpus: 8", "new, gpus: 8, submit: 50m, qos: high"},
+		[]string{"new 1h", "old 2h"}},
+	// u has 1,000,000 from before. v's hour is billed 3600 x 96 CPUs = 345,600.
+	{"earlier usage counts", hosts(1), "{priority: {weightFairShare: 1000}, accounts: [{name: x, users: [{name: u, usage: 1000000}, v]}]}",
+		[]string{"a, gpus: 8, user: v", "b, gpus: 8, user: u, submit: 1m", "c, gpus: 8, user: v, submit: 2m"},
+		[]string{"c 1h", "b 2h"}},
+	// With 100 for each GPU it is billed 2,880,000.
+	{"billing weights", hosts(1), `{priority: {weightFairShare: 1000}, accounts: [{name: x, users: [{name: u, usage: 1000000}, v]}],
+  partitions: [{name: p, billingWeights: {gpu: 100}}]}`,
+		[]string{"a, gpus: 8, user: v", "b, gpus: 8, user: u, submit: 1m", "c, gpus: 8, user: v, submit: 2m"},
+		[]string{"b 1h", "c 2h"}},
+	// After six half-lives u has 15,625, and v 81,800.
+	{"usage decays", hosts(1),
+		"{priority: {weightFairShare: 1000, decayHalfLife: 10m}, accounts: [{name: x, users: [{name: u, usage: 1000000}, v]}]}",
+		[]string{"a, gpus: 8, user: v", "c, gpus: 8, user: v, submit: 1m", "b, gpus: 8, user: u, submit: 2m"},
+		[]string{"b 1h", "c 2h"}},
+	{"limits that no job can meet", hosts(4),
+		"{partitions: [{name: p, maxTime: 2h, maxNodes: 2}, {name: q, allowAccounts: [x]}], accounts: [{name: x, maxTRES: {gpu: 4}}]}",
+		[]string{"long, gpus: 1, requestedTime: 3h", "wide, gpus: 24", "large, gpus: 8, account: x", "alien, gpus: 1, partition: q",
+			"either, gpus: 24, partition: 'p,q', account: y", "fine, gpus: 4, partition: q, account: x"},
+		[]string{"long", "long for PartitionTimeLimit", "wide", "wide for PartitionNodeLimit", "large for AssocMaxGRESPerJob",
+			"alien for AccountNotAllowed", "either", "fine 0s"}},
+	{"a limit for each account", hosts(4), "{qos: [{name: normal, maxTRESPerAccount: {gpu: 8}}]}",
+		[]string{"a, gpus: 8, account: x, user: u", "b, gpus: 8, account: x, user: v", "c, gpus: 8, account: y, user: u"},
+		[]string{"b 1h", "b for MaxGRESPerAccount", "c 0s"}},
+	{"a grace time, and the delay of a requeue", hosts(1),
+		"{preemption: {type: qos}, qos: [{name: normal, graceTime: 2m}, {name: high, preempt: [normal]}]}",
+		[]string{"a, gpus: 8", "b, gpus: 8, qos: high, submit: 10m, duration: 1m"},
+		[]string{"b 12m", "a 0s 14m1s", "a for BeginTime"}},
+	{"an exempt time", hosts(1), "{preemption: {type: qos, exemptTime: 30m}, qos: [{name: normal}, {name: high, preempt: [normal]}]}",
+		[]string{"a, gpus: 8", "b, gpus: 8, qos: high, submit: 10m"},
+		[]string{"b 30m", "a 0s 1h30m"}},
+	{"victims that are cancelled", hosts(2),
+		"{preemption: {type: qos}, qos: [{name: normal}, {name: spot, preemptMode: cancel}, {name: high, preempt: [normal, spot]}]}",
+		[]string{"a, gpus: 8, qos: spot", "b, gpus: 8, slurm: {requeue: false}", "c, gpus: 16, qos: high, submit: 10m"},
+		[]string{"c 10m", "a 0s", "b 0s"}},
+	{"a job waits for its reservation, and others avoid it", hosts(2), "{reservations: [{name: r, nodes: n-0, start: 30m, end: 3h}]}",
+		[]string{"own, gpus: 8, slurm: {reservation: r}", "a, gpus: 8", "wide, gpus: 16"},
+		[]string{"own 30m", "own for Reservation", "a on n-1", "wide 3h", "wide for ReqNodeNotAvail"}},
+	{"light nodes go first", hosts(3), "{nodeWeights: [{nodes: 'n-[0-1]', weight: 5}]}",
+		[]string{"a, gpus: 8"}, []string{"a on n-2"}},
+	{"a partition grows with the cluster", hosts(2) + "scale: {cluster: 2}\n", "{partitions: [{name: p, nodes: n-0}, {name: q, nodes: n-1}]}",
+		[]string{"a, gpus: 16, partition: q"}, []string{"a on n-1 n-1-x2"}},
+	// Each block has one node left.
+	{"a job no larger than a block waits for one", racks, "{topology: block}",
+		[]string{"a, gpus: 24, count: 4", "b, gpus: 16"}, []string{"b 1h"}},
+	{"segments may lie in different blocks", racks, "{topology: block}",
+		[]string{"a, gpus: 24, count: 4", "b, gpus: 16, slurm: {segment: 1}", "c, gpus: 32, slurm: {segment: 2}"},
+		[]string{"b 0s", "b on a-3 b-3", "c 1h"}},
+	// Racks a and c are full, so each row has four nodes left.
+	{"a larger job waits for one aggregated block", racks, "{topology: block, partitions: [{name: all}, {name: ac, nodes: 'a,c'}]}",
+		[]string{"a, gpus: 32, count: 2, partition: ac", "b, gpus: 48"}, []string{"b 1h", "b on a-0 a-1 a-2 a-3 b-0 b-1"}},
+	{"no job spans trees that no switch joins", racks, "{topology: {plugin: tree, within: row}}",
+		[]string{"a, gpus: 72", "b, gpus: 64"}, []string{"a", "a for PartitionConfig", "b 0s"}},
+	{"the wait for switches ends", racks, "{topology: tree}",
+		[]string{"a, gpus: 24, count: 4", "b, gpus: 16, slurm: {switches: 1, switchesWait: 1h}"}, []string{"b 5m", "b on a-3 b-3"}},
+}
+
+func TestRules(t *testing.T) {
+	for _, c := range ruleCases {
+		t.Run(c.name, func(t *testing.T) {
+			text := c.cluster + "slurm: " + c.slurm + "\nworkload:\n  jobs:\n"
+			for _, job := range c.jobs {
+				for _, field := range []string{"duration", "requestedTime"} {
+					if !strings.Contains(job, field) {
+						job += ", " + field + ": 1h"
+					}
+				}
+				text += "  - {id: " + job + "}\n"
+			}
+			o := simulate(t, text)
+			for _, line := range c.want {
+				words := strings.Fields(line)
+				id, want := words[0], words[1:]
+				got := o.starts[id]
+				switch {
+				case len(want) > 0 && want[0] == "on":
+					got, want = o.nodes[id], want[1:]
+				case len(want) > 0 && want[0] == "for":
+					if !slices.Contains(o.reasons[id], want[1]) {
+						t.Errorf("%s waits for %v, want %s", id, o.reasons[id], want[1])
+					}
+					continue
+				}
+				if !slices.Equal(got, want) {
+					t.Errorf("%s: got %v, want %v", id, got, want)
+				}
+			}
+		})
+	}
+}
