@@ -109,7 +109,7 @@ type Scale struct {
 	TenantDemand map[string]float64 `yaml:"tenantDemand" json:",omitzero"`
 }
 
-// Job takes one of gpus, gpusPerPod and podSets. Every policy but backfill honours required
+// Job takes one of gpus, gpusPerPod and podSets. Every policy but backfill and slurm honours required
 // inter-pod constraints, and those that bind with kube-scheduler also score preferred ones. Kueue's
 // own preemption ignores preemptionPolicy.
 type Job struct {

@@ -193,7 +193,7 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
 		limit += min(tree.Potential(queue, fr), 1<<50)
 	}
-	s.QuotaIsCluster = limit == c.gpus
+	s.QuotaIsCluster = limit == c.gpus && s.SchedulerReason == "" // a named limit is no queue's quota
 	atLimit := tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
 	shares := func(other int32) bool {
 		return other >= 0 && (c.Queue(other) == queue || !atLimit && tree.Root(c.Queue(other)) == tree.Root(queue))
