@@ -226,6 +226,7 @@ func (a *admitter) enter(job *pendingJob) {
 			continue
 		}
 		e := &entry{job: job, option: o, length: a.lengthIn(o, job.requested), inReserved: o.reservation != ""}
+		e.limited = len(o.checks) > 0 || job.class.quotaBinds
 		e.priority = a.priorityOf(e)
 		a.queue.added = append(a.queue.added, e)
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/internal/slurmcore"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
 )
 
@@ -24,10 +24,16 @@ type availability struct {
 	moved nodeSet
 	dirty bool // some node has moved
 
-	// answers holds the results of readyBy for the present order, by their size. A cycle asks for few
-	// distinct times, and each new answer is built from the next smaller one.
-	answers []nodeSet
-	sizes   []int
+	// answers holds the results of readyBy for the present order, by the times that were asked for. A
+	// cycle asks for few distinct times, and each new answer is built from the one before it.
+	answers []answer
+	asked   []int64
+}
+
+// answer is the first nodes of an order.
+type answer struct {
+	nodes nodeSet
+	size  int
 }
 
 type availabilityKey struct {
@@ -70,6 +76,13 @@ func (a *admitter) trimAvailabilities() {
 
 // current brings an availability up to date, apart from its order.
 func (a *admitter) current(x *availability) *availability {
+	if x.from == nil || x.position != a.nodes.forgotten+len(a.nodes.changed) {
+		a.catchUp(x)
+	}
+	return x
+}
+
+func (a *admitter) catchUp(x *availability) {
 	t := &a.nodes
 	if x.from == nil {
 		nodes := len(t.holds)
@@ -87,7 +100,6 @@ func (a *admitter) current(x *availability) *availability {
 		}
 	}
 	x.position = t.forgotten + len(t.changed)
-	return x
 }
 
 func (x *availability) update(t *nodeTable, node int32) {
@@ -141,8 +153,10 @@ func (a *admitter) ordered(x *availability) *availability {
 }
 
 func (a *admitter) forgetAnswers(x *availability) {
-	a.kinds.spare = append(a.kinds.spare, x.answers...)
-	x.answers, x.sizes = x.answers[:0], x.sizes[:0]
+	for _, old := range x.answers {
+		a.kinds.spare = append(a.kinds.spare, old.nodes)
+	}
+	x.answers, x.asked = x.answers[:0], x.asked[:0]
 }
 
 // mostAnswers bounds the memory of an availability.
@@ -153,23 +167,30 @@ func (a *admitter) readyBy(x *availability, time int64) nodeSet {
 	if x.preemptor == nil && time <= a.view.Now() {
 		return a.current(x).free
 	}
-	size, _ := slices.BinarySearch(a.ordered(x).times, min(time, slurmcore.Horizon)+1)
-	at, known := slices.BinarySearch(x.sizes, size)
+	at, known := slices.BinarySearch(a.ordered(x).asked, time)
 	if known {
-		return x.answers[at]
+		return x.answers[at].nodes
 	}
 	if len(x.answers) == mostAnswers {
 		a.forgetAnswers(x)
 		at = 0
 	}
-	nodes, have := a.kinds.spare.take(len(x.from)), 0
+	added := answer{nodes: a.kinds.spare.take(len(x.from))}
 	if at > 0 {
-		have = x.sizes[at-1]
-		copy(nodes, x.answers[at-1])
+		copy(added.nodes, x.answers[at-1].nodes)
+		added.size = x.answers[at-1].size
 	}
-	for _, node := range x.order[have:size] {
-		nodes.add(node)
+	for ; added.size < len(x.order) && x.times[added.size] <= time; added.size++ {
+		added.nodes.add(x.order[added.size])
 	}
-	x.sizes, x.answers = slices.Insert(x.sizes, at, size), slices.Insert(x.answers, at, nodes)
-	return nodes
+	x.asked, x.answers = slices.Insert(x.asked, at, time), slices.Insert(x.answers, at, added)
+	return added.nodes
+}
+
+// earliestFor returns the time from which some number of nodes have room, or sim.Never.
+func (a *admitter) earliestFor(x *availability, nodes int) int64 {
+	if nodes > len(a.ordered(x).times) {
+		return sim.Never
+	}
+	return x.times[nodes-1]
 }

@@ -77,7 +77,8 @@ func (a *admitter) backfill(tx *sim.Tx) (progress bool) {
 	a.findOpenNodes(a.work.open)
 	starts := 0
 	for _, e := range a.entriesToTest() {
-		if !a.awaitsPlan(e) || e.job.array.isThrough(p.cycles) {
+		outdated := progress && !a.awaitsPlan(e) // by a start in this cycle
+		if outdated || e.job.array.isThrough(p.cycles) {
 			continue
 		}
 		if !a.mayStartNow(e) || !a.planRivals(e) || !a.startBesidePlans(tx, e) {

@@ -48,6 +48,9 @@ func (a *admitter) plan(e *entry) (reservedFrom int64) {
 		memo.progress = searchProgress{}
 	}
 	memo.plannedLength, memo.plannedFrom = e.length, sim.Never
+	if from > windowEnd || a.earliestFor(d.future, d.need) > windowEnd {
+		return sim.Never
+	}
 	p.base.setToBoth(a.work.open, d.partition.nodes)
 	for from <= windowEnd {
 		copy(allowed, p.base)
@@ -81,6 +84,9 @@ func (a *admitter) reserve(parts []part, start, length int64) bool {
 // start on them. The parts are nil if that is after a deadline.
 func (a *admitter) earliest(e *entry, allowed nodeSet, from, deadline int64) (parts []part, start int64) {
 	d := e.option.demand
+	if a.earliestFor(d.future, d.need) > deadline {
+		return nil, 0
+	}
 	if allowed.subtract(a.reservedDuring(from, e.length)) < d.nodeCount || allowed.common(a.readyBy(d.future, deadline)) < d.need {
 		return nil, 0
 	}
@@ -94,7 +100,7 @@ func (a *admitter) earliest(e *entry, allowed nodeSet, from, deadline int64) (pa
 func (a *admitter) afterRunningJobs(d *demand, allowed nodeSet, deadline int64) ([]part, int64) {
 	now, running, known := a.view.Now(), a.nodes.running, &d.progress
 	if known.epoch != a.epoch {
-		*known = searchProgress{epoch: a.epoch, tooEarly: -1}
+		*known = searchProgress{epoch: a.epoch, tooEarly: a.earliestFor(d.future, d.need) - 1}
 	}
 	usable := a.work.usable
 	enoughBy := func(time int64) bool {

@@ -30,6 +30,7 @@ type entry struct {
 	length     int64 // the time limit
 	priority   int64
 	inReserved bool // it names a reservation
+	limited    bool // running jobs can bring it over a limit
 }
 
 // compareEntries is Slurm's order. Its first rule need not be transitive, so the queue never

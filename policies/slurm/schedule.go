@@ -59,7 +59,7 @@ func (a *admitter) findOpenNodes(open nodeSet) int {
 }
 
 func (a *admitter) withinLimits(e *entry) bool {
-	return e.option.exceeded() == "" && a.hasQuota(e.job)
+	return !e.limited || e.option.exceeded() == "" && a.hasQuota(e.job)
 }
 
 func (a *admitter) hasQuota(job *pendingJob) bool {
