@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan"
 	"github.com/gangplan/gangplan/policies"
@@ -48,5 +49,40 @@ func benchmarkLog(b *testing.B, name string, hosts, gpus int) {
 			}
 			b.ReportMetric(float64(b.N*s.Config().NumJobs())/b.Elapsed().Seconds(), "jobs/s")
 		})
+	}
+}
+
+// BenchmarkFailures runs scale-100k without failures and with them at the published rate, in turn.
+// It fails if the best time with them exceeds 1.5 times the best without.
+func BenchmarkFailures(b *testing.B) {
+	text, err := os.ReadFile("testdata/works/scale-100k.yaml")
+	if err != nil {
+		b.Fatal(err)
+	}
+	file := filepath.Join(b.TempDir(), "scenario.yaml")
+	var scenarios [2]*gangplan.Scenario
+	for i, more := range []string{"", "failures: {meanUptime: 240d, meanRepair: 2d}\n"} {
+		if err := os.WriteFile(file, fmt.Append(text, more), 0o666); err != nil {
+			b.Fatal(err)
+		}
+		scenarios[i], err = gangplan.Load(file)
+		if err != nil {
+			b.Fatal(err)
+		}
+	}
+	best := [2]time.Duration{time.Hour, time.Hour}
+	for b.Loop() {
+		for turn := range 3 * len(scenarios) {
+			i, start := turn%len(scenarios), time.Now()
+			if _, err := gangplan.Run(b.Context(), scenarios[i]); err != nil {
+				b.Fatal(err)
+			}
+			best[i] = min(best[i], time.Since(start))
+		}
+	}
+	ratio := float64(best[1]) / float64(best[0])
+	b.ReportMetric(ratio, "ratio")
+	if ratio > 1.5 {
+		b.Errorf("%v with failures, %v without", best[1], best[0])
 	}
 }

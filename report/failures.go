@@ -53,11 +53,16 @@ func writeMoney(_ *tableStyle, v float64, ok bool, _ Values) string {
 }
 
 // withFailures adds interruptions and lost work to the columns of the summary. They take the place
-// of the optional columns that are empty.
+// of the optional columns that are empty or, for want of room, of idle time and requeues.
 func withFailures(columns []row, interruptions row, runs []Run) []row {
 	columns = slices.DeleteFunc(slices.Clone(columns), func(c row) bool { return !c.visible(runs) })
+	after := 2 // idle and wasted
+	if len(columns) == len(summaryColumns) {
+		columns = slices.DeleteFunc(columns[1:], func(c row) bool { return c.label == "requeues" })
+		after--
+	}
 	lost := named("lost GPU-h", "window.gpu_hours.lost", writeBareHours)
-	return slices.Insert(columns, 2, lost, interruptions)
+	return slices.Insert(columns, after, lost, interruptions)
 }
 
 // failuresBySize returns nil unless jobs were interrupted, and the jobs span several size classes.

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // The engine reports each change of a tenant's idle GPUs, so that an instant with prices costs no
@@ -108,7 +107,7 @@ func (m *idleMeter) setReserved(x *reservation, want int64) {
 
 // divideNode gives the free GPUs of a node to its reservations, oldest first.
 func (m *idleMeter) divideNode(w *clusterState, node int32) {
-	list, free := m.rates.reservedOn[node], max(0, w.nodes.planes[Physical].free[node][topology.GPU])
+	list, free := m.rates.reservedOn[node], w.claimable(node)
 	for i := range list {
 		c := &list[i]
 		if milli := min(free, c.want); milli != c.milli {

@@ -19,7 +19,7 @@ func (e *Engine) alive(ev *event) bool {
 		return e.jobs[ev.id].state == Held
 	case evCancel:
 		return !e.jobs[ev.id].state.final()
-	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed:
+	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evSpareReleased:
 		return true
 	case evBackoffLimit:
 		return !e.jobs[ev.id].gone()
@@ -61,6 +61,8 @@ func (e *Engine) handleAlive(ev *event) {
 		e.startOutage(ev.id)
 	case evOutageEnd:
 		e.endOutage(ev.id)
+	case evSpareReleased:
+		e.balance(&e.pools[e.nodes.status[ev.id].pool])
 	case evDrain:
 		e.startDrain(ev.id)
 	case evEntryGives, evEntryTakes:

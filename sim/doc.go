@@ -43,10 +43,10 @@
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
 //     restore.go places the jobs that are running at a warm start.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go. interruptions.go books their cost.
-//   - Capacity over time: failures.go draws outages, and calendar.go plans changes. nodestatus.go
-//     combines them for each node, spares.go replaces nodes, owners.go reserves them and
-//     quotachange.go sets quota. endless.go keeps these from prolonging a run, and availability.go
-//     measures them.
+//   - Capacity over time: the failures*.go files draw outages, and calendar.go plans changes.
+//     nodestatus.go combines them for each node, spares.go replaces nodes, owners.go reserves them
+//     and quotachange.go sets quota. endless.go keeps these from prolonging a run, and
+//     availability.go measures them.
 //   - The network: traffic.go, contention.go and bottleneck.go.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by

@@ -98,8 +98,8 @@ func (e *Engine) calendarMayHelp() bool {
 	return false
 }
 
-// returning returns the nodes, and their milli-GPU, that are out of service until a known time and
-// that no spare replaces.
+// returning returns the nodes that are out of service until a known time, and the milli-GPU that they
+// will add. One that a spare replaces adds none, but a job may need it for its place.
 func (e *Engine) returning() (nodes int, gpus int64) {
 	counted := make([]int32, len(e.pools))
 	for node := range e.nodes.status {
@@ -110,7 +110,10 @@ func (e *Engine) returning() (nodes int, gpus int64) {
 			continue
 		case s.outages > 0 && counted[s.pool] < e.pools[s.pool].owed:
 			counted[s.pool]++
-		case s.outages > 0 || s.cordons == 0 && !reserved:
+		case s.outages > 0:
+			nodes++
+			continue
+		case s.cordons == 0 && !reserved:
 			continue
 		}
 		nodes++

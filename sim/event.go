@@ -32,6 +32,7 @@ const (
 	evOutageEnd                        // 2
 	evEntryEnd                         // 2: of the calendar
 	evEntryGives                       // 2: the start of an entry that adds capacity
+	evSpareReleased                    // 2: a spare may be empty
 	evOutageStart                      // 3
 	evDrain                            // 3
 	evEntryTakes                       // 3: the start of any other entry
@@ -67,7 +68,7 @@ const (
 var rankOf = [numEventKinds]uint8{
 	evPodReady: 1, evJobFinish: 1, evPodComplete: 1, evRoles: 1,
 	evCheckpointEnd: 1, evPodGone: 1, evQuotaRelease: 1, evReclaim: 1, evPodsReadySeen: 1,
-	evFreeCheckpoint: 2, evOutageEnd: 2, evEntryEnd: 2, evEntryGives: 2,
+	evFreeCheckpoint: 2, evOutageEnd: 2, evEntryEnd: 2, evEntryGives: 2, evSpareReleased: 2,
 	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,

@@ -16,7 +16,7 @@ var contract = []struct {
 }{
 	{1, "completions of jobs, checkpoints, start-ups, terminations; quota release",
 		[]eventKind{evPodReady, evJobFinish, evPodComplete, evRoles, evCheckpointEnd, evPodGone, evQuotaRelease, evReclaim, evPodsReadySeen}},
-	{2, "a node comes up; a free checkpoint, after the completions", []eventKind{evBringUp, evUntaint, evFreeCheckpoint, evOutageEnd, evEntryEnd, evEntryGives}},
+	{2, "a node comes up; a free checkpoint, after the completions", []eventKind{evBringUp, evUntaint, evFreeCheckpoint, evOutageEnd, evEntryEnd, evEntryGives, evSpareReleased}},
 	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy, evOutageStart, evDrain, evEntryTakes, evBackoffLimit}},
 	{4, "quota, calendar and configuration changes", []eventKind{evConfigure, evCancel}},
 	{5, "arrivals", []eventKind{evArrival, evEligible}},

@@ -76,6 +76,7 @@ func (e *Engine) releaseQuota(j int32) {
 	jb := &e.jobs[j]
 	e.slots.ended = append(e.slots.ended, j)
 	e.uncharge(j)
+	e.releaseAssignedSpares(j)
 	e.unassign(j)
 	e.grantAll(j)
 	e.observePod(ObservedQuotaReleased, jb.podBase, -1)

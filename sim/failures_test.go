@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -9,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // drawFailures adds random failures, spares and a calendar to a case.
@@ -16,7 +18,9 @@ func (s *randomCase) drawFailures(t *rapid.T) {
 	c := s.cfg.Cluster
 	rate := sim.FailureRate{Level: int32(rapid.IntRange(0, len(c.Levels)-1).Draw(t, "level")),
 		Uptime: sim.Distribution{Mean: drawTime(t, "uptime", 100, 600)}, Repair: sim.Distribution{Mean: drawTime(t, "repair", 0, 60)}}
+	rate.Crews = int32(rapid.IntRange(0, 2).Draw(t, "crews"))
 	s.cfg.Failures = &sim.Failures{Rates: []sim.FailureRate{rate}}
+	s.cfg.Prices = &sim.Prices{GPUHour: make([]float64, len(c.Models))}
 	nodes := make([]int32, len(c.Nodes))
 	for n := range nodes {
 		nodes[n] = int32(n)
@@ -57,12 +61,33 @@ func (s *randomCase) drawEntry(t *rapid.T, nodes []int32) sim.CalendarEntry {
 type nodeWatch struct {
 	t       *rapid.T
 	view    sim.View
+	cfg     *sim.Config
+	policy  string
 	evicted int
+}
+
+// mayBindLate reports whether a pod can get its node long before it is bound, or be bound again in place.
+func (w *nodeWatch) mayBindLate() bool {
+	restarts := slices.ContainsFunc(w.cfg.Jobs, func(j workloads.Job) bool { return j.Restarts != nil })
+	return restarts || w.policy == "coscheduling" || w.policy == "yunikorn"
+}
+
+func (w *nodeWatch) reservedAgainst(job, node int32) bool {
+	return w.view.Queue(job) != 0 && slices.ContainsFunc(w.cfg.Calendar, func(c sim.CalendarEntry) bool {
+		since := w.view.Now() - c.At
+		if c.Every > 0 {
+			since %= c.Every
+		}
+		return c.Do == sim.DoReserve && slices.Contains(c.Nodes, node) && 0 < since && since < c.For
+	})
 }
 
 func (w *nodeWatch) Record(x sim.Transition) {
 	if x.Kind == sim.Bind && w.view.Down(x.Place) {
 		w.t.Fatalf("job %d binds to node %d, which is down", x.Job, x.Place)
+	}
+	if x.Kind == sim.Bind && !w.mayBindLate() && w.reservedAgainst(x.Job, x.Place) {
+		w.t.Fatalf("job %d binds to node %d, which is reserved for another queue", x.Job, x.Place)
 	}
 	if x.Kind == sim.Evict && x.Why.String() == sim.CauseNode.String() {
 		w.evicted++
@@ -70,7 +95,7 @@ func (w *nodeWatch) Record(x sim.Transition) {
 }
 
 func (s *randomCase) simulateFailures(t *rapid.T) (*sim.Result, *nodeWatch) {
-	w := &nodeWatch{t: t}
+	w := &nodeWatch{t: t, cfg: &s.cfg, policy: s.policy}
 	e, err := sim.New(&s.cfg, s.newPolicy(), w)
 	if err != nil {
 		t.Fatalf("%v", err)
@@ -98,6 +123,7 @@ func TestDeterminismAndSoundnessUnderFailures(t *testing.T) {
 			t.Fatalf("the second run differs")
 		}
 		wantAccountsWithinCapacity(t, first)
+		wantTenantsWithinWaste(t, first)
 		if s.cfg.Until == 0 {
 			wantVerdictsOnUnfinished(t, first)
 		}
@@ -120,6 +146,21 @@ func wantAccountsWithinCapacity(t *rapid.T, r *sim.Result) {
 			if sum := r.Books.Sum(m, a); capacity.Less(sum) || sum != overTime || r.Books.Rate(m, a) < 0 {
 				t.Fatalf("%s is %v, and %v over time, of %v", a, sum, overTime, capacity)
 			}
+		}
+	}
+}
+
+// wantTenantsWithinWaste finds GPUs that count for a tenant although their node withholds them.
+func wantTenantsWithinWaste(t *rapid.T, r *sim.Result) {
+	for m, accounts := range r.Idle.Accounts {
+		var wasted ledger.Uint128
+		for _, sum := range accounts[:ledger.NoDemand] {
+			wasted.Add(sum)
+		}
+		attributed := r.Idle.Allocated[m] // there is one tenant
+		attributed.Add(r.Idle.Claimed[m])
+		if wasted.Less(attributed) {
+			t.Fatalf("the tenant has %v of the waste %v", attributed, wasted)
 		}
 	}
 }

@@ -102,6 +102,17 @@ func (v View) AppendAllocations(list []Allocation) []Allocation {
 	return e.appendReserved(e.appendTerminating(list))
 }
 
+// AppendWithheld appends the idle GPUs in Absent and in the accounts of ledger.Withheld, with the
+// Job -1. They are apart from AppendAllocations, whose accounts can index ledger.Rates.
+func (v View) AppendWithheld(list []Allocation) []Allocation {
+	for n := range v.e.nodes.status {
+		if s := &v.e.nodes.status[n]; s.idleIn > ledger.Running {
+			list = append(list, Allocation{-1, int32(n), v.e.idleGPUs(int32(n)), s.idleIn})
+		}
+	}
+	return list
+}
+
 // appendPods appends the pods and placeholders that an admitted job has on nodes.
 func (e *Engine) appendPods(list []Allocation, j int32) []Allocation {
 	jb, placed := &e.jobs[j], e.jobs[j].bound
@@ -149,7 +160,7 @@ func (e *Engine) appendReserved(list []Allocation) []Allocation {
 		if e.now < iv.From || e.now >= iv.To {
 			continue
 		}
-		free := e.nodes.planes[Physical].free[iv.Node][topology.GPU] - taken[iv.Node]
+		free := e.claimable(iv.Node) - taken[iv.Node]
 		if milli := min(free, int64(iv.Pods)*e.sets[iv.Set].request[topology.GPU]); milli > 0 {
 			taken[iv.Node] += milli
 			list = append(list, Allocation{iv.Job, iv.Node, milli, ledger.BlockedReserved})

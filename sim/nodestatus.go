@@ -10,6 +10,7 @@ import (
 // opposite Action clears. Whatever has a known end is counted instead.
 type nodeStatus struct {
 	allocated int64          // milli-GPU of its bound and terminating pods, and of placeholders
+	assumed   int64          // milli-GPU of its assumed pods, which are unallocated whatever its status
 	idleIn    ledger.Account // of its other GPUs; NoDemand stands for all unallocated accounts
 	bookedFor uint64         // the owners for which its idle GPUs are booked as reserved
 
@@ -135,12 +136,38 @@ func (e *Engine) applyStatus(node int32) {
 
 	account, owners := e.idleAccount(node), e.reservedFor(node)
 	if m := e.nodes.model[node]; m >= 0 {
-		idle := e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU] - s.allocated
+		idle := e.idleGPUs(node)
 		e.ledger.Move(m, s.idleIn, account, idle)
 		e.countIdle(s, m, -idle)
 		s.idleIn, s.bookedFor = account, owners
 		e.countIdle(s, m, idle)
 	}
+}
+
+// idleGPUs returns the milli-GPU of a node that are in its account idleIn.
+func (w *clusterState) idleGPUs(node int32) int64 {
+	s := &w.nodes.status[node]
+	return w.cfg.Cluster.Nodes[node].Allocatable[topology.GPU] - s.allocated - s.assumed
+}
+
+// countAssumed keeps the GPUs of assumed pods among the unallocated ones, where the policy's claim
+// finds them.
+func (w *clusterState) countAssumed(node, model int32, milli int64) {
+	s := &w.nodes.status[node]
+	s.assumed += milli
+	if s.idleIn != ledger.NoDemand {
+		w.countIdle(s, model, -milli)
+		w.unalloc[model] += milli
+		w.ledger.Move(model, s.idleIn, ledger.NoDemand, milli)
+	}
+}
+
+// claimable returns the free milli-GPU of a node that a policy's reservation can claim.
+func (w *clusterState) claimable(node int32) int64 {
+	if w.nodes.status[node].idleIn != ledger.NoDemand {
+		return 0
+	}
+	return max(0, w.nodes.planes[Physical].free[node][topology.GPU])
 }
 
 func (e *Engine) idleAccount(node int32) ledger.Account {

@@ -223,5 +223,6 @@ func (e *Engine) endTerminating(id int32) {
 // nodeFreed signals that a pod released its resources. Pipelined pods bind first.
 func (e *Engine) nodeFreed(set, pod, node int32) {
 	e.bindPipelined(node)
+	e.releaseSpare(node)
 	e.signal(Signal{Kind: NodeFreed, Job: e.sets[set].job, Pod: pod, Set: set, Place: node})
 }

@@ -104,7 +104,7 @@ func (e *Engine) countReserved(n int32) {
 		e.idle.divideNode(e.clusterState, n)
 	}
 	r := &e.reservations
-	if milli := min(r.wanted[n], max(0, e.nodes.planes[Physical].free[n][topology.GPU])); milli != r.counted[n] {
+	if milli := min(r.wanted[n], e.claimable(n)); milli != r.counted[n] {
 		r.byModel[e.nodes.model[n]] += milli - r.counted[n]
 		r.counted[n] = milli
 	}

@@ -100,6 +100,25 @@ func (e *Engine) balance(p *pool) {
 	}
 }
 
+// releaseSpare lets a spare that has lost a pod or an assignment change back, before it gets others.
+func (e *Engine) releaseSpare(node int32) {
+	if len(e.cfg.Spares) == 0 {
+		return
+	}
+	if s := &e.nodes.status[node]; s.spare && len(e.pools[s.pool].standby) > 0 {
+		e.events.push(e.now, evSpareReleased, node, 0)
+	}
+}
+
+// releaseAssignedSpares precedes the end of a job's topology assignment.
+func (e *Engine) releaseAssignedSpares(j int32) {
+	for p, end := e.tx.PodsOf(j); len(e.cfg.Spares) > 0 && p < end; p++ {
+		if pd := e.pods.At(p); pd.assigned && pd.pin >= 0 {
+			e.releaseSpare(pd.pin)
+		}
+	}
+}
+
 func (e *Engine) bestStandby(p *pool) int32 {
 	return slices.MinFunc(p.standby, func(a, b int32) int { return e.standbyRank(a) - e.standbyRank(b) })
 }

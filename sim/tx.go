@@ -285,6 +285,7 @@ func (e *Engine) clearHold(pd *pod) {
 func (e *Engine) reserve(j, node int32, milli int64) {
 	if m := e.nodes.model[node]; m >= 0 {
 		e.reserved[m] += milli
+		e.countAssumed(node, m, milli)
 		e.idle.claim(j, m, milli)
 	}
 }

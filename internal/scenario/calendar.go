@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -101,11 +102,17 @@ func (r *resolver) newQuota(p path, e *Event, q *quota.Queue) (items []quota.Ite
 	return items
 }
 
-// checkQuotaFollowsNodes warns that Kueue admits for nodes that are absent, as long as nothing sets
-// the quota.
-func (r *resolver) checkQuotaFollowsNodes(events []Event) {
+// assumeOfEvents says what the events do not change although a planner may expect it.
+func (r *resolver) assumeOfEvents(events []Event) {
 	has := func(names ...string) bool {
 		return slices.ContainsFunc(events, func(e Event) bool { return slices.Contains(names, e.Do) })
+	}
+	namesNodes := func(e Event) bool {
+		return e.Domain != "" || e.Nodes != "" && !strings.HasSuffix(e.Nodes, "*") || e.Node != "" && e.Every != 0
+	}
+	if r.Scale.Cluster > 1 && slices.ContainsFunc(events, namesNodes) {
+		r.warn("events that name nodes or domains apply to those alone, and not to the copies that scale.cluster adds; " +
+			"a selector or nodes with * includes them")
 	}
 	if has("add", "retire") && !has("setQuota") {
 		r.assume("quota does not follow deliveries and retirements, so a policy that admits by quota alone may admit " +

@@ -116,7 +116,7 @@ func (r *resolver) resolveEvents() {
 	c := r.out.Config
 	c.Actions, c.Calendar = append(deliveries.absent, list...), calendar
 	r.checkSkipped(c.Actions, calendar)
-	r.checkQuotaFollowsNodes(r.Events)
+	r.assumeOfEvents(r.Events)
 }
 
 // deliveries finds the nodes that are absent at time 0: those whose first event is add.

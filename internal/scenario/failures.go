@@ -37,6 +37,9 @@ type FailureRate struct {
 
 	UptimeDistribution *Distribution `yaml:"uptimeDistribution"` // default: exponential
 	RepairDistribution *Distribution `yaml:"repairDistribution"` // default: exponential
+
+	// how many repairs can be under way at once. meanRepair then leaves out the wait for a crew; default: unlimited
+	Crews int32 `yaml:"crews,positive"`
 }
 
 // Distribution gives the spread of a random time around its mean.
@@ -108,7 +111,11 @@ func (r *resolver) failureRate(p path, given *FailureRate, level int32) sim.Fail
 	case given.MeanRepair == nil:
 		r.fail(p.To("meanRepair"), "missing: expected the mean time until a failed node is back, such as 2d, or 0")
 	}
-	return sim.FailureRate{Level: level,
+	first, last := r.cluster.DomainsAt(level)
+	if given.Crews > 0 && given.Crews < last-first {
+		r.assume("repairs wait for one of %s, so the outages of a node change with the size of the cluster", text.Count(int(given.Crews), "crew"))
+	}
+	return sim.FailureRate{Level: level, Crews: given.Crews,
 		Uptime: r.distribution(p.To("uptimeDistribution"), given.UptimeDistribution, given.MeanUptime),
 		Repair: r.distribution(p.To("repairDistribution"), given.RepairDistribution, or(given.MeanRepair, 0))}
 }
@@ -144,7 +151,11 @@ func (r *resolver) finishFailures(log *outageLog) {
 	if log != nil {
 		r.alignOutages(log, c.Failures.Log)
 	}
+	if r.File.Workload.Trace != nil {
+		r.assume("the log's run times count as work, so failures that they already contain are counted twice")
+	}
 	if len(c.Failures.Rates) > 0 {
+		r.limitOutages()
 		r.assume("failures at a rate are independent, but real failures cluster: more nodes are down at once, " +
 			"and more spares are needed; failures.trace replays a log")
 	}
@@ -161,6 +172,21 @@ func (r *resolver) finishFailures(log *outageLog) {
 	}
 	if instant {
 		r.assume("a job without a start-up time restarts at once after a failure; its startup or timing.start sets one")
+	}
+}
+
+// mostOutages bounds the time and memory of a run: it is 100 years of 100,000 nodes at published rates.
+const mostOutages = 20_000_000
+
+func (r *resolver) limitOutages() {
+	var outages float64
+	length := r.lastWork()
+	for _, rate := range r.out.Config.Failures.Rates {
+		outages += float64(len(r.cluster.Nodes)) * float64(length) / (float64(rate.Uptime.Mean) + float64(rate.Repair.Mean))
+	}
+	if outages > mostOutages {
+		r.fail(at("failures"), "about %s outages of nodes in %s: expected at most %s; check the unit of meanUptime, or set until",
+			text.Number(outages, 0), Duration(length), text.Number(mostOutages, 0))
 	}
 }
 

@@ -65,6 +65,7 @@ func TestDatedLogBeginsAtItsDate(t *testing.T) {
 func TestBadFailuresAndEvents(t *testing.T) {
 	const log = "node,start,end\nhost-1,1h,2h\nhost-2,3h,4h\n"
 	for _, c := range []struct{ fields, log, want string }{
+		{"failures: {meanUptime: 1m, meanRepair: 0}\nuntil: 9000d", "", "check the unit of meanUptime"},
 		{"failures: {}", "", "expected meanUptime and meanRepair, or trace"},
 		{"failures: {meanUptime: 240d}", "", "failures.meanRepair: missing"},
 		{"failures: {meanUptime: 30, meanRepair: 1}", "", "a number without a unit is seconds"},
@@ -80,7 +81,8 @@ func TestBadFailuresAndEvents(t *testing.T) {
 		{"failures: {trace: log}", "node,when\nx,1\n", "expected the columns node, start and end"},
 		{"failures: {trace: log}", "node,start,end\nx,1,2\nx,5,4\n", "log:3"},
 		{"failures: {trace: log}", "node,start,end\nx,1,2025-01-01\n", "not both"},
-		{"failures: {trace: log}", "node,start,end\nx,soon,2\n", `"soon": expected seconds`},
+		{"failures: {trace: log}", "node,start,end\nx,soon,2\n", `"soon": expected a number`},
+		{"failures: {trace: log}", "node,start,end\nx,45718.17,45730.4\n", "seconds or a spreadsheet's dates"},
 		{"spares: {count: 1, per: host}", "", "expected a level above the host"},
 		{"spares: 2000000", "", "--max-nodes"},
 		{"workload: {jobs: [{id: j, gpus: 8, duration: 1h, checkpoint: {interval: optimal, cost: 1m}}]}", "", "expected failures in the scenario"},
@@ -104,6 +106,7 @@ func TestWhatFailuresAndEventsSay(t *testing.T) {
 	for fields, want := range map[string]string{
 		"failures: {meanUptime: 240d, meanRepair: 2d}":                               "real failures cluster",
 		"failures: {trace: log, resample: 1d}":                                       "a seed is one draw",
+		"scale: {cluster: 2}\nevents: [{at: 1d, do: add, domain: rack-1}]":           "not to the copies",
 		"failures: {trace: log}":                                                     "guessed: log covers 4 nodes",
 		"failures: {trace: log}\nuntil: 2d":                                          "no node fails after 1d",
 		"events: [{at: 1h, do: down, node: host-0}, {at: 1h, do: up, node: host-0}]": "1 event is skipped",

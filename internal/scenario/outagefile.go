@@ -28,9 +28,10 @@ type outageLog struct {
 
 	origin int64 // the time of the rows at which sim.OutageLog begins
 
-	table   *tableread.Reader
-	columns [numOutageColumns]outageColumn
-	timed   bool // a time has been read, so dated is known
+	table     *tableread.Reader
+	columns   [numOutageColumns]outageColumn
+	timed     bool // a time has been read, so dated is known
+	withUnits bool // some time is written as a duration
 }
 
 type outageRow struct {
@@ -109,7 +110,7 @@ func readOutageLog(in io.Reader, name string) (*outageLog, error) {
 		cells, err := l.table.Next()
 		if cells == nil {
 			l.warnings = l.table.Warnings
-			return l, err
+			return l, cmp.Or(err, l.refuseSerialDates())
 		}
 		if err := l.readRow(cells); err != nil {
 			return nil, err
@@ -137,6 +138,20 @@ func (l *outageLog) readHeader() error {
 		t.Unquoted(shapes)
 	}
 	return nil
+}
+
+// refuseSerialDates rejects a log whose times may be a spreadsheet's dates, which count days from
+// 1900. As seconds, all of them would lie between the 10th and the 17th hour.
+func (l *outageLog) refuseSerialDates() error {
+	const year2000, year2069 = 36_526e9, 62_000e9
+	start := l.columns[startColumn]
+	outside := func(row outageRow) bool { return row.from < year2000 || row.from > year2069 }
+	if start.unit != "" || l.withUnits || len(l.rows) == 0 || slices.ContainsFunc(l.rows, outside) {
+		return nil
+	}
+	name := l.table.Header[start.at]
+	return l.table.HeaderError(start.at, name, "the numbers may be seconds or a spreadsheet's dates: "+
+		"save the cells as dates, or name the column %s_seconds", name)
 }
 
 // notAnOutage matches the states of Slurm in which a node is switched off to save power, or does not
@@ -243,10 +258,12 @@ func (l *outageLog) length(cell, unit string) (int64, error) {
 	}
 	if isDecimal(number) {
 		number += unit
+	} else {
+		l.withUnits = true
 	}
 	ns, err := duration.Parse(strings.ReplaceAll(number, " ", ""))
 	if err != nil || ns < 0 {
-		return 0, fmt.Errorf("%s: expected seconds, a duration such as 1h30m or a date such as %s, from 0 to 100 years",
+		return 0, fmt.Errorf("%s: expected a number, a duration such as 1h30m or a date such as %s, from 0 to 100 years",
 			decode.Quote(cell), time.DateTime)
 	}
 	return ns, nil

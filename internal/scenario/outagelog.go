@@ -85,7 +85,7 @@ func (r *resolver) logPeriod(given *Failures, log *outageLog) int64 {
 		r.warn("%s goes on for longer than failures.period, %s: the rest is left out", given.Trace, given.Period)
 	}
 	if open > 0 {
-		r.assume("%s: an outage without an end lasts until the log ends, after %s (it has %d)", given.Trace, Duration(period), open)
+		r.warn("%s has %s without an end, taken to last until the log ends after %s", given.Trace, text.Count(open, "outage"), Duration(period))
 	}
 	return period
 }

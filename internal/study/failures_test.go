@@ -150,6 +150,17 @@ until: 1000d
 	}
 }
 
+// With c crews the weight of k nodes down obeys w(k+1) = w(k) (n+s-k) (repair/uptime) / min(k+1, c).
+func TestAvailabilityWithOneCrew(t *testing.T) {
+	s := loadBody(t, "", `cluster: {nodes: [{name: n, count: 4, gpus: 8}]}
+failures: {meanUptime: 10d, meanRepair: 1d, crews: 1}
+spares: 2
+workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}
+until: 3000d
+`)
+	wantMean(t, overSeeds(t, s, metrics.Availability, 20), 0.920578, 0.01)
+}
+
 // A run starts with the long-run share of its nodes down, so a short one is not flattered.
 func TestFailuresStartInTheirSteadyState(t *testing.T) {
 	s := loadBody(t, "", `cluster: {synthetic: {racks: 50, hosts: 4, gpus: 1}}
@@ -280,6 +291,21 @@ events: [{at: 1h, do: reserve, nodes: "*", tenant: a, for: 3h}]`,
 				}
 			}
 		})
+	}
+}
+
+// A spare in another rack is of no use to a job that requires one. The job waits for the repair at 3h,
+// or until 4h if another job has taken the spare and the repaired node stands by.
+func TestRepairedNodeReturnsToItsRack(t *testing.T) {
+	for other, end := range map[string]float64{"": 5, ", {id: k, gpus: 32, submit: 1h, duration: 3h}": 6} {
+		s := loadBody(t, "", `cluster: {nodes: [{name: a, count: 3, gpus: 8, rack: a}, {name: b, gpus: 8, rack: b}]}
+spares: 1
+workload: {jobs: [{id: j, gpus: 24, duration: 2h, submit: 61m, topology: {required: rack}}%s]}
+events: [{at: 1h, do: down, node: a-0, for: 2h}]
+`, other)
+		for _, run := range measurePolicies(t, s, "gang-topology", "backfill") {
+			run.wantMetrics(t, map[string]float64{"makespan_seconds": end * hourSeconds, "jobs.unfinished": 0})
+		}
 	}
 }
 

@@ -213,3 +213,12 @@ func TestNormalTail(t *testing.T) {
 		t.Error("the middle and the ends")
 	}
 }
+
+func TestUnitDistributionsHaveMeanOne(t *testing.T) {
+	mean, variance := moments(func(h uint64) float64 { return UnitWeibull(h, 2) })
+	near(t, "Weibull's mean", mean, 1, 0.01)
+	near(t, "Weibull's variance", variance, 4/math.Pi-1, 0.01)
+	mean, variance = moments(func(h uint64) float64 { return UnitLogNormal(h, 0.5) })
+	near(t, "the log-normal's mean", mean, 1, 0.01)
+	near(t, "the log-normal's variance", variance, math.Exp(0.25)-1, 0.01)
+}

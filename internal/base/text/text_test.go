@@ -15,3 +15,11 @@ func TestFormats(t *testing.T) {
 		}
 	}
 }
+
+func TestUnpadded(t *testing.T) {
+	for name, want := range map[string]string{"n-007": "n-7", "n-000": "n-0", "r01n100": "r1n100", "010-x2": "10-x2", "n": "n"} {
+		if got := Unpadded(name); got != want {
+			t.Errorf("%s becomes %s, want %s", name, got, want)
+		}
+	}
+}

@@ -109,6 +109,9 @@ func consistentlyLower(metric string, low, high *Candidate) bool {
 		return true
 	}
 	pairs := distinctPairs(low, high)
+	if lowerInEveryDraw(metric, pairs) {
+		return true
+	}
 	if len(pairs) < 2 {
 		return false
 	}
@@ -121,6 +124,28 @@ func consistentlyLower(metric string, low, high *Candidate) bool {
 	}
 	significant := stats.SignedRank(differences).P < significance && stats.Median(differences) > 0
 	return inEverySeed || significant
+}
+
+// fewestDraws is the number of draws of the failures that must agree, as five replays must.
+const fewestDraws = 5
+
+// lowerInEveryDraw compares replays one by one if each has its own draw of the failures. A bad draw
+// delays both candidates, so their ranges overlap even where one is always the better.
+func lowerInEveryDraw(metric string, pairs [][2]*metrics.Run) bool {
+	draws := 0
+	for _, p := range pairs {
+		lows, highs := observations(metric, p[0]), observations(metric, p[1])
+		if p[0].Setup == nil || !p[0].Setup.RandomFailures || len(lows) != len(highs) {
+			return false
+		}
+		for i := range lows {
+			if lows[i] >= highs[i] || !FarApart(lows[i], highs[i]) {
+				return false
+			}
+		}
+		draws += len(lows)
+	}
+	return draws >= fewestDraws
 }
 
 func rangeIsBelow(low, high []float64) bool {

@@ -101,3 +101,30 @@ func TestHeadlineStatesTheLivelockOfAWinner(t *testing.T) {
 		}
 	}
 }
+
+// Bad draws delay both candidates, so only the pairs show that one is the better.
+func TestDrawsOfFailuresAreComparedInPairs(t *testing.T) {
+	candidate := func(name string, random bool, delays ...float64) Candidate {
+		var each []measures
+		for _, d := range delays {
+			each = append(each, measures{job: d, work: d})
+		}
+		c := replays(name, each...)
+		c.Runs[0].Setup = &metrics.Setup{RandomFailures: random}
+		return c
+	}
+	for _, c := range []struct {
+		random bool
+		worse  []float64
+		want   Side
+	}{
+		{true, []float64{1500, 3000, 4500, 6000, 7500}, A},
+		{false, []float64{1500, 3000, 4500, 6000, 7500}, Neither},
+		{true, []float64{1500, 3000, 2900, 6000, 7500}, Neither},
+	} {
+		a, b := candidate("a", c.random, 1000, 2000, 3000, 4000, 5000), candidate("b", c.random, c.worse...)
+		if got, _ := Compare(&a, &b); got.Winner != c.want {
+			t.Errorf("%+v: the winner is %v", c, got.Winner)
+		}
+	}
+}

@@ -9,8 +9,9 @@ import (
 )
 
 // stateOf gives an account its position among the states of timeline.js. Running is 0.
-var stateOf = [ledger.Running + 1]int32{
+var stateOf = [ledger.Slots]int32{
 	ledger.Held: 1, ledger.Starting: 2, ledger.Terminating: 3, ledger.BlockedReserved: 4, ledger.Down: 5,
+	ledger.Reserved: 4, ledger.Cordoned: 6, ledger.Spare: 6, ledger.Absent: 6,
 }
 
 // use is what a job has of a row in one state. The job is -1 for none or several.
@@ -119,7 +120,7 @@ func (p *panel) Between(v sim.View, from, to int64) {
 			continue
 		}
 		if !listed {
-			p.list, listed = v.AppendAllocations(p.list[:0]), true
+			p.list, listed = v.AppendWithheld(v.AppendAllocations(p.list[:0])), true
 		}
 		if from >= p.end { // as in the ledger of an extended run
 			p.list = slices.DeleteFunc(p.list, func(a sim.Allocation) bool { return a.Account == ledger.Terminating })

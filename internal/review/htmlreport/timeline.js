@@ -1,8 +1,9 @@
 const states = [
   ['running', '#8fbddd'], ['held, gang incomplete', '#c8331b'], ['starting', '#f0b840'],
-  ['terminating', '#a0619a'], ['reserved', '#1f9e7a'], ['down', '#4a4a4a'], ['free', '#f4f4f4'],
+  ['terminating', '#a0619a'], ['reserved', '#1f9e7a'], ['down', '#4a4a4a'],
+  ['cordoned, spare or absent', '#b5ad78'], ['free', '#f4f4f4'],
 ];
-const [RUNNING, HELD, FREE] = [0, 1, 6];
+const [RUNNING, HELD, FREE] = [0, 1, 7];
 const runningShades = ['#8fbddd', '#7fb1d6', '#a3c9e4']; // tell neighbouring jobs apart
 const LEFT = 72, AXIS = 20; // pixels for the names of racks and for the times
 const byId = id => document.getElementById(id);

@@ -128,13 +128,17 @@ func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.
 // sized is a variable so that tests can replace it.
 var sized = sizeOf
 
-// sizeOf is how many GPUs a cell's cluster has, nodes that are down included.
+// sizeOf is how many GPUs a cell's cluster has, nodes that are down included. It is their mean if
+// nodes are delivered or retired.
 func sizeOf(c *sweep.Cell) (float64, error) {
 	r, err := rundir.Open(c.Dir)
 	if err != nil {
 		return 0, err
 	}
-	var milli int64
+	if gpus, ok := r.Summary.Metrics.Get("gpus.capacity"); ok {
+		return gpus, nil
+	}
+	var milli int64 // releases stored no such metric
 	for _, m := range r.Summary.Models {
 		milli += m.Running
 		for _, a := range m.Accounts {

@@ -350,6 +350,7 @@ failures:
   meanRepair: 2d
   uptimeDistribution: {name: weibull, shape: 0.7}
   repairDistribution: lognormal
+  crews: 3
   levels: {rack: {meanUptime: 1000d, meanRepair: 4h}}
 spares: {count: 1, per: rack}
 workload: {jobs: [{id: a, gpus: 64, duration: 9d, checkpoint: {interval: optimal, cost: 1m}, backoffLimit: 6}]}

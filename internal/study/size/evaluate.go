@@ -35,10 +35,11 @@ type Seed struct {
 	followed    bool // following jobs past `until` changed a value of Metrics
 	replays     int
 
-	steady     steadyState
-	misses     []Miss
-	quotaLimit string
-	failures   *sim.Failures
+	steady      steadyState
+	misses      []Miss
+	quotaLimit  string
+	failures    *sim.Failures
+	failedNodes int64 // in the window
 
 	corrected    report.Values // of the targets on waits and delays; nil without a correction
 	metCorrected bool
@@ -122,7 +123,7 @@ func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
 		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.measureUndone(r)
-	out.failures = r.Config.Failures
+	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
 	for _, t := range q.Targets {
 		holds := t.Meets(values)

@@ -1,6 +1,9 @@
 package size
 
 import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -27,12 +30,23 @@ func usableGPUs(r *sim.Result) float64 {
 	return max(0, all-lacking.Float64()/float64(r.Window.To-r.Window.From))
 }
 
+// fewFailures is the count below which its relative standard error exceeds a sixth or so.
+const fewFailures = 30
+
 // failureSentences says what an answer under random failures rests on.
 func (f *PolicyResult) failureSentences() (sentences []string) {
 	seeds := f.decisive().Seeds
 	failures := seeds[0].failures
 	if failures.IsRandom() && len(seeds) == 1 {
 		sentences = append(sentences, "This rests on one draw of the failures, and another may give another answer; use --seeds.")
+	}
+	var seen int64
+	for i := range seeds {
+		seen += seeds[i].failedNodes
+	}
+	if failures.IsRandom() && seen < fewFailures {
+		sentences = append(sentences, fmt.Sprintf("The runs at this value saw %s in their windows, too few to show what failures cost; "+
+			"use more seeds or a later until.", text.Count(int(seen), "node failure")))
 	}
 	if failures != nil && len(failures.Rates) > 0 {
 		sentences = append(sentences, "It assumes independent failures. Real ones cluster, and can need twice the spares; "+
