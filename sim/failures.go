@@ -53,7 +53,7 @@ type OutageLog struct {
 	Begin  int64 // time of the run at which the log begins, ns; may be negative
 	Repeat bool  // the log begins again after each Period
 	// Block, if it is not 0, replaces the replay: each Block ns of the run get the outages that begin in
-	// a random stretch of that length.
+	// a random stretch of that length, with their slots rotated at random.
 	Block int64
 }
 
@@ -97,7 +97,8 @@ func (f *Failures) sources(c *topology.Cluster, seed uint64) (list []outageSourc
 	}
 	for number, nodes := range f.Log.Copies {
 		hasNode := func(o Outage) bool { return nodes[o.Slot] >= 0 }
-		if slices.ContainsFunc(f.Log.Outages, hasNode) {
+		resampled := f.Log.Block > 0 && len(f.Log.Outages) > 0 && slices.Max(nodes) >= 0
+		if resampled || slices.ContainsFunc(f.Log.Outages, hasNode) {
 			list = append(list, newLogReader(f.Log, seed, number))
 		}
 	}

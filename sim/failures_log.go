@@ -17,6 +17,7 @@ type logReader struct {
 	block  int64 // its number; block 0 starts at OutageLog.Begin
 	offset int64 // where in the log the block starts
 	first  int   // the first outage at or after offset
+	shift  int   // added to the slots of the block
 	read   int   // outages of the block so far
 }
 
@@ -35,6 +36,9 @@ func (r *logReader) open(block int64) {
 	switch {
 	case r.log.Block > 0:
 		r.offset = r.randomOffset(id, uint64(block))
+		// A long outage that is drawn twice would overlap itself on its own node, and count only once.
+		slots := uint64(len(r.log.Copies[r.number]))
+		r.shift = int(rng.Below(rng.Hash(r.seed, rng.NodeRepair, id, uint64(block)), slots))
 	case r.number > 0:
 		r.offset = r.randomOffset(id, 0)
 	}
@@ -64,7 +68,8 @@ func (r *logReader) next() (outage, bool) {
 			continue
 		}
 		r.read++
-		node := log.Copies[r.number][row.Slot]
+		nodes := log.Copies[r.number]
+		node := nodes[(int(row.Slot)+r.shift)%len(nodes)]
 		o := outage{from: start + into, to: start + into + (row.To - row.From), first: node, last: node + 1}
 		if node < 0 || o.from < earliest && o.to <= earliest {
 			continue

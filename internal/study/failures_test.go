@@ -422,8 +422,9 @@ until: 349d
 		t.Errorf("availability %v, want 0.8313", got)
 	}
 
+	// Resampling keeps the time down, but for the 1 % in which two outages meet on one node.
 	s = loadBody(t, dir, body, "{synthetic: {hosts: 800, gpus: 8}}", ", resample: 7d")
-	wantMean(t, overSeeds(t, s, "gpu_hours.down", 20), 2*620413.85, 0.15*2*620413.85)
+	wantMean(t, overSeeds(t, s, "gpu_hours.down", 20), 0.99*2*620413.85, 0.15*2*620413.85)
 }
 
 // A job on 384 of the 400 nodes is useful for 78.9 % of the year without the outages of no length,
