@@ -67,6 +67,7 @@ func (a admitter) Reset(v sim.View) {
 		s.network = networkConfig{}
 	}
 	s.queueHeap.compare, s.victimHeap.compare = s.compareQueues, s.compareVictims
+	s.buffers.nodes.compare = compareCandidates
 	s.buffers.failed, s.peersOf = map[attempt]bool{}, map[string]*peers{}
 	s.resetNodes()
 	s.resetQueues()

@@ -22,9 +22,11 @@ const (
 // evictionBuffers are reused between searches.
 type evictionBuffers struct {
 	starving                  []*job
-	nodes                     []candidate
+	nodes                     priorityQueue[candidate]
 	candidates, vote, victims []int32
 	failed                    map[attempt]bool // in the current action
+
+	visits, polls int64 // of starving jobs and of nodes; tests bound their growth
 }
 
 // attempt holds all that decides the search of a job with one role and no placed pod.
@@ -51,8 +53,11 @@ func anyRole(*role) bool { return true }
 // preempt lets starving jobs evict other jobs of their queue, and then their own pods.
 func (s *scheduler) preempt() {
 	s.forgetGainers(0)
+	if !s.anyWaiting(s.mayPreempt) {
+		return
+	}
 	clear(s.buffers.failed)
-	s.fillHeaps(s.waiting, func(j *job) bool { return j.highestTier < 0 && s.isStarving(j) })
+	s.fillHeaps(s.waiting, s.isPreemptor)
 	for s.queueHeap.Len() > 0 {
 		q := s.queueHeap.pop()
 		s.buffers.starving = append(s.buffers.starving[:0], q.jobHeap.items...)
@@ -73,6 +78,26 @@ func (s *scheduler) preempt() {
 			}
 		}
 	}
+}
+
+func (s *scheduler) isPreemptor(j *job) bool { return j.highestTier < 0 && s.isStarving(j) }
+
+// mayPreempt is false if preempt is sure to find neither room nor a victim for any pod of a job.
+func (s *scheduler) mayPreempt(j *job) bool {
+	if !s.isPreemptor(j) {
+		return false
+	}
+	for i := range j.roles {
+		if j.roles[i].count[pending] == 0 {
+			continue
+		}
+		share := s.dominantShare(j.allocated.Plus(j.roles[i].request))
+		anyVictims := s.mayHaveVictims(j, share, sameQueue) || s.mayHaveVictims(j, share, sameJob)
+		if anyVictims || s.roomAtMost(j.firstSet+int32(i), s.root) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // reclaim lets starving jobs evict pods of other queues.
@@ -108,6 +133,7 @@ func (s *scheduler) reclaim() {
 // evictForJob pipelines pods while a job starves, and rolls back unless the job ends pipelined. It
 // reports whether the last pod that it tried keeps a node.
 func (s *scheduler) evictForJob(j *job, from scope) (placed bool) {
+	s.buffers.visits++
 	key, shared := s.attemptOf(j)
 	if shared && s.buffers.failed[key] {
 		return false
@@ -142,33 +168,49 @@ func (s *scheduler) evictForPod(pod int32, from scope) bool {
 		from != otherQueues && nominated >= 0 && !s.v.Unschedulable(nominated) {
 		return false
 	}
-	share := s.dominantShare(j.allocated.Plus(*s.request(pod)))
-	bounds := &voteBounds{anyElastic: j.pods > j.MinMember, lowestPriority: j.priority, mostLeft: s.shareOf(j)}
-	if from != sameJob {
-		bounds = s.clusterBounds()
-	}
-	voters := s.voters(from)
-	anyVictims := bounds.allow(voters, j, share)
+	share, voters := s.dominantShare(j.allocated.Plus(*s.request(pod))), s.voters(from)
+	anyVictims := s.mayHaveVictims(j, share, from)
 	if !anyVictims && s.roomAtMost(set, s.root) == 0 {
 		return false
 	}
-	nodes, suits := s.buffers.nodes[:0], batch.Room(s.v, sim.Empty, set)
+	nodes, suits := s.buffers.nodes.items[:0], batch.Room(s.v, sim.Empty, set)
 	room, terms := batch.Room(s.v, sim.Physical, set), s.terms.Filter(set)
 	for n, last := batch.Span(s.v, set, 0, int32(len(s.nodes))); n < last; n++ {
 		promising := room[n] > 0 || s.isUnsettled[n] ||
 			anyVictims && (from == sameJob || s.nodes[n].bounds.allow(voters, j, share))
-		if !promising || suits[n] == 0 || s.v.Unschedulable(n) || !terms.Allows(n) {
-			continue
-		}
-		if _, enough := s.victimsOn(pod, n, from); enough {
+		if promising && suits[n] > 0 && !s.v.Unschedulable(n) && terms.Allows(n) {
 			nodes = append(nodes, candidate{node: n})
 		}
 	}
-	if s.buffers.nodes = nodes; from != otherQueues {
+	if from != otherQueues {
 		s.scoreNodes(pod, -1, nodes)
-		slices.SortStableFunc(nodes, func(a, b candidate) int { return cmp.Compare(b.score, a.score) })
 	}
-	return slices.ContainsFunc(nodes, func(c candidate) bool { return s.evictOn(pod, c.node, from) })
+	// The score of a node does not depend on its victims, so the plugins vote only on those tried.
+	s.buffers.nodes.adopt(nodes)
+	for s.buffers.nodes.Len() > 0 {
+		if s.evictOn(pod, s.buffers.nodes.pop().node, from) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayHaveVictims is false if the plugins are sure to allow no victim for a pod of a job. share is
+// the job's dominant share with that pod.
+func (s *scheduler) mayHaveVictims(j *job, share float64, from scope) bool {
+	if from != sameJob {
+		return s.clusterBounds().allow(s.voters(from), j, share)
+	}
+	own := voteBounds{anyElastic: j.pods > j.MinMember, lowestPriority: j.priority, mostLeft: s.shareOf(j)}
+	return own.allow(s.voters(from), j, share)
+}
+
+// compareCandidates puts the highest score first, and then the first node.
+func compareCandidates(a, b candidate) int {
+	if a.score != b.score {
+		return cmp.Compare(b.score, a.score)
+	}
+	return cmp.Compare(a.node, b.node)
 }
 
 // evictOn evicts victims until the pod fits and pipelines it, or changes nothing.
@@ -177,7 +219,10 @@ func (s *scheduler) evictOn(pod, node int32, from scope) bool {
 	if from == otherQueues {
 		as = reclaimed
 	}
-	victims, _ := s.victimsOn(pod, node, from)
+	victims, enough := s.victimsOn(pod, node, from)
+	if !enough {
+		return false
+	}
 	s.orderVictims(victims, pod)
 	for !s.v.FitsFutureIdle(s.v.SetOf(pod), node) ||
 		as == preempted && !s.isAllocatable(s.jobOf(pod).queue, s.request(pod)) {
@@ -199,6 +244,7 @@ func (s *scheduler) evictOn(pod, node int32, from scope) bool {
 // victimsOn returns the pods on a node that the plugins allow to evict for a pod, and whether the
 // node is worth trying.
 func (s *scheduler) victimsOn(pod, node int32, from scope) (victims []int32, enough bool) {
+	s.buffers.polls++
 	j, candidates := s.jobOf(pod), s.buffers.candidates[:0]
 	onlyBestEffort := from != otherQueues && s.roleOf(pod).bestEffort
 	for _, p := range s.nodes[node].pods {

@@ -38,6 +38,12 @@ func (q *priorityQueue[T]) reset(items []T) {
 	}
 }
 
+// adopt orders a slice in place. Its layout differs from that of reset, so the order must be total.
+func (q *priorityQueue[T]) adopt(items []T) {
+	q.items = items
+	heap.Init(q)
+}
+
 // fillHeaps orders the valid jobs that keep accepts, and the queues that have any.
 func (s *scheduler) fillHeaps(jobs []*job, keep func(*job) bool) {
 	for _, j := range jobs {

@@ -57,6 +57,26 @@ func (s *scheduler) removeSingle(j *job) {
 	s.single = s.single[:len(s.single)-1]
 }
 
+// anyWaiting reports whether a test holds for a waiting job. Peers to which the session has given
+// no node are still equal, so one stands for all.
+func (s *scheduler) anyWaiting(test func(*job) bool) bool {
+	if slices.ContainsFunc(s.single, test) {
+		return true
+	}
+	for _, c := range s.journal {
+		if j := s.jobOf(c.pod); j.peers != nil && test(j) {
+			return true
+		}
+	}
+	for _, p := range s.backlog {
+		unchanged := slices.IndexFunc(p.jobs, func(j *job) bool { return j.allocated[topology.Pods] == 0 })
+		if unchanged >= 0 && test(p.jobs[unchanged]) {
+			return true
+		}
+	}
+	return false
+}
+
 // groupWaiting gives peers to the jobs that have failed before and that the session has not changed.
 func (s *scheduler) groupWaiting() {
 	for _, c := range s.journal {

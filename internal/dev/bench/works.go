@@ -35,6 +35,7 @@ func works(shared string) []work {
 		{name: "zones-250", scenario: stored("zones-gang", "racks: 10", "racks: 2"), axis: "nodes", size: 250},
 		{name: "contention-12500", scenario: stored("contention-12500")},
 		{name: "contention-1250", scenario: stored("contention-1250")},
+		{name: "queues-1000", scenario: manyQueues(1000), axis: "queues", size: 1000},
 		{name: "queues-100", scenario: firstQueues(100), axis: "queues", size: 100},
 		{name: "queues-30", scenario: firstQueues(30), axis: "queues", size: 30},
 		{name: "queues-10", scenario: firstQueues(10), axis: "queues", size: 10},
@@ -56,6 +57,8 @@ func works(shared string) []work {
 		list = append(list, work{name: "philly-" + policy, scenario: replay(philly, 10, 12, 1), policy: policy})
 	}
 	return append(list,
+		work{name: "philly-preempt", scenario: preempting(replay(philly, 10, 12, 1), "")},
+		work{name: "philly-preempt-drf", scenario: preempting(replay(philly, 10, 12, 1), allVotes)},
 		work{name: "philly-x4", scenario: replay(philly, 20, 16, 4)},
 		work{name: "ricc", scenario: replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1), policy: "backfill"},
 		work{name: "ricc-slurm", scenario: replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1), policy: "slurm"},
@@ -80,6 +83,34 @@ func firstQueues(n int) source {
 		}
 	}
 	return stored("queues-100", edits...)
+}
+
+// manyQueues continues the pattern of queues-100 to n queues.
+func manyQueues(n int) source {
+	return func(string) (string, error) {
+		var queues, jobs strings.Builder
+		for q := range n {
+			fmt.Fprintf(&queues, "- {name: q%d, cohort: all, quota: {gpu: 64}, "+
+				"preemption: {withinClusterQueue: LowerPriority, reclaimWithinCohort: Any}}\n", q)
+			const job = "  - {id: %s%d, queue: q%[2]d, submit: %d, submitEvery: %d, duration: %d, %s}\n"
+			fmt.Fprintf(&jobs, job, "s", q, 37*q%600, 450+53*q%300, 3000+131*q%1800, "count: 80, gpus: 8")
+			fmt.Fprintf(&jobs, job, "g", q, 211*q%2400, 2100+71*q%600, 1200+97*q%900, "count: 20, gpus: 32, priority: 9")
+		}
+		return fmt.Sprintf(header+"cluster: {synthetic: {racks: %d, hosts: 8, gpus: 8}}\nqueues:\n%sworkload:\n  jobs:\n%s"+
+			"policies: [gang-topology]\ntiming: kubernetes\nseed: 1\n", n, &queues, &jobs), nil
+	}
+}
+
+// allVotes are Volcano's default tiers with the preemption votes of gang and drf.
+const allVotes = "priority, gang, conformance; overcommit, drf, predicates, proportion, nodeorder, binpack"
+
+// preempting runs a scenario under Volcano with the action preempt. Empty tiers are the default.
+func preempting(scenario source, tiers string) source {
+	return func(dir string) (string, error) {
+		text, err := scenario(dir)
+		const policy = "policies: [{name: volcano, actions: 'enqueue, allocate, preempt, backfill', tiers: '%s'}]\n"
+		return text + fmt.Sprintf(policy, tiers), err
+	}
 }
 
 // lending is the load of Kueue's performance tests on 1,000 queues that lend half their quota.
