@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
@@ -91,18 +92,24 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 	return outcomes, nil
 }
 
-func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
+// attempt runs a choice. It returns errYielded if the claim asks for that.
+func attempt(ctx context.Context, cfg *sim.Config, c Choice, opts Options, claim *memory.Claim,
 	progress func(share float64)) (out Outcome, err error) {
-	t := &recorder{keep: opts.Record, limit: opts.RecordLimit, ctx: ctx, watcher: opts.Watcher}
+	t := &recorder{keep: opts.Record, limit: opts.RecordLimit, ctx: ctx, claim: claim, watcher: opts.Watcher}
 	defer func() {
 		if p := recover(); p == errCancelled {
 			err = ctx.Err()
+		} else if p == errYielded {
+			err = errYielded
 		} else if past, ok := p.(*limits.Error); ok {
 			err = fmt.Errorf("%s: sample: the run takes %w, sample less often, or set `until`", c.Label, past)
 		} else if p != nil {
 			err = newInternalError(c.Label, cfg.Seed, t, p)
 		}
 	}()
+	if ctx.Err() != nil { // while it waited for memory
+		return Outcome{}, ctx.Err()
+	}
 	e, err := sim.New(cfg, c.New(), t)
 	if err != nil {
 		return Outcome{}, fmt.Errorf("%s: %w", c.Label, err)
@@ -145,6 +152,7 @@ type recorder struct {
 	keep  bool
 	limit int // 0 means no limit
 	ctx   context.Context
+	claim *memory.Claim
 	seen  int
 	ended int // jobs
 	all   sim.Transitions
@@ -155,8 +163,9 @@ type recorder struct {
 
 // Record receives a transition from the engine.
 func (t *recorder) Record(x sim.Transition) {
-	if t.seen++; t.seen%stepsPerPoll == 0 && t.ctx.Err() != nil {
-		panic(errCancelled) // a single step can take long
+	t.seen++
+	if t.seen%stepsPerPoll == 0 {
+		t.poll() // a single step can take long
 	}
 	if t.last = x; t.watcher != nil {
 		t.watcher.Record(x)
@@ -169,6 +178,17 @@ func (t *recorder) Record(x sim.Transition) {
 	}
 	if t.keep {
 		t.all = append(t.all, x)
+	}
+}
+
+// poll abandons a run that is cancelled or must yield its memory. A run with a watcher never
+// yields, because the watcher would see its start twice.
+func (t *recorder) poll() {
+	if t.ctx.Err() != nil {
+		panic(errCancelled)
+	}
+	if t.watcher == nil && t.claim.MustYield() {
+		panic(errYielded)
 	}
 }
 

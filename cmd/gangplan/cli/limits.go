@@ -1,12 +1,16 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"math"
+	"os"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -42,6 +46,14 @@ func listLimitsOnce(root *cobra.Command) {
 	})
 }
 
+// watchMemory ends the process with a plain error before the system would kill it. A run cannot be
+// stopped in the middle of an allocation, nor can a parser, so the error does not pass through them.
+func watchMemory(ctx context.Context) {
+	memory.Watch(ctx, func(err error) {
+		staging.IfIdle(func() { os.Exit(exitCode(err, nil, os.Stderr)) })
+	})
+}
+
 type limitFlag struct{ limit *limits.Limit }
 
 func (f limitFlag) isSize() bool { return f.limit.Unit == "bytes" }
@@ -49,6 +61,9 @@ func (f limitFlag) isSize() bool { return f.limit.Unit == "bytes" }
 // String returns the limit as Set reads it.
 func (f limitFlag) String() string {
 	n := f.limit.Max()
+	if n == limits.Off {
+		return ""
+	}
 	if f.isSize() && n%(1<<20) == 0 {
 		return fmt.Sprintf("%dMiB", n>>20)
 	}

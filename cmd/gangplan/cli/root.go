@@ -32,6 +32,7 @@ var errFailed = errors.New("failed")
 func Main() int {
 	ctx, stop := interruptible()
 	defer stop()
+	watchMemory(ctx)
 	return execute(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
 }
 

@@ -42,12 +42,15 @@ var (
 		Unit: "values", Scope: "on an axis of a study, or seeds"}
 	Runs = &Limit{Flag: "max-runs", Default: 100_000, always: true,
 		Unit: "runs", Scope: "in a sweep or a search"}
+
+	// Memory has no default: package memory then asks the system.
+	Memory = &Limit{Flag: "max-memory", Unit: "bytes", Scope: "of memory; by default what the process has"}
 )
 
 // All returns every limit, in the order of the documentation.
 func All() []*Limit {
 	return []*Limit{Jobs, Pods, Replicas, Nodes, Samples, Objects, InputBytes, ScenarioBytes,
-		YAMLEntries, Values, Runs}
+		YAMLEntries, Values, Runs, Memory}
 }
 
 // Off is the Max of a limit that does not apply.

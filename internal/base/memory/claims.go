@@ -1,0 +1,155 @@
+package memory
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+	"sync"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+)
+
+// Need is the estimated memory of a run.
+type Need struct {
+	Label    string // of the run, for messages
+	Expected int64  // bytes if no backlog builds up
+	Worst    int64  // bytes if all jobs wait at once
+}
+
+// Claim stands for a run in progress.
+type Claim struct {
+	need Need
+	of   *claims
+}
+
+// claims holds the runs in progress.
+type claims struct {
+	measure func() usage // nil: nothing is limited
+
+	turn     sync.Mutex // held by the run that starts next, so that small runs cannot starve it
+	mu       sync.Mutex
+	released *sync.Cond
+	running  []*Claim
+	atOnce   int    // the most runs that may go on side by side; 0 until one has yielded
+	yielding *Claim // its memory is about to be freed
+}
+
+var process = newClaims(nil)
+
+func newClaims(measure func() usage) *claims {
+	c := &claims{measure: measure}
+	c.released = sync.NewCond(&c.mu)
+	return c
+}
+
+// Reserve waits until a run fits beside those in progress. A single run always starts, because
+// its need is only an estimate. The caller must release the claim, and hold no other.
+func Reserve(need Need) *Claim { return process.reserve(need) }
+
+func (c *claims) reserve(need Need) *Claim {
+	c.turn.Lock()
+	defer c.turn.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for !c.admits(need) {
+		c.released.Wait()
+	}
+	claim := &Claim{need, c}
+	c.running = append(c.running, claim)
+	return claim
+}
+
+func (c *claims) admits(need Need) bool {
+	if c.measure == nil || len(c.running) == 0 {
+		return true
+	}
+	if c.atOnce > 0 && len(c.running) >= c.atOnce {
+		return false
+	}
+	total := need.Expected
+	for _, other := range c.running {
+		total += other.need.Expected
+	}
+	return total <= c.measure().share(sharedUpTo)
+}
+
+// MustYield reports whether the run has to be abandoned to make room for the others. The caller
+// then drops its data, releases the claim and reserves again. From then on fewer runs go on at once.
+func (claim *Claim) MustYield() bool {
+	c := claim.of
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.measure == nil || len(c.running) == 1 || c.yielding != nil {
+		return false
+	}
+	now := c.measure()
+	if now.live <= now.share(sharedUpTo) {
+		return false
+	}
+	c.yielding, c.atOnce = claim, len(c.running)-1
+	return true
+}
+
+// Release ends the claim.
+func (claim *Claim) Release() {
+	c := claim.of
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.yielding == claim || c.isCrowded() {
+		runtime.GC() // until then its data counts against the other runs
+	}
+	if c.yielding == claim {
+		c.yielding = nil
+	}
+	c.running = slices.DeleteFunc(c.running, func(other *Claim) bool { return other == claim })
+	c.released.Broadcast()
+}
+
+func (c *claims) isCrowded() bool {
+	if c.measure == nil {
+		return false
+	}
+	now := c.measure()
+	return now.heap > now.share(sharedUpTo)
+}
+
+// check returns an error if the live data does not fit and no run is about to free its own.
+func (c *claims) check() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	now, most := c.measure(), liveUpTo
+	if len(c.running) > 1 {
+		most = yieldsUpTo
+	}
+	if c.yielding != nil || now.live <= now.share(most) {
+		return nil
+	}
+	return c.exhausted(now)
+}
+
+func (c *claims) exhausted(now usage) error {
+	has := fmt.Sprintf("more than the %s that the process has (%s)", size(now.bytes), now.bound)
+	remedy := "give the process more memory, or use fewer jobs, pods or nodes"
+	if len(c.running) > 1 {
+		remedy = "set GOMAXPROCS=1 for one run at a time, " + remedy
+	}
+	if limits.Memory.Max() == limits.Off {
+		remedy += "; --" + limits.Memory.Flag + " overrides the amount"
+	}
+	if len(c.running) == 0 {
+		return fmt.Errorf("out of memory: the input needs %s\n%s", has, remedy)
+	}
+	run := c.running[0].need // the oldest has had the most time to grow
+	estimate := ""
+	if worst := now.required(run.Worst); worst > now.bytes {
+		estimate = fmt.Sprintf(", and about %s if all jobs wait at once", size(worst))
+	}
+	return fmt.Errorf("out of memory: %s needs %s%s\n%s", run.Label, has, estimate, remedy)
+}
+
+func size(bytes int64) string {
+	if bytes < 1<<30 {
+		return fmt.Sprintf("%d MiB", bytes>>20)
+	}
+	return fmt.Sprintf("%.1f GiB", float64(bytes)/(1<<30))
+}

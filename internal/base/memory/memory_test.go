@@ -1,0 +1,101 @@
+package memory
+
+import (
+	"strings"
+	"testing"
+	"testing/fstest"
+	"testing/synctest"
+)
+
+func TestCgroupRoom(t *testing.T) {
+	for name, c := range map[string]struct {
+		files map[string]string
+		want  int64
+	}{
+		"no cgroups": {nil, unbounded.bytes},
+		"version 2 without a limit": {map[string]string{
+			"proc/self/cgroup": "0::/a\n", "sys/fs/cgroup/a/memory.max": "max\n"}, unbounded.bytes},
+		"version 2, limited by an ancestor": {map[string]string{
+			"proc/self/cgroup":             "0::/a/b\n",
+			"sys/fs/cgroup/a/b/memory.max": "9000\n",
+			"sys/fs/cgroup/a/memory.max":   "5000\n"}, 5000},
+		"version 1 in a container": {map[string]string{
+			"proc/self/cgroup":                           "5:cpu:/other\n4:memory:/docker/1\n",
+			"sys/fs/cgroup/other/memory.max":             "1000\n",
+			"sys/fs/cgroup/memory/memory.limit_in_bytes": "7000\n"}, 7000},
+	} {
+		root := fstest.MapFS{}
+		for path, text := range c.files {
+			root[path] = &fstest.MapFile{Data: []byte(text)}
+		}
+		if got := cgroupRoom(root).bytes; got != c.want {
+			t.Errorf("%s: %d bytes, want %d", name, got, c.want)
+		}
+	}
+}
+
+// fixed returns claims on a room of 1,000 bytes, and the measurement that they see.
+func fixed() (*claims, *usage) {
+	now := &usage{room: room{bytes: 1000, bound: "a test"}}
+	return newClaims(func() usage { return *now }), now
+}
+
+// startsAfter requires that a run waits until a claim is released, and returns the run's claim.
+func startsAfter(t *testing.T, need Need, other *Claim) *Claim {
+	t.Helper()
+	started := make(chan *Claim, 1)
+	go func() { started <- other.of.reserve(need) }()
+	synctest.Wait()
+	if len(started) > 0 {
+		t.Error("the run did not wait")
+	}
+	other.Release()
+	return <-started
+}
+
+func TestRunsStartWhileTheyFit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, _ := fixed()
+		first, second := c.reserve(Need{Expected: 300}), c.reserve(Need{Expected: 300})
+		third := startsAfter(t, Need{Expected: 300}, first)
+		second.Release()
+		startsAfter(t, Need{Expected: 5000}, third) // alone, any run starts
+	})
+}
+
+func TestOneRunYieldsAndFewerGoOn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, now := fixed()
+		first, second := c.reserve(Need{}), c.reserve(Need{})
+		if first.MustYield() {
+			t.Error("a run yields with an empty heap")
+		}
+		now.live = 900
+		if !second.MustYield() || first.MustYield() {
+			t.Error("exactly one run must yield")
+		}
+		if err := c.check(); err != nil {
+			t.Errorf("while a run yields: %v", err)
+		}
+		second.Release()
+		if first.MustYield() || c.check() == nil {
+			t.Error("a single run must fail instead of yielding")
+		}
+		startsAfter(t, Need{}, first)
+	})
+}
+
+// The amount in the error is a value for the same limit, under which the run fits.
+func TestErrorNamesASufficientLimit(t *testing.T) {
+	now := usage{room: room{bytes: 6 << 30, bound: "ulimit -v", reserved: 2 << 30, holes: 0.25}, live: 3 << 30}
+	c := newClaims(func() usage { return now })
+	c.reserve(Need{Label: "per-pod", Worst: 3 << 30})
+	const want = "per-pod needs more than the 6.0 GiB that the process has (ulimit -v), and about 6.7 GiB"
+	if err := c.check(); err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v", err)
+	}
+	now.bytes = 68 << 30 / 10
+	if err := c.check(); err != nil {
+		t.Errorf("under 6.8 GiB: %v", err)
+	}
+}

@@ -1,0 +1,63 @@
+package study
+
+import (
+	"context"
+	"errors"
+
+	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Bytes of live data in a run, fitted to the policies that need the most. A job and its pods are
+// live from its arrival to its end.
+const (
+	bytesPerNode    = 900
+	bytesPerJob     = 200
+	bytesPerPod     = 16
+	bytesPerLiveJob = 1700
+	bytesPerLivePod = 290
+)
+
+// errYielded is the panic value, and then the error, of a run that makes room for the others.
+var errYielded = errors.New("abandoned for lack of memory")
+
+// simulate runs a choice once there is memory for it, and again if it had to yield that memory.
+func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
+	progress func(share float64)) (Outcome, error) {
+	need := estimateNeed(cfg, c.Label)
+	for {
+		claim := memory.Reserve(need)
+		out, err := attempt(ctx, cfg, c, opts, claim, progress)
+		claim.Release()
+		if !errors.Is(err, errYielded) {
+			return out, err
+		}
+	}
+}
+
+// estimateNeed expects that the largest group of jobs with one submission time is live at once. A
+// run takes such a group in a single step, during which it cannot yield.
+func estimateNeed(cfg *sim.Config, label string) memory.Need {
+	fixed := int64(len(cfg.Cluster.Nodes)) * bytesPerNode
+	var all, group, largestGroup, groupAt int64
+	for j := range cfg.NumJobs() {
+		if at := submitTime(cfg, j); at != groupAt {
+			group, groupAt = 0, at
+		}
+		pods := int64(cfg.Template(j).Pods())
+		live := bytesPerLiveJob + pods*bytesPerLivePod
+		fixed += bytesPerJob + pods*bytesPerPod
+		all += live
+		group += live
+		largestGroup = max(largestGroup, group)
+	}
+	return memory.Need{Label: label, Expected: fixed + largestGroup, Worst: fixed + all}
+}
+
+func submitTime(cfg *sim.Config, j int) int64 {
+	if cfg.Source == nil {
+		return cfg.Jobs[j].Submit
+	}
+	submit, _ := cfg.Source.Times(j)
+	return submit
+}
