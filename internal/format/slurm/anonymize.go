@@ -42,13 +42,14 @@ var reservedNames = []string{"", "root", "normal", "ALL", "DEFAULT", "NONE", "N/
 var (
 	// plainKey matches the fields whose values are words of Slurm's own, or resources and GPU types.
 	plainKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology.|accountingstorageenforce|jobid|slurm_version|` +
-		`version$|gres$|share$|rawshares$|oversubscribe$|jobdefaults$)|tres|(type|plugins?|flags|mode|state)$`)
+		`version$|gres$|share$|rawshares$|oversubscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
 	// freeKey matches the fields that hold a user's text even if it looks like a number.
-	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|wckey)$`)
+	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|wckey|prioritysitefactor.*)$`)
 	// plainValue matches amounts, times and Slurm's words for no value.
 	plainValue = regexp.MustCompile(`(?i)^(-?\d[-\d:,T+]*(\.\d+)?[KMGTP]?[nc]?( (sec|min))?|yes|no|none|unlimited|infinite|unknown|invalid|` +
 		`partition_limit|all|any|inf|n/a|\(null\)|)$`)
-	licenseName  = regexp.MustCompile(`(?i)license/[^=,]+`)
+	noPlugin     = regexp.MustCompile(`^[a-z_]+/none$`)
+	namedTRES    = regexp.MustCompile(`(?i)\b(license|bb|fs|ic)/[^=,]+`)
 	credExpire   = regexp.MustCompile(`cred_expire=\d+`)
 	pendingCause = regexp.MustCompile(`^(None|BeginTime|Dependency\w*|JobHeld\w+|JobArrayTaskLimit|Priority|Resources|Reservation|(QOS|Assoc|Partition)[A-Z]\w+)$`)
 )
@@ -63,6 +64,8 @@ func (a *Anonymizer) value(key, value string) string {
 		return a.hostlist(kind, value)
 	case kind == "job":
 		return a.alias(kind, value)
+	case kind == "cluster": // the accounting has the name of slurm.conf in lower case
+		return a.list(kind, strings.ToLower(value))
 	case kind != "":
 		return a.list(kind, value)
 	case key == "authinfo":
@@ -72,12 +75,22 @@ func (a *Anonymizer) value(key, value string) string {
 		return state
 	case key == "reason" && pendingCause.MatchString(value):
 		return value
+	case noPlugin.MatchString(value) && strings.HasSuffix(key, "plugin"):
+		return value
+	case freeKey.MatchString(key):
 	case plainKey.MatchString(key):
-		return licenseName.ReplaceAllStringFunc(value, func(name string) string { return "license/" + a.alias("license", name) })
-	case plainValue.MatchString(value) && !freeKey.MatchString(key):
+		return namedTRES.ReplaceAllStringFunc(value, a.resource)
+	case plainValue.MatchString(value):
 		return value
 	}
 	return a.alias("text", value)
+}
+
+// resource replaces the name in a trackable resource such as license/matlab.
+func (a *Anonymizer) resource(tres string) string {
+	kind, name, _ := strings.Cut(tres, "/")
+	kind = strings.ToLower(kind)
+	return kind + "/" + a.alias(kind, name)
 }
 
 // AddNode gives a node the next number.
