@@ -17,11 +17,11 @@ import (
 // or some of nodes, domain and selector, or job and pod for the node of that pod. Actions that no
 // longer apply are skipped. [Examples](../guides/failures.md#capacity-over-time).
 type Event struct {
-	At   Duration `yaml:"at,required"` // in any order, after the job's submit
-	Do   string   `yaml:"do,required"` // the action
-	Node string   `yaml:"node"`
-	Job  string   `yaml:"job"`
-	Pod  *int32   `yaml:"pod"` // rank
+	At   Moment `yaml:"at,required"` // from time 0, or a date (see startDate); in any order, after the job's submit
+	Do   string `yaml:"do,required"` // the action
+	Node string `yaml:"node"`
+	Job  string `yaml:"job"`
+	Pod  *int32 `yaml:"pod"` // rank
 
 	Nodes  string `yaml:"nodes"`  // a hostlist, whose names may end in `*`
 	Domain string `yaml:"domain"` // its name, or its path as in `zone-0/rack-3`
@@ -81,20 +81,21 @@ var actionNames = func() (names []string) {
 
 // resolveEvents orders the events by time, and makes Actions and calendar entries of them.
 func (r *resolver) resolveEvents() {
-	if len(r.Events) == 0 {
+	events, ok := r.eventsFromTimeZero()
+	if !ok || len(events) == 0 {
 		return
 	}
 	find, jobs := newNodeFinder(namesOf(r.cluster.Nodes)), r.jobIndex()
-	index := make([]int, len(r.Events))
+	index := make([]int, len(events))
 	for i := range index {
 		index[i] = i
 	}
-	slices.SortStableFunc(index, func(a, b int) int { return cmp.Compare(r.Events[a].At, r.Events[b].At) })
+	slices.SortStableFunc(index, func(a, b int) int { return cmp.Compare(events[a].At, events[b].At) })
 	var list []sim.Action
 	var calendar []sim.CalendarEntry
 	deliveries := deliveries{known: map[int32]bool{}}
 	for _, i := range index {
-		p, e := at("events", i), &r.Events[i]
+		p, e := at("events", i), &events[i]
 		spec := enum(r, p.To("do"), e.Do, actionNames, actions...)
 		nodes, a := r.eventNodes(p, e, find), r.action(p, e, spec.kind, jobs)
 		if spec.name != e.Do || !r.checkOptions(p, e, &spec) {
@@ -116,7 +117,7 @@ func (r *resolver) resolveEvents() {
 	c := r.out.Config
 	c.Actions, c.Calendar = append(deliveries.absent, list...), calendar
 	r.checkSkipped(c.Actions, calendar)
-	r.assumeOfEvents(r.Events)
+	r.assumeOfEvents(events)
 }
 
 // deliveries finds the nodes that are absent at time 0: those whose first event is add.
@@ -207,7 +208,7 @@ func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
 	if job < 0 {
 		return
 	}
-	if submit := Duration(r.out.Config.Job(int(job)).Submit); e.At <= submit {
+	if submit := Duration(r.out.Config.Job(int(job)).Submit); Duration(e.At) <= submit {
 		r.fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
 	}
 }

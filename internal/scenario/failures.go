@@ -23,7 +23,7 @@ type Failures struct {
 	TraceNodes int `yaml:"traceNodes,positive"`
 	// the time that the log covers; default: the whole days up to its last entry
 	Period Duration `yaml:"period,positive"`
-	// the date of time 0, for a log with dates; default: that of the workload's trace, else the log's first day
+	// the date of time 0, for a log with dates; default: startDate, else the log's first day
 	Start  string `yaml:"start"`
 	Repeat bool   `yaml:"repeat"` // the log begins again when it ends
 	// draws stretches of this length from the log at random, instead of replaying it

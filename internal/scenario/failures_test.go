@@ -84,6 +84,10 @@ func TestBadFailuresAndEvents(t *testing.T) {
 		{"failures: {trace: log}", "node,start,end\nx,soon,2\n", `"soon": expected a number`},
 		{"failures: {trace: log}", "node,start,end\nx,45718.17,45730.4\n", "seconds or a spreadsheet's dates"},
 		{"spares: {count: 1, per: host}", "", "expected a level above the host"},
+		{"events: [{at: 2027-03-01, do: add, node: host-0}]", "", "time 0 has no date: set startDate"},
+		{"startDate: 2027-04-01\nevents: [{at: 2027-03-01, do: add, node: host-0}]", "", "from time 0 on, which is 2027-04-01"},
+		{"events: [{at: 2027-03-01T08:00:00Z, do: add, node: host-0}]", "", "without a zone"},
+		{"startDate: 2027-02-30", "", "startDate: \"2027-02-30\": expected a date"},
 		{"spares: 2000000", "", "--max-nodes"},
 		{"workload: {jobs: [{id: j, gpus: 8, duration: 1h, checkpoint: {interval: optimal, cost: 1m}}]}", "", "expected failures in the scenario"},
 		{"events: [{at: 1h, do: maintenance, domain: rack-1}]", "", "for: missing"},
@@ -135,6 +139,25 @@ func TestEventsSelectNodes(t *testing.T) {
 		}
 		if got := s.Config.Calendar[0].Nodes; !slices.Equal(got, want) {
 			t.Errorf("%s selects %v, want %v", target, got, want)
+		}
+	}
+}
+
+func TestEventsAtDates(t *testing.T) {
+	const log = "id,submit,duration_s,gpus\na,2027-03-13 12:00:00,60,8\n"
+	const events = "\nevents: [{at: 2027-03-15 06:30, do: cordon, node: host-0}]"
+	for fields, want := range map[string]string{
+		"startDate: 2027-03-01":                                          "14d6h30m",
+		"workload: {trace: {file: log}}":                                 "1d18h30m",
+		"workload: {trace: {file: log, timezone: America/New_York}}":     "1d17h30m", // the clocks change
+		"workload: {trace: {file: log}}\nstartDate: 2027-03-15T06:00:00": "30m",
+	} {
+		s, err := resolveWithLog(fields+events, log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := Duration(s.Config.Actions[0].Time).String(); got != want {
+			t.Errorf("with %s the event is at %s, want %s", fields, got, want)
 		}
 	}
 }

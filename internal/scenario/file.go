@@ -45,6 +45,8 @@ type File struct {
 	// slow-start, interleaved; default: burst (kubernetes timing: slow-start)
 	PodCreation string      `yaml:"podCreation"`
 	Starvation  *Starvation `yaml:"starvation"` // default: after 7d
+	// the date of time 0, such as `2027-01-01`, for the dates of events and outages; default: that of a log with dates
+	StartDate string `yaml:"startDate" json:",omitempty"`
 	// end of every run; default: the last transition
 	Until  Duration    `yaml:"until,positive,or=horizon"`
 	Window Measurement `yaml:"window"`

@@ -67,6 +67,7 @@ func (c comments) definitions() map[string]object {
 	defs := map[string]object{
 		"Duration":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+", "number"),
 		"Interval":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+|optimal", "number"),
+		"Moment":     unit(decimalPattern+"|("+unitPattern(timeUnits)+")+|[0-9]{4}-[0-9]{2}-[0-9]{2}([T ][0-9:]+)?", "number"),
 		"Milli":      unit(unitPattern(quantityUnits), "number"),
 		"Amount":     unit(unitPattern(quantityUnits), "integer"),
 		"Bytes":      unit(unitPattern(quantityUnits), "integer"),

@@ -162,7 +162,7 @@ func isNumber(t reflect.Type) bool {
 
 func unitOf(t reflect.Type) string {
 	switch t {
-	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval]():
+	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval](), reflect.TypeFor[Moment]():
 		return "s"
 	case reflect.TypeFor[Bytes]():
 		return "B"
@@ -192,7 +192,7 @@ type scale struct {
 func newScale(t reflect.Type, texts []string) scale {
 	s := scale{of: t, perUnit: 1}
 	switch t {
-	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval]():
+	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval](), reflect.TypeFor[Moment]():
 		s.perUnit = 1e9
 	case reflect.TypeFor[Milli]():
 		s.perUnit = 1000
@@ -216,6 +216,9 @@ func (s scale) parse(text string) (int64, error) {
 		if interval, ok := t.(*Interval); ok && *interval == Optimal {
 			err = unitError(`"optimal" is no number: expected a duration`)
 		}
+		if moment, ok := t.(*Moment); ok && moment.isDate() {
+			err = unitError("a date is no number: expected a duration, or a list of dates")
+		}
 		return v.Elem().Int(), err
 	}
 	unscaled := text
@@ -232,7 +235,7 @@ func (s scale) parse(text string) (int64, error) {
 
 func (s scale) write(n int64) string {
 	switch s.of {
-	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval]():
+	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval](), reflect.TypeFor[Moment]():
 		return Duration(n).String()
 	case reflect.TypeFor[Milli]():
 		return decimal(n, 3)

@@ -248,7 +248,7 @@ func TestEveryActionIsDocumented(t *testing.T) {
 
 var scalarNames = map[string]string{
 	"Duration": "duration", "Interval": "duration", "Milli": "quantity", "Bytes": "bytes", "Amount": "quantity", "Share": "share",
-	"Value": "YAML", "string": "string", "bool": "boolean", "float64": "number",
+	"Moment": "duration or date", "Value": "YAML", "string": "string", "bool": "boolean", "float64": "number",
 }
 
 func typeName(t reflect.Type) string {

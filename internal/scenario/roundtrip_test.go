@@ -155,6 +155,8 @@ func (g *writer) textOf(v reflect.Value) string {
 			return fmt.Sprintf("%d.%09d", int64(*x)/1e9, int64(*x)%1e9)
 		}
 		return x.String()
+	case *Moment:
+		return x.String()
 	case *Interval:
 		return x.String()
 	case *Milli:

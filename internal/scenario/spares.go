@@ -15,7 +15,7 @@ import (
 // Spares are [further nodes](../guides/failures.md#spares) that take pods only in place of a node that
 // is down. They count as capacity and cost.
 type Spares struct {
-	Count int    `yaml:"count,required,short"` // for each kind of GPU node
+	Count int    `yaml:"count,required,short"` // for each kind of GPU node, flavor and partition
 	Per   string `yaml:"per"`                  // a level, each of whose domains gets that many; default: the cluster
 }
 
@@ -33,6 +33,7 @@ type sparePool struct {
 type poolKey struct {
 	domain, model string
 	gpus          int64
+	access        int // numbers the distinct results of accessOf
 }
 
 // addSpares rebuilds the cluster with its spares, which follow the listed nodes.
@@ -41,7 +42,7 @@ func (r *resolver) addSpares(list nodeList) nodeList {
 	if per := r.Spares.Per; per != "" {
 		depth = int(r.levelAboveHost(at("spares", "per"), per)) + 1
 	}
-	keys, pools := groupForSpares(list.nodes, depth)
+	keys, pools := groupForSpares(list.nodes, depth, r.accessOf())
 	added := int64(min(r.Spares.Count, limits.Nodes.Int())) * int64(len(keys))
 	if err := limits.Nodes.Check(int64(len(list.nodes)) + added); err != nil {
 		r.fail(at("spares", "count"), "the cluster would have %v", err)
@@ -57,6 +58,9 @@ func (r *resolver) addSpares(list nodeList) nodeList {
 		pool, prefix := pools[key], key.domain
 		if severalKinds {
 			prefix += fmt.Sprintf("%s-%d-", key.model, key.gpus/topology.Milli)
+		}
+		if key.access > 0 {
+			prefix += fmt.Sprintf("group%d-", key.access)
 		}
 		for k := range r.Spares.Count {
 			spare := pool.spare(fmt.Sprintf("%sspare-%d", prefix, k))
@@ -82,13 +86,19 @@ func (r *resolver) addSpares(list nodeList) nodeList {
 }
 
 // groupForSpares groups the nodes with GPUs by their kind and the first names of their paths.
-func groupForSpares(nodes []topology.Node, depth int) (keys []poolKey, pools map[poolKey]*sparePool) {
+func groupForSpares(nodes []topology.Node, depth int, accessOf func(*topology.Node) string) (keys []poolKey, pools map[poolKey]*sparePool) {
 	pools = map[poolKey]*sparePool{}
+	accesses := map[poolKey][]string{} // by kind
 	for i := range nodes {
 		n := &nodes[i]
 		key := poolKey{model: n.GPUModel, gpus: n.Allocatable[topology.GPU]}
 		if key.gpus == 0 {
 			continue
+		}
+		kind, access := key, accessOf(n)
+		key.access = slices.Index(accesses[kind], access)
+		if key.access < 0 {
+			key.access, accesses[kind] = len(accesses[kind]), append(accesses[kind], access)
 		}
 		if depth > 0 {
 			key.domain = strings.Join(n.Path[:depth], "-") + "-"

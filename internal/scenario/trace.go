@@ -37,7 +37,7 @@ func (r *resolver) alignClocks(t *loadedTrace, w *Window, zone *time.Location) {
 	near := func(d Duration) bool { return d > origin-unixTimes/2 && d < origin+unixTimes }
 	given := near(w.From) || near(w.To) || near(r.Until)
 	for i := range r.Events {
-		given = given || near(r.Events[i].At)
+		given = given || near(Duration(r.Events[i].At))
 	}
 	hasDates := origin >= unixTimes && t.Format != "pai" // whose times are shifted by an undisclosed amount
 	if hasDates && !given {

@@ -163,6 +163,8 @@ func textOf(v reflect.Value) string {
 	switch x := v.Addr().Interface().(type) {
 	case *Duration:
 		return x.String()
+	case *Moment:
+		return x.String()
 	case *Interval:
 		return x.String()
 	case *Milli:

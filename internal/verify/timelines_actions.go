@@ -62,7 +62,7 @@ func (a *timelineAction) convert() (scenario.Event, error) {
 	if err != nil {
 		return scenario.Event{}, err
 	}
-	e := scenario.Event{At: seconds(a.At), Do: do, Node: a.Node, Job: a.Job, Pod: a.Index}
+	e := scenario.Event{At: scenario.Moment(seconds(a.At)), Do: do, Node: a.Node, Job: a.Job, Pod: a.Index}
 	if e.Node == "" {
 		e.Node = a.Name
 	}

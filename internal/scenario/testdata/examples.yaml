@@ -362,11 +362,12 @@ failures: {trace: outages.csv, traceNodes: 16, repeat: true}
 ---
 flavors: [{name: h100}]
 queues: [{name: q, resourceGroups: [{flavors: [{name: h100, quota: {gpu: 96}}]}]}]
+startDate: 2027-01-01T00:00
 events:
 - {at: 30d, do: add, domain: rack-3}
 - {at: 30d, do: setQuota, queue: q, flavor: h100, quota: {gpu: 128}}
 - {at: 7d, do: maintenance, selector: {zone: zone-0}, for: 8h, drain: 12h, every: 4w, times: 6}
 - {at: 1d, do: reserve, nodes: host-03, tenant: vision, for: 2d}
-- {at: 90d, do: retire, nodes: host-0*, drain: 1d}
+- {at: 2027-04-01T08:00, do: retire, nodes: host-0*, drain: 1d}
 ---
 slurm: {mapToQueues: true, partitions: [{name: all}]}
