@@ -42,6 +42,7 @@ func (r *resolver) resolveSlurm() {
 	s.reservations()
 	s.drains()
 	s.nodeWeights()
+	s.noteSharedNodes()
 	r.out.Config.Slurm = s.site
 }
 

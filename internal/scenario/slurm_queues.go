@@ -78,6 +78,9 @@ func (r *resolver) mapSlurm() {
 	m.selectNodes(r.cluster)
 	m.rankClasses()
 	r.mapQuotas(m)
+	for refusal := range r.Slurm.refusals(r.out.Config.Templates()) {
+		m.lack(refusal.Setting + " (it refuses some jobs)")
+	}
 	site.Mapping = &slurmsite.Mapping{Lacks: m.lacks}
 	r.siteMapping = m
 	for _, jobs := range r.sources {

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -32,8 +33,8 @@ type ruleImport struct {
 }
 
 // importRules returns the rules, and the notices on what they leave out. log is the path of the
-// output of sacct, or "", and origin the date of its first submission.
-func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, origin time.Time) (*scenario.Slurm, []string, error) {
+// output of sacct, or "", jobs has its jobs, and origin is the date of its first submission.
+func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *sim.Config, origin time.Time) (*scenario.Slurm, []string, error) {
 	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, origin: origin, lacking: map[string][]string{}}
 	for i := range cluster.Nodes {
 		m.known[cluster.Nodes[i].Name] = true
@@ -51,6 +52,10 @@ func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, origin 
 	m.usage(log)
 	if m.err != nil {
 		return nil, nil, m.err
+	}
+	if jobs != nil {
+		m.acceptJobsThatRan(jobs)
+		m.notePrivateLog(jobs)
 	}
 	m.noteMissingFiles()
 	for _, setting := range slices.Sorted(maps.Keys(m.lacking)) {
@@ -81,7 +86,7 @@ func (m *ruleImport) noteMissingFiles() {
 	}
 	if missing != nil {
 		sentence := "the site's " + text.List(missing) + ", which no file has; gangplan cluster dump --slurm collects them"
-		m.notices = append(m.notices, notice.KindNotImported.Sentence(sentence))
+		m.notices = append(m.notices, notice.KindNotModelled.Sentence(sentence))
 	}
 }
 

@@ -97,7 +97,11 @@ func (m *ruleImport) ofThisCluster(rows []slurm.Entry) []slurm.Entry {
 
 func (m *ruleImport) accounts() {
 	position := map[string]int{}
-	for _, e := range m.ofThisCluster(m.Associations) {
+	own := m.ofThisCluster(m.Associations)
+	if len(own) == 0 && len(m.Associations) > 0 {
+		m.lacks("associations, since none is of the cluster "+m.setting("ClusterName"), "")
+	}
+	for _, e := range own {
 		name, user := get(e, "Account"), get(e, "User")
 		if _, listed := position[name]; !listed {
 			position[name] = len(m.out.Accounts)

@@ -25,11 +25,24 @@ func (m *ruleImport) config() {
 	for _, key := range []string{"Licenses", "CompleteWait", "MCSPlugin", "SuspendTime", "PrioritySiteFactorPlugin"} {
 		m.lacksIfSet(m.entry(key), "", key)
 	}
-	if slices.Contains(list(m.setting("SelectTypeParameters")), "cr_lln") {
-		m.lacks("SelectTypeParameters=CR_LLN", "")
-	}
+	m.selectParameters(m.entry("SelectTypeParameters"), "")
 	if m.setting("SelectType") == "select/linear" {
 		m.lacks("SelectType=select/linear", "")
+	}
+}
+
+// selectParameters names those that change which nodes have room, or which of them a job takes. The
+// others decide only the cores of a job, which the log has.
+func (m *ruleImport) selectParameters(e slurm.Entry, owner string) {
+	for _, parameter := range list(strings.ToUpper(get(e, "SelectTypeParameters"))) {
+		switch parameter {
+		case "CR_LLN":
+			m.lacks("SelectTypeParameters="+parameter, owner)
+		case "CR_CPU", "CR_CORE", "CR_SOCKET":
+			m.lacks("SelectTypeParameters="+parameter+", which allocates no memory", owner)
+		case "CR_MEMORY":
+			m.lacks("SelectTypeParameters="+parameter+", which allocates no CPUs", owner)
+		}
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // readRules adds the rules in a file, and reports whether it has nothing else. A slurm.conf has
@@ -44,11 +45,12 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (*scenario.Slurm, []
 	if err != nil {
 		return nil, nil, err
 	}
-	log := ""
+	var log string
+	var jobs *sim.Config
 	if len(s.logs) > 0 {
-		log = s.logs[0]
+		log, jobs = s.logs[0], withoutRules.Config
 	}
-	rules, notices, err := importRules(&s.rules, &s.Cluster, log, withoutRules.Start)
+	rules, notices, err := importRules(&s.rules, &s.Cluster, log, jobs, withoutRules.Start)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -66,6 +66,7 @@ func (m *ruleImport) partition(e slurm.Entry, owner string) scenario.SlurmPartit
 	if sharing := strings.ToUpper(get(e, "OverSubscribe")); strings.HasPrefix(sharing, "FORCE") && sharing != "FORCE:1" {
 		m.lacks("OverSubscribe=FORCE", owner)
 	}
+	m.selectParameters(e, owner)
 	m.lacksIfSet(e, owner, "AllowGroups", "ExclusiveUser", "ExclusiveTopo", "LLN", "MaxCPUsPerNode", "MaxCPUsPerSocket", "ReqResv", "Topology")
 	return p
 }
@@ -100,7 +101,7 @@ func (m *ruleImport) nodeWeights() {
 // the entry is over by time 0.
 func (m *ruleImport) period(e slurm.Entry, startField, endField string) (start, end scenario.Duration, ok bool) {
 	if m.origin.IsZero() {
-		m.lacks("reservations and drains, since no file has the date of time 0", "")
+		m.lacks("reservations and drains, since time 0 has no date", "")
 		return 0, 0, false
 	}
 	since := func(field string) scenario.Duration {

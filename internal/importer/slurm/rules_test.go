@@ -24,7 +24,7 @@ func convert(t *testing.T, log string, files ...string) (string, []string) {
 		}
 	}
 	cluster := &slurm.Cluster{Nodes: []slurm.Node{{Name: "g1"}, {Name: "g2"}, {Name: "g3"}, {Name: "g4"}}}
-	out, all, err := importRules(&rules, cluster, log, origin)
+	out, all, err := importRules(&rules, cluster, log, nil, origin)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,6 +98,12 @@ accounts:
 			"not modelled: Slurm's GrpTRESRunMins (QOS normal)",
 			"not modelled: Slurm's MaxSubmit (account lab)",
 		}},
+		{"memory that is not allocated", []string{"SelectTypeParameters=CR_Core,CR_Pack_Nodes\n"}, "{}\n",
+			[]string{"not modelled: Slurm's SelectTypeParameters=CR_CORE, which allocates no memory"}},
+		{"the same in one partition", []string{"PartitionName=p Nodes=ALL SelectTypeParameters=CR_Socket\n"},
+			"partitions:\n  - {name: p}\n", []string{"not modelled: Slurm's SelectTypeParameters=CR_SOCKET, which allocates no memory (partition p)"}},
+		{"associations of another cluster", []string{"ClusterName=here\nPriorityType=priority/basic\n", "Cluster|Account|User|Share\nthere|root||1\n"},
+			"{}\n", []string{"not modelled: Slurm's associations, since none is of the cluster here"}},
 		{"limits that are not enforced", []string{"AccountingStorageEnforce=associations\n", "Name|Priority|GrpJobs\nnormal|3|1\n"},
 			"qos:\n  - {name: normal, priority: 3}\n", []string{"not imported: limits, which AccountingStorageEnforce does not enforce"}},
 		{"reservations and drains", []string{

@@ -1,0 +1,36 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// noteSharedNodes says where limits on nodes are too strict. Slurm counts a node once, however many
+// jobs of a user share it, and the policy counts it for each job.
+func (s *siteResolver) noteSharedNodes() {
+	limitsNodes := func(l *slurmsite.Limits) bool {
+		scopes := []slurmsite.Scope{slurmsite.Group, slurmsite.PerAccount, slurmsite.PerUser}
+		return slices.ContainsFunc(scopes, func(scope slurmsite.Scope) bool { return l[scope][slurmsite.Nodes] != slurmsite.Unlimited })
+	}
+	ofQOS := firstThat(s.site.QOS, func(q *slurmsite.QOS) bool { return limitsNodes(&q.Limits) })
+	ofAssociation := firstThat(s.site.Associations, func(a *slurmsite.Association) bool { return limitsNodes(&a.Limits) })
+	if ofQOS == nil && ofAssociation == nil || len(s.errs.list) > 0 {
+		return
+	}
+	var largest int64
+	for i := range s.cluster.Nodes {
+		largest = max(largest, s.cluster.Nodes[i].Allocatable[topology.GPU])
+	}
+	for j := range s.out.Config.Templates() {
+		leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
+		if !j.Slurm.Exclusive && slices.ContainsFunc(j.PodSets, leavesRoom) {
+			s.assume("%s", notice.NotModelled("Slurm's limits on nodes count a shared node once; "+
+				"the policy slurm counts it for each job, so small jobs wait too long"))
+			return
+		}
+	}
+}
