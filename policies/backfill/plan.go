@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // allocation is the nodes that a job has, or has reserved, during [from, to).
@@ -22,6 +23,7 @@ type part struct{ node, pods, set int32 }
 // slot is a part as its node lists it.
 type slot struct {
 	from, to  int64
+	gpus      int64 // milli-GPU of all its pods
 	set       *podSet
 	job, pods int32
 }
@@ -50,7 +52,8 @@ func (p *plan) add(a *allocation) {
 }
 
 func (p *plan) addPart(a *allocation, pt part) {
-	p.slots[pt.node] = append(p.slots[pt.node], slot{a.from, a.to, &a.class.sets[pt.set], a.job, pt.pods})
+	set := &a.class.sets[pt.set]
+	p.slots[pt.node] = append(p.slots[pt.node], slot{a.from, a.to, int64(pt.pods) * set.request[topology.GPU], set, a.job, pt.pods})
 }
 
 func (p *plan) remove(a *allocation) {
@@ -68,6 +71,9 @@ func (p *plan) removeParts(a *allocation) {
 // fitting returns how many pods a node has resources for throughout [from, to). Its use rises only
 // where a slot starts.
 func (p *plan) fitting(v sim.View, set *podSet, node int32, from, to int64) int64 {
+	if p.isBlocked(v, set, node, from, to) {
+		return 0
+	}
 	pods := p.fittingAt(v, set, node, from)
 	for _, s := range p.slots[node] {
 		if pods > 0 && from < s.from && s.from < to {
@@ -75,6 +81,19 @@ func (p *plan) fitting(v sim.View, set *podSet, node int32, from, to int64) int6
 		}
 	}
 	return pods
+}
+
+// isBlocked reports whether a single slot within [from, to) leaves a node too few GPUs for a pod. That
+// is the usual answer under a long list of reservations, and takes one look at each slot.
+func (p *plan) isBlocked(v sim.View, set *podSet, node int32, from, to int64) bool {
+	spare := v.Free(sim.Empty)[node][topology.GPU] - set.request[topology.GPU]
+	slots := p.slots[node]
+	for i := 0; i < len(slots) && set.request[topology.GPU] > 0; i++ {
+		if s := &slots[i]; s.from < to && from < s.to && s.gpus > spare {
+			return true
+		}
+	}
+	return false
 }
 
 func (p *plan) fittingAt(v sim.View, set *podSet, node int32, t int64) int64 {
