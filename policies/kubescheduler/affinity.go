@@ -252,9 +252,18 @@ func (k *binder) podsOf(v sim.View, j int32) []int32 {
 	return k.listed
 }
 
-// subscribe adds a class to the readers of its counters, or removes it if in is false.
-func (k *binder) subscribe(class, j int32, a *podTerms, in bool) {
+// subscribe adds a class to the readers of its counters, or removes it if in is false. A class that jobs
+// share reads none of their own counters, because a job leaves it before those change.
+func (k *binder) subscribe(class int32, in bool) {
+	j, a := k.classes[class].job, k.classes[class].terms
+	if j >= 0 {
+		k.counters.open(j)
+		defer k.counters.close(j)
+	}
 	each := func(r ref, h termKind) {
+		if r < 0 && j < 0 {
+			return
+		}
 		y := k.counters.get(j, r)
 		if in {
 			y.waiting = append(y.waiting, reader{class, h})

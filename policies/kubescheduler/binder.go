@@ -61,9 +61,10 @@ type binder struct {
 	victims   victimCache
 	removed   map[int32]bool // of a Placer: the pods that a victim search has taken off their nodes
 
-	counters *counters // nil if no job has affinity terms or spread constraints
-	fewest   []int32   // per spread constraint of the current pod: the global minimum
-	listed   []int32
+	counters   *counters // nil if no job has affinity terms or spread constraints
+	separating int32     // the job whose pods separate is moving, or -1
+	fewest     []int32   // per spread constraint of the current pod: the global minimum
+	listed     []int32
 }
 
 func (k *binder) Reset(v sim.View) {
@@ -75,7 +76,7 @@ func (k *binder) Reset(v sim.View) {
 		k.scheduled = order.NewList(order.NewCompactArena(v.Jobs()))
 	}
 	k.resetSearch(v)
-	k.counters = newCounters(v)
+	k.counters, k.separating = newCounters(v), -1
 }
 
 func (k *binder) Signals(batch []sim.Signal) { k.signals = append(k.signals, batch...) }
@@ -92,6 +93,9 @@ func (k *binder) Cycle(tx *sim.Tx) bool {
 	}
 	if k.queue == nil {
 		tx.ReportAttempt(pod, tx.Now())
+	}
+	if k.counters != nil {
+		defer k.counters.close(tx.JobOf(pod)) // which begin opens
 	}
 	if node := k.pick(tx.View, pod); node >= 0 {
 		k.bind(tx, pod, node)

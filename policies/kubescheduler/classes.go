@@ -16,7 +16,6 @@ type podClass struct {
 	requeued      bool       // an event requeued all its pods after its last failure
 	mixedHints    bool       // some of its pods may skip pod deletions
 	terms         *podTerms
-	owner         int32 // any job with pods in the class
 	nominated     int32 // the last nominated node of classKey.pod
 	failed        bool  // it has been parked, which also concerns its future pods
 	next          int32 // in its bucket, or -1
@@ -26,7 +25,7 @@ type podClass struct {
 type classKey struct {
 	shape    capacity.Shape
 	domain   int32 // the assigned domain, usually a host
-	job      int32 // set if the terms count the job's own pods
+	job      int32 // set once the terms count some of the job's own pods
 	jobTerms int32 // index in termIndex.distinct
 	set      int32 // index of the PodSet in its job
 	pod      int32 // set for a pod with a nominated node
@@ -53,6 +52,24 @@ func (k *binder) reclass(v sim.View, p int32) {
 	}
 }
 
+// separate moves the pending pods of a job to classes of their own, before its terms count its first pod.
+// The new classes are not parked, and remember the last attempt of the shared ones.
+func (k *binder) separate(v sim.View, j int32) {
+	k.separating = j
+	for p, last := v.PodsOf(j); p < last; p++ {
+		if !k.waiting.Contains(p) {
+			continue
+		}
+		before := k.classes[k.waiting.Class(p)]
+		k.reclass(v, p)
+		if c := &k.classes[k.waiting.Class(p)]; c.classKey != before.classKey {
+			c.reason, c.rejectedBy = before.reason, before.rejectedBy
+		}
+	}
+	k.separating = -1
+	k.tx.Reclassify(j)
+}
+
 // class returns the class of a pod of a PodSet, which it creates if need be.
 func (k *binder) class(v sim.View, p, set, priority int32) int32 {
 	j, a := int32(-1), k.termsOf(v, p)
@@ -61,7 +78,7 @@ func (k *binder) class(v sim.View, p, set, priority int32) int32 {
 		j = v.JobOf(p)
 		first, _ := v.SetsOf(j)
 		key.jobTerms, key.set = k.counters.indexOf[j], set-first
-		if a.owns() {
+		if a.owns() && (k.counters.countsOwnPods(j) || j == k.separating) {
 			key.job = j
 		}
 	}
@@ -75,9 +92,8 @@ func (k *binder) class(v sim.View, p, set, priority int32) int32 {
 	if class < 0 {
 		class = k.newClass(key)
 		if a != nil {
-			k.counters.open(j)
-			k.classes[class].terms, k.classes[class].owner = a, j
-			k.subscribe(class, j, a, true)
+			k.classes[class].terms = a
+			k.subscribe(class, true)
 		}
 	}
 	if key.pod >= 0 {
@@ -107,8 +123,7 @@ func (k *binder) release(class int32) {
 		return
 	}
 	if c.terms != nil {
-		k.subscribe(class, c.owner, c.terms, false)
-		k.counters.close(c.owner)
+		k.subscribe(class, false)
 	}
 	k.waiting.Wake(class)
 	*k.link(&c.classKey) = c.next

@@ -83,6 +83,12 @@ func (t *counters) open(j int32) {
 	*t.own.At(j) = list
 }
 
+// countsOwnPods reports whether a pod of a job is in one of the job's own counters. Until then, all
+// jobs with the same terms may use the same nodes.
+func (t *counters) countsOwnPods(j int32) bool {
+	return t.own.Has(j) && slices.ContainsFunc(*t.own.At(j), func(n int32) bool { return t.all[n].total > 0 })
+}
+
 // close recycles a job's own counters once they are zero and unread, which bounds memory.
 func (t *counters) close(j int32) {
 	list := *t.own.At(j)

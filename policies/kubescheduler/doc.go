@@ -5,12 +5,12 @@
 // When a pod is unschedulable, its equivalence class is parked until an event can help it. If
 // attempts and backoffs take no time, pods wait in a queue.Classes; otherwise in a queue.Queue.
 //
-// A job whose terms count its own pods has classes of its own, so each such job is tried again
-// after every pod deletion.
+// A job whose terms count its own pods shares the classes of equal jobs until one of its pods has a
+// node. It then has classes of its own, and is tried again after every pod deletion.
 //
 // A pinned pod that fits is bound without a search. State is kept for live pods and jobs; any other
 // takes only its entries in the indexes.
 //
-// Preemption keeps the result of each node's dry run, by pod shape and priority, until the node
-// changes. Only terms that count the pods of other jobs need a new dry run for each pod.
+// Preemption keeps the result of each node's dry run, by pod shape, until the node changes. Only
+// nominations, and terms that count the pods of other jobs, need a new dry run for each pod.
 package kubescheduler

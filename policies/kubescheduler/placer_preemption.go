@@ -51,7 +51,6 @@ func (p *Placer) Victims(v sim.View, pod int32) (node int32, victims []int32) {
 	if p.k.victims.runs == nil {
 		p.k.victims = newVictimCache(v)
 	}
-	p.open(v.JobOf(pod))
 	p.k.begin(v, pod)
 	best := p.k.bestVictims(v, pod)
 	if best == nil {

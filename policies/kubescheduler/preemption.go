@@ -95,11 +95,6 @@ func (k *binder) shift(v sim.View, pod, node, by int32, terminating bool) {
 
 // bestVictims returns the cheapest preemption, or nil. It is valid until the next call.
 func (k *binder) bestVictims(v sim.View, pod int32) *plugins.Victims {
-	// A pod's own nomination does not count against it, so it shares no result for that node.
-	if node := v.NominatedNode(pod); node >= 0 {
-		k.victims.invalidate(node)
-		defer k.victims.invalidate(node)
-	}
 	a := k.termsOf(v, pod)
 	if a != nil && len(a.required) == 0 {
 		a = nil // the others only score
@@ -108,7 +103,7 @@ func (k *binder) bestVictims(v sim.View, pod int32) *plugins.Victims {
 	if node < 0 {
 		return nil
 	}
-	s, _ := k.selectVictimsOnNode(v, pod, node, a)
+	s, _ := k.selectVictimsOnNode(v, pod, node, k.priorityOf(pod), a)
 	return &s
 }
 
@@ -120,25 +115,30 @@ func (k *binder) cheapestNode(v sim.View, pod int32, a *podTerms) int32 {
 	if nodes == 0 {
 		return -1
 	}
-	from := nthBit(k.marks, k.preemptionOffset(v, pod, nodes))
-	for i := range k.marks {
-		k.marks[i] &= r.stale[i] | r.fits[i]
-	}
+	defer clear(k.marks)
+	from, priority := nthBit(k.marks, k.preemptionOffset(v, pod, nodes)), k.priorityOf(pod)
 	best, wanted := int32(-1), plugins.PreemptionCandidates(nodes)
 	var least plugins.PreemptionCost
-	for node := range bitsFrom(k.marks, from) {
-		cost := k.preemptionCost(v, pod, node, a, r)
-		if cost.Pods == 0 {
-			continue
-		}
-		if best < 0 || cost.Less(&least) {
-			best, least = node, cost
-		}
-		if wanted--; wanted <= 0 && least.Violations == 0 {
-			break
+	for i, word := range wordsFrom(k.marks, from) {
+		k.refresh(v, pod, r, i)
+		for ; word != 0 && r.lowest[i] < priority; word &= word - 1 {
+			node := int32(i<<6 + bits.TrailingZeros64(word))
+			if r.thresholds[node] >= priority {
+				continue
+			}
+			cost := k.preemptionCost(v, pod, node, priority, a, r)
+			if cost.Pods == 0 {
+				continue
+			}
+			if best < 0 || cost.Less(&least) {
+				best, least = node, cost
+			}
+			wanted--
+			if wanted <= 0 && least.Violations == 0 {
+				return best
+			}
 		}
 	}
-	clear(k.marks)
 	return best
 }
 
@@ -169,10 +169,10 @@ func (k *binder) preemptionOffset(v sim.View, pod int32, nodes int) int {
 	return int(rng.Below(rng.Hash(v.Seed(), rng.Tie, id, uint64(v.Attempt(pod))), uint64(nodes)))
 }
 
-// selectVictimsOnNode is the dry run on one node, under terms that may be nil.
-func (k *binder) selectVictimsOnNode(v sim.View, pod, node int32, a *podTerms) (s plugins.Victims, ok bool) {
+// selectVictimsOnNode is the dry run on one node with the pods below a priority, under terms that may be nil.
+func (k *binder) selectVictimsOnNode(v sim.View, pod, node, priority int32, a *podTerms) (s plugins.Victims, ok bool) {
 	k.victims.tried++
-	pods := k.lowerPriorityPods(v, node, k.priorityOf(pod))
+	pods := k.lowerPriorityPods(v, node, priority)
 	if len(pods) == 0 {
 		return s, false
 	}

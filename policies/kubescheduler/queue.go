@@ -75,6 +75,9 @@ func (k *binder) handleSignals(v sim.View) {
 		case sim.PodDeleted:
 			k.drop(v, s.Pod, s.At)
 		case sim.PodBound:
+			if k.counters != nil && len(k.counters.of(s.Job).own) > 0 && !k.counters.countsOwnPods(s.Job) {
+				k.separate(v, s.Job)
+			}
 			k.podAdded(v, s)
 		case sim.PodTerminating:
 			k.podRemoved(v, s)

@@ -226,6 +226,9 @@ func (k *binder) begin(v sim.View, pod int32) *podTerms {
 	k.fleet.Sync(v)
 	k.current = pod
 	a := k.termsOf(v, pod)
+	if a != nil {
+		k.counters.open(v.JobOf(pod)) // a pod in a shared class has no counters of its own yet
+	}
 	k.preFilter(v, pod, a)
 	return a
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -34,7 +35,11 @@ type victimCache struct {
 	tried int // dry runs, for tests of growth
 }
 
-// preemptor is what a dry run reads of a pod, apart from its terms and its own nomination.
+// preemptor is what a dry run reads of a pod, on a node without nominations and apart from its terms.
+//
+// Without disruption budgets one dry run serves every priority. It takes all pods off the node, and
+// reprieves the most important first, so a pod that outranks the victims would find the same ones,
+// and any other would find no room. priority is then order.Highest.
 type preemptor struct {
 	shape    capacity.Shape
 	priority int32
@@ -42,11 +47,17 @@ type preemptor struct {
 
 // dryRuns holds the results of one preemptor. The words are bit sets of nodes.
 type dryRuns struct {
+	preemptor
 	clock      int64
 	resolvable []uint64 // schedulable, and large enough when empty
 	stale      []uint64 // needs a dry run
-	fits       []uint64 // has pods of lower priority, and room without them
+	nominated  []uint64 // has a nominated pod, so each pod needs its own dry run there
+
+	// By node. Only a pod whose priority is above the threshold can preempt there, at that cost.
+	thresholds []int32
 	costs      []plugins.PreemptionCost
+
+	lowest []int32 // the lowest threshold of each 64 nodes
 }
 
 func newVictimCache(v sim.View) victimCache {
@@ -90,14 +101,17 @@ func (c *victimCache) sync(v sim.View) {
 func (k *binder) dryRunsOf(v sim.View, pod int32) *dryRuns {
 	c, w := &k.victims, k.request(v, pod)
 	c.sync(v)
-	key, nodes, words := preemptor{w.Shape, k.priorityOf(pod)}, len(c.pods), len(c.wordAt)
+	key, nodes, words := preemptor{w.Shape, order.Highest}, len(c.pods), len(c.wordAt)
+	if len(c.allowed) > 0 {
+		key.priority = k.priorityOf(pod)
+	}
 	r := c.runs[key]
 	if r == nil {
 		if len(c.runs)*nodes > maxDryRuns {
 			clear(c.runs)
 		}
-		r = &dryRuns{resolvable: make([]uint64, words), stale: make([]uint64, words),
-			fits: make([]uint64, words), costs: make([]plugins.PreemptionCost, nodes)}
+		r = &dryRuns{preemptor: key, resolvable: make([]uint64, words), stale: make([]uint64, words), nominated: make([]uint64, words),
+			thresholds: make([]int32, nodes), costs: make([]plugins.PreemptionCost, nodes), lowest: make([]int32, words)}
 		c.runs[key] = r
 	}
 	for i, at := range c.wordAt {
@@ -112,23 +126,58 @@ func (k *binder) dryRunsOf(v sim.View, pod int32) *dryRuns {
 	return r
 }
 
-// preemptionCost returns the cost of a node's victims. It has no pods if preemption does not help.
-func (k *binder) preemptionCost(v sim.View, pod, node int32, a *podTerms, r *dryRuns) plugins.PreemptionCost {
-	if hasBit(r.stale, node) {
-		s, ok := k.selectVictimsOnNode(v, pod, node, nil)
-		r.costs[node] = s.Cost()
-		setBit(r.fits, node, ok)
-		setBit(r.stale, node, false)
+// refresh repeats the dry runs of the stale nodes among the 64 of a word.
+func (k *binder) refresh(v sim.View, pod int32, r *dryRuns, word int) {
+	if r.stale[word] == 0 {
+		return
 	}
+	first := int32(word << 6)
+	for stale := r.stale[word]; stale != 0; stale &= stale - 1 {
+		node := first + int32(bits.TrailingZeros64(stale))
+		r.thresholds[node], r.costs[node] = order.Highest, plugins.PreemptionCost{}
+		nominated := v.Nominated(node)[topology.Pods] > 0
+		setBit(r.nominated, node, nominated)
+		pods := k.podsOn(v, node)
+		if len(pods) == 0 || !hasBit(r.resolvable, node) {
+			continue
+		}
+		lowest := pods[len(pods)-1].Priority
+		if nominated {
+			r.thresholds[node] = lowest
+			continue
+		}
+		s, ok := k.selectVictimsOnNode(v, pod, node, r.priority, nil)
+		switch {
+		case len(s.Victims) > 0:
+			r.thresholds[node], r.costs[node] = s.Victims[0].Priority, s.Cost()
+		case ok: // only terms can need victims here
+			r.thresholds[node] = lowest
+		}
+	}
+	r.stale[word] = 0
+	r.lowest[word] = slices.Min(r.thresholds[first:min(int(first)+64, len(r.thresholds))])
+}
+
+// preemptionCost returns the cost of the victims on a node whose threshold a pod of a priority exceeds.
+// It has no pods if preemption does not help.
+func (k *binder) preemptionCost(v sim.View, pod, node, priority int32, a *podTerms, r *dryRuns) plugins.PreemptionCost {
+	nominated := hasBit(r.nominated, node)
 	switch {
-	case a == nil || !hasBit(r.fits, node):
-	case k.victimsChangeTerms(v, pod, node, a):
-		s, _ := k.selectVictimsOnNode(v, pod, node, a)
+	case nominated && !k.mayFitBesideNominated(v, pod, node):
+		return plugins.PreemptionCost{}
+	case nominated || a != nil && k.victimsChangeTerms(v, pod, node, a):
+		s, _ := k.selectVictimsOnNode(v, pod, node, priority, a)
 		return s.Cost()
 	case !k.allows(v, pod, node, a):
 		return plugins.PreemptionCost{}
 	}
 	return r.costs[node]
+}
+
+// mayFitBesideNominated is false if the nominations ahead of a pod leave it no room even on an empty node.
+func (k *binder) mayFitBesideNominated(v sim.View, pod, node int32) bool {
+	wanted := v.PodRequest(v.SetOf(pod))[topology.GPU]
+	return wanted == 0 || wanted+k.nominatedUsage(node)[topology.GPU] <= v.Cluster().Nodes[node].Allocatable[topology.GPU]
 }
 
 // victimsChangeTerms reports whether a pod's terms may count pods of other jobs on a node.
@@ -141,17 +190,22 @@ func (k *binder) victimsChangeTerms(v sim.View, pod, node int32, a *podTerms) bo
 // lowerPriorityPods lists a node's bound and terminating pods below a priority, most important
 // first. The caller may change the list, which is valid until the next call.
 func (k *binder) lowerPriorityPods(v sim.View, node, priority int32) []plugins.Victim {
-	c := &k.victims
-	if len(c.pods[node]) == 0 {
-		c.pods[node] = k.appendPods(c.pods[node], v, node)
-		c.most = max(c.most, int32(len(c.pods[node])))
-	}
-	pods := c.pods[node]
+	c, pods := &k.victims, k.podsOn(v, node)
 	for len(pods) > 0 && pods[0].Priority >= priority {
 		pods = pods[1:]
 	}
 	c.lower = append(c.lower[:0], pods...)
 	return c.lower
+}
+
+// podsOn returns the possible victims on a node, most important first. The caller must not change them.
+func (k *binder) podsOn(v sim.View, node int32) []plugins.Victim {
+	c := &k.victims
+	if len(c.pods[node]) == 0 {
+		c.pods[node] = k.appendPods(c.pods[node], v, node)
+		c.most = max(c.most, int32(len(c.pods[node])))
+	}
+	return c.pods[node]
 }
 
 // appendPods lists the possible victims on a node. A Placer has no terminating ones, because its
@@ -202,22 +256,24 @@ func nthBit(set []uint64, n int) int32 {
 	return int32(i<<6 + bits.TrailingZeros64(word))
 }
 
-// bitsFrom yields all members of a bit set in circular order, from a position on.
-func bitsFrom(set []uint64, from int32) iter.Seq[int32] {
-	return func(yield func(int32) bool) {
-		before := uint64(1)<<(from&63) - 1
+// wordsFrom yields the words of a bit set with their indexes, in circular order from a position on.
+// The word of that position comes twice: first with its members from there, and last with the rest.
+func wordsFrom(set []uint64, from int32) iter.Seq2[int, uint64] {
+	return func(yield func(int, uint64) bool) {
+		before, i := uint64(1)<<(from&63)-1, int(from>>6)
 		for step := range len(set) + 1 {
-			i := (int(from>>6) + step) % len(set)
 			word := set[i]
 			if step == 0 {
 				word &^= before
 			} else if step == len(set) {
 				word &= before
 			}
-			for ; word != 0; word &= word - 1 {
-				if !yield(int32(i<<6 + bits.TrailingZeros64(word))) {
-					return
-				}
+			if word != 0 && !yield(i, word) {
+				return
+			}
+			i++
+			if i == len(set) {
+				i = 0
 			}
 		}
 	}

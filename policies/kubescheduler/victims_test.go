@@ -2,11 +2,13 @@ package kubescheduler
 
 import (
 	"fmt"
+	"math/bits"
 	"math/rand/v2"
 	"reflect"
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -37,13 +39,40 @@ func TestPreemptionWorkIsLinear(t *testing.T) {
 	}
 }
 
-func TestBitsFromWrapsAround(t *testing.T) {
+// Preemptors of 50 priorities share the dry runs of a node.
+func TestDryRunsDoNotGrowWithPriorities(t *testing.T) {
+	const nodes = 200
+	var jobs []workloads.Job
+	for i := range nodes {
+		jobs = append(jobs, job(fmt.Sprint("low", i), 0, 1, 8, 10_000))
+	}
+	for i := range 50 {
+		jobs = append(jobs, withPriority(job(fmt.Sprint("high", i), int64(1+i), 1, 8, 10_000), int32(1+i)))
+	}
+	policy := NewPolicy("per-pod", nil)
+	e, err := sim.New(&sim.Config{Cluster: cluster(t, slices.Repeat([]int64{8}, nodes)...), Jobs: jobs,
+		Queues: []quota.Queue{{Name: "default"}}, Until: 100 * sec}, policy, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e.Run()
+	if tried := policy.Binder.(*binder).victims.tried; tried < 50 || tried > 2*nodes {
+		t.Errorf("50 preemptions on %d nodes took %d dry runs", nodes, tried)
+	}
+}
+
+func TestWordsFromWrapsAround(t *testing.T) {
 	members, set := []int32{0, 5, 63, 64, 70, 200}, make([]uint64, 4)
 	for _, m := range members {
 		setBit(set, m, true)
 	}
 	for i := range members {
-		got := slices.Collect(bitsFrom(set, nthBit(set, i)))
+		var got []int32
+		for w, word := range wordsFrom(set, nthBit(set, i)) {
+			for ; word != 0; word &= word - 1 {
+				got = append(got, int32(64*w+bits.TrailingZeros64(word)))
+			}
+		}
 		if want := slices.Concat(members[i:], members[:i]); !slices.Equal(got, want) {
 			t.Errorf("from member %d: %v, want %v", i, got, want)
 		}
@@ -69,12 +98,32 @@ func (u *uncached) Cycle(tx *sim.Tx) bool {
 		if want := u.bestVictims(tx.View, pod); !reflect.DeepEqual(got, want) {
 			u.t.Fatalf("pod %d: victims %+v, want %+v", pod, got, want)
 		}
+		u.compareDryRuns(tx.View, pod)
 		if u.victims = kept; got != nil {
 			u.found++
 		}
 		u.comparePlane(tx, pod)
 	}
 	return u.binder.Cycle(tx)
+}
+
+// compareDryRuns checks that the result which priorities share is that of the pod's own dry run.
+func (u *uncached) compareDryRuns(v sim.View, pod int32) {
+	r, priority := u.dryRunsOf(v, pod), u.priorityOf(pod)
+	for node := range int32(len(r.thresholds)) {
+		u.refresh(v, pod, r, int(node>>6))
+		if !hasBit(r.resolvable, node) {
+			continue
+		}
+		var got plugins.PreemptionCost
+		if r.thresholds[node] < priority {
+			got = u.preemptionCost(v, pod, node, priority, nil, r)
+		}
+		own, _ := u.selectVictimsOnNode(v, pod, node, priority, nil)
+		if got != own.Cost() {
+			u.t.Fatalf("pod %d on node %d: cost %+v, want %+v", pod, node, got, own.Cost())
+		}
+	}
 }
 
 func (u *uncached) comparePlane(tx *sim.Tx, pod int32) {
@@ -106,8 +155,9 @@ func TestVictimCachesFollowTheCluster(t *testing.T) {
 		u := &uncached{binder: policy.Binder.(*binder), t: t}
 		policy.Binder = u
 		x := workloads.PodSelector{Match: []topology.Requirement{{Key: "app", Operator: topology.In, Values: []string{"x"}}}}
+		budgets := []workloads.Budget{{Namespace: "a", Of: x, N: 2}}[:seed%2]
 		e, err := sim.New(&sim.Config{Cluster: c, Jobs: jobs, Queues: []quota.Queue{{Name: "default"}}, Until: 3000 * sec,
-			Timing: sim.Timing{Termination: 20 * sec}, Budgets: []workloads.Budget{{Namespace: "a", Of: x, N: 2}}}, policy, nil)
+			Timing: sim.Timing{Termination: 20 * sec}, Budgets: budgets}, policy, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -17,6 +17,9 @@ type turn struct {
 // precedes reports whether a lane's pod at p comes before the first of another lane, in the active
 // queue or in the backoff queue.
 func (q *Queue) precedes(l *lane, p position, other *lane, backoff bool) bool {
+	if !backoff && l.priority != other.priority { // the stamps take longer to find
+		return l.priority > other.priority
+	}
 	a, b := q.stampAt(p), q.stampAt(other.first)
 	switch {
 	case backoff && l.ready(a.since) != other.ready(b.since):

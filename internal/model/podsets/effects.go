@@ -17,8 +17,9 @@ type TermEffects struct {
 	template func(job int32) *workloads.Job
 
 	pruned   map[*workloads.Job]*workloads.Job
-	labelled []*workloads.Job // see labelledPods
-	selects  map[string]bool  // by namespace and selector: whether it matches any pod
+	labelled []*workloads.Job    // see labelledPods
+	largest  *topology.Resources // the most that a node has of each resource; nil until needed
+	selects  map[string]bool     // by namespace and selector: whether it matches any pod
 }
 
 // NewTermEffects returns the TermEffects for a number of jobs, whose templates it reads on demand.
@@ -57,6 +58,9 @@ func (e *TermEffects) prune(j *workloads.Job, t workloads.Terms, keepRequiredAff
 		return prefers(term)
 	})
 	t.AntiAffinity = filter(t.AntiAffinity, func(term *workloads.PodTerm) bool {
+		if term.Of == nil && e.cluster.Level(term.Level) == e.cluster.HostLevel() && !e.mayShareHost(j) {
+			return false
+		}
 		if term.Weight == 0 {
 			return e.selectsAny(term.Of, j)
 		}
@@ -82,6 +86,26 @@ func (e *TermEffects) affinityExcludes(j *workloads.Job) bool {
 	return slices.ContainsFunc(terms, func(t workloads.PodTerm) bool {
 		return t.Weight == 0 && (t.Of != nil || !e.hasOneDomain(t.Level))
 	})
+}
+
+// mayShareHost reports whether the resources of some node could hold two pods of a job. Even a job of
+// one pod can have two, while a replacement waits for the end of the first.
+func (e *TermEffects) mayShareHost(j *workloads.Job) bool {
+	if e.largest == nil {
+		e.largest = new(topology.Resources)
+		for i := range e.cluster.Nodes {
+			for r, amount := range e.cluster.Nodes[i].Allocatable {
+				e.largest[r] = max(e.largest[r], amount)
+			}
+		}
+	}
+	for r, most := range e.largest {
+		isSmall := func(s workloads.PodSet) bool { return s.Request[r] <= most/2 }
+		if !slices.ContainsFunc(j.PodSets, isSmall) {
+			return false
+		}
+	}
+	return true
 }
 
 func (e *TermEffects) hasOneDomain(level string) bool {

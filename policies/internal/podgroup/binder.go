@@ -78,6 +78,7 @@ type state struct {
 	serialOf  slots.Table[int64] // the order in which they were scheduled
 	serial    int64
 	evicted   []int32 // those that were evicted since the last victim search
+	rooms     []room  // found since capacity was last freed
 	lowest    int32   // lowest priority that was ever among them
 }
 
@@ -148,6 +149,7 @@ func (b *binder) handleSignals(v sim.View) {
 			b.wake(true)
 			b.epoch++
 		case sim.NodeFreed, sim.NodeUp:
+			b.rooms = b.rooms[:0]
 			if s.Job >= 0 && v.Template(s.Job).HasRoles() { // a completed pod can lower the minimum
 				b.touch(s.Job)
 			}
@@ -214,8 +216,11 @@ func (b *binder) requeue(v sim.View, j int32) {
 		return
 	}
 	var c int32
-	if shared && !terms && !nominated(v, j) {
-		c = b.sharedClass(v, j)
+	termsKey, sharesTerms := b.placer.TermsKey(j)
+	readsOthers := terms && b.placer.SeesOtherJobs(j) != nil
+	if shared && sharesTerms && !readsOthers && !nominated(v, j) {
+		c = b.sharedClass(v, j, termsKey)
+		b.classes[c].terms = terms
 	} else {
 		c = b.ownClass()
 		b.classes[c].terms = terms
@@ -245,14 +250,14 @@ func (b *binder) ownClass() (c int32) {
 	return int32(len(b.classes) - 1)
 }
 
-func (b *binder) sharedClass(v sim.View, j int32) int32 {
+func (b *binder) sharedClass(v sim.View, j, termsKey int32) int32 {
 	b.key = b.key[:0]
 	add := func(values ...int32) {
 		for _, n := range values {
 			b.key = binary.LittleEndian.AppendUint32(b.key, uint32(n))
 		}
 	}
-	add(b.requiredLevel(v, j))
+	add(b.requiredLevel(v, j), termsKey)
 	if b.Preemption {
 		add(priority(v, j))
 	}
@@ -287,7 +292,7 @@ func (b *binder) park(j int32, why sim.Reason) {
 // wake lets the parked classes be tried again.
 func (b *binder) wake(termsOnly bool) {
 	b.queue.WakeIf(func(c int32) bool {
-		woken := !termsOnly || b.classes[c].terms
+		woken := !termsOnly || b.classes[c].terms && b.classes[c].own // the terms of a shared class count no pod
 		if j := b.queue.First(c); woken && b.classes[c].own && j != order.None {
 			b.tx.Reclassify(j)
 		}

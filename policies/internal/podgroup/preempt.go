@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/order"
 )
 
@@ -14,7 +15,7 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 	}
 	held := b.heldBelow(tx.View, j)
 	hasCandidates := len(held) > 0 || b.runsBelow(tx.View, j)
-	if !hasCandidates {
+	if !hasCandidates || b.isKnownTooLarge(tx.View, j) {
 		return nil
 	}
 	pods := b.placedAlone(tx.View, j, held)
@@ -27,11 +28,34 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 	return b.preemptPodByPod(tx, j, held)
 }
 
+// A room is the number of pods of a shape that would fit if all pods below a priority were gone. Until
+// capacity is freed, it bounds the room of every lower priority too.
+type room struct {
+	shape    capacity.Shape
+	priority int32
+	pods     int64
+}
+
+// isKnownTooLarge reports whether an earlier attempt shows that no preemption makes room for a group.
+func (b *binder) isKnownTooLarge(v sim.View, j int32) bool {
+	for set, end := v.SetsOf(j); set < end; set++ {
+		_, missing := b.members(v, set)
+		shape, own := v.Shape(set), priority(v, j)
+		if slices.ContainsFunc(b.rooms, func(r room) bool { return r.shape == shape && r.priority >= own && r.pods < int64(missing) }) {
+			return true
+		}
+	}
+	return false
+}
+
 // placedAlone counts the pods that a group would bind if all pods of lower priority were gone.
 func (b *binder) placedAlone(v sim.View, j int32, held []int32) (pods int) {
 	counted := slices.Concat(b.countedByTerms(v, j), held)
 	b.count(v, -1, counted)
 	b.placer.WithoutLowerPriority(v, priority(v, j), held, func(tx *sim.Tx) {
+		for set, end := tx.SetsOf(j); set < end; set++ {
+			b.rooms = append(b.rooms, room{tx.Shape(set), priority(v, j), tx.Total(sim.Physical, tx.Shape(set))})
+		}
 		b.placeMinimum(tx, j)
 		pods = len(b.placed)
 		b.rollback(tx)

@@ -61,15 +61,23 @@ func (b *binder) preemptForGroup(tx *sim.Tx, j int32, pods int) []placement {
 // removeUntilFits removes the least important candidates until a number of pods fit, or none is left.
 // The others would all be reprieved, so their nodes are not touched.
 func (b *binder) removeUntilFits(tx *sim.Tx, j int32, pods int) (removed []victim, plan []placement) {
-	candidates := b.candidates(tx.View, j)
-	kept := len(candidates)
-	for batch := 1; plan == nil && kept > 0; batch *= 2 {
-		from := max(0, kept-batch)
-		b.simulateVictims(tx, candidates[from:kept], true)
-		kept = from
+	var listed []victim // in reprieve order; these are still on their nodes
+	next := b.scheduled.First()
+	for batch := 1; plan == nil; batch *= 2 {
+		for len(listed) < batch && next != order.None && priority(tx.View, next) < priority(tx.View, j) {
+			var level []victim
+			level, next = b.candidatesFrom(tx.View, next)
+			listed = append(level, listed...)
+		}
+		if len(listed) == 0 {
+			break
+		}
+		from := max(0, len(listed)-batch)
+		b.simulateVictims(tx, listed[from:], true)
+		listed, removed = listed[:from], slices.Concat(listed[from:], removed)
 		plan = b.replan(tx, j, nil, pods)
 	}
-	return candidates[kept:], plan
+	return removed, plan
 }
 
 // replan returns a placement of at least a number of pods, or nil. It prefers an earlier one.
@@ -82,16 +90,18 @@ func (b *binder) replan(tx *sim.Tx, j int32, earlier []placement, pods int) []pl
 	return slices.Clone(b.placed)
 }
 
-// candidates lists the possible victims of a job in reprieve order.
-func (b *binder) candidates(v sim.View, j int32) (list []victim) {
+// candidatesFrom lists, in reprieve order, the possible victims among the scheduled jobs of one priority,
+// of which first is the first. It also returns the first job of the next priority, or order.None.
+func (b *binder) candidatesFrom(v sim.View, first int32) (list []victim, next int32) {
 	var all []int32
-	for c := b.scheduled.First(); c != order.None && priority(v, c) < priority(v, j); c = b.scheduled.Next(c) {
+	c := first
+	for ; c != order.None && priority(v, c) == priority(v, first); c = b.scheduled.Next(c) {
 		before := len(all)
 		all = appendBound(all, v, c)
 		pods := all[before:]
 		if len(pods) > 0 && b.disruptsWhole(v, c) {
-			first := slices.MinFunc(pods, func(x, y int32) int { return cmp.Compare(v.BoundAt(x), v.BoundAt(y)) })
-			list = append(list, victim{c, priority(v, c), true, pods, v.BoundAt(first)})
+			oldest := slices.MinFunc(pods, func(x, y int32) int { return cmp.Compare(v.BoundAt(x), v.BoundAt(y)) })
+			list = append(list, victim{c, priority(v, c), true, pods, v.BoundAt(oldest)})
 			continue
 		}
 		for i, pod := range pods {
@@ -99,7 +109,7 @@ func (b *binder) candidates(v sim.View, j int32) (list []victim) {
 		}
 	}
 	slices.SortStableFunc(list, moreImportant)
-	return list
+	return list, c
 }
 
 // moreImportant orders victims: higher priority, whole groups, more pods, earlier start.
