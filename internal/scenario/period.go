@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -89,3 +90,12 @@ func (a arrivals) period() int64 {
 
 // spanIn returns the least multiple of a unit that is longer than the span of the submissions.
 func (a arrivals) spanIn(unit int64) int64 { return ((a.last-a.first)/unit + 1) * unit }
+
+// IsMeasured reports whether a submission, in ns, lies in a scenario's own window and before its end.
+func IsMeasured(c *sim.Config, submit int64) bool {
+	if c.Until > 0 && submit > c.Until {
+		return false
+	}
+	w := c.Window
+	return w.Kind != sim.WindowFixed || submit >= w.From && (w.To == 0 || submit <= w.To)
+}

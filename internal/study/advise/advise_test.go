@@ -100,6 +100,37 @@ func TestAChangeIsConfirmedOnTheHeldOutJobs(t *testing.T) {
 	}
 }
 
+// Before the cut b's jobs meet borrowed quota, so reclaim is chosen. After it they come so late in a's
+// long jobs that evicting those costs more than borrowing gains.
+func TestARunnerUpReplacesAChangeThatIsNotConfirmed(t *testing.T) {
+	f := parse(t, twoQueues+listed+`  - {id: x, queue: a, count: 30, submitEvery: 30h, gpus: 8, duration: 10h}
+  - {id: y, queue: a, count: 30, submit: 2m, submitEvery: 30h, gpus: 8, duration: 10h}
+  - {id: z, queue: b, count: 30, submit: 5m, submitEvery: 30h, gpus: 8, duration: 1h}
+  - {id: laterX, queue: a, count: 20, submit: 900h, submitEvery: 30h, gpus: 8, duration: 10h}
+  - {id: laterY, queue: a, count: 20, submit: 900h2m, submitEvery: 30h, gpus: 8, duration: 10h}
+  - {id: laterZ, queue: b, count: 20, submit: 909h55m, submitEvery: 30h, gpus: 8, duration: 1h}`)
+	a := find(t, ask(f, "", "gang-topology"))
+	want(t, a, Change, "borrowing")
+	failed := func(tried Tried) bool {
+		return tried.Stage == Confirming && tried.Name == "reclaim" && tried.Result != Wins
+	}
+	if !slices.ContainsFunc(a.Tried, failed) {
+		t.Errorf("reclaim was not chosen first: %+v", a.Tried)
+	}
+}
+
+func TestLinesSayWhereTheyDifferFromTheScenario(t *testing.T) {
+	f := parse(t, `cluster: {synthetic: {hosts: 4, gpus: 8}}
+queues: [{name: a, quota: {gpu: 8}}, {name: "b,c", quota: {gpu: 8}}]
+`+listed+pairs("p", 2, 0))
+	for policy, file := range map[string]string{"backfill": slurmFile, "volcano": volcanoFile, "yunikorn": yunikornFile} {
+		lines := string(find(t, ask(f, "", policy)).schedulerFile(file))
+		if !strings.Contains(lines, "the sum of their quotas, 16 GPUs") || strings.Contains(lines, "name=b,c") {
+			t.Errorf("%s:\n%s", policy, lines)
+		}
+	}
+}
+
 func TestForbiddingACandidateForbidsThoseThatNeedIt(t *testing.T) {
 	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology", "borrowing"))
 	want(t, a, Nothing)

@@ -237,11 +237,13 @@ const localityText = "Let jobs prefer the smallest network domain that holds the
 
 const annotationCaveat = "This is a setting of each job, which its template or an admission policy must add."
 
+const networkCaveat = "The gain rests on the scenario's fabric and on its models of how jobs communicate, which no log records."
+
 func preferTopology(s *setup) *edit {
 	if !s.gainsFromLocality() || s.param("mode") != "unconstrained" {
 		return nil
 	}
-	e := &edit{text: localityText, caveat: annotationCaveat}
+	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
 	e.setParam("mode", "preferred")
 	labels, _ := s.levelLabels()
 	e.write(kueueFile, "# Annotate the pod template of each job:\n#   kueue.x-k8s.io/podset-preferred-topology: %s", strconv.Quote(labels[len(labels)-1]))

@@ -29,7 +29,7 @@ func splitOf(c *sim.Config) (split, bool) {
 	var durations float64
 	for j := range c.NumJobs() {
 		job := c.Job(j)
-		if !job.Carried && isMeasured(c, job.Submit) {
+		if !job.Carried && scenario.IsMeasured(c, job.Submit) {
 			submits = append(submits, job.Submit)
 			durations += float64(job.Work())
 		}
@@ -48,15 +48,6 @@ func splitOf(c *sim.Config) (split, bool) {
 		}
 	}
 	return split{first: n}, false
-}
-
-// isMeasured reports whether a submission lies in the scenario's own window, and before its end.
-func isMeasured(c *sim.Config, submit int64) bool {
-	if c.Until > 0 && submit > c.Until {
-		return false
-	}
-	w := c.Window
-	return w.Kind != sim.WindowFixed || submit >= w.From && (w.To == 0 || submit <= w.To)
 }
 
 // A part makes the scenario that one stage of the search runs.

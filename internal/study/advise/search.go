@@ -47,6 +47,7 @@ type search struct {
 type choice struct {
 	*step
 	before, after *trial
+	runnersUp     []string // the other candidates that won in its round, best first
 }
 
 // Find answers a question. It fails on an invalid question, scenario or run.
@@ -166,11 +167,16 @@ func (s *search) choose(today *setup, on part, confirmation int) (first *trial, 
 		for i, st := range steps {
 			s.answer.addTried(Choosing, st, chosen, trials[i], current)
 		}
-		best := bestOf(trials, current)
-		if best < 0 {
+		winners := winnersOf(trials, current)
+		if len(winners) == 0 {
 			break
 		}
-		chosen = append(chosen, choice{steps[best], current, trials[best]})
+		best := winners[0]
+		c := choice{step: steps[best], before: current, after: trials[best]}
+		for _, i := range winners[1:] {
+			c.runnersUp = append(c.runnersUp, steps[i].name)
+		}
+		chosen = append(chosen, c)
 		at, current = steps[best].to, trials[best]
 	}
 	return first, chosen, nil
@@ -197,6 +203,16 @@ func (s *search) nextSteps(at *setup, chosen []choice, most int) (steps []*step)
 		}
 	}
 	return steps
+}
+
+// winnersOf returns the positions of the winning trials, best first.
+func winnersOf(trials []*trial, before *trial) (order []int) {
+	left := slices.Clone(trials)
+	for best := bestOf(left, before); best >= 0; best = bestOf(left, before) {
+		order = append(order, slices.Index(trials, left[best]))
+		left = slices.Delete(left, best, best+1)
+	}
+	return order
 }
 
 // bestOf returns the winning trial with the least work delay, or -1. Among those that are as good, it
@@ -226,23 +242,36 @@ func (t *trial) isAhead(other *trial) bool {
 }
 
 // confirm keeps each chosen change that wins on the held-out part too, on top of those kept before it.
+// The runners-up of a change that fails come last, since they won on the first part as well.
 func (s *search) confirm(today *setup, heldOut *trial, chosen []choice, on part) (confirmed []choice, err error) {
-	at, current := today, heldOut
+	var names []string
 	for _, c := range chosen {
-		st, err := s.apply(c.name, at)
+		names = append(names, c.name)
+	}
+	at, current := today, heldOut
+	for i := 0; i < len(names); i++ {
+		st, err := s.apply(names[i], at)
 		if err != nil && !errors.Is(err, errForbidden) {
 			return nil, err
 		}
-		if st == nil { // it rests on a change that was not confirmed
+		if st == nil { // it is in place, or rests on a change that was not confirmed
+			continue
+		}
+		if s.answer.Runs+replays > s.Runs {
+			s.answer.addUntried(st.name, overBudget)
 			continue
 		}
 		trials, err := s.measure(on, st.to)
 		if err != nil {
 			return nil, err
 		}
-		if s.answer.addTried(Confirming, st, confirmed, trials[0], current) == Wins {
-			confirmed = append(confirmed, choice{st, current, trials[0]})
+		switch {
+		case s.answer.addTried(Confirming, st, confirmed, trials[0], current) == Wins:
+			confirmed = append(confirmed, choice{step: st, before: current, after: trials[0]})
 			at, current = st.to, trials[0]
+		case i < len(chosen):
+			listed := func(name string) bool { return slices.Contains(names, name) }
+			names = append(names, slices.DeleteFunc(slices.Clone(chosen[i].runnersUp), listed)...)
 		}
 	}
 	return confirmed, nil

@@ -193,7 +193,8 @@ func (a *Answer) untriedSentences() (sentences []string) {
 }
 
 func (a *Answer) tradeOffSentences() (sentences []string) {
-	for _, t := range a.lastRound() {
+	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
+	for _, t := range append(a.lastRound(), heldOut...) {
 		if t.Result == TradeOff {
 			sentences = append(sentences, fmt.Sprintf("Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
 				"and the job delay %s.", label(t.Name, t.Includes), movement(t.Before.WorkDelay, t.After.WorkDelay),
@@ -210,7 +211,7 @@ func (a *Answer) details() (sentences []string) {
 		sentences = append(sentences, strings.Join(unconfirmed, " and ")+" won on the first part too, but not on the held-out jobs.")
 	}
 	method := fmt.Sprintf("The search took %d of %d runs.", a.Runs, a.Budget)
-	if a.HeldOutJobs > 0 {
+	if a.HeldOutJobs > 0 && a.Verdict != Unranked {
 		method += fmt.Sprintf(" It chose on the %s before %s, and confirmed with %d replays of the whole log.",
 			text.Count(a.FirstJobs, "job"), tableprint.Duration(a.Cut), replays)
 	}

@@ -3,13 +3,13 @@ package advise
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
-	"github.com/gangplan/gangplan/topology"
 )
 
 const inSlurmConf = "# In slurm.conf, followed by a restart of slurmctld:\n"
@@ -24,7 +24,7 @@ func useTopologyTree(s *setup) *edit {
 }
 
 func topologyTree() *edit {
-	e := &edit{text: "Place each job in the smallest network domain that holds it."}
+	e := &edit{text: "Place each job in the smallest network domain that holds it.", caveat: networkCaveat}
 	e.write(slurmFile, "# Describe the switches in topology.conf.\n"+inSlurmConf+"TopologyPlugin=topology/tree")
 	return e
 }
@@ -70,14 +70,10 @@ func shareQueueLimits(s *setup) *edit {
 	}
 	e.write(slurmFile, "# These lines take each queue for an account. For a QOS, write qos in place of account. For a partition\n"+
 		"# with nodes of its own, let its Nodes in slurm.conf name those of the others too.")
-	var total int64
 	for _, q := range s.Config.Queues {
-		total += q.Nominal[topology.GPU]
 		e.removeGrpTRES("account", q.Name)
 	}
-	if 0 < total && total < s.Config.Cluster.Capacity()[topology.GPU] {
-		e.write(slurmFile, "# The simulation limits each of them to the sum of their limits: GrpTRES=gres/gpu=%d", total/topology.Milli)
-	}
+	e.noteSharedLimit(s, slurmFile)
 	return e
 }
 
@@ -165,6 +161,13 @@ func removeGroupLimits(s *setup) *edit {
 	return e.orNil()
 }
 
+// plainName matches the names that sacctmgr takes as they are. It would read a,b as two accounts.
+var plainName = regexp.MustCompile(`^[\w.@-]+$`)
+
 func (e *edit) removeGrpTRES(entity, name string) {
+	if !plainName.MatchString(name) {
+		e.write(slurmFile, "# Set GrpTRES=gres/gpu=-1 for the %s that %q stands for.", entity, name)
+		return
+	}
 	e.write(slurmFile, "%s", launch.ShellLine([]string{"sacctmgr", "modify", entity, "name=" + name, "set", "GrpTRES=gres/gpu=-1"}))
 }

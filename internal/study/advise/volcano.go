@@ -73,7 +73,7 @@ func preferHyperNodes(s *setup) *edit {
 	if !s.gainsFromLocality() || s.param("mode") != "none" {
 		return nil
 	}
-	e := &edit{text: localityText, caveat: annotationCaveat}
+	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
 	e.setParam("mode", "soft")
 	if !s.hasPlugin("network-topology-aware") {
 		e.set("{}", "policies[0].tiers[%d].plugins[network-topology-aware]", s.lastTier())
@@ -137,6 +137,9 @@ func borrowWithVolcano(s *setup) *edit {
 	}
 	if capped == nil {
 		return nil
+	}
+	if slices.ContainsFunc(capped, s.derivesQueue) {
+		e.noteSharedLimit(s, volcanoFile)
 	}
 	return e
 }

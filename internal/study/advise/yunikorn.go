@@ -2,6 +2,7 @@ package advise
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -52,6 +53,9 @@ func borrowWithYuniKorn(s *setup) *edit {
 	e.write(yunikornFile, inYuniKornConfig+" remove resources.max from these queues, and keep resources.guaranteed:")
 	for _, name := range capped {
 		e.write(yunikornFile, "#   %q", name)
+	}
+	if slices.ContainsFunc(capped, s.derivesQueue) {
+		e.noteSharedLimit(s, yunikornFile)
 	}
 	return e
 }
