@@ -242,6 +242,12 @@ func (s *sacct) join(before, next *entry) {
 	s.trace.Requeues++
 	s.trace.Skipped[string(furtherAttempt)]++
 	s.trace.RequeuedGPUSeconds += float64(milliGPUs(j)) * float64(before.lastAttempt) / 1e12
+	if s.trace.FirstRuns == nil {
+		s.trace.FirstRuns = map[int64]int64{}
+	}
+	if _, known := s.trace.FirstRuns[j.Row]; !known {
+		s.trace.FirstRuns[j.Row] = before.lastAttempt
+	}
 	switch {
 	case next.job.Cancels() && before.preempted:
 		conditionsOf(j).CancelAfter = next.end - j.Submit

@@ -89,6 +89,9 @@ type Trace struct {
 
 	Requeues           int64   // attempts after a job's first
 	RequeuedGPUSeconds float64 // of the attempts before a job's last; sacct only
+
+	// FirstRuns has, by Job.Row, the ns for which an interrupted job ran from its first start; sacct only.
+	FirstRuns map[int64]int64
 }
 
 // Suspicion counts the rows that were read as jobs despite one oddity.

@@ -96,6 +96,9 @@ func (r *resolver) newQuota(p path, e *Event, q *quota.Queue) (items []quota.Ite
 		case !slices.ContainsFunc(q.Resolved(), covers):
 			r.fail(p.To("quota"), "queue %s has no such quota for %s to change: give it one, which may be 0", decode.Quote(q.Name), topology.Resource(resource))
 		default:
+			if factor := r.quotaFactor(); factor != 1 {
+				scaleAmount(&amounts[resource], resource, factor)
+			}
 			items = append(items, quota.Item{FR: quota.Of(int32(flavor), resource), Amount: amounts[resource]})
 		}
 	}

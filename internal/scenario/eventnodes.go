@@ -42,6 +42,32 @@ func namesOf(nodes []topology.Node) []string {
 
 func (e *Event) selectsNodes() bool { return e.Nodes != "" || e.Domain != "" || e.Selector != nil }
 
+// remainingNodes is eventNodes for a cluster that scale.cluster may have cut. An event may name nodes of
+// the declared cluster that are gone, and allCut reports that it has no others.
+func (r *resolver) remainingNodes(p path, e *Event, find nodeFinder) (nodes []int32, allCut bool) {
+	if isCut := 0 < r.Scale.Cluster && r.Scale.Cluster < 1; !isCut {
+		return r.eventNodes(p, e, find), false
+	}
+	scaled := &resolver{File: r.File, cluster: r.cluster}
+	nodes = scaled.eventNodes(p, e, find)
+	if len(scaled.errs.list) == 0 {
+		return nodes, false
+	}
+	declared := &resolver{File: r.File, cluster: r.jobNodes}
+	named := declared.eventNodes(p, e, newNodeFinder(namesOf(r.jobNodes.Nodes)))
+	if len(declared.errs.list) > 0 {
+		return r.eventNodes(p, e, find), false // reports the error
+	}
+	index := nodeIndex(r.cluster)
+	nodes = nil
+	for _, n := range named {
+		if kept, ok := index[r.jobNodes.Nodes[n].Name]; ok {
+			nodes = append(nodes, kept)
+		}
+	}
+	return nodes, nodes == nil
+}
+
 // eventNodes returns the node of an event, or the nodes that meet all of nodes, domain and selector.
 func (r *resolver) eventNodes(p path, e *Event, find nodeFinder) (nodes []int32) {
 	if e.Node != "" {

@@ -97,11 +97,15 @@ func (r *resolver) resolveEvents() {
 	for _, i := range index {
 		p, e := at("events", i), &events[i]
 		spec := enum(r, p.To("do"), e.Do, actionNames, actions...)
-		nodes, a := r.eventNodes(p, e, find), r.action(p, e, spec.kind, jobs)
+		nodes, allCut := r.remainingNodes(p, e, find)
+		a := r.action(p, e, spec.kind, jobs)
 		if spec.name != e.Do || !r.checkOptions(p, e, &spec) {
 			continue
 		}
 		r.checkTarget(p, e, spec.kind)
+		if allCut {
+			continue
+		}
 		deliveries.note(e, spec.kind, nodes)
 		if e.needsCalendar(spec.kind) {
 			calendar = append(calendar, r.calendarEntry(p, e, spec.kind, nodes))

@@ -15,6 +15,9 @@ func StudyOf(base *File, dir string, axes []string) (*Study, error) {
 		if !ok || path == "" || values == "" {
 			return nil, fmt.Errorf("--vary %q: expected FIELD=A,B,C or FIELD=LO..HI:STEP, as in scale.demand=1,1.5", axis)
 		}
+		if strings.TrimSpace(path) == "nodes" {
+			return nil, fmt.Errorf("--vary %q: only size varies nodes: expected factors of the cluster, as in scale.cluster=1,1.5", axis)
+		}
 		entry := strconv.Quote(strings.TrimSpace(path)) + ": " + axisText(values)
 		if _, err := ParseValue("--vary "+axis, entry); err != nil {
 			return nil, err

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // checkSmallNodes reports nodes that are too small for the pods into which totals of GPUs were divided.
@@ -39,6 +40,16 @@ const (
 	toleratedTime   = 0.02
 )
 
+// RecordedRun returns the ns for which a job with a recorded start held its GPUs from then on. That is
+// not its duration if it was preempted or requeued. Its later attempts are left out, so a sum of
+// these runs never exceeds the real use.
+func (s *Scenario) RecordedRun(j *workloads.Job) int64 {
+	if first, interrupted := s.firstRuns[j.Row]; interrupted {
+		return first
+	}
+	return j.Duration
+}
+
 // checkRecordedUse reports a log whose recorded starts need more GPUs than the cluster has.
 func (r *resolver) checkRecordedUse(jobs *joblist.List) {
 	type change struct{ time, gpus int64 }
@@ -46,7 +57,7 @@ func (r *resolver) checkRecordedUse(jobs *joblist.List) {
 	for _, j := range jobs.All() {
 		if j.RecordedWait != 0 && arrives(j) {
 			start := j.Submit + j.RecordedWait.Or(0)
-			changes = append(changes, change{start, j.TotalGPUs()}, change{start + j.Duration, -j.TotalGPUs()})
+			changes = append(changes, change{start, j.TotalGPUs()}, change{start + r.out.RecordedRun(j), -j.TotalGPUs()})
 		}
 	}
 	if changes == nil {

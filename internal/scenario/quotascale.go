@@ -2,7 +2,9 @@ package scenario
 
 import (
 	"math"
+	"regexp"
 
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -12,15 +14,39 @@ func (r *resolver) scalesQuotas() bool {
 	return enum(r, at("scale", "quotas"), r.Scale.Quotas, []string{"fixed", "proportional"}, false, true)
 }
 
+// quotaFactor returns the factor by which scale.quotas changes every quota. Spares bring no quota, as they
+// only replace other nodes.
+func (r *resolver) quotaFactor() float64 {
+	before, after := r.jobNodes.Capacity()[topology.GPU], r.cluster.Capacity()[topology.GPU]
+	for _, pool := range r.out.Config.Spares {
+		for _, spare := range pool.Spares {
+			after -= r.cluster.Nodes[spare].Allocatable[topology.GPU]
+		}
+	}
+	if !r.Scale.GrowsQuotas() || before == 0 {
+		return 1
+	}
+	return float64(after) / float64(before)
+}
+
+// GrowsQuotas reports whether quotas change in proportion to the cluster.
+func (s *Scale) GrowsQuotas() bool { return s.Quotas == "proportional" }
+
+const quotasFollow = "quotas change in proportion to the cluster's GPUs"
+
 // scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one, if
 // scale.quotas asks for that.
 func (r *resolver) scaleQuotas() {
-	before, after := r.jobNodes.Capacity()[topology.GPU], r.cluster.Capacity()[topology.GPU]
-	if !r.scalesQuotas() || before == after || before == 0 {
+	factor, c := r.quotaFactor(), r.out.Config
+	if !r.scalesQuotas() || factor == 1 {
 		return
 	}
-	r.assume("quotas change in proportion to the cluster's GPUs")
-	factor, c := float64(after)/float64(before), r.out.Config
+	r.assume(quotasFollow)
+	for _, p := range r.out.Policies {
+		if statesAmount.MatchString(p.Params["queues"]) {
+			r.warn("scale.quotas does not change the amounts in the parameter queues of %s: set them for the new size", p.Label)
+		}
+	}
 	for i := range c.Queues {
 		if r.Queues[i].Quota == nil && r.Queues[i].ResourceGroups == nil {
 			continue // it has the whole of the scaled cluster already
@@ -33,6 +59,29 @@ func (r *resolver) scaleQuotas() {
 	for i := range c.Cohorts {
 		scaleGroups(c.Cohorts[i].Groups, factor)
 	}
+}
+
+// statesAmount finds the keys by which a queue of Volcano or YuniKorn gets an amount of its own.
+var statesAmount = regexp.MustCompile(`\b(capability|deserved|guarantee|guaranteed|max)\b`)
+
+// scaledLimits returns the limits of a Slurm account, user or QOS, in which GrpTRES is the quota.
+func (r *resolver) scaledLimits(given *SlurmLimits) slurmsite.Limits {
+	limits, factor := given.limits(), r.quotaFactor()
+	if factor == 1 || given.GrpTRES == (SlurmTRES{}) {
+		return limits
+	}
+	r.assume(quotasFollow)
+	group := &limits[slurmsite.Group]
+	scale := func(amount *int64, resource int) {
+		if *amount != slurmsite.Unlimited {
+			scaleAmount(amount, resource, factor)
+		}
+	}
+	scale(&group[slurmsite.GPU], int(topology.GPU))
+	scale(&group[slurmsite.CPU], int(topology.CPU))
+	scale(&group[slurmsite.Memory], int(topology.Memory))
+	scale(&group[slurmsite.Nodes], extendedResource)
+	return limits
 }
 
 // extendedResource stands for any resource beyond those of topology.Resource.

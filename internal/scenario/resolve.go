@@ -86,6 +86,8 @@ type resolver struct {
 	warm        bool // workload.start asks for a warm start
 	warmedByLog bool // and the part of the log before its window has given one
 
+	earlierPart int64 // the length of that part, in ns
+
 	siteMapping *siteMapping // nil without slurm.mapToQueues, and until the site is resolved
 }
 

@@ -25,6 +25,9 @@ type Scenario struct {
 	LimitedUplinks bool     // some uplink of the fabric is oversubscribed, or slow in another way
 	TraceFormat    string   // as detected; "" without a trace
 
+	// LogEnd is the last submission of the log, in ns, if further sources submit jobs after it; otherwise 0.
+	LogEnd int64
+
 	Correction *Correction // nil unless a backtest has written one
 
 	// Start is the date of time 0. It is zero unless a log has dates and keeps its pace.
@@ -40,6 +43,8 @@ type Scenario struct {
 
 	file *File
 	open opener
+
+	firstRuns map[int64]int64 // as in traces.Trace
 
 	packing bool                                   // every policy packs
 	kueue   string                                 // Kueue version for the policies; "" keeps their default

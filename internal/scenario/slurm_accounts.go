@@ -17,7 +17,7 @@ func (s *siteResolver) qosList() {
 		q := slurmsite.QOS{
 			Name:        given.Name,
 			Priority:    int64(given.Priority),
-			Limits:      given.limits(),
+			Limits:      s.scaledLimits(&given.SlurmLimits),
 			UsageFactor: or(given.UsageFactor, 1),
 			PreemptMode: s.preemptMode(p, given.PreemptMode),
 			GraceTime:   int64(given.GraceTime),
@@ -163,7 +163,7 @@ func (s *siteResolver) association(p path, given *SlurmAssociation, limits *Slur
 		Priority:     int64(or(given.Priority, 0)),
 		Usage:        given.Usage,
 		DefaultQOS:   s.qosIndex(p.To("defaultQOS"), given.DefaultQOS),
-		Limits:       limits.limits(),
+		Limits:       s.scaledLimits(limits),
 	}
 	a.Limits[slurmsite.PerUser][slurmsite.Jobs] = or(given.MaxJobs, slurmsite.Unlimited)
 	if parent == slurmsite.None {

@@ -59,7 +59,8 @@ func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
 	config := *r.out.Config
 	config.Seed = seed
 	again := &resolver{File: r.File, open: r.open, jobNodes: r.jobNodes, cluster: r.cluster, out: Scenario{Config: &config},
-		warm: r.warm, warmedByLog: r.warmedByLog, resamples: r.resamples, sources: r.sources, selected: make([]int, len(r.selected))}
+		warm: r.warm, warmedByLog: r.warmedByLog, earlierPart: r.earlierPart, resamples: r.resamples,
+		sources: r.sources, selected: make([]int, len(r.selected))}
 	if given := r.File.Workload.Synthetic; given != nil {
 		again.sources = slices.Clip(r.sources[:len(r.sources)-1])
 		if list := again.syntheticJobs(given); len(again.errs.list) == 0 {
@@ -117,12 +118,36 @@ func (r *resolver) assemble() {
 	if cycles {
 		r.carryEarlierCycles(jobs)
 	}
+	if r.File.Workload.Trace != nil && len(r.sources) > 1 {
+		r.checkLateAdditions(arrivalsOf(jobs))
+	}
 	for _, addition := range r.sources[1:] {
 		r.addJobs(jobs, addition)
 	}
 	r.checkSmallNodes(jobs)
 	r.limitSamples(jobs)
 	r.out.Config.Source = jobs
+}
+
+// checkLateAdditions warns of added jobs that follow the log, since nothing then competes with them.
+func (r *resolver) checkLateAdditions(log arrivals) {
+	if log.period() == 0 {
+		return
+	}
+	late := 0
+	for _, addition := range r.sources[1:] {
+		for _, j := range addition.All() {
+			if j.Submit > log.first+log.period() {
+				late++
+			}
+		}
+	}
+	if late == 0 {
+		return
+	}
+	r.out.LogEnd = log.last
+	r.warn("%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
+		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), Duration(log.last/1e9*1e9))
 }
 
 func (r *resolver) addJobs(jobs, addition *joblist.List) {

@@ -54,6 +54,7 @@ func (r *resolver) carryEarlierPart(log *joblist.List, from int64, kept *joblist
 		carried++
 	}
 	if r.warmedByLog {
+		r.earlierPart = from - log.Job(0).Submit
 		r.assume("warm start: %s from the earlier part of the log", text.Count(carried, "job"))
 	}
 }
@@ -127,10 +128,12 @@ func IsBatch(span, meanDuration float64) bool { return span < min(float64(time.H
 // to get a warning. About as much is missing at the start.
 const EmptyStartMatters = 0.1
 
-// checkEmptyStart warns of a log that is short against its jobs. The jobs must be sorted.
+// checkEmptyStart warns of a log that is short against its jobs. The earlier part of the log from which
+// a warm start comes counts towards its length. The jobs must be sorted.
 func (r *resolver) checkEmptyStart(jobs *joblist.List) {
 	// A dump of Kubernetes has the jobs that were running, however old they are.
-	if r.warm || r.File.Workload.Trace == nil || r.File.Cluster.Imported {
+	repeats := r.warm && !r.warmedByLog
+	if repeats || r.File.Workload.Trace == nil || r.File.Cluster.Imported {
 		return
 	}
 	submitted := arrivalsOf(jobs)
@@ -140,15 +143,20 @@ func (r *resolver) checkEmptyStart(jobs *joblist.List) {
 	}
 	var work, late float64
 	for _, j := range jobs.All() {
-		if j.Carried {
+		if j.Carried && !r.warmedByLog {
 			return
 		}
 		if arrives(j) {
 			work += arrivingWork(j)
-			late += float64(float64(j.TotalGPUs()) * float64(max(0, j.Submit+j.Work()-submitted.first-period)))
+			late += float64(float64(j.TotalGPUs()) * float64(max(0, j.Submit+j.Work()-submitted.first-period-r.earlierPart)))
 		}
 	}
-	if work > 0 && late >= EmptyStartMatters*work {
+	switch {
+	case work == 0 || late < EmptyStartMatters*work:
+	case r.warmedByLog:
+		r.warn("the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
+			"work, so that waits are too short; begin the window later, or with the log", Duration(r.earlierPart/1e9*1e9), 100*late/work)
+	default:
 		r.warn("the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
 			"before too, waits are too short; --set workload.start=warm adds them", 100*late/work)
 	}

@@ -73,7 +73,7 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 	formats := append([]string{"auto"}, traces.Formats()...)
 	format := enum(r, p.To("format"), given.Format, formats, formats...)
 	if t := r.trace(p, given, format, options); t != nil {
-		r.out.TraceFormat = t.Format
+		r.out.TraceFormat, r.out.firstRuns = t.Format, t.FirstRuns
 		r.alignClocks(t, given.Window, options.Location)
 		r.out.Assumptions = append(r.out.Assumptions, t.Assumptions...)
 		jobs = r.window(p.To("window"), given.Window, t.jobs)

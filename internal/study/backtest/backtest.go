@@ -97,11 +97,12 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	c := r.Config
 	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
-	for j, row := range r.Rows() {
+	for j := range c.NumJobs() {
 		job := c.Job(j)
+		row, _ := r.Outcome(j) // leaving out the jobs that still wait at until would shorten the waits
 		recorded := job.RecordedQueueWait()
 		switch {
-		case job.RecordedWait == 0 || job.Carried:
+		case job.RecordedWait == 0 || job.Carried || !scenario.IsMeasured(c, job.Submit):
 		case row.FirstStart < 0:
 			report.Unstarted++
 		case job.Submit > cut:

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -62,7 +63,7 @@ func propose(s *scenario.Scenario, cut int64) (p proposal) {
 			if evidence[name] == nil {
 				evidence[name] = &groupEvidence{}
 			}
-			evidence[name].add(&job, cut)
+			evidence[name].add(s, &job, cut)
 		}
 		_, hasUnnamed := evidence[""]
 		delete(evidence, "")
@@ -89,7 +90,7 @@ type groupEvidence struct {
 	later   []change // of the jobs after the cut, as if none waited
 }
 
-func (e *groupEvidence) add(j *workloads.Job, cut int64) {
+func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 	e.largest = max(e.largest, j.TotalGPUs())
 	start, recorded := recordedStart(j)
 	switch {
@@ -97,7 +98,7 @@ func (e *groupEvidence) add(j *workloads.Job, cut int64) {
 		e.later = append(e.later, change{j.Submit, j.TotalGPUs(), 0}, change{j.Submit + j.Duration, -j.TotalGPUs(), 0})
 	case !recorded:
 	case start < cut:
-		e.changes = append(e.changes, changesOf(j)...)
+		e.changes = append(e.changes, changesOf(s, j)...)
 		e.waited = e.waited || j.RecordedQueueWait() > 0
 	default:
 		e.waited = e.waited || start-j.RecordedQueueWait() < cut
@@ -143,7 +144,7 @@ func (p *proposal) overrides(f *scenario.File, c *sim.Config) ([]scenario.Overri
 		rules = append(rules, scenario.Rule{When: p.selector(name), Set: scenario.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
 	}
 	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(s string) bool { return s == scenario.OneQueue })
-	assumed = append(assumed, "the quotas are peaks of recorded use that backtest has found, not the site's own limits")
+	assumed = append(assumed, notice.Guessed("the quotas are peaks of recorded use that backtest has found, not the site's own limits"))
 	return sets("queues", scenario.Block(queues), "workload.rules", scenario.Block(rules),
 		"scale.quotas", "proportional", "assumed", scenario.Block(assumed))
 }

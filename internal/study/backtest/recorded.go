@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -23,9 +23,9 @@ func recordedStart(j *workloads.Job) (int64, bool) {
 }
 
 // changesOf returns the steps that a job with a recorded start makes.
-func changesOf(j *workloads.Job) []change {
+func changesOf(s *scenario.Scenario, j *workloads.Job) []change {
 	start, _ := recordedStart(j)
-	return []change{{start - j.RecordedQueueWait(), 0, 1}, {start, j.TotalGPUs(), -1}, {start + j.Duration, -j.TotalGPUs(), 0}}
+	return []change{{start - j.RecordedQueueWait(), 0, 1}, {start, j.TotalGPUs(), -1}, {start + s.RecordedRun(j), -j.TotalGPUs(), 0}}
 }
 
 // eachStretch sorts the changes, and calls f with the use and the queue from each change to the next.
@@ -60,12 +60,13 @@ const (
 	fewestWaiting  = 3
 )
 
-func useOf(c *sim.Config) Use {
+func useOf(s *scenario.Scenario) Use {
+	c := s.Config
 	var changes []change
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		if _, ok := recordedStart(&job); ok {
-			changes = append(changes, changesOf(&job)...)
+			changes = append(changes, changesOf(s, &job)...)
 		}
 	}
 	capacity := c.Cluster.Capacity()[topology.GPU]

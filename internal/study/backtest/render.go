@@ -56,6 +56,9 @@ func (r *Report) sentences() []string {
 	if r.Scored < fewestInClass {
 		list = append(list, "With "+text.Count(r.Scored, "job")+" scored, these factors are mostly chance.")
 	}
+	if r.Learned < fewestInClass && r.Scored >= fewestInClass {
+		list = append(list, "With "+text.Count(r.Learned, "job")+" to learn from, the correction is mostly chance.")
+	}
 	if r.Unstarted > 0 {
 		list = append(list, "The figures leave out "+text.Count(r.Unstarted, "job")+" that really ran but never start in the simulation: check the nodes.")
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -17,6 +18,9 @@ const leastGain = 1.02
 // Run backtests a scenario whose relative paths start at dir. selectPolicy leaves a scenario the one
 // policy that its cluster ran. Run fails if the log lacks recorded waits in one of its two parts.
 func Run(ctx context.Context, f *scenario.File, dir string, selectPolicy func(s *scenario.Scenario) error) (*Report, error) {
+	if field := changedDemand(f); field != "" {
+		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", field)
+	}
 	evaluator := &study.Evaluator{Base: f, Dir: dir}
 	load := func(overrides []scenario.Override) (*variant, error) {
 		s, file, err := evaluator.Resolve(overrides)
@@ -63,11 +67,27 @@ func Run(ctx context.Context, f *scenario.File, dir string, selectPolicy func(s 
 	if report.QuotasUsed {
 		report.PooledError = &given.report.Error
 	}
-	report.Use, report.variant, report.dir = useOf(c), chosen, dir
+	report.Use, report.variant, report.dir = useOf(given.scenario), chosen, dir
 	report.Sentences = report.sentences()
 	report.Assumptions = append([]string{}, chosen.scenario.Assumptions...)
 	report.Warnings = append([]string{}, chosen.scenario.Warnings...)
 	return report, nil
+}
+
+// changedDemand names a field that makes a what-if of the log, or returns "".
+func changedDemand(f *scenario.File) string {
+	changes := func(factor float64) bool { return factor != 0 && factor != 1 }
+	switch {
+	case changes(f.Scale.Demand):
+		return "scale.demand"
+	case len(f.Scale.TenantDemand) > 0:
+		return "scale.tenantDemand"
+	case changes(f.Scale.Load), changes(f.Workload.Scale.Load):
+		return "scale.load"
+	case f.Workload.Resample == "days":
+		return "workload.resample"
+	}
+	return ""
 }
 
 func hasRecordedWaits(c *sim.Config) bool {
@@ -79,10 +99,25 @@ func hasRecordedWaits(c *sim.Config) bool {
 	return false
 }
 
-// cutOf returns the time, in ns, at 60 % of the span of submissions.
+// cutOf returns the time, in ns, at 60 % of the span of the measured submissions. If that leaves a part
+// less than a tenth of the jobs, as one very old job does, it is at 60 % of the jobs.
 func cutOf(c *sim.Config) int64 {
-	first := c.Job(0).Submit
-	return first + (c.Job(c.NumJobs()-1).Submit-first)/10*6
+	var submits []int64
+	for j := range c.NumJobs() {
+		if job := c.Job(j); !job.Carried && scenario.IsMeasured(c, job.Submit) {
+			submits = append(submits, job.Submit)
+		}
+	}
+	n := len(submits)
+	if n == 0 {
+		return 0
+	}
+	cut := submits[0] + (submits[n-1]-submits[0])/10*6
+	before, _ := slices.BinarySearch(submits, cut)
+	if 10*min(before, n-before) < n {
+		return submits[n*6/10]
+	}
+	return cut
 }
 
 // A variant is the scenario with or without the proposed quotas.
@@ -113,7 +148,7 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 	for j, row := range r.Rows() {
 		job := r.Config.Job(j)
 		start, ok := recordedStart(&job)
-		if !ok || job.Submit >= cut {
+		if !ok || job.Submit >= cut || !scenario.IsMeasured(r.Config, job.Submit) {
 			continue
 		}
 		simulatedStart, simulatedWait := row.FirstStart, row.Wait()

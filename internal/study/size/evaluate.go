@@ -2,6 +2,7 @@ package size
 
 import (
 	"context"
+	"math"
 	"slices"
 	"strings"
 
@@ -91,11 +92,11 @@ func (s *search) evaluate(values []int) error {
 		return s.runs.do(func(progress func(share float64)) error {
 			trial := tasks[i].trial
 			trial.Progress = progress
-			outcome, _, err := s.q.evaluator.Evaluate(ctx, trial)
+			outcome, own, err := s.q.evaluator.Evaluate(ctx, trial)
 			if err != nil {
 				return err
 			}
-			*tasks[i].to, err = s.q.measure(outcome)
+			*tasks[i].to, err = s.q.measure(outcome, own.LogEnd)
 			tasks[i].to.notices = outcome.Notices
 			return err
 		})
@@ -110,14 +111,15 @@ func (s *search) evaluate(values []int) error {
 	return nil
 }
 
-func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
+// measure takes logEnd as in scenario.Scenario.
+func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, error) {
 	r := outcome.Result
 	run := report.NewRun("", r, nil)
 	metrics.AddReplays(&run, outcome.Replays)
 	if err := q.resolve(&run); err != nil {
 		return Seed{}, err
 	}
-	d, values := demandOf(r), followed(run.Metrics)
+	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
 		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
@@ -125,6 +127,12 @@ func (q *Question) measure(outcome *study.Outcome) (Seed, error) {
 	out.measureUndone(r)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
+	if logEnd > 0 { // a few jobs after the log must not dilute its load
+		ofLog := demandOf(r, logEnd)
+		if own := steadyStateOf(r, &ofLog); own.load > out.steady.load {
+			out.steady = own
+		}
+	}
 	for _, t := range q.Targets {
 		holds := t.Meets(values)
 		if holds && q.hidesUndoneWork(t, values, &out) {
@@ -145,11 +153,11 @@ func windowCutShort(r *sim.Result, metrics report.Values) bool {
 	return r.Window.From == r.Window.To || r.Window.To == r.End && r.Config.Until == 0 && held > 0
 }
 
-// demandOf sums the requests of submitted jobs, except carried ones.
-func demandOf(r *sim.Result) demand {
+// demandOf sums the requests of the jobs submitted up to a time, except carried ones.
+func demandOf(r *sim.Result, to int64) demand {
 	d := demand{last: -1, until: r.Config.Until, end: r.End}
 	for _, row := range r.Rows() { // in the order of submission
-		if row.Carried || row.State == sim.Future {
+		if row.Carried || row.State == sim.Future || row.Submit > to {
 			continue
 		}
 		if d.jobs == 0 {

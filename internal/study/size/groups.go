@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -132,17 +133,38 @@ func quotaLimit(run *report.Run) (queue string) {
 	return queue
 }
 
+// borrowsFreely reports whether there are queues, all in one cohort and with plain quotas without limits.
+func borrowsFreely(queues []scenario.Queue) bool {
+	isConfined := func(q scenario.Queue) bool {
+		mayHaveLimit := q.BorrowingLimit != nil || q.LendingLimit != nil || q.ResourceGroups != nil
+		return q.Cohort == "" || q.Cohort != queues[0].Cohort || mayHaveLimit
+	}
+	return len(queues) > 0 && !slices.ContainsFunc(queues, isConfined)
+}
+
 // quotaSentences says that no answer was found because quota does not grow with the cluster, or that
 // the last nodes of an answer are bought only for their quota.
 func (f *PolicyResult) quotaSentences(q *Question) []string {
-	if f.answer > 0 && q.buysNodes() && f.Curve[f.answer-1].Seeds[0].quotaLimit != "" {
+	if f.answer > 0 && q.buysNodes() {
+		below := &f.Curve[f.answer-1]
+		if below.Seeds[0].quotaLimit == "" || below.onlyOverloaded || borrowsFreely(q.evaluator.Base.Queues) {
+			return nil
+		}
 		return []string{fmt.Sprintf("At %s most waiting is for quota, while enough GPUs are free. If the queues could borrow "+
-			"from each other, fewer nodes might do: run advise before you buy.", label(f.Curve[f.answer-1].Values))}
+			"from each other, fewer nodes might do: run advise before you buy.", label(below.Values))}
 	}
 	last := f.decisive()
 	queue := last.Seeds[0].quotaLimit
 	if f.answer >= 0 || queue == "" || !q.loadVaries || strings.Contains(q.Field, "quota") {
 		return nil
+	}
+	switch base := q.evaluator.Base; {
+	case base.Scale.GrowsQuotas():
+		return []string{fmt.Sprintf("At %s most waiting is for quota, although quotas follow the cluster's size. A small quota may "+
+			"need a larger range in --vary, and a limit per user or job does not grow: run advise before you buy.", label(last.Values))}
+	case base.Slurm != nil && base.Queues == nil:
+		return []string{fmt.Sprintf("At %s most waiting is for Slurm's limits, and more nodes raise none. --set scale.quotas=proportional "+
+			"lets GrpTRES grow with the cluster; a limit per user or job needs a --set of its own.", label(last.Values))}
 	}
 	return []string{fmt.Sprintf("At %s most waiting is for quota, above all in queue %s, and more nodes add no quota. "+
 		"--set scale.quotas=proportional lets all quotas grow with the cluster, or vary one with a second --vary 'queues[%s].quota.gpu=...' of as many values.", label(last.Values), queue, queue)}

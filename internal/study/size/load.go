@@ -34,7 +34,7 @@ func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
 	warm := false
 	for j, row := range r.Rows() {
 		warm = warm || row.Carried
-		if row.Carried || row.State == sim.Future || row.NeverFits || row.Abandoned {
+		if row.Carried || row.State == sim.Future || row.Submit > d.last || row.NeverFits || row.Abandoned {
 			continue
 		}
 		gpus, duration := float64(row.GPUs), row.Work

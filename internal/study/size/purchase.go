@@ -9,7 +9,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // Purchase compares the recommended number of nodes with the scenario's own.
@@ -17,6 +16,10 @@ type Purchase struct {
 	Headroom   float64 `json:"headroom"` // 0.2 is 20 %
 	Today      int     `json:"today"`
 	Difference int     `json:"difference"`
+
+	// Where nodes are delivered or retired, the mean GPUs of today's and of the recommended cluster in
+	// the window; otherwise nil.
+	MeanGPUs []float64 `json:"mean_gpus,omitempty"`
 
 	// The price of the difference for 30 days; nil without prices.
 	Cost     *float64 `json:"cost_of_30_days"`
@@ -94,12 +97,8 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 	at := slices.IndexFunc(s.points, func(point *Point) bool { return point != nil && point.Values[0] == strconv.Itoa(nodes) })
 	p.servesAll = at < 0 || s.points[at].servesAll()
 	p.pooledLog = today.TraceFormat != "" && len(today.Config.Queues) == 1 && today.Correction == nil
-	if prices := today.Config.Prices; prices != nil {
-		proposed, err := s.q.withNodes(nodes)
-		if err != nil {
-			return nil, err
-		}
-		p.Cost, p.Currency = new(priceOf30Days(proposed)-priceOf30Days(today)), prices.Currency
+	if err := s.price(p, today); err != nil {
+		return nil, err
 	}
 	if s.q.Growth == 0 {
 		return p, nil
@@ -112,17 +111,6 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 		p.Lifetimes = append(p.Lifetimes, l)
 	}
 	return p, nil
-}
-
-func priceOf30Days(s *scenario.Scenario) (price float64) {
-	const hours = 30 * 24
-	for _, node := range s.Config.Cluster.Nodes {
-		if node.Model >= 0 {
-			gpuHours := float64(node.Allocatable[topology.GPU]*hours) / topology.Milli
-			price += float64(gpuHours * s.Config.Prices.GPUHour[node.Model])
-		}
-	}
-	return price
 }
 
 func (f *PolicyResult) purchaseSentences(q *Question) []string {
@@ -154,6 +142,11 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 		b.WriteString(". Some size classes or tenants still miss the target there")
 	}
 	sentences := []string{b.String() + "."}
+	if p.MeanGPUs != nil {
+		sentences = append(sentences, fmt.Sprintf("Both counts include nodes that are delivered later or retired. On average over the window, "+
+			"the scenario has %s GPUs and the recommended cluster %s; any cost is for that difference.",
+			text.Number(p.MeanGPUs[0], 0), text.Number(p.MeanGPUs[1], 0)))
+	}
 	if p.pooledLog {
 		sentences = append(sentences, "All jobs share one pool here. Quotas, limits per user and outages make real waits "+
 			"longer, so check with backtest that today's cluster gives today's waits.")

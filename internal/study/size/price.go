@@ -1,0 +1,79 @@
+package size
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// price fills in what the recommended cluster has and costs more than today's.
+func (s *search) price(p *Purchase, today *scenario.Scenario) error {
+	prices, changes := today.Config.Prices, deliversOrRetires(today.Config)
+	if prices == nil && !changes {
+		return nil
+	}
+	proposed, err := s.q.withNodes(p.Today + p.Difference)
+	if err != nil {
+		return err
+	}
+	s.warnings = union(s.warnings, proposed.Warnings) // such as that events leave out the added nodes
+	var gpus, costs [2]float64
+	for i, cluster := range []*scenario.Scenario{today, proposed} {
+		byModel, err := s.meanGPUs(cluster)
+		if err != nil {
+			return err
+		}
+		for model, mean := range byModel {
+			gpus[i] += mean
+			if prices != nil {
+				const hours = 30 * 24
+				costs[i] += float64(float64(mean*hours) * cluster.Config.Prices.GPUHour[model])
+			}
+		}
+	}
+	if changes {
+		p.MeanGPUs = gpus[:]
+	}
+	if prices != nil {
+		p.Cost, p.Currency = new(costs[1]-costs[0]), prices.Currency
+	}
+	return nil
+}
+
+func deliversOrRetires(c *sim.Config) bool {
+	changes := func(do sim.ActionKind) bool { return do == sim.DoAdd || do == sim.DoRetire }
+	return slices.ContainsFunc(c.Actions, func(a sim.Action) bool { return changes(a.Do) }) ||
+		slices.ContainsFunc(c.Calendar, func(e sim.CalendarEntry) bool { return changes(e.Do) })
+}
+
+// meanGPUs returns, by model, the GPUs that exist on average in the window. If nodes come and go, it
+// takes a run, so that they count as in the cost of any result.
+func (s *search) meanGPUs(cluster *scenario.Scenario) ([]float64, error) {
+	c := cluster.Config
+	gpus := make([]float64, len(c.Cluster.Models))
+	for _, node := range c.Cluster.Nodes {
+		if node.Model >= 0 {
+			gpus[node.Model] += float64(node.Allocatable[topology.GPU]) / topology.Milli
+		}
+	}
+	if !deliversOrRetires(c) {
+		return gpus, nil
+	}
+	once := *cluster
+	once.Replays = 1
+	variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return &once, nil }}
+	outcome, _, err := s.q.evaluator.Evaluate(s.ctx, study.Trial{Variant: variant, Policy: s.label})
+	if err != nil {
+		return nil, err
+	}
+	r := outcome.Result
+	window := float64(max(1, r.Window.To-r.Window.From))
+	for model := range min(len(gpus), len(r.Unavailable)) {
+		gpus[model] -= r.Unavailable[model][ledger.Absent].Float64() / window / topology.Milli
+	}
+	return gpus, nil
+}
