@@ -9,13 +9,13 @@ import (
 )
 
 // Bytes of live data in a run, fitted to the policies that need the most. A job and its pods are
-// live from its arrival to its end.
+// live from its arrival to its end. The figures include a slice that is held twice while it grows.
 const (
 	bytesPerNode    = 900
 	bytesPerJob     = 200
 	bytesPerPod     = 16
 	bytesPerLiveJob = 1700
-	bytesPerLivePod = 290
+	bytesPerLivePod = 380
 )
 
 // errYielded is the panic value, and then the error, of a run that makes room for the others.
