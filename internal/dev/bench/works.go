@@ -42,6 +42,9 @@ func works(shared string) []work {
 		{name: "lending-1000", scenario: lending, policy: "classical"},
 		{name: "per-pod-backlog", scenario: stored("per-pod-backlog")},
 		{name: "priorities", scenario: stored("priorities")},
+		{name: "backlog-plain", scenario: stored("backlog-plain")},
+		{name: "backlog-anti-affinity", scenario: antiAffinity},
+		{name: "backlog-priorities", scenario: manyPriorities},
 		{name: "scale-100k-priced", scenario: stored("scale-100k", "seed: 1", "prices: {gpuHour: {default: 1}}")},
 		{name: "scale-100k-failures", scenario: stored("scale-100k", "seed: 1", "failures: {meanUptime: 240d, meanRepair: 2d}")},
 	}
@@ -49,9 +52,17 @@ func works(shared string) []work {
 	for _, policy := range others {
 		list = append(list, work{name: "scale-1m/" + policy, scenario: stored("scale-1m"), policy: policy})
 	}
+	for _, policy := range append([]string{"gang-topology", "slurm"}, others[1:]...) {
+		list = append(list,
+			work{name: "backlog-plain/" + policy, scenario: stored("backlog-plain"), policy: policy},
+			work{name: "backlog-anti-affinity/" + policy, scenario: antiAffinity, policy: policy},
+			work{name: "backlog-priorities/" + policy, scenario: manyPriorities, policy: policy})
+	}
 	if shared == "" {
 		return list
 	}
+	ctc := edited(replay(filepath.Join(shared, "traces/ctc-sp2/jobs.swf.gz"), 1, 338, 1), "gpus: 8", "gpus: 1")
+	ricc := replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1)
 	philly := filepath.Join(shared, "traces/philly-derived/philly_jobs_pollux_sia.csv.gz")
 	for _, policy := range others[1:] {
 		list = append(list, work{name: "philly-" + policy, scenario: replay(philly, 10, 12, 1), policy: policy})
@@ -60,18 +71,51 @@ func works(shared string) []work {
 		work{name: "philly-preempt", scenario: preempting(replay(philly, 10, 12, 1), "")},
 		work{name: "philly-preempt-drf", scenario: preempting(replay(philly, 10, 12, 1), allVotes)},
 		work{name: "philly-x4", scenario: replay(philly, 20, 16, 4)},
-		work{name: "ricc", scenario: replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1), policy: "backfill"},
-		work{name: "ricc-slurm", scenario: replay(filepath.Join(shared, "traces/swf/RICC-2010-2.swf.gz"), 1, 1024, 1), policy: "slurm"},
+		work{name: "ricc", scenario: ricc, policy: "backfill"},
+		work{name: "ricc-slurm", scenario: ricc, policy: "slurm"},
+		work{name: "ricc/conservative", scenario: conservative(ricc)},
+		work{name: "ctc", scenario: ctc, policy: "backfill"},
+		work{name: "ctc/conservative", scenario: conservative(ctc)},
 		work{name: "openb-100k", scenario: openb(shared, 100_000), policy: "per-pod"},
 		work{name: "openb-10k", scenario: openb(shared, 10_000), policy: "per-pod"})
 }
 
 // stored is a file of testdata/works with pairs of old and new text.
 func stored(name string, edits ...string) source {
-	return func(string) (string, error) {
+	read := func(string) (string, error) {
 		text, err := os.ReadFile(filepath.Join("testdata", "works", name+".yaml"))
-		return strings.NewReplacer(edits...).Replace(string(text)), err
+		return string(text), err
 	}
+	return edited(read, edits...)
+}
+
+// edited is a scenario with pairs of old and new text.
+func edited(scenario source, edits ...string) source {
+	return func(dir string) (string, error) {
+		text, err := scenario(dir)
+		return strings.NewReplacer(edits...).Replace(text), err
+	}
+}
+
+func conservative(scenario source) source {
+	return edited(scenario, header, header+"policies: [{name: backfill, reservations: conservative}]\n")
+}
+
+// antiAffinity is backlog-plain with at most one pod of a job on each host.
+var antiAffinity = stored("backlog-plain", "count: 4000,", "count: 4000, podAntiAffinity: [{level: host}],")
+
+// manyPriorities is backlog-plain with each of its five series dealt to ten priorities.
+func manyPriorities(string) (string, error) {
+	var jobs strings.Builder
+	for series, gpus := range []int{1, 4, 16, 32, 64} {
+		every, minutes := 8+series, 50+15*series
+		for i := range 10 {
+			const job = "  - {id: %c%d, count: 400, submit: %ds, submitEvery: %ds, duration: %dm, gpus: %d, priority: %d}\n"
+			fmt.Fprintf(&jobs, job, 'a'+series, i, i*every, 10*every, minutes, gpus, 5*i+series)
+		}
+	}
+	return fmt.Sprintf(header+"cluster: {synthetic: {racks: 240, hosts: 25, gpus: 8}}\nworkload:\n  jobs:\n%s"+
+		"policies: [per-pod]\ntiming: kubernetes\n", &jobs), nil
 }
 
 // firstQueues is queues-100 with only its first queues, their jobs and their racks.
