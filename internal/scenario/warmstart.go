@@ -49,6 +49,7 @@ func (r *resolver) carryEarlierPart(log *joblist.List, from int64, kept *joblist
 		}
 		if started.Submit > from {
 			left.Submit = 1 // it was waiting, so it must not take the GPUs of a job that was running
+			left.Conditions = stillHeld(j, from)
 		}
 		kept.Append(&left)
 		carried++
@@ -57,6 +58,20 @@ func (r *resolver) carryEarlierPart(log *joblist.List, from int64, kept *joblist
 		r.earlierPart = from - log.Job(0).Submit
 		r.assume("warm start: %s from the earlier part of the log", text.Count(carried, "job"))
 	}
+}
+
+// stillHeld returns what holds a job that has not started at a time, or nil. Without that, all the jobs
+// of a chain would compete at once.
+func stillHeld(j *workloads.Job, at int64) *workloads.Conditions {
+	c := j.Conditions
+	if c == nil {
+		return nil
+	}
+	left := &workloads.Conditions{After: c.After, AnyOf: c.AnyOf, Array: c.Array, ArrayLimit: c.ArrayLimit, Begin: max(0, j.Submit+c.Begin-at)}
+	if left.IsZero() {
+		return nil
+	}
+	return left
 }
 
 // carryEarlierCycles adds the jobs that would still run at the first submission if the workload had

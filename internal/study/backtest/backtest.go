@@ -92,11 +92,23 @@ func p90(waits []float64) float64 {
 	return slices.Sorted(slices.Values(waits))[(9*len(waits)+9)/10-1]
 }
 
+// waitAsRecorded returns the simulated wait, in ns, of a job that started. It counts from submission if the
+// log has no times of eligibility, because the recorded waits then include the holds.
+func waitAsRecorded(c *sim.Config) func(row *sim.JobRow) int64 {
+	for j := range c.NumJobs() {
+		if held := c.Conditions(j); held != nil && held.RecordedHold > 0 {
+			return (*sim.JobRow).Wait
+		}
+	}
+	return func(row *sim.JobRow) int64 { return row.FirstStart - row.Submit }
+}
+
 // score fails if one of the two parts of a run has no job with a recorded wait.
 func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	c := r.Config
 	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
+	simulated := waitAsRecorded(c)
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		row, _ := r.Outcome(j) // leaving out the jobs that still wait at until would shorten the waits
@@ -106,9 +118,9 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 		case row.FirstStart < 0:
 			report.Unstarted++
 		case job.Submit > cut:
-			scored.add(row.GPUs, recorded, row.Wait())
+			scored.add(row.GPUs, recorded, simulated(&row))
 		case job.Submit+job.RecordedWait.Or(0) < cut:
-			learned.add(row.GPUs, recorded, row.Wait())
+			learned.add(row.GPUs, recorded, simulated(&row))
 		}
 	}
 	report.Learned, report.Scored = len(learned[all].recorded), len(scored[all].recorded)

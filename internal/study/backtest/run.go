@@ -145,13 +145,14 @@ func (v *variant) run(ctx context.Context, cut int64) error {
 // errorBefore is the raw error of the waiting that lies before the cut, which decides on the quotas.
 func errorBefore(r *sim.Result, cut int64) float64 {
 	var waited part
+	simulated := waitAsRecorded(r.Config)
 	for j, row := range r.Rows() {
 		job := r.Config.Job(j)
 		start, ok := recordedStart(&job)
 		if !ok || job.Submit >= cut || !scenario.IsMeasured(r.Config, job.Submit) {
 			continue
 		}
-		simulatedStart, simulatedWait := row.FirstStart, row.Wait()
+		simulatedStart, simulatedWait := row.FirstStart, simulated(row)
 		if simulatedStart < 0 {
 			simulatedStart, simulatedWait = cut, cut-job.Submit
 		}

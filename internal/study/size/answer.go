@@ -83,6 +83,9 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	a := &Answer{Scenario: s.Name, Field: q.Field, From: label(q.Values[0]), To: label(q.Values[len(q.Values)-1]), Count: len(q.Values),
 		Seeds: q.Seeds, question: q,
 		Assumptions: append([]string{}, s.Assumptions...), Warnings: append([]string{}, s.Warnings...)}
+	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see result
+		a.Warnings = []string{}
+	}
 	for _, t := range q.Targets {
 		a.Targets = append(a.Targets, t.String())
 	}
@@ -118,6 +121,9 @@ func (s *search) result(purchase *Purchase) *PolicyResult {
 		f.Curve = append(f.Curve, *p)
 		// A quota, for example, may bind only at some sizes of the cluster.
 		s.warnings = union(s.warnings, p.Seeds[0].notices)
+	}
+	if s.q.buysNodes() {
+		s.warnings = union(slices.Clone(f.decisive().Seeds[0].warnings), s.warnings)
 	}
 	f.conclude(s.q)
 	s.warn(f)

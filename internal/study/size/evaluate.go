@@ -45,7 +45,8 @@ type Seed struct {
 	corrected    report.Values // of the targets on waits and delays; nil without a correction
 	metCorrected bool
 
-	notices []string // what the policy ignores at this value
+	notices  []string // what the policy ignores at this value
+	warnings []string // of the scenario at this value
 }
 
 // Split divides GPU-hours into shares of capacity. The rest is stalled, lost, checkpoint or down.
@@ -97,7 +98,7 @@ func (s *search) evaluate(values []int) error {
 				return err
 			}
 			*tasks[i].to, err = s.q.measure(outcome, own.LogEnd)
-			tasks[i].to.notices = outcome.Notices
+			tasks[i].to.notices, tasks[i].to.warnings = outcome.Notices, own.Warnings
 			return err
 		})
 	})

@@ -20,7 +20,6 @@ func (s *search) price(p *Purchase, today *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
-	s.warnings = union(s.warnings, proposed.Warnings) // such as that events leave out the added nodes
 	var gpus, costs [2]float64
 	for i, cluster := range []*scenario.Scenario{today, proposed} {
 		byModel, err := s.meanGPUs(cluster)

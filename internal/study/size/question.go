@@ -51,6 +51,7 @@ type Question struct {
 	evaluator  study.Evaluator
 	correction *scenario.Correction // nil if the scenario has none
 	loadVaries bool                 // the varied field changes the jobs or the cluster
+	mixedNodes bool                 // nodes is varied, and they differ in their GPUs
 	baseNodes  int                  // before scale.cluster; 0 unless nodes is varied
 }
 
@@ -62,10 +63,11 @@ func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, err
 		evaluator: study.Evaluator{Base: f, Dir: dir}, loadVaries: v.changesLoad(), correction: f.Correction,
 	}
 	if v.varies(Nodes) {
-		var err error
-		if q.baseNodes, err = nodesOf(&q.evaluator); err != nil {
+		declared, err := unscaled(&q.evaluator)
+		if err != nil {
 			return nil, err
 		}
+		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(declared.Config.Cluster)
 	}
 	build, err := v.builder(&q.evaluator, q.baseNodes)
 	if err != nil {

@@ -58,7 +58,15 @@ func (p *Point) ends(metric string) string {
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
 	return slices.Concat([]string{f.answerText(q)}, f.missSentences(), f.overloadSentences(), f.emptyStartSentences(),
-		f.quotaSentences(q), f.purchaseSentences(q), f.correctedSentences(), f.failureSentences())
+		f.quotaSentences(q), f.purchaseSentences(q), q.mixedSentences(), f.correctedSentences(), f.failureSentences())
+}
+
+func (q *Question) mixedSentences() []string {
+	if !q.mixedNodes {
+		return nil
+	}
+	return []string{"The nodes are of several kinds, and their list is repeated or cut in its order, whichever kind the jobs need. " +
+		"To size one kind, vary its count, as in --vary 'cluster.nodes[0].count=4..16'."}
 }
 
 // details returns the sentences that follow the headline.

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // Nodes is a pseudo-field that sets the node count through scale.cluster. Jobs are unchanged.
@@ -237,17 +238,21 @@ func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 	return nil
 }
 
-// nodesOf counts the nodes that the scenario has before scaling.
-func nodesOf(e *study.Evaluator) (int, error) {
-	unscaled, err := scenario.Set("--vary", "scale.cluster", "1")
+// unscaled returns the scenario without scale.cluster.
+func unscaled(e *study.Evaluator) (*scenario.Scenario, error) {
+	whole, err := scenario.Set("--vary", "scale.cluster", "1")
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	s, _, err := e.Resolve([]scenario.Override{unscaled})
-	if err != nil {
-		return 0, err
-	}
-	return s.Nodes(), nil
+	s, _, err := e.Resolve([]scenario.Override{whole})
+	return s, err
+}
+
+// isMixed reports whether the nodes differ in the model or number of their GPUs.
+func isMixed(c *topology.Cluster) bool {
+	return slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
+		return n.Model != c.Nodes[0].Model || n.Allocatable[topology.GPU] != c.Nodes[0].Allocatable[topology.GPU]
+	})
 }
 
 // scaleFor returns the value of scale.cluster that turns base nodes into n.
