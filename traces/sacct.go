@@ -45,6 +45,8 @@ type sacct struct {
 	arrayHolds map[uint64]int64  // the shortest hold of the tasks of a throttled array, in ns
 	unmodelled map[string]int    // records by option
 
+	running runningWork
+
 	heldAsRecorded      int // jobs
 	summed, preemptions int // attempts
 }
@@ -61,7 +63,8 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		reason: tableread.Column(header, "Reason"), jobName: tableread.Column(header, "JobName"),
 		constraints: tableread.Column(header, "Constraints"),
 		singletons:  map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
-		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{}}
+		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{},
+		running: runningWork{byKey: map[string]float64{}}}
 	err := r.mapRows(header, func(e *entry) error {
 		if err := prepare(); err != nil {
 			return err
@@ -85,6 +88,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		r.assume("a preempted job reruns from the beginning, so its work leaves out %s", text.Count(s.preemptions, "preempted attempt"))
 	}
 	s.noteOptions()
+	s.noteRunning()
 	if len(s.gpuTypes) > 1 {
 		r.warn("jobs ran on several GPU types (%s), but may run on any in the simulation",
 			text.Few(slices.Sorted(maps.Keys(s.gpuTypes)), maxListed))
@@ -111,6 +115,7 @@ func (s *sacct) record(e *entry) error {
 	case state == "PENDING", strings.Contains(id, "["):
 		return neverStarted
 	case state == "RUNNING", state == "SUSPENDED":
+		s.countRunning(s.optional(s.cluster) + "/" + id)
 		return unfinished
 	}
 	s.readTimes(e)
@@ -143,6 +148,7 @@ func (s *sacct) record(e *entry) error {
 	if s.err == nil && !s.seen.add(rng.ID2(rng.StableID(e.key, e.job.Submit), uint64(e.end^e.job.Duration))) {
 		return skip("repeated record") // exports of adjacent periods overlap
 	}
+	s.countEnded(e, tres.GPUs)
 	e.options = s.readOptions(&e.job)
 	for _, kind := range tres.Others {
 		s.unmodelled[kind]++
