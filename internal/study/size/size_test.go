@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -490,4 +491,18 @@ func TestFormats(t *testing.T) {
 		}
 	}
 
+}
+
+// per-pod meets the target only because it knows no quota.
+func TestAnAnswerNamesWhatItsPolicyIgnores(t *testing.T) {
+	file := parse(t, `cluster: {synthetic: {hosts: 1, gpus: 8}}
+queues: [{name: a, quota: {gpu: 8}}]
+workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}
+policies: [per-pod]
+`)
+	_, f := answer(t, askOf(t, file, []string{"nodes=1..4"}, "wait.max_seconds<=1m"))
+	const caveat = "This answer holds only for a cluster without what per-pod ignores: queue quotas."
+	if label(f.Answer) != "2" || !slices.Contains(f.Sentences[:f.Headline], caveat) {
+		t.Errorf("the answer is %v:\n%s", f.Answer, strings.Join(f.Sentences, "\n"))
+	}
 }

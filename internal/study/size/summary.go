@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/report"
 )
@@ -58,7 +59,21 @@ func (p *Point) ends(metric string) string {
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
 	return slices.Concat([]string{f.answerText(q)}, f.missSentences(), f.overloadSentences(), f.emptyStartSentences(),
-		f.quotaSentences(q), f.purchaseSentences(q), q.mixedSentences(), f.correctedSentences(), f.failureSentences())
+		f.quotaSentences(q), f.purchaseSentences(q), f.ignoredSentences(), q.mixedSentences(), f.correctedSentences(),
+		f.failureSentences())
+}
+
+// ignoredSentences repeats beside an answer what its policy ignores. Among several policies, the one
+// that ignores a limit may be the only one with an answer.
+func (f *PolicyResult) ignoredSentences() []string {
+	if f.answer < 0 {
+		return nil
+	}
+	ignored := notice.IgnoredSettings(notice.OfPolicy(f.Policy, f.Curve[f.answer].Seeds[0].notices))
+	if len(ignored) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("This answer holds only for a cluster without what %s ignores: %s.", f.Policy, strings.Join(ignored, ", "))}
 }
 
 func (q *Question) mixedSentences() []string {
