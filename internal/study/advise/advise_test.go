@@ -131,6 +131,14 @@ queues: [{name: a, quota: {gpu: 8}}, {name: "b,c", quota: {gpu: 8}}]
 	}
 }
 
+func TestLinesRepeatWhatTheScenarioGuessed(t *testing.T) {
+	f := parse(t, twoQueues+`assumed: ["guessed: the quotas"]`+"\n"+listed+pairs("p", 2, 0))
+	script := string(find(t, ask(f, "", "gang")).schedulerFile(kueueFile))
+	if !strings.Contains(script, "\n# guessed: the quotas\n") {
+		t.Errorf("the script does not say it:\n%s", script)
+	}
+}
+
 func TestForbiddingACandidateForbidsThoseThatNeedIt(t *testing.T) {
 	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology", "borrowing"))
 	want(t, a, Nothing)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -88,6 +89,11 @@ func (a *Answer) schedulerFile(name string) []byte {
 		return nil
 	}
 	head := "# gangplan has changed nothing in your cluster. Review these lines before you use them.\n"
+	for _, n := range notice.Of(a.Assumptions, a.Warnings) {
+		if n.Kind == notice.KindGuessed { // such as queues that the cluster does not have
+			head += "# " + strings.Join(strings.Fields(n.Text), " ") + "\n"
+		}
+	}
 	if name == kueueFile {
 		head = "#!/bin/sh\n" + head + "# They apply to the current context of kubectl.\nset -eu\n"
 	}
