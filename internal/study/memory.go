@@ -38,6 +38,9 @@ func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 // estimateNeed expects that the largest group of jobs with one submission time is live at once. A
 // run takes such a group in a single step, during which it cannot yield.
 func estimateNeed(cfg *sim.Config, label string) memory.Need {
+	if cfg.Cluster == nil { // the run reports it
+		return memory.Need{Label: label}
+	}
 	fixed := int64(len(cfg.Cluster.Nodes)) * bytesPerNode
 	var all, group, largestGroup, groupAt int64
 	for j := range cfg.NumJobs() {
