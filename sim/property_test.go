@@ -233,6 +233,14 @@ type rollbackAdmitter struct {
 	try *rollbackChecker
 }
 
+// RequeueDelay passes on the optional method of the policy slurm, which the embedding hides.
+func (a *rollbackAdmitter) RequeueDelay() int64 {
+	if d, ok := a.Admitter.(interface{ RequeueDelay() int64 }); ok {
+		return d.RequeueDelay()
+	}
+	return 0
+}
+
 func (a *rollbackAdmitter) Cycle(tx *sim.Tx) bool {
 	a.try.attempt(tx)
 	return a.Admitter.Cycle(tx)
