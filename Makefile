@@ -25,7 +25,10 @@ dist: ## build archives for Linux, macOS and Windows, with checksums, into dist/
 demo: ## replay the embedded scenario under three policies
 	$(GO) run ./cmd/gangplan demo
 
-# Most of a first run is compilation, so vet is left to lint, and the compiler collects less garbage.
+# Most of a first run is compilation. So vet is left to lint, and the compiler collects less garbage and
+# writes no debugging information.
+test long: export GOFLAGS := $(shell $(GO) env GOFLAGS) -gcflags=all=-dwarf=false
+
 test: ## run the tests on small samples (PKGS=./sim/... for some)
 	GOGC=400 $(GO) test -vet=off -short $(PKGS)
 

@@ -14,6 +14,9 @@ import (
 
 // No recorded scenario is outside, and the table in resultsPage is up to date.
 func TestTimelines(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	cases, err := readTimelines(Options{}, nil)
 	if err != nil || len(cases) < 65 {
 		t.Fatal(len(cases), err)

@@ -287,7 +287,11 @@ func withSelectors(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
 
 func TestSelectorsAgainstScan(t *testing.T) {
 	refused, decisions := 0, 0
-	for _, nodes := range []int{3, 12, 70, 130} {
+	sizes := []int{3, 12, 70, 130}
+	if testing.Short() {
+		sizes = sizes[:3]
+	}
+	for _, nodes := range sizes {
 		for i, settings := range []map[string]string{{}, {"ties": "random"}, {"profile": "pack", "sampling": "off"}, {"profile": "random"}} {
 			r := rand.New(rand.NewPCG(uint64(nodes), uint64(200+i)))
 			c := mixedCluster(t, r, nodes)

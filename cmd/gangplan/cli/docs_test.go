@@ -33,10 +33,14 @@ func pages(t *testing.T) map[string]string {
 // TestDocs runs every command of a console block and compares its output. It understands
 // `| tail -1`, `| grep -E PATTERN`, `# exits with N` and continuation lines. The commands of a page
 // share a folder that has the repository's testdata and the files that the page says to save.
-// GANGPLAN_UPDATE=1 rewrites the blocks.
+// GANGPLAN_UPDATE=1 rewrites the blocks. With -short, the README and the tutorial are the sample.
 func TestDocs(t *testing.T) {
 	ran := 0
 	for file, text := range pages(t) {
+		inSample := filepath.Base(file) == "README.md" || filepath.Base(file) == "tutorial.md"
+		if testing.Short() && !inSample {
+			continue
+		}
 		folder := scratchCheckout(t)
 		for _, m := range savedFile.FindAllStringSubmatch(text, -1) {
 			write(t, filepath.Join(folder, m[1]), m[2])
