@@ -9,6 +9,7 @@ import (
 type Engine struct {
 	*clusterState
 	policy      Policy
+	delayer     requeueDelayer // the Admitter, if it is one
 	admit, bind driver
 	tx          Tx
 	events      eventQueue
@@ -85,6 +86,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	}
 	e.queued.classifier, _ = policy.Admitter.(ReasonClassifier)
 	e.unbound.classifier, _ = policy.Binder.(ReasonClassifier)
+	e.delayer, _ = policy.Admitter.(requeueDelayer)
 	e.observer, _ = recorder.(Observer)
 	if cfg.Fabric != nil {
 		e.network.scratch = fabric.NewScratch(cfg.Fabric)

@@ -17,10 +17,10 @@ func (tx *Tx) CancelFor(victim, preemptor int32) {
 type requeueDelayer interface{ RequeueDelay() int64 }
 
 func (e *Engine) requeueDelay() int64 {
-	if d, ok := e.policy.Admitter.(requeueDelayer); ok {
-		return d.RequeueDelay()
+	if e.delayer == nil {
+		return 0
 	}
-	return 0
+	return e.delayer.RequeueDelay()
 }
 
 // reasonNamer is an Admitter whose real scheduler has names for the reasons of pending jobs.
