@@ -18,11 +18,13 @@ scontrol update NodeName=gpu02 State=DRAIN Reason='fan | bearing'
 sleep 2
 scontrol update NodeName=gpu02 State=RESUME
 scontrol delete ReservationName=heron
-first=$(sbatch --parsable -p gpu --gres=gpu:4 -t 5 --nice=3 --export=TOKEN=secret --wrap 'sleep 4')
+first=$(sbatch --parsable -p gpu --gres=gpu:4 -t 5 --nice=3 --export=TOKEN=secret --wrap 'touch began; until [ -e cancelled ]; do sleep 1; done')
+timeout 60 sh -c 'until [ -e began ]; do sleep 1; done' # so that the next job cannot go first
 waiting=$(sbatch --parsable -p gpu -N2 --gres=gpu:4 -t 5 --wrap 'echo secret | cat')
 sbatch -p gpu --gres=gpu:1 -t 5 -d afterok:$first --array=1-2%1 het.sh secret
 sleep 2
-scancel $waiting`)
+scancel $waiting
+touch cancelled`)
 	c.until("the jobs are accounted for", func() bool {
 		return strings.Count(c.run("sacct", "-a", "-X", "-S", "now-1hour", "-o", "State"), "COMPLETED") == 9
 	})
