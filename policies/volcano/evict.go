@@ -25,6 +25,7 @@ type evictionBuffers struct {
 	nodes                     priorityQueue[candidate]
 	candidates, vote, victims []int32
 	failed                    map[attempt]bool // in the current action
+	left                      sharesLeft
 
 	visits, polls int64 // of starving jobs and of nodes; tests bound their growth
 }
@@ -56,12 +57,26 @@ func (s *scheduler) preempt() {
 	if !s.anyWaiting(s.mayPreempt) {
 		return
 	}
+	futile, anyRoom := s.isFutile()
+	if !futile || anyRoom {
+		s.preemptByQueue(futile)
+	}
+	if futile {
+		s.unsettleAsAttemptsWould()
+	}
+}
+
+// preemptByQueue leaves out the attempts against other jobs if they are futile.
+func (s *scheduler) preemptByQueue(futile bool) {
 	clear(s.buffers.failed)
 	s.fillHeaps(s.waiting, s.isPreemptor)
 	for s.queueHeap.Len() > 0 {
 		q := s.queueHeap.pop()
 		s.buffers.starving = append(s.buffers.starving[:0], q.jobHeap.items...)
-		for _, j := range s.buffers.starving {
+		if futile {
+			q.jobHeap.reset(nil)
+		}
+		for _, j := range q.jobHeap.items {
 			s.listPending(j, anyRole)
 		}
 		for q.jobHeap.Len() > 0 {
@@ -163,24 +178,13 @@ func (s *scheduler) evictForJob(j *job, from scope) (placed bool) {
 
 // evictForPod pipelines a pod on the first node where victims make room.
 func (s *scheduler) evictForPod(pod int32, from scope) bool {
-	j, set, nominated := s.jobOf(pod), s.v.SetOf(pod), s.v.NominatedNode(pod)
-	if s.v.Template(j.id).NoPreempt || from == otherQueues && !s.mayReclaim(j.queue, s.request(pod)) ||
-		from != otherQueues && nominated >= 0 && !s.v.Unschedulable(nominated) {
+	nodes := s.buffers.nodes.items[:0]
+	s.eachPromising(pod, from, func(node int32) bool {
+		nodes = append(nodes, candidate{node: node})
+		return true
+	})
+	if len(nodes) == 0 {
 		return false
-	}
-	share, voters := s.dominantShare(j.allocated.Plus(*s.request(pod))), s.voters(from)
-	anyVictims := s.mayHaveVictims(j, share, from)
-	if !anyVictims && s.roomAtMost(set, s.root) == 0 {
-		return false
-	}
-	nodes, suits := s.buffers.nodes.items[:0], batch.Room(s.v, sim.Empty, set)
-	room, terms := batch.Room(s.v, sim.Physical, set), s.terms.Filter(set)
-	for n, last := batch.Span(s.v, set, 0, int32(len(s.nodes))); n < last; n++ {
-		promising := room[n] > 0 || s.isUnsettled[n] ||
-			anyVictims && (from == sameJob || s.nodes[n].bounds.allow(voters, j, share))
-		if promising && suits[n] > 0 && !s.v.Unschedulable(n) && terms.Allows(n) {
-			nodes = append(nodes, candidate{node: n})
-		}
 	}
 	if from != otherQueues {
 		s.scoreNodes(pod, -1, nodes)
@@ -193,6 +197,28 @@ func (s *scheduler) evictForPod(pod int32, from scope) bool {
 		}
 	}
 	return false
+}
+
+// eachPromising visits the nodes that may have room or victims for a pod, while visit returns true.
+func (s *scheduler) eachPromising(pod int32, from scope, visit func(node int32) bool) {
+	j, set, nominated := s.jobOf(pod), s.v.SetOf(pod), s.v.NominatedNode(pod)
+	if s.v.Template(j.id).NoPreempt || from == otherQueues && !s.mayReclaim(j.queue, s.request(pod)) ||
+		from != otherQueues && nominated >= 0 && !s.v.Unschedulable(nominated) {
+		return
+	}
+	share, voters := s.dominantShare(j.allocated.Plus(*s.request(pod))), s.voters(from)
+	anyVictims := s.mayHaveVictims(j, share, from)
+	if !anyVictims && s.roomAtMost(set, s.root) == 0 {
+		return
+	}
+	suits, room, terms := batch.Room(s.v, sim.Empty, set), batch.Room(s.v, sim.Physical, set), s.terms.Filter(set)
+	for n, last := batch.Span(s.v, set, 0, int32(len(s.nodes))); n < last; n++ {
+		promising := room[n] > 0 || s.isUnsettled[n] ||
+			anyVictims && (from == sameJob || s.nodes[n].bounds.allow(voters, j, share))
+		if promising && suits[n] > 0 && !s.v.Unschedulable(n) && terms.Allows(n) && !visit(n) {
+			return
+		}
+	}
 }
 
 // mayHaveVictims is false if the plugins are sure to allow no victim for a pod of a job. share is

@@ -45,6 +45,7 @@ type task struct {
 type counts [numStatuses]int32
 
 func (c *counts) ready() int32 { return c[running] + c[held] + c[binding] }
+func (c *counts) bound() int32 { return c[running] + c[preempted] + c[reclaimed] }
 
 // role is a PodSet: a task of a Volcano Job.
 type role struct {
@@ -72,6 +73,7 @@ type job struct {
 	allocated       topology.Resources
 	share           float64 // see shareOf
 	shareIn         int64   // the value of scheduler.totals for which share holds, or 0
+	listedIn        int64   // the last value of sharesLeft.listing that counted it
 
 	highestTier int32 // -1 without a network topology
 	domain      int32 // the HyperNode that has its pods, or -1
@@ -125,6 +127,7 @@ func (s *scheduler) syncJob(id int32) {
 	switch {
 	case j != nil:
 		s.withdraw(j)
+		s.forgetSharesLeft(j)
 	case live:
 		j = s.newJob(id)
 	default:
@@ -141,6 +144,7 @@ func (s *scheduler) syncJob(id int32) {
 	j.created = s.v.QueueTime(id) // a job that restarts gets a new PodGroup
 	enqueued := state == sim.Admitted && !wasPending && (s.probe != nil || !s.hasLostAllPods(j))
 	s.syncPods(j, enqueued)
+	s.forgetSharesLeft(j)
 	s.derivePodGroup(j, enqueued)
 	s.syncDomain(j)
 	if j.count[pending] == 0 || !enqueued {

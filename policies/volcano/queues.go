@@ -66,8 +66,11 @@ func isEmpty(a amounts) bool {
 
 func largestShare(part topology.Resources, whole amounts) (share float64) {
 	for r, n := range whole {
-		if n >= tolerance {
-			share = max(share, float64(part[r])/n)
+		if n < tolerance || part[r] <= 0 {
+			continue
+		}
+		if x := float64(part[r]) / n; x > share { // the built-in max is slower, as it handles NaN
+			share = x
 		}
 	}
 	return share

@@ -15,11 +15,13 @@ const shareDelta = 1e-6
 type voterTier struct {
 	plugins             []string
 	priority, gang, drf bool // whether these are among them
+	endsWithDRF         bool // the tier's victims are then among those of drf
 }
 
 func newVoterTier(plugins []string) voterTier {
 	has := func(name string) bool { return slices.Contains(plugins, name) }
-	return voterTier{plugins, has("priority"), has("gang"), has("drf")}
+	endsWithDRF := has("drf") && plugins[len(plugins)-1] == "drf"
+	return voterTier{plugins, has("priority"), has("gang"), has("drf"), endsWithDRF}
 }
 
 // poll returns the victims of the first tier that has any. A tier's votes intersect; an empty vote
@@ -165,6 +167,7 @@ func (s *scheduler) forgetGainers(start int) {
 			continue
 		}
 		previous = j
+		s.forgetSharesLeft(j)
 		for pod, last := s.v.PodsOf(j.id); pod < last; pod++ {
 			if t := s.tasks.At(pod); t.status.bound() {
 				s.forgetBounds(t.node)
