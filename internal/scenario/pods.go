@@ -73,7 +73,10 @@ func (r *resolver) shape(jobs *joblist.List) {
 
 // nodeGPUs is the node size by which jobs without a shape are divided.
 func (r *resolver) nodeGPUs() int64 {
-	return cmp.Or(r.jobNodes.DominantNodeGPUs(), workloads.DefaultNodeGPUs)
+	if r.knownNodeGPUs == 0 {
+		r.knownNodeGPUs = cmp.Or(r.jobNodes.DominantNodeGPUs(), workloads.DefaultNodeGPUs)
+	}
+	return r.knownNodeGPUs
 }
 
 // fillPods sets default CPU and memory requests where the trace gives none.

@@ -64,6 +64,8 @@ type resolver struct {
 	// jobs do not change when the cluster grows.
 	jobNodes *topology.Cluster
 	cluster  *topology.Cluster
+	// knownNodeGPUs caches nodeGPUs, which every listed job asks for.
+	knownNodeGPUs int64
 	// nodeNames lists the nodes of cluster in an order that growth keeps: as given, then copies and spares.
 	// listedNames has those of jobNodes.
 	nodeNames, listedNames []string
