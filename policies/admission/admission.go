@@ -146,10 +146,12 @@ type Scheduler struct {
 	likely      uint8      // which of the saved nominations held last
 	unused      []*savedNominations
 	nominations int64 // computed ones; tests bound their growth
+	searches    int64 // for victims
 
 	ranks     rankings
 	search    search
 	fair      fairSearch
+	peers     peerCycle
 	scratch   [2]Assignment
 	counts    []int32
 	deltas    []int32

@@ -42,6 +42,15 @@ type Entry struct {
 	Requeue Requeue
 	Skipped string // why it was skipped
 	noPlace bool   // it no longer fits because of the topology alone
+
+	// Followers counts the peers after this one that have its outcome and no entry; see CycleWithPeers.
+	Followers int
+	peers     *peerList // nil for a head with a nomination of its own
+}
+
+func (e *Entry) clearOutcome() {
+	e.Status, e.Requeue, e.Skipped, e.noPlace = Waiting, Generic, "", false
+	e.Followers, e.peers = 0, nil
 }
 
 // Blocked reports whether the entry needs preemption but has no targets.
@@ -57,10 +66,14 @@ func (e *Entry) LacksPlace() bool {
 
 // Cycle schedules one head per queue and returns the entries in processing order, valid until the
 // next cycle. It leaves the tree unchanged: the caller charges admissions and evicts targets.
-func (k *Scheduler) Cycle(heads []int32) []*Entry {
+func (k *Scheduler) Cycle(heads []int32) []*Entry { return k.CycleWithPeers(heads, nil, nil) }
+
+func (k *Scheduler) runCycle(heads []int32) []*Entry {
 	k.search.orders.forget()
 	k.cycle++
 	k.nominateAll(heads)
+	k.presort()
+	k.nominatePeers()
 	mark := k.Tree.Mark()
 	k.done, k.charged = k.done[:0], k.charged[:0]
 	k.taken = 0
@@ -81,10 +94,15 @@ func (k *Scheduler) nominateAll(heads []int32) {
 	}
 	k.entries = k.entries[:0]
 	for i, w := range heads {
-		e := k.entryOf(w, &k.buffers[i])
-		e.Status, e.Requeue, e.Skipped, e.noPlace = Waiting, Generic, "", false
-		k.entries, k.Work[w].entry = append(k.entries, e), int32(i)
+		k.entries, k.Work[w].entry = append(k.entries, k.freshEntry(w, &k.buffers[i])), int32(i)
 	}
+}
+
+// freshEntry nominates a head, and returns its entry without an outcome.
+func (k *Scheduler) freshEntry(w int32, buffer *Entry) *Entry {
+	e := k.entryOf(w, buffer)
+	e.clearOutcome()
+	return e
 }
 
 // saveLastAssignment stores an entry's last tried flavors.
@@ -194,7 +212,8 @@ func (k *Scheduler) reserve(e *Entry, q int32) {
 
 // reserveDomains withholds an entry's domains; for a blocked head, those of the empty topology.
 func (k *Scheduler) reserveDomains(e *Entry) {
-	if k.Room != nil && len(k.done) < len(k.entries) {
+	mayHaveLater := len(k.done) < len(k.entries) || len(k.peers.lists) > 0
+	if k.Room != nil && mayHaveLater {
 		k.taken++
 		k.Room.Take(e.Workload, &e.Assignment)
 	}

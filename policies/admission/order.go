@@ -13,19 +13,19 @@ const fewEntries = 6
 
 // inOrder processes every entry, in order.
 func (k *Scheduler) inOrder() {
-	many := len(k.entries) > fewEntries
-	if many {
-		k.presort()
-	}
-	if k.Rules.FairSharing {
+	switch {
+	case k.Rules.FairSharing:
 		k.tournament()
-	} else {
+	case len(k.peers.lists) > 0:
+		sortPresorted(k.entries, k.classical)
+		k.processWithPeers()
+	default:
 		sortPresorted(k.entries, k.classical)
 		for _, e := range k.entries {
 			k.process(e)
 		}
 	}
-	if many {
+	if len(k.entries) > fewEntries {
 		k.previous = k.previous[:0]
 		for _, e := range k.done {
 			k.previous = append(k.previous, e.Workload)
@@ -35,6 +35,9 @@ func (k *Scheduler) inOrder() {
 
 // presort puts the entries in the order of the last large cycle, and new heads at the end.
 func (k *Scheduler) presort() {
+	if len(k.entries) <= fewEntries {
+		return
+	}
 	sorted := k.done[:0]
 	for _, w := range k.previous {
 		if wl := &k.Work[w]; wl.last.cycle == k.cycle && k.entries[wl.entry] != nil {

@@ -125,6 +125,7 @@ func (k *Scheduler) find() bool {
 		return false
 	}
 	k.depends.complete = false
+	k.searches++
 	if k.Rules.FairSharing {
 		return k.fair.run()
 	}

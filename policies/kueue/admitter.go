@@ -18,6 +18,7 @@ type admitter struct {
 	flushNow    bool            // inadmissible jobs are requeued without batching
 	wakeAll     bool            // a release requeues every cohort that shares the topology
 	strategy    *quota.Strategy // overrides every queue's when not nil
+	groupsAbove int             // the number of active queues in a tree above which peers form groups
 	rules       admission.Rules
 	placer      *placer // nil: no topology assignment
 
@@ -30,7 +31,8 @@ type admitter struct {
 	ever      map[everKey]bool   // cached results of CanEver
 	arrived   []int32            // jobs queued since the last cycle
 	changes   []sim.Signal       // evictions and releases since the last cycle, in order
-	heads     []int32
+	heads     []int32            // of the queues that are in no group
+	groups    grouping
 	entries   []*admission.Entry // of the last cycle
 	idleUntil int64              // before this time only a signal makes work; 0 if unknown
 	epoch     int64              // counts all changes except those of the heads' last tried flavors
@@ -46,6 +48,7 @@ func (k *admitter) Reset(v sim.View) {
 	k.usages.reset(v)
 	k.resetTrees(v)
 	k.reasons = reasonClasses{}
+	k.groups = grouping{byKey: map[groupKey]*peerGroup{}}
 	k.block.reset(v)
 	k.changes, k.arrived, k.idleUntil = k.changes[:0], k.arrived[:0], 0
 	if k.replacer != nil {
@@ -62,7 +65,7 @@ func (k *admitter) Reset(v sim.View) {
 		k.placer.reset(v)
 		k.snapshot = snapshot{placer: k.placer, liveJobs: &k.liveJobs,
 			found: make([][]domainAssignment, len(k.queues)), shared: make([]*sharedFit, len(k.queues))}
-		k.scheduler.Room = &k.snapshot
+		k.scheduler.Room, k.groups.share = &k.snapshot, k.snapshot.share
 	}
 	if k.usages.on(v) {
 		k.scheduler.Locals = &localQueues{&k.usages, &k.liveJobs, v}
@@ -81,7 +84,10 @@ func (k *admitter) Signals(batch []sim.Signal) {
 				continue
 			}
 			k.changes = append(k.changes, s)
-		case sim.NodeUp, sim.QuotaChanged:
+		case sim.QuotaChanged:
+			k.leaveAll()
+			fallthrough
+		case sim.NodeUp:
 			k.epoch++
 			k.freed(k.trees...)
 		case sim.NodeDown:
@@ -111,7 +117,8 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 	if len(k.block.held) > 0 {
 		return k.resume(tx)
 	}
-	if k.collectHeads(tx.View); len(k.heads) == 0 {
+	k.collectHeads(tx.View)
+	if len(k.heads)+len(k.groups.awake) == 0 {
 		k.stale.idle = true
 		// Samples of usage and pending replacements follow the state without a signal.
 		if k.usages.rules.Interval <= 0 && (k.replacer == nil || len(k.replacer.pending) == 0) {
@@ -123,9 +130,10 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 		k.passAll(tx)
 		return true
 	}
-	k.snapshot.begin(tx, len(k.heads) > 1)
-	k.entries = k.scheduler.Cycle(k.heads)
+	k.snapshot.begin(tx, len(k.heads) > 1 || len(k.groups.awake) > 0)
+	k.entries = k.scheduler.CycleWithPeers(k.heads, k.groups.heads, k.groups.share)
 	k.applyAll(tx, k.entries)
+	k.refuseGroups()
 	return true
 }
 
@@ -151,6 +159,7 @@ func (k *admitter) handleSignals(v sim.View) {
 // without a topology assignment requeues all trees.
 func (k *admitter) handleChange(v sim.View, s sim.Signal) {
 	w := k.workloadOf(s.Job)
+	k.leave(&k.queues[v.Queue(s.Job)])
 	// An evicted job blocks until its quota is released.
 	if s.Kind != sim.JobEvicted && w != order.None && k.block.opens(&k.work[w]) {
 		k.markAllDirty()
@@ -224,14 +233,32 @@ func (k *admitter) apply(tx *sim.Tx, e *admission.Entry) {
 		k.admit(tx, e)
 	case e.Requeue == admission.PendingPreemption:
 		k.preempt(tx, q, e)
-	case q.strict || e.Requeue != admission.Generic || k.scheduler.Pending(w):
-		k.keepAtHead(q, w, k.reasonOf(tx.View, e))
-		if k.scheduler.Pending(w) && !q.loop.closes(k.work[w].job, k.epoch, k.scheduler.Tried(w)) {
-			k.markDirty(q.tree)
-		}
 	default:
+		stays := q.strict || e.Requeue != admission.Generic || k.scheduler.Pending(w)
+		r := refusal{why: k.reasonOf(tx.View, e), parks: !stays}
+		if g := q.peers.group; g != nil {
+			k.refuseMember(g, e, r)
+		} else {
+			k.refuseAlone(w, r)
+		}
+	}
+}
+
+// refuseAlone applies a refusal to one head, whose queue leaves its group.
+func (k *admitter) refuseAlone(w int32, r refusal) {
+	q := k.queueOf(w)
+	if q.peers.group != nil {
+		k.leave(q)
+	}
+	q.peers.refused = true
+	if r.parks {
 		k.epoch++
-		k.markInadmissible(q, w, k.reasonOf(tx.View, e))
+		k.markInadmissible(q, w, r.why)
+		k.markDirty(q.tree)
+		return
+	}
+	k.keepAtHead(q, w, r.why)
+	if k.scheduler.Pending(w) && !q.loop.closes(k.work[w].job, k.epoch, k.scheduler.Tried(w)) {
 		k.markDirty(q.tree)
 	}
 }
@@ -254,6 +281,7 @@ func (k *admitter) admit(tx *sim.Tx, e *admission.Entry) {
 
 // preempt evicts an entry's victims. The entry stays at the head and competes again afterwards.
 func (k *admitter) preempt(tx *sim.Tx, q *clusterQueue, e *admission.Entry) {
+	k.leave(q)
 	if k.rules.Sticky && !q.strict {
 		q.sticky = e.Workload
 	}

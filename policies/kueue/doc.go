@@ -4,7 +4,8 @@
 //
 // A BestEffortFIFO queue groups jobs into equivalence classes and parks inadmissible ones until
 // their cohort tree releases quota. StrictFIFO has one class that is never parked. Only cohort
-// trees that changed get a cycle, because the others would repeat their decisions.
+// trees that changed get a cycle, because the others would repeat their decisions. Queues
+// with equal heads are retried as a group.
 //
 // In this package j is the index of a job, and w that of its workload, which exists only while the
 // job is live. Other jobs take eight bytes each, or twelve under admission fair sharing.

@@ -60,9 +60,7 @@ func (k *admitter) progresses(t *cohortTree) bool {
 
 // markInadmissible parks a refused workload, alone or with its equivalence class in all LocalQueues.
 func (k *admitter) markInadmissible(q *clusterQueue, w int32, why sim.Reason) {
-	if !q.parked {
-		q.parked, q.tree.parked = true, append(q.tree.parked, q)
-	}
+	q.noteParked()
 	l, wl := &q.waiting, &k.work[w]
 	if q.parkSingly || !k.rules.Hashing && (k.progresses(q.tree) || l.size(wl.list) <= maxSingleAttempts) {
 		k.parkOne(l, w, why)

@@ -1,6 +1,7 @@
 package kueue
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
@@ -24,6 +25,7 @@ func (k *admitter) Restore(tx *sim.Tx, j int32, at int64, usage []quota.Item) {
 
 // Sync handles the pending signals, as the next cycle would before it takes the heads.
 func (k *admitter) Sync(v sim.View) {
+	k.groupsAbove = math.MaxInt // the suites read an entry for every head
 	for j := len(k.work); j < v.Jobs(); j++ {
 		k.track(v, int32(j))
 	}

@@ -89,6 +89,7 @@ func (k *admitter) enqueue(v sim.View, j int32) {
 		key.Priority, key.Time = k.queueOrder(v, j)
 	}
 	q := k.queueOf(w)
+	k.leave(q)
 	k.work[w].list = k.arrivalClass(v, q, w)
 	k.reclassifyFirst(q, k.work[w].list)
 	q.waiting.push(w, k.work[w].list, key)
@@ -100,6 +101,7 @@ func (k *admitter) enqueue(v sim.View, j int32) {
 // dequeue takes a workload out of its queue, whose next head needs a cycle.
 func (k *admitter) dequeue(w int32) {
 	q := k.queueOf(w)
+	k.leave(q)
 	if q.waiting.remove(w, k.work[w].list); q.sticky == w {
 		q.sticky = order.None
 	}

@@ -67,7 +67,7 @@ func New(o Options) (sim.Admitter, error) {
 	case o.PassThrough:
 		return &admitter{passThrough: true}, nil
 	}
-	k := &admitter{partial: true, strategy: o.Strategy, queueOrder: o.QueueOrder,
+	k := &admitter{partial: true, strategy: o.Strategy, queueOrder: o.QueueOrder, groupsAbove: fewQueues,
 		flushNow: !version.Has(kueueversion.BatchedFlush)}
 	k.rules, _ = admission.Version(version.Minor)
 	k.rules.FairSharing, k.rules.Strategies = o.FairSharing, o.FairStrategies

@@ -99,6 +99,7 @@ func (k *admitter) Why(v sim.View, j int32) sim.Reason {
 	}
 	q, list := k.queueOf(w), k.work[w].list
 	class := &q.waiting.classes[list]
+	k.catchUp(q)
 	switch {
 	case len(k.block.held) > 0:
 		return sim.ReasonGate
@@ -146,6 +147,7 @@ func (k *admitter) ClassReason(v sim.View, number int32) (sim.Reason, bool) {
 	}
 	id := k.reasons.lists[number-1]
 	q := &k.queues[id.queue]
+	k.catchUp(q)
 	class := &q.waiting.classes[id.class]
 	w := class.First()
 	if q.strict {

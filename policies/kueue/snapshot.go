@@ -121,6 +121,17 @@ func (r *snapshot) domainsOf(w int32) []domainAssignment {
 	return r.found[q]
 }
 
+// share gives a head the topology assignment of an equal one.
+func (r *snapshot) share(from, to int32) {
+	q := r.work[to].queue
+	r.found[q], r.shared[q] = append(r.found[q][:0], r.domainsOf(from)...), nil
+	theirs, _ := r.tx.SetsOf(r.work[from].job)
+	first, _ := r.tx.SetsOf(r.work[to].job)
+	for i := range r.found[q] {
+		r.found[q][i].set += first - theirs
+	}
+}
+
 func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx.View, r.domainsOf(w)) }
 
 func (r *snapshot) Leave(w int32) {

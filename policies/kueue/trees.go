@@ -19,12 +19,22 @@ type clusterQueue struct {
 	active     bool // it is in tree.active
 	parked     bool // it is in tree.parked
 	loop       flavorLoop
+	peers      membership
+}
+
+// noteParked lists a queue for the next flush.
+func (q *clusterQueue) noteParked() {
+	if !q.parked {
+		q.parked, q.tree.parked = true, append(q.tree.parked, q)
+	}
 }
 
 // cohortTree holds the ClusterQueues below a root cohort, or one ClusterQueue without a cohort.
 type cohortTree struct {
 	active  []*clusterQueue // may have a head
 	parked  []*clusterQueue // have parked a class since the last flush
+	groups  []*peerGroup    // that have members
+	listed  bool            // it is in forest.active
 	flushes bool            // it has a BestEffortFIFO queue
 	freed   bool            // quota was released since the last cycle
 
@@ -39,7 +49,7 @@ type cohortTree struct {
 type forest struct {
 	queues []clusterQueue
 	trees  []*cohortTree
-	active []*cohortTree // those with active queues
+	active []*cohortTree // those with active queues or groups
 	timed  []*cohortTree // those that are freed or have a timer
 
 	cycle    int64 // counts collections of heads, from 1
@@ -86,10 +96,14 @@ func (f *forest) activate(q *clusterQueue) {
 	if q.active {
 		return
 	}
-	if len(q.tree.active) == 0 {
-		f.active = append(f.active, q.tree)
-	}
 	q.active, q.tree.active = true, append(q.tree.active, q)
+	f.list(q.tree)
+}
+
+func (f *forest) list(t *cohortTree) {
+	if !t.listed {
+		t.listed, f.active = true, append(f.active, t)
+	}
 }
 
 // freed notes that the queues of some trees may admit again.
@@ -138,13 +152,18 @@ func (f *forest) requeue(t *cohortTree) {
 		f.activate(q)
 	}
 	t.parked = t.parked[:0]
+	for _, g := range t.groups {
+		g.requeue()
+		f.list(t)
+	}
 	f.markDirty(t)
 }
 
 // collectHeads lists the heads of the dirty trees. With a topology, one dirty tree brings in all
 // others, because a blocked head can reserve domains that they need.
 func (k *admitter) collectHeads(v sim.View) {
-	if k.heads = k.heads[:0]; !k.dirty {
+	k.heads, k.groups.awake, k.groups.heads = k.heads[:0], k.groups.awake[:0], k.groups.heads[:0]
+	if !k.dirty {
 		return
 	}
 	trees := k.active[:0]
@@ -152,7 +171,8 @@ func (k *admitter) collectHeads(v sim.View) {
 		if t.dirtyIn == k.cycle || k.placer != nil {
 			k.appendHeads(v, t)
 		}
-		if len(t.active) > 0 {
+		t.listed = len(t.active) > 0 || slices.ContainsFunc(t.groups, (*peerGroup).awake)
+		if t.listed {
 			trees = append(trees, t)
 		}
 	}
@@ -161,13 +181,21 @@ func (k *admitter) collectHeads(v sim.View) {
 
 func (k *admitter) appendHeads(v sim.View, t *cohortTree) {
 	queues := t.active[:0]
+	many := len(t.active) > k.groupsAbove || len(t.groups) > 0
 	for _, q := range t.active {
 		w := k.head(v, q)
-		if q.active = w != order.None; q.active {
+		joined := w != order.None && many && k.join(q, w)
+		q.active = w != order.None && !joined
+		if q.active {
 			k.heads, queues = append(k.heads, w), append(queues, q)
 		}
 	}
 	t.active = queues
+	for _, g := range t.groups {
+		if g.awake() {
+			k.groups.awake, k.groups.heads = append(k.groups.awake, g), append(k.groups.heads, g.heads)
+		}
+	}
 }
 
 // head returns the sticky preemptor of a queue, or else its first active workload.

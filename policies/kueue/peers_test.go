@@ -1,0 +1,149 @@
+package kueue
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// entryCounter counts the entries of all cycles.
+type entryCounter struct {
+	*admitter
+	count int
+}
+
+func (c *entryCounter) Cycle(tx *sim.Tx) bool {
+	c.entries = nil
+	progress := c.admitter.Cycle(tx)
+	c.count += len(c.entries)
+	return progress
+}
+
+// runGrouped runs a policy whose trees form groups above a number of active queues.
+func runGrouped(t *testing.T, cfg *sim.Config, p sim.Policy, above int) (r *sim.Result, entries int) {
+	t.Helper()
+	counter := &entryCounter{admitter: p.Admitter.(*admitter)}
+	counter.groupsAbove, p.Admitter = above, counter
+	e, err := sim.New(cfg, p, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e.Run(), counter.count
+}
+
+func hostsInRacks(t *testing.T, racks int) *topology.Cluster {
+	t.Helper()
+	levels := []string{"rack", "host"}
+	nodes, err := topology.Synthetic{Levels: levels, Counts: []int{racks, 2}, GPUs: 8}.Nodes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, err := topology.Build(levels, nodes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// borrower returns a queue with a quota of eight GPUs.
+func borrower(index int, cohort string, p quota.Preemption) quota.Queue {
+	g := quota.Group{Covers: [4]bool{true}, Flavors: []quota.FlavorQuota{{}}}
+	g.Flavors[0].Quota[topology.GPU].Nominal = 8 * topology.Milli
+	return quota.Queue{Name: fmt.Sprint("q", index), Cohort: cohort, Groups: []quota.Group{g}, Preemption: p}
+}
+
+func sortBySubmit(jobs []workloads.Job) {
+	slices.SortStableFunc(jobs, func(a, b workloads.Job) int { return cmp.Compare(a.Submit, b.Submit) })
+	for i := range jobs {
+		jobs[i].Row = int64(i)
+	}
+}
+
+// randomBorrowers overloads twelve queues, most of which wait with one of two kinds of job.
+func randomBorrowers(t *testing.T, r *rand.Rand) *sim.Config {
+	cfg := &sim.Config{Cluster: hostsInRacks(t, 4+r.IntN(4)), Timing: sim.Instant, Until: 3600 * sec}
+	if r.IntN(2) == 0 {
+		cfg.Timing = sim.Kubernetes
+	}
+	policies := []quota.Policy{quota.Never, quota.LowerPriority, quota.Any}
+	preemption := quota.Preemption{Within: policies[r.IntN(2)], Reclaim: policies[r.IntN(3)]}
+	preemption.WhileBorrow = preemption.Reclaim != quota.Never && r.IntN(4) == 0
+	cohorts, strictOneIn := 1+r.IntN(2), 1+r.IntN(12)
+	for i := range 12 {
+		q := borrower(i, fmt.Sprint("c", i%cohorts), preemption)
+		switch limits := &q.Groups[0].Flavors[0].Quota[topology.GPU]; r.IntN(8) {
+		case 0:
+			limits.Borrowing = quota.Max(8 * topology.Milli)
+		case 1:
+			limits.Lending = quota.Max(4 * topology.Milli)
+		}
+		if r.IntN(strictOneIn) == 0 {
+			q.Strategy = quota.StrictFIFO
+		}
+		cfg.Queues = append(cfg.Queues, q)
+		pods, gpus := 1+r.Int32N(2), int64(8)
+		if pods == 2 {
+			gpus = 6
+		}
+		for n := range 1 + r.IntN(7) {
+			j := job(fmt.Sprint(q.Name, "-", n), r.Int64N(400), pods, gpus, 50+r.Int64N(300))
+			if r.IntN(10) == 0 {
+				j.Priority = 9
+			}
+			j.Queue = q.Name
+			cfg.Jobs = append(cfg.Jobs, j)
+		}
+	}
+	sortBySubmit(cfg.Jobs)
+	return cfg
+}
+
+func TestGroupsChangeNoResult(t *testing.T) {
+	var saved int
+	for seed := range uint64(60) {
+		r := rand.New(rand.NewPCG(seed, 3))
+		cfg := randomBorrowers(t, r)
+		name := []string{"gang", "gang-topology"}[r.IntN(2)]
+		params := map[string]string{"version": []string{"0.17", "0.19", "0.19", "0.20"}[r.IntN(4)]}
+		got, few := runGrouped(t, cfg, NewPolicy(name, params), 0)
+		want, many := runGrouped(t, cfg, NewPolicy(name, params), math.MaxInt)
+		if got.Digest != want.Digest || !reflect.DeepEqual(got.Books, want.Books) || !reflect.DeepEqual(got.Jobs, want.Jobs) {
+			t.Errorf("seed %d: the digests, the ledgers or the reasons differ", seed)
+		}
+		saved += many - few
+	}
+	if saved < 3000 {
+		t.Errorf("groups saved %d entries: too few to prove anything", saved)
+	}
+}
+
+func TestEntriesGrowWithJobsAndNotWithQueues(t *testing.T) {
+	entries := func(queues int, p quota.Preemption) int {
+		cfg := &sim.Config{Cluster: hostsInRacks(t, queues/2), Timing: sim.Instant}
+		for i := range queues {
+			cfg.Queues = append(cfg.Queues, borrower(i, "all", p))
+			for n := range int64(8) {
+				j := job(fmt.Sprint(i, "-", n), n, 1, 8, 1000+int64(i)*7)
+				j.Queue = cfg.Queues[i].Name
+				cfg.Jobs = append(cfg.Jobs, j)
+			}
+		}
+		sortBySubmit(cfg.Jobs)
+		_, count := runGrouped(t, cfg, NewPolicy("gang-topology", nil), fewQueues)
+		return count
+	}
+	for _, p := range []quota.Preemption{{}, {Within: quota.LowerPriority, Reclaim: quota.Any}} {
+		if small, large := entries(20, p), entries(200, p); large > 15*small {
+			t.Errorf("%+v: %d entries for 20 queues and %d for 200", p, small, large)
+		}
+	}
+}
