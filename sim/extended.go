@@ -26,7 +26,7 @@ type extendedRequest struct {
 func (w *clusterState) buildExtended() {
 	x, c := &w.extended, w.cfg.Cluster
 	requested := map[string]int64{}
-	for job := range w.cfg.Templates() {
+	for job := range w.cfg.DistinctTemplates() {
 		for s := range job.PodSets {
 			if e := job.PodSets[s].Extended; e != nil {
 				maps.Copy(requested, e)

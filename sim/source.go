@@ -51,6 +51,27 @@ func (c *Config) Templates() iter.Seq[*workloads.Job] {
 	}
 }
 
+// DistinctTemplates is Templates for a caller that does not count jobs: it may leave out a template
+// that it has yielded before, which makes it much faster on a long trace.
+func (c *Config) DistinctTemplates() iter.Seq[*workloads.Job] {
+	source, ok := c.Source.(templateSource)
+	if !ok {
+		return c.Templates()
+	}
+	return func(yield func(*workloads.Job) bool) {
+		for _, template := range source.DistinctTemplates() {
+			if !yield(template) {
+				return
+			}
+		}
+	}
+}
+
+// templateSource is a JobSource that lists each template once, with the first job that has it.
+type templateSource interface {
+	DistinctTemplates() iter.Seq2[int, *workloads.Job]
+}
+
 // Expanded returns a copy of c without a Source and with Jobs and Stable of its own.
 func (c *Config) Expanded() *Config {
 	out := *c

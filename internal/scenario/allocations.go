@@ -63,8 +63,8 @@ func (k *nodeKind) suits(s *workloads.PodSet) bool {
 }
 
 func someTemplate(jobs *joblist.List, has func(*workloads.Job) bool) bool {
-	for i := range jobs.Len() {
-		if has(jobs.Template(i)) {
+	for _, template := range jobs.DistinctTemplates() {
+		if has(template) {
 			return true
 		}
 	}

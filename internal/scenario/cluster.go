@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
@@ -270,7 +271,9 @@ func numbered(name string, k, count int) string {
 	if count == 0 {
 		return name
 	}
-	return fmt.Sprintf("%s-%0*d", name, len(fmt.Sprint(count-1)), k)
+	number := strconv.Itoa(k)
+	zeros := max(0, len(strconv.Itoa(count-1))-len(number))
+	return name + "-" + strings.Repeat("0", zeros) + number
 }
 
 // nodeOf converts an entry to a node. problem is empty on success.

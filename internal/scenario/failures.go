@@ -163,7 +163,7 @@ func (r *resolver) finishFailures(log *outageLog) {
 		r.assume("the failures are random, and a seed is one draw of them; several replays or seeds show the spread")
 	}
 	var unsaved, instant bool
-	for job := range c.Templates() {
+	for job := range c.DistinctTemplates() {
 		unsaved = unsaved || job.CheckpointInterval == 0
 		instant = instant || job.Startup == 0 || job.Startup < 0 && c.Timing.Start == sim.StartUp{}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -27,9 +28,23 @@ func (r *resolver) checkJobs(list jobList) {
 	for _, m := range r.cluster.Models {
 		c.models[m] = true
 	}
-	for i, j := range list.jobs.Edit() {
-		if field, problem := c.check(j); problem != "" {
+	c.jobs = list.jobs
+	problems := map[*workloads.Job]workloads.FieldError{} // by template
+	for first, template := range list.jobs.DistinctTemplates() {
+		c.first = first
+		if field, problem := c.check(template); problem != "" {
+			problems[template] = workloads.FieldError{Field: field, Problem: problem}
+		}
+	}
+	var own workloads.Job // has what a template lacks, and what that is checked against
+	for i := range list.jobs.Len() {
+		template := list.jobs.Template(i)
+		own.Submit, own.Duration = list.jobs.Times(i)
+		own.Conditions, own.CheckpointInterval = list.jobs.Conditions(i), template.CheckpointInterval
+		if field, problem := validate(&own); problem != "" {
 			list.report(i, field, problem)
+		} else if e, found := problems[template]; found {
+			list.report(i, e.Field, e.Problem)
 		}
 		if r.errs.full() {
 			return
@@ -38,8 +53,22 @@ func (r *resolver) checkJobs(list jobList) {
 	c.warn()
 }
 
+// validate is workloads.Validate. problem is empty on success.
+func validate(j *workloads.Job) (field, problem string) {
+	err := workloads.Validate(j)
+	if err == nil {
+		return "", ""
+	}
+	if e, ok := err.(*workloads.FieldError); ok {
+		return e.Field, e.Problem
+	}
+	return "", err.Error()
+}
+
 type jobChecker struct {
 	r             *resolver
+	jobs          *joblist.List
+	first         int // the first job with the template that is being checked
 	nodes         map[string]int32
 	queues        map[string]bool
 	models        map[string]bool
@@ -49,18 +78,15 @@ type jobChecker struct {
 	unusedQueues  []string        // named after a tenant whose jobs name no queue
 }
 
-// check validates a job and assigns its queue. problem is empty on success.
+// check validates a template and assigns its queue. problem is empty on success.
 func (c *jobChecker) check(j *workloads.Job) (field, problem string) {
 	if problem = c.nameLevels(j); problem != "" {
 		return "", problem
 	}
 	c.applyQueueLabel(j)
 	j.Queue = c.localQueueOf(j)
-	if err := workloads.Validate(j); err != nil {
-		if e, ok := err.(*workloads.FieldError); ok {
-			return e.Field, e.Problem
-		}
-		return "", err.Error()
+	if field, problem = validate(j); problem != "" {
+		return field, problem
 	}
 	for k := range j.PodSets {
 		if field, problem = c.checkSet(&j.PodSets[k]); problem != "" {

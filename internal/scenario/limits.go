@@ -32,9 +32,9 @@ func (r *resolver) limitListed(p path, entries []Job) bool {
 // limitPods applies the limit on the pods of all jobs.
 func (r *resolver) limitPods(jobs *joblist.List) bool {
 	var pods int64
-	for _, j := range jobs.All() {
+	for i := range jobs.Len() {
 		// checkJobs has a more precise error for a job that is too large by itself.
-		if n := j.Pods(); n > 0 && n <= workloads.MaxPods {
+		if n := jobs.Template(i).Pods(); n > 0 && n <= workloads.MaxPods {
 			pods += int64(n)
 		}
 	}

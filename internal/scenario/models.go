@@ -69,7 +69,7 @@ func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
 // onGPUs adjusts the compute time of each job's model to the cluster's GPU type, or to its
 // measured share of communication.
 func (r *resolver) onGPUs(jobs *joblist.List) {
-	for _, j := range jobs.Edit() {
+	for _, j := range jobs.DistinctTemplates() {
 		r.onGPU(j)
 		r.fitCommunication(j)
 	}

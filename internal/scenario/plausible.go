@@ -56,6 +56,9 @@ func (r *resolver) checkRecordedUse(jobs *joblist.List) {
 	var changes []change
 	for _, j := range jobs.All() {
 		if j.RecordedWait != 0 && arrives(j) {
+			if changes == nil {
+				changes = make([]change, 0, 2*jobs.Len())
+			}
 			start := j.Submit + j.RecordedWait.Or(0)
 			changes = append(changes, change{start, j.TotalGPUs()}, change{start + r.out.RecordedRun(j), -j.TotalGPUs()})
 		}

@@ -45,7 +45,7 @@ func (r *resolver) podSplitOf(gang *Gang) podSplit {
 func (r *resolver) shape(jobs *joblist.List) {
 	c, shaped := r.podSplitOf(r.File.Workload.Gang), 0
 	shapes := map[int32][]workloads.PodSet{} // jobs of one size share their PodSets
-	for _, j := range jobs.Edit() {
+	for _, j := range jobs.DistinctTemplates() {
 		if j.PodSets != nil {
 			continue
 		}
@@ -81,7 +81,7 @@ func (r *resolver) nodeGPUs() int64 {
 
 // fillPods sets default CPU and memory requests where the trace gives none.
 func (r *resolver) fillPods(jobs *joblist.List) {
-	for _, j := range jobs.Edit() {
+	for _, j := range jobs.DistinctTemplates() {
 		for k := range j.PodSets {
 			request := &j.PodSets[k].Request
 			usual := defaultRequests(request[topology.GPU])

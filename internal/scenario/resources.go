@@ -121,8 +121,14 @@ func (r *resolver) resolveRequests(jobs *joblist.List) {
 		}
 	}
 	every := len(x.shares) > 0 || len(x.config.Transformations) > 0
+	needed := func(j *workloads.Job) bool {
+		return every || j.Queue == OutsideKueue || slices.ContainsFunc(j.PodSets, needsResolving)
+	}
+	if !someTemplate(jobs, needed) {
+		return
+	}
 	for _, j := range jobs.Edit() {
-		if !every && j.Queue != OutsideKueue && !slices.ContainsFunc(j.PodSets, needsResolving) {
+		if !needed(j) {
 			continue
 		}
 		j.PodSets = slices.Clone(j.PodSets) // copies of a listed job share them

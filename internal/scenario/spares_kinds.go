@@ -45,7 +45,7 @@ func (r *resolver) noteUnusableSpares() {
 		return
 	}
 	checked := map[string]bool{}
-	for j := range c.Templates() {
+	for j := range c.DistinctTemplates() {
 		for i := range j.PodSets {
 			set := &j.PodSets[i]
 			if set.NodeSelector == nil && set.NodeAffinity.Required == nil {

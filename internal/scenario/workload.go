@@ -27,9 +27,9 @@ func (r *resolver) checkEnd(jobs *joblist.List) {
 	if r.Until > 0 {
 		return
 	}
-	for _, j := range jobs.All() {
-		if j.Duration >= workloads.MaxTime {
-			r.fail(at("until"), "missing: expected a time, since job %s never ends: add one, as with --set until=1d", decode.Quote(j.ID))
+	for i := range jobs.Len() {
+		if _, duration := jobs.Times(i); duration >= workloads.MaxTime {
+			r.fail(at("until"), "missing: expected a time, since job %s never ends: add one, as with --set until=1d", decode.Quote(jobs.Job(i).ID))
 			return
 		}
 	}

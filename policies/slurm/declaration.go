@@ -55,7 +55,7 @@ func assumptions(s policies.Settings, cfg *sim.Config) []string {
 	sentences := slurmcore.AssumedTimes(cfg, s.Get(defaultTime.Name), partitionHasTime)
 
 	partitions, qos, reservations := map[string]bool{}, map[string]bool{}, map[string]bool{}
-	for j := range cfg.Templates() {
+	for j := range cfg.DistinctTemplates() {
 		for _, name := range j.Partitions() {
 			partitions[name] = true
 		}

@@ -97,7 +97,7 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 }
 
 func assumptions(s policies.Settings, cfg *sim.Config) (sentences []string) {
-	for j := range cfg.Templates() {
+	for j := range cfg.DistinctTemplates() {
 		if len(j.PodSets) > 1 && slices.ContainsFunc(j.PodSets, requestsTopology) {
 			sentences = append(sentences, "the topology request of a PodSet applies to its whole job")
 			break

@@ -96,7 +96,7 @@ func assumptions(s policies.Settings, cfg *sim.Config) (sentences []string) {
 
 // hasSoftGangs reports whether any job could be left with only some of its pods by a timeout.
 func (c *config) hasSoftGangs(cfg *sim.Config) bool {
-	for j := range cfg.Templates() {
+	for j := range cfg.DistinctTemplates() {
 		placeholders, given := ownPlaceholders(j, 0)
 		isGang := j.Pods() > 1 && c.style != "none" && (!given || placeholders > 0)
 		if isGang && !c.isHard(j) {

@@ -53,7 +53,7 @@ func ownPlaceholders(j *workloads.Job, i int) (n int32, given bool) {
 
 // invalidLabels names the labels whose values have no effect.
 func invalidLabels(cfg *sim.Config) (names []string) {
-	for j := range cfg.Templates() {
+	for j := range cfg.DistinctTemplates() {
 		for i := range max(1, len(j.PodSets)) {
 			check := func(key, expected string, valid func(value string) bool) {
 				value := podsets.Label(j, i, key)

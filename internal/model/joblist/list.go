@@ -85,6 +85,25 @@ func (l *List) Len() int { return l.size }
 // Template returns job i with a zero ID, Row, Submit, Duration, RecordedWait and Conditions. It is shared.
 func (l *List) Template(i int) *workloads.Job { return l.all[l.entry(i).template] }
 
+// DistinctTemplates yields each template once, with the first job that has it, in the order of these
+// jobs. The only user of a list may change a template, and so all jobs that have it.
+func (l *List) DistinctTemplates() iter.Seq2[int, *workloads.Job] {
+	return func(yield func(int, *workloads.Job) bool) {
+		seen, left := make([]bool, len(l.all)), len(l.all)
+		for i := 0; i < l.size && left > 0; i++ {
+			t := l.entry(i).template
+			if seen[t] {
+				continue
+			}
+			seen[t] = true
+			left--
+			if !yield(i, l.all[t]) {
+				return
+			}
+		}
+	}
+}
+
 // Times returns the Submit and the Duration of job i, in ns.
 func (l *List) Times(i int) (submit, duration int64) {
 	e := l.entry(i)

@@ -104,3 +104,27 @@ func TestSortAndInterruptedEditOfACloneEqualThoseOfASlice(t *testing.T) {
 		}
 	}
 }
+
+func TestDistinctTemplatesComeOnceInTheOrderOfTheJobs(t *testing.T) {
+	var l List
+	for i, gpus := range []int32{1, 2, 1, 4, 2} {
+		l.Append(&workloads.Job{GPUs: gpus, Submit: int64(10 - i)})
+	}
+	l.Sort()
+	var firsts []int
+	for first, template := range l.DistinctTemplates() {
+		firsts = append(firsts, first)
+		template.GPUs *= 10
+	}
+	if want := []int{0, 1, 2}; !slices.Equal(firsts, want) {
+		t.Errorf("the templates belong to the jobs %v, want %v", firsts, want)
+	}
+	l.Append(&workloads.Job{GPUs: 1})
+	var gpus []int32
+	for _, j := range l.All() {
+		gpus = append(gpus, j.GPUs)
+	}
+	if want := []int32{20, 40, 10, 20, 10, 1}; !slices.Equal(gpus, want) {
+		t.Errorf("the jobs have %v GPUs, want %v", gpus, want)
+	}
+}

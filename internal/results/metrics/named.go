@@ -236,7 +236,7 @@ func GroupNamesOf(c *sim.Config) GroupNames {
 		names[ByQueue] = append(names[ByQueue], c.Queues[i].Name)
 	}
 	tenants := map[string]bool{}
-	for job := range c.Templates() {
+	for job := range c.DistinctTemplates() {
 		tenants[job.Tenant] = true
 	}
 	names[ByTenant] = slices.Sorted(maps.Keys(tenants))

@@ -54,7 +54,7 @@ func Exclusions(c *sim.Config, limitedUplinks bool) (list []Exclusion) {
 
 func hasGangs(c *sim.Config) bool {
 	severalPods := func(s workloads.PodSet) bool { return s.Count > 1 }
-	for job := range c.Templates() {
+	for job := range c.DistinctTemplates() {
 		if len(job.PodSets) > 1 || slices.ContainsFunc(job.PodSets, severalPods) {
 			return true
 		}

@@ -342,7 +342,7 @@ func (o Options) PodByPodNotes(cfg *sim.Config) []string {
 		return nil
 	}
 	lowest, highestGang := int32(math.MaxInt32), int32(math.MinInt32)
-	for j := range cfg.Templates() {
+	for j := range cfg.DistinctTemplates() {
 		lowest = min(lowest, j.PriorityOfPods())
 		if j.Pods() > 1 && !j.NoPreempt {
 			highestGang = max(highestGang, j.PriorityOfPods())

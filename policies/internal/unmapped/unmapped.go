@@ -100,7 +100,7 @@ func OfPodSet(name string, uses func(*workloads.PodSet) bool) Feature {
 }
 
 func someJob(c *sim.Config, f func(template *workloads.Job) bool) bool {
-	for j := range c.Templates() {
+	for j := range c.DistinctTemplates() {
 		if f(j) {
 			return true
 		}
