@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Group is the jobs of one gang size or tenant, with their waits in a log and in each run.
@@ -45,34 +46,44 @@ func (d *Document) AddGroups(results []*sim.Result) {
 		return
 	}
 	const noGPU, all = 0, metrics.NumSizes + 1
-	sizes, tenants := [all + 1][]int{}, map[string][]int{}
+	sizes, tenants := [all + 1]groupSamples{}, map[string]*groupSamples{}
+	rows := make([]sim.JobRow, len(results))
 	for j := range results[0].NumJobs() {
 		job := results[0].Config.Job(j)
-		if job.Carried || !slices.ContainsFunc(results, func(r *sim.Result) bool { return r.Row(j).State != sim.Future }) {
+		for i, r := range results {
+			rows[i] = r.Row(j)
+		}
+		if job.Carried || !slices.ContainsFunc(rows, func(row sim.JobRow) bool { return row.State != sim.Future }) {
 			continue
 		}
-		tenants[job.Tenant] = append(tenants[job.Tenant], j)
+		tenant := tenants[job.Tenant]
+		if tenant == nil {
+			tenant = &groupSamples{}
+			tenants[job.Tenant] = tenant
+		}
+		tenant.add(&job, rows)
 		if class := noGPU; job.RecordedWait != 0 {
 			if n := job.TotalGPUs(); n > 0 {
 				class = 1 + metrics.SizeClass(n)
 			}
-			sizes[class], sizes[all] = append(sizes[class], j), append(sizes[all], j)
+			sizes[class].add(&job, rows)
+			sizes[all].add(&job, rows)
 		}
 	}
-	for class, jobs := range sizes {
+	for class := range sizes {
 		name := map[int]string{noGPU: "no GPU", all: "all"}[class]
 		if name == "" {
 			name = metrics.SizeLabel(class - 1)
 		}
-		if len(jobs) > 0 {
-			d.Backtest = append(d.Backtest, d.group(name, jobs, results))
+		if sizes[class].jobs > 0 {
+			d.Backtest = append(d.Backtest, d.group(name, &sizes[class]))
 		}
 	}
 	if len(tenants) < 2 {
 		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(tenants)) {
-		d.Tenants = append(d.Tenants, d.group(name, tenants[name], results))
+		d.Tenants = append(d.Tenants, d.group(name, tenants[name]))
 	}
 	slices.SortStableFunc(d.Tenants, func(a, b Group) int { return cmp.Compare(b.mostGPUHours(), a.mostGPUHours()) })
 }
@@ -93,26 +104,37 @@ func (g *Group) mostGPUHours() (most float64) {
 	return most
 }
 
-func (d *Document) group(name string, jobs []int, results []*sim.Result) Group {
-	g := Group{Name: name, Jobs: len(jobs)}
-	var recorded groupSample
-	for _, j := range jobs {
-		if job := new(results[0].Config.Job(j)); job.RecordedWait != 0 {
-			recorded.waits.Add(job.RecordedQueueWait())
-			podsets.GPUTime(job, recorded.ran.AddProduct)
-		}
+func (d *Document) group(name string, s *groupSamples) Group {
+	g := Group{Name: name, Jobs: s.jobs}
+	if s.recorded.waits.Len() > 0 {
+		g.Recorded = new(s.recorded.summary(""))
 	}
-	if recorded.waits.Len() > 0 {
-		g.Recorded = new(recorded.summary(""))
-	}
-	for i, r := range results {
-		var s groupSample
-		for _, j := range jobs {
-			s.add(new(r.Row(j)))
-		}
-		g.Runs = append(g.Runs, s.summary(d.Runs[i].Policy))
+	for i := range s.runs {
+		g.Runs = append(g.Runs, s.runs[i].summary(d.Runs[i].Policy))
 	}
 	return g
+}
+
+// groupSamples collects what a Group summarises.
+type groupSamples struct {
+	jobs     int
+	recorded groupSample
+	runs     []groupSample
+}
+
+// add takes a job with its row in each run.
+func (s *groupSamples) add(job *workloads.Job, rows []sim.JobRow) {
+	if s.runs == nil {
+		s.runs = make([]groupSample, len(rows))
+	}
+	s.jobs++
+	if job.RecordedWait != 0 {
+		s.recorded.waits.Add(job.RecordedQueueWait())
+		podsets.GPUTime(job, s.recorded.ran.AddProduct)
+	}
+	for i := range rows {
+		s.runs[i].add(&rows[i])
+	}
 }
 
 type groupSample struct {

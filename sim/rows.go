@@ -29,7 +29,12 @@ func (r *Result) Rows() iter.Seq2[int, *JobRow] {
 	return func(yield func(int, *JobRow) bool) {
 		var row JobRow
 		for j := range r.NumJobs() {
-			if row = r.Row(j); !yield(j, &row) {
+			if r.rows == nil {
+				row = r.Jobs[j]
+			} else {
+				r.rows.read(j, &row)
+			}
+			if !yield(j, &row) {
 				return
 			}
 		}

@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"cmp"
+	"math"
 	"math/big"
 	"slices"
 
@@ -35,11 +36,30 @@ type delays struct {
 	// The sums are exact integers, so that the order of the jobs changes no digit of a metric.
 	submittedWork, finishedWork, undoneWork uint128.Uint128 // ideal milli-GPU-ns; endless jobs have none
 
-	sum      big.Int // of the finished jobs' delays, ns
-	weighted big.Int // of the same delays, each times the job's ideal milli-GPU-ns
-	longest  int64   // ns
+	sum      exactSum // of the finished jobs' delays, ns
+	weighted exactSum // of the same delays, each times the job's ideal milli-GPU-ns
+	longest  int64    // ns
+}
 
-	term, factor big.Int // reused by addDelay, to spare an allocation for each job
+// exactSum is a sum of up to 2^32 products of a 128-bit weight and an int64. It has a signed sum for
+// each 32 bits of the weights, lowest first, which is several times faster than a big.Int.
+type exactSum [4]uint128.Uint128
+
+func (s *exactSum) add(weight uint128.Uint128, value int64) {
+	s[0].AddSigned(weight.Lo&math.MaxUint32, value)
+	s[1].AddSigned(weight.Lo>>32, value)
+	s[2].AddSigned(weight.Hi&math.MaxUint32, value)
+	s[3].AddSigned(weight.Hi>>32, value)
+}
+
+func (s *exactSum) value() *big.Int {
+	sum := new(big.Int)
+	for _, part := range slices.Backward(s[:]) {
+		signed := big.NewInt(int64(part.Hi))
+		signed.Lsh(signed, 64).Add(signed, new(big.Int).SetUint64(part.Lo))
+		sum.Lsh(sum, 32).Add(sum, signed)
+	}
+	return sum
 }
 
 // inWindow reports whether the ranking covers a job.
@@ -68,27 +88,23 @@ func (d *delays) add(row *sim.JobRow, final bool) {
 	switch {
 	case row.State == sim.Cancelled:
 		// Its work is not wanted any more, but its wait counts, so that every policy is judged by the same jobs.
-		d.finishedWork.Add(work)
-		d.addDelay(row, row.CancelledAt-row.Eligible()-row.RunNanos)
+		d.addDelay(work, row.CancelledAt-row.Eligible()-row.RunNanos)
 	case !final:
 		d.unknown++
 	case row.Finish < 0:
 		d.undone++
 		d.undoneWork.Add(work)
 	default:
-		d.finishedWork.Add(work)
-		d.addDelay(row, row.Finish-row.Eligible()-row.Work)
+		d.addDelay(work, row.Finish-row.Eligible()-row.Work)
 	}
 }
 
-func (d *delays) addDelay(row *sim.JobRow, delay int64) {
+func (d *delays) addDelay(work uint128.Uint128, delay int64) {
 	d.finished++
+	d.finishedWork.Add(work)
 	d.longest = max(d.longest, delay)
-	d.term.SetInt64(delay)
-	d.sum.Add(&d.sum, &d.term)
-	d.term.Mul(&d.term, d.factor.SetInt64(row.GPUs))
-	d.term.Mul(&d.term, d.factor.SetInt64(row.Work))
-	d.weighted.Add(&d.weighted, &d.term)
+	d.sum.add(uint128.Uint128{Lo: 1}, delay)
+	d.weighted.add(work, delay)
 }
 
 // meanSeconds divides a sum of ns by its total weight, which must not be 0.
@@ -104,14 +120,14 @@ func (d *delays) jobDelay() (float64, bool) {
 	if d.unknown > 0 || d.finished == 0 {
 		return 0, false
 	}
-	return meanSeconds(&d.sum, big.NewInt(int64(d.finished))), true
+	return meanSeconds(d.sum.value(), big.NewInt(int64(d.finished))), true
 }
 
 func (d *delays) workDelay() (float64, bool) {
 	if d.unknown > 0 || d.finishedWork.IsZero() {
 		return 0, false
 	}
-	return meanSeconds(&d.weighted, bigInt(d.finishedWork)), true
+	return meanSeconds(d.weighted.value(), bigInt(d.finishedWork)), true
 }
 
 func (d *delays) undoneHours() (float64, bool) { return Hours(d.undoneWork), d.unknown == 0 }

@@ -163,61 +163,80 @@ func addQuotas(groups []Group, queues grouping[int32], r *sim.Result) {
 // a log that records a computed priority for each job.
 const maxPriorities = 32
 
-// measureGroups returns the groups that have jobs. It leaves out tenants if no job names one, and
-// priorities if all are equal.
-func measureGroups(r *sim.Result) []Group {
+// groupings divides the jobs of a run into groups. It leaves out tenants if no job names one, and
+// priorities if all are equal. A nil *groupings has no groups.
+type groupings struct {
+	run                       *sim.Result
+	hasTenants, hasPriorities bool
+
+	sizes              grouping[int]
+	queues, priorities grouping[int32]
+	tenants            grouping[string]
+}
+
+func newGroupings(r *sim.Result) *groupings {
 	if !hasJobs(r) {
 		return nil
 	}
-	window, _ := windowOf(r)
-	hasTenants, hasPriorities := groupedBy(r.Config)
-	sizes, queues, tenants, priorities := grouping[int]{}, grouping[int32]{}, grouping[string]{}, grouping[int32]{}
-	for j := range r.NumJobs() {
-		row, final := r.Outcome(j)
-		if !inWindow(&row, window) {
-			continue
-		}
-		sizes.of(SizeClass(row.GPUs)).add(&row, final, r.End)
-		if int(row.Queue) < len(r.Config.Queues) {
-			queues.of(row.Queue).add(&row, final, r.End)
-		}
-		if hasTenants {
-			tenants.of(r.Config.Template(j).Tenant).add(&row, final, r.End)
-		}
-		if hasPriorities {
-			priorities.of(r.Config.Template(j).Priority).add(&row, final, r.End)
-		}
+	g := &groupings{run: r, sizes: grouping[int]{}, queues: grouping[int32]{}, priorities: grouping[int32]{}, tenants: grouping[string]{}}
+	g.hasTenants, g.hasPriorities = groupedBy(r.Config)
+	return g
+}
+
+// add takes the results of sim.Result.Outcome for a job that was submitted in the window.
+func (g *groupings) add(j int, row *sim.JobRow, final bool) {
+	if g == nil {
+		return
 	}
+	r := g.run
+	g.sizes.of(SizeClass(row.GPUs)).add(row, final, r.End)
+	if int(row.Queue) < len(r.Config.Queues) {
+		g.queues.of(row.Queue).add(row, final, r.End)
+	}
+	if g.hasTenants {
+		g.tenants.of(r.Config.Template(j).Tenant).add(row, final, r.End)
+	}
+	if g.hasPriorities {
+		g.priorities.of(r.Config.Template(j).Priority).add(row, final, r.End)
+	}
+}
+
+// measure returns the groups that have jobs.
+func (g *groupings) measure() []Group {
+	if g == nil {
+		return nil
+	}
+	r := g.run
 	var all *usageSums
 	if r.Usage != nil {
 		all = totalUsage(r.Usage)
 		all.listsFailures, all.prices = mayBeInterrupted(r), r.Config.Prices
-		for _, g := range r.Usage.Groups {
-			sizes.of(SizeClass(g.GPUs)).usage.add(g)
-			if int(g.Queue) < len(r.Config.Queues) {
-				queues.of(g.Queue).usage.add(g)
+		for _, used := range r.Usage.Groups {
+			g.sizes.of(SizeClass(used.GPUs)).usage.add(used)
+			if int(used.Queue) < len(r.Config.Queues) {
+				g.queues.of(used.Queue).usage.add(used)
 			}
-			if hasTenants {
-				tenants.of(g.Tenant).usage.add(g)
+			if g.hasTenants {
+				g.tenants.of(used.Tenant).usage.add(used)
 			}
 		}
 	}
-	ofQueues := queues.groups(ByQueue, all, func(q int32) string { return r.Config.Queues[q].Name })
+	ofQueues := g.queues.groups(ByQueue, all, func(q int32) string { return r.Config.Queues[q].Name })
 	if r.Usage != nil {
-		addQuotas(ofQueues, queues, r)
+		addQuotas(ofQueues, g.queues, r)
 	}
 	return slices.Concat(
-		sizes.groups(BySize, all, SizeName),
+		g.sizes.groups(BySize, all, SizeName),
 		ofQueues,
-		tenants.groups(ByTenant, all, func(name string) string { return name }),
-		priorities.groups(ByPriority, nil, func(p int32) string { return strconv.Itoa(int(p)) }),
+		g.tenants.groups(ByTenant, all, func(name string) string { return name }),
+		g.priorities.groups(ByPriority, nil, func(p int32) string { return strconv.Itoa(int(p)) }),
 	)
 }
 
 // groupedBy reports whether tenants and priorities divide the jobs into groups.
 func groupedBy(c *sim.Config) (tenants, priorities bool) {
 	var distinct []int32
-	for job := range c.Templates() {
+	for job := range c.DistinctTemplates() {
 		tenants = tenants || job.Tenant != ""
 		if len(distinct) <= maxPriorities && !slices.Contains(distinct, job.Priority) {
 			distinct = append(distinct, job.Priority)

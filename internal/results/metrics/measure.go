@@ -37,8 +37,17 @@ type aggregates struct {
 // Measure computes every metric in registry order, in O(n log n) for n jobs. If b is not nil, it
 // holds the same run's totals extended to a later end. If `until` cut jobs off, the values of
 // Values.AtLeast and Values.Followed come last.
-func Measure(r *sim.Result, b *LedgerTotals) Values {
-	f := aggregate(r, b)
+func Measure(r *sim.Result, b *LedgerTotals) Values { return measure(r, b, nil) }
+
+// measureWithGroups is Measure, and measures the groups in the same pass over the jobs.
+func measureWithGroups(r *sim.Result, b *LedgerTotals) (Values, []Group) {
+	groups := newGroupings(r)
+	values := measure(r, b, groups)
+	return values, groups.measure()
+}
+
+func measure(r *sim.Result, b *LedgerTotals, groups *groupings) Values {
+	f := aggregate(r, b, groups)
 	values := make(Values, len(registry))
 	for i := range registry {
 		number, ok := registry[i].value(f)
@@ -54,7 +63,7 @@ func newValue(name string, number float64, ok bool) Value {
 	return Value{Name: name, Number: number}
 }
 
-func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
+func aggregate(r *sim.Result, b *LedgerTotals, groups *groupings) *aggregates {
 	if b == nil {
 		b = NewLedgerTotals(r)
 	}
@@ -72,9 +81,11 @@ func aggregate(r *sim.Result, b *LedgerTotals) *aggregates {
 		case !inWindow(row, f.span):
 		case row.State == sim.Finished:
 			f.delays.add(row, true)
+			groups.add(j, row, true)
 		default:
 			outcome, final := r.Outcome(j)
 			f.delays.add(&outcome, final)
+			groups.add(j, &outcome, final)
 		}
 	}
 	for i := range r.Findings {

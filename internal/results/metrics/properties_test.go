@@ -3,10 +3,12 @@ package metrics
 import (
 	"encoding/json"
 	"math"
+	"math/big"
 	"reflect"
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/sim"
@@ -164,6 +166,20 @@ func TestHours(t *testing.T) {
 			t.Fatalf("%v is %v hours, about %v", u, got, near)
 		}
 	})
+}
+
+func TestExactSumEqualsThatOfBigIntegers(t *testing.T) {
+	var sum exactSum
+	want := new(big.Int)
+	for _, value := range []int64{math.MinInt64, -1, 3, math.MaxInt64, math.MaxInt64} {
+		for _, weight := range []uint128.Uint128{{Lo: 1}, {Hi: 1 << 40, Lo: 5 << 32}, {Hi: math.MaxUint64, Lo: math.MaxUint64}} {
+			sum.add(weight, value)
+			want.Add(want, new(big.Int).Mul(bigInt(weight), big.NewInt(value)))
+			if got := sum.value(); got.Cmp(want) != 0 {
+				t.Fatalf("the sum is %v after adding %v x %d, want %v", got, weight, value, want)
+			}
+		}
+	}
 }
 
 // These delays and weights have no exact sum in floating point.

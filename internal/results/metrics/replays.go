@@ -19,7 +19,8 @@ var replayed = []string{JobDelay, WorkDelay, LongestDelay, UndoneWork, UndoneJob
 
 // NewReplay measures a replay, so that its result need not be kept.
 func NewReplay(r *sim.Result) Replay {
-	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: Measure(r, nil), Groups: measureGroups(r)})
+	values, groups := measureWithGroups(r, nil)
+	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups})
 }
 
 func replayOf(r *Run) Replay {

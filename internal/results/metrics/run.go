@@ -39,14 +39,14 @@ type Verdict struct {
 
 // NewRun measures a run and labels it. See Measure for b.
 func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
-	values := Measure(r, b)
+	values, groups := measureWithGroups(r, b)
 	var undone []string
 	if jobs, _ := values.Get(UndoneJobs); jobs > 0 {
 		undone = largestUndone(r)
 	}
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
-		Undone: undone, Groups: measureGroups(r), WaitingTime: newWaitingTime(r)}
+		Undone: undone, Groups: groups, WaitingTime: newWaitingTime(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.
