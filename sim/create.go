@@ -35,7 +35,6 @@ func (e *Engine) createPods() {
 	if len(e.control.createNow) == 0 {
 		return
 	}
-	e.control.waveNow = e.control.waveNow[:0]
 	for turn, c := range e.control.createNow {
 		if e.jobs[c.job].gen == c.gen { // not evicted since
 			e.collectWave(c.job, int32(turn))
@@ -45,9 +44,13 @@ func (e *Engine) createPods() {
 	if e.cfg.Creation != Burst {
 		slices.SortStableFunc(e.control.waveNow, compareCreation)
 	}
+	// Growing in steps would allocate five times the memory of a large wave.
+	e.admit.signals = slices.Grow(e.admit.signals, len(e.control.waveNow))
+	e.bind.signals = slices.Grow(e.bind.signals, len(e.control.waveNow))
 	for _, c := range e.control.waveNow {
 		e.createPod(c.pod)
 	}
+	e.control.waveNow = emptied(e.control.waveNow)
 }
 
 func compareCreation(a, b creation) int {

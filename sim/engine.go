@@ -59,6 +59,16 @@ type buffers struct {
 	modelsLeft uint64  // bit set of the models with unclaimed GPUs
 }
 
+// emptied returns a buffer for reuse, or nil if a burst of millions of pods has made it so large
+// that it should be freed.
+func emptied[T any](buffer []T) []T {
+	const largest = 1 << 20
+	if cap(buffer) > largest {
+		return nil
+	}
+	return buffer[:0]
+}
+
 // driver runs one controller: its pending signals, and the time it is busy until.
 type driver struct {
 	controller Controller
@@ -237,7 +247,7 @@ func (e *Engine) runController(d *driver) (progress bool) {
 				e.claimChanged(d.signals[i].Job)
 			}
 			d.controller.Signals(d.signals)
-			d.signals = d.signals[:0]
+			d.signals = emptied(d.signals)
 		}
 		d.again = d.controller.Cycle(&e.tx)
 		e.tx.mustBeClean()
@@ -273,28 +283,24 @@ func (d *driver) woken(now int64) {
 	}
 }
 
-func (e *Engine) signal(s Signal) {
-	s.At = e.now
-	e.claimChanged(s.Job)
-	e.admit.signals = append(e.admit.signals, s)
-	e.bind.signals = append(e.bind.signals, s)
+// signal tells both controllers of a change. The arguments are the fields of a Signal.
+func (e *Engine) signal(k SignalKind, job, pod, set, place int32) {
+	e.claimChanged(job)
+	for _, d := range [...]*driver{&e.admit, &e.bind} {
+		// Filling a Signal in place is several times faster than copying one that was just filled.
+		d.signals = append(d.signals, Signal{})
+		s := &d.signals[len(d.signals)-1]
+		s.Kind, s.Job, s.Pod, s.Set, s.Place, s.At = k, job, pod, set, place, e.now
+	}
 }
 
-func (e *Engine) signalJob(k SignalKind, j int32) {
-	e.signal(Signal{Kind: k, Job: j, Pod: -1, Place: -1})
-}
-
-func (e *Engine) signalPlace(k SignalKind, place int32) {
-	e.signal(Signal{Kind: k, Job: -1, Pod: -1, Place: place})
-}
-
-func (e *Engine) signalFreed(node int32) {
-	e.signal(Signal{Kind: NodeFreed, Job: -1, Pod: -1, Place: node})
-}
+func (e *Engine) signalJob(k SignalKind, j int32)       { e.signal(k, j, -1, 0, -1) }
+func (e *Engine) signalPlace(k SignalKind, place int32) { e.signal(k, -1, -1, 0, place) }
+func (e *Engine) signalFreed(node int32)                { e.signal(NodeFreed, -1, -1, 0, node) }
 
 func (e *Engine) signalPod(k SignalKind, p int32) {
 	pd := e.pods.At(p)
-	e.signal(Signal{Kind: k, Job: pd.job, Pod: p, Set: pd.set, Place: pd.node})
+	e.signal(k, pd.job, p, pd.set, pd.node)
 }
 
 func (e *Engine) emit(k TransitionKind, j, rank, place, count int32) {

@@ -80,7 +80,7 @@ func (e *Engine) releaseQuota(j int32) {
 	e.unassign(j)
 	e.grantAll(j)
 	e.observePod(ObservedQuotaReleased, jb.podBase, -1)
-	e.signal(Signal{Kind: QuotaFreed, Job: j, Pod: -1, Place: jb.queue})
+	e.signal(QuotaFreed, j, -1, 0, jb.queue)
 	if jb.state == Backoff {
 		e.requeueLater(j)
 	}

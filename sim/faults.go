@@ -241,6 +241,6 @@ func (e *Engine) replace(p int32) {
 // noticeDown signals that a node is lost to one job, or to all if j is -1.
 func (e *Engine) noticeDown(node, j int32) {
 	if e.nodes.down[node] {
-		e.signal(Signal{Kind: NodeDown, Job: j, Pod: -1, Place: node})
+		e.signal(NodeDown, j, -1, 0, node)
 	}
 }

@@ -50,6 +50,9 @@ func (e *Engine) triggerPolicy(pod int32, event workloads.LifecycleEvent, seen i
 
 // cancelTimeouts drops the delayed actions of a pod that has got a node.
 func (jb *job) cancelTimeouts(pod int32) {
+	if len(jb.dueActions) == 0 {
+		return
+	}
 	jb.dueActions = slices.DeleteFunc(jb.dueActions, func(a dueAction) bool {
 		return a.pod == pod && a.policy.Timeout > 0
 	})

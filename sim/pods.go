@@ -224,5 +224,5 @@ func (e *Engine) endTerminating(id int32) {
 func (e *Engine) nodeFreed(set, pod, node int32) {
 	e.bindPipelined(node)
 	e.releaseSpare(node)
-	e.signal(Signal{Kind: NodeFreed, Job: e.sets[set].job, Pod: pod, Set: set, Place: node})
+	e.signal(NodeFreed, e.sets[set].job, pod, set, node)
 }

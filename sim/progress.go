@@ -4,6 +4,7 @@ import (
 	"math/bits"
 
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -248,6 +249,13 @@ func (jb *job) runAccount() ledger.Account {
 func (e *Engine) runningGPUs(j int32) []int64 {
 	clear(e.buf.perModel)
 	jb := &e.jobs[j]
+	if len(e.buf.perModel) == 1 && jb.roles == nil { // neither the nodes nor single pods matter
+		for i := range jb.ownSets {
+			s := &jb.ownSets[i]
+			e.buf.perModel[0] += int64(s.ready) * s.request[topology.GPU]
+		}
+		return e.buf.perModel
+	}
 	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
 		if e.pods.At(p).inGang() {
 			if m := e.nodes.model[e.pods.At(p).node]; m >= 0 {
@@ -282,11 +290,8 @@ func (e *Engine) endCheckpoint(j int32) {
 
 // moveRunning moves the ready pods of a job between accounts.
 func (e *Engine) moveRunning(j int32, from, to ledger.Account) {
-	jb := &e.jobs[j]
-	for p := jb.podBase; p < jb.podBase+jb.slots; p++ {
-		if e.pods.At(p).inGang() {
-			e.account(p, from, to)
-		}
+	for m, milli := range e.runningGPUs(j) {
+		e.transferModel(j, int32(m), milli, from, to)
 	}
 }
 

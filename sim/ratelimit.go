@@ -28,6 +28,9 @@ func (l *limiter) next(at int64) int64 {
 
 // all takes n tokens and returns the time of the last call.
 func (l *limiter) all(n int32, at int64) int64 {
+	if l.QPS <= 0 {
+		return at
+	}
 	last := at
 	for range n {
 		last = l.next(at)

@@ -18,7 +18,7 @@ func (e *Engine) reclaim(j int32) {
 	}
 	if released {
 		e.count(j, ChargedGPUs, jb.charge(e.quota)-before)
-		e.signal(Signal{Kind: QuotaReclaimed, Job: j, Pod: -1, Place: jb.queue})
+		e.signal(QuotaReclaimed, j, -1, 0, jb.queue)
 	}
 }
 

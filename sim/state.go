@@ -317,7 +317,12 @@ func (w *clusterState) allocate(j, node int32, milli int64, to ledger.Account) {
 
 // transfer moves GPUs on a node between two accounts that are not unallocated.
 func (w *clusterState) transfer(j, node int32, milli int64, from, to ledger.Account) {
-	if m := w.nodes.model[node]; m >= 0 && milli != 0 {
+	w.transferModel(j, w.nodes.model[node], milli, from, to)
+}
+
+// transferModel is transfer for GPUs of a model, which is -1 on a node without any.
+func (w *clusterState) transferModel(j, m int32, milli int64, from, to ledger.Account) {
+	if m >= 0 && milli != 0 {
 		w.ledger.Move(m, from, to, milli)
 		w.idle.allocate(j, m, from, -milli)
 		w.idle.allocate(j, m, to, milli)

@@ -97,12 +97,14 @@ type Digest uint64
 // NewDigest is the digest of no transition: FNV's offset basis.
 const NewDigest Digest = 14695981039346656037
 
+const fnvPrime = 1099511628211
+
 // fnvPrimes are the powers of FNV's prime: a zero byte only multiplies, so the zeroes at
 // the end of a small word are one multiplication.
 var fnvPrimes = func() (p [9]Digest) {
 	p[0] = 1
 	for i := 1; i < len(p); i++ {
-		p[i] = p[i-1] * 1099511628211
+		p[i] = p[i-1] * fnvPrime
 	}
 	return p
 }()
@@ -129,11 +131,11 @@ func (d Digest) Add(t Transition) Digest {
 			continue
 		}
 		rest, left := uint64(w), 8
-		for ; rest != 0; rest >>= 8 {
-			d = (d ^ Digest(rest&0xff)) * fnvPrimes[1]
+		for ; rest > 0xff; rest >>= 8 {
+			d = (d ^ Digest(rest&0xff)) * fnvPrime
 			left--
 		}
-		d *= fnvPrimes[left]
+		d = (d ^ Digest(rest)) * fnvPrimes[left]
 	}
 	return d
 }

@@ -38,7 +38,7 @@ func (e *Engine) endHold(p int32) {
 	e.unassume(p)
 	pd.state = PodPending
 	pd.gen++
-	e.signal(Signal{Kind: HoldEnded, Job: pd.job, Pod: p, Set: pd.set, Place: node})
+	e.signal(HoldEnded, pd.job, p, pd.set, node)
 	e.signalFreed(node)
 }
 

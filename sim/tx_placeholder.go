@@ -74,7 +74,7 @@ func (e *Engine) dropPlaceholders(node int32, jobs ...int32) {
 				if node >= 0 && pd.node != node {
 					return false
 				}
-				e.signal(Signal{Kind: HoldEnded, Job: j, Pod: -1, Place: pd.node})
+				e.signal(HoldEnded, j, -1, 0, pd.node)
 				e.endPlaceholder(&pd)
 				return true
 			})

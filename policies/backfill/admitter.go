@@ -63,7 +63,7 @@ func (a *admitter) handle(v sim.View, s sim.Signal) bool {
 	case sim.JobQueued:
 		if !v.NeverFits(s.Job) { // Slurm rejects such a job at submission
 			a.sets = a.podSets(v, s.Job, a.sets[:0])
-			a.queue.push(v, s.Job, a.length(v.Job(s.Job)), a.sets)
+			a.queue.push(v, s.Job, a.length(v, s.Job), a.sets)
 		}
 	case sim.JobWithdrawn:
 		if r := a.of(s.Job); r != nil {

@@ -65,11 +65,11 @@ func build(s policies.Settings) sim.Policy {
 }
 
 // length returns how long the plan expects a job to keep its nodes.
-func (o *options) length(j *workloads.Job) int64 {
+func (o *options) length(v sim.View, j int32) int64 {
 	if o.actual {
-		return max(1, j.Work())
+		return max(1, v.Job(j).Work())
 	}
-	return cmp.Or(slurmcore.Requested(j), o.defaultTime)
+	return cmp.Or(slurmcore.Requested(v.Template(j)), o.defaultTime)
 }
 
 func assumptions(s policies.Settings, cfg *sim.Config) []string {
