@@ -176,7 +176,12 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 		debug.SetGCPercent(40)
 	}
 	choices := study.Choices(s)
+	shown := -1 // thousandths
 	show := func(share float64) {
+		if int(1000*share) == shown {
+			return
+		}
+		shown = int(1000 * share)
 		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, text.Count(len(choices)*max(1, s.Replays), "run")))
 	}
 	if f.out == "" {

@@ -26,8 +26,13 @@ func Watch(ctx context.Context, exhausted func(error)) {
 	machine, usersLimit := machineRoom(), debug.SetMemoryLimit(-1)
 	process.measure = func() usage { return measure(machine) }
 	go func() {
+		current := usersLimit
 		for ; ctx.Err() == nil; time.Sleep(watchEvery) {
-			debug.SetMemoryLimit(min(usersLimit, process.measure().share(collectedAt)))
+			limit := min(usersLimit, process.measure().share(collectedAt))
+			if limit != current { // setting it stops the world
+				debug.SetMemoryLimit(limit)
+				current = limit
+			}
 			if err := process.check(); err != nil {
 				exhausted(err)
 			}
