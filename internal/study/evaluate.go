@@ -13,7 +13,8 @@ type Evaluator struct {
 	Base *scenario.File
 	Dir  string // the folder at which the scenario's relative paths start
 
-	traces scenario.Traces
+	// Traces holds the traces that were read. Whoever makes Base may read through it too.
+	Traces scenario.Traces
 
 	mu sync.Mutex
 	// idle is the variant that lost its last user most recently. It stays loaded, because the
@@ -27,7 +28,7 @@ func (e *Evaluator) Resolve(overrides []scenario.Override) (*scenario.Scenario, 
 	if err != nil {
 		return nil, nil, err
 	}
-	s, err := file.ResolveSharing(e.Dir, &e.traces)
+	s, err := file.ResolveSharing(e.Dir, &e.Traces)
 	return s, file, err
 }
 

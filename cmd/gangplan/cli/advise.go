@@ -60,11 +60,11 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	if f.file == "" {
 		f.start.startWarm()
 	}
-	file, err := f.start.file(cmd, f.file)
+	evaluator, err := f.start.evaluator(cmd, f.file)
 	if err != nil {
 		return err
 	}
-	q := advise.Of(file, filepath.Dir(f.file))
+	q := advise.Of(evaluator)
 	q.Forbid, q.Runs, q.Parallel = f.forbid, f.runs, f.parallel
 	q.Policy = func(s *scenario.Scenario) error {
 		usual := s.UsualPolicy()

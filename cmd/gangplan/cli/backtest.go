@@ -57,11 +57,11 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "replaying the log")
 	defer meter.Stop()
-	file, err := f.start.file(cmd, f.file)
+	evaluator, err := f.start.evaluator(cmd, f.file)
 	if err != nil {
 		return err
 	}
-	report, err := backtest.Run(cmd.Context(), file, filepath.Dir(f.file), func(s *scenario.Scenario) error {
+	report, err := backtest.Run(cmd.Context(), evaluator, func(s *scenario.Scenario) error {
 		usual := "backfill"
 		if f.file != "" {
 			usual = s.UsualPolicy()
@@ -75,7 +75,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if f.out == "" {
 		return report.Render(cmd.OutOrStdout(), f.format)
 	}
-	source, err := report.Scenario(dir, f.file == "" && file.Workload.Start == "")
+	source, err := report.Scenario(dir, f.file == "" && evaluator.Base.Workload.Start == "")
 	if err != nil {
 		return err
 	}

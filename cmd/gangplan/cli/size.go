@@ -3,10 +3,10 @@ package cli
 import (
 	"fmt"
 	"io"
-	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/spf13/cobra"
@@ -123,23 +123,23 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if f.file == "" {
 		f.start.startWarm()
 	}
-	file, err := f.start.file(cmd, f.file)
+	evaluator, err := f.start.evaluator(cmd, f.file)
 	if err != nil {
 		return nil, err
 	}
-	file, err = f.fairness.override(file)
+	evaluator.Base, err = f.fairness.override(evaluator.Base)
 	if err != nil {
 		return nil, err
 	}
-	specs, err := f.varied(file)
+	specs, err := f.varied(evaluator)
 	if err != nil {
 		return nil, err
 	}
-	vary, err := size.ParseVary(specs, file)
+	vary, err := size.ParseVary(specs, evaluator.Base)
 	if err != nil {
 		return nil, err
 	}
-	q, err := size.Of(vary, file, filepath.Dir(f.file), targets)
+	q, err := size.Of(vary, evaluator, targets)
 	if err != nil {
 		return nil, err
 	}
@@ -151,11 +151,11 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 }
 
 // varied returns the values of --vary, or the default.
-func (f *sizeFlags) varied(file *scenario.File) ([]string, error) {
+func (f *sizeFlags) varied(evaluator *study.Evaluator) ([]string, error) {
 	if f.vary != nil {
 		return f.vary, nil
 	}
-	s, err := file.Resolve(filepath.Dir(f.file))
+	s, _, err := evaluator.Resolve(nil)
 	if err != nil {
 		return nil, err
 	}

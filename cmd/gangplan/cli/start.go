@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
@@ -126,9 +127,16 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 // startWarm asks for a warm start, which a --set can still undo.
 func (f *startFlags) startWarm() { f.set = slices.Insert(f.set, 0, "workload.start=warm") }
 
-// file returns the scenario in a file with the flags applied or, without a name, one for --trace.
-// Its paths start at the folder of name. It serves the commands that run many variants.
-func (f *startFlags) file(cmd *cobra.Command, name string) (*scenario.File, error) {
+// evaluator serves the commands that run many variants. Its base is the scenario in a file with the
+// flags applied or, without a name, one for --trace.
+func (f *startFlags) evaluator(cmd *cobra.Command, name string) (e *study.Evaluator, err error) {
+	e = &study.Evaluator{Dir: filepath.Dir(name)}
+	e.Base, err = f.file(cmd, name, &e.Traces)
+	return e, err
+}
+
+// file returns the base of an evaluator. A log that it has to read stays in the cache.
+func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Traces) (*scenario.File, error) {
 	command := commandName(cmd)
 	switch {
 	case f.trace == "-":
@@ -136,7 +144,7 @@ func (f *startFlags) file(cmd *cobra.Command, name string) (*scenario.File, erro
 	case name == "" && f.trace == "":
 		return nil, fmt.Errorf("%s: expected -f scenario.yaml, or --trace FILE with --nodes", command)
 	case name == "":
-		start, err := f.generate(cmd, ".")
+		start, err := f.generate(cmd, ".", cache)
 		if err != nil {
 			return nil, err
 		}
@@ -155,7 +163,7 @@ func (f *startFlags) file(cmd *cobra.Command, name string) (*scenario.File, erro
 }
 
 // generate makes a scenario of the flags alone.
-func (f *startFlags) generate(cmd *cobra.Command, dir string) (*quickstart.Start, error) {
+func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *scenario.Traces) (*quickstart.Start, error) {
 	if f.nodes == "" {
 		return nil, fmt.Errorf("%s: expected --nodes, such as 32x8 for 32 nodes of 8 GPUs", commandName(cmd))
 	}
@@ -163,14 +171,14 @@ func (f *startFlags) generate(cmd *cobra.Command, dir string) (*quickstart.Start
 	if err != nil {
 		return nil, err
 	}
-	return quickstart.New(c, dir, cmd.InOrStdin())
+	return quickstart.New(c, dir, cache)
 }
 
 // scenario returns the scenario in a file with the flags applied, or without a file the
 // generated one.
 func (f *startFlags) scenario(cmd *cobra.Command, name string) (*scenario.Scenario, error) {
 	if name == "" {
-		s, err := f.generate(cmd, ".")
+		s, err := f.generate(cmd, ".", &scenario.Traces{Stdin: cmd.InOrStdin()})
 		if err != nil {
 			return nil, err
 		}
@@ -213,7 +221,7 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 			if f.trace != "" {
 				f.startWarm()
 			}
-			s, err := f.generate(cmd, out)
+			s, err := f.generate(cmd, out, nil)
 			if err != nil {
 				return err
 			}

@@ -149,7 +149,7 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*scenario.Study, error) {
 	case f.shard != "":
 		return nil, errors.New("sweep: --shard needs a study file, which sweep merge reads too: move the axes of --vary into one")
 	}
-	base, err := f.start.file(cmd, f.file)
+	base, err := f.start.file(cmd, f.file, nil)
 	if err != nil {
 		return nil, err
 	}

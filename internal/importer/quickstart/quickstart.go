@@ -4,7 +4,6 @@ import (
 	"cmp"
 	_ "embed" // the templates
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -99,13 +98,14 @@ type Start struct {
 	kept []string // the sentences that Save adds to the field assumed
 }
 
-// New applies changes to the template, for the folder dir. A trace called - is read from stdin.
-func New(c *Changes, dir string, stdin io.Reader) (s *Start, err error) {
+// New applies changes to the template, for the folder dir. It reads traces through a cache, which
+// may be nil.
+func New(c *Changes, dir string, cache *scenario.Traces) (s *Start, err error) {
 	s = &Start{dir: dir}
 	if s.file, err = scenario.Parse("the generated scenario", template); err != nil {
 		return nil, err
 	}
-	cache := &scenario.Traces{Stdin: stdin}
+	cache = cmp.Or(cache, &scenario.Traces{})
 	resolve := func(c *Changes) (err error) {
 		if s.file, err = c.Apply(s.file); err == nil {
 			s.Scenario, err = s.file.ResolveSharing(dir, cache)

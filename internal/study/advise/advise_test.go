@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -24,7 +25,7 @@ func parse(t *testing.T, fields string) *scenario.File {
 }
 
 func ask(f *scenario.File, dir, policy string, forbid ...string) *Question {
-	q := Of(f, dir)
+	q := Of(&study.Evaluator{Base: f, Dir: dir})
 	q.Policy = func(s *scenario.Scenario) error { return s.Select([]string{policy}) }
 	q.Forbid = forbid
 	return q
@@ -218,13 +219,13 @@ waitForPodsReady: {timeout: 10m}
 		"policies: [slurm]\nslurm: {scheduler: {type: builtin}, accounts: [{name: x, grpTRES: {gpu: 8}}], qos: [{name: normal, grpTRES: {gpu: 8}}]}",
 		"policies: [slurm]",
 	} {
-		q := Of(parse(t, cluster+fields), "")
+		q := Of(&study.Evaluator{Base: parse(t, cluster+fields)})
 		given, _, err := q.evaluator.Resolve(nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for i, p := range given.Policies {
-			today, err := startingSetup(&q.evaluator, &given.Policies[i])
+			today, err := startingSetup(q.evaluator, &given.Policies[i])
 			if err != nil {
 				t.Fatal(err)
 			}

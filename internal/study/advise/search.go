@@ -29,13 +29,11 @@ type Question struct {
 	// Progress, if not nil, receives the fractional number of finished runs. Calls do not overlap.
 	Progress func(done float64)
 
-	evaluator study.Evaluator
+	evaluator *study.Evaluator
 }
 
-// Of returns the question for a scenario whose relative paths start at dir.
-func Of(f *scenario.File, dir string) *Question {
-	return &Question{Runs: DefaultRuns, evaluator: study.Evaluator{Base: f, Dir: dir}}
-}
+// Of returns the question for an evaluator's scenario.
+func Of(e *study.Evaluator) *Question { return &Question{Runs: DefaultRuns, evaluator: e} }
 
 type search struct {
 	*Question
@@ -65,7 +63,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	if err := q.Policy(given); err != nil {
 		return nil, err
 	}
-	today, err := startingSetup(&q.evaluator, &given.Policies[0])
+	today, err := startingSetup(q.evaluator, &given.Policies[0])
 	if err != nil {
 		return nil, err
 	}

@@ -116,7 +116,7 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			st.includes = append(st.includes, part)
 		}
 		var err error
-		st.to, err = st.to.with(&q.evaluator, e.sets)
+		st.to, err = st.to.with(q.evaluator, e.sets)
 		if err != nil {
 			return nil, err
 		}

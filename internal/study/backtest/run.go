@@ -15,13 +15,13 @@ import (
 // leastGain is the factor by which quotas must lower the error of the first part. Less can be chance.
 const leastGain = 1.02
 
-// Run backtests a scenario whose relative paths start at dir. selectPolicy leaves a scenario the one
+// Run backtests an evaluator's scenario. selectPolicy leaves a scenario the one
 // policy that its cluster ran. Run fails if the log lacks recorded waits in one of its two parts.
-func Run(ctx context.Context, f *scenario.File, dir string, selectPolicy func(s *scenario.Scenario) error) (*Report, error) {
+func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error) (*Report, error) {
+	f := evaluator.Base
 	if field := changedDemand(f); field != "" {
 		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", field)
 	}
-	evaluator := &study.Evaluator{Base: f, Dir: dir}
 	load := func(overrides []scenario.Override) (*variant, error) {
 		s, file, err := evaluator.Resolve(overrides)
 		if err != nil {
@@ -67,7 +67,7 @@ func Run(ctx context.Context, f *scenario.File, dir string, selectPolicy func(s 
 	if report.QuotasUsed {
 		report.PooledError = &given.report.Error
 	}
-	report.Use, report.variant, report.dir = useOf(given.scenario), chosen, dir
+	report.Use, report.variant, report.dir = useOf(given.scenario), chosen, evaluator.Dir
 	report.Sentences = report.sentences()
 	report.Assumptions = append([]string{}, chosen.scenario.Assumptions...)
 	report.Warnings = append([]string{}, chosen.scenario.Warnings...)

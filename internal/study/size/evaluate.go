@@ -3,6 +3,7 @@ package size
 import (
 	"context"
 	"math"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -93,6 +94,9 @@ func (s *search) evaluate(values []int) error {
 		return s.runs.do(func(progress func(share float64)) error {
 			trial := tasks[i].trial
 			trial.Progress = progress
+			if s.q.Parallel == 0 { // a round of a bisection has too few trials for a large machine
+				trial.ParallelReplays = runtime.GOMAXPROCS(0) / len(tasks)
+			}
 			outcome, own, err := s.q.evaluator.Evaluate(ctx, trial)
 			if err != nil {
 				return err

@@ -44,7 +44,7 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 	}
 	today := cmp.Or(s.q.evaluator.Base.Scale.Demand, 1)
 	q := &Question{Targets: s.q.Targets, Seeds: s.q.Seeds, Parallel: s.q.Parallel,
-		AllowNeverFits: s.q.AllowNeverFits, AllowOverload: s.q.AllowOverload, loadVaries: true}
+		AllowNeverFits: s.q.AllowNeverFits, AllowOverload: s.q.AllowOverload, loadVaries: true, evaluator: s.q.evaluator}
 	for _, factor := range factors {
 		q.Values = append(q.Values, []string{strconv.FormatFloat(today*factor, 'g', 6, 64)})
 	}

@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -48,28 +49,28 @@ type Question struct {
 	// With several seeds, the pass rate of a value must exceed Share at this Confidence.
 	Confidence, Share float64
 
-	evaluator  study.Evaluator
+	evaluator  *study.Evaluator
 	correction *scenario.Correction // nil if the scenario has none
 	loadVaries bool                 // the varied field changes the jobs or the cluster
 	mixedNodes bool                 // nodes is varied, and they differ in their GPUs
 	baseNodes  int                  // before scale.cluster; 0 unless nodes is varied
 }
 
-// Of builds a question for a scenario whose relative paths start at dir.
-func Of(v *Vary, f *scenario.File, dir string, targets []Target) (*Question, error) {
+// Of builds a question for an evaluator's scenario.
+func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 	q := &Question{
 		Field: v.Field(), Extreme: v.Extreme(), JobsVary: v.ofWorkload(), SeedVaries: v.varies("seed"),
 		Targets: targets, Confidence: 0.95, Share: 0.5,
-		evaluator: study.Evaluator{Base: f, Dir: dir}, loadVaries: v.changesLoad(), correction: f.Correction,
+		evaluator: e, loadVaries: v.changesLoad(), correction: e.Base.Correction,
 	}
 	if v.varies(Nodes) {
-		declared, err := unscaled(&q.evaluator)
+		declared, err := unscaled(e)
 		if err != nil {
 			return nil, err
 		}
 		q.baseNodes, q.mixedNodes = declared.Nodes(), isMixed(declared.Config.Cluster)
 	}
-	build, err := v.builder(&q.evaluator, q.baseNodes)
+	build, err := v.builder(e, q.baseNodes)
 	if err != nil {
 		return nil, err
 	}
@@ -161,6 +162,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	if err := q.checkGrowth(); err != nil {
 		return nil, err
 	}
+	q.evaluator = cmp.Or(q.evaluator, &study.Evaluator{}) // a question that Of did not make has none
 	first, err := q.Build(0)
 	if err != nil {
 		return nil, err

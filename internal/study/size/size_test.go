@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // newQuestion makes a question about one of the shipped scenarios.
@@ -35,7 +36,7 @@ func askOf(t *testing.T, f *scenario.File, vary []string, targets ...string) *Qu
 	if err != nil {
 		t.Fatal(err)
 	}
-	q, err := Of(v, f, "", bounds)
+	q, err := Of(v, &study.Evaluator{Base: f}, bounds)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -401,7 +402,7 @@ policies: [gang]
 			t.Fatal(err)
 		}
 		targets, _ := ParseTargets([]string{"wait.max_seconds==0"})
-		q, err := Of(v, f, "", targets)
+		q, err := Of(v, &study.Evaluator{Base: f}, targets)
 		if err == nil {
 			_, err = Find(t.Context(), q)
 		}
