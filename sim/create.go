@@ -76,6 +76,7 @@ func (e *Engine) collectWave(j, turn int32) {
 			return
 		}
 	}
+	e.control.waveNow = slices.Grow(e.control.waveNow, int(max(0, end-jb.podStep)))
 	for rank := jb.podStep; rank < end; rank++ {
 		if !e.createdAtStart(jb.podBase + rank) {
 			continue

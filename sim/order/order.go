@@ -1,6 +1,9 @@
 package order
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // Key orders items: higher Priority first, then earlier Time, then lower Seq. Two items
 // of one list must not have equal keys.
@@ -75,10 +78,21 @@ func (a *Arena) take(item int32) (n int32) {
 	case a.free != 0:
 		n, a.free = a.free, a.nodes[a.free].next[0]
 	default:
+		a.makeRoom()
 		n, a.nodes = int32(len(a.nodes)), append(a.nodes, node{})
 	}
 	a.nodeOf[item] = n
 	return n
+}
+
+// makeRoom grows a long, full slice of nodes in a few large steps, up to a node for every item. The
+// many small steps of append leave holes that exhaust a limited address space.
+func (a *Arena) makeRoom() {
+	const long, factor = 1 << 20, 4
+	n := len(a.nodes)
+	if n == cap(a.nodes) && n >= long {
+		a.nodes = slices.Grow(a.nodes, min(factor*n, len(a.nodeOf)+1)-n)
+	}
 }
 
 func (a *Arena) item(n int32) int32 {
