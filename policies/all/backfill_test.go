@@ -194,3 +194,18 @@ func TestBackfillReservesExtendedResources(t *testing.T) {
 	}
 	run(t, cfg, "backfill", nil).wantStarts(t, 0, 100, 110, 3)
 }
+
+// The second job leaves one node after its first wave, and ends at 20. The head waits for CPUs.
+func TestBackfillUsesNodesOfPodsThatCompletedEarly(t *testing.T) {
+	cfg := cluster(t, 2, 4, job(0, 100, 2), job(0, 10, 2), job(1, 10, 2), job(15, 500, 2))
+	for _, j := range []int{0, 2} {
+		cfg.Jobs[j].PodSets[0].Request[topology.CPU] = cfg.Cluster.Nodes[0].Allocatable[topology.CPU]
+	}
+	for _, j := range []int{1, 3} {
+		cfg.Jobs[j].PodSets[0].Request[topology.GPU] *= 3
+	}
+	cfg.Jobs[1].Completions, cfg.Jobs[1].RequestedTime = 3, 1000*second
+	cfg.Jobs = append(cfg.Jobs, job(15, 500, 1))
+	cfg.Jobs[4].ID, cfg.Jobs[4].Row = "j4", 4
+	run(t, cfg, "backfill", nil).wantStarts(t, 0, 0, 100, 20, 110)
+}

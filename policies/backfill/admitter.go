@@ -74,8 +74,10 @@ func (a *admitter) handle(v sim.View, s sim.Signal) bool {
 			a.queue.remove(v, s.Job)
 		}
 	case sim.QuotaFreed:
-		a.bill(a.of(s.Job), -1, v.Now())
-		a.release(a.of(s.Job))
+		r := a.of(s.Job)
+		a.bill(r, -1, v.Now())
+		a.release(r)
+		a.spare.noteEnd(v, &a.plan, r)
 		a.queue.dropEmptyClasses()
 	case sim.QuotaReclaimed: // the job keeps its nodes, as a Slurm allocation does
 	case sim.NodeFreed:

@@ -49,6 +49,16 @@ func (x *spareIndex) sync(v sim.View, p *plan, beside *allocation, set *podSet) 
 	return x.shapes[set.shape] - 1
 }
 
+// noteEnd follows the end of a job that has left the plan. The engine's log lacks the nodes on which
+// its pods had completed before.
+func (x *spareIndex) noteEnd(v sim.View, p *plan, ended *allocation) {
+	for _, pt := range ended.parts {
+		if x.reserved[pt.node] {
+			x.update(v, p, pt.node)
+		}
+	}
+}
+
 func (x *spareIndex) update(v sim.View, p *plan, node int32) {
 	free := v.Free(sim.Assigned)[node]
 	if x.reserved[node] {
