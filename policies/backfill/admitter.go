@@ -30,6 +30,9 @@ func (a *admitter) Reset(v sim.View) {
 		selector: selector{plan: newPlan(v), spare: newSpareIndex(v), bound: make([]int32, len(v.Cluster().Nodes))},
 		queue: pendingQueue{priorities: newPriorities(v, a.weights), classOf: slots.New[*class](v.Jobs()),
 			classes: map[classKey]*class{}, families: map[string]*family{}}}
+	if a.depth > 1 && !a.withoutGaps {
+		a.gaps = newGapSearch(len(v.Cluster().Nodes))
+	}
 }
 
 func (a *admitter) Signals(batch []sim.Signal) {
@@ -52,6 +55,10 @@ func (a *admitter) Cycle(tx *sim.Tx) (started bool) {
 	}
 	a.extendOverruns(tx.Now())
 	a.queue.reorder(tx.View)
+	if a.gaps != nil {
+		a.gaps.followEngine(tx.View)
+		a.gaps.dropUnusedIndexes(a.reserved)
+	}
 	started = a.pass(tx)
 	a.report(tx)
 	return started

@@ -52,6 +52,7 @@ type options struct {
 	actual, topology bool
 	defaultTime      int64
 	weights          weights
+	withoutGaps      bool // every search visits the nodes; tests compare with this
 }
 
 func build(s policies.Settings) sim.Policy {

@@ -9,6 +9,9 @@
 // moves back. They are dropped when a job of higher priority appears, when a job runs past its
 // requested time, or when a node fails.
 //
+// Under conservative backfill, an index of the gaps in the plan (gaps.go) tells which reservations
+// can move and to which time, so only those visit nodes (gapsearch.go).
+//
 // Pending jobs are filed by PodSets and then by requested time, so that a pass skips those that
 // cannot start.
 package backfill

@@ -37,18 +37,14 @@ func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
 // followFamily adds to the walk the next class of a job's family that may start or reserve.
 func (a *admitter) followFamily(v sim.View, at cursor, mayReserve bool) {
 	heads := at.class.heads
-	if len(heads) == 0 || byRank(heads[len(heads)-1], at) <= 0 {
+	if len(heads) == 0 || !at.before(heads[len(heads)-1].rank) {
 		return
 	}
 	longest := a.longestViable(v, at, mayReserve)
 	if longest < 0 {
 		return
 	}
-	i, found := slices.BinarySearchFunc(heads, at, byRank)
-	if found {
-		i++
-	}
-	for ; i < len(heads); i++ {
+	for i := firstAfter(heads, at.rank); i < len(heads); i++ {
 		if heads[i].length <= longest {
 			a.walk = insert(a.walk, heads[i])
 			return

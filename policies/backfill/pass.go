@@ -25,7 +25,6 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 			a.start(tx, r)
 			started = true
 		default:
-			a.reserved = slices.Insert(a.reserved, confirmed, r)
 			confirmed++
 		}
 		if a.followFamily(v, a.walk[i], confirmed < a.depth); r == nil {
@@ -40,8 +39,9 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 	return started
 }
 
-// reserve returns a job's earliest allocation, which is then in the plan and not in a.reserved, or
-// nil if it has none. Reservations from position i on have lower priority, or are its own.
+// reserve returns a job's earliest allocation, which is then in the plan, or nil if it has none.
+// Unless it starts now, it is the i-th reservation. Those from position i on have lower priority,
+// or are the job's own.
 func (a *admitter) reserve(v sim.View, j int32, c *class, i int) *allocation {
 	if !a.quotas.Allow(v, j) {
 		return nil
@@ -50,8 +50,11 @@ func (a *admitter) reserve(v sim.View, j int32, c *class, i int) *allocation {
 	before := int64(slurmcore.Horizon)
 	if i < len(a.reserved) && a.reserved[i].job == j && a.valid(v, a.reserved[i]) {
 		old, before = a.reserved[i], a.reserved[i].from
+		if old.from > v.Now() && a.stays(v, old) {
+			return old
+		}
 		a.reserved = slices.Delete(a.reserved, i, i+1)
-		if old.from == v.Now() || !a.mayAdvance(v, old) {
+		if old.from == v.Now() {
 			return old
 		}
 		a.remove(old)
@@ -68,10 +71,26 @@ func (a *admitter) reserve(v sim.View, j int32, c *class, i int) *allocation {
 	} else if old != nil {
 		a.epoch++
 	}
-	if r != nil {
-		a.add(r)
+	if r == nil {
+		return nil
+	}
+	a.add(r)
+	if r.from > v.Now() {
+		a.reserved = slices.Insert(a.reserved, i, r)
 	}
 	return r
+}
+
+// stays reports whether a search is known to find no earlier start for a reservation.
+func (a *admitter) stays(v sim.View, r *allocation) bool {
+	if !a.mayAdvance(v, r) {
+		return true
+	}
+	if a.gaps == nil || a.gaps.firstFit(v, r.class, period{v.Now(), r.from}, r) != sim.Never {
+		return false
+	}
+	r.class.failedIn = a.epoch
+	return true
 }
 
 // mayAdvance reports whether early ends may let a reservation move forward. A sole reservation

@@ -30,14 +30,15 @@ type slot struct {
 
 // plan is the use of every node over time, by running jobs and by reservations.
 type plan struct {
-	slots [][]slot   // by node
+	slots [][]slot   // by node, unordered
 	ends  order.List // of jobs, by the end of their allocations
 	byJob slots.Table[*allocation]
+	gaps  *gapSearch // nil under EASY, whose sole reservation would not repay its upkeep
 }
 
 func newPlan(v sim.View) plan {
-	return plan{make([][]slot, len(v.Cluster().Nodes)), order.NewList(order.NewCompactArena(v.Jobs())),
-		slots.New[*allocation](v.Jobs())}
+	return plan{slots: make([][]slot, len(v.Cluster().Nodes)), ends: order.NewList(order.NewCompactArena(v.Jobs())),
+		byJob: slots.New[*allocation](v.Jobs())}
 }
 
 // of returns a job's allocation, or nil.
@@ -49,6 +50,9 @@ func (p *plan) add(a *allocation) {
 	}
 	p.ends.Insert(a.job, order.Key{Time: a.to, Seq: int64(a.job)})
 	*p.byJob.Take(a.job) = a
+	if p.gaps != nil {
+		p.gaps.record(a, 1)
+	}
 }
 
 func (p *plan) addPart(a *allocation, pt part) {
@@ -60,11 +64,21 @@ func (p *plan) remove(a *allocation) {
 	p.removeParts(a)
 	p.ends.Remove(a.job)
 	p.byJob.Release(a.job)
+	if p.gaps != nil {
+		p.gaps.record(a, -1)
+	}
 }
 
 func (p *plan) removeParts(a *allocation) {
 	for _, pt := range a.parts {
-		p.slots[pt.node] = slices.DeleteFunc(p.slots[pt.node], func(s slot) bool { return s.job == a.job })
+		slots, last := p.slots[pt.node], len(p.slots[pt.node])-1
+		for i := last; i >= 0; i-- {
+			if slots[i].job == a.job {
+				slots[i] = slots[last]
+				p.slots[pt.node] = slots[:last]
+				break
+			}
+		}
 	}
 }
 

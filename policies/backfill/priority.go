@@ -1,8 +1,6 @@
 package backfill
 
 import (
-	"cmp"
-
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -121,6 +119,13 @@ func (p *priorities) rank(v sim.View, j, tenant int32) rank {
 	return rank{v.Template(j).Priority, int64(score), j}
 }
 
-func (r rank) compare(o rank) int {
-	return cmp.Or(cmp.Compare(o.priority, r.priority), cmp.Compare(o.score, r.score), cmp.Compare(r.job, o.job))
+func (r rank) before(o rank) bool {
+	switch {
+	case r.priority != o.priority:
+		return r.priority > o.priority
+	case r.score != o.score:
+		return r.score > o.score
+	default:
+		return r.job < o.job
+	}
 }

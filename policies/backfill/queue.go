@@ -143,9 +143,38 @@ func (q *pendingQueue) next(v sim.View, c *class, j int32) (cursor, bool) {
 }
 
 // insert adds a job to a list in order of rank, unless it is there.
-func insert(list []cursor, c cursor) []cursor { return batch.SetMember(list, c, true, byRank) }
+func insert(list []cursor, c cursor) []cursor {
+	i := firstAfter(list, c.rank)
+	if i > 0 && list[i-1].rank == c.rank {
+		return list
+	}
+	return slices.Insert(list, i, c)
+}
 
-func byRank(a, b cursor) int { return a.compare(b.rank) }
+// firstAfter returns the position of the first job in a list that comes after a rank.
+func firstAfter(list []cursor, r rank) int {
+	low, high := 0, len(list)
+	for low < high {
+		middle := (low + high) / 2
+		if r.before(list[middle].rank) {
+			high = middle
+		} else {
+			low = middle + 1
+		}
+	}
+	return low
+}
+
+func byRank(a, b cursor) int {
+	switch {
+	case a.rank == b.rank:
+		return 0
+	case a.before(b.rank):
+		return -1
+	default:
+		return 1
+	}
+}
 
 // reorder applies a new round of priorities if one is due.
 func (q *pendingQueue) reorder(v sim.View) {

@@ -21,10 +21,12 @@ type selector struct {
 	candidates []part
 	seen       []int32 // nodes that had room during a search, in order of discovery
 	bound      []int32 // by node: one more than its room when it was last seen, or 0
+	visits     int64   // calls of room, by which tests measure the work
 }
 
 // room returns how many pods of a PodSet a node can take for the time of the trial.
 func (s *selector) room(v sim.View, set *podSet, node int32) int32 {
+	s.visits++
 	if v.Unschedulable(node) || set.pinned >= 0 && set.pinned != node {
 		return 0
 	}
@@ -182,14 +184,18 @@ func (s *selector) fill(c *topology.Cluster, parts []part, level, pods int32) {
 	s.fill(c, groups[smallest(groups, pods)].parts, level+1, pods)
 }
 
-// earliest returns a job's earliest allocation after now and before a time, or nil. A node gains
-// room only when an allocation on it ends, so the search visits the ends in order and keeps an
-// upper bound on the room for the first PodSet.
-func (s *selector) earliest(v sim.View, j int32, c *class, before int64) *allocation {
+func (s *selector) forgetSeen() {
 	for _, node := range s.seen {
 		s.bound[node] = 0
 	}
 	s.seen = s.seen[:0]
+}
+
+// earliestByEnds returns a job's earliest allocation after now and before a time, or nil. A node
+// gains room only when an allocation on it ends, so the search visits the ends in order and keeps
+// an upper bound on the room for the first PodSet.
+func (s *selector) earliestByEnds(v sim.View, j int32, c *class, before int64) *allocation {
+	s.forgetSeen()
 	set, total := &c.sets[0], int32(0)
 	visit := func(node int32) bool {
 		pods := s.room(v, set, node)
