@@ -9,8 +9,8 @@ import (
 
 // profile holds the nodes that a backfill cycle has reserved over time. Running jobs are not in it.
 type profile struct {
-	steps []step  // by time; the last lasts for ever
-	spare setPool // from earlier cycles
+	steps []step // by time; the last lasts for ever
+	spare []step // from earlier cycles, for their memory
 	nodes int
 
 	// The last answer of reservedWithin, which reserve keeps right. Similar jobs follow each other.
@@ -24,14 +24,25 @@ type period struct{ from, to int64 }
 type step struct {
 	from     int64
 	reserved nodeSet
+	ending   sparseSet // the nodes of the reservations that end where the step begins
 }
 
 func (p *profile) reset() {
-	for _, s := range p.steps {
-		p.spare = append(p.spare, s.reserved)
-	}
-	p.steps = append(p.steps[:0], step{0, p.spare.take(p.nodes)})
+	p.spare = append(p.spare, p.steps...)
+	p.steps = append(p.steps[:0], p.newStep(0))
+	clear(p.steps[0].reserved)
 	clear(p.answer)
+}
+
+// newStep returns a step whose reserved nodes the caller must set.
+func (p *profile) newStep(from int64) step {
+	last := len(p.spare) - 1
+	if last < 0 {
+		return step{from: from, reserved: newNodeSet(p.nodes)}
+	}
+	old := p.spare[last]
+	p.spare = p.spare[:last]
+	return step{from, old.reserved, old.ending[:0]}
 }
 
 // at returns the index of the step that includes a time.
@@ -45,7 +56,7 @@ func (p *profile) split(time int64) int {
 	if p.steps[i].from == time {
 		return i
 	}
-	added := step{time, p.spare.take(p.nodes)}
+	added := p.newStep(time)
 	copy(added.reserved, p.steps[i].reserved)
 	p.steps = slices.Insert(p.steps, i+1, added)
 	return i + 1
@@ -62,6 +73,7 @@ func (p *profile) reserve(nodes sparseSet, from, to int64) bool {
 	for _, s := range p.steps[first:end] {
 		s.reserved.addAll(nodes)
 	}
+	p.steps[end].ending = append(p.steps[end].ending, nodes...)
 	if from <= p.asked.to && p.asked.from < to {
 		p.answer.addAll(nodes)
 	}
@@ -86,10 +98,10 @@ func (p *profile) reservedWithin(asked period) nodeSet {
 // ends, or sim.Never.
 func (p *profile) nextRelease(nodes nodeSet, after int64) int64 {
 	for i := p.at(after) + 1; i < len(p.steps); i++ {
-		earlier, later := p.steps[i-1].reserved, p.steps[i].reserved
-		for k := range nodes {
-			if nodes[k]&earlier[k]&^later[k] != 0 {
-				return p.steps[i].from
+		s := &p.steps[i]
+		for _, w := range s.ending {
+			if w.bits&nodes[w.index]&^s.reserved[w.index] != 0 {
+				return s.from
 			}
 		}
 	}
