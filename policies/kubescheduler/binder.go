@@ -122,16 +122,25 @@ func (k *binder) bind(tx *sim.Tx, pod, node int32) {
 func (k *binder) handleFailure(tx *sim.Tx, pod int32) {
 	skipDeletions, kept := !k.lacksResources(tx.View, pod), k.rejectingPlugins(tx.View, pod, k.termsOf(tx.View, pod))
 	reason := k.refusal(tx.View, pod)
+	result, nominated := notEligible, tx.NominatedNode(pod)
 	if k.preempts {
-		made, waits := k.tryPreempt(tx, pod)
-		if made {
-			k.reclass(tx.View, pod)
-		}
-		if waits {
-			reason = sim.ReasonPreemption
-		}
+		result = k.tryPreempt(tx, pod)
+	}
+	// A pod of higher priority has taken the nominated node, and no other node can be made free.
+	losesNomination := result == noCandidates && nominated >= 0
+	if losesNomination {
+		k.setNominated(tx, pod, -1)
+	}
+	if result == preempted || losesNomination {
+		k.reclass(tx.View, pod)
+	}
+	if result == preempted || result == awaitVictims {
+		reason = sim.ReasonPreemption
 	}
 	k.failed(pod, tx.Now(), reason, skipDeletions, kept)
+	if losesNomination {
+		k.freedOn(nominated, k.priorityOf(pod), tx.Now())
+	}
 }
 
 // lacksResources reports whether NodeResourcesFit rejects a node that the pod could otherwise use.

@@ -10,19 +10,32 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// tryPreempt mirrors DefaultPreemption. It reports whether it preempted and whether the pod awaits
-// victims. It ignores gangs, so it may break one for a pod whose own gang can never start.
-func (k *binder) tryPreempt(tx *sim.Tx, pod int32) (made, waits bool) {
+// postFilterResult is the outcome of DefaultPreemption for an unschedulable pod.
+type postFilterResult uint8
+
+const (
+	notEligible  postFilterResult = iota // the pod never preempts
+	awaitVictims                         // victims still terminate on its nominated node
+	noCandidates                         // preemption helps on no node
+	preempted
+)
+
+// tryPreempt mirrors DefaultPreemption. It ignores gangs, so it may break one for a pod whose own
+// gang can never start.
+func (k *binder) tryPreempt(tx *sim.Tx, pod int32) postFilterResult {
+	if tx.Template(tx.JobOf(pod)).NoPreempt {
+		return notEligible
+	}
 	lowest, priority := k.scheduled.First(), k.classes[k.waiting.Class(pod)].priority
-	if lowest == order.None || tx.Template(lowest).PriorityOfPods() >= priority || tx.Template(tx.JobOf(pod)).NoPreempt {
-		return false, false
+	if lowest == order.None || tx.Template(lowest).PriorityOfPods() >= priority {
+		return noCandidates
 	}
 	if k.awaitsVictims(tx.View, pod) {
-		return false, true
+		return awaitVictims
 	}
 	best := k.bestVictims(tx.View, pod)
 	if best == nil {
-		return false, false
+		return noCandidates
 	}
 	k.nominate(tx, pod, best.Node)
 	for i := range best.Victims {
@@ -30,7 +43,7 @@ func (k *binder) tryPreempt(tx *sim.Tx, pod int32) (made, waits bool) {
 			tx.PreemptFor(best.Victims[i].Pod, tx.JobOf(pod))
 		}
 	}
-	return true, true
+	return preempted
 }
 
 // awaitsVictims reports whether preempted pods of lower priority remain on the nominated node.
