@@ -32,6 +32,13 @@ func (p *Placer) WithoutLowerPriority(v sim.View, priority int32, held []int32, 
 	p.k.fleet = actual
 }
 
+// DryRun calls f, whose picks are never bound. The next search starts at the same node as without f.
+func (p *Placer) DryRun(f func()) {
+	start := p.k.start
+	f()
+	p.k.start = start
+}
+
 // SimulateRemoval calls Tx.SimulatePodRemoval, and hides the pod from terms and from Victims. The
 // caller restores it before the cycle ends.
 func (p *Placer) SimulateRemoval(tx *sim.Tx, pod int32, gone bool) {

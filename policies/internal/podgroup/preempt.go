@@ -18,7 +18,8 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 	if !hasCandidates || b.isKnownTooLarge(tx.View, j) {
 		return nil
 	}
-	pods := b.placedAlone(tx.View, j, held)
+	var pods int
+	b.placer.DryRun(func() { pods = b.placedAlone(tx.View, j, held) })
 	switch {
 	case pods == 0:
 		return nil

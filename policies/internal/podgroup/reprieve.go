@@ -42,10 +42,14 @@ func (b *binder) preemptForGroup(tx *sim.Tx, j int32, pods int) []placement {
 		}
 		batch = max(1, batch/2)
 	}
-	b.simulateVictims(tx, victims, false)
 	if len(victims) == 0 {
 		return nil
 	}
+	// The nominations follow from the victims, and not from the order in which they were found.
+	if scored := b.replan(tx, j, nil, pods); scored != nil {
+		plan = scored
+	}
+	b.simulateVictims(tx, victims, false)
 	for _, c := range victims {
 		if c.whole {
 			tx.EvictFor(c.job, j)
@@ -83,7 +87,8 @@ func (b *binder) removeUntilFits(tx *sim.Tx, j int32, pods int) (removed []victi
 // replan returns a placement of at least a number of pods, or nil. It prefers an earlier one.
 func (b *binder) replan(tx *sim.Tx, j int32, earlier []placement, pods int) []placement {
 	defer b.rollback(tx)
-	fits := b.placeNominated(tx, j, earlier) || b.placeMinimum(tx, j)
+	var fits bool
+	b.placer.DryRun(func() { fits = b.placeNominated(tx, j, earlier) || b.placeMinimum(tx, j) })
 	if !fits || len(b.placed) < pods {
 		return nil
 	}
