@@ -14,18 +14,27 @@ type turn struct {
 	start   int64 // of the next attempt
 }
 
-// precedes reports whether a lane's pod at p comes before the first of another lane, in the active
-// queue or in the backoff queue.
-func (q *Queue) precedes(l *lane, p position, other *lane, backoff bool) bool {
-	if !backoff && l.priority != other.priority { // the stamps take longer to find
-		return l.priority > other.priority
+// rank is the place of a pod in the active queue or in the backoff queue.
+type rank struct {
+	ready    int64 // the end of its backoff; 0 in the active queue
+	priority int32
+	stamp
+}
+
+func (q *Queue) rankAt(l *lane, p position, backoff bool) rank {
+	r := rank{priority: l.priority, stamp: q.stampAt(p)}
+	if backoff {
+		r.ready = l.ready(r.since)
 	}
-	a, b := q.stampAt(p), q.stampAt(other.first)
+	return r
+}
+
+func (a rank) precedes(b rank) bool {
 	switch {
-	case backoff && l.ready(a.since) != other.ready(b.since):
-		return l.ready(a.since) < other.ready(b.since)
-	case l.priority != other.priority:
-		return l.priority > other.priority
+	case a.ready != b.ready:
+		return a.ready < b.ready
+	case a.priority != b.priority:
+		return a.priority > b.priority
 	case a.since != b.since:
 		return a.since < b.since
 	}
@@ -52,13 +61,19 @@ func (q *Queue) due(ls *lanes, from, to int64) turn {
 // best returns the two lanes whose first pods lead the active queue or the backoff queue.
 func (q *Queue) best(lanes []lane, backoff bool) (best, rival int32) {
 	best, rival = order.None, order.None
+	var first, next rank // of best and rival
 	for _, i := range q.live {
-		switch l := &lanes[i]; {
-		case l.first == l.end(backoff):
-		case best == order.None || q.precedes(l, l.first, &lanes[best], backoff):
+		l := &lanes[i]
+		outranked := !backoff && rival != order.None && l.priority < next.priority // known without its stamp
+		if l.first == l.end(backoff) || outranked {
+			continue
+		}
+		switch own := q.rankAt(l, l.first, backoff); {
+		case best == order.None || own.precedes(first):
 			best, rival = i, best
-		case rival == order.None || q.precedes(l, l.first, &lanes[rival], backoff):
-			rival = i
+			first, next = own, first
+		case rival == order.None || own.precedes(next):
+			rival, next = i, own
 		}
 	}
 	return best, rival
@@ -79,7 +94,10 @@ func (q *Queue) failing(ls *lanes, t turn, to int64) position {
 	if int64(n-1)*q.timing.Attempt >= left {
 		n = position((left-1)/q.timing.Attempt + 1)
 	}
-	overtaken := func(i int) bool { return !q.precedes(l, p+position(i), &ls.all[t.rival], t.backoff) }
+	overtaken := func(i int) bool {
+		rival := &ls.all[t.rival]
+		return !q.rankAt(l, p+position(i), t.backoff).precedes(q.rankAt(rival, rival.first, t.backoff))
+	}
 	if t.rival != order.None && overtaken(int(n-1)) {
 		n = position(sort.Search(int(n-1), overtaken))
 	}
