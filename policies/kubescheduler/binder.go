@@ -33,6 +33,7 @@ type binder struct {
 	view     sim.View
 	tx       *sim.Tx     // of the current cycle
 	current  int32       // the pod being scheduled
+	yieldsTo int64       // nominations of at least this priority count against it
 	nominees [][]nominee // by node
 	cells    cells
 	list     []plugins.Candidate

@@ -43,5 +43,5 @@ func (k *binder) nominatedUsage(node int32) (sum topology.Resources) {
 }
 
 func (k *binder) nominatedAhead(n nominee, node int32) bool {
-	return n.pod != k.current && n.priority >= k.priorityOf(k.current) && k.view.NominatedNode(n.pod) == node
+	return int64(n.priority) >= k.yieldsTo && n.pod != k.current && k.view.NominatedNode(n.pod) == node
 }

@@ -55,10 +55,7 @@ func (p *Placer) SimulateRemoval(tx *sim.Tx, pod int32, gone bool) {
 // Victims returns the node that DefaultPreemption chooses for a pod, or -1, and the bound pods that
 // must leave it. It must not be called within WithoutLowerPriority.
 func (p *Placer) Victims(v sim.View, pod int32) (node int32, victims []int32) {
-	if p.k.victims.runs == nil {
-		p.k.victims = newVictimCache(v)
-	}
-	p.k.begin(v, pod)
+	p.beginPreemption(v, pod)
 	best := p.k.bestVictims(v, pod)
 	if best == nil {
 		return -1, nil
@@ -67,6 +64,13 @@ func (p *Placer) Victims(v sim.View, pod int32) (node int32, victims []int32) {
 		victims = append(victims, best.Victims[i].Pod)
 	}
 	return best.Node, victims
+}
+
+func (p *Placer) beginPreemption(v sim.View, pod int32) {
+	if p.k.victims.runs == nil {
+		p.k.victims = newVictimCache(v)
+	}
+	p.k.begin(v, pod)
 }
 
 // SeesOtherJobs returns the test of whether a job's terms count the pods of another job, or nil if

@@ -134,11 +134,15 @@ func (k *binder) cheapestNode(v sim.View, pod int32, a *podTerms) int32 {
 	var least plugins.PreemptionCost
 	for i, word := range wordsFrom(k.marks, from) {
 		k.refresh(v, pod, r, i)
-		for ; word != 0 && r.lowest[i] < priority; word &= word - 1 {
+		word &= r.below(i, priority)
+		// Unless the search can stop in this word, candidates with more important victims are only counted.
+		if a == nil && best >= 0 && least.Violations == 0 && bits.OnesCount64(word) < wanted {
+			costlier := word & r.known[i] &^ r.below(i, least.Highest+1)
+			wanted -= bits.OnesCount64(costlier)
+			word &^= costlier
+		}
+		for ; word != 0; word &= word - 1 {
 			node := int32(i<<6 + bits.TrailingZeros64(word))
-			if r.thresholds[node] >= priority {
-				continue
-			}
 			cost := k.preemptionCost(v, pod, node, priority, a, r)
 			if cost.Pods == 0 {
 				continue

@@ -7,13 +7,8 @@ import (
 
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// maxDryRuns limits the results in a victimCache to about 32 MiB.
-const maxDryRuns = 1 << 20
 
 // victimCache keeps the results of preemption dry runs until their node changes.
 type victimCache struct {
@@ -31,33 +26,10 @@ type victimCache struct {
 	lower     []plugins.Victim
 	remaining []int32
 	trial     trial
+	lowest    []int32 // of enoughBelow
+	starts    []int64 // of enoughSince
 
 	tried int // dry runs, for tests of growth
-}
-
-// preemptor is what a dry run reads of a pod, on a node without nominations and apart from its terms.
-//
-// Without disruption budgets one dry run serves every priority. It takes all pods off the node, and
-// reprieves the most important first, so a pod that outranks the victims would find the same ones,
-// and any other would find no room. priority is then order.Highest.
-type preemptor struct {
-	shape    capacity.Shape
-	priority int32
-}
-
-// dryRuns holds the results of one preemptor. The words are bit sets of nodes.
-type dryRuns struct {
-	preemptor
-	clock      int64
-	resolvable []uint64 // schedulable, and large enough when empty
-	stale      []uint64 // needs a dry run
-	nominated  []uint64 // has a nominated pod, so each pod needs its own dry run there
-
-	// By node. Only a pod whose priority is above the threshold can preempt there, at that cost.
-	thresholds []int32
-	costs      []plugins.PreemptionCost
-
-	lowest []int32 // the lowest threshold of each 64 nodes
 }
 
 func newVictimCache(v sim.View) victimCache {
@@ -95,96 +67,6 @@ func (c *victimCache) sync(v sim.View) {
 			}
 		}
 	}
-}
-
-// dryRunsOf returns the results for a pod, with the nodes that changed marked as stale.
-func (k *binder) dryRunsOf(v sim.View, pod int32) *dryRuns {
-	c, w := &k.victims, k.request(v, pod)
-	c.sync(v)
-	key, nodes, words := preemptor{w.Shape, order.Highest}, len(c.pods), len(c.wordAt)
-	if len(c.allowed) > 0 {
-		key.priority = k.priorityOf(pod)
-	}
-	r := c.runs[key]
-	if r == nil {
-		if len(c.runs)*nodes > maxDryRuns {
-			clear(c.runs)
-		}
-		r = &dryRuns{preemptor: key, resolvable: make([]uint64, words), stale: make([]uint64, words), nominated: make([]uint64, words),
-			thresholds: make([]int32, nodes), costs: make([]plugins.PreemptionCost, nodes), lowest: make([]int32, words)}
-		c.runs[key] = r
-	}
-	for i, at := range c.wordAt {
-		for node := int32(i << 6); at > r.clock && int(node) < min(i<<6+64, nodes); node++ {
-			if c.changedAt[node] > r.clock {
-				setBit(r.stale, node, true)
-				setBit(r.resolvable, node, !v.Unschedulable(node) && k.fleet.Resolvable(w, node))
-			}
-		}
-	}
-	r.clock = c.clock
-	return r
-}
-
-// refresh repeats the dry runs of the stale nodes among the 64 of a word.
-func (k *binder) refresh(v sim.View, pod int32, r *dryRuns, word int) {
-	if r.stale[word] == 0 {
-		return
-	}
-	first := int32(word << 6)
-	for stale := r.stale[word]; stale != 0; stale &= stale - 1 {
-		node := first + int32(bits.TrailingZeros64(stale))
-		r.thresholds[node], r.costs[node] = order.Highest, plugins.PreemptionCost{}
-		nominated := v.Nominated(node)[topology.Pods] > 0
-		setBit(r.nominated, node, nominated)
-		pods := k.podsOn(v, node)
-		if len(pods) == 0 || !hasBit(r.resolvable, node) {
-			continue
-		}
-		lowest := pods[len(pods)-1].Priority
-		if nominated {
-			r.thresholds[node] = lowest
-			continue
-		}
-		s, ok := k.selectVictimsOnNode(v, pod, node, r.priority, nil)
-		switch {
-		case len(s.Victims) > 0:
-			r.thresholds[node], r.costs[node] = s.Victims[0].Priority, s.Cost()
-		case ok: // only terms can need victims here
-			r.thresholds[node] = lowest
-		}
-	}
-	r.stale[word] = 0
-	r.lowest[word] = slices.Min(r.thresholds[first:min(int(first)+64, len(r.thresholds))])
-}
-
-// preemptionCost returns the cost of the victims on a node whose threshold a pod of a priority exceeds.
-// It has no pods if preemption does not help.
-func (k *binder) preemptionCost(v sim.View, pod, node, priority int32, a *podTerms, r *dryRuns) plugins.PreemptionCost {
-	nominated := hasBit(r.nominated, node)
-	switch {
-	case nominated && !k.mayFitBesideNominated(v, pod, node):
-		return plugins.PreemptionCost{}
-	case nominated || a != nil && k.victimsChangeTerms(v, pod, node, a):
-		s, _ := k.selectVictimsOnNode(v, pod, node, priority, a)
-		return s.Cost()
-	case !k.allows(v, pod, node, a):
-		return plugins.PreemptionCost{}
-	}
-	return r.costs[node]
-}
-
-// mayFitBesideNominated is false if the nominations ahead of a pod leave it no room even on an empty node.
-func (k *binder) mayFitBesideNominated(v sim.View, pod, node int32) bool {
-	wanted := v.PodRequest(v.SetOf(pod))[topology.GPU]
-	return wanted == 0 || wanted+k.nominatedUsage(node)[topology.GPU] <= v.Cluster().Nodes[node].Allocatable[topology.GPU]
-}
-
-// victimsChangeTerms reports whether a pod's terms may count pods of other jobs on a node.
-func (k *binder) victimsChangeTerms(v sim.View, pod, node int32, a *podTerms) bool {
-	return slices.ContainsFunc(a.required, func(r ref) bool {
-		return r >= 0 && k.counters.on(k.counters.get(v.JobOf(pod), r), node) > 0
-	})
 }
 
 // lowerPriorityPods lists a node's bound and terminating pods below a priority, most important

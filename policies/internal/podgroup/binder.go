@@ -73,13 +73,14 @@ type state struct {
 	placed   []placement // of the current attempt
 	nominees []int32     // groups that have, or had, nominated pods
 
-	preempts  bool               // Preemption is on, and priorities differ
-	scheduled order.List         // jobs that have, or had, a bound pod, lowest priority first
-	serialOf  slots.Table[int64] // the order in which they were scheduled
-	serial    int64
-	evicted   []int32 // those that were evicted since the last victim search
-	rooms     []room  // found since capacity was last freed
-	lowest    int32   // lowest priority that was ever among them
+	preempts    bool               // Preemption is on, and priorities differ
+	wholeGroups bool               // some job is evicted whole
+	scheduled   order.List         // jobs that have, or had, a bound pod, lowest priority first
+	serialOf    slots.Table[int64] // the order in which they were scheduled
+	serial      int64
+	evicted     []int32 // those that were evicted since the last victim search
+	rooms       []room  // found since capacity was last freed
+	lowest      int32   // lowest priority that was ever among them
 }
 
 type group struct {
@@ -100,6 +101,9 @@ func (b *binder) Reset(v sim.View) {
 		lowest: order.Highest, preempts: b.Preemption && kubescheduler.PrioritiesDiffer(v)}
 	if b.preempts {
 		b.scheduled, b.serialOf = order.NewList(order.NewCompactArena(v.Jobs())), slots.New[int64](v.Jobs())
+		for j := int32(0); j < int32(v.Jobs()) && !b.wholeGroups; j++ {
+			b.wholeGroups = b.disruptsWhole(v, j)
+		}
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/order"
 )
 
@@ -19,7 +18,7 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 		return nil
 	}
 	var pods int
-	b.placer.DryRun(func() { pods = b.placedAlone(tx.View, j, held) })
+	b.placer.DryRun(func() { pods = b.placedAlone(tx, j, held) })
 	switch {
 	case pods == 0:
 		return nil
@@ -27,42 +26,6 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 		return b.preemptForGroup(tx, j, pods)
 	}
 	return b.preemptPodByPod(tx, j, held)
-}
-
-// A room is the number of pods of a shape that would fit if all pods below a priority were gone. Until
-// capacity is freed, it bounds the room of every lower priority too.
-type room struct {
-	shape    capacity.Shape
-	priority int32
-	pods     int64
-}
-
-// isKnownTooLarge reports whether an earlier attempt shows that no preemption makes room for a group.
-func (b *binder) isKnownTooLarge(v sim.View, j int32) bool {
-	for set, end := v.SetsOf(j); set < end; set++ {
-		_, missing := b.members(v, set)
-		shape, own := v.Shape(set), priority(v, j)
-		if slices.ContainsFunc(b.rooms, func(r room) bool { return r.shape == shape && r.priority >= own && r.pods < int64(missing) }) {
-			return true
-		}
-	}
-	return false
-}
-
-// placedAlone counts the pods that a group would bind if all pods of lower priority were gone.
-func (b *binder) placedAlone(v sim.View, j int32, held []int32) (pods int) {
-	counted := slices.Concat(b.countedByTerms(v, j), held)
-	b.count(v, -1, counted)
-	b.placer.WithoutLowerPriority(v, priority(v, j), held, func(tx *sim.Tx) {
-		for set, end := tx.SetsOf(j); set < end; set++ {
-			b.rooms = append(b.rooms, room{tx.Shape(set), priority(v, j), tx.Total(sim.Physical, tx.Shape(set))})
-		}
-		b.placeMinimum(tx, j)
-		pods = len(b.placed)
-		b.rollback(tx)
-	})
-	b.count(v, 1, counted)
-	return pods
 }
 
 // preemptPodByPod runs DefaultPreemption for each pod that finds no node. Pods in Permit have not

@@ -1,0 +1,143 @@
+package podgroup
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/policies"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+const second = int64(1e9)
+
+var workloadAware = Options{Preemption: true, WorkloadAware: true, DisruptionMode: "Pod"}
+
+func podSet(name string, pods int32, gpus int64) workloads.PodSet {
+	return workloads.PodSet{Name: name, Count: pods, Request: topology.Resources{topology.GPU: gpus * topology.Milli, topology.Pods: 1}}
+}
+
+// simulate runs jobs on hosts of eight GPUs, and calls before ahead of each cycle that has a group to try.
+func simulate(t *testing.T, o Options, hosts int, jobs []workloads.Job, before func(b *binder, tx *sim.Tx, j int32)) {
+	t.Helper()
+	nodes := make([]topology.Node, hosts)
+	for i := range nodes {
+		nodes[i] = topology.Node{Name: fmt.Sprint("n", i), GPUModel: "gpu", Allocatable: topology.DefaultAllocatable(8)}
+	}
+	cluster, err := topology.Build([]string{"host"}, nodes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range jobs {
+		jobs[i].ID, jobs[i].Row = fmt.Sprint("j", i), int64(i)
+	}
+	declared := policies.Declaration{Name: "groups", Params: []policies.Param{Profile}, Build: o.Policy}
+	policy := declared.New(nil)
+	policy.Binder = &watched{binder: policy.Binder.(*binder), before: before}
+	cfg := &sim.Config{Cluster: cluster, Jobs: jobs, Queues: []quota.Queue{{Name: "default"}},
+		Timing: sim.Timing{Termination: 20 * second}, Until: 2000 * second}
+	engine, err := sim.New(cfg, policy, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	engine.Run()
+}
+
+type watched struct {
+	*binder
+	before func(b *binder, tx *sim.Tx, j int32)
+}
+
+func (w *watched) Cycle(tx *sim.Tx) bool {
+	w.tx = tx
+	w.handleSignals(tx.View)
+	if j := w.queue.Head(); j != order.None {
+		w.before(w.binder, tx, j)
+	}
+	return w.binder.Cycle(tx)
+}
+
+func randomJobs(r *rand.Rand, wholeGroups bool) []workloads.Job {
+	jobs := make([]workloads.Job, 80)
+	for i := range jobs {
+		sets := []workloads.PodSet{podSet("workers", 1+r.Int32N(4), 1<<r.IntN(4))}
+		if r.IntN(5) == 0 {
+			sets = append(sets, podSet("others", 1, r.Int64N(3)))
+		}
+		jobs[i] = workloads.Job{Submit: int64(i/2) * 10 * second, Duration: (100 + r.Int64N(400)) * second,
+			Priority: r.Int32N(6), PodSets: sets}
+		if wholeGroups && r.IntN(2) == 0 {
+			jobs[i].Labels = map[string]string{podsets.DisruptionModeLabel: "PodGroup"}
+		}
+	}
+	return jobs
+}
+
+func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
+	withVictims := 0
+	compare := func(b *binder, tx *sim.Tx, j int32) {
+		held := b.heldBelow(tx.View, j)
+		pods := b.placedAlone(tx, j, held)
+		if want := b.placeOnCopy(tx.View, j, held); pods != want {
+			t.Fatalf("job %d would bind %d pods alone, want %d", j, pods, want)
+		}
+		if pods == 0 || !b.WorkloadAware {
+			return
+		}
+		victims, plan := b.reprieve(tx, j, pods, b.candidates(tx.View, j, pods))
+		want, wantPlan := b.reprieve(tx, j, pods, candidateList{next: b.scheduled.First()})
+		if len(victims)+len(want) == 0 {
+			return
+		}
+		withVictims++
+		if !reflect.DeepEqual(victims, want) || !reflect.DeepEqual(plan, wantPlan) {
+			t.Fatalf("job %d: victims %v for %v, want %v for %v", j, victims, plan, want, wantPlan)
+		}
+	}
+	inPermit := Options{Preemption: true, PermitTimeout: 60 * second, WaitPercent: 100}
+	for seed := range uint64(12) {
+		r := rand.New(rand.NewPCG(seed, 35))
+		options := workloadAware
+		if seed%3 == 0 {
+			options = inPermit
+		}
+		simulate(t, options, 4+r.IntN(12), randomJobs(r, seed%2 == 0), compare)
+	}
+	if withVictims < 100 {
+		t.Errorf("%d searches found victims: the test is too easy", withVictims)
+	}
+}
+
+// Pods of the lowest priority share most hosts with pods of the highest, so evicting them makes no room.
+func TestAPreemptionChangesFewNodes(t *testing.T) {
+	const hosts, preemptors = 400, 20
+	job := func(submit int64, priority, pods int32, gpus int64) workloads.Job {
+		return workloads.Job{Submit: submit * second, Duration: 5000 * second, Priority: priority,
+			PodSets: []workloads.PodSet{podSet("workers", pods, gpus)}}
+	}
+	var jobs []workloads.Job
+	for i := range int64(hosts / 2) {
+		jobs = append(jobs, job(i, 1, 1, 8))
+	}
+	jobs = append(jobs, job(hosts, 99, hosts/2, 7), job(hosts+1, 0, hosts/2, 1))
+	const firstPreemptor = 2 * hosts
+	for i := range int32(preemptors) {
+		jobs = append(jobs, job(int64(firstPreemptor+30*i), 2+i, 2, 8))
+	}
+	first, last := -1, 0
+	simulate(t, workloadAware, hosts, jobs, func(_ *binder, tx *sim.Tx, _ int32) {
+		_, last, _ = tx.Changes(sim.Physical, -1)
+		if first < 0 && tx.Now() >= firstPreemptor*second {
+			first = last
+		}
+	})
+	if changes := last - first; changes < preemptors || changes > 100*preemptors {
+		t.Errorf("%d preemptions on %d hosts changed a node %d times", preemptors, hosts, changes)
+	}
+}
