@@ -9,6 +9,6 @@
 // products are converted explicitly to prevent fused multiply-add.
 //
 // Enqueue and allocate treat equal jobs together, so a backlog costs them one test per kind of job.
-// So does preempt while no job can find enough room and victims. Otherwise preempt and reclaim visit
+// So do preempt and reclaim while no job can find enough room and victims. Otherwise they visit
 // every starving job, but ask the plugins only about the best nodes on which a victim is possible.
 package volcano

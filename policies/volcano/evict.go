@@ -106,10 +106,30 @@ func (s *scheduler) mayPreempt(j *job) bool {
 		if j.roles[i].count[pending] == 0 {
 			continue
 		}
-		share := s.dominantShare(j.allocated.Plus(j.roles[i].request))
-		anyVictims := s.mayHaveVictims(j, share, sameQueue) || s.mayHaveVictims(j, share, sameJob)
-		if anyVictims || s.roomAtMost(j.firstSet+int32(i), s.root) > 0 {
+		p := s.preemptorOf(j, j.roles[i].request, sameQueue)
+		anyVictims := s.mayHaveVictims(j, p, sameQueue) || s.mayHaveVictims(j, p, sameJob)
+		if anyVictims || s.hasRoomAndQuota(j, i) {
 			return true
+		}
+	}
+	return false
+}
+
+// hasRoomAndQuota is false if preempt is sure to pipeline no pod of a role without victims.
+func (s *scheduler) hasRoomAndQuota(j *job, role int) bool {
+	return s.roomAtMost(j.firstSet+int32(role), s.root) > 0 && s.isAllocatable(j.queue, &j.roles[role].request)
+}
+
+// mayGainByReclaim is false if reclaim is sure to find neither room nor a victim for any pod of a job.
+func (s *scheduler) mayGainByReclaim(j *job) bool {
+	for i := range j.roles {
+		r := &j.roles[i]
+		if r.count[pending] == 0 || !s.mayReclaim(j.queue, &r.request) {
+			continue
+		}
+		anyVictims := s.mayHaveVictims(j, s.preemptorOf(j, r.request, otherQueues), otherQueues)
+		if anyVictims || s.roomAtMost(j.firstSet+int32(i), s.root) > 0 {
+			return s.isStarving(j)
 		}
 	}
 	return false
@@ -117,7 +137,7 @@ func (s *scheduler) mayPreempt(j *job) bool {
 
 // reclaim lets starving jobs evict pods of other queues.
 func (s *scheduler) reclaim() {
-	if len(s.queues) == 1 {
+	if len(s.queues) == 1 || !s.anyWaiting(s.mayGainByReclaim) {
 		return
 	}
 	clear(s.buffers.failed)
@@ -183,12 +203,11 @@ func (s *scheduler) evictForPod(pod int32, from scope) bool {
 		nodes = append(nodes, candidate{node: node})
 		return true
 	})
-	if len(nodes) == 0 {
-		return false
+	if len(nodes) == 0 || from == otherQueues { // reclaim does not score nodes
+		s.buffers.nodes.items = nodes
+		return slices.ContainsFunc(nodes, func(c candidate) bool { return s.evictOn(pod, c.node, from) })
 	}
-	if from != otherQueues {
-		s.scoreNodes(pod, -1, nodes)
-	}
+	s.scoreNodes(pod, -1, nodes)
 	// The score of a node does not depend on its victims, so the plugins vote only on those tried.
 	s.buffers.nodes.adopt(nodes)
 	for s.buffers.nodes.Len() > 0 {
@@ -206,29 +225,30 @@ func (s *scheduler) eachPromising(pod int32, from scope, visit func(node int32) 
 		from != otherQueues && nominated >= 0 && !s.v.Unschedulable(nominated) {
 		return
 	}
-	share, voters := s.dominantShare(j.allocated.Plus(*s.request(pod))), s.voters(from)
-	anyVictims := s.mayHaveVictims(j, share, from)
-	if !anyVictims && s.roomAtMost(set, s.root) == 0 {
+	p, voters := s.preemptorOf(j, *s.request(pod), from), s.voters(from)
+	anyVictims := s.mayHaveVictims(j, p, from)
+	roomSuffices := from == otherQueues || s.isAllocatable(j.queue, s.request(pod))
+	if !anyVictims && (!roomSuffices || s.roomAtMost(set, s.root) == 0) {
 		return
 	}
 	suits, room, terms := batch.Room(s.v, sim.Empty, set), batch.Room(s.v, sim.Physical, set), s.terms.Filter(set)
 	for n, last := batch.Span(s.v, set, 0, int32(len(s.nodes))); n < last; n++ {
-		promising := room[n] > 0 || s.isUnsettled[n] ||
-			anyVictims && (from == sameJob || s.nodes[n].bounds.allow(voters, j, share))
+		promising := roomSuffices && (room[n] > 0 || s.isUnsettled[n]) ||
+			anyVictims && (from == sameJob || s.nodes[n].bounds.allow(voters, p))
 		if promising && suits[n] > 0 && !s.v.Unschedulable(n) && terms.Allows(n) && !visit(n) {
 			return
 		}
 	}
 }
 
-// mayHaveVictims is false if the plugins are sure to allow no victim for a pod of a job. share is
-// the job's dominant share with that pod.
-func (s *scheduler) mayHaveVictims(j *job, share float64, from scope) bool {
+// mayHaveVictims is false if the plugins are sure to allow no victim for a pod of a job.
+func (s *scheduler) mayHaveVictims(j *job, p preemptorBounds, from scope) bool {
 	if from != sameJob {
-		return s.clusterBounds().allow(s.voters(from), j, share)
+		return s.clusterBounds().allow(s.voters(from), p)
 	}
-	own := voteBounds{anyElastic: j.pods > j.MinMember, lowestPriority: j.priority, mostLeft: s.shareOf(j)}
-	return own.allow(s.voters(from), j, share)
+	own := voteBounds{anyElastic: j.pods > j.MinMember, lowestPriority: j.priority, mostLeft: s.shareOf(j),
+		queues: p.owners}
+	return own.allow(s.voters(from), p)
 }
 
 // compareCandidates puts the highest score first, and then the first node.

@@ -53,3 +53,26 @@ func TestPreemptPollsOnlyTheNodesThatItTries(t *testing.T) {
 		t.Errorf("%d polls for %d preemptors on %d nodes", work.polls, preemptors, nodes)
 	}
 }
+
+// Every node is partly used, so a pod for a whole node waits although no queue exceeds what it deserves.
+func TestReclaimPollsNoNodeWhileNoQueueExceedsItsShare(t *testing.T) {
+	const nodes = 20
+	cfg, submit := gangsOn(t, nodes)
+	cfg.Queues, cfg.Until = append(cfg.Queues, quota.Queue{Name: "other"}), 0
+	submit(0, 1000, nodes, 5)
+	submit(1, 10, 1, 8)
+	cfg.Jobs[0].Queue = "other"
+	d := Declaration()
+	p := d.New(map[string]string{"actions": "allocate, reclaim", "tiers": "gang(enableReclaimable=false); proportion",
+		"queues": "q(weight=1), other(weight=1)"})
+	e, err := sim.New(cfg, p, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if end := e.Run().End; end != 1010*second {
+		t.Errorf("the run ends at %d: the second job did not wait for the first", end)
+	}
+	if polls := p.Binder.(binder).buffers.polls; polls > 0 {
+		t.Errorf("%d polls", polls)
+	}
+}

@@ -13,10 +13,10 @@ import (
 // the node scores of later ones. The scores last only for the session, though, so all attempts can be
 // left out together if each is sure to fail, whichever nodes it tries. Such a session is futile.
 
-// sharesLeft lists, in descending order, the largest share that each running gang can have left
-// after losing one pod, two pods and so on. It leaves out the zeros, and so all jobs of one pod.
+// sharesLeft lists, by queue and in descending order, the largest share that each running gang can
+// have left after losing one pod, two pods and so on. It leaves out jobs of one pod, which have none.
 type sharesLeft struct {
-	shares  []float64
+	shares  [][]float64
 	totals  int64 // the value of scheduler.totals for which it holds, or 0
 	listing int64 // counts the computations
 }
@@ -35,11 +35,11 @@ func (s *scheduler) isFutile() (futile, anyRoom bool) {
 		case len(j.roles) > 1:
 			return s.mayPreempt(j)
 		}
-		room := s.roomAtMost(j.firstSet, s.root)
-		if s.mayEndPipelined(j, room) || s.mayHaveVictims(j, s.shareWith(j, 1), sameJob) {
+		p := s.preemptorOf(j, j.roles[0].request, sameQueue)
+		if s.mayEndPipelined(j, p) || s.mayHaveVictims(j, p, sameJob) {
 			return true
 		}
-		if room == 0 {
+		if !s.hasRoomAndQuota(j, 0) {
 			return false
 		}
 		if withRoom == nil {
@@ -66,24 +66,22 @@ func (s *scheduler) shareRoomAlike(a, b *job) bool {
 	return s.v.Shape(x) == s.v.Shape(y) && s.v.PinnedNode(x) == s.v.PinnedNode(y) && s.terms.Filter(x) == nil
 }
 
-// shareWith returns the dominant share of a job of one role with some more pods.
-func (s *scheduler) shareWith(j *job, pods int64) float64 {
-	return s.dominantShare(j.allocated.Plus(j.roles[0].request.Times(pods)))
-}
-
-// mayEndPipelined is false if a job of one role is sure to be rolled back. room is an upper bound of
-// its pods that fit without victims.
-func (s *scheduler) mayEndPipelined(j *job, room int64) bool {
-	missing := int64(j.MinMember-j.roles[0].pipelined()) - room
-	if !s.gangPipelined || missing <= 0 {
+// mayEndPipelined is false if a job of one role is sure to be rolled back.
+func (s *scheduler) mayEndPipelined(j *job, p preemptorBounds) bool {
+	if s.isPipelined(j) {
 		return true
 	}
-	share, bounds := s.shareWith(j, 1), s.clusterBounds()
-	if !bounds.allow(s.preemptable, j, share) {
-		return false
+	needed, bounds := int64(j.MinMember-j.roles[0].pipelined()), s.clusterBounds()
+	missing := needed - s.roomAtMost(j.firstSet, s.root)
+	if !bounds.allow(s.preemptable, p) {
+		all := j.roles[0].request.Times(needed)
+		return missing <= 0 && s.isAllocatable(j.queue, &all)
+	}
+	if missing <= 0 {
+		return true
 	}
 	for i := range s.preemptable {
-		if !s.preemptable[i].endsWithDRF && bounds.allow(s.preemptable[i:i+1], j, share) {
+		if !s.preemptable[i].endsWithDRF && bounds.allow(s.preemptable[i:i+1], p) {
 			return true
 		}
 	}
@@ -96,25 +94,32 @@ func (s *scheduler) mayEndPipelined(j *job, room int64) bool {
 // drfMayAllow is false if drf is sure to allow a job fewer rounds of evictions. Each round adds a
 // pod to the job, so the rounds from any on need as many victims that keep the job's share by then.
 func (s *scheduler) drfMayAllow(j *job, rounds int64) bool {
-	shares := s.listSharesLeft()
+	shares := s.listSharesLeft()[j.queue.index]
 	for done := range rounds {
 		left := 0.0
 		if last := rounds - done - 1; last < int64(len(shares)) {
 			left = shares[last]
 		}
-		if s.shareWith(j, done+1)-left > shareDelta {
+		share := s.dominantShare(j.allocated.Plus(j.roles[0].request.Times(done + 1)))
+		if share-left > shareDelta {
 			return false
 		}
 	}
 	return true
 }
 
-func (s *scheduler) listSharesLeft() []float64 {
+func (s *scheduler) listSharesLeft() [][]float64 {
 	l := &s.buffers.left
 	if l.totals == s.totals {
 		return l.shares
 	}
-	l.shares, l.totals = l.shares[:0], s.totals
+	if l.shares == nil {
+		l.shares = make([][]float64, len(s.queues))
+	}
+	for q := range l.shares {
+		l.shares[q] = l.shares[q][:0]
+	}
+	l.totals = s.totals
 	l.listing++
 	for n := range int32(len(s.nodes)) {
 		if s.boundsOf(n).mostLeft == 0 {
@@ -123,12 +128,14 @@ func (s *scheduler) listSharesLeft() []float64 {
 		for _, pod := range s.nodes[n].pods {
 			if owner := s.jobOf(pod); owner.listedIn != l.listing {
 				owner.listedIn = l.listing
-				l.shares = s.appendSharesLeft(l.shares, owner)
+				l.shares[owner.queue.index] = s.appendSharesLeft(l.shares[owner.queue.index], owner)
 			}
 		}
 	}
-	slices.Sort(l.shares)
-	slices.Reverse(l.shares)
+	for _, shares := range l.shares {
+		slices.Sort(shares)
+		slices.Reverse(shares)
+	}
 	return l.shares
 }
 

@@ -15,13 +15,15 @@ const shareDelta = 1e-6
 type voterTier struct {
 	plugins             []string
 	priority, gang, drf bool // whether these are among them
+	byQuota             bool // proportion or capacity is among them
 	endsWithDRF         bool // the tier's victims are then among those of drf
 }
 
 func newVoterTier(plugins []string) voterTier {
 	has := func(name string) bool { return slices.Contains(plugins, name) }
+	byQuota := has("proportion") || has("capacity")
 	endsWithDRF := has("drf") && plugins[len(plugins)-1] == "drf"
-	return voterTier{plugins, has("priority"), has("gang"), has("drf"), endsWithDRF}
+	return voterTier{plugins, has("priority"), has("gang"), has("drf"), byQuota, endsWithDRF}
 }
 
 // poll returns the victims of the first tier that has any. A tier's votes intersect; an empty vote
@@ -110,7 +112,7 @@ func (q *queue) canSpare(allocated topology.Resources, victim, preemptor *topolo
 	var useful, deserves, exceeds bool
 	for _, r := range quotaResources {
 		useful = useful || victim[r] > 0 && preemptor[r] > 0
-		if victim[r] > 0 && (q.deserved[r] >= tolerance || r == topology.GPU && q.spec.deserved[r].Set) {
+		if victim[r] > 0 && q.deserves(r) {
 			deserves, exceeds = true, exceeds || float64(allocated[r]) > q.deserved[r]
 		}
 	}
@@ -123,6 +125,53 @@ type voteBounds struct {
 	known, anyElastic bool
 	lowestPriority    int32
 	mostLeft          float64 // the largest share that a job can have after losing a pod here
+	queues            queueSet
+}
+
+// queueSet is a superset of some queues, which share its bits if there are many.
+type queueSet uint64
+
+// anyQueue stands for the queue of a pod that capacity may take whatever the queue has allocated.
+const anyQueue queueSet = 1 << 63
+
+func (q *queue) asSet() queueSet { return 1 << (q.index % 63) }
+
+// preemptorBounds is what the votes read about a preemptor.
+type preemptorBounds struct {
+	priority int32
+	share    float64  // of its job, with its pod
+	owners   queueSet // whose pods are candidates
+	donors   queueSet // from which proportion or capacity may allow a victim
+}
+
+// preemptorOf returns the bounds of a job that asks for more resources.
+func (s *scheduler) preemptorOf(j *job, request topology.Resources, from scope) preemptorBounds {
+	p := preemptorBounds{priority: j.priority, share: s.dominantShare(j.allocated.Plus(request))}
+	if from != otherQueues {
+		p.owners = j.queue.asSet()
+		return p
+	}
+	p.owners, p.donors = ^queueSet(0), anyQueue
+	for _, q := range s.queues {
+		if q != j.queue && q.spec.reclaimable && s.mayDonate(q) {
+			p.donors |= q.asSet()
+		}
+	}
+	return p
+}
+
+// mayDonate is false if the sharing plugin allows no victim in a queue, except those of anyQueue.
+func (s *scheduler) mayDonate(q *queue) bool {
+	if s.sharing == "proportion" {
+		return !atMost(toAmounts(q.allocated), q.deserved)
+	}
+	exceeds := func(r topology.Resource) bool { return float64(q.allocated[r]) > q.deserved[r] && q.deserves(r) }
+	return !q.deserves(topology.GPU) || slices.ContainsFunc(quotaResources, exceeds)
+}
+
+// deserves reports whether capacity protects a queue's use of a resource up to some amount.
+func (q *queue) deserves(r topology.Resource) bool {
+	return q.deserved[r] >= tolerance || r == topology.GPU && q.spec.deserved[r].Set
 }
 
 func (s *scheduler) boundsOf(node int32) *voteBounds {
@@ -134,6 +183,10 @@ func (s *scheduler) boundsOf(node int32) *voteBounds {
 			b.anyElastic = b.anyElastic || owner.pods > owner.MinMember
 			b.lowestPriority = min(b.lowestPriority, owner.priority)
 			b.mostLeft = max(b.mostLeft, s.dominantShare(owner.placed().Minus(*s.request(pod))))
+			b.queues |= owner.queue.asSet()
+			if s.sharing == "capacity" && s.request(pod)[topology.GPU] == 0 {
+				b.queues |= anyQueue
+			}
 		}
 	}
 	return b
@@ -149,6 +202,7 @@ func (s *scheduler) clusterBounds() *voteBounds {
 			all.anyElastic = all.anyElastic || b.anyElastic
 			all.lowestPriority = min(all.lowestPriority, b.lowestPriority)
 			all.mostLeft = max(all.mostLeft, b.mostLeft)
+			all.queues |= b.queues
 		}
 	}
 	return all
@@ -186,12 +240,15 @@ func (j *job) placed() topology.Resources {
 	return sum
 }
 
-// allow is false if every tier has a plugin whose vote is sure to be empty. share is the
-// preemptor's dominant share with its pod.
-func (b *voteBounds) allow(tiers []voterTier, j *job, share float64) bool {
+// allow is false if every tier has a plugin whose vote is sure to be empty.
+func (b *voteBounds) allow(tiers []voterTier, p preemptorBounds) bool {
+	if b.queues&p.owners == 0 {
+		return false
+	}
 	for i := range tiers {
-		if t := &tiers[i]; len(t.plugins) > 0 && (!t.priority || b.lowestPriority < j.priority) &&
-			(!t.gang || b.anyElastic) && (!t.drf || share-b.mostLeft <= shareDelta) {
+		t := &tiers[i]
+		if len(t.plugins) > 0 && (!t.priority || b.lowestPriority < p.priority) && (!t.gang || b.anyElastic) &&
+			(!t.drf || p.share-b.mostLeft <= shareDelta) && (!t.byQuota || b.queues&p.donors != 0) {
 			return true
 		}
 	}
