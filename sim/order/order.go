@@ -172,14 +172,20 @@ func (a *Arena) seek(at *tower, lev int, k Key) *tower {
 	return at
 }
 
-// height is geometric with ratio 1/4, from a mix of the item's bits.
+// height is random, from a mix of the item's bits. A quarter of the nodes of a low level reach the
+// next, and an eighth of a high level's, so that the top level of ten million items is still short.
 func height(item int32) int {
+	const lowLevels = 3
 	x := uint64(item+1) * 0x9e3779b97f4a7c15
 	x ^= x >> 32
 	h := 1
-	for h < levels && x&3 == 0 {
+	for h <= lowLevels && x&3 == 0 {
 		h++
 		x >>= 2
+	}
+	for lowLevels < h && h < levels && x&7 == 0 {
+		h++
+		x >>= 3
 	}
 	return h
 }
