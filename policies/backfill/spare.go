@@ -60,20 +60,28 @@ func (x *spareIndex) noteEnd(v sim.View, p *plan, ended *allocation) {
 }
 
 func (x *spareIndex) update(v sim.View, p *plan, node int32) {
-	free := v.Free(sim.Assigned)[node]
+	free := &v.Free(sim.Assigned)[node]
 	if x.reserved[node] {
 		then := v.Free(sim.Empty)[node]
-		for _, s := range p.slots[node] {
+		for i := range p.slots[node] {
+			s := &p.slots[node][i]
 			if s.job == x.beside.job || s.to > x.beside.from && v.Charged(s.job) {
-				then = then.Minus(s.set.request.Times(int64(s.pods)))
+				for r := range then {
+					then[r] -= int64(s.pods) * s.set.request[r]
+				}
 			}
 		}
-		for r := range free {
-			free[r] = min(free[r], then[r])
+		for r := range then {
+			then[r] = min(then[r], free[r])
 		}
+		free = &then
 	}
-	if x.free[node] != free {
-		x.free[node] = free
+	changed := false
+	for r, amount := range free {
+		changed = changed || x.free[node][r] != amount
+		x.free[node][r] = amount
+	}
+	if changed {
 		x.Touch(node)
 	}
 }
