@@ -18,6 +18,9 @@ const (
 	bytesPerLivePod = 380
 )
 
+// Bytes that the engine itself takes for a live job and for each of its pods.
+const leastPerLiveJob, leastPerLivePod = 1400, 60
+
 // errYielded is the panic value, and then the error, of a run that makes room for the others.
 var errYielded = errors.New("abandoned for lack of memory")
 
@@ -25,6 +28,9 @@ var errYielded = errors.New("abandoned for lack of memory")
 func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 	progress func(share float64)) (Outcome, error) {
 	need := estimateNeed(cfg, c.Label)
+	if err := memory.Check(need); err != nil {
+		return Outcome{}, err
+	}
 	for {
 		claim := memory.Reserve(need)
 		out, err := attempt(ctx, cfg, c, opts, claim, progress)
@@ -43,9 +49,10 @@ func estimateNeed(cfg *sim.Config, label string) memory.Need {
 	}
 	fixed := int64(len(cfg.Cluster.Nodes)) * bytesPerNode
 	var all, group, largestGroup, groupAt int64
+	var leastOfGroup, least int64
 	for j := range cfg.NumJobs() {
 		if at := submitTime(cfg, j); at != groupAt {
-			group, groupAt = 0, at
+			group, leastOfGroup, groupAt = 0, 0, at
 		}
 		pods := int64(cfg.Template(j).Pods())
 		live := bytesPerLiveJob + pods*bytesPerLivePod
@@ -53,8 +60,12 @@ func estimateNeed(cfg *sim.Config, label string) memory.Need {
 		all += live
 		group += live
 		largestGroup = max(largestGroup, group)
+		if cfg.Until <= 0 || groupAt <= cfg.Until {
+			leastOfGroup += leastPerLiveJob + pods*leastPerLivePod
+			least = max(least, leastOfGroup)
+		}
 	}
-	return memory.Need{Label: label, Expected: fixed + largestGroup, Worst: fixed + all}
+	return memory.Need{Label: label, Least: least, Expected: fixed + largestGroup, Worst: fixed + all}
 }
 
 func submitTime(cfg *sim.Config, j int) int64 {

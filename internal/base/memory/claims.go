@@ -12,6 +12,7 @@ import (
 // Need is the estimated memory of a run.
 type Need struct {
 	Label    string // of the run, for messages
+	Least    int64  // bytes that it takes under any policy
 	Expected int64  // bytes if no backlog builds up
 	Worst    int64  // bytes if all jobs wait at once
 }
@@ -40,6 +41,20 @@ func newClaims(measure func() usage) *claims {
 	c := &claims{measure: measure}
 	c.released = sync.NewCond(&c.mu)
 	return c
+}
+
+// Check returns an error if a run cannot fit even by itself, and under the least demanding policy.
+func Check(need Need) error { return process.checkLeast(need) }
+
+func (c *claims) checkLeast(need Need) error {
+	if c.measure == nil {
+		return nil
+	}
+	now := c.measure()
+	if need.Least <= now.share(liveUpTo) {
+		return nil
+	}
+	return exhausted(now, []*Claim{{need: need}})
 }
 
 // Reserve waits until a run fits beside those in progress. A single run always starts, because
@@ -124,22 +139,22 @@ func (c *claims) check() error {
 	if c.yielding != nil || now.live <= now.share(most) {
 		return nil
 	}
-	return c.exhausted(now)
+	return exhausted(now, c.running)
 }
 
-func (c *claims) exhausted(now usage) error {
+func exhausted(now usage, running []*Claim) error {
 	has := fmt.Sprintf("more than the %s that the process has (%s)", size(now.bytes), now.bound)
 	remedy := "give the process more memory, or use fewer jobs, pods or nodes"
-	if len(c.running) > 1 {
+	if len(running) > 1 {
 		remedy = "set GOMAXPROCS=1 for one run at a time, " + remedy
 	}
 	if limits.Memory.Max() == limits.Off {
 		remedy += "; --" + limits.Memory.Flag + " overrides the amount"
 	}
-	if len(c.running) == 0 {
+	if len(running) == 0 {
 		return fmt.Errorf("out of memory: the input needs %s\n%s", has, remedy)
 	}
-	run := c.running[0].need // the oldest has had the most time to grow
+	run := running[0].need // the oldest has had the most time to grow
 	estimate := ""
 	if worst := now.required(run.Worst); worst > now.bytes {
 		estimate = fmt.Sprintf(", and about %s if all jobs wait at once", size(worst))

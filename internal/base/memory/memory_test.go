@@ -99,3 +99,14 @@ func TestErrorNamesASufficientLimit(t *testing.T) {
 		t.Errorf("under 6.8 GiB: %v", err)
 	}
 }
+
+func TestOnlyARunThatCannotFitIsRefusedAtOnce(t *testing.T) {
+	c, _ := fixed()
+	if err := c.checkLeast(Need{Least: 850, Expected: 5000}); err != nil {
+		t.Errorf("a run that may fit is refused: %v", err)
+	}
+	err := c.checkLeast(Need{Label: "gang", Least: 851, Worst: 85 << 20})
+	if err == nil || !strings.Contains(err.Error(), "gang needs more than") || !strings.Contains(err.Error(), "about 100 MiB") {
+		t.Errorf("a run that cannot fit gives %v", err)
+	}
+}
