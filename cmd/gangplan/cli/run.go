@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"runtime/debug"
 	"slices"
 
@@ -133,6 +134,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
+	runtime.GC() // so that the report reuses the memory of the engines, and does not raise the peak
 	warnings, err := f.save(s, outcomes)
 	if err != nil {
 		return err
