@@ -206,7 +206,8 @@ func (x *gapIndex) firstFit(pods int32, length int64, starts period, own *alloca
 		x.markExtended(own)
 		extendedTo = own.from
 	}
-	// total counts the gaps in open, some of which may have become too short, and the extended ones.
+	// total counts the gaps that are endless or extended, and those in open, some of which may have
+	// become too short.
 	open, total := x.open[:0], int64(0)
 	for i := 0; i < len(x.gaps) && x.gaps[i].from < starts.to; i++ {
 		g := &x.gaps[i]
@@ -215,13 +216,15 @@ func (x *gapIndex) firstFit(pods int32, length int64, starts period, own *alloca
 		if g.to < min(end, extendedTo) {
 			continue
 		}
-		var extended int64
-		if g.extendedIn == x.searches {
-			extended = min(g.extended, g.pods)
-			total += extended
+		var lasting int64
+		if g.to == sim.Never {
+			lasting = g.pods
+		} else if g.extendedIn == x.searches {
+			lasting = min(g.extended, g.pods)
 		}
-		if g.to >= end {
-			counted := min(g.pods-extended, int64(pods))
+		total += lasting
+		if g.to >= end && g.pods > lasting {
+			counted := min(g.pods-lasting, int64(pods))
 			open = append(open, layer{g.period, int32(counted)})
 			total += counted
 		}
@@ -263,20 +266,25 @@ func (x *gapIndex) markExtended(own *allocation) {
 	}
 }
 
-// firstOn returns the first time from now on at which a node has room for a pod for a time, and the
-// room that it then has. The node must have such a time.
-func (x *gapIndex) firstOn(node int32, now, length int64) (first int64, room int32) {
-	first = sim.Never
+// roomOn returns a node's room for a time from a start on, and the first room that it has for as
+// long between now and then.
+func (x *gapIndex) roomOn(node int32, now, start, length int64) (room int32, first firstRoom) {
+	first.at = sim.Never
 	for i := range x.byNode[node] {
 		g := &x.byNode[node][i]
-		start := max(g.from, now)
-		if start > first || !g.holds(now, length) {
+		if g.from > start || !g.holds(now, length) {
 			continue
 		}
-		if start < first {
-			first, room = start, 0
+		if g.holds(start, length) {
+			room += g.pods
 		}
-		room += g.pods
+		at := max(g.from, now)
+		if at < first.at {
+			first = firstRoom{at: at}
+		}
+		if at == first.at {
+			first.pods += g.pods
+		}
 	}
-	return first, room
+	return room, first
 }

@@ -19,6 +19,7 @@ type gapSearch struct {
 	kept    int // indexes after the last drop
 
 	firstRoom []firstRoom // by node; zero outside orderNodes
+	room      []int32     // by node in selector.seen: at the start of the last call of orderNodes
 	withRoom  []int32     // buffers
 	ending    []*allocation
 }
@@ -30,7 +31,8 @@ type firstRoom struct {
 }
 
 func newGapSearch(nodes int) *gapSearch {
-	return &gapSearch{timelines: newTimelines(nodes), indexes: map[capacity.Shape]*gapIndex{}, firstRoom: make([]firstRoom, nodes)}
+	return &gapSearch{timelines: newTimelines(nodes), indexes: map[capacity.Shape]*gapIndex{},
+		firstRoom: make([]firstRoom, nodes), room: make([]int32, nodes)}
 }
 
 // indexOf returns the current gaps for a PodSet.
@@ -96,7 +98,7 @@ func (s *selector) earliest(v sim.View, j int32, c *class, before int64) *alloca
 			return s.earliestByEnds(v, j, c, before)
 		}
 		s.begin(j, c, start)
-		if a := s.place(v); a != nil {
+		if a := s.place(v, s.gaps.room); a != nil {
 			return a
 		}
 		for next != order.None && s.of(next).to <= start {
@@ -151,8 +153,8 @@ func (s *selector) findNodes(v sim.View, c *class, start int64) (freeNow int) {
 		}
 		for _, node := range x.gaps[i].nodes {
 			if g.firstRoom[node].pods == 0 {
-				at, pods := x.firstOn(node, v.Now(), c.length)
-				g.firstRoom[node], g.withRoom = firstRoom{at, pods}, append(g.withRoom, node)
+				g.room[node], g.firstRoom[node] = x.roomOn(node, v.Now(), start, c.length)
+				g.withRoom = append(g.withRoom, node)
 			}
 		}
 	}

@@ -133,7 +133,7 @@ func (a *admitter) placeNow(v sim.View, j int32, c *class) *allocation {
 		return nil
 	}
 	a.begin(j, c, v.Now())
-	r := a.place(v)
+	r := a.place(v, nil)
 	if r == nil {
 		c.failedIn = a.epoch
 	}

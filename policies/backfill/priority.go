@@ -113,10 +113,10 @@ type rank struct {
 	job      int32 // jobs are numbered in order of submission
 }
 
-func (p *priorities) rank(v sim.View, j, tenant int32) rank {
+func (p *priorities) rank(v sim.View, j int32, c *class) rank {
 	waited := min(max(0, p.updated-v.Created(j)), p.maxAge)
-	score := float64(p.score(tenant, v.Now())) + float64(waited)*float64(p.age)/float64(p.maxAge)
-	return rank{v.Template(j).Priority, int64(score), j}
+	score := float64(p.score(c.tenant, v.Now())) + float64(waited)*float64(p.age)/float64(p.maxAge)
+	return rank{c.priority, int64(score), j}
 }
 
 func (r rank) before(o rank) bool {

@@ -139,7 +139,7 @@ func (q *pendingQueue) next(v sim.View, c *class, j int32) (cursor, bool) {
 	if i == len(c.jobs) {
 		return cursor{}, false
 	}
-	return cursor{q.rank(v, c.jobs[i], c.tenant), c, c.length}, true
+	return cursor{q.rank(v, c.jobs[i], c), c, c.length}, true
 }
 
 // insert adds a job to a list in order of rank, unless it is there.
@@ -184,7 +184,7 @@ func (q *pendingQueue) reorder(v sim.View) {
 	for i := range q.heads {
 		heads := q.heads[i].class.heads
 		for k, h := range heads {
-			h.class.head = q.rank(v, h.job, h.class.tenant)
+			h.class.head = q.rank(v, h.job, h.class)
 			heads[k].rank = h.class.head
 		}
 		slices.SortStableFunc(heads, byRank)

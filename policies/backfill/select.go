@@ -53,15 +53,16 @@ func (s *selector) begin(j int32, c *class, from int64) {
 	s.trial = allocation{job: j, class: c, from: from, to: slurmcore.After(from, c.length), parts: s.trial.parts[:0]}
 }
 
-// place completes the trial, PodSet after PodSet, and returns a copy of it or nil.
-func (s *selector) place(v sim.View) *allocation {
+// place completes the trial, PodSet after PodSet, and returns a copy of it or nil. known is nil, or
+// holds by node the room that those in s.seen have for the first PodSet.
+func (s *selector) place(v sim.View, known []int32) *allocation {
 	t := &s.trial
 	if len(t.class.sets) > 1 {
 		defer s.removeParts(t)
 	}
 	for i := range t.class.sets {
 		set, before := &t.class.sets[i], len(t.parts)
-		if s.gather(v, int32(i)) < set.count {
+		if s.gather(v, int32(i), known) < set.count {
 			return nil
 		}
 		if !set.compact {
@@ -79,11 +80,17 @@ func (s *selector) place(v sim.View) *allocation {
 // gather lists nodes with room for a PodSet, preferred ones first, and returns their room. A start
 // prefers the best fit. A reservation prefers the nodes that are busy longest, which leaves the
 // others to backfill.
-func (s *selector) gather(v sim.View, i int32) (total int32) {
+func (s *selector) gather(v sim.View, i int32, known []int32) (total int32) {
 	set := &s.trial.class.sets[i]
 	s.candidates = s.candidates[:0]
 	more := func(node int32) bool {
-		if pods := s.room(v, set, node); pods > 0 {
+		var pods int32
+		if i == 0 && known != nil {
+			pods = known[node]
+		} else {
+			pods = s.room(v, set, node)
+		}
+		if pods > 0 {
 			s.candidates = append(s.candidates, part{node, pods, i})
 			total += pods
 		}
@@ -221,7 +228,7 @@ func (s *selector) earliestByEnds(v sim.View, j int32, c *class, before int64) *
 		if total < set.count {
 			continue
 		}
-		if a := s.place(v); a != nil {
+		if a := s.place(v, nil); a != nil {
 			return a
 		}
 		for _, node := range s.seen {
