@@ -174,7 +174,7 @@ func (s *selector) findNodes(v sim.View, c *class, start int64) (freeNow int) {
 			}
 		}
 	}
-	slices.SortFunc(g.ending, func(a, b *allocation) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.job, b.job)) })
+	slices.SortStableFunc(g.ending, func(a, b *allocation) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.job, b.job)) })
 	g.ending = slices.Compact(g.ending)
 	return freeNow
 }
