@@ -136,6 +136,10 @@ type Scheduler struct {
 	Room   Topology
 	Locals LocalQueues // nil without admission fair sharing
 
+	// Monotone, if set, reports whether Room still fits a workload after any further removal, which
+	// spares most of the topology checks in a search for victims.
+	Monotone func(w int32) bool
+
 	names         []int32 // per queue: its rank by name
 	generation    []int64 // per queue: counts changes of its admitted workloads
 	arena         *order.Arena

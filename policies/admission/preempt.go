@@ -264,7 +264,7 @@ func (s *search) attempt(borrow bool) bool {
 		return false
 	}
 	if !borrow && s.canUseCache() {
-		if found, sure := s.attemptCached(); sure {
+		if found, sure := s.attemptByQuota(); sure {
 			return found
 		}
 		s.targets = s.targets[:0]

@@ -43,7 +43,26 @@ func (p *orderCache) forget() { p.list = p.list[:0] }
 
 // canUseCache reports whether the attempt without borrowing can use a victimOrder.
 func (s *search) canUseCache() bool {
-	return !s.withTopology && s.k.Tree.Height(s.root) == 1 && s.class[s.root] != unrelated && !s.ownFits() && !s.k.Tree.Exceeds(s.queue, s.contested)
+	flat := s.k.Tree.Height(s.root) == 1 && s.class[s.root] != unrelated
+	if !flat || s.ownFits() || s.k.Tree.Exceeds(s.queue, s.contested) {
+		return false
+	}
+	return !s.withTopology || s.k.Monotone != nil && s.k.Monotone(s.w)
+}
+
+// attemptByQuota finds the victims that quota alone needs. A full search checks a monotone topology
+// only with supersets of them removed, so it has the same result if they make room there too.
+func (s *search) attemptByQuota() (found, sure bool) {
+	withTopology := s.withTopology
+	s.withTopology = false
+	found, sure = s.attemptCached()
+	s.withTopology = withTopology
+	if found && sure && withTopology {
+		s.k.leaveAll(s.targets, s.k.Room.Leave)
+		sure = s.k.Room.Fits(s.w, s.assignment) < 0
+		s.returnAll()
+	}
+	return found, sure
 }
 
 // ownFits reports whether the request fits the preemptor's queue without borrowing.

@@ -183,6 +183,17 @@ func (p *placer) request(v sim.View, j, s int32) (tas.Request, error) {
 	return r, err
 }
 
+// monotone reports whether more free capacity is sure never to make the search for a job fail. That
+// holds where it only compares the pods that fit in domains with the count of one PodSet.
+func (p *placer) monotone(v sim.View, j int32) bool {
+	first, last := v.SetsOf(j)
+	if last-first > 1 || p.by != tas.ByKueue || p.aboveHosts(v) {
+		return false
+	}
+	r, err := p.request(v, j, first)
+	return err == nil && r.NLayers == 0 && !r.Balanced && !r.Stops
+}
+
 // count returns the number of pods to place.
 func (p *placer) count(v sim.View, s int32) int32 {
 	if p.fewest {
