@@ -20,7 +20,7 @@ type Interruptions struct {
 // recovery is the time after an interruption for which a job does not run.
 type recovery struct {
 	since int64
-	gpus  []int64 // by model; nil unless the job is recovering
+	gpus  []int64 // by model
 }
 
 func (c Cause) isFailure() bool { return c == CauseNode || c == CauseFailure }
@@ -47,13 +47,13 @@ func (e *Engine) beginRecovery(j int32) {
 	if e.window.has(e.now) {
 		cost.Count++
 	}
-	e.jobs[j].usage.recovery = recovery{e.now, slices.Clone(e.runningGPUs(j))}
+	e.jobs[j].usage.recovery = &recovery{e.now, slices.Clone(e.runningGPUs(j))}
 }
 
 // endRecovery does nothing for a job that is not recovering.
 func (e *Engine) endRecovery(j int32, at int64) {
-	r := &e.jobs[j].usage.recovery
-	if r.gpus == nil || e.usage == nil {
+	r := e.jobs[j].usage.recovery
+	if r == nil || e.usage == nil {
 		return
 	}
 	cost, nanos := &e.usageOf(j).Interruptions, uint64(e.window.overlap(r.since, at))
@@ -61,12 +61,12 @@ func (e *Engine) endRecovery(j int32, at int64) {
 	for m, milli := range r.gpus {
 		cost.Recovery[m].AddProduct(uint64(milli), nanos)
 	}
-	r.gpus = nil
+	e.jobs[j].usage.recovery = nil
 }
 
 // countLost adds a discarded stretch inside the window, if an interruption discarded it.
 func (e *Engine) countLost(j int32, p *part) {
-	if e.usage != nil && e.jobs[j].usage.recovery.gpus != nil {
+	if e.usage != nil && e.jobs[j].usage.recovery != nil {
 		e.usageOf(j).Interruptions.Lost[p.model].AddProduct(uint64(p.Milli), uint64(p.Wall))
 	}
 }

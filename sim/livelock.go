@@ -17,11 +17,11 @@ type livelockDetector struct {
 // evictionHistory is what the detectors keep of one job.
 type evictionHistory struct {
 	evictedAt  [3]int64 // the last three evictions that count, oldest first
-	burst      int32    // evictions within the instant burstAt
 	burstAt    int64
+	burst      int32 // evictions within the instant burstAt
 	preemptor  int32 // of the last preemption
-	disrupted  bool  // a node or a pod has failed in this admission
 	safePoints int32 // checkpoints, waves and pods that it has completed
+	disrupted  bool  // a node or a pod has failed in this admission
 	inStorm    bool
 
 	preemptions    map[evictionKey]repeatCount

@@ -108,9 +108,12 @@ func (e *Engine) removePods(j int32, grace int64) {
 
 // spread returns a pod's delay behind the first of the pods that are deleted with it.
 func (e *Engine) spread(p int32) int64 {
+	if e.cfg.Timing.PodEnd == 0 {
+		return 0
+	}
 	pd := e.pods.At(p)
 	jb := &e.jobs[pd.job]
-	if e.cfg.Timing.PodEnd == 0 || jb.pods < 2 {
+	if jb.pods < 2 {
 		return 0
 	}
 	h := rng.Hash(e.cfg.Seed, rng.Latency, rng.ID2(e.jobs[pd.job].stableID, uint64(p-jb.podBase)), uint64(pd.attempt))

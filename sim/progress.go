@@ -32,21 +32,31 @@ type progress struct {
 	unsharedU ledger.Uint128
 	parts     []part // earlier stretches that are still at risk
 
-	// Communication cost. Slowdowns are ppm of the ideal; sums are weighted by running time.
+	// Communication cost.
 	idealAllReduce   int64    // ns; 0 until known
 	traffic          *traffic // nil until the job communicates
 	idleBottleneck   Bottleneck
 	bottleneck       Bottleneck
 	sharedBottleneck Bottleneck // the last contended link
-	allReducePPM     int64
-	localityPPM      int64
-	stepPPM          int64
+	slowdowns        *slowdowns // nil without a fabric
 	runNanos         int64
-	allReduceSum     ledger.Uint128
-	localitySum      ledger.Uint128
-	stepSum          ledger.Uint128
 
 	settled ledger.Spent
+}
+
+// slowdowns are in ppm of the ideal. The sums are weighted by running time.
+type slowdowns struct {
+	allReduce, locality, step          int64
+	allReduceSum, localitySum, stepSum ledger.Uint128
+}
+
+func (s *slowdowns) advance(dt int64) {
+	if s == nil {
+		return
+	}
+	s.allReduceSum.AddProduct(uint64(dt), uint64(s.allReduce))
+	s.localitySum.AddProduct(uint64(dt), uint64(s.locality))
+	s.stepSum.AddProduct(uint64(dt), uint64(s.step))
 }
 
 const ppm = 1_000_000
@@ -114,9 +124,7 @@ func (jb *job) advance(now int64) {
 	jb.remaining.SubProduct(uint64(dt), jb.rate)
 	jb.useful.AddProduct(uint64(dt), jb.rate)
 	jb.unsharedU.AddProduct(uint64(dt), jb.unshared)
-	jb.allReduceSum.AddProduct(uint64(dt), uint64(jb.allReducePPM))
-	jb.localitySum.AddProduct(uint64(dt), uint64(jb.localityPPM))
-	jb.stepSum.AddProduct(uint64(dt), uint64(jb.stepPPM))
+	jb.slowdowns.advance(dt)
 }
 
 // part is a stretch of running time at risk, for one GPU model and one set of bottlenecks.

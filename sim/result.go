@@ -156,9 +156,9 @@ func (e *Engine) writeRow(j int32) {
 	r.Held, r.NeverFits = e.heldFor(j), r.NeverFits && !jb.cancels()
 	r.Abandoned = jb.cancels() && spec.Guessed
 	if jb.idealAllReduce > 0 && jb.runNanos > 0 {
-		r.AllReduce, _ = jb.allReduceSum.CeilDiv(uint64(jb.runNanos))
-		r.Locality, _ = jb.localitySum.CeilDiv(uint64(jb.runNanos))
-		r.Step, _ = jb.stepSum.CeilDiv(uint64(jb.runNanos))
+		r.AllReduce, _ = jb.slowdowns.allReduceSum.CeilDiv(uint64(jb.runNanos))
+		r.Locality, _ = jb.slowdowns.localitySum.CeilDiv(uint64(jb.runNanos))
+		r.Step, _ = jb.slowdowns.stepSum.CeilDiv(uint64(jb.runNanos))
 	}
 	e.slots.rows.write(j, &r, bounds)
 }

@@ -35,13 +35,14 @@ func (w *clusterState) takeSlot(j int32) {
 	}
 	jb, last := &w.jobs[j], len(w.slots.free)-1
 	state := w.slots.free[last]
-	own, parts, bounds := state.ownSets[:0], state.parts[:0], state.bounds
+	own, parts, bounds, slowed := state.ownSets[:0], state.parts[:0], state.bounds, state.slowdowns
 	*state = w.slots.dormant
 	state.request, state.pods, state.parts = w.total(j), jb.slots, parts
 	state.template, state.stableID = w.template(j), w.stableID(j)
 	state.submit, state.duration = w.cfg.times(int(j))
-	if state.bounds = bounds; bounds != nil {
-		*bounds = Bounds{}
+	state.bounds, state.slowdowns = bounds, slowed
+	if w.cfg.Fabric != nil {
+		*bounds, *slowed = Bounds{}, slowdowns{}
 	}
 	sets := w.sets[jb.setBase:][:jb.sets]
 	for _, s := range sets {
@@ -70,12 +71,12 @@ type ownSet struct {
 	template *setState
 }
 
-func (s *jobSlots) grow(n int, withBounds bool) {
+func (s *jobSlots) grow(n int, withFabric bool) {
 	states, sets := make([]jobState, n), make([]ownSet, n)
 	for i := range states {
 		states[i].ownSets = sets[i : i : i+1]
-		if withBounds {
-			states[i].bounds = new(Bounds)
+		if withFabric {
+			states[i].bounds, states[i].slowdowns = new(Bounds), new(slowdowns)
 		}
 		s.free = append(s.free, &states[i])
 	}

@@ -30,9 +30,11 @@ type stallWeights struct{ locality, contention kindWeights }
 func (e *Engine) setRates(j int32) {
 	jb, n := &e.jobs[j], &e.network
 	jb.rate, jb.unshared = fullSpeed, fullSpeed
-	jb.allReducePPM, jb.localityPPM, jb.stepPPM = ppm, ppm, ppm
-	model := e.jobs[j].template.Model
-	if model == nil || e.cfg.Fabric == nil {
+	if e.cfg.Fabric == nil {
+		return
+	}
+	jb.slowdowns.allReduce, jb.slowdowns.locality, jb.slowdowns.step = ppm, ppm, ppm
+	if jb.template.Model == nil {
 		return
 	}
 	gang := e.gangOf(j)
@@ -55,7 +57,7 @@ func (e *Engine) setRates(j int32) {
 	t.idle = t.Times(t.idleCosts).AtLeast(ideal)
 	t.idleLevel = t.excess(t.idleCosts, t.Ideal, t.idle.Step, &t.weights.locality)
 	jb.unshared = ratio32(ideal.Step, t.idle.Step)
-	jb.localityPPM = mulDiv(t.idle.Exchange, ppm, ideal.Exchange)
+	jb.slowdowns.locality = mulDiv(t.idle.Exchange, ppm, ideal.Exchange)
 	e.setRate(j, t.idleCosts, t.idle)
 	e.joinFabric(j)
 }
@@ -84,8 +86,8 @@ func (e *Engine) setRate(j int32, costs []fabric.Cost, now training.Times) {
 	if jb.rate < jb.unshared {
 		jb.sharedBottleneck = jb.bottleneck
 	}
-	jb.allReducePPM = mulDiv(now.Exchange, ppm, t.ideal.Exchange)
-	jb.stepPPM = mulDiv(now.Step, ppm, t.ideal.Step)
+	jb.slowdowns.allReduce = mulDiv(now.Exchange, ppm, t.ideal.Exchange)
+	jb.slowdowns.step = mulDiv(now.Step, ppm, t.ideal.Step)
 }
 
 // excess sets the share of a step by which each kind is exposed longer than in base. It returns the

@@ -87,7 +87,7 @@ type jobUsage struct {
 	position   int32       // in waitMeter.jobs
 	since      int64       // start of its present wait
 
-	recovery       recovery
+	recovery       *recovery // nil unless the job is recovering
 	checkpointFrom int64
 }
 
