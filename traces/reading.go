@@ -159,6 +159,7 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		return err
 	}
 	var e entry
+	blank := entry{draft: newDraft(0)}
 	escaped := tableread.Column(header, escapedColumn) >= 0
 	err := r.eachRow(func() error {
 		if !rewritten && len(r.cells) > len(r.header) {
@@ -174,7 +175,8 @@ func (r *reading) mapRows(header []string, read func(*entry) error) error {
 		if escaped {
 			unescapeCells(r.cells)
 		}
-		e = entry{draft: newDraft(r.trace.Rows)}
+		e = blank
+		e.job.Row = r.trace.Rows
 		return read(&e)
 	})
 	r.warnUnused(wordsOf(r.format.signature + " " + r.format.others))

@@ -98,7 +98,8 @@ type limit struct {
 }
 
 func checkRanges(limits ...limit) error {
-	for _, l := range limits {
+	for i := range limits {
+		l := &limits[i]
 		if l.value < l.low || l.value > l.up {
 			return fieldError(l.field, "%d %s: expected %d to %d", l.value, l.unit, l.low, l.up)
 		}

@@ -15,6 +15,8 @@ type List struct {
 	pages []page
 	size  int
 	templates
+	// firsts has the first job of each template. Templates are numbered in the order of these jobs.
+	firsts []int32
 }
 
 const pageJobs = 256
@@ -48,7 +50,15 @@ func (l *List) add(id string, e entry, c *workloads.Conditions) {
 	e.idEnd = uint32(p.ids.Len())
 	p.entries = append(p.entries, e)
 	l.setConditions(l.size, c)
+	l.noteTemplate(l.size)
 	l.size++
+}
+
+// noteTemplate keeps firsts up to date. It must see the jobs in order.
+func (l *List) noteTemplate(i int) {
+	if int(l.entry(i).template) == len(l.firsts) {
+		l.firsts = append(l.firsts, int32(i))
+	}
 }
 
 func (l *List) setConditions(i int, c *workloads.Conditions) {
@@ -89,15 +99,8 @@ func (l *List) Template(i int) *workloads.Job { return l.all[l.entry(i).template
 // jobs. The only user of a list may change a template, and so all jobs that have it.
 func (l *List) DistinctTemplates() iter.Seq2[int, *workloads.Job] {
 	return func(yield func(int, *workloads.Job) bool) {
-		seen, left := make([]bool, len(l.all)), len(l.all)
-		for i := 0; i < l.size && left > 0; i++ {
-			t := l.entry(i).template
-			if seen[t] {
-				continue
-			}
-			seen[t] = true
-			left--
-			if !yield(i, l.all[t]) {
+		for t, first := range l.firsts {
+			if !yield(int(first), l.all[t]) {
 				return
 			}
 		}
@@ -145,6 +148,7 @@ func (l *List) Edit() iter.Seq2[int, *workloads.Job] {
 			lastUse[l.entry(i).template] = int32(i)
 		}
 		var edited templates
+		l.firsts = l.firsts[:0]
 		var j workloads.Job
 		became := slices.Repeat([]int32{-1}, len(l.all)) // jobs with one template mostly change alike
 		for i, more := 0, true; i < l.size; i++ {
@@ -161,6 +165,7 @@ func (l *List) Edit() iter.Seq2[int, *workloads.Job] {
 			}
 			*e = entry{j.Row, j.Submit, j.Duration, j.RecordedWait, *to, e.idEnd}
 			l.setConditions(i, j.Conditions)
+			l.noteTemplate(i)
 		}
 		l.templates = edited
 	}
@@ -181,25 +186,40 @@ func (l *List) Transform(f func([]workloads.Job) bool) bool {
 
 // Sort puts the jobs into the order of workloads.Sort.
 func (l *List) Sort() {
-	order := make([]int32, l.size)
-	for i := range order {
-		order[i] = int32(i)
+	type key struct {
+		submit int64 // a copy, which spares most comparisons a look at the entries
+		job    int32
 	}
-	if slices.IsSortedFunc(order, l.compare) {
+	order := make([]key, l.size)
+	for i := range order {
+		order[i] = key{l.entry(i).submit, int32(i)}
+	}
+	compare := func(a, b key) int {
+		if a.submit != b.submit {
+			return cmp.Compare(a.submit, b.submit)
+		}
+		return cmp.Or(l.compareSimultaneous(a.job, b.job), cmp.Compare(a.job, b.job))
+	}
+	if slices.IsSortedFunc(order, compare) {
 		return
 	}
-	slices.SortStableFunc(order, l.compare)
-	sorted := List{templates: l.templates}
-	for _, i := range order {
-		sorted.add(l.id(int(i)), *l.entry(int(i)), l.Conditions(int(i)))
+	slices.SortFunc(order, compare)
+	var sorted List
+	renumbered := slices.Repeat([]int32{-1}, len(l.all))
+	for _, k := range order {
+		e := *l.entry(int(k.job))
+		if renumbered[e.template] < 0 {
+			template := l.all[e.template]
+			renumbered[e.template] = sorted.store(template, hash(template))
+		}
+		e.template = renumbered[e.template]
+		sorted.add(l.id(int(k.job)), e, l.Conditions(int(k.job)))
 	}
 	*l = sorted
 }
 
-func (l *List) compare(i, k int32) int {
+func (l *List) compareSimultaneous(i, k int32) int {
 	switch a, b := l.entry(int(i)), l.entry(int(k)); {
-	case a.submit != b.submit:
-		return cmp.Compare(a.submit, b.submit)
 	case l.all[a.template].Carried == l.all[b.template].Carried:
 		return cmp.Compare(a.row, b.row)
 	case l.all[a.template].Carried:

@@ -31,12 +31,17 @@ func (t *templates) intern(j, room *workloads.Job) int32 {
 		room = new(workloads.Job)
 	}
 	*room = *j
+	room.ID, room.Row, room.Submit, room.Duration, room.RecordedWait = "", 0, 0, 0, 0
+	room.Conditions = nil
+	return t.store(room, h)
+}
+
+// store adds a template with its hash, and returns its index.
+func (t *templates) store(template *workloads.Job, h uint64) int32 {
 	if t.newest == nil {
 		t.newest = map[uint64]int32{}
 	}
-	room.ID, room.Row, room.Submit, room.Duration, room.RecordedWait = "", 0, 0, 0, 0
-	room.Conditions = nil
-	t.all, t.older = append(t.all, room), append(t.older, t.newest[h])
+	t.all, t.older = append(t.all, template), append(t.older, t.newest[h])
 	t.newest[h] = int32(len(t.all))
 	return int32(len(t.all) - 1)
 }

@@ -102,6 +102,9 @@ func (d *delays) add(row *sim.JobRow, final bool) {
 func (d *delays) addDelay(work uint128.Uint128, delay int64) {
 	d.finished++
 	d.finishedWork.Add(work)
+	if delay == 0 {
+		return
+	}
 	d.longest = max(d.longest, delay)
 	d.sum.add(uint128.Uint128{Lo: 1}, delay)
 	d.weighted.add(work, delay)
