@@ -9,6 +9,7 @@ import (
 	"reflect"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
@@ -80,7 +81,9 @@ func document(name string, data []byte, expected string) (*yaml.Node, error) {
 	if err := limits.ScenarioBytes.Check(int64(len(data))); err != nil {
 		return nil, Errors{{File: name, Msg: "the file has " + err.Error()}}
 	}
-	if err := limits.CheckYAML(string(data)); err != nil {
+	content := string(data)
+	memory.NoteDocument(content)
+	if err := limits.CheckYAML(content); err != nil {
 		return nil, Errors{{File: name, Msg: err.Error()}}
 	}
 	var root *yaml.Node

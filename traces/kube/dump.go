@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
@@ -91,6 +92,7 @@ func (d *Dump) addFile(name string, r io.Reader, each func(*Object) error) Error
 	if d.text, err = readAll(r); err != nil {
 		return Errors{{File: name, Msg: "cannot be read: " + err.Error()}}
 	}
+	memory.NoteDocument(d.text)
 	before := len(d.errs)
 	d.devices = nil
 	defer func() { d.text, d.errs = "", d.errs[:before] }()

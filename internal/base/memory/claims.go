@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
@@ -33,6 +34,7 @@ type claims struct {
 	running  []*Claim
 	atOnce   int    // the most runs that may go on side by side; 0 until one has yielded
 	yielding *Claim // its memory is about to be freed
+	document int64  // estimated bytes of the largest one that was parsed
 }
 
 var process = newClaims(nil)
@@ -41,6 +43,19 @@ func newClaims(measure func() usage) *claims {
 	c := &claims{measure: measure}
 	c.released = sync.NewCond(&c.mu)
 	return c
+}
+
+// bytesPerKey is fitted to lists of jobs: the parsed key and value, and what is decoded from them.
+const bytesPerKey = 650
+
+// NoteDocument takes YAML or JSON that is about to be parsed, so that an error can name its need.
+func NoteDocument(text string) { process.noteDocument(text) }
+
+func (c *claims) noteDocument(text string) {
+	keys := strings.Count(text, ":")
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.document = max(c.document, int64(keys)*bytesPerKey)
 }
 
 // Check returns an error if a run cannot fit even by itself, and under the least demanding policy.
@@ -54,7 +69,7 @@ func (c *claims) checkLeast(need Need) error {
 	if need.Least <= now.share(liveUpTo) {
 		return nil
 	}
-	return exhausted(now, []*Claim{{need: need}})
+	return c.exhausted(now, []*Claim{{need: need}})
 }
 
 // Reserve waits until a run fits beside those in progress. A single run always starts, because
@@ -139,10 +154,10 @@ func (c *claims) check() error {
 	if c.yielding != nil || now.live <= now.share(most) {
 		return nil
 	}
-	return exhausted(now, c.running)
+	return c.exhausted(now, c.running)
 }
 
-func exhausted(now usage, running []*Claim) error {
+func (c *claims) exhausted(now usage, running []*Claim) error {
 	has := fmt.Sprintf("more than the %s that the process has (%s)", size(now.bytes), now.bound)
 	remedy := "give the process more memory, or use fewer jobs, pods or nodes"
 	if len(running) > 1 {
@@ -152,6 +167,9 @@ func exhausted(now usage, running []*Claim) error {
 		remedy += "; --" + limits.Memory.Flag + " overrides the amount"
 	}
 	if len(running) == 0 {
+		if need := now.required(c.document); need > now.bytes {
+			has += fmt.Sprintf(", and about %s for its largest file", size(need))
+		}
 		return fmt.Errorf("out of memory: the input needs %s\n%s", has, remedy)
 	}
 	run := running[0].need // the oldest has had the most time to grow

@@ -110,3 +110,13 @@ func TestOnlyARunThatCannotFitIsRefusedAtOnce(t *testing.T) {
 		t.Errorf("a run that cannot fit gives %v", err)
 	}
 }
+
+func TestErrorWhileLoadingNamesTheNeedOfTheDocument(t *testing.T) {
+	c, now := fixed()
+	c.noteDocument(strings.Repeat("key: value\n", 14_000))
+	c.noteDocument("key: value")
+	now.live = now.bytes
+	if err := c.check(); err == nil || !strings.Contains(err.Error(), "and about 10 MiB for its largest file") {
+		t.Errorf("the error is %v", err)
+	}
+}
