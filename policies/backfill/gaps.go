@@ -15,6 +15,7 @@ import (
 // resources and no pinned nodes; for pods with those its counts are upper bounds.
 type gapIndex struct {
 	shape   capacity.Shape
+	anyNode bool // it has no shape, and so no node filters
 	request topology.Resources
 	edits   int64 // of the timelines, as far as the index follows them
 
@@ -81,7 +82,13 @@ func (x *gapIndex) layersOf(v sim.View, node int32, steps []step) []layer {
 		return nil
 	}
 	x.open, x.found = x.open[:0], x.found[:0]
-	most, free := int64(v.Index(sim.Empty).On(x.shape, node)), v.Free(sim.Empty)[node]
+	free := v.Free(sim.Empty)[node]
+	var most int64 // on the empty node
+	if x.anyNode {
+		most = x.request.CountIn(&free)
+	} else {
+		most = int64(v.Index(sim.Empty).On(x.shape, node))
+	}
 	var from int64
 	var room int32
 	for i := range steps {

@@ -109,15 +109,20 @@ func TestOnlyNewReservationsVisitNodes(t *testing.T) {
 	}
 }
 
-func TestShapesWithoutReservationsLoseTheirIndex(t *testing.T) {
-	cfg := emptyCluster(t, 1, 1)
+// Every job has its own shape. Each early end is on a node of its own, so one reservation moves.
+func TestManyShapesShareIndexes(t *testing.T) {
+	cfg := emptyCluster(t, 100, 1)
 	for i := range int64(200) {
 		set := workloads.PodSet{Name: "main", Count: 1, Request: topology.Resources{topology.GPU: topology.Milli, topology.CPU: 1 + i}}
 		cfg.Jobs = append(cfg.Jobs, workloads.Job{ID: fmt.Sprint("j", i), Row: i, Queue: "q",
-			Duration: minute, RequestedTime: minute, PodSets: []workloads.PodSet{set}})
+			Duration: (1000 + 2*i) * minute, RequestedTime: (1001 + 2*i) * minute, PodSets: []workloads.PodSet{set}})
 	}
-	_, a := runConservative(t, cfg, options{depth: 4})
-	if n := len(a.gaps.indexes); n == 0 || n > 2*spareIndexes {
-		t.Errorf("%d indexes are left", n)
+	got, a := runConservative(t, cfg, options{depth: 100})
+	want, plain := runConservative(t, cfg, options{depth: 100, withoutGaps: true})
+	if got.Digest != want.Digest {
+		t.Error("the run differs from one whose searches visit every end")
+	}
+	if len(a.gaps.indexes) > mostIndexes || len(a.gaps.byGPUs) != 1 || a.visits*5 > plain.visits {
+		t.Errorf("%d and %d indexes, %d visits to nodes, and %d without the gaps", len(a.gaps.indexes), len(a.gaps.byGPUs), a.visits, plain.visits)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // gapSearch is the state of the search by gaps, which conservative backfill uses. Every early end
@@ -16,7 +17,7 @@ import (
 type gapSearch struct {
 	timelines
 	indexes map[capacity.Shape]*gapIndex
-	kept    int // indexes after the last drop
+	byGPUs  map[int64]*gapIndex // see boundOf
 
 	firstRoom []firstRoom // by node; zero outside orderNodes
 	room      []int32     // by node in selector.seen: at the start of the last call of orderNodes
@@ -31,14 +32,21 @@ type firstRoom struct {
 }
 
 func newGapSearch(nodes int) *gapSearch {
-	return &gapSearch{timelines: newTimelines(nodes), indexes: map[capacity.Shape]*gapIndex{},
+	return &gapSearch{timelines: newTimelines(nodes), indexes: map[capacity.Shape]*gapIndex{}, byGPUs: map[int64]*gapIndex{},
 		firstRoom: make([]firstRoom, nodes), room: make([]int32, nodes)}
 }
 
-// indexOf returns the current gaps for a PodSet.
+// mostIndexes bounds the shapes that have an index of their own, because each follows every edit of
+// the plan. In some traces nearly every job has its own shape.
+const mostIndexes = 12
+
+// indexOf returns the current gaps for a PodSet, or nil if its shape gets no index.
 func (g *gapSearch) indexOf(v sim.View, set *podSet) *gapIndex {
 	x := g.indexes[set.shape]
 	if x == nil {
+		if len(g.indexes) == mostIndexes {
+			return nil
+		}
 		x = &gapIndex{shape: set.shape, request: set.request, byNode: make([][]nodeGap, len(g.steps))}
 		g.indexes[set.shape] = x
 	}
@@ -46,30 +54,41 @@ func (g *gapSearch) indexOf(v sim.View, set *podSet) *gapIndex {
 	return x
 }
 
-// spareIndexes is the number of indexes without a reservation that are kept for reuse.
-const spareIndexes = 16
+// boundOf returns current gaps that include those of a PodSet, or nil. Shapes without an index share
+// that of a pod which needs only their whole GPUs.
+func (g *gapSearch) boundOf(v sim.View, set *podSet) *gapIndex {
+	x, gpus := g.indexOf(v, set), set.request[topology.GPU]/topology.Milli
+	if x != nil || gpus == 0 {
+		return x
+	}
+	x = g.byGPUs[gpus]
+	if x == nil {
+		x = &gapIndex{anyNode: true, request: topology.Resources{topology.GPU: gpus * topology.Milli}, byNode: make([][]nodeGap, len(g.steps))}
+		g.byGPUs[gpus] = x
+	}
+	x.follow(v, &g.timelines)
+	return x
+}
 
-// dropUnusedIndexes bounds the memory of a trace with many shapes of pod.
+// dropUnusedIndexes makes way for other shapes once no further one can get an index.
 func (g *gapSearch) dropUnusedIndexes(reserved []*allocation) {
-	if len(g.indexes) <= g.kept+spareIndexes {
+	if len(g.indexes) < mostIndexes {
 		return
 	}
-	used := map[capacity.Shape]bool{}
-	for _, r := range reserved {
-		for i := range r.class.sets {
-			used[r.class.sets[i].shape] = true
-		}
-	}
-	maps.DeleteFunc(g.indexes, func(shape capacity.Shape, _ *gapIndex) bool { return !used[shape] })
-	g.kept = len(g.indexes)
+	maps.DeleteFunc(g.indexes, func(shape capacity.Shape, _ *gapIndex) bool {
+		hasShape := func(set podSet) bool { return set.shape == shape }
+		return !slices.ContainsFunc(reserved, func(r *allocation) bool { return slices.ContainsFunc(r.class.sets, hasShape) })
+	})
 }
 
 // firstFit returns the first start within a period at which the gaps hold each PodSet of a class
 // alone, or sim.Never. See gapIndex.firstFit for own.
 func (g *gapSearch) firstFit(v sim.View, c *class, starts period, own *allocation) int64 {
 	for i, fitting := 0, 0; fitting < len(c.sets) && starts.from < starts.to; i = (i + 1) % len(c.sets) {
-		set := &c.sets[i]
-		start := g.indexOf(v, set).firstFit(set.count, c.length, starts, own)
+		set, start := &c.sets[i], starts.from
+		if x := g.boundOf(v, set); x != nil {
+			start = x.firstFit(set.count, c.length, starts, own)
+		}
 		if start > starts.from {
 			starts.from, fitting = start, 0
 		}
@@ -86,7 +105,7 @@ func (g *gapSearch) firstFit(v sim.View, c *class, starts period, own *allocatio
 func (s *selector) earliest(v sim.View, j int32, c *class, before int64) *allocation {
 	set := &c.sets[0]
 	exact := set.extended == nil && set.pinned < 0 && (set.index == 0 || !v.Template(j).OnePodPerNode)
-	if s.gaps == nil || !exact {
+	if s.gaps == nil || !exact || s.gaps.indexOf(v, set) == nil {
 		return s.earliestByEnds(v, j, c, before)
 	}
 	for next := s.ends.First(); next != order.None; {
