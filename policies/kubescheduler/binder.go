@@ -30,17 +30,17 @@ type binder struct {
 	images        bool    // ImageLocality is on, and a job has an image
 	imageSets     map[int32]imageSet
 
-	view     sim.View
-	tx       *sim.Tx     // of the current cycle
-	current  int32       // the pod being scheduled
-	yieldsTo int64       // nominations of at least this priority count against it
-	nominees [][]nominee // by node
-	cells    cells
-	list     []plugins.Candidate
-	sampled  bool     // list holds every feasible node found, not one per class
-	marks    []uint64 // bit set of nodes
-	scratch  []int64
-	softs    []plugins.SpreadTerm
+	view            sim.View
+	tx              *sim.Tx     // of the current cycle
+	current         int32       // the pod being scheduled
+	ignoresNominees bool        // otherwise those of at least its priority count against it
+	nominees        [][]nominee // by node
+	cells           cells
+	list            []plugins.Candidate
+	sampled         bool     // list holds every feasible node found, not one per class
+	marks           []uint64 // bit set of nodes
+	scratch         []int64
+	softs           []plugins.SpreadTerm
 
 	waiting podList
 	queue   *queue.Queue // waiting, if attempts or backoffs take time; else nil

@@ -1,7 +1,6 @@
 package kubescheduler
 
 import (
-	"math"
 	"math/bits"
 	"slices"
 
@@ -100,8 +99,7 @@ func (k *binder) refresh(v sim.View, pod int32, r *dryRuns, word int) {
 	if r.stale[word] == 0 {
 		return
 	}
-	yieldsTo := k.yieldsTo
-	k.yieldsTo = math.MaxInt64
+	k.ignoresNominees = true
 	first := int32(word << 6)
 	for stale := r.stale[word]; stale != 0; stale &= stale - 1 {
 		node := first + int32(bits.TrailingZeros64(stale))
@@ -110,7 +108,7 @@ func (k *binder) refresh(v sim.View, pod int32, r *dryRuns, word int) {
 		setBit(r.nominated, node, nominated)
 		setBit(r.known, node, !nominated && r.costs[node].Pods > 0)
 	}
-	k.yieldsTo = yieldsTo
+	k.ignoresNominees = false
 	r.stale[word] = 0
 	r.lowest[word] = slices.Min(r.thresholds[first : first+64])
 }

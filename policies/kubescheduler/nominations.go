@@ -43,5 +43,8 @@ func (k *binder) nominatedUsage(node int32) (sum topology.Resources) {
 }
 
 func (k *binder) nominatedAhead(n nominee, node int32) bool {
-	return int64(n.priority) >= k.yieldsTo && n.pod != k.current && k.view.NominatedNode(n.pod) == node
+	if k.ignoresNominees || n.pod == k.current {
+		return false
+	}
+	return n.priority >= k.priorityOf(k.current) && k.view.NominatedNode(n.pod) == node
 }

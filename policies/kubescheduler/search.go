@@ -224,7 +224,7 @@ func (k *binder) pickCustom(v sim.View, pod int32, a *podTerms, enough int) int3
 // begin prepares the search for a pod and returns its terms.
 func (k *binder) begin(v sim.View, pod int32) *podTerms {
 	k.fleet.Sync(v)
-	k.current, k.yieldsTo = pod, int64(k.priorityOf(pod))
+	k.current = pod
 	a := k.termsOf(v, pod)
 	if a != nil {
 		k.counters.open(v.JobOf(pod)) // a pod in a shared class has no counters of its own yet
