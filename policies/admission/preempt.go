@@ -77,7 +77,7 @@ func (k *Scheduler) simulate(w int32, fr quota.FR, v int64) granularMode {
 // a.Targets.
 func (k *Scheduler) findTargets(w int32, a *Assignment) bool {
 	s := &k.search
-	if s.answers(w, a) && k.Room == nil {
+	if k.Room == nil && s.answers(w, a) {
 		a.Targets = append(a.Targets[:0], s.targets...)
 		return len(a.Targets) > 0
 	}
@@ -104,6 +104,7 @@ func (k *Scheduler) findTargets(w int32, a *Assignment) bool {
 }
 
 // answers reports whether the last simulation covered the whole assignment and can be reused.
+// It holds only without a Topology: a search that the topology alone asks for may contest nothing.
 func (s *search) answers(w int32, a *Assignment) bool {
 	return len(a.Usage) == 1 && len(s.usage) == 1 && s.w == w && s.usage[0] == a.Usage[0] && s.contested[0] == a.Usage[0].FR && len(a.Sets) == 1
 }

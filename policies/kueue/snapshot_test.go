@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -69,5 +70,28 @@ func TestMonotoneTopologySparesRemovalsAndChangesNoVictim(t *testing.T) {
 	}
 	if 2*few > many {
 		t.Errorf("%d removals, and %d without the shortcut", few, many)
+	}
+}
+
+// Kueue 0.13 contests only the resources of the PodSet that finds no node, and this one has none in quota.
+func TestALauncherWithoutQuotaWaitsForANode(t *testing.T) {
+	cfg := &sim.Config{Cluster: hostsInRacks(t, 1), Timing: sim.Instant}
+	cfg.Queues = []quota.Queue{borrower(0, "", quota.Preemption{})}
+	cpus := cfg.Cluster.Nodes[0].Allocatable[topology.CPU]
+	mpi := job("mpi", 1, 1, 1, 10)
+	launcher := workloads.PodSet{Name: "launcher", Count: 1, Request: topology.Resources{topology.CPU: cpus / 2, topology.Pods: 1}}
+	mpi.PodSets = []workloads.PodSet{launcher, mpi.PodSets[0]}
+	busy := job("busy", 0, 2, 1, 100)
+	busy.PodSets[0].Request[topology.CPU] = cpus * 3 / 4
+	cfg.Jobs = []workloads.Job{busy, job("short", 0, 1, 1, 20), mpi}
+	for i := range cfg.Jobs {
+		cfg.Jobs[i].Queue, cfg.Jobs[i].Row = "q0", int64(i)
+	}
+	e, err := sim.New(cfg, NewPolicy("gang-topology", map[string]string{"version": "0.13"}), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if finish := e.Run().Row(2).Finish; finish != 110*sec {
+		t.Errorf("the job finishes at %d ns, want 110 s", finish)
 	}
 }
