@@ -71,7 +71,7 @@ func (k *binder) dryRunsOf(v sim.View, pod int32) *dryRuns {
 	c, w := &k.victims, k.request(v, pod)
 	c.sync(v)
 	key, nodes, words := preemptor{w.Shape, order.Highest}, len(c.pods), len(c.wordAt)
-	if len(c.allowed) > 0 {
+	if c.hasBudgets() {
 		key.priority = k.priorityOf(pod)
 	}
 	r := c.runs[key]

@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // PossibleVictims lists the bound pods that may have to leave so that a number of pods, at least one,
@@ -25,7 +24,7 @@ func (p *Placer) PossibleVictims(v sim.View, pod int32, pods int, byStart bool) 
 	priority, enough := k.enoughBelow(v, pod, r, pods)
 	return func(yield func(*plugins.Victim) bool) {
 		since := int64(math.MinInt64)
-		if byStart && enough && r.priority == order.Highest {
+		if byStart && enough && !k.victims.hasBudgets() {
 			since = k.enoughSince(r, priority, pods)
 		}
 		isListed := func(own int32, started int64) bool {
@@ -64,7 +63,7 @@ func (k *binder) enoughBelow(v sim.View, pod int32, r *dryRuns, nodes int) (prio
 	if len(lowest) < nodes {
 		return priority, false
 	}
-	if r.priority != order.Highest { // with budgets, a threshold holds for the pod's own priority only
+	if k.victims.hasBudgets() { // a threshold then holds for the pod's own priority only
 		return priority, true
 	}
 	slices.Sort(lowest)

@@ -250,7 +250,7 @@ func (k *binder) noteGone(j int32) {
 // markViolations marks the pods, sorted by descending priority, that would exceed a budget.
 func (k *binder) markViolations(v sim.View, pods []plugins.Victim) {
 	c := &k.victims
-	if len(c.allowed) == 0 {
+	if !c.hasBudgets() {
 		return
 	}
 	c.remaining = append(c.remaining[:0], c.allowed...)

@@ -38,6 +38,8 @@ func newVictimCache(v sim.View) victimCache {
 		pods: make([][]plugins.Victim, n), allowed: make([]int32, len(v.Budgets())), runs: map[preemptor]*dryRuns{}}
 }
 
+func (c *victimCache) hasBudgets() bool { return len(c.allowed) > 0 }
+
 // invalidate forgets a node's pods and results.
 func (c *victimCache) invalidate(node int32) {
 	c.clock++

@@ -2,8 +2,10 @@ package podgroup
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -24,6 +26,7 @@ func podSet(name string, pods int32, gpus int64) workloads.PodSet {
 }
 
 // simulate runs jobs on hosts of eight GPUs, and calls before ahead of each cycle that has a group to try.
+// A disruption budget protects the jobs with the label protected.
 func simulate(t *testing.T, o Options, hosts int, jobs []workloads.Job, before func(b *binder, tx *sim.Tx, j int32)) {
 	t.Helper()
 	nodes := make([]topology.Node, hosts)
@@ -42,6 +45,10 @@ func simulate(t *testing.T, o Options, hosts int, jobs []workloads.Job, before f
 	policy.Binder = &watched{binder: policy.Binder.(*binder), before: before}
 	cfg := &sim.Config{Cluster: cluster, Jobs: jobs, Queues: []quota.Queue{{Name: "default"}},
 		Timing: sim.Timing{Termination: 20 * second}, Until: 2000 * second}
+	if slices.ContainsFunc(jobs, func(j workloads.Job) bool { return j.Labels["protected"] != "" }) {
+		protected := workloads.PodSelector{Match: []topology.Requirement{{Key: "protected", Operator: topology.Exists}}}
+		cfg.Budgets = []workloads.Budget{{Of: protected, UseMax: true}}
+	}
 	engine, err := sim.New(cfg, policy, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -79,6 +86,20 @@ func randomJobs(r *rand.Rand, wholeGroups bool) []workloads.Job {
 	return jobs
 }
 
+// protectSome puts half of the jobs under a budget, and gives some the priority that also stands for
+// "any" in the cached dry runs.
+func protectSome(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
+	for i := range jobs {
+		if r.IntN(2) == 0 {
+			jobs[i].Labels = map[string]string{"protected": "yes"}
+		}
+		if r.IntN(6) == 0 {
+			jobs[i].Priority = math.MaxInt32
+		}
+	}
+	return jobs
+}
+
 func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
 	withVictims := 0
 	compare := func(b *binder, tx *sim.Tx, j int32) {
@@ -108,6 +129,7 @@ func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
 			options = inPermit
 		}
 		simulate(t, options, 4+r.IntN(12), randomJobs(r, seed%2 == 0), compare)
+		simulate(t, workloadAware, 4+r.IntN(12), protectSome(r, randomJobs(r, false)), compare)
 	}
 	if withVictims < 100 {
 		t.Errorf("%d searches found victims: the test is too easy", withVictims)
