@@ -38,7 +38,9 @@ type dryRuns struct {
 	thresholds []int32
 	costs      []plugins.PreemptionCost
 
-	lowest []int32 // the lowest threshold of each 64 nodes
+	// By word.
+	lowest   []int32  // threshold
+	cheapest []uint64 // the first of the known nodes with the lowest cost, as a bit; 0 if none is known
 }
 
 func newDryRuns(key preemptor, words int) *dryRuns {
@@ -51,6 +53,7 @@ func newDryRuns(key preemptor, words int) *dryRuns {
 		thresholds: slices.Repeat([]int32{order.Highest}, 64*words),
 		costs:      make([]plugins.PreemptionCost, 64*words),
 		lowest:     make([]int32, words),
+		cheapest:   make([]uint64, words),
 	}
 }
 
@@ -109,8 +112,25 @@ func (k *binder) refresh(v sim.View, pod int32, r *dryRuns, word int) {
 		setBit(r.known, node, !nominated && r.costs[node].Pods > 0)
 	}
 	k.ignoresNominees = false
-	r.stale[word] = 0
 	r.lowest[word] = slices.Min(r.thresholds[first : first+64])
+	r.updateCheapest(word)
+	r.stale[word] = 0
+}
+
+// updateCheapest follows the new costs of a word's stale nodes.
+func (r *dryRuns) updateCheapest(word int) {
+	rivals := r.known[word]
+	if kept := r.cheapest[word] &^ r.stale[word]; kept != 0 {
+		rivals &= kept | r.stale[word]
+	}
+	costs := r.costs[word<<6:]
+	cheapest := rivals & -rivals
+	for ; rivals != 0; rivals &= rivals - 1 {
+		if costs[bits.TrailingZeros64(rivals)].Less(&costs[bits.TrailingZeros64(cheapest)]) {
+			cheapest = rivals & -rivals
+		}
+	}
+	r.cheapest[word] = cheapest
 }
 
 // threshold returns a node's entries in r.thresholds and r.costs.

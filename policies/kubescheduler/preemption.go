@@ -135,9 +135,9 @@ func (k *binder) cheapestNode(v sim.View, pod int32, a *podTerms) int32 {
 	for i, word := range wordsFrom(k.marks, from) {
 		k.refresh(v, pod, r, i)
 		word &= r.below(i, priority)
-		// Unless the search can stop in this word, candidates with more important victims are only counted.
-		if a == nil && best >= 0 && least.Violations == 0 && bits.OnesCount64(word) < wanted {
-			costlier := word & r.known[i] &^ r.below(i, least.Highest+1)
+		// Unless the search can stop in this word, the candidates that its cheapest beats are only counted.
+		if a == nil && word&r.cheapest[i] != 0 && bits.OnesCount64(word) < wanted {
+			costlier := word & r.known[i] &^ r.cheapest[i]
 			wanted -= bits.OnesCount64(costlier)
 			word &^= costlier
 		}

@@ -112,7 +112,7 @@ func (s *Victims) Cheaper(than *Victims) bool {
 // PreemptionCost is what Cheaper compares of a node's victims.
 type PreemptionCost struct {
 	Pods, Violations int32
-	Highest          int32 // the highest priority of a victim
+	highest          int32 // the highest priority of a victim
 	Started          int64 // ns: the earliest start among the victims of that priority
 	sum              int64
 }
@@ -123,7 +123,7 @@ func (s *Victims) Cost() (c PreemptionCost) {
 		return c
 	}
 	c.Pods, c.Violations = int32(len(s.Victims)), int32(s.Violations)
-	c.Highest, c.Started = s.Victims[0].Priority, s.Victims[0].Started
+	c.highest, c.Started = s.Victims[0].Priority, s.Victims[0].Started
 	for i := range s.Victims {
 		c.sum += int64(s.Victims[i].Priority) + 1<<31
 	}
@@ -135,8 +135,8 @@ func (c *PreemptionCost) Less(than *PreemptionCost) bool {
 	switch {
 	case c.Violations != than.Violations:
 		return c.Violations < than.Violations
-	case c.Highest != than.Highest:
-		return c.Highest < than.Highest
+	case c.highest != than.highest:
+		return c.highest < than.highest
 	case c.sum != than.sum:
 		return c.sum < than.sum
 	case c.Pods != than.Pods:
