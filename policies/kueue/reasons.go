@@ -80,6 +80,8 @@ func (k *admitter) explain(tx *sim.Tx, j int32) string {
 		return k.placer.explain(tx, j)
 	}
 	var a admission.Assignment
+	restore := k.snapshot.setAside(tx.Queue(j)) // a blocked cycle may resume after until
+	defer restore()
 	k.snapshot.begin(tx, false)
 	k.scheduler.Nominate(k.track(tx.View, j), &a)
 	k.left = append(k.left, j) // it may not be queued yet

@@ -121,6 +121,13 @@ func (r *snapshot) domainsOf(w int32) []domainAssignment {
 	return r.found[q]
 }
 
+// setAside keeps the topology assignment of a queue's head from being overwritten until restore is called.
+func (r *snapshot) setAside(q int32) (restore func()) {
+	found, shared := r.found[q], r.shared[q]
+	r.found[q] = nil
+	return func() { r.found[q], r.shared[q] = found, shared }
+}
+
 // share gives a head the topology assignment of an equal one.
 func (r *snapshot) share(from, to int32) {
 	q := r.work[to].queue

@@ -95,3 +95,26 @@ func TestALauncherWithoutQuotaWaitsForANode(t *testing.T) {
 		t.Errorf("the job finishes at %d ns, want 110 s", finish)
 	}
 }
+
+// The messages for the jobs that wait at until need nominations, while the second job has one already.
+func TestABlockedCycleResumesAfterUntil(t *testing.T) {
+	cfg := &sim.Config{Cluster: hostsInRacks(t, 1), Timing: sim.Instant, Until: 50 * sec,
+		Flavors: []topology.Flavor{{Name: "any"}}, Queues: []quota.Queue{borrower(0, "", quota.Preemption{})}}
+	cfg.PodsReady.Enabled, cfg.PodsReady.BlockAdmission, cfg.PodsReady.Timeout = true, true, 1000*sec
+	for i := range int64(3) {
+		j := job(fmt.Sprint("j", i), i, 1, 1+i, 10)
+		j.Queue, j.Row, j.Startup = "q0", i, 100*sec
+		cfg.Jobs = append(cfg.Jobs, j)
+	}
+	e, err := sim.New(cfg, NewPolicy("gang-topology", nil), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := e.Run()
+	e.Follow(r, nil)
+	for j, want := range []int64{110, 210, 310} {
+		if row, _ := r.Outcome(j); row.Finish != want*sec {
+			t.Errorf("job %d finishes at %d ns, want %d s", j, row.Finish, want)
+		}
+	}
+}
