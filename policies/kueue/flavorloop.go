@@ -15,15 +15,20 @@ type flavorLoop struct {
 	tried [][quota.Resources]int8
 	steps int // attempts since tried was saved
 	until int // attempts after which tried is replaced
+
+	// closed holds for the rest of the epoch. Several heads that loop see their repetitions in
+	// different cycles, and would otherwise keep each other going.
+	closed bool
 }
 
-// closes reports whether a head's last tried flavors repeat within an epoch (Brent's algorithm).
+// closes reports whether a head's last tried flavors have repeated within an epoch (Brent's algorithm).
 func (r *flavorLoop) closes(job int32, epoch int64, tried [][quota.Resources]int8) bool {
 	if r.job != job || r.epoch != epoch || r.until == 0 {
 		*r = flavorLoop{job: job, epoch: epoch, tried: append(r.tried[:0], tried...), until: 1}
 		return false
 	}
-	if slices.Equal(r.tried, tried) {
+	r.closed = r.closed || slices.Equal(r.tried, tried)
+	if r.closed {
 		return true
 	}
 	if r.steps++; r.steps == r.until {

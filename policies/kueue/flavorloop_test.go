@@ -57,6 +57,11 @@ func TestFlavorLoopDetection(t *testing.T) {
 			if steps < lead+length && steps < length {
 				t.Errorf("%d and %d: after %d states", lead, length, steps)
 			}
+			for n := lead; n < lead+length; n++ { // another head may cause further cycles
+				if !r.closes(7, 3, state(n)) {
+					t.Errorf("%d and %d: open again at state %d", lead, length, n)
+				}
+			}
 			if r.closes(7, 4, state(lead)) || r.closes(8, 4, state(lead)) {
 				t.Errorf("%d and %d: closes after a change", lead, length)
 			}
