@@ -41,6 +41,10 @@ type admitter struct {
 	block     admissionBlock
 	stale     staleReasons
 	reasons   reasonClasses
+
+	// entriesEpoch is the epoch before the entries that are being applied. Flavor loops go by it, so
+	// that it does not matter whether another head is parked earlier in the cycle or with its group.
+	entriesEpoch int64
 }
 
 func (k *admitter) Reset(v sim.View) {
@@ -259,7 +263,7 @@ func (k *admitter) refuseAlone(w int32, r refusal) {
 		return
 	}
 	k.keepAtHead(q, w, r.why)
-	if k.scheduler.Pending(w) && !q.loop.closes(k.work[w].job, k.epoch, k.scheduler.Tried(w)) {
+	if k.scheduler.Pending(w) && !q.loop.closes(k.work[w].job, k.entriesEpoch, k.scheduler.Tried(w)) {
 		k.markDirty(q.tree)
 	}
 }

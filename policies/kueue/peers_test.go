@@ -107,6 +107,29 @@ func randomBorrowers(t *testing.T, r *rand.Rand) *sim.Config {
 	return cfg
 }
 
+// addFlavorLoop adds a queue whose jobs have two PodSets, of which each flavor holds one. They swap
+// flavors in every cycle while they wait for nodes, so the number of cycles decides which they get.
+func addFlavorLoop(r *rand.Rand, cfg *sim.Config) {
+	cfg.Flavors = []topology.Flavor{{Name: "first"}, {Name: "second"}}
+	withQuota := func(gpus int64) []quota.Group {
+		g := quota.Group{Covers: [4]bool{true}, Flavors: []quota.FlavorQuota{{Flavor: 0}, {Flavor: 1}}}
+		for i := range g.Flavors {
+			g.Flavors[i].Quota[topology.GPU].Nominal = gpus * topology.Milli
+		}
+		return []quota.Group{g}
+	}
+	q := quota.Queue{Name: "loop", Cohort: "lender", Groups: withQuota(0)} // it borrows, so it is not always first
+	cfg.Queues = append(cfg.Queues, q)
+	cfg.Cohorts = []quota.Cohort{{Name: "lender", Groups: withQuota(8)}}
+	for n := range 6 {
+		j := job(fmt.Sprint(q.Name, "-", n), r.Int64N(400), 1, 8, 50+r.Int64N(300))
+		j.Queue, j.PodSets = q.Name, append(j.PodSets, j.PodSets[0])
+		j.PodSets[0].Name, j.PodSets[1].Name = "leader", "worker"
+		cfg.Jobs = append(cfg.Jobs, j)
+	}
+	sortBySubmit(cfg.Jobs)
+}
+
 func TestGroupsChangeNoResult(t *testing.T) {
 	var saved int
 	for seed := range uint64(60) {
@@ -114,8 +137,15 @@ func TestGroupsChangeNoResult(t *testing.T) {
 		cfg := randomBorrowers(t, r)
 		name := []string{"gang", "gang-topology"}[r.IntN(2)]
 		params := map[string]string{"version": []string{"0.17", "0.19", "0.19", "0.20"}[r.IntN(4)]}
-		got, few := runGrouped(t, cfg, NewPolicy(name, params), 0)
-		want, many := runGrouped(t, cfg, NewPolicy(name, params), math.MaxInt)
+		if seed%2 == 0 {
+			addFlavorLoop(r, cfg)
+		}
+		grouped, alone := NewPolicy(name, params), NewPolicy(name, params)
+		got, few := runGrouped(t, cfg, grouped, 0)
+		want, many := runGrouped(t, cfg, alone, math.MaxInt)
+		if a, b := grouped.Admitter.(*admitter).cycle, alone.Admitter.(*admitter).cycle; a != b {
+			t.Errorf("seed %d: %d cycles with groups, and %d without", seed, a, b)
+		}
 		if got.Digest != want.Digest || !reflect.DeepEqual(got.Books, want.Books) || !reflect.DeepEqual(got.Jobs, want.Jobs) {
 			t.Errorf("seed %d: the digests, the ledgers or the reasons differ", seed)
 		}
