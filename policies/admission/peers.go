@@ -192,7 +192,8 @@ func (k *Scheduler) processWithPeers() {
 		k.process(e)
 		// What a blocked entry reserves matters only to later ones that may be accepted.
 		changed := len(k.charged) > charged && (p.hopeful > 0 || e.hopeful())
-		if changed {
+		// The caller retries a head with untried flavors, and needs to know which peers came after it.
+		if changed || k.Pending(e.Workload) {
 			k.resumePeers(&position)
 		}
 		switch {

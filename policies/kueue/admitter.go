@@ -41,10 +41,6 @@ type admitter struct {
 	block     admissionBlock
 	stale     staleReasons
 	reasons   reasonClasses
-
-	// entriesEpoch is the epoch before the entries that are being applied. Flavor loops go by it, so
-	// that it does not matter whether another head is parked earlier in the cycle or with its group.
-	entriesEpoch int64
 }
 
 func (k *admitter) Reset(v sim.View) {
@@ -241,6 +237,9 @@ func (k *admitter) apply(tx *sim.Tx, e *admission.Entry) {
 	default:
 		stays := q.strict || e.Requeue != admission.Generic || k.scheduler.Pending(w)
 		r := refusal{why: k.reasonOf(tx.View, e), parks: !stays}
+		if r.parks {
+			k.epoch++ // at the entry's turn, even if its group is parked later: flavor loops read it
+		}
 		if g := q.peers.group; g != nil {
 			k.refuseMember(g, e, r)
 		} else {
@@ -257,13 +256,12 @@ func (k *admitter) refuseAlone(w int32, r refusal) {
 	}
 	q.peers.refused = true
 	if r.parks {
-		k.epoch++
 		k.markInadmissible(q, w, r.why)
 		k.markDirty(q.tree)
 		return
 	}
 	k.keepAtHead(q, w, r.why)
-	if k.scheduler.Pending(w) && !q.loop.closes(k.work[w].job, k.entriesEpoch, k.scheduler.Tried(w)) {
+	if k.scheduler.Pending(w) && !q.loop.closes(k.work[w].job, k.epoch, k.scheduler.Tried(w)) {
 		k.markDirty(q.tree)
 	}
 }

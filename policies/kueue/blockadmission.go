@@ -41,7 +41,6 @@ func (g *admissionBlock) opens(wl *workload) bool {
 // applyAll commits the entries of a cycle until admission is blocked.
 func (k *admitter) applyAll(tx *sim.Tx, entries []*admission.Entry) {
 	k.noteProgress(entries)
-	k.entriesEpoch = k.epoch
 	for i, e := range entries {
 		if e.Status == admission.Assumed && k.block.closed() {
 			k.block.held = entries[i:]

@@ -176,7 +176,6 @@ func (k *admitter) refuseGroups() {
 		g.version++
 		g.parked, g.reason, g.refusedIn, g.decided = g.outcome.parks, g.outcome.why, g.version, 0
 		if g.parked {
-			k.epoch++
 			k.markDirty(k.queueOf(g.heads[0]).tree)
 		} else {
 			g.keptIn = g.version
