@@ -22,26 +22,38 @@ func (c *attemptCounter) Cycle(tx *sim.Tx) bool {
 	return tried
 }
 
-// A waiting job whose terms count only its own pods is not tried again for each pod that ends.
+// A waiting job with one pod per host is not tried again for each pod that ends.
 func TestABacklogWithAntiAffinityTakesLinearAttempts(t *testing.T) {
 	const jobs = 300
-	for _, name := range []string{"per-pod", "coscheduling", "native-gang"} {
+	for _, c := range []struct {
+		policy      string
+		gpusPerHost int64 // and a pod has one
+		pods        int32
+		timing      sim.Timing
+	}{
+		{"per-pod", 2, 2, sim.Instant},
+		{"per-pod", 1, 1, sim.Kubernetes}, // pods of larger jobs would interleave and deadlock
+		{"coscheduling", 1, 2, sim.Kubernetes},
+		{"native-gang", 1, 2, sim.Kubernetes},
+	} {
 		var list []workloads.Job
 		for i := range int64(jobs) {
-			j := job(0, 100+i, 2)
+			j := job(0, 100+i, c.pods)
 			j.AntiAffinity = []workloads.PodTerm{{Level: "host"}}
 			list = append(list, j)
 		}
-		d, _ := policies.Lookup(name)
+		d, _ := policies.Lookup(c.policy)
 		policy := d.New(nil)
 		counter := &attemptCounter{Binder: policy.Binder}
 		policy.Binder = counter
-		e, err := sim.New(cluster(t, 4, 2, list...), policy, nil)
+		cfg := cluster(t, 4, c.gpusPerHost, list...)
+		cfg.Timing = c.timing
+		e, err := sim.New(cfg, policy, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if last := e.Run().Jobs[jobs-1]; last.State != sim.Finished || counter.attempts > 8*jobs {
-			t.Errorf("%s: %d attempts for %d jobs, of which the last is %v", name, counter.attempts, jobs, last.State)
+			t.Errorf("%s: %d attempts for %d jobs, of which the last is %v", c.policy, counter.attempts, jobs, last.State)
 		}
 	}
 }

@@ -25,7 +25,8 @@ type podClass struct {
 type classKey struct {
 	shape    capacity.Shape
 	domain   int32 // the assigned domain, usually a host
-	job      int32 // set once the terms count some of the job's own pods
+	job      int32 // set if the terms count the job's own pods, unless equal jobs share the class
+	unbound  int32 // while they share it: the unbound pods of the PodSet, on which the reason depends
 	jobTerms int32 // index in termIndex.distinct
 	set      int32 // index of the PodSet in its job
 	pod      int32 // set for a pod with a nominated node
@@ -78,7 +79,11 @@ func (k *binder) class(v sim.View, p, set, priority int32) int32 {
 		j = v.JobOf(p)
 		first, _ := v.SetsOf(j)
 		key.jobTerms, key.set = k.counters.indexOf[j], set-first
-		if a.owns() && (k.counters.countsOwnPods(j) || j == k.separating) {
+		switch {
+		case !a.owns():
+		case key.domain < 0 && k.sharesClass(j, a):
+			key.unbound = v.Unbound(set)
+		default:
 			key.job = j
 		}
 	}
@@ -100,6 +105,15 @@ func (k *binder) class(v sim.View, p, set, priority int32) int32 {
 		k.classes[class].nominated = v.NominatedNode(p)
 	}
 	return class
+}
+
+// sharesClass reports whether a job whose terms count its own pods may be in one class with equal jobs.
+// The ledger must not see a difference. That holds while only a lack of resources can reject the job,
+// and while attempts take no time: a timed attempt ends the latency of one job only.
+func (k *binder) sharesClass(j int32, a *podTerms) bool {
+	readsOthers := slices.ContainsFunc(a.reads, func(r ref) bool { return r >= 0 })
+	hasNode := k.counters.countsOwnPods(j) || j == k.separating
+	return k.queue == nil && !k.preempts && !readsOthers && !hasNode
 }
 
 func (k *binder) newClass(key classKey) int32 {

@@ -5,8 +5,8 @@
 // When a pod is unschedulable, its equivalence class is parked until an event can help it. If
 // attempts and backoffs take no time, pods wait in a queue.Classes; otherwise in a queue.Queue.
 //
-// A job whose terms count its own pods shares the classes of equal jobs until one of its pods has a
-// node. It then has classes of its own, and is tried again after every pod deletion.
+// A job whose terms count its own pods has classes of its own, and is tried again after every pod
+// deletion. If attempts take no time, it may share those of equal jobs until one of its pods has a node.
 //
 // A pinned pod that fits is bound without a search. State is kept for live pods and jobs; any other
 // takes only its entries in the indexes.

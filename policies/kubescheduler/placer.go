@@ -1,8 +1,6 @@
 package kubescheduler
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
@@ -41,16 +39,6 @@ func (p *Placer) Observe(v sim.View, s sim.Signal) {
 
 // HasTerms reports whether the nodes that suit a pod depend on where other pods are.
 func (p *Placer) HasTerms(v sim.View, pod int32) bool { return p.k.termsOf(v, pod) != nil }
-
-// TermsKey returns a number that is equal for jobs with equal terms, or 0 for none. It returns false if
-// the terms count some of the job's own pods now, so that no other job has the same choice of nodes.
-func (p *Placer) TermsKey(j int32) (key int32, shared bool) {
-	t := p.k.counters
-	if t == nil || !slices.ContainsFunc(t.of(j).sets, func(a podTerms) bool { return len(a.reads) > 0 }) {
-		return 0, true
-	}
-	return t.indexOf[j] + 1, !t.countsOwnPods(j)
-}
 
 // Fits reports whether a node passes all filters for a pod.
 func (p *Placer) Fits(v sim.View, pod, node int32) bool {

@@ -220,11 +220,8 @@ func (b *binder) requeue(v sim.View, j int32) {
 		return
 	}
 	var c int32
-	termsKey, sharesTerms := b.placer.TermsKey(j)
-	readsOthers := terms && b.placer.SeesOtherJobs(j) != nil
-	if shared && sharesTerms && !readsOthers && !nominated(v, j) {
-		c = b.sharedClass(v, j, termsKey)
-		b.classes[c].terms = terms
+	if shared && !terms && !nominated(v, j) {
+		c = b.sharedClass(v, j)
 	} else {
 		c = b.ownClass()
 		b.classes[c].terms = terms
@@ -254,14 +251,14 @@ func (b *binder) ownClass() (c int32) {
 	return int32(len(b.classes) - 1)
 }
 
-func (b *binder) sharedClass(v sim.View, j, termsKey int32) int32 {
+func (b *binder) sharedClass(v sim.View, j int32) int32 {
 	b.key = b.key[:0]
 	add := func(values ...int32) {
 		for _, n := range values {
 			b.key = binary.LittleEndian.AppendUint32(b.key, uint32(n))
 		}
 	}
-	add(b.requiredLevel(v, j), termsKey)
+	add(b.requiredLevel(v, j))
 	if b.Preemption {
 		add(priority(v, j))
 	}
@@ -296,7 +293,7 @@ func (b *binder) park(j int32, why sim.Reason) {
 // wake lets the parked classes be tried again.
 func (b *binder) wake(termsOnly bool) {
 	b.queue.WakeIf(func(c int32) bool {
-		woken := !termsOnly || b.classes[c].terms && b.classes[c].own // the terms of a shared class count no pod
+		woken := !termsOnly || b.classes[c].terms
 		if j := b.queue.First(c); woken && b.classes[c].own && j != order.None {
 			b.tx.Reclassify(j)
 		}
