@@ -129,17 +129,20 @@ func panics(f func()) (yes bool) {
 	return false
 }
 
-// Logarithmic time needs towers of all heights: each level has about a quarter of the
-// items of the one below.
+// Logarithmic time needs towers of all heights: each low level has about a quarter of the
+// items of the one below, and each high level an eighth.
 func TestHeightsAreGeometric(t *testing.T) {
-	const n = 1 << 16
+	const n = 1 << 18
 	var atLeast [levels + 1]int
 	for i := range int32(n) {
 		for h := 1; h <= height(i); h++ {
 			atLeast[h]++
 		}
 	}
-	for h, want := 2, n/4; h <= levels && want >= 64; h, want = h+1, want/4 {
+	want := n
+	for i, ratio := range []int{4, 4, 4, 8, 8} {
+		h := i + 2
+		want /= ratio
 		if got := atLeast[h]; got < want*3/4 || got > want*5/4 {
 			t.Errorf("%d of %d items reach height %d, want about %d", got, n, h, want)
 		}
