@@ -21,8 +21,9 @@ type admitter struct {
 	epoch    int64         // grows whenever a failed attempt may succeed again
 	wake     int64
 
-	walk []cursor
-	sets []podSet
+	walk   walk
+	walked int // jobs that the last pass visited, by which tests measure the work
+	sets   []podSet
 }
 
 func (a *admitter) Reset(v sim.View) {

@@ -35,7 +35,7 @@ func TestDistinctTimesCostNoWalkAndNoMemory(t *testing.T) {
 	}
 	a, walked, classes := p.Admitter.(*admitter), 0, 0
 	for e.Step() {
-		walked, classes = max(walked, len(a.walk)), max(classes, len(a.queue.classes))
+		walked, classes = max(walked, a.walked), max(classes, len(a.queue.classes))
 	}
 	if walked == 0 || walked > 4 || classes > 2*spareClasses {
 		t.Errorf("a pass visited %d jobs, and %d classes were kept", walked, classes)

@@ -34,7 +34,8 @@ func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
 	return f
 }
 
-// followFamily adds to the walk the next class of a job's family that may start or reserve.
+// followFamily takes the first job of a class, and adds to the walk the next class of its family that
+// may start or reserve.
 func (a *admitter) followFamily(v sim.View, at cursor, mayReserve bool) {
 	heads := at.class.heads
 	if len(heads) == 0 || !at.before(heads[len(heads)-1].rank) {
@@ -46,7 +47,7 @@ func (a *admitter) followFamily(v sim.View, at cursor, mayReserve bool) {
 	}
 	for i := firstAfter(heads, at.rank); i < len(heads); i++ {
 		if heads[i].length <= longest {
-			a.walk = insert(a.walk, heads[i])
+			a.walk.push(heads[i])
 			return
 		}
 	}

@@ -65,6 +65,9 @@ func (p period) holds(notBefore, length int64) bool {
 	return slurmcore.After(max(p.from, notBefore), length) <= p.to
 }
 
+// reaches reports whether the period begins before a time and lasts until then.
+func (p period) reaches(t int64) bool { return p.from < t && t <= p.to }
+
 // follow brings the index up to date.
 func (x *gapIndex) follow(v sim.View, t *timelines) {
 	for node := range t.editedAfter(x.edits) {
@@ -256,13 +259,26 @@ func (x *gapIndex) firstFit(pods int32, length int64, starts period, own *alloca
 	return sim.Never
 }
 
+// leadsInto reports whether a gap reaches a reservation on one of its own nodes.
+func (x *gapIndex) leadsInto(own *allocation) bool {
+	for _, pt := range own.parts {
+		gaps := x.byNode[pt.node]
+		for i := range gaps {
+			if gaps[i].reaches(own.from) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // markExtended marks the gaps that reach a reservation on its own nodes.
 func (x *gapIndex) markExtended(own *allocation) {
 	for _, pt := range own.parts {
 		gaps := x.byNode[pt.node]
 		for i := range gaps {
 			g := &gaps[i]
-			if g.to < own.from || g.from >= own.from {
+			if !g.reaches(own.from) {
 				continue
 			}
 			if g.shared.extendedIn != x.searches {

@@ -109,6 +109,33 @@ func TestOnlyNewReservationsVisitNodes(t *testing.T) {
 	}
 }
 
+// Short jobs end early on one node, which cannot help the equal jobs that wait for all nodes.
+func TestEqualReservationsShareASearch(t *testing.T) {
+	const wide, short = 50, 40
+	cfg := emptyCluster(t, 4, 1)
+	add := func(pods int32, submit, duration, requested int64) {
+		set := workloads.PodSet{Name: "main", Count: pods, Request: topology.Resources{topology.GPU: topology.Milli}}
+		row := int64(len(cfg.Jobs))
+		cfg.Jobs = append(cfg.Jobs, workloads.Job{ID: fmt.Sprint("j", row), Row: row, Queue: "q", Submit: submit,
+			Duration: duration, RequestedTime: requested, PodSets: []workloads.PodSet{set}})
+	}
+	add(3, 0, 1000*minute, 1000*minute)
+	for range wide {
+		add(4, 0, 60*minute, 60*minute)
+	}
+	for i := range int64(short) {
+		add(1, (1+10*i)*minute, minute, 5*minute)
+	}
+	_, a := runConservative(t, cfg, options{depth: 100})
+	var searches int64
+	for _, x := range a.gaps.indexes {
+		searches += x.searches
+	}
+	if searches < wide || searches > 4*(wide+short) {
+		t.Errorf("%d searches for %d reservations and %d early ends", searches, wide, short)
+	}
+}
+
 // Every job has its own shape. Each early end is on a node of its own, so one reservation moves.
 func TestManyShapesShareIndexes(t *testing.T) {
 	cfg := emptyCluster(t, 100, 1)

@@ -100,6 +100,24 @@ func (g *gapSearch) firstFit(v sim.View, c *class, starts period, own *allocatio
 	return starts.from
 }
 
+// mayFitEarlier reports whether the gaps hold a reserved job before its start. The job's own room
+// counts only where a gap leads into it. Without such a gap, one search answers for the whole class
+// until the plan is edited.
+func (g *gapSearch) mayFitEarlier(v sim.View, r *allocation) bool {
+	c := r.class
+	for i := range c.sets {
+		x := g.boundOf(v, &c.sets[i])
+		if x != nil && x.leadsInto(r) {
+			return g.firstFit(v, c, period{v.Now(), r.from}, r) != sim.Never
+		}
+	}
+	if c.firstFitAfter != g.edits {
+		c.firstFit = g.firstFit(v, c, period{v.Now(), sim.Never}, nil)
+		c.firstFitAfter = g.edits
+	}
+	return c.firstFit < r.from
+}
+
 // earliest returns a job's earliest allocation after now and before a time, or nil. The result is
 // always that of earliestByEnds, which it calls where the gaps do not know the room of the nodes.
 func (s *selector) earliest(v sim.View, j int32, c *class, before int64) *allocation {

@@ -10,9 +10,11 @@ import (
 // pass walks the pending jobs in order of priority and reports whether it started one.
 func (a *admitter) pass(tx *sim.Tx) (started bool) {
 	v, confirmed := tx.View, 0 // a.reserved[:confirmed] belong to jobs that the walk has passed
-	a.walk = append(a.walk[:0], a.queue.heads...)
-	for i := 0; i < len(a.walk); i++ {
-		j, c := a.walk[i].job, a.walk[i].class
+	a.walk.begin(a.queue.heads)
+	for a.walked = 0; len(a.walk) > 0; a.walked++ {
+		at := a.walk.pop()
+		j, c := at.job, at.class
+		isHead := j == c.jobs[0]
 		var r *allocation
 		if confirmed < a.depth {
 			r = a.reserve(v, j, c, confirmed)
@@ -27,11 +29,14 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 		default:
 			confirmed++
 		}
-		if a.followFamily(v, a.walk[i], confirmed < a.depth); r == nil {
+		if isHead {
+			a.followFamily(v, at, confirmed < a.depth)
+		}
+		if r == nil {
 			continue
 		}
 		if next, ok := a.queue.next(v, c, j); ok {
-			a.walk = insert(a.walk, next)
+			a.walk.push(next)
 		}
 	}
 	a.dropReservations(confirmed)
@@ -86,7 +91,7 @@ func (a *admitter) stays(v sim.View, r *allocation) bool {
 	if !a.mayAdvance(v, r) {
 		return true
 	}
-	if a.gaps == nil || a.gaps.firstFit(v, r.class, period{v.Now(), r.from}, r) != sim.Never {
+	if a.gaps == nil || a.gaps.mayFitEarlier(v, r) {
 		return false
 	}
 	r.class.failedIn = a.epoch

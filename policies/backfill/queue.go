@@ -19,6 +19,9 @@ type class struct {
 	jobs     []int32 // ascending
 	head     rank    // of the first job
 	failedIn int64   // the admitter's epoch at its last failed attempt
+
+	// The first start that the gaps allowed after a number of edits of the plan.
+	firstFit, firstFitAfter int64
 }
 
 type classKey struct {
