@@ -136,10 +136,6 @@ type Scheduler struct {
 	Room   Topology
 	Locals LocalQueues // nil without admission fair sharing
 
-	// Monotone, if set, reports whether Room still fits a workload after any further removal, which
-	// spares most of the topology checks in a search for victims.
-	Monotone func(w int32) bool
-
 	names         []int32 // per queue: its rank by name
 	generation    []int64 // per queue: counts changes of its admitted workloads
 	arena         *order.Arena
@@ -151,6 +147,8 @@ type Scheduler struct {
 	unused      []*savedNominations
 	nominations int64 // computed ones; tests bound their growth
 	searches    int64 // for victims
+	candidates  int64 // that those removed or counted; tests bound their growth
+	instant     int64 // counts cycles and single nominations, between which time may pass
 
 	ranks     rankings
 	search    search

@@ -61,7 +61,11 @@ type cursor struct {
 
 // start returns a cursor at the first candidate of a queue's list.
 func (k *Scheduler) start(a *preemptor, queue int32, list *order.List) cursor {
-	c := cursor{list: list, policy: k.policyFor(a, queue), item: order.None}
+	return k.startUnder(a, k.policyFor(a, queue), queue, list)
+}
+
+func (k *Scheduler) startUnder(a *preemptor, policy quota.Policy, queue int32, list *order.List) cursor {
+	c := cursor{list: list, policy: policy, item: order.None}
 	if c.policy == quota.Never || list.First() == order.None {
 		return c
 	}

@@ -69,7 +69,7 @@ func (e *Entry) LacksPlace() bool {
 func (k *Scheduler) Cycle(heads []int32) []*Entry { return k.CycleWithPeers(heads, nil, nil) }
 
 func (k *Scheduler) runCycle(heads []int32) []*Entry {
-	k.search.orders.forget()
+	k.instant++
 	k.cycle++
 	k.nominateAll(heads)
 	k.presort()

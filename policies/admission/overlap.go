@@ -29,5 +29,4 @@ func (k *Scheduler) hideVictims(hide bool) {
 		}
 		k.ranks.touch(k.Work[w].Queue)
 	}
-	k.search.orders.forget()
 }

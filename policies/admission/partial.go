@@ -100,6 +100,6 @@ func (a *Assignment) copyFrom(b *Assignment) {
 
 // Nominate computes one workload's assignment in the current state.
 func (k *Scheduler) Nominate(w int32, a *Assignment) {
-	k.search.orders.forget()
+	k.instant++
 	k.nominate(w, a)
 }

@@ -38,7 +38,7 @@ type search struct {
 	class    []relation         // per ancestor: the relation of queues with that lowest common ancestor
 	hasClass [numRelations]bool // of those nodes
 
-	orders       orderCache
+	surplus      []surplus
 	several      []quota.FR
 	onlyOne      [1]quota.FR
 	oneUsage     [1]quota.Item
@@ -111,7 +111,7 @@ func (s *search) answers(w int32, a *Assignment) bool {
 
 func (s *search) begin(w int32, usage []quota.Item, contested []quota.FR, room bool) {
 	s.w, s.queue, s.usage, s.contested, s.withTopology = w, s.k.Work[w].Queue, usage, contested, room
-	s.targets = s.targets[:0]
+	s.targets, s.surplus = s.targets[:0], s.surplus[:0]
 }
 
 func (s *search) contest(fr quota.FR) {
@@ -258,20 +258,23 @@ func (s *search) exceeds(node, ceiling int32) bool {
 	return true
 }
 
-// attempt removes candidates until the request fits, then puts back those it can.
+// attempt searches with or without borrowing.
 func (s *search) attempt(borrow bool) bool {
-	s.targets = s.targets[:0]
-	if s.exceedsOwnLimit(borrow) {
+	switch {
+	case s.exceedsOwnLimit(borrow):
 		return false
+	case !borrow && s.mayHaveSurplus():
+		return s.attemptWithSurplus()
 	}
-	if !borrow && s.canUseCache() {
-		if found, sure := s.attemptByQuota(); sure {
-			return found
-		}
-		s.targets = s.targets[:0]
-	}
+	return s.takeAndFillBack(borrow, nil)
+}
+
+// takeAndFillBack removes candidates until the request fits, then puts back those it can. If others
+// counts the candidates of other queues, it leaves their surplus in place.
+func (s *search) takeAndFillBack(borrow bool, others *byState) bool {
+	s.targets, s.surplus = s.targets[:0], s.surplus[:0]
 	mark := s.k.Tree.Mark()
-	found := s.takeUntilFits(borrow)
+	found := s.takeUntilFits(borrow, others)
 	if found {
 		s.fillBack(borrow)
 	}
@@ -283,7 +286,7 @@ func (s *search) attempt(borrow bool) bool {
 	return found
 }
 
-func (s *search) takeUntilFits(borrow bool) bool {
+func (s *search) takeUntilFits(borrow bool, others *byState) bool {
 	onlyWithout := borrow && !s.k.Tree.Queue(s.queue).Preemption.WhileBorrow
 	for c := range s.streams {
 		stream := &s.streams[c]
@@ -291,7 +294,13 @@ func (s *search) takeUntilFits(borrow bool) bool {
 			continue
 		}
 		s.rewind(stream)
+		first := len(s.targets)
 		for src := s.top(stream); src != nil; src = s.top(stream) {
+			if others != nil && stream.class != own && s.cohortHasRoom() {
+				taken := len(s.targets) - first
+				s.surplus = append(s.surplus, surplus{at: len(s.targets), count: others[stream.kind] - taken})
+				break
+			}
 			item := src.item
 			cause := s.causeOf(item, src)
 			without := borrow && stream.class == sameCohort && cause == InCohortReclamation
@@ -365,6 +374,7 @@ func (s *search) whileBorrowing(item int32) bool {
 }
 
 func (s *search) remove(item int32, cause Cause) {
+	s.k.candidates++
 	s.targets = append(s.targets, Target{item, cause})
 	s.leave(item)
 }
@@ -416,6 +426,7 @@ func (s *search) unlist(i int) {
 // fillBack restores unneeded targets in reverse. Its swap-removal determines the victim order.
 func (s *search) fillBack(borrow bool) {
 	for i := len(s.targets) - 2; i >= 0; i-- {
+		s.restoreSurplus(i + 1)
 		item := s.targets[i].Workload
 		s.restore(item)
 		if s.fits(borrow) {
@@ -424,4 +435,5 @@ func (s *search) fillBack(borrow bool) {
 			s.leave(item)
 		}
 	}
+	s.restoreSurplus(0)
 }

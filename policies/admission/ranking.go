@@ -12,11 +12,12 @@ import (
 // sharing, then by first candidate. The next search in a cohort tree re-ranks its stale queues.
 type rankings struct {
 	k       *Scheduler
-	ranked  [ranks][][]int32 // per node: queues in order
-	lefts   [][]quota.Share  // per cohort, of blocks of its queues
-	fresh   [ranks][][]int32 // per node: queues to re-rank
-	of      [ranks][]rankKey // per queue
-	staleOf [][]int32        // per root
+	ranked  [ranks][][]int32    // per node: queues in order
+	lefts   [][]quota.Share     // per cohort, of blocks of its queues
+	fresh   [ranks][][]int32    // per node: queues to re-rank
+	of      [ranks][]rankKey    // per queue
+	counts  [][]*candidateCount // per root
+	staleOf [][]int32           // per root
 	stale   []bool
 	version []int64 // per root: counts refreshes
 	spare   []int32
@@ -63,6 +64,7 @@ func (s *rankKey) before(o *rankKey) bool {
 func (r *rankings) reset(k *Scheduler) {
 	t := k.Tree
 	*r = rankings{k: k, staleOf: make([][]int32, t.Nodes()), version: make([]int64, t.Nodes()), lefts: make([][]quota.Share, t.Nodes()), stale: make([]bool, t.Len())}
+	r.counts = make([][]*candidateCount, t.Nodes())
 	for kind := range r.ranked {
 		r.ranked[kind], r.fresh[kind], r.of[kind] = make([][]int32, t.Nodes()), make([][]int32, t.Nodes()), make([]rankKey, t.Len())
 	}
@@ -95,6 +97,7 @@ func (r *rankings) refresh(root int32) {
 	} else {
 		r.place(evictedRank, root)
 		r.place(liveRank, root)
+		r.outdateCounts(root)
 	}
 	for _, q := range r.staleOf[root] {
 		r.stale[q] = false

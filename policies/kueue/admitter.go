@@ -66,7 +66,6 @@ func (k *admitter) Reset(v sim.View) {
 		k.snapshot = snapshot{placer: k.placer, liveJobs: &k.liveJobs,
 			found: make([][]domainAssignment, len(k.queues)), shared: make([]*sharedFit, len(k.queues))}
 		k.scheduler.Room, k.groups.share = &k.snapshot, k.snapshot.share
-		k.scheduler.Monotone = k.snapshot.monotone
 	}
 	if k.usages.on(v) {
 		k.scheduler.Locals = &localQueues{&k.usages, &k.liveJobs, v}

@@ -139,7 +139,8 @@ func (r *snapshot) share(from, to int32) {
 	}
 }
 
-func (r *snapshot) monotone(w int32) bool { return r.placer.monotone(r.tx.View, r.work[w].job) }
+// Monotone lets the scheduler choose victims by quota first; see placer.monotone.
+func (r *snapshot) Monotone(w int32) bool { return r.placer.monotone(r.tx.View, r.work[w].job) }
 
 func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx.View, r.domainsOf(w)) }
 

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/gangplan/gangplan/policies/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -14,13 +13,16 @@ import (
 
 // removalCounter counts the workloads that searches for victims take off their nodes.
 type removalCounter struct {
-	admission.Topology
-	count int
+	*snapshot
+	monotone bool // false hides that the topology is
+	count    int
 }
+
+func (c *removalCounter) Monotone(w int32) bool { return c.monotone && c.snapshot.Monotone(w) }
 
 func (c *removalCounter) Leave(w int32) {
 	c.count++
-	c.Topology.Leave(w)
+	c.snapshot.Leave(w)
 }
 
 // Some queues borrow with small jobs, and large ones then need all the quota of the others.
@@ -31,12 +33,9 @@ func TestMonotoneTopologySparesRemovalsAndChangesNoVictim(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s := p.Admitter.(*admitter).scheduler
-		counter := &removalCounter{Topology: s.Room}
-		s.Room = counter
-		if !monotone {
-			s.Monotone = nil
-		}
+		k := p.Admitter.(*admitter)
+		counter := &removalCounter{snapshot: &k.snapshot, monotone: monotone}
+		k.scheduler.Room = counter
 		return e.Run().Digest, counter.count
 	}
 	var few, many int
