@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"github.com/gangplan/gangplan/policies/internal/shortcut"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -26,6 +27,7 @@ type Workload struct {
 	reserved   bool
 	stable     bool  // it came through Put, so its nominations can be saved
 	entry      int32 // its index among the heads of its last cycle
+	followers  int32 // see shortcut.Peers
 	saved      *savedNominations
 	last       lastAssignment
 	reservedAt int64
@@ -136,6 +138,8 @@ type Scheduler struct {
 	Room   Topology
 	Locals LocalQueues // nil without admission fair sharing
 
+	shortcuts shortcut.Topology // Room, if it supports them
+
 	names         []int32 // per queue: its rank by name
 	generation    []int64 // per queue: counts changes of its admitted workloads
 	arena         *order.Arena
@@ -146,8 +150,7 @@ type Scheduler struct {
 	likely      uint8      // which of the saved nominations held last
 	unused      []*savedNominations
 	nominations int64 // computed ones; tests bound their growth
-	searches    int64 // for victims
-	candidates  int64 // that those removed or counted; tests bound their growth
+	candidates  int64 // that searches for victims removed or counted; likewise
 	instant     int64 // counts cycles and single nominations, between which time may pass
 
 	ranks     rankings

@@ -40,17 +40,15 @@ type Entry struct {
 	Assignment
 	Status  Status
 	Requeue Requeue
-	Skipped string // why it was skipped
-	noPlace bool   // it no longer fits because of the topology alone
-
-	// Followers counts the peers after this one that have its outcome and no entry; see CycleWithPeers.
-	Followers int
-	peers     *peerList // nil for a head with a nomination of its own
+	Skipped string    // why it was skipped
+	noPlace bool      // it no longer fits because of the topology alone
+	round   round     // under fair sharing, its key in the cohort of its queue
+	peers   *peerList // nil for a head with a nomination of its own
 }
 
 func (e *Entry) clearOutcome() {
 	e.Status, e.Requeue, e.Skipped, e.noPlace = Waiting, Generic, "", false
-	e.Followers, e.peers = 0, nil
+	e.peers = nil
 }
 
 // Blocked reports whether the entry needs preemption but has no targets.
@@ -66,9 +64,7 @@ func (e *Entry) LacksPlace() bool {
 
 // Cycle schedules one head per queue and returns the entries in processing order, valid until the
 // next cycle. It leaves the tree unchanged: the caller charges admissions and evicts targets.
-func (k *Scheduler) Cycle(heads []int32) []*Entry { return k.CycleWithPeers(heads, nil, nil) }
-
-func (k *Scheduler) runCycle(heads []int32) []*Entry {
+func (k *Scheduler) Cycle(heads []int32) []*Entry {
 	k.instant++
 	k.cycle++
 	k.nominateAll(heads)
@@ -81,6 +77,7 @@ func (k *Scheduler) runCycle(heads []int32) []*Entry {
 	k.Tree.Undo(mark)
 	k.endSimulation()
 	k.clearVictims()
+	k.peers.lists = k.peers.lists[:0]
 	if k.taken > 0 {
 		k.Room.Clear()
 	}
@@ -102,6 +99,10 @@ func (k *Scheduler) nominateAll(heads []int32) {
 func (k *Scheduler) freshEntry(w int32, buffer *Entry) *Entry {
 	e := k.entryOf(w, buffer)
 	e.clearOutcome()
+	k.Work[w].followers = 0
+	if k.Rules.FairSharing {
+		e.round = k.firstRound(e)
+	}
 	return e
 }
 

@@ -4,6 +4,6 @@
 // kueue owns the queues and applies the outcome.
 //
 // A head that is tried repeatedly reuses an earlier nomination while the quota checks behind it give
-// the same results, and equal heads of many queues share one (see [PeerKey]).
+// the same results, and equal heads of many queues share one.
 // Admitted workloads are sorted only once a search for victims needs them.
 package admission

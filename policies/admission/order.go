@@ -18,6 +18,7 @@ func (k *Scheduler) inOrder() {
 		k.tournament()
 	case len(k.peers.lists) > 0:
 		sortPresorted(k.entries, k.classical)
+		k.peers.order = append(k.peers.order[:0], k.entries...)
 		k.processWithPeers()
 	default:
 		sortPresorted(k.entries, k.classical)

@@ -3,6 +3,7 @@ package admission
 // nominateWithoutVictims renominates an entry whose targets overlap with those of earlier entries,
 // as if their victims were gone. It reports whether the entry then fits and only has to wait.
 func (k *Scheduler) nominateWithoutVictims(e *Entry) (deferred bool) {
+	k.peers.ownSearch = true // the victims may be those of some peers only
 	mark := k.Tree.Mark()
 	for _, w := range k.victims {
 		k.free(w)

@@ -126,7 +126,9 @@ func (k *Scheduler) find() bool {
 		return false
 	}
 	k.depends.complete = false
-	k.searches++
+	if k.peers.searching && k.search.isOwnSearch() {
+		k.peers.ownSearch = true
+	}
 	if k.Rules.FairSharing {
 		return k.fair.run()
 	}

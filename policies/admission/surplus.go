@@ -33,12 +33,6 @@ type candidateCount struct {
 // byState counts evicted and live workloads, by evictedRank and liveRank.
 type byState [2]int
 
-// monotoneTopology is a Topology that can tell whether a workload that fits is sure to fit after any
-// further removal, which spares most of the topology checks in a search for victims.
-type monotoneTopology interface {
-	Monotone(w int32) bool
-}
-
 // mayHaveSurplus reports whether the attempt without borrowing can leave candidates in place.
 func (s *search) mayHaveSurplus() bool {
 	t := s.k.Tree
@@ -47,11 +41,7 @@ func (s *search) mayHaveSurplus() bool {
 	if !flat || dependsOnAge || s.ownFits() {
 		return false
 	}
-	if !s.withTopology {
-		return true
-	}
-	room, ok := s.k.Room.(monotoneTopology)
-	return ok && room.Monotone(s.w)
+	return !s.withTopology || s.k.shortcuts != nil && s.k.shortcuts.Monotone(s.w)
 }
 
 // ownFits reports whether the request fits the preemptor's queue without borrowing.

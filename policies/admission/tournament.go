@@ -56,7 +56,11 @@ func (k *Scheduler) tournament() {
 			k.process(k.entries[i])
 			continue
 		}
-		k.processTree(root)
+		if len(k.peers.lists) > 0 && k.Tree.Height(root) == 1 {
+			k.processFlat(root)
+		} else {
+			k.processTree(root)
+		}
 		k.finish(root)
 	}
 }
@@ -65,7 +69,7 @@ func (k *Scheduler) tournament() {
 func (k *Scheduler) enroll(i int32) {
 	b, q := &k.bracket, k.Work[k.entries[i].Workload].Queue
 	if cohort := k.Tree.Parent(q); cohort != quota.None {
-		b.seeds[cohort].entries = append(b.seeds[cohort].entries, contender{i, k.firstRound(k.entries[i])})
+		b.seeds[cohort].entries = append(b.seeds[cohort].entries, contender{i, k.entries[i].round})
 	}
 	for node := k.Tree.Parent(q); node != quota.None && !b.in[node]; node = k.Tree.Parent(node) {
 		b.in[node] = true
@@ -101,6 +105,15 @@ func (k *Scheduler) processTree(root int32) {
 			k.runMatch(node)
 		}
 	}
+}
+
+// processFlat processes the entries of a cohort without child cohorts, whose order is their seeding.
+func (k *Scheduler) processFlat(root int32) {
+	k.peers.order = k.peers.order[:0]
+	for _, seed := range k.bracket.seeds[root].entries {
+		k.peers.order = append(k.peers.order, k.entries[seed.entry])
+	}
+	k.processWithPeers()
 }
 
 // runSubtree runs the matches of a cohort and its descendants.
@@ -155,16 +168,20 @@ func (k *Scheduler) roundAbove(e *Entry, node int32) round {
 
 // compare orders two entries in the matches of a cohort.
 func (k *Scheduler) compare(a, b *contender) int {
+	if c := k.compareRounds(&a.round, &b.round); c != 0 {
+		return c
+	}
+	return k.byPriority(k.entries[a.entry].Workload, k.entries[b.entry].Workload)
+}
+
+func (k *Scheduler) compareRounds(a, b *round) int {
 	if k.Rules.NonBorrowingFirst && a.borrows != b.borrows {
 		if a.borrows {
 			return 1
 		}
 		return -1
 	}
-	if c := a.share.Compare(&b.share); c != 0 {
-		return c
-	}
-	return k.byPriority(k.entries[a.entry].Workload, k.entries[b.entry].Workload)
+	return a.share.Compare(&b.share)
 }
 
 // finish clears the bracket of a tree whose entries are all processed.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/policies/internal/shortcut"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -48,7 +49,7 @@ func (k *admitter) Reset(v sim.View) {
 	k.usages.reset(v)
 	k.resetTrees(v)
 	k.reasons = reasonClasses{}
-	k.groups = grouping{byKey: map[groupKey]*peerGroup{}}
+	k.groups = grouping{byKey: map[string]*peerGroup{}}
 	k.block.reset(v)
 	k.changes, k.arrived, k.idleUntil = k.changes[:0], k.arrived[:0], 0
 	if k.replacer != nil {
@@ -61,12 +62,14 @@ func (k *admitter) Reset(v sim.View) {
 	k.scheduler = admission.New(k.rules, v.Quota(), nil)
 	k.classes = classes{byJob: make([]int32, v.Jobs()), byKey: map[jobKey]int32{}}
 	k.ever = map[everKey]bool{}
+	var room shortcut.Topology
 	if k.placer != nil {
 		k.placer.reset(v)
 		k.snapshot = snapshot{placer: k.placer, liveJobs: &k.liveJobs,
 			found: make([][]domainAssignment, len(k.queues)), shared: make([]*sharedFit, len(k.queues))}
-		k.scheduler.Room, k.groups.share = &k.snapshot, k.snapshot.share
+		k.scheduler.Room, room = &k.snapshot, &k.snapshot
 	}
+	k.groups.peers = shortcut.Enable(k.scheduler, room)
 	if k.usages.on(v) {
 		k.scheduler.Locals = &localQueues{&k.usages, &k.liveJobs, v}
 	}
@@ -131,7 +134,7 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 		return true
 	}
 	k.snapshot.begin(tx, len(k.heads) > 1 || len(k.groups.awake) > 0)
-	k.entries = k.scheduler.CycleWithPeers(k.heads, k.groups.heads, k.groups.share)
+	k.entries = k.scheduler.Cycle(k.heads)
 	k.applyAll(tx, k.entries)
 	k.refuseGroups()
 	return true
@@ -239,8 +242,8 @@ func (k *admitter) apply(tx *sim.Tx, e *admission.Entry) {
 		if r.parks {
 			k.epoch++ // at the entry's turn, even if its group is parked later: flavor loops read it
 		}
-		if g := q.peers.group; g != nil {
-			k.refuseMember(g, e, r)
+		if g := q.peers.group; g != nil && !k.scheduler.Pending(w) {
+			k.refuseMember(g, w, r)
 		} else {
 			k.refuseAlone(w, r)
 		}

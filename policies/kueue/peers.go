@@ -1,15 +1,18 @@
 package kueue
 
 import (
+	"encoding/binary"
+	"maps"
 	"slices"
+	"strconv"
 
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/policies/internal/shortcut"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
 )
 
 // Every release retries the heads of a whole cohort tree, and nearly all are refused. Queues that
-// wait with one class each, and whose heads are peers (see admission.PeerKey), are therefore woken,
+// wait with one class each, and whose heads are peers (see shortcut.Peers), are therefore woken,
 // refused and parked as a group. A member is in neither list of its tree. It copies the group's state
 // when someone reads its own, and leaves the group before anything in it changes.
 
@@ -36,14 +39,6 @@ type refusal struct {
 	parks bool
 }
 
-// groupKey adds to a PeerKey what the topology and the outcome depend on.
-type groupKey struct {
-	admission.PeerKey
-	class              int32
-	demand             gpuDemand
-	strict, outsideTAS bool
-}
-
 // membership is a queue's relation to a group. It is cleared whenever the queue changes.
 type membership struct {
 	refused bool       // a head was refused since; most are admitted at once and need no group
@@ -55,17 +50,17 @@ type membership struct {
 
 // grouping holds the groups of a run.
 type grouping struct {
-	byKey map[groupKey]*peerGroup
+	peers shortcut.Peers
+	byKey map[string]*peerGroup
 	awake []*peerGroup // in the current cycle
-	heads [][]int32    // of those
-	share func(from, to int32)
+	key   []byte       // scratch
 }
 
 // join makes an active queue a member of a group, if it can. The cycle that follows gives all
 // members the same state.
 func (k *admitter) join(q *clusterQueue, head int32) bool {
 	m := &q.peers
-	if !m.refused || q.parked {
+	if !m.refused || q.parked || k.scheduler.Pending(head) {
 		return false
 	}
 	if !m.keyed {
@@ -78,7 +73,7 @@ func (k *admitter) join(q *clusterQueue, head int32) bool {
 	if len(g.heads) == 0 {
 		q.tree.groups = append(q.tree.groups, g)
 	}
-	at, _ := slices.BinarySearchFunc(g.heads, head, k.scheduler.ComparePeers)
+	at, _ := slices.BinarySearchFunc(g.heads, head, k.groups.peers.Compare)
 	g.heads = slices.Insert(g.heads, at, head)
 	m.group, m.seen = g, g.version
 	return true
@@ -90,18 +85,27 @@ func (k *admitter) groupFor(q *clusterQueue, head int32) *peerGroup {
 	if parksSingly || len(q.waiting.heads) > 1 || q.slots > 1 || q.sticky != order.None || k.block.on {
 		return nil
 	}
-	peerKey, ok := k.scheduler.PeerKey(head)
+	key, ok := k.groups.peers.AppendKey(k.groups.key[:0], head)
 	if !ok {
 		return nil
 	}
-	wl := &k.work[head]
-	key := groupKey{peerKey, wl.class, wl.demand, q.strict, wl.outsideTAS}
-	g := k.groups.byKey[key]
+	key = appendGroupKey(key, q, &k.work[head])
+	k.groups.key = key
+	g := k.groups.byKey[string(key)]
 	if g == nil {
 		g = new(peerGroup)
-		k.groups.byKey[key] = g
+		k.groups.byKey[string(key)] = g
 	}
 	return g
+}
+
+// appendGroupKey adds to the key of a head what the topology and the outcome depend on.
+func appendGroupKey(key []byte, q *clusterQueue, wl *workload) []byte {
+	key = binary.AppendVarint(key, int64(wl.class))
+	key = binary.AppendVarint(key, wl.demand.amount)
+	key = binary.AppendUvarint(key, wl.demand.models)
+	key = strconv.AppendBool(key, q.strict)
+	return strconv.AppendBool(key, wl.outsideTAS)
 }
 
 // catchUp copies the state of its group to a queue that is a member.
@@ -138,12 +142,21 @@ func (k *admitter) leave(q *clusterQueue) {
 	} else {
 		k.activate(q)
 	}
-	at, _ := slices.BinarySearchFunc(g.heads, q.waiting.heads[0].workload, k.scheduler.ComparePeers)
+	at, _ := slices.BinarySearchFunc(g.heads, q.waiting.heads[0].workload, k.groups.peers.Compare)
 	g.heads = slices.Delete(g.heads, at, at+1)
 	if len(g.heads) == 0 {
 		g.parked = false
 		at := slices.Index(q.tree.groups, g)
 		q.tree.groups = slices.Delete(q.tree.groups, at, at+1)
+		k.groups.forgetEmpty(len(k.queues))
+	}
+}
+
+// forgetEmpty drops the groups without members once they outnumber the queues. Under fair sharing a
+// key includes the usage of a queue, so a long run may see any number of them.
+func (g *grouping) forgetEmpty(queues int) {
+	if len(g.byKey) > 2*queues {
+		maps.DeleteFunc(g.byKey, func(_ string, group *peerGroup) bool { return len(group.heads) == 0 })
 	}
 }
 
@@ -155,16 +168,16 @@ func (k *admitter) leaveAll() {
 
 // refuseMember records the refusal of a member and its followers. Members with another outcome than
 // the later ones leave the group.
-func (k *admitter) refuseMember(g *peerGroup, e *admission.Entry, r refusal) {
-	if g.heads[g.decided] != e.Workload { // the heads had nominations of their own, in another order
-		k.refuseAlone(e.Workload, r)
+func (k *admitter) refuseMember(g *peerGroup, w int32, r refusal) {
+	if g.heads[g.decided] != w { // the heads had nominations of their own, in another order
+		k.refuseAlone(w, r)
 		return
 	}
 	for ; g.decided > 0 && r != g.outcome; g.decided-- {
 		k.refuseAlone(g.heads[g.decided-1], g.outcome)
 	}
 	g.outcome = r
-	g.decided += 1 + e.Followers
+	g.decided += 1 + k.groups.peers.Followers(w)
 }
 
 // refuseGroups applies the outcomes of the cycle to the groups that still have members.

@@ -120,7 +120,7 @@ func addFlavorLoop(r *rand.Rand, cfg *sim.Config) {
 	}
 	q := quota.Queue{Name: "loop", Cohort: "lender", Groups: withQuota(0)} // it borrows, so it is not always first
 	cfg.Queues = append(cfg.Queues, q)
-	cfg.Cohorts = []quota.Cohort{{Name: "lender", Groups: withQuota(8)}}
+	cfg.Cohorts = append(cfg.Cohorts, quota.Cohort{Name: "lender", Groups: withQuota(8)})
 	for n := range 6 {
 		j := job(fmt.Sprint(q.Name, "-", n), r.Int64N(400), 1, 8, 50+r.Int64N(300))
 		j.Queue, j.PodSets = q.Name, append(j.PodSets, j.PodSets[0])
@@ -130,37 +130,62 @@ func addFlavorLoop(r *rand.Rand, cfg *sim.Config) {
 	sortBySubmit(cfg.Jobs)
 }
 
+// settings change the queues of a scenario or the parameters of its policy.
+var settings = map[string]func(cfg *sim.Config, params map[string]string){
+	"plain":        func(*sim.Config, map[string]string) {},
+	"fair sharing": func(_ *sim.Config, params map[string]string) { params["fairSharing"] = "on" },
+	"lending limits": func(cfg *sim.Config, _ map[string]string) {
+		for _, q := range cfg.Queues {
+			q.Groups[0].Flavors[0].Quota[topology.GPU].Lending = quota.Max(4 * topology.Milli)
+		}
+	},
+	"nested cohorts": func(cfg *sim.Config, _ map[string]string) {
+		cfg.Cohorts = []quota.Cohort{{Name: "c0", Parent: "top"}, {Name: "c1", Parent: "top"}}
+	},
+	"two flavors": func(cfg *sim.Config, _ map[string]string) {
+		cfg.Flavors = []topology.Flavor{{Name: "first"}, {Name: "second"}}
+		for i, q := range cfg.Queues {
+			second := q.Groups[0].Flavors[0]
+			second.Flavor = 1
+			cfg.Queues[i].Groups[0].Flavors = append(q.Groups[0].Flavors, second)
+		}
+	},
+}
+
 func TestGroupsChangeNoResult(t *testing.T) {
-	var saved int
-	for seed := range uint64(60) {
-		r := rand.New(rand.NewPCG(seed, 3))
-		cfg := randomBorrowers(t, r)
-		name := []string{"gang", "gang-topology"}[r.IntN(2)]
-		params := map[string]string{"version": []string{"0.17", "0.19", "0.19", "0.20"}[r.IntN(4)]}
-		if seed%2 == 0 {
-			addFlavorLoop(r, cfg)
+	for setting, apply := range settings {
+		var saved int
+		for seed := range uint64(40) {
+			r := rand.New(rand.NewPCG(seed, 3))
+			cfg := randomBorrowers(t, r)
+			name := []string{"gang", "gang-topology"}[r.IntN(2)]
+			params := map[string]string{"version": []string{"0.17", "0.19", "0.19", "0.20"}[r.IntN(4)]}
+			apply(cfg, params)
+			if seed%2 == 0 {
+				addFlavorLoop(r, cfg)
+			}
+			grouped, alone := NewPolicy(name, params), NewPolicy(name, params)
+			got, few := runGrouped(t, cfg, grouped, 0)
+			want, many := runGrouped(t, cfg, alone, math.MaxInt)
+			if a, b := grouped.Admitter.(*admitter).cycle, alone.Admitter.(*admitter).cycle; a != b {
+				t.Errorf("%s, seed %d: %d cycles with groups, and %d without", setting, seed, a, b)
+			}
+			if got.Digest != want.Digest || !reflect.DeepEqual(got.Books, want.Books) || !reflect.DeepEqual(got.Jobs, want.Jobs) {
+				t.Errorf("%s, seed %d: the digests, the ledgers or the reasons differ", setting, seed)
+			}
+			saved += many - few
 		}
-		grouped, alone := NewPolicy(name, params), NewPolicy(name, params)
-		got, few := runGrouped(t, cfg, grouped, 0)
-		want, many := runGrouped(t, cfg, alone, math.MaxInt)
-		if a, b := grouped.Admitter.(*admitter).cycle, alone.Admitter.(*admitter).cycle; a != b {
-			t.Errorf("seed %d: %d cycles with groups, and %d without", seed, a, b)
+		if saved < 500 {
+			t.Errorf("%s: groups saved %d entries: too few to prove anything", setting, saved)
 		}
-		if got.Digest != want.Digest || !reflect.DeepEqual(got.Books, want.Books) || !reflect.DeepEqual(got.Jobs, want.Jobs) {
-			t.Errorf("seed %d: the digests, the ledgers or the reasons differ", seed)
-		}
-		saved += many - few
-	}
-	if saved < 3000 {
-		t.Errorf("groups saved %d entries: too few to prove anything", saved)
 	}
 }
 
 func TestEntriesGrowWithJobsAndNotWithQueues(t *testing.T) {
-	entries := func(queues int, p quota.Preemption) int {
+	entries := func(setting string, queues int, p quota.Preemption) int {
 		cfg := &sim.Config{Cluster: hostsInRacks(t, queues/2), Timing: sim.Instant}
 		for i := range queues {
-			cfg.Queues = append(cfg.Queues, borrower(i, "all", p))
+			cfg.Queues = append(cfg.Queues, borrower(i, fmt.Sprint("c", i%2), p))
 			for n := range int64(8) {
 				j := job(fmt.Sprint(i, "-", n), n, 1, 8, 1000+int64(i)*7)
 				j.Queue = cfg.Queues[i].Name
@@ -168,12 +193,19 @@ func TestEntriesGrowWithJobsAndNotWithQueues(t *testing.T) {
 			}
 		}
 		sortBySubmit(cfg.Jobs)
-		_, count := runGrouped(t, cfg, NewPolicy("gang-topology", nil), fewQueues)
+		params := map[string]string{}
+		settings[setting](cfg, params)
+		if len(cfg.Flavors) > 0 { // the nodes hold the quota of both
+			cfg.Cluster = hostsInRacks(t, queues)
+		}
+		_, count := runGrouped(t, cfg, NewPolicy("gang-topology", params), fewQueues)
 		return count
 	}
-	for _, p := range []quota.Preemption{{}, {Within: quota.LowerPriority, Reclaim: quota.Any}} {
-		if small, large := entries(20, p), entries(200, p); large > 15*small {
-			t.Errorf("%+v: %d entries for 20 queues and %d for 200", p, small, large)
+	for setting := range settings {
+		for _, p := range []quota.Preemption{{}, {Within: quota.LowerPriority, Reclaim: quota.Any}} {
+			if small, large := entries(setting, 20, p), entries(setting, 200, p); large > 15*small {
+				t.Errorf("%s, %+v: %d entries for 20 queues and %d for 200", setting, p, small, large)
+			}
 		}
 	}
 }

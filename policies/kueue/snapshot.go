@@ -5,7 +5,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// snapshot implements admission.Topology on the engine's state.
+// snapshot implements admission.Topology and shortcut.Topology on the engine's state.
 type snapshot struct {
 	*liveJobs
 	placer *placer
@@ -128,8 +128,8 @@ func (r *snapshot) setAside(q int32) (restore func()) {
 	return func() { r.found[q], r.shared[q] = found, shared }
 }
 
-// share gives a head the topology assignment of an equal one.
-func (r *snapshot) share(from, to int32) {
+// Share gives a head the topology assignment of an equal one.
+func (r *snapshot) Share(from, to int32) {
 	q := r.work[to].queue
 	r.found[q], r.shared[q] = append(r.found[q][:0], r.domainsOf(from)...), nil
 	theirs, _ := r.tx.SetsOf(r.work[from].job)
@@ -139,7 +139,6 @@ func (r *snapshot) share(from, to int32) {
 	}
 }
 
-// Monotone lets the scheduler choose victims by quota first; see placer.monotone.
 func (r *snapshot) Monotone(w int32) bool { return r.placer.monotone(r.tx.View, r.work[w].job) }
 
 func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx.View, r.domainsOf(w)) }

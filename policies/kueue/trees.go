@@ -162,7 +162,7 @@ func (f *forest) requeue(t *cohortTree) {
 // collectHeads lists the heads of the dirty trees. With a topology, one dirty tree brings in all
 // others, because a blocked head can reserve domains that they need.
 func (k *admitter) collectHeads(v sim.View) {
-	k.heads, k.groups.awake, k.groups.heads = k.heads[:0], k.groups.awake[:0], k.groups.heads[:0]
+	k.heads, k.groups.awake = k.heads[:0], k.groups.awake[:0]
 	if !k.dirty {
 		return
 	}
@@ -193,7 +193,8 @@ func (k *admitter) appendHeads(v sim.View, t *cohortTree) {
 	t.active = queues
 	for _, g := range t.groups {
 		if g.awake() {
-			k.groups.awake, k.groups.heads = append(k.groups.awake, g), append(k.groups.heads, g.heads)
+			k.groups.awake = append(k.groups.awake, g)
+			k.groups.peers.Add(g.heads)
 		}
 	}
 }

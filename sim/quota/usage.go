@@ -129,9 +129,6 @@ func (t *Tree) available(node int32, fr FR) int64 {
 	}
 }
 
-// Local returns the quota that a node's lending limit keeps from its parent.
-func (t *Tree) Local(node int32, fr FR) int64 { return t.cells[t.at(node, fr)].local }
-
 // LocalAvailable returns what is left of a node's local quota.
 func (t *Tree) LocalAvailable(node int32, fr FR) int64 {
 	i := t.at(node, fr)
