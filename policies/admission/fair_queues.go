@@ -81,10 +81,28 @@ func (f *fairSearch) skip(node int32, fd *childQueues) {
 		mine = f.tree.Parent(mine)
 	}
 	orEqual := f.spent(mine) && (f.peek(f.queue) == order.None || f.lists[f.queue].live)
-	if to := f.unfairTo(skipQuery{node, f.k.ranks.version[f.root()], fd.at, f.tree.Share(mine), orEqual}); to > fd.at {
+	share := f.tree.Share(mine)
+	to := f.unfairTo(skipQuery{node, f.k.ranks.version[f.root()], fd.at, share, orEqual})
+	if !orEqual && mine == f.queue {
+		for to < len(fd.ranked) && f.refusedAtEqualShare(fd.ranked[to], &share) {
+			to++
+		}
+	}
+	if to > fd.at {
 		fd.at = to
 		f.refusals++
 	}
+}
+
+// refusedAtEqualShare reports whether the first strategy refuses all candidates of a queue before the
+// preemptor's evicted workloads lower its share. At equal shares, only an evicted candidate comes first.
+func (f *fairSearch) refusedAtEqualShare(q int32, mine *quota.Share) bool {
+	key := &f.k.ranks.of[shareRank][q]
+	if key.live || key.share.Compare(mine) != 0 || key.left.Compare(mine) >= 0 {
+		return false
+	}
+	first := f.k.evicted[q].First()
+	return f.k.allowed(&f.preemptor, f.k.policyFor(&f.preemptor, q), first) && f.k.uses(first, f.contested)
 }
 
 // skipQuery is the argument of unfairTo. Many heads repeat it, so the result is cached.
