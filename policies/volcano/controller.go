@@ -115,6 +115,9 @@ func (s *scheduler) requestSession(at int64) {
 	s.nextSession = min(s.nextSession, at)
 }
 
+// decidesAtOnce reports whether a session follows every signal within the same instant.
+func (s *scheduler) decidesAtOnce() bool { return s.period == 0 && s.v.BinderCycle() == 0 }
+
 func (a admitter) Cycle(tx *sim.Tx) bool {
 	a.yields = false
 	return a.openSession(tx)

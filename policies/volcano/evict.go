@@ -61,7 +61,7 @@ func (s *scheduler) preempt() {
 	if !futile || anyRoom {
 		s.preemptByQueue(futile)
 	}
-	if futile {
+	if futile && !s.decidesAtOnce() {
 		s.unsettleAsAttemptsWould()
 	}
 }
@@ -106,7 +106,7 @@ func (s *scheduler) mayPreempt(j *job) bool {
 		if j.roles[i].count[pending] == 0 {
 			continue
 		}
-		p := s.preemptorOf(j, j.roles[i].request, sameQueue)
+		p := s.preemptorOf(j, &j.roles[i], sameQueue)
 		anyVictims := s.mayHaveVictims(j, p, sameQueue) || s.mayHaveVictims(j, p, sameJob)
 		if anyVictims || s.hasRoomAndQuota(j, i) {
 			return true
@@ -127,7 +127,7 @@ func (s *scheduler) mayGainByReclaim(j *job) bool {
 		if r.count[pending] == 0 || !s.mayReclaim(j.queue, &r.request) {
 			continue
 		}
-		anyVictims := s.mayHaveVictims(j, s.preemptorOf(j, r.request, otherQueues), otherQueues)
+		anyVictims := s.mayHaveVictims(j, s.preemptorOf(j, r, otherQueues), otherQueues)
 		if anyVictims || s.roomAtMost(j.firstSet+int32(i), s.root) > 0 {
 			return s.isStarving(j)
 		}
@@ -225,7 +225,7 @@ func (s *scheduler) eachPromising(pod int32, from scope, visit func(node int32) 
 		from != otherQueues && nominated >= 0 && !s.v.Unschedulable(nominated) {
 		return
 	}
-	p, voters := s.preemptorOf(j, *s.request(pod), from), s.voters(from)
+	p, voters := s.preemptorOf(j, s.roleOf(pod), from), s.voters(from)
 	anyVictims := s.mayHaveVictims(j, p, from)
 	roomSuffices := from == otherQueues || s.isAllocatable(j.queue, s.request(pod))
 	if !anyVictims && (!roomSuffices || s.roomAtMost(set, s.root) == 0) {

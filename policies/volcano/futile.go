@@ -35,7 +35,7 @@ func (s *scheduler) isFutile() (futile, anyRoom bool) {
 		case len(j.roles) > 1:
 			return s.mayPreempt(j)
 		}
-		p := s.preemptorOf(j, j.roles[0].request, sameQueue)
+		p := s.preemptorOf(j, &j.roles[0], sameQueue)
 		if s.mayEndPipelined(j, p) || s.mayHaveVictims(j, p, sameJob) {
 			return true
 		}
@@ -162,7 +162,8 @@ func (s *scheduler) forgetSharesLeft(j *job) {
 }
 
 // unsettleAsAttemptsWould keeps the one effect of a futile session that outlasts it: any decision,
-// even if rolled back, leaves a node unsettled, and Why asks whether there is one.
+// even if rolled back, leaves a node unsettled, and Why asks whether there is one while the next
+// session is due.
 func (s *scheduler) unsettleAsAttemptsWould() {
 	for _, j := range s.waiting {
 		if len(s.unsettled) > 0 {

@@ -54,6 +54,9 @@ type role struct {
 	bestEffort bool
 	protected  bool // its pods are not preemptable
 	failed     bool // one of its pods fitted on no node
+
+	share   float64 // see shareWithPod
+	shareIn int64   // like job.shareIn
 }
 
 type job struct {
@@ -203,7 +206,7 @@ func (s *scheduler) countPod(pod, sign int32) {
 	j.queue.request = j.queue.request.Plus(r)
 	if t.status.allocated() {
 		s.terms.Count(s.v.SetOf(pod), t.node, sign)
-		j.shareIn = 0
+		j.forgetShares()
 		j.allocated = j.allocated.Plus(r)
 		for q := j.queue; q != nil; q = q.parent {
 			q.allocated = q.allocated.Plus(r)
@@ -214,6 +217,13 @@ func (s *scheduler) countPod(pod, sign int32) {
 		s.addUsed(t.node, r)
 	} else if t.status.evicted() {
 		s.addUsed(t.node, r.Times(-1))
+	}
+}
+
+func (j *job) forgetShares() {
+	j.shareIn = 0
+	for i := range j.roles {
+		j.roles[i].shareIn = 0
 	}
 }
 

@@ -88,6 +88,14 @@ func (s *scheduler) shareOf(j *job) float64 {
 	return j.share
 }
 
+// shareWithPod returns the dominant share that a job has with another pod of a role.
+func (s *scheduler) shareWithPod(j *job, r *role) float64 {
+	if r.shareIn != s.totals {
+		r.share, r.shareIn = s.dominantShare(j.allocated.Plus(r.request)), s.totals
+	}
+	return r.share
+}
+
 // takesJobs reports whether the plugins proportion and capacity serve a queue.
 func (q *queue) takesJobs() bool { return !q.spec.closed && len(q.children) == 0 }
 

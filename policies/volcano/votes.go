@@ -144,9 +144,9 @@ type preemptorBounds struct {
 	donors   queueSet // from which proportion or capacity may allow a victim
 }
 
-// preemptorOf returns the bounds of a job that asks for more resources.
-func (s *scheduler) preemptorOf(j *job, request topology.Resources, from scope) preemptorBounds {
-	p := preemptorBounds{priority: j.priority, share: s.dominantShare(j.allocated.Plus(request))}
+// preemptorOf returns the bounds of a job that asks for another pod of a role.
+func (s *scheduler) preemptorOf(j *job, r *role, from scope) preemptorBounds {
+	p := preemptorBounds{priority: j.priority, share: s.shareWithPod(j, r)}
 	if from != otherQueues {
 		p.owners = j.queue.asSet()
 		return p
