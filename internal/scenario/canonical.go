@@ -2,7 +2,10 @@ package scenario
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
+	"hash"
 	"reflect"
 	"slices"
 	"strconv"
@@ -17,9 +20,19 @@ func canonical(v any) []byte {
 	return c.b
 }
 
+// canonicalHash returns the hex SHA-256 of canonical(v), without holding the encoding of a sequence.
+func canonicalHash(v any) string {
+	sum := sha256.New()
+	c := canonicalEncoder{fields: map[reflect.Type][]canonicalField{}, sum: sum}
+	c.write(reflect.ValueOf(v))
+	sum.Write(c.b)
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
 // canonicalEncoder caches the field order of each type, because a scenario has many jobs.
 type canonicalEncoder struct {
 	b      []byte
+	sum    hash.Hash // if not nil, it takes the bytes of b from time to time
 	fields map[reflect.Type][]canonicalField
 
 	// The last slice of structs and its encoding: copies of a listed job share their PodSets.
@@ -45,6 +58,8 @@ func (c *canonicalEncoder) write(v reflect.Value) {
 		c.writeShared(v)
 	case v.Kind() == reflect.Slice, v.Kind() == reflect.Array:
 		c.writeList(v)
+	case v.Kind() == reflect.Func:
+		c.writeSequence(v)
 	case v.Kind() == reflect.String:
 		c.b = strconv.AppendQuote(c.b, v.String())
 	case v.Kind() == reflect.Bool:
@@ -117,6 +132,22 @@ func (c *canonicalEncoder) writeShared(v reflect.Value) {
 	from := len(c.b)
 	c.writeList(v)
 	c.last, c.encoded = v, c.b[from:]
+}
+
+// writeSequence encodes an iter.Seq like the slice of its values. No slice may enclose it, since
+// writeShared keeps an offset into b.
+func (c *canonicalEncoder) writeSequence(v reflect.Value) {
+	const flushAt = 1 << 16
+	c.b = append(c.b, '[')
+	for item := range v.Seq() {
+		c.write(item)
+		c.b = append(c.b, ',')
+		if c.sum != nil && len(c.b) >= flushAt {
+			c.sum.Write(c.b)
+			c.b = make([]byte, 0, cap(c.b)) // encoded may point into the old one
+		}
+	}
+	c.b = append(c.b, ']')
 }
 
 // writeList omits an array's trailing zeros, so that growing the array type changes no hash.

@@ -19,6 +19,7 @@ type decoder struct {
 	file     *File
 	scenario bool // false for other kinds of file
 	errs     errorList
+	earlier  *File // the one that file overrides; may be nil
 }
 
 func newDecoder(f *File) *decoder {
@@ -53,6 +54,8 @@ func (d *decoder) set(n *yaml.Node, v reflect.Value) {
 		d.Fail(n, "type %s: expected %s without a type", decode.Quote(n.ShortTag()), expected(t))
 	case t.Kind() == reflect.Struct:
 		d.structure(n, v)
+	case t == reflect.TypeFor[[]Job]() && d.hasEarlierJobs(n):
+		v.Set(reflect.ValueOf(d.earlier.Workload.Jobs))
 	case t.Kind() == reflect.Slice:
 		d.List(n, v, d.decode)
 	case t.Kind() == reflect.Map:
@@ -61,6 +64,15 @@ func (d *decoder) set(n *yaml.Node, v reflect.Value) {
 	default:
 		d.scalar(n, v)
 	}
+}
+
+// hasEarlierJobs reports whether a list has the very nodes of the earlier file's jobs, as a long list
+// does that no override touched. The files then share the decoded jobs too.
+func (d *decoder) hasEarlierJobs(list *yaml.Node) bool {
+	if d.earlier == nil || len(list.Content) == 0 {
+		return false
+	}
+	return slices.Equal(list.Content, decode.Items(decode.Child(d.earlier.root, "workload", "jobs")))
 }
 
 func isTextual(v reflect.Value) bool {

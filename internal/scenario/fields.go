@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -12,6 +13,9 @@ import (
 func (f *File) EachField(visit func(path, value string)) { eachScalar("", f.root, visit) }
 
 func eachScalar(path string, n *yaml.Node, visit func(path, value string)) {
+	if decode.IsPacked(n) {
+		n = decode.Resolve(n)
+	}
 	switch n.Kind {
 	case yaml.DocumentNode:
 		eachScalar(path, n.Content[0], visit)

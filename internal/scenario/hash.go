@@ -1,9 +1,7 @@
 package scenario
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"slices"
+	"iter"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
@@ -25,7 +23,7 @@ type identity struct {
 	Sharing   sim.Sharing
 	Reference *identity
 
-	Jobs                []workloads.Job
+	Jobs                iter.Seq[workloads.Job] // nil unless jobs are listed
 	Trace               *Trace
 	Gang                *Gang
 	Models              *Models
@@ -65,19 +63,23 @@ type identity struct {
 
 // demand returns only the nodes and jobs, without the queues of listed jobs.
 func (id *identity) demand() *identity {
-	jobs := slices.Clone(id.Jobs)
-	for i := range jobs {
-		jobs[i].Queue = ""
+	var jobs iter.Seq[workloads.Job]
+	if id.Jobs != nil {
+		jobs = func(yield func(workloads.Job) bool) {
+			for job := range id.Jobs {
+				job.Queue = ""
+				if !yield(job) {
+					return
+				}
+			}
+		}
 	}
 	return &identity{Levels: id.Levels, Nodes: id.Nodes, Jobs: jobs, Trace: id.Trace, Gang: id.Gang, Models: id.Models,
 		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load, Growth: id.Growth, Warm: id.Warm,
 		Resampled: id.Resampled, Rules: id.Rules}
 }
 
-func (id *identity) hash() string {
-	sum := sha256.Sum256(canonical(*id))
-	return hex.EncodeToString(sum[:])
-}
+func (id *identity) hash() string { return canonicalHash(*id) }
 
 // hashes returns Scenario.Hash and Demand. They take as long as a short run, and only stored results
 // need them, so each is computed at its first call.
@@ -86,7 +88,13 @@ func (r *resolver) hashes() (hash, demand func() string) {
 	whole := func() *identity {
 		id := base
 		if listed != nil {
-			id.Jobs = (&sim.Config{Source: listed}).Expanded().Jobs
+			id.Jobs = func(yield func(workloads.Job) bool) {
+				for i := range listed.Len() {
+					if !yield(listed.Job(i)) {
+						return
+					}
+				}
+			}
 		}
 		return &id
 	}

@@ -1,9 +1,11 @@
 package scenario
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"io"
 	"maps"
 	"strings"
 
@@ -88,13 +90,17 @@ func (v Value) String() string {
 	return strings.Join(strings.Fields(string(b)), " ")
 }
 
-// copier deep-copies nodes, each once, so that aliases point to the copied anchors.
+// copier deep-copies nodes, each once, so that aliases point to the copied anchors. Packed
+// nodes never change, so copies share them.
 type copier struct {
 	done   map[*yaml.Node]*yaml.Node
 	onCopy func(from, to *yaml.Node) // optional; called for each copy
 }
 
 func (c *copier) copy(n *yaml.Node) *yaml.Node {
+	if decode.IsPacked(n) {
+		return n
+	}
 	if n == nil || c.done[n] != nil {
 		return c.done[n]
 	}
@@ -133,6 +139,7 @@ func (f *File) With(overrides ...Override) (*File, error) {
 			}
 		}
 	}
+	d.earlier = f
 	if err := out.decodeWith(d); err != nil {
 		return nil, err
 	}
@@ -144,12 +151,31 @@ func (f *File) With(overrides ...Override) (*File, error) {
 func (f *File) Fingerprint() string {
 	content := *f
 	content.Name, content.Policies, content.Seed = "", nil, nil
-	text, err := json.Marshal(&content)
+	jobs := content.Workload.Jobs
+	content.Workload.Jobs = jobs[:0] // their JSON is many times the file, so it is hashed job by job
+	const list = `"Jobs":[`
+	head, tail, isListed := bytes.Cut(mustJSON(&content), []byte(list))
+	sum := sha256.New()
+	sum.Write(head)
+	if isListed {
+		io.WriteString(sum, list)
+	}
+	for i := range jobs {
+		if i > 0 {
+			io.WriteString(sum, ",")
+		}
+		sum.Write(mustJSON(&jobs[i]))
+	}
+	sum.Write(tail)
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+func mustJSON(v any) []byte {
+	text, err := json.Marshal(v)
 	if err != nil {
 		panic("scenario: a file cannot be written: " + err.Error())
 	}
-	sum := sha256.Sum256(text)
-	return hex.EncodeToString(sum[:])
+	return text
 }
 
 func (f *File) nameOf(n *yaml.Node) string {

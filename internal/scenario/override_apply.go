@@ -156,8 +156,8 @@ func (l *overrider) descend(at **yaml.Node, t reflect.Type, above path, steps []
 		}
 		return
 	}
-	if n := *at; n != nil && (n.Kind == yaml.AliasNode || n.Anchor != "") {
-		*at = l.unshare(decode.Resolve(n)) // aliases may share the node
+	if n := *at; n != nil && (n.Kind == yaml.AliasNode || n.Anchor != "" || decode.IsPacked(n)) {
+		*at = l.unshare(decode.Resolve(n)) // aliases or other files may share the node
 	}
 	switch t = decode.Indirect(t); {
 	case decode.KindFor(t) == yaml.ScalarNode:

@@ -1,12 +1,15 @@
 package scenario
 
 import (
+	"bytes"
 	"errors"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
@@ -15,9 +18,12 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
+// longLists are the keys of the lists that can make a scenario large.
+var longLists = []string{"jobs", "nodes", "events"}
+
 // Parse decodes a scenario. name appears in errors. The error is an Errors.
 func Parse(name string, data []byte) (*File, error) {
-	root, err := document(name, data, "a scenario")
+	root, err := document(name, data, "a scenario", longLists...)
 	if err != nil {
 		return nil, err
 	}
@@ -76,18 +82,19 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// document returns the only YAML document of a text.
-func document(name string, data []byte, expected string) (*yaml.Node, error) {
+// document returns the only YAML document of a text. packed is as in decode.Documents.
+func document(name string, data []byte, expected string, packed ...string) (*yaml.Node, error) {
 	if err := limits.ScenarioBytes.Check(int64(len(data))); err != nil {
 		return nil, Errors{{File: name, Msg: "the file has " + err.Error()}}
 	}
 	content := string(data)
-	memory.NoteDocument(content)
+	const bytesPerKey = 650 // fitted to lists of jobs: the nodes, and what is decoded from them
+	memory.NoteInput(bytesPerKey * int64(strings.Count(content, ":")))
 	if err := limits.CheckYAML(content); err != nil {
 		return nil, Errors{{File: name, Msg: err.Error()}}
 	}
 	var root *yaml.Node
-	for doc, err := range decode.Documents(name, string(data)) {
+	for doc, err := range decode.Documents(name, content, packed...) {
 		if err == nil && root != nil {
 			err = decode.Errorf(name, doc.Line, doc.Column, "", "a second document: expected only one")
 		}
@@ -127,8 +134,15 @@ func IsScenario(path string) bool {
 	if err != nil {
 		return false
 	}
-	var head struct {
-		APIVersion string `yaml:"apiVersion"`
+	if !bytes.Contains(data, []byte(APIVersion)) && utf8.Valid(data) { // spares the parsing of a dump
+		return false
 	}
-	return yaml.Unmarshal(data, &head) == nil && head.APIVersion == APIVersion
+	for doc, err := range decode.Documents(path, string(data), longLists...) {
+		if err != nil {
+			return false
+		}
+		version := decode.Child(doc.Content[0], "apiVersion")
+		return version != nil && version.Value == APIVersion
+	}
+	return false
 }

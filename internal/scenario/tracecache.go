@@ -1,8 +1,10 @@
 package scenario
 
 import (
-	"fmt"
+	"cmp"
 	"io"
+	"slices"
+	"strings"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -30,8 +32,19 @@ type loadedTrace struct {
 // sharedTrace is a trace and the hash of its file. Its jobs must not be changed.
 type sharedTrace struct {
 	mu    sync.Mutex // held while it is read
-	trace *loadedTrace
 	input Input
+
+	// byNodeGPUs has the trace for each size of node, or under anyNodeGPUs if that changes nothing.
+	byNodeGPUs map[int64]*loadedTrace
+}
+
+const anyNodeGPUs = -1
+
+// dependsOnNodeGPUs reports whether the reader divided a job into pods of traces.Options.NodeGPUs.
+func (t *loadedTrace) dependsOnNodeGPUs() bool {
+	return slices.ContainsFunc(t.Assumptions, func(s string) bool {
+		return strings.HasPrefix(s, "jobs with constraints and only a total of GPUs")
+	})
 }
 
 func (t *Traces) of(key traceKey) *sharedTrace {
@@ -41,7 +54,7 @@ func (t *Traces) of(key traceKey) *sharedTrace {
 		t.read = map[traceKey]*sharedTrace{}
 	}
 	if t.read[key] == nil {
-		t.read[key] = &sharedTrace{}
+		t.read[key] = &sharedTrace{byNodeGPUs: map[int64]*loadedTrace{}}
 	}
 	return t.read[key]
 }
@@ -54,19 +67,25 @@ func (r *resolver) trace(p path, given *Trace, format string, options traces.Opt
 	}
 	key := *given
 	key.Format, key.Window = format, nil
-	s := r.traces.of(traceKey(canonical(key)) + traceKey(fmt.Sprint(options.NodeGPUs, " ", r.objects)))
+	s := r.traces.of(traceKey(canonical(key)) + traceKey(r.objects))
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.trace == nil {
-		t := r.readTrace(p, given, format, options)
+	t := cmp.Or(s.byNodeGPUs[anyNodeGPUs], s.byNodeGPUs[options.NodeGPUs])
+	if t == nil {
+		t = r.readTrace(p, given, format, options)
 		if t == nil {
 			return nil
 		}
-		s.trace, s.input = t, r.out.Inputs[len(r.out.Inputs)-1]
+		s.input = r.out.Inputs[len(r.out.Inputs)-1]
+		if t.dependsOnNodeGPUs() {
+			s.byNodeGPUs[options.NodeGPUs] = t
+		} else {
+			s.byNodeGPUs[anyNodeGPUs] = t
+		}
 	} else {
 		r.out.Inputs = append(r.out.Inputs, s.input)
 	}
-	own := *s.trace
+	own := *t
 	own.jobs = own.jobs.Clone()
 	return &own
 }

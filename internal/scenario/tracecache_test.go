@@ -1,8 +1,11 @@
 package scenario
 
 import (
+	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
@@ -83,4 +86,36 @@ func overridden(t *testing.T, f *File, path, value string) *File {
 		t.Fatal(err)
 	}
 	return f
+}
+
+// A log is read again for another size of node only if that size shapes one of its jobs.
+func TestSharedTraceAndNodeSize(t *testing.T) {
+	for log, wantReads := range map[string]int{
+		"id,submit_seconds,duration_seconds,gpus\na,0,60,8\n":                 1,
+		"id,submit_seconds,duration_seconds,gpus,gpu_models\na,0,60,8,h100\n": 2,
+	} {
+		var shared Traces
+		reads := 0
+		open := func(name string) (string, io.ReadCloser, error) {
+			reads++
+			return name, io.NopCloser(strings.NewReader(log)), nil
+		}
+		base, err := Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, gpus := range []int{8, 4, 8} {
+			cluster := fmt.Sprintf("{synthetic: {hosts: 2, gpus: %d, gpuModel: h100}}", gpus)
+			s, err := overridden(t, base, "cluster", cluster).resolve(open, &shared)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if pods := s.Config.Template(0).Pods(); int(pods) != 8/gpus {
+				t.Errorf("%q: %d pods on nodes of %d GPUs", log, pods, gpus)
+			}
+		}
+		if reads != wantReads {
+			t.Errorf("%q is read %d times, want %d", log, reads, wantReads)
+		}
+	}
 }

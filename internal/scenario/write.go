@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"maps"
 	"reflect"
@@ -10,31 +9,51 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 
 // Text encodes the file as YAML for Parse, with fields in declaration order and one list entry per
 // line.
 func (f *File) Text() ([]byte, error) {
-	// The library keeps every event of a document, so all nodes but the last are encoded one by one.
-	own, earlier := *f, f.Cluster.Nodes[:max(0, len(f.Cluster.Nodes)-1)]
-	own.Cluster.Nodes = f.Cluster.Nodes[len(earlier):]
-	var b bytes.Buffer
-	e := yaml.NewEncoder(&b)
-	e.SetIndent(2)
-	if err := cmp.Or(e.Encode(encodeStruct(reflect.ValueOf(&own).Elem())), e.Close()); err != nil || len(earlier) == 0 {
-		return b.Bytes(), err
+	// The library keeps every event of a document, so all nodes and jobs but the last are encoded one
+	// by one.
+	own := *f
+	var nodes []Node
+	var jobs []Job
+	nodes, own.Cluster.Nodes = splitLast(f.Cluster.Nodes)
+	jobs, own.Workload.Jobs = splitLast(f.Workload.Jobs)
+	text, err := yamlText(encodeStruct(reflect.ValueOf(&own).Elem()))
+	if err != nil {
+		return nil, err
 	}
-	const list = "\n  nodes:\n"
-	nodes := []byte(list)
-	for i := range earlier {
-		line, err := yaml.Marshal(flow(encodeStruct(reflect.ValueOf(&earlier[i]).Elem())))
+	text, err = prependEntries(text, "jobs", jobs)
+	if err != nil {
+		return nil, err
+	}
+	return prependEntries(text, "nodes", nodes)
+}
+
+func splitLast[T any](list []T) (earlier, last []T) {
+	at := max(0, len(list)-1)
+	return list[:at], list[at:]
+}
+
+// prependEntries adds entries at the start of a list on the second level of a text.
+func prependEntries[T any](text []byte, key string, entries []T) ([]byte, error) {
+	if len(entries) == 0 {
+		return text, nil
+	}
+	heading := "\n  " + key + ":\n"
+	list := []byte(heading)
+	for i := range entries {
+		line, err := yaml.Marshal(flow(encodeStruct(reflect.ValueOf(&entries[i]).Elem())))
 		if err != nil {
 			return nil, err
 		}
-		nodes = append(append(nodes, "    - "...), line...)
+		list = append(append(list, "    - "...), line...)
 	}
-	return bytes.Replace(b.Bytes(), []byte(list), nodes, 1), nil
+	return bytes.Replace(text, []byte(heading), list, 1), nil
 }
 
 // Text encodes the cluster as File.Text does.
@@ -53,7 +72,17 @@ func Block[T any](field T) string {
 }
 
 // Source returns the YAML of a parsed file with its comments, after any overrides.
-func (f *File) Source() ([]byte, error) { return yamlText(f.root) }
+func (f *File) Source() ([]byte, error) {
+	root := (&copier{}).copy(f.root)
+	visit(root, func(n *yaml.Node) {
+		for i, child := range n.Content {
+			if decode.IsPacked(child) {
+				n.Content[i] = decode.Resolve(child)
+			}
+		}
+	})
+	return yamlText(root)
+}
 
 func yamlText(top *yaml.Node) ([]byte, error) {
 	var b strings.Builder

@@ -83,7 +83,7 @@ func (d *Dump) Defaults() ([]byte, error) {
 		documentsOf(d.runtimeClasses), documentsOf(d.claims), documentsOf(d.deviceClasses))
 	for _, key := range sortedKeys(d.auxiliary) {
 		if o := d.auxiliary[key]; o.group() == trainerGroup {
-			documents = append(documents, o.node)
+			documents = append(documents, decode.Resolve(o.node))
 		}
 	}
 	config := map[string]any{}
@@ -112,7 +112,7 @@ func (d *Dump) Defaults() ([]byte, error) {
 
 func documentsOf[T any](list []Item[T]) (documents []any) {
 	for i := range list {
-		documents = append(documents, list[i].node)
+		documents = append(documents, decode.Resolve(list[i].node))
 	}
 	return documents
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unique"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
@@ -53,14 +54,17 @@ type Dump struct {
 	pods         podIndex
 	expiry       expiry
 	history      history
-	schedulers   []string // that the pods name
+	schedulers   []string      // that the pods name
+	packer       decode.Packer // of the nodes that are kept
+	recentPods   [][]PodSpec   // see sharedPods
 	references
 }
 
 // occurrence is the first occurrence of an object name.
 type occurrence struct {
-	Error // position only
-	parts []fieldHash
+	file         string
+	line, column int
+	parts        []fieldHash
 }
 
 // Item is a decoded object with its position.
@@ -92,7 +96,8 @@ func (d *Dump) addFile(name string, r io.Reader, each func(*Object) error) Error
 	if d.text, err = readAll(r); err != nil {
 		return Errors{{File: name, Msg: "cannot be read: " + err.Error()}}
 	}
-	memory.NoteDocument(d.text)
+	const bytesPerKey = 200 // fitted to nodes, which need the most
+	memory.NoteInput(int64(len(d.text)) + bytesPerKey*int64(strings.Count(d.text, ":")))
 	before := len(d.errs)
 	d.devices = nil
 	defer func() { d.text, d.errs = "", d.errs[:before] }()
@@ -220,7 +225,7 @@ func (d *Dump) checkDuplicate(o *Object) (checkDuplicate, named bool) {
 	key, parts := o.group()+"/"+o.Kind+"/"+o.Namespace+"/"+o.Name, hashFields(o.node)
 	f := d.seen[key]
 	if f == nil {
-		d.seen[key] = &occurrence{Error{File: o.File, Line: o.Line, Column: o.Column}, parts}
+		d.seen[key] = &occurrence{o.File, o.Line, o.Column, slices.Clone(parts)}
 		return false, true
 	}
 	if names := differing(f.parts, parts); len(names) > 0 {
@@ -228,7 +233,8 @@ func (d *Dump) checkDuplicate(o *Object) (checkDuplicate, named bool) {
 		if o.Name == "" {
 			at = nil
 		}
-		d.report(o.Fail(at, "given a second time, with other %s: the first is at %s", decode.Printable(text.Few(names, maxListed)), f.Place()))
+		first := Error{File: f.file, Line: f.line, Column: f.column}
+		d.report(o.Fail(at, "given a second time, with other %s: the first is at %s", decode.Printable(text.Few(names, maxListed)), first.Place()))
 		return true, true
 	}
 	o.node = nil
@@ -238,7 +244,7 @@ func (d *Dump) checkDuplicate(o *Object) (checkDuplicate, named bool) {
 
 // fieldHash is a field name with a hash of its value.
 type fieldHash struct {
-	name string
+	name unique.Handle[string]
 	hash uint64
 }
 
@@ -248,7 +254,7 @@ func hashFields(n *yaml.Node) (parts []fieldHash) {
 	budget := decode.MaxAliased
 	add := func(name string, value *yaml.Node) {
 		if value != nil && !empty(value) {
-			parts = append(parts, fieldHash{strings.Clone(name), fingerprint(value, &budget)})
+			parts = append(parts, fieldHash{unique.Make(name), fingerprint(value, &budget)})
 		}
 	}
 	each := func(prefix string, n *yaml.Node, without ...string) {
@@ -269,7 +275,7 @@ func hashFields(n *yaml.Node) (parts []fieldHash) {
 	for _, c := range decode.Items(decode.Child(status, "conditions")) {
 		each("status.conditions."+scalar(decode.Child(c, "type"))+".", decode.Resolve(c), "lastHeartbeatTime", "message", "observedGeneration", "reason")
 	}
-	slices.SortStableFunc(parts, func(a, b fieldHash) int { return cmp.Compare(a.name, b.name) })
+	slices.SortStableFunc(parts, func(a, b fieldHash) int { return cmp.Compare(a.name.Value(), b.name.Value()) })
 	return parts
 }
 
@@ -277,13 +283,13 @@ func hashFields(n *yaml.Node) (parts []fieldHash) {
 func differing(a, b []fieldHash) (names []string) {
 	for len(a)+len(b) > 0 {
 		switch {
-		case len(b) == 0 || len(a) > 0 && a[0].name < b[0].name:
-			names, a = append(names, a[0].name), a[1:]
-		case len(a) == 0 || b[0].name < a[0].name:
-			names, b = append(names, b[0].name), b[1:]
+		case len(b) == 0 || len(a) > 0 && a[0].name.Value() < b[0].name.Value():
+			names, a = append(names, a[0].name.Value()), a[1:]
+		case len(a) == 0 || b[0].name.Value() < a[0].name.Value():
+			names, b = append(names, b[0].name.Value()), b[1:]
 		default:
 			if a[0].hash != b[0].hash {
-				names = append(names, a[0].name)
+				names = append(names, a[0].name.Value())
 			}
 			a, b = a[1:], b[1:]
 		}
@@ -321,6 +327,7 @@ func (d *Dump) store(o *Object) {
 	case "WorkloadPriorityClass", "PriorityClass":
 		put(d, &d.PriorityClasses, o)
 	case "Workload":
+		d.makeRoomForWorkloads()
 		if put(d, &d.Workloads, o) {
 			d.convertWorkload(&d.Workloads[len(d.Workloads)-1])
 		}
@@ -341,6 +348,7 @@ func (d *Dump) store(o *Object) {
 		d.readManager(o)
 		d.indexPods(o)
 		d.expiry.noteRetention(o)
+		o.node = d.packer.Pack(o.node)
 		d.manifests = append(d.manifests, *o)
 		d.ignore(o.Kind)
 	}
@@ -383,10 +391,21 @@ func put[T any](d *Dump, to *[]Item[T], o *Object) bool {
 		item.node = nil
 	case "Workload": // released after conversion to a job
 	default:
-		item.node = detached(o.node, &budget)
+		item.node = d.packer.Pack(detached(o.node, &budget))
 	}
 	*to = append(*to, item)
 	return true
+}
+
+// makeRoomForWorkloads grows a long list once for the whole file. A list that grows step by step is
+// held twice each time, and a Workload is large.
+func (d *Dump) makeRoomForWorkloads() {
+	const long = 4096
+	if len(d.Workloads) < max(long, cap(d.Workloads)) {
+		return
+	}
+	inFile := strings.Count(d.text, `"Workload"`) + strings.Count(d.text, "kind: Workload")
+	d.Workloads = slices.Grow(d.Workloads, max(0, min(inFile, limits.Objects.Int())-len(d.Workloads)))
 }
 
 func (d *Dump) convertWorkload(w *Item[Workload]) {

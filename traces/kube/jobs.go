@@ -23,7 +23,7 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 	counted := d.workloadOwners()
 	d.Ignored = slices.DeleteFunc(d.Ignored, makesPods)
 	for _, o := range outermost(slices.Clone(d.manifests)) {
-		if o.Kind != budgetKind && !d.isCounted(counted, &o) {
+		if o.Kind != budgetKind && !d.isCounted(counted, o.unpacked()) {
 			d.noteLost(&o, "it has no Workload, and only Workloads are read from a file that has any")
 		}
 	}
@@ -33,21 +33,29 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 
 func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
 	b := &jobBuilder{dump: d, levels: levels, doubts: map[doubt][]string{}}
+	b.jobs = slices.Grow(b.jobs, len(d.Workloads))
 	for i := range d.Workloads {
 		b.add(&d.Workloads[i])
 	}
 	b.defaultDurations()
-	slices.SortStableFunc(b.rows, func(a, c row) int {
-		return cmp.Or(a.of.T.trace.created.Compare(c.of.T.trace.created), cmp.Compare(a.job.ID, c.job.ID))
+	jobs = b.jobs
+	workloadOf := func(j *workloads.Job) *Item[Workload] { return b.rows[j.Row].of }
+	slices.SortStableFunc(jobs, func(x, y workloads.Job) int {
+		return cmp.Or(workloadOf(&x).T.trace.created.Compare(workloadOf(&y).T.trace.created), cmp.Compare(x.ID, y.ID))
 	})
-	for i := range b.rows {
-		r := &b.rows[i]
-		d.firstCreated = b.rows[0].of.T.trace.created
-		r.job.Row, r.job.Submit = int64(i)+1, int64(r.of.T.trace.created.Sub(b.rows[0].of.T.trace.created))
-		if r.job.Submit > workloads.MaxTime || r.job.Duration > workloads.MaxTime {
-			b.report(r.of.Fail(At("metadata", "creationTimestamp"), "more than 100 years after the first, or running for as long"))
+	for i := range jobs {
+		j := &jobs[i]
+		w := workloadOf(j)
+		if i == 0 {
+			d.firstCreated = w.T.trace.created
 		}
-		jobs = append(jobs, r.job)
+		j.Row, j.Submit = int64(i)+1, int64(w.T.trace.created.Sub(d.firstCreated))
+		if j.Submit > workloads.MaxTime || j.Duration > workloads.MaxTime {
+			b.report(w.Fail(At("metadata", "creationTimestamp"), "more than 100 years after the first, or running for as long"))
+		}
+	}
+	if len(jobs) == 0 {
+		jobs = nil
 	}
 	if len(b.errs) > 0 {
 		return nil, nil, b.errs[:min(len(b.errs), MaxErrors)]
@@ -58,6 +66,7 @@ func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, not
 type jobBuilder struct {
 	dump   *Dump
 	levels map[string]string
+	jobs   []workloads.Job // until they are numbered, the Row of each is its index in rows
 	rows   []row
 	errs   Errors
 	doubts map[doubt][]string // names of Workloads
@@ -67,7 +76,6 @@ type jobBuilder struct {
 }
 
 type row struct {
-	job  workloads.Job
 	of   *Item[Workload]
 	open bool // its duration is a lower bound
 }
@@ -108,7 +116,8 @@ func (b *jobBuilder) add(w *Item[Workload]) {
 			b.withoutRequests++
 		}
 	}
-	b.rows = append(b.rows, row{job, w, open})
+	job.Row = int64(len(b.rows))
+	b.jobs, b.rows = append(b.jobs, job), append(b.rows, row{w, open})
 }
 
 // checkTimes notes a creation time that contradicts other times.
@@ -130,10 +139,10 @@ func (b *jobBuilder) defaultDurations() {
 	var open []*workloads.Job
 	var known []int64
 	for i := range b.rows {
-		if r := &b.rows[i]; r.open {
-			open = append(open, &r.job)
+		if b.rows[i].open {
+			open = append(open, &b.jobs[i])
 		} else {
-			known = append(known, r.job.Duration)
+			known = append(known, b.jobs[i].Duration)
 		}
 	}
 	guessDurations(open, known)

@@ -117,7 +117,7 @@ func (d *Dump) storeAuxiliary(o *Object) {
 		o.Namespace = "" // kustomize adds one, and the API server drops it
 	}
 	if budget := decode.MaxAliased; d.auxiliary[o.key()] == nil {
-		o.node = detached(o.node, &budget)
+		o.node = d.packer.Pack(detached(o.node, &budget))
 		d.auxiliary[o.key()] = o
 	}
 }

@@ -40,10 +40,14 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	for i := range m.Jobs {
 		m.Jobs[i].Row += int64(len(jobs))
 	}
-	for _, j := range jobs {
-		m.created = append(m.created, d.firstCreated.Add(time.Duration(j.Submit)))
-		j.Submit = -1
-		m.Jobs = append(m.Jobs, j)
+	for i := range jobs {
+		m.created = append(m.created, d.firstCreated.Add(time.Duration(jobs[i].Submit)))
+		jobs[i].Submit = -1
+	}
+	if len(m.Jobs) == 0 {
+		m.Jobs = jobs // spares a copy
+	} else {
+		m.Jobs = append(m.Jobs, jobs...)
 	}
 	m.submit()
 	d.noteExpiry()
@@ -129,22 +133,22 @@ func isBatchPod(o *Object) bool {
 func (m *Manifests) selectLive() (foreign []workloads.PodSet, err error) {
 	d, counted := m.dump, m.dump.workloadOwners()
 	all := d.manifests
-	d.manifests = nil
+	d.manifests = all[:0] // filtered in place
 	hasPods := d.pods.exists || slices.ContainsFunc(all, func(o Object) bool { return o.Kind == "Pod" })
 	slices.SortStableFunc(all, func(a, b Object) int { return a.depth() - b.depth() }) // owners first
 	for i := range all {
-		o := &all[i]
+		o := all[i].unpacked()
 		queued := o.text("metadata", "labels", queueLabel) != ""
 		switch pod := o.Kind == "Pod"; {
 		case o.depth() == cronDepth:
 			if !o.served { // a cluster has the jobs of its schedules
-				d.manifests = append(d.manifests, *o)
+				d.manifests = append(d.manifests, all[i])
 			}
 		case d.isCounted(counted, o):
 			counted[o.key()] = o.Name != ""
 		case o.Kind == "Job", o.Kind == budgetKind, o.depth() < controllerDepth, queued, groupKey(o) != "", isBatchPod(o),
 			pod && !o.served && o.text("spec", "nodeName") == "":
-			counted[o.key()], d.manifests = o.Name != "" && !pod, append(d.manifests, *o)
+			counted[o.key()], d.manifests = o.Name != "" && !pod, append(d.manifests, all[i])
 		case !o.deleted.to.IsZero(): // it takes no capacity now
 		case pod && o.text("spec", "nodeName") != "" && !hasFinished(o):
 			set, err := m.foreignPod(o)

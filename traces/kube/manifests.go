@@ -80,12 +80,17 @@ func (m *Manifests) convert() error {
 	d := m.dump
 	m.groups = map[string]*podGroup{}
 	d.Ignored = slices.DeleteFunc(d.Ignored, func(k Kind) bool { return k.Name == budgetKind || makesPods(k) })
-	for _, o := range outermost(d.manifests) {
-		if err := m.convertObject(&o); err != nil && !(m.live && d.tolerate(&o, err)) {
+	objects := outermost(d.manifests)
+	d.manifests = nil
+	m.Jobs = slices.Grow(m.Jobs, len(objects))
+	for i, o := range objects {
+		objects[i].node = nil // each job takes the memory of its object
+		own := o.unpacked()
+		if err := m.convertObject(own); err != nil && !(m.live && d.tolerate(own, err)) {
 			return err
 		}
+		own.node = o.node // a pod group keeps its first member
 	}
-	d.manifests = nil
 	for _, key := range sortedKeys(m.groups) {
 		if group := m.groups[key]; group.job >= 0 {
 			if err := m.closeGroup(group); err != nil {

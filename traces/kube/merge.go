@@ -195,7 +195,7 @@ func (m *merger) addEarlier(source Source, between interval) error {
 				known.own = suffixOf(id)
 			}
 			budget := decode.MaxAliased
-			o.node, o.deleted = copyWithout(o.node, "", &budget), between
+			o.node, o.deleted = d.packer.Pack(copyWithout(o.node, "", &budget)), between
 			m.seen[id], deleted = known, append(deleted, o)
 		}
 		renamed[o.key()] = known.own
@@ -206,9 +206,11 @@ func (m *merger) addEarlier(source Source, between interval) error {
 	}
 	d.expiry.noteOverlap(overlaps)
 	for _, o := range deleted {
-		m.nameGroup(o, renamed, groups)
+		m.nameGroup(o.unpacked(), renamed, groups)
 	}
-	for _, o := range deleted {
+	for i := range deleted {
+		o := deleted[i].unpacked()
+		deleted[i] = nil
 		m.taken[o.key()], m.taken[groupKey(o)] = true, true
 		m.rename(o, renamed)
 		if err := m.store(o); err != nil {

@@ -3,6 +3,7 @@ package kube
 import (
 	"strings"
 	"unicode/utf8"
+	"unique"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -66,8 +67,15 @@ func (o *Object) fieldName(p Path) string {
 // mark saves the position of the value at p.
 func (o *Object) mark(p Path) {
 	if n := decode.Resolve(decode.Find(o.node, p)); n != nil {
-		o.marks = append(o.marks, mark{p.String(), strings.Clone(n.Value), n.Line, n.Column})
+		o.marks = append(o.marks, mark{unique.Make(p.String()).Value(), strings.Clone(n.Value), n.Line, n.Column})
 	}
+}
+
+// unpacked returns a copy of an object for reading many of its fields. The dump keeps objects packed.
+func (o *Object) unpacked() *Object {
+	own := *o
+	own.node = decode.Resolve(o.node)
+	return &own
 }
 
 func (o *Object) group() string {
@@ -129,7 +137,7 @@ func readYAML(name, text string, each func(*yaml.Node) error) error {
 	if err := limits.CheckYAML(text); err != nil {
 		return &Error{File: name, Line: 1, Msg: err.Error()}
 	}
-	for doc, err := range decode.Documents(name, text) {
+	for doc, err := range decode.Documents(name, text, "items") {
 		if err != nil {
 			return err
 		}
@@ -157,7 +165,7 @@ func (c *collector) fail(at *yaml.Node, format string, args ...any) error {
 // collect emits a document, or its items if it is a list.
 func (c *collector) collect(at *yaml.Node, depth int, aliased bool) error {
 	n := decode.Resolve(at)
-	if aliased = aliased || n != at; aliased {
+	if aliased = aliased || at.Kind == yaml.AliasNode; aliased {
 		if c.budget--; c.budget < 0 {
 			return c.fail(at, "aliases expand to more than %d objects", maxAliasedObjects)
 		}

@@ -76,22 +76,30 @@ func anyIn(set map[string]bool, keys []string) bool {
 // runs, so there the owner gives way.
 func outermost(all []Object) []Object {
 	present, owns := map[string]bool{}, map[string]bool{}
+	owners := make([][]string, len(all))
 	for i := range all {
 		o := &all[i]
+		owners[i] = ownersOf(o.unpacked())
 		if present[o.key()] = o.depth() != cronDepth && o.depth() != podDepth; o.depth() < podDepth {
-			for _, key := range ownersOf(o) {
+			for _, key := range owners[i] {
 				owns[key] = true
 			}
 		}
 	}
 	for i := range all { // a pod, such as a Spark driver, does not include the pods that it creates
 		if o := &all[i]; o.depth() == podDepth {
-			present[o.key()] = anyIn(present, ownersOf(o))
+			present[o.key()] = anyIn(present, owners[i])
 		}
 	}
-	return slices.DeleteFunc(all, func(o Object) bool {
-		return o.Kind != budgetKind && anyIn(present, ownersOf(&o)) || o.depth() == cronDepth && owns[o.key()]
-	})
+	kept := all[:0]
+	for i, o := range all {
+		isOwned := o.Kind != budgetKind && anyIn(present, owners[i])
+		hasRuns := o.depth() == cronDepth && owns[o.key()]
+		if !isOwned && !hasRuns {
+			kept = append(kept, o)
+		}
+	}
+	return kept
 }
 
 // workloadOwners returns the keys of the objects that have a Workload.

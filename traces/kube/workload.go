@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -114,6 +115,19 @@ func (c *checker) topologyRequest(p Path, t *TopologyRequest) {
 	}
 }
 
+// sharedPods returns the pods of a recent Workload if they are equal, and otherwise these. They are a
+// third of what a Workload takes, and most Workloads repeat those of others.
+func (d *Dump) sharedPods(pods []PodSpec) []PodSpec {
+	const remembered = 16
+	for _, recent := range slices.Backward(d.recentPods) {
+		if reflect.DeepEqual(recent, pods) {
+			return recent
+		}
+	}
+	d.recentPods = append(d.recentPods[max(0, len(d.recentPods)+1-remembered):], pods)
+	return pods
+}
+
 // makeJob converts a valid Workload while its YAML nodes can still position errors. Levels remain
 // node labels.
 func (d *Dump) makeJob(w *Item[Workload]) error {
@@ -147,6 +161,7 @@ func (d *Dump) makeJob(w *Item[Workload]) error {
 	if len(from) == 0 {
 		return nil
 	}
+	t.pods = d.sharedPods(t.pods)
 	d.noteKueueKeys(&w.T.Metadata)
 	j.PlainPods = slices.ContainsFunc(w.T.Metadata.OwnerReferences, func(o Owner) bool { return o.Kind == "Pod" })
 	dropSingletonGroups(j.PodSets)

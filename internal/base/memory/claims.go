@@ -2,9 +2,9 @@ package memory
 
 import (
 	"fmt"
+	"math"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
@@ -16,6 +16,10 @@ type Need struct {
 	Least    int64  // bytes that it takes under any policy
 	Expected int64  // bytes if no backlog builds up
 	Worst    int64  // bytes if all jobs wait at once
+
+	// Optional marks a run whose result may never be used. It yields before all others, even if it
+	// is alone, and is not repeated.
+	Optional bool
 }
 
 // Claim stands for a run in progress.
@@ -34,7 +38,7 @@ type claims struct {
 	running  []*Claim
 	atOnce   int    // the most runs that may go on side by side; 0 until one has yielded
 	yielding *Claim // its memory is about to be freed
-	document int64  // estimated bytes of the largest one that was parsed
+	input    int64  // estimated bytes of the largest one that was loaded
 }
 
 var process = newClaims(nil)
@@ -45,17 +49,31 @@ func newClaims(measure func() usage) *claims {
 	return c
 }
 
-// bytesPerKey is fitted to lists of jobs: the parsed key and value, and what is decoded from them.
-const bytesPerKey = 650
+// NoteInput takes the estimated bytes that loading a file needs, so that an error can name them.
+func NoteInput(bytes int64) { process.noteInput(bytes) }
 
-// NoteDocument takes YAML or JSON that is about to be parsed, so that an error can name its need.
-func NoteDocument(text string) { process.noteDocument(text) }
-
-func (c *claims) noteDocument(text string) {
-	keys := strings.Count(text, ":")
+func (c *claims) noteInput(bytes int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.document = max(c.document, int64(keys)*bytesPerKey)
+	c.input = max(c.input, bytes)
+}
+
+// CheckInput returns an error if something that takes at least some bytes cannot fit. The error
+// begins with what, and names the memory in which the expected bytes would fit.
+func CheckInput(what string, least, expected int64) error {
+	return process.checkInput(what, least, expected)
+}
+
+func (c *claims) checkInput(what string, least, expected int64) error {
+	if c.measure == nil {
+		return nil
+	}
+	now := c.measure()
+	if least <= now.share(liveUpTo) {
+		return nil
+	}
+	return fmt.Errorf("out of memory: %s needs about %s, %s\n%s", what, size(now.required(expected)), now.exceeded(),
+		withOverride("give the process more memory, or use a smaller input"))
 }
 
 // Check returns an error if a run cannot fit even by itself, and under the least demanding policy.
@@ -109,15 +127,30 @@ func (claim *Claim) MustYield() bool {
 	c := claim.of
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.measure == nil || len(c.running) == 1 || c.yielding != nil {
+	if c.measure == nil || c.yielding != nil {
+		return false
+	}
+	if !claim.need.Optional && (len(c.running) == 1 || c.hasOptional()) {
 		return false
 	}
 	now := c.measure()
 	if now.live <= now.share(sharedUpTo) {
 		return false
 	}
-	c.yielding, c.atOnce = claim, len(c.running)-1
+	c.yielding, c.atOnce = claim, max(1, len(c.running)-1)
 	return true
+}
+
+func (c *claims) hasOptional() bool {
+	return slices.ContainsFunc(c.running, func(claim *Claim) bool { return claim.need.Optional })
+}
+
+// AtOnce returns how many runs with a need are expected to fit side by side, or math.MaxInt.
+func AtOnce(need Need) int {
+	if process.measure == nil {
+		return math.MaxInt
+	}
+	return int(min(process.measure().share(sharedUpTo)/max(1, need.Expected), math.MaxInt))
 }
 
 // Release ends the claim.
@@ -158,16 +191,14 @@ func (c *claims) check() error {
 }
 
 func (c *claims) exhausted(now usage, running []*Claim) error {
-	has := fmt.Sprintf("more than the %s that the process has (%s)", size(now.bytes), now.bound)
+	has := now.exceeded()
 	remedy := "give the process more memory, or use fewer jobs, pods or nodes"
 	if len(running) > 1 {
 		remedy = "set GOMAXPROCS=1 for one run at a time, " + remedy
 	}
-	if limits.Memory.Max() == limits.Off {
-		remedy += "; --" + limits.Memory.Flag + " overrides the amount"
-	}
+	remedy = withOverride(remedy)
 	if len(running) == 0 {
-		if need := now.required(c.document); need > now.bytes {
+		if need := now.required(c.input); need > now.bytes {
 			has += fmt.Sprintf(", and about %s for its largest file", size(need))
 		}
 		return fmt.Errorf("out of memory: the input needs %s\n%s", has, remedy)
@@ -178,6 +209,18 @@ func (c *claims) exhausted(now usage, running []*Claim) error {
 		estimate = fmt.Sprintf(", and about %s if all jobs wait at once", size(worst))
 	}
 	return fmt.Errorf("out of memory: %s needs %s%s\n%s", run.Label, has, estimate, remedy)
+}
+
+func (r room) exceeded() string {
+	return fmt.Sprintf("more than the %s that the process has (%s)", size(r.bytes), r.bound)
+}
+
+// withOverride adds the flag to a remedy, unless the user has set it.
+func withOverride(remedy string) string {
+	if limits.Memory.Max() != limits.Off {
+		return remedy
+	}
+	return remedy + "; --" + limits.Memory.Flag + " overrides the amount"
 }
 
 func size(bytes int64) string {

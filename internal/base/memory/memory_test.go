@@ -113,10 +113,33 @@ func TestOnlyARunThatCannotFitIsRefusedAtOnce(t *testing.T) {
 
 func TestErrorWhileLoadingNamesTheNeedOfTheDocument(t *testing.T) {
 	c, now := fixed()
-	c.noteDocument(strings.Repeat("key: value\n", 14_000))
-	c.noteDocument("key: value")
+	c.noteInput(9_100_000)
+	c.noteInput(650)
 	now.live = now.bytes
 	if err := c.check(); err == nil || !strings.Contains(err.Error(), "and about 10 MiB for its largest file") {
 		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestAnOptionalRunYieldsFirst(t *testing.T) {
+	c, now := fixed()
+	needed, optional := c.reserve(Need{}), c.reserve(Need{Optional: true})
+	now.live = 700
+	if needed.MustYield() {
+		t.Error("a needed run yields to an optional one")
+	}
+	needed.Release()
+	if !optional.MustYield() {
+		t.Error("an optional run may fill the memory when it is alone")
+	}
+}
+
+func TestOnlyAnInputThatCannotFitIsRefusedAtOnce(t *testing.T) {
+	c, _ := fixed()
+	if err := c.checkInput("it", 850, 5000); err != nil {
+		t.Errorf("an input that may fit is refused: %v", err)
+	}
+	if err := c.checkInput("it", 851, 85<<20); err == nil || !strings.Contains(err.Error(), "it needs about 100 MiB") {
+		t.Errorf("an input that cannot fit gives %v", err)
 	}
 }

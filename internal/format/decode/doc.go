@@ -5,6 +5,9 @@
 // of a struct. After decoding, Find maps a Path back to a node, so that semantic checks can report
 // a line and a column too.
 //
+// Parsed nodes take thirty times the bytes of their text. Documents therefore parses long lists in
+// pieces, and a Packer keeps their items in a compact form, which Resolve opens as it does an alias.
+//
 // Schema rules belong to the callers: internal/scenario rejects nulls, merge keys and unknown
 // fields, while traces/kube accepts what the Kubernetes API server accepts.
 package decode

@@ -1,62 +1,28 @@
 package decode
 
 import (
-	"fmt"
-	"io"
-	"iter"
 	"slices"
-	"strings"
 
 	"gopkg.in/yaml.v3"
 )
 
-// Documents yields the document nodes of a YAML text, and stops after a syntax error. The caller
-// applies limits.CheckYAML first.
-func Documents(file, text string) iter.Seq2[*yaml.Node, *Error] {
-	return func(yield func(*yaml.Node, *Error) bool) {
-		for d := yaml.NewDecoder(strings.NewReader(text)); ; {
-			doc := &yaml.Node{}
-			err := d.Decode(doc)
-			if err != nil && err != io.EOF {
-				yield(nil, syntaxError(file, text, err))
-			}
-			if err != nil || len(doc.Content) > 0 && !yield(doc, nil) {
-				return
-			}
-		}
-	}
-}
-
-// syntaxError extracts the line from an error of yaml.v3, which omits it for the first line and
-// for unknown anchors. It also explains tab indentation, which the library does not.
-func syntaxError(file, text string, err error) *Error {
-	msg, line := strings.TrimPrefix(err.Error(), "yaml: "), 1
-	if n, _ := fmt.Sscanf(msg, "line %d:", &line); n == 1 {
-		_, msg, _ = strings.Cut(msg, ": ")
-	} else if strings.HasPrefix(msg, "unknown anchor") {
-		line = 0
-	}
-	// The library reports either the faulty line or the one before it.
-	lines := strings.SplitN(text, "\n", line+2)
-	for i := max(0, line-1); i < min(len(lines), line+1); i++ {
-		if strings.HasPrefix(strings.TrimLeft(lines[i], " "), "\t") {
-			return Errorf(file, i+1, strings.IndexByte(lines[i], '\t')+1, "",
-				"not valid YAML: a tab in the indentation: expected spaces")
-		}
-	}
-	return Errorf(file, line, 0, "", "not valid YAML: %s", msg)
-}
-
-// Resolve returns the target of an alias, and any other node, including nil, unchanged.
+// Resolve returns the target of an alias, the content of a packed node, and any other node, including
+// nil, unchanged.
 func Resolve(n *yaml.Node) *yaml.Node {
 	for n != nil && n.Kind == yaml.AliasNode {
 		n = n.Alias
+	}
+	if IsPacked(n) {
+		return unpack(n)
 	}
 	return n
 }
 
 // IsNull reports whether n is null, an alias of null, or nil.
 func IsNull(n *yaml.Node) bool {
+	if IsPacked(n) {
+		return false
+	}
 	n = Resolve(n)
 	return n == nil || n.Kind == yaml.ScalarNode && n.ShortTag() == "!!null"
 }

@@ -144,6 +144,7 @@ func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 	for i := range im.dump.Workloads {
 		served[im.dump.Workloads[i].Namespace+"/"+im.dump.Workloads[i].Name] = &im.dump.Workloads[i]
 	}
+	kept = jobs[:0] // a copy of a large dump's jobs may not fit
 	for i := range jobs {
 		j := &jobs[i]
 		w := served[j.ID]
