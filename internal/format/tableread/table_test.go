@@ -99,6 +99,30 @@ func TestWorkbook(t *testing.T) {
 	}
 }
 
+// A cell without a style has that of its row or column, and a damaged sheet loses no rows silently.
+func TestWorkbookStyles(t *testing.T) {
+	const head = `<worksheet><cols><col min="2" max="2" style="1"/></cols><sheetData>` +
+		`<row><c t="inlineStr"><is><t>id</t></is></c><c t="inlineStr"><is><t>at</t></is></c></row>` +
+		`<row><c><v>1</v></c><c><v>46000</v></c></row>`
+	for rest, want := range map[string]string{
+		`<row r="4" s="1"><c r="A4"><v>46001</v></c></row></sheetData></worksheet>`: "[id at] 2[1 2025-12-09T00:00:00] 4[2025-12-10T00:00:00",
+		`<row><c r="?"><v>2</v></c></row></sheetData></worksheet>`:                  "t:1: cannot be read: not a valid xlsx",
+		`<row>`: "t:1: cannot be read: not a valid xlsx",
+	} {
+		book := excelize.NewFile()
+		_, err := book.NewStyle(&excelize.Style{NumFmt: 22})
+		book.Sheet.Clear()
+		book.Pkg.Store("xl/worksheets/sheet1.xml", []byte(head+rest))
+		b, writeErr := book.WriteToBuffer()
+		if err := cmp.Or(err, writeErr); err != nil {
+			t.Fatal(err)
+		}
+		if got := dump(b.String(), ""); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: %s", rest, got)
+		}
+	}
+}
+
 func TestNumbers(t *testing.T) {
 	for s, want := range map[string]string{"3.6E+03": "3600", "5e-3": "0.005", "1,234.5": "1234.5", "1.234,5": "1234.5",
 		"1 234,5": "1234.5", "1.234.567": "1234567", "0,125": "0.125", "1.234": "1.234", "-.5": "-0.5", "1,2,3": "1,2,3"} {

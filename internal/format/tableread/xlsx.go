@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/xuri/excelize/v2"
 )
@@ -40,6 +41,8 @@ func (r *Reader) openWorkbook(score Score, name string) (err error) {
 		return err
 	}
 	defer book.Close()
+	const bytesPerByte = 3 // the XML, and the values in it
+	memory.NoteInput(bytesPerByte * trimParts(book))
 	s, err := r.chooseSheet(book, score, name)
 	if err != nil {
 		return err
@@ -98,32 +101,28 @@ func (s *sheet) applyFormats(n *Notation) error {
 	if err != nil {
 		return err
 	}
-	formats, typed := map[int]timeFormat{}, map[int]bool{}
-	for y := s.header + 1; y < len(s.rows); y++ {
-		for x, cell := range s.rows[y] {
-			days, err := strconv.ParseFloat(cell, 64)
-			if err != nil {
-				continue
-			}
-			name, _ := excelize.CoordinatesToCellName(x+1, y+1)
-			style, err := s.book.GetCellStyle(s.name, name)
-			if err != nil {
-				return err
-			}
-			if _, known := formats[style]; !known {
-				formats[style] = s.formatOf(style)
-			}
-			if f := formats[style]; f != noTime {
-				s.rows[y][x] = f.text(days, props.Date1904 != nil && *props.Date1904)
-			} else if !typed[x] && eitherMark(cell) { // once a column: the look-up is slow
-				typed[x] = true
-				kind, _ := s.book.GetCellType(s.name, name)
-				n.pointMayGroup = n.pointMayGroup ||
-					kind == excelize.CellTypeSharedString || kind == excelize.CellTypeInlineString
-			}
+	from1904 := props.Date1904 != nil && *props.Date1904
+	formats := map[int]timeFormat{}
+	typed := map[int]bool{} // by column: its first number with a mark decides
+	return s.eachCell(func(c cellStyle) {
+		if c.y <= s.header || c.y >= len(s.rows) || c.x >= len(s.rows[c.y]) {
+			return
 		}
-	}
-	return nil
+		cell := &s.rows[c.y][c.x]
+		days, err := strconv.ParseFloat(*cell, 64)
+		if err != nil {
+			return
+		}
+		if _, known := formats[c.style]; !known {
+			formats[c.style] = s.formatOf(c.style)
+		}
+		if f := formats[c.style]; f != noTime {
+			*cell = f.text(days, from1904)
+		} else if !typed[c.x] && eitherMark(*cell) {
+			typed[c.x] = true
+			n.pointMayGroup = n.pointMayGroup || c.isText
+		}
+	})
 }
 
 // timeFormat is what a number format shows a number of days as.
