@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/sim"
 )
@@ -139,10 +140,14 @@ func (vs *Values) UnmarshalJSON(b []byte) error {
 			return fmt.Errorf("metric %v: %w", name, err)
 		}
 		v := Value{Name: name.(string), Null: number == nil}
+		if at, known := position[v.Name]; known { // a sweep holds the values of many runs
+			v.Name = registry[at].Name
+		}
 		if number != nil {
 			v.Number = *number
 		}
 		*vs = append(*vs, v)
 	}
+	*vs = slices.Clone(*vs) // without spare capacity
 	return nil
 }

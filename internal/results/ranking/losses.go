@@ -34,6 +34,15 @@ type groupMeasures struct {
 	delays, undone []float64
 }
 
+// TrimGroups drops the metrics of a run's groups that no ranking reads, for a caller with many runs.
+func TrimGroups(r *metrics.Run) {
+	isUnread := func(v metrics.Value) bool { return v.Name != metrics.JobDelay && v.Name != metrics.UndoneWork }
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		g.Metrics = slices.Clone(slices.DeleteFunc(g.Metrics, isUnread))
+	}
+}
+
 // groups returns the candidate's groups, except those that are the only one of their kind.
 func (c *Candidate) groups() (keys []groupKey, measures map[groupKey]*groupMeasures) {
 	measures = map[groupKey]*groupMeasures{}

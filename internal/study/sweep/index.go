@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -70,7 +69,7 @@ func Is(dir string) bool {
 // Read reads and validates a finished sweep. The error is fs.ErrNotExist if there is none.
 func Read(dir string) (*Sweep, error) {
 	path := filepath.Join(dir, indexFile)
-	data, err := os.ReadFile(path)
+	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		if _, absent := os.Stat(filepath.Join(dir, cellsDir)); absent == nil {
 			return nil, fmt.Errorf("%s: expected a finished sweep, not a shard or an interrupted one; "+
@@ -81,8 +80,12 @@ func Read(dir string) (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sweep{}
-	if err := json.Unmarshal(data, s); err != nil {
+	defer f.Close()
+	s, err := readJSON(f)
+	if _, unreadable := errors.AsType[*fs.PathError](err); unreadable {
+		return nil, err
+	}
+	if err != nil {
 		return nil, fmt.Errorf("%s: damaged: %w", path, err)
 	}
 	if s.Kind != indexKind || s.APIVersion != apiVersion {

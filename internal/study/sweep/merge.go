@@ -24,6 +24,9 @@ import (
 // cell is foreign, damaged or missing. It never modifies the sources. If cells are missing but
 // another version of gangplan ran all of them, the plan becomes that version's.
 func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel int) (*Sweep, error) {
+	if err := p.checkMemory(); err != nil {
+		return nil, err
+	}
 	m, err := p.newMerger(dir, sources)
 	if err != nil {
 		return nil, err

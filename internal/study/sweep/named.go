@@ -19,29 +19,29 @@ func (p *Plan) CheckMetrics(names []string) error {
 // Resolve gives the cells the metrics among names that the index does not hold, such as those of a
 // tenant. It fails if no cell has one of them.
 func (s *Sweep) Resolve(names ...string) error {
-	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		inIndex := slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Metrics.Has(name) })
-		return inIndex || !metrics.OnDemand(name)
-	})
+	isKnown := func(name string) bool {
+		return !metrics.OnDemand(name) || slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Metrics.Has(name) })
+	}
+	names = slices.DeleteFunc(slices.Clone(names), isKnown)
 	if len(names) == 0 {
 		return nil
 	}
-	runs := make([]*metrics.Run, len(s.Cells))
+	outlines := make([]*metrics.Run, len(s.Cells)) // without metrics: enough to say why one is absent
 	for i := range s.Cells {
 		stored, err := rundir.Open(s.Cells[i].Dir)
 		if err != nil {
 			return err
 		}
-		runs[i] = &stored.Summary.Run
-		runs[i].Metrics = s.Cells[i].Metrics
+		run := &stored.Summary.Run
+		run.Metrics = s.Cells[i].Metrics
+		_ = metrics.Resolve(names, run) // another cell may have what this one lacks
+		s.Cells[i].Metrics = slices.Clone(run.Metrics)
+		for g := range run.Groups {
+			run.Groups[g].Metrics = nil
+		}
+		outlines[i] = &metrics.Run{Groups: run.Groups, WaitingTime: run.WaitingTime}
 	}
-	if err := metrics.Resolve(names, runs...); err != nil {
-		return err
-	}
-	for i := range s.Cells {
-		s.Cells[i].Metrics = runs[i].Metrics
-	}
-	return nil
+	return metrics.Resolve(slices.DeleteFunc(names, isKnown), outlines...)
 }
 
 // columnNames lists the metrics of the registry, and then the other shown ones.

@@ -41,7 +41,7 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 			p.Name = row[0].Policy
 		}
 		for _, c := range row {
-			p.Runs = append(p.Runs, c.Run())
+			p.Runs = append(p.Runs, c.rankedRun())
 		}
 		g.points = append(g.points, p)
 	}
@@ -55,6 +55,15 @@ func (c *Cell) Run() *metrics.Run {
 		return &stored.Summary.Run
 	}
 	return &metrics.Run{Policy: c.Policy, Seed: c.Seed, Digest: c.Digest, EndSeconds: c.EndSeconds, Metrics: c.Metrics}
+}
+
+// rankedRun is Run with only what a ranking reads. It shares the cell's metrics, which differ from
+// those of the summary only in idle GPU-hours after the run's end. No ranking reads those.
+func (c *Cell) rankedRun() *metrics.Run {
+	run := *c.Run()
+	run.Metrics = c.Metrics
+	ranking.TrimGroups(&run)
+	return &run
 }
 
 // name gives a point's values on some axes, as in "gang", "hosts=2" or "gang/hosts=2/load=1". It has

@@ -9,6 +9,8 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -58,21 +60,23 @@ func (s *Sweep) fill(dir string) error {
 	if err != nil {
 		return err
 	}
-	text, err := indented(withFinding{s, finding})
+	f, err := os.Create(filepath.Join(dir, indexFile))
 	if err != nil {
 		return err
 	}
-	return writeDurable(filepath.Join(dir, indexFile), text)
+	// It is synced, so that a published index is always complete.
+	return errors.Join(s.writeJSON(f, finding), f.Sync(), f.Close())
 }
 
-// writeDurable syncs the file, so that a published index is always complete.
-func writeDurable(path string, data []byte) error {
-	f, err := os.Create(path)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(data)
-	return errors.Join(err, f.Sync(), f.Close())
+// Bytes that the results take for each cell: its metrics alone, and all that assembling them needs.
+var leastPerCell = int64(len(metrics.All())) * int64(reflect.TypeFor[metrics.Value]().Size())
+
+const bytesPerCell = 16_000
+
+// checkMemory refuses a study whose results cannot be assembled, before time is spent on its runs.
+func (p *Plan) checkMemory() error {
+	cells := int64(len(p.cells))
+	return memory.CheckInput("a sweep of "+text.Count(len(p.cells), "cell"), cells*leastPerCell, cells*bytesPerCell)
 }
 
 // produces reports whether s is the result of this plan.
@@ -94,26 +98,29 @@ func (p *Plan) index() *Sweep {
 // gather makes the index from the cells' folders.
 func (p *Plan) gather(dir string) (*Sweep, error) {
 	s := p.index()
-	stored := map[*task]*rundir.Run{}
+	summaries := make([]*metrics.Summary, len(p.cells))
+	untils := make([]int64, len(p.cells))
 	ends := map[int64]int64{} // the latest, by `until`
-	for _, t := range p.tasks {
-		run, err := rundir.Open(filepath.Join(dir, cellsDir, t.id))
+	for i, c := range p.cells {
+		run, err := rundir.Open(filepath.Join(dir, cellsDir, c.task.id))
 		if err != nil {
 			return nil, err
 		}
-		stored[t] = run
-		until := run.Manifest.UntilNanos
-		ends[until] = max(ends[until], run.Summary.EndNanos)
+		summary := run.Summary
+		s.Cells[i] = Cell{ID: c.task.id, At: c.at, Values: c.values, Policy: summary.Policy, Seed: summary.Seed,
+			Digest: summary.Digest, EndSeconds: summary.EndSeconds, Verdicts: len(summary.Verdicts), Dir: run.Dir}
+		// Until all ends are known, only what Extended reads is kept.
+		summary.Run = metrics.Run{Metrics: summary.Metrics, Window: summary.Window}
+		summary.Fragmentation, summary.Waiting = nil, nil
+		summaries[i], untils[i] = &summary, run.Manifest.UntilNanos
+		ends[untils[i]] = max(ends[untils[i]], summary.EndNanos)
 	}
-	for i := range p.cells {
-		run := stored[p.cells[i].task]
-		values, err := run.Summary.Extended(ends[run.Manifest.UntilNanos])
+	for i := range s.Cells {
+		values, err := summaries[i].Extended(ends[untils[i]])
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", run.Dir, err)
+			return nil, fmt.Errorf("%s: %w", s.Cells[i].Dir, err)
 		}
-		s.Cells[i] = Cell{ID: p.cells[i].task.id, At: p.cells[i].at, Values: p.cells[i].values,
-			Policy: run.Summary.Policy, Seed: run.Summary.Seed, Digest: run.Summary.Digest, EndSeconds: run.Summary.EndSeconds,
-			Verdicts: len(run.Summary.Verdicts), Metrics: values, Dir: run.Dir}
+		s.Cells[i].Metrics, summaries[i] = values, nil
 	}
 	if len(p.study.Metrics) == 0 {
 		s.Shown = storedDefaults(s.Cells[0].Metrics)

@@ -43,6 +43,11 @@ func (e *Interrupted) Unwrap() error { return context.Canceled }
 // Run executes a shard's missing runs. Any number of processes may share the directory, even for
 // the same shard. After an error or a crash, each cell is either complete or will be run again.
 func (p *Plan) Run(ctx context.Context, o Options) (Progress, error) {
+	if isWhole := o.Shard.Of <= 1; isWhole { // a shard assembles no results
+		if err := p.checkMemory(); err != nil {
+			return Progress{}, err
+		}
+	}
 	if err := p.prepare(o.Dir); err != nil {
 		return Progress{}, err
 	}

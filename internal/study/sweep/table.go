@@ -37,7 +37,7 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	over := s.seedAxis()
 	switch format {
 	case "json":
-		return tableprint.WriteJSON(w, withFinding{s, f})
+		return s.writeJSON(w, f)
 	case "wide":
 		over, format = -1, "table"
 	}
@@ -49,12 +49,6 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 		out.List("finding", f.Sentences)
 	}
 	return out.Err
-}
-
-// withFinding is a sweep as JSON has it. Read skips the finding, which depends on the chosen metrics.
-type withFinding struct {
-	*Sweep
-	Finding *Finding `json:"finding"`
 }
 
 func (s *Sweep) cells() []*Cell {

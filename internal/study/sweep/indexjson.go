@@ -1,0 +1,114 @@
+package sweep
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+)
+
+// The JSON of a cell is larger than the cell, and encoding/json holds a whole value several times.
+// The index is therefore written and read one cell at a time.
+
+// withFinding is a sweep as JSON has it. Read skips the finding, which depends on the chosen metrics.
+type withFinding struct {
+	*Sweep
+	Finding *Finding `json:"finding"`
+}
+
+// writeJSON writes what tableprint.WriteJSON would of a withFinding. The sweep must have a cell.
+func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
+	const list, cellIndent = "\n  \"cells\": [", "    "
+	withoutCells := *s
+	withoutCells.Cells = []Cell{}
+	frame, err := indented(withFinding{&withoutCells, f})
+	if err != nil {
+		return err
+	}
+	head, tail, _ := bytes.Cut(frame, []byte(list))
+	out := bufio.NewWriter(w) // it keeps the first error for Flush
+	out.Write(head)
+	out.WriteString(list)
+	var cell bytes.Buffer
+	e := json.NewEncoder(&cell)
+	e.SetEscapeHTML(false)
+	e.SetIndent(cellIndent, "  ")
+	for i := range s.Cells {
+		cell.Reset()
+		if err := e.Encode(&s.Cells[i]); err != nil {
+			return err
+		}
+		if i > 0 {
+			out.WriteByte(',')
+		}
+		out.WriteString("\n" + cellIndent)
+		out.Write(bytes.TrimSpace(cell.Bytes()))
+	}
+	out.WriteString("\n  ")
+	out.Write(tail)
+	return out.Flush()
+}
+
+// readJSON decodes an index, without its finding.
+func readJSON(r io.Reader) (*Sweep, error) {
+	d := json.NewDecoder(r)
+	if err := expect(d, '{', "an object"); err != nil {
+		return nil, err
+	}
+	s, others := &Sweep{}, map[string]json.RawMessage{}
+	for d.More() {
+		key, err := d.Token()
+		if err != nil {
+			return nil, err
+		}
+		if key == "cells" {
+			s.Cells, err = readCells(d)
+		} else {
+			var value json.RawMessage
+			err = d.Decode(&value)
+			others[key.(string)] = value // the decoder accepts no other key
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	if err := expect(d, '}', "the end of the object"); err != nil {
+		return nil, err
+	}
+	if _, err := d.Token(); err != io.EOF {
+		return nil, errors.New("expected the end of the file")
+	}
+	delete(others, "finding")
+	frame, err := json.Marshal(others)
+	if err != nil {
+		return nil, err
+	}
+	return s, json.Unmarshal(frame, s)
+}
+
+func readCells(d *json.Decoder) (cells []Cell, err error) {
+	if err := expect(d, '[', "a list of cells"); err != nil {
+		return nil, err
+	}
+	for d.More() {
+		var c Cell
+		if err := d.Decode(&c); err != nil {
+			return nil, err
+		}
+		cells = append(cells, c)
+	}
+	return cells, expect(d, ']', "the end of the cells")
+}
+
+// expect reads a bracket or a brace.
+func expect(d *json.Decoder, delimiter json.Delim, what string) error {
+	token, err := d.Token()
+	if err != nil && err != io.EOF {
+		return err
+	}
+	if token != delimiter {
+		return errors.New("expected " + what)
+	}
+	return nil
+}

@@ -1,0 +1,20 @@
+package sweep
+
+import (
+	"bytes"
+	"testing"
+)
+
+func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
+	s := fixedSweep(1, 2, 3, 4, 5, 6)
+	s.Name, s.Cells[0].Policy = "<a>\n  \"cells\": [", "<b>"
+	f := &Finding{Sentences: []string{"a & b"}}
+	want, err := indented(withFinding{s, f})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got bytes.Buffer
+	if err := s.writeJSON(&got, f); err != nil || got.String() != string(want) {
+		t.Errorf("got %v:\n%s\nwant:\n%s", err, &got, want)
+	}
+}
