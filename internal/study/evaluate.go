@@ -50,6 +50,8 @@ type Trial struct {
 	Seed    *uint64 // nil keeps the scenario's seed
 	Record  bool    // as in Options
 
+	Optional bool // as in Options
+
 	ParallelReplays int                 // the most replays at once; 0 means 1
 	Progress        func(share float64) // may be nil
 }
@@ -73,7 +75,8 @@ func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.
 			return nil, nil, err
 		}
 	}
-	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), Options{Record: t.Record, Parallel: max(1, t.ParallelReplays), Replays: own.Replays}, t.Progress)
+	opts := Options{Record: t.Record, Parallel: max(1, t.ParallelReplays), Replays: own.Replays, Optional: t.Optional}
+	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), opts, t.Progress)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -28,6 +28,7 @@ var errYielded = errors.New("abandoned for lack of memory")
 func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 	progress func(share float64)) (Outcome, error) {
 	need := estimateNeed(cfg, c.Label)
+	need.Optional = opts.Optional
 	if err := memory.Check(need); err != nil {
 		return Outcome{}, err
 	}
@@ -35,11 +36,14 @@ func simulate(ctx context.Context, cfg *sim.Config, c Choice, opts Options,
 		claim := memory.Reserve(need)
 		out, err := attempt(ctx, cfg, c, opts, claim, progress)
 		claim.Release()
-		if !errors.Is(err, errYielded) {
+		if opts.Optional || !errors.Is(err, errYielded) {
 			return out, err
 		}
 	}
 }
+
+// RunsThatFit returns how many runs like that of a configuration are expected to fit in memory at once.
+func RunsThatFit(cfg *sim.Config) int { return memory.AtOnce(estimateNeed(cfg, "")) }
 
 // estimateNeed expects that the largest group of jobs with one submission time is live at once. A
 // run takes such a group in a single step, during which it cannot yield.

@@ -40,6 +40,9 @@ type Options struct {
 	Parallel    int  // concurrent runs, at most GOMAXPROCS; 0 means GOMAXPROCS
 	Replays     int  // of each choice, all but the first with jittered submissions; 0 means 1
 
+	// Optional marks runs whose result may never be used. They fail if other runs need their memory.
+	Optional bool
+
 	Watcher Watcher // for a single choice, which is then not followed past `until`
 
 	laterReplay bool // only its delays are kept
@@ -77,7 +80,7 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 			outcomes[i], err = simulate(ctx, cfg, choices[i], opts, done)
 			return err
 		}
-		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{laterReplay: true}, done)
+		out, err := simulate(ctx, jittered(cfg, replay), choices[i], Options{laterReplay: true, Optional: opts.Optional}, done)
 		if err == nil {
 			later[i][replay-1] = metrics.NewReplay(out.Result)
 		}

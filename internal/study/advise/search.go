@@ -39,6 +39,9 @@ type search struct {
 	*Question
 	ctx    context.Context
 	answer *Answer
+
+	heldOut part                        // nil if the workload cannot be cut
+	ahead   study.Ahead[string, *trial] // of held-out trials, by the key of the setup
 }
 
 // A choice is a step that has won, with the trials before and after it.
@@ -83,16 +86,18 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 }
 
 func (s *search) chooseAndConfirm(today *setup, parts split) error {
+	s.heldOut = parts.heldOutPart
+	defer s.ahead.Close()
+	s.prepareHeldOut(today)
 	first, chosen, err := s.choose(today, parts.firstPart, replays)
 	if err != nil || s.answer.Verdict == Unranked {
 		return err
 	}
-	trials, err := s.measure(parts.heldOutPart, today)
-	if err != nil || !s.isRankable(trials[0]) {
+	heldOut, err := s.measureHeldOut(today)
+	if err != nil || !s.isRankable(heldOut) {
 		return err
 	}
-	heldOut := trials[0]
-	confirmed, err := s.confirm(today, heldOut, chosen, parts.heldOutPart)
+	confirmed, err := s.confirm(today, heldOut, chosen)
 	if err != nil {
 		return err
 	}
@@ -176,6 +181,7 @@ func (s *search) choose(today *setup, on part, confirmation int) (first *trial, 
 		}
 		chosen = append(chosen, c)
 		at, current = steps[best].to, trials[best]
+		s.prepareHeldOut(at)
 	}
 	return first, chosen, nil
 }
@@ -241,7 +247,7 @@ func (t *trial) isAhead(other *trial) bool {
 
 // confirm keeps each chosen change that wins on the held-out part too, on top of those kept before it.
 // The runners-up of a change that fails come last, since they won on the first part as well.
-func (s *search) confirm(today *setup, heldOut *trial, chosen []choice, on part) (confirmed []choice, err error) {
+func (s *search) confirm(today *setup, heldOut *trial, chosen []choice) (confirmed []choice, err error) {
 	var names []string
 	for _, c := range chosen {
 		names = append(names, c.name)
@@ -259,14 +265,14 @@ func (s *search) confirm(today *setup, heldOut *trial, chosen []choice, on part)
 			s.answer.addUntried(st.name, overBudget)
 			continue
 		}
-		trials, err := s.measure(on, st.to)
+		after, err := s.measureHeldOut(st.to)
 		if err != nil {
 			return nil, err
 		}
 		switch {
-		case s.answer.addTried(Confirming, st, confirmed, trials[0], current) == Wins:
-			confirmed = append(confirmed, choice{step: st, before: current, after: trials[0]})
-			at, current = st.to, trials[0]
+		case s.answer.addTried(Confirming, st, confirmed, after, current) == Wins:
+			confirmed = append(confirmed, choice{step: st, before: current, after: after})
+			at, current = st.to, after
 		case i < len(chosen):
 			listed := func(name string) bool { return slices.Contains(names, name) }
 			names = append(names, slices.DeleteFunc(slices.Clone(chosen[i].runnersUp), listed)...)

@@ -17,6 +17,7 @@ type setup struct {
 	*scenario.Scenario
 	file      *scenario.File
 	overrides []scenario.Override // from the user's file
+	key       string              // the overrides as text; equal keys mean equal setups
 }
 
 func (s *setup) policy() *scenario.PolicyChoice { return &s.Policies[0] }
@@ -67,7 +68,9 @@ func (e *edit) write(file, format string, args ...any) {
 // with returns the setup after some overrides.
 func (s *setup) with(evaluator *study.Evaluator, sets []setting) (*setup, error) {
 	overrides := slices.Clone(s.overrides)
+	key := s.key
 	for _, set := range sets {
+		key += fmt.Sprintf("%q=%q ", set.path, set.value)
 		o, err := scenario.Set("advise", set.path, set.value)
 		if err != nil {
 			return nil, err
@@ -75,7 +78,7 @@ func (s *setup) with(evaluator *study.Evaluator, sets []setting) (*setup, error)
 		overrides = append(overrides, o)
 	}
 	resolved, file, err := evaluator.Resolve(overrides)
-	return &setup{resolved, file, overrides}, err
+	return &setup{resolved, file, overrides, key}, err
 }
 
 // startingSetup returns the scenario with nothing but a policy, which is then policies[0].

@@ -31,17 +31,50 @@ func (s *search) measure(on part, setups ...*setup) ([]*trial, error) {
 		}
 	})
 	err := study.Each(s.ctx, len(setups), s.Parallel, func(ctx context.Context, i int) error {
-		variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return on(setups[i].Scenario), nil }}
-		outcome, _, err := s.evaluator.Evaluate(ctx, study.Trial{Variant: variant, Policy: setups[i].policy().Label,
-			ParallelReplays: s.replaysAtOnce(), Progress: func(share float64) { progress(i, share) }})
-		if err != nil {
-			return err
-		}
-		trials[i] = &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: undoneHours(outcome.Result)}
-		metrics.AddReplays(&trials[i].run, outcome.Replays)
-		return nil
+		var err error
+		trials[i], err = s.simulate(ctx, on, setups[i], study.Trial{Progress: func(share float64) { progress(i, share) }})
+		return err
 	})
 	return trials, err
+}
+
+// simulate completes a study.Trial for a setup and runs it. It changes nothing in s.
+func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial) (*trial, error) {
+	t.Variant = &study.Variant{Load: func() (*scenario.Scenario, error) { return on(of.Scenario), nil }}
+	t.Policy, t.ParallelReplays = of.policy().Label, s.replaysAtOnce()
+	outcome, _, err := s.evaluator.Evaluate(ctx, t)
+	if err != nil {
+		return nil, err
+	}
+	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: undoneHours(outcome.Result)}
+	metrics.AddReplays(&result.run, outcome.Replays)
+	return result, nil
+}
+
+// prepareHeldOut begins the held-out trial of a setup that the confirmation is likely to ask for, if
+// the widest round of the choice leaves enough cores. Its runs count only once it is asked for.
+func (s *search) prepareHeldOut(of *setup) {
+	runs := len(Names()) + (s.ahead.Running()+1)*replays
+	if s.heldOut == nil || runs > study.CoresToFill(s.Parallel) {
+		return
+	}
+	s.ahead.Start(s.ctx, of.key, func(ctx context.Context) (*trial, error) {
+		return s.simulate(ctx, s.heldOut, of, study.Trial{Optional: true})
+	})
+}
+
+// measureHeldOut is measure for one setup on the held-out part.
+func (s *search) measureHeldOut(of *setup) (*trial, error) {
+	prepared, ok := s.ahead.Take(of.key)
+	if !ok {
+		trials, err := s.measure(s.heldOut, of)
+		return trials[0], err
+	}
+	s.answer.Runs += replays
+	if s.Progress != nil {
+		s.Progress(float64(s.answer.Runs))
+	}
+	return prepared, nil
 }
 
 func (s *search) replaysAtOnce() int {

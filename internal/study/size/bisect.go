@@ -27,52 +27,47 @@ func (s *search) bisectRange() (bool, error) {
 	last := len(s.points) - 1
 	declared := s.q.baseNodes - s.q.nodesAt(0)
 	round := []int{declared, last}
+	gaps := []gap{{no: -1, yes: last, probes: answerProbes}} // those that the next round may divide
+	if declared >= 0 && declared < last {
+		gaps = []gap{{no: declared, yes: last, probes: answerProbes}, {no: -1, yes: declared, probes: answerProbes}}
+	}
 	for len(round) > 0 {
 		slices.Sort(round)
-		if err := s.visit(slices.Compact(round)...); err != nil {
+		if err := s.visitBefore(s.within(gaps...), slices.Compact(round)...); err != nil {
 			return false, err
 		}
 		if !s.points[last].Met {
 			return false, nil
 		}
-		round = s.probes(func(p *Point) bool { return p.Met }, 2, 0)
-		round = append(round, s.furtherProbes((*Point).servesAll, 0.15)...)
-		if s.q.correction != nil {
-			round = append(round, s.furtherProbes((*Point).meetsCorrected, 0.02)...)
+		gaps, round = s.openGaps(), nil
+		for _, g := range gaps {
+			round = append(round, s.divide(g)...)
 		}
 	}
 	return true, nil
 }
 
+// answerProbes is the number of values that a round evaluates in the gap before the answer.
+const answerProbes = 2
+
+// openGaps returns the gap before the answer, and those before the first points with further
+// conditions. It leaves the answer's own gap to the answer.
+func (s *search) openGaps() []gap {
+	answer := s.first()
+	gaps := []gap{{no: s.before(answer), yes: answer, probes: answerProbes}}
+	add := func(has func(p *Point) bool, share float64) {
+		if yes := s.firstWith(has); yes >= 0 && yes != answer {
+			gaps = append(gaps, gap{no: s.before(yes), yes: yes, probes: 1, share: share})
+		}
+	}
+	add((*Point).servesAll, 0.15)
+	if s.q.correction != nil {
+		add((*Point).meetsCorrected, 0.02)
+	}
+	return gaps
+}
+
 // firstWith returns the first evaluated position at which a condition holds, or -1.
 func (s *search) firstWith(has func(p *Point) bool) int {
 	return slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && has(p) })
-}
-
-// probes divides the gap before the first point with a condition by up to n positions. It returns
-// none if the gap is at most a share of that point's nodes.
-func (s *search) probes(has func(p *Point) bool, n int, share float64) (at []int) {
-	yes := s.firstWith(has)
-	if yes < 0 {
-		return nil
-	}
-	no := s.before(yes)
-	gap := yes - no
-	if float64(gap) <= share*float64(s.q.nodesAt(yes)) {
-		return nil
-	}
-	for k := 1; k <= n; k++ {
-		if i := no + k*gap/(n+1); i > no {
-			at = append(at, i)
-		}
-	}
-	return at
-}
-
-// furtherProbes is probes for a second condition. It leaves the answer's own gap to the answer.
-func (s *search) furtherProbes(has func(p *Point) bool, share float64) []int {
-	if s.firstWith(has) == s.first() {
-		return nil
-	}
-	return s.probes(has, 1, share)
 }

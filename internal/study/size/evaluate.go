@@ -2,6 +2,7 @@ package size
 
 import (
 	"context"
+	"iter"
 	"math"
 	"runtime"
 	"slices"
@@ -72,28 +73,50 @@ type task struct {
 	to    *Seed
 }
 
-// evaluate runs a policy with some of the values, each under every seed.
-func (s *search) evaluate(values []int) error {
-	n := max(1, len(s.q.Seeds))
-	if err := s.runs.plan(int64(n) * int64(len(values))); err != nil {
+// evaluate makes points of some values. likely, which may be nil, has those that may follow.
+func (s *search) evaluate(values []int, likely iter.Seq[int]) error {
+	if err := s.runs.plan(int64(max(1, len(s.q.Seeds))) * int64(len(values))); err != nil {
 		return err
 	}
+	s.speculate(values, likely)
+	points, err := s.pointsOf(values)
+	if err != nil {
+		return err
+	}
+	for _, i := range values {
+		s.points[i] = points[i]
+		s.points[i].sum(s.need)
+	}
+	s.markEligible()
+	return nil
+}
+
+// simulate runs the policy with some of the values, each under every seed. It changes nothing in s.
+// The runs of a speculation report no progress.
+func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool) ([]*Point, error) {
+	var points []*Point
 	var tasks []task
 	for _, i := range values {
-		s.points[i] = &Point{Values: s.q.Values[i], Seeds: make([]Seed, n)}
+		p := &Point{Values: s.q.Values[i], Seeds: make([]Seed, max(1, len(s.q.Seeds)))}
+		points = append(points, p)
 		variant := &study.Variant{Load: func() (*scenario.Scenario, error) { return s.q.Build(i) }}
-		for k := range n {
-			trial := study.Trial{Variant: variant, Policy: s.label}
+		for k := range p.Seeds {
+			trial := study.Trial{Variant: variant, Policy: s.label, Optional: isSpeculation}
 			if s.q.Seeds != nil {
 				trial.Seed = &s.q.Seeds[k]
 			}
-			tasks = append(tasks, task{trial, &s.points[i].Seeds[k]})
+			tasks = append(tasks, task{trial, &p.Seeds[k]})
 		}
 	}
-	err := study.Each(s.ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
+	err := study.Each(ctx, len(tasks), s.q.Parallel, func(ctx context.Context, i int) error {
 		return s.runs.do(func(progress func(share float64)) error {
+			if err := ctx.Err(); err != nil { // while it waited for a slot
+				return err
+			}
 			trial := tasks[i].trial
-			trial.Progress = progress
+			if !isSpeculation {
+				trial.Progress = progress
+			}
 			if s.q.Parallel == 0 { // a round of a bisection has too few trials for a large machine
 				trial.ParallelReplays = runtime.GOMAXPROCS(0) / len(tasks)
 			}
@@ -107,13 +130,9 @@ func (s *search) evaluate(values []int) error {
 		})
 	})
 	if err != nil {
-		return err
+		return nil, err
 	}
-	for _, i := range values {
-		s.points[i].sum(s.need)
-	}
-	s.markEligible()
-	return nil
+	return points, nil
 }
 
 // measure takes logEnd as in scenario.Scenario.

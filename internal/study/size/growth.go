@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -56,13 +57,14 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 		return s.q.withNodes(nodes, demand)
 	}
 	months := &search{ctx: s.ctx, q: q, label: s.label, need: s.need, points: make([]*Point, len(factors)), runs: s.runs}
+	defer months.ahead.Close()
 	// Copies renumber the jobs, so Excluded, which compares the jobs that never fit, has no meaning here.
 	breaks := func(p *Point) bool { return p.SeedsMet < s.need || p.Overloaded }
 
 	// The steps double, because a run far beyond the breaking point is slow.
 	holds, last := -1, len(factors)-1
 	for month := 0; holds < last; month = min(last, 2*month+1) {
-		if err := months.visit(month); err != nil {
+		if err := months.visitBefore(slices.Values(doubledSteps(month, last)), month); err != nil {
 			return Lifetime{}, err
 		}
 		if !breaks(months.points[month]) {
@@ -78,6 +80,15 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 		return Lifetime{Nodes: nodes, Breaks: true, Month: month, Demand: factors[month]}, nil
 	}
 	return Lifetime{Nodes: nodes, Month: last, Demand: factors[last]}, nil
+}
+
+// doubledSteps returns the months that lifetime tries after one in which the targets hold.
+func doubledSteps(month, last int) (months []int) {
+	for month < last {
+		month = min(last, 2*month+1)
+		months = append(months, month)
+	}
+	return months
 }
 
 func (l Lifetime) sentence(growth float64) string {

@@ -174,7 +174,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	}
 	a := newAnswer(q, first, need)
 	a.Policies = make([]PolicyResult, len(first.Policies))
-	searches, shared := make([]*search, len(first.Policies)), newRuns(q)
+	searches, shared := make([]*search, len(first.Policies)), newRuns(q, first)
 	err = study.Each(ctx, len(searches), q.Parallel, func(ctx context.Context, i int) error {
 		searches[i] = &search{ctx: ctx, q: q, runs: shared, label: first.Policies[i].Label, need: need, points: make([]*Point, len(q.Values))}
 		found, err := searches[i].run()

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"runtime"
 	"sync"
+	"sync/atomic"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // runs counts the runs of all searches of a question, and bounds how many go on at once.
@@ -13,18 +16,28 @@ type runs struct {
 	slots    chan struct{} // holds a value for each run in progress
 	progress func(done float64, begun int)
 
+	perValue int          // runs of one value, with its seeds and replays
+	mostRuns int          // at once, up to which the searches speculate
+	searches atomic.Int32 // in progress
+
 	mu    sync.Mutex
 	begun int
 	done  float64
 }
 
-func newRuns(q *Question) *runs {
+// newRuns takes the scenario of any value.
+func newRuns(q *Question, s *scenario.Scenario) *runs {
 	n := runtime.GOMAXPROCS(0)
 	if q.Parallel > 0 {
 		n = min(n, q.Parallel)
 	}
-	return &runs{slots: make(chan struct{}, n), progress: q.Progress}
+	r := &runs{slots: make(chan struct{}, n), progress: q.Progress, perValue: max(1, len(q.Seeds)) * max(1, s.Replays)}
+	r.mostRuns = min(study.CoresToFill(q.Parallel), study.RunsThatFit(s.Config)/2) // each holds a scenario too
+	return r
 }
+
+// valuesAtOnce returns how many values one search may evaluate at a time if it speculates.
+func (r *runs) valuesAtOnce() int { return r.mostRuns / int(r.searches.Load()) / r.perValue }
 
 // plan adds n runs. It fails if all runs together pass their limit.
 func (r *runs) plan(n int64) error {
@@ -43,12 +56,17 @@ func (r *runs) do(run func(progress func(share float64)) error) error {
 	defer func() { <-r.slots }()
 	reported := 0.0
 	return run(func(share float64) {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.done += share - reported
+		r.advance(share - reported)
 		reported = share
-		if r.progress != nil {
-			r.progress(r.done, r.begun)
-		}
 	})
+}
+
+// advance reports that a further number of runs is done.
+func (r *runs) advance(done float64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.done += done
+	if r.progress != nil {
+		r.progress(r.done, r.begun)
+	}
 }

@@ -2,7 +2,10 @@ package size
 
 import (
 	"context"
+	"iter"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 const (
@@ -22,9 +25,14 @@ type search struct {
 
 	runs     *runs
 	bisected bool // the answer was found by bisection alone
+
+	ahead study.Ahead[int, []*Point] // by position; each has one point
 }
 
 func (s *search) run() (result *PolicyResult, err error) {
+	s.runs.searches.Add(1)
+	defer s.runs.searches.Add(-1)
+	defer s.ahead.Close()
 	if s.q.bisects() {
 		s.bisected, err = s.bisectRange()
 	}
@@ -78,12 +86,15 @@ func scan(n, most int) []int {
 }
 
 // visit evaluates the positions that are in range and not yet evaluated.
-func (s *search) visit(at ...int) error {
+func (s *search) visit(at ...int) error { return s.visitBefore(nil, at...) }
+
+// visitBefore is visit for a caller that knows which positions it is likely to ask for next.
+func (s *search) visitBefore(likely iter.Seq[int], at ...int) error {
 	fresh := slices.DeleteFunc(slices.Clone(at), func(i int) bool { return i < 0 || i >= len(s.points) || s.points[i] != nil })
 	if len(fresh) == 0 {
 		return nil
 	}
-	return s.evaluate(fresh)
+	return s.evaluate(fresh, likely)
 }
 
 // first returns the first evaluated position that meets the targets, or -1.
@@ -132,7 +143,7 @@ func (s *search) before(i int) int {
 func (s *search) bisect(no, yes int, has func(p *Point) bool) error {
 	for yes-no > 1 {
 		middle := no + (yes-no)/2
-		if err := s.visit(middle); err != nil {
+		if err := s.visitBefore(s.within(gap{no: no, yes: yes, probes: 1}), middle); err != nil {
 			return err
 		}
 		if has(s.points[middle]) {
