@@ -78,7 +78,7 @@ func (v Value) String() string {
 	if n.Kind == yaml.ScalarNode {
 		return n.Value
 	}
-	flat := (&copier{}).copy(n)
+	flat := unpackedCopy(n)
 	visit(flat, func(n *yaml.Node) {
 		n.Style |= yaml.FlowStyle
 		n.HeadComment, n.LineComment, n.FootComment = "", "", ""
@@ -88,6 +88,19 @@ func (v Value) String() string {
 		return decode.Describe(n)
 	}
 	return strings.Join(strings.Fields(string(b)), " ")
+}
+
+// unpackedCopy returns a deep copy that the YAML library can encode.
+func unpackedCopy(n *yaml.Node) *yaml.Node {
+	root := (&copier{}).copy(n)
+	visit(root, func(n *yaml.Node) {
+		for i, child := range n.Content {
+			if decode.IsPacked(child) {
+				n.Content[i] = decode.Resolve(child)
+			}
+		}
+	})
+	return root
 }
 
 // copier deep-copies nodes, each once, so that aliases point to the copied anchors. Packed

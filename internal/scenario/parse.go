@@ -18,12 +18,12 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// longLists are the keys of the lists that can make a scenario large.
+// longLists are the keys of the lists that can make a scenario or a study large.
 var longLists = []string{"jobs", "nodes", "events"}
 
 // Parse decodes a scenario. name appears in errors. The error is an Errors.
 func Parse(name string, data []byte) (*File, error) {
-	root, err := document(name, data, "a scenario", longLists...)
+	root, err := document(name, data, "a scenario")
 	if err != nil {
 		return nil, err
 	}
@@ -82,8 +82,8 @@ func reason(err error) string {
 	return err.Error()
 }
 
-// document returns the only YAML document of a text. packed is as in decode.Documents.
-func document(name string, data []byte, expected string, packed ...string) (*yaml.Node, error) {
+// document returns the only YAML document of a text.
+func document(name string, data []byte, expected string) (*yaml.Node, error) {
 	if err := limits.ScenarioBytes.Check(int64(len(data))); err != nil {
 		return nil, Errors{{File: name, Msg: "the file has " + err.Error()}}
 	}
@@ -94,7 +94,7 @@ func document(name string, data []byte, expected string, packed ...string) (*yam
 		return nil, Errors{{File: name, Msg: err.Error()}}
 	}
 	var root *yaml.Node
-	for doc, err := range decode.Documents(name, content, packed...) {
+	for doc, err := range decode.Documents(name, content, longLists...) {
 		if err == nil && root != nil {
 			err = decode.Errorf(name, doc.Line, doc.Column, "", "a second document: expected only one")
 		}

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
 
@@ -72,17 +71,7 @@ func Block[T any](field T) string {
 }
 
 // Source returns the YAML of a parsed file with its comments, after any overrides.
-func (f *File) Source() ([]byte, error) {
-	root := (&copier{}).copy(f.root)
-	visit(root, func(n *yaml.Node) {
-		for i, child := range n.Content {
-			if decode.IsPacked(child) {
-				n.Content[i] = decode.Resolve(child)
-			}
-		}
-	})
-	return yamlText(root)
-}
+func (f *File) Source() ([]byte, error) { return yamlText(unpackedCopy(f.root)) }
 
 func yamlText(top *yaml.Node) ([]byte, error) {
 	var b strings.Builder

@@ -98,3 +98,35 @@ func TestConfigMapErrorPositions(t *testing.T) {
 		}
 	}
 }
+
+// A dump that is long enough to be read in pieces keeps its objects and their positions.
+func TestLongDumpsInEveryForm(t *testing.T) {
+	const pods = 300
+	var objects []string
+	for i := range pods {
+		objects = append(objects, fmt.Sprintf(`{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p%d"}, `+
+			`"spec": {"containers": [{"name": "c", "image": "%s"}]}}`, i, strings.Repeat("x", 1000)))
+	}
+	block, flow := "- "+strings.Join(objects, "\n- ")+"\n", "["+strings.Join(objects, ",\n")+"]"
+	for form, text := range map[string]string{
+		"YAML List": "items:\n" + block + "apiVersion: v1\nkind: List\n",
+		"YAML list": "---\n" + block,
+		"JSON List": `{"apiVersion": "v1", "kind": "List", "items":` + "\n" + flow + "}",
+		"JSON list": "\n" + flow,
+	} {
+		convert := func(text string) (*Manifests, error) {
+			var d Dump
+			if err := d.Add("f", strings.NewReader(text)); err != nil {
+				return nil, err
+			}
+			return d.Manifests(ManifestOptions{Duration: 1e9})
+		}
+		if m, err := convert(text); err != nil || len(m.Jobs) != pods || m.Jobs[7].ID != "p7" {
+			t.Errorf("%s: the pods did not become jobs: %v", form, err)
+		}
+		_, err := convert(strings.Replace(text, `"p7"`, `"P7"`, 1))
+		if err == nil || !strings.HasPrefix(err.Error(), "f:9:") {
+			t.Errorf("%s: got %v, want an error in line 9", form, err)
+		}
+	}
+}

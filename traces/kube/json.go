@@ -123,7 +123,7 @@ func (j *jsonReader) value(document bool) (*yaml.Node, error) {
 	case c == '{':
 		return j.object(document)
 	case c == '[':
-		return j.list(false)
+		return j.list(document)
 	case c == '"':
 		s, err := j.str()
 		return j.node(yaml.ScalarNode, "!!str", s, at), err

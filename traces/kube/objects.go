@@ -137,7 +137,7 @@ func readYAML(name, text string, each func(*yaml.Node) error) error {
 	if err := limits.CheckYAML(text); err != nil {
 		return &Error{File: name, Line: 1, Msg: err.Error()}
 	}
-	for doc, err := range decode.Documents(name, text, "items") {
+	for doc, err := range decode.Documents(name, text, "items", "") {
 		if err != nil {
 			return err
 		}

@@ -15,6 +15,7 @@ import (
 // cannot fit in memory. The caller applies limits.CheckYAML first.
 //
 // The items of a long list under one of the keys in packed are packed nodes, as a Packer makes them.
+// The empty key stands for a document that is a list.
 func Documents(file, text string, packed ...string) iter.Seq2[*yaml.Node, *Error] {
 	return documents(file, text, packed, pieceBytes)
 }

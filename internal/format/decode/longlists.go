@@ -50,8 +50,15 @@ func (p position) after(text string) position {
 // findLongLists returns the outermost lists under some keys that have at least one piece of a size.
 func findLongLists(text string, keys []string, size int) (lists []*longList) {
 	var list *longList // the one around the token
-	var key, previous token
+	previous := token{kind: documentToken, from: -1}
+	var key token
 	depth, document := 0, 0
+	isWanted := func() bool { // a list that begins after previous
+		if previous.kind == documentToken {
+			return slices.Contains(keys, "")
+		}
+		return previous.kind == colonToken && key.kind == scalarToken && slices.Contains(keys, strings.Trim(text[key.from:key.to], `"'`))
+	}
 	for t := range tokens(text) {
 		if list != nil && list.endsAt(t, depth) {
 			list = nil
@@ -67,7 +74,7 @@ func findLongLists(text string, keys []string, size int) (lists []*longList) {
 					lists = append(lists, list)
 				}
 			}
-		case previous.kind != colonToken || !slices.Contains(keys, strings.Trim(text[key.from:key.to], `"'`)):
+		case !isWanted():
 		case t.kind == dashToken && t.from-t.indent > previous.from:
 			list = &longList{indent: t.indent, cuts: []int{t.from - t.indent}, document: document}
 		case text[t.from] == '[':

@@ -1,10 +1,13 @@
 package decode
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"gopkg.in/yaml.v3"
 )
 
@@ -40,17 +43,18 @@ var listTexts = map[string]struct {
 	text   string
 	packed int // with the smallest pieces
 }{
-	"block":           {"a: 1\nitems:\n  - {x: 1}\n  - y: [2]\n    z: é\n\n  # c\n  -\n    - 3\nb: 2\n", 3},
-	"not indented":    {"o:\n  items:\n  - x: 1\n  - x:\n    - 2\n  kind: List\n", 2},
-	"Windows":         {"\ufeffitems:\r\n- x: 1\r\n- x: 2\r\n", 2},
-	"flow":            {"\ufeff{\"é\": 1, \"items\": [{\"é\": \"a, \\\"b\"}, [1, 2], {y: it's}], \"z\": [3]}", 3},
-	"flow on lines":   {"items: [ # a, b\n  {x: 1}, {x: 2},\n  {x: 'a,\n ''b'},\n]\nz: 1\n", 3},
-	"two lists":       {"{items: [{a: 1}, {a: 2}], b: {items: [{a: 3}, {a: 4}]}}", 4},
-	"documents":       {"a: 1\n---\nitems:\n- x: 1\n- x: 2\n---\n# c\nitems:\n- x: 3\n- x: 4\n...\n", 4},
-	"block scalars":   {"items:\n- x: |+\n    - 'a: {\n\n- >-\n  \"b\n- x: c\n    'd\n- x: 1\n", 3},
-	"dash in quotes":  {"items:\n- x: \"a\n- b\"\n- x: 1\n", 2},
-	"list in a block": {"a: |\n  items:\n  - x: 1\n  - x: 2\n", 0},
-	"list in quotes":  {"a: '\nitems:\n- x: 1\n- x: 2\n'\n", 0},
+	"block":              {"a: 1\nitems:\n  - {x: 1}\n  - y: [2]\n    z: é\n\n  # c\n  -\n    - 3\nb: 2\n", 3},
+	"not indented":       {"o:\n  items:\n  - x: 1\n  - x:\n    - 2\n  kind: List\n", 2},
+	"Windows":            {"\ufeffitems:\r\n- x: 1\r\n- x: 2\r\n", 2},
+	"flow":               {"\ufeff{\"é\": 1, \"items\": [{\"é\": \"a, \\\"b\"}, [1, 2], {y: it's}], \"z\": [3]}", 3},
+	"flow on lines":      {"items: [ # a, b\n  {x: 1}, {x: 2},\n  {x: 'a,\n ''b'},\n]\nz: 1\n", 3},
+	"document is a list": {"- x: 1\n- x: 2\n--- [{x: 3}, {x: 4}]\n---\n- x: 5\n- x: 6\n", 6},
+	"two lists":          {"{items: [{a: 1}, {a: 2}], b: {items: [{a: 3}, {a: 4}]}}", 4},
+	"documents":          {"a: 1\n---\nitems:\n- x: 1\n- x: 2\n---\n# c\nitems:\n- x: 3\n- x: 4\n...\n", 4},
+	"block scalars":      {"items:\n- x: |+\n    - 'a: {\n\n- >-\n  \"b\n- x: c\n    'd\n- x: 1\n", 3},
+	"dash in quotes":     {"items:\n- x: \"a\n- b\"\n- x: 1\n", 2},
+	"list in a block":    {"a: |\n  items:\n  - x: 1\n  - x: 2\n", 0},
+	"list in quotes":     {"a: '\nitems:\n- x: 1\n- x: 2\n'\n", 0},
 	// The tokenizer takes this string for indented lines.
 	"list in a document's string": {"a: 1\n--- |\n items:\n - x: 1\n - x: 2\n--- \"\nitems:\n- x: 1\n- x: 2\n\"\n", 0},
 	"anchors":                     {"a: &n 1\nitems:\n- x: 1\n- x: &n 2\n- x: *n\n- x: 3\nb: *n\n", 2},
@@ -65,7 +69,7 @@ var listTexts = map[string]struct {
 
 // Wherever a list is cut, its nodes, positions and errors are those of the whole text.
 func TestLongListsParseLikeTheWholeText(t *testing.T) {
-	keys := []string{"items"}
+	keys := []string{"items", ""}
 	for name, c := range listTexts {
 		want, _, _ := outline(c.text, nil, 1)
 		for size := 1; size < len(c.text); size++ {
@@ -86,7 +90,7 @@ func TestDamagedListsParseLikeTheWholeText(t *testing.T) {
 		for i := range c.text {
 			text := c.text[:i] + c.text[i+1:]
 			want, nodes, _ := outline(text, nil, 1)
-			got, _, _ := outline(text, []string{"items"}, 1)
+			got, _, _ := outline(text, []string{"items", ""}, 1)
 			isInvalid := strings.Contains(want, "not valid YAML")
 			if isInvalid && strings.Contains(got, "not valid YAML") {
 				continue // of several faults, another may be reported
@@ -126,5 +130,21 @@ func TestPackingKeepsComments(t *testing.T) {
 	got, err := yaml.Marshal(Resolve(packed))
 	if !IsPacked(packed) || err != nil || string(got) != text {
 		t.Errorf("got %v:\n%s", err, got)
+	}
+}
+
+func TestOnlyATextWhoseNodesCannotFitIsRefused(t *testing.T) {
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	memory.Watch(ended, nil) // measures, but starts no watching
+	limits.Memory.Set(1 << 20)
+	defer limits.Memory.Set(0)
+	entries := strings.Repeat("  - {a: 1, b: 2, padding: "+strings.Repeat("x", 100)+"}\n", 4000)
+	for head, wantRefused := range map[string]bool{"other:\n": true, "items:\n": false, "other: |\n": false} {
+		for _, err := range documents("f", head+entries, []string{"items"}, 10_000) {
+			if refused := err != nil && strings.HasPrefix(err.Error(), "f: out of memory: parsing it needs about"); refused != wantRefused {
+				t.Errorf("under %q: %v", head, err)
+			}
+		}
 	}
 }

@@ -94,6 +94,7 @@ func (w *Watch) add(s *kube.WatchEvent) error {
 	}
 	t.update(s, !known, w.seen)
 	t.WatchEvent, t.last = *s, w.seen
+	t.Labels, t.Annotations = nil, nil // they can be most of an object, and nothing reads them
 	return nil
 }
 
