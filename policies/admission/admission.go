@@ -150,7 +150,7 @@ type Scheduler struct {
 	likely      uint8      // which of the saved nominations held last
 	unused      []*savedNominations
 	nominations int64 // computed ones; tests bound their growth
-	candidates  int64 // that searches for victims removed or counted; likewise
+	candidates  int64 // that searches for victims removed, refused or counted; likewise
 	instant     int64 // counts cycles and single nominations, between which time may pass
 
 	ranks     rankings

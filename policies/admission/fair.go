@@ -120,6 +120,7 @@ func (f *fairSearch) pop(q int32) int32 {
 // refuse notes that the first strategy does not take a candidate.
 func (f *fairSearch) refuse(q, item int32) {
 	f.refusals++
+	f.k.candidates++
 	if l := &f.lists[q]; l.refused == order.None {
 		l.refused = item
 	}

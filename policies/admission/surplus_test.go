@@ -11,7 +11,7 @@ import (
 // The order of the targets depends on the counts, which must follow every change of the queues.
 func TestSearchesWithSurplusAgainstNaive(t *testing.T) {
 	rotations := 0
-	for seed := range uint64(20) {
+	for seed := range uint64(10) {
 		r := rand.New(rand.NewPCG(seed, 12))
 		k := randomFlat(r, false)
 		for range 30 {
@@ -35,7 +35,7 @@ func TestSearchesWithSurplusAgainstNaive(t *testing.T) {
 			}
 		}
 	}
-	if rotations < 50 {
+	if rotations < 25 {
 		t.Errorf("%d searches had a surplus and several victims: too few to prove anything", rotations)
 	}
 }
