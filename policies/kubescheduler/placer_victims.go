@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // PossibleVictims lists the bound pods that may have to leave so that a number of pods, at least one,
@@ -42,6 +43,40 @@ func (p *Placer) PossibleVictims(v sim.View, pod int32, pods int, byStart bool) 
 			}
 		}
 	}, enough
+}
+
+// AlwaysLeaves reports whether pods equal to pod leave some resources free on a node, however many of
+// them fit and whichever pods are evicted for them. It may answer false when they do.
+//
+// The pods can use at most the free GPUs, and take each resource in proportion to those. The worst case
+// therefore evicts just the pods that hold less than that proportion.
+func (p *Placer) AlwaysLeaves(v sim.View, pod, node int32, spare topology.Resources) bool {
+	request := v.PodRequest(v.SetOf(pod))
+	if request[topology.GPU] == 0 {
+		return false
+	}
+	p.beginPreemption(v, pod)
+	k := &p.k
+	k.victims.sync(v)
+	free := k.space(v, pod, node).Free
+	victims := k.lowerPriorityPods(v, node, k.priorityOf(pod))
+	for r, wanted := range spare {
+		if wanted == 0 {
+			continue
+		}
+		surplus := func(freed *topology.Resources) int64 {
+			share := float64(freed[topology.GPU]) / float64(request[topology.GPU])
+			return freed[r] - int64(math.Ceil(float64(share*float64(request[r]))))
+		}
+		least := surplus(&free)
+		for i := range victims {
+			least += min(0, surplus(&victims[i].Request))
+		}
+		if least < wanted {
+			return false
+		}
+	}
+	return true
 }
 
 // enoughBelow returns the lowest priority with which a pod could preempt on a number of nodes that

@@ -26,10 +26,21 @@ type candidateList struct {
 
 // candidates returns the possible victims of a number of a group's pods.
 func (b *binder) candidates(v sim.View, j int32, pods int) candidateList {
-	if sets, _ := b.unconstrainedSets(v, j); len(sets) == 1 {
-		return candidateList{listed: b.candidatesFor(v, sets[0], pods), next: order.None}
+	all := candidateList{next: b.scheduled.First()}
+	sets, pending := b.unconstrainedSets(v, j)
+	launchers, workers := b.splitLaunchers(v, sets, pending)
+	if len(workers) != 1 || pods <= launchers.pods || !b.fitBesideOnFreeNodes(v, launchers, workers[0]) {
+		return all
 	}
-	return candidateList{next: b.scheduled.First()}
+	listed := b.candidatesFor(v, workers[0], pods-launchers.pods)
+	for _, c := range listed {
+		for _, pod := range c.pods {
+			if !b.fitBeside(v, launchers, workers[0], v.NodeOf(pod)) {
+				return all
+			}
+		}
+	}
+	return candidateList{listed: listed, next: order.None}
 }
 
 // candidatesFrom lists, in reprieve order, the possible victims among the scheduled jobs of one priority,

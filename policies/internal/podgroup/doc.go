@@ -10,5 +10,6 @@
 // by pod (preempt.go). The group is nominated for the placement that they allow.
 //
 // For a group without terms, a required level or pinned nodes, both steps look only at the nodes that the
-// cached dry runs of package kubescheduler name. Any other group needs a copy of the nodes for its priority.
+// cached dry runs of package kubescheduler name, for its workers if it has launchers (launchers.go). Any
+// other group needs a copy of the nodes for its priority.
 package podgroup

@@ -61,6 +61,7 @@ func (b *binder) unconstrainedSets(v sim.View, j int32) (sets []int32, pods int)
 // countAlone is placedAlone for the result of unconstrainedSets. It touches only the few nodes on which a
 // PodSet could preempt. It does not know the answer if several PodSets may compete for those nodes.
 func (b *binder) countAlone(tx *sim.Tx, j int32, sets []int32, pending int) (pods int, known bool) {
+	launchers, sets := b.splitLaunchers(tx.View, sets, pending)
 	known = true
 	for _, set := range sets {
 		possible, enough := b.placer.PossibleVictims(tx.View, tx.FirstPod(set), pending, false)
@@ -72,15 +73,16 @@ func (b *binder) countAlone(tx *sim.Tx, j int32, sets []int32, pending int) (pod
 			removed = append(removed, victim.Pod)
 		}
 		b.simulateRemoval(tx, removed, true)
-		room := b.noteRoom(tx.View, j, set)
-		if len(sets) == 1 {
+		_, missing := b.members(tx.View, set)
+		lacksRoom := b.noteRoom(tx.View, j, set) < int64(missing)
+		known = !lacksRoom && len(sets) == 1 && b.fitBesideOnFreeNodes(tx.View, launchers, set)
+		if known {
 			pending = b.tryMinimum(tx, j)
 		}
 		b.simulateRemoval(tx, removed, false)
-		if _, missing := b.members(tx.View, set); room < int64(missing) {
+		if lacksRoom {
 			return 0, true
 		}
-		known = len(sets) == 1
 	}
 	return pending, known
 }

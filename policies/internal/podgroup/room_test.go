@@ -86,6 +86,19 @@ func randomJobs(r *rand.Rand, wholeGroups bool) []workloads.Job {
 	return jobs
 }
 
+// withLaunchers gives most jobs a pod without GPUs. Hosts have 128 cores, so some of these pods leave a
+// worker too few, and others never do.
+func withLaunchers(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
+	for i := range jobs {
+		workers := jobs[i].PodSets[0]
+		workers.Request[topology.CPU] = workers.Request[topology.GPU] * []int64{4, 12, 12, 16}[r.IntN(4)]
+		launcher := podSet("launcher", 1, 0)
+		launcher.Request[topology.CPU] = []int64{1, 1, 8, 40}[r.IntN(4)] * topology.Milli
+		jobs[i].PodSets = [][]workloads.PodSet{{launcher, workers}, {launcher, workers}, {workers, launcher}, {workers}}[r.IntN(4)]
+	}
+	return jobs
+}
+
 // protectSome puts half of the jobs under a budget, and gives some the priority that also stands for
 // "any" in the cached dry runs.
 func protectSome(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
@@ -103,6 +116,9 @@ func protectSome(r *rand.Rand, jobs []workloads.Job) []workloads.Job {
 func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
 	withVictims := 0
 	compare := func(b *binder, tx *sim.Tx, j int32) {
+		if nominations, _ := b.clearNominations(tx, j); len(nominations) > 0 { // as an attempt does
+			defer b.nominate(tx, j, nominations)
+		}
 		held := b.heldBelow(tx.View, j)
 		pods := b.placedAlone(tx, j, held)
 		if want := b.placeOnCopy(tx.View, j, held); pods != want {
@@ -130,6 +146,9 @@ func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
 		}
 		simulate(t, options, 4+r.IntN(12), randomJobs(r, seed%2 == 0), compare)
 		simulate(t, workloadAware, 4+r.IntN(12), protectSome(r, randomJobs(r, false)), compare)
+		if seed%2 == 1 {
+			simulate(t, options, 6+r.IntN(12), withLaunchers(r, randomJobs(r, seed%4 == 1)), compare)
+		}
 	}
 	if withVictims < 100 {
 		t.Errorf("%d searches found victims: the test is too easy", withVictims)
@@ -138,6 +157,11 @@ func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
 
 // Pods of the lowest priority share most hosts with pods of the highest, so evicting them makes no room.
 func TestAPreemptionChangesFewNodes(t *testing.T) {
+	t.Run("workers", func(t *testing.T) { testFewNodesChange(t) })
+	t.Run("launcher", func(t *testing.T) { testFewNodesChange(t, podSet("launcher", 1, 0)) })
+}
+
+func testFewNodesChange(t *testing.T, otherSets ...workloads.PodSet) {
 	const hosts, preemptors = 400, 20
 	job := func(submit int64, priority, pods int32, gpus int64) workloads.Job {
 		return workloads.Job{Submit: submit * second, Duration: 5000 * second, Priority: priority,
@@ -150,7 +174,9 @@ func TestAPreemptionChangesFewNodes(t *testing.T) {
 	jobs = append(jobs, job(hosts, 99, hosts/2, 7), job(hosts+1, 0, hosts/2, 1))
 	const firstPreemptor = 2 * hosts
 	for i := range int32(preemptors) {
-		jobs = append(jobs, job(int64(firstPreemptor+30*i), 2+i, 2, 8))
+		preemptor := job(int64(firstPreemptor+30*i), 2+i, 2, 8)
+		preemptor.PodSets = slices.Concat(otherSets, preemptor.PodSets)
+		jobs = append(jobs, preemptor)
 	}
 	first, last := -1, 0
 	simulate(t, workloadAware, hosts, jobs, func(_ *binder, tx *sim.Tx, _ int32) {
