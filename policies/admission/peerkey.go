@@ -120,12 +120,17 @@ func (k *Scheduler) mayHaveOwnVictims(w int32) bool {
 }
 
 // isOwnSearch reports whether the search for a peer may end differently for the others, because it
-// may take victims in their queues. Fair sharing takes none there if they borrow nothing, or if the
+// may take victims in their queues. A classical preemptor that must borrow takes none in its own cohort
+// without borrowWithinCohort. Fair sharing takes none from peers that borrow nothing, or if the
 // request raises the share that they all have.
 func (s *search) isOwnSearch() bool {
 	t := s.k.Tree
-	if !s.k.Rules.FairSharing || t.Queue(s.queue).Preemption.Reclaim == quota.LowerOrNewerEqual {
+	policy := &t.Queue(s.queue).Preemption
+	if policy.Reclaim == quota.LowerOrNewerEqual {
 		return true
+	}
+	if !s.k.Rules.FairSharing {
+		return policy.WhileBorrow || s.ownFits()
 	}
 	theirs, mine := t.Share(s.queue), t.ShareWith(s.queue, s.usage)
 	return theirs.Borrowing && mine.Compare(&theirs) <= 0

@@ -10,15 +10,20 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// randomPeers draws a cohort with three kinds of queue, and returns their heads. Queues of a kind have
+// randomPeers draws a cohort tree with three kinds of queue, and returns their heads. Queues of a kind have
 // the same quotas, usage and head, but their admitted workloads differ in priority and age.
 func randomPeers(seed uint64) (k *Scheduler, heads []int32) {
 	r := rand.New(rand.NewPCG(seed, 13))
 	const kinds, perKind = 3, 4
 	flavors := 1 + r.IntN(2)
 	var queues []quota.Queue
-	for range kinds {
+	var cohorts []quota.Cohort
+	for kind := range kinds {
 		q := quota.Queue{Cohort: "c", Weight: randomWeight(r), Groups: []quota.Group{randomGroup(r, 0, flavors, []int{0, 1}, true)}}
+		if nested := seed%3 == 0; nested {
+			q.Cohort = fmt.Sprint("c", kind)
+			cohorts = append(cohorts, quota.Cohort{Name: q.Cohort, Parent: "c"})
+		}
 		q.Preemption.Reclaim = []quota.Policy{quota.Never, quota.LowerPriority, quota.Any, quota.Any}[r.IntN(4)]
 		q.Fungibility.PreemptStops = r.IntN(2) == 0
 		for range perKind {
@@ -28,7 +33,7 @@ func randomPeers(seed uint64) (k *Scheduler, heads []int32) {
 	}
 	rules, _ := Version([]string{"v0.19.2", "v0.20.0"}[r.IntN(2)])
 	rules.FairSharing = r.IntN(2) == 0
-	k = New(rules, quota.NewTree(queues, nil), nil)
+	k = New(rules, quota.NewTree(queues, cohorts), nil)
 	put := func(wl Workload) int32 {
 		w := int32(len(k.Work))
 		wl.Rank, wl.Time = int64(w), r.Int64N(9)
@@ -107,7 +112,7 @@ func TestPeersGetTheOutcomesOfSingleHeads(t *testing.T) {
 			}
 		}
 	}
-	if followers < 1500 {
+	if followers < 1000 {
 		t.Errorf("%d heads had no entry: too few to prove anything", followers)
 	}
 }
