@@ -108,7 +108,7 @@ func (l *longList) cutAt(t token, depth int) (offset int, ok bool) {
 
 // cutLongLists returns a text without its long lists, and those lists.
 func cutLongLists(text string, keys []string, size int) (rest string, lists []*longList) {
-	if len(text) < size || len(keys) == 0 || !hasPlainLines(text) {
+	if len(text) < size || len(keys) == 0 || !hasPlainLines(text) || hasDirective(text) {
 		return text, nil
 	}
 	text = strings.TrimPrefix(text, "\ufeff") // it has no column
@@ -138,6 +138,12 @@ func hasPlainLines(text string) bool {
 	isUsed := func(lineBreak string) bool { return strings.Contains(text, lineBreak) }
 	return strings.Count(text, "\r") == strings.Count(text, "\r\n") &&
 		!slices.ContainsFunc([]string{"\u0085", "\u2028", "\u2029"}, isUsed)
+}
+
+// hasDirective reports whether a line begins like %YAML or %TAG. A directive is the start of its
+// document, which the tokens put at the ---, and it would not apply to the pieces.
+func hasDirective(text string) bool {
+	return strings.HasPrefix(strings.TrimPrefix(text, "\ufeff"), "%") || strings.Contains(text, "\n%")
 }
 
 // parse packs the items of the pieces, and returns where they end. It stops before a piece that is
@@ -208,6 +214,11 @@ func (l *longList) restore(n *yaml.Node) bool {
 		first := n.Content[0]
 		if first.Kind == yaml.ScalarNode && first.Value == placeholder && l.placeholderAt == (position{first.Line, first.Column}) {
 			var packer Packer
+			if first.HeadComment != "" { // it stands above the first piece, and so stayed in the text
+				item := Resolve(l.items[0])
+				item.HeadComment = first.HeadComment
+				l.items[0] = packer.Pack(item)
+			}
 			for _, item := range n.Content[1:] {
 				l.items = append(l.items, packer.Pack(item))
 			}

@@ -60,6 +60,8 @@ var listTexts = map[string]struct {
 	"anchors":                     {"a: &n 1\nitems:\n- x: 1\n- x: &n 2\n- x: *n\n- x: 3\nb: *n\n", 2},
 	"alias from outside":          {"a: &n 1\nitems:\n- x: 1\n- x: *n\n- x: 3\n", 2},
 	"other line breaks":           {"items:\n- x: \"a\u2028b\"\n- x: 2\nb: 1\n", 0},
+	"directive":                   {"%YAML 1.1\n---\nitems:\n- x: 1\n- x: 2\n", 0},
+	"later directive":             {"a: 1\n...\n%YAML 1.1\n---\nitems:\n- x: 1\n- x: 2\n", 0},
 	"another key":                 {"other:\n- x: 1\n- x: 2\n", 0},
 	"error in an item":            {"items:\n- x: 1\n- x: 2\n- x: a: b\n- x: 4\n", 0},
 	"error after the list":        {"items:\n- x: 1\n- x: 2\nb: [\n", 0},
@@ -130,6 +132,19 @@ func TestPackingKeepsComments(t *testing.T) {
 	got, err := yaml.Marshal(Resolve(packed))
 	if !IsPacked(packed) || err != nil || string(got) != text {
 		t.Errorf("got %v:\n%s", err, got)
+	}
+}
+
+func TestALongListKeepsTheCommentAboveIt(t *testing.T) {
+	const text = "items:\n    # first\n    - x: 1\n    - x: 2\n"
+	for doc, err := range documents("f", text, []string{"items"}, 1) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		first := Items(Child(doc.Content[0], "items"))[0]
+		if got := Resolve(first).HeadComment; !IsPacked(first) || got != "# first" {
+			t.Errorf("the comment is %q", got)
+		}
 	}
 }
 
