@@ -55,6 +55,31 @@ func TestALongListOfJobs(t *testing.T) {
 	}
 }
 
+// An error in a long list that a study sets names the study, not the scenario.
+func TestALongListInAnOverride(t *testing.T) {
+	text := "jobs:\n" + strings.Repeat("- {id: same, gpus: 1, duration: 1h} # "+strings.Repeat("x", 1000)+"\n", 300)
+	workload, err := document("study.yaml", []byte(text), "a study")
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	override, err := Set("study.yaml", "workload", "{}")
+	if err != nil {
+		t.Fatal(err)
+	}
+	override.Value = Value{"study.yaml", workload}
+	if f, err = f.With(override); err != nil {
+		t.Fatal(err)
+	}
+	const want = "study.yaml:3:8: workload.jobs[1].id"
+	if _, err := f.Resolve(""); err == nil || !strings.HasPrefix(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
 // Jobs are written and hashed one by one, with the result that the whole list would give.
 func TestJobsAreEncodedAsAWholeList(t *testing.T) {
 	sumOf := func(data []byte) string { return hex.EncodeToString(new(sha256.Sum256(data))[:]) }

@@ -91,28 +91,26 @@ func (v Value) String() string {
 }
 
 // unpackedCopy returns a deep copy that the YAML library can encode.
-func unpackedCopy(n *yaml.Node) *yaml.Node {
-	root := (&copier{}).copy(n)
-	visit(root, func(n *yaml.Node) {
-		for i, child := range n.Content {
-			if decode.IsPacked(child) {
-				n.Content[i] = decode.Resolve(child)
-			}
-		}
-	})
-	return root
-}
+func unpackedCopy(n *yaml.Node) *yaml.Node { return (&copier{unpacks: true}).copy(n) }
 
 // copier deep-copies nodes, each once, so that aliases point to the copied anchors. Packed
-// nodes never change, so copies share them.
+// nodes never change, so copies share them unless unpacks is set.
 type copier struct {
-	done   map[*yaml.Node]*yaml.Node
-	onCopy func(from, to *yaml.Node) // optional; called for each copy
+	done    map[*yaml.Node]*yaml.Node
+	onCopy  func(from, to *yaml.Node) // optional; called for each copy
+	unpacks bool
 }
 
 func (c *copier) copy(n *yaml.Node) *yaml.Node {
-	if decode.IsPacked(n) {
+	if decode.IsPacked(n) && !c.unpacks {
 		return n
+	}
+	if decode.IsPacked(n) {
+		tree := decode.Resolve(n) // new, and so a copy already
+		if c.onCopy != nil {
+			visit(tree, func(n *yaml.Node) { c.onCopy(n, n) })
+		}
+		return tree
 	}
 	if n == nil || c.done[n] != nil {
 		return c.done[n]

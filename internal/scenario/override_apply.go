@@ -106,9 +106,10 @@ func (l *overrider) dropOtherLoad(steps []step) {
 	}
 }
 
-// adopt copies a value into the file.
+// adopt copies a value into the file. It unpacks the value, because only a node that lasts can be
+// noted as foreign.
 func (l *overrider) adopt(v Value) *yaml.Node {
-	c := copier{onCopy: func(_, to *yaml.Node) { l.file.foreign[to] = v.file }}
+	c := copier{unpacks: true, onCopy: func(_, to *yaml.Node) { l.file.foreign[to] = v.file }}
 	return c.copy(v.node)
 }
 
