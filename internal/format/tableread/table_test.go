@@ -106,6 +106,7 @@ func TestWorkbookStyles(t *testing.T) {
 		`<row><c><v>1</v></c><c><v>46000</v></c></row>`
 	for rest, want := range map[string]string{
 		`<row r="4" s="1"><c r="A4"><v>46001</v></c></row></sheetData></worksheet>`: "[id at] 2[1 2025-12-09T00:00:00] 4[2025-12-10T00:00:00",
+		"</sheetData></worksheet>\x00\x00":                                          "[id at] 2[1 2025-12-09T00:00:00]",
 		`<row><c r="?"><v>2</v></c></row></sheetData></worksheet>`:                  "t:1: cannot be read: not a valid xlsx",
 		`<row>`: "t:1: cannot be read: not a valid xlsx",
 	} {

@@ -41,6 +41,9 @@ func (s *sheet) eachCell(visit func(cellStyle)) error {
 		if err != nil {
 			return err
 		}
+		if end, ok := token.(xml.EndElement); ok && end.Name.Local == "worksheet" {
+			return nil // padding may follow
+		}
 		e, _ := token.(xml.StartElement)
 		switch e.Name.Local {
 		case "col":
