@@ -27,6 +27,7 @@ type gapIndex struct {
 	searches int64
 	open     []layer // buffers
 	found    []layer
+	joined   []nodeGap
 }
 
 // period is the times [from, to). A gap that has begun may have any from in the past.
@@ -94,8 +95,9 @@ func (x *gapIndex) layersOf(v sim.View, node int32, steps []step) []layer {
 	}
 	var from int64
 	var room int32
+	now := v.Now()
 	for i := range steps {
-		if steps[i].at > v.Now() {
+		if steps[i].at > now {
 			room = x.changeRoom(from, room, int32(min(most, x.request.CountIn(&free))))
 			from = steps[i].at
 		}
@@ -140,11 +142,12 @@ func (x *gapIndex) replace(node int32, layers []layer) {
 	for i := first; i < end; i++ {
 		x.leave(&gaps[i])
 	}
-	gaps = slices.Delete(gaps, first, end)
-	for i, l := range layers {
-		gaps = slices.Insert(gaps, first+i, x.join(node, l))
+	x.joined = x.joined[:0]
+	for _, l := range layers {
+		shared, position := x.join(node, l)
+		x.joined = append(x.joined, nodeGap{l, shared, position})
 	}
-	x.byNode[node] = gaps
+	x.byNode[node] = slices.Replace(gaps, first, end, x.joined...)
 }
 
 // find returns the position that a period has, or would have, in the list of gaps.
@@ -161,7 +164,8 @@ func (x *gapIndex) find(p period) int {
 	return low
 }
 
-func (x *gapIndex) join(node int32, l layer) nodeGap {
+// join adds a node to a gap, and returns its position among the nodes of that gap.
+func (x *gapIndex) join(node int32, l layer) (shared *gapNodes, position int32) {
 	i := x.find(l.period)
 	if i == len(x.gaps) || x.gaps[i].period != l.period {
 		if len(x.unused) == 0 {
@@ -171,13 +175,13 @@ func (x *gapIndex) join(node int32, l layer) nodeGap {
 		x.gaps, x.unused = slices.Insert(x.gaps, i, gap{l.period, x.unused[last]}), x.unused[:last]
 		x.empty++
 	}
-	shared := x.gaps[i].gapNodes
+	shared = x.gaps[i].gapNodes
 	if len(shared.nodes) == 0 {
 		x.empty--
 	}
 	shared.nodes = append(shared.nodes, node)
 	shared.pods += int64(l.pods)
-	return nodeGap{l, shared, int32(len(shared.nodes) - 1)}
+	return shared, int32(len(shared.nodes) - 1)
 }
 
 func (x *gapIndex) leave(g *nodeGap) {

@@ -46,26 +46,31 @@ func newTimelines(nodes int) timelines {
 // record adds an allocation, or removes it if sign is -1.
 func (t *timelines) record(a *allocation, sign int64) {
 	for _, pt := range a.parts {
-		use := a.class.sets[pt.set].request.Times(sign * int64(pt.pods))
-		t.addStep(pt.node, a.from, use)
-		t.addStep(pt.node, a.to, topology.Resources{}.Minus(use))
+		request, pods := &a.class.sets[pt.set].request, sign*int64(pt.pods)
+		t.addStep(pt.node, a.from, request, pods)
+		t.addStep(pt.node, a.to, request, -pods)
 		t.touch(pt.node)
 	}
 }
 
-func (t *timelines) addStep(node int32, at int64, rise topology.Resources) {
+// addStep raises the use of a node by some pods from a time on.
+func (t *timelines) addStep(node int32, at int64, request *topology.Resources, pods int64) {
 	steps, i := t.steps[node], 0
 	for i < len(steps) && steps[i].at < at {
 		i++
 	}
 	if i == len(steps) || steps[i].at > at {
-		t.steps[node] = slices.Insert(steps, i, step{at, rise})
-		return
+		steps = slices.Insert(steps, i, step{at: at})
 	}
-	steps[i].rise = steps[i].rise.Plus(rise)
-	if steps[i].rise == (topology.Resources{}) {
-		t.steps[node] = slices.Delete(steps, i, i+1)
+	rise, isZero := &steps[i].rise, true
+	for r := range rise {
+		rise[r] += pods * request[r]
+		isZero = isZero && rise[r] == 0
 	}
+	if isZero {
+		steps = slices.Delete(steps, i, i+1)
+	}
+	t.steps[node] = steps
 }
 
 // followEngine counts a node as edited if the engine has changed which pods it takes.
