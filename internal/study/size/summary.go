@@ -58,9 +58,9 @@ func (p *Point) ends(metric string) string {
 
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
-	return slices.Concat([]string{f.answerText(q)}, f.missSentences(), f.overloadSentences(), f.emptyStartSentences(),
-		f.quotaSentences(q), f.purchaseSentences(q), f.ignoredSentences(), q.mixedSentences(), f.correctedSentences(),
-		f.failureSentences())
+	return slices.Concat([]string{f.answerText(q)}, f.deadlockSentences(), f.missSentences(), f.overloadSentences(),
+		f.emptyStartSentences(), f.quotaSentences(q), f.purchaseSentences(q), f.lateDemandSentences(), f.ignoredSentences(),
+		q.mixedSentences(), f.correctedSentences(), f.failureSentences())
 }
 
 // ignoredSentences repeats beside an answer what its policy ignores. Among several policies, the one
