@@ -151,7 +151,7 @@ func sizeOf(c *sweep.Cell) (float64, error) {
 // sizeAxes returns the axes that change the GPU count when all others are fixed.
 func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 	for i := range t.Axes {
-		if !t.varies(i) || t.isSeed(i) || t.isPolicy(i) {
+		if !t.varies[i] || t.isSeed(i) || t.isPolicy(i) {
 			continue
 		}
 		_, groups := groupBy(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })

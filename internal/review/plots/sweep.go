@@ -23,6 +23,7 @@ type table struct {
 	*sweep.Sweep
 	metric *report.Metric
 	cells  []*sweep.Cell
+	varies []bool // by axis: the cells have more than one of its values
 }
 
 // newTable applies --metric and --where.
@@ -53,6 +54,10 @@ func newTable(in *Input, o *Options) (*table, error) {
 	}
 	if len(t.cells) == 0 {
 		return nil, fmt.Errorf("no cell of the sweep matches %s", strings.Join(o.Where, ", "))
+	}
+	for i := range t.Axes {
+		differs := func(c *sweep.Cell) bool { return c.At[i] != t.cells[0].At[i] }
+		t.varies = append(t.varies, slices.ContainsFunc(t.cells, differs))
 	}
 	if strings.HasPrefix(name, "window.") && sweep.Window(t.cells) == "" {
 		return nil, fmt.Errorf("the sweep was stored without %s: run it again, or choose another --metric", name)
@@ -131,9 +136,12 @@ func (t *table) where(conditions []string) (func(*sweep.Cell) bool, error) {
 
 // valueNamed returns the index of a value, as written or as displayed, or -1.
 func (t *table) valueNamed(axis int, value string) int {
-	return slices.IndexFunc(t.Axes[axis].Values, func(v string) bool {
-		return v == value || t.text(axis, slices.Index(t.Axes[axis].Values, v)) == value
-	})
+	for k, v := range t.Axes[axis].Values {
+		if v == value || t.text(axis, k) == value {
+			return k
+		}
+	}
+	return -1
 }
 
 func (t *table) axisNamed(flag, name string) (int, error) {
@@ -153,11 +161,6 @@ func (t *table) isSeed(i int) bool {
 
 func (t *table) isPolicy(i int) bool { return t.Axes[i].Name == "policy" }
 
-// varies reports whether the cells have more than one value of an axis.
-func (t *table) varies(i int) bool {
-	return slices.ContainsFunc(t.cells, func(c *sweep.Cell) bool { return c.At[i] != t.cells[0].At[i] })
-}
-
 // pick returns the named axis, or a free one that varies: numeric first, never seed or policy.
 func (t *table) pick(flag, name string, taken ...int) (int, error) {
 	if name != "" {
@@ -169,7 +172,7 @@ func (t *table) pick(flag, name string, taken ...int) (int, error) {
 	}
 	best := -1
 	for i := range t.Axes {
-		if !t.varies(i) || t.isSeed(i) || t.isPolicy(i) || slices.Contains(taken, i) {
+		if !t.varies[i] || t.isSeed(i) || t.isPolicy(i) || slices.Contains(taken, i) {
 			continue
 		}
 		if best < 0 || t.Axes[best].Numbers == nil && t.Axes[i].Numbers != nil {
@@ -186,7 +189,7 @@ func (t *table) pick(flag, name string, taken ...int) (int, error) {
 func (t *table) rest(c *sweep.Cell, drawn []int) string {
 	var parts []string
 	for i := range t.Axes {
-		if !t.varies(i) || t.isSeed(i) && drawn != nil || slices.Contains(drawn, i) {
+		if !t.varies[i] || t.isSeed(i) && drawn != nil || slices.Contains(drawn, i) {
 			continue
 		}
 		if t.isPolicy(i) {
