@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -61,6 +62,32 @@ policies: [gang]
 		opens := countOpens(t, "jobs.csv", func() { gangplan(t, exitOK, strings.Fields(line)...) })
 		if opens != 1 {
 			t.Errorf("%s opens the log %d times", line, opens)
+		}
+	}
+}
+
+// The summaries of a large sweep take minutes to read, and its finding is made more than once.
+func TestASweepReadsTheSummaryOfACellOnce(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "scenario.yaml", `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {hosts: 2, gpus: 8}}
+workload: {jobs: [{id: a, count: 3, gpus: 8, duration: 1h}]}
+policies: [gang]
+`)
+	const sweep = "sweep -f scenario.yaml --vary cluster.synthetic.hosts=1,2 --plots=false --out results"
+	gangplan(t, exitOK, strings.Fields(sweep)...)
+	summaries, err := filepath.Glob("results/cells/*/summary.json")
+	if err != nil || len(summaries) != 2 {
+		t.Fatalf("the summaries are %v: %v", summaries, err)
+	}
+	for line, want := range map[string]int{
+		sweep:                2, // one is for its checksum
+		"sweep show results": 1,
+	} {
+		opens := countOpens(t, summaries[0], func() { gangplan(t, exitOK, strings.Fields(line)...) })
+		if opens != want {
+			t.Errorf("%s opens a summary %d times, want %d", line, opens, want)
 		}
 	}
 }

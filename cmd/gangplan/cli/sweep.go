@@ -179,7 +179,7 @@ func (f *sweepFlags) run(cmd *cobra.Command) error {
 		_, err := fmt.Fprintf(cmd.OutOrStdout(), "shard %s: %s done; `gangplan sweep merge` combines the shards\n", shard, text.Count(done.Done, "run"))
 		return err
 	}
-	s, err := p.Finish(f.out)
+	s, err := p.Finish(cmd.Context(), f.out, f.parallel)
 	if err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func finish(dir, text string) error {
 	if _, err := p.Run(testContext, sweep.Options{Dir: dir}); err != nil {
 		return err
 	}
-	_, err = p.Finish(dir)
+	_, err = p.Finish(testContext, dir, 0)
 	return err
 }
 

@@ -140,7 +140,7 @@ func runSweep(t *testing.T, matrix string) string {
 	if _, err := p.Run(t.Context(), sweep.Options{Dir: dir}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := p.Finish(dir); err != nil {
+	if _, err := p.Finish(t.Context(), dir, 0); err != nil {
 		t.Fatal(err)
 	}
 	return dir

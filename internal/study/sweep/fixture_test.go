@@ -70,7 +70,7 @@ func run(t testing.TB, p *Plan, o Options) Progress {
 
 func finish(t testing.TB, p *Plan, dir string) *Sweep {
 	t.Helper()
-	s, err := p.Finish(dir)
+	s, err := p.Finish(t.Context(), dir, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -89,7 +89,6 @@ func publishResults(stage, dir string) error {
 // removeOutdated removes another study's results, index first, so that they cannot be mistaken for
 // this study's. It keeps cells, and results that another process is publishing.
 func (p *Plan) removeOutdated(dir string) error {
-	defer staging.Hold()()
 	shown := p.shown()
 	switch s, err := Read(dir); {
 	case errors.Is(err, fs.ErrNotExist) || err == nil && p.produces(s):
@@ -101,6 +100,7 @@ func (p *Plan) removeOutdated(dir string) error {
 	if err != nil {
 		return err
 	}
+	defer staging.Hold()()
 	return staging.Remove(dir, slices.Concat([]string{indexFile}, plotFiles(shown), tables)...)
 }
 

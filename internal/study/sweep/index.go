@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -58,6 +59,8 @@ type Cell struct {
 	Metrics    report.Values `json:"metrics"`
 
 	Dir string `json:"-"` // a run directory for rundir.Open
+
+	outline *metrics.Run // see Run; nil until the summary has been read
 }
 
 // Is reports whether a folder holds a finished sweep.

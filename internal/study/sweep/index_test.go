@@ -24,7 +24,10 @@ func TestReadIsWhatFinishReturned(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(want, got); diff != "" {
+	for i := range got.Cells {
+		got.Cells[i].Run() // Finish has read the summaries, and Read leaves them until they are needed
+	}
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(Cell{})); diff != "" {
 		t.Error(diff)
 	}
 	if !Is(dir) || got.Axis("racks") != 1 || got.Axis("cluster.synthetic.racks") != 1 || got.Axis("hosts") != -1 {

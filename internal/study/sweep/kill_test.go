@@ -59,7 +59,7 @@ func child() int {
 		_, err = p.Run(context.Background(), Options{Dir: os.Getenv(childVariable)})
 	}
 	if err == nil {
-		_, err = p.Finish(os.Getenv(childVariable))
+		_, err = p.Finish(context.Background(), os.Getenv(childVariable), 0)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

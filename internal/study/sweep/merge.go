@@ -46,7 +46,7 @@ func (p *Plan) Merge(ctx context.Context, dir string, sources []string, parallel
 	if err := study.Each(ctx, len(m.found), parallel, func(_ context.Context, i int) error { return m.fetch(m.found[i]) }); err != nil {
 		return nil, err
 	}
-	return p.Finish(dir)
+	return p.Finish(ctx, dir, parallel)
 }
 
 // newMerger lists the cells of the destination and of the sources.

@@ -41,27 +41,31 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 			p.Name = row[0].Policy
 		}
 		for _, c := range row {
-			p.Runs = append(p.Runs, c.rankedRun())
+			p.Runs = append(p.Runs, c.Run())
 		}
 		g.points = append(g.points, p)
 	}
 	return g
 }
 
-// Run returns the cell's summary, which has its groups and replays. An index can be shown without
-// its cells, and then the metrics of the index stand in.
+// Run returns the cell's summary, without the metrics of its groups that no ranking reads. It shares
+// the cell's metrics, which differ from the stored ones only in idle GPU-hours after the run's end.
+// An index can be shown without its cells, and then the run has only what the index holds.
 func (c *Cell) Run() *metrics.Run {
-	if stored, err := rundir.Open(c.Dir); err == nil {
-		return &stored.Summary.Run
+	if c.outline == nil {
+		c.outline = &metrics.Run{Policy: c.Policy, Seed: c.Seed, Digest: c.Digest, EndSeconds: c.EndSeconds}
+		if stored, err := rundir.Open(c.Dir); err == nil {
+			c.outline = outlineOf(stored.Summary.Run)
+		}
 	}
-	return &metrics.Run{Policy: c.Policy, Seed: c.Seed, Digest: c.Digest, EndSeconds: c.EndSeconds, Metrics: c.Metrics}
+	run := *c.outline
+	run.Metrics = c.Metrics
+	return &run
 }
 
-// rankedRun is Run with only what a ranking reads. It shares the cell's metrics, which differ from
-// those of the summary only in idle GPU-hours after the run's end. No ranking reads those.
-func (c *Cell) rankedRun() *metrics.Run {
-	run := *c.Run()
-	run.Metrics = c.Metrics
+// outlineOf returns the part of a run that a sweep can afford to keep for every cell.
+func outlineOf(run metrics.Run) *metrics.Run {
+	run.Metrics = nil
 	ranking.TrimGroups(&run)
 	return &run
 }

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -15,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -28,9 +30,14 @@ const (
 	stagePrefix = ".results-"
 )
 
-// Finish assembles the results from the cell directories, which must all exist.
-func (p *Plan) Finish(dir string) (*Sweep, error) {
-	s, err := p.gather(dir)
+// Finish assembles the results from the cell directories, which must all exist. It reads at most
+// parallel of them at a time.
+func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, error) {
+	s, err := p.gather(ctx, dir, parallel)
+	if err != nil {
+		return nil, err
+	}
+	finding, err := s.Finding(s.cells())
 	if err != nil {
 		return nil, err
 	}
@@ -43,21 +50,17 @@ func (p *Plan) Finish(dir string) (*Sweep, error) {
 		return nil, err
 	}
 	defer stage.Remove()
-	if err := s.fill(stage.Path); err != nil {
+	if err := s.fill(stage.Path, finding); err != nil {
 		return nil, stage.Named(dir, err)
 	}
 	return s, stage.Named(dir, publishResults(stage.Path, dir))
 }
 
-func (s *Sweep) fill(dir string) error {
+func (s *Sweep) fill(dir string, finding *Finding) error {
 	if err := s.writeRuns(filepath.Join(dir, runsFile)); err != nil {
 		return err
 	}
 	if err := s.layOut(filepath.Join(dir, dataDir)); err != nil {
-		return err
-	}
-	finding, err := s.Finding(s.cells())
-	if err != nil {
 		return err
 	}
 	f, err := os.Create(filepath.Join(dir, indexFile))
@@ -96,23 +99,31 @@ func (p *Plan) index() *Sweep {
 }
 
 // gather makes the index from the cells' folders.
-func (p *Plan) gather(dir string) (*Sweep, error) {
+func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, error) {
 	s := p.index()
 	summaries := make([]*metrics.Summary, len(p.cells))
 	untils := make([]int64, len(p.cells))
-	ends := map[int64]int64{} // the latest, by `until`
-	for i, c := range p.cells {
+	err := study.Each(ctx, len(p.cells), parallel, func(_ context.Context, i int) error {
+		c := &p.cells[i]
 		run, err := rundir.Open(filepath.Join(dir, cellsDir, c.task.id))
 		if err != nil {
-			return nil, err
+			return err
 		}
 		summary := run.Summary
 		s.Cells[i] = Cell{ID: c.task.id, At: c.at, Values: c.values, Policy: summary.Policy, Seed: summary.Seed,
-			Digest: summary.Digest, EndSeconds: summary.EndSeconds, Verdicts: len(summary.Verdicts), Dir: run.Dir}
+			Digest: summary.Digest, EndSeconds: summary.EndSeconds, Verdicts: len(summary.Verdicts), Dir: run.Dir,
+			outline: outlineOf(summary.Run)}
 		// Until all ends are known, only what Extended reads is kept.
 		summary.Run = metrics.Run{Metrics: summary.Metrics, Window: summary.Window}
 		summary.Fragmentation, summary.Waiting = nil, nil
 		summaries[i], untils[i] = &summary, run.Manifest.UntilNanos
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	ends := map[int64]int64{} // the latest, by `until`
+	for i, summary := range summaries {
 		ends[untils[i]] = max(ends[untils[i]], summary.EndNanos)
 	}
 	for i := range s.Cells {

@@ -160,7 +160,7 @@ func TestTheSameCellsAtTheSameTime(t *testing.T) {
 					_, err = p.Run(context.Background(), Options{Dir: dir})
 				}
 				if err == nil {
-					_, err = p.Finish(dir)
+					_, err = p.Finish(t.Context(), dir, 0)
 				}
 				if err != nil {
 					t.Error(err)
@@ -424,7 +424,7 @@ func TestFailure(t *testing.T) {
 	if whole := verifyCells(t, p, dir); whole != 1 {
 		t.Errorf("%d runs done", whole)
 	}
-	if _, err := p.Finish(dir); err == nil || Is(dir) {
+	if _, err := p.Finish(t.Context(), dir, 0); err == nil || Is(dir) {
 		t.Error("there are results all the same")
 	}
 }
