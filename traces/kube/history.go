@@ -63,13 +63,14 @@ type step struct {
 
 // usage adds up holdings, each until the time that end gives. The last step is zero.
 func usage(held []holding, end func(holding) time.Time) (steps []step) {
-	var changes []step
+	changes := make([]step, 0, 2*len(held))
 	for _, h := range held {
 		if to := end(h); to.After(h.from) {
 			changes = append(changes, step{h.from, h.gpus}, step{to, -h.gpus})
 		}
 	}
 	slices.SortStableFunc(changes, func(a, b step) int { return a.at.Compare(b.at) })
+	steps = changes[:0] // a step takes the place of a change that has been read
 	var gpus int64
 	for i, c := range changes {
 		gpus += c.gpus

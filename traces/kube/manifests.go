@@ -83,6 +83,8 @@ func (m *Manifests) convert() error {
 	objects := outermost(d.manifests)
 	d.manifests = nil
 	m.Jobs = slices.Grow(m.Jobs, len(objects))
+	m.created = slices.Grow(m.created, len(objects))
+	m.runs = slices.Grow(m.runs, len(objects))
 	for i, o := range objects {
 		objects[i].node = nil // each job takes the memory of its object
 		own := o.unpacked()

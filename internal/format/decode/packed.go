@@ -20,6 +20,11 @@ type Packer struct {
 	prototypes *yaml.Node
 	index      map[prototype]int // into the Content of prototypes
 	buffer     []byte
+
+	// Packed nodes and their values are allocated in blocks. One by one they would lie scattered among
+	// the parsed nodes, which soon are garbage, and leave the heap full of gaps that are too small to use.
+	unusedNodes []yaml.Node
+	values      *strings.Builder
 }
 
 // prototype is what many nodes have in common. It includes the value only for the key of a mapping.
@@ -42,11 +47,36 @@ func (p *Packer) Pack(n *yaml.Node) *yaml.Node {
 		return n
 	}
 	if p.prototypes == nil {
-		p.prototypes, p.index = &yaml.Node{}, map[prototype]int{}
+		p.prototypes, p.index, p.values = &yaml.Node{}, map[prototype]int{}, &strings.Builder{}
 	}
 	p.buffer = binary.AppendUvarint(p.buffer[:0], uint64(nodes))
 	p.encode(n, n, false)
-	return &yaml.Node{Kind: packedKind, Value: string(p.buffer), Alias: p.prototypes, Line: n.Line, Column: n.Column}
+	packed := p.newNode()
+	*packed = yaml.Node{Kind: packedKind, Value: p.newValue(p.buffer), Alias: p.prototypes, Line: n.Line, Column: n.Column}
+	return packed
+}
+
+func (p *Packer) newNode() *yaml.Node {
+	const block = 32
+	if len(p.unusedNodes) == 0 {
+		p.unusedNodes = make([]yaml.Node, block)
+	}
+	n := &p.unusedNodes[0]
+	p.unusedNodes = p.unusedNodes[1:]
+	return n
+}
+
+// newValue returns a copy of an encoding. The blocks double, so that a few nodes take little.
+func (p *Packer) newValue(encoding []byte) string {
+	const largestBlock = 256 << 10
+	if p.values.Cap()-p.values.Len() < len(encoding) {
+		size := max(len(encoding), min(2*p.values.Cap(), largestBlock))
+		p.values.Reset()
+		p.values.Grow(size)
+	}
+	start := p.values.Len()
+	p.values.Write(encoding)
+	return p.values.String()[start:]
 }
 
 // countNodes returns the size of a tree, and false if it has an anchor, an alias or a packed node.
