@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"io"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -105,35 +104,6 @@ func (d *Dump) addFile(name string, r io.Reader, each func(*Object) error) Error
 		d.report(e)
 	}
 	return slices.Clone(d.errs[before:])
-}
-
-// readAll reads r to the end. It preallocates for regular files, since a dump can be 250 MB.
-func readAll(r io.Reader) (string, error) {
-	limited := limits.InputBytes.Reader(r)
-	if f, ok := r.(interface{ Stat() (fs.FileInfo, error) }); ok {
-		if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
-			if err := limits.InputBytes.Check(info.Size()); err != nil {
-				return "", err
-			}
-			var b strings.Builder
-			b.Grow(int(info.Size()))
-			_, err := io.Copy(&b, limited)
-			return b.String(), err
-		}
-	}
-	// Parts are joined at the end: a growing buffer would take several times the limit.
-	var parts []string
-	buffer := make([]byte, 64<<10)
-	for {
-		n, err := limited.Read(buffer)
-		parts = append(parts, string(buffer[:n]))
-		if err == io.EOF {
-			return strings.Join(parts, ""), nil
-		}
-		if err != nil {
-			return "", err
-		}
-	}
 }
 
 func (d *Dump) report(e *Error) {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
@@ -19,6 +20,7 @@ type jsonReader struct {
 	pos, line, begin int // begin is the offset of the current line
 	depth            int
 	each             func(*yaml.Node) error // gets every document, and every item of a list
+	forecast         memory.Forecast
 }
 
 const maxNesting = 1000
@@ -92,6 +94,9 @@ func (j *jsonReader) documents() error {
 func (j *jsonReader) emit(n *yaml.Node) error {
 	if j.validateOnly {
 		return nil
+	}
+	if err := j.forecast.Add(float64(j.pos) / float64(len(j.text))); err != nil {
+		return &Error{File: j.name, Msg: err.Error()}
 	}
 	return j.each(n)
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
@@ -92,8 +93,10 @@ type entry struct {
 }
 
 type watchReader struct {
-	each    func(*WatchEvent) error
-	ignored []Kind
+	each     func(*WatchEvent) error
+	ignored  []Kind
+	file     *progressReader
+	forecast memory.Forecast // of what each keeps
 }
 
 // ReadWatch reads the output of `kubectl get --watch -o json`, optionally gzipped, with or without
@@ -101,11 +104,12 @@ type watchReader struct {
 // order. It calls each for every Pod, batch Job, Kueue Workload and Node, and counts other kinds.
 // The error is an *Error or the one that each returned.
 func ReadWatch(name string, r io.Reader, each func(*WatchEvent) error) (ignored []Kind, err error) {
-	plain, err := decompress(name, r)
+	file := &progressReader{r: r, size: fileSize(r)}
+	plain, err := decompress(name, file)
 	if err != nil {
 		return nil, err
 	}
-	w, in := &watchReader{each: each}, newValues(name, plain)
+	w, in := &watchReader{each: each, file: file}, newValues(name, plain)
 	for {
 		v, err := in.next()
 		if errors.Is(err, io.EOF) {
@@ -231,6 +235,9 @@ func (w *watchReader) object(v value, e *entry, received time.Time, gone bool) e
 	s := &WatchEvent{File: v.file, Line: v.line, Column: v.column, Received: received, Gone: gone, Kind: e.Kind}
 	if err := read(v, s); err != nil {
 		return err
+	}
+	if err := w.forecast.Add(w.file.share()); err != nil {
+		return &Error{File: v.file, Msg: err.Error()}
 	}
 	return w.each(s)
 }

@@ -31,6 +31,7 @@ type Claim struct {
 // claims holds the runs in progress.
 type claims struct {
 	measure func() usage // nil: nothing is limited
+	collect func()       // garbage, so that measure sees the live data of this moment
 
 	turn     sync.Mutex // held by the run that starts next, so that small runs cannot starve it
 	mu       sync.Mutex
@@ -44,7 +45,7 @@ type claims struct {
 var process = newClaims(nil)
 
 func newClaims(measure func() usage) *claims {
-	c := &claims{measure: measure}
+	c := &claims{measure: measure, collect: runtime.GC}
 	c.released = sync.NewCond(&c.mu)
 	return c
 }
@@ -58,8 +59,9 @@ func (c *claims) noteInput(bytes int64) {
 	c.input = max(c.input, bytes)
 }
 
-// CheckInput returns an error if something that takes at least some bytes cannot fit. The error
-// begins with what, and names the memory in which the expected bytes would fit.
+// CheckInput returns an error if something that takes at least some bytes cannot fit beside the
+// inputs that are loaded. The error begins with what, and names the memory in which the expected
+// bytes would fit.
 func CheckInput(what string, least, expected int64) error {
 	return process.checkInput(what, least, expected)
 }
@@ -68,11 +70,21 @@ func (c *claims) checkInput(what string, least, expected int64) error {
 	if c.measure == nil {
 		return nil
 	}
-	now := c.measure()
-	if least <= now.share(liveUpTo) {
+	now, loaded := c.measure(), int64(0)
+	mayNotFit := now.heap+least > now.share(liveUpTo)
+	if mayNotFit && !c.hasRuns() { // a run can yield its memory
+		c.collect()
+		loaded = c.measure().live
+	}
+	if loaded+least <= now.share(liveUpTo) {
 		return nil
 	}
-	return fmt.Errorf("out of memory: %s needs about %s, %s\n%s", what, size(now.required(expected)), now.exceeded(),
+	return now.refusal(what, loaded+expected)
+}
+
+// refusal is the error for an input that is expected to take some bytes of live data.
+func (r room) refusal(what string, expected int64) error {
+	return fmt.Errorf("out of memory: %s needs about %s, %s\n%s", what, size(r.required(expected)), r.exceeded(),
 		withOverride("give the process more memory, or use a smaller input"))
 }
 
@@ -141,6 +153,12 @@ func (claim *Claim) MustYield() bool {
 	return true
 }
 
+func (c *claims) hasRuns() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.running) > 0
+}
+
 func (c *claims) hasOptional() bool {
 	return slices.ContainsFunc(c.running, func(claim *Claim) bool { return claim.need.Optional })
 }
@@ -159,7 +177,7 @@ func (claim *Claim) Release() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.yielding == claim || c.isCrowded() {
-		runtime.GC() // until then its data counts against the other runs
+		c.collect() // until then its data counts against the other runs
 	}
 	if c.yielding == claim {
 		c.yielding = nil

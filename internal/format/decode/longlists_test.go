@@ -3,6 +3,7 @@ package decode
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -152,9 +153,12 @@ func TestOnlyATextWhoseNodesCannotFitIsRefused(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	memory.Watch(ended, nil) // measures, but starts no watching
-	limits.Memory.Set(1 << 20)
+	entries := strings.Repeat("  - {a: 1, b: 2, padding: "+strings.Repeat("x", 10)+"}\n", 20_000)
+	var loaded runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&loaded)
+	limits.Memory.Set(int64(loaded.HeapAlloc)*5/4 + 10<<20) // the nodes take twice as much, and packed half
 	defer limits.Memory.Set(0)
-	entries := strings.Repeat("  - {a: 1, b: 2, padding: "+strings.Repeat("x", 100)+"}\n", 4000)
 	for head, wantRefused := range map[string]bool{"other:\n": true, "items:\n": false, "other: |\n": false} {
 		for _, err := range documents("f", head+entries, []string{"items"}, 10_000) {
 			if refused := err != nil && strings.HasPrefix(err.Error(), "f: out of memory: parsing it needs about"); refused != wantRefused {
