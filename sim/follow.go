@@ -11,7 +11,8 @@ import (
 type followed struct {
 	jobs     []int32 // ascending
 	rows     *rowLog
-	complete bool // false if the budget ran out first
+	complete bool    // false if the budget ran out first
+	holders  []int32 // of the deadlock in which following ended
 }
 
 // Following may schedule followFactor times as many events as the run did, and followEvents more.
@@ -51,6 +52,9 @@ func (e *Engine) Follow(r *Result, cancelled func() bool) {
 		}
 		// Only the finish of an endless job is due that late.
 		if _, next := e.Inspect(); next >= workloads.MaxTime || !e.Step() {
+			if e.endsInDeadlock() {
+				f.holders = e.deadlockAt(e.now).Jobs
+			}
 			break
 		}
 	}
@@ -104,6 +108,24 @@ func (r *Result) Outcome(j int) (row JobRow, final bool) {
 		row = r.Row(j)
 	}
 	return row, final || row.State.final() || row.NeverFits
+}
+
+// Deadlocked returns the jobs that hold GPUs in a deadlock and never finish, in ascending order. Like
+// Outcome it sees past Config.Until, where jobs that still run keep a deadlock from getting its verdict.
+func (r *Result) Deadlocked() (jobs []int32) {
+	if r.followed != nil {
+		jobs = slices.Clone(r.followed.holders)
+	}
+	for _, f := range r.Findings {
+		if f.Kind == Deadlock {
+			jobs = append(jobs, f.Jobs...)
+		}
+	}
+	slices.Sort(jobs)
+	return slices.DeleteFunc(slices.Compact(jobs), func(j int32) bool {
+		row, _ := r.Outcome(int(j))
+		return row.Finish >= 0
+	})
 }
 
 func (f *followed) has(j int) bool {

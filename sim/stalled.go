@@ -28,12 +28,11 @@ func (e *Engine) findStalled(since int64) {
 	if e.activity.ended == len(e.jobs) {
 		return
 	}
-	livelocked := e.activity.over && (e.livelock.paused || e.livelock.futile >= e.futileLimit())
+	livelocked := e.endsInLivelock()
 	if !e.activity.over && !e.stalled() {
 		return
 	}
-	deadlocked := e.deadlock.holding > 0 && !livelocked && !e.endless.hopeless && !e.holderAwaitsCapacity()
-	if deadlocked && !slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) {
+	if e.endsInDeadlock() && !slices.Contains(e.deadlock.reported, e.deadlock.holdingSet) {
 		e.findings = append(e.findings, e.deadlockAt(since))
 	}
 	situation := e.describeStall()
@@ -62,6 +61,15 @@ func (e *Engine) findStalled(since int64) {
 		f := &e.findings[byDetail[detail]]
 		f.Jobs = append(f.Jobs, j)
 	}
+}
+
+func (e *Engine) endsInLivelock() bool {
+	return e.activity.over && (e.livelock.paused || e.livelock.futile >= e.futileLimit())
+}
+
+// endsInDeadlock reports whether jobs hold GPUs for good. The caller knows that nothing more is due.
+func (e *Engine) endsInDeadlock() bool {
+	return e.deadlock.holding > 0 && !e.endsInLivelock() && !e.endless.hopeless && !e.holderAwaitsCapacity()
 }
 
 // whyUntried explains a stalled job that no scheduler refuses.

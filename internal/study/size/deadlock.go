@@ -4,40 +4,95 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // partialGangs is what a run shows about gangs of which only some pods got a node. If those decide an
 // answer, another policy may do what the answer asks of more GPUs.
 type partialGangs struct {
-	deadlocked bool
-	// untimed is true if they held GPUs in a run where the pods of two jobs cannot interleave.
+	// deadlocked has the ids of the jobs that hold GPUs for good. A job that never fits is not among
+	// them, because it has a warning of its own and a larger cluster does cure it.
+	deadlocked []string
+	// contending counts those of them that wait for nodes, rather than for a pod that is never ready.
+	// It takes two for a race.
+	contending int
+	// podByPod is true if the policy neither admits nor binds whole gangs.
+	podByPod bool
+	// untimed is true if a gang waited in a run where the pods of two jobs cannot interleave.
 	untimed bool
 }
 
-func partialGangsOf(r *sim.Result, metrics report.Values) partialGangs {
-	deadlocks, _ := metrics.Get("verdicts.deadlock")
-	held, _ := metrics.Get("gpu_hours.held")
-	jobByJob := r.Config.Timing.Name == sim.Instant.Name && r.Config.Creation == sim.Burst
-	return partialGangs{deadlocked: deadlocks > 0, untimed: held > 0 && jobByJob}
-}
-
-// deadlockSentences names the last value that deadlocks. A job that is too large for a value can block
-// all others there, which a larger value does cure, so such a value does not count.
-func (f *PolicyResult) deadlockSentences() []string {
-	decisive := f.decisive()
-	for _, p := range slices.Backward(f.Curve) {
-		fitsAsMany := p.Undone.NeverFits.Jobs <= decisive.Undone.NeverFits.Jobs
-		if fitsAsMany && slices.ContainsFunc(p.Seeds, func(s Seed) bool { return s.partial.deadlocked }) {
-			return []string{fmt.Sprintf("At %s, %s deadlocks: incomplete gangs hold GPUs, and none can start. "+
-				"With other arrival times that can happen at other values too. More GPUs only make it rarer, so before "+
-				"you buy any, compare a policy that places whole gangs, such as gang-topology.", label(p.Values), f.Policy)}
+func partialGangsOf(outcome *study.Outcome) partialGangs {
+	r := outcome.Result
+	p := partialGangs{podByPod: outcome.New().NoGangs}
+	for _, j := range r.Deadlocked() {
+		if r.Row(int(j)).NeverFits {
+			continue
+		}
+		job := r.Config.Job(int(j))
+		p.deadlocked = append(p.deadlocked, job.ID)
+		if !slices.ContainsFunc(job.PodSets, func(s workloads.PodSet) bool { return s.NeverReady > 0 }) {
+			p.contending++
 		}
 	}
-	if f.answer >= 0 && slices.ContainsFunc(decisive.Seeds, func(s Seed) bool { return s.partial.untimed }) {
-		return []string{fmt.Sprintf("At %s, incomplete gangs hold GPUs. Instant timing can hide their deadlocks, "+
-			"so check the answer with --set timing=kubernetes.", label(decisive.Values))}
+	p.untimed = p.podByPod && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(r)
+	return p
+}
+
+// gangsContend reports whether there are two jobs of several pods, and one of them had to wait.
+func gangsContend(r *sim.Result) bool {
+	gangs, waited := 0, false
+	for _, row := range r.Rows() {
+		if row.Pods > 1 && row.State != sim.Future && !row.NeverFits {
+			gangs++
+			waited = waited || row.FirstStart != row.Submit+row.Held
+		}
+	}
+	return gangs > 1 && waited
+}
+
+// partialGangsWhere returns those of the first seed that passes a test, or nil.
+func (p *Point) partialGangsWhere(test func(*partialGangs) bool) *partialGangs {
+	for i := range p.Seeds {
+		if test(&p.Seeds[i].partial) {
+			return &p.Seeds[i].partial
+		}
+	}
+	return nil
+}
+
+// deadlockSentences names the last value at which gangs block each other. Without one, it names a
+// deadlock of another cause at the answer, or says that instant timing may hide one.
+func (f *PolicyResult) deadlockSentences(q *Question) []string {
+	const shownJobs = 3
+	describe := func(p *Point, gangs *partialGangs) string {
+		holders := fmt.Sprintf(text.Plural(len(gangs.deadlocked), "job %s holds", "jobs %s hold"), text.Few(gangs.deadlocked, shownJobs))
+		return fmt.Sprintf("With %s = %s, %s deadlocks: %s GPUs and can never start.", q.Field, label(p.Values), f.Policy, holders)
+	}
+	for i := range slices.Backward(f.Curve) {
+		p := &f.Curve[i]
+		race := p.partialGangsWhere(func(g *partialGangs) bool { return g.contending > 1 })
+		if race == nil {
+			continue
+		}
+		if race.podByPod {
+			return []string{describe(p, race) + " With other arrival times that can happen at other values too. More GPUs make " +
+				"such a deadlock rarer but do not rule it out, so also size a policy that places whole gangs, such as gang-topology."}
+		}
+		return []string{describe(p, race) + " The policy admitted more jobs than the nodes can place, " +
+			"so check that no quota exceeds the capacity before you add GPUs."}
+	}
+	decisive := f.decisive()
+	if gangs := decisive.partialGangsWhere(func(g *partialGangs) bool { return g.deadlocked != nil }); gangs != nil {
+		return []string{describe(decisive, gangs)}
+	}
+	if f.answer >= 0 && decisive.partialGangsWhere(func(g *partialGangs) bool { return g.untimed }) != nil {
+		return []string{fmt.Sprintf("With %s = %s, gangs wait while %s binds their pods one by one. Instant timing hides the "+
+			"deadlocks that this can cause, so check the answer with --set timing=kubernetes.", q.Field, label(decisive.Values), f.Policy)}
 	}
 	return nil
 }

@@ -150,7 +150,7 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, error) {
 		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.measureUndone(r)
-	out.partial = partialGangsOf(r, run.Metrics)
+	out.partial = partialGangsOf(outcome)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)
 	if logEnd > 0 { // a few jobs after the log must not dilute its load

@@ -19,13 +19,8 @@ type steadyState struct {
 	spill float64
 	// sustained is false if about two jobs or fewer hold the work. They are events, and show no rate.
 	sustained bool
-	// lateRise is the rate of work in the last quarter of the arrivals over that of all. It is 0 if that
-	// quarter has too few jobs to show a rate.
-	lateRise float64
+	late      lateLoad
 }
-
-// fewestLate is the least effective number of jobs for lateRise. With fewer, chance alone often adds a quarter.
-const fewestLate = 30
 
 // fewestSustaining is the least effective number of jobs, (Σ work)² / Σ work², of a sustained load.
 const fewestSustaining = 2.9
@@ -37,7 +32,7 @@ func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
 		return s
 	}
 	var work, squares, spilled, services, durations, jobs float64
-	var lateWork, lateSquares float64
+	var arrivals []arrival
 	warm := false
 	for j, row := range r.Rows() {
 		warm = warm || row.Carried
@@ -51,13 +46,12 @@ func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
 		left := window - float64(row.Submit-d.first)
 		if duration >= workloads.MaxTime {
 			services += float64(gpus * max(0, left))
+			arrivals = append(arrivals, arrival{at: row.Submit, serviceGPUs: gpus})
 			continue
 		}
 		own := float64(gpus * float64(duration))
 		work, squares = work+own, squares+float64(own*own)
-		if left <= window/4 {
-			lateWork, lateSquares = lateWork+own, lateSquares+float64(own*own)
-		}
+		arrivals = append(arrivals, arrival{at: row.Submit, work: own})
 		spilled += float64(gpus * max(0, float64(duration)-left))
 		durations, jobs = durations+float64(duration), jobs+1
 	}
@@ -66,9 +60,7 @@ func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
 	}
 	s.load = (work + services) / float64(capacity*window)
 	s.sustained = work*work/squares >= fewestSustaining
-	if lateWork > 0 && lateWork*lateWork/lateSquares >= fewestLate {
-		s.lateRise = (float64(4*lateWork) + services) / (work + services)
-	}
+	s.late = lateLoadOf(r, arrivals)
 	if !warm {
 		s.spill = spilled / work
 	}
@@ -96,27 +88,6 @@ func (f *PolicyResult) overloadSentences() []string {
 	p := &f.Curve[i]
 	return []string{fmt.Sprintf("At %s the targets hold only because the jobs end: "+why+"; --allow-overload accepts that.",
 		label(p.Values), p.steadyLoad())}
-}
-
-// lateDemandSentences warns if the demand with which a log ends would overload the recommended nodes.
-func (f *PolicyResult) lateDemandSentences() []string {
-	const leastRise = 1.25
-	if f.Recommended == nil {
-		return nil
-	}
-	i := slices.IndexFunc(f.Curve, func(p Point) bool { return slices.Equal(p.Values, f.Recommended) })
-	if i < 0 {
-		return nil
-	}
-	p := &f.Curve[i]
-	rise := p.median(func(s *Seed) float64 { return s.steady.lateRise })
-	load := rise * p.steadyLoad()
-	if rise < leastRise || load <= 1 {
-		return nil
-	}
-	return []string{fmt.Sprintf("In the last quarter of the submissions the demand is %.1f times its mean, which overloads %s nodes "+
-		"(load %.2f). If it stays there, the recommendation is too small; workload.trace.window sizes that part of a log alone.",
-		rise, label(p.Values), load)}
 }
 
 func (f *PolicyResult) emptyStartSentences() []string {

@@ -58,8 +58,10 @@ func (p *Point) ends(metric string) string {
 
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
-	return slices.Concat([]string{f.answerText(q)}, f.deadlockSentences(), f.missSentences(), f.overloadSentences(),
-		f.emptyStartSentences(), f.quotaSentences(q), f.purchaseSentences(q), f.lateDemandSentences(), f.ignoredSentences(),
+	purchase := f.purchaseSentences(q)
+	purchase = slices.Insert(purchase, min(1, len(purchase)), f.lateLoadSentences(q)...) // right after the recommendation
+	return slices.Concat([]string{f.answerText(q)}, f.deadlockSentences(q), f.missSentences(), f.overloadSentences(),
+		f.emptyStartSentences(), f.quotaSentences(q), purchase, f.ignoredSentences(),
 		q.mixedSentences(), f.correctedSentences(), f.failureSentences())
 }
 

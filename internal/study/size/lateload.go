@@ -1,0 +1,124 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// lateLoad compares the end of a log with the whole. A mean load can be safe while demand has
+// outgrown the cluster, or while nodes have been retired. It is zero if the end shows no rate.
+type lateLoad struct {
+	from int64   // ns at which the last quarter of the period begins
+	load float64 // in that quarter
+	rise float64 // that load over the load of the whole period
+}
+
+// An arrival is what a job adds to the demand: its work in milli-GPU x ns, or the milli-GPU that it
+// holds for good.
+type arrival struct {
+	at                int64
+	work, serviceGPUs float64
+}
+
+const (
+	// shortestQuarter keeps the busy hours of a day from counting as growth.
+	shortestQuarter = int64(24 * time.Hour)
+	// fewestLate is the least effective number of late jobs. With fewer, chance alone often adds a quarter.
+	fewestLate = 30
+	// leastRise is the rise of the load that gets a sentence.
+	leastRise = 1.25
+)
+
+// lateLoadOf takes the arrivals in order, at least one.
+func lateLoadOf(r *sim.Result, arrivals []arrival) lateLoad {
+	// The last hundredth of the jobs does not count, or a straggler could stretch the period over idle days.
+	arrivals = arrivals[:len(arrivals)-len(arrivals)/100]
+	first, last := arrivals[0].at, arrivals[len(arrivals)-1].at
+	quarter := (last - first) / 4
+	if quarter < shortestQuarter {
+		return lateLoad{}
+	}
+	from := last - quarter
+	var work, lateServices float64
+	var lateJobs []float64
+	for _, a := range arrivals {
+		work += float64(a.serviceGPUs * float64(last-a.at))
+		lateServices += float64(a.serviceGPUs * float64(last-max(a.at, from)))
+		if a.at > from {
+			lateJobs = append(lateJobs, a.work)
+		} else {
+			work += a.work
+		}
+	}
+	lateWork := sustainedWork(lateJobs)
+	capacity, lateCapacity := usableBetween(r, first, last), usableBetween(r, from, last)
+	if lateWork == 0 || lateCapacity == 0 {
+		return lateLoad{}
+	}
+	load := (lateWork + lateServices) / lateCapacity
+	return lateLoad{from: from, load: load, rise: load / ((work + lateWork) / capacity)}
+}
+
+// sustainedWork sums the works without the largest, so many that the rest has an effective number of
+// fewestLate jobs. A few large jobs are events rather than a rate. It returns 0 if no such rest exists.
+func sustainedWork(works []float64) (sustained float64) {
+	slices.Sort(works)
+	var sum, squares float64
+	for _, w := range works {
+		sum, squares = sum+w, squares+float64(w*w)
+		if sum*sum >= fewestLate*squares {
+			sustained = sum
+		}
+	}
+	return sustained
+}
+
+// lateLoadSentences warns if the load with which a log ends would overload the recommended nodes or,
+// without a recommendation, the answer.
+func (f *PolicyResult) lateLoadSentences(q *Question) []string {
+	if f.answer < 0 || !q.loadVaries {
+		return nil
+	}
+	p := &f.Curve[f.answer]
+	if i := slices.IndexFunc(f.Curve, func(p Point) bool { return slices.Equal(p.Values, f.Recommended) }); i >= 0 {
+		p = &f.Curve[i]
+	}
+	load := p.median(func(s *Seed) float64 { return s.steady.late.load })
+	rise := p.median(func(s *Seed) float64 { return s.steady.late.rise })
+	values, verdict := p.Values, "the answer does not hold"
+	if f.Recommended != nil { // it may lie beyond the range, and then has no run
+		simulated, _ := strconv.Atoi(p.Values[0]) // Build has checked it
+		load *= float64(simulated) / float64(f.Purchase.Today+f.Purchase.Difference)
+		values, verdict = f.Recommended, "the recommendation is too small"
+	}
+	if rise < leastRise || load <= 1 {
+		return nil
+	}
+	var from int64
+	for i := range p.Seeds {
+		from = max(from, p.Seeds[i].steady.late.from)
+	}
+	start := scenario.Duration(time.Duration(from).Round(time.Hour))
+	sentence := fmt.Sprintf("In the last quarter of the period, from %s on, the load is %.1f times its mean and overloads the cluster "+
+		"(load %.2f with %s = %s). If that lasts, %s.", start, rise, load, q.Field, label(values), verdict)
+	if keepsTimesOfLog(q.evaluator.Base) {
+		sentence += fmt.Sprintf(" To size that part alone, add --set workload.trace.window.from=%s.", start)
+	}
+	return []string{sentence}
+}
+
+// keepsTimesOfLog reports whether the jobs come from a log whose times are those of the run, and
+// whether cutting that log would leave the rest of the scenario as it is.
+func keepsTimesOfLog(f *scenario.File) bool {
+	trace := f.Workload.Trace
+	if trace == nil || trace.Window != nil || trace.Arrivals != "" {
+		return false
+	}
+	isScaled := func(load float64) bool { return load != 0 && load != 1 }
+	return !isScaled(f.Scale.Load) && !isScaled(f.Workload.Scale.Load) && len(f.Events) == 0
+}
