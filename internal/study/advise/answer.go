@@ -60,6 +60,8 @@ type Measures struct {
 	WorkDelay float64 `json:"work_delay_hours"`
 	Undone    float64 `json:"undone_gpu_hours"`
 	Discarded float64 `json:"discarded_gpu_hours"` // progress that evicted jobs lose
+	// Deadlock says that jobs hold GPUs and can never start. The delays then leave out those that wait longest.
+	Deadlock bool `json:"deadlock,omitempty"`
 }
 
 // Advice is one change, measured on top of those before it.
@@ -135,7 +137,7 @@ func measuresOf(t *trial) Measures {
 		discarded = "window." + discarded
 	}
 	return Measures{JobDelay: t.value(metrics.JobDelay) / secondsPerHour, WorkDelay: t.value(metrics.WorkDelay) / secondsPerHour,
-		Undone: t.value(metrics.UndoneWork), Discarded: t.value(discarded)}
+		Undone: t.value(metrics.UndoneWork), Discarded: t.value(discarded), Deadlock: t.deadlocks}
 }
 
 // losersOf lists queues first, then size classes, then tenants, each with the largest loss first.

@@ -2,6 +2,7 @@ package advise
 
 import (
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -44,15 +45,44 @@ func (a *Answer) ChangesGrid() *tableprint.Grid {
 		g.Rows = [][]string{{"today", none, none, none, none, none, none}}
 		return g
 	}
-	g.Rows = [][]string{{"today", hours(a.Before.WorkDelay), "", hours(a.Before.JobDelay), "", "", ""}}
+	work, job := a.Before.delayTexts()
+	g.Rows = [][]string{{"today", work, "", job, "", "", ""}}
+	measures := []Measures{a.Before}
 	for _, c := range a.Changes {
-		g.Rows = append(g.Rows, []string{label(c.Name, c.Includes), hours(c.After.WorkDelay), saving(c.SavedWorkDelay),
-			hours(c.After.JobDelay), saving(c.SavedJobDelay), text.Number(max(0, c.Discards), 0), countLosers(c.Losers)})
+		work, job = c.After.delayTexts()
+		g.Rows = append(g.Rows, []string{label(c.Name, c.Includes), work, c.saving(c.SavedWorkDelay),
+			job, c.saving(c.SavedJobDelay), text.Number(max(0, c.Discards), 0), countLosers(c.Losers)})
+		measures = append(measures, c.After)
 	}
+	addUndone(g, measures)
 	return g
 }
 
-func saving(h float64) string {
+// delayTexts returns the cells of both delays. Those of a deadlock would look perfect.
+func (m Measures) delayTexts() (work, job string) {
+	if m.Deadlock && m.Undone > 0 {
+		return "deadlock", "deadlock"
+	}
+	return hours(m.WorkDelay), hours(m.JobDelay)
+}
+
+// addUndone adds a column if some row, whose measures are given, leaves work undone.
+func addUndone(g *tableprint.Grid, measures []Measures) {
+	if !slices.ContainsFunc(measures, func(m Measures) bool { return m.Undone > 0 }) {
+		return
+	}
+	g.Header = append(g.Header, "undone GPU-h")
+	for i, m := range measures {
+		g.Rows[i] = append(g.Rows[i], text.Number(m.Undone, 0))
+	}
+}
+
+// saving writes the hours by which a change lowers a delay. If it lets other jobs finish, the delays
+// before and after it cover different jobs, and their difference says nothing.
+func (c *Advice) saving(h float64) string {
+	if c.After.Undone < c.Before.Undone {
+		return tableprint.None
+	}
 	if h < 0 && hours(-h) != hours(0) {
 		return "-" + hours(-h)
 	}
@@ -83,6 +113,7 @@ func countLosers(losers []Loser) string {
 func (a *Answer) TriedGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: "what was tried", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
 	last := ""
+	var measures []Measures
 	for _, t := range a.Tried {
 		jobs, base := "first part", "today"
 		switch {
@@ -95,14 +126,17 @@ func (a *Answer) TriedGrid() *tableprint.Grid {
 			base = "with " + strings.Join(t.OnTopOf, ", ")
 		}
 		if jobs+base != last {
-			g.Rows = append(g.Rows, []string{jobs, base, hours(t.Before.WorkDelay), hours(t.Before.JobDelay), ""})
+			work, job := t.Before.delayTexts()
+			g.Rows, measures = append(g.Rows, []string{jobs, base, work, job, ""}), append(measures, t.Before)
 		}
 		last = jobs + base
-		row := []string{"", "+ " + label(t.Name, t.Includes), hours(t.After.WorkDelay), hours(t.After.JobDelay), string(t.Result)}
+		work, job := t.After.delayTexts()
 		if t.Result == Unknown {
-			row[2], row[3] = tableprint.None, tableprint.None
+			work, job = tableprint.None, tableprint.None
 		}
-		g.Rows = append(g.Rows, row)
+		row := []string{"", "+ " + label(t.Name, t.Includes), work, job, string(t.Result)}
+		g.Rows, measures = append(g.Rows, row), append(measures, t.After)
 	}
+	addUndone(g, measures)
 	return g
 }

@@ -72,12 +72,7 @@ func (a *Answer) changeSentences() []string {
 		}
 		steps = append(steps, strings.Join(parts, " "))
 	}
-	effect := fmt.Sprintf("Advised: %s. %s, the work delay %s, and the job delay %s.", strings.Join(names, ", then "), a.measuredJobs(),
-		movement(a.Before.WorkDelay, a.After.WorkDelay), movement(a.Before.JobDelay, a.After.JobDelay))
-	if a.After.Undone < a.Before.Undone {
-		effect += fmt.Sprintf(" Undone work falls from %s to %s; delays cover only the jobs that finish.",
-			text.Number(a.Before.Undone, 0), gpuHours(a.After.Undone))
-	}
+	effect := "Advised: " + strings.Join(names, ", then ") + ". " + a.effect()
 	cost := "Against today, no queue, size class or tenant loses."
 	if len(a.Losers) > 0 {
 		cost = "Against today, the job delay rises for " + losersText(a.Losers) + "."
@@ -86,6 +81,22 @@ func (a *Answer) changeSentences() []string {
 		cost += " Evictions discard " + gpuHours(more) + " more of work."
 	}
 	return slices.Concat([]string{effect}, steps, []string{cost}, a.evidenceSentences())
+}
+
+// effect says what the advice gains. Undone work comes first, because delays leave out the jobs that
+// never finish, and so can rise with a change that lets those run.
+func (a *Answer) effect() string {
+	delays := fmt.Sprintf("the work delay %s, and the job delay %s",
+		movement(a.Before.WorkDelay, a.After.WorkDelay), movement(a.Before.JobDelay, a.After.JobDelay))
+	if a.After.Undone >= a.Before.Undone {
+		return a.measuredJobs() + ", " + delays + "."
+	}
+	undone := fmt.Sprintf("%s, undone work falls from %s to %s.", a.measuredJobs(), text.Number(a.Before.Undone, 0), gpuHours(a.After.Undone))
+	if a.Before.Deadlock && !a.After.Deadlock {
+		return fmt.Sprintf("Today's setup deadlocks. %s The work delay is then %s, and the job delay %s.",
+			undone, hours(a.After.WorkDelay), hours(a.After.JobDelay))
+	}
+	return undone + " Delays cover only the jobs that finish: " + delays + "."
 }
 
 // losersText names every queue and size class, and a few tenants, of which a log can have hundreds.
@@ -117,7 +128,7 @@ func (a *Answer) evidenceSentences() []string {
 func (a *Answer) nothingSentences() []string {
 	today := fmt.Sprintf("%s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
 	if a.Before.Undone > 0 {
-		today += " Jobs of " + gpuHours(a.Before.Undone) + " can never finish; run says why."
+		today += " Jobs of " + gpuHours(a.Before.Undone) + " can never finish, and these delays leave them out; run says why."
 	}
 	if !a.Before.hasDelay() && len(a.Tried) == 0 {
 		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}
@@ -195,7 +206,8 @@ func (a *Answer) untriedSentences() (sentences []string) {
 func (a *Answer) tradeOffSentences() (sentences []string) {
 	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
 	for _, t := range append(a.lastRound(), heldOut...) {
-		if t.Result == TradeOff {
+		isAdvised := slices.ContainsFunc(a.Changes, func(c Advice) bool { return c.Name == t.Name || slices.Contains(c.Includes, t.Name) })
+		if t.Result == TradeOff && !isAdvised {
 			sentences = append(sentences, fmt.Sprintf("Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
 				"and the job delay %s.", label(t.Name, t.Includes), movement(t.Before.WorkDelay, t.After.WorkDelay),
 				movement(t.Before.JobDelay, t.After.JobDelay)))

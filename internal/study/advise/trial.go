@@ -18,6 +18,8 @@ type trial struct {
 	// undone is the GPU-hours of all jobs that can never finish in the first replay, also of those
 	// outside the window.
 	undone float64
+	// deadlocks is true if the first replay ends in a deadlock.
+	deadlocks bool
 }
 
 // measure runs some setups on a part. Either the setups or the replays of one run in parallel.
@@ -47,6 +49,7 @@ func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial
 		return nil, err
 	}
 	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: undoneHours(outcome.Result)}
+	result.deadlocks = len(outcome.Result.Deadlocked()) > 0
 	metrics.AddReplays(&result.run, outcome.Replays)
 	return result, nil
 }
