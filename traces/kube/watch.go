@@ -96,7 +96,7 @@ type watchReader struct {
 	each     func(*WatchEvent) error
 	ignored  []Kind
 	file     *progressReader
-	forecast memory.Forecast // of what each keeps
+	forecast memory.Forecast // measures what the caller keeps of the events
 }
 
 // ReadWatch reads the output of `kubectl get --watch -o json`, optionally gzipped, with or without

@@ -52,32 +52,48 @@ func TestSignalWhileLoading(t *testing.T) {
 	}
 }
 
-// The amount in the error must be one with which the same command gets through the file.
-func TestALargeDumpOrRecordingIsRefusedWithItsNeed(t *testing.T) {
+// writePods writes a file that is both a dump and a recording.
+func writePods(t *testing.T, name string, n int) {
+	t.Helper()
+	var pods strings.Builder
+	for i := range n {
+		fmt.Fprintf(&pods, `{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p%d", "creationTimestamp": "2026-01-01T00:00:00Z"}}`+"\n", i)
+	}
+	write(t, name, pods.String())
+}
+
+// outputUnder runs a command in a process of its own, which has some memory.
+func outputUnder(t *testing.T, memory string, args ...string) string {
+	out, _ := exec.CommandContext(t.Context(), "gangplan", append(args, "--max-memory", memory)...).CombinedOutput()
+	return string(out)
+}
+
+func TestTheErrorForARecordingNamesAnAmountThatSuffices(t *testing.T) {
 	scenario, err := filepath.Abs("../../../testdata/watch/scenario.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(t.TempDir())
-	var pods strings.Builder
-	for i := range 100_000 {
-		fmt.Fprintf(&pods, `{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p%d", "creationTimestamp": "2026-01-01T00:00:00Z"}}`+"\n", i)
+	writePods(t, "pods.json", 100_000)
+	args := []string{"trace", "validate", scenario, "--against", "pods.json"}
+	out := outputUnder(t, "48MiB", args...)
+	need := regexp.MustCompile(`out of memory: .* about (\d+) MiB`).FindStringSubmatch(out)
+	if need == nil {
+		t.Fatal(out)
 	}
-	write(t, "pods.json", pods.String())
-	refusal := regexp.MustCompile(`pods\.json: out of memory: judging by its first part, it needs about (\d+) MiB, more than the 48 MiB`)
-	for _, args := range [][]string{
-		{"cluster", "import", "pods.json"},
-		{"trace", "validate", scenario, "--against", "pods.json"},
-	} {
-		out, _ := exec.CommandContext(t.Context(), "gangplan", append(args, "--max-memory", "48MiB")...).CombinedOutput()
-		need := refusal.FindSubmatch(out)
-		if need == nil {
-			t.Errorf("%s: %s", args[0], out)
-			continue
-		}
-		out, _ = exec.CommandContext(t.Context(), "gangplan", append(args, "--max-memory", string(need[1])+"MiB")...).CombinedOutput()
-		if strings.Contains(string(out), "out of memory") {
-			t.Errorf("%s, with the memory that it asked for: %s", args[0], out)
-		}
+	if out := outputUnder(t, need[1]+"MiB", args...); !strings.Contains(out, "only 100,000 pods") {
+		t.Errorf("with the memory that it asked for: %s", out)
+	}
+}
+
+func TestALargeDumpIsRefusedAfterItsFirstPart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes a file of 100 MB")
+	}
+	t.Chdir(t.TempDir())
+	writePods(t, "pods.json", 1_000_000)
+	out := outputUnder(t, "640MiB", "cluster", "import", "pods.json", "--max-objects", "1000000")
+	if !strings.Contains(out, "pods.json: out of memory: judging by its first part, it needs about") {
+		t.Error(out)
 	}
 }

@@ -31,7 +31,7 @@ type Claim struct {
 // claims holds the runs in progress.
 type claims struct {
 	measure func() usage // nil: nothing is limited
-	collect func()       // garbage, so that measure sees the live data of this moment
+	collect func()       // runs the garbage collector, after which measure is up to date
 
 	turn     sync.Mutex // held by the run that starts next, so that small runs cannot starve it
 	mu       sync.Mutex

@@ -1,11 +1,11 @@
 package memory
 
-// A Forecast refuses a file early if the objects that are kept of it will not fit. What an object
-// takes depends on its kind and its fields, so the forecast measures that as the file is read. The
-// zero value is ready for use.
+// A Forecast refuses a file early if the objects that are kept of it are unlikely to fit. What an
+// object takes depends on its kind and its fields, so the forecast measures that as the file is read.
+// The zero value is ready for use.
 type Forecast struct {
-	objects int64
-	samples []sample // at each doubling of the objects, once the heap is worth measuring
+	objects, nextSampleAt int64
+	samples               []sample
 }
 
 // sample is the live data after a share of a file was read.
@@ -15,11 +15,14 @@ type sample struct {
 }
 
 const (
-	firstSampleAt = 1024 // objects; a smaller file costs no garbage collection
+	// A sample costs a garbage collection. None is taken of a small file or a nearly empty heap.
+	firstSampleAt = 1024 // objects
+	sampledFrom   = 0.03 // of the room
 
-	// evidence is the share of the room that the measured objects must take. The start of a file can
-	// be unlike its rest: a recording begins with new objects, and may then only change them.
-	evidence = 0.03
+	// evidence is the growth, in bytes, before which no file is refused. The start of a file can be unlike
+	// its rest: a recording begins with all objects of a cluster, and may then only change them. A large
+	// cluster stays below this amount, and a smaller room is full within seconds anyway.
+	evidence = 192 << 20
 
 	// overcount allows for what is allocated during a garbage collection, which then counts as live.
 	overcount = 1.15
@@ -34,11 +37,11 @@ func (f *Forecast) Add(share float64) error { return f.add(process, share) }
 
 func (f *Forecast) add(c *claims, share float64) error {
 	f.objects++
-	hasDoubled := f.objects >= firstSampleAt && f.objects&(f.objects-1) == 0
-	if !hasDoubled || c.measure == nil || c.hasRuns() { // their growth would count as the file's
+	if f.objects < max(firstSampleAt, f.nextSampleAt) || c.measure == nil {
 		return nil
 	}
-	if now := c.measure(); now.heap < now.share(evidence) {
+	f.nextSampleAt = f.objects * 3 / 2
+	if now := c.measure(); now.heap < now.share(sampledFrom) || c.hasRuns() { // their growth would count as the file's
 		return nil
 	}
 	c.collect()
@@ -47,15 +50,13 @@ func (f *Forecast) add(c *claims, share float64) error {
 	if len(f.samples) < 3 {
 		return nil
 	}
+	// One of the last two rates can hold a list that grew once for the whole file.
 	last := f.samples[len(f.samples)-3:]
-	if now.live-last[0].live < now.share(evidence) {
-		return nil
-	}
-	// One of the two rates can hold a list that grew once for the whole file.
 	rate := min(last[1].rateSince(last[0]), last[2].rateSince(last[1]))
 	whenRead := overcount * (float64(now.live) + float64(rate*(1-share)))
 	expected := int64(withWork * whenRead)
-	if int64(whenRead) > now.share(liveUpTo) {
+	hasEvidence := now.live-f.samples[0].live >= evidence
+	if hasEvidence && int64(whenRead) > now.share(liveUpTo) {
 		return now.refusal("judging by its first part, it", expected)
 	}
 	c.noteInput(expected)

@@ -28,7 +28,7 @@ func TestAFileThatCannotFitIsRefusedEarly(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "it needs about 4.7 GiB, more than the 1.0 GiB") {
 		t.Errorf("the error is %v", err)
 	}
-	if read > fileObjects/16 {
+	if read > fileObjects/7 {
 		t.Errorf("%d objects were read first", read)
 	}
 }
@@ -36,7 +36,7 @@ func TestAFileThatCannotFitIsRefusedEarly(t *testing.T) {
 func TestAFileThatFitsIsNotRefused(t *testing.T) {
 	for name, live := range map[string]func(objects int64) int64{
 		"steady growth":        func(objects int64) int64 { return 700 * objects },
-		"new objects at first": func(objects int64) int64 { return 40<<20 + 2048*min(objects, 16_000) },
+		"new objects at first": func(objects int64) int64 { return 40<<20 + 2048*min(objects, 90_000) },
 		"a list that grows once": func(objects int64) int64 {
 			return 40<<20 + 100*objects + min(1, objects/5000)*(400<<20)
 		},

@@ -2,7 +2,6 @@ package size
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim"
@@ -13,8 +12,12 @@ import (
 // usableGPUs returns the milli-GPU against which a load is measured. Where nodes fail, come and go,
 // that is the mean of those in service during the window.
 func usableGPUs(r *sim.Result) float64 {
-	all := float64(r.Config.Cluster.Capacity()[topology.GPU])
-	accounts := unusableAccounts(r.Config)
+	c := r.Config
+	all := float64(c.Cluster.Capacity()[topology.GPU])
+	accounts := []ledger.Account{ledger.Absent, ledger.Spare}
+	if c.Failures != nil || len(c.Calendar) > 0 || len(c.Spares) > 0 {
+		accounts = append(accounts, ledger.Down, ledger.Cordoned)
+	}
 	var lacking ledger.Uint128
 	for m := range r.Unavailable {
 		for _, a := range accounts {
@@ -25,34 +28,6 @@ func usableGPUs(r *sim.Result) float64 {
 		return all
 	}
 	return max(0, all-lacking.Float64()/float64(r.Window.To-r.Window.From))
-}
-
-// usableBetween returns the milli-GPU x ns that are in service between two times of a run.
-func usableBetween(r *sim.Result, from, to int64) (usable float64) {
-	unusable := unusableAccounts(r.Config)
-	accounts := slices.DeleteFunc(slices.Clone(ledger.Accounts()), func(a ledger.Account) bool { return slices.Contains(unusable, a) })
-	for bucket := range r.Timeline.Buckets() {
-		begin, end := r.Timeline.Span(bucket)
-		overlap := min(end, to) - max(begin, from)
-		if overlap <= 0 {
-			continue
-		}
-		share := float64(overlap) / float64(end-begin)
-		for m := range r.Books.Models() {
-			for _, a := range accounts {
-				usable += float64(share * r.Account(bucket, m, a).Float64())
-			}
-		}
-	}
-	return usable
-}
-
-func unusableAccounts(c *sim.Config) []ledger.Account {
-	accounts := []ledger.Account{ledger.Absent, ledger.Spare}
-	if c.Failures != nil || len(c.Calendar) > 0 || len(c.Spares) > 0 {
-		accounts = append(accounts, ledger.Down, ledger.Cordoned)
-	}
-	return accounts
 }
 
 // fewFailures is the count below which its relative standard error exceeds a sixth or so.
