@@ -60,7 +60,7 @@ type Measures struct {
 	WorkDelay float64 `json:"work_delay_hours"`
 	Undone    float64 `json:"undone_gpu_hours"`
 	Discarded float64 `json:"discarded_gpu_hours"` // progress that evicted jobs lose
-	// Deadlock says that jobs hold GPUs and can never start. The delays then leave out those that wait longest.
+	// Deadlock says that jobs block each other for good, and so leave measured work undone.
 	Deadlock bool `json:"deadlock,omitempty"`
 }
 
@@ -136,8 +136,9 @@ func measuresOf(t *trial) Measures {
 	if t.run.Replays != nil { // the run has more jobs than those that are measured
 		discarded = "window." + discarded
 	}
+	undone := t.value(metrics.UndoneWork)
 	return Measures{JobDelay: t.value(metrics.JobDelay) / secondsPerHour, WorkDelay: t.value(metrics.WorkDelay) / secondsPerHour,
-		Undone: t.value(metrics.UndoneWork), Discarded: t.value(discarded), Deadlock: t.deadlocks}
+		Undone: undone, Discarded: t.value(discarded), Deadlock: t.deadlocks && undone > 0}
 }
 
 // losersOf lists queues first, then size classes, then tenants, each with the largest loss first.

@@ -60,7 +60,7 @@ func (a *Answer) ChangesGrid() *tableprint.Grid {
 
 // delayTexts returns the cells of both delays. Those of a deadlock would look perfect.
 func (m Measures) delayTexts() (work, job string) {
-	if m.Deadlock && m.Undone > 0 {
+	if m.Deadlock {
 		return "deadlock", "deadlock"
 	}
 	return hours(m.WorkDelay), hours(m.JobDelay)
@@ -80,7 +80,7 @@ func addUndone(g *tableprint.Grid, measures []Measures) {
 // saving writes the hours by which a change lowers a delay. If it lets other jobs finish, the delays
 // before and after it cover different jobs, and their difference says nothing.
 func (c *Advice) saving(h float64) string {
-	if c.After.Undone < c.Before.Undone {
+	if c.After.Undone < c.Before.Undone || c.After.Deadlock {
 		return tableprint.None
 	}
 	if h < 0 && hours(-h) != hours(0) {

@@ -22,16 +22,38 @@ func (a *Answer) conclude() {
 	case Nothing:
 		a.Sentences = a.nothingSentences()
 	case TooShort:
-		a.Sentences = a.tooShortSentences()
+		a.Sentences = append(a.tooShortSentences(), a.undoneSentences()...)
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
 	}
+	a.Sentences = append(a.remainingDeadlockSentences(), a.Sentences...)
 	if a.Verdict != TooShort {
 		a.Sentences = append(a.Sentences, a.tradeOffSentences()...)
 	}
 	a.Sentences = append(a.Sentences, a.untriedSentences()...)
 	a.Headline = len(a.Sentences)
 	a.Sentences = append(a.Sentences, a.details()...)
+}
+
+// remainingDeadlockSentences leads any answer that does not cure a deadlock, which matters more than its delays.
+func (a *Answer) remainingDeadlockSentences() []string {
+	if !a.After.Deadlock {
+		return nil
+	}
+	setup := "Today's setup"
+	if a.Verdict == Change {
+		setup = "Even the advised setup"
+	}
+	return []string{fmt.Sprintf("%s deadlocks: jobs of %s can never finish, and delays leave them out. "+
+		"Compare other schedulers with run --policy all.", setup, gpuHours(a.After.Undone))}
+}
+
+// undoneSentences qualifies today's delays, unless the answer begins with a deadlock.
+func (a *Answer) undoneSentences() []string {
+	if a.Before.Undone == 0 || a.Before.Deadlock {
+		return nil
+	}
+	return []string{"Jobs of " + gpuHours(a.Before.Undone) + " can never finish, and delays leave them out; run says why."}
 }
 
 func hours(h float64) string { return tableprint.Duration(h * secondsPerHour) }
@@ -127,9 +149,7 @@ func (a *Answer) evidenceSentences() []string {
 
 func (a *Answer) nothingSentences() []string {
 	today := fmt.Sprintf("%s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
-	if a.Before.Undone > 0 {
-		today += " Jobs of " + gpuHours(a.Before.Undone) + " can never finish, and these delays leave them out; run says why."
-	}
+	today = strings.Join(append([]string{today}, a.undoneSentences()...), " ")
 	if !a.Before.hasDelay() && len(a.Tried) == 0 {
 		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}
 	}

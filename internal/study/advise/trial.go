@@ -18,7 +18,7 @@ type trial struct {
 	// undone is the GPU-hours of all jobs that can never finish in the first replay, also of those
 	// outside the window.
 	undone float64
-	// deadlocks is true if the first replay ends in a deadlock.
+	// deadlocks is true if jobs block each other for good in the first replay.
 	deadlocks bool
 }
 
@@ -49,7 +49,7 @@ func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial
 		return nil, err
 	}
 	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: undoneHours(outcome.Result)}
-	result.deadlocks = len(outcome.Result.Deadlocked()) > 0
+	result.deadlocks = outcome.Deadlock().Mutual
 	metrics.AddReplays(&result.run, outcome.Replays)
 	return result, nil
 }

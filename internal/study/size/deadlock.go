@@ -8,39 +8,23 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // partialGangs is what a run shows about gangs of which only some pods got a node. If those decide an
 // answer, another policy may do what the answer asks of more GPUs.
 type partialGangs struct {
-	// deadlocked has the ids of the jobs that hold GPUs for good. A job that never fits is not among
-	// them, because it has a warning of its own and a larger cluster does cure it.
-	deadlocked []string
-	// contending counts those of them that wait for nodes, rather than for a pod that is never ready.
-	// It takes two for a race.
-	contending int
-	// podByPod is true if the policy neither admits nor binds whole gangs.
-	podByPod bool
-	// untimed is true if a gang waited in a run where the pods of two jobs cannot interleave.
+	study.Deadlock
+	// placesWhole is true if the policy admits a job only with a node for every pod.
+	placesWhole bool
+	// untimed is true if a gang waited under a policy without gangs, in a run where the pods of two jobs
+	// cannot interleave.
 	untimed bool
 }
 
 func partialGangsOf(outcome *study.Outcome) partialGangs {
-	r := outcome.Result
-	p := partialGangs{podByPod: outcome.New().NoGangs}
-	for _, j := range r.Deadlocked() {
-		if r.Row(int(j)).NeverFits {
-			continue
-		}
-		job := r.Config.Job(int(j))
-		p.deadlocked = append(p.deadlocked, job.ID)
-		if !slices.ContainsFunc(job.PodSets, func(s workloads.PodSet) bool { return s.NeverReady > 0 }) {
-			p.contending++
-		}
-	}
-	p.untimed = p.podByPod && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(r)
-	return p
+	policy := outcome.New()
+	untimed := policy.NoGangs && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(outcome.Result)
+	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed}
 }
 
 // gangsContend reports whether there are two jobs of several pods, and one of them had to wait.
@@ -70,24 +54,20 @@ func (p *Point) partialGangsWhere(test func(*partialGangs) bool) *partialGangs {
 func (f *PolicyResult) deadlockSentences(q *Question) []string {
 	const shownJobs = 3
 	describe := func(p *Point, gangs *partialGangs) string {
-		holders := fmt.Sprintf(text.Plural(len(gangs.deadlocked), "job %s holds", "jobs %s hold"), text.Few(gangs.deadlocked, shownJobs))
+		holders := fmt.Sprintf(text.Plural(len(gangs.Jobs), "job %s holds", "jobs %s hold"), text.Few(gangs.Jobs, shownJobs))
 		return fmt.Sprintf("With %s = %s, %s deadlocks: %s GPUs and can never start.", q.Field, label(p.Values), f.Policy, holders)
 	}
 	for i := range slices.Backward(f.Curve) {
 		p := &f.Curve[i]
-		race := p.partialGangsWhere(func(g *partialGangs) bool { return g.contending > 1 })
-		if race == nil {
-			continue
+		gangs := p.partialGangsWhere(func(g *partialGangs) bool { return g.Mutual && !g.placesWhole })
+		if gangs != nil {
+			return []string{describe(p, gangs) + " With other arrival times that can happen at other values too. More GPUs make " +
+				"such a deadlock rarer but do not rule it out, so also size a policy that admits a job only with a node for " +
+				"every pod, such as gang-topology."}
 		}
-		if race.podByPod {
-			return []string{describe(p, race) + " With other arrival times that can happen at other values too. More GPUs make " +
-				"such a deadlock rarer but do not rule it out, so also size a policy that places whole gangs, such as gang-topology."}
-		}
-		return []string{describe(p, race) + " The policy admitted more jobs than the nodes can place, " +
-			"so check that no quota exceeds the capacity before you add GPUs."}
 	}
 	decisive := f.decisive()
-	if gangs := decisive.partialGangsWhere(func(g *partialGangs) bool { return g.deadlocked != nil }); gangs != nil {
+	if gangs := decisive.partialGangsWhere(func(g *partialGangs) bool { return g.Jobs != nil }); gangs != nil {
 		return []string{describe(decisive, gangs)}
 	}
 	if f.answer >= 0 && decisive.partialGangsWhere(func(g *partialGangs) bool { return g.untimed }) != nil {

@@ -8,6 +8,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // lateLoad compares the end of a log with the whole. A mean load can be safe while demand has
@@ -16,13 +18,13 @@ type lateLoad struct {
 	from int64   // ns at which the last quarter of the period begins
 	load float64 // in that quarter
 	rise float64 // that load over the load of the whole period
+	kept float64 // the share of the cluster's GPUs that the quarter has, by deliveries, retirements and spares
 }
 
-// An arrival is what a job adds to the demand: its work in milli-GPU x ns, or the milli-GPU that it
-// holds for good.
+// An arrival is the demand of one job.
 type arrival struct {
-	at                int64
-	work, serviceGPUs float64
+	at, duration int64   // ns
+	gpus         float64 // milli-GPU
 }
 
 const (
@@ -47,21 +49,46 @@ func lateLoadOf(r *sim.Result, arrivals []arrival) lateLoad {
 	var work, lateServices float64
 	var lateJobs []float64
 	for _, a := range arrivals {
-		work += float64(a.serviceGPUs * float64(last-a.at))
-		lateServices += float64(a.serviceGPUs * float64(last-max(a.at, from)))
-		if a.at > from {
-			lateJobs = append(lateJobs, a.work)
-		} else {
-			work += a.work
+		own := float64(a.gpus * float64(a.duration))
+		switch {
+		case a.duration > last-first: // a service, whose work beyond the period says nothing about it
+			work += float64(a.gpus * float64(last-a.at))
+			lateServices += float64(a.gpus * float64(last-max(a.at, from)))
+		case a.at > from:
+			lateJobs = append(lateJobs, own)
+		default:
+			work += own
 		}
 	}
 	lateWork := sustainedWork(lateJobs)
-	capacity, lateCapacity := usableBetween(r, first, last), usableBetween(r, from, last)
+	capacity, lateCapacity := capacityBetween(r, first, last), capacityBetween(r, from, last)
 	if lateWork == 0 || lateCapacity == 0 {
 		return lateLoad{}
 	}
-	load := (lateWork + lateServices) / lateCapacity
-	return lateLoad{from: from, load: load, rise: load / ((work + lateWork) / capacity)}
+	load, mean := (lateWork+lateServices)/lateCapacity, (work+lateWork)/capacity
+	whole := float64(float64(r.Config.Cluster.Capacity()[topology.GPU]) * float64(quarter))
+	return lateLoad{from: from, load: load, rise: load / mean, kept: lateCapacity / whole}
+}
+
+// capacityBetween returns the milli-GPU x ns that exist between two times of a run, without spares.
+// It includes nodes that are down, because an outage does not last.
+func capacityBetween(r *sim.Result, from, to int64) (capacity float64) {
+	for bucket := range r.Timeline.Buckets() {
+		begin, end := r.Timeline.Span(bucket)
+		overlap := min(end, to) - max(begin, from)
+		if overlap <= 0 {
+			continue
+		}
+		share := float64(overlap) / float64(end-begin)
+		for m := range r.Books.Models() {
+			for _, a := range ledger.Accounts() {
+				if a != ledger.Spare {
+					capacity += float64(share * r.Account(bucket, m, a).Float64())
+				}
+			}
+		}
+	}
+	return capacity
 }
 
 // sustainedWork sums the works without the largest, so many that the rest has an effective number of
@@ -85,17 +112,13 @@ func (f *PolicyResult) lateLoadSentences(q *Question) []string {
 		return nil
 	}
 	p := &f.Curve[f.answer]
-	if i := slices.IndexFunc(f.Curve, func(p Point) bool { return slices.Equal(p.Values, f.Recommended) }); i >= 0 {
-		p = &f.Curve[i]
-	}
-	load := p.median(func(s *Seed) float64 { return s.steady.late.load })
-	rise := p.median(func(s *Seed) float64 { return s.steady.late.rise })
-	values, verdict := p.Values, "the answer does not hold"
-	if f.Recommended != nil { // it may lie beyond the range, and then has no run
-		simulated, _ := strconv.Atoi(p.Values[0]) // Build has checked it
-		load *= float64(simulated) / float64(f.Purchase.Today+f.Purchase.Difference)
+	values, verdict, added := p.Values, "the answer does not hold", 0.0
+	if f.Recommended != nil {
 		values, verdict = f.Recommended, "the recommendation is too small"
+		p, added = f.nearestToRecommended()
 	}
+	rise := p.median(func(s *Seed) float64 { return s.steady.late.rise })
+	load := p.median(func(s *Seed) float64 { return s.steady.late.withMoreGPUs(added) })
 	if rise < leastRise || load <= 1 {
 		return nil
 	}
@@ -110,6 +133,25 @@ func (f *PolicyResult) lateLoadSentences(q *Question) []string {
 		sentence += fmt.Sprintf(" To size that part alone, add --set workload.trace.window.from=%s.", start)
 	}
 	return []string{sentence}
+}
+
+// nearestToRecommended returns the recommended point. A recommendation beyond the range has no run,
+// and then it returns the last point, with the share of its nodes that the recommendation adds.
+func (f *PolicyResult) nearestToRecommended() (p *Point, added float64) {
+	if i := slices.IndexFunc(f.Curve, func(p Point) bool { return slices.Equal(p.Values, f.Recommended) }); i >= 0 {
+		return &f.Curve[i], 0
+	}
+	p = &f.Curve[len(f.Curve)-1]
+	simulated, _ := strconv.Atoi(p.Values[0]) // Build has checked it
+	return p, float64(f.Purchase.Today+f.Purchase.Difference)/float64(simulated) - 1
+}
+
+// withMoreGPUs returns the load if a share of the cluster is added to it and stays.
+func (l lateLoad) withMoreGPUs(added float64) float64 {
+	if l.load == 0 {
+		return 0
+	}
+	return l.load / (1 + added/l.kept)
 }
 
 // keepsTimesOfLog reports whether the jobs come from a log whose times are those of the run, and

@@ -43,15 +43,14 @@ func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
 		if limit := r.Config.Template(j).TimeLimit; limit > 0 {
 			duration = min(duration, limit)
 		}
+		arrivals = append(arrivals, arrival{row.Submit, duration, gpus})
 		left := window - float64(row.Submit-d.first)
 		if duration >= workloads.MaxTime {
 			services += float64(gpus * max(0, left))
-			arrivals = append(arrivals, arrival{at: row.Submit, serviceGPUs: gpus})
 			continue
 		}
 		own := float64(gpus * float64(duration))
 		work, squares = work+own, squares+float64(own*own)
-		arrivals = append(arrivals, arrival{at: row.Submit, work: own})
 		spilled += float64(gpus * max(0, float64(duration)-left))
 		durations, jobs = durations+float64(duration), jobs+1
 	}
