@@ -18,7 +18,7 @@ type lateLoad struct {
 	from int64   // ns at which the last quarter of the period begins
 	load float64 // in that quarter
 	rise float64 // that load over the load of the whole period
-	kept float64 // the share of the cluster's GPUs that the quarter has, by deliveries, retirements and spares
+	kept float64 // the share of the cluster's GPUs that exist in that quarter and are no spares
 }
 
 // An arrival is the demand of one job.
@@ -91,8 +91,8 @@ func capacityBetween(r *sim.Result, from, to int64) (capacity float64) {
 	return capacity
 }
 
-// sustainedWork sums the works without the largest, so many that the rest has an effective number of
-// fewestLate jobs. A few large jobs are events rather than a rate. It returns 0 if no such rest exists.
+// sustainedWork sums the work of some jobs. A few large ones are events rather than a rate, so it drops
+// the largest until the effective number of the rest is fewestLate. It returns 0 if that never happens.
 func sustainedWork(works []float64) (sustained float64) {
 	slices.Sort(works)
 	var sum, squares float64
