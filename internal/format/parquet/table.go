@@ -71,6 +71,17 @@ func NewTable(columns ...Column) *Table {
 	return &Table{columns: columns, series: make([]series, len(columns))}
 }
 
+// NewTableFor is NewTable with room for some rows. Hundreds of long columns that grow row by row
+// leave several times their size behind.
+func NewTableFor(rows int, columns ...Column) *Table {
+	t := NewTable(columns...)
+	for i, c := range columns {
+		t.series[i].grow(c.Kind, rows)
+	}
+	t.clear()
+	return t
+}
+
 // Columns returns the declarations in order. They must not be changed.
 func (t *Table) Columns() []Column { return t.columns }
 

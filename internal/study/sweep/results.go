@@ -200,7 +200,7 @@ func (s *Sweep) runsTable() *parquet.Table {
 		metricAt[m.Name] = len(columns)
 		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: parquet.Float64})
 	}
-	t := parquet.NewTable(columns...)
+	t := parquet.NewTableFor(len(s.Cells), columns...)
 	for i := range s.Cells {
 		c := &s.Cells[i]
 		s.appendValues(t, c)
