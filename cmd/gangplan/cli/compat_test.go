@@ -146,6 +146,67 @@ func TestFoldersOfTheSecondReleaseAreRerun(t *testing.T) {
 	}
 }
 
+// inThirdRelease is inReleasedFiles for the files that release 19b04c40 wrote.
+func inThirdRelease(t *testing.T) {
+	t.Helper()
+	inReleasedFiles(t)
+	t.Chdir("19b04c40")
+}
+
+func TestFilesOfTheThirdReleaseAreRead(t *testing.T) {
+	inThirdRelease(t)
+	for _, step := range [][2]string{
+		{"run -f runs --out new", "slurm"},
+		{"diff runs/gang new/gang", "The runs are equal"},
+		{"diff runs/slurm new/slurm", "The runs are equal"},
+		{"compare runs/gang new/gang", "wait"},
+		{"explain runs/gang large", "lost because a node went down"},
+		{"plot runs --kind ledger --format svg -o -", "</svg>"},
+		{"report runs -o -", `id="timeline"`},
+		{"report runs -o -", "replays"},
+		{"sweep show sweep", "spares"},
+		{"sweep merge -f study.yaml --out merged sweep", "spares"},
+		{"report sweep -o -", "</html>"},
+		{"report size -o -", "nodes = 7"},
+		{"report advice/kueue -o -", "Let every queue borrow"},
+		{"report advice/log -o -", "peaks of recorded use"},
+		{"report advice/slurm -o -", "GrpTRES"},
+		{"run -f started/scenario.yaml", "100 of 100"},
+		{"run -f checked/log/scenario.yaml", "100 of 100"},
+		{"size -f checked/slurm/scenario.yaml --vary cluster.nodes[0].gpus=8..9 --target wait.p90_seconds<=2h", "corrected"},
+		{"run -f imported/kueue/scenario.yaml --trace jobs.csv --policy gang", "100 of 100"},
+		{"run -f imported/slurm/scenario.yaml --policy slurm", "100 of 100"},
+		{"run -f imported/anonymous/scenario.yaml --policy slurm", "100 of 100"},
+		{"advise -f advice/kueue/scenario.yaml -o json", `"verdict": "change-nothing"`},
+		{"advise -f advice/slurm/scenario.yaml -o json", `"verdict": "change-nothing"`},
+		{"run -f advice/log/scenario.yaml", "100 of 100"},
+		{"run --trace fetched.csv --nodes 4x8", "5 of 5"},
+		{"run --trace fetched.jsonl --nodes 4x8", "5 of 5"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
+
+func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
+	inThirdRelease(t)
+	for _, step := range [][2]string{
+		{"sweep -f study.yaml --out sweep", "2 cells"},
+		{"run -f scenario.yaml --replays 5 --out runs --seed 2", "slurm"},
+		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "nodes = 7"},
+		{"init --trace jobs.csv --nodes 3x8 --out started", "wrote"},
+		{"backtest --trace jobs.csv --nodes 2x8 --out checked/log", "wrote"},
+		{"advise -f checked/log/scenario.yaml --out advice/log", "wrote"},
+		{"cluster import inputs/kueue --kueue 0.17 --out imported/kueue", "wrote"},
+		{"advise -f imported/kueue/scenario.yaml --trace jobs.csv --policy gang --out advice/kueue", "Advised: borrowing"},
+		{"cluster import dump --out imported/slurm", "wrote"},
+		{"cluster import dump --anonymize --out imported/anonymous", "wrote"},
+		{"backtest -f imported/slurm/scenario.yaml --policy backfill --out checked/slurm", "wrote"},
+		{"advise -f imported/slurm/scenario.yaml --forbid borrowing --out advice/slurm", "Change nothing"},
+	} {
+		expectCommand(t, step[0], exitOK, step[1])
+	}
+}
+
 func TestShardsOfAReleaseAreMerged(t *testing.T) {
 	inReleasedFiles(t)
 	expectCommand(t, "sweep merge -f study.yaml --out half shard0", exitUsage, "name all shards of one version")

@@ -1,0 +1,44 @@
+# Run it with: gangplan run -f scenario.yaml
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+# Under synthetic, hosts counts per rack and gpus per host. Placement changes a job's speed through
+# `fabric` and `workload.models`: see `gangplan fabric profiles` and `gangplan fabric models`.
+cluster:
+  levels: [host]
+  nodes:
+    - {name: dgx1, gpus: 8, gpuModel: h100, cpu: 64, memory: 500Gi}
+# `gangplan trace inspect FILE` shows how a trace is read. Under trace,
+# `window: {from: 7d, to: 14d}` replays a part of it.
+workload:
+  trace:
+    file: "../../dump/sacct.txt"
+  models: llm
+# `instant` starts pods without delay; `kubernetes` has the latencies of a control plane.
+timing: instant
+# All jobs share one queue unless you add `queues`. `gangplan policies` lists the schedulers.
+policies:
+  - {name: slurm}
+slurm:
+  preemption:
+    requeueDelay: 12s
+  partitions:
+    - {name: research, default: true, allowAccounts: [vision]}
+  qos:
+    - {name: normal}
+    - {name: urgent, priority: 10, preempt: [normal], maxTRESPerUser: {gpu: 4}}
+  accounts:
+    - {name: root}
+    - {name: vision, grpTRES: {cpu: 64, gpu: 4}, users: [{name: alice, defaultQOS: normal}]}
+    - {name: speech, grpTRES: {gpu: 4}}
+  mapToQueues: true
+fabric: h100-ndr
+assumed:
+  - "as generated, jobs of several GPUs train language models that suit their size (workload.models: llm)"
+  - "as generated, fabric h100-ndr; a job takes its duration at its best placement"
+  - "not imported: files that were not used: sshare.txt, topology.txt"
+  - "not modelled: the jobs of other users, which PrivateData=jobs hides: the log has one user; let an operator take the dump"
+
+correction:
+  policy: slurm
+  factors: {all: {mean: 1, p90: 1}}
+# written by gangplan, sha256:0da006e98432c2f1889ba3e66d66ad9fcb63d87ac9d4d45aec4d93eb61333020

@@ -1,0 +1,38 @@
+# Run it with: gangplan run -f scenario.yaml
+apiVersion: gangplan/v1alpha1
+kind: Scenario
+# Under synthetic, hosts counts per rack and gpus per host. Placement changes a job's speed through
+# `fabric` and `workload.models`: see `gangplan fabric profiles` and `gangplan fabric models`.
+cluster:
+  levels: [host]
+  nodes:
+    - {name: node-000001, gpus: 8, gpuModel: h100, cpu: 64, memory: 500Gi}
+# `gangplan trace inspect FILE` shows how a trace is read. Under trace,
+# `window: {from: 7d, to: 14d}` replays a part of it.
+workload:
+  trace:
+    file: "dump/sacct.txt"
+  models: llm
+# `instant` starts pods without delay; `kubernetes` has the latencies of a control plane.
+timing: instant
+# All jobs share one queue unless you add `queues`. `gangplan policies` lists the schedulers.
+policies: [slurm, per-pod, gang, gang-topology]
+slurm:
+  preemption:
+    requeueDelay: 12s
+  partitions:
+    - {name: partition-000001, default: true, allowAccounts: [account-000001]}
+  qos:
+    - {name: normal}
+    - {name: qos-000001, priority: 10, preempt: [normal], maxTRESPerUser: {gpu: 4}}
+  accounts:
+    - {name: root}
+    - {name: account-000001, grpTRES: {cpu: 64, gpu: 4}, users: [{name: user-000001, defaultQOS: normal}]}
+    - {name: account-000002, grpTRES: {gpu: 4}}
+  mapToQueues: true
+fabric: h100-ndr
+assumed:
+  - "as generated, jobs of several GPUs train language models that suit their size (workload.models: llm)"
+  - "as generated, fabric h100-ndr; a job takes its duration at its best placement"
+  - "not modelled: the jobs of other users, which PrivateData=jobs hides: the log has one user; let an operator take the dump"
+# written by gangplan, sha256:b531780a9900278fbc2ea8e6998bea607a34033df68bc6e2a4d964f34980a9a0
