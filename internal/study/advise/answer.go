@@ -70,6 +70,7 @@ type Advice struct {
 	Includes  []string `json:"includes"` // the candidates that it needs, and makes too
 	Text      string   `json:"text"`
 	Caveats   []string `json:"caveats"`
+	Risks     []Risk   `json:"risks"`
 	Set       []string `json:"set"` // as for --set, on a scenario that lists only today's policy
 	Confirmed bool     `json:"confirmed"`
 
@@ -80,6 +81,21 @@ type Advice struct {
 	Discards       float64  `json:"discards_gpu_hours"` // more than before; negative if less
 	Losers         []Loser  `json:"losers"`
 }
+
+// A Risk is a harm that making a change can do to a real cluster.
+type Risk struct {
+	Kind RiskKind `json:"kind"`
+	Text string   `json:"text"` // a sentence
+}
+
+// RiskKind says what an administrator accepts by making a change.
+type RiskKind string
+
+// The kinds of risk.
+const (
+	Irreversible RiskKind = "irreversible" // no undo restores the cluster
+	Evicts       RiskKind = "evictions"    // running jobs can be evicted
+)
 
 // A Loser is a queue, size class or tenant whose job delay rises.
 type Loser struct {
@@ -187,7 +203,7 @@ func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 
 func adviceOf(c choice, confirmed bool) Advice {
 	before, after := measuresOf(c.before), measuresOf(c.after)
-	advice := Advice{Name: c.name, Includes: append([]string{}, c.includes...), Caveats: []string{}, Confirmed: confirmed,
+	advice := Advice{Name: c.name, Includes: append([]string{}, c.includes...), Caveats: []string{}, Risks: []Risk{}, Confirmed: confirmed,
 		Before: before, After: after, Losers: losersOf(c.after.losers(c.before)),
 		SavedJobDelay: before.JobDelay - after.JobDelay, SavedWorkDelay: before.WorkDelay - after.WorkDelay,
 		Discards: after.Discarded - before.Discarded}
@@ -199,6 +215,7 @@ func adviceOf(c choice, confirmed bool) Advice {
 		if e.caveat != "" {
 			advice.Caveats = append(advice.Caveats, e.caveat)
 		}
+		advice.Risks = append(advice.Risks, e.risks...)
 		for _, set := range e.sets {
 			advice.Set = append(advice.Set, set.path+"="+set.value)
 		}

@@ -194,7 +194,10 @@ func (s *search) nextSteps(at *setup, chosen []choice, most int) (steps []*step)
 			continue
 		}
 		st, err := s.apply(name, at)
+		reason, isRefused := errors.AsType[refusal](err)
 		switch {
+		case isRefused:
+			s.answer.addUntried(name, string(reason))
 		case errors.Is(err, errForbidden):
 			s.answer.addUntried(name, forbidden)
 		case err != nil:
@@ -255,7 +258,9 @@ func (s *search) confirm(today *setup, heldOut *trial, chosen []choice) (confirm
 	at, current := today, heldOut
 	for i := 0; i < len(names); i++ {
 		st, err := s.apply(names[i], at)
-		if err != nil && !errors.Is(err, errForbidden) {
+		if reason, isRefused := errors.AsType[refusal](err); isRefused {
+			s.answer.addUntried(names[i], string(reason))
+		} else if err != nil && !errors.Is(err, errForbidden) {
 			return nil, err
 		}
 		if st == nil { // it is in place, or rests on a change that was not confirmed

@@ -88,6 +88,9 @@ func (a *Answer) changeSentences() []string {
 	for i, c := range a.Changes {
 		names = append(names, label(c.Name, c.Includes))
 		parts := append([]string{fmt.Sprintf("(%d) %s", i+1, c.Text)}, c.Caveats...)
+		for _, r := range c.Risks {
+			parts = append(parts, r.Text)
+		}
 		groups := slices.DeleteFunc(slices.Clone(c.Losers), func(l Loser) bool { return l.Kind == metrics.ByTenant })
 		if len(a.Changes) > 1 && len(groups) > 0 {
 			parts = append(parts, "This step raises the job delay of "+losersText(groups)+".")

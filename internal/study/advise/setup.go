@@ -32,7 +32,27 @@ type edit struct {
 	text   string // an imperative sentence
 	caveat string // what the simulation cannot show about it; may be empty
 	sets   []setting
-	lines  []lines
+	risks  []Risk
+
+	lines, undoLines []lines
+
+	// refusal, if not empty, says which precondition fails. The edit is then no candidate.
+	refusal refusal
+}
+
+// A refusal completes the sentence "The search left out the change, because ...".
+type refusal string
+
+func (r refusal) Error() string { return string(r) }
+
+// refuse returns the edit of a candidate whose precondition fails.
+func refuse(format string, args ...any) *edit {
+	return &edit{refusal: refusal(fmt.Sprintf(format, args...))}
+}
+
+// risk adds a sentence that the answer names, and that an administrator must accept.
+func (e *edit) risk(kind RiskKind, sentence string) {
+	e.risks = append(e.risks, Risk{kind, sentence})
 }
 
 // A setting is an override of the scenario, whose value is YAML.
@@ -63,6 +83,11 @@ func (e *edit) setParams(from, to map[string]string) {
 
 func (e *edit) write(file, format string, args ...any) {
 	e.lines = append(e.lines, lines{file, fmt.Sprintf(format, args...) + "\n"})
+}
+
+// writeUndo adds lines that take back those of write. A file lists them last, and the last edit's first.
+func (e *edit) writeUndo(file, format string, args ...any) {
+	e.undoLines = append(e.undoLines, lines{file, fmt.Sprintf(format, args...) + "\n"})
 }
 
 // with returns the setup after some overrides.
@@ -101,7 +126,8 @@ type step struct {
 // errForbidden says that a step needs a candidate that the user has forbidden.
 var errForbidden = errors.New("forbidden")
 
-// apply returns nil if a candidate does not apply to a setup.
+// apply returns nil if a candidate does not apply to a setup. The error is errForbidden, a refusal, or
+// that of the changed scenario.
 func (q *Question) apply(name string, from *setup) (*step, error) {
 	c := lookUp(name, from.policy().Name)
 	if c == nil {
@@ -115,6 +141,10 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			return nil, nil
 		case e == nil:
 			continue
+		case e.refusal != "" && slices.Contains(q.Forbid, name):
+			return nil, errForbidden
+		case e.refusal != "":
+			return nil, e.refusal
 		case part != name:
 			st.includes = append(st.includes, part)
 		}

@@ -73,20 +73,22 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 
 // schedulerFile returns nil if no change concerns a file.
 func (a *Answer) schedulerFile(name string) []byte {
-	var b strings.Builder
+	var b, undo strings.Builder
 	for _, e := range a.edits {
-		if !slices.ContainsFunc(e.lines, func(l lines) bool { return l.file == name }) {
-			continue
-		}
-		b.WriteString("\n# " + e.text + "\n")
-		for _, l := range e.lines {
-			if l.file == name {
-				b.WriteString(l.text)
-			}
-		}
+		writeLines(&b, name, "# "+e.text, e.lines)
 	}
 	if b.Len() == 0 {
 		return nil
+	}
+	for _, e := range slices.Backward(a.edits) {
+		writeLines(&undo, name, "# To undo \""+strings.TrimSuffix(e.text, ".")+"\":", e.undoLines)
+	}
+	// The undo is in comments, so that a file that is pasted whole does not take its own changes back.
+	for line := range strings.Lines(undo.String()) {
+		if line != "\n" && !strings.HasPrefix(line, "#") {
+			line = undoPrefix + line
+		}
+		b.WriteString(line)
 	}
 	head := "# gangplan has changed nothing in your cluster. Review these lines before you use them.\n"
 	for _, n := range notice.Of(a.Assumptions, a.Warnings) {
@@ -98,6 +100,23 @@ func (a *Answer) schedulerFile(name string) []byte {
 		head = "#!/bin/sh\n" + head + "# They apply to the current context of kubectl.\nset -eu\n"
 	}
 	return []byte(head + b.String())
+}
+
+// undoPrefix begins each command or setting that takes a change back.
+const undoPrefix = "#   "
+
+// writeLines writes the lines that belong in a file under a heading, if there are any.
+func writeLines(b *strings.Builder, file, heading string, all []lines) {
+	for _, l := range all {
+		if l.file != file {
+			continue
+		}
+		if heading != "" {
+			b.WriteString("\n" + heading + "\n")
+			heading = ""
+		}
+		b.WriteString(l.text)
+	}
 }
 
 // Read reads an answer in the format json. It returns nil without an error for any other JSON.
