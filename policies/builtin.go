@@ -64,8 +64,9 @@ func (o Options) Policy() (sim.Policy, error) {
 	version, _ := kueueversion.Lookup(o.Kueue.Version)
 	p := sim.Policy{Admitter: admitter, Binder: binder,
 		Readiness: !o.Kueue.PassThrough, NoGangs: o.Kueue.PassThrough, GPUs: o.Scheduler.DeviceScorer != "",
-		TAS:   o.Kueue.Topology != nil,
-		Blind: o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity)}
+		TAS:          o.Kueue.Topology != nil,
+		Blind:        o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity),
+		OneTASFlavor: version.Has(kueueversion.OneTASFlavor)}
 	if !o.Scheduler.NoSampling {
 		p.Looks = plugins.SampleSize
 	}

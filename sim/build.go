@@ -28,7 +28,8 @@ func newClusterState(cfg *Config, policy *Policy) (*clusterState, error) {
 	}
 	w := &clusterState{cfg: cfg, quota: quota.NewTree(cfg.Queues, cfg.Cohorts), shapes: map[shapeKey]capacity.Shape{},
 		fitKnown: map[uint64]bool{}, filterIDs: map[string]int32{}, excluded: [][]bool{nil}, excludedAtAdmission: [][]bool{nil},
-		excludedIfEmpty: [][]bool{nil}, ignoresAffinity: policy.Blind, tasByFlavor: policy.TAS && namesTopology(cfg.Flavors)}
+		excludedIfEmpty: [][]bool{nil}, ignoresAffinity: policy.Blind, tasByFlavor: policy.TAS && namesTopology(cfg.Flavors),
+		oneTASFlavor: policy.OneTASFlavor}
 	w.buildNodes()
 	w.buildExtended()
 	if err := w.buildOwners(); err != nil {

@@ -107,6 +107,9 @@ type Policy struct {
 	Looks     func(nodes int) int // numFeasibleNodesToFind, for the cycle cost; nil: all nodes
 	// TAS says that the Admitter assigns topology, so that the TopologyName of flavors applies.
 	TAS bool
+	// OneTASFlavor says that a PodSet under TAS is admitted only if exactly one of its flavors has a
+	// TopologyName.
+	OneTASFlavor bool
 	// NoGangs says that the policy ignores a job's MinMember.
 	NoGangs bool
 	// PodsAtOnce, if set, tells the two kinds of job under Volcano apart. The pods of a job for which

@@ -96,6 +96,9 @@ func (w *clusterState) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
 			s.suited = append(s.suited, int32(i))
 		}
 	}
+	if w.tasByFlavor && w.oneTASFlavor && !s.outsideTAS {
+		w.requireOneTASFlavor(s, ps, queue)
+	}
 }
 
 // suits reports whether a choice has an acceptable flavor for every covered resource requested.
@@ -104,19 +107,22 @@ func (w *clusterState) suits(s *set, charge *workloads.Charge, queue int32, choi
 		return false
 	}
 	for _, g := range w.quota.Groups(queue) {
-		asked := false
-		for r := range g.Covers {
-			asked = asked || g.Covers[r] && charge.Request[r] > 0 && !w.cfg.Check.Excluded[r]
-		}
-		for _, e := range g.Extended {
-			asked = asked || charge.Extended[e.Name] > 0
-		}
 		given := slices.ContainsFunc(g.Flavors, func(f quota.FlavorQuota) bool { return choice>>f.Flavor&1 == 1 })
-		if asked != given {
+		if w.drawsOn(charge, &g) != given {
 			return false
 		}
 	}
 	return true
+}
+
+// drawsOn reports whether a pod needs quota of a resource group.
+func (w *clusterState) drawsOn(charge *workloads.Charge, g *quota.Group) bool {
+	for r := range g.Covers {
+		if g.Covers[r] && charge.Request[r] > 0 && !w.cfg.Check.Excluded[r] {
+			return true
+		}
+	}
+	return slices.ContainsFunc(g.Extended, func(e quota.ExtendedQuota) bool { return charge.Extended[e.Name] > 0 })
 }
 
 // offered reports whether a node matches a flavor choice that suits the PodSet. Under Kueue

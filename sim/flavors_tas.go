@@ -1,8 +1,11 @@
 package sim
 
 import (
+	"fmt"
+	"math/bits"
 	"slices"
 
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -26,10 +29,7 @@ func missingLevelLabel(f *topology.Flavor, n *topology.Node) string {
 func (w *clusterState) matchTopologies(s *set, ps *workloads.PodSet, queue int32) {
 	var with, without, quotaOnly uint64
 	for _, g := range w.quota.Groups(queue) {
-		onNodes := g.Covers != [len(g.Covers)]bool{}
-		for _, e := range g.Extended {
-			onNodes = onNodes || ps.Extended[e.Name] > 0
-		}
+		onNodes := coversNodeResource(&g, ps)
 		for _, f := range g.Flavors {
 			switch bit := uint64(1) << f.Flavor; {
 			case w.cfg.Flavors[f.Flavor].TopologyName != "":
@@ -46,6 +46,76 @@ func (w *clusterState) matchTopologies(s *set, ps *workloads.PodSet, queue int32
 	} else if without|quotaOnly != 0 || with == 0 {
 		s.mismatched, s.outsideTAS = s.mismatched|with, true
 	}
+}
+
+// coversNodeResource reports whether a resource group has a resource that a pod takes from its node.
+// Kueue asks no topologyName of the other groups, such as one for credits or for the number of pods.
+func coversNodeResource(g *quota.Group, ps *workloads.PodSet) bool {
+	return slices.Contains(g.Covers[:topology.Pods], true) ||
+		slices.ContainsFunc(g.Extended, func(e quota.ExtendedQuota) bool { return ps.Extended[e.Name] > 0 })
+}
+
+// tasFlavors returns the flavors of some resource groups that have a topologyName, as a bit set.
+func (w *clusterState) tasFlavors(groups ...quota.Group) (flavors uint64) {
+	for _, g := range groups {
+		for _, f := range g.Flavors {
+			if w.cfg.Flavors[f.Flavor].TopologyName != "" {
+				flavors |= 1 << f.Flavor
+			}
+		}
+	}
+	return flavors
+}
+
+// requireOneTASFlavor drops the choices of flavors for which Kueue cannot tell in which flavor to search
+// for nodes, because several of them have a topologyName, or none.
+func (w *clusterState) requireOneTASFlavor(s *set, ps *workloads.PodSet, queue int32) {
+	tas := w.tasFlavors(w.quota.Groups(queue)...)
+	// A leader without requests takes the flavor of its group. A queue that does not block undeclared
+	// resources stands for one that lists them without a limit, so its pods do get a flavor.
+	mayHaveNone := tas == 0 || ps.Topology.Group != "" || !w.cfg.Check.BlockUndeclared
+	var dropped, kept uint64
+	s.suited = slices.DeleteFunc(s.suited, func(i int32) bool {
+		chosen := s.variants[i].flavors & tas
+		if bits.OnesCount64(chosen) == 1 || chosen == 0 && mayHaveNone {
+			kept |= chosen
+			return false
+		}
+		dropped |= chosen
+		return true
+	})
+	s.mismatched |= dropped &^ kept
+}
+
+// whyNoTASFlavor says how the topologyNames of a queue's flavors leave a PodSet without a choice of
+// flavors, or returns "".
+func (w *clusterState) whyNoTASFlavor(s *set, ps *workloads.PodSet, queue int32) string {
+	var with, without []string // a flavor of each group in which all have a topologyName, or none
+	charge, drawsOnAny := ps.Charged(), false
+	for _, g := range w.quota.Groups(queue) {
+		if !w.drawsOn(&charge, &g) {
+			continue
+		}
+		drawsOnAny = true
+		name := w.cfg.Flavors[g.Flavors[0].Flavor].Name
+		switch count := bits.OnesCount64(w.tasFlavors(g)); {
+		case count == len(g.Flavors):
+			with = append(with, name)
+		case count == 0 && coversNodeResource(&g, ps):
+			without = append(without, name)
+		}
+	}
+	switch {
+	case len(with) > 1 && w.oneTASFlavor:
+		return fmt.Sprintf("its pods draw on the flavors %s and %s, and Kueue admits no pod with two flavors that have a topologyName", with[0], with[1])
+	case len(with) > 0 && len(without) > 0:
+		return fmt.Sprintf("its pods draw on the flavors %s and %s, and Kueue admits no pod if only one of them has a topologyName", with[0], without[0])
+	case len(with) > 0 && s.outsideTAS:
+		return fmt.Sprintf("flavor %s has a topologyName and others of its ClusterQueue have none, so its pods need a topology request", with[0])
+	case !drawsOnAny:
+		return "some of its pods request nothing that has quota, so they get no flavor for topology-aware scheduling"
+	}
+	return ""
 }
 
 func namesTopology(flavors []topology.Flavor) bool {

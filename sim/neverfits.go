@@ -33,7 +33,7 @@ func (e *Engine) whyNever(j int32) string {
 		}
 		why = cmp.Or(why, e.unmatched(ps))
 		if e.policy.Readiness {
-			why = cmp.Or(why, e.withoutFlavor(&e.sets[jb.setBase+int32(i)]))
+			why = cmp.Or(why, e.withoutFlavor(&e.sets[jb.setBase+int32(i)], ps, jb.queue))
 		}
 		why = cmp.Or(why, e.untolerated(ps))
 	}
@@ -136,12 +136,19 @@ func (e *Engine) uncovered(ps *workloads.PodSet, queue int32) string {
 }
 
 // withoutFlavor says why the flavors of a queue give a PodSet no nodes, or fewer than they select.
-func (e *Engine) withoutFlavor(st *set) string {
+func (e *Engine) withoutFlavor(st *set, ps *workloads.PodSet, queue int32) string {
 	if st.variants != nil && len(st.suited) == 0 {
-		return "no flavor of its ClusterQueue suits its selector, tolerations and topology request"
+		why := ""
+		if e.tasByFlavor {
+			why = e.whyNoTASFlavor(st, ps, queue)
+		}
+		return cmp.Or(why, "no flavor of its ClusterQueue suits its selector, tolerations and topology request")
 	}
 	for _, i := range st.suited {
 		for _, f := range e.flavorsOf(st.variants[i].flavors) {
+			if len(st.suited) == 1 && !e.anyNode(f.Has) {
+				return fmt.Sprintf("flavor %s has no nodes", f.Name)
+			}
 			label := ""
 			if e.tasByFlavor && e.anyNode(func(n *topology.Node) bool {
 				label = missingLevelLabel(f, n)

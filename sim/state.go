@@ -252,6 +252,7 @@ type clusterState struct {
 	excludedIfEmpty     [][]bool         // excluded, for the plane Empty
 	ignoresAffinity     bool             // Policy.Blind
 	tasByFlavor         bool             // Policy.TAS, and some flavor has a TopologyName
+	oneTASFlavor        bool             // Policy.OneTASFlavor
 	extended            extendedState
 	owners              owners
 }

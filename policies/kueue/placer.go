@@ -60,7 +60,7 @@ func (p *placer) findAssignment(tx *sim.Tx, plane sim.Plane, j int32, to []domai
 		if workers < 0 || tx.OutsideTAS(workers) {
 			continue
 		}
-		if !p.place(tx.View, plane, j, workers, leader) {
+		if lacksFlavor(tx.View, workers) || !p.place(tx.View, plane, j, workers, leader) {
 			failed = s - first
 			break
 		}
@@ -73,6 +73,12 @@ func (p *placer) findAssignment(tx *sim.Tx, plane sim.Plane, j int32, to []domai
 		p.assume(tx, plane, to, -1)
 	}
 	return to, failed
+}
+
+// lacksFlavor reports whether a PodSet has no flavor to search in and can get none. Quota alone lets
+// it pass if it requests nothing.
+func lacksFlavor(v sim.View, s int32) bool {
+	return v.AssignedFlavors(s) == 0 && !v.AnyChoice(s, func(uint64) bool { return true })
 }
 
 // assume reserves domains against the job's later PodSets, or releases them if by is -1.

@@ -19,7 +19,7 @@ import (
 // Its comment lists the expected results, which are model-derived:
 //
 //	POLICY METRIC VALUE   * is every policy
-//	says TEXT             in the import's files or notes, or the run's notes or verdicts
+//	says TEXT             in the import's files or notes, the inspection, or the run's notes or verdicts
 //	strict                everything is modelled
 func TestDumpsRunAsTheirClusters(t *testing.T) {
 	paths, _ := filepath.Glob("testdata/dumps/*.txtar")
@@ -34,7 +34,7 @@ func TestDumpsRunAsTheirClusters(t *testing.T) {
 			for _, r := range runs {
 				said += fmt.Sprintln(r.Verdicts)
 			}
-			said += fmt.Sprintln(s.Assumptions, s.Warnings)
+			said += fmt.Sprintln(s.Assumptions, s.Warnings, Inspect(s).Problems)
 			for line := range strings.SplitSeq(strings.TrimSpace(string(archive.Comment)), "\n") {
 				if text, ok := strings.CutPrefix(line, "says "); ok && !strings.Contains(said, text) ||
 					line == "strict" && slices.ContainsFunc(notice.Of(s.Assumptions, s.Warnings), notice.Notice.FailsStrict) {

@@ -57,7 +57,7 @@ func Inspect(s *scenario.Scenario) *Inspection {
 		in.Flavors = append(in.Flavors, Flavor{Name: flavors[i].Name})
 		f := &in.Flavors[i]
 		for n := range c.Nodes {
-			if flavors[i].Has(&c.Nodes[n]) {
+			if belongs(&c.Nodes[n], &flavors[i]) {
 				f.Nodes++
 				f.addNode(&c.Nodes[n], s.GPUResource)
 			}
@@ -168,12 +168,16 @@ func modelsOf(c *topology.Cluster) []Model {
 	return out
 }
 
-// findProblems reports flavors without nodes, quota beyond capacity, GPUs that no queue can reach
-// and ClusterQueues without a LocalQueue.
+// findProblems reports flavors without nodes, quota beyond capacity, resource groups that no pod can
+// use together, GPUs that no queue can reach and ClusterQueues without a LocalQueue.
 func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flavor) {
-	var empty, closed []string
+	var empty, emptyTAS, closed []string
 	for i := range in.Flavors {
 		f := &in.Flavors[i]
+		if f.Nodes == 0 && flavors[i].TopologyName != "" {
+			emptyTAS = append(emptyTAS, f.Name)
+			continue
+		}
 		if f.Nodes == 0 {
 			empty = append(empty, f.Name)
 			continue
@@ -190,6 +194,11 @@ func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flav
 		}
 	}
 	in.several(empty, "flavor %s has no nodes: jobs admitted with it are never bound", "flavors have no nodes (%s): jobs admitted with them are never bound")
+	in.several(emptyTAS, "flavor %s has no nodes with its labels and those of its Topology: no job is admitted with it",
+		"flavors have no nodes with their labels and those of their Topology (%s): no job is admitted with them")
+	for i := range s.Config.Queues {
+		in.findTopologyConflict(s, &s.Config.Queues[i])
+	}
 	in.findUnreachable(s, flavors)
 	open := map[string]bool{}
 	for _, l := range s.Config.Locals {
@@ -221,7 +230,7 @@ func (in *Inspection) findUnreachable(s *scenario.Scenario, flavors []topology.F
 		n := &s.Config.Cluster.Nodes[i]
 		reached := n.Allocatable[topology.GPU] == 0
 		for f := range flavors {
-			reached = reached || in.Flavors[f].reaches(n, in.gpu) && flavors[f].Has(n)
+			reached = reached || in.Flavors[f].reaches(n, in.gpu) && belongs(n, &flavors[f])
 		}
 		if !reached {
 			milli += n.Allocatable[topology.GPU]

@@ -24,7 +24,7 @@ var All = []Version{
 
 const (
 	since017 = RecoveryTimeout | BatchedFlush | NodeReplacement | PreemptWithinNominal |
-		NonBorrowingFirst | StickyPreemptor | PreemptAllResources | ProfileMixed | NodeAffinity
+		NonBorrowingFirst | StickyPreemptor | PreemptAllResources | ProfileMixed | NodeAffinity | OneTASFlavor
 	since019 = since017 | CandidatesRequired | EquivalenceHashing | RecomputeAssignment |
 		MultiLayer | LeaderHosts | SetsTakePods | PodsReadyByDefault
 )
@@ -56,6 +56,7 @@ const (
 	RecomputeOverlap
 	PreserveScan
 	DefaultPriorityClass // the WorkloadPriorityClass called default applies to jobs without one
+	OneTASFlavor         // a PodSet under TAS is refused unless exactly one of its flavors has a topologyName
 )
 
 // Has reports whether the version has a feature by default.
