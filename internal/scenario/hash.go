@@ -102,19 +102,30 @@ func (r *resolver) hashes() (hash, demand func() string) {
 		sync.OnceValue(func() string { return whole().demand().hash() })
 }
 
-func (r *resolver) identify() *identity {
-	c := r.out.Config
+// identityOf returns the part of an identity that a Config holds. A test requires that each field of
+// sim.Config is here or is listed as exempt.
+func identityOf(c *sim.Config) *identity {
 	id := &identity{
-		Levels: c.Cluster.Levels, Nodes: c.Cluster.Nodes, Queues: c.Queues, Cohorts: c.Cohorts, Flavors: c.Flavors, Locals: c.Locals, Usage: c.Usage, Check: c.Check, Actions: c.Actions, Timing: c.Timing,
-		Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation, Starvation: c.StarvationAfter, Horizon: c.Until,
-		JobGPUs: r.jobNodes.Capacity()[topology.GPU], NodeGPUs: r.nodeGPUs(),
-		Load: max(r.Scale.Load, r.File.Workload.Scale.Load), Window: c.Window, Prices: c.Prices,
-		Resources: or(r.Resources, Resources{}), ExtendedWeights: c.ExtendedWeights,
-		LevelLabels: r.File.Cluster.LevelLabels, Objects: r.objects, Imported: r.File.Cluster.Imported,
+		Levels: c.Cluster.Levels, Nodes: c.Cluster.Nodes, Spares: c.Spares,
+		Queues: c.Queues, Cohorts: c.Cohorts, Flavors: c.Flavors, Locals: c.Locals,
+		Usage: c.Usage, Check: c.Check, ExtendedWeights: c.ExtendedWeights, Slurm: c.Slurm,
+		Actions: c.Actions, Failures: c.Failures, Calendar: c.Calendar,
+		Timing: c.Timing, Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation,
+		Starvation: c.StarvationAfter, Horizon: c.Until, Window: c.Window, Prices: c.Prices, Warm: c.Warm,
 	}
+	if c.Fabric != nil {
+		id.Fabric, id.Sharing = new(c.Fabric.Profile()), c.Sharing
+	}
+	return id
+}
+
+func (r *resolver) identify() *identity {
+	id := identityOf(r.out.Config)
+	id.JobGPUs, id.NodeGPUs = r.jobNodes.Capacity()[topology.GPU], r.nodeGPUs()
+	id.Load = max(r.Scale.Load, r.File.Workload.Scale.Load)
+	id.LevelLabels, id.Objects, id.Imported = r.File.Cluster.LevelLabels, r.objects, r.File.Cluster.Imported
+	id.Resources = or(r.Resources, Resources{})
 	id.Resources.QuotaCheckStrategy, id.Resources.ExcludeResourcePrefixes = "", r.extendedPrefixes()
-	id.Slurm = c.Slurm
-	id.Failures, id.Spares, id.Calendar = c.Failures, c.Spares, c.Calendar
 	r.identifyFabric(id)
 	r.identifyJobs(id)
 	return id
@@ -141,7 +152,7 @@ func (r *resolver) identifyJobs(id *identity) {
 	if r.Scale.changesDemand() {
 		id.Growth = Scale{Demand: r.Scale.Demand, TenantDemand: r.Scale.TenantDemand}
 	}
-	id.Warm, id.Resampled, id.Rules = r.warm, r.resamples, w.Rules
+	id.Resampled, id.Rules = r.resamples, w.Rules
 	if w.Trace != nil {
 		t := *w.Trace
 		t.File, t.SHA256 = r.out.Inputs[len(r.out.Inputs)-1].SHA256, ""
