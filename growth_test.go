@@ -7,18 +7,19 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 )
 
 func configOf(t *testing.T, text string) *sim.Config {
 	t.Helper()
-	file, err := scenario.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ntiming: kubernetes\n"+
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ntiming: kubernetes\n"+
 		"cluster: {synthetic: {racks: 4, hosts: 4, gpus: 8}}\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}

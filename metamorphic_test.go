@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -102,11 +103,11 @@ var comparedMetric = regexp.MustCompile(`^(jobs\.|makespan|wait\.|jct\.|requeues
 func runsOf(t *testing.T, s object) map[string]metrics.Run {
 	t.Helper()
 	text, _ := json.Marshal(s)
-	file, err := scenario.Parse("test", text)
+	f, err := file.Parse("test", text)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	resolved, err := file.Resolve("")
+	resolved, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

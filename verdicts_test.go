@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -17,11 +18,11 @@ const allPolicies = "policies: [per-pod, gang, gang-topology, backfill, coschedu
 
 func outcomesOf(t *testing.T, text string) []study.Outcome {
 	t.Helper()
-	file, err := scenario.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	s, err := file.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

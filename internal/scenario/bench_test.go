@@ -3,6 +3,8 @@ package scenario
 import (
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // BenchmarkParse decodes 10,000 jobs.
@@ -12,7 +14,7 @@ func BenchmarkParse(b *testing.B) {
 	b.SetBytes(int64(len(text)))
 	b.ReportAllocs()
 	for b.Loop() {
-		if _, err := Parse("s.yaml", text); err != nil {
+		if _, err := file.Parse("s.yaml", text); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -6,18 +6,19 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // needsCalendar reports whether an event is more than a list of sim.Actions can say.
-func (e *Event) needsCalendar(do sim.ActionKind) bool {
+func needsCalendar(e *file.Event, do sim.ActionKind) bool {
 	return e.For != nil || e.Every != 0 || e.Drain != 0 || do == sim.DoReserve || do == sim.DoSetQuota
 }
 
-func (r *resolver) calendarEntry(p path, e *Event, do sim.ActionKind, nodes []int32) sim.CalendarEntry {
-	entry := sim.CalendarEntry{Do: do, At: int64(e.At), For: int64(or(e.For, 0)), Ends: e.For != nil,
+func (r *resolver) calendarEntry(p decode.Path, e *file.Event, do sim.ActionKind, nodes []int32) sim.CalendarEntry {
+	entry := sim.CalendarEntry{Do: do, At: int64(e.At), For: int64(file.Or(e.For, 0)), Ends: e.For != nil,
 		Drain: int64(e.Drain), Every: int64(e.Every), Times: int64(e.Times), Nodes: nodes}
 	switch {
 	case e.Job != "":
@@ -25,7 +26,7 @@ func (r *resolver) calendarEntry(p path, e *Event, do sim.ActionKind, nodes []in
 	case e.Every != 0 && e.Every < shortestCycle:
 		r.fail(p.To("every"), "%s: expected at least %s; a number without a unit is seconds", e.Every, shortestCycle)
 	case e.Every != 0 && int64(e.Every) < entry.For+entry.Drain:
-		r.fail(p.To("every"), "%s: expected at least the %s of for and drain", e.Every, Duration(entry.For+entry.Drain))
+		r.fail(p.To("every"), "%s: expected at least the %s of for and drain", e.Every, file.Duration(entry.For+entry.Drain))
 	}
 	switch do {
 	case sim.DoReserve:
@@ -39,7 +40,7 @@ func (r *resolver) calendarEntry(p path, e *Event, do sim.ActionKind, nodes []in
 	return entry
 }
 
-func (r *resolver) eventQueue(p path, name string) int32 {
+func (r *resolver) eventQueue(p decode.Path, name string) int32 {
 	var names []string
 	for _, q := range r.out.Config.Queues {
 		names = append(names, q.Name)
@@ -51,7 +52,7 @@ func (r *resolver) eventQueue(p path, name string) int32 {
 	return int32(i)
 }
 
-func (r *resolver) owner(p path, e *Event) sim.Owner {
+func (r *resolver) owner(p decode.Path, e *file.Event) sim.Owner {
 	if _, ok := r.oneOf(p, []string{"tenant", "queue"}, e.Tenant != "", e.Queue != ""); !ok {
 		return sim.Owner{}
 	}
@@ -70,7 +71,7 @@ func (r *resolver) owner(p path, e *Event) sim.Owner {
 }
 
 // newQuota returns the nominal quotas that an event sets. The queue must cover them already.
-func (r *resolver) newQuota(p path, e *Event, q *quota.Queue) (items []quota.Item) {
+func (r *resolver) newQuota(p decode.Path, e *file.Event, q *quota.Queue) (items []quota.Item) {
 	flavors := r.out.Config.Flavors
 	flavor := slices.IndexFunc(flavors, func(f topology.Flavor) bool { return f.Name == e.Flavor })
 	switch {
@@ -106,11 +107,11 @@ func (r *resolver) newQuota(p path, e *Event, q *quota.Queue) (items []quota.Ite
 }
 
 // assumeOfEvents says what the events do not change although a planner may expect it.
-func (r *resolver) assumeOfEvents(events []Event) {
+func (r *resolver) assumeOfEvents(events []file.Event) {
 	has := func(names ...string) bool {
-		return slices.ContainsFunc(events, func(e Event) bool { return slices.Contains(names, e.Do) })
+		return slices.ContainsFunc(events, func(e file.Event) bool { return slices.Contains(names, e.Do) })
 	}
-	namesNodes := func(e Event) bool {
+	namesNodes := func(e file.Event) bool {
 		return e.Domain != "" || e.Nodes != "" && !strings.HasSuffix(e.Nodes, "*") || e.Node != "" && e.Every != 0
 	}
 	if r.Scale.Cluster > 1 && slices.ContainsFunc(events, namesNodes) {

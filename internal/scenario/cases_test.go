@@ -8,6 +8,8 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -25,13 +27,13 @@ func TestCases(t *testing.T) {
 func runCase(t *testing.T, d *datadriven.TestData) string {
 	switch d.Cmd {
 	case "durations":
-		return parseEach(d.Input, new(Duration))
+		return parseEach(d.Input, new(file.Duration))
 	case "quantities":
-		return parseEach(d.Input, new(Milli))
+		return parseEach(d.Input, new(file.Milli))
 	case "memory":
-		return parseEach(d.Input, new(Bytes))
+		return parseEach(d.Input, new(file.Bytes))
 	case "parse":
-		_, err := Parse("s.yaml", []byte(d.Input))
+		_, err := file.Parse("s.yaml", []byte(d.Input))
 		return errorText(err, "ok\n")
 	case "study":
 		return showStudy(d.Input)
@@ -64,7 +66,7 @@ func view(t *testing.T, d *datadriven.TestData, s *Scenario) string {
 		}
 	case "events":
 		for _, f := range s.Config.Actions {
-			fmt.Fprintf(&b, "%s do %d node %d job %d pod %d\n", Duration(f.Time), f.Do, f.Node, f.Job, f.Rank)
+			fmt.Fprintf(&b, "%s do %d node %d job %d pod %d\n", file.Duration(f.Time), f.Do, f.Node, f.Job, f.Rank)
 		}
 	case "notes":
 		for _, w := range s.Warnings {
@@ -107,11 +109,11 @@ func showSelection(b *strings.Builder, d *datadriven.TestData, s *Scenario) {
 
 // resolveText resolves a partial scenario.
 func resolveText(text string) (*Scenario, error) {
-	f, err := Parse("s.yaml", []byte(withHeader(text)))
+	f, err := file.Parse("s.yaml", []byte(withHeader(text)))
 	if err != nil {
 		return nil, err
 	}
-	return f.Resolve("testdata/files")
+	return Resolve(f, "testdata/files")
 }
 
 // withHeader appends missing required fields, so that positions in text stay the same.
@@ -135,17 +137,17 @@ func errorText(err error, none string) string {
 	if err == nil {
 		return none
 	}
-	if e, ok := err.(Errors); !ok || len(e) == 0 || len(e) > MaxErrors {
+	if e, ok := err.(decode.Errors); !ok || len(e) == 0 || len(e) > decode.MaxErrors {
 		return fmt.Sprintf("not a list of errors: %#v\n", err)
 	}
 	return err.Error() + "\n"
 }
 
 // parseEach parses every line of a text.
-func parseEach(text string, into textual) string {
+func parseEach(text string, into file.Textual) string {
 	var b strings.Builder
 	for line := range strings.SplitSeq(text, "\n") {
-		if err := into.fromText(line); err != nil {
+		if err := into.FromText(line); err != nil {
 			fmt.Fprintln(&b, err)
 		} else {
 			fmt.Fprintf(&b, "%s = %d\n", line, reflect.ValueOf(into).Elem().Int())
@@ -179,16 +181,16 @@ func amounts(r topology.Resources) string {
 }
 
 func showJob(b *strings.Builder, j *workloads.Job) {
-	fmt.Fprintf(b, "%s row %d: submit %s duration %s queue %s", j.ID, j.Row, Duration(j.Submit), Duration(j.Duration), j.Queue)
+	fmt.Fprintf(b, "%s row %d: submit %s duration %s queue %s", j.ID, j.Row, file.Duration(j.Submit), file.Duration(j.Duration), j.Queue)
 	for _, f := range []struct {
 		text string
 		show bool
 	}{
 		{"tenant " + j.Tenant, j.Tenant != ""},
 		{fmt.Sprint("priority ", j.Priority), j.Priority != 0},
-		{"startup " + Duration(j.Startup).String(), j.Startup >= 0},
-		{"limit " + Duration(j.TimeLimit).String(), j.TimeLimit != 0},
-		{fmt.Sprintf("checkpoint %s/%s", Duration(j.CheckpointCost), Duration(j.CheckpointInterval)), j.CheckpointInterval != 0},
+		{"startup " + file.Duration(j.Startup).String(), j.Startup >= 0},
+		{"limit " + file.Duration(j.TimeLimit).String(), j.TimeLimit != 0},
+		{fmt.Sprintf("checkpoint %s/%s", file.Duration(j.CheckpointCost), file.Duration(j.CheckpointInterval)), j.CheckpointInterval != 0},
 		{fmt.Sprintf("image %s of %d B", j.Image, j.ImageBytes), j.Image != ""},
 		{"carried", j.Carried},
 	} {
@@ -212,7 +214,7 @@ func showModel(b *strings.Builder, j *workloads.Job) {
 		b.WriteString("none\n")
 		return
 	}
-	fmt.Fprintf(b, "%s %d B cut %dx%d compute %s on %q overlap %d", m.Name, m.GradientBytes, m.Tensor, m.Pipeline, Duration(m.Compute), m.GPU, m.OverlapMilli)
+	fmt.Fprintf(b, "%s %d B cut %dx%d compute %s on %q overlap %d", m.Name, m.GradientBytes, m.Tensor, m.Pipeline, file.Duration(m.Compute), m.GPU, m.OverlapMilli)
 	if m.FullyShard {
 		b.WriteString(" sharded")
 	}
@@ -282,5 +284,5 @@ func showSettings(b *strings.Builder, c *sim.Config) {
 	fmt.Fprintf(b, "timing %+v\n", c.Timing)
 	fmt.Fprintf(b, "pods ready %+v\n", c.PodsReady)
 	fmt.Fprintf(b, "creation %d, notice %s action %d, starvation %s, until %s, seed %d\n",
-		c.Creation, Duration(c.Notice.After), c.Notice.Action, Duration(c.StarvationAfter), Duration(c.Until), c.Seed)
+		c.Creation, file.Duration(c.Notice.After), c.Notice.Action, file.Duration(c.StarvationAfter), file.Duration(c.Until), c.Seed)
 }

@@ -1,48 +1,21 @@
 package scenario
 
 import (
-	"fmt"
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Interval is a Duration, or the word optimal.
-type Interval int64
-
-// Optimal is the Interval that loses least time to checkpoints and failures together.
-const Optimal Interval = math.MaxInt64
-
-func (*Interval) description() string { return "a duration such as 30m, or optimal" }
-
-func (i *Interval) fromText(s string) error {
-	if s == "optimal" {
-		*i = Optimal
-		return nil
-	}
-	d, err := ParseDuration(s)
-	if *i = Interval(d); err != nil {
-		return fmt.Errorf("%w, or optimal", err)
-	}
-	return nil
-}
-
-// String writes the interval as a scenario does.
-func (i Interval) String() string {
-	if i == Optimal {
-		return "optimal"
-	}
-	return Duration(i).String()
-}
-
 // checkCheckpoint reports whether setCheckpoint can be given c.
-func (r *resolver) checkCheckpoint(p path, c *Checkpoint) bool {
+func (r *resolver) checkCheckpoint(p decode.Path, c *file.Checkpoint) bool {
 	switch {
 	case c == nil:
 		return false
-	case c.Interval != Optimal:
+	case c.Interval != file.Optimal:
 		return true
 	case c.Cost == 0:
 		r.fail(p.To("cost"), "missing: an optimal interval needs the time that a checkpoint takes")
@@ -56,9 +29,9 @@ func (r *resolver) checkCheckpoint(p path, c *Checkpoint) bool {
 }
 
 // setCheckpoint needs the job's pods.
-func (r *resolver) setCheckpoint(j *workloads.Job, c *Checkpoint) {
+func (r *resolver) setCheckpoint(j *workloads.Job, c *file.Checkpoint) {
 	j.CheckpointInterval, j.CheckpointCost = int64(c.Interval), int64(c.Cost)
-	if c.Interval != Optimal {
+	if c.Interval != file.Optimal {
 		return
 	}
 	j.CheckpointInterval = 0

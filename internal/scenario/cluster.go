@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -53,7 +54,7 @@ func (r *resolver) resolveCluster() bool {
 	}
 	const maxModels = 63
 	if n := len(r.cluster.Models); n > maxModels {
-		r.fail(at("cluster"), "%d GPU models: expected at most %d", n, maxModels)
+		r.fail(decode.At("cluster"), "%d GPU models: expected at most %d", n, maxModels)
 	}
 	r.out.Config.Cluster = r.cluster
 	return true
@@ -67,7 +68,7 @@ func (r *resolver) scaleCluster(list nodeList, y float64) nodeList {
 		if e, ok := errors.AsType[*topology.FieldError](err); ok {
 			msg = e.Problem
 		}
-		r.fail(at("scale", "cluster"), "%s", msg)
+		r.fail(decode.At("scale", "cluster"), "%s", msg)
 		return list
 	}
 	report := list.report
@@ -90,33 +91,33 @@ func (r *resolver) build(list nodeList) *topology.Cluster {
 		}
 		list.report(e.Index, e.Field, msg)
 	} else if e, ok := errors.AsType[*topology.FieldError](err); ok {
-		r.fail(at("cluster", e.Field), "%s", e.Problem)
+		r.fail(decode.At("cluster", e.Field), "%s", e.Problem)
 	} else {
-		r.fail(at("cluster"), "%v", err)
+		r.fail(decode.At("cluster"), "%v", err)
 	}
 	return nil
 }
 
 func (r *resolver) nodeList() (nodeList, bool) {
 	c := &r.File.Cluster
-	kind, ok := r.oneOf(at("cluster"), []string{"synthetic", "nodes", "from"}, c.Synthetic != nil, c.Nodes != nil, c.From != nil)
+	kind, ok := r.oneOf(decode.At("cluster"), []string{"synthetic", "nodes", "from"}, c.Synthetic != nil, c.Nodes != nil, c.From != nil)
 	if !ok {
 		return nodeList{}, false
 	}
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	var list nodeList
 	switch kind {
 	case "synthetic":
 		list = r.syntheticNodes(c.Synthetic)
 	case "nodes":
-		p := at("cluster", "nodes")
+		p := decode.At("cluster", "nodes")
 		list = r.listedNodes(c.Nodes, firstNonNil(c.Levels, levelsOf(c.Nodes)), func(entry int, field, msg string) {
 			r.fail(p.To(entry, field), "%s", msg)
 		})
 	case "from":
 		list = r.nodesFrom(c.From)
 	}
-	return list, len(r.errs.list) == before
+	return list, r.errs.Len() == before
 }
 
 // firstNonNil returns the first list that is not nil.
@@ -135,9 +136,9 @@ func plural(level string) string {
 	return level + "s"
 }
 
-func (r *resolver) syntheticNodes(given *Synthetic) nodeList {
+func (r *resolver) syntheticNodes(given *file.Synthetic) nodeList {
 	levels := firstNonNil(r.File.Cluster.Levels, syntheticLevels)
-	p := at("cluster", "synthetic")
+	p := decode.At("cluster", "synthetic")
 	words := make([]string, len(levels))
 	for i, l := range levels {
 		words[i] = plural(l)
@@ -186,14 +187,14 @@ func aboveHost(levels []string) string {
 }
 
 // syntheticPath maps a field name of package topology to its path in the scenario.
-func (r *resolver) syntheticPath(levels []string, field string) path {
+func (r *resolver) syntheticPath(levels []string, field string) decode.Path {
 	switch {
 	case field == "levels":
-		return at("cluster", "levels")
+		return decode.At("cluster", "levels")
 	case slices.Contains(levels, field):
-		return at("cluster", "synthetic", plural(field))
+		return decode.At("cluster", "synthetic", plural(field))
 	}
-	return at("cluster", "synthetic", field)
+	return decode.At("cluster", "synthetic", field)
 }
 
 func (r *resolver) assumeNodes() {
@@ -203,7 +204,7 @@ func (r *resolver) assumeNodes() {
 
 // levelsOf infers the levels from the longest node path, or else from the standard levels that the
 // nodes name.
-func levelsOf(nodes []Node) []string {
+func levelsOf(nodes []file.Node) []string {
 	named := map[string]bool{hostLevel: true}
 	deepest := 0
 	for i := range nodes {
@@ -225,7 +226,7 @@ func levelsOf(nodes []Node) []string {
 }
 
 // listedNodes expands entries into nodes and passes the errors of an entry to the callback.
-func (r *resolver) listedNodes(entries []Node, levels []string, report func(entry int, field, msg string)) nodeList {
+func (r *resolver) listedNodes(entries []file.Node, levels []string, report func(entry int, field, msg string)) nodeList {
 	list := nodeList{levels: levels}
 	var entryOf []int
 	list.report = func(node int, field, msg string) { report(entryOf[node], field, msg) }
@@ -255,7 +256,7 @@ func (r *resolver) listedNodes(entries []Node, levels []string, report func(entr
 }
 
 // firstOverNodeLimit returns the first entry that makes the cluster too large, or -1.
-func firstOverNodeLimit(entries []Node) int {
+func firstOverNodeLimit(entries []file.Node) int {
 	room := limits.Nodes.Int()
 	for i := range entries {
 		if room -= max(1, entries[i].Count); room < 0 {
@@ -277,7 +278,7 @@ func numbered(name string, k, count int) string {
 }
 
 // nodeOf converts an entry to a node. problem is empty on success.
-func nodeOf(n *Node, levels []string) (node topology.Node, field, problem string) {
+func nodeOf(n *file.Node, levels []string) (node topology.Node, field, problem string) {
 	if n.GPUs < 0 || n.GPUs > topology.MaxGPUsPerHost {
 		return node, "gpus", fmt.Sprintf("%d: expected 0 to %d", n.GPUs, topology.MaxGPUsPerHost)
 	}
@@ -304,7 +305,7 @@ func nodeOf(n *Node, levels []string) (node topology.Node, field, problem string
 }
 
 // pathOf returns the names of a node's domains above the host.
-func pathOf(n *Node, levels []string) (names []string, field, problem string) {
+func pathOf(n *file.Node, levels []string) (names []string, field, problem string) {
 	above := levels[:max(0, len(levels)-1)]
 	for _, level := range slices.Sorted(maps.Keys(n.Domains)) {
 		if !slices.Contains(above, level) {

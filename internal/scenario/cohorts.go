@@ -5,17 +5,18 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // resolveSharing reads a queue's cohort, limits, weight and preemption. A queue without limits
 // keeps the short form of its quota.
-func (r *resolver) resolveSharing(p path, given *Queue, q *quota.Queue) {
+func (r *resolver) resolveSharing(p decode.Path, given *file.Queue, q *quota.Queue) {
 	q.Cohort, q.Weight = given.Cohort, weightOf(given.FairWeight)
 	if given.Cohort == "" {
 		r.refuseLimits(p, "a queue without a cohort", given.BorrowingLimit, given.LendingLimit)
 	}
-	if given.ResourceGroups == nil && (given.BorrowingLimit != nil || given.LendingLimit != nil || or(given.Quota, Quota{}).Resources != nil) {
+	if given.ResourceGroups == nil && (given.BorrowingLimit != nil || given.LendingLimit != nil || file.Or(given.Quota, file.Quota{}).Resources != nil) {
 		if l := given.LendingLimit; l != nil && exceeds(l, given.Quota) {
 			r.fail(p.To("lendingLimit"), "the limit exceeds the quota")
 		}
@@ -34,7 +35,7 @@ func weightOf(given *float64) quota.Limit {
 	return quota.Max(int64(math.Round(*given * 1000)))
 }
 
-func (r *resolver) refuseLimits(p path, owner string, borrowing, lending *Quota) {
+func (r *resolver) refuseLimits(p decode.Path, owner string, borrowing, lending *file.Quota) {
 	if borrowing != nil {
 		r.fail(p.To("borrowingLimit"), "%s cannot borrow", owner)
 	}
@@ -44,12 +45,12 @@ func (r *resolver) refuseLimits(p path, owner string, borrowing, lending *Quota)
 }
 
 // groupWithLimits builds the single resource group of a queue or cohort that has limits.
-func (r *resolver) groupWithLimits(p path, nominal quota.Amounts, covers [4]bool, borrowing, lending *Quota) quota.Group {
+func (r *resolver) groupWithLimits(p decode.Path, nominal quota.Amounts, covers [4]bool, borrowing, lending *file.Quota) quota.Group {
 	g := quota.Group{Covers: covers, Flavors: []quota.FlavorQuota{{}}}
 	for i := range nominal {
 		g.Flavors[0].Quota[i].Nominal = nominal[i]
 	}
-	set := func(field string, given *Quota, put func(q *quota.Quota, n int64)) {
+	set := func(field string, given *file.Quota, put func(q *quota.Quota, n int64)) {
 		if given == nil {
 			return
 		}
@@ -69,7 +70,7 @@ func (r *resolver) groupWithLimits(p path, nominal quota.Amounts, covers [4]bool
 }
 
 // exceeds reports whether a limit is above a quota of the same resource.
-func exceeds(limit, of *Quota) bool {
+func exceeds(limit, of *file.Quota) bool {
 	if of == nil {
 		return false
 	}
@@ -83,7 +84,7 @@ func exceeds(limit, of *Quota) bool {
 		over((*int64)(limit.Memory), (*int64)(of.Memory)) || over(limit.Pods, of.Pods)
 }
 
-func (r *resolver) resolvePreemption(p path, given *Preemption) (out quota.Preemption) {
+func (r *resolver) resolvePreemption(p decode.Path, given *file.Preemption) (out quota.Preemption) {
 	out.Within = enum(r, p.To("withinClusterQueue"), given.WithinClusterQueue,
 		[]string{"Never", "LowerPriority", "LowerOrNewerEqualPriority"}, quota.Never, quota.LowerPriority, quota.LowerOrNewerEqual)
 	out.Reclaim = enum(r, p.To("reclaimWithinCohort"), given.ReclaimWithinCohort,
@@ -105,15 +106,15 @@ func (r *resolver) resolvePreemption(p path, given *Preemption) (out quota.Preem
 func (r *resolver) resolveCohorts() {
 	parents := map[string]string{}
 	for i := range r.Cohorts {
-		c, p := &r.Cohorts[i], at("cohorts", i)
-		if slices.ContainsFunc(r.Cohorts[:i], func(o Cohort) bool { return o.Name == c.Name }) {
+		c, p := &r.Cohorts[i], decode.At("cohorts", i)
+		if slices.ContainsFunc(r.Cohorts[:i], func(o file.Cohort) bool { return o.Name == c.Name }) {
 			r.fail(p.To("name"), "%s is the name of another cohort too", decode.Quote(c.Name))
 		}
 		parents[c.Name] = c.Parent
 		r.out.Config.Cohorts = append(r.out.Config.Cohorts, r.resolveCohort(p, c))
 	}
 	for i := range r.Cohorts {
-		at := at("cohorts", i, "parent")
+		at := decode.At("cohorts", i, "parent")
 		name := r.Cohorts[i].Parent
 		for steps := 0; name != "" && steps <= len(r.Cohorts); steps++ {
 			if name == r.Cohorts[i].Name {
@@ -125,7 +126,7 @@ func (r *resolver) resolveCohorts() {
 	}
 }
 
-func (r *resolver) resolveCohort(p path, given *Cohort) quota.Cohort {
+func (r *resolver) resolveCohort(p decode.Path, given *file.Cohort) quota.Cohort {
 	c := quota.Cohort{Name: given.Name, Parent: given.Parent, Weight: weightOf(given.FairWeight)}
 	if given.Parent == "" {
 		r.refuseLimits(p, "a cohort without a parent", given.BorrowingLimit, given.LendingLimit)

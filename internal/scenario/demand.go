@@ -14,27 +14,18 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // maxDemand bounds a factor of demand. Copies of one log say little about so much more.
 const maxDemand = 100
 
-// demandOf returns the factor for the jobs of a tenant.
-func (s *Scale) demandOf(tenant string) float64 {
-	if factor, ok := s.TenantDemand[tenant]; ok {
-		return factor
-	}
-	return cmp.Or(s.Demand, 1)
-}
-
-func (s *Scale) changesDemand() bool { return cmp.Or(s.Demand, 1) != 1 || len(s.TenantDemand) > 0 }
-
 // scaleDemand returns the sorted jobs with their copies. A factor of 2.5 gives layer 0, which is the
 // original, all of layer 1 and half of layer 2. Each layer is rotated within the period by its own
 // shift, because a copy that arrives with its original would compete with it every time.
 func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
-	if !r.Scale.changesDemand() {
+	if !r.Scale.ChangesDemand() {
 		return jobs
 	}
 	layers, ok := r.demandLayers(jobs)
@@ -51,23 +42,23 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 		work := arrivingWork(j)
 		workBefore += work
 		// Layer k has the job if k + draw < factor, so a larger factor only adds jobs.
-		for layer := 0; float64(layer)+draws[i] < r.Scale.demandOf(j.Tenant); layer++ {
+		for layer := 0; float64(layer)+draws[i] < r.Scale.DemandOf(j.Tenant); layer++ {
 			out.Append(rot.copyOf(j, layer))
 			workAfter += work
 		}
-		if !r.within(at("scale"), limits.Jobs, int64(out.Len())) {
+		if !r.within(decode.At("scale"), limits.Jobs, int64(out.Len())) {
 			return jobs
 		}
 	}
 	if out.Len() == 0 {
-		r.fail(at("scale"), "none of the %s is left: expected a larger demand", text.Count(jobs.Len(), "job"))
+		r.fail(decode.At("scale"), "none of the %s is left: expected a larger demand", text.Count(jobs.Len(), "job"))
 		return jobs
 	}
 	r.limitPods(out)
 	r.assume("the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
 	if layers > 1 && submitted != arrivalsOf(jobs) {
 		r.assume("most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
-			Duration(submitted.first/1e9*1e9), Duration(submitted.last/1e9*1e9))
+			file.Duration(submitted.first/1e9*1e9), file.Duration(submitted.last/1e9*1e9))
 	}
 	if layers > 2 {
 		r.warn("demand is more than doubled: copies of the same jobs are a weak guide to so much growth")
@@ -78,29 +69,29 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 
 // demandLayers checks the factors, and returns the largest, rounded up.
 func (r *resolver) demandLayers(jobs *joblist.List) (layers int, ok bool) {
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	tenants := map[string]bool{}
 	for i := range jobs.Len() {
 		tenants[jobs.Template(i).Tenant] = true
 	}
 	delete(tenants, "")
-	check := func(p path, factor float64) {
+	check := func(p decode.Path, factor float64) {
 		if !(factor >= 0 && factor <= maxDemand) {
 			r.fail(p, "%v: expected a factor from 0 to %d", factor, maxDemand)
 			return
 		}
 		layers = max(layers, int(math.Ceil(factor)))
 	}
-	check(at("scale", "demand"), cmp.Or(r.Scale.Demand, 1))
+	check(decode.At("scale", "demand"), cmp.Or(r.Scale.Demand, 1))
 	known := slices.Sorted(maps.Keys(tenants))
 	for _, tenant := range slices.Sorted(maps.Keys(r.Scale.TenantDemand)) {
-		p := at("scale", "tenantDemand", tenant)
+		p := decode.At("scale", "tenantDemand", tenant)
 		if !tenants[tenant] {
 			r.fail(p, "no job has the tenant %s%s: the tenants are %s", decode.Quote(tenant), text.Hint(tenant, known), cmp.Or(text.Few(known, 8), "none"))
 		}
 		check(p, r.Scale.TenantDemand[tenant])
 	}
-	return layers, len(r.errs.list) == before
+	return layers, r.errs.Len() == before
 }
 
 // evenDraws gives each job a number in [0, 1) that does not depend on its submission. Among the jobs of

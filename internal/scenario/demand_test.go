@@ -7,16 +7,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 func resolveWorkload(t *testing.T, fields string) *Scenario {
 	t.Helper()
-	f, err := Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 32, gpus: 8}}\n"+fields))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 32, gpus: 8}}\n"+fields))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve(".")
+	s, err := Resolve(f, ".")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +27,7 @@ func resolveWorkload(t *testing.T, fields string) *Scenario {
 func submissions(s *Scenario) string {
 	var list []string
 	for _, j := range s.Config.Expanded().Jobs {
-		list = append(list, fmt.Sprintf("%s@%s+%s", j.ID, Duration(j.Submit), Duration(j.Duration)))
+		list = append(list, fmt.Sprintf("%s@%s+%s", j.ID, file.Duration(j.Submit), file.Duration(j.Duration)))
 	}
 	return strings.Join(list, " ")
 }
@@ -153,7 +154,7 @@ func TestResampledDaysKeepWeekdayAndTimeOfDay(t *testing.T) {
 			t.Fatal(j.ID, err)
 		}
 		if target != day || source%7 != day%7 || j.Submit != int64(day)*dayNanos+9*3600e9 {
-			t.Errorf("day %d has %s at %s", day, j.ID, Duration(j.Submit))
+			t.Errorf("day %d has %s at %s", day, j.ID, file.Duration(j.Submit))
 		}
 	}
 }

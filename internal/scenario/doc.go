@@ -1,23 +1,6 @@
-// Package scenario turns a YAML or JSON scenario into a runnable simulation, and a study into a
-// matrix of scenarios.
+// Package scenario resolves a file.File into a runnable simulation.
 //
-// Parse decodes a file strictly into a File, which programs can also build directly. File.With
-// applies overrides. File.Resolve builds the cluster, reads the trace, fills in defaults and
-// validates fields against each other. The result is a Scenario, whose Config is shared by the runs
-// of all policies. Invalid input yields an Errors with positions.
-//
-// File and its parts define the format. Queues, cohorts and flavors mirror Kueue's API; taints,
-// affinity and spread constraints mirror the Kubernetes pod API. The options of a yaml tag are:
-//
-//	required   the field must be present
-//	positive   the value must be above 0
-//	signed     the value may be negative
-//	or=NAME    an alias of the field
-//	short      a scalar in place of the mapping sets this field
-//	rest       the map receives all undeclared keys
-//
-// An omitted field is zero or nil and selects the default. TestReference generates
-// docs/reference/scenario.md and the JSON Schemas from the comments of those types. A field comment
-// has the form "meaning; one of a, b; default: x"; each part is optional. The first listed value
-// is the default unless another is stated.
+// Resolve builds the cluster, reads the trace, fills in defaults and validates fields against each
+// other. The result is a Scenario, whose Config is shared by the runs of all policies. Invalid input
+// yields a decode.Errors with positions.
 package scenario

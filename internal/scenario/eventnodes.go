@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -40,22 +41,22 @@ func namesOf(nodes []topology.Node) []string {
 	return names
 }
 
-func (e *Event) selectsNodes() bool { return e.Nodes != "" || e.Domain != "" || e.Selector != nil }
+func selectsNodes(e *file.Event) bool { return e.Nodes != "" || e.Domain != "" || e.Selector != nil }
 
 // remainingNodes is eventNodes for a cluster that scale.cluster may have cut. An event may name nodes of
 // the declared cluster that are gone, and allCut reports that it has no others.
-func (r *resolver) remainingNodes(p path, e *Event, find nodeFinder) (nodes []int32, allCut bool) {
+func (r *resolver) remainingNodes(p decode.Path, e *file.Event, find nodeFinder) (nodes []int32, allCut bool) {
 	if isCut := 0 < r.Scale.Cluster && r.Scale.Cluster < 1; !isCut {
 		return r.eventNodes(p, e, find), false
 	}
 	scaled := &resolver{File: r.File, cluster: r.cluster}
 	nodes = scaled.eventNodes(p, e, find)
-	if len(scaled.errs.list) == 0 {
+	if scaled.errs.Len() == 0 {
 		return nodes, false
 	}
 	declared := &resolver{File: r.File, cluster: r.jobNodes}
 	named := declared.eventNodes(p, e, newNodeFinder(namesOf(r.jobNodes.Nodes)))
-	if len(declared.errs.list) > 0 {
+	if declared.errs.Len() > 0 {
 		return r.eventNodes(p, e, find), false // reports the error
 	}
 	index := nodeIndex(r.cluster)
@@ -69,7 +70,7 @@ func (r *resolver) remainingNodes(p path, e *Event, find nodeFinder) (nodes []in
 }
 
 // eventNodes returns the node of an event, or the nodes that meet all of nodes, domain and selector.
-func (r *resolver) eventNodes(p path, e *Event, find nodeFinder) (nodes []int32) {
+func (r *resolver) eventNodes(p decode.Path, e *file.Event, find nodeFinder) (nodes []int32) {
 	if e.Node != "" {
 		n, ok := find(e.Node)
 		if !ok {
@@ -77,10 +78,10 @@ func (r *resolver) eventNodes(p path, e *Event, find nodeFinder) (nodes []int32)
 		}
 		return []int32{n}
 	}
-	if !e.selectsNodes() {
+	if !selectsNodes(e) {
 		return nil
 	}
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	first, last := r.eventDomain(p.To("domain"), e.Domain)
 	listed := r.listedIn(p.To("nodes"), e.Nodes, find)
 	for n := first; n < last; n++ {
@@ -88,14 +89,14 @@ func (r *resolver) eventNodes(p path, e *Event, find nodeFinder) (nodes []int32)
 			nodes = append(nodes, n)
 		}
 	}
-	if nodes == nil && len(r.errs.list) == before {
+	if nodes == nil && r.errs.Len() == before {
 		r.fail(p, "no node is selected: check nodes, domain and selector against the cluster")
 	}
 	return nodes
 }
 
 // eventDomain returns the nodes [first, last) of a domain, which is named by the end of its path.
-func (r *resolver) eventDomain(p path, name string) (first, last int32) {
+func (r *resolver) eventDomain(p decode.Path, name string) (first, last int32) {
 	c := r.cluster
 	if name == "" {
 		return 0, int32(len(c.Nodes))
@@ -118,7 +119,7 @@ func (r *resolver) eventDomain(p path, name string) (first, last int32) {
 }
 
 // listedIn marks the nodes of a hostlist, whose names may end in *. It returns nil for no list.
-func (r *resolver) listedIn(p path, hostlist string, find nodeFinder) []bool {
+func (r *resolver) listedIn(p decode.Path, hostlist string, find nodeFinder) []bool {
 	if hostlist == "" {
 		return nil
 	}

@@ -9,36 +9,10 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// Event is an external action on nodes, on pods, on a job or on quota. An action on nodes takes node,
-// or some of nodes, domain and selector, or job and pod for the node of that pod. Actions that no
-// longer apply are skipped. [Examples](../guides/failures.md#capacity-over-time).
-type Event struct {
-	At   Moment `yaml:"at,required"` // from time 0, or a date (see startDate); in any order, after the job's submit
-	Do   string `yaml:"do,required"` // the action
-	Node string `yaml:"node"`
-	Job  string `yaml:"job"`
-	Pod  *int32 `yaml:"pod"` // rank
-
-	Nodes  string `yaml:"nodes"`  // a hostlist, whose names may end in `*`
-	Domain string `yaml:"domain"` // its name, or its path as in `zone-0/rack-3`
-	// label, level or `gpuModel`: the value that the nodes have
-	Selector map[string]string `yaml:"selector"`
-
-	// until the action is taken back. Such periods may overlap; default: until the opposite event
-	For   *Duration `yaml:"for"`
-	Drain Duration  `yaml:"drain,positive"` // the nodes are cordoned for this long before `at`
-	Every Duration  `yaml:"every,positive"` // from one start to the next; default: once
-	Times int       `yaml:"times,positive"` // with every; default: without end
-
-	Tenant string `yaml:"tenant"` // for reserve
-	Queue  string `yaml:"queue"`  // a ClusterQueue, for reserve and setQuota
-	Flavor string `yaml:"flavor"` // for setQuota, among several flavors
-	Quota  *Quota `yaml:"quota"`  // for setQuota: the nominal quotas that change
-}
 
 // actionSpec is a value of an event's do field, with the options that it takes and those it needs.
 type actionSpec struct {
@@ -95,7 +69,7 @@ func (r *resolver) resolveEvents() {
 	var calendar []sim.CalendarEntry
 	deliveries := deliveries{known: map[int32]bool{}}
 	for _, i := range index {
-		p, e := at("events", i), &events[i]
+		p, e := decode.At("events", i), &events[i]
 		spec := enum(r, p.To("do"), e.Do, actionNames, actions...)
 		nodes, allCut := r.remainingNodes(p, e, find)
 		a := r.action(p, e, spec.kind, jobs)
@@ -107,7 +81,7 @@ func (r *resolver) resolveEvents() {
 			continue
 		}
 		deliveries.note(e, spec.kind, nodes)
-		if e.needsCalendar(spec.kind) {
+		if needsCalendar(e, spec.kind) {
 			calendar = append(calendar, r.calendarEntry(p, e, spec.kind, nodes))
 			continue
 		}
@@ -130,9 +104,9 @@ type deliveries struct {
 	absent []sim.Action
 }
 
-func (d *deliveries) note(e *Event, do sim.ActionKind, nodes []int32) {
+func (d *deliveries) note(e *file.Event, do sim.ActionKind, nodes []int32) {
 	// A maintenance of the whole cluster, for example, does not show that each node exists.
-	showsPresence := e.Node != "" && !e.needsCalendar(do) || do == sim.DoRetire || do == sim.DoDelete && e.For == nil
+	showsPresence := e.Node != "" && !needsCalendar(e, do) || do == sim.DoRetire || do == sim.DoDelete && e.For == nil
 	for _, node := range nodes {
 		if do == sim.DoAdd && !d.known[node] && e.At > 0 {
 			d.absent = append(d.absent, sim.Action{Do: sim.DoRetire, Node: node, Job: -1})
@@ -158,7 +132,7 @@ func (r *resolver) checkSkipped(list []sim.Action, calendar []sim.CalendarEntry)
 	for _, a := range list {
 		verb := map[sim.ActionKind]string{sim.DoUp: "up", sim.DoDown: "down"}[a.Do]
 		if verb != "" && down[a.Node] == (a.Do == sim.DoDown) {
-			skipped = append(skipped, fmt.Sprintf("%s of %s at %s", verb, r.cluster.Nodes[a.Node].Name, Duration(a.Time)))
+			skipped = append(skipped, fmt.Sprintf("%s of %s at %s", verb, r.cluster.Nodes[a.Node].Name, file.Duration(a.Time)))
 		}
 		if fails(a.Do) || rank[a.Do] != 0 {
 			down[a.Node] = fails(a.Do)
@@ -173,7 +147,7 @@ func (r *resolver) checkSkipped(list []sim.Action, calendar []sim.CalendarEntry)
 // jobIndex maps job IDs to indexes. The workload must already be resolved and sorted.
 func (r *resolver) jobIndex() map[string]int32 {
 	jobs := map[string]int32{}
-	if !slices.ContainsFunc(r.Events, func(e Event) bool { return e.Job != "" }) {
+	if !slices.ContainsFunc(r.Events, func(e file.Event) bool { return e.Job != "" }) {
 		return jobs
 	}
 	for j := range r.out.Config.NumJobs() {
@@ -183,7 +157,7 @@ func (r *resolver) jobIndex() map[string]int32 {
 }
 
 // action returns an event's Action without its node.
-func (r *resolver) action(p path, e *Event, do sim.ActionKind, jobs map[string]int32) sim.Action {
+func (r *resolver) action(p decode.Path, e *file.Event, do sim.ActionKind, jobs map[string]int32) sim.Action {
 	a := sim.Action{Time: int64(e.At), Do: do, Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Job != "" {
 		a.Job = r.eventJob(p, e, jobs)
@@ -196,7 +170,7 @@ func (r *resolver) action(p path, e *Event, do sim.ActionKind, jobs map[string]i
 	return a
 }
 
-func (r *resolver) eventJob(p path, e *Event, jobs map[string]int32) int32 {
+func (r *resolver) eventJob(p decode.Path, e *file.Event, jobs map[string]int32) int32 {
 	j, ok := jobs[e.Job]
 	if !ok {
 		names := slices.Sorted(maps.Keys(jobs))
@@ -208,16 +182,16 @@ func (r *resolver) eventJob(p path, e *Event, jobs map[string]int32) int32 {
 
 // checkSubmitted rejects an event on a job that does not exist yet. Events precede submissions at
 // the same instant.
-func (r *resolver) checkSubmitted(p path, e *Event, job int32) {
+func (r *resolver) checkSubmitted(p decode.Path, e *file.Event, job int32) {
 	if job < 0 {
 		return
 	}
-	if submit := Duration(r.out.Config.Job(int(job)).Submit); Duration(e.At) <= submit {
+	if submit := file.Duration(r.out.Config.Job(int(job)).Submit); file.Duration(e.At) <= submit {
 		r.fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
 	}
 }
 
-func (r *resolver) checkPod(p path, a *sim.Action) {
+func (r *resolver) checkPod(p decode.Path, a *sim.Action) {
 	switch {
 	case a.Job < 0:
 		r.fail(p.To("pod"), "expected job beside it")
@@ -227,8 +201,8 @@ func (r *resolver) checkPod(p path, a *sim.Action) {
 }
 
 // checkOptions reports whether an event has the options that its action needs, and no others.
-func (r *resolver) checkOptions(p path, e *Event, spec *actionSpec) bool {
-	before := len(r.errs.list)
+func (r *resolver) checkOptions(p decode.Path, e *file.Event, spec *actionSpec) bool {
+	before := r.errs.Len()
 	names := []string{"for", "drain", "every", "times", "tenant", "queue", "flavor", "quota"}
 	given := []bool{e.For != nil, e.Drain != 0, e.Every != 0, e.Times != 0, e.Tenant != "", e.Queue != "", e.Flavor != "", e.Quota != nil}
 	for i, name := range names {
@@ -242,13 +216,13 @@ func (r *resolver) checkOptions(p path, e *Event, spec *actionSpec) bool {
 	if e.Times != 0 && e.Every == 0 {
 		r.fail(p.To("times"), "expected every beside it")
 	}
-	return len(r.errs.list) == before
+	return r.errs.Len() == before
 }
 
 // checkTarget rejects an event whose target does not suit its action.
-func (r *resolver) checkTarget(p path, e *Event, do sim.ActionKind) {
-	node, job, pod := e.Node != "" || e.selectsNodes(), e.Job != "", e.Pod != nil
-	if e.Node != "" && e.selectsNodes() {
+func (r *resolver) checkTarget(p decode.Path, e *file.Event, do sim.ActionKind) {
+	node, job, pod := e.Node != "" || selectsNodes(e), e.Job != "", e.Pod != nil
+	if e.Node != "" && selectsNodes(e) {
 		r.fail(p.To("node"), "expected either node, or some of nodes, domain and selector")
 	}
 	switch do {

@@ -7,6 +7,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 )
 
 // examples returns the fragments of testdata/examples.yaml as complete scenarios.
@@ -31,9 +34,9 @@ func readText(t *testing.T, name string) string {
 
 func TestExamplesUseEveryField(t *testing.T) {
 	all := strings.Join(examples(t), "")
-	for _, typ := range structsUnder(reflect.TypeFor[File](), nil) {
-		for _, name := range schemaOf(typ).names() {
-			if typ != reflect.TypeFor[Timing]() && !regexp.MustCompile(`\b`+name+`:`).MatchString(all) {
+	for _, typ := range structsUnder(reflect.TypeFor[file.File](), nil) {
+		for _, name := range file.SchemaOf(typ).Names() {
+			if typ != reflect.TypeFor[file.Timing]() && !regexp.MustCompile(`\b`+name+`:`).MatchString(all) {
 				t.Errorf("%s.%s has no example", typ.Name(), name)
 			}
 		}
@@ -60,18 +63,18 @@ func loadText(text string) error {
 		_, err := resolveText(text)
 		return err
 	}
-	s, err := ParseStudy("study.yaml", []byte(text), "testdata/files", nil)
+	s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", nil)
 	if err != nil {
 		return err
 	}
 	for _, cell := range s.Cells() {
-		var set []Override
+		var set []file.Override
 		for axis, point := range cell {
 			set = append(set, s.Axes[axis].Points[point].Set...)
 		}
 		f, err := s.Base.With(set...)
 		if err == nil {
-			_, err = f.Resolve(s.Dir)
+			_, err = Resolve(f, s.Dir)
 		}
 		if err != nil {
 			return err

@@ -8,13 +8,14 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
 // withDefaults returns the uplink with non-blocking defaults for unset fields.
-func (u Uplink) withDefaults() Uplink {
-	return Uplink{cmp.Or(u.Oversubscription, 1), cmp.Or(u.Efficiency, 1), u.HostGBps, u.Latency}
+func withDefaults(u file.Uplink) file.Uplink {
+	return file.Uplink{Oversubscription: cmp.Or(u.Oversubscription, 1), Efficiency: cmp.Or(u.Efficiency, 1), HostGBps: u.HostGBps, Latency: u.Latency}
 }
 
 // customProfile is the name of a profile that the scenario describes.
@@ -34,15 +35,15 @@ func (r *resolver) resolveFabric() {
 	}
 	compiled, err := fabric.New(profile, r.cluster, levels)
 	if err != nil {
-		r.fail(at("fabric"), "%v", err)
+		r.fail(decode.At("fabric"), "%v", err)
 		return
 	}
 	r.out.Config.Fabric = compiled
 	r.out.LimitedUplinks = r.hasLimitedUplink(&profile)
-	r.out.Config.Sharing = enum(r, at("fabric", "contention"), r.Fabric.Contention,
+	r.out.Config.Sharing = enum(r, decode.At("fabric", "contention"), r.Fabric.Contention,
 		[]string{"fluid", "flow", "none"}, sim.Fluid, sim.Flow, sim.NoSharing)
 	if profile.Order == fabric.Random && r.out.Config.Sharing == sim.Flow {
-		r.fail(at("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
+		r.fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
 	}
 	if hosts := profile.DomainHosts; hosts > 1 && !compiled.Joined() {
 		r.assume("fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
@@ -55,7 +56,7 @@ func (r *resolver) resolveFabric() {
 // hasLimitedUplink reports whether the profile or the scenario makes some uplink other than non-blocking.
 func (r *resolver) hasLimitedUplink(profile *fabric.Profile) bool {
 	for _, uplink := range r.Fabric.Levels {
-		if uplink.withDefaults() != (Uplink{}).withDefaults() {
+		if withDefaults(uplink) != withDefaults((file.Uplink{})) {
 			return true
 		}
 	}
@@ -64,7 +65,7 @@ func (r *resolver) hasLimitedUplink(profile *fabric.Profile) bool {
 
 // profile returns the built-in profile with the scenario's overrides.
 func (r *resolver) profile() (fabric.Profile, bool) {
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	f := r.Fabric
 	p, ok := fabric.Lookup(f.Profile)
 	switch {
@@ -76,22 +77,22 @@ func (r *resolver) profile() (fabric.Profile, bool) {
 			value float64
 		}{{"domainBusGBps", f.DomainBusGBps}, {"nics", float64(f.NICs)}, {"nicGBps", f.NICGBps}} {
 			if needed.value == 0 {
-				r.fail(at("fabric", needed.field), "missing: a custom profile needs it")
+				r.fail(decode.At("fabric", needed.field), "missing: a custom profile needs it")
 			}
 		}
 	case !ok:
 		names := append(fabric.Names(), customProfile)
-		r.fail(at("fabric", "profile"), "unknown profile %s: expected one of %s%s",
+		r.fail(decode.At("fabric", "profile"), "unknown profile %s: expected one of %s%s",
 			decode.Quote(f.Profile), strings.Join(names, ", "), text.Hint(f.Profile, names))
 		return p, false
 	}
-	if !enum(r, at("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
+	if !enum(r, decode.At("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
 		p = p.WithoutNVLS()
 	}
-	p.Mesh = enum(r, at("fabric", "domainLinks"), f.DomainLinks, []string{"switch", "mesh"}, false, true)
-	p.Order = enum(r, at("fabric", "rankOrder"), f.RankOrder, fabric.Orders, fabric.ByPod, fabric.ByTopology, fabric.Random)
+	p.Mesh = enum(r, decode.At("fabric", "domainLinks"), f.DomainLinks, []string{"switch", "mesh"}, false, true)
+	p.Order = enum(r, decode.At("fabric", "rankOrder"), f.RankOrder, fabric.Orders, fabric.ByPod, fabric.ByTopology, fabric.Random)
 	r.overrideProfile(&p)
-	return p, len(r.errs.list) == before
+	return p, r.errs.Len() == before
 }
 
 // disabledSmallMessageGBps is a bandwidth so low that the small-message cost model is never chosen.
@@ -100,7 +101,7 @@ const disabledSmallMessageGBps = 1e-9
 func (r *resolver) overrideProfile(p *fabric.Profile) {
 	f := r.Fabric
 	if f.Efficiency > 1 {
-		r.fail(at("fabric", "netEfficiency"), "%v: expected a number of at most 1", f.Efficiency)
+		r.fail(decode.At("fabric", "netEfficiency"), "%v: expected a number of at most 1", f.Efficiency)
 	}
 	p.DomainBusBW = cmp.Or(f.DomainBusGBps, p.DomainBusBW)
 	p.NICs = cmp.Or(f.NICs, p.NICs)
@@ -112,10 +113,10 @@ func (r *resolver) overrideProfile(p *fabric.Profile) {
 		for i := range known {
 			known[i] = fabric.Algorithm(i)
 		}
-		p.Algorithm = enum(r, at("fabric", "algorithm"), f.Algorithm, fabric.Algorithms, known...)
+		p.Algorithm = enum(r, decode.At("fabric", "algorithm"), f.Algorithm, fabric.Algorithms, known...)
 	}
 	for _, l := range []struct {
-		given *Latency
+		given *file.Latency
 		line  *fabric.Latency
 	}{{f.Intra, &p.Intra}, {f.Inter, &p.Inter}} {
 		if l.given != nil {
@@ -124,14 +125,14 @@ func (r *resolver) overrideProfile(p *fabric.Profile) {
 	}
 }
 
-func micros(d Duration) float64 { return float64(d) / 1000 }
+func micros(d file.Duration) float64 { return float64(d) / 1000 }
 
 // uplinks reads the per-level uplink overrides and reports whether they are valid.
 func (r *resolver) uplinks() (map[string]fabric.Level, bool) {
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	levels := map[string]fabric.Level{}
 	for _, name := range slices.Sorted(maps.Keys(r.Fabric.Levels)) {
-		p, up := at("fabric", "levels", name), r.Fabric.Levels[name].withDefaults()
+		p, up := decode.At("fabric", "levels", name), withDefaults(r.Fabric.Levels[name])
 		r.checkLevel(p, name)
 		if up.Oversubscription < 1 {
 			r.fail(p.To("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)
@@ -142,5 +143,5 @@ func (r *resolver) uplinks() (map[string]fabric.Level, bool) {
 		levels[name] = fabric.Level{Oversubscription: up.Oversubscription, Efficiency: up.Efficiency, HostGBps: up.HostGBps,
 			LatencyMicros: micros(up.Latency)}
 	}
-	return levels, len(r.errs.list) == before
+	return levels, r.errs.Len() == before
 }

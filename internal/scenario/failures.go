@@ -7,61 +7,23 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Failures [take nodes down](../guides/failures.md) at a rate, or as a log has recorded. A node's
-// outages are the same under every policy and at every size of the cluster.
-type Failures struct {
-	FailureRate `yaml:",inline"` // of each node
-	// level name: failures of a whole domain, with all its nodes
-	Levels map[string]FailureRate `yaml:"levels"`
-
-	Trace  string `yaml:"trace"`  // a [log of outages](../guides/failures.md#replay-a-log), instead of meanUptime
-	SHA256 string `yaml:"sha256"` // its expected checksum
-	// how many nodes the log covers, with those that never failed; default: the cluster's, before scaling
-	TraceNodes int `yaml:"traceNodes,positive"`
-	// the time that the log covers; default: the whole days up to its last entry
-	Period Duration `yaml:"period,positive"`
-	// the date of time 0, for a log with dates; default: startDate, else the log's first day
-	Start  string `yaml:"start"`
-	Repeat bool   `yaml:"repeat"` // the log begins again when it ends
-	// draws stretches of this length from the log at random, instead of replaying it
-	Resample Duration `yaml:"resample,positive"`
-}
-
-// FailureRate makes nodes or domains fail independently, whether they are busy or not.
-type FailureRate struct {
-	MeanUptime Duration  `yaml:"meanUptime,positive"` // from a repair to the next failure, at least 1m
-	MeanRepair *Duration `yaml:"meanRepair"`          // required with meanUptime. 0 only interrupts the jobs
-
-	UptimeDistribution *Distribution `yaml:"uptimeDistribution"` // default: exponential
-	RepairDistribution *Distribution `yaml:"repairDistribution"` // default: exponential
-
-	// how many repairs can be under way at once. meanRepair then leaves out the wait for a crew; default: unlimited
-	Crews int32 `yaml:"crews,positive"`
-}
-
-// Distribution gives the spread of a random time around its mean.
-type Distribution struct {
-	Name string `yaml:"name,required,short"` // one of exponential, weibull, lognormal, fixed
-	// 0.2 to 5. Weibull's k, which is required, or the standard deviation of the logarithm; default: 1
-	Shape float64 `yaml:"shape,positive"`
-}
-
 // shortestCycle bounds the events that a mistyped unit can cause.
-const shortestCycle = Duration(60e9)
+const shortestCycle = file.Duration(60e9)
 
 // readFailures precedes the workload, whose optimal checkpoint intervals depend on it. It returns
 // the log for alignFailures, or nil.
 func (r *resolver) readFailures() (log *outageLog) {
-	given, p := r.Failures, at("failures")
+	given, p := r.Failures, decode.At("failures")
 	if given == nil {
 		return nil
 	}
 	failures := &sim.Failures{}
 	r.out.Config.Failures = failures
-	hasRate := given.FailureRate != FailureRate{}
+	hasRate := given.FailureRate != file.FailureRate{}
 	switch {
 	case hasRate && given.Trace != "":
 		r.fail(p.To("trace"), "the nodes have a rate already: expected either trace or meanUptime")
@@ -84,7 +46,7 @@ func (r *resolver) readFailures() (log *outageLog) {
 }
 
 // levelAboveHost returns the index of a level, or -1 after an error.
-func (r *resolver) levelAboveHost(p path, name string) int32 {
+func (r *resolver) levelAboveHost(p decode.Path, name string) int32 {
 	above := r.cluster.Levels[:r.cluster.HostLevel()]
 	level := slices.Index(above, name)
 	if level < 0 {
@@ -94,15 +56,15 @@ func (r *resolver) levelAboveHost(p path, name string) int32 {
 	return int32(level)
 }
 
-func (r *resolver) refuseLogOptions(f *Failures) {
+func (r *resolver) refuseLogOptions(f *file.Failures) {
 	names := []string{"sha256", "traceNodes", "period", "start", "repeat", "resample"}
 	given := []bool{f.SHA256 != "", f.TraceNodes != 0, f.Period != 0, f.Start != "", f.Repeat, f.Resample != 0}
 	if i := slices.Index(given, true); i >= 0 && f.Trace == "" {
-		r.fail(at("failures", names[i]), "expected trace beside it")
+		r.fail(decode.At("failures", names[i]), "expected trace beside it")
 	}
 }
 
-func (r *resolver) failureRate(p path, given *FailureRate, level int32) sim.FailureRate {
+func (r *resolver) failureRate(p decode.Path, given *file.FailureRate, level int32) sim.FailureRate {
 	switch {
 	case given.MeanUptime == 0:
 		r.fail(p.To("meanUptime"), "missing: expected the mean time from a repair to the next failure, such as 240d")
@@ -117,10 +79,10 @@ func (r *resolver) failureRate(p path, given *FailureRate, level int32) sim.Fail
 	}
 	return sim.FailureRate{Level: level, Crews: given.Crews,
 		Uptime: r.distribution(p.To("uptimeDistribution"), given.UptimeDistribution, given.MeanUptime),
-		Repair: r.distribution(p.To("repairDistribution"), given.RepairDistribution, or(given.MeanRepair, 0))}
+		Repair: r.distribution(p.To("repairDistribution"), given.RepairDistribution, file.Or(given.MeanRepair, 0))}
 }
 
-func (r *resolver) distribution(p path, given *Distribution, mean Duration) sim.Distribution {
+func (r *resolver) distribution(p decode.Path, given *file.Distribution, mean file.Duration) sim.Distribution {
 	d := sim.Distribution{Mean: int64(mean)}
 	if given == nil {
 		return d
@@ -145,7 +107,7 @@ func (r *resolver) distribution(p path, given *Distribution, mean Duration) sim.
 // finishFailures follows the workload. It places the log in time, and says what the results rest on.
 func (r *resolver) finishFailures(log *outageLog) {
 	c := r.out.Config
-	if c.Failures == nil || len(r.errs.list) > 0 {
+	if c.Failures == nil || r.errs.Len() > 0 {
 		return
 	}
 	if log != nil {
@@ -185,8 +147,8 @@ func (r *resolver) limitOutages() {
 		outages += float64(len(r.cluster.Nodes)) * float64(length) / (float64(rate.Uptime.Mean) + float64(rate.Repair.Mean))
 	}
 	if outages > mostOutages {
-		r.fail(at("failures"), "about %s outages of nodes in %s: expected at most %s; check the unit of meanUptime, or set until",
-			text.Number(outages, 0), Duration(length), text.Number(mostOutages, 0))
+		r.fail(decode.At("failures"), "about %s outages of nodes in %s: expected at most %s; check the unit of meanUptime, or set until",
+			text.Number(outages, 0), file.Duration(length), text.Number(mostOutages, 0))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -17,11 +18,11 @@ func resolveWithLog(fields, log string) (*Scenario, error) {
 	if !strings.Contains(fields, "workload:") {
 		text += "\nworkload: {jobs: [{id: j, gpus: 8, duration: 1h}]}"
 	}
-	file, err := Parse("s.yaml", []byte(text))
+	f, err := file.Parse("s.yaml", []byte(text))
 	if err != nil {
 		return nil, err
 	}
-	return file.ResolveFS(fstest.MapFS{"log": {Data: []byte(log)}}, ".")
+	return ResolveFS(f, fstest.MapFS{"log": {Data: []byte(log)}}, ".")
 }
 
 func TestOutageLogsInEveryNotation(t *testing.T) {
@@ -57,7 +58,7 @@ func TestDatedLogBeginsAtItsDate(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := Duration(-s.Config.Failures.Log.Begin); got.String() != "12h" {
+	if got := file.Duration(-s.Config.Failures.Log.Begin); got.String() != "12h" {
 		t.Errorf("the log begins %s before the run, want 12h", got)
 	}
 }
@@ -156,7 +157,7 @@ func TestEventsAtDates(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := Duration(s.Config.Actions[0].Time).String(); got != want {
+		if got := file.Duration(s.Config.Actions[0].Time).String(); got != want {
 			t.Errorf("with %s the event is at %s, want %s", fields, got, want)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -14,7 +15,7 @@ import (
 var effects = []string{"NoSchedule", "NoExecute", "PreferNoSchedule"}
 
 // taintsOf converts taints. problem is empty on success.
-func taintsOf(given []Taint) (taints []topology.Taint, problem string) {
+func taintsOf(given []file.Taint) (taints []topology.Taint, problem string) {
 	for _, t := range given {
 		if !slices.Contains(effects, t.Effect) {
 			return nil, decode.Quote(t.Effect) + ": expected the effect NoSchedule, NoExecute or PreferNoSchedule" + text.Hint(t.Effect, effects)
@@ -32,7 +33,7 @@ func selector(given map[string]string) (list []topology.Requirement) {
 	return list
 }
 
-func (r *resolver) tolerations(p path, given []Toleration) (list []topology.Toleration) {
+func (r *resolver) tolerations(p decode.Path, given []file.Toleration) (list []topology.Toleration) {
 	for i, t := range given {
 		at := p.To(i)
 		exists := enum(r, at.To("operator"), t.Operator, []string{"Equal", "Exists"}, false, true)
@@ -52,7 +53,7 @@ func (r *resolver) tolerations(p path, given []Toleration) (list []topology.Tole
 // operators is indexed by topology.Operator.
 var operators = []string{"In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"}
 
-func (r *resolver) nodeAffinity(p path, given *NodeAffinity) (a topology.NodeAffinity) {
+func (r *resolver) nodeAffinity(p decode.Path, given *file.NodeAffinity) (a topology.NodeAffinity) {
 	if given == nil {
 		return a
 	}
@@ -76,7 +77,7 @@ func (r *resolver) nodeAffinity(p path, given *NodeAffinity) (a topology.NodeAff
 	return a
 }
 
-func (r *resolver) nodeTerm(p path, t *NodeTerm) (term topology.Term) {
+func (r *resolver) nodeTerm(p decode.Path, t *file.NodeTerm) (term topology.Term) {
 	if len(t.MatchExpressions) == 0 {
 		r.fail(p, "the list is empty: expected at least one")
 	}
@@ -88,7 +89,7 @@ func (r *resolver) nodeTerm(p path, t *NodeTerm) (term topology.Term) {
 	return term
 }
 
-func (r *resolver) requirement(p path, e *Expression) (q topology.Requirement, ok bool) {
+func (r *resolver) requirement(p decode.Path, e *file.Expression) (q topology.Requirement, ok bool) {
 	op := slices.Index(operators, e.Operator)
 	if op < 0 {
 		r.fail(p.To("operator"), "%s: expected one of %s%s", decode.Quote(e.Operator), strings.Join(operators, ", "), text.Hint(e.Operator, operators))
@@ -106,8 +107,8 @@ var unreachableTaint = topology.Taint{Key: "node.kubernetes.io/unreachable", Eff
 
 // unreachableToleration returns how long a job's pods stay on an unreachable node: the shortest matching
 // toleration, or zero for the timing's default.
-func unreachableToleration(j *Job) workloads.Delay {
-	lists := [][]Toleration{j.Pods.Tolerations}
+func unreachableToleration(j *file.Job) workloads.Delay {
+	lists := [][]file.Toleration{j.Pods.Tolerations}
 	for i := range j.PodSets {
 		lists = append(lists, j.PodSets[i].Pods.Tolerations)
 	}

@@ -5,55 +5,22 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// Flavor is a ResourceFlavor. Pods admitted with it run only on its nodes.
-type Flavor struct {
-	Name        string            `yaml:"name,required"`
-	NodeLabels  map[string]string `yaml:"nodeLabels"`
-	GPUModels   []string          `yaml:"gpuModels"`   // default: all
-	NodeTaints  []Taint           `yaml:"nodeTaints"`  // jobs must tolerate them
-	Tolerations []Toleration      `yaml:"tolerations"` // added to admitted pods
-	// under gang-topology, reserves the flavor for jobs with a topology request, unless all flavors
-	// of their queue have one; default: if no flavor has one, every job is placed by topology
-	TopologyName   string   `yaml:"topologyName"`
-	TopologyLabels []string `yaml:"topologyLabels"` // nodes without one of them are not used there
-}
-
-// ResourceGroup is quota for resources that a job takes from one flavor.
-type ResourceGroup struct {
-	Flavors []FlavorQuota `yaml:"flavors,required"` // tried in order, all with the same resources
-}
-
-// FlavorQuota is the quota of one flavor.
-type FlavorQuota struct {
-	Name           string `yaml:"name,required"`
-	Quota          *Quota `yaml:"quota,required"`
-	BorrowingLimit *Quota `yaml:"borrowingLimit"`
-	LendingLimit   *Quota `yaml:"lendingLimit"`
-}
-
-// FlavorFungibility controls when the flavor search continues past a usable flavor.
-type FlavorFungibility struct {
-	WhenCanBorrow  string `yaml:"whenCanBorrow"`  // one of MayStopSearch, TryNextFlavor
-	WhenCanPreempt string `yaml:"whenCanPreempt"` // one of TryNextFlavor, MayStopSearch
-	// one of BorrowingOverPreemption, PreemptionOverBorrowing
-	Preference string `yaml:"preference"`
-}
 
 // maxFlavors is how many flavors fit the bit sets of the engine.
 const maxFlavors = 64
 
 func (r *resolver) resolveFlavors() {
 	if len(r.Flavors) > maxFlavors {
-		r.fail(at("flavors"), "there are %d flavors, at most %d are supported", len(r.Flavors), maxFlavors)
+		r.fail(decode.At("flavors"), "there are %d flavors, at most %d are supported", len(r.Flavors), maxFlavors)
 		return
 	}
 	for i := range r.Flavors {
-		f, p := &r.Flavors[i], at("flavors", i)
-		if slices.ContainsFunc(r.Flavors[:i], func(o Flavor) bool { return o.Name == f.Name }) {
+		f, p := &r.Flavors[i], decode.At("flavors", i)
+		if slices.ContainsFunc(r.Flavors[:i], func(o file.Flavor) bool { return o.Name == f.Name }) {
 			r.fail(p.To("name"), "%s is the name of another flavor too", decode.Quote(f.Name))
 		}
 		taints, problem := taintsOf(f.NodeTaints)
@@ -83,7 +50,7 @@ type quotaOwner struct {
 
 // resolveGroups reads the resource groups of a queue or cohort. No two of them may share a
 // resource or a flavor.
-func (r *resolver) resolveGroups(p path, given []ResourceGroup, owner quotaOwner) (groups []quota.Group) {
+func (r *resolver) resolveGroups(p decode.Path, given []file.ResourceGroup, owner quotaOwner) (groups []quota.Group) {
 	var covered [quota.Resources]bool
 	used := map[int32]bool{}
 	for i := range given {
@@ -104,7 +71,7 @@ func (r *resolver) resolveGroups(p path, given []ResourceGroup, owner quotaOwner
 	return groups
 }
 
-func (r *resolver) resolveGroup(p path, given *ResourceGroup, owner quotaOwner, used map[int32]bool) (g quota.Group) {
+func (r *resolver) resolveGroup(p decode.Path, given *file.ResourceGroup, owner quotaOwner, used map[int32]bool) (g quota.Group) {
 	for i := range given.Flavors {
 		f, p := &given.Flavors[i], p.To("flavors", i)
 		index := r.flavorIndex(p.To("name"), f.Name)
@@ -133,7 +100,7 @@ func (r *resolver) resolveGroup(p path, given *ResourceGroup, owner quotaOwner, 
 	return g
 }
 
-func (r *resolver) flavorIndex(p path, name string) int32 {
+func (r *resolver) flavorIndex(p decode.Path, name string) int32 {
 	names := make([]string, len(r.Flavors))
 	for i := range r.Flavors {
 		names[i] = r.Flavors[i].Name
@@ -146,7 +113,7 @@ func (r *resolver) flavorIndex(p path, name string) int32 {
 	return int32(i)
 }
 
-func (r *resolver) fungibility(p path, given *FlavorFungibility) (out quota.Fungibility) {
+func (r *resolver) fungibility(p decode.Path, given *file.FlavorFungibility) (out quota.Fungibility) {
 	if given == nil {
 		return out
 	}
@@ -157,11 +124,11 @@ func (r *resolver) fungibility(p path, given *FlavorFungibility) (out quota.Fung
 }
 
 // addExtendedQuota appends the extended resources of a group's last flavor.
-func (r *resolver) addExtendedQuota(p path, g *quota.Group, nominal, borrowing, lending *Quota) {
-	amounts := or(nominal, Quota{}).Resources
-	limits := func(field string, given *Quota) map[string]quota.Limit {
+func (r *resolver) addExtendedQuota(p decode.Path, g *quota.Group, nominal, borrowing, lending *file.Quota) {
+	amounts := file.Or(nominal, file.Quota{}).Resources
+	limits := func(field string, given *file.Quota) map[string]quota.Limit {
 		out := map[string]quota.Limit{}
-		for _, name := range sortedKeys(or(given, Quota{}).Resources) {
+		for _, name := range sortedKeys(file.Or(given, file.Quota{}).Resources) {
 			if _, covered := amounts[name]; !covered {
 				r.fail(p.To(field), "the limit is on %s, which the quota does not cover", name)
 			}

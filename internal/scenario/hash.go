@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -19,20 +20,20 @@ type identity struct {
 	Nodes  []topology.Node
 
 	Fabric    *fabric.Profile
-	Uplinks   map[string]Uplink
+	Uplinks   map[string]file.Uplink
 	Sharing   sim.Sharing
 	Reference *identity
 
 	Jobs                iter.Seq[workloads.Job] // nil unless jobs are listed
-	Trace               *Trace
-	Gang                *Gang
-	Models              *Models
-	Synthetic           *SyntheticJobs
+	Trace               *file.Trace
+	Gang                *file.Gang
+	Models              *file.Models
+	Synthetic           *file.SyntheticJobs
 	JobGPUs, NodeGPUs   int64 // before scale.cluster
 	Load                float64
-	Growth              Scale // only the factors of demand
+	Growth              file.Scale // only the factors of demand
 	Warm, Resampled     bool
-	Rules               []Rule
+	Rules               []file.Rule
 	Queues              []quota.Queue
 	Cohorts             []quota.Cohort
 	Flavors             []topology.Flavor
@@ -52,7 +53,7 @@ type identity struct {
 	Window              sim.Window
 	Prices              *sim.Prices
 
-	Resources       Resources // without the parts that Check holds
+	Resources       file.Resources // without the parts that Check holds
 	ExtendedWeights map[string]float64
 	LevelLabels     map[string]string
 	Objects         string
@@ -124,7 +125,7 @@ func (r *resolver) identify() *identity {
 	id.JobGPUs, id.NodeGPUs = r.jobNodes.Capacity()[topology.GPU], r.nodeGPUs()
 	id.Load = max(r.Scale.Load, r.File.Workload.Scale.Load)
 	id.LevelLabels, id.Objects, id.Imported = r.File.Cluster.LevelLabels, r.objects, r.File.Cluster.Imported
-	id.Resources = or(r.Resources, Resources{})
+	id.Resources = file.Or(r.Resources, file.Resources{})
 	id.Resources.QuotaCheckStrategy, id.Resources.ExcludeResourcePrefixes = "", r.extendedPrefixes()
 	r.identifyFabric(id)
 	r.identifyJobs(id)
@@ -135,9 +136,9 @@ func (r *resolver) identifyFabric(id *identity) {
 	id.Reference = r.reference
 	if c := r.out.Config; c.Fabric != nil {
 		profile := c.Fabric.Profile()
-		id.Fabric, id.Uplinks, id.Sharing = &profile, map[string]Uplink{}, c.Sharing
+		id.Fabric, id.Uplinks, id.Sharing = &profile, map[string]file.Uplink{}, c.Sharing
 		for name, up := range r.Fabric.Levels {
-			id.Uplinks[name] = up.withDefaults()
+			id.Uplinks[name] = withDefaults(up)
 		}
 	}
 }
@@ -149,8 +150,8 @@ func (r *resolver) identifyJobs(id *identity) {
 	if id.Load == 1 {
 		id.Load = 0
 	}
-	if r.Scale.changesDemand() {
-		id.Growth = Scale{Demand: r.Scale.Demand, TenantDemand: r.Scale.TenantDemand}
+	if r.Scale.ChangesDemand() {
+		id.Growth = file.Scale{Demand: r.Scale.Demand, TenantDemand: r.Scale.TenantDemand}
 	}
 	id.Resampled, id.Rules = r.resamples, w.Rules
 	if w.Trace != nil {
@@ -164,7 +165,7 @@ func (r *resolver) identifyJobs(id *identity) {
 			if window.Carry == "none" {
 				window.Carry = ""
 			}
-			if t.Window = &window; window == (Window{}) {
+			if t.Window = &window; window == (file.Window{}) {
 				t.Window = nil
 			}
 		}

@@ -60,7 +60,7 @@ func NameNVIDIA(jobs []workloads.Job) {
 
 // readObjects reads cluster.objects for the trace.
 func (r *resolver) readObjects() {
-	if name, p := r.File.Cluster.Objects, at("cluster", "objects"); name != "" {
+	if name, p := r.File.Cluster.Objects, decode.At("cluster", "objects"); name != "" {
 		r.input(p, name, "", func(_ string, in io.Reader) {
 			text, err := io.ReadAll(limits.InputBytes.Reader(in))
 			if r.objects = string(text); err != nil {
@@ -85,6 +85,6 @@ func (r *resolver) addLabelSet(node *topology.Node, name string) (problem string
 	return ""
 }
 
-func (r *resolver) stopped(p path, policy string) bool {
+func (r *resolver) stopped(p decode.Path, policy string) bool {
 	return enum(r, p.To("stopPolicy"), policy, []string{"None", "Hold", "HoldAndDrain"}, false, true, true)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -46,7 +47,7 @@ func (r *resolver) checkJobs(list jobList) {
 		} else if e, found := problems[template]; found {
 			list.report(i, e.Field, e.Problem)
 		}
-		if r.errs.full() {
+		if r.errs.Full() {
 			return
 		}
 	}
@@ -212,14 +213,14 @@ func (c *jobChecker) checkAccelerators(s *workloads.PodSet) {
 func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 	switch {
 	case c.r.Queues == nil:
-		if j.Queue != "" && j.Queue != defaultQueue && !c.ignored["queue "+j.Queue] {
+		if j.Queue != "" && j.Queue != file.DefaultQueue && !c.ignored["queue "+j.Queue] {
 			c.ignored["queue "+j.Queue] = true
 			c.unknownQueues = append(c.unknownQueues, j.Queue)
 		}
 		if c.r.File.Workload.Jobs == nil { // listed jobs are hashed as they are
 			j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
 		}
-		j.Queue = defaultQueue
+		j.Queue = file.DefaultQueue
 	case len(c.queues) == 0: // reported by resolveQueues
 	case j.Queue == "":
 		j.Queue = c.r.out.Config.Queues[0].Name
@@ -243,7 +244,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 // warn reports input that is valid but probably unintended.
 func (c *jobChecker) warn() {
 	if len(c.unknownQueues) > 0 {
-		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, maxListed), defaultQueue)
+		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, maxListed), file.DefaultQueue)
 	}
 	if len(c.unusedQueues) > 0 {
 		c.r.warn("%s", notice.Guessed("jobs without a queue go to the first, %s, although their tenant has a queue of its name (%s): "+

@@ -7,31 +7,11 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// JobDependency holds a job until an event of another one.
-type JobDependency struct {
-	// the id of an earlier entry, which stands for all its copies, or of one copy
-	Job string `yaml:"job,required,short"`
-	// it ends, finishes, ends without finishing, or starts; one of afterany, afterok, afternotok, after
-	Kind  string   `yaml:"kind"`
-	Delay Duration `yaml:"delay"` // after the event; default: 0
-}
-
-// SlurmJob holds options of sbatch, which only the policy `slurm` reads.
-type SlurmJob struct {
-	Reservation string `yaml:"reservation"`       // the only one in which the job runs
-	Nice        int32  `yaml:"nice,signed"`       // is subtracted from its priority; default: 0
-	Switches    int32  `yaml:"switches,positive"` // the most leaf switches; default: any number
-	// how long it waits for them; default: the site's maximum
-	SwitchesWait Duration `yaml:"switchesWait,positive"`
-	Segment      int32    `yaml:"segment,positive"` // nodes that share a block; default: all
-	Exclusive    bool     `yaml:"exclusive"`        // it shares no node
-	Requeue      *bool    `yaml:"requeue"`          // after a preemption; default: the site's
-}
-
-func (s *SlurmJob) options() workloads.SlurmOptions {
+func slurmOptions(s *file.SlurmJob) workloads.SlurmOptions {
 	if s == nil {
 		return workloads.SlurmOptions{}
 	}
@@ -49,7 +29,7 @@ func (s *SlurmJob) options() workloads.SlurmOptions {
 
 // listedConditions returns the Conditions of each entry. The copies of an entry form an array if they
 // are throttled or awaited, so that the jobs of other scenarios keep their hash.
-func (r *resolver) listedConditions(p path, entries []Job) []*workloads.Conditions {
+func (r *resolver) listedConditions(p decode.Path, entries []file.Job) []*workloads.Conditions {
 	all := make([]*workloads.Conditions, len(entries))
 	kinds := workloads.DependencyKinds()
 	for i := range entries {
@@ -84,13 +64,13 @@ func (r *resolver) listedConditions(p path, entries []Job) []*workloads.Conditio
 
 // awaitedEntry returns the index of the earlier entry that has a job, or -1. The engine would take a
 // dependency on a job that is submitted later as met, so that is an error.
-func (r *resolver) awaitedEntry(p path, earlier []Job, id string, submit Duration) int {
+func (r *resolver) awaitedEntry(p decode.Path, earlier []file.Job, id string, submit file.Duration) int {
 	for i, e := range slices.Backward(earlier) {
-		last := e.lastCopyNamed(id)
+		last := lastCopyNamed(&e, id)
 		if last < 0 {
 			continue
 		}
-		if at := e.Submit + Duration(last)*e.SubmitEvery; at > submit {
+		if at := e.Submit + file.Duration(last)*e.SubmitEvery; at > submit {
 			r.fail(p, "%s is submitted at %s, after this job: expected a job that is submitted by %s", decode.Quote(id), at, submit)
 		}
 		return i
@@ -104,7 +84,7 @@ func (r *resolver) awaitedEntry(p path, earlier []Job, id string, submit Duratio
 }
 
 // lastCopyNamed returns the number of the last copy that an id stands for, or -1.
-func (j *Job) lastCopyNamed(id string) int {
+func lastCopyNamed(j *file.Job, id string) int {
 	if id == j.ID {
 		return max(0, j.Count-1)
 	}

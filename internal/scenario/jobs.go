@@ -7,13 +7,14 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // listedJobs expands workload.jobs. Rows are numbered from 1.
-func (r *resolver) listedJobs(entries []Job) jobList {
-	p := at("workload", "jobs")
+func (r *resolver) listedJobs(entries []file.Job) jobList {
+	p := decode.At("workload", "jobs")
 	if len(entries) == 0 {
 		r.fail(p, "the list is empty: expected at least one job")
 	}
@@ -29,12 +30,12 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 	entryOf := make([]int, 0, total)
 	list.report = func(job int, field, msg string) {
 		i := entryOf[job]
-		r.fail(p.To(i).To(entries[i].fieldPath(field, msg)...), "%s", msg)
+		r.fail(p.To(i).To(fieldPath(&entries[i], field, msg)...), "%s", msg)
 	}
 	ids := make(map[string]bool, total)
 	conditions := r.listedConditions(p, entries)
 	for i := range entries {
-		if r.errs.full() || !r.checkCount(p.To(i), &entries[i]) {
+		if r.errs.Full() || !r.checkCount(p.To(i), &entries[i]) {
 			break
 		}
 		for job := range r.jobsOf(p.To(i), &entries[i], list.jobs.Len()) {
@@ -52,7 +53,7 @@ func (r *resolver) listedJobs(entries []Job) jobList {
 }
 
 // jobsOf expands one entry. Its rows continue after those of earlier entries.
-func (r *resolver) jobsOf(p path, entry *Job, before int) iter.Seq[*workloads.Job] {
+func (r *resolver) jobsOf(p decode.Path, entry *file.Job, before int) iter.Seq[*workloads.Job] {
 	return func(yield func(*workloads.Job) bool) {
 		job, more := r.listedJob(p, entry)
 		for k := 0; more && k < max(1, entry.Count); k++ {
@@ -64,7 +65,7 @@ func (r *resolver) jobsOf(p path, entry *Job, before int) iter.Seq[*workloads.Jo
 }
 
 // checkCount checks that the submission times of an entry do not overflow.
-func (r *resolver) checkCount(p path, j *Job) bool {
+func (r *resolver) checkCount(p decode.Path, j *file.Job) bool {
 	count := int64(max(1, j.Count))
 	switch {
 	case j.SubmitEvery != 0 && j.Count == 0:
@@ -77,15 +78,15 @@ func (r *resolver) checkCount(p path, j *Job) bool {
 }
 
 // fieldPath maps the field of a workloads.FieldError to its path within the entry.
-func (j *Job) fieldPath(field, msg string) path {
+func fieldPath(j *file.Job, field, msg string) decode.Path {
 	var k int
 	if _, err := fmt.Sscanf(field, "podsets[%d]", &k); err == nil && j.PodSets != nil {
-		return at("podSets", k, podField(field, msg))
+		return decode.At("podSets", k, podField(field, msg))
 	}
 	if field == "podsets" && j.PodSets != nil {
-		return at("podSets")
+		return decode.At("podSets")
 	}
-	return at(podField(field, msg))
+	return decode.At(podField(field, msg))
 }
 
 // podField maps the field of a workloads.FieldError to its scenario name, without the PodSet.
@@ -113,13 +114,13 @@ func podField(field, msg string) string {
 }
 
 // listedJob makes the job of an entry, without its id, row and submission.
-func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
-	before := len(r.errs.list)
+func (r *resolver) listedJob(p decode.Path, j *file.Job) (workloads.Job, bool) {
+	before := r.errs.Len()
 	job := workloads.Job{
 		Duration: int64(j.Duration), Queue: j.Queue, Tenant: j.Tenant, Priority: j.Priority, PodPriority: j.PodPriority,
 		RequestedTime: int64(j.RequestedTime),
 		TimeLimit:     int64(j.TimeLimit), AdmittedLimit: int64(j.AdmittedLimit), Image: j.Image, ImageBytes: int64(j.ImageSize),
-		Startup: int64(or(j.Startup, workloads.StartupFromTiming)),
+		Startup: int64(file.Or(j.Startup, workloads.StartupFromTiming)),
 		PodSets: r.withLeader(p, j, r.podSets(p, j)), MinMember: j.MinMember,
 	}
 	if j.Termination != nil {
@@ -135,14 +136,14 @@ func (r *resolver) listedJob(p path, j *Job) (workloads.Job, bool) {
 	job.PodsAtOnce, job.NoMinResources = j.PodsAtOnce, j.NoMinResources
 	job.Policies, job.MaxRetry = jobPolicies(j.Policies), j.MaxRetry
 	job.User, job.Account, job.Partition, job.QOS = j.User, j.Account, j.Partition, j.QOS
-	job.Slurm, job.OnePodPerNode = j.Slurm.options(), j.OnePodPerNode
+	job.Slurm, job.OnePodPerNode = slurmOptions(j.Slurm), j.OnePodPerNode
 	job.Model = r.model(p.To("model"), j.Model)
 	r.onGPU(&job)
 	r.setWork(p, j, &job)
-	return job, len(r.errs.list) == before
+	return job, r.errs.Len() == before
 }
 
-func jobPolicies(given []JobPolicy) (out []workloads.LifecyclePolicy) {
+func jobPolicies(given []file.JobPolicy) (out []workloads.LifecyclePolicy) {
 	for _, p := range given {
 		out = append(out, workloads.LifecyclePolicy{Event: workloads.LifecycleEvent(p.Event),
 			Action: workloads.LifecycleAction(p.Action), Timeout: int64(p.Timeout), PodSet: p.PodSet})
@@ -150,16 +151,16 @@ func jobPolicies(given []JobPolicy) (out []workloads.LifecyclePolicy) {
 	return out
 }
 
-func restarts(given []Restart) []workloads.Restart {
+func restarts(given []file.Restart) []workloads.Restart {
 	var out []workloads.Restart
 	for _, r := range given {
-		out = append(out, workloads.Restart{Time: int64(r.At), Rank: or(r.Pod, workloads.AllPods), Ready: int64(r.ReadyAfter)})
+		out = append(out, workloads.Restart{Time: int64(r.At), Rank: file.Or(r.Pod, workloads.AllPods), Ready: int64(r.ReadyAfter)})
 	}
 	return out
 }
 
 // podSets builds a job's PodSets from gpus, pods or podSets.
-func (r *resolver) podSets(p path, j *Job) []workloads.PodSet {
+func (r *resolver) podSets(p decode.Path, j *file.Job) []workloads.PodSet {
 	pods := j.Pods.Pods != 0 || j.Pods.GPUsPerPod != nil
 	kind, ok := r.oneOf(p, []string{"gpus", "pods", "podSets"}, j.GPUs != nil, pods, j.PodSets != nil)
 	if !ok {
@@ -185,7 +186,7 @@ func (r *resolver) podSets(p path, j *Job) []workloads.PodSet {
 }
 
 // shapedSets divides a total of GPUs into pods.
-func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
+func (r *resolver) shapedSets(p decode.Path, j *file.Job) []workloads.PodSet {
 	if field := setField(&j.Pods, false); field != "" {
 		r.fail(p.To(field), "expected pods and gpusPerPod beside it, in place of gpus")
 	}
@@ -199,14 +200,14 @@ func (r *resolver) shapedSets(p path, j *Job) []workloads.PodSet {
 		sets[i].Node, sets[i].Models, sets[i].Topology = j.Pods.Node, j.Pods.GPUModels, request
 		sets[i].NodeSelector, sets[i].NodeAffinity, sets[i].Tolerations = selector(j.Pods.NodeSelector), affinity, tolerations
 		sets[i].Extended = amountsOf(j.Pods.Resources)
-		sets[i].NotPreemptable = !or(j.Pods.Preemptable, true)
+		sets[i].NotPreemptable = !file.Or(j.Pods.Preemptable, true)
 	}
 	return sets
 }
 
 // setField returns the first set field that requires a pod count, or "". With all it also considers
 // the placement fields.
-func setField(s *Pods, all bool) string {
+func setField(s *file.Pods, all bool) string {
 	for _, f := range []struct {
 		name string
 		set  bool
@@ -224,7 +225,7 @@ func setField(s *Pods, all bool) string {
 	return ""
 }
 
-func (r *resolver) podSet(p path, name string, s *Pods) workloads.PodSet {
+func (r *resolver) podSet(p decode.Path, name string, s *file.Pods) workloads.PodSet {
 	if s.GPUsPerPod == nil {
 		r.fail(p.To("gpusPerPod"), "missing: expected the GPUs of each pod, or 0")
 		return workloads.PodSet{}
@@ -233,8 +234,8 @@ func (r *resolver) podSet(p path, name string, s *Pods) workloads.PodSet {
 		NeverReady: int32(s.NeverReady), Topology: r.topology(p.To("topology"), s.Topology),
 		NodeSelector: selector(s.NodeSelector), NodeAffinity: r.nodeAffinity(p.To("nodeAffinity"), s.NodeAffinity),
 		Tolerations: r.tolerations(p.To("tolerations"), s.Tolerations), Extended: amountsOf(s.Resources),
-		NotPreemptable: !or(s.Preemptable, true)}
-	if s.NeverReady == AllPods {
+		NotPreemptable: !file.Or(s.Preemptable, true)}
+	if s.NeverReady == file.AllPods {
 		out.NeverReady = out.Count
 	}
 	out.Request = defaultRequests(int64(*s.GPUsPerPod))

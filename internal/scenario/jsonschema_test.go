@@ -12,11 +12,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/format/clauses"
-	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/policies"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // object is a JSON Schema, or a map of them.
@@ -43,16 +46,16 @@ func exactlyOne(names ...string) (options []object) {
 
 // onlyKeys restricts a mapping to the declared fields of T and some extra keys.
 func onlyKeys[T any](extra ...string) object {
-	for _, f := range schemaOf(reflect.TypeFor[T]()).fields {
-		extra = append(extra, strings.Fields(f.name+" "+f.alias)...)
+	for _, f := range file.SchemaOf(reflect.TypeFor[T]()).Fields {
+		extra = append(extra, strings.Fields(f.Name+" "+f.Alias)...)
 	}
 	return object{"propertyNames": object{"enum": extra}}
 }
 
-func unitPattern(units []suffix) string {
+func unitPattern(units []file.Unit) string {
 	var names []string
 	for _, u := range units {
-		names = append(names, u.name)
+		names = append(names, u.Name)
 	}
 	return decimalPattern + "(" + strings.Join(names, "|") + ")"
 }
@@ -65,17 +68,17 @@ func (c comments) definitions() map[string]object {
 		return object{"type": append(types, "string"), "minimum": 0, "pattern": "^(" + pattern + ")$"}
 	}
 	defs := map[string]object{
-		"Duration":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+", "number"),
-		"Interval":   unit(decimalPattern+"|("+unitPattern(timeUnits)+")+|optimal", "number"),
-		"Moment":     unit(decimalPattern+"|("+unitPattern(timeUnits)+")+|[0-9]{4}-[0-9]{2}-[0-9]{2}([T ][0-9:]+)?", "number"),
-		"Milli":      unit(unitPattern(quantityUnits), "number"),
-		"Amount":     unit(unitPattern(quantityUnits), "integer"),
-		"Bytes":      unit(unitPattern(quantityUnits), "integer"),
+		"Duration":   unit(decimalPattern+"|("+unitPattern(file.TimeUnits)+")+", "number"),
+		"Interval":   unit(decimalPattern+"|("+unitPattern(file.TimeUnits)+")+|optimal", "number"),
+		"Moment":     unit(decimalPattern+"|("+unitPattern(file.TimeUnits)+")+|[0-9]{4}-[0-9]{2}-[0-9]{2}([T ][0-9:]+)?", "number"),
+		"Milli":      unit(unitPattern(file.QuantityUnits), "number"),
+		"Amount":     unit(unitPattern(file.QuantityUnits), "integer"),
+		"Bytes":      unit(unitPattern(file.QuantityUnits), "integer"),
 		"Share":      unit("[0-9]+%?", "integer"),
 		"NeverReady": unit("[0-9]+|true|false", "integer", "boolean"),
 		"String":     {"type": []string{"string", "number", "boolean"}}, // scalars are taken literally
 	}
-	for _, t := range structsUnder(reflect.TypeFor[File](), nil) {
+	for _, t := range structsUnder(reflect.TypeFor[file.File](), nil) {
 		defs[t.Name()] = c.structSchema(t)
 	}
 	delete(defs, "Pods") // only used inline
@@ -89,7 +92,7 @@ func (c comments) definitions() map[string]object {
 			params = append(params, p.Name)
 			values[p.Name] = ref(packedDefinitions[p.Packing.Form])
 		}
-		rules := onlyKeys[Policy](params...)
+		rules := onlyKeys[file.Policy](params...)
 		rules["properties"] = values
 		named := object{"properties": object{"name": object{"const": d.Name}}}
 		known = append(known, object{"if": named, "then": rules})
@@ -125,22 +128,22 @@ func packedSchemas() map[string]object {
 }
 
 func (c comments) structSchema(t reflect.Type) object {
-	s, properties := schemaOf(t), object{}
+	s, properties := file.SchemaOf(t), object{}
 	out := object{"type": "object", "description": c[t.Name()], "properties": properties, "additionalProperties": false}
 	var required []string
 	var aliases []object
-	for _, f := range s.fields {
-		properties[f.name] = fieldSchema(f.typ, &f, c.field(t, &f))
-		if f.alias != "" {
-			properties[f.alias] = properties[f.name]
+	for _, f := range s.Fields {
+		properties[f.Name] = fieldSchema(f.Type, &f, c.field(t, &f))
+		if f.Alias != "" {
+			properties[f.Alias] = properties[f.Name]
 		}
 		switch {
-		case f.alias != "" && f.required:
-			aliases = append(aliases, object{"oneOf": exactlyOne(f.name, f.alias)})
-		case f.alias != "":
-			aliases = append(aliases, object{"not": requires(f.name, f.alias)})
-		case f.required:
-			required = append(required, f.name)
+		case f.Alias != "" && f.Required:
+			aliases = append(aliases, object{"oneOf": exactlyOne(f.Name, f.Alias)})
+		case f.Alias != "":
+			aliases = append(aliases, object{"not": requires(f.Name, f.Alias)})
+		case f.Required:
+			required = append(required, f.Name)
 		}
 	}
 	if required != nil {
@@ -149,30 +152,30 @@ func (c comments) structSchema(t reflect.Type) object {
 	if aliases != nil {
 		out["allOf"] = aliases
 	}
-	if s.rest != nil {
-		out["additionalProperties"] = fieldSchema(s.rest.typ.Elem(), s.rest, c.field(t, s.rest))
+	if s.Rest != nil {
+		out["additionalProperties"] = fieldSchema(s.Rest.Type.Elem(), s.Rest, c.field(t, s.Rest))
 	}
-	if s.short != nil {
-		return object{"anyOf": []any{properties[s.short.name], out}}
+	if s.Short != nil {
+		return object{"anyOf": []any{properties[s.Short.Name], out}}
 	}
 	return out
 }
 
-func fieldSchema(t reflect.Type, f *field, doc fieldDoc) object {
+func fieldSchema(t reflect.Type, f *file.Field, doc fieldDoc) object {
 	out := typeSchema(t)
 	if doc.enum != nil {
 		var values []any
 		for _, v := range doc.enum {
-			if values = append(values, v); isDecimal(v) {
+			if values = append(values, v); file.IsDecimal(v) {
 				values = append(values, json.Number(v)) // kueue: 0.19 needs no quotes
 			}
 		}
 		out = object{"enum": values}
 	}
-	if f.signed || f.positive {
+	if f.Signed || f.Positive {
 		delete(out, "minimum")
 	}
-	if f.positive {
+	if f.Positive {
 		out["exclusiveMinimum"] = 0
 	}
 	if doc.defaultValue != "" {
@@ -186,7 +189,7 @@ func fieldSchema(t reflect.Type, f *field, doc fieldDoc) object {
 
 func typeSchema(t reflect.Type) object {
 	switch t = decode.Indirect(t); {
-	case t == reflect.TypeFor[Value]():
+	case t == reflect.TypeFor[file.Value]():
 		return object{}
 	case t.PkgPath() != "":
 		return ref(t.Name())
@@ -221,8 +224,8 @@ func (c comments) scenarioSchema() object {
 		"oneOf": exactlyOne("synthetic", "nodes", "from"),
 		"if":    requires("levels"),
 		"else": object{"properties": object{
-			"synthetic": onlyKeys[Synthetic](counts...),
-			"nodes":     object{"items": onlyKeys[Node](slices.Clone(standardLevels[:len(standardLevels)-1])...)},
+			"synthetic": onlyKeys[file.Synthetic](counts...),
+			"nodes":     object{"items": onlyKeys[file.Node](slices.Clone(standardLevels[:len(standardLevels)-1])...)},
 		}},
 	})
 	root := defs["File"]
@@ -231,9 +234,9 @@ func (c comments) scenarioSchema() object {
 }
 
 func (c comments) studySchema() object {
-	defs, root := c.definitions(), c.structSchema(reflect.TypeFor[Study]())
+	defs, root := c.definitions(), c.structSchema(reflect.TypeFor[matrix.Study]())
 	defs["File"]["required"] = []string{"cluster", "workload"}
-	paths := "^(" + policyPath + "|" + pathPattern(reflect.TypeFor[File]()) + ")$"
+	paths := "^(" + file.PolicyPath + "|" + pathPattern(reflect.TypeFor[file.File]()) + ")$"
 	group := object{"type": "object", "propertyNames": object{"pattern": paths}}
 	for name, rules := range map[string]object{
 		"scenario": {"anyOf": []object{{"type": "string"}, ref("File")}},
@@ -250,16 +253,16 @@ func (c comments) studySchema() object {
 
 // pathPattern matches the override paths into a struct, up to the first bracket or free-form key.
 func pathPattern(t reflect.Type) string {
-	if t.Kind() != reflect.Struct || schemaOf(t).rest != nil {
+	if t.Kind() != reflect.Struct || file.SchemaOf(t).Rest != nil {
 		return ".+"
 	}
 	var options []string
-	for _, f := range schemaOf(t).fields {
-		option := f.name
-		if f.alias != "" {
-			option = "(" + f.name + "|" + regexp.QuoteMeta(f.alias) + ")"
+	for _, f := range file.SchemaOf(t).Fields {
+		option := f.Name
+		if f.Alias != "" {
+			option = "(" + f.Name + "|" + regexp.QuoteMeta(f.Alias) + ")"
 		}
-		switch inner := decode.Indirect(f.typ); decode.KindFor(inner) {
+		switch inner := decode.Indirect(f.Type); decode.KindFor(inner) {
 		case yaml.SequenceNode:
 			option += `(\[.+)?`
 		case yaml.MappingNode:
@@ -280,7 +283,7 @@ func newValidator(t *testing.T) func(text string) error {
 		if err := yaml.Unmarshal([]byte(text), &doc); err != nil {
 			t.Fatal(err)
 		}
-		if doc["kind"] == StudyKind {
+		if doc["kind"] == matrix.StudyKind {
 			return study.Validate(doc)
 		}
 		return scenario.Validate(doc)
@@ -308,7 +311,7 @@ func TestSchemasAcceptShippedFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if count[Kind] < 30 || count[StudyKind] < 4 {
+	if count[file.Kind] < 30 || count[matrix.StudyKind] < 4 {
 		t.Errorf("too few files: %v", count)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/policies"
 )
@@ -16,7 +17,7 @@ func (r *resolver) kueueVersion() kueueversion.Version {
 	for _, v := range slices.Backward(kueueversion.All) {
 		names, versions = append(names, v.Release, v.Minor), append(versions, v, v)
 	}
-	return enum(r, at("kueue"), cmp.Or(r.Kueue, kueueversion.Default().Minor), names, versions...)
+	return enum(r, decode.At("kueue"), cmp.Or(r.Kueue, kueueversion.Default().Minor), names, versions...)
 }
 
 // withVersion defaults the version parameter of a policy that has one, unless version is empty.

@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -29,7 +31,7 @@ type countField struct {
 	to    *int64
 }
 
-func (m *Model) counts(l *workloads.Layout) []countField {
+func layoutCounts(m *file.Model, l *workloads.Layout) []countField {
 	return []countField{{"layers", m.Layers, &l.Layers}, {"hidden", m.Hidden, &l.Hidden},
 		{"kvHidden", m.KVHidden, &l.KVHidden}, {"tokens", m.Tokens, &l.Tokens},
 		{"microBatches", m.MicroBatches, &l.MicroBatches}, {"interleave", m.Interleave, &l.Interleave},
@@ -38,10 +40,10 @@ func (m *Model) counts(l *workloads.Layout) []countField {
 }
 
 // setLayout applies the fields of m that describe traffic by kind. own began as a copy of base.
-func (r *resolver) setLayout(p path, m *Model, own, base *workloads.ModelProfile) {
-	l := or(base.Layout, workloads.Layout{})
+func (r *resolver) setLayout(p decode.Path, m *file.Model, own, base *workloads.ModelProfile) {
+	l := file.Or(base.Layout, workloads.Layout{})
 	given := m.Windows != nil || m.Parameters != 0 || m.ExpertShare != 0
-	for _, f := range m.counts(&l) {
+	for _, f := range layoutCounts(m, &l) {
 		if f.given > workloads.MaxGPUs && f.name != "tokens" {
 			r.fail(p.To(f.name), "%d: expected at most %d", f.given, workloads.MaxGPUs)
 		}
@@ -64,7 +66,7 @@ func (r *resolver) setLayout(p path, m *Model, own, base *workloads.ModelProfile
 	r.scaleCompute(m, own, base)
 }
 
-func (r *resolver) windows(p path, given map[string]float64) map[string]int64 {
+func (r *resolver) windows(p decode.Path, given map[string]float64) map[string]int64 {
 	kinds, windows := training.Kinds[:], map[string]int64{}
 	for _, kind := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(kinds, kind) {
@@ -78,7 +80,7 @@ func (r *resolver) windows(p path, given map[string]float64) map[string]int64 {
 }
 
 // checkLayout rejects a layout in which some of the parallelism would cost nothing.
-func (r *resolver) checkLayout(p path, m *Model, own *workloads.ModelProfile) {
+func (r *resolver) checkLayout(p decode.Path, m *file.Model, own *workloads.ModelProfile) {
 	l := own.Layout
 	split := own.Parts() > 1 || l.Context > 1 || l.Expert > 1
 	switch {
@@ -88,7 +90,7 @@ func (r *resolver) checkLayout(p path, m *Model, own *workloads.ModelProfile) {
 		r.fail(p, "expected layers and hidden, from which the traffic within a replica derives")
 	case l.Expert > 1 && (l.TopK == 0 || own.Compute == 0 && m.Compute == 0 && m.Communication == 0):
 		r.fail(p, "expected topK and compute for a mixture of experts")
-	case m.Shard > 0 && !or(m.FSDP, true):
+	case m.Shard > 0 && !file.Or(m.FSDP, true):
 		r.fail(p.To("shard"), "fsdp is false: expected only one of them")
 	}
 }
@@ -100,7 +102,7 @@ func tokensPerGPU(m *workloads.ModelProfile) float64 {
 }
 
 // scaleCompute keeps the compute time and the tokens of a step consistent.
-func (r *resolver) scaleCompute(m *Model, own, base *workloads.ModelProfile) {
+func (r *resolver) scaleCompute(m *file.Model, own, base *workloads.ModelProfile) {
 	l := own.Layout
 	scale := func(ns, by float64) int64 { return int64(min(max(1, ns*by), float64(workloads.MaxStep))) }
 	switch {

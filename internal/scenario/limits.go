@@ -2,13 +2,15 @@ package scenario
 
 import (
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // within reports whether an amount of the workload is within a limit, and fails at p otherwise.
-func (r *resolver) within(p path, limit *limits.Limit, n int64) bool {
+func (r *resolver) within(p decode.Path, limit *limits.Limit, n int64) bool {
 	err := limit.Check(n)
 	if err != nil {
 		r.fail(p, "the workload would have %v", err)
@@ -17,7 +19,7 @@ func (r *resolver) within(p path, limit *limits.Limit, n int64) bool {
 }
 
 // limitListed applies the limits to a list of entries before any is expanded into jobs.
-func (r *resolver) limitListed(p path, entries []Job) bool {
+func (r *resolver) limitListed(p decode.Path, entries []file.Job) bool {
 	var jobs int64
 	for i := range entries {
 		jobs += min(int64(max(1, entries[i].Count)), limits.Off-jobs)
@@ -38,7 +40,7 @@ func (r *resolver) limitPods(jobs *joblist.List) bool {
 			pods += int64(n)
 		}
 	}
-	return r.within(at("workload"), limits.Pods, pods)
+	return r.within(decode.At("workload"), limits.Pods, pods)
 }
 
 // limitSamples refuses a run without `until` that takes too many samples even if no job waits.
@@ -55,11 +57,11 @@ func (r *resolver) limitSamples(jobs *joblist.List) {
 			end = max(end, j.Submit+j.Duration)
 		}
 	}
-	r.limitSamplesUntil(Duration(end))
+	r.limitSamplesUntil(file.Duration(end))
 }
 
-func (r *resolver) limitSamplesUntil(end Duration) {
+func (r *resolver) limitSamplesUntil(end file.Duration) {
 	if err := limits.Samples.Check(int64(end / r.Sample)); err != nil {
-		r.fail(at("sample"), "every %s until %s is %v, or sample less often", r.Sample, end, err)
+		r.fail(decode.At("sample"), "every %s until %s is %v, or sample less often", r.Sample, end, err)
 	}
 }

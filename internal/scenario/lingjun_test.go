@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -16,14 +17,14 @@ func TestLingjunSwitches(t *testing.T) {
 	if shared == "" {
 		t.Skip("GANGPLAN_SHARED does not name the folder with traces")
 	}
-	f, err := Parse("lingjun.yaml", []byte(withHeader(`
+	f, err := file.Parse("lingjun.yaml", []byte(withHeader(`
 cluster: {from: {file: topo.csv, gpus: 8}}
 fabric: {profile: a100-hdr, levels: {ASW: {oversubscription: 2}, PSW: {oversubscription: 4}}}
 `)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve(filepath.Join(shared, "traces", "lingjun-2023"))
+	s, err := Resolve(f, filepath.Join(shared, "traces", "lingjun-2023"))
 	if err != nil {
 		t.Fatal(err)
 	}

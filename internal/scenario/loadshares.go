@@ -4,28 +4,15 @@ import (
 	"cmp"
 	"math/bits"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// LoadShare is the part of a synthetic load that goes to one queue. Jobs shrink to fit a share and
-// keep their GPU-time.
-type LoadShare struct {
-	Queue string `yaml:"queue,required"`
-	// its weight, and its largest job. If the sum is below the cluster's GPUs, load refers to the sum
-	GPUs         int32             `yaml:"gpus,required,positive"`
-	GPUsPerPod   int32             `yaml:"gpusPerPod,positive"` // at most; default: the node size
-	CPUPerGPU    *Milli            `yaml:"cpuPerGPU"`           // default: 12
-	MemoryPerGPU *Bytes            `yaml:"memoryPerGPU"`        // default: 96Gi
-	Resource     string            `yaml:"resource"`            // of the GPUs; default: resources.gpu
-	NodeSelector map[string]string `yaml:"nodeSelector"`
-	Tolerations  []Toleration      `yaml:"tolerations"`
-	Topology     *Topology         `yaml:"topology"`
-}
-
 // loadGPUs returns the GPUs to which a synthetic load refers.
-func (r *resolver) loadGPUs(shares []LoadShare) int64 {
+func (r *resolver) loadGPUs(shares []file.LoadShare) int64 {
 	var sum int64
 	for i := range shares {
 		sum += int64(shares[i].GPUs)
@@ -35,10 +22,10 @@ func (r *resolver) loadGPUs(shares []LoadShare) int64 {
 }
 
 // spreadLoad gives each job to the share that has the least GPU-time for its weight with the job.
-func (r *resolver) spreadLoad(p path, jobs *joblist.List, shares []LoadShare) {
-	given, nodeGPUs, before := make([]float64, len(shares)), r.nodeGPUs(), len(r.errs.list)
+func (r *resolver) spreadLoad(p decode.Path, jobs *joblist.List, shares []file.LoadShare) {
+	given, nodeGPUs, before := make([]float64, len(shares)), r.nodeGPUs(), r.errs.Len()
 	for _, j := range jobs.Edit() {
-		if len(r.errs.list) > before {
+		if r.errs.Len() > before {
 			return
 		}
 		best := 0
@@ -53,7 +40,7 @@ func (r *resolver) spreadLoad(p path, jobs *joblist.List, shares []LoadShare) {
 	}
 }
 
-func (r *resolver) fitShare(p path, j *workloads.Job, s *LoadShare, nodeGPUs int64) {
+func (r *resolver) fitShare(p decode.Path, j *workloads.Job, s *file.LoadShare, nodeGPUs int64) {
 	if j.GPUs > s.GPUs {
 		gpus := int32(1) << (bits.Len32(uint32(s.GPUs)) - 1)
 		j.GPUs, j.Duration = gpus, j.Duration/int64(gpus)*int64(j.GPUs)
@@ -61,8 +48,8 @@ func (r *resolver) fitShare(p path, j *workloads.Job, s *LoadShare, nodeGPUs int
 			j.Model = nil
 		}
 	}
-	perGPU := topology.Resources{topology.CPU: int64(or(s.CPUPerGPU, workloads.PodCPUPerGPU)),
-		topology.Memory: int64(or(s.MemoryPerGPU, workloads.PodMemoryPerGPU))}
+	perGPU := topology.Resources{topology.CPU: int64(file.Or(s.CPUPerGPU, workloads.PodCPUPerGPU)),
+		topology.Memory: int64(file.Or(s.MemoryPerGPU, workloads.PodMemoryPerGPU))}
 	if perGPU[topology.CPU] > maxPerGPU || perGPU[topology.Memory] > maxPerGPU {
 		r.fail(p, "cpuPerGPU or memoryPerGPU is too large")
 	}

@@ -7,29 +7,11 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// LocalQueue is a name under which jobs are submitted to a ClusterQueue. A job finds
-// `NAMESPACE/NAME` by its namespace and the queue NAME.
-type LocalQueue struct {
-	Name         string   `yaml:"name,required"`
-	ClusterQueue string   `yaml:"clusterQueue,required"`
-	FairWeight   *float64 `yaml:"fairWeight"` // default: 1
-	StopPolicy   string   `yaml:"stopPolicy"` // one of None, Hold, HoldAndDrain
-}
-
-// AdmissionFairSharing orders the LocalQueues of a ClusterQueue by past usage, lowest first.
-type AdmissionFairSharing struct {
-	// 0 keeps no history; default: 168h
-	UsageHalfLifeTime     *Duration `yaml:"usageHalfLifeTime"`
-	UsageSamplingInterval Duration  `yaml:"usageSamplingInterval,positive"` // default: 5m
-	// per gpu, cpu, memory, pods and extended resource. Memory counts in bytes, so it dominates unless weighted;
-	// default: 1 each
-	ResourceWeights map[string]float64 `yaml:"resourceWeights"`
-}
 
 const usageBased = "UsageBasedAdmissionFairSharing"
 
@@ -45,11 +27,11 @@ func (r *resolver) resolveLocalQueues() {
 		names = append(names, r.out.Config.Queues[i].Name)
 	}
 	for i := range r.LocalQueues {
-		l, p := &r.LocalQueues[i], at("localQueues", i)
+		l, p := &r.LocalQueues[i], decode.At("localQueues", i)
 		if !slices.Contains(names, l.ClusterQueue) {
 			r.fail(p.To("clusterQueue"), "%s: there is no such queue%s", decode.Quote(l.ClusterQueue), text.Hint(l.ClusterQueue, names))
 		}
-		if slices.Contains(names, l.Name) || slices.ContainsFunc(r.LocalQueues[:i], func(o LocalQueue) bool { return o.Name == l.Name }) {
+		if slices.Contains(names, l.Name) || slices.ContainsFunc(r.LocalQueues[:i], func(o file.LocalQueue) bool { return o.Name == l.Name }) {
 			r.fail(p.To("name"), "%s is the name of another queue too", decode.Quote(l.Name))
 		}
 		r.out.Config.Locals = append(r.out.Config.Locals, quota.LocalQueue{Name: l.Name, ClusterQueue: l.ClusterQueue, Weight: weightOf(l.FairWeight),
@@ -63,7 +45,7 @@ func (r *resolver) resolveAdmissionFairSharing() {
 	if f == nil {
 		return
 	}
-	u := sim.AdmissionFairSharing{HalfLife: int64(or(f.UsageHalfLifeTime, defaultHalfLife)), Interval: defaultSampling, Weights: [quota.Resources]float64{1, 1, 1, 1}}
+	u := sim.AdmissionFairSharing{HalfLife: int64(file.Or(f.UsageHalfLifeTime, defaultHalfLife)), Interval: defaultSampling, Weights: [quota.Resources]float64{1, 1, 1, 1}}
 	if f.UsageSamplingInterval > 0 {
 		u.Interval = int64(f.UsageSamplingInterval)
 	}
@@ -84,7 +66,7 @@ func (r *resolver) resolveAdmissionFairSharing() {
 		case r.looksExtended(name):
 			r.out.Config.ExtendedWeights = f.ResourceWeights
 		default:
-			r.fail(at("admissionFairSharing", "resourceWeights", name), "expected one of %s%s", strings.Join(short[:quota.Resources], ", "), text.Hint(name, short))
+			r.fail(decode.At("admissionFairSharing", "resourceWeights", name), "expected one of %s%s", strings.Join(short[:quota.Resources], ", "), text.Hint(name, short))
 		}
 	}
 	r.out.Config.Usage = u

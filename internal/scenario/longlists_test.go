@@ -3,12 +3,14 @@ package scenario
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -20,11 +22,11 @@ func TestALongListOfJobs(t *testing.T) {
 		fmt.Fprintf(&list, "\n    - {id: j%d, gpus: 1, duration: 1h} # %s", i, strings.Repeat("x", 1000))
 	}
 	text := withHeader("workload:\n  jobs:" + list.String())
-	f, err := Parse("s.yaml", []byte(text))
+	f, err := file.Parse("s.yaml", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if items := decode.Items(decode.Child(f.root, "workload", "jobs")); len(items) != jobs || !decode.IsPacked(items[7]) {
+	if items := decode.Items(decode.Child(f.Node(nil), "workload", "jobs")); len(items) != jobs || !decode.IsPacked(items[7]) {
 		t.Fatalf("%d items, which are not packed", len(items))
 	}
 	if other := overridden(t, f, "seed", "2"); &other.Workload.Jobs[0] != &f.Workload.Jobs[0] {
@@ -44,13 +46,13 @@ func TestALongListOfJobs(t *testing.T) {
 		t.Errorf("the tenth job is %q", got)
 	}
 
-	wrong, err := Parse("s.yaml", []byte(strings.Replace(text, "id: j7,", "id: j6,", 1)))
+	wrong, err := file.Parse("s.yaml", []byte(strings.Replace(text, "id: j7,", "id: j6,", 1)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	line := strings.Count(text[:strings.Index(text, "id: j7,")], "\n") + 1
 	want := fmt.Sprintf("s.yaml:%d:12: workload.jobs[7].id", line)
-	if _, err := wrong.Resolve(""); err == nil || !strings.HasPrefix(err.Error(), want) {
+	if _, err := Resolve(wrong, ""); err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }
@@ -58,24 +60,24 @@ func TestALongListOfJobs(t *testing.T) {
 // An error in a long list that a study sets names the study, not the scenario.
 func TestALongListInAnOverride(t *testing.T) {
 	text := "jobs:\n" + strings.Repeat("- {id: same, gpus: 1, duration: 1h} # "+strings.Repeat("x", 1000)+"\n", 300)
-	workload, err := document("study.yaml", []byte(text), "a study")
+	workload, err := rootOf(text)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
+	f, err := file.Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	override, err := Set("study.yaml", "workload", "{}")
+	override, err := file.Set("study.yaml", "workload", "{}")
 	if err != nil {
 		t.Fatal(err)
 	}
-	override.Value = Value{"study.yaml", workload}
+	override.Value = file.Value{Origin: "study.yaml", Node: workload}
 	if f, err = f.With(override); err != nil {
 		t.Fatal(err)
 	}
 	const want = "study.yaml:3:8: workload.jobs[1].id"
-	if _, err := f.Resolve(""); err == nil || !strings.HasPrefix(err.Error(), want) {
+	if _, err := Resolve(f, ""); err == nil || !strings.HasPrefix(err.Error(), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }
@@ -87,11 +89,15 @@ func TestJobsAreEncodedAsAWholeList(t *testing.T) {
 		"{trace: jobs.csv}",
 		"{jobs: [{id: a, gpus: 1, duration: 1h, labels: {b: 'c: d'}}, {id: '1', gpus: 2, duration: 1h}]}",
 	} {
-		f, err := Parse("s.yaml", []byte(withHeader("workload: "+workload)))
+		f, err := file.Parse("s.yaml", []byte(withHeader("workload: "+workload)))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := f.Fingerprint(), sumOf(mustJSON(f)); got != want {
+		whole, err := json.Marshal(f)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := f.Fingerprint(), sumOf(whole); got != want {
 			t.Errorf("%s: the fingerprint is %s, want %s", workload, got, want)
 		}
 	}

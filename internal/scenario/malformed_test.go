@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // Malformed and oversized files produce an error.
@@ -29,7 +31,7 @@ func TestMalformedInput(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			_, err := Parse("s.yaml", []byte(tt.text))
+			_, err := file.Parse("s.yaml", []byte(tt.text))
 			if err == nil || !strings.Contains(err.Error(), tt.want) {
 				t.Errorf("got %.300v, want %s", err, tt.want)
 			}
@@ -48,7 +50,7 @@ func bomb() string {
 
 func TestFileTooLarge(t *testing.T) {
 	const want = "more than 67108864 bytes: raise the limit with --max-scenario-bytes"
-	if _, err := Parse("s.yaml", make([]byte, limits.ScenarioBytes.Max()+1)); err == nil || err.Error() != "s.yaml: the file has "+want {
+	if _, err := file.Parse("s.yaml", make([]byte, limits.ScenarioBytes.Max()+1)); err == nil || err.Error() != "s.yaml: the file has "+want {
 		t.Errorf("got %v", err)
 	}
 	name := filepath.Join(t.TempDir(), "large.yaml")
@@ -79,11 +81,11 @@ func FuzzParse(f *testing.F) {
 		}
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		file, err := Parse("s.yaml", data)
-		if err == nil && isSmall(file) {
-			_, err = file.Resolve("testdata/files")
+		parsed, err := file.Parse("s.yaml", data)
+		if err == nil && isSmall(parsed) {
+			_, err = Resolve(parsed, "testdata/files")
 		}
-		if errs, ok := err.(Errors); err != nil && (!ok || len(errs) == 0 || len(errs) > MaxErrors || strings.HasSuffix(err.Error(), ": ")) {
+		if errs, ok := err.(decode.Errors); err != nil && (!ok || len(errs) == 0 || len(errs) > decode.MaxErrors || strings.HasSuffix(err.Error(), ": ")) {
 			t.Errorf("%#v", err)
 		}
 	})
@@ -105,7 +107,7 @@ func casesIn(file string) []string {
 }
 
 // isSmall reports whether a scenario takes little time to resolve.
-func isSmall(f *File) bool {
+func isSmall(f *file.File) bool {
 	const small = 1000
 	if f.Scale.Cluster > 10 {
 		return false

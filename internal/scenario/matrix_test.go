@@ -7,6 +7,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 )
 
 func someMetrics(name string) error {
@@ -30,7 +33,7 @@ func showStudy(text string) string {
 			text += "\n" + p.text
 		}
 	}
-	s, err := ParseStudy("study.yaml", []byte(text), "testdata/files", someMetrics)
+	s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", someMetrics)
 	if err != nil {
 		return errorText(err, "")
 	}
@@ -48,7 +51,7 @@ func showStudy(text string) string {
 	cells := s.Cells()
 	fmt.Fprintf(&b, "%d cells, keep %s, show %v\n", len(cells), s.Keep, s.Metrics)
 	for _, at := range [][]int{cells[0], cells[len(cells)-1]} {
-		var set []Override
+		var set []file.Override
 		for i, k := range at {
 			set = append(set, s.Axes[i].Points[k].Set...)
 		}
@@ -57,7 +60,7 @@ func showStudy(text string) string {
 		}
 		f, err := s.Base.With(set...)
 		if err == nil {
-			_, err = f.Resolve(s.Dir)
+			_, err = Resolve(f, s.Dir)
 		}
 		b.WriteString(errorText(err, "  resolves\n"))
 	}
@@ -70,8 +73,8 @@ func FuzzParseStudy(f *testing.F) {
 	f.Add("scenario: base.yaml\nmatrix: {a: {x: {seed: 1}, y: {}}}\nkeep: summary\nmetrics: [gpu_hours.idle]")
 	f.Fuzz(func(t *testing.T, text string) {
 		text = "apiVersion: gangplan/v1alpha1\nkind: Study\n" + text
-		s, err := ParseStudy("study.yaml", []byte(text), "testdata/files", someMetrics)
-		if errs, ok := err.(Errors); err != nil && (!ok || len(errs) == 0 || len(errs) > MaxErrors) {
+		s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", someMetrics)
+		if errs, ok := err.(decode.Errors); err != nil && (!ok || len(errs) == 0 || len(errs) > decode.MaxErrors) {
 			t.Fatalf("not a list of errors: %v", err)
 		} else if err != nil {
 			return
@@ -100,7 +103,7 @@ func TestRangesAreExact(t *testing.T) {
 		{"seed", "18", "18", "5", "18"},
 	} {
 		text := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: base.yaml\nmatrix: {'%s': {from: %s, to: %s, step: %s}}", c.path, c.from, c.to, c.step)
-		s, err := ParseStudy("study.yaml", []byte(text), "testdata/files", nil)
+		s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", nil)
 		if err != nil {
 			t.Errorf("%s: %v", c.path, err)
 			continue

@@ -9,12 +9,13 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // model returns a built-in model with the scenario's overrides, or a custom model.
-func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
+func (r *resolver) model(p decode.Path, m *file.Model) *workloads.ModelProfile {
 	if m == nil {
 		return nil
 	}
@@ -26,7 +27,7 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 				strings.Join(workloads.ModelNames(), ", "), text.Hint(m.Name, workloads.ModelNames()))
 			return nil
 		}
-		if reflect.DeepEqual(*m, Model{Name: m.Name}) {
+		if reflect.DeepEqual(*m, file.Model{Name: m.Name}) {
 			return known
 		}
 		own = *known
@@ -37,7 +38,7 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 	if !r.checkModel(p, m) {
 		return nil
 	}
-	base, before := own, len(r.errs.list)
+	base, before := own, r.errs.Len()
 	own.Parameters = cmp.Or(int64(math.Round(m.Parameters*1e9)), own.Parameters)
 	whole := cmp.Or(int64(math.Round(m.Parameters*1e9))*training.ValueBytes, own.GradientBytes*own.Parts())
 	own.Tensor, own.Pipeline = cmp.Or(m.Tensor, own.Tensor), cmp.Or(m.Pipeline, own.Pipeline)
@@ -46,7 +47,7 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 	if m.Overlap != nil {
 		own.OverlapMilli = int64(math.Round(*m.Overlap * 1000))
 	}
-	if r.setLayout(p, m, &own, &base); len(r.errs.list) > before {
+	if r.setLayout(p, m, &own, &base); r.errs.Len() > before {
 		return nil
 	}
 	if m.Compute != 0 {
@@ -58,18 +59,18 @@ func (r *resolver) model(p path, m *Model) *workloads.ModelProfile {
 	return &own
 }
 
-// sized reports whether the bytes of a model are given.
-func (m *Model) sized() bool { return m.Name != "" || m.Parameters != 0 || m.GradientGB != 0 }
+// isSized reports whether the bytes of a model are given.
+func isSized(m *file.Model) bool { return m.Name != "" || m.Parameters != 0 || m.GradientGB != 0 }
 
 // noteShare prepares a model for fitCommunication.
-func (r *resolver) noteShare(m *Model, own *workloads.ModelProfile) {
+func (r *resolver) noteShare(m *file.Model, own *workloads.ModelProfile) {
 	const defaultStep = 1e9 // ns
 	own.GPU, own.Others = "", nil
 	if m.Name == "" && m.Parameters == 0 {
 		own.Compute = cmp.Or(int64(m.Compute), max(1, int64(defaultStep*(1-m.Communication))))
 	}
-	if !m.sized() {
-		own.GradientBytes, own.OverlapMilli = 0, milliOf(or(m.Overlap, 0))
+	if !isSized(m) {
+		own.GradientBytes, own.OverlapMilli = 0, milliOf(file.Or(m.Overlap, 0))
 	}
 	if r.shareModels == nil {
 		r.shareModels = map[*workloads.ModelProfile]shareModel{}
@@ -77,15 +78,15 @@ func (r *resolver) noteShare(m *Model, own *workloads.ModelProfile) {
 	r.shareModels[own] = shareModel{m.Communication, map[*training.Plan]*workloads.ModelProfile{}}
 }
 
-func (r *resolver) checkModel(p path, m *Model) bool {
+func (r *resolver) checkModel(p decode.Path, m *file.Model) bool {
 	switch {
 	case m.Overlap != nil && !(*m.Overlap >= 0 && *m.Overlap <= 1):
 		r.fail(p.To("overlap"), "%v: expected a number from 0 to 1", *m.Overlap)
 	case m.Communication >= 1:
 		r.fail(p.To("communication"), "%v: expected a share below 1, such as 0.3 for 30%%", m.Communication)
-	case m.Communication != 0 && m.Compute != 0 && m.sized():
+	case m.Communication != 0 && m.Compute != 0 && isSized(m):
 		r.fail(p.To("communication"), "it follows from compute and the model's size: expected two of the three")
-	case m.Communication != 0 && !m.sized() && max(m.Tensor, m.Pipeline, m.Context, m.Expert) > 1:
+	case m.Communication != 0 && !isSized(m) && max(m.Tensor, m.Pipeline, m.Context, m.Expert) > 1:
 		r.fail(p.To("communication"), "expected name or billionParameters for a model with parallel degrees")
 	case m.Parameters > 1e5:
 		r.fail(p.To("billionParameters"), "%v: expected billions, such as 70", m.Parameters)
@@ -105,13 +106,13 @@ func (r *resolver) checkModel(p path, m *Model) bool {
 
 // missing reports whether the mapping at p lacks a field. It is false for a File built by a
 // program.
-func (r *resolver) missing(p path, field string) bool {
-	n := decode.Find(r.root, p)
+func (r *resolver) missing(p decode.Path, field string) bool {
+	n := r.File.Node(p)
 	return n != nil && decode.Child(n, field) == nil
 }
 
 // setWork sets the work of a job that is given in steps at ideal speed.
-func (r *resolver) setWork(p path, j *Job, job *workloads.Job) {
+func (r *resolver) setWork(p decode.Path, j *file.Job, job *workloads.Job) {
 	switch {
 	case j.Steps == 0:
 		if j.Duration == 0 && r.missing(p, "duration") {
@@ -125,7 +126,7 @@ func (r *resolver) setWork(p path, j *Job, job *workloads.Job) {
 	default:
 		step := r.measuredStep(job)
 		if step > workloads.MaxTime/j.Steps {
-			r.fail(p.To("steps"), "%d steps of %s take more than 100 years", j.Steps, Duration(step))
+			r.fail(p.To("steps"), "%d steps of %s take more than 100 years", j.Steps, file.Duration(step))
 			return
 		}
 		job.Duration = step * j.Steps

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -18,14 +19,14 @@ func (r *resolver) assignModels(jobs *joblist.List) {
 	if m == nil {
 		return
 	}
-	p := at("workload", "models")
+	p := decode.At("workload", "models")
 	kind, ok := r.oneOf(p, []string{"mix", "byGPUs"}, m.Mix != "", m.ByGPUs != nil)
 	if !ok {
 		return
 	}
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	choices := r.modelChoices(p.To(kind), m)
-	if len(r.errs.list) > before {
+	if r.errs.Len() > before {
 		return
 	}
 	n := 0
@@ -38,7 +39,7 @@ func (r *resolver) assignModels(jobs *joblist.List) {
 	}
 }
 
-func (r *resolver) modelChoices(p path, m *Models) []workloads.ModelChoice {
+func (r *resolver) modelChoices(p decode.Path, m *file.Models) []workloads.ModelChoice {
 	if m.Mix != "" {
 		choices, ok := workloads.MixModels(m.Mix)
 		if !ok {

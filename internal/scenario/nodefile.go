@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -15,14 +14,15 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // nodesFrom reads a file of nodes; NodesFrom describes the formats.
-func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
+func (r *resolver) nodesFrom(from *file.NodesFrom) nodeList {
 	formats := []string{"auto", "csv", "slurm"}
-	format := enum(r, at("cluster", "from", "format"), from.Format, formats, formats...)
+	format := enum(r, decode.At("cluster", "from", "format"), from.Format, formats, formats...)
 	list := nodeList{}
-	r.input(at("cluster", "from"), from.File, from.SHA256, func(shown string, in io.Reader) {
+	r.input(decode.At("cluster", "from"), from.File, from.SHA256, func(shown string, in io.Reader) {
 		f := &nodeFile{name: shown, errs: &r.errs, gpus: from.GPUs, declared: r.File.Cluster.Levels}
 		if err := f.read(in, format); err != nil {
 			f.fail(err)
@@ -36,20 +36,20 @@ func (r *resolver) nodesFrom(from *NodesFrom) nodeList {
 				len(f.withoutGPUs), text.Count(len(f.Nodes), "row"), from.File, text.Few(f.withoutGPUs, 3)))
 		}
 		list = r.listedNodes(f.Nodes, firstNonNil(f.declared, f.Levels), func(entry int, field, msg string) {
-			r.errs.add(decode.Errorf(shown, f.lines[entry], 1, field, "%s", msg))
+			r.errs.Add(decode.Errorf(shown, f.lines[entry], 1, field, "%s", msg))
 		})
 	})
 	return list
 }
 
 type nodeFile struct {
-	Cluster           // its Nodes and Levels
-	lines       []int // of each node
-	warnings    []string
-	withoutGPUs []string // names in the rows whose count of GPUs is empty, and has no default
+	file.Cluster       // its Nodes and Levels
+	lines        []int // of each node
+	warnings     []string
+	withoutGPUs  []string // names in the rows whose count of GPUs is empty, and has no default
 
 	name     string
-	errs     *errorList
+	errs     *file.ErrorList
 	gpus     int      // default GPUs per node; 0 makes the column required
 	declared []string // the scenario's levels
 	table    *tableread.Reader
@@ -58,28 +58,22 @@ type nodeFile struct {
 	foreign  bool     // the header has aliases
 }
 
-func (f *nodeFile) fail(err error) {
-	e, ok := errors.AsType[*decode.Error](err)
-	if !ok {
-		e = decode.Errorf(f.name, 0, 0, "", "%v", err)
-	}
-	f.errs.add(e)
-}
+func (f *nodeFile) fail(err error) { f.errs.AddAll(f.name, err) }
 
 // nodeColumns sets the fields of a Node that have a column of their own.
-var nodeColumns = map[string]func(n *Node, s string) error{
-	"name":     func(n *Node, s string) error { n.Name = s; return nil },
-	"ip":       func(n *Node, s string) error { n.Name = s; return nil },
-	"gpus":     func(n *Node, s string) error { return setCount(&n.GPUs, s, 0) },
-	"count":    func(n *Node, s string) error { return setCount(&n.Count, s, 1) },
-	"gpuModel": func(n *Node, s string) error { n.GPUModel = s; return nil },
-	"model":    func(n *Node, s string) error { n.GPUModel = s; return nil },
+var nodeColumns = map[string]func(n *file.Node, s string) error{
+	"name":     func(n *file.Node, s string) error { n.Name = s; return nil },
+	"ip":       func(n *file.Node, s string) error { n.Name = s; return nil },
+	"gpus":     func(n *file.Node, s string) error { return setCount(&n.GPUs, s, 0) },
+	"count":    func(n *file.Node, s string) error { return setCount(&n.Count, s, 1) },
+	"gpuModel": func(n *file.Node, s string) error { n.GPUModel = s; return nil },
+	"model":    func(n *file.Node, s string) error { n.GPUModel = s; return nil },
 
-	"nvlinkDomain": func(n *Node, s string) error { n.NVLinkDomain = s; return nil },
+	"nvlinkDomain": func(n *file.Node, s string) error { n.NVLinkDomain = s; return nil },
 
-	"cpu":    func(n *Node, s string) error { return n.CPU.fromText(s) },
-	"memory": func(n *Node, s string) error { return n.Memory.fromText(s) },
-	"pods": func(n *Node, s string) error {
+	"cpu":    func(n *file.Node, s string) error { return n.CPU.FromText(s) },
+	"memory": func(n *file.Node, s string) error { return n.Memory.FromText(s) },
+	"pods": func(n *file.Node, s string) error {
 		var pods int
 		err := setCount(&pods, s, 1)
 		n.Pods = int64(pods)
@@ -123,7 +117,7 @@ func (f *nodeFile) readTable(src *tableread.Source) (err error) {
 	if err := f.readHeader(); err != nil {
 		return err
 	}
-	for sum := 0; !f.errs.full(); {
+	for sum := 0; !f.errs.Full(); {
 		cells, err := f.table.Next()
 		if cells == nil {
 			f.warnings = append(f.warnings, f.table.Warnings...)
@@ -168,7 +162,7 @@ func (f *nodeFile) readHeader() error {
 }
 
 // add adds a node, or one for each name of a hostlist.
-func (f *nodeFile) add(n Node) (err error) {
+func (f *nodeFile) add(n file.Node) (err error) {
 	names := []string{n.Name}
 	if strings.ContainsAny(n.Name, "[,") {
 		if names, err = slurm.Hosts(n.Name); err != nil {
@@ -189,8 +183,8 @@ func (f *nodeFile) add(n Node) (err error) {
 }
 
 // entry converts a row. Empty cells leave fields unset.
-func (f *nodeFile) entry(record []string) Node {
-	n := Node{GPUs: f.gpus}
+func (f *nodeFile) entry(record []string) file.Node {
+	n := file.Node{GPUs: f.gpus}
 	for i, name := range f.header {
 		s := record[i]
 		set := nodeColumns[name]

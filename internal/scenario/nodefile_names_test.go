@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func TestNodeTablesWithOtherNames(t *testing.T) {
@@ -16,7 +18,7 @@ func TestNodeTablesWithOtherNames(t *testing.T) {
 		"name,gpus,rack,zone\na,8,r,z\nb,8,s,z":                      `a 8  0 0 [rack zone host] [level "zone" is below "rack"`,
 		"name,gpus,zone,rack\na,8,z,r\nb,8,z,s":                      "a 8  0 0 [zone rack host] []",
 	} {
-		f := nodeFile{errs: &errorList{}}
+		f := nodeFile{errs: &file.ErrorList{}}
 		if err := f.read(strings.NewReader(text), "auto"); err != nil {
 			t.Fatal(err)
 		}
@@ -29,7 +31,7 @@ func TestNodeTablesWithOtherNames(t *testing.T) {
 }
 
 func TestSlurmBlocksOfNVL72AreNVLinkDomains(t *testing.T) {
-	f := nodeFile{errs: &errorList{}}
+	f := nodeFile{errs: &file.ErrorList{}}
 	err := f.read(strings.NewReader("BlockName=x Nodes=a\nBlockName=y Nodes=b\n"+
 		"NodeName=a,c Gres=gpu:nvidia_gb200:4\nNodeName=b Gres=gpu:b200:8"), "auto")
 	if err != nil {

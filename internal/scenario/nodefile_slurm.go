@@ -6,15 +6,16 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // SlurmCluster lists the nodes of a finished slurm.Cluster.
-func SlurmCluster(c *slurm.Cluster) Cluster {
-	out := Cluster{Levels: append(slices.Clone(c.Levels), hostLevel)}
+func SlurmCluster(c *slurm.Cluster) file.Cluster {
+	out := file.Cluster{Levels: append(slices.Clone(c.Levels), hostLevel)}
 	for _, n := range c.Nodes {
-		node := Node{Name: n.Name, GPUs: n.GPUs, GPUModel: n.GPUModel,
-			CPU: Milli(n.CPUs * topology.Milli), Memory: Bytes(n.Memory), Path: n.Path, NVLinkDomain: n.NVLinkDomain}
+		node := file.Node{Name: n.Name, GPUs: n.GPUs, GPUModel: n.GPUModel,
+			CPU: file.Milli(n.CPUs * topology.Milli), Memory: file.Bytes(n.Memory), Path: n.Path, NVLinkDomain: n.NVLinkDomain}
 		if n.Shards > 0 && n.GPUs > 0 {
 			node.Labels = map[string]string{shardsLabel: strconv.FormatInt(max(1, n.Shards/int64(n.GPUs)), 10)}
 		}
@@ -25,16 +26,16 @@ func SlurmCluster(c *slurm.Cluster) Cluster {
 }
 
 // addSlices lists a node's MIG slices, and beside them the GPUs that remain whole.
-func addSlices(node *Node, n *slurm.Node) {
+func addSlices(node *file.Node, n *slurm.Node) {
 	if n.Slices == nil {
 		return
 	}
-	node.Resources, node.GPUShares = map[string]Amount{}, map[string]Milli{}
+	node.Resources, node.GPUShares = map[string]file.Amount{}, map[string]file.Milli{}
 	for profile, s := range n.Slices {
-		node.Resources[migPrefix+profile], node.GPUShares[migPrefix+profile] = Amount(s.Count), Milli(s.Milli)
+		node.Resources[migPrefix+profile], node.GPUShares[migPrefix+profile] = file.Amount(s.Count), file.Milli(s.Milli)
 	}
 	if whole := n.GPUs - n.SlicedGPUs; whole > 0 {
-		node.Resources[topology.GPU.String()] = Amount(whole)
+		node.Resources[topology.GPU.String()] = file.Amount(whole)
 	}
 }
 

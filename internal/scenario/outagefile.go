@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // outageLog is a table of outages as it was read, such as the output of `sacctmgr -P show event`.
@@ -256,7 +257,7 @@ func (l *outageLog) length(cell, unit string) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if isDecimal(number) {
+	if file.IsDecimal(number) {
 		number += unit
 	} else {
 		l.withUnits = true

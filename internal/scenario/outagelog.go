@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"cmp"
-	"errors"
 	"io"
 	"slices"
 	"time"
@@ -12,26 +11,23 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
 const (
 	wholeDay      = int64(24 * time.Hour)
-	shortestBlock = Duration(time.Hour)
+	shortestBlock = file.Duration(time.Hour)
 )
 
 // readOutages sets Failures.Log, except for its beginning. It returns nil if there is none.
-func (r *resolver) readOutages(given *Failures) (log *outageLog) {
-	r.inputAt(at("failures", "trace"), at("failures", "sha256"), given.Trace, given.SHA256, func(shown string, in io.Reader) {
+func (r *resolver) readOutages(given *file.Failures) (log *outageLog) {
+	r.inputAt(decode.At("failures", "trace"), decode.At("failures", "sha256"), given.Trace, given.SHA256, func(shown string, in io.Reader) {
 		var err error
 		log, err = readOutageLog(in, shown)
-		if positioned, ok := errors.AsType[*decode.Error](err); ok {
-			r.errs.add(positioned)
-		} else if err != nil {
-			r.errs.add(decode.Errorf(shown, 0, 0, "", "%v", err))
-		}
+		r.errs.AddAll(shown, err)
 	})
-	if len(r.errs.list) > 0 {
+	if r.errs.Len() > 0 {
 		return nil
 	}
 	for _, warning := range log.warnings {
@@ -44,13 +40,13 @@ func (r *resolver) readOutages(given *Failures) (log *outageLog) {
 	out := &sim.OutageLog{Period: r.logPeriod(given, log), Repeat: given.Repeat, Block: int64(given.Resample)}
 	switch {
 	case given.Resample != 0 && given.Repeat:
-		r.fail(at("failures", "repeat"), "a resampled log never ends: expected either repeat or resample")
+		r.fail(decode.At("failures", "repeat"), "a resampled log never ends: expected either repeat or resample")
 	case given.Resample != 0 && (given.Resample < shortestBlock || out.Block > out.Period):
-		r.fail(at("failures", "resample"), "%s: expected from %s to the %s that the log covers", given.Resample, shortestBlock, Duration(out.Period))
+		r.fail(decode.At("failures", "resample"), "%s: expected from %s to the %s that the log covers", given.Resample, shortestBlock, file.Duration(out.Period))
 	}
 	log.merge(log.origin + out.Period)
 	slotOf, slots := r.assignSlots(given, log)
-	if len(r.errs.list) > 0 {
+	if r.errs.Len() > 0 {
 		return nil
 	}
 	for _, row := range log.rows {
@@ -64,7 +60,7 @@ func (r *resolver) readOutages(given *Failures) (log *outageLog) {
 }
 
 // logPeriod sets the origin of the log, and returns the time that it covers.
-func (r *resolver) logPeriod(given *Failures, log *outageLog) int64 {
+func (r *resolver) logPeriod(given *file.Failures, log *outageLog) int64 {
 	first, last, open := log.rows[0].from, int64(0), 0
 	for _, row := range log.rows {
 		first, last = min(first, row.from), max(last, row.from+1, row.to)
@@ -78,14 +74,14 @@ func (r *resolver) logPeriod(given *Failures, log *outageLog) int64 {
 	period := cmp.Or(int64(given.Period), (last-log.origin+wholeDay-1)/wholeDay*wholeDay)
 	switch {
 	case given.Period != 0 && given.Period < shortestCycle:
-		r.fail(at("failures", "period"), "%s: expected at least %s; a number without a unit is seconds", given.Period, shortestCycle)
+		r.fail(decode.At("failures", "period"), "%s: expected at least %s; a number without a unit is seconds", given.Period, shortestCycle)
 	case first-log.origin >= period:
-		r.fail(at("failures", "period"), "%s: the first outage begins later, at %s", given.Period, Duration(first-log.origin))
+		r.fail(decode.At("failures", "period"), "%s: the first outage begins later, at %s", given.Period, file.Duration(first-log.origin))
 	case last-log.origin > period:
 		r.warn("%s goes on for longer than failures.period, %s: the rest is left out", given.Trace, given.Period)
 	}
 	if open > 0 {
-		r.warn("%s has %s without an end, taken to last until the log ends after %s", given.Trace, text.Count(open, "outage"), Duration(period))
+		r.warn("%s has %s without an end, taken to last until the log ends after %s", given.Trace, text.Count(open, "outage"), file.Duration(period))
 	}
 	return period
 }
@@ -93,7 +89,7 @@ func (r *resolver) logPeriod(given *Failures, log *outageLog) int64 {
 // assignSlots gives each node of the log a position in r.nodeNames, and returns the number of
 // positions. A node that the cluster has keeps its own. The others are spread over the positions
 // that are left: all of them in the log of another cluster, else those beyond the cluster.
-func (r *resolver) assignSlots(given *Failures, log *outageLog) (slotOf map[string]int32, slots int) {
+func (r *resolver) assignSlots(given *file.Failures, log *outageLog) (slotOf map[string]int32, slots int) {
 	own := len(r.listedNames)
 	find := newNodeFinder(r.listedNames)
 	slotOf = map[string]int32{}
@@ -112,10 +108,10 @@ func (r *resolver) assignSlots(given *Failures, log *outageLog) (slotOf map[stri
 	slots = cmp.Or(given.TraceNodes, max(own, named))
 	switch {
 	case slots < named:
-		r.fail(at("failures", "traceNodes"), "%d: the log names %s", slots, text.Count(named, "node"))
+		r.fail(decode.At("failures", "traceNodes"), "%d: the log names %s", slots, text.Count(named, "node"))
 		return nil, 0
 	case limits.Nodes.Check(int64(slots)) != nil:
-		r.fail(at("failures", "traceNodes"), "the log would cover %v", limits.Nodes.Exceeded())
+		r.fail(decode.At("failures", "traceNodes"), "the log would cover %v", limits.Nodes.Exceeded())
 		return nil, 0
 	case given.TraceNodes == 0:
 		r.warn("%s", notice.Guessed("%s covers %s, of which %d fail; failures.traceNodes gives the number",
@@ -159,12 +155,12 @@ func (r *resolver) copies(slots int) (copies [][]int32) {
 	return copies
 }
 
-func (r *resolver) describeLog(given *Failures, log *outageLog, out *sim.OutageLog) {
+func (r *resolver) describeLog(given *file.Failures, log *outageLog, out *sim.OutageLog) {
 	const nodeDays = 1000
 	slots := len(out.Copies[0])
 	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(wholeDay))
 	r.assume("%s has %s on %s in %s: %.2f per 1,000 node-days", given.Trace,
-		text.Count(len(out.Outages), "outage"), text.Count(slots, "node"), Duration(out.Period), rate)
+		text.Count(len(out.Outages), "outage"), text.Count(slots, "node"), file.Duration(out.Period), rate)
 	if log.hasState {
 		r.assume("every event of %s counts as a failure that ends the node's pods, drains too", given.Trace)
 	}
@@ -195,12 +191,12 @@ func (r *resolver) alignOutages(log *outageLog, out *sim.OutageLog) {
 	end, last := out.Begin+out.Period, r.lastWork()
 	switch {
 	case end <= 0 || out.Begin > last:
-		r.fail(at("failures", "trace"), "the log begins on %s and covers %s, which is outside the run from %s: set failures.start, repeat or resample",
-			time.Unix(0, log.origin).UTC().Format(time.DateOnly), Duration(out.Period), start.Format(time.DateOnly))
+		r.fail(decode.At("failures", "trace"), "the log begins on %s and covers %s, which is outside the run from %s: set failures.start, repeat or resample",
+			time.Unix(0, log.origin).UTC().Format(time.DateOnly), file.Duration(out.Period), start.Format(time.DateOnly))
 	case end < last:
-		r.warn("no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", Duration(end), given.Trace)
+		r.warn("no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", file.Duration(end), given.Trace)
 	case out.Begin >= wholeDay:
-		r.warn("no node fails before %s, where %s begins", Duration(out.Begin), given.Trace)
+		r.warn("no node fails before %s, where %s begins", file.Duration(out.Begin), given.Trace)
 	}
 }
 
@@ -209,9 +205,9 @@ func (r *resolver) logStart(log *outageLog) time.Time {
 	start, _, err := log.table.Date(r.Failures.Start)
 	switch {
 	case !log.dated:
-		r.fail(at("failures", "start"), "the log has no dates: its times count from time 0")
+		r.fail(decode.At("failures", "start"), "the log has no dates: its times count from time 0")
 	case err != nil || start.Year() < 1980 || start.Year() > 2069:
-		r.fail(at("failures", "start"), "%s: expected a date such as 2025-03-01 or 2025-03-01T12:00:00", decode.Quote(r.Failures.Start))
+		r.fail(decode.At("failures", "start"), "%s: expected a date such as 2025-03-01 or 2025-03-01T12:00:00", decode.Quote(r.Failures.Start))
 	default:
 		return start
 	}

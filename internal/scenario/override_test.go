@@ -1,21 +1,25 @@
 package scenario
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // overrides parses a mapping of paths to values, positioned in study.yaml.
-func overrides(t *testing.T, text string) []Override {
-	root, err := document("study.yaml", []byte(text), "overrides")
+func overrides(t *testing.T, text string) []file.Override {
+	root, err := rootOf(text)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var list []Override
+	var list []file.Override
 	for i := 0; i < len(root.Content); i += 2 {
-		list = append(list, Override{Value{"study.yaml", root.Content[i]}, Value{"study.yaml", root.Content[i+1]}})
+		list = append(list, file.Override{Path: file.Value{Origin: "study.yaml", Node: root.Content[i]}, Value: file.Value{Origin: "study.yaml", Node: root.Content[i+1]}})
 	}
 	return list
 }
@@ -23,14 +27,14 @@ func overrides(t *testing.T, text string) []Override {
 // with applies the overrides in the first part of text to the scenario in the second.
 func with(t *testing.T, text string) string {
 	given, scenario, _ := strings.Cut(text, "===\n")
-	f, err := Parse("s.yaml", []byte(withHeader(scenario)))
+	f, err := file.Parse("s.yaml", []byte(withHeader(scenario)))
 	if err != nil {
 		return errorText(err, "")
 	}
 	before := written(t, f)
 	changed, err := f.With(overrides(t, given)...)
 	if err == nil {
-		_, err = changed.Resolve("testdata/files")
+		_, err = Resolve(changed, "testdata/files")
 	}
 	if now := written(t, f); now != before {
 		t.Errorf("the file itself has changed to\n%s", now)
@@ -42,8 +46,8 @@ func with(t *testing.T, text string) string {
 }
 
 // written formats a file without the fields that withHeader adds.
-func written(t *testing.T, f *File) string {
-	b, err := yaml.Marshal(f.root)
+func written(t *testing.T, f *file.File) string {
+	b, err := yaml.Marshal(f.Node(nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,12 +64,12 @@ func written(t *testing.T, f *File) string {
 func TestWithHash(t *testing.T) {
 	resolve := func(text string, set ...[2]string) *Scenario {
 		t.Helper()
-		f, err := Parse("s.yaml", []byte(withHeader(text)))
+		f, err := file.Parse("s.yaml", []byte(withHeader(text)))
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, s := range set {
-			o, err := Set("--set", s[0], s[1])
+			o, err := file.Set("--set", s[0], s[1])
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -73,7 +77,7 @@ func TestWithHash(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		s, err := f.Resolve("testdata/files")
+		s, err := Resolve(f, "testdata/files")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -94,7 +98,7 @@ func TestWithHash(t *testing.T) {
 func TestFingerprint(t *testing.T) {
 	of := func(text string) string {
 		t.Helper()
-		f, err := Parse("s.yaml", []byte(withHeader(text)))
+		f, err := file.Parse("s.yaml", []byte(withHeader(text)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -120,7 +124,7 @@ func TestValueString(t *testing.T) {
 		"{name: &a gang, as: *a}":      "{name: &a gang, as: *a}",
 		"a: |\n  two\n  lines\nb: 'x'": `{a: "two\nlines\n", b: 'x'}`,
 	} {
-		v, err := ParseValue("--set", text)
+		v, err := file.ParseValue("--set", text)
 		if err != nil {
 			t.Errorf("%s: %v", text, err)
 		} else if got := v.String(); got != want {
@@ -131,7 +135,7 @@ func TestValueString(t *testing.T) {
 		"":      "--set: empty: expected a value",
 		"[1, 2": "--set: not valid YAML: did not find expected ',' or ']'",
 	} {
-		if _, err := ParseValue("--set", text); err == nil || err.Error() != want {
+		if _, err := file.ParseValue("--set", text); err == nil || err.Error() != want {
 			t.Errorf("%q: %v, expected %s", text, err, want)
 		}
 	}
@@ -143,22 +147,33 @@ func FuzzWith(f *testing.F) {
 	f.Add("workload.jobs[a].gpus", "16")
 	f.Add("policy", "{name: gang, as: x}")
 	f.Add("cluster..x[", "&a [*a]")
-	base, err := Parse("s.yaml", []byte(withHeader("policies: [gang, {name: gang, as: b}]\ntiming: kubernetes")))
+	base, err := file.Parse("s.yaml", []byte(withHeader("policies: [gang, {name: gang, as: b}]\ntiming: kubernetes")))
 	if err != nil {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, path, value string) {
-		o, err := Set("--set", path, value)
+		o, err := file.Set("--set", path, value)
 		if err != nil {
 			return
 		}
 		changed, err := base.With(o)
 		if err == nil {
-			_, err = changed.Resolve("testdata/files")
+			_, err = Resolve(changed, "testdata/files")
 		}
-		if errs, ok := err.(Errors); err != nil && (!ok || len(errs) == 0) {
+		if errs, ok := err.(decode.Errors); err != nil && (!ok || len(errs) == 0) {
 			t.Errorf("%s=%s: not a list of errors: %v", path, value, err)
 		}
 		_ = o.Value.String()
 	})
+}
+
+// rootOf returns the YAML of a text as a study would hold it, with its long lists packed.
+func rootOf(text string) (*yaml.Node, error) {
+	for doc, err := range decode.Documents("study.yaml", text, "jobs") {
+		if err != nil {
+			return nil, err
+		}
+		return doc.Content[0], nil
+	}
+	return nil, errors.New("the text is empty")
 }

@@ -5,21 +5,24 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 )
 
 const twoQueues = "queues: [{name: a, quota: {gpu: 8}}, {name: b.c, quota: {gpu: 8}}]\n" +
 	"workload: {jobs: [{id: j, queue: a, gpus: 1, duration: 1m}]}\n"
 
 // withPolicy parses a scenario with one policy, and applies overrides of its parameters.
-func withPolicy(policy string, sets ...string) (*File, error) {
-	f, err := Parse("s.yaml", []byte(withHeader(twoQueues+"policies:\n- "+policy)))
+func withPolicy(policy string, sets ...string) (*file.File, error) {
+	f, err := file.Parse("s.yaml", []byte(withHeader(twoQueues+"policies:\n- "+policy)))
 	if err != nil {
 		return nil, err
 	}
-	var list []Override
+	var list []file.Override
 	for _, set := range sets {
 		path, value, _ := strings.Cut(set, "=")
-		o, err := Set("--set", "policies[0]."+path, value)
+		o, err := file.Set("--set", "policies[0]."+path, value)
 		if err != nil {
 			return nil, err
 		}
@@ -29,12 +32,12 @@ func withPolicy(policy string, sets ...string) (*File, error) {
 }
 
 // parameters returns what a manifest records of the first policy.
-func parameters(t *testing.T, f *File, err error) map[string]string {
+func parameters(t *testing.T, f *file.File, err error) map[string]string {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve(".")
+	s, err := Resolve(f, ".")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,7 +94,7 @@ func TestPackedFormsAgree(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				again, err := Parse("again.yaml", written)
+				again, err := file.Parse("again.yaml", written)
 				if read := parameters(t, again, err); !maps.Equal(got, read) {
 					t.Errorf("%v, but %v after reading\n%s", got, read, written)
 				}
@@ -126,7 +129,7 @@ func TestPackedErrors(t *testing.T) {
 	} {
 		f, err := withPolicy(c.policy, strings.Fields(c.set)...)
 		if err == nil {
-			_, err = f.Resolve(".")
+			_, err = Resolve(f, ".")
 		}
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s with %q: %v, expected %s", c.policy, c.set, err, c.want)
@@ -143,7 +146,7 @@ func TestRangesOfPolicyParameters(t *testing.T) {
 		"policies[yunikorn].timeout":                    {"30s", "1m", "1m30s"},
 		"policies[yunikorn].queues[a].preemption.delay": {"30s", "1m", "1m30s"},
 	} {
-		got, err := Steps(path, want[0], want[2], want[0], 10)
+		got, err := matrix.Steps(path, want[0], want[2], want[0], 10)
 		if err != nil || !slices.Equal(got, want) {
 			t.Errorf("%s: %v, %v; expected %v", path, got, err, want)
 		}

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -22,16 +24,16 @@ type podSplit struct {
 }
 
 // podSplitOf returns the split for trace jobs: by node size, unless workload.gang overrides it.
-func (r *resolver) podSplitOf(gang *Gang) podSplit {
+func (r *resolver) podSplitOf(gang *file.Gang) podSplit {
 	c := podSplit{size: r.nodeGPUs(), perGPU: workloads.PerGPU(), defaulted: true}
 	if gang == nil {
 		return c
 	}
 	if gang.Pods != 0 && gang.GPUsPerPod == 0 {
-		r.fail(at("workload", "gang"), "gpusPerPod is missing: expected it beside pods")
+		r.fail(decode.At("workload", "gang"), "gpusPerPod is missing: expected it beside pods")
 	}
 	if gang.CPUPerGPU > maxPerGPU || gang.MemoryPerGPU > maxPerGPU {
-		r.fail(at("workload", "gang"), "cpuPerGPU or memoryPerGPU is too large")
+		r.fail(decode.At("workload", "gang"), "cpuPerGPU or memoryPerGPU is too large")
 		return c
 	}
 	c.size, c.pods = cmp.Or(int64(gang.GPUsPerPod), c.size), gang.Pods

@@ -9,12 +9,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	_ "github.com/gangplan/gangplan/policies/all" // a scenario may name any shipped scheduler
 	"github.com/gangplan/gangplan/topology"
-	"gopkg.in/yaml.v3"
 )
 
 // resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
@@ -28,12 +27,12 @@ func (r *resolver) resolvePolicies() {
 		return
 	}
 	if len(r.File.Policies) == 0 {
-		r.fail(at("policies"), "the list is empty: expected some of %s", strings.Join(policies.Names(), ", "))
+		r.fail(decode.At("policies"), "the list is empty: expected some of %s", strings.Join(policies.Names(), ", "))
 	}
 	for i := range r.File.Policies {
-		r.resolvePolicy(at("policies", i), &r.File.Policies[i])
+		r.resolvePolicy(decode.At("policies", i), &r.File.Policies[i])
 	}
-	if len(r.errs.list) == 0 { // a policy may panic on invalid parameters
+	if r.errs.Len() == 0 { // a policy may panic on invalid parameters
 		r.out.Policies = r.out.packed(r.out.Policies)
 	}
 }
@@ -61,7 +60,7 @@ func (s *Scenario) policyNotes() (notes []string) {
 	return notes
 }
 
-func (r *resolver) resolvePolicy(p path, given *Policy) {
+func (r *resolver) resolvePolicy(p decode.Path, given *file.Policy) {
 	d, ok := policies.Lookup(given.Name)
 	if !ok {
 		names := policies.Names()
@@ -81,13 +80,13 @@ func (r *resolver) resolvePolicy(p path, given *Policy) {
 	r.out.Policies = append(r.out.Policies, c)
 }
 
-func (r *resolver) checkParam(p path, d *policies.Declaration, name, value string) {
+func (r *resolver) checkParam(p decode.Path, d *policies.Declaration, name, value string) {
 	known := []string{"as"}
 	for _, param := range d.Params {
 		known = append(known, param.Name)
 		if param.Name == name {
 			if err := d.Check(name, value); err != nil && len(param.Values) == 0 {
-				r.failParam(p.To(name), &param, errors.Unwrap(err))
+				r.errs.Add(r.ParamError(p.To(name), &param, errors.Unwrap(err)))
 			} else if err != nil {
 				r.fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), text.Hint(value, param.Values))
 			}
@@ -97,40 +96,26 @@ func (r *resolver) checkParam(p path, d *policies.Declaration, name, value strin
 	r.fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), text.Hint(name, known))
 }
 
-// failParam reports an error of a parameter's validator. In a list or a mapping it points to the
-// setting at fault.
-func (r *resolver) failParam(p path, param *policies.Param, err error) {
-	n := decode.Resolve(decode.Find(r.root, p))
-	if n != nil && n.Kind != yaml.ScalarNode && param.Packing.Form != clauses.Single {
-		if value := newDecoder(r.File).readPacked(param.Packing.Form, n); value != nil {
-			n = cmp.Or(value.blame(param.Validate, err), n)
-			r.errs.add(decode.Errorf(r.nameOf(n), n.Line, n.Column, decode.Dotted(p), "%v", err))
-			return
-		}
-	}
-	r.fail(p, "%v", err)
-}
-
 // checkLevels checks parameters that name a level. The requested level must not be below the leaf.
 func (r *resolver) checkLevels() {
 	for _, label := range sortedKeys(r.File.Cluster.LevelLabels) {
-		r.checkLevel(at("cluster", "levelLabels", label), r.File.Cluster.LevelLabels[label])
+		r.checkLevel(decode.At("cluster", "levelLabels", label), r.File.Cluster.LevelLabels[label])
 	}
 	for i, c := range r.out.Policies {
-		before := len(r.errs.list)
+		before := r.errs.Len()
 		for _, param := range c.Declaration.Params {
 			if level, ok := c.Params[param.Name]; ok && param.Level {
-				r.checkLevel(at("policies", i, param.Name), level)
+				r.checkLevel(decode.At("policies", i, param.Name), level)
 			}
 		}
 		level, leaf := c.Params["level"], c.Params["leaf"]
-		if len(r.errs.list) == before && level != "" && leaf != "" && r.cluster.Level(level) > r.cluster.Level(leaf) {
-			r.fail(at("policies", i, "level"), "%s: expected a level that is not below the leaf, %s", decode.Quote(level), leaf)
+		if r.errs.Len() == before && level != "" && leaf != "" && r.cluster.Level(level) > r.cluster.Level(leaf) {
+			r.fail(decode.At("policies", i, "level"), "%s: expected a level that is not below the leaf, %s", decode.Quote(level), leaf)
 		}
 	}
 }
 
-func (r *resolver) checkLevel(p path, level string) {
+func (r *resolver) checkLevel(p decode.Path, level string) {
 	if r.cluster.Level(level) < 0 {
 		r.fail(p, "%s", unknownLevel(level, r.cluster))
 	}
@@ -153,7 +138,7 @@ func (s *Scenario) UsualPolicy() string {
 		return first.Label
 	}
 	name := "gang"
-	if slices.ContainsFunc(s.file.Flavors, func(f Flavor) bool { return f.TopologyName != "" }) {
+	if slices.ContainsFunc(s.file.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" }) {
 		name = "gang-topology"
 	}
 	at := slices.IndexFunc(s.Policies, func(c PolicyChoice) bool { return c.Name == name })

@@ -9,13 +9,6 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Prices turn the idle GPU-hours of the measurement window into money.
-type Prices struct {
-	Currency string `yaml:"currency"` // shown with costs, such as USD
-	// GPU model: price of one GPU for one hour. The key `default` covers the models not listed
-	GPUHour map[string]float64 `yaml:"gpuHour,required"`
-}
-
 const (
 	otherModels  = "default"
 	highestPrice = 1e12 // keeps every cost finite
@@ -28,7 +21,7 @@ func (r *resolver) resolvePrices() {
 	given, models := r.Prices.GPUHour, r.cluster.Models
 	for _, model := range sortedKeys(given) {
 		if price := given[model]; price < 0 || price > highestPrice {
-			r.fail(at("prices", "gpuHour", model), "%g: expected a price from 0 to %g", price, highestPrice)
+			r.fail(decode.At("prices", "gpuHour", model), "%g: expected a price from 0 to %g", price, highestPrice)
 		} else if model != otherModels && !slices.Contains(models, model) {
 			r.warn("the price of %s is not used: the GPU models of the cluster are %s%s",
 				decode.Quote(model), strings.Join(models, ", "), text.Hint(model, models))
@@ -41,7 +34,7 @@ func (r *resolver) resolvePrices() {
 			price, ok = given[otherModels]
 		}
 		if !ok {
-			r.fail(at("prices", "gpuHour"), "the GPU model %s has no price: add it, or %s", decode.Quote(model), otherModels)
+			r.fail(decode.At("prices", "gpuHour"), "the GPU model %s has no price: add it, or %s", decode.Quote(model), otherModels)
 		}
 		prices.GPUHour = append(prices.GPUHour, price)
 	}

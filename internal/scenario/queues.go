@@ -4,12 +4,10 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// defaultQueue is the queue of a scenario that names none.
-const defaultQueue = "default"
 
 // OneQueue is the assumption that a generated scenario states while it has no queues.
 const OneQueue = "one queue for all jobs, without quotas for tenants"
@@ -18,19 +16,19 @@ const OneQueue = "one queue for all jobs, without quotas for tenants"
 func (r *resolver) resolveQueues() {
 	r.resolveFlavors()
 	if r.Queues == nil && len(r.Flavors) > 0 {
-		r.fail(at("flavors"), "expected queues that give quota for them")
+		r.fail(decode.At("flavors"), "expected queues that give quota for them")
 	}
 	if r.Queues == nil {
-		r.out.Config.Queues = []quota.Queue{r.wholeCluster(defaultQueue)}
+		r.out.Config.Queues = []quota.Queue{r.wholeCluster(file.DefaultQueue)}
 		r.scalesQuotas() // only checks the field, since this quota always follows the cluster
 		return
 	}
 	if len(r.Queues) == 0 {
-		r.fail(at("queues"), "the list is empty: expected queues, or leave the field out for one that covers the cluster")
+		r.fail(decode.At("queues"), "the list is empty: expected queues, or leave the field out for one that covers the cluster")
 	}
 	for i := range r.Queues {
-		p := at("queues", i)
-		if slices.ContainsFunc(r.Queues[:i], func(q Queue) bool { return q.Name == r.Queues[i].Name }) {
+		p := decode.At("queues", i)
+		if slices.ContainsFunc(r.Queues[:i], func(q file.Queue) bool { return q.Name == r.Queues[i].Name }) {
 			r.fail(p.To("name"), "%s is the name of another queue too", decode.Quote(r.Queues[i].Name))
 		}
 		r.out.Config.Queues = append(r.out.Config.Queues, r.resolveQueue(p, &r.Queues[i]))
@@ -40,7 +38,7 @@ func (r *resolver) resolveQueues() {
 	r.resolveLocalQueues()
 }
 
-func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
+func (r *resolver) resolveQueue(p decode.Path, given *file.Queue) quota.Queue {
 	q := quota.Queue{Name: given.Name}
 	switch {
 	case given.ResourceGroups != nil:
@@ -67,7 +65,7 @@ func (r *resolver) resolveQueue(p path, given *Queue) quota.Queue {
 }
 
 // noShortForm rejects quota and its limits next to resourceGroups.
-func (r *resolver) noShortForm(p path, long string, given ...*Quota) {
+func (r *resolver) noShortForm(p decode.Path, long string, given ...*file.Quota) {
 	for i, name := range []string{"quota", "borrowingLimit", "lendingLimit"} {
 		if given[i] != nil {
 			r.fail(p.To(name), "expected it in each flavor of %s", long)
@@ -75,7 +73,7 @@ func (r *resolver) noShortForm(p path, long string, given ...*Quota) {
 	}
 }
 
-func (r *resolver) resolveQuota(p path, given *Quota) (nominal quota.Amounts, covers [4]bool) {
+func (r *resolver) resolveQuota(p decode.Path, given *file.Quota) (nominal quota.Amounts, covers [4]bool) {
 	set := func(resource topology.Resource, n *int64) {
 		if n != nil {
 			nominal[resource], covers[resource] = *n, true

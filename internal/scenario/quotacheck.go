@@ -6,32 +6,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Resources selects which requests need quota, as in Kueue's Configuration.
-type Resources struct {
-	// both work with every version. Kueue and imported clusters block by default; one of
-	// IgnoreUndeclared, BlockUndeclared
-	QuotaCheckStrategy string `yaml:"quotaCheckStrategy"`
-	// `gpu`, or prefixes of the names of resources
-	ExcludeResourcePrefixes []string         `yaml:"excludeResourcePrefixes"`
-	Transformations         []Transformation `yaml:"transformations"`
-	// the resource that gpu, gpus and gpusPerPod count; default: `nvidia.com/gpu`
-	GPU       string   `yaml:"gpu"`
-	QuotaOnly []string `yaml:"quotaOnly"` // extended resources that nodes need not offer
-}
-
-// Transformation charges a request to the quota of other resources.
-type Transformation struct {
-	Input      string           `yaml:"input,required"`
-	Strategy   string           `yaml:"strategy"`   // one of Retain, Replace
-	MultiplyBy string           `yaml:"multiplyBy"` // a resource whose request multiplies the outputs
-	Outputs    map[string]Milli `yaml:"outputs"`    // per unit of input, rounded up per pod
-}
-
-func (c *Resources) excludes(name string) bool {
+func excludes(c *file.Resources, name string) bool {
 	return slices.ContainsFunc(c.ExcludeResourcePrefixes, func(prefix string) bool {
 		return prefix != "gpu" && strings.HasPrefix(name, prefix)
 	})
@@ -54,12 +34,6 @@ func (r *resolver) looksExtended(name string) bool {
 	return r.File.Cluster.Imported || strings.ContainsAny(name, "./-_")
 }
 
-// The values of resources.quotaCheckStrategy.
-const (
-	IgnoreUndeclared = "IgnoreUndeclared"
-	BlockUndeclared  = "BlockUndeclared"
-)
-
 // resolveQuotaCheck reads resources. Scenarios usually list only the quota of interest, so Kueue's
 // default, BlockUndeclared, is opt-in.
 func (r *resolver) resolveQuotaCheck() {
@@ -69,19 +43,19 @@ func (r *resolver) resolveQuotaCheck() {
 		return
 	}
 	check := &r.out.Config.Check
-	check.BlockUndeclared = enum(r, at("resources", "quotaCheckStrategy"), given.QuotaCheckStrategy, []string{IgnoreUndeclared, BlockUndeclared}, false, true)
-	if given.QuotaCheckStrategy == IgnoreUndeclared && len(given.ExcludeResourcePrefixes) > 0 {
-		r.fail(at("resources", "excludeResourcePrefixes"), "expected none beside quotaCheckStrategy %s, as in Kueue", IgnoreUndeclared)
+	check.BlockUndeclared = enum(r, decode.At("resources", "quotaCheckStrategy"), given.QuotaCheckStrategy, []string{file.IgnoreUndeclared, file.BlockUndeclared}, false, true)
+	if given.QuotaCheckStrategy == file.IgnoreUndeclared && len(given.ExcludeResourcePrefixes) > 0 {
+		r.fail(decode.At("resources", "excludeResourcePrefixes"), "expected none beside quotaCheckStrategy %s, as in Kueue", file.IgnoreUndeclared)
 	}
 	for i, t := range given.Transformations {
-		enum(r, at("resources", "transformations", i, "strategy"), t.Strategy, []string{"Retain", "Replace"}, false, true)
-		if slices.ContainsFunc(given.Transformations[:i], func(o Transformation) bool { return o.Input == t.Input }) {
-			r.fail(at("resources", "transformations", i, "input"), "%s is the input of another transformation too", decode.Quote(t.Input))
+		enum(r, decode.At("resources", "transformations", i, "strategy"), t.Strategy, []string{"Retain", "Replace"}, false, true)
+		if slices.ContainsFunc(given.Transformations[:i], func(o file.Transformation) bool { return o.Input == t.Input }) {
+			r.fail(decode.At("resources", "transformations", i, "input"), "%s is the input of another transformation too", decode.Quote(t.Input))
 		}
 	}
 	for i, prefix := range given.ExcludeResourcePrefixes {
 		if !r.exclude(prefix) && !r.looksExtended(prefix) {
-			r.fail(at("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s%s", decode.Quote(prefix),
+			r.fail(decode.At("resources", "excludeResourcePrefixes", i), "%s: expected the start of the name of a resource, %s%s", decode.Quote(prefix),
 				strings.Join(quotaNames, ", "), text.Hint(prefix, quotaNames))
 		}
 	}

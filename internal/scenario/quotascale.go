@@ -4,14 +4,16 @@ import (
 	"math"
 	"regexp"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // scalesQuotas reads scale.quotas.
 func (r *resolver) scalesQuotas() bool {
-	return enum(r, at("scale", "quotas"), r.Scale.Quotas, []string{"fixed", "proportional"}, false, true)
+	return enum(r, decode.At("scale", "quotas"), r.Scale.Quotas, []string{"fixed", "proportional"}, false, true)
 }
 
 // quotaFactor returns the factor by which scale.quotas changes every quota. Spares bring no quota, as they
@@ -28,9 +30,6 @@ func (r *resolver) quotaFactor() float64 {
 	}
 	return float64(after) / float64(before)
 }
-
-// GrowsQuotas reports whether quotas change in proportion to the cluster.
-func (s *Scale) GrowsQuotas() bool { return s.Quotas == "proportional" }
 
 const quotasFollow = "quotas change in proportion to the cluster's GPUs"
 
@@ -65,9 +64,9 @@ func (r *resolver) scaleQuotas() {
 var statesAmount = regexp.MustCompile(`\b(capability|deserved|guarantee|guaranteed|max)\b`)
 
 // scaledLimits returns the limits of a Slurm account, user or QOS, in which GrpTRES is the quota.
-func (r *resolver) scaledLimits(given *SlurmLimits) slurmsite.Limits {
-	limits, factor := given.limits(), r.quotaFactor()
-	if factor == 1 || given.GrpTRES == (SlurmTRES{}) {
+func (r *resolver) scaledLimits(given *file.SlurmLimits) slurmsite.Limits {
+	limits, factor := limitsOf(given), r.quotaFactor()
+	if factor == 1 || given.GrpTRES == (file.SlurmTRES{}) {
 		return limits
 	}
 	r.assume(quotasFollow)

@@ -3,66 +3,41 @@ package scenario
 import (
 	"math"
 	"slices"
-	"strings"
 
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Vary is With for one point of a comparison. If the overrides change the network, durations remain
-// those of f's fabric and cluster, unless the scenario names another reference.
-func (f *File) Vary(overrides ...Override) (*File, error) {
-	out, err := f.With(overrides...)
-	if err != nil {
-		return nil, err
-	}
-	sets := func(field string) bool {
-		return slices.ContainsFunc(overrides, func(o Override) bool {
-			return strings.HasPrefix(o.Path.String()+".", field+".")
-		})
-	}
-	if sets("fabric") || out.Fabric != nil && out.Cluster.nvlinkHosts() != f.Cluster.nvlinkHosts() {
-		out.base, out.ownCluster = f, sets("cluster")
-	}
-	return out, nil
-}
-
-func (c *Cluster) nvlinkHosts() int {
-	if c.Synthetic == nil {
-		return 1
-	}
-	return max(1, int(c.Synthetic.NVLinkHosts))
-}
-
 // resolveReference compiles the fabric on which durations hold.
 func (r *resolver) resolveReference() {
+	base, _ := r.Base()
 	switch {
 	case r.Fabric == nil:
 		if r.Reference != nil {
 			r.warn("reference has no effect without fabric")
 		}
 	case r.Reference != nil:
-		r.compileReference(&File{Fabric: &r.Reference.Fabric, name: r.name, foreign: r.foreign,
-			root: decode.Find(r.root, at("reference"))}, r.Reference.Cluster)
+		r.compileReference(r.OfReference(), r.Reference.Cluster)
 		r.assume("durations hold on the reference fabric, %s", r.Reference.Fabric.Profile)
-	case r.base == nil:
-	case r.base.Fabric == nil:
+	case base == nil:
+	case base.Fabric == nil:
 		r.warn("the base scenario has no fabric, so a well-placed job takes its duration on any: " +
 			"set fabric or reference.fabric there to compare networks")
 	default:
-		r.compileReference(new(*r.base), nil)
-		r.assume("durations hold on the base scenario's fabric, %s", r.base.Fabric.Profile)
+		r.compileReference(new(*base), nil)
+		r.assume("durations hold on the base scenario's fabric, %s", base.Fabric.Profile)
 	}
 }
 
 // compileReference resolves the fabric of f on a cluster, which is by default the base scenario's.
-func (r *resolver) compileReference(f *File, cluster *Cluster) {
+func (r *resolver) compileReference(f *file.File, cluster *file.Cluster) {
 	sub := &resolver{File: f, open: r.open, cluster: r.cluster, out: Scenario{Config: &sim.Config{}}}
-	if cluster == nil && r.ownCluster {
-		cluster = &r.base.Cluster
+	base, ownCluster := r.Base()
+	if cluster == nil && ownCluster {
+		cluster = &base.Cluster
 	}
 	if cluster != nil {
 		f.Cluster = *cluster
@@ -70,7 +45,7 @@ func (r *resolver) compileReference(f *File, cluster *Cluster) {
 	if cluster == nil || sub.resolveCluster() {
 		sub.resolveFabric()
 	}
-	r.errs.list = append(r.errs.list, sub.errs.list...)
+	r.errs.AddAll("", sub.errs.Err(f.Origin()))
 	compiled := sub.out.Config.Fabric
 	if compiled == nil {
 		return
@@ -132,7 +107,7 @@ func (r *resolver) noteOwnReference(jobs *joblist.List) {
 	for _, j := range jobs.All() {
 		modelled = modelled || j.Model != nil
 	}
-	if modelled && (listed == nil || slices.ContainsFunc(listed, func(j Job) bool { return j.Steps == 0 })) {
+	if modelled && (listed == nil || slices.ContainsFunc(listed, func(j file.Job) bool { return j.Steps == 0 })) {
 		r.assume("durations hold on this fabric, whatever its speed; reference.fabric names another")
 	}
 }

@@ -15,6 +15,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -27,8 +29,8 @@ const referenceDir = "../../docs/reference/"
 func TestReference(t *testing.T) {
 	docs := readComments(t)
 	page := strings.NewReplacer(
-		"{{scenario}}", docs.markdown(reflect.TypeFor[File]()),
-		"{{study}}", docs.markdown(reflect.TypeFor[Study]()),
+		"{{scenario}}", docs.markdown(reflect.TypeFor[file.File]()),
+		"{{study}}", docs.markdown(reflect.TypeFor[matrix.Study]()),
 	).Replace(readText(t, "testdata/reference.md.tmpl"))
 	for name, want := range map[string]string{
 		"scenario.md":          page,
@@ -50,7 +52,8 @@ func TestReference(t *testing.T) {
 type comments map[string]string
 
 func readComments(t *testing.T) comments {
-	names, _ := filepath.Glob("*.go")
+	names, _ := filepath.Glob("file/*.go")
+	names = append(names, "matrix/study.go")
 	docs := comments{}
 	add := func(key, text string) { docs[key] = strings.Join(strings.Fields(text), " ") }
 	for _, name := range names {
@@ -82,12 +85,12 @@ func enumTables() map[string][]string {
 		kueue = append(kueue, v.Release, v.Minor)
 	}
 	return map[string][]string{
-		"File.APIVersion":     {APIVersion},
-		"File.Kind":           {Kind},
+		"File.APIVersion":     {file.APIVersion},
+		"File.Kind":           {file.Kind},
 		"File.Kueue":          kueue,
-		"Study.APIVersion":    {APIVersion},
-		"Study.Kind":          {StudyKind},
-		"Study.Keep":          Keeps,
+		"Study.APIVersion":    {file.APIVersion},
+		"Study.Kind":          {matrix.StudyKind},
+		"Study.Keep":          matrix.Keeps,
 		"Fabric.Profile":      append(fabric.Names(), customProfile),
 		"Fabric.Algorithm":    fabric.Algorithms,
 		"Models.Mix":          workloads.Mixes(),
@@ -105,10 +108,10 @@ type fieldDoc struct {
 	enum                  []string
 }
 
-func (c comments) field(t reflect.Type, f *field) fieldDoc {
-	name := t.FieldByIndex(f.index).Name
-	if len(f.index) > 1 {
-		t = t.Field(f.index[0]).Type // an inline struct
+func (c comments) field(t reflect.Type, f *file.Field) fieldDoc {
+	name := t.FieldByIndex(f.Index).Name
+	if len(f.Index) > 1 {
+		t = t.Field(f.Index[0]).Type // an inline struct
 	}
 	key := t.Name() + "." + name
 	doc := fieldDoc{enum: enumTables()[key]}
@@ -124,7 +127,7 @@ func (c comments) field(t reflect.Type, f *field) fieldDoc {
 	if key == "File.Kueue" {
 		doc.defaultValue = kueueversion.Default().Release
 	}
-	if doc.defaultValue == "" && doc.enum != nil && !f.required {
+	if doc.defaultValue == "" && doc.enum != nil && !f.Required {
 		doc.defaultValue = doc.enum[0]
 	}
 	return doc
@@ -139,7 +142,7 @@ func structsUnder(t reflect.Type, found []reflect.Type) []reflect.Type {
 	if t.Kind() == reflect.Map {
 		t = t.Elem()
 	}
-	if t = structUnder(t); t == nil || t == reflect.TypeFor[Value]() || slices.Contains(found, t) {
+	if t = file.StructUnder(t); t == nil || t == reflect.TypeFor[file.Value]() || slices.Contains(found, t) {
 		return found
 	}
 	found = append(found, t)
@@ -158,40 +161,40 @@ func (c comments) markdown(root reflect.Type) string {
 			fmt.Fprintf(&b, "\n### %s\n\n%s\n", t.Name(), c[t.Name()])
 		}
 		b.WriteString("\n|Field|Type|Default|Meaning|\n|---|---|---|---|\n")
-		s := schemaOf(t)
-		for _, f := range s.fields {
-			if len(f.index) == 1 {
+		s := file.SchemaOf(t)
+		for _, f := range s.Fields {
+			if len(f.Index) == 1 {
 				b.WriteString(c.row(t, &f))
-			} else if f.index[1] == 0 {
-				fmt.Fprintf(&b, "|*inline*|%s||all its fields|\n", typeName(t.Field(f.index[0]).Type))
+			} else if f.Index[1] == 0 {
+				fmt.Fprintf(&b, "|*inline*|%s||all its fields|\n", typeName(t.Field(f.Index[0]).Type))
 			}
 		}
-		if s.rest != nil {
-			doc := c.field(t, s.rest)
-			fmt.Fprintf(&b, "|*other keys*|%s|%s|%s|\n", typeName(s.rest.typ.Elem()), doc.defaultValue, doc.meaning)
+		if s.Rest != nil {
+			doc := c.field(t, s.Rest)
+			fmt.Fprintf(&b, "|*other keys*|%s|%s|%s|\n", typeName(s.Rest.Type.Elem()), doc.defaultValue, doc.meaning)
 		}
-		if t == reflect.TypeFor[WaitForPodsReady]() {
+		if t == reflect.TypeFor[file.WaitForPodsReady]() {
 			b.WriteString(versionDefaults())
 		}
-		if t == reflect.TypeFor[Event]() {
+		if t == reflect.TypeFor[file.Event]() {
 			b.WriteString(actionTable())
 		}
 	}
 	return b.String()
 }
 
-func (c comments) row(t reflect.Type, f *field) string {
-	doc, name, typ := c.field(t, f), "`"+f.name+"`", typeName(f.typ)
-	if f.alias != "" {
-		name += " or `" + f.alias + "`"
+func (c comments) row(t reflect.Type, f *file.Field) string {
+	doc, name, typ := c.field(t, f), "`"+f.Name+"`", typeName(f.Type)
+	if f.Alias != "" {
+		name += " or `" + f.Alias + "`"
 	}
-	if short := schemaOf(t).short; short != nil && short.name == f.name {
+	if short := file.SchemaOf(t).Short; short != nil && short.Name == f.Name {
 		doc.meaning = joinParts("*short form*", doc.meaning)
 	}
 	if doc.enum != nil {
 		typ = "`" + strings.Join(doc.enum, "`, `") + "`"
 	}
-	if f.required {
+	if f.Required {
 		doc.defaultValue = "required"
 	}
 	return fmt.Sprintf("|%s|%s|%s|%s|\n", name, typ, doc.defaultValue, doc.meaning)
@@ -205,7 +208,7 @@ func versionDefaults() string {
 			recovery = "the timeout"
 		}
 		table += fmt.Sprintf("|%s|%s|%s|%t|\n",
-			v.Release, Duration(v.PodsReadyTimeout), recovery, v.Has(kueueversion.BlockAdmission))
+			v.Release, file.Duration(v.PodsReadyTimeout), recovery, v.Has(kueueversion.BlockAdmission))
 	}
 	return table
 }
@@ -270,18 +273,18 @@ func TestDocumentedEnumsMatchResolver(t *testing.T) {
 	docs, checked := readComments(t), map[string]bool{"File.apiVersion": true, "File.kind": true}
 	listed := regexp.MustCompile(`"\?\?\?\?": expected (?:one of |the effect )?(.*)`)
 	for _, example := range examples(t) {
-		file, err := Parse("s.yaml", []byte(example))
+		parsed, err := file.Parse("s.yaml", []byte(example))
 		if err != nil {
 			t.Fatal(err)
 		}
-		eachString(reflect.ValueOf(file), func(owner reflect.Type, f *field, v reflect.Value) {
-			key, want, old := owner.Name()+"."+f.name, docs.field(owner, f).enum, v.String()
+		eachString(reflect.ValueOf(parsed), func(owner reflect.Type, f *file.Field, v reflect.Value) {
+			key, want, old := owner.Name()+"."+f.Name, docs.field(owner, f).enum, v.String()
 			if want == nil || checked[key] {
 				return
 			}
 			checked[key] = true
 			v.SetString("????")
-			_, err := file.Resolve("testdata/files")
+			_, err := Resolve(parsed, "testdata/files")
 			v.SetString(old)
 			m := listed.FindStringSubmatch(fmt.Sprint(err))
 			if m == nil || strings.ReplaceAll(m[1], " or ", ", ") != strings.Join(want, ", ") {
@@ -294,18 +297,18 @@ func TestDocumentedEnumsMatchResolver(t *testing.T) {
 	}
 }
 
-func eachString(v reflect.Value, do func(owner reflect.Type, f *field, v reflect.Value)) {
+func eachString(v reflect.Value, do func(owner reflect.Type, f *file.Field, v reflect.Value)) {
 	switch v = reflect.Indirect(v); v.Kind() {
 	case reflect.Slice:
 		for i := range v.Len() {
 			eachString(v.Index(i), do)
 		}
 	case reflect.Struct:
-		for _, f := range schemaOf(v.Type()).fields {
-			if f.typ.Kind() == reflect.String {
-				do(v.Type(), &f, v.FieldByIndex(f.index))
+		for _, f := range file.SchemaOf(v.Type()).Fields {
+			if f.Type.Kind() == reflect.String {
+				do(v.Type(), &f, v.FieldByIndex(f.Index))
 			}
-			eachString(v.FieldByIndex(f.index), do)
+			eachString(v.FieldByIndex(f.Index), do)
 		}
 	}
 }

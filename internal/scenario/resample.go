@@ -7,17 +7,19 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // resampleDays fills each day of each tenant with the jobs of a day that the seed draws. Jobs that are
 // there from the start, and those of an incomplete last day, stay as they are.
 func (r *resolver) resampleDays(jobs *joblist.List) *joblist.List {
-	p, submitted := at("workload", "resample"), arrivalsOf(jobs)
+	p, submitted := decode.At("workload", "resample"), arrivalsOf(jobs)
 	days := submitted.period() / dayNanos
 	if days < 2 {
-		r.fail(p, "the jobs are submitted within %s: expected two days or more to draw from", Duration(submitted.last-submitted.first))
+		r.fail(p, "the jobs are submitted within %s: expected two days or more to draw from", file.Duration(submitted.last-submitted.first))
 		return jobs
 	}
 	// A day is replaced by one that is a multiple of step away.

@@ -19,17 +19,18 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // Resolve builds the scenario, with paths relative to dir. The error is an Errors.
-func (f *File) Resolve(dir string) (*Scenario, error) { return f.ResolveSharing(dir, nil) }
+func Resolve(f *file.File, dir string) (*Scenario, error) { return ResolveSharing(f, dir, nil) }
 
 // ResolveSharing is like Resolve but reads traces through the cache t.
-func (f *File) ResolveSharing(dir string, t *Traces) (*Scenario, error) {
-	return f.resolve(func(name string) (string, io.ReadCloser, error) {
+func ResolveSharing(f *file.File, dir string, t *Traces) (*Scenario, error) {
+	return resolve(f, func(name string) (string, io.ReadCloser, error) {
 		if name == "-" && t != nil && t.Stdin != nil {
 			return name, io.NopCloser(t.Stdin), nil
 		}
@@ -42,8 +43,8 @@ func (f *File) ResolveSharing(dir string, t *Traces) (*Scenario, error) {
 }
 
 // ResolveFS is like Resolve but reads from fsys.
-func (f *File) ResolveFS(fsys fs.FS, dir string) (*Scenario, error) {
-	return f.resolve(func(name string) (string, io.ReadCloser, error) {
+func ResolveFS(f *file.File, fsys fs.FS, dir string) (*Scenario, error) {
+	return resolve(f, func(name string) (string, io.ReadCloser, error) {
 		name = slashpath.Join(dir, name)
 		r, err := fsys.Open(name)
 		return name, r, err
@@ -54,10 +55,10 @@ func (f *File) ResolveFS(fsys fs.FS, dir string) (*Scenario, error) {
 type opener func(name string) (string, io.ReadCloser, error)
 
 type resolver struct {
-	*File
+	*file.File
 	open   opener
 	traces *Traces // nil disables caching
-	errs   errorList
+	errs   file.ErrorList
 	out    Scenario
 
 	// jobNodes is the cluster before scale.cluster. Load and job shapes derive from it, so that
@@ -93,7 +94,7 @@ type resolver struct {
 	siteMapping *siteMapping // nil without slurm.mapToQueues, and until the site is resolved
 }
 
-func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
+func resolve(f *file.File, open opener, t *Traces) (*Scenario, error) {
 	r := &resolver{File: f, open: open, traces: t}
 	r.out = Scenario{Name: f.Name, Config: &sim.Config{Seed: 1}, file: f, open: open}
 	if f.Seed != nil {
@@ -133,7 +134,7 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 		r.checkFrozenCapacity()
 		r.resolvePrices()
 	}
-	if err := r.errs.err(r.name); err != nil {
+	if err := r.errs.Err(r.Origin()); err != nil {
 		return nil, err
 	}
 	r.out.Warnings = append(r.out.Warnings, r.out.policyNotes()...)
@@ -141,8 +142,8 @@ func (f *File) resolve(open opener, t *Traces) (*Scenario, error) {
 	return &r.out, nil
 }
 
-func (r *resolver) fail(p path, format string, args ...any) {
-	r.errs.add(r.errorAt(p, format, args...))
+func (r *resolver) fail(p decode.Path, format string, args ...any) {
+	r.errs.Add(r.ErrorAt(p, format, args...))
 }
 
 func (r *resolver) warn(format string, args ...any) {
@@ -158,7 +159,7 @@ func (r *resolver) assume(format string, args ...any) {
 }
 
 // enum maps an enumerated name to its value. An empty name selects the first.
-func enum[T any](r *resolver, p path, got string, names []string, values ...T) T {
+func enum[T any](r *resolver, p decode.Path, got string, names []string, values ...T) T {
 	if i := slices.Index(names, cmp.Or(got, names[0])); i >= 0 {
 		return values[i]
 	}
@@ -172,7 +173,7 @@ func enum[T any](r *resolver, p path, got string, names []string, values ...T) T
 
 // oneOf reports which of several alternatives is given, and fails unless it is exactly
 // one.
-func (r *resolver) oneOf(p path, names []string, given ...bool) (string, bool) {
+func (r *resolver) oneOf(p decode.Path, names []string, given ...bool) (string, bool) {
 	first := slices.Index(given, true)
 	if first < 0 {
 		r.fail(p, "missing: expected one of %s", strings.Join(names, ", "))
@@ -188,35 +189,35 @@ func (r *resolver) oneOf(p path, names []string, given ...bool) (string, bool) {
 }
 
 // input passes a file to read, verifies its optional checksum and adds it to Scenario.Inputs.
-func (r *resolver) input(p path, name, checksum string, read func(shown string, in io.Reader)) {
+func (r *resolver) input(p decode.Path, name, checksum string, read func(shown string, in io.Reader)) {
 	r.inputAt(p.To("file"), p.To("sha256"), name, checksum, read)
 }
 
 // inputAt is input, given the fields of the name and of the checksum.
-func (r *resolver) inputAt(nameAt, checksumAt path, name, checksum string, read func(shown string, in io.Reader)) {
-	shown, file, err := r.open(name)
+func (r *resolver) inputAt(nameAt, checksumAt decode.Path, name, checksum string, read func(shown string, in io.Reader)) {
+	shown, f, err := r.open(name)
 	if err != nil {
-		r.fail(nameAt, "%s cannot be read: %s", decode.Quote(name), reason(err))
+		r.fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Reason(err))
 		return
 	}
-	defer file.Close()
+	defer f.Close()
 	sum := sha256.New()
-	in := io.TeeReader(file, sum)
-	before := len(r.errs.list)
-	if read(shown, in); len(r.errs.list) > before && checksum == "" {
+	in := io.TeeReader(f, sum)
+	before := r.errs.Len()
+	if read(shown, in); r.errs.Len() > before && checksum == "" {
 		return
 	}
 	if _, err := io.Copy(io.Discard, in); err != nil {
-		r.fail(nameAt, "%s cannot be read: %s", decode.Quote(name), reason(err))
+		r.fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Reason(err))
 		return
 	}
 	got := hex.EncodeToString(sum.Sum(nil))
 	if problem := compareChecksums(name, checksum, got); problem != "" {
-		r.errs.list = r.errs.list[:before] // errors in the wrong file would mislead
+		r.errs.Truncate(before) // errors in the wrong file would mislead
 		r.fail(checksumAt, "%s", problem)
 		return
 	}
-	r.out.Inputs = append(r.out.Inputs, Input{name, got})
+	r.out.Inputs = append(r.out.Inputs, file.Input{Name: name, SHA256: got})
 }
 
 var hexSHA256 = regexp.MustCompile("^(sha256:)?[0-9a-f]{64}$")
@@ -230,4 +231,13 @@ func compareChecksums(name, want, got string) string {
 		return decode.Quote(want) + ": expected the 64 hexadecimal digits that sha256sum prints"
 	}
 	return fmt.Sprintf("%s has the checksum %s: the file is different or truncated", decode.Quote(name), got)
+}
+
+// Load reads and resolves a scenario, with paths relative to its directory. The error is an Errors.
+func Load(name string) (*Scenario, error) {
+	f, err := file.Load(name)
+	if err != nil {
+		return nil, err
+	}
+	return Resolve(f, filepath.Dir(name))
 }

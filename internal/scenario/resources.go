@@ -10,21 +10,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// Amount is a whole number of an extended resource. It is written as a Kubernetes quantity.
-type Amount int64
-
-func (*Amount) description() string { return "a whole amount such as 2 or 100Gi" }
-
-func (a *Amount) fromText(s string) error {
-	n, err := quantity(s, 1, a.description(), "one")
-	*a = Amount(n)
-	return err
-}
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
@@ -42,7 +33,7 @@ func amountsOf[T ~int64](given map[string]T) map[string]int64 {
 
 // gpuResource is the resource that the fields gpu, gpus and gpusPerPod count.
 func (r *resolver) gpuResource() string {
-	return cmp.Or(or(r.Resources, Resources{}).GPU, topology.GPU.String())
+	return cmp.Or(file.Or(r.Resources, file.Resources{}).GPU, topology.GPU.String())
 }
 
 func isWholeGPU(resource string) bool { return strings.HasSuffix(resource, "/gpu") }
@@ -52,7 +43,7 @@ func isBuiltIn(resource string) bool {
 }
 
 // setExtended gives a node its extended resources. problem is empty on success.
-func setExtended(node *topology.Node, resources map[string]Amount, shares map[string]Milli) (field, problem string) {
+func setExtended(node *topology.Node, resources map[string]file.Amount, shares map[string]file.Milli) (field, problem string) {
 	if len(resources)+len(shares) == 0 {
 		return "", ""
 	}
@@ -100,7 +91,7 @@ func (r *resolver) nameGPUs(nodes []topology.Node) {
 // requestResolver derives from each pod's requests what it takes of a node and of quota.
 type requestResolver struct {
 	*resolver
-	config    Resources
+	config    file.Resources
 	offered   map[string]bool
 	shares    map[string][]int64 // distinct, by GPU resource
 	reachable map[string][]int64 // cache of sharesInReach
@@ -109,7 +100,7 @@ type requestResolver struct {
 }
 
 func (r *resolver) resolveRequests(jobs *joblist.List) {
-	x := &requestResolver{resolver: r, config: or(r.Resources, Resources{}), offered: map[string]bool{},
+	x := &requestResolver{resolver: r, config: file.Or(r.Resources, file.Resources{}), offered: map[string]bool{},
 		shares: map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
 	for i := range r.jobNodes.Nodes {
 		n := &r.jobNodes.Nodes[i]
@@ -136,7 +127,7 @@ func (r *resolver) resolveRequests(jobs *joblist.List) {
 			x.resolveSet(j, &j.PodSets[k])
 		}
 		if err := workloads.Validate(j); err != nil {
-			r.fail(at("workload"), "job %q: %v", j.ID, err)
+			r.fail(decode.At("workload"), "job %q: %v", j.ID, err)
 			return
 		}
 	}
@@ -158,8 +149,8 @@ func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
 	gpus, named := x.splitGPUs(s)
 	s.Request[topology.GPU] = gpus
 	booked := s.Request
-	booked[topology.CPU] = or(s.QuotaCPU, booked[topology.CPU])
-	booked[topology.Memory] = or(s.QuotaMemory, booked[topology.Memory])
+	booked[topology.CPU] = file.Or(s.QuotaCPU, booked[topology.CPU])
+	booked[topology.Memory] = file.Or(s.QuotaMemory, booked[topology.Memory])
 	charge := x.chargeOf(booked, named)
 	if j.Queue == OutsideKueue {
 		charge = workloads.Charge{}
@@ -279,11 +270,11 @@ func (x *requestResolver) flavorsFor(queue, name string) (flavors []topology.Fla
 // chargeOf applies excludeResourcePrefixes and then the transformations, as Kueue does.
 func (x *requestResolver) chargeOf(request topology.Resources, named map[string]int64) workloads.Charge {
 	in := workloads.Charge{Request: request, Extended: maps.Clone(named)}
-	maps.DeleteFunc(in.Extended, func(name string, _ int64) bool { return x.config.excludes(name) })
+	maps.DeleteFunc(in.Extended, func(name string, _ int64) bool { return excludes(&x.config, name) })
 	out := workloads.Charge{Request: request, Extended: maps.Clone(in.Extended)}
 	for _, t := range x.config.Transformations {
 		n := x.units(&in, t.Input)
-		if n == 0 || x.config.excludes(t.Input) {
+		if n == 0 || excludes(&x.config, t.Input) {
 			continue
 		}
 		if t.Strategy == "Replace" {

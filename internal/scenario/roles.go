@@ -1,12 +1,14 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // namedSet builds an entry of podSets with its role and its own terms.
-func (r *resolver) namedSet(p path, s *PodSet) workloads.PodSet {
+func (r *resolver) namedSet(p decode.Path, s *file.PodSet) workloads.PodSet {
 	role := workloads.Role{MinReady: s.MinReady, Optional: s.Optional, Stagger: int64(s.Stagger),
 		EndsJob: s.EndsJob}
 	if s.Duration != nil {
@@ -25,15 +27,15 @@ func (r *resolver) namedSet(p path, s *PodSet) workloads.PodSet {
 }
 
 // withLeader expands the short forms mpi and spark.
-func (r *resolver) withLeader(p path, j *Job, sets []workloads.PodSet) []workloads.PodSet {
+func (r *resolver) withLeader(p decode.Path, j *file.Job, sets []workloads.PodSet) []workloads.PodSet {
 	if j.MPI == nil && j.Spark == nil || len(sets) == 0 {
 		return sets
 	}
 	if _, ok := r.oneOf(p, []string{"mpi", "spark", "podSets"}, j.MPI != nil, j.Spark != nil, j.PodSets != nil); !ok {
 		return sets
 	}
-	leader := func(l Leader) workloads.PodSet {
-		return r.podSet(p, "", &Pods{GPUsPerPod: &l.GPUs, CPUPerPod: l.CPU, MemoryPerPod: l.Memory,
+	leader := func(l file.Leader) workloads.PodSet {
+		return r.podSet(p, "", &file.Pods{GPUsPerPod: &l.GPUs, CPUPerPod: l.CPU, MemoryPerPod: l.Memory,
 			Tolerations: j.Pods.Tolerations})
 	}
 	if j.MPI != nil {

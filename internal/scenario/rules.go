@@ -4,42 +4,14 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Rule [changes some jobs](../guides/what-if.md#change-some-jobs). A later rule sees the changes of
-// the earlier ones.
-type Rule struct {
-	When JobSelector `yaml:"when"` // default: all jobs
-	Set  JobChanges  `yaml:"set,required"`
-}
-
-// JobSelector selects the jobs that meet all its conditions.
-type JobSelector struct {
-	Tenant  string `yaml:"tenant"`
-	Queue   string `yaml:"queue"`            // as the job or its log names it
-	MinGPUs int32  `yaml:"minGPUs,positive"` // of the whole job
-	MaxGPUs int32  `yaml:"maxGPUs,positive"`
-
-	User      string `yaml:"user" json:",omitzero"`
-	Account   string `yaml:"account" json:",omitzero"`
-	Partition string `yaml:"partition" json:",omitzero"` // among those that the job names
-	QOS       string `yaml:"qos" json:",omitzero"`
-}
-
-// JobChanges replace the fields of a job that have their names.
-type JobChanges struct {
-	Queue         string      `yaml:"queue"`
-	Priority      *int32      `yaml:"priority,signed"`
-	Checkpoint    *Checkpoint `yaml:"checkpoint"`
-	Topology      *Topology   `yaml:"topology"` // of the pods that have GPUs
-	Model         *Model      `yaml:"model"`
-	RequestedTime Duration    `yaml:"requestedTime,positive"`
-}
-
-func (s *JobSelector) selects(j *workloads.Job) bool {
+func selects(s *file.JobSelector, j *workloads.Job) bool {
 	gpus := j.TotalGPUs()
 	switch {
 	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != cmp.Or(j.Queue, j.RecordedQueue):
@@ -57,15 +29,15 @@ func (s *JobSelector) selects(j *workloads.Job) bool {
 // applyRules adds the number of jobs that each rule selects to r.selected.
 func (r *resolver) applyRules(jobs *joblist.List) {
 	for i := range r.File.Workload.Rules {
-		rule, p := &r.File.Workload.Rules[i], at("workload", "rules", i, "set")
+		rule, p := &r.File.Workload.Rules[i], decode.At("workload", "rules", i, "set")
 		set := &rule.Set
-		if *set == (JobChanges{}) {
+		if *set == (file.JobChanges{}) {
 			r.fail(p, "expected a field to change, such as priority")
 		}
 		request, model := r.topology(p.To("topology"), set.Topology), r.model(p.To("model"), set.Model)
 		setsCheckpoint := r.checkCheckpoint(p.To("checkpoint"), set.Checkpoint)
 		for _, j := range jobs.Edit() {
-			if !rule.When.selects(j) {
+			if !selects(&rule.When, j) {
 				continue
 			}
 			r.selected[i]++
@@ -106,7 +78,7 @@ func withTopology(sets []workloads.PodSet, request workloads.TopologyRequest) []
 func (r *resolver) checkRules() {
 	for i, n := range r.selected {
 		if n == 0 {
-			r.fail(at("workload", "rules", i, "when"), "no job is selected: check the names and sizes with gangplan trace inspect, or remove the rule")
+			r.fail(decode.At("workload", "rules", i, "when"), "no job is selected: check the names and sizes with gangplan trace inspect, or remove the rule")
 		}
 	}
 }

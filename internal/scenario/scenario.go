@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -18,17 +19,17 @@ type Scenario struct {
 	Policies []PolicyChoice
 	Replays  int // how often each policy runs; 0 means once
 
-	Warnings       []string // one sentence each
-	Assumptions    []string // defaults and estimates that the results depend on
-	Inputs         []Input  // the files the scenario names
-	GPUResource    string   // the resource that GPU quota counts, such as nvidia.com/gpu
-	LimitedUplinks bool     // some uplink of the fabric is oversubscribed, or slow in another way
-	TraceFormat    string   // as detected; "" without a trace
+	Warnings       []string     // one sentence each
+	Assumptions    []string     // defaults and estimates that the results depend on
+	Inputs         []file.Input // the files the scenario names
+	GPUResource    string       // the resource that GPU quota counts, such as nvidia.com/gpu
+	LimitedUplinks bool         // some uplink of the fabric is oversubscribed, or slow in another way
+	TraceFormat    string       // as detected; "" without a trace
 
 	// LogEnd is the last submission of the log, in ns, if further sources submit jobs after it; otherwise 0.
 	LogEnd int64
 
-	Correction *Correction // nil unless a backtest has written one
+	Correction *file.Correction // nil unless a backtest has written one
 
 	// Start is the date of time 0. It is zero unless a log has dates and keeps its pace.
 	Start time.Time
@@ -41,7 +42,7 @@ type Scenario struct {
 	// transition.
 	Demand func() string
 
-	file *File
+	file *file.File
 	open opener
 
 	firstRuns map[int64]int64 // as in traces.Trace
@@ -49,11 +50,6 @@ type Scenario struct {
 	packing bool                                   // every policy packs
 	kueue   string                                 // Kueue version for the policies; "" keeps their default
 	redraw  func(seed uint64) (*sim.Config, error) // nil if the jobs do not depend on the seed
-}
-
-// Input is a file that a scenario reads, with its name as written there.
-type Input struct {
-	Name, SHA256 string
 }
 
 // PolicyChoice is a policy with its parameters. Label is unique among a scenario's.

@@ -10,6 +10,7 @@ import (
 	"testing/fstest"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -189,19 +190,19 @@ func TestInputs(t *testing.T) {
 
 // A File built in Go resolves like the equivalent YAML.
 func TestProgram(t *testing.T) {
-	f := &File{
-		Cluster: Cluster{Nodes: []Node{{Name: "n1", GPUs: 4}, {Name: "n2", GPUs: 4}}},
-		Workload: Workload{Jobs: []Job{
-			{ID: "A", Duration: 600e9, Pods: Pods{Pods: 8, GPUsPerPod: new(Milli(1000))}},
-			{ID: "B", Duration: 600e9, Pods: Pods{Pods: 8, GPUsPerPod: new(Milli(1000))}},
+	f := &file.File{
+		Cluster: file.Cluster{Nodes: []file.Node{{Name: "n1", GPUs: 4}, {Name: "n2", GPUs: 4}}},
+		Workload: file.Workload{Jobs: []file.Job{
+			{ID: "A", Duration: 600e9, Pods: file.Pods{Pods: 8, GPUsPerPod: new(file.Milli(1000))}},
+			{ID: "B", Duration: 600e9, Pods: file.Pods{Pods: 8, GPUsPerPod: new(file.Milli(1000))}},
 		}},
-		Queues:           []Queue{{Name: "default", Quota: &Quota{GPU: new(Milli(8000))}}},
-		Policies:         []Policy{{Name: "gang", As: "strict", Params: map[string]string{"strategy": "StrictFIFO"}}},
-		WaitForPodsReady: &WaitForPodsReady{RequeuingStrategy: RequeuingStrategy{BackoffLimitCount: new(int32(3))}},
-		Timing:           Timing{Termination: new(Duration(30e9))},
+		Queues:           []file.Queue{{Name: "default", Quota: &file.Quota{GPU: new(file.Milli(8000))}}},
+		Policies:         []file.Policy{{Name: "gang", As: "strict", Params: map[string]string{"strategy": "StrictFIFO"}}},
+		WaitForPodsReady: &file.WaitForPodsReady{RequeuingStrategy: file.RequeuingStrategy{BackoffLimitCount: new(int32(3))}},
+		Timing:           file.Timing{Termination: new(file.Duration(30e9))},
 		Until:            3600e9,
 	}
-	got, err := f.Resolve(".")
+	got, err := Resolve(f, ".")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -225,11 +226,11 @@ until: 1h`)
 
 // Errors in a File built in Go have a field but no position.
 func TestProgramErrors(t *testing.T) {
-	f := &File{
-		Cluster:  Cluster{Nodes: []Node{{Name: "n1", GPUs: -1}}},
-		Policies: []Policy{{Name: "gnag"}},
+	f := &file.File{
+		Cluster:  file.Cluster{Nodes: []file.Node{{Name: "n1", GPUs: -1}}},
+		Policies: []file.Policy{{Name: "gnag"}},
 	}
-	_, err := f.Resolve(".")
+	_, err := Resolve(f, ".")
 	const want = `policies[0].name: unknown policy "gnag": expected one of per-pod, gang, gang-topology, volcano, yunikorn, backfill, coscheduling, native-gang, slurm (did you mean gang?)
 cluster.nodes[0].gpus: -1: expected 0 to 1024`
 	if err == nil || err.Error() != want {
@@ -268,14 +269,14 @@ func TestLoad(t *testing.T) {
 
 func TestResolveFS(t *testing.T) {
 	fsys := fstest.MapFS{"demo/jobs.csv": {Data: []byte("id,submit_seconds,duration_seconds,gpus\na,0,5,8\n")}}
-	f := &File{Cluster: Cluster{Synthetic: &Synthetic{Counts: map[string]int{"hosts": 1}, GPUs: 8}}, Workload: Workload{Trace: &Trace{File: "jobs.csv"}}}
-	s, err := f.ResolveFS(fsys, "demo")
+	f := &file.File{Cluster: file.Cluster{Synthetic: &file.Synthetic{Counts: map[string]int{"hosts": 1}, GPUs: 8}}, Workload: file.Workload{Trace: &file.Trace{File: "jobs.csv"}}}
+	s, err := ResolveFS(f, fsys, "demo")
 	if err != nil || s.Config.NumJobs() != 1 {
 		t.Fatal(s, err)
 	}
 	for _, name := range []string{"../../etc/passwd", "nowhere.csv", "/etc/passwd"} {
 		f.Workload.Trace.File = name
-		if _, err := f.ResolveFS(fsys, "demo"); err == nil {
+		if _, err := ResolveFS(f, fsys, "demo"); err == nil {
 			t.Errorf("%s was read", name)
 		}
 	}
@@ -305,8 +306,8 @@ func TestTimingComplete(t *testing.T) {
 			}
 		}
 	}
-	compare(reflect.TypeFor[Timing](), reflect.TypeFor[sim.Timing]())
-	compare(reflect.TypeFor[StartUp](), reflect.TypeFor[sim.StartUp]())
+	compare(reflect.TypeFor[file.Timing](), reflect.TypeFor[sim.Timing]())
+	compare(reflect.TypeFor[file.StartUp](), reflect.TypeFor[sim.StartUp]())
 }
 
 // Every exported field of the format has a tag: without one it could not be written.
@@ -330,14 +331,14 @@ func TestTagsComplete(t *testing.T) {
 			}
 		}
 	}
-	check(reflect.TypeFor[File]())
+	check(reflect.TypeFor[file.File]())
 	if len(seen) < 20 {
 		t.Errorf("only %d types were seen", len(seen))
 	}
 }
 
 func TestDurationString(t *testing.T) {
-	for d, want := range map[Duration]string{
+	for d, want := range map[file.Duration]string{
 		0: "0s", 1: "1ns", 90e9: "1m30s", 86400e9: "1d", 1_500_000_000: "1s500ms", -60e9: "-1m", -1 << 63: "-106751d23h47m16s854ms775807ns",
 	} {
 		if got := d.String(); got != want {
@@ -350,9 +351,9 @@ func TestDurationString(t *testing.T) {
 func TestDurationRoundTrip(t *testing.T) {
 	for i := range 1000 {
 		h := rng.Hash(1, rng.Duration, uint64(i), 0)
-		want := Duration(h >> (h%50 + 3) & (1<<61 - 1))
-		var got Duration
-		if err := got.fromText(want.String()); err != nil || got != want {
+		want := file.Duration(h >> (h%50 + 3) & (1<<61 - 1))
+		var got file.Duration
+		if err := got.FromText(want.String()); err != nil || got != want {
 			t.Errorf("%d: %s parses as %d, %v", int64(want), want, int64(got), err)
 		}
 	}

@@ -2,22 +2,19 @@ package scenario
 
 import (
 	"cmp"
-	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
-
-// Text encodes the rules as File.Text does.
-func (s *Slurm) Text() ([]byte, error) { return yamlText(encodeStruct(reflect.ValueOf(s).Elem())) }
 
 // siteResolver turns the field slurm into a slurmsite.Site.
 type siteResolver struct {
 	*resolver
-	given *Slurm
+	given *file.Slurm
 	site  *slurmsite.Site
 	hosts hostIndex
 	shift int64 // the time in the log that is time 0 of the scenario
@@ -48,9 +45,9 @@ func (r *resolver) resolveSlurm() {
 
 func (s *siteResolver) scheduler() {
 	given, to := &s.given.Scheduler, &s.site.Scheduler
-	to.Backfill = enum(s.resolver, at("slurm", "scheduler", "type"), given.Type, []string{"backfill", "builtin"}, true, false)
+	to.Backfill = enum(s.resolver, decode.At("slurm", "scheduler", "type"), given.Type, []string{"backfill", "builtin"}, true, false)
 	to.Interval = cmp.Or(int64(given.SchedInterval), to.Interval)
-	to.BatchDelay = int64(or(given.BatchSchedDelay, Duration(to.BatchDelay)))
+	to.BatchDelay = int64(file.Or(given.BatchSchedDelay, file.Duration(to.BatchDelay)))
 	to.QueueDepth = cmp.Or(given.DefaultQueueDepth, to.QueueDepth)
 	to.Defer = given.Defer
 	to.BackfillInterval = cmp.Or(int64(given.BfInterval), to.BackfillInterval)
@@ -60,7 +57,7 @@ func (s *siteResolver) scheduler() {
 	to.MaxJobUser = given.BfMaxJobUser
 	to.MaxJobPartition = given.BfMaxJobPart
 	to.MaxJobStart = given.BfMaxJobStart
-	to.MaxSwitchWait = int64(or(given.MaxSwitchWait, Duration(to.MaxSwitchWait)))
+	to.MaxSwitchWait = int64(file.Or(given.MaxSwitchWait, file.Duration(to.MaxSwitchWait)))
 }
 
 func (s *siteResolver) priority() {
@@ -75,34 +72,34 @@ func (s *siteResolver) priority() {
 	to.FavorSmall = given.FavorSmall
 	to.MaxTRES = given.MaxTRES
 	to.MaxAge = cmp.Or(int64(given.MaxAge), to.MaxAge)
-	to.HalfLife = int64(or(given.DecayHalfLife, Duration(to.HalfLife)))
+	to.HalfLife = int64(file.Or(given.DecayHalfLife, file.Duration(to.HalfLife)))
 	to.Period = cmp.Or(int64(given.CalcPeriod), to.Period)
 	if to.Period < 1e9 {
-		s.fail(at("slurm", "priority", "calcPeriod"), "%s: expected at least 1s", given.CalcPeriod)
+		s.fail(decode.At("slurm", "priority", "calcPeriod"), "%s: expected at least 1s", given.CalcPeriod)
 	}
 	to.Offset = ((int64(given.CalcOffset)-s.shift)%to.Period + to.Period) % to.Period
 }
 
 func (s *siteResolver) preemption() {
-	p, given, to := at("slurm", "preemption"), &s.given.Preemption, &s.site.Preemption
+	p, given, to := decode.At("slurm", "preemption"), &s.given.Preemption, &s.site.Preemption
 	to.Type = enum(s.resolver, p.To("type"), given.Type, []string{"none", "qos", "partition_prio"},
 		slurmsite.PreemptNone, slurmsite.PreemptByQOS, slurmsite.PreemptByPartition)
 	to.Mode = enum(s.resolver, p.To("mode"), given.Mode, []string{"requeue", "cancel", "off"},
 		slurmsite.ModeRequeue, slurmsite.ModeCancel, slurmsite.ModeOff)
 	to.ExemptTime = int64(given.ExemptTime)
-	to.RequeueDelay = int64(or(given.RequeueDelay, Duration(to.RequeueDelay)))
-	to.JobRequeue = or(given.JobRequeue, to.JobRequeue)
+	to.RequeueDelay = int64(file.Or(given.RequeueDelay, file.Duration(to.RequeueDelay)))
+	to.JobRequeue = file.Or(given.JobRequeue, to.JobRequeue)
 	to.YoungestFirst = given.YoungestFirst
 }
 
 // preemptMode resolves the mode of a partition or QOS, which is by default the cluster's.
-func (s *siteResolver) preemptMode(p path, given string) slurmsite.PreemptMode {
+func (s *siteResolver) preemptMode(p decode.Path, given string) slurmsite.PreemptMode {
 	return enum(s.resolver, p.To("preemptMode"), given, []string{"cluster", "requeue", "cancel", "off"},
 		s.site.Preemption.Mode, slurmsite.ModeRequeue, slurmsite.ModeCancel, slurmsite.ModeOff)
 }
 
 func (s *siteResolver) topology() {
-	p, given, to := at("slurm", "topology"), &s.given.Topology, &s.site.Topology
+	p, given, to := decode.At("slurm", "topology"), &s.given.Topology, &s.site.Topology
 	to.Plugin = enum(s.resolver, p.To("plugin"), given.Plugin, []string{"none", "tree", "block"},
 		slurmsite.Flat, slurmsite.Tree, slurmsite.Block)
 	if to.Plugin != slurmsite.Flat && s.cluster.HostLevel() == 0 {
@@ -122,7 +119,7 @@ func (s *siteResolver) partitions() {
 	names := map[string]bool{}
 	hasDefault := false
 	for i := range s.given.Partitions {
-		p, given := at("slurm", "partitions", i), &s.given.Partitions[i]
+		p, given := decode.At("slurm", "partitions", i), &s.given.Partitions[i]
 		s.checkUnique(p, "partition", given.Name, names)
 		if given.Default && hasDefault {
 			s.fail(p.To("default"), "an earlier partition is the default: expected only one")
@@ -151,7 +148,7 @@ func (s *siteResolver) partitions() {
 	}
 }
 
-func (s *siteResolver) partition(p path, given *SlurmPartition) slurmsite.Partition {
+func (s *siteResolver) partition(p decode.Path, given *file.SlurmPartition) slurmsite.Partition {
 	if strings.Contains(given.Name, ",") {
 		s.fail(p.To("name"), "%s: expected a name without a comma", decode.Quote(given.Name))
 	}
@@ -161,8 +158,8 @@ func (s *siteResolver) partition(p path, given *SlurmPartition) slurmsite.Partit
 		Default: given.Default,
 		Down:    given.Down,
 
-		Tier:      int64(or(given.PriorityTier, 1)),
-		JobFactor: int64(or(given.PriorityJobFactor, 1)),
+		Tier:      int64(file.Or(given.PriorityTier, 1)),
+		JobFactor: int64(file.Or(given.PriorityJobFactor, 1)),
 		QOS:       s.qosIndex(p.To("qos"), given.QOS),
 
 		DefaultTime: int64(cmp.Or(given.DefaultTime, given.MaxTime)),
@@ -181,7 +178,7 @@ func (s *siteResolver) partition(p path, given *SlurmPartition) slurmsite.Partit
 	}
 }
 
-func (s *siteResolver) checkUnique(p path, kind, name string, seen map[string]bool) {
+func (s *siteResolver) checkUnique(p decode.Path, kind, name string, seen map[string]bool) {
 	if seen[name] {
 		s.fail(p.To("name"), "%s is the name of another %s too", decode.Quote(name), kind)
 	}
@@ -190,7 +187,7 @@ func (s *siteResolver) checkUnique(p path, kind, name string, seen map[string]bo
 
 func (s *siteResolver) reservations() {
 	for i, given := range s.given.Reservations {
-		p := at("slurm", "reservations", i)
+		p := decode.At("slurm", "reservations", i)
 		s.checkPeriod(p, given.Start, given.End)
 		r := slurmsite.Reservation{Name: given.Name, Nodes: s.nodes(p, given.Nodes, withoutCopies)}
 		r.Start = max(0, int64(given.Start)-s.shift)
@@ -200,7 +197,7 @@ func (s *siteResolver) reservations() {
 	slices.SortStableFunc(s.site.Reservations, func(a, b slurmsite.Reservation) int { return cmp.Compare(a.Start, b.Start) })
 }
 
-func (s *siteResolver) checkPeriod(p path, start, end Duration) {
+func (s *siteResolver) checkPeriod(p decode.Path, start, end file.Duration) {
 	if end != 0 && end <= start {
 		s.fail(p.To("end"), "%s: expected a time after start, %s", end, start)
 	}
@@ -212,7 +209,7 @@ func (s *siteResolver) nodeWeights() {
 	}
 	s.site.NodeWeights = slices.Repeat([]int64{1}, len(s.cluster.Nodes))
 	for i, given := range s.given.NodeWeights {
-		for _, node := range s.nodes(at("slurm", "nodeWeights", i), given.Nodes, withCopies) {
+		for _, node := range s.nodes(decode.At("slurm", "nodeWeights", i), given.Nodes, withCopies) {
 			s.site.NodeWeights[node] = int64(given.Weight)
 		}
 	}

@@ -7,24 +7,25 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func (s *siteResolver) qosList() {
 	names := map[string]bool{}
 	for i := range s.given.QOS {
-		p, given := at("slurm", "qos", i), &s.given.QOS[i]
+		p, given := decode.At("slurm", "qos", i), &s.given.QOS[i]
 		s.checkUnique(p, "QOS", given.Name, names)
 		q := slurmsite.QOS{
 			Name:        given.Name,
 			Priority:    int64(given.Priority),
 			Limits:      s.scaledLimits(&given.SlurmLimits),
-			UsageFactor: or(given.UsageFactor, 1),
+			UsageFactor: file.Or(given.UsageFactor, 1),
 			PreemptMode: s.preemptMode(p, given.PreemptMode),
 			GraceTime:   int64(given.GraceTime),
-			ExemptTime:  int64(or(given.PreemptExemptTime, s.given.Preemption.ExemptTime)),
+			ExemptTime:  int64(file.Or(given.PreemptExemptTime, s.given.Preemption.ExemptTime)),
 		}
-		q.Limits[slurmsite.PerUser] = given.MaxTRESPerUser.amounts(given.MaxJobsPerUser)
-		q.Limits[slurmsite.PerAccount] = given.MaxTRESPerAccount.amounts(given.MaxJobsPerAccount)
+		q.Limits[slurmsite.PerUser] = tresAmounts(&given.MaxTRESPerUser, given.MaxJobsPerUser)
+		q.Limits[slurmsite.PerAccount] = tresAmounts(&given.MaxTRESPerAccount, given.MaxJobsPerAccount)
 		for k, name := range given.Preempt {
 			if name == given.Name {
 				s.fail(p.To("preempt", k), "%s: expected another QOS than itself", decode.Quote(name))
@@ -32,7 +33,7 @@ func (s *siteResolver) qosList() {
 			q.Preempts = append(q.Preempts, s.qosIndex(p.To("preempt", k), name))
 		}
 		for k, name := range given.Flags {
-			flag := enum(s.resolver, p.To("flags", k), name, SlurmQOSFlags,
+			flag := enum(s.resolver, p.To("flags", k), name, file.SlurmQOSFlags,
 				&q.OverPartQOS, &q.NoReserve, &q.PartitionTimeLimit, &q.PartitionMaxNodes, &q.PartitionMinNodes)
 			*flag = true
 		}
@@ -41,9 +42,6 @@ func (s *siteResolver) qosList() {
 	s.checkPreemptionLoops()
 }
 
-// SlurmQOSFlags holds the flags that a QOS may have.
-var SlurmQOSFlags = []string{"OverPartQOS", "NoReserve", "PartitionTimeLimit", "PartitionMaxNodes", "PartitionMinNodes"}
-
 // checkPreemptionLoops rejects what sacctmgr rejects: jobs that could preempt each other for ever.
 func (s *siteResolver) checkPreemptionLoops() {
 	for first := range s.site.QOS {
@@ -51,7 +49,7 @@ func (s *siteResolver) checkPreemptionLoops() {
 		for i := 0; i < len(reached); i++ {
 			for _, next := range s.site.QOS[reached[i]].Preempts {
 				if next == first && i > 0 {
-					s.fail(at("slurm", "qos", first, "preempt"), "%s preempts it in turn: expected no loop", decode.Quote(s.site.QOS[reached[i]].Name))
+					s.fail(decode.At("slurm", "qos", first, "preempt"), "%s preempts it in turn: expected no loop", decode.Quote(s.site.QOS[reached[i]].Name))
 					return
 				}
 				if next != slurmsite.None && !slices.Contains(reached, next) {
@@ -63,8 +61,8 @@ func (s *siteResolver) checkPreemptionLoops() {
 }
 
 // qosIndex returns slurmsite.None for an empty name.
-func (s *siteResolver) qosIndex(p path, name string) int {
-	i := slices.IndexFunc(s.given.QOS, func(q SlurmQOS) bool { return q.Name == name })
+func (s *siteResolver) qosIndex(p decode.Path, name string) int {
+	i := slices.IndexFunc(s.given.QOS, func(q file.SlurmQOS) bool { return q.Name == name })
 	if i >= 0 || name == "" {
 		return i
 	}
@@ -76,22 +74,22 @@ func (s *siteResolver) qosIndex(p path, name string) int {
 	return slurmsite.None
 }
 
-func (l *SlurmLimits) limits() slurmsite.Limits {
+func limitsOf(l *file.SlurmLimits) slurmsite.Limits {
 	limits := slurmsite.NoLimits()
-	limits[slurmsite.Group] = l.GrpTRES.amounts(l.GrpJobs)
-	limits[slurmsite.PerJob] = l.MaxTRES.amounts(nil)
+	limits[slurmsite.Group] = tresAmounts(&l.GrpTRES, l.GrpJobs)
+	limits[slurmsite.PerJob] = tresAmounts(&l.MaxTRES, nil)
 	limits[slurmsite.PerJob][slurmsite.Wall] = cmp.Or(int64(l.MaxWall), slurmsite.Unlimited)
-	limits[slurmsite.PerNode] = l.MaxTRESPerNode.amounts(nil)
+	limits[slurmsite.PerNode] = tresAmounts(&l.MaxTRESPerNode, nil)
 	return limits
 }
 
-func (t *SlurmTRES) amounts(jobs *int64) slurmsite.Amounts {
+func tresAmounts(t *file.SlurmTRES, jobs *int64) slurmsite.Amounts {
 	return slurmsite.Amounts{
-		slurmsite.Jobs:   or(jobs, slurmsite.Unlimited),
-		slurmsite.CPU:    int64(or(t.CPU, slurmsite.Unlimited)),
-		slurmsite.Memory: int64(or(t.Memory, slurmsite.Unlimited)),
-		slurmsite.Nodes:  or(t.Node, slurmsite.Unlimited),
-		slurmsite.GPU:    int64(or(t.GPU, slurmsite.Unlimited)),
+		slurmsite.Jobs:   file.Or(jobs, slurmsite.Unlimited),
+		slurmsite.CPU:    int64(file.Or(t.CPU, slurmsite.Unlimited)),
+		slurmsite.Memory: int64(file.Or(t.Memory, slurmsite.Unlimited)),
+		slurmsite.Nodes:  file.Or(t.Node, slurmsite.Unlimited),
+		slurmsite.GPU:    int64(file.Or(t.GPU, slurmsite.Unlimited)),
 		slurmsite.Wall:   slurmsite.Unlimited,
 	}
 }
@@ -102,7 +100,7 @@ func (s *siteResolver) associations() {
 	children := map[string][]int{}
 	root := -1
 	for i, given := range s.given.Accounts {
-		s.checkUnique(at("slurm", "accounts", i), "account", given.Name, names)
+		s.checkUnique(decode.At("slurm", "accounts", i), "account", given.Name, names)
 		if given.Name == slurmsite.RootAccount {
 			root = i
 			continue
@@ -112,7 +110,7 @@ func (s *siteResolver) associations() {
 	}
 	if root >= 0 {
 		if s.given.Accounts[root].Parent != "" {
-			s.fail(at("slurm", "accounts", root, "parent"), "expected none for the root")
+			s.fail(decode.At("slurm", "accounts", root, "parent"), "expected none for the root")
 		}
 		s.site.Associations = nil
 		s.account(root, slurmsite.None)
@@ -128,14 +126,14 @@ func (s *siteResolver) associations() {
 		delete(children, a.Account)
 	}
 	for _, parent := range sortedKeys(children) {
-		s.fail(at("slurm", "accounts", children[parent][0], "parent"), "%s: expected an account that leads up to root%s",
+		s.fail(decode.At("slurm", "accounts", children[parent][0], "parent"), "%s: expected an account that leads up to root%s",
 			decode.Quote(parent), text.Hint(parent, sortedKeys(names)))
 	}
 }
 
 // account appends the i-th account and its users.
 func (s *siteResolver) account(i, parent int) {
-	p, given := at("slurm", "accounts", i), &s.given.Accounts[i]
+	p, given := decode.At("slurm", "accounts", i), &s.given.Accounts[i]
 	own := len(s.site.Associations)
 	account := s.association(p, &given.SlurmAssociation, &given.SlurmLimits, parent)
 	account.Account = given.Name
@@ -155,17 +153,17 @@ func (s *siteResolver) account(i, parent int) {
 	}
 }
 
-func (s *siteResolver) association(p path, given *SlurmAssociation, limits *SlurmLimits, parent int) slurmsite.Association {
+func (s *siteResolver) association(p decode.Path, given *file.SlurmAssociation, limits *file.SlurmLimits, parent int) slurmsite.Association {
 	a := slurmsite.Association{
 		Parent:       parent,
-		Shares:       int64(or(given.Shares, 1)),
+		Shares:       int64(file.Or(given.Shares, 1)),
 		ParentShares: given.ParentShares,
-		Priority:     int64(or(given.Priority, 0)),
+		Priority:     int64(file.Or(given.Priority, 0)),
 		Usage:        given.Usage,
 		DefaultQOS:   s.qosIndex(p.To("defaultQOS"), given.DefaultQOS),
 		Limits:       s.scaledLimits(limits),
 	}
-	a.Limits[slurmsite.PerUser][slurmsite.Jobs] = or(given.MaxJobs, slurmsite.Unlimited)
+	a.Limits[slurmsite.PerUser][slurmsite.Jobs] = file.Or(given.MaxJobs, slurmsite.Unlimited)
 	if parent == slurmsite.None {
 		return a
 	}

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -52,7 +53,7 @@ func (r *resolver) newHostIndex() hostIndex {
 const withCopies, withoutCopies = true, false
 
 // nodes returns the nodes of the hostlist in the field nodes at p, or all nodes if it is empty.
-func (s *siteResolver) nodes(p path, hostlist string, copies bool) (nodes []int32) {
+func (s *siteResolver) nodes(p decode.Path, hostlist string, copies bool) (nodes []int32) {
 	if hostlist == "" {
 		for node := range int32(len(s.cluster.Nodes)) {
 			nodes = append(nodes, node)
@@ -82,7 +83,7 @@ func (s *siteResolver) nodes(p path, hostlist string, copies bool) (nodes []int3
 func (s *siteResolver) drains() {
 	var edges []sim.Action
 	for i, given := range s.given.Drains {
-		p := at("slurm", "drains", i)
+		p := decode.At("slurm", "drains", i)
 		s.checkPeriod(p, given.Start, given.End)
 		nodes := s.nodes(p, given.Nodes, withoutCopies)
 		start, end := max(0, int64(given.Start)-s.shift), int64(given.End)-s.shift

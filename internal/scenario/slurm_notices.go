@@ -18,7 +18,7 @@ func (s *siteResolver) noteSharedNodes() {
 	}
 	ofQOS := firstThat(s.site.QOS, func(q *slurmsite.QOS) bool { return limitsNodes(&q.Limits) })
 	ofAssociation := firstThat(s.site.Associations, func(a *slurmsite.Association) bool { return limitsNodes(&a.Limits) })
-	if ofQOS == nil && ofAssociation == nil || len(s.errs.list) > 0 {
+	if ofQOS == nil && ofAssociation == nil || s.errs.Len() > 0 {
 		return
 	}
 	var largest int64

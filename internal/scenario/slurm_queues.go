@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/topology"
@@ -63,9 +64,9 @@ func (r *resolver) mapSlurm() {
 		return
 	}
 	if len(site.Partitions) == 0 {
-		r.fail(at("slurm", "mapToQueues"), "expected slurm.partitions beside it")
+		r.fail(decode.At("slurm", "mapToQueues"), "expected slurm.partitions beside it")
 	}
-	if len(r.errs.list) > 0 {
+	if r.errs.Len() > 0 {
 		return
 	}
 	m := &siteMapping{site: site, byKey: map[classKey]*jobClass{}}
@@ -78,7 +79,7 @@ func (r *resolver) mapSlurm() {
 	m.selectNodes(r.cluster)
 	m.rankClasses()
 	r.mapQuotas(m)
-	for refusal := range r.Slurm.refusals(r.out.Config.Templates()) {
+	for refusal := range refusals(r.Slurm, r.out.Config.Templates()) {
 		m.lack(refusal.Setting + " (it refuses some jobs)")
 	}
 	site.Mapping = &slurmsite.Mapping{Lacks: m.lacks}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -199,7 +200,7 @@ func (r *resolver) mapQuotas(m *siteMapping) {
 	preemption := m.preemption()
 	if nested == nil {
 		if c.Flavors != nil {
-			c.Queues = []quota.Queue{{Name: defaultQueue, Groups: []quota.Group{capacity}}}
+			c.Queues = []quota.Queue{{Name: file.DefaultQueue, Groups: []quota.Group{capacity}}}
 		}
 		c.Queues[0].Preemption.Within = preemption.Within
 		return
@@ -219,7 +220,7 @@ func (r *resolver) mapQuotas(m *siteMapping) {
 	for _, class := range m.classes {
 		switch l := innermost[class]; {
 		case l == nil:
-			class.queue = defaultQueue
+			class.queue = file.DefaultQueue
 			addQueue(class.queue, rootCohort, nil)
 		case l.hasChildren:
 			class.queue = l.name + "-rest"
@@ -229,7 +230,7 @@ func (r *resolver) mapQuotas(m *siteMapping) {
 			addQueue(class.queue, cohortName(l.parent), l)
 		}
 	}
-	r.out.Assumptions = slices.DeleteFunc(r.out.Assumptions, func(s string) bool { return s == wholeClusterQuota(defaultQueue) })
+	r.out.Assumptions = slices.DeleteFunc(r.out.Assumptions, func(s string) bool { return s == wholeClusterQuota(file.DefaultQueue) })
 	var names []string
 	for _, l := range nested {
 		names = append(names, l.name)

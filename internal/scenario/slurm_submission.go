@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -19,10 +20,10 @@ type Refusal struct {
 	lift    func()
 }
 
-// Accept changes the time limits and access lists as far as the jobs need, and returns those that it
+// AcceptJobs changes the time limits and access lists as far as the jobs need, and returns those that it
 // has changed.
-func (s *Slurm) Accept(jobs iter.Seq[*workloads.Job]) (changed []Refusal) {
-	for refusal := range s.refusals(jobs) {
+func AcceptJobs(s *file.Slurm, jobs iter.Seq[*workloads.Job]) (changed []Refusal) {
+	for refusal := range refusals(s, jobs) {
 		refusal.lift()
 		changed = append(changed, refusal)
 	}
@@ -30,25 +31,25 @@ func (s *Slurm) Accept(jobs iter.Seq[*workloads.Job]) (changed []Refusal) {
 }
 
 // refusals yields the rules of the first partition of each job that none of its partitions accepts.
-func (s *Slurm) refusals(jobs iter.Seq[*workloads.Job]) iter.Seq[Refusal] {
+func refusals(s *file.Slurm, jobs iter.Seq[*workloads.Job]) iter.Seq[Refusal] {
 	var keys []classKey
-	longest := map[classKey]Duration{}
+	longest := map[classKey]file.Duration{}
 	for j := range jobs {
 		key := keyOf(j)
 		before, seen := longest[key]
 		if !seen {
 			keys = append(keys, key)
 		}
-		longest[key] = max(before, Duration(cmp.Or(j.RequestedTime, j.TimeLimit)))
+		longest[key] = max(before, file.Duration(cmp.Or(j.RequestedTime, j.TimeLimit)))
 	}
 	return func(yield func(Refusal) bool) {
 		for _, key := range keys {
-			partitions := s.partitionsOf(key)
-			accepts := func(p *SlurmPartition) bool { return s.refusalsIn(p, key, longest[key]) == nil }
+			partitions := partitionsOf(s, key)
+			accepts := func(p *file.SlurmPartition) bool { return refusalsIn(s, p, key, longest[key]) == nil }
 			if slices.ContainsFunc(partitions, accepts) {
 				continue
 			}
-			for _, refusal := range s.refusalsIn(partitions[0], key, longest[key]) {
+			for _, refusal := range refusalsIn(s, partitions[0], key, longest[key]) {
 				if !yield(refusal) {
 					return
 				}
@@ -68,10 +69,10 @@ func firstThat[T any](list []T, matches func(*T) bool) *T {
 }
 
 // partitionsOf returns the partitions that a job names, else the default one.
-func (s *Slurm) partitionsOf(key classKey) (list []*SlurmPartition) {
+func partitionsOf(s *file.Slurm, key classKey) (list []*file.SlurmPartition) {
 	job := workloads.Job{Partition: key.partitions}
 	for _, name := range job.Partitions() {
-		if p := firstThat(s.Partitions, func(p *SlurmPartition) bool { return p.Name == name }); p != nil {
+		if p := firstThat(s.Partitions, func(p *file.SlurmPartition) bool { return p.Name == name }); p != nil {
 			list = append(list, p)
 		}
 	}
@@ -79,49 +80,49 @@ func (s *Slurm) partitionsOf(key classKey) (list []*SlurmPartition) {
 	case list != nil:
 		return list
 	case len(s.Partitions) == 0:
-		return []*SlurmPartition{{}}
+		return []*file.SlurmPartition{{}}
 	}
-	return []*SlurmPartition{cmp.Or(firstThat(s.Partitions, func(p *SlurmPartition) bool { return p.Default }), &s.Partitions[0])}
+	return []*file.SlurmPartition{cmp.Or(firstThat(s.Partitions, func(p *file.SlurmPartition) bool { return p.Default }), &s.Partitions[0])}
 }
 
 // qosNamed returns a QOS without limits if the site has none of that name.
-func (s *Slurm) qosNamed(name string) *SlurmQOS {
-	return cmp.Or(firstThat(s.QOS, func(q *SlurmQOS) bool { return q.Name == name }), &SlurmQOS{})
+func qosNamed(s *file.Slurm, name string) *file.SlurmQOS {
+	return cmp.Or(firstThat(s.QOS, func(q *file.SlurmQOS) bool { return q.Name == name }), &file.SlurmQOS{})
 }
 
 // associationsOf returns a job's user, or an empty one, and its accounts from the nearest upwards.
-func (s *Slurm) associationsOf(key classKey, partition string) (user *SlurmUser, accounts []*SlurmAccount) {
-	userIn := func(a *SlurmAccount, partition string) *SlurmUser {
-		return firstThat(a.Users, func(u *SlurmUser) bool { return u.Name == key.user && u.Partition == partition })
+func associationsOf(s *file.Slurm, key classKey, partition string) (user *file.SlurmUser, accounts []*file.SlurmAccount) {
+	userIn := func(a *file.SlurmAccount, partition string) *file.SlurmUser {
+		return firstThat(a.Users, func(u *file.SlurmUser) bool { return u.Name == key.user && u.Partition == partition })
 	}
-	account := firstThat(s.Accounts, func(a *SlurmAccount) bool {
+	account := firstThat(s.Accounts, func(a *file.SlurmAccount) bool {
 		return a.Name == key.account || key.account == "" && cmp.Or(userIn(a, partition), userIn(a, "")) != nil
 	})
-	user = &SlurmUser{}
+	user = &file.SlurmUser{}
 	if account != nil {
 		user = cmp.Or(userIn(account, partition), userIn(account, ""), user)
 	}
 	for account != nil && !slices.Contains(accounts, account) { // the root is its own parent
 		accounts = append(accounts, account)
 		parent := cmp.Or(account.Parent, slurmsite.RootAccount)
-		account = firstThat(s.Accounts, func(a *SlurmAccount) bool { return a.Name == parent })
+		account = firstThat(s.Accounts, func(a *file.SlurmAccount) bool { return a.Name == parent })
 	}
 	return user, accounts
 }
 
-func (s *Slurm) refusalsIn(p *SlurmPartition, key classKey, requested Duration) (list []Refusal) {
-	user, accounts := s.associationsOf(key, p.Name)
+func refusalsIn(s *file.Slurm, p *file.SlurmPartition, key classKey, requested file.Duration) (list []Refusal) {
+	user, accounts := associationsOf(s, key, p.Name)
 	defaultQOS, accountNames := user.DefaultQOS, []string{key.account, slurmsite.RootAccount}
 	for _, a := range accounts {
 		defaultQOS, accountNames = cmp.Or(defaultQOS, a.DefaultQOS), append(accountNames, a.Name)
 	}
-	qos := s.qosNamed(cmp.Or(key.qos, defaultQOS, "normal"))
+	qos := qosNamed(s, cmp.Or(key.qos, defaultQOS, "normal"))
 
 	partition := "partition " + p.Name
 	if p.MaxTime > 0 && requested > p.MaxTime && !slices.Contains(qos.Flags, "PartitionTimeLimit") {
 		list = append(list, Refusal{"MaxTime", partition, func() { p.DefaultTime, p.MaxTime = cmp.Or(p.DefaultTime, p.MaxTime), requested }})
 	}
-	if owner, wall := wallLimit(s.qosNamed(p.QOS), qos, user, accounts); wall != nil && requested > *wall {
+	if owner, wall := wallLimit(qosNamed(s, p.QOS), qos, user, accounts); wall != nil && requested > *wall {
 		list = append(list, Refusal{"MaxWall", owner, func() { *wall = requested }})
 	}
 	checkAccess := func(setting string, listed *[]string, allows bool, names ...string) {
@@ -138,8 +139,8 @@ func (s *Slurm) refusalsIn(p *SlurmPartition, key classKey, requested Duration) 
 }
 
 // wallLimit returns the first definition of MaxWall in Slurm's hierarchy, or nil.
-func wallLimit(ofPartition, ofJob *SlurmQOS, user *SlurmUser, accounts []*SlurmAccount) (owner string, wall *Duration) {
-	order := []*SlurmQOS{ofPartition, ofJob}
+func wallLimit(ofPartition, ofJob *file.SlurmQOS, user *file.SlurmUser, accounts []*file.SlurmAccount) (owner string, wall *file.Duration) {
+	order := []*file.SlurmQOS{ofPartition, ofJob}
 	if slices.Contains(ofJob.Flags, "OverPartQOS") {
 		slices.Reverse(order)
 	}

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -24,8 +25,8 @@ func (s *Scenario) Open(name string) (io.ReadCloser, error) {
 }
 
 // ResolveWith is like Resolve, but open opens the files that the scenario names.
-func (f *File) ResolveWith(open func(name string) (io.ReadCloser, error)) (*Scenario, error) {
-	return f.resolve(func(name string) (string, io.ReadCloser, error) {
+func ResolveWith(f *file.File, open func(name string) (io.ReadCloser, error)) (*Scenario, error) {
+	return resolve(f, func(name string) (string, io.ReadCloser, error) {
 		r, err := open(name)
 		return name, r, err
 	}, nil)

@@ -5,7 +5,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -16,19 +18,19 @@ import (
 func (r *resolver) resolveWorkload() {
 	w := &r.File.Workload
 	if w.Trace == nil && w.Jobs == nil && w.Synthetic == nil {
-		r.fail(at("workload"), "missing: expected one of trace, jobs, synthetic")
+		r.fail(decode.At("workload"), "missing: expected one of trace, jobs, synthetic")
 		return
 	}
 	if w.Gang != nil && w.Trace == nil {
-		r.fail(at("workload", "gang"), "only the jobs of a trace can be given another shape")
+		r.fail(decode.At("workload", "gang"), "only the jobs of a trace can be given another shape")
 	}
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	r.warm = r.startsWarm()
 	r.out.Config.Warm = r.warm
-	r.resamples = enum(r, at("workload", "resample"), w.Resample, []string{"none", "days"}, false, true)
+	r.resamples = enum(r, decode.At("workload", "resample"), w.Resample, []string{"none", "days"}, false, true)
 	r.selected = make([]int, len(w.Rules))
 	add := func(list jobList) {
-		if len(r.errs.list) == before && list.jobs != nil {
+		if r.errs.Len() == before && list.jobs != nil {
 			r.addSource(list)
 		}
 	}
@@ -44,7 +46,7 @@ func (r *resolver) resolveWorkload() {
 	if w.Synthetic != nil {
 		add(r.syntheticJobs(w.Synthetic))
 	}
-	if len(r.errs.list) > before || r.sources == nil {
+	if r.errs.Len() > before || r.sources == nil {
 		return
 	}
 	r.checkRules()
@@ -63,21 +65,21 @@ func (r *resolver) redraw(seed uint64) (*sim.Config, error) {
 		sources: r.sources, selected: make([]int, len(r.selected))}
 	if given := r.File.Workload.Synthetic; given != nil {
 		again.sources = slices.Clip(r.sources[:len(r.sources)-1])
-		if list := again.syntheticJobs(given); len(again.errs.list) == 0 {
+		if list := again.syntheticJobs(given); again.errs.Len() == 0 {
 			again.addSource(list)
 			if r.siteMapping != nil {
 				r.siteMapping.assign(list.jobs)
 			}
 		}
 	}
-	if len(again.errs.list) == 0 {
+	if again.errs.Len() == 0 {
 		again.assemble()
 	}
 	movesJobs := len(r.sources) > 1 || r.resamples
-	if movesJobs && len(again.errs.list) == 0 {
+	if movesJobs && again.errs.Len() == 0 {
 		again.resolveEvents() // an action has the position of its job
 	}
-	return &config, again.errs.err(r.name)
+	return &config, again.errs.Err(r.Origin())
 }
 
 // addSource completes, checks and sorts the jobs of a source. Nothing changes them afterwards.
@@ -91,7 +93,7 @@ func (r *resolver) addSource(list jobList) {
 	r.assignModels(list.jobs)
 	r.onGPUs(list.jobs)
 	r.checkReplicas(list.jobs)
-	if r.checkJobs(list); len(r.errs.list) == 0 {
+	if r.checkJobs(list); r.errs.Len() == 0 {
 		r.resolveRequests(list.jobs)
 		r.applyReference(list.jobs)
 	}
@@ -147,7 +149,7 @@ func (r *resolver) checkLateAdditions(log arrivals) {
 	}
 	r.out.LogEnd = log.last
 	r.warn("%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
-		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), Duration(log.last/1e9*1e9))
+		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.last/1e9*1e9))
 }
 
 func (r *resolver) addJobs(jobs, addition *joblist.List) {
@@ -155,7 +157,7 @@ func (r *resolver) addJobs(jobs, addition *joblist.List) {
 	for _, j := range addition.All() {
 		jobs.Append(j)
 	}
-	r.within(at("workload"), limits.Jobs, int64(jobs.Len()))
+	r.within(decode.At("workload"), limits.Jobs, int64(jobs.Len()))
 	r.limitPods(jobs)
 	jobs.Sort()
 }

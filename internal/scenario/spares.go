@@ -8,16 +8,10 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// Spares are [further nodes](../guides/failures.md#spares) that take pods only in place of a node that
-// is down. They count as capacity and cost.
-type Spares struct {
-	Count int    `yaml:"count,required,short"` // for each kind of GPU node, flavor and partition
-	Per   string `yaml:"per"`                  // a level, each of whose domains gets that many; default: the cluster
-}
 
 // spareDomain is the name of the domain that holds spares which belong to no single rack.
 const spareDomain = "spares"
@@ -40,12 +34,12 @@ type poolKey struct {
 func (r *resolver) addSpares(list nodeList) nodeList {
 	depth := 0
 	if per := r.Spares.Per; per != "" {
-		depth = int(r.levelAboveHost(at("spares", "per"), per)) + 1
+		depth = int(r.levelAboveHost(decode.At("spares", "per"), per)) + 1
 	}
 	keys, pools := groupForSpares(list.nodes, depth, r.accessOf())
 	added := int64(min(r.Spares.Count, limits.Nodes.Int())) * int64(len(keys))
 	if err := limits.Nodes.Check(int64(len(list.nodes)) + added); err != nil {
-		r.fail(at("spares", "count"), "the cluster would have %v", err)
+		r.fail(decode.At("spares", "count"), "the cluster would have %v", err)
 		return list
 	}
 	if added == 0 {
@@ -67,7 +61,7 @@ func (r *resolver) addSpares(list nodeList) nodeList {
 			list.nodes, pool.spares = append(list.nodes, spare), append(pool.spares, spare.Name)
 		}
 	}
-	list.report = func(_ int, _, msg string) { r.fail(at("spares"), "a spare cannot be added: %s", msg) }
+	list.report = func(_ int, _, msg string) { r.fail(decode.At("spares"), "a spare cannot be added: %s", msg) }
 	r.cluster = r.build(list)
 	if r.cluster == nil {
 		return list

@@ -41,7 +41,7 @@ func (r *resolver) accessOf() func(*topology.Node) string {
 // noteUnusableSpares names a job that selects a node, and not the spare that would replace it.
 func (r *resolver) noteUnusableSpares() {
 	c := r.out.Config
-	if len(c.Spares) == 0 || len(r.errs.list) > 0 {
+	if len(c.Spares) == 0 || r.errs.Len() > 0 {
 		return
 	}
 	checked := map[string]bool{}

@@ -1,6 +1,8 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -10,7 +12,7 @@ const maxWeight = 100
 
 // terms reads a job's labels, pod affinity and spread constraints. Levels are checked here because
 // they do not depend on the policy.
-func (r *resolver) terms(p path, j *Job, to *workloads.Job) {
+func (r *resolver) terms(p decode.Path, j *file.Job, to *workloads.Job) {
 	to.Namespace, to.Labels = j.Namespace, j.Labels
 	to.NoPreempt = enum(r, p.To("preemptionPolicy"), j.PreemptionPolicy, []string{"PreemptLowerPriority", "Never"}, false, true)
 	to.Affinity = r.podTerms(p.To("podAffinity"), j.PodAffinity)
@@ -18,14 +20,14 @@ func (r *resolver) terms(p path, j *Job, to *workloads.Job) {
 	to.Spread = r.spreads(p, j.Spread)
 }
 
-func (r *resolver) spreads(p path, given []Spread) (list []workloads.SpreadConstraint) {
+func (r *resolver) spreads(p decode.Path, given []file.Spread) (list []workloads.SpreadConstraint) {
 	for i := range given {
 		list = append(list, r.spread(p.To("topologySpreadConstraints", i), &given[i]))
 	}
 	return list
 }
 
-func (r *resolver) spread(p path, s *Spread) workloads.SpreadConstraint {
+func (r *resolver) spread(p decode.Path, s *file.Spread) workloads.SpreadConstraint {
 	r.checkLevel(p.To("level"), s.Level)
 	out := workloads.SpreadConstraint{Level: s.Level, MaxSkew: max(1, s.MaxSkew), MinDomains: s.MinDomains,
 		Soft:     enum(r, p.To("whenUnsatisfiable"), s.WhenUnsatisfiable, []string{"DoNotSchedule", "ScheduleAnyway"}, false, true),
@@ -40,7 +42,7 @@ func (r *resolver) spread(p path, s *Spread) workloads.SpreadConstraint {
 	return out
 }
 
-func (r *resolver) podTerms(p path, given []PodTerm) (terms []workloads.PodTerm) {
+func (r *resolver) podTerms(p decode.Path, given []file.PodTerm) (terms []workloads.PodTerm) {
 	for i, t := range given {
 		r.checkLevel(p.To(i, "level"), t.Level)
 		if t.Weight > maxWeight {
@@ -58,7 +60,7 @@ func (r *resolver) podTerms(p path, given []PodTerm) (terms []workloads.PodTerm)
 	return terms
 }
 
-func (r *resolver) labelSelector(p path, s *LabelSelector) []topology.Requirement {
+func (r *resolver) labelSelector(p decode.Path, s *file.LabelSelector) []topology.Requirement {
 	list := selector(s.MatchLabels)
 	for i, e := range s.MatchExpressions {
 		at := p.To("matchExpressions", i)
@@ -75,14 +77,14 @@ func (r *resolver) labelSelector(p path, s *LabelSelector) []topology.Requiremen
 
 func (r *resolver) resolveBudgets() {
 	for i := range r.Budgets {
-		b, p := &r.Budgets[i], at("podDisruptionBudgets", i)
+		b, p := &r.Budgets[i], decode.At("podDisruptionBudgets", i)
 		kind, ok := r.oneOf(p, []string{"minAvailable", "maxUnavailable"}, b.MinAvailable != nil, b.MaxUnavailable != nil)
 		if !ok {
 			continue
 		}
 		out := workloads.Budget{Name: b.Name, Namespace: b.Namespace, UseMax: kind == "maxUnavailable",
 			Of: workloads.PodSelector{Match: r.labelSelector(p.To("selector"), b.Selector)}}
-		if n := int32(or(b.MinAvailable, or(b.MaxUnavailable, 0))); n < 0 {
+		if n := int32(file.Or(b.MinAvailable, file.Or(b.MaxUnavailable, 0))); n < 0 {
 			out.N, out.Percent = -n, true
 		} else {
 			out.N = n

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -12,7 +14,7 @@ var topologyModes = []string{"required", "preferred", "unconstrained", "sliceOnl
 
 // topology reads a topology request. One that names only a group leaves the rest to the
 // policy.
-func (r *resolver) topology(p path, t *Topology) workloads.TopologyRequest {
+func (r *resolver) topology(p decode.Path, t *file.Topology) workloads.TopologyRequest {
 	out := workloads.TopologyRequest{}
 	if t == nil {
 		return out
@@ -36,7 +38,7 @@ func (r *resolver) topology(p path, t *Topology) workloads.TopologyRequest {
 	return out
 }
 
-func (r *resolver) slices(p path, t *Topology, out *workloads.TopologyRequest) {
+func (r *resolver) slices(p decode.Path, t *file.Topology, out *workloads.TopologyRequest) {
 	switch {
 	case t.Slices != nil && len(t.Slices) == 0:
 		r.fail(p, "the list is empty: expected at least one layer of slices")

@@ -7,7 +7,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces"
 )
 
@@ -32,7 +34,7 @@ type loadedTrace struct {
 // sharedTrace is a trace and the hash of its file. Its jobs must not be changed.
 type sharedTrace struct {
 	mu    sync.Mutex // held while it is read
-	input Input
+	input file.Input
 
 	// byNodeGPUs has the trace for each size of node, or under anyNodeGPUs if that changes nothing.
 	byNodeGPUs map[int64]*loadedTrace
@@ -60,7 +62,7 @@ func (t *Traces) of(key traceKey) *sharedTrace {
 }
 
 // trace returns a trace whose jobs may be changed, or nil.
-func (r *resolver) trace(p path, given *Trace, format string, options traces.Options) *loadedTrace {
+func (r *resolver) trace(p decode.Path, given *file.Trace, format string, options traces.Options) *loadedTrace {
 	options.Objects, options.NodeGPUs = r.objects, r.nodeGPUs()
 	if r.traces == nil {
 		return r.readTrace(p, given, format, options)
@@ -90,9 +92,9 @@ func (r *resolver) trace(p path, given *Trace, format string, options traces.Opt
 	return &own
 }
 
-func (r *resolver) readTrace(p path, given *Trace, format string, options traces.Options) *loadedTrace {
+func (r *resolver) readTrace(p decode.Path, given *file.Trace, format string, options traces.Options) *loadedTrace {
 	var out *loadedTrace
-	before := len(r.errs.list)
+	before := r.errs.Len()
 	r.input(p, given.File, given.SHA256, func(shown string, in io.Reader) {
 		jobs := &joblist.List{}
 		t, err := traces.Stream(in, shown, format, options, jobs.Append)
@@ -108,7 +110,7 @@ func (r *resolver) readTrace(p path, given *Trace, format string, options traces
 		jobs.Sort()
 		out = &loadedTrace{*t, jobs}
 	})
-	if len(r.errs.list) > before {
+	if r.errs.Len() > before {
 		return nil
 	}
 	return out

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // A shared trace is read once, and scenarios do not see each other's changes to its jobs.
@@ -19,32 +21,32 @@ func TestSharedTrace(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	file := filepath.Join(dir, "jobs.csv")
-	if err := os.WriteFile(file, data, 0o666); err != nil {
+	parsed := filepath.Join(dir, "jobs.csv")
+	if err := os.WriteFile(parsed, data, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	base, err := Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
+	base, err := file.Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
 	if err != nil {
 		t.Fatal(err)
 	}
 	faster := overridden(t, base, "scale.load", "3")
 	alone := make([]*Scenario, 2)
-	for i, f := range []*File{base, faster} {
-		if alone[i], err = f.Resolve(dir); err != nil {
+	for i, f := range []*file.File{base, faster} {
+		if alone[i], err = Resolve(f, dir); err != nil {
 			t.Fatal(err)
 		}
 	}
 	var shared Traces
-	if _, err := base.ResolveSharing(dir, &shared); err != nil {
+	if _, err := ResolveSharing(base, dir, &shared); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Remove(file); err != nil {
+	if err := os.Remove(parsed); err != nil {
 		t.Fatal(err)
 	}
 	var wg sync.WaitGroup
 	for i := range 8 {
 		wg.Go(func() {
-			s, err := []*File{base, faster}[i%2].ResolveSharing(dir, &shared)
+			s, err := ResolveSharing([]*file.File{base, faster}[i%2], dir, &shared)
 			if err != nil {
 				t.Error(err)
 				return
@@ -63,22 +65,22 @@ func TestSharedTrace(t *testing.T) {
 
 // Every scenario that shares an unreadable trace gets the error.
 func TestSharedTraceError(t *testing.T) {
-	base, err := Parse("s.yaml", []byte(withHeader("workload: {trace: broken.csv}")))
+	base, err := file.Parse("s.yaml", []byte(withHeader("workload: {trace: broken.csv}")))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, want := base.Resolve("testdata/files")
+	_, want := Resolve(base, "testdata/files")
 	var shared Traces
 	for range 2 {
-		if _, err := base.ResolveSharing("testdata/files", &shared); err == nil || err.Error() != want.Error() {
+		if _, err := ResolveSharing(base, "testdata/files", &shared); err == nil || err.Error() != want.Error() {
 			t.Errorf("%v, expected %v", err, want)
 		}
 	}
 }
 
-func overridden(t *testing.T, f *File, path, value string) *File {
+func overridden(t *testing.T, f *file.File, path, value string) *file.File {
 	t.Helper()
-	o, err := Set("--set", path, value)
+	o, err := file.Set("--set", path, value)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,13 +102,13 @@ func TestSharedTraceAndNodeSize(t *testing.T) {
 			reads++
 			return name, io.NopCloser(strings.NewReader(log)), nil
 		}
-		base, err := Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
+		base, err := file.Parse("s.yaml", []byte(withHeader("workload: {trace: jobs.csv}")))
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, gpus := range []int{8, 4, 8} {
 			cluster := fmt.Sprintf("{synthetic: {hosts: 2, gpus: %d, gpuModel: h100}}", gpus)
-			s, err := overridden(t, base, "cluster", cluster).resolve(open, &shared)
+			s, err := resolve(overridden(t, base, "cluster", cluster), open, &shared)
 			if err != nil {
 				t.Fatal(err)
 			}

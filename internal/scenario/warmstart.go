@@ -8,13 +8,15 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // startsWarm reads workload.start.
 func (r *resolver) startsWarm() bool {
-	return enum(r, at("workload", "start"), r.File.Workload.Start, []string{"empty", "warm"}, false, true)
+	return enum(r, decode.At("workload", "start"), r.File.Workload.Start, []string{"empty", "warm"}, false, true)
 }
 
 // leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
@@ -105,7 +107,7 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 			left.ID, left.Submit = fmt.Sprintf("%s~-%d", j.ID, cycle), submitted.first
 			jobs.Append(&left)
 			addedWork += float64(float64(left.TotalGPUs()) * float64(left.Work()))
-			if !r.within(at("workload", "start"), limits.Jobs, int64(jobs.Len())) {
+			if !r.within(decode.At("workload", "start"), limits.Jobs, int64(jobs.Len())) {
 				return
 			}
 		}
@@ -113,7 +115,7 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 	r.limitPods(jobs)
 	jobs.Sort()
 	sentence := fmt.Sprintf("warm start: %s from earlier cycles, as if the jobs repeated every %s",
-		text.Count(jobs.Len()-own, "job"), Duration(period/1e9*1e9))
+		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
 	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
 		sentence = notice.Guessed("%s; they add %.0f %% to the work of so short a log", sentence, 100*addedWork/ownWork)
 	}
@@ -170,7 +172,7 @@ func (r *resolver) checkEmptyStart(jobs *joblist.List) {
 	case work == 0 || late < EmptyStartMatters*work:
 	case r.warmedByLog:
 		r.warn("the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
-			"work, so that waits are too short; begin the window later, or with the log", Duration(r.earlierPart/1e9*1e9), 100*late/work)
+			"work, so that waits are too short; begin the window later, or with the log", file.Duration(r.earlierPart/1e9*1e9), 100*late/work)
 	default:
 		r.warn("the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
 			"before too, waits are too short; --set workload.start=warm adds them", 100*late/work)

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -29,20 +30,20 @@ func (r *resolver) checkEnd(jobs *joblist.List) {
 	}
 	for i := range jobs.Len() {
 		if _, duration := jobs.Times(i); duration >= workloads.MaxTime {
-			r.fail(at("until"), "missing: expected a time, since job %s never ends: add one, as with --set until=1d", decode.Quote(jobs.Job(i).ID))
+			r.fail(decode.At("until"), "missing: expected a time, since job %s never ends: add one, as with --set until=1d", decode.Quote(jobs.Job(i).ID))
 			return
 		}
 	}
 }
 
 func (r *resolver) scaleLoad(jobs *joblist.List) bool {
-	p, x := at("scale", "load"), r.Scale.Load
+	p, x := decode.At("scale", "load"), r.Scale.Load
 	if inner := r.File.Workload.Scale.Load; inner != 0 {
 		if x != 0 {
 			r.fail(p, "workload.scale.load is given too: expected only one of them")
 			return false
 		}
-		p, x = at("workload", "scale", "load"), inner
+		p, x = decode.At("workload", "scale", "load"), inner
 	}
 	if x == 0 || x == 1 {
 		return true
@@ -57,8 +58,8 @@ func (r *resolver) scaleLoad(jobs *joblist.List) bool {
 	})
 }
 
-func (r *resolver) traceJobs(given *Trace) jobList {
-	p := at("workload", "trace")
+func (r *resolver) traceJobs(given *file.Trace) jobList {
+	p := decode.At("workload", "trace")
 	jobs := &joblist.List{}
 	list := jobList{report: func(i int, field, msg string) {
 		if field = podField(field, msg); field != "" {
@@ -97,15 +98,15 @@ func (r *resolver) traceJobs(given *Trace) jobList {
 }
 
 // traceError records a trace error, keeping its own position if it has one.
-func (r *resolver) traceError(p path, err error) {
+func (r *resolver) traceError(p decode.Path, err error) {
 	if e, ok := err.(*traces.Error); ok {
-		r.errs.add((*Error)(e))
+		r.errs.Add((*decode.Error)(e))
 		return
 	}
 	r.fail(p, "%v", err)
 }
 
-func (r *resolver) window(p path, w *Window, jobs *joblist.List) *joblist.List {
+func (r *resolver) window(p decode.Path, w *file.Window, jobs *joblist.List) *joblist.List {
 	if w == nil {
 		return jobs
 	}
@@ -123,7 +124,7 @@ func (r *resolver) window(p path, w *Window, jobs *joblist.List) *joblist.List {
 	}
 	if kept.Sort(); kept.Len() == 0 {
 		r.fail(p, "no job of the trace is in the window: its jobs are submitted from %s to %s",
-			Duration(jobs.Job(0).Submit), Duration(jobs.Job(jobs.Len()-1).Submit))
+			file.Duration(jobs.Job(0).Submit), file.Duration(jobs.Job(jobs.Len()-1).Submit))
 	}
 	if carry == workloads.CarryRunning {
 		r.assume("carried jobs started without waiting")
@@ -135,8 +136,8 @@ func (r *resolver) window(p path, w *Window, jobs *joblist.List) *joblist.List {
 }
 
 // syntheticJobs draws the jobs. Their load is that of the cluster before scale.cluster.
-func (r *resolver) syntheticJobs(given *SyntheticJobs) jobList {
-	p := at("workload", "synthetic")
+func (r *resolver) syntheticJobs(given *file.SyntheticJobs) jobList {
+	p := decode.At("workload", "synthetic")
 	if mixes := workloads.Mixes(); !slices.Contains(mixes, given.Mix) {
 		r.fail(p.To("mix"), "%s: expected one of %s%s", decode.Quote(given.Mix), strings.Join(mixes, ", "), text.Hint(given.Mix, mixes))
 		return jobList{}

@@ -5,12 +5,14 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/google/go-cmp/cmp"
 )
 
 // busyScenario has preemption, checkpoints, a fabric, prices, an outage and a deactivation.
@@ -35,11 +37,11 @@ events:
 - {at: 150m, do: activate, job: small-03}
 - {at: 100m, do: down, job: wide-0, pod: 0}
 %s`, seed, []string{"instant", "kubernetes"}[seed%2], 5+seed%7, 13+seed%11, 20+3*seed, more)
-	file, err := scenario.Parse("busy.yaml", []byte(text))
+	f, err := file.Parse("busy.yaml", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err == nil {
 		err = s.Select([]string{"all"})
 	}

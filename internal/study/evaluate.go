@@ -5,12 +5,13 @@ import (
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // An Evaluator runs variants of one scenario file, for sweeps and searches. It reads each trace
 // once, and keeps a variant in memory only while trials use it. It is safe for concurrent use.
 type Evaluator struct {
-	Base *scenario.File
+	Base *file.File
 	Dir  string // the folder at which the scenario's relative paths start
 
 	// Traces holds the traces that were read. Whoever makes Base may read through it too.
@@ -23,13 +24,13 @@ type Evaluator struct {
 }
 
 // Resolve applies overrides to the base file, and returns the scenario and the changed file.
-func (e *Evaluator) Resolve(overrides []scenario.Override) (*scenario.Scenario, *scenario.File, error) {
-	file, err := e.Base.Vary(overrides...)
+func (e *Evaluator) Resolve(overrides []file.Override) (*scenario.Scenario, *file.File, error) {
+	f, err := e.Base.Vary(overrides...)
 	if err != nil {
 		return nil, nil, err
 	}
-	s, err := file.ResolveSharing(e.Dir, &e.Traces)
-	return s, file, err
+	s, err := scenario.ResolveSharing(f, e.Dir, &e.Traces)
+	return s, f, err
 }
 
 // A Variant is a scenario that trials with different policies and seeds share.

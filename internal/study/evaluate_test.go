@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 const twoJobs = `apiVersion: gangplan/v1alpha1
@@ -13,7 +14,7 @@ workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}
 `
 
 func TestEvaluatorSharesAVariantAndThenDropsIt(t *testing.T) {
-	base, err := scenario.Parse("two-jobs.yaml", []byte(twoJobs))
+	base, err := file.Parse("two-jobs.yaml", []byte(twoJobs))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,11 +23,11 @@ func TestEvaluatorSharesAVariantAndThenDropsIt(t *testing.T) {
 	withHosts := func(hosts string) *Variant {
 		return &Variant{Load: func() (*scenario.Scenario, error) {
 			loads[hosts]++
-			override, err := scenario.Set("test", "cluster.synthetic.hosts", hosts)
+			override, err := file.Set("test", "cluster.synthetic.hosts", hosts)
 			if err != nil {
 				return nil, err
 			}
-			s, _, err := e.Resolve([]scenario.Override{override})
+			s, _, err := e.Resolve([]file.Override{override})
 			return s, err
 		}}
 	}

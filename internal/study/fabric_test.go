@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
@@ -76,7 +77,7 @@ func value(vs report.Values, name string) float64 {
 func mixOf(t testing.TB, fabric, policy, contention string, seed int) *scenario.Scenario {
 	t.Helper()
 	r := map[string]int{"full": 1, "oversubscribed": 8, "narrow": 32}[fabric]
-	f, err := scenario.Parse("mix", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("mix", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
 kind: Scenario
 name: mix
 seed: %d
@@ -90,7 +91,7 @@ policies: [%s]
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}

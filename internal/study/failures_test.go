@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -18,11 +19,11 @@ import (
 func loadBody(t *testing.T, dir, format string, args ...any) *scenario.Scenario {
 	t.Helper()
 	text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\n" + fmt.Sprintf(format, args...)
-	file, err := scenario.Parse("s.yaml", []byte(text))
+	f, err := file.Parse("s.yaml", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve(dir)
+	s, err := scenario.Resolve(f, dir)
 	if err != nil {
 		t.Fatal(err)
 	}

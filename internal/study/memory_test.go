@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -19,7 +20,7 @@ func liveBytes() int64 {
 // A run is refused by its least need, so that must never be too high.
 func TestARunTakesItsLeastNeed(t *testing.T) {
 	for _, jobs := range []string{"count: 5000, pods: 1", "count: 2, pods: 20000"} {
-		file, err := scenario.Parse("burst.yaml", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+		f, err := file.Parse("burst.yaml", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: j, %s, gpusPerPod: 1, duration: 1h}]}
@@ -27,7 +28,7 @@ workload: {jobs: [{id: j, %s, gpusPerPod: 1, duration: 1h}]}
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, err := file.Resolve("")
+		s, err := scenario.Resolve(f, "")
 		if err != nil {
 			t.Fatal(err)
 		}

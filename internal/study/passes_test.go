@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -27,7 +28,7 @@ func (c *countedJobs) Template(i int) *workloads.Job {
 
 func TestARunMakesFewPassesOverItsJobs(t *testing.T) {
 	const jobs = 1000
-	file, err := scenario.Parse("tenants.yaml", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("tenants.yaml", []byte(`apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload:
@@ -39,7 +40,7 @@ policies: [backfill]
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -26,11 +27,11 @@ func TestPolicyRarelyBeatsItselfOnPhilly(t *testing.T) {
 	if shared == "" || testing.Short() {
 		t.Skip("it needs the public traces in GANGPLAN_SHARED, and half a minute")
 	}
-	file, err := scenario.Parse("philly.yaml", []byte(phillyScenario))
+	f, err := file.Parse("philly.yaml", []byte(phillyScenario))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve(filepath.Join(shared, "traces", "philly-derived"))
+	s, err := scenario.Resolve(f, filepath.Join(shared, "traces", "philly-derived"))
 	if err != nil {
 		t.Fatal(err)
 	}

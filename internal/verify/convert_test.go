@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -100,10 +100,10 @@ func TestConvertJobFields(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := &scenario.Job{ID: "a", Submit: 5e8, Duration: 60e9, Queue: "q", Tenant: "u", Priority: -4,
-		Pods: scenario.Pods{Pods: 2, GPUsPerPod: new(scenario.Milli(250)), CPUPerPod: new(scenario.Milli(3000)), Node: "n1",
-			NeverReady: scenario.AllPods},
-		Checkpoint: &scenario.Checkpoint{Interval: 10e9, Cost: 1e9}}
+	want := &file.Job{ID: "a", Submit: 5e8, Duration: 60e9, Queue: "q", Tenant: "u", Priority: -4,
+		Pods: file.Pods{Pods: 2, GPUsPerPod: new(file.Milli(250)), CPUPerPod: new(file.Milli(3000)), Node: "n1",
+			NeverReady: file.AllPods},
+		Checkpoint: &file.Checkpoint{Interval: 10e9, Cost: 1e9}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %s\nwant %s", asJSON(got), asJSON(want))
 	}
@@ -124,7 +124,7 @@ func TestConvertPolicy(t *testing.T) {
 		{"unknown", "", `policy "unknown"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			var f scenario.File
+			var f file.File
 			err := convertPolicy(&f, c.name)
 			checkError(t, err, c.err)
 			if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
@@ -116,14 +117,14 @@ func (p *runCache) run(ref jobRef) (*sim.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err := scenario.Parse(ref.Scenario, text)
+	f, err := file.Parse(ref.Scenario, text)
 	if err != nil {
 		return nil, err
 	}
-	if ref.Contention != "" && file.Fabric != nil {
-		file.Fabric.Contention = ref.Contention
+	if ref.Contention != "" && f.Fabric != nil {
+		f.Fabric.Contention = ref.Contention
 	}
-	s, err := file.ResolveFS(p.files, p.folder)
+	s, err := scenario.ResolveFS(f, p.files, p.folder)
 	if err != nil {
 		return nil, err
 	}

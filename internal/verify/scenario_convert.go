@@ -9,15 +9,15 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // convert writes a case as a scenario file for one of its policies.
-func (c *scenarioCase) convert(policy string) (*scenario.File, error) {
-	f := &scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: c.ID}
-	for _, step := range []func(*scenario.File) error{
-		func(f *scenario.File) error { return convertPolicy(f, policy) },
-		c.convertCluster, func(f *scenario.File) error { return c.convertQueues(f, policy) }, func(f *scenario.File) error { return c.convertJobs(f, policy) }, c.convertConfig,
+func (c *scenarioCase) convert(policy string) (*file.File, error) {
+	f := &file.File{APIVersion: file.APIVersion, Kind: file.Kind, Name: c.ID}
+	for _, step := range []func(*file.File) error{
+		func(f *file.File) error { return convertPolicy(f, policy) },
+		c.convertCluster, func(f *file.File) error { return c.convertQueues(f, policy) }, func(f *file.File) error { return c.convertJobs(f, policy) }, c.convertConfig,
 	} {
 		if err := step(f); err != nil {
 			return nil, err
@@ -27,9 +27,9 @@ func (c *scenarioCase) convert(policy string) (*scenario.File, error) {
 }
 
 // convertPolicy translates the case file's policy names.
-func convertPolicy(f *scenario.File, name string) error {
+func convertPolicy(f *file.File, name string) error {
 	base, variant, _ := strings.Cut(name, "/")
-	p := scenario.Policy{Params: map[string]string{}}
+	p := file.Policy{Params: map[string]string{}}
 	placement := func(algo string) {
 		p.Name, p.Params["mode"], p.Params["placement"] = "gang-topology", "unconstrained", algo
 	}
@@ -71,17 +71,17 @@ func convertPolicy(f *scenario.File, name string) error {
 			return err
 		}
 	}
-	f.Policies = []scenario.Policy{p}
+	f.Policies = []file.Policy{p}
 	return nil
 }
 
-func setStrategy(p *scenario.Policy, strategy string) {
+func setStrategy(p *file.Policy, strategy string) {
 	if strategy != "" {
 		p.Params["strategy"] = strategy
 	}
 }
 
-func (c *scenarioCase) convertCluster(f *scenario.File) error {
+func (c *scenarioCase) convertCluster(f *file.File) error {
 	switch {
 	case c.Cluster["racks"] != nil && onlyKeys("cluster", c.Cluster, "racks") == nil:
 		return convertRacks(f, c.Cluster["racks"])
@@ -92,7 +92,7 @@ func (c *scenarioCase) convertCluster(f *scenario.File) error {
 		return err
 	}
 	if n, ok := c.Cluster["nodes"].(float64); ok {
-		f.Cluster.Nodes = []scenario.Node{{Name: "n", Count: int(n), GPUs: 1}}
+		f.Cluster.Nodes = []file.Node{{Name: "n", Count: int(n), GPUs: 1}}
 		return nil
 	}
 	list, ok := c.Cluster["nodes"].([]any)
@@ -110,19 +110,19 @@ func (c *scenarioCase) convertCluster(f *scenario.File) error {
 }
 
 // convertNode reads a node. The default name comes from its position.
-func convertNode(raw any, i int) (scenario.Node, error) {
+func convertNode(raw any, i int) (file.Node, error) {
 	node, ok := raw.(map[string]any)
 	if !ok {
-		return scenario.Node{}, cannot("a node that is not an object")
+		return file.Node{}, cannot("a node that is not an object")
 	}
 	if err := onlyKeys("node", node, "name", "gpus", "slots", "count", "cpus", "max_pods", "unit"); err != nil {
-		return scenario.Node{}, err
+		return file.Node{}, err
 	}
 	name := asString(node["name"])
 	if name == "" {
 		name = "n" + strconv.Itoa(i+1)
 	}
-	n := scenario.Node{Name: name, GPUs: int(number(node["gpus"]) + number(node["slots"])),
+	n := file.Node{Name: name, GPUs: int(number(node["gpus"]) + number(node["slots"])),
 		Count: int(number(node["count"])), Pods: int64(number(node["max_pods"]))}
 	if cpus := milli(node["cpus"]); cpus != nil {
 		n.CPU = *cpus
@@ -130,7 +130,7 @@ func convertNode(raw any, i int) (scenario.Node, error) {
 	return n, nil
 }
 
-func (c *scenarioCase) convertJobs(f *scenario.File, policy string) error {
+func (c *scenarioCase) convertJobs(f *file.File, policy string) error {
 	for _, raw := range c.Jobs {
 		jobs, err := expand(raw)
 		if err != nil {
@@ -162,7 +162,7 @@ func (c *scenarioCase) convertJobs(f *scenario.File, policy string) error {
 
 // pinJobs resolves a node such as "7 on each": the first seven jobs go to the first node, and so
 // on.
-func (c *scenarioCase) pinJobs(f *scenario.File, jobs []map[string]any) {
+func (c *scenarioCase) pinJobs(f *file.File, jobs []map[string]any) {
 	var each int
 	for k, job := range jobs {
 		if n, err := fmt.Sscanf(asString(job["node"]), "%d on each", &each); n == 1 && err == nil && k/max(1, each) < len(f.Cluster.Nodes) {
@@ -205,7 +205,7 @@ func expand(raw map[string]any) ([]map[string]any, error) {
 	return out, nil
 }
 
-func convertJob(job map[string]any) (*scenario.Job, error) {
+func convertJob(job map[string]any) (*file.Job, error) {
 	err := onlyKeys("job", job, "id", "submit", "pods", "gpus_per_pod", "cpus_per_pod", "duration", "queue", "user",
 		"priority", "node", "never_ready", "checkpoint_interval", "checkpoint_cost", "topology", "min_pods", "scales", "pod_failure", "walltime",
 		"groups", "min_member", "service", "progress_needs")
@@ -223,15 +223,15 @@ func convertJob(job map[string]any) (*scenario.Job, error) {
 	if node, _ := job["node"].(string); strings.Contains(node, " ") {
 		return nil, cannot("a job whose node is %q", node)
 	}
-	out := &scenario.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Duration: seconds(job["duration"]),
+	out := &file.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Duration: seconds(job["duration"]),
 		Queue: asString(job["queue"]), Tenant: asString(job["user"]), Priority: int32(number(job["priority"])),
-		Pods: scenario.Pods{Pods: int32(number(job["pods"])), GPUsPerPod: milli(job["gpus_per_pod"]),
+		Pods: file.Pods{Pods: int32(number(job["pods"])), GPUsPerPod: milli(job["gpus_per_pod"]),
 			CPUPerPod: milli(job["cpus_per_pod"]), Node: asString(job["node"])}}
 	if out.Pods.Topology, err = convertTopology(job["topology"]); err != nil {
 		return nil, err
 	}
 	if job["never_ready"] == true {
-		out.Pods.NeverReady = scenario.AllPods
+		out.Pods.NeverReady = file.AllPods
 	}
 	if job["service"] == true {
 		out.Duration = forever
@@ -240,12 +240,12 @@ func convertJob(job map[string]any) (*scenario.Job, error) {
 		return nil, err
 	}
 	if job["checkpoint_interval"] != nil {
-		out.Checkpoint = &scenario.Checkpoint{Interval: scenario.Interval(seconds(job["checkpoint_interval"])), Cost: seconds(job["checkpoint_cost"])}
+		out.Checkpoint = &file.Checkpoint{Interval: file.Interval(seconds(job["checkpoint_interval"])), Cost: seconds(job["checkpoint_cost"])}
 	}
 	return out, nil
 }
 
-func (c *scenarioCase) convertConfig(f *scenario.File) error {
+func (c *scenarioCase) convertConfig(f *file.File) error {
 	err := onlyKeys("config", c.Config, "horizon", "wait_for_pods_ready", "waitForPodsReady", "pod_creation_order", "min_member",
 		"tie_break", "list_order_is_queue_order", "timestamp", "timeout", "backoffBaseSeconds", "binding", "blockAdmission",
 		"priority_sorting_within_cohort", "B.lending_limit", "A.borrowing_limit", "none", "steady_state", "preemptionStrategies", "one_at_a_time", "repeat", "permute_input_order", "runs", "machines", "threads", "constraint", "resource", "note", "quantile", "seed", "recoveryTimeout", "requeue_blocked_for_S")
@@ -281,7 +281,7 @@ func (c *scenarioCase) convertConfig(f *scenario.File) error {
 // kueueTimeout is the default waitForPodsReady timeout in seconds.
 const kueueTimeout = 300.0
 
-func (c *scenarioCase) convertReadiness(f *scenario.File) error {
+func (c *scenarioCase) convertReadiness(f *file.File) error {
 	given, ok := c.Config["waitForPodsReady"].(map[string]any)
 	if !ok && c.Config["timeout"] == nil && c.Config["recoveryTimeout"] == nil {
 		return nil
@@ -298,8 +298,8 @@ func (c *scenarioCase) convertReadiness(f *scenario.File) error {
 	if err != nil {
 		return err
 	}
-	f.WaitForPodsReady = &scenario.WaitForPodsReady{Timeout: seconds(given["timeout"]),
-		RequeuingStrategy: scenario.RequeuingStrategy{Timestamp: asString(requeuing["timestamp"]),
+	f.WaitForPodsReady = &file.WaitForPodsReady{Timeout: seconds(given["timeout"]),
+		RequeuingStrategy: file.RequeuingStrategy{Timestamp: asString(requeuing["timestamp"]),
 			BackoffBaseSeconds: whole[int64](requeuing["backoffBaseSeconds"]),
 			BackoffMaxSeconds:  whole[int64](requeuing["backoffMaxSeconds"]),
 			BackoffLimitCount:  whole[int32](requeuing["backoffLimitCount"])}}
@@ -335,14 +335,14 @@ func asString(v any) string {
 	return s
 }
 
-func seconds(v any) scenario.Duration { return scenario.Duration(math.Round(number(v) * 1e9)) }
+func seconds(v any) file.Duration { return file.Duration(math.Round(number(v) * 1e9)) }
 
-func milli(v any) *scenario.Milli {
+func milli(v any) *file.Milli {
 	f, ok := v.(float64)
 	if !ok {
 		return nil
 	}
-	return new(scenario.Milli(math.Round(f * 1000)))
+	return new(file.Milli(math.Round(f * 1000)))
 }
 
 func whole[T int32 | int64](v any) *T {

@@ -3,14 +3,14 @@ package verify
 import (
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // convertElastic reads a job's minimum pod count and pod failures.
-func convertElastic(job map[string]any, out *scenario.Job) error {
+func convertElastic(job map[string]any, out *file.Job) error {
 	if scales := job["scales"]; scales != nil && scales != "work-conserving" {
 		return cannot("a job that scales %v", scales)
 	}
@@ -21,7 +21,7 @@ func convertElastic(job map[string]any, out *scenario.Job) error {
 		if err := onlyKeys("pod_failure", failure, "t", "pod", "restart_all", "ready_after"); err != nil {
 			return err
 		}
-		restart := scenario.Restart{At: seconds(failure["t"]), ReadyAfter: seconds(failure["ready_after"])}
+		restart := file.Restart{At: seconds(failure["t"]), ReadyAfter: seconds(failure["ready_after"])}
 		if failure["restart_all"] != true {
 			restart.Pod = whole[int32](failure["pod"])
 		}

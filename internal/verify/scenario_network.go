@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // A network scenario has racks instead of nodes, and measures jobs in steps. Each expectation is a
@@ -34,7 +34,7 @@ func (c *scenarioCase) answerNetwork(policy string) (map[string]any, error) {
 }
 
 func (c *scenarioCase) runNetwork(policy, variant string, asked map[string]any) (map[string]any, error) {
-	f := &scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: c.ID}
+	f := &file.File{APIVersion: file.APIVersion, Kind: file.Kind, Name: c.ID}
 	if err := convertPolicy(f, policy); err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (c *scenarioCase) runNetwork(policy, variant string, asked map[string]any) 
 
 type network struct{ racks, nodes int }
 
-func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
+func (c *scenarioCase) convertNetwork(f *file.File) (network, error) {
 	err := onlyKeys("cluster", c.Cluster, "racks", "nodes_per_rack", "nic_GBps", "uplink", "uplink_GBps_total")
 	if err != nil {
 		return network{}, err
@@ -72,7 +72,7 @@ func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
 		n.nodes = int(given)
 	}
 	nic := number(c.Cluster["nic_GBps"])
-	var up scenario.Uplink
+	var up file.Uplink
 	if total := number(c.Cluster["uplink_GBps_total"]); total > 0 {
 		up.Oversubscription = nic * float64(n.nodes) / total
 	}
@@ -82,10 +82,10 @@ func (c *scenarioCase) convertNetwork(f *scenario.File) (network, error) {
 			return n, cannot("an uplink of %q", text)
 		}
 	}
-	f.Cluster.Synthetic = &scenario.Synthetic{Counts: map[string]int{"racks": n.racks, "hosts": n.nodes}, GPUs: 8}
+	f.Cluster.Synthetic = &file.Synthetic{Counts: map[string]int{"racks": n.racks, "hosts": n.nodes}, GPUs: 8}
 	f.Cluster.Levels = []string{"rack", "host"}
-	f.Fabric = &scenario.Fabric{Profile: "custom", DomainBusGBps: 400, NICs: 1, NICGBps: nic, Algorithm: "hierarchical",
-		Levels: map[string]scenario.Uplink{"rack": up}}
+	f.Fabric = &file.Fabric{Profile: "custom", DomainBusGBps: 400, NICs: 1, NICGBps: nic, Algorithm: "hierarchical",
+		Levels: map[string]file.Uplink{"rack": up}}
 	if c.Config["phases_aligned"] == true {
 		f.Fabric.Contention = "flow"
 	}
@@ -107,21 +107,21 @@ func (n network) hostsOf(job map[string]any, variant string, index int) []int {
 	return hosts
 }
 
-func (n network) job(job map[string]any, hosts []int) (*scenario.Job, error) {
+func (n network) job(job map[string]any, hosts []int) (*file.Job, error) {
 	err := onlyKeys("job", job, "id", "submit", "pods", "gpus_per_pod", "steps", "compute_per_step", "allreduce_GB", "overlap", "placement")
 	if err != nil {
 		return nil, err
 	}
 	overlap := number(job["overlap"])
-	out := &scenario.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Steps: int64(number(job["steps"])),
-		Model: &scenario.Model{GradientGB: number(job["allreduce_GB"]), Compute: seconds(job["compute_per_step"]), Overlap: &overlap}}
+	out := &file.Job{ID: asString(job["id"]), Submit: seconds(job["submit"]), Steps: int64(number(job["steps"])),
+		Model: &file.Model{GradientGB: number(job["allreduce_GB"]), Compute: seconds(job["compute_per_step"]), Overlap: &overlap}}
 	width := len(strconv.Itoa(n.racks*n.nodes - 1))
 	for i, h := range hosts {
 		if h >= n.racks*n.nodes {
 			return nil, cannot("the hosts of %s", out.ID)
 		}
-		out.PodSets = append(out.PodSets, scenario.PodSet{Name: "p" + strconv.Itoa(i),
-			Pods: scenario.Pods{Pods: 1, GPUsPerPod: milli(job["gpus_per_pod"]), Node: fmt.Sprintf("host-%0*d", width, h)}})
+		out.PodSets = append(out.PodSets, file.PodSet{Name: "p" + strconv.Itoa(i),
+			Pods: file.Pods{Pods: 1, GPUsPerPod: milli(job["gpus_per_pod"]), Node: fmt.Sprintf("host-%0*d", width, h)}})
 	}
 	return out, nil
 }

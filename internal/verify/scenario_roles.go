@@ -4,26 +4,26 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // convertRoles gives a job the PodSets of its groups. created_when is a phrase that names the group
 // to wait for, such as "all workers ready".
-func convertRoles(groups []any, out *scenario.Job) error {
+func convertRoles(groups []any, out *file.Job) error {
 	for _, raw := range groups {
 		g, _ := raw.(map[string]any)
 		if err := onlyKeys("group", g, "name", "pods", "gpus_per_pod", "slots_per_pod", "created_when"); err != nil {
 			return err
 		}
-		set := scenario.PodSet{Name: asString(g["name"]), Pods: scenario.Pods{Pods: int32(number(g["pods"])),
+		set := file.PodSet{Name: asString(g["name"]), Pods: file.Pods{Pods: int32(number(g["pods"])),
 			GPUsPerPod: milli(number(g["gpus_per_pod"]) + number(g["slots_per_pod"]))}}
 		if when := asString(g["created_when"]); when != "" {
-			i := slices.IndexFunc(out.PodSets, func(s scenario.PodSet) bool { return strings.Contains(when, s.Name) })
+			i := slices.IndexFunc(out.PodSets, func(s file.PodSet) bool { return strings.Contains(when, s.Name) })
 			if i < 0 || !strings.HasSuffix(when, " ready") && !strings.HasSuffix(when, " running") {
 				return cannot("a group created when %q", when)
 			}
-			set.After = []scenario.Dependency{{PodSet: out.PodSets[i].Name}}
+			set.After = []file.Dependency{{PodSet: out.PodSets[i].Name}}
 		}
 		out.PodSets = append(out.PodSets, set)
 	}

@@ -78,7 +78,7 @@ func (c *scenarioCase) question(policy, target string, sizes []int) (*size.Quest
 		if err != nil {
 			return nil, err
 		}
-		return f.Resolve("")
+		return scenario.Resolve(f, "")
 	}
 	return q, nil
 }

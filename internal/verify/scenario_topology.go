@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // topologyPolicy configures gang-topology with a default topology request or a placement algorithm.
-func topologyPolicy(p *scenario.Policy, base, variant string) error {
+func topologyPolicy(p *file.Policy, base, variant string) error {
 	p.Name = "gang-topology"
 	if name, ok := strings.CutPrefix(base, "TAS "); ok {
 		if name == "Balanced" {
@@ -38,7 +38,7 @@ func topologyPolicy(p *scenario.Policy, base, variant string) error {
 }
 
 // convertRacks makes the nodes of racks that list their hosts.
-func convertRacks(f *scenario.File, given any) error {
+func convertRacks(f *file.File, given any) error {
 	racks, ok := given.([]any)
 	if !ok {
 		return cannot("racks that do not list their hosts")
@@ -64,7 +64,7 @@ func convertRacks(f *scenario.File, given any) error {
 
 // convertGroups builds leaf groups from their sizes. Each superpod lists the sizes of its groups;
 // one without a list takes the rest.
-func (c *scenarioCase) convertGroups(f *scenario.File) error {
+func (c *scenarioCase) convertGroups(f *file.File) error {
 	left := numbers(c.Cluster["leaf_groups"])
 	superpods, _ := c.Cluster["superpods"].([]any)
 	type pod struct {
@@ -91,7 +91,7 @@ func (c *scenarioCase) convertGroups(f *scenario.File) error {
 		}
 		for i, size := range p.sizes {
 			leaf := fmt.Sprintf("%s-%02d", p.name, i)
-			f.Cluster.Nodes = append(f.Cluster.Nodes, scenario.Node{Name: leaf, Count: size,
+			f.Cluster.Nodes = append(f.Cluster.Nodes, file.Node{Name: leaf, Count: size,
 				GPUs: int(number(c.Cluster["gpus_per_host"])), Path: []string{p.name, leaf}})
 		}
 	}
@@ -111,7 +111,7 @@ func numbers(v any) []int {
 	return out
 }
 
-func convertTopology(given any) (*scenario.Topology, error) {
+func convertTopology(given any) (*file.Topology, error) {
 	t, ok := given.(map[string]any)
 	if !ok {
 		return nil, nil
@@ -119,7 +119,7 @@ func convertTopology(given any) (*scenario.Topology, error) {
 	if err := onlyKeys("topology", t, "required", "preferred", "unconstrained"); err != nil {
 		return nil, err
 	}
-	return &scenario.Topology{Required: asString(t["required"]), Preferred: asString(t["preferred"]), Unconstrained: t["unconstrained"] == true}, nil
+	return &file.Topology{Required: asString(t["required"]), Preferred: asString(t["preferred"]), Unconstrained: t["unconstrained"] == true}, nil
 }
 
 // separateRuns returns a case for each expectation about a single job on the empty cluster.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
@@ -178,8 +179,8 @@ func (c *scenarioCase) run(policy string) (*caseRun, error) {
 }
 
 // runFile runs the only policy of a scenario file.
-func (c *scenarioCase) runFile(file *scenario.File) (*caseRun, error) {
-	s, err := file.Resolve("")
+func (c *scenarioCase) runFile(f *file.File) (*caseRun, error) {
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		return nil, fmt.Errorf("not a valid scenario: %w", err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
@@ -70,7 +71,7 @@ func (c *slurmCase) misses(simulated map[string]*slurmJob) (misses []string) {
 
 // simulate imports the dump, reads the written scenario with some overrides, and runs its first
 // policy. It returns the jobs by ID.
-func (c *slurmCase) simulate(overrides ...scenario.Override) (map[string]*slurmJob, error) {
+func (c *slurmCase) simulate(overrides ...file.Override) (map[string]*slurmJob, error) {
 	dir, err := os.MkdirTemp("", "gangplan-slurm")
 	if err != nil {
 		return nil, err
@@ -97,7 +98,7 @@ func (c *slurmCase) simulate(overrides ...scenario.Override) (map[string]*slurmJ
 	return jobs, nil
 }
 
-func (c *slurmCase) importInto(dir string, overrides []scenario.Override) (*scenario.Scenario, error) {
+func (c *slurmCase) importInto(dir string, overrides []file.Override) (*scenario.Scenario, error) {
 	for name, content := range c.Dump {
 		if filepath.Base(name) != name || !filepath.IsLocal(name) {
 			return nil, fmt.Errorf(`"dump": %q: expected the name of a file, without a folder`, name)
@@ -126,15 +127,15 @@ func (c *slurmCase) importInto(dir string, overrides []scenario.Override) (*scen
 	if err != nil {
 		return nil, err
 	}
-	file, err := scenario.Parse(written[0], text)
+	f, err := file.Parse(written[0], text)
 	if err != nil {
 		return nil, err
 	}
-	file, err = file.With(overrides...)
+	f, err = f.With(overrides...)
 	if err != nil {
 		return nil, err
 	}
-	return file.Resolve(out)
+	return scenario.Resolve(f, out)
 }
 
 // slurmRecorder collects what a recording has of each job.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/testdata"
 )
 
@@ -91,7 +91,7 @@ func TestSlurmRecordingsNeedTheRules(t *testing.T) {
 		{"topology-2", "slurm.scheduler.maxSwitchWait", "0"},
 	} {
 		recorded := cases[slices.IndexFunc(cases, func(r *slurmCase) bool { return r.ID == c.id })]
-		override, err := scenario.Set("the test", c.path, c.value)
+		override, err := file.Set("the test", c.path, c.value)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // timelineVerbs maps recorded actions to scenario events. The recorder simulates a dead kubelet by
@@ -26,7 +26,7 @@ var timelineObjects = []string{"", "_node", "_job", "_workload"}
 // opposite gives the event for an action whose value is false.
 var opposite = map[string]string{"cordon": "uncordon", "activate": "deactivate", "unreachable": "up", "deactivate": "activate"}
 
-func (s *timelineScenario) convertActions(f *scenario.File) error {
+func (s *timelineScenario) convertActions(f *file.File) error {
 	for i := range s.Actions {
 		a := &s.Actions[i]
 		e, err := a.convert()
@@ -57,12 +57,12 @@ func (a *timelineAction) verb() (string, error) {
 	return "", cannot("the action %q%s", a.Do, text.Hint(word, known))
 }
 
-func (a *timelineAction) convert() (scenario.Event, error) {
+func (a *timelineAction) convert() (file.Event, error) {
 	do, err := a.verb()
 	if err != nil {
-		return scenario.Event{}, err
+		return file.Event{}, err
 	}
-	e := scenario.Event{At: scenario.Moment(seconds(a.At)), Do: do, Node: a.Node, Job: a.Job, Pod: a.Index}
+	e := file.Event{At: file.Moment(seconds(a.At)), Do: do, Node: a.Node, Job: a.Job, Pod: a.Index}
 	if e.Node == "" {
 		e.Node = a.Name
 	}

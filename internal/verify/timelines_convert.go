@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // conditions are the start conditions of one repetition.
@@ -30,16 +30,16 @@ const (
 const (
 	startDelay  = 1.0
 	termination = 0.5
-	forever     = scenario.Duration(30 * 24 * time.Hour)
+	forever     = file.Duration(30 * 24 * time.Hour)
 )
 
 // convert writes a recorded scenario as a scenario file.
-func (s *timelineScenario) convert(of conditions) (*scenario.File, error) {
-	f := &scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: s.ID + ": " + s.Title,
+func (s *timelineScenario) convert(of conditions) (*file.File, error) {
+	f := &file.File{APIVersion: file.APIVersion, Kind: file.Kind, Name: s.ID + ": " + s.Title,
 		Until: seconds(s.Observe), PodCreation: "slow-start"}
 	f.Timing = s.timing(of)
-	for _, step := range []func(*scenario.File) error{s.convertNodes, s.convertKueue, s.convertScheduler,
-		func(f *scenario.File) error { return s.convertJobs(f, of) }, s.convertActions} {
+	for _, step := range []func(*file.File) error{s.convertNodes, s.convertKueue, s.convertScheduler,
+		func(f *file.File) error { return s.convertJobs(f, of) }, s.convertActions} {
 		if err := step(f); err != nil {
 			return nil, err
 		}
@@ -58,20 +58,20 @@ const (
 // Most shared two processors with up to nine other control planes, whereas the preset describes an
 // idle machine.
 const (
-	sharedWorkload  = scenario.Duration(12 * time.Millisecond)
-	sharedUnsuspend = scenario.Duration(18 * time.Millisecond)
-	sharedPodCreate = scenario.Duration(6 * time.Millisecond)
+	sharedWorkload  = file.Duration(12 * time.Millisecond)
+	sharedUnsuspend = file.Duration(18 * time.Millisecond)
+	sharedPodCreate = file.Duration(6 * time.Millisecond)
 )
 
-func (s *timelineScenario) timing(of conditions) scenario.Timing {
-	t := scenario.Timing{Preset: "kubernetes", SecondOffset: new(scenario.Duration(math.Round(of.offset * 1e6))),
+func (s *timelineScenario) timing(of conditions) file.Timing {
+	t := file.Timing{Preset: "kubernetes", SecondOffset: new(file.Duration(math.Round(of.offset * 1e6))),
 		Workload: new(sharedWorkload), Unsuspend: new(sharedUnsuspend), PodCreate: new(sharedPodCreate)}
 	if !strings.Contains(s.ID, fixedController) {
 		t.FrozenStatus = new(true)
 	}
 	if strings.Contains(s.ID, defaultClients) {
-		limit := func(qps, burst int64) *scenario.Client { return &scenario.Client{QPS: &qps, Burst: &burst} }
-		t.Clients = &scenario.Clients{JobController: limit(20, 30), Kueue: limit(20, 30), Scheduler: limit(50, 100)}
+		limit := func(qps, burst int64) *file.Client { return &file.Client{QPS: &qps, Burst: &burst} }
+		t.Clients = &file.Clients{JobController: limit(20, 30), Kueue: limit(20, 30), Scheduler: limit(50, 100)}
 	}
 	return t
 }
@@ -99,7 +99,7 @@ func (s *timelineScenario) topologyAware() bool {
 	return s.Kueue != nil && slices.ContainsFunc(s.Kueue.Flavors, func(f timelineFlavor) bool { return f.Topology != "" })
 }
 
-func (s *timelineScenario) convertNodes(f *scenario.File) error {
+func (s *timelineScenario) convertNodes(f *file.File) error {
 	levels, err := s.levels()
 	if err != nil {
 		return err
@@ -117,8 +117,8 @@ func (s *timelineScenario) convertNodes(f *scenario.File) error {
 }
 
 // convert adds the label pool=gpu, which all recorded nodes had but their descriptions omit.
-func (n *timelineNode) convert(levels []string) scenario.Node {
-	out := scenario.Node{Name: n.Name, GPUs: n.GPU, CPU: scenario.Milli(math.Round(n.CPU * 1000)), Memory: gibibytes(n.MemGi),
+func (n *timelineNode) convert(levels []string) file.Node {
+	out := file.Node{Name: n.Name, GPUs: n.GPU, CPU: file.Milli(math.Round(n.CPU * 1000)), Memory: gibibytes(n.MemGi),
 		Domains: map[string]string{}, Labels: map[string]string{"pool": "gpu"}}
 	for key, value := range n.Labels {
 		if slices.Contains(levels, key) {
@@ -128,19 +128,19 @@ func (n *timelineNode) convert(levels []string) scenario.Node {
 		}
 	}
 	for _, t := range n.Taints {
-		out.Taints = append(out.Taints, scenario.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
+		out.Taints = append(out.Taints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
 	}
 	if n.Unschedulable {
-		out.Taints = append(out.Taints, scenario.Taint{Key: "node.kubernetes.io/unschedulable", Effect: "NoSchedule"})
+		out.Taints = append(out.Taints, file.Taint{Key: "node.kubernetes.io/unschedulable", Effect: "NoSchedule"})
 	}
 	return out
 }
 
-func gibibytes(n float64) scenario.Bytes { return scenario.Bytes(math.Round(n * (1 << 30))) }
+func gibibytes(n float64) file.Bytes { return file.Bytes(math.Round(n * (1 << 30))) }
 
 // convertScheduler selects the policy, and the kube-scheduler profile that the jobs name.
-func (s *timelineScenario) convertScheduler(f *scenario.File) error {
-	p := scenario.Policy{Name: "per-pod", Params: map[string]string{"ties": "random"}}
+func (s *timelineScenario) convertScheduler(f *file.File) error {
+	p := file.Policy{Name: "per-pod", Params: map[string]string{"ties": "random"}}
 	if s.Kueue != nil {
 		p.Name = "gang"
 		if s.topologyAware() {
@@ -163,11 +163,11 @@ func (s *timelineScenario) convertScheduler(f *scenario.File) error {
 			return cannot("the scheduler %q", name)
 		}
 	}
-	f.Policies = []scenario.Policy{p}
+	f.Policies = []file.Policy{p}
 	return nil
 }
 
-func (c *timelineConfig) convert(f *scenario.File, p *scenario.Policy) error {
+func (c *timelineConfig) convert(f *file.File, p *file.Policy) error {
 	if fair := c.Fair; fair != nil && (fair.Enable == nil || *fair.Enable) {
 		p.Params["fairSharing"] = "on"
 		switch len(fair.Strategies) {
@@ -188,12 +188,12 @@ func (c *timelineConfig) convert(f *scenario.File, p *scenario.Policy) error {
 	return c.convertReadiness(f)
 }
 
-func (c *timelineConfig) convertReadiness(f *scenario.File) error {
+func (c *timelineConfig) convertReadiness(f *file.File) error {
 	given := c.PodsReady
 	if given == nil || given.Enable != nil && !*given.Enable {
 		return nil
 	}
-	w := &scenario.WaitForPodsReady{BlockAdmission: given.Block, RequeuingStrategy: scenario.RequeuingStrategy{
+	w := &file.WaitForPodsReady{BlockAdmission: given.Block, RequeuingStrategy: file.RequeuingStrategy{
 		Timestamp: given.Requeuing.Timestamp, BackoffBaseSeconds: given.Requeuing.Base,
 		BackoffMaxSeconds: given.Requeuing.Max, BackoffLimitCount: given.Requeuing.Limit}}
 	var err error
@@ -211,7 +211,7 @@ func (c *timelineConfig) convertReadiness(f *scenario.File) error {
 	return nil
 }
 
-func goDuration(text string) (scenario.Duration, error) {
+func goDuration(text string) (file.Duration, error) {
 	if text == "" {
 		return 0, nil
 	}
@@ -219,11 +219,11 @@ func goDuration(text string) (scenario.Duration, error) {
 	if err != nil {
 		return 0, cannot("the time %q: %v", text, err)
 	}
-	return scenario.Duration(d), nil
+	return file.Duration(d), nil
 }
 
 // convertJobs writes the jobs in the order in which they were created.
-func (s *timelineScenario) convertJobs(f *scenario.File, of conditions) error {
+func (s *timelineScenario) convertJobs(f *file.File, of conditions) error {
 	last, earliest := math.Inf(-1), 0.0
 	if s.Kueue != nil {
 		earliest = firstWorkload
@@ -249,14 +249,14 @@ func (s *timelineScenario) convertJobs(f *scenario.File, of conditions) error {
 	return nil
 }
 
-func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
+func (j *timelineJob) convert(levels []string) (*file.Job, error) {
 	if j.Priority != 0 && j.PodPriority != 0 {
 		return nil, cannot("a priority of the Workload and another of its pods")
 	}
 	if p := cmp.Or(j.Replacement, j.ReplaceWhen, j.ReplacePods); p != "" && p != "TerminatingOrFailed" && p != "Failed" {
 		return nil, cannot("the podReplacementPolicy %q", p)
 	}
-	out := &scenario.Job{ID: j.Name, Duration: seconds(j.Duration), Queue: j.Queue, Priority: cmp.Or(j.Priority, j.PodPriority),
+	out := &file.Job{ID: j.Name, Duration: seconds(j.Duration), Queue: j.Queue, Priority: cmp.Or(j.Priority, j.PodPriority),
 		Startup: new(seconds(startDelay)), Termination: new(seconds(termination)), Completions: j.Completions}
 	if j.Duration == 0 {
 		out.Duration = forever
@@ -271,7 +271,7 @@ func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
 		out.Completions = cmp.Or(j.Completions, j.Pods)
 	}
 	out.Labels = map[string]string{"app": j.Name}
-	out.Pods = scenario.Pods{Pods: j.Pods, MinPods: j.MinPods, GPUsPerPod: milli(j.GPUs), CPUPerPod: milli(j.CPU), MemoryPerPod: new(gibibytes(j.MemGi))}
+	out.Pods = file.Pods{Pods: j.Pods, MinPods: j.MinPods, GPUsPerPod: milli(j.GPUs), CPUPerPod: milli(j.CPU), MemoryPerPod: new(gibibytes(j.MemGi))}
 	for _, key := range slices.Sorted(maps.Keys(j.Selector)) {
 		if key == hostnameLabel {
 			out.Pods.Node = j.Selector[key]
@@ -283,7 +283,7 @@ func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
 		out.Pods.NodeSelector[key] = j.Selector[key]
 	}
 	if j.Tolerate != nil {
-		out.Pods.Tolerations = []scenario.Toleration{{Key: "node.kubernetes.io/unreachable", Operator: "Exists", Effect: "NoExecute",
+		out.Pods.Tolerations = []file.Toleration{{Key: "node.kubernetes.io/unreachable", Operator: "Exists", Effect: "NoExecute",
 			TolerationSeconds: new(int64(math.Round(*j.Tolerate)))}}
 	}
 	var err error
@@ -292,8 +292,8 @@ func (j *timelineJob) convert(levels []string) (*scenario.Job, error) {
 	}
 	err = j.convertAffinity(out)
 	if j.Stagger != 0 {
-		out.PodSets = []scenario.PodSet{{Name: "main", Pods: out.Pods, Stagger: seconds(j.Stagger)}}
-		out.Pods = scenario.Pods{}
+		out.PodSets = []file.PodSet{{Name: "main", Pods: out.Pods, Stagger: seconds(j.Stagger)}}
+		out.Pods = file.Pods{}
 	}
 	return out, err
 }
@@ -308,12 +308,12 @@ const (
 	sliceSizeKey  = annotation + "slice-size"
 )
 
-func (j *timelineJob) topology() (*scenario.Topology, error) {
+func (j *timelineJob) topology() (*file.Topology, error) {
 	if len(j.Topology) == 0 {
 		return nil, nil
 	}
-	out := &scenario.Topology{}
-	var slice scenario.Slice
+	out := &file.Topology{}
+	var slice file.Slice
 	for key, value := range j.Topology {
 		switch key {
 		case requiredKey:
@@ -332,8 +332,8 @@ func (j *timelineJob) topology() (*scenario.Topology, error) {
 			return nil, cannot("the annotation %s", key)
 		}
 	}
-	if slice != (scenario.Slice{}) {
-		out.Slices = []scenario.Slice{slice}
+	if slice != (file.Slice{}) {
+		out.Slices = []file.Slice{slice}
 		out.SliceOnly = out.Required == "" && out.Preferred == "" && !out.Unconstrained
 	}
 	return out, nil
@@ -347,10 +347,10 @@ func level(key string) string {
 	return key
 }
 
-func (j *timelineJob) convertAffinity(out *scenario.Job) error {
+func (j *timelineJob) convertAffinity(out *file.Job) error {
 	for _, s := range j.Spread {
 		term := s.convert(0)
-		out.Spread = append(out.Spread, scenario.Spread{Level: term.Level, LabelSelector: term.LabelSelector,
+		out.Spread = append(out.Spread, file.Spread{Level: term.Level, LabelSelector: term.LabelSelector,
 			MaxSkew: s.MaxSkew, MinDomains: s.MinDomains, WhenUnsatisfiable: s.WhenUnsatisfiable})
 	}
 	if j.Affinity == nil {
@@ -361,7 +361,7 @@ func (j *timelineJob) convertAffinity(out *scenario.Job) error {
 	return nil
 }
 
-func (t *timelineTerms) convert() (terms []scenario.PodTerm) {
+func (t *timelineTerms) convert() (terms []file.PodTerm) {
 	if t == nil {
 		return nil
 	}
@@ -374,8 +374,8 @@ func (t *timelineTerms) convert() (terms []scenario.PodTerm) {
 	return terms
 }
 
-func (t *timelineTerm) convert(weight int32) scenario.PodTerm {
-	return scenario.PodTerm{Level: level(t.Key), Weight: weight, LabelSelector: &scenario.LabelSelector{MatchLabels: t.Selector.MatchLabels}}
+func (t *timelineTerm) convert(weight int32) file.PodTerm {
+	return file.PodTerm{Level: level(t.Key), Weight: weight, LabelSelector: &file.LabelSelector{MatchLabels: t.Selector.MatchLabels}}
 }
 
 func readTimeline(raw json.RawMessage) (*timelineScenario, error) {

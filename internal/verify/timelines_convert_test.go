@@ -6,16 +6,17 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // sameAsText checks that a file round-trips through text and resolves.
-func sameAsText(t *testing.T, id string, file *scenario.File) string {
+func sameAsText(t *testing.T, id string, f *file.File) string {
 	t.Helper()
-	text, err := file.Text()
+	text, err := f.Text()
 	if err != nil {
 		t.Fatal(id, err)
 	}
-	again, err := scenario.Parse(id, text)
+	again, err := file.Parse(id, text)
 	if err != nil {
 		t.Errorf("%s: %v", id, err)
 		return ""
@@ -24,7 +25,7 @@ func sameAsText(t *testing.T, id string, file *scenario.File) string {
 	if err != nil || string(other) != string(text) {
 		t.Errorf("%s: %v; reads back as\n%s\nand is\n%s", id, err, other, text)
 	}
-	if _, err := again.Resolve(""); err != nil {
+	if _, err := scenario.Resolve(again, ""); err != nil {
 		t.Errorf("%s: %v", id, err)
 	}
 	return string(text)

@@ -5,18 +5,18 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // convertKueue converts ClusterQueues, cohorts and flavors. Without Kueue the default queue
 // applies.
-func (s *timelineScenario) convertKueue(f *scenario.File) error {
+func (s *timelineScenario) convertKueue(f *file.File) error {
 	if s.Kueue == nil {
 		return nil
 	}
 	f.Kueue = "v0.17.0"
 	for _, flavor := range s.Kueue.Flavors {
-		f.Flavors = append(f.Flavors, scenario.Flavor{Name: flavor.Name, NodeLabels: flavor.NodeLabels})
+		f.Flavors = append(f.Flavors, file.Flavor{Name: flavor.Name, NodeLabels: flavor.NodeLabels})
 	}
 	if len(f.Flavors) == 1 && f.Flavors[0].NodeLabels == nil {
 		f.Flavors = nil // the flavor matches every node
@@ -31,7 +31,7 @@ func (s *timelineScenario) convertKueue(f *scenario.File) error {
 	for i := range s.Kueue.Cohorts {
 		c := &s.Kueue.Cohorts[i]
 		nominal, borrowing, lending := c.quotas()
-		f.Cohorts = append(f.Cohorts, scenario.Cohort{Name: c.Name, Parent: c.Parent, Quota: nominal,
+		f.Cohorts = append(f.Cohorts, file.Cohort{Name: c.Name, Parent: c.Parent, Quota: nominal,
 			BorrowingLimit: borrowing, LendingLimit: lending, FairWeight: weightOf(c.FairWeight, c.FairSharing)})
 	}
 	return nil
@@ -44,8 +44,8 @@ func weightOf(weight *float64, sharing *timelineWeight) *float64 {
 	return weight
 }
 
-func (q *timelineQueue) convert(flavors []scenario.Flavor) (*scenario.Queue, error) {
-	out := &scenario.Queue{Name: q.Name, Strategy: cmp.Or(q.Strategy, q.QueueingName), Cohort: q.Cohort, FairWeight: weightOf(q.FairWeight, q.FairSharing)}
+func (q *timelineQueue) convert(flavors []file.Flavor) (*file.Queue, error) {
+	out := &file.Queue{Name: q.Name, Strategy: cmp.Or(q.Strategy, q.QueueingName), Cohort: q.Cohort, FairWeight: weightOf(q.FairWeight, q.FairSharing)}
 	if len(q.Quota) != max(1, len(flavors)) {
 		return nil, cannot("queue %s: flavors with quota: got %d, expected %d", q.Name, len(q.Quota), max(1, len(flavors)))
 	}
@@ -54,28 +54,28 @@ func (q *timelineQueue) convert(flavors []scenario.Flavor) (*scenario.Queue, err
 			out.Quota, out.BorrowingLimit, out.LendingLimit = quota.quotas(q.Borrowing, q.Lending)
 		}
 	} else {
-		group := scenario.ResourceGroup{}
+		group := file.ResourceGroup{}
 		for _, flavor := range flavors {
 			quota := q.Quota[flavor.Name]
 			nominal, borrowing, lending := quota.quotas(q.Borrowing, q.Lending)
-			group.Flavors = append(group.Flavors, scenario.FlavorQuota{Name: flavor.Name, Quota: nominal, BorrowingLimit: borrowing, LendingLimit: lending})
+			group.Flavors = append(group.Flavors, file.FlavorQuota{Name: flavor.Name, Quota: nominal, BorrowingLimit: borrowing, LendingLimit: lending})
 		}
-		out.ResourceGroups = []scenario.ResourceGroup{group}
+		out.ResourceGroups = []file.ResourceGroup{group}
 	}
 	if g := q.Fungibility; g != nil {
-		out.FlavorFungibility = &scenario.FlavorFungibility{WhenCanBorrow: g.WhenCanBorrow, WhenCanPreempt: g.WhenCanPreempt}
+		out.FlavorFungibility = &file.FlavorFungibility{WhenCanBorrow: g.WhenCanBorrow, WhenCanPreempt: g.WhenCanPreempt}
 	}
 	if p := q.Preemption; p != nil {
-		out.Preemption = &scenario.Preemption{WithinClusterQueue: p.Within, ReclaimWithinCohort: p.Reclaim}
+		out.Preemption = &file.Preemption{WithinClusterQueue: p.Within, ReclaimWithinCohort: p.Reclaim}
 		if p.Borrow != nil {
-			out.Preemption.BorrowWithinCohort = &scenario.BorrowWithinCohort{Policy: p.Borrow.Policy, MaxPriorityThreshold: p.Borrow.Threshold}
+			out.Preemption.BorrowWithinCohort = &file.BorrowWithinCohort{Policy: p.Borrow.Policy, MaxPriorityThreshold: p.Borrow.Threshold}
 		}
 	}
 	return out, nil
 }
 
 // quotas returns the cohort's own quota, if any.
-func (c *timelineCohort) quotas() (nominal, borrowing, lending *scenario.Quota) {
+func (c *timelineCohort) quotas() (nominal, borrowing, lending *file.Quota) {
 	for _, name := range slices.Sorted(maps.Keys(c.Quota)) {
 		quota := c.Quota[name]
 		return quota.quotas(nil, nil)
@@ -84,7 +84,7 @@ func (c *timelineCohort) quotas() (nominal, borrowing, lending *scenario.Quota) 
 }
 
 // quotas returns the nominal GPU quota and its limits. The innermost limit wins.
-func (r *timelineQuota) quotas(borrowing, lending *timelineLimit) (*scenario.Quota, *scenario.Quota, *scenario.Quota) {
+func (r *timelineQuota) quotas(borrowing, lending *timelineLimit) (*file.Quota, *file.Quota, *file.Quota) {
 	var nominal, borrow, lend *float64
 	if r.GPU != nil {
 		nominal, borrow, lend = r.GPU.nominal, r.GPU.borrowing, r.GPU.lending
@@ -93,7 +93,7 @@ func (r *timelineQuota) quotas(borrowing, lending *timelineLimit) (*scenario.Quo
 }
 
 // gpuQuota is the first number that is given.
-func gpuQuota(n *float64, elsewhere ...*timelineLimit) *scenario.Quota {
+func gpuQuota(n *float64, elsewhere ...*timelineLimit) *file.Quota {
 	for _, l := range elsewhere {
 		if n == nil && l != nil {
 			n = l.nominal
@@ -102,5 +102,5 @@ func gpuQuota(n *float64, elsewhere ...*timelineLimit) *scenario.Quota {
 	if n == nil {
 		return nil
 	}
-	return &scenario.Quota{GPU: milli(*n)}
+	return &file.Quota{GPU: milli(*n)}
 }

@@ -104,7 +104,7 @@ func (s *timelineScenario) prepare(of conditions) (*prepared, error) {
 	if err != nil {
 		return nil, err
 	}
-	ready, err := file.Resolve("")
+	ready, err := scenario.Resolve(file, "")
 	if err != nil {
 		return nil, fmt.Errorf("not a valid scenario: %w", err)
 	}

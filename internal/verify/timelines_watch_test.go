@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/verify/watch"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
@@ -60,7 +61,7 @@ func TestCompareSingleRepetitions(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		s, err := f.Resolve("")
+		s, err := scenario.Resolve(f, "")
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -22,7 +23,7 @@ type outcome struct {
 func (o *outcome) Record(t sim.Transition) {
 	if t.Kind == sim.Barrier {
 		id := o.cfg.Job(int(t.Job)).ID
-		o.starts[id] = append(o.starts[id], scenario.Duration(t.Time/int64(time.Second)*int64(time.Second)).String())
+		o.starts[id] = append(o.starts[id], file.Duration(t.Time/int64(time.Second)*int64(time.Second)).String())
 	}
 	if t.Kind == sim.Bind {
 		id := o.cfg.Job(int(t.Job)).ID
@@ -32,11 +33,11 @@ func (o *outcome) Record(t sim.Transition) {
 
 func simulate(t *testing.T, text string) *outcome {
 	t.Helper()
-	file, err := scenario.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [slurm]\n"+text))
+	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [slurm]\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve(".")
+	s, err := scenario.Resolve(f, ".")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,11 +5,13 @@ import (
 	"io"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/spf13/cobra"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func newCluster() *cobra.Command {
@@ -165,7 +167,7 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 
 // inspected reads a scenario, or imports a cluster.
 func inspected(path, levels string) (*scenario.Scenario, []string, error) {
-	if scenario.IsScenario(path) {
+	if file.IsScenario(path) {
 		s, err := scenario.Load(path)
 		return s, nil, err
 	}

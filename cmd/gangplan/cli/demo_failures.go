@@ -5,13 +5,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/spf13/cobra"
 )
 
 const failuresDemo = "failures"
@@ -25,11 +27,11 @@ const failureSeeds = 5
 
 // runFailuresDemo prints the comment that opens the scenario's text, and a line for each variant.
 func runFailuresDemo(cmd *cobra.Command, source []byte) error {
-	file, err := scenario.Parse("demo.yaml", source)
+	f, err := file.Parse("demo.yaml", source)
 	if err != nil {
 		return err
 	}
-	evaluator := &study.Evaluator{Base: file}
+	evaluator := &study.Evaluator{Base: f}
 	var rows [][]string
 	for _, v := range failureVariants {
 		row, err := failureRow(cmd, evaluator, v.spares, v.interval)
@@ -48,9 +50,9 @@ func runFailuresDemo(cmd *cobra.Command, source []byte) error {
 }
 
 func failureRow(cmd *cobra.Command, evaluator *study.Evaluator, spares, interval string) ([]string, error) {
-	var overrides []scenario.Override
+	var overrides []file.Override
 	for _, set := range [][2]string{{"spares", spares}, {"workload.jobs[0].checkpoint.interval", interval}} {
-		o, err := scenario.Set("demo", set[0], set[1])
+		o, err := file.Set("demo", set[0], set[1])
 		if err != nil {
 			return nil, err
 		}

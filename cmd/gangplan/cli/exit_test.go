@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -98,11 +99,11 @@ func TestSignal(t *testing.T) {
 // panickingRun returns the error of a run whose policy panics.
 func panickingRun(t *testing.T) error {
 	t.Helper()
-	f, err := scenario.Parse("-", []byte(endless))
+	f, err := file.Parse("-", []byte(endless))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,17 +5,18 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/explain"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/review/replay"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/spf13/cobra"
 )
 
 type explainFlags struct {
@@ -73,7 +74,7 @@ func (f *explainFlags) parse(cmd *cobra.Command, args []string) error {
 	case f.at == "":
 		return nil
 	}
-	at, err := scenario.ParseDuration(f.at)
+	at, err := file.ParseDuration(f.at)
 	if err != nil {
 		return fmt.Errorf("explain: --at: %w", err)
 	}

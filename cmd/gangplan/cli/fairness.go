@@ -3,9 +3,11 @@ package cli
 import (
 	"strconv"
 
+	"github.com/spf13/pflag"
+
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/spf13/pflag"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // fairnessFlags keep chance and unequal defaults from deciding a comparison. Each sets the scenario
@@ -31,7 +33,7 @@ func (f *fairnessFlags) applyTo(s *scenario.Scenario) {
 }
 
 // override returns a scenario file with the flags.
-func (f *fairnessFlags) override(file *scenario.File) (*scenario.File, error) {
+func (f *fairnessFlags) override(parsed *file.File) (*file.File, error) {
 	var changes quickstart.Changes
 	if f.replays > 0 {
 		changes.Set("--replays", "replays", strconv.Itoa(f.replays))
@@ -39,5 +41,5 @@ func (f *fairnessFlags) override(file *scenario.File) (*scenario.File, error) {
 	if f.packing {
 		changes.Set("--packing", "packing", "true")
 	}
-	return changes.Apply(file)
+	return changes.Apply(parsed)
 }

@@ -7,13 +7,14 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study/fragmentation"
 	"github.com/gangplan/gangplan/internal/verify"
 	"github.com/gangplan/gangplan/testdata"
-	"github.com/spf13/cobra"
 )
 
 type fragmentationFlags struct {
@@ -81,14 +82,14 @@ func (f *fragmentationFlags) run(cmd *cobra.Command) error {
 }
 
 // study reads the study and checks the flags against it.
-func (f *fragmentationFlags) study() (*scenario.Fragmentation, *fragmentation.Study, error) {
+func (f *fragmentationFlags) study() (*matrix.Fragmentation, *fragmentation.Study, error) {
 	if f.data == "" {
 		return nil, nil, fmt.Errorf("fragmentation: expected --data DIR with %s and lists of pods", fragmentation.NodeList)
 	}
 	name, data := "fragmentation.yaml", testdata.Fragmentation
-	file, err := scenario.ParseFragmentation(name, data, fragmentation.Policies())
+	file, err := matrix.ParseFragmentation(name, data, fragmentation.Policies())
 	if f.file != "" {
-		file, err = scenario.LoadFragmentation(f.file, fragmentation.Policies())
+		file, err = matrix.LoadFragmentation(f.file, fragmentation.Policies())
 	}
 	if err != nil {
 		return nil, nil, err

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // packedSettings is the section of the policy reference on lists and mappings. It has ' in the
@@ -73,12 +74,12 @@ cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: a, gpus: 1, duration: 1m}]}
 `
 	example := strings.TrimPrefix(strings.Split(packedSettings, "'''")[1], "yaml")
-	f, err := scenario.Parse("example.yaml", []byte(rest+example))
+	f, err := file.Parse("example.yaml", []byte(rest+example))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, set := range regexp.MustCompile(`(?m)^--set (.*)=(.*)$`).FindAllStringSubmatch(packedSettings, -1) {
-		o, err := scenario.Set("--set", set[1], set[2])
+		o, err := file.Set("--set", set[1], set[2])
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -87,7 +88,7 @@ workload: {jobs: [{id: a, gpus: 1, duration: 1m}]}
 			t.Fatal(err)
 		}
 	}
-	if _, err := f.Resolve("."); err != nil {
+	if _, err := scenario.Resolve(f, "."); err != nil {
 		t.Error(err)
 	}
 }

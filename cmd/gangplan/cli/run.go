@@ -10,16 +10,18 @@ import (
 	"runtime/debug"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
-	"github.com/spf13/cobra"
 )
 
 // runFlags are the flags of run and demo.
@@ -110,15 +112,15 @@ func load(name string, in io.Reader) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return file.Resolve(filepath.Dir(name))
+	return scenario.Resolve(file, filepath.Dir(name))
 }
 
 func parse(name string, data []byte) (*scenario.Scenario, error) {
-	file, err := scenario.Parse(name, data)
+	f, err := file.Parse(name, data)
 	if err != nil {
 		return nil, err
 	}
-	return file.Resolve("")
+	return scenario.Resolve(f, "")
 }
 
 // run is shared by the run and demo commands.

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/spf13/cobra"
 )
 
 type sizeFlags struct {
@@ -164,16 +165,16 @@ func (f *sizeFlags) varied(evaluator *study.Evaluator) ([]string, error) {
 }
 
 // readScenario reads a scenario file, or standard input for -, and does not resolve it.
-func readScenario(command, file string, in io.Reader) (*scenario.File, error) {
-	switch file {
+func readScenario(command, f string, in io.Reader) (*file.File, error) {
+	switch f {
 	case "":
 		return nil, fmt.Errorf("%s: expected -f scenario.yaml", command)
 	case "-":
-		data, err := scenario.ReadText(in)
+		data, err := file.ReadText(in)
 		if err != nil {
 			return nil, fmt.Errorf("standard input: %w", err)
 		}
-		return scenario.Parse("-", data)
+		return file.Parse("-", data)
 	}
-	return scenario.LoadFile(file)
+	return file.Load(f)
 }

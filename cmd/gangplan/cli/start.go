@@ -11,17 +11,19 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 // readFlags say how a trace is read. Each is a field of workload.trace.
 type readFlags struct {
-	trace    scenario.Trace
+	trace    file.Trace
 	columns  []string
 	duration string
 }
@@ -136,7 +138,7 @@ func (f *startFlags) evaluator(cmd *cobra.Command, name string) (e *study.Evalua
 }
 
 // file returns the base of an evaluator. A log that it has to read stays in the cache.
-func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Traces) (*scenario.File, error) {
+func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Traces) (*file.File, error) {
 	command := commandName(cmd)
 	switch {
 	case f.trace == "-":
@@ -155,11 +157,11 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Trace
 	if err != nil {
 		return nil, err
 	}
-	file, err := readScenario(command, name, cmd.InOrStdin())
+	parsed, err := readScenario(command, name, cmd.InOrStdin())
 	if err != nil {
 		return nil, err
 	}
-	return changes.Apply(file)
+	return changes.Apply(parsed)
 }
 
 // generate makes a scenario of the flags alone.
@@ -197,11 +199,11 @@ func (f *startFlags) scenario(cmd *cobra.Command, name string) (*scenario.Scenar
 	case err != nil:
 		return nil, err
 	case file.Workload.Trace == nil || file.Workload.Trace.File != "-":
-		return file.Resolve(dir)
+		return scenario.Resolve(file, dir)
 	case name == "-":
 		return nil, errors.New("standard input can hold the scenario or the trace, not both")
 	}
-	return file.ResolveSharing(dir, &scenario.Traces{Stdin: cmd.InOrStdin()})
+	return scenario.ResolveSharing(file, dir, &scenario.Traces{Stdin: cmd.InOrStdin()})
 }
 
 func newInit() *cobra.Command {

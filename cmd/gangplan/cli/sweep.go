@@ -6,14 +6,16 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/review/replay"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/spf13/cobra"
 )
 
 // sweepFlags are the flags of sweep and its subcommands.
@@ -140,7 +142,7 @@ func (f *sweepFlags) plan(cmd *cobra.Command) (*sweep.Plan, error) {
 }
 
 // study reads the study, or makes one of a scenario and --vary.
-func (f *sweepFlags) study(cmd *cobra.Command) (*scenario.Study, error) {
+func (f *sweepFlags) study(cmd *cobra.Command) (*matrix.Study, error) {
 	switch {
 	case f.vary == nil && f.start.set != nil:
 		return nil, errors.New("sweep: --set needs --vary: in a study, give the field an axis with one value")
@@ -153,7 +155,7 @@ func (f *sweepFlags) study(cmd *cobra.Command) (*scenario.Study, error) {
 	if err != nil {
 		return nil, err
 	}
-	return scenario.StudyOf(base, filepath.Dir(f.file), f.vary)
+	return matrix.StudyOf(base, filepath.Dir(f.file), f.vary)
 }
 
 func (f *sweepFlags) run(cmd *cobra.Command) error {
@@ -238,13 +240,13 @@ func requireFlags(cmd *cobra.Command, names ...string) error {
 }
 
 // loadStudy reads a study file, or standard input for -.
-func loadStudy(cmd *cobra.Command, file string) (*scenario.Study, error) {
-	if file != "-" {
-		return scenario.LoadStudy(file, study.CheckMetric)
+func loadStudy(cmd *cobra.Command, f string) (*matrix.Study, error) {
+	if f != "-" {
+		return matrix.LoadStudy(f, study.CheckMetric)
 	}
-	data, err := scenario.ReadText(cmd.InOrStdin())
+	data, err := file.ReadText(cmd.InOrStdin())
 	if err != nil {
 		return nil, err
 	}
-	return scenario.ParseStudy("-", data, "", study.CheckMetric)
+	return matrix.ParseStudy("-", data, "", study.CheckMetric)
 }

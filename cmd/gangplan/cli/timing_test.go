@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -52,7 +53,7 @@ func underPreset(preset string, fields []string) string {
 
 func timingOf(t *testing.T, timing string) sim.Timing {
 	t.Helper()
-	f, err := scenario.Parse("timing", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("timing", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster: {nodes: [{name: n1, gpus: 8}]}
 workload: {jobs: [{id: a, duration: 1h, gpus: 1}]}
@@ -62,7 +63,7 @@ timing: %s
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,12 +9,13 @@ import (
 	"os"
 	"runtime/debug"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces"
-	"github.com/spf13/cobra"
 )
 
 // open returns a trace, or standard input for -, and the options to read it with.
@@ -37,7 +38,7 @@ func (f *readFlags) open(cmd *cobra.Command, name string) (in io.ReadCloser, o t
 
 // durationFlag reads a duration as scenarios write it, in ns. "" is 0.
 func durationFlag(name, value string) (int64, error) {
-	d, err := scenario.ParseDuration(cmp.Or(value, "0s"))
+	d, err := file.ParseDuration(cmp.Or(value, "0s"))
 	if err != nil {
 		return 0, fmt.Errorf("--%s %w", name, err)
 	}

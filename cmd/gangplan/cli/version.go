@@ -6,9 +6,10 @@ import (
 	"runtime"
 	"runtime/debug"
 
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // module is the package that `go install` builds this command from: the main package of another
@@ -48,7 +49,7 @@ func newVersion() *cobra.Command {
 				return err
 			case "json":
 				return json.NewEncoder(cmd.OutOrStdout()).Encode(map[string]string{"version": version(), "go": runtime.Version(),
-					"platform": runtime.GOOS + "/" + runtime.GOARCH, "scenario": scenario.APIVersion})
+					"platform": runtime.GOOS + "/" + runtime.GOARCH, "scenario": file.APIVersion})
 			}
 			return fmt.Errorf("unknown output format %q, expected text or json%s", format, text.Hint(format, []string{"text", "json"}))
 		},

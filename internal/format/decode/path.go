@@ -41,3 +41,6 @@ func (p Path) format(bracketNames bool) string {
 	}
 	return b.String()
 }
+
+// At returns the Path of some field names and list indexes.
+func At(steps ...any) Path { return steps }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -47,14 +48,14 @@ func TestPrintedFabricPredictsOtherNodeCounts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		file, err := scenario.Parse("s.yaml", []byte(fit.YAML()+`apiVersion: gangplan/v1alpha1
+		f, err := file.Parse("s.yaml", []byte(fit.YAML()+`apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: a, duration: 1, gpus: 1}]}`))
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, err := file.Resolve(".")
+		s, err := scenario.Resolve(f, ".")
 		if err != nil {
 			t.Fatal(err)
 		}

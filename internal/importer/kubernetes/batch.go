@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/podsets"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -25,7 +25,7 @@ type batchQueue struct {
 
 // readBatchSchedulers puts the cluster's Volcano or YuniKorn before the other policies.
 func (im *importer) readBatchSchedulers() {
-	for _, read := range []func() (*scenario.Policy, []batchQueue){im.readVolcano, im.readYuniKorn} {
+	for _, read := range []func() (*file.Policy, []batchQueue){im.readVolcano, im.readYuniKorn} {
 		policy, queues := read()
 		if policy == nil || len(im.errs) > 0 {
 			continue
@@ -66,22 +66,22 @@ func (im *importer) addBatchQueues(queues []batchQueue) {
 	unassigned := rest
 	for i, q := range queues {
 		gpus := q.own.N + rest/topology.Milli*q.weight/weights*topology.Milli
-		out := scenario.Queue{Name: q.name, Cohort: "root"}
+		out := file.Queue{Name: q.name, Cohort: "root"}
 		if q.max.Set {
 			gpus = min(gpus, q.max.N)
-			out.BorrowingLimit = &scenario.Quota{GPU: new(scenario.Milli(q.max.N - gpus))}
+			out.BorrowingLimit = &file.Quota{GPU: new(file.Milli(q.max.N - gpus))}
 		}
-		out.Quota, unassigned = &scenario.Quota{GPU: new(scenario.Milli(gpus))}, unassigned-max(0,
+		out.Quota, unassigned = &file.Quota{GPU: new(file.Milli(gpus))}, unassigned-max(0,
 			gpus-q.own.N)
 		im.recordOrigin(q.origin, nil, "queues", i)
 		im.file.Queues = append(im.file.Queues, out)
-		if s := im.shareOfNodes(&scenario.Flavor{}, im.gpu); s.GPUs > 0 && gpus >= topology.Milli {
+		if s := im.shareOfNodes(&file.Flavor{}, im.gpu); s.GPUs > 0 && gpus >= topology.Milli {
 			s.Queue, s.GPUs = q.name, int32(min(int64(s.GPUs), gpus/topology.Milli))
 			im.batchShares = append(im.batchShares, s)
 		}
 	}
-	im.file.Cohorts = []scenario.Cohort{{Name: "root",
-		Quota: &scenario.Quota{GPU: new(scenario.Milli(unassigned))}}}
+	im.file.Cohorts = []file.Cohort{{Name: "root",
+		Quota: &file.Quota{GPU: new(file.Milli(unassigned))}}}
 }
 
 // assignBatchQueues sends each job to the queue that it or its pod labels name.

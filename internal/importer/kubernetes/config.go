@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -19,7 +19,7 @@ func (im *importer) readConfiguration() {
 		return
 	}
 	if a := c.T.AdmissionFairSharing; a != nil {
-		out := scenario.AdmissionFairSharing{UsageSamplingInterval: duration(a.UsageSamplingInterval)}
+		out := file.AdmissionFairSharing{UsageSamplingInterval: duration(a.UsageSamplingInterval)}
 		out.UsageHalfLifeTime = new(duration(a.UsageHalfLifeTime)) // Kueue's default of 0 keeps no history
 		for _, name := range sorted(a.ResourceWeights) {
 			if name == im.gpu {
@@ -49,7 +49,7 @@ func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 	if c == nil || c.T.WaitForPodsReady == nil {
 		if im.version.Has(kueueversion.PodsReadyByDefault) && (c == nil && im.versionKnown || c != nil && !isV1beta1(c)) {
 			im.note("waitForPodsReady is on, as by default in Kueue %s", im.version.Minor)
-			im.file.WaitForPodsReady = &scenario.WaitForPodsReady{}
+			im.file.WaitForPodsReady = &file.WaitForPodsReady{}
 		}
 		return
 	}
@@ -57,9 +57,9 @@ func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 	if isV1beta1(c) && !w.Enable {
 		return
 	}
-	out := scenario.WaitForPodsReady{Timeout: duration(w.Timeout), BlockAdmission: w.BlockAdmission}
+	out := file.WaitForPodsReady{Timeout: duration(w.Timeout), BlockAdmission: w.BlockAdmission}
 	if isV1beta1(c) {
-		const defaultTimeout = scenario.Duration(5 * time.Minute)
+		const defaultTimeout = file.Duration(5 * time.Minute)
 		if w.Timeout == "" {
 			out.Timeout = defaultTimeout
 		}
@@ -71,7 +71,7 @@ func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 		out.RecoveryTimeout = new(duration(w.RecoveryTimeout))
 	}
 	if s := w.RequeuingStrategy; s != nil {
-		out.RequeuingStrategy = scenario.RequeuingStrategy{Timestamp: s.Timestamp, BackoffBaseSeconds: wide(s.BackoffBaseSeconds),
+		out.RequeuingStrategy = file.RequeuingStrategy{Timestamp: s.Timestamp, BackoffBaseSeconds: wide(s.BackoffBaseSeconds),
 			BackoffMaxSeconds: wide(s.BackoffMaxSeconds), BackoffLimitCount: s.BackoffLimitCount}
 	}
 	im.file.WaitForPodsReady = &out
@@ -85,9 +85,9 @@ func wide(n *int32) *int64 {
 }
 
 // duration parses an already validated Go duration.
-func duration(text string) scenario.Duration {
+func duration(text string) file.Duration {
 	d, _ := time.ParseDuration(text)
-	return scenario.Duration(d)
+	return file.Duration(d)
 }
 
 func (im *importer) fairSharing(c *kube.Item[kube.Configuration], params map[string]string) {

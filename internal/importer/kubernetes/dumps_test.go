@@ -8,11 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rogpeppe/go-internal/txtar"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
-	"github.com/rogpeppe/go-internal/txtar"
 )
 
 // Each archive has a dump or a scenario, and perhaps a jobs.yaml that replaces the imported trace.
@@ -64,7 +66,7 @@ func loadArchive(t *testing.T, archive *txtar.Archive) (s *scenario.Scenario, sa
 		im, err := importFolder(filepath.Join(dir, "dump"))
 		check(t, err)
 		if files["jobs.yaml"] != "" {
-			im.File.Workload = scenario.Workload{Trace: &scenario.Trace{File: "jobs.yaml"}}
+			im.File.Workload = file.Workload{Trace: &file.Trace{File: "jobs.yaml"}}
 		}
 		_, err = im.Save(dir)
 		check(t, err)

@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // instanceType is the label with the cloud's name of a machine.
@@ -70,7 +71,7 @@ func (im *importer) readFabric() {
 	case len(profiles) > 1:
 		im.noteFabric("no fabric: the GPU nodes are of several platforms; set fabric in the scenario")
 	case len(profiles) == 1 && profiles[0] != "":
-		im.file.Fabric = &scenario.Fabric{Profile: profiles[0]}
+		im.file.Fabric = &file.Fabric{Profile: profiles[0]}
 		im.noteFabric("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
 	}
 }
@@ -86,7 +87,7 @@ func (im *importer) noteFabric(format string, args ...any) {
 
 // dropFabric removes the inferred fabric if it caused err, and reports whether it did.
 func (im *importer) dropFabric(err error) bool {
-	list, ok := errors.AsType[scenario.Errors](err)
+	list, ok := errors.AsType[decode.Errors](err)
 	if !ok || im.file.Fabric == nil || !strings.HasPrefix(list[0].Field, "fabric") {
 		return false
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -19,7 +20,7 @@ const TraceFile = "workloads.jsonl"
 
 // Import is the result of importing a dump.
 type Import struct {
-	File     *scenario.File
+	File     *file.File
 	Jobs     []workloads.Job // from the Workloads and Jobs; empty if the workload is synthetic
 	Scenario *scenario.Scenario
 
@@ -30,7 +31,7 @@ type Import struct {
 
 type importer struct {
 	dump    *kube.Dump
-	file    scenario.File
+	file    file.File
 	levels  map[string]string // name of a level by its node label
 	labels  []string          // node label of each level, outermost first
 	given   []LevelLabel      // user-supplied levels, which override a Topology
@@ -39,12 +40,12 @@ type importer struct {
 	errs    kube.Errors
 	Import
 
-	supply       map[string]*supply            // by node
-	gpu          string                        // the resource that the scenario calls gpu
-	vgpuMemory   int64                         // of one device; 0 if vGPUs are not converted
-	nodeShares   map[string]scenario.LoadShare // cache of shareOfNodes
-	batchShares  []scenario.LoadShare          // of the queues of Volcano or YuniKorn
-	inactive     map[string]bool               // flavors that make a ClusterQueue inactive
+	supply       map[string]*supply        // by node
+	gpu          string                    // the resource that the scenario calls gpu
+	vgpuMemory   int64                     // of one device; 0 if vGPUs are not converted
+	nodeShares   map[string]file.LoadShare // cache of shareOfNodes
+	batchShares  []file.LoadShare          // of the queues of Volcano or YuniKorn
+	inactive     map[string]bool           // flavors that make a ClusterQueue inactive
 	version      kueueversion.Version
 	versionKnown bool
 	featureGates map[string]bool
@@ -54,7 +55,7 @@ type importer struct {
 // Validation errors are a kube.Errors positioned in the source objects.
 func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	im := &importer{dump: d, levels: map[string]string{}, given: levels}
-	im.file = scenario.File{APIVersion: scenario.APIVersion, Kind: scenario.Kind, Name: name}
+	im.file = file.File{APIVersion: file.APIVersion, Kind: file.Kind, Name: name}
 	if len(d.Nodes) == 0 {
 		return nil, fmt.Errorf("no nodes: expected the output of `kubectl get nodes -o json` among the files%s", describeObjects(d))
 	}
@@ -122,12 +123,12 @@ func (im *importer) finish() (*Import, error) {
 		return nil, err
 	}
 	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
-	s, err := im.file.ResolveFS(files, ".")
+	s, err := scenario.ResolveFS(&im.file, files, ".")
 	if err != nil && im.dropFabric(err) {
-		s, err = im.file.ResolveFS(files, ".")
+		s, err = scenario.ResolveFS(&im.file, files, ".")
 	}
 	if err == nil && im.checkUndeclared(s) {
-		s, err = im.file.ResolveFS(files, ".")
+		s, err = scenario.ResolveFS(&im.file, files, ".")
 	}
 	if err != nil {
 		return nil, im.locate(err)
@@ -141,7 +142,7 @@ func (im *importer) finish() (*Import, error) {
 func (im *importer) readFlavors() {
 	for i := range im.dump.Flavors {
 		f := &im.dump.Flavors[i]
-		out := scenario.Flavor{Name: f.Name, NodeLabels: f.T.Spec.NodeLabels, TopologyName: f.T.Spec.TopologyName}
+		out := file.Flavor{Name: f.Name, NodeLabels: f.T.Spec.NodeLabels, TopologyName: f.T.Spec.TopologyName}
 		for _, t := range im.dump.Topologies {
 			for _, l := range t.T.Spec.Levels {
 				if t.Name == out.TopologyName && l.NodeLabel != hostname {
@@ -150,10 +151,10 @@ func (im *importer) readFlavors() {
 			}
 		}
 		for _, t := range f.T.Spec.NodeTaints {
-			out.NodeTaints = append(out.NodeTaints, scenario.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
+			out.NodeTaints = append(out.NodeTaints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
 		}
 		for _, t := range f.T.Spec.Tolerations {
-			out.Tolerations = append(out.Tolerations, scenario.Toleration{Key: t.Key, Operator: t.Operator, Value: t.Value, Effect: t.Effect})
+			out.Tolerations = append(out.Tolerations, file.Toleration{Key: t.Key, Operator: t.Operator, Value: t.Value, Effect: t.Effect})
 		}
 		im.recordOrigin(&f.Object, nil, "flavors", i)
 		im.file.Flavors = append(im.file.Flavors, out)
@@ -173,20 +174,20 @@ func (im *importer) readPolicies() {
 		im.fairSharing(c, gang)
 	}
 	im.gates(gang)
-	im.file.Policies = append(im.file.Policies, scenario.Policy{Name: "per-pod", Params: perPod},
-		scenario.Policy{Name: "gang", Params: gang})
+	im.file.Policies = append(im.file.Policies, file.Policy{Name: "per-pod", Params: perPod},
+		file.Policy{Name: "gang", Params: gang})
 	if len(im.dump.Topologies) == 0 || !im.enabled(topologyGate, true) {
 		return
 	}
 	tas := maps.Clone(gang)
-	if slices.ContainsFunc(im.file.Flavors, func(f scenario.Flavor) bool { return f.TopologyName != "" }) {
+	if slices.ContainsFunc(im.file.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" }) {
 		tas["mode"] = "unconstrained" // Kueue's request for a PodSet that has none
 		levels := im.mainTopology().T.Spec.Levels
 		if leaf := im.levels[levels[len(levels)-1].NodeLabel]; leaf != "host" && len(im.given) == 0 {
 			tas["leaf"] = leaf
 		}
 	}
-	im.file.Policies = append(im.file.Policies, scenario.Policy{Name: "gang-topology", Params: tas})
+	im.file.Policies = append(im.file.Policies, file.Policy{Name: "gang-topology", Params: tas})
 }
 
 // needQueues drops flavors and cohorts if there is no ClusterQueue.

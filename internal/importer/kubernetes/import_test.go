@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -106,7 +107,7 @@ func TestSampleCluster(t *testing.T) {
 	if bare != (topology.Resources{topology.GPU: 1000, topology.Pods: 1}) || strings.Contains(strings.Join(s.Assumptions, "\n"), "without CPU") {
 		t.Errorf("a pod that asks for a GPU and nothing else asks for %v; assumed %q", bare, s.Assumptions)
 	}
-	if !scenario.IsScenario(filepath.Join(dir, ScenarioFile)) || scenario.IsScenario("../../../testdata/cluster/nodes.yaml") {
+	if !file.IsScenario(filepath.Join(dir, ScenarioFile)) || file.IsScenario("../../../testdata/cluster/nodes.yaml") {
 		t.Error("a scenario is not distinguished from a dump")
 	}
 	if len(Inspect(s).Problems) != len(Inspect(im.Scenario).Problems) {

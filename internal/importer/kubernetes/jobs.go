@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -41,7 +42,7 @@ func (im *importer) readJobs() {
 	if im.gpu != nvidiaGPU {
 		scenario.NameNVIDIA(im.Jobs)
 	}
-	im.file.Workload.Trace = &scenario.Trace{File: TraceFile}
+	im.file.Workload.Trace = &file.Trace{File: TraceFile}
 	nodes := map[string]bool{"": true}
 	for i := range im.dump.Nodes {
 		nodes[im.dump.Nodes[i].Name] = im.schedulable(&im.dump.Nodes[i])
@@ -87,7 +88,7 @@ func (im *importer) limitServices() {
 		}
 	}
 	if endless {
-		im.file.Until = scenario.Duration(min(workloads.MaxTime, end+int64(24*time.Hour)))
+		im.file.Until = file.Duration(min(workloads.MaxTime, end+int64(24*time.Hour)))
 		im.note("the run ends after %s, since services never do", im.file.Until)
 	}
 }
@@ -95,12 +96,12 @@ func (im *importer) limitServices() {
 // readBudgets keeps the PodDisruptionBudgets that select pods.
 func (im *importer) readBudgets(budgets []workloads.Budget) {
 	for _, b := range budgets {
-		out := scenario.Budget{Name: b.Name, Namespace: b.Namespace, Selector: &scenario.LabelSelector{}}
+		out := file.Budget{Name: b.Name, Namespace: b.Namespace, Selector: &file.LabelSelector{}}
 		for _, r := range b.Of.Match {
 			operator := [...]string{"In", "NotIn", "Exists", "DoesNotExist"}[r.Operator]
-			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, scenario.Expression{Key: r.Key, Operator: operator, Values: r.Values})
+			out.Selector.MatchExpressions = append(out.Selector.MatchExpressions, file.Expression{Key: r.Key, Operator: operator, Values: r.Values})
 		}
-		share := scenario.Share(min(b.N, workloads.MaxPods))
+		share := file.Share(min(b.N, workloads.MaxPods))
 		if b.Percent {
 			share = -share
 		}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -55,7 +55,7 @@ func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err err
 			outcome = "not installed"
 		case resource != "nodes" && strings.Contains(err.Error(), "(Forbidden)"):
 			outcome = "forbidden"
-			items = [][]byte{fmt.Appendf(nil, `{"apiVersion":%q,"kind":%q}`, scenario.APIVersion, forbiddenKind+resource)}
+			items = [][]byte{fmt.Appendf(nil, `{"apiVersion":%q,"kind":%q}`, file.APIVersion, forbiddenKind+resource)}
 		default:
 			return nil, fmt.Errorf("%s get %s: %w", k.Program, resource, err)
 		}

@@ -10,6 +10,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -66,7 +67,7 @@ func TestFileEncodings(t *testing.T) {
 		"lists of lists":           {map[string]string{"a.json": strings.Repeat(`{"apiVersion":"v1","kind":"List","items":[`, 9) + jsonNode + strings.Repeat("]}", 9)}, 1},
 		"folders, and hidden ones": {map[string]string{"A.JSON": jsonNode, "sub/b.yml": strings.Replace(yamlNode, ": n\n", ": m\n", 1), ".git/c.yaml": "[", ".d.json": "{", "readme.txt": "x"}, 2},
 		"an empty file beside":     {map[string]string{"a.json": jsonNode, "b.yaml": "", "c.yaml": "# nothing\n---\n", "d.json": `{"apiVersion":"v1","items":[],"kind":"List"}`}, 1},
-		"its own scenario beside":  {map[string]string{"a.json": jsonNode, "scenario.yaml": "apiVersion: " + scenario.APIVersion + "\nkind: " + scenario.Kind + "\n"}, 1},
+		"its own scenario beside":  {map[string]string{"a.json": jsonNode, "scenario.yaml": "apiVersion: " + file.APIVersion + "\nkind: " + file.Kind + "\n"}, 1},
 	} {
 		im, err := importFolder(folder(t, c.files))
 		if err != nil {
@@ -237,14 +238,14 @@ func readBack(t *testing.T, im *Import) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	file, err := scenario.Parse(ScenarioFile, text)
+	f, err := file.Parse(ScenarioFile, text)
 	if err != nil {
 		t.Fatalf("%v in\n%s", err, text)
 	}
 	files := memoryFS{TraceFile: im.trace, objectsFile: im.objects}
-	want, err := im.File.ResolveFS(files, ".")
+	want, err := scenario.ResolveFS(im.File, files, ".")
 	check(t, err)
-	if s, err := file.ResolveFS(files, "."); err != nil || s.Hash() != want.Hash() {
+	if s, err := scenario.ResolveFS(f, files, "."); err != nil || s.Hash() != want.Hash() {
 		t.Fatalf("%v, of\n%s", err, text)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -49,13 +49,13 @@ func ready(n *kube.Node) bool {
 // gpuLabels are where vendors and clouds write the model of a node's GPUs.
 var gpuLabels = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-accelerator", "amd.com/gpu.product-name", "gpu.intel.com/product"}
 
-func (im *importer) node(n *kube.Item[kube.Node]) scenario.Node {
+func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	have := im.supply[n.Name].base
 	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
 		im.noticeName(notice.KindGuessed, "node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
 	}
 	labels := n.T.Metadata.Labels
-	out := scenario.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
+	out := file.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
 	im.supply[n.Name].fill(&out, im.gpu)
 	for _, key := range gpuLabels {
 		out.GPUModel = cmp.Or(out.GPUModel, labels[key])
@@ -66,7 +66,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) scenario.Node {
 	}
 	for _, t := range n.T.Spec.Taints {
 		if !strings.HasPrefix(t.Key, "node.kubernetes.io/") {
-			out.Taints = append(out.Taints, scenario.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
+			out.Taints = append(out.Taints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
 		}
 	}
 	return out

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -32,7 +31,7 @@ var renamedFields = map[string]kube.Path{
 
 // locate repositions scenario errors in their source objects.
 func (im *importer) locate(err error) error {
-	list, ok := errors.AsType[scenario.Errors](err)
+	list, ok := errors.AsType[decode.Errors](err)
 	if !ok {
 		return err
 	}
@@ -45,7 +44,7 @@ func (im *importer) locate(err error) error {
 }
 
 // originOf positions an error using the longest matching field prefix.
-func (im *importer) originOf(e *scenario.Error) (*kube.Error, bool) {
+func (im *importer) originOf(e *decode.Error) (*kube.Error, bool) {
 	var best *origin
 	for i := range im.origins {
 		p := &im.origins[i]
@@ -76,7 +75,7 @@ func (im *importer) originOf(e *scenario.Error) (*kube.Error, bool) {
 var jobRow = regexp.MustCompile(`^job ".*" \(row (\d+)\): `)
 
 // originOfJob positions a trace error at its Workload.
-func (im *importer) originOfJob(e *scenario.Error) (*kube.Error, bool) {
+func (im *importer) originOfJob(e *decode.Error) (*kube.Error, bool) {
 	m := jobRow.FindStringSubmatch(e.Msg)
 	if m == nil {
 		return nil, false

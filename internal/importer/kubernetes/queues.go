@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -18,7 +18,7 @@ func (im *importer) readQueues() {
 	}
 	for i := range im.dump.Cohorts {
 		c := &im.dump.Cohorts[i]
-		out := scenario.Cohort{Name: c.Name, Parent: c.T.ParentName(), FairWeight: weight(c.T.Spec.FairSharing)}
+		out := file.Cohort{Name: c.Name, Parent: c.T.ParentName(), FairWeight: weight(c.T.Spec.FairSharing)}
 		out.ResourceGroups = im.groups(&c.Object, "cohorts", i, c.T.Spec.ResourceGroups)
 		im.recordOrigin(&c.Object, nil, "cohorts", i)
 		im.file.Cohorts = append(im.file.Cohorts, out)
@@ -27,14 +27,14 @@ func (im *importer) readQueues() {
 		l := &im.dump.LocalQueues[i]
 		stop := cmp.Or(im.stopped(&l.Object, l.T.Spec.StopPolicy), im.unselected(l))
 		im.recordOrigin(&l.Object, nil, "localQueues", i)
-		im.file.LocalQueues = append(im.file.LocalQueues, scenario.LocalQueue{Name: l.Namespace + "/" + l.Name,
+		im.file.LocalQueues = append(im.file.LocalQueues, file.LocalQueue{Name: l.Namespace + "/" + l.Name,
 			ClusterQueue: l.T.Spec.ClusterQueue, FairWeight: weight(l.T.Spec.FairSharing), StopPolicy: stop})
 	}
 }
 
 func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 	spec := &c.T.Spec
-	q := scenario.Queue{Name: c.Name, Strategy: spec.QueueingStrategy, Cohort: c.T.CohortName(), FairWeight: weight(spec.FairSharing)}
+	q := file.Queue{Name: c.Name, Strategy: spec.QueueingStrategy, Cohort: c.T.CohortName(), FairWeight: weight(spec.FairSharing)}
 	if q.ResourceGroups = im.groups(&c.Object, "queues", i, spec.ResourceGroups); q.ResourceGroups == nil {
 		im.setZeroQuota(c, &q)
 	}
@@ -60,39 +60,39 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 }
 
 // setZeroQuota gives zero quota to a queue that covers no resource, so that it admits nothing.
-func (im *importer) setZeroQuota(c *kube.Item[kube.ClusterQueue], q *scenario.Queue) {
+func (im *importer) setZeroQuota(c *kube.Item[kube.ClusterQueue], q *file.Queue) {
 	im.noteName("ClusterQueue has no quota (%s): it admits nothing", "ClusterQueues have no quota (%s): they admit nothing", c.Name)
-	nothing := &scenario.Quota{GPU: new(scenario.Milli), CPU: new(scenario.Milli), Memory: new(scenario.Bytes)}
+	nothing := &file.Quota{GPU: new(file.Milli), CPU: new(file.Milli), Memory: new(file.Bytes)}
 	if len(im.file.Flavors) == 0 {
 		q.Quota = nothing
 		return
 	}
-	q.ResourceGroups = []scenario.ResourceGroup{{Flavors: []scenario.FlavorQuota{{Name: im.file.Flavors[0].Name, Quota: nothing}}}}
+	q.ResourceGroups = []file.ResourceGroup{{Flavors: []file.FlavorQuota{{Name: im.file.Flavors[0].Name, Quota: nothing}}}}
 }
 
-func preemption(p *kube.QueuePreemption) *scenario.Preemption {
-	out := scenario.Preemption{WithinClusterQueue: p.WithinClusterQueue, ReclaimWithinCohort: p.ReclaimWithinCohort}
+func preemption(p *kube.QueuePreemption) *file.Preemption {
+	out := file.Preemption{WithinClusterQueue: p.WithinClusterQueue, ReclaimWithinCohort: p.ReclaimWithinCohort}
 	if b := p.BorrowWithinCohort; b != nil && b.Policy != "" && b.Policy != "Never" {
-		out.BorrowWithinCohort = &scenario.BorrowWithinCohort{Policy: b.Policy}
+		out.BorrowWithinCohort = &file.BorrowWithinCohort{Policy: b.Policy}
 		if b.MaxPriorityThreshold != nil {
 			out.BorrowWithinCohort.MaxPriorityThreshold = new(int64(*b.MaxPriorityThreshold))
 		}
 	}
-	if out == (scenario.Preemption{}) {
+	if out == (file.Preemption{}) {
 		return nil
 	}
 	return &out
 }
 
 // fungibility reads flavorFungibility; Borrow and Preempt are older words for MayStopSearch.
-func fungibility(f *kube.FlavorFungibility) *scenario.FlavorFungibility {
-	out := scenario.FlavorFungibility{WhenCanBorrow: f.WhenCanBorrow, WhenCanPreempt: f.WhenCanPreempt, Preference: f.Preference}
+func fungibility(f *kube.FlavorFungibility) *file.FlavorFungibility {
+	out := file.FlavorFungibility{WhenCanBorrow: f.WhenCanBorrow, WhenCanPreempt: f.WhenCanPreempt, Preference: f.Preference}
 	for _, word := range []*string{&out.WhenCanBorrow, &out.WhenCanPreempt} {
 		if *word == "Borrow" || *word == "Preempt" {
 			*word = "MayStopSearch"
 		}
 	}
-	if out == (scenario.FlavorFungibility{}) {
+	if out == (file.FlavorFungibility{}) {
 		return nil
 	}
 	return &out
@@ -109,7 +109,7 @@ func (im *importer) stopped(o *kube.Object, policy string) string {
 
 // unselected returns Hold for a LocalQueue in a namespace that its ClusterQueue does not select.
 func (im *importer) unselected(l *kube.Item[kube.LocalQueue]) string {
-	i := slices.IndexFunc(im.file.Queues, func(q scenario.Queue) bool { return q.Name == l.T.Spec.ClusterQueue })
+	i := slices.IndexFunc(im.file.Queues, func(q file.Queue) bool { return q.Name == l.T.Spec.ClusterQueue })
 	selector := im.dump.Queues[i].T.Spec.NamespaceSelector
 	if selector == nil {
 		im.notModelled("a ClusterQueue without a namespaceSelector: Kueue admits nothing in it, but the simulation does")
@@ -131,11 +131,11 @@ func weight(given *kube.FairSharing) *float64 {
 }
 
 // groups converts resource groups.
-func (im *importer) groups(o *kube.Object, field string, index int, given []kube.ResourceGroup) (out []scenario.ResourceGroup) {
+func (im *importer) groups(o *kube.Object, field string, index int, given []kube.ResourceGroup) (out []file.ResourceGroup) {
 	for i, g := range given {
-		var group scenario.ResourceGroup
+		var group file.ResourceGroup
 		for k, f := range g.Flavors {
-			fq := scenario.FlavorQuota{Name: f.Name}
+			fq := file.FlavorQuota{Name: f.Name}
 			for _, r := range f.Resources {
 				im.amount(r.Name, r.NominalQuota, &fq.Quota)
 				im.amount(r.Name, r.BorrowingLimit, &fq.BorrowingLimit)
@@ -155,24 +155,24 @@ func (im *importer) groups(o *kube.Object, field string, index int, given []kube
 }
 
 // amount sets one resource of a quota.
-func (im *importer) amount(name, text string, to **scenario.Quota) {
+func (im *importer) amount(name, text string, to **file.Quota) {
 	if text == "" {
 		return
 	}
 	if *to == nil {
-		*to = &scenario.Quota{}
+		*to = &file.Quota{}
 	}
 	milli, _ := kube.Quantity(topology.CPU, text)
 	switch q := *to; name {
 	case im.gpu:
-		q.GPU = new(scenario.Milli(milli))
+		q.GPU = new(file.Milli(milli))
 	case "cpu":
-		q.CPU = new(scenario.Milli(milli))
+		q.CPU = new(file.Milli(milli))
 	case "memory":
-		q.Memory = new(scenario.Bytes(units(text)))
+		q.Memory = new(file.Bytes(units(text)))
 	case "pods":
 		q.Pods = new(units(text))
 	default:
-		put(&q.Resources, name, scenario.Amount(units(text)))
+		put(&q.Resources, name, file.Amount(units(text)))
 	}
 }

@@ -4,15 +4,16 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-func (im *importer) resources() *scenario.Resources {
+func (im *importer) resources() *file.Resources {
 	if im.file.Resources == nil {
-		im.file.Resources = &scenario.Resources{}
+		im.file.Resources = &file.Resources{}
 	}
 	return im.file.Resources
 }
@@ -26,20 +27,20 @@ func (im *importer) readResources() {
 		return
 	}
 	out := im.resources()
-	out.QuotaCheckStrategy = scenario.BlockUndeclared
+	out.QuotaCheckStrategy = file.BlockUndeclared
 	if im.dump.Configuration == nil || im.dump.Configuration.T.Resources == nil {
 		return
 	}
 	given := im.dump.Configuration.T.Resources
-	if given.QuotaCheckStrategy == scenario.IgnoreUndeclared && im.enabled(quotaCheckGate, true) {
-		out.QuotaCheckStrategy = scenario.IgnoreUndeclared
+	if given.QuotaCheckStrategy == file.IgnoreUndeclared && im.enabled(quotaCheckGate, true) {
+		out.QuotaCheckStrategy = file.IgnoreUndeclared
 	}
 	out.ExcludeResourcePrefixes = append(out.ExcludeResourcePrefixes, given.ExcludeResourcePrefixes...)
 	for _, t := range given.Transformations {
-		converted := scenario.Transformation{Input: t.Input, Strategy: t.Strategy, MultiplyBy: t.MultiplyBy}
+		converted := file.Transformation{Input: t.Input, Strategy: t.Strategy, MultiplyBy: t.MultiplyBy}
 		for name, text := range t.Outputs {
 			milli, _ := kube.Quantity(topology.CPU, text)
-			put(&converted.Outputs, name, scenario.Milli(milli))
+			put(&converted.Outputs, name, file.Milli(milli))
 		}
 		out.Transformations = append(out.Transformations, converted)
 		if t.MultiplyBy != "" && isNamed(t.Input) && !im.offered(t.Input) { // a property of a device
@@ -79,7 +80,7 @@ func (im *importer) checkUndeclared(s *scenario.Scenario) (changed bool) {
 	if changed {
 		im.file.Resources.QuotaCheckStrategy = "" // IgnoreUndeclared, which may not be named beside prefixes
 		if len(im.file.Resources.ExcludeResourcePrefixes) == 0 {
-			im.file.Resources.QuotaCheckStrategy = scenario.IgnoreUndeclared
+			im.file.Resources.QuotaCheckStrategy = file.IgnoreUndeclared
 		}
 		return true
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
@@ -180,7 +181,7 @@ func (im *importer) subtractForeign(pods []workloads.PodSet) {
 }
 
 // fill writes the supply to a node of the scenario.
-func (s *supply) fill(n *scenario.Node, gpu string) {
+func (s *supply) fill(n *file.Node, gpu string) {
 	left := func(r topology.Resource, least int64) int64 {
 		if s.base[r] == 0 {
 			return 0
@@ -188,18 +189,18 @@ func (s *supply) fill(n *scenario.Node, gpu string) {
 		return max(least, s.base[r])
 	}
 	n.GPUs = int((s.base[topology.GPU] + topology.Milli - 1) / topology.Milli)
-	n.CPU, n.Memory, n.Pods = scenario.Milli(left(topology.CPU, 1)), scenario.Bytes(left(topology.Memory, 1<<20)), left(topology.Pods, 1)
+	n.CPU, n.Memory, n.Pods = file.Milli(left(topology.CPU, 1)), file.Bytes(left(topology.Memory, 1<<20)), left(topology.Pods, 1)
 	if s.base[topology.Pods] < 0 {
-		n.Taints = append(n.Taints, scenario.Taint{Key: "gangplan.io/too-many-pods", Effect: "NoSchedule"})
+		n.Taints = append(n.Taints, file.Taint{Key: "gangplan.io/too-many-pods", Effect: "NoSchedule"})
 	}
 	plain := maps.Equal(s.slices, map[string]slice{gpu: {1, 1, 1}})
 	for name, amount := range s.named {
 		if plain && name == gpu {
 			continue
 		}
-		put(&n.Resources, name, scenario.Amount(amount))
+		put(&n.Resources, name, file.Amount(amount))
 		if unit, ok := s.slices[name]; ok && (unit.milli() < topology.Milli || kube.ResourceOf(name) != topology.GPU) {
-			put(&n.GPUShares, name, scenario.Milli(unit.milli()))
+			put(&n.GPUShares, name, file.Milli(unit.milli()))
 		}
 	}
 }

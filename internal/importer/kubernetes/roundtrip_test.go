@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/traces/kube"
 )
@@ -125,9 +126,9 @@ func (w *twin) job(i int) {
 }
 
 func resolveText(t *testing.T, text string, files memoryFS) *scenario.Scenario {
-	f, err := scenario.Parse("twin.yaml", []byte(text))
+	f, err := file.Parse("twin.yaml", []byte(text))
 	check(t, err)
-	s, err := f.ResolveFS(files, ".")
+	s, err := scenario.ResolveFS(f, files, ".")
 	check(t, err)
 	return s
 }

@@ -11,7 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
@@ -63,7 +63,7 @@ func keepUnstamped(dir string, files []staging.File) []staging.File {
 		return files
 	}
 	heads := map[string]string{TraceFile: `{"id":`,
-		ScenarioFile: "apiVersion: " + scenario.APIVersion + "\nkind: Scenario\nname: imported\n"}
+		ScenarioFile: "apiVersion: " + file.APIVersion + "\nkind: Scenario\nname: imported\n"}
 	var copies []staging.File
 	for i, f := range files {
 		old, _ := os.ReadFile(filepath.Join(dir, f.Name)) // WriteFiles refuses what cannot be read
@@ -145,4 +145,4 @@ func (im *Import) Summary() []string {
 }
 
 // span formats ns in whole seconds.
-func span(ns int64) string { return scenario.Duration(ns - ns%1e9).String() }
+func span(ns int64) string { return file.Duration(ns - ns%1e9).String() }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -125,7 +125,7 @@ func (im *importer) readCoscheduling(p *schedulerProfile, preempts, customScores
 	if customScores {
 		im.notModelled("the scheduler's scores and sampling under coscheduling: the defaults apply, or set its profile to pack")
 	}
-	im.file.Policies = append(im.file.Policies, scenario.Policy{Name: "coscheduling", Params: params})
+	im.file.Policies = append(im.file.Policies, file.Policy{Name: "coscheduling", Params: params})
 }
 
 // mainProfile returns the profile default-scheduler, or else the first.

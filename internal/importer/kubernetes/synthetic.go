@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -14,24 +14,24 @@ import (
 // placeholderWorkload supplies a workload for a dump without jobs.
 func (im *importer) placeholderWorkload() {
 	shares := im.loadShares()
-	hasGPUs := slices.ContainsFunc(im.file.Cluster.Nodes, func(n scenario.Node) bool { return n.GPUs > 0 })
+	hasGPUs := slices.ContainsFunc(im.file.Cluster.Nodes, func(n file.Node) bool { return n.GPUs > 0 })
 	const none = "there are no Jobs and no Workloads (`kubectl get workloads.kueue.x-k8s.io -A`)"
 	if !hasGPUs || len(shares) == 0 && len(im.file.Queues) > 0 {
 		im.notice(notice.KindGuessed, none+", and no GPUs with quota for a synthetic mix: the workload is one placeholder job")
-		pods := scenario.Pods{Pods: 1, GPUsPerPod: new(scenario.Milli), CPUPerPod: new(scenario.Milli), MemoryPerPod: new(scenario.Bytes)}
-		im.file.Workload.Jobs = []scenario.Job{{ID: "example", Duration: scenario.Duration(time.Hour), Pods: pods}}
+		pods := file.Pods{Pods: 1, GPUsPerPod: new(file.Milli), CPUPerPod: new(file.Milli), MemoryPerPod: new(file.Bytes)}
+		im.file.Workload.Jobs = []file.Job{{ID: "example", Duration: file.Duration(time.Hour), Pods: pods}}
 		return
 	}
 	im.note(none + ": the workload is a synthetic mix, spread over the queues by quota")
-	im.file.Workload.Synthetic = &scenario.SyntheticJobs{Mix: "deep-learning", Jobs: 1000, Load: 0.8, Shares: shares}
+	im.file.Workload.Synthetic = &file.SyntheticJobs{Mix: "deep-learning", Jobs: 1000, Load: 0.8, Shares: shares}
 }
 
 // loadShares returns a share for each flavor and GPU resource in which an active queue has quota.
-func (im *importer) loadShares() (shares []scenario.LoadShare) {
+func (im *importer) loadShares() (shares []file.LoadShare) {
 	if len(im.file.Queues) == 0 {
-		if s := im.shareOfNodes(&scenario.Flavor{}, im.gpu); s.GPUs > 0 {
+		if s := im.shareOfNodes(&file.Flavor{}, im.gpu); s.GPUs > 0 {
 			s.Queue = "default"
-			return []scenario.LoadShare{s}
+			return []file.LoadShare{s}
 		}
 	}
 	for i := range im.file.Queues {
@@ -47,7 +47,7 @@ func (im *importer) loadShares() (shares []scenario.LoadShare) {
 	return append(shares, im.batchShares...)
 }
 
-func flavorQuotas(groups []scenario.ResourceGroup) (all []scenario.FlavorQuota) {
+func flavorQuotas(groups []file.ResourceGroup) (all []file.FlavorQuota) {
 	for _, g := range groups {
 		all = append(all, g.Flavors...)
 	}
@@ -55,7 +55,7 @@ func flavorQuotas(groups []scenario.ResourceGroup) (all []scenario.FlavorQuota) 
 }
 
 // amountOf returns a quota of a resource, with GPUs in whole units.
-func (im *importer) amountOf(q *scenario.Quota, resource string) (n int64, covered bool) {
+func (im *importer) amountOf(q *file.Quota, resource string) (n int64, covered bool) {
 	switch {
 	case q == nil:
 		return 0, false
@@ -74,7 +74,7 @@ func (im *importer) amountOf(q *scenario.Quota, resource string) (n int64, cover
 
 // quotaOf returns what a queue has of a resource in a flavor, or else in the first that covers it.
 // A queue with nothing of its own has an equal part of its cohort's.
-func (im *importer) quotaOf(q *scenario.Queue, flavor, resource string) (n int64, in *scenario.FlavorQuota) {
+func (im *importer) quotaOf(q *file.Queue, flavor, resource string) (n int64, in *file.FlavorQuota) {
 	for _, f := range flavorQuotas(q.ResourceGroups) {
 		if amount, covered := im.amountOf(f.Quota, resource); covered && (in == nil || f.Name == flavor) {
 			n, in = amount, &f
@@ -102,12 +102,12 @@ func (im *importer) quotaOf(q *scenario.Queue, flavor, resource string) (n int64
 	return n, in
 }
 
-func (im *importer) flavor(name string) *scenario.Flavor {
-	return &im.file.Flavors[slices.IndexFunc(im.file.Flavors, func(f scenario.Flavor) bool { return f.Name == name })]
+func (im *importer) flavor(name string) *file.Flavor {
+	return &im.file.Flavors[slices.IndexFunc(im.file.Flavors, func(f file.Flavor) bool { return f.Name == name })]
 }
 
 // shareOf shapes jobs so that they can use all of a queue's GPU quota in a flavor.
-func (im *importer) shareOf(q *scenario.Queue, flavor, resource string) (s scenario.LoadShare) {
+func (im *importer) shareOf(q *file.Queue, flavor, resource string) (s file.LoadShare) {
 	gpus, in := im.quotaOf(q, flavor, resource)
 	if in == nil || in.Name != flavor {
 		return s
@@ -121,24 +121,24 @@ func (im *importer) shareOf(q *scenario.Queue, flavor, resource string) (s scena
 	}
 	cpu, _ := im.quotaOf(q, flavor, "cpu")
 	memory, _ := im.quotaOf(q, flavor, "memory")
-	s.CPUPerGPU = new(min(*s.CPUPerGPU, scenario.Milli(cpu/int64(s.GPUs))))
+	s.CPUPerGPU = new(min(*s.CPUPerGPU, file.Milli(cpu/int64(s.GPUs))))
 	s.MemoryPerGPU = new(min(*s.MemoryPerGPU, wholeMiB(memory/int64(s.GPUs))))
 	if im.flavor(flavor).TopologyName != "" {
 		levels := im.file.Cluster.Levels
-		s.Topology = &scenario.Topology{Preferred: levels[max(0, len(levels)-2)]}
+		s.Topology = &file.Topology{Preferred: levels[max(0, len(levels)-2)]}
 	}
 	return s
 }
 
-func wholeMiB(bytes int64) scenario.Bytes { return scenario.Bytes(bytes >> 20 << 20) }
+func wholeMiB(bytes int64) file.Bytes { return file.Bytes(bytes >> 20 << 20) }
 
 // shareOfNodes returns the share that fits the most common size of a flavor's nodes.
-func (im *importer) shareOfNodes(f *scenario.Flavor, resource string) scenario.LoadShare {
+func (im *importer) shareOfNodes(f *file.Flavor, resource string) file.LoadShare {
 	key := f.Name + " " + resource
 	if s, known := im.nodeShares[key]; known {
 		return s
 	}
-	s := scenario.LoadShare{NodeSelector: f.NodeLabels}
+	s := file.LoadShare{NodeSelector: f.NodeLabels}
 	cpu, memory, tainted := int64(workloads.PodCPUPerGPU), int64(workloads.PodMemoryPerGPU), len(f.NodeTaints) > 0
 	bySize := map[int32]int32{}
 	for i := range im.file.Cluster.Nodes {
@@ -158,9 +158,9 @@ func (im *importer) shareOfNodes(f *scenario.Flavor, resource string) scenario.L
 	for size, gpus := range bySize {
 		s.GPUs += gpus / size * (size - size%s.GPUsPerPod)
 	}
-	s.CPUPerGPU, s.MemoryPerGPU = new(scenario.Milli(cpu)), new(wholeMiB(memory))
+	s.CPUPerGPU, s.MemoryPerGPU = new(file.Milli(cpu)), new(wholeMiB(memory))
 	if tainted {
-		s.Tolerations = []scenario.Toleration{{Operator: "Exists"}}
+		s.Tolerations = []file.Toleration{{Operator: "Exists"}}
 	}
 	if resource != im.gpu {
 		s.Resource = resource

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies/volcano"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
@@ -48,7 +48,7 @@ type volcanoQueue struct {
 	_ struct{} `quiet:"apiVersion kind"`
 }
 
-func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
+func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 	configs := im.dump.Batch("volcano-scheduler.conf")
 	if len(configs)+len(im.dump.Batch("Queue"))+len(im.dump.Batch("HyperNode")) == 0 {
 		return nil, nil
@@ -90,7 +90,7 @@ func (im *importer) readVolcano() (*scenario.Policy, []batchQueue) {
 	if err := d.Check("queues", params["queues"]); err != nil && len(im.errs) == 0 {
 		im.report(objects[0].Fail(nil, "%v", errors.Unwrap(err)))
 	}
-	return &scenario.Policy{Name: d.Name, Params: params}, queues
+	return &file.Policy{Name: d.Name, Params: params}, queues
 }
 
 // noteVolcanoNodes reports the keys with which Volcano changes what a node offers, or to whom.

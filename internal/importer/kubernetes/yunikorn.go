@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies/yunikorn"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -53,7 +53,7 @@ type yunikornQueue struct {
 
 var queueName = regexp.MustCompile(`^[\w:#/@-]+$`)
 
-func (im *importer) readYuniKorn() (*scenario.Policy, []batchQueue) {
+func (im *importer) readYuniKorn() (*file.Policy, []batchQueue) {
 	var c yunikornConfig
 	configs := im.dump.Batch("queues.yaml")
 	if len(configs) == 0 || !im.decodeBatch(configs[0], &c) {
@@ -87,7 +87,7 @@ func (im *importer) readYuniKorn() (*scenario.Policy, []batchQueue) {
 	}
 	t.add(p.Queues, kube.At("partitions", i), prefix, quota.Limit{}, false)
 	params["queues"] = clauses.Format(t.specs...)
-	return &scenario.Policy{Name: d.Name, Params: params}, t.leaves
+	return &file.Policy{Name: d.Name, Params: params}, t.leaves
 }
 
 // yunikornTree collects the queues of a partition.

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -28,13 +29,13 @@ var (
 
 // Changes is a list of overrides, with the first error in making it.
 type Changes struct {
-	list []scenario.Override
+	list []file.Override
 	err  error
 }
 
 // Set adds an override whose value is YAML. origin names a flag, for errors.
 func (c *Changes) Set(origin, path, value string) {
-	o, err := scenario.Set(origin, path, value)
+	o, err := file.Set(origin, path, value)
 	c.list, c.err = append(c.list, o), cmp.Or(c.err, err)
 }
 
@@ -61,11 +62,11 @@ func (c *Changes) SetNodes(nodes, dir string) {
 
 // quotePath returns the YAML by which a scenario in dir names a file.
 func quotePath(path, dir string) string {
-	return strconv.Quote(scenario.RelativePath(path, dir))
+	return strconv.Quote(file.RelativePath(path, dir))
 }
 
 // Apply returns a copy of a file with the changes.
-func (c *Changes) Apply(f *scenario.File) (*scenario.File, error) {
+func (c *Changes) Apply(f *file.File) (*file.File, error) {
 	if c.err != nil || c.list == nil {
 		return f, c.err
 	}
@@ -93,7 +94,7 @@ func ParseShape(s string) (Shape, error) {
 // Start is a generated scenario.
 type Start struct {
 	*scenario.Scenario
-	file *scenario.File
+	file *file.File
 	dir  string
 	kept []string // the sentences that Save adds to the field assumed
 }
@@ -102,13 +103,13 @@ type Start struct {
 // may be nil.
 func New(c *Changes, dir string, cache *scenario.Traces) (s *Start, err error) {
 	s = &Start{dir: dir}
-	if s.file, err = scenario.Parse("the generated scenario", template); err != nil {
+	if s.file, err = file.Parse("the generated scenario", template); err != nil {
 		return nil, err
 	}
 	cache = cmp.Or(cache, &scenario.Traces{})
 	resolve := func(c *Changes) (err error) {
 		if s.file, err = c.Apply(s.file); err == nil {
-			s.Scenario, err = s.file.ResolveSharing(dir, cache)
+			s.Scenario, err = scenario.ResolveSharing(s.file, dir, cache)
 		}
 		return err
 	}
@@ -152,7 +153,7 @@ func (s *Start) Keep(sentences ...string) {
 }
 
 // File returns the scenario with the kept sentences.
-func (s *Start) File() (*scenario.File, error) {
+func (s *Start) File() (*file.File, error) {
 	var c Changes
 	if s.kept != nil {
 		var list strings.Builder

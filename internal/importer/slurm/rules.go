@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -26,7 +26,7 @@ type ruleImport struct {
 	known   map[string]bool // the names of the nodes
 	origin  time.Time       // the date of time 0; zero if it is unknown
 
-	out     scenario.Slurm
+	out     file.Slurm
 	notices []string
 	lacking map[string][]string // the settings that are not modelled, with what has them
 	err     *decode.Error
@@ -34,7 +34,7 @@ type ruleImport struct {
 
 // importRules returns the rules, and the notices on what they leave out. log is the path of the
 // output of sacct, or "", jobs has its jobs, and origin is the date of its first submission.
-func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *sim.Config, origin time.Time) (*scenario.Slurm, []string, error) {
+func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *sim.Config, origin time.Time) (*file.Slurm, []string, error) {
 	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, origin: origin, lacking: map[string][]string{}}
 	for i := range cluster.Nodes {
 		m.known[cluster.Nodes[i].Name] = true
@@ -173,13 +173,13 @@ func valueOf[T any](p *T) (value T) {
 	return value
 }
 
-func seconds(n int64) scenario.Duration {
+func seconds(n int64) file.Duration {
 	const century = 100 * 365 * 86400
-	return scenario.Duration(min(n, century) * int64(time.Second))
+	return file.Duration(min(n, century) * int64(time.Second))
 }
 
 // span returns nil for a time that is absent or unlimited.
-func (m *ruleImport) span(e slurm.Entry, fields ...string) *scenario.Duration {
+func (m *ruleImport) span(e slurm.Entry, fields ...string) *file.Duration {
 	value := get(e, fields...)
 	if isUnlimited(value) {
 		return nil
@@ -192,7 +192,7 @@ func (m *ruleImport) span(e slurm.Entry, fields ...string) *scenario.Duration {
 }
 
 // tres reads a limit on trackable resources.
-func (m *ruleImport) tres(e slurm.Entry, owner string, fields ...string) (t scenario.SlurmTRES) {
+func (m *ruleImport) tres(e slurm.Entry, owner string, fields ...string) (t file.SlurmTRES) {
 	value := get(e, fields...)
 	if value == "" {
 		return t
@@ -205,11 +205,11 @@ func (m *ruleImport) tres(e slurm.Entry, owner string, fields ...string) (t scen
 		count := min(n, 1<<32)
 		switch name {
 		case "cpu":
-			t.CPU = new(scenario.Milli(count * topology.Milli))
+			t.CPU = new(file.Milli(count * topology.Milli))
 		case "gres/gpu":
-			t.GPU = new(scenario.Milli(count * topology.Milli))
+			t.GPU = new(file.Milli(count * topology.Milli))
 		case "mem":
-			t.Memory = new(scenario.Bytes(n))
+			t.Memory = new(file.Bytes(n))
 		case "node":
 			t.Node = &count
 		default:
@@ -220,7 +220,7 @@ func (m *ruleImport) tres(e slurm.Entry, owner string, fields ...string) (t scen
 }
 
 // weights reads factors for trackable resources. That of memory is for each MiB.
-func (m *ruleImport) weights(e slurm.Entry, owner, field string) (w scenario.SlurmWeights) {
+func (m *ruleImport) weights(e slurm.Entry, owner, field string) (w file.SlurmWeights) {
 	value := get(e, field)
 	if value == "" {
 		return w

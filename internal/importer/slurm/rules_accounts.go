@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // enforcesLimits assumes that a site whose configuration is unknown applies the limits that it sets.
@@ -27,9 +27,9 @@ func (m *ruleImport) enforcesLimits() bool {
 // timeLimits holds the limits that count time or pending jobs.
 var timeLimits = []string{"GrpTRESMins", "GrpTRESRunMins", "GrpSubmit", "GrpWall", "GrpJobsAccrue", "MaxTRESMins", "MinPrioThreshold"}
 
-func (m *ruleImport) limits(e slurm.Entry, owner string) scenario.SlurmLimits {
+func (m *ruleImport) limits(e slurm.Entry, owner string) file.SlurmLimits {
 	m.lacksIfSet(e, owner, timeLimits...)
-	return scenario.SlurmLimits{
+	return file.SlurmLimits{
 		GrpTRES:        m.tres(e, owner, "GrpTRES"),
 		GrpJobs:        number[int64](m, e, "GrpJobs"),
 		MaxTRES:        m.tres(e, owner, "MaxTRES", "MaxTRESPerJob"),
@@ -40,10 +40,10 @@ func (m *ruleImport) limits(e slurm.Entry, owner string) scenario.SlurmLimits {
 
 func (m *ruleImport) qosList() {
 	for _, e := range m.QOS {
-		q := scenario.SlurmQOS{Name: get(e, "Name"), Priority: valueOf(number[uint32](m, e, "Priority"))}
+		q := file.SlurmQOS{Name: get(e, "Name"), Priority: valueOf(number[uint32](m, e, "Priority"))}
 		owner := "QOS " + q.Name
 		for _, flag := range list(get(e, "Flags")) {
-			if slices.Contains(scenario.SlurmQOSFlags, flag) {
+			if slices.Contains(file.SlurmQOSFlags, flag) {
 				q.Flags = append(q.Flags, flag)
 			} else if flag != "DenyOnLimit" { // a job that it denied is not in the log
 				m.lacks("Flags="+flag, owner)
@@ -105,11 +105,11 @@ func (m *ruleImport) accounts() {
 		name, user := get(e, "Account"), get(e, "User")
 		if _, listed := position[name]; !listed {
 			position[name] = len(m.out.Accounts)
-			m.out.Accounts = append(m.out.Accounts, scenario.SlurmAccount{Name: name})
+			m.out.Accounts = append(m.out.Accounts, file.SlurmAccount{Name: name})
 		}
 		account := &m.out.Accounts[position[name]]
 		if user != "" {
-			u := scenario.SlurmUser{Name: user, Partition: get(e, "Partition")}
+			u := file.SlurmUser{Name: user, Partition: get(e, "Partition")}
 			u.SlurmAssociation, u.SlurmLimits = m.association(e, "user "+user)
 			account.Users = append(account.Users, u)
 			continue
@@ -132,7 +132,7 @@ func (m *ruleImport) accounts() {
 	}
 }
 
-func (m *ruleImport) association(e slurm.Entry, owner string) (a scenario.SlurmAssociation, limits scenario.SlurmLimits) {
+func (m *ruleImport) association(e slurm.Entry, owner string) (a file.SlurmAssociation, limits file.SlurmLimits) {
 	a.ParentShares = get(e, "Share", "FairShare") == "parent"
 	if !a.ParentShares {
 		a.Shares = unless(number[uint32](m, e, "Share", "FairShare"), 1)

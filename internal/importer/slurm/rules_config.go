@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func (m *ruleImport) entry(key string) slurm.Entry { return m.Config[strings.ToLower(key)] }
@@ -109,7 +109,7 @@ func (m *ruleImport) priority() {
 		return
 	}
 	weight := func(key string) uint32 { return valueOf(number[uint32](m, m.entry(key), key)) }
-	span := func(key string) *scenario.Duration { return m.span(m.entry(key), key) }
+	span := func(key string) *file.Duration { return m.span(m.entry(key), key) }
 	to := &m.out.Priority
 	to.WeightAge = weight("PriorityWeightAge")
 	to.WeightAssoc = weight("PriorityWeightAssoc")
@@ -126,7 +126,7 @@ func (m *ruleImport) priority() {
 	// slurmctld calculates priorities when it starts, and then once in each period.
 	boot, err := parseDate(get(m.entry("BOOT_TIME"), "BOOT_TIME"))
 	if err == nil && !m.origin.IsZero() && to.CalcPeriod > 0 {
-		sinceOrigin := scenario.Duration(boot.Sub(m.origin))
+		sinceOrigin := file.Duration(boot.Sub(m.origin))
 		to.CalcOffset = (sinceOrigin%to.CalcPeriod + to.CalcPeriod) % to.CalcPeriod
 	}
 	for _, flag := range list(strings.ToUpper(m.setting("PriorityFlags"))) {

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -40,7 +40,7 @@ func (s *Files) readRules(path string) (onlyRules bool, err error) {
 
 // setRules adds the site's rules to the changes, and lists the policy that obeys them first. It
 // returns the rules and the notices about them.
-func (s *Files) setRules(c *quickstart.Changes, dir string) (*scenario.Slurm, []string, error) {
+func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, []string, error) {
 	withoutRules, err := quickstart.New(c, dir, nil) // only the log knows the date of time 0
 	if err != nil {
 		return nil, nil, err

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func (m *ruleImport) partitions() {
@@ -28,14 +28,14 @@ func (m *ruleImport) partitions() {
 	}
 }
 
-func (m *ruleImport) partition(e slurm.Entry, owner string) scenario.SlurmPartition {
+func (m *ruleImport) partition(e slurm.Entry, owner string) file.SlurmPartition {
 	names := func(field string) []string {
 		if isNeutral(get(e, field)) {
 			return nil
 		}
 		return list(get(e, field))
 	}
-	p := scenario.SlurmPartition{
+	p := file.SlurmPartition{
 		Default:           isYes(get(e, "Default")),
 		PriorityTier:      unless(number[uint16](m, e, "PriorityTier", "Priority"), 1),
 		PriorityJobFactor: unless(number[uint16](m, e, "PriorityJobFactor", "Priority"), 1),
@@ -93,18 +93,18 @@ func (m *ruleImport) nodeWeights() {
 		return
 	}
 	for _, weight := range slices.Sorted(maps.Keys(hosts)) {
-		m.out.NodeWeights = append(m.out.NodeWeights, scenario.SlurmNodeWeight{Nodes: slurm.Hostlist(hosts[weight]), Weight: weight})
+		m.out.NodeWeights = append(m.out.NodeWeights, file.SlurmNodeWeight{Nodes: slurm.Hostlist(hosts[weight]), Weight: weight})
 	}
 }
 
 // period returns the times of an entry from time 0, with an end of 0 if it has none. ok is false if
 // the entry is over by time 0.
-func (m *ruleImport) period(e slurm.Entry, startField, endField string) (start, end scenario.Duration, ok bool) {
+func (m *ruleImport) period(e slurm.Entry, startField, endField string) (start, end file.Duration, ok bool) {
 	if m.origin.IsZero() {
 		m.lacks("reservations and drains, since time 0 has no date", "")
 		return 0, 0, false
 	}
-	since := func(field string) scenario.Duration {
+	since := func(field string) file.Duration {
 		date, err := parseDate(get(e, field))
 		if err != nil {
 			m.fail(e, field, fmt.Errorf("%s: expected a date such as 2026-03-02T08:00:00; unset SLURM_TIME_FORMAT", decode.Quote(get(e, field))))
@@ -153,8 +153,8 @@ func (m *ruleImport) reservation(e slurm.Entry, name, nodesField, startField, en
 		}
 	}
 	const year = 365 * 86400 // what Slurm means by an unlimited duration
-	r := scenario.SlurmReservation{Name: name, Nodes: m.hostlist(hosts), Start: start, End: cmp.Or(end, start+seconds(year))}
-	listed := slices.ContainsFunc(m.out.Reservations, func(o scenario.SlurmReservation) bool {
+	r := file.SlurmReservation{Name: name, Nodes: m.hostlist(hosts), Start: start, End: cmp.Or(end, start+seconds(year))}
+	listed := slices.ContainsFunc(m.out.Reservations, func(o file.SlurmReservation) bool {
 		return o.Name == r.Name && o.Start < r.End && r.Start < o.End
 	})
 	if !listed { // one that has begun is in both files, and the accounting knows its changes
@@ -164,7 +164,7 @@ func (m *ruleImport) reservation(e slurm.Entry, name, nodesField, startField, en
 
 // drainLead is how long before its event a drain is taken to be ordered. The event begins when the
 // node's last job ends, and a simulated job may end a scheduling cycle earlier than the recorded one.
-const drainLead = scenario.Duration(5 * time.Second)
+const drainLead = file.Duration(5 * time.Second)
 
 // drains reads nodes that were down too. The log has the jobs that failed with them, cut short.
 func (m *ruleImport) drains() {
@@ -176,10 +176,10 @@ func (m *ruleImport) drains() {
 			continue
 		}
 		if start, end, ok := m.period(e, "TimeStart", "TimeEnd"); ok {
-			m.out.Drains = append(m.out.Drains, scenario.SlurmDrain{Nodes: slurm.Hostlist(hosts), Start: max(0, start-drainLead), End: end})
+			m.out.Drains = append(m.out.Drains, file.SlurmDrain{Nodes: slurm.Hostlist(hosts), Start: max(0, start-drainLead), End: end})
 		}
 	}
-	if slices.ContainsFunc(m.out.Drains, func(d scenario.SlurmDrain) bool { return d.Start > 0 }) {
+	if slices.ContainsFunc(m.out.Drains, func(d file.SlurmDrain) bool { return d.Start > 0 }) {
 		m.notices = append(m.notices, notice.Guessed("drains begin when their nodes emptied, since Slurm does not record when they were ordered"))
 	}
 }

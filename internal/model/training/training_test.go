@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -17,11 +18,11 @@ import (
 
 func resolve(t *testing.T, text string) *scenario.Scenario {
 	t.Helper()
-	f, err := scenario.Parse("s.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
+	f, err := file.Parse("s.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve(".")
+	s, err := scenario.Resolve(f, ".")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -32,7 +33,7 @@ func TestCorpus(t *testing.T) {
 	}
 	for i, path := range paths {
 		s := must(scenario.Load(path))
-		stored := must(must(scenario.Parse(path, must(s.Text()))).Resolve(filepath.Dir(path)))
+		stored := must(scenario.Resolve(must(file.Parse(path, must(s.Text()))), filepath.Dir(path)))
 		stored = must(stored.WithSeed(s.Config.Seed))
 		if err := s.Select([]string{"all"}); err != nil || stored.Hash() != s.Hash() {
 			t.Fatalf("%s: the stored text has another hash, or: %v", path, err)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -76,7 +77,7 @@ func TestReasonsAndHolders(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\n" + c.settings + "policies: [" + c.policy + "]\nworkload: {jobs: [" + c.jobs + "]}"
-			s := must(must(scenario.Parse("s.yaml", []byte(text))).Resolve(""))
+			s := must(scenario.Resolve(must(file.Parse("s.yaml", []byte(text))), ""))
 			r := must((&Question{ID: "x"}).Answer("", s.Config, func(w study.Watcher) (*sim.Result, error) {
 				return must(study.Run(t.Context(), s.Config, study.Choices(s), study.Options{Watcher: w}))[0].Result, nil
 			}))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -61,7 +62,7 @@ func TestWaitingTimeIsTheSumOfAllLives(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n" +
 				"window: {from: 0s}\n" + c.settings + "policies: [" + c.policy + "]\nworkload: {jobs: [" + c.jobs + "]}"
-			s := must(must(scenario.Parse("s.yaml", []byte(text))).Resolve(""))
+			s := must(scenario.Resolve(must(file.Parse("s.yaml", []byte(text))), ""))
 			want, r := lives(t, s)
 			got := metrics.NewRun("", r, nil).WaitingTime
 			if got.Estimated != c.estimated || want[metrics.WaitingTotal] == 0 {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -29,16 +29,16 @@ func (f *fields) set(path, value string) {
 }
 
 // file returns nil for a side that was stored without a scenario that this version reads.
-func (s *side) file() *scenario.File {
+func (s *side) file() *file.File {
 	source, err := s.runs[0].Source()
 	if err != nil {
 		return nil
 	}
-	file, err := scenario.Parse(s.name, []byte(source.Scenario))
+	f, err := file.Parse(s.name, []byte(source.Scenario))
 	if err != nil {
 		return nil
 	}
-	return file
+	return f
 }
 
 // addManifests adds what a side's scenario does not say. It has the parameters of a policy only if
@@ -84,7 +84,7 @@ func (s *side) hasLabel(label string) bool {
 // differences lists the fields in which the sides differ. It also names the sides that were stored
 // without their scenario; if there are any, it compares only the manifests.
 func differences(sides []*side) (list []difference, unknown []string) {
-	scenarios := make([]*scenario.File, len(sides))
+	scenarios := make([]*file.File, len(sides))
 	for i, s := range sides {
 		scenarios[i] = s.file()
 		if scenarios[i] == nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -43,9 +44,9 @@ func TestSevenHeldGPUs(t *testing.T) {
 }
 
 func synthetic(jobs, policies string) *scenario.Scenario {
-	return must(must(scenario.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, timing: {preset: kubernetes},
+	return must(scenario.Resolve(must(file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, timing: {preset: kubernetes},
 cluster: {synthetic: {racks: 8, hosts: 16, gpus: 8}}, policies: [`+policies+`],
-workload: {synthetic: {mix: llm, load: 0.7, jobs: `+jobs+`}}}`))).Resolve(""))
+workload: {synthetic: {mix: llm, load: 0.7, jobs: `+jobs+`}}}`))), ""))
 }
 
 func TestTimelineShrinksToFit(t *testing.T) {

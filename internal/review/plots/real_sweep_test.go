@@ -13,7 +13,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
@@ -38,7 +38,7 @@ metrics: [wait.p95_seconds, requeues, jobs.finished]
 
 // finish runs a study into a folder.
 func finish(dir, text string) error {
-	s, err := scenario.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)
+	s, err := matrix.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -44,11 +45,11 @@ type storedOutcomes struct {
 }
 
 var playContended = sync.OnceValues(func() (*storedOutcomes, error) {
-	f, err := scenario.Parse("contended.yaml", []byte(contended))
+	f, err := file.Parse("contended.yaml", []byte(contended))
 	if err != nil {
 		return nil, err
 	}
-	s, err := f.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		return nil, err
 	}

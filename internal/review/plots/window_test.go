@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -41,9 +42,9 @@ func checkHeadline(t *testing.T, body string) {
 			t.Fatal(err)
 		}
 	}
-	f, err := scenario.Parse("s.yaml", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, "+body+"}"))
+	f, err := file.Parse("s.yaml", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, "+body+"}"))
 	must(err)
-	s, err := f.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	must(err)
 	outcomes, err := study.Run(testContext, s.Config, study.Choices(s), study.Options{})
 	must(err)

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -18,8 +19,8 @@ var ErrCorrected = errors.New("this version simulates the scenario differently")
 
 // Options say where the scenario and its inputs are. The zero value uses what the runs record.
 type Options struct {
-	File    *scenario.File // replaces the stored scenario
-	Folders []string       // searched first for inputs; an entry may be the input itself
+	File    *file.File // replaces the stored scenario
+	Folders []string   // searched first for inputs; an entry may be the input itself
 }
 
 // Load returns the scenario of some runs, with their seed and their policies in order. The error
@@ -50,20 +51,20 @@ func Load(runs []*rundir.Run, o Options) (*scenario.Scenario, error) {
 }
 
 func resolve(r *rundir.Run, o Options) (*scenario.Scenario, error) {
-	in, file := newInputs(r, o.Folders), o.File
-	if file == nil {
+	in, f := newInputs(r, o.Folders), o.File
+	if f == nil {
 		source, err := r.Source()
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("%s was stored without its scenario: name the scenario file with -f", r.Dir)
 		} else if err != nil {
 			return nil, err
 		}
-		if file, err = scenario.Parse("the scenario in "+r.Dir, []byte(source.Scenario)); err != nil {
+		if f, err = file.Parse("the scenario in "+r.Dir, []byte(source.Scenario)); err != nil {
 			return nil, err
 		}
 		in.stored = source.Files
 	}
-	s, err := file.ResolveWith(in.open)
+	s, err := scenario.ResolveWith(f, in.open)
 	if in.err != nil {
 		return nil, in.err // a position in the stored text would not help
 	}

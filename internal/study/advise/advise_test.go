@@ -11,20 +11,21 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/policies"
 )
 
-func parse(t *testing.T, fields string) *scenario.File {
+func parse(t *testing.T, fields string) *file.File {
 	t.Helper()
-	f, err := scenario.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+fields))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+fields))
 	if err != nil {
 		t.Fatal(err)
 	}
 	return f
 }
 
-func ask(f *scenario.File, dir, policy string, forbid ...string) *Question {
+func ask(f *file.File, dir, policy string, forbid ...string) *Question {
 	q := Of(&study.Evaluator{Base: f, Dir: dir})
 	q.Policy = func(s *scenario.Scenario) error { return s.Select([]string{policy}) }
 	q.Forbid = forbid
@@ -262,7 +263,7 @@ func TestVenus(t *testing.T) {
 		t.Skip("needs GANGPLAN_SHARED, and takes some seconds")
 	}
 	dir := filepath.Join(shared, "traces", "helios-venus")
-	f, err := scenario.LoadFile(filepath.Join(dir, "scenario.yaml"))
+	f, err := file.Load(filepath.Join(dir, "scenario.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

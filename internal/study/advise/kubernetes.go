@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -198,7 +198,7 @@ func enableTAS(s *setup) *edit {
 		}
 		e.set(strconv.Quote(name), "flavors[%d].topologyName", i)
 		if known && labels != nil {
-			e.set(scenario.Inline(labels), "flavors[%d].topologyLabels", i)
+			e.set(file.Inline(labels), "flavors[%d].topologyLabels", i)
 		}
 		e.patch("resourceflavors", f.Name, e.topologyOfFlavor(s, i, name))
 	}
@@ -324,7 +324,7 @@ func lengthenReadinessTimeout(s *setup) *edit {
 }
 
 func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
-	written := scenario.Duration(timeout).String()
+	written := file.Duration(timeout).String()
 	e := &edit{text: fmt.Sprintf("Requeue an admitted job whose pods are not ready within %s.", written)}
 	e.set(written, "waitForPodsReady.timeout")
 	fields := object{"timeout": timeout.String()}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -17,7 +17,7 @@ type sharing struct {
 }
 
 // shareQuota adds the overrides by which the scenario's queues share their quota.
-func (e *edit) shareQuota(f *scenario.File) (s sharing) {
+func (e *edit) shareQuota(f *file.File) (s sharing) {
 	if len(f.Queues) < 2 {
 		return s
 	}
@@ -56,7 +56,7 @@ func (e *edit) noteSharedLimit(s *setup, file string) {
 }
 
 // rootCohorts returns the cohorts without a parent that have queues below them.
-func rootCohorts(f *scenario.File) (roots []string) {
+func rootCohorts(f *file.File) (roots []string) {
 	parents := map[string]string{}
 	for _, c := range f.Cohorts {
 		parents[c.Name] = c.Parent
@@ -73,11 +73,11 @@ func rootCohorts(f *scenario.File) (roots []string) {
 	return roots
 }
 
-func unusedCohortName(f *scenario.File) string {
+func unusedCohortName(f *file.File) string {
 	name := "shared"
 	taken := func() bool {
-		return slices.ContainsFunc(f.Queues, func(q scenario.Queue) bool { return q.Cohort == name || q.Name == name }) ||
-			slices.ContainsFunc(f.Cohorts, func(c scenario.Cohort) bool { return c.Name == name || c.Parent == name })
+		return slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Cohort == name || q.Name == name }) ||
+			slices.ContainsFunc(f.Cohorts, func(c file.Cohort) bool { return c.Name == name || c.Parent == name })
 	}
 	for taken() {
 		name += "-all"
@@ -86,22 +86,22 @@ func unusedCohortName(f *scenario.File) string {
 }
 
 // setParents replaces the list of cohorts, because an override cannot add an entry to it.
-func (e *edit) setParents(f *scenario.File, roots []string, parent string) {
+func (e *edit) setParents(f *file.File, roots []string, parent string) {
 	cohorts := slices.Clone(f.Cohorts)
 	for _, root := range roots {
-		at := slices.IndexFunc(cohorts, func(c scenario.Cohort) bool { return c.Name == root })
+		at := slices.IndexFunc(cohorts, func(c file.Cohort) bool { return c.Name == root })
 		if at < 0 {
-			at, cohorts = len(cohorts), append(cohorts, scenario.Cohort{Name: root})
+			at, cohorts = len(cohorts), append(cohorts, file.Cohort{Name: root})
 		}
 		cohorts[at].Parent = parent
 	}
-	e.set(scenario.Inline(cohorts), "cohorts")
+	e.set(file.Inline(cohorts), "cohorts")
 }
 
 // removeLimits reports whether the i-th queue had a borrowing or lending limit.
-func (e *edit) removeLimits(i int, q *scenario.Queue) bool {
+func (e *edit) removeLimits(i int, q *file.Queue) bool {
 	before := len(e.sets)
-	remove := func(path string, borrowing, lending *scenario.Quota) {
+	remove := func(path string, borrowing, lending *file.Quota) {
 		if borrowing != nil {
 			e.set("null", "queues[%d].%sborrowingLimit", i, path)
 		}
@@ -119,7 +119,7 @@ func (e *edit) removeLimits(i int, q *scenario.Queue) bool {
 }
 
 // reclaimQuota adds the overrides by which every queue of a cohort reclaims, and returns those that did not.
-func (e *edit) reclaimQuota(f *scenario.File) (queues []string) {
+func (e *edit) reclaimQuota(f *file.File) (queues []string) {
 	for i, q := range f.Queues {
 		reclaims := q.Preemption != nil && q.Preemption.ReclaimWithinCohort == "Any"
 		if len(f.Queues) > 1 && q.Cohort != "" && !reclaims {

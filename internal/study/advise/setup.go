@@ -9,15 +9,16 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
 // A setup is the scenario with one policy, after some changes.
 type setup struct {
 	*scenario.Scenario
-	file      *scenario.File
-	overrides []scenario.Override // from the user's file
-	key       string              // the overrides as text; equal keys mean equal setups
+	file      *file.File
+	overrides []file.Override // from the user's file
+	key       string          // the overrides as text; equal keys mean equal setups
 }
 
 func (s *setup) policy() *scenario.PolicyChoice { return &s.Policies[0] }
@@ -96,14 +97,14 @@ func (s *setup) with(evaluator *study.Evaluator, sets []setting) (*setup, error)
 	key := s.key
 	for _, set := range sets {
 		key += fmt.Sprintf("%q=%q ", set.path, set.value)
-		o, err := scenario.Set("advise", set.path, set.value)
+		o, err := file.Set("advise", set.path, set.value)
 		if err != nil {
 			return nil, err
 		}
 		overrides = append(overrides, o)
 	}
-	resolved, file, err := evaluator.Resolve(overrides)
-	return &setup{resolved, file, overrides, key}, err
+	resolved, f, err := evaluator.Resolve(overrides)
+	return &setup{resolved, f, overrides, key}, err
 }
 
 // startingSetup returns the scenario with nothing but a policy, which is then policies[0].

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -79,9 +79,9 @@ func shareQueueLimits(s *setup) *edit {
 
 // The functions below change the rules of an imported site, under the policy slurm.
 
-func (s *setup) site() *scenario.Slurm {
+func (s *setup) site() *file.Slurm {
 	if s.file.Slurm == nil {
-		return &scenario.Slurm{}
+		return &file.Slurm{}
 	}
 	return s.file.Slurm
 }
@@ -118,7 +118,7 @@ func widenBackfill(s *setup) *edit {
 		caveat: "A real backfill cycle then takes longer, which is not simulated: watch it with sdiag."}
 	var parameters []string
 	if window > cmp.Or(time.Duration(given.BfWindow), day) {
-		e.set(scenario.Duration(window).String(), "slurm.scheduler.bfWindow")
+		e.set(file.Duration(window).String(), "slurm.scheduler.bfWindow")
 		parameters = append(parameters, fmt.Sprintf("bf_window=%.0f", window.Minutes()))
 	}
 	const slurmDepth = 500
@@ -145,7 +145,7 @@ func switchSiteFairShare(s *setup) *edit {
 
 func removeGroupLimits(s *setup) *edit {
 	e := &edit{text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
-	remove := func(limits scenario.SlurmLimits, list string, i int, entity, name string) {
+	remove := func(limits file.SlurmLimits, list string, i int, entity, name string) {
 		if limits.GrpTRES.GPU == nil {
 			return
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -148,7 +149,7 @@ func (r *Report) addAllRows(learned, scored *part) {
 }
 
 func (r *Report) addRows(class int, learned, scored *part) {
-	name, label := scenario.AllSizes, "all"
+	name, label := file.AllSizes, "all"
 	if class != all {
 		name, label = metrics.SizeName(class), metrics.SizeLabel(class)
 	}

@@ -3,7 +3,7 @@ package backtest
 import (
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // corrected applies a factor to a wait in seconds.
@@ -13,8 +13,8 @@ func corrected(factor, seconds float64) float64 {
 
 // Correct returns the corrected value, in seconds, of a metric that is a wait or a delay. The factor
 // of the mean serves means and medians, and that of the p90 the higher quantiles.
-func Correct(c *scenario.Correction, metric string, seconds float64) float64 {
-	factors := c.Factors[scenario.AllSizes]
+func Correct(c *file.Correction, metric string, seconds float64) float64 {
+	factors := c.Factors[file.AllSizes]
 	parts := strings.Split(metric, ".")
 	if namesSize := parts[0] == "size" || parts[0] == "wait"; namesSize {
 		if own, ok := c.Factors[parts[1]]; ok {

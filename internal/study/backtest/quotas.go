@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -27,14 +28,14 @@ const mostGroups = 200
 type grouping struct {
 	kind     string
 	of       func(j *workloads.Job) string
-	selector func(name string) scenario.JobSelector
+	selector func(name string) file.JobSelector
 }
 
 // groupings are in the order of preference.
 var groupings = []grouping{
-	{"partition", lastPartition, func(name string) scenario.JobSelector { return scenario.JobSelector{Partition: name} }},
+	{"partition", lastPartition, func(name string) file.JobSelector { return file.JobSelector{Partition: name} }},
 	{"queue", func(j *workloads.Job) string { return j.RecordedQueue },
-		func(name string) scenario.JobSelector { return scenario.JobSelector{Queue: name} }},
+		func(name string) file.JobSelector { return file.JobSelector{Queue: name} }},
 }
 
 // lastPartition is the partition whose rule applies last to a job that names several.
@@ -120,15 +121,15 @@ func (e *groupEvidence) quota(c *sim.Config, cut int64) (milli int64, ok bool) {
 }
 
 // overrides give each group with a quota a queue. The other jobs share a queue with the whole cluster.
-func (p *proposal) overrides(f *scenario.File, c *sim.Config) ([]scenario.Override, error) {
+func (p *proposal) overrides(f *file.File, c *sim.Config) ([]file.Override, error) {
 	others := "others"
 	for slices.Contains(p.groups, others) {
 		others += "-too"
 	}
-	queue := func(name string, milli float64) scenario.Queue {
-		return scenario.Queue{Name: name, Quota: &scenario.Quota{GPU: new(scenario.Milli(milli))}}
+	queue := func(name string, milli float64) file.Queue {
+		return file.Queue{Name: name, Quota: &file.Quota{GPU: new(file.Milli(milli))}}
 	}
-	var queues []scenario.Queue
+	var queues []file.Queue
 	if p.hasOthers { // the first queue takes the jobs that name none
 		queues = append(queues, queue(others, float64(c.Cluster.Capacity()[topology.GPU])))
 	}
@@ -138,21 +139,21 @@ func (p *proposal) overrides(f *scenario.File, c *sim.Config) ([]scenario.Overri
 	}
 	rules := slices.Clone(f.Workload.Rules)
 	if p.kind == "partition" && p.hasOthers { // the log's own queues are none of the scenario
-		rules = append(rules, scenario.Rule{Set: scenario.JobChanges{Queue: others}})
+		rules = append(rules, file.Rule{Set: file.JobChanges{Queue: others}})
 	}
 	for _, name := range p.groups {
-		rules = append(rules, scenario.Rule{When: p.selector(name), Set: scenario.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
+		rules = append(rules, file.Rule{When: p.selector(name), Set: file.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
 	}
 	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(s string) bool { return s == scenario.OneQueue })
 	assumed = append(assumed, notice.Guessed("the quotas are peaks of recorded use that backtest has found, not the site's own limits"))
-	return sets("queues", scenario.Block(queues), "workload.rules", scenario.Block(rules),
-		"scale.quotas", "proportional", "assumed", scenario.Block(assumed))
+	return sets("queues", file.Block(queues), "workload.rules", file.Block(rules),
+		"scale.quotas", "proportional", "assumed", file.Block(assumed))
 }
 
 // sets parses pairs of a path and a value.
-func sets(pairs ...string) (overrides []scenario.Override, err error) {
+func sets(pairs ...string) (overrides []file.Override, err error) {
 	for pair := range slices.Chunk(pairs, 2) {
-		o, err := scenario.Set("backtest", pair[0], pair[1])
+		o, err := file.Set("backtest", pair[0], pair[1])
 		if err != nil {
 			return nil, err
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -22,12 +23,12 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	if field := changedDemand(f); field != "" {
 		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", field)
 	}
-	load := func(overrides []scenario.Override) (*variant, error) {
-		s, file, err := evaluator.Resolve(overrides)
+	load := func(overrides []file.Override) (*variant, error) {
+		s, parsed, err := evaluator.Resolve(overrides)
 		if err != nil {
 			return nil, err
 		}
-		return &variant{scenario: s, file: file}, selectPolicy(s)
+		return &variant{scenario: s, file: parsed}, selectPolicy(s)
 	}
 	given, err := load(nil)
 	if err != nil {
@@ -75,7 +76,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 }
 
 // changedDemand names a field that makes a what-if of the log, or returns "".
-func changedDemand(f *scenario.File) string {
+func changedDemand(f *file.File) string {
 	changes := func(factor float64) bool { return factor != 0 && factor != 1 }
 	switch {
 	case changes(f.Scale.Demand):
@@ -123,7 +124,7 @@ func cutOf(c *sim.Config) int64 {
 // A variant is the scenario with or without the proposed quotas.
 type variant struct {
 	scenario *scenario.Scenario
-	file     *scenario.File
+	file     *file.File
 
 	report     *Report
 	firstError float64
@@ -168,11 +169,11 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 // it starts warm.
 func (r *Report) Scenario(dir string, warm bool) ([]byte, error) {
 	s := r.variant.scenario
-	policy := scenario.Policy{Name: s.Policies[0].Name, Params: s.Policies[0].Params}
+	policy := file.Policy{Name: s.Policies[0].Name, Params: s.Policies[0].Params}
 	if r.Policy != policy.Name {
 		policy.As = r.Policy
 	}
-	pairs := []string{"policies", scenario.Block([]scenario.Policy{policy}), "correction", scenario.Block(r.correction())}
+	pairs := []string{"policies", file.Block([]file.Policy{policy}), "correction", file.Block(r.correction())}
 	if warm {
 		pairs = append(pairs, "workload.start", "warm")
 	}
@@ -180,20 +181,20 @@ func (r *Report) Scenario(dir string, warm bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	file, err := r.variant.file.With(overrides...)
+	f, err := r.variant.file.With(overrides...)
 	if err != nil {
 		return nil, err
 	}
-	file, err = file.Relocated(s.Inputs, r.dir, dir)
+	f, err = f.Relocated(s.Inputs, r.dir, dir)
 	if err != nil {
 		return nil, err
 	}
-	return file.Source()
+	return f.Source()
 }
 
 // correction returns the factors, rounded to what they can mean.
-func (r *Report) correction() *scenario.Correction {
-	c := &scenario.Correction{Policy: r.Policy, Factors: map[string]scenario.WaitFactors{}}
+func (r *Report) correction() *file.Correction {
+	c := &file.Correction{Policy: r.Policy, Factors: map[string]file.WaitFactors{}}
 	for _, row := range r.Rows {
 		factors, factor := c.Factors[row.Size], max(1, math.Round(row.Factor*1e4))/1e4
 		if row.Statistic == "mean" {

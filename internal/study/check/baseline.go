@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -58,13 +59,13 @@ const (
 	nullText     = "none" // YAML's own null reads like a forgotten value
 )
 
-// loadBaseline returns nil if the file does not exist. The error is a scenario.Errors.
-func loadBaseline(file string) (*baseline, error) {
-	if _, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) {
+// loadBaseline returns nil if the file does not exist. The error is a decode.Errors.
+func loadBaseline(f string) (*baseline, error) {
+	if _, err := os.Lstat(f); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	b := &baseline{}
-	d, err := scenario.LoadDocument(file, baselineKind, "a baseline, as check --update writes it", b)
+	d, err := file.LoadDocument(f, baselineKind, "a baseline, as check --update writes it", b)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func loadBaseline(file string) (*baseline, error) {
 }
 
 // check parses the values and requires one list entry per seed.
-func (b *baseline) check(d *scenario.Document) {
+func (b *baseline) check(d *file.Document) {
 	if len(b.Seeds) == 0 {
 		d.Fail([]any{"seeds"}, "the list is empty: expected at least one")
 	}
@@ -104,7 +105,7 @@ func (b *baseline) check(d *scenario.Document) {
 	}
 }
 
-func (b *baseline) checkLength(d *scenario.Document, at []any, n int) {
+func (b *baseline) checkLength(d *file.Document, at []any, n int) {
 	if n != len(b.Seeds) {
 		d.Fail(at, "%s: expected %d, one for each seed", text.Count(n, "value"), len(b.Seeds))
 	}
@@ -130,7 +131,7 @@ func (v value) text() string {
 }
 
 func newBaseline(e *entry, version string) *baseline {
-	b := &baseline{APIVersion: scenario.APIVersion, Kind: baselineKind, Version: release(version),
+	b := &baseline{APIVersion: file.APIVersion, Kind: baselineKind, Version: release(version),
 		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds}
 	for i := range e.policies {
 		p := &e.policies[i]

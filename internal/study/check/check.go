@@ -25,7 +25,7 @@ type Options struct {
 // Run simulates every scenario, policy and seed of a corpus, and compares the results with the
 // baselines or updates them. The report does not depend on parallelism.
 //
-// The error is a scenario.Errors for an invalid file, a *study.InternalError, or ctx's error. After
+// The error is a decode.Errors for an invalid file, a *study.InternalError, or ctx's error. After
 // an error the baselines are unchanged, unless it says that some were already replaced.
 func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
 	c, err := open(dir, o.Scenarios)

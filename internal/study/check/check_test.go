@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -335,7 +335,7 @@ func TestBrokenRun(t *testing.T) {
 	if err := c.simulate(t.Context(), Options{Update: true}); err == nil || !strings.Contains(err.Error(), "a.yaml: ") {
 		t.Errorf("error %v", err)
 	}
-	var some scenario.Errors
+	var some decode.Errors
 	if errors.As(err, &some) {
 		t.Errorf("a failed run was reported as a validation error: %v", err)
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -81,9 +82,9 @@ func open(dir string, only []string) (*corpus, error) {
 
 // load reads all scenarios and baselines and collects their validation errors.
 func (c *corpus) load() error {
-	var problems scenario.Errors
+	var problems decode.Errors
 	for _, e := range c.entries {
-		var some scenario.Errors
+		var some decode.Errors
 		if err := e.load(); errors.As(err, &some) {
 			problems = append(problems, some...)
 		} else if err != nil {
@@ -91,7 +92,7 @@ func (c *corpus) load() error {
 		}
 	}
 	if len(problems) > 0 {
-		return problems[:min(len(problems), scenario.MaxErrors)]
+		return problems[:min(len(problems), decode.MaxErrors)]
 	}
 	return nil
 }

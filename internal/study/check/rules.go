@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -98,9 +98,9 @@ func ruleError(ok bool, text string) error {
 }
 
 // loadConfig reads corpus.yaml and validates it against the scenario names.
-func loadConfig(file string, names []string) (*config, error) {
+func loadConfig(f string, names []string) (*config, error) {
 	c := &config{}
-	d, err := scenario.LoadDocument(file, "Corpus", "the settings of a corpus with apiVersion, kind, seeds, tolerance and metrics", c)
+	d, err := file.LoadDocument(f, "Corpus", "the settings of a corpus with apiVersion, kind, seeds, tolerance and metrics", c)
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +116,7 @@ func loadConfig(file string, names []string) (*config, error) {
 }
 
 // check validates settings located at the path under.
-func (s *settings) check(d *scenario.Document, under ...any) {
+func (s *settings) check(d *file.Document, under ...any) {
 	at := func(steps ...any) []any { return append(slices.Clip(under), steps...) }
 	if s.Seeds > maxSeeds {
 		d.Fail(at("seeds"), "%d: expected at most %d", s.Seeds, maxSeeds)

@@ -9,6 +9,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -42,11 +44,11 @@ policies:
 // dir, one per seed. The text is changed by pairs of old and new.
 func write(t *testing.T, dir, text, version string, seeds []uint64, changes ...string) string {
 	t.Helper()
-	f, err := scenario.Parse("test", []byte(strings.NewReplacer(changes...).Replace(text)))
+	f, err := file.Parse("test", []byte(strings.NewReplacer(changes...).Replace(text)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := f.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,12 +125,12 @@ func rendered(t *testing.T, c *Comparison, format string) string {
 }
 
 // runSweep runs a study over crowd and returns the folder of the sweep.
-func runSweep(t *testing.T, matrix string) string {
+func runSweep(t *testing.T, axes string) string {
 	t.Helper()
 	text := "apiVersion: gangplan/v1alpha1\nkind: Study\nname: crowds\nscenario:\n" +
 		"  cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" +
-		"  workload: {synthetic: {mix: deep-learning, jobs: 20, load: 1}}\n  policies: [gang, gang-topology]\n" + matrix
-	s, err := scenario.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)
+		"  workload: {synthetic: {mix: deep-learning, jobs: 20, load: 1}}\n  policies: [gang, gang-topology]\n" + axes
+	s, err := matrix.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)
 	if err != nil {
 		t.Fatal(err)
 	}

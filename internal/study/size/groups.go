@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -134,8 +134,8 @@ func quotaLimit(run *report.Run) (queue string) {
 }
 
 // borrowsFreely reports whether there are queues, all in one cohort and with plain quotas without limits.
-func borrowsFreely(queues []scenario.Queue) bool {
-	isConfined := func(q scenario.Queue) bool {
+func borrowsFreely(queues []file.Queue) bool {
+	isConfined := func(q file.Queue) bool {
 		mayHaveLimit := q.BorrowingLimit != nil || q.LendingLimit != nil || q.ResourceGroups != nil
 		return q.Cohort == "" || q.Cohort != queues[0].Cohort || mayHaveLimit
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // Growth is followed for at most this many months, and up to this factor of demand.
@@ -50,7 +51,7 @@ func (s *search) lifetime(nodes int) (Lifetime, error) {
 		q.Values = append(q.Values, []string{strconv.FormatFloat(today*factor, 'g', 6, 64)})
 	}
 	q.Build = func(month int) (*scenario.Scenario, error) {
-		demand, err := scenario.Set("--growth", "scale.demand", q.Values[month][0])
+		demand, err := file.Set("--growth", "scale.demand", q.Values[month][0])
 		if err != nil {
 			return nil, err
 		}

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -126,7 +126,7 @@ func (f *PolicyResult) lateLoadSentences(q *Question) []string {
 	for i := range p.Seeds {
 		from = max(from, p.Seeds[i].steady.late.from)
 	}
-	start := scenario.Duration(time.Duration(from).Round(time.Hour))
+	start := file.Duration(time.Duration(from).Round(time.Hour))
 	sentence := fmt.Sprintf("In the last quarter of the period, from %s on, the load is %.1f times its mean and overloads the cluster "+
 		"(load %.2f with %s = %s). If that lasts, %s.", start, rise, load, q.Field, label(values), verdict)
 	if keepsTimesOfLog(q.evaluator.Base) {
@@ -156,7 +156,7 @@ func (l lateLoad) withMoreGPUs(added float64) float64 {
 
 // keepsTimesOfLog reports whether the jobs come from a log whose times are those of the run, and
 // whether cutting that log would leave the rest of the scenario as it is.
-func keepsTimesOfLog(f *scenario.File) bool {
+func keepsTimesOfLog(f *file.File) bool {
 	trace := f.Workload.Trace
 	if trace == nil || trace.Window != nil || trace.Arrivals != "" {
 		return false

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // Purchase compares the recommended number of nodes with the scenario's own.
@@ -44,8 +45,8 @@ func (q *Question) nodesAt(i int) int {
 }
 
 // withNodes returns the scenario on a number of nodes, with further overrides.
-func (q *Question) withNodes(n int, more ...scenario.Override) (*scenario.Scenario, error) {
-	scale, err := scenario.Set("--vary", "scale.cluster", scaleFor(n, q.baseNodes))
+func (q *Question) withNodes(n int, more ...file.Override) (*scenario.Scenario, error) {
+	scale, err := file.Set("--vary", "scale.cluster", scaleFor(n, q.baseNodes))
 	if err != nil {
 		return nil, err
 	}

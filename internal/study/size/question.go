@@ -14,6 +14,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -50,10 +52,10 @@ type Question struct {
 	Confidence, Share float64
 
 	evaluator  *study.Evaluator
-	correction *scenario.Correction // nil if the scenario has none
-	loadVaries bool                 // the varied field changes the jobs or the cluster
-	mixedNodes bool                 // nodes is varied, and they differ in their GPUs
-	baseNodes  int                  // before scale.cluster; 0 unless nodes is varied
+	correction *file.Correction // nil if the scenario has none
+	loadVaries bool             // the varied field changes the jobs or the cluster
+	mixedNodes bool             // nodes is varied, and they differ in their GPUs
+	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
 }
 
 // Of builds a question for an evaluator's scenario.
@@ -90,8 +92,8 @@ func ParseSeeds(s string) ([]uint64, error) {
 	lo, hi, isRange := strings.Cut(s, "..")
 	if isRange {
 		var err error
-		if texts, err = scenario.Steps("seed", lo, hi, "", limits.Values.Int()); err != nil {
-			if errors.Is(err, scenario.ErrTooManySteps) {
+		if texts, err = matrix.Steps("seed", lo, hi, "", limits.Values.Int()); err != nil {
+			if errors.Is(err, matrix.ErrTooManySteps) {
 				err = limits.Values.Exceeded()
 			}
 			return nil, fmt.Errorf("--seeds %s: %w", s, err)

@@ -12,21 +12,22 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
 // newQuestion makes a question about one of the shipped scenarios.
-func newQuestion(t *testing.T, file string, vary []string, targets ...string) *Question {
+func newQuestion(t *testing.T, parsed string, vary []string, targets ...string) *Question {
 	t.Helper()
 	const dir = "../../../testdata/scenarios/"
-	f, err := scenario.LoadFile(dir + file)
+	f, err := file.Load(dir + parsed)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return askOf(t, f, vary, targets...)
 }
 
-func askOf(t *testing.T, f *scenario.File, vary []string, targets ...string) *Question {
+func askOf(t *testing.T, f *file.File, vary []string, targets ...string) *Question {
 	t.Helper()
 	v, err := ParseVary(vary, f)
 	if err != nil {
@@ -56,9 +57,9 @@ func answer(t *testing.T, q *Question) (*Answer, *PolicyResult) {
 	return a, &a.Policies[0]
 }
 
-func parse(t *testing.T, text string) *scenario.File {
+func parse(t *testing.T, text string) *file.File {
 	t.Helper()
-	f, err := scenario.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,7 +171,7 @@ func fake(t *testing.T, n int, meets func(i int) bool) *Question {
 		if meets(i) {
 			count = "2"
 		}
-		set, err := scenario.Set("test", "cluster.nodes[0].count", count)
+		set, err := file.Set("test", "cluster.nodes[0].count", count)
 		if err != nil {
 			return nil, err
 		}
@@ -178,7 +179,7 @@ func fake(t *testing.T, n int, meets func(i int) bool) *Question {
 		if err != nil {
 			return nil, err
 		}
-		return changed.Resolve("")
+		return scenario.Resolve(changed, "")
 	}
 	return q
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -92,7 +92,7 @@ func (t *Target) read(unit string) error {
 		return nil
 	}
 	if unit == "s" {
-		d, err := scenario.ParseDuration(t.text)
+		d, err := file.ParseDuration(t.text)
 		t.Value = float64(d) / 1e9
 		return err
 	}

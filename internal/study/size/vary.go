@@ -10,6 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -30,7 +32,7 @@ type axis struct {
 
 // ParseVary parses FIELD=LO..HI[:STEP] or FIELD=A,B,C, where FIELD is a path in f or nodes. A range
 // may descend and always includes HI. All fields must have the same number of values.
-func ParseVary(specs []string, f *scenario.File) (*Vary, error) {
+func ParseVary(specs []string, f *file.File) (*Vary, error) {
 	v := &Vary{}
 	for _, spec := range specs {
 		a, err := parseAxis(spec, f)
@@ -76,7 +78,7 @@ func (v *Vary) distinct() error {
 	return nil
 }
 
-func parseAxis(spec string, f *scenario.File) (*axis, error) {
+func parseAxis(spec string, f *file.File) (*axis, error) {
 	path, values, ok := strings.Cut(spec, "=")
 	if path = strings.TrimSpace(path); !ok || path == "" {
 		return nil, fmt.Errorf("expected FIELD=LO..HI, as in nodes=4..16 or waitForPodsReady.timeout=1m..30m")
@@ -97,7 +99,7 @@ func parseAxis(spec string, f *scenario.File) (*axis, error) {
 	err := a.span(lo, strings.TrimSpace(hi), strings.TrimSpace(step))
 	if err != nil && path != Nodes {
 		// An unknown field is a more useful error than its invalid values.
-		set, wrong := scenario.Set("", path, lo)
+		set, wrong := file.Set("", path, lo)
 		if wrong == nil {
 			_, wrong = f.With(set)
 		}
@@ -108,11 +110,11 @@ func parseAxis(spec string, f *scenario.File) (*axis, error) {
 
 // span fills in the values from lo to hi inclusive.
 func (a *axis) span(lo, hi, step string) error {
-	values, err := scenario.Steps(a.path, lo, hi, step, maxValues)
+	values, err := matrix.Steps(a.path, lo, hi, step, maxValues)
 	if err != nil {
 		return err
 	}
-	last, err := scenario.Steps(a.path, hi, hi, step, 1)
+	last, err := matrix.Steps(a.path, hi, hi, step, 1)
 	if err != nil {
 		return err
 	}
@@ -134,7 +136,7 @@ func (v *Vary) Field() string {
 	return strings.Join(names, " + ")
 }
 
-func (a *axis) number(text string) (float64, bool) { return scenario.NumberOf(a.path, text) }
+func (a *axis) number(text string) (float64, bool) { return matrix.NumberOf(a.path, text) }
 
 // Values returns the i-th value of each field.
 func (v *Vary) Values(i int) []string {
@@ -202,7 +204,7 @@ func (v *Vary) varies(path string) bool {
 }
 
 // contradicts detects two overrides whose result depends on their order.
-func (v *Vary) contradicts(f *scenario.File, i, base int) error {
+func (v *Vary) contradicts(f *file.File, i, base int) error {
 	if len(v.axes) == 1 {
 		return nil
 	}
@@ -240,11 +242,11 @@ func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 
 // unscaled returns the scenario without scale.cluster.
 func unscaled(e *study.Evaluator) (*scenario.Scenario, error) {
-	whole, err := scenario.Set("--vary", "scale.cluster", "1")
+	whole, err := file.Set("--vary", "scale.cluster", "1")
 	if err != nil {
 		return nil, err
 	}
-	s, _, err := e.Resolve([]scenario.Override{whole})
+	s, _, err := e.Resolve([]file.Override{whole})
 	return s, err
 }
 
@@ -258,8 +260,8 @@ func isMixed(c *topology.Cluster) bool {
 // scaleFor returns the value of scale.cluster that turns base nodes into n.
 func scaleFor(n, base int) string { return strconv.FormatFloat(float64(n)/float64(base), 'g', -1, 64) }
 
-func (v *Vary) overrides(i, base int) ([]scenario.Override, error) {
-	out := make([]scenario.Override, len(v.axes))
+func (v *Vary) overrides(i, base int) ([]file.Override, error) {
+	out := make([]file.Override, len(v.axes))
 	for k, a := range v.axes {
 		path, value := a.path, a.values[i]
 		if path == Nodes {
@@ -270,7 +272,7 @@ func (v *Vary) overrides(i, base int) ([]scenario.Override, error) {
 			path, value = "scale.cluster", scaleFor(int(n), base)
 		}
 		var err error
-		if out[k], err = scenario.Set("--vary", path, value); err != nil {
+		if out[k], err = file.Set("--vary", path, value); err != nil {
 			return nil, err
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // A cell's id hashes the version that ran it, so the cells of another version never have the ids
@@ -64,8 +64,8 @@ func readStoredCell(dir string) *storedCell {
 	if err != nil {
 		return c
 	}
-	if file, err := scenario.Parse(dir, []byte(source.Scenario)); err == nil {
-		c.fingerprint = file.Fingerprint()
+	if f, err := file.Parse(dir, []byte(source.Scenario)); err == nil {
+		c.fingerprint = f.Fingerprint()
 	}
 	return c
 }

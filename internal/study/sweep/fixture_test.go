@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -43,7 +43,7 @@ func planOf(t testing.TB, matrix string) *Plan {
 }
 
 func tryPlan(text, version string) (*Plan, error) {
-	s, err := scenario.ParseStudy("study.yaml", []byte(text), "testdata", study.CheckMetric)
+	s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata", study.CheckMetric)
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -28,7 +29,7 @@ const (
 type Plan struct {
 	Axes []Axis
 
-	study     *scenario.Study
+	study     *matrix.Study
 	evaluator *study.Evaluator
 	version   string
 	cells     []plannedCell // in the order of the study
@@ -57,7 +58,7 @@ type task struct {
 
 // NewPlan resolves a study's scenarios, at most parallel at a time, and assigns run ids for a
 // gangplan version. It returns the error of the first invalid scenario.
-func NewPlan(ctx context.Context, s *scenario.Study, version string, parallel int) (*Plan, error) {
+func NewPlan(ctx context.Context, s *matrix.Study, version string, parallel int) (*Plan, error) {
 	version, err := exactVersion(version)
 	if err != nil {
 		return nil, err
@@ -86,7 +87,7 @@ func (p *Plan) sort() {
 	slices.SortStableFunc(p.tasks, func(a, b *task) int { return cmp.Compare(b.variant.cost, a.variant.cost) })
 }
 
-func newAxis(of *scenario.Axis) Axis {
+func newAxis(of *matrix.Axis) Axis {
 	a := Axis{Name: of.Name, Paths: of.Paths, Unit: of.Unit}
 	for _, p := range of.Points {
 		a.Values = append(a.Values, p.Label)
@@ -108,7 +109,7 @@ func (p *Plan) group() []*variant {
 	known := map[string]*variant{}
 	var of []*variant
 	for _, at := range p.study.Cells() {
-		var set []scenario.Override
+		var set []file.Override
 		key := ""
 		for a, k := range at {
 			switch axis := &p.Axes[a]; {
@@ -129,12 +130,12 @@ func (p *Plan) group() []*variant {
 }
 
 // allPolicies sets all values of the policy axis at once, so that their runs share the jobs.
-func (p *Plan) allPolicies(axis int) scenario.Override {
-	var list []scenario.Override
+func (p *Plan) allPolicies(axis int) file.Override {
+	var list []file.Override
 	for _, point := range p.study.Axes[axis].Points {
 		list = append(list, point.Set...)
 	}
-	return scenario.Join(list)
+	return file.Join(list)
 }
 
 // collectNotes gathers the variants' distinct assumptions and warnings.

@@ -12,14 +12,15 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
-	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
 )
 
 const small = `matrix: {policy: [gang, random], cluster.synthetic.racks: [1, 2], seed: 1..3}` + "\n"
@@ -54,7 +55,7 @@ func drawStudy(t *rapid.T) string {
 		"size: {small: {}, large: {cluster.synthetic.hosts: 3, until: 1h}}", "sample: [10m, 1h]",
 	}
 	some := rapid.Permutation(axes).Draw(t, "axes")[:rapid.IntRange(1, 2).Draw(t, "how many")]
-	keep := rapid.SampledFrom(scenario.Keeps).Draw(t, "keep")
+	keep := rapid.SampledFrom(matrix.Keeps).Draw(t, "keep")
 	return "matrix: {" + strings.Join(some, ", ") + "}\nkeep: " + keep + "\n"
 }
 
@@ -437,7 +438,7 @@ func TestTraceIsReadOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := strings.Replace(tiny, "{synthetic: {mix: llm, jobs: 6, load: 1}}", "{trace: jobs.csv}", 1)
-	s, err := scenario.ParseStudy("study.yaml", []byte(text+"matrix: {policy: [gang], scale.load: [1, 2, 4], seed: 1..2}\n"), dir, nil)
+	s, err := matrix.ParseStudy("study.yaml", []byte(text+"matrix: {policy: [gang], scale.load: [1, 2, 4], seed: 1..2}\n"), dir, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -462,7 +463,7 @@ func TestInputThatChanges(t *testing.T) {
 	}
 	write("name,gpus\na,8\nb,8\n")
 	text := strings.Replace(tiny, "{synthetic: {racks: 2, hosts: 2, gpus: 8}}", "{from: {file: nodes.csv}}", 1)
-	s, err := scenario.ParseStudy("study.yaml", []byte(text+"matrix: {policy: [gang]}\n"), dir, nil)
+	s, err := matrix.ParseStudy("study.yaml", []byte(text+"matrix: {policy: [gang]}\n"), dir, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -20,7 +21,7 @@ import (
 // variant is one scenario of a study, shared by policies and seeds.
 type variant struct {
 	study.Variant
-	set []scenario.Override
+	set []file.Override
 
 	// Set by describe.
 	manifest    rundir.Manifest // the fields common to all runs

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // runScenario runs the first policy on two racks of four 1-GPU hosts, with deterministic timing.
@@ -24,11 +25,11 @@ timing: {preset: kubernetes, jitter: 1, wholeSeconds: false, podEnd: 0s}
 kueue: "0.17"
 until: 2m
 ` + rest
-	file, err := scenario.Parse("test", []byte(text))
+	f, err := file.Parse("test", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := file.Resolve("")
+	s, err := scenario.Resolve(f, "")
 	if err != nil {
 		t.Fatal(err)
 	}

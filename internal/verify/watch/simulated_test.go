@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -55,11 +56,11 @@ policies: [gang]
 // A simulated run round-trips through kubectl's format, with and without receipt times.
 func TestRunsReadBack(t *testing.T) {
 	for name, text := range simulatedScenarios {
-		f, err := scenario.Parse(name, []byte(beginning+text))
+		f, err := file.Parse(name, []byte(beginning+text))
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, err := f.Resolve("")
+		s, err := scenario.Resolve(f, "")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,13 +1,16 @@
-package scenario
+package file
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/format/clauses"
-	"github.com/gangplan/gangplan/policies"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // packed is the value of a policy parameter that holds several settings, such as Volcano's queues.
@@ -149,4 +152,17 @@ func (p *packed) blame(validate func(string) error, err error) *yaml.Node {
 		return nil
 	}
 	return p.origins[all[i]]
+}
+
+// ParamError positions an error of the validator of a policy's parameter, which is at p. In a list or a
+// mapping it points to the setting at fault.
+func (f *File) ParamError(p decode.Path, param *policies.Param, err error) *decode.Error {
+	n := decode.Resolve(f.Node(p))
+	if n != nil && n.Kind != yaml.ScalarNode && param.Packing.Form != clauses.Single {
+		if value := newDecoder(f).readPacked(param.Packing.Form, n); value != nil {
+			n = cmp.Or(value.blame(param.Validate, err), n)
+			return decode.Errorf(f.nameOf(n), n.Line, n.Column, decode.Dotted(p), "%v", err)
+		}
+	}
+	return f.ErrorAt(p, "%v", err)
 }

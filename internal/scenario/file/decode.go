@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"fmt"
@@ -13,54 +13,54 @@ import (
 	"gopkg.in/yaml.v3"
 )
 
-// decoder applies the rules of gangplan's own files: no value is converted or ignored.
-type decoder struct {
+// Decoder applies the rules of gangplan's own files: no value is converted or ignored.
+type Decoder struct {
 	decode.Walker
-	file     *File
+	File     *File
 	scenario bool // false for other kinds of file
-	errs     errorList
+	Errs     ErrorList
 	earlier  *File // the one that file overrides; may be nil
 }
 
-func newDecoder(f *File) *decoder {
-	d := &decoder{file: f}
+func newDecoder(f *File) *Decoder {
+	d := &Decoder{File: f}
 	d.Report = func(n *yaml.Node, msg string) {
-		d.errs.add(decode.Errorf(f.nameOf(n), n.Line, n.Column, decode.Dotted(d.Path), "%s", msg))
+		d.Errs.Add(decode.Errorf(f.nameOf(n), n.Line, n.Column, decode.Dotted(d.Path), "%s", msg))
 	}
 	return d
 }
 
-// decode sets v from n. A Value keeps the node for later decoding.
-func (d *decoder) decode(n *yaml.Node, v reflect.Value) {
+// Decode sets v from n. A Value keeps the node for later decoding.
+func (d *Decoder) Decode(n *yaml.Node, v reflect.Value) {
 	if v.Type() == reflect.TypeFor[Value]() {
-		v.Set(reflect.ValueOf(Value{d.file.nameOf(n), n}))
-	} else if !d.errs.full() {
+		v.Set(reflect.ValueOf(Value{d.File.nameOf(n), n}))
+	} else if !d.Errs.Full() {
 		d.Value(n, v, d.set)
 	}
 }
 
 var standardTags = []string{"!!map", "!!seq", "!!str", "!!int", "!!float", "!!bool", "!!timestamp", "!!merge"}
 
-func (d *decoder) set(n *yaml.Node, v reflect.Value) {
+func (d *Decoder) set(n *yaml.Node, v reflect.Value) {
 	switch t := v.Type(); {
 	case decode.IsNull(n):
-		d.Fail(n, "empty: expected %s, or leave the field out", expected(t))
-	case n.Kind == yaml.ScalarNode && t.Kind() == reflect.Struct && schemaOf(t).short != nil:
-		short := schemaOf(t).short
-		d.Step(short.name, func() { d.decode(n, v.FieldByIndex(short.index)) })
+		d.Fail(n, "empty: expected %s, or leave the field out", Expected(t))
+	case n.Kind == yaml.ScalarNode && t.Kind() == reflect.Struct && SchemaOf(t).Short != nil:
+		short := SchemaOf(t).Short
+		d.Step(short.Name, func() { d.Decode(n, v.FieldByIndex(short.Index)) })
 	case n.Kind != decode.KindFor(t):
-		d.Fail(n, "expected %s, got %s", expected(t), decode.Describe(n))
+		d.Fail(n, "expected %s, got %s", Expected(t), decode.Describe(n))
 	case !slices.Contains(standardTags, n.ShortTag()):
-		d.Fail(n, "type %s: expected %s without a type", decode.Quote(n.ShortTag()), expected(t))
+		d.Fail(n, "type %s: expected %s without a type", decode.Quote(n.ShortTag()), Expected(t))
 	case t.Kind() == reflect.Struct:
 		d.structure(n, v)
 	case t == reflect.TypeFor[[]Job]() && d.hasEarlierJobs(n):
 		v.Set(reflect.ValueOf(d.earlier.Workload.Jobs))
 	case t.Kind() == reflect.Slice:
-		d.List(n, v, d.decode)
+		d.List(n, v, d.Decode)
 	case t.Kind() == reflect.Map:
 		v.Set(reflect.MakeMap(t))
-		d.eachField(n, func(key, value *yaml.Node) { d.entry(key, value, v, &field{}) })
+		d.EachField(n, func(key, value *yaml.Node) { d.entry(key, value, v, &Field{}) })
 	default:
 		d.scalar(n, v)
 	}
@@ -68,7 +68,7 @@ func (d *decoder) set(n *yaml.Node, v reflect.Value) {
 
 // hasEarlierJobs reports whether a list has the very nodes of the earlier file's jobs, as a long list
 // does that no override touched. The files then share the decoded jobs too.
-func (d *decoder) hasEarlierJobs(list *yaml.Node) bool {
+func (d *Decoder) hasEarlierJobs(list *yaml.Node) bool {
 	if d.earlier == nil || len(list.Content) == 0 {
 		return false
 	}
@@ -76,55 +76,55 @@ func (d *decoder) hasEarlierJobs(list *yaml.Node) bool {
 }
 
 func isTextual(v reflect.Value) bool {
-	_, ok := v.Addr().Interface().(textual)
+	_, ok := v.Addr().Interface().(Textual)
 	return ok
 }
 
-// expected names the accepted form of a type, for messages.
-func expected(t reflect.Type) string {
+// Expected names the accepted form of a type, for messages.
+func Expected(t reflect.Type) string {
 	const maxListed = 9
 	t = decode.Indirect(t)
-	if unit, ok := reflect.New(t).Interface().(textual); ok {
-		return unit.description()
+	if unit, ok := reflect.New(t).Interface().(Textual); ok {
+		return unit.Description()
 	}
-	if t.Kind() == reflect.Struct && len(schemaOf(t).fields) <= maxListed {
-		return "a mapping with some of " + strings.Join(schemaOf(t).names(), ", ")
+	if t.Kind() == reflect.Struct && len(SchemaOf(t).Fields) <= maxListed {
+		return "a mapping with some of " + strings.Join(SchemaOf(t).Names(), ", ")
 	}
 	return decode.Expected(t)
 }
 
-func (d *decoder) structure(n *yaml.Node, v reflect.Value) {
-	s := schemaOf(v.Type())
-	seen, suggested := make([]*yaml.Node, len(s.fields)), []string(nil)
-	d.eachField(n, func(key, value *yaml.Node) {
-		i := s.lookup(key.Value)
+func (d *Decoder) structure(n *yaml.Node, v reflect.Value) {
+	s := SchemaOf(v.Type())
+	seen, suggested := make([]*yaml.Node, len(s.Fields)), []string(nil)
+	d.EachField(n, func(key, value *yaml.Node) {
+		i := s.Lookup(key.Value)
 		switch {
-		case i < 0 && s.rest != nil:
-			rest := v.FieldByIndex(s.rest.index)
+		case i < 0 && s.Rest != nil:
+			rest := v.FieldByIndex(s.Rest.Index)
 			if v.Type() != reflect.TypeFor[Policy]() || !d.packedField(n, key, value, rest) {
 				d.restField(s, key, value, rest)
 			}
 		case i < 0:
 			d.Fail(key, "unknown field%s", d.unknownFieldHint(s, key.Value))
-			word, _ := text.Closest(key.Value, s.names())
+			word, _ := text.Closest(key.Value, s.Names())
 			suggested = append(suggested, word)
 		case seen[i] != nil:
 			d.Duplicate(key, seen[i])
 		default:
-			seen[i], key.Value = key, s.fields[i].name
-			d.field(&s.fields[i], value, v.FieldByIndex(s.fields[i].index))
+			seen[i], key.Value = key, s.Fields[i].Name
+			d.field(&s.Fields[i], value, v.FieldByIndex(s.Fields[i].Index))
 		}
 	})
-	for i := range s.fields {
-		if s.fields[i].required && seen[i] == nil && !slices.Contains(suggested, s.fields[i].name) {
-			d.Missing(n, s.fields[i].name, expected(s.fields[i].typ))
+	for i := range s.Fields {
+		if s.Fields[i].Required && seen[i] == nil && !slices.Contains(suggested, s.Fields[i].Name) {
+			d.Missing(n, s.Fields[i].Name, Expected(s.Fields[i].Type))
 		}
 	}
 }
 
-// eachField calls do for each field of a mapping, with the path leading to it.
-func (d *decoder) eachField(n *yaml.Node, do func(key, value *yaml.Node)) {
-	for i := 0; i+1 < len(n.Content) && !d.errs.full(); i += 2 {
+// EachField calls do for each field of a mapping, with the path leading to it.
+func (d *Decoder) EachField(n *yaml.Node, do func(key, value *yaml.Node)) {
+	for i := 0; i+1 < len(n.Content) && !d.Errs.Full(); i += 2 {
 		key, value := n.Content[i], n.Content[i+1]
 		switch {
 		case key.Kind != yaml.ScalarNode || key.ShortTag() == "!!null":
@@ -138,34 +138,34 @@ func (d *decoder) eachField(n *yaml.Node, do func(key, value *yaml.Node)) {
 }
 
 // field decodes the value of a field and applies its bounds.
-func (d *decoder) field(f *field, n *yaml.Node, v reflect.Value) {
-	before := len(d.errs.list)
-	d.decode(n, v)
-	if len(d.errs.list) > before {
+func (d *Decoder) field(f *Field, n *yaml.Node, v reflect.Value) {
+	before := d.Errs.Len()
+	d.Decode(n, v)
+	if d.Errs.Len() > before {
 		return
 	}
 	v, n = reflect.Indirect(v), decode.Resolve(n)
 	switch {
-	case v.Kind() == reflect.String && f.required && v.Len() == 0:
+	case v.Kind() == reflect.String && f.Required && v.Len() == 0:
 		d.Fail(n, "expected a non-empty string")
-	case v.CanInt() && f.positive && v.Int() < 1, v.Kind() == reflect.Float64 && f.positive && v.Float() <= 0:
+	case v.CanInt() && f.Positive && v.Int() < 1, v.Kind() == reflect.Float64 && f.Positive && v.Float() <= 0:
 		d.Fail(n, "%s: expected more than 0", decode.Quote(n.Value))
-	case v.CanInt() && !f.signed && v.Int() < 0 && !isTextual(v), v.Kind() == reflect.Float64 && v.Float() < 0:
+	case v.CanInt() && !f.Signed && v.Int() < 0 && !isTextual(v), v.Kind() == reflect.Float64 && v.Float() < 0:
 		d.Fail(n, "%s: expected 0 or more", decode.Quote(n.Value))
 	}
 }
 
 // restField decodes an undeclared key into the struct's rest map. On failure it suggests a declared
 // field, since the key may be a typo.
-func (d *decoder) restField(s *structSchema, key, n *yaml.Node, m reflect.Value) {
-	before := len(d.errs.list)
-	d.entry(key, n, m, s.rest)
-	if len(d.errs.list) > before {
-		d.errs.list[before].Msg += text.Hint(key.Value, s.names())
+func (d *Decoder) restField(s *Schema, key, n *yaml.Node, m reflect.Value) {
+	before := d.Errs.Len()
+	d.entry(key, n, m, s.Rest)
+	if d.Errs.Len() > before {
+		d.Errs.list[before].Msg += text.Hint(key.Value, s.Names())
 	}
 }
 
-func (d *decoder) entry(key, n *yaml.Node, m reflect.Value, f *field) {
+func (d *Decoder) entry(key, n *yaml.Node, m reflect.Value, f *Field) {
 	d.Entry(key, m, func(v reflect.Value) bool {
 		d.field(f, n, v)
 		return true
@@ -173,16 +173,16 @@ func (d *decoder) entry(key, n *yaml.Node, m reflect.Value, f *field) {
 }
 
 // scalar decodes the literal text regardless of its YAML type, so that a job can be named 007.
-func (d *decoder) scalar(n *yaml.Node, v reflect.Value) {
-	if t, ok := v.Addr().Interface().(textual); ok {
-		if err := t.fromText(n.Value); err != nil {
+func (d *Decoder) scalar(n *yaml.Node, v reflect.Value) {
+	if t, ok := v.Addr().Interface().(Textual); ok {
+		if err := t.FromText(n.Value); err != nil {
 			d.Fail(n, "%v", err)
 		}
 		return
 	}
 	plain := n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle) == 0
-	if v.Kind() != reflect.String && !plain || !setScalar(v, n.Value) {
-		d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), expected(v.Type()), scalarHint(n, v, plain))
+	if v.Kind() != reflect.String && !plain || !SetScalar(v, n.Value) {
+		d.Fail(n, "%s: expected %s%s", decode.Quote(n.Value), Expected(v.Type()), scalarHint(n, v, plain))
 	}
 }
 
@@ -192,16 +192,16 @@ func scalarHint(n *yaml.Node, v reflect.Value, plain bool) string {
 		return " without control characters"
 	case !plain:
 		return ", not in quotes"
-	case isDecimal(n.Value) && v.CanInt():
+	case IsDecimal(n.Value) && v.CanInt():
 		return fmt.Sprintf(" below 2^%d", v.Type().Bits()-1)
-	case isDecimal(n.Value) && v.CanUint():
+	case IsDecimal(n.Value) && v.CanUint():
 		return fmt.Sprintf(" below 2^%d", v.Type().Bits())
 	}
 	return ""
 }
 
-// setScalar parses s into v and reports success.
-func setScalar(v reflect.Value, s string) bool {
+// SetScalar parses s into v and reports success.
+func SetScalar(v reflect.Value, s string) bool {
 	switch {
 	case v.Kind() == reflect.String:
 		v.SetString(s)
@@ -212,7 +212,7 @@ func setScalar(v reflect.Value, s string) bool {
 	case v.Kind() == reflect.Float64:
 		x, err := strconv.ParseFloat(s, 64)
 		v.SetFloat(x)
-		return err == nil && isDecimal(strings.TrimPrefix(s, "-"))
+		return err == nil && IsDecimal(strings.TrimPrefix(s, "-"))
 	case v.CanUint():
 		n, err := strconv.ParseUint(s, 10, v.Type().Bits())
 		v.SetUint(n)

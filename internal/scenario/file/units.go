@@ -1,10 +1,11 @@
-package scenario
+package file
 
 import (
 	"errors"
 	"fmt"
 	"math"
 	"math/big"
+	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,27 +36,31 @@ const AllPods NeverReady = -1
 // Share is a number of pods, or, below zero, a percentage of them. It is written as 2 or 50%.
 type Share int32
 
-// textual is a type that is parsed from one scalar.
-type textual interface {
-	description() string // with an article and an example
-	fromText(s string) error
+// Textual is a type that is parsed from one scalar.
+type Textual interface {
+	Description() string // with an article and an example
+	FromText(s string) error
 }
 
-func (*Duration) description() string   { return "a duration such as 90, 5m, 1h30m or 7d" }
-func (*Milli) description() string      { return "a quantity such as 8, 0.5 or 500m" }
-func (*Bytes) description() string      { return "an amount of memory such as 96Gi" }
-func (*NeverReady) description() string { return "true or a number of pods" }
-func (*Share) description() string      { return "a number of pods or a percentage such as 50%" }
+func (*Duration) Description() string { return "a duration such as 90, 5m, 1h30m or 7d" }
 
-func (s *Share) fromText(text string) error {
+func (*Milli) Description() string { return "a quantity such as 8, 0.5 or 500m" }
+
+func (*Bytes) Description() string { return "an amount of memory such as 96Gi" }
+
+func (*NeverReady) Description() string { return "true or a number of pods" }
+
+func (*Share) Description() string { return "a number of pods or a percentage such as 50%" }
+
+func (s *Share) FromText(text string) error {
 	number, percent := strings.CutSuffix(text, "%")
 	most := int64(workloads.MaxPods)
 	if percent {
 		most = 100
 	}
 	n, err := strconv.ParseInt(number, 10, 64)
-	if err != nil || n < 0 || n > most || !isDecimal(number) {
-		return fmt.Errorf("%s: expected %s", decode.Quote(text), s.description())
+	if err != nil || n < 0 || n > most || !IsDecimal(number) {
+		return fmt.Errorf("%s: expected %s", decode.Quote(text), s.Description())
 	}
 	if *s = Share(n); percent {
 		*s = -*s
@@ -63,20 +68,20 @@ func (s *Share) fromText(text string) error {
 	return nil
 }
 
-// suffix is a unit: num/den of the smallest one.
-type suffix struct {
-	name     string
+// Unit is a unit: num/den of the smallest one.
+type Unit struct {
+	Name     string
 	num, den int64
 }
 
-var timeUnits = func() (units []suffix) {
+var TimeUnits = func() (units []Unit) {
 	for _, u := range duration.Units {
-		units = append(units, suffix{u.Name, u.Length, 1})
+		units = append(units, Unit{u.Name, u.Length, 1})
 	}
 	return units
 }()
 
-var quantityUnits = []suffix{
+var QuantityUnits = []Unit{
 	{"m", 1, 1000}, {"", 1, 1}, {"k", 1e3, 1}, {"M", 1e6, 1}, {"G", 1e9, 1}, {"T", 1e12, 1}, {"P", 1e15, 1}, {"E", 1e18, 1},
 	{"Ki", 1 << 10, 1}, {"Mi", 1 << 20, 1}, {"Gi", 1 << 30, 1}, {"Ti", 1 << 40, 1}, {"Pi", 1 << 50, 1}, {"Ei", 1 << 60, 1},
 }
@@ -84,7 +89,7 @@ var quantityUnits = []suffix{
 // maxText bounds the length of a number; longer ones cannot fit an int64.
 const maxText = 64
 
-func (d *Duration) fromText(s string) error {
+func (d *Duration) FromText(s string) error {
 	ns, err := duration.ParseExact(s)
 	if err != nil {
 		return d.explain(s, err)
@@ -96,7 +101,7 @@ func (d *Duration) fromText(s string) error {
 // ParseDuration parses the syntax described at Duration.
 func ParseDuration(s string) (Duration, error) {
 	var d Duration
-	err := d.fromText(s)
+	err := d.FromText(s)
 	return d, err
 }
 
@@ -111,9 +116,9 @@ func (d *Duration) explain(s string, err error) error {
 	}
 	hint := ""
 	if syntax, ok := errors.AsType[*duration.SyntaxError](err); ok {
-		hint = unitHint(syntax.Unit, timeUnits)
+		hint = unitHint(syntax.Unit, TimeUnits)
 	}
-	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.description(), hint)
+	return fmt.Errorf("%s: expected %s%s", decode.Quote(s), d.Description(), hint)
 }
 
 // String writes the duration in its largest units.
@@ -122,12 +127,12 @@ func (d Duration) String() string {
 		return "-" + Duration(-max(d, -math.MaxInt64)).String()
 	}
 	var b strings.Builder
-	for _, u := range slices.Backward(timeUnits) {
-		if u.name == "w" || u.num == 1e3 {
+	for _, u := range slices.Backward(TimeUnits) {
+		if u.Name == "w" || u.num == 1e3 {
 			continue // weeks and microseconds are read, but not written
 		}
 		if n := int64(d) / u.num; n > 0 {
-			b.WriteString(strconv.FormatInt(n, 10) + u.name)
+			b.WriteString(strconv.FormatInt(n, 10) + u.Name)
 			d -= Duration(n * u.num)
 		}
 	}
@@ -137,16 +142,16 @@ func (d Duration) String() string {
 	return b.String()
 }
 
-func (m *Milli) fromText(s string) error {
-	n, err := quantity(s, 1000, m.description(), "a thousandth")
+func (m *Milli) FromText(s string) error {
+	n, err := quantity(s, 1000, m.Description(), "a thousandth")
 	*m = Milli(n)
 	return err
 }
 
-// fromText rejects amounts below 1Mi, which indicate a forgotten unit.
-func (b *Bytes) fromText(s string) error {
+// FromText rejects amounts below 1Mi, which indicate a forgotten unit.
+func (b *Bytes) FromText(s string) error {
 	const mebi = 1 << 20
-	n, err := quantity(s, 1, b.description(), "a byte")
+	n, err := quantity(s, 1, b.Description(), "a byte")
 	if err == nil && n > 0 && n < mebi {
 		err = fmt.Errorf("%s is no more than %d B: expected a unit, as in 96Gi", decode.Quote(s), n)
 	}
@@ -154,7 +159,7 @@ func (b *Bytes) fromText(s string) error {
 	return err
 }
 
-func (n *NeverReady) fromText(s string) error {
+func (n *NeverReady) FromText(s string) error {
 	switch s {
 	case "true":
 		*n = AllPods
@@ -165,7 +170,7 @@ func (n *NeverReady) fromText(s string) error {
 	}
 	v, err := strconv.ParseUint(s, 10, 31)
 	if err != nil {
-		return fmt.Errorf("%s: expected %s", decode.Quote(s), n.description())
+		return fmt.Errorf("%s: expected %s", decode.Quote(s), n.Description())
 	}
 	*n = NeverReady(v)
 	return nil
@@ -177,7 +182,7 @@ func quantity(s string, base int64, description, step string) (int64, error) {
 	if tail != "" {
 		number, unit = "", ""
 	}
-	n, err := scaled(number, unit, quantityUnits, base, workloads.MaxQuantity)
+	n, err := scaled(number, unit, QuantityUnits, base, workloads.MaxQuantity)
 	switch err {
 	case nil:
 		return n, nil
@@ -188,7 +193,7 @@ func quantity(s string, base int64, description, step string) (int64, error) {
 	case errNegative:
 		return 0, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
 	}
-	return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(unit, quantityUnits))
+	return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(unit, QuantityUnits))
 }
 
 // split cuts a text into a number, the letters that follow it, and the rest.
@@ -215,10 +220,10 @@ const (
 
 // scaled returns number x unit x base, from 0 to most. Nothing is rounded. The error is
 // one of the unitErrors.
-func scaled(number, unit string, units []suffix, base, most int64) (int64, error) {
-	i := slices.IndexFunc(units, func(u suffix) bool { return u.name == unit })
+func scaled(number, unit string, units []Unit, base, most int64) (int64, error) {
+	i := slices.IndexFunc(units, func(u Unit) bool { return u.Name == unit })
 	digits, negative := strings.CutPrefix(number, "-")
-	if i < 0 || !isDecimal(digits) {
+	if i < 0 || !IsDecimal(digits) {
 		return 0, errSyntax
 	}
 	if negative {
@@ -239,8 +244,8 @@ func scaled(number, unit string, units []suffix, base, most int64) (int64, error
 	return value.Num().Int64(), nil
 }
 
-// isDecimal reports whether s is digits, or digits, a point and digits, and not too long.
-func isDecimal(s string) bool {
+// IsDecimal reports whether s is digits, or digits, a point and digits, and not too long.
+func IsDecimal(s string) bool {
 	whole, fraction, point := strings.Cut(s, ".")
 	isDigits := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 	return len(s) <= maxText && isDigits(whole) && (!point || isDigits(fraction))
@@ -248,15 +253,64 @@ func isDecimal(s string) bool {
 
 // unitHint suggests a unit. A single letter is one edit from any other, so only its case is
 // corrected.
-func unitHint(unit string, units []suffix) string {
+func unitHint(unit string, units []Unit) string {
 	var names []string
 	for _, u := range units {
-		if u.name == unit || unit == "" {
+		if u.Name == unit || unit == "" {
 			return ""
 		}
-		if len([]rune(unit)) > 1 || strings.EqualFold(u.name, unit) {
-			names = append(names, u.name)
+		if len([]rune(unit)) > 1 || strings.EqualFold(u.Name, unit) {
+			names = append(names, u.Name)
 		}
 	}
 	return text.Hint(unit, names)
+}
+
+// Interval is a Duration, or the word optimal.
+type Interval int64
+
+// Optimal is the Interval that loses least time to checkpoints and failures together.
+const Optimal Interval = math.MaxInt64
+
+func (*Interval) Description() string { return "a duration such as 30m, or optimal" }
+
+func (i *Interval) FromText(s string) error {
+	if s == "optimal" {
+		*i = Optimal
+		return nil
+	}
+	d, err := ParseDuration(s)
+	if *i = Interval(d); err != nil {
+		return fmt.Errorf("%w, or optimal", err)
+	}
+	return nil
+}
+
+// String writes the interval as a scenario does.
+func (i Interval) String() string {
+	if i == Optimal {
+		return "optimal"
+	}
+	return Duration(i).String()
+}
+
+// String writes an amount of memory in the largest unit that leaves it whole.
+func (b Bytes) String() string {
+	units := []string{"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"}
+	i := 0
+	if b != 0 {
+		i = min(bits.TrailingZeros64(uint64(b))/10, len(units)-1)
+	}
+	return strconv.FormatInt(int64(b)>>(10*i), 10) + units[i]
+}
+
+// Amount is a whole number of an extended resource. It is written as a Kubernetes quantity.
+type Amount int64
+
+func (*Amount) Description() string { return "a whole amount such as 2 or 100Gi" }
+
+func (a *Amount) FromText(s string) error {
+	n, err := quantity(s, 1, a.Description(), "one")
+	*a = Amount(n)
+	return err
 }

@@ -1,16 +1,18 @@
-package scenario
+package matrix
 
 import (
+	"errors"
 	"math"
-	"math/bits"
 	"reflect"
 	"strconv"
 	"strings"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"gopkg.in/yaml.v3"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // axisValues makes the points of an axis that sets one field.
@@ -24,11 +26,11 @@ type axisValues struct {
 // point sets the field to a value.
 func (v *axisValues) point(n *yaml.Node) Point {
 	null := decode.Resolve(n).ShortTag() == "!!null" // leaves the field out
-	if v.of != nil && (!null || v.key.Value == seedPath) {
-		v.decode(n, reflect.New(v.of).Elem())
+	if v.of != nil && (!null || v.key.Value == file.SeedPath) {
+		v.Decode(n, reflect.New(v.of).Elem())
 	}
 	p := pointOf(labelOf(n), v.of)
-	p.Set = []Override{{Value{v.file.name, v.key}, Value{v.file.name, n}}}
+	p.Set = []file.Override{{Path: file.Value{Origin: v.File.Origin(), Node: v.key}, Value: file.Value{Origin: v.File.Origin(), Node: n}}}
 	return p
 }
 
@@ -42,10 +44,10 @@ func labelOf(n *yaml.Node) string {
 	switch n = decode.Resolve(n); {
 	case n.ShortTag() == "!!null":
 		return "none"
-	case n.Kind == yaml.MappingNode && entryName(n) != "":
-		return entryName(n)
+	case n.Kind == yaml.MappingNode && file.EntryName(n) != "":
+		return file.EntryName(n)
 	}
-	return Value{node: n}.String()
+	return file.Value{Node: n}.String()
 }
 
 // points returns the point of a value, or the points of a range such as 1..10.
@@ -71,8 +73,8 @@ func (v *axisValues) stepped(n *yaml.Node) []Point {
 		return nil
 	}
 	var s rangeSpec
-	before := len(v.errs.list)
-	if v.decode(n, reflect.ValueOf(&s).Elem()); len(v.errs.list) > before {
+	before := v.Errs.Len()
+	if v.Decode(n, reflect.ValueOf(&s).Elem()); v.Errs.Len() > before {
 		return nil
 	}
 	return v.between(n, [3]string{s.From, s.To, s.Step}, [3]*yaml.Node{decode.Child(n, "from"), decode.Child(n, "to"), decode.Child(n, "step")})
@@ -119,14 +121,14 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 
 // typeAt returns the type of the field at a path, or nil.
 func typeAt(p string) reflect.Type {
-	steps, ok := splitPath(p)
+	steps, ok := file.SplitPath(p)
 	if !ok {
 		return nil
 	}
 	if param, _ := paramAt(p); param != nil && param.Packing.Form != clauses.Single {
 		return nil // text, a list or a mapping
 	}
-	t := reflect.TypeFor[File]()
+	t := reflect.TypeFor[file.File]()
 	for _, s := range steps {
 		switch t = decode.Indirect(t); {
 		case decode.KindFor(t) == yaml.ScalarNode:
@@ -134,19 +136,19 @@ func typeAt(p string) reflect.Type {
 		case t.Kind() != reflect.Struct:
 			t = t.Elem()
 		default:
-			shape := schemaOf(t)
-			if i := shape.lookup(s.name); i >= 0 {
-				t = shape.fields[i].typ
-			} else if shape.rest != nil {
-				t = shape.rest.typ.Elem()
+			shape := file.SchemaOf(t)
+			if i := shape.Lookup(s.Name); i >= 0 {
+				t = shape.Fields[i].Type
+			} else if shape.Rest != nil {
+				t = shape.Rest.Type.Elem()
 			} else {
 				return nil
 			}
 		}
 	}
 	t = decode.Indirect(t)
-	if t == reflect.TypeFor[Spares]() { // its short form, so that spares=0..8 is a range
-		return schemaOf(t).short.typ
+	if t == reflect.TypeFor[file.Spares]() { // its short form, so that spares=0..8 is a range
+		return file.SchemaOf(t).Short.Type
 	}
 	return t
 }
@@ -162,9 +164,9 @@ func isNumber(t reflect.Type) bool {
 
 func unitOf(t reflect.Type) string {
 	switch t {
-	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval](), reflect.TypeFor[Moment]():
+	case reflect.TypeFor[file.Duration](), reflect.TypeFor[file.Interval](), reflect.TypeFor[file.Moment]():
 		return "s"
-	case reflect.TypeFor[Bytes]():
+	case reflect.TypeFor[file.Bytes]():
 		return "B"
 	}
 	return ""
@@ -174,7 +176,7 @@ func unitOf(t reflect.Type) string {
 func numberOf(t reflect.Type, text string) (float64, bool) {
 	if !isNumber(t) {
 		x, err := strconv.ParseFloat(text, 64)
-		return x, err == nil && isDecimal(strings.TrimPrefix(text, "-"))
+		return x, err == nil && file.IsDecimal(strings.TrimPrefix(text, "-"))
 	}
 	s := newScale(t, []string{text})
 	n, err := s.parse(text)
@@ -192,9 +194,9 @@ type scale struct {
 func newScale(t reflect.Type, texts []string) scale {
 	s := scale{of: t, perUnit: 1}
 	switch t {
-	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval](), reflect.TypeFor[Moment]():
+	case reflect.TypeFor[file.Duration](), reflect.TypeFor[file.Interval](), reflect.TypeFor[file.Moment]():
 		s.perUnit = 1e9
-	case reflect.TypeFor[Milli]():
+	case reflect.TypeFor[file.Milli]():
 		s.perUnit = 1000
 	}
 	if t.Kind() == reflect.Float64 {
@@ -211,13 +213,13 @@ func newScale(t reflect.Type, texts []string) scale {
 
 func (s scale) parse(text string) (int64, error) {
 	v := reflect.New(s.of)
-	if t, ok := v.Interface().(textual); ok {
-		err := t.fromText(text)
-		if interval, ok := t.(*Interval); ok && *interval == Optimal {
-			err = unitError(`"optimal" is no number: expected a duration`)
+	if t, ok := v.Interface().(file.Textual); ok {
+		err := t.FromText(text)
+		if interval, ok := t.(*file.Interval); ok && *interval == file.Optimal {
+			err = errors.New(`"optimal" is no number: expected a duration`)
 		}
-		if moment, ok := t.(*Moment); ok && moment.isDate() {
-			err = unitError("a date is no number: expected a duration, or a list of dates")
+		if moment, ok := t.(*file.Moment); ok && moment.IsDate() {
+			err = errors.New("a date is no number: expected a duration, or a list of dates")
 		}
 		return v.Elem().Int(), err
 	}
@@ -227,20 +229,20 @@ func (s scale) parse(text string) (int64, error) {
 		unscaled = whole + fraction + strings.Repeat("0", max(0, s.decimals-len(fraction)))
 	}
 	n, err := strconv.ParseInt(unscaled, 10, 64)
-	if err != nil || !setScalar(v.Elem(), text) {
-		return 0, unitError(decode.Quote(text) + ": expected " + expected(s.of))
+	if err != nil || !file.SetScalar(v.Elem(), text) {
+		return 0, errors.New(decode.Quote(text) + ": expected " + file.Expected(s.of))
 	}
 	return n, nil
 }
 
 func (s scale) write(n int64) string {
 	switch s.of {
-	case reflect.TypeFor[Duration](), reflect.TypeFor[Interval](), reflect.TypeFor[Moment]():
-		return Duration(n).String()
-	case reflect.TypeFor[Milli]():
+	case reflect.TypeFor[file.Duration](), reflect.TypeFor[file.Interval](), reflect.TypeFor[file.Moment]():
+		return file.Duration(n).String()
+	case reflect.TypeFor[file.Milli]():
 		return decimal(n, 3)
-	case reflect.TypeFor[Bytes]():
-		return Bytes(n).String()
+	case reflect.TypeFor[file.Bytes]():
+		return file.Bytes(n).String()
 	}
 	return decimal(n, s.decimals)
 }
@@ -258,14 +260,4 @@ func decimal(n int64, decimals int) string {
 	s = strings.Repeat("0", max(0, decimals+1-len(s))) + s
 	cut := len(s) - decimals
 	return sign + strings.TrimSuffix(strings.TrimRight(s[:cut]+"."+s[cut:], "0"), ".")
-}
-
-// String writes an amount of memory in the largest unit that leaves it whole.
-func (b Bytes) String() string {
-	units := []string{"", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"}
-	i := 0
-	if b != 0 {
-		i = min(bits.TrailingZeros64(uint64(b))/10, len(units)-1)
-	}
-	return strconv.FormatInt(int64(b)>>(10*i), 10) + units[i]
 }

@@ -1,4 +1,4 @@
-package scenario
+package matrix
 
 import (
 	"cmp"
@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strings"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
-	"gopkg.in/yaml.v3"
 )
 
 // StudyKind is the kind of a study file.
@@ -23,16 +25,16 @@ type Study struct {
 	Kind       string `yaml:"kind,required"`
 	Name       string `yaml:"name"`
 	// a file, or inline with optional apiVersion and kind
-	Scenario Value `yaml:"scenario,required"`
-	Matrix   Value `yaml:"matrix,required"` // axes with their values
+	Scenario file.Value `yaml:"scenario,required"`
+	Matrix   file.Value `yaml:"matrix,required"` // axes with their values
 	// axis values. A cell matching a whole entry is skipped
-	Exclude []Value  `yaml:"exclude"`
-	Metrics []string `yaml:"metrics"` // shown in the table, named as in summary.json
+	Exclude []file.Value `yaml:"exclude"`
+	Metrics []string     `yaml:"metrics"` // shown in the table, named as in summary.json
 	// stored per cell; one of tables, summary, decisions
 	Keep string `yaml:"keep"`
 
-	Base       *File  // the scenario
-	Dir        string // base directory of the scenario's files
+	Base       *file.File // the scenario
+	Dir        string     // base directory of the scenario's files
 	Axes       []Axis
 	exclusions [][][]int
 }
@@ -54,15 +56,15 @@ type Point struct {
 	Label   string
 	Number  float64
 	Numeric bool
-	Set     []Override
+	Set     []file.Override
 }
 
 // LoadStudy reads a study and its scenario, whose path is relative to the study. checkMetric
 // validates a metric name. The error is an Errors.
 func LoadStudy(name string, checkMetric func(name string) error) (*Study, error) {
-	data, err := readFile(name)
+	data, err := file.ReadFile(name)
 	if err != nil {
-		return nil, Errors{{File: name, Msg: "cannot be read: " + reason(err)}}
+		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + file.Reason(err)}}
 	}
 	return ParseStudy(name, data, filepath.Dir(name), checkMetric)
 }
@@ -73,13 +75,13 @@ const expectedStudy = "a study with apiVersion, kind, scenario and matrix"
 // is relative to dir.
 func ParseStudy(name string, data []byte, dir string, checkMetric func(name string) error) (*Study, error) {
 	s := &Study{Dir: dir}
-	doc, err := ParseDocument(name, data, StudyKind, expectedStudy, s)
+	doc, err := file.ParseDocument(name, data, StudyKind, expectedStudy, s)
 	if err != nil {
 		return nil, err
 	}
-	r := &studyReader{decoder: newDecoder(doc.file), Study: s}
+	r := &studyReader{Decoder: doc.Decoder(), Study: s}
 	r.read(checkMetric)
-	if err := r.errs.err(name); err != nil {
+	if err := r.Errs.Err(name); err != nil {
 		return nil, err
 	}
 	return s, nil
@@ -87,90 +89,70 @@ func ParseStudy(name string, data []byte, dir string, checkMetric func(name stri
 
 // studyReader validates a decoded study and expands its axes.
 type studyReader struct {
-	*decoder
+	*file.Decoder
 	*Study
 }
 
 func (r *studyReader) read(checkMetric func(name string) error) {
 	for i, m := range r.Metrics {
 		if err := checkMetric(m); err != nil {
-			r.failAtPath(at("metrics", i), "%v", err)
+			r.failAtPath(decode.At("metrics", i), "%v", err)
 		}
 	}
 	if r.Keep = cmp.Or(r.Keep, Keeps[0]); !slices.Contains(Keeps, r.Keep) {
-		r.failAtPath(at("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), text.Hint(r.Keep, Keeps))
+		r.failAtPath(decode.At("keep"), "%s: expected one of %s%s", decode.Quote(r.Keep), strings.Join(Keeps, ", "), text.Hint(r.Keep, Keeps))
 	}
 	if r.Base == nil {
 		r.Step("scenario", r.readScenario)
 	}
 	r.Step("matrix", r.readMatrix)
-	if len(r.errs.list) > 0 {
+	if r.Errs.Len() > 0 {
 		return
 	}
 	r.addPolicies()
 	r.nameAxes()
 	for i := range r.Exclude {
-		r.Step("exclude", func() { r.Step(i, func() { r.readExclusion(decode.Resolve(r.Exclude[i].node)) }) })
+		r.Step("exclude", func() { r.Step(i, func() { r.readExclusion(decode.Resolve(r.Exclude[i].Node)) }) })
 	}
-	if len(r.errs.list) == 0 && r.count() > limits.Runs.Max() {
-		r.Fail(r.Matrix.node, "%v", limits.Runs.Exceeded())
-	} else if len(r.errs.list) == 0 && len(r.Cells()) == 0 {
-		r.failAtPath(at("exclude"), "no cell is left")
+	if r.Errs.Len() == 0 && r.count() > limits.Runs.Max() {
+		r.Fail(r.Matrix.Node, "%v", limits.Runs.Exceeded())
+	} else if r.Errs.Len() == 0 && len(r.Cells()) == 0 {
+		r.failAtPath(decode.At("exclude"), "no cell is left")
 	}
 }
 
-func (r *studyReader) failAtPath(p path, format string, args ...any) {
-	r.errs.add(r.file.errorAt(p, format, args...))
+func (r *studyReader) failAtPath(p decode.Path, format string, args ...any) {
+	r.Errs.Add(r.File.ErrorAt(p, format, args...))
 }
 
 // readScenario parses the scenario. An inline one needs no apiVersion or kind.
 func (r *studyReader) readScenario() {
-	n := decode.Resolve(r.Scenario.node)
+	n := decode.Resolve(r.Scenario.Node)
 	var err error
 	switch {
 	case n.Kind == yaml.MappingNode:
-		r.Base, err = r.inline(n)
+		r.Base, err = file.ParseInline(r.File.Origin(), n)
 	case n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && n.Value != "":
 		name := n.Value
 		if !filepath.IsAbs(name) {
 			name = filepath.Join(r.Dir, name)
 		}
-		data, unreadable := readFile(name)
+		data, unreadable := file.ReadFile(name)
 		if unreadable != nil {
-			r.Fail(n, "%s cannot be read: %s", decode.Quote(n.Value), reason(unreadable))
+			r.Fail(n, "%s cannot be read: %s", decode.Quote(n.Value), file.Reason(unreadable))
 			return
 		}
 		r.Dir = filepath.Dir(name)
-		r.Base, err = Parse(name, data)
+		r.Base, err = file.Parse(name, data)
 	default:
 		r.Fail(n, "expected the name of a scenario file, or a scenario, got %s", decode.Describe(n))
 	}
-	if err != nil {
-		r.errs.list = append(r.errs.list, err.(Errors)...)
-	}
-}
-
-func (r *studyReader) inline(n *yaml.Node) (*File, error) {
-	whole := *n
-	for _, h := range [][2]string{{"apiVersion", APIVersion}, {"kind", Kind}} {
-		if decode.Child(n, h[0]) == nil {
-			key, value := *n, *n
-			key.Kind, key.Tag, key.Style, key.Content, key.Value = yaml.ScalarNode, "!!str", 0, nil, h[0]
-			value = key
-			value.Value = h[1]
-			whole.Content = append(slices.Clip(whole.Content), &key, &value)
-		}
-	}
-	f := &File{name: r.file.name, root: &whole}
-	if err := f.decodeWith(newDecoder(f)); err != nil {
-		return nil, err
-	}
-	return f, nil
+	r.Errs.AddAll(r.File.Origin(), err)
 }
 
 // readMatrix reads the axes in the order in which they are written.
 func (r *studyReader) readMatrix() {
-	n := decode.Resolve(r.Matrix.node)
+	n := decode.Resolve(r.Matrix.Node)
 	switch {
 	case n.Kind != yaml.MappingNode:
 		r.Fail(n, "expected a mapping of fields and their values, got %s", decode.Describe(n))
@@ -180,7 +162,7 @@ func (r *studyReader) readMatrix() {
 		return
 	}
 	setBy := map[string]string{}
-	r.eachField(n, func(key, value *yaml.Node) {
+	r.EachField(n, func(key, value *yaml.Node) {
 		a := r.axis(key, value)
 		for _, p := range a.Paths {
 			if other, ok := setBy[p]; ok {
@@ -195,7 +177,7 @@ func (r *studyReader) readMatrix() {
 // addPolicies prepends an axis of the scenario's policies, unless an axis sets the policy.
 func (r *studyReader) addPolicies() {
 	for i := range r.Axes {
-		if slices.Contains(r.Axes[i].Paths, policyPath) {
+		if slices.Contains(r.Axes[i].Paths, file.PolicyPath) {
 			return
 		}
 	}
@@ -209,12 +191,12 @@ func (r *studyReader) addPolicies() {
 	for _, p := range r.Base.Policies {
 		labels = append(labels, cmp.Or(p.As, p.Name))
 	}
-	at := r.Scenario.node
+	at := r.Scenario.Node
 	word := func(s string) *yaml.Node {
 		return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: s, Line: at.Line, Column: at.Column}
 	}
-	v := axisValues{r, word(policyPath), nil, nil}
-	a := Axis{Name: policyPath, Paths: []string{policyPath}}
+	v := axisValues{r, word(file.PolicyPath), nil, nil}
+	a := Axis{Name: file.PolicyPath, Paths: []string{file.PolicyPath}}
 	for _, label := range labels {
 		a.Points = append(a.Points, v.point(word(label)))
 	}
@@ -228,8 +210,8 @@ func (r *studyReader) rejectPoliciesAxis() {
 		for _, p := range r.Axes[i].Points {
 			for _, o := range p.Set {
 				if o.Path.String() == "policies" {
-					r.Path = at("matrix", r.Axes[i].Name)
-					r.Fail(o.Path.node, "a cell runs one policy of the list: expected an axis policy, as in policy: [gang, per-pod]")
+					r.Path = decode.At("matrix", r.Axes[i].Name)
+					r.Fail(o.Path.Node, "a cell runs one policy of the list: expected an axis policy, as in policy: [gang, per-pod]")
 					r.Path = nil
 					return
 				}
@@ -242,20 +224,20 @@ func (r *studyReader) rejectPoliciesAxis() {
 func (r *studyReader) axis(key, n *yaml.Node) Axis {
 	a := Axis{Name: key.Value, Paths: []string{key.Value}}
 	n = decode.Resolve(n)
-	before := len(r.errs.list)
+	before := r.Errs.Len()
 	switch v := (axisValues{r, key, typeAt(key.Value), rangeTypeAt(key.Value)}); {
 	case n.Kind == yaml.SequenceNode:
 		for i, c := range n.Content {
 			r.Step(i, func() { a.Points = append(a.Points, v.points(c)...) })
 		}
-	case n.Kind == yaml.MappingNode && key.Value != policyPath && isGroups(n):
+	case n.Kind == yaml.MappingNode && key.Value != file.PolicyPath && isGroups(n):
 		a.Points, a.Paths = r.groups(n)
-	case n.Kind == yaml.MappingNode && key.Value != policyPath:
+	case n.Kind == yaml.MappingNode && key.Value != file.PolicyPath:
 		a.Points = v.stepped(n)
 	default:
 		a.Points = v.points(n)
 	}
-	if len(r.errs.list) == before {
+	if r.Errs.Len() == before {
 		r.checkAxis(n, &a)
 	}
 	return a
@@ -284,7 +266,7 @@ func (r *studyReader) checkAxis(n *yaml.Node, a *Axis) {
 
 // duplicatePolicyHint returns the remedy for a duplicate policy label.
 func duplicatePolicyHint(a *Axis, label string) string {
-	if a.Name != policyPath {
+	if a.Name != file.PolicyPath {
 		return ""
 	}
 	return fmt.Sprintf(": give one of them a name of its own, as in {name: %s, as: my-name}", label)
@@ -302,14 +284,14 @@ func isGroups(n *yaml.Node) bool {
 
 // groups reads points that set any number of fields, and returns the fields.
 func (r *studyReader) groups(n *yaml.Node) (points []Point, paths []string) {
-	r.eachField(n, func(label, group *yaml.Node) {
+	r.EachField(n, func(label, group *yaml.Node) {
 		p := pointOf(label.Value, nil)
 		if group = decode.Resolve(group); group.Kind != yaml.MappingNode {
 			r.Fail(group, "expected a mapping of fields and their values, got %s", decode.Describe(group))
 			return
 		}
-		r.eachField(group, func(key, value *yaml.Node) {
-			p.Set = append(p.Set, Override{Value{r.file.name, key}, Value{r.file.name, value}})
+		r.EachField(group, func(key, value *yaml.Node) {
+			p.Set = append(p.Set, file.Override{Path: file.Value{Origin: r.File.Origin(), Node: key}, Value: file.Value{Origin: r.File.Origin(), Node: value}})
 			if !slices.Contains(paths, key.Value) {
 				paths = append(paths, key.Value)
 			}
@@ -343,7 +325,7 @@ func (r *studyReader) readExclusion(n *yaml.Node) {
 		return
 	}
 	exclusion := make([][]int, len(r.Axes)) // nil: every value
-	r.eachField(n, func(key, value *yaml.Node) {
+	r.EachField(n, func(key, value *yaml.Node) {
 		i := slices.IndexFunc(r.Axes, func(a Axis) bool { return a.Name == key.Value || slices.Equal(a.Paths, []string{key.Value}) })
 		if i < 0 {
 			names := r.axisNames()
@@ -378,7 +360,7 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 	i := slices.Index(labels, label)
 	if i < 0 {
 		hint := text.Hint(label, labels)
-		if isDecimal(label) {
+		if file.IsDecimal(label) {
 			hint = "" // every digit is one typo away
 		}
 		r.Fail(n, "%s is not a value of the axis: expected one of %s%s", decode.Quote(label), strings.Join(labels, ", "), hint)

@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import "gopkg.in/yaml.v3"
 
@@ -363,4 +363,43 @@ type StartUp struct {
 	P99     *Duration `yaml:"p99"`
 	InitMin *Duration `yaml:"initMin"`
 	InitMax *Duration `yaml:"initMax"`
+}
+
+// Correction is what [`backtest --out`](../guides/backtest.md) has learned of a log. It changes
+// no run; `size` shows corrected waits beside the simulated ones.
+type Correction struct {
+	Policy string `yaml:"policy,required"` // under which the factors were fitted
+	// `all`, or a size class such as `gpus_2_8`: its factors
+	Factors map[string]WaitFactors `yaml:"factors,required"`
+}
+
+// WaitFactors are recorded over simulated waits, with ten minutes added to each.
+type WaitFactors struct {
+	Mean float64 `yaml:"mean,required,positive"`
+	P90  float64 `yaml:"p90,required,positive"`
+}
+
+// AllSizes is the key of Correction.Factors that covers every job.
+const AllSizes = "all"
+
+// Prices turn the idle GPU-hours of the measurement window into money.
+type Prices struct {
+	Currency string `yaml:"currency"` // shown with costs, such as USD
+	// GPU model: price of one GPU for one hour. The key `default` covers the models not listed
+	GPUHour map[string]float64 `yaml:"gpuHour,required"`
+}
+
+// Or returns what p points to, or the default.
+func Or[T any](p *T, def T) T {
+	if p == nil {
+		return def
+	}
+	return *p
+}
+
+// Measurement is the measurement window: a rule, or the times from and to.
+type Measurement struct {
+	Rule string    `yaml:"rule,short"` // one of auto, arrivals, own
+	From *Duration `yaml:"from"`
+	To   Duration  `yaml:"to,positive"`
 }

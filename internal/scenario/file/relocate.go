@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"path/filepath"
@@ -47,4 +47,9 @@ func RelativePath(path, dir string) string {
 		path = relative
 	}
 	return filepath.ToSlash(path)
+}
+
+// Input is a file that a scenario reads, with its name as written there.
+type Input struct {
+	Name, SHA256 string
 }

@@ -1,4 +1,4 @@
-package scenario
+package matrix
 
 import (
 	"fmt"
@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // FragmentationKind is the kind of a file with a fragmentation study.
@@ -37,20 +38,20 @@ const maxLoad = 10
 // LoadFragmentation reads a study file; scorers are the names it may use.
 func LoadFragmentation(name string, scorers []string) (*Fragmentation, error) {
 	f := &Fragmentation{}
-	d, err := LoadDocument(name, FragmentationKind, expectedFragmentation, f)
+	d, err := file.LoadDocument(name, FragmentationKind, expectedFragmentation, f)
 	return f.checked(d, err, scorers)
 }
 
 // ParseFragmentation decodes a study. name appears in errors. The error is an Errors.
 func ParseFragmentation(name string, data []byte, scorers []string) (*Fragmentation, error) {
 	f := &Fragmentation{}
-	d, err := ParseDocument(name, data, FragmentationKind, expectedFragmentation, f)
+	d, err := file.ParseDocument(name, data, FragmentationKind, expectedFragmentation, f)
 	return f.checked(d, err, scorers)
 }
 
 const expectedFragmentation = "a fragmentation study with apiVersion, kind, workloads and scorers"
 
-func (f *Fragmentation) checked(d *Document, err error, scorers []string) (*Fragmentation, error) {
+func (f *Fragmentation) checked(d *file.Document, err error, scorers []string) (*Fragmentation, error) {
 	if err == nil {
 		f.check(d, scorers)
 		err = d.Err()
@@ -61,35 +62,35 @@ func (f *Fragmentation) checked(d *Document, err error, scorers []string) (*Frag
 	return f, nil
 }
 
-func (f *Fragmentation) check(d *Document, scorers []string) {
-	d.distinct("workloads", f.Workloads)
-	d.distinct("scorers", f.Scorers)
+func (f *Fragmentation) check(d *file.Document, scorers []string) {
+	requireDistinct(d, "workloads", f.Workloads)
+	requireDistinct(d, "scorers", f.Scorers)
 	for i, w := range f.Workloads {
 		if w == "" || strings.ContainsAny(w, `/\`) {
-			d.Fail(at("workloads", i), "%s: expected the NAME of a file openb_pod_list_NAME.csv", decode.Quote(w))
+			d.Fail(decode.At("workloads", i), "%s: expected the NAME of a file openb_pod_list_NAME.csv", decode.Quote(w))
 		}
 	}
 	for i, s := range f.Scorers {
 		if !slices.Contains(scorers, s) {
-			d.Fail(at("scorers", i), "unknown scorer %s: expected one of %s%s", decode.Quote(s), strings.Join(scorers, ", "), text.Hint(s, scorers))
+			d.Fail(decode.At("scorers", i), "unknown scorer %s: expected one of %s%s", decode.Quote(s), strings.Join(scorers, ", "), text.Hint(s, scorers))
 		}
 	}
 	if err := limits.Values.Check(int64(f.Seeds.Count)); err != nil {
-		d.Fail(at("seeds", "count"), "%v", err)
+		d.Fail(decode.At("seeds", "count"), "%v", err)
 	}
 	if f.Load > maxLoad {
-		d.Fail(at("load"), "%v: expected at most %d", f.Load, maxLoad)
+		d.Fail(decode.At("load"), "%v: expected at most %d", f.Load, maxLoad)
 	}
 }
 
-// distinct requires a non-empty list without duplicates.
-func (d *Document) distinct(field string, list []string) {
+// requireDistinct requires a non-empty list without duplicates.
+func requireDistinct(d *file.Document, field string, list []string) {
 	if len(list) == 0 {
-		d.Fail(at(field), "the list is empty: expected at least one")
+		d.Fail(decode.At(field), "the list is empty: expected at least one")
 	}
 	for i := range list {
 		if slices.Contains(list[:i], list[i]) {
-			d.Fail(at(field, i), "%s is listed twice", decode.Quote(list[i]))
+			d.Fail(decode.At(field, i), "%s is listed twice", decode.Quote(list[i]))
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"fmt"
@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"gopkg.in/yaml.v3"
 )
 
 // A random File survives encoding and parsing unchanged.
@@ -19,7 +18,7 @@ func TestRoundTrip(t *testing.T) {
 	for seed := range uint64(300) {
 		g := &writer{rand: rand.New(rand.NewPCG(seed, 0))}
 		want := &File{}
-		g.fill(reflect.ValueOf(want).Elem(), &field{})
+		g.fill(reflect.ValueOf(want).Elem(), &Field{})
 		want.APIVersion, want.Kind = APIVersion, Kind
 		text := g.text(reflect.ValueOf(want).Elem())
 		got, err := Parse("s.yaml", []byte(text))
@@ -51,7 +50,7 @@ type writer struct {
 }
 
 // fill sets v to a random non-zero value that is valid for f.
-func (g *writer) fill(v reflect.Value, f *field) {
+func (g *writer) fill(v reflect.Value, f *Field) {
 	switch {
 	case isTextual(v):
 		v.SetInt(g.textual(v))
@@ -63,7 +62,7 @@ func (g *writer) fill(v reflect.Value, f *field) {
 	case v.Kind() == reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), g.rand.IntN(3), 3))
 		for i := range v.Len() {
-			g.fill(v.Index(i), &field{})
+			g.fill(v.Index(i), &Field{})
 		}
 	case v.Kind() == reflect.Map:
 		v.Set(reflect.MakeMap(v.Type()))
@@ -78,14 +77,14 @@ func (g *writer) fill(v reflect.Value, f *field) {
 }
 
 func (g *writer) fillStruct(v reflect.Value) {
-	s := schemaOf(v.Type())
-	for i := range s.fields {
-		if f := &s.fields[i]; f.required || g.rand.IntN(2) == 0 {
-			g.fill(v.FieldByIndex(f.index), f)
+	s := SchemaOf(v.Type())
+	for i := range s.Fields {
+		if f := &s.Fields[i]; f.Required || g.rand.IntN(2) == 0 {
+			g.fill(v.FieldByIndex(f.Index), f)
 		}
 	}
-	if s.rest != nil && g.rand.IntN(2) == 0 {
-		g.fill(v.FieldByIndex(s.rest.index), s.rest)
+	if s.Rest != nil && g.rand.IntN(2) == 0 {
+		g.fill(v.FieldByIndex(s.Rest.Index), s.Rest)
 	}
 }
 
@@ -103,7 +102,7 @@ func (g *writer) textual(v reflect.Value) int64 {
 	return n
 }
 
-func (g *writer) fillScalar(v reflect.Value, f *field) {
+func (g *writer) fillScalar(v reflect.Value, f *Field) {
 	switch {
 	case v.Kind() == reflect.String:
 		words := []string{"a", "007", "no", "null", "~", "x: y", "# z", "- 1", "ü", `"`, "'", "1e3", " a ", "<<", "*a", "{", "true"}
@@ -116,7 +115,7 @@ func (g *writer) fillScalar(v reflect.Value, f *field) {
 		v.SetUint(g.rand.Uint64())
 	default:
 		v.SetInt(1 + g.rand.Int64N(1<<31-1))
-		if f.signed && g.rand.IntN(2) == 0 {
+		if f.Signed && g.rand.IntN(2) == 0 {
 			v.SetInt(-v.Int())
 		}
 	}
@@ -178,21 +177,21 @@ func (g *writer) textOf(v reflect.Value) string {
 
 // fieldTexts writes the fields of a struct that are set, in any order.
 func (g *writer) fieldTexts(v reflect.Value) []string {
-	s := schemaOf(v.Type())
+	s := SchemaOf(v.Type())
 	var texts []string
-	for _, f := range s.fields {
-		value := v.FieldByIndex(f.index)
-		if value.IsZero() && !f.required {
+	for _, f := range s.Fields {
+		value := v.FieldByIndex(f.Index)
+		if value.IsZero() && !f.Required {
 			continue
 		}
-		name := f.name
-		if f.alias != "" && g.rand.IntN(2) == 0 {
-			name = f.alias
+		name := f.Name
+		if f.Alias != "" && g.rand.IntN(2) == 0 {
+			name = f.Alias
 		}
 		texts = append(texts, name+": "+g.text(value))
 	}
-	if s.rest != nil {
-		texts = append(texts, g.entryTexts(v.FieldByIndex(s.rest.index))...)
+	if s.Rest != nil {
+		texts = append(texts, g.entryTexts(v.FieldByIndex(s.Rest.Index))...)
 	}
 	g.rand.Shuffle(len(texts), func(i, j int) { texts[i], texts[j] = texts[j], texts[i] })
 	return texts
@@ -209,94 +208,23 @@ func (g *writer) entryTexts(m reflect.Value) []string {
 	return texts
 }
 
-// Each value of the examples is made invalid in turn, and the error must point to it.
-func TestErrorPositions(t *testing.T) {
-	replaced := 0
-	for _, example := range examples(t) {
-		var doc yaml.Node
-		if err := yaml.Unmarshal([]byte(example), &doc); err != nil {
-			t.Fatal(err)
-		}
-		for _, n := range values(doc.Content[0], nil) {
-			replaced++
-			wrong := replaceAt(example, n)
-			_, err := Parse("s.yaml", []byte(wrong))
-			errs, ok := err.(Errors)
-			if !ok || errs[0].Line != n.Line || errs[0].Column != n.Column || errs[0].Field == "" {
-				t.Errorf("%q in line %d, column %d: got %v", n.Value, n.Line, n.Column, err)
-			}
-		}
-	}
-	if replaced < 200 {
-		t.Errorf("only %d values were replaced", replaced)
-	}
-}
-
-// values returns the scalar values below a node.
-func values(n *yaml.Node, found []*yaml.Node) []*yaml.Node {
-	for i, c := range n.Content {
-		switch {
-		case c.Kind != yaml.ScalarNode:
-			found = values(c, found)
-		case n.Kind == yaml.SequenceNode || i%2 == 1:
-			found = append(found, c)
-		}
-	}
-	return found
-}
-
-// replaceAt replaces a value in a text by a list of lists, which nothing accepts.
-func replaceAt(text string, n *yaml.Node) string {
-	lines := strings.Split(text, "\n")
-	line := lines[n.Line-1]
-	lines[n.Line-1] = line[:n.Column-1] + "[[]]" + strings.TrimPrefix(line[n.Column-1:], n.Value)
-	return strings.Join(lines, "\n")
-}
-
-// A missing value gets the position of its nearest ancestor.
-func TestFind(t *testing.T) {
-	f, err := Parse("s.yaml", []byte(withHeader("queues:\n- {name: a, quota: {gpu: 8}}\n- &b\n  name: b\n  quota: {gpu: 8}\npolicies: [gang]")))
-	if err != nil {
-		t.Fatal(err)
-	}
-	tests := []struct {
-		path         path
-		line, column int
-	}{
-		{at("queues"), 2, 1},
-		{at("queues", 0, "name"), 2, 10},
-		{at("queues", 0, "quota", "gpu"), 2, 26},
-		{at("queues", 0, "quota", "cpu"), 2, 20},
-		{at("queues", 1, "name"), 4, 9},
-		{at("queues", 7, "name"), 2, 1},
-		{at("policies", 0, "name"), 6, 12},
-		{at("nowhere", 3), 1, 1},
-		{nil, 1, 1},
-	}
-	for _, tt := range tests {
-		if n := decode.Find(f.root, tt.path); n.Line != tt.line || n.Column != tt.column {
-			t.Errorf("%s is at %d:%d, want %d:%d", tt.path, n.Line, n.Column, tt.line, tt.column)
-		}
-	}
-}
-
 func TestPathString(t *testing.T) {
 	tests := []struct {
-		path path
+		path decode.Path
 		want string
 	}{
 		{nil, ""},
-		{at("a"), "a"},
-		{at("a", 3, "b"), "a[3].b"},
-		{at("a", 3, 4), "a[3][4]"},
-		{at("a").To("b").To(0), "a.b[0]"},
+		{decode.At("a"), "a"},
+		{decode.At("a", 3, "b"), "a[3].b"},
+		{decode.At("a", 3, 4), "a[3][4]"},
+		{decode.At("a").To("b").To(0), "a.b[0]"},
 	}
 	for _, tt := range tests {
 		if got := tt.path.String(); got != tt.want {
 			t.Errorf("got %s, want %s", got, tt.want)
 		}
 	}
-	above := at("a")
+	above := decode.At("a")
 	one, two := above.To("b"), above.To("c")
 	if one.String() != "a.b" || two.String() != "a.c" {
 		t.Errorf("paths from one place share their steps: %s, %s", one, two)

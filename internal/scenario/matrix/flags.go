@@ -1,14 +1,16 @@
-package scenario
+package matrix
 
 import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // StudyOf makes a study of a scenario whose relative paths start at dir. Each axis is the value of a
 // flag --vary: FIELD=LO..HI[:STEP], or FIELD=A,B,C with values in YAML.
-func StudyOf(base *File, dir string, axes []string) (*Study, error) {
+func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 	var matrix []string
 	for _, axis := range axes {
 		path, values, ok := strings.Cut(axis, "=")
@@ -19,23 +21,23 @@ func StudyOf(base *File, dir string, axes []string) (*Study, error) {
 			return nil, fmt.Errorf("--vary %q: only size varies nodes: expected factors of the cluster, as in scale.cluster=1,1.5", axis)
 		}
 		entry := strconv.Quote(strings.TrimSpace(path)) + ": " + axisText(values)
-		if _, err := ParseValue("--vary "+axis, entry); err != nil {
+		if _, err := file.ParseValue("--vary "+axis, entry); err != nil {
 			return nil, err
 		}
 		matrix = append(matrix, entry)
 	}
 	const origin = "--vary"
-	text := fmt.Sprintf("apiVersion: %s\nkind: %s\nscenario: given\nmatrix:\n  %s\n", APIVersion, StudyKind, strings.Join(matrix, "\n  "))
+	text := fmt.Sprintf("apiVersion: %s\nkind: %s\nscenario: given\nmatrix:\n  %s\n", file.APIVersion, StudyKind, strings.Join(matrix, "\n  "))
 	s := &Study{Dir: dir}
-	doc, err := ParseDocument(origin, []byte(text), StudyKind, expectedStudy, s)
+	doc, err := file.ParseDocument(origin, []byte(text), StudyKind, expectedStudy, s)
 	if err != nil {
 		return nil, err
 	}
-	visit(doc.file.root, forgetPosition) // the user has not seen this text
+	doc.ForgetPositions()
 	s.Name, s.Base = base.Name, base
-	r := &studyReader{decoder: newDecoder(doc.file), Study: s}
+	r := &studyReader{Decoder: doc.Decoder(), Study: s}
 	r.read(nil)
-	if err := r.errs.err(origin); err != nil {
+	if err := r.Errs.Err(origin); err != nil {
 		return nil, err
 	}
 	return s, nil

@@ -1,4 +1,13 @@
-package scenario
+package file
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/traces"
+)
 
 // Workload takes [one or more](../guides/what-if.md#other-jobs) of trace, jobs and synthetic, with at
 // most 10,000,000 pods. A GPU total is split into pods of the node size holding most GPUs, plus a remainder pod. Jobs that
@@ -407,4 +416,98 @@ type Checkpoint struct {
 	// from the end of one to the next, or `optimal` for the scenario's failures
 	Interval Interval `yaml:"interval,required,positive"`
 	Cost     Duration `yaml:"cost"` // default: 0
+}
+
+// DemandOf returns the factor for the jobs of a tenant.
+func (s *Scale) DemandOf(tenant string) float64 {
+	if factor, ok := s.TenantDemand[tenant]; ok {
+		return factor
+	}
+	return cmp.Or(s.Demand, 1)
+}
+
+func (s *Scale) ChangesDemand() bool { return cmp.Or(s.Demand, 1) != 1 || len(s.TenantDemand) > 0 }
+
+// JobDependency holds a job until an event of another one.
+type JobDependency struct {
+	// the id of an earlier entry, which stands for all its copies, or of one copy
+	Job string `yaml:"job,required,short"`
+	// it ends, finishes, ends without finishing, or starts; one of afterany, afterok, afternotok, after
+	Kind  string   `yaml:"kind"`
+	Delay Duration `yaml:"delay"` // after the event; default: 0
+}
+
+// SlurmJob holds options of sbatch, which only the policy `slurm` reads.
+type SlurmJob struct {
+	Reservation string `yaml:"reservation"`       // the only one in which the job runs
+	Nice        int32  `yaml:"nice,signed"`       // is subtracted from its priority; default: 0
+	Switches    int32  `yaml:"switches,positive"` // the most leaf switches; default: any number
+	// how long it waits for them; default: the site's maximum
+	SwitchesWait Duration `yaml:"switchesWait,positive"`
+	Segment      int32    `yaml:"segment,positive"` // nodes that share a block; default: all
+	Exclusive    bool     `yaml:"exclusive"`        // it shares no node
+	Requeue      *bool    `yaml:"requeue"`          // after a preemption; default: the site's
+}
+
+// LoadShare is the part of a synthetic load that goes to one queue. Jobs shrink to fit a share and
+// keep their GPU-time.
+type LoadShare struct {
+	Queue string `yaml:"queue,required"`
+	// its weight, and its largest job. If the sum is below the cluster's GPUs, load refers to the sum
+	GPUs         int32             `yaml:"gpus,required,positive"`
+	GPUsPerPod   int32             `yaml:"gpusPerPod,positive"` // at most; default: the node size
+	CPUPerGPU    *Milli            `yaml:"cpuPerGPU"`           // default: 12
+	MemoryPerGPU *Bytes            `yaml:"memoryPerGPU"`        // default: 96Gi
+	Resource     string            `yaml:"resource"`            // of the GPUs; default: resources.gpu
+	NodeSelector map[string]string `yaml:"nodeSelector"`
+	Tolerations  []Toleration      `yaml:"tolerations"`
+	Topology     *Topology         `yaml:"topology"`
+}
+
+// GrowsQuotas reports whether quotas change in proportion to the cluster.
+func (s *Scale) GrowsQuotas() bool { return s.Quotas == "proportional" }
+
+// Rule [changes some jobs](../guides/what-if.md#change-some-jobs). A later rule sees the changes of
+// the earlier ones.
+type Rule struct {
+	When JobSelector `yaml:"when"` // default: all jobs
+	Set  JobChanges  `yaml:"set,required"`
+}
+
+// JobSelector selects the jobs that meet all its conditions.
+type JobSelector struct {
+	Tenant  string `yaml:"tenant"`
+	Queue   string `yaml:"queue"`            // as the job or its log names it
+	MinGPUs int32  `yaml:"minGPUs,positive"` // of the whole job
+	MaxGPUs int32  `yaml:"maxGPUs,positive"`
+
+	User      string `yaml:"user" json:",omitzero"`
+	Account   string `yaml:"account" json:",omitzero"`
+	Partition string `yaml:"partition" json:",omitzero"` // among those that the job names
+	QOS       string `yaml:"qos" json:",omitzero"`
+}
+
+// JobChanges replace the fields of a job that have their names.
+type JobChanges struct {
+	Queue         string      `yaml:"queue"`
+	Priority      *int32      `yaml:"priority,signed"`
+	Checkpoint    *Checkpoint `yaml:"checkpoint"`
+	Topology      *Topology   `yaml:"topology"` // of the pods that have GPUs
+	Model         *Model      `yaml:"model"`
+	RequestedTime Duration    `yaml:"requestedTime,positive"`
+}
+
+// Options returns the options for reading the trace. The error is one of the time zone, where
+// "Local" is rejected because results must not depend on the host.
+func (t *Trace) Options() (o traces.Options, err error) {
+	o = traces.Options{ArrivalsOnly: t.ArrivalsOnly, Duration: int64(t.Duration), Columns: t.Columns,
+		Sheet: t.Sheet, DateOrder: t.DateOrder, Decimal: t.Decimal, Arrivals: t.Arrivals, GPUJobsOnly: t.GPUJobsOnly,
+		SkipBadRows: t.SkipBadRows}
+	if t.Timezone == "" {
+		return o, nil
+	}
+	if o.Location, err = time.LoadLocation(t.Timezone); err != nil || t.Timezone == "Local" {
+		return o, fmt.Errorf("%s: expected the name of a time zone such as America/Los_Angeles", decode.Quote(t.Timezone))
+	}
+	return o, nil
 }

@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"fmt"
@@ -15,13 +15,13 @@ import (
 
 // Override paths with special handling.
 const (
-	policyPath = "policy"
-	seedPath   = "seed"
+	PolicyPath = "policy"
+	SeedPath   = "seed"
 )
 
 // overrider applies one override to the nodes of a file.
 type overrider struct {
-	*decoder
+	*Decoder
 	given   *Override
 	applied map[*yaml.Node]bool // the nodes of all overrides so far
 	value   *yaml.Node          // its value, a copy that belongs to the file
@@ -29,41 +29,41 @@ type overrider struct {
 
 // failPath records an error in the override's path.
 func (l *overrider) failPath(format string, args ...any) {
-	n := l.given.Path.node
-	l.errs.add(decode.Errorf(l.given.Path.file, n.Line, n.Column, l.given.Path.String(), format, args...))
+	n := l.given.Path.Node
+	l.Errs.Add(decode.Errorf(l.given.Path.Origin, n.Line, n.Column, l.given.Path.String(), format, args...))
 }
 
 func (l *overrider) apply() {
 	l.value = l.adopt(l.given.Value)
 	visit(l.value, func(n *yaml.Node) { l.applied[n] = true })
-	if l.given.Path.String() == policyPath {
+	if l.given.Path.String() == PolicyPath {
 		l.applyPolicy()
 		return
 	}
-	steps, ok := splitPath(l.given.Path.String())
+	steps, ok := SplitPath(l.given.Path.String())
 	if !ok {
 		l.failPath("expected the path of a field, such as waitForPodsReady.timeout or workload.jobs[0].gpus")
 		return
 	}
 	l.listPolicy(steps)
-	l.descend(&l.file.root, reflect.TypeFor[File](), nil, steps)
+	l.descend(&l.File.root, reflect.TypeFor[File](), nil, steps)
 	l.dropOtherLoad(steps)
 }
 
 // listPolicy adds a registered policy to the scenario's list if the override sets one of its
 // parameters and no entry has its name. --policy and the policy axis select such policies too.
 func (l *overrider) listPolicy(steps []step) {
-	setsParameter := len(steps) > 2 && steps[0].name == "policies" && steps[1].bracket
+	setsParameter := len(steps) > 2 && steps[0].Name == "policies" && steps[1].bracket
 	if !setsParameter {
 		return
 	}
-	name := steps[1].name
+	name := steps[1].Name
 	_, registered := policies.Lookup(name)
 	if !registered {
 		return
 	}
 	var listed []*yaml.Node
-	list := decode.Child(l.file.root, "policies")
+	list := decode.Child(l.File.root, "policies")
 	switch {
 	case list == nil:
 		for _, d := range policies.Builtin() {
@@ -76,7 +76,7 @@ func (l *overrider) listPolicy(steps []step) {
 	}
 	hasName := func(entry *yaml.Node) bool {
 		own := decode.Child(entry, "name")
-		return entryName(entry) == name || own != nil && own.Value == name
+		return EntryName(entry) == name || own != nil && own.Value == name
 	}
 	switch {
 	case !slices.ContainsFunc(listed, hasName):
@@ -93,15 +93,15 @@ func (l *overrider) dropOtherLoad(steps []step) {
 	places := [2][]string{{"scale", "load"}, {"workload", "scale", "load"}}
 	for i, own := range places {
 		leadsThere := len(steps) <= len(own) &&
-			slices.EqualFunc(steps, own[:len(steps)], func(s step, name string) bool { return s.name == name })
-		if !leadsThere || len(steps) < len(own) && decode.Child(l.file.root, own...) == nil {
+			slices.EqualFunc(steps, own[:len(steps)], func(s step, name string) bool { return s.Name == name })
+		if !leadsThere || len(steps) < len(own) && decode.Child(l.File.root, own...) == nil {
 			continue
 		}
 		other := places[1-i]
-		if n := decode.Child(l.file.root, other...); n != nil && !l.applied[n] {
+		if n := decode.Child(l.File.root, other...); n != nil && !l.applied[n] {
 			l.value = l.newNode(yaml.ScalarNode, "!!null", "null")
-			way, _ := splitPath(strings.Join(other, "."))
-			l.descend(&l.file.root, reflect.TypeFor[File](), nil, way)
+			way, _ := SplitPath(strings.Join(other, "."))
+			l.descend(&l.File.root, reflect.TypeFor[File](), nil, way)
 		}
 	}
 }
@@ -109,26 +109,26 @@ func (l *overrider) dropOtherLoad(steps []step) {
 // adopt copies a value into the file. It unpacks the value, because only a node that lasts can be
 // noted as foreign.
 func (l *overrider) adopt(v Value) *yaml.Node {
-	c := copier{unpacks: true, onCopy: func(_, to *yaml.Node) { l.file.foreign[to] = v.file }}
-	return c.copy(v.node)
+	c := copier{unpacks: true, onCopy: func(_, to *yaml.Node) { l.File.foreign[to] = v.Origin }}
+	return c.copy(v.Node)
 }
 
 // newNode returns a new node positioned at the override's path.
 func (l *overrider) newNode(kind yaml.Kind, tag, value string, content ...*yaml.Node) *yaml.Node {
-	at := l.given.Path.node
+	at := l.given.Path.Node
 	n := &yaml.Node{Kind: kind, Tag: tag, Value: value, Content: content, Line: at.Line, Column: at.Column}
-	l.file.foreign[n] = l.given.Path.file
+	l.File.foreign[n] = l.given.Path.Origin
 	return n
 }
 
 // step is one element of an override path.
 type step struct {
-	name    string
+	Name    string
 	bracket bool
 }
 
-// splitPath splits an override path, which must begin with a name.
-func splitPath(s string) (steps []step, ok bool) {
+// SplitPath splits an override path, which must begin with a name.
+func SplitPath(s string) (steps []step, ok bool) {
 	for rest := s; rest != ""; {
 		if inside, found := strings.CutPrefix(rest, "["); found {
 			var name string
@@ -145,12 +145,12 @@ func splitPath(s string) (steps []step, ok bool) {
 			}
 		}
 	}
-	empty := func(s step) bool { return s.name == "" }
+	empty := func(s step) bool { return s.Name == "" }
 	return steps, len(steps) > 0 && !steps[0].bracket && !strings.HasPrefix(s, ".") && !slices.ContainsFunc(steps, empty)
 }
 
 // descend follows steps from the node *at, of type t and path above, and stores the value.
-func (l *overrider) descend(at **yaml.Node, t reflect.Type, above path, steps []step) {
+func (l *overrider) descend(at **yaml.Node, t reflect.Type, above decode.Path, steps []step) {
 	if len(steps) == 0 {
 		if *at = l.value; l.value.ShortTag() == "!!null" {
 			*at = nil
@@ -162,38 +162,38 @@ func (l *overrider) descend(at **yaml.Node, t reflect.Type, above path, steps []
 	}
 	switch t = decode.Indirect(t); {
 	case decode.KindFor(t) == yaml.ScalarNode:
-		l.failPath("there is nothing below %s: it is %s", above, expected(t))
+		l.failPath("there is nothing below %s: it is %s", above, Expected(t))
 	case t.Kind() == reflect.Slice:
 		l.descendEntry(*at, t, above, steps)
 	case l.openMapping(at, t, above) && t.Kind() == reflect.Struct:
 		if t != reflect.TypeFor[Policy]() || !l.descendPacked(*at, above, steps) {
-			l.descendField(*at, schemaOf(t), above, steps)
+			l.descendField(*at, SchemaOf(t), above, steps)
 		}
 	case *at != nil && (*at).Kind == yaml.MappingNode:
-		l.descendKey(*at, steps[0].name, t.Elem(), above, steps)
+		l.descendKey(*at, steps[0].Name, t.Elem(), above, steps)
 	}
 }
 
 // unshare copies a node of the file.
 func (l *overrider) unshare(n *yaml.Node) *yaml.Node {
-	c := copier{onCopy: func(from, to *yaml.Node) { l.file.foreign[to] = l.file.nameOf(from) }}
+	c := copier{onCopy: func(from, to *yaml.Node) { l.File.foreign[to] = l.File.nameOf(from) }}
 	n = c.copy(n)
 	n.Anchor = ""
 	return n
 }
 
 // openMapping ensures that *at is a mapping, creating it or expanding a short form.
-func (l *overrider) openMapping(at **yaml.Node, t reflect.Type, above path) bool {
-	var short *field
+func (l *overrider) openMapping(at **yaml.Node, t reflect.Type, above decode.Path) bool {
+	var short *Field
 	if t.Kind() == reflect.Struct {
-		short = schemaOf(t).short
+		short = SchemaOf(t).Short
 	}
 	switch n := *at; {
 	case n == nil:
 		*at = l.newNode(yaml.MappingNode, "!!map", "")
 	case n.Kind == yaml.MappingNode:
 	case n.Kind == yaml.ScalarNode && short != nil:
-		*at = l.newNode(yaml.MappingNode, "!!map", "", l.newNode(yaml.ScalarNode, "!!str", short.name), n)
+		*at = l.newNode(yaml.MappingNode, "!!map", "", l.newNode(yaml.ScalarNode, "!!str", short.Name), n)
 	default:
 		l.failPath("%s is %s here: expected a mapping", above, decode.Describe(n))
 		return false
@@ -202,26 +202,26 @@ func (l *overrider) openMapping(at **yaml.Node, t reflect.Type, above path) bool
 }
 
 // descendField descends into a struct field. It inserts an unknown field too, for the decoder to report.
-func (l *overrider) descendField(n *yaml.Node, s *structSchema, above path, steps []step) {
-	name := steps[0].name
-	i := s.lookup(name)
+func (l *overrider) descendField(n *yaml.Node, s *Schema, above decode.Path, steps []step) {
+	name := steps[0].Name
+	i := s.Lookup(name)
 	switch {
 	case i >= 0:
 		for k := 0; k < len(n.Content); k += 2 {
-			if s.lookup(n.Content[k].Value) == i {
+			if s.Lookup(n.Content[k].Value) == i {
 				name = n.Content[k].Value // keep the file's spelling
 			}
 		}
-		l.descendKey(n, name, s.fields[i].typ, above, steps)
-	case s.rest != nil:
-		l.descendKey(n, name, s.rest.typ.Elem(), above, steps)
+		l.descendKey(n, name, s.Fields[i].Type, above, steps)
+	case s.Rest != nil:
+		l.descendKey(n, name, s.Rest.Type.Elem(), above, steps)
 	default:
 		l.descendKey(n, name, nil, above, steps[:1])
 	}
 }
 
 // descendKey descends into the value of a key, adding the key if needed.
-func (l *overrider) descendKey(n *yaml.Node, key string, t reflect.Type, above path, steps []step) {
+func (l *overrider) descendKey(n *yaml.Node, key string, t reflect.Type, above decode.Path, steps []step) {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value != key {
 			continue
@@ -238,19 +238,19 @@ func (l *overrider) descendKey(n *yaml.Node, key string, t reflect.Type, above p
 }
 
 // descendEntry descends into a list entry.
-func (l *overrider) descendEntry(n *yaml.Node, t reflect.Type, above path, steps []step) {
+func (l *overrider) descendEntry(n *yaml.Node, t reflect.Type, above decode.Path, steps []step) {
 	if n == nil || n.Kind != yaml.SequenceNode {
 		l.failPath("there is no list %s in the scenario", above)
 		return
 	}
-	name := steps[0].name
+	name := steps[0].Name
 	if !steps[0].bracket {
 		l.failPath("%s is a list: expected the position or the name of an entry in brackets, as in %s[0].%s", above, above, name)
 		return
 	}
 	names := make([]string, len(n.Content))
 	for i := range n.Content {
-		names[i] = entryName(n.Content[i])
+		names[i] = EntryName(n.Content[i])
 	}
 	i, err := strconv.Atoi(name)
 	if err != nil {
@@ -285,8 +285,8 @@ func entries(names []string) string {
 	return strings.Join(append([]string{positions}, known...), " or ")
 }
 
-// entryName returns the name that addresses a list entry, or "".
-func entryName(n *yaml.Node) string {
+// EntryName returns the name that addresses a list entry, or "".
+func EntryName(n *yaml.Node) string {
 	n = decode.Resolve(n)
 	if n.Kind == yaml.ScalarNode {
 		return n.Value
@@ -321,7 +321,7 @@ func (l *overrider) applyPolicy() {
 
 // setPolicies replaces or adds the file's list of policies.
 func (l *overrider) setPolicies(list *yaml.Node) {
-	root := l.file.root
+	root := l.File.root
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		if root.Content[i].Value == "policies" {
 			root.Content[i+1] = list
@@ -335,10 +335,10 @@ func (l *overrider) setPolicies(list *yaml.Node) {
 func (l *overrider) namedPolicy(v *yaml.Node) *yaml.Node {
 	var labels []string
 	var called []*yaml.Node
-	if list := decode.Child(l.file.root, "policies"); list != nil {
+	if list := decode.Child(l.File.root, "policies"); list != nil {
 		for _, p := range list.Content {
-			labels = append(labels, entryName(p))
-			if entryName(p) == v.Value {
+			labels = append(labels, EntryName(p))
+			if EntryName(p) == v.Value {
 				return p
 			}
 			if name := decode.Child(p, "name"); name != nil && name.Value == v.Value {
@@ -356,7 +356,7 @@ func (l *overrider) namedPolicy(v *yaml.Node) *yaml.Node {
 	case registered:
 		return v
 	default:
-		l.errs.add(decode.Errorf(l.given.Value.file, v.Line, v.Column, policyPath, "unknown policy %s: expected one of %s%s",
+		l.Errs.Add(decode.Errorf(l.given.Value.Origin, v.Line, v.Column, PolicyPath, "unknown policy %s: expected one of %s%s",
 			decode.Quote(v.Value), strings.Join(known, ", "), text.Hint(v.Value, known)))
 	}
 	return nil

@@ -1,4 +1,6 @@
-package scenario
+package file
+
+import "reflect"
 
 // Slurm is the rules of a Slurm site. The policy `slurm` obeys them, and every policy obeys the
 // drains. Names and defaults are those of slurm.conf and sacctmgr. Times count from the first
@@ -200,3 +202,9 @@ type SlurmNodeWeight struct {
 	Nodes  string `yaml:"nodes,required"` // a hostlist
 	Weight uint32 `yaml:"weight,required"`
 }
+
+// Text encodes the rules as File.Text does.
+func (s *Slurm) Text() ([]byte, error) { return yamlText(encodeStruct(reflect.ValueOf(s).Elem())) }
+
+// SlurmQOSFlags holds the flags that a QOS may have.
+var SlurmQOSFlags = []string{"OverPartQOS", "NoReserve", "PartitionTimeLimit", "PartitionMaxNodes", "PartitionMinNodes"}

@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"cmp"
@@ -16,12 +16,12 @@ import (
 
 // descendPacked applies an override whose path leads into a packed parameter of a policy, and
 // reports whether it does. The parameter may be text, YAML or absent; afterwards it is YAML.
-func (l *overrider) descendPacked(policy *yaml.Node, above path, steps []step) bool {
+func (l *overrider) descendPacked(policy *yaml.Node, above decode.Path, steps []step) bool {
 	name := decode.Child(policy, "name")
 	if name == nil || len(steps) < 2 {
 		return false
 	}
-	param := packedParam(name.Value, steps[0].name)
+	param := packedParam(name.Value, steps[0].Name)
 	if param == nil {
 		return false
 	}
@@ -62,9 +62,9 @@ func (l *overrider) currentValue(param *policies.Param, n *yaml.Node) *packed {
 func (l *overrider) packedNode(p *packed, old *yaml.Node) *yaml.Node {
 	whole := cmp.Or(old, l.value)
 	place := func(n, origin *yaml.Node) {
-		if _, placed := l.file.foreign[n]; !placed {
+		if _, placed := l.File.foreign[n]; !placed {
 			origin = cmp.Or(origin, whole)
-			n.Line, n.Column, l.file.foreign[n] = origin.Line, origin.Column, l.file.nameOf(origin)
+			n.Line, n.Column, l.File.foreign[n] = origin.Line, origin.Column, l.File.nameOf(origin)
 		}
 	}
 	n := packedWriter{p, place}.node()
@@ -87,7 +87,7 @@ func (e packedEditor) edit(steps []step) {
 	case e.form == clauses.QueueTree:
 		e.editTree(steps)
 	default:
-		e.editEntry(0, steps[0].name, steps[1:])
+		e.editEntry(0, steps[0].Name, steps[1:])
 	}
 }
 
@@ -100,18 +100,18 @@ func (e packedEditor) names(group int) (names []string) {
 
 // editTiers follows tiers[1].plugins[binpack] or, as each plugin is listed once, tiers[binpack].
 func (e packedEditor) editTiers(steps []step) {
-	tier, err := strconv.Atoi(steps[0].name)
+	tier, err := strconv.Atoi(steps[0].Name)
 	if err != nil {
 		var all []string
 		for tier := range e.groups {
-			if slices.Contains(e.names(tier), steps[0].name) {
-				e.editEntry(tier, steps[0].name, steps[1:])
+			if slices.Contains(e.names(tier), steps[0].Name) {
+				e.editEntry(tier, steps[0].Name, steps[1:])
 				return
 			}
 			all = append(all, e.names(tier)...)
 		}
 		e.override.failPath("no tier has the plugin %s: expected one of %s, or add it with tiers[%d].plugins[%s]={}%s",
-			steps[0].name, strings.Join(all, ", "), len(e.groups)-1, steps[0].name, text.Hint(steps[0].name, all))
+			steps[0].Name, strings.Join(all, ", "), len(e.groups)-1, steps[0].Name, text.Hint(steps[0].Name, all))
 		return
 	}
 	if tier < 0 || tier >= len(e.groups) {
@@ -119,12 +119,12 @@ func (e packedEditor) editTiers(steps []step) {
 		return
 	}
 	steps = steps[1:]
-	if len(steps) > 0 && steps[0].name == "plugins" {
+	if len(steps) > 0 && steps[0].Name == "plugins" {
 		steps = steps[1:]
 	}
 	switch {
 	case len(steps) > 0:
-		e.editEntry(tier, steps[0].name, steps[1:])
+		e.editEntry(tier, steps[0].Name, steps[1:])
 	case decode.IsNull(e.override.value):
 		e.groups = slices.Delete(e.groups, tier, tier+1)
 	default:
@@ -137,14 +137,14 @@ func (e packedEditor) editTiers(steps []step) {
 // a path, as in queues[vision], if only one queue has it.
 func (e packedEditor) editTree(steps []step) {
 	names := e.names(0)
-	name, rest := steps[0].name, steps[1:]
+	name, rest := steps[0].Name, steps[1:]
 	for len(rest) > 0 {
-		continuesPath := !steps[0].bracket && (name == "root" && e.isScenarioQueue(rest[0].name) ||
-			slices.ContainsFunc(names, func(q string) bool { return isWithin(q, queuePath("", name+"."+rest[0].name)) }))
+		continuesPath := !steps[0].bracket && (name == "root" && e.isScenarioQueue(rest[0].Name) ||
+			slices.ContainsFunc(names, func(q string) bool { return isWithin(q, queuePath("", name+"."+rest[0].Name)) }))
 		if continuesPath {
-			name, rest = name+"."+rest[0].name, rest[1:]
-		} else if len(rest) > 1 && rest[0].name == "queues" {
-			name, rest = name+"."+rest[1].name, rest[2:]
+			name, rest = name+"."+rest[0].Name, rest[1:]
+		} else if len(rest) > 1 && rest[0].Name == "queues" {
+			name, rest = name+"."+rest[1].Name, rest[2:]
 		} else {
 			break
 		}
@@ -216,11 +216,11 @@ func (e packedEditor) scenarioQueues() (names []string) {
 	if e.form != clauses.Queues && e.form != clauses.QueueTree {
 		return nil
 	}
-	for _, q := range decode.Items(decode.Child(e.file.root, "queues")) {
-		names = append(names, entryName(q))
+	for _, q := range decode.Items(decode.Child(e.File.root, "queues")) {
+		names = append(names, EntryName(q))
 	}
 	if names == nil {
-		return []string{defaultQueue}
+		return []string{DefaultQueue}
 	}
 	return names
 }
@@ -270,7 +270,7 @@ func (e packedEditor) namedEntry(group int, name string, body *yaml.Node) {
 func (e packedEditor) editArgument(c *clauses.Clause, steps []step) {
 	var keys []string
 	for _, s := range steps {
-		keys = append(keys, s.name)
+		keys = append(keys, s.Name)
 	}
 	dotted := e.word(e.override.newNode(yaml.ScalarNode, "!!str", strings.Join(keys, ".")), "a key")
 	key, value := flatKey(e.form, dotted), decode.Resolve(e.override.value)

@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"bytes"
@@ -6,16 +6,17 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"gopkg.in/yaml.v3"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"gopkg.in/yaml.v3"
 )
 
 // longLists are the keys of the lists that can make a scenario or a study large.
@@ -35,34 +36,25 @@ func Parse(name string, data []byte) (*File, error) {
 }
 
 // decodeWith fills f from its nodes. d may already hold errors.
-func (f *File) decodeWith(d *decoder) error {
-	before := len(d.errs.list)
+func (f *File) decodeWith(d *Decoder) error {
+	before := d.Errs.Len()
 	d.scenario = true
-	if d.checkHeader(f.root, Kind, "a scenario with apiVersion, kind, cluster and workload"); len(d.errs.list) == before {
-		d.decode(f.root, reflect.ValueOf(f).Elem())
+	if d.checkHeader(f.root, Kind, "a scenario with apiVersion, kind, cluster and workload"); d.Errs.Len() == before {
+		d.Decode(f.root, reflect.ValueOf(f).Elem())
 	}
-	return d.errs.err(f.name)
+	return d.Errs.Err(f.name)
 }
 
-// Load reads and resolves a scenario, with paths relative to its directory. The error is an Errors.
-func Load(name string) (*Scenario, error) {
-	f, err := LoadFile(name)
+// Load reads a scenario file. The error is an Errors.
+func Load(name string) (*File, error) {
+	data, err := ReadFile(name)
 	if err != nil {
-		return nil, err
-	}
-	return f.Resolve(filepath.Dir(name))
-}
-
-// LoadFile reads a scenario file. The error is an Errors.
-func LoadFile(name string) (*File, error) {
-	data, err := readFile(name)
-	if err != nil {
-		return nil, Errors{{File: name, Msg: "cannot be read: " + reason(err)}}
+		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + Reason(err)}}
 	}
 	return Parse(name, data)
 }
 
-func readFile(name string) ([]byte, error) {
+func ReadFile(name string) ([]byte, error) {
 	r, err := os.Open(name)
 	if err != nil {
 		return nil, err
@@ -74,8 +66,8 @@ func readFile(name string) ([]byte, error) {
 // ReadText reads the text of a scenario or a study. It fails past limits.ScenarioBytes.
 func ReadText(r io.Reader) ([]byte, error) { return io.ReadAll(limits.ScenarioBytes.Reader(r)) }
 
-// reason returns the message of a file error without the path, which the caller prints.
-func reason(err error) string {
+// Reason returns the message of a file error without the path, which the caller prints.
+func Reason(err error) string {
 	if e, ok := errors.AsType[*fs.PathError](err); ok {
 		return e.Err.Error()
 	}
@@ -85,13 +77,13 @@ func reason(err error) string {
 // document returns the only YAML document of a text.
 func document(name string, data []byte, expected string) (*yaml.Node, error) {
 	if err := limits.ScenarioBytes.Check(int64(len(data))); err != nil {
-		return nil, Errors{{File: name, Msg: "the file has " + err.Error()}}
+		return nil, decode.Errors{{File: name, Msg: "the file has " + err.Error()}}
 	}
 	content := string(data)
 	const bytesPerKey = 650 // fitted to lists of jobs: the nodes, and what is decoded from them
 	memory.NoteInput(bytesPerKey * int64(strings.Count(content, ":")))
 	if err := limits.CheckYAML(content); err != nil {
-		return nil, Errors{{File: name, Msg: err.Error()}}
+		return nil, decode.Errors{{File: name, Msg: err.Error()}}
 	}
 	var root *yaml.Node
 	for doc, err := range decode.Documents(name, content, longLists...) {
@@ -99,19 +91,19 @@ func document(name string, data []byte, expected string) (*yaml.Node, error) {
 			err = decode.Errorf(name, doc.Line, doc.Column, "", "a second document: expected only one")
 		}
 		if err != nil {
-			return nil, Errors{err}
+			return nil, decode.Errors{err}
 		}
 		root = doc.Content[0]
 	}
 	if root == nil {
-		return nil, Errors{{File: name, Msg: "the file is empty: expected " + expected}}
+		return nil, decode.Errors{{File: name, Msg: "the file is empty: expected " + expected}}
 	}
 	return root, nil
 }
 
 // checkHeader checks apiVersion and kind first, so that a file of another kind gets one clear
 // error.
-func (d *decoder) checkHeader(root *yaml.Node, kind, expected string) {
+func (d *Decoder) checkHeader(root *yaml.Node, kind, expected string) {
 	if root.Kind != yaml.MappingNode {
 		d.Fail(root, "expected %s, got %s", expected, decode.Describe(root))
 		return
@@ -130,7 +122,7 @@ func (d *decoder) checkHeader(root *yaml.Node, kind, expected string) {
 
 // IsScenario reports whether a file is readable and has gangplan's apiVersion.
 func IsScenario(path string) bool {
-	data, err := readFile(path)
+	data, err := ReadFile(path)
 	if err != nil {
 		return false
 	}
@@ -145,4 +137,23 @@ func IsScenario(path string) bool {
 		return version != nil && version.Value == APIVersion
 	}
 	return false
+}
+
+// ParseInline decodes a scenario that is part of the file name. It needs no apiVersion or kind.
+func ParseInline(name string, n *yaml.Node) (*File, error) {
+	whole := *n
+	for _, h := range [][2]string{{"apiVersion", APIVersion}, {"kind", Kind}} {
+		if decode.Child(n, h[0]) == nil {
+			key, value := *n, *n
+			key.Kind, key.Tag, key.Style, key.Content, key.Value = yaml.ScalarNode, "!!str", 0, nil, h[0]
+			value = key
+			value.Value = h[1]
+			whole.Content = append(slices.Clip(whole.Content), &key, &value)
+		}
+	}
+	f := &File{name: name, root: &whole}
+	if err := f.decodeWith(newDecoder(f)); err != nil {
+		return nil, err
+	}
+	return f, nil
 }

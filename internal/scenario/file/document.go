@@ -1,22 +1,24 @@
-package scenario
+package file
 
 import (
 	"reflect"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // Document is a non-scenario file that is decoded by the same strict rules and keeps its positions.
 type Document struct {
 	file *File
-	errs errorList
+	errs ErrorList
 }
 
 // LoadDocument decodes a file of the given kind into the struct that v points to, tagged like File.
 // expected describes the file in errors, as in "a corpus with apiVersion, kind and scenarios". The
 // error is an Errors.
 func LoadDocument(name, kind, expected string, v any) (*Document, error) {
-	data, err := readFile(name)
+	data, err := ReadFile(name)
 	if err != nil {
-		return nil, Errors{{File: name, Msg: "cannot be read: " + reason(err)}}
+		return nil, decode.Errors{{File: name, Msg: "cannot be read: " + Reason(err)}}
 	}
 	return ParseDocument(name, data, kind, expected, v)
 }
@@ -29,10 +31,10 @@ func ParseDocument(name string, data []byte, kind, expected string, v any) (*Doc
 	}
 	f := &File{name: name, root: root}
 	d := newDecoder(f)
-	if d.checkHeader(root, kind, expected); len(d.errs.list) == 0 {
-		d.decode(root, reflect.ValueOf(v).Elem())
+	if d.checkHeader(root, kind, expected); d.Errs.Len() == 0 {
+		d.Decode(root, reflect.ValueOf(v).Elem())
 	}
-	if err := d.errs.err(name); err != nil {
+	if err := d.Errs.Err(name); err != nil {
 		return nil, err
 	}
 	return &Document{file: f}, nil
@@ -40,8 +42,14 @@ func ParseDocument(name string, data []byte, kind, expected string, v any) (*Doc
 
 // Fail records an error at a path of field names and list indexes.
 func (d *Document) Fail(steps []any, format string, args ...any) {
-	d.errs.add(d.file.errorAt(steps, format, args...))
+	d.errs.Add(d.file.ErrorAt(steps, format, args...))
 }
 
 // Err returns the recorded errors as an Errors, or nil.
-func (d *Document) Err() error { return d.errs.err(d.file.name) }
+func (d *Document) Err() error { return d.errs.Err(d.file.name) }
+
+// Decoder returns a decoder for the fields of the type Value, which the document has left undecoded.
+func (d *Document) Decoder() *Decoder { return newDecoder(d.file) }
+
+// ForgetPositions leaves lines and columns out of later errors, for a text that the user has not seen.
+func (d *Document) ForgetPositions() { visit(d.file.root, forgetPosition) }

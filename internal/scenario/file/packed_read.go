@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"reflect"
@@ -16,19 +16,19 @@ const maxNesting = 64
 
 // packedReader reads the YAML form of a packed parameter. It stops at the first error.
 type packedReader struct {
-	*decoder
+	*Decoder
 	*packed
 	before int // errors that the decoder had at the start
 }
 
-func (d *decoder) packedReader(p *packed) *packedReader {
-	return &packedReader{decoder: d, packed: p, before: len(d.errs.list)}
+func (d *Decoder) packedReader(p *packed) *packedReader {
+	return &packedReader{Decoder: d, packed: p, before: d.Errs.Len()}
 }
 
-func (r *packedReader) failed() bool { return len(r.errs.list) > r.before || r.errs.full() }
+func (r *packedReader) failed() bool { return r.Errs.Len() > r.before || r.Errs.Full() }
 
 // readPacked reads a list or a mapping. It returns nil after an error.
-func (d *decoder) readPacked(form clauses.Form, n *yaml.Node) *packed {
+func (d *Decoder) readPacked(form clauses.Form, n *yaml.Node) *packed {
 	p, _ := unpack(form, "") // the empty text is valid in every form
 	r := d.packedReader(p)
 	r.enter(n, func(n *yaml.Node) {
@@ -51,7 +51,7 @@ func (d *decoder) readPacked(form clauses.Form, n *yaml.Node) *packed {
 
 // packedField decodes a policy's parameter that is written as a list or a mapping into params. It
 // reports false for any other field.
-func (d *decoder) packedField(policy, key, value *yaml.Node, params reflect.Value) bool {
+func (d *Decoder) packedField(policy, key, value *yaml.Node, params reflect.Value) bool {
 	name := decode.Child(policy, "name")
 	if name == nil || decode.Resolve(value).Kind == yaml.ScalarNode {
 		return false
@@ -137,7 +137,7 @@ func (r *packedReader) tier(group int, n *yaml.Node) {
 func (r *packedReader) entries(group int, parent string, n *yaml.Node) {
 	switch n.Kind {
 	case yaml.MappingNode:
-		r.eachField(n, func(name, body *yaml.Node) {
+		r.EachField(n, func(name, body *yaml.Node) {
 			r.enter(body, func(body *yaml.Node) { r.entry(group, parent, name, body) })
 		})
 	case yaml.SequenceNode:
@@ -179,7 +179,7 @@ func (r *packedReader) entry(group int, parent string, name, body *yaml.Node) {
 		return
 	}
 	hasChildren := r.form == clauses.QueueTree && decode.Child(body, "queues") != nil
-	r.eachField(body, func(key, value *yaml.Node) {
+	r.EachField(body, func(key, value *yaml.Node) {
 		r.enter(value, func(value *yaml.Node) {
 			switch {
 			case key.Value == "name" && value.Value != name.Value:
@@ -212,7 +212,7 @@ func (r *packedReader) arguments(c *clauses.Clause, above string, n *yaml.Node) 
 		r.Fail(n, "expected a mapping of keys and values, got %s", decode.Describe(n))
 		return
 	}
-	r.eachField(n, func(key, value *yaml.Node) {
+	r.EachField(n, func(key, value *yaml.Node) {
 		dotted := strings.TrimPrefix(above+"."+r.word(key, "a key"), ".")
 		r.enter(value, func(value *yaml.Node) { r.argument(c, dotted, value) })
 	})

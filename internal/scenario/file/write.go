@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"bytes"
@@ -59,7 +59,7 @@ func prependEntries[T any](text []byte, key string, entries []T) ([]byte, error)
 func (c *Cluster) Text() ([]byte, error) { return yamlText(encodeStruct(reflect.ValueOf(c).Elem())) }
 
 // Inline encodes the value of a field, such as a []Cohort, on one line, for an Override.
-func Inline[T any](field T) string { return Value{node: encodeValue(reflect.ValueOf(&field))}.String() }
+func Inline[T any](field T) string { return Value{Node: encodeValue(reflect.ValueOf(&field))}.String() }
 
 // Block is Inline with a line for each entry of a list, for a value that a user will read in a file.
 func Block[T any](field T) string {
@@ -143,17 +143,17 @@ func scalarOf(v reflect.Value) *yaml.Node {
 
 // encodeStruct encodes the fields that are set or required.
 func encodeStruct(v reflect.Value) *yaml.Node {
-	s := schemaOf(v.Type())
+	s := SchemaOf(v.Type())
 	n := &yaml.Node{Kind: yaml.MappingNode}
-	for i := range s.fields {
-		value := v.FieldByIndex(s.fields[i].index)
-		if value.IsZero() && !s.fields[i].required {
+	for i := range s.Fields {
+		value := v.FieldByIndex(s.Fields[i].Index)
+		if value.IsZero() && !s.Fields[i].Required {
 			continue
 		}
-		n.Content = append(n.Content, nameNode(s.fields[i].name), encodeValue(value))
+		n.Content = append(n.Content, nameNode(s.Fields[i].Name), encodeValue(value))
 	}
-	if s.rest != nil {
-		encodeEntries(n, v.FieldByIndex(s.rest.index))
+	if s.Rest != nil {
+		encodeEntries(n, v.FieldByIndex(s.Rest.Index))
 	}
 	return n
 }
@@ -210,9 +210,9 @@ func textOf(v reflect.Value) string {
 
 // bytesText formats n in the largest unit, up to Ti, that divides it.
 func bytesText(n int64) string {
-	for _, u := range []suffix{{"Ti", 1 << 40, 1}, {"Gi", 1 << 30, 1}, {"Mi", 1 << 20, 1}, {"Ki", 1 << 10, 1}} {
+	for _, u := range []Unit{{"Ti", 1 << 40, 1}, {"Gi", 1 << 30, 1}, {"Mi", 1 << 20, 1}, {"Ki", 1 << 10, 1}} {
 		if n > 0 && n%u.num == 0 {
-			return strconv.FormatInt(n/u.num, 10) + u.name
+			return strconv.FormatInt(n/u.num, 10) + u.Name
 		}
 	}
 	return strconv.FormatInt(n, 10)

@@ -1,4 +1,4 @@
-package scenario
+package file
 
 import (
 	"bytes"
@@ -28,8 +28,8 @@ type Override struct {
 
 // Value is an undecoded YAML value with its position.
 type Value struct {
-	file string
-	node *yaml.Node
+	Origin string
+	Node   *yaml.Node
 }
 
 // ParseValue parses YAML from a source without lines, such as a flag. origin appears in errors. The
@@ -38,12 +38,12 @@ func ParseValue(origin, text string) (Value, error) {
 	for doc, err := range decode.Documents(origin, text) {
 		if err != nil {
 			err.Line, err.Column = 0, 0
-			return Value{}, Errors{err}
+			return Value{}, decode.Errors{err}
 		}
 		visit(doc, forgetPosition)
 		return Value{origin, doc.Content[0]}, nil
 	}
-	return Value{}, Errors{{File: origin, Msg: "empty: expected a value"}}
+	return Value{}, decode.Errors{{File: origin, Msg: "empty: expected a value"}}
 }
 
 func forgetPosition(n *yaml.Node) { n.Line, n.Column = 0, 0 }
@@ -57,11 +57,11 @@ func Set(origin, path, value string) (Override, error) {
 // Join merges overrides of the same field into one whose value lists theirs.
 func Join(overrides []Override) Override {
 	first := overrides[0]
-	list := &yaml.Node{Kind: yaml.SequenceNode, Tag: "!!seq", Line: first.Value.node.Line, Column: first.Value.node.Column}
+	list := &yaml.Node{Kind: yaml.SequenceNode, Tag: "!!seq", Line: first.Value.Node.Line, Column: first.Value.Node.Column}
 	for _, o := range overrides {
-		list.Content = append(list.Content, o.Value.node)
+		list.Content = append(list.Content, o.Value.Node)
 	}
-	return Override{first.Path, Value{first.Value.file, list}}
+	return Override{first.Path, Value{first.Value.Origin, list}}
 }
 
 // visit visits a node and all below it; aliases are not followed.
@@ -74,7 +74,7 @@ func visit(n *yaml.Node, do func(n *yaml.Node)) {
 
 // String returns the value on one line. A scalar is not quoted.
 func (v Value) String() string {
-	n := decode.Resolve(v.node)
+	n := decode.Resolve(v.Node)
 	if n.Kind == yaml.ScalarNode {
 		return n.Value
 	}
@@ -145,7 +145,7 @@ func (f *File) With(overrides ...Override) (*File, error) {
 	d, applied := newDecoder(out), map[*yaml.Node]bool{}
 	for _, last := range []bool{false, true} {
 		for i := range overrides {
-			if l := (&overrider{decoder: d, given: &overrides[i], applied: applied}); last == (l.given.Path.String() == policyPath) {
+			if l := (&overrider{Decoder: d, given: &overrides[i], applied: applied}); last == (l.given.Path.String() == PolicyPath) {
 				l.apply()
 			}
 		}

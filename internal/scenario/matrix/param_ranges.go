@@ -1,4 +1,4 @@
-package scenario
+package matrix
 
 import (
 	"reflect"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -25,11 +26,11 @@ func rangeTypeAt(p string) reflect.Type {
 	case param.Packing.Form != clauses.Single && below == "":
 		return reflect.TypeFor[string]()
 	case strings.Contains(strings.ToLower(param.Syntax), "duration") || ends("preemption.delay"):
-		return reflect.TypeFor[Duration]()
+		return reflect.TypeFor[file.Duration]()
 	case ends("memory"):
-		return reflect.TypeFor[Bytes]()
+		return reflect.TypeFor[file.Bytes]()
 	case ends("gpu", "nvidia.com/gpu", "cpu", "vcore"):
-		return reflect.TypeFor[Milli]()
+		return reflect.TypeFor[file.Milli]()
 	}
 	return reflect.TypeFor[float64]()
 }
@@ -37,16 +38,16 @@ func rangeTypeAt(p string) reflect.Type {
 // paramAt returns the policy parameter that a path leads to, or nil, and the rest of the path with
 // a dot before each step. A label does not name its policy, so then the parameter's name decides.
 func paramAt(p string) (param *policies.Param, below string) {
-	steps, ok := splitPath(p)
-	if !ok || len(steps) < 3 || steps[0].name != "policies" {
+	steps, ok := file.SplitPath(p)
+	if !ok || len(steps) < 3 || steps[0].Name != "policies" {
 		return nil, ""
 	}
 	for _, s := range steps[3:] {
-		below += "." + s.name
+		below += "." + s.Name
 	}
 	for _, d := range policies.All() {
-		i := slices.IndexFunc(d.Params, func(p policies.Param) bool { return p.Name == steps[2].name })
-		if i >= 0 && (param == nil || d.Name == steps[1].name) {
+		i := slices.IndexFunc(d.Params, func(p policies.Param) bool { return p.Name == steps[2].Name })
+		if i >= 0 && (param == nil || d.Name == steps[1].Name) {
 			param = &d.Params[i]
 		}
 	}

@@ -1,0 +1,21 @@
+// Package file is the format of a scenario: its types, and how they are read, changed and written.
+// Package scenario resolves a File into a simulation.
+//
+// Parse decodes YAML or JSON strictly into a File, which programs can also build directly. File.With
+// applies overrides, and File.Text writes a File. Invalid input yields a decode.Errors with positions.
+//
+// File and its parts define the format. Queues, cohorts and flavors mirror Kueue's API; taints,
+// affinity and spread constraints mirror the Kubernetes pod API. The options of a yaml tag are:
+//
+//	required   the field must be present
+//	positive   the value must be above 0
+//	signed     the value may be negative
+//	or=NAME    an alias of the field
+//	short      a scalar in place of the mapping sets this field
+//	rest       the map receives all undeclared keys
+//
+// An omitted field is zero or nil and selects the default. TestReference of package scenario
+// generates docs/reference/scenario.md and the JSON Schemas from the comments of those types.
+// A field comment has the form "meaning; one of a, b; default: x"; each part is optional. The first
+// listed value is the default unless another is stated.
+package file

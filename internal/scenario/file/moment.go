@@ -1,0 +1,65 @@
+package file
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+)
+
+// Moment is a Duration from time 0, or a date. A date is below zero: it is minus the ns from 1970
+// that its wall clock would be in UTC.
+type Moment int64
+
+func (*Moment) Description() string { return "a duration such as 7d, or a date such as 2027-03-01" }
+
+func (m *Moment) FromText(s string) error {
+	looksLikeDate := strings.IndexAny(s, "-/") > 0
+	if !looksLikeDate {
+		d, err := ParseDuration(s)
+		*m = Moment(d)
+		return err
+	}
+	date, err := ParseWallClock(s)
+	if err != nil {
+		return err
+	}
+	*m = Moment(-date.UnixNano())
+	return nil
+}
+
+// String writes the moment as a scenario does.
+func (m Moment) String() string {
+	if !m.IsDate() {
+		return Duration(m).String()
+	}
+	return FormatWallClock(m.DateIn(time.UTC))
+}
+
+func (m Moment) IsDate() bool { return m < 0 }
+
+func (m Moment) DateIn(zone *time.Location) time.Time {
+	return InZone(time.Unix(0, -int64(m)).UTC(), zone)
+}
+
+func InZone(wall time.Time, zone *time.Location) time.Time {
+	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone)
+}
+
+const wallClockLayout = "2006-01-02T15:04:05"
+
+func FormatWallClock(t time.Time) string {
+	return strings.TrimSuffix(t.Format(wallClockLayout), "T00:00:00")
+}
+
+// ParseWallClock returns a date in UTC. It accepts no zone, since the scenario's applies.
+func ParseWallClock(s string) (time.Time, error) {
+	for _, layout := range []string{time.DateOnly, "2006-01-02T15:04", wallClockLayout} {
+		date, err := time.Parse(layout, strings.Replace(s, " ", "T", 1))
+		if err == nil && date.Year() >= 1980 && date.Year() <= 2069 && date.Nanosecond() == 0 {
+			return date, nil
+		}
+	}
+	return time.Time{}, fmt.Errorf("%s: expected a date from 1980 to 2069 without a zone, such as 2027-03-01 or 2027-03-01T08:00", decode.Quote(s))
+}

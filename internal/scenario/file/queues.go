@@ -1,0 +1,84 @@
+package file
+
+// Flavor is a ResourceFlavor. Pods admitted with it run only on its nodes.
+type Flavor struct {
+	Name        string            `yaml:"name,required"`
+	NodeLabels  map[string]string `yaml:"nodeLabels"`
+	GPUModels   []string          `yaml:"gpuModels"`   // default: all
+	NodeTaints  []Taint           `yaml:"nodeTaints"`  // jobs must tolerate them
+	Tolerations []Toleration      `yaml:"tolerations"` // added to admitted pods
+	// under gang-topology, reserves the flavor for jobs with a topology request, unless all flavors
+	// of their queue have one; default: if no flavor has one, every job is placed by topology
+	TopologyName   string   `yaml:"topologyName"`
+	TopologyLabels []string `yaml:"topologyLabels"` // nodes without one of them are not used there
+}
+
+// ResourceGroup is quota for resources that a job takes from one flavor.
+type ResourceGroup struct {
+	Flavors []FlavorQuota `yaml:"flavors,required"` // tried in order, all with the same resources
+}
+
+// FlavorQuota is the quota of one flavor.
+type FlavorQuota struct {
+	Name           string `yaml:"name,required"`
+	Quota          *Quota `yaml:"quota,required"`
+	BorrowingLimit *Quota `yaml:"borrowingLimit"`
+	LendingLimit   *Quota `yaml:"lendingLimit"`
+}
+
+// FlavorFungibility controls when the flavor search continues past a usable flavor.
+type FlavorFungibility struct {
+	WhenCanBorrow  string `yaml:"whenCanBorrow"`  // one of MayStopSearch, TryNextFlavor
+	WhenCanPreempt string `yaml:"whenCanPreempt"` // one of TryNextFlavor, MayStopSearch
+	// one of BorrowingOverPreemption, PreemptionOverBorrowing
+	Preference string `yaml:"preference"`
+}
+
+// LocalQueue is a name under which jobs are submitted to a ClusterQueue. A job finds
+// `NAMESPACE/NAME` by its namespace and the queue NAME.
+type LocalQueue struct {
+	Name         string   `yaml:"name,required"`
+	ClusterQueue string   `yaml:"clusterQueue,required"`
+	FairWeight   *float64 `yaml:"fairWeight"` // default: 1
+	StopPolicy   string   `yaml:"stopPolicy"` // one of None, Hold, HoldAndDrain
+}
+
+// AdmissionFairSharing orders the LocalQueues of a ClusterQueue by past usage, lowest first.
+type AdmissionFairSharing struct {
+	// 0 keeps no history; default: 168h
+	UsageHalfLifeTime     *Duration `yaml:"usageHalfLifeTime"`
+	UsageSamplingInterval Duration  `yaml:"usageSamplingInterval,positive"` // default: 5m
+	// per gpu, cpu, memory, pods and extended resource. Memory counts in bytes, so it dominates unless weighted;
+	// default: 1 each
+	ResourceWeights map[string]float64 `yaml:"resourceWeights"`
+}
+
+// DefaultQueue is the queue of a scenario that names none.
+const DefaultQueue = "default"
+
+// Resources selects which requests need quota, as in Kueue's Configuration.
+type Resources struct {
+	// both work with every version. Kueue and imported clusters block by default; one of
+	// IgnoreUndeclared, BlockUndeclared
+	QuotaCheckStrategy string `yaml:"quotaCheckStrategy"`
+	// `gpu`, or prefixes of the names of resources
+	ExcludeResourcePrefixes []string         `yaml:"excludeResourcePrefixes"`
+	Transformations         []Transformation `yaml:"transformations"`
+	// the resource that gpu, gpus and gpusPerPod count; default: `nvidia.com/gpu`
+	GPU       string   `yaml:"gpu"`
+	QuotaOnly []string `yaml:"quotaOnly"` // extended resources that nodes need not offer
+}
+
+// Transformation charges a request to the quota of other resources.
+type Transformation struct {
+	Input      string           `yaml:"input,required"`
+	Strategy   string           `yaml:"strategy"`   // one of Retain, Replace
+	MultiplyBy string           `yaml:"multiplyBy"` // a resource whose request multiplies the outputs
+	Outputs    map[string]Milli `yaml:"outputs"`    // per unit of input, rounded up per pod
+}
+
+// The values of resources.quotaCheckStrategy.
+const (
+	IgnoreUndeclared = "IgnoreUndeclared"
+	BlockUndeclared  = "BlockUndeclared"
+)
