@@ -44,16 +44,27 @@ type Declaration struct {
 
 // Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.
 func (d *Declaration) Notes(label string, given map[string]string, cfg *sim.Config) (notes []string) {
+	return d.TypedNotes(label, given, cfg).Strings()
+}
+
+// TypedNotes is Notes with the kind of each sentence, for gangplan's own commands.
+func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim.Config) (notes notice.List) {
 	names := d.unmapped(given, cfg)
-	if !d.SlurmRules {
-		names = append(names, unmapped.SlurmRules(cfg, names)...)
+	var ignored []notice.Setting
+	for _, name := range names {
+		ignored = append(ignored, notice.Setting{Name: name})
 	}
-	if len(names) > 0 {
-		notes = append(notes, notice.PolicyIgnores(label, names))
+	if !d.SlurmRules {
+		ignored = append(ignored, unmapped.SlurmRules(cfg, names)...)
+	}
+	if len(ignored) > 0 {
+		notes = append(notes, notice.Ignores([]string{label}, ignored))
 	}
 	if d.Assumes != nil {
 		for _, sentence := range d.Assumes(Settings{d, given}, cfg) {
-			notes = append(notes, label+": "+sentence)
+			note := notice.Warning(notice.PolicyAssumes, "%s: %s", label, sentence)
+			note.Policies = []string{label}
+			notes = append(notes, note)
 		}
 	}
 	return notes

@@ -1,7 +1,9 @@
-// Package notice describes ignored and guessed input, which a reader must see before the numbers.
+// Package notice holds what a result assumes or warns of, as typed notes.
 //
-// A notice is stored as a sentence in the lists of assumptions and warnings that traces, scenarios,
-// run directories and sweeps carry. Kind.Sentence and PolicyIgnores write these sentences, and Of
-// reads them back as Notices. The forms of the sentences are therefore a stored format: Of must
-// recognise those of every release.
+// Code decides by the Kind, Code and Weight of a Note, and never by its words. A note that has a kind
+// is a notice, which a reader must see before the numbers; List.Notices merges those for display.
+//
+// The public API and stored files hold a note as its sentence alone. stored.go reads such sentences
+// back, and must recognise those of every release. The sentence of an assumption also enters the key
+// of a sweep's cell, so a change of its words makes stored cells invalid.
 package notice

@@ -7,90 +7,75 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
-// The sentence about a policy is its label, ignores, and the settings joined by separator.
+// Setting is a part of a scenario that a policy ignores.
+type Setting struct {
+	Name string
+	// OfSite marks a rule of a Slurm site. A policy that ignores one fails --strict: the user chose none
+	// of these rules, and may take the result for that of the same site under another scheduler.
+	OfSite bool
+}
+
+// The words of a sentence of KindIgnored: the policy's label, ignores, and the settings joined by
+// separator. The name of a site's rule begins with siteRule.
 const (
 	ignores   = " ignores "
 	separator = ", "
+	siteRule  = "Slurm's "
 )
 
-// PolicyIgnores returns the sentence of KindIgnored for the policy with a label.
-func PolicyIgnores(label string, settings []string) string {
-	return label + ignores + strings.Join(settings, separator)
+// SiteRule returns the setting for the rule of a Slurm site with a name, such as "fair share".
+func SiteRule(name string) Setting { return Setting{Name: siteRule + name, OfSite: true} }
+
+// Ignores returns the notice that the policies with some labels ignore the settings.
+func Ignores(labels []string, settings []Setting) Note {
+	n := Note{Kind: KindIgnored, Code: PolicyIgnoresSettings, Weight: MayChange, Policies: labels, Settings: settings}
+	verb := text.Plural(len(labels), ignores, " ignore ")
+	n.Text = text.List(labels) + verb + strings.Join(List{n}.IgnoredSettings(), separator)
+	return n
 }
 
-// OfPolicy returns the sentences of a list that say what the policy with a label ignores.
-func OfPolicy(label string, list []string) []string {
-	return slices.DeleteFunc(In(list), func(s string) bool { return !strings.HasPrefix(s, label+ignores) })
-}
-
-// IgnoredSettings returns the settings that some results of PolicyIgnores name.
-func IgnoredSettings(sentences []string) (settings []string) {
-	for _, sentence := range sentences {
-		_, list, _ := strings.Cut(sentence, ignores)
-		settings = append(settings, splitSettings(list)...)
+// IgnoredSettings returns the names of the settings that the notes say are ignored.
+func (l List) IgnoredSettings() (names []string) {
+	for _, n := range l {
+		for _, s := range n.Settings {
+			names = append(names, s.Name)
+		}
 	}
-	return settings
+	return names
 }
 
-// ignoredSettings lists settings in the order of their first mention.
-type ignoredSettings []ignoredSetting
+// Notices returns the notices as they stand above a table: first those about the scenario, then one
+// for each set of policies, with the settings that exactly they ignore.
+func (l List) Notices() List {
+	// Find who ignores each setting, in the order of their first mention.
+	var settings []Setting
+	ignoredBy := map[Setting][]string{}
+	for _, n := range l {
+		for _, s := range n.Settings {
+			if ignoredBy[s] == nil {
+				settings = append(settings, s)
+			}
+			for _, label := range n.Policies {
+				if !slices.Contains(ignoredBy[s], label) {
+					ignoredBy[s] = append(ignoredBy[s], label)
+				}
+			}
+		}
+	}
 
-type ignoredSetting struct {
-	name     string
-	policies []string
-}
-
-func (all *ignoredSettings) add(sentence string) {
-	label, settings, _ := strings.Cut(sentence, ignores)
-	for _, name := range splitSettings(settings) {
-		i := slices.IndexFunc(*all, func(s ignoredSetting) bool { return s.name == name })
+	// Settings that the same policies ignore share a sentence.
+	var merged List
+	for _, s := range settings {
+		i := slices.IndexFunc(merged, func(n Note) bool { return sameSet(n.Policies, ignoredBy[s]) })
 		if i < 0 {
-			i = len(*all)
-			*all = append(*all, ignoredSetting{name: name})
-		}
-		setting := &(*all)[i]
-		if !slices.Contains(setting.policies, label) {
-			setting.policies = append(setting.policies, label)
+			merged = append(merged, Ignores(ignoredBy[s], []Setting{s}))
+		} else {
+			merged[i] = Ignores(merged[i].Policies, append(merged[i].Settings, s))
 		}
 	}
-}
-
-// notices returns one notice for each set of policies, with the settings that exactly they ignore.
-func (all ignoredSettings) notices() (notices []Notice) {
-	for _, setting := range all {
-		i := slices.IndexFunc(notices, func(n Notice) bool { return sameSet(n.Policies, setting.policies) })
-		if i >= 0 {
-			notices[i].Text += separator + setting.name
-			continue
-		}
-		verb := text.Plural(len(setting.policies), ignores, " ignore ")
-		sentence := text.List(setting.policies) + verb + setting.name
-		notices = append(notices, Notice{Kind: KindIgnored, Text: sentence, Policies: setting.policies})
-	}
-	return notices
+	return append(l.OfScenario(), merged...)
 }
 
 func sameSet(a, b []string) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
-}
-
-// splitSettings splits at the separators outside parentheses and quotes, where names of queues and
-// explanations stand.
-func splitSettings(list string) (names []string) {
-	start, depth, quoted := 0, 0, false
-	for i, c := range list {
-		switch {
-		case c == '"':
-			quoted = !quoted
-		case quoted:
-		case c == '(':
-			depth++
-		case c == ')':
-			depth--
-		case depth == 0 && strings.HasPrefix(list[i:], separator):
-			names = append(names, list[start:i])
-			start = i + len(separator)
-		}
-	}
-	return append(names, list[start:])
 }

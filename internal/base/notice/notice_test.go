@@ -1,6 +1,7 @@
 package notice
 
 import (
+	"encoding/json"
 	"reflect"
 	"slices"
 	"testing"
@@ -28,7 +29,7 @@ func TestStoredSentences(t *testing.T) {
 		{KindIgnored, `my volcano ignores the settings of "a, b" (no such queue, sorry)`, []string{"my volcano"}},
 		{KindIgnored, `yunikorn ignores the settings of "a, c" (no such queue, sorry)`, []string{"yunikorn"}},
 	}
-	got := Of(assumptions, warnings)
+	got := Parse(slices.Concat(assumptions, warnings)...).Public()
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
 	}
@@ -37,14 +38,49 @@ func TestStoredSentences(t *testing.T) {
 			t.Errorf("%s: FailsStrict is %v", n.Text, n.FailsStrict())
 		}
 	}
-	if rest := Without(warnings); !slices.Equal(rest, warnings[1:2]) {
+	if rest := Parse(warnings...).Ordinary().Strings(); !slices.Equal(rest, warnings[1:2]) {
 		t.Errorf("other sentences: %q", rest)
 	}
 }
 
 func TestPoliciesThatIgnoreTheSameShareASentence(t *testing.T) {
-	got := Texts(Of([]string{PolicyIgnores("a", []string{"x", "y"}), PolicyIgnores("b", []string{"y", "x"})}))
+	x, y := Setting{Name: "x"}, Setting{Name: "y"}
+	got := List{Ignores([]string{"a"}, []Setting{x, y}), Ignores([]string{"b"}, []Setting{y, x})}.Notices().Strings()
 	if want := []string{"a and b ignore x, y"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestTheKindDoesNotFollowFromTheWords(t *testing.T) {
+	notes := List{Warning("column", "the reader ignores Slurm's column Comment")}
+	if len(notes.Notices()) > 0 || notes[0].FailsStrict() {
+		t.Errorf("an ordinary warning became a notice: %q", notes.Notices())
+	}
+	if !notes.Has("column") || notes.Without("column").Has("column") {
+		t.Error("the note is not found by its code")
+	}
+}
+
+func TestAStoredNoticeKeepsItsKindAndItsSettings(t *testing.T) {
+	notes := List{
+		KindNotModelled.Note("", "%d gates", 2),
+		Ignores([]string{"gang"}, []Setting{{Name: "StrictFIFO"}, SiteRule("fair share")}),
+		Assumption("", "timing instant"),
+	}
+	stored, err := json.Marshal(notes)
+	want := `["not modelled: 2 gates","gang ignores StrictFIFO, Slurm's fair share","timing instant"]`
+	if err != nil || string(stored) != want {
+		t.Fatalf("stored %s (%v), want %s", stored, err, want)
+	}
+	var read List
+	if err := json.Unmarshal(stored, &read); err != nil || !reflect.DeepEqual(read, notes) {
+		t.Errorf("read %#v (%v)", read, err)
+	}
+}
+
+func TestAUsersSentenceNeverBecomesTheNoticeOfAPolicy(t *testing.T) {
+	note := ParseStated("our site ignores Slurm's fair share")
+	if note.IsNotice() || Parse(note.Text)[0].IsNotice() {
+		t.Errorf("%q is a notice", note)
 	}
 }

@@ -12,14 +12,14 @@ import (
 // SlurmRules names the rules of the scenario's Slurm site that can decide which job starts where, and
 // that do not reach a policy which ignores the settings in ignored. The intervals of Slurm's schedulers
 // are not among them, since every scheduler has its own.
-func SlurmRules(cfg *sim.Config, ignored []string) (names []string) {
+func SlurmRules(cfg *sim.Config, ignored []string) (rules []notice.Setting) {
 	site := cfg.Slurm
 	if site == nil {
 		return nil
 	}
 	add := func(name string, used bool) {
 		if used {
-			names = append(names, notice.SiteRule+name)
+			rules = append(rules, notice.SiteRule(name))
 		}
 	}
 	w := &site.Priority
@@ -49,10 +49,10 @@ func SlurmRules(cfg *sim.Config, ignored []string) (names []string) {
 	add("node weights", site.NodeWeights != nil)
 	if site.Topology.Plugin == slurmsite.Tree {
 		// The switches are mapped, as levels. Choosing among them is each scheduler's own part.
-		names = append(names, "the node choice of topology/tree")
+		rules = append(rules, notice.Setting{Name: "the node choice of topology/tree"})
 	}
 	add("topology/block (blocks are not enforced)", site.Topology.Plugin == slurmsite.Block)
 	add("option --nice", someJob(cfg, func(j *workloads.Job) bool { return j.Slurm.Nice != 0 }))
 	add("option --switches", someJob(cfg, func(j *workloads.Job) bool { return j.Slurm.Switches > 0 }))
-	return names
+	return rules
 }

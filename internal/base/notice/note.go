@@ -1,0 +1,137 @@
+package notice
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Note is one thing that a result assumes or warns of.
+type Note struct {
+	Kind     Kind // empty for an ordinary assumption or warning
+	Code     Code
+	Weight   Weight
+	Text     string    // the whole sentence
+	Policies []string  // the labels of the policies that it is about; none if it holds under all
+	Settings []Setting // what they ignore, for KindIgnored
+}
+
+// Kind says why an input does not reach the result as it was given.
+type Kind string
+
+// The kinds of notice. KindNotModelled fails --strict, and so does an ignored rule of a site.
+const (
+	KindNotModelled Kind = "not modelled" // can change the result, and no policy simulates it
+	KindNotImported Kind = "not imported" // an importer left it out of the scenario
+	KindGuessed     Kind = "guessed"      // the input does not give the value
+	KindIgnored     Kind = "ignored"      // the scenario sets it, and a policy has no equivalent
+)
+
+// Code names the subject of a note in lower-case words with hyphens, and stays when its sentence is
+// reworded. A code that another package asks for has a constant in codes.go.
+type Code string
+
+// Weight says what a note means for an answer.
+type Weight int
+
+// The weights, lightest first.
+const (
+	Background  Weight = iota // says how the result was made
+	MayChange                 // the answer could be another one
+	StopsAnswer               // there is no answer until the user deals with it
+)
+
+// Assumption formats a note of weight Background.
+func Assumption(code Code, format string, args ...any) Note {
+	return Note{Code: code, Text: fmt.Sprintf(format, args...)}
+}
+
+// Warning formats a note of weight MayChange.
+func Warning(code Code, format string, args ...any) Note {
+	return Note{Code: code, Weight: MayChange, Text: fmt.Sprintf(format, args...)}
+}
+
+// Note formats a notice of weight MayChange, whose sentence begins with the name of the kind. For
+// KindIgnored, use Ignores.
+func (k Kind) Note(code Code, format string, args ...any) Note {
+	return Note{Kind: k, Code: code, Weight: MayChange, Text: k.prefix() + fmt.Sprintf(format, args...)}
+}
+
+func (k Kind) prefix() string { return string(k) + ": " }
+
+// Weighing returns the note with another weight.
+func (n Note) Weighing(w Weight) Note {
+	n.Weight = w
+	return n
+}
+
+// String returns the sentence.
+func (n Note) String() string { return n.Text }
+
+// IsNotice reports whether the note must stand above the numbers.
+func (n Note) IsNotice() bool { return n.Kind != "" }
+
+// FailsStrict reports whether the note makes --strict exit with 1.
+func (n Note) FailsStrict() bool {
+	return n.Kind == KindNotModelled || slices.ContainsFunc(n.Settings, func(s Setting) bool { return s.OfSite })
+}
+
+// List holds notes in the order in which they are shown. Its JSON is an array of sentences. No
+// method but Add changes a list, so copies of a scenario may share theirs.
+type List []Note
+
+// Add appends the notes whose sentences the list lacks.
+func (l *List) Add(notes ...Note) {
+	for _, n := range notes {
+		if !slices.ContainsFunc(*l, func(have Note) bool { return have.Text == n.Text }) {
+			*l = append(slices.Clip(*l), n)
+		}
+	}
+}
+
+// Join returns the distinct notes of the lists, in order. The result is never nil.
+func Join(lists ...List) List {
+	all := List{}
+	all.Add(slices.Concat(lists...)...)
+	return all
+}
+
+// Has reports whether a note has the code.
+func (l List) Has(code Code) bool {
+	return slices.ContainsFunc(l, func(n Note) bool { return n.Code == code })
+}
+
+// Where returns the notes that keep accepts.
+func (l List) Where(keep func(Note) bool) (kept List) {
+	for _, n := range l {
+		if keep(n) {
+			kept = append(kept, n)
+		}
+	}
+	return kept
+}
+
+// Without returns the notes that have none of the codes.
+func (l List) Without(codes ...Code) List {
+	return l.Where(func(n Note) bool { return !slices.Contains(codes, n.Code) })
+}
+
+// Ordinary returns the notes that are no notices.
+func (l List) Ordinary() List { return l.Where(func(n Note) bool { return !n.IsNotice() }) }
+
+// OfScenario returns the distinct notices that hold under every policy.
+func (l List) OfScenario() List {
+	return Join(l).Where(func(n Note) bool { return n.IsNotice() && n.Kind != KindIgnored })
+}
+
+// IgnoredBy returns the notices that say what the policy with a label ignores.
+func (l List) IgnoredBy(label string) List {
+	return Join(l).Where(func(n Note) bool { return n.Kind == KindIgnored && slices.Contains(n.Policies, label) })
+}
+
+// Strings returns the sentences, or nil if there are none.
+func (l List) Strings() (sentences []string) {
+	for _, n := range l {
+		sentences = append(sentences, n.Text)
+	}
+	return sentences
+}

@@ -1,0 +1,99 @@
+package notice
+
+// This file alone reads the words of a sentence, because stored results and the public API keep
+// nothing else of a note.
+
+import (
+	"slices"
+	"strings"
+)
+
+// MarshalText returns the stored form of a note, which is its sentence.
+func (n Note) MarshalText() ([]byte, error) { return []byte(n.Text), nil }
+
+// UnmarshalText reads a stored sentence, as Parse does.
+func (n *Note) UnmarshalText(sentence []byte) error {
+	*n = parse(string(sentence))
+	return nil
+}
+
+// Parse reads stored sentences. A sentence tells its kind and the settings that a policy ignores.
+// Other codes and weights are not stored: a notice weighs MayChange, and any other note Background.
+func Parse(sentences ...string) (notes List) {
+	for _, s := range sentences {
+		notes = append(notes, parse(s))
+	}
+	return notes
+}
+
+// stated begins a user's sentence that would otherwise pass for one of KindIgnored when it is read back.
+const stated = "the scenario says: "
+
+// ParseStated reads a sentence under a scenario's "assumed". The sentence may be a notice that an
+// importer wrote, but it never becomes the notice of a policy.
+func ParseStated(sentence string) Note {
+	n := parse(sentence)
+	if n.Kind == KindIgnored {
+		n = Note{Text: stated + sentence}
+	}
+	n.Code = Stated
+	return n
+}
+
+func parse(sentence string) Note {
+	for _, k := range []Kind{KindNotModelled, KindNotImported, KindGuessed} {
+		if strings.HasPrefix(sentence, k.prefix()) {
+			return Note{Kind: k, Weight: MayChange, Text: sentence}
+		}
+	}
+	label, list, found := strings.Cut(sentence, ignores)
+	if !found || strings.HasPrefix(sentence, stated) {
+		return Note{Text: sentence}
+	}
+	var settings []Setting
+	for _, name := range splitSettings(list) {
+		settings = append(settings, Setting{Name: name, OfSite: strings.Contains(name, siteRule)})
+	}
+	return Ignores([]string{label}, settings)
+}
+
+// splitSettings splits at the separators outside parentheses and quotes, where names of queues and
+// explanations stand.
+func splitSettings(list string) (names []string) {
+	start, depth, quoted := 0, 0, false
+	for i, c := range list {
+		switch {
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == '(':
+			depth++
+		case c == ')':
+			depth--
+		case depth == 0 && strings.HasPrefix(list[i:], separator):
+			names = append(names, list[start:i])
+			start = i + len(separator)
+		}
+	}
+	return append(names, list[start:])
+}
+
+// Notice is a notice as JSON and the public API show it.
+type Notice struct {
+	Kind     Kind     `json:"kind"`
+	Text     string   `json:"text"`               // the whole sentence, as tables show it
+	Policies []string `json:"policies,omitempty"` // the labels of the policies that ignore the input
+}
+
+// FailsStrict reports whether the notice makes --strict exit with 1.
+func (n Notice) FailsStrict() bool {
+	return n.Kind == KindNotModelled || n.Kind == KindIgnored && strings.Contains(n.Text, siteRule)
+}
+
+// Public returns the result of Notices for JSON and the public API.
+func (l List) Public() (notices []Notice) {
+	for _, n := range l.Notices() {
+		notices = append(notices, Notice{Kind: n.Kind, Text: n.Text, Policies: slices.Clone(n.Policies)})
+	}
+	return notices
+}
