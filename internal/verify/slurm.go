@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -119,7 +120,7 @@ func (c *slurmCase) importInto(dir string, overrides []file.Override) (*scenario
 	if err != nil {
 		return nil, err
 	}
-	written, err := start.Save()
+	written, err := start.Save(staging.Import)
 	if err != nil {
 		return nil, err
 	}

@@ -71,7 +71,10 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 		if f.file == "" && isBatchLog(s.TraceFormat) {
 			usual = "backfill"
 		}
-		return selectToday(cmd, s, f.policy, usual)
+		if err := selectToday(cmd, s, f.policy, usual); err != nil || f.out == "" {
+			return err
+		}
+		return advise.CheckOut(f.out, s.Policies[0].Name)
 	}
 	q.Progress = func(done float64) {
 		meter.Set(done/float64(f.runs), fmt.Sprintf("%.2f of at most %d runs", done, f.runs))
@@ -123,9 +126,6 @@ func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) 
 func (f *adviseFlags) checkOutputs() error {
 	if f.out != "" {
 		if err := checkNotInput(filepath.Join(f.out, advise.ScenarioFile), f.file); err != nil {
-			return err
-		}
-		if err := advise.CheckOut(f.out); err != nil {
 			return err
 		}
 	}

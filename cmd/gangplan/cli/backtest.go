@@ -51,7 +51,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 		if err := checkNotInput(filepath.Join(dir, name), f.file); err != nil {
 			return err
 		}
-		if err := staging.Check(dir, name); err != nil {
+		if err := staging.CheckWrite(dir, staging.File{Name: name, Command: staging.Backtest}); err != nil {
 			return err
 		}
 	}
@@ -79,7 +79,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := staging.WriteFiles(dir, []staging.File{{Name: name, Data: source}}); err != nil {
+	if err := staging.WriteFiles(dir, []staging.File{{Name: name, Data: source, Command: staging.Backtest}}); err != nil {
 		return err
 	}
 	if err := report.Render(cmd.OutOrStdout(), f.format); err != nil || f.format == "json" {

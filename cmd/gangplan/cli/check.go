@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -86,6 +87,9 @@ func (f *checkFlags) checkFiles() error {
 	if info, err := os.Stat(f.summary); err == nil && info.Size() > 0 &&
 		slices.Contains(dataExtensions, strings.ToLower(filepath.Ext(f.summary))) {
 		return &staging.Conflict{Path: f.summary, Reason: "is not Markdown, which --summary appends"}
+	}
+	if _, err := os.Stat(filepath.Dir(f.summary)); err != nil {
+		return fmt.Errorf("%s: there is no folder %s", f.summary, filepath.Dir(f.summary))
 	}
 	if f.junit == "" {
 		return nil

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -64,14 +65,19 @@ Features that gangplan does not model are listed here and above the result of ev
 			if err != nil {
 				return err
 			}
+			var files []string
 			if s != nil {
-				return writeStart(cmd.OutOrStdout(), s, out != "", append(ownNotes, notes...))
+				if out != "" {
+					if files, err = s.Save(staging.Import); err != nil {
+						return err
+					}
+				}
+				return writeStart(cmd.OutOrStdout(), s, files, append(ownNotes, notes...))
 			}
 			im, err := importCluster(args, levels, kueue)
 			if err != nil {
 				return err
 			}
-			var files []string
 			if out != "" {
 				if files, err = im.Save(out); err != nil {
 					return err

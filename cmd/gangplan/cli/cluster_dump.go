@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
@@ -128,7 +129,11 @@ func anonymizeSlurm(paths []string, out string, gpus int) (dir string, notes []s
 	if files == nil {
 		return "", nil, cmp.Or(err, errors.New("--anonymize is for the files of Slurm: for other jobs, use gangplan trace convert --anonymize"))
 	}
-	if _, err := files.Start(out, gpus); err != nil { // errors name the user's own files, and nothing is written
+	s, err := files.Start(out, gpus) // errors name the user's own files, and nothing is written
+	if err != nil {
+		return "", nil, err
+	}
+	if err := s.CheckSave(staging.Import); err != nil {
 		return "", nil, err
 	}
 	dir = filepath.Join(out, "dump")

@@ -50,15 +50,15 @@ func jsonOf(c *fragmentation.Curve) curveJSON {
 
 // checkCurvePlots returns an error if a plot would overwrite a user's file.
 func checkCurvePlots(folder string, workloads []string) error {
-	var names []string
+	var files []staging.File
 	for _, workload := range workloads {
 		for _, column := range curveColumns {
 			for _, format := range figure.Formats() {
-				names = append(names, workload+"-"+column.name+"."+format)
+				files = append(files, staging.File{Name: workload + "-" + column.name + "." + format})
 			}
 		}
 	}
-	return staging.Check(folder, names...)
+	return staging.CheckWrite(folder, files...)
 }
 
 // plot draws one chart per workload and column.

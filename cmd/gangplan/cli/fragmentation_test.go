@@ -112,7 +112,7 @@ func TestFragmentationUsageErrors(t *testing.T) {
 		{[]string{"--data", folder}, "openb_pod_list_default.csv"},
 		{[]string{"--data", folder, "--workload", "defaut"}, `did you mean default`},
 		{[]string{"--data", folder, "-f", folder + "/none.yaml"}, "cannot be read"},
-		{[]string{"--data", folder, "-f", file, "--plots", file}, "not a directory"},
+		{[]string{"--data", folder, "-f", file, "--plots", file}, "is not a folder"},
 	} {
 		if _, got := gangplan(t, exitUsage, append([]string{"fragmentation"}, c.args...)...); !strings.Contains(got, c.want) {
 			t.Errorf("%v: %s, want %q", c.args, got, c.want)

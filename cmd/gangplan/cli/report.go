@@ -35,8 +35,10 @@ replayed for the timeline.`,
 			if len(args) == 0 || out == "" {
 				return errors.New("report: expected a folder of results and -o FILE, or -o - for standard output")
 			}
-			if err := checkPage(out); err != nil {
-				return err
+			if out != "-" {
+				if err := staging.CheckFile(out, staging.HTML); err != nil {
+					return err
+				}
 			}
 			page, err := f.page(cmd, args)
 			if err != nil {
@@ -51,14 +53,6 @@ replayed for the timeline.`,
 	cmd.Flags().StringVarP(&out, "output", "o", "", "file to write; - is standard output")
 	f.add(cmd.Flags())
 	return cmd
-}
-
-// checkPage fails before a simulation if the page could not be written after it.
-func checkPage(path string) error {
-	if info, err := os.Stat(filepath.Dir(path)); err != nil || !info.IsDir() {
-		return fmt.Errorf("%s: there is no folder %s", path, filepath.Dir(path))
-	}
-	return staging.CheckFile(path, staging.HTML)
 }
 
 func replayProgress(m *progress.Meter) func(float64) {
@@ -131,9 +125,11 @@ func checkReport(page, out string) error {
 	case page == "-":
 		return errors.New("--report -: expected a file, because the table goes to standard output")
 	case out != "" && filepath.Dir(page) == filepath.Clean(out): // the command makes that folder
-		return staging.CheckFile(page, staging.HTML)
+		if _, err := os.Stat(out); err != nil {
+			return nil
+		}
 	}
-	return checkPage(page)
+	return staging.CheckFile(page, staging.HTML)
 }
 
 // writeReport writes the page of --report. Figures are drawn from run directories, so without --out

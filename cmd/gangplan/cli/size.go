@@ -72,8 +72,10 @@ Exits with 1 if a policy has no such value.`,
 }
 
 func (f *sizeFlags) run(cmd *cobra.Command) error {
-	if err := staging.Check(f.out, size.File); f.out != "" && err != nil {
-		return err
+	if f.out != "" {
+		if err := staging.CheckWrite(f.out, staging.File{Name: size.File}); err != nil {
+			return err
+		}
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
 	defer meter.Stop()

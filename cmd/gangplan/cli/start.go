@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -227,7 +228,11 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 			if err != nil {
 				return err
 			}
-			return writeStart(cmd.OutOrStdout(), s, true, nil)
+			files, err := s.Save(staging.Init)
+			if err != nil {
+				return err
+			}
+			return writeStart(cmd.OutOrStdout(), s, files, nil)
 		},
 	}
 	f.add(cmd.Flags())
@@ -236,14 +241,10 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 	return cmd
 }
 
-// writeStart describes a generated scenario, after saving it if asked to.
-func writeStart(w io.Writer, s *quickstart.Start, save bool, notes []string) error {
+// writeStart describes a generated scenario, and names the files that it was saved in.
+func writeStart(w io.Writer, s *quickstart.Start, files, notes []string) error {
 	var b strings.Builder
-	if save {
-		files, err := s.Save()
-		if err != nil {
-			return err
-		}
+	if len(files) > 0 {
 		fmt.Fprintf(&b, "wrote %s\n", strings.Join(files, ", "))
 	}
 	wrap(&b, "", s.Summary())

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
@@ -88,9 +86,6 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 func (f *fetchFlags) checkOut() error {
 	if f.out == "-" || f.out == "" {
 		return errors.New("--out: expected the name of a file")
-	}
-	if info, err := os.Stat(filepath.Dir(f.out)); err != nil || !info.IsDir() {
-		return fmt.Errorf("%s: there is no folder %s", f.out, filepath.Dir(f.out))
 	}
 	return staging.CheckFile(f.out, staging.Trace)
 }

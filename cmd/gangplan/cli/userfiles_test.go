@@ -171,3 +171,43 @@ func TestOutputsAreReplacedUntilEdited(t *testing.T) {
 	expectCommand(t, "check corpus --junit junit.xml", exitOK, "")
 	expectCommand(t, "check ./corpus/ --junit junit.xml", exitOK, "")
 }
+
+// scenarioWriters are command lines of the third release's files, by the folder that each wrote.
+var scenarioWriters = map[string]string{
+	"started":        "init --trace jobs.csv --nodes 2x8",
+	"imported/kueue": "cluster import inputs/kueue",
+	"imported/slurm": "cluster import dump --anonymize",
+	"checked/log":    "backtest --trace jobs.csv --nodes 2x8",
+	"checked/slurm":  "backtest --trace jobs.csv --nodes 3x8",
+	"advice/kueue":   "advise --trace jobs.csv --nodes 2x8 --runs 12",
+	"advice/log":     "advise --trace jobs.csv --nodes 3x8 --runs 12",
+	"advice/slurm":   "advise --trace jobs.csv --nodes 4x8 --runs 12",
+}
+
+func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
+	inThirdRelease(t)
+	for range 2 { // the release's scenario, and then today's
+		for folder, own := range scenarioWriters {
+			command, _, _ := strings.Cut(own, " ")
+			for _, other := range scenarioWriters {
+				if !strings.HasPrefix(other, command) {
+					expectCommand(t, other+" --out "+folder, exitUsage, "scenario.yaml: was written by gangplan "+command)
+				}
+			}
+			expectCommand(t, own+" --out "+folder, exitOK, "wrote")
+		}
+	}
+	expectRefusal(t, "cluster import dump --anonymize --out started", "started/scenario.yaml")
+	expectRefusal(t, "backtest --trace jobs.csv --nodes 2x8 --out started/study.yaml", "started/study.yaml")
+}
+
+// The log is missing, so a command that gets as far as to read it gives another error.
+func TestRefusalToWriteComesFirst(t *testing.T) {
+	inThirdRelease(t)
+	for _, command := range []string{"backtest", "size --target wait.p95_seconds<=1h"} {
+		expectRefusal(t, command+" --trace missing.csv --nodes 2x8 --out jobs.csv/out", "jobs.csv")
+	}
+	expectRefusal(t, "advise --trace jobs.csv --nodes 2x8 --out fetched.csv", "fetched.csv")
+	expectRefusal(t, "check missing --junit none/junit.xml", "none/junit.xml")
+	expectRefusal(t, "check missing --summary none/summary.md", "none/summary.md")
+}

@@ -25,19 +25,58 @@ func (c *Conflict) Error() string {
 // is absent, empty, or as gangplan wrote it. dir may be a symbolic link; nothing below it may.
 func Check(dir string, names ...string) error {
 	for _, name := range names {
-		if err := checkIn(dir, name, nil); err != nil {
+		if err := checkIn(dir, File{Name: name}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// CheckFile is Check for a file that the user names.
+// CheckWrite fails before a long computation if WriteFiles could not write these files after it,
+// whose Data may be missing. It leaves nothing behind.
+func CheckWrite(dir string, files ...File) error {
+	for _, f := range files {
+		if err := checkIn(dir, f); err != nil {
+			return err
+		}
+	}
+	return checkWritable(dir)
+}
+
+// checkWritable tries to make a folder in dir, or in the nearest folder above it that exists.
+func checkWritable(dir string) error {
+	existing := filepath.Clean(dir)
+	for {
+		_, err := os.Lstat(existing)
+		if err == nil || filepath.Dir(existing) == existing {
+			break
+		}
+		existing = filepath.Dir(existing)
+	}
+	if info, err := os.Stat(existing); err != nil || !info.IsDir() {
+		return &Conflict{existing, "exists and is not a folder"}
+	}
+	defer Hold()()
+	probe, err := New(existing, Prefix)
+	if err != nil {
+		return err
+	}
+	return probe.Remove()
+}
+
+// CheckFile is CheckWrite for WriteFile, which makes no folder.
 func CheckFile(path string, format Format) error {
 	if isStream(path) {
 		return nil
 	}
-	return checkContent(path, format, nil)
+	dir := filepath.Dir(path)
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+		return fmt.Errorf("%s: there is no folder %s", path, dir)
+	}
+	if err := checkContent(path, format, nil, ""); err != nil {
+		return err
+	}
+	return checkWritable(dir)
 }
 
 // isStream reports whether a path is a device or a pipe, such as /dev/null.
@@ -46,11 +85,11 @@ func isStream(path string) bool {
 	return err == nil && info.Mode()&(fs.ModeCharDevice|fs.ModeNamedPipe) != 0
 }
 
-func checkIn(dir, name string, known []string) error {
-	if err := checkFolders(dir, name); err != nil {
+func checkIn(dir string, f File) error {
+	if err := checkFolders(dir, f.Name); err != nil {
 		return err
 	}
-	return checkContent(filepath.Join(dir, name), formatOf(name), known)
+	return checkContent(filepath.Join(dir, f.Name), formatOf(f.Name), f.Replaces, f.Command)
 }
 
 // checkFolders checks the folders between dir and a file.
@@ -89,7 +128,7 @@ const largestHashed = 1 << 30
 
 // checkContent is the one rule for replacing or removing a file. known are checksums of further
 // contents that the caller knows to be gangplan's.
-func checkContent(path string, format Format, known []string) error {
+func checkContent(path string, format Format, known []string, writer Command) error {
 	if err := checkType(path, 0); err != nil {
 		return err
 	}
@@ -97,12 +136,14 @@ func checkContent(path string, format Format, known []string) error {
 	if err != nil || size == 0 {
 		return unlessAbsent(err)
 	}
-	if size <= largestHashed && (len(known) > 0 || format.comment("") != nil) {
+	if size <= largestHashed && (len(known) > 0 || format.comment("", "") != nil) {
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return unlessAbsent(err)
 		}
-		switch stamped, unchanged := format.readStamp(data); {
+		switch stamped, unchanged, by := format.readStamp(data); {
+		case unchanged && format == scenario:
+			return checkCommand(path, data, by, writer)
 		case unchanged || slices.Contains(known, Checksum(data)):
 			return nil
 		case stamped:

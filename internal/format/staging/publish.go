@@ -101,6 +101,7 @@ type File struct {
 	Name     string // relative to the folder; it decides the Format
 	Data     []byte
 	Replaces []string // checksums of earlier contents that the caller knows to be gangplan's
+	Command  Command  // of a scenario
 }
 
 // WriteFiles stamps files and writes them into a folder, which is made if need be. All are staged
@@ -111,8 +112,8 @@ func WriteFiles(dir string, files []File) (err error) {
 	names := make([]string, len(files))
 	for i, f := range files {
 		names[i] = f.Name
-		known := append(slices.Clone(f.Replaces), Checksum(f.Data))
-		if err := checkIn(dir, f.Name, known); err != nil {
+		f.Replaces = append(slices.Clone(f.Replaces), Checksum(f.Data))
+		if err := checkIn(dir, f); err != nil {
 			return err
 		}
 	}
@@ -130,7 +131,7 @@ func WriteFiles(dir string, files []File) (err error) {
 	for _, f := range files {
 		path := filepath.Join(stage.Path, f.Name)
 		if err = os.MkdirAll(filepath.Dir(path), 0o777); err == nil {
-			err = os.WriteFile(path, formatOf(f.Name).Stamp(f.Data), 0o666)
+			err = os.WriteFile(path, formatOf(f.Name).stamp(f.Data, f.Command), 0o666)
 		}
 		if err != nil {
 			return stage.Named(filepath.Join(dir, f.Name), err)
@@ -150,7 +151,7 @@ func WriteFile(path string, format Format, fill func(w io.Writer) error) error {
 	if isStream(path) {
 		return os.WriteFile(path, data, 0o666)
 	}
-	if err := checkContent(path, format, []string{Checksum(b.Bytes())}); err != nil {
+	if err := checkContent(path, format, []string{Checksum(b.Bytes())}, ""); err != nil {
 		return err
 	}
 	defer Hold()()

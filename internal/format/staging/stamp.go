@@ -12,16 +12,18 @@ import (
 
 const stampPrefix = "written by gangplan, sha256:"
 
-var stampPattern = regexp.MustCompile(stampPrefix + `([0-9a-f]{64})`)
+var stampPattern = regexp.MustCompile(stampPrefix + `([0-9a-f]{64})(?: \(([a-z ]+)\))?`)
 
-var stampLine = regexp.MustCompile(`(?m)^ *# ` + stampPrefix + `[0-9a-f]{64}\n`)
+var stampLine = regexp.MustCompile(`(?m)^ *# ` + stampPrefix + `[0-9a-f]{64}( \([a-z ]+\))?\n`)
 
 // Checksum returns the SHA-256 of data in hexadecimal.
 func Checksum(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
 // Stamp adds a comment with its checksum to a picture, page or scenario, so that a command can
 // tell whether the user has edited it. Other formats are returned as they are.
-func (f Format) Stamp(data []byte) []byte {
+func (f Format) Stamp(data []byte) []byte { return f.stamp(data, "") }
+
+func (f Format) stamp(data []byte, by Command) []byte {
 	at := -1
 	switch f {
 	case scenario:
@@ -39,12 +41,15 @@ func (f Format) Stamp(data []byte) []byte {
 	if at < 0 {
 		return data
 	}
-	return slices.Concat(data[:at], f.comment(Checksum(data)), data[at:])
+	return slices.Concat(data[:at], f.comment(Checksum(data), by), data[at:])
 }
 
 // comment returns the stamp of a checksum, or nil if the format has no stamps.
-func (f Format) comment(checksum string) []byte {
+func (f Format) comment(checksum string, by Command) []byte {
 	text := stampPrefix + checksum
+	if by != "" {
+		text += " (" + string(by) + ")"
+	}
 	switch f {
 	case scenario, patches, changes:
 		return []byte("# " + text + "\n")
@@ -60,12 +65,13 @@ func (f Format) comment(checksum string) []byte {
 	return nil
 }
 
-// readStamp reports whether data has a stamp, and whether it is unchanged since it was stamped.
-func (f Format) readStamp(data []byte) (stamped, unchanged bool) {
+// readStamp reports whether data has a stamp, whether it is unchanged since it was stamped, and the
+// command that the stamp names.
+func (f Format) readStamp(data []byte) (stamped, unchanged bool, by Command) {
 	found := stampPattern.FindSubmatch(data)
 	if found == nil {
-		return false, false
+		return false, false, ""
 	}
-	checksum := string(found[1])
-	return true, Checksum(bytes.Replace(data, f.comment(checksum), nil, 1)) == checksum
+	checksum, by := string(found[1]), Command(found[2])
+	return true, Checksum(bytes.Replace(data, f.comment(checksum, by), nil, 1)) == checksum, by
 }

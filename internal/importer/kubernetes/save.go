@@ -36,7 +36,7 @@ func (im *Import) Save(dir string) (paths []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	files := []staging.File{{Name: ScenarioFile, Data: text}}
+	files := []staging.File{{Name: ScenarioFile, Data: text, Command: staging.Import}}
 	if len(im.Jobs) > 0 {
 		files[0].Data = fmt.Appendf(text, "%s%s\n", traceNote, staging.Checksum(im.trace))
 		trace := staging.File{Name: TraceFile, Data: im.trace, Replaces: recordedTrace(dir)}

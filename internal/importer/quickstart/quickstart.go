@@ -224,13 +224,22 @@ func (s *Start) Simplifications() (list []string) {
 }
 
 // Save writes the scenario and a study of it, and returns their paths.
-func (s *Start) Save() ([]string, error) {
+func (s *Start) Save(by staging.Command) ([]string, error) {
 	data, err := s.source()
 	if err != nil {
 		return nil, err
 	}
-	err = staging.WriteFiles(s.dir, []staging.File{{Name: "scenario.yaml", Data: data}, {Name: "study.yaml", Data: study}})
+	err = staging.WriteFiles(s.dir, files(data, by))
 	return []string{filepath.Join(s.dir, "scenario.yaml"), filepath.Join(s.dir, "study.yaml")}, err
+}
+
+// CheckSave fails if Save would refuse to write.
+func (s *Start) CheckSave(by staging.Command) error {
+	return staging.CheckWrite(s.dir, files(nil, by)...)
+}
+
+func files(source []byte, by staging.Command) []staging.File {
+	return []staging.File{{Name: "scenario.yaml", Data: source, Command: by}, {Name: "study.yaml", Data: study}}
 }
 
 // Summary counts the nodes, GPUs, domains and jobs.

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -211,6 +212,9 @@ func Check(dir string, common *Manifest, labels []string) error {
 		if err := replaceable(filepath.Join(dir, name)); err != nil {
 			return err
 		}
+	}
+	if err := staging.CheckWrite(dir); err != nil {
+		return err
 	}
 	return checkComparable(dir, common, names)
 }

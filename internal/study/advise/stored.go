@@ -2,6 +2,7 @@ package advise
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -33,8 +34,18 @@ const (
 
 var schedulerFiles = []string{kueueFile, kubeSchedulerFile, volcanoFile, yunikornFile, slurmFile}
 
-// CheckOut fails before a search if Save could not write into a folder after it.
-func CheckOut(dir string) error { return staging.Check(dir, File, ScenarioFile) }
+// CheckOut fails before a search for a policy if Save might not be able to write into a folder after it.
+func CheckOut(dir, policy string) error {
+	files := []staging.File{{Name: File}, {Name: ScenarioFile, Command: staging.Advise}}
+	// A file's name begins with its scheduler: kube-scheduler and Kueue serve all other policies.
+	prefixes := map[string]string{"volcano": "volcano", "yunikorn": "yunikorn", "slurm": "slurm", "backfill": "slurm"}
+	for _, name := range schedulerFiles {
+		if strings.HasPrefix(name, cmp.Or(prefixes[policy], "ku")) {
+			files = append(files, staging.File{Name: name})
+		}
+	}
+	return staging.CheckWrite(dir, files...)
+}
 
 // Save writes the answer, the advised scenario and the scheduler's files into a folder, and returns
 // their names. It removes the unedited files of an earlier answer that no longer apply.
@@ -53,7 +64,7 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	files := []staging.File{{Name: File, Data: answer.Bytes()}, {Name: ScenarioFile, Data: source}}
+	files := []staging.File{{Name: File, Data: answer.Bytes()}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
 	var outdated []string
 	for _, name := range schedulerFiles {
 		if data := a.schedulerFile(name); data != nil {
