@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
@@ -33,13 +34,13 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 		return jobs
 	}
 	// Copies that were rotated into an almost empty stretch would compete with nothing.
-	submitted := mainArrivalsOf(jobs)
+	submitted := demand.MainArrivalsOf(jobs)
 	rot := newRotation(submitted, layers)
 	draws := evenDraws(jobs)
 	out := &joblist.List{}
 	var workBefore, workAfter float64
 	for i, j := range jobs.All() {
-		work := arrivingWork(j)
+		work := demand.ArrivingWork(j)
 		workBefore += work
 		// Layer k has the job if k + draw < factor, so a larger factor only adds jobs.
 		for layer := 0; float64(layer)+draws[i] < r.Scale.DemandOf(j.Tenant); layer++ {
@@ -56,9 +57,9 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 	}
 	r.limitPods(out)
 	r.assume("the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
-	if layers > 1 && submitted != arrivalsOf(jobs) {
+	if layers > 1 && submitted != demand.ArrivalsOf(jobs) {
 		r.assume("most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
-			file.Duration(submitted.first/1e9*1e9), file.Duration(submitted.last/1e9*1e9))
+			file.Duration(submitted.First/1e9*1e9), file.Duration(submitted.Last/1e9*1e9))
 	}
 	if layers > 2 {
 		r.warn("demand is more than doubled: copies of the same jobs are a weak guide to so much growth")
@@ -131,10 +132,10 @@ type rotation struct {
 var rotationUnits = []struct {
 	name  string
 	nanos int64
-}{{"weeks", weekNanos}, {"days", dayNanos}, {"hours", int64(time.Hour)}, {"minutes", int64(time.Minute)}, {"seconds", int64(time.Second)}}
+}{{"weeks", demand.Week}, {"days", demand.Day}, {"hours", int64(time.Hour)}, {"minutes", int64(time.Minute)}, {"seconds", int64(time.Second)}}
 
-func newRotation(a arrivals, layers int) *rotation {
-	rot := &rotation{first: a.first, period: min(a.period(), a.spanIn(weekNanos)), shifts: make([]int64, max(1, layers))}
+func newRotation(a demand.Arrivals, layers int) *rotation {
+	rot := &rotation{first: a.First, period: min(a.Period(), a.SpanIn(demand.Week)), shifts: make([]int64, max(1, layers))}
 	for _, unit := range rotationUnits {
 		units := rot.period / unit.nanos
 		if units < int64(max(2, layers)) {
@@ -161,7 +162,7 @@ func (rot *rotation) copyOf(j *workloads.Job, layer int) *workloads.Job {
 	}
 	submit := j.Submit
 	inPeriod := j.Submit >= rot.first && j.Submit-rot.first < rot.period
-	if arrives(j) && inPeriod {
+	if demand.Arrives(j) && inPeriod {
 		submit = rot.first + (j.Submit-rot.first+rot.shifts[layer])%rot.period
 	}
 	return movedCopy(j, fmt.Sprintf("%s~%d", j.ID, layer+1), submit)

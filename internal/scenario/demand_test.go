@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -64,7 +65,7 @@ workload:
   - {id: a, count: 48, submit: 300d, submitEvery: 1h, gpus: 8, duration: 1h}`)
 	perDay := map[int64]int{}
 	for _, j := range s.Config.Expanded().Jobs {
-		perDay[j.Submit/dayNanos]++
+		perDay[j.Submit/demand.Day]++
 	}
 	if got, want := fmt.Sprint(perDay), "map[0:2 300:48 301:48]"; got != want {
 		t.Errorf("jobs by day: %s, want %s", got, want)
@@ -119,7 +120,7 @@ events: [{at: 100d, do: deleteJob, job: b}]`)
 	for _, s := range []*Scenario{s, other} {
 		jobs, drawn := s.Config.Expanded().Jobs, 0
 		for _, j := range jobs {
-			if strings.HasPrefix(j.ID, "synthetic-") && j.Submit >= 30*dayNanos {
+			if strings.HasPrefix(j.ID, "synthetic-") && j.Submit >= 30*demand.Day {
 				drawn++
 			}
 			large := j.TotalGPUs() >= 16_000
@@ -153,7 +154,7 @@ func TestResampledDaysKeepWeekdayAndTimeOfDay(t *testing.T) {
 		if _, err := fmt.Sscanf(j.ID, "a-%d@%d", &source, &target); err != nil {
 			t.Fatal(j.ID, err)
 		}
-		if target != day || source%7 != day%7 || j.Submit != int64(day)*dayNanos+9*3600e9 {
+		if target != day || source%7 != day%7 || j.Submit != int64(day)*demand.Day+9*3600e9 {
 			t.Errorf("day %d has %s at %s", day, j.ID, file.Duration(j.Submit))
 		}
 	}

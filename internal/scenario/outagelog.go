@@ -11,12 +11,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 )
 
 const (
-	wholeDay      = int64(24 * time.Hour)
 	shortestBlock = file.Duration(time.Hour)
 )
 
@@ -69,9 +69,9 @@ func (r *resolver) logPeriod(given *file.Failures, log *outageLog) int64 {
 		}
 	}
 	if log.dated {
-		log.origin = first - first%wholeDay
+		log.origin = first - first%demand.Day
 	}
-	period := cmp.Or(int64(given.Period), (last-log.origin+wholeDay-1)/wholeDay*wholeDay)
+	period := cmp.Or(int64(given.Period), (last-log.origin+demand.Day-1)/demand.Day*demand.Day)
 	switch {
 	case given.Period != 0 && given.Period < shortestCycle:
 		r.fail(decode.At("failures", "period"), "%s: expected at least %s; a number without a unit is seconds", given.Period, shortestCycle)
@@ -158,7 +158,7 @@ func (r *resolver) copies(slots int) (copies [][]int32) {
 func (r *resolver) describeLog(given *file.Failures, log *outageLog, out *sim.OutageLog) {
 	const nodeDays = 1000
 	slots := len(out.Copies[0])
-	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(wholeDay))
+	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(demand.Day))
 	r.assume("%s has %s on %s in %s: %.2f per 1,000 node-days", given.Trace,
 		text.Count(len(out.Outages), "outage"), text.Count(slots, "node"), file.Duration(out.Period), rate)
 	if log.hasState {
@@ -195,7 +195,7 @@ func (r *resolver) alignOutages(log *outageLog, out *sim.OutageLog) {
 			time.Unix(0, log.origin).UTC().Format(time.DateOnly), file.Duration(out.Period), start.Format(time.DateOnly))
 	case end < last:
 		r.warn("no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", file.Duration(end), given.Trace)
-	case out.Begin >= wholeDay:
+	case out.Begin >= demand.Day:
 		r.warn("no node fails before %s, where %s begins", file.Duration(out.Begin), given.Trace)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -55,7 +56,7 @@ func (r *resolver) checkRecordedUse(jobs *joblist.List) {
 	type change struct{ time, gpus int64 }
 	var changes []change
 	for _, j := range jobs.All() {
-		if j.RecordedWait != 0 && arrives(j) {
+		if j.RecordedWait != 0 && demand.Arrives(j) {
 			if changes == nil {
 				changes = make([]change, 0, 2*jobs.Len())
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
@@ -16,10 +17,10 @@ import (
 // resampleDays fills each day of each tenant with the jobs of a day that the seed draws. Jobs that are
 // there from the start, and those of an incomplete last day, stay as they are.
 func (r *resolver) resampleDays(jobs *joblist.List) *joblist.List {
-	p, submitted := decode.At("workload", "resample"), arrivalsOf(jobs)
-	days := submitted.period() / dayNanos
+	p, submitted := decode.At("workload", "resample"), demand.ArrivalsOf(jobs)
+	days := submitted.Period() / demand.Day
 	if days < 2 {
-		r.fail(p, "the jobs are submitted within %s: expected two days or more to draw from", file.Duration(submitted.last-submitted.first))
+		r.fail(p, "the jobs are submitted within %s: expected two days or more to draw from", file.Duration(submitted.Last-submitted.First))
 		return jobs
 	}
 	// A day is replaced by one that is a multiple of step away.
@@ -42,8 +43,8 @@ func (r *resolver) resampleDays(jobs *joblist.List) *joblist.List {
 	}
 	out := &joblist.List{}
 	for _, j := range jobs.All() {
-		day := (j.Submit - submitted.first) / dayNanos
-		if !arrives(j) || day >= days {
+		day := (j.Submit - submitted.First) / demand.Day
+		if !demand.Arrives(j) || day >= days {
 			out.Append(j)
 			continue
 		}
@@ -52,7 +53,7 @@ func (r *resolver) resampleDays(jobs *joblist.List) *joblist.List {
 			draw(j.Tenant)
 		}
 		for _, target := range targets[tenantDay{j.Tenant, day}] {
-			out.Append(movedCopy(j, fmt.Sprintf("%s@%d", j.ID, target), j.Submit+(target-day)*dayNanos))
+			out.Append(movedCopy(j, fmt.Sprintf("%s@%d", j.ID, target), j.Submit+(target-day)*demand.Day))
 		}
 		if !r.within(p, limits.Jobs, int64(out.Len())) {
 			return jobs

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
@@ -121,7 +122,7 @@ func (r *resolver) assemble() {
 		r.carryEarlierCycles(jobs)
 	}
 	if r.File.Workload.Trace != nil && len(r.sources) > 1 {
-		r.checkLateAdditions(arrivalsOf(jobs))
+		r.checkLateAdditions(demand.ArrivalsOf(jobs))
 	}
 	for _, addition := range r.sources[1:] {
 		r.addJobs(jobs, addition)
@@ -132,14 +133,14 @@ func (r *resolver) assemble() {
 }
 
 // checkLateAdditions warns of added jobs that follow the log, since nothing then competes with them.
-func (r *resolver) checkLateAdditions(log arrivals) {
-	if log.period() == 0 {
+func (r *resolver) checkLateAdditions(log demand.Arrivals) {
+	if log.Period() == 0 {
 		return
 	}
 	late := 0
 	for _, addition := range r.sources[1:] {
 		for _, j := range addition.All() {
-			if j.Submit > log.first+log.period() {
+			if j.Submit > log.First+log.Period() {
 				late++
 			}
 		}
@@ -147,9 +148,9 @@ func (r *resolver) checkLateAdditions(log arrivals) {
 	if late == 0 {
 		return
 	}
-	r.out.LogEnd = log.last
+	r.out.LogEnd = log.Last
 	r.warn("%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
-		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.last/1e9*1e9))
+		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
 }
 
 func (r *resolver) addJobs(jobs, addition *joblist.List) {

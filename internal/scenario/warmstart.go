@@ -3,12 +3,12 @@ package scenario
 import (
 	"fmt"
 	"math"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
@@ -84,27 +84,27 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 			return // the workload says itself what is running
 		}
 	}
-	submitted := arrivalsOf(jobs)
-	period, own := submitted.period(), jobs.Len()
-	duration := meanDuration(jobs)
-	if period == 0 || IsBatch(float64(submitted.last-submitted.first), duration) {
+	submitted := demand.ArrivalsOf(jobs)
+	period, own := submitted.Period(), jobs.Len()
+	work := demand.WorkOf(demand.Arriving(jobs), submitted, float64(period))
+	if period == 0 || work.IsBatch() {
 		r.assume("no warm start: the jobs are submitted as one batch")
 		return
 	}
-	if duration > maxCycles*float64(period) {
+	if work.MeanDuration() > maxCycles*float64(period) {
 		r.assume("%s", notice.Guessed("an empty cluster at the start: the log is too short against its jobs to show what ran before"))
 		return
 	}
 	var ownWork, addedWork float64
 	for i := range own {
 		j := jobs.Job(i)
-		ownWork += arrivingWork(&j)
-		for cycle := int64(1); arrives(&j); cycle++ {
-			left, ok := leftAt(j, submitted.first+cycle*period)
+		ownWork += demand.ArrivingWork(&j)
+		for cycle := int64(1); demand.Arrives(&j); cycle++ {
+			left, ok := leftAt(j, submitted.First+cycle*period)
 			if !ok {
 				break
 			}
-			left.ID, left.Submit = fmt.Sprintf("%s~-%d", j.ID, cycle), submitted.first
+			left.ID, left.Submit = fmt.Sprintf("%s~-%d", j.ID, cycle), submitted.First
 			jobs.Append(&left)
 			addedWork += float64(float64(left.TotalGPUs()) * float64(left.Work()))
 			if !r.within(decode.At("workload", "start"), limits.Jobs, int64(jobs.Len())) {
@@ -126,25 +126,6 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 // consist almost wholly of repetitions of a few jobs.
 const maxCycles = 5
 
-// meanDuration returns the mean work of the jobs that arrive, in ns.
-func meanDuration(jobs *joblist.List) float64 {
-	var total, n float64
-	for _, j := range jobs.All() {
-		if arrives(j) {
-			total, n = total+float64(j.Work()), n+1
-		}
-	}
-	return total / max(1, n)
-}
-
-// IsBatch reports whether jobs are one batch rather than a demand that goes on: their submissions span
-// less than an hour, and less than half of their mean duration. Both are in ns.
-func IsBatch(span, meanDuration float64) bool { return span < min(float64(time.Hour), meanDuration/2) }
-
-// EmptyStartMatters is the share of the work that must lie after the last submission for an empty start
-// to get a warning. About as much is missing at the start.
-const EmptyStartMatters = 0.1
-
 // checkEmptyStart warns of a log that is short against its jobs. The earlier part of the log from which
 // a warm start comes counts towards its length. The jobs must be sorted.
 func (r *resolver) checkEmptyStart(jobs *joblist.List) {
@@ -153,28 +134,18 @@ func (r *resolver) checkEmptyStart(jobs *joblist.List) {
 	if repeats || r.File.Workload.Trace == nil || r.File.Cluster.Imported {
 		return
 	}
-	submitted := arrivalsOf(jobs)
-	period := submitted.period()
-	if period == 0 || IsBatch(float64(submitted.last-submitted.first), meanDuration(jobs)) {
+	if !r.warmedByLog && someTemplate(jobs, func(j *workloads.Job) bool { return j.Carried }) {
 		return
 	}
-	var work, late float64
-	for _, j := range jobs.All() {
-		if j.Carried && !r.warmedByLog {
-			return
-		}
-		if arrives(j) {
-			work += arrivingWork(j)
-			late += float64(float64(j.TotalGPUs()) * float64(max(0, j.Submit+j.Work()-submitted.first-period-r.earlierPart)))
-		}
-	}
+	submitted := demand.ArrivalsOf(jobs)
+	late := demand.WorkOf(demand.Arriving(jobs), submitted, float64(submitted.Period()+r.earlierPart)).LateShare()
 	switch {
-	case work == 0 || late < EmptyStartMatters*work:
+	case late < demand.EmptyStartMatters:
 	case r.warmedByLog:
 		r.warn("the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
-			"work, so that waits are too short; begin the window later, or with the log", file.Duration(r.earlierPart/1e9*1e9), 100*late/work)
+			"work, so that waits are too short; begin the window later, or with the log", file.Duration(r.earlierPart/1e9*1e9), 100*late)
 	default:
 		r.warn("the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
-			"before too, waits are too short; --set workload.start=warm adds them", 100*late/work)
+			"before too, waits are too short; --set workload.start=warm adds them", 100*late)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -22,32 +23,15 @@ type split struct {
 	first, heldOut int // jobs
 }
 
-// splitOf cuts at 60 % of the period or, if that leaves a part too few jobs, at 60 % of the jobs.
-// It returns false if the workload is too short for that, or is one batch.
+// splitOf returns false if the workload is too short to be cut, or is one batch.
 func splitOf(c *sim.Config) (split, bool) {
-	var submits []int64
-	var durations float64
-	for j := range c.NumJobs() {
-		job := c.Job(j)
-		if !job.Carried && scenario.IsMeasured(c, job.Submit) {
-			submits = append(submits, job.Submit)
-			durations += float64(job.Work())
-		}
+	jobs := scenario.MeasuredJobs(c)
+	p := demand.Cut(jobs, fewestJobs)
+	work := demand.WorkOf(slices.Values(jobs), demand.Arrivals{First: p.From, Last: p.To}, 0)
+	if min(p.First, p.HeldOut) < fewestJobs || p.Cut == p.To || work.IsBatch() {
+		return split{first: len(jobs)}, false
 	}
-	n := len(submits)
-	if n < 2*fewestJobs || scenario.IsBatch(float64(submits[n-1]-submits[0]), durations/float64(n)) {
-		return split{first: n}, false
-	}
-	s := split{from: submits[0], to: submits[n-1]}
-	for _, cut := range []int64{s.from + (s.to-s.from)/10*6, submits[n*6/10]} {
-		s.cut = cut
-		s.first, _ = slices.BinarySearch(submits, cut)
-		s.heldOut = n - s.first
-		if min(s.first, s.heldOut) >= fewestJobs && cut < s.to {
-			return s, true
-		}
-	}
-	return split{first: n}, false
+	return split{from: p.From, cut: p.Cut, to: p.To, first: p.First, heldOut: p.HeldOut}, true
 }
 
 // A part makes the scenario that one stage of the search runs.

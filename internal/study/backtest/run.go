@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -100,25 +100,10 @@ func hasRecordedWaits(c *sim.Config) bool {
 	return false
 }
 
-// cutOf returns the time, in ns, at 60 % of the span of the measured submissions. If that leaves a part
-// less than a tenth of the jobs, as one very old job does, it is at 60 % of the jobs.
+// cutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
 func cutOf(c *sim.Config) int64 {
-	var submits []int64
-	for j := range c.NumJobs() {
-		if job := c.Job(j); !job.Carried && scenario.IsMeasured(c, job.Submit) {
-			submits = append(submits, job.Submit)
-		}
-	}
-	n := len(submits)
-	if n == 0 {
-		return 0
-	}
-	cut := submits[0] + (submits[n-1]-submits[0])/10*6
-	before, _ := slices.BinarySearch(submits, cut)
-	if 10*min(before, n-before) < n {
-		return submits[n*6/10]
-	}
-	return cut
+	jobs := scenario.MeasuredJobs(c)
+	return demand.Cut(jobs, (len(jobs)+9)/10).Cut
 }
 
 // A variant is the scenario with or without the proposed quotas.

@@ -183,7 +183,7 @@ func flats(metric string, curve []Point) []Flat {
 // warn adds caveats on changing demand and on seeds without effect.
 func (s *search) warn(f *PolicyResult) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
-	if !s.q.JobsVary && !first.Seeds[0].demand.equals(last.Seeds[0].demand) {
+	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
 		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())
 	}
 	if len(first.Seeds) > 1 && !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -28,7 +28,8 @@ type Seed struct {
 	Metrics     report.Values `json:"metrics"`
 	Undone      Undone        `json:"undone"`
 
-	demand   demand
+	demand   demand.Offered
+	end      int64  // of the run, in ns
 	each     []bool // whether each target holds
 	neverFit []int  // positions of the jobs that never fit, ascending
 	cutShort bool   // a target was met only by a window that is cut short
@@ -58,15 +59,6 @@ type Split struct {
 	AllocatedIdle float64 `json:"held_idle"`
 	Blocked       float64 `json:"free_unusable"` // the blocked_* accounts
 	Free          float64 `json:"free"`          // no demand
-}
-
-// demand is the work that the jobs request.
-type demand struct {
-	jobs        int
-	work        uint128.Uint128 // milli-GPU x ns
-	first, last int64
-	instants    int
-	until, end  int64 // of the run; until is 0 if it has none
 }
 
 type task struct {
@@ -147,7 +139,10 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, error) {
 	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
-		Metrics: pick(values, q.metrics()), demand: d, OfferedLoad: d.load(r), replays: 1 + len(outcome.Replays)}
+		Metrics: pick(values, q.metrics()), demand: d, end: r.End, replays: 1 + len(outcome.Replays)}
+	if load, ok := d.Load(usableGPUs(r), r.Config.Until); ok {
+		out.OfferedLoad = &load
+	}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
 	out.measureUndone(r)
 	out.partial = partialGangsOf(outcome)
@@ -180,49 +175,13 @@ func windowCutShort(r *sim.Result, metrics report.Values) bool {
 }
 
 // demandOf sums the requests of the jobs submitted up to a time, except carried ones.
-func demandOf(r *sim.Result, to int64) demand {
-	d := demand{last: -1, until: r.Config.Until, end: r.End}
+func demandOf(r *sim.Result, to int64) (d demand.Offered) {
 	for _, row := range r.Rows() { // in the order of submission
-		if row.Carried || row.State == sim.Future || row.Submit > to {
-			continue
+		if !row.Carried && row.State != sim.Future && row.Submit <= to {
+			d.Add(demand.Job{Submit: row.Submit, Duration: row.Work, GPUs: row.GPUs})
 		}
-		if d.jobs == 0 {
-			d.first = row.Submit
-		}
-		if row.Submit != d.last {
-			d.instants++
-		}
-		d.jobs++
-		d.last = row.Submit
-		d.work.AddProduct(uint64(row.GPUs), uint64(row.Work))
 	}
 	return d
-}
-
-// equals reports whether two runs had the same jobs.
-func (d demand) equals(other demand) bool {
-	d.until, d.end = other.until, other.end
-	return d == other
-}
-
-// window spans the arrivals plus one mean gap, up to `until`. It is undefined if all jobs arrive at once.
-func (d *demand) window() (ns float64, ok bool) {
-	n := float64(d.instants)
-	ns = float64(d.last-d.first) * n / (n - 1)
-	if d.until > 0 {
-		ns = min(ns, float64(d.until-d.first))
-	}
-	return ns, d.instants > 1
-}
-
-// load is the offered work divided by the capacity in the window.
-func (d *demand) load(r *sim.Result) *float64 {
-	window, ok := d.window()
-	capacity := usableGPUs(r)
-	if !ok || capacity == 0 {
-		return nil
-	}
-	return new(d.work.Float64() / float64(capacity*window))
 }
 
 // splitOf sums the accounts whose metrics begin with a prefix.

@@ -1,67 +1,45 @@
 package size
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/workloads"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // A log ends, and so does any queue in it. These figures tell whether the cluster could keep up if the
 // demand went on.
 type steadyState struct {
-	// load is the work of the jobs that can run over the capacity, while jobs arrive. It is 0 for a batch.
-	load float64
-	// spill is the share of the work that is left when the arrivals end, even if no job waits. About as
-	// much is missing at the start of a run on an empty cluster. It is 0 if jobs are carried.
-	spill float64
-	// sustained is false if about two jobs or fewer hold the work. They are events, and show no rate.
+	load      float64 // of the jobs that can run; 0 for a batch
+	lateShare float64 // 0 if jobs are carried, since the cluster then does not start empty
 	sustained bool
-	late      lateLoad
+	late      demand.LateLoad
 }
 
-// fewestSustaining is the least effective number of jobs, (Σ work)² / Σ work², of a sustained load.
-const fewestSustaining = 2.9
-
-func steadyStateOf(r *sim.Result, d *demand) (s steadyState) {
-	window, ok := d.window()
-	capacity := usableGPUs(r)
-	if !ok || capacity == 0 {
-		return s
-	}
-	var work, squares, spilled, services, durations, jobs float64
-	var arrivals []arrival
+// steadyStateOf measures those of the offered jobs that can run, up to their time limits.
+func steadyStateOf(r *sim.Result, offered *demand.Offered) steadyState {
+	var jobs []demand.Job
 	warm := false
 	for j, row := range r.Rows() {
 		warm = warm || row.Carried
-		if row.Carried || row.State == sim.Future || row.Submit > d.last || row.NeverFits || row.Abandoned {
+		if row.Carried || row.State == sim.Future || row.Submit > offered.Last || row.NeverFits || row.Abandoned {
 			continue
 		}
-		gpus, duration := float64(row.GPUs), row.Work
-		if limit := r.Config.Template(j).TimeLimit; limit > 0 {
-			duration = min(duration, limit)
-		}
-		arrivals = append(arrivals, arrival{row.Submit, duration, gpus})
-		left := window - float64(row.Submit-d.first)
-		if duration >= workloads.MaxTime {
-			services += float64(gpus * max(0, left))
-			continue
-		}
-		own := float64(gpus * float64(duration))
-		work, squares = work+own, squares+float64(own*own)
-		spilled += float64(gpus * max(0, float64(duration)-left))
-		durations, jobs = durations+float64(duration), jobs+1
+		limit := cmp.Or(r.Config.Template(j).TimeLimit, row.Work)
+		jobs = append(jobs, demand.Job{Submit: row.Submit, Duration: min(row.Work, limit), GPUs: row.GPUs})
 	}
-	if work == 0 || scenario.IsBatch(float64(d.last-d.first), durations/jobs) {
-		return s
+	work := demand.WorkOf(slices.Values(jobs), offered.Arrivals, offered.Window(r.Config.Until))
+	load := work.SteadyLoad(usableGPUs(r))
+	if load == 0 {
+		return steadyState{}
 	}
-	s.load = (work + services) / float64(capacity*window)
-	s.sustained = work*work/squares >= fewestSustaining
-	s.late = lateLoadOf(r, arrivals)
+	between := func(from, to int64) float64 { return capacityBetween(r, from, to) }
+	s := steadyState{load: load, sustained: work.IsSustained(), late: demand.LateLoadOf(jobs, r.Config.Cluster.Capacity()[topology.GPU], between)}
 	if !warm {
-		s.spill = spilled / work
+		s.lateShare = work.LateShare()
 	}
 	return s
 }
@@ -90,12 +68,12 @@ func (f *PolicyResult) overloadSentences() []string {
 }
 
 func (f *PolicyResult) emptyStartSentences() []string {
-	spill := f.decisive().median(func(s *Seed) float64 { return s.steady.spill })
-	if spill < scenario.EmptyStartMatters {
+	late := f.decisive().median(func(s *Seed) float64 { return s.steady.lateShare })
+	if late < demand.EmptyStartMatters {
 		return nil
 	}
 	return []string{fmt.Sprintf("The cluster starts empty, and the log is short against its jobs: %.0f%% of their work lies after "+
-		"the last submission. If such jobs ran before too, the answer is too optimistic; --set workload.start=warm adds them.", 100*spill)}
+		"the last submission. If such jobs ran before too, the answer is too optimistic; --set workload.start=warm adds them.", 100*late)}
 }
 
 // decisive returns the answer or, without one, the last value.

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -41,7 +42,7 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	}
 	first, last := c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
 	mean := work / float64(max(1, end-first))
-	if scenario.IsBatch(float64(last-first), float64(end-first)) {
+	if demand.IsBatch(float64(last-first), float64(end-first)) {
 		mean = 0 // a batch may wait as long as the targets allow
 	}
 	perNode := capacity / float64(len(c.Cluster.Nodes))

@@ -160,12 +160,12 @@ func (a *Answer) title(f *PolicyResult) string {
 	if a.Scenario != "" {
 		parts = append([]string{a.Scenario}, parts...)
 	}
-	d := &f.Curve[0].Seeds[0].demand
-	demand := text.Count(d.jobs, "job")
-	if window, ok := d.window(); ok {
-		demand += " in " + tableprint.Duration(min(window, float64(d.end-d.first))/1e9)
+	seed := &f.Curve[0].Seeds[0]
+	jobs := text.Count(seed.demand.Jobs, "job")
+	if seed.demand.Instants > 1 {
+		jobs += " in " + tableprint.Duration(seed.demand.Window(seed.end)/1e9)
 	}
-	parts = append(parts, demand)
+	parts = append(parts, jobs)
 	if a.Version != "" {
 		parts = append(parts, "gangplan "+a.Version)
 	}
