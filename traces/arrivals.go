@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
@@ -27,11 +28,11 @@ func (r *reading) setArrivals() error {
 	if m := arrivalModel.FindStringSubmatch(r.Arrivals); m != nil {
 		rate, _ := strconv.ParseFloat(cmp.Or(m[2], "60"), 64)
 		if m[1] == "" {
-			r.assume("arrivals are synthetic, not from the trace: all jobs at time 0")
+			r.trace.assumptions.Add(notice.Assumption(notice.SyntheticArrivals, "arrivals are synthetic, not from the trace: all jobs at time 0").Weighing(notice.MayChange))
 			return nil
 		} else if rate >= 0.001 {
 			r.arrivals = arrivals{poisson: m[1] == "poisson", gap: 3600 / rate}
-			r.assume("arrivals are synthetic, not from the trace: %s, %g jobs an hour, in row order", m[1], rate)
+			r.trace.assumptions.Add(notice.Assumption(notice.SyntheticArrivals, "arrivals are synthetic, not from the trace: %s, %g jobs an hour, in row order", m[1], rate).Weighing(notice.MayChange))
 			return nil
 		}
 	}

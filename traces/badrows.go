@@ -34,6 +34,6 @@ func (r *reading) badRow(err error) error {
 func (r *reading) noteBadRows() {
 	if r.firstBadRow != nil {
 		rows := text.Count(int(r.trace.Skipped[string(badRow)]), "bad row")
-		r.warn("%s", notice.KindNotImported.Sentence(rows+" of "+text.Number(float64(r.trace.Rows), 0)+", first "+r.firstBadRow.Error()))
+		r.trace.warnings.Add(notice.KindNotImported.Note("bad-rows", "%s", rows+" of "+text.Number(float64(r.trace.Rows), 0)+", first "+r.firstBadRow.Error()))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -281,7 +282,7 @@ func (r *reading) warnUnused(expected []string) {
 		names = append(names, quoteName(name)+hint)
 	}
 	if len(names) > 0 {
-		r.warn("columns that are not used: %s", text.Few(names, maxListed))
+		r.trace.warnings.Add(notice.Warning("unused-columns", "columns that are not used: %s", text.Few(names, maxListed)).Weighing(notice.Background))
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 func (r *reading) conclude(src *tableread.Source) error {
 	t := r.trace
 	if r.table != nil {
-		t.Warnings = append(r.table.Warnings, t.Warnings...)
+		t.warnings = notice.Join(r.table.Warnings, t.warnings)
 		for reason, n := range r.table.Filler {
 			t.Rows, t.Skipped[reason] = t.Rows+n, n
 		}
@@ -31,27 +31,27 @@ func (r *reading) conclude(src *tableread.Source) error {
 	}
 	r.noteBadRows()
 	if s := r.leftOut(badRow, jobStep, furtherAttempt, furtherPart, "empty row", "repeated header"); s != "" {
-		r.warn("%s", s)
+		r.warn(notice.JobsLeftOut, "%s", s)
 	}
 	for _, s := range t.Suspicious {
 		if !slices.Contains([]string{noRunTime, overLimit, veryLong, repeatedRow}, s.Reason) {
-			r.warn("%s", s)
+			r.warn("suspicious-rows", "%s", s)
 		}
 	}
 	if len(r.unknownModels) > 0 {
-		r.warn("jobs with unknown models (%s) do not communicate; the models are %s",
+		r.warn("unknown-models", "jobs with unknown models (%s) do not communicate; the models are %s",
 			text.Few(r.unknownModels, 5), strings.Join(r.ModelNames, ", "))
 	}
 	if r.unsorted > 0 {
-		r.warn("%d of %d rows come after a row submitted later, by up to %s: jobs were sorted by submission",
-			r.unsorted, r.jobs, span(r.mostBack))
+		r.trace.warnings.Add(notice.Warning("unsorted-rows", "%d of %d rows come after a row submitted later, by up to %s: jobs were sorted by submission",
+			r.unsorted, r.jobs, span(r.mostBack)).Weighing(notice.Background))
 	}
 	if r.cpuJobs > 0 && r.format != nil && r.format.columns != "" {
-		r.warn("%d of %d jobs have no GPUs, but take CPUs and count in the waits: gpuJobsOnly "+
+		r.warn("cpu-jobs", "%d of %d jobs have no GPUs, but take CPUs and count in the waits: gpuJobsOnly "+
 			"(--gpu-jobs-only) leaves them out", r.cpuJobs, r.jobs)
 	}
 	if r.splitByNodeSize {
-		r.assume("jobs with constraints and only a total of GPUs have pods of %d", cmp.Or(r.NodeGPUs, workloads.DefaultNodeGPUs))
+		r.assume(notice.SplitByNodeSize, "jobs with constraints and only a total of GPUs have pods of %d", cmp.Or(r.NodeGPUs, workloads.DefaultNodeGPUs))
 	}
 	for _, f := range []role{roleWait, roleRequested} {
 		if r.unitless[f] { // checkUnits says that it was not used
@@ -59,7 +59,7 @@ func (r *reading) conclude(src *tableread.Source) error {
 		}
 	}
 	if len(r.renamed) > 0 {
-		r.assume("columns: %s", strings.Join(r.renamed, ", "))
+		r.assume("column-names", "columns: %s", strings.Join(r.renamed, ", "))
 	}
 	r.concludeClocks()
 	return r.checkUnits()
@@ -84,7 +84,7 @@ func (r *reading) leftOut(except ...skip) string {
 // plain numbers without a unit. No range of values tells minutes from seconds.
 func (r *reading) checkUnits() error {
 	if r.fractional && !r.notSerial && !r.unitless[roleSubmit] && r.latest-r.earliest < minute && !r.own && r.Columns == nil {
-		r.warn("the submissions may be seconds or a spreadsheet's dates, which count days: for dates use %s",
+		r.warn("serial-dates", "the submissions may be seconds or a spreadsheet's dates, which count days: for dates use %s",
 			r.remap(roleSubmit, "days"))
 	}
 	var names []string
@@ -96,7 +96,7 @@ func (r *reading) checkUnits() error {
 		}
 		name, unit := r.header[r.roles[f].column], "_seconds"
 		if f > roleDuration {
-			r.warn("column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, r.likelyUnit(f, name)))
+			r.warn("column-without-unit", "column %s states no unit and was not used: name it, as in %s", quoteName(name), r.remap(f, r.likelyUnit(f, name)))
 			continue
 		}
 		if f < roleDuration && r.unitless[roleSubmit] && !r.notSerial {
@@ -133,15 +133,15 @@ func (r *reading) concludeClocks() {
 	case r.Arrivals != "" || r.own:
 		return
 	case r.timesOfDay && r.latest < day:
-		r.warn("%s", notice.Guessed("all jobs are submitted on one day, since their times have no date: "+
+		r.trace.warnings.Add(notice.KindGuessed.Note("times-without-date", "all jobs are submitted on one day, since their times have no date: "+
 			"a column named Date gives it"))
 	case r.clocks == zoneless:
-		r.assume("dates are UTC, without clock changes (see timezone)")
+		r.assume("dates-in-utc", "dates are UTC, without clock changes (see timezone)")
 	case r.clocks == unix:
-		r.assume("times are Unix times, counted from the first submission, %s",
+		r.assume(notice.UnixTimes, "times are Unix times, counted from the first submission, %s",
 			time.Unix(0, r.earliest).UTC().Format(time.RFC3339))
 	case r.clocks == relative|unix:
-		r.warn("some times look like Unix times and others count from 0: check the earliest rows")
+		r.trace.warnings.Add(notice.Warning("mixed-clocks", "some times look like Unix times and others count from 0: check the earliest rows").Weighing(notice.StopsAnswer))
 	}
 	if r.clocks != 0 && r.clocks&relative == 0 {
 		r.trace.Origin = r.earliest

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
@@ -146,7 +147,7 @@ func (r *reading) pick(name string) (err error) {
 			r.trace.Format = r.table.Kind
 		}
 		if f.assumes != "" {
-			r.assume("%s", f.assumes)
+			r.trace.assumptions.Add(notice.Assumption("log-format", "%s", f.assumes).Weighing(notice.MayChange))
 		}
 		if r.Location == nil && f.zone != "" {
 			r.Location, err = time.LoadLocation(f.zone)

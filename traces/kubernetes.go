@@ -35,24 +35,24 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 	}
 	var jobs []job
 	if len(d.Workloads) > 0 {
-		list, warnings, err := d.Jobs(nil)
+		list, _, err := d.Jobs(nil)
 		if err != nil {
 			return objectError(err)
 		}
-		jobs, t.Warnings = list, append(t.Warnings, warnings...)
+		jobs = list
 	} else {
 		m, err := d.Manifests(kube.ManifestOptions{Duration: r.Duration})
 		if err != nil {
 			return objectError(err)
 		}
-		jobs, t.Budgets, t.Warnings = m.Jobs, m.Budgets, append(t.Warnings, m.Warnings...)
+		jobs, t.Budgets = m.Jobs, m.Budgets
 	}
 	if err := limits.Jobs.Check(int64(len(jobs))); err != nil {
 		return src.Errorf(0, 0, "", "the objects make %v", err)
 	}
-	t.Warnings = append(t.Warnings, ignoredWarnings(d)...)
+	t.warnings = notice.Join(t.warnings, d.TypedNotes(), ignoredWarnings(d))
 	if len(jobs) == 0 {
-		why := append([]string{"expected objects that make pods, or the output of `kubectl get workloads`"}, t.Warnings...)
+		why := append([]string{"expected objects that make pods, or the output of `kubectl get workloads`"}, t.warnings.Strings()...)
 		return src.Errorf(1, 1, "", "no jobs in the trace: %s", strings.Join(why, "; "))
 	}
 	t.Format, t.Rows = kubernetesFormat, int64(len(jobs))
@@ -63,16 +63,16 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 }
 
 // ignoredWarnings returns warnings for unmodelled fields and ignored kinds.
-func ignoredWarnings(d *kube.Dump) (warnings []string) {
+func ignoredWarnings(d *kube.Dump) (warnings notice.List) {
 	for _, what := range d.NotModelled() {
-		warnings = append(warnings, notice.NotModelled("%s", what))
+		warnings = append(warnings, notice.KindNotModelled.Note("kubernetes-objects", "%s", what))
 	}
 	var kinds []string
 	for _, k := range d.Ignored {
 		kinds = append(kinds, fmt.Sprintf("%d %s", k.Count, k.Name))
 	}
 	if len(kinds) > 0 {
-		warnings = append(warnings, "objects that make no pods were left out: "+strings.Join(kinds, ", "))
+		warnings = append(warnings, notice.Warning("objects-without-pods", "objects that make no pods were left out: %s", strings.Join(kinds, ", ")).Weighing(notice.Background))
 	}
 	return warnings
 }

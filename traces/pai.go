@@ -43,8 +43,8 @@ func refusePAITable(r *reading) error {
 
 // readPAIInstances reads the run time of each attempt of each pod.
 func readPAIInstances(r *reading) error {
-	r.warn("%s", notice.Guessed("no job has a GPU, since PAI's instance table has no requests: "+
-		"simulate pai_task_table.csv instead"))
+	r.trace.warnings.Add(notice.KindGuessed.Note("no-gpu-requests", "no job has a GPU, since PAI's instance table has no requests: "+
+		"simulate pai_task_table.csv instead").Weighing(notice.StopsAnswer))
 	width := len(r.table.Header)
 	err := r.mapRows(append(r.table.Header[:width:width], "gpus"), func(e *entry) error {
 		r.cells = append(r.cells[:width:width], "0")

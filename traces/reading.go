@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
@@ -58,12 +59,12 @@ const (
 	furtherPart    skip = "further part of a job"
 )
 
-func (r *reading) warn(format string, args ...any) {
-	r.trace.Warnings = append(r.trace.Warnings, fmt.Sprintf(format, args...))
+func (r *reading) warn(code notice.Code, format string, args ...any) {
+	r.trace.warnings.Add(notice.Warning(code, format, args...))
 }
 
-func (r *reading) assume(format string, args ...any) {
-	r.trace.Assumptions = append(r.trace.Assumptions, fmt.Sprintf(format, args...))
+func (r *reading) assume(code notice.Code, format string, args ...any) {
+	r.trace.assumptions.Add(notice.Assumption(code, format, args...))
 }
 
 // fail records an error unless the row has one.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
@@ -82,19 +83,19 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 	}
 	r.unsorted = 0 // sacct promises no order
 	if s.summed > 0 {
-		r.assume("a requeued job runs once, for the sum of its attempts")
+		r.assume("requeued-jobs-run-once", "a requeued job runs once, for the sum of its attempts")
 	}
 	if s.preemptions > 0 {
-		r.assume("a preempted job reruns from the beginning, so its work leaves out %s", text.Count(s.preemptions, "preempted attempt"))
+		r.assume("preempted-attempts", "a preempted job reruns from the beginning, so its work leaves out %s", text.Count(s.preemptions, "preempted attempt"))
 	}
 	s.noteOptions()
 	s.noteRunning()
 	if len(s.gpuTypes) > 1 {
-		r.warn("jobs ran on several GPU types (%s), but may run on any in the simulation",
+		r.warn("several-gpu-types", "jobs ran on several GPU types (%s), but may run on any in the simulation",
 			text.Few(slices.Sorted(maps.Keys(s.gpuTypes)), maxListed))
 	}
 	if r.cpuJobs == r.jobs {
-		r.warn("Slurm records GPUs only if AccountingStorageTRES has gres/gpu")
+		r.trace.warnings.Add(notice.Warning("gpus-not-recorded", "Slurm records GPUs only if AccountingStorageTRES has gres/gpu").Weighing(notice.StopsAnswer))
 	}
 	return err
 }

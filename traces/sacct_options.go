@@ -150,7 +150,7 @@ func (s *sacct) previousSingleton(j *job) string {
 // noteOptions says what the SubmitLines and the holds of the log leave open.
 func (s *sacct) noteOptions() {
 	if s.heldAsRecorded > 0 {
-		s.warn("%s", notice.Guessed("the log does not show what held %s: under every policy a hold ends at its recorded "+
+		s.trace.warnings.Add(notice.KindGuessed.Note("guessed-holds", "the log does not show what held %s: under every policy a hold ends at its recorded "+
 			"Eligible time", text.Count(s.heldAsRecorded, "job")))
 	}
 	var options []string
@@ -158,6 +158,6 @@ func (s *sacct) noteOptions() {
 		options = append(options, name+" ("+text.Count(s.unmodelled[name], "record")+")")
 	}
 	if options != nil {
-		s.warn("%s", notice.NotModelled("job options of Slurm: %s", text.Few(options, maxListed)))
+		s.trace.warnings.Add(notice.KindNotModelled.Note("slurm-job-options", "job options of Slurm: %s", text.Few(options, maxListed)))
 	}
 }

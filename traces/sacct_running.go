@@ -50,6 +50,6 @@ func (s *sacct) noteRunning() {
 	if share >= notableRunningShare {
 		what := fmt.Sprintf("%s that still ran when the log was taken, with %.0f %% of its GPU-hours, so load and waits are too low",
 			text.Count(len(s.running.byKey), "job"), 100*share)
-		s.warn("%s", notice.KindNotImported.Sentence(what))
+		s.trace.warnings.Add(notice.KindNotImported.Note("running-jobs-left-out", "%s", what))
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -92,7 +93,12 @@ type Trace struct {
 
 	// FirstRuns has, by Job.Row, the ns for which an interrupted job ran from its first start; sacct only.
 	FirstRuns map[int64]int64
+
+	assumptions, warnings notice.List
 }
+
+// TypedNotes returns Assumptions and Warnings as they were read, with their codes and weights.
+func (t *Trace) TypedNotes() (assumptions, warnings notice.List) { return t.assumptions, t.warnings }
 
 // Suspicion counts the rows that were read as jobs despite one oddity.
 type Suspicion struct {
@@ -200,6 +206,7 @@ func (r *reading) scan(in io.Reader, name, format string, each func(*job)) (*Tra
 	if err != nil {
 		return nil, exported(err)
 	}
+	r.trace.Assumptions, r.trace.Warnings = r.trace.assumptions.Strings(), r.trace.warnings.Strings()
 	return r.trace, nil
 }
 

@@ -128,7 +128,7 @@ func (a *allocator) takeSlices(s *workloads.PodSet, mig slurm.MIG) {
 		s.Request[topology.GPU], s.Extended = 0, map[string]int64{name: count}
 		return
 	}
-	a.assume("%s", notice.Guessed("no node has MIG slices of %s, so their jobs take that part of any GPU", mig.Profile))
+	a.out.Assumptions.Add(notice.KindGuessed.Note("mig-as-share", "no node has MIG slices of %s, so their jobs take that part of any GPU", mig.Profile))
 	s.Request[topology.GPU] = partOfGPUs(count * mig.Milli())
 }
 
@@ -153,7 +153,7 @@ func (a *allocator) findShards(jobs *joblist.List) {
 		}
 	}
 	if len(nodes) > 1 && someTemplate(jobs, func(j *workloads.Job) bool { return j.Slurm.Shards > 0 }) {
-		a.assume("%s", notice.NotModelled("gres/shard of several sizes: jobs with shards run only on the nodes with %d for each GPU", a.shardsPerGPU))
+		a.out.Assumptions.Add(notice.KindNotModelled.Note("shard-sizes", "gres/shard of several sizes: jobs with shards run only on the nodes with %d for each GPU", a.shardsPerGPU))
 	}
 }
 
@@ -266,18 +266,18 @@ func (a *allocator) note() {
 	unknown, several := text.Few(sortedKeys(a.unknownTypes), maxListed), len(a.jobNodes.Models) > 1
 	switch {
 	case len(a.unknownTypes) > 0 && several:
-		a.assume("%s", notice.NotModelled("GPU types that no node has as its gpuModel (%s): their jobs run on any GPU", unknown))
+		a.out.Assumptions.Add(notice.KindNotModelled.Note("unknown-gpu-types", "GPU types that no node has as its gpuModel (%s): their jobs run on any GPU", unknown))
 	case len(a.unknownTypes) > 0 && len(a.types) > 1:
-		a.warn("jobs ran on several GPU types (%s), but may run on any in the simulation", text.Few(sortedKeys(a.types), maxListed))
+		a.warn("several-gpu-types", "jobs ran on several GPU types (%s), but may run on any in the simulation", text.Few(sortedKeys(a.types), maxListed))
 	case len(a.types) == 0 && several && a.out.TraceFormat == "sacct":
-		a.warn("the log names no GPU types, so its jobs may run on any of %s: Slurm records a type only if AccountingStorageTRES lists it",
+		a.warn("no-gpu-types", "the log names no GPU types, so its jobs may run on any of %s: Slurm records a type only if AccountingStorageTRES lists it",
 			text.Few(a.jobNodes.Models, maxListed))
 	}
 	if a.shardJobs > 0 && a.shardsPerGPU == 0 {
-		a.assume("%s", notice.NotModelled("gres/shard of %s, which take no GPU: no node has the label %s", text.Count(a.shardJobs, "job"), shardsLabel))
+		a.out.Assumptions.Add(notice.KindNotModelled.Note("shards-without-nodes", "gres/shard of %s, which take no GPU: no node has the label %s", text.Count(a.shardJobs, "job"), shardsLabel))
 	}
 	if a.uneven > 0 {
-		a.assume("%s with uneven pods, in proportion to the largest nodes, since too few nodes hold an even share", text.Count(a.uneven, "job"))
+		a.assume("uneven-pods", "%s with uneven pods, in proportion to the largest nodes, since too few nodes hold an even share", text.Count(a.uneven, "job"))
 	}
 }
 

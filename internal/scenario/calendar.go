@@ -66,7 +66,7 @@ func (r *resolver) owner(p decode.Path, e *file.Event) sim.Owner {
 			tenants = append(tenants, job.Tenant)
 		}
 	}
-	r.warn("no job has the tenant %s, so the nodes that are reserved for it stay idle%s", decode.Quote(e.Tenant), text.Hint(e.Tenant, tenants))
+	r.warn("reserved-for-nobody", "no job has the tenant %s, so the nodes that are reserved for it stay idle%s", decode.Quote(e.Tenant), text.Hint(e.Tenant, tenants))
 	return sim.Owner{Tenant: e.Tenant}
 }
 
@@ -115,11 +115,11 @@ func (r *resolver) assumeOfEvents(events []file.Event) {
 		return e.Domain != "" || e.Nodes != "" && !strings.HasSuffix(e.Nodes, "*") || e.Node != "" && e.Every != 0
 	}
 	if r.Scale.Cluster > 1 && slices.ContainsFunc(events, namesNodes) {
-		r.warn("events that name nodes or domains apply to those alone, and not to the copies that scale.cluster adds; " +
+		r.warn("events-skip-copies", "events that name nodes or domains apply to those alone, and not to the copies that scale.cluster adds; "+
 			"a selector or nodes with * includes them")
 	}
 	if has("add", "retire") && !has("setQuota") {
-		r.assume("quota does not follow deliveries and retirements, so a policy that admits by quota alone may admit " +
+		r.caveat("quota-ignores-deliveries", "quota does not follow deliveries and retirements, so a policy that admits by quota alone may admit "+
 			"more than the nodes hold; setQuota events change it")
 	}
 }

@@ -22,7 +22,7 @@ func (r *resolver) checkCheckpoint(p decode.Path, c *file.Checkpoint) bool {
 	case r.Failures == nil:
 		r.fail(p.To("interval"), "optimal: expected failures in the scenario, from whose rate the interval follows")
 	default:
-		r.assume("optimal checkpoint intervals follow from the mean rate of failures on the fewest nodes that hold each job")
+		r.assume("optimal-checkpoints", "optimal checkpoint intervals follow from the mean rate of failures on the fewest nodes that hold each job")
 		return true
 	}
 	return false

@@ -198,7 +198,7 @@ func (r *resolver) syntheticPath(levels []string, field string) decode.Path {
 }
 
 func (r *resolver) assumeNodes() {
-	r.assume("nodes without CPU or memory: %d CPU and %d GiB per GPU",
+	r.assume("default-node-resources", "nodes without CPU or memory: %d CPU and %d GiB per GPU",
 		topology.DefaultCPUPerGPU/topology.Milli, topology.DefaultMemoryPerGPU/topology.GiB)
 }
 

@@ -28,5 +28,5 @@ func (r *resolver) resolveCorrection() {
 		return
 	}
 	r.out.Correction = c
-	r.assume("waits are as simulated; in a backtest under %s, the recorded mean wait was %.2f times the simulated one", c.Policy, all.Mean)
+	r.caveat("uncorrected-waits", "waits are as simulated; in a backtest under %s, the recorded mean wait was %.2f times the simulated one", c.Policy, all.Mean)
 }

@@ -56,13 +56,13 @@ func (r *resolver) scaleDemand(jobs *joblist.List) *joblist.List {
 		return jobs
 	}
 	r.limitPods(out)
-	r.assume("the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
+	r.assume("scaled-demand", "the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
 	if layers > 1 && submitted != demand.ArrivalsOf(jobs) {
-		r.assume("most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
+		r.assume("rotation-period", "most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
 			file.Duration(submitted.First/1e9*1e9), file.Duration(submitted.Last/1e9*1e9))
 	}
 	if layers > 2 {
-		r.warn("demand is more than doubled: copies of the same jobs are a weak guide to so much growth")
+		r.warn("demand-more-than-doubled", "demand is more than doubled: copies of the same jobs are a weak guide to so much growth")
 	}
 	out.Sort()
 	return out

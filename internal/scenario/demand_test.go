@@ -51,7 +51,7 @@ func TestDemandAndWarmStart(t *testing.T) {
 		if got := submissions(s); got != c.want {
 			t.Errorf("%s\n got %s\nwant %s", c.fields, got, c.want)
 		}
-		if assumed := strings.Join(s.Assumptions, "\n"); !strings.Contains(assumed, c.assumed) {
+		if assumed := strings.Join(s.Assumptions.Strings(), "\n"); !strings.Contains(assumed, c.assumed) {
 			t.Errorf("%s\nno assumption says %q:\n%s", c.fields, c.assumed, assumed)
 		}
 	}

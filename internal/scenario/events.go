@@ -139,7 +139,7 @@ func (r *resolver) checkSkipped(list []sim.Action, calendar []sim.CalendarEntry)
 		}
 	}
 	if skipped != nil {
-		r.warn("%s skipped, because the node is in that state already (%s); write an outage as down with for, "+
+		r.warn("skipped-events", "%s skipped, because the node is in that state already (%s); write an outage as down with for, "+
 			"which may overlap others or be 0", text.CountOf(len(skipped), "event is", "events are"), text.Few(skipped, 3))
 	}
 }

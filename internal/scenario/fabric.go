@@ -46,10 +46,10 @@ func (r *resolver) resolveFabric() {
 		r.fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
 	}
 	if hosts := profile.DomainHosts; hosts > 1 && !compiled.Joined() {
-		r.assume("fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
+		r.caveat("no-nvlink-domains", "fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
 	}
 	if profile.Estimates != "" {
-		r.assume("fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
+		r.caveat("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
 	}
 }
 

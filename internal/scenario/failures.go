@@ -75,7 +75,7 @@ func (r *resolver) failureRate(p decode.Path, given *file.FailureRate, level int
 	}
 	first, last := r.cluster.DomainsAt(level)
 	if given.Crews > 0 && given.Crews < last-first {
-		r.assume("repairs wait for one of %s, so the outages of a node change with the size of the cluster", text.Count(int(given.Crews), "crew"))
+		r.assume("repair-crews", "repairs wait for one of %s, so the outages of a node change with the size of the cluster", text.Count(int(given.Crews), "crew"))
 	}
 	return sim.FailureRate{Level: level, Crews: given.Crews,
 		Uptime: r.distribution(p.To("uptimeDistribution"), given.UptimeDistribution, given.MeanUptime),
@@ -114,15 +114,15 @@ func (r *resolver) finishFailures(log *outageLog) {
 		r.alignOutages(log, c.Failures.Log)
 	}
 	if r.File.Workload.Trace != nil {
-		r.assume("the log's run times count as work, so failures that they already contain are counted twice")
+		r.caveat("failures-counted-twice", "the log's run times count as work, so failures that they already contain are counted twice")
 	}
 	if len(c.Failures.Rates) > 0 {
 		r.limitOutages()
-		r.assume("failures at a rate are independent, but real failures cluster: more nodes are down at once, " +
+		r.caveat("independent-failures", "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
 			"and more spares are needed; failures.trace replays a log")
 	}
 	if c.Failures.IsRandom() {
-		r.assume("the failures are random, and a seed is one draw of them; several replays or seeds show the spread")
+		r.caveat("random-failures", "the failures are random, and a seed is one draw of them; several replays or seeds show the spread")
 	}
 	var unsaved, instant bool
 	for job := range c.DistinctTemplates() {
@@ -130,10 +130,10 @@ func (r *resolver) finishFailures(log *outageLog) {
 		instant = instant || job.Startup == 0 || job.Startup < 0 && c.Timing.Start == sim.StartUp{}
 	}
 	if unsaved {
-		r.assume("a job without a checkpoint loses all its progress when a node fails; workload.rules can set one")
+		r.caveat("no-checkpoints", "a job without a checkpoint loses all its progress when a node fails; workload.rules can set one")
 	}
 	if instant {
-		r.assume("a job without a start-up time restarts at once after a failure; its startup or timing.start sets one")
+		r.caveat("instant-restart", "a job without a start-up time restarts at once after a failure; its startup or timing.start sets one")
 	}
 }
 
@@ -157,7 +157,7 @@ func (r *resolver) checkFrozenCapacity() {
 	c := r.out.Config
 	changes := c.Failures != nil || len(c.Calendar) > 0 || slices.ContainsFunc(c.Actions, changesCapacity)
 	if changes && c.Until == 0 && c.Window.Kind == sim.WindowFixed && c.Window.To > 0 {
-		r.warn("if the jobs end before window.to, the nodes keep their last state until then; set until to simulate the whole window")
+		r.warn("frozen-capacity", "if the jobs end before window.to, the nodes keep their last state until then; set until to simulate the whole window")
 	}
 }
 

@@ -120,7 +120,7 @@ func TestWhatFailuresAndEventsSay(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if said := strings.Join(slices.Concat(s.Warnings, s.Assumptions), "\n"); !strings.Contains(said, want) {
+		if said := strings.Join(slices.Concat(s.Warnings, s.Assumptions).Strings(), "\n"); !strings.Contains(said, want) {
 			t.Errorf("%s says\n%s\nwant %s", fields, said, want)
 		}
 	}

@@ -36,7 +36,7 @@ func (r *resolver) resolveFlavors() {
 			Tolerations:  r.tolerations(p.To("tolerations"), f.Tolerations),
 			TopologyName: f.TopologyName, TopologyLabels: f.TopologyLabels}
 		if !slices.ContainsFunc(r.cluster.Nodes, func(n topology.Node) bool { return out.Has(&n) }) {
-			r.warn("flavor %s has no nodes: jobs admitted with it are never bound", f.Name)
+			r.warn("flavor-without-nodes", "flavor %s has no nodes: jobs admitted with it are never bound", f.Name)
 		}
 		r.out.Config.Flavors = append(r.out.Config.Flavors, out)
 	}

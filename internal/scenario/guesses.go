@@ -25,11 +25,11 @@ func (r *resolver) noteGuesses(jobs *joblist.List) {
 		}
 	}
 	if len(names) > 0 {
-		r.assume("%s", notice.Guessed("%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
+		r.out.Assumptions.Add(notice.KindGuessed.Note("guessed-durations", "%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
 			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
 	} else if r.File.Cluster.Imported && r.File.Workload.Synthetic != nil && len(r.sources) == 1 {
-		r.assume("%s", notice.Guessed("100 %% of the GPU-hours: the jobs are synthetic"))
+		r.out.Assumptions.Add(notice.KindGuessed.Note("synthetic-workload", "100 %% of the GPU-hours: the jobs are synthetic").Weighing(notice.StopsAnswer))
 	} else if r.File.Cluster.Imported {
-		r.assume("0 %% of the GPU-hours rest on a guessed duration")
+		r.assume("no-guessed-durations", "0 %% of the GPU-hours rest on a guessed duration")
 	}
 }

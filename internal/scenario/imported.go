@@ -30,7 +30,7 @@ func (c *jobChecker) localQueueOf(j *workloads.Job) string {
 		if !c.queues[OutsideKueue] {
 			c.queues[OutsideKueue] = true
 			c.r.out.Config.Queues = append(c.r.out.Config.Queues, quota.Queue{Name: OutsideKueue, Groups: []quota.Group{}})
-			c.r.warn("jobs that name no queue, such as %s, run outside Kueue and need no quota", c.jobs.Job(c.first).ID)
+			c.r.warn("outside-kueue", "jobs that name no queue, such as %s, run outside Kueue and need no quota", c.jobs.Job(c.first).ID)
 		}
 		return OutsideKueue
 	}

@@ -105,7 +105,7 @@ func (c *jobChecker) applyQueueLabel(j *workloads.Job) {
 	if name := podsets.LabelledQueue(j); c.queues[name] || c.r.Queues == nil {
 		j.Queue = name
 	} else if name != "" {
-		c.r.assume("%s", notice.NotModelled("the queue %s that pods name: the scenario lacks it", decode.Quote(name)))
+		c.r.out.Assumptions.Add(notice.KindNotModelled.Note("missing-labelled-queue", "the queue %s that pods name: the scenario lacks it", decode.Quote(name)))
 	}
 }
 
@@ -125,7 +125,7 @@ func (c *jobChecker) nameLevels(j *workloads.Job) (problem string) {
 			return true
 		case builtIn:
 		case c.r.File.Cluster.Imported:
-			c.r.assume("%s", notice.NotModelled("pod affinity and spreading by %s, which is no level of the cluster", *level))
+			c.r.out.Assumptions.Add(notice.KindNotModelled.Note("affinity-without-level", "pod affinity and spreading by %s, which is no level of the cluster", *level))
 		case problem == "":
 			problem = unknownLevel(*level, cluster)
 		}
@@ -166,7 +166,7 @@ func (c *jobChecker) checkSet(s *workloads.PodSet) (field, problem string) {
 		return "topology", problem
 	}
 	if s.Role != nil && !s.Role.IsTask() && s.BarrierPods() < s.Count {
-		c.r.assume("a job that has its minimum of ready pods runs at full speed")
+		c.r.assume("minimum-pods-full-speed", "a job that has its minimum of ready pods runs at full speed")
 	}
 	c.checkAccelerators(s)
 	for _, m := range s.Models {
@@ -201,9 +201,9 @@ func (c *jobChecker) checkAccelerators(s *workloads.PodSet) {
 			continue
 		case slices.ContainsFunc(c.r.cluster.Nodes, counts):
 		case accelerator.MatchString(name):
-			c.r.warn("%s is in no GPU-hours: to count it, give its nodes gpus and gpuShares: {%[1]s: 1}", name)
+			c.r.out.Warnings.Add(notice.Warning("uncounted-accelerator", "%s is in no GPU-hours: to count it, give its nodes gpus and gpuShares: {%[1]s: 1}", name).Weighing(notice.StopsAnswer))
 		case isPart:
-			c.r.warn("%s is in no GPU-hours: to count it, give its nodes gpus, and its pods a fraction in gpusPerPod", name)
+			c.r.out.Warnings.Add(notice.Warning("uncounted-accelerator", "%s is in no GPU-hours: to count it, give its nodes gpus, and its pods a fraction in gpusPerPod", name).Weighing(notice.StopsAnswer))
 		}
 		c.ignored["resource "+name] = true
 	}
@@ -244,15 +244,15 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 // warn reports input that is valid but probably unintended.
 func (c *jobChecker) warn() {
 	if len(c.unknownQueues) > 0 {
-		c.r.warn("jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, maxListed), file.DefaultQueue)
+		c.r.warn("queues-pooled", "jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, maxListed), file.DefaultQueue)
 	}
 	if len(c.unusedQueues) > 0 {
-		c.r.warn("%s", notice.Guessed("jobs without a queue go to the first, %s, although their tenant has a queue of its name (%s): "+
+		c.r.out.Warnings.Add(notice.KindGuessed.Note("first-queue-by-default", "jobs without a queue go to the first, %s, although their tenant has a queue of its name (%s): "+
 			"give the jobs a queue, or map a trace's column to both, as in columns: {queue: team, tenant: team}",
 			c.r.out.Config.Queues[0].Name, text.Few(c.unusedQueues, maxListed)))
 	}
 	if len(c.unknownModels) > 0 {
-		c.r.warn("jobs request GPU models that no node has: %s", text.Few(c.unknownModels, maxListed))
+		c.r.warn("unknown-gpu-models", "jobs request GPU models that no node has: %s", text.Few(c.unknownModels, maxListed))
 	}
 }
 

@@ -190,7 +190,7 @@ func (r *resolver) shapedSets(p decode.Path, j *file.Job) []workloads.PodSet {
 	if field := setField(&j.Pods, false); field != "" {
 		r.fail(p.To(field), "expected pods and gpusPerPod beside it, in place of gpus")
 	}
-	r.assume("job shapes from GPU totals: pods of %d", r.nodeGPUs())
+	r.assume("shapes-from-totals", "job shapes from GPU totals: pods of %d", r.nodeGPUs())
 	r.shapedPodGPUs = r.nodeGPUs()
 	r.assumePods()
 	sets := workloads.Shape(*j.GPUs, r.nodeGPUs(), workloads.PerGPU())

@@ -111,7 +111,7 @@ func (r *resolver) scaleCompute(m *file.Model, own, base *workloads.ModelProfile
 	case own.Compute == 0:
 		own.Compute, own.GPU = scale(6*float64(own.Parameters)/estimateFLOPs, tokensPerGPU(own)), estimateGPU
 		if m.Communication == 0 {
-			r.assume("models without compute reach 40%% of the GPU's peak FLOP/s")
+			r.caveat("estimated-compute", "models without compute reach 40%% of the GPU's peak FLOP/s")
 		}
 	case base.Layout == nil || base.Layout.Tokens == 0:
 	case m.Tokens == 0 && m.MicroBatches == 0 && m.Parameters == 0:

@@ -35,7 +35,7 @@ func (r *resolver) assignModels(jobs *joblist.List) {
 		return true
 	})
 	if n > 0 {
-		r.assume("models of %d jobs are drawn at random by job size", n)
+		r.caveat("drawn-models", "models of %d jobs are drawn at random by job size", n)
 	}
 }
 
@@ -94,7 +94,7 @@ func (r *resolver) onGPU(j *workloads.Job) {
 		r.models[key] = on
 		r.models[modelOn{on, key.gpu}] = on
 		if scaled && r.out.Config.Fabric != nil {
-			r.assume("compute times from other GPU types are scaled by peak FLOP/s")
+			r.assume("scaled-compute", "compute times from other GPU types are scaled by peak FLOP/s")
 		}
 	}
 	j.Model = r.models[key]
@@ -142,7 +142,7 @@ func (r *resolver) checkReplicas(jobs *joblist.List) {
 	}
 	if count > 0 {
 		j := jobs.Job(first)
-		r.warn("%d jobs have fewer GPUs than one copy of their model: the first is %s, %s on %d of %d GPUs",
+		r.warn("jobs-below-one-replica", "%d jobs have fewer GPUs than one copy of their model: the first is %s, %s on %d of %d GPUs",
 			count, j.ID, j.Model.Name, j.TotalGPUs()/topology.Milli, j.Model.Parts())
 	}
 }
@@ -152,12 +152,12 @@ func (r *resolver) noteDegrees(j *workloads.Job) {
 	switch m := j.Model; {
 	case m == nil:
 	case j.TotalGPUs() == 0:
-		r.assume("jobs without GPUs do not use the fabric, whatever their model")
+		r.assume("cpu-jobs-skip-fabric", "jobs without GPUs do not use the fabric, whatever their model")
 	case m.Layout != nil:
 		if _, exact := training.DegreesOf(m, max(1, j.TotalGPUs()/topology.Milli)); !exact {
-			r.assume("degrees of parallelism are lowered where they do not divide a job's GPUs")
+			r.assume("lowered-degrees", "degrees of parallelism are lowered where they do not divide a job's GPUs")
 		}
 	case m.Parts() > 1:
-		r.assume("models without layers and hidden send no tensor or pipeline traffic")
+		r.caveat("no-traffic-within-replica", "models without layers and hidden send no tensor or pipeline traffic")
 	}
 }

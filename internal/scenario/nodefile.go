@@ -29,10 +29,10 @@ func (r *resolver) nodesFrom(from *file.NodesFrom) nodeList {
 			return
 		}
 		for _, w := range f.warnings {
-			r.warn("%s: %s", from.File, w)
+			r.out.Warnings.Add(w.About(from.File))
 		}
 		if len(f.withoutGPUs) > 0 {
-			r.warn("%s", notice.Guessed("no GPUs for %d of %s in %s, whose cell is empty (%s)",
+			r.out.Warnings.Add(notice.KindGuessed.Note("nodes-without-gpus", "no GPUs for %d of %s in %s, whose cell is empty (%s)",
 				len(f.withoutGPUs), text.Count(len(f.Nodes), "row"), from.File, text.Few(f.withoutGPUs, 3)))
 		}
 		list = r.listedNodes(f.Nodes, firstNonNil(f.declared, f.Levels), func(entry int, field, msg string) {
@@ -45,7 +45,7 @@ func (r *resolver) nodesFrom(from *file.NodesFrom) nodeList {
 type nodeFile struct {
 	file.Cluster       // its Nodes and Levels
 	lines        []int // of each node
-	warnings     []string
+	warnings     notice.List
 	withoutGPUs  []string // names in the rows whose count of GPUs is empty, and has no default
 
 	name     string
@@ -126,7 +126,7 @@ func (f *nodeFile) readTable(src *tableread.Source) (err error) {
 		}
 		n := f.entry(cells)
 		if len(f.Nodes) > 0 && tableread.IsTotal(n.Name) && (n.GPUs >= sum || n.GPUs == f.gpus) {
-			f.warn("line %d is a row of totals: left out", f.table.Line())
+			f.warn("row-of-totals", "line %d is a row of totals: left out", f.table.Line())
 		} else if err := f.add(n); err != nil {
 			return err
 		} else if at := slices.Index(f.header, "gpus"); at >= 0 && cells[at] == "" && f.gpus == 0 {

@@ -1,11 +1,11 @@
 package scenario
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
@@ -44,8 +44,8 @@ func scoreNodeHeader(cells []string) (n int) {
 	return n
 }
 
-func (f *nodeFile) warn(format string, args ...any) {
-	f.warnings = append(f.warnings, fmt.Sprintf(format, args...))
+func (f *nodeFile) warn(code notice.Code, format string, args ...any) {
+	f.warnings.Add(notice.Warning(code, format, args...))
 }
 
 // missingColumn returns a required column that the header lacks, or "".
@@ -70,7 +70,7 @@ func (f *nodeFile) applyAliases() {
 			case f.foreign:
 				f.header[i], f.units[i] = a.column, a.unit
 			default:
-				f.warn("column %s was read as a topology level: if it is none, name it %s", decode.Quote(f.header[i]), a.column)
+				f.warn("column-as-level", "column %s was read as a topology level: if it is none, name it %s", decode.Quote(f.header[i]), a.column)
 			}
 		}
 	}
@@ -83,7 +83,7 @@ func (f *nodeFile) checkLevels() {
 		return
 	}
 	if f.foreign && len(levels) > 0 {
-		f.warn("the columns %q were read as topology levels, highest first: remove those that are none", levels)
+		f.warn("column-as-level", "the columns %q were read as topology levels, highest first: remove those that are none", levels)
 	}
 	distinct := func(a, b string) int {
 		seen := map[[2]string]bool{}
@@ -95,7 +95,7 @@ func (f *nodeFile) checkLevels() {
 	for i := 1; i < len(levels); i++ {
 		upper, lower := levels[i-1], levels[i]
 		if n := distinct(upper, upper); distinct(lower, lower) < n && distinct(upper, lower) == n {
-			f.warn("level %s is below %s, but seems to contain it: put the highest column first, or set cluster.levels",
+			f.warn("order-of-levels", "level %s is below %s, but seems to contain it: put the highest column first, or set cluster.levels",
 				decode.Quote(lower), decode.Quote(upper))
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
@@ -25,7 +26,7 @@ type outageLog struct {
 	dated    bool // the times are ns from 1970
 	zoned    bool // and they say their offset from UTC
 	hasState bool
-	warnings []string
+	warnings notice.List
 
 	origin int64 // the time of the rows at which sim.OutageLog begins
 

@@ -31,10 +31,10 @@ func (r *resolver) readOutages(given *file.Failures) (log *outageLog) {
 		return nil
 	}
 	for _, warning := range log.warnings {
-		r.warn("%s: %s", given.Trace, warning)
+		r.out.Warnings.Add(warning.About(given.Trace))
 	}
 	if len(log.rows) == 0 {
-		r.warn("%s has no outage, so no node fails", given.Trace)
+		r.warn("no-outages", "%s has no outage, so no node fails", given.Trace)
 		return nil
 	}
 	out := &sim.OutageLog{Period: r.logPeriod(given, log), Repeat: given.Repeat, Block: int64(given.Resample)}
@@ -78,10 +78,10 @@ func (r *resolver) logPeriod(given *file.Failures, log *outageLog) int64 {
 	case first-log.origin >= period:
 		r.fail(decode.At("failures", "period"), "%s: the first outage begins later, at %s", given.Period, file.Duration(first-log.origin))
 	case last-log.origin > period:
-		r.warn("%s goes on for longer than failures.period, %s: the rest is left out", given.Trace, given.Period)
+		r.warn("outages-cut-at-period", "%s goes on for longer than failures.period, %s: the rest is left out", given.Trace, given.Period)
 	}
 	if open > 0 {
-		r.warn("%s has %s without an end, taken to last until the log ends after %s", given.Trace, text.Count(open, "outage"), file.Duration(period))
+		r.warn("open-outages", "%s has %s without an end, taken to last until the log ends after %s", given.Trace, text.Count(open, "outage"), file.Duration(period))
 	}
 	return period
 }
@@ -114,14 +114,14 @@ func (r *resolver) assignSlots(given *file.Failures, log *outageLog) (slotOf map
 		r.fail(decode.At("failures", "traceNodes"), "the log would cover %v", limits.Nodes.Exceeded())
 		return nil, 0
 	case given.TraceNodes == 0:
-		r.warn("%s", notice.Guessed("%s covers %s, of which %d fail; failures.traceNodes gives the number",
+		r.out.Warnings.Add(notice.KindGuessed.Note("outage-log-nodes", "%s covers %s, of which %d fail; failures.traceNodes gives the number",
 			given.Trace, text.Count(slots, "node"), named))
 	}
 	if firstFree > 0 && len(foreign) > 0 {
-		r.warn("%s names %s that the cluster lacks (%s); they fail only as spares or in a larger cluster",
+		r.warn("outages-of-other-nodes", "%s names %s that the cluster lacks (%s); they fail only as spares or in a larger cluster",
 			given.Trace, text.Count(len(foreign), "node"), text.Few(foreign, 3))
 	} else if len(foreign) > 0 {
-		r.assume("no node of %s is in the cluster, so its nodes are spread over the cluster's regardless of racks", given.Trace)
+		r.assume("outages-spread", "no node of %s is in the cluster, so its nodes are spread over the cluster's regardless of racks", given.Trace)
 	}
 	for _, slot := range slotOf {
 		slots = max(slots, int(slot)+1)
@@ -159,16 +159,16 @@ func (r *resolver) describeLog(given *file.Failures, log *outageLog, out *sim.Ou
 	const nodeDays = 1000
 	slots := len(out.Copies[0])
 	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(demand.Day))
-	r.assume("%s has %s on %s in %s: %.2f per 1,000 node-days", given.Trace,
+	r.assume("outage-rate", "%s has %s on %s in %s: %.2f per 1,000 node-days", given.Trace,
 		text.Count(len(out.Outages), "outage"), text.Count(slots, "node"), file.Duration(out.Period), rate)
 	if log.hasState {
-		r.assume("every event of %s counts as a failure that ends the node's pods, drains too", given.Trace)
+		r.caveat("drains-as-failures", "every event of %s counts as a failure that ends the node's pods, drains too", given.Trace)
 	}
 	if len(out.Copies) > 1 {
-		r.assume("the nodes beyond the %d of %s repeat its outages at other times, independently of each other", slots, given.Trace)
+		r.assume("outages-repeated", "the nodes beyond the %d of %s repeat its outages at other times, independently of each other", slots, given.Trace)
 	}
 	if given.Resample != 0 {
-		r.assume("resampling keeps the bursts of failures that are shorter than %s, and breaks up longer ones", given.Resample)
+		r.assume("outages-resampled", "resampling keeps the bursts of failures that are shorter than %s, and breaks up longer ones", given.Resample)
 	}
 }
 
@@ -194,9 +194,9 @@ func (r *resolver) alignOutages(log *outageLog, out *sim.OutageLog) {
 		r.fail(decode.At("failures", "trace"), "the log begins on %s and covers %s, which is outside the run from %s: set failures.start, repeat or resample",
 			time.Unix(0, log.origin).UTC().Format(time.DateOnly), file.Duration(out.Period), start.Format(time.DateOnly))
 	case end < last:
-		r.warn("no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", file.Duration(end), given.Trace)
+		r.warn("outage-log-ends-early", "no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", file.Duration(end), given.Trace)
 	case out.Begin >= demand.Day:
-		r.warn("no node fails before %s, where %s begins", file.Duration(out.Begin), given.Trace)
+		r.warn("outage-log-begins-late", "no node fails before %s, where %s begins", file.Duration(out.Begin), given.Trace)
 	}
 }
 

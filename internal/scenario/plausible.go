@@ -27,7 +27,7 @@ func (r *resolver) checkSmallNodes(jobs *joblist.List) {
 	}
 	for i := 0; small > 0 && i < jobs.Len(); i++ {
 		if sets := jobs.Template(i).PodSets; len(sets) > 0 && sets[0].Request[topology.GPU] == size {
-			r.warn("%s", notice.Guessed("jobs that give only a total of GPUs have pods of %d, which do not fit %d of the %s: "+
+			r.out.Warnings.Add(notice.KindGuessed.Note("pods-exceed-nodes", "jobs that give only a total of GPUs have pods of %d, which do not fit %d of the %s: "+
 				"give the jobs their pods, or set workload.gang.gpusPerPod for a trace",
 				r.shapedPodGPUs, small, text.Count(len(r.cluster.Nodes), "node")))
 			return
@@ -79,7 +79,7 @@ func (r *resolver) checkRecordedUse(jobs *joblist.List) {
 	}
 	share := float64(above) / float64(max(1, changes[len(changes)-1].time-changes[0].time))
 	if share > toleratedTime {
-		r.warn("the log's recorded starts need more than the cluster's %d GPUs for %.0f %% of the time, and up to %d: "+
+		r.warn("log-exceeds-cluster", "the log's recorded starts need more than the cluster's %d GPUs for %.0f %% of the time, and up to %d: "+
 			"its recorded waits come from a larger cluster, or are wrong", capacity/topology.Milli, 100*share, peak/topology.Milli)
 	}
 }

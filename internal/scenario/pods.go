@@ -2,9 +2,8 @@ package scenario
 
 import (
 	"cmp"
-	"fmt"
-	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -63,13 +62,13 @@ func (r *resolver) shape(jobs *joblist.List) {
 	}
 	switch {
 	case shaped > 0:
-		r.assume("job shapes from GPU totals: pods of %d", c.size)
+		r.assume("shapes-from-totals", "job shapes from GPU totals: pods of %d", c.size)
 		r.shapedPodGPUs = c.size
 		if c.defaulted {
 			r.assumePods()
 		}
 	case r.File.Workload.Gang != nil && jobs.Len() > 0:
-		r.warn("workload.gang changes nothing: every job in the trace has a shape")
+		r.remark("unused-gang", "workload.gang changes nothing: every job in the trace has a shape")
 	}
 }
 
@@ -114,18 +113,17 @@ func defaultRequests(gpus int64) topology.Resources {
 
 // assumePods records the default requests as an assumption, and warns if nodes offer less.
 func (r *resolver) assumePods() {
-	s := fmt.Sprintf("pods without CPU or memory: %d CPU and %d GiB per GPU, %d CPU and %d GiB without GPUs",
-		workloads.PodCPUPerGPU/topology.Milli, workloads.PodMemoryPerGPU/topology.GiB,
-		workloads.CPUPodCPU/topology.Milli, workloads.CPUPodMemory/topology.GiB)
-	if slices.Contains(r.out.Assumptions, s) {
+	if r.out.Assumptions.Has(notice.DefaultRequests) {
 		return
 	}
-	r.assume("%s", s)
+	r.assume(notice.DefaultRequests, "pods without CPU or memory: %d CPU and %d GiB per GPU, %d CPU and %d GiB without GPUs",
+		workloads.PodCPUPerGPU/topology.Milli, workloads.PodMemoryPerGPU/topology.GiB,
+		workloads.CPUPodCPU/topology.Milli, workloads.CPUPodMemory/topology.GiB)
 	for i := range r.jobNodes.Nodes {
 		have := &r.jobNodes.Nodes[i].Allocatable
 		need := defaultRequests(have[topology.GPU])
 		if have[topology.GPU] > 0 && (have[topology.CPU] < need[topology.CPU] || have[topology.Memory] < need[topology.Memory]) {
-			r.warn("node %s offers less CPU or memory per GPU than pods request by default: it cannot use all its GPUs unless pods set their requests",
+			r.warn("nodes-below-default-requests", "node %s offers less CPU or memory per GPU than pods request by default: it cannot use all its GPUs unless pods set their requests",
 				r.jobNodes.Nodes[i].Name)
 			return
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -53,9 +54,9 @@ func (s *Scenario) everyPolicy() []PolicyChoice {
 }
 
 // policyNotes says what each chosen policy ignores or assumes.
-func (s *Scenario) policyNotes() (notes []string) {
+func (s *Scenario) policyNotes() (notes notice.List) {
 	for _, c := range s.Policies {
-		notes = append(notes, c.Declaration.Notes(c.Label, c.Params, s.Config)...)
+		notes = append(notes, c.Declaration.TypedNotes(c.Label, c.Params, s.Config)...)
 	}
 	return notes
 }

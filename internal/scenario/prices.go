@@ -23,7 +23,7 @@ func (r *resolver) resolvePrices() {
 		if price := given[model]; price < 0 || price > highestPrice {
 			r.fail(decode.At("prices", "gpuHour", model), "%g: expected a price from 0 to %g", price, highestPrice)
 		} else if model != otherModels && !slices.Contains(models, model) {
-			r.warn("the price of %s is not used: the GPU models of the cluster are %s%s",
+			r.remark("unused-price", "the price of %s is not used: the GPU models of the cluster are %s%s",
 				decode.Quote(model), strings.Join(models, ", "), text.Hint(model, models))
 		}
 	}

@@ -3,6 +3,7 @@ package scenario
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -89,13 +90,9 @@ func (r *resolver) resolveQuota(p decode.Path, given *file.Quota) (nominal quota
 	return nominal, covers
 }
 
-func wholeClusterQuota(queue string) string {
-	return "queue " + queue + ": the quota is all GPUs, CPU and memory of the cluster"
-}
-
 // wholeCluster returns a queue whose quota is the cluster's capacity.
 func (r *resolver) wholeCluster(name string) quota.Queue {
-	r.assume("%s", wholeClusterQuota(name))
+	r.assume(notice.WholeClusterQuota, "queue %s: the quota is all GPUs, CPU and memory of the cluster", name)
 	q := quota.Queue{Name: name, Nominal: quota.Amounts(r.cluster.Capacity())}
 	var units int64 // slices of a GPU each take one unit of quota
 	for i := range r.cluster.Nodes {

@@ -40,10 +40,10 @@ func (r *resolver) scaleQuotas() {
 	if !r.scalesQuotas() || factor == 1 {
 		return
 	}
-	r.assume(quotasFollow)
+	r.assume("quotas-follow-cluster", quotasFollow)
 	for _, p := range r.out.Policies {
 		if statesAmount.MatchString(p.Params["queues"]) {
-			r.warn("scale.quotas does not change the amounts in the parameter queues of %s: set them for the new size", p.Label)
+			r.warn("policy-quotas-fixed", "scale.quotas does not change the amounts in the parameter queues of %s: set them for the new size", p.Label)
 		}
 	}
 	for i := range c.Queues {
@@ -69,7 +69,7 @@ func (r *resolver) scaledLimits(given *file.SlurmLimits) slurmsite.Limits {
 	if factor == 1 || given.GrpTRES == (file.SlurmTRES{}) {
 		return limits
 	}
-	r.assume(quotasFollow)
+	r.assume("quotas-follow-cluster", quotasFollow)
 	group := &limits[slurmsite.Group]
 	scale := func(amount *int64, resource int) {
 		if *amount != slurmsite.Unlimited {

@@ -17,18 +17,18 @@ func (r *resolver) resolveReference() {
 	switch {
 	case r.Fabric == nil:
 		if r.Reference != nil {
-			r.warn("reference has no effect without fabric")
+			r.remark("unused-reference", "reference has no effect without fabric")
 		}
 	case r.Reference != nil:
 		r.compileReference(r.OfReference(), r.Reference.Cluster)
-		r.assume("durations hold on the reference fabric, %s", r.Reference.Fabric.Profile)
+		r.assume("reference-fabric", "durations hold on the reference fabric, %s", r.Reference.Fabric.Profile)
 	case base == nil:
 	case base.Fabric == nil:
-		r.warn("the base scenario has no fabric, so a well-placed job takes its duration on any: " +
+		r.warn("base-without-fabric", "the base scenario has no fabric, so a well-placed job takes its duration on any: "+
 			"set fabric or reference.fabric there to compare networks")
 	default:
 		r.compileReference(new(*base), nil)
-		r.assume("durations hold on the base scenario's fabric, %s", base.Fabric.Profile)
+		r.assume("reference-fabric", "durations hold on the base scenario's fabric, %s", base.Fabric.Profile)
 	}
 }
 
@@ -56,7 +56,7 @@ func (r *resolver) compileReference(f *file.File, cluster *file.Cluster) {
 		r.reference.Levels, r.reference.Nodes = sub.cluster.Levels, sub.cluster.Nodes
 		r.out.Inputs = append(r.out.Inputs, sub.out.Inputs...)
 	} else if p := compiled.Profile(); r.Reference != nil && p.Name != customProfile && compiled.Joined() != (p.DomainHosts > 1) {
-		r.warn("the reference fabric %s has other NVLink domains than the cluster: set reference.cluster", p.Name)
+		r.warn("reference-nvlink-domains", "the reference fabric %s has other NVLink domains than the cluster: set reference.cluster", p.Name)
 	}
 }
 
@@ -90,10 +90,10 @@ func (r *resolver) applyReference(jobs *joblist.List) {
 		}
 	}
 	if oversized > 0 {
-		r.warn("%d jobs do not fit the reference cluster: their durations hold on the scenario's own fabric", oversized)
+		r.warn("jobs-exceed-reference", "%d jobs do not fit the reference cluster: their durations hold on the scenario's own fabric", oversized)
 	}
 	if !modelled {
-		r.warn("no job has a model, so the fabric changes nothing: set workload.models")
+		r.warn("fabric-without-models", "no job has a model, so the fabric changes nothing: set workload.models")
 	}
 }
 
@@ -108,6 +108,6 @@ func (r *resolver) noteOwnReference(jobs *joblist.List) {
 		modelled = modelled || j.Model != nil
 	}
 	if modelled && (listed == nil || slices.ContainsFunc(listed, func(j file.Job) bool { return j.Steps == 0 })) {
-		r.assume("durations hold on this fabric, whatever its speed; reference.fabric names another")
+		r.caveat("own-fabric-is-reference", "durations hold on this fabric, whatever its speed; reference.fabric names another")
 	}
 }

@@ -64,7 +64,7 @@ func (r *resolver) resampleDays(jobs *joblist.List) *joblist.List {
 		return jobs
 	}
 	r.limitPods(out)
-	r.assume("the seed draws each day of each tenant from %s", drawn)
+	r.assume("resampled-days", "the seed draws each day of each tenant from %s", drawn)
 	out.Sort()
 	return out
 }

@@ -101,10 +101,10 @@ func resolve(f *file.File, open opener, t *Traces) (*Scenario, error) {
 		r.out.Config.Seed = *f.Seed
 	}
 	for _, description := range r.NotModelled {
-		r.assume("%s", notice.NotModelled("%s", description))
+		r.out.Assumptions.Add(notice.KindNotModelled.Note(notice.Stated, "%s", description))
 	}
 	for _, sentence := range r.Assumed {
-		r.out.Assumptions = append(r.out.Assumptions, notice.Assumed(sentence))
+		r.out.Assumptions = append(r.out.Assumptions, notice.ParseStated(sentence))
 	}
 	r.resolveTiming()
 	kueue := r.kueueVersion()
@@ -137,7 +137,7 @@ func resolve(f *file.File, open opener, t *Traces) (*Scenario, error) {
 	if err := r.errs.Err(r.Origin()); err != nil {
 		return nil, err
 	}
-	r.out.Warnings = append(r.out.Warnings, r.out.policyNotes()...)
+	r.out.Warnings.Add(r.out.policyNotes()...)
 	r.out.Hash, r.out.Demand = r.hashes()
 	return &r.out, nil
 }
@@ -146,16 +146,22 @@ func (r *resolver) fail(p decode.Path, format string, args ...any) {
 	r.errs.Add(r.ErrorAt(p, format, args...))
 }
 
-func (r *resolver) warn(format string, args ...any) {
-	r.out.Warnings = append(r.out.Warnings, fmt.Sprintf(format, args...))
+func (r *resolver) warn(code notice.Code, format string, args ...any) {
+	r.out.Warnings.Add(notice.Warning(code, format, args...))
+}
+
+func (r *resolver) remark(code notice.Code, format string, args ...any) {
+	r.out.Warnings.Add(notice.Warning(code, format, args...).Weighing(notice.Background))
+}
+
+func (r *resolver) caveat(code notice.Code, format string, args ...any) {
+	r.out.Assumptions.Add(notice.Assumption(code, format, args...).Weighing(notice.MayChange))
 }
 
 // assume records an assumption once. Its text is hashed into the keys of sweep cells, so rewording
 // it invalidates stored cells.
-func (r *resolver) assume(format string, args ...any) {
-	if s := fmt.Sprintf(format, args...); !slices.Contains(r.out.Assumptions, s) {
-		r.out.Assumptions = append(r.out.Assumptions, s)
-	}
+func (r *resolver) assume(code notice.Code, format string, args ...any) {
+	r.out.Assumptions.Add(notice.Assumption(code, format, args...))
 }
 
 // enum maps an enumerated name to its value. An empty name selects the first.

@@ -132,11 +132,11 @@ func (r *resolver) resolveRequests(jobs *joblist.List) {
 		}
 	}
 	if len(x.ignored) > 0 {
-		r.assume("%s", notice.NotModelled("the supply of %s: no node lists it under resources, so only quota limits it",
+		r.out.Assumptions.Add(notice.KindNotModelled.Note("unlimited-resource", "the supply of %s: no node lists it under resources, so only quota limits it",
 			text.Few(sortedKeys(x.ignored), maxListed)))
 	}
 	if ids := slices.Compact(x.ambiguous); len(ids) > 0 {
-		r.assume("%s", notice.NotModelled("the size of a GPU for %s that may use both whole and shared ones (%s): "+
+		r.out.Assumptions.Add(notice.KindNotModelled.Note("ambiguous-gpu-share", "the size of a GPU for %s that may use both whole and shared ones (%s): "+
 			"a pod with one counts as the smallest, and a pod with several as the largest", text.Count(len(ids), "job"), text.Few(ids, maxListed)))
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
@@ -19,8 +20,8 @@ type Scenario struct {
 	Policies []PolicyChoice
 	Replays  int // how often each policy runs; 0 means once
 
-	Warnings       []string     // one sentence each
-	Assumptions    []string     // defaults and estimates that the results depend on
+	Warnings       notice.List  // input that is probably unintended, and what the policies ignore
+	Assumptions    notice.List  // defaults and estimates that the results depend on
 	Inputs         []file.Input // the files the scenario names
 	GPUResource    string       // the resource that GPU quota counts, such as nvidia.com/gpu
 	LimitedUplinks bool         // some uplink of the fabric is oversubscribed, or slow in another way

@@ -144,7 +144,7 @@ func (s *siteResolver) partitions() {
 		}
 	}
 	if unused != nil {
-		s.warn("the policy slurm leaves nodes idle that are in no partition: %s", text.Few(unused, 5))
+		s.warn("nodes-in-no-partition", "the policy slurm leaves nodes idle that are in no partition: %s", text.Few(unused, 5))
 	}
 }
 

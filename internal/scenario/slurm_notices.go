@@ -28,7 +28,7 @@ func (s *siteResolver) noteSharedNodes() {
 	for j := range s.out.Config.Templates() {
 		leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
 		if !j.Slurm.Exclusive && slices.ContainsFunc(j.PodSets, leavesRoom) {
-			s.assume("%s", notice.NotModelled("Slurm's limits on nodes count a shared node once; "+
+			s.out.Assumptions.Add(notice.KindNotModelled.Note("slurm-shared-nodes", "Slurm's limits on nodes count a shared node once; "+
 				"the policy slurm counts it for each job, so small jobs wait too long"))
 			return
 		}

@@ -104,7 +104,7 @@ func (r *resolver) warnOfPooledPartitions() {
 	}
 	delete(names, "")
 	if len(names) > 1 {
-		r.warn("jobs name several partitions (%s), but share all nodes here, so they may wait less than recorded: "+
+		r.warn("partitions-pooled", "jobs name several partitions (%s), but share all nodes here, so they may wait less than recorded: "+
 			"give the scenario slurm.partitions, or queues and columns: {queue: partition}", text.Few(sortedKeys(names), maxListed))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -230,12 +231,12 @@ func (r *resolver) mapQuotas(m *siteMapping) {
 			addQueue(class.queue, cohortName(l.parent), l)
 		}
 	}
-	r.out.Assumptions = slices.DeleteFunc(r.out.Assumptions, func(s string) bool { return s == wholeClusterQuota(file.DefaultQueue) })
+	r.out.Assumptions = r.out.Assumptions.Without(notice.WholeClusterQuota)
 	var names []string
 	for _, l := range nested {
 		names = append(names, l.name)
 	}
-	r.assume("Slurm's limits are the borrowing limits of queues and cohorts: %s", text.Few(names, maxListed))
+	r.assume("slurm-limits-as-queues", "Slurm's limits are the borrowing limits of queues and cohorts: %s", text.Few(names, maxListed))
 }
 
 func cohortName(l *sharedLimit) string {

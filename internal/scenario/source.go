@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 )
@@ -48,10 +49,9 @@ func StoredChoice(label, name string, params map[string]string) (PolicyChoice, e
 
 // SetPolicies replaces the policies, and the warnings about them.
 func (s *Scenario) SetPolicies(chosen []PolicyChoice) {
-	outdated := s.policyNotes()
 	s.Policies = s.packed(chosen)
-	s.Warnings = slices.DeleteFunc(slices.Clone(s.Warnings), func(w string) bool { return slices.Contains(outdated, w) })
-	s.Warnings = append(s.Warnings, s.policyNotes()...)
+	s.Warnings = s.Warnings.Without(notice.PolicyIgnoresSettings, notice.PolicyAssumes)
+	s.Warnings.Add(s.policyNotes()...)
 }
 
 // SetReplays replaces the number of replays, also in Text.

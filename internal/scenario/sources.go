@@ -149,12 +149,12 @@ func (r *resolver) checkLateAdditions(log demand.Arrivals) {
 		return
 	}
 	r.out.LogEnd = log.Last
-	r.warn("%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
+	r.warn("additions-after-log", "%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
 		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
 }
 
 func (r *resolver) addJobs(jobs, addition *joblist.List) {
-	r.assume("a further source adds %s to the workload's %s", text.Count(addition.Len(), "job"), text.Number(float64(jobs.Len()), 0))
+	r.assume("added-jobs", "a further source adds %s to the workload's %s", text.Count(addition.Len(), "job"), text.Number(float64(jobs.Len()), 0))
 	for _, j := range addition.All() {
 		jobs.Append(j)
 	}

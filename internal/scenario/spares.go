@@ -71,10 +71,10 @@ func (r *resolver) addSpares(list nodeList) nodeList {
 		pool := sim.SparePool{Nodes: indexesOf(pools[key].nodes, index), Spares: indexesOf(pools[key].spares, index)}
 		r.out.Config.Spares = append(r.out.Config.Spares, pool)
 	}
-	r.assume("the spares add %s to the cluster's %s; they replace any node of their kind that is down, at once",
+	r.assume("spares", "the spares add %s to the cluster's %s; they replace any node of their kind that is down, at once",
 		text.Count(int(added), "node"), text.Number(float64(regular), 0))
 	if r.Failures == nil && len(r.Events) == 0 {
-		r.warn("the spares are never used: the scenario has neither failures nor events")
+		r.remark("unused-spares", "the spares are never used: the scenario has neither failures nor events")
 	}
 	return list
 }

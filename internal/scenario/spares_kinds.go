@@ -57,7 +57,7 @@ func (r *resolver) noteUnusableSpares() {
 			}
 			checked[key] = true
 			if node := r.nodeWithoutSpare(set); node != "" {
-				r.assume("%s", notice.NotModelled("spares for each node selector: some jobs select %s and not its spares, "+
+				r.out.Assumptions.Add(notice.KindNotModelled.Note("unusable-spares", "spares for each node selector: some jobs select %s and not its spares, "+
 					"so availability is too high; a flavor with their labels gives these nodes spares of their own", node))
 				return
 			}

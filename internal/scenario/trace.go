@@ -3,9 +3,9 @@ package scenario
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -29,9 +29,7 @@ func (r *resolver) alignClocks(t *loadedTrace, w *file.Window, zone *time.Locati
 		r.out.Start = time.Unix(0, int64(w.From)).In(cmp.Or(zone, time.UTC))
 	}
 	if given && origin >= unixTimes {
-		t.Assumptions = slices.DeleteFunc(slices.Clone(t.Assumptions), func(s string) bool {
-			return strings.HasPrefix(s, "times are Unix times")
-		})
+		t.assumptions = t.assumptions.Without(notice.UnixTimes)
 		for _, j := range t.jobs.Edit() {
 			j.Submit, j.Restarts = j.Submit+t.Origin, slices.Clone(j.Restarts)
 			for k := range j.Restarts {
@@ -40,7 +38,7 @@ func (r *resolver) alignClocks(t *loadedTrace, w *file.Window, zone *time.Locati
 		}
 	}
 	if first := file.Duration(t.jobs.Job(0).Submit); first-w.From >= unixTimes {
-		r.warn("the cluster is idle for years before the first job: if the trace has Unix times, "+
-			"set workload.trace.window.from to %s", first)
+		r.out.Warnings.Add(notice.Warning("idle-for-years", "the cluster is idle for years before the first job: if the trace has Unix times, "+
+			"set workload.trace.window.from to %s", first).Weighing(notice.StopsAnswer))
 	}
 }

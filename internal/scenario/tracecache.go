@@ -3,10 +3,9 @@ package scenario
 import (
 	"cmp"
 	"io"
-	"slices"
-	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -29,6 +28,8 @@ type traceKey string
 type loadedTrace struct {
 	traces.Trace
 	jobs *joblist.List
+
+	assumptions, warnings notice.List
 }
 
 // sharedTrace is a trace and the hash of its file. Its jobs must not be changed.
@@ -41,13 +42,6 @@ type sharedTrace struct {
 }
 
 const anyNodeGPUs = -1
-
-// dependsOnNodeGPUs reports whether the reader divided a job into pods of traces.Options.NodeGPUs.
-func (t *loadedTrace) dependsOnNodeGPUs() bool {
-	return slices.ContainsFunc(t.Assumptions, func(s string) bool {
-		return strings.HasPrefix(s, "jobs with constraints and only a total of GPUs")
-	})
-}
 
 func (t *Traces) of(key traceKey) *sharedTrace {
 	t.mu.Lock()
@@ -79,7 +73,7 @@ func (r *resolver) trace(p decode.Path, given *file.Trace, format string, option
 			return nil
 		}
 		s.input = r.out.Inputs[len(r.out.Inputs)-1]
-		if t.dependsOnNodeGPUs() {
+		if t.assumptions.Has(notice.SplitByNodeSize) {
 			s.byNodeGPUs[options.NodeGPUs] = t
 		} else {
 			s.byNodeGPUs[anyNodeGPUs] = t
@@ -108,7 +102,8 @@ func (r *resolver) readTrace(p decode.Path, given *file.Trace, format string, op
 			}
 		}
 		jobs.Sort()
-		out = &loadedTrace{*t, jobs}
+		out = &loadedTrace{Trace: *t, jobs: jobs}
+		out.assumptions, out.warnings = t.TypedNotes()
 	})
 	if r.errs.Len() > before {
 		return nil

@@ -58,7 +58,7 @@ func (r *resolver) carryEarlierPart(log *joblist.List, from int64, kept *joblist
 	}
 	if r.warmedByLog {
 		r.earlierPart = from - log.Job(0).Submit
-		r.assume("warm start: %s from the earlier part of the log", text.Count(carried, "job"))
+		r.assume("warm-start-from-log", "warm start: %s from the earlier part of the log", text.Count(carried, "job"))
 	}
 }
 
@@ -88,11 +88,11 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 	period, own := submitted.Period(), jobs.Len()
 	work := demand.WorkOf(demand.Arriving(jobs), submitted, float64(period))
 	if period == 0 || work.IsBatch() {
-		r.assume("no warm start: the jobs are submitted as one batch")
+		r.assume("batch-starts-empty", "no warm start: the jobs are submitted as one batch")
 		return
 	}
 	if work.MeanDuration() > maxCycles*float64(period) {
-		r.assume("%s", notice.Guessed("an empty cluster at the start: the log is too short against its jobs to show what ran before"))
+		r.out.Assumptions.Add(notice.KindGuessed.Note("too-short-for-warm-start", "an empty cluster at the start: the log is too short against its jobs to show what ran before"))
 		return
 	}
 	var ownWork, addedWork float64
@@ -114,12 +114,12 @@ func (r *resolver) carryEarlierCycles(jobs *joblist.List) {
 	}
 	r.limitPods(jobs)
 	jobs.Sort()
-	sentence := fmt.Sprintf("warm start: %s from earlier cycles, as if the jobs repeated every %s",
+	note := notice.Assumption("warm-start-from-cycles", "warm start: %s from earlier cycles, as if the jobs repeated every %s",
 		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
 	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
-		sentence = notice.Guessed("%s; they add %.0f %% to the work of so short a log", sentence, 100*addedWork/ownWork)
+		note = notice.KindGuessed.Note(note.Code, "%s; they add %.0f %% to the work of so short a log", note.Text, 100*addedWork/ownWork)
 	}
-	r.assume("%s", sentence)
+	r.out.Assumptions.Add(note)
 }
 
 // maxCycles bounds the mean number of earlier cycles in which a job still runs. Beyond it the start would
@@ -142,10 +142,10 @@ func (r *resolver) checkEmptyStart(jobs *joblist.List) {
 	switch {
 	case late < demand.EmptyStartMatters:
 	case r.warmedByLog:
-		r.warn("the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
+		r.warn(notice.LateWork, "the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
 			"work, so that waits are too short; begin the window later, or with the log", file.Duration(r.earlierPart/1e9*1e9), 100*late)
 	default:
-		r.warn("the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
+		r.warn(notice.LateWork, "the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
 			"before too, waits are too short; --set workload.start=warm adds them", 100*late)
 	}
 }

@@ -33,6 +33,6 @@ func (r *resolver) resolveWindow() {
 	case r.Until != 0 && from >= r.Until:
 		r.fail(decode.At("window", "from"), "%s: the run stops at until, %s: start the window earlier or raise until", from, r.Until)
 	case r.Until == 0 && w.To != 0 && slices.ContainsFunc(r.Events, func(e file.Event) bool { return e.Node != "" }):
-		r.warn("window: node events after a run's own end are not counted; set until: %s to count them", w.To)
+		r.warn("events-after-run", "window: node events after a run's own end are not counted; set until: %s to count them", w.To)
 	}
 }

@@ -76,9 +76,9 @@ func (r *resolver) traceJobs(given *file.Trace) jobList {
 	if t := r.trace(p, given, format, options); t != nil {
 		r.out.TraceFormat, r.out.firstRuns = t.Format, t.FirstRuns
 		r.alignClocks(t, given.Window, options.Location)
-		r.out.Assumptions = append(r.out.Assumptions, t.Assumptions...)
+		r.out.Assumptions = append(r.out.Assumptions, t.assumptions...)
 		jobs = r.window(p.To("window"), given.Window, t.jobs)
-		r.out.Warnings = append(r.out.Warnings, t.Warnings...)
+		r.out.Warnings.Add(t.warnings...)
 		r.out.Config.Budgets = append(r.out.Config.Budgets, t.Budgets...)
 		if t.Format == "kubernetes" && r.gpuResource() != topology.GPU.String() {
 			jobs.Transform(func(part []workloads.Job) bool {
@@ -127,7 +127,7 @@ func (r *resolver) window(p decode.Path, w *file.Window, jobs *joblist.List) *jo
 			file.Duration(jobs.Job(0).Submit), file.Duration(jobs.Job(jobs.Len()-1).Submit))
 	}
 	if carry == workloads.CarryRunning {
-		r.assume("carried jobs started without waiting")
+		r.assume("carried-jobs", "carried jobs started without waiting")
 	} else if r.warm {
 		r.carryEarlierPart(jobs, from, kept)
 		kept.Sort()
@@ -178,7 +178,7 @@ func (r *resolver) syntheticJobs(given *file.SyntheticJobs) jobList {
 	if len(given.Shares) > 0 {
 		r.spreadLoad(p.To("shares"), jobs, given.Shares)
 	} else {
-		r.assume("job shapes from GPU totals: pods of %d", r.nodeGPUs())
+		r.assume("shapes-from-totals", "job shapes from GPU totals: pods of %d", r.nodeGPUs())
 		r.assumePods()
 	}
 	return jobList{jobs, func(i int, field, msg string) {

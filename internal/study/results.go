@@ -64,7 +64,7 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []
 // Manifest returns the manifest fields that all runs of a scenario share.
 func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
 	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash()}, Seed: s.Config.Seed,
-		Assumptions: append(slices.Clip(s.Assumptions), notice.OfScenario(s.Warnings)...)}
+		Assumptions: append(slices.Clip(s.Assumptions.Strings()), notice.OfScenario(s.Warnings.Strings())...)}
 	if !s.Start.IsZero() {
 		m.Start = s.Start.Format(time.RFC3339)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -77,10 +78,13 @@ func (c *scenarioCase) ingestWithoutArrivals() (map[string]any, error) {
 	}
 	t, err := readLog(string(log), traces.Options{Arrivals: "synthetic:poisson",
 		Columns: map[string]string{"duration_seconds": "duration"}}) // the unit of all cases
-	if err == nil && strings.Contains(strings.Join(t.Assumptions, "\n"), "arrivals are synthetic") {
+	if err != nil {
+		return got, err
+	}
+	if assumptions, _ := t.TypedNotes(); assumptions.Has(notice.SyntheticArrivals) {
 		got["accepted only with"] = "--arrivals synthetic:<model> and the report says so"
 	}
-	return got, err
+	return got, nil
 }
 
 // ingestAttempts writes each job years before the one above it, and measures the first.

@@ -10,11 +10,13 @@ import (
 	"time"
 	"unique"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"gopkg.in/yaml.v3"
 )
 
 // Dump holds the objects of a cluster in reading order. An identical duplicate counts once; a
@@ -57,6 +59,8 @@ type Dump struct {
 	packer       decode.Packer // of the nodes that are kept
 	recentPods   [][]PodSpec   // see sharedPods
 	references
+
+	notes notice.List // see TypedNotes
 }
 
 // occurrence is the first occurrence of an object name.
@@ -77,6 +81,10 @@ type Kind struct {
 	Name  string
 	Count int
 }
+
+// TypedNotes returns the notes or warnings of the last call of Jobs, Manifests or Demand, with their codes
+// and weights.
+func (d *Dump) TypedNotes() notice.List { return d.notes }
 
 // NotModelled lists what is set but not modelled, once each: fields as Kind.path, the rest in words.
 func (d *Dump) NotModelled() []string { return d.unknown.list }

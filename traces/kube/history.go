@@ -97,7 +97,7 @@ func (d *Dump) gpuCapacity() (gpus int64) {
 
 // checkHistory reports a history that cannot be true or complete. permanent are the GPUs of
 // services and foreign pods, whose times are unknown.
-func (d *Dump) checkHistory(permanent int64) (notices []string) {
+func (d *Dump) checkHistory(permanent int64) (notices notice.List) {
 	capacity := d.gpuCapacity()
 	if capacity == 0 {
 		return nil
@@ -106,10 +106,10 @@ func (d *Dump) checkHistory(permanent int64) (notices []string) {
 		d.unknown.add(excess)
 	}
 	if jobs := d.history.waitedWhileEmpty(capacity, permanent); len(jobs) > 0 {
-		notices = append(notices, notice.KindNotImported.Sentence(fmt.Sprintf(
+		notices = append(notices, notice.KindNotImported.Note("unexplained-waits",
 			"whatever made %s wait (%s) while nine tenths of the GPUs seem free: "+
 				"jobs that have been deleted, nodes that came later, or else a quota",
-			text.Count(len(jobs), "job"), text.Few(jobs, maxListed))))
+			text.Count(len(jobs), "job"), text.Few(jobs, maxListed)))
 	}
 	return notices
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -28,10 +29,11 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 		}
 	}
 	d.noteExpiry()
-	return d.workloadJobs(levels)
+	jobs, d.notes, err = d.workloadJobs(levels)
+	return jobs, d.notes.Strings(), err
 }
 
-func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
+func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, notes notice.List, err error) {
 	b := &jobBuilder{dump: d, levels: levels, doubts: map[doubt][]string{}}
 	b.jobs = slices.Grow(b.jobs, len(d.Workloads))
 	for i := range d.Workloads {
@@ -149,23 +151,32 @@ func (b *jobBuilder) defaultDurations() {
 }
 
 // notes describes how incomplete or inconsistent Workloads were handled.
-func (b *jobBuilder) notes() (notes []string) {
-	add := func(names []string, one, many string) {
+func (b *jobBuilder) notes() (notes notice.List) {
+	add := func(code notice.Code, weight notice.Weight, names []string, one, many string) {
 		if n := len(names); n > 0 {
-			notes = append(notes, strings.Replace(text.CountOf(n, one, many), "%s", text.Few(names, maxListed), 1))
+			sentence := strings.Replace(text.CountOf(n, one, many), "%s", text.Few(names, maxListed), 1)
+			notes.Add(notice.Note{Code: code, Weight: weight, Text: sentence})
 		}
 	}
 	all := fmt.Sprintf("of %d Workloads ", len(b.rows))
-	add(b.unfinished, all+"is not finished (%s): its duration is a guess, at least what it has had", all+"are not finished (%s): their durations are guesses, at least what they have had")
-	add(b.inconsistent, "Workload finished before it was admitted, or never was (%s): its duration is a guess", "Workloads finished before they were admitted, or never were (%s): their durations are guesses")
-	add(b.evicted, "Workload was evicted (%s): its earlier admissions count as work", "Workloads were evicted (%s): their earlier admissions count as work")
-	add(b.early, "Workload was admitted before it was created (%s): it is submitted when it was created", "Workloads were admitted before they were created (%s): they are submitted when they were created")
-	add(b.future, "Workload was created after every other timestamp in the dump (%s): its creation time is kept", "Workloads were created after every other timestamp in the dump (%s): their creation times are kept")
-	add(b.inactive, "Workload was deactivated before it ran (%s): it is left out", "Workloads were deactivated before they ran (%s): they are left out")
-	add(b.deleted, "Workload was deleted before it was seen to run (%s): it is left out", "Workloads were deleted before they were seen to run (%s): they are left out")
-	add(b.noPods, "Workload has no pods (%s): it is left out", "Workloads have no pods (%s): they are left out")
+	add("unfinished-workloads", notice.MayChange, b.unfinished,
+		all+"is not finished (%s): its duration is a guess, at least what it has had", all+"are not finished (%s): their durations are guesses, at least what they have had")
+	add("inconsistent-workloads", notice.MayChange, b.inconsistent,
+		"Workload finished before it was admitted, or never was (%s): its duration is a guess", "Workloads finished before they were admitted, or never were (%s): their durations are guesses")
+	add("evicted-workloads", notice.Background, b.evicted,
+		"Workload was evicted (%s): its earlier admissions count as work", "Workloads were evicted (%s): their earlier admissions count as work")
+	add("admitted-before-created", notice.Background, b.early,
+		"Workload was admitted before it was created (%s): it is submitted when it was created", "Workloads were admitted before they were created (%s): they are submitted when they were created")
+	add("created-after-dump", notice.MayChange, b.future,
+		"Workload was created after every other timestamp in the dump (%s): its creation time is kept", "Workloads were created after every other timestamp in the dump (%s): their creation times are kept")
+	add(notice.JobsLeftOut, notice.MayChange, b.inactive,
+		"Workload was deactivated before it ran (%s): it is left out", "Workloads were deactivated before they ran (%s): they are left out")
+	add(notice.JobsLeftOut, notice.MayChange, b.deleted,
+		"Workload was deleted before it was seen to run (%s): it is left out", "Workloads were deleted before they were seen to run (%s): they are left out")
+	add(notice.JobsLeftOut, notice.MayChange, b.noPods,
+		"Workload has no pods (%s): it is left out", "Workloads have no pods (%s): they are left out")
 	if b.withoutRequests > 0 {
-		notes = append(notes, text.CountOf(b.withoutRequests, "PodSet has no CPU or no memory request: it counts as zero", "PodSets have no CPU or no memory request: it counts as zero"))
+		notes.Add(notice.Assumption("no-requests", "%s", text.CountOf(b.withoutRequests, "PodSet has no CPU or no memory request: it counts as zero", "PodSets have no CPU or no memory request: it counts as zero")))
 	}
 	return append(notes, doubtNotices(b.doubts)...)
 }

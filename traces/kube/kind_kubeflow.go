@@ -83,7 +83,7 @@ func readKubeflowJob(m *Manifests, o *Object) (gang, error) {
 	policy := s.Run.Scheduling
 	launcherIsLate := slices.ContainsFunc(g.parts, func(p part) bool { return p.role.After != nil })
 	if launcherIsLate && policy.MinAvailable == 0 {
-		m.warn("an MPIJob with WaitForWorkersReady must set schedulingPolicy.minAvailable to its workers under Volcano " +
+		m.warn("mpi-min-available", "an MPIJob with WaitForWorkersReady must set schedulingPolicy.minAvailable to its workers under Volcano "+
 			"or Coscheduling, as assumed here: the default includes the launcher, so the job would never start")
 	}
 	g.deadline, g.minMember, g.queue, g.class = s.Run.Deadline, policy.MinAvailable, policy.Queue, policy.PriorityClass

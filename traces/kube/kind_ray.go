@@ -96,7 +96,7 @@ func readRayJob(m *Manifests, o *Object) (gang, error) {
 	case err != nil:
 		return g, err
 	case len(s.Selector) > 0:
-		m.warn("a RayJob with a clusterSelector runs in an existing RayCluster: only its submitter counts")
+		m.warn("ray-cluster-selector", "a RayJob with a clusterSelector runs in an existing RayCluster: only its submitter counts")
 	case s.Cluster == nil:
 		return g, o.Fail(specPath, "expected rayClusterSpec or clusterSelector")
 	default:

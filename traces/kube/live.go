@@ -7,9 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
-	"gopkg.in/yaml.v3"
 )
 
 // A live cluster shows the same work up to three times: as a Workload, a Job and pods.
@@ -52,7 +54,8 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	m.submit()
 	d.noteExpiry()
 	out.Jobs, out.Budgets = m.Jobs, m.Budgets
-	out.Notes = slices.Concat(notes, m.Warnings, d.checkHistory(out.permanentGPUs()))
+	d.notes = notice.Join(notes, m.notes, d.checkHistory(out.permanentGPUs()))
+	out.Notes = d.notes.Strings()
 	return out, nil
 }
 

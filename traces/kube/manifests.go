@@ -2,7 +2,6 @@ package kube
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -41,6 +41,7 @@ type Manifests struct {
 	Budgets  []workloads.Budget
 	Warnings []string // sentences
 
+	notes    notice.List // Warnings, typed
 	dump     *Dump
 	options  ManifestOptions
 	created  []time.Time // per job; zero without a creationTimestamp
@@ -70,6 +71,7 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	}
 	m.submit()
 	d.noteExpiry()
+	d.notes, m.Warnings = m.notes, m.notes.Strings()
 	return m, nil
 }
 
@@ -109,15 +111,15 @@ func (m *Manifests) convert() error {
 		}
 	}
 	if endless == 1 {
-		m.warn("1 pod of a service never ends")
+		m.warn("services", "1 pod of a service never ends")
 	} else if endless > 1 {
-		m.warn(fmt.Sprintf("%d pods of services never end", endless))
+		m.warn("services", "%d pods of services never end", endless)
 	}
 	if len(m.neverRan) > 0 {
-		m.warn("jobs that were aborted or deleted before they were seen to run were left out: " + text.Few(m.neverRan, maxListed))
+		m.warn(notice.JobsLeftOut, "jobs that were aborted or deleted before they were seen to run were left out: %s", text.Few(m.neverRan, maxListed))
 	}
 	if len(m.podless) > 0 {
-		m.warn("objects that are suspended or have no replicas were left out: " + text.Few(m.podless, maxListed))
+		m.warn(notice.JobsLeftOut, "objects that are suspended or have no replicas were left out: %s", text.Few(m.podless, maxListed))
 	}
 	return nil
 }
@@ -126,10 +128,8 @@ func makesPods(k Kind) bool {
 	return slices.ContainsFunc(jobKinds, func(j jobKind) bool { return j.name == k.Name })
 }
 
-func (m *Manifests) warn(sentence string) {
-	if !slices.Contains(m.Warnings, sentence) {
-		m.Warnings = append(m.Warnings, sentence)
-	}
+func (m *Manifests) warn(code notice.Code, format string, args ...any) {
+	m.notes.Add(notice.Warning(code, format, args...))
 }
 
 func (m *Manifests) convertObject(o *Object) error {

@@ -126,14 +126,14 @@ func (m *Manifests) guess() {
 		}
 	}
 	guessDurations(open, known)
-	m.Warnings = append(m.Warnings, doubtNotices(doubts)...)
+	m.notes.Add(doubtNotices(doubts)...)
 }
 
 // doubtNotices returns a notice for each reason for which the run times of some jobs are guesses.
-func doubtNotices(jobs map[doubt][]string) (notices []string) {
+func doubtNotices(jobs map[doubt][]string) (notices notice.List) {
 	for _, why := range sortedKeys(jobs) {
 		if names := jobs[why]; why != "" {
-			notices = append(notices, notice.Guessed("the run time of %s (%s): %s",
+			notices = append(notices, notice.KindGuessed.Note("guessed-run-times", "the run time of %s (%s): %s",
 				text.Count(len(names), "job"), text.Few(names, maxListed), why))
 		}
 	}

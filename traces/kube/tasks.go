@@ -42,7 +42,7 @@ func (m *Manifests) setTasks(o *Object, g *gang, j *workloads.Job) error {
 			if durations[i] = int64(taskGuess); s.Request[topology.GPU] > 0 && g.status.begin.IsZero() {
 				durations[i] = cmp.Or(max(0, j.Duration), m.options.Duration, durations[i])
 			}
-			m.warn(notice.Guessed("the step %s of a %s takes %s: annotate its pod template with %s",
+			m.notes.Add(notice.KindGuessed.Note("guessed-step", "the step %s of a %s takes %s: annotate its pod template with %s",
 				decode.Printable(s.Name), o.Kind, time.Duration(durations[i]), DurationAnnotation))
 		}
 		podsets.EditRole(s).Duration = workloads.DelayOf(durations[i])

@@ -7,12 +7,14 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/spf13/cobra"
 )
 
 type adviseFlags struct {
@@ -117,7 +119,7 @@ func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) 
 		return fmt.Errorf("%s: --policy %s selects %d policies: expected the one that the cluster runs", commandName(cmd), label, len(s.Policies))
 	}
 	if guessed {
-		s.Warnings = append(s.Warnings, "the cluster is taken to run "+label+": if it runs another scheduler, name that with --policy")
+		s.Warnings.Add(notice.Warning("usual-policy", "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", label))
 	}
 	return nil
 }

@@ -66,7 +66,7 @@ func policyNotices(r *rundir.Run) []string {
 	if err != nil {
 		return nil
 	}
-	return notice.OfPolicy(r.Manifest.Label, s.Warnings)
+	return notice.OfPolicy(r.Manifest.Label, s.Warnings.Strings())
 }
 
 func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {

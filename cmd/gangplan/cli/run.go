@@ -141,7 +141,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
-	header := report.Document{Version: version(), Scenario: s.Name, Assumptions: s.Assumptions, Warnings: slices.Concat(s.Warnings, warnings)}
+	header := report.Document{Version: version(), Scenario: s.Name, Assumptions: s.Assumptions.Strings(), Warnings: slices.Concat(s.Warnings.Strings(), warnings)}
 	document := study.Compare(header, outcomes)
 	if f.trade {
 		document.Trades = study.Trades(outcomes)

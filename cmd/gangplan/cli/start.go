@@ -151,7 +151,7 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Trace
 		if err != nil {
 			return nil, err
 		}
-		start.Keep(start.Simplifications()...)
+		start.Keep(start.Simplifications().Strings()...)
 		return start.File()
 	}
 	changes, err := f.changes(filepath.Dir(name))
@@ -249,8 +249,8 @@ func writeStart(w io.Writer, s *quickstart.Start, files, notes []string) error {
 	}
 	wrap(&b, "", s.Summary())
 	writeList(&b, "notes", notes)
-	writeList(&b, "assumed", s.Assumptions)
-	writeList(&b, "warnings", s.Warnings)
+	writeList(&b, "assumed", s.Assumptions.Strings())
+	writeList(&b, "warnings", s.Warnings.Strings())
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -268,5 +268,5 @@ func importSlurm(path, dir, levels string, gpus int, morePaths ...string) (*quic
 		return nil, nil, errors.New("--levels names labels of Kubernetes: Slurm's levels come from topology.conf")
 	}
 	s, err := files.Start(dir, gpus)
-	return s, files.Notes, err
+	return s, files.Notes.Strings(), err
 }

@@ -64,6 +64,12 @@ func (n Note) Weighing(w Weight) Note {
 	return n
 }
 
+// About returns an ordinary note with the name of its file before its sentence.
+func (n Note) About(file string) Note {
+	n.Text = file + ": " + n.Text
+	return n
+}
+
 // String returns the sentence.
 func (n Note) String() string { return n.Text }
 

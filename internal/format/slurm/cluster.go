@@ -2,7 +2,6 @@ package slurm
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"maps"
 	"regexp"
@@ -11,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -40,7 +40,7 @@ func (n *Node) Line() int { return n.source.line }
 type Cluster struct {
 	Nodes  []Node
 	Levels []string // above the host, highest first
-	Notes  []string
+	Notes  notice.List
 
 	index map[string]int // of Nodes
 	topologyRecords
@@ -71,7 +71,7 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 		return c.addTopologyYAML(src.Name, data)
 	}
 	if include.Match(data) {
-		c.note("%s: Include is not followed", src.Name)
+		c.note("slurm-include", "%s: Include is not followed", src.Name)
 	}
 	records, err := parseFile(src.Name, data)
 	defaults := map[string]string{}
@@ -102,8 +102,8 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 
 var include = regexp.MustCompile(`(?im)^include `)
 
-func (c *Cluster) note(format string, args ...any) {
-	c.Notes = append(c.Notes, fmt.Sprintf(format, args...))
+func (c *Cluster) note(code notice.Code, format string, args ...any) {
+	c.Notes.Add(notice.Warning(code, format, args...))
 }
 
 func (c *Cluster) addNodes(r *record) *decode.Error {
@@ -202,17 +202,17 @@ func (c *Cluster) Finish(gpus int) *decode.Error {
 			mixed = append(mixed, n.Name)
 		}
 	}
-	c.noteNames("nodes that are down or drained count as available", down)
-	c.noteNames("nodes with several GPU types have all their GPUs under the first", mixed)
+	c.noteNames("down-nodes-available", "nodes that are down or drained count as available", down)
+	c.noteNames("mixed-gpu-types", "nodes with several GPU types have all their GPUs under the first", mixed)
 	return nil
 }
 
-func (c *Cluster) noteNames(what string, names []string) {
+func (c *Cluster) noteNames(code notice.Code, what string, names []string) {
 	if len(names) > 0 {
 		for i := range names {
 			names[i] = decode.Printable(names[i])
 		}
 		slices.Sort(names)
-		c.note("%s: %s", what, text.Few(slices.Compact(names), 5))
+		c.note(code, "%s: %s", what, text.Few(slices.Compact(names), 5))
 	}
 }

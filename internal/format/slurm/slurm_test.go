@@ -71,7 +71,7 @@ func TestClusters(t *testing.T) {
 		for _, n := range c.Nodes {
 			got += fmt.Sprintf("%s:%d%s:%d:%d%v ", n.Name, n.GPUs, n.GPUModel, n.CPUs, n.Memory>>30, n.Path)
 		}
-		if got += strings.Join(c.Notes, "; "); err != nil {
+		if got += strings.Join(c.Notes.Strings(), "; "); err != nil {
 			got = err.Error()
 		}
 		if !strings.HasPrefix(got, want) || !Describes([]byte(text)) {

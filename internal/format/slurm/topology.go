@@ -58,10 +58,10 @@ func (c *Cluster) place() *decode.Error {
 			n.Path, outside = slices.Repeat([]string{unlisted}, len(c.Levels)), append(outside, n.Name)
 		}
 	}
-	c.noteNames("blocks of GB200 or GB300 hosts are NVLink domains", domains)
-	c.noteNames("nodes of the topology that are not in the list of nodes were left out", unknown)
-	c.noteNames("nodes under several switches or blocks are under the first", twice)
-	c.noteNames("nodes that the topology omits are in the domain "+unlisted, outside)
+	c.noteNames("blocks-as-nvlink-domains", "blocks of GB200 or GB300 hosts are NVLink domains", domains)
+	c.noteNames("unknown-topology-nodes", "nodes of the topology that are not in the list of nodes were left out", unknown)
+	c.noteNames("several-switches", "nodes under several switches or blocks are under the first", twice)
+	c.noteNames("nodes-outside-topology", "nodes that the topology omits are in the domain "+unlisted, outside)
 	return nil
 }
 
@@ -179,6 +179,6 @@ func (c *Cluster) parents() (map[string]string, *decode.Error) {
 			}
 		}
 	}
-	c.noteNames("switches with several parents are under the first", several)
+	c.noteNames("several-switches", "switches with several parents are under the first", several)
 	return parents, nil
 }

@@ -41,7 +41,7 @@ func (c *Cluster) addTopologyYAML(file string, data []byte) *decode.Error {
 			others = append(others, all[i].Topology)
 		}
 	}
-	c.noteNames("all partitions use the default topology, and none of", others)
+	c.noteNames("default-topology-only", "all partitions use the default topology, and none of", others)
 	t := &all[chosen]
 	own := &topologyRecords{}
 	var err *decode.Error
@@ -52,7 +52,7 @@ func (c *Cluster) addTopologyYAML(file string, data []byte) *decode.Error {
 		return err
 	}
 	if own.switches == nil && own.blocks == nil && t.Flat.IsZero() {
-		c.note("the topology %s has neither switches nor blocks, so the cluster is flat", decode.Printable(t.Topology))
+		c.note("flat-topology", "the topology %s has neither switches nor blocks, so the cluster is flat", decode.Printable(t.Topology))
 	}
 	if own.blocks != nil && len(t.Block.Sizes) > 0 {
 		own.blockSizes = &record{file, own.blocks[0].line, map[string]string{"blocksizes": strings.Join(t.Block.Sizes, ",")}}

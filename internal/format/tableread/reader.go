@@ -12,6 +12,8 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // Reader reads the rows below a header.
@@ -19,7 +21,7 @@ type Reader struct {
 	*Source
 	Kind     string   // csv, jsonl, json, xlsx or parquet
 	Header   []string // grows when a JSON object has a new key
-	Warnings []string
+	Warnings notice.List
 	Notation Notation
 	Counted  int // about the number of rows, if LimitRows has counted them
 
@@ -101,12 +103,12 @@ func (r *Reader) setHeader(header row, titled bool) {
 	r.clean(header.cells)
 	r.header, r.row.line, r.Header = header, header.line, header.cells
 	if titled {
-		r.warn("the header is in line %d: the lines above it were left out", header.line)
+		r.warn("lines-above-header", notice.Background, "the header is in line %d: the lines above it were left out", header.line)
 	}
 }
 
-func (r *Reader) warn(format string, args ...any) {
-	r.Warnings = append(r.Warnings, fmt.Sprintf(format, args...))
+func (r *Reader) warn(code notice.Code, weight notice.Weight, format string, args ...any) {
+	r.Warnings.Add(notice.Warning(code, format, args...).Weighing(weight))
 }
 
 // Next returns the cells of the next row, one per column and valid until the next call, or nil at
@@ -188,7 +190,7 @@ func (r *Reader) clean(cells []string) {
 func (r *Reader) recode(s string) string {
 	if !r.recoded {
 		r.recoded = true
-		r.warn("the file is not UTF-8: it was read as Windows-1252")
+		r.warn("windows-1252", notice.Background, "the file is not UTF-8: it was read as Windows-1252")
 	}
 	s, _ = charmap.Windows1252.NewDecoder().String(s) // every byte has a meaning
 	return s

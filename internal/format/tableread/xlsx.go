@@ -11,9 +11,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/memory"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/xuri/excelize/v2"
+
+	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // sheet is one sheet of a workbook.
@@ -90,7 +92,7 @@ func (r *Reader) chooseSheet(book *excelize.File, score Score, wanted string) (b
 		return best, errors.New("no sheet has cells")
 	}
 	if len(tables) > 1 {
-		r.warn("of the sheets %s only %q was read: sheet (--sheet) selects another", text.List(tables), best.name)
+		r.warn("other-sheets", notice.MayChange, "of the sheets %s only %q was read: sheet (--sheet) selects another", text.List(tables), best.name)
 	}
 	return best, nil
 }

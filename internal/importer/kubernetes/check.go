@@ -98,7 +98,7 @@ func (im *importer) checkLocalQueues() {
 		case queues.has[name]:
 			kept = append(kept, *l)
 		case l.T.Metadata.UID != "":
-			im.noticeName(notice.KindNotImported, "LocalQueue names a missing ClusterQueue (%s): it is left out", "LocalQueues name missing ClusterQueues (%s): they are left out", l.Namespace+"/"+l.Name)
+			im.noticeName(notice.KindNotImported, "queues-left-out", "LocalQueue names a missing ClusterQueue (%s): it is left out", "LocalQueues name missing ClusterQueues (%s): they are left out", l.Namespace+"/"+l.Name)
 		default:
 			im.missingReference(&l.Object, kube.At("spec", "clusterQueue"), "ClusterQueue", "clusterqueues.kueue.x-k8s.io", name, queues)
 		}
@@ -159,10 +159,10 @@ func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 		case queues.has[j.Queue], w == nil && (j.Queue == "" || len(im.dump.Queues) == 0):
 			kept = append(kept, *j)
 		case j.Queue == "":
-			im.noticeName(notice.KindNotImported, "Workload names no queue (%s): it is left out", "Workloads name no queue (%s): they are left out", j.ID)
+			im.noticeName(notice.KindNotImported, notice.JobsLeftOut, "Workload names no queue (%s): it is left out", "Workloads name no queue (%s): they are left out", j.ID)
 		case w == nil, w.T.Metadata.UID != "" && len(list) > 0:
 			im.notModelled("the jobs of LocalQueue %s, which does not exist", j.Queue)
-			im.noticeName(notice.KindNotImported, "Workload names a missing LocalQueue (%s): it is left out", "Workloads name missing LocalQueues (%s): they are left out", j.ID)
+			im.noticeName(notice.KindNotImported, notice.JobsLeftOut, "Workload names a missing LocalQueue (%s): it is left out", "Workloads name missing LocalQueues (%s): they are left out", j.ID)
 		default:
 			im.missingReference(&w.Object, kube.At("spec", "queueName"), "LocalQueue", "localqueues.kueue.x-k8s.io -A", j.Queue, queues)
 		}

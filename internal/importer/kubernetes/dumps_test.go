@@ -36,10 +36,10 @@ func TestDumpsRunAsTheirClusters(t *testing.T) {
 			for _, r := range runs {
 				said += fmt.Sprintln(r.Verdicts)
 			}
-			said += fmt.Sprintln(s.Assumptions, s.Warnings, Inspect(s).Problems)
+			said += fmt.Sprintln(s.Assumptions.Strings(), s.Warnings.Strings(), Inspect(s).Problems)
 			for line := range strings.SplitSeq(strings.TrimSpace(string(archive.Comment)), "\n") {
 				if text, ok := strings.CutPrefix(line, "says "); ok && !strings.Contains(said, text) ||
-					line == "strict" && slices.ContainsFunc(notice.Of(s.Assumptions, s.Warnings), notice.Notice.FailsStrict) {
+					line == "strict" && slices.ContainsFunc(notice.Of(s.Assumptions.Strings(), s.Warnings.Strings()), notice.Notice.FailsStrict) {
 					t.Errorf("want %q, got\n%s", line, said)
 				} else if !ok && line != "strict" {
 					checkMetric(t, runs, line)

@@ -72,7 +72,7 @@ func (im *importer) readFabric() {
 		im.noteFabric("no fabric: the GPU nodes are of several platforms; set fabric in the scenario")
 	case len(profiles) == 1 && profiles[0] != "":
 		im.file.Fabric = &file.Fabric{Profile: profiles[0]}
-		im.noteFabric("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
+		im.fabricNote = im.noteFabric("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
 	}
 }
 
@@ -80,9 +80,12 @@ func (im *importer) readFabric() {
 const asImported = "as imported, "
 
 // noteFabric is note for the choice of the fabric, which results list among their assumptions.
-func (im *importer) noteFabric(format string, args ...any) {
-	im.note(format, args...)
-	im.file.Assumed = appendOnce(im.file.Assumed, asImported+fmt.Sprintf(format, args...))
+// It returns the sentence.
+func (im *importer) noteFabric(format string, args ...any) string {
+	sentence := fmt.Sprintf(format, args...)
+	im.note("%s", sentence)
+	im.file.Assumed = appendOnce(im.file.Assumed, asImported+sentence)
+	return sentence
 }
 
 // dropFabric removes the inferred fabric if it caused err, and reports whether it did.
@@ -92,10 +95,8 @@ func (im *importer) dropFabric(err error) bool {
 		return false
 	}
 	im.file.Fabric = nil
-	im.notes = slices.DeleteFunc(im.notes, func(n *note) bool { return strings.HasPrefix(n.text, "the fabric is ") })
-	im.file.Assumed = slices.DeleteFunc(im.file.Assumed, func(s string) bool {
-		return strings.HasPrefix(s, asImported+"the fabric is ")
-	})
+	im.notes = slices.DeleteFunc(im.notes, func(n *note) bool { return n.text == im.fabricNote })
+	im.file.Assumed = slices.DeleteFunc(im.file.Assumed, func(s string) bool { return s == printable(asImported+im.fabricNote) })
 	im.noteFabric("no fabric: %s", list[0].Msg)
 	return true
 }

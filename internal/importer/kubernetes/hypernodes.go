@@ -103,7 +103,7 @@ func (im *importer) linkHyperNodes() ([]*vertex, map[int32]string) {
 
 func (im *importer) adopt(o *kube.Object, p kube.Path, parent *vertex, members []*vertex) {
 	if len(members) == 0 {
-		im.noticeName(notice.KindNotImported, "member of a HyperNode matches nothing (in %s)",
+		im.noticeName(notice.KindNotImported, "empty-hypernode-member", "member of a HyperNode matches nothing (in %s)",
 			"members of HyperNodes match nothing (in %s)", o.Name)
 	}
 	for _, v := range members {

@@ -30,14 +30,15 @@ type Import struct {
 }
 
 type importer struct {
-	dump    *kube.Dump
-	file    file.File
-	levels  map[string]string // name of a level by its node label
-	labels  []string          // node label of each level, outermost first
-	given   []LevelLabel      // user-supplied levels, which override a Topology
-	origins []origin          // source objects of scenario fields, for errors
-	notes   []*note
-	errs    kube.Errors
+	dump       *kube.Dump
+	file       file.File
+	levels     map[string]string // name of a level by its node label
+	labels     []string          // node label of each level, outermost first
+	given      []LevelLabel      // user-supplied levels, which override a Topology
+	origins    []origin          // source objects of scenario fields, for errors
+	notes      []*note
+	fabricNote string // the note on the inferred fabric, which dropFabric takes back
+	errs       kube.Errors
 	Import
 
 	supply       map[string]*supply        // by node
@@ -196,7 +197,7 @@ func (im *importer) needQueues() {
 		return
 	}
 	if len(im.file.Flavors)+len(im.file.Cohorts) > 0 {
-		im.notice(notice.KindNotImported, "there are no ClusterQueues: one queue has all of the cluster, and flavors and cohorts are left out")
+		im.notice(notice.KindNotImported, "no-cluster-queues", "there are no ClusterQueues: one queue has all of the cluster, and flavors and cohorts are left out")
 	}
 	im.file.Flavors, im.file.Cohorts = nil, nil
 }

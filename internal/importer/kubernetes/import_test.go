@@ -104,8 +104,8 @@ func TestSampleCluster(t *testing.T) {
 		t.Errorf("%d jobs: %+v", n, s.Config.Expanded().Jobs)
 	}
 	bare := s.Config.Template(2).PodSets[0].Request
-	if bare != (topology.Resources{topology.GPU: 1000, topology.Pods: 1}) || strings.Contains(strings.Join(s.Assumptions, "\n"), "without CPU") {
-		t.Errorf("a pod that asks for a GPU and nothing else asks for %v; assumed %q", bare, s.Assumptions)
+	if bare != (topology.Resources{topology.GPU: 1000, topology.Pods: 1}) || strings.Contains(strings.Join(s.Assumptions.Strings(), "\n"), "without CPU") {
+		t.Errorf("a pod that asks for a GPU and nothing else asks for %v; assumed %q", bare, s.Assumptions.Strings())
 	}
 	if !file.IsScenario(filepath.Join(dir, ScenarioFile)) || file.IsScenario("../../../testdata/cluster/nodes.yaml") {
 		t.Error("a scenario is not distinguished from a dump")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -25,11 +24,11 @@ func (im *importer) readJobs() {
 		im.report(e)
 		return
 	}
-	for _, text := range demand.Notes {
-		if strings.Contains(text, " left out") && !notice.Is(text) {
-			im.notice(notice.KindNotImported, "%s", text)
+	for _, n := range im.dump.TypedNotes() {
+		if n.Code == notice.JobsLeftOut {
+			im.notice(notice.KindNotImported, n.Code, "%s", n.Text)
 		} else {
-			im.assume("%s", text)
+			im.assume("%s", n.Text)
 		}
 	}
 	im.convertVGPURequests(demand.Jobs, demand.Foreign)
@@ -69,7 +68,7 @@ func (im *importer) dropHousekeeping() {
 	if len(im.gpuNodes()) > 0 && !slices.ContainsFunc(im.Jobs, matters) &&
 		!slices.ContainsFunc(im.dump.LocalQueues, func(l kube.Item[kube.LocalQueue]) bool { return l.Name == "default" }) {
 		for i := range im.Jobs {
-			im.noticeName(notice.KindNotImported, "Job has no queue and no GPUs (%s): it is left out", "Jobs have no queue and no GPUs (%s): they are left out", im.Jobs[i].ID)
+			im.noticeName(notice.KindNotImported, notice.JobsLeftOut, "Job has no queue and no GPUs (%s): it is left out", "Jobs have no queue and no GPUs (%s): they are left out", im.Jobs[i].ID)
 		}
 		im.Jobs = nil
 	}

@@ -84,7 +84,7 @@ func (im *importer) inferLevels() []LevelLabel {
 		}
 	}
 	if len(nodes) > 1 {
-		im.notice(notice.KindGuessed, "no known topology labels were found, so the cluster is flat: name yours with --levels")
+		im.notice(notice.KindGuessed, "flat-topology", "no known topology labels were found, so the cluster is flat: name yours with --levels")
 	}
 	return nil
 }

@@ -16,11 +16,11 @@ func (im *importer) readNodes() error {
 	for i := range im.dump.Nodes {
 		n := &im.dump.Nodes[i]
 		if n.T.Spec.Unschedulable {
-			im.noticeName(notice.KindNotImported, "node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
+			im.noticeName(notice.KindNotImported, "nodes-left-out", "node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
 			continue
 		}
 		if !ready(&n.T) {
-			im.noticeName(notice.KindNotImported, "node is not ready (%s): it is left out", "nodes are not ready (%s): they are left out", n.Name)
+			im.noticeName(notice.KindNotImported, "nodes-left-out", "node is not ready (%s): it is left out", "nodes are not ready (%s): they are left out", n.Name)
 			continue
 		}
 		im.recordOrigin(&n.Object, nil, "cluster.nodes", len(im.file.Cluster.Nodes))
@@ -52,7 +52,7 @@ var gpuLabels = []string{"nvidia.com/gpu.product", "cloud.google.com/gke-acceler
 func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	have := im.supply[n.Name].base
 	if have[topology.CPU] == 0 || have[topology.Memory] == 0 {
-		im.noticeName(notice.KindGuessed, "node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
+		im.noticeName(notice.KindGuessed, "default-node-resources", "node reports no CPU or memory (%s): defaults are assumed", "nodes report no CPU or memory (%s): defaults are assumed", n.Name)
 	}
 	labels := n.T.Metadata.Labels
 	out := file.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
@@ -81,7 +81,7 @@ func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
 		if value == "" && label == awsLayer+"4" && len(path) > 0 { // its network has three layers
 			value = path[len(path)-1]
 		} else if value == "" {
-			im.noticeName(notice.KindGuessed, "node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
+			im.noticeName(notice.KindGuessed, "nodes-outside-topology", "node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
 			value = "without-label-" + n.Name
 		}
 		path = append(path, value)

@@ -21,35 +21,36 @@ type note struct {
 	names     []string
 
 	kind notice.Kind // if set, the scenario keeps the note as a notice
+	code notice.Code // of that notice
 }
 
 // note records a difference from the real cluster, once. Only the import prints it, so it suits
 // what cannot change a result or what the scenario itself shows.
-func (im *importer) note(format string, args ...any) { im.notice("", format, args...) }
+func (im *importer) note(format string, args ...any) { im.notice("", "", format, args...) }
 
 // notice is note for input that is left out or guessed, which every result of the scenario shows.
-func (im *importer) notice(kind notice.Kind, format string, args ...any) {
+func (im *importer) notice(kind notice.Kind, code notice.Code, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	for _, n := range im.notes {
 		if n.text == text {
 			return
 		}
 	}
-	im.notes = append(im.notes, &note{text: text, kind: kind})
+	im.notes = append(im.notes, &note{text: text, kind: kind, code: code})
 }
 
 // noteName adds a name to the summary with the given templates.
-func (im *importer) noteName(one, many, name string) { im.noticeName("", one, many, name) }
+func (im *importer) noteName(one, many, name string) { im.noticeName("", "", one, many, name) }
 
 // noticeName is noteName for a notice.
-func (im *importer) noticeName(kind notice.Kind, one, many, name string) {
+func (im *importer) noticeName(kind notice.Kind, code notice.Code, one, many, name string) {
 	for _, n := range im.notes {
 		if n.many == many {
 			n.names = append(n.names, name)
 			return
 		}
 	}
-	im.notes = append(im.notes, &note{one: one, many: many, names: []string{name}, kind: kind})
+	im.notes = append(im.notes, &note{one: one, many: many, names: []string{name}, kind: kind, code: code})
 }
 
 func (n *note) sentence() string {
@@ -71,9 +72,9 @@ func (im *importer) sentences() (list []string) {
 func (im *importer) keepNotices(s *scenario.Scenario) {
 	for _, n := range im.notes {
 		if n.kind != "" {
-			sentence := n.kind.Sentence(n.sentence())
-			im.file.Assumed = appendOnce(im.file.Assumed, sentence)
-			s.Assumptions = appendOnce(s.Assumptions, sentence)
+			kept := n.kind.Note(n.code, "%s", printable(n.sentence()))
+			im.file.Assumed = appendOnce(im.file.Assumed, kept.Text)
+			s.Assumptions.Add(kept)
 		}
 	}
 }
@@ -89,8 +90,13 @@ func (im *importer) notModelled(format string, args ...any) {
 	im.file.NotModelled = appendOnce(im.file.NotModelled, fmt.Sprintf(format, args...))
 }
 
+// printable replaces control characters, which the names in a sentence may have.
+func printable(sentence string) string {
+	return strings.Join(strings.FieldsFunc(sentence, unicode.IsControl), " ")
+}
+
 func appendOnce(list []string, sentence string) []string {
-	sentence = strings.Join(strings.FieldsFunc(sentence, unicode.IsControl), " ") // names are user text
+	sentence = printable(sentence)
 	if slices.Contains(list, sentence) {
 		return list
 	}

@@ -44,7 +44,7 @@ func (im *importer) clusterQueue(c *kube.Item[kube.ClusterQueue], i int) {
 		q.AdmissionMode = s.AdmissionMode
 	}
 	if !im.hasAdmissionFairSharing() && q.AdmissionMode == "UsageBasedAdmissionFairSharing" {
-		im.noticeName(notice.KindNotImported, "ClusterQueue has an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration",
+		im.noticeName(notice.KindNotImported, "unused-admission-scope", "ClusterQueue has an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration",
 			"ClusterQueues have an admissionScope (%s): it does nothing without admissionFairSharing in the Configuration", c.Name)
 		q.AdmissionMode = ""
 	}

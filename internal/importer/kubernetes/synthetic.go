@@ -17,7 +17,7 @@ func (im *importer) placeholderWorkload() {
 	hasGPUs := slices.ContainsFunc(im.file.Cluster.Nodes, func(n file.Node) bool { return n.GPUs > 0 })
 	const none = "there are no Jobs and no Workloads (`kubectl get workloads.kueue.x-k8s.io -A`)"
 	if !hasGPUs || len(shares) == 0 && len(im.file.Queues) > 0 {
-		im.notice(notice.KindGuessed, none+", and no GPUs with quota for a synthetic mix: the workload is one placeholder job")
+		im.notice(notice.KindGuessed, "placeholder-workload", none+", and no GPUs with quota for a synthetic mix: the workload is one placeholder job")
 		pods := file.Pods{Pods: 1, GPUsPerPod: new(file.Milli), CPUPerPod: new(file.Milli), MemoryPerPod: new(file.Bytes)}
 		im.file.Workload.Jobs = []file.Job{{ID: "example", Duration: file.Duration(time.Hour), Pods: pods}}
 		return

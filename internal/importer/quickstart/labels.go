@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/topology"
 )
 
 // labelNodes gives default nodes the labels that pods select, such as an instance type, and returns
 // the assumption. If pods disagree on a label, no value is better than another and none is set.
-func (s *Start) labelNodes(c *Changes) (assumed []string) {
+func (s *Start) labelNodes(c *Changes) (assumed notice.List) {
 	if given := s.file.Cluster.Synthetic; given == nil || given.Labels != nil {
 		return nil
 	}
@@ -28,7 +29,7 @@ func (s *Start) labelNodes(c *Changes) (assumed []string) {
 	}
 	value, _ := json.Marshal(labels) // strings always encode
 	c.Set("--nodes", "cluster.synthetic.labels", string(value))
-	return []string{"all nodes have the labels that pods select: " + strings.Join(pairs, ", ")}
+	return notice.List{notice.Assumption("generated-labels", "all nodes have the labels that pods select: %s", strings.Join(pairs, ", "))}
 }
 
 // selectedValues returns, by node label, the values that every pod which requires one accepts.

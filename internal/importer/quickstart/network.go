@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -38,7 +39,7 @@ func (c *Changes) splitFabric() (rest, inFabric *Changes) {
 }
 
 // chooseNetwork returns the fabric and the models that the user left open, and their descriptions.
-func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed []string) {
+func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed notice.List) {
 	const origin = "the generated scenario"
 	c = &Changes{}
 	some := func(is func(workloads.Job) bool) bool {
@@ -56,7 +57,7 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed []string) {
 	}
 	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.sets("workload.models") {
 		c.Set(origin, "workload.models", "llm")
-		assumed = append(assumed, "jobs of several GPUs train language models that suit their size (workload.models: llm)")
+		assumed = append(assumed, simplified("generated-models", "jobs of several GPUs train language models that suit their size (workload.models: llm)"))
 	}
 	cluster := s.Config.Cluster
 	if s.file.Fabric != nil {
@@ -65,7 +66,7 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed []string) {
 	profile := training.ProfileFor(commonGPU(cluster))
 	shipped, _ := fabric.Lookup(profile)
 	if _, err := fabric.New(shipped, cluster, nil); err != nil {
-		return &Changes{}, []string{fmt.Sprintf("fabric %s does not fit the cluster: %v", profile, err)}
+		return &Changes{}, notice.List{simplified("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)}
 	}
 	value, note := profile, "fabric "+profile
 	_, own := given.splitFabric()
@@ -79,7 +80,7 @@ func (s *Start) chooseNetwork(given *Changes) (c *Changes, assumed []string) {
 		note += fmt.Sprintf(" with %s uplinks at %d:1 (fabric.levels.%[1]s.oversubscription)%[3]s", level, ratio, why)
 	}
 	c.Set(origin, "fabric", value)
-	return c, append(assumed, note+"; a job takes its duration at its best placement")
+	return c, append(assumed, simplified("generated-fabric", "%s; a job takes its duration at its best placement", note))
 }
 
 // commonGPU returns the model of which the cluster has most GPUs, or "".

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -133,13 +134,13 @@ func New(c *Changes, dir string, cache *scenario.Traces) (s *Start, err error) {
 	}
 	if larger.list != nil {
 		has := s.Config.Cluster.Nodes[0].Allocatable
-		assumed = append(assumed, fmt.Sprintf("nodes have %d CPU and %d GiB, to fit the largest pod",
+		assumed = append(assumed, notice.Assumption("generated-node-size", "nodes have %d CPU and %d GiB, to fit the largest pod",
 			has[topology.CPU]/topology.Milli, has[topology.Memory]/topology.GiB))
 	}
 	s.Assumptions = slices.Concat(s.assumptions(), assumed, s.Assumptions)
 	for _, guess := range assumed {
 		// The file does not show that these values are guesses, and its user may replace them.
-		s.Keep("as generated, " + guess)
+		s.Keep("as generated, " + guess.Text)
 	}
 	return s, nil
 }
@@ -198,27 +199,27 @@ func (s *Start) fitNodes() *Changes {
 }
 
 // assumptions states what a scenario's author would have decided.
-func (s *Start) assumptions() (list []string) {
+func (s *Start) assumptions() (list notice.List) {
 	if given := s.file.Cluster.Synthetic; given != nil {
 		cluster := fmt.Sprintf("%s of %s, %d to a rack", text.Count(len(s.Config.Cluster.Nodes), "node"), text.Count(given.GPUs, "GPU"), given.Counts["hosts"])
 		if s.file.Workload.Start != "warm" {
 			cluster += ", empty at the start"
 		}
-		list = append(list, cluster)
+		list = append(list, simplified("generated-cluster", "%s", cluster))
 	}
 	return append(list, s.Simplifications()...)
 }
 
 // Simplifications returns what the scenario leaves out of a real cluster of any size.
-func (s *Start) Simplifications() (list []string) {
+func (s *Start) Simplifications() (list notice.List) {
 	if s.file.Queues == nil {
-		list = append(list, scenario.OneQueue)
+		list = append(list, simplified("one-queue", scenario.OneQueue))
 	}
 	if s.Config.Timing.Name == sim.Instant.Name {
-		list = append(list, "timing instant: pods start and stop without delay")
+		list = append(list, notice.Assumption("instant-timing", "timing instant: pods start and stop without delay"))
 	}
 	if s.Config.Fabric == nil {
-		list = append(list, "no fabric: placement does not change a job's speed")
+		list = append(list, notice.Assumption("no-fabric", "no fabric: placement does not change a job's speed"))
 	}
 	return list
 }
@@ -258,4 +259,9 @@ func (s *Start) Summary() string {
 		}
 	}
 	return strings.Join(append(parts, text.Count(s.Config.NumJobs(), "job")), ", ")
+}
+
+// simplified formats an assumption in which the real cluster may differ enough to change an answer.
+func simplified(code notice.Code, format string, args ...any) notice.Note {
+	return notice.Assumption(code, format, args...).Weighing(notice.MayChange)
 }

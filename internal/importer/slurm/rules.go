@@ -27,14 +27,14 @@ type ruleImport struct {
 	origin  time.Time       // the date of time 0; zero if it is unknown
 
 	out     file.Slurm
-	notices []string
+	notices notice.List
 	lacking map[string][]string // the settings that are not modelled, with what has them
 	err     *decode.Error
 }
 
 // importRules returns the rules, and the notices on what they leave out. log is the path of the
 // output of sacct, or "", jobs has its jobs, and origin is the date of its first submission.
-func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *sim.Config, origin time.Time) (*file.Slurm, []string, error) {
+func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *sim.Config, origin time.Time) (*file.Slurm, notice.List, error) {
 	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, origin: origin, lacking: map[string][]string{}}
 	for i := range cluster.Nodes {
 		m.known[cluster.Nodes[i].Name] = true
@@ -62,7 +62,7 @@ func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *s
 		if owners := m.lacking[setting]; owners != nil {
 			setting += " (" + text.Few(owners, 3) + ")"
 		}
-		m.notices = append(m.notices, notice.NotModelled("Slurm's %s", setting))
+		m.notices = append(m.notices, notice.KindNotModelled.Note("slurm-setting", "Slurm's %s", setting))
 	}
 	return &m.out, m.notices, nil
 }
@@ -86,7 +86,7 @@ func (m *ruleImport) noteMissingFiles() {
 	}
 	if missing != nil {
 		sentence := "the site's " + text.List(missing) + ", which no file has; gangplan cluster dump --slurm collects them"
-		m.notices = append(m.notices, notice.KindNotModelled.Sentence(sentence))
+		m.notices = append(m.notices, notice.KindNotModelled.Note("missing-slurm-file", "%s", sentence))
 	}
 }
 

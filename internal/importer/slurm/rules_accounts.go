@@ -75,7 +75,7 @@ func (m *ruleImport) qosList() {
 		m.out.QOS = append(m.out.QOS, q)
 	}
 	if !m.enforcesLimits() && len(m.QOS)+len(m.Associations) > 0 {
-		m.notices = append(m.notices, notice.KindNotImported.Sentence("limits, which AccountingStorageEnforce does not enforce"))
+		m.notices = append(m.notices, notice.KindNotImported.Note("unenforced-limits", "limits, which AccountingStorageEnforce does not enforce"))
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -40,7 +41,7 @@ func (s *Files) readRules(path string) (onlyRules bool, err error) {
 
 // setRules adds the site's rules to the changes, and lists the policy that obeys them first. It
 // returns the rules and the notices about them.
-func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, []string, error) {
+func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, notice.List, error) {
 	withoutRules, err := quickstart.New(c, dir, nil) // only the log knows the date of time 0
 	if err != nil {
 		return nil, nil, err

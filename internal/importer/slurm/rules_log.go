@@ -32,7 +32,7 @@ func (m *ruleImport) acceptJobsThatRan(log *sim.Config) {
 		}
 	}
 	if rules != nil {
-		m.notices = append(m.notices, notice.Guessed("rules are loosened that would refuse jobs which ran in the log: %s", text.Few(rules, 5)))
+		m.notices = append(m.notices, notice.KindGuessed.Note("loosened-rules", "rules are loosened that would refuse jobs which ran in the log: %s", text.Few(rules, 5)))
 	}
 }
 
@@ -46,7 +46,7 @@ func (m *ruleImport) notePrivateLog(log *sim.Config) {
 		users[j.User] = true
 	}
 	if len(users) == 1 {
-		m.notices = append(m.notices, notice.NotModelled("the jobs of other users, which PrivateData=jobs hides: "+
+		m.notices = append(m.notices, notice.KindNotModelled.Note("private-log", "the jobs of other users, which PrivateData=jobs hides: "+
 			"the log has one user; let an operator take the dump"))
 	}
 }

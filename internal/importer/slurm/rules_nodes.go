@@ -180,6 +180,6 @@ func (m *ruleImport) drains() {
 		}
 	}
 	if slices.ContainsFunc(m.out.Drains, func(d file.SlurmDrain) bool { return d.Start > 0 }) {
-		m.notices = append(m.notices, notice.Guessed("drains begin when their nodes emptied, since Slurm does not record when they were ordered"))
+		m.notices = append(m.notices, notice.KindGuessed.Note("drain-times", "drains begin when their nodes emptied, since Slurm does not record when they were ordered"))
 	}
 }

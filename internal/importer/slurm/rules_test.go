@@ -33,7 +33,7 @@ func convert(t *testing.T, log string, files ...string) (string, []string) {
 		t.Fatal(err)
 	}
 	var notices []string
-	for _, n := range all {
+	for _, n := range all.Strings() {
 		if !strings.Contains(n, "which no file has") {
 			notices = append(notices, n)
 		}

@@ -37,12 +37,12 @@ func (m *ruleImport) usage(log string) {
 		return
 	}
 	if m.Shares == nil {
-		m.notices = append(m.notices, notice.Guessed("fair share starts without usage, since there is no output of sshare"))
+		m.notices = append(m.notices, notice.KindGuessed.Note("initial-usage", "fair share starts without usage, since there is no output of sshare"))
 		return
 	}
 	usage := m.usageAtDump()
 	if log != "" && !m.subtractLog(usage, log) {
-		m.notices = append(m.notices, notice.Guessed("fair share starts with the usage at the dump, since that at the start of the log cannot be derived"))
+		m.notices = append(m.notices, notice.KindGuessed.Note("initial-usage", "fair share starts with the usage at the dump, since that at the start of the log cannot be derived"))
 	}
 	for i := range m.out.Accounts {
 		account := &m.out.Accounts[i]

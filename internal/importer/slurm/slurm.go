@@ -100,26 +100,26 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	if err != nil {
 		return nil, err
 	}
-	var kept []string // the notes as notices of the scenario
+	var kept notice.List // the notes as notices of the scenario
 	for _, note := range s.Notes {
-		kept = append(kept, notice.KindNotImported.Sentence(note))
+		kept = append(kept, notice.KindNotImported.Note(note.Code, "%s", note.Text))
 	}
 	var c quickstart.Changes
 	c.Set(s.path, "cluster", string(cluster))
 	switch len(s.logs) {
 	case 0:
-		const synthetic = "there is no output of sacct, so the workload is synthetic"
+		synthetic := notice.Warning("synthetic-workload", "there is no output of sacct, so the workload is synthetic")
 		s.Notes = append(s.Notes, synthetic)
-		kept = append(kept, notice.KindGuessed.Sentence(synthetic))
+		kept = append(kept, notice.KindGuessed.Note(synthetic.Code, "%s", synthetic.Text))
 	case 1:
 		c.SetTrace(s.logs[0], dir)
 	default:
 		return nil, fmt.Errorf("%s: expected one output of sacct: keep one, or join those of sacct -P with cat", text.List(s.logs))
 	}
 	if s.others != nil {
-		unused := "files that were not used: " + text.Few(s.others, 5)
+		unused := notice.Warning("unused-files", "files that were not used: %s", text.Few(s.others, 5))
 		s.Notes = append(s.Notes, unused)
-		kept = append(kept, notice.KindNotImported.Sentence(unused))
+		kept = append(kept, notice.KindNotImported.Note(unused.Code, "%s", unused.Text))
 	}
 	_, ruleNotices, err := s.setRules(&c, dir)
 	if err != nil {
@@ -131,6 +131,6 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	if err != nil {
 		return nil, err
 	}
-	start.Keep(kept...)
+	start.Keep(kept.Strings()...)
 	return start, nil
 }

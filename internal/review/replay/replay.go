@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -45,7 +46,7 @@ func Load(runs []*rundir.Run, o Options) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Assumptions = first.Manifest.Assumptions
+	s.Assumptions = notice.Parse(first.Manifest.Assumptions...)
 	s.SetPolicies(choices)
 	return s, nil
 }

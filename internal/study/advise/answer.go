@@ -141,7 +141,7 @@ const (
 func newAnswer(q *Question, given *scenario.Scenario, today *setup) *Answer {
 	return &Answer{Scenario: given.Name, Policy: given.Policies[0].Label, Budget: q.Runs,
 		Changes: []Advice{}, Losers: []Loser{}, Tried: []Tried{}, Untried: []Untried{},
-		Assumptions: append([]string{}, given.Assumptions...), Warnings: append([]string{}, given.Warnings...),
+		Assumptions: append([]string{}, given.Assumptions.Strings()...), Warnings: append([]string{}, given.Warnings.Strings()...),
 		advised: today, dir: q.evaluator.Dir}
 }
 
@@ -194,7 +194,7 @@ func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 		a.After, a.Losers = measuresOf(c.after), losersOf(c.after.losers(today))
 		a.advised, a.edits = c.to, append(a.edits, c.edits...)
 	}
-	for _, w := range a.advised.Warnings {
+	for _, w := range a.advised.Warnings.Strings() {
 		if len(choices) > 0 && !slices.Contains(a.Warnings, w) {
 			a.Warnings = append(a.Warnings, w)
 		}

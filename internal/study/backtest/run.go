@@ -70,8 +70,8 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	}
 	report.Use, report.variant, report.dir = useOf(given.scenario), chosen, evaluator.Dir
 	report.Sentences = report.sentences()
-	report.Assumptions = append([]string{}, chosen.scenario.Assumptions...)
-	report.Warnings = append([]string{}, chosen.scenario.Warnings...)
+	report.Assumptions = append([]string{}, chosen.scenario.Assumptions.Strings()...)
+	report.Warnings = append([]string{}, chosen.scenario.Warnings.Strings()...)
 	return report, nil
 }
 

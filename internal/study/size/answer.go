@@ -82,7 +82,7 @@ func (a *Answer) AllMet() bool {
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	a := &Answer{Scenario: s.Name, Field: q.Field, From: label(q.Values[0]), To: label(q.Values[len(q.Values)-1]), Count: len(q.Values),
 		Seeds: q.Seeds, question: q,
-		Assumptions: append([]string{}, s.Assumptions...), Warnings: append([]string{}, s.Warnings...)}
+		Assumptions: append([]string{}, s.Assumptions.Strings()...), Warnings: append([]string{}, s.Warnings.Strings()...)}
 	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see result
 		a.Warnings = []string{}
 	}

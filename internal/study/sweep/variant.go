@@ -40,7 +40,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 		return err
 	}
 	s.manifest = *study.Manifest("", r)
-	s.policies, s.seed, s.fingerprint, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings
+	s.policies, s.seed, s.fingerprint, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings.Strings()
 	s.cost = cost(r.Config)
 	s.groups = metrics.GroupNamesOf(r.Config)
 	s.Load = func() (*scenario.Scenario, error) { return s.reload(e) }
