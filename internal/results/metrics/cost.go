@@ -112,3 +112,18 @@ func costMetrics() []Metric {
 		pricedMetric("cost.wasted", "window.wasted_gpu_hours", Lower, func(c *Cost) float64 { return c.Wasted }),
 	}
 }
+
+// HoursOfMonth is the period for which answers, pages and plots price a cluster: 30 days.
+const HoursOfMonth = 30 * 24
+
+// MonthlyCost prices some GPUs for HoursOfMonth, at the price of one GPU-hour.
+func MonthlyCost(gpus, gpuHour float64) float64 {
+	return float64(float64(gpus*HoursOfMonth) * gpuHour) // never fused
+}
+
+// PerHour divides a total of the window, such as cost.capacity, by the window's length in hours.
+func PerHour(vs Values, name string) (float64, bool) {
+	total, ok := vs.Get(name)
+	seconds, _ := vs.Get("window.seconds")
+	return total / seconds * 3600, ok && seconds > 0
+}

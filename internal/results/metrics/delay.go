@@ -1,7 +1,6 @@
 package metrics
 
 import (
-	"cmp"
 	"math"
 	"math/big"
 	"slices"
@@ -182,35 +181,6 @@ func (f *aggregates) clusterGPUs() (float64, bool) {
 		milli -= absent.Float64() / float64(f.span.To-f.span.From)
 	}
 	return milli / topology.Milli, true
-}
-
-// namedUndone is how many of the jobs that can never finish a Run names.
-const namedUndone = 3
-
-// largestUndone returns the ids of the window's largest jobs that can never finish.
-func largestUndone(r *sim.Result) (ids []string) {
-	if !hasJobs(r) {
-		return nil
-	}
-	type job struct {
-		index int
-		work  float64
-	}
-	window, _ := windowOf(r)
-	var largest []job
-	for j, row := range r.Rows() {
-		if row.Finish >= 0 || !inWindow(row, window) || isEndless(row) {
-			continue
-		}
-		if outcome, final := r.Outcome(j); final && outcome.Finish < 0 && outcome.State != sim.Cancelled {
-			largest = append(largest, job{j, idealGPUHours(row)})
-		}
-	}
-	slices.SortStableFunc(largest, func(a, b job) int { return cmp.Compare(b.work, a.work) })
-	for _, j := range largest[:min(len(largest), namedUndone)] {
-		ids = append(ids, r.Config.Job(j.index).ID)
-	}
-	return ids
 }
 
 // hasJobs reports whether a result has the job of each row. One that a program built may not.

@@ -11,6 +11,7 @@ import (
 type Candidate struct {
 	Name string
 	Runs []*metrics.Run // one for each seed
+	Origin
 }
 
 // ByPolicy makes a candidate of the runs of each policy label, in the order of their first runs.
@@ -29,13 +30,18 @@ func ByPolicy(runs []metrics.Run) (candidates []Candidate) {
 
 // mean averages a metric over the seeds that have it.
 func (c *Candidate) mean(metric string) (float64, bool) {
-	var values []float64
-	for _, r := range c.Runs {
+	values := valuesOf(metric, c.Runs)
+	return stats.Mean(values), values != nil
+}
+
+// valuesOf returns a metric's value in each run that has one.
+func valuesOf(metric string, runs []*metrics.Run) (values []float64) {
+	for _, r := range runs {
 		if v, ok := r.Metrics.Get(metric); ok {
 			values = append(values, v)
 		}
 	}
-	return stats.Mean(values), values != nil
+	return values
 }
 
 // amount is mean, with 0 for a metric that no seed has.
@@ -62,18 +68,6 @@ func observations(metric string, runs ...*metrics.Run) (values []float64) {
 	return values
 }
 
-// replays counts the candidate's replays, without those that repeat another exactly.
-func (c *Candidate) replays() int {
-	digests := map[string]bool{}
-	for _, r := range c.Runs {
-		digests[r.Digest] = true
-		for _, replay := range r.Replays {
-			digests[replay.Digest] = true
-		}
-	}
-	return len(digests)
-}
-
 // measured reports whether all runs have the metrics of the ranking. Those of a release do not.
 func (c *Candidate) measured() bool {
 	return !slices.ContainsFunc(c.Runs, func(r *metrics.Run) bool {
@@ -98,8 +92,8 @@ func (c *Candidate) hourlyCost() (float64, bool) {
 	return cost / seconds * 3600, priced && seconds > 0
 }
 
-// costsMoreThan compares clusters by their prices or, without prices, by their GPUs.
-func (c *Candidate) costsMoreThan(other *Candidate) bool {
+// CostsMoreThan compares clusters by their prices or, without prices, by their GPUs.
+func (c *Candidate) CostsMoreThan(other *Candidate) bool {
 	const rounding = 1.000001
 	own, ownPriced := c.hourlyCost()
 	others, otherPriced := other.hourlyCost()
@@ -113,4 +107,20 @@ func (c *Candidate) costsMoreThan(other *Candidate) bool {
 func (c *Candidate) hasWorkDelay() bool {
 	_, ok := c.mean(metrics.WorkDelay)
 	return ok
+}
+
+// Cluster gives the size of the candidate's cluster, and its price if it has one. It returns "" for
+// runs that were stored without the size.
+func (c *Candidate) Cluster() string {
+	if _, ok := c.mean("gpus.capacity"); !ok {
+		return ""
+	}
+	return cluster(c)
+}
+
+func currencyOf(r *metrics.Run) string {
+	if r.Cost == nil {
+		return ""
+	}
+	return r.Cost.Currency
 }

@@ -79,7 +79,7 @@ func TestRank(t *testing.T) {
 		{"a job that was not followed", []Candidate{with(one("a", 0, 0, 0), "work.unknown_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "could not be followed"},
 		{"wins are not transitive", []Candidate{one("a", 1000, 1000, 0), one("b", 930, 1200, 0), one("c", 850, 1400, 0)}, Winner, "a",
 			"c loses to b but not to a, with a work delay of 23m20s and a job delay of 14m10s."},
-		{"a run of a release", []Candidate{{"a", []*metrics.Run{{}}}, one("b", 900, 900, 0)}, Unranked, "", "stored without delays"},
+		{"a run of a release", []Candidate{{Name: "a", Runs: []*metrics.Run{{}}}, one("b", 900, 900, 0)}, Unranked, "", "stored without delays"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			f := Rank(c.candidates)

@@ -20,11 +20,6 @@ func (c *Candidate) placement() string { return c.setup().Placement }
 func (c *Candidate) packs() bool       { return c.placement() == "packs" }
 func (c *Candidate) spreads() bool     { return c.placement() == "spreads" }
 
-// drawsFailures reports whether some candidate's failures are random.
-func (f *Finding) drawsFailures() bool {
-	return slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.setup().RandomFailures })
-}
-
 func filter(candidates []*Candidate, keep func(*Candidate) bool) []*Candidate {
 	return slices.DeleteFunc(slices.Clone(candidates), func(c *Candidate) bool { return !keep(c) })
 }

@@ -58,6 +58,8 @@ func (f *Finding) whyUnranked() string {
 		endless = max(endless, c.amount("work.endless_jobs"))
 	}
 	switch {
+	case f.differentJobs:
+		return differentJobs
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
 			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
@@ -154,11 +156,11 @@ func (f *Finding) listBest(all string) string {
 func (f *Finding) cheapest() *Candidate {
 	cheapest := f.best[0]
 	for _, c := range f.best {
-		if cheapest.costsMoreThan(c) {
+		if cheapest.CostsMoreThan(c) {
 			cheapest = c
 		}
 	}
-	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { return c.costsMoreThan(cheapest) }) {
+	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { return c.CostsMoreThan(cheapest) }) {
 		return nil
 	}
 	return cheapest
@@ -173,7 +175,7 @@ func (f *Finding) tradeOffSentence() string {
 		if c.Winner == B {
 			a, b = b, a
 		}
-		if !a.costsMoreThan(b) {
+		if !a.CostsMoreThan(b) {
 			return start + "each is beaten by another."
 		}
 		return start + fmt.Sprintf("%s has %s against %s, and %s.", a.Name, cluster(a), cluster(b), advantage(a, b))
@@ -238,18 +240,4 @@ func (f *Finding) overload() string {
 		return ""
 	}
 	return fmt.Sprintf("The window's jobs ask for %.0f%% of its capacity. If that demand lasts, delays grow without bound under every policy.", 100*least)
-}
-
-// chance says that a difference between candidates was seen only once.
-func (f *Finding) chance() string {
-	if f.Replays > 1 || f.Outcome == Single {
-		return ""
-	}
-	if f.drawsFailures() {
-		return "This rests on one draw of the failures and may be chance; confirm it with --replays 5."
-	}
-	if f.Outcome == Tie && f.beaten == nil {
-		return "This rests on one replay; --replays 5 tests it."
-	}
-	return "This rests on one replay and may be chance; confirm it with --replays 5."
 }

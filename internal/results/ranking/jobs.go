@@ -1,70 +1,110 @@
 package ranking
 
 import (
-	"math"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
-
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// SameJobs reports whether two candidates got the same jobs, as far as their metrics show. Only then
-// does a lower delay make one of them better.
-func SameJobs(a, b *Candidate) bool {
-	x, y := a.Runs[0], b.Runs[0]
+// Origin is what a caller knows of a candidate's jobs beyond its metrics. The candidates of a single
+// scenario need none.
+type Origin struct {
+	Scenario string // tells the scenarios of a ranking apart, as a hash does; seed and policy are no part of it
+	Load     Load   // nil if it is unknown
+}
+
+// Load holds, by their paths, the fields of a scenario that move or multiply its submissions. Metrics
+// do not always show these: a batch has the same jobs and the same work at every load.
+type Load map[string]string
+
+// Set keeps a field of a scenario if it changes the load.
+func (l Load) Set(path, value string) {
+	if !ChangesLoad(path) {
+		return
+	}
+	if number, err := strconv.ParseFloat(value, 64); err == nil {
+		value = strconv.FormatFloat(number, 'g', -1, 64)
+	}
+	if changesNothing := value == "1" && path != syntheticLoad; !changesNothing {
+		l[path] = value
+	}
+}
+
+// syntheticLoad is the only field of the load that is no factor.
+const syntheticLoad = "workload.synthetic.load"
+
+var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.scale.load", syntheticLoad}
+
+// ChangesLoad reports whether a field of a scenario belongs to its Load.
+func ChangesLoad(path string) bool {
+	return slices.ContainsFunc(loadFields, func(field string) bool { return strings.HasPrefix(path, field) })
+}
+
+// HoldsLoad reports whether a part of a scenario has fields of its Load inside it.
+func HoldsLoad(path string) bool {
+	return slices.ContainsFunc(loadFields, func(field string) bool { return strings.HasPrefix(field, path+".") })
+}
+
+// ByJobs returns the positions of the candidates in groups that got the same jobs. Only within such a
+// group does a lower delay make a candidate better.
+func ByJobs(candidates []Candidate) (groups [][]int) {
+	type place struct{ first, group int }
+	ofScenario := map[string]place{}
+	for i := range candidates {
+		c := &candidates[i]
+
+		// The policies of one scenario and seed get the same jobs, whatever they make of them.
+		known, seen := ofScenario[c.Scenario]
+		if seen && (c.Scenario == "" || distinctPairs(c, &candidates[known.first]) != nil) {
+			groups[known.group] = append(groups[known.group], i)
+			continue
+		}
+
+		at := slices.IndexFunc(groups, func(group []int) bool { return sameJobs(&candidates[group[0]], c) })
+		if at < 0 {
+			at = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[at] = append(groups[at], i)
+		if !seen {
+			ofScenario[c.Scenario] = place{i, at}
+		}
+	}
+	return groups
+}
+
+// sameJobs reports whether two scenarios have the same load and, as far as metrics show, the same jobs.
+func sameJobs(a, b *Candidate) bool {
+	if a.Load != nil && b.Load != nil && !maps.Equal(a.Load, b.Load) {
+		return false
+	}
+
+	// One seed draws the same jobs for both. Without a common seed the runs are two samples, whose
+	// ranges must meet.
+	xs, ys := a.Runs, b.Runs
 	if pairs := distinctPairs(a, b); pairs != nil {
-		x, y = pairs[0][0], pairs[0][1]
+		xs, ys = pairs[0][:1], pairs[0][1:]
 	}
 	within := func(share float64, metric string) bool {
-		v, inX := x.Metrics.Get(metric)
-		w, inY := y.Metrics.Get(metric)
-		return !inX || !inY || math.Abs(v-w) <= share*max(v, w)
+		vs, ws := valuesOf(metric, xs), valuesOf(metric, ys)
+		if vs == nil || ws == nil {
+			return true
+		}
+		higherStart, lowerEnd := max(slices.Min(vs), slices.Min(ws)), min(slices.Max(vs), slices.Max(ws))
+		return higherStart-lowerEnd <= share*higherStart
 	}
-	spansArrivals := x.Window == "arrivals" && y.Window == "arrivals"
+	spansArrivals := xs[0].Window == "arrivals" && ys[0].Window == "arrivals"
 	if spansArrivals && !within(0, "window.seconds") {
 		return false
 	}
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 
-// DifferentJobs is the reason to give Unrankable for candidates that fail SameJobs.
-const DifferentJobs = "There is no winner, because the scenarios differ in their jobs, in the jobs' ideal " +
+// differentJobs is the finding on candidates that ByJobs separates.
+const differentJobs = "There is no winner, because the scenarios differ in their jobs, in the jobs' ideal " +
 	"durations or in the period that selects the jobs. The table shows the delays of each scenario's own jobs. " +
 	"To rank clusters, give both the same jobs, window and reference."
 
-// ChangesLoad reports whether a field of a scenario moves the submissions, which SameJobs cannot
-// always see.
-func ChangesLoad(path string) bool {
-	loads := []string{"scale.load", "scale.demand", "workload.scale.load", "workload.synthetic.load"}
-	return slices.Contains(loads, path) || strings.HasPrefix(path, "scale.tenantDemand")
-}
-
-// Unrankable returns the finding on candidates that must not be ranked, for a reason that the caller
-// gives as a sentence. Its Grid still has their measures.
-func Unrankable(candidates []Candidate, reason string) *Finding {
-	f := &Finding{Outcome: Unranked, Best: []string{}, Beaten: []string{}, Losses: []Loss{}, Sentences: []string{reason}}
-	for i := range candidates {
-		f.all = append(f.all, &candidates[i])
-		f.Replays = max(f.Replays, candidates[i].replays())
-	}
-	return f
-}
-
-// Cluster gives the size of the candidate's cluster, and its price if it has one. It returns "" for
-// runs that were stored without the size.
-func (c *Candidate) Cluster() string {
-	if _, ok := c.mean("gpus.capacity"); !ok {
-		return ""
-	}
-	return cluster(c)
-}
-
-// CostsMoreThan compares two clusters by their prices or, without prices, by their GPUs.
-func (c *Candidate) CostsMoreThan(other *Candidate) bool { return c.costsMoreThan(other) }
-
-func currencyOf(r *metrics.Run) string {
-	if r.Cost == nil {
-		return ""
-	}
-	return r.Cost.Currency
-}
+// HasDifferentJobs reports whether there is no ranking because the candidates got different jobs.
+func HasDifferentJobs(f *Finding) bool { return f.differentJobs }

@@ -31,19 +31,26 @@ type Finding struct {
 	// Sentences state the finding. The first is the headline, and stands on its own.
 	Sentences []string `json:"sentences"`
 
-	all          []*Candidate // as given
-	best, beaten []*Candidate
+	all           []*Candidate // as given
+	best, beaten  []*Candidate
+	basis         Basis
+	differentJobs bool
 }
 
-// Rank compares candidates that ran the same jobs. Each needs at least one run.
+// Unrankable returns the finding on candidates that must not be ranked, for a reason that the caller
+// gives as a sentence. Its table still has their measures.
+func Unrankable(candidates []Candidate, reason string) *Finding {
+	f := newFinding(candidates)
+	f.Sentences = []string{reason}
+	return f
+}
+
+// Rank compares candidates, if they ran the same jobs. Each needs at least one run.
 func Rank(candidates []Candidate) *Finding {
-	f := &Finding{Best: []string{}, Beaten: []string{}, Losses: []Loss{}}
-	for i := range candidates {
-		f.all = append(f.all, &candidates[i])
-		f.Replays = max(f.Replays, candidates[i].replays())
-	}
+	f := newFinding(candidates)
+	f.differentJobs = len(ByJobs(candidates)) > 1
 	switch {
-	case f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
+	case f.differentJobs || f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
 		f.Outcome = Unranked
 	case len(f.all) == 1:
 		f.Outcome, f.best = Single, f.all
@@ -71,7 +78,7 @@ func compared(a, b *Candidate) Comparison {
 
 // beats reports whether a wins against b without a dearer cluster. Whether less delay is worth more
 // money is the planner's decision.
-func beats(a, b *Candidate) bool { return compared(a, b).Winner == A && !a.costsMoreThan(b) }
+func beats(a, b *Candidate) bool { return compared(a, b).Winner == A && !a.CostsMoreThan(b) }
 
 // separate divides the candidates into those that nothing beats and the rest.
 func (f *Finding) separate() {
@@ -121,4 +128,14 @@ func names(candidates []*Candidate) (list []string) {
 		list = append(list, c.Name)
 	}
 	return list
+}
+
+// newFinding returns the finding before any comparison.
+func newFinding(candidates []Candidate) *Finding {
+	f := &Finding{Outcome: Unranked, Best: []string{}, Beaten: []string{}, Losses: []Loss{}, basis: BasisOf(candidates)}
+	f.Replays = f.basis.Replays
+	for i := range candidates {
+		f.all = append(f.all, &candidates[i])
+	}
+	return f
 }

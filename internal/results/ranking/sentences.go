@@ -24,7 +24,7 @@ func (f *Finding) sentences() []string {
 			all = append(all, f.packing())
 		}
 		all = append(all, f.exclusions()...)
-		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.mainWait(), f.basis())
+		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.mainWait(), f.basisSentence())
 	}
 	return slices.DeleteFunc(all, isEmpty)
 }
@@ -190,30 +190,6 @@ func (f *Finding) unequalWork() string {
 		hours(less), least.Name, hours(more), most.Name, delay(least, "jct.mean_seconds"), delay(most, "jct.mean_seconds"))
 }
 
-// basis says how many replays and seeds the finding rests on, unless the headline has.
-func (f *Finding) basis() string {
-	seeds := len(f.all[0].Runs)
-	switch {
-	case f.Replays == 1 && seeds > 1:
-		return fmt.Sprintf("The %d seeds change nothing, so they are one observation.", seeds)
-	case f.Replays == 1 && f.Outcome == Single && f.drawsFailures():
-		return "These figures come from one draw of the failures; --replays 5 shows how they vary."
-	case f.Replays == 1 && f.Outcome == Single:
-		return "These figures come from one replay; --replays 5 shows how they vary."
-	case f.Replays == 1:
-		return ""
-	case seeds == 1 && f.drawsFailures():
-		return fmt.Sprintf("The delays are means of %d replays, each with its own draw of the failures. All other figures are those of the first draw.", f.Replays)
-	case seeds == 1:
-		return fmt.Sprintf("The delays are means of %d replays, whose submissions differ by up to a minute.", f.Replays)
-	}
-	s := fmt.Sprintf("The delays are means of %d seeds.", seeds)
-	if f.Outcome == Winner {
-		s += fmt.Sprintf(" Taken alone, %s wins on %d of them.", f.best[0].Name, f.seedsWon())
-	}
-	return s
-}
-
 // seedsWon counts the seeds on which the winner wins too.
 func (f *Finding) seedsWon() (won int) {
 	for _, own := range f.best[0].Runs {
@@ -221,7 +197,7 @@ func (f *Finding) seedsWon() (won int) {
 		for _, c := range f.all {
 			at := slices.IndexFunc(c.Runs, func(r *metrics.Run) bool { return r.Seed == own.Seed })
 			if at >= 0 {
-				single.all = append(single.all, &Candidate{c.Name, c.Runs[at : at+1]})
+				single.all = append(single.all, &Candidate{Name: c.Name, Runs: c.Runs[at : at+1]})
 			}
 		}
 		single.separate()

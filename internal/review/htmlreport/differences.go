@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -26,19 +27,6 @@ type fields struct {
 
 func (f *fields) set(path, value string) {
 	f.paths, f.values[path] = append(f.paths, path), value
-}
-
-// file returns nil for a side that was stored without a scenario that this version reads.
-func (s *side) file() *file.File {
-	source, err := s.runs[0].Source()
-	if err != nil {
-		return nil
-	}
-	f, err := file.Parse(s.name, []byte(source.Scenario))
-	if err != nil {
-		return nil
-	}
-	return f
 }
 
 // addManifests adds what a side's scenario does not say. It has the parameters of a policy only if
@@ -86,7 +74,7 @@ func (s *side) hasLabel(label string) bool {
 func differences(sides []*side) (list []difference, unknown []string) {
 	scenarios := make([]*file.File, len(sides))
 	for i, s := range sides {
-		scenarios[i] = s.file()
+		scenarios[i] = study.StoredFile(s.name, s.runs[0])
 		if scenarios[i] == nil {
 			unknown = append(unknown, s.name)
 		}

@@ -96,13 +96,8 @@ func metric(name string) func(metrics.Values) (float64, bool) {
 	return func(vs metrics.Values) (float64, bool) { return vs.Get(name) }
 }
 
-// perHour divides a total of the window by its length.
 func perHour(name string) func(metrics.Values) (float64, bool) {
-	return func(vs metrics.Values) (float64, bool) {
-		total, ok := vs.Get(name)
-		seconds, _ := vs.Get("window.seconds")
-		return total / seconds * 3600, ok && seconds > 0
-	}
+	return func(vs metrics.Values) (float64, bool) { return metrics.PerHour(vs, name) }
 }
 
 func whole(v float64) string { return text.Number(v, 0) }

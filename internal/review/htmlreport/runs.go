@@ -77,7 +77,11 @@ func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error
 		}
 	}
 	p := &Page{Title: cmp.Or(m.Scenario.Name, "Capacity review"), About: fmt.Sprintf("seed %d · gangplan %s", m.Seed, m.Version)}
-	top, f := p.section(finding), ranking.Rank(ranking.ByPolicy(summaries))
+	candidates := ranking.ByPolicy(summaries)
+	for i := range candidates {
+		candidates[i].Scenario = m.Scenario.Hash // the folders may give each policy another seed
+	}
+	top, f := p.section(finding), ranking.Rank(candidates)
 	top.Facts = facts(subjectOf("", runs))
 	top.conclude(f.Sentences, rankingTable(f, "policy"))
 	if len(first) < len(runs) {

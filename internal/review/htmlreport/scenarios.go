@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -100,21 +101,21 @@ func (s *side) byPolicy() [][]*rundir.Run {
 type option struct {
 	subject
 	policy string
+	origin ranking.Origin
 }
-
-func (o option) candidate() ranking.Candidate { return ranking.Candidate{Name: o.name, Runs: o.runs} }
 
 // optionsOf names an option after its side alone if all have the same policy.
 func optionsOf(sides []*side) (options []option) {
 	otherPolicy := func(r *rundir.Run) bool { return r.Manifest.Label != sides[0].runs[0].Manifest.Label }
 	severalPolicies := slices.ContainsFunc(sides, func(s *side) bool { return slices.ContainsFunc(s.runs, otherPolicy) })
 	for _, s := range sides {
+		origin := study.OriginOf(s.runs[0])
 		for _, runs := range s.byPolicy() {
 			name, policy := s.name, runs[0].Manifest.Label
 			if severalPolicies {
 				name += "/" + policy
 			}
-			options = append(options, option{subjectOf(name, runs), policy})
+			options = append(options, option{subjectOf(name, runs), policy, origin})
 		}
 	}
 	return options
@@ -122,7 +123,7 @@ func optionsOf(sides []*side) (options []option) {
 
 func candidatesOf(options []option) (candidates []ranking.Candidate) {
 	for _, o := range options {
-		candidates = append(candidates, o.candidate())
+		candidates = append(candidates, ranking.Candidate{Name: o.name, Runs: o.runs, Origin: o.origin})
 	}
 	return candidates
 }
@@ -138,7 +139,7 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	top, options := p.section(finding), optionsOf(sides)
 	changes, unknown := differences(sides)
 	top.Facts = facts(subjects...)
-	top.compare(sides, options, changes)
+	top.compare(sides, options)
 	top.say(priceSentences(subjects, changes)...)
 	p.section("What differs").listDifferences(names, changes, unknown)
 
@@ -166,17 +167,9 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	return p, nil
 }
 
-// hoursOfMonth is the period for which the ranking table prices a cluster.
-const hoursOfMonth = 30 * 24
-
 // compare ranks all options, and then the sides under each policy that they share.
-func (s *section) compare(sides []*side, options []option, changes []difference) {
-	candidates := candidatesOf(options)
-	f := ranking.Rank(candidates)
-	sameJobs := haveSameJobs(sides, changes)
-	if !sameJobs {
-		f = ranking.Unrankable(candidates, ranking.DifferentJobs)
-	}
+func (s *section) compare(sides []*side, options []option) {
+	f := ranking.Rank(candidatesOf(options))
 	table := rankingTable(f, "scenario")
 	addColumn := func(heading string, cell func(o *option) string) {
 		table.Header = append(table.Header, heading)
@@ -187,7 +180,7 @@ func (s *section) compare(sides []*side, options []option, changes []difference)
 	}
 	if table != nil {
 		dropColumn(table, "cluster") // the top of the page has it
-		if !sameJobs {
+		if ranking.HasDifferentJobs(f) {
 			addColumn(metrics.Title("jct.mean_seconds"), (*option).completionTime)
 		}
 		addColumn("cost of 30 days", (*option).monthlyCost)
@@ -212,14 +205,6 @@ func dropColumn(t *report.TextTable, heading string) {
 	for i := range t.Rows {
 		t.Rows[i] = slices.Delete(t.Rows[i], at, at+1)
 	}
-}
-
-func haveSameJobs(sides []*side, changes []difference) bool {
-	if slices.ContainsFunc(changes, func(d difference) bool { return ranking.ChangesLoad(d.path) }) {
-		return false
-	}
-	candidate := func(s *side) *ranking.Candidate { return &ranking.Candidate{Runs: subjectOf("", s.byPolicy()[0]).runs} }
-	return !slices.ContainsFunc(sides, func(s *side) bool { return !ranking.SameJobs(candidate(sides[0]), candidate(s)) })
 }
 
 func isPriced(s subject) bool { return s.runs[0].Cost != nil }
@@ -274,7 +259,7 @@ func (p *Page) reproduceSides(sides []*side, o Options) {
 }
 
 func (o *option) monthlyCost() string {
-	if price := o.price(hoursOfMonth); price != "" {
+	if price := o.price(metrics.HoursOfMonth); price != "" {
 		return price
 	}
 	return "no prices"

@@ -6,8 +6,10 @@ import (
 	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -31,9 +33,9 @@ func Size(a *size.Answer) (*Page, error) {
 	}
 	switch {
 	case len(a.Seeds) == 1:
-		p.section(finding).say("This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random.")
+		p.section(finding).say(ranking.OneSeed)
 	case !a.SeedsDiffer():
-		p.section(finding).say(fmt.Sprintf("The %d seeds change nothing, so they are one observation.", len(a.Seeds)))
+		p.section(finding).say(ranking.OneObservation(text.Count(len(a.Seeds), "seed")))
 	}
 	p.assume(a.Assumptions, a.Warnings)
 	s := p.section(reproduction)

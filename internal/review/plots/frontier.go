@@ -6,14 +6,12 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
-
-// month is the period of a cost, in hours.
-const month = 30 * 24
 
 // candidate is one cluster size under one policy, with its cost and metric value.
 type candidate struct {
@@ -99,7 +97,7 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 		some := t.candidatesOf(name, groups[name], func(c *sweep.Cell) float64 { return sizes[c] }, axes, over)
 		for i := range some {
 			if some[i].cost = some[i].gpus; price > 0 {
-				some[i].cost = some[i].gpus * price * month
+				some[i].cost = metrics.MonthlyCost(some[i].gpus, price)
 			}
 		}
 		slices.SortStableFunc(some, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })

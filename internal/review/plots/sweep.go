@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
@@ -282,7 +283,7 @@ func (s *seeds) caption(band bool) string {
 		return ""
 	}
 	if !s.matter {
-		return " The seeds change nothing, so they are one observation."
+		return " " + ranking.OneObservation("seeds")
 	}
 	text := fmt.Sprintf(" Median over %d seeds", s.most)
 	if s.fewest != s.most {

@@ -7,9 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // A trial is a setup's result on a part of the workload.
@@ -48,7 +45,7 @@ func (s *search) simulate(ctx context.Context, on part, of *setup, t study.Trial
 	if err != nil {
 		return nil, err
 	}
-	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: undoneHours(outcome.Result)}
+	result := &trial{run: metrics.NewRun(outcome.Label, outcome.Result, nil), undone: metrics.NeverFinished(outcome.Result)}
 	result.deadlocks = outcome.Deadlock().Mutual
 	metrics.AddReplays(&result.run, outcome.Replays)
 	return result, nil
@@ -85,18 +82,6 @@ func (s *search) replaysAtOnce() int {
 		return replays
 	}
 	return s.Parallel
-}
-
-func undoneHours(r *sim.Result) (hours float64) {
-	for j, row := range r.Rows() {
-		if row.State == sim.Future || row.State == sim.Finished || row.Work >= workloads.MaxTime {
-			continue
-		}
-		if outcome, final := r.Outcome(j); final && outcome.Finish < 0 {
-			hours += float64(row.GPUs) / topology.Milli * float64(row.Work) / 3600e9
-		}
-	}
-	return hours
 }
 
 func (t *trial) as(name string) ranking.Candidate {

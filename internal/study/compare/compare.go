@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -37,6 +38,7 @@ type Comparison struct {
 	Groups     []Group   `json:"groups"`
 	Warnings   []Warning `json:"warnings"`
 
+	notes   notice.List // from which Warnings is made
 	pairing *pairing
 	metrics []*report.Metric
 }

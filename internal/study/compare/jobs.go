@@ -139,7 +139,7 @@ func pairJobs(x, y *run, count *JobPairs) (out [2]paired, err error) {
 // jobRows compares the jobs of a group: those of its only pair, or the medians of several.
 func (g *group) jobRows(confidence float64) (rows []Row, count JobPairs, err error) {
 	var medians [2]paired
-	pairs, repeated := g.pairs, g.seedsChangeNothing()
+	pairs, repeated := g.pairs, g.jobsRepeat()
 	if repeated {
 		pairs = pairs[:1]
 	}

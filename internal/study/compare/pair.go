@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // pairing groups the runs of two sides by dimension values, and pairs each group by seed.
@@ -136,11 +139,19 @@ func (g *group) pairSeeds() {
 	}
 }
 
-// seedsChangeNothing reports whether there are several pairs, and all repeat the first.
+// seedsChangeNothing reports whether the pairs are one observation.
 func (g *group) seedsChangeNothing() bool {
-	differs := func(p [2]*run) bool {
-		first := g.pairs[0]
-		return p[0].Manifest.Digest != first[0].Manifest.Digest || p[1].Manifest.Digest != first[1].Manifest.Digest
+	return g.repeats(func(r *run) metrics.Values { return r.Summary.Metrics })
+}
+
+// jobsRepeat reports whether all pairs have the same tables of jobs, which are those of a first replay.
+func (g *group) jobsRepeat() bool { return g.repeats(func(*run) metrics.Values { return nil }) }
+
+func (g *group) repeats(values func(*run) metrics.Values) bool {
+	onSide := func(side int) bool {
+		return ranking.SeedsChangeNothing(g.pairs, func(p [2]*run) (string, metrics.Values) {
+			return p[side].Manifest.Digest, values(p[side])
+		})
 	}
-	return len(g.pairs) > 1 && !slices.ContainsFunc(g.pairs, differs)
+	return onSide(0) && onSide(1)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -30,6 +31,7 @@ func (c *Comparison) candidates(g *group) []ranking.Candidate {
 				sides[i].Runs = append(sides[i].Runs, &r.Summary.Run)
 			}
 		}
+		sides[i].Origin = study.OriginOf(runs[0].Run)
 	}
 	return sides
 }
@@ -42,10 +44,7 @@ func (c *Comparison) applyRanking(g *Group) {
 	if !ok {
 		return
 	}
-	// Unpaired seeds draw other jobs on purpose, and the ranking compares their ranges.
-	if len(g.runs.pairs) > 0 && !ranking.SameJobs(&sides[0], &sides[1]) {
-		g.Finding = ranking.Unrankable(sides, ranking.DifferentJobs)
-	} else {
+	if !ranking.HasDifferentJobs(g.Finding) {
 		g.bWins = ranked.Winner == ranking.B
 		g.Finding.Sentences[0] += g.changedJobs()
 	}

@@ -82,7 +82,7 @@ func (c *Comparison) jobChanges(g *Group, r *Row) string {
 	changes := g.Jobs.changes(slices.Index(jobMetrics, r.metric))
 	line := fmt.Sprintf("%s %s %s sooner, %d later and %d at the same time as %s%s",
 		c.B.Name, jobVerbs[r.Metric], text.Count(changes.Sooner, "job"), changes.Later, changes.Same, c.A.Name, g.where())
-	if len(g.runs.pairs) > 1 && !g.runs.seedsChangeNothing() {
+	if len(g.runs.pairs) > 1 && !g.runs.jobsRepeat() {
 		line += ", over all seeds"
 	}
 	return line + "."

@@ -9,22 +9,20 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/report"
 )
 
-// Warning is a caveat on the validity of a comparison.
+// Warning is a caveat on the validity of a comparison, as JSON shows it.
 type Warning struct {
 	Code string `json:"code"` // stable identifier for programs
 	Text string `json:"text"`
 }
 
 // note adds a warning, once.
-func (c *Comparison) note(code, format string, args ...any) {
-	w := Warning{code, fmt.Sprintf(format, args...)}
-	if !slices.Contains(c.Warnings, w) {
-		c.Warnings = append(c.Warnings, w)
-	}
+func (c *Comparison) note(code notice.Code, format string, args ...any) {
+	c.notes.Add(notice.Warning(code, format, args...))
 }
 
 func (c *Comparison) warn() {
@@ -37,12 +35,18 @@ func (c *Comparison) warn() {
 		c.warnOfInputs(g)
 		c.warnOfJobs(g)
 		for _, run := range slices.Concat(g.runs.a, g.runs.b) {
-			for _, sentence := range notice.In(run.Manifest.Assumptions, run.Manifest.Notices) {
-				c.note("notice", "%s", sentence)
-			}
+			stored := notice.Parse(slices.Concat(run.Manifest.Assumptions, run.Manifest.Notices)...)
+			c.notes.Add(stored.Where(notice.Note.IsNotice)...)
 		}
 	}
 	c.warnOfSamePath()
+	for _, n := range c.notes {
+		w := Warning{string(n.Code), n.Text}
+		if n.IsNotice() {
+			w.Code = "notice"
+		}
+		c.Warnings = append(c.Warnings, w)
+	}
 }
 
 func (c *Comparison) warnOfSeeds(g *Group) {
@@ -69,8 +73,7 @@ func (c *Comparison) warnOfFewSeeds(g *Group, n int, level float64) {
 		return
 	}
 	if g.runs.seedsChangeNothing() {
-		c.note("seeds-change-nothing", "the %d seeds%s change nothing, so they are one observation, without p or interval; "+
-			"--replays varies the submissions of a log", n, g.where())
+		c.notes.Add(ranking.NoTest(fmt.Sprintf("%d seeds%s", n, g.where())))
 		return
 	}
 	tested := 0

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -187,7 +188,7 @@ func (s *search) warn(f *PolicyResult) {
 		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())
 	}
 	if len(first.Seeds) > 1 && !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
-		s.warnings = append(s.warnings, "the seed changes nothing in this scenario: its runs are one observation")
+		s.warnings = append(s.warnings, ranking.SeedUnused)
 	}
 }
 

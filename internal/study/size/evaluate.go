@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -19,25 +20,23 @@ import (
 
 // Seed is one run of a point.
 type Seed struct {
-	Seed        uint64        `json:"seed"`
-	Digest      string        `json:"digest"`
-	Met         bool          `json:"met"`
-	OfferedLoad *float64      `json:"offered_load"`      // nil if all jobs arrive at one instant, or the cluster has no GPUs
-	Split       Split         `json:"share_of_capacity"` // from 0 to the end of the run
-	WindowSplit Split         `json:"window_share_of_capacity"`
-	Metrics     report.Values `json:"metrics"`
-	Undone      Undone        `json:"undone"`
+	Seed        uint64            `json:"seed"`
+	Digest      string            `json:"digest"`
+	Met         bool              `json:"met"`
+	OfferedLoad *float64          `json:"offered_load"`      // nil if all jobs arrive at one instant, or the cluster has no GPUs
+	Split       Split             `json:"share_of_capacity"` // from 0 to the end of the run
+	WindowSplit Split             `json:"window_share_of_capacity"`
+	Metrics     report.Values     `json:"metrics"`
+	Undone      metrics.Remaining `json:"undone"`
 
 	demand   demand.Offered
 	end      int64  // of the run, in ns
 	each     []bool // whether each target holds
-	neverFit []int  // positions of the jobs that never fit, ascending
 	cutShort bool   // a target was met only by a window that is cut short
-	arrived  int    // jobs submitted before the run ended
 
 	hidesUndone bool // a delay target was met only by leaving work undone
 	followed    bool // following jobs past `until` changed a value of Metrics
-	replays     int
+	basis       ranking.Basis
 
 	steady      steadyState
 	partial     partialGangs
@@ -139,12 +138,13 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, error) {
 	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
-		Metrics: pick(values, q.metrics()), demand: d, end: r.End, replays: 1 + len(outcome.Replays)}
+		Metrics: pick(values, q.metrics()), demand: d, end: r.End}
 	if load, ok := d.Load(usableGPUs(r), r.Config.Until); ok {
 		out.OfferedLoad = &load
 	}
+	out.basis = ranking.Basis{Seeds: 1, Replays: 1 + len(outcome.Replays), RandomFailures: r.Config.Failures.IsRandom()}
 	out.followed = !slices.Equal(out.Metrics, pick(run.Metrics, q.metrics()))
-	out.measureUndone(r)
+	out.Undone = metrics.RemainingOf(r)
 	out.partial = partialGangsOf(outcome)
 	out.failures, out.failedNodes = r.Config.Failures, r.Availability.Failures
 	out.steady, out.misses, out.quotaLimit = steadyStateOf(r, &d), q.missesOf(&run, r), quotaLimit(&run)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -36,15 +37,15 @@ const fewFailures = 30
 // failureSentences says what an answer under random failures rests on.
 func (f *PolicyResult) failureSentences() (sentences []string) {
 	seeds := f.decisive().Seeds
-	failures := seeds[0].failures
-	if failures.IsRandom() && len(seeds) == 1 {
-		sentences = append(sentences, "This rests on one draw of the failures, and another may give another answer; use --seeds.")
+	failures, basis := seeds[0].failures, seeds[0].basis
+	if basis.RandomFailures && len(seeds) == 1 {
+		sentences = append(sentences, ranking.OneDraw)
 	}
 	var seen int64
 	for i := range seeds {
 		seen += seeds[i].failedNodes
 	}
-	if failures.IsRandom() && seen < fewFailures {
+	if basis.RandomFailures && seen < fewFailures {
 		sentences = append(sentences, fmt.Sprintf("The runs at this value saw %s in their windows, too few to show what failures cost; "+
 			"use more seeds or a later until.", text.Count(int(seen), "node failure")))
 	}

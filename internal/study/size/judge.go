@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -63,13 +64,10 @@ func (q *Question) hidesUndoneWork(t Target, values report.Values, s *Seed) bool
 	return hours > 0 && !bounded && !(q.AllowNeverFits && onlyNeverFits)
 }
 
-// differs reports whether the seeds of a point are different observations. Equal digests can
-// have different delays, because later replays depend on the seed.
+// differs reports whether the seeds of a point are different observations.
 func (p *Point) differs() bool {
-	first := &p.Seeds[0]
-	return slices.ContainsFunc(p.Seeds, func(s Seed) bool {
-		return s.Digest != first.Digest || !slices.Equal(s.Metrics, first.Metrics)
-	})
+	result := func(s Seed) (string, report.Values) { return s.Digest, s.Metrics }
+	return len(p.Seeds) > 1 && !ranking.SeedsChangeNothing(p.Seeds, result)
 }
 
 // SeedsDiffer reports whether the seeds changed any run.
@@ -93,14 +91,8 @@ func (f *PolicyResult) basisSentences(q *Question) (out []string) {
 	}
 	p := f.decisive()
 	onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
-	switch replays := p.Seeds[0].replays; {
-	case p.differs():
-	case replays > 1 && onlyDelays:
-		out = append(out, fmt.Sprintf("The delays are means over %d replays of the jobs.", replays))
-	case replays > 1:
-		out = append(out, fmt.Sprintf("Only delays are means over the %d replays; other targets rest on one replay.", replays))
-	default:
-		out = append(out, "This rests on one replay of the jobs; other arrival times or --seeds can change it.")
+	if !p.differs() {
+		out = append(out, p.Seeds[0].basis.OfTargets(onlyDelays))
 	}
 	return out
 }

@@ -11,20 +11,20 @@ import (
 // Point is one evaluated value. With several seeds its numbers are medians, with null as infinite;
 // Low and High are the minimum and maximum.
 type Point struct {
-	Values      []string      `json:"values"`   // one per varied field
-	Met         bool          `json:"met"`      // enough seeds meet all targets, and it is not excluded
-	Excluded    bool          `json:"excluded"` // jobs never fit that fit at another value
-	Undone      Undone        `json:"undone"`
-	SeedsMet    int           `json:"seeds_met"`
-	OfferedLoad *float64      `json:"offered_load"`
-	Split       Split         `json:"share_of_capacity"` // from 0 to the end of the run
-	WindowSplit Split         `json:"window_share_of_capacity"`
-	Metrics     report.Values `json:"metrics"`
-	Low         report.Values `json:"low,omitempty"`
-	High        report.Values `json:"high,omitempty"`
-	Seeds       []Seed        `json:"seeds"`
-	Overloaded  bool          `json:"overloaded"` // it is no answer, because more work arrives than the cluster can do
-	Misses      []Miss        `json:"missed_by,omitempty"`
+	Values      []string          `json:"values"`   // one per varied field
+	Met         bool              `json:"met"`      // enough seeds meet all targets, and it is not excluded
+	Excluded    bool              `json:"excluded"` // jobs never fit that fit at another value
+	Undone      metrics.Remaining `json:"undone"`   // the maximum over the seeds
+	SeedsMet    int               `json:"seeds_met"`
+	OfferedLoad *float64          `json:"offered_load"`
+	Split       Split             `json:"share_of_capacity"` // from 0 to the end of the run
+	WindowSplit Split             `json:"window_share_of_capacity"`
+	Metrics     report.Values     `json:"metrics"`
+	Low         report.Values     `json:"low,omitempty"`
+	High        report.Values     `json:"high,omitempty"`
+	Seeds       []Seed            `json:"seeds"`
+	Overloaded  bool              `json:"overloaded"` // it is no answer, because more work arrives than the cluster can do
+	Misses      []Miss            `json:"missed_by,omitempty"`
 	// Corrected has the metrics of the targets on waits and delays, corrected by a backtest.
 	Corrected report.Values `json:"corrected,omitempty"`
 
@@ -38,8 +38,8 @@ type Point struct {
 // sum aggregates the seeds.
 func (p *Point) sum(need int) {
 	for i := range p.Seeds {
-		p.Undone.Unfinished.raiseTo(p.Seeds[i].Undone.Unfinished)
-		p.Undone.NeverFits.raiseTo(p.Seeds[i].Undone.NeverFits)
+		p.Undone.Unfinished.RaiseTo(p.Seeds[i].Undone.Unfinished)
+		p.Undone.NeverFits.RaiseTo(p.Seeds[i].Undone.NeverFits)
 		if p.Seeds[i].Met {
 			p.SeedsMet++
 		}

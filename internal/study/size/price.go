@@ -3,6 +3,7 @@ package size
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
@@ -29,8 +30,7 @@ func (s *search) price(p *Purchase, today *scenario.Scenario) error {
 		for model, mean := range byModel {
 			gpus[i] += mean
 			if prices != nil {
-				const hours = 30 * 24
-				costs[i] += float64(float64(mean*hours) * cluster.Config.Prices.GPUHour[model])
+				costs[i] += metrics.MonthlyCost(mean, cluster.Config.Prices.GPUHour[model])
 			}
 		}
 	}

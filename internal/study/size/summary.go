@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -141,13 +142,13 @@ func (f *PolicyResult) answerText(q *Question) string {
 	if f.bisected {
 		extreme += " evaluated"
 	}
-	text := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), extreme, span, condition, q.at(best))
+	sentence := fmt.Sprintf("%s = %s is the %s from %s that meets %s: %s.", q.Field, label(best.Values), extreme, span, condition, q.at(best))
 	if best.differs() {
-		text += fmt.Sprintf(" With confidence %s more than %s of all seeds meet it.", percent(f.Confidence), percent(q.Share))
+		sentence += fmt.Sprintf(" With confidence %s more than %s of all seeds meet it.", percent(f.Confidence), percent(q.Share))
 	} else if n := len(best.Seeds); n > 1 {
-		text += fmt.Sprintf(" The %d seeds give the same run, so they are one observation and give no confidence.", n)
+		sentence += " " + ranking.NoConfidence(text.Count(n, "seed"))
 	}
-	return text
+	return sentence
 }
 
 // percent formats a probability with enough digits that it does not round to 100%.

@@ -87,13 +87,13 @@ func (s *Sweep) Finding(cells []*Cell) (*Finding, error) {
 	}
 	switch {
 	case !settingsVary:
-		f.Sentences = slices.Concat(rankingSentences(f.Rankings), g.lineSentences(m, axis), best)
+		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), best)
 	case len(f.Rankings) == 0:
 		f.Sentences = g.lineSentences(m, axis)
 	case s.MetricIsNamed():
 		f.Sentences = slices.Concat(best, g.lineSentences(m, axis), g.policySentences())
 	default:
-		f.Sentences = slices.Concat(rankingSentences(f.Rankings), g.lineSentences(m, axis), g.policySentences())
+		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), g.policySentences())
 	}
 	if len(groups) > 1 {
 		f.Sentences = append(f.Sentences, g.otherJobs(groups))
@@ -112,12 +112,12 @@ func rank(points []*point) *ranking.Finding {
 }
 
 // rankingSentences gives a single ranking in full, and the headlines of several.
-func rankingSentences(rankings []Ranking) (sentences []string) {
+func (g *pointGrid) rankingSentences(rankings []Ranking) (sentences []string) {
 	if len(rankings) == 1 && rankings[0].Setting == "" {
-		return rankings[0].Sentences
+		return g.stated.Sentences(rankings[0].Finding)
 	}
 	for _, r := range rankings[:min(len(rankings), shownGroups)] {
-		sentences = append(sentences, with(r.Setting, r.Sentences[0]))
+		sentences = append(sentences, with(r.Setting, g.stated.Headline(r.Finding)))
 	}
 	if more := len(rankings) - shownGroups; more > 0 {
 		sentences = append(sentences, "The JSON output has "+text.Count(more, "more ranking")+".")
@@ -148,7 +148,9 @@ func (g *pointGrid) policySentences() (sentences []string) {
 		outcome := outcomeOf(f)
 		if settings[outcome] == nil {
 			outcomes = append(outcomes, outcome)
-			sentences = append(sentences, with(setting, f.Sentences[0]))
+			if len(sentences) < shownGroups {
+				sentences = append(sentences, with(setting, g.stated.Headline(f)))
+			}
 		}
 		settings[outcome] = append(settings[outcome], setting)
 	}
@@ -165,7 +167,7 @@ func (g *pointGrid) policySentences() (sentences []string) {
 		parts = append(parts, part)
 	}
 	tally := "The policies are ranked by delay in " + text.Count(len(lines), "setting") + ": " + strings.Join(parts, "; ") + "."
-	return append([]string{tally}, sentences[:min(len(sentences), shownGroups)]...)
+	return append([]string{tally}, sentences...)
 }
 
 const noRanking = "there is no ranking"
@@ -235,14 +237,11 @@ func (f *Finding) addSeeds(g *pointGrid) {
 	for _, p := range g.points {
 		rows = append(rows, p.cells)
 	}
-	says := func(words string) bool {
-		return slices.ContainsFunc(f.Sentences, func(s string) bool { return strings.Contains(s, words) })
-	}
 	oneSeed := !slices.ContainsFunc(rows, func(row []*Cell) bool { return len(row) > 1 })
 	switch {
-	case oneSeed && g.points[0].Runs[0].Replays == nil && !says("one replay"):
-		f.Sentences = append(f.Sentences, "Each value comes from one replay, so small differences may be chance.")
-	case unchangedRows(rows) == len(rows) && !says("one observation"):
-		f.Sentences = append(f.Sentences, "The "+seeds(rows)+" change nothing, so they are one observation.")
+	case oneSeed && g.points[0].Runs[0].Replays == nil && !g.stated.OneReplay:
+		f.Sentences = append(f.Sentences, ranking.OneReplay)
+	case unchangedRows(rows) == len(rows) && !g.stated.OneObservation:
+		f.Sentences = append(f.Sentences, ranking.OneObservation(seeds(rows)))
 	}
 }

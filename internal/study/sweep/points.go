@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // A point is the cells that differ only in their seed, which are the runs of one candidate.
@@ -23,7 +25,8 @@ func (p *point) at(axis int) int { return p.cells[0].At[axis] }
 type pointGrid struct {
 	*Sweep
 	points  []*point
-	varying []int // the axes with several values among the points, except the seed
+	varying []int          // the axes with several values among the points, except the seed
+	stated  ranking.Stated // by the rankings that the finding quotes
 }
 
 func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
@@ -121,22 +124,43 @@ func (g *pointGrid) along(axis int) (lines [][]*point) {
 
 // byJobs groups the points that got the same jobs. Only those can be compared.
 func (g *pointGrid) byJobs() (groups [][]*point) {
-	loadAxes := slices.DeleteFunc(slices.Clone(g.varying), func(a int) bool {
-		return !slices.ContainsFunc(g.Axes[a].Paths, ranking.ChangesLoad)
-	})
-	for _, policies := range g.along(g.policyAxis()) { // the policies of one setting get the same jobs
-		p := policies[0]
-		at := slices.IndexFunc(groups, func(group []*point) bool {
-			otherLoad := slices.ContainsFunc(loadAxes, func(a int) bool { return p.at(a) != group[0].at(a) })
-			return !otherLoad && ranking.SameJobs(&p.Candidate, &group[0].Candidate)
-		})
-		if at < 0 {
-			at = len(groups)
-			groups = append(groups, nil)
+	var points []*point
+	for setting, policies := range g.along(g.policyAxis()) {
+		origin := ranking.Origin{Scenario: strconv.Itoa(setting), Load: g.load(policies[0])}
+		for _, p := range policies {
+			p.Origin = origin
 		}
-		groups[at] = append(groups[at], policies...)
+		points = append(points, policies...)
+	}
+	for _, positions := range ranking.ByJobs(candidates(points)) {
+		var group []*point
+		for _, i := range positions {
+			group = append(group, points[i])
+		}
+		groups = append(groups, group)
 	}
 	return groups
+}
+
+// load returns the part of a point's load that the axes vary.
+func (g *pointGrid) load(p *point) ranking.Load {
+	load := ranking.Load{}
+	for _, a := range g.varying {
+		for _, path := range g.Axes[a].Paths {
+			load.Set(path, p.cells[0].Values[a])
+		}
+	}
+
+	// An axis can also replace a whole part of the scenario, whose fields only the cell's text shows.
+	replacesPart := func(a int) bool { return slices.ContainsFunc(g.Axes[a].Paths, ranking.HoldsLoad) }
+	if !slices.ContainsFunc(g.varying, replacesPart) {
+		return load
+	}
+	stored, err := rundir.Open(p.cells[0].Dir)
+	if err != nil {
+		return load // an index can be shown without its cells
+	}
+	return study.OriginOf(stored).Load
 }
 
 // nameWithin names the setting that some points share, and returns copies of them that are named by

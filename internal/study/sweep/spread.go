@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -66,8 +67,7 @@ func (s Spread) String() string {
 
 // SeedsChangeNothing reports whether several cells that differ in their seed are the same run.
 func SeedsChangeNothing(cells []*Cell) bool {
-	differs := func(c *Cell) bool { return c.Digest != cells[0].Digest || !slices.Equal(c.Metrics, cells[0].Metrics) }
-	return len(cells) > 1 && !slices.ContainsFunc(cells, differs)
+	return ranking.SeedsChangeNothing(cells, func(c *Cell) (string, report.Values) { return c.Digest, c.Metrics })
 }
 
 // unchangedRows counts the rows in which the seeds change nothing.

@@ -1,0 +1,148 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file has every sentence on what a result rests on.
+
+// Basis is the evidence behind a result.
+type Basis struct {
+	Seeds          int  // that each candidate ran with
+	Replays        int  // the most of one candidate, without those that repeat another exactly
+	RandomFailures bool // each seed and each replay is one draw of the failures
+}
+
+// BasisOf returns the basis of a comparison of candidates.
+func BasisOf(candidates []Candidate) (b Basis) {
+	for i := range candidates {
+		c := &candidates[i]
+		b.Replays = max(b.Replays, c.replays())
+		b.RandomFailures = b.RandomFailures || c.setup().RandomFailures
+	}
+	if len(candidates) > 0 {
+		b.Seeds = len(candidates[0].Runs)
+	}
+	return b
+}
+
+// replays counts the candidate's replays, without those that repeat another exactly.
+func (c *Candidate) replays() int {
+	digests := map[string]bool{}
+	for _, r := range c.Runs {
+		digests[r.Digest] = true
+		for _, replay := range r.Replays {
+			digests[replay.Digest] = true
+		}
+	}
+	return len(digests)
+}
+
+// SeedsChangeNothing reports whether several runs that differ in their seed are one observation.
+// Equal digests are not enough, because the later replays depend on the seed and move the delays.
+func SeedsChangeNothing[Run any](runs []Run, result func(Run) (digest string, values metrics.Values)) bool {
+	if len(runs) < 2 {
+		return false
+	}
+	firstDigest, firstValues := result(runs[0])
+	return !slices.ContainsFunc(runs, func(r Run) bool {
+		digest, values := result(r)
+		return digest != firstDigest || !slices.Equal(values, firstValues)
+	})
+}
+
+// OneObservation says that some seeds, such as "5 seeds", change nothing.
+func OneObservation(seeds string) string { return "The " + oneObservation(seeds) + "." }
+
+func oneObservation(seeds string) string {
+	return seeds + " change nothing, so they are one observation"
+}
+
+// NoTest is OneObservation as the warning of a statistical comparison.
+func NoTest(seeds string) notice.Note {
+	return notice.Warning("seeds-change-nothing", "the %s, without p or interval; --replays varies the submissions of a log",
+		oneObservation(seeds))
+}
+
+// NoConfidence is OneObservation for an answer that would otherwise state a confidence.
+func NoConfidence(seeds string) string {
+	return "The " + seeds + " give the same run, so they are one observation and give no confidence."
+}
+
+// The sentences on results that no ranking qualifies.
+const (
+	SeedUnused = "the seed changes nothing in this scenario: its runs are one observation"
+	OneSeed    = "This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random."
+	OneDraw    = "This rests on one draw of the failures, and another may give another answer; use --seeds."
+	OneReplay  = "Each value comes from one replay, so small differences may be chance."
+)
+
+// OfTargets says what a verdict on some targets rests on if no seed changes it. Replays average only
+// the delays.
+func (b Basis) OfTargets(onlyDelays bool) string {
+	switch {
+	case b.Replays > 1 && onlyDelays:
+		return fmt.Sprintf("The delays are means over %d replays of the jobs.", b.Replays)
+	case b.Replays > 1:
+		return fmt.Sprintf("Only delays are means over the %d replays; other targets rest on one replay.", b.Replays)
+	}
+	return "This rests on one replay of the jobs; other arrival times or --seeds can change it."
+}
+
+// Stated says which parts of their basis some sentences give, so that none is given twice.
+type Stated struct{ OneReplay, OneObservation bool }
+
+// Headline returns the first sentence of a finding, and notes what it states.
+func (s *Stated) Headline(f *Finding) string {
+	s.OneReplay = s.OneReplay || f.chance() != ""
+	return f.Sentences[0]
+}
+
+// Sentences returns all sentences of a finding, and notes what they state.
+func (s *Stated) Sentences(f *Finding) []string {
+	if f.Outcome != Unranked && f.basis.Replays == 1 {
+		s.OneReplay, s.OneObservation = true, s.OneObservation || f.basis.Seeds > 1
+	}
+	return f.Sentences
+}
+
+// chance is the part of the headline which says that a difference was seen only once, or "".
+func (f *Finding) chance() string {
+	switch {
+	case f.basis.Replays > 1 || f.Outcome == Single || f.Outcome == Unranked:
+		return ""
+	case f.basis.RandomFailures:
+		return "This rests on one draw of the failures and may be chance; confirm it with --replays 5."
+	case f.Outcome == Tie && f.beaten == nil:
+		return "This rests on one replay; --replays 5 tests it."
+	}
+	return "This rests on one replay and may be chance; confirm it with --replays 5."
+}
+
+// basisSentence says how many replays and seeds the finding rests on, unless the headline has.
+func (f *Finding) basisSentence() string {
+	b := f.basis
+	switch {
+	case b.Replays == 1 && b.Seeds > 1:
+		return OneObservation(fmt.Sprintf("%d seeds", b.Seeds))
+	case b.Replays == 1 && f.Outcome == Single && b.RandomFailures:
+		return "These figures come from one draw of the failures; --replays 5 shows how they vary."
+	case b.Replays == 1 && f.Outcome == Single:
+		return "These figures come from one replay; --replays 5 shows how they vary."
+	case b.Replays == 1:
+		return ""
+	case b.Seeds == 1 && b.RandomFailures:
+		return fmt.Sprintf("The delays are means of %d replays, each with its own draw of the failures. All other figures are those of the first draw.", b.Replays)
+	case b.Seeds == 1:
+		return fmt.Sprintf("The delays are means of %d replays, whose submissions differ by up to a minute.", b.Replays)
+	}
+	s := fmt.Sprintf("The delays are means of %d seeds.", b.Seeds)
+	if f.Outcome == Winner {
+		s += fmt.Sprintf(" Taken alone, %s wins on %d of them.", f.best[0].Name, f.seedsWon())
+	}
+	return s
+}
