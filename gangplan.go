@@ -53,6 +53,5 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 	if err != nil {
 		return nil, err
 	}
-	header := report.Document{Scenario: selected.Name, Assumptions: selected.Assumptions.Strings(), Warnings: selected.Warnings.Strings()}
-	return study.Compare(header, outcomes), nil
+	return study.Compare(&selected, outcomes), nil
 }

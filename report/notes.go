@@ -3,11 +3,11 @@ package report
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -20,24 +20,13 @@ type Notice = notice.Notice
 // shownJobs is the number of jobs named per verdict.
 const shownJobs = 3
 
-func writeNotes(p *tableprint.Printer, d *Document) {
-	labels := 0
-	for i := range d.Runs {
-		if len(d.Runs[i].Verdicts) > 0 {
-			labels = max(labels, utf8.RuneCountInString(d.Runs[i].Policy))
-		}
-	}
-	if labels > 0 {
-		p.Printf("verdicts\n")
-	}
+func (d *Document) verdicts() (verdicts []answer.Verdict) {
 	for i := range d.Runs {
 		for _, s := range summarise(d.Runs[i].Verdicts) {
-			p.Hanging("  "+d.Runs[i].Policy+strings.Repeat(" ", labels-utf8.RuneCountInString(d.Runs[i].Policy))+" ", s.text())
+			verdicts = append(verdicts, answer.Verdict{Policy: d.Runs[i].Policy, Text: s.text()})
 		}
 	}
-	p.List("notes", readingNotes(d.Runs))
-	p.List("assumed", notice.Without(d.Assumptions))
-	p.List("warnings", notice.Without(d.Warnings))
+	return verdicts
 }
 
 // verdictGroup is a run's verdicts of one kind and reason.

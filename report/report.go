@@ -2,6 +2,7 @@ package report
 
 import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -53,3 +54,8 @@ func OpenRun(dir string) (*StoredRun, error) { return rundir.Open(dir) }
 
 // OpenRuns opens the run directory at path, or those directly inside it in name order.
 func OpenRuns(path string) ([]*StoredRun, error) { return rundir.OpenAll(path) }
+
+// Finding ranks the runs of a Document by delay and undone work. Its Outcome is "winner", "tie",
+// "trade-off", "single" or "unranked". Best and Beaten hold policy labels, Losses the groups of jobs
+// that are worse off under the best, and Sentences the finding in words.
+type Finding = ranking.Finding

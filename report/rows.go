@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -16,6 +17,7 @@ import (
 // group is a part of the comparison table under one title.
 type group struct {
 	title string
+	topic answer.Topic
 	rows  []row
 }
 
@@ -36,12 +38,12 @@ type tableStyle struct {
 
 // comparison lists the table's groups: results first, then their causes.
 var comparison = []group{
-	{"measurement window", windowRows()},
-	{"outcome", outcomeRows()},
-	{"waits", waitRows()},
-	{"GPU-hours in the window", gpuHourRows()},
-	{"failures in the window", failureRows()},
-	{"speed of running jobs", slices.Concat([]row{
+	{"measurement window", answer.Badput, windowRows()},
+	{"outcome", answer.Requeues, outcomeRows()},
+	{"waits", answer.Waits, waitRows()},
+	{"GPU-hours in the window", answer.Badput, gpuHourRows()},
+	{"failures in the window", answer.Badput, failureRows()},
+	{"speed of running jobs", answer.Slowdowns, slices.Concat([]row{
 		times("all-reduce slowdown, mean", "allreduce_slowdown.mean"),
 		times("all-reduce slowdown, p95", "allreduce_slowdown.p95"),
 		neutral(times("  by placement, mean", "locality_slowdown.mean")),
@@ -50,7 +52,7 @@ var comparison = []group{
 	}, stepRowsBySize(), []row{
 		named("step slowdown, p95", "step_slowdown.p95", writeFineTimes).onlyIfAny(),
 	})},
-	{"stalled GPU-hours by traffic", trafficRows()},
+	{"stalled GPU-hours by traffic", answer.Slowdowns, trafficRows()},
 }
 
 // neutral removes the arrow from a component row, because its total has one.
@@ -282,26 +284,32 @@ func newTableStyle(runs []Run) *tableStyle {
 	return c
 }
 
-func comparisonLines(runs []Run) []tableprint.Line {
+func comparisonLines(runs []Run) (lines []tableprint.Line) {
 	runs = windowed(runs)
-	c := newTableStyle(runs)
-	var lines []tableprint.Line
 	for _, g := range comparison {
-		if slices.ContainsFunc(g.rows, func(r row) bool { return r.visible(runs) }) {
+		if own := g.lines(runs, "  "); own != nil {
 			lines = append(lines, tableprint.Line{Label: g.title})
-		}
-		for i := range g.rows {
-			if r := &g.rows[i]; r.visible(runs) {
-				l := tableprint.Line{Label: "  " + c.withTiers(r.label), Arrow: r.better.Arrow()}
-				for k := range runs {
-					v, ok := r.amount(runs[k].Metrics)
-					l.Cells = append(l.Cells, r.write(c, v, ok, runs[k].Metrics))
-				}
-				lines = append(lines, l)
-			}
+			lines = append(lines, own...)
 		}
 	}
 	return append(lines, identityLines(runs)...)
+}
+
+// lines returns the group's visible rows for some windowed runs.
+func (g *group) lines(runs []Run, indent string) (lines []tableprint.Line) {
+	style := newTableStyle(runs)
+	for _, r := range g.rows {
+		if !r.visible(runs) {
+			continue
+		}
+		l := tableprint.Line{Label: indent + style.withTiers(r.label), Arrow: r.better.Arrow()}
+		for k := range runs {
+			v, ok := r.amount(runs[k].Metrics)
+			l.Cells = append(l.Cells, r.write(style, v, ok, runs[k].Metrics))
+		}
+		lines = append(lines, l)
+	}
+	return lines
 }
 
 // identityLines shows the digests, and the seeds if they differ.
@@ -337,14 +345,6 @@ func metricLines(runs []Run) []tableprint.Line {
 		lines = append(lines, l)
 	}
 	return append(lines, identityLines(runs)...)
-}
-
-func width(header []string, lines []tableprint.Line) int {
-	rows := make([][]string, len(lines))
-	for i := range lines {
-		rows[i] = lines[i].Row(len(header))
-	}
-	return tableprint.Width(header, rows)
 }
 
 func bottleneckRows(a ledger.Account) []row {

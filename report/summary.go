@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -10,9 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
-
-// summaryRows keeps the summary in a terminal to ten lines, with its header and rule.
-const summaryRows = 8
 
 var summaryColumns = []row{
 	named("idle GPU-h", "window.idle_gpu_hours", writeBareHours),
@@ -50,7 +46,7 @@ func isNetworkSlowdown(v Value) bool {
 
 // summaryGrid has a row per run. It marks a run that leaves jobs unfinished, which can waste little
 // only because it ends early.
-func summaryGrid(runs []Run) *tableprint.Grid {
+func summaryGrid(heading string, runs []Run) *tableprint.Grid {
 	runs = windowed(runs)
 	columns, style := summaryColumns, newTableStyle(runs)
 	if interruptions := plain("interruptions", metrics.Interruptions).onlyIfAny(); interruptions.visible(runs) {
@@ -59,7 +55,7 @@ func summaryGrid(runs []Run) *tableprint.Grid {
 	if unfinished := plain("unfinished", "jobs.unfinished").onlyIfAny(); unfinished.visible(runs) {
 		columns = append(slices.Clip(columns), unfinished)
 	}
-	g := &tableprint.Grid{Header: []string{"summary"}, Words: 1}
+	g := &tableprint.Grid{Header: []string{heading}, Words: 1}
 	for _, c := range columns {
 		g.Header = append(g.Header, c.label)
 	}
@@ -88,33 +84,4 @@ func endsInDeadlock(r *Run) (float64, bool) {
 		}
 	}
 	return 0, false
-}
-
-func writeSummary(p *tableprint.Printer, runs []Run) {
-	if len(runs) == 0 {
-		return
-	}
-	writeShortGrid(p, summaryGrid(runs))
-}
-
-// writeShortGrid writes a grid with a row per run, shortened to fit a terminal.
-func writeShortGrid(p *tableprint.Printer, g *tableprint.Grid) {
-	if len(g.Rows) > summaryRows {
-		more := make([]string, len(g.Header))
-		more[0] = fmt.Sprintf("%d more below", len(g.Rows)-summaryRows+1)
-		g.Rows = append(g.Rows[:summaryRows-1], more)
-	}
-	longest := 0
-	for _, r := range g.Rows {
-		longest = max(longest, tableprint.CellWidth(r[0]))
-	}
-	room := max(tableprint.MinTextWidth, longest+tableprint.TerminalWidth-tableprint.Width(g.Header, g.Rows))
-	for _, r := range g.Rows {
-		// Labels of one policy differ at their ends, in the parameters.
-		if label := []rune(r[0]); len(label) > room {
-			r[0] = string(label[:room/3]) + "…" + string(label[len(label)-(room-room/3-1):])
-		}
-	}
-	p.Cells(g.Header, g.Rows, 1)
-	p.Printf("\n")
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -141,24 +140,4 @@ func (t *Trade) rows() [][]string {
 		rows = append(rows, row)
 	}
 	return rows
-}
-
-func writeTrades(p *tableprint.Printer, trades []Trade) {
-	for i := range trades {
-		p.Heading(trades[i].title())
-		p.Cells(trades[i].header(), trades[i].rows(), 1)
-		p.Printf("\n")
-	}
-}
-
-func markdownTrades(p *tableprint.Printer, trades []Trade) {
-	for i := range trades {
-		header := trades[i].header()
-		p.Printf("\n%s:\n\n", tableprint.MarkdownText(trades[i].title()))
-		p.MarkdownRow(header)
-		p.Printf("|:--|%s\n", strings.Repeat("--:|", len(header)-1))
-		for _, row := range trades[i].rows() {
-			p.MarkdownRow(row)
-		}
-	}
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -191,42 +190,12 @@ func waitText(seconds *float64) string {
 // shownTenants is how many tenants the formats table and markdown show.
 const shownTenants = 8
 
-// groupGrids returns the waiting time, the costs, the backtest and the largest queues and tenants.
-// Those that are empty are nil.
-func groupGrids(d *Document, tenants int) []*tableprint.Grid {
-	byTenant := shareGrid(d.Runs, metrics.ByTenant, tenants)
-	if byTenant == nil { // the runs were stored or made without their usage
-		title := "by tenant, whole run" + leftOut(tenants, len(d.Tenants))
-		byTenant = groupGrid(title, d.Tenants[:min(tenants, len(d.Tenants))], hoursRow, medianRow, tailRow)
-	}
-	return []*tableprint.Grid{
-		waitingGrid(d.Runs, tenants), failuresBySize(d.Runs), costByCause(d.Runs), costByTenant(d.Runs, tenants),
-		groupGrid("backtest: recorded and simulated waits, by gang size", d.Backtest, meanRow, medianRow, tailRow),
-		shareGrid(d.Runs, metrics.ByQueue, tenants), withRecordedWaits(byTenant, d.Tenants),
-	}
-}
-
 // leftOut completes the title of a table that shows only the largest groups.
 func leftOut(shown, all int) string {
 	if all <= shown {
 		return ""
 	}
 	return fmt.Sprintf(": the %d of %d with most GPU-hours; -o wide shows all", shown, all)
-}
-
-// writeGroups writes the groupGrids in a format of tableprint.Grid.
-func writeGroups(p *tableprint.Printer, d *Document, format string, tenants int) {
-	for _, g := range groupGrids(d, tenants) {
-		if g == nil {
-			continue
-		}
-		var b strings.Builder
-		if p.Err = cmp.Or(p.Err, g.Write(&b, format)); format == "markdown" {
-			p.Printf("\n%s", &b)
-		} else {
-			p.Printf("%s\n", &b)
-		}
-	}
 }
 
 func groupGrid(title string, groups []Group, rows ...groupRow) *tableprint.Grid {

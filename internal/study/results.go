@@ -1,10 +1,12 @@
 package study
 
 import (
+	"io"
 	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -13,9 +15,9 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// Compare adds the outcomes to header, each extended to the latest end. The caller sets the
-// version, scenario, assumptions and warnings.
-func Compare(header report.Document, outcomes []Outcome) *report.Document {
+// Compare makes the document of a scenario's outcomes, each extended to the latest end.
+func Compare(s *scenario.Scenario, outcomes []Outcome) *report.Document {
+	header := report.Document{Scenario: s.Name, Assumptions: s.Assumptions.Strings(), Warnings: s.Warnings.Strings()}
 	results := make([]*sim.Result, len(outcomes))
 	for i := range outcomes {
 		results[i] = outcomes[i].Result
@@ -29,8 +31,18 @@ func Compare(header report.Document, outcomes []Outcome) *report.Document {
 	}
 	header.AddGroups(results)
 	header.Finding = ranking.Rank(ranking.ByPolicy(header.Runs))
-	header.Notices = notice.Of(header.Assumptions, header.Warnings)
+	header.Notices = slices.Concat(s.Assumptions, s.Warnings).Public()
 	return &header
+}
+
+// Render is report.Render for the document of a scenario, whose notes it takes with their kinds.
+func Render(w io.Writer, format string, s *scenario.Scenario, d *report.Document) error {
+	if !answer.Writes(format) {
+		return report.Render(w, format, d)
+	}
+	a := report.AnswerOf(d, answer.MediumOf(format))
+	a.Assumptions, a.Warnings = s.Assumptions, s.Warnings
+	return a.Write(w, format)
 }
 
 // Trades compares each later outcome with the first, job by job.
@@ -45,26 +57,29 @@ func Trades(outcomes []Outcome) []report.Trade {
 }
 
 // Save writes the unextended outcomes with rundir.Write. The manifest holds their common fields.
-func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings []string, err error) {
+func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings notice.List, err error) {
 	records := make([]rundir.Record, len(outcomes))
 	for i := range outcomes {
 		if outcomes[i].Dropped {
-			warnings = append(warnings, outcomes[i].Label+": too many decisions to store: --decisions always keeps them")
+			warnings.Add(notice.Assumption("decisions-dropped", "%s: too many decisions to store: --decisions always keeps them", outcomes[i].Label))
 		}
 		m := manifest
 		m.Parameters = outcomes[i].Params
-		m.Notices = outcomes[i].Notices
+		m.Notices = outcomes[i].Notices.Strings()
 		records[i] = rundir.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions,
 			Source: outcomes[i].Source, Replays: outcomes[i].Replays, Setup: outcomes[i].Setup}
 	}
 	more, err := rundir.Write(dir, records)
-	return append(warnings, more...), err
+	for _, sentence := range more {
+		warnings.Add(notice.Assumption("run-folder", "%s", sentence))
+	}
+	return warnings, err
 }
 
 // Manifest returns the manifest fields that all runs of a scenario share.
 func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
 	m := &rundir.Manifest{Version: version, Scenario: rundir.Input{Name: s.Name, Hash: "sha256:" + s.Hash()}, Seed: s.Config.Seed,
-		Assumptions: append(slices.Clip(s.Assumptions.Strings()), notice.OfScenario(s.Warnings.Strings())...)}
+		Assumptions: StoredNotes(s).Strings()}
 	if !s.Start.IsZero() {
 		m.Start = s.Start.Format(time.RFC3339)
 	}
@@ -72,6 +87,11 @@ func Manifest(version string, s *scenario.Scenario) *rundir.Manifest {
 		m.Inputs = append(m.Inputs, rundir.Input{Name: in.Name, Hash: "sha256:" + in.SHA256})
 	}
 	return m
+}
+
+// StoredNotes returns the notes that a manifest lists as assumptions.
+func StoredNotes(s *scenario.Scenario) notice.List {
+	return slices.Concat(s.Assumptions, s.Warnings.OfScenario())
 }
 
 // Labels returns the label of each choice.
@@ -88,13 +108,13 @@ func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
 	excluded := metrics.Exclusions(s.Config, s.LimitedUplinks)
 	for i, p := range s.Policies {
-		notices := notice.OfPolicy(p.Label, p.Declaration.Notes(p.Label, p.Params, s.Config))
+		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
 		choices[i] = Choice{
 			Label:   p.Label,
 			Name:    p.Name,
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
-			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notice.IgnoredSettings(notices), Excluded: excluded,
+			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
 				RandomFailures: s.Config.Failures.IsRandom()},
 			New: func() sim.Policy { return p.Declaration.New(p.Params) },
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
@@ -20,7 +21,7 @@ type Choice struct {
 	Setup  *metrics.Setup    // may be nil
 	New    func() sim.Policy // policies are stateful, so each run needs a new one
 
-	Notices []string // what the policy ignores of the scenario, as stored sentences
+	Notices notice.List // what the policy ignores of the scenario
 }
 
 // Outcome is the result of running a Choice.

@@ -154,5 +154,9 @@ func (f *adviseFlags) write(cmd *cobra.Command, answer *advise.Answer) (names []
 	}
 	shown := *answer
 	shown.Command = commandLine(cmd)
-	return names, staging.WriteFile(f.report, staging.HTML, htmlreport.Advice(&shown).Write)
+	page, err := htmlreport.Advice(&shown)
+	if err != nil {
+		return names, err
+	}
+	return names, staging.WriteFile(f.report, staging.HTML, page.Write)
 }

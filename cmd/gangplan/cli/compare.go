@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/study"
@@ -66,7 +65,7 @@ func policyNotices(r *rundir.Run) []string {
 	if err != nil {
 		return nil
 	}
-	return notice.OfPolicy(r.Manifest.Label, s.Warnings.Strings())
+	return s.Warnings.IgnoredBy(r.Manifest.Label).Strings()
 }
 
 func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {

@@ -121,7 +121,7 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 	if err != nil {
 		return nil, err
 	}
-	d := &explain.Document{Notices: notice.In(s.Assumptions.Strings(), s.Warnings.Strings())}
+	d := &explain.Document{Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
 	for i, r := range runs {
 		answer, err := f.question.Answer(r.Manifest.Label, s.Config, func(w study.Watcher) (*sim.Result, error) {
 			return replay.Run(cmd.Context(), s, i, r, w)

@@ -94,7 +94,7 @@ func answerPage(path string) (*htmlreport.Page, error) {
 		return nil, err
 	}
 	if advice != nil {
-		return htmlreport.Advice(advice), nil
+		return htmlreport.Advice(advice)
 	}
 	sizing, err := size.Read(path)
 	if err != nil {

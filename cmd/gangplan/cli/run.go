@@ -10,8 +10,7 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"github.com/spf13/cobra"
-
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -22,6 +21,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
+	"github.com/spf13/cobra"
 )
 
 // runFlags are the flags of run and demo.
@@ -141,8 +141,10 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
-	header := report.Document{Version: version(), Scenario: s.Name, Assumptions: s.Assumptions.Strings(), Warnings: slices.Concat(s.Warnings.Strings(), warnings)}
-	document := study.Compare(header, outcomes)
+	shown := *s // the page has only the scenario's own warnings
+	shown.Warnings = slices.Concat(s.Warnings, warnings)
+	document := study.Compare(&shown, outcomes)
+	document.Version = version()
 	if f.trade {
 		document.Trades = study.Trades(outcomes)
 	}
@@ -150,10 +152,10 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	f.meter.Stop()
-	if err := report.Render(cmd.OutOrStdout(), f.format, document); err != nil {
+	if err := study.Render(cmd.OutOrStdout(), f.format, &shown, document); err != nil {
 		return err
 	}
-	return f.checkStrict(document)
+	return f.checkStrict(s, document)
 }
 
 // adjust applies the flags that change the scenario.
@@ -198,7 +200,7 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 	return study.RunWithProgress(ctx, s.Config, choices, options, show)
 }
 
-func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warnings []string, err error) {
+func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warnings notice.List, err error) {
 	if f.out == "" {
 		return nil, nil
 	}
@@ -219,8 +221,8 @@ func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warning
 }
 
 // checkStrict fails a --strict run that has verdicts or input that is not modelled.
-func (f *runFlags) checkStrict(d *report.Document) error {
-	if f.strict && slices.ContainsFunc(d.Notices, report.Notice.FailsStrict) {
+func (f *runFlags) checkStrict(s *scenario.Scenario, d *report.Document) error {
+	if f.strict && slices.ContainsFunc(slices.Concat(s.Assumptions, s.Warnings), notice.Note.FailsStrict) {
 		return errFailed
 	}
 	for i := range d.Runs {

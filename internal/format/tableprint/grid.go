@@ -17,6 +17,7 @@ type Grid struct {
 	Rows   [][]string
 	Words  int // number of text columns; 0 means two
 
+	// These serve the public report.Grid. A command with sentences and notes builds an answer.Answer.
 	Sentences                       []string // paragraphs between the table and the lists
 	Verdicts, Assumptions, Warnings []string // lists under the table
 }
@@ -27,80 +28,82 @@ func Formats() []string { return []string{"table", "csv", "markdown"} }
 // Write renders the grid. Repeated leading text cells are shown once, except in CSV.
 func (g *Grid) Write(w io.Writer, format string) error {
 	out := &Printer{W: w}
+	assumed, warnings := notice.Parse(g.Assumptions...), notice.Parse(g.Warnings...)
+	notices := slices.Concat(assumed, warnings).Notices().Strings()
+	lists := []struct {
+		title     string
+		sentences []string
+	}{{"Verdicts", g.Verdicts}, {"Assumed", assumed.Ordinary().Strings()}, {"Warnings", warnings.Ordinary().Strings()}}
 	switch format {
 	case "table":
 		out.Heading(g.Title)
-		out.Notices(g.Assumptions, g.Warnings)
-		for i, part := range g.parts() {
-			if i > 0 {
+		out.Notices(notices)
+		out.Fitted(g)
+		out.Paragraphs(g.Sentences)
+		for _, l := range lists {
+			if len(l.sentences) > 0 {
 				out.Printf("\n")
 			}
-			out.Cells(part.Header, part.Rows, part.textColumns())
-		}
-		out.paragraphs(g.Sentences)
-		for _, n := range g.notes() {
-			if len(n.sentences) > 0 {
-				out.Printf("\n")
-			}
-			out.List(n.title, n.sentences)
+			out.List(strings.ToLower(l.title), l.sentences)
 		}
 		return out.Err
 	case "csv":
 		return WriteCSV(w, append([][]string{g.Header}, g.Rows...), g.textColumns())
 	case "markdown":
-		if g.Title != "" {
-			out.Printf("**%s**\n\n", MarkdownText(g.Title))
-		}
-		out.MarkdownNotices(g.Assumptions, g.Warnings)
-		out.MarkdownRow(g.Header)
-		out.Printf("|%s%s\n", strings.Repeat(":--|", g.textColumns()), strings.Repeat("--:|", len(g.Header)-g.textColumns()))
-		for _, row := range g.folded() {
-			out.MarkdownRow(row)
-		}
-		for _, s := range g.Sentences {
-			out.Printf("\n%s\n", MarkdownText(s))
-		}
-		for _, n := range g.notes() {
-			out.MarkdownList(strings.ToUpper(n.title[:1])+n.title[1:], n.sentences)
+		out.MarkdownTitle(g.Title)
+		out.MarkdownNotices(notices)
+		out.MarkdownTable(g)
+		out.MarkdownParagraphs(g.Sentences)
+		for _, l := range lists {
+			out.MarkdownList(l.title, l.sentences)
 		}
 		return out.Err
 	}
 	return fmt.Errorf("unknown format %q, expected one of %s", format, strings.Join(Formats(), ", "))
 }
 
-type note struct {
-	title     string
-	sentences []string
-}
-
-func (g *Grid) notes() []note {
-	return []note{{"verdicts", g.Verdicts}, {"assumed", notice.Without(g.Assumptions)},
-		{"warnings", notice.Without(g.Warnings)}}
-}
-
 func (g *Grid) textColumns() int { return cmp.Or(g.Words, 2) }
 
-// parts splits a grid to fit the terminal. Each part has all text columns and at least one other.
-func (g *Grid) parts() []*Grid {
+// Fitted writes the table of a grid, wrapped and split to fit the terminal.
+func (p *Printer) Fitted(g *Grid) {
 	textColumns := min(g.textColumns(), len(g.Header))
-	fitted := fitText(append([][]string{g.Header}, g.folded()...), textColumns, TerminalWidth)
-	// columns returns the text columns followed by the columns [from, to).
-	columns := func(from, to int) (header []string, rows [][]string) {
-		for _, row := range fitted {
-			rows = append(rows, slices.Concat(row[:textColumns], row[from:to]))
+	wrapped := fitText(append([][]string{g.Header}, g.folded()...), textColumns, TerminalWidth)
+	for i, block := range Blocks(&Grid{Header: wrapped[0], Rows: wrapped[1:], Words: textColumns}) {
+		if i > 0 {
+			p.Printf("\n")
 		}
-		return rows[0], rows[1:]
+		p.Cells(block.Header, block.Rows, textColumns)
 	}
-	var parts []*Grid
-	for from := textColumns; from < len(g.Header) || len(parts) == 0; {
+}
+
+// MarkdownTable writes the table of a grid.
+func (p *Printer) MarkdownTable(g *Grid) {
+	p.MarkdownRow(g.Header)
+	p.Printf("|%s%s\n", strings.Repeat(":--|", g.textColumns()), strings.Repeat("--:|", len(g.Header)-g.textColumns()))
+	for _, row := range g.folded() {
+		p.MarkdownRow(row)
+	}
+}
+
+// Blocks splits a grid to fit the terminal. Each block has the first Words columns and at least one other.
+func Blocks(g *Grid) (blocks []*Grid) {
+	for from := g.Words; from < len(g.Header) || len(blocks) == 0; {
 		to := min(from+1, len(g.Header))
-		for to < len(g.Header) && Width(columns(from, to+1)) <= TerminalWidth {
+		for to < len(g.Header) && Width(Columns(g, g.Words, from, to+1)) <= TerminalWidth {
 			to++
 		}
-		header, rows := columns(from, to)
-		parts, from = append(parts, &Grid{Header: header, Rows: rows, Words: textColumns}), to
+		header, rows := Columns(g, g.Words, from, to)
+		blocks, from = append(blocks, &Grid{Header: header, Rows: rows}), to
 	}
-	return parts
+	return blocks
+}
+
+// Columns returns a copy of some leading columns of a grid, followed by the columns [from, to).
+func Columns(g *Grid, leading, from, to int) (header []string, rows [][]string) {
+	for _, row := range g.Rows {
+		rows = append(rows, slices.Concat(row[:leading], row[from:to]))
+	}
+	return slices.Concat(g.Header[:leading], g.Header[from:to]), rows
 }
 
 // Width returns the number of terminal columns that a table occupies.

@@ -1,23 +1,17 @@
 package tableprint
 
-import "github.com/gangplan/gangplan/internal/base/notice"
-
-// Notices prints the notices among lists of assumptions and warnings, to stand above a table.
-func (p *Printer) Notices(lists ...[]string) { p.NoticeTexts(notice.Texts(notice.Of(lists...))) }
-
-// NoticeTexts is Notices for texts that are ready to be shown.
-func (p *Printer) NoticeTexts(texts []string) {
-	if len(texts) > 0 {
-		p.List("notices", texts)
+// Notices prints the list that stands above a table.
+func (p *Printer) Notices(sentences []string) {
+	if len(sentences) > 0 {
+		p.List("notices", sentences)
 		p.Printf("\n")
 	}
 }
 
 // MarkdownNotices is Notices for Markdown.
-func (p *Printer) MarkdownNotices(lists ...[]string) {
-	texts := notice.Texts(notice.Of(lists...))
-	if len(texts) > 0 {
-		p.MarkdownList("Notices", texts)
+func (p *Printer) MarkdownNotices(sentences []string) {
+	if len(sentences) > 0 {
+		p.MarkdownList("Notices", sentences)
 		p.Printf("\n")
 	}
 }

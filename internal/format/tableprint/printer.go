@@ -78,7 +78,8 @@ func (p *Printer) wrapped(text string) {
 	}
 }
 
-func (p *Printer) paragraphs(sentences []string) {
+// Paragraphs writes sentences after a blank line, or nothing if there are none.
+func (p *Printer) Paragraphs(sentences []string) {
 	for i, s := range sentences {
 		if i == 0 {
 			p.Printf("\n")
@@ -111,6 +112,20 @@ func (p *Printer) Hanging(label, text string) {
 		} else {
 			p.Printf("%s%s\n", strings.Repeat(" ", indent), l)
 		}
+	}
+}
+
+// MarkdownTitle writes the title above a table, or nothing if it is empty.
+func (p *Printer) MarkdownTitle(title string) {
+	if title != "" {
+		p.Printf("**%s**\n\n", MarkdownText(title))
+	}
+}
+
+// MarkdownParagraphs writes each sentence as a paragraph.
+func (p *Printer) MarkdownParagraphs(sentences []string) {
+	for _, s := range sentences {
+		p.Printf("\n%s\n", MarkdownText(s))
 	}
 }
 

@@ -107,9 +107,6 @@ func (p *Policy) headline(updated bool) string {
 	if updated {
 		parts = p.changes()
 	}
-	if len(parts) > 0 {
-		parts[0] = strings.Replace(parts[0], " ", fmt.Sprintf(" of %s ", text.Count(len(p.Metrics), "metric")), 1)
-	}
 	if n := p.improved(); n > 0 && !updated {
 		parts[0] += fmt.Sprintf(" (%d improved, but must be equal)", n)
 	}
@@ -137,10 +134,18 @@ func (p *Policy) counts() (parts []string) {
 		text    string
 	}{{Failed, "failed"}, {Missing, "missing"}, {Better, "better"}, {Changed, "changed within their tolerance"}, {New, "new"}} {
 		if n := p.count(only(v.verdict)); n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, v.text))
+			parts = append(parts, p.tally(n, v.text, parts == nil))
 		}
 	}
 	return parts
+}
+
+// tally counts some metrics. The first count of a list says of how many.
+func (p *Policy) tally(n int, what string, first bool) string {
+	if first {
+		return fmt.Sprintf("%d of %s %s", n, text.Count(len(p.Metrics), "metric"), what)
+	}
+	return fmt.Sprintf("%d %s", n, what)
 }
 
 // changes replaces counts for an update, in which nothing fails.
@@ -151,7 +156,7 @@ func (p *Policy) changes() (parts []string) {
 		text string
 	}{{different, "changed"}, {only(Missing), "gone"}, {only(New), "new"}} {
 		if n := p.count(v.is); n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, v.text))
+			parts = append(parts, p.tally(n, v.text, parts == nil))
 		}
 	}
 	return parts

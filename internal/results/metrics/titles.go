@@ -198,3 +198,9 @@ func InWords(text string) string {
 		return word
 	})
 }
+
+// Meaning returns a metric's description without its clause on nulls, which only JSON and CSV have.
+func Meaning(m *Metric) string {
+	meaning, _, _ := strings.Cut(m.Doc, ", null")
+	return meaning
+}

@@ -64,8 +64,13 @@ func oneObservation(seeds string) string {
 
 // NoTest is OneObservation as the warning of a statistical comparison.
 func NoTest(seeds string) notice.Note {
-	return notice.Warning("seeds-change-nothing", "the %s, without p or interval; --replays varies the submissions of a log",
+	return notice.Warning(notice.SeedsChangeNothing, "the %s, without p or interval; --replays varies the submissions of a log",
 		oneObservation(seeds))
+}
+
+// SeedUnused is OneObservation as the warning of a search.
+func SeedUnused() notice.Note {
+	return notice.Warning(notice.SeedsChangeNothing, "the seed changes nothing in this scenario: its runs are one observation")
 }
 
 // NoConfidence is OneObservation for an answer that would otherwise state a confidence.
@@ -75,10 +80,9 @@ func NoConfidence(seeds string) string {
 
 // The sentences on results that no ranking qualifies.
 const (
-	SeedUnused = "the seed changes nothing in this scenario: its runs are one observation"
-	OneSeed    = "This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random."
-	OneDraw    = "This rests on one draw of the failures, and another may give another answer; use --seeds."
-	OneReplay  = "Each value comes from one replay, so small differences may be chance."
+	OneSeed   = "This rests on one seed. Other seeds repeat it, unless the scenario draws jobs, models or failures at random."
+	OneDraw   = "This rests on one draw of the failures, and another may give another answer; use --seeds."
+	OneReplay = "Each value comes from one replay, so small differences may be chance."
 )
 
 // OfTargets says what a verdict on some targets rests on if no seed changes it. Replays average only

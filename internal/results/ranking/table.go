@@ -2,14 +2,50 @@ package ranking
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Grid returns the measures of each candidate, the best first, or nil if a candidate lacks them.
 // The first column has no heading.
-func (f *Finding) Grid() *tableprint.Grid {
+func (f *Finding) Grid() *tableprint.Grid { return f.grid(Style{}) }
+
+// Style adapts the table of a finding to its place.
+type Style struct {
+	Medium    answer.Medium
+	Heading   string   // of the candidates
+	NoCluster bool     // the clusters are described elsewhere
+	More      []Column // follow the result
+}
+
+// Column has a cell for each candidate, by its position among those that were ranked.
+type Column struct {
+	Heading string
+	Cell    func(candidate int) string
+}
+
+// Tables returns the table of a finding, or none if a candidate lacks its measures.
+func Tables(f *Finding, style Style) []answer.Table {
+	g := f.grid(style)
+	switch {
+	case g == nil:
+		return nil
+	case style.Medium == answer.Page && (f.Outcome == Unranked || f.Outcome == Single):
+		g.Title = "delays and undone work"
+	case style.Medium == answer.Page:
+		g.Title = "ranking"
+	case tableprint.Width(g.Header, g.Rows) > tableprint.TerminalWidth: // with ranges and costs
+		for i := range g.Header {
+			g.Header[i] = strings.Replace(g.Header[i], " ", "\n", 1)
+		}
+	}
+	return []answer.Table{{Grid: *g, Topic: answer.Ranking, Fit: answer.Overview}}
+}
+
+func (f *Finding) grid(style Style) *tableprint.Grid {
 	if len(f.all) == 0 || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.measured() }) {
 		return nil
 	}
@@ -17,7 +53,7 @@ func (f *Finding) Grid() *tableprint.Grid {
 	if f.Outcome == Unranked {
 		ordered = f.all
 	}
-	g := &tableprint.Grid{Header: []string{""}, Rows: make([][]string, len(ordered)), Words: 1}
+	g := &tableprint.Grid{Header: []string{style.Heading}, Rows: make([][]string, len(ordered)), Words: 1}
 	for i, c := range ordered {
 		g.Rows[i] = []string{c.Name}
 	}
@@ -31,16 +67,23 @@ func (f *Finding) Grid() *tableprint.Grid {
 			g.Rows[i] = append(g.Rows[i], cell(c))
 		}
 	}
+	unit := "GPU-h"
+	if style.Medium == answer.Page {
+		unit = "GPU-hours"
+	}
 	column("job delay", func(c *Candidate) string { return c.delayCell(metrics.JobDelay) })
 	column("work delay", func(c *Candidate) string { return c.delayCell(metrics.WorkDelay) })
-	column("undone GPU-h", func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) })
-	column("badput GPU-h", func(c *Candidate) string { return c.hoursCell(badputMetric) })
+	column("undone "+unit, func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) })
+	column("badput "+unit, func(c *Candidate) string { return c.hoursCell(badputMetric) })
 	column("badput cost", (*Candidate).costCell)
-	if len(partition(ordered, cluster)) > 1 {
+	if !style.NoCluster && len(partition(ordered, cluster)) > 1 {
 		column("cluster", cluster)
 	}
 	column("placement", (*Candidate).placement)
 	column("result", f.result)
+	for _, more := range style.More {
+		column(more.Heading, func(c *Candidate) string { return more.Cell(slices.Index(f.all, c)) })
+	}
 	return g
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -14,8 +15,8 @@ import (
 
 // Document is the output of `explain`. Its times are ns from the start of the scenario.
 type Document struct {
-	Notices []string `json:"notices,omitempty"`
-	Runs    []*Run   `json:"runs"`
+	Notices notice.List `json:"notices,omitempty"`
+	Runs    []*Run      `json:"runs"`
 }
 
 // Run is the answer for one policy.

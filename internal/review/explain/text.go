@@ -61,7 +61,7 @@ func (d *Document) Write(w io.Writer, format string) error {
 		return tableprint.WriteJSON(w, d)
 	}
 	p := &printer{Printer: tableprint.Printer{W: w}, wide: format == "wide"}
-	p.Notices(d.Notices)
+	p.Notices(d.Notices.Notices().Strings())
 	for i, r := range d.Runs {
 		if i > 0 {
 			p.Printf("\n")

@@ -9,34 +9,10 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/report"
 )
-
-// conclude gives the section a finding: the headline, the ranking table, and then the other sentences.
-func (s *section) conclude(sentences []string, table *report.TextTable) {
-	s.Headline, s.Ranking = sentences[0], table
-	s.say(sentences[1:]...)
-}
-
-// rankingTable returns nil for runs that were stored without delays.
-func rankingTable(f *ranking.Finding, candidates string) *report.TextTable {
-	g := f.Grid()
-	if g == nil {
-		return nil
-	}
-	t := &report.TextTable{Title: "ranking", Header: g.Header, Rows: g.Rows, Labels: g.Words}
-	if f.Outcome == ranking.Unranked || f.Outcome == ranking.Single {
-		t.Title = "delays and undone work"
-	}
-	t.Header[0] = candidates
-	for i, heading := range t.Header {
-		t.Header[i] = strings.Replace(heading, "GPU-h", "GPU-hours", 1)
-	}
-	return t
-}
 
 // A subject is some runs that the top of the page describes together.
 type subject struct {
@@ -80,6 +56,11 @@ func facts(subjects ...subject) *report.TextTable {
 
 // span writes a value as it is in all runs, or as its range. It returns "" if no run has one.
 func (s *subject) span(value func(metrics.Values) (float64, bool), format func(float64) string) string {
+	return strings.Join(s.ends(value, format), " to ")
+}
+
+// ends returns the least and the greatest of a value, or one text if they read the same.
+func (s *subject) ends(value func(metrics.Values) (float64, bool), format func(float64) string) []string {
 	var values []float64
 	for _, r := range s.runs {
 		if v, ok := value(r.WindowMetrics()); ok {
@@ -87,9 +68,9 @@ func (s *subject) span(value func(metrics.Values) (float64, bool), format func(f
 		}
 	}
 	if values == nil {
-		return ""
+		return nil
 	}
-	return strings.Join(slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))}), " to ")
+	return slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))})
 }
 
 func metric(name string) func(metrics.Values) (float64, bool) {
@@ -159,16 +140,16 @@ func (s *subject) jobs() string {
 }
 
 func (s *subject) period() string {
-	from := s.span(metric("window.from_seconds"), tableprint.Duration)
-	length := s.span(metric("window.seconds"), tableprint.Duration)
+	starts := s.ends(metric("window.from_seconds"), tableprint.Duration)
+	lengths := s.ends(metric("window.seconds"), tableprint.Duration)
 	start, window := s.example.Manifest.StartTime(), s.example.Summary.WindowMetrics()
 	date := func(name string) string {
 		seconds, _ := window.Get(name)
 		return start.Add(time.Duration(seconds * 1e9)).Format("2006-01-02 15:04")
 	}
-	sameForAll := !strings.Contains(from+length, " to ")
-	description := length
-	if strings.Contains(length, " to ") {
+	sameForAll := len(starts) <= 1 && len(lengths) <= 1
+	from, description := strings.Join(starts, " to "), strings.Join(lengths, " to ")
+	if len(lengths) > 1 {
 		description += " long"
 	}
 	switch {

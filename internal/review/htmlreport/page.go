@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -32,7 +33,7 @@ var (
 // Page is a report, ready to be written.
 type Page struct {
 	Title, About string
-	notices      []string // as stored sentences
+	notes        notice.List
 	Sections     []*section
 
 	timeline *timeline
@@ -40,7 +41,7 @@ type Page struct {
 }
 
 type section struct {
-	Title     string
+	Title     answer.Topic
 	Facts     *report.TextTable // about the cluster and the jobs
 	Headline  string
 	Ranking   *report.TextTable
@@ -54,7 +55,7 @@ type section struct {
 }
 
 // section returns the section with a title, after adding it if need be.
-func (p *Page) section(title string) *section {
+func (p *Page) section(title answer.Topic) *section {
 	at := slices.IndexFunc(p.Sections, func(s *section) bool { return s.Title == title })
 	if at < 0 {
 		at, p.Sections = len(p.Sections), append(p.Sections, &section{Title: title})
@@ -82,18 +83,13 @@ func (s *section) draw(c *figure.Chart) error {
 var namespaces = regexp.MustCompile(`\s+xmlns(:xlink)?="http://www.w3.org/[^"]*"`)
 
 // assume adds assumptions and warnings, with the notices among them at the top of the page.
-func (p *Page) assume(lists ...[]string) {
-	all, s := slices.Concat(lists...), p.section(assumptions)
-	p.notices = notice.In(p.notices, all)
-	for _, sentence := range notice.Without(all) {
-		if !slices.Contains(s.Items, sentence) {
-			s.Items = append(s.Items, sentence)
-		}
-	}
+func (p *Page) assume(notes notice.List) {
+	p.notes.Add(notes...)
+	p.section(answer.Assumed).Items = p.notes.Ordinary().Strings()
 }
 
 // Notices returns the texts that stand at the top of the page.
-func (p *Page) Notices() []string { return notice.Texts(notice.Of(p.notices)) }
+func (p *Page) Notices() []string { return p.notes.Notices().Strings() }
 
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {
@@ -105,7 +101,7 @@ func (p *Page) Write(w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if s := p.section(assumptions); s.Items == nil && s.Tables == nil {
+	if s := p.section(answer.Assumed); s.Items == nil && s.Tables == nil {
 		s.Sentences = []string{"The results record no assumption or warning."}
 	}
 	if p.timeline != nil {

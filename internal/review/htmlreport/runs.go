@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -21,29 +23,12 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// The titles of the sections.
+// The sections that no answer has.
 const (
-	finding      = "Finding"
-	demand       = "Demand"
-	badput       = "Badput"
-	cost         = "Cost"
-	hosts        = "Timeline"
-	waits        = "Waits"
-	slowdowns    = "Slowdowns"
-	requeues     = "Requeues"
-	verdicts     = "Verdicts"
-	assumptions  = "Assumptions"
-	reproduction = "Reproduce"
+	demand       answer.Topic = "Demand"
+	hosts        answer.Topic = "Timeline"
+	reproduction answer.Topic = "Reproduce"
 )
-
-// sectionOf places a table of a report.Document by a word of its title. The first match applies.
-var sectionOf = [][2]string{
-	{"wait", waits}, {"summary", badput}, {"cost", cost}, {"tenant", waits}, {"queue", waits}, {"window", badput},
-	{"outcome", requeues}, {"verdicts", verdicts}, {"notes", assumptions}, {"", slowdowns},
-}
-
-// Rows of the tables that grow with the input.
-const shownTenants, shownVerdicts = 20, 100
 
 // Options are what a page needs besides the stored results.
 type Options struct {
@@ -81,9 +66,9 @@ func Runs(ctx context.Context, folders [][]*rundir.Run, o Options) (*Page, error
 	for i := range candidates {
 		candidates[i].Scenario = m.Scenario.Hash // the folders may give each policy another seed
 	}
-	top, f := p.section(finding), ranking.Rank(candidates)
+	top := p.section(answer.Finding)
 	top.Facts = facts(subjectOf("", runs))
-	top.conclude(f.Sentences, rankingTable(f, "policy"))
+	p.addFinding(ranking.Rank(candidates), ranking.Style{Heading: "policy"})
 	if len(first) < len(runs) {
 		top.say(fmt.Sprintf("The following tables and figures show seed %d.", m.Seed))
 	}
@@ -108,27 +93,20 @@ func (p *Page) addRuns(ctx context.Context, runs []*rundir.Run, o Options) error
 
 // startDetails orders the sections on some runs, and returns the document that a replay can add to.
 func (p *Page) startDetails(runs []*rundir.Run, trades []report.Trade) *report.Document {
-	for _, title := range []string{demand, badput, cost, hosts, waits, slowdowns, requeues, verdicts} {
+	for _, title := range []answer.Topic{demand, answer.Badput, answer.Cost, hosts, answer.Waits, answer.Slowdowns, answer.Requeues, answer.Verdicts} {
 		p.section(title)
 	}
 	d := &report.Document{Trades: trades}
 	for _, r := range runs {
 		d.Runs = append(d.Runs, r.Summary.Run)
-		p.assume(r.Manifest.Assumptions, r.Manifest.Notices)
+		p.assume(notice.Parse(slices.Concat(r.Manifest.Assumptions, r.Manifest.Notices)...))
 	}
 	return d
 }
 
 // finishDetails adds the document's tables and the figures of the runs.
 func (p *Page) finishDetails(runs []*rundir.Run, d *report.Document) error {
-	for _, t := range d.Tables(shownTenants) {
-		at := slices.IndexFunc(sectionOf, func(of [2]string) bool { return strings.Contains(t.Title, of[0]) })
-		s := p.section(sectionOf[at][1])
-		if s.Title == verdicts && len(t.Rows) > shownVerdicts {
-			t.Title, t.Rows = fmt.Sprintf("the first %d of %d; summary.json has all", shownVerdicts, len(t.Rows)), t.Rows[:shownVerdicts]
-		}
-		s.Tables = append(s.Tables, t)
-	}
+	p.addTables(report.AnswerOf(d, answer.Page).Parts[0].Tables)
 	p.describe(d)
 	in := &plots.Input{}
 	for _, r := range runs {
@@ -145,7 +123,7 @@ func wrongFile(err error, o Options) bool {
 
 // describe says what the sections mean, or why one is empty.
 func (p *Page) describe(d *report.Document) {
-	p.section(badput).say("Badput is GPU-time that jobs wanted and that did no useful work: stalls, discarded progress, checkpoints " +
+	p.section(answer.Badput).say("Badput is GPU-time that jobs wanted and that did no useful work: stalls, discarded progress, checkpoints " +
 		"and waste, which is GPUs that were idle while a job held or wanted them. It explains the delays and does not rank, " +
 		"because a policy can lower it by refusing jobs.")
 	length := func(r report.Run) float64 {
@@ -153,16 +131,16 @@ func (p *Page) describe(d *report.Document) {
 		return seconds
 	}
 	if slices.ContainsFunc(d.Runs, func(r report.Run) bool { return length(r) != length(d.Runs[0]) }) {
-		p.section(badput).say("The windows differ in length, so GPU-hours and their costs cover different periods. " +
+		p.section(answer.Badput).say("The windows differ in length, so GPU-hours and their costs cover different periods. " +
 			"A run that a deadlock ends has fewer of them only because it stops.")
 	}
 	if d.Runs[0].Window == "" {
-		p.section(badput).say("These runs were stored without a measurement window, so each covers 0 to its own end.")
+		p.section(answer.Badput).say("These runs were stored without a measurement window, so each covers 0 to its own end.")
 	}
-	for title, sentence := range map[string]string{
-		cost:      "The scenario has no prices. With prices: {gpuHour: {default: 2.5}} this section shows the cost of badput by cause.",
-		slowdowns: "No job has an all-reduce slowdown. That needs a fabric, models and jobs with several GPUs.",
-		verdicts:  "No run has a deadlock, a livelock, a starved job or a job that never fits.",
+	for title, sentence := range map[answer.Topic]string{
+		answer.Cost:      "The scenario has no prices. With prices: {gpuHour: {default: 2.5}} this section shows the cost of badput by cause.",
+		answer.Slowdowns: "No job has an all-reduce slowdown. That needs a fabric, models and jobs with several GPUs.",
+		answer.Verdicts:  "No run has a deadlock, a livelock, a starved job or a job that never fits.",
 	} {
 		if s := p.section(title); s.Tables == nil {
 			s.say(sentence)
@@ -175,16 +153,17 @@ const runsPerFigure = 8
 
 func (p *Page) addFigures(in *plots.Input, d *report.Document) error {
 	for _, f := range []struct {
-		section, kind, by string
-		wanted            bool
+		section  answer.Topic
+		kind, by string
+		wanted   bool
 	}{
 		{demand, "demand", "", true},
-		{badput, "ledger", "", true},
-		{waits, "wait-cdf", "gang", true},
-		{waits, "tenants", "", d.Tenants != nil || p.timeline == nil},
-		{waits, "backtest", "", d.Backtest != nil && d.Runs[0].Window != ""},
-		{slowdowns, "slowdown-cdf", "", p.section(slowdowns).Tables != nil},
-		{requeues, "requeues", "", true},
+		{answer.Badput, "ledger", "", true},
+		{answer.Waits, "wait-cdf", "gang", true},
+		{answer.Waits, "tenants", "", d.Tenants != nil || p.timeline == nil},
+		{answer.Waits, "backtest", "", d.Backtest != nil && d.Runs[0].Window != ""},
+		{answer.Slowdowns, "slowdown-cdf", "", p.section(answer.Slowdowns).Tables != nil},
+		{answer.Requeues, "requeues", "", true},
 	} {
 		if !f.wanted {
 			continue

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -136,10 +137,10 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 		names, subjects = append(names, s.name), append(subjects, subjectOf(s.name, s.runs))
 	}
 	p := &Page{Title: strings.Join(names, " against "), About: text.Count(len(sides), "scenario") + " · gangplan " + sides[0].runs[0].Manifest.Version}
-	top, options := p.section(finding), optionsOf(sides)
+	top, options := p.section(answer.Finding), optionsOf(sides)
 	changes, unknown := differences(sides)
 	top.Facts = facts(subjects...)
-	top.compare(sides, options)
+	p.compare(sides, options)
 	top.say(priceSentences(subjects, changes)...)
 	p.section("What differs").listDifferences(names, changes, unknown)
 
@@ -161,49 +162,31 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 		return nil, err
 	}
 	if slices.ContainsFunc(subjects, isPriced) && !haveOneCurrency(subjects) {
-		p.section(cost).Sentences = []string{"The costs by cause need prices in one currency in every scenario."}
+		p.section(answer.Cost).Sentences = []string{"The costs by cause need prices in one currency in every scenario."}
 	}
 	p.reproduceSides(sides, o)
 	return p, nil
 }
 
 // compare ranks all options, and then the sides under each policy that they share.
-func (s *section) compare(sides []*side, options []option) {
+func (p *Page) compare(sides []*side, options []option) {
 	f := ranking.Rank(candidatesOf(options))
-	table := rankingTable(f, "scenario")
+	style := ranking.Style{Heading: "scenario", NoCluster: true} // the top of the page has the clusters
 	addColumn := func(heading string, cell func(o *option) string) {
-		table.Header = append(table.Header, heading)
-		for i, row := range table.Rows {
-			at := slices.IndexFunc(options, func(o option) bool { return o.name == row[0] })
-			table.Rows[i] = append(row, cell(&options[at]))
-		}
+		style.More = append(style.More, ranking.Column{Heading: heading, Cell: func(i int) string { return cell(&options[i]) }})
 	}
-	if table != nil {
-		dropColumn(table, "cluster") // the top of the page has it
-		if ranking.HasDifferentJobs(f) {
-			addColumn(metrics.Title("jct.mean_seconds"), (*option).completionTime)
-		}
-		addColumn("cost of 30 days", (*option).monthlyCost)
+	if ranking.HasDifferentJobs(f) {
+		addColumn(metrics.Title("jct.mean_seconds"), (*option).completionTime)
 	}
-	s.conclude(f.Sentences, table)
+	addColumn("cost of 30 days", (*option).monthlyCost)
+	p.addFinding(f, style)
 	if f.Outcome == ranking.Unranked || len(options) == len(sides) {
 		return
 	}
 	for _, same := range groupBy(options, func(o option) string { return o.policy }) {
 		if len(same) > 1 {
-			s.say("With " + same[0].policy + " alone: " + ranking.Rank(candidatesOf(same)).Sentences[0])
+			p.section(answer.Finding).say("With " + same[0].policy + " alone: " + ranking.Rank(candidatesOf(same)).Sentences[0])
 		}
-	}
-}
-
-func dropColumn(t *report.TextTable, heading string) {
-	at := slices.Index(t.Header, heading)
-	if at < 0 {
-		return
-	}
-	t.Header = slices.Delete(t.Header, at, at+1)
-	for i := range t.Rows {
-		t.Rows[i] = slices.Delete(t.Rows[i], at, at+1)
 	}
 }
 

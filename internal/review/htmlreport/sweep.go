@@ -11,17 +11,14 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
-
-// shownSettings bounds the rows of the ranking table. The selectors show any number.
-const shownSettings = 24
 
 // Sweep makes the page of a sweep. Its details are the runs of one setting and seed.
 func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
@@ -30,16 +27,15 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 		return nil, err
 	}
 	p := &Page{Title: cmp.Or(s.Name, "Sweep"), About: text.Count(len(cells), "cell") + " · gangplan " + s.Version}
-	top := p.section(finding)
+	top := p.section(answer.Finding)
 	f, err := s.Finding(cells)
 	if err != nil {
 		return nil, err
 	}
-	var table *report.TextTable
-	if len(f.Rankings) == 1 && len(f.Rankings[0].Best)+len(f.Rankings[0].Beaten) <= shownSettings {
-		table = rankingTable(f.Rankings[0].Finding, "setting")
+	a := s.Answer(f, nil, answer.Page)
+	if err := p.addPart(a.Parts[0]); err != nil {
+		return nil, err
 	}
-	top.conclude(f.Sentences, table)
 	if err := p.section("Sweep").addSweep(s, cells, f.Metric, o.Where); err != nil {
 		return nil, err
 	}
@@ -63,7 +59,7 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 		all.runs = append(all.runs, c.Run())
 	}
 	top.Facts = facts(all)
-	p.assume(s.Assumptions, s.Warnings)
+	p.assume(a.Notes())
 	o.Command = shell("sweep", "-f", "STUDY", "--out", o.Paths[0])
 	p.section(reproduction).say("A sweep does not record the name of its study file: put it in the place of STUDY.")
 	if _, err := runs[0].Source(); err == nil {
@@ -153,8 +149,7 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, leading string,
 
 func column(s *sweep.Sweep, name string, points [][]*sweep.Cell) (c metricColumn, defined bool) {
 	m, _ := metrics.Lookup(name)
-	doc, _, _ := strings.Cut(m.Doc, ", null") // the table writes such values in words
-	c = metricColumn{Name: name, Title: metrics.Title(name), Doc: metrics.InWords(strings.TrimSpace(doc + ". " + s.ExtensionNote(name)))}
+	c = metricColumn{Name: name, Title: metrics.Title(name), Doc: metrics.InWords(strings.TrimSpace(metrics.Meaning(m) + ". " + s.ExtensionNote(name)))}
 	for _, cells := range points {
 		spread := sweep.SpreadOf(m, cells)
 		defined = defined || !math.IsNaN(spread.Median)

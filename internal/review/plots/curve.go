@@ -160,8 +160,7 @@ func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
 
 // doc returns a metric's description without its clause on nulls, which captions cover.
 func doc(m *report.Metric) string {
-	text, _, _ := strings.Cut(m.Doc, ", null")
-	return upper(metrics.InWords(text)) + "."
+	return upper(metrics.InWords(metrics.Meaning(m))) + "."
 }
 
 // under qualifies a location with the name of its series, if it has one.

@@ -3,6 +3,7 @@ package advise
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -42,10 +43,10 @@ type Answer struct {
 	Tried   []Tried   `json:"tried"`
 	Untried []Untried `json:"untried"`
 
-	Sentences   []string `json:"sentences"`
-	Headline    int      `json:"headline_sentences"` // counts the first Sentences, which state the answer
-	Assumptions []string `json:"assumptions"`
-	Warnings    []string `json:"warnings"`
+	Sentences   []string    `json:"sentences"`
+	Headline    int         `json:"headline_sentences"` // counts the first Sentences, which state the answer
+	Assumptions notice.List `json:"assumptions"`
+	Warnings    notice.List `json:"warnings"`
 
 	first       Measures // today's on the first part
 	whyUnranked string
@@ -141,7 +142,7 @@ const (
 func newAnswer(q *Question, given *scenario.Scenario, today *setup) *Answer {
 	return &Answer{Scenario: given.Name, Policy: given.Policies[0].Label, Budget: q.Runs,
 		Changes: []Advice{}, Losers: []Loser{}, Tried: []Tried{}, Untried: []Untried{},
-		Assumptions: append([]string{}, given.Assumptions.Strings()...), Warnings: append([]string{}, given.Warnings.Strings()...),
+		Assumptions: append(notice.List{}, given.Assumptions...), Warnings: append(notice.List{}, given.Warnings...),
 		advised: today, dir: q.evaluator.Dir}
 }
 
@@ -194,10 +195,8 @@ func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 		a.After, a.Losers = measuresOf(c.after), losersOf(c.after.losers(today))
 		a.advised, a.edits = c.to, append(a.edits, c.edits...)
 	}
-	for _, w := range a.advised.Warnings.Strings() {
-		if len(choices) > 0 && !slices.Contains(a.Warnings, w) {
-			a.Warnings = append(a.Warnings, w)
-		}
+	if len(choices) > 0 {
+		a.Warnings.Add(a.advised.Warnings...)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -18,17 +19,48 @@ func (a *Answer) Render(w io.Writer, format string) error {
 	if format == "json" {
 		return tableprint.WriteJSON(w, a)
 	}
-	g := a.ChangesGrid()
-	if a.Verdict != Change && len(a.Tried) > 0 {
-		g = a.TriedGrid()
-	}
-	g.Title = a.Title() + " · " + g.Title
-	g.Sentences, g.Assumptions, g.Warnings = a.Sentences, a.Assumptions, a.Warnings
-	return g.Write(w, format)
+	return a.Answer(answer.Text).Write(w, format)
 }
 
-// Title names the scenario and today's policy.
-func (a *Answer) Title() string {
+// Answer presents the advice. As text it has the changes or, without any, what was tried.
+func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
+	part := answer.Part{Topic: "The search"}
+	part.Conclude(a.Sentences, a.Headline)
+	changes := answer.Table{Grid: *a.changesGrid(), Topic: answer.Finding}
+	tried := answer.Table{Grid: *a.triedGrid(), Topic: part.Topic}
+	if medium == answer.Page {
+		if a.Verdict == Change {
+			part.Tables = append(part.Tables, changes)
+		}
+		if len(a.Losers) > 0 {
+			part.Tables = append(part.Tables, answer.Table{Grid: losersGrid(a.Losers), Topic: "Who loses"})
+		}
+		if len(a.Tried) > 0 {
+			part.Tables = append(part.Tables, tried)
+		}
+	} else {
+		shown := changes
+		if a.Verdict != Change && len(a.Tried) > 0 {
+			shown = tried
+		}
+		part.Title = a.title() + tableprint.Separator + shown.Title
+		shown.Title = ""
+		part.Tables = []answer.Table{shown}
+	}
+	return &answer.Answer{Parts: []answer.Part{part}, Assumptions: a.Assumptions, Warnings: a.Warnings}
+}
+
+func losersGrid(losers []Loser) tableprint.Grid {
+	g := tableprint.Grid{Title: "job delay", Header: []string{"", "today", "with the changes"}, Words: 1}
+	for _, l := range losers {
+		group := metrics.Group{Kind: l.Kind, Name: l.Name}
+		g.Rows = append(g.Rows, []string{group.Label(), hours(l.Before), hours(l.After)})
+	}
+	return g
+}
+
+// title names the scenario and today's policy.
+func (a *Answer) title() string {
 	title := "starting from " + a.Policy
 	if a.Scenario != "" {
 		title = a.Scenario + " · " + title
@@ -36,9 +68,9 @@ func (a *Answer) Title() string {
 	return title
 }
 
-// ChangesGrid returns the table of today's setup and of each change.
-func (a *Answer) ChangesGrid() *tableprint.Grid {
-	g := &tableprint.Grid{Title: strings.TrimPrefix(a.measuredJobs(), "On "), Words: 1,
+// changesGrid returns the table of today's setup and of each change.
+func (a *Answer) changesGrid() *tableprint.Grid {
+	g := &tableprint.Grid{Title: a.measuredJobs(), Words: 1,
 		Header: []string{"change", "work delay", "saves", "job delay", "saves", "discards GPU-h", "losers"}}
 	const none = tableprint.None
 	if a.Verdict == Unranked {
@@ -109,8 +141,8 @@ func countLosers(losers []Loser) string {
 	return strings.Join(parts, ", ")
 }
 
-// TriedGrid returns the table of all trials. Each round begins with the setup that it tries to beat.
-func (a *Answer) TriedGrid() *tableprint.Grid {
+// triedGrid returns the table of all trials. Each round begins with the setup that it tries to beat.
+func (a *Answer) triedGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: "what was tried", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
 	last := ""
 	var measures []Measures

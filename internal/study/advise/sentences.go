@@ -67,9 +67,9 @@ func label(name string, includes []string) string {
 
 func (a *Answer) measuredJobs() string {
 	if a.HeldOutJobs == 0 {
-		return "On these " + text.Count(a.FirstJobs, "job")
+		return "these " + text.Count(a.FirstJobs, "job")
 	}
-	return "On the " + text.Count(a.HeldOutJobs, "held-out job")
+	return "the " + text.Count(a.HeldOutJobs, "held-out job")
 }
 
 // movement describes how a delay in hours changes.
@@ -114,9 +114,9 @@ func (a *Answer) effect() string {
 	delays := fmt.Sprintf("the work delay %s, and the job delay %s",
 		movement(a.Before.WorkDelay, a.After.WorkDelay), movement(a.Before.JobDelay, a.After.JobDelay))
 	if a.After.Undone >= a.Before.Undone {
-		return a.measuredJobs() + ", " + delays + "."
+		return "On " + a.measuredJobs() + ", " + delays + "."
 	}
-	undone := fmt.Sprintf("%s, undone work falls from %s to %s.", a.measuredJobs(), text.Number(a.Before.Undone, 0), gpuHours(a.After.Undone))
+	undone := fmt.Sprintf("On %s, undone work falls from %s to %s.", a.measuredJobs(), text.Number(a.Before.Undone, 0), gpuHours(a.After.Undone))
 	if a.Before.Deadlock && !a.After.Deadlock {
 		return fmt.Sprintf("Today's setup deadlocks. %s The work delay is then %s, and the job delay %s.",
 			undone, hours(a.After.WorkDelay), hours(a.After.JobDelay))
@@ -151,7 +151,7 @@ func (a *Answer) evidenceSentences() []string {
 }
 
 func (a *Answer) nothingSentences() []string {
-	today := fmt.Sprintf("%s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
+	today := fmt.Sprintf("On %s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
 	today = strings.Join(append([]string{today}, a.undoneSentences()...), " ")
 	if !a.Before.hasDelay() && len(a.Tried) == 0 {
 		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}

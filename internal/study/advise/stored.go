@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // The files of `advise --out` that every answer has.
@@ -102,7 +103,7 @@ func (a *Answer) schedulerFile(name string) []byte {
 		b.WriteString(line)
 	}
 	head := "# gangplan has changed nothing in your cluster. Review these lines before you use them.\n"
-	for _, n := range notice.Of(a.Assumptions, a.Warnings) {
+	for _, n := range notice.Join(a.Assumptions, a.Warnings) {
 		if n.Kind == notice.KindGuessed { // such as queues that the cluster does not have
 			head += "# " + strings.Join(strings.Fields(n.Text), " ") + "\n"
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -37,12 +38,13 @@ type Report struct {
 	PooledError *Errors `json:"error_without_quotas,omitempty"`
 	Use         Use     `json:"recorded_use"`
 
-	Sentences   []string `json:"sentences"`
-	Assumptions []string `json:"assumptions"`
-	Warnings    []string `json:"warnings"`
+	Sentences   []string    `json:"sentences"`
+	Assumptions notice.List `json:"assumptions"`
+	Warnings    notice.List `json:"warnings"`
 
-	variant *variant
-	dir     string // at which the relative paths of its file start
+	headline int // counts the first Sentences
+	variant  *variant
+	dir      string // at which the relative paths of its file start
 }
 
 // Errors holds the geometric means of the factors by which the rows miss the recorded waits. 1 is perfect.

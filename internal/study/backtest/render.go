@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -17,12 +18,17 @@ func (r *Report) Render(w io.Writer, format string) error {
 	if format == "json" {
 		return tableprint.WriteJSON(w, r)
 	}
-	g := &tableprint.Grid{
+	return r.Answer().Write(w, format)
+}
+
+// Answer presents the report.
+func (r *Report) Answer() *answer.Answer {
+	part := answer.Part{
 		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
 			text.Count(r.Learned, "job"), tableprint.Duration(r.Cut), text.Count(r.Scored, "job")),
-		Header:    []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"},
-		Sentences: r.Sentences, Assumptions: r.Assumptions, Warnings: r.Warnings,
 	}
+	part.Conclude(r.Sentences, r.headline)
+	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"}}
 	for _, row := range r.Rows {
 		cells := []string{row.label, row.Statistic, text.Number(float64(row.Jobs), 0)}
 		for _, seconds := range []float64{row.Recorded, row.Raw, row.Corrected, row.Naive} {
@@ -30,10 +36,12 @@ func (r *Report) Render(w io.Writer, format string) error {
 		}
 		g.Rows = append(g.Rows, cells)
 	}
-	return g.Write(w, format)
+	part.Tables = []answer.Table{{Grid: g}}
+	return &answer.Answer{Parts: []answer.Part{part}, Assumptions: r.Assumptions, Warnings: r.Warnings}
 }
 
-func (r *Report) sentences() []string {
+// conclude writes the sentences. All but those on the recorded use qualify the result.
+func (r *Report) conclude() {
 	e, mean := r.Error, &r.Rows[0]
 	list := []string{fmt.Sprintf("Simulated waits miss the recorded ones by a factor of %.2f, and by %.2f once they are corrected "+
 		"from the first part. Repeating the first part's waits (naive) misses by %.2f.", e.Raw, e.Corrected, e.Naive)}
@@ -62,7 +70,7 @@ func (r *Report) sentences() []string {
 	if r.Unstarted > 0 {
 		list = append(list, "The figures leave out "+text.Count(r.Unstarted, "job")+" that really ran but never start in the simulation: check the nodes.")
 	}
-	return append(list, r.Use.sentences()...)
+	r.headline, r.Sentences = len(list), append(list, r.Use.sentences()...)
 }
 
 func (r *Report) quotaSentences() []string {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -69,9 +70,9 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 		report.PooledError = &given.report.Error
 	}
 	report.Use, report.variant, report.dir = useOf(given.scenario), chosen, evaluator.Dir
-	report.Sentences = report.sentences()
-	report.Assumptions = append([]string{}, chosen.scenario.Assumptions.Strings()...)
-	report.Warnings = append([]string{}, chosen.scenario.Warnings.Strings()...)
+	report.conclude()
+	report.Assumptions = append(notice.List{}, chosen.scenario.Assumptions...)
+	report.Warnings = append(notice.List{}, chosen.scenario.Warnings...)
 	return report, nil
 }
 

@@ -33,7 +33,7 @@ func (e *entry) compare(dir, version string) gate.Scenario {
 }
 
 func (e *entry) notices() []notice.Notice {
-	return notice.Of(e.scenario.Assumptions.Strings(), e.scenario.Warnings.Strings())
+	return notice.Join(e.scenario.Assumptions, e.scenario.Warnings).Public()
 }
 
 // comparePolicies marks every metric as new if there is no baseline.

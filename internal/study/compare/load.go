@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -117,7 +116,7 @@ func cellsOf(dir string) ([]run, error) {
 			return nil, err
 		}
 		if stored.Manifest.Notices == nil { // earlier releases stored them only in the index
-			stored.Manifest.Notices = notice.OfPolicy(stored.Manifest.Label, s.Warnings)
+			stored.Manifest.Notices = s.Warnings.IgnoredBy(stored.Manifest.Label).Strings()
 		}
 		r := run{Run: stored}
 		for k := range s.Axes {

@@ -3,13 +3,13 @@ package compare
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -25,61 +25,28 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 	case "benchfmt":
 		return c.writeBenchmarks(w)
 	}
+	return c.Answer().Write(w, format)
+}
+
+// Answer has a part for each group.
+func (c *Comparison) Answer() *answer.Answer {
+	a := &answer.Answer{Layout: answer.Listed, Warnings: c.notes}
 	for i := range c.Groups {
-		if i > 0 {
-			if _, err := fmt.Fprintln(w); err != nil {
-				return err
-			}
+		g := &c.Groups[i]
+		const relative = 5 // the column of the relative differences, which the sentences repeat
+		t := answer.Table{Dispensable: relative}
+		t.Header = []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"}
+		for _, r := range g.shown().Rows {
+			t.Rows = append(t.Rows, r.cells())
 		}
-		g := c.grid(&c.Groups[i])
-		if format == "table" {
-			dropPercentages(g)
+		part := answer.Part{Title: c.title(g), Tables: []answer.Table{t}, Remarks: append(g.periods(), g.Sentences...)}
+		if method := c.method(g); method != "" {
+			part.Remarks = append(part.Remarks, method)
 		}
-		for _, warning := range c.Warnings {
-			if first := warning.Code == "notice"; first && i == 0 || !first && i == len(c.Groups)-1 {
-				g.Warnings = append(g.Warnings, warning.Text)
-			}
-		}
-		if err := g.Write(w, format); err != nil {
-			return err
-		}
-		out := &tableprint.Printer{W: w}
-		if format == "markdown" {
-			out.MarkdownList("Finding", c.conclusion(&c.Groups[i]))
-		} else {
-			out.Printf("\n")
-			out.List("finding", c.conclusion(&c.Groups[i]))
-		}
-		if out.Err != nil {
-			return out.Err
-		}
+		part.Conclude(c.conclusion(g), 1)
+		a.Parts = append(a.Parts, part)
 	}
-	return nil
-}
-
-func (c *Comparison) grid(g *Group) *tableprint.Grid {
-	t := &tableprint.Grid{Title: c.title(g), Header: []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"},
-		Sentences: append(g.periods(), g.Sentences...)}
-	for _, r := range g.shown().Rows {
-		t.Rows = append(t.Rows, r.cells())
-	}
-	if basis := c.basis(g); basis != "" {
-		t.Sentences = append(slices.Clone(t.Sentences), basis)
-	}
-	return t
-}
-
-// dropPercentages removes the relative differences, which the sentences repeat, from a table that
-// would otherwise be too wide for one block.
-func dropPercentages(t *tableprint.Grid) {
-	const column = 5
-	if tableprint.Width(t.Header, t.Rows) <= tableprint.TerminalWidth {
-		return
-	}
-	t.Header = slices.Delete(t.Header, column, column+1)
-	for i := range t.Rows {
-		t.Rows[i] = slices.Delete(t.Rows[i], column, column+1)
-	}
+	return a
 }
 
 func (c *Comparison) title(g *Group) string {
@@ -134,8 +101,8 @@ func (r *Row) cells() []string {
 	return cells
 }
 
-// basis names the methods behind the p-values and intervals.
-func (c *Comparison) basis(g *Group) string {
+// method names the methods behind the p-values and intervals.
+func (c *Comparison) method(g *Group) string {
 	tested, many := 0, 0
 	for i := range g.Rows {
 		if g.Rows[i].P != nil {

@@ -23,9 +23,9 @@ var phrases = map[string][2]string{
 	"jct.mean_seconds":        {"completes jobs %s sooner on average", "completes jobs %s later on average"},
 	"jct.p95_seconds":         {"completes jobs %s sooner at the 95th percentile", "completes jobs %s later at the 95th percentile"},
 	"makespan_seconds":        {"finishes %s sooner", "finishes %s later"},
-	"jobs.finished":           {"finishes %s fewer jobs", "finishes %s more jobs"},
-	"requeues":                {"requeues %s fewer times", "requeues %s more times"},
-	"preemptions":             {"preempts %s fewer times", "preempts %s more times"},
+	"jobs.finished":           {"finishes %s fewer ", "finishes %s more "},
+	"requeues":                {"requeues %s fewer ", "requeues %s more "},
+	"preemptions":             {"preempts %s fewer ", "preempts %s more "},
 	"gpu_hours.held":          {"holds %s fewer GPU-hours for incomplete gangs", "holds %s more GPU-hours for incomplete gangs"},
 	"gpu_hours.idle":          {"leaves %s fewer GPU-hours idle", "leaves %s more GPU-hours idle"},
 	"utilisation":             {"has a utilisation that is %s lower", "has a utilisation that is %s higher"},
@@ -34,8 +34,11 @@ var phrases = map[string][2]string{
 	"window.idle_gpu_hours":   {"leaves %s fewer GPU-hours idle in the window", "leaves %s more GPU-hours idle in the window"},
 	"window.wasted_gpu_hours": {"wastes %s fewer GPU-hours in the window", "wastes %s more GPU-hours in the window"},
 	"window.gpu_hours.held":   {"holds %s fewer GPU-hours for incomplete gangs in the window", "holds %s more GPU-hours for incomplete gangs in the window"},
-	"verdicts.deadlock":       {"deadlocks %s fewer times", "deadlocks %s more times"},
+	"verdicts.deadlock":       {"deadlocks %s fewer ", "deadlocks %s more "},
 }
+
+// countedNouns end the phrases of the metrics that count.
+var countedNouns = map[string]string{"jobs.finished": "job", "requeues": "time", "preemptions": "time", "verdicts.deadlock": "time"}
 
 var jobVerbs = map[string]string{"wait.by_job_seconds": "starts", "jct.by_job_seconds": "finishes"}
 
@@ -141,9 +144,11 @@ func (r *Row) phrase() string {
 		return fmt.Sprintf("is more often higher in %s (%d of %d)", r.Metric, r.Higher, r.Pairs)
 	}
 	if words, ok := phrases[r.Metric]; ok {
-		line := fmt.Sprintf(words[map[bool]int{true: 0, false: 1}[lower]], size)
-		if size == "1" {
-			line = strings.NewReplacer(" jobs", " job", " times", " time").Replace(line)
+		line := fmt.Sprintf(words[one(!lower)], size)
+		if noun, counts := countedNouns[r.Metric]; counts && size == "1" {
+			line += noun
+		} else if counts {
+			line += noun + "s"
 		}
 		return line
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -25,8 +26,8 @@ type Answer struct {
 	Seeds      []uint64       `json:"seeds"`
 	Policies   []PolicyResult `json:"policies"`
 
-	Assumptions []string `json:"assumptions"`
-	Warnings    []string `json:"warnings"`
+	Assumptions notice.List `json:"assumptions"`
+	Warnings    notice.List `json:"warnings"`
 
 	question *Question
 }
@@ -83,9 +84,9 @@ func (a *Answer) AllMet() bool {
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	a := &Answer{Scenario: s.Name, Field: q.Field, From: label(q.Values[0]), To: label(q.Values[len(q.Values)-1]), Count: len(q.Values),
 		Seeds: q.Seeds, question: q,
-		Assumptions: append([]string{}, s.Assumptions.Strings()...), Warnings: append([]string{}, s.Warnings.Strings()...)}
+		Assumptions: append(notice.List{}, s.Assumptions...), Warnings: append(notice.List{}, s.Warnings...)}
 	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see result
-		a.Warnings = []string{}
+		a.Warnings = notice.List{}
 	}
 	for _, t := range q.Targets {
 		a.Targets = append(a.Targets, t.String())
@@ -121,10 +122,10 @@ func (s *search) result(purchase *Purchase) *PolicyResult {
 		}
 		f.Curve = append(f.Curve, *p)
 		// A quota, for example, may bind only at some sizes of the cluster.
-		s.warnings = union(s.warnings, p.Seeds[0].notices)
+		s.warnings.Add(p.Seeds[0].notices...)
 	}
 	if s.q.buysNodes() {
-		s.warnings = union(slices.Clone(f.decisive().Seeds[0].warnings), s.warnings)
+		s.warnings = notice.Join(f.decisive().Seeds[0].warnings, s.warnings)
 	}
 	f.conclude(s.q)
 	s.warn(f)
@@ -185,10 +186,10 @@ func flats(metric string, curve []Point) []Flat {
 func (s *search) warn(f *PolicyResult) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
 	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
-		s.warnings = append(s.warnings, "the jobs change with "+s.q.Field+" too: the values are compared under different demand"+s.hint())
+		s.warnings.Add(notice.Warning("jobs-change", "the jobs change with %s too: the values are compared under different demand%s", s.q.Field, s.hint()))
 	}
 	if len(first.Seeds) > 1 && !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
-		s.warnings = append(s.warnings, ranking.SeedUnused)
+		s.warnings.Add(ranking.SeedUnused())
 	}
 }
 

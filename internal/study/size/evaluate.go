@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -48,8 +49,8 @@ type Seed struct {
 	corrected    report.Values // of the targets on waits and delays; nil without a correction
 	metCorrected bool
 
-	notices  []string // what the policy ignores at this value
-	warnings []string // of the scenario at this value
+	notices  notice.List // what the policy ignores at this value
+	warnings notice.List // of the scenario at this value
 }
 
 // Split divides GPU-hours into shares of capacity. The rest is stalled, lost, checkpoint or down.

@@ -189,7 +189,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		return nil, err
 	}
 	for _, s := range searches {
-		a.Warnings = union(a.Warnings, s.warnings)
+		a.Warnings.Add(s.warnings...)
 	}
 	if !a.SeedsDiffer() {
 		a.Confidence = 0

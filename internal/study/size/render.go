@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
@@ -26,24 +27,57 @@ func (a *Answer) Render(w io.Writer, format string) error {
 	case "csv":
 		return a.sheet().Write(w, format)
 	}
+	return a.Answer(answer.Text).Write(w, format)
+}
+
+// Answer has a part for each policy.
+func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
+	out := &answer.Answer{Assumptions: a.Assumptions, Warnings: a.Warnings}
 	for i := range a.Policies {
-		if i > 0 {
-			if _, err := fmt.Fprintln(w); err != nil {
-				return err
-			}
+		f := &a.Policies[i]
+		part := answer.Part{Title: a.title(f), Name: f.Policy, Topic: answer.Topic("Policy " + f.Policy), Remarks: []string{f.period()}}
+		table, sentences := answer.Table{Grid: a.grid(f), Topic: part.Topic}, f.Sentences
+		if medium == answer.Page {
+			table.Title, table.Words = a.seedText(), 1
+			table.Header, sentences = inWords(table.Header), inWords(sentences)
 		}
-		g := a.grid(&a.Policies[i])
-		if i == len(a.Policies)-1 {
-			g.Assumptions, g.Warnings = notice.Without(a.Assumptions), notice.Without(a.Warnings)
+		part.Tables = []answer.Table{table}
+		part.Conclude(sentences, f.Headline)
+		for _, l := range f.Levels {
+			part.Figures = append(part.Figures, a.curve(f, l.Metric))
 		}
-		if i == 0 {
-			g.Assumptions = append(g.Assumptions, notice.In(a.Assumptions, a.Warnings)...)
+		out.Parts = append(out.Parts, part)
+	}
+	return out
+}
+
+// inWords calls metrics by their titles. A stored answer has only the sentences with their names.
+func inWords(texts []string) (worded []string) {
+	for _, t := range texts {
+		worded = append(worded, metrics.InWords(t))
+	}
+	return worded
+}
+
+func (a *Answer) curve(f *PolicyResult, metric string) answer.Curve {
+	c := answer.Curve{Name: f.Policy, Metric: metric, Field: a.Field,
+		Caption: "Evaluated values, evenly spaced. Rings meet " + strings.Join(inWords(a.Targets), " and ") + "."}
+	for i := range f.Curve {
+		p := &f.Curve[i]
+		v, defined := p.Metrics.Get(metric)
+		if !defined {
+			v = math.NaN()
 		}
-		if err := g.Write(w, format); err != nil {
-			return err
+		c.Points = append(c.Points, answer.Point{Label: label(p.Values), Value: v, Marked: defined && p.Met})
+	}
+	for _, written := range a.Targets {
+		// A share of another metric differs from run to run, so it has no line.
+		t, err := ParseTarget(written)
+		if err == nil && t.Metric == metric && t.Of == "" {
+			c.Targets = append(c.Targets, t.Value)
 		}
 	}
-	return nil
+	return c
 }
 
 type column struct {
@@ -103,10 +137,9 @@ func loadText(load *float64) string {
 	return strconv.FormatFloat(*load, 'f', 2, 64)
 }
 
-func (a *Answer) grid(f *PolicyResult) *tableprint.Grid {
+func (a *Answer) grid(f *PolicyResult) tableprint.Grid {
 	columns := a.columns()
-	g := &tableprint.Grid{Title: a.title(f), Header: []string{a.short(), "met"},
-		Sentences: append(slices.Clone(f.Sentences), f.period())}
+	g := tableprint.Grid{Header: []string{a.short(), "met"}}
 	for _, c := range columns {
 		g.Header = append(g.Header, c.head)
 	}
@@ -128,8 +161,11 @@ func (f *PolicyResult) period() string {
 			runs = append(runs, f.Curve[i].Seeds[k].Metrics)
 		}
 	}
-	return "The last four columns are shares of capacity in the window: " +
-		metrics.Period(runs...) + "."
+	window := metrics.Period(runs...)
+	if window == "" { // stored before there were windows
+		return "The last four columns are shares of capacity from 0 to the end of each run."
+	}
+	return "The last four columns are shares of capacity in the window: " + window + "."
 }
 
 func (a *Answer) metText(p *Point) string {

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -21,7 +22,7 @@ type search struct {
 	label    string
 	need     int
 	points   []*Point
-	warnings []string
+	warnings notice.List
 
 	runs     *runs
 	bisected bool // the answer was found by bisection alone

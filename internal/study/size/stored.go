@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -62,16 +61,6 @@ func Read(path string) (*Answer, error) {
 		}
 	}
 	return a, nil
-}
-
-// Grid returns the table and sentences of the i-th policy.
-func (a *Answer) Grid(i int) *tableprint.Grid {
-	g := a.grid(&a.Policies[i])
-	g.Title = a.seedText() // the usual title counts the jobs, which are not stored
-	if last := &g.Sentences[len(g.Sentences)-1]; strings.HasSuffix(*last, ": .") {
-		*last = "The last four columns are shares of capacity from 0 to the end of each run."
-	}
-	return g
 }
 
 // Save writes the answer into a folder, with the command that gave it.

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
@@ -72,7 +71,7 @@ func (f *PolicyResult) ignoredSentences() []string {
 	if f.answer < 0 {
 		return nil
 	}
-	ignored := notice.IgnoredSettings(notice.OfPolicy(f.Policy, f.Curve[f.answer].Seeds[0].notices))
+	ignored := f.Curve[f.answer].Seeds[0].notices.IgnoredSettings()
 	if len(ignored) == 0 {
 		return nil
 	}

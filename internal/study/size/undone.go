@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
@@ -83,6 +84,6 @@ func (s *search) warnOfNeverFits(f *PolicyResult) {
 	if slices.ContainsFunc(s.points, p.fitsFewerThan) {
 		remedy = "other values in the range fit more"
 	}
-	s.warnings = append(s.warnings, fmt.Sprintf("%s: at %s = %s, %s can never fit; %s",
+	s.warnings.Add(notice.Warning("never-fits", "%s: at %s = %s, %s can never fit; %s",
 		s.label, s.q.Field, label(p.Values), workText(p.Undone.NeverFits), remedy))
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -117,14 +118,14 @@ func (c *storedCell) otherDefaults(planned *rundir.Manifest) (differing []string
 
 // takeOver gives each task the identity of its cell.
 func (p *Plan) takeOver(version string, cells []*storedCell) {
-	p.assumptions = []string{}
-	p.warnings = addNew(p.warnings, fmt.Sprintf("gangplan %s ran these cells; this version may give other results", version))
+	p.assumptions = notice.List{}
+	p.warnings.Add(notice.Warning("other-version", "gangplan %s ran these cells; this version may give other results", version))
 	for i, t := range p.tasks {
 		planned := p.manifest(t)
 		for _, setting := range cells[i].otherDefaults(&planned) {
-			p.warnings = addNew(p.warnings, fmt.Sprintf("%s ran with %s, which is not this version's default", planned.Label, setting))
+			p.warnings.Add(notice.Warning("other-default", "%s ran with %s, which is not this version's default", planned.Label, setting))
 		}
-		p.assumptions = addNew(p.assumptions, cells[i].Manifest.Assumptions...)
+		p.assumptions.Add(notice.Parse(cells[i].Manifest.Assumptions...)...)
 		t.id, t.key = cells[i].id, cells[i].key
 	}
 	p.version = version

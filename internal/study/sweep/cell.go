@@ -139,7 +139,7 @@ func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
 func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
 	record := rundir.Record{Label: o.Label, Manifest: p.manifest(t), Result: o.Result, Transitions: o.Transitions,
 		Source: o.Source, Replays: o.Replays, Setup: o.Setup, Slim: p.study.Keep == "summary"}
-	record.Manifest.Notices = o.Notices // not part of the cell's identity, from which they follow
+	record.Manifest.Notices = o.Notices.Strings() // not part of the cell's identity, from which they follow
 	if _, err := rundir.Write(tmp, []rundir.Record{record}); err != nil {
 		return err
 	}

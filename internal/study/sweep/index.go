@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
@@ -32,8 +33,8 @@ type Sweep struct {
 	Shown      []string `json:"shown"` // the study's metrics, or the defaults
 	Cells      []Cell   `json:"cells"` // in the order of the study: the last axis changes fastest
 
-	Assumptions []string `json:"assumptions"`
-	Warnings    []string `json:"warnings"`
+	Assumptions notice.List `json:"assumptions"`
+	Warnings    notice.List `json:"warnings"`
 }
 
 // Axis is one dimension of a sweep. A policy axis is implied unless another axis sets policies.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
@@ -53,17 +54,17 @@ func (s *Sweep) ExtensionNote(name string) string {
 }
 
 // leadWithWindow puts the windowed form of every extended metric first, and notes the periods.
-func (s *Sweep) leadWithWindow(shown []string) (metrics, notes []string) {
+func (s *Sweep) leadWithWindow(shown []string) (metrics []string, notes notice.List) {
 	_, stored := s.Cells[0].Metrics.Get("window.seconds")
 	if !stored && slices.ContainsFunc(shown, func(name string) bool { return strings.HasPrefix(name, "window.") }) {
-		notes = append(notes, "the sweep was stored without window.* metrics: run it again to get them")
+		notes.Add(notice.Warning("no-window", "the sweep was stored without window.* metrics: run it again to get them"))
 	}
 	for _, name := range shown {
 		note := s.ExtensionNote(name)
 		if note == "" {
 			continue
 		}
-		notes = append(notes, note)
+		notes.Add(notice.Assumption("period", "%s", note))
 		if windowed, _ := inWindow(name); stored && !slices.Contains(shown, windowed) {
 			metrics = append(metrics, windowed)
 		}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -36,7 +37,7 @@ type Plan struct {
 	tasks     []*task       // distinct runs, the most expensive first
 	variants  []*variant    // the distinct scenarios
 
-	assumptions, warnings []string
+	assumptions, warnings notice.List
 }
 
 // plannedCell maps axis values to a run. Cells with equivalent values share one.
@@ -140,21 +141,11 @@ func (p *Plan) allPolicies(axis int) file.Override {
 
 // collectNotes gathers the variants' distinct assumptions and warnings.
 func (p *Plan) collectNotes() {
-	p.assumptions, p.warnings = []string{}, []string{}
+	p.assumptions, p.warnings = notice.List{}, notice.List{}
 	for _, s := range p.variants {
-		p.assumptions = addNew(p.assumptions, s.manifest.Assumptions...)
-		p.warnings = addNew(p.warnings, s.warnings...)
+		p.assumptions.Add(s.assumptions...)
+		p.warnings.Add(s.warnings...)
 	}
-}
-
-// addNew appends the sentences that a list lacks.
-func addNew(list []string, sentences ...string) []string {
-	for _, s := range sentences {
-		if !slices.Contains(list, s) {
-			list = append(list, s)
-		}
-	}
-	return list
 }
 
 func (p *Plan) addCells(of []*variant) {

@@ -10,6 +10,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
@@ -34,21 +36,37 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	if err != nil {
 		return err
 	}
-	over := s.seedAxis()
-	switch format {
-	case "json":
+	if format == "json" {
 		return s.writeJSON(w, f)
-	case "wide":
-		over, format = -1, "table"
 	}
-	out := &tableprint.Printer{W: w, Err: s.grid(over, shown).Write(w, format)}
-	if format == "markdown" {
-		out.MarkdownList("Finding", f.Sentences)
-	} else {
-		out.Printf("\n")
-		out.List("finding", f.Sentences)
+	return s.Answer(f, shown, answer.MediumOf(format)).Write(w, format)
+}
+
+// shownSettings bounds the rows of the ranking on a page, whose selectors show any number.
+const shownSettings = 24
+
+// Answer presents a finding. As text it has a table of some metrics, and on a page the ranking.
+func (s *Sweep) Answer(f *Finding, shown []string, medium answer.Medium) *answer.Answer {
+	a := &answer.Answer{Layout: answer.Listed, Parts: make([]answer.Part, 1), Assumptions: s.Assumptions, Warnings: s.Warnings}
+	part := &a.Parts[0]
+	part.Conclude(f.Sentences, 1)
+	if medium == answer.Page {
+		if len(f.Rankings) == 1 && len(f.Rankings[0].Best)+len(f.Rankings[0].Beaten) <= shownSettings {
+			part.Tables = ranking.Tables(f.Rankings[0].Finding, ranking.Style{Medium: medium, Heading: "setting"})
+		}
+		return a
 	}
-	return out.Err
+	over := s.seedAxis()
+	if medium == answer.Wide {
+		over = -1
+	}
+	shown, periods := s.leadWithWindow(shown)
+	a.Warnings = append(periods, s.Warnings...)
+	part.Title, part.Tables = s.title(over), []answer.Table{{Grid: s.grid(over, shown)}}
+	for _, line := range s.Verdicts() {
+		part.Verdicts = append(part.Verdicts, answer.Verdict{Text: line})
+	}
+	return a
 }
 
 func (s *Sweep) cells() []*Cell {
@@ -65,9 +83,7 @@ func (s *Sweep) seedAxis() int {
 }
 
 // grid shows some metrics, with one row for the cells that differ only on one axis.
-func (s *Sweep) grid(over int, shown []string) *tableprint.Grid {
-	shown, notes := s.leadWithWindow(shown)
-	g := &tableprint.Grid{Title: s.title(over), Verdicts: s.Verdicts(), Assumptions: s.Assumptions, Warnings: append(notes, s.Warnings...)}
+func (s *Sweep) grid(over int, shown []string) (g tableprint.Grid) {
 	for a := range s.Axes {
 		if a != over {
 			g.Header = append(g.Header, s.Axes[a].Name)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -29,7 +30,8 @@ type variant struct {
 	seed        uint64
 	fingerprint string
 	cost        float64
-	warnings    []string
+	assumptions notice.List
+	warnings    notice.List
 	groups      metrics.GroupNames
 }
 
@@ -40,7 +42,8 @@ func (s *variant) describe(e *study.Evaluator) error {
 		return err
 	}
 	s.manifest = *study.Manifest("", r)
-	s.policies, s.seed, s.fingerprint, s.warnings = r.Policies, r.Config.Seed, f.Fingerprint(), r.Warnings.Strings()
+	s.policies, s.seed, s.fingerprint = r.Policies, r.Config.Seed, f.Fingerprint()
+	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
 	s.cost = cost(r.Config)
 	s.groups = metrics.GroupNamesOf(r.Config)
 	s.Load = func() (*scenario.Scenario, error) { return s.reload(e) }

@@ -1,0 +1,184 @@
+package answer
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// Answer is the conclusion of a command, with its evidence and its notes.
+type Answer struct {
+	Parts  []Part // one, or one for each policy or group that gets its own conclusion
+	Layout Layout
+
+	Assumptions, Warnings notice.List // of all parts
+}
+
+// Part is one conclusion.
+type Part struct {
+	Title string // what was simulated
+	Name  string // tells it from the other parts, if its sentences do not
+	Topic Topic  // of its details and figures; "" is Finding
+
+	// Headline is the conclusion with all that could reverse it, since a reader may see nothing else.
+	// Its first sentence states the conclusion. Details give the rest.
+	Headline, Details []string
+
+	Tables  []Table  // the first is the one that the headline rests on
+	Remarks []string // paragraphs on the tables
+	Figures []Curve
+
+	Verdicts []Verdict
+	Limits   []string // what the tables cannot show
+}
+
+// Verdict is a deadlock or a similar finding of the engine.
+type Verdict struct {
+	Policy string // "" if it is about all runs
+	Text   string
+}
+
+// Table is a grid with its place and its way to fit a terminal.
+type Table struct {
+	tableprint.Grid
+	Topic Topic
+	Fit   Fit
+
+	// Dispensable is a column that a terminal leaves out rather than split the table, or 0.
+	Dispensable int
+}
+
+// Fit says how a table that is too large fits a terminal.
+type Fit int
+
+// The ways to fit a table.
+const (
+	Wrapped  Fit = iota // text is wrapped, and the columns are split into blocks
+	Overview            // rows and labels are cut, since later tables have all; Markdown leaves it out
+	ByRun               // a label, an arrow and a column for each run, split between runs; a row with only a label is a heading
+	Whole               // it stays as it is
+)
+
+// Curve is a metric at some values of a field.
+type Curve struct {
+	Name          string // of the line
+	Metric, Field string
+	Points        []Point
+	Targets       []float64 // in the metric's unit
+	Caption       string
+}
+
+// Point is one value of a Curve.
+type Point struct {
+	Label  string
+	Value  float64 // NaN if it is undefined
+	Marked bool
+}
+
+// Topic is the title of a section of a page.
+type Topic string
+
+// The topics that several commands share. A table of Ranking stands right under the headline.
+const (
+	Finding   Topic = "Finding"
+	Ranking   Topic = "Ranking"
+	Badput    Topic = "Badput"
+	Cost      Topic = "Cost"
+	Waits     Topic = "Waits"
+	Slowdowns Topic = "Slowdowns"
+	Requeues  Topic = "Requeues"
+	Verdicts  Topic = "Verdicts"
+	Assumed   Topic = "Assumptions"
+)
+
+// Layout is one of the arrangements of a terminal's lines and of Markdown. Scripts read these lines,
+// so each command keeps the arrangement that it was released with.
+type Layout int
+
+// The layouts.
+const (
+	Paragraphs Layout = iota // the conclusion follows the table as paragraphs
+	Listed                   // the conclusion is the last list, so that it does not scroll away
+	Compact                  // as Listed, for many tables: no blank line parts the lists
+)
+
+// Medium tells a command which tables and words its answer needs.
+type Medium int
+
+// The media.
+const (
+	Text Medium = iota // a terminal or Markdown
+	Wide               // text with every row
+	Page               // HTML, which has room for all tables and calls metrics by their titles
+)
+
+// MediumOf returns the medium of a format of Write.
+func MediumOf(format string) Medium {
+	if format == "wide" {
+		return Wide
+	}
+	return Text
+}
+
+var writers = map[string]func(*tableprint.Printer, *Answer){
+	"table":    writeText,
+	"wide":     writeText,
+	"markdown": writeMarkdown,
+}
+
+// Writes reports whether a format is one of Write.
+func Writes(format string) bool { return writers[format] != nil }
+
+// Write writes the answer as table, wide or markdown.
+func (a *Answer) Write(w io.Writer, format string) error {
+	write, known := writers[format]
+	if !known {
+		return fmt.Errorf("unknown format %q, expected one of %s", format, strings.Join(slices.Sorted(maps.Keys(writers)), ", "))
+	}
+	out := &tableprint.Printer{W: w}
+	write(out, a)
+	return out.Err
+}
+
+// Notes returns the assumptions and the warnings.
+func (a *Answer) Notes() notice.List { return slices.Concat(a.Assumptions, a.Warnings) }
+
+// Conclude sets the sentences of the part, of which the first n are the headline.
+func (p *Part) Conclude(sentences []string, n int) {
+	p.Headline, p.Details = sentences[:n], sentences[n:]
+}
+
+func (p *Part) sentences() []string { return slices.Concat(p.Headline, p.Details) }
+
+// paragraphs returns the text right under the tables of a part.
+func (a *Answer) paragraphs(p *Part) []string {
+	if a.Layout == Paragraphs {
+		return append(p.sentences(), p.Remarks...)
+	}
+	return p.Remarks
+}
+
+// finding returns the sentences that paragraphs leaves out.
+func (a *Answer) finding(p *Part) []string {
+	if a.Layout == Paragraphs {
+		return nil
+	}
+	return p.sentences()
+}
+
+// notesOf returns the notes that go with the i-th part. The notices stand above the first table, and
+// the other notes below the last.
+func (a *Answer) notesOf(i int) (notices, assumed, warnings []string) {
+	if i == 0 {
+		notices = a.Notes().Notices().Strings()
+	}
+	if i == len(a.Parts)-1 {
+		assumed, warnings = a.Assumptions.Ordinary().Strings(), a.Warnings.Ordinary().Strings()
+	}
+	return notices, assumed, warnings
+}

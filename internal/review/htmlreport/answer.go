@@ -1,0 +1,93 @@
+package htmlreport
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// addAnswer is the writer of an answer for a page.
+func (p *Page) addAnswer(a *answer.Answer) error {
+	for _, part := range a.Parts {
+		if err := p.addPart(part); err != nil {
+			return err
+		}
+	}
+	p.assume(a.Notes())
+	return nil
+}
+
+func (p *Page) addPart(part answer.Part) error {
+	top := p.section(answer.Finding)
+	if part.Name == "" {
+		top.Headline = part.Headline[0]
+		top.say(part.Headline[1:]...)
+	} else {
+		top.say(part.Name + ": " + strings.Join(part.Headline, " "))
+	}
+	p.addTables(part.Tables)
+	s := p.section(cmp.Or(part.Topic, answer.Finding))
+	s.say(part.Details...)
+	s.say(part.Remarks...)
+	for _, c := range part.Figures {
+		if err := s.draw(chartOf(c)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addFinding adds a ranking, which has no figure that could fail.
+func (p *Page) addFinding(f *ranking.Finding, style ranking.Style) {
+	style.Medium = answer.Page
+	top := p.section(answer.Finding)
+	top.Headline = f.Sentences[0]
+	top.say(f.Sentences[1:]...)
+	p.addTables(ranking.Tables(f, style))
+}
+
+// shownVerdicts bounds a table that grows with the input.
+const shownVerdicts = 100
+
+func (p *Page) addTables(tables []answer.Table) {
+	for _, t := range tables {
+		shown := report.TextTable{Title: t.Title, Header: t.Header, Rows: t.Rows, Labels: cmp.Or(t.Words, 2)}
+		if t.Topic == answer.Ranking {
+			p.section(answer.Finding).Ranking = &shown
+			continue
+		}
+		if t.Topic == answer.Verdicts && len(t.Rows) > shownVerdicts {
+			shown.Title = fmt.Sprintf("the first %d of %d; summary.json has all", shownVerdicts, len(t.Rows))
+			shown.Rows = t.Rows[:shownVerdicts]
+		}
+		s := p.section(t.Topic)
+		s.Tables = append(s.Tables, shown)
+	}
+}
+
+func chartOf(c answer.Curve) *figure.Chart {
+	panel := figure.Panel{X: figure.Axis{Label: c.Field}, Y: figure.Axis{Label: metrics.Title(c.Metric)}}
+	if m, known := metrics.Lookup(c.Metric); known && m.Unit == "s" {
+		panel.Y.Scale, panel.Y.Format = figure.LogSeconds, tableprint.Duration
+	}
+	line := figure.Line{Name: c.Name}
+	for i, p := range c.Points {
+		at := figure.Point{X: float64(i), Y: p.Value}
+		panel.X.Names, line.Points = append(panel.X.Names, p.Label), append(line.Points, at)
+		if p.Marked {
+			line.Marks = append(line.Marks, at)
+		}
+	}
+	for _, target := range c.Targets {
+		panel.Guides = append(panel.Guides, figure.Guide{Y: target, Text: "target"})
+	}
+	panel.Lines = []figure.Line{line}
+	return &figure.Chart{Title: "The " + metrics.Title(c.Metric) + " by " + c.Field, Height: 3.2, Panels: []figure.Panel{panel}, Caption: c.Caption}
+}
