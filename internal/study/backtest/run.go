@@ -61,7 +61,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 		return nil, err
 	}
 	chosen := given
-	if last := variants[len(variants)-1]; last.firstError*leastGain < given.firstError {
+	if last := variants[len(variants)-1]; last.fitsBetterThan(given) {
 		chosen = last
 	}
 	report := chosen.report
@@ -114,6 +114,11 @@ type variant struct {
 
 	report     *Report
 	firstError float64
+}
+
+// fitsBetterThan decides by the first part alone, so that the scored jobs stay unseen.
+func (v *variant) fitsBetterThan(other *variant) bool {
+	return v.firstError*leastGain < other.firstError
 }
 
 func (v *variant) run(ctx context.Context, cut int64) error {

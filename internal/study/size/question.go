@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -190,6 +191,10 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	}
 	for _, s := range searches {
 		a.Warnings.Add(s.warnings...)
+	}
+	inHeadline := func(f PolicyResult) bool { return f.emptyStartSentences() != nil }
+	if slices.ContainsFunc(a.Policies, inHeadline) {
+		a.Warnings = append(notice.List{}, a.Warnings.Without(notice.LateWork)...)
 	}
 	if !a.SeedsDiffer() {
 		a.Confidence = 0

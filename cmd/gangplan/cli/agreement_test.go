@@ -1,0 +1,71 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// batch arrives faster than it runs, so its window, its jobs and its work are the same at every load.
+const batch = scenarioHead + `cluster: {synthetic: {hosts: 1, gpus: 8}}
+workload:
+  jobs:
+  - {id: a, gpus: 8, duration: 4h}
+  - {id: b, submit: 40m, gpus: 8, duration: 1h}
+  - {id: c, submit: 80m, gpus: 8, duration: 1h}
+policies: [gang]
+window: {to: 24h}
+`
+
+func TestCompareSweepAndReportAgree(t *testing.T) {
+	const noWinner = ranking.Unranked
+	for _, c := range []struct {
+		path, a, b string
+		want       ranking.Outcome
+	}{
+		{"scale.load", "1", "2", noWinner},
+		{"workload.scale.load", "1", "2", noWinner},
+		{"scale", "{load: 1}", "{load: 2}", noWinner},
+		{"scale", "{load: 1}", "{cluster: 2}", ranking.TradeOff},
+		{"scale.demand", "1", "2", noWinner},
+		{"workload.jobs[1].duration", "1h", "3h", noWinner},
+		{"workload.jobs[2].submit", "80m", "4h", ranking.Winner},
+		{"cluster.synthetic.hosts", "1", "3", ranking.TradeOff},
+		{"cluster.synthetic.hosts", "3", "4", ranking.Tie},
+	} {
+		t.Run(c.path+"="+c.b, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			write(t, "s.yaml", batch)
+			write(t, "study.yaml", fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix: {%q: [%s, %s]}\n", c.path, c.a, c.b))
+			gangplan(t, 0, "run", "-f", "s.yaml", "--set", c.path+"="+c.a, "--out", "a")
+			gangplan(t, 0, "run", "-f", "s.yaml", "--set", c.path+"="+c.b, "--out", "b")
+			compared, _ := gangplan(t, 0, "compare", "b", "a", "--exit-zero", "-o", "json")
+			swept, _ := gangplan(t, 0, "sweep", "-f", "study.yaml", "--out", "sweep", "--plots=false", "-o", "json")
+			gangplan(t, 0, "report", "b", "a", "-o", "both.html")
+			page, err := os.ReadFile("both.html")
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			// A sweep has no ranking of settings with different jobs, and a page no column of results.
+			outcome := func(pattern, output string) ranking.Outcome {
+				m := regexp.MustCompile(pattern).FindStringSubmatch(output)
+				switch {
+				case m == nil:
+					return noWinner
+				case m[1] == "wins":
+					return ranking.Winner
+				}
+				return ranking.Outcome(m[1])
+			}
+			const inJSON, inTable = `"outcome": "([a-z-]+)"`, `<td>(wins|tie|trade-off)</td>`
+			got := [3]ranking.Outcome{outcome(inJSON, compared), outcome(inJSON, swept), outcome(inTable, string(page))}
+			if got != [3]ranking.Outcome{c.want, c.want, c.want} {
+				t.Errorf("compare, sweep and report find %v, want %s", got, c.want)
+			}
+		})
+	}
+}

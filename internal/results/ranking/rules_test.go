@@ -1,0 +1,176 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func undoneHours(hours ...float64) (each []measures) {
+	for _, h := range hours {
+		each = append(each, measures{undone: h})
+	}
+	return each
+}
+
+func delays(seconds ...float64) (each []measures) {
+	for _, s := range seconds {
+		each = append(each, measures{job: s, work: s})
+	}
+	return each
+}
+
+func withFirstSeed(first uint64, c Candidate) Candidate {
+	for i, r := range c.Runs {
+		r.Seed = first + uint64(i)
+	}
+	return c
+}
+
+func TestUndoneWorkLosesOutrightOnlyBeyondChance(t *testing.T) {
+	for _, c := range []struct {
+		name     string
+		a, b     Candidate
+		outright bool
+	}{
+		{"1 % of the work", seeds("a", undoneHours(0)...), seeds("b", undoneHours(10)...), false},
+		{"more than 1 %", seeds("a", undoneHours(0)...), seeds("b", undoneHours(11)...), true},
+		{"replays apart", replays("a", undoneHours(0, 100)...), replays("b", undoneHours(200, 900)...), true},
+		{"replays touch", replays("a", undoneHours(0, 100)...), replays("b", undoneHours(100, 900)...), true},
+		{"replays overlap", replays("a", undoneHours(0, 300)...), replays("b", undoneHours(200, 900)...), false},
+		{"more on every seed", seeds("a", undoneHours(0, 300)...), seeds("b", undoneHours(200, 900)...), true},
+		{"less on one seed", seeds("a", undoneHours(0, 300)...), seeds("b", undoneHours(900, 200)...), false},
+		{"other seeds overlap", seeds("a", undoneHours(0, 300)...), withFirstSeed(7, seeds("b", undoneHours(200, 900)...)), false},
+	} {
+		want := Comparison{Undone: A, Outright: c.outright}
+		if c.outright {
+			want.Winner = A
+		}
+		if got, _ := Compare(&c.a, &c.b); got != want {
+			t.Errorf("%s: %+v, want %+v", c.name, got, want)
+		}
+	}
+}
+
+func TestFiveDrawsOfTheFailuresMustAgree(t *testing.T) {
+	low, high := delays(1000, 2000, 3000, 4000, 5000), delays(1500, 3000, 4500, 6000, 7500)
+	for draws, want := range map[int]Side{2: Neither, 3: Neither, 4: Neither, 5: A} {
+		a, b := replays("a", low[:draws]...), replays("b", high[:draws]...)
+		a.Runs[0].Setup = &metrics.Setup{RandomFailures: true}
+		b.Runs[0].Setup = a.Runs[0].Setup
+		if got, _ := Compare(&a, &b); got.Winner != want {
+			t.Errorf("%d draws: the winner is %v, want %v", draws, got.Winner, want)
+		}
+	}
+}
+
+func TestSeedsThatDisagreeNeedASignificantTest(t *testing.T) {
+	// b is slower on every seed, but on the first by too little to count.
+	low, high := delays(100, 1000, 2000, 3000, 4000, 5000), delays(110, 2000, 4000, 6000, 8000, 10000)
+	for n, want := range map[int]Side{5: Neither, 6: A} {
+		a, b := seeds("a", low[:n]...), seeds("b", high[:n]...)
+		if got, _ := Compare(&a, &b); got.Winner != want {
+			t.Errorf("%d seeds: the winner is %v, want %v", n, got.Winner, want)
+		}
+	}
+}
+
+func TestWhenAGroupLoses(t *testing.T) {
+	candidate := func(name string, queues ...measures) *Candidate {
+		c := seeds(name, measures{})
+		for i, m := range queues {
+			c.Runs[0].Groups = append(c.Runs[0].Groups, metrics.Group{Kind: metrics.ByQueue, Name: fmt.Sprint(i), Metrics: m.values()})
+		}
+		return &c
+	}
+	for _, c := range []struct {
+		name       string
+		own, other measures
+		losesIn    string
+	}{
+		{"a longer delay", measures{job: 900}, measures{job: 100}, metrics.JobDelay},
+		{"a shorter delay", measures{job: 100}, measures{job: 900}, ""},
+		{"within a minute", measures{job: 160}, measures{job: 100}, ""},
+		{"more undone", measures{undone: 1}, measures{job: 900}, metrics.UndoneWork},
+		{"the other leaves its work undone", measures{job: 900}, measures{job: 100, undone: 1}, ""},
+		{"both leave as much undone", measures{job: 900, undone: 1}, measures{job: 100, undone: 1}, metrics.JobDelay},
+	} {
+		got := ""
+		for _, l := range Losses(candidate("own", c.own, measures{}), candidate("other", c.other, measures{})) {
+			got += l.Metric
+		}
+		if got != c.losesIn {
+			t.Errorf("%s: it loses in %q, want %q", c.name, got, c.losesIn)
+		}
+	}
+	if losses := Losses(candidate("own", measures{job: 900}), candidate("other", measures{})); len(losses) > 0 {
+		t.Errorf("the only queue loses: %+v", losses)
+	}
+}
+
+func TestOnlyTheSameJobsAreRanked(t *testing.T) {
+	// of makes a candidate of a scenario, with a seed for each value of a metric.
+	of := func(scenario, metric string, values ...float64) Candidate {
+		c := Candidate{Origin: Origin{Scenario: scenario}}
+		for i, v := range values {
+			own := append(metrics.Values{{Name: metric, Number: v}}, measures{}.values()...)
+			own = append(own[:1], slices.DeleteFunc(own[1:], func(v metrics.Value) bool { return v.Name == metric })...)
+			c.Runs = append(c.Runs, &metrics.Run{Seed: uint64(i), Digest: fmt.Sprint(i), Window: "arrivals", Metrics: own})
+		}
+		return c
+	}
+	loaded := func(scenario, path, value string) Candidate {
+		c := of(scenario, "work.jobs", 10)
+		c.Load = Load{}
+		c.Load.Set(path, value)
+		return c
+	}
+	const jobs, work = "work.jobs", "work.submitted_gpu_hours"
+	for _, c := range []struct {
+		name string
+		a, b Candidate
+		same bool
+	}{
+		{"one more job", of("a", jobs, 10), of("b", jobs, 11), false},
+		{"1 % more work", of("a", work, 990), of("b", work, 1000), true},
+		{"2 % more work", of("a", work, 980), of("b", work, 1000), false},
+		{"another span of arrivals", of("a", "window.seconds", 60), of("b", "window.seconds", 61), false},
+		{"policies of one scenario", of("a", work, 500), of("a", work, 1000), true},
+		{"one scenario with another seed", of("a", jobs, 10), withFirstSeed(7, of("a", jobs, 11)), false},
+		{"samples that meet", of("a", jobs, 10, 20), withFirstSeed(7, of("b", jobs, 15, 30)), true},
+		{"samples apart", of("a", jobs, 10, 20), withFirstSeed(7, of("b", jobs, 21, 30)), false},
+		{"another load", loaded("a", "scale.load", "1"), loaded("b", "scale.load", "2"), false},
+		{"another demand of a tenant", loaded("a", "name", "a"), loaded("b", "scale.tenantDemand.ml", "2"), false},
+		{"one load spelt twice", loaded("a", "scale.load", "2"), loaded("b", "scale.load", "2.0"), true},
+		{"a factor of 1", loaded("a", "scale.load", "1"), loaded("b", "name", "b"), true},
+		{"another cluster", loaded("a", "scale.cluster", "2"), loaded("b", "scale.cluster", "3"), true},
+		{"an unknown load", loaded("a", "scale.load", "2"), of("b", jobs, 10), true},
+	} {
+		f := Rank([]Candidate{c.a, c.b})
+		if HasDifferentJobs(f) == c.same || (f.Outcome == Unranked) == c.same {
+			t.Errorf("%s: %s", c.name, f.Sentences[0])
+		}
+	}
+}
+
+func TestSeedsChangeNothingOnlyIfDigestsAndDelaysAreEqual(t *testing.T) {
+	run := func(digest string, delay float64) metrics.Run {
+		return metrics.Run{Digest: digest, Metrics: measures{job: delay}.values()}
+	}
+	for name, c := range map[string]struct {
+		runs []metrics.Run
+		want bool
+	}{
+		"one seed":      {[]metrics.Run{run("a", 1)}, false},
+		"equal runs":    {[]metrics.Run{run("a", 1), run("a", 1)}, true},
+		"other digests": {[]metrics.Run{run("a", 1), run("b", 1)}, false},
+		"other replays": {[]metrics.Run{run("a", 1), run("a", 2)}, false},
+	} {
+		got := SeedsChangeNothing(c.runs, func(r metrics.Run) (string, metrics.Values) { return r.Digest, r.Metrics })
+		if got != c.want {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}

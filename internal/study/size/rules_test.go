@@ -1,0 +1,99 @@
+package size
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim"
+)
+
+func TestWhichValuesCanBeTheAnswer(t *testing.T) {
+	overloaded := Seed{Met: true, steady: steadyState{load: 1.1, sustained: true}}
+	burst := Seed{Met: true, steady: steadyState{load: 1.1}}
+	full := Seed{Met: true, steady: steadyState{load: 1, sustained: true}}
+	fitsAll := Seed{Met: true, Undone: metrics.Remaining{Arrived: 5}}
+	endsEarly := Seed{Met: true, Undone: metrics.Remaining{Arrived: 3}}
+	tooSmall := Seed{Met: true, Undone: metrics.Remaining{Arrived: 5, NeverFit: []int{3}, NeverFits: metrics.Work{Jobs: 1}}}
+	for _, c := range []struct {
+		name       string
+		q          Question
+		own, other Seed // at this value and at another
+		met        bool
+	}{
+		{"the targets hold", Question{}, fitsAll, fitsAll, true},
+		{"the targets fail", Question{}, Seed{}, fitsAll, false},
+		{"a job fits only elsewhere", Question{}, tooSmall, fitsAll, false},
+		{"that is allowed", Question{AllowNeverFits: true}, tooSmall, fitsAll, true},
+		{"the job fits nowhere", Question{}, tooSmall, tooSmall, true},
+		{"the other run never sees the job", Question{}, tooSmall, endsEarly, true},
+		{"overload", Question{loadVaries: true}, overloaded, fitsAll, false},
+		{"overload is allowed", Question{loadVaries: true, AllowOverload: true}, overloaded, fitsAll, true},
+		{"no value changes the load", Question{}, overloaded, fitsAll, true},
+		{"a burst", Question{loadVaries: true}, burst, fitsAll, true},
+		{"a load of exactly 1", Question{loadVaries: true}, full, fitsAll, true},
+	} {
+		s := &search{q: &c.q, need: 1, points: []*Point{{Seeds: []Seed{c.own}}, {Seeds: []Seed{c.other}}}}
+		for _, p := range s.points {
+			p.sum(s.need)
+		}
+		s.markEligible()
+		if s.points[0].Met != c.met {
+			t.Errorf("%s: met is %v", c.name, s.points[0].Met)
+		}
+	}
+}
+
+func TestEnoughSeedsMustMeetTheTargets(t *testing.T) {
+	for need, want := range map[int]bool{2: true, 3: false} {
+		p := &Point{Seeds: []Seed{{Met: true}, {}, {Met: true}}}
+		p.sum(need)
+		(&search{q: &Question{}, need: need, points: []*Point{p}}).markEligible()
+		if p.Met != want {
+			t.Errorf("2 of 3 seeds where %d are needed: met is %v", need, p.Met)
+		}
+	}
+}
+
+func TestADelayMustNotHideUndoneWork(t *testing.T) {
+	delay, wait, bound := Target{Metric: metrics.JobDelay}, Target{Metric: "wait.p95_seconds"}, Target{Metric: metrics.UndoneWork}
+	for _, c := range []struct {
+		name             string
+		q                Question
+		undone, neverFit int // jobs of one GPU-hour
+		hides            bool
+	}{
+		{"all finish", Question{Targets: []Target{delay}}, 0, 0, false},
+		{"one is undone", Question{Targets: []Target{delay}}, 1, 0, true},
+		{"a wait counts every job", Question{Targets: []Target{wait}}, 1, 0, false},
+		{"another target bounds it", Question{Targets: []Target{delay, bound}}, 1, 0, false},
+		{"it never fits", Question{Targets: []Target{delay}}, 1, 1, true},
+		{"that is allowed", Question{Targets: []Target{delay}, AllowNeverFits: true}, 1, 1, false},
+		{"another job fits and is undone", Question{Targets: []Target{delay}, AllowNeverFits: true}, 2, 1, true},
+	} {
+		values := metrics.Values{{Name: metrics.UndoneWork, Number: float64(c.undone)}, {Name: metrics.UndoneJobs, Number: float64(c.undone)}}
+		seed := &Seed{Undone: metrics.Remaining{NeverFits: metrics.Work{Jobs: c.neverFit}}}
+		if got := c.q.hidesUndoneWork(c.q.Targets[0], values, seed); got != c.hides {
+			t.Errorf("%s: hides is %v", c.name, got)
+		}
+	}
+}
+
+func TestAWindowThatIsCutShortMeetsNoTarget(t *testing.T) {
+	for _, c := range []struct {
+		name      string
+		to, until int64 // the run ends at 10
+		held      float64
+		cutShort  bool
+	}{
+		{"empty", 0, 0, 0, true},
+		{"all jobs finish", 10, 0, 0, false},
+		{"a deadlock ends it", 10, 0, 8, true},
+		{"until ends it", 10, 10, 8, false},
+		{"it ends before the deadlock", 5, 0, 8, false},
+	} {
+		r := &sim.Result{End: 10, Window: sim.Window{To: c.to}, Config: &sim.Config{Until: c.until}}
+		if got := windowCutShort(r, metrics.Values{{Name: "gpus.held", Number: c.held}}); got != c.cutShort {
+			t.Errorf("%s: cut short is %v", c.name, got)
+		}
+	}
+}
