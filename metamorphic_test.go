@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A change edits a scenario in a way that cannot matter.
@@ -116,7 +115,7 @@ func runsOf(t *testing.T, s object) map[string]metrics.Run {
 		t.Fatalf("%v\n%s", err, text)
 	}
 	runs := map[string]metrics.Run{}
-	for _, r := range study.Compare(report.Document{}, outcomes).Runs {
+	for _, r := range study.Compare(&scenario.Scenario{}, outcomes).Runs {
 		runs[r.Policy] = r
 	}
 	return runs

@@ -3,8 +3,8 @@ package gangplan
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Evicting small makes room for urgent only if urgent's launcher then goes to the node that was
@@ -24,7 +24,7 @@ workload:
      topologySpreadConstraints: [{level: host}]}
 policies: [native-gang, {name: native-gang, as: whole, disruptionMode: PodGroup}, coscheduling]
 `
-	for _, r := range study.Compare(report.Document{}, outcomesOf(t, text)).Runs {
+	for _, r := range study.Compare(&scenario.Scenario{}, outcomesOf(t, text)).Runs {
 		if m := numbersOf(r); m["preemptions"] > 1 || m["jobs.finished"] != 3 || len(r.Verdicts) > 0 {
 			t.Errorf("%s: %v preemptions, %v finished jobs, verdicts %v", r.Policy, m["preemptions"], m["jobs.finished"], r.Verdicts)
 		}

@@ -58,7 +58,7 @@ func TestRunningJobsAreWeighed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := notice.In(tr.Warnings); !slices.Equal(got, want) {
+		if got := notice.Parse(tr.Warnings...).OfScenario().Strings(); !slices.Equal(got, want) {
 			t.Errorf("%s gives the notices %q, want %q", rows, got, want)
 		}
 	}

@@ -5,14 +5,12 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/google/go-cmp/cmp"
 )
 
 // busyScenario has preemption, checkpoints, a fabric, prices, an outage and a deactivation.
@@ -119,7 +117,7 @@ func TestRunInWhichNoJobFinishesLaterNeverLoses(t *testing.T) {
 	wins := 0
 	for seed := range 12 {
 		outcomes := runScenario(t, busyScenario(t, seed, ""), Options{})
-		candidates := ranking.ByPolicy(Compare(report.Document{}, outcomes).Runs)
+		candidates := ranking.ByPolicy(Compare(&scenario.Scenario{}, outcomes).Runs)
 		for a := range outcomes {
 			for b := range outcomes {
 				if !noJobLater(outcomes[a].Result, outcomes[b].Result) {
@@ -141,7 +139,7 @@ func TestRunInWhichNoJobFinishesLaterNeverLoses(t *testing.T) {
 }
 
 func TestPricedBadputMatchesItsHours(t *testing.T) {
-	for _, r := range Compare(report.Document{}, runScenario(t, busyScenario(t, 1, "window: {from: 20m, to: 3h}"), Options{})).Runs {
+	for _, r := range Compare(&scenario.Scenario{}, runScenario(t, busyScenario(t, 1, "window: {from: 20m, to: 3h}"), Options{})).Runs {
 		hours, _ := r.Metrics.Get("window.badput_gpu_hours")
 		cost, _ := r.Metrics.Get("cost.badput")
 		if gap := cost - 2*hours; hours == 0 || gap > 1e-6 || gap < -1e-6 {

@@ -6,7 +6,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -50,7 +49,7 @@ policies: [backfill]
 	if err != nil {
 		t.Fatal(err)
 	}
-	Compare(report.Document{}, outcomes)
+	Compare(&scenario.Scenario{}, outcomes)
 	// The engine copies a job for its stable id, and the report for its tenant's waits.
 	if copies, lookups := source.copies/jobs, source.lookups/jobs; copies > 2 || lookups > 12 {
 		t.Errorf("each job is copied %d times, and its template is looked up %d times", copies, lookups)

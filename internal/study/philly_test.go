@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/report"
 )
 
 const phillyScenario = `apiVersion: gangplan/v1alpha1
@@ -35,7 +34,7 @@ func TestPolicyRarelyBeatsItselfOnPhilly(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, run := range Compare(report.Document{}, runScenario(t, s, Options{Replays: 21})).Runs {
+	for _, run := range Compare(&scenario.Scenario{}, runScenario(t, s, Options{Replays: 21})).Runs {
 		once, fiveTimes := selfWins(run, 1), selfWins(run, 5)
 		t.Logf("%s beats itself in %.1f%% of trials with one replay, and in %.1f%% with five", run.Policy, 100*once, 100*fiveTimes)
 		if fiveTimes >= 0.02 {

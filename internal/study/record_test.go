@@ -36,7 +36,7 @@ func TestTooManyTransitionsAreDropped(t *testing.T) {
 			t.Errorf("at most %d: another digest", c.most)
 		}
 		warnings, err := Save(t.TempDir(), rundir.Manifest{}, o)
-		if warned := strings.Contains(strings.Join(warnings, "\n"), "gang: too many decisions to store"); err != nil || warned != c.dropped {
+		if warned := strings.Contains(strings.Join(warnings.Strings(), "\n"), "gang: too many decisions to store"); err != nil || warned != c.dropped {
 			t.Errorf("at most %d: warnings %q, %v", c.most, warnings, err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -37,7 +38,7 @@ func TestCompareAndSave(t *testing.T) {
 }
 
 func TestCompareOfNothing(t *testing.T) {
-	if d := Compare(report.Document{}, nil); d.Runs == nil || len(d.Runs) != 0 {
+	if d := Compare(&scenario.Scenario{}, nil); d.Runs == nil || len(d.Runs) != 0 {
 		t.Errorf("runs %v", d.Runs)
 	}
 }

@@ -188,7 +188,7 @@ func inspected(path, levels string) (*scenario.Scenario, []string, error) {
 	}
 	notes := im.Notes
 	for _, what := range im.File.NotModelled {
-		notes = append(notes, notice.NotModelled("%s", what))
+		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what).Text)
 	}
 	return im.Scenario, notes, nil
 }

@@ -32,14 +32,14 @@ func TestDumpsRunAsTheirClusters(t *testing.T) {
 			s, said := loadArchive(t, archive)
 			outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
 			check(t, err)
-			runs := study.Compare(report.Document{}, outcomes).Runs
+			runs := study.Compare(&scenario.Scenario{}, outcomes).Runs
 			for _, r := range runs {
 				said += fmt.Sprintln(r.Verdicts)
 			}
 			said += fmt.Sprintln(s.Assumptions.Strings(), s.Warnings.Strings(), Inspect(s).Problems)
 			for line := range strings.SplitSeq(strings.TrimSpace(string(archive.Comment)), "\n") {
 				if text, ok := strings.CutPrefix(line, "says "); ok && !strings.Contains(said, text) ||
-					line == "strict" && slices.ContainsFunc(notice.Of(s.Assumptions.Strings(), s.Warnings.Strings()), notice.Notice.FailsStrict) {
+					line == "strict" && slices.ContainsFunc(notice.Join(s.Assumptions, s.Warnings), notice.Note.FailsStrict) {
 					t.Errorf("want %q, got\n%s", line, said)
 				} else if !ok && line != "strict" {
 					checkMetric(t, runs, line)

@@ -43,7 +43,7 @@ func (g *Report) Write(w io.Writer, format string, o Options) error {
 
 func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 	out.Heading(g.title())
-	out.NoticeTexts(g.notices())
+	out.Notices(g.notices())
 	quiet := 0
 	for i := range g.Scenarios {
 		s := &g.Scenarios[i]

@@ -224,7 +224,7 @@ func (p *Page) addReplay(ctx context.Context, runs []*rundir.Run, d *report.Docu
 		return err
 	}
 	d.AddGroups(results)
-	p.assume(s.Warnings.Strings())
+	p.assume(s.Warnings)
 	t.results, p.timeline, p.host = results, t, p.section(hosts)
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 func skipWithoutParquet(t *testing.T) {
@@ -55,8 +54,8 @@ func checkHeadline(t *testing.T, body string) {
 	cells := Options{Where: []string{"cluster=1"}}
 	bars, overTime := drawn(t, "ledger", in, cells), drawn(t, "utilisation", in, cells)
 
-	for i, beside := range study.Compare(report.Document{}, outcomes).Runs {
-		alone := study.Compare(report.Document{}, outcomes[i:i+1]).Runs[0].Metrics
+	for i, beside := range study.Compare(&scenario.Scenario{}, outcomes).Runs {
+		alone := study.Compare(&scenario.Scenario{}, outcomes[i:i+1]).Runs[0].Metrics
 		for _, name := range []string{"window.utilisation", "window.idle_gpu_hours"} {
 			want, _ := alone.Get(name)
 			got, _ := beside.Metrics.Get(name)

@@ -15,7 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/tableread"
-	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // The files of `advise --out` that every answer has.

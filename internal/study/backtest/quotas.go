@@ -145,7 +145,7 @@ func (p *proposal) overrides(f *file.File, c *sim.Config) ([]file.Override, erro
 		rules = append(rules, file.Rule{When: p.selector(name), Set: file.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
 	}
 	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(s string) bool { return s == scenario.OneQueue })
-	assumed = append(assumed, notice.Guessed("the quotas are peaks of recorded use that backtest has found, not the site's own limits"))
+	assumed = append(assumed, notice.KindGuessed.Note("peak-quotas", "the quotas are peaks of recorded use that backtest has found, not the site's own limits").Text)
 	return sets("queues", file.Block(queues), "workload.rules", file.Block(rules),
 		"scale.quotas", "proportional", "assumed", file.Block(assumed))
 }

@@ -43,7 +43,7 @@ func TestErlang(t *testing.T) {
 		nodes  int
 	}{{1, 7}, {1.5, 9}, {2, 11}} {
 		file := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 8, gpus: 1}}\nworkload: {trace: %q}\nscale: {demand: %v}\npolicies: [gang]\n", path, c.demand))
-		_, f := answer(t, askOf(t, file, []string{fmt.Sprintf("nodes=%d..%d", c.nodes-1, c.nodes+1)}, "wait.mean_seconds<=420"))
+		_, f := findAnswer(t, askOf(t, file, []string{fmt.Sprintf("nodes=%d..%d", c.nodes-1, c.nodes+1)}, "wait.mean_seconds<=420"))
 		if label(f.Answer) != strconv.Itoa(c.nodes) {
 			t.Fatalf("demand %v: %v, want %d nodes", c.demand, f.Sentences, c.nodes)
 		}

@@ -118,7 +118,7 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 				return err
 			}
 			*tasks[i].to, err = s.q.measure(outcome, own.LogEnd)
-			tasks[i].to.notices, tasks[i].to.warnings = outcome.Notices, own.Warnings.Strings()
+			tasks[i].to.notices, tasks[i].to.warnings = outcome.Notices, own.Warnings
 			return err
 		})
 	})

@@ -91,7 +91,7 @@ func TestAWindowThatIsCutShortMeetsNoTarget(t *testing.T) {
 		{"until ends it", 10, 10, 8, false},
 		{"it ends before the deadlock", 5, 0, 8, false},
 	} {
-		r := &sim.Result{End: 10, Window: sim.Window{To: c.to}, Config: &sim.Config{Until: c.until}}
+		r := &sim.Result{End: 10, Window: sim.WindowTotals{Window: sim.Window{To: c.to}}, Config: &sim.Config{Until: c.until}}
 		if got := windowCutShort(r, metrics.Values{{Name: "gpus.held", Number: c.held}}); got != c.cutShort {
 			t.Errorf("%s: cut short is %v", c.name, got)
 		}

@@ -44,8 +44,8 @@ func askOf(t *testing.T, f *file.File, vary []string, targets ...string) *Questi
 	return q
 }
 
-// answer finds the answer for the only policy.
-func answer(t *testing.T, q *Question) (*Answer, *PolicyResult) {
+// findAnswer finds the answer for the only policy.
+func findAnswer(t *testing.T, q *Question) (*Answer, *PolicyResult) {
 	t.Helper()
 	a, err := Find(t.Context(), q)
 	if err != nil {
@@ -84,7 +84,7 @@ func TestBursts(t *testing.T) {
 		{"gpu_hours.no_demand>=20%", "7"},
 		{"wait.p50_seconds<0", ""},
 	} {
-		_, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=4..10"}, c.target))
+		_, f := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"nodes=4..10"}, c.target))
 		if got := label(f.Answer); got != c.want || f.Met != (c.want != "") {
 			t.Errorf("%s: %q, want %q", c.target, got, c.want)
 		}
@@ -92,7 +92,7 @@ func TestBursts(t *testing.T) {
 }
 
 func TestBurstsCurve(t *testing.T) {
-	a, f := answer(t, newQuestion(t, "bursts.yaml", []string{"cluster.nodes[0].count=4..10"}, "wait.p95_seconds<=30m"))
+	a, f := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"cluster.nodes[0].count=4..10"}, "wait.p95_seconds<=30m"))
 	var b strings.Builder
 	if err := a.Render(&b, "table"); err != nil {
 		t.Fatal(err)
@@ -130,7 +130,7 @@ The last four columns are shares of capacity in the window: 0s to 23h.
 // Only the scan, two bisections and the neighbours are evaluated.
 func TestBisection(t *testing.T) {
 	q := newQuestion(t, "bursts.yaml", []string{"nodes=1..1000"}, "wait.p95_seconds<=30m")
-	_, f := answer(t, q)
+	_, f := findAnswer(t, q)
 	if label(f.Answer) != "5" || !f.Monotone {
 		t.Errorf("the answer is %v", f.Answer)
 	}
@@ -149,7 +149,7 @@ func TestBisection(t *testing.T) {
 func TestBisectionAgainstAll(t *testing.T) {
 	for limit := 0; limit <= 40; limit += 3 {
 		q := fake(t, 40, func(i int) bool { return i >= limit })
-		_, f := answer(t, q)
+		_, f := findAnswer(t, q)
 		want := fmt.Sprint(limit)
 		if limit >= 40 {
 			want = ""
@@ -198,7 +198,7 @@ func TestNotMonotone(t *testing.T) {
 		{"the end does not", 41, func(i int) bool { return i >= 10 && i < 40 }, "10", ""},
 		{"a window", 41, func(i int) bool { return i >= 14 && i < 16 }, "14", ""},
 	} {
-		a, f := answer(t, fake(t, c.n, c.meets))
+		a, f := findAnswer(t, fake(t, c.n, c.meets))
 		if f.Monotone || label(f.Answer) != c.answer {
 			t.Errorf("%s: %q, monotone %v; evaluated %s", c.name, label(f.Answer), f.Monotone, evaluated(f))
 			continue
@@ -220,7 +220,7 @@ func atoi(s string) (n int) {
 
 // Two opposing targets both hold only between two scanned values.
 func TestNarrowWindow(t *testing.T) {
-	_, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=1..40"}, "wait.p90_seconds==0", "utilisation>=51%"))
+	_, f := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"nodes=1..40"}, "wait.p90_seconds==0", "utilisation>=51%"))
 	if label(f.Answer) != "9" || f.Monotone {
 		t.Errorf("%q, monotone %v; evaluated %s", label(f.Answer), f.Monotone, evaluated(f))
 	}
@@ -230,7 +230,7 @@ func TestNarrowWindow(t *testing.T) {
 func TestNullMeetsNothing(t *testing.T) {
 	f := parse(t, "cluster: {nodes: [{name: n, gpus: 8}]}\nworkload: {jobs: [{id: fits, duration: 1h, gpus: 8}, {id: huge, duration: 1h, gpus: 800}]}\npolicies: [gang]\n")
 	for _, op := range []string{"<=", "<", ">=", ">", "=="} {
-		_, found := answer(t, askOf(t, f, []string{"nodes=1..3"}, "wait.max_seconds"+op+"1h"))
+		_, found := findAnswer(t, askOf(t, f, []string{"nodes=1..3"}, "wait.max_seconds"+op+"1h"))
 		if found.Met || found.Answer != nil {
 			t.Errorf("%s: met by %v", op, found.Answer)
 		}
@@ -242,7 +242,7 @@ func TestNullMeetsNothing(t *testing.T) {
 
 func TestDescending(t *testing.T) {
 	q := newQuestion(t, "bursts.yaml", []string{"nodes=10..4"}, "utilisation>=70%")
-	a, f := answer(t, q)
+	a, f := findAnswer(t, q)
 	if label(f.Answer) != "7" || !strings.Contains(f.Sentences[0], "nodes = 7 is the largest from 10 to 4 that meets") {
 		t.Errorf("%v: %s", f.Answer, f.Sentences[0])
 	}
@@ -258,8 +258,8 @@ workload: {jobs: [{id: a, count: 4, duration: 1h, gpus: 8}]}
 queues: [{name: default, quota: {gpu: 16}}]
 policies: [gang]
 `)
-	_, alone := answer(t, askOf(t, f, []string{"nodes=2..4"}, "wait.max_seconds==0"))
-	_, both := answer(t, askOf(t, f, []string{"nodes=2..4", "queues[default].quota.gpu=16..32:8"}, "wait.max_seconds==0"))
+	_, alone := findAnswer(t, askOf(t, f, []string{"nodes=2..4"}, "wait.max_seconds==0"))
+	_, both := findAnswer(t, askOf(t, f, []string{"nodes=2..4", "queues[default].quota.gpu=16..32:8"}, "wait.max_seconds==0"))
 	if alone.Met || label(both.Answer) != "4 / 32" {
 		t.Errorf("nodes alone %v, both %v", alone.Answer, both.Answer)
 	}
@@ -276,7 +276,7 @@ until: 3d
 `), []string{"nodes=3..8"}, "wait.p95_seconds<=2h")
 		q.Parallel = parallel
 		q.Seeds, _ = ParseSeeds("1..10")
-		a, f := answer(t, q)
+		a, f := findAnswer(t, q)
 		for i := range f.Curve {
 			p := &f.Curve[i]
 			met := 0
@@ -317,13 +317,13 @@ until: 3d
 func TestChangingDemandWarns(t *testing.T) {
 	q := newQuestion(t, "office.yaml", []string{"cluster.synthetic.hosts=4..5"}, "wait.p95_seconds<=2h")
 	q.Labels = []string{"gang"}
-	a, _ := answer(t, q)
-	if text := strings.Join(a.Warnings, "\n"); !strings.Contains(text, "the jobs change with cluster.synthetic.hosts too") || !strings.Contains(text, "vary nodes") {
+	a, _ := findAnswer(t, q)
+	if text := strings.Join(a.Warnings.Strings(), "\n"); !strings.Contains(text, "the jobs change with cluster.synthetic.hosts too") || !strings.Contains(text, "vary nodes") {
 		t.Errorf("warnings %q", text)
 	}
 	q = newQuestion(t, "office.yaml", []string{"scale.load=1..2"}, "wait.p95_seconds<=2h")
 	q.Labels = []string{"gang"}
-	if a, _ := answer(t, q); len(a.Warnings) != 0 {
+	if a, _ := findAnswer(t, q); len(a.Warnings) != 0 {
 		t.Errorf("warnings %q of what is meant", a.Warnings)
 	}
 }
@@ -331,8 +331,8 @@ func TestChangingDemandWarns(t *testing.T) {
 func TestSeedsThatDoNothing(t *testing.T) {
 	q := newQuestion(t, "bursts.yaml", []string{"nodes=4..6"}, "wait.p95_seconds<=30m")
 	q.Seeds = []uint64{1, 2, 3, 4, 5}
-	a, f := answer(t, q)
-	if label(f.Answer) != "5" || len(a.Warnings) != 1 || !strings.Contains(a.Warnings[0], "the seed changes nothing") {
+	a, f := findAnswer(t, q)
+	if label(f.Answer) != "5" || len(a.Warnings) != 1 || !strings.Contains(a.Warnings[0].Text, "the seed changes nothing") {
 		t.Errorf("%v, warnings %q", f.Answer, a.Warnings)
 	}
 }
@@ -416,7 +416,7 @@ policies: [gang]
 // Varying the seed conflicts with --seeds.
 func TestVariedSeed(t *testing.T) {
 	q := newQuestion(t, "bursts.yaml", []string{"seed=1..3"}, "wait.p95_seconds<=30d")
-	if _, f := answer(t, q); label(f.Answer) != "1" {
+	if _, f := findAnswer(t, q); label(f.Answer) != "1" {
 		t.Errorf("the first seed is %v", f.Answer)
 	}
 	q.Seeds = []uint64{1, 2, 3, 4, 5}
@@ -427,7 +427,7 @@ func TestVariedSeed(t *testing.T) {
 
 // The end of a range is evaluated for any step.
 func TestTheEndIsTried(t *testing.T) {
-	a, f := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=2..5:2"}, "wait.p95_seconds<=30m"))
+	a, f := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"nodes=2..5:2"}, "wait.p95_seconds<=30m"))
 	if evaluated(f) != "2 4 5" || label(f.Answer) != "5" || a.To != "5" {
 		t.Errorf("evaluated %s, the answer is %v up to %s", evaluated(f), f.Answer, a.To)
 	}
@@ -466,7 +466,7 @@ func TestCancelled(t *testing.T) {
 }
 
 func TestFormats(t *testing.T) {
-	a, _ := answer(t, newQuestion(t, "bursts.yaml", []string{"nodes=4..5"}, "wait.p95_seconds<=30m"))
+	a, _ := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"nodes=4..5"}, "wait.p95_seconds<=30m"))
 	a.Assumptions = nil
 	for format, want := range map[string]string{
 		"csv": `policy,nodes,met,seeds_met,seeds,offered_load,useful,held_idle,free_unusable,free,wait.p95_seconds,wait.p95_seconds.low,wait.p95_seconds.high,wait.p50_seconds,`,
@@ -502,7 +502,7 @@ queues: [{name: a, quota: {gpu: 8}}]
 workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}
 policies: [per-pod]
 `)
-	_, f := answer(t, askOf(t, file, []string{"nodes=1..4"}, "wait.max_seconds<=1m"))
+	_, f := findAnswer(t, askOf(t, file, []string{"nodes=1..4"}, "wait.max_seconds<=1m"))
 	const caveat = "This answer holds only for a cluster without what per-pod ignores: queue quotas."
 	if label(f.Answer) != "2" || !slices.Contains(f.Sentences[:f.Headline], caveat) {
 		t.Errorf("the answer is %v:\n%s", f.Answer, strings.Join(f.Sentences, "\n"))

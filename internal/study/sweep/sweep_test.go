@@ -12,15 +12,15 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
-
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
 )
 
 const small = `matrix: {policy: [gang, random], cluster.synthetic.racks: [1, 2], seed: 1..3}` + "\n"
@@ -316,7 +316,7 @@ func TestMetricsAreThoseOfAComparison(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := study.Compare(report.Document{}, outcomes)
+	want := study.Compare(&scenario.Scenario{}, outcomes)
 	if want.Runs[0].EndSeconds == want.Runs[1].EndSeconds {
 		t.Fatal("the runs end together: nothing is extended")
 	}
