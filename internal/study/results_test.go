@@ -5,15 +5,15 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/report"
 )
 
 // The table is extended to the common end; the run directory is at each run's own.
 func TestCompareAndSave(t *testing.T) {
 	outcomes := runAll(t, Options{Record: true}, three...)
-	d := Compare(report.Document{Scenario: "gridlock", Warnings: []string{"w"}}, outcomes)
+	d := Compare(&scenario.Scenario{Name: "gridlock", Warnings: notice.Parse("w")}, outcomes)
 	if d.Scenario != "gridlock" || len(d.Runs) != 3 || len(d.Warnings) != 1 {
 		t.Fatalf("%+v", d)
 	}

@@ -27,7 +27,8 @@ func TestReadIsWhatFinishReturned(t *testing.T) {
 	for i := range got.Cells {
 		got.Cells[i].Run() // Finish has read the summaries, and Read leaves them until they are needed
 	}
-	if diff := cmp.Diff(want, got, cmp.AllowUnexported(Cell{})); diff != "" {
+	sentence := cmp.Transformer("sentence", notice.Note.String) // the index stores no code
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(Cell{}), sentence); diff != "" {
 		t.Error(diff)
 	}
 	if !Is(dir) || got.Axis("racks") != 1 || got.Axis("cluster.synthetic.racks") != 1 || got.Axis("hosts") != -1 {

@@ -89,7 +89,10 @@ func (p *Plan) produces(s *Sweep) bool {
 		own.Cells[i] = s.Cells[i] // compare only the cell's identity
 		own.Cells[i].ID, own.Cells[i].At, own.Cells[i].Values = p.cells[i].task.id, p.cells[i].at, p.cells[i].values
 	}
-	return reflect.DeepEqual(own, s)
+	// An index stores only the sentences of its notes.
+	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(own.Warnings.Strings(), s.Warnings.Strings())
+	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
+	return sameNotes && reflect.DeepEqual(own, s)
 }
 
 // index returns the parts of the index that are known before any run.
