@@ -1,6 +1,10 @@
 // Package scenario resolves a file.File into a runnable simulation.
 //
-// Resolve builds the cluster, reads the trace, fills in defaults and validates fields against each
-// other. The result is a Scenario, whose Config is shared by the runs of all policies. Invalid input
-// yields a decode.Errors with positions.
+// Start with the function resolve in resolve.go, which lists the stages with what each takes and gives.
+// The larger stages are the packages clusters, quotas, outages, workload and slurm. Those of the
+// settings, policies, fabric, failures, events, window and prices are files of this package. A stage
+// only reads the file, and adds its errors and notes to a stage.Report.
+//
+// The result is a Scenario, whose Config is shared by the runs of all policies. Invalid input yields a
+// decode.Errors with positions.
 package scenario

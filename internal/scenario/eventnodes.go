@@ -1,68 +1,40 @@
 package scenario
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// nodeFinder returns the position of a node.
-type nodeFinder func(name string) (int32, bool)
-
-// newNodeFinder also accepts a name whose numbers are padded with other zeros, because the padding of
-// generated names changes with their count.
-func newNodeFinder(names []string) nodeFinder {
-	index := make(map[string]int32, 2*len(names))
-	for i, name := range slices.Backward(names) {
-		index[text.Unpadded(name)] = int32(i)
-	}
-	for i, name := range names {
-		index[name] = int32(i)
-	}
-	return func(name string) (int32, bool) {
-		i, ok := index[name]
-		if !ok {
-			i, ok = index[text.Unpadded(name)]
-		}
-		return i, ok
-	}
-}
-
-func namesOf(nodes []topology.Node) []string {
-	names := make([]string, len(nodes))
-	for i := range nodes {
-		names[i] = nodes[i].Name
-	}
-	return names
-}
 
 func selectsNodes(e *file.Event) bool { return e.Nodes != "" || e.Domain != "" || e.Selector != nil }
 
 // remainingNodes is eventNodes for a cluster that scale.cluster may have cut. An event may name nodes of
 // the declared cluster that are gone, and allCut reports that it has no others.
-func (r *resolver) remainingNodes(p decode.Path, e *file.Event, find nodeFinder) (nodes []int32, allCut bool) {
-	if isCut := 0 < r.Scale.Cluster && r.Scale.Cluster < 1; !isCut {
-		return r.eventNodes(p, e, find), false
+func remainingNodes(p decode.Path, e *file.Event, find clusters.NodeFinder, cluster *clusters.Cluster, r *stage.Report) (nodes []int32, allCut bool) {
+	if isCut := 0 < cluster.Scale && cluster.Scale < 1; !isCut {
+		return eventNodes(p, e, find, cluster.Cluster, r), false
 	}
-	scaled := &resolver{File: r.File, cluster: r.cluster}
-	nodes = scaled.eventNodes(p, e, find)
-	if scaled.errs.Len() == 0 {
+	// The trials on both clusters have reports of their own, whose errors nobody sees.
+	scaled := stage.NewReport(&file.File{})
+	nodes = eventNodes(p, e, find, cluster.Cluster, scaled)
+	if scaled.Errors.Len() == 0 {
 		return nodes, false
 	}
-	declared := &resolver{File: r.File, cluster: r.jobNodes}
-	named := declared.eventNodes(p, e, newNodeFinder(namesOf(r.jobNodes.Nodes)))
-	if declared.errs.Len() > 0 {
-		return r.eventNodes(p, e, find), false // reports the error
+	declared := stage.NewReport(&file.File{})
+	named := eventNodes(p, e, clusters.NewNodeFinder(clusters.NamesOf(cluster.Declared.Nodes)), cluster.Declared, declared)
+	if declared.Errors.Len() > 0 {
+		return eventNodes(p, e, find, cluster.Cluster, r), false // reports the error
 	}
-	index := nodeIndex(r.cluster)
+	index := clusters.NodeIndex(cluster.Cluster)
 	nodes = nil
 	for _, n := range named {
-		if kept, ok := index[r.jobNodes.Nodes[n].Name]; ok {
+		if kept, ok := index[cluster.Declared.Nodes[n].Name]; ok {
 			nodes = append(nodes, kept)
 		}
 	}
@@ -70,34 +42,33 @@ func (r *resolver) remainingNodes(p decode.Path, e *file.Event, find nodeFinder)
 }
 
 // eventNodes returns the node of an event, or the nodes that meet all of nodes, domain and selector.
-func (r *resolver) eventNodes(p decode.Path, e *file.Event, find nodeFinder) (nodes []int32) {
+func eventNodes(p decode.Path, e *file.Event, find clusters.NodeFinder, c *topology.Cluster, r *stage.Report) (nodes []int32) {
 	if e.Node != "" {
 		n, ok := find(e.Node)
 		if !ok {
-			r.fail(p.To("node"), "%s", unknownNode(e.Node, r.cluster))
+			r.Fail(p.To("node"), "%s", clusters.UnknownNode(e.Node, c))
 		}
 		return []int32{n}
 	}
 	if !selectsNodes(e) {
 		return nil
 	}
-	before := r.errs.Len()
-	first, last := r.eventDomain(p.To("domain"), e.Domain)
-	listed := r.listedIn(p.To("nodes"), e.Nodes, find)
+	before := r.Errors.Len()
+	first, last := eventDomain(p.To("domain"), e.Domain, c, r)
+	listed := listedIn(p.To("nodes"), e.Nodes, find, c, r)
 	for n := first; n < last; n++ {
-		if (listed == nil || listed[n]) && r.matches(n, e.Selector) {
+		if (listed == nil || listed[n]) && matches(n, e.Selector, c) {
 			nodes = append(nodes, n)
 		}
 	}
-	if nodes == nil && r.errs.Len() == before {
-		r.fail(p, "no node is selected: check nodes, domain and selector against the cluster")
+	if nodes == nil && r.Errors.Len() == before {
+		r.Fail(p, "no node is selected: check nodes, domain and selector against the cluster")
 	}
 	return nodes
 }
 
 // eventDomain returns the nodes [first, last) of a domain, which is named by the end of its path.
-func (r *resolver) eventDomain(p decode.Path, name string) (first, last int32) {
-	c := r.cluster
+func eventDomain(p decode.Path, name string, c *topology.Cluster, r *stage.Report) (first, last int32) {
 	if name == "" {
 		return 0, int32(len(c.Nodes))
 	}
@@ -111,34 +82,34 @@ func (r *resolver) eventDomain(p decode.Path, name string) (first, last int32) {
 	}
 	switch {
 	case found == nil:
-		r.fail(p, "%s: expected the name of a domain above the host%s", decode.Quote(name), text.Hint(name, names[:min(len(names), 10_000)]))
+		r.Fail(p, "%s: expected the name of a domain above the host%s", decode.Quote(name), text.Hint(name, names[:min(len(names), 10_000)]))
 	case len(found) > 1:
-		r.fail(p, "%s names several domains: expected one of %s", decode.Quote(name), text.Few(found, 3))
+		r.Fail(p, "%s names several domains: expected one of %s", decode.Quote(name), text.Few(found, 3))
 	}
 	return first, last
 }
 
 // listedIn marks the nodes of a hostlist, whose names may end in *. It returns nil for no list.
-func (r *resolver) listedIn(p decode.Path, hostlist string, find nodeFinder) []bool {
+func listedIn(p decode.Path, hostlist string, find clusters.NodeFinder, c *topology.Cluster, r *stage.Report) []bool {
 	if hostlist == "" {
 		return nil
 	}
-	listed := make([]bool, len(r.cluster.Nodes))
+	listed := make([]bool, len(c.Nodes))
 	names, err := slurm.Hosts(hostlist)
 	if err != nil {
-		r.fail(p, "%v", err)
+		r.Fail(p, "%v", err)
 	}
 	for _, name := range names {
 		prefix, isPattern := strings.CutSuffix(name, "*")
 		if isPattern {
 			for n := range listed {
-				listed[n] = listed[n] || strings.HasPrefix(r.cluster.Nodes[n].Name, prefix)
+				listed[n] = listed[n] || strings.HasPrefix(c.Nodes[n].Name, prefix)
 			}
 			continue
 		}
 		n, ok := find(name)
 		if !ok {
-			r.fail(p, "%s", unknownNode(name, r.cluster))
+			r.Fail(p, "%s", clusters.UnknownNode(name, c))
 			break
 		}
 		listed[n] = true
@@ -147,8 +118,8 @@ func (r *resolver) listedIn(p decode.Path, hostlist string, find nodeFinder) []b
 }
 
 // matches reports whether a node has the labels of a selector. A level and gpuModel count as labels.
-func (r *resolver) matches(node int32, selector map[string]string) bool {
-	c, n := r.cluster, &r.cluster.Nodes[node]
+func matches(node int32, selector map[string]string, c *topology.Cluster) bool {
+	n := &c.Nodes[node]
 	for key, want := range selector {
 		got, has := n.Labels[key]
 		switch level := c.Level(key); {

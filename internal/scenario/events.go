@@ -6,10 +6,15 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -54,12 +59,12 @@ var actionNames = func() (names []string) {
 }()
 
 // resolveEvents orders the events by time, and makes Actions and calendar entries of them.
-func (r *resolver) resolveEvents() {
-	events, ok := r.eventsFromTimeZero()
+func resolveEvents(given []file.Event, start time.Time, jobs *joblist.List, cluster *clusters.Cluster, queues quotas.Queues, r *stage.Report) ([]sim.Action, []sim.CalendarEntry) {
+	events, ok := eventsFromTimeZero(given, start, r)
 	if !ok || len(events) == 0 {
-		return
+		return nil, nil
 	}
-	find, jobs := newNodeFinder(namesOf(r.cluster.Nodes)), r.jobIndex()
+	find, ids := clusters.NewNodeFinder(clusters.NamesOf(cluster.Nodes)), jobIndex(jobs, events)
 	index := make([]int, len(events))
 	for i := range index {
 		index[i] = i
@@ -70,19 +75,19 @@ func (r *resolver) resolveEvents() {
 	deliveries := deliveries{known: map[int32]bool{}}
 	for _, i := range index {
 		p, e := decode.At("events", i), &events[i]
-		spec := enum(r, p.To("do"), e.Do, actionNames, actions...)
-		nodes, allCut := r.remainingNodes(p, e, find)
-		a := r.action(p, e, spec.kind, jobs)
-		if spec.name != e.Do || !r.checkOptions(p, e, &spec) {
+		spec := stage.Enum(r, p.To("do"), e.Do, actionNames, actions...)
+		nodes, allCut := remainingNodes(p, e, find, cluster, r)
+		a := actionOf(p, e, spec.kind, ids, jobs, r)
+		if spec.name != e.Do || !checkOptions(p, e, &spec, r) {
 			continue
 		}
-		r.checkTarget(p, e, spec.kind)
+		checkTarget(p, e, spec.kind, r)
 		if allCut {
 			continue
 		}
 		deliveries.note(e, spec.kind, nodes)
 		if needsCalendar(e, spec.kind) {
-			calendar = append(calendar, r.calendarEntry(p, e, spec.kind, nodes))
+			calendar = append(calendar, calendarEntry(p, e, spec.kind, nodes, jobs, queues, r))
 			continue
 		}
 		if nodes == nil {
@@ -92,10 +97,10 @@ func (r *resolver) resolveEvents() {
 			list = append(list, a)
 		}
 	}
-	c := r.out.Config
-	c.Actions, c.Calendar = append(deliveries.absent, list...), calendar
-	r.checkSkipped(c.Actions, calendar)
-	r.assumeOfEvents(events)
+	list = append(deliveries.absent, list...)
+	checkSkipped(list, calendar, cluster, r)
+	assumeOfEvents(events, cluster, r)
+	return list, calendar
 }
 
 // deliveries finds the nodes that are absent at time 0: those whose first event is add.
@@ -117,7 +122,7 @@ func (d *deliveries) note(e *file.Event, do sim.ActionKind, nodes []int32) {
 
 // checkSkipped warns of the events down and up that find their node in that state already. They are
 // what remains of outages that overlap or have no length.
-func (r *resolver) checkSkipped(list []sim.Action, calendar []sim.CalendarEntry) {
+func checkSkipped(list []sim.Action, calendar []sim.CalendarEntry, cluster *clusters.Cluster, r *stage.Report) {
 	fails := func(do sim.ActionKind) bool { return do == sim.DoDown || do == sim.DoUnreachable || do == sim.DoDelete }
 	ofPod := func(a sim.Action) bool { return a.Node < 0 && fails(a.Do) }
 	endless := func(c sim.CalendarEntry) bool { return !c.Ends && (fails(c.Do) || c.Do == sim.DoUp) }
@@ -132,49 +137,49 @@ func (r *resolver) checkSkipped(list []sim.Action, calendar []sim.CalendarEntry)
 	for _, a := range list {
 		verb := map[sim.ActionKind]string{sim.DoUp: "up", sim.DoDown: "down"}[a.Do]
 		if verb != "" && down[a.Node] == (a.Do == sim.DoDown) {
-			skipped = append(skipped, fmt.Sprintf("%s of %s at %s", verb, r.cluster.Nodes[a.Node].Name, file.Duration(a.Time)))
+			skipped = append(skipped, fmt.Sprintf("%s of %s at %s", verb, cluster.Nodes[a.Node].Name, file.Duration(a.Time)))
 		}
 		if fails(a.Do) || rank[a.Do] != 0 {
 			down[a.Node] = fails(a.Do)
 		}
 	}
 	if skipped != nil {
-		r.warn("skipped-events", "%s skipped, because the node is in that state already (%s); write an outage as down with for, "+
+		r.Warn("skipped-events", "%s skipped, because the node is in that state already (%s); write an outage as down with for, "+
 			"which may overlap others or be 0", text.CountOf(len(skipped), "event is", "events are"), text.Few(skipped, 3))
 	}
 }
 
-// jobIndex maps job IDs to indexes. The workload must already be resolved and sorted.
-func (r *resolver) jobIndex() map[string]int32 {
-	jobs := map[string]int32{}
-	if !slices.ContainsFunc(r.Events, func(e file.Event) bool { return e.Job != "" }) {
-		return jobs
+// jobIndex maps the IDs of sorted jobs to their positions, if an event needs that.
+func jobIndex(jobs *joblist.List, events []file.Event) map[string]int32 {
+	ids := map[string]int32{}
+	if !slices.ContainsFunc(events, func(e file.Event) bool { return e.Job != "" }) {
+		return ids
 	}
-	for j := range r.out.Config.NumJobs() {
-		jobs[r.out.Config.Job(j).ID] = int32(j)
+	for i, j := range jobs.All() {
+		ids[j.ID] = int32(i)
 	}
-	return jobs
+	return ids
 }
 
-// action returns an event's Action without its node.
-func (r *resolver) action(p decode.Path, e *file.Event, do sim.ActionKind, jobs map[string]int32) sim.Action {
+// actionOf returns an event's Action without its node.
+func actionOf(p decode.Path, e *file.Event, do sim.ActionKind, ids map[string]int32, jobs *joblist.List, r *stage.Report) sim.Action {
 	a := sim.Action{Time: int64(e.At), Do: do, Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Job != "" {
-		a.Job = r.eventJob(p, e, jobs)
-		r.checkSubmitted(p, e, a.Job)
+		a.Job = eventJob(p, e, ids, r)
+		checkSubmitted(p, e, a.Job, jobs, r)
 	}
 	if e.Pod != nil {
 		a.Rank = *e.Pod
-		r.checkPod(p, &a)
+		checkPod(p, &a, jobs, r)
 	}
 	return a
 }
 
-func (r *resolver) eventJob(p decode.Path, e *file.Event, jobs map[string]int32) int32 {
-	j, ok := jobs[e.Job]
+func eventJob(p decode.Path, e *file.Event, ids map[string]int32, r *stage.Report) int32 {
+	j, ok := ids[e.Job]
 	if !ok {
-		names := slices.Sorted(maps.Keys(jobs))
-		r.fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), text.Hint(e.Job, names))
+		names := slices.Sorted(maps.Keys(ids))
+		r.Fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), text.Hint(e.Job, names))
 		return -1
 	}
 	return j
@@ -182,69 +187,79 @@ func (r *resolver) eventJob(p decode.Path, e *file.Event, jobs map[string]int32)
 
 // checkSubmitted rejects an event on a job that does not exist yet. Events precede submissions at
 // the same instant.
-func (r *resolver) checkSubmitted(p decode.Path, e *file.Event, job int32) {
+func checkSubmitted(p decode.Path, e *file.Event, job int32, jobs *joblist.List, r *stage.Report) {
 	if job < 0 {
 		return
 	}
-	if submit := file.Duration(r.out.Config.Job(int(job)).Submit); file.Duration(e.At) <= submit {
-		r.fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
+	if submit := file.Duration(jobs.Job(int(job)).Submit); file.Duration(e.At) <= submit {
+		r.Fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
 	}
 }
 
-func (r *resolver) checkPod(p decode.Path, a *sim.Action) {
+func checkPod(p decode.Path, a *sim.Action, jobs *joblist.List, r *stage.Report) {
 	switch {
 	case a.Job < 0:
-		r.fail(p.To("pod"), "expected job beside it")
-	case a.Rank < 0 || a.Rank >= r.out.Config.Template(int(a.Job)).Pods():
-		r.fail(p.To("pod"), "%d: the job has pods 0 to %d", a.Rank, r.out.Config.Template(int(a.Job)).Pods()-1)
+		r.Fail(p.To("pod"), "expected job beside it")
+	case a.Rank < 0 || a.Rank >= jobs.Template(int(a.Job)).Pods():
+		r.Fail(p.To("pod"), "%d: the job has pods 0 to %d", a.Rank, jobs.Template(int(a.Job)).Pods()-1)
 	}
 }
 
 // checkOptions reports whether an event has the options that its action needs, and no others.
-func (r *resolver) checkOptions(p decode.Path, e *file.Event, spec *actionSpec) bool {
-	before := r.errs.Len()
+func checkOptions(p decode.Path, e *file.Event, spec *actionSpec, r *stage.Report) bool {
+	before := r.Errors.Len()
 	names := []string{"for", "drain", "every", "times", "tenant", "queue", "flavor", "quota"}
 	given := []bool{e.For != nil, e.Drain != 0, e.Every != 0, e.Times != 0, e.Tenant != "", e.Queue != "", e.Flavor != "", e.Quota != nil}
 	for i, name := range names {
 		switch {
 		case given[i] && !slices.Contains(spec.takes, name):
-			r.fail(p.To(name), "%s does not take it: expected %s", e.Do, cmp.Or(strings.Join(spec.takes, ", "), "only at and its target"))
+			r.Fail(p.To(name), "%s does not take it: expected %s", e.Do, cmp.Or(strings.Join(spec.takes, ", "), "only at and its target"))
 		case !given[i] && slices.Contains(spec.needs, name):
-			r.fail(p.To(name), "missing: %s needs it", e.Do)
+			r.Fail(p.To(name), "missing: %s needs it", e.Do)
 		}
 	}
 	if e.Times != 0 && e.Every == 0 {
-		r.fail(p.To("times"), "expected every beside it")
+		r.Fail(p.To("times"), "expected every beside it")
 	}
-	return r.errs.Len() == before
+	return r.Errors.Len() == before
 }
 
 // checkTarget rejects an event whose target does not suit its action.
-func (r *resolver) checkTarget(p decode.Path, e *file.Event, do sim.ActionKind) {
+func checkTarget(p decode.Path, e *file.Event, do sim.ActionKind, r *stage.Report) {
 	node, job, pod := e.Node != "" || selectsNodes(e), e.Job != "", e.Pod != nil
 	if e.Node != "" && selectsNodes(e) {
-		r.fail(p.To("node"), "expected either node, or some of nodes, domain and selector")
+		r.Fail(p.To("node"), "expected either node, or some of nodes, domain and selector")
 	}
 	switch do {
 	case sim.DoDeletePod, sim.DoFailPod:
 		if !job || node == pod {
-			r.fail(p, "%s: expected job, and either pod or node", e.Do)
+			r.Fail(p, "%s: expected job, and either pod or node", e.Do)
 		}
 	case sim.DoDeleteJob, sim.DoDeactivate, sim.DoActivate:
 		if !job || node || pod {
-			r.fail(p, "%s: expected job, and nothing else", e.Do)
+			r.Fail(p, "%s: expected job, and nothing else", e.Do)
 		}
 	case sim.DoSetQuota:
 		if node || job {
-			r.fail(p, "%s: expected neither nodes nor a job", e.Do)
+			r.Fail(p, "%s: expected neither nodes nor a job", e.Do)
 		}
 	case sim.DoRetire, sim.DoMaintain, sim.DoReserve:
 		if !node || job {
-			r.fail(p, "%s: expected node, or some of nodes, domain and selector", e.Do)
+			r.Fail(p, "%s: expected node, or some of nodes, domain and selector", e.Do)
 		}
 	default:
 		if node == pod || job != pod {
-			r.fail(p, "%s: expected node, or job and pod, or some of nodes, domain and selector", e.Do)
+			r.Fail(p, "%s: expected node, or job and pod, or some of nodes, domain and selector", e.Do)
 		}
 	}
+}
+
+// withDrains merges the actions of Slurm's drains into those of the events.
+func withDrains(actions, drains []sim.Action) []sim.Action {
+	if len(drains) == 0 {
+		return actions
+	}
+	all := slices.Concat(actions, drains)
+	slices.SortStableFunc(all, func(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) })
+	return all
 }

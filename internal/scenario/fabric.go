@@ -8,7 +8,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
@@ -18,44 +20,47 @@ func withDefaults(u file.Uplink) file.Uplink {
 	return file.Uplink{Oversubscription: cmp.Or(u.Oversubscription, 1), Efficiency: cmp.Or(u.Efficiency, 1), HostGBps: u.HostGBps, Latency: u.Latency}
 }
 
-// customProfile is the name of a profile that the scenario describes.
-const customProfile = "custom"
+// network is a compiled fabric. Its zero value stands for free communication.
+type network struct {
+	fabric         *fabric.Fabric
+	sharing        sim.Sharing
+	limitedUplinks bool
+}
 
-func (r *resolver) resolveFabric() {
-	if r.Fabric == nil {
-		return
+func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Report) network {
+	if given == nil {
+		return network{}
 	}
-	profile, ok := r.profile()
+	profile, ok := resolveProfile(given, r)
 	if !ok {
-		return
+		return network{}
 	}
-	levels, ok := r.uplinks()
+	levels, ok := resolveUplinks(given, cluster, r)
 	if !ok {
-		return
+		return network{}
 	}
-	compiled, err := fabric.New(profile, r.cluster, levels)
+	compiled, err := fabric.New(profile, cluster.Cluster, levels)
 	if err != nil {
-		r.fail(decode.At("fabric"), "%v", err)
-		return
+		r.Fail(decode.At("fabric"), "%v", err)
+		return network{}
 	}
-	r.out.Config.Fabric = compiled
-	r.out.LimitedUplinks = r.hasLimitedUplink(&profile)
-	r.out.Config.Sharing = enum(r, decode.At("fabric", "contention"), r.Fabric.Contention,
+	sharing := stage.Enum(r, decode.At("fabric", "contention"), given.Contention,
 		[]string{"fluid", "flow", "none"}, sim.Fluid, sim.Flow, sim.NoSharing)
-	if profile.Order == fabric.Random && r.out.Config.Sharing == sim.Flow {
-		r.fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
+	if profile.Order == fabric.Random && sharing == sim.Flow {
+		r.Fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
 	}
 	if hosts := profile.DomainHosts; hosts > 1 && !compiled.Joined() {
-		r.caveat("no-nvlink-domains", "fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
+		r.Caveat("no-nvlink-domains", "fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
 	}
 	if profile.Estimates != "" {
-		r.caveat("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
+		r.Caveat("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
 	}
+	return network{compiled, sharing, hasLimitedUplink(given, &profile)}
 }
 
 // hasLimitedUplink reports whether the profile or the scenario makes some uplink other than non-blocking.
-func (r *resolver) hasLimitedUplink(profile *fabric.Profile) bool {
-	for _, uplink := range r.Fabric.Levels {
+func hasLimitedUplink(given *file.Fabric, profile *fabric.Profile) bool {
+	for _, uplink := range given.Levels {
 		if withDefaults(uplink) != withDefaults((file.Uplink{})) {
 			return true
 		}
@@ -63,45 +68,45 @@ func (r *resolver) hasLimitedUplink(profile *fabric.Profile) bool {
 	return slices.ContainsFunc(profile.Tiers[:], func(t fabric.Tier) bool { return t.Oversubscription > 1 })
 }
 
-// profile returns the built-in profile with the scenario's overrides.
-func (r *resolver) profile() (fabric.Profile, bool) {
-	before := r.errs.Len()
-	f := r.Fabric
+// resolveProfile returns the built-in profile with the scenario's overrides.
+func resolveProfile(f *file.Fabric, r *stage.Report) (fabric.Profile, bool) {
+	before := r.Errors.Len()
+
 	p, ok := fabric.Lookup(f.Profile)
 	switch {
-	case f.Profile == customProfile:
-		p = fabric.Profile{Name: customProfile, NetEfficiency: 1}
+	case f.Profile == file.CustomProfile:
+		p = fabric.Profile{Name: file.CustomProfile, NetEfficiency: 1}
 		p.Intra.B0, p.Inter.B0 = disabledSmallMessageGBps, disabledSmallMessageGBps
 		for _, needed := range []struct {
 			field string
 			value float64
 		}{{"domainBusGBps", f.DomainBusGBps}, {"nics", float64(f.NICs)}, {"nicGBps", f.NICGBps}} {
 			if needed.value == 0 {
-				r.fail(decode.At("fabric", needed.field), "missing: a custom profile needs it")
+				r.Fail(decode.At("fabric", needed.field), "missing: a custom profile needs it")
 			}
 		}
 	case !ok:
-		names := append(fabric.Names(), customProfile)
-		r.fail(decode.At("fabric", "profile"), "unknown profile %s: expected one of %s%s",
+		names := append(fabric.Names(), file.CustomProfile)
+		r.Fail(decode.At("fabric", "profile"), "unknown profile %s: expected one of %s%s",
 			decode.Quote(f.Profile), strings.Join(names, ", "), text.Hint(f.Profile, names))
 		return p, false
 	}
-	if !enum(r, decode.At("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
+	if !stage.Enum(r, decode.At("fabric", "nvls"), f.NVLS, []string{"on", "off"}, true, false) {
 		p = p.WithoutNVLS()
 	}
-	p.Mesh = enum(r, decode.At("fabric", "domainLinks"), f.DomainLinks, []string{"switch", "mesh"}, false, true)
-	p.Order = enum(r, decode.At("fabric", "rankOrder"), f.RankOrder, fabric.Orders, fabric.ByPod, fabric.ByTopology, fabric.Random)
-	r.overrideProfile(&p)
-	return p, r.errs.Len() == before
+	p.Mesh = stage.Enum(r, decode.At("fabric", "domainLinks"), f.DomainLinks, []string{"switch", "mesh"}, false, true)
+	p.Order = stage.Enum(r, decode.At("fabric", "rankOrder"), f.RankOrder, fabric.Orders, fabric.ByPod, fabric.ByTopology, fabric.Random)
+	overrideProfile(&p, f, r)
+	return p, r.Errors.Len() == before
 }
 
 // disabledSmallMessageGBps is a bandwidth so low that the small-message cost model is never chosen.
 const disabledSmallMessageGBps = 1e-9
 
-func (r *resolver) overrideProfile(p *fabric.Profile) {
-	f := r.Fabric
+func overrideProfile(p *fabric.Profile, f *file.Fabric, r *stage.Report) {
+
 	if f.Efficiency > 1 {
-		r.fail(decode.At("fabric", "netEfficiency"), "%v: expected a number of at most 1", f.Efficiency)
+		r.Fail(decode.At("fabric", "netEfficiency"), "%v: expected a number of at most 1", f.Efficiency)
 	}
 	p.DomainBusBW = cmp.Or(f.DomainBusGBps, p.DomainBusBW)
 	p.NICs = cmp.Or(f.NICs, p.NICs)
@@ -113,7 +118,7 @@ func (r *resolver) overrideProfile(p *fabric.Profile) {
 		for i := range known {
 			known[i] = fabric.Algorithm(i)
 		}
-		p.Algorithm = enum(r, decode.At("fabric", "algorithm"), f.Algorithm, fabric.Algorithms, known...)
+		p.Algorithm = stage.Enum(r, decode.At("fabric", "algorithm"), f.Algorithm, fabric.Algorithms, known...)
 	}
 	for _, l := range []struct {
 		given *file.Latency
@@ -127,21 +132,21 @@ func (r *resolver) overrideProfile(p *fabric.Profile) {
 
 func micros(d file.Duration) float64 { return float64(d) / 1000 }
 
-// uplinks reads the per-level uplink overrides and reports whether they are valid.
-func (r *resolver) uplinks() (map[string]fabric.Level, bool) {
-	before := r.errs.Len()
+// resolveUplinks reads the per-level uplink overrides and reports whether they are valid.
+func resolveUplinks(given *file.Fabric, cluster *clusters.Cluster, r *stage.Report) (map[string]fabric.Level, bool) {
+	before := r.Errors.Len()
 	levels := map[string]fabric.Level{}
-	for _, name := range slices.Sorted(maps.Keys(r.Fabric.Levels)) {
-		p, up := decode.At("fabric", "levels", name), withDefaults(r.Fabric.Levels[name])
-		r.checkLevel(p, name)
+	for _, name := range slices.Sorted(maps.Keys(given.Levels)) {
+		p, up := decode.At("fabric", "levels", name), withDefaults(given.Levels[name])
+		cluster.CheckLevel(p, name, r)
 		if up.Oversubscription < 1 {
-			r.fail(p.To("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)
+			r.Fail(p.To("oversubscription"), "%v: expected a number of at least 1", up.Oversubscription)
 		}
 		if up.Efficiency > 1 {
-			r.fail(p.To("efficiency"), "%v: expected a number of at most 1", up.Efficiency)
+			r.Fail(p.To("efficiency"), "%v: expected a number of at most 1", up.Efficiency)
 		}
 		levels[name] = fabric.Level{Oversubscription: up.Oversubscription, Efficiency: up.Efficiency, HostGBps: up.HostGBps,
 			LatencyMicros: micros(up.Latency)}
 	}
-	return levels, r.errs.Len() == before
+	return levels, r.Errors.Len() == before
 }

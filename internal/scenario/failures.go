@@ -2,102 +2,94 @@ package scenario
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"slices"
-	"strings"
+	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/outages"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
-// shortestCycle bounds the events that a mistyped unit can cause.
-const shortestCycle = file.Duration(60e9)
-
-// readFailures precedes the workload, whose optimal checkpoint intervals depend on it. It returns
-// the log for alignFailures, or nil.
-func (r *resolver) readFailures() (log *outageLog) {
-	given, p := r.Failures, decode.At("failures")
+// readFailures returns nil without failures. A log among them still needs finishFailures.
+func readFailures(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r *stage.Report) (failures *sim.Failures, log *outages.Log) {
 	if given == nil {
-		return nil
+		return nil, nil
 	}
-	failures := &sim.Failures{}
-	r.out.Config.Failures = failures
+	p := decode.At("failures")
+	failures = &sim.Failures{}
 	hasRate := given.FailureRate != file.FailureRate{}
 	switch {
 	case hasRate && given.Trace != "":
-		r.fail(p.To("trace"), "the nodes have a rate already: expected either trace or meanUptime")
+		r.Fail(p.To("trace"), "the nodes have a rate already: expected either trace or meanUptime")
 	case hasRate:
-		failures.Rates = append(failures.Rates, r.failureRate(p, &given.FailureRate, r.cluster.HostLevel()))
+		failures.Rates = append(failures.Rates, failureRateOf(p, &given.FailureRate, cluster.HostLevel(), cluster, r))
 	case given.Trace != "":
-		log = r.readOutages(given)
+		failures.Log, log = outages.Read(given, cluster, files, r)
 	case len(given.Levels) == 0:
-		r.fail(p, "missing: expected meanUptime and meanRepair, or trace")
+		r.Fail(p, "missing: expected meanUptime and meanRepair, or trace")
 	}
-	r.refuseLogOptions(given)
-	above := r.cluster.Levels[:r.cluster.HostLevel()]
-	for _, name := range sortedKeys(given.Levels) {
-		level := r.levelAboveHost(p.To("levels", name), name)
+	refuseLogOptions(given, r)
+	above := cluster.Levels[:cluster.HostLevel()]
+	for _, name := range slices.Sorted(maps.Keys(given.Levels)) {
+		level := cluster.LevelAboveHost(p.To("levels", name), name, r)
 		if rate := given.Levels[name]; slices.Contains(above, name) {
-			failures.Rates = append(failures.Rates, r.failureRate(p.To("levels", name), &rate, level))
+			failures.Rates = append(failures.Rates, failureRateOf(p.To("levels", name), &rate, level, cluster, r))
 		}
 	}
-	return log
+	return failures, log
 }
 
-// levelAboveHost returns the index of a level, or -1 after an error.
-func (r *resolver) levelAboveHost(p decode.Path, name string) int32 {
-	above := r.cluster.Levels[:r.cluster.HostLevel()]
-	level := slices.Index(above, name)
-	if level < 0 {
-		r.fail(p, "%s: expected a level above the host, and the cluster has %s%s",
-			decode.Quote(name), cmp.Or(strings.Join(above, ", "), "none"), text.Hint(name, above))
-	}
-	return int32(level)
-}
-
-func (r *resolver) refuseLogOptions(f *file.Failures) {
+func refuseLogOptions(f *file.Failures, r *stage.Report) {
 	names := []string{"sha256", "traceNodes", "period", "start", "repeat", "resample"}
 	given := []bool{f.SHA256 != "", f.TraceNodes != 0, f.Period != 0, f.Start != "", f.Repeat, f.Resample != 0}
 	if i := slices.Index(given, true); i >= 0 && f.Trace == "" {
-		r.fail(decode.At("failures", names[i]), "expected trace beside it")
+		r.Fail(decode.At("failures", names[i]), "expected trace beside it")
 	}
 }
 
-func (r *resolver) failureRate(p decode.Path, given *file.FailureRate, level int32) sim.FailureRate {
+func failureRateOf(p decode.Path, given *file.FailureRate, level int32, cluster *clusters.Cluster, r *stage.Report) sim.FailureRate {
 	switch {
 	case given.MeanUptime == 0:
-		r.fail(p.To("meanUptime"), "missing: expected the mean time from a repair to the next failure, such as 240d")
-	case given.MeanUptime < shortestCycle:
-		r.fail(p.To("meanUptime"), "%s: expected at least %s; a number without a unit is seconds", given.MeanUptime, shortestCycle)
+		r.Fail(p.To("meanUptime"), "missing: expected the mean time from a repair to the next failure, such as 240d")
+	case given.MeanUptime < file.ShortestCycle:
+		r.Fail(p.To("meanUptime"), "%s: expected at least %s; a number without a unit is seconds", given.MeanUptime, file.ShortestCycle)
 	case given.MeanRepair == nil:
-		r.fail(p.To("meanRepair"), "missing: expected the mean time until a failed node is back, such as 2d, or 0")
+		r.Fail(p.To("meanRepair"), "missing: expected the mean time until a failed node is back, such as 2d, or 0")
 	}
-	first, last := r.cluster.DomainsAt(level)
+	first, last := cluster.DomainsAt(level)
 	if given.Crews > 0 && given.Crews < last-first {
-		r.assume("repair-crews", "repairs wait for one of %s, so the outages of a node change with the size of the cluster", text.Count(int(given.Crews), "crew"))
+		r.Assume("repair-crews", "repairs wait for one of %s, so the outages of a node change with the size of the cluster", text.Count(int(given.Crews), "crew"))
 	}
 	return sim.FailureRate{Level: level, Crews: given.Crews,
-		Uptime: r.distribution(p.To("uptimeDistribution"), given.UptimeDistribution, given.MeanUptime),
-		Repair: r.distribution(p.To("repairDistribution"), given.RepairDistribution, file.Or(given.MeanRepair, 0))}
+		Uptime: distributionOf(p.To("uptimeDistribution"), given.UptimeDistribution, given.MeanUptime, r),
+		Repair: distributionOf(p.To("repairDistribution"), given.RepairDistribution, file.Or(given.MeanRepair, 0), r)}
 }
 
-func (r *resolver) distribution(p decode.Path, given *file.Distribution, mean file.Duration) sim.Distribution {
+func distributionOf(p decode.Path, given *file.Distribution, mean file.Duration, r *stage.Report) sim.Distribution {
 	d := sim.Distribution{Mean: int64(mean)}
 	if given == nil {
 		return d
 	}
-	d.Kind = enum(r, p.To("name"), given.Name, []string{"exponential", "weibull", "lognormal", "fixed"},
+	d.Kind = stage.Enum(r, p.To("name"), given.Name, []string{"exponential", "weibull", "lognormal", "fixed"},
 		sim.Exponential, sim.Weibull, sim.LogNormal, sim.Fixed)
 	hasShape := d.Kind == sim.Weibull || d.Kind == sim.LogNormal
 	switch {
 	case !hasShape && given.Shape != 0:
-		r.fail(p.To("shape"), "only weibull and lognormal have a shape")
+		r.Fail(p.To("shape"), "only weibull and lognormal have a shape")
 	case !hasShape:
 	case given.Shape == 0 && d.Kind == sim.Weibull:
-		r.fail(p.To("shape"), "missing: expected Weibull's k, as in {name: weibull, shape: 0.7}")
+		r.Fail(p.To("shape"), "missing: expected Weibull's k, as in {name: weibull, shape: 0.7}")
 	case given.Shape != 0 && (given.Shape < 0.2 || given.Shape > 5):
-		r.fail(p.To("shape"), "%g: expected 0.2 to 5", given.Shape)
+		r.Fail(p.To("shape"), "%g: expected 0.2 to 5", given.Shape)
 	default:
 		d.Shape = cmp.Or(given.Shape, 1)
 	}
@@ -105,24 +97,23 @@ func (r *resolver) distribution(p decode.Path, given *file.Distribution, mean fi
 }
 
 // finishFailures follows the workload. It places the log in time, and says what the results rest on.
-func (r *resolver) finishFailures(log *outageLog) {
-	c := r.out.Config
-	if c.Failures == nil || r.errs.Len() > 0 {
+func finishFailures(c *sim.Config, log *outages.Log, start time.Time, hasTrace bool, r *stage.Report) {
+	if c.Failures == nil || r.Errors.Len() > 0 {
 		return
 	}
 	if log != nil {
-		r.alignOutages(log, c.Failures.Log)
+		c.Failures.Log.Begin = outages.Align(log, start, lastWork(c), r)
 	}
-	if r.File.Workload.Trace != nil {
-		r.caveat("failures-counted-twice", "the log's run times count as work, so failures that they already contain are counted twice")
+	if hasTrace {
+		r.Caveat("failures-counted-twice", "the log's run times count as work, so failures that they already contain are counted twice")
 	}
 	if len(c.Failures.Rates) > 0 {
-		r.limitOutages()
-		r.caveat("independent-failures", "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
+		limitOutages(c, r)
+		r.Caveat("independent-failures", "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
 			"and more spares are needed; failures.trace replays a log")
 	}
 	if c.Failures.IsRandom() {
-		r.caveat("random-failures", "the failures are random, and a seed is one draw of them; several replays or seeds show the spread")
+		r.Caveat("random-failures", "the failures are random, and a seed is one draw of them; several replays or seeds show the spread")
 	}
 	var unsaved, instant bool
 	for job := range c.DistinctTemplates() {
@@ -130,35 +121,85 @@ func (r *resolver) finishFailures(log *outageLog) {
 		instant = instant || job.Startup == 0 || job.Startup < 0 && c.Timing.Start == sim.StartUp{}
 	}
 	if unsaved {
-		r.caveat("no-checkpoints", "a job without a checkpoint loses all its progress when a node fails; workload.rules can set one")
+		r.Caveat("no-checkpoints", "a job without a checkpoint loses all its progress when a node fails; workload.rules can set one")
 	}
 	if instant {
-		r.caveat("instant-restart", "a job without a start-up time restarts at once after a failure; its startup or timing.start sets one")
+		r.Caveat("instant-restart", "a job without a start-up time restarts at once after a failure; its startup or timing.start sets one")
 	}
 }
 
 // mostOutages bounds the time and memory of a run: it is 100 years of 100,000 nodes at published rates.
 const mostOutages = 20_000_000
 
-func (r *resolver) limitOutages() {
+func limitOutages(c *sim.Config, r *stage.Report) {
 	var outages float64
-	length := r.lastWork()
-	for _, rate := range r.out.Config.Failures.Rates {
-		outages += float64(len(r.cluster.Nodes)) * float64(length) / (float64(rate.Uptime.Mean) + float64(rate.Repair.Mean))
+	length := lastWork(c)
+	for _, rate := range c.Failures.Rates {
+		outages += float64(len(c.Cluster.Nodes)) * float64(length) / (float64(rate.Uptime.Mean) + float64(rate.Repair.Mean))
 	}
 	if outages > mostOutages {
-		r.fail(decode.At("failures"), "about %s outages of nodes in %s: expected at most %s; check the unit of meanUptime, or set until",
+		r.Fail(decode.At("failures"), "about %s outages of nodes in %s: expected at most %s; check the unit of meanUptime, or set until",
 			text.Number(outages, 0), file.Duration(length), text.Number(mostOutages, 0))
 	}
 }
 
 // checkFrozenCapacity warns if the window outlasts the jobs, after which nothing is simulated.
-func (r *resolver) checkFrozenCapacity() {
-	c := r.out.Config
+func checkFrozenCapacity(c *sim.Config, r *stage.Report) {
 	changes := c.Failures != nil || len(c.Calendar) > 0 || slices.ContainsFunc(c.Actions, changesCapacity)
 	if changes && c.Until == 0 && c.Window.Kind == sim.WindowFixed && c.Window.To > 0 {
-		r.warn("frozen-capacity", "if the jobs end before window.to, the nodes keep their last state until then; set until to simulate the whole window")
+		r.Warn("frozen-capacity", "if the jobs end before window.to, the nodes keep their last state until then; set until to simulate the whole window")
 	}
 }
 
 func changesCapacity(a sim.Action) bool { return a.Do == sim.DoAdd || a.Do == sim.DoRetire }
+
+// lastWork returns until, or else the end of the last job if none waits.
+func lastWork(c *sim.Config) (last int64) {
+	if c.Until > 0 {
+		return c.Until
+	}
+	for j := range c.NumJobs() {
+		submit, duration := c.Source.Times(j)
+		last = max(last, submit+duration)
+	}
+	return last
+}
+
+// noteUnusableSpares names a job that selects a node, and not the spare that would replace it.
+func noteUnusableSpares(c *sim.Config, r *stage.Report) {
+	if len(c.Spares) == 0 || r.Errors.Len() > 0 {
+		return
+	}
+	checked := map[string]bool{}
+	for j := range c.DistinctTemplates() {
+		for i := range j.PodSets {
+			set := &j.PodSets[i]
+			if set.NodeSelector == nil && set.NodeAffinity.Required == nil {
+				continue
+			}
+			key := fmt.Sprint(set.NodeSelector, set.NodeAffinity.Required)
+			if checked[key] {
+				continue
+			}
+			checked[key] = true
+			if node := nodeWithoutSpare(set, c); node != "" {
+				r.Assumptions.Add(notice.KindNotModelled.Note("unusable-spares", "spares for each node selector: some jobs select %s and not its spares, "+
+					"so availability is too high; a flavor with their labels gives these nodes spares of their own", node))
+				return
+			}
+		}
+	}
+}
+
+func nodeWithoutSpare(set *workloads.PodSet, c *sim.Config) string {
+	nodes := c.Cluster.Nodes
+	selects := func(node int32) bool {
+		return topology.MatchAll(set.NodeSelector, nodes[node].Labels) && set.NodeAffinity.Allows(nodes[node].Labels)
+	}
+	for _, pool := range c.Spares {
+		if i := slices.IndexFunc(pool.Nodes, selects); i >= 0 && !selects(pool.Spares[0]) {
+			return nodes[pool.Nodes[i]].Name
+		}
+	}
+	return ""
+}

@@ -2,10 +2,14 @@ package scenario
 
 import (
 	"iter"
+	"slices"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -84,10 +88,9 @@ func (id *identity) hash() string { return canonicalHash(*id) }
 
 // hashes returns Scenario.Hash and Demand. They take as long as a short run, and only stored results
 // need them, so each is computed at its first call.
-func (r *resolver) hashes() (hash, demand func() string) {
-	base, listed := *r.identify(), r.listed
+func hashes(base *identity, listed *joblist.List) (hash, demand func() string) {
 	whole := func() *identity {
-		id := base
+		id := *base
 		if listed != nil {
 			id.Jobs = func(yield func(workloads.Job) bool) {
 				for i := range listed.Len() {
@@ -120,43 +123,54 @@ func identityOf(c *sim.Config) *identity {
 	return id
 }
 
-func (r *resolver) identify() *identity {
-	id := identityOf(r.out.Config)
-	id.JobGPUs, id.NodeGPUs = r.jobNodes.Capacity()[topology.GPU], r.nodeGPUs()
-	id.Load = max(r.Scale.Load, r.File.Workload.Scale.Load)
-	id.LevelLabels, id.Objects, id.Imported = r.File.Cluster.LevelLabels, r.objects, r.File.Cluster.Imported
-	id.Resources = file.Or(r.Resources, file.Resources{})
-	id.Resources.QuotaCheckStrategy, id.Resources.ExcludeResourcePrefixes = "", r.extendedPrefixes()
-	r.identifyFabric(id)
-	r.identifyJobs(id)
+// identify adds to identityOf what the Config does not show. hashes adds the listed jobs.
+func identify(f *file.File, c *sim.Config, cluster *clusters.Cluster, reference *identity, log workload.Log) *identity {
+	id := identityOf(c)
+	id.JobGPUs, id.NodeGPUs = cluster.Declared.Capacity()[topology.GPU], cluster.NodeGPUs
+	id.LevelLabels, id.Objects, id.Imported = f.Cluster.LevelLabels, log.Objects, f.Cluster.Imported
+	id.Resources = file.Or(f.Resources, file.Resources{})
+	id.Resources.QuotaCheckStrategy = ""
+	if f.Resources != nil && !hasExtendedRequests(c) {
+		id.Resources.ExcludeResourcePrefixes = nil
+	}
+	id.Uplinks, id.Reference = uplinksOf(f.Fabric), reference
+	id.addWorkload(&f.Workload, &f.Scale, log.SHA256)
 	return id
 }
 
-func (r *resolver) identifyFabric(id *identity) {
-	id.Reference = r.reference
-	if c := r.out.Config; c.Fabric != nil {
-		profile := c.Fabric.Profile()
-		id.Fabric, id.Uplinks, id.Sharing = &profile, map[string]file.Uplink{}, c.Sharing
-		for name, up := range r.Fabric.Levels {
-			id.Uplinks[name] = withDefaults(up)
+func hasExtendedRequests(c *sim.Config) bool {
+	isExtended := func(s workloads.PodSet) bool { return s.Extended != nil || s.Charge != nil }
+	for job := range c.Templates() {
+		if slices.ContainsFunc(job.PodSets, isExtended) {
+			return true
 		}
 	}
+	return false
 }
 
-// identifyJobs adds the workload, normalising equivalent spellings; hashes adds listed jobs.
-func (r *resolver) identifyJobs(id *identity) {
-	w := &r.File.Workload
+// uplinksOf returns the uplinks of a fabric, which may be nil, with their defaults.
+func uplinksOf(given *file.Fabric) map[string]file.Uplink {
+	uplinks := map[string]file.Uplink{}
+	for name, up := range file.Or(given, file.Fabric{}).Levels {
+		uplinks[name] = withDefaults(up)
+	}
+	return uplinks
+}
+
+// addWorkload adds the description of the workload, normalising equivalent spellings.
+func (id *identity) addWorkload(w *file.Workload, scale *file.Scale, traceSHA256 string) {
+	id.Load = max(scale.Load, w.Scale.Load)
 	id.Gang, id.Models, id.Synthetic = w.Gang, w.Models, w.Synthetic
 	if id.Load == 1 {
 		id.Load = 0
 	}
-	if r.Scale.ChangesDemand() {
-		id.Growth = file.Scale{Demand: r.Scale.Demand, TenantDemand: r.Scale.TenantDemand}
+	if scale.ChangesDemand() {
+		id.Growth = file.Scale{Demand: scale.Demand, TenantDemand: scale.TenantDemand}
 	}
-	id.Resampled, id.Rules = r.resamples, w.Rules
+	id.Resampled, id.Rules = w.Resample == "days", w.Rules
 	if w.Trace != nil {
 		t := *w.Trace
-		t.File, t.SHA256 = r.out.Inputs[len(r.out.Inputs)-1].SHA256, ""
+		t.File, t.SHA256 = traceSHA256, ""
 		if t.Format == "auto" {
 			t.Format = ""
 		}

@@ -17,6 +17,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/policies"
@@ -217,15 +218,15 @@ func (c comments) scenarioSchema() object {
 	defs := c.definitions()
 	defs["Workload"]["anyOf"] = exactlyOne("trace", "jobs", "synthetic")
 	var counts []string
-	for _, level := range syntheticLevels {
-		counts = append(counts, plural(level))
+	for _, level := range clusters.SyntheticLevels {
+		counts = append(counts, clusters.Plural(level))
 	}
 	maps.Copy(defs["Cluster"], object{
 		"oneOf": exactlyOne("synthetic", "nodes", "from"),
 		"if":    requires("levels"),
 		"else": object{"properties": object{
 			"synthetic": onlyKeys[file.Synthetic](counts...),
-			"nodes":     object{"items": onlyKeys[file.Node](slices.Clone(standardLevels[:len(standardLevels)-1])...)},
+			"nodes":     object{"items": onlyKeys[file.Node](slices.Clone(clusters.StandardLevels[:len(clusters.StandardLevels)-1])...)},
 		}},
 	})
 	root := defs["File"]

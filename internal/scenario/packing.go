@@ -7,13 +7,13 @@ import (
 
 // SetPacking makes the chosen policies pack, and those that Select adds later.
 func (s *Scenario) SetPacking() {
-	s.packing = true
+	s.defaults.packing = true
 	s.SetPolicies(s.Policies)
 }
 
 // packed returns the choices with the parameters that make them pack, if the scenario asks for that.
-func (s *Scenario) packed(choices []PolicyChoice) []PolicyChoice {
-	if !s.packing {
+func (defaults policyDefaults) packed(choices []PolicyChoice) []PolicyChoice {
+	if !defaults.packing {
 		return choices
 	}
 	choices = slices.Clone(choices)

@@ -3,43 +3,58 @@ package scenario
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/policies"
 	_ "github.com/gangplan/gangplan/policies/all" // a scenario may name any shipped scheduler
-	"github.com/gangplan/gangplan/topology"
 )
 
-// resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
-func (r *resolver) resolvePolicies() {
-	r.out.packing = r.File.Packing
-	if r.File.Policies == nil {
-		for _, d := range policies.Builtin() {
-			r.out.Policies = append(r.out.Policies, r.out.defaultChoice(d))
-		}
-		r.out.Policies = r.out.packed(r.out.Policies)
-		return
-	}
-	if len(r.File.Policies) == 0 {
-		r.fail(decode.At("policies"), "the list is empty: expected some of %s", strings.Join(policies.Names(), ", "))
-	}
-	for i := range r.File.Policies {
-		r.resolvePolicy(decode.At("policies", i), &r.File.Policies[i])
-	}
-	if r.errs.Len() == 0 { // a policy may panic on invalid parameters
-		r.out.Policies = r.out.packed(r.out.Policies)
-	}
+// policyDefaults is what a scenario says about all its policies, also those that Select adds.
+type policyDefaults struct {
+	packing bool   // every policy packs
+	kueue   string // the version of Kueue; "" keeps the policy's default
 }
 
-func (s *Scenario) defaultChoice(d *policies.Declaration) PolicyChoice {
-	return PolicyChoice{Label: d.Name, Name: d.Name, Params: withVersion(s.kueue, d, nil), Declaration: d}
+// resolvePolicies looks up the listed policies, or the built-in ones if none is listed.
+func resolvePolicies(given []file.Policy, defaults policyDefaults, r *stage.Report) (choices []PolicyChoice) {
+	if given == nil {
+		for _, d := range policies.Builtin() {
+			choices = append(choices, defaults.choice(d))
+		}
+		return defaults.packed(choices)
+	}
+	if len(given) == 0 {
+		r.Fail(decode.At("policies"), "the list is empty: expected some of %s", strings.Join(policies.Names(), ", "))
+	}
+	for i := range given {
+		p := decode.At("policies", i)
+		c, ok := resolvePolicy(p, &given[i], defaults.kueue, r)
+		if !ok {
+			continue
+		}
+		if slices.ContainsFunc(choices, func(o PolicyChoice) bool { return o.Label == c.Label }) {
+			r.Fail(p, "another policy is shown as %s already: give one of them a name of its own, as in {name: %s, as: my-name}", decode.Quote(c.Label), c.Name)
+		}
+		choices = append(choices, c)
+	}
+	if r.Errors.Len() > 0 { // a policy may panic on invalid parameters
+		return choices
+	}
+	return defaults.packed(choices)
+}
+
+func (defaults policyDefaults) choice(d *policies.Declaration) PolicyChoice {
+	return PolicyChoice{Label: d.Name, Name: d.Name, Params: withVersion(defaults.kueue, d, nil), Declaration: d}
 }
 
 // everyPolicy returns the scenario's choices, then the defaults of the policies that it lacks.
@@ -47,7 +62,7 @@ func (s *Scenario) everyPolicy() []PolicyChoice {
 	all := slices.Clone(s.Policies)
 	for _, d := range policies.All() {
 		if !slices.ContainsFunc(s.Policies, func(c PolicyChoice) bool { return c.Name == d.Name }) {
-			all = append(all, s.defaultChoice(d))
+			all = append(all, s.defaults.choice(d))
 		}
 	}
 	return all
@@ -61,74 +76,55 @@ func (s *Scenario) policyNotes() (notes notice.List) {
 	return notes
 }
 
-func (r *resolver) resolvePolicy(p decode.Path, given *file.Policy) {
+func resolvePolicy(p decode.Path, given *file.Policy, kueue string, r *stage.Report) (PolicyChoice, bool) {
 	d, ok := policies.Lookup(given.Name)
 	if !ok {
 		names := policies.Names()
-		r.fail(p.To("name"), "unknown policy %s: expected one of %s%s", decode.Quote(given.Name), strings.Join(names, ", "), text.Hint(given.Name, names))
-		return
+		r.Fail(p.To("name"), "unknown policy %s: expected one of %s%s", decode.Quote(given.Name), strings.Join(names, ", "), text.Hint(given.Name, names))
+		return PolicyChoice{}, false
 	}
 	for _, name := range slices.Sorted(maps.Keys(given.Params)) {
-		r.checkParam(p, d, name, given.Params[name])
+		checkParam(p, d, name, given.Params[name], r)
 	}
 	if name, profile := d.Ignored(given.Params); name != "" {
-		r.fail(p.To(name), "applies with profile: %s only", profile)
+		r.Fail(p.To(name), "applies with profile: %s only", profile)
 	}
-	c := PolicyChoice{Label: cmp.Or(given.As, d.Name), Name: d.Name, Params: withVersion(r.out.kueue, d, given.Params), Declaration: d}
-	if slices.ContainsFunc(r.out.Policies, func(o PolicyChoice) bool { return o.Label == c.Label }) {
-		r.fail(p, "another policy is shown as %s already: give one of them a name of its own, as in {name: %s, as: my-name}", decode.Quote(c.Label), d.Name)
-	}
-	r.out.Policies = append(r.out.Policies, c)
+	return PolicyChoice{Label: cmp.Or(given.As, d.Name), Name: d.Name, Params: withVersion(kueue, d, given.Params), Declaration: d}, true
 }
 
-func (r *resolver) checkParam(p decode.Path, d *policies.Declaration, name, value string) {
+func checkParam(p decode.Path, d *policies.Declaration, name, value string, r *stage.Report) {
 	known := []string{"as"}
 	for _, param := range d.Params {
 		known = append(known, param.Name)
 		if param.Name == name {
 			if err := d.Check(name, value); err != nil && len(param.Values) == 0 {
-				r.errs.Add(r.ParamError(p.To(name), &param, errors.Unwrap(err)))
+				r.FailParam(p.To(name), &param, errors.Unwrap(err))
 			} else if err != nil {
-				r.fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), text.Hint(value, param.Values))
+				r.Fail(p.To(name), "%s: expected %s%s", decode.Quote(value), strings.Join(param.Values, ", "), text.Hint(value, param.Values))
 			}
 			return
 		}
 	}
-	r.fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), text.Hint(name, known))
+	r.Fail(p.To(name), "policy %s has no such parameter: expected some of %s%s", d.Name, strings.Join(known, ", "), text.Hint(name, known))
 }
 
 // checkLevels checks parameters that name a level. The requested level must not be below the leaf.
-func (r *resolver) checkLevels() {
-	for _, label := range sortedKeys(r.File.Cluster.LevelLabels) {
-		r.checkLevel(decode.At("cluster", "levelLabels", label), r.File.Cluster.LevelLabels[label])
+func checkLevels(levelLabels map[string]string, choices []PolicyChoice, cluster *clusters.Cluster, r *stage.Report) {
+	for _, label := range slices.Sorted(maps.Keys(levelLabels)) {
+		cluster.CheckLevel(decode.At("cluster", "levelLabels", label), levelLabels[label], r)
 	}
-	for i, c := range r.out.Policies {
-		before := r.errs.Len()
+	for i, c := range choices {
+		before := r.Errors.Len()
 		for _, param := range c.Declaration.Params {
 			if level, ok := c.Params[param.Name]; ok && param.Level {
-				r.checkLevel(decode.At("policies", i, param.Name), level)
+				cluster.CheckLevel(decode.At("policies", i, param.Name), level, r)
 			}
 		}
 		level, leaf := c.Params["level"], c.Params["leaf"]
-		if r.errs.Len() == before && level != "" && leaf != "" && r.cluster.Level(level) > r.cluster.Level(leaf) {
-			r.fail(decode.At("policies", i, "level"), "%s: expected a level that is not below the leaf, %s", decode.Quote(level), leaf)
+		if r.Errors.Len() == before && level != "" && leaf != "" && cluster.Level(level) > cluster.Level(leaf) {
+			r.Fail(decode.At("policies", i, "level"), "%s: expected a level that is not below the leaf, %s", decode.Quote(level), leaf)
 		}
 	}
-}
-
-func (r *resolver) checkLevel(p decode.Path, level string) {
-	if r.cluster.Level(level) < 0 {
-		r.fail(p, "%s", unknownLevel(level, r.cluster))
-	}
-}
-
-func unknownLevel(level string, c *topology.Cluster) string {
-	hint := text.Hint(level, c.Levels)
-	if strings.Contains(level, "/") {
-		hint = fmt.Sprintf("; map the label to one, as with --set 'cluster.levelLabels={%s: %s}'",
-			decode.Printable(level), c.Levels[max(0, c.HostLevel()-1)])
-	}
-	return decode.Quote(level) + ": expected a level of the cluster, one of " + strings.Join(c.Levels, ", ") + hint
 }
 
 // UsualPolicy returns the label of the policy that the cluster most likely runs. That is the first,
@@ -144,4 +140,29 @@ func (s *Scenario) UsualPolicy() string {
 	}
 	at := slices.IndexFunc(s.Policies, func(c PolicyChoice) bool { return c.Name == name })
 	return s.Policies[max(0, at)].Label
+}
+
+// checkPolicyQuotas warns of the quotas in the parameters of policies, which scale.quotas leaves as they are.
+func checkPolicyQuotas(choices []PolicyChoice, queues quotas.Queues, r *stage.Report) {
+	if !queues.Listed || queues.Factor == 1 {
+		return
+	}
+	for _, c := range choices {
+		if statesAmount.MatchString(c.Params["queues"]) {
+			r.Warn("policy-quotas-fixed", "scale.quotas does not change the amounts in the parameter queues of %s: set them for the new size", c.Label)
+		}
+	}
+}
+
+// statesAmount finds the keys by which a queue of Volcano or YuniKorn gets an amount of its own.
+var statesAmount = regexp.MustCompile(`\b(capability|deserved|guarantee|guaranteed|max)\b`)
+
+// withVersion defaults the version parameter of a policy that has one, unless version is empty.
+func withVersion(version string, d *policies.Declaration, given map[string]string) map[string]string {
+	if _, ok := given["version"]; ok || version == "" || !slices.ContainsFunc(d.Params, func(p policies.Param) bool { return p.Name == "version" }) {
+		return given
+	}
+	out := map[string]string{"version": version}
+	maps.Copy(out, given)
+	return out
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -91,13 +92,13 @@ func enumTables() map[string][]string {
 		"Study.APIVersion":    {file.APIVersion},
 		"Study.Kind":          {matrix.StudyKind},
 		"Study.Keep":          matrix.Keeps,
-		"Fabric.Profile":      append(fabric.Names(), customProfile),
+		"Fabric.Profile":      append(fabric.Names(), file.CustomProfile),
 		"Fabric.Algorithm":    fabric.Algorithms,
 		"Models.Mix":          workloads.Mixes(),
 		"SyntheticJobs.Mix":   workloads.Mixes(),
 		"Model.Name":          workloads.ModelNames(),
 		"Trace.Format":        append([]string{"auto"}, traces.Formats()...),
-		"Expression.Operator": operators,
+		"Expression.Operator": workload.Operators,
 		"Event.Do":            actionNames,
 	}
 }

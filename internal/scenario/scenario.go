@@ -8,9 +8,13 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Scenario is a runnable simulation. Nothing in it is changed by a run.
@@ -44,13 +48,12 @@ type Scenario struct {
 	Demand func() string
 
 	file *file.File
-	open opener
+	open stage.Opener
 
-	firstRuns map[int64]int64 // as in traces.Trace
-
-	packing bool                                   // every policy packs
-	kueue   string                                 // Kueue version for the policies; "" keeps their default
-	redraw  func(seed uint64) (*sim.Config, error) // nil if the jobs do not depend on the seed
+	log      workload.Log // the zero value without a trace
+	defaults policyDefaults
+	// redraw returns the jobs that another seed draws, and the actions on them. It is nil if the seed changes none.
+	redraw func(seed uint64) (*joblist.List, []sim.Action, error)
 }
 
 // PolicyChoice is a policy with its parameters. Label is unique among a scenario's.
@@ -105,7 +108,7 @@ func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 		known := s.policyNames()
 		return nil, fmt.Errorf("unknown policy %q: expected some of %s%s", label, strings.Join(known, ", "), text.Hint(label, known))
 	}
-	return []PolicyChoice{s.defaultChoice(d)}, nil
+	return []PolicyChoice{s.defaults.choice(d)}, nil
 }
 
 // policyNames returns the labels, followed by the other registered names.
@@ -123,17 +126,32 @@ func (s *Scenario) policyNames() []string {
 }
 
 // WithSeed returns a copy with another seed and the jobs that it draws. Everything else is
-// shared with s. The error is an Errors.
+// shared with s. The error is a decode.Errors.
 func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 	out, config := *s, *s.Config
 	out.Policies = slices.Clone(s.Policies)
 	out.Config, config.Seed = &config, seed
 	if s.redraw != nil {
-		drawn, err := s.redraw(seed)
+		jobs, actions, err := s.redraw(seed)
 		if err != nil {
 			return nil, err
 		}
-		config.Source, config.Actions = drawn.Source, drawn.Actions
+		config.Source, config.Actions = jobs, actions
 	}
 	return &out, nil
 }
+
+// RecordedRun returns the ns for which a job with a recorded start held its GPUs from then on.
+func (s *Scenario) RecordedRun(j *workloads.Job) int64 { return s.log.RecordedRun(j) }
+
+// Nodes counts the nodes of the cluster without its spares.
+func (s *Scenario) Nodes() int {
+	n := len(s.Config.Cluster.Nodes)
+	for _, pool := range s.Config.Spares {
+		n -= len(pool.Spares)
+	}
+	return n
+}
+
+// OneQueue is the assumption that a generated scenario states while it has no queues.
+const OneQueue = "one queue for all jobs, without quotas for tenants"

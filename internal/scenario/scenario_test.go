@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -393,5 +394,23 @@ func TestArrivalsOnly(t *testing.T) {
 	}
 	if ended := mustResolve(t, nodes+"}}"); ended.Config.NumJobs() != 2 || ended.Hash() == all.Hash() {
 		t.Errorf("with departures: %d jobs; is the hash the same: %v", ended.Config.NumJobs(), ended.Hash() == all.Hash())
+	}
+}
+
+// A sweep runs WithSeed where a user would write the seed into the file.
+func TestWithSeedKeepsDatedEventsAndDrains(t *testing.T) {
+	const text = `
+startDate: 2027-01-01
+workload: {jobs: [{id: a, duration: 1h, gpus: 8}], synthetic: {mix: llm, jobs: 9, load: 0.9}}
+events: [{at: 2027-01-02, node: host-0, do: down}]
+slurm: {drains: [{nodes: host-1, start: 1h, end: 2h}]}
+`
+	redrawn, err := mustResolve(t, text).WithSeed(2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, want := redrawn.Config.Actions, mustResolve(t, text+"seed: 2").Config.Actions
+	if len(got) != 3 || !slices.Equal(got, want) {
+		t.Errorf("the actions are %v, want %v", got, want)
 	}
 }

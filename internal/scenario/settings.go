@@ -3,10 +3,12 @@ package scenario
 import (
 	"cmp"
 	"reflect"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -18,28 +20,29 @@ const (
 )
 
 // resolveTiming applies the scenario's overrides to the timing preset.
-func (r *resolver) resolveTiming() {
-	c := r.out.Config
-	c.Timing = enum(r, decode.At("timing", "preset"), r.Timing.Preset, []string{"instant", "kubernetes"}, sim.Instant, sim.Kubernetes)
-	changed := overlay(reflect.ValueOf(&c.Timing).Elem(), reflect.ValueOf(r.Timing))
-	if s := c.Timing.Start; s.InitMin > s.InitMax {
-		r.fail(decode.At("timing", "start"), "initMin is %s: expected at most initMax, %s", file.Duration(s.InitMin), file.Duration(s.InitMax))
+func resolveTiming(given *file.Timing, podCreation string, r *stage.Report) (timing sim.Timing, creation sim.Creation) {
+
+	timing = stage.Enum(r, decode.At("timing", "preset"), given.Preset, []string{"instant", "kubernetes"}, sim.Instant, sim.Kubernetes)
+	changed := overlay(reflect.ValueOf(&timing).Elem(), reflect.ValueOf(*given))
+	if s := timing.Start; s.InitMin > s.InitMax {
+		r.Fail(decode.At("timing", "start"), "initMin is %s: expected at most initMax, %s", file.Duration(s.InitMin), file.Duration(s.InitMax))
 	}
-	if j := r.Timing.Jitter; j != nil && *j < 1000 {
-		r.fail(decode.At("timing", "jitter"), "expected 1, for none, or more")
+	if j := given.Jitter; j != nil && *j < 1000 {
+		r.Fail(decode.At("timing", "jitter"), "expected 1, for none, or more")
 	}
-	if o := c.Timing.SecondOffset; o >= 1e9 {
-		r.fail(decode.At("timing", "secondOffset"), "%s: expected less than 1s", file.Duration(o))
+	if o := timing.SecondOffset; o >= 1e9 {
+		r.Fail(decode.At("timing", "secondOffset"), "%s: expected less than 1s", file.Duration(o))
 	}
 	creations := []string{"burst", "slow-start", "interleaved"}
 	preset := creations[0]
-	if c.Timing.Name == sim.Kubernetes.Name {
+	if timing.Name == sim.Kubernetes.Name {
 		preset = creations[1]
 	}
-	c.Creation = enum(r, decode.At("podCreation"), cmp.Or(r.PodCreation, preset), creations, sim.Burst, sim.SlowStart, sim.Interleaved)
+	creation = stage.Enum(r, decode.At("podCreation"), cmp.Or(podCreation, preset), creations, sim.Burst, sim.SlowStart, sim.Interleaved)
 	if changed {
-		c.Timing.Name += " (changed)"
+		timing.Name += " (changed)"
 	}
+	return timing, creation
 }
 
 // overlay sets the fields of dst that are not nil in src and reports whether there are
@@ -62,53 +65,57 @@ func overlay(dst, src reflect.Value) bool {
 	return changed
 }
 
-func (r *resolver) resolvePodsReady(kueue kueueversion.Version) {
-	if w := r.WaitForPodsReady; w != nil {
-		p := &r.out.Config.PodsReady
-		p.Enabled = true
-		p.Timeout = cmp.Or(int64(w.Timeout), int64(kueue.PodsReadyTimeout))
-		if kueue.Has(kueueversion.RecoveryTimeout) {
-			p.RecoveryTimeout = p.Timeout
-		}
-		p.RecoveryTimeout = int64(file.Or(w.RecoveryTimeout, file.Duration(p.RecoveryTimeout)))
-		p.BlockAdmission = file.Or(w.BlockAdmission, kueue.Has(kueueversion.BlockAdmission))
-		p.FromCreation = enum(r, decode.At("waitForPodsReady", "requeuingStrategy", "timestamp"), w.RequeuingStrategy.Timestamp,
-			[]string{"Eviction", "Creation"}, false, true)
-		p.BackoffBase = r.seconds("backoffBaseSeconds", file.Or(w.RequeuingStrategy.BackoffBaseSeconds, defaultBackoffSeconds))
-		p.BackoffMax = r.seconds("backoffMaxSeconds", file.Or(w.RequeuingStrategy.BackoffMaxSeconds, defaultBackoffMax))
-		p.BackoffLimit = file.Or(w.RequeuingStrategy.BackoffLimitCount, -1)
+func resolvePodsReady(w *file.WaitForPodsReady, kueue kueueversion.Version, r *stage.Report) (p sim.PodsReady) {
+	if w == nil {
+		return p
 	}
-	if n := r.Notice; n != nil {
-		r.out.Config.Notice = sim.Notice{
-			After:  int64(n.After),
-			Action: enum(r, decode.At("notice", "action"), n.Action, []string{"kill", "restart"}, sim.Kill, sim.Restart),
-		}
+	p.Enabled = true
+	p.Timeout = cmp.Or(int64(w.Timeout), int64(kueue.PodsReadyTimeout))
+	if kueue.Has(kueueversion.RecoveryTimeout) {
+		p.RecoveryTimeout = p.Timeout
 	}
+	p.RecoveryTimeout = int64(file.Or(w.RecoveryTimeout, file.Duration(p.RecoveryTimeout)))
+	p.BlockAdmission = file.Or(w.BlockAdmission, kueue.Has(kueueversion.BlockAdmission))
+	p.FromCreation = stage.Enum(r, decode.At("waitForPodsReady", "requeuingStrategy", "timestamp"), w.RequeuingStrategy.Timestamp,
+		[]string{"Eviction", "Creation"}, false, true)
+	p.BackoffBase = backoffNanos("backoffBaseSeconds", file.Or(w.RequeuingStrategy.BackoffBaseSeconds, defaultBackoffSeconds), r)
+	p.BackoffMax = backoffNanos("backoffMaxSeconds", file.Or(w.RequeuingStrategy.BackoffMaxSeconds, defaultBackoffMax), r)
+	p.BackoffLimit = file.Or(w.RequeuingStrategy.BackoffLimitCount, -1)
+	return p
 }
 
-// seconds turns a whole number of seconds of the requeuing strategy into ns.
-func (r *resolver) seconds(field string, n int64) int64 {
+func resolveNotice(n *file.Notice, r *stage.Report) sim.Notice {
+	if n == nil {
+		return sim.Notice{}
+	}
+	action := stage.Enum(r, decode.At("notice", "action"), n.Action, []string{"kill", "restart"}, sim.Kill, sim.Restart)
+	return sim.Notice{After: int64(n.After), Action: action}
+}
+
+// backoffNanos turns a whole number of seconds of the requeuing strategy into ns.
+func backoffNanos(field string, n int64, r *stage.Report) int64 {
 	const most = workloads.MaxTime / 1e9
 	if n < 0 || n > most {
-		r.fail(decode.At("waitForPodsReady", "requeuingStrategy", field), "%d: expected 0 to %d seconds", n, most)
+		r.Fail(decode.At("waitForPodsReady", "requeuingStrategy", field), "%d: expected 0 to %d seconds", n, most)
 		return 0
 	}
 	return n * 1e9
 }
 
-// resolveLimits reads replays, until, sample and starvation.
-func (r *resolver) resolveLimits() {
-	r.out.Replays = r.Replays
-	r.out.Config.Until = int64(r.Until)
-	if r.out.Config.SampleEvery = int64(r.Sample); r.Sample != 0 && r.Sample < shortestSample {
-		r.fail(decode.At("sample"), "%s: expected at least %s", r.Sample, shortestSample)
-	} else if r.Sample != 0 {
-		r.limitSamplesUntil(r.Until)
+// starvationAfter returns the wait, in ns, from which an overtaken job counts as starved.
+func starvationAfter(given *file.Starvation) int64 {
+	if given == nil {
+		return sim.DefaultStarvationAfter
 	}
-	r.out.Config.StarvationAfter = sim.DefaultStarvationAfter
-	if r.Starvation != nil {
-		r.out.Config.StarvationAfter = int64(r.Starvation.After)
-	}
+	return int64(given.After)
 }
 
-const shortestSample = file.Duration(1e9)
+// kueueVersion returns the scenario's Kueue version, or the default after an error.
+func kueueVersion(given string, r *stage.Report) kueueversion.Version {
+	var names []string
+	var versions []kueueversion.Version
+	for _, v := range slices.Backward(kueueversion.All) {
+		names, versions = append(names, v.Release, v.Minor), append(versions, v, v)
+	}
+	return stage.Enum(r, decode.At("kueue"), cmp.Or(given, kueueversion.Default().Minor), names, versions...)
+}

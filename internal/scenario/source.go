@@ -49,7 +49,7 @@ func StoredChoice(label, name string, params map[string]string) (PolicyChoice, e
 
 // SetPolicies replaces the policies, and the warnings about them.
 func (s *Scenario) SetPolicies(chosen []PolicyChoice) {
-	s.Policies = s.packed(chosen)
+	s.Policies = s.defaults.packed(chosen)
 	s.Warnings = s.Warnings.Without(notice.PolicyIgnoresSettings, notice.PolicyAssumes)
 	s.Warnings.Add(s.policyNotes()...)
 }

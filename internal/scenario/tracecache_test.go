@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 )
 
 // A shared trace is read once, and scenarios do not see each other's changes to its jobs.
@@ -36,7 +37,7 @@ func TestSharedTrace(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	var shared Traces
+	var shared workload.Traces
 	if _, err := ResolveSharing(base, dir, &shared); err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +71,7 @@ func TestSharedTraceError(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, want := Resolve(base, "testdata/files")
-	var shared Traces
+	var shared workload.Traces
 	for range 2 {
 		if _, err := ResolveSharing(base, "testdata/files", &shared); err == nil || err.Error() != want.Error() {
 			t.Errorf("%v, expected %v", err, want)
@@ -96,7 +97,7 @@ func TestSharedTraceAndNodeSize(t *testing.T) {
 		"id,submit_seconds,duration_seconds,gpus\na,0,60,8\n":                 1,
 		"id,submit_seconds,duration_seconds,gpus,gpu_models\na,0,60,8,h100\n": 2,
 	} {
-		var shared Traces
+		var shared workload.Traces
 		reads := 0
 		open := func(name string) (string, io.ReadCloser, error) {
 			reads++

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 )
 
 // An Evaluator runs variants of one scenario file, for sweeps and searches. It reads each trace
@@ -15,7 +16,7 @@ type Evaluator struct {
 	Dir  string // the folder at which the scenario's relative paths start
 
 	// Traces holds the traces that were read. Whoever makes Base may read through it too.
-	Traces scenario.Traces
+	Traces workload.Traces
 
 	mu sync.Mutex
 	// idle is the variant that lost its last user most recently. It stays loaded, because the

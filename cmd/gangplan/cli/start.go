@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -139,7 +140,7 @@ func (f *startFlags) evaluator(cmd *cobra.Command, name string) (e *study.Evalua
 }
 
 // file returns the base of an evaluator. A log that it has to read stays in the cache.
-func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Traces) (*file.File, error) {
+func (f *startFlags) file(cmd *cobra.Command, name string, cache *workload.Traces) (*file.File, error) {
 	command := commandName(cmd)
 	switch {
 	case f.trace == "-":
@@ -166,7 +167,7 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *scenario.Trace
 }
 
 // generate makes a scenario of the flags alone.
-func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *scenario.Traces) (*quickstart.Start, error) {
+func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *workload.Traces) (*quickstart.Start, error) {
 	if f.nodes == "" {
 		return nil, fmt.Errorf("%s: expected --nodes, such as 32x8 for 32 nodes of 8 GPUs", commandName(cmd))
 	}
@@ -181,7 +182,7 @@ func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *scenario.Tr
 // generated one.
 func (f *startFlags) scenario(cmd *cobra.Command, name string) (*scenario.Scenario, error) {
 	if name == "" {
-		s, err := f.generate(cmd, ".", &scenario.Traces{Stdin: cmd.InOrStdin()})
+		s, err := f.generate(cmd, ".", &workload.Traces{Stdin: cmd.InOrStdin()})
 		if err != nil {
 			return nil, err
 		}
@@ -204,7 +205,7 @@ func (f *startFlags) scenario(cmd *cobra.Command, name string) (*scenario.Scenar
 	case name == "-":
 		return nil, errors.New("standard input can hold the scenario or the trace, not both")
 	}
-	return scenario.ResolveSharing(file, dir, &scenario.Traces{Stdin: cmd.InOrStdin()})
+	return scenario.ResolveSharing(file, dir, &workload.Traces{Stdin: cmd.InOrStdin()})
 }
 
 func newInit() *cobra.Command {

@@ -8,7 +8,7 @@ const (
 	SplitByNodeSize       Code = "split-by-node"        // a log's jobs were divided into pods of one node
 	UnixTimes             Code = "unix-times"           // a log's times were read as Unix times
 	SeedsChangeNothing    Code = "seeds-change-nothing" // several seeds are one observation
-	LateWork              Code = "late-work"            // much of the work falls after the last submission
+	LateWork              Code = "late-work"            // the cluster starts empty, and much work lies after the last submission
 	DefaultRequests       Code = "default-requests"     // pods got the default requests of CPU and memory
 	WholeClusterQuota     Code = "whole-cluster-quota"  // a queue without a quota has all of the cluster
 	JobsLeftOut           Code = "jobs-left-out"        // some rows or objects of a log did not become jobs

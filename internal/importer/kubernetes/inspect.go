@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -205,7 +206,7 @@ func (in *Inspection) findProblems(s *scenario.Scenario, flavors []topology.Flav
 		open[l.ClusterQueue] = true
 	}
 	for i := range s.Config.Queues {
-		if name := s.Config.Queues[i].Name; len(open) > 0 && !open[name] && name != scenario.OutsideKueue {
+		if name := s.Config.Queues[i].Name; len(open) > 0 && !open[name] && name != workload.OutsideKueue {
 			closed = append(closed, name)
 		}
 	}

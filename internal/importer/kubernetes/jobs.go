@@ -8,8 +8,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/podsets"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -39,7 +39,7 @@ func (im *importer) readJobs() {
 		return
 	}
 	if im.gpu != nvidiaGPU {
-		scenario.NameNVIDIA(im.Jobs)
+		workload.NameNVIDIA(im.Jobs)
 	}
 	im.file.Workload.Trace = &file.Trace{File: TraceFile}
 	nodes := map[string]bool{"": true}

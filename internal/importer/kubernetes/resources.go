@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
@@ -149,7 +149,7 @@ func physicalGPUs(counts map[slice]int64) int64 {
 
 // subtractForeign takes the requests of pods outside Kueue from their nodes for the whole run.
 func (im *importer) subtractForeign(pods []workloads.PodSet) {
-	scenario.NameNVIDIA([]workloads.Job{{PodSets: pods}})
+	workload.NameNVIDIA([]workloads.Job{{PodSets: pods}})
 	var count int
 	var gpus int64
 	for i := range pods {

@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -102,12 +103,12 @@ type Start struct {
 
 // New applies changes to the template, for the folder dir. It reads traces through a cache, which
 // may be nil.
-func New(c *Changes, dir string, cache *scenario.Traces) (s *Start, err error) {
+func New(c *Changes, dir string, cache *workload.Traces) (s *Start, err error) {
 	s = &Start{dir: dir}
 	if s.file, err = file.Parse("the generated scenario", template); err != nil {
 		return nil, err
 	}
-	cache = cmp.Or(cache, &scenario.Traces{})
+	cache = cmp.Or(cache, &workload.Traces{})
 	resolve := func(c *Changes) (err error) {
 		if s.file, err = c.Apply(s.file); err == nil {
 			s.Scenario, err = scenario.ResolveSharing(s.file, dir, cache)

@@ -6,7 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/slurm"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -25,7 +25,7 @@ func (m *ruleImport) acceptJobsThatRan(log *sim.Config) {
 	}
 	var rules []string
 	listed := map[string]bool{}
-	for _, refusal := range scenario.AcceptJobs(&m.out, ran) {
+	for _, refusal := range slurm.Accept(&m.out, ran) {
 		rule := decode.Printable(refusal.Setting + " of " + refusal.Owner)
 		if !listed[rule] {
 			listed[rule], rules = true, append(rules, rule)

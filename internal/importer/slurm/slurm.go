@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 )
 
 // Files are the files of a Slurm cluster.
@@ -96,7 +96,7 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	if !slices.ContainsFunc(s.Nodes, func(n slurm.Node) bool { return n.GPUs > 0 }) {
 		return nil, fmt.Errorf("%s: no node has GPUs: expected a Gres such as gpu:8", s.path)
 	}
-	cluster, err := new(scenario.SlurmCluster(&s.Cluster)).Text()
+	cluster, err := new(clusters.OfSlurm(&s.Cluster)).Text()
 	if err != nil {
 		return nil, err
 	}

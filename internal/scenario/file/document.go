@@ -14,7 +14,7 @@ type Document struct {
 
 // LoadDocument decodes a file of the given kind into the struct that v points to, tagged like File.
 // expected describes the file in errors, as in "a corpus with apiVersion, kind and scenarios". The
-// error is an Errors.
+// error is a decode.Errors.
 func LoadDocument(name, kind, expected string, v any) (*Document, error) {
 	data, err := ReadFile(name)
 	if err != nil {
@@ -45,7 +45,7 @@ func (d *Document) Fail(steps []any, format string, args ...any) {
 	d.errs.Add(d.file.ErrorAt(steps, format, args...))
 }
 
-// Err returns the recorded errors as an Errors, or nil.
+// Err returns the recorded errors as a decode.Errors, or nil.
 func (d *Document) Err() error { return d.errs.Err(d.file.name) }
 
 // Decoder returns a decoder for the fields of the type Value, which the document has left undecoded.

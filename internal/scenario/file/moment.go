@@ -12,8 +12,10 @@ import (
 // that its wall clock would be in UTC.
 type Moment int64
 
+// Description implements Textual.
 func (*Moment) Description() string { return "a duration such as 7d, or a date such as 2027-03-01" }
 
+// FromText implements Textual.
 func (m *Moment) FromText(s string) error {
 	looksLikeDate := strings.IndexAny(s, "-/") > 0
 	if !looksLikeDate {
@@ -37,18 +39,22 @@ func (m Moment) String() string {
 	return FormatWallClock(m.DateIn(time.UTC))
 }
 
+// IsDate reports whether the moment is a date, and not a time from time 0.
 func (m Moment) IsDate() bool { return m < 0 }
 
+// DateIn returns the date of a moment that is one, with its wall clock in a zone.
 func (m Moment) DateIn(zone *time.Location) time.Time {
 	return InZone(time.Unix(0, -int64(m)).UTC(), zone)
 }
 
+// InZone returns the time that has the same wall clock in a zone.
 func InZone(wall time.Time, zone *time.Location) time.Time {
 	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone)
 }
 
 const wallClockLayout = "2006-01-02T15:04:05"
 
+// FormatWallClock writes a date as ParseWallClock reads it.
 func FormatWallClock(t time.Time) string {
 	return strings.TrimSuffix(t.Format(wallClockLayout), "T00:00:00")
 }

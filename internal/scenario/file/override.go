@@ -33,7 +33,7 @@ type Value struct {
 }
 
 // ParseValue parses YAML from a source without lines, such as a flag. origin appears in errors. The
-// error is an Errors.
+// error is a decode.Errors.
 func ParseValue(origin, text string) (Value, error) {
 	for doc, err := range decode.Documents(origin, text) {
 		if err != nil {
@@ -132,7 +132,7 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 }
 
 // With returns a copy of a parsed file with the overrides applied in order, `policy` last. The
-// error is an Errors.
+// error is a decode.Errors.
 func (f *File) With(overrides ...Override) (*File, error) {
 	out := &File{name: f.name, foreign: map[*yaml.Node]string{}}
 	maps.Copy(out.foreign, f.foreign)

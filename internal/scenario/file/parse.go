@@ -22,7 +22,7 @@ import (
 // longLists are the keys of the lists that can make a scenario or a study large.
 var longLists = []string{"jobs", "nodes", "events"}
 
-// Parse decodes a scenario. name appears in errors. The error is an Errors.
+// Parse decodes a scenario. name appears in errors. The error is a decode.Errors.
 func Parse(name string, data []byte) (*File, error) {
 	root, err := document(name, data, "a scenario")
 	if err != nil {
@@ -45,7 +45,7 @@ func (f *File) decodeWith(d *Decoder) error {
 	return d.Errs.Err(f.name)
 }
 
-// Load reads a scenario file. The error is an Errors.
+// Load reads a scenario file. The error is a decode.Errors.
 func Load(name string) (*File, error) {
 	data, err := ReadFile(name)
 	if err != nil {
@@ -54,6 +54,7 @@ func Load(name string) (*File, error) {
 	return Parse(name, data)
 }
 
+// ReadFile is ReadText for the file with a name.
 func ReadFile(name string) ([]byte, error) {
 	r, err := os.Open(name)
 	if err != nil {

@@ -1,5 +1,11 @@
 package file
 
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/topology"
+)
+
 // Flavor is a ResourceFlavor. Pods admitted with it run only on its nodes.
 type Flavor struct {
 	Name        string            `yaml:"name,required"`
@@ -82,3 +88,8 @@ const (
 	IgnoreUndeclared = "IgnoreUndeclared"
 	BlockUndeclared  = "BlockUndeclared"
 )
+
+// GPUResource returns the resource that the fields gpu, gpus and gpusPerPod count. r may be nil.
+func (r *Resources) GPUResource() string {
+	return cmp.Or(Or(r, Resources{}).GPU, topology.GPU.String())
+}

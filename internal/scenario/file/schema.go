@@ -48,6 +48,7 @@ type Schema struct {
 	Rest, Short *Field
 }
 
+// Field is a field of the format, with the options of its tag.
 type Field struct {
 	Name, Alias                string
 	Index                      []int
@@ -55,6 +56,7 @@ type Field struct {
 	Type                       reflect.Type
 }
 
+// Names lists the keys of the fields in order.
 func (s *Schema) Names() []string {
 	names := make([]string, len(s.Fields))
 	for i := range s.Fields {
@@ -63,12 +65,14 @@ func (s *Schema) Names() []string {
 	return names
 }
 
+// Lookup returns the index of the field with a key or alias, or -1.
 func (s *Schema) Lookup(name string) int {
 	return slices.IndexFunc(s.Fields, func(f Field) bool { return f.Name == name || f.Alias == name && name != "" })
 }
 
 var schemas sync.Map // reflect.Type to *shape
 
+// SchemaOf returns the schema of a struct type. Callers share it, and must not change it.
 func SchemaOf(t reflect.Type) *Schema {
 	if s, ok := schemas.Load(t); ok {
 		return s.(*Schema)

@@ -42,16 +42,22 @@ type Textual interface {
 	FromText(s string) error
 }
 
+// Description implements Textual.
 func (*Duration) Description() string { return "a duration such as 90, 5m, 1h30m or 7d" }
 
+// Description implements Textual.
 func (*Milli) Description() string { return "a quantity such as 8, 0.5 or 500m" }
 
+// Description implements Textual.
 func (*Bytes) Description() string { return "an amount of memory such as 96Gi" }
 
+// Description implements Textual.
 func (*NeverReady) Description() string { return "true or a number of pods" }
 
+// Description implements Textual.
 func (*Share) Description() string { return "a number of pods or a percentage such as 50%" }
 
+// FromText implements Textual.
 func (s *Share) FromText(text string) error {
 	number, percent := strings.CutSuffix(text, "%")
 	most := int64(workloads.MaxPods)
@@ -74,6 +80,7 @@ type Unit struct {
 	num, den int64
 }
 
+// TimeUnits are the units of a Duration.
 var TimeUnits = func() (units []Unit) {
 	for _, u := range duration.Units {
 		units = append(units, Unit{u.Name, u.Length, 1})
@@ -81,6 +88,7 @@ var TimeUnits = func() (units []Unit) {
 	return units
 }()
 
+// QuantityUnits are the suffixes of a Kubernetes quantity.
 var QuantityUnits = []Unit{
 	{"m", 1, 1000}, {"", 1, 1}, {"k", 1e3, 1}, {"M", 1e6, 1}, {"G", 1e9, 1}, {"T", 1e12, 1}, {"P", 1e15, 1}, {"E", 1e18, 1},
 	{"Ki", 1 << 10, 1}, {"Mi", 1 << 20, 1}, {"Gi", 1 << 30, 1}, {"Ti", 1 << 40, 1}, {"Pi", 1 << 50, 1}, {"Ei", 1 << 60, 1},
@@ -89,6 +97,7 @@ var QuantityUnits = []Unit{
 // maxText bounds the length of a number; longer ones cannot fit an int64.
 const maxText = 64
 
+// FromText implements Textual.
 func (d *Duration) FromText(s string) error {
 	ns, err := duration.ParseExact(s)
 	if err != nil {
@@ -142,6 +151,7 @@ func (d Duration) String() string {
 	return b.String()
 }
 
+// FromText implements Textual.
 func (m *Milli) FromText(s string) error {
 	n, err := quantity(s, 1000, m.Description(), "a thousandth")
 	*m = Milli(n)
@@ -159,6 +169,7 @@ func (b *Bytes) FromText(s string) error {
 	return err
 }
 
+// FromText implements Textual.
 func (n *NeverReady) FromText(s string) error {
 	switch s {
 	case "true":
@@ -272,8 +283,10 @@ type Interval int64
 // Optimal is the Interval that loses least time to checkpoints and failures together.
 const Optimal Interval = math.MaxInt64
 
+// Description implements Textual.
 func (*Interval) Description() string { return "a duration such as 30m, or optimal" }
 
+// FromText implements Textual.
 func (i *Interval) FromText(s string) error {
 	if s == "optimal" {
 		*i = Optimal
@@ -307,8 +320,10 @@ func (b Bytes) String() string {
 // Amount is a whole number of an extended resource. It is written as a Kubernetes quantity.
 type Amount int64
 
+// Description implements Textual.
 func (*Amount) Description() string { return "a whole amount such as 2 or 100Gi" }
 
+// FromText implements Textual.
 func (a *Amount) FromText(s string) error {
 	n, err := quantity(s, 1, a.Description(), "one")
 	*a = Amount(n)

@@ -426,6 +426,7 @@ func (s *Scale) DemandOf(tenant string) float64 {
 	return cmp.Or(s.Demand, 1)
 }
 
+// ChangesDemand reports whether jobs are copied or left out.
 func (s *Scale) ChangesDemand() bool { return cmp.Or(s.Demand, 1) != 1 || len(s.TenantDemand) > 0 }
 
 // JobDependency holds a job until an event of another one.

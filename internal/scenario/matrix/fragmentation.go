@@ -42,7 +42,7 @@ func LoadFragmentation(name string, scorers []string) (*Fragmentation, error) {
 	return f.checked(d, err, scorers)
 }
 
-// ParseFragmentation decodes a study. name appears in errors. The error is an Errors.
+// ParseFragmentation decodes a study. name appears in errors. The error is a decode.Errors.
 func ParseFragmentation(name string, data []byte, scorers []string) (*Fragmentation, error) {
 	f := &Fragmentation{}
 	d, err := file.ParseDocument(name, data, FragmentationKind, expectedFragmentation, f)

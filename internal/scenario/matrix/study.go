@@ -60,7 +60,7 @@ type Point struct {
 }
 
 // LoadStudy reads a study and its scenario, whose path is relative to the study. checkMetric
-// validates a metric name. The error is an Errors.
+// validates a metric name. The error is a decode.Errors.
 func LoadStudy(name string, checkMetric func(name string) error) (*Study, error) {
 	data, err := file.ReadFile(name)
 	if err != nil {

@@ -1,0 +1,364 @@
+package clusters
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// The level names that need no declaration, highest first, and the default levels of a synthetic
+// cluster.
+var (
+	StandardLevels  = []string{"zone", "block", "rack", "host"}
+	SyntheticLevels = []string{"zone", "rack", "host"}
+)
+
+const hostLevel = "host"
+
+// nodeList holds the nodes before the topology is built, with a callback that positions their
+// errors.
+type nodeList struct {
+	levels []string
+	nodes  []topology.Node
+	report func(node int, field, msg string)
+}
+
+// Cluster is the nodes of a run, with what later stages need to know of their origin.
+type Cluster struct {
+	*topology.Cluster // after scale.cluster, with the spares
+
+	// Declared is the cluster before scale.cluster. Load and job shapes derive from it, so that jobs do not
+	// change when the cluster grows.
+	Declared *topology.Cluster
+	NodeGPUs int64   // the size of node by which jobs without a shape are divided
+	Scale    float64 // as in Growth
+	Spares   []sim.SparePool
+
+	// Names lists the nodes in an order that growth keeps: as given, then copies and spares.
+	// DeclaredNames has those of Declared.
+	Names, DeclaredNames []string
+
+	entries []file.Node // of cluster.nodes, whose names stand for all their copies in a hostlist
+}
+
+// Growth says which nodes are added to the declared ones, or left out.
+type Growth struct {
+	Scale  float64 // scale.cluster; 0 means 1
+	Spares *file.Spares
+	// A spare replaces only nodes of its own flavors and partitions.
+	Flavors []file.Flavor
+	Slurm   *file.Slurm
+}
+
+// Resolve builds the declared cluster, scales it and adds its spares. It returns nil if an error
+// leaves no cluster.
+func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *stage.Files, r *stage.Report) *Cluster {
+	list, ok := listNodes(described, files, r)
+	if !ok {
+		return nil
+	}
+	nameGPUs(list.nodes, gpuResource)
+	declared := buildTree(list, described, r)
+	if declared == nil {
+		return nil
+	}
+	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(list.nodes), Scale: growth.Scale,
+		NodeGPUs: cmp.Or(declared.DominantNodeGPUs(), workloads.DefaultNodeGPUs), entries: described.Nodes}
+	if growth.Scale != 0 && growth.Scale != 1 {
+		list = scaleCluster(list, growth.Scale, r)
+		cluster.Cluster = buildTree(list, described, r)
+	}
+	if cluster.Cluster != nil && growth.Spares != nil {
+		list, cluster.Cluster, cluster.Spares = addSpares(list, growth, described, cluster, r)
+	}
+	if cluster.Cluster == nil {
+		return nil
+	}
+	cluster.Names = NamesOf(list.nodes)
+	const maxModels = 63
+	if n := len(cluster.Models); n > maxModels {
+		r.Fail(decode.At("cluster"), "%d GPU models: expected at most %d", n, maxModels)
+	}
+	return cluster
+}
+
+func scaleCluster(list nodeList, y float64, r *stage.Report) nodeList {
+	count := len(list.nodes)
+	scaled, err := topology.Multiply(list.nodes, y)
+	if err != nil {
+		msg := err.Error()
+		if e, ok := errors.AsType[*topology.FieldError](err); ok {
+			msg = e.Problem
+		}
+		r.Fail(decode.At("scale", "cluster"), "%s", msg)
+		return list
+	}
+	list.nodes = scaled
+	report := list.report
+	list.report = func(node int, field, msg string) { report(node%count, field, msg) }
+
+	return list
+}
+
+// buildTree returns the topology tree, or nil after an error.
+func buildTree(list nodeList, described *file.Cluster, r *stage.Report) *topology.Cluster {
+	c, err := topology.Build(list.levels, list.nodes)
+	if err == nil {
+		c.Name = described.Topology
+		return c
+	}
+	if e, ok := errors.AsType[*topology.NodeError](err); ok {
+		msg := e.Problem
+		if e.Field == "name" && e.Name != "" {
+			msg = decode.Quote(e.Name) + " is the name of another node too"
+		}
+		list.report(e.Index, e.Field, msg)
+	} else if e, ok := errors.AsType[*topology.FieldError](err); ok {
+		r.Fail(decode.At("cluster", e.Field), "%s", e.Problem)
+	} else {
+		r.Fail(decode.At("cluster"), "%v", err)
+	}
+	return nil
+}
+
+func listNodes(described *file.Cluster, files *stage.Files, r *stage.Report) (nodeList, bool) {
+	kind, ok := r.OneOf(decode.At("cluster"), []string{"synthetic", "nodes", "from"}, described.Synthetic != nil, described.Nodes != nil, described.From != nil)
+	if !ok {
+		return nodeList{}, false
+	}
+	before := r.Errors.Len()
+	var list nodeList
+	switch kind {
+	case "synthetic":
+		list = syntheticNodes(described.Synthetic, described, r)
+	case "nodes":
+		p := decode.At("cluster", "nodes")
+		list = listedNodes(described.Nodes, file.FirstNonNil(described.Levels, levelsOf(described.Nodes)), func(entry int, field, msg string) {
+			r.Fail(p.To(entry, field), "%s", msg)
+		}, described, r)
+	case "from":
+		list = nodesFrom(described.From, described, files, r)
+	}
+	return list, r.Errors.Len() == before
+}
+
+// Plural returns the field name under which a synthetic cluster counts the domains of a level.
+func Plural(level string) string {
+	for _, end := range []string{"s", "x", "z", "ch", "sh"} {
+		if strings.HasSuffix(level, end) {
+			return level + "es"
+		}
+	}
+	return level + "s"
+}
+
+func syntheticNodes(given *file.Synthetic, described *file.Cluster, r *stage.Report) nodeList {
+	levels := file.FirstNonNil(described.Levels, SyntheticLevels)
+	p := decode.At("cluster", "synthetic")
+	words := make([]string, len(levels))
+	for i, l := range levels {
+		words[i] = Plural(l)
+	}
+	for _, name := range slices.Sorted(maps.Keys(given.Counts)) {
+		if !slices.Contains(words, name) {
+			known := append(slices.Clone(words), "gpus", "gpuModel", "cpu", "memory", "nvlinkHosts", "resources", "gpuShares", "labels")
+			r.Fail(p.To(name), "unknown field: expected some of %s%s", strings.Join(known, ", "), text.Hint(name, known))
+		}
+	}
+	s := topology.Synthetic{Levels: levels, GPUs: given.GPUs, GPUModel: given.GPUModel, CPU: int64(given.CPU), Memory: int64(given.Memory),
+		NVLinkHosts: given.NVLinkHosts}
+	for i, name := range words {
+		n, ok := given.Counts[name]
+		if i == len(words)-1 && !ok {
+			r.Fail(p.To(name), "missing: expected how many there are in each %s", aboveHost(levels))
+		}
+		s.Counts = append(s.Counts, cmp.Or(n, 1))
+	}
+	if given.CPU == 0 || given.Memory == 0 {
+		assumeNodes(r)
+	}
+	nodes, err := s.Nodes()
+	if e, ok := errors.AsType[*topology.FieldError](err); ok {
+		r.Fail(syntheticPath(levels, e.Field), "%s", e.Problem)
+	}
+	for i := range nodes {
+		if own := nodes[i].Labels; given.Labels != nil {
+			nodes[i].Labels = maps.Clone(given.Labels)
+			maps.Copy(nodes[i].Labels, own)
+		}
+		if field, problem := setExtended(&nodes[i], given.Resources, given.GPUShares); problem != "" {
+			r.Fail(p.To(field), "%s", problem)
+			break
+		}
+	}
+	return nodeList{levels, nodes, func(_ int, field, msg string) { r.Fail(p.To(field), "%s", msg) }}
+}
+
+// aboveHost names the domains that hosts are counted in.
+func aboveHost(levels []string) string {
+	if len(levels) < 2 {
+		return "cluster"
+	}
+	return levels[len(levels)-2]
+}
+
+// syntheticPath maps a field name of package topology to its path in the scenario.
+func syntheticPath(levels []string, field string) decode.Path {
+	switch {
+	case field == "levels":
+		return decode.At("cluster", "levels")
+	case slices.Contains(levels, field):
+		return decode.At("cluster", "synthetic", Plural(field))
+	}
+	return decode.At("cluster", "synthetic", field)
+}
+
+func assumeNodes(r *stage.Report) {
+	r.Assume("default-node-resources", "nodes without CPU or memory: %d CPU and %d GiB per GPU",
+		topology.DefaultCPUPerGPU/topology.Milli, topology.DefaultMemoryPerGPU/topology.GiB)
+}
+
+// levelsOf infers the levels from the longest node path, or else from the standard levels that the
+// nodes name.
+func levelsOf(nodes []file.Node) []string {
+	named := map[string]bool{hostLevel: true}
+	deepest := 0
+	for i := range nodes {
+		for level := range nodes[i].Domains {
+			named[level] = true
+		}
+		deepest = max(deepest, len(nodes[i].Path))
+	}
+	switch deepest {
+	case 0:
+	case 1:
+		return []string{"rack", hostLevel}
+	case 2:
+		return SyntheticLevels
+	default:
+		return StandardLevels
+	}
+	return slices.DeleteFunc(slices.Clone(StandardLevels), func(l string) bool { return !named[l] })
+}
+
+// listedNodes expands entries into nodes and passes the errors of an entry to the callback.
+func listedNodes(entries []file.Node, levels []string, report func(entry int, field, msg string), described *file.Cluster, r *stage.Report) nodeList {
+	list := nodeList{levels: levels}
+	var entryOf []int
+	list.report = func(node int, field, msg string) { report(entryOf[node], field, msg) }
+	if i := firstOverNodeLimit(entries); i >= 0 {
+		report(i, "count", "the cluster would have "+limits.Nodes.Exceeded().Error())
+		return list
+	}
+	for i := range entries {
+		n := &entries[i]
+		node, field, problem := nodeOf(n, levels)
+		if problem == "" {
+			field, problem = "labelSet", addLabelSet(&node, n.LabelSet, described)
+		}
+		if problem != "" {
+			report(i, field, problem)
+			continue
+		}
+		if n.CPU == 0 || n.Memory == 0 {
+			assumeNodes(r)
+		}
+		for k := range max(1, n.Count) {
+			node.Name = file.Numbered(n.Name, k, n.Count)
+			list.nodes, entryOf = append(list.nodes, node), append(entryOf, i)
+		}
+	}
+	return list
+}
+
+// firstOverNodeLimit returns the first entry that makes the cluster too large, or -1.
+func firstOverNodeLimit(entries []file.Node) int {
+	room := limits.Nodes.Int()
+	for i := range entries {
+		if room -= max(1, entries[i].Count); room < 0 {
+			return i
+		}
+	}
+	return -1
+}
+
+// nodeOf converts an entry to a node. problem is empty on success.
+func nodeOf(n *file.Node, levels []string) (node topology.Node, field, problem string) {
+	if n.GPUs < 0 || n.GPUs > topology.MaxGPUsPerHost {
+		return node, "gpus", fmt.Sprintf("%d: expected 0 to %d", n.GPUs, topology.MaxGPUsPerHost)
+	}
+	node = topology.Node{GPUModel: n.GPUModel, Labels: n.Labels, Allocatable: topology.DefaultAllocatable(int64(n.GPUs))}
+	if n.NVLinkDomain != "" {
+		node.Labels = maps.Clone(n.Labels)
+		if node.Labels == nil {
+			node.Labels = map[string]string{}
+		}
+		node.Labels[topology.NVLinkDomainLabel] = n.NVLinkDomain
+	}
+	given := topology.Resources{topology.CPU: int64(n.CPU), topology.Memory: int64(n.Memory), topology.Pods: n.Pods}
+	for resource := range given {
+		node.Allocatable[resource] = cmp.Or(given[resource], node.Allocatable[resource])
+	}
+	if node.Taints, problem = TaintsOf(n.Taints); problem != "" {
+		return node, "taints", problem
+	}
+	if field, problem = setExtended(&node, n.Resources, n.GPUShares); problem != "" {
+		return node, field, problem
+	}
+	node.Path, field, problem = pathOf(n, levels)
+	return node, field, problem
+}
+
+// pathOf returns the names of a node's domains above the host.
+func pathOf(n *file.Node, levels []string) (names []string, field, problem string) {
+	above := levels[:max(0, len(levels)-1)]
+	for _, level := range slices.Sorted(maps.Keys(n.Domains)) {
+		if !slices.Contains(above, level) {
+			known := append(slices.Clone(above), "name", "count", "gpus", "gpuModel", "cpu", "memory", "pods", "path", "labels", "taints", "nvlinkDomain")
+			return nil, level, "unknown field, and not among the levels, " + strings.Join(levels, ", ") + ", which cluster.levels can change" + text.Hint(level, known)
+		}
+	}
+	switch {
+	case n.Path != nil && n.Domains != nil:
+		return nil, "path", "expected either the path or the names of the levels, not both"
+	case n.Path != nil && len(n.Path) != len(above):
+		return nil, "path", fmt.Sprintf("%d names: expected one for each of %s", len(n.Path), strings.Join(above, ", "))
+	case n.Path != nil:
+		return n.Path, "", ""
+	}
+	names = make([]string, 0, len(above))
+	for _, level := range above {
+		if n.Domains[level] == "" {
+			return nil, level, "missing: expected the name of the node's " + level
+		}
+		names = append(names, n.Domains[level])
+	}
+	return names, "", ""
+}
+
+// addLabelSet adds shared labels to a node's own. problem is empty on success.
+func addLabelSet(node *topology.Node, name string, described *file.Cluster) (problem string) {
+	if name == "" {
+		return ""
+	}
+	shared, ok := described.LabelSets[name]
+	if !ok {
+		return decode.Quote(name) + ": expected a name of cluster.labelSets" + text.Hint(name, slices.Sorted(maps.Keys(described.LabelSets)))
+	}
+	labels := maps.Clone(shared)
+	maps.Copy(labels, node.Labels)
+	node.Labels = labels
+	return ""
+}

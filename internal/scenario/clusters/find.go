@@ -1,0 +1,99 @@
+package clusters
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// NodeIndex maps the names of the nodes to their indexes.
+func NodeIndex(c *topology.Cluster) map[string]int32 {
+	index := make(map[string]int32, len(c.Nodes))
+	for i := range c.Nodes {
+		index[c.Nodes[i].Name] = int32(i)
+	}
+	return index
+}
+
+// UnknownNode returns the message for an unknown node. It bounds the search for a suggestion, which is
+// slow in a very large cluster.
+func UnknownNode(name string, c *topology.Cluster) string {
+	var known []string
+	for i := range c.Nodes[:min(len(c.Nodes), 10_000)] {
+		known = append(known, c.Nodes[i].Name)
+	}
+	return decode.Quote(name) + ": expected the name of a node" + text.Hint(name, known)
+}
+
+// NodeFinder returns the position of a node.
+type NodeFinder func(name string) (int32, bool)
+
+// NewNodeFinder also accepts a name whose numbers are padded with other zeros, because the padding of
+// generated names changes with their count.
+func NewNodeFinder(names []string) NodeFinder {
+	index := make(map[string]int32, 2*len(names))
+	for i, name := range slices.Backward(names) {
+		index[text.Unpadded(name)] = int32(i)
+	}
+	for i, name := range names {
+		index[name] = int32(i)
+	}
+	return func(name string) (int32, bool) {
+		i, ok := index[name]
+		if !ok {
+			i, ok = index[text.Unpadded(name)]
+		}
+		return i, ok
+	}
+}
+
+// NamesOf returns the names of the nodes in order.
+func NamesOf(nodes []topology.Node) []string {
+	names := make([]string, len(nodes))
+	for i := range nodes {
+		names[i] = nodes[i].Name
+	}
+	return names
+}
+
+// LevelAboveHost returns the index of a level, or -1 after an error.
+func (cluster *Cluster) LevelAboveHost(p decode.Path, name string, r *stage.Report) int32 {
+	above := cluster.Levels[:cluster.HostLevel()]
+	level := slices.Index(above, name)
+	if level < 0 {
+		r.Fail(p, "%s: expected a level above the host, and the cluster has %s%s",
+			decode.Quote(name), cmp.Or(strings.Join(above, ", "), "none"), text.Hint(name, above))
+	}
+	return int32(level)
+}
+
+// CheckLevel fails at p unless the cluster has the level.
+func (cluster *Cluster) CheckLevel(p decode.Path, level string, r *stage.Report) {
+	if cluster.Level(level) < 0 {
+		r.Fail(p, "%s", UnknownLevel(level, cluster.Cluster))
+	}
+}
+
+// UnknownLevel returns the message for a level that the cluster lacks.
+func UnknownLevel(level string, c *topology.Cluster) string {
+	hint := text.Hint(level, c.Levels)
+	if strings.Contains(level, "/") {
+		hint = fmt.Sprintf("; map the label to one, as with --set 'cluster.levelLabels={%s: %s}'",
+			decode.Printable(level), c.Levels[max(0, c.HostLevel()-1)])
+	}
+	return decode.Quote(level) + ": expected a level of the cluster, one of " + strings.Join(c.Levels, ", ") + hint
+}
+
+// IndexesOf looks up names in a result of NodeIndex.
+func IndexesOf(names []string, index map[string]int32) (nodes []int32) {
+	for _, name := range names {
+		nodes = append(nodes, index[name])
+	}
+	return nodes
+}

@@ -1,0 +1,93 @@
+package quotas
+
+import (
+	"math"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// checkScale checks scale.quotas.
+func checkScale(scale *file.Scale, r *stage.Report) {
+	stage.Enum(r, decode.At("scale", "quotas"), scale.Quotas, []string{"fixed", "proportional"}, false, true)
+}
+
+// quotaFactor returns the factor by which scale.quotas changes every quota. Spares bring no quota, as they
+// only replace other nodes.
+func quotaFactor(scale *file.Scale, cluster *clusters.Cluster) float64 {
+	before, after := cluster.Declared.Capacity()[topology.GPU], cluster.Capacity()[topology.GPU]
+	for _, pool := range cluster.Spares {
+		for _, spare := range pool.Spares {
+			after -= cluster.Nodes[spare].Allocatable[topology.GPU]
+		}
+	}
+	if !scale.GrowsQuotas() || before == 0 {
+		return 1
+	}
+	return float64(after) / float64(before)
+}
+
+// AssumeScaled states that scale.quotas has changed a quota.
+func AssumeScaled(r *stage.Report) {
+	r.Assume("quotas-follow-cluster", "quotas change in proportion to the cluster's GPUs")
+}
+
+// scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one, if
+// scale.quotas asks for that.
+func scaleQuotas(queues *Queues, given []file.Queue, r *stage.Report) {
+	factor := queues.Factor
+	if factor == 1 {
+		return
+	}
+	AssumeScaled(r)
+	for i := range queues.Queues {
+		if given[i].Quota == nil && given[i].ResourceGroups == nil {
+			continue // it has the whole of the scaled cluster already
+		}
+		for resource := range queues.Queues[i].Nominal {
+			ScaleAmount(&queues.Queues[i].Nominal[resource], resource, factor)
+		}
+		scaleGroups(queues.Queues[i].Groups, factor)
+	}
+	for i := range queues.Cohorts {
+		scaleGroups(queues.Cohorts[i].Groups, factor)
+	}
+}
+
+// ExtendedResource stands for any resource beyond those of topology.Resource.
+const ExtendedResource = quota.Resources
+
+func scaleGroups(groups []quota.Group, factor float64) {
+	scale := func(q *quota.Quota, resource int) {
+		for _, amount := range []*int64{&q.Nominal, &q.Borrowing.N, &q.Lending.N} {
+			ScaleAmount(amount, resource, factor)
+		}
+	}
+	for _, g := range groups {
+		for f := range g.Flavors {
+			for resource := range g.Flavors[f].Quota {
+				scale(&g.Flavors[f].Quota[resource], resource)
+			}
+		}
+		for _, extended := range g.Extended {
+			for f := range extended.Quota {
+				scale(&extended.Quota[f], ExtendedResource)
+			}
+		}
+	}
+}
+
+// ScaleAmount keeps whole GPUs whole, since no job could use the fraction.
+func ScaleAmount(amount *int64, resource int, factor float64) {
+	unit := int64(1)
+	if resource == int(topology.GPU) && *amount%topology.Milli == 0 {
+		unit = topology.Milli
+	}
+	const most = 1 << 62 // an amount that stands for no limit must not overflow
+	units := math.Round(float64(*amount/unit) * factor)
+	*amount = int64(min(units, float64(most/unit))) * unit
+}

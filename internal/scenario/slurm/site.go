@@ -1,0 +1,221 @@
+package slurm
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// siteResolver turns the field slurm into a slurmsite.Site.
+type siteResolver struct {
+	report      *stage.Report
+	cluster     *clusters.Cluster
+	given       *file.Slurm
+	site        *slurmsite.Site
+	hosts       clusters.HostIndex
+	shift       int64 // the time in the log that is time 0 of the scenario
+	quotaFactor float64
+}
+
+// Resolve returns the site, or nil if given is, and the actions of its drains in order. shift is the time
+// of the log, in ns, that is time 0 of the scenario, and quotaFactor multiplies the limits GrpTRES.
+func Resolve(given *file.Slurm, shift int64, quotaFactor float64, jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) (*slurmsite.Site, []sim.Action) {
+	if given == nil {
+		return nil, nil
+	}
+	s := &siteResolver{report: r, cluster: cluster, given: given, site: slurmsite.Default(), hosts: cluster.Hosts(),
+		shift: shift, quotaFactor: quotaFactor}
+	s.scheduler()
+	s.priority()
+	s.preemption()
+	s.topology()
+	s.qosList()
+	s.partitions()
+	s.associations()
+	s.reservations()
+	drains := s.drains()
+	s.nodeWeights()
+	s.noteSharedNodes(jobs)
+	return s.site, drains
+}
+
+func (s *siteResolver) scheduler() {
+	given, to := &s.given.Scheduler, &s.site.Scheduler
+	to.Backfill = stage.Enum(s.report, decode.At("slurm", "scheduler", "type"), given.Type, []string{"backfill", "builtin"}, true, false)
+	to.Interval = cmp.Or(int64(given.SchedInterval), to.Interval)
+	to.BatchDelay = int64(file.Or(given.BatchSchedDelay, file.Duration(to.BatchDelay)))
+	to.QueueDepth = cmp.Or(given.DefaultQueueDepth, to.QueueDepth)
+	to.Defer = given.Defer
+	to.BackfillInterval = cmp.Or(int64(given.BfInterval), to.BackfillInterval)
+	to.Window = cmp.Or(int64(given.BfWindow), to.Window)
+	to.Resolution = cmp.Or(int64(given.BfResolution), to.Resolution)
+	to.MaxJobTest = cmp.Or(given.BfMaxJobTest, to.MaxJobTest)
+	to.MaxJobUser = given.BfMaxJobUser
+	to.MaxJobPartition = given.BfMaxJobPart
+	to.MaxJobStart = given.BfMaxJobStart
+	to.MaxSwitchWait = int64(file.Or(given.MaxSwitchWait, file.Duration(to.MaxSwitchWait)))
+}
+
+func (s *siteResolver) priority() {
+	given, to := &s.given.Priority, &s.site.Priority
+	to.Age = int64(given.WeightAge)
+	to.Assoc = int64(given.WeightAssoc)
+	to.FairShare = int64(given.WeightFairShare)
+	to.JobSize = int64(given.WeightJobSize)
+	to.Partition = int64(given.WeightPartition)
+	to.QOS = int64(given.WeightQOS)
+	to.TRES = slurmsite.Weights(given.WeightTRES)
+	to.FavorSmall = given.FavorSmall
+	to.MaxTRES = given.MaxTRES
+	to.MaxAge = cmp.Or(int64(given.MaxAge), to.MaxAge)
+	to.HalfLife = int64(file.Or(given.DecayHalfLife, file.Duration(to.HalfLife)))
+	to.Period = cmp.Or(int64(given.CalcPeriod), to.Period)
+	if to.Period < 1e9 {
+		s.report.Fail(decode.At("slurm", "priority", "calcPeriod"), "%s: expected at least 1s", given.CalcPeriod)
+	}
+	to.Offset = ((int64(given.CalcOffset)-s.shift)%to.Period + to.Period) % to.Period
+}
+
+func (s *siteResolver) preemption() {
+	p, given, to := decode.At("slurm", "preemption"), &s.given.Preemption, &s.site.Preemption
+	to.Type = stage.Enum(s.report, p.To("type"), given.Type, []string{"none", "qos", "partition_prio"},
+		slurmsite.PreemptNone, slurmsite.PreemptByQOS, slurmsite.PreemptByPartition)
+	to.Mode = stage.Enum(s.report, p.To("mode"), given.Mode, []string{"requeue", "cancel", "off"},
+		slurmsite.ModeRequeue, slurmsite.ModeCancel, slurmsite.ModeOff)
+	to.ExemptTime = int64(given.ExemptTime)
+	to.RequeueDelay = int64(file.Or(given.RequeueDelay, file.Duration(to.RequeueDelay)))
+	to.JobRequeue = file.Or(given.JobRequeue, to.JobRequeue)
+	to.YoungestFirst = given.YoungestFirst
+}
+
+// preemptMode resolves the mode of a partition or QOS, which is by default the cluster's.
+func (s *siteResolver) preemptMode(p decode.Path, given string) slurmsite.PreemptMode {
+	return stage.Enum(s.report, p.To("preemptMode"), given, []string{"cluster", "requeue", "cancel", "off"},
+		s.site.Preemption.Mode, slurmsite.ModeRequeue, slurmsite.ModeCancel, slurmsite.ModeOff)
+}
+
+func (s *siteResolver) topology() {
+	p, given, to := decode.At("slurm", "topology"), &s.given.Topology, &s.site.Topology
+	to.Plugin = stage.Enum(s.report, p.To("plugin"), given.Plugin, []string{"none", "tree", "block"},
+		slurmsite.Flat, slurmsite.Tree, slurmsite.Block)
+	if to.Plugin != slurmsite.Flat && s.cluster.HostLevel() == 0 {
+		s.report.Fail(p.To("plugin"), "%s: the cluster has no level above the host: add switches or blocks to it, or use none", given.Plugin)
+	}
+	if given.Within == "" {
+		return
+	}
+	s.cluster.CheckLevel(p.To("within"), given.Within, s.report)
+	if to.Plugin != slurmsite.Flat {
+		to.Within = s.cluster.Level(given.Within)
+	}
+}
+
+func (s *siteResolver) partitions() {
+	covered := make([]bool, len(s.cluster.Nodes))
+	names := map[string]bool{}
+	hasDefault := false
+	for i := range s.given.Partitions {
+		p, given := decode.At("slurm", "partitions", i), &s.given.Partitions[i]
+		s.checkUnique(p, "partition", given.Name, names)
+		if given.Default && hasDefault {
+			s.report.Fail(p.To("default"), "an earlier partition is the default: expected only one")
+		}
+		hasDefault = hasDefault || given.Default
+		partition := s.partition(p, given)
+		for _, node := range partition.Nodes {
+			covered[node] = true
+		}
+		s.site.Partitions = append(s.site.Partitions, partition)
+	}
+	if len(s.site.Partitions) == 0 {
+		return
+	}
+	if !hasDefault {
+		s.site.Partitions[0].Default = true
+	}
+	var unused []string
+	for node := range covered {
+		if !covered[node] {
+			unused = append(unused, s.cluster.Nodes[node].Name)
+		}
+	}
+	if unused != nil {
+		s.report.Warn("nodes-in-no-partition", "the policy slurm leaves nodes idle that are in no partition: %s", text.Few(unused, 5))
+	}
+}
+
+func (s *siteResolver) partition(p decode.Path, given *file.SlurmPartition) slurmsite.Partition {
+	if strings.Contains(given.Name, ",") {
+		s.report.Fail(p.To("name"), "%s: expected a name without a comma", decode.Quote(given.Name))
+	}
+	return slurmsite.Partition{
+		Name:    given.Name,
+		Nodes:   s.nodes(p, given.Nodes, withCopies),
+		Default: given.Default,
+		Down:    given.Down,
+
+		Tier:      int64(file.Or(given.PriorityTier, 1)),
+		JobFactor: int64(file.Or(given.PriorityJobFactor, 1)),
+		QOS:       s.qosIndex(p.To("qos"), given.QOS),
+
+		DefaultTime: int64(cmp.Or(given.DefaultTime, given.MaxTime)),
+		MaxTime:     int64(given.MaxTime),
+		MinNodes:    given.MinNodes,
+		MaxNodes:    given.MaxNodes,
+
+		AllowAccounts: given.AllowAccounts,
+		DenyAccounts:  given.DenyAccounts,
+		AllowQOS:      given.AllowQOS,
+		DenyQOS:       given.DenyQOS,
+
+		PreemptMode: s.preemptMode(p, given.PreemptMode),
+		GraceTime:   int64(given.GraceTime),
+		Billing:     slurmsite.Weights(given.BillingWeights),
+	}
+}
+
+func (s *siteResolver) checkUnique(p decode.Path, kind, name string, seen map[string]bool) {
+	if seen[name] {
+		s.report.Fail(p.To("name"), "%s is the name of another %s too", decode.Quote(name), kind)
+	}
+	seen[name] = true
+}
+
+func (s *siteResolver) reservations() {
+	for i, given := range s.given.Reservations {
+		p := decode.At("slurm", "reservations", i)
+		s.checkPeriod(p, given.Start, given.End)
+		r := slurmsite.Reservation{Name: given.Name, Nodes: s.nodes(p, given.Nodes, withoutCopies)}
+		r.Start = max(0, int64(given.Start)-s.shift)
+		r.End = max(0, int64(given.End)-s.shift)
+		s.site.Reservations = append(s.site.Reservations, r)
+	}
+	slices.SortStableFunc(s.site.Reservations, func(a, b slurmsite.Reservation) int { return cmp.Compare(a.Start, b.Start) })
+}
+
+func (s *siteResolver) checkPeriod(p decode.Path, start, end file.Duration) {
+	if end != 0 && end <= start {
+		s.report.Fail(p.To("end"), "%s: expected a time after start, %s", end, start)
+	}
+}
+
+func (s *siteResolver) nodeWeights() {
+	if len(s.given.NodeWeights) == 0 {
+		return
+	}
+	s.site.NodeWeights = slices.Repeat([]int64{1}, len(s.cluster.Nodes))
+	for i, given := range s.given.NodeWeights {
+		for _, node := range s.nodes(decode.At("slurm", "nodeWeights", i), given.Nodes, withCopies) {
+			s.site.NodeWeights[node] = int64(given.Weight)
+		}
+	}
+}

@@ -1,0 +1,183 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"math/bits"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// maxDemand bounds a factor of demand. Copies of one log say little about so much more.
+const maxDemand = 100
+
+// scaleDemand returns the sorted jobs with their copies. A factor of 2.5 gives layer 0, which is the
+// original, all of layer 1 and half of layer 2. Each layer is rotated within the period by its own
+// shift, because a copy that arrives with its original would compete with it every time.
+func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblist.List {
+	if !scale.ChangesDemand() {
+		return jobs
+	}
+	layers, ok := demandLayers(jobs, scale, r)
+	if !ok {
+		return jobs
+	}
+	// Copies that were rotated into an almost empty stretch would compete with nothing.
+	submitted := demand.MainArrivalsOf(jobs)
+	rot := newRotation(submitted, layers)
+	draws := evenDraws(jobs)
+	out := &joblist.List{}
+	var workBefore, workAfter float64
+	for i, j := range jobs.All() {
+		work := demand.ArrivingWork(j)
+		workBefore += work
+		// Layer k has the job if k + draw < factor, so a larger factor only adds jobs.
+		for layer := 0; float64(layer)+draws[i] < scale.DemandOf(j.Tenant); layer++ {
+			out.Append(rot.copyOf(j, layer))
+			workAfter += work
+		}
+		if !withinLimit(decode.At("scale"), limits.Jobs, int64(out.Len()), r) {
+			return jobs
+		}
+	}
+	if out.Len() == 0 {
+		r.Fail(decode.At("scale"), "none of the %s is left: expected a larger demand", text.Count(jobs.Len(), "job"))
+		return jobs
+	}
+	limitPods(out, r)
+	r.Assume("scaled-demand", "the scaled demand is %s with %.2f times the GPU-hours%s", text.Count(out.Len(), "job"), workAfter/max(1, workBefore), rot.describe())
+	if layers > 1 && submitted != demand.ArrivalsOf(jobs) {
+		r.Assume("rotation-period", "most jobs are submitted from %s to %s, so copies rotate within that time; the others arrive with their originals",
+			file.Duration(submitted.First/1e9*1e9), file.Duration(submitted.Last/1e9*1e9))
+	}
+	if layers > 2 {
+		r.Warn("demand-more-than-doubled", "demand is more than doubled: copies of the same jobs are a weak guide to so much growth")
+	}
+	out.Sort()
+	return out
+}
+
+// demandLayers checks the factors, and returns the largest, rounded up.
+func demandLayers(jobs *joblist.List, scale *file.Scale, r *stage.Report) (layers int, ok bool) {
+	before := r.Errors.Len()
+	tenants := map[string]bool{}
+	for i := range jobs.Len() {
+		tenants[jobs.Template(i).Tenant] = true
+	}
+	delete(tenants, "")
+	check := func(p decode.Path, factor float64) {
+		if !(factor >= 0 && factor <= maxDemand) {
+			r.Fail(p, "%v: expected a factor from 0 to %d", factor, maxDemand)
+			return
+		}
+		layers = max(layers, int(math.Ceil(factor)))
+	}
+	check(decode.At("scale", "demand"), cmp.Or(scale.Demand, 1))
+	known := slices.Sorted(maps.Keys(tenants))
+	for _, tenant := range slices.Sorted(maps.Keys(scale.TenantDemand)) {
+		p := decode.At("scale", "tenantDemand", tenant)
+		if !tenants[tenant] {
+			r.Fail(p, "no job has the tenant %s%s: the tenants are %s", decode.Quote(tenant), text.Hint(tenant, known), cmp.Or(text.Few(known, 8), "none"))
+		}
+		check(p, scale.TenantDemand[tenant])
+	}
+	return layers, r.Errors.Len() == before
+}
+
+// evenDraws gives each job a number in [0, 1) that does not depend on its submission. Among the jobs of
+// a tenant in order of work, the numbers step by the golden ratio, so that those below f are about the
+// share f of the large jobs as well as of the small. Independent draws would miss the intended work
+// widely, since a few jobs hold most of it.
+func evenDraws(jobs *joblist.List) []float64 {
+	type key struct {
+		tenant string
+		work   float64
+		hash   uint64
+		job    int
+	}
+	keys := make([]key, jobs.Len())
+	for i, j := range jobs.All() {
+		keys[i] = key{j.Tenant, float64(j.TotalGPUs()) * float64(j.Work()), rng.Hash(0, rng.Resample, j.StableID(), 0), i}
+	}
+	slices.SortFunc(keys, func(a, b key) int {
+		return cmp.Or(cmp.Compare(a.tenant, b.tenant), cmp.Compare(b.work, a.work), cmp.Compare(a.hash, b.hash), cmp.Compare(a.job, b.job))
+	})
+	const golden, half = 0x9e3779b97f4a7c15, 1 << 63
+	draws := make([]float64, len(keys))
+	for rank, k := range keys {
+		draws[k.job] = rng.Uniform(half + uint64(rank)*golden)
+	}
+	return draws
+}
+
+// A rotation moves the submissions of each layer later, and wraps them around at the end of the period.
+type rotation struct {
+	first, period int64
+	shifts        []int64 // by layer; all 0 if the period is too short
+	unit          string  // of which the shifts are multiples
+}
+
+// rotationUnits are tried in order. Whole weeks keep the weekly rhythm of a log, and days the daily one.
+var rotationUnits = []struct {
+	name  string
+	nanos int64
+}{{"weeks", demand.Week}, {"days", demand.Day}, {"hours", int64(time.Hour)}, {"minutes", int64(time.Minute)}, {"seconds", int64(time.Second)}}
+
+func newRotation(a demand.Arrivals, layers int) *rotation {
+	rot := &rotation{first: a.First, period: min(a.Period(), a.SpanIn(demand.Week)), shifts: make([]int64, max(1, layers))}
+	for _, unit := range rotationUnits {
+		units := rot.period / unit.nanos
+		if units < int64(max(2, layers)) {
+			continue
+		}
+		rot.unit = unit.name
+		for layer := 1; layer < layers; layer++ {
+			// 1/2, 1/4, 3/4, 1/8 of the period and so on: a further layer moves none of the earlier ones.
+			n, _ := bits.Mul64(bits.Reverse64(uint64(layer)), uint64(units))
+			for slices.Contains(rot.shifts[:layer], int64(n)*unit.nanos) {
+				n = (n + 1) % uint64(units)
+			}
+			rot.shifts[layer] = int64(n) * unit.nanos
+		}
+		break
+	}
+	return rot
+}
+
+// copyOf returns a job as it is in a layer.
+func (rot *rotation) copyOf(j *workloads.Job, layer int) *workloads.Job {
+	if layer == 0 {
+		return j
+	}
+	submit := j.Submit
+	inPeriod := j.Submit >= rot.first && j.Submit-rot.first < rot.period
+	if demand.Arrives(j) && inPeriod {
+		submit = rot.first + (j.Submit-rot.first+rot.shifts[layer])%rot.period
+	}
+	return movedCopy(j, fmt.Sprintf("%s~%d", j.ID, layer+1), submit)
+}
+
+// describe continues the assumption about the scaled demand.
+func (rot *rotation) describe() string {
+	switch {
+	case len(rot.shifts) == 1:
+		return ""
+	case rot.unit == "":
+		return "; the copies arrive with their originals, since all jobs are submitted at once"
+	case rot.unit == "weeks":
+		return "; the copies are rotated by whole weeks"
+	}
+	return "; the copies are rotated by " + rot.unit + ", since the log is too short for whole weeks"
+}

@@ -1,0 +1,176 @@
+package workload
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/topology/fabric"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// assignModels draws a model from workload.models for each job that has none.
+func assignModels(jobs *joblist.List, m *file.Models, seed uint64, fitter *modelFitter, r *stage.Report) {
+	if m == nil {
+		return
+	}
+	p := decode.At("workload", "models")
+	kind, ok := r.OneOf(p, []string{"mix", "byGPUs"}, m.Mix != "", m.ByGPUs != nil)
+	if !ok {
+		return
+	}
+	before := r.Errors.Len()
+	choices := modelChoices(p.To(kind), m, fitter, r)
+	if r.Errors.Len() > before {
+		return
+	}
+	n := 0
+	jobs.Transform(func(part []workloads.Job) bool {
+		n += workloads.AssignModels(part, seed, choices)
+		return true
+	})
+	if n > 0 {
+		r.Caveat("drawn-models", "models of %d jobs are drawn at random by job size", n)
+	}
+}
+
+func modelChoices(p decode.Path, m *file.Models, fitter *modelFitter, r *stage.Report) []workloads.ModelChoice {
+	if m.Mix != "" {
+		choices, ok := workloads.MixModels(m.Mix)
+		if !ok {
+			r.Fail(p, "%s: expected one of %s%s", decode.Quote(m.Mix), strings.Join(workloads.Mixes(), ", "), text.Hint(m.Mix, workloads.Mixes()))
+		}
+		return choices
+	}
+	if len(m.ByGPUs) == 0 {
+		r.Fail(p, "the list is empty: expected at least one")
+	}
+	var choices []workloads.ModelChoice
+	for i, c := range m.ByGPUs {
+		at := p.To(i)
+		if last := len(choices) - 1; c.UpTo == 0 && i+1 < len(m.ByGPUs) {
+			r.Fail(at.To("upTo"), "missing: only the last entry is for any number of GPUs")
+		} else if last >= 0 && c.UpTo != 0 && c.UpTo <= choices[last].MaxGPUs {
+			r.Fail(at.To("upTo"), "%d: expected more than the %d of the entry before", c.UpTo, choices[last].MaxGPUs)
+		}
+		choice := workloads.ModelChoice{MaxGPUs: c.UpTo}
+		for k := range c.Of {
+			choice.Models = append(choice.Models, fitter.resolveModel(at.To("of", k), &c.Of[k], r))
+		}
+		choices = append(choices, choice)
+	}
+	return choices
+}
+
+// onGPUs adjusts the compute time of each job's model to the cluster's GPU type, or to its
+// measured share of communication.
+func (fitter *modelFitter) onGPUs(jobs *joblist.List, r *stage.Report) {
+	for _, j := range jobs.DistinctTemplates() {
+		fitter.onGPU(j, r)
+		fitter.fitCommunication(j)
+	}
+}
+
+// modelFitter fits training models to the cluster's GPUs and to the fabric. Jobs with equal models share the
+// result.
+type modelFitter struct {
+	declared          *topology.Cluster
+	fabric, reference *fabric.Fabric // as in sim.Config
+
+	gpus        []int64           // milli-GPU by model; nil until needed
+	plans       *training.Planner // nil until needed
+	models      map[modelOn]*workloads.ModelProfile
+	shareModels map[*workloads.ModelProfile]shareModel
+}
+
+func newModelFitter(on Platform) *modelFitter {
+	return &modelFitter{declared: on.Cluster.Declared, fabric: on.Fabric, reference: on.Reference,
+		models: map[modelOn]*workloads.ModelProfile{}, shareModels: map[*workloads.ModelProfile]shareModel{}}
+}
+
+type modelOn struct {
+	model *workloads.ModelProfile
+	gpu   string
+}
+
+func (fitter *modelFitter) onGPU(j *workloads.Job, r *stage.Report) {
+	if j.Model == nil || j.Model.GPU == "" {
+		return
+	}
+	key := modelOn{j.Model, fitter.gpuOf(j)}
+	if _, known := fitter.models[key]; !known {
+
+		on, scaled := j.Model.On(key.gpu)
+		fitter.models[key] = on
+		fitter.models[modelOn{on, key.gpu}] = on
+		if scaled && fitter.fabric != nil {
+			r.Assume("scaled-compute", "compute times from other GPU types are scaled by peak FLOP/s")
+		}
+	}
+	j.Model = fitter.models[key]
+}
+
+// gpuOf returns the cluster's most common GPU model among those that a job accepts.
+func (fitter *modelFitter) gpuOf(j *workloads.Job) string {
+	if fitter.gpus == nil {
+		fitter.gpus = make([]int64, len(fitter.declared.Models))
+		for i := range fitter.declared.Nodes {
+			if n := &fitter.declared.Nodes[i]; n.Model >= 0 {
+				fitter.gpus[n.Model] += n.Allocatable[topology.GPU]
+			}
+		}
+	}
+	accepts := func(string) bool { return true }
+	for i := range j.PodSets {
+		if s := &j.PodSets[i]; len(s.Models) > 0 && s.Request[topology.GPU] > 0 {
+			accepts = func(name string) bool { return slices.Contains(s.Models, name) }
+		}
+	}
+	best, most := "", int64(0)
+	for i, name := range fitter.declared.Models {
+		if accepts(name) && fitter.gpus[i] > most {
+			best, most = name, fitter.gpus[i]
+		}
+	}
+	return best
+}
+
+// checkReplicas warns about jobs smaller than one model replica. That is rarely
+// intended.
+func checkReplicas(jobs *joblist.List, r *stage.Report) {
+	first, count := -1, 0
+	for i, j := range jobs.All() {
+		noteDegrees(j, r)
+		if m := j.Model; m != nil && m.Parts() > j.TotalGPUs()/topology.Milli && m.Parts() > 1 {
+			if count++; first < 0 {
+				first = i
+			}
+		}
+	}
+	if count > 0 {
+		j := jobs.Job(first)
+		r.Warn("jobs-below-one-replica", "%d jobs have fewer GPUs than one copy of their model: the first is %s, %s on %d of %d GPUs",
+			count, j.ID, j.Model.Name, j.TotalGPUs()/topology.Milli, j.Model.Parts())
+	}
+}
+
+// noteDegrees states where a job's traffic is not what its degrees of parallelism suggest.
+func noteDegrees(j *workloads.Job, r *stage.Report) {
+	switch m := j.Model; {
+	case m == nil:
+	case j.TotalGPUs() == 0:
+		r.Assume("cpu-jobs-skip-fabric", "jobs without GPUs do not use the fabric, whatever their model")
+	case m.Layout != nil:
+		if _, exact := training.DegreesOf(m, max(1, j.TotalGPUs()/topology.Milli)); !exact {
+			r.Assume("lowered-degrees", "degrees of parallelism are lowered where they do not divide a job's GPUs")
+		}
+	case m.Parts() > 1:
+		r.Caveat("no-traffic-within-replica", "models without layers and hidden send no tensor or pipeline traffic")
+	}
+}

@@ -1,0 +1,126 @@
+package workload
+
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// maxPerGPU bounds per-GPU requests so that no product overflows.
+const maxPerGPU = 1 << 40
+
+// podSplit describes how a GPU total is divided into pods.
+type podSplit struct {
+	size      int64              // GPUs of a pod
+	pods      int32              // pods per job; 0 derives them from the job's total
+	perGPU    topology.Resources // requests per GPU
+	defaulted bool               // perGPU includes a default
+}
+
+// podSplitOf returns the split for trace jobs: by node size, unless workload.gang overrides it.
+func podSplitOf(gang *file.Gang, cluster *clusters.Cluster, r *stage.Report) podSplit {
+	c := podSplit{size: cluster.NodeGPUs, perGPU: workloads.PerGPU(), defaulted: true}
+	if gang == nil {
+		return c
+	}
+	if gang.Pods != 0 && gang.GPUsPerPod == 0 {
+		r.Fail(decode.At("workload", "gang"), "gpusPerPod is missing: expected it beside pods")
+	}
+	if gang.CPUPerGPU > maxPerGPU || gang.MemoryPerGPU > maxPerGPU {
+		r.Fail(decode.At("workload", "gang"), "cpuPerGPU or memoryPerGPU is too large")
+		return c
+	}
+	c.size, c.pods = cmp.Or(int64(gang.GPUsPerPod), c.size), gang.Pods
+	c.perGPU[topology.CPU] = cmp.Or(int64(gang.CPUPerGPU), c.perGPU[topology.CPU])
+	c.perGPU[topology.Memory] = cmp.Or(int64(gang.MemoryPerGPU), c.perGPU[topology.Memory])
+	c.defaulted = gang.CPUPerGPU == 0 || gang.MemoryPerGPU == 0
+	return c
+}
+
+// shapeJobs builds PodSets for jobs that have only a GPU total. It returns the size of their pods, or 0 if there are none.
+func shapeJobs(jobs *joblist.List, gang *file.Gang, cluster *clusters.Cluster, r *stage.Report) (podGPUs int64) {
+	c, shaped := podSplitOf(gang, cluster, r), 0
+	shapes := map[int32][]workloads.PodSet{} // jobs of one size share their PodSets
+	for _, j := range jobs.DistinctTemplates() {
+		if j.PodSets != nil {
+			continue
+		}
+		if c.pods != 0 {
+			j.GPUs = int32(min(int64(c.pods)*c.size, workloads.MaxGPUs+1))
+		}
+		gpus := j.GPUs
+		if shapes[gpus] == nil {
+			shapes[gpus] = workloads.Shape(gpus, c.size, c.perGPU)
+		}
+		j.PodSets = shapes[gpus]
+		shaped++
+	}
+	switch {
+	case shaped > 0:
+		r.Assume("shapes-from-totals", "job shapes from GPU totals: pods of %d", c.size)
+		podGPUs = c.size
+		if c.defaulted {
+			assumePods(cluster, r)
+		}
+	case gang != nil && jobs.Len() > 0:
+		r.Remark("unused-gang", "workload.gang changes nothing: every job in the trace has a shape")
+	}
+	return podGPUs
+}
+
+// fillPods sets default CPU and memory requests where the trace gives none.
+func fillPods(jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) {
+	for _, j := range jobs.DistinctTemplates() {
+		for k := range j.PodSets {
+			request := &j.PodSets[k].Request
+			usual := defaultRequests(request[topology.GPU])
+			for _, resource := range []topology.Resource{topology.CPU, topology.Memory} {
+				if request[resource] == 0 && !j.PodSets[k].None[resource] {
+					request[resource] = usual[resource]
+					assumePods(cluster, r)
+				}
+			}
+		}
+	}
+}
+
+// defaultRequests returns the default requests of a pod with the given milli-GPUs.
+func defaultRequests(gpus int64) topology.Resources {
+	if gpus <= 0 {
+		return topology.Resources{topology.CPU: workloads.CPUPodCPU, topology.Memory: workloads.CPUPodMemory}
+	}
+	gpus = min(gpus, workloads.MaxGPUs*topology.Milli)
+	whole, part := gpus/topology.Milli, gpus%topology.Milli
+	per := workloads.PerGPU()
+	return topology.Resources{
+		topology.GPU:    gpus,
+		topology.CPU:    per[topology.CPU]*whole + per[topology.CPU]*part/topology.Milli,
+		topology.Memory: per[topology.Memory]*whole + per[topology.Memory]*part/topology.Milli,
+	}
+}
+
+// assumePods records the default requests as an assumption, and warns if nodes offer less.
+func assumePods(cluster *clusters.Cluster, r *stage.Report) {
+	if r.Assumptions.Has(notice.DefaultRequests) {
+		return
+	}
+	r.Assume(notice.DefaultRequests, "pods without CPU or memory: %d CPU and %d GiB per GPU, %d CPU and %d GiB without GPUs",
+		workloads.PodCPUPerGPU/topology.Milli, workloads.PodMemoryPerGPU/topology.GiB,
+		workloads.CPUPodCPU/topology.Milli, workloads.CPUPodMemory/topology.GiB)
+	for i := range cluster.Declared.Nodes {
+		have := &cluster.Declared.Nodes[i].Allocatable
+		need := defaultRequests(have[topology.GPU])
+		if have[topology.GPU] > 0 && (have[topology.CPU] < need[topology.CPU] || have[topology.Memory] < need[topology.Memory]) {
+			r.Warn("nodes-below-default-requests", "node %s offers less CPU or memory per GPU than pods request by default: it cannot use all its GPUs unless pods set their requests",
+				cluster.Declared.Nodes[i].Name)
+			return
+		}
+	}
+}

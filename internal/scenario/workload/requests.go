@@ -1,0 +1,261 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// requestResolver derives from each pod's requests what it takes of a node and of quota.
+type requestResolver struct {
+	declared    *topology.Cluster
+	queues      quotas.Queues
+	imported    bool
+	gpuResource string
+	config      file.Resources
+
+	offered   map[string]bool
+	shares    map[string][]int64 // distinct, by GPU resource
+	reachable map[string][]int64 // cache of sharesInReach
+	ignored   map[string]bool    // resources
+	ambiguous []string           // jobs
+}
+
+func resolveRequests(jobs *joblist.List, given *file.Resources, queues quotas.Queues, imported bool, cluster *clusters.Cluster, r *stage.Report) {
+	x := &requestResolver{declared: cluster.Declared, queues: queues, imported: imported,
+		gpuResource: given.GPUResource(), config: file.Or(given, file.Resources{}),
+		offered: map[string]bool{},
+		shares:  map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
+	for i := range cluster.Declared.Nodes {
+		n := &cluster.Declared.Nodes[i]
+		for name, amount := range n.Extended {
+			x.offered[name] = true
+			if s := n.GPUShares[name]; s > 0 && amount > 0 && !slices.Contains(x.shares[name], s) {
+				x.shares[name] = append(x.shares[name], s)
+			}
+		}
+	}
+	every := len(x.shares) > 0 || len(x.config.Transformations) > 0
+	needed := func(j *workloads.Job) bool {
+		return every || j.Queue == OutsideKueue || slices.ContainsFunc(j.PodSets, needsResolving)
+	}
+	if !someTemplate(jobs, needed) {
+		return
+	}
+	for _, j := range jobs.Edit() {
+		if !needed(j) {
+			continue
+		}
+		j.PodSets = slices.Clone(j.PodSets) // copies of a listed job share them
+		for k := range j.PodSets {
+			x.resolveSet(j, &j.PodSets[k])
+		}
+		if err := workloads.Validate(j); err != nil {
+			r.Fail(decode.At("workload"), "job %q: %v", j.ID, err)
+			return
+		}
+	}
+	if len(x.ignored) > 0 {
+		r.Assumptions.Add(notice.KindNotModelled.Note("unlimited-resource", "the supply of %s: no node lists it under resources, so only quota limits it",
+			text.Few(slices.Sorted(maps.Keys(x.ignored)), stage.MaxListed)))
+	}
+	if ids := slices.Compact(x.ambiguous); len(ids) > 0 {
+		r.Assumptions.Add(notice.KindNotModelled.Note("ambiguous-gpu-share", "the size of a GPU for %s that may use both whole and shared ones (%s): "+
+			"a pod with one counts as the smallest, and a pod with several as the largest", text.Count(len(ids), "job"), text.Few(ids, stage.MaxListed)))
+	}
+}
+
+func needsResolving(s workloads.PodSet) bool {
+	return s.Extended != nil || s.QuotaCPU != nil || s.QuotaMemory != nil
+}
+
+func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
+	gpus, named := x.splitGPUs(s)
+	s.Request[topology.GPU] = gpus
+	booked := s.Request
+	booked[topology.CPU] = file.Or(s.QuotaCPU, booked[topology.CPU])
+	booked[topology.Memory] = file.Or(s.QuotaMemory, booked[topology.Memory])
+	charge := x.chargeOf(booked, named)
+	if j.Queue == OutsideKueue {
+		charge = workloads.Charge{}
+	}
+	s.Extended = named
+	var physical int64
+	take := func(name string, milli int64) {
+		share := x.shareOf(j, s, name, milli)
+		physical, s.Sliced = physical+milli*share/topology.Milli, s.Sliced || share < topology.Milli
+	}
+	for _, name := range slices.Sorted(maps.Keys(named)) {
+		switch {
+		case slices.Contains(x.config.QuotaOnly, name), name == "ephemeral-storage" && !x.offered[name]:
+			delete(named, name)
+		case x.shares[name] != nil || clusters.IsWholeGPU(name):
+			take(name, min(named[name], workloads.MaxGPUs)*topology.Milli)
+		case !x.offered[name] && !x.imported:
+			x.ignored[name] = true
+			delete(named, name)
+		}
+	}
+	if gpus > 0 {
+		if take(x.gpuResource, gpus); len(x.shares) > 0 {
+			named[x.gpuResource] = gpus
+		}
+	}
+	if s.Request[topology.GPU] = physical; len(named) == 0 {
+		s.Extended = nil
+	}
+	if charge.Request != s.Request || !maps.Equal(charge.Extended, s.Extended) {
+		s.Charge = &charge
+	}
+}
+
+// splitGPUs returns a pod's thousandths of the default GPU resource, and its other requests. Its
+// GPU total includes those that it requests by name. A cluster that names no vendor serves all.
+func (x *requestResolver) splitGPUs(s *workloads.PodSet) (gpus int64, named map[string]int64) {
+	unnamed, named := s.Request[topology.GPU], map[string]int64{}
+	anyVendor := len(x.shares) == 0 && !x.imported
+	for name, n := range s.Extended {
+		milli := min(n, workloads.MaxGPUs+1) * topology.Milli
+		if clusters.IsWholeGPU(name) {
+			unnamed -= milli
+		}
+		if name == x.gpuResource || clusters.IsWholeGPU(name) && anyVendor {
+			gpus += milli
+		} else if n > 0 {
+			named[name] = n
+		}
+	}
+	return gpus + max(0, unnamed), named
+}
+
+// shareOf returns the thousandths of a physical GPU that one unit of a resource is to a PodSet.
+func (x *requestResolver) shareOf(j *workloads.Job, s *workloads.PodSet, name string, milli int64) int64 {
+	shares := x.shares[name]
+	if len(shares) > 1 {
+		shares = x.sharesInReach(j, s, name)
+	}
+	switch len(shares) {
+	case 0:
+		return topology.Milli
+	case 1:
+		return shares[0]
+	}
+	if x.ambiguous = append(x.ambiguous, j.ID); milli > topology.Milli {
+		return slices.Max(shares)
+	}
+	return slices.Min(shares)
+}
+
+// sharesInReach returns the distinct shares of a resource on the nodes that a PodSet can get.
+func (x *requestResolver) sharesInReach(j *workloads.Job, s *workloads.PodSet, name string) []int64 {
+	key := fmt.Sprintln(name, j.Queue, s.Node, s.Models, s.NodeSelector, s.NodeAffinity.Required, s.Tolerations)
+	shares, known := x.reachable[key]
+	if known {
+		return shares
+	}
+	for _, f := range x.flavorsFor(j.Queue, name) {
+		tolerations := slices.Concat(s.Tolerated(), f.Tolerations)
+		for i := range x.declared.Nodes {
+			n := &x.declared.Nodes[i]
+			if n.Extended[name] > 0 && !slices.Contains(shares, n.GPUShares[name]) && f.Has(n) && f.Tolerated(tolerations) &&
+				cmp.Or(s.Node, n.Name) == n.Name && (len(s.Models) == 0 || slices.Contains(s.Models, n.GPUModel)) &&
+				topology.MatchAll(s.NodeSelector, n.Labels) && s.NodeAffinity.Allows(n.Labels) &&
+				topology.Untolerated(n.Taints, tolerations) == nil {
+				shares = append(shares, n.GPUShares[name])
+			}
+		}
+	}
+	x.reachable[key] = shares
+	return shares
+}
+
+// flavorsFor returns the flavors in which a queue has quota for a GPU resource, or else one that
+// has every node.
+func (x *requestResolver) flavorsFor(queue, name string) (flavors []topology.Flavor) {
+	c := &x.queues
+	for _, l := range c.Locals {
+		if l.Name == queue {
+			queue = l.ClusterQueue
+		}
+	}
+	for i := range c.Queues {
+		for _, g := range c.Queues[i].Groups {
+			covers := g.CoversExtended(name) || g.Covers[topology.GPU] && name == x.gpuResource
+			for _, f := range g.Flavors {
+				if covers && c.Queues[i].Name == queue && len(c.Flavors) > 0 {
+					flavors = append(flavors, c.Flavors[f.Flavor])
+				}
+			}
+		}
+	}
+	return file.FirstNonNil(flavors, []topology.Flavor{{}})
+}
+
+// chargeOf applies excludeResourcePrefixes and then the transformations, as Kueue does.
+func (x *requestResolver) chargeOf(request topology.Resources, named map[string]int64) workloads.Charge {
+	in := workloads.Charge{Request: request, Extended: maps.Clone(named)}
+	maps.DeleteFunc(in.Extended, func(name string, _ int64) bool { return excludes(&x.config, name) })
+	out := workloads.Charge{Request: request, Extended: maps.Clone(in.Extended)}
+	for _, t := range x.config.Transformations {
+		n := x.units(&in, t.Input)
+		if n == 0 || excludes(&x.config, t.Input) {
+			continue
+		}
+		if t.Strategy == "Replace" {
+			x.add(&out, t.Input, -n)
+		}
+		n *= cmp.Or(x.units(&in, t.MultiplyBy), 1)
+		for name, each := range t.Outputs {
+			x.add(&out, name, n*float64(each)/topology.Milli)
+		}
+	}
+	maps.DeleteFunc(out.Extended, func(_ string, n int64) bool { return n == 0 })
+	return out
+}
+
+// builtIn returns the index of a resource in topology.Resources, or -1, and its steps per unit.
+func (x *requestResolver) builtIn(name string) (index int, scale float64) {
+	index = slices.Index([]string{x.gpuResource, "cpu", "memory"}, name)
+	if index == int(topology.GPU) || index == int(topology.CPU) {
+		return index, topology.Milli
+	}
+	return index, 1
+}
+
+func (x *requestResolver) units(c *workloads.Charge, name string) float64 {
+	if i, scale := x.builtIn(name); i >= 0 {
+		return float64(c.Request[i]) / scale
+	}
+	return float64(c.Extended[name])
+}
+
+// add rounds up, as Kubernetes quantities do, but not for the error of a floating-point product.
+func (x *requestResolver) add(c *workloads.Charge, name string, units float64) {
+	i, scale := x.builtIn(name)
+	n := int64(math.Ceil(min(float64(units*scale), 1<<53) - 1e-6))
+	if i >= 0 {
+		c.Request[i] += n
+	} else {
+		c.Extended[name] += n
+	}
+}
+
+func excludes(c *file.Resources, name string) bool {
+	return slices.ContainsFunc(c.ExcludeResourcePrefixes, func(prefix string) bool {
+		return prefix != "gpu" && strings.HasPrefix(name, prefix)
+	})
+}

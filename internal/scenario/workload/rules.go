@@ -1,0 +1,87 @@
+package workload
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+func selects(s *file.JobSelector, j *workloads.Job) bool {
+	gpus := j.TotalGPUs()
+	switch {
+	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != cmp.Or(j.Queue, j.RecordedQueue):
+		return false
+	case s.User != "" && s.User != j.User, s.Account != "" && s.Account != j.Account, s.QOS != "" && s.QOS != j.QOS:
+		return false
+	case s.Partition != "" && !j.InPartition(s.Partition):
+		return false
+	case s.MaxGPUs != 0 && gpus > int64(s.MaxGPUs)*topology.Milli:
+		return false
+	}
+	return gpus >= int64(s.MinGPUs)*topology.Milli
+}
+
+// applyRules adds the number of jobs that each rule selects to selected.
+func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *clusters.Cluster, failures *sim.Failures, fitter *modelFitter, r *stage.Report) {
+	for i := range rules {
+		rule, p := &rules[i], decode.At("workload", "rules", i, "set")
+		set := &rule.Set
+		if *set == (file.JobChanges{}) {
+			r.Fail(p, "expected a field to change, such as priority")
+		}
+		request, model := topologyRequest(p.To("topology"), set.Topology, r), fitter.resolveModel(p.To("model"), set.Model, r)
+		setsCheckpoint := checkCheckpoint(p.To("checkpoint"), set.Checkpoint, failures, r)
+		for _, j := range jobs.Edit() {
+			if !selects(&rule.When, j) {
+				continue
+			}
+			selected[i]++
+			if set.Queue != "" {
+				j.Queue = set.Queue
+			}
+			if set.Priority != nil {
+				j.Priority, j.PodPriority = *set.Priority, nil
+			}
+			if setsCheckpoint {
+				setCheckpoint(j, set.Checkpoint, cluster, failures)
+			}
+			if set.Topology != nil {
+				j.PodSets = withTopology(j.PodSets, request)
+			}
+			if set.Model != nil {
+				j.Model = model
+			}
+			if set.RequestedTime != 0 {
+				j.RequestedTime = int64(set.RequestedTime)
+			}
+		}
+	}
+}
+
+// withTopology returns a copy, because jobs of one shape share their PodSets.
+func withTopology(sets []workloads.PodSet, request workloads.TopologyRequest) []workloads.PodSet {
+	sets = slices.Clone(sets)
+	for k := range sets {
+		if sets[k].Request[topology.GPU] > 0 {
+			sets[k].Topology = request
+		}
+	}
+	return sets
+}
+
+// checkRules refuses a rule that selects no job, which would make a what-if seem to have no effect.
+func checkRules(selected []int, r *stage.Report) {
+	for i, n := range selected {
+		if n == 0 {
+			r.Fail(decode.At("workload", "rules", i, "when"), "no job is selected: check the names and sizes with gangplan trace inspect, or remove the rule")
+		}
+	}
+}

@@ -1,0 +1,147 @@
+package workload
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// alignClocks keeps the Unix times of a trace if the scenario's own times are such too.
+// It returns the date of time 0, in a zone that may be nil for UTC.
+func alignClocks(t *loadedTrace, spec Spec, zone *time.Location, r *stage.Report) (start time.Time) {
+	w := cmp.Or(spec.Workload.Trace.Window, &file.Window{})
+	origin := file.Duration(t.Origin)
+	near := func(d file.Duration) bool { return d > origin-file.UnixTimes/2 && d < origin+file.UnixTimes }
+	given := near(w.From) || near(w.To) || near(spec.Until)
+	for i := range spec.Events {
+		given = given || near(file.Duration(spec.Events[i].At))
+	}
+	hasDates := origin >= file.UnixTimes && t.Format != "pai" // whose times are shifted by an undisclosed amount
+	if hasDates && !given {
+		start = time.Unix(0, int64(origin+w.From)).In(cmp.Or(zone, time.UTC))
+	} else if hasDates {
+		start = time.Unix(0, int64(w.From)).In(cmp.Or(zone, time.UTC))
+	}
+	if given && origin >= file.UnixTimes {
+		t.assumptions = t.assumptions.Without(notice.UnixTimes)
+		for _, j := range t.jobs.Edit() {
+			j.Submit, j.Restarts = j.Submit+t.Origin, slices.Clone(j.Restarts)
+			for k := range j.Restarts {
+				j.Restarts[k].Time += t.Origin
+			}
+		}
+	}
+	if first := file.Duration(t.jobs.Job(0).Submit); first-w.From >= file.UnixTimes {
+		r.Warnings.Add(notice.Warning("idle-for-years", "the cluster is idle for years before the first job: if the trace has Unix times, "+
+			"set workload.trace.window.from to %s", first).Weighing(notice.StopsAnswer))
+	}
+	return start
+}
+
+// Log is what a trace says beside its jobs.
+type Log struct {
+	Format  string    // as detected
+	SHA256  string    // of the file
+	Objects string    // the text of cluster.objects
+	Start   time.Time // the date of time 0; zero unless the log has dates and keeps its pace
+	Budgets []workloads.Budget
+
+	firstRuns   map[int64]int64 // as in traces.Trace
+	earlierPart int64           // ns of the log before its window that give a warm start, or 0
+}
+
+// traceJobs reads the jobs in the window of the trace, and gives them their pods.
+func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, files *stage.Files, r *stage.Report) (jobList, Log) {
+	given := spec.Workload.Trace
+	log := Log{Objects: readObjects(spec.Cluster.Objects, files, r)}
+	p := decode.At("workload", "trace")
+	jobs := &joblist.List{}
+	list := jobList{report: func(i int, field, msg string) {
+		if field = podField(field, msg); field != "" {
+			msg = field + ": " + msg
+		}
+		r.Fail(p, "job %s (row %d): %s", decode.Quote(jobs.Job(i).ID), jobs.Job(i).Row, msg)
+	}}
+	options, err := given.Options()
+	if err != nil {
+		r.Fail(p.To("timezone"), "%v", err)
+	}
+	formats := append([]string{"auto"}, traces.Formats()...)
+	format := stage.Enum(r, p.To("format"), given.Format, formats, formats...)
+	options.Objects, options.NodeGPUs = log.Objects, cluster.NodeGPUs
+	if t := loadTrace(p, given, format, options, cache, files, r); t != nil {
+		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.input.SHA256, t.Budgets, t.FirstRuns
+		log.Start = alignClocks(t, spec, options.Location, r)
+		r.Assumptions = append(r.Assumptions, t.assumptions...)
+		jobs, log.earlierPart = cutWindow(p.To("window"), given.Window, t.jobs, warm, r)
+		r.Warnings.Add(t.warnings...)
+
+		if t.Format == "kubernetes" && spec.Resources.GPUResource() != topology.GPU.String() {
+			jobs.Transform(func(part []workloads.Job) bool {
+				NameNVIDIA(part)
+				return true
+			})
+		}
+	}
+	if load := cmp.Or(spec.Scale.Load, spec.Workload.Scale.Load, 1); load != 1 {
+		log.Start = time.Time{} // the submissions leave their dates
+	}
+	list.podGPUs = shapeJobs(jobs, spec.Workload.Gang, cluster, r)
+	resolveAllocations(jobs, log.Format, cluster, r)
+	fillPods(jobs, cluster, r)
+	if !spec.Cluster.Imported { // an import has checked its history already
+		checkRecordedUse(jobs, &log, cluster, r)
+	}
+	list.jobs = jobs
+	return list, log
+}
+
+// traceError records a trace error, keeping its own position if it has one.
+func traceError(p decode.Path, err error, r *stage.Report) {
+	if e, ok := err.(*traces.Error); ok {
+		r.Errors.Add((*decode.Error)(e))
+		return
+	}
+	r.Fail(p, "%v", err)
+}
+
+// cutWindow returns the jobs in a window, which may be nil. earlierPart is as in Log.
+func cutWindow(p decode.Path, w *file.Window, jobs *joblist.List, warm bool, r *stage.Report) (kept *joblist.List, earlierPart int64) {
+	if w == nil {
+		return jobs, 0
+	}
+	from, to := int64(w.From), cmp.Or(int64(w.To), math.MaxInt64)
+	carry := stage.Enum(r, p.To("carry"), w.Carry, []string{"none", "running"}, workloads.CarryNone, workloads.CarryRunning)
+	if from >= to {
+		r.Fail(p.To("to"), "%s: expected more than from, %s", w.To, w.From)
+		return &joblist.List{}, 0
+	}
+	kept = &joblist.List{}
+	for _, j := range jobs.All() {
+		for _, inside := range workloads.Window([]workloads.Job{*j}, from, to, carry) {
+			kept.Append(&inside)
+		}
+	}
+	if kept.Sort(); kept.Len() == 0 {
+		r.Fail(p, "no job of the trace is in the window: its jobs are submitted from %s to %s",
+			file.Duration(jobs.Job(0).Submit), file.Duration(jobs.Job(jobs.Len()-1).Submit))
+	}
+	if carry == workloads.CarryRunning {
+		r.Assume("carried-jobs", "carried jobs started without waiting")
+	} else if warm {
+		earlierPart = carryEarlierPart(jobs, from, kept, r)
+		kept.Sort()
+	}
+	return kept, earlierPart
+}

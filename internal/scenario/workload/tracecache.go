@@ -1,0 +1,113 @@
+package workload
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"sync"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/traces"
+)
+
+// Traces caches traces for the scenarios of one directory, so that each file is read and hashed
+// once. It is safe for concurrent use.
+type Traces struct {
+	Stdin io.Reader // if not nil, the file called -
+
+	mu   sync.Mutex
+	read map[traceKey]*sharedTrace
+}
+
+// traceKey is the text of a file.Trace without its window, and that of cluster.objects.
+type traceKey string
+
+// loadedTrace is a trace whose sorted jobs are in a list instead of Trace.Jobs.
+type loadedTrace struct {
+	traces.Trace
+	jobs  *joblist.List
+	input file.Input
+
+	assumptions, warnings notice.List
+}
+
+// sharedTrace is a trace in the cache. Its jobs must not be changed.
+type sharedTrace struct {
+	mu sync.Mutex // held while it is read
+	// byNodeGPUs has the trace for each size of node, or under anyNodeGPUs if that changes nothing.
+	byNodeGPUs map[int64]*loadedTrace
+}
+
+const anyNodeGPUs = -1
+
+func (t *Traces) of(key traceKey) *sharedTrace {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.read == nil {
+		t.read = map[traceKey]*sharedTrace{}
+	}
+	if t.read[key] == nil {
+		t.read[key] = &sharedTrace{byNodeGPUs: map[int64]*loadedTrace{}}
+	}
+	return t.read[key]
+}
+
+// loadTrace returns a trace whose jobs may be changed, or nil.
+func loadTrace(p decode.Path, given *file.Trace, format string, options traces.Options, cache *Traces, files *stage.Files, r *stage.Report) *loadedTrace {
+	if cache == nil {
+		return readTrace(p, given, format, options, files, r)
+	}
+	key := *given
+	key.Format, key.Window = format, nil
+	s := cache.of(traceKey(fmt.Sprintf("%#v\n%s", key, options.Objects)))
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	t := cmp.Or(s.byNodeGPUs[anyNodeGPUs], s.byNodeGPUs[options.NodeGPUs])
+	if t == nil {
+		t = readTrace(p, given, format, options, files, r)
+		if t == nil {
+			return nil
+		}
+
+		if t.assumptions.Has(notice.SplitByNodeSize) {
+			s.byNodeGPUs[options.NodeGPUs] = t
+		} else {
+			s.byNodeGPUs[anyNodeGPUs] = t
+		}
+	} else {
+		files.Inputs = append(files.Inputs, t.input)
+	}
+	own := *t
+	own.jobs = own.jobs.Clone()
+	return &own
+}
+
+func readTrace(p decode.Path, given *file.Trace, format string, options traces.Options, files *stage.Files, r *stage.Report) *loadedTrace {
+	var out *loadedTrace
+	before := r.Errors.Len()
+	files.Read(p, given.File, given.SHA256, func(shown string, in io.Reader) {
+		jobs := &joblist.List{}
+		t, err := traces.Stream(in, shown, format, options, jobs.Append)
+		if err != nil {
+			traceError(p.To("file"), err, r)
+			return
+		}
+		if t.Origin != 0 {
+			for _, j := range jobs.Edit() {
+				t.Rebase(j)
+			}
+		}
+		jobs.Sort()
+		out = &loadedTrace{Trace: *t, jobs: jobs}
+		out.assumptions, out.warnings = t.TypedNotes()
+	}, r)
+	if r.Errors.Len() > before {
+		return nil
+	}
+	out.input = files.Inputs[len(files.Inputs)-1]
+	return out
+}

@@ -1,0 +1,148 @@
+package workload
+
+import (
+	"fmt"
+	"math"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
+// job at time 0.
+func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
+	if j.Cancels() && j.RecordedWait == 0 {
+		return left, false // it never ran
+	}
+	j.Restarts, j.RecordedWait, j.Conditions = nil, 0, nil
+	kept := workloads.Window([]workloads.Job{j}, at, math.MaxInt64, workloads.CarryRunning)
+	if len(kept) == 0 {
+		return left, false
+	}
+	kept[0].Carried = true
+	return kept[0], true
+}
+
+// carryEarlierPart adds to kept the jobs of a log that were running or waiting at the time from, by their
+// recorded waits. It returns the ns that the log has before that time.
+func carryEarlierPart(log *joblist.List, from int64, kept *joblist.List, r *stage.Report) int64 {
+	if log.Job(0).Submit >= from {
+		return 0
+	}
+	carried := 0
+	for _, j := range log.All() {
+		if j.Submit >= from {
+			break
+		}
+
+		started := *j
+		started.Submit += j.RecordedWait.Or(0)
+		left, ok := leftAt(started, from)
+		if !ok {
+			continue
+		}
+		if started.Submit > from {
+			left.Submit = 1 // it was waiting, so it must not take the GPUs of a job that was running
+			left.Conditions = stillHeld(j, from)
+		}
+		kept.Append(&left)
+		carried++
+	}
+
+	r.Assume("warm-start-from-log", "warm start: %s from the earlier part of the log", text.Count(carried, "job"))
+	return from - log.Job(0).Submit
+}
+
+// stillHeld returns what holds a job that has not started at a time, or nil. Without that, all the jobs
+// of a chain would compete at once.
+func stillHeld(j *workloads.Job, at int64) *workloads.Conditions {
+	c := j.Conditions
+	if c == nil {
+		return nil
+	}
+	left := &workloads.Conditions{After: c.After, AnyOf: c.AnyOf, Array: c.Array, ArrayLimit: c.ArrayLimit, Begin: max(0, j.Submit+c.Begin-at)}
+	if left.IsZero() {
+		return nil
+	}
+	return left
+}
+
+// carryEarlierCycles adds the jobs that would still run at the first submission if the workload had
+// repeated before it, and none of them had waited. The jobs must be sorted, and stay so.
+func carryEarlierCycles(jobs *joblist.List, r *stage.Report) {
+	for i := range jobs.Len() {
+		if jobs.Template(i).Carried {
+			return // the workload says itself what is running
+		}
+	}
+	submitted := demand.ArrivalsOf(jobs)
+	period, own := submitted.Period(), jobs.Len()
+	work := demand.WorkOf(demand.Arriving(jobs), submitted, float64(period))
+	if period == 0 || work.IsBatch() {
+		r.Assume("batch-starts-empty", "no warm start: the jobs are submitted as one batch")
+		return
+	}
+	if work.MeanDuration() > maxCycles*float64(period) {
+		r.Assumptions.Add(notice.KindGuessed.Note("too-short-for-warm-start", "an empty cluster at the start: the log is too short against its jobs to show what ran before"))
+		return
+	}
+	var ownWork, addedWork float64
+	for i := range own {
+		j := jobs.Job(i)
+		ownWork += demand.ArrivingWork(&j)
+		for cycle := int64(1); demand.Arrives(&j); cycle++ {
+			left, ok := leftAt(j, submitted.First+cycle*period)
+			if !ok {
+				break
+			}
+			left.ID, left.Submit = fmt.Sprintf("%s~-%d", j.ID, cycle), submitted.First
+			jobs.Append(&left)
+			addedWork += float64(float64(left.TotalGPUs()) * float64(left.Work()))
+			if !withinLimit(decode.At("workload", "start"), limits.Jobs, int64(jobs.Len()), r) {
+				return
+			}
+		}
+	}
+	limitPods(jobs, r)
+	jobs.Sort()
+	note := notice.Assumption("warm-start-from-cycles", "warm start: %s from earlier cycles, as if the jobs repeated every %s",
+		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
+	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
+		note = notice.KindGuessed.Note(note.Code, "%s; they add %.0f %% to the work of so short a log", note.Text, 100*addedWork/ownWork)
+	}
+	r.Assumptions.Add(note)
+}
+
+// maxCycles bounds the mean number of earlier cycles in which a job still runs. Beyond it the start would
+// consist almost wholly of repetitions of a few jobs.
+const maxCycles = 5
+
+// checkEmptyStart warns of a log that is short against its jobs. The earlier part of the log from which
+// a warm start comes counts towards its length. The jobs must be sorted.
+func checkEmptyStart(jobs *joblist.List, warm bool, earlierPart int64, r *stage.Report) {
+	warmedByLog := earlierPart > 0
+	if warm && !warmedByLog { // the jobs repeat before the log
+		return
+	}
+	if !warmedByLog && someTemplate(jobs, func(j *workloads.Job) bool { return j.Carried }) {
+		return
+	}
+	submitted := demand.ArrivalsOf(jobs)
+	late := demand.WorkOf(demand.Arriving(jobs), submitted, float64(submitted.Period()+earlierPart)).LateShare()
+	switch {
+	case late < demand.EmptyStartMatters:
+	case warmedByLog:
+		r.Warn("short-warm-start", "the warm start has only the %s of the log before its window, and jobs run much longer: it may lack %.0f %% of the "+
+			"work, so that waits are too short; begin the window later, or with the log", file.Duration(earlierPart/1e9*1e9), 100*late)
+	default:
+		r.Warn(notice.LateWork, "the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
+			"before too, waits are too short; --set workload.start=warm adds them", 100*late)
+	}
+}

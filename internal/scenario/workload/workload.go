@@ -1,0 +1,229 @@
+package workload
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology/fabric"
+)
+
+// A workload has up to three sources: a trace, listed jobs and a synthetic mix, in this order. The
+// first that it has is the base, which scale, resample and the warm start change. The others are
+// additions, whose size and time the user has stated.
+
+// Spec is what a file says about the jobs, and the other fields on which they depend.
+type Spec struct {
+	Workload      *file.Workload
+	Scale         *file.Scale
+	Cluster       *file.Cluster // for objects, levelLabels and imported
+	Fabric        *file.Fabric
+	Resources     *file.Resources
+	Events        []file.Event
+	Until, Sample file.Duration
+}
+
+// Platform is what the jobs run on: the results of the earlier stages.
+type Platform struct {
+	Cluster           *clusters.Cluster
+	Queues            quotas.Queues
+	Fabric, Reference *fabric.Fabric // as in sim.Config
+	Failures          *sim.Failures
+}
+
+// Workload is the jobs of a run, with the sources from which another seed draws others.
+type Workload struct {
+	Jobs    *joblist.List   // sorted; empty if a source has an error
+	Sources []*joblist.List // each complete and sorted. Jobs may be the first of them
+	Listed  *joblist.List   // the source of workload.jobs, or nil
+	Queues  []quota.Queue   // those of the Platform, and OutsideKueue if a job needs it
+	Log     Log             // the zero value without a trace
+	LogEnd  int64           // the last submission of the log, in ns, if added jobs follow it; otherwise 0
+	Warm    bool            // workload.start asks for a warm start
+
+	resamples bool
+	spec      Spec
+	on        Platform
+}
+
+// Resolve reads or draws each source, completes its jobs, and assembles the run from them. traces may be
+// nil, which disables caching.
+func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.Files, r *stage.Report) *Workload {
+	given := spec.Workload
+	w := &Workload{Jobs: &joblist.List{}, Queues: on.Queues.Queues, spec: spec}
+	if given.Trace == nil && given.Jobs == nil && given.Synthetic == nil {
+		r.Fail(decode.At("workload"), "missing: expected one of trace, jobs, synthetic")
+		return w
+	}
+	if given.Gang != nil && given.Trace == nil {
+		r.Fail(decode.At("workload", "gang"), "only the jobs of a trace can be given another shape")
+	}
+	before := r.Errors.Len()
+	w.Warm = stage.Enum(r, decode.At("workload", "start"), given.Start, []string{"empty", "warm"}, false, true)
+	w.resamples = stage.Enum(r, decode.At("workload", "resample"), given.Resample, []string{"none", "days"}, false, true)
+
+	// After an error the further sources are still read, for their own errors, but not completed.
+	fitter := newModelFitter(on)
+	selected := make([]int, len(given.Rules)) // jobs, by rule
+	var podGPUs int64
+	add := func(list jobList) {
+		if r.Errors.Len() > before || list.jobs == nil {
+			return
+		}
+		isBase := len(w.Sources) == 0
+		on.Queues.Queues = complete(list, isBase, selected, spec, on, seed, fitter, r)
+		w.Sources = append(w.Sources, list.jobs)
+		podGPUs = cmp.Or(list.podGPUs, podGPUs)
+	}
+	if given.Trace != nil {
+		var list jobList
+		list, w.Log = traceJobs(spec, w.Warm, traces, on.Cluster, files, r)
+		add(list)
+	}
+	if given.Jobs != nil {
+		list := listedJobs(given.Jobs, on.Cluster, on.Failures, fitter, r)
+		w.Listed = list.jobs
+		add(list)
+	}
+	if given.Synthetic != nil {
+		add(syntheticJobs(given, seed, on.Cluster, r))
+	}
+	w.Queues, w.on = on.Queues.Queues, on
+	if r.Errors.Len() > before || w.Sources == nil {
+		return w
+	}
+	checkRules(selected, r)
+
+	noteGuesses(w.Sources, spec, r)
+	if given.Trace != nil && !spec.Cluster.Imported { // a dump has the jobs that were running, however old they are
+		checkEmptyStart(w.Sources[0], w.Warm, w.Log.earlierPart, r)
+	}
+	w.Jobs, w.LogEnd = w.assemble(w.Sources, seed, r)
+	checkSmallNodes(w.Jobs, podGPUs, on.Cluster, r)
+	limitSamples(w.Jobs, spec, on.Cluster, r)
+	return w
+}
+
+// DependsOnSeed reports whether Redraw can give other jobs.
+func (w *Workload) DependsOnSeed() bool { return w.spec.Workload.Synthetic != nil || w.resamples }
+
+// SeedReordersJobs reports whether a job can have another position under another seed.
+func (w *Workload) SeedReordersJobs() bool { return len(w.Sources) > 1 || w.resamples }
+
+// Redraw returns the jobs that another seed draws, or nil after an error. It passes a new source to edit, which
+// repeats what later stages have done to Sources. It does not change w.
+func (w *Workload) Redraw(seed uint64, edit func(*joblist.List), r *stage.Report) *joblist.List {
+	sources := w.Sources
+	if given := w.spec.Workload; given.Synthetic != nil {
+		list := syntheticJobs(given, seed, w.on.Cluster, r)
+		if r.Errors.Len() > 0 {
+			return nil
+		}
+		last := len(sources) - 1
+		complete(list, last == 0, make([]int, len(given.Rules)), w.spec, w.on, seed, newModelFitter(w.on), r)
+		edit(list.jobs)
+		sources = append(slices.Clip(sources[:last]), list.jobs)
+	}
+	if r.Errors.Len() > 0 {
+		return nil
+	}
+	jobs, _ := w.assemble(sources, seed, r)
+	limitSamples(jobs, w.spec, w.on.Cluster, r)
+	return jobs
+}
+
+// complete fills in, checks and sorts the jobs of a source, and adds those that each rule selects to selected.
+// It returns the queues, to which the jobs may have added OutsideKueue.
+func complete(list jobList, isBase bool, selected []int, spec Spec, on Platform, seed uint64, fitter *modelFitter, r *stage.Report) []quota.Queue {
+	jobs, queues := list.jobs, on.Queues
+	if !limitPods(jobs, r) || isBase && !scaleLoad(jobs, spec, r) {
+		return queues.Queues
+	}
+	separatePods(jobs, on.Cluster)
+	applyRules(jobs, spec.Workload.Rules, selected, on.Cluster, on.Failures, fitter, r)
+	assignModels(jobs, spec.Workload.Models, seed, fitter, r)
+	fitter.onGPUs(jobs, r)
+	if on.Fabric != nil {
+		checkReplicas(jobs, r)
+	}
+	queues.Queues = checkJobs(list, spec, on.Cluster, queues, r)
+	if r.Errors.Len() == 0 {
+		resolveRequests(jobs, spec.Resources, queues, spec.Cluster.Imported, on.Cluster, r)
+		fitter.applyReference(jobs, spec, r)
+	}
+	if isBase && spec.Workload.Trace != nil && spec.Until == 0 {
+		checkEnd(jobs, r)
+	}
+	jobs.Sort()
+	return queues.Queues
+}
+
+// assemble makes the jobs of a run from sources, which it does not change. logEnd is as in Workload.
+func (w *Workload) assemble(sources []*joblist.List, seed uint64, r *stage.Report) (jobs *joblist.List, logEnd int64) {
+	// Only the base is resampled, scaled and repeated.
+	base, additions := sources[0], sources[1:]
+	jobs = base
+	if w.resamples {
+		jobs = resampleDays(jobs, seed, r)
+	}
+	jobs = scaleDemand(jobs, w.spec.Scale, r)
+	cycles := w.Warm && w.Log.earlierPart == 0
+	if jobs == base && (cycles || len(additions) > 0) {
+		jobs = jobs.Clone()
+	}
+	if cycles {
+		carryEarlierCycles(jobs, r)
+	}
+
+	// The additions keep the size and the time that the user has given them.
+	if w.spec.Workload.Trace != nil && len(additions) > 0 {
+		logEnd = checkLateAdditions(demand.ArrivalsOf(jobs), additions, r)
+	}
+	for _, addition := range additions {
+		addJobs(jobs, addition, r)
+	}
+	return jobs, logEnd
+}
+
+// checkLateAdditions warns of added jobs that follow the log, since nothing then competes with them. It returns
+// the last submission of the log if there are any, and otherwise 0.
+func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, r *stage.Report) int64 {
+	if log.Period() == 0 {
+		return 0
+	}
+	late := 0
+	for _, addition := range additions {
+		for _, j := range addition.All() {
+			if j.Submit > log.First+log.Period() {
+				late++
+			}
+		}
+	}
+	if late == 0 {
+		return 0
+	}
+
+	r.Warn("additions-after-log", "%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
+		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
+	return log.Last
+}
+
+func addJobs(jobs, addition *joblist.List, r *stage.Report) {
+	r.Assume("added-jobs", "a further source adds %s to the workload's %s", text.Count(addition.Len(), "job"), text.Number(float64(jobs.Len()), 0))
+	for _, j := range addition.All() {
+		jobs.Append(j)
+	}
+	withinLimit(decode.At("workload"), limits.Jobs, int64(jobs.Len()), r)
+	limitPods(jobs, r)
+	jobs.Sort()
+}
