@@ -2,15 +2,14 @@ package notice
 
 // The codes that a package other than their producer asks for.
 const (
-	PolicyIgnoresSettings Code = "policy-ignores"       // see Ignores
-	PolicyAssumes         Code = "policy-assumes"       // a value that a policy has to assume
-	Stated                Code = "stated"               // a sentence under a scenario's "assumed"
-	SplitByNodeSize       Code = "split-by-node"        // a log's jobs were divided into pods of one node
-	UnixTimes             Code = "unix-times"           // a log's times were read as Unix times
-	SeedsChangeNothing    Code = "seeds-change-nothing" // several seeds are one observation
-	LateWork              Code = "late-work"            // the cluster starts empty, and much work lies after the last submission
-	DefaultRequests       Code = "default-requests"     // pods got the default requests of CPU and memory
-	WholeClusterQuota     Code = "whole-cluster-quota"  // a queue without a quota has all of the cluster
-	JobsLeftOut           Code = "jobs-left-out"        // some rows or objects of a log did not become jobs
-	SyntheticArrivals     Code = "synthetic-arrivals"   // the submissions of a log were replaced
+	PolicyIgnoresSettings Code = "policy-ignores"      // see Ignores
+	PolicyAssumes         Code = "policy-assumes"      // a value that a policy has to assume
+	Stated                Code = "stated"              // a sentence under a scenario's "assumed"
+	SplitByNodeSize       Code = "split-by-node"       // a log's jobs were divided into pods of one node
+	UnixTimes             Code = "unix-times"          // a log's times were read as Unix times
+	LateWork              Code = "late-work"           // the cluster starts empty, and much work lies after the last submission
+	DefaultRequests       Code = "default-requests"    // pods got the default requests of CPU and memory
+	WholeClusterQuota     Code = "whole-cluster-quota" // a queue without a quota has all of the cluster
+	JobsLeftOut           Code = "jobs-left-out"       // some rows or objects of a log did not become jobs
+	SyntheticArrivals     Code = "synthetic-arrivals"  // the submissions of a log were replaced
 )

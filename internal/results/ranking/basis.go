@@ -62,15 +62,17 @@ func oneObservation(seeds string) string {
 	return seeds + " change nothing, so they are one observation"
 }
 
+const seedsChangeNothing notice.Code = "seeds-change-nothing"
+
 // NoTest is OneObservation as the warning of a statistical comparison.
 func NoTest(seeds string) notice.Note {
-	return notice.Warning(notice.SeedsChangeNothing, "the %s, without p or interval; --replays varies the submissions of a log",
+	return notice.Warning(seedsChangeNothing, "the %s, without p or interval; --replays varies the submissions of a log",
 		oneObservation(seeds))
 }
 
 // SeedUnused is OneObservation as the warning of a search.
 func SeedUnused() notice.Note {
-	return notice.Warning(notice.SeedsChangeNothing, "the seed changes nothing in this scenario: its runs are one observation")
+	return notice.Warning(seedsChangeNothing, "the seed changes nothing in this scenario: its runs are one observation")
 }
 
 // NoConfidence is OneObservation for an answer that would otherwise state a confidence.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -70,7 +71,7 @@ func (f *Finding) whoLoses() (sentences []string) {
 	if f.Outcome == Single || f.Outcome == Winner && len(f.Losses) > 0 {
 		return nil
 	}
-	for _, same := range partition(f.best, f.losers) {
+	for _, same := range group.By(f.best, f.losers) {
 		under := text.List(names(same))
 		if len(same) == len(f.best) {
 			under = f.listBest("all")
@@ -102,23 +103,8 @@ func (f *Finding) longestDelay(c *Candidate) string {
 	return ""
 }
 
-// partition groups candidates by a text, in the order of first occurrence.
-func partition(candidates []*Candidate, by func(*Candidate) string) (parts [][]*Candidate) {
-	var texts []string
-	for _, c := range candidates {
-		own := by(c)
-		at := slices.Index(texts, own)
-		if at < 0 {
-			at = len(texts)
-			texts, parts = append(texts, own), append(parts, nil)
-		}
-		parts[at] = append(parts[at], c)
-	}
-	return parts
-}
-
 func (f *Finding) undoneSentences(candidates []*Candidate) (sentences []string) {
-	for _, same := range partition(candidates, undone) {
+	for _, same := range group.By(candidates, undone) {
 		if what := undone(same[0]); what != "" {
 			sentences = append(sentences, fmt.Sprintf("Under %s, %s.", text.List(names(same)), what))
 		}
@@ -164,7 +150,7 @@ func cluster(c *Candidate) string {
 }
 
 func (f *Finding) clusters() string {
-	parts := partition(f.all, cluster)
+	parts := group.By(f.all, cluster)
 	if len(parts) < 2 {
 		return ""
 	}

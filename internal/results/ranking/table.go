@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -76,7 +77,7 @@ func (f *Finding) grid(style Style) *tableprint.Grid {
 	column("undone "+unit, func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) })
 	column("badput "+unit, func(c *Candidate) string { return c.hoursCell(badputMetric) })
 	column("badput cost", (*Candidate).costCell)
-	if !style.NoCluster && len(partition(ordered, cluster)) > 1 {
+	if !style.NoCluster && len(group.By(ordered, cluster)) > 1 {
 		column("cluster", cluster)
 	}
 	column("placement", (*Candidate).placement)

@@ -16,15 +16,19 @@ import (
 // addAnswer is the writer of an answer for a page.
 func (p *Page) addAnswer(a *answer.Answer) error {
 	for _, part := range a.Parts {
-		if err := p.addPart(part); err != nil {
-			return err
+		s := p.addPart(part)
+		for _, c := range part.Figures {
+			if err := s.draw(chartOf(c)); err != nil {
+				return err
+			}
 		}
 	}
 	p.assume(a.Notes())
 	return nil
 }
 
-func (p *Page) addPart(part answer.Part) error {
+// addPart adds the sentences and tables, and returns the section of the details.
+func (p *Page) addPart(part answer.Part) *section {
 	top := p.section(answer.Finding)
 	if part.Name == "" {
 		top.Headline = part.Headline[0]
@@ -36,21 +40,14 @@ func (p *Page) addPart(part answer.Part) error {
 	s := p.section(cmp.Or(part.Topic, answer.Finding))
 	s.say(part.Details...)
 	s.say(part.Remarks...)
-	for _, c := range part.Figures {
-		if err := s.draw(chartOf(c)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return s
 }
 
-// addFinding adds a ranking, which has no figure that could fail.
 func (p *Page) addFinding(f *ranking.Finding, style ranking.Style) {
 	style.Medium = answer.Page
-	top := p.section(answer.Finding)
-	top.Headline = f.Sentences[0]
-	top.say(f.Sentences[1:]...)
-	p.addTables(ranking.Tables(f, style))
+	part := answer.Part{Tables: ranking.Tables(f, style)}
+	part.Conclude(f.Sentences, 1)
+	p.addPart(part)
 }
 
 // shownVerdicts bounds a table that grows with the input.

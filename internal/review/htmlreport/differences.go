@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -123,7 +124,7 @@ func (s *section) listDifferences(names []string, list []difference, unknown []s
 	part := func(d difference) string {
 		return strings.FieldsFunc(d.path, func(r rune) bool { return r == '.' || r == '[' })[0]
 	}
-	for _, same := range groupBy(list, part) {
+	for _, same := range group.By(list, part) {
 		for _, d := range same[:min(len(same), shownPerPart)] {
 			row := []string{d.path}
 			for _, v := range d.values {

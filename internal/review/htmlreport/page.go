@@ -138,19 +138,6 @@ func cells(t report.TextTable, row int) []cell {
 	return out
 }
 
-// groupBy keeps the order of first occurrence.
-func groupBy[T any, K comparable](all []T, key func(T) K) (groups [][]T) {
-	at := map[K]int{}
-	for _, x := range all {
-		k := key(x)
-		if _, ok := at[k]; !ok {
-			at[k], groups = len(groups), append(groups, nil)
-		}
-		groups[at[k]] = append(groups[at[k]], x)
-	}
-	return groups
-}
-
 // pack returns JSON, gzipped and in the base64 alphabet that an attribute holds without escapes.
 func pack(v any) (string, error) {
 	var b bytes.Buffer

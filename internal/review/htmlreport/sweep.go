@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -33,15 +34,13 @@ func Sweep(ctx context.Context, s *sweep.Sweep, o Options) (*Page, error) {
 		return nil, err
 	}
 	a := s.Answer(f, nil, answer.Page)
-	if err := p.addPart(a.Parts[0]); err != nil {
-		return nil, err
-	}
+	p.addPart(a.Parts[0])
 	if err := p.section("Sweep").addSweep(s, cells, f.Metric, o.Where); err != nil {
 		return nil, err
 	}
-	settings := groupBy(cells, func(c *sweep.Cell) string { return setting(s, c) })
+	settings := group.By(cells, func(c *sweep.Cell) string { return setting(s, c) })
 	var runs []*rundir.Run
-	for _, c := range groupBy(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0] {
+	for _, c := range group.By(settings[0], func(c *sweep.Cell) uint64 { return c.Seed })[0] {
 		r, err := rundir.Open(c.Dir)
 		if err != nil {
 			return nil, err
@@ -112,7 +111,7 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, leading string,
 		data.Axes = slices.Delete(slices.Clone(s.Axes), seed, seed+1)
 		position = func(c *sweep.Cell) []int { return slices.Delete(slices.Clone(c.At), seed, seed+1) }
 	}
-	points := groupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(position(c)) })
+	points := group.By(cells, func(c *sweep.Cell) string { return fmt.Sprint(position(c)) })
 	if slices.ContainsFunc(points, func(seeds []*sweep.Cell) bool { return len(seeds) > 1 && !sweep.SeedsChangeNothing(seeds) }) {
 		to.say("Each value is the median over the seeds, above their minimum and maximum.")
 	}

@@ -3,7 +3,6 @@ package plots
 import (
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -29,14 +28,6 @@ func sumMetric(runs []report.Values, metric string) (sum float64) {
 		sum += v
 	}
 	return sum
-}
-
-func metricsOf(cells []*sweep.Cell) []report.Values {
-	runs := make([]report.Values, len(cells))
-	for i, c := range cells {
-		runs[i] = c.Metrics
-	}
-	return runs
 }
 
 // titleLabel is the run's name beside a figure of its measurement window.

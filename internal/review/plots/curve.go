@@ -221,7 +221,7 @@ func (t *table) curve(name string, x int, cells []*sweep.Cell, top *best, over *
 		if math.IsInf(median, 1) {
 			never = append(never, withBound(t.text(x, k), t.bound(groups[k])))
 		}
-		top.observe(under(place, name)+caveat(metricsOf(groups[k])...), median)
+		top.observe(under(place, name)+caveat(sweep.Values(groups[k])...), median)
 		l.Points = append(l.Points, figure.Point{X: t.position(x, k), Y: median})
 		l.Band = append(l.Band, figure.Range{Low: interval.Low, High: interval.High})
 	}
@@ -281,7 +281,7 @@ func (t *table) heat(name string, x, y int, cells []*sweep.Cell, top *best, over
 			if median, _, ok := t.median(byColumn[k]); ok {
 				values[j], texts[j] = median, cmp.Or(t.bound(byColumn[k]), formatValue(t.metric, median))
 				top.observe(under(fmt.Sprintf("%s %s, %s %s", t.Axes[x].Name, t.text(x, k), t.Axes[y].Name, t.text(y, rows[i])), name)+
-					caveat(metricsOf(byColumn[k])...), median)
+					caveat(sweep.Values(byColumn[k])...), median)
 			}
 		}
 		h.Rows, h.Values, h.Texts = append(h.Rows, t.text(y, rows[i])), append(h.Values, values), append(h.Texts, texts)

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -92,7 +93,7 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 	if len(axes) == 0 {
 		return nil, fmt.Errorf("expected a sweep in which the number of GPUs varies")
 	}
-	names, groups := groupBy(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
+	names, groups := group.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
 	for _, name := range names {
 		some := t.candidatesOf(name, groups[name], func(c *sweep.Cell) float64 { return sizes[c] }, axes, over)
 		for i := range some {
@@ -108,11 +109,11 @@ func (t *table) candidates(price float64, over *seeds) (candidates []candidate, 
 
 // candidatesOf returns one policy's candidates without their costs.
 func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []candidate) {
-	places, groups := groupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
+	places, groups := group.Keyed(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) })
 	for _, place := range places {
 		over.observe(groups[place])
 		if median, _, ok := t.median(groups[place]); ok {
-			runs := metricsOf(groups[place])
+			runs := sweep.Values(groups[place])
 			some = append(some, candidate{seriesName: name, gpus: size(groups[place][0]), y: median,
 				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...), bound: t.bound(groups[place])})
 		}
@@ -152,7 +153,7 @@ func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
 		if !t.varies[i] || t.isSeed(i) || t.isPolicy(i) {
 			continue
 		}
-		_, groups := groupBy(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
+		_, groups := group.Keyed(t.cells, func(c *sweep.Cell) string { return fmt.Sprint(t.othersOf(c, i)) })
 		for _, cells := range groups {
 			if slices.ContainsFunc(cells, func(c *sweep.Cell) bool { return sizes[c] != sizes[cells[0]] }) {
 				axes = append(axes, i)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -99,7 +100,7 @@ func newDrawing(in *Input, o *Options, what string, flags ...string) (*drawing, 
 		}
 		d.axes = append(d.axes, axis)
 	}
-	d.names, d.groups = groupBy(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
+	d.names, d.groups = group.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, d.axes) })
 	return d, tooMany(len(d.names), what)
 }
 
@@ -202,29 +203,9 @@ func (t *table) rest(c *sweep.Cell, drawn []int) string {
 	return strings.Join(parts, ", ")
 }
 
-// groupBy groups cells by name, in order of first occurrence.
-func groupBy(cells []*sweep.Cell, name func(*sweep.Cell) string) (names []string, groups map[string][]*sweep.Cell) {
-	groups = map[string][]*sweep.Cell{}
-	for _, c := range cells {
-		n := name(c)
-		if groups[n] == nil {
-			names = append(names, n)
-		}
-		groups[n] = append(groups[n], c)
-	}
-	return names, groups
-}
-
 // groupByAxis groups cells by their index on an axis, in ascending order.
 func groupByAxis(cells []*sweep.Cell, axis int) (values []int, groups map[int][]*sweep.Cell) {
-	groups = map[int][]*sweep.Cell{}
-	for _, c := range cells {
-		k := c.At[axis]
-		if groups[k] == nil {
-			values = append(values, k)
-		}
-		groups[k] = append(groups[k], c)
-	}
+	values, groups = group.Keyed(cells, func(c *sweep.Cell) int { return c.At[axis] })
 	slices.SortStableFunc(values, cmp.Compare[int])
 	return values, groups
 }

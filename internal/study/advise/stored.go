@@ -5,16 +5,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // The files of `advise --out` that every answer has.
@@ -132,17 +129,7 @@ func writeLines(b *strings.Builder, file, heading string, all []lines) {
 
 // Read reads an answer in the format json. It returns nil without an error for any other JSON.
 func Read(path string) (*Answer, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	text, err := tableread.Open(file, path, limits.InputBytes) // PowerShell redirects into UTF-16
-	if err != nil {
-		return nil, err
-	}
-	text.AllowLongLines()
-	data, err := io.ReadAll(text)
+	data, err := study.ReadAnswer(path)
 	if err != nil {
 		return nil, err
 	}

@@ -181,10 +181,13 @@ func percentText(x float64) string {
 	return "+" + s
 }
 
+// leastP is the smallest p-value that is written out.
+const leastP = 0.0001
+
 // pText formats a p-value with two significant digits and at most four decimals.
 func pText(p float64) string {
 	switch {
-	case p < 0.0001:
+	case p < leastP:
 		return "<0.0001"
 	case p >= 0.1:
 		return strconv.FormatFloat(p, 'f', 2, 64)
@@ -195,9 +198,8 @@ func pText(p float64) string {
 }
 
 func equation(p float64) string {
-	s := pText(p)
-	if strings.HasPrefix(s, "<") {
-		return s
+	if p < leastP {
+		return pText(p)
 	}
-	return "=" + s
+	return "=" + pText(p)
 }

@@ -1,6 +1,10 @@
 package size
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -95,5 +99,25 @@ func TestAWindowThatIsCutShortMeetsNoTarget(t *testing.T) {
 		if got := windowCutShort(r, metrics.Values{{Name: "gpus.held", Number: c.held}}); got != c.cutShort {
 			t.Errorf("%s: cut short is %v", c.name, got)
 		}
+	}
+}
+
+func TestAnEmptyStartIsSaidOnce(t *testing.T) {
+	log := "id,submit_seconds,duration_seconds,gpus\n"
+	for i := range 40 {
+		log += fmt.Sprintf("j%d,%d,9000,8\n", i, 600*i)
+	}
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 20, gpus: 8}}\nworkload: {trace: {file: %q}}\npolicies: [gang]\n", path))
+	a, _ := findAnswer(t, askOf(t, f, []string{"nodes=19..20"}, "wait.p95_seconds<=30m"))
+	var b strings.Builder
+	if err := a.Render(&b, "markdown"); err != nil {
+		t.Fatal(err)
+	}
+	if n := strings.Count(b.String(), "cluster starts empty"); n != 1 {
+		t.Errorf("it is said %d times:\n%s", n, &b)
 	}
 }

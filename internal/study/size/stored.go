@@ -4,15 +4,12 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
-	"os"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // File is the name of the answer in the folder of `size --out`.
@@ -20,17 +17,7 @@ const File = "size.json"
 
 // Read reads an answer in the format json.
 func Read(path string) (*Answer, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	text, err := tableread.Open(file, path, limits.InputBytes) // PowerShell redirects into UTF-16
-	if err != nil {
-		return nil, err
-	}
-	text.AllowLongLines()
-	data, err := io.ReadAll(text)
+	data, err := study.ReadAnswer(path)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -105,21 +106,14 @@ func (g *pointGrid) except(axis int) []int {
 
 // along groups the points that differ only on one axis.
 func (g *pointGrid) along(axis int) (lines [][]*point) {
-	others, at := g.except(axis), map[string]int{}
-	for _, p := range g.points {
-		var key strings.Builder
+	others := g.except(axis)
+	return group.By(g.points, func(p *point) string {
+		var positions []int
 		for _, a := range others {
-			fmt.Fprint(&key, p.at(a), " ")
+			positions = append(positions, p.at(a))
 		}
-		line, ok := at[key.String()]
-		if !ok {
-			line = len(lines)
-			at[key.String()] = line
-			lines = append(lines, nil)
-		}
-		lines[line] = append(lines[line], p)
-	}
-	return lines
+		return fmt.Sprint(positions)
+	})
 }
 
 // byJobs groups the points that got the same jobs. Only those can be compared.
@@ -133,11 +127,11 @@ func (g *pointGrid) byJobs() (groups [][]*point) {
 		points = append(points, policies...)
 	}
 	for _, positions := range ranking.ByJobs(candidates(points)) {
-		var group []*point
+		var same []*point
 		for _, i := range positions {
-			group = append(group, points[i])
+			same = append(same, points[i])
 		}
-		groups = append(groups, group)
+		groups = append(groups, same)
 	}
 	return groups
 }

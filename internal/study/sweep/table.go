@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -153,24 +154,13 @@ func seeds(rows [][]*Cell) string {
 func (s *Sweep) rows(over int) [][]*Cell { return rowsOf(s.cells(), over) }
 
 func rowsOf(cells []*Cell, over int) [][]*Cell {
-	var rows [][]*Cell
-	at := map[string]int{}
-	for _, c := range cells {
-		var key strings.Builder
-		for a, k := range c.At {
-			if a != over {
-				fmt.Fprint(&key, k, " ")
-			}
+	return group.By(cells, func(c *Cell) string {
+		positions := slices.Clone(c.At)
+		if over >= 0 {
+			positions[over] = 0
 		}
-		row, ok := at[key.String()]
-		if !ok {
-			row = len(rows)
-			at[key.String()] = row
-			rows = append(rows, nil)
-		}
-		rows[row] = append(rows[row], c)
-	}
-	return rows
+		return fmt.Sprint(positions)
+	})
 }
 
 // allCells returns every metric of every cell, unrounded.

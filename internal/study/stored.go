@@ -1,6 +1,11 @@
 package study
 
 import (
+	"io"
+	"os"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -28,4 +33,19 @@ func OriginOf(r *rundir.Run) ranking.Origin {
 		stored.EachField(origin.Load.Set)
 	}
 	return origin
+}
+
+// ReadAnswer returns the text of an answer that a command stored or printed as JSON.
+func ReadAnswer(path string) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	text, err := tableread.Open(f, path, limits.InputBytes) // PowerShell redirects into UTF-16
+	if err != nil {
+		return nil, err
+	}
+	text.AllowLongLines()
+	return io.ReadAll(text)
 }

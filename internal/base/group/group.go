@@ -1,0 +1,23 @@
+package group
+
+// Keyed returns the distinct keys in order, and the elements of each.
+func Keyed[T any, K comparable](all []T, key func(T) K) (keys []K, groups map[K][]T) {
+	groups = map[K][]T{}
+	for _, x := range all {
+		k := key(x)
+		if groups[k] == nil {
+			keys = append(keys, k)
+		}
+		groups[k] = append(groups[k], x)
+	}
+	return keys, groups
+}
+
+// By is Keyed for a caller that needs no keys.
+func By[T any, K comparable](all []T, key func(T) K) (groups [][]T) {
+	keys, byKey := Keyed(all, key)
+	for _, k := range keys {
+		groups = append(groups, byKey[k])
+	}
+	return groups
+}
