@@ -3,6 +3,7 @@ package scenario
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -165,4 +166,48 @@ func withVersion(version string, d *policies.Declaration, given map[string]strin
 	out := map[string]string{"version": version}
 	maps.Copy(out, given)
 	return out
+}
+
+// StoredChoice returns the policy of a stored run, whose parameters include the defaults.
+func StoredChoice(label, name string, params map[string]string) (PolicyChoice, error) {
+	d, ok := policies.Lookup(name)
+	if !ok {
+		return PolicyChoice{}, fmt.Errorf("this build of gangplan has no policy %q", name)
+	}
+	for _, key := range slices.Sorted(maps.Keys(params)) {
+		if err := d.Check(key, params[key]); err != nil && params[key] != d.Complete(nil)[key] {
+			return PolicyChoice{}, err
+		}
+	}
+	return PolicyChoice{Label: label, Name: name, Params: params, Declaration: d}, nil
+}
+
+// SetPacking makes the chosen policies pack, and those that Select adds later.
+func (s *Scenario) SetPacking() {
+	s.defaults.packing = true
+	s.SetPolicies(s.Policies)
+}
+
+// packed returns the choices with the parameters that make them pack, if the scenario asks for that.
+func (defaults policyDefaults) packed(choices []PolicyChoice) []PolicyChoice {
+	if !defaults.packing {
+		return choices
+	}
+	choices = slices.Clone(choices)
+	for i := range choices {
+		choices[i].Params, _ = choices[i].Declaration.Packed(choices[i].Params)
+	}
+	return choices
+}
+
+// Placement returns "packs" or "spreads", or "" if the policy does not declare which.
+func (c *PolicyChoice) Placement() string {
+	packed, known := c.Declaration.Packed(c.Params)
+	switch {
+	case !known:
+		return ""
+	case maps.Equal(packed, c.Params):
+		return "packs"
+	}
+	return "spreads"
 }

@@ -44,6 +44,23 @@ func ResolveFS(f *file.File, fsys fs.FS, dir string) (*Scenario, error) {
 	}, nil)
 }
 
+// ResolveWith is like Resolve, but open opens the files that the scenario names.
+func ResolveWith(f *file.File, open func(name string) (io.ReadCloser, error)) (*Scenario, error) {
+	return resolve(f, func(name string) (string, io.ReadCloser, error) {
+		r, err := open(name)
+		return name, r, err
+	}, nil)
+}
+
+// Load reads and resolves a scenario, with paths relative to its directory. The error is a decode.Errors.
+func Load(name string) (*Scenario, error) {
+	f, err := file.Load(name)
+	if err != nil {
+		return nil, err
+	}
+	return Resolve(f, filepath.Dir(name))
+}
+
 // resolve runs the stages. Each takes parts of the file and the results of earlier stages, returns its own
 // result, and adds its errors and notes to r. The order of the assumptions enters the keys of sweep cells.
 func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenario, error) {
@@ -161,13 +178,4 @@ func logShift(t *file.Trace) int64 {
 		return 0
 	}
 	return int64(t.Window.From)
-}
-
-// Load reads and resolves a scenario, with paths relative to its directory. The error is a decode.Errors.
-func Load(name string) (*Scenario, error) {
-	f, err := file.Load(name)
-	if err != nil {
-		return nil, err
-	}
-	return Resolve(f, filepath.Dir(name))
 }

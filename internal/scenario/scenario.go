@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -155,3 +156,31 @@ func (s *Scenario) Nodes() int {
 
 // OneQueue is the assumption that a generated scenario states while it has no queues.
 const OneQueue = "one queue for all jobs, without quotas for tenants"
+
+// Text returns the scenario after all overrides as YAML, without its policies and seed. The text
+// does not depend on the formatting of the original.
+func (s *Scenario) Text() ([]byte, error) {
+	f := *s.file
+	f.Policies, f.Seed = nil, nil
+	return f.Text()
+}
+
+// Open opens one of the Inputs again.
+func (s *Scenario) Open(name string) (io.ReadCloser, error) {
+	_, r, err := s.open(name)
+	return r, err
+}
+
+// SetPolicies replaces the policies, and the warnings about them.
+func (s *Scenario) SetPolicies(chosen []PolicyChoice) {
+	s.Policies = s.defaults.packed(chosen)
+	s.Warnings = s.Warnings.Without(notice.PolicyIgnoresSettings, notice.PolicyAssumes)
+	s.Warnings.Add(s.policyNotes()...)
+}
+
+// SetReplays replaces the number of replays, also in Text.
+func (s *Scenario) SetReplays(n int) {
+	f := *s.file
+	f.Replays = n
+	s.file, s.Replays = &f, n
+}

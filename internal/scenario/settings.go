@@ -2,7 +2,9 @@ package scenario
 
 import (
 	"cmp"
+	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -118,4 +120,25 @@ func kueueVersion(given string, r *stage.Report) kueueversion.Version {
 		names, versions = append(names, v.Release, v.Minor), append(versions, v, v)
 	}
 	return stage.Enum(r, decode.At("kueue"), cmp.Or(given, kueueversion.Default().Minor), names, versions...)
+}
+
+var sizeClassName = regexp.MustCompile(`^gpus_\d+(_\d+)?$`)
+
+func checkCorrection(c *file.Correction, r *stage.Report) {
+	if c == nil {
+		return
+	}
+	p := decode.At("correction", "factors")
+	for _, name := range slices.Sorted(maps.Keys(c.Factors)) {
+		if name != file.AllSizes && !sizeClassName.MatchString(name) {
+			r.Fail(p.To(name), "expected all, or a size class such as gpus_2_8")
+		}
+	}
+	all, ok := c.Factors[file.AllSizes]
+	if !ok {
+		r.Fail(p, "expected an entry all, which applies where a size class has none")
+		return
+	}
+
+	r.Caveat("uncorrected-waits", "waits are as simulated; in a backtest under %s, the recorded mean wait was %.2f times the simulated one", c.Policy, all.Mean)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
@@ -37,4 +38,23 @@ func resolveWindow(w file.Measurement, events []file.Event, c *sim.Config, r *st
 		r.Warn("events-after-run", "window: node events after a run's own end are not counted; set until: %s to count them", w.To)
 	}
 	return sim.Window{Kind: sim.WindowFixed, From: int64(from), To: int64(w.To)}
+}
+
+// IsMeasured reports whether a submission, in ns, lies in a scenario's own window and before its end.
+func IsMeasured(c *sim.Config, submit int64) bool {
+	if c.Until > 0 && submit > c.Until {
+		return false
+	}
+	w := c.Window
+	return w.Kind != sim.WindowFixed || submit >= w.From && (w.To == 0 || submit <= w.To)
+}
+
+// MeasuredJobs returns the jobs whose submissions are measured, in order, without carried ones.
+func MeasuredJobs(c *sim.Config) (jobs []demand.Job) {
+	for i := range c.NumJobs() {
+		if j := c.Job(i); !j.Carried && IsMeasured(c, j.Submit) {
+			jobs = append(jobs, demand.JobOf(&j))
+		}
+	}
+	return jobs
 }

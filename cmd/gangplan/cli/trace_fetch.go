@@ -97,8 +97,8 @@ func (f *fetchFlags) describe(w io.Writer, log *prometheus.Log) error {
 	if log.Nodes != "" {
 		fmt.Fprintf(&b, "on the GPU nodes at its end: gangplan run %s\n", launch.ShellLine([]string{"--trace", f.out, "--nodes", log.Nodes}))
 	}
-	writeList(&b, "assumed", log.Assumptions)
-	writeList(&b, "warnings", log.Warnings)
+	writeList(&b, "assumed", log.Assumptions.Strings())
+	writeList(&b, "warnings", log.Warnings.Strings())
 	_, err := io.WriteString(w, b.String())
 	return err
 }

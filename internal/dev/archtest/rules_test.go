@@ -205,7 +205,7 @@ func TestLibraryRule(t *testing.T) {
 		{"internal/base/stats", "gonum.org/v1/gonum/stat", false, true},
 		{"workloads", "gonum.org/v1/gonum/stat", false, false},
 		{"workloads", "gonum.org/v1/gonum/stat", true, true},
-		{"internal/scenario", "gopkg.in/yaml.v3", false, true},
+		{"internal/scenario/file", "gopkg.in/yaml.v3", false, true},
 		{"traces", "gopkg.in/yaml.v3", false, false},
 		{"cmd/gangplan", "github.com/spf13/cobra", false, true},
 		{"report", "github.com/spf13/cobra", false, false},

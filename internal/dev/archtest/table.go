@@ -28,10 +28,20 @@ var allowedImports = map[string][]string{
 	},
 	"internal/verify/probe": {"topology", "sim"},
 
-	"traces":            slices.Concat(basics, []string{"sim/quota"}),
-	"internal/results":  slices.Concat(basics, []string{"sim"}),
-	"report":            slices.Concat(basics, []string{"sim", "internal/results"}),
-	"internal/scenario": slices.Concat(basics, []string{"sim", "policies", "traces"}),
+	"traces":           slices.Concat(basics, []string{"sim/quota"}),
+	"internal/results": slices.Concat(basics, []string{"sim"}),
+	"report":           slices.Concat(basics, []string{"sim", "internal/results"}),
+
+	// A stage of a scenario imports only the stages whose results it takes.
+	"internal/scenario/file":     slices.Concat(basics, []string{"policies", "traces"}),
+	"internal/scenario/matrix":   scenarioPart(),
+	"internal/scenario/stage":    scenarioPart(),
+	"internal/scenario/clusters": scenarioPart("stage"),
+	"internal/scenario/quotas":   scenarioPart("stage", "clusters"),
+	"internal/scenario/outages":  scenarioPart("stage", "clusters"),
+	"internal/scenario/workload": scenarioPart("stage", "clusters", "quotas"),
+	"internal/scenario/slurm":    scenarioPart("stage", "clusters", "quotas"),
+	"internal/scenario":          scenarioPart("stage", "clusters", "quotas", "outages", "workload", "slurm"),
 
 	"internal/importer": simulation,
 	"internal/study":    simulation,
@@ -50,6 +60,15 @@ var utilities = []string{"internal/base/duration", "internal/base/text", "intern
 
 // basics are the layers below the engine.
 var basics = []string{"internal/base", "internal/format", "internal/model", "topology", "workloads"}
+
+// scenarioPart returns the layers below a scenario, its format, and some further packages of its folder.
+func scenarioPart(parts ...string) []string {
+	allowed := slices.Concat(basics, []string{"sim", "policies", "traces", "internal/scenario/file"})
+	for _, part := range parts {
+		allowed = append(allowed, "internal/scenario/"+part)
+	}
+	return allowed
+}
 
 // simulation is everything that it takes to load a scenario, run it and store its results.
 var simulation = slices.Concat(basics, []string{"sim", "policies", "traces", "internal/scenario", "internal/results", "report"})
@@ -73,7 +92,7 @@ var libraries = []library{
 	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"report/figure"}},
 	{prefix: "golang.org/x/image", users: []string{"report/figure"}},
 	{prefix: "gonum.org/v1/gonum", users: []string{"internal/base/stats", "internal/importer/calibrate", "report"}, anyTests: true},
-	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/slurm", "internal/scenario", "traces/kube", "report"}, anyTests: true},
+	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/slurm", "internal/scenario/file", "internal/scenario/matrix", "traces/kube", "report"}, anyTests: true},
 	{prefix: "github.com/prometheus", users: []string{"internal/importer/prometheus"}},
 	{prefix: "github.com/spf13/cobra", users: []string{"cmd"}},
 	{prefix: "github.com/spf13/pflag", users: []string{"cmd"}},

@@ -8,8 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/workloads"
 	"github.com/prometheus/common/model"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Request selects the history to fetch.
@@ -26,7 +28,7 @@ type Log struct {
 	GPUHours float64 // that the jobs' pods ran in the period
 	Nodes    string  // the GPU nodes at the end, as "32x8"; "" if they are unknown or unequal
 	// Assumptions say how the series were read, and Warnings what is missing from the log.
-	Assumptions, Warnings []string
+	Assumptions, Warnings notice.List
 }
 
 // The length of a piece follows the size of the replies, between these bounds.

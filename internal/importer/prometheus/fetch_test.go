@@ -121,7 +121,7 @@ func expectJobs(t *testing.T, log *Log, want ...outline) {
 
 func expectNote(t *testing.T, log *Log, text string) {
 	t.Helper()
-	if notes := strings.Join(slices.Concat(log.Assumptions, log.Warnings), "\n"); !strings.Contains(notes, text) {
+	if notes := strings.Join(slices.Concat(log.Assumptions, log.Warnings).Strings(), "\n"); !strings.Contains(notes, text) {
 		t.Errorf("no %q in\n%s", text, notes)
 	}
 }

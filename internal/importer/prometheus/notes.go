@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -48,48 +49,50 @@ func oneIf(condition bool) int {
 }
 
 func (b *builder) writeNotes(h *history, serverWarnings []string) {
-	assumed := &b.log.Assumptions
-	count := func(to *[]string, n int, noun, what string) {
+	assume := func(code notice.Code, sentence string) {
+		b.log.Assumptions.Add(notice.Assumption(code, "%s", sentence))
+	}
+	warn := func(code notice.Code, sentence string) { b.log.Warnings.Add(notice.Warning(code, "%s", sentence)) }
+	count := func(add func(notice.Code, string), code notice.Code, n int, noun, what string) {
 		if n > 0 {
-			*to = append(*to, text.Count(n, noun)+": "+what)
+			add(code, text.Count(n, noun)+": "+what)
 		}
 	}
-	list := func(to *[]string, jobs []string, what string) {
+	list := func(add func(notice.Code, string), code notice.Code, jobs []string, what string) {
 		if jobs != nil {
-			*to = append(*to, fmt.Sprintf("%s (%s): %s", text.Count(len(jobs), "job"), text.Few(jobs, 3), what))
+			add(code, fmt.Sprintf("%s (%s): %s", text.Count(len(jobs), "job"), text.Few(jobs, 3), what))
 		}
 	}
 	interval := tableprint.Duration(b.interval)
-	*assumed = append(*assumed, "samples are "+interval+" apart; a pod that came and went between two is missing",
-		"pods without a request of GPUs are left out, and so are those that claim GPUs through DRA")
-	count(assumed, b.submittedAtJobSample, "job", "no kube_job_created, so the submission is the Job's first sample")
-	count(assumed, b.submittedAtPodCreation, "job", "no kube_job_created, so the submission is the first pod's creation, which hides a wait for admission")
-	count(assumed, b.submittedAtPodSample, "job", "no kube_job_created and no kube_pod_created, so the submission is the first pod's first sample, which hides a wait for admission")
-	count(assumed, b.sampledStarts, "pod", "no kube_pod_container_state_started, so the start comes from the binding or from the samples")
-	count(assumed, b.sampledEnds, "pod", "no kube_pod_completion_time in a final phase, so the end is half an interval after the last sample in Running")
-	count(assumed, b.withoutQueue, "job", "no queue label, so the queue is the namespace; kube-state-metrics exports labels only with --metric-labels-allowlist")
-	count(assumed, b.withoutOwner, "pod", "no owner in kube_pod_owner, so each is a job of its own")
-	count(assumed, b.withoutCPU, "pod", "no request of CPU or of memory, so a run assumes one")
-	count(assumed, b.withoutUID, "pod", "no label uid, so pods that reuse a name count as one")
-	list(assumed, b.restarted, "more pods ran than the gang has, and all their time counts as work, also that of interrupted attempts")
+	assume("sample-interval", "samples are "+interval+" apart; a pod that came and went between two is missing")
+	assume("gpu-pods-only", "pods without a request of GPUs are left out, and so are those that claim GPUs through DRA")
+	count(assume, "sampled-submissions", b.submittedAtJobSample, "job", "no kube_job_created, so the submission is the Job's first sample")
+	count(assume, "hidden-admission-waits", b.submittedAtPodCreation, "job", "no kube_job_created, so the submission is the first pod's creation, which hides a wait for admission")
+	count(assume, "hidden-admission-waits", b.submittedAtPodSample, "job", "no kube_job_created and no kube_pod_created, so the submission is the first pod's first sample, which hides a wait for admission")
+	count(assume, "sampled-starts", b.sampledStarts, "pod", "no kube_pod_container_state_started, so the start comes from the binding or from the samples")
+	count(assume, "sampled-ends", b.sampledEnds, "pod", "no kube_pod_completion_time in a final phase, so the end is half an interval after the last sample in Running")
+	count(assume, "namespace-as-queue", b.withoutQueue, "job", "no queue label, so the queue is the namespace; kube-state-metrics exports labels only with --metric-labels-allowlist")
+	count(assume, "pods-without-owner", b.withoutOwner, "pod", "no owner in kube_pod_owner, so each is a job of its own")
+	count(assume, "no-requests", b.withoutCPU, "pod", "no request of CPU or of memory, so a run assumes one")
+	count(assume, "pods-without-uid", b.withoutUID, "pod", "no label uid, so pods that reuse a name count as one")
+	list(assume, "restarted-pods", b.restarted, "more pods ran than the gang has, and all their time counts as work, also that of interrupted attempts")
 
-	warnings := &b.log.Warnings
 	b.warnOfGaps(h)
-	list(warnings, b.cutAtStart, "running before --from; only the rest is in the log, marked as guessed")
-	list(warnings, b.startHidden, "already running when the samples begin or resume; only the rest is in the log, marked as guessed")
-	list(warnings, b.unfinished, "still running at the last sample or before a gap; the duration so far is marked as guessed")
-	list(warnings, b.incomplete, "the pods never all ran at once; the duration is marked as guessed")
-	list(warnings, slices.Concat(b.neverRan, b.neverAdmitted(h)), "never seen running, so left out for lack of a duration; the log understates demand")
-	count(warnings, len(h.migPods), "pod", "requests of MIG slices are left out")
+	list(warn, "guessed-run-times", b.cutAtStart, "running before --from; only the rest is in the log, marked as guessed")
+	list(warn, "guessed-run-times", b.startHidden, "already running when the samples begin or resume; only the rest is in the log, marked as guessed")
+	list(warn, "guessed-run-times", b.unfinished, "still running at the last sample or before a gap; the duration so far is marked as guessed")
+	list(warn, "guessed-run-times", b.incomplete, "the pods never all ran at once; the duration is marked as guessed")
+	list(warn, notice.JobsLeftOut, slices.Concat(b.neverRan, b.neverAdmitted(h)), "never seen running, so left out for lack of a duration; the log understates demand")
+	count(warn, "mig-left-out", len(h.migPods), "pod", "requests of MIG slices are left out")
 	if len(b.priorityClasses) > 1 {
-		*warnings = append(*warnings, "pods have different priority classes, whose values the series lack; all jobs have priority 0")
+		warn("unknown-priorities", "pods have different priority classes, whose values the series lack; all jobs have priority 0")
 	}
 	if len(b.clusters) > 1 {
 		clusters := text.Few(slices.Sorted(maps.Keys(b.clusters)), 5)
-		*warnings = append(*warnings, "the log mixes the clusters "+clusters+`; choose one, as with --filter 'cluster="NAME"'`)
+		warn("mixed-clusters", "the log mixes the clusters "+clusters+`; choose one, as with --filter 'cluster="NAME"'`)
 	}
 	for _, w := range serverWarnings {
-		*warnings = append(*warnings, "the server warns: "+w)
+		warn("server-warning", "the server warns: "+w)
 	}
 }
 
@@ -103,7 +106,7 @@ func (b *builder) warnOfGaps(h *history) {
 		if gap.from == b.period.from {
 			cause = "the server may not keep data that old"
 		}
-		b.log.Warnings = append(b.log.Warnings, fmt.Sprintf("gap: no samples from %s to %s (%s); %s",
+		b.log.Warnings.Add(notice.Warning("sample-gap", "gap: no samples from %s to %s (%s); %s",
 			utc(gap.from), utc(gap.to), tableprint.Duration(gap.to-gap.from), cause))
 	}
 	if len(gaps) > listedGaps {
@@ -111,7 +114,7 @@ func (b *builder) warnOfGaps(h *history) {
 		for _, gap := range gaps[listedGaps:] {
 			total += gap.to - gap.from
 		}
-		b.log.Warnings = append(b.log.Warnings, fmt.Sprintf("%s, of %s in all", text.Count(len(gaps)-listedGaps, "more gap"), tableprint.Duration(total)))
+		b.log.Warnings.Add(notice.Warning("sample-gap", "%s, of %s in all", text.Count(len(gaps)-listedGaps, "more gap"), tableprint.Duration(total)))
 	}
 }
 

@@ -2,7 +2,6 @@ package quotas
 
 import (
 	"math"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -106,11 +105,10 @@ func resolvePreemption(p decode.Path, given *file.Preemption, r *stage.Report) (
 // resolveCohorts reads the cohorts and rejects cycles.
 func resolveCohorts(given []file.Cohort, flavors []file.Flavor, gpuResource string, r *stage.Report) (cohorts []quota.Cohort) {
 	parents := map[string]string{}
+	seen := map[string]bool{}
 	for i := range given {
 		c, p := &given[i], decode.At("cohorts", i)
-		if slices.ContainsFunc(given[:i], func(o file.Cohort) bool { return o.Name == c.Name }) {
-			r.Fail(p.To("name"), "%s is the name of another cohort too", decode.Quote(c.Name))
-		}
+		r.CheckUnique(p, "cohort", c.Name, seen)
 		parents[c.Name] = c.Parent
 		cohorts = append(cohorts, resolveCohort(p, c, flavors, gpuResource, r))
 	}

@@ -21,11 +21,10 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 		r.Fail(decode.At("flavors"), "there are %d flavors, at most %d are supported", len(flavors), MaxFlavors)
 		return nil
 	}
+	seen := map[string]bool{}
 	for i := range flavors {
 		f, p := &flavors[i], decode.At("flavors", i)
-		if slices.ContainsFunc(flavors[:i], func(o file.Flavor) bool { return o.Name == f.Name }) {
-			r.Fail(p.To("name"), "%s is the name of another flavor too", decode.Quote(f.Name))
-		}
+		r.CheckUnique(p, "flavor", f.Name, seen)
 		taints, problem := clusters.TaintsOf(f.NodeTaints)
 		if problem != "" {
 			r.Fail(p.To("nodeTaints"), "%s", problem)

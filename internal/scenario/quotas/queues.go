@@ -1,8 +1,6 @@
 package quotas
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -53,11 +51,10 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 	if len(spec.Queues) == 0 {
 		r.Fail(decode.At("queues"), "the list is empty: expected queues, or leave the field out for one that covers the cluster")
 	}
+	seen := map[string]bool{}
 	for i := range spec.Queues {
 		p, given := decode.At("queues", i), &spec.Queues[i]
-		if slices.ContainsFunc(spec.Queues[:i], func(q file.Queue) bool { return q.Name == given.Name }) {
-			r.Fail(p.To("name"), "%s is the name of another queue too", decode.Quote(given.Name))
-		}
+		r.CheckUnique(p, "queue", given.Name, seen)
 		out.Queues = append(out.Queues, resolveQueue(p, given, spec, cluster, r))
 	}
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)

@@ -18,7 +18,7 @@ func (s *siteResolver) qosList() {
 	names := map[string]bool{}
 	for i := range s.given.QOS {
 		p, given := decode.At("slurm", "qos", i), &s.given.QOS[i]
-		s.checkUnique(p, "QOS", given.Name, names)
+		s.report.CheckUnique(p, "QOS", given.Name, names)
 		q := slurmsite.QOS{
 			Name:        given.Name,
 			Priority:    int64(given.Priority),
@@ -104,7 +104,7 @@ func (s *siteResolver) associations() {
 	children := map[string][]int{}
 	root := -1
 	for i, given := range s.given.Accounts {
-		s.checkUnique(decode.At("slurm", "accounts", i), "account", given.Name, names)
+		s.report.CheckUnique(decode.At("slurm", "accounts", i), "account", given.Name, names)
 		if given.Name == slurmsite.RootAccount {
 			root = i
 			continue

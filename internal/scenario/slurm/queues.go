@@ -20,7 +20,7 @@ import (
 )
 
 // With slurm.mapToQueues, the site's partitions become node labels and flavors, its tiers become
-// priorities, and its limits become queues (slurm_quotas.go). docs/guides/slurm.md has the rules.
+// priorities, and its limits become queues (quotas.go). docs/guides/slurm.md has the rules.
 
 const (
 	poolLabel            = "gangplan/pool"
@@ -64,7 +64,8 @@ func keyOf(j *workloads.Job) classKey { return classKey{j.Partition, j.QOS, j.Ac
 // Map returns the queues that stand for the site's rules, and the mapping that gives further jobs their
 // place in them. It labels the nodes, and assigns the sources and the jobs that were assembled from them.
 // Without mapToQueues it changes nothing, and the mapping is nil.
-func Map(given *file.Slurm, site *slurmsite.Site, sources []*joblist.List, jobs *joblist.List, cluster *clusters.Cluster, queues quotas.Queues, r *stage.Report) (*Mapping, quotas.Queues) {
+func Map(given *file.Slurm, site *slurmsite.Site, sources []*joblist.List, jobs *joblist.List,
+	cluster *clusters.Cluster, queues quotas.Queues, r *stage.Report) (*Mapping, quotas.Queues) {
 	if given == nil || !given.MapToQueues {
 		warnOfPooledPartitions(given, sources, queues, r)
 		return nil, queues

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -13,6 +14,8 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // siteResolver turns the field slurm into a slurmsite.Site.
@@ -125,7 +128,7 @@ func (s *siteResolver) partitions() {
 	hasDefault := false
 	for i := range s.given.Partitions {
 		p, given := decode.At("slurm", "partitions", i), &s.given.Partitions[i]
-		s.checkUnique(p, "partition", given.Name, names)
+		s.report.CheckUnique(p, "partition", given.Name, names)
 		if given.Default && hasDefault {
 			s.report.Fail(p.To("default"), "an earlier partition is the default: expected only one")
 		}
@@ -183,13 +186,6 @@ func (s *siteResolver) partition(p decode.Path, given *file.SlurmPartition) slur
 	}
 }
 
-func (s *siteResolver) checkUnique(p decode.Path, kind, name string, seen map[string]bool) {
-	if seen[name] {
-		s.report.Fail(p.To("name"), "%s is the name of another %s too", decode.Quote(name), kind)
-	}
-	seen[name] = true
-}
-
 func (s *siteResolver) reservations() {
 	for i, given := range s.given.Reservations {
 		p := decode.At("slurm", "reservations", i)
@@ -216,6 +212,32 @@ func (s *siteResolver) nodeWeights() {
 	for i, given := range s.given.NodeWeights {
 		for _, node := range s.nodes(decode.At("slurm", "nodeWeights", i), given.Nodes, withCopies) {
 			s.site.NodeWeights[node] = int64(given.Weight)
+		}
+	}
+}
+
+// noteSharedNodes says where limits on nodes are too strict. Slurm counts a node once, however many
+// jobs of a user share it, and the policy counts it for each job.
+func (s *siteResolver) noteSharedNodes(jobs *joblist.List) {
+	limitsNodes := func(l *slurmsite.Limits) bool {
+		scopes := []slurmsite.Scope{slurmsite.Group, slurmsite.PerAccount, slurmsite.PerUser}
+		return slices.ContainsFunc(scopes, func(scope slurmsite.Scope) bool { return l[scope][slurmsite.Nodes] != slurmsite.Unlimited })
+	}
+	ofQOS := firstThat(s.site.QOS, func(q *slurmsite.QOS) bool { return limitsNodes(&q.Limits) })
+	ofAssociation := firstThat(s.site.Associations, func(a *slurmsite.Association) bool { return limitsNodes(&a.Limits) })
+	if ofQOS == nil && ofAssociation == nil || s.report.Errors.Len() > 0 {
+		return
+	}
+	var largest int64
+	for i := range s.cluster.Nodes {
+		largest = max(largest, s.cluster.Nodes[i].Allocatable[topology.GPU])
+	}
+	for _, j := range jobs.DistinctTemplates() {
+		leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
+		if !j.Slurm.Exclusive && slices.ContainsFunc(j.PodSets, leavesRoom) {
+			s.report.Assumptions.Add(notice.KindNotModelled.Note("slurm-shared-nodes", "Slurm's limits on nodes count a shared node once; "+
+				"the policy slurm counts it for each job, so small jobs wait too long"))
+			return
 		}
 	}
 }

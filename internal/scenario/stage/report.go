@@ -97,3 +97,12 @@ func (r *Report) OneOf(p decode.Path, names []string, given ...bool) (string, bo
 
 // MaxListed is how many names a message lists before it counts the rest.
 const MaxListed = 5
+
+// CheckUnique adds the name of the entry at p to seen, and fails if it is there already. kind says what the
+// entries are, such as "queue".
+func (r *Report) CheckUnique(p decode.Path, kind, name string, seen map[string]bool) {
+	if seen[name] {
+		r.Fail(p.To("name"), "%s is the name of another %s too", decode.Quote(name), kind)
+	}
+	seen[name] = true
+}
