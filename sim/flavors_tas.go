@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"fmt"
 	"math/bits"
 	"slices"
 
@@ -85,37 +84,6 @@ func (w *clusterState) requireOneTASFlavor(s *set, ps *workloads.PodSet, queue i
 		return true
 	})
 	s.mismatched |= dropped &^ kept
-}
-
-// whyNoTASFlavor says how the topologyNames of a queue's flavors leave a PodSet without a choice of
-// flavors, or returns "".
-func (w *clusterState) whyNoTASFlavor(s *set, ps *workloads.PodSet, queue int32) string {
-	var with, without []string // a flavor of each group in which all have a topologyName, or none
-	charge, drawsOnAny := ps.Charged(), false
-	for _, g := range w.quota.Groups(queue) {
-		if !w.drawsOn(&charge, &g) {
-			continue
-		}
-		drawsOnAny = true
-		name := w.cfg.Flavors[g.Flavors[0].Flavor].Name
-		switch count := bits.OnesCount64(w.tasFlavors(g)); {
-		case count == len(g.Flavors):
-			with = append(with, name)
-		case count == 0 && coversNodeResource(&g, ps):
-			without = append(without, name)
-		}
-	}
-	switch {
-	case len(with) > 1 && w.oneTASFlavor:
-		return fmt.Sprintf("its pods draw on the flavors %s and %s, and Kueue admits no pod with two flavors that have a topologyName", with[0], with[1])
-	case len(with) > 0 && len(without) > 0:
-		return fmt.Sprintf("its pods draw on the flavors %s and %s, and Kueue admits no pod if only one of them has a topologyName", with[0], without[0])
-	case len(with) > 0 && s.outsideTAS:
-		return fmt.Sprintf("flavor %s has a topologyName and others of its ClusterQueue have none, so its pods need a topology request", with[0])
-	case !drawsOnAny:
-		return "some of its pods request nothing that has quota, so they get no flavor for topology-aware scheduling"
-	}
-	return ""
 }
 
 func namesTopology(flavors []topology.Flavor) bool {
