@@ -47,16 +47,27 @@ func (a *Action) kind() eventKind {
 	return evTakeDown
 }
 
-// countAction counts pending actions, because they can change how a run ends.
-func (e *Engine) countAction(a *Action, by int) {
-	e.activity.actions += by
-	if a.Do == DoActivate {
-		e.activity.activations += by
+// actionList is the capacitySource of Config.Actions. It counts those that are not due yet.
+type actionList struct{ pending, activations int }
+
+func (l *actionList) start(e *Engine, self uint32) {
+	for i := range e.cfg.Actions {
+		a := &e.cfg.Actions[i]
+		e.events.push(a.Time, a.kind(), int32(i), self)
+		l.pending++
+		if a.Do == DoActivate {
+			l.activations++
+		}
 	}
 }
 
-// act applies an action if its target still exists.
-func (e *Engine) act(a *Action) {
+// mayAdd counts every action, since one that removes pods or a job also makes room.
+func (l *actionList) mayAdd(*Engine) bool { return l.pending > 0 }
+
+// apply does nothing if the action's target no longer exists.
+func (l *actionList) apply(e *Engine, ev event) {
+	a := &e.cfg.Actions[ev.id]
+	l.pending--
 	node := a.Node
 	if node < 0 && a.Job >= 0 && a.Rank >= 0 {
 		node = e.pods.At(e.jobs[a.Job].podBase + a.Rank).node
@@ -64,19 +75,17 @@ func (e *Engine) act(a *Action) {
 	switch a.Do {
 	case DoDeletePod, DoFailPod:
 		e.endPods(a)
-		return
 	case DoDeleteJob:
 		e.deleteJob(a.Job)
-		return
 	case DoDeactivate:
 		e.deactivateByUser(a.Job)
-		return
 	case DoActivate:
+		l.activations--
 		e.activate(a.Job)
-		return
-	}
-	if node >= 0 {
-		e.changeNode(a.Do, node)
+	default:
+		if node >= 0 {
+			e.changeNode(a.Do, node)
+		}
 	}
 }
 

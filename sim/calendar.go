@@ -33,34 +33,52 @@ type occurrence struct {
 	last, due int64 // starts; -1 and Never if there is none
 }
 
-func (e *Engine) startCalendar() {
+// calendar is the capacitySource of Config.Calendar, with the progress of each entry.
+type calendar struct{ entries []occurrence }
+
+func (c *calendar) start(e *Engine, self uint32) {
 	for i := range e.cfg.Calendar {
-		e.calendar = append(e.calendar, occurrence{last: -1})
-		e.scheduleEntry(int32(i), e.cfg.Calendar[i].At)
+		c.entries = append(c.entries, occurrence{last: -1})
+		c.schedule(e, self, int32(i), e.cfg.Calendar[i].At)
+		e.endless.on = true
 	}
 }
 
-func (e *Engine) scheduleEntry(id int32, at int64) {
+func (c *calendar) schedule(e *Engine, self uint32, id int32, at int64) {
 	entry := &e.cfg.Calendar[id]
-	e.calendar[id].due = at
+	c.entries[id].due = at
 	if entry.Drain > 0 {
-		e.events.push(max(e.now, at-entry.Drain), evDrain, id, 0)
+		e.events.push(max(e.now, at-entry.Drain), evDrain, id, self)
 	}
 	kind := evEntryTakes
 	if entry.addsCapacity() {
 		kind = evEntryGives
 	}
-	e.events.push(at, kind, id, 0)
+	e.events.push(at, kind, id, self)
 }
 
-func (e *Engine) startDrain(id int32) {
-	for _, node := range e.cfg.Calendar[id].Nodes {
-		e.countCordon(node, 1)
+// mayAdd counts a recurring entry only if it has not been tried since the last job stopped.
+func (c *calendar) mayAdd(e *Engine) bool {
+	for i, o := range c.entries {
+		if o.due != Never && o.last <= e.endless.workedAt && e.cfg.Calendar[i].addsCapacity() {
+			return true
+		}
 	}
+	return false
 }
 
-func (e *Engine) startEntry(id int32) {
-	entry, o := &e.cfg.Calendar[id], &e.calendar[id]
+func (c *calendar) apply(e *Engine, ev event) {
+	entry, o := &e.cfg.Calendar[ev.id], &c.entries[ev.id]
+	switch ev.kind {
+	case evDrain:
+		for _, node := range entry.Nodes {
+			e.countCordon(node, 1)
+		}
+		return
+	case evEntryEnd:
+		e.endEntry(entry)
+		return
+	}
 	if entry.Do == DoSetQuota {
 		e.setQuota(entry)
 	}
@@ -71,14 +89,14 @@ func (e *Engine) startEntry(id int32) {
 		}
 	}
 	if entry.Ends {
-		e.events.push(e.now+entry.For, evEntryEnd, id, 0)
+		e.events.push(e.now+entry.For, evEntryEnd, ev.id, ev.gen)
 	}
 	e.noteOutage(e.now + entry.For)
 
 	o.count++
 	o.last, o.due = e.now, Never
 	if entry.Every > 0 && o.count != entry.Times && e.now < lastOutage-entry.Every {
-		e.scheduleEntry(id, e.now+entry.Every)
+		c.schedule(e, ev.gen, ev.id, e.now+entry.Every)
 	}
 }
 
@@ -98,8 +116,7 @@ func (e *Engine) startOn(entry *CalendarEntry, node int32) {
 	}
 }
 
-func (e *Engine) endEntry(id int32) {
-	entry := &e.cfg.Calendar[id]
+func (e *Engine) endEntry(entry *CalendarEntry) {
 	for _, node := range entry.Nodes {
 		switch entry.Do {
 		case DoReserve:

@@ -259,7 +259,7 @@ func (e *Engine) release(j int32) {
 // change, so the held jobs that this affects are checked by events of the same instant.
 func (e *Engine) informDependents(k TransitionKind, j int32) {
 	c := e.jobs[j].conditions
-	ends := k == Finish || k == Fail || k == Cancel || k == Deactivate && e.activity.activations == 0
+	ends := k == Finish || k == Fail || k == Cancel || k == Deactivate && e.actions.activations == 0
 	starts := (ends || k == Barrier) && !c.started
 	if c.ended || !starts && !ends {
 		return

@@ -47,9 +47,8 @@ func (e *Engine) alive(ev *event) bool {
 
 func (e *Engine) handleAlive(ev *event) {
 	switch ev.kind {
-	case evBringUp, evTakeDown, evConfigure:
-		e.countAction(&e.cfg.Actions[ev.id], -1)
-		e.act(&e.cfg.Actions[ev.id])
+	case evBringUp, evTakeDown, evConfigure, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evOutageStart, evOutageEnd:
+		e.sources[ev.gen].apply(e, *ev)
 	case evAdmitterWake:
 		e.activity.idleWakes++
 		e.admit.woken(e.now)
@@ -57,18 +56,8 @@ func (e *Engine) handleAlive(ev *event) {
 		e.bind.woken(e.now)
 	case evUntaint:
 		e.untaint(ev.id)
-	case evOutageStart:
-		e.startOutage(ev.id)
-	case evOutageEnd:
-		e.endOutage(ev.id)
 	case evSpareReleased:
 		e.balance(&e.pools[e.nodes.status[ev.id].pool])
-	case evDrain:
-		e.startDrain(ev.id)
-	case evEntryGives, evEntryTakes:
-		e.startEntry(ev.id)
-	case evEntryEnd:
-		e.endEntry(ev.id)
 	case evBackoffLimit:
 		e.exceedBackoffLimit(ev.id, Cause(ev.gen))
 	case evNodeNoticed, evIdleNodeNoticed:

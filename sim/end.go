@@ -10,8 +10,6 @@ type activity struct {
 	arrived, ended int  // jobs
 	running        int  // jobs whose barrier holds, and pods that run solo
 	startingPods   int  // pods that will become ready
-	actions        int  // actions that are not due yet
-	activations    int  // those of the actions that activate a job
 	idleWakes      int  // Admitter wake-ups since the last transition
 	over           bool // a run without `until` has reached its end
 }
@@ -30,28 +28,68 @@ type endSnapshot struct {
 // can still change. Usage sampling would otherwise keep a deadlocked run alive.
 const wakeLimit = 10_000
 
-// done reports whether a run without `until` has ended although timers remain: all jobs have ended
-// permanently, or the rest can only wait or is in a livelock.
-func (e *Engine) done() bool {
-	if e.cfg.Until > 0 || e.activity.arrived < len(e.jobs) {
+// A run in which nothing runs ends after minIdleOutages outages, and idleOutagesPerNode more for each
+// node. A job that has not found enough nodes up together by then hardly ever will.
+const minIdleOutages, idleOutagesPerNode = 1000, 4
+
+// endsBefore reports whether the run is over, given the time of its next event. It holds every reason
+// for which a run ends. findStalled then gives the jobs that are left their verdicts.
+func (e *Engine) endsBefore(next int64) bool {
+	a, w := &e.activity, &e.endless
+
+	// 1. No event is left, or the next one lies beyond `until`.
+	if next == Never || e.cfg.Until > 0 && next > e.cfg.Until {
+		return true
+	}
+	// The other reasons end a run although timers remain. They need all jobs, and no `until`.
+	if e.cfg.Until > 0 || a.arrived < len(e.jobs) {
 		return false
 	}
-	if e.activity.idleWakes >= wakeLimit {
-		e.activity.idleWakes = 0
+
+	// 2. Only the Admitter wakes up, as it does for ever to sample usage, and nothing else can change.
+	if a.idleWakes >= wakeLimit {
+		a.idleWakes = 0
 		if e.starvation.timers == 0 && !e.changePending() && !e.waiterAwaitsCapacity() {
 			return true
 		}
 	}
-	allEnded := e.activity.ended == len(e.jobs) && e.activity.activations == 0
-	onlyStarvationTimers := e.events.len() == e.starvation.timers
-	return allEnded || onlyStarvationTimers || e.livelocked() || e.onlyEndlessLeft()
-}
 
-// livelocked reports whether evictions have been futile for so long that the run may end.
-func (e *Engine) livelocked() bool {
+	// 3. Every job has ended for good, or the others have nothing due but their verdict of starvation.
+	allEnded := a.ended == len(e.jobs) && e.actions.activations == 0
+	if allEnded || e.events.len() == e.starvation.timers {
+		return true
+	}
+
+	// 4. A livelock: jobs have been evicted for long, and none has made progress.
 	futile, limit := e.livelock.futile, e.futileLimit()
-	exhausted := futile >= limit && e.activity.running == 0 || futile >= 2*limit
-	return exhausted && e.activity.actions == 0 && !e.calendarMayHelp()
+	livelocked := futile >= limit && a.running == 0 || futile >= 2*limit
+	if livelocked && !e.capacityMayCome() {
+		return true
+	}
+
+	// 5. Failures strike sooner than any job can save its work.
+	if w.hopeless {
+		return true
+	}
+	// The last two reasons are for a run in which failures or the calendar go on while no job works.
+	working := a.running > 0 || a.startingPods > 0 && e.lastTransition < e.now
+	if !w.on || working {
+		return false
+	}
+
+	// 6. So many outages have passed that the waiting jobs will hardly find their nodes up together.
+	waitedInVain := w.idle > minIdleOutages+idleOutagesPerNode*len(e.nodes.down) && e.now >= w.awaitUntil
+	if waitedInVain && !e.capacityMayCome() {
+		return true
+	}
+
+	// 7. Jobs, controllers and actions have nothing left to do, and no job can use the capacity to come.
+	for ev := range e.events.all() {
+		if !ev.kind.endless() && ev.kind != evStarvation && e.alive(ev) {
+			return false
+		}
+	}
+	return !e.waiterAwaitsCapacity()
 }
 
 // reservedAfterEnd is the quota, in milli-GPU, that admitted jobs hold for unbound pods. It leaves

@@ -52,50 +52,9 @@ func (e *Engine) countInterruption() {
 	if w.interruptions < e.futileLimit() {
 		return
 	}
-	mayEnd := w.on && e.cfg.Until <= 0 && e.activity.arrived == len(e.jobs) && e.activity.actions == 0
+	mayEnd := w.on && e.cfg.Until <= 0 && e.activity.arrived == len(e.jobs) && e.actions.pending == 0
 	w.hopeless = w.hopeless || mayEnd && e.stuckSince(w.since)
 	w.interruptions = 0
-}
-
-// A run in which nothing runs ends after minIdleOutages outages, and idleOutagesPerNode more for each
-// node. A job that has not found enough nodes up together by then hardly ever will.
-const minIdleOutages, idleOutagesPerNode = 1000, 4
-
-// onlyEndlessLeft reports whether a run has nothing to wait for but more failures and calendar entries.
-func (e *Engine) onlyEndlessLeft() bool {
-	w := &e.endless
-	if w.hopeless {
-		return true
-	}
-	if !w.on || e.activity.running > 0 || e.activity.startingPods > 0 && e.lastTransition < e.now {
-		return false
-	}
-	exhausted := w.idle > minIdleOutages+idleOutagesPerNode*len(e.nodes.down) && e.now >= w.awaitUntil
-	if exhausted && e.activity.actions == 0 && !e.calendarMayHelp() {
-		return true
-	}
-	return !e.ownEventPending() && !e.waiterAwaitsCapacity()
-}
-
-// ownEventPending reports whether jobs, controllers or Actions still have something to do.
-func (e *Engine) ownEventPending() bool {
-	for ev := range e.events.all() {
-		if !ev.kind.endless() && ev.kind != evStarvation && e.alive(ev) {
-			return true
-		}
-	}
-	return false
-}
-
-// calendarMayHelp reports whether an entry that adds capacity is due, and has not been tried since
-// the last job stopped.
-func (e *Engine) calendarMayHelp() bool {
-	for i, o := range e.calendar {
-		if o.due != Never && o.last <= e.endless.workedAt && e.cfg.Calendar[i].addsCapacity() {
-			return true
-		}
-	}
-	return false
 }
 
 // returning returns the nodes that are out of service until a known time, and the milli-GPU that they
@@ -142,7 +101,7 @@ func (e *Engine) holderAwaitsCapacity() bool {
 	if !e.endless.on {
 		return false
 	}
-	if e.calendarMayHelp() {
+	if e.capacityMayCome() {
 		return true
 	}
 	nodes, returning := e.returning()
@@ -165,7 +124,7 @@ func (e *Engine) waiterAwaitsCapacity() bool {
 	if !w.on {
 		return false
 	}
-	planned := e.calendarMayHelp()
+	planned := e.capacityMayCome()
 	nodes, returning := e.returning()
 	deadlocked := e.deadlock.holding > 0 && slices.Contains(e.deadlock.reported, e.deadlock.holdingSet)
 	if !planned && (nodes == 0 || deadlocked && e.now >= w.awaitUntil) {

@@ -28,9 +28,9 @@ type Engine struct {
 	starvation starvationDetector
 	findings   []Finding
 
-	feeds        []outageFeed
+	sources      []capacitySource
+	actions      actionList // one of the sources
 	pools        []pool
-	calendar     []occurrence // as Config.Calendar
 	quotas       quotaHistory
 	endless      endlessWatch
 	availability availabilityLog
@@ -117,14 +117,8 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.newSampler()
 	e.newTimeline()
 	e.resetControllers()
-	e.endless.on = cfg.Failures != nil || len(cfg.Calendar) > 0
 	e.startSpares()
-	for i := range cfg.Actions {
-		e.events.push(cfg.Actions[i].Time, cfg.Actions[i].kind(), int32(i), 0)
-		e.countAction(&cfg.Actions[i], 1)
-	}
-	e.startCalendar()
-	e.startFailures()
+	e.startSources()
 	for j := range cfg.NumJobs() {
 		for i, restart := range cfg.Template(j).Restarts {
 			e.events.push(restart.Time, evPodRestart, int32(j), uint32(i))
@@ -147,7 +141,7 @@ func (e *Engine) Run() *Result {
 func (e *Engine) Step() bool {
 	e.dropStaleEvents()
 	t := e.events.peek()
-	if t == Never || e.cfg.Until > 0 && t > e.cfg.Until || e.done() {
+	if e.endsBefore(t) {
 		e.activity.over = e.cfg.Until <= 0
 		return false
 	}

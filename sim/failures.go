@@ -111,35 +111,45 @@ type outageFeed struct {
 	due    outage
 }
 
-func (e *Engine) startFailures() {
+// outageFeeds is the capacitySource of Config.Failures.
+type outageFeeds struct{ feeds []outageFeed }
+
+func (f *outageFeeds) start(e *Engine, self uint32) {
 	if e.cfg.Failures == nil {
 		return
 	}
-	for _, source := range e.cfg.Failures.sources(e.cfg.Cluster, e.cfg.Seed) {
-		e.feeds = append(e.feeds, outageFeed{source: source})
-		e.scheduleOutage(int32(len(e.feeds) - 1))
+	e.endless.on = true
+	for i, source := range e.cfg.Failures.sources(e.cfg.Cluster, e.cfg.Seed) {
+		f.feeds = append(f.feeds, outageFeed{source: source})
+		f.schedule(e, self, int32(i))
 	}
 }
 
-func (e *Engine) scheduleOutage(id int32) {
-	feed := &e.feeds[id]
+func (f *outageFeeds) schedule(e *Engine, self uint32, id int32) {
+	feed := &f.feeds[id]
 	o, ok := feed.source.next()
 	if ok {
 		feed.due = o
-		e.events.push(max(0, o.from), evOutageStart, id, 0)
+		e.events.push(max(0, o.from), evOutageStart, id, self)
 	}
 }
 
-// startOutage takes a source's nodes down. Even an outage of no length ends their pods.
-func (e *Engine) startOutage(id int32) {
-	o := e.feeds[id].due
+func (*outageFeeds) mayAdd(*Engine) bool { return false }
+
+// apply brings a node back, or takes the nodes of a feed down. Even an outage of no length ends their pods.
+func (f *outageFeeds) apply(e *Engine, ev event) {
+	if ev.kind == evOutageEnd {
+		e.endOutage(ev.id)
+		return
+	}
+	o := f.feeds[ev.id].due
 	e.noteOutage(o.to)
 	for node := o.first; node < o.last; node++ {
 		if o.from >= 0 {
 			e.countFailure(node)
 		}
 		e.beginOutage(node, DoDown)
-		e.events.push(o.to, evOutageEnd, node, 0)
+		e.events.push(o.to, evOutageEnd, node, ev.gen)
 	}
-	e.scheduleOutage(id)
+	f.schedule(e, ev.gen, ev.id)
 }

@@ -75,7 +75,7 @@ func (e *Engine) mayStillEnd(j int32) bool {
 	case jb.cancels():
 		return true
 	case jb.state == Deactivated:
-		return e.activity.activations > 0
+		return e.actions.activations > 0
 	case jb.duration >= workloads.MaxTime:
 		return jb.firstStart < 0 && !jb.neverFits
 	}
