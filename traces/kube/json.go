@@ -2,7 +2,9 @@ package kube
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/memory"
@@ -20,7 +22,6 @@ type jsonReader struct {
 	pos, line, begin int // begin is the offset of the current line
 	depth            int
 	each             func(*yaml.Node) error // gets every document, and every item of a list
-	forecast         memory.Forecast
 }
 
 const maxNesting = 1000
@@ -39,9 +40,67 @@ func checkJSON(name, text string) *Error {
 
 // readJSON calls each for every document and top-level list item.
 func readJSON(name, text string, each func(*yaml.Node) error) error {
-	j := &jsonReader{name: name, text: text, line: 1, each: each}
+	j := &jsonReader{name: name, text: text, line: 1}
+	var forecast memory.Forecast
+	j.each = func(n *yaml.Node) error {
+		if err := forecast.Add(float64(j.pos) / float64(len(text))); err != nil {
+			return &Error{File: name, Msg: err.Error()}
+		}
+		return each(n)
+	}
 	return j.documents()
 }
+
+// maxDocument bounds one document of a stream in bytes. It can be a large list and is held in memory.
+const maxDocument = 1 << 28
+
+// streamJSON calls each for every document of a stream, of which it holds little more than one. The
+// document lacks its top-level list items; items parses it again, and passes them one at a time.
+func streamJSON(name string, r io.Reader, each func(document *yaml.Node, items itemSource) error) error {
+	j := jsonReader{name: name, line: 1, each: func(*yaml.Node) error { return nil }}
+	for atEnd := false; ; {
+		j.space()
+		start := j
+		document, err := j.document()
+		if err == nil {
+			err = each(document, func(item func(*yaml.Node) error) error {
+				start.each = item
+				_, err := start.document()
+				return err
+			})
+			if err != nil {
+				return err
+			}
+			continue
+		}
+
+		// An error close to the end of the text may only mean that the rest has not been read yet.
+		const longestWord, leastRead = 64, 64 << 10
+		rest := start.text[start.pos:]
+		switch {
+		case atEnd && rest == "":
+			return nil
+		case atEnd && j.pos == len(j.text):
+			return start.fail("the object that begins here does not end: the file was cut off")
+		case atEnd || j.pos+longestWord < len(j.text):
+			return err
+		case len(rest) >= maxDocument:
+			return start.fail("the object that begins here is longer than %d bytes", maxDocument)
+		}
+		var text strings.Builder
+		text.WriteString(rest)
+		_, err = io.CopyN(&text, r, int64(max(leastRead, len(rest))))
+		atEnd = errors.Is(err, io.EOF)
+		if err != nil && !atEnd {
+			return decode.Errorf(name, j.line, 0, "", "cannot be read: %v", err)
+		}
+		j = start
+		j.text, j.pos, j.begin = text.String(), 0, j.begin-j.pos
+	}
+}
+
+// An itemSource calls its argument for the items of a list, until that fails.
+type itemSource func(item func(*yaml.Node) error) error
 
 func (j *jsonReader) fail(format string, args ...any) error {
 	return &Error{File: j.name, Line: j.line, Column: j.pos - j.begin + 1, Msg: "not JSON: " + fmt.Sprintf(format, args...)}
@@ -78,10 +137,7 @@ func (j *jsonReader) documents() error {
 		if j.pos == len(j.text) {
 			return nil
 		}
-		if c := j.peek(); c != '{' && c != '[' {
-			return j.fail("expected an object in braces, got %s", j.upcoming())
-		}
-		n, err := j.value(true)
+		n, err := j.document()
 		if err != nil {
 			return err
 		}
@@ -91,12 +147,16 @@ func (j *jsonReader) documents() error {
 	}
 }
 
+func (j *jsonReader) document() (*yaml.Node, error) {
+	if c := j.peek(); c != '{' && c != '[' {
+		return nil, j.fail("expected an object in braces, got %s", j.upcoming())
+	}
+	return j.value(true)
+}
+
 func (j *jsonReader) emit(n *yaml.Node) error {
 	if j.validateOnly {
 		return nil
-	}
-	if err := j.forecast.Add(float64(j.pos) / float64(len(j.text))); err != nil {
-		return &Error{File: j.name, Msg: err.Error()}
 	}
 	return j.each(n)
 }
@@ -265,7 +325,9 @@ func (j *jsonReader) str() (string, error) {
 			return "", j.fail("unterminated string at the end of the line")
 		}
 	}
-	return "", j.fail("unterminated string")
+	err := j.fail("unterminated string")
+	j.pos = len(j.text)
+	return "", err
 }
 
 func (j *jsonReader) number() (*yaml.Node, error) {

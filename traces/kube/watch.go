@@ -5,8 +5,6 @@ import (
 	"bytes"
 	"cmp"
 	"compress/gzip"
-	"encoding/json"
-	"errors"
 	"io"
 	"math"
 	"slices"
@@ -18,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"gopkg.in/yaml.v3"
 )
 
 // WatchEvent is one observed state of an object.
@@ -81,18 +80,9 @@ type ConditionState struct {
 // The watch event types. BOOKMARK carries no change; ERROR means that the server ended the watch.
 var eventTypes = []string{"ADDED", "MODIFIED", "DELETED", "BOOKMARK", "ERROR"}
 
-// entry is a top-level value of the stream: an object, a list or an event. At, the time of receipt,
-// is added by a filter outside kubectl.
-type entry struct {
-	At         json.RawMessage
-	Type       string
-	Object     json.RawMessage
-	APIVersion string
-	Kind       string
-	Items      []json.RawMessage
-}
-
 type watchReader struct {
+	name     string
+	decoder  Dump // keeps what it learns of the fields, and no object
 	each     func(*WatchEvent) error
 	ignored  []Kind
 	file     *progressReader
@@ -109,19 +99,12 @@ func ReadWatch(name string, r io.Reader, each func(*WatchEvent) error) (ignored 
 	if err != nil {
 		return nil, err
 	}
-	w, in := &watchReader{each: each, file: file}, newValues(name, plain)
-	for {
-		v, err := in.next()
-		if errors.Is(err, io.EOF) {
-			return w.ignored, nil
-		}
-		if err == nil {
-			err = w.value(v, time.Time{}, 0)
-		}
-		if err != nil {
-			return nil, err
-		}
+	w := &watchReader{name: name, each: each, file: file}
+	err = streamJSON(name, plain, func(n *yaml.Node, items itemSource) error { return w.value(n, items, time.Time{}, 0) })
+	if err != nil {
+		return nil, err
 	}
+	return w.ignored, nil
 }
 
 // decompress returns the text of a file without compression and byte order mark.
@@ -143,150 +126,126 @@ func decompress(name string, r io.Reader) (io.Reader, error) {
 // maxDepth bounds the nesting of lists in lists.
 const maxDepth = 4
 
-// value handles one JSON value, flattening arrays and lists.
-func (w *watchReader) value(v value, received time.Time, depth int) error {
+func (w *watchReader) fail(n *yaml.Node, field, format string, args ...any) error {
+	return decode.Errorf(w.name, n.Line, n.Column, field, format, args...)
+}
+
+// value handles an object, a list, an array or an event. received is the time of the enclosing list.
+func (w *watchReader) value(n *yaml.Node, items itemSource, received time.Time, depth int) error {
 	if depth > maxDepth {
-		return v.fail(0, "", "expected a Kubernetes object, not lists nested more than %d deep", maxDepth)
+		return w.fail(n, "", "expected a Kubernetes object, not lists nested more than %d deep", maxDepth)
 	}
-	if v.text[0] == '[' {
-		var items []json.RawMessage
-		if err := v.decode(&items, ""); err != nil {
-			return err
+	if at := decode.Child(n, "at"); at != nil { // added by a filter outside kubectl
+		var ok bool
+		received, ok = parseReceipt(at.Value)
+		if !ok {
+			return w.fail(at, "at", "%s: expected a time of receipt: seconds since 1970, or such as 2025-06-01T12:00:00.123Z", decode.Quote(at.Value))
 		}
-		return w.items(v, items, received, depth)
 	}
-	var e entry
-	if err := v.decode(&e, ""); err != nil {
-		return err
-	}
-	at, err := v.received(e.At, received)
+	kind := stringField(n, "kind")
 	switch {
-	case err != nil:
-		return err
-	case e.Object != nil:
-		return w.event(v, &e, at)
-	case e.APIVersion == "" || e.Kind == "":
-		return v.fail(0, "", "expected a Kubernetes object, with apiVersion and kind, or an event of a watch, with type and object")
-	case e.Items != nil && strings.HasSuffix(e.Kind, "List"):
-		return w.items(v, e.Items, at, depth)
+	case n.Kind == yaml.SequenceNode || decode.Child(n, "items") != nil && strings.HasSuffix(kind, "List"):
+		return items(func(item *yaml.Node) error { return w.value(item, itemsOf(item), received, depth+1) })
+	case decode.Child(n, "object") != nil:
+		return w.event(n, received)
+	case kind == "" || stringField(n, "apiVersion") == "":
+		return w.fail(n, "", "expected a Kubernetes object, with apiVersion and kind, or an event of a watch, with type and object")
 	}
-	return w.object(v, &e, at, false)
+	return w.object(n, received, false)
 }
 
-func (w *watchReader) items(v value, items []json.RawMessage, received time.Time, depth int) error {
-	rest := v // the text after the previous item, so that a long list is scanned once
-	for _, text := range items {
-		item := rest.part(text)
-		rest = rest.after(item)
-		if text[0] != '{' && text[0] != '[' {
-			return item.fail(0, "", "expected a Kubernetes object")
+// itemsOf is the itemSource of a list or an array within another, which is parsed whole.
+func itemsOf(n *yaml.Node) itemSource {
+	return func(each func(*yaml.Node) error) error {
+		for _, item := range decode.Items(cmp.Or(decode.Child(n, "items"), n)) {
+			if err := each(item); err != nil {
+				return err
+			}
 		}
-		if err := w.value(item, received, depth+1); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (w *watchReader) event(v value, e *entry, received time.Time) error {
-	if !slices.Contains(eventTypes, e.Type) {
-		return v.fail(bytes.Index(v.text, []byte(`"type"`)), "type", "%q: expected one of %s%s", e.Type,
-			strings.Join(eventTypes, ", "), text.Hint(e.Type, eventTypes))
-	}
-	if e.Type == "BOOKMARK" || e.Type == "ERROR" {
-		w.ignored = countKind(w.ignored, strings.ToLower(e.Type))
 		return nil
 	}
-	object := v.part(e.Object)
-	var inner entry
-	if err := object.decode(&inner, "object"); err != nil {
-		return err
-	}
-	if inner.APIVersion == "" || inner.Kind == "" {
-		return object.fail(0, "object", "expected a Kubernetes object: apiVersion or kind is missing")
-	}
-	return w.object(object, &inner, received, e.Type == "DELETED")
 }
 
-// received parses a time of receipt: Unix seconds, as from jq's now, or RFC 3339. It defaults to
-// the time of the enclosing list.
-func (v value) received(text json.RawMessage, around time.Time) (time.Time, error) {
-	if text == nil {
-		return around, nil
+func (w *watchReader) event(n *yaml.Node, received time.Time) error {
+	kind, object := stringField(n, "type"), decode.Child(n, "object")
+	switch {
+	case !slices.Contains(eventTypes, kind):
+		return w.fail(cmp.Or(decode.Child(n, "type"), n), "type", "%q: expected one of %s%s", kind,
+			strings.Join(eventTypes, ", "), text.Hint(kind, eventTypes))
+	case kind == "BOOKMARK" || kind == "ERROR":
+		w.ignored = countKind(w.ignored, strings.ToLower(kind))
+		return nil
+	case stringField(object, "apiVersion") == "" || stringField(object, "kind") == "":
+		return w.fail(object, "object", "expected a Kubernetes object: apiVersion or kind is missing")
 	}
-	word := strings.Trim(string(text), `"`)
+	return w.object(object, received, kind == "DELETED")
+}
+
+// parseReceipt parses a time of receipt: Unix seconds, as from jq's now, or RFC 3339.
+func parseReceipt(word string) (t time.Time, ok bool) {
 	if t, err := time.Parse(time.RFC3339Nano, word); err == nil {
-		return t, nil
+		return t, true
 	}
-	if s, err := strconv.ParseFloat(word, 64); err == nil && s > 0 && s < 1<<33 {
-		whole, rest := math.Modf(s)
-		return time.Unix(int64(whole), int64(math.Round(rest*1e6))*1e3).UTC(), nil
-	}
-	return around, v.fail(bytes.Index(v.text, text), "at", "%s: expected a time of receipt: seconds since 1970, or such as 2025-06-01T12:00:00.123Z", text)
+	s, err := strconv.ParseFloat(word, 64)
+	whole, rest := math.Modf(s)
+	return time.Unix(int64(whole), int64(math.Round(rest*1e6))*1e3).UTC(), err == nil && s > 0 && s < 1<<33
 }
 
-func (w *watchReader) object(v value, e *entry, received time.Time, gone bool) error {
-	group, _, _ := strings.Cut(e.APIVersion, "/")
-	read := readers[e.Kind+"."+group]
+func (w *watchReader) object(n *yaml.Node, received time.Time, gone bool) error {
+	meta := decode.Child(n, "metadata")
+	o := &Object{File: w.name, Line: n.Line, Column: n.Column, node: n, served: true,
+		APIVersion: stringField(n, "apiVersion"), Kind: stringField(n, "kind"),
+		Name: stringField(meta, "name"), Namespace: stringField(meta, "namespace")}
+	group, _, _ := strings.Cut(o.APIVersion, "/")
+	read := readers[o.Kind+"."+group]
 	if read == nil {
-		w.ignored = countKind(w.ignored, e.Kind)
+		w.ignored = countKind(w.ignored, o.Kind)
 		return nil
 	}
-	s := &WatchEvent{File: v.file, Line: v.line, Column: v.column, Received: received, Gone: gone, Kind: e.Kind}
-	if err := read(v, s); err != nil {
+	s := &WatchEvent{File: o.File, Line: o.Line, Column: o.Column, Received: received, Gone: gone, Kind: o.Kind}
+	if err := read(sighting{s, o, &w.decoder}); err != nil {
 		return err
 	}
 	if err := w.forecast.Add(w.file.share()); err != nil {
-		return &Error{File: v.file, Msg: err.Error()}
+		return &Error{File: o.File, Msg: err.Error()}
 	}
 	return w.each(s)
 }
 
+// A sighting is an event while it is filled from its object.
+type sighting struct {
+	*WatchEvent
+	object  *Object
+	decoder *Dump
+}
+
 // readers are the kinds that are read, by kind and API group.
-var readers = map[string]func(value, *WatchEvent) error{
+var readers = map[string]func(sighting) error{
 	"Pod.v1": readPod, "Job.batch": readJob, "Workload.kueue.x-k8s.io": readWorkload, "Node.v1": readNode,
 }
 
-// head fills the fields common to all kinds.
-func (s *WatchEvent) head(v value, m *Metadata, conditions []Condition) (err error) {
+// decode fills a struct from the object, and then the fields common to all kinds from two of its parts.
+func (s sighting) decode(into any, m *Metadata, conditions *[]Condition) error {
+	if errs := s.decoder.decode(s.object, into); len(errs) > 0 {
+		return errs[0]
+	}
+	switch {
+	case m.Name == "":
+		return s.object.Fail(nil, "metadata.name is missing")
+	case m.CreationTimestamp == "":
+		return s.object.Fail(nil, "metadata.creationTimestamp is missing: expected a time such as 2025-06-01T12:00:00Z")
+	}
 	s.Metadata = *m
-	if m.Name == "" {
-		return v.fail(0, s.Kind, "metadata.name is missing")
-	}
 	s.Version, _ = strconv.ParseUint(m.ResourceVersion, 10, 64)
-	if s.Created, err = v.time(s, "metadata.creationTimestamp", m.CreationTimestamp); err != nil {
-		return err
+	s.Created, s.Terminated = parseTime(m.CreationTimestamp), parseTime(m.DeletionTimestamp)
+	if grace := m.DeletionGracePeriodSeconds; grace != nil && m.DeletionTimestamp != "" {
+		s.Terminated = s.Terminated.Add(-time.Duration(*grace) * time.Second)
 	}
-	if m.DeletionTimestamp != "" {
-		if s.Terminated, err = v.time(s, "metadata.deletionTimestamp", m.DeletionTimestamp); err != nil {
-			return err
+	for _, c := range *conditions {
+		if c.LastTransitionTime == "" && s.Received.IsZero() {
+			return s.object.Fail(nil, "status.conditions: %s has no lastTransitionTime, and the event has no time of receipt", c.Type)
 		}
-		if grace := m.DeletionGracePeriodSeconds; grace != nil {
-			s.Terminated = s.Terminated.Add(-time.Duration(*grace) * time.Second)
-		}
-	}
-	for _, c := range conditions {
-		seen := ConditionState{Type: c.Type, True: c.Status == "True", Reason: c.Reason}
-		if c.LastTransitionTime != "" {
-			if seen.Since, err = v.time(s, "status.conditions: "+c.Type, c.LastTransitionTime); err != nil {
-				return err
-			}
-		} else if s.Received.IsZero() {
-			return v.fail(0, s.String(), "status.conditions: %s has no lastTransitionTime, and the event has no time of receipt", cmp.Or(c.Type, "a condition"))
-		}
-		s.Conditions = append(s.Conditions, seen)
+		s.Conditions = append(s.Conditions, ConditionState{c.Type, c.Status == "True", c.Reason, parseTime(c.LastTransitionTime)})
 	}
 	return nil
-}
-
-// time reads a time of an object.
-func (v value) time(s *WatchEvent, field, text string) (time.Time, error) {
-	t, err := time.Parse(time.RFC3339, text)
-	if err == nil {
-		return t, nil
-	}
-	if text == "" {
-		return t, v.fail(0, s.String(), "%s is missing: expected a time such as 2025-06-01T12:00:00Z", field)
-	}
-	return t, v.fail(bytes.Index(v.text, []byte(strconv.Quote(text))), s.String(), "%s %q: expected a time such as 2025-06-01T12:00:00Z", field, text)
 }

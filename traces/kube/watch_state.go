@@ -67,37 +67,31 @@ const (
 )
 
 type podJSON struct {
-	Metadata Metadata
-	Spec     struct{ NodeName string }
-	Status   struct {
-		Phase             string
-		Conditions        []Condition
+	Metadata Metadata `yaml:"metadata"`
+	Spec     struct {
+		NodeName string `yaml:"nodeName"`
+	} `yaml:"spec"`
+	Status struct {
+		Phase             string      `yaml:"phase"`
+		Conditions        []Condition `yaml:"conditions"`
 		ContainerStatuses []struct {
 			State struct {
-				Terminated *struct{ FinishedAt string }
-			}
-		}
-	}
+				Terminated struct {
+					FinishedAt string `yaml:"finishedAt" is:"time"`
+				} `yaml:"terminated"`
+			} `yaml:"state"`
+		} `yaml:"containerStatuses"`
+	} `yaml:"status"`
 }
 
-func readPod(v value, s *WatchEvent) error {
+func readPod(s sighting) error {
 	var o podJSON
-	if err := v.decode(&o, "Pod"); err != nil {
-		return err
-	}
-	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
+	if err := s.decode(&o, &o.Metadata, &o.Status.Conditions); err != nil {
 		return err
 	}
 	s.Pod = &PodState{Node: o.Spec.NodeName, Phase: o.Status.Phase, Rank: s.rank(), Job: cmp.Or(s.Labels[jobLabel], s.Labels[jobLabelOld]), Group: s.Labels[groupLabel]}
 	for _, c := range o.Status.ContainerStatuses {
-		if c.State.Terminated == nil || c.State.Terminated.FinishedAt == "" {
-			continue
-		}
-		t, err := v.time(s, "status.containerStatuses: finishedAt", c.State.Terminated.FinishedAt)
-		if err != nil {
-			return err
-		}
-		if t.After(s.Pod.Ended) {
+		if t := parseTime(c.State.Terminated.FinishedAt); t.After(s.Pod.Ended) {
 			s.Pod.Ended = t
 		}
 	}
@@ -114,23 +108,21 @@ func (s *WatchEvent) rank() int32 {
 	return -1
 }
 
-func readJob(v value, s *WatchEvent) (err error) {
+func readJob(s sighting) error {
 	var o struct {
-		Metadata Metadata
+		Metadata Metadata `yaml:"metadata"`
 		Spec     struct {
-			Suspend                  bool
-			Parallelism, Completions *int32
-		}
+			Suspend     bool   `yaml:"suspend"`
+			Parallelism *int32 `yaml:"parallelism"`
+			Completions *int32 `yaml:"completions"`
+		} `yaml:"spec"`
 		Status struct {
-			Active     int32
-			StartTime  string
-			Conditions []Condition
-		}
+			Active     int32       `yaml:"active"`
+			StartTime  string      `yaml:"startTime" is:"time"`
+			Conditions []Condition `yaml:"conditions"`
+		} `yaml:"status"`
 	}
-	if err := v.decode(&o, "Job"); err != nil {
-		return err
-	}
-	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
+	if err := s.decode(&o, &o.Metadata, &o.Status.Conditions); err != nil {
 		return err
 	}
 	s.Job = &JobState{Suspended: o.Spec.Suspend, Parallelism: 1, Active: o.Status.Active, Queue: s.Labels[queueLabel]}
@@ -140,58 +132,58 @@ func readJob(v value, s *WatchEvent) (err error) {
 	if o.Spec.Completions != nil {
 		s.Job.Completions = *o.Spec.Completions
 	}
-	if o.Status.StartTime != "" {
-		s.Job.Started, err = v.time(s, "status.startTime", o.Status.StartTime)
-	}
-	return err
+	s.Job.Started = parseTime(o.Status.StartTime)
+	return nil
 }
 
 // podSetAssignment is a PodSetAssignment. v1beta1 lists domains; v1beta2 compresses them into slices.
 type podSetAssignment struct {
-	Count              *int32
+	Count              *int32 `yaml:"count"`
 	TopologyAssignment *struct {
-		Levels  []string
+		Levels  []string `yaml:"levels"`
 		Domains []struct {
-			Values []string
-			Count  int32
-		}
-		Slices []topologySlice
-	}
+			Values []string `yaml:"values"`
+			Count  int32    `yaml:"count"`
+		} `yaml:"domains"`
+		Slices []topologySlice `yaml:"slices"`
+	} `yaml:"topologyAssignment"`
 }
 
 type topologySlice struct {
-	DomainCount    int32
+	DomainCount    int32 `yaml:"domainCount"`
 	ValuesPerLevel []struct {
-		Prefix, Suffix string
-		Roots          []string
-		UniversalValue *string
-	}
-	PodCounts         []int32
-	UniversalPodCount *int32
+		Prefix         string   `yaml:"prefix"`
+		Suffix         string   `yaml:"suffix"`
+		Roots          []string `yaml:"roots"`
+		UniversalValue *string  `yaml:"universalValue"`
+	} `yaml:"valuesPerLevel"`
+	PodCounts         []int32 `yaml:"podCounts"`
+	UniversalPodCount *int32  `yaml:"universalPodCount"`
 }
 
 type workloadJSON struct {
-	Metadata Metadata
+	Metadata Metadata `yaml:"metadata"`
 	Spec     struct {
-		Active  *bool
-		PodSets []struct{ Count *int32 }
-	}
+		Active  *bool `yaml:"active"`
+		PodSets []struct {
+			Count *int32 `yaml:"count"`
+		} `yaml:"podSets"`
+	} `yaml:"spec"`
 	Status struct {
-		Conditions   []Condition
-		Admission    *struct{ PodSetAssignments []podSetAssignment }
+		Conditions []Condition `yaml:"conditions"`
+		Admission  *struct {
+			PodSetAssignments []podSetAssignment `yaml:"podSetAssignments"`
+		} `yaml:"admission"`
 		RequeueState *struct {
-			Count     int32
-			RequeueAt string
-		}
-	}
+			Count     int32  `yaml:"count"`
+			RequeueAt string `yaml:"requeueAt" is:"time"`
+		} `yaml:"requeueState"`
+	} `yaml:"status"`
 }
 
-func readWorkload(v value, s *WatchEvent) (err error) {
+func readWorkload(s sighting) error {
 	var o workloadJSON
-	if err := v.decode(&o, "Workload"); err != nil {
-		return err
-	}
-	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
+	if err := s.decode(&o, &o.Metadata, &o.Status.Conditions); err != nil {
 		return err
 	}
 	s.Workload = &WorkloadState{Active: o.Spec.Active == nil || *o.Spec.Active}
@@ -203,20 +195,17 @@ func readWorkload(v value, s *WatchEvent) (err error) {
 		s.Workload.Pods = append(s.Workload.Pods, pods)
 	}
 	if a := o.Status.Admission; a != nil {
-		if err := s.assignments(v, a.PodSetAssignments); err != nil {
+		if err := s.assignments(a.PodSetAssignments); err != nil {
 			return err
 		}
 	}
 	if r := o.Status.RequeueState; r != nil {
-		s.Workload.Requeues = r.Count
-		if r.RequeueAt != "" {
-			s.Workload.RequeueAt, err = v.time(s, "status.requeueState.requeueAt", r.RequeueAt)
-		}
+		s.Workload.Requeues, s.Workload.RequeueAt = r.Count, parseTime(r.RequeueAt)
 	}
-	return err
+	return nil
 }
 
-func (s *WatchEvent) assignments(v value, list []podSetAssignment) error {
+func (s sighting) assignments(list []podSetAssignment) error {
 	for i := range list {
 		var a Assignment
 		switch {
@@ -228,14 +217,14 @@ func (s *WatchEvent) assignments(v value, list []podSetAssignment) error {
 		if t := list[i].TopologyAssignment; t != nil && len(t.Levels) > 0 && t.Levels[len(t.Levels)-1] == hostname {
 			for _, d := range t.Domains {
 				if len(d.Values) == 0 {
-					return v.fail(0, s.String(), "topologyAssignment.domains: a domain has no values")
+					return s.object.Fail(nil, "topologyAssignment.domains: a domain has no values")
 				}
 				a.Hosts = append(a.Hosts, Host{d.Values[len(d.Values)-1], d.Count})
 			}
 			for j := range t.Slices {
 				hosts, ok := t.Slices[j].hosts()
 				if !ok {
-					return v.fail(0, s.String(), "topologyAssignment.slices[%d]: not as many values or pod counts as its domainCount, %d", j, t.Slices[j].DomainCount)
+					return s.object.Fail(nil, "topologyAssignment.slices[%d]: not as many values or pod counts as its domainCount, %d", j, t.Slices[j].DomainCount)
 				}
 				a.Hosts = append(a.Hosts, hosts...)
 			}
@@ -273,25 +262,24 @@ func (t *topologySlice) hosts() (hosts []Host, ok bool) {
 	return hosts, true
 }
 
-func readNode(v value, s *WatchEvent) error {
+func readNode(s sighting) error {
 	var o struct {
-		Metadata Metadata
-		Spec     struct{ Unschedulable bool }
-		Status   struct {
-			Allocatable map[string]any
-			Conditions  []Condition
-		}
+		Metadata Metadata `yaml:"metadata"`
+		Spec     struct {
+			Unschedulable bool `yaml:"unschedulable"`
+		} `yaml:"spec"`
+		Status struct {
+			Allocatable map[string]string `yaml:"allocatable"`
+			Conditions  []Condition       `yaml:"conditions"`
+		} `yaml:"status"`
 	}
-	if err := v.decode(&o, "Node"); err != nil {
-		return err
-	}
-	if err := s.head(v, &o.Metadata, o.Status.Conditions); err != nil {
+	if err := s.decode(&o, &o.Metadata, &o.Status.Conditions); err != nil {
 		return err
 	}
 	s.Node = &NodeState{Hostname: s.Labels[hostname], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
 	for _, name := range sortedKeys(o.Status.Allocatable) {
-		if text, ok := o.Status.Allocatable[name].(string); ok && strings.HasSuffix(name, "/gpu") {
-			s.Node.Allocatable[name] = text
+		if strings.HasSuffix(name, "/gpu") {
+			s.Node.Allocatable[name] = o.Status.Allocatable[name]
 		}
 	}
 	return nil

@@ -114,24 +114,23 @@ func TestTopologyAssignments(t *testing.T) {
 func TestWatchErrors(t *testing.T) {
 	change := func(old, new string) string { return "\n\n" + strings.Replace(pod, old, new, 1) }
 	for _, c := range []struct{ text, want string }{
-		{"name: train\n", `w:1:1: expected a JSON object, as kubectl get -o json prints it, but this begins with 'n'`},
-		{pod + "\n  17", `w:6:3: expected a JSON object, as kubectl get -o json prints it, but this begins with '1'`},
-		{pod + "\n" + pod[:300], `w:6:1: the object that begins here does not end: the file was cut off`},
-		{change(`"nodeName": "h-4"`, `"nodeName": h-4`), `w:6:23: not valid JSON: invalid character 'h' looking for beginning of value`},
-		{change(`"nodeName": "h-4"`, `"nodeName": 4`), `w:6:23: Pod: spec.nodeName: expected a string, not a number`},
-		{change(`"nodeName": "h-4"`, `"nodeName": -4.5e3`), `w:6:23: Pod: spec.nodeName: expected a string, not a number`},
-		{change(`"nodeName": "h-4"`, `"nodeName": {"a": 1}`), `w:6:23: Pod: spec.nodeName: expected a string, not an object`},
-		{change(`"phase": "Running", "conditions": [`, `"conditions": "none", "other": [`), `w:7:27: Pod: status.conditions: expected a list, not a string`},
+		{"name: train\n", `w:1:1: not JSON: expected an object in braces, got "name: train"`},
+		{pod + "\n  17", `w:6:3: not JSON: expected an object in braces, got "17"`},
+		{pod + "\n" + pod[:300], `w:6:1: not JSON: the object that begins here does not end: the file was cut off`},
+		{change(`"nodeName": "h-4"`, `"nodeName": h-4`), `w:6:23: not JSON: expected a value, got "h-4`},
+		{change(`"nodeName": "h-4"`, `"nodeName": [4]`), `w:6:23: Pod/ml/train-0-abcde spec.nodeName: expected a string, got a list`},
+		{change(`"nodeName": "h-4"`, `"nodeName": {"a": 1}`), `w:6:23: Pod/ml/train-0-abcde spec.nodeName: expected a string, got a mapping`},
+		{change(`"phase": "Running", "conditions": [`, `"conditions": "none", "other": [`), `w:7:27: Pod/ml/train-0-abcde status.conditions: expected a list, got the string "none"`},
 		{change(`"kind": "Pod", `, ``), `w:3:1: expected a Kubernetes object, with apiVersion and kind, or an event of a watch, with type and object`},
-		{change(`"name": "train-0-abcde", `, ``), `w:3:1: Pod: metadata.name is missing`},
+		{change(`"name": "train-0-abcde", `, ``), `w:3:1: Pod/ml/: metadata.name is missing`},
 		{change(`"creationTimestamp": "2026-03-01T12:00:02Z", `, ``), `w:3:1: Pod/ml/train-0-abcde: metadata.creationTimestamp is missing: expected a time such as 2025-06-01T12:00:00Z`},
-		{change(`2026-03-01T12:00:02Z`, `yesterday`), `w:4:24: Pod/ml/train-0-abcde: metadata.creationTimestamp "yesterday": expected a time such as 2025-06-01T12:00:00Z`},
+		{change(`2026-03-01T12:00:02Z`, `yesterday`), `w:4:24: Pod/ml/train-0-abcde metadata.creationTimestamp: "yesterday": expected a time such as 2025-06-01T12:00:00Z`},
 		{change(`, "lastTransitionTime": "2026-03-01T12:00:04Z"`, ``), `w:3:1: Pod/ml/train-0-abcde: status.conditions: Ready has no lastTransitionTime, and the event has no time of receipt`},
-		{`{"type": "ADED", "object": ` + pod + `}`, `w:1:2: type: "ADED": expected one of ADDED, MODIFIED, DELETED, BOOKMARK, ERROR (did you mean ADDED?)`},
+		{`{"type": "ADED", "object": ` + pod + `}`, `w:1:10: type: "ADED": expected one of ADDED, MODIFIED, DELETED, BOOKMARK, ERROR (did you mean ADDED?)`},
 		{`{"type": "ADDED", "object": {"kind": "Pod"}}`, `w:1:29: object: expected a Kubernetes object: apiVersion or kind is missing`},
-		{`{"type": "ADDED", "object":` + "\n" + strings.Replace(pod, "12:00:02", "25:00:02", 1) + "}", `w:3:24: Pod/ml/train-0-abcde: metadata.creationTimestamp "2026-03-01T25:00:02Z": expected`},
+		{`{"type": "ADDED", "object":` + "\n" + strings.Replace(pod, "12:00:02", "25:00:02", 1) + "}", `w:3:24: Pod/ml/train-0-abcde metadata.creationTimestamp: "2026-03-01T25:00:02Z": expected`},
 		{`{"at": "noon", "type": "ADDED", "object": ` + pod + `}`, `w:1:8: at: "noon": expected a time of receipt: seconds since 1970, or such as 2025-06-01T12:00:00.123Z`},
-		{`{"at": -5, "type": "ADDED", "object": ` + pod + `}`, `w:1:8: at: -5: expected`},
+		{`{"at": -5, "type": "ADDED", "object": ` + pod + `}`, `w:1:8: at: "-5": expected`},
 		{`{"apiVersion": "v1", "kind": "List", "items": [3]}`, `w:1:48: expected a Kubernetes object`},
 		{strings.Repeat("[", 9) + strings.Repeat("]", 9), `w:1:6: expected a Kubernetes object, not lists nested more than 4 deep`},
 		{strings.NewReplacer("VERSION", "v1beta2", "TOPOLOGY", `{"levels": ["kubernetes.io/hostname"], "slices": [{"domainCount": 3, "valuesPerLevel": [{"roots": ["a"]}], "universalPodCount": 1}]}`).Replace(workload),
@@ -173,5 +172,19 @@ func TestWatchItemPositions(t *testing.T) {
 	lastLine := len(job) - strings.LastIndex(job, "\n") - 1
 	if want := [][2]int{{2, 3}, {5, 1}, {6, lastLine + 3}}; !slices.Equal(places, want) {
 		t.Errorf("items at %v, want %v", places, want)
+	}
+}
+
+// The stream is read in pieces, which end at any place of a document or of a list that is longer than one.
+func TestWatchAcrossPieces(t *testing.T) {
+	const pods = 400
+	lines := strings.Count(pod, "\n") + 1
+	for shift := range 8 {
+		for _, text := range []string{strings.Repeat(pod+"\n", pods), "[" + strings.Repeat(pod+",\n", pods-1) + pod + "]"} {
+			all, _ := watchEvents(t, strings.Repeat(" ", 67*shift)+text)
+			if last := all[len(all)-1]; len(all) != pods || last.Line != 1+(pods-1)*lines || last.Column != 1 {
+				t.Fatalf("%d pods, the last at %d:%d", len(all), last.Line, last.Column)
+			}
+		}
 	}
 }
