@@ -43,6 +43,7 @@ type Dump struct {
 	manifests    []Object  // input of Manifests; counted as ignored until then
 	batch        []*Object // see Batch
 	unknown      fieldSet
+	installation Installation
 	lost         []Kind // see noteLost
 	valid        formatCache
 	seen         map[string]*occurrence
@@ -429,6 +430,7 @@ func (d *Dump) addConfigMap(o *Object) {
 	key, text := configKey, decode.Child(o.node, "data", configKey)
 	if data := decode.Child(o.node, "data"); text != nil {
 		d.KueueVersion = cmp.Or(d.KueueVersion, strings.Clone(o.text("metadata", "labels", "app.kubernetes.io/version")))
+		d.installation.Namespace, d.installation.ConfigMap = o.Namespace, o.Name
 	} else if data != nil && data.Kind == yaml.MappingNode {
 		for _, m := range decode.Members(data) {
 			if m.Key.Value == "service.disableGangScheduling" && m.Value.Value == "true" {

@@ -198,6 +198,21 @@ func (d *Dump) tolerate(o *Object, err error) bool {
 	return true
 }
 
+// Installation identifies a cluster and Kueue's manager in it. A field is empty if the dump does not show it.
+type Installation struct {
+	ClusterUID                       string // of the namespace kube-system
+	Namespace, ConfigMap, Deployment string // of the manager
+}
+
+// Installation returns where the objects come from.
+func (d *Dump) Installation() Installation {
+	at := d.installation
+	if system := find(d.namespaces, "Namespace", "", "kube-system"); system != nil {
+		at.ClusterUID = system.Metadata.UID
+	}
+	return at
+}
+
 var kueueImage = regexp.MustCompile(`(?:^|/)kueue:(v?\d+\.\d+[\w.-]*)`)
 
 // readManager takes the version and the gates of Kueue's manager, and reports whether o runs it.
@@ -206,6 +221,9 @@ func (d *Dump) readManager(o *Object) bool {
 	for _, c := range decode.Items(decode.Child(spec, "containers")) {
 		if m := kueueImage.FindStringSubmatch(scalar(decode.Child(c, "image"))); m != nil {
 			d.KueueVersion = cmp.Or(d.KueueVersion, strings.Clone(m[1]))
+			if o.Kind == "Deployment" {
+				d.installation.Deployment = o.Name
+			}
 			for _, arg := range decode.Items(decode.Child(c, "args")) {
 				if gates, ok := strings.CutPrefix(scalar(arg), "--feature-gates="); ok {
 					d.KueueGates = strings.Clone(gates)

@@ -53,10 +53,14 @@ func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 		}
 		return
 	}
-	w := c.T.WaitForPodsReady
-	if isV1beta1(c) && !w.Enable {
-		return
+	if !isV1beta1(c) || c.T.WaitForPodsReady.Enable {
+		im.file.WaitForPodsReady = podsReadyOf(c)
 	}
+}
+
+// podsReadyOf converts the waitForPodsReady that a configuration has, whether it is enabled or not.
+func podsReadyOf(c *kube.Item[kube.Configuration]) *file.WaitForPodsReady {
+	w := c.T.WaitForPodsReady
 	out := file.WaitForPodsReady{Timeout: duration(w.Timeout), BlockAdmission: w.BlockAdmission}
 	if isV1beta1(c) {
 		const defaultTimeout = file.Duration(5 * time.Minute)
@@ -74,7 +78,7 @@ func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 		out.RequeuingStrategy = file.RequeuingStrategy{Timestamp: s.Timestamp, BackoffBaseSeconds: wide(s.BackoffBaseSeconds),
 			BackoffMaxSeconds: wide(s.BackoffMaxSeconds), BackoffLimitCount: s.BackoffLimitCount}
 	}
-	im.file.WaitForPodsReady = &out
+	return &out
 }
 
 func wide(n *int32) *int64 {

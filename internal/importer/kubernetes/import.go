@@ -61,6 +61,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 		return nil, fmt.Errorf("no nodes: expected the output of `kubectl get nodes -o json` among the files%s", describeObjects(d))
 	}
 	im.file.Cluster.Imported = true
+	im.file.Seen = &file.Seen{}
 	im.readVersion()
 	im.readSupply()
 	im.readVGPUs()
@@ -133,6 +134,9 @@ func (im *importer) finish() (*Import, error) {
 	}
 	if err != nil {
 		return nil, im.locate(err)
+	}
+	if err := im.recordSeen(s); err != nil {
+		return nil, err
 	}
 	im.shareLabels()
 	im.keepNotices(s)

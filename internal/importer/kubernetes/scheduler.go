@@ -45,19 +45,19 @@ type schedulerProfile struct {
 }
 
 type weighted struct {
-	Name   string `yaml:"name" need:"yes"`
-	Weight int64  `yaml:"weight" min:"0"`
+	Name   string `yaml:"name" need:"yes" json:"name"`
+	Weight int64  `yaml:"weight" min:"0" json:"weight,omitzero"`
 }
 
 type scoringStrategy struct {
-	Type      string     `yaml:"type" one:"LeastAllocated MostAllocated RequestedToCapacityRatio"`
-	Resources []weighted `yaml:"resources"`
+	Type      string     `yaml:"type" one:"LeastAllocated MostAllocated RequestedToCapacityRatio" json:"type,omitzero"`
+	Resources []weighted `yaml:"resources" json:"resources,omitzero"`
 	Ratio     struct {
 		Shape []struct {
-			Utilization int64 `yaml:"utilization" min:"0" max:"100"`
-			Score       int64 `yaml:"score" min:"0" max:"10"`
-		} `yaml:"shape"`
-	} `yaml:"requestedToCapacityRatio"`
+			Utilization int64 `yaml:"utilization" min:"0" max:"100" json:"utilization"`
+			Score       int64 `yaml:"score" min:"0" max:"10" json:"score"`
+		} `yaml:"shape" json:"shape"`
+	} `yaml:"requestedToCapacityRatio" json:"requestedToCapacityRatio,omitzero"`
 }
 
 // readScheduler converts the configuration to policy parameters. preempts is false if it disables
@@ -73,6 +73,7 @@ func (im *importer) readScheduler() (params map[string]string, preempts bool) {
 		im.notModelled("kube-scheduler's pod backoff: set timing.podBackoff and timing.podBackoffMax")
 	}
 	p := im.mainProfile(c.Profiles)
+	im.recordProfile(p)
 	preempts = im.readPlugins(p, params)
 	for _, config := range p.PluginConfig {
 		if s := config.Args.Strategy; s != nil && config.Name == "NodeResourcesFit" {

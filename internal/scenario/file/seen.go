@@ -1,0 +1,79 @@
+package file
+
+// Seen is what `cluster import` saw of a Kubernetes cluster beyond what is simulated. No run reads it.
+// `advise` checks its changes against it, and writes a script only for the objects that it lists.
+type Seen struct {
+	ClusterUID string `yaml:"clusterUID"` // of the namespace kube-system
+
+	KueueAPI      string         `yaml:"kueueAPI"` // the version of the ClusterQueues, such as `v1beta2`
+	ClusterQueues []SeenQueue    `yaml:"clusterQueues"`
+	Topologies    []SeenTopology `yaml:"topologies"`
+	// the feature gate TopologyAwareScheduling is off
+	WithoutTopology bool               `yaml:"withoutTopology"`
+	Configuration   *SeenConfiguration `yaml:"configuration"` // of Kueue
+
+	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
+	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
+}
+
+// SeenQueue is a ClusterQueue.
+type SeenQueue struct {
+	Name            string      `yaml:"name,required"`
+	ResourceGroups  []SeenGroup `yaml:"resourceGroups"`
+	AdmissionChecks bool        `yaml:"admissionChecks"`
+	NeverFit        []string    `yaml:"neverFit"` // its pending Workloads that can never run
+	// one of its jobs, if any, that has pods without requests
+	WithoutRequests string `yaml:"withoutRequests"`
+}
+
+// SeenGroup is a resource group.
+type SeenGroup struct {
+	Flavors []SeenFlavor `yaml:"flavors,required"`
+}
+
+// SeenFlavor is a flavor of a resource group.
+type SeenFlavor struct {
+	Name   string      `yaml:"name,required,short"`
+	Limits []SeenLimit `yaml:"limits"`
+}
+
+// SeenLimit is a resource with a limit, as the object writes it.
+type SeenLimit struct {
+	Resource       string `yaml:"resource,required"`
+	Position       int    `yaml:"position"` // among the resources of the flavor, from 0
+	BorrowingLimit string `yaml:"borrowingLimit"`
+	LendingLimit   string `yaml:"lendingLimit"`
+}
+
+// SeenTopology is a Topology.
+type SeenTopology struct {
+	Name   string   `yaml:"name,required"`
+	Levels []string `yaml:"levels,required"` // node labels
+}
+
+// SeenConfiguration is the configuration of Kueue's manager.
+type SeenConfiguration struct {
+	Version    string `yaml:"version,required"` // such as `v1beta2`
+	Namespace  string `yaml:"namespace"`        // default: kueue-system
+	ConfigMap  string `yaml:"configMap"`        // default: kueue-manager-config
+	Deployment string `yaml:"deployment"`       // default: kueue-controller-manager
+
+	WaitForPodsReady *SeenPodsReady `yaml:"waitForPodsReady"`
+	// where the feature gate DisableWaitForPodsReady is on; one of nowhere, configuration, flag
+	DisabledIn string `yaml:"disabledIn"`
+}
+
+// The values of SeenConfiguration.DisabledIn that turn the readiness timeout off.
+const (
+	DisabledInConfiguration = "configuration"
+	DisabledInFlag          = "flag"
+)
+
+// SeenPodsReady is waitForPodsReady as the configuration writes it, also if it has no effect.
+type SeenPodsReady struct {
+	Enable         bool   `yaml:"enable"`
+	Timeout        string `yaml:"timeout"`
+	BlockAdmission *bool  `yaml:"blockAdmission"`
+	// what the scenario would have if the timeout were on
+	IfEnabled *WaitForPodsReady `yaml:"ifEnabled"`
+}
