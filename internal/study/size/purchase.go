@@ -32,6 +32,8 @@ type Purchase struct {
 	simulated bool
 	servesAll bool // every size class and tenant meets the targets on the recommended nodes
 	pooledLog bool // the jobs come from a log, and share one queue
+
+	quotaCap *quotaCap // of the recommended cluster, if that is larger than today's
 }
 
 // buysNodes reports whether the question asks for the fewest nodes and nothing else.
@@ -101,6 +103,16 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 	if err := s.price(p, today); err != nil {
 		return nil, err
 	}
+	if nodes > n {
+		recommended, err := s.q.withNodes(nodes)
+		if err != nil {
+			return nil, err
+		}
+		if err := recommended.Select([]string{s.label}); err != nil {
+			return nil, err
+		}
+		p.quotaCap = quotaCapOf(recommended)
+	}
 	if s.q.Growth == 0 {
 		return p, nil
 	}
@@ -143,6 +155,9 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 		b.WriteString(". Some size classes or tenants still miss the target there")
 	}
 	sentences := []string{b.String() + "."}
+	if p.quotaCap != nil {
+		sentences = append(sentences, p.quotaCap.sentence())
+	}
 	if p.MeanGPUs != nil {
 		sentences = append(sentences, fmt.Sprintf("Both counts include nodes that are delivered later or retired. On average over the window, "+
 			"the scenario has %s GPUs and the recommended cluster %s; any cost is for that difference.",
