@@ -102,7 +102,7 @@ var libraries = []library{
 	{prefix: "github.com/google/go-cmp", anyTests: true},
 	{prefix: "github.com/rogpeppe/go-internal", anyTests: true},
 	{prefix: "pgregory.net/rapid", users: []string{"internal/dev/seeded"}, anyTests: true},
-	{prefix: "k8s.io/apimachinery", users: []string{"traces/kube"}},
+	{prefix: "k8s.io/apimachinery", users: []string{"traces/kube", "internal/study/kueuescript"}},
 	{prefix: "github.com/santhosh-tekuri/jsonschema", anyTests: true},
 	{prefix: "k8s.io/api", anyTests: true},
 	{prefix: "sigs.k8s.io/yaml", anyTests: true},

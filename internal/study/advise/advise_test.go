@@ -170,27 +170,6 @@ func TestAShortLogSupportsNoAdvice(t *testing.T) {
 	want(t, find(t, ask(parse(t, twoQueues+"workload: {trace: log.csv}"), dir, "gang")), TooShort)
 }
 
-func TestAChangeThatLeavesWorkUndoneIsNotAdvised(t *testing.T) {
-	before := &trial{run: runOf(10*3600, 0)}
-	for _, c := range []struct {
-		after *trial
-		want  Result
-	}{
-		{&trial{run: runOf(0, 0)}, Wins},
-		{&trial{run: runOf(0, 0.001)}, LeavesUndone},
-		{&trial{run: runOf(0, 0), undone: 1}, LeavesUndone}, // of a job outside the window
-	} {
-		if got := c.after.against(before); got != c.want {
-			t.Errorf("%+v: %s, want %s", c.after, got, c.want)
-		}
-	}
-}
-
-func runOf(delay, undone float64) metrics.Run {
-	return metrics.Run{Metrics: metrics.Values{{Name: "work.jobs", Number: 100}, {Name: "work.submitted_gpu_hours", Number: 1000},
-		{Name: metrics.JobDelay, Number: delay}, {Name: metrics.WorkDelay, Number: delay}, {Name: metrics.UndoneWork, Number: undone}}}
-}
-
 func TestTheBudgetBoundsTheSearch(t *testing.T) {
 	q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology")
 	q.Runs = fewestRuns

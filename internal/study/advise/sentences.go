@@ -32,6 +32,7 @@ func (a *Answer) conclude() {
 	}
 	a.Sentences = append(a.Sentences, a.untriedSentences()...)
 	a.Headline = len(a.Sentences)
+	a.Sentences = append(a.Sentences, a.scriptSentences()...)
 	a.Sentences = append(a.Sentences, a.details()...)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
 
 // A setup is the scenario with one policy, after some changes.
@@ -36,6 +37,11 @@ type edit struct {
 	risks  []Risk
 
 	lines, undoLines []lines
+
+	// patch adds a change of Kueue to the script of a cluster that an import has seen. Only installing
+	// Kueue, and a setting of jobs that no import is advised, have none.
+	patch         func(p *kueuescript.Plan, seen *file.Seen)
+	installsKueue bool
 
 	// refusal, if not empty, says which precondition fails. The edit is then no candidate.
 	refusal refusal
@@ -84,6 +90,10 @@ func (e *edit) setParams(from, to map[string]string) {
 
 func (e *edit) write(file, format string, args ...any) {
 	e.lines = append(e.lines, lines{file, fmt.Sprintf(format, args...) + "\n"})
+}
+
+func (e *edit) concerns(file string) bool {
+	return slices.ContainsFunc(e.lines, func(l lines) bool { return l.file == file })
 }
 
 // writeUndo adds lines that take back those of write. A file lists them last, and the last edit's first.
@@ -142,6 +152,8 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			return nil, nil
 		case e == nil:
 			continue
+		case e.refusal != "" && part != name: // the answer gives the reason for the needed candidate itself
+			return nil, nil
 		case e.refusal != "" && slices.Contains(q.Forbid, name):
 			return nil, errForbidden
 		case e.refusal != "":

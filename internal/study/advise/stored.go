@@ -11,7 +11,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
 
 // The files of `advise --out` that every answer has.
@@ -22,14 +24,16 @@ const (
 
 // The files that give the changes in a scheduler's own words.
 const (
-	kueueFile         = "kueue-patches.sh"
-	kubeSchedulerFile = "kube-scheduler.yaml"
-	volcanoFile       = "volcano-changes.txt"
-	yunikornFile      = "yunikorn-changes.txt"
-	slurmFile         = "slurm-changes.txt"
+	kueueFile           = kueuescript.File
+	kueueUndoFile       = kueuescript.UndoFile
+	kubeSchedulerFile   = "kube-scheduler.yaml"
+	secondSchedulerFile = "kube-scheduler-second.yaml"
+	volcanoFile         = "volcano-changes.txt"
+	yunikornFile        = "yunikorn-changes.txt"
+	slurmFile           = "slurm-changes.txt"
 )
 
-var schedulerFiles = []string{kueueFile, kubeSchedulerFile, volcanoFile, yunikornFile, slurmFile}
+var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, volcanoFile, yunikornFile, slurmFile}
 
 // CheckOut fails before a search for a policy if Save might not be able to write into a folder after it.
 func CheckOut(dir, policy string) error {
@@ -53,7 +57,11 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	if err := tableprint.WriteJSON(&answer, &stored); err != nil {
 		return nil, err
 	}
-	moved, err := a.advised.file.Relocated(a.advised.Inputs, a.dir, dir)
+	advised, err := a.advisedFile()
+	if err != nil {
+		return nil, err
+	}
+	moved, err := advised.Relocated(a.advised.Inputs, a.dir, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -79,8 +87,37 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	return names, staging.Remove(dir, outdated...)
 }
 
+// advisedFile returns the scenario after the changes. It drops the record of what the import saw, which
+// the changes outdate, so that a further script needs a new dump.
+func (a *Answer) advisedFile() (*file.File, error) {
+	if len(a.edits) == 0 || a.advised.file.Seen == nil {
+		return a.advised.file, nil
+	}
+	unseen, err := file.Set("advise", "seen", "null")
+	if err != nil {
+		return nil, err
+	}
+	return a.advised.file.With(unseen)
+}
+
 // schedulerFile returns nil if no change concerns a file.
 func (a *Answer) schedulerFile(name string) []byte {
+	if name != kueueFile && name != kueueUndoFile {
+		return a.linesOf(name)
+	}
+	comments := a.linesOf(kueueFile)
+	if comments == nil {
+		return nil
+	}
+	script, undo := a.kueueScripts(string(comments))
+	if name == kueueUndoFile {
+		return undo
+	}
+	return script
+}
+
+// linesOf returns what the changes write into a file, with their undo, or nil.
+func (a *Answer) linesOf(name string) []byte {
 	var b, undo strings.Builder
 	for _, e := range a.edits {
 		writeLines(&b, name, "# "+e.text, e.lines)
@@ -103,9 +140,6 @@ func (a *Answer) schedulerFile(name string) []byte {
 		if n.Kind == notice.KindGuessed { // such as queues that the cluster does not have
 			head += "# " + strings.Join(strings.Fields(n.Text), " ") + "\n"
 		}
-	}
-	if name == kueueFile {
-		head = "#!/bin/sh\n" + head + "# They apply to the current context of kubectl.\nset -eu\n"
 	}
 	return []byte(head + b.String())
 }

@@ -1,0 +1,80 @@
+package advise
+
+import (
+	"cmp"
+	"maps"
+	"strconv"
+
+	"github.com/gangplan/gangplan/topology"
+)
+
+const packingText = "Pack pods onto the fullest nodes, so that whole nodes stay free for large pods."
+
+// packed returns an edit with the parameters by which a policy packs, or nil if it packs already.
+func packed(s *setup) *edit {
+	e := &edit{text: packingText}
+	params, _ := s.policy().Declaration.Packed(s.policy().Params)
+	e.setParams(s.policy().Params, params)
+	return e.orNil()
+}
+
+func (s *setup) gpuResource() string { return cmp.Or(s.GPUResource, topology.GPU.String()) }
+
+// packingProfile has the name of a scheduler and of the GPU resource as its arguments.
+const packingProfile = `profiles:
+- schedulerName: %s
+  pluginConfig:
+  - name: NodeResourcesFit
+    args:
+      scoringStrategy:
+        type: MostAllocated
+        resources:
+        - {name: %s, weight: 5}
+        - {name: cpu, weight: 1}
+        - {name: memory, weight: 1}`
+
+const schedulerHeader = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
+
+// packWithKubeScheduler changes the strategy of NodeResourcesFit, and no other plugin or weight.
+func packWithKubeScheduler(s *setup) *edit {
+	packing, _ := s.policy().Declaration.Packed(s.policy().Params)
+	if packing["profile"] != "pack" || s.param("profile") == "pack" {
+		return nil
+	}
+	params := map[string]string{"profile": "pack"}
+	if s.param("profile") == "custom" {
+		params = map[string]string{"fit": "MostAllocated", "resources": "gpu=5,cpu=1,memory=1"}
+	}
+	e := &edit{text: packingText}
+	changed := maps.Collect(maps.All(s.policy().Params))
+	maps.Copy(changed, params)
+	e.setParams(s.policy().Params, changed)
+
+	name, undo := "default-scheduler", "# Put back the scoringStrategy that your file had, or remove it if it had none."
+	if seen := s.seen(); seen != nil && seen.SchedulerName != "" {
+		name, undo = seen.SchedulerName, "# Remove the scoringStrategy of NodeResourcesFit."
+		if seen.ScoringStrategy != "" {
+			undo = "scoringStrategy: " + seen.ScoringStrategy
+		}
+	}
+	gpu := strconv.Quote(s.gpuResource())
+	e.write(kubeSchedulerFile, "# This is a part of a configuration. Copy its scoringStrategy into the same profile of yours, keep all\n"+
+		"# else, and restart kube-scheduler. Running pods stay where they are.\n"+schedulerHeader+packingProfile, strconv.Quote(name), gpu)
+	e.writeUndo(kubeSchedulerFile, "%s\n# Then restart kube-scheduler.", undo)
+	if s.policy().Name == "coscheduling" { // the site runs that scheduler itself
+		return e
+	}
+
+	// A second scheduler needs a name and a lease of its own. With the default ones it would wait for the
+	// provider's lease, and replace the provider's scheduler if it ever got it.
+	const second = "packing-scheduler"
+	e.caveat = "Where the provider manages kube-scheduler and has no such setting, this takes a second scheduler, which each job must name."
+	e.write(secondSchedulerFile, "# This is the whole configuration of a second kube-scheduler, for a cluster whose own cannot be configured.\n"+
+		"# Its account must be allowed to create and update the Lease below. Each job must then have\n"+
+		"# `schedulerName: %[1]s` in its pod template; the pods of other jobs are not packed.\n"+schedulerHeader+
+		"leaderElection: {leaderElect: true, resourceNamespace: kube-system, resourceName: %[1]s}", second)
+	e.write(secondSchedulerFile, packingProfile, second, gpu)
+	e.writeUndo(secondSchedulerFile, "# Remove schedulerName from the jobs. Stop the scheduler once no job that names it is left, because\n"+
+		"# their pods would stay pending.")
+	return e
+}

@@ -1,0 +1,203 @@
+package advise
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/kueuescript"
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+// Each change of Kueue is said in words, with say, and as patches, with the edit's function patch. The
+// script has the patches only if an import has seen the cluster; see kueue_script.go.
+
+// say adds a sentence to the comments of the script.
+func (e *edit) say(sentence string) {
+	e.lines = append(e.lines, lines{kueueFile, kueuescript.Comment(sentence)})
+}
+
+// fewNames is how many names a sentence lists before it counts the rest.
+const fewNames = 3
+
+// seen returns what an import saw of a Kubernetes cluster, or nil.
+func (s *setup) seen() *file.Seen {
+	if !s.file.Cluster.Imported {
+		return nil
+	}
+	return s.file.Seen
+}
+
+// seenQueue returns what the import saw of a ClusterQueue, which is nothing without an import.
+func (s *setup) seenQueue(name string) file.SeenQueue {
+	if seen := s.seen(); seen != nil {
+		if at := slices.IndexFunc(seen.ClusterQueues, func(q file.SeenQueue) bool { return q.Name == name }); at >= 0 {
+			return seen.ClusterQueues[at]
+		}
+	}
+	return file.SeenQueue{}
+}
+
+// admitWithKueue has no patch: the objects of a Kueue that is yet to be installed are the site's to design.
+func admitWithKueue(s *setup) *edit {
+	if s.policy().Name != "per-pod" {
+		return nil
+	}
+	e := &edit{text: "Admit each job whole, against the quota of its queue, with Kueue.", installsKueue: true}
+	e.set("gang", "policies[0].name")
+	if _, given := s.policy().Params["preemption"]; given {
+		e.set("null", "policies[0].preemption")
+	}
+	e.setParam("podPreemption", s.param("preemption")) // kube-scheduler stays as it is
+	e.say("Install Kueue, with a ResourceFlavor for the nodes and a ClusterQueue for each queue of scenario.yaml, or one with " +
+		"the whole cluster if it lists none. Each job then needs the label kueue.x-k8s.io/queue-name, with the name of a " +
+		"LocalQueue in its namespace that points to its ClusterQueue. To undo this, submit jobs without the label.")
+	return e
+}
+
+const (
+	strictFIFO     = "StrictFIFO"
+	bestEffortFIFO = "BestEffortFIFO"
+)
+
+func (s *setup) isStrict(q quota.Queue) bool {
+	forAll := s.param("strategy")
+	return forAll == strictFIFO || forAll == "queue" && q.Strategy == quota.StrictFIFO
+}
+
+func switchQueueingStrategy(s *setup) *edit {
+	from, to := bestEffortFIFO, strictFIFO
+	e := &edit{text: "Admit jobs strictly in order (StrictFIFO), so that small ones do not pass large ones.",
+		caveat: "One job that can never be admitted, such as one above the quota, then stops its whole queue until someone removes it."}
+	if slices.ContainsFunc(s.Config.Queues, s.isStrict) {
+		from, to = to, from
+		e = &edit{text: "Let jobs pass an older one that cannot be admitted (BestEffortFIFO)."}
+	}
+
+	byParameter := s.param("strategy") != "queue" || s.file.Queues == nil
+	if byParameter {
+		e.setParam("strategy", to)
+	}
+	var switched, neverFit []string
+	for i, q := range s.file.Queues {
+		if s.isStrict(s.Config.Queues[i]) == (to == strictFIFO) {
+			continue
+		}
+		if !byParameter {
+			e.set(to, "queues[%d].strategy", i)
+		}
+		switched = append(switched, q.Name)
+		neverFit = append(neverFit, s.seenQueue(q.Name).NeverFit...)
+	}
+	if to == strictFIFO && len(neverFit) > 0 {
+		return refuse("under StrictFIFO one job that can never be admitted stops its whole queue, and the import saw %s: %s",
+			text.Count(len(neverFit), "such Workload"), text.Few(neverFit, fewNames))
+	}
+	if to == bestEffortFIFO && slices.ContainsFunc(s.file.Queues, preempts) {
+		e.risk(Evicts, preemptionRisk)
+	}
+
+	e.say("Set spec.queueingStrategy of each ClusterQueue to " + to + ". To undo this, set it to " + from + " again.")
+	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+		strategy := kueuescript.Field{Path: []string{"spec", "queueingStrategy"},
+			From: kueuescript.Text(from), To: kueuescript.Text(to), Default: kueuescript.Text(bestEffortFIFO)}
+		for _, name := range switched {
+			queue := p.Object(kueuescript.ClusterQueue, seen.KueueAPI, name)
+			queue.Fields = append(queue.Fields, strategy)
+		}
+		if to == strictFIFO {
+			p.ExpectAdmissible(switched)
+		}
+	}
+	return e
+}
+
+// preemptionRisk is that of a change after which Kueue considers jobs that it passed over before.
+const preemptionRisk = "Some queues preempt, so jobs that wait now can evict running ones as soon as this is changed."
+
+func reclaims(q file.Queue) bool {
+	return q.Preemption != nil && q.Preemption.ReclaimWithinCohort != "" && q.Preemption.ReclaimWithinCohort != "Never"
+}
+
+func preempts(q file.Queue) bool {
+	withinQueue := q.Preemption != nil && q.Preemption.WithinClusterQueue != "" && q.Preemption.WithinClusterQueue != "Never"
+	return withinQueue || reclaims(q)
+}
+
+func borrowWithKueue(s *setup) *edit {
+	e := &edit{text: borrowingText}
+	shared := e.shareQuota(s.file)
+	if slices.ContainsFunc(s.file.Queues, preempts) {
+		e.risk(Evicts, preemptionRisk)
+	}
+	e.say("Put all ClusterQueues into one cohort, and remove their borrowingLimit and lendingLimit. " +
+		"Jobs that have borrowed keep running after an undo.")
+	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+		root := kueuescript.Text(shared.root)
+		if !slices.Contains(rootCohorts(s.file), shared.root) {
+			p.ExpectAbsent(kueuescript.Cohort, seen.KueueAPI, shared.root)
+		}
+		for _, name := range shared.cohorts {
+			cohort := p.Object(kueuescript.Cohort, seen.KueueAPI, name)
+			cohort.Set(kueuescript.Absent, root, "parentName")
+			cohort.New = !slices.ContainsFunc(s.file.Cohorts, func(c file.Cohort) bool { return c.Name == name })
+			if cohort.New { // the undo must not delete quota that someone has given it meanwhile
+				cohort.Set(kueuescript.Absent, kueuescript.Absent, "resourceGroups")
+			}
+		}
+		cohortKey := "cohortName"
+		if seen.KueueAPI == "v1beta1" {
+			cohortKey = "cohort"
+		}
+		for _, name := range shared.queues {
+			p.Object(kueuescript.ClusterQueue, seen.KueueAPI, name).Set(kueuescript.Absent, root, cohortKey)
+		}
+		for _, q := range seen.ClusterQueues {
+			if limits := limitsOf(q); len(limits) > 0 {
+				p.Object(kueuescript.ClusterQueue, seen.KueueAPI, q.Name).Limits = limits
+			}
+		}
+	}
+	return e.orNil()
+}
+
+func limitsOf(q file.SeenQueue) (limits []kueuescript.Limit) {
+	for g, group := range q.ResourceGroups {
+		for f, flavor := range group.Flavors {
+			for _, l := range flavor.Limits {
+				add := func(key, quantity string) {
+					if quantity != "" {
+						limits = append(limits, kueuescript.Limit{Group: g, Flavor: f, Resource: l.Position,
+							FlavorName: flavor.Name, ResourceName: l.Resource, Key: key, Quantity: quantity})
+					}
+				}
+				add("borrowingLimit", l.BorrowingLimit)
+				add("lendingLimit", l.LendingLimit)
+			}
+		}
+	}
+	return limits
+}
+
+func reclaimWithKueue(s *setup) *edit {
+	e := &edit{text: reclaimText, caveat: reclaimCaveat}
+	changed := e.reclaimQuota(s.file)
+	e.risk(Evicts, "Reclaim can evict the jobs that borrow as soon as it is turned on.")
+	e.say("Set spec.preemption.reclaimWithinCohort of each ClusterQueue to Any.")
+	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+		never := kueuescript.Text("Never")
+		for _, q := range s.file.Queues {
+			if !slices.Contains(changed, q.Name) {
+				continue
+			}
+			reclaim := kueuescript.Field{Path: []string{"spec", "preemption", "reclaimWithinCohort"},
+				From: never, To: kueuescript.Text("Any"), Default: never}
+			if reclaims(q) {
+				reclaim.From = kueuescript.Text(q.Preemption.ReclaimWithinCohort)
+			}
+			queue := p.Object(kueuescript.ClusterQueue, seen.KueueAPI, q.Name)
+			queue.Fields = append(queue.Fields, reclaim)
+		}
+	}
+	return e.orNil()
+}

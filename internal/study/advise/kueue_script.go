@@ -1,0 +1,70 @@
+package advise
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/kueuescript"
+)
+
+// riskOptions has the option of the script that accepts each kind of risk.
+var riskOptions = map[RiskKind]kueuescript.Option{Irreversible: kueuescript.AllowIrreversible, Evicts: kueuescript.AllowEvictions}
+
+const importAdvice = "run `gangplan cluster dump --out dump` and `gangplan cluster import dump --out today`, " +
+	"and ask for advice on today/scenario.yaml."
+
+// kueuePlan returns the patches of the advised changes to Kueue. If there are such changes and no script
+// can make them, it returns a sentence that says why.
+func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
+	edits := slices.DeleteFunc(slices.Clone(a.edits), func(e *edit) bool { return !e.concerns(kueueFile) })
+	if len(edits) == 0 {
+		return nil, ""
+	}
+	seen := a.advised.seen()
+	isUnseen := func(q file.Queue) bool { return a.advised.seenQueue(q.Name).Name == "" }
+	switch {
+	case slices.ContainsFunc(edits, func(e *edit) bool { return e.installsKueue }):
+		return nil, "No script installs Kueue. Once it runs, " + importAdvice
+	case seen == nil || len(seen.ClusterQueues) == 0:
+		return nil, "This scenario does not record the cluster's objects, so the advice is in words. For a script, " + importAdvice
+	case len(seen.ClusterQueues) != len(a.advised.file.Queues) || slices.ContainsFunc(a.advised.file.Queues, isUnseen):
+		return nil, "The queues of this scenario are not those that the import saw, so the advice is in words. For a script, " + importAdvice
+	}
+	plan = &kueuescript.Plan{ClusterUID: seen.ClusterUID}
+	for _, e := range edits {
+		e.patch(plan, seen)
+		for _, r := range e.risks {
+			if risk := (kueuescript.Risk{Option: riskOptions[r.Kind], Text: r.Text}); !slices.Contains(plan.Risks, risk) {
+				plan.Risks = append(plan.Risks, risk)
+			}
+		}
+	}
+	return plan, ""
+}
+
+// scriptSentences say what it takes to run the script.
+func (a *Answer) scriptSentences() []string {
+	plan, whyNone := a.kueuePlan()
+	if whyNone != "" {
+		return []string{whyNone}
+	}
+	if plan == nil || len(plan.Risks) == 0 {
+		return nil
+	}
+	options := ""
+	for _, option := range []kueuescript.Option{kueuescript.AllowIrreversible, kueuescript.AllowEvictions} {
+		if slices.ContainsFunc(plan.Risks, func(r kueuescript.Risk) bool { return r.Option == option }) {
+			options += " " + string(option)
+		}
+	}
+	return []string{"The script " + kueueFile + " changes nothing unless it is run with" + options + "."}
+}
+
+// kueueScripts returns the script and its undo, or nil for one that does not apply.
+func (a *Answer) kueueScripts(comments string) (script, undo []byte) {
+	plan, whyNone := a.kueuePlan()
+	if plan == nil {
+		return kueuescript.Refusal(comments, "This script changes nothing. "+whyNone), nil
+	}
+	return plan.Script(comments), plan.UndoScript()
+}

@@ -1,0 +1,264 @@
+package advise
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/kueuescript"
+	"github.com/gangplan/gangplan/topology"
+)
+
+const (
+	hostnameLabel = "kubernetes.io/hostname"
+	osLabel       = "kubernetes.io/os"
+)
+
+// levelLabels returns the node label of each level above the host, and whether all are known.
+func (s *setup) levelLabels() (labels []string, known bool) {
+	c, given := s.Config.Cluster, s.file.Cluster.LevelLabels
+	names := slices.Sorted(maps.Keys(given))
+	known = true
+	for _, level := range c.Levels[:c.HostLevel()] {
+		at := slices.IndexFunc(names, func(label string) bool { return given[label] == level })
+		if at < 0 {
+			labels, known = append(labels, level), false
+			continue
+		}
+		labels = append(labels, names[at])
+	}
+	return labels, known
+}
+
+// listedFlavors returns the positions of the flavors that some queue lists.
+func (s *setup) listedFlavors() (positions []int) {
+	listed := map[string]bool{}
+	for _, q := range s.file.Queues {
+		for _, g := range q.ResourceGroups {
+			for _, f := range g.Flavors {
+				listed[f.Name] = true
+			}
+		}
+	}
+	for i, f := range s.file.Flavors {
+		if listed[f.Name] || len(listed) == 0 {
+			positions = append(positions, i)
+		}
+	}
+	return positions
+}
+
+// enableTAS gives every flavor of the queues a Topology. Kueue then places jobs by topology without any
+// annotation, which it does only in a queue whose flavors all have one.
+func enableTAS(s *setup) *edit {
+	if s.policy().Name != "gang" {
+		return nil
+	}
+	labels, known := s.levelLabels()
+	levels := append(slices.Clone(labels), hostnameLabel)
+	if why := cmp.Or(s.whyQueuesStallWithTAS(), s.whyFlavorsStallWithTAS(levels)); why != "" {
+		return refuse("%s, and a flavor's topologyName cannot be patched back", why)
+	}
+
+	e := &edit{text: "Turn on Kueue's topology-aware scheduling, which admits a job only with a node for every pod."}
+	e.risk(Irreversible, "This cannot be undone: Kueue freezes the topologyName, nodeLabels and tolerations of each flavor, "+
+		"and then admits jobs only to nodes that exist, so a pool no longer grows for them.")
+	if slices.ContainsFunc(s.file.Queues, preempts) {
+		e.risk(Evicts, preemptionRisk)
+	}
+	e.set("gang-topology", "policies[0].name")
+	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
+	name, exists := s.topologyName(levels)
+	if s.seen() != nil {
+		e.set(strconv.Quote(name), "cluster.topology")
+	}
+	// Kueue accepts a topologyName only beside a node label, so a flavor without one gets a label that
+	// excludes no node.
+	linux := map[string]string{osLabel: "linux"}
+	for _, i := range s.listedFlavors() {
+		e.set(strconv.Quote(name), "flavors[%d].topologyName", i)
+		if known && labels != nil {
+			e.set(file.Inline(labels), "flavors[%d].topologyLabels", i)
+		}
+		if len(s.file.Flavors[i].NodeLabels) == 0 && s.file.Cluster.Imported {
+			e.set(file.Inline(linux), "flavors[%d].nodeLabels", i)
+		}
+	}
+
+	e.say("Have a Topology with the node labels of the levels " + strings.Join(levels, ", ") + ", and name it in " +
+		"spec.topologyName of every ResourceFlavor. Each ClusterQueue must have a single resource group, and each flavor " +
+		"must have nodes, all with these labels. Otherwise Kueue stops admitting jobs.")
+	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+		version := seen.KueueAPI
+		if s.file.Kueue == "0.13" {
+			version = "v1alpha1"
+		}
+		if exists {
+			p.ExpectLevels(version, name, levels)
+		} else {
+			created := p.Object(kueuescript.Topology, version, name)
+			created.New, created.Permanent = true, true
+			created.Set(kueuescript.Absent, kueuescript.Levels(levels), "levels")
+		}
+		for _, i := range s.listedFlavors() {
+			f := &s.file.Flavors[i]
+			nodeLabels, required := f.NodeLabels, levels
+			if len(nodeLabels) == 0 {
+				nodeLabels, required = linux, append(slices.Clone(levels), osLabel)
+			}
+			flavor := p.Object(kueuescript.ResourceFlavor, seen.KueueAPI, f.Name)
+			flavor.Permanent = true
+			flavor.Set(kueuescript.Absent, kueuescript.Text(name), "topologyName")
+			flavor.Set(kueuescript.Labels(f.NodeLabels), kueuescript.Labels(nodeLabels), "nodeLabels")
+			p.ExpectNodes(f.Name, selectorOf(f.NodeLabels), required)
+		}
+		p.ExpectFlavors(seen.KueueAPI, flavorsOfQueues(seen))
+	}
+	return e
+}
+
+// topologyName returns the name of a Topology with some levels. Those of an existing one are immutable, so
+// it is an unused name unless one has them already.
+func (s *setup) topologyName(levels []string) (name string, exists bool) {
+	seen := s.seen()
+	if seen == nil {
+		return cmp.Or(s.file.Cluster.Topology, "default"), false
+	}
+	taken := map[string]bool{}
+	for _, t := range seen.Topologies {
+		if slices.Equal(t.Levels, levels) {
+			return t.Name, true
+		}
+		taken[t.Name] = true
+	}
+	name = "default"
+	for n := 2; taken[name]; n++ {
+		name = fmt.Sprint("default-", n)
+	}
+	return name, false
+}
+
+// whyQueuesStallWithTAS returns why some ClusterQueue would admit no more jobs, or "".
+func (s *setup) whyQueuesStallWithTAS() string {
+	if seen := s.seen(); seen != nil && seen.WithoutTopology {
+		return "Kueue's feature gate TopologyAwareScheduling is off"
+	}
+	for i, q := range s.file.Queues {
+		seen := s.seenQueue(q.Name)
+		switch {
+		case len(q.ResourceGroups) > 1 || len(seen.ResourceGroups) > 1:
+			return "queue " + q.Name + " has several resource groups: Kueue would admit no pod that draws on two of them"
+		case seen.AdmissionChecks:
+			return "queue " + q.Name + " has admission checks, whose effect on placement is not simulated"
+		case seen.WithoutRequests != "" && !s.Config.Queues[i].Resolved()[0].Covers[topology.Pods]:
+			return "job " + seen.WithoutRequests + " has pods without requests: Kueue would admit no such job"
+		case s.isStrict(s.Config.Queues[i]) && len(seen.NeverFit) > 0:
+			return "queue " + q.Name + " is StrictFIFO, and " + text.Few(seen.NeverFit, fewNames) + " in it can never run"
+		}
+	}
+	return ""
+}
+
+// whyFlavorsStallWithTAS returns why Kueue would find too few nodes for some flavor, or "". Only the nodes of
+// an import have their real labels and taints.
+func (s *setup) whyFlavorsStallWithTAS(levels []string) string {
+	var empty []string
+	for _, i := range s.listedFlavors() {
+		f := &s.Config.Flavors[i]
+		if f.TopologyName != "" {
+			return "flavor " + f.Name + " has a Topology already, which only the policy gang-topology simulates"
+		}
+		hasNodes := false
+		for n := range s.Config.Cluster.Nodes {
+			node := &s.Config.Cluster.Nodes[n]
+			if !f.Has(node) {
+				continue
+			}
+			hasNodes = true
+			if why := whyUnusedWithTAS(f, node, levels); why != "" && s.file.Cluster.Imported {
+				return fmt.Sprintf("Kueue would no longer use node %s of flavor %s, which %s", node.Name, f.Name, why)
+			}
+		}
+		if !hasNodes {
+			empty = append(empty, f.Name)
+		}
+	}
+	if len(empty) > 0 {
+		return fmt.Sprintf("%s no nodes now (%s): Kueue would admit no job there, so no autoscaler would add one",
+			text.CountOf(len(empty), "flavor has", "flavors have"), text.Few(empty, fewNames))
+	}
+	return ""
+}
+
+func whyUnusedWithTAS(f *topology.Flavor, node *topology.Node, levels []string) string {
+	for _, label := range levels {
+		if _, has := node.Labels[label]; !has {
+			return "lacks the label " + label
+		}
+	}
+	if len(f.Labels) == 0 && node.Labels[osLabel] != "linux" {
+		return "lacks " + osLabel + "=linux, the label that a flavor without nodeLabels would get"
+	}
+	// The API server adds the toleration of a GPU taint to each pod. Kueue reads only the pod template.
+	for _, taint := range node.Taints {
+		isOfResource := taint.Key == topology.GPU.String() || node.Extended[taint.Key] > 0
+		if isOfResource && topology.Untolerated([]topology.Taint{taint}, f.Tolerations) != nil {
+			return "has the taint " + taint.Key + " that the flavor does not tolerate"
+		}
+	}
+	return ""
+}
+
+func selectorOf(labels map[string]string) string {
+	var terms []string
+	for _, key := range slices.Sorted(maps.Keys(labels)) {
+		terms = append(terms, key+"="+labels[key])
+	}
+	return strings.Join(terms, ",")
+}
+
+func flavorsOfQueues(seen *file.Seen) map[string][]string {
+	flavors := map[string][]string{}
+	for _, q := range seen.ClusterQueues {
+		flavors[q.Name] = nil
+		for _, g := range q.ResourceGroups {
+			for _, f := range g.Flavors {
+				flavors[q.Name] = append(flavors[q.Name], f.Name)
+			}
+		}
+	}
+	return flavors
+}
+
+// gainsFromLocality reports whether the jobs could ask for a domain above the host, and run faster in
+// one. The jobs of an imported cluster state their own topology, which no setting of it changes.
+func (s *setup) gainsFromLocality() bool {
+	c := s.Config.Cluster
+	severalDomains := slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
+		return !slices.Equal(n.Path[:c.HostLevel()], c.Nodes[0].Path[:c.HostLevel()])
+	})
+	return s.Config.Fabric != nil && severalDomains && !s.file.Cluster.Imported
+}
+
+const localityText = "Let jobs prefer the smallest network domain that holds them."
+
+const annotationCaveat = "This is a setting of each job, which its template or an admission policy must add."
+
+const networkCaveat = "The gain rests on the scenario's fabric and on its models of how jobs communicate, which no log records."
+
+func preferTopology(s *setup) *edit {
+	if !s.gainsFromLocality() || s.param("mode") != "unconstrained" {
+		return nil
+	}
+	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
+	e.setParam("mode", "preferred")
+	labels, _ := s.levelLabels()
+	e.say("Annotate the pod template of each job with kueue.x-k8s.io/podset-preferred-topology, whose value is the node label " +
+		"of the level " + labels[len(labels)-1] + ". To undo this, remove the annotation.")
+	return e
+}

@@ -1,0 +1,65 @@
+package advise
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// trialOf returns a trial with two delays in hours, in which the queues a and b leave some GPU-hours undone.
+func trialOf(jobDelay, workDelay, undoneOfA, undoneOfB float64) *trial {
+	queue := func(name string, undone float64) metrics.Group {
+		return metrics.Group{Kind: metrics.ByQueue, Name: name, Metrics: metrics.Values{{Name: metrics.UndoneWork, Number: undone}}}
+	}
+	return &trial{undone: undoneOfA + undoneOfB, run: metrics.Run{
+		Metrics: metrics.Values{
+			{Name: "work.jobs", Number: 100},
+			{Name: "work.submitted_gpu_hours", Number: 1000},
+			{Name: metrics.JobDelay, Number: jobDelay * secondsPerHour},
+			{Name: metrics.WorkDelay, Number: workDelay * secondsPerHour},
+			{Name: metrics.UndoneWork, Number: undoneOfA + undoneOfB},
+		},
+		Groups: []metrics.Group{queue("a", undoneOfA), queue("b", undoneOfB)},
+	}}
+}
+
+func TestResultOfAChange(t *testing.T) {
+	outsideTheWindow := trialOf(1, 1, 0, 0)
+	outsideTheWindow.undone = 1
+	for _, c := range []struct {
+		name          string
+		before, after *trial
+		want          Result
+	}{
+		{"both delays fall", trialOf(10, 10, 0, 0), trialOf(1, 1, 0, 0), Wins},
+		{"both delays rise", trialOf(1, 1, 0, 0), trialOf(10, 10, 0, 0), Loses},
+		{"one falls and one rises", trialOf(1, 10, 0, 0), trialOf(10, 1, 0, 0), TradeOff},
+		{"they hardly move", trialOf(10, 10, 0, 0), trialOf(9.99, 9.99, 0, 0), Same},
+		{"less work is undone", trialOf(1, 1, 100, 0), trialOf(10, 10, 0, 0), Wins},
+		{"more work is undone", trialOf(10, 10, 0, 0), trialOf(1, 1, 0.001, 0), LeavesUndone},
+		{"a job outside the window is undone", trialOf(10, 10, 0, 0), outsideTheWindow, LeavesUndone},
+		{"less is undone in all, but more for one queue", trialOf(10, 10, 100, 0), trialOf(1, 1, 0, 10), LeavesUndone},
+	} {
+		if got := c.after.against(c.before); got != c.want {
+			t.Errorf("%s: %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
+func TestChoiceAmongChanges(t *testing.T) {
+	before := trialOf(10, 10, 100, 0)
+	for _, c := range []struct {
+		name   string
+		trials []*trial
+		want   int
+	}{
+		{"none wins", []*trial{trialOf(20, 20, 100, 0)}, -1},
+		{"the least work delay", []*trial{trialOf(1, 5, 100, 0), trialOf(5, 1, 100, 0)}, 1},
+		{"undone work before delay", []*trial{trialOf(1, 1, 100, 0), trialOf(5, 5, 0, 0)}, 1},
+		{"the first of those that are as good", []*trial{trialOf(5, 5, 100, 0), trialOf(4.99, 4.99, 100, 0)}, 0},
+	} {
+		if got := bestOf(c.trials, before); got != c.want {
+			t.Errorf("%s: trial %d, want %d", c.name, got, c.want)
+		}
+	}
+}
