@@ -31,6 +31,9 @@ func (a *admitter) Reset(v sim.View) {
 		selector: selector{plan: newPlan(v), spare: newSpareIndex(v), bound: make([]int32, len(v.Cluster().Nodes))},
 		queue: pendingQueue{priorities: newPriorities(v, a.weights), classOf: slots.New[*class](v.Jobs()),
 			classes: map[classKey]*class{}, families: map[string]*family{}}}
+	if a.unlimited {
+		a.quotas.Lift()
+	}
 	if a.depth > 1 && !a.withoutGaps {
 		a.gaps = newGapSearch(len(v.Cluster().Nodes))
 	}

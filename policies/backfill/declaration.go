@@ -35,6 +35,7 @@ func Declaration() policies.Declaration {
 			{Name: "topology", Values: []string{"off", "on"}, Default: "off",
 				Doc: "on places every job in the smallest domain that holds it, as topology/tree does; off only those that ask"},
 			ageWeight.Param, maxAge.Param, fairShareParam.Param, halfLife.Param,
+			param.QuotaLimits("GrpTRES"),
 		},
 		Build:   build,
 		Assumes: assumptions,
@@ -52,13 +53,14 @@ type options struct {
 	actual, topology bool
 	defaultTime      int64
 	weights          weights
+	unlimited        bool // quotas limit no queue
 	withoutGaps      bool // every search visits the nodes; tests compare with this
 }
 
 func build(s policies.Settings) sim.Policy {
 	o := options{depth: 1, actual: s.Get("estimates") == "actual", topology: s.Get("topology") == "on",
-		defaultTime: defaultTime.Get(s),
-		weights:     weights{age: ageWeight.Get(s), maxAge: maxAge.Get(s), fairShare: fairShareParam.Get(s), halfLife: halfLife.Get(s)}}
+		defaultTime: defaultTime.Get(s), unlimited: !param.HasQuotaLimits(s),
+		weights: weights{age: ageWeight.Get(s), maxAge: maxAge.Get(s), fairShare: fairShareParam.Get(s), halfLife: halfLife.Get(s)}}
 	if s.Get("reservations") == "conservative" {
 		o.depth = int(depthParam.Get(s))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -31,6 +32,7 @@ type config struct {
 
 	allPodsAtOnce bool // every job counts as a batch Job
 	randomTies    bool
+	quotaLimits   bool
 
 	jobOrder                 []string // plugins
 	preemptable, reclaimable []voterTier
@@ -63,6 +65,7 @@ func newConfig(s policies.Settings) config {
 	c.queueSpecs = batch.Must(parseQueues(s.Get("queues")))
 	c.allPodsAtOnce = s.Get("pods") == "at-once"
 	c.randomTies = s.Get("ties") == "random"
+	c.quotaLimits = param.HasQuotaLimits(s)
 	if c.actions[0] != "enqueue" {
 		c.enqueueVoters = nil
 	}
@@ -235,11 +238,19 @@ func (c *config) specOf(t *quota.Tree, index int32) queueSpec {
 	if cohort := t.Parent(index); c.hierarchy && cohort != quota.None {
 		spec.parent = cmp.Or(spec.parent, t.Name(cohort))
 	}
-	q := batch.QuotaOf(t, index)
+	q := c.quotaOf(t, index)
 	q.Max[topology.Pods], q.Nominal[topology.Pods] = quota.Limit{}, quota.Limit{}
 	spec.weight = cmp.Or(spec.weight, max(1, q.Nominal[topology.GPU].N/topology.Milli))
 	spec.capability = spec.capability.Or(q.Max)
 	spec.deserved = spec.deserved.Or(q.Nominal)
 	spec.guarantee = spec.guarantee.Or(q.Kept)
 	return spec
+}
+
+func (c *config) quotaOf(t *quota.Tree, index int32) batch.Quota {
+	q := batch.QuotaOf(t, index)
+	if !c.quotaLimits {
+		q.Max = clauses.Limits{}
+	}
+	return q
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -45,6 +46,7 @@ func Declaration() policies.Declaration {
 				Doc: "when pods exist: after enqueue unless the job has podsAtOnce, or at once for all, as for batch Jobs"},
 			{Name: "ties", Values: []string{"first", "random"}, Default: "first",
 				Doc: "choice among nodes with equal scores and equal load: the first in the cluster, or one at random (seeded)"},
+			param.QuotaLimits("capability"),
 		},
 		Build: func(s policies.Settings) sim.Policy {
 			sched, c := &scheduler{settings: s}, newConfig(s)
@@ -78,7 +80,7 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 		return slices.ContainsFunc(queues[tree.Len():], func(q *queue) bool { return q.name == name && q.children != nil })
 	}
 	for n := range int32(tree.Nodes()) {
-		limits := batch.QuotaOf(tree, n).Max
+		limits := c.quotaOf(tree, n).Max
 		if int(n) >= tree.Len() && !isUsed(tree.Name(n)) && batch.Exceeds(&topology.Resources{}, &capacity, &limits) {
 			names = append(names, "the combined limit of a cohort")
 		} else if l := limits[topology.Pods]; l.Set && l.N < capacity[topology.Pods] {

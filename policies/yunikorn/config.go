@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -21,6 +22,7 @@ type config struct {
 	timeout, reservationDelay, preemptionDelay int64
 	schedulingInterval                         int64
 	binpacking, reservations, preemption       bool
+	quotaLimits                                bool
 	weights                                    [topology.NumResources]float64
 	queueSpecs                                 []queueSpec
 	adjustments                                []queueSpec // entries with fromQuota, which take no place in the tree
@@ -32,7 +34,8 @@ func newConfig(s policies.Settings) config {
 		reservationDelay: duration("reservationDelay"), preemptionDelay: duration("preemptionDelay"),
 		schedulingInterval: duration("schedulingInterval"),
 		binpacking:         s.Get("nodeSort") == "binpacking", reservations: s.Get("reservations") == "on",
-		preemption: s.Get("preemption") == "on", weights: batch.Must(parseWeights(s.Get("weights")))}
+		preemption: s.Get("preemption") == "on", weights: batch.Must(parseWeights(s.Get("weights"))),
+		quotaLimits: param.HasQuotaLimits(s)}
 	for _, spec := range batch.Must(parseQueues(s.Get("queues"))) {
 		if spec.fromQuota {
 			c.adjustments = append(c.adjustments, spec)

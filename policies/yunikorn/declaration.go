@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -41,6 +42,7 @@ func Declaration() policies.Declaration {
 				Doc:      "YuniKorn's settings of queues, instead of those derived from their quota"},
 			{Name: "schedulingInterval", Default: "1s", Syntax: "DURATION", Validate: batch.Validator(clauses.ParseDuration),
 				Doc: "time from a Soft timeout until the shim sends the job's real pods; with 0s the core never acts before the shim"},
+			param.QuotaLimits("max"),
 		},
 		Build: func(s policies.Settings) sim.Policy {
 			b := &binder{config: newConfig(s)}

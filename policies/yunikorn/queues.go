@@ -57,7 +57,7 @@ func (c *config) buildTree(quotas *quota.Tree) tree {
 	for n := range int32(quotas.Len()) {
 		leaf := t.find(quotas.Name(n), c.queueSpecs)
 		if leaf == nil {
-			leaf = derive(quotas, n, derived)
+			leaf = c.derive(quotas, n, derived)
 		}
 		for i := range c.adjustments {
 			if c.adjustments[i].path == "root."+quotas.Name(n) {
@@ -102,15 +102,18 @@ func (t *tree) find(name string, specs []queueSpec) (leaf *queue) {
 
 // derive maps a queue or cohort. Fences keep preemption within a cohort, and prevent it in queues
 // that do not reclaim.
-func derive(quotas *quota.Tree, n int32, derived map[int32]*queue) *queue {
+func (c *config) derive(quotas *quota.Tree, n int32, derived map[int32]*queue) *queue {
 	if derived[n] == nil {
 		q := batch.QuotaOf(quotas, n)
-		spec := queueSpec{guaranteed: q.Nominal, max: q.Max}
+		spec := queueSpec{guaranteed: q.Nominal}
+		if c.quotaLimits {
+			spec.max = q.Max
+		}
 		if quotas.Parent(n) < 0 || int(n) < quotas.Len() &&
 			quotas.Queue(n).Preemption.Reclaim == quota.Never {
 			spec.preemptionPolicy = "fence"
 		}
-		derived[n] = derive(quotas, quotas.Parent(n), derived).addChild(spec)
+		derived[n] = c.derive(quotas, quotas.Parent(n), derived).addChild(spec)
 	}
 	return derived[n]
 }

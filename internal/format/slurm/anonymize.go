@@ -150,3 +150,8 @@ func (a *Anonymizer) submitLine(line SubmitLine) SubmitLine {
 	}
 	return line
 }
+
+var aliasPattern = regexp.MustCompile(`^[a-z]+-\d{6}$`)
+
+// IsAlias reports whether a name has the form that an Anonymizer gives it.
+func IsAlias(name string) bool { return aliasPattern.MatchString(name) }

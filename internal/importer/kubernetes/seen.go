@@ -20,7 +20,7 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 	d, seen := im.dump, im.file.Seen
 	seen.ClusterUID = d.Installation().ClusterUID
 	if len(d.Queues) == 0 {
-		if seen.ClusterUID == "" && seen.SchedulerName == "" {
+		if seen.ClusterUID == "" && seen.SchedulerName == "" && seen.VolcanoActions == "" {
 			im.file.Seen = nil
 		}
 		return nil

@@ -60,6 +60,7 @@ func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 		im.assume("Volcano has the actions and plugins of its installer: its ConfigMap is not among the files")
 	} else if im.decodeBatch(configs[0], &c) {
 		params["actions"], params["tiers"] = im.volcanoActions(c.Actions), im.volcanoTiers(configs[0], &c)
+		im.file.Seen.VolcanoActions = strings.Join(strings.Fields(c.Actions), " ")
 		for _, name := range sorted(params) {
 			if err := d.Check(name, params[name]); err != nil {
 				im.report(configs[0].Fail(kube.At(name), "%v", errors.Unwrap(err)))

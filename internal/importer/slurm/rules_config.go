@@ -22,6 +22,7 @@ func (m *ruleImport) config() {
 	m.priority()
 	m.preemption()
 	m.topology()
+	m.keepSeen()
 	for _, key := range []string{"Licenses", "CompleteWait", "MCSPlugin", "SuspendTime", "PrioritySiteFactorPlugin"} {
 		m.lacksIfSet(m.entry(key), "", key)
 	}
@@ -29,6 +30,17 @@ func (m *ruleImport) config() {
 	if m.setting("SelectType") == "select/linear" {
 		m.lacks("SelectType=select/linear", "")
 	}
+}
+
+// keepSeen keeps the settings that advice may change, in the site's own spelling.
+func (m *ruleImport) keepSeen() {
+	if m.setting("ClusterName") == "" { // only an excerpt lacks it, and may omit other settings too
+		return
+	}
+	seen := func(key string) string { return get(m.entry(key), key) }
+	m.out.Seen = &file.SlurmSeen{ClusterName: seen("ClusterName"), AccountingStorageType: seen("AccountingStorageType"),
+		PriorityType: seen("PriorityType"), SchedulerType: seen("SchedulerType"),
+		SchedulerParameters: seen("SchedulerParameters"), TopologyPlugin: seen("TopologyPlugin")}
 }
 
 // selectParameters names those that change which nodes have room, or which of them a job takes. The

@@ -28,6 +28,7 @@ func convert(t *testing.T, log string, files ...string) (string, []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	out.Seen = nil // it is no rule, and the tests of advise check it
 	text, err := out.Text()
 	if err != nil {
 		t.Fatal(err)

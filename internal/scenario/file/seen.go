@@ -14,6 +14,8 @@ type Seen struct {
 
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
+
+	VolcanoActions string `yaml:"volcanoActions"` // all of them, also those that are not modelled
 }
 
 // SeenQueue is a ClusterQueue.

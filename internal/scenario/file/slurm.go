@@ -20,6 +20,19 @@ type Slurm struct {
 
 	// gives the other policies [flavors, queues and priorities](../guides/slurm.md#what-if-we-move-to-kueue) for these rules
 	MapToQueues bool `yaml:"mapToQueues"`
+
+	Seen *SlurmSeen `yaml:"seen" json:",omitempty"` // written by `cluster import`
+}
+
+// SlurmSeen holds settings of slurm.conf as `cluster import` saw them. No run reads them. `advise` needs
+// them to keep the site's other settings, and to undo its changes.
+type SlurmSeen struct {
+	ClusterName           string `yaml:"clusterName"`
+	AccountingStorageType string `yaml:"accountingStorageType"`
+	PriorityType          string `yaml:"priorityType"`
+	SchedulerType         string `yaml:"schedulerType"`
+	SchedulerParameters   string `yaml:"schedulerParameters"`
+	TopologyPlugin        string `yaml:"topologyPlugin"`
 }
 
 // SlurmScheduler holds SchedulerType and SchedulerParameters.

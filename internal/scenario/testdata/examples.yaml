@@ -371,3 +371,8 @@ events:
 - {at: 2027-04-01T08:00, do: retire, nodes: host-0*, drain: 1d}
 ---
 slurm: {mapToQueues: true, partitions: [{name: all}]}
+---
+slurm:
+  seen: {clusterName: falcon, accountingStorageType: accounting_storage/slurmdbd, priorityType: priority/basic,
+    schedulerType: sched/backfill, schedulerParameters: "bf_continue,defer", topologyPlugin: topology/none}
+seen: {volcanoActions: "enqueue, allocate, shuffle"}

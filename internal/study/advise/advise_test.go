@@ -121,18 +121,6 @@ func TestARunnerUpReplacesAChangeThatIsNotConfirmed(t *testing.T) {
 	}
 }
 
-func TestLinesSayWhereTheyDifferFromTheScenario(t *testing.T) {
-	f := parse(t, `cluster: {synthetic: {hosts: 4, gpus: 8}}
-queues: [{name: a, quota: {gpu: 8}}, {name: "b,c", quota: {gpu: 8}}]
-`+listed+pairs("p", 2, 0))
-	for policy, file := range map[string]string{"backfill": slurmFile, "volcano": volcanoFile, "yunikorn": yunikornFile} {
-		lines := string(find(t, ask(f, "", policy)).schedulerFile(file))
-		if !strings.Contains(lines, "the sum of their quotas, 16 GPUs") || strings.Contains(lines, "name=b,c") {
-			t.Errorf("%s:\n%s", policy, lines)
-		}
-	}
-}
-
 func TestLinesRepeatWhatTheScenarioGuessed(t *testing.T) {
 	f := parse(t, twoQueues+`assumed: ["guessed: the quotas"]`+"\n"+listed+pairs("p", 2, 0))
 	script := string(find(t, ask(f, "", "gang")).schedulerFile(kueueFile))

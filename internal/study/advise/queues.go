@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // sharing is what it takes for all queues to borrow each other's unused quota without limits.
@@ -41,18 +40,6 @@ func (e *edit) shareQuota(f *file.File) (s sharing) {
 		e.setParents(f, roots, s.root)
 	}
 	return s
-}
-
-// noteSharedLimit says where lines that remove a limit go further than the advised scenario, in which a
-// queue can borrow only the quota of the others.
-func (e *edit) noteSharedLimit(s *setup, file string) {
-	var total int64
-	for _, q := range s.Config.Queues {
-		total += q.Nominal[topology.GPU]
-	}
-	if 0 < total && total < s.Config.Cluster.Capacity()[topology.GPU] {
-		e.write(file, "# The simulation still limits each of them to the sum of their quotas, %d GPUs.", total/topology.Milli)
-	}
 }
 
 // rootCohorts returns the cohorts without a parent that have queues below them.

@@ -4,80 +4,20 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	slurmformat "github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/topology"
 )
 
-const inSlurmConf = "# In slurm.conf, followed by a restart of slurmctld:\n"
+// The candidates of this file change the rules of a site, under the policy slurm.
 
-func useTopologyTree(s *setup) *edit {
-	if !s.gainsFromLocality() || s.param("topology") == "on" {
-		return nil
-	}
-	e := topologyTree()
-	e.setParam("topology", "on")
-	return e
-}
-
-func topologyTree() *edit {
-	e := &edit{text: "Place each job in the smallest network domain that holds it.", caveat: networkCaveat}
-	e.write(slurmFile, "# Describe the switches in topology.conf.\n"+inSlurmConf+"TopologyPlugin=topology/tree")
-	return e
-}
-
-func switchFairShare(s *setup) *edit {
-	if !s.hasSeveralTenants() {
-		return nil
-	}
-	age, _ := strconv.ParseInt(s.param("ageWeight"), 10, 64) // the scenario has validated it
-	e, weight := fairShare(age, s.param("fairShareWeight") != "0")
-	e.setParam("fairShareWeight", strconv.FormatInt(weight, 10))
-	if weight > 0 {
-		e.caveat = "The tenants have equal shares here, of GPU time; Slurm counts CPU time unless TRESBillingWeights says otherwise."
-	}
-	return e
-}
-
-// fairShare turns fair share off if it is on, and otherwise gives it ten times the weight of age.
-func fairShare(ageWeight int64, isOn bool) (e *edit, weight int64) {
-	const least, most = 10_000, 1<<32 - 1
-	e, weight = &edit{text: "Order waiting jobs without fair share."}, 0
-	if !isOn {
-		e.text, weight = "Order waiting jobs by fair share, so that light users go first.", min(most, max(least, 10*ageWeight))
-	}
-	e.write(slurmFile, inSlurmConf+"PriorityType=priority/multifactor\nPriorityWeightAge=%d\nPriorityWeightFairshare=%d", ageWeight, weight)
-	return e, weight
-}
-
-func (s *setup) hasSeveralTenants() bool {
-	for j := range s.Config.Templates() {
-		if first := s.Config.Template(0); j.Tenant != first.Tenant || j.Queue != first.Queue {
-			return true
-		}
-	}
-	return false
-}
-
-func shareQueueLimits(s *setup) *edit {
-	e := &edit{text: "Remove the GPU limit of each queue, so that it can use what the others do not."}
-	e.shareQuota(s.file)
-	if len(e.sets) == 0 {
-		return nil
-	}
-	e.write(slurmFile, "# These lines take each queue for an account. For a QOS, write qos in place of account. For a partition\n"+
-		"# with nodes of its own, let its Nodes in slurm.conf name those of the others too.")
-	for _, q := range s.Config.Queues {
-		e.removeGrpTRES("account", q.Name)
-	}
-	e.noteSharedLimit(s, slurmFile)
-	return e
-}
-
-// The functions below change the rules of an imported site, under the policy slurm.
+const multifactor = "priority/multifactor"
 
 func (s *setup) site() *file.Slurm {
 	if s.file.Slurm == nil {
@@ -86,12 +26,82 @@ func (s *setup) site() *file.Slurm {
 	return s.file.Slurm
 }
 
+// confValue matches what a line of slurm.conf takes without quotes.
+var confValue = regexp.MustCompile(`^[\w.,:=/@+-]*$`)
+
+// seenConf returns nil unless an import has seen slurm.conf, with values that can be written back. An
+// anonymous dump has replaced some of them.
+func (s *setup) seenConf() *file.SlurmSeen {
+	seen := s.site().Seen
+	if seen == nil || slurmformat.IsAlias(seen.ClusterName) {
+		return nil
+	}
+	if !confValue.MatchString(seen.PriorityType + seen.SchedulerType + seen.SchedulerParameters + seen.TopologyPlugin) {
+		return nil
+	}
+	return seen
+}
+
+// A confChange is a new value of a setting in slurm.conf. An empty value is the setting's absence.
+type confChange struct {
+	key, from, to string
+	seenAs        string // the field of slurm.seen that holds the value, if one does
+}
+
+// changeSlurmConf writes the lines and their undo. If seen is nil, the present values are not known.
+func (e *edit) changeSlurmConf(seen *file.SlurmSeen, changes ...confChange) {
+	do, undo := e.instructions(slurmFile, seen != nil)
+	set := func(in instructions, key, value string) {
+		if value == "" {
+			in.say("Remove the line that sets %s.", key)
+		} else {
+			in.configure("%s=%s", key, value)
+		}
+	}
+	if seen == nil {
+		do.say("No import has seen slurm.conf. Write down its values of these settings, replace them, and restart Slurm's daemons:")
+		undo.say("Set the values that you wrote down, and restart Slurm's daemons.")
+	} else {
+		do.say("In slurm.conf, on every node, replace only these settings. Then restart Slurm's daemons.")
+		undo.say("Restore these settings, and restart Slurm's daemons.")
+	}
+	for _, c := range changes {
+		if c.from == c.to {
+			continue
+		}
+		set(do, c.key, c.to)
+		if seen == nil {
+			continue
+		}
+		set(undo, c.key, c.from)
+		if c.seenAs != "" {
+			e.set(strconv.Quote(c.to), "slurm.seen.%s", c.seenAs)
+		}
+	}
+}
+
 func useSiteTopology(s *setup) *edit {
 	if plugin := s.site().Topology.Plugin; !s.gainsFromLocality() || plugin != "" && plugin != "none" {
 		return nil
 	}
-	e := topologyTree()
+	if c := s.Config.Cluster; s.site().Seen != nil && c.Levels[c.HostLevel()-1] == "block" {
+		return refuse("the site's topology consists of blocks, which topology/tree cannot read")
+	}
+	e := topologyTree(s.seenConf())
 	e.set("tree", "slurm.topology.plugin")
+	return e
+}
+
+func topologyTree(seen *file.SlurmSeen) *edit {
+	e := &edit{text: "Place each job in the smallest network domain that holds it.", caveat: networkCaveat}
+	do, _ := e.instructions(slurmFile, seen != nil)
+	do.say("First describe the switches in topology.conf, beside slurm.conf. It must list every node, below one top\n" +
+		"switch: Slurm starts no job across switches that nothing joins.")
+	change := confChange{key: "TopologyPlugin", to: "topology/tree", seenAs: "topologyPlugin"}
+	if seen != nil {
+		change.from = seen.TopologyPlugin
+	}
+	e.changeSlurmConf(seen, change)
 	return e
 }
 
@@ -100,9 +110,24 @@ func useSiteBackfill(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: "Let jobs start before older ones that they do not delay (backfill)."}
-	e.set("backfill", "slurm.scheduler.type")
-	e.write(slurmFile, inSlurmConf+"SchedulerType=sched/backfill")
+	e.set("null", "slurm.scheduler.type")
+	const off = "bf_interval=-1" // the other way to turn backfill off
+	change := confChange{key: "SchedulerType", to: "sched/backfill", seenAs: "schedulerType"}
+	seen := s.seenConf()
+	if seen == nil {
+		e.changeSlurmConf(nil, change)
+		do, _ := e.instructions(slurmFile, false)
+		do.say("If SchedulerParameters has %s, remove that too.", off)
+		return e
+	}
+	change.from = seen.SchedulerType
+	kept := slices.DeleteFunc(strings.Split(seen.SchedulerParameters, ","), func(p string) bool { return strings.EqualFold(p, off) })
+	e.changeSlurmConf(seen, change, schedulerParameters(seen, kept))
 	return e
+}
+
+func schedulerParameters(seen *file.SlurmSeen, to []string) confChange {
+	return confChange{"SchedulerParameters", seen.SchedulerParameters, strings.Join(to, ","), "schedulerParameters"}
 }
 
 // widenBackfill lets every job that waits behind the longest time limit reserve its nodes.
@@ -116,58 +141,123 @@ func widenBackfill(s *setup) *edit {
 	window := min(longestWindow, longest+day-1).Truncate(day)
 	e := &edit{text: "Let the backfill scheduler plan further ahead, and try more jobs.",
 		caveat: "A real backfill cycle then takes longer, which is not simulated: watch it with sdiag."}
-	var parameters []string
+	var changed []string
 	if window > cmp.Or(time.Duration(given.BfWindow), day) {
 		e.set(file.Duration(window).String(), "slurm.scheduler.bfWindow")
-		parameters = append(parameters, fmt.Sprintf("bf_window=%.0f", window.Minutes()))
+		changed = append(changed, fmt.Sprintf("bf_window=%.0f", window.Minutes()))
 	}
 	const slurmDepth = 500
 	if tried := cmp.Or(given.BfMaxJobTest, slurmDepth); tried < min(depth, s.Config.NumJobs()) {
 		e.set(strconv.Itoa(depth), "slurm.scheduler.bfMaxJobTest")
-		parameters = append(parameters, fmt.Sprint("bf_max_job_test=", depth))
+		changed = append(changed, fmt.Sprint("bf_max_job_test=", depth))
 	}
-	if given.Type == "builtin" || parameters == nil {
+	if given.Type == "builtin" || changed == nil {
 		return nil
 	}
-	e.write(slurmFile, inSlurmConf+"# add these to the others of SchedulerParameters.\nSchedulerParameters=%s", strings.Join(parameters, ","))
+	seen := s.seenConf()
+	if seen == nil {
+		do, undo := e.instructions(slurmFile, false)
+		do.say("No import has seen slurm.conf. Write down its SchedulerParameters. Set %s among them,\n"+
+			"keep the others, and restart slurmctld.", strings.Join(changed, " and "))
+		undo.say("Set the SchedulerParameters that you wrote down, and restart slurmctld.")
+		return e
+	}
+	kept := slices.DeleteFunc(strings.Split(seen.SchedulerParameters, ","), func(parameter string) bool {
+		name, _, _ := strings.Cut(strings.ToLower(parameter), "=")
+		return name == "" || slices.ContainsFunc(changed, func(c string) bool { return strings.HasPrefix(c, name+"=") })
+	})
+	e.changeSlurmConf(seen, schedulerParameters(seen, append(kept, changed...)))
 	return e
+}
+
+func (s *setup) hasSeveralTenants() bool {
+	for j := range s.Config.Templates() {
+		if first := s.Config.Template(0); j.Tenant != first.Tenant || j.Queue != first.Queue {
+			return true
+		}
+	}
+	return false
+}
+
+// fairShare turns fair share off if it is on, and otherwise gives it ten times the weight of age.
+func fairShare(ageWeight int64, isOn bool) (e *edit, weight int64) {
+	const least, most = 10_000, 1<<32 - 1
+	if isOn {
+		return &edit{text: "Order waiting jobs without fair share."}, 0
+	}
+	return &edit{text: "Order waiting jobs by fair share, so that light users go first."}, min(most, max(least, 10*ageWeight))
 }
 
 func switchSiteFairShare(s *setup) *edit {
 	if !s.hasSeveralTenants() {
 		return nil
 	}
-	p := s.site().Priority
-	e, weight := fairShare(int64(p.WeightAge), p.WeightFairShare != 0)
-	e.set(strconv.FormatInt(weight, 10), "slurm.priority.weightFairShare")
+	site := s.site()
+	isOn := site.Priority.WeightFairShare != 0
+	lacksAccounting := site.Seen != nil && len(site.Accounts) == 0 && !strings.HasSuffix(site.Seen.AccountingStorageType, "slurmdbd")
+	if !isOn && lacksAccounting {
+		return refuse("fair share needs the accounts of slurmdbd, and the import shows none")
+	}
+	e, weight := fairShare(int64(site.Priority.WeightAge), isOn)
+	to := strconv.FormatInt(weight, 10)
+	e.set(to, "slurm.priority.weightFairShare")
+	plugin := confChange{key: "PriorityType", to: multifactor, seenAs: "priorityType"}
+	seen := s.seenConf()
+	if seen != nil {
+		plugin.from = seen.PriorityType
+	}
+	e.changeSlurmConf(seen, plugin, confChange{key: "PriorityWeightFairshare", from: fmt.Sprint(site.Priority.WeightFairShare), to: to})
+	if seen == nil || strings.EqualFold(seen.PriorityType, "priority/basic") {
+		do, _ := e.instructions(slurmFile, seen != nil)
+		do.say("Under priority/basic the other Priority settings have no effect. If you change from it, turn them into\n" +
+			"comments, since they would begin to apply.")
+	}
 	return e
-}
-
-func removeGroupLimits(s *setup) *edit {
-	e := &edit{text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
-	remove := func(limits file.SlurmLimits, list string, i int, entity, name string) {
-		if limits.GrpTRES.GPU == nil {
-			return
-		}
-		e.set("null", "slurm.%s[%d].grpTRES.gpu", list, i)
-		e.removeGrpTRES(entity, name)
-	}
-	for i, a := range s.site().Accounts {
-		remove(a.SlurmLimits, "accounts", i, "account", a.Name)
-	}
-	for i, q := range s.site().QOS {
-		remove(q.SlurmLimits, "qos", i, "qos", q.Name)
-	}
-	return e.orNil()
 }
 
 // plainName matches the names that sacctmgr takes as they are. It would read a,b as two accounts.
 var plainName = regexp.MustCompile(`^[\w.@-]+$`)
 
-func (e *edit) removeGrpTRES(entity, name string) {
-	if !plainName.MatchString(name) {
-		e.write(slurmFile, "# Set GrpTRES=gres/gpu=-1 for the %s that %q stands for.", entity, name)
-		return
+func isSiteName(name string) bool { return plainName.MatchString(name) && !slurmformat.IsAlias(name) }
+
+func removeGroupLimits(s *setup) *edit {
+	e := &edit{text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
+	site := s.site()
+	cluster := file.Or(site.Seen, file.SlurmSeen{}).ClusterName
+	do, undo := e.instructions(slurmFile, site.Seen != nil)
+	// sacctmgr changes only the resources that it is given, and -1 removes a limit.
+	remove := func(limits file.SlurmLimits, list string, i int, entity, name string, where ...string) {
+		gpus := int64(file.Or(limits.GrpTRES.GPU, 0)) / topology.Milli
+		if gpus == 0 { // a limit of 0 is a ban, and no share
+			return
+		}
+		e.set("null", "slurm.%s[%d].grpTRES.gpu", list, i)
+		modify := func(in instructions, limit int64) {
+			setting := fmt.Sprint("GrpTRES=gres/gpu=", limit)
+			// Without the cluster's name, an account would change in every cluster of the database.
+			if !isSiteName(name) || !isSiteName(cluster) {
+				in.say("With sacctmgr, set %s for the %s that %q stands for, and for no other cluster's.", setting, entity, name)
+				return
+			}
+			in.run(slices.Concat([]string{"sacctmgr", "-i", "modify", entity, "name=" + name}, where, []string{"set", setting})...)
+		}
+		modify(do, -1)
+		modify(undo, gpus)
 	}
-	e.write(slurmFile, "%s", launch.ShellLine([]string{"sacctmgr", "modify", entity, "name=" + name, "set", "GrpTRES=gres/gpu=-1"}))
+	for i, a := range site.Accounts {
+		if a.Name != slurmsite.RootAccount { // its limit is that of the whole site
+			remove(a.SlurmLimits, "accounts", i, "account", a.Name, "cluster="+cluster)
+		}
+	}
+	ofAccounts := len(e.sets)
+	for i, q := range site.QOS {
+		remove(q.SlurmLimits, "qos", i, "qos", q.Name)
+	}
+	if len(e.sets) > ofAccounts {
+		e.caveat = "A QOS belongs to every cluster of the accounting database, so their limits change too."
+	}
+	if kind := site.Preemption.Type; kind != "" && kind != "none" {
+		e.risk(Evicts, "Preemption is on, so a job that a limit held back can preempt running jobs at once.")
+	}
+	return e.orNil()
 }

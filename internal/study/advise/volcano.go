@@ -1,72 +1,127 @@
 package advise
 
 import (
-	"regexp"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
-	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/topology"
 )
 
-const inVolcanoConfig = "# In volcano-scheduler.conf of the ConfigMap volcano-scheduler-configmap,"
+// An import leaves out the actions, plugins and arguments that are not modelled. So the lines name what to
+// add or remove, and never give a list of plugins in place of the site's.
 
-// hasPlugin reports whether the tiers list one of the plugins that the default tiers have.
-func (s *setup) hasPlugin(name string) bool {
-	tiers := s.param("tiers")
-	return tiers == "" || regexp.MustCompile(`(^|[,;\s])`+name+`($|[,;(\s])`).MatchString(tiers)
+const inVolcanoConfig = "In volcano-scheduler.conf of the scheduler's ConfigMap,"
+
+func (e *edit) forVolcano(s *setup) (do, undo instructions) {
+	return e.instructions(volcanoFile, len(s.seenActions()) > 0)
 }
 
-// lastTier returns the index of the last tier. The default tiers are two.
-func (s *setup) lastTier() int {
-	if s.param("tiers") == "" {
-		return 1
+// seenActions returns the site's actions, with those that are not modelled, or none if no import has seen
+// Volcano's configuration.
+func (s *setup) seenActions() []string {
+	return splitActions(file.Or(s.seen(), file.Seen{}).VolcanoActions)
+}
+
+// tiers holds Volcano's plugins, tier by tier.
+type tiers [][]*clauses.Clause
+
+// tiersOf returns a copy of the tiers in some parameters, which the scenario has validated.
+func (s *setup) tiersOf(params map[string]string) tiers {
+	declared := s.policy().Declaration.Params
+	at := slices.IndexFunc(declared, func(p policies.Param) bool { return p.Name == "tiers" })
+	list, _ := clauses.Tiers.Unpack(cmp.Or(params["tiers"], declared[at].Packing.Empty))
+	return list
+}
+
+func (s *setup) tiers() tiers { return s.tiersOf(s.policy().Params) }
+
+// plugin returns nil if no tier has it.
+func (t tiers) plugin(name string) *clauses.Clause {
+	for _, c := range slices.Concat(t...) {
+		if c.Name == name {
+			return c
+		}
 	}
-	return strings.Count(s.param("tiers"), ";")
+	return nil
 }
 
-// queueEntries returns the entries of the policy's parameter queues, which the scenario has validated.
-func (s *setup) queueEntries() []*clauses.Clause {
-	entries, _ := clauses.Parse(s.param("queues"))
-	return entries
-}
+func (e *edit) setTiers(t tiers) { e.setParam("tiers", clauses.Tiers.Pack(t)) }
 
-// derivesQueue reports whether the policy derives a queue from its quota. An entry's name may be a path.
-func (s *setup) derivesQueue(name string) bool {
-	return !slices.ContainsFunc(s.queueEntries(), func(c *clauses.Clause) bool {
-		names := c.Name == name || strings.HasSuffix(c.Name, "."+name)
-		return names && c.Text(clauses.FromQuota) != "true"
-	})
-}
+func (s *setup) volcanoActions() []string { return splitActions(s.param("actions")) }
 
-var binpackWeight = regexp.MustCompile(`binpack\.weight=(\d+)`)
+func splitActions(list string) []string { return strings.Fields(strings.ReplaceAll(list, ",", " ")) }
 
 func packWithVolcano(s *setup) *edit {
-	e := packed(s)
-	if e == nil {
+	params, _ := s.policy().Declaration.Packed(s.policy().Params)
+	if params["tiers"] == s.policy().Params["tiers"] {
 		return nil
 	}
-	params, _ := s.policy().Declaration.Packed(s.policy().Params)
-	e.write(volcanoFile, inVolcanoConfig+` replace or add this plugin:
-  - name: binpack
-    arguments:
-      binpack.weight: %s
-      binpack.resources: %s
-      %s: 5`, binpackWeight.FindStringSubmatch(params["tiers"])[1], strconv.Quote(s.gpuResource()),
-		strconv.Quote("binpack.resources."+s.gpuResource()))
+	e := &edit{text: packingText}
+	do, undo := e.forVolcano(s)
+	t, packing := s.tiers(), s.tiersOf(params).plugin("binpack")
+	binpack := t.plugin("binpack")
+	isNew := binpack == nil
+	if isNew {
+		binpack = &clauses.Clause{Name: "binpack"}
+		t[len(t)-1] = append(t[len(t)-1], binpack)
+		do.say(inVolcanoConfig + " end the last tier with:")
+		do.configure("  - name: binpack\n    arguments:\n      binpack.resources: %q", s.gpuResource())
+		undo.say("Remove the plugin binpack.")
+	} else {
+		do.say(inVolcanoConfig + " set these arguments of the plugin binpack, and keep its others:")
+	}
+	// The policy calls the GPU by one name, whatever the cluster's resource is.
+	const resources = "binpack.resources"
+	gpu := topology.GPU.String()
+	for _, keys := range [][2]string{{"binpack.weight", "binpack.weight"}, {resources + "." + gpu, resources + "." + s.gpuResource()}} {
+		key, siteKey := keys[0], keys[1]
+		do.configure("      %q: %s", siteKey, packing.Text(key))
+		switch before := binpack.Text(key); {
+		case before != "":
+			undo.say("Set the argument %q of binpack to %s.", siteKey, before)
+		case !isNew:
+			undo.say("Remove the argument %q of binpack.", siteKey)
+		}
+		binpack.Set(key, packing.Text(key))
+	}
+	if !isNew && binpack.Text(resources) == "" {
+		do.say("Add %q to its argument %s, a list with commas that may be missing.", s.gpuResource(), resources)
+		undo.say("Remove %q from its argument %s.", s.gpuResource(), resources)
+	}
+	binpack.Set(resources, gpu)
+	if !binpack.Enabled("enableNodeOrder") {
+		binpack.Delete("enableNodeOrder")
+		do.say("Remove its setting enableNodeOrder: false.")
+		undo.say("Give it enableNodeOrder: false.")
+	}
+	e.setTiers(t)
 	return e
 }
 
 func addVolcanoGangs(s *setup) *edit {
-	if s.hasPlugin("gang") {
+	if s.tiers().plugin("gang") != nil {
 		return nil
 	}
 	e := &edit{text: "Bind the pods of a job only if its minimum fits, with the plugin gang."}
 	e.set("{enablePreemptable: false}", "policies[0].tiers[0].plugins[gang]")
-	e.write(volcanoFile, inVolcanoConfig+" add to the first tier:\n  - name: gang\n    enablePreemptable: false")
+	do, undo := e.forVolcano(s)
+	do.say(inVolcanoConfig + " end the first tier with:")
+	do.configure("  - name: gang\n    enablePreemptable: false")
+	undo.say("Remove the plugin gang.")
+	e.riskVolcanoEvictions(s)
 	return e
+}
+
+// riskVolcanoEvictions is for a change of who may be a victim, or of who may ask for one.
+func (e *edit) riskVolcanoEvictions(s *setup) {
+	if slices.Contains(s.volcanoActions(), "reclaim") {
+		e.risk(Evicts, "Volcano's action reclaim is on, so this can evict running jobs at once.")
+	}
 }
 
 func preferHyperNodes(s *setup) *edit {
@@ -75,87 +130,107 @@ func preferHyperNodes(s *setup) *edit {
 	}
 	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
 	e.setParam("mode", "soft")
-	if !s.hasPlugin("network-topology-aware") {
-		e.set("{}", "policies[0].tiers[%d].plugins[network-topology-aware]", s.lastTier())
+	const plugin = "network-topology-aware"
+	if t := s.tiers(); t.plugin(plugin) == nil {
+		e.set("{}", "policies[0].tiers[%d].plugins[%s]", len(t)-1, plugin)
 	}
-	e.write(volcanoFile, "# Describe the network by HyperNodes.\n"+inVolcanoConfig+` the last tier needs:
-  - name: network-topology-aware
-# The spec of each Job or PodGroup needs:
-  networkTopology: {mode: soft}`)
+	do, undo := e.forVolcano(s)
+	do.say("Describe the network by HyperNodes.\n" + inVolcanoConfig + " end the last tier with this plugin, unless a tier has it:")
+	do.configure("  - name: " + plugin)
+	do.say("Add to the spec of each new Job or PodGroup that has no networkTopology:")
+	do.configure("  networkTopology: {mode: soft}")
+	undo.say("Leave networkTopology out of new jobs again, and remove the plugin if you added it.")
 	return e
 }
 
 func useCapacityPlugin(s *setup) *edit {
-	if len(s.Config.Queues) < 2 || !s.hasPlugin("proportion") {
+	t := s.tiers()
+	proportion := t.plugin("proportion")
+	if len(s.Config.Queues) < 2 || proportion == nil {
 		return nil
 	}
 	e := &edit{text: "Replace the plugin proportion by capacity, which does not cap a queue at its share."}
-	e.set("null", "policies[0].tiers[proportion]")
-	e.set("{}", "policies[0].tiers[%d].plugins[capacity]", s.lastTier())
-	e.write(volcanoFile, inVolcanoConfig+" remove proportion, and end the last tier with:\n  - name: capacity")
+	proportion.Name = "capacity"
+	e.setTiers(t)
+	do, undo := e.forVolcano(s)
+	do.say(inVolcanoConfig + " rename the plugin proportion to capacity. Keep its place and\n" +
+		"its settings, except for enableHierarchy, which proportion ignores and capacity would obey.")
+	undo.say("Rename the plugin capacity to proportion.")
 	for _, q := range s.Config.Queues {
-		if gpus := q.Nominal[topology.GPU] / topology.Milli; gpus > 0 && s.derivesQueue(q.Name) {
-			e.patchVolcanoQueue(q.Name, object{"deserved": object{s.gpuResource(): gpus}})
+		if q.Nominal[topology.GPU] > 0 && s.derivesQueue(q.Name) {
+			do.say("The queue that %q stands for must deserve its quota of %g GPUs (spec.deserved).", q.Name, float64(q.Nominal[topology.GPU])/topology.Milli)
 		}
 	}
+	e.riskVolcanoEvictions(s)
 	return e
-}
-
-func (e *edit) patchVolcanoQueue(name string, spec object) {
-	e.write(volcanoFile, "%s", launch.ShellLine([]string{"kubectl", "patch", "--type", "merge",
-		"--patch", object{"spec": spec}.String(), "--", "queues.scheduling.volcano.sh", name}))
-}
-
-// removeCaps adds the overrides that lift an upper limit from the queues of Volcano or YuniKorn, and
-// returns the names of those that have one: derived from the quota, or given in the parameter queues
-// under a key, which an override reaches by a path.
-func (e *edit) removeCaps(s *setup, key, path string) (capped []string) {
-	if len(s.Config.Queues) < 2 {
-		return nil
-	}
-	shared := e.shareQuota(s.file)
-	for _, q := range s.file.Queues {
-		changes := len(shared.cohorts) > 0 || len(shared.queues) > 0 || slices.Contains(shared.limited, q.Name)
-		if changes && s.derivesQueue(q.Name) {
-			capped = append(capped, q.Name)
-		}
-	}
-	for _, c := range s.queueEntries() {
-		if c.Limits(key) != (clauses.Limits{}) {
-			e.set("null", "policies[0].queues[%s].%s", c.Name, path)
-			capped = append(capped, c.Name)
-		}
-	}
-	return capped
 }
 
 func borrowWithVolcano(s *setup) *edit {
 	e := &edit{text: "Remove the capability of the queues, so that each can use what the others do not."}
-	capped := e.removeCaps(s, "capability", "capability")
-	for _, name := range capped {
-		e.patchVolcanoQueue(name, object{"capability": nil})
+	do, undo := e.forVolcano(s)
+	unseen := e.liftQuotaLimits(s)
+	// Volcano's webhook refuses a change of root's resources, and any change of a queue that is closing.
+	exempt := func(c *clauses.Clause) bool { return c.Name == "root" || c.Text("state") == "Closed" }
+	for _, c := range e.liftEntryLimits(s, "capability", "capability", exempt) {
+		if !s.sawQueue(c) {
+			if !slices.Contains(unseen, c.Name) {
+				unseen = append(unseen, c.Name)
+			}
+			continue
+		}
+		// Only the simulated resources lose their limits.
+		present, removed := s.quantities(c.Limits("capability"), "cpu"), object{}
+		for resource := range present {
+			removed[resource] = nil
+		}
+		patchCapability(do, c.Name, removed)
+		patchCapability(undo, c.Name, present)
 	}
-	if capped == nil {
-		return nil
-	}
-	if slices.ContainsFunc(capped, s.derivesQueue) {
-		e.noteSharedLimit(s, volcanoFile)
-	}
-	return e
+	sayUnseenLimits(do, undo, "the capability", unseen)
+	e.riskVolcanoEvictions(s)
+	return e.orNil()
+}
+
+func patchCapability(in instructions, queue string, capability object) {
+	patch := object{"spec": object{"capability": capability}}
+	in.run("kubectl", "patch", "--type", "merge", "--patch", patch.String(), "--", "queues.scheduling.volcano.sh", queue)
 }
 
 func reclaimWithVolcano(s *setup) *edit {
-	actions := strings.FieldsFunc(s.param("actions"), func(r rune) bool { return r == ',' || r == ' ' })
+	actions := s.volcanoActions()
 	if len(s.Config.Queues) < 2 || slices.Contains(actions, "reclaim") {
 		return nil
 	}
+	seen := s.seenActions()
+	for _, action := range []string{"gangpreempt", "gangreclaim"} {
+		if slices.Contains(seen, action) {
+			return refuse("Volcano runs the action %s, which may not be combined with reclaim", action)
+		}
+	}
+	if t := s.tiers(); t.plugin("proportion") == nil && t.plugin("capacity") == nil {
+		return refuse("Volcano has neither of the plugins proportion and capacity, which tell reclaim what a queue deserves")
+	}
 	e := &edit{text: reclaimText, caveat: reclaimCaveat}
+	e.risk(Evicts, "Volcano can evict running jobs as soon as it has read the new configuration.")
+	e.setParam("actions", withReclaim(actions))
+	do, undo := e.forVolcano(s)
+	if len(seen) == 0 {
+		do.say(inVolcanoConfig + " add reclaim to the actions, before backfill or else at the\n" +
+			"end, and keep the others. Do not add it beside gangpreempt or gangreclaim, with which it may not be combined.")
+		undo.say("Remove reclaim from the actions.")
+		return e
+	}
+	e.set(strconv.Quote(withReclaim(seen)), "seen.volcanoActions")
+	do.say(inVolcanoConfig + " add reclaim to the actions, and keep the others:")
+	do.configure("actions: %q", withReclaim(seen))
+	undo.configure("actions: %q", strings.Join(seen, ", "))
+	return e
+}
+
+func withReclaim(actions []string) string {
 	at := slices.Index(actions, "backfill")
 	if at < 0 {
 		at = len(actions)
 	}
-	list := strings.Join(slices.Insert(actions, at, "reclaim"), ", ")
-	e.setParam("actions", list)
-	e.write(volcanoFile, inVolcanoConfig+" set:\nactions: %q", list)
-	return e
+	return strings.Join(slices.Insert(slices.Clone(actions), at, "reclaim"), ", ")
 }

@@ -2,24 +2,51 @@ package advise
 
 import (
 	"fmt"
+	"maps"
 	"slices"
-	"strconv"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/sim/quota"
 )
 
-const inYuniKornConfig = "# In queues.yaml of the ConfigMap yunikorn-configs,"
+const inYuniKornConfig = "In queues.yaml of the ConfigMap yunikorn-configs,"
+
+func (e *edit) forYuniKorn(s *setup) (do, undo instructions) {
+	return e.instructions(yunikornFile, s.file.Cluster.Imported)
+}
 
 func packWithYuniKorn(s *setup) *edit {
-	e := packed(s)
-	if e == nil {
+	if s.param("nodeSort") == "binpacking" {
 		return nil
 	}
-	e.write(yunikornFile, inYuniKornConfig+` give the partition:
-    nodesortpolicy:
-      type: binpacking
-      resourceweights: {vcore: 1, memory: 1, %s: 5}`, strconv.Quote(s.gpuResource()))
+	e := &edit{text: packingText}
+	e.setParam("nodeSort", "binpacking")
+	do, undo := e.forYuniKorn(s)
+	do.say(inYuniKornConfig + " merge this into the partition, and keep its other weights:")
+	do.configure("    nodesortpolicy:\n      type: binpacking")
+	undo.say("Set nodesortpolicy.type to fair.")
+
+	// GPUs get five times the largest weight, unless the site has given them one.
+	groups, _ := clauses.SpacedPairs.Unpack(s.param("weights")) // the scenario has validated them
+	weights := groups[0][0]
+	if weights.Number("gpu", 0, 0) > 0 {
+		return e
+	}
+	largest := 1.0
+	for _, key := range clauses.ResourceKeys {
+		largest = max(largest, weights.Number(key, 0, 0))
+	}
+	if s.policy().Params["weights"] == "" { // any weight ends YuniKorn's defaults
+		do.configure("      resourceweights: {vcore: 1, memory: 1, %q: %g}", s.gpuResource(), 5*largest)
+		undo.say("Remove vcore, memory and %q from nodesortpolicy.resourceweights.", s.gpuResource())
+	} else {
+		do.configure("      resourceweights: {%q: %g}", s.gpuResource(), 5*largest)
+		undo.say("Remove %q from nodesortpolicy.resourceweights.", s.gpuResource())
+	}
+	weights.Set("gpu", 5*largest)
+	e.setParam("weights", clauses.SpacedPairs.Pack(groups))
 	return e
 }
 
@@ -27,37 +54,58 @@ func addTaskGroups(s *setup) *edit {
 	if s.param("style") != "none" {
 		return nil
 	}
+	for _, c := range s.queueEntries() {
+		if c.Text("application.sort.policy") == "fair" {
+			return refuse("the queue %q sorts fair, and YuniKorn rejects gangs in such a queue", c.Name)
+		}
+	}
 	e := &edit{text: "Schedule each job as a gang, with placeholders.", caveat: annotationCaveat}
 	e.setParam("style", "Soft")
-	e.write(yunikornFile, "# Annotate the pods of each job with yunikorn.apache.org/task-groups and yunikorn.apache.org/task-group-name.\n"+
-		"# A group's minMember and minResource are the number of its pods and the requests of one.")
+	do, undo := e.forYuniKorn(s)
+	do.say("Annotate the pods of each new job with yunikorn.apache.org/task-groups and yunikorn.apache.org/task-group-name.\n" +
+		"A group's minMember and minResource are the number of its pods and the requests of one.")
+	undo.say("Leave both annotations out of new jobs again.")
 	return e
 }
 
+// switchReservations has no command, because no import sees the scheduler's Deployment.
 func switchReservations(s *setup) *edit {
 	e, value := &edit{text: "Stop pods from reserving nodes, so that gangs do not divide the nodes among them."}, "off"
 	if s.param("reservations") == "off" {
 		e.text, value = "Let a pod that fits on no node reserve one, so that small pods do not pass it for ever.", "on"
 	}
+	e.caveat = "No import shows whether reservations are on, so check that first. The change restarts the scheduler."
 	e.setParam("reservations", value)
-	e.write(yunikornFile, "kubectl -n yunikorn set env deployment/yunikorn-scheduler DISABLE_RESERVATION=%t", value == "off")
+	do, undo := e.forYuniKorn(s)
+	do.say("In the Deployment of YuniKorn's scheduler, set the environment variable DISABLE_RESERVATION to %t.", value == "off")
+	undo.say("Set DISABLE_RESERVATION to %t.", value != "off")
 	return e
 }
 
 func borrowWithYuniKorn(s *setup) *edit {
 	e := &edit{text: "Remove the maximum of the queues, so that each can use what the others do not."}
-	capped := e.removeCaps(s, "max", "resources.max")
-	if capped == nil {
-		return nil
+	do, undo := e.forYuniKorn(s)
+	unseen := e.liftQuotaLimits(s)
+	for _, c := range e.liftEntryLimits(s, "max", "resources.max", func(*clauses.Clause) bool { return false }) {
+		if name := strings.TrimPrefix(c.Name, "root."); !s.sawQueue(c) {
+			if !slices.Contains(unseen, name) {
+				unseen = append(unseen, name)
+			}
+			continue
+		}
+		if len(e.lines) == 0 {
+			do.say(inYuniKornConfig + " remove these resources from resources.max, and keep all else:")
+			undo.say("Add to resources.max again:")
+		}
+		present := s.quantities(c.Limits("max"), "vcore")
+		do.say("  %q: %q", c.Name, slices.Sorted(maps.Keys(present)))
+		undo.say("  %q: %s", c.Name, present)
 	}
-	e.write(yunikornFile, inYuniKornConfig+" remove resources.max from these queues, and keep resources.guaranteed:")
-	for _, name := range capped {
-		e.write(yunikornFile, "#   %q", name)
+	sayUnseenLimits(do, undo, "resources.max", unseen)
+	if unseen != nil && slices.ContainsFunc(s.Config.Queues, func(q quota.Queue) bool { return q.Cohort != "" }) {
+		do.say("Do the same for their parent queues.")
 	}
-	if slices.ContainsFunc(capped, s.derivesQueue) {
-		e.noteSharedLimit(s, yunikornFile)
-	}
-	return e
+	return e.orNil()
 }
 
 func reclaimWithYuniKorn(s *setup) *edit {
@@ -65,27 +113,35 @@ func reclaimWithYuniKorn(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: reclaimText, caveat: reclaimCaveat}
-	var fenced []string
-	for _, name := range e.reclaimQuota(s.file) {
-		if s.derivesQueue(name) {
-			fenced = append(fenced, name)
-		}
+	e.risk(Evicts, "YuniKorn can evict running jobs as soon as it has read the new configuration.")
+	do, undo := e.forYuniKorn(s)
+	do.say(inYuniKornConfig + " make these changes, and keep all else.")
+	if s.param("preemption") == "off" {
+		e.setParam("preemption", "on")
+		do.say("Merge into the partition:")
+		do.configure("    preemption: {enabled: true}")
+		undo.configure("    preemption: {enabled: false}")
+	}
+	unfence := func(entry, queue, policy string) {
+		e.set("default", "policies[0].queues[%s].properties.preemption.policy", entry)
+		do.say("Set the property preemption.policy of %s to default.", queue)
+		undo.say("Set the property preemption.policy of %s to %s.", queue, policy)
 	}
 	for _, c := range s.queueEntries() {
 		if policy := c.Text("preemption.policy"); policy == "fence" || policy == "disabled" {
-			e.set("default", "policies[0].queues[%s].properties.preemption.policy", c.Name)
-			fenced = append(fenced, c.Name)
+			unfence(c.Name, fmt.Sprintf("%q", c.Name), policy)
 		}
 	}
-	if fenced == nil && s.param("preemption") == "on" {
-		return nil
+	// The policy fences a queue that it derives, unless that queue reclaims within a cohort.
+	for _, q := range s.Config.Queues {
+		entry := s.entryOf(q.Name)
+		hasOwnPolicy := entry != nil && entry.Text("preemption.policy") != ""
+		isFenced := q.Cohort == "" || q.Preemption.Reclaim == quota.Never
+		if s.derivesQueue(q.Name) && !hasOwnPolicy && isFenced {
+			unfence("root."+q.Name, fmt.Sprintf("the queue that %q stands for", q.Name), "fence")
+		}
 	}
-	e.setParam("preemption", "on")
-	e.write(yunikornFile, inYuniKornConfig+" give the partition:\n    preemption: {enabled: true}")
-	for _, name := range fenced {
-		e.write(yunikornFile, "# Give the queue %q:\n    properties: {preemption.policy: default}", name)
-	}
-	return e
+	return e.orNil()
 }
 
 func shortenPlaceholderTimeout(s *setup) *edit {
@@ -96,7 +152,9 @@ func shortenPlaceholderTimeout(s *setup) *edit {
 	}
 	e := &edit{text: "End the placeholders of a gang that is not complete after 2m.", caveat: annotationCaveat}
 	e.setParam("timeout", "2m")
-	parameters := fmt.Sprintf("placeholderTimeoutInSeconds=%.0f gangSchedulingStyle=%s", short.Seconds(), s.param("style"))
-	e.write(yunikornFile, "# Annotate the pods of each job that has no timeout of its own:\n    yunikorn.apache.org/schedulingPolicyParameters: %q", parameters)
+	do, undo := e.forYuniKorn(s)
+	do.say("For each new job without a timeout of its own, add placeholderTimeoutInSeconds=%.0f to the annotation\n"+
+		"yunikorn.apache.org/schedulingPolicyParameters of its pods. Keep the other parameters, which spaces separate.", short.Seconds())
+	undo.say("Give new jobs placeholderTimeoutInSeconds=%.0f again, or leave it out if they had none.", time.Duration(timeout).Seconds())
 	return e
 }

@@ -1,6 +1,7 @@
 package slurmcore
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
@@ -49,6 +50,15 @@ func NewQuotas(v sim.View) Quotas {
 		}
 	}
 	return limits
+}
+
+// Lift ends all limits. Usage still books each job in its queue.
+func (limits Quotas) Lift() {
+	for _, ofQueue := range limits {
+		for i := range ofQueue {
+			ofQueue[i].most, ofQueue[i].binds = math.MaxInt64, false
+		}
+	}
 }
 
 func covers(v sim.View, g *quota.Group, resource int) bool {

@@ -1,0 +1,130 @@
+package advise
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// The queues of Volcano, YuniKorn and the policy backfill have upper limits from two sources: the
+// scenario's quotas, and the entries of the policy's parameter queues, which an import writes.
+
+// queueEntries returns the entries of the policy's parameter queues, which the scenario has validated.
+func (s *setup) queueEntries() []*clauses.Clause {
+	entries, _ := clauses.Parse(s.param("queues"))
+	return entries
+}
+
+// entryOf returns the entry of a scenario's queue, or nil. An entry's name may be a path.
+func (s *setup) entryOf(queue string) *clauses.Clause {
+	for _, c := range s.queueEntries() {
+		isPath := s.policy().Name == "yunikorn" && strings.HasSuffix(c.Name, "."+queue)
+		if c.Name == queue || isPath {
+			return c
+		}
+	}
+	return nil
+}
+
+// derivesQueue reports whether the policy derives a queue from its quota.
+func (s *setup) derivesQueue(name string) bool {
+	entry := s.entryOf(name)
+	return entry == nil || entry.Text(clauses.FromQuota) == "true"
+}
+
+// sawQueue reports whether an entry is a queue of the real cluster.
+func (s *setup) sawQueue(entry *clauses.Clause) bool {
+	return s.file.Cluster.Imported && entry.Text(clauses.FromQuota) != "true"
+}
+
+// liftQuotaLimits ends the limits that the policy derives from quotas, if one of them is below the
+// cluster's capacity. It returns the queues that had such a limit; the others' would bind on more nodes.
+func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
+	if len(s.file.Queues) < 2 || s.param("quotaLimits") == "off" {
+		return nil
+	}
+	tree, capacity, binds := quota.NewTree(s.Config.Queues, s.Config.Cohorts), s.Config.Cluster.Capacity(), false
+	for q := range int32(tree.Len()) {
+		if !s.derivesQueue(tree.Name(q)) {
+			continue
+		}
+		queues = append(queues, tree.Name(q))
+		for r := range int(topology.Pods) {
+			var most int64
+			for flavor := range int32(tree.Flavors()) {
+				most += min(capacity[r], tree.Potential(q, tree.Of(flavor, r)))
+			}
+			binds = binds || tree.Lists(q, r) && most < capacity[r]
+		}
+	}
+	if !binds {
+		return nil
+	}
+	e.setParam("quotaLimits", "off")
+	return queues
+}
+
+// liftEntryLimits removes the limits under a key from the entries that have any and that are not exempt,
+// and returns these entries. An override reaches the key by path.
+func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.Clause) bool) (lifted []*clauses.Clause) {
+	if len(s.Config.Queues) < 2 {
+		return nil
+	}
+	for _, c := range s.queueEntries() {
+		limits := c.Limits(key)
+		forbids := slices.Contains(limits[:], quota.Max(0)) // a limit of 0 is a ban, and no share
+		if limits == (clauses.Limits{}) || forbids || exempt(c) {
+			continue
+		}
+		e.set("null", "policies[0].queues[%s].%s", c.Name, path)
+		lifted = append(lifted, c)
+	}
+	// An import repeats the limit of each leaf as a borrowing limit, for the other policies.
+	for i, q := range s.file.Queues {
+		entry := s.entryOf(q.Name)
+		isLifted := entry != nil && slices.ContainsFunc(lifted, func(c *clauses.Clause) bool { return c.Name == entry.Name })
+		if isLifted && s.sawQueue(entry) && q.BorrowingLimit != nil {
+			e.set("null", "queues[%d].borrowingLimit", i)
+		}
+	}
+	return lifted
+}
+
+// quantities returns limits as Kubernetes writes them, by resource. cpu is the scheduler's name for CPUs.
+func (s *setup) quantities(limits clauses.Limits, cpu string) object {
+	names := [topology.NumResources]string{topology.GPU: s.gpuResource(), topology.CPU: cpu, topology.Memory: "memory", topology.Pods: "pods"}
+	amounts := object{}
+	for r, l := range limits {
+		n, suffix := l.N, ""
+		switch r := topology.Resource(r); {
+		case !l.Set:
+			continue
+		case r == topology.Memory && n%topology.GiB == 0:
+			n, suffix = n/topology.GiB, "Gi"
+		case r == topology.Memory || r == topology.Pods:
+		case n%topology.Milli == 0:
+			n /= topology.Milli
+		default:
+			suffix = "m"
+		}
+		amounts[names[r]] = strconv.FormatInt(n, 10) + suffix
+	}
+	return amounts
+}
+
+// sayUnseenLimits gives the removal of limits in words, for queues that the cluster may not have.
+func sayUnseenLimits(do, undo instructions, limit string, queues []string) {
+	if queues == nil {
+		return
+	}
+	do.say("No import has seen these queues, so there are no commands for them. To get some, advise on the\n"+
+		"scenario of `gangplan cluster import`. Write down %s of what each name stands for, and remove it:", limit)
+	for _, name := range queues {
+		do.say("  %q", name)
+	}
+	undo.say("Set %s to the values that you wrote down.", limit)
+}
