@@ -71,7 +71,7 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 		return c.addTopologyYAML(src.Name, data)
 	}
 	if include.Match(data) {
-		c.note("slurm-include", "%s: Include is not followed", src.Name)
+		c.note(notice.SlurmInclude, "%s: Include is not followed", src.Name)
 	}
 	records, err := parseFile(src.Name, data)
 	defaults := map[string]string{}

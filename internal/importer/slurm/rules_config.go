@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -34,7 +35,10 @@ func (m *ruleImport) config() {
 
 // keepSeen keeps the settings that advice may change, in the site's own spelling.
 func (m *ruleImport) keepSeen() {
-	if m.setting("ClusterName") == "" { // only an excerpt lacks it, and may omit other settings too
+	// A setting that the files lack may still be set, unless they hold the whole configuration.
+	isExcerpt := m.setting("ClusterName") == ""
+	mayInclude := m.DumpedAt == "" && m.cluster.Notes.Has(notice.SlurmInclude)
+	if isExcerpt || mayInclude {
 		return
 	}
 	seen := func(key string) string { return get(m.entry(key), key) }

@@ -374,5 +374,5 @@ slurm: {mapToQueues: true, partitions: [{name: all}]}
 ---
 slurm:
   seen: {clusterName: falcon, accountingStorageType: accounting_storage/slurmdbd, priorityType: priority/basic,
-    schedulerType: sched/backfill, schedulerParameters: "bf_continue,defer", topologyPlugin: topology/none}
-seen: {volcanoActions: "enqueue, allocate, shuffle"}
+    schedulerType: sched/backfill, schedulerParameters: bf_continue, topologyPlugin: topology/none}
+seen: {volcanoActions: allocate}

@@ -234,6 +234,9 @@ workload: {jobs: [{id: a, queue: a, tenant: x, gpus: 8, duration: 1h, requestedT
 		anonymous[name] = strings.ReplaceAll(anonymous[name], "falcon", "cluster-000001")
 	}
 	wantOnlyWords(t, importSite(t, anonymous), slurmFile)
+	including := slurmDump("")
+	including["config.txt"] = "ClusterName=falcon\nInclude more.conf\nNodeName=g2 CPUs=64 RealMemory=512000 Gres=gpu:8\n"
+	wantOnlyWords(t, importSite(t, including), slurmFile)
 }
 
 // The quotas add up to two of the four nodes, also in a cohort. Without limits all four jobs run at once.
