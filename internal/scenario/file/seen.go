@@ -24,7 +24,7 @@ type SeenQueue struct {
 	ResourceGroups  []SeenGroup `yaml:"resourceGroups"`
 	AdmissionChecks bool        `yaml:"admissionChecks"`
 	NeverFit        []string    `yaml:"neverFit"` // its pending Workloads that can never run
-	// one of its jobs, if any, that has pods without requests
+	// a job of it, if any, that has pods without requests
 	WithoutRequests string `yaml:"withoutRequests"`
 }
 
@@ -61,7 +61,7 @@ type SeenConfiguration struct {
 	Deployment string `yaml:"deployment"`       // default: kueue-controller-manager
 
 	WaitForPodsReady *SeenPodsReady `yaml:"waitForPodsReady"`
-	// where the feature gate DisableWaitForPodsReady is on; one of nowhere, configuration, flag
+	// where the feature gate DisableWaitForPodsReady is on: `configuration`, `flag`, or nothing
 	DisabledIn string `yaml:"disabledIn"`
 }
 

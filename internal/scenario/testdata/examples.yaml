@@ -375,4 +375,23 @@ slurm: {mapToQueues: true, partitions: [{name: all}]}
 slurm:
   seen: {clusterName: falcon, accountingStorageType: accounting_storage/slurmdbd, priorityType: priority/basic,
     schedulerType: sched/backfill, schedulerParameters: bf_continue, topologyPlugin: topology/none}
-seen: {volcanoActions: allocate}
+seen:
+  clusterUID: 0b5e6c1e
+  kueueAPI: v1beta2
+  clusterQueues:
+  - name: vision
+    admissionChecks: true
+    neverFit: [ml/huge]
+    withoutRequests: ml/launcher
+    resourceGroups: [{flavors: [{name: gpu, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
+  topologies: [{name: racks, levels: [example.com/rack]}]
+  withoutTopology: true
+  configuration:
+    version: v1beta1
+    configMap: kueue-config
+    deployment: kueue
+    disabledIn: flag
+    waitForPodsReady: {enable: true, ifEnabled: {timeout: 10m}}
+  schedulerName: default-scheduler
+  scoringStrategy: unset
+  volcanoActions: allocate
