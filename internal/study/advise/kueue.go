@@ -93,8 +93,8 @@ func switchQueueingStrategy(s *setup) *edit {
 		return refuse("under StrictFIFO one job that can never be admitted stops its whole queue, and the import saw %s: %s",
 			text.Count(len(neverFit), "such Workload"), text.Few(neverFit, fewNames))
 	}
-	if to == bestEffortFIFO && slices.ContainsFunc(s.file.Queues, preempts) {
-		e.risk(Evicts, preemptionRisk)
+	if to == bestEffortFIFO {
+		e.riskPreemption(s)
 	}
 
 	e.say("Set spec.queueingStrategy of each ClusterQueue to " + to + ". To undo this, set it to " + from + " again.")
@@ -105,8 +105,13 @@ func switchQueueingStrategy(s *setup) *edit {
 			queue := p.Object(kueuescript.ClusterQueue, seen.KueueAPI, name)
 			queue.Fields = append(queue.Fields, strategy)
 		}
-		if to == strictFIFO {
-			p.ExpectAdmissible(switched)
+		if to == bestEffortFIFO {
+			p.ExpectAdmissibleOnUndo(switched)
+			return
+		}
+		p.ExpectAdmissible(switched)
+		if slices.ContainsFunc(s.file.Queues, preempts) { // the undo lets the jobs behind the first one preempt
+			p.UndoRisks = append(p.UndoRisks, kueuescript.Risk{Option: kueuescript.AllowEvictions, Text: preemptionRisk})
 		}
 	}
 	return e
@@ -114,6 +119,15 @@ func switchQueueingStrategy(s *setup) *edit {
 
 // preemptionRisk is that of a change after which Kueue considers jobs that it passed over before.
 const preemptionRisk = "Some queues preempt, so jobs that wait now can evict running ones as soon as this is changed."
+
+// riskPreemption names that risk if some queue preempts. Otherwise the script checks that still none does.
+func (e *edit) riskPreemption(s *setup) {
+	if slices.ContainsFunc(s.file.Queues, preempts) {
+		e.risk(Evicts, preemptionRisk)
+	} else {
+		e.expectsNoPreemption = true
+	}
+}
 
 func reclaims(q file.Queue) bool {
 	return q.Preemption != nil && q.Preemption.ReclaimWithinCohort != "" && q.Preemption.ReclaimWithinCohort != "Never"
@@ -127,8 +141,9 @@ func preempts(q file.Queue) bool {
 func borrowWithKueue(s *setup) *edit {
 	e := &edit{text: borrowingText}
 	shared := e.shareQuota(s.file)
-	if slices.ContainsFunc(s.file.Queues, preempts) {
-		e.risk(Evicts, preemptionRisk)
+	e.riskPreemption(s)
+	if limited := limitedCohorts(s.file); len(limited) > 0 {
+		e.caveat = "The borrowing and lending limits of Cohorts stay (" + text.Few(limited, fewNames) + "), and still bind the queues below them."
 	}
 	e.say("Put all ClusterQueues into one cohort, and remove their borrowingLimit and lendingLimit. " +
 		"Jobs that have borrowed keep running after an undo.")
@@ -159,6 +174,18 @@ func borrowWithKueue(s *setup) *edit {
 		}
 	}
 	return e.orNil()
+}
+
+// limitedCohorts returns the Cohorts that have a borrowing or lending limit of their own.
+func limitedCohorts(f *file.File) (names []string) {
+	isLimited := func(q file.FlavorQuota) bool { return q.BorrowingLimit != nil || q.LendingLimit != nil }
+	hasLimit := func(g file.ResourceGroup) bool { return slices.ContainsFunc(g.Flavors, isLimited) }
+	for _, c := range f.Cohorts {
+		if slices.ContainsFunc(c.ResourceGroups, hasLimit) {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 func limitsOf(q file.SeenQueue) (limits []kueuescript.Limit) {

@@ -33,11 +33,15 @@ func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
 	plan = &kueuescript.Plan{ClusterUID: seen.ClusterUID}
 	for _, e := range edits {
 		e.patch(plan, seen)
+		plan.ExpectsNoPreemption = plan.ExpectsNoPreemption || e.expectsNoPreemption
 		for _, r := range e.risks {
 			if risk := (kueuescript.Risk{Option: riskOptions[r.Kind], Text: r.Text}); !slices.Contains(plan.Risks, risk) {
 				plan.Risks = append(plan.Risks, risk)
 			}
 		}
+	}
+	if slices.ContainsFunc(plan.Risks, func(r kueuescript.Risk) bool { return r.Option == kueuescript.AllowEvictions }) {
+		plan.ExpectsNoPreemption = false // the script needs that option anyway
 	}
 	return plan, ""
 }

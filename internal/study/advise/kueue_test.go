@@ -144,7 +144,7 @@ func TestPreconditionsOfKueue(t *testing.T) {
 func TestWhatTheScriptsHold(t *testing.T) {
 	const limited = "{coveredResources: [nvidia.com/gpu], flavors: [{name: gpu, resources: [{name: nvidia.com/gpu, nominalQuota: 8, borrowingLimit: 0}]}]}"
 	const rackOnly = "levels: [{nodeLabel: " + rackLabel + "}]"
-	const irreversible, evictions = "accept --allow-irreversible", "accept --allow-evictions"
+	const irreversible, evictions = "\n  accept --allow-irreversible", "\n  accept --allow-evictions"
 	for _, c := range []struct {
 		name             string
 		site             site
@@ -157,6 +157,11 @@ func TestWhatTheScriptsHold(t *testing.T) {
 			undo:  []string{`borrowingLimit","value":"0"}`, `{"spec":{"cohortName":null}}`}},
 		{name: "dormant preemption", site: site{queue: "preemption: {reclaimWithinCohort: LowerPriority}"}, candidates: []string{"borrowing"},
 			has: []string{evictions}},
+		{name: "preemption since the dump", candidates: []string{"borrowing"}, has: []string{"\n  accept_preemption\n"}},
+		{name: "an undo to StrictFIFO", site: site{queue: "queueingStrategy: StrictFIFO"}, candidates: []string{"strategy"},
+			has: []string{"\n  accept_preemption\n"}, undo: []string{"\n  expect_admissible a\n"}},
+		{name: "an undo that preempts", site: site{queue: "preemption: {withinClusterQueue: LowerPriority}"}, candidates: []string{"strategy"},
+			has: []string{"\n  expect_admissible a b\n"}, lacks: []string{evictions}, undo: []string{evictions}},
 		{name: "reclaim", site: site{queue: "preemption: {reclaimWithinCohort: LowerPriority}"}, candidates: []string{"reclaim"},
 			has: []string{evictions}, undo: []string{`"reclaimWithinCohort":"LowerPriority"`, `"reclaimWithinCohort":"Never"`}},
 		{name: "another Topology", site: site{objects: kueueObject("Topology", "default", rackOnly)}, candidates: []string{"topology"},
@@ -186,6 +191,18 @@ func TestWhatTheScriptsHold(t *testing.T) {
 				t.Errorf("%s: the undo lacks %s", c.name, part)
 			}
 		}
+	}
+}
+
+func TestBorrowingNamesTheLimitsOfCohortsThatStay(t *testing.T) {
+	limited := strings.Replace(gpuGroup, "nominalQuota: 8", "nominalQuota: 0, borrowingLimit: 0", 1)
+	nested := site{queue: "cohortName: team", objects: kueueObject("Cohort", "team", "parentName: top, resourceGroups: ["+limited+"]")}
+	a, err := nested.answerWith(t, "borrowing")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if caveat := a.edits[0].caveat; !strings.Contains(caveat, "limits of Cohorts stay (team)") {
+		t.Errorf("the caveat is %q", caveat)
 	}
 }
 

@@ -68,9 +68,7 @@ func enableTAS(s *setup) *edit {
 	e := &edit{text: "Turn on Kueue's topology-aware scheduling, which admits a job only with a node for every pod."}
 	e.risk(Irreversible, "This cannot be undone: Kueue freezes the topologyName, nodeLabels and tolerations of each flavor, "+
 		"and then admits jobs only to nodes that exist, so a pool no longer grows for them.")
-	if slices.ContainsFunc(s.file.Queues, preempts) {
-		e.risk(Evicts, preemptionRisk)
-	}
+	e.riskPreemption(s)
 	e.set("gang-topology", "policies[0].name")
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
 	name, exists := s.topologyName(levels)

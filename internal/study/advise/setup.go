@@ -42,6 +42,8 @@ type edit struct {
 	// Kueue, and a setting of jobs that no import is advised, have none.
 	patch         func(p *kueuescript.Plan, seen *file.Seen)
 	installsKueue bool
+	// expectsNoPreemption says that the edit evicts no job only as long as no queue preempts.
+	expectsNoPreemption bool
 
 	// refusal, if not empty, says which precondition fails. The edit is then no candidate.
 	refusal refusal

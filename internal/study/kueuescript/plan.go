@@ -11,10 +11,13 @@ type Plan struct {
 
 	Configuration *Configuration // nil if it stays
 	objects       []*Object
-	preconditions [][]string // commands of the runtime
+
+	preconditions, undoPreconditions [][]string // commands of the runtime
 
 	// Risks and UndoRisks keep a script from running without their options.
 	Risks, UndoRisks []Risk
+	// ExpectsNoPreemption makes the script need AllowEvictions if some ClusterQueue preempts when it runs.
+	ExpectsNoPreemption bool
 }
 
 // A Risk is a sentence that the administrator accepts with an option.
@@ -127,6 +130,11 @@ func (p *Plan) ExpectNodes(flavor, selector string, labels []string) {
 // never admit.
 func (p *Plan) ExpectAdmissible(queues []string) {
 	p.require(append([]string{"expect_admissible"}, queues...)...)
+}
+
+// ExpectAdmissibleOnUndo is ExpectAdmissible for the undo.
+func (p *Plan) ExpectAdmissibleOnUndo(queues []string) {
+	p.undoPreconditions = append(p.undoPreconditions, append([]string{"expect_admissible"}, queues...))
 }
 
 // ExpectFlavors makes the script stop unless the ClusterQueues are still the given ones, each with one

@@ -144,14 +144,14 @@ workloads() {
   retry kube get workloads.kueue.x-k8s.io --all-namespaces -o "jsonpath={range .items[*]}$columns"'{"\n"}{end}'
 }
 
-# expect_admissible QUEUE... stops if one of the ClusterQueues has a Workload for which Kueue finds no
-# flavor, and not for lack of unused quota. Under StrictFIFO it would block all that come after it.
-expect_admissible() {
+# inadmissible QUEUES prints the Workloads that can never be admitted in some ClusterQueues, a line for each:
+# those with invalid requests, and those for which Kueue finds no flavor, and not for lack of unused quota.
+inadmissible() {
   locals=$(retry kube get localqueues.kueue.x-k8s.io --all-namespaces \
     -o 'jsonpath={range .items[*]}{.metadata.namespace}{"\t"}{.metadata.name}{"\t"}{.spec.clusterQueue}{"\n"}{end}') ||
     stop "the LocalQueues cannot be read."
   listed=$(workloads) || stop "the Workloads cannot be read."
-  found=$(printf '%s\n' "$@" "$locals" "$listed" | awk -F '\t' '
+  printf '%s\n' "$1" "$locals" "$listed" | awk -F '\t' '
     # A flavor can serve the Workload later if it lacks unused quota, and no request exceeds its quota.
     function may_fit(message,   parts, i, flavor) {
       for (i = split(message, parts, /insufficient unused quota for [^ ]+ in flavor /); i > 1; i--) {
@@ -160,11 +160,19 @@ expect_admissible() {
       }
       return message ~ /topology "/
     }
+    function never_fits(message) {
+      return message ~ /resources validation failed|satisfy LimitRange/ || (message ~ /assign flavors/ && !may_fit(message))
+    }
     NF == 1 { strict[$1] = 1 }
     NF == 3 && ($3 in strict) { feeds[$1 "/" $2] = 1 }
-    NF > 3 && (($1 "/" $3) in feeds) && $4 != "True" && $7 != "false" && $8 ~ /assign flavors/ && !may_fit($8) {
+    NF > 3 && (($1 "/" $3) in feeds) && $4 != "True" && $7 != "false" && never_fits($8) {
       print "  " $1 "/" $2 ": " $8
-    }')
+    }'
+}
+
+# expect_admissible QUEUE... stops if a Workload would block one of the ClusterQueues under StrictFIFO.
+expect_admissible() {
+  found=$(inadmissible "$(printf '%s\n' "$@")") || exit 1
   [ -z "$found" ] || stop "these Workloads can never be admitted, and would block their queues under StrictFIFO:
 $found
 Delete or deactivate them, and run this script again."
@@ -240,6 +248,11 @@ configure() {
     case $found in
     *DisableWaitForPodsReady=[tT1]*) stop "the flag --feature-gates of $manager turns the readiness timeout off. $start_again" ;;
     esac
+    found=$(retry kube get "$manager" -n "$namespace" -o 'jsonpath={.spec.paused} {.spec.replicas}') ||
+      stop "$manager cannot be read in the namespace $namespace."
+    case $found in
+    true\ * | *\ 0) stop "$manager is paused or has no replicas, so it cannot be restarted." ;;
+    esac
     ;;
   save)
     save "$configmap" -n "$namespace"
@@ -280,11 +293,40 @@ still_active() {
   [ -z "$inactive" ]
 }
 
+# blockers prints the Workloads that can never be admitted, in the ClusterQueues that are StrictFIFO now.
+blockers() {
+  strict=$(retry kube get clusterqueues.kueue.x-k8s.io \
+    -o 'jsonpath={range .items[?(@.spec.queueingStrategy=="StrictFIFO")]}{.metadata.name}{"\n"}{end}') ||
+    stop "the ClusterQueues cannot be read."
+  [ -z "$strict" ] || inadmissible "$strict"
+}
+
+# expect_no_new_blockers fails the script if a change has made a Workload block its queue, which stays
+# active all the same. That happens to one that fitted only by borrowing, or that arrived meanwhile.
+expect_no_new_blockers() {
+  found=$(blockers) || exit 1
+  found=$(printf '%s\n' "$were_blocking" - "$found" | awk '$0 == "-" { now = 1; next } !now { was[$1] = 1 } now && !($1 in was)')
+  [ -n "$found" ] || return 0
+  say "${0##*/}: the changes are made, but these Workloads can never be admitted, and now block their StrictFIFO queues:
+$found
+Delete or deactivate them, or take the changes back with $opposite." >&2
+  exit 1
+}
+
 # accept OPTION SENTENCE stops unless the option was given.
 accept() {
   if one_of "$1" "$allowed"; then return 0; fi
   say "Needs $1: $2" >&2
   refused=yes
+}
+
+# accept_preemption asks for --allow-evictions if a ClusterQueue preempts, although none did in the dump.
+accept_preemption() {
+  listed=$(retry kube get clusterqueues.kueue.x-k8s.io \
+    -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.preemption.withinClusterQueue} {.spec.preemption.reclaimWithinCohort}{"\n"}{end}') ||
+    stop "the ClusterQueues cannot be read."
+  found=$(say "$listed" | awk '($2 != "" && $2 != "Never") || ($3 != "" && $3 != "Never") { print $1; exit }')
+  [ -z "$found" ] || accept --allow-evictions "ClusterQueue $found preempts, which the dump did not show, so jobs that wait now can evict running ones."
 }
 
 main() {
@@ -327,6 +369,7 @@ main() {
 
     # 3. Save the objects, and change them.
     backup=$(dirname "$0")/kueue-backup-$(date -u +%Y%m%dT%H%M%SZ)-$$.yaml
+    were_blocking=$(blockers) || exit 1
     phase=save
     steps
     if [ -f "$backup" ]; then say "Saved the objects in $backup."; fi
@@ -348,6 +391,7 @@ See \`kubectl describe clusterqueue\`, or take the changes back with $opposite."
   if [ "$due" -eq 0 ]; then
     say "There is nothing to change. Active ClusterQueues: $active."
   else
+    expect_no_new_blockers
     say "The changes are in effect. Active ClusterQueues: $active."
   fi
   if [ -n "$remains" ]; then say "$remains"; fi

@@ -29,6 +29,9 @@ const usage = `#
 // say what they are.
 func (p *Plan) Script(comments string) []byte {
 	preconditions := append([][]string{{"expect_active"}}, p.preconditions...)
+	if p.ExpectsNoPreemption {
+		preconditions = append(preconditions, []string{"accept_preemption"})
+	}
 	return p.script(comments, UndoFile, "", p.Risks, preconditions, p.steps(false))
 }
 
@@ -46,7 +49,7 @@ func (p *Plan) UndoScript() []byte {
 		remains = "Kueue allows no undo of the changes to " + strings.Join(permanent, ", ") + ": if they were made, they stay."
 		comments += Comment(remains)
 	}
-	return p.script(comments, File, remains, p.UndoRisks, nil, p.steps(true))
+	return p.script(comments, File, remains, p.UndoRisks, p.undoPreconditions, p.steps(true))
 }
 
 func (p *Plan) script(comments, opposite, remains string, risks []Risk, preconditions [][]string, steps [][][]string) []byte {
