@@ -206,6 +206,19 @@ func TestBorrowingNamesTheLimitsOfCohortsThatStay(t *testing.T) {
 	}
 }
 
+func TestAFlatTopologyIsNamedBeforeItIsFrozen(t *testing.T) {
+	flat := site{objects: kueueObject("Topology", "hosts", "levels: [{nodeLabel: kubernetes.io/hostname}]")}
+	for s, isFlat := range map[site]bool{flat: true, {}: false} {
+		a, err := s.answerWith(t, "topology")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if caveat := a.edits[0].caveat; strings.Contains(caveat, "--levels") != isFlat {
+			t.Errorf("the caveat on %+v is %q", s, caveat)
+		}
+	}
+}
+
 func TestPackingKeepsTheOtherSettingsOfKubeScheduler(t *testing.T) {
 	a, err := site{objects: `--- {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{schedulerName: batch,
   plugins: {score: {enabled: [{name: NodeResourcesFit, weight: 7}]}},

@@ -69,6 +69,9 @@ func enableTAS(s *setup) *edit {
 	e.risk(Irreversible, "This cannot be undone: Kueue freezes the topologyName, nodeLabels and tolerations of each flavor, "+
 		"and then admits jobs only to nodes that exist, so a pool no longer grows for them.")
 	e.riskPreemption(s)
+	if len(labels) == 0 && s.seen() != nil {
+		e.caveat = "The Topology has no level above the host, and can get none later: if the nodes have racks, import them with --levels first."
+	}
 	e.set("gang-topology", "policies[0].name")
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
 	name, exists := s.topologyName(levels)
