@@ -75,16 +75,14 @@ func runGrid(runs []Run, lines []tableprint.Line) tableprint.Grid {
 // and tenants.
 func (d *Document) detailTables(tenants int) (tables []answer.Table) {
 	for i := range d.Trades {
-		t := &d.Trades[i]
-		g := tableprint.Grid{Title: t.title(), Header: t.header(), Rows: t.rows(), Words: 1}
-		tables = append(tables, answer.Table{Grid: g, Topic: answer.Waits, Fit: answer.Whole})
+		tables = append(tables, answer.Table{Grid: d.Trades[i].grid(), Topic: answer.Waits, Fit: answer.Whole})
 	}
 	add := func(topic answer.Topic, g *tableprint.Grid) {
 		if g != nil {
 			tables = append(tables, answer.Table{Grid: *g, Topic: topic})
 		}
 	}
-	byTenant := shareGrid(d.Runs, metrics.ByTenant, tenants)
+	byTenant := withRecordedWaits(shareGrid(d.Runs, metrics.ByTenant, tenants), d.Tenants)
 	if byTenant == nil { // the runs were stored or made without their usage
 		title := "by tenant, whole run" + leftOut(tenants, len(d.Tenants))
 		byTenant = groupGrid(title, d.Tenants[:min(tenants, len(d.Tenants))], hoursRow, medianRow, tailRow)
@@ -95,7 +93,7 @@ func (d *Document) detailTables(tenants int) (tables []answer.Table) {
 	add(answer.Cost, costByTenant(d.Runs, tenants))
 	add(answer.Waits, groupGrid("backtest: recorded and simulated waits, by gang size", d.Backtest, meanRow, medianRow, tailRow))
 	add(answer.Waits, shareGrid(d.Runs, metrics.ByQueue, tenants))
-	add(answer.Waits, withRecordedWaits(byTenant, d.Tenants))
+	add(answer.Waits, byTenant)
 	return tables
 }
 

@@ -167,15 +167,15 @@ func TestMarkdownEscapes(t *testing.T) {
 
 // Verdicts are grouped by kind and reason, with each job named once.
 func TestSummarise(t *testing.T) {
-	all := summarise([]Verdict{
+	d := &Document{Runs: []Run{{Verdicts: []Verdict{
 		{Kind: "never_fits", TimeNanos: 60e9, Jobs: []string{"a"}, Detail: "too big"},
 		{Kind: "livelock", TimeNanos: 90e9, Jobs: []string{"a"}},
 		{Kind: "never_fits", TimeNanos: 95e9, Jobs: []string{"b", "c"}, Detail: "too big"},
 		{Kind: "never_fits", TimeNanos: 96e9, Jobs: []string{"a", "d"}, Detail: "too big"},
-	})
+	}}}}
 	var got []string
-	for _, s := range all {
-		got = append(got, s.text())
+	for _, v := range d.verdicts() {
+		got = append(got, v.Text)
 	}
 	want := []string{"3 × never fits, first at 1m: a, b, c and 1 more (too big)", "livelock at 1m30s: a"}
 	if !slices.Equal(got, want) {

@@ -3,7 +3,6 @@ package report
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -36,20 +35,6 @@ func ifAnyFailed(r row) row {
 		return write(c, v, ok, vs)
 	}
 	return r.onlyIfAny()
-}
-
-func writeFineShare(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
-	}
-	return text.Number(100*v, 2) + "%"
-}
-
-func writeMoney(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
-	}
-	return text.Number(v, 2)
 }
 
 // withFailures adds interruptions and lost work to the columns of the summary. They take the place
@@ -95,8 +80,7 @@ func failuresBySize(runs []Run) *tableprint.Grid {
 				if group := runs[i].Group(metrics.BySize, metrics.SizeName(class)); group != nil {
 					own = group.Metrics
 				}
-				v, ok := r.amount(own)
-				cells = append(cells, r.write(style, v, ok, own))
+				cells = append(cells, r.cell(style, own))
 			}
 			g.Rows = append(g.Rows, cells)
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -21,58 +22,33 @@ type Notice = notice.Notice
 const shownJobs = 3
 
 func (d *Document) verdicts() (verdicts []answer.Verdict) {
+	kindAndReason := func(v Verdict) [2]string { return [2]string{v.Kind, v.Detail} }
 	for i := range d.Runs {
-		for _, s := range summarise(d.Runs[i].Verdicts) {
-			verdicts = append(verdicts, answer.Verdict{Policy: d.Runs[i].Policy, Text: s.text()})
+		for _, same := range group.By(d.Runs[i].Verdicts, kindAndReason) {
+			verdicts = append(verdicts, answer.Verdict{Policy: d.Runs[i].Policy, Text: verdictText(same)})
 		}
 	}
 	return verdicts
 }
 
-// verdictGroup is a run's verdicts of one kind and reason.
-type verdictGroup struct {
-	kind, detail string
-	count        int
-	first        int64    // ns
-	jobs         []string // without duplicates
-}
-
-// summarise groups verdicts in order of first occurrence.
-func summarise(verdicts []Verdict) []*verdictGroup {
-	var all []*verdictGroup
-	byKind := map[[2]string]*verdictGroup{}
-	named := map[[3]string]bool{}
-	for _, v := range verdicts {
-		key := [2]string{v.Kind, v.Detail}
-		s := byKind[key]
-		if s == nil {
-			s = &verdictGroup{kind: v.Kind, detail: v.Detail, first: v.TimeNanos}
-			byKind[key] = s
-			all = append(all, s)
-		}
-		s.count++
-		for _, job := range v.Jobs {
-			if id := [3]string{v.Kind, v.Detail, job}; !named[id] {
-				named[id] = true
-				s.jobs = append(s.jobs, job)
-			}
-		}
-	}
-	return all
-}
-
-func (s *verdictGroup) text() string {
-	kind := strings.ReplaceAll(s.kind, "_", " ")
-	when := " at " + tableprint.Duration(float64(s.first)/1e9)
-	if s.count > 1 {
-		kind, when = text.Number(float64(s.count), 0)+" × "+kind, ", first"+when
+// verdictText sums up a run's verdicts of one kind and reason.
+func verdictText(same []Verdict) string {
+	first := same[0]
+	kind := strings.ReplaceAll(first.Kind, "_", " ")
+	when := " at " + tableprint.Duration(float64(first.TimeNanos)/1e9)
+	if len(same) > 1 {
+		kind, when = text.Number(float64(len(same)), 0)+" × "+kind, ", first"+when
 	}
 	line := kind + when
-	if len(s.jobs) > 0 {
-		line += ": " + text.Few(s.jobs, shownJobs)
+	var jobs []string
+	for _, v := range same {
+		jobs = append(jobs, v.Jobs...)
 	}
-	if s.detail != "" {
-		line += " (" + s.detail + ")"
+	if len(jobs) > 0 {
+		line += ": " + text.Few(group.Distinct(jobs), shownJobs)
+	}
+	if first.Detail != "" {
+		line += " (" + first.Detail + ")"
 	}
 	return line
 }

@@ -8,14 +8,15 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// group is a part of the comparison table under one title.
-type group struct {
+// rowGroup is a part of the comparison table under one title.
+type rowGroup struct {
 	title string
 	topic answer.Topic
 	rows  []row
@@ -27,7 +28,12 @@ type row struct {
 	better Direction
 	rare   bool
 	amount func(vs Values) (float64, bool)
-	write  func(c *tableStyle, v float64, ok bool, vs Values) string
+	write  cellWriter
+}
+
+func (r *row) cell(style *tableStyle, vs Values) string {
+	v, ok := r.amount(vs)
+	return r.write(style, v, ok, vs)
 }
 
 // tableStyle is the formatting that all cells share.
@@ -37,7 +43,7 @@ type tableStyle struct {
 }
 
 // comparison lists the table's groups: results first, then their causes.
-var comparison = []group{
+var comparison = []rowGroup{
 	{"measurement window", answer.Badput, windowRows()},
 	{"outcome", answer.Requeues, outcomeRows()},
 	{"waits", answer.Waits, waitRows()},
@@ -99,11 +105,7 @@ func waitRows() []row {
 
 // gpuHourRows splits capacity into running, allocated but idle, blocked, free and down.
 func gpuHourRows() []row {
-	allocated := []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating}
-	var blocked []ledger.Account
-	for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
-		blocked = append(blocked, a)
-	}
+	allocated, blocked := metrics.AllocatedAccounts, metrics.BlockedAccounts
 	rows := []row{account("useful", ledger.Useful)}
 	for _, a := range []ledger.Account{ledger.StallLocality, ledger.StallContention, ledger.Lost, ledger.Checkpoint} {
 		rows = append(rows, account(strings.ReplaceAll(a.String(), "_", ", "), a).onlyIfAny())
@@ -134,8 +136,7 @@ func causes(accounts []ledger.Account) []row {
 		if a == ledger.Held {
 			label = "held, gang incomplete"
 		}
-		rows[i] = account("  "+label, a).onlyIfAny()
-		rows[i].better = Neutral // the sum above has the arrow
+		rows[i] = neutral(account("  "+label, a).onlyIfAny())
 	}
 	return rows
 }
@@ -146,7 +147,7 @@ func metric(name string) func(vs Values) (float64, bool) {
 	return func(vs Values) (float64, bool) { return vs.Get(name) }
 }
 
-func named(label, name string, write func(*tableStyle, float64, bool, Values) string) row {
+func named(label, name string, write cellWriter) row {
 	m, ok := metrics.Lookup(name)
 	if !ok {
 		panic("report: no metric " + name)
@@ -173,23 +174,31 @@ func accountsRow(label string, accounts []ledger.Account) row {
 	}, writeHours}
 }
 
-func writeCount(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
+// The writers of amounts that may be null.
+var (
+	writeCount       = orNone(func(v float64) string { return text.Number(v, 0) })
+	writeMoney       = orNone(func(v float64) string { return text.Number(v, 2) })
+	writeSpan        = orNone(tableprint.Duration)
+	writeUtilisation = orNone(func(v float64) string { return tableprint.Percent(v, 1) })
+	writeFineShare   = orNone(func(v float64) string { return text.Number(100*v, 2) + "%" })
+	writeTimes       = orNone(func(v float64) string { return text.Number(v, 2) + "×" })
+
+	// writeFineTimes is for factors close to one: a step hides most of its communication.
+	writeFineTimes = orNone(func(v float64) string { return text.Number(v, 3) + "×" })
+)
+
+func orNone(format func(float64) string) cellWriter {
+	return func(_ *tableStyle, v float64, ok bool, _ Values) string {
+		if !ok {
+			return tableprint.None
+		}
+		return format(v)
 	}
-	return text.Number(v, 0)
 }
 
 func writeFinished(_ *tableStyle, v float64, _ bool, vs Values) string {
 	all, _ := vs.Get("jobs.submitted")
 	return text.Number(v, 0) + " of " + text.Number(all, 0)
-}
-
-func writeSpan(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
-	}
-	return tableprint.Duration(v)
 }
 
 // cellWriter formats a row's amount in one run; ok is false for null.
@@ -211,21 +220,6 @@ func writeWait(c *tableStyle, v float64, ok bool, vs Values) string {
 		return "never"
 	}
 	return writeSpan(c, v, ok, vs)
-}
-
-func writeTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
-	}
-	return text.Number(v, 2) + "×"
-}
-
-// writeFineTimes is for factors close to one: a step hides most of its communication.
-func writeFineTimes(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
-	}
-	return text.Number(v, 3) + "×"
 }
 
 // writeSlowdown writes a factor over all jobs, in which a job can be missing.
@@ -296,7 +290,7 @@ func comparisonLines(runs []Run) (lines []tableprint.Line) {
 }
 
 // lines returns the group's visible rows for some windowed runs.
-func (g *group) lines(runs []Run, indent string) (lines []tableprint.Line) {
+func (g *rowGroup) lines(runs []Run, indent string) (lines []tableprint.Line) {
 	style := newTableStyle(runs)
 	for _, r := range g.rows {
 		if !r.visible(runs) {
@@ -304,8 +298,7 @@ func (g *group) lines(runs []Run, indent string) (lines []tableprint.Line) {
 		}
 		l := tableprint.Line{Label: indent + style.withTiers(r.label), Arrow: r.better.Arrow()}
 		for k := range runs {
-			v, ok := r.amount(runs[k].Metrics)
-			l.Cells = append(l.Cells, r.write(style, v, ok, runs[k].Metrics))
+			l.Cells = append(l.Cells, r.cell(style, runs[k].Metrics))
 		}
 		lines = append(lines, l)
 	}
@@ -351,8 +344,7 @@ func bottleneckRows(a ledger.Account) []row {
 	var rows []row
 	for _, p := range metrics.Bottlenecks() {
 		r := named("  at "+p.String(), "window.gpu_hours."+a.String()+"."+p.String(), writeHours).onlyIfAny()
-		r.better = Neutral // the sum above has the arrow
-		rows = append(rows, r)
+		rows = append(rows, neutral(r))
 	}
 	return rows
 }
@@ -378,8 +370,7 @@ func sizeRows() []row {
 		r.write = func(c *tableStyle, v float64, _ bool, vs Values) string {
 			return write(c, v, !math.IsInf(v, 1), vs)
 		}
-		r.better = Neutral // the row above has the arrow
-		rows = append(rows, r)
+		rows = append(rows, neutral(r))
 	}
 	return rows
 }
@@ -409,9 +400,21 @@ func windowRows() []row {
 	}
 }
 
-func writeUtilisation(_ *tableStyle, v float64, ok bool, _ Values) string {
-	if !ok {
-		return tableprint.None
+// stepRowsBySize shows the mean step slowdown of each size class that communicates.
+func stepRowsBySize() []row {
+	var rows []row
+	for k := 1; k < metrics.NumSizes; k++ {
+		r := named("  on "+metrics.SizeLabel(k), "step_slowdown."+metrics.SizeName(k)+".mean", writeFineTimes)
+		rows = append(rows, neutral(r.onlyIfAny()))
 	}
-	return tableprint.Percent(v, 1)
+	return rows
+}
+
+// trafficRows splits the window's two stall accounts by kind of traffic.
+func trafficRows() []row {
+	var rows []row
+	for _, kind := range training.Kinds {
+		rows = append(rows, neutral(named(kind, "window.gpu_hours.traffic_stall."+kind, writeHours).onlyIfAny()))
+	}
+	return rows
 }

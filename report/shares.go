@@ -132,7 +132,7 @@ func withRecordedWaits(grid *tableprint.Grid, tenants []Group) *tableprint.Grid 
 			recorded[cmp.Or(g.Name, "(none)")] = g.Recorded
 		}
 	}
-	if grid == nil || len(recorded) == 0 || grid.Header[grid.Words] == "recorded" {
+	if grid == nil || len(recorded) == 0 {
 		return grid
 	}
 	grid.Header = slices.Insert(grid.Header, grid.Words, "recorded, whole log")

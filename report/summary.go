@@ -62,8 +62,7 @@ func summaryGrid(heading string, runs []Run) *tableprint.Grid {
 	for i := range runs {
 		cells := []string{runs[i].Policy}
 		for _, c := range columns {
-			v, ok := c.amount(runs[i].Metrics)
-			cells = append(cells, c.write(style, v, ok, runs[i].Metrics))
+			cells = append(cells, c.cell(style, runs[i].Metrics))
 		}
 		if at, ok := endsInDeadlock(&runs[i]); ok {
 			// The idle and wasted hours of a window that a deadlock ends would look best of all.

@@ -118,26 +118,18 @@ var tradeRows = []struct {
 	{"worse off", func(c *TradeClass) string { return text.Number(float64(c.WorseOff), 0) }},
 }
 
-func (t *Trade) title() string {
-	return fmt.Sprintf("wait or run slower: %s against %s, job by job, by GPUs", t.Policy, t.Base)
-}
-
-func (t *Trade) header() []string {
-	header := []string{""}
+func (t *Trade) grid() tableprint.Grid {
+	title := fmt.Sprintf("wait or run slower: %s against %s, job by job, by GPUs", t.Policy, t.Base)
+	g := tableprint.Grid{Title: title, Header: []string{""}, Words: 1}
 	for i := range t.Classes {
-		header = append(header, t.Classes[i].GPUs)
+		g.Header = append(g.Header, t.Classes[i].GPUs)
 	}
-	return header
-}
-
-func (t *Trade) rows() [][]string {
-	var rows [][]string
 	for _, r := range tradeRows {
 		row := []string{r.label}
 		for i := range t.Classes {
 			row = append(row, r.cell(&t.Classes[i]))
 		}
-		rows = append(rows, row)
+		g.Rows = append(g.Rows, row)
 	}
-	return rows
+	return g
 }

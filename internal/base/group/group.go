@@ -21,3 +21,9 @@ func By[T any, K comparable](all []T, key func(T) K) (groups [][]T) {
 	}
 	return groups
 }
+
+// Distinct returns the first occurrence of each element.
+func Distinct[T comparable](all []T) []T {
+	keys, _ := Keyed(all, func(x T) T { return x })
+	return keys
+}

@@ -138,3 +138,11 @@ func bigInt(u ledger.Uint128) *big.Int {
 	n := new(big.Int).SetUint64(u.Hi)
 	return n.Lsh(n, 64).Or(n, new(big.Int).SetUint64(u.Lo))
 }
+
+// AllocatedAccounts hold the GPUs of jobs that do not run.
+var AllocatedAccounts = []ledger.Account{ledger.Held, ledger.Starting, ledger.Terminating}
+
+// BlockedAccounts hold the free GPUs that pending jobs cannot use.
+var BlockedAccounts = slices.DeleteFunc(slices.Clone(ledger.Accounts()), func(a ledger.Account) bool {
+	return a < ledger.BlockedReserved || a >= ledger.NoDemand
+})
