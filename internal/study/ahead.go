@@ -105,7 +105,7 @@ func (a *Ahead[K, V]) Close() {
 // CoresToFill returns how many runs may go on at once if some are for Ahead, given Options.Parallel.
 // It is 0 on up to two cores, which have little to gain from work that may be wasted.
 func CoresToFill(parallel int) int {
-	if cores := slots(parallel); cores > 2 {
+	if cores := Slots(parallel); cores > 2 {
 		return cores
 	}
 	return 0

@@ -15,7 +15,7 @@ func Each(ctx context.Context, n, parallel int, f func(ctx context.Context, i in
 	var next, failed atomic.Int64
 	failed.Store(int64(n))
 	var workers sync.WaitGroup
-	for range min(n, slots(parallel)) {
+	for range min(n, Slots(parallel)) {
 		workers.Go(func() {
 			for i := next.Add(1) - 1; i < failed.Load(); i = next.Add(1) - 1 {
 				own := &taskContext{ctx, i, &failed}
@@ -35,7 +35,8 @@ func Each(ctx context.Context, n, parallel int, f func(ctx context.Context, i in
 	return nil
 }
 
-func slots(parallel int) int {
+// Slots returns how many runs go on at once, given Options.Parallel.
+func Slots(parallel int) int {
 	n := runtime.GOMAXPROCS(0)
 	if parallel > 0 {
 		n = min(n, parallel)

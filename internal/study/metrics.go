@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
@@ -31,24 +32,17 @@ func CheckMetric(name string) error {
 func ChooseMetrics(words []string) ([]string, error) {
 	var chosen []string
 	for _, word := range words {
-		found, names := false, MetricNames()
+		names := MetricNames()
 		if metrics.OnDemand(word) {
 			names = []string{word}
 		}
-		for _, name := range names {
-			if !matchesMetric(word, name) {
-				continue
-			}
-			found = true
-			if !slices.Contains(chosen, name) {
-				chosen = append(chosen, name)
-			}
-		}
-		if !found {
+		names = slices.DeleteFunc(names, func(name string) bool { return !matchesMetric(word, name) })
+		if len(names) == 0 {
 			return nil, fmt.Errorf("unknown metric %q%s: expected a name, a prefix such as wait.*, or all", word, metrics.Hint(word))
 		}
+		chosen = append(chosen, names...)
 	}
-	return chosen, nil
+	return group.Distinct(chosen), nil
 }
 
 func matchesMetric(word, name string) bool {

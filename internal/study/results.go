@@ -63,17 +63,20 @@ func Save(dir string, manifest rundir.Manifest, outcomes []Outcome) (warnings no
 		if outcomes[i].Dropped {
 			warnings.Add(notice.Assumption("decisions-dropped", "%s: too many decisions to store: --decisions always keeps them", outcomes[i].Label))
 		}
-		m := manifest
-		m.Parameters = outcomes[i].Params
-		m.Notices = outcomes[i].Notices.Strings()
-		records[i] = rundir.Record{Label: outcomes[i].Label, Manifest: m, Result: outcomes[i].Result, Transitions: outcomes[i].Transitions,
-			Source: outcomes[i].Source, Replays: outcomes[i].Replays, Setup: outcomes[i].Setup}
+		records[i] = outcomes[i].Record(manifest)
 	}
 	more, err := rundir.Write(dir, records)
 	for _, sentence := range more {
 		warnings.Add(notice.Assumption("run-folder", "%s", sentence))
 	}
 	return warnings, err
+}
+
+// Record returns the outcome as rundir writes it, with the common fields of its manifest.
+func (o *Outcome) Record(m rundir.Manifest) rundir.Record {
+	m.Parameters, m.Notices = o.Params, o.Notices.Strings()
+	return rundir.Record{Label: o.Label, Manifest: m, Result: o.Result, Transitions: o.Transitions,
+		Source: o.Source, Replays: o.Replays, Setup: o.Setup}
 }
 
 // Manifest returns the manifest fields that all runs of a scenario share.
@@ -120,4 +123,26 @@ func Choices(s *scenario.Scenario) []Choice {
 		}
 	}
 	return choices
+}
+
+// Extended is an unmodified result with its ledger totals extended to a common end.
+type Extended struct {
+	Result *sim.Result
+	Totals *report.LedgerTotals
+}
+
+// Extend extends all ledgers to the latest end: a deadlocked run keeps holding its GPUs and a
+// finished run has no demand. Only GPU-time changes. Extend panics if a shorter run still has
+// running jobs, so compared runs must share their `until`.
+func Extend(results []*sim.Result) []Extended {
+	latest := int64(0)
+	for _, r := range results {
+		latest = max(latest, r.End)
+	}
+	out := make([]Extended, len(results))
+	for i, r := range results {
+		out[i] = Extended{r, report.NewLedgerTotals(r)}
+		out[i].Totals.ExtendTo(latest)
+	}
+	return out
 }

@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
@@ -213,4 +215,44 @@ func (t *recorder) share(cfg *sim.Config) float64 {
 		share = max(share, float64(t.last.Time)/float64(cfg.Until))
 	}
 	return min(share, 1)
+}
+
+// Watcher follows one run without changing it.
+type Watcher interface {
+	sim.Recorder
+	// Between receives the state that holds in [from, to), ns. The periods are consecutive from 0,
+	// may be empty, and the last one ends at sim.Never, which is after the run's own end.
+	Between(v sim.View, from, to int64)
+}
+
+// watched returns a function that steps the engine and shows each state to w.
+func watched(e *sim.Engine, w Watcher) (step func() bool) {
+	return func() bool {
+		v, until := e.Inspect()
+		w.Between(v, v.Now(), until)
+		more := e.Step()
+		if !more && until != sim.Never {
+			w.Between(v, until, sim.Never)
+		}
+		return more
+	}
+}
+
+// autoLimit caps the transitions stored by default: 128 MiB of memory and about 25 MB on disk.
+const autoLimit = 4 << 20
+
+// RecordModes returns the values of --decisions.
+func RecordModes() []string { return []string{"auto", "always", "never"} }
+
+// ParseRecordMode returns the options for a value of --decisions.
+func ParseRecordMode(word string) (Options, error) {
+	switch word {
+	case "auto":
+		return Options{Record: true, RecordLimit: autoLimit}, nil
+	case "always":
+		return Options{Record: true}, nil
+	case "never":
+		return Options{}, nil
+	}
+	return Options{}, fmt.Errorf("expected one of %s, not %q%s", strings.Join(RecordModes(), ", "), word, text.Hint(word, RecordModes()))
 }

@@ -97,7 +97,7 @@ func (c *Candidate) CostsMoreThan(other *Candidate) bool {
 	const rounding = 1.000001
 	own, ownPriced := c.hourlyCost()
 	others, otherPriced := other.hourlyCost()
-	if ownPriced && otherPriced && currencyOf(c.Runs[0]) == currencyOf(other.Runs[0]) {
+	if ownPriced && otherPriced && Currency(c.Runs[0]) == Currency(other.Runs[0]) {
 		return own > others*rounding
 	}
 	return c.amount("gpus.capacity") > other.amount("gpus.capacity")
@@ -118,7 +118,8 @@ func (c *Candidate) Cluster() string {
 	return cluster(c)
 }
 
-func currencyOf(r *metrics.Run) string {
+// Currency returns that of a run's prices, or "".
+func Currency(r *metrics.Run) string {
 	if r.Cost == nil {
 		return ""
 	}

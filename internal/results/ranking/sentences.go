@@ -261,9 +261,5 @@ func share(part, whole float64) string {
 }
 
 func money(c *Candidate, amount float64) string {
-	currency := ""
-	if cost := c.Runs[0].Cost; cost != nil {
-		currency = cost.Currency
-	}
-	return strings.TrimSpace(text.Number(amount, 2) + " " + currency)
+	return strings.TrimSpace(text.Number(amount, 2) + " " + Currency(c.Runs[0]))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -75,11 +76,15 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	if !(o.Confidence > 0 && o.Confidence < 1) {
 		return nil, fmt.Errorf("a confidence of %v: expected more than 0 and less than 1", o.Confidence)
 	}
-	metrics, err := chosen(o.Metrics)
+	compared, err := chosen(o.Metrics)
 	if err != nil {
 		return nil, err
 	}
-	if err := resolveNamed(o.Metrics, a, b); err != nil {
+	var summaries []*metrics.Run
+	for _, r := range slices.Concat(a.runs, b.runs) {
+		summaries = append(summaries, &r.Summary.Run)
+	}
+	if err := metrics.Resolve(o.Metrics, summaries...); err != nil {
 		return nil, err
 	}
 	p, err := pair(a, b)
@@ -88,7 +93,7 @@ func Compare(a, b *Side, o Options) (*Comparison, error) {
 	}
 	nameA, nameB := p.names()
 	c := &Comparison{A: SideInfo{a.Path, nameA, len(a.runs)}, B: SideInfo{b.Path, nameB, len(b.runs)},
-		Confidence: o.Confidence, Threshold: o.Threshold, Warnings: []Warning{}, pairing: p, metrics: metrics}
+		Confidence: o.Confidence, Threshold: o.Threshold, Warnings: []Warning{}, pairing: p, metrics: compared}
 	for i := range p.groups {
 		if err := c.add(&p.groups[i], o.Metrics != nil); err != nil {
 			return nil, err

@@ -166,13 +166,7 @@ func (r *Row) direction() Verdict {
 
 // adjust applies Holm's correction to the tested rows. A metric equal in all pairs is not tested.
 func adjust(rows []Row, level float64) {
-	var ps []float64
-	for i := range rows {
-		if rows[i].P != nil {
-			ps = append(ps, *rows[i].P)
-		}
-	}
-	adjusted := stats.Holm(ps)
+	adjusted := stats.Holm(pValues(rows))
 	for i, k := 0, 0; i < len(rows); i++ {
 		r := &rows[i]
 		if r.P == nil {
@@ -183,4 +177,14 @@ func adjust(rows []Row, level float64) {
 		}
 		k++
 	}
+}
+
+// pValues returns those of the tested rows.
+func pValues(rows []Row) (ps []float64) {
+	for i := range rows {
+		if rows[i].P != nil {
+			ps = append(ps, *rows[i].P)
+		}
+	}
+	return ps
 }

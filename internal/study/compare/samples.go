@@ -18,46 +18,33 @@ type values struct {
 
 func (g *group) values() (*values, error) {
 	v := &values{paired: len(g.pairs) > 0}
-	if v.paired {
-		for _, p := range g.pairs {
-			end := max(p[0].Summary.EndNanos, p[1].Summary.EndNanos)
-			if err := v.add(p[0], p[1], end); err != nil {
-				return nil, err
-			}
-		}
-		return v, nil
+	if !v.paired {
+		return v, v.add(g.a, g.b)
 	}
-	end := int64(0)
-	for _, r := range append(append([]*run{}, g.a...), g.b...) {
-		end = max(end, r.Summary.EndNanos)
-	}
-	for _, r := range g.a {
-		if err := v.add(r, nil, end); err != nil {
-			return nil, err
-		}
-	}
-	for _, r := range g.b {
-		if err := v.add(nil, r, end); err != nil {
+	for _, p := range g.pairs {
+		if err := v.add(p[:1], p[1:]); err != nil {
 			return nil, err
 		}
 	}
 	return v, nil
 }
 
-func (v *values) add(a, b *run, end int64) error {
-	for _, x := range []struct {
-		run *run
-		to  *[]report.Values
-	}{{a, &v.a}, {b, &v.b}} {
-		if x.run == nil {
-			continue
-		}
-		metrics, err := x.run.Summary.Extended(end)
-		if err != nil {
-			return fmt.Errorf("%s: %w: give the runs the same `until`", x.run.Dir, err)
-		}
-		*x.to = append(*x.to, metrics)
+// add takes runs of both sides, and extends them to the latest of their ends.
+func (v *values) add(a, b []*run) error {
+	runs := slices.Concat(a, b)
+	var end int64
+	for _, r := range runs {
+		end = max(end, r.Summary.EndNanos)
 	}
+	var extended []report.Values
+	for _, r := range runs {
+		metrics, err := r.Summary.Extended(end)
+		if err != nil {
+			return fmt.Errorf("%s: %w: give the runs the same `until`", r.Dir, err)
+		}
+		extended = append(extended, metrics)
+	}
+	v.a, v.b = append(v.a, extended[:len(a)]...), append(v.b, extended[len(a):]...)
 	return nil
 }
 

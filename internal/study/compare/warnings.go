@@ -39,7 +39,9 @@ func (c *Comparison) warn() {
 			c.notes.Add(stored.Where(notice.Note.IsNotice)...)
 		}
 	}
-	c.warnOfSamePath()
+	if c.A.Path == c.B.Path {
+		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))
+	}
 	for _, n := range c.notes {
 		w := Warning{string(n.Code), n.Text}
 		if n.IsNotice() {
@@ -76,12 +78,7 @@ func (c *Comparison) warnOfFewSeeds(g *Group, n int, level float64) {
 		c.notes.Add(ranking.NoTest(fmt.Sprintf("%d seeds%s", n, g.where())))
 		return
 	}
-	tested := 0
-	for i := range g.Rows {
-		if g.Rows[i].P != nil {
-			tested++
-		}
-	}
+	tested := len(pValues(g.Rows))
 	// More seeds can make more metrics differ, so the advice allows for all of them.
 	enough := seedsFor(level / float64(len(c.metrics)+len(jobMetrics)))
 	least := stats.LeastSignedRankP(n)
@@ -157,9 +154,3 @@ func (c *Comparison) warnOfJobs(g *Group) {
 }
 
 func isByJob(m *report.Metric) bool { return slices.Contains(jobMetrics, m) }
-
-func (c *Comparison) warnOfSamePath() {
-	if c.A.Path == c.B.Path {
-		c.note("same-path", "A and B are the same: %s", cmp.Or(c.A.Path, "."))
-	}
-}

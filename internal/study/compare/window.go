@@ -16,9 +16,7 @@ var extended = []string{"gpu_hours.held", "gpu_hours.idle", "utilisation"}
 
 // stored reports whether every run has the metric. Absence in an older run must not mean "never".
 func (v *values) stored(metric string) bool {
-	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
-		return !slices.ContainsFunc(vs, func(x report.Value) bool { return x.Name == metric })
-	})
+	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool { return !vs.Has(metric) })
 }
 
 // windowsDiffer reports whether the runs of some pair are measured over different periods.

@@ -186,17 +186,13 @@ func flats(metric string, curve []Point) []Flat {
 func (s *search) warn(f *PolicyResult) {
 	first, last := &f.Curve[0], &f.Curve[len(f.Curve)-1]
 	if !s.q.JobsVary && first.Seeds[0].demand != last.Seeds[0].demand {
-		s.warnings.Add(notice.Warning("jobs-change", "the jobs change with %s too: the values are compared under different demand%s", s.q.Field, s.hint()))
+		hint := ""
+		if s.q.Field != Nodes { // these fields resize the cluster without regenerating a synthetic workload
+			hint = "; a synthetic load scales with the declared cluster, so vary " + Nodes + " or scale.cluster"
+		}
+		s.warnings.Add(notice.Warning("jobs-change", "the jobs change with %s too: the values are compared under different demand%s", s.q.Field, hint))
 	}
 	if len(first.Seeds) > 1 && !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.differs() }) {
 		s.warnings.Add(ranking.SeedUnused())
 	}
-}
-
-// hint suggests fields that resize the cluster without regenerating a synthetic workload.
-func (s *search) hint() string {
-	if s.q.Field == Nodes {
-		return ""
-	}
-	return "; a synthetic load scales with the declared cluster, so vary " + Nodes + " or scale.cluster"
 }

@@ -66,8 +66,3 @@ func (s *search) openGaps() []gap {
 	}
 	return gaps
 }
-
-// firstWith returns the first evaluated position at which a condition holds, or -1.
-func (s *search) firstWith(has func(p *Point) bool) int {
-	return slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && has(p) })
-}

@@ -40,13 +40,7 @@ func (q *Question) correct(values report.Values, each []bool) (corrected report.
 
 // sumCorrected aggregates the corrected values of the seeds.
 func (p *Point) sumCorrected(need int) {
-	seedsMet := 0
-	for i := range p.Seeds {
-		if p.Seeds[i].metCorrected {
-			seedsMet++
-		}
-	}
-	p.metCorrected = seedsMet >= need
+	p.metCorrected = p.count(func(s *Seed) bool { return s.metCorrected }) >= need
 	for _, v := range p.Seeds[0].corrected {
 		median := p.median(func(s *Seed) float64 { return number(s.corrected, v.Name) })
 		p.Corrected = append(p.Corrected, valueOf(v.Name, median))
@@ -54,15 +48,6 @@ func (p *Point) sumCorrected(need int) {
 }
 
 func (p *Point) meetsCorrected() bool { return p.metCorrected && !p.Excluded && !p.Overloaded }
-
-// findCorrected bisects for the first value that meets the corrected targets.
-func (s *search) findCorrected() error {
-	yes := s.firstWith((*Point).meetsCorrected)
-	if yes < 0 {
-		return nil
-	}
-	return s.bisect(s.before(yes), yes, (*Point).meetsCorrected)
-}
 
 // correctedAnswer returns nil if no target is corrected.
 func (f *PolicyResult) correctedAnswer(q *Question) *Corrected {

@@ -6,7 +6,6 @@ import (
 	"math"
 	"runtime"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
@@ -187,30 +186,20 @@ func demandOf(r *sim.Result, to int64) (d demand.Offered) {
 
 // splitOf sums the accounts whose metrics begin with a prefix.
 func splitOf(vs report.Values, prefix string) Split {
-	var s Split
-	add := func(to *float64, accounts ...string) {
+	share := func(accounts ...ledger.Account) (sum float64) {
 		for _, a := range accounts {
-			v, _ := vs.Get(prefix + "gpu_hours." + a)
-			*to += v
+			v, _ := vs.Get(prefix + "gpu_hours." + a.String())
+			sum += v
 		}
 		if capacity, _ := vs.Get(prefix + "gpu_hours.capacity"); capacity > 0 {
-			*to /= capacity
+			sum /= capacity
 		}
+		return sum
 	}
-	add(&s.Useful, "useful")
-	add(&s.AllocatedIdle, "held", "starting", "terminating")
-	add(&s.Blocked, blockedAccounts...)
-	add(&s.Free, "no_demand")
-	return s
+	return Split{
+		Useful:        share(ledger.Useful),
+		AllocatedIdle: share(metrics.AllocatedAccounts...),
+		Blocked:       share(metrics.BlockedAccounts...),
+		Free:          share(ledger.NoDemand),
+	}
 }
-
-// blockedAccounts are the accounts of free GPUs that pending jobs cannot use.
-var blockedAccounts = func() []string {
-	var names []string
-	for a := range ledger.NumAccounts {
-		if strings.HasPrefix(a.String(), "blocked_") {
-			names = append(names, a.String())
-		}
-	}
-	return names
-}()

@@ -83,15 +83,6 @@ func (p *Point) misses(need int) (list []Miss) {
 
 func (p *Point) servesAll() bool { return p.Met && len(p.Misses) == 0 }
 
-// findServingAll bisects for the first value at which every group meets the targets too.
-func (s *search) findServingAll() error {
-	yes := slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && p.servesAll() })
-	if yes < 0 {
-		return nil
-	}
-	return s.bisect(s.before(yes), yes, (*Point).servesAll)
-}
-
 // shownMisses bounds the groups that a sentence names. JSON has all.
 const shownMisses = 4
 

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 )
@@ -40,12 +41,10 @@ func (p *Point) sum(need int) {
 	for i := range p.Seeds {
 		p.Undone.Unfinished.RaiseTo(p.Seeds[i].Undone.Unfinished)
 		p.Undone.NeverFits.RaiseTo(p.Seeds[i].Undone.NeverFits)
-		if p.Seeds[i].Met {
-			p.SeedsMet++
-		}
 	}
+	p.SeedsMet = p.count(func(s *Seed) bool { return s.Met })
 	for t := range p.Seeds[0].each {
-		p.each = append(p.each, p.meeting(t) >= need)
+		p.each = append(p.each, p.count(func(s *Seed) bool { return s.each[t] }) >= need)
 	}
 	p.Misses = p.misses(need)
 	p.Split = p.medianSplit(func(s *Seed) Split { return s.Split })
@@ -56,9 +55,7 @@ func (p *Point) sum(need int) {
 		}
 		return *s.OfferedLoad
 	})
-	if !math.IsInf(load, 1) {
-		p.OfferedLoad = &load
-	}
+	p.OfferedLoad = tableprint.Finite(load)
 	for _, v := range p.Seeds[0].Metrics {
 		if _, isMetric := report.LookupMetric(v.Name); !isMetric {
 			continue // a lower bound, which addBounds aggregates
@@ -113,11 +110,10 @@ func (p *Point) medianSplit(of func(s *Seed) Split) Split {
 	}
 }
 
-// meeting counts the seeds that meet one target.
-func (p *Point) meeting(target int) int {
-	n := 0
+// count returns the number of seeds for which a condition holds.
+func (p *Point) count(has func(s *Seed) bool) (n int) {
 	for i := range p.Seeds {
-		if p.Seeds[i].each[target] {
+		if has(&p.Seeds[i]) {
 			n++
 		}
 	}

@@ -48,7 +48,12 @@ func (q *Question) nodesAt(i int) int {
 
 // withNodes returns the scenario on a number of nodes, with further overrides.
 func (q *Question) withNodes(n int, more ...file.Override) (*scenario.Scenario, error) {
-	scale, err := file.Set("--vary", "scale.cluster", scaleFor(n, q.baseNodes))
+	return q.scaledBy(scaleFor(n, q.baseNodes), more...)
+}
+
+// scaledBy returns the scenario with a value of scale.cluster.
+func (q *Question) scaledBy(factor string, more ...file.Override) (*scenario.Scenario, error) {
+	scale, err := file.Set("--vary", "scale.cluster", factor)
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -67,7 +68,7 @@ func Of(v *Vary, e *study.Evaluator, targets []Target) (*Question, error) {
 		evaluator: e, loadVaries: v.changesLoad(), correction: e.Base.Correction,
 	}
 	if v.varies(Nodes) {
-		declared, err := unscaled(e)
+		declared, err := q.scaledBy("1")
 		if err != nil {
 			return nil, err
 		}
@@ -202,15 +203,6 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	return a, nil
 }
 
-func union(a, b []string) []string {
-	for _, s := range b {
-		if !slices.Contains(a, s) {
-			a = append(a, s)
-		}
-	}
-	return a
-}
-
 // Shown are the metrics reported for every point in addition to those of the targets.
 var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds", "utilisation", "jobs.unfinished",
 	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.from_seconds", "window.to_seconds"}
@@ -218,12 +210,12 @@ var Shown = []string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds",
 func (q *Question) targetMetrics() []string {
 	var names []string
 	for _, t := range q.Targets {
-		names = union(names, []string{t.Metric})
+		names = append(names, t.Metric)
 	}
-	return names
+	return group.Distinct(names)
 }
 
-func (q *Question) metrics() []string { return union(q.targetMetrics(), Shown) }
+func (q *Question) metrics() []string { return group.Distinct(append(q.targetMetrics(), Shown...)) }
 
 // pick returns the named values in order, and then what tells the reason of each null.
 func pick(vs report.Values, names []string) report.Values {

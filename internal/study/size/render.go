@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -88,7 +89,7 @@ type column struct {
 // columns returns the numeric columns. With several seeds, target ranges replace the p90.
 func (a *Answer) columns() []column {
 	targetMetrics := a.question.targetMetrics()
-	names := union([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, targetMetrics)
+	names := group.Distinct(append([]string{"wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.max_seconds"}, targetMetrics...))
 	var all []column
 	for _, name := range names {
 		isTarget := slices.Contains(targetMetrics, name)

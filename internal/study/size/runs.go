@@ -2,7 +2,6 @@ package size
 
 import (
 	"fmt"
-	"runtime"
 	"sync"
 	"sync/atomic"
 
@@ -27,10 +26,7 @@ type runs struct {
 
 // newRuns takes the scenario of any value.
 func newRuns(q *Question, s *scenario.Scenario) *runs {
-	n := runtime.GOMAXPROCS(0)
-	if q.Parallel > 0 {
-		n = min(n, q.Parallel)
-	}
+	n := study.Slots(q.Parallel)
 	r := &runs{slots: make(chan struct{}, n), progress: q.Progress, perValue: max(1, len(q.Seeds)) * max(1, s.Replays)}
 	r.mostRuns = min(study.CoresToFill(q.Parallel), study.RunsThatFit(s.Config)/2) // each holds a scenario too
 	return r

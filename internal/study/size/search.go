@@ -65,7 +65,9 @@ func (s *search) scanRange() error {
 	if err := s.visit(scan(len(s.points), first)...); err != nil {
 		return err
 	}
-	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, s.findServingAll, s.findCorrected} {
+	servingAll := func() error { return s.bisectToFirst((*Point).servesAll) }
+	corrected := func() error { return s.bisectToFirst((*Point).meetsCorrected) }
+	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, servingAll, corrected} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -99,37 +101,53 @@ func (s *search) visitBefore(likely iter.Seq[int], at ...int) error {
 }
 
 // first returns the first evaluated position that meets the targets, or -1.
-func (s *search) first() int {
-	return slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && p.Met })
+func (s *search) first() int { return s.firstWith(isMet) }
+
+func isMet(p *Point) bool { return p.Met }
+
+// firstWith returns the first evaluated position at which a condition holds, or -1.
+func (s *search) firstWith(has func(p *Point) bool) int {
+	return slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && has(p) })
+}
+
+// holdsFrom returns the position from which a condition holds at all evaluated values, or -1.
+func (s *search) holdsFrom(has func(p *Point) bool) int {
+	from := -1
+	for i := s.before(len(s.points)); i >= 0 && has(s.points[i]); i = s.before(i) {
+		from = i
+	}
+	return from
+}
+
+// bisectToFirst closes the gap before the first evaluated value at which a condition holds, if any.
+func (s *search) bisectToFirst(has func(p *Point) bool) error {
+	yes := s.firstWith(has)
+	if yes < 0 {
+		return nil
+	}
+	return s.bisect(s.before(yes), yes, has)
 }
 
 // narrow bisects between the first passing value and its evaluated predecessor. If none passes, it
 // first bisects each target separately, because all may hold only between two scanned values.
 func (s *search) narrow() error {
-	fits := func(p *Point) bool { return p != nil && !p.Excluded && !p.Overloaded }
-	if yes := slices.IndexFunc(s.points, fits); yes > 0 && s.first() < 0 {
-		if err := s.bisect(s.before(yes), yes, fits); err != nil {
+	fits := func(p *Point) bool { return !p.Excluded && !p.Overloaded }
+	if s.first() < 0 {
+		if err := s.bisectToFirst(fits); err != nil {
 			return err
 		}
 	}
 	for t := range s.q.Targets {
-		if s.first() >= 0 {
+		holds := func(p *Point) bool { return p.each[t] && fits(p) }
+		neverHolds := s.firstWith(holds) < 0
+		if s.first() >= 0 || neverHolds {
 			break
 		}
-		holds := func(p *Point) bool { return p.each[t] && fits(p) }
-		yes := slices.IndexFunc(s.points, func(p *Point) bool { return p != nil && holds(p) })
-		if yes < 0 {
-			return nil // this target never holds
-		}
-		if err := s.bisect(s.before(yes), yes, holds); err != nil {
+		if err := s.bisectToFirst(holds); err != nil {
 			return err
 		}
 	}
-	met := s.first()
-	if met < 0 {
-		return nil
-	}
-	return s.bisect(s.before(met), met, func(p *Point) bool { return p.Met })
+	return s.bisectToFirst(isMet)
 }
 
 // before returns the last evaluated position before i, or -1.
@@ -183,46 +201,16 @@ func (s *search) monotone() bool {
 }
 
 // steady returns the position from which all evaluated values meet the targets, or -1.
-func (s *search) steady() int {
-	from := -1
-	for i, p := range slices.Backward(s.points) {
-		if p == nil {
-			continue
-		}
-		if !p.Met {
-			break
-		}
-		from = i
-	}
-	return from
-}
+func (s *search) steady() int { return s.holdsFrom(isMet) }
 
 // level bisects for the start of each target metric's final plateau.
 func (s *search) level() error {
 	for _, metric := range s.q.targetMetrics() {
-		from := s.levelFrom(metric)
-		if err := s.bisect(s.before(from), from, func(p *Point) bool { return s.asLast(metric, p) }); err != nil {
+		asLast := func(p *Point) bool { return same(metric, s.points[len(s.points)-1], p) }
+		from := s.holdsFrom(asLast)
+		if err := s.bisect(s.before(from), from, asLast); err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-func (s *search) asLast(metric string, p *Point) bool {
-	return same(metric, s.points[len(s.points)-1], p)
-}
-
-// levelFrom returns the first evaluated position of a metric's final plateau.
-func (s *search) levelFrom(metric string) int {
-	from := len(s.points) - 1
-	for i, p := range slices.Backward(s.points) {
-		if p == nil {
-			continue
-		}
-		if !s.asLast(metric, p) {
-			break
-		}
-		from = i
-	}
-	return from
 }

@@ -59,7 +59,7 @@ func (v *Vary) checkPath(path string) error {
 	if path == "policy" || path == "policies" {
 		return fmt.Errorf("each policy is sized separately: select policies with --policy")
 	}
-	if slices.ContainsFunc(v.axes, func(a axis) bool { return a.path == path }) {
+	if v.varies(path) {
 		return fmt.Errorf("%s is varied already", path)
 	}
 	return nil
@@ -136,8 +136,6 @@ func (v *Vary) Field() string {
 	return strings.Join(names, " + ")
 }
 
-func (a *axis) number(text string) (float64, bool) { return matrix.NumberOf(a.path, text) }
-
 // Values returns the i-th value of each field.
 func (v *Vary) Values(i int) []string {
 	values := make([]string, len(v.axes))
@@ -152,7 +150,7 @@ func (v *Vary) Extreme() string {
 	up, down := true, true
 	var before float64
 	for i, text := range v.axes[0].values {
-		x, ok := v.axes[0].number(text)
+		x, ok := matrix.NumberOf(v.axes[0].path, text)
 		up = up && ok && (i == 0 || x > before)
 		down = down && ok && (i == 0 || x < before)
 		before = x
@@ -238,16 +236,6 @@ func (v *Vary) checkNodes(i int, s *scenario.Scenario) error {
 		}
 	}
 	return nil
-}
-
-// unscaled returns the scenario without scale.cluster.
-func unscaled(e *study.Evaluator) (*scenario.Scenario, error) {
-	whole, err := file.Set("--vary", "scale.cluster", "1")
-	if err != nil {
-		return nil, err
-	}
-	s, _, err := e.Resolve([]file.Override{whole})
-	return s, err
 }
 
 // isMixed reports whether the nodes differ in the model or number of their GPUs.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // A cell's id hashes the version that ran it, so the cells of another version never have the ids
@@ -61,11 +61,7 @@ func readStoredCell(dir string) *storedCell {
 		return nil
 	}
 	c := &storedCell{identity: *id, id: s.ID, key: s.Key}
-	source, err := (&rundir.Run{Dir: dir}).Source()
-	if err != nil {
-		return c
-	}
-	if f, err := file.Parse(dir, []byte(source.Scenario)); err == nil {
+	if f := study.StoredFile(dir, &rundir.Run{Dir: dir}); f != nil {
 		c.fingerprint = f.Fingerprint()
 	}
 	return c

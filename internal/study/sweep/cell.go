@@ -137,9 +137,8 @@ func (p *Plan) write(cells string, t *task, o *study.Outcome) (err error) {
 }
 
 func (p *Plan) fill(tmp, cells string, t *task, o *study.Outcome) error {
-	record := rundir.Record{Label: o.Label, Manifest: p.manifest(t), Result: o.Result, Transitions: o.Transitions,
-		Source: o.Source, Replays: o.Replays, Setup: o.Setup, Slim: p.study.Keep == "summary"}
-	record.Manifest.Notices = o.Notices.Strings() // not part of the cell's identity, from which they follow
+	record := o.Record(p.manifest(t)) // it adds the notices, which are not part of the cell's identity but follow from it
+	record.Slim = p.study.Keep == "summary"
 	if _, err := rundir.Write(tmp, []rundir.Record{record}); err != nil {
 		return err
 	}

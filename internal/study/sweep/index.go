@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -148,8 +149,4 @@ func (s *Sweep) Axis(name string) int {
 // idDigits is the length of a cell's id: 128 bits of a SHA-256 in hex.
 const idDigits = 32
 
-func isID(s string) bool {
-	return len(s) == idDigits && !slices.ContainsFunc([]byte(s), func(c byte) bool {
-		return (c < '0' || c > '9') && (c < 'a' || c > 'f')
-	})
-}
+func isID(s string) bool { return len(s) == idDigits && strings.Trim(s, "0123456789abcdef") == "" }

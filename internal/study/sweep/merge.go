@@ -3,8 +3,6 @@ package sweep
 import (
 	"bytes"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -16,7 +14,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -207,26 +204,18 @@ func readSeal(dir string) (*seal, *identity) {
 	return &s, &id
 }
 
-// sealedManifest returns the manifest in a cell's seal, or nil if the seal is missing or damaged.
-func sealedManifest(dir string) *rundir.Manifest {
-	_, id := readSeal(dir)
-	if id == nil {
-		return nil
-	}
-	return &id.Manifest
-}
-
 func (p *Plan) ofAnotherVersion(dir string) bool {
-	m := sealedManifest(dir)
-	return m != nil && m.Version != p.version
+	_, id := readSeal(dir)
+	return id != nil && id.Manifest.Version != p.version
 }
 
 // foreign explains why a cell does not belong to the study.
 func (p *Plan) foreign(dir string) string {
-	m := sealedManifest(dir)
-	if m == nil {
+	_, id := readSeal(dir)
+	if id == nil {
 		return dir + ": not a sweep cell, or damaged"
 	}
+	m := &id.Manifest
 	of := "a scenario without a name"
 	if m.Scenario.Name != "" {
 		of = fmt.Sprintf("scenario %q", m.Scenario.Name)
@@ -250,6 +239,5 @@ func (s *seal) matches(id string) bool {
 	if json.Compact(&key, s.Key) != nil {
 		return false
 	}
-	sum := sha256.Sum256(key.Bytes())
-	return hex.EncodeToString(sum[:])[:idDigits] == id && s.ID == id
+	return idOf(key.Bytes()) == id && s.ID == id
 }

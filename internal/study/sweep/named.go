@@ -43,16 +43,3 @@ func (s *Sweep) Resolve(names ...string) error {
 	}
 	return metrics.Resolve(slices.DeleteFunc(names, isKnown), outlines...)
 }
-
-// columnNames lists the metrics of the registry, and then the other shown ones.
-func (s *Sweep) columnNames() (names []string) {
-	for _, m := range metrics.All() {
-		names = append(names, m.Name)
-	}
-	for _, name := range s.Shown {
-		if metrics.OnDemand(name) {
-			names = append(names, name)
-		}
-	}
-	return names
-}

@@ -77,7 +77,11 @@ func NewPlan(ctx context.Context, s *matrix.Study, version string, parallel int)
 	if err := p.CheckMetrics(s.Metrics); err != nil {
 		return nil, err
 	}
-	p.collectNotes()
+	p.assumptions, p.warnings = notice.List{}, notice.List{}
+	for _, v := range p.variants {
+		p.assumptions.Add(v.assumptions...)
+		p.warnings.Add(v.warnings...)
+	}
 	p.addCells(of)
 	p.sort()
 	return p, nil
@@ -139,15 +143,6 @@ func (p *Plan) allPolicies(axis int) file.Override {
 	return file.Join(list)
 }
 
-// collectNotes gathers the variants' distinct assumptions and warnings.
-func (p *Plan) collectNotes() {
-	p.assumptions, p.warnings = notice.List{}, notice.List{}
-	for _, s := range p.variants {
-		p.assumptions.Add(s.assumptions...)
-		p.warnings.Add(s.warnings...)
-	}
-}
-
 func (p *Plan) addCells(of []*variant) {
 	tasks := map[string]*task{}
 	for i, at := range p.study.Cells() {
@@ -207,8 +202,12 @@ func (p *Plan) identify(t *task) {
 	if err != nil {
 		panic("sweep: the identity of a cell cannot be written: " + err.Error())
 	}
+	t.id, t.key = idOf(key), key
+}
+
+func idOf(key []byte) string {
 	sum := sha256.Sum256(key)
-	t.id, t.key = hex.EncodeToString(sum[:])[:idDigits], key
+	return hex.EncodeToString(sum[:])[:idDigits]
 }
 
 // manifest returns the manifest fields that are known before the run.

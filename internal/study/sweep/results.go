@@ -150,7 +150,7 @@ var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "wi
 func storedDefaults(cell report.Values) (names []string) {
 	wholeRun := map[string]string{"window.utilisation": "utilisation", "window.idle_gpu_hours": "gpu_hours.idle"}
 	for _, name := range defaultMetrics {
-		if slices.ContainsFunc(cell, func(v report.Value) bool { return v.Name == name }) {
+		if cell.Has(name) {
 			names = append(names, name)
 		} else if wholeRun[name] != "" {
 			names = append(names, wholeRun[name])

@@ -11,8 +11,6 @@ type Shard struct {
 	Index, Of int
 }
 
-func (s Shard) all() bool { return s.Of <= 1 }
-
 // String writes the shard as ParseShard reads it.
 func (s Shard) String() string { return fmt.Sprintf("%d/%d", s.Index, s.Of) }
 
@@ -104,11 +102,8 @@ func autoShard(getenv func(string) string) (Shard, error) {
 
 // part returns every n-th task in cost order, which balances the shards.
 func (p *Plan) part(s Shard) []*task {
-	if s.all() {
-		return p.tasks
-	}
 	var part []*task
-	for i := s.Index; i < len(p.tasks); i += s.Of {
+	for i := s.Index; i < len(p.tasks); i += max(1, s.Of) {
 		part = append(part, p.tasks[i])
 	}
 	return part

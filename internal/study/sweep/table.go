@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -170,7 +171,12 @@ func (s *Sweep) allCells() *tableprint.Grid {
 		g.Header = append(g.Header, s.Axes[a].Name)
 	}
 	g.Header = append(g.Header, "cell", "digest", "end_seconds", "verdicts")
-	names := s.columnNames()
+	names := study.MetricNames()
+	for _, name := range s.Shown {
+		if metrics.OnDemand(name) {
+			names = append(names, name)
+		}
+	}
 	g.Header = append(g.Header, names...)
 	exact := func(v float64) string { return strconv.FormatFloat(v, 'g', -1, 64) }
 	for i := range s.Cells {
