@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -87,4 +90,44 @@ func chartOf(c answer.Curve) *figure.Chart {
 	}
 	panel.Lines = []figure.Line{line}
 	return &figure.Chart{Title: "The " + metrics.Title(c.Metric) + " by " + c.Field, Height: 3.2, Panels: []figure.Panel{panel}, Caption: c.Caption}
+}
+
+// Advice makes the page of an advice.
+func Advice(a *advise.Answer) (*Page, error) {
+	p := &Page{Title: cmp.Or(a.Scenario, "Advice"), About: "starting from " + a.Policy + " · gangplan " + a.Version}
+	if err := p.addAnswer(a.Answer(answer.Page)); err != nil {
+		return nil, err
+	}
+	s := p.section(reproduction)
+	s.Command = a.Command
+	if s.Command == "" {
+		s.say("Only advise --out and --report record the whole command: fill in SCENARIO, and any further flag.")
+		s.Command = shell("advise", "-f", "SCENARIO", "--policy", a.Policy)
+	}
+	return p, nil
+}
+
+// Size makes the page of a sizing result.
+func Size(a *size.Answer) (*Page, error) {
+	p := &Page{Title: cmp.Or(a.Scenario, "Sizing"), About: "sizing by " + a.Field + " · gangplan " + a.Version}
+	if err := p.addAnswer(a.Answer(answer.Page)); err != nil {
+		return nil, err
+	}
+	switch {
+	case len(a.Seeds) == 1:
+		p.section(answer.Finding).say(ranking.OneSeed)
+	case !a.SeedsDiffer():
+		p.section(answer.Finding).say(ranking.OneObservation(text.Count(len(a.Seeds), "seed")))
+	}
+	s := p.section(reproduction)
+	if s.Command = a.Command; s.Command == "" {
+		s.say("Only size --out records the whole command: fill in SCENARIO, and any step or further flag.")
+		args := []string{"size", "-f", "SCENARIO", "--vary", a.Field + "=" + a.From + ".." + a.To,
+			"--seeds", strings.ReplaceAll(strings.Trim(fmt.Sprint(a.Seeds), "[]"), " ", ",")}
+		for _, t := range a.Targets {
+			args = append(args, "--target", t)
+		}
+		s.Command = shell(args...)
+	}
+	return p, nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -62,12 +63,7 @@ func (f *fields) addManifests(s *side, all []*side) {
 }
 
 func (s *side) hasLabel(label string) bool {
-	for _, r := range s.runs {
-		if r.Manifest.Label == label {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.runs, func(r *rundir.Run) bool { return r.Manifest.Label == label })
 }
 
 // differences lists the fields in which the sides differ. It also names the sides that were stored
@@ -90,12 +86,7 @@ func differences(sides []*side) (list []difference, unknown []string) {
 		all[i].addManifests(s, sides)
 		paths = append(paths, all[i].paths...)
 	}
-	seen := map[string]bool{}
-	for _, path := range paths {
-		if seen[path] {
-			continue
-		}
-		seen[path] = true
+	for _, path := range group.Distinct(paths) {
 		d := difference{path: path}
 		for i := range all {
 			d.values = append(d.values, all[i].values[path])

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/report"
@@ -124,12 +125,7 @@ func (s *subject) price(hours float64) string {
 	return strings.TrimSpace(price + " " + s.currency())
 }
 
-func (s *subject) currency() string {
-	if c := s.runs[0].Cost; c != nil {
-		return c.Currency
-	}
-	return ""
-}
+func (s *subject) currency() string { return ranking.Currency(s.runs[0]) }
 
 func (s *subject) jobs() string {
 	jobs := s.span(metric("work.jobs"), whole)

@@ -124,8 +124,8 @@ func (to *section) addSweep(s *sweep.Sweep, cells []*sweep.Cell, leading string,
 	} else {
 		to.say("The sweep is large, so only the metrics of its study can be selected.")
 	}
-	for i, name := range names {
-		if c, defined := column(s, name, points); defined && slices.Index(names, name) == i {
+	for _, name := range group.Distinct(names) {
+		if c, defined := column(s, name, points); defined {
 			data.Metrics = append(data.Metrics, c)
 		}
 	}

@@ -75,7 +75,7 @@ func blockedBands(all []amounts) []band {
 	const most, least = 4, 0.005
 	var large []band
 	rest := band{name: "free, other reasons"}
-	for a := ledger.BlockedReserved; a < ledger.NoDemand; a++ {
+	for _, a := range metrics.BlockedAccounts {
 		b := band{name: "free, " + strings.TrimPrefix(a.String(), "blocked_"), accounts: []ledger.Account{a}}
 		if slices.ContainsFunc(all, func(x amounts) bool { return x[a] > least*x.sum() }) {
 			large = append(large, b)

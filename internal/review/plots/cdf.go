@@ -76,10 +76,10 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 		c.Panels = []figure.Panel{waitPanel(all, longest(all))}
 		return c, nil
 	}
-	split := map[string]func([][]job) func([]job) []waits{"gang": bySize, "queue": byQueue, "tenant": byTenant}[o.By](jobs)
+	subsets := map[string]func([][]job) []subset{"gang": bySize, "queue": byQueue, "tenant": byTenant}[o.By](jobs)
 	parts := make([][]waits, len(jobs))
 	for i := range jobs {
-		parts[i] = split(jobs[i])
+		parts[i] = split(jobs[i], subsets)
 	}
 	c.Title, c.Columns = partsTitle(all, parts), grid(len(parts))
 	for i := range parts {
@@ -143,11 +143,10 @@ func waitTitle(all []waits) string {
 		if math.IsNaN(q) {
 			return "No job was submitted"
 		}
-		tail := all[i].tailText()
-		if tail == "never" {
+		if math.IsInf(all[i].leastTail(), 1) {
 			never++
 		}
-		entries[i] = titleValue{all[i].name, tail, q}
+		entries[i] = titleValue{all[i].name, all[i].tailText(), q}
 	}
 	if never == len(all) {
 		for i := range all {
@@ -199,6 +198,22 @@ func waitCaption(all []waits) string {
 	return caption + unstarted + ", so the line ends below 100%: " + text.List(missing) + "."
 }
 
+// A subset is the jobs of one line.
+type subset struct {
+	name string
+	has  func(*job) bool
+}
+
+// split returns the waits of the subsets that have jobs.
+func split(jobs []job, subsets []subset) (parts []waits) {
+	for _, s := range subsets {
+		if w := collect(s.name, jobs, s.has); len(w.values) > 0 {
+			parts = append(parts, w)
+		}
+	}
+	return parts
+}
+
 // class is the job sizes (from, to], in GPUs.
 type class struct {
 	from, to float64
@@ -206,16 +221,11 @@ type class struct {
 }
 
 // bySize splits jobs by the GPUs they ask for.
-func bySize(all [][]job) func([]job) []waits {
-	classes := classesOf(distinct(all))
-	return func(jobs []job) (out []waits) {
-		for _, c := range classes {
-			if w := collect(c.name, jobs, func(j *job) bool { return j.gpus > c.from && j.gpus <= c.to }); len(w.values) > 0 {
-				out = append(out, w)
-			}
-		}
-		return out
+func bySize(all [][]job) (subsets []subset) {
+	for _, c := range classesOf(distinct(all)) {
+		subsets = append(subsets, subset{c.name, func(j *job) bool { return j.gpus > c.from && j.gpus <= c.to }})
 	}
+	return subsets
 }
 
 // distinct returns the sorted distinct job sizes.
@@ -273,24 +283,16 @@ func gpus(n float64) string {
 }
 
 // byQueue splits jobs by queue, busiest first, and merges the queues beyond maxLines.
-func byQueue(all [][]job) func([]job) []waits {
+func byQueue(all [][]job) (subsets []subset) {
 	names := busiest(all)
 	var others []string
 	if len(names) > maxLines {
 		names, others = names[:maxLines-1], names[maxLines-1:]
 	}
-	return func(jobs []job) (out []waits) {
-		for _, name := range names {
-			if w := collect(name, jobs, func(j *job) bool { return j.queue == name }); len(w.values) > 0 {
-				out = append(out, w)
-			}
-		}
-		rest := collect(text.Count(len(others), "other queue"), jobs, func(j *job) bool { return slices.Contains(others, j.queue) })
-		if len(rest.values) > 0 {
-			out = append(out, rest)
-		}
-		return out
+	for _, name := range names {
+		subsets = append(subsets, subset{name, func(j *job) bool { return j.queue == name }})
 	}
+	return append(subsets, subset{text.Count(len(others), "other queue"), func(j *job) bool { return slices.Contains(others, j.queue) }})
 }
 
 // busiest lists the queues by descending number of counted jobs.

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -67,16 +66,18 @@ func boundWaits(r *Run, jobs []job) error {
 	return nil
 }
 
+// leastTail returns the p95 wait if the jobs that were cut off started at once. +Inf is "never".
+func (w *waits) leastTail() float64 {
+	bounded := waits{values: slices.Concat(w.values[:len(w.values)-len(w.cutOff)], w.cutOff)}
+	slices.Sort(bounded.values)
+	return bounded.quantile(95)
+}
+
 // tailText formats the p95 wait.
 func (w *waits) tailText() string {
 	tail := w.quantile(95)
-	if !math.IsInf(tail, 1) {
-		return waited(tail)
+	if math.IsInf(tail, 1) && !math.IsInf(w.leastTail(), 1) {
+		return "at least " + waited(w.leastTail())
 	}
-	bounded := waits{values: slices.Concat(w.values[:len(w.values)-len(w.cutOff)], w.cutOff)}
-	slices.Sort(bounded.values)
-	if bound := bounded.quantile(95); !math.IsInf(bound, 1) {
-		return "at least " + tableprint.Duration(bound)
-	}
-	return "never"
+	return waited(tail)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/report"
 )
 
 // titleValue is one run's formatted value in a title. A lower rank is better.
@@ -49,7 +50,7 @@ func number(v float64) string {
 		decimals++
 	}
 	s := strconv.FormatFloat(v, 'f', decimals, 64)
-	if strings.Contains(s, ".") {
+	if decimals > 0 {
 		s = strings.TrimRight(strings.TrimRight(s, "0"), ".")
 	}
 	if s == "-0" {
@@ -90,3 +91,30 @@ func grid(panels int) int {
 	}
 	return 1
 }
+
+// caveat names, for a title, the verdicts under which a number can look good only because work was
+// never done. It returns "" if no run has one.
+func caveat(runs ...report.Values) string {
+	var found []string
+	if sumMetric(runs, "verdicts.deadlock") > 0 {
+		found = append(found, "deadlock")
+	}
+	if sumMetric(runs, "verdicts.never_fits") > 0 {
+		found = append(found, "some jobs never fit")
+	}
+	if found == nil {
+		return ""
+	}
+	return " (" + strings.Join(found, ", ") + ")"
+}
+
+func sumMetric(runs []report.Values, metric string) (sum float64) {
+	for _, values := range runs {
+		v, _ := values.Get(metric)
+		sum += v
+	}
+	return sum
+}
+
+// titleLabel is the run's name beside a figure of its measurement window.
+func (r *Run) titleLabel() string { return r.Label + caveat(r.Summary.Metrics) }

@@ -49,8 +49,7 @@ func downsamplePoints(points []figure.Point) []figure.Point {
 		return points
 	}
 	var out []figure.Point
-	for from := 0; from < len(points); from += each {
-		some := points[from:min(from+each, len(points))]
+	for some := range slices.Chunk(points, each) {
 		out = append(out, figure.Point{X: some[0].X, Y: mean(some)})
 	}
 	return out
@@ -163,7 +162,7 @@ func runsChart(in *Input, all [][]series, level string) *figure.Chart {
 }
 
 func seriesPanel(title string) figure.Panel {
-	return figure.Panel{Title: title, X: figure.Axis{Label: "time from the start", Scale: figure.Seconds, Format: span}, Y: figure.Axis{Label: "GPUs"}}
+	return figure.Panel{Title: title, X: timeAxis(0), Y: figure.Axis{Label: "GPUs"}}
 }
 
 // mean averages evenly spaced samples. It returns NaN if there are none.

@@ -46,8 +46,8 @@ func backtest(in *Input, _ *Options) (*figure.Chart, error) {
 			Panels: []figure.Panel{{Empty: "the trace has no start times"}}}, nil
 	}
 	c := &figure.Chart{Title: waitTitle(all[1:]) + "; recorded p95: " + waited(all[0].quantile(95)), Caption: waitCaption(all)}
-	for _, size := range classesOf(distinct(jobs)) {
-		if part := series(func(j *job) bool { return j.gpus > size.from && j.gpus <= size.to }); len(part[0].values) > 0 {
+	for _, size := range bySize(jobs) {
+		if part := series(size.has); len(part[0].values) > 0 {
 			p := waitPanel(part, longest(all))
 			p.Title = size.name + ", " + text.Count(len(part[0].values), "job")
 			c.Panels = append(c.Panels, p)
@@ -144,14 +144,9 @@ func largestTenants(runs [][]job) []string {
 }
 
 // byTenant splits jobs by tenant.
-func byTenant(all [][]job) func([]job) []waits {
-	names := largestTenants(all)
-	return func(jobs []job) (out []waits) {
-		for _, name := range names {
-			if w := collect(name, jobs, func(j *job) bool { return j.tenant == name }); len(w.values) > 0 {
-				out = append(out, w)
-			}
-		}
-		return out
+func byTenant(all [][]job) (subsets []subset) {
+	for _, name := range largestTenants(all) {
+		subsets = append(subsets, subset{name, func(j *job) bool { return j.tenant == name }})
 	}
+	return subsets
 }

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
 
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -142,7 +142,7 @@ func TestClasses(t *testing.T) {
 			j.counted = rapid.Bool().Draw(t, "counted")
 			jobs = append(jobs, j)
 		}
-		parts := bySize([][]job{jobs})(jobs)
+		parts := split(jobs, bySize([][]job{jobs}))
 		all, counted := 0, 0
 		for _, p := range parts {
 			all += len(p.values)

@@ -290,3 +290,12 @@ func tooMany(n int, what string) error {
 	}
 	return fmt.Errorf("would draw %d %s; at most %d fit in one plot: choose with --where axis=value", n, what, maxLines)
 }
+
+// Cells returns the cells of a sweep that match conditions such as axis=value, at least one.
+func Cells(s *sweep.Sweep, where []string) ([]*sweep.Cell, error) {
+	t, err := newTable(&Input{Sweep: s}, &Options{Where: where, Metric: defaultMetric})
+	if err != nil {
+		return nil, err
+	}
+	return t.cells, nil
+}
