@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -107,10 +108,7 @@ const todaysPolicyUsage = "the scheduler that the cluster runs today; default th
 
 // selectToday leaves a scenario with the policy of --policy, or else the usual one.
 func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) error {
-	label := given
-	if label == "" {
-		label = usual
-	}
+	label := cmp.Or(given, usual)
 	guessed := given == "" && len(s.Policies) > 1
 	if err := s.Select([]string{label}); err != nil {
 		return err

@@ -8,11 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/study/check"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/spf13/cobra"
 )
 
 type checkFlags struct {
@@ -71,10 +72,7 @@ func (f *checkFlags) run(cmd *cobra.Command, dir string) error {
 	if err := f.write(cmd, g); err != nil {
 		return err
 	}
-	if !g.Passed && !f.exitZero {
-		return errFailed
-	}
-	return nil
+	return failedIf(!g.Passed && !f.exitZero)
 }
 
 // dataExtensions identify inputs and results, which appended Markdown would damage.

@@ -6,12 +6,13 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
-	"github.com/spf13/cobra"
 )
 
 type compareFlags struct {
@@ -90,10 +91,7 @@ func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 	if err := c.Render(cmd.OutOrStdout(), f.format); err != nil {
 		return err
 	}
-	if c.Worsened() && !f.exitZero {
-		return errFailed
-	}
-	return nil
+	return failedIf(c.Worsened() && !f.exitZero)
 }
 
 // setThreshold reads the two flags. A threshold of 0 also turns off the default one for times.

@@ -1,8 +1,9 @@
 package cli
 
 import (
-	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/results/rundir"
 )
 
 func newDiff() *cobra.Command {
@@ -24,10 +25,7 @@ and with 1 if they are not.`,
 			if err := d.WriteText(cmd.OutOrStdout()); err != nil {
 				return err
 			}
-			if !d.Equal() {
-				return errFailed
-			}
-			return nil
+			return failedIf(!d.Equal())
 		},
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
@@ -17,7 +19,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/spf13/cobra"
 )
 
 func newReport() *cobra.Command {
@@ -114,8 +115,6 @@ func (f *replayFlags) openFolders(paths []string) (folders [][]*rundir.Run, err 
 	}
 	return folders, nil
 }
-
-func (f *runFlags) checkReport() error { return checkReport(f.report, f.out) }
 
 // checkReport checks the value of --report, beside that of --out.
 func checkReport(page, out string) error {

@@ -6,12 +6,17 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 	"strings"
+	"syscall"
+	"time"
 
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/spf13/cobra"
 )
 
 // The exit codes of every command.
@@ -25,6 +30,14 @@ const (
 
 // errFailed sets exit code 1 for a command that has already printed its result.
 var errFailed = errors.New("failed")
+
+// failedIf ends a command that has printed its result.
+func failedIf(failed bool) error {
+	if failed {
+		return errFailed
+	}
+	return nil
+}
 
 // Main runs the command in os.Args and returns the exit code: 0, 1 for a failed gate, 2 for bad
 // input, 3 for an internal error, 130 after an interrupt. It handles signals, and ends the
@@ -106,4 +119,53 @@ evictions and requeues, all-reduce slowdowns.`,
 	addGroup(root, "Check", newCheck(), newVerify())
 	root.AddCommand(newVersion())
 	return root
+}
+
+// addGroup adds the commands of one task, which the help lists under its name.
+func addGroup(root *cobra.Command, task string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: task, Title: task + ":"})
+	for _, cmd := range commands {
+		cmd.GroupID = task
+		root.AddCommand(cmd)
+	}
+}
+
+// strictHelp makes `help nosuch` an error, as `nosuch` is.
+func strictHelp(root *cobra.Command) {
+	root.InitDefaultHelpCmd()
+	for _, help := range root.Commands() {
+		if help.Name() != "help" {
+			continue
+		}
+		help.Run = nil
+		help.RunE = func(_ *cobra.Command, args []string) error {
+			on, rest, _ := root.Find(args)
+			if len(rest) > 0 {
+				return unknownCommand(on, rest[0])
+			}
+			on.InitDefaultHelpFlag()
+			return on.Help()
+		}
+	}
+}
+
+// interruptGrace is the time a command has to stop and report its progress.
+const interruptGrace = time.Second
+
+// interruptible returns a context that SIGINT and SIGTERM cancel. Parsers and blocked reads ignore
+// contexts, so after the grace period the process exits as soon as it is not writing files.
+func interruptible() (context.Context, context.CancelFunc) {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	disarm := context.AfterFunc(ctx, func() {
+		for range time.Tick(interruptGrace) {
+			staging.IfIdle(func() {
+				fmt.Fprintln(os.Stderr, "\ngangplan: interrupted")
+				os.Exit(exitInterrupted)
+			})
+		}
+	})
+	return ctx, func() {
+		disarm() // stop cancels ctx too, which must not end a process that outlives the command
+		stop()
+	}
 }

@@ -10,6 +10,8 @@ import (
 	"runtime/debug"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -21,7 +23,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
-	"github.com/spf13/cobra"
 )
 
 // runFlags are the flags of run and demo.
@@ -129,7 +130,7 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err != nil {
 		return err
 	}
-	if err := f.checkReport(); err != nil {
+	if err := checkReport(f.report, f.out); err != nil {
 		return err
 	}
 	outcomes, err := f.simulate(cmd.Context(), s)
@@ -155,7 +156,9 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 	if err := study.Render(cmd.OutOrStdout(), f.format, &shown, document); err != nil {
 		return err
 	}
-	return f.checkStrict(s, document)
+	notModelled := slices.ContainsFunc(slices.Concat(s.Assumptions, s.Warnings), notice.Note.FailsStrict)
+	hasVerdicts := slices.ContainsFunc(document.Runs, func(r report.Run) bool { return len(r.Verdicts) > 0 })
+	return failedIf(f.strict && (notModelled || hasVerdicts))
 }
 
 // adjust applies the flags that change the scenario.
@@ -218,17 +221,4 @@ func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warning
 		return warnings, err
 	}
 	return warnings, replay.NoteFolder(f.out, f.origin.dir, manifest.Inputs)
-}
-
-// checkStrict fails a --strict run that has verdicts or input that is not modelled.
-func (f *runFlags) checkStrict(s *scenario.Scenario, d *report.Document) error {
-	if f.strict && slices.ContainsFunc(slices.Concat(s.Assumptions, s.Warnings), notice.Note.FailsStrict) {
-		return errFailed
-	}
-	for i := range d.Runs {
-		if f.strict && len(d.Runs[i].Verdicts) > 0 {
-			return errFailed
-		}
-	}
-	return nil
 }

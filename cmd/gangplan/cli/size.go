@@ -100,10 +100,7 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 	if err := answer.Render(cmd.OutOrStdout(), f.format); err != nil {
 		return err
 	}
-	if !answer.AllMet() {
-		return errFailed
-	}
-	return nil
+	return failedIf(!answer.AllMet())
 }
 
 func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {

@@ -8,13 +8,14 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 // replayFlags are shared by the commands that replay stored runs.
@@ -37,19 +38,13 @@ func (f *replayFlags) options(cmd *cobra.Command) (o replay.Options, err error) 
 	return o, err
 }
 
-// openRuns opens the runs at some paths, those of each in the order of `gangplan policies`.
-func (f *replayFlags) openRuns(paths ...string) (all []*rundir.Run, err error) {
+// openRuns opens the runs at a path, in the order of `gangplan policies`.
+func (f *replayFlags) openRuns(path string) ([]*rundir.Run, error) {
 	if f.where != nil {
-		return nil, fmt.Errorf("--where chooses among the cells of a sweep, and %s is none", paths[0])
+		return nil, fmt.Errorf("--where chooses among the cells of a sweep, and %s is none", path)
 	}
-	for _, path := range paths {
-		runs, err := rundir.OpenAll(path)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, sortRuns(runs, policies.Names(), func(m *rundir.Manifest) string { return m.Policy })...)
-	}
-	return all, nil
+	runs, err := rundir.OpenAll(path)
+	return sortRuns(runs, policies.Names(), func(m *rundir.Manifest) string { return m.Policy }), err
 }
 
 func sortRuns(runs []*rundir.Run, order []string, key func(*rundir.Manifest) string) []*rundir.Run {

@@ -10,12 +10,13 @@ import (
 	"os"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/verify/watch"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/spf13/cobra"
 )
 
 func newTrace() *cobra.Command {
@@ -110,10 +111,7 @@ func (f *validateFlags) run(cmd *cobra.Command, file string) error {
 	if err := f.write(cmd.OutOrStdout(), v); err != nil {
 		return err
 	}
-	if v.Outside > 0 {
-		return errFailed
-	}
-	return nil
+	return failedIf(v.Outside > 0)
 }
 
 // compare tries consecutive seeds until one matches, and returns the closest comparison.

@@ -5,9 +5,10 @@ import (
 	"io"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/verify"
-	"github.com/spf13/cobra"
 )
 
 func newVerify() *cobra.Command {
@@ -44,10 +45,7 @@ Suites:
 			if err := writeVerification(cmd.OutOrStdout(), format, r); err != nil {
 				return err
 			}
-			if r.Outside > 0 {
-				return errFailed
-			}
-			return nil
+			return failedIf(r.Outside > 0)
 		},
 	}
 	cmd.Flags().StringVar(&suite, "suite", "scenarios", "one of "+strings.Join(suiteNames(), ", "))
