@@ -69,3 +69,21 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 		})
 	}
 }
+
+// The seeds draw different jobs, so a mean over more seeds on one side would differ from the other by chance.
+func TestCompareAndReportRankTheSameSeeds(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", scenarioHead+`cluster: {synthetic: {hosts: 2, gpus: 8}}
+workload: {synthetic: {mix: llm, jobs: 30, load: 1.2}}
+policies: [gang, {name: gang, as: twin}]
+`)
+	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "gang", "--seed", "1", "--out", "a/1")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "gang", "--seed", "4", "--out", "a/4")
+	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "twin", "--seed", "1", "--out", "b")
+	compared, _ := gangplan(t, 0, "compare", "a", "b", "-o", "json")
+	page, _ := gangplan(t, 0, "report", "a/1", "a/4", "b", "-o", "-")
+	measures := regexp.MustCompile(`tie, with a work delay of [^.]*\.`)
+	if want := measures.FindString(compared); want == "" || measures.FindString(page) != want {
+		t.Errorf("report says %q, and compare %q", measures.FindString(page), want)
+	}
+}

@@ -87,6 +87,8 @@ const (
 	OneReplay = "Each value comes from one replay, so small differences may be chance."
 )
 
+const onlyCommonSeeds = "The ranking leaves out the runs with a seed that the others were not run with."
+
 // OfTargets says what a verdict on some targets rests on if no seed changes it. Replays average only
 // the delays.
 func (b Basis) OfTargets(onlyDelays bool) string {

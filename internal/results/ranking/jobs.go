@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Origin is what a caller knows of a candidate's jobs beyond its metrics. The candidates of a single
@@ -72,6 +75,30 @@ func ByJobs(candidates []Candidate) (groups [][]int) {
 		}
 	}
 	return groups
+}
+
+// OnCommonSeeds returns the candidates without the runs whose seed some candidate lacks, and whether
+// there were any. Seeds draw other jobs and failures, so means over different seeds would differ by
+// chance. Candidates without a common seed keep all their runs, as independent samples.
+func OnCommonSeeds(candidates []Candidate) (common []Candidate, leftOut bool) {
+	holders := map[uint64]int{} // by seed, the candidates that have it
+	for _, c := range candidates {
+		seeds, _ := group.Keyed(c.Runs, func(r *metrics.Run) uint64 { return r.Seed })
+		for _, seed := range seeds {
+			holders[seed]++
+		}
+	}
+	someLack := func(r *metrics.Run) bool { return holders[r.Seed] < len(candidates) }
+	for _, c := range candidates {
+		kept := slices.DeleteFunc(slices.Clone(c.Runs), someLack)
+		if len(kept) == 0 {
+			return candidates, false
+		}
+		leftOut = leftOut || len(kept) < len(c.Runs)
+		c.Runs = kept
+		common = append(common, c)
+	}
+	return common, leftOut
 }
 
 // sameJobs reports whether two scenarios have the same load and, as far as metrics show, the same jobs.

@@ -47,6 +47,7 @@ func Unrankable(candidates []Candidate, reason string) *Finding {
 
 // Rank compares candidates, if they ran the same jobs. Each needs at least one run.
 func Rank(candidates []Candidate) *Finding {
+	candidates, leftOut := OnCommonSeeds(candidates)
 	f := newFinding(candidates)
 	f.differentJobs = len(ByJobs(candidates)) > 1
 	switch {
@@ -62,6 +63,9 @@ func Rank(candidates []Candidate) *Finding {
 	f.Best = append(f.Best, names(f.best)...)
 	f.Beaten = append(f.Beaten, names(f.beaten)...)
 	f.Sentences = f.sentences()
+	if leftOut {
+		f.Sentences = append(f.Sentences, onlyCommonSeeds)
+	}
 	return f
 }
 

@@ -174,3 +174,21 @@ func TestSeedsChangeNothingOnlyIfDigestsAndDelaysAreEqual(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyCommonSeedsAreRanked(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		b       Candidate
+		want    Outcome
+		leftOut bool
+	}{
+		{"a further seed with lighter jobs", seeds("b", delays(5000, 100)...), Winner, true},
+		{"the same seed", seeds("b", delays(5000)...), Winner, false},
+		{"no common seed", withFirstSeed(7, seeds("b", delays(5000, 100)...)), Tie, false},
+	} {
+		f := Rank([]Candidate{seeds("a", delays(2500)...), c.b})
+		if f.Outcome != c.want || slices.Contains(f.Sentences, onlyCommonSeeds) != c.leftOut {
+			t.Errorf("%s: %s, want %s: %q", c.name, f.Outcome, c.want, f.Sentences)
+		}
+	}
+}

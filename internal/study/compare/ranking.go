@@ -27,12 +27,11 @@ func (c *Comparison) candidates(g *group) []ranking.Candidate {
 	sides := []ranking.Candidate{{Name: c.A.Name}, {Name: c.B.Name}}
 	for i, runs := range [][]*run{g.a, g.b} {
 		for _, r := range runs {
-			if len(g.pairs) == 0 || !slices.Contains(g.unpaired[i], r) {
-				sides[i].Runs = append(sides[i].Runs, &r.Summary.Run)
-			}
+			sides[i].Runs = append(sides[i].Runs, &r.Summary.Run)
 		}
 		sides[i].Origin = study.OriginOf(runs[0].Run)
 	}
+	sides, _ = ranking.OnCommonSeeds(sides) // warnOfSeeds counts the other runs
 	return sides
 }
 
