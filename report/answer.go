@@ -108,7 +108,7 @@ func (d *Document) pageTables(tenants int) []answer.Table {
 		for _, l := range g.lines(runs, "") {
 			grid.Rows = append(grid.Rows, append([]string{l.Label}, l.Cells...))
 		}
-		tables = append(tables, answer.Table{Grid: grid, Topic: g.topic})
+		tables = append(tables, answer.Table{Grid: grid, Topic: g.topic, Shares: true})
 	}
 	verdicts := answer.Table{Grid: tableprint.Grid{Title: "verdicts", Words: 2}, Topic: answer.Verdicts}
 	for _, v := range d.verdicts() {

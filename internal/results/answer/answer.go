@@ -51,6 +51,9 @@ type Table struct {
 
 	// Dispensable is a column that a terminal leaves out rather than split the table, or 0.
 	Dispensable int
+
+	// Shares says that a cell may end with the share of the capacity that its amount is.
+	Shares bool
 }
 
 // Fit says how a table that is too large fits a terminal.

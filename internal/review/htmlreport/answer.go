@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -58,17 +57,17 @@ const shownVerdicts = 100
 
 func (p *Page) addTables(tables []answer.Table) {
 	for _, t := range tables {
-		shown := report.TextTable{Title: t.Title, Header: t.Header, Rows: t.Rows, Labels: cmp.Or(t.Words, 2)}
+		t.Words = cmp.Or(t.Words, 2)
 		if t.Topic == answer.Ranking {
-			p.section(answer.Finding).Ranking = &shown
+			p.section(answer.Finding).Ranking = &t
 			continue
 		}
 		if t.Topic == answer.Verdicts && len(t.Rows) > shownVerdicts {
-			shown.Title = fmt.Sprintf("the first %d of %d; summary.json has all", shownVerdicts, len(t.Rows))
-			shown.Rows = t.Rows[:shownVerdicts]
+			t.Title = fmt.Sprintf("the first %d of %d; summary.json has all", shownVerdicts, len(t.Rows))
+			t.Rows = t.Rows[:shownVerdicts]
 		}
 		s := p.section(t.Topic)
-		s.Tables = append(s.Tables, shown)
+		s.Tables = append(s.Tables, t)
 	}
 }
 

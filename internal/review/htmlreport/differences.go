@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A difference is a field with its value on each side, "" where it is not set.
@@ -111,7 +110,7 @@ func (s *section) listDifferences(names []string, list []difference, unknown []s
 	if list == nil {
 		return
 	}
-	t := report.TextTable{Title: "fields that differ", Header: append([]string{"field"}, names...), Labels: 1}
+	t := newTable("fields that differ", 1, append([]string{"field"}, names...)...)
 	part := func(d difference) string {
 		return strings.FieldsFunc(d.path, func(r rune) bool { return r == '.' || r == '[' })[0]
 	}

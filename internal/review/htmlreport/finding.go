@@ -8,11 +8,11 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A subject is some runs that the top of the page describes together.
@@ -31,8 +31,8 @@ func subjectOf(name string, runs []*rundir.Run) subject {
 }
 
 // facts describes the cluster, the jobs, the period and the load, with a column for each subject.
-func facts(subjects ...subject) *report.TextTable {
-	t := &report.TextTable{Labels: 1 + len(subjects)}
+func facts(subjects ...subject) *answer.Table {
+	t := new(newTable("", 1+len(subjects)))
 	if len(subjects) > 1 {
 		t.Header = []string{""}
 		for _, s := range subjects {

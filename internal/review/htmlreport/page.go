@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -42,14 +42,14 @@ type Page struct {
 
 type section struct {
 	Title     answer.Topic
-	Facts     *report.TextTable // about the cluster and the jobs
+	Facts     *answer.Table // about the cluster and the jobs
 	Headline  string
-	Ranking   *report.TextTable
+	Ranking   *answer.Table
 	Sentences []string
 	Sweep     string // packed data of the selectors
 	Timeline  string // packed data
 	Figures   []template.HTML
-	Tables    []report.TextTable
+	Tables    []answer.Table
 	Items     []string
 	Command   string
 }
@@ -117,21 +117,26 @@ func (p *Page) Write(w io.Writer) error {
 	return t.Execute(w, p)
 }
 
+// newTable returns a table without rows, whose first columns hold words.
+func newTable(title string, words int, header ...string) answer.Table {
+	return answer.Table{Grid: tableprint.Grid{Title: title, Header: header, Words: words}}
+}
+
 type cell struct {
 	Text, Share   string
 	Label, Indent bool
 }
 
 // cells prepares a row. It blanks labels that repeat the row above, and splits off a share.
-func cells(t report.TextTable, row int) []cell {
+func cells(t answer.Table, row int) []cell {
 	out, repeats := make([]cell, len(t.Rows[row])), row > 0
 	for i, s := range t.Rows[row] {
 		c := &out[i]
-		*c = cell{Text: strings.TrimSpace(s), Label: i < t.Labels, Indent: strings.HasPrefix(s, " ")}
-		if repeats = repeats && i < t.Labels-1 && s == t.Rows[row-1][i]; repeats {
+		*c = cell{Text: strings.TrimSpace(s), Label: i < t.Words, Indent: strings.HasPrefix(s, " ")}
+		if repeats = repeats && i < t.Words-1 && s == t.Rows[row-1][i]; repeats {
 			c.Text = ""
 		}
-		if words := strings.Fields(s); !c.Label && len(words) == 2 && strings.HasSuffix(s, "%") {
+		if words := strings.Fields(s); t.Shares && !c.Label && len(words) == 2 && strings.HasSuffix(s, "%") {
 			c.Text, c.Share = words[0], words[1]
 		}
 	}

@@ -232,7 +232,7 @@ func (p *Page) addReplay(ctx context.Context, runs []*rundir.Run, d *report.Docu
 // reproduce adds the command that repeats some runs, and what it must yield.
 func (p *Page) reproduce(runs []*rundir.Run, o Options) {
 	s, m := p.section(reproduction), &runs[0].Manifest
-	t := report.TextTable{Title: "digests", Header: []string{"policy", "seed", "digest"}, Labels: 1}
+	t := newTable("digests", 1, "policy", "seed", "digest")
 	var labels []string
 	for _, r := range runs {
 		t.Rows = append(t.Rows, []string{r.Manifest.Label, fmt.Sprint(r.Manifest.Seed), r.Manifest.Digest})

@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A side is the runs of one scenario, such as today's cluster or a proposal, with any number of
@@ -224,7 +223,7 @@ func priceSentences(subjects []subject, changes []difference) []string {
 
 func (p *Page) reproduceSides(sides []*side, o Options) {
 	s := p.section(reproduction)
-	t := report.TextTable{Title: "digests", Header: []string{"scenario", "policy", "seed", "digest"}, Labels: 2}
+	t := newTable("digests", 2, "scenario", "policy", "seed", "digest")
 	for _, side := range sides {
 		for _, r := range side.runs {
 			t.Rows = append(t.Rows, []string{side.name, r.Manifest.Label, fmt.Sprint(r.Manifest.Seed), r.Manifest.Digest})
