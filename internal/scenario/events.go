@@ -165,44 +165,29 @@ func jobIndex(jobs *joblist.List, events []file.Event) map[string]int32 {
 func actionOf(p decode.Path, e *file.Event, do sim.ActionKind, ids map[string]int32, jobs *joblist.List, r *stage.Report) sim.Action {
 	a := sim.Action{Time: int64(e.At), Do: do, Node: -1, Job: -1, Rank: workloads.AllPods}
 	if e.Job != "" {
-		a.Job = eventJob(p, e, ids, r)
-		checkSubmitted(p, e, a.Job, jobs, r)
+		job, known := ids[e.Job]
+		if !known {
+			r.Fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), text.Hint(e.Job, slices.Sorted(maps.Keys(ids))))
+		} else {
+			a.Job = job
+			// Events precede submissions at the same instant, so the job would not exist yet.
+			submit := file.Duration(jobs.Job(int(job)).Submit)
+			if file.Duration(e.At) <= submit {
+				r.Fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
+			}
+		}
 	}
-	if e.Pod != nil {
-		a.Rank = *e.Pod
-		checkPod(p, &a, jobs, r)
+	if e.Pod == nil {
+		return a
 	}
-	return a
-}
-
-func eventJob(p decode.Path, e *file.Event, ids map[string]int32, r *stage.Report) int32 {
-	j, ok := ids[e.Job]
-	if !ok {
-		names := slices.Sorted(maps.Keys(ids))
-		r.Fail(p.To("job"), "there is no job %s%s", decode.Quote(e.Job), text.Hint(e.Job, names))
-		return -1
-	}
-	return j
-}
-
-// checkSubmitted rejects an event on a job that does not exist yet. Events precede submissions at
-// the same instant.
-func checkSubmitted(p decode.Path, e *file.Event, job int32, jobs *joblist.List, r *stage.Report) {
-	if job < 0 {
-		return
-	}
-	if submit := file.Duration(jobs.Job(int(job)).Submit); file.Duration(e.At) <= submit {
-		r.Fail(p.To("at"), "%s: expected a time after job %s is submitted, at %s", e.At, decode.Quote(e.Job), submit)
-	}
-}
-
-func checkPod(p decode.Path, a *sim.Action, jobs *joblist.List, r *stage.Report) {
+	a.Rank = *e.Pod
 	switch {
 	case a.Job < 0:
 		r.Fail(p.To("pod"), "expected job beside it")
 	case a.Rank < 0 || a.Rank >= jobs.Template(int(a.Job)).Pods():
 		r.Fail(p.To("pod"), "%d: the job has pods 0 to %d", a.Rank, jobs.Template(int(a.Job)).Pods()-1)
 	}
+	return a
 }
 
 // checkOptions reports whether an event has the options that its action needs, and no others.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -118,12 +119,7 @@ func (s *Scenario) policyNames() []string {
 	for _, c := range s.Policies {
 		names = append(names, c.Label)
 	}
-	for _, name := range policies.Names() {
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return names
+	return group.Distinct(append(names, policies.Names()...))
 }
 
 // WithSeed returns a copy with another seed and the jobs that it draws. Everything else is

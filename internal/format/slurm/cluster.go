@@ -54,12 +54,6 @@ type topologyRecords struct {
 	blockSizes       *record
 }
 
-// HasBlocks reports whether the topology of a finished cluster is one of topology/block.
-func (c *Cluster) HasBlocks() bool { return c.blocks != nil }
-
-// HasSwitches reports whether it is one of topology/tree.
-func (c *Cluster) HasSwitches() bool { return c.switches != nil }
-
 // Add reads the output of sinfo, scontrol show nodes (also as JSON) or scontrol show topology, or
 // topology.conf, topology.yaml or the nodes of slurm.conf.
 func (c *Cluster) Add(src *tableread.Source) *decode.Error {

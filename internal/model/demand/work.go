@@ -1,7 +1,9 @@
 package demand
 
 import (
+	"cmp"
 	"iter"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/model/joblist"
@@ -119,4 +121,34 @@ func (o *Offered) Load(capacity float64, until int64) (load float64, ok bool) {
 		return 0, false
 	}
 	return o.Work.Float64() / float64(capacity*o.Window(until)), true
+}
+
+// A Step is a change in the use of a cluster.
+type Step struct {
+	Time, GPUs int64
+	Waiting    int // eligible jobs
+}
+
+// EachStretch sorts the steps, and calls f with the use and the queue from each step to the next.
+func EachStretch(steps []Step, f func(from, to, gpus int64, waiting int)) {
+	slices.SortFunc(steps, func(a, b Step) int { return cmp.Compare(a.Time, b.Time) })
+	var gpus int64
+	waiting := 0
+	for i := 0; i+1 < len(steps); i++ {
+		gpus, waiting = gpus+steps[i].GPUs, waiting+steps[i].Waiting
+		if from, to := steps[i].Time, steps[i+1].Time; from < to {
+			f(from, to, gpus, waiting)
+		}
+	}
+}
+
+// Hold appends the steps of a job that uses some GPUs for a time.
+func Hold(steps []Step, start, duration, gpus int64) []Step {
+	return append(steps, Step{Time: start, GPUs: gpus}, Step{Time: start + duration, GPUs: -gpus})
+}
+
+// Peak returns the most GPUs in use at once. It sorts the steps.
+func Peak(steps []Step) (peak int64) {
+	EachStretch(steps, func(_, _, gpus int64, _ int) { peak = max(peak, gpus) })
+	return peak
 }

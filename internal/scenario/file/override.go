@@ -5,12 +5,15 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
+	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // Override replaces one field of a scenario before decoding, so that its value is validated like
@@ -194,4 +197,60 @@ func (f *File) nameOf(n *yaml.Node) string {
 		return name
 	}
 	return f.name
+}
+
+// EachField visits every scalar of a parsed file in order, with the path that an override takes.
+func (f *File) EachField(visit func(path, value string)) { eachScalar("", f.root, visit) }
+
+func eachScalar(path string, n *yaml.Node, visit func(path, value string)) {
+	if decode.IsPacked(n) {
+		n = decode.Resolve(n)
+	}
+	switch n.Kind {
+	case yaml.DocumentNode:
+		eachScalar(path, n.Content[0], visit)
+	case yaml.MappingNode:
+		for pair := range slices.Chunk(n.Content, 2) {
+			eachScalar(strings.TrimPrefix(path+"."+pair[0].Value, "."), pair[1], visit)
+		}
+	case yaml.SequenceNode:
+		for i, item := range n.Content {
+			eachScalar(fmt.Sprintf("%s[%d]", path, i), item, visit)
+		}
+	case yaml.ScalarNode:
+		visit(path, n.Value)
+	}
+}
+
+// Vary is With for one point of a comparison. If the overrides change the network, durations remain
+// those of f's fabric and cluster, unless the scenario names another reference.
+func (f *File) Vary(overrides ...Override) (*File, error) {
+	out, err := f.With(overrides...)
+	if err != nil {
+		return nil, err
+	}
+	sets := func(field string) bool {
+		return slices.ContainsFunc(overrides, func(o Override) bool {
+			return strings.HasPrefix(o.Path.String()+".", field+".")
+		})
+	}
+	if sets("fabric") || out.Fabric != nil && out.Cluster.nvlinkHosts() != f.Cluster.nvlinkHosts() {
+		out.base, out.ownCluster = f, sets("cluster")
+	}
+	return out, nil
+}
+
+func (c *Cluster) nvlinkHosts() int {
+	if c.Synthetic == nil {
+		return 1
+	}
+	return max(1, int(c.Synthetic.NVLinkHosts))
+}
+
+// Base returns the scenario whose network f varies, or nil, and whether the cluster differs from it too.
+func (f *File) Base() (base *File, ownCluster bool) { return f.base, f.ownCluster }
+
+// OfReference returns a File with only the reference fabric, whose errors point into that field of f.
+func (f *File) OfReference() *File {
+	return &File{Fabric: &f.Reference.Fabric, name: f.name, foreign: f.foreign, root: f.Node(decode.At("reference"))}
 }

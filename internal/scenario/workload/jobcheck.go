@@ -241,10 +241,7 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 			c.unusedQueues = append(c.unusedQueues, j.Tenant)
 		}
 	case !c.queues[j.Queue]:
-		var known []string
-		for _, q := range c.tree.Queues {
-			known = append(known, q.Name)
-		}
+		known := c.tree.Names()
 		for _, q := range c.tree.Locals {
 			known = append(known, q.Name)
 		}

@@ -46,7 +46,7 @@ func (fitter *modelFitter) resolveModel(p decode.Path, m *file.Model, r *stage.R
 	own.GradientBytes = cmp.Or(int64(math.Round(m.GradientGB*1e9)), max(1, whole/own.Parts()))
 	own.FullyShard = *cmp.Or(m.FSDP, &own.FullyShard)
 	if m.Overlap != nil {
-		own.OverlapMilli = int64(math.Round(*m.Overlap * 1000))
+		own.OverlapMilli = milliOf(*m.Overlap)
 	}
 	if setLayout(p, m, &own, &base, r); r.Errors.Len() > before {
 		return nil

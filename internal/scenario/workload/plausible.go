@@ -1,13 +1,11 @@
 package workload
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
@@ -55,33 +53,53 @@ func (l *Log) RecordedRun(j *workloads.Job) int64 {
 
 // checkRecordedUse reports a log whose recorded starts need more GPUs than the cluster has.
 func checkRecordedUse(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r *stage.Report) {
-	type change struct{ time, gpus int64 }
-	var changes []change
+	var steps []demand.Step
 	for _, j := range jobs.All() {
 		if j.RecordedWait != 0 && demand.Arrives(j) {
-			if changes == nil {
-				changes = make([]change, 0, 2*jobs.Len())
+			if steps == nil {
+				steps = make([]demand.Step, 0, 2*jobs.Len())
 			}
-			start := j.Submit + j.RecordedWait.Or(0)
-			changes = append(changes, change{start, j.TotalGPUs()}, change{start + log.RecordedRun(j), -j.TotalGPUs()})
+			steps = demand.Hold(steps, j.Submit+j.RecordedWait.Or(0), log.RecordedRun(j), j.TotalGPUs())
 		}
 	}
-	if changes == nil {
-		return
-	}
-	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.time, b.time) })
 	capacity := cluster.Declared.Capacity()[topology.GPU]
-	var used, peak, above int64
-	for i, c := range changes[:len(changes)-1] {
-		used += c.gpus
-		lasts := changes[i+1].time - c.time
-		if lasts > 0 && float64(used) > float64(capacity)*toleratedExcess {
-			peak, above = max(peak, used), above+lasts
+	var peak, above, all int64
+	demand.EachStretch(steps, func(from, to, used int64, _ int) {
+		all += to - from
+		if float64(used) > float64(capacity)*toleratedExcess {
+			peak, above = max(peak, used), above+to-from
 		}
-	}
-	share := float64(above) / float64(max(1, changes[len(changes)-1].time-changes[0].time))
+	})
+	share := float64(above) / float64(max(1, all))
 	if share > toleratedTime {
 		r.Warn("log-exceeds-cluster", "the log's recorded starts need more than the cluster's %d GPUs for %.0f %% of the time, and up to %d: "+
 			"its recorded waits come from a larger cluster, or are wrong", capacity/topology.Milli, 100*share, peak/topology.Milli)
+	}
+}
+
+// noteGuesses states the share of the base's GPU-hours that belongs to jobs of guessed duration.
+func noteGuesses(sources []*joblist.List, spec Spec, r *stage.Report) {
+	jobs := sources[0]
+	var all, guessed float64
+	var names []string
+	for _, j := range jobs.All() {
+		var work float64
+		podsets.GPUTime(j, func(milli, ns uint64) {
+			if int64(ns) >= workloads.MaxTime {
+				ns = uint64(max(0, int64(spec.Until)-j.Submit))
+			}
+			work += float64(float64(milli) * float64(ns))
+		})
+		if all += work; j.Guessed {
+			guessed, names = guessed+work, append(names, j.ID)
+		}
+	}
+	if len(names) > 0 {
+		r.Assumptions.Add(notice.KindGuessed.Note("guessed-durations", "%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
+			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
+	} else if spec.Cluster.Imported && spec.Workload.Synthetic != nil && len(sources) == 1 {
+		r.Assumptions.Add(notice.KindGuessed.Note("synthetic-workload", "100 %% of the GPU-hours: the jobs are synthetic").Weighing(notice.StopsAnswer))
+	} else if spec.Cluster.Imported {
+		r.Assume("no-guessed-durations", "0 %% of the GPU-hours rest on a guessed duration")
 	}
 }

@@ -77,10 +77,8 @@ func stillHeld(j *workloads.Job, at int64) *workloads.Conditions {
 // carryEarlierCycles adds the jobs that would still run at the first submission if the workload had
 // repeated before it, and none of them had waited. The jobs must be sorted, and stay so.
 func carryEarlierCycles(jobs *joblist.List, r *stage.Report) {
-	for i := range jobs.Len() {
-		if jobs.Template(i).Carried {
-			return // the workload says itself what is running
-		}
+	if someTemplate(jobs, isCarried) {
+		return // the workload says itself what is running
 	}
 	submitted := demand.ArrivalsOf(jobs)
 	period, own := submitted.Period(), jobs.Len()
@@ -120,6 +118,8 @@ func carryEarlierCycles(jobs *joblist.List, r *stage.Report) {
 	r.Assumptions.Add(note)
 }
 
+func isCarried(j *workloads.Job) bool { return j.Carried }
+
 // maxCycles bounds the mean number of earlier cycles in which a job still runs. Beyond it the start would
 // consist almost wholly of repetitions of a few jobs.
 const maxCycles = 5
@@ -131,7 +131,7 @@ func checkEmptyStart(jobs *joblist.List, warm bool, earlierPart int64, r *stage.
 	if warm && !warmedByLog { // the jobs repeat before the log
 		return
 	}
-	if !warmedByLog && someTemplate(jobs, func(j *workloads.Job) bool { return j.Carried }) {
+	if !warmedByLog && someTemplate(jobs, isCarried) {
 		return
 	}
 	submitted := demand.ArrivalsOf(jobs)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
@@ -85,10 +86,10 @@ func propose(s *scenario.Scenario, cut int64) (p proposal) {
 
 // groupEvidence has no recorded start that lies after the cut.
 type groupEvidence struct {
-	changes []change
+	changes []demand.Step
 	waited  bool
-	largest int64    // milli-GPU of a job, in either part
-	later   []change // of the jobs after the cut, as if none waited
+	largest int64         // milli-GPU of a job, in either part
+	later   []demand.Step // of the jobs after the cut, as if none waited
 }
 
 func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
@@ -96,7 +97,7 @@ func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 	start, recorded := recordedStart(j)
 	switch {
 	case j.Submit > cut:
-		e.later = append(e.later, change{j.Submit, j.TotalGPUs(), 0}, change{j.Submit + j.Duration, -j.TotalGPUs(), 0})
+		e.later = demand.Hold(e.later, j.Submit, j.Duration, j.TotalGPUs())
 	case !recorded:
 	case start < cut:
 		e.changes = append(e.changes, changesOf(s, j)...)
@@ -109,15 +110,14 @@ func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 // quota returns the group's peak use, raised to its largest job. It returns false if no job waited, if
 // that is no limit, or if the later jobs ask for more on average, since the limit cannot have stayed then.
 func (e *groupEvidence) quota(c *sim.Config, cut int64) (milli int64, ok bool) {
-	milli = e.largest
-	eachStretch(e.changes, func(_, _, gpus int64, _ int) { milli = max(milli, gpus) })
+	milli = max(e.largest, demand.Peak(e.changes))
 	end := c.Job(c.NumJobs() - 1).Submit
-	var demand float64
-	eachStretch(e.later, func(from, to, gpus int64, _ int) {
-		demand += float64(float64(gpus) * float64(min(to, end)-min(from, end)))
+	var work float64
+	demand.EachStretch(e.later, func(from, to, gpus int64, _ int) {
+		work += float64(float64(gpus) * float64(min(to, end)-min(from, end)))
 	})
 	limits := 0 < milli && milli < c.Cluster.Capacity()[topology.GPU]
-	return milli, e.waited && limits && demand <= float64(milli)*float64(end-cut)
+	return milli, e.waited && limits && work <= float64(milli)*float64(end-cut)
 }
 
 // overrides give each group with a quota a queue. The other jobs share a queue with the whole cluster.

@@ -1,21 +1,13 @@
 package backtest
 
 import (
-	"cmp"
-	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// A change is a step in the recorded use of a cluster.
-type change struct {
-	time    int64 // ns
-	gpus    int64 // milli-GPU
-	waiting int   // eligible jobs
-}
 
 // recordedStart returns the time at which a job started in its log, and false if the log has none.
 func recordedStart(j *workloads.Job) (int64, bool) {
@@ -23,22 +15,10 @@ func recordedStart(j *workloads.Job) (int64, bool) {
 }
 
 // changesOf returns the steps that a job with a recorded start makes.
-func changesOf(s *scenario.Scenario, j *workloads.Job) []change {
+func changesOf(s *scenario.Scenario, j *workloads.Job) []demand.Step {
 	start, _ := recordedStart(j)
-	return []change{{start - j.RecordedQueueWait(), 0, 1}, {start, j.TotalGPUs(), -1}, {start + s.RecordedRun(j), -j.TotalGPUs(), 0}}
-}
-
-// eachStretch sorts the changes, and calls f with the use and the queue from each change to the next.
-func eachStretch(changes []change, f func(from, to, gpus int64, waiting int)) {
-	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.time, b.time) })
-	var gpus int64
-	waiting := 0
-	for i := 0; i+1 < len(changes); i++ {
-		gpus, waiting = gpus+changes[i].gpus, waiting+changes[i].waiting
-		if from, to := changes[i].time, changes[i+1].time; from < to {
-			f(from, to, gpus, waiting)
-		}
-	}
+	waits := []demand.Step{{Time: start - j.RecordedQueueWait(), Waiting: 1}, {Time: start, Waiting: -1}}
+	return demand.Hold(waits, start, s.RecordedRun(j), j.TotalGPUs())
 }
 
 // Use is what a log's recorded starts show of its cluster. No prediction reads it.
@@ -62,7 +42,7 @@ const (
 
 func useOf(s *scenario.Scenario) Use {
 	c := s.Config
-	var changes []change
+	var changes []demand.Step
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		if _, ok := recordedStart(&job); ok {
@@ -80,7 +60,7 @@ func useOf(s *scenario.Scenario) Use {
 			use.Outages = append(use.Outages, Outage{float64(idleFrom) / 1e9, float64(idleTo) / 1e9})
 		}
 	}
-	eachStretch(changes, func(from, to, gpus int64, waiting int) {
+	demand.EachStretch(changes, func(from, to, gpus int64, waiting int) {
 		for m := min(months-1, (from-first)/month); m <= min(months-1, (to-1-first)/month); m++ {
 			use.MonthlyPeaks[m] = max(use.MonthlyPeaks[m], float64(gpus)/topology.Milli)
 		}

@@ -53,11 +53,9 @@ func deliversOrRetires(c *sim.Config) bool {
 // takes a run, so that they count as in the cost of any result.
 func (s *search) meanGPUs(cluster *scenario.Scenario) ([]float64, error) {
 	c := cluster.Config
-	gpus := make([]float64, len(c.Cluster.Models))
-	for _, node := range c.Cluster.Nodes {
-		if node.Model >= 0 {
-			gpus[node.Model] += float64(node.Allocatable[topology.GPU]) / topology.Milli
-		}
+	var gpus []float64
+	for _, milli := range c.Cluster.GPUsByModel()[:len(c.Cluster.Models)] {
+		gpus = append(gpus, float64(milli)/topology.Milli)
 	}
 	if !deliversOrRetires(c) {
 		return gpus, nil

@@ -1,11 +1,9 @@
 package size
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -22,23 +20,16 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	if capacity == 0 {
 		return "", errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
 	}
-	type change struct{ time, gpus int64 }
-	var changes []change
+	var steps []demand.Step
 	var work float64
 	var end int64
 	for i := range c.NumJobs() {
 		j := c.Job(i)
-		changes = append(changes, change{j.Submit, j.TotalGPUs()}, change{j.Submit + max(1, j.Work()), -j.TotalGPUs()})
+		steps = demand.Hold(steps, j.Submit, max(1, j.Work()), j.TotalGPUs())
 		if j.Work() < workloads.MaxTime && !j.Carried {
 			work += float64(float64(j.TotalGPUs()) * float64(j.Work()))
 			end = max(end, j.Submit+j.Work())
 		}
-	}
-	slices.SortFunc(changes, func(a, b change) int { return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.gpus, b.gpus)) })
-	var used, peak int64
-	for _, ch := range changes {
-		used += ch.gpus
-		peak = max(peak, used)
 	}
 	first, last := c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
 	mean := work / float64(max(1, end-first))
@@ -47,6 +38,6 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	}
 	perNode := capacity / float64(len(c.Cluster.Nodes))
 	low := max(1, min(nodes, math.Floor(mean/perNode)))
-	high := max(nodes, math.Ceil(2*float64(peak)/perNode), low+1)
+	high := max(nodes, math.Ceil(2*float64(demand.Peak(steps))/perNode), low+1)
 	return fmt.Sprintf("%s=%.0f..%.0f", Nodes, low, high), nil
 }
