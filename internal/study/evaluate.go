@@ -77,8 +77,8 @@ func (e *Evaluator) Evaluate(ctx context.Context, t Trial) (*Outcome, *scenario.
 			return nil, nil, err
 		}
 	}
-	opts := Options{Record: t.Record, Parallel: max(1, t.ParallelReplays), Replays: own.Replays, Optional: t.Optional}
-	outcomes, err := RunWithProgress(ctx, own.Config, Choices(own), opts, t.Progress)
+	opts := Options{Record: t.Record, Parallel: max(1, t.ParallelReplays), Replays: own.Replays, Optional: t.Optional, Progress: t.Progress}
+	outcomes, err := Run(ctx, own.Config, Choices(own), opts)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -48,6 +48,8 @@ type Options struct {
 
 	Watcher Watcher // for a single choice, which is then not followed past `until`
 
+	Progress func(share float64) // of all runs, 0 to 1, called serially; may be nil
+
 	laterReplay bool // only its delays are kept
 }
 
@@ -60,12 +62,6 @@ const stepsPerReport = 256
 // error is that of the first failing choice: an *InternalError, ctx's error, or a configuration
 // error. Later choices are then cancelled.
 func Run(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options) ([]Outcome, error) {
-	return RunWithProgress(ctx, cfg, choices, opts, nil)
-}
-
-// RunWithProgress is Run with an optional callback for the share done, 0 to 1, called serially.
-func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opts Options,
-	progress func(share float64)) ([]Outcome, error) {
 	outcomes := make([]Outcome, len(choices))
 	later := make([][]metrics.Replay, len(choices))
 	replays := max(1, opts.Replays)
@@ -75,7 +71,7 @@ func RunWithProgress(ctx context.Context, cfg *sim.Config, choices []Choice, opt
 	for i := range later {
 		later[i] = make([]metrics.Replay, replays-1)
 	}
-	report := Shares(len(choices)*replays, progress)
+	report := Shares(len(choices)*replays, opts.Progress)
 	err := Each(ctx, len(choices)*replays, opts.Parallel, func(ctx context.Context, task int) (err error) {
 		i, replay := task%len(choices), task/len(choices)
 		done := func(share float64) { report(task, share) }

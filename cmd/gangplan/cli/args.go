@@ -7,10 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // commandName returns a command's path without the program name.

@@ -8,12 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/study/check"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/spf13/cobra"
 )
 
 type checkFlags struct {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -118,25 +119,24 @@ func importCluster(paths []string, levels, kueue string) (*kubernetes.Import, er
 }
 
 func writeImport(w io.Writer, im *kubernetes.Import, files []string) error {
-	var b strings.Builder
+	out := &tableprint.Printer{W: w}
 	if len(files) > 0 {
-		fmt.Fprintf(&b, "wrote %s\n", strings.Join(files, ", "))
+		out.Printf("wrote %s\n", strings.Join(files, ", "))
 	}
 	for _, line := range im.Summary() {
-		wrap(&b, "", line)
+		wrap(out, "", line)
 	}
-	writeList(&b, "notes", im.Notes)
-	writeList(&b, "not modelled", im.File.NotModelled)
-	_, err := io.WriteString(w, b.String())
-	return err
+	writeList(out, "notes", im.Notes)
+	writeList(out, "not modelled", im.File.NotModelled)
+	return out.Err
 }
 
-func writeList(b *strings.Builder, title string, lines []string) {
+func writeList(out *tableprint.Printer, title string, lines []string) {
 	if len(lines) > 0 {
-		fmt.Fprintf(b, "\n%s\n", title)
+		out.Printf("\n%s\n", title)
 	}
 	for _, line := range lines {
-		wrap(b, "  ", line)
+		wrap(out, "  ", line)
 	}
 }
 

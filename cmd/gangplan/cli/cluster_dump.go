@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
@@ -114,10 +112,9 @@ func (f *slurmDumpFlags) dump(cmd *cobra.Command, out string) error {
 	if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil {
 		return err
 	}
-	var b strings.Builder
-	writeList(&b, "notes", notes)
-	_, err = io.WriteString(cmd.OutOrStdout(), b.String())
-	return err
+	p := &tableprint.Printer{W: cmd.OutOrStdout()}
+	writeList(p, "notes", notes)
+	return p.Err
 }
 
 // anonymizeSlurm writes the files in paths without their names below out, and returns that folder.

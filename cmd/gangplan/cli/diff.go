@@ -1,9 +1,8 @@
 package cli
 
 import (
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/spf13/cobra"
 )
 
 func newDiff() *cobra.Command {

@@ -96,32 +96,30 @@ func (c *collectiveFlags) run(op fabric.Collective, w io.Writer) error {
 
 // writeTable uses the layout of nccl-tests.
 func (c *collectiveFlags) writeTable(w io.Writer, p *fabric.Profile, op fabric.Collective, points []fabric.Point) error {
-	var b strings.Builder
-	fmt.Fprintf(&b, "# %s: %d ranks on %d nodes of %s, %s between nodes\n", fabric.Collectives[op], c.nodes*c.gpus, c.nodes, p.Name, p.Algorithm)
-	fmt.Fprintf(&b, "# estimates, not measured: %s\n", p.Estimates)
+	out := &tableprint.Printer{W: w}
+	out.Printf("# %s: %d ranks on %d nodes of %s, %s between nodes\n", fabric.Collectives[op], c.nodes*c.gpus, c.nodes, p.Name, p.Algorithm)
+	out.Printf("# estimates, not measured: %s\n", p.Estimates)
 	if c.gpus == 1 && c.nodes > max(1, p.DomainHosts) {
-		b.WriteString("# with one GPU per host, a measured all-reduce took 1.9 times the model's time\n")
+		out.Printf("# with one GPU per host, a measured all-reduce took 1.9 times the model's time\n")
 	}
-	fmt.Fprintf(&b, "#%12s %14s %10s %10s  %s\n#%12s %14s %10s %10s\n", "size", "time", "algbw", "busbw", "bottleneck", "(B)", "(us)", "(GB/s)", "(GB/s)")
+	out.Printf("#%12s %14s %10s %10s  %s\n#%12s %14s %10s %10s\n", "size", "time", "algbw", "busbw", "bottleneck", "(B)", "(us)", "(GB/s)", "(GB/s)")
 	for _, at := range points {
 		if at.Nanos == 0 { // one rank has nothing to send
-			fmt.Fprintf(&b, " %12d %14.2f %10s %10s  %s\n", at.Bytes, 0.0, "-", "-", at.Level)
+			out.Printf(" %12d %14.2f %10s %10s  %s\n", at.Bytes, 0.0, "-", "-", at.Level)
 			continue
 		}
-		fmt.Fprintf(&b, " %12d %14.2f %10.2f %10.2f  %s\n", at.Bytes, float64(at.Nanos)/1000, at.AlgBW, at.BusBW, at.Level)
+		out.Printf(" %12d %14.2f %10.2f %10.2f  %s\n", at.Bytes, float64(at.Nanos)/1000, at.AlgBW, at.BusBW, at.Level)
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return out.Err
 }
 
 func writeCollectiveCSV(w io.Writer, points []fabric.Point) error {
-	var b strings.Builder
-	b.WriteString("size_bytes,time_ns,algbw_GBps,busbw_GBps,bottleneck\n")
+	out := &tableprint.Printer{W: w}
+	out.Printf("size_bytes,time_ns,algbw_GBps,busbw_GBps,bottleneck\n")
 	for _, at := range points {
-		fmt.Fprintf(&b, "%d,%d,%v,%v,%s\n", at.Bytes, at.Nanos, at.AlgBW, at.BusBW, at.Level)
+		out.Printf("%d,%d,%v,%v,%s\n", at.Bytes, at.Nanos, at.AlgBW, at.BusBW, at.Level)
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return out.Err
 }
 
 func (c *collectiveFlags) platform() (fabric.Profile, error) {

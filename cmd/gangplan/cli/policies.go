@@ -22,20 +22,19 @@ func newPolicies() *cobra.Command {
 }
 
 func writePolicies(w io.Writer) error {
-	var b strings.Builder
+	out := &tableprint.Printer{W: w}
 	for i, d := range policies.All() {
 		if i > 0 {
-			b.WriteByte('\n')
+			out.Printf("\n")
 		}
-		fmt.Fprintln(&b, d.Name)
-		wrap(&b, "  ", d.Doc)
+		out.Printf("%s\n", d.Name)
+		wrap(out, "  ", d.Doc)
 		for _, p := range d.Params {
-			wrap(&b, fmt.Sprintf("    %-13s ", p.Name), p.Doc)
-			wrap(&b, strings.Repeat(" ", 18), "("+choices(&p)+")")
+			wrap(out, fmt.Sprintf("    %-13s ", p.Name), p.Doc)
+			wrap(out, strings.Repeat(" ", 18), "("+choices(&p)+")")
 		}
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return out.Err
 }
 
 // choices describes a parameter's values and default.
@@ -54,14 +53,14 @@ func choices(p *policies.Param) string {
 }
 
 // wrap writes text after head with a hanging indent.
-func wrap(b *strings.Builder, head, text string) {
+func wrap(out *tableprint.Printer, head, text string) {
 	line := head
 	for _, word := range strings.Fields(text) {
 		if len(line)+len(word) > tableprint.TerminalWidth && strings.TrimSpace(line) != "" {
-			fmt.Fprintln(b, strings.TrimRight(line, " "))
+			out.Printf("%s\n", strings.TrimRight(line, " "))
 			line = strings.Repeat(" ", len(head))
 		}
 		line += word + " "
 	}
-	fmt.Fprintln(b, strings.TrimRight(line, " "))
+	out.Printf("%s\n", strings.TrimRight(line, " "))
 }

@@ -10,8 +10,6 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -23,6 +21,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
+	"github.com/spf13/cobra"
 )
 
 // runFlags are the flags of run and demo.
@@ -194,13 +193,13 @@ func (f *runFlags) simulate(ctx context.Context, s *scenario.Scenario) ([]study.
 		f.meter.Set(share, fmt.Sprintf("%.1f%% of %s", 100*share, text.Count(len(choices)*max(1, s.Replays), "run")))
 	}
 	if f.out == "" {
-		return study.RunWithProgress(ctx, s.Config, choices, study.Options{Replays: s.Replays}, show)
+		return study.Run(ctx, s.Config, choices, study.Options{Replays: s.Replays, Progress: show})
 	}
 	if err := rundir.Check(f.out, study.Manifest(version(), s), study.Labels(choices)); err != nil {
 		return nil, err
 	}
-	options.Replays = s.Replays
-	return study.RunWithProgress(ctx, s.Config, choices, options, show)
+	options.Replays, options.Progress = s.Replays, show
+	return study.Run(ctx, s.Config, choices, options)
 }
 
 func (f *runFlags) save(s *scenario.Scenario, outcomes []study.Outcome) (warnings notice.List, err error) {

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -244,16 +245,15 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 
 // writeStart describes a generated scenario, and names the files that it was saved in.
 func writeStart(w io.Writer, s *quickstart.Start, files, notes []string) error {
-	var b strings.Builder
+	out := &tableprint.Printer{W: w}
 	if len(files) > 0 {
-		fmt.Fprintf(&b, "wrote %s\n", strings.Join(files, ", "))
+		out.Printf("wrote %s\n", strings.Join(files, ", "))
 	}
-	wrap(&b, "", s.Summary())
-	writeList(&b, "notes", notes)
-	writeList(&b, "assumed", s.Assumptions.Strings())
-	writeList(&b, "warnings", s.Warnings.Strings())
-	_, err := io.WriteString(w, b.String())
-	return err
+	wrap(out, "", s.Summary())
+	writeList(out, "notes", notes)
+	writeList(out, "assumed", s.Assumptions.Strings())
+	writeList(out, "warnings", s.Warnings.Strings())
+	return out.Err
 }
 
 // importSlurm returns nil if path has no files of Slurm.

@@ -8,14 +8,13 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
-
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/policies"
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
 // replayFlags are shared by the commands that replay stored runs.

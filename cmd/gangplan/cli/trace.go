@@ -10,13 +10,12 @@ import (
 	"os"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/verify/watch"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/spf13/cobra"
 )
 
 func newTrace() *cobra.Command {
@@ -219,6 +218,5 @@ func (f *validateFlags) write(w io.Writer, v *validation) error {
 	if f.format == "json" {
 		return tableprint.WriteJSON(w, v)
 	}
-	_, err := io.WriteString(w, v.text(f.all))
-	return err
+	return v.writeText(w, f.all)
 }

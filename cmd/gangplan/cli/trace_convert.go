@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/traces"
@@ -94,12 +95,11 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 	if len(t.Budgets) > 0 {
 		t.Warnings = append(t.Warnings, "PodDisruptionBudgets are not jobs, and were not written")
 	}
-	var b strings.Builder
-	fmt.Fprintf(&b, "wrote %s of %s\n", text.Number(float64(len(jobs)), 0), text.Count(len(t.Jobs), "job"))
-	writeList(&b, "assumed", t.Assumptions)
-	writeList(&b, "warnings", t.Warnings)
-	_, err = io.WriteString(notes, b.String())
-	return err
+	out := &tableprint.Printer{W: notes}
+	out.Printf("wrote %s of %s\n", text.Number(float64(len(jobs)), 0), text.Count(len(t.Jobs), "job"))
+	writeList(out, "assumed", t.Assumptions)
+	writeList(out, "warnings", t.Warnings)
+	return out.Err
 }
 
 // check validates the flags and returns the writer of the output format.

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/prometheus"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
@@ -91,16 +92,15 @@ func (f *fetchFlags) checkOut() error {
 }
 
 func (f *fetchFlags) describe(w io.Writer, log *prometheus.Log) error {
-	var b strings.Builder
-	wrap(&b, "", fmt.Sprintf("wrote %s with %s GPU-hours to %s; time 0 is %s",
+	out := &tableprint.Printer{W: w}
+	wrap(out, "", fmt.Sprintf("wrote %s with %s GPU-hours to %s; time 0 is %s",
 		text.Count(len(log.Jobs), "job"), text.Number(log.GPUHours, 2), f.out, f.request.From.UTC().Format(time.RFC3339)))
 	if log.Nodes != "" {
-		fmt.Fprintf(&b, "on the GPU nodes at its end: gangplan run %s\n", launch.ShellLine([]string{"--trace", f.out, "--nodes", log.Nodes}))
+		out.Printf("on the GPU nodes at its end: gangplan run %s\n", launch.ShellLine([]string{"--trace", f.out, "--nodes", log.Nodes}))
 	}
-	writeList(&b, "assumed", log.Assumptions.Strings())
-	writeList(&b, "warnings", log.Warnings.Strings())
-	_, err := io.WriteString(w, b.String())
-	return err
+	writeList(out, "assumed", log.Assumptions.Strings())
+	writeList(out, "warnings", log.Warnings.Strings())
+	return out.Err
 }
 
 func (f *fetchFlags) setPeriod(now time.Time) (err error) {

@@ -2,10 +2,12 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/verify/watch"
 )
 
@@ -20,56 +22,56 @@ const (
 // Above manyJobs, only jobs outside the tolerance are printed.
 const manyJobs = 10
 
-// text writes the comparison for a terminal.
-func (v *validation) text(all bool) string {
-	var b strings.Builder
-	wrap(&b, "", fmt.Sprintf("%s · %s · %s: %s over %.1fs · tolerance %s", v.Scenario, v.Policy, v.Record, text.Count(len(v.Jobs), "job"), v.Seconds, v.Tolerance))
-	fmt.Fprintf(&b, "\n%*s%*s%*s\n", whatColumn+sideColumn, "cluster", sideColumn, "gangplan", byColumn, "difference")
-	fmt.Fprintln(&b, strings.Repeat("─", whatColumn+2*sideColumn+byColumn+verdictColumn))
+// writeText writes the comparison for a terminal.
+func (v *validation) writeText(w io.Writer, all bool) error {
+	out := &tableprint.Printer{W: w}
+	wrap(out, "", fmt.Sprintf("%s · %s · %s: %s over %.1fs · tolerance %s", v.Scenario, v.Policy, v.Record, text.Count(len(v.Jobs), "job"), v.Seconds, v.Tolerance))
+	out.Printf("\n%*s%*s%*s\n", whatColumn+sideColumn, "cluster", sideColumn, "gangplan", byColumn, "difference")
+	out.Printf("%s\n", strings.Repeat("─", whatColumn+2*sideColumn+byColumn+verdictColumn))
 	if v.Order != nil {
-		writeLine(&b, "", v.Order)
+		writeLine(out, "", v.Order)
 	}
 	hidden := 0
 	for i := range v.Jobs {
 		if j := &v.Jobs[i]; all || len(v.Jobs) <= manyJobs || j.Outside() {
-			writeJob(&b, j)
+			writeJob(out, j)
 		} else {
 			hidden++
 		}
 	}
 	if hidden > 0 {
-		fmt.Fprintf(&b, "%s within tolerance: --all prints them\n", text.Count(hidden, "job"))
+		out.Printf("%s within tolerance: --all prints them\n", text.Count(hidden, "job"))
 	}
-	writeList(&b, "only in the record", firstOf(v.OnlyCluster))
-	writeList(&b, "only in the scenario", firstOf(v.OnlyModel))
-	writeList(&b, "notes", v.Notes)
-	fmt.Fprintf(&b, "\n%d equal, %d within, %d outside\n", v.Equal, v.Within, v.Outside)
-	return b.String()
+	writeList(out, "only in the record", firstOf(v.OnlyCluster))
+	writeList(out, "only in the scenario", firstOf(v.OnlyModel))
+	writeList(out, "notes", v.Notes)
+	out.Printf("\n%d equal, %d within, %d outside\n", v.Equal, v.Within, v.Outside)
+	return out.Err
 }
 
-func writeJob(b *strings.Builder, j *watch.JobLines) {
-	fmt.Fprintln(b, j.Job)
+func writeJob(out *tableprint.Printer, j *watch.JobLines) {
+	out.Printf("%s\n", j.Job)
 	for i := range j.Lines {
-		writeLine(b, "  ", &j.Lines[i])
+		writeLine(out, "  ", &j.Lines[i])
 	}
 }
 
 // writeLine writes one compared item. A long label gets its own line.
-func writeLine(b *strings.Builder, indent string, l *watch.Line) {
+func writeLine(out *tableprint.Printer, indent string, l *watch.Line) {
 	difference := ""
 	if l.Difference != nil {
 		difference = fmt.Sprintf("%+.3fs", *l.Difference+0) // not -0
 	}
 	what := indent + l.What
 	if n := utf8.RuneCountInString(what); n > whatColumn {
-		fmt.Fprintln(b, what)
+		out.Printf("%s\n", what)
 		what = ""
 	}
 	row := fmt.Sprintf("%-*s%*s%*s%*s  %s", whatColumn, what, sideColumn, short(l.Cluster),
 		sideColumn, short(l.Model), byColumn, difference, l.Verdict)
-	fmt.Fprintln(b, strings.TrimRight(row, " "))
+	out.Printf("%s\n", strings.TrimRight(row, " "))
 	if l.Detail != "" {
-		wrap(b, indent+"  ", l.Detail)
+		wrap(out, indent+"  ", l.Detail)
 	}
 }
 

@@ -5,10 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/verify"
+	"github.com/spf13/cobra"
 )
 
 func newVerify() *cobra.Command {
@@ -87,22 +86,21 @@ func writeVerification(w io.Writer, format string, r *verify.Report) error {
 	if format == "json" {
 		return tableprint.WriteJSON(w, r)
 	}
-	var b strings.Builder
+	out := &tableprint.Printer{W: w}
 	for _, c := range r.Results {
 		line := fmt.Sprintf("%-8s %s", c.Verdict, c.ID)
 		if c.Reason != "" {
 			line += ": " + c.Reason
 		}
-		fmt.Fprintf(&b, "%s [%s]\n", line, c.Basis)
+		out.Printf("%s [%s]\n", line, c.Basis)
 	}
 	for _, m := range r.Mismatches {
 		if m.Want == nil && m.Got == nil {
 			continue // the case did not run; its reason is printed above
 		}
-		fmt.Fprintf(&b, "\n%s\n  want %v\n  got  %v\n", m.ID, m.Want, m.Got)
+		out.Printf("\n%s\n  want %v\n  got  %v\n", m.ID, m.Want, m.Got)
 	}
-	fmt.Fprintf(&b, "\ncompared: %d independent, %d fitted\n", r.Independent, r.Fitted)
-	fmt.Fprintf(&b, "%s: %d cases, %d exact, %d within, %d outside, %d skipped\n", r.Suite, r.Cases, r.Exact, r.Within, r.Outside, r.Skipped)
-	_, err := io.WriteString(w, b.String())
-	return err
+	out.Printf("\ncompared: %d independent, %d fitted\n", r.Independent, r.Fitted)
+	out.Printf("%s: %d cases, %d exact, %d within, %d outside, %d skipped\n", r.Suite, r.Cases, r.Exact, r.Within, r.Outside, r.Skipped)
+	return out.Err
 }

@@ -11,9 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"gopkg.in/yaml.v3"
-
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"gopkg.in/yaml.v3"
 )
 
 // Override replaces one field of a scenario before decoding, so that its value is validated like

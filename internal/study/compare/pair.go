@@ -20,10 +20,9 @@ type pairing struct {
 
 // group is the runs of both sides with the same dimension values.
 type group struct {
-	of       []Dimension
-	a, b     []*run
-	pairs    [][2]*run // by seed
-	unpaired [2][]*run // per side, runs whose seed the other side lacks
+	of    []Dimension
+	a, b  []*run
+	pairs [][2]*run // by seed
 }
 
 func pair(a, b *Side) (*pairing, error) {
@@ -126,15 +125,8 @@ func (g *group) pairSeeds() {
 	}
 	for _, x := range g.a {
 		i := slices.IndexFunc(g.b, func(y *run) bool { return y.Manifest.Seed == x.Manifest.Seed })
-		if i < 0 {
-			g.unpaired[0] = append(g.unpaired[0], x)
-			continue
-		}
-		g.pairs = append(g.pairs, [2]*run{x, g.b[i]})
-	}
-	for _, y := range g.b {
-		if !slices.ContainsFunc(g.a, func(x *run) bool { return x.Manifest.Seed == y.Manifest.Seed }) {
-			g.unpaired[1] = append(g.unpaired[1], y)
+		if i >= 0 {
+			g.pairs = append(g.pairs, [2]*run{x, g.b[i]})
 		}
 	}
 }

@@ -60,7 +60,7 @@ func (c *Comparison) warnOfSeeds(g *Group) {
 		}
 		return
 	}
-	if unpaired := len(g.runs.unpaired[0]) + len(g.runs.unpaired[1]); unpaired > 0 {
+	if unpaired := len(g.runs.a) + len(g.runs.b) - 2*n; unpaired > 0 {
 		c.note("no-partner", "the other side has no run with the seed of %s%s: left out", text.Count(unpaired, "run"), g.where())
 	}
 	if p := g.runs.pairs[0]; p[0].Manifest.Seed != p[1].Manifest.Seed {

@@ -54,7 +54,7 @@ func deliversOrRetires(c *sim.Config) bool {
 func (s *search) meanGPUs(cluster *scenario.Scenario) ([]float64, error) {
 	c := cluster.Config
 	var gpus []float64
-	for _, milli := range c.Cluster.GPUsByModel()[:len(c.Cluster.Models)] {
+	for _, milli := range c.Cluster.GPUsByModel() {
 		gpus = append(gpus, float64(milli)/topology.Milli)
 	}
 	if !deliversOrRetires(c) {
