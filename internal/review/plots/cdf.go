@@ -79,7 +79,7 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 	subsets := map[string]func([][]job) []subset{"gang": bySize, "queue": byQueue, "tenant": byTenant}[o.By](jobs)
 	parts := make([][]waits, len(jobs))
 	for i := range jobs {
-		parts[i] = waitsOf(jobs[i], subsets)
+		parts[i] = collectEach(jobs[i], subsets)
 	}
 	c.Title, c.Columns = partsTitle(all, parts), grid(len(parts))
 	for i := range parts {
@@ -204,8 +204,8 @@ type subset struct {
 	has  func(*job) bool
 }
 
-// waitsOf returns the waits of the subsets that have jobs.
-func waitsOf(jobs []job, subsets []subset) (parts []waits) {
+// collectEach returns the waits of the subsets that have jobs.
+func collectEach(jobs []job, subsets []subset) (parts []waits) {
 	for _, s := range subsets {
 		if w := collect(s.name, jobs, s.has); len(w.values) > 0 {
 			parts = append(parts, w)

@@ -142,7 +142,7 @@ func TestClasses(t *testing.T) {
 			j.counted = rapid.Bool().Draw(t, "counted")
 			jobs = append(jobs, j)
 		}
-		parts := waitsOf(jobs, bySize([][]job{jobs}))
+		parts := collectEach(jobs, bySize([][]job{jobs}))
 		all, counted := 0, 0
 		for _, p := range parts {
 			all += len(p.values)
