@@ -1,6 +1,7 @@
 package study
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -11,7 +12,7 @@ func TestParseRecordMode(t *testing.T) {
 	for word, want := range map[string]Options{
 		"auto": {Record: true, RecordLimit: autoLimit}, "always": {Record: true}, "never": {},
 	} {
-		if got, err := ParseRecordMode(word); err != nil || got != want {
+		if got, err := ParseRecordMode(word); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: %+v, %v", word, got, err)
 		}
 	}
