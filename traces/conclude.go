@@ -62,6 +62,9 @@ func (r *reading) conclude(src *tableread.Source) error {
 		r.assume("column-names", "columns: %s", strings.Join(r.renamed, ", "))
 	}
 	r.concludeClocks()
+	if err := r.concludeCoverage(); err != nil {
+		return err
+	}
 	return r.checkUnits()
 }
 

@@ -38,6 +38,7 @@ type reading struct {
 	sumGPUs, sumLength int64 // to recognise a row of totals
 	earliest, latest   int64 // submissions
 	unsorted, mostBack int64
+	firstEnd           int64 // of the records of sacct; otherwise 0
 }
 
 // fieldError is an error in a field whose position is not yet known.

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/rng"
@@ -35,7 +36,7 @@ type sacct struct {
 	*reading
 
 	// Columns, or -1.
-	user, cluster, requested, submitLine, reason, jobName, constraints int
+	user, cluster, requested, submitLine, reason, jobName, constraints, segment int
 
 	interrupted map[string]*entry // jobs that may have a further attempt, by cluster and id
 	components  map[string]*entry // heterogeneous jobs, likewise
@@ -46,7 +47,10 @@ type sacct struct {
 	arrayHolds map[uint64]int64  // the shortest hold of the tasks of a throttled array, in ns
 	unmodelled map[string]int    // records by option
 
-	running runningWork
+	running  runningWork
+	start    logStart
+	gpusFrom gpuSources
+	clusters map[string]bool
 
 	heldAsRecorded      int // jobs
 	summed, preemptions int // attempts
@@ -62,8 +66,8 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 	s := &sacct{reading: r, user: tableread.Column(header, "User"), cluster: tableread.Column(header, "Cluster"),
 		requested: tableread.Column(header, "ReqTRES"), submitLine: tableread.Column(header, "SubmitLine"),
 		reason: tableread.Column(header, "Reason"), jobName: tableread.Column(header, "JobName"),
-		constraints: tableread.Column(header, "Constraints"),
-		singletons:  map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
+		constraints: tableread.Column(header, "Constraints"), segment: tableread.Column(header, "SegmentSize"), clusters: map[string]bool{},
+		singletons: map[uint64]string{}, arrayHolds: map[uint64]int64{}, unmodelled: map[string]int{},
 		interrupted: map[string]*entry{}, components: map[string]*entry{}, gpuTypes: map[string]bool{},
 		running: runningWork{byKey: map[string]float64{}}}
 	err := r.mapRows(header, func(e *entry) error {
@@ -94,8 +98,14 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 		r.warn("several-gpu-types", "jobs ran on several GPU types (%s), but may run on any in the simulation",
 			text.Few(slices.Sorted(maps.Keys(s.gpuTypes)), maxListed))
 	}
-	if r.cpuJobs == r.jobs {
-		r.trace.warnings.Add(notice.Warning("gpus-not-recorded", "Slurm records GPUs only if AccountingStorageTRES has gres/gpu").Weighing(notice.StopsAnswer))
+	if len(s.clusters) > 1 {
+		r.trace.warnings.Add(notice.KindNotModelled.Note("several-clusters", "the log has the jobs of several clusters (%s), which all run on this one: "+
+			"take it with sacct --local", text.Few(slices.Sorted(maps.Keys(s.clusters)), maxListed)))
+	}
+	s.noteGPUSources()
+	r.firstEnd = s.start.firstEnd
+	if s.start.isCut() {
+		r.trace.coverage.From, r.trace.coverage.To = time.Unix(0, s.start.firstEnd), time.Unix(0, s.start.lastEnd)
 	}
 	return err
 }
@@ -141,6 +151,8 @@ func (s *sacct) record(e *entry) error {
 	if err != nil {
 		return &fieldError{"gpus", err.Error()}
 	}
+	line := slurm.ParseSubmitLine(s.optional(s.submitLine))
+	s.completeGPUs(&tres, line)
 	s.allocate(e, tres)
 	if s.readFields(e); s.err == nil && e.job.Tenant == "" {
 		s.err = s.put(e, slots["tenant"], s.optional(s.user))
@@ -150,7 +162,12 @@ func (s *sacct) record(e *entry) error {
 		return skip("repeated record") // exports of adjacent periods overlap
 	}
 	s.countEnded(e, tres.GPUs)
-	e.options = s.readOptions(&e.job)
+	s.start.add(e.job.Submit, max(e.end, e.job.Submit+e.job.RecordedWait.Or(0)+e.job.Duration))
+	if name := s.optional(s.cluster); name != "" {
+		s.clusters[quoteName(name)] = true
+	}
+	e.options = line
+	s.readOptions(&e.job, line)
 	for _, kind := range tres.Others {
 		s.unmodelled[kind]++
 	}

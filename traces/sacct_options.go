@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -15,14 +16,15 @@ import (
 // unmodelledOptions change when or where Slurm starts a job, and no policy simulates them.
 var unmodelledOptions = strings.Fields("contiguous deadline exclude nodelist oversubscribe prefer priority time-min")
 
-// readOptions sets the fields that only the SubmitLine shows, and returns its options.
-func (s *sacct) readOptions(j *job) slurm.SubmitLine {
-	line := slurm.ParseSubmitLine(s.optional(s.submitLine))
+// readOptions sets the fields that only the SubmitLine or a newer column shows.
+func (s *sacct) readOptions(j *job, line slurm.SubmitLine) {
+	segment := cmp.Or(slurm.SubmitLine{"segment": s.optional(s.segment)}.Count("segment"), line.Count("segment"))
+	j.Slurm.Segment = min(segment, workloads.MaxPods)
 	if s.optional(s.constraints) != "" || line.Has("constraint") {
 		s.unmodelled["--constraint"]++
 	}
 	if len(line) == 0 {
-		return nil
+		return
 	}
 	for _, name := range unmodelledOptions {
 		if line.Has(name) {
@@ -40,7 +42,7 @@ func (s *sacct) readOptions(j *job) slurm.SubmitLine {
 	}
 	switches, wait := line.Switches()
 	o.Switches, o.SwitchesWait = min(switches, workloads.MaxPods), int64(wait)
-	o.Nice, o.Segment = line.Nice(), min(line.Count("segment"), workloads.MaxPods)
+	o.Nice = line.Nice()
 	o.Exclusive = line.Has("exclusive") && line["exclusive"] == ""
 	if line["exclusive"] != "" {
 		s.unmodelled["--exclusive="+quoteName(line["exclusive"])]++
@@ -51,7 +53,6 @@ func (s *sacct) readOptions(j *job) slurm.SubmitLine {
 	case line.Has("requeue"):
 		o.Requeue = workloads.RequeueYes
 	}
-	return line
 }
 
 // name interns a name of the current row.

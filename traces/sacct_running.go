@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
 // runningWork weighs the jobs that still ran when the log was taken. They have no duration and are left
@@ -50,6 +50,6 @@ func (s *sacct) noteRunning() {
 	if share >= notableRunningShare {
 		what := fmt.Sprintf("%s that still ran when the log was taken, with %.0f %% of its GPU-hours, so load and waits are too low",
 			text.Count(len(s.running.byKey), "job"), 100*share)
-		s.trace.warnings.Add(notice.KindNotImported.Note("running-jobs-left-out", "%s", what))
+		s.trace.coverage.Add(coverage.Hole{Lacks: coverage.Jobs, Detail: what})
 	}
 }

@@ -51,7 +51,7 @@ func TestRunningJobsAreWeighed(t *testing.T) {
 		large   = "2|RUNNING|2026-03-02T08:00:00|2026-03-02T08:00:00|Unknown|15:00:00|gres/gpu=16,node=2\n"
 		small   = "2|RUNNING|2026-03-02T08:00:00|2026-03-02T08:00:00|Unknown|01:00:00|gres/gpu=1,node=1\n"
 		itsEnd  = "2|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-03T08:00:00|1-00:00:00|gres/gpu=16,node=2\n"
-		warning = "not imported: 1 job that still ran when the log was taken, with 75 % of its GPU-hours, so load and waits are too low"
+		warning = "not modelled: 1 job that still ran when the log was taken, with 75 % of its GPU-hours, so load and waits are too low"
 	)
 	for rows, want := range map[string][]string{ended + large: {warning}, ended + small: nil, ended + large + itsEnd: nil} {
 		tr, err := Read(strings.NewReader(header+rows), "t", "", Options{})

@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -95,6 +96,7 @@ type Trace struct {
 	FirstRuns map[int64]int64
 
 	assumptions, warnings notice.List
+	coverage              coverage.Coverage
 }
 
 // TypedNotes returns Assumptions and Warnings as they were read, with their codes and weights.

@@ -112,7 +112,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 		Cluster: cluster, Queues: queues, Fabric: c.Fabric, Reference: c.Reference, Failures: failures,
 	}, c.Seed, traces, files, r)
 	queues.Queues = work.Queues
-	c.Failures, c.Source, c.Warm = failures, work.Jobs, work.Warm
+	c.Failures, c.Source, c.Warm = failures, work.Jobs, work.Warm || work.Log.BeginsLate
 	c.Budgets = append(c.Budgets, work.Log.Budgets...)
 	start := resolveStartDate(f.StartDate, work.Log.Start, r)
 	finishFailures(c, outageLog, start, f.Workload.Trace != nil, r)
@@ -128,7 +128,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 
 	// The rest reads the Config that is now nearly complete.
 	noteUnusableSpares(c, r)
-	c.Window = resolveWindow(f.Window, f.Events, c, r)
+	c.Window = resolveWindow(f.Window, f.Events, work.Log.BeginsLate, c, r)
 	checkFrozenCapacity(c, r)
 	c.Prices = resolvePrices(f.Prices, cluster.Models, r)
 	if err := r.Err(); err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -180,3 +181,6 @@ func (s *Scenario) SetReplays(n int) {
 	f.Replays = n
 	s.file, s.Replays = &f, n
 }
+
+// LogCovers returns what the trace says or shows that it covers.
+func (s *Scenario) LogCovers() coverage.Coverage { return s.log.Covers }

@@ -1,9 +1,12 @@
 package scenario
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -12,7 +15,20 @@ import (
 
 // resolveWindow reads the measurement window. It needs the jobs, because an empty window would
 // report zero idle GPU-hours for every policy.
-func resolveWindow(w file.Measurement, events []file.Event, c *sim.Config, r *stage.Report) sim.Window {
+func resolveWindow(w file.Measurement, events []file.Event, logBeginsLate bool, c *sim.Config, r *stage.Report) sim.Window {
+	// The rules that begin with the first job keep to the period in which a log is complete. The others are told.
+	var complete file.Duration
+	if logBeginsLate && c.NumJobs() > 0 {
+		complete = file.Duration(c.Job(0).Submit)
+	}
+	beginsAtZero := w.From == nil && (w.To != 0 || c.Until != 0 && cmp.Or(w.Rule, "auto") == "auto")
+	endsAfterIt := cmp.Or(w.To, file.Duration(c.Until)) > complete
+	if complete > 0 && beginsAtZero && endsAfterIt {
+		w = file.Measurement{From: &complete, To: cmp.Or(w.To, file.Duration(c.Until))}
+	} else if beginsAtZero && complete > 0 || w.From != nil && *w.From < complete {
+		r.Warnings.Add(coverage.Hole{Lacks: coverage.Period, Detail: fmt.Sprintf("the jobs before %s, from when the log is complete: "+
+			"begin the window there", complete)}.Note())
+	}
 
 	if w.From == nil && w.To == 0 {
 		kind := stage.Enum(r, decode.At("window", "rule"), w.Rule, []string{"auto", "arrivals", "own"},

@@ -18,7 +18,8 @@ func (n *Note) UnmarshalText(sentence []byte) error {
 }
 
 // Parse reads stored sentences. A sentence tells its kind and the settings that a policy ignores.
-// Other codes and weights are not stored: a notice weighs MayChange, and any other note Background.
+// Other codes and weights are not stored: a notice weighs MayChange unless it is one of WrongLoad, and any
+// other note Background.
 func Parse(sentences ...string) (notes List) {
 	for _, s := range sentences {
 		notes = append(notes, parse(s))
@@ -43,7 +44,7 @@ func ParseStated(sentence string) Note {
 func parse(sentence string) Note {
 	for _, k := range []Kind{KindNotModelled, KindNotImported, KindGuessed} {
 		if strings.HasPrefix(sentence, k.prefix()) {
-			return Note{Kind: k, Weight: MayChange, Text: sentence}
+			return Note{Kind: k, Weight: weightOfNotice(sentence), Text: sentence}
 		}
 	}
 	label, list, found := strings.Cut(sentence, ignores)
@@ -55,6 +56,23 @@ func parse(sentence string) Note {
 		settings = append(settings, Setting{Name: name, OfSite: strings.Contains(name, siteRule)})
 	}
 	return Ignores([]string{label}, settings)
+}
+
+// wrongLoad ends the sentence of WrongLoad, by which its weight is read back.
+const wrongLoad = "; the simulated load is therefore wrong"
+
+// WrongLoad returns the notice that a source lacks something without which no answer can be given.
+func WrongLoad(code Code, what string) Note {
+	return KindNotModelled.Note(code, "%s", what+wrongLoad).Weighing(StopsAnswer)
+}
+
+func weightOfNotice(sentence string) Weight {
+	storedByRelease := sentence == "guessed: there is no output of sacct, so the workload is synthetic" ||
+		strings.HasPrefix(sentence, "not modelled: the jobs of other users, which PrivateData=jobs hides")
+	if strings.HasSuffix(sentence, wrongLoad) || storedByRelease {
+		return StopsAnswer
+	}
+	return MayChange
 }
 
 // splitSettings splits at the separators outside parentheses and quotes, where names of queues and

@@ -1,8 +1,8 @@
 package slurm
 
 import (
-	"bytes"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -21,7 +21,7 @@ var sacctShapes = []struct {
 		tableread.Shape{Pattern: regexp.MustCompile(`^([-\d:T./ +]*|Unknown|None|UNLIMITED|INVALID|Partition_Limit)$`)}},
 	{"AllocTRES ReqTRES", tableread.Shape{Pattern: regexp.MustCompile(`^(\S+=\S+)?$`)}},
 	{"State", tableread.Shape{Pattern: regexp.MustCompile(`^[A-Z_]+( by \S+)?$`)}},
-	{"NNodes NCPUS AllocCPUS AllocNodes ElapsedRaw", tableread.Shape{Pattern: regexp.MustCompile(`^[-\d.KM]*$`)}},
+	{"NNodes SegmentSize NCPUS AllocCPUS AllocNodes ElapsedRaw", tableread.Shape{Pattern: regexp.MustCompile(`^[-\d.KM]*$`)}},
 	{"User Account Partition Cluster QOS Reservation Flags", tableread.Shape{Pattern: regexp.MustCompile(`^\S*$`)}},
 }
 
@@ -40,28 +40,61 @@ func RestoreSacctRows(table *tableread.Reader) {
 
 var oneCell = strings.NewReplacer("|", "/", "\n", " ", "\r", " ")
 
-// CleanSacct copies a table of sacct -P with one line for each record, and with only the scheduling options
-// of each SubmitLine. If a is not nil, it replaces the names too. A row that cannot be split into its
-// columns may hold a part of a command, so it is dropped and counted.
-func CleanSacct(src *tableread.Source, a *Anonymizer) (data []byte, dropped int, err error) {
+// OpenSacct returns the table of sacct -P in a source.
+func OpenSacct(src *tableread.Source) (*tableread.Reader, error) {
 	table, err := src.Table(isSacctHeader, "")
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
-	if table.Kind != "csv" || isSacctHeader(table.Header) == 0 {
-		return nil, 0, src.Errorf(1, 1, "", "expected a table with JobID, as sacct -P prints it")
+	if isSacctHeader(table.Header) == 0 {
+		return nil, src.Errorf(1, 1, "", "expected a table with JobID, as sacct -P prints it")
 	}
 	RestoreSacctRows(table)
-	var out bytes.Buffer
-	out.WriteString(strings.Join(table.Header, "|") + "\n")
+	return table, nil
+}
+
+var sacctStart = regexp.MustCompile(`^.*\bJobID|"submission": ?[\d{]`)
+
+// IsSacct reports whether a source looks like the output of sacct, also one that cannot be simulated. That of
+// squeue has JOBID too, but none of the other columns. IsSacct consumes the start of the source.
+func IsSacct(src *tableread.Source) bool {
+	if sacctStart.Match(src.Head()) {
+		return true
+	}
+	table, err := OpenSacct(src)
+	has := func(column string) bool { return tableread.Column(table.Header, column) >= 0 }
+	return err == nil && slices.ContainsFunc([]string{"AllocTRES", "ReqTRES", "Elapsed", "ElapsedRaw", "End"}, has)
+}
+
+// CleanLog is a table of sacct -P with one line for each record.
+type CleanLog struct {
+	Annotations []string // as in tableread.Reader
+	Header      []string
+	Rows        []string // without line breaks; no cell holds a pipe
+	Dropped     int      // rows
+}
+
+// CleanSacct copies a table of sacct -P with only the scheduling options of each SubmitLine. If a is not nil,
+// it replaces the names too. A row that cannot be split into its columns may hold a part of a command, so it
+// is dropped.
+func CleanSacct(src *tableread.Source, a *Anonymizer) (*CleanLog, error) {
+	table, err := OpenSacct(src)
+	if err != nil {
+		return nil, err
+	}
+	if table.Kind != "csv" {
+		return nil, src.Errorf(1, 1, "", "expected text, as sacct -P prints it")
+	}
+	log := &CleanLog{Header: table.Header}
 	for {
 		cells, err := table.Next()
 		if table.BadWidth {
-			dropped++
+			log.Dropped++
 			continue
 		}
 		if cells == nil {
-			return out.Bytes(), dropped, err
+			log.Annotations = table.Annotations
+			return log, err
 		}
 		for i, column := range table.Header {
 			if strings.EqualFold(column, "SubmitLine") {
@@ -71,7 +104,7 @@ func CleanSacct(src *tableread.Source, a *Anonymizer) (data []byte, dropped int,
 			}
 			cells[i] = oneCell.Replace(cells[i])
 		}
-		out.WriteString(strings.Join(cells, "|") + "\n")
+		log.Rows = append(log.Rows, strings.Join(cells, "|"))
 	}
 }
 

@@ -1,12 +1,15 @@
 package slurm
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // SubmitLine is the scheduling options of the command that submitted a job, by their long names. An
@@ -24,7 +27,7 @@ var schedulingOptions = setOf("account array begin constraint contiguous cpus-pe
 var withoutValue = setOf("bell contiguous disable-status exact exclusive get-user-env hold ignore-pbs immediate " +
 	"kill-on-bad-exit label multi-prog nice no-allocate no-bell no-kill no-requeue no-shell overcommit overlap oversubscribe " +
 	"parsable preserve-env propagate pty quiet quit-on-interrupt reboot requeue spread-job test-only unbuffered " +
-	"use-min-nodes verbose wait x11")
+	"use-min-nodes verbose wait x11 consolidate-segments oom-kill-step resv-ports spread-segments stepmgr")
 
 var shortOptions = map[byte]string{
 	'A': "account", 'a': "array", 'b': "begin", 'C': "constraint", 'c': "cpus-per-task", 'd': "dependency",
@@ -55,7 +58,9 @@ func ParseSubmitLine(line string) SubmitLine {
 		if !ok || name == "wrap" {
 			break
 		}
-		if !attached && !withoutValue[name] && i+1 < len(words) {
+		// An option that is not known here may have no value.
+		nextIsValue := i+1 < len(words) && (schedulingOptions[name] || !strings.HasPrefix(words[i+1], "-"))
+		if !attached && !withoutValue[name] && nextIsValue {
 			i++
 			value = words[i]
 		}
@@ -124,6 +129,47 @@ func (l SubmitLine) Nice() int32 {
 		return 0
 	}
 	return int32(n)
+}
+
+// GPUs returns the GPUs that the options ask for on a number of nodes, and their type if they name one.
+func (l SubmitLine) GPUs(nodes int64) (count int64, gpuType string) {
+	var perNode []string
+	for item := range strings.SplitSeq(l["gres"], ",") {
+		name, request, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(item, "gres/"), "gres:"), ":")
+		if name == "gpu" {
+			perNode = append(perNode, cmp.Or(request, "1"))
+		}
+	}
+	tasks := cmp.Or(int64(l.Count("ntasks")), nodes*int64(l.Count("ntasks-per-node")), nodes)
+	requests, times := strings.Join(perNode, ","), nodes
+	switch {
+	case l["gpus"] != "":
+		requests, times = l["gpus"], 1
+	case l["gpus-per-node"] != "":
+		requests = l["gpus-per-node"]
+	case requests == "":
+		requests, times = l["gpus-per-task"], tasks
+	}
+
+	// A request is COUNT, TYPE:COUNT or TYPE.
+	for request := range strings.FieldsFuncSeq(requests, func(c rune) bool { return c == ',' }) {
+		kind, number, hasBoth := strings.Cut(request, ":")
+		switch {
+		case hasBoth:
+		case tableread.Digits(request):
+			kind, number = "", request
+		default:
+			number = "1"
+		}
+		if count > 0 && kind != gpuType {
+			kind = ""
+		}
+		count, gpuType = min(count+min(times, maxCount)*int64(wholeNumber(number)), maxCount), kind
+	}
+	if count == 0 {
+		return 0, ""
+	}
+	return count, gpuType
 }
 
 // ArrayLimit returns the N of --array=0-9%N, or 0.

@@ -17,6 +17,10 @@ func (r *Reader) openDelimited(score Score) error {
 	var best, from, to, offset, lines int
 	var firstErr error
 	for text := range bytes.Lines(head) {
+		if isAnnotation(strings.TrimPrefix(string(text), `"`)) {
+			offset, lines = offset+len(text), lines+1
+			continue
+		}
 		for _, comma := range ",;\t|" {
 			in, candidate := newCSV(bytes.NewReader(head[offset:]), comma), row{}
 			if err := r.readCSV(in, lines, &candidate); err != nil {
@@ -36,7 +40,15 @@ func (r *Reader) openDelimited(score Score) error {
 	if best == 0 {
 		return r.Errorf(1, 1, "", "no header: expected a row of column names")
 	}
-	r.setHeader(header, len(bytes.TrimSpace(head[:from])) > 0)
+	titled := false
+	for line := range strings.Lines(string(head[:from])) {
+		if isAnnotation(strings.TrimPrefix(line, `"`)) {
+			r.annotate(line)
+		} else if strings.TrimSpace(line) != "" {
+			titled = true
+		}
+	}
+	r.setHeader(header, titled)
 	r.startCSV(bytes.Count(head[:to], []byte("\n")))
 	r.quoted = bytes.ContainsRune(head[from:to], '"')
 	r.Notation.pointMayGroup = r.comma == ';'

@@ -25,6 +25,10 @@ type Reader struct {
 	Notation Notation
 	Counted  int // about the number of rows, if LimitRows has counted them
 
+	// Annotations has the lines of a text file that begin with "# gangplan ", from above the header and from
+	// the rows so far. Logs that were joined have some in the middle.
+	Annotations []string
+
 	// Filler counts, by reason, the rows that Next left out because they hold no data. A blank
 	// line is no row.
 	Filler map[string]int64
@@ -126,6 +130,8 @@ func (r *Reader) Next() ([]string, error) {
 		}
 		if reason := r.filler(r.row.cells); reason == "" {
 			return r.fit()
+		} else if reason == annotation {
+			r.annotate(strings.Join(r.row.cells, ", "))
 		} else if len(r.row.cells) > 1 || First(r.row.cells) != "" {
 			r.Filler[reason]++
 		}
@@ -196,6 +202,15 @@ func (r *Reader) recode(s string) string {
 	return s
 }
 
+const annotation = "annotation"
+
+func isAnnotation(line string) bool { return strings.HasPrefix(line, "# gangplan ") }
+
+// annotate drops the quotes and the empty cells that a spreadsheet adds when it saves the line.
+func (r *Reader) annotate(line string) {
+	r.Annotations = append(r.Annotations, strings.TrimRight(strings.ReplaceAll(line, `"`, ""), ",;| \t\r\n"))
+}
+
 // TotalRow is the reason for leaving out a row of sums.
 const TotalRow = "row of totals"
 
@@ -205,6 +220,8 @@ func (r *Reader) filler(cells []string) string {
 	switch first := First(cells); {
 	case first == "":
 		return "empty row"
+	case r.Kind == "csv" && isAnnotation(first):
+		return annotation
 	case (first[0] == '-' || first[0] == ':') && strings.Trim(strings.Join(cells, ""), "-+:") == "":
 		return "empty row"
 	case len(cells) != len(r.Header) && !r.ragged && (IsTotal(first) || rowCount.MatchString(first)):

@@ -80,7 +80,7 @@ func (u *unquoted) read(to *row) error {
 // beginsRow reports whether a line is as wide as a row, or fits the first pattern.
 func (u *unquoted) beginsRow(parts []string) bool {
 	i := slices.IndexFunc(u.shapes, func(s Shape) bool { return s.Pattern != nil && !s.Free })
-	return len(parts) >= len(u.shapes) ||
+	return len(parts) >= len(u.shapes) || isAnnotation(parts[0]) ||
 		i >= 0 && i < len(parts) && len(parts) > 1 && u.shapes[i].Pattern.MatchString(parts[i])
 }
 

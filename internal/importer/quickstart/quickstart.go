@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
@@ -46,8 +47,21 @@ func (c *Changes) Set(origin, path, value string) {
 func (c *Changes) SetTrace(path, dir string) {
 	c.Set("--trace", "workload.synthetic", "null")
 	c.Set("--trace", "workload.jobs", "null")
+	c.Set("--trace", "workload.holes", "null")
 	c.Set("--trace", "workload.trace.sha256", "null")
 	c.Set("--trace", "workload.trace.file", quotePath(path, dir))
+}
+
+// SetHoles states what the source of the jobs lacks. Call it after SetTrace, which drops earlier holes.
+func (c *Changes) SetHoles(holes ...coverage.Hole) {
+	var list strings.Builder
+	for _, h := range holes {
+		words := strings.FieldsFunc(h.Detail, unicode.IsControl)
+		fmt.Fprintf(&list, "- {lacks: %s, detail: %s}\n", h.Lacks, strconv.Quote(strings.Join(words, " ")))
+	}
+	if len(holes) > 0 {
+		c.Set("the generated scenario", "workload.holes", list.String())
+	}
 }
 
 // SetNodes replaces the cluster by a Shape, or by a file of nodes.

@@ -6,11 +6,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
 // WriteAnonymous writes copies without names of the files that Read has used into dir. An import of those
@@ -41,11 +43,16 @@ func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
 	}
 	for _, path := range s.logs { // Start allows at most one
 		err := withSource(path, func(src *tableread.Source) error {
-			data, dropped, err := slurm.CleanSacct(src, &a)
-			if dropped > 0 {
-				notes = append(notes, droppedRows(logFile, dropped))
+			log, err := slurm.CleanSacct(src, &a)
+			if err != nil {
+				return err
 			}
-			files = append(files, staging.File{Name: logFile, Data: data})
+			covers, err := coverage.Parse(log.Annotations)
+			if log.Dropped > 0 {
+				covers.Add(droppedRows(log.Dropped))
+				notes = append(notes, droppedRows(log.Dropped).Note().Text)
+			}
+			files = append(files, staging.File{Name: logFile, Data: logText(covers, strings.Join(log.Header, "|"), log.Rows)})
 			return err
 		})
 		if err != nil {
@@ -58,7 +65,7 @@ func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
 // anonymousName keeps only the names that Dump gives to files, since another may name the site.
 func anonymousName(path string, index int) string {
 	name := filepath.Base(path)
-	if name != logFile && slices.ContainsFunc(dumpedFiles, func(f dumpedFile) bool { return f.name == name }) {
+	if slices.ContainsFunc(dumpedFiles, func(f dumpedFile) bool { return f.name == name }) {
 		return name
 	}
 	return fmt.Sprintf("file-%02d.txt", index+1)

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,7 +20,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // Dump runs Slurm's read-only commands and saves what Read needs.
@@ -28,107 +28,118 @@ type Dump struct {
 	Anonymize bool
 }
 
-// dumpedFile is the output of the first of its commands that succeeds. In a command, SINCE stands for the
-// start of the history, and CLUSTER for the condition that selects this cluster in a shared database.
-type dumpedFile struct {
-	name     string
-	commands []string
-}
+// dumpedFile is the output of a command, in which SINCE stands for the start of the history, and CLUSTER for
+// the condition that selects this cluster in a shared database.
+type dumpedFile struct{ name, command string }
 
-const (
-	nodesFile, configFile, topologyFile, logFile = "nodes.txt", "config.txt", "topology.txt", "sacct.txt"
+const nodesFile, configFile, topologyFile, logFile = "nodes.txt", "config.txt", "topology.txt", "sacct.txt"
 
-	sacct = "sacct -a -X -D -P -S SINCE -o JobID,JobIDRaw,JobName,User,Account,Partition,QOS,Priority,State,ExitCode,Reason," +
-		"Submit,Eligible,Start,End,Elapsed,Suspended,Timelimit,ReqNodes,NNodes,ReqCPUS,ReqMem,ReqTRES,AllocTRES,NodeList," +
-		"Constraints,Reservation,Flags"
-)
-
-// dumpedFiles begins with the nodes, as slurm.Anonymizer needs. The shares come just before the log, from
-// which the import takes them back to its start.
+// dumpedFiles has all files but the log, which follows them. It begins with the nodes, as slurm.Anonymizer
+// needs. The shares come just before the log, from which the import takes them back to its start. Without -a,
+// scontrol hides the partitions that are hidden or closed to the user, and their nodes.
 var dumpedFiles = []dumpedFile{
-	{nodesFile, []string{"scontrol show nodes"}},
-	{configFile, []string{"scontrol show config"}},
-	{"partitions.txt", []string{"scontrol -a show partition", "scontrol show partition"}},
-	{"reservations.txt", []string{"scontrol show reservation"}},
-	{topologyFile, []string{"scontrol show topology"}},
-	{"qos.txt", []string{"sacctmgr -P show qos"}},
-	{"assoc.txt", []string{"sacctmgr -P show assoc CLUSTER format=Cluster,ID,Account,ParentName,User,Partition,Share,Priority," +
+	{nodesFile, "scontrol -a show nodes"},
+	{configFile, "scontrol show config"},
+	{"partitions.txt", "scontrol -a show partition"},
+	{"reservations.txt", "scontrol show reservation"},
+	{topologyFile, "scontrol show topology"},
+	{"qos.txt", "sacctmgr -P show qos"},
+	{"assoc.txt", "sacctmgr -P show assoc CLUSTER format=Cluster,ID,Account,ParentName,User,Partition,Share,Priority," +
 		"GrpJobs,GrpTRES,GrpSubmit,GrpWall,GrpTRESMins,MaxJobs,MaxTRES,MaxTRESPerNode,MaxSubmit,MaxWall,MaxTRESMins,QOS," +
-		"DefaultQOS,GrpTRESRunMins"}},
-	{"events.txt", []string{"sacctmgr -P show event CLUSTER start=SINCE format=Cluster,NodeName,Start,End,State,Reason"}},
-	{"past-reservations.txt", []string{"sacctmgr -P show reservation CLUSTER start=SINCE format=Cluster,Name,ID,Start,End,NodeName,Flags,TRES"}},
-	{"sshare.txt", []string{"sshare -a -l -P"}},
-	{logFile, []string{sacct + ",SubmitLine", sacct}}, // Slurm before 21.08 has no SubmitLine
+		"DefaultQOS,GrpTRESRunMins"},
+	{"events.txt", "sacctmgr -P show event CLUSTER start=SINCE format=Cluster,NodeName,Start,End,State,Reason"},
+	{"past-reservations.txt", "sacctmgr -P show reservation CLUSTER start=SINCE format=Cluster,Name,ID,Start,End,NodeName,Flags,TRES"},
+	{"sshare.txt", "sshare -a -l -P"},
 }
 
-var (
-	clusterName = regexp.MustCompile(`(?m)^ClusterName\s*= *([\w.-]+)\s*$`)
-	privateData = regexp.MustCompile(`(?m)^PrivateData\s*= *(\S*(?:jobs|usage|users|accounts|events|reservations)\S*)`)
-)
+var clusterName = regexp.MustCompile(`(?m)^ClusterName\s*= *([\w.-]+)\s*$`)
+
+// dumping collects the files of one dump.
+type dumping struct {
+	dir   string
+	files []staging.File
+	rows  [][]string
+	notes []string
+}
 
 // Write saves the files in dir, and returns the name and the outcome of each, and what the user should know. A
-// command that fails leaves an empty file. Only the list of nodes is required.
+// command that fails leaves an empty file, unless an earlier dump has filled it: then nothing is written. Only
+// the list of nodes is required.
 func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []string, err error) {
 	var anonymizer *slurm.Anonymizer
 	if d.Anonymize {
 		anonymizer = &slurm.Anonymizer{}
 	}
-	var files []staging.File
+	out := &dumping{dir: dir}
 	var cluster string
+	var config []byte
 	for _, f := range dumpedFiles {
-		fill := strings.NewReplacer("SINCE", d.Since.UTC().Format("2006-01-02T15:04:05"), "CLUSTER", cluster)
-		data, refusal := f.fetch(ctx, fill)
+		fill := strings.NewReplacer("SINCE", formatDate(d.Since), "CLUSTER", cluster)
+		data, refusal := output(ctx, strings.Fields(fill.Replace(f.command)))
 		switch {
 		case ctx.Err() != nil:
 			return nil, nil, ctx.Err()
 		case f.name == nodesFile && errors.Is(refusal, exec.ErrNotFound):
 			return nil, nil, errors.New("scontrol was not found: run this command on a login node of the cluster")
 		case f.name == nodesFile && (refusal != nil || !slurm.Describes(data)):
-			return nil, nil, fmt.Errorf("%s: %w", f.commands[0], cmp.Or(refusal, errors.New("it lists no nodes")))
-		case f.name == topologyFile && !slurm.Describes(data):
-			data = nil // a sentence that there is none
+			return nil, nil, fmt.Errorf("scontrol show nodes: %w", cmp.Or(refusal, errors.New("it lists no nodes")))
+		case f.name == topologyFile && !slurm.Describes(data), len(bytes.TrimSpace(data)) == 0:
+			data = nil // at most a sentence that there is none
 		case f.name == configFile:
+			config = data
 			if m := clusterName.FindSubmatch(data); m != nil {
 				cluster = "cluster=" + string(m[1])
 			}
-			if m := privateData.FindSubmatch(data); m != nil {
-				notes = append(notes, fmt.Sprintf("the site has PrivateData=%s: unless you are an operator, the dump lacks other users' part", m[1]))
-			}
 		}
-		data, dropped, err := clean(f.name, data, anonymizer)
-		if err != nil {
+		if anonymizer != nil && data != nil {
+			anonymous, err := anonymizer.File(f.name, data, false)
+			if err != nil {
+				return nil, nil, err
+			}
+			data = anonymous
+		}
+		if err := out.add(f.name, data, refusal); err != nil {
 			return nil, nil, err
 		}
-		if dropped > 0 {
-			notes = append(notes, droppedRows(f.name, dropped))
-		}
-		outcome := text.Count(bytes.Count(data, []byte("\n")), "line")
-		if refusal != nil {
-			outcome = "refused"
-			notes = append(notes, fmt.Sprintf("%s is empty: %s", f.name, decode.Printable(refusal.Error())))
-		}
-		files, rows = append(files, staging.File{Name: f.name, Data: data}), append(rows, []string{f.name, outcome})
 	}
-	return rows, notes, staging.WriteListed(dir, files)
+
+	log, refusal := fetchLog(ctx, d.Since, time.Now(), anonymizer)
+	if ctx.Err() != nil {
+		return nil, nil, ctx.Err()
+	}
+	var data []byte
+	if refusal == nil {
+		log.covers.Add(privateHoles(ctx, config, len(log.users))...)
+		data = log.text()
+		out.notes = append(out.notes, log.covers.Notes().Strings()...)
+	}
+	if err := out.add(logFile, data, refusal); err != nil {
+		return nil, nil, err
+	}
+	return out.rows, out.notes, staging.WriteListed(dir, out.files)
 }
 
-func droppedRows(name string, rows int) string {
-	return fmt.Sprintf("%s lacks %s whose columns could not be told apart", name, text.Count(rows, "line"))
-}
-
-// fetch returns the error of the last command if none succeeds.
-func (f *dumpedFile) fetch(ctx context.Context, fill *strings.Replacer) (data []byte, err error) {
-	for _, command := range f.commands {
-		data, err = output(ctx, strings.Fields(fill.Replace(command)))
-		if err == nil {
-			break
+// add takes the output of a command, or the reason why there is none. It fails rather than empty a file,
+// since Slurm may have purged what that holds.
+func (d *dumping) add(name string, data []byte, refusal error) error {
+	outcome := text.Count(bytes.Count(data, []byte("\n")), "line")
+	if refusal != nil {
+		path, cause := filepath.Join(d.dir, name), decode.Printable(refusal.Error())
+		earlier, err := os.Stat(path)
+		if err == nil && earlier.Size() > 0 {
+			return fmt.Errorf("%s would become empty, so nothing was written: %s; try again later, or give another folder as --out", path, cause)
 		}
+		outcome = "refused"
+		d.notes = append(d.notes, fmt.Sprintf("%s is empty: %s", name, cause))
 	}
-	return data, err
+	d.files, d.rows = append(d.files, staging.File{Name: name, Data: data}), append(d.rows, []string{name, outcome})
+	return nil
 }
 
 // formatVariable matches the variables with which a user changes what Slurm's commands print.
 var formatVariable = regexp.MustCompile(`^(SACCT_|SCONTROL_|SSHARE_|SLURM_(TIME_FORMAT|JSON|YAML|BITSTR_LEN)=)`)
+
+var databaseError = regexp.MustCompile(`(?im)^.*(Too wide of a date range|Problem talking to the database|Connection refused|permission denied).*$`)
 
 // output runs a command in UTC, whose times no change of the clocks makes ambiguous.
 func output(ctx context.Context, words []string) ([]byte, error) {
@@ -147,31 +158,15 @@ func output(ctx context.Context, words []string) ([]byte, error) {
 	_, drainErr := io.Copy(io.Discard, stdout)
 	if failed := cmd.Wait(); failed != nil {
 		lines := strings.Split(strings.TrimSpace(cmp.Or(stderr.String(), string(data[:min(len(data), 200)]))), "\n")
-		return nil, errors.New(cmp.Or(lines[0], words[0]+": "+failed.Error()))
+		return nil, errors.New(cmp.Or(databaseError.FindString(stderr.String()), lines[0], words[0]+": "+failed.Error()))
 	}
 	if err := cmp.Or(readErr, drainErr); err != nil {
 		return nil, err
 	}
+	// Some versions exit with 0 after an error of the database, having printed only a header.
+	complaint := databaseError.FindString(stderr.String())
+	if complaint != "" && bytes.Count(data, []byte("\n")) <= 1 {
+		return nil, errors.New(complaint)
+	}
 	return data, nil
-}
-
-// clean removes the commands of jobs from the log, and with an Anonymizer the names from every file.
-func clean(name string, data []byte, a *slurm.Anonymizer) (cleaned []byte, droppedRows int, _ error) {
-	switch {
-	case len(bytes.TrimSpace(data)) == 0:
-		return nil, 0, nil
-	case name == logFile:
-		src, err := tableread.Open(bytes.NewReader(data), name, limits.InputBytes)
-		if err != nil {
-			return nil, 0, err
-		}
-		return slurm.CleanSacct(src, a)
-	case a == nil:
-		return data, 0, nil
-	}
-	cleaned, err := a.File(name, data, false)
-	if err != nil {
-		return nil, 0, err
-	}
-	return cleaned, 0, nil
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -32,14 +31,16 @@ type ruleImport struct {
 	err     *decode.Error
 }
 
-// importRules returns the rules, and the notices on what they leave out. log is the path of the
-// output of sacct, or "", jobs has its jobs, and origin is the date of its first submission.
-func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *sim.Config, origin time.Time) (*file.Slurm, notice.List, error) {
-	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, origin: origin, lacking: map[string][]string{}}
+// importRules returns the rules, and the notices on what they leave out. log may be nil.
+func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log *importedLog) (*file.Slurm, notice.List, error) {
+	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, lacking: map[string][]string{}}
 	for i := range cluster.Nodes {
 		m.known[cluster.Nodes[i].Name] = true
 	}
-	if origin.IsZero() {
+	if log != nil {
+		m.origin = log.origin
+	}
+	if m.origin.IsZero() {
 		m.origin, _ = parseDate(rules.DumpedAt)
 	}
 	m.config()
@@ -53,9 +54,8 @@ func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log string, jobs *s
 	if m.err != nil {
 		return nil, nil, m.err
 	}
-	if jobs != nil {
-		m.acceptJobsThatRan(jobs)
-		m.notePrivateLog(jobs)
+	if log != nil {
+		m.acceptJobsThatRan(log.jobs)
 	}
 	m.noteMissingFiles()
 	for _, setting := range slices.Sorted(maps.Keys(m.lacking)) {

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/sim"
 )
 
 // readRules adds the rules in a file, and reports whether it has nothing else. A slurm.conf has
@@ -46,12 +45,12 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (*file.Slurm, notice
 	if err != nil {
 		return nil, nil, err
 	}
-	var log string
-	var jobs *sim.Config
+	var log *importedLog
 	if len(s.logs) > 0 {
-		log, jobs = s.logs[0], withoutRules.Config
+		log = &importedLog{path: s.logs[0], jobs: withoutRules.Config, origin: withoutRules.Start, covers: withoutRules.LogCovers()}
+		c.SetHoles(log.hiddenJobs(&s.rules)...)
 	}
-	rules, notices, err := importRules(&s.rules, &s.Cluster, log, jobs, withoutRules.Start)
+	rules, notices, err := importRules(&s.rules, &s.Cluster, log)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -2,14 +2,25 @@ package slurm
 
 import (
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	format "github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario/slurm"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
+
+// importedLog is the output of sacct, as a scenario has read it.
+type importedLog struct {
+	path   string
+	jobs   *sim.Config
+	origin time.Time // the date of time 0; zero if it is unknown
+	covers coverage.Coverage
+}
 
 // acceptJobsThatRan loosens the time limits and access lists that a job of the log has got past: an
 // operator extended it, its attempts add up, or the rule is newer. Otherwise its work would stay undone
@@ -18,7 +29,8 @@ func (m *ruleImport) acceptJobsThatRan(log *sim.Config) {
 	ran := func(yield func(*workloads.Job) bool) {
 		for i := range log.NumJobs() {
 			j := log.Job(i)
-			if j.RecordedQueueWait() >= 0 && !yield(&j) {
+			hasRun := j.RecordedQueueWait() >= 0 || j.Carried
+			if hasRun && !yield(&j) {
 				return
 			}
 		}
@@ -36,17 +48,19 @@ func (m *ruleImport) acceptJobsThatRan(log *sim.Config) {
 	}
 }
 
-// notePrivateLog says so if Slurm may have shown the user of the dump only their own jobs.
-func (m *ruleImport) notePrivateLog(log *sim.Config) {
-	if !strings.Contains(m.setting("PrivateData"), "jobs") {
-		return
+// hiddenJobs returns a hole if Slurm may have shown the user of a log only their own jobs. It is for logs that
+// were taken by hand: the dump asks Slurm, and writes the answer into the log.
+func (l *importedLog) hiddenJobs(rules *format.Rules) []coverage.Hole {
+	isPrivate := strings.Contains(strings.ToLower(get(rules.Config["privatedata"], "PrivateData")), "jobs")
+	if !isPrivate || l.covers.Lacks(coverage.OtherUsers) {
+		return nil
 	}
 	users := map[string]bool{}
-	for j := range log.Templates() {
+	for j := range l.jobs.Templates() {
 		users[j.User] = true
 	}
-	if len(users) == 1 {
-		m.notices = append(m.notices, notice.KindNotModelled.Note("private-log", "the jobs of other users, which PrivateData=jobs hides: "+
-			"the log has one user; let an operator take the dump"))
+	if len(users) > 1 {
+		return nil
 	}
+	return []coverage.Hole{privateJobs}
 }

@@ -1,18 +1,13 @@
 package slurm
 
 import (
-	"bufio"
 	"cmp"
 	"errors"
 	"fmt"
 	"math"
-	"os"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
@@ -32,7 +27,7 @@ const (
 
 // usage sets the usage of each user at time 0. sshare shows it at the dump, when it includes the
 // jobs of the log. A run would count those twice, so they are taken out and the decay is undone.
-func (m *ruleImport) usage(log string) {
+func (m *ruleImport) usage(log *importedLog) {
 	if m.out.Priority.WeightFairShare == 0 {
 		return
 	}
@@ -41,7 +36,7 @@ func (m *ruleImport) usage(log string) {
 		return
 	}
 	usage := m.usageAtDump()
-	if log != "" && !m.subtractLog(usage, log) {
+	if log != nil && !m.subtractLog(usage, log) {
 		m.notices = append(m.notices, notice.KindGuessed.Note("initial-usage", "fair share starts with the usage at the dump, since that at the start of the log cannot be derived"))
 	}
 	for i := range m.out.Accounts {
@@ -70,8 +65,8 @@ func (m *ruleImport) usageAtDump() map[member]float64 {
 }
 
 // subtractLog turns the usage at the dump into that at time 0, or reports that it cannot.
-func (m *ruleImport) subtractLog(usage map[member]float64, log string) bool {
-	runs, err := m.readRuns(log)
+func (m *ruleImport) subtractLog(usage map[member]float64, log *importedLog) bool {
+	runs, err := m.readRuns(log.path)
 	if err != nil || m.origin.IsZero() {
 		return false
 	}
@@ -86,11 +81,18 @@ func (m *ruleImport) subtractLog(usage map[member]float64, log string) bool {
 			rate = math.Ln2 / time.Duration(*halfLife).Seconds()
 		}
 	}
-	if dump*rate > mostHalfLives*math.Ln2 {
+	// A run has only what follows the start of the complete period, and decays the usage until then.
+	var complete float64
+	if log.covers.From.After(m.origin) {
+		complete = log.covers.From.Sub(m.origin).Seconds()
+	}
+	const mostGrowth = 10 // half-lives before that, which keep the usage within the range of a run
+	if complete*rate > mostGrowth*math.Ln2 || (dump-complete)*rate > mostHalfLives*math.Ln2 {
 		return false
 	}
 	logged := map[member]float64{}
 	for _, r := range runs {
+		r.start, r.end = max(r.start, complete), max(r.end, complete)
 		decayed := r.end - r.start
 		if rate > 0 {
 			decayed = (math.Exp(rate*(r.end-dump)) - math.Exp(rate*(r.start-dump))) / rate
@@ -117,37 +119,35 @@ type billedRun struct {
 // readRuns reads the output of sacct -P itself, because a trace keeps neither billing nor the
 // attempts that were preempted.
 func (m *ruleImport) readRuns(log string) (runs []billedRun, err error) {
-	file, err := os.Open(log)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	src, err := tableread.Open(file, log, limits.InputBytes)
-	if err != nil {
-		return nil, err
-	}
-	lines := bufio.NewScanner(src)
-	lines.Buffer(nil, 1<<24)
-	lines.Scan()
-	header := strings.Split(lines.Text(), "|")
-	for _, column := range []string{"User", "Account", "Start", "End", "AllocTRES"} {
-		if !slices.Contains(header, column) {
-			return nil, errors.New("no column " + column)
+	err = withSource(log, func(src *tableread.Source) error {
+		table, err := slurm.OpenSacct(src)
+		if err != nil {
+			return err
 		}
-	}
-	for lines.Scan() {
-		row := strings.Split(lines.Text(), "|")
-		cell := func(column string) string {
-			if i := slices.Index(header, column); i >= 0 && i < len(row) {
-				return row[i]
+		positions := map[string]int{"Elapsed": tableread.Column(table.Header, "Elapsed"), "QOS": tableread.Column(table.Header, "QOS")}
+		for _, column := range []string{"User", "Account", "Start", "End", "AllocTRES"} {
+			positions[column] = tableread.Column(table.Header, column)
+			if positions[column] < 0 {
+				return errors.New("no column " + column)
 			}
-			return ""
 		}
-		if r, ok := m.billedRun(cell); ok {
-			runs = append(runs, r)
+		for {
+			row, err := table.Next()
+			if row == nil {
+				return err
+			}
+			cell := func(column string) string {
+				if positions[column] < 0 {
+					return ""
+				}
+				return row[positions[column]]
+			}
+			if r, ok := m.billedRun(cell); ok {
+				runs = append(runs, r)
+			}
 		}
-	}
-	return runs, lines.Err()
+	})
+	return runs, err
 }
 
 // billedRun reports false for a job that never started, and for a step, which has no user.

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 )
 
@@ -28,7 +29,7 @@ type Files struct {
 
 var kubernetesHead = regexp.MustCompile(`apiVersion"?: ?"?v1`)
 
-var sacctHead = regexp.MustCompile(`^.*\bJobID|"submission": ?[\d{]`)
+var noLog = coverage.Hole{Lacks: coverage.Log, Detail: "the site's jobs: there is no output of sacct, so the workload is synthetic"}
 
 // Read reads a file, or the files of a folder. It returns nil if none describes Slurm's
 // nodes or topology, or if the folder is a dump of Kubernetes.
@@ -58,6 +59,10 @@ func Read(path string) (*Files, error) {
 }
 
 func (s *Files) read(path string) (describes bool, err error) {
+	if isLog(path) {
+		s.logs = append(s.logs, path)
+		return false, nil
+	}
 	onlyRules, err := s.readRules(path)
 	if onlyRules || err != nil {
 		s.used = append(s.used, path)
@@ -74,8 +79,6 @@ func (s *Files) read(path string) (describes bool, err error) {
 		s.others = append(s.others, "("+err.Error()+")")
 	case kubernetesHead.Match(src.Head()):
 		s.kubernetes = true
-	case sacctHead.Match(src.Head()):
-		s.logs = append(s.logs, path)
 	case !slurm.Describes(src.Head()):
 		s.others = append(s.others, filepath.Base(path))
 	default:
@@ -86,6 +89,15 @@ func (s *Files) read(path string) (describes bool, err error) {
 		return true, nil
 	}
 	return false, nil
+}
+
+// isLog reports false for a file that cannot be opened, which read then lists as not used.
+func isLog(path string) (is bool) {
+	err := withSource(path, func(src *tableread.Source) error {
+		is = !kubernetesHead.Match(src.Head()) && slurm.IsSacct(src)
+		return nil
+	})
+	return err == nil && is
 }
 
 // Start makes the scenario for the folder dir, and adds to Notes. gpus is as in Cluster.Finish.
@@ -108,9 +120,7 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	c.Set(s.path, "cluster", string(cluster))
 	switch len(s.logs) {
 	case 0:
-		synthetic := notice.Warning("synthetic-workload", "there is no output of sacct, so the workload is synthetic")
-		s.Notes = append(s.Notes, synthetic)
-		kept = append(kept, notice.KindGuessed.Note(synthetic.Code, "%s", synthetic.Text))
+		c.SetHoles(noLog)
 	case 1:
 		c.SetTrace(s.logs[0], dir)
 	default:

@@ -25,6 +25,17 @@ type Workload struct {
 	// lets the seed [draw the days](../guides/what-if.md#other-days); one of none, days
 	Resample string `yaml:"resample" json:",omitzero"`
 	Rules    []Rule `yaml:"rules" json:",omitzero"`
+	// written by `cluster import`, and dropped by `--trace`
+	Holes []Hole `yaml:"holes" json:",omitzero"`
+}
+
+// Hole is something that the source of the jobs [is known to lack](traces.md#what-a-log-covers). It stands above
+// every result and fails `--strict`.
+type Hole struct {
+	// after one of the first four, `size` and `advise` give no answer; one of log, other-users, gpus, load, jobs,
+	// period, objects
+	Lacks  string `yaml:"lacks,required"`
+	Detail string `yaml:"detail,required"` // what is missing, and the remedy
 }
 
 // Models draws, by seed and job ID, a model for each multi-GPU job without one. Two replicas must

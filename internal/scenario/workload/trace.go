@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -57,6 +58,10 @@ type Log struct {
 	Start   time.Time // the date of time 0; zero unless the log has dates and keeps its pace
 	Budgets []workloads.Budget
 
+	Covers coverage.Coverage
+	// BeginsLate says that the log is complete only from after its time 0. Its first jobs are then carried ones.
+	BeginsLate bool
+
 	firstRuns   map[int64]int64 // as in traces.Trace
 	earlierPart int64           // ns of the log before its window that give a warm start, or 0
 }
@@ -82,6 +87,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, f
 	options.Objects, options.NodeGPUs = log.Objects, cluster.NodeGPUs
 	if t := loadTrace(p, given, format, options, cache, files, r); t != nil {
 		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.input.SHA256, t.Budgets, t.FirstRuns
+		log.Covers, log.BeginsLate = t.Coverage(), keepToCoverage(t, r)
 		log.Start = alignClocks(t, spec, options.Location, r)
 		r.Assumptions = append(r.Assumptions, t.assumptions...)
 		jobs, log.earlierPart = cutWindow(p.To("window"), given.Window, t.jobs, warm, r)

@@ -41,16 +41,9 @@ func carryEarlierPart(log *joblist.List, from int64, kept *joblist.List, r *stag
 		if j.Submit >= from {
 			break
 		}
-
-		started := *j
-		started.Submit += j.RecordedWait.Or(0)
-		left, ok := leftAt(started, from)
+		left, ok := carriedAt(j, from)
 		if !ok {
 			continue
-		}
-		if started.Submit > from {
-			left.Submit = 1 // it was waiting, so it must not take the GPUs of a job that was running
-			left.Conditions = stillHeld(j, from)
 		}
 		kept.Append(&left)
 		carried++
@@ -58,6 +51,18 @@ func carryEarlierPart(log *joblist.List, from int64, kept *joblist.List, r *stag
 
 	r.Assume("warm-start-from-log", "warm start: %s from the earlier part of the log", text.Count(carried, "job"))
 	return from - log.Job(0).Submit
+}
+
+// carriedAt returns what is left at a later time of a job that starts as recorded, as a carried job at time 0.
+func carriedAt(j *workloads.Job, at int64) (left workloads.Job, ok bool) {
+	started := *j
+	started.Submit += j.RecordedWait.Or(0)
+	left, ok = leftAt(started, at)
+	if ok && started.Submit > at {
+		left.Submit = 1 // it was waiting, so it must not take the GPUs of a job that was running
+		left.Conditions = stillHeld(j, at)
+	}
+	return left, ok
 }
 
 // stillHeld returns what holds a job that has not started at a time, or nil. Without that, all the jobs

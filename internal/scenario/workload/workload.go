@@ -69,6 +69,7 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 		r.Fail(decode.At("workload", "gang"), "only the jobs of a trace can be given another shape")
 	}
 	before := r.Errors.Len()
+	noteHoles(given.Holes, r)
 	w.Warm = stage.Enum(r, decode.At("workload", "start"), given.Start, []string{"empty", "warm"}, false, true)
 	w.resamples = stage.Enum(r, decode.At("workload", "resample"), given.Resample, []string{"none", "days"}, false, true)
 

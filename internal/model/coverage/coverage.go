@@ -1,0 +1,75 @@
+package coverage
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+// Coverage is what one source covers. The zero value knows of no limit.
+type Coverage struct {
+	// From and To bound the period in which the source is complete. Of the jobs submitted before From it has
+	// only those that had not ended by then. Both are zero if the period is unknown.
+	From, To time.Time
+	Holes    []Hole
+}
+
+// Hole is something that a source is known to lack.
+type Hole struct {
+	Lacks Kind
+	// Detail names what is missing, then the cause and the remedy, as in "the jobs of other users, which
+	// PrivateData=jobs hides: let an operator take the dump".
+	Detail string
+}
+
+// Kind says what a hole lacks. Its values are stored in logs and scenarios.
+type Kind string
+
+// The kinds of hole. Each of the first four makes the load wrong, so that no answer can rest on the source.
+const (
+	Log        Kind = "log"         // all jobs, so that synthetic ones stand in for them
+	OtherUsers Kind = "other-users" // the jobs that the user of the dump may not see
+	GPUs       Kind = "gpus"        // the GPUs that jobs held
+	Load       Kind = "load"        // another large part of the work
+
+	Jobs    Kind = "jobs"    // some jobs
+	Period  Kind = "period"  // a stretch of time
+	Objects Kind = "objects" // nodes, rules or other objects of the cluster
+)
+
+// Kinds lists every Kind.
+var Kinds = []Kind{Log, OtherUsers, GPUs, Load, Jobs, Period, Objects}
+
+func (k Kind) makesLoadWrong() bool { return k == Log || k == OtherUsers || k == GPUs || k == Load }
+
+// Note returns the notice of a hole, which fails --strict.
+func (h Hole) Note() notice.Note {
+	code := notice.Code("lacks-" + h.Lacks)
+	if h.Lacks.makesLoadWrong() {
+		return notice.WrongLoad(code, h.Detail)
+	}
+	return notice.KindNotModelled.Note(code, "%s", h.Detail)
+}
+
+// Add records the holes that are new.
+func (c *Coverage) Add(holes ...Hole) {
+	for _, h := range holes {
+		if !slices.Contains(c.Holes, h) {
+			c.Holes = append(slices.Clip(c.Holes), h)
+		}
+	}
+}
+
+// Lacks reports whether a hole is of the kind.
+func (c Coverage) Lacks(kind Kind) bool {
+	return slices.ContainsFunc(c.Holes, func(h Hole) bool { return h.Lacks == kind })
+}
+
+// Notes returns the notice of each hole.
+func (c Coverage) Notes() (notes notice.List) {
+	for _, h := range c.Holes {
+		notes.Add(h.Note())
+	}
+	return notes
+}

@@ -1,0 +1,61 @@
+package workload
+
+import (
+	"time"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+)
+
+// noteHoles gives each hole that the scenario states its notice.
+func noteHoles(holes []file.Hole, r *stage.Report) {
+	var names []string
+	for _, kind := range coverage.Kinds {
+		names = append(names, string(kind))
+	}
+	for i, h := range holes {
+		kind := stage.Enum(r, decode.At("workload", "holes", i, "lacks"), h.Lacks, names, coverage.Kinds...)
+		r.Assumptions.Add(coverage.Hole{Lacks: kind, Detail: h.Detail}.Note())
+	}
+}
+
+// keepToCoverage makes a log begin when it becomes complete, and reports whether that changed it. The jobs
+// submitted before then met others that the log lacks, so only what was left of them is kept, as in a warm
+// start. Time 0 stays, because the other times of a scenario count from it.
+func keepToCoverage(t *loadedTrace, r *stage.Report) (changed bool) {
+	date := t.Coverage().From
+	if date.IsZero() {
+		return false
+	}
+	from := date.UnixNano() - t.Origin
+	first, last := t.jobs.Job(0).Submit, t.jobs.Job(t.jobs.Len()-1).Submit
+	if from <= first {
+		return false
+	}
+	if from > last {
+		r.Warnings.Add(coverage.Hole{Lacks: coverage.Load, Detail: "the jobs that ended before " + file.FormatWallClock(date.UTC()) +
+			", when the log begins; none of its jobs was submitted after that: take a longer log"}.Note())
+		return false
+	}
+
+	kept := &joblist.List{}
+	for _, j := range t.jobs.All() {
+		if j.Submit >= from {
+			kept.Append(j)
+			continue
+		}
+		left, ok := carriedAt(j, from)
+		if ok {
+			left.Submit += from
+			kept.Append(&left)
+		}
+	}
+	kept.Sort()
+	t.jobs = kept
+	r.Assume("log-complete-from", "the log is complete from %s, so measurement begins then, with the earlier jobs running or waiting as recorded",
+		date.UTC().Format(time.RFC3339))
+	return true
+}

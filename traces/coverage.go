@@ -1,0 +1,77 @@
+package traces
+
+import (
+	"math"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/coverage"
+)
+
+// Coverage returns what the file says or shows that it covers. Its holes are among the Warnings.
+func (t *Trace) Coverage() coverage.Coverage { return t.coverage }
+
+// concludeCoverage joins what the file states with what its rows have shown.
+func (r *reading) concludeCoverage() error {
+	t := r.trace
+	shown := t.coverage
+	if r.table != nil {
+		stated, err := coverage.Parse(r.table.Annotations)
+		if err != nil {
+			return r.table.Errorf(1, 1, "", "%v", err)
+		}
+		t.coverage = stated
+		t.coverage.Add(shown.Holes...)
+	}
+
+	// A job that ended before the stated period shows that older rows were added to the file.
+	c := &t.coverage
+	statedHolds := !c.From.IsZero() && (r.firstEnd == 0 || r.firstEnd >= c.From.UnixNano()-minute)
+	switch {
+	case t.Origin == 0: // the jobs have no dates, or have lost them
+		c.From, c.To = time.Time{}, time.Time{}
+	case !statedHolds:
+		c.From, c.To = shown.From, shown.To
+	}
+	t.warnings = notice.Join(c.Notes(), t.warnings)
+	return nil
+}
+
+// logStart finds the start of a log that was taken with sacct -S and does not state it. That option selects
+// the jobs that had not ended by a date, so the log is complete from its earliest end on.
+type logStart struct {
+	submits           []int64
+	firstEnd, lastEnd int64
+}
+
+func (l *logStart) add(submit, end int64) {
+	if l.submits == nil {
+		l.firstEnd = math.MaxInt64
+	}
+	l.submits = append(l.submits, submit)
+	l.firstEnd, l.lastEnd = min(l.firstEnd, end), max(l.lastEnd, end)
+}
+
+// isCut reports whether jobs are missing before the earliest end. The log of a new cluster has an earliest
+// end too, but its jobs arrive as often before that as after it.
+func (l *logStart) isCut() bool {
+	const (
+		shortestStretch = 6 * hour // a shorter lull is common in a complete log
+		fewestLater     = 20       // jobs that show a rate
+	)
+	var earlier, later float64
+	first, last := l.firstEnd, l.firstEnd
+	for _, submit := range l.submits {
+		first, last = min(first, submit), max(last, submit)
+		if submit < l.firstEnd {
+			earlier++
+		} else {
+			later++
+		}
+	}
+	before, after := l.firstEnd-first, last-l.firstEnd
+	if before < shortestStretch || later < fewestLater || after < shortestStretch {
+		return false
+	}
+	return earlier/float64(before) < later/float64(after)/2
+}
