@@ -43,7 +43,8 @@ func Read(path string) (*Files, error) {
 	}
 	s, found := &Files{path: path}, false
 	for _, file := range files {
-		if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() || filepath.Base(file)[0] == '.' {
+		info, err := os.Stat(file)
+		if err != nil || !info.Mode().IsRegular() || info.Size() == 0 || filepath.Base(file)[0] == '.' {
 			continue
 		}
 		describes, err := s.read(file)
