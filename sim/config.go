@@ -54,6 +54,10 @@ type Config struct {
 	// Warm says that the first carried jobs are running at their submission. The policy places them
 	// before it sees any other job, and they pay no latency or start-up.
 	Warm bool
+
+	// Feedback submits a job as long after the end of its user's previous job as it was in the log. The
+	// rows of the Result have the times at which jobs were submitted, and are not sorted by them.
+	Feedback bool
 }
 
 // DefaultStarvationAfter is the wait, in ns, after which an overtaken job is starved: 7 days.

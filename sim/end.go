@@ -41,8 +41,9 @@ func (e *Engine) endsBefore(next int64) bool {
 	if next == Never || e.cfg.Until > 0 && next > e.cfg.Until {
 		return true
 	}
-	// The other reasons end a run although timers remain. They need all jobs, and no `until`.
-	if e.cfg.Until > 0 || a.arrived < len(e.jobs) {
+	// The other reasons end a run although timers remain. They need no `until`, and no arrival
+	// that is due. With feedback, Step then submits the followers of the jobs that are left.
+	if e.cfg.Until > 0 || e.arrivalIsDue() {
 		return false
 	}
 

@@ -52,7 +52,7 @@ func (e *Engine) countInterruption() {
 	if w.interruptions < e.futileLimit() {
 		return
 	}
-	mayEnd := w.on && e.cfg.Until <= 0 && e.activity.arrived == len(e.jobs) && e.actions.pending == 0
+	mayEnd := w.on && e.cfg.Until <= 0 && !e.arrivalIsDue() && e.actions.pending == 0
 	w.hopeless = w.hopeless || mayEnd && e.stuckSince(w.since)
 	w.interruptions = 0
 }
@@ -130,12 +130,12 @@ func (e *Engine) waiterAwaitsCapacity() bool {
 	if !planned && (nodes == 0 || deadlocked && e.now >= w.awaitUntil) {
 		return false
 	}
-	for j := w.firstOpen; int(j) < e.activity.arrived; j++ {
+	for j := w.firstOpen; int(j) < e.arrivedBelow(); j++ {
 		jb := &e.jobs[j]
 		if j == w.firstOpen && jb.state.final() {
 			w.firstOpen++
 		}
-		if !jb.gone() && jb.state != Held && !jb.neverFits && (planned || e.mayUse(j, returning)) {
+		if jb.state != Future && !jb.gone() && jb.state != Held && !jb.neverFits && (planned || e.mayUse(j, returning)) {
 			return true
 		}
 	}

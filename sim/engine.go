@@ -42,6 +42,7 @@ type Engine struct {
 	usage       *usageMeter // nil unless MeasureUsage was called
 
 	restoration restoration
+	feedback    feedback
 
 	activity activity
 	atEnd    endSnapshot
@@ -114,6 +115,7 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.idle = newIdleMeter(cfg)
 	e.conditions = newConditionTable(cfg)
 	e.restoration = newRestoration(cfg)
+	e.feedback = newFeedback(cfg)
 	e.newSampler()
 	e.newTimeline()
 	e.resetControllers()
@@ -141,9 +143,13 @@ func (e *Engine) Run() *Result {
 func (e *Engine) Step() bool {
 	e.dropStaleEvents()
 	t := e.events.peek()
-	if e.endsBefore(t) {
-		e.activity.over = e.cfg.Until <= 0
-		return false
+	for e.endsBefore(t) {
+		isCutOff := e.cfg.Until > 0 && t != Never
+		if isCutOff || !e.submitStranded() {
+			e.activity.over = e.cfg.Until <= 0
+			return false
+		}
+		t = e.events.peek()
 	}
 	e.advanceTo(t)
 	e.livelock.paused = false
@@ -165,7 +171,7 @@ func (e *Engine) Step() bool {
 // dropStaleEvents skips the instants in which nothing would happen. A paused or ending run keeps
 // them, because it goes on only while there are events.
 func (e *Engine) dropStaleEvents() {
-	for e.activity.arrived < len(e.jobs) && !e.livelock.paused && e.events.peek() < e.claimsUntil {
+	for e.arrivalIsDue() && !e.livelock.paused && e.events.peek() < e.claimsUntil {
 		switch ev := &e.events.due[0]; {
 		case ev.kind == evStarvation && (!e.live(ev.id) || e.jobs[ev.id].firstStart >= 0):
 			e.starvation.timers--
@@ -311,6 +317,9 @@ func (e *Engine) emitFor(why Why, k TransitionKind, j, rank, place, count int32)
 	}
 	if e.conditions != nil && k != Verdict && e.jobs[j].conditions != nil {
 		e.informDependents(k, j)
+	}
+	if e.feedback.links != nil && j >= 0 {
+		e.informFollowers(k, j)
 	}
 	if e.recorder != nil {
 		e.recorder.Record(t)

@@ -88,7 +88,7 @@ func (e *Engine) countCheckpoint(j int32) {
 
 // closeRecoveries ends the recoveries and checkpoints that are open when the window is closed.
 func (e *Engine) closeRecoveries() {
-	for j := range int32(e.activity.arrived) {
+	for j := range int32(e.arrivedBelow()) {
 		jb := &e.jobs[j]
 		switch {
 		case !e.live(j):

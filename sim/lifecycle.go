@@ -7,15 +7,14 @@ import (
 
 // arrive submits the next job of the trace and schedules the arrival after it.
 func (e *Engine) arrive(j int32) {
-	if e.defersArrival(j) {
+	if !e.feedback.follows(j) && e.defersArrival(j) {
 		return
 	}
 	jb := &e.jobs[j]
 	e.takeSlot(j)
 	e.activity.arrived++
-	if int(j)+1 < len(e.jobs) {
-		e.events.push(e.cfg.submit(int(j)+1), evArrival, j+1, 0)
-	}
+	jb.submit = e.now // with feedback, this is not the time of the log
+	e.scheduleNextArrival(j)
 	jb.state, jb.created = Queued, e.cfg.Timing.clock(e.now)
 	visible := int64(0)
 	if e.policy.Readiness { // Kueue creates a Workload
@@ -39,6 +38,9 @@ func (e *Engine) arrive(j int32) {
 			}
 		}
 	})
+	if jb.neverFits && e.feedback.links != nil {
+		e.submitFollowers(&e.feedback.links[j].ofEnd, true)
+	}
 	if !e.startHold(j) {
 		e.joinQueue(j, visible)
 	}

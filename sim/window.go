@@ -54,7 +54,7 @@ func resolveWindow(cfg *Config) Window {
 		}
 	case w.Kind == WindowAuto && cfg.Until > 0:
 		w = Window{WindowFixed, 0, cfg.Until}
-	case w.Kind == WindowArrivals, w.Kind == WindowAuto && steady:
+	case w.Kind == WindowArrivals, w.Kind == WindowAuto && steady && !cfg.Feedback: // with feedback the last submission moves
 		w = Window{WindowArrivals, first, last}
 	default:
 		w = Window{WindowOwn, first, Never}

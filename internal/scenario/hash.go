@@ -37,6 +37,7 @@ type identity struct {
 	Load                float64
 	Growth              file.Scale // only the factors of demand
 	Warm, Resampled     bool
+	Feedback            bool
 	Rules               []file.Rule
 	Queues              []quota.Queue
 	Cohorts             []quota.Cohort
@@ -80,7 +81,7 @@ func (id *identity) demand() *identity {
 		}
 	}
 	return &identity{Levels: id.Levels, Nodes: id.Nodes, Jobs: jobs, Trace: id.Trace, Gang: id.Gang, Models: id.Models,
-		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load, Growth: id.Growth, Warm: id.Warm,
+		Synthetic: id.Synthetic, JobGPUs: id.JobGPUs, NodeGPUs: id.NodeGPUs, Load: id.Load, Growth: id.Growth, Warm: id.Warm, Feedback: id.Feedback,
 		Resampled: id.Resampled, Rules: id.Rules}
 }
 
@@ -115,7 +116,7 @@ func identityOf(c *sim.Config) *identity {
 		Usage: c.Usage, Check: c.Check, ExtendedWeights: c.ExtendedWeights, Slurm: c.Slurm,
 		Actions: c.Actions, Failures: c.Failures, Calendar: c.Calendar,
 		Timing: c.Timing, Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation,
-		Starvation: c.StarvationAfter, Horizon: c.Until, Window: c.Window, Prices: c.Prices, Warm: c.Warm,
+		Starvation: c.StarvationAfter, Horizon: c.Until, Window: c.Window, Prices: c.Prices, Warm: c.Warm, Feedback: c.Feedback,
 	}
 	if c.Fabric != nil {
 		id.Fabric, id.Sharing = new(c.Fabric.Profile()), c.Sharing

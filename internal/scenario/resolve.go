@@ -83,6 +83,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	}
 	choices := resolvePolicies(f.Policies, defaults, r)
 	checkCorrection(f.Correction, r)
+	checkRecord(f.Record, r)
 
 	// All further stages need the cluster.
 	cluster := clusters.Resolve(&f.Cluster, growthOf(f), f.Resources.GPUResource(), files, r)
@@ -113,6 +114,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	}, c.Seed, traces, files, r)
 	queues.Queues = work.Queues
 	c.Failures, c.Source, c.Warm = failures, work.Jobs, work.Warm || work.Log.BeginsLate
+	c.Feedback = work.Feedback
 	c.Budgets = append(c.Budgets, work.Log.Budgets...)
 	start := resolveStartDate(f.StartDate, work.Log.Start, r)
 	finishFailures(c, outageLog, start, f.Workload.Trace != nil, r)
@@ -136,7 +138,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	}
 
 	s := &Scenario{
-		Name: f.Name, Config: c, Policies: choices, Replays: f.Replays, Correction: f.Correction,
+		Name: f.Name, Config: c, Policies: choices, Replays: f.Replays, Correction: f.Correction, Record: file.Or(f.Record, file.Record{}),
 		Assumptions: r.Assumptions, Warnings: r.Warnings, Inputs: files.Inputs,
 		GPUResource: f.Resources.GPUResource(), LimitedUplinks: network.limitedUplinks,
 		TraceFormat: work.Log.Format, LogEnd: work.LogEnd, Start: start,

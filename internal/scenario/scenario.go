@@ -38,6 +38,7 @@ type Scenario struct {
 	LogEnd int64
 
 	Correction *file.Correction // nil unless a backtest has written one
+	Record     file.Record      // the zero value if the file has none
 
 	// Start is the date of time 0. It is zero unless a log has dates and keeps its pace.
 	Start time.Time
@@ -149,6 +150,11 @@ func (s *Scenario) Nodes() int {
 		n -= len(pool.Spares)
 	}
 	return n
+}
+
+// StatesLimits reports whether the scenario has queues, or is an import, which has the limits of its site.
+func (s *Scenario) StatesLimits() bool {
+	return s.file.Queues != nil || s.file.Slurm != nil || s.file.Cluster.Imported
 }
 
 // OneQueue is the assumption that a generated scenario states while it has no queues.

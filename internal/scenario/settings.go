@@ -176,3 +176,14 @@ func resolvePrices(listed *file.Prices, models []string, r *stage.Report) *sim.P
 	}
 	return prices
 }
+
+func checkRecord(record *file.Record, r *stage.Report) {
+	if record == nil {
+		return
+	}
+	for _, name := range slices.Sorted(maps.Keys(record.Waits)) {
+		if !slices.Contains(file.WaitStatistics, name) {
+			r.Fail(decode.At("record", "waits", name), "expected one of %s", strings.Join(file.WaitStatistics, ", "))
+		}
+	}
+}

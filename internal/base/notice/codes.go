@@ -12,6 +12,8 @@ const (
 	WholeClusterQuota     Code = "whole-cluster-quota" // a queue without a quota has all of the cluster
 	JobsLeftOut           Code = "jobs-left-out"       // some rows or objects of a log did not become jobs
 	SyntheticArrivals     Code = "synthetic-arrivals"  // the submissions of a log were replaced
+	SyntheticWorkload     Code = "synthetic-workload"  // an import had no jobs, and made some up
+	GuessedQuotas         Code = "peak-quotas"         // a backtest has guessed the quotas from a log
 
 	// SlurmInclude says that slurm.conf includes files that were not read.
 	SlurmInclude Code = "slurm-include"

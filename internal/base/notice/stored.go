@@ -38,7 +38,18 @@ func ParseStated(sentence string) Note {
 		n = Note{Text: stated + sentence}
 	}
 	n.Code = Stated
+	for _, k := range known {
+		if strings.HasPrefix(sentence, k.Text) {
+			n.Code, n.Weight = k.Code, k.Weight
+		}
+	}
 	return n
+}
+
+// known has the beginnings of the sentences that commands store in a scenario, and that later commands act on.
+var known = []Note{
+	{Code: GuessedQuotas, Weight: MayChange, Text: "guessed: the quotas are peaks of recorded use"},
+	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 }
 
 func parse(sentence string) Note {

@@ -40,7 +40,7 @@ func (a *Arrivals) Add(submit int64) {
 	if a.Instants == 0 || submit != a.Last {
 		a.Instants++
 	}
-	a.Last = submit
+	a.Last = max(a.Last, submit) // with feedback, the rows of a run are not sorted by submission
 }
 
 // ArrivalsOf describes the jobs that arrive. They must be sorted.

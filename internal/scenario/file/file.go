@@ -58,7 +58,8 @@ type File struct {
 	Prices      *Prices  `yaml:"prices" json:",omitempty"` // default: no costs are shown
 	// factors from simulated to recorded waits
 	Correction *Correction `yaml:"correction" json:",omitempty"`
-	Seen       *Seen       `yaml:"seen" json:",omitempty"` // written by `cluster import`
+	Record     *Record     `yaml:"record" json:",omitempty"` // the real waits
+	Seen       *Seen       `yaml:"seen" json:",omitempty"`   // written by `cluster import`
 	// for all random draws, below 2^64; default: 1
 	Seed *uint64 `yaml:"seed"`
 	// runs of each policy, all but the first with submissions postponed by up to 59s at random; default: 1

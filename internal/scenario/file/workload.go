@@ -24,6 +24,8 @@ type Workload struct {
 	Start string `yaml:"start" json:",omitzero"`
 	// lets the seed [draw the days](../guides/what-if.md#other-days); one of none, days
 	Resample string `yaml:"resample" json:",omitzero"`
+	// users submit a job [after their previous one has ended](../guides/backtest.md#users-who-react), as in the log
+	Feedback bool   `yaml:"feedback" json:",omitzero"`
 	Rules    []Rule `yaml:"rules" json:",omitzero"`
 	// written by `cluster import`, and dropped by `--trace`
 	Holes []Hole `yaml:"holes" json:",omitzero"`

@@ -161,6 +161,7 @@ scale: {demand: 1.5, tenantDemand: {vision: 2}}
 workload:
   start: warm
   resample: days
+  feedback: true
   synthetic: {mix: llm, jobs: 10, load: 0.5, submit: 2d}
   rules:
   - when: {tenant: vision, minGPUs: 2, maxGPUs: 8}
@@ -395,3 +396,7 @@ seen:
   schedulerName: default-scheduler
   scoringStrategy: unset
   volcanoActions: allocate
+record:
+  waits: {mean: 31m}
+  changes: [borrowing]
+  match: {policy: gang, nodes: 4, error: 1.2, recorded: {mean: 31m}, simulated: {mean: 37m}, baseline: {mean: 35m}}

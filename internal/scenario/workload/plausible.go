@@ -98,7 +98,7 @@ func noteGuesses(sources []*joblist.List, spec Spec, r *stage.Report) {
 		r.Assumptions.Add(notice.KindGuessed.Note("guessed-durations", "%.1f %% of the GPU-hours: the duration of %d of %s (%s)",
 			100*guessed/max(1, all), len(names), text.Count(jobs.Len(), "job"), text.Few(names, 3)))
 	} else if spec.Cluster.Imported && spec.Workload.Synthetic != nil && len(sources) == 1 {
-		r.Assumptions.Add(notice.KindGuessed.Note("synthetic-workload", "100 %% of the GPU-hours: the jobs are synthetic").Weighing(notice.StopsAnswer))
+		r.Assumptions.Add(notice.KindGuessed.Note(notice.SyntheticWorkload, "100 %% of the GPU-hours: the jobs are synthetic").Weighing(notice.StopsAnswer))
 	} else if spec.Cluster.Imported {
 		r.Assume("no-guessed-durations", "0 %% of the GPU-hours rest on a guessed duration")
 	}

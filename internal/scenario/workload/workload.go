@@ -51,6 +51,8 @@ type Workload struct {
 	LogEnd  int64           // the last submission of the log, in ns, if added jobs follow it; otherwise 0
 	Warm    bool            // workload.start asks for a warm start
 
+	Feedback bool // workload.feedback asks for it, and some job has a user
+
 	resamples bool
 	spec      Spec
 	on        Platform
@@ -110,9 +112,23 @@ func Resolve(spec Spec, on Platform, seed uint64, traces *Traces, files *stage.F
 		checkEmptyStart(w.Sources[0], w.Warm, w.Log.earlierPart, r)
 	}
 	w.Jobs, w.LogEnd = w.assemble(w.Sources, seed, r)
+	w.Feedback = given.Feedback && NamesUsers(w.Jobs)
+	if given.Feedback && !w.Feedback {
+		r.Warn("feedback-without-users", "no job has a user, so the jobs are replayed without feedback, which overstates what a change does to the waits")
+	}
 	checkSmallNodes(w.Jobs, podGPUs, on.Cluster, r)
 	limitSamples(w.Jobs, spec, on.Cluster, r)
 	return w
+}
+
+// NamesUsers reports whether some job has a user or a tenant, which feedback needs.
+func NamesUsers(jobs sim.JobSource) bool {
+	for i := range jobs.Len() {
+		if j := jobs.Template(i); j.User != "" || j.Tenant != "" {
+			return true
+		}
+	}
+	return false
 }
 
 // DependsOnSeed reports whether Redraw can give other jobs.

@@ -1,0 +1,26 @@
+package file
+
+// Record ties a scenario to the waits of the real cluster. It changes no run; `advise` and `size` state it, and
+// `size` [corrects its waits](../guides/backtest.md#corrected-waits) by it.
+type Record struct {
+	// mean, p50, p90, p95, p99 or max: the wait that the site knows, for a log without the waits of its jobs
+	Waits map[string]Duration `yaml:"waits"`
+	Match *Match              `yaml:"match"` // written by `backtest` and `advise`
+	// the advised changes that the scenario has and the real cluster had not
+	Changes []string `yaml:"changes"`
+}
+
+// Match is how well the scenario, as it was written, reproduced the real waits. Its figures are by statistic,
+// as in Record.
+type Match struct {
+	Policy string  `yaml:"policy,required"`
+	Nodes  int     `yaml:"nodes,required,positive"`
+	Error  float64 `yaml:"error,required,positive"` // the factor by which the simulated waits missed
+
+	Recorded  map[string]Duration `yaml:"recorded,required"`
+	Simulated map[string]Duration `yaml:"simulated"`
+	Baseline  map[string]Duration `yaml:"baseline"` // simulated with feedback, if the log allows that
+}
+
+// WaitStatistics are the keys of the figures of a Record.
+var WaitStatistics = []string{"mean", "p50", "p90", "p95", "p99", "max"}
