@@ -19,7 +19,7 @@ import (
 )
 
 type adviseFlags struct {
-	start                startFlags
+	start                siteFlags
 	file, policy, format string
 	out, report          string
 	forbid               []string
@@ -47,6 +47,7 @@ The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 	flags.StringSliceVar(&f.forbid, "forbid", nil, "candidates to leave out, with those that need them")
 	countVar(flags, &f.runs, "runs", advise.DefaultRuns, 1, "the most runs to spend; each replay counts")
 	f.start.add(flags)
+	f.start.addAcceptLoad(flags)
 	flags.StringVar(&f.out, "out", "", "folder for the changed scenario, the scheduler's patches or lines, and advice.json")
 	flags.StringVar(&f.report, "report", "", "HTML page to write")
 	countVar(flags, &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
@@ -60,16 +61,7 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
 	defer meter.Stop()
-	if f.file == "" {
-		f.start.startWarm()
-	}
-	evaluator, err := f.start.evaluator(cmd, f.file)
-	if err != nil {
-		return err
-	}
-	q := advise.Of(evaluator)
-	q.Forbid, q.Runs, q.Parallel = f.forbid, f.runs, f.parallel
-	q.Policy = func(s *scenario.Scenario) error {
+	selectPolicy := func(s *scenario.Scenario) error {
 		usual := s.UsualPolicy()
 		if f.file == "" && isBatchLog(s.TraceFormat) {
 			usual = "backfill"
@@ -79,6 +71,12 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 		}
 		return advise.CheckOut(f.out, s.Policies[0].Name)
 	}
+	evaluator, err := f.start.planningEvaluator(cmd, f.file, selectPolicy)
+	if err != nil {
+		return err
+	}
+	q := advise.Of(evaluator)
+	q.Policy, q.Forbid, q.Runs, q.Parallel, q.AcceptLoad = selectPolicy, f.forbid, f.runs, f.parallel, f.start.acceptLoad
 	q.Progress = func(done float64) {
 		meter.Set(done/float64(f.runs), fmt.Sprintf("%.2f of at most %d runs", done, f.runs))
 	}

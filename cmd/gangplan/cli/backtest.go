@@ -12,7 +12,7 @@ import (
 )
 
 type backtestFlags struct {
-	start                     startFlags
+	start                     siteFlags
 	file, policy, out, format string
 }
 
@@ -22,8 +22,9 @@ func newBacktest() *cobra.Command {
 		Use:   "backtest (-f scenario.yaml | --trace FILE --nodes 32x8)",
 		Short: "Measure how well simulated waits predict those of a job log",
 		Long: `Replay a log that has recorded waits on the cluster that it came from. The first 60 % of the log
-suggest quotas and a correction by job size, and the rest scores three predictions: the simulated
-waits, the corrected ones, and a repetition of the first part. See docs/guides/backtest.md.`,
+choose the start and suggest quotas. The rest gives the verdict: a good, fair or poor match.
+--out writes the scenario that was scored, for advise and size.
+See docs/guides/backtest.md.`,
 		Example: "  gangplan backtest --trace jobs.csv --nodes 32x8 --out checked",
 		Args:    noArguments("the scenario is given as -f"),
 		RunE:    func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
@@ -32,7 +33,7 @@ waits, the corrected ones, and a repetition of the first part. See docs/guides/b
 	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
 	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage+", or backfill for a log alone")
 	f.start.add(flags)
-	flags.StringVar(&f.out, "out", "", "folder, or name of a .yaml file, for the scenario with the quotas and the correction")
+	flags.StringVar(&f.out, "out", "", "folder, or name of a .yaml file, for the scenario that was scored")
 	formatVar(cmd, &f.format, backtest.Formats()...)
 	return cmd
 }
@@ -75,7 +76,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if f.out == "" {
 		return report.Render(cmd.OutOrStdout(), f.format)
 	}
-	source, err := report.Scenario(dir, f.file == "" && evaluator.Base.Workload.Start == "")
+	source, err := report.Scenario(dir)
 	if err != nil {
 		return err
 	}

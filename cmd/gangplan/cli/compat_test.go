@@ -178,7 +178,7 @@ func TestFilesOfTheThirdReleaseAreRead(t *testing.T) {
 		{"run -f imported/slurm/scenario.yaml --policy slurm", "100 of 100"},
 		{"run -f imported/anonymous/scenario.yaml --policy slurm", "100 of 100"},
 		{"advise -f advice/kueue/scenario.yaml -o json", `"verdict": "change-nothing"`},
-		{"advise -f advice/slurm/scenario.yaml -o json", `"verdict": "change-nothing"`},
+		{"advise -f advice/slurm/scenario.yaml --accept-load -o json", `"verdict": "change-nothing"`},
 		{"run -f advice/log/scenario.yaml", "100 of 100"},
 		{"run --trace fetched.csv --nodes 4x8", "5 of 5"},
 		{"run --trace fetched.jsonl --nodes 4x8", "5 of 5"},
@@ -201,7 +201,7 @@ func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
 		{"cluster import dump --out imported/slurm", "wrote"},
 		{"cluster import dump --anonymize --out imported/anonymous", "wrote"},
 		{"backtest -f imported/slurm/scenario.yaml --policy backfill --out checked/slurm", "wrote"},
-		{"advise -f imported/slurm/scenario.yaml --forbid borrowing --out advice/slurm", "Change nothing"},
+		{"advise -f imported/slurm/scenario.yaml --forbid borrowing --accept-load --out advice/slurm", "Change nothing"},
 	} {
 		expectCommand(t, step[0], exitOK, step[1])
 	}

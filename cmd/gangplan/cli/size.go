@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
@@ -14,7 +15,7 @@ import (
 )
 
 type sizeFlags struct {
-	start             startFlags
+	start             siteFlags
 	fairness          fairnessFlags
 	headroom, growth  string
 	overload          bool
@@ -65,6 +66,7 @@ Exits with 1 if a policy has no such value.`,
 	flags.StringVar(&f.headroom, "headroom", "20%", "what the recommendation adds to the fewest nodes")
 	flags.StringVar(&f.growth, "growth", "0%", "monthly growth of demand; gives the month in which the targets break")
 	f.start.add(flags)
+	f.start.addAcceptLoad(flags)
 	flags.StringVar(&f.out, "out", "", "folder to write size.json into, for report")
 	countVar(flags, &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
 	formatVar(cmd, &f.format, size.Formats()...)
@@ -120,10 +122,12 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f.file == "" {
-		f.start.startWarm()
-	}
-	evaluator, err := f.start.evaluator(cmd, f.file)
+	evaluator, err := f.start.planningEvaluator(cmd, f.file, func(s *scenario.Scenario) error {
+		if f.policies == nil { // the default list begins with per-pod, whose deadlocks would decide
+			return s.Select([]string{"backfill"})
+		}
+		return s.Select(f.policies)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +149,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 	}
 	q.Labels, q.Seeds, q.Confidence, q.Share = f.policies, seeds, f.confidence, f.share
 	q.All, q.Parallel, q.AllowNeverFits = f.all, f.parallel, f.neverFits
-	q.Bisect = f.vary == nil
+	q.Bisect, q.AcceptLoad = f.vary == nil, f.start.acceptLoad
 	q.AllowOverload, q.Headroom, q.Growth = f.overload, headroom, growth
 	return q, nil
 }

@@ -61,7 +61,7 @@ sacctmgr -i add qos osprey GrpTRES=node=2,gres/gpu=6`)
 	rules, undos := []string{c.importRules()}, []string{}
 	for _, change := range slurmAdviceCases {
 		others := slices.DeleteFunc(advise.Names(), func(name string) bool { return name == change.candidate })
-		args := []string{"advise", "-f", "site/scenario.yaml", "--out", "advice", "--forbid", strings.Join(others, ","),
+		args := []string{"advise", "-f", "site/scenario.yaml", "--accept-load", "--out", "advice", "--forbid", strings.Join(others, ","),
 			"--set", "slurm.partitions=[{name: gpu}]", // the default partition has no GPUs
 			"--set", "workload={jobs: [" + strings.ReplaceAll(change.jobs, "{id:", "{cpuPerPod: 1, memoryPerPod: 1Gi, id:") + "]}"}
 		for _, set := range change.sets {

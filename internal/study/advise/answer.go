@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Verdict is the kind of an answer.
@@ -16,8 +17,9 @@ type Verdict string
 const (
 	Change   Verdict = "change"
 	Nothing  Verdict = "change-nothing"
-	TooShort Verdict = "too-short" // the workload cannot both choose and confirm a change
-	Unranked Verdict = "unranked"  // the outcome of some jobs is unknown
+	TooShort Verdict = "too-short"     // the workload cannot both choose and confirm a change
+	Unranked Verdict = "unranked"      // the outcome of some jobs is unknown
+	Doubtful Verdict = "doubtful-load" // the load can hardly be the cluster's, so nothing was tried
 )
 
 // Answer is the result of Find.
@@ -27,6 +29,11 @@ type Answer struct {
 	Scenario string  `json:"scenario,omitempty"`
 	Policy   string  `json:"policy"` // today's
 	Verdict  Verdict `json:"verdict"`
+
+	Doubts []string       `json:"doubts,omitempty"` // why the load can hardly be the cluster's
+	Match  record.Match   `json:"match,omitempty"`  // of today's setup with the recorded waits, if there are any
+	Record *record.Record `json:"record,omitempty"`
+	Limits record.Limits  `json:"limits,omitempty"`
 
 	Changes []Advice `json:"changes"` // in the order in which to make them
 	// Before and After measure the held-out jobs, or all jobs if none are held out.
@@ -48,11 +55,12 @@ type Answer struct {
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
 
-	first       Measures // today's on the first part
-	whyUnranked string
-	advised     *setup
-	edits       []*edit
-	dir         string // at which the scenario's relative paths start
+	first          Measures // today's on the first part
+	whyUnranked    string
+	limitsSentence string
+	advised        *setup
+	edits          []*edit
+	dir            string // at which the scenario's relative paths start
 }
 
 // Measures are means over the replays, except Discarded, which is that of the first.

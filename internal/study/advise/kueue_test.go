@@ -93,6 +93,7 @@ func (s site) answerWith(t *testing.T, names ...string) (*Answer, error) {
 			t.Fatalf("%s does not apply", name)
 		}
 		a.advised, a.edits = st.to, append(a.edits, st.edits...)
+		a.Changes = append(a.Changes, Advice{Name: name})
 	}
 	return a, nil
 }

@@ -73,7 +73,7 @@ func (a *Answer) changesGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: a.measuredJobs(), Words: 1,
 		Header: []string{"change", "work delay", "saves", "job delay", "saves", "discards GPU-h", "losers"}}
 	const none = tableprint.None
-	if a.Verdict == Unranked {
+	if a.Verdict == Unranked || a.Verdict == Doubtful {
 		g.Rows = [][]string{{"today", none, none, none, none, none, none}}
 		return g
 	}

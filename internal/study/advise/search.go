@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // DefaultRuns is the usual budget of runs. fewestRuns tries and confirms one change.
@@ -25,6 +26,9 @@ type Question struct {
 	Forbid   []string // names of candidates
 	Runs     int      // the budget; each replay counts
 	Parallel int      // as in study.Options
+
+	// AcceptLoad gives advice also if the load can hardly be the cluster's.
+	AcceptLoad bool
 
 	// Progress, if not nil, receives the fractional number of finished runs. Calls do not overlap.
 	Progress func(done float64)
@@ -71,6 +75,14 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		return nil, err
 	}
 	s := &search{Question: q, ctx: ctx, answer: newAnswer(q, given, today)}
+	if doubts := record.Doubts(given); doubts != nil && !q.AcceptLoad {
+		s.answer.Verdict, s.answer.Doubts = Doubtful, doubts
+		s.answer.conclude()
+		return s.answer, nil
+	}
+	if err := s.readRecord(today); err != nil {
+		return nil, err
+	}
 	parts, canSplit := splitOf(today.Config)
 	s.answer.FirstJobs, s.answer.HeldOutJobs, s.answer.Cut = parts.first, parts.heldOut, float64(parts.cut)/1e9
 	if canSplit {
@@ -83,6 +95,24 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	}
 	s.answer.conclude()
 	return s.answer, nil
+}
+
+// readRecord compares today's setup with the recorded waits, and notes what is known of its limits.
+func (s *search) readRecord(today *setup) error {
+	a := s.answer
+	a.Limits, a.limitsSentence = record.LimitsOf(today.Scenario)
+	if !record.Exists(today.Scenario) && record.ChangedDemand(today.file) == nil {
+		return nil
+	}
+	logged, _, err := record.AsLogged(s.evaluator, today.overrides...)
+	if err != nil {
+		return err
+	}
+	a.Record, err = record.Of(s.ctx, logged, nil)
+	if a.Record != nil {
+		a.Match = a.Record.Match
+	}
+	return err
 }
 
 func (s *search) chooseAndConfirm(today *setup, parts split) error {

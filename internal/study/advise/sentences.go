@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // fewHeldOut is the number of held-out jobs below which the answer warns of chance.
@@ -17,6 +18,10 @@ const fewHeldOut = 200
 // conclude writes the sentences.
 func (a *Answer) conclude() {
 	switch a.Verdict {
+	case Doubtful:
+		a.Sentences = record.DoubtSentences("No advice is given", a.Doubts)
+		a.Headline = len(a.Sentences)
+		return
 	case Change:
 		a.Sentences = a.changeSentences()
 	case Nothing:
@@ -26,7 +31,7 @@ func (a *Answer) conclude() {
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.whyUnranked}
 	}
-	a.Sentences = append(a.remainingDeadlockSentences(), a.Sentences...)
+	a.Sentences = append(a.remainingDeadlockSentences(), a.withRecord(a.Sentences)...)
 	if a.Verdict != TooShort {
 		a.Sentences = append(a.Sentences, a.tradeOffSentences()...)
 	}
@@ -34,6 +39,37 @@ func (a *Answer) conclude() {
 	a.Headline = len(a.Sentences)
 	a.Sentences = append(a.Sentences, a.scriptSentences()...)
 	a.Sentences = append(a.Sentences, a.details()...)
+}
+
+// withRecord adds what the site's record says to the sentences of a verdict. Limits that nobody has given
+// come first if the search has found nothing, because most advice is about limits.
+func (a *Answer) withRecord(sentences []string) []string {
+	var caveats []string
+	if a.Record != nil {
+		caveats = append(caveats, a.Record.Sentence())
+	}
+	if a.Match == record.Poor && a.Verdict != Unranked {
+		caveats[0] += " The advice and its figures may therefore not hold for the cluster."
+	}
+	if a.Record != nil && a.Record.UnderstatesWaits() {
+		caveats[0] += " " + a.Record.Cause()
+	}
+	if a.Limits == "" {
+		return slices.Insert(sentences, 1, caveats...)
+	}
+	if a.Verdict != Nothing {
+		return slices.Insert(sentences, 1, append([]string{a.limitsSentence}, caveats...)...)
+	}
+	opening := "gangplan cannot judge this cluster without the limits of its queues. " + a.limitsSentence
+	if a.Limits == record.LimitsGuessed {
+		opening += " Lifting them is tried only once you state them."
+	}
+	return slices.Concat([]string{opening}, caveats, []string{"In this simulation no other change helps. " + a.todaysDelays()})
+}
+
+func (a *Answer) todaysDelays() string {
+	today := fmt.Sprintf("On %s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
+	return strings.Join(append([]string{today}, a.undoneSentences()...), " ")
 }
 
 // remainingDeadlockSentences leads any answer that does not cure a deadlock, which matters more than its delays.
@@ -152,8 +188,7 @@ func (a *Answer) evidenceSentences() []string {
 }
 
 func (a *Answer) nothingSentences() []string {
-	today := fmt.Sprintf("On %s, the work delay is %s and the job delay %s.", a.measuredJobs(), hours(a.Before.WorkDelay), hours(a.Before.JobDelay))
-	today = strings.Join(append([]string{today}, a.undoneSentences()...), " ")
+	today := a.todaysDelays()
 	if !a.Before.hasDelay() && len(a.Tried) == 0 {
 		return []string{"Change nothing: jobs are hardly delayed under " + a.Policy + ". " + today}
 	}

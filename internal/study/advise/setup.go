@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -154,6 +155,8 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 			return nil, nil
 		case e == nil:
 			continue
+		case part == "borrowing" && from.Assumptions.Has(notice.GuessedQuotas):
+			return nil, nil // it would only lift a guess, so the answer asks whether the site has these limits
 		case e.refusal != "" && part != name: // the answer gives the reason for the needed candidate itself
 			return nil, nil
 		case e.refusal != "" && slices.Contains(q.Forbid, name):

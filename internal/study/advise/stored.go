@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // The files of `advise --out` that every answer has.
@@ -87,17 +88,30 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	return names, staging.Remove(dir, outdated...)
 }
 
-// advisedFile returns the scenario after the changes. It drops the record of what the import saw, which
-// the changes outdate, so that a further script needs a new dump.
+// advisedFile returns the scenario after the changes. It keeps the match from before them, by which size
+// corrects its waits. It drops what the import saw, which the changes outdate, so that a further script
+// needs a new dump.
 func (a *Answer) advisedFile() (*file.File, error) {
-	if len(a.edits) == 0 || a.advised.file.Seen == nil {
-		return a.advised.file, nil
+	f := a.advised.file
+	if len(a.edits) == 0 {
+		return f, nil
 	}
-	unseen, err := file.Set("advise", "seen", "null")
+	changes := slices.Clone(a.advised.Record.Changes)
+	for _, c := range a.Changes {
+		changes = append(changes, label(c.Name, c.Includes))
+	}
+	pairs := []string{"record.changes", file.Inline(changes)}
+	if a.Record != nil {
+		pairs = append(pairs, "record.match", file.Block(a.Record.Stored()))
+	}
+	if f.Seen != nil {
+		pairs = append(pairs, "seen", "null")
+	}
+	overrides, err := record.Sets(pairs...)
 	if err != nil {
 		return nil, err
 	}
-	return a.advised.file.With(unseen)
+	return f.With(overrides...)
 }
 
 // schedulerFile returns nil if no change concerns a file.

@@ -2,24 +2,18 @@ package backtest
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
 
-const (
-	// slack is added to every wait before a ratio is taken, so that 2 s against 20 s is no error of ten.
-	slack = 600 // seconds
-
-	// fewestInClass is the least number of scored jobs for which a size class has rows of its own.
-	fewestInClass = 100
-)
+// fewestInClass is the least number of scored jobs for which a size class has rows of its own.
+const fewestInClass = 100
 
 // Report is the result of a backtest. Times are in seconds.
 type Report struct {
@@ -31,13 +25,21 @@ type Report struct {
 	// Unstarted counts the jobs with a recorded start that never start in the simulation. They are in no row.
 	Unstarted int `json:"unstarted_jobs"`
 
+	Match record.Match `json:"match"` // the verdict on Error.Raw
+	Start string       `json:"start"` // empty or warm
+	// Stated says that the rows compare all jobs with figures that the site gave. Nothing is then learned,
+	// so Corrected and Naive are 0.
+	Stated bool `json:"stated"`
+
 	Error Errors `json:"error"`
 	Rows  []Row  `json:"rows"`
 
-	Quotas      []Quota `json:"quotas"`      // proposed from the first part
-	QuotasUsed  bool    `json:"quotas_used"` // they fit the first part better, so Error and Rows rest on them
-	PooledError *Errors `json:"error_without_quotas,omitempty"`
-	Use         Use     `json:"recorded_use"`
+	Quotas      []record.Quota `json:"quotas"`      // proposed from the first part
+	QuotasUsed  bool           `json:"quotas_used"` // they fit the first part better, so Error and Rows rest on them
+	PooledError *Errors        `json:"error_without_quotas,omitempty"`
+	Use         record.Use     `json:"recorded_use"`
+	// UserLimit is the GPUs to which each user seems to be limited, or 0. It is not simulated.
+	UserLimit float64 `json:"user_limit_gpus"`
 
 	Sentences   []string    `json:"sentences"`
 	Assumptions notice.List `json:"assumptions"`
@@ -45,10 +47,12 @@ type Report struct {
 
 	headline int // counts the first Sentences
 	variant  *variant
-	dir      string // at which the relative paths of its file start
+	record   *record.Record // of the whole log
+	limits   string         // the sentence on limits that nobody has given, or ""
+	dir      string         // at which the relative paths of its file start
 }
 
-// Errors holds the geometric means of the factors by which the rows miss the recorded waits. 1 is perfect.
+// Errors holds the geometric means of the factors by which the means and p90s miss the recorded waits. 1 is perfect.
 type Errors struct {
 	Raw       float64 `json:"raw"`
 	Corrected float64 `json:"corrected"`
@@ -58,7 +62,7 @@ type Errors struct {
 // Row is one statistic of the waits of the scored jobs in a size class.
 type Row struct {
 	Size      string `json:"size"`      // as in the names of metrics, or all
-	Statistic string `json:"statistic"` // mean or p90
+	Statistic string `json:"statistic"` // mean, p90 or p95
 	Jobs      int    `json:"jobs"`
 
 	Recorded  float64 `json:"recorded_seconds"`
@@ -86,33 +90,12 @@ func (p *part) add(gpus, recorded, simulated int64) {
 	}
 }
 
-var statistics = []struct {
-	name string
-	of   func(waits []float64) float64
-}{{"mean", stats.Mean}, {"p90", p90}}
-
-// p90 takes the nearest rank, as the metrics of a run do.
-func p90(waits []float64) float64 {
-	return slices.Sorted(slices.Values(waits))[(9*len(waits)+9)/10-1]
-}
-
-// waitAsRecorded returns the simulated wait, in ns, of a job that started. It counts from submission if the
-// log has no times of eligibility, because the recorded waits then include the holds.
-func waitAsRecorded(c *sim.Config) func(row *sim.JobRow) int64 {
-	for j := range c.NumJobs() {
-		if held := c.Conditions(j); held != nil && held.RecordedHold > 0 {
-			return (*sim.JobRow).Wait
-		}
-	}
-	return func(row *sim.JobRow) int64 { return row.FirstStart - row.Submit }
-}
-
 // score fails if one of the two parts of a run has no job with a recorded wait.
 func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	c := r.Config
 	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
-	simulated := waitAsRecorded(c)
+	simulated := record.WaitAsRecorded(c)
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		row, _ := r.Outcome(j) // leaving out the jobs that still wait at until would shorten the waits
@@ -160,44 +143,29 @@ func (r *Report) addRows(class int, learned, scored *part) {
 	if len(before.recorded) == 0 {
 		before = &learned[all]
 	}
-	for _, s := range statistics {
-		row := Row{Size: name, label: label, Statistic: s.name, Jobs: len(after.recorded),
-			Recorded: s.of(after.recorded), Raw: s.of(after.simulated), Naive: s.of(before.recorded)}
-		row.Factor = (row.Naive + slack) / (s.of(before.simulated) + slack)
+	for _, statistic := range record.Statistics {
+		of := func(waits []float64) float64 { return record.Statistic(statistic, waits) }
+		row := Row{Size: name, label: label, Statistic: statistic, Jobs: len(after.recorded),
+			Recorded: of(after.recorded), Raw: of(after.simulated), Naive: of(before.recorded)}
+		row.Factor = (row.Naive + record.Slack) / (of(before.simulated) + record.Slack)
 		row.Corrected = corrected(row.Factor, row.Raw)
 		r.Rows = append(r.Rows, row)
 	}
 }
 
 func (r *Report) errorOf(predicted func(row *Row) float64) float64 {
-	product := 1.0
+	var pairs []record.Pair
 	for i := range r.Rows {
-		a, b := predicted(&r.Rows[i])+slack, r.Rows[i].Recorded+slack
-		product *= max(a, b) / min(a, b)
-	}
-	return root(product, len(r.Rows))
-}
-
-// root returns the n-th root of x >= 1. It bisects, because math.Pow differs between processors.
-func root(x float64, n int) float64 {
-	low, high := 1.0, x
-	for middle := (low + high) / 2; low < middle && middle < high; middle = (low + high) / 2 {
-		power := 1.0
-		for range n {
-			power *= middle
-		}
-		if power > x {
-			high = middle
-		} else {
-			low = middle
+		if row := &r.Rows[i]; record.InError(row.Statistic) {
+			pairs = append(pairs, record.Pair{Recorded: row.Recorded, Predicted: predicted(row)})
 		}
 	}
-	return low
+	return record.Error(pairs)
 }
 
 // corrected applies a factor to a wait in seconds.
 func corrected(factor, seconds float64) float64 {
-	return max(0, float64(factor*(seconds+slack))-slack)
+	return max(0, float64(factor*(seconds+record.Slack))-record.Slack)
 }
 
 // Correct returns the corrected value, in seconds, of a metric that is a wait or a delay. The factor

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -47,7 +48,7 @@ func TestAnErrorIsAFactorInEitherDirection(t *testing.T) {
 }
 
 func TestASizeClassNeedsAHundredJobsForItsOwnRows(t *testing.T) {
-	for n, rows := range map[int]int{99: 2, 100: 4} {
+	for n, rows := range map[int]int{99: 3, 100: 6} {
 		var r Report
 		r.addAllRows(jobs(1, 0, 0), jobs(n, 0, 0))
 		if len(r.Rows) != rows {
@@ -83,39 +84,30 @@ func TestEachMetricTakesItsFactor(t *testing.T) {
 
 func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 	for _, c := range []struct {
-		says   string // in the second sentence, or "" for none
+		says   string // after the verdict, or "" for nothing
 		change func(r *Report)
 	}{
 		{"", func(*Report) {}},
 		{"", func(r *Report) { r.Rows[0].Recorded = 2400 }},
-		{"Naive wins", func(r *Report) { r.Error.Naive = 1 }},
-		{"", func(r *Report) { r.Error.Naive, r.Error.Corrected = 1.5, 1 }},
-		{"too small a cluster", func(r *Report) { r.Rows[0].Recorded = 2500 }},
-		{"too large a cluster", func(r *Report) { r.Rows[0].Raw = 2500 }},
+		{"does not show the cause", func(r *Report) { r.Rows[0].Recorded = 2500 }},
+		{"Check the nodes", func(r *Report) { r.Rows[0].Raw = 2500 }},
+		{"p95 wait matches poorly", func(r *Report) {
+			r.Match, r.Rows = record.Good, append(r.Rows, Row{Size: file.AllSizes, Statistic: "p95", Recorded: 400})
+		}},
+		{"no limits", func(r *Report) { r.limits = "no limits" }},
+		{"is guessed", func(r *Report) { r.Quotas, r.QuotasUsed, r.PooledError = []record.Quota{{Name: "a"}}, true, &Errors{} }},
 		{"hardly wait", func(r *Report) { r.Rows[0] = Row{} }},
 		{"99 jobs scored", func(r *Report) { r.Scored = 99 }},
 		{"99 jobs to learn from", func(r *Report) { r.Learned = 99 }},
 		{"never start", func(r *Report) { r.Unstarted = 1 }},
 	} {
-		r := &Report{Learned: 100, Scored: 100, Error: Errors{2, 2, 2}, Rows: []Row{{Recorded: 1800, Raw: 1800}}, Use: Use{MonthlyPeaks: []float64{8}}}
+		r := &Report{Learned: 100, Scored: 100, Match: record.Poor, Error: Errors{2, 2, 2}, record: &record.Record{},
+			Rows: []Row{{Size: file.AllSizes, Recorded: 1800, Raw: 1800}}, Use: record.Use{MonthlyPeaks: []float64{8}}}
 		c.change(r)
 		r.conclude()
-		doubts := strings.Join(r.Answer().Parts[0].Headline[1:], " ")
+		doubts := strings.Join(r.Sentences[1:r.headline], " ")
 		if !strings.Contains(doubts, c.says) || (doubts == "") != (c.says == "") {
 			t.Errorf("want %q, got %q", c.says, doubts)
-		}
-	}
-}
-
-func TestAWhatIfIsNoBacktest(t *testing.T) {
-	for want, scale := range map[string]file.Scale{
-		"":                   {Load: 1, Demand: 1},
-		"scale.load":         {Load: 2},
-		"scale.demand":       {Demand: 0.5},
-		"scale.tenantDemand": {TenantDemand: map[string]float64{"a": 2}},
-	} {
-		if got := changedDemand(&file.File{Scale: scale}); got != want {
-			t.Errorf("%+v: %q, want %q", scale, got, want)
 		}
 	}
 }

@@ -1,104 +1,126 @@
 package backtest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // leastGain is the factor by which quotas must lower the error of the first part. Less can be chance.
 const leastGain = 1.02
 
-// Run backtests an evaluator's scenario. selectPolicy leaves a scenario the one
-// policy that its cluster ran. Run fails if the log lacks recorded waits in one of its two parts.
+// Run backtests an evaluator's scenario. selectPolicy leaves a scenario the one policy that its cluster
+// ran. Run fails if the scenario has no recorded waits, or its log lacks them in one of its two parts.
 func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error) (*Report, error) {
 	f := evaluator.Base
-	if field := changedDemand(f); field != "" {
-		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", field)
+	if fields := record.ChangedDemand(f); fields != nil {
+		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", fields[0])
 	}
-	load := func(overrides []file.Override) (*variant, error) {
+	if f.Record != nil && f.Record.Changes != nil {
+		return nil, fmt.Errorf("backtest: the scenario has advised changes (%s), which the recorded cluster had not: expected the scenario "+
+			"that advise began with", strings.Join(f.Record.Changes, ", "))
+	}
+	load := func(overrides ...file.Override) (*variant, error) {
 		s, parsed, err := evaluator.Resolve(overrides)
 		if err != nil {
 			return nil, err
 		}
+		s.Record.Match = nil // that of an earlier backtest
 		return &variant{scenario: s, file: parsed}, selectPolicy(s)
 	}
-	given, err := load(nil)
+	given, err := load()
 	if err != nil {
 		return nil, err
 	}
-	c := given.scenario.Config
-	if !hasRecordedWaits(c) {
+	if !record.Exists(given.scenario) {
 		return nil, errors.New("backtest: no job has a recorded wait: expected a log with a column of start times or waits, " +
-			"which --columns start=NAME or recorded_wait_seconds=NAME can name")
+			"which --columns start=NAME or recorded_wait_seconds=NAME can name, or a figure that you know, as in --recorded mean=31m. " +
+			"Without either, go on with advise or size, and give them the limits of your queues with --quotas")
 	}
-	variants, cut := []*variant{given}, cutOf(c)
-	var proposed proposal
-	if statesLimits := f.Queues != nil || f.Slurm != nil; !statesLimits {
-		proposed = propose(given.scenario, cut)
+
+	// 1. List the variants: each start that the scenario leaves open, without and with guessed quotas. An
+	// import has the jobs that were running, so it needs no warm start.
+	cut := cutOf(given.scenario.Config)
+	proposed := record.Propose(given.scenario, cut)
+	starts := []string{cmp.Or(f.Workload.Start, "empty")}
+	if f.Workload.Start == "" && f.Workload.Trace != nil && !f.Cluster.Imported {
+		starts = append(starts, "warm")
 	}
-	if proposed.quotas != nil {
-		overrides, err := proposed.overrides(f, c)
+	var variants, pooled []*variant
+	for _, start := range starts {
+		overrides, err := record.Sets("workload.start", start)
 		if err != nil {
 			return nil, err
 		}
-		limited, err := load(overrides)
+		v, err := load(overrides...)
 		if err != nil {
 			return nil, err
 		}
-		variants = append(variants, limited)
+		variants, pooled = append(variants, v), append(pooled, v)
+		if proposed.Quotas == nil {
+			continue
+		}
+		guesses, err := proposed.Guesses(f, given.scenario)
+		if err != nil {
+			return nil, err
+		}
+		v.limited, err = load(append(overrides, guesses...)...)
+		if err != nil {
+			return nil, err
+		}
+		variants = append(variants, v.limited)
 	}
 	err = study.Each(ctx, len(variants), 0, func(ctx context.Context, i int) error { return variants[i].run(ctx, cut) })
 	if err != nil {
 		return nil, err
 	}
-	chosen := given
-	if last := variants[len(variants)-1]; last.fitsBetterThan(given) {
-		chosen = last
-	}
-	report := chosen.report
-	report.Quotas, report.QuotasUsed = append([]Quota{}, proposed.quotas...), chosen != given
-	if report.QuotasUsed {
-		report.PooledError = &given.report.Error
-	}
-	report.Use, report.variant, report.dir = useOf(given.scenario), chosen, evaluator.Dir
-	report.conclude()
-	report.Assumptions = append(notice.List{}, chosen.scenario.Assumptions...)
-	report.Warnings = append(notice.List{}, chosen.scenario.Warnings...)
-	return report, nil
-}
 
-// changedDemand names a field that makes a what-if of the log, or returns "".
-func changedDemand(f *file.File) string {
-	changes := func(factor float64) bool { return factor != 0 && factor != 1 }
-	switch {
-	case changes(f.Scale.Demand):
-		return "scale.demand"
-	case len(f.Scale.TenantDemand) > 0:
-		return "scale.tenantDemand"
-	case changes(f.Scale.Load), changes(f.Workload.Scale.Load):
-		return "scale.load"
-	case f.Workload.Resample == "days":
-		return "workload.resample"
-	}
-	return ""
-}
-
-func hasRecordedWaits(c *sim.Config) bool {
-	for j := range c.NumJobs() {
-		if c.Job(j).RecordedWait != 0 {
-			return true
+	// 2. Choose by the first part alone: for each start whether to use the quotas, and then the start.
+	var chosen, unlimited *variant
+	for _, v := range pooled {
+		best := v
+		if v.limited != nil && v.limited.fitsBetterThan(v) {
+			best = v.limited
+		}
+		if chosen == nil || best.firstError < chosen.firstError {
+			chosen, unlimited = best, v
 		}
 	}
-	return false
+
+	// 3. Describe the chosen variant, which is the one that Scenario writes.
+	report, s := chosen.report, chosen.scenario
+	report.Match, report.Start = record.MatchOf(report.Error.Raw), chosen.file.Workload.Start
+	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.Quotas...), chosen != unlimited
+	if report.QuotasUsed {
+		report.PooledError = &unlimited.report.Error
+	}
+	if report.record == nil {
+		report.record, err = record.Of(ctx, s, nil)
+		if err != nil {
+			return nil, err
+		}
+	}
+	report.record.Error, report.record.Match = report.Error.Raw, report.Match
+	report.Use, report.UserLimit = record.UseOf(given.scenario), record.UserLimit(s)
+	if !report.QuotasUsed { // otherwise the report names the guesses itself
+		_, report.limits = record.LimitsOf(s)
+	}
+	report.variant, report.dir = chosen, evaluator.Dir
+	report.conclude()
+	report.Assumptions = append(notice.List{}, s.Assumptions...)
+	report.Warnings = append(notice.List{}, s.Warnings...)
+	return report, nil
 }
 
 // cutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
@@ -107,10 +129,11 @@ func cutOf(c *sim.Config) int64 {
 	return demand.Cut(jobs, (len(jobs)+9)/10).Cut
 }
 
-// A variant is the scenario with or without the proposed quotas.
+// A variant is the scenario with one start, and with or without the proposed quotas.
 type variant struct {
 	scenario *scenario.Scenario
 	file     *file.File
+	limited  *variant // this one with the proposed quotas, or nil
 
 	report     *Report
 	firstError float64
@@ -122,6 +145,9 @@ func (v *variant) fitsBetterThan(other *variant) bool {
 }
 
 func (v *variant) run(ctx context.Context, cut int64) error {
+	if !record.HasWaits(v.scenario.Config) {
+		return v.compareWithStated(ctx)
+	}
 	outcomes, err := study.Run(ctx, v.scenario.Config, study.Choices(v.scenario), study.Options{})
 	if err != nil {
 		return err
@@ -134,13 +160,29 @@ func (v *variant) run(ctx context.Context, cut int64) error {
 	return nil
 }
 
-// errorBefore is the raw error of the waiting that lies before the cut, which decides on the quotas.
+// compareWithStated scores the whole log by the figures that the site has stated.
+func (v *variant) compareWithStated(ctx context.Context) error {
+	stated, err := record.Of(ctx, v.scenario, nil)
+	if err != nil {
+		return err
+	}
+	jobs := len(scenario.MeasuredJobs(v.scenario.Config))
+	v.report = &Report{Policy: stated.Policy, Stated: true, Scored: jobs, Error: Errors{Raw: stated.Error}, record: stated}
+	v.firstError = stated.Error
+	for _, statistic := range stated.Compared() {
+		p := stated.Pair(statistic)
+		v.report.Rows = append(v.report.Rows, Row{Size: file.AllSizes, label: "all", Statistic: statistic, Jobs: jobs, Recorded: p.Recorded, Raw: p.Predicted})
+	}
+	return nil
+}
+
+// errorBefore is the raw error of the waiting that lies before the cut, which decides on the start and the quotas.
 func errorBefore(r *sim.Result, cut int64) float64 {
 	var waited part
-	simulated := waitAsRecorded(r.Config)
+	simulated := record.WaitAsRecorded(r.Config)
 	for j, row := range r.Rows() {
 		job := r.Config.Job(j)
-		start, ok := recordedStart(&job)
+		start, ok := record.Start(&job)
 		if !ok || job.Submit >= cut || !scenario.IsMeasured(r.Config, job.Submit) {
 			continue
 		}
@@ -156,19 +198,18 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 	return report.errorOf(func(row *Row) float64 { return row.Raw })
 }
 
-// Scenario returns the scenario with the policy, the quotas and the factors, for a folder. With warm,
-// it starts warm.
-func (r *Report) Scenario(dir string, warm bool) ([]byte, error) {
+// Scenario returns the scenario that was scored, with its policy, its match and the factors, for a folder.
+func (r *Report) Scenario(dir string) ([]byte, error) {
 	s := r.variant.scenario
 	policy := file.Policy{Name: s.Policies[0].Name, Params: s.Policies[0].Params}
 	if r.Policy != policy.Name {
 		policy.As = r.Policy
 	}
-	pairs := []string{"policies", file.Block([]file.Policy{policy}), "correction", file.Block(r.correction())}
-	if warm {
-		pairs = append(pairs, "workload.start", "warm")
+	pairs := []string{"policies", file.Block([]file.Policy{policy}), "record.match", file.Block(r.record.Stored())}
+	if !r.Stated {
+		pairs = append(pairs, "correction", file.Block(r.correction()))
 	}
-	overrides, err := sets(pairs...)
+	overrides, err := record.Sets(pairs...)
 	if err != nil {
 		return nil, err
 	}
@@ -188,9 +229,10 @@ func (r *Report) correction() *file.Correction {
 	c := &file.Correction{Policy: r.Policy, Factors: map[string]file.WaitFactors{}}
 	for _, row := range r.Rows {
 		factors, factor := c.Factors[row.Size], max(1, math.Round(row.Factor*1e4))/1e4
-		if row.Statistic == "mean" {
+		switch row.Statistic {
+		case "mean":
 			factors.Mean = factor
-		} else {
+		case "p90":
 			factors.P90 = factor
 		}
 		c.Factors[row.Size] = factors

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Answer is the result of Find.
@@ -25,6 +26,10 @@ type Answer struct {
 	Needed     int            `json:"seeds_needed,omitempty"` // that must meet the targets
 	Seeds      []uint64       `json:"seeds"`
 	Policies   []PolicyResult `json:"policies"`
+
+	Doubts  []string      `json:"doubts,omitempty"` // why the load can hardly be the cluster's; nothing is then recommended
+	Limits  record.Limits `json:"limits,omitempty"`
+	Changes []string      `json:"changes,omitempty"` // that advise has made to the scenario
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
@@ -51,7 +56,13 @@ type PolicyResult struct {
 	Purchase    *Purchase `json:"purchase,omitempty"`
 	// AllGroups is the first value at which each size class and tenant meets the targets too; null if none.
 	AllGroups []string   `json:"all_groups_from"`
-	Corrected *Corrected `json:"corrected,omitempty"` // only if the scenario has the factors of a backtest
+	Corrected *Corrected `json:"corrected,omitempty"` // only with a record, or the factors of a backtest
+
+	Today      *Today         `json:"today,omitempty"` // only in a search for the fewest nodes
+	Match      record.Match   `json:"match,omitempty"`
+	Record     *record.Record `json:"record,omitempty"`
+	OtherStart *OtherStart    `json:"other_start,omitempty"`
+
 	// Headline counts the first Sentences, which state the answer and its caveats.
 	Headline int `json:"headline_sentences"`
 
@@ -83,7 +94,7 @@ func (a *Answer) AllMet() bool {
 
 func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	a := &Answer{Scenario: s.Name, Field: q.Field, From: label(q.Values[0]), To: label(q.Values[len(q.Values)-1]), Count: len(q.Values),
-		Seeds: q.Seeds, question: q,
+		Seeds: q.Seeds, question: q, Doubts: q.doubts, Limits: q.limits, Changes: q.changes,
 		Assumptions: append(notice.List{}, s.Assumptions...), Warnings: append(notice.List{}, s.Warnings...)}
 	if q.buysNodes() { // the smallest cluster of the range may lack whole kinds of node; see result
 		a.Warnings = notice.List{}
@@ -100,8 +111,12 @@ func newAnswer(q *Question, s *scenario.Scenario, need int) *Answer {
 	return a
 }
 
-func (s *search) result(purchase *Purchase) *PolicyResult {
+func (s *search) result(today *Today, purchase *Purchase, other *OtherStart) *PolicyResult {
 	f := &PolicyResult{Policy: s.label, Monotone: s.monotone(), Curve: []Point{}, Purchase: purchase, answer: -1, steady: -1, bisected: s.bisected}
+	f.Today, f.OtherStart, f.Record = today, other, s.record
+	if s.record != nil {
+		f.Match = s.record.Match
+	}
 	if purchase != nil {
 		f.Recommended = []string{strconv.Itoa(purchase.Today + purchase.Difference)}
 	}
@@ -127,6 +142,7 @@ func (s *search) result(purchase *Purchase) *PolicyResult {
 	if s.q.buysNodes() {
 		s.warnings = notice.Join(f.decisive().Seeds[0].warnings, s.warnings)
 	}
+	f.Corrected = s.correctedAnswer(f.Curve)
 	f.conclude(s.q)
 	s.warn(f)
 	s.warnOfNeverFits(f)
@@ -148,7 +164,6 @@ func (f *PolicyResult) conclude(q *Question) {
 	for _, metric := range q.targetMetrics() {
 		f.Levels = append(f.Levels, f.level(metric))
 	}
-	f.Corrected = f.correctedAnswer(q)
 	headline := f.headline(q)
 	f.Headline, f.Sentences = len(headline), append(headline, f.details(q)...)
 }

@@ -25,7 +25,7 @@ func (t Target) boundsTime() bool {
 // machine, because on an uneven curve the answer depends on the values that are tried.
 func (s *search) bisectRange() (bool, error) {
 	last := len(s.points) - 1
-	declared := s.q.baseNodes - s.q.nodesAt(0)
+	declared := s.q.todaysNodes - s.q.nodesAt(0)
 	round := []int{declared, last}
 	gaps := []gap{{no: -1, yes: last, probes: answerProbes}} // those that the next round may divide
 	if declared >= 0 && declared < last {
@@ -55,14 +55,12 @@ const answerProbes = 2
 func (s *search) openGaps() []gap {
 	answer := s.first()
 	gaps := []gap{{no: s.before(answer), yes: answer, probes: answerProbes}}
-	add := func(has func(p *Point) bool, share float64) {
-		if yes := s.firstWith(has); yes >= 0 && yes != answer {
+	add := func(yes int, share float64) {
+		if yes >= 0 && yes != answer {
 			gaps = append(gaps, gap{no: s.before(yes), yes: yes, probes: 1, share: share})
 		}
 	}
-	add((*Point).servesAll, 0.15)
-	if s.q.correction != nil {
-		add((*Point).meetsCorrected, 0.02)
-	}
+	add(s.firstWith((*Point).servesAll), 0.15)
+	add(s.firstCorrected(), 0.02)
 	return gaps
 }

@@ -116,9 +116,13 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 			if err != nil {
 				return err
 			}
-			*tasks[i].to, err = s.q.measure(outcome, own.LogEnd)
-			tasks[i].to.notices, tasks[i].to.warnings = outcome.Notices, own.Warnings
-			return err
+			seed, values, err := s.q.measure(outcome, own.LogEnd)
+			if err != nil {
+				return err
+			}
+			seed.notices, seed.warnings = outcome.Notices, own.Warnings
+			*tasks[i].to = seed
+			return s.correct(ctx, tasks[i].to, own, values, trial)
 		})
 	})
 	if err != nil {
@@ -127,13 +131,13 @@ func (s *search) simulate(ctx context.Context, values []int, isSpeculation bool)
 	return points, nil
 }
 
-// measure takes logEnd as in scenario.Scenario.
-func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, error) {
+// measure also returns all values by which the run is judged. It takes logEnd as in scenario.Scenario.
+func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, report.Values, error) {
 	r := outcome.Result
 	run := report.NewRun("", r, nil)
 	metrics.AddReplays(&run, outcome.Replays)
 	if err := q.resolve(&run); err != nil {
-		return Seed{}, err
+		return Seed{}, nil, err
 	}
 	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
@@ -164,8 +168,7 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, error) {
 		}
 		out.Met, out.each = out.Met && holds, append(out.each, holds)
 	}
-	out.corrected, out.metCorrected = q.correct(values, out.each)
-	return out, nil
+	return out, values, nil
 }
 
 // windowCutShort reports whether the window is empty, or ends with a deadlock and so omits its cost.

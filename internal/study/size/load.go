@@ -69,7 +69,7 @@ func (f *PolicyResult) overloadSentences() []string {
 
 func (f *PolicyResult) emptyStartSentences() []string {
 	late := f.decisive().median(func(s *Seed) float64 { return s.steady.lateShare })
-	if late < demand.EmptyStartMatters {
+	if late < demand.EmptyStartMatters || f.Record != nil { // a record shows how well the start fits
 		return nil
 	}
 	return []string{fmt.Sprintf("The cluster starts empty, and the log is short against its jobs: %.0f%% of their work lies after "+

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // Purchase compares the recommended number of nodes with the scenario's own.
@@ -26,6 +27,8 @@ type Purchase struct {
 	Cost     *float64 `json:"cost_of_30_days"`
 	Currency string   `json:"currency,omitempty"`
 
+	Basis Basis `json:"basis"`
+
 	// With a monthly growth of demand, when today's and the recommended cluster miss the targets.
 	Lifetimes []Lifetime `json:"lifetimes,omitempty"`
 
@@ -35,6 +38,17 @@ type Purchase struct {
 
 	quotaCap *quotaCap // of the recommended cluster, if that is larger than today's
 }
+
+// Basis says what decided the recommended number of nodes.
+type Basis string
+
+// The bases of a recommendation.
+const (
+	ByHeadroom  Basis = "headroom"    // the fewest nodes, with headroom
+	ByCorrected Basis = "corrected"   // the corrected waits need more than that
+	ByRecord    Basis = "record"      // the recorded waits contradict the simulated ones, and keep it nearer to today's nodes
+	Unconfirmed Basis = "unconfirmed" // as ByHeadroom, but no size meets the targets with corrected waits
+)
 
 // buysNodes reports whether the question asks for the fewest nodes and nothing else.
 func (q *Question) buysNodes() bool {
@@ -66,9 +80,57 @@ func (q *Question) withHeadroom(nodes int) int {
 	return int(math.Ceil(float64(float64(nodes)*(1+q.Headroom)) - rounding))
 }
 
-// recommend returns the answer plus headroom, or 0. If the range has that value, it is simulated, and
+// recommend returns the nodes to have, or nil if the question or the evidence supports no number.
+func (s *search) recommend(today *Today) (*Purchase, error) {
+	if s.q.doubts != nil {
+		return nil, nil
+	}
+	// 1. The simulation proposes its answer with headroom.
+	proposed, simulated, err := s.answerWithHeadroom()
+	if proposed == 0 || err != nil {
+		return nil, err
+	}
+	nodes, basis := proposed, ByHeadroom
+
+	// 2. The corrected waits can ask for more, or show that no size is enough. If they meet the targets on
+	// today's nodes and the simulated ones do not, the simulation overstates the need.
+	// A good match also leaves a little of a long wait unexplained. If that part misses the target, the
+	// proposal stands for a cluster that the simulation finds too small, but as unconfirmed.
+	switch at := s.firstCorrected(); {
+	case today.point.Corrected == nil:
+	case at < 0 && s.record != nil && s.record.Match == record.Good && !today.Met:
+		basis = Unconfirmed
+	case at < 0:
+		return nil, nil
+	default:
+		corrected := s.q.nodesAt(at)
+		enough := max(today.Nodes, s.q.withHeadroom(corrected))
+		isOverstated := s.record != nil && today.point.meetsCorrected() && !today.Met
+		switch {
+		case corrected > nodes:
+			nodes, basis = corrected, ByCorrected
+		case isOverstated && enough < nodes:
+			nodes, basis = enough, ByRecord
+		}
+	}
+
+	// 3. No cluster shrinks while its record misses the targets, or shows much longer waits that cannot be
+	// corrected for.
+	isUncorrected := s.record != nil && s.record.UnderstatesWaits() && !slices.ContainsFunc(s.q.Targets, s.isRecorded)
+	if (today.missedInRecord() || isUncorrected) && nodes < s.record.Nodes {
+		nodes, basis = s.record.Nodes, ByRecord
+	}
+	p, err := s.purchase(nodes, simulated || nodes != proposed)
+	if err != nil {
+		return nil, err
+	}
+	p.Basis = basis
+	return p, nil
+}
+
+// answerWithHeadroom returns the answer plus headroom, or 0. If the range has that value, it is simulated, and
 // gives way to the next larger one that meets the targets.
-func (s *search) recommend() (nodes int, simulated bool, err error) {
+func (s *search) answerWithHeadroom() (nodes int, simulated bool, err error) {
 	answer := s.first()
 	if answer < 0 || !s.q.buysNodes() {
 		return 0, false, nil
@@ -104,7 +166,7 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 	p := &Purchase{Headroom: s.q.Headroom, Today: n, Difference: nodes - n, simulated: simulated}
 	at := slices.IndexFunc(s.points, func(point *Point) bool { return point != nil && point.Values[0] == strconv.Itoa(nodes) })
 	p.servesAll = at < 0 || s.points[at].servesAll()
-	p.pooledLog = today.TraceFormat != "" && len(today.Config.Queues) == 1 && today.Correction == nil
+	p.pooledLog = today.TraceFormat != "" && len(today.Config.Queues) == 1 && today.Correction == nil && s.record == nil && s.q.limits == ""
 	if err := s.price(p, today); err != nil {
 		return nil, err
 	}
@@ -134,13 +196,22 @@ func (s *search) purchase(nodes int, simulated bool) (*Purchase, error) {
 func (f *PolicyResult) purchaseSentences(q *Question) []string {
 	p := f.Purchase
 	if p == nil && f.answer >= 0 && q.buysNodes() {
+		if f.Corrected != nil && f.Corrected.Answer == nil {
+			return []string{"No size is recommended, because none meets the target with corrected waits."}
+		}
 		return []string{"No size is recommended, because the larger clusters that headroom would need miss a target."}
 	}
 	if p == nil {
 		return nil
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "Recommended: %s, with %s headroom", text.Count(p.Today+p.Difference, "node"), percentOf(p.Headroom))
+	reasons := map[Basis]string{
+		ByHeadroom:  "with " + percentOf(p.Headroom) + " headroom",
+		Unconfirmed: "with " + percentOf(p.Headroom) + " headroom",
+		ByCorrected: "which the corrected waits need",
+		ByRecord:    "since the recorded waits support no larger change",
+	}
+	fmt.Fprintf(&b, "Recommended: %s, %s", text.Count(p.Today+p.Difference, "node"), reasons[p.Basis])
 	if !p.simulated {
 		b.WriteString(" (beyond the range, so not simulated)")
 	}
@@ -160,6 +231,12 @@ func (f *PolicyResult) purchaseSentences(q *Question) []string {
 		b.WriteString(". Some size classes or tenants still miss the target there")
 	}
 	sentences := []string{b.String() + "."}
+	if p.Basis == Unconfirmed {
+		sentences = append(sentences, "Only the simulation meets the target there, and the record does not confirm it.")
+	}
+	if p.Difference > 0 && f.Today.suffices() {
+		sentences = append(sentences, "Today's nodes suffice for this demand, so the further ones are headroom, which is your choice.")
+	}
 	if p.quotaCap != nil {
 		sentences = append(sentences, p.quotaCap.sentence())
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -43,6 +44,9 @@ type Question struct {
 	// AllowOverload accepts a value at which more work arrives than the cluster can do.
 	AllowOverload bool
 
+	// AcceptLoad recommends a size also if the load can hardly be the cluster's.
+	AcceptLoad bool
+
 	// For a search for the fewest nodes: the share that is added to the answer, and the monthly growth
 	// of demand, or 0.
 	Headroom, Growth float64
@@ -58,6 +62,35 @@ type Question struct {
 	loadVaries bool             // the varied field changes the jobs or the cluster
 	mixedNodes bool             // nodes is varied, and they differ in their GPUs
 	baseNodes  int              // before scale.cluster; 0 unless nodes is varied
+
+	// These describe the scenario as it was given.
+	todaysNodes                  int
+	changes                      []string // that advise has made to it
+	doubts                       []string // on its load, unless that is accepted
+	limits                       record.Limits
+	limitsSentence               string
+	mayHaveRecord, demandChanged bool
+	startIsOpen                  bool // its jobs come from a log that does not say what ran before
+}
+
+// readGiven notes what the answer must say of the scenario, whichever value it is about.
+func (q *Question) readGiven() error {
+	if q.evaluator.Base == nil {
+		return nil
+	}
+	s, f, err := q.evaluator.Resolve(nil)
+	if err != nil {
+		return err
+	}
+	q.todaysNodes, q.changes = s.Nodes(), s.Record.Changes
+	q.limits, q.limitsSentence = record.LimitsOf(s)
+	q.demandChanged = record.ChangedDemand(f) != nil
+	q.mayHaveRecord = record.Exists(s) || q.demandChanged && f.Workload.Trace != nil
+	q.startIsOpen = f.Workload.Trace != nil && f.Workload.Trace.Window == nil && !f.Cluster.Imported
+	if !q.AcceptLoad {
+		q.doubts = record.Doubts(s)
+	}
+	return nil
 }
 
 // Of builds a question for an evaluator's scenario.
@@ -167,6 +200,9 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		return nil, err
 	}
 	q.evaluator = cmp.Or(q.evaluator, &study.Evaluator{}) // a question that Of did not make has none
+	if err := q.readGiven(); err != nil {
+		return nil, err
+	}
 	first, err := q.Build(0)
 	if err != nil {
 		return nil, err

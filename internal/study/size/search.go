@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 const (
@@ -24,6 +25,7 @@ type search struct {
 	points   []*Point
 	warnings notice.List
 
+	record   *record.Record // nil without recorded waits
 	runs     *runs
 	bisected bool // the answer was found by bisection alone
 
@@ -34,6 +36,9 @@ func (s *search) run() (result *PolicyResult, err error) {
 	s.runs.searches.Add(1)
 	defer s.runs.searches.Add(-1)
 	defer s.ahead.Close()
+	if err := s.readRecord(); err != nil {
+		return nil, err
+	}
 	if s.q.bisects() {
 		s.bisected, err = s.bisectRange()
 	}
@@ -43,17 +48,19 @@ func (s *search) run() (result *PolicyResult, err error) {
 	if err != nil {
 		return nil, err
 	}
-	nodes, simulated, err := s.recommend()
+	today, err := s.today()
 	if err != nil {
 		return nil, err
 	}
-	var purchase *Purchase
-	if nodes > 0 {
-		if purchase, err = s.purchase(nodes, simulated); err != nil {
-			return nil, err
-		}
+	purchase, err := s.recommend(today)
+	if err != nil {
+		return nil, err
 	}
-	return s.result(purchase), nil
+	other, err := s.otherStart()
+	if err != nil {
+		return nil, err
+	}
+	return s.result(today, purchase, other), nil
 }
 
 // scanRange scans the range, bisects for the answer, checks its neighbours, then bisects for plateaus.
@@ -62,12 +69,15 @@ func (s *search) scanRange() error {
 	if s.q.All || s.q.Bisect && len(s.points) <= fewValues {
 		first = len(s.points)
 	}
-	if err := s.visit(scan(len(s.points), first)...); err != nil {
+	positions := scan(len(s.points), first)
+	if today := s.q.todaysPosition(); !slices.Contains(positions, today) {
+		positions = append(positions, today)
+	}
+	if err := s.visit(positions...); err != nil {
 		return err
 	}
 	servingAll := func() error { return s.bisectToFirst((*Point).servesAll) }
-	corrected := func() error { return s.bisectToFirst((*Point).meetsCorrected) }
-	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, servingAll, corrected} {
+	for _, step := range []func() error{s.narrow, s.checkNeighbours, s.level, servingAll, s.findCorrected} {
 		if err := step(); err != nil {
 			return err
 		}

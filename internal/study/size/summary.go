@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -58,11 +59,21 @@ func (p *Point) ends(metric string) string {
 
 // headline returns the answer, and what a reader must know before acting on it.
 func (f *PolicyResult) headline(q *Question) []string {
+	if q.doubts != nil {
+		return record.DoubtSentences("No answer is given", q.doubts)
+	}
+	var basis []string // what the whole answer rests on
+	if q.limitsSentence != "" {
+		basis = append(basis, q.limitsSentence)
+	}
+	if f.Record != nil {
+		basis = append(basis, f.Record.Sentence())
+	}
 	purchase := f.purchaseSentences(q)
 	purchase = slices.Insert(purchase, min(1, len(purchase)), f.lateLoadSentences(q)...) // right after the recommendation
-	return slices.Concat([]string{f.answerText(q)}, f.deadlockSentences(q), f.missSentences(), f.overloadSentences(),
-		f.emptyStartSentences(), f.quotaSentences(q), purchase, f.ignoredSentences(),
-		q.mixedSentences(), f.correctedSentences(), f.failureSentences())
+	return slices.Concat(f.todaySentences(q), basis, []string{f.answerText(q)}, f.correctedSentences(q), f.otherStartSentences(),
+		f.deadlockSentences(q), f.missSentences(), f.overloadSentences(), f.emptyStartSentences(), f.quotaSentences(q),
+		purchase, f.ignoredSentences(), q.mixedSentences(), f.failureSentences())
 }
 
 // ignoredSentences repeats beside an answer what its policy ignores. Among several policies, the one

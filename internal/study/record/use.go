@@ -1,4 +1,4 @@
-package backtest
+package record
 
 import (
 	"time"
@@ -9,14 +9,14 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// recordedStart returns the time at which a job started in its log, and false if the log has none.
-func recordedStart(j *workloads.Job) (int64, bool) {
+// Start returns the time at which a job started in its log, and false if the log has none.
+func Start(j *workloads.Job) (int64, bool) {
 	return j.Submit + j.RecordedWait.Or(0), j.RecordedWait != 0 && !j.Carried
 }
 
 // changesOf returns the steps that a job with a recorded start makes.
 func changesOf(s *scenario.Scenario, j *workloads.Job) []demand.Step {
-	start, _ := recordedStart(j)
+	start, _ := Start(j)
 	waits := []demand.Step{{Time: start - j.RecordedQueueWait(), Waiting: 1}, {Time: start, Waiting: -1}}
 	return demand.Hold(waits, start, s.RecordedRun(j), j.TotalGPUs())
 }
@@ -34,18 +34,27 @@ type Outage struct {
 	To   float64 `json:"to_seconds"`
 }
 
+// OutageSeconds returns the length of all outages.
+func (u *Use) OutageSeconds() (seconds float64) {
+	for _, o := range u.Outages {
+		seconds += o.To - o.From
+	}
+	return seconds
+}
+
 const (
 	month          = int64(30 * 24 * time.Hour)
 	shortestOutage = int64(time.Hour)
 	fewestWaiting  = 3
 )
 
-func useOf(s *scenario.Scenario) Use {
+// UseOf reads the recorded starts of a log.
+func UseOf(s *scenario.Scenario) Use {
 	c := s.Config
 	var changes []demand.Step
 	for j := range c.NumJobs() {
 		job := c.Job(j)
-		if _, ok := recordedStart(&job); ok {
+		if _, ok := Start(&job); ok {
 			changes = append(changes, changesOf(s, &job)...)
 		}
 	}

@@ -1,0 +1,56 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// siteFlags are startFlags, and what a site knows beside its log. backtest, advise and size share them.
+type siteFlags struct {
+	startFlags
+	quotas     string
+	recorded   []string
+	acceptLoad bool
+}
+
+func (f *siteFlags) add(flags *pflag.FlagSet) {
+	f.startFlags.add(flags)
+	flags.StringVar(&f.quotas, "quotas", "", "GPUs of the log's queues, as vision=24,speech=16; or a table with the columns queue and gpus; or none")
+	flags.StringSliceVar(&f.recorded, "recorded", nil, "real waits for a log without any, as mean=31m or wait.p95_seconds=4h")
+}
+
+func (f *siteFlags) addAcceptLoad(flags *pflag.FlagSet) {
+	flags.BoolVar(&f.acceptLoad, "accept-load", false, "answer also for a log without GPUs, with a tiny load, or of one user")
+}
+
+func (f *siteFlags) evaluator(cmd *cobra.Command, name string) (*study.Evaluator, error) {
+	e, err := f.startFlags.evaluator(cmd, name)
+	if err == nil && f.quotas != "" {
+		err = record.StateQuotas(e, f.quotas)
+	}
+	if err == nil && f.recorded != nil {
+		err = record.StateWaits(e, f.recorded)
+	}
+	return e, err
+}
+
+// planningEvaluator is evaluator for the commands that plan ahead. They give a log alone the start that fits its
+// record under the policy that selectPolicy leaves first, and without a record a warm one.
+func (f *siteFlags) planningEvaluator(cmd *cobra.Command, name string, selectPolicy func(*scenario.Scenario) error) (*study.Evaluator, error) {
+	startIsOpen := name == "" && !slices.ContainsFunc(f.set, func(s string) bool { return strings.HasPrefix(s, "workload.start=") })
+	if name == "" {
+		f.startWarm()
+	}
+	e, err := f.evaluator(cmd, name)
+	if err != nil || !startIsOpen {
+		return e, err
+	}
+	return e, record.FitStart(cmd.Context(), e, selectPolicy)
+}

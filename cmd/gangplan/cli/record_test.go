@@ -1,0 +1,252 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// The logs of testdata/record are made up, each by the rule that its test states.
+
+func inRecordedLogs(t *testing.T) {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("testdata/record")); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+}
+
+// answerOf runs a command line that ends with 0 or 1, and decodes its JSON.
+func answerOf[T any](t *testing.T, line string) (result T) {
+	t.Helper()
+	var out, errs strings.Builder
+	if code := execute(t.Context(), strings.Fields(line+" -o json"), strings.NewReader(""), &out, &errs); code > exitFailed {
+		t.Fatalf("gangplan %s: exit code %d: %s", line, code, &errs)
+	}
+	if err := json.Unmarshal([]byte(out.String()), &result); err != nil {
+		t.Fatalf("gangplan %s: %v", line, err)
+	}
+	return result
+}
+
+func sizeOf(t *testing.T, flags string) size.PolicyResult {
+	t.Helper()
+	return answerOf[size.Answer](t, "size "+flags).Policies[0]
+}
+
+func wantHeadline(t *testing.T, headline []string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(strings.Join(headline, " "), part) {
+			t.Errorf("the headline lacks %q:\n%s", part, strings.Join(headline, "\n"))
+		}
+	}
+}
+
+// Two partitions have 16 GPUs each, and two jobs of nine days come in the last minutes.
+func TestBacktestWritesWhatItScored(t *testing.T) {
+	inRecordedLogs(t)
+	first := answerOf[backtest.Report](t, "backtest --trace late-jobs.csv.gz --nodes 4x8 --out today")
+	again := answerOf[backtest.Report](t, "backtest -f today/scenario.yaml")
+	if first.Match != record.Good || first.Start != "empty" || !first.QuotasUsed || again.Error != first.Error {
+		t.Errorf("%s match from the start %s with an error of %v, and then %v", first.Match, first.Start, first.Error, again.Error)
+	}
+	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=6h")
+	if f.Match != record.Good || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) {
+		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
+	}
+	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes met the target", "guessed from the log", "which is your choice")
+
+	f = sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=1m --set record.match.baseline.p95=5h")
+	if f.Corrected.Answer != nil || f.Purchase == nil || f.Purchase.Basis != size.Unconfirmed {
+		t.Errorf("five unexplained minutes of a good match give %+v", f.Purchase)
+	}
+
+	// The guesses become advice only once the user states them.
+	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml")
+	if len(a.Changes) > 0 || a.Limits != record.LimitsGuessed || a.Match != record.Good {
+		t.Errorf("%s limits, %s match: %v", a.Limits, a.Match, a.Changes)
+	}
+	a = answerOf[advise.Answer](t, "advise -f today/scenario.yaml --quotas blue=16,red=16 --out advice")
+	if len(a.Changes) == 0 || a.Changes[0].Name != "borrowing" || a.Limits != "" {
+		t.Fatalf("%s limits: %v", a.Limits, a.Changes)
+	}
+
+	// The correction credits the advice, since its baseline is the cluster before it.
+	f = sizeOf(t, "-f advice/scenario.yaml --target wait.p95_seconds<=6h --vary nodes=4..5")
+	raw, _ := f.Curve[0].Metrics.Get("wait.p95_seconds")
+	corrected, _ := f.Curve[0].Corrected.Get("wait.p95_seconds")
+	if recorded := f.Record.Recorded["wait.p95_seconds"]; corrected > 0.9*recorded || math.Abs(corrected-raw) > 0.1*recorded {
+		t.Errorf("recorded %v, with the advice %v, corrected %v", recorded, raw, corrected)
+	}
+	wantHeadline(t, f.Sentences[:1], "With the advised changes (borrowing")
+	expectCommand(t, "backtest -f advice/scenario.yaml", exitUsage, "advised changes")
+
+	// Without a backtest, size chooses the start itself.
+	if f = sizeOf(t, "--trace late-jobs.csv.gz --nodes 4x8 --policy backfill --quotas blue=16,red=16 --target wait.p95_seconds<=6h --vary nodes=4..5"); !f.Today.Met {
+		t.Errorf("today's nodes miss the target: %v", f.Today.Metrics)
+	}
+}
+
+// One pool has 128 GPUs, of which each user may hold 16.
+func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
+	inRecordedLogs(t)
+	r := answerOf[backtest.Report](t, "backtest --trace user-limits.csv.gz --nodes 16x8 --out today")
+	if len(r.Quotas) > 0 || r.UserLimit != 16 || r.Match != record.Poor {
+		t.Errorf("%s match, quotas %v, %v GPUs for each user", r.Match, r.Quotas, r.UserLimit)
+	}
+	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=1h --vary nodes=12,16")
+	if f.Recommended != nil {
+		t.Errorf("recommended %v", f.Recommended)
+	}
+	wantHeadline(t, f.Sentences[:f.Headline], "missed the target as recorded", "More nodes are not shown", "16 GPUs for each user")
+}
+
+// A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.
+func TestAnUnexplainedWaitIsAddedAndNotMultiplied(t *testing.T) {
+	inRecordedLogs(t)
+	answerOf[backtest.Report](t, "backtest --trace holds.csv.gz --nodes 16x8 --out today")
+	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=6h --vary nodes=9..16")
+	onTen, _ := f.Curve[1].Corrected.Get("wait.p95_seconds")
+	today, _ := f.Curve[7].Corrected.Get("wait.p95_seconds")
+	if !slices.Equal(f.Corrected.Answer, []string{"10"}) || math.Abs(onTen/3600-5.7) > 0.1 || today != 4*3600 {
+		t.Errorf("the corrected answer is %v, with %v s on 10 nodes and %v s today", f.Corrected.Answer, onTen, today)
+	}
+	wantHeadline(t, f.Sentences[:f.Headline], "More nodes are not shown to remove 4h", "no feedback")
+}
+
+func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
+	inRecordedLogs(t)
+	for _, flags := range []string{
+		"--trace long-holds.csv.gz --nodes 12x8 --target wait.p95_seconds<=1h",
+		"--trace held-quarter.csv.gz --nodes 8x8 --target wait.p95_seconds<=30m",
+		"--trace held-quarter.csv.gz --nodes 8x8 --target tenant.team0.wait.p95_seconds<=30m",
+		"--trace held-quarter.csv.gz --nodes 8x8 --target delay.job_seconds<=10m",
+		"--trace held-quarter.csv.gz --nodes 8x8 --target wait.p95_seconds<=30m --set scale.demand=0.8",
+		"--trace queues.csv.gz --nodes 30x8 --target wait.p95_seconds<=30m --recorded p95=5h",
+	} {
+		if f := sizeOf(t, "--policy backfill "+flags); f.Recommended != nil || !f.Met {
+			t.Errorf("%s: the answer %v, recommended %v", flags, f.Answer, f.Recommended)
+		}
+	}
+	// A stated mean cannot correct a p95, but it shows that the simulation is too optimistic.
+	f := sizeOf(t, "--policy backfill --trace queues.csv.gz --nodes 30x8 --target wait.p95_seconds<=30m --recorded mean=5h")
+	if !slices.Equal(f.Recommended, []string{"30"}) || f.Purchase.Basis != size.ByRecord {
+		t.Errorf("recommended %v", f.Recommended)
+	}
+}
+
+// Twenty users each submit a job shortly after their last one has ended. That gives a p95 of 30m from 18 nodes on.
+func TestTheRecommendationFollowsUsersWhoReact(t *testing.T) {
+	inRecordedLogs(t)
+	f := sizeOf(t, "--trace reacting.csv.gz --nodes 8x8 --policy backfill --target wait.p95_seconds<=30m --vary nodes=6..20")
+	if !slices.Equal(f.Answer, []string{"10"}) || !slices.Equal(f.Recommended, []string{"18"}) || f.Purchase.Basis != size.ByCorrected {
+		t.Errorf("the answer %v, recommended %v", f.Answer, f.Recommended)
+	}
+}
+
+// The site met its target, so the long waits of this simulation are no reason to buy what they ask for.
+func TestARecordThatMeetsTheTargetLimitsThePurchase(t *testing.T) {
+	inRecordedLogs(t)
+	f := sizeOf(t, "--trace late-jobs.csv.gz --nodes 4x8 --policy backfill --set workload.start=warm --target wait.p95_seconds<=6h --vary nodes=4..9")
+	if f.Today.Met || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) || f.Purchase.Basis != size.ByRecord {
+		t.Errorf("the answer %v, recommended %v", f.Answer, f.Recommended)
+	}
+}
+
+// Three queues have 24 GPUs each, and the log has no waits.
+func TestQuotasBesideALog(t *testing.T) {
+	inRecordedLogs(t)
+	const log = "advise --trace queues.csv.gz --nodes 9x8 --policy backfill"
+	a := answerOf[advise.Answer](t, log)
+	wantHeadline(t, a.Sentences[:1], "cannot judge", "3 queues (blue, green, red)", "--quotas")
+	a = answerOf[advise.Answer](t, log+" --quotas none")
+	wantHeadline(t, a.Sentences[:1], "Change nothing")
+
+	write(t, "quotas.csv", "Limits of 2026\n\nQueue;GPUs\nred;24\nblue;24\ngreen;24\nunused;8\nTotal;80\n")
+	for _, quotas := range []string{"red=24,blue=24,green=24", "quotas.csv"} {
+		a = answerOf[advise.Answer](t, log+" --quotas "+quotas)
+		wantHeadline(t, a.Sentences[:1], "Advised: borrowing", "from 38m47s to 5m32s")
+	}
+	write(t, "bad.csv", "queue,gpus\nred,many\n")
+	for quotas, message := range map[string]string{
+		"red=24,blue=24": "also has the queue green", "red=24,red=8": "twice", "red=-1": "number of GPUs", "bad.csv": "bad.csv:2", "absent.csv": "expected a table",
+	} {
+		expectCommand(t, log+" --quotas "+quotas, exitUsage, message)
+	}
+	expectCommand(t, "backtest --trace queues.csv.gz --nodes 9x8", exitUsage, "--quotas")
+	expectCommand(t, "backtest --trace queues.csv.gz --nodes 9x8 --recorded p42=1h", exitUsage, "as in mean=31m")
+	r := answerOf[backtest.Report](t, "backtest --trace queues.csv.gz --nodes 9x8 --quotas quotas.csv --recorded wait.mean_seconds=27m --out today")
+	if again := answerOf[backtest.Report](t, "backtest -f today/scenario.yaml"); !r.Stated || r.Match == record.Poor || again.Error != r.Error {
+		t.Errorf("%s match with an error of %v, and then %v", r.Match, r.Error, again.Error)
+	}
+}
+
+func TestADoubtfulLoadGetsNoRecommendation(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const header = "id,submit_seconds,duration_seconds,gpus,user\n"
+	write(t, "cpu.csv", header+"1,0,3600,0,a\n2,3600,3600,0,b\n")
+	write(t, "few.csv", header+"1,0,60,1,a\n2,86400,60,1,b\n")
+	write(t, "own.csv", header+"1,0,3600,8,a\n2,3600,3600,8,a\n")
+	for log, doubt := range map[string]string{"cpu.csv": "no job of the log uses a GPU", "few.csv": "use only 0.0%", "own.csv": "one user's"} {
+		flags := "--trace " + log + " --nodes 4x8 --policy backfill"
+		sizing := flags + " --target wait.p95_seconds<=1h"
+		f, a := sizeOf(t, sizing), answerOf[advise.Answer](t, "advise "+flags)
+		if f.Recommended != nil || !f.Met || a.Verdict != advise.Doubtful {
+			t.Errorf("%s: recommended %v, verdict %s", log, f.Recommended, a.Verdict)
+		}
+		wantHeadline(t, f.Sentences[:1], doubt)
+		wantHeadline(t, a.Sentences[:1], doubt)
+		if sizeOf(t, sizing+" --accept-load").Recommended == nil || answerOf[advise.Answer](t, "advise --accept-load "+flags).Verdict == advise.Doubtful {
+			t.Errorf("%s: --accept-load gives no answer", log)
+		}
+	}
+	write(t, "drawn.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\n"+
+		"workload: {synthetic: {mix: llm, jobs: 20, load: 0.01}}\npolicies: [backfill]\n")
+	if a := answerOf[size.Answer](t, "size -f drawn.yaml --target wait.p95_seconds<=1h --vary nodes=7..8"); a.Doubts != nil {
+		t.Errorf("a synthetic scenario raises doubts: %v", a.Doubts)
+	}
+}
+
+func TestBothStartsAreGivenWithoutARecord(t *testing.T) {
+	t.Chdir(t.TempDir())
+	// A job of 12 hours comes each hour for 6 hours, so 6 nodes serve an empty start and about twice as many a warm one.
+	write(t, "jobs.csv", "id,submit_hours,duration_hours,gpus\n1,0,12,8\n2,1,12,8\n3,2,12,8\n4,3,12,8\n5,4,12,8\n6,5,12,8\n")
+	const flags = "--trace jobs.csv --nodes 8x8 --policy backfill --allow-overload --target wait.max_seconds<=1m --vary nodes=1..20"
+	warm, empty := sizeOf(t, flags), sizeOf(t, flags+" --set workload.start=empty")
+	if warm.OtherStart == nil || *warm.OtherStart.Nodes != 6 || empty.OtherStart == nil || *empty.OtherStart.Nodes != 12 {
+		t.Errorf("warm %v with %+v, empty %v with %+v", warm.Answer, warm.OtherStart, empty.Answer, empty.OtherStart)
+	}
+}
+
+// KTH-SP2 grew from 84 to 100 nodes after its first busy weeks, and its mean wait fell from 8.0 to 5.6 hours.
+func TestCorrectedWaitOfARealGrowth(t *testing.T) {
+	shared := os.Getenv("GANGPLAN_SHARED")
+	if shared == "" || testing.Short() {
+		t.Skip("needs GANGPLAN_SHARED")
+	}
+	log := filepath.Join(shared, "traces", "kth-sp2", "jobs.swf.gz")
+	f := sizeOf(t, "--trace "+log+" --nodes 84x1 --policy backfill --set workload.trace.window.to=21d --vary nodes=84,100 "+
+		"--allow-overload --target wait.mean_seconds<=1h")
+	corrected, _ := f.Curve[1].Corrected.Get("wait.mean_seconds")
+	raw, _ := f.Curve[1].Metrics.Get("wait.mean_seconds")
+	page, err := os.ReadFile("../../../docs/validation.md")
+	figures := fmt.Sprintf("a plain replay gives %.1f hours and the corrected one %.1f", raw/3600, corrected/3600)
+	if err != nil || !strings.Contains(string(page), figures) {
+		t.Errorf("docs/validation.md lacks %q: %v", figures, err)
+	}
+	if err := record.Error([]record.Pair{{Recorded: 5.6 * 3600, Predicted: corrected}}); err > 1.6 {
+		t.Errorf("the corrected mean wait is %.1f hours, an error of %.2f", corrected/3600, err)
+	}
+}

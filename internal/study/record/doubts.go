@@ -1,0 +1,84 @@
+package record
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// leastLoad is the share of its GPUs below which a log is hardly the whole log of a cluster.
+const leastLoad = 0.05
+
+// Doubts returns the reasons why the load of a scenario cannot be that of the site, each as a clause. Jobs
+// that a user has listed or drawn are meant as they are, so only a log or an import raises any.
+func Doubts(s *scenario.Scenario) (doubts []string) {
+	if s.TraceFormat == "" && !s.Assumptions.Has(notice.SyntheticWorkload) {
+		return nil
+	}
+	c := s.Config
+	var offered demand.Offered
+	users := map[string]bool{}
+	for j := range c.NumJobs() {
+		job := c.Job(j)
+		if isAfterLog := s.LogEnd > 0 && job.Submit > s.LogEnd; !job.Carried && !isAfterLog {
+			offered.Add(demand.JobOf(&job))
+			users[job.User] = true
+		}
+	}
+	load, hasLoad := offered.Load(float64(c.Cluster.Capacity()[topology.GPU]), 0)
+	switch {
+	case s.TraceFormat == "":
+	case offered.Work.IsZero():
+		doubts = append(doubts, "no job of the log uses a GPU")
+	case hasLoad && load < leastLoad:
+		doubts = append(doubts, fmt.Sprintf("the jobs use only %.1f%% of the GPUs, as they would if the log lacked most jobs or the nodes were another cluster's", 100*load))
+	}
+	if len(users) == 1 && !users[""] && offered.Jobs > 1 {
+		doubts = append(doubts, fmt.Sprintf("all %s are one user's, as they are if the export could not see the others", text.Count(offered.Jobs, "job")))
+	}
+	for _, n := range slices.Concat(s.Assumptions, s.Warnings) {
+		isReplaced := n.Code == notice.SyntheticWorkload && s.TraceFormat != "" // by a log that was given later
+		if n.Weight == notice.StopsAnswer && !isReplaced {
+			doubts = append(doubts, n.Text)
+		}
+	}
+	return doubts
+}
+
+// DoubtSentences is the headline of a command that gives no answer because of some Doubts. withheld names
+// the answer, as in "No size is recommended".
+func DoubtSentences(withheld string, doubts []string) []string {
+	sentences := []string{withheld + ", because this load can hardly be the cluster's: " + doubts[0] + "."}
+	for _, doubt := range doubts[1:] {
+		sentences = append(sentences, "Also, "+doubt+".")
+	}
+	return append(sentences, "Check the log and the nodes. If they are right, --accept-load gives the answer.")
+}
+
+// Limits is what a scenario knows of the limits of its queues.
+type Limits string
+
+// The values of Limits. It is empty if they are given, or if the log has no queues.
+const (
+	LimitsUnknown Limits = "unknown" // the log names several queues, which the scenario pools
+	LimitsGuessed Limits = "guessed" // a backtest has guessed them
+)
+
+// LimitsOf returns what a scenario knows of its limits and, unless they are known, a sentence for the headline.
+func LimitsOf(s *scenario.Scenario) (Limits, string) {
+	if s.Assumptions.Has(notice.GuessedQuotas) {
+		return LimitsGuessed, "This answer rests on quotas that were guessed from the log. Does the site have them? " +
+			"State its limits with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none."
+	}
+	g, names := groupsOf(s)
+	if s.StatesLimits() || len(s.Record.Changes) > 0 || len(names) == 0 {
+		return "", ""
+	}
+	return LimitsUnknown, fmt.Sprintf("The log names %s (%s), and nobody has given their limits, so they share one pool here. Limits can change this "+
+		"answer entirely: state them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.", text.Count(len(names), g.kind), text.Few(names, 3))
+}

@@ -1,0 +1,176 @@
+package record
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Quota is a limit that the first part of a log suggests for a partition or queue.
+type Quota struct {
+	Kind string  `json:"kind"` // partition or queue
+	Name string  `json:"name"`
+	GPUs float64 `json:"gpus"`
+}
+
+// mostGroups bounds the partitions or queues of a log. More are hardly the pools of a cluster.
+const mostGroups = 200
+
+// A grouping divides the jobs of a log as its site did.
+type grouping struct {
+	kind     string
+	of       func(j *workloads.Job) string
+	selector func(name string) file.JobSelector
+}
+
+// groupings are in the order of preference.
+var groupings = []grouping{
+	{"partition", lastPartition, func(name string) file.JobSelector { return file.JobSelector{Partition: name} }},
+	{"queue", func(j *workloads.Job) string { return j.RecordedQueue },
+		func(name string) file.JobSelector { return file.JobSelector{Queue: name} }},
+}
+
+// lastPartition is the partition whose rule applies last to a job that names several.
+func lastPartition(j *workloads.Job) string { return slices.Max(append(j.Partitions(), "")) }
+
+// groupsOf returns the sorted names of the partitions of a log, or else of its queues. There are none
+// unless it has several.
+func groupsOf(s *scenario.Scenario) (grouping, []string) {
+	for _, g := range groupings {
+		if s.TraceFormat == "" || g.kind == "queue" && s.TraceFormat == "swf" {
+			continue // the queues of SWF are classes of jobs, and its partitions the pools of nodes
+		}
+		names := map[string]bool{}
+		for j := range s.Config.DistinctTemplates() {
+			names[g.of(j)] = true
+		}
+		delete(names, "")
+		if len(names) >= 2 && len(names) <= mostGroups {
+			return g, slices.Sorted(maps.Keys(names))
+		}
+	}
+	return grouping{}, nil
+}
+
+// leavesSome reports whether some job is in no group.
+func (g grouping) leavesSome(s *scenario.Scenario) bool {
+	for j := range s.Config.DistinctTemplates() {
+		if g.of(j) == "" {
+			return true
+		}
+	}
+	return false
+}
+
+// A Proposal is the quotas for the groups of a log.
+type Proposal struct {
+	Quotas []Quota
+
+	grouping
+	groups    []string // all that have a name, sorted
+	hasOthers bool     // some jobs are in no group with a quota
+}
+
+// Propose guesses quotas from the part of a log before a cut, in ns. It proposes a group's peak use only if
+// the group's jobs waited while it was at that peak.
+func Propose(s *scenario.Scenario, cut int64) (p Proposal) {
+	p.grouping, p.groups = groupsOf(s)
+	if s.StatesLimits() || p.groups == nil {
+		return p
+	}
+	evidence := evidenceBy(p.of, s, cut)
+	var all waiting
+	for _, name := range p.groups {
+		milli, isLimit := evidence[name].quota(s.Config, cut)
+		w := evidence[name].waitingUnder(milli, cut)
+		all.add(w)
+		if isLimit && w.isAtLimit() {
+			p.Quotas = append(p.Quotas, Quota{p.kind, name, float64(milli) / topology.Milli})
+		}
+	}
+	if !all.isAtLimit() { // one group of several can pass by chance
+		p.Quotas = nil
+	}
+	p.hasOthers = len(p.Quotas) < len(p.groups) || p.leavesSome(s)
+	return p
+}
+
+// UserLimit returns the GPUs to which a log's users seem to be limited, or 0. That is the most that any user
+// held, if several reached it and jobs waited while their user was at it.
+func UserLimit(s *scenario.Scenario) float64 {
+	if s.StatesLimits() && !s.Assumptions.Has(notice.GuessedQuotas) {
+		return 0
+	}
+	evidence := evidenceBy(func(j *workloads.Job) string { return cmp.Or(j.User, j.Tenant) }, s, workloads.MaxTime)
+	delete(evidence, "")
+	users := slices.Sorted(maps.Keys(evidence))
+	var limit int64
+	reached := 0
+	for _, name := range users {
+		switch peak := demand.Peak(evidence[name].changes); {
+		case peak > limit:
+			limit, reached = peak, 1
+		case peak == limit:
+			reached++
+		}
+	}
+	var all waiting
+	for _, name := range users {
+		all.add(evidence[name].waitingUnder(limit, workloads.MaxTime))
+	}
+	if reached < 2 || limit >= s.Config.Cluster.Capacity()[topology.GPU] || !all.isAtLimit() {
+		return 0
+	}
+	return float64(limit) / topology.Milli
+}
+
+var guessedQuotas = notice.KindGuessed.Note(notice.GuessedQuotas, "the quotas are peaks of recorded use that backtest has found, not the site's own limits")
+
+// Guesses returns the overrides that give a scenario and its file the proposed quotas, marked as guesses.
+func (p *Proposal) Guesses(f *file.File, s *scenario.Scenario) ([]file.Override, error) {
+	quotas, err := p.overrides(f, s, guessedQuotas.Text)
+	if err != nil {
+		return nil, err
+	}
+	growing, err := Sets("scale.quotas", "proportional")
+	return append(quotas, growing...), err
+}
+
+// overrides give each group with a quota a queue. The other jobs share a queue with the whole cluster.
+func (p *Proposal) overrides(f *file.File, s *scenario.Scenario, assume ...string) ([]file.Override, error) {
+	others := "others"
+	for slices.Contains(p.groups, others) {
+		others += "-too"
+	}
+	queue := func(name string, milli float64) file.Queue {
+		return file.Queue{Name: name, Quota: &file.Quota{GPU: new(file.Milli(milli))}}
+	}
+	var queues []file.Queue
+	if p.hasOthers { // the first queue takes the jobs that name none
+		queues = append(queues, queue(others, float64(s.Config.Cluster.Capacity()[topology.GPU])))
+	}
+	if len(p.Quotas) == 0 { // a single queue without a quota has the whole cluster, at every size
+		queues[0].Quota = nil
+	}
+	queueOf := map[string]string{}
+	for _, q := range p.Quotas {
+		queues, queueOf[q.Name] = append(queues, queue(q.Name, math.Round(q.GPUs*topology.Milli))), q.Name
+	}
+	rules := slices.Clone(f.Workload.Rules)
+	if p.kind == "partition" && p.hasOthers { // the log's own queues are none of the scenario
+		rules = append(rules, file.Rule{Set: file.JobChanges{Queue: others}})
+	}
+	for _, name := range p.groups {
+		rules = append(rules, file.Rule{When: p.selector(name), Set: file.JobChanges{Queue: cmp.Or(queueOf[name], others)}})
+	}
+	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(sentence string) bool { return sentence == scenario.OneQueue })
+	return Sets("queues", file.Block(queues), "workload.rules", file.Block(rules), "assumed", listOrNull(append(assumed, assume...)))
+}

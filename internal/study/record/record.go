@@ -1,0 +1,293 @@
+package record
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Record is the real waits of a cluster beside the simulated ones. Figures are seconds, by the name of
+// their metric.
+type Record struct {
+	Policy string  `json:"policy"`
+	Nodes  int     `json:"nodes"`
+	Match  Match   `json:"match"`
+	Error  float64 `json:"error"`
+	Stated bool    `json:"stated"` // the site gave the figures, and the log has no waits
+
+	Recorded  map[string]float64 `json:"recorded"`
+	Simulated map[string]float64 `json:"simulated"`
+	// Feedback says that the replays for a correction have feedback. They need users and recorded waits.
+	Feedback bool `json:"feedback"`
+
+	baseline map[string]float64 // as a replay for a correction gives them on the recorded cluster
+	causes   []string           // of waits that the simulation lacks, as far as the log shows them
+}
+
+// ChangedDemand returns the paths of the fields that make a what-if of the log.
+func ChangedDemand(f *file.File) (paths []string) {
+	scales := func(factor float64) bool { return factor != 0 && factor != 1 }
+	add := func(changes bool, path string) {
+		if changes {
+			paths = append(paths, path)
+		}
+	}
+	add(scales(f.Scale.Demand), "scale.demand")
+	add(len(f.Scale.TenantDemand) > 0, "scale.tenantDemand")
+	add(scales(f.Scale.Load), "scale.load")
+	add(scales(f.Workload.Scale.Load), "workload.scale.load")
+	add(f.Workload.Resample == "days", "workload.resample")
+	return paths
+}
+
+// AsLogged resolves an evaluator's scenario with the jobs of its log as they were, and further overrides.
+func AsLogged(e *study.Evaluator, more ...file.Override) (*scenario.Scenario, *file.File, error) {
+	var pairs []string
+	for _, path := range ChangedDemand(e.Base) {
+		pairs = append(pairs, path, "null")
+	}
+	overrides, err := Sets(pairs...)
+	if err != nil {
+		return nil, nil, err
+	}
+	return e.Resolve(append(overrides, more...))
+}
+
+// Sets parses pairs of a path and a value.
+func Sets(pairs ...string) (overrides []file.Override, err error) {
+	for pair := range slices.Chunk(pairs, 2) {
+		o, err := file.Set("record", pair[0], pair[1])
+		if err != nil {
+			return nil, err
+		}
+		overrides = append(overrides, o)
+	}
+	return overrides, nil
+}
+
+// Exists reports whether a scenario has recorded waits, in its log or as stated figures.
+func Exists(s *scenario.Scenario) bool { return len(s.Record.Waits) > 0 || HasWaits(s.Config) }
+
+// Of replays a scenario under its first policy, without and with feedback, and compares it with its record.
+// The result covers the waits of all jobs and the given metrics. It is nil if there are no recorded waits.
+func Of(ctx context.Context, s *scenario.Scenario, names []string) (*Record, error) {
+	if !Exists(s) {
+		return nil, nil
+	}
+	r := &Record{Policy: s.Policies[0].Label, Nodes: s.Nodes(), Stated: !HasWaits(s.Config), baseline: map[string]float64{}}
+	r.Feedback = !r.Stated && workload.NamesUsers(s.Config.Source)
+	wanted := allWaits()
+	for _, name := range names {
+		wanted = append(wanted, waitBehind(name))
+	}
+
+	// The baseline is measured as size measures any other cluster, so that the two cancel on this one.
+	var plain *sim.Result
+	var baseline metrics.Run
+	err := study.Each(ctx, 2, 0, func(ctx context.Context, i int) error {
+		if i == 0 {
+			outcome, err := replay(ctx, s, false, 1)
+			plain = outcome.Result
+			return err
+		}
+		outcome, err := replay(ctx, s, r.Feedback, s.Replays)
+		if err != nil {
+			return err
+		}
+		baseline = metrics.NewRun(r.Policy, outcome.Result, nil)
+		metrics.AddReplays(&baseline, outcome.Replays)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range wanted {
+		if metrics.Resolve([]string{name}, &baseline) != nil {
+			continue // a group that only the changed demand has
+		}
+		if seconds, ok := baseline.Metrics.Followed(name); ok {
+			r.baseline[name] = seconds
+		}
+	}
+	r.compare(s, plain, wanted)
+	if len(r.Recorded) == 0 {
+		return nil, nil // no measured job has a recorded wait
+	}
+	r.causes = causesOf(s)
+	r.adopt(s.Record.Match)
+	return r, nil
+}
+
+func replay(ctx context.Context, s *scenario.Scenario, feedback bool, replays int) (study.Outcome, error) {
+	c := *s.Config
+	c.Feedback = feedback
+	outcomes, err := study.Run(ctx, &c, study.Choices(s)[:1], study.Options{Replays: replays})
+	if err != nil {
+		return study.Outcome{}, err
+	}
+	return outcomes[0], nil
+}
+
+// compare sets the recorded and simulated values of some metrics, and the match, from a run of s.
+func (r *Record) compare(s *scenario.Scenario, run *sim.Result, names []string) {
+	r.Recorded, r.Simulated = map[string]float64{}, map[string]float64{}
+	samples := samplesOf(run)
+	for _, name := range names {
+		m, isWait := parseWaitMetric(run.Config, name)
+		if !isWait {
+			continue
+		}
+		recorded, simulated := m.waitsOf(run, samples)
+		if len(recorded) > 0 {
+			r.Recorded[name] = Statistic(m.statistic, recorded)
+		} else if stated, ok := s.Record.Waits[m.statistic]; ok && name == MetricOf(m.statistic) {
+			r.Recorded[name] = float64(stated) / 1e9
+		}
+		if len(simulated) > 0 {
+			r.Simulated[name] = Statistic(m.statistic, simulated)
+		}
+	}
+	var pairs []Pair
+	for _, statistic := range r.Compared() {
+		if r.Stated || InError(statistic) {
+			pairs = append(pairs, r.Pair(statistic))
+		}
+	}
+	r.Error = Error(pairs)
+	r.Match = MatchOf(r.Error)
+}
+
+// Statistics are those by which a simulation is compared with the waits of a log.
+var Statistics = []string{"mean", "p90", "p95"}
+
+// InError reports whether one of the Statistics enters the error. The p95 of a part of a log rests on few
+// jobs, so it is shown, and named if it is far off.
+func InError(statistic string) bool { return statistic != "p95" }
+
+// Compared returns the usual Statistics, or those that the site has stated.
+func (r *Record) Compared() []string {
+	if !r.Stated {
+		return Statistics
+	}
+	return slices.DeleteFunc(slices.Clone(file.WaitStatistics), func(statistic string) bool {
+		_, isStated := r.Recorded[MetricOf(statistic)]
+		return !isStated
+	})
+}
+
+// Pair returns a statistic of the waits of all jobs.
+func (r *Record) Pair(statistic string) Pair {
+	return Pair{r.Recorded[MetricOf(statistic)], r.Simulated[MetricOf(statistic)]}
+}
+
+// adopt takes over a stored match, which was measured before any later change of the scenario. It ignores one
+// whose recorded waits are not those of this log.
+func (r *Record) adopt(m *file.Match) {
+	if m == nil {
+		return
+	}
+	for _, statistic := range r.Compared() {
+		stored, ok := m.Recorded[statistic]
+		if !ok || math.Abs(float64(stored)/1e9-r.Pair(statistic).Recorded) > 0.01 {
+			return
+		}
+	}
+	r.Policy, r.Nodes, r.Error, r.Match = m.Policy, m.Nodes, m.Error, MatchOf(m.Error)
+	for statistic, d := range m.Simulated {
+		r.Simulated[MetricOf(statistic)] = float64(d) / 1e9
+	}
+	for statistic, d := range m.Baseline {
+		r.baseline[MetricOf(statistic)] = float64(d) / 1e9
+	}
+}
+
+// Stored returns the match as a scenario keeps it.
+func (r *Record) Stored() *file.Match {
+	byStatistic := func(seconds map[string]float64) map[string]file.Duration {
+		figures := map[string]file.Duration{}
+		for _, statistic := range file.WaitStatistics {
+			if s, ok := seconds[MetricOf(statistic)]; ok {
+				figures[statistic] = file.Duration(math.Round(s*1e3)) * 1e6
+			}
+		}
+		return figures
+	}
+	return &file.Match{Policy: r.Policy, Nodes: r.Nodes, Error: math.Ceil(r.Error*1e4) / 1e4, // so that it keeps its verdict
+		Recorded: byStatistic(r.Recorded), Simulated: byStatistic(r.Simulated), Baseline: byStatistic(r.baseline)}
+}
+
+// waitBehind returns the metric whose record corrects another. A delay is a mean of waits and slowdowns, and
+// no log records slowdowns.
+func waitBehind(name string) string {
+	if group, metric := metrics.Scope(name); strings.HasPrefix(metric, "delay.") {
+		return group + MetricOf("mean")
+	}
+	return name
+}
+
+// Unexplained returns the seconds of a recorded wait that the simulation of the recorded cluster lacks. They
+// are negative if it has more. ok is false if the record does not cover the metric.
+func (r *Record) Unexplained(metric string) (seconds float64, ok bool) {
+	name := waitBehind(metric)
+	recorded, isRecorded := r.Recorded[name]
+	baseline, hasBaseline := r.baseline[name]
+	return math.Round(1e3*(recorded-baseline)) / 1e3, isRecorded && hasBaseline
+}
+
+// Correct returns the expected value of a metric on another cluster: the recorded one, plus the change that
+// the simulation predicts. simulated is the value on that cluster, with Feedback if the record has it.
+func (r *Record) Correct(metric string, simulated float64) (seconds float64, ok bool) {
+	unexplained, ok := r.Unexplained(metric)
+	return max(0, math.Round(1e3*(simulated+unexplained))/1e3), ok
+}
+
+// FitStart gives an evaluator's scenario the start, empty or warm, with which it matches its record better
+// under the policy that selectPolicy leaves first. It changes nothing without a record.
+func FitStart(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenario.Scenario) error) error {
+	var best []file.Override
+	least := math.Inf(1)
+	for _, name := range []string{"warm", "empty"} { // a tie goes to the start that needs more nodes
+		start, err := Sets("workload.start", name)
+		if err != nil {
+			return err
+		}
+		s, _, err := AsLogged(e, start...)
+		if err != nil || !Exists(s) {
+			return err
+		}
+		if err := selectPolicy(s); err != nil {
+			return err
+		}
+		outcome, err := replay(ctx, s, false, 1)
+		if err != nil {
+			return err
+		}
+		r := &Record{Stated: !HasWaits(s.Config)}
+		r.compare(s, outcome.Result, allWaits())
+		if r.Error < least {
+			best, least = start, r.Error
+		}
+	}
+	base, err := e.Base.With(best...)
+	if err != nil {
+		return err
+	}
+	e.Base = base
+	return nil
+}
+
+// allWaits returns the metrics on the waits of all jobs.
+func allWaits() (names []string) {
+	for _, statistic := range file.WaitStatistics {
+		names = append(names, MetricOf(statistic))
+	}
+	return names
+}

@@ -1,0 +1,75 @@
+package record
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestBoundsOfAMatch(t *testing.T) {
+	for err, want := range map[float64]Match{1: Good, 1.25: Good, 1.2501: Fair, 1.6: Fair, 1.6001: Poor} {
+		if got := MatchOf(err); got != want {
+			t.Errorf("an error of %v: %s, want %s", err, got, want)
+		}
+	}
+}
+
+func TestWhatIfsOfALog(t *testing.T) {
+	for want, scale := range map[string]file.Scale{
+		"scale.load":         {Load: 2},
+		"scale.demand":       {Load: 1, Demand: 0.5},
+		"scale.tenantDemand": {TenantDemand: map[string]float64{"a": 2}},
+	} {
+		if got := ChangedDemand(&file.File{Scale: scale}); !slices.Equal(got, []string{want}) {
+			t.Errorf("%+v: %q, want %q", scale, got, want)
+		}
+	}
+}
+
+func TestACorrectionKeepsWhatIsUnexplained(t *testing.T) {
+	mean, p95 := MetricOf("mean"), MetricOf("p95")
+	r := &Record{Recorded: map[string]float64{mean: 100, p95: 1000}, baseline: map[string]float64{mean: 400, p95: 300}}
+	for _, c := range []struct {
+		metric          string
+		simulated, want float64
+	}{{p95, 300, 1000}, {p95, 0, 700}, {p95, 900, 1600}, {mean, 500, 200}, {mean, 100, 0}, {"delay.work_seconds", 500, 200}} {
+		if got, ok := r.Correct(c.metric, c.simulated); got != c.want || !ok {
+			t.Errorf("%s simulated as %v: %v, want %v", c.metric, c.simulated, got, c.want)
+		}
+	}
+	if _, ok := r.Correct(MetricOf("p99"), 1); ok {
+		t.Error("a metric without a record is corrected")
+	}
+}
+
+func TestAStoredMatchHoldsOnlyForItsOwnLog(t *testing.T) {
+	withMean := func(seconds float64) *Record {
+		recorded := map[string]float64{MetricOf("mean"): seconds, MetricOf("p90"): 0, MetricOf("p95"): 0}
+		return &Record{Nodes: 4, Match: Good, Error: 1, Recorded: recorded, Simulated: map[string]float64{}, baseline: map[string]float64{}}
+	}
+	earlier := withMean(100)
+	earlier.Nodes, earlier.Error = 8, 2
+	for seconds, want := range map[float64]Match{100: Poor, 101: Good} {
+		r := withMean(seconds)
+		r.adopt(earlier.Stored())
+		if r.Match != want {
+			t.Errorf("a log with a mean of %v: %s, want %s", seconds, r.Match, want)
+		}
+	}
+}
+
+func TestWaitingAtALimit(t *testing.T) {
+	// A group holds 8 GPUs until 90 s, and a job of 4 waits from 0 to 100 s.
+	e := &groupEvidence{changes: demand.Hold(nil, 0, 90, 8), waits: []demand.Step{{GPUs: 4, Waiting: 1}, {Time: 100, GPUs: 4, Waiting: -1}}}
+	for _, c := range []struct {
+		limit, cut int64
+		want       waiting
+		isAtLimit  bool
+	}{{8, 100, waiting{100, 10}, true}, {12, 100, waiting{100, 100}, false}, {8, 50, waiting{50, 0}, true}, {8, 0, waiting{}, false}} {
+		if got := e.waitingUnder(c.limit, c.cut); got != c.want || got.isAtLimit() != c.isAtLimit {
+			t.Errorf("%+v: %+v", c, got)
+		}
+	}
+}

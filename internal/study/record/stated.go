@@ -1,0 +1,192 @@
+package record
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// StateWaits gives an evaluator's scenario the figures of --recorded, each as wait.mean_seconds=31m or mean=31m.
+func StateWaits(e *study.Evaluator, figures []string) error {
+	var pairs []string
+	for _, figure := range figures {
+		name, value, _ := strings.Cut(figure, "=")
+		statistic := strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(name), "wait."), "_seconds")
+		if _, err := file.ParseDuration(strings.TrimSpace(value)); err != nil || !slices.Contains(file.WaitStatistics, statistic) {
+			return fmt.Errorf("--recorded %s: expected one of %s with a time, as in mean=31m or wait.p95_seconds=4h", figure, strings.Join(file.WaitStatistics, ", "))
+		}
+		pairs = append(pairs, "record.waits."+statistic, value)
+	}
+	overrides, err := Sets(pairs...)
+	if err != nil {
+		return err
+	}
+	e.Base, err = e.Base.With(overrides...)
+	return err
+}
+
+// StateQuotas gives an evaluator's scenario the quotas of --quotas: none, a list such as a=24,b=16, or the
+// name of a table. They replace those that a backtest has guessed.
+func StateQuotas(e *study.Evaluator, given string) error {
+	s, _, err := e.Resolve(nil)
+	if err != nil {
+		return err
+	}
+	if guessed, _ := LimitsOf(s); guessed == LimitsGuessed {
+		if err := dropGuesses(e); err != nil {
+			return err
+		}
+		if s, _, err = e.Resolve(nil); err != nil {
+			return err
+		}
+	}
+	if s.StatesLimits() {
+		return errors.New("--quotas: the scenario has its own limits: expected a change of those, as in --set 'queues[NAME].quota.gpu=24'")
+	}
+	var p Proposal
+	p.grouping, p.groups = groupsOf(s)
+	if p.groups == nil {
+		return errors.New("--quotas: the log does not name several queues or partitions: expected such a column, which --columns queue=NAME can name")
+	}
+	switch {
+	case given == "none":
+	case strings.Contains(given, "="):
+		p.Quotas, err = parseQuotas(given)
+	default:
+		p.Quotas, err = readQuotas(given)
+	}
+	if err != nil {
+		return err
+	}
+
+	// A site's table may list queues without jobs. A group of the log that it lacks is more likely a
+	// mistake than a queue without a limit, and would silently get the whole cluster.
+	var missing []string
+	for _, name := range p.groups {
+		if given != "none" && !slices.ContainsFunc(p.Quotas, func(q Quota) bool { return q.Name == name }) {
+			missing = append(missing, name)
+		}
+	}
+	if missing != nil {
+		return fmt.Errorf("--quotas: the log also has the %s %s: expected GPUs for each, or all of the cluster's for one without a limit",
+			text.Plural(len(missing), p.kind, p.kind+"s"), text.Few(missing, 5))
+	}
+	p.hasOthers = given == "none" || p.leavesSome(s)
+	overrides, err := p.overrides(e.Base, s)
+	if err != nil {
+		return err
+	}
+	e.Base, err = e.Base.With(overrides...)
+	return err
+}
+
+// dropGuesses removes the queues of a backtest, the rules that lead to them, and the match that rested on them.
+func dropGuesses(e *study.Evaluator) error {
+	f := e.Base
+	rules := slices.DeleteFunc(slices.Clone(f.Workload.Rules), func(r file.Rule) bool { return r.Set.Queue != "" })
+	assumed := slices.DeleteFunc(slices.Clone(f.Assumed), func(s string) bool { return s == guessedQuotas.Text })
+	pairs := []string{"queues", "null", "scale.quotas", "null", "workload.rules", listOrNull(rules), "assumed", listOrNull(assumed)}
+	if f.Record != nil && f.Record.Match != nil {
+		pairs = append(pairs, "record.match", "null")
+	}
+	overrides, err := Sets(pairs...)
+	if err != nil {
+		return err
+	}
+	e.Base, err = f.With(overrides...)
+	return err
+}
+
+func listOrNull[T any](list []T) string {
+	if len(list) == 0 {
+		return "null"
+	}
+	return file.Block(list)
+}
+
+// addQuota appends a quota, or says what is wrong with it.
+func addQuota(quotas []Quota, name, gpus string) ([]Quota, error) {
+	n, err := strconv.ParseFloat(gpus, 64)
+	switch {
+	case name == "":
+		return nil, errors.New("expected the name of a queue")
+	case err != nil || !(n >= 0 && n <= 1e9):
+		return nil, fmt.Errorf("%q: expected a number of GPUs", gpus)
+	case slices.ContainsFunc(quotas, func(q Quota) bool { return q.Name == name }):
+		return nil, fmt.Errorf("%s is given twice: expected each queue once", name)
+	}
+	return append(quotas, Quota{Name: name, GPUs: n}), nil
+}
+
+func parseQuotas(list string) (quotas []Quota, err error) {
+	for pair := range strings.SplitSeq(list, ",") {
+		name, gpus, _ := strings.Cut(pair, "=")
+		quotas, err = addQuota(quotas, strings.TrimSpace(name), strings.TrimSpace(gpus))
+		if err != nil {
+			return nil, fmt.Errorf("--quotas %s: %w, as in vision=24,speech=16", pair, err)
+		}
+	}
+	return quotas, nil
+}
+
+// The headers of a table of quotas, in the order of preference.
+var (
+	nameColumns  = []string{"queue", "partition", "name", "vc", "team", "account"}
+	quotaColumns = []string{"gpus", "gpu", "quota", "limit", "gpu_quota", "gpu_limit"}
+)
+
+func columnOf(header, names []string) int {
+	for _, name := range names {
+		if at := tableread.Column(header, name); at >= 0 {
+			return at
+		}
+	}
+	return -1
+}
+
+func readQuotas(path string) (quotas []Quota, err error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, fmt.Errorf("--quotas: %w: expected a table, a list such as vision=24,speech=16, or none", err)
+	}
+	defer f.Close()
+	source, err := tableread.Open(f, path, limits.InputBytes)
+	if err != nil {
+		return nil, err
+	}
+	table, err := source.Table(func(cells []string) int {
+		return min(1, 1+columnOf(cells, nameColumns)) + min(1, 1+columnOf(cells, quotaColumns))
+	}, "")
+	if err != nil {
+		return nil, err
+	}
+	name, gpus := columnOf(table.Header, nameColumns), columnOf(table.Header, quotaColumns)
+	if name < 0 || gpus < 0 {
+		return nil, table.HeaderError(-1, "", "expected the columns queue and gpus")
+	}
+	for {
+		cells, err := table.Next()
+		if cells == nil {
+			return quotas, err
+		}
+		if tableread.IsTotal(tableread.First(cells)) {
+			continue
+		}
+		number, err := table.Number(cells[gpus])
+		if err == nil {
+			quotas, err = addQuota(quotas, cells[name], number)
+		}
+		if err != nil {
+			return nil, table.CellError(gpus, table.Header[gpus], "%v", err)
+		}
+	}
+}

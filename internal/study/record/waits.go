@@ -1,0 +1,122 @@
+package record
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// HasWaits reports whether some job has a recorded wait.
+func HasWaits(c *sim.Config) bool {
+	for j := range c.NumJobs() {
+		if c.Job(j).RecordedWait != 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// Statistic returns one of file.WaitStatistics of some waits. A quantile takes the nearest rank, as the
+// metrics of a run do.
+func Statistic(name string, waits []float64) float64 {
+	if name == "mean" {
+		return stats.Mean(waits)
+	}
+	percent := 100
+	if digits, isQuantile := strings.CutPrefix(name, "p"); isQuantile {
+		percent, _ = strconv.Atoi(digits)
+	}
+	return slices.Sorted(slices.Values(waits))[(percent*len(waits)+99)/100-1]
+}
+
+// MetricOf returns the name of the metric with a statistic of the waits of all jobs.
+func MetricOf(statistic string) string { return "wait." + statistic + "_seconds" }
+
+// WaitAsRecorded returns the simulated wait, in ns, of a job that started. It counts from submission if the
+// log has no times of eligibility, because the recorded waits then include the holds.
+func WaitAsRecorded(c *sim.Config) func(row *sim.JobRow) int64 {
+	for j := range c.NumJobs() {
+		if held := c.Conditions(j); held != nil && held.RecordedHold > 0 {
+			return (*sim.JobRow).Wait
+		}
+	}
+	return func(row *sim.JobRow) int64 { return row.FirstStart - row.Submit }
+}
+
+// waitMetric is a metric on waits: a statistic of the jobs that it selects.
+type waitMetric struct {
+	statistic string
+	selects   func(j *workloads.Job, row *sim.JobRow) bool
+}
+
+// parseWaitMetric reads names such as wait.p95_seconds, wait.gpus_2_8.p95_seconds and queue.a.wait.mean_seconds.
+func parseWaitMetric(c *sim.Config, name string) (m waitMetric, ok bool) {
+	prefix, metric := metrics.Scope(name)
+	kind, group, _ := strings.Cut(strings.TrimSuffix(prefix, "."), ".")
+	metric, ok = strings.CutPrefix(metric, "wait.")
+	if size, rest, ofSize := strings.Cut(metric, "."); ofSize {
+		kind, group, metric = string(metrics.BySize), size, rest
+	}
+	m.statistic = strings.TrimSuffix(metric, "_seconds")
+	m.selects = func(j *workloads.Job, row *sim.JobRow) bool {
+		switch metrics.GroupKind(kind) {
+		case metrics.BySize:
+			return metrics.SizeName(metrics.SizeClass(row.GPUs)) == group
+		case metrics.ByQueue:
+			return c.Queues[row.Queue].Name == group
+		case metrics.ByTenant:
+			return j.Tenant == group
+		case metrics.ByPriority:
+			return strconv.Itoa(int(j.Priority)) == group
+		}
+		return true
+	}
+	return m, ok
+}
+
+// A sample is a measured job with its waits in seconds. Either is negative if the job did not start.
+type sample struct {
+	job                 int
+	recorded, simulated float64
+}
+
+func samplesOf(r *sim.Result) (samples []sample) {
+	c, simulated := r.Config, WaitAsRecorded(r.Config)
+	for j := range c.NumJobs() {
+		job := c.Job(j)
+		if job.Carried || !scenario.IsMeasured(c, job.Submit) {
+			continue
+		}
+		s := sample{job: j, recorded: float64(job.RecordedQueueWait()) / 1e9, simulated: -1}
+		if row, _ := r.Outcome(j); row.FirstStart >= 0 {
+			s.simulated = float64(simulated(&row)) / 1e9
+		}
+		samples = append(samples, s)
+	}
+	return samples
+}
+
+// waitsOf returns the waits of the jobs of a metric. If any job has a recorded wait, the simulated ones are
+// those of such jobs.
+func (m waitMetric) waitsOf(r *sim.Result, samples []sample) (recorded, simulated []float64) {
+	hasRecord := slices.ContainsFunc(samples, func(s sample) bool { return s.recorded >= 0 })
+	for _, s := range samples {
+		row := r.Row(s.job)
+		if hasRecord && s.recorded < 0 || !m.selects(r.Config.Template(s.job), &row) {
+			continue
+		}
+		if hasRecord {
+			recorded = append(recorded, s.recorded)
+		}
+		if s.simulated >= 0 {
+			simulated = append(simulated, s.simulated)
+		}
+	}
+	return recorded, simulated
+}

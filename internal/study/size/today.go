@@ -1,0 +1,199 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
+)
+
+// Today says whether the scenario's own nodes meet the targets.
+type Today struct {
+	Nodes   int           `json:"nodes"`
+	Met     bool          `json:"met"` // in the simulation
+	Metrics report.Values `json:"metrics"`
+
+	// Recorded has the real values of the targets that the record covers. RecordedMet is null without any.
+	Recorded    report.Values `json:"recorded,omitempty"`
+	RecordedMet *bool         `json:"recorded_met"`
+
+	point *Point
+}
+
+func (t *Today) missedInRecord() bool { return t != nil && t.RecordedMet != nil && !*t.RecordedMet }
+
+// suffices reports whether today's nodes meet the targets with the corrected waits or, without those, in the simulation.
+func (t *Today) suffices() bool {
+	if t.point.Corrected != nil {
+		return t.point.meetsCorrected()
+	}
+	return t.Met
+}
+
+// aside evaluates a number of nodes, with further overrides, apart from the curve.
+func (s *search) aside(nodes int, more ...file.Override) (*Point, error) {
+	q := *s.q
+	q.Values = [][]string{{strconv.Itoa(nodes)}}
+	q.Build = func(int) (*scenario.Scenario, error) { return s.q.withNodes(nodes, more...) }
+	single := &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, points: make([]*Point, 1)}
+	defer single.ahead.Close()
+	err := single.visit(0)
+	return single.points[0], err
+}
+
+// readRecord compares the scenario, with the demand of its log, with the recorded waits.
+func (s *search) readRecord() error {
+	if !s.q.mayHaveRecord || s.q.doubts != nil {
+		return nil
+	}
+	logged, _, err := record.AsLogged(s.q.evaluator)
+	if err != nil {
+		return err
+	}
+	if err := logged.Select([]string{s.label}); err != nil {
+		return err
+	}
+	s.record, err = record.Of(s.ctx, logged, s.q.targetMetrics())
+	return err
+}
+
+// todaysPosition returns the position of today's nodes among the values, or -1.
+func (q *Question) todaysPosition() int {
+	if !q.buysNodes() {
+		return -1
+	}
+	return slices.IndexFunc(q.Values, func(v []string) bool { return v[0] == strconv.Itoa(q.todaysNodes) })
+}
+
+// today returns nil unless the question is about the fewest nodes.
+func (s *search) today() (t *Today, err error) {
+	if !s.q.buysNodes() {
+		return nil, nil
+	}
+	t = &Today{Nodes: s.q.todaysNodes}
+	if at := s.q.todaysPosition(); at >= 0 {
+		err = s.visit(at)
+		t.point = s.points[at]
+	} else {
+		t.point, err = s.aside(t.Nodes)
+	}
+	if err != nil {
+		return nil, err
+	}
+	t.Met, t.Metrics = t.point.Met, pick(t.point.Metrics, s.q.targetMetrics())
+	if s.record == nil {
+		return t, nil
+	}
+	met := true
+	for _, target := range s.q.Targets {
+		if seconds, ok := s.record.Recorded[target.Metric]; ok {
+			t.Recorded = t.Recorded.With(report.Values{valueOf(target.Metric, seconds)})
+			met = met && target.Meets(t.Recorded)
+			t.RecordedMet = &met
+		}
+	}
+	return t, nil
+}
+
+// todaySentences begin the answer with today's cluster, as simulated and as recorded.
+func (f *PolicyResult) todaySentences(q *Question) []string {
+	t := f.Today
+	if t == nil {
+		return nil
+	}
+	subject := "Today's " + text.Count(t.Nodes, "node")
+	if len(q.changes) > 0 {
+		subject = fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(t.Nodes, "node"))
+	}
+	verb := map[bool]string{true: text.Plural(t.Nodes, "meets", "meet"), false: text.Plural(t.Nodes, "misses", "miss")}
+	simulated := fmt.Sprintf("%s %s the target in the simulation: %s.", subject, verb[t.Met], q.at(t.point))
+	if t.RecordedMet == nil {
+		return []string{simulated}
+	}
+
+	var figures []string
+	for _, v := range t.Recorded {
+		figures = append(figures, v.Name+" was "+metricText(t.Recorded, v.Name))
+	}
+	nodes, outcome := text.Count(f.Record.Nodes, "node"), map[bool]string{true: "met", false: "missed"}[*t.RecordedMet]
+	isWhatIf := len(q.changes) > 0 || q.demandChanged || f.Record.Nodes != t.Nodes
+	if isWhatIf {
+		return []string{simulated, fmt.Sprintf("As recorded, without what this scenario changes, %s %s it: %s.", nodes, outcome, strings.Join(figures, "; "))}
+	}
+	recorded := fmt.Sprintf("Today's %s %s the target as recorded: %s.", nodes, outcome, strings.Join(figures, "; "))
+	switch {
+	case t.Met == *t.RecordedMet:
+		return []string{recorded + " In the simulation they " + map[bool]string{true: "meet", false: "miss"}[t.Met] + " it too: " + q.at(t.point) + "."}
+	case t.Met:
+		return []string{recorded + " The simulation says that they meet it (" + q.at(t.point) + "), so its sizes are too small."}
+	}
+	return []string{recorded + " The simulation says that they miss it (" + q.at(t.point) + "), so its sizes are too large."}
+}
+
+// OtherStart is the answer with the other start of a log that has no record to choose one by.
+type OtherStart struct {
+	Start string `json:"start"` // empty or warm
+	Nodes *int   `json:"nodes"` // null if no value of the range meets the targets
+}
+
+// otherStart returns nil unless the fewest nodes differ by more than a tenth between an empty and a warm start.
+func (s *search) otherStart() (*OtherStart, error) {
+	q, answer := s.q, s.first()
+	if answer < 0 || !q.buysNodes() || s.record != nil || q.doubts != nil || !q.startIsOpen {
+		return nil, nil
+	}
+
+	// A warm start only adds jobs, so one run a tenth away from the answer tells whether the other start
+	// needs a search. no and yes then bound its answer.
+	nodes := q.nodesAt(answer)
+	other := &OtherStart{Start: "warm"}
+	probe, no, yes := nodes+nodes/10, 0, q.nodesAt(len(q.Values)-1)+1
+	if q.evaluator.Base.Workload.Start == "warm" {
+		other.Start, probe = "empty", nodes-nodes/10-1
+	}
+	start, err := record.Sets("workload.start", other.Start)
+	if err != nil || probe < 1 {
+		return nil, err
+	}
+	p, err := s.aside(probe, start...)
+	if differs := err == nil && p.Met == (other.Start == "empty"); !differs {
+		return nil, err
+	}
+	if p.Met {
+		yes, other.Nodes = probe, &probe
+	} else {
+		no = probe
+	}
+	for yes-no > 1 {
+		middle := no + (yes-no)/2
+		p, err := s.aside(middle, start...)
+		if err != nil {
+			return nil, err
+		}
+		if p.Met {
+			yes, other.Nodes = middle, &middle
+		} else {
+			no = middle
+		}
+	}
+	return other, nil
+}
+
+func (f *PolicyResult) otherStartSentences() []string {
+	o := f.OtherStart
+	if o == nil {
+		return nil
+	}
+	answer := "no value of the range meets the targets"
+	if o.Nodes != nil {
+		answer = fmt.Sprintf("the answer is %d in place of %s", *o.Nodes, label(f.Answer))
+	}
+	return []string{fmt.Sprintf("If the cluster starts %s, %s. The log has no waits that tell which start is right; "+
+		"a figure that you know does, as in --recorded mean=31m.", o.Start, answer)}
+}
