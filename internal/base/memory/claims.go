@@ -230,7 +230,11 @@ func (c *claims) exhausted(now usage, running []*Claim) error {
 }
 
 func (r room) exceeded() string {
-	return fmt.Sprintf("more than the %s that the process has (%s)", size(r.bytes), r.bound)
+	bound := r.bound
+	if r.reserved > r.bytes/2 {
+		bound += ", of which the program itself reserves all but " + size(max(0, r.bytes-r.reserved))
+	}
+	return fmt.Sprintf("more than the %s that the process has (%s)", size(r.bytes), bound)
 }
 
 // withOverride adds the flag to a remedy, unless the user has set it.

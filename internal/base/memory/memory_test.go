@@ -143,3 +143,10 @@ func TestOnlyAnInputThatCannotFitIsRefusedAtOnce(t *testing.T) {
 		t.Errorf("an input that cannot fit gives %v", err)
 	}
 }
+
+func TestErrorSaysHowLittleOfTheAddressesIsLeft(t *testing.T) {
+	r := room{bytes: 1500 << 20, bound: "ulimit -v", reserved: 1300 << 20}
+	if got := r.exceeded(); !strings.Contains(got, "reserves all but 200 MiB") {
+		t.Error(got)
+	}
+}

@@ -19,7 +19,7 @@ func machineRoom() room {
 }
 
 // addressRoom returns the limit on the address space, of which the runtime has mapped some bytes.
-// Code, thread stacks and reservations take more than a gigabyte of it, and more with each thread.
+// Code, thread stacks and reservations take more than a gigabyte of it.
 func addressRoom(mapped int64) room {
 	var limit syscall.Rlimit
 	if syscall.Getrlimit(syscall.RLIMIT_AS, &limit) != nil || limit.Cur >= limits.Off {
