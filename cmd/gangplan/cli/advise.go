@@ -56,7 +56,7 @@ The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 }
 
 func (f *adviseFlags) run(cmd *cobra.Command) error {
-	if err := f.checkOutputs(); err != nil {
+	if err := f.checkOutputs(cmd); err != nil {
 		return err
 	}
 	meter := progress.Start(cmd.ErrOrStderr(), "loading")
@@ -121,8 +121,11 @@ func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) 
 }
 
 // checkOutputs fails before the search if its results could not be written.
-func (f *adviseFlags) checkOutputs() error {
+func (f *adviseFlags) checkOutputs(cmd *cobra.Command) error {
 	if f.out != "" {
+		if err := f.start.checkLasting(cmd); err != nil {
+			return err
+		}
 		if err := checkNotInput(filepath.Join(f.out, advise.ScenarioFile), f.file); err != nil {
 			return err
 		}

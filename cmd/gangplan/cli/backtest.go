@@ -49,6 +49,9 @@ func (f *backtestFlags) outFile() (dir, name string) {
 func (f *backtestFlags) run(cmd *cobra.Command) error {
 	dir, name := f.outFile()
 	if f.out != "" {
+		if err := f.start.checkLasting(cmd); err != nil {
+			return err
+		}
 		if err := checkNotInput(filepath.Join(dir, name), f.file); err != nil {
 			return err
 		}

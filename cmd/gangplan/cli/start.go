@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -167,6 +168,19 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *workload.Trace
 	return changes.Apply(parsed)
 }
 
+// checkLasting refuses an input that a written scenario could not name, such as <(zcat jobs.csv.gz).
+func (f *startFlags) checkLasting(cmd *cobra.Command) error {
+	for _, input := range []struct{ flag, path string }{{"trace", f.trace}, {"nodes", f.nodes}} {
+		info, err := os.Stat(input.path)
+		isPipe := err == nil && !info.Mode().IsRegular() && !info.IsDir()
+		isDescriptor := input.path == "/dev/stdin" || filepath.Dir(input.path) == "/dev/fd"
+		if isPipe || isDescriptor {
+			return fmt.Errorf("%s: --%s %s: expected a file, which the scenario can name", commandName(cmd), input.flag, input.path)
+		}
+	}
+	return nil
+}
+
 // generate makes a scenario of the flags alone.
 func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *workload.Traces) (*quickstart.Start, error) {
 	if f.nodes == "" {
@@ -222,6 +236,9 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if f.trace == "-" {
 				return errors.New("init: --trace -: expected a file, which the scenario can name")
+			}
+			if err := f.checkLasting(cmd); err != nil {
+				return err
 			}
 			if f.trace != "" {
 				f.startWarm()

@@ -2,6 +2,7 @@ package staging
 
 import (
 	"bytes"
+	"crypto/rand"
 	"errors"
 	"io"
 	"io/fs"
@@ -41,7 +42,7 @@ func move(from, to string, names []string) (err error) {
 		final := filepath.Join(to, name)
 		for range tries { // another process may remove the folder while it is empty
 			if err = os.MkdirAll(filepath.Dir(final), 0o777); err == nil {
-				err = os.Rename(filepath.Join(from, name), final)
+				err = replace(filepath.Join(from, name), final)
 			}
 			if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrExist) {
 				break
@@ -52,6 +53,16 @@ func move(from, to string, names []string) (err error) {
 		}
 	}
 	return nil
+}
+
+// replace renames a staged file. A file that it replaces hands on its permissions, as it would to a
+// program that writes in place, so an output that the user has made private stays so.
+func replace(staged, final string) error {
+	earlier, err := os.Lstat(final)
+	if err == nil && earlier.Mode().IsRegular() {
+		_ = os.Chmod(staged, earlier.Mode().Perm()) // some file systems have no permissions
+	}
+	return os.Rename(staged, final)
 }
 
 // Remove removes those of the named files that gangplan wrote, and the folders below dir that
@@ -155,16 +166,19 @@ func WriteFile(path string, format Format, fill func(w io.Writer) error) error {
 		return err
 	}
 	defer Hold()()
-	tmp, err := os.CreateTemp(filepath.Dir(path), Prefix+"*")
+	// os.CreateTemp would ignore the umask.
+	staged := filepath.Join(filepath.Dir(path), Prefix+rand.Text())
+	tmp, err := os.OpenFile(staged, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
 	if err != nil {
-		return named(filepath.Dir(path), path, err)
+		return named(staged, path, err)
 	}
 	_, err = tmp.Write(data)
-	if err = errors.Join(err, tmp.Chmod(0o644), tmp.Close()); err == nil {
-		err = os.Rename(tmp.Name(), path)
+	err = errors.Join(err, tmp.Close())
+	if err == nil {
+		err = replace(staged, path)
 	}
 	if err != nil {
-		return errors.Join(named(tmp.Name(), path, err), os.Remove(tmp.Name()))
+		return errors.Join(named(staged, path, err), os.Remove(staged))
 	}
 	return nil
 }

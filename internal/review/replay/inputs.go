@@ -20,19 +20,17 @@ import (
 const pointerFile = ".inputs.json"
 
 type pointer struct {
-	Folder string `json:"gangplan_inputs"` // relative to the file
+	Folder string `json:"gangplan_inputs"` // relative to the file, or absolute
 }
 
 // NoteFolder records in the folder of some results that the scenario's paths start at dir. It
 // writes nothing if Load would find the inputs anyway.
 func NoteFolder(out, dir string, inputs []rundir.Input) error {
 	relative := func(in rundir.Input) bool { return in.Name != "-" && !filepath.IsAbs(in.Name) }
-	folder := absolute(dir)
-	if !slices.ContainsFunc(inputs, relative) || slices.Contains(ancestors(out), folder) {
+	folder := staging.PathFrom(out, dir)
+	isAbove := !filepath.IsAbs(folder) && slices.Contains([]string{".", ".."}, filepath.Base(folder))
+	if !slices.ContainsFunc(inputs, relative) || isAbove {
 		return nil
-	}
-	if path, err := filepath.Rel(absolute(out), folder); err == nil {
-		folder = path
 	}
 	data, err := json.Marshal(pointer{filepath.ToSlash(folder)})
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"gopkg.in/yaml.v3"
 )
 
@@ -41,12 +42,7 @@ func RelativePath(path, dir string) string {
 	if path == "-" || filepath.IsAbs(path) {
 		return filepath.ToSlash(path)
 	}
-	from, _ := filepath.Abs(dir) // fails only without a working directory, and Rel then fails too
-	path, _ = filepath.Abs(path)
-	if relative, err := filepath.Rel(from, path); err == nil {
-		path = relative
-	}
-	return filepath.ToSlash(path)
+	return filepath.ToSlash(staging.PathFrom(dir, path))
 }
 
 // Input is a file that a scenario reads, with its name as written there.
