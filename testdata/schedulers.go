@@ -18,6 +18,11 @@ var YuniKorn []byte
 //go:embed conformance/live_runs.jsonl.gz
 var Live []byte
 
+// KueueRuns are whole runs of Kueue 0.19.2, in the form of Live.
+//
+//go:embed conformance/kueue_runs.jsonl.gz
+var KueueRuns []byte
+
 // Slurm are whole runs of Slurm 22.05.8, one per line, gzipped: the output of its commands after the
 // run, and the starts, nodes and pending reasons of each job.
 //

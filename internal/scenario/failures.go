@@ -128,6 +128,25 @@ func finishFailures(c *sim.Config, log *outages.Log, start time.Time, hasTrace b
 	}
 }
 
+// noteUnreadLimits warns if nodes fail under jobs from Kubernetes that may have a limit on failures.
+func noteUnreadLimits(c *sim.Config, r *stage.Report) {
+	losesPods := []sim.ActionKind{sim.DoDown, sim.DoUnreachable, sim.DoDelete, sim.DoMaintain, sim.DoFailPod}
+	nodesFail := c.Failures != nil ||
+		slices.ContainsFunc(c.Actions, func(a sim.Action) bool { return slices.Contains(losesPods, a.Do) }) ||
+		slices.ContainsFunc(c.Calendar, func(e sim.CalendarEntry) bool { return slices.Contains(losesPods, e.Do) })
+	if !nodesFail || r.Errors.Len() > 0 {
+		return
+	}
+	for job := range c.DistinctTemplates() {
+		isService := job.Duration >= workloads.MaxTime
+		if job.Namespace != "" && !isService && job.BackoffLimit == nil && job.Policies == nil {
+			r.Warn("unread-failure-limits", "jobs from Kubernetes without a known limit survive any number of failures: "+
+				"the backoffLimit of Kubeflow's, Ray's and Spark's jobs is not read, and a Workload has none")
+			return
+		}
+	}
+}
+
 // mostOutages bounds the time and memory of a run: it is 100 years of 100,000 nodes at published rates.
 const mostOutages = 20_000_000
 

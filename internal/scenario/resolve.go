@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"errors"
 	"io"
 	"io/fs"
 	"os"
@@ -27,12 +28,27 @@ func ResolveSharing(f *file.File, dir string, t *workload.Traces) (*Scenario, er
 		if name == "-" && t != nil && t.Stdin != nil {
 			return name, io.NopCloser(t.Stdin), nil
 		}
-		if !filepath.IsAbs(name) {
-			name = filepath.Join(dir, name)
-		}
+		return openFrom(dir, name)
+	}, t)
+}
+
+// openFrom opens a file that a scenario in dir names, and returns its path. Where dir leads through a
+// symbolic link, ".." is first the folder above the link, and else the one above its target.
+func openFrom(dir, name string) (string, io.ReadCloser, error) {
+	if filepath.IsAbs(name) {
 		r, err := os.Open(name)
 		return name, r, err
-	}, t)
+	}
+	path := filepath.Join(dir, name)
+	r, err := os.Open(path)
+	if !errors.Is(err, fs.ErrNotExist) || dir == "" {
+		return path, r, err
+	}
+	throughLinks := dir + string(filepath.Separator) + name
+	if r, err := os.Open(throughLinks); err == nil {
+		return throughLinks, r, nil
+	}
+	return path, nil, err
 }
 
 // ResolveFS is like Resolve but reads from fsys.
@@ -115,6 +131,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	queues.Queues = work.Queues
 	c.Failures, c.Source, c.Warm = failures, work.Jobs, work.Warm || work.Log.BeginsLate
 	c.Feedback = work.Feedback
+	dropSecondInitialisation(f, c, r)
 	c.Budgets = append(c.Budgets, work.Log.Budgets...)
 	start := resolveStartDate(f.StartDate, work.Log.Start, r)
 	finishFailures(c, outageLog, start, f.Workload.Trace != nil, r)
@@ -132,6 +149,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	noteUnusableSpares(c, r)
 	c.Window = resolveWindow(f.Window, f.Events, work.Log.BeginsLate, c, r)
 	checkFrozenCapacity(c, r)
+	noteUnreadLimits(c, r)
 	c.Prices = resolvePrices(f.Prices, cluster.Models, r)
 	if err := r.Err(); err != nil {
 		return nil, err

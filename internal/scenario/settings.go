@@ -49,6 +49,23 @@ func resolveTiming(given *file.Timing, podCreation string, r *stage.Report) (tim
 	return timing, creation
 }
 
+// dropSecondInitialisation takes the preset's initialisation out of the timing of an imported history,
+// whose run times begin with the containers and so include it. One that the scenario states is kept.
+func dropSecondInitialisation(f *file.File, c *sim.Config, r *stage.Report) {
+	given := f.Timing.Start
+	isStated := given != nil && (given.InitMin != nil || given.InitMax != nil)
+	if !f.Cluster.Imported || isStated || c.Timing.Start.InitMax == 0 || r.Errors.Len() > 0 {
+		return
+	}
+	for i := range c.NumJobs() {
+		if c.Job(i).RecordedWait != 0 {
+			c.Timing.Start.InitMin, c.Timing.Start.InitMax = 0, 0
+			r.Assume("initialisation-in-work", "the recorded run times include each job's initialisation, so the timing adds none")
+			return
+		}
+	}
+}
+
 // overlay sets the fields of dst that are not nil in src and reports whether there are
 // any. The fields of both have the same names.
 func overlay(dst, src reflect.Value) bool {

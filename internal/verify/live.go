@@ -7,7 +7,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
@@ -22,11 +21,18 @@ var liveSuite = Suite{
 	Run:  recordedSuite(testdata.Live, (*liveCase).check),
 }
 
+var kueueLiveSuite = Suite{
+	Name: "kueue-live",
+	Doc:  "whole runs of a real Kueue, imported from the cluster's dump with its latencies: first starts",
+	Run:  recordedSuite(testdata.KueueRuns, (*liveCase).check),
+}
+
 // liveCase is a run on a real control plane. Times are seconds from the first submission.
 type liveCase struct {
 	ID            string                     `json:"id"`
 	Policy        string                     `json:"policy"`
-	Fitted        bool                       `json:"fitted"` // the model was corrected until this run agreed
+	Fitted        bool                       `json:"fitted"`   // the model was corrected until this run agreed
+	MayMiss       float64                    `json:"may_miss"` // the share of the stable jobs, in a run in which a near tie changes later starts
 	RecordedUntil float64                    `json:"recorded_until"`
 	Jobs          []liveJob                  `json:"jobs"`
 	Dump          map[string]json.RawMessage `json:"dump"` // by file name, taken after the run
@@ -48,7 +54,7 @@ func (c *liveCase) check() (Outcome, error) { return c.checkEdited(func(map[stri
 
 // checkEdited lets a test change the parameters of the imported policy.
 func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, error) {
-	if !slices.ContainsFunc(c.Jobs, func(j liveJob) bool { return j.Stable }) {
+	if c.stableJobs() == 0 {
 		return Outcome{}, errors.New(`"jobs" has no stable job`)
 	}
 	dir, err := os.MkdirTemp("", "gangplan-live")
@@ -67,11 +73,22 @@ func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, er
 	if err != nil {
 		return Outcome{}, err
 	}
-	if misses := c.misses(e.Run()); misses != nil {
-		return Outcome{ID: c.ID, Verdict: Outside, Basis: basisOf(c.Fitted), Reason: strings.Join(misses, "; "),
-			Want: c.Jobs, Got: misses}, nil
+	misses := c.misses(e.Run())
+	outcome := Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted), Reason: strings.Join(misses, "; ")}
+	outcome.Error = float64(len(misses)) / float64(c.stableJobs())
+	if outcome.Error > c.MayMiss {
+		outcome.Verdict, outcome.Want, outcome.Got = Outside, c.Jobs, misses
 	}
-	return Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted)}, nil
+	return outcome, nil
+}
+
+func (c *liveCase) stableJobs() (n int) {
+	for _, j := range c.Jobs {
+		if j.Stable {
+			n++
+		}
+	}
+	return n
 }
 
 // importInto does what `cluster import` does, and loads the scenario that it writes.

@@ -25,6 +25,23 @@ func TestLiveRunsAgree(t *testing.T) {
 	}
 }
 
+func TestNineInTenStartsOfKueueAgree(t *testing.T) {
+	var stable, missed float64
+	check := func(c *liveCase) (Outcome, error) {
+		o, err := c.check()
+		stable += float64(c.stableJobs())
+		missed += o.Error * float64(c.stableJobs())
+		return o, err
+	}
+	r, err := Suite{Run: recordedSuite(testdata.KueueRuns, check)}.Check(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Within != 9 || missed > stable/10 {
+		t.Errorf("%d of 9 runs agree, and %.0f of %.0f starts are missed", r.Within, missed, stable)
+	}
+}
+
 // withoutGangs switches gang scheduling off in the parameters of each policy.
 var withoutGangs = map[string]func(params map[string]string){
 	"volcano": func(params map[string]string) {

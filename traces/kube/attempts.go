@@ -17,7 +17,7 @@ type podSpan struct {
 
 func (s *podSpan) holding() holding {
 	if s.ended.IsZero() {
-		return holding{s.interval, s.gpus, s.deleted.from}
+		return holding{s.interval, s.gpus, s.deleted.from, true}
 	}
 	return holding{interval: s.interval, gpus: s.gpus}
 }
@@ -115,21 +115,20 @@ func (d *Dump) runOfPods(pods []*podRun, size gangSize, status jobStatus) (r job
 	}
 	last := attempts[len(attempts)-1]
 	r = jobRun{first: attempts[0].from, last: last.interval, open: status.end.IsZero()}
-	var bound time.Time
 	independent := size.completions > 0
 	for _, s := range spans {
 		if !r.open || last.endedBy == nil {
 			r.last.to = later(r.last.to, s.to)
 		}
 		if !s.from.After(last.from) {
-			bound = later(bound, s.bound)
+			r.created, r.bound = earlier(r.created, s.created), later(r.bound, s.bound)
 		}
 		independent = independent || s.phase == "Succeeded" && s.to.Before(last.from) && !size.staged
 		r.held = append(r.held, s.holding())
 	}
 	r.work = r.last.length()
-	if !bound.IsZero() {
-		r.startup = interval{bound, last.from}.length()
+	if !r.bound.IsZero() {
+		r.startup = interval{r.bound, last.from}.length()
 	}
 	if independent {
 		r.spread(spans, size)

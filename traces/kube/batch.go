@@ -15,6 +15,9 @@ const (
 	yunikornConfig = "queues.yaml"
 )
 
+// yunikornDefaults is the ConfigMap of YuniKorn's Helm chart, which yunikorn-configs overrides.
+const yunikornDefaults = "yunikorn-defaults"
+
 func isBatchConfig(kind string) bool { return kind == volcanoConfig || kind == yunikornConfig }
 
 // batchConfigKind recognises such a configuration by its fields, or returns "".
@@ -36,7 +39,11 @@ func holdsBatchConfig(key string) bool {
 // Batch returns the objects of Volcano or YuniKorn of one kind, for Decode: Queue, HyperNode,
 // volcano-scheduler.conf or queues.yaml. A plugin's arguments are among its own fields.
 func (d *Dump) Batch(kind string) []*Object {
-	return slices.DeleteFunc(slices.Clone(d.batch), func(o *Object) bool { return o.Kind != kind })
+	objects := slices.DeleteFunc(slices.Clone(d.batch), func(o *Object) bool { return o.Kind != kind })
+	if kind == yunikornConfig && len(objects) > 1 {
+		return slices.DeleteFunc(objects, func(o *Object) bool { return o.Name == yunikornDefaults })
+	}
+	return objects
 }
 
 func (d *Dump) storeBatch(o *Object) {

@@ -8,7 +8,8 @@
 // completePod, which apply LimitRanges, RuntimeClasses and DRA claims.
 //
 // Run times come from pods (podruns.go, attempts.go), and else from a controller's status (status.go).
-// history.go and expiry.go check that they can be true and complete. Merge adds up several dumps.
+// history.go and expiry.go check that they can be true and complete, and lags.go measures the control
+// plane's delays. Merge adds up several dumps.
 //
 // ReadWatch reads the event stream of `kubectl get --watch`.
 package kube

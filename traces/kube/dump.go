@@ -56,6 +56,7 @@ type Dump struct {
 	pods         podIndex
 	expiry       expiry
 	history      history
+	lags         lags
 	schedulers   []string      // that the pods name
 	packer       decode.Packer // of the nodes that are kept
 	recentPods   [][]PodSpec   // see sharedPods
@@ -454,6 +455,9 @@ func (d *Dump) addConfigMap(o *Object) {
 	err := read(o.File, text.Value, func(inner *Object) error {
 		if inner.served = o.served; inner.group() != configGroup && inner.Kind != schedulerKind && !isBatchConfig(inner.Kind) {
 			return o.Fail(At("data", key), "expected %s of %s, got %s", "Configuration", configGroup, decode.Quote(inner.APIVersion+" "+inner.Kind))
+		}
+		if o.Name == yunikornDefaults && inner.Kind == yunikornConfig {
+			inner.Name = yunikornDefaults // so that it is no duplicate of the one that overrides it
 		}
 		d.reposition(inner.node, text)
 		inner.Line, inner.Column = inner.node.Line, inner.node.Column

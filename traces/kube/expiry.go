@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"gopkg.in/yaml.v3"
 )
 
@@ -18,7 +19,7 @@ type expiry struct {
 	rules      map[string]*retention // by the name of the field
 	cronJobs   map[string]bool       // the keys of the CronJobs that own a job; they keep only the last few
 	runsLost   bool                  // a CronJob replaced all its runs between two dumps
-	firstJob   time.Time             // the first creation of a job or Workload
+	created    []time.Time           // of the jobs with a queue or a device
 	firstDump  time.Time             // zero for a single dump
 	longestGap time.Duration         // between two dumps
 }
@@ -43,7 +44,7 @@ func (e *expiry) noteRetention(o *Object) {
 	if o.text("metadata", "labels", queueLabel) == "" && !requestsDevice(spec, &budget) {
 		return
 	}
-	e.firstJob = earlier(e.firstJob, created)
+	e.created = append(e.created, created)
 	if cronJob := cronJobOf(o); cronJob != "" {
 		if e.cronJobs == nil {
 			e.cronJobs = map[string]bool{}
@@ -103,46 +104,71 @@ func requestsDevice(n *yaml.Node, budget *int) bool {
 		slices.ContainsFunc(n.Content, func(c *yaml.Node) bool { return requestsDevice(c, budget) })
 }
 
-// noteExpiry reports the rules that can have deleted jobs from the time that the trace covers.
-func (d *Dump) noteExpiry() {
+// noteExpiry reports the rules that can have deleted jobs from the time that the trace covers, and
+// returns what the dump covers. A caller that keeps to the period passes canCut: a rule that reaches
+// only the earlier half of the jobs then moves the beginning, and is no hole.
+func (d *Dump) noteExpiry(canCut bool) (covers coverage.Coverage) {
 	e := &d.expiry
+	created := e.created
+	if len(d.Workloads) > len(created) { // most have a job among those already
+		created = nil
+		for i := range d.Workloads {
+			created = append(created, d.Workloads[i].T.trace.created)
+		}
+	}
+	if len(created) == 0 {
+		return covers
+	}
+	slices.SortFunc(created, time.Time.Compare)
+	firstJob, middleJob := created[0], created[len(created)/2]
 	for i := range d.Workloads {
-		e.firstJob = earlier(e.firstJob, d.Workloads[i].T.trace.created)
+		firstJob = earlier(firstJob, d.Workloads[i].T.trace.created)
+	}
+
+	lacks := func(kind coverage.Kind, format string, args ...any) {
+		hole := coverage.Hole{Lacks: kind, Detail: "expired jobs: " + fmt.Sprintf(format, args...)}
+		covers.Add(hole)
+		d.unknown.add(hole.Detail)
+	}
+	check := func(rule string, keep time.Duration, jobs int) {
+		kind, forMost := coverage.Jobs, 2*jobs >= len(created)
+		if forMost {
+			kind = coverage.Load
+		}
+		completeFrom := cmp.Or(e.firstDump, d.latest).Add(-keep)
+		cause := fmt.Sprintf("finished jobs are deleted after %s (%s)", keep, rule)
+		switch {
+		case e.longestGap > keep:
+			lacks(kind, "%s and dumps lie up to %s apart, so the load is understated; dump more often", cause, e.longestGap)
+		case !firstJob.Before(completeFrom):
+		case canCut && forMost && completeFrom.Before(middleJob):
+			covers.From, covers.To = later(covers.From, completeFrom), d.latest
+		case e.firstDump.IsZero():
+			lacks(kind, "%s, so the load is understated in all but the last %s of the trace; %s", cause, keep, expiryRemedy)
+		default:
+			lacks(kind, "%s, so the load is understated in the first %s of the trace", cause, completeFrom.Sub(firstJob))
+		}
 	}
 	for _, field := range sortedKeys(e.rules) {
 		r := e.rules[field]
-		d.noteExpired(fmt.Sprintf("%s of %s", field, text.Count(r.jobs, "job")), r.shortest)
+		check(fmt.Sprintf("%s of %s", field, text.Count(r.jobs, "job")), r.shortest, r.jobs)
 	}
 	if c := d.Configuration; c != nil && c.T.ObjectRetention != nil && c.T.ObjectRetention.Workloads != nil {
 		if keep, err := time.ParseDuration(c.T.ObjectRetention.Workloads.AfterFinished); err == nil {
-			d.noteExpired("Kueue's objectRetentionPolicies", keep)
+			expiring := len(created)
+			if len(e.created) > len(d.Workloads) { // their jobs outlive them
+				expiring = 0
+			}
+			check("Kueue's objectRetentionPolicies", keep, expiring)
 		}
 	}
 	if len(e.cronJobs) > 0 && e.firstDump.IsZero() {
-		d.unknown.add("expired jobs: a CronJob keeps only its last runs, so past load is understated; " + expiryRemedy)
+		lacks(coverage.Jobs, "a CronJob keeps only its last runs, so past load is understated; %s", expiryRemedy)
 	}
 	if e.runsLost {
-		d.unknown.add("expired jobs: a CronJob replaced all the runs that it keeps between two dumps, " +
-			"so the load may be understated; dump more often")
+		lacks(coverage.Jobs, "a CronJob replaced all the runs that it keeps between two dumps, so the load may be understated; dump more often")
 	}
+	return covers
 }
 
 const expiryRemedy = "import regular dumps together"
-
-func (d *Dump) noteExpired(rule string, keep time.Duration) {
-	e := &d.expiry
-	completeFrom := cmp.Or(e.firstDump, d.latest).Add(-keep)
-	cause := fmt.Sprintf("expired jobs: finished jobs are deleted after %s (%s)", keep, rule)
-	switch {
-	case e.firstJob.IsZero():
-	case e.longestGap > keep:
-		d.unknown.add(fmt.Sprintf("%s and dumps lie up to %s apart, so the load is understated; dump more often",
-			cause, e.longestGap))
-	case e.firstJob.Before(completeFrom) && e.firstDump.IsZero():
-		d.unknown.add(fmt.Sprintf("%s, so the load is understated in all but the last %s of the trace; %s",
-			cause, keep, expiryRemedy))
-	case e.firstJob.Before(completeFrom):
-		d.unknown.add(fmt.Sprintf("%s, so the load is understated in the first %s of the trace",
-			cause, completeFrom.Sub(e.firstJob)))
-	}
-}

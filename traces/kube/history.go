@@ -47,7 +47,7 @@ func (h *history) add(j *workloads.Job, created time.Time, r *jobRun) {
 	if slices.ContainsFunc(r.held, func(p holding) bool { return p.gpus > 0 }) {
 		h.held = append(h.held, r.held...)
 	} else {
-		h.held = append(h.held, holding{r.last, gpus, r.lastSeen})
+		h.held = append(h.held, holding{r.last, gpus, r.lastSeen, true})
 	}
 	if j.RecordedWait != 0 {
 		placed := earlier(r.first.Add(-r.startup), r.admitted)

@@ -17,7 +17,7 @@ import (
 // Jobs converts the Workloads to jobs in creation order; time 0 is the first creation. levels maps
 // node labels to level names; nil keeps the labels.
 //
-// A job's duration is the time that it ran over all its admissions, at its full size. An unfinished
+// A job's duration is the time of its last admission, at its full size. An unfinished
 // Workload gets the median of those that ran at least as long, and is marked as Guessed. The notes
 // describe such adjustments. The error is an Errors.
 func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
@@ -28,13 +28,14 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 			d.noteLost(&o, "it has no Workload, and only Workloads are read from a file that has any")
 		}
 	}
-	d.noteExpiry()
+	d.noteExpiry(false)
 	jobs, d.notes, err = d.workloadJobs(levels)
 	return jobs, d.notes.Strings(), err
 }
 
 func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, notes notice.List, err error) {
 	b := &jobBuilder{dump: d, levels: levels, doubts: map[doubt][]string{}}
+	d.lags = lags{}
 	b.jobs = slices.Grow(b.jobs, len(d.Workloads))
 	for i := range d.Workloads {
 		b.add(&d.Workloads[i])
@@ -73,8 +74,8 @@ type jobBuilder struct {
 	errs   Errors
 	doubts map[doubt][]string // names of Workloads
 
-	noPods, unfinished, inconsistent, early, future, inactive, evicted, deleted []string // names of Workloads
-	withoutRequests                                                             int      // PodSets without a CPU or memory request
+	noPods, unfinished, inconsistent, early, future, inactive, evicted, resumed, deleted []string // names of Workloads
+	withoutRequests                                                                      int      // PodSets without a CPU or memory request
 }
 
 type row struct {
@@ -164,7 +165,11 @@ func (b *jobBuilder) notes() (notes notice.List) {
 	add("inconsistent-workloads", notice.MayChange, b.inconsistent,
 		"Workload finished before it was admitted, or never was (%s): its duration is a guess", "Workloads finished before they were admitted, or never were (%s): their durations are guesses")
 	add("evicted-workloads", notice.Background, b.evicted,
-		"Workload was evicted (%s): its earlier admissions count as work", "Workloads were evicted (%s): their earlier admissions count as work")
+		"Workload was evicted (%s): only one attempt counts, which is too little if it resumed from a checkpoint",
+		"Workloads were evicted (%s): only one attempt of each counts, which is too little if it resumed from a checkpoint")
+	add("resumed-workloads", notice.Background, b.resumed,
+		"Workload succeeded sooner than an earlier attempt ended (%s): all its attempts count, and an eviction loses no progress",
+		"Workloads succeeded sooner than an earlier attempt ended (%s): all their attempts count, and an eviction loses no progress")
 	add("admitted-before-created", notice.Background, b.early,
 		"Workload was admitted before it was created (%s): it is submitted when it was created", "Workloads were admitted before they were created (%s): they are submitted when they were created")
 	add("created-after-dump", notice.MayChange, b.future,

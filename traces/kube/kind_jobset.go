@@ -27,8 +27,9 @@ type jobSetSpec struct {
 		Operator string   `yaml:"operator" one:"All Any"`
 		Targets  []string `yaml:"targetReplicatedJobs"`
 	} `yaml:"successPolicy"`
+	Failure jobSetFailurePolicy `yaml:"failurePolicy"`
 
-	_ struct{} `quiet:"network failurePolicy suspend coordinator managedBy ttlSecondsAfterFinished volumeClaimPolicies"`
+	_ struct{} `quiet:"network suspend coordinator managedBy ttlSecondsAfterFinished volumeClaimPolicies"`
 }
 
 func readJobSet(m *Manifests, o *Object) (gang, error) {
@@ -77,5 +78,6 @@ func (m *Manifests) addReplicatedJobs(o *Object, at Path, s *jobSetSpec, g *gang
 		m.dump.noteKueueKeys(&r.Template.Metadata)
 		g.parts = append(g.parts, p)
 	}
+	s.limitFailures(g)
 	return nil
 }

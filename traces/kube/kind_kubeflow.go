@@ -66,6 +66,10 @@ func readKubeflowJob(m *Manifests, o *Object) (gang, error) {
 		switch p.name {
 		case "worker":
 			p.role.MinReady = s.Elastic.MinReplicas
+			if o.Kind == "MPIJob" && specs[key].Replicas == nil { // both its operators default to none
+				p.count = 0
+				m.warn("mpi-without-workers", "an MPIJob whose Worker has no replicas gets no workers, as from its operator")
+			}
 		case "launcher":
 			p.role.EndsJob = true
 			if _, ok := specs["Worker"]; ok && s.LauncherPolicy == "WaitForWorkersReady" {

@@ -128,6 +128,9 @@ func (d *Dump) skip(o *Object, kind string) {
 		d.noteLost(o, "its kind of "+decode.Printable(o.APIVersion)+" is not read")
 		return
 	}
+	if o.Kind == "ResourceQuota" && o.served && !limitsCompute(o) {
+		return
+	}
 	d.ignore(kind)
 	switch o.Kind {
 	case "HorizontalPodAutoscaler", "ScaledObject":
@@ -135,6 +138,23 @@ func (d *Dump) skip(o *Object, kind string) {
 	case "ResourceQuota":
 		d.unknown.add("each ResourceQuota: pods may exceed it")
 	}
+}
+
+// limitsCompute reports whether a ResourceQuota limits devices, CPU or memory. Some providers put a quota
+// on the number of objects into every namespace.
+func limitsCompute(quota *Object) bool {
+	hard := decode.Child(quota.node, "spec", "hard")
+	if hard == nil || hard.Kind != yaml.MappingNode {
+		return false
+	}
+	for _, m := range decode.Members(hard) {
+		name := strings.TrimPrefix(strings.TrimPrefix(m.Key.Value, "requests."), "limits.")
+		isOfStorage := strings.Contains(name, ".storageclass.storage.k8s.io/")
+		if name == "cpu" || name == "memory" || isDevice(name) && !strings.HasPrefix(name, "count/") && !isOfStorage {
+			return true
+		}
+	}
+	return false
 }
 
 // noteLost names the first objects of each kind whose pods are missing from the result.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -22,6 +23,12 @@ type Demand struct {
 	Budgets []workloads.Budget
 	Foreign []workloads.PodSet // running pods that belong to none of Jobs, each with its Node
 	Notes   []string
+	Lags    Lags
+
+	// Covers has the holes that deleted jobs leave, which NotModelled lists too. CompleteFrom is its From as a
+	// time of Jobs, or 0.
+	Covers       coverage.Coverage
+	CompleteFrom time.Duration
 }
 
 // Demand combines Jobs and Manifests for the dump of a cluster. Unknown durations are guessed.
@@ -51,9 +58,17 @@ func (d *Dump) Demand(levels map[string]string) (*Demand, error) {
 	} else {
 		m.Jobs = append(m.Jobs, jobs...)
 	}
+	var origin time.Time
+	for _, created := range m.created {
+		origin = earlier(origin, created)
+	}
 	m.submit()
-	d.noteExpiry()
-	out.Jobs, out.Budgets = m.Jobs, m.Budgets
+	out.Covers = d.noteExpiry(true)
+	if from := out.Covers.From; !from.IsZero() {
+		out.CompleteFrom = max(0, from.Sub(origin))
+	}
+	d.noteMissingConfiguration()
+	out.Jobs, out.Budgets, out.Lags = m.Jobs, m.Budgets, d.lags.summary()
 	d.notes = notice.Join(notes, m.notes, d.checkHistory(out.permanentGPUs()))
 	out.Notes = d.notes.Strings()
 	return out, nil

@@ -70,7 +70,7 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 		return nil, err
 	}
 	m.submit()
-	d.noteExpiry()
+	d.noteExpiry(false)
 	d.notes, m.Warnings = m.notes, m.notes.Strings()
 	return m, nil
 }

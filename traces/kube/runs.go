@@ -19,6 +19,8 @@ type jobRun struct {
 	last     interval      // the last attempt; zero if the job has not started
 	work     time.Duration // a lower bound if open
 	startup  time.Duration // from the binding of the last pod to the last start
+	created  time.Time     // of its first pod, if the pods are the evidence
+	bound    time.Time     // of the last pod that its last attempt needed, likewise
 	open     bool          // the job may need more work
 	doubt    doubt         // why the work of a job that is not open is a guess
 	admitted time.Time     // of a Workload
@@ -29,8 +31,9 @@ type jobRun struct {
 // holding is a number of GPUs, in thousandths, that were in use for a time.
 type holding struct {
 	interval
-	gpus     int64
-	lastSeen time.Time // if it is not zero, the rest of the interval is a guess
+	gpus      int64
+	lastSeen  time.Time // if it is not zero, the rest of the interval is a guess
+	estimated bool      // no container shows its end
 }
 
 // doubt completes the sentence "the run time of 3 jobs (a, b, c): ".

@@ -171,6 +171,7 @@ type Workload struct {
 		PastSecondsV1beta1 int32 `yaml:"accumulatedPastExexcutionTimeSeconds" min:"0"` // Kueue's spelling
 		SchedulingStats    struct {
 			Evictions []struct {
+				Count           int32  `yaml:"count"`
 				UnderlyingCause string `yaml:"underlyingCause"`
 
 				_ struct{} `quiet:"*"`

@@ -146,6 +146,20 @@ func (d *Dump) noteScheduler(name string, pods *workloads.PodSet) {
 	d.noteOtherScheduler(name)
 }
 
+// noteMissingConfiguration reports pods for Volcano or YuniKorn in a dump that has nothing of that
+// scheduler, so that an import lists no policy for it.
+func (d *Dump) noteMissingConfiguration() {
+	const remedy = ", but its configuration is not among the files, so no policy stands for it; add the ConfigMap "
+	hasYuniKorn := slices.ContainsFunc(d.batch, func(o *Object) bool { return o.Kind == yunikornConfig })
+	hasVolcano := slices.ContainsFunc(d.batch, func(o *Object) bool { return o.Kind != yunikornConfig })
+	if slices.Contains(d.schedulers, "yunikorn") && !hasYuniKorn {
+		d.unknown.add("YuniKorn: pods name it" + remedy + "yunikorn-configs")
+	}
+	if slices.Contains(d.schedulers, volcanoScheduler) && !hasVolcano {
+		d.unknown.add("Volcano: pods name it" + remedy + "volcano-scheduler-configmap")
+	}
+}
+
 func (d *Dump) noteOtherScheduler(name string) {
 	if name != "" && name != defaultScheduler {
 		d.unknown.add("schedulerName " + decode.Printable(name) + ": each policy schedules all pods")

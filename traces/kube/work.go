@@ -9,8 +9,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A job's work is the time that it ran over all its admissions, converted to its full size. If it
-// has not ended, that is a lower bound, which guessDurations raises.
+// A job's work is the time of its last admission, converted to its full size. Earlier admissions do not
+// count, since the simulated scheduler decides on evictions. If the job has not ended, that time is a
+// lower bound, which guessDurations raises.
 
 func condition(list []Condition, name string) Condition {
 	for _, c := range list {
@@ -56,6 +57,27 @@ func (w *Workload) pastWork() time.Duration {
 		return 0
 	}
 	return time.Duration(max(w.Status.PastSeconds, w.Status.PastSecondsV1beta1)) * time.Second
+}
+
+// earlierAttempt returns the mean time of the earlier admissions, and whether each one had started.
+// Older versions of Kueue do not count them, and they are then taken as one.
+func (w *Workload) earlierAttempt() (mean time.Duration, allStarted bool) {
+	var count int64
+	allStarted = true
+	for _, e := range w.Status.SchedulingStats.Evictions {
+		count += int64(e.Count)
+		allStarted = allStarted && e.UnderlyingCause != "WaitForStart"
+	}
+	return w.pastWork() / time.Duration(max(1, count)), allStarted
+}
+
+// resumed reports whether a job has succeeded in clearly less time than an earlier attempt took. It must
+// then have gone on from a checkpoint.
+func (w *Workload) resumed() bool {
+	finished := condition(w.Status.Conditions, "Finished")
+	earlier, allStarted := w.earlierAttempt()
+	last := interval{w.Since("Admitted"), finished.since()}.length()
+	return allStarted && finished.Reason == "Succeeded" && earlier > last+last/10+minStartup
 }
 
 // assignment returns the admitted pods of a PodSet and the quota booked for each, or nil.
@@ -133,17 +155,30 @@ func (d *Dump) lastAdmission(w *Item[Workload], job *workloads.Job) jobRun {
 // setDuration sets the work that a Workload has had, and reports whether it may need more.
 func (b *jobBuilder) setDuration(item *Item[Workload], job *workloads.Job) (open bool) {
 	w, r := &item.T, b.dump.lastAdmission(item, job)
-	finished, work := w.Since("Finished"), w.pastWork()
+	finished, past := w.Since("Finished"), w.pastWork()
 	ran := !r.last.from.IsZero()
-	if job.Guessed = work > 0; job.Guessed {
-		b.evicted = append(b.evicted, job.ID)
-	}
-	if work > 0 || len(w.Status.SchedulingStats.Evictions) > 0 {
+	evicted := past > 0 || len(w.Status.SchedulingStats.Evictions) > 0
+	if evicted {
 		r.first = time.Time{}
 	}
+	var work time.Duration
 	if ran {
-		work += w.atFullSize(job, min(r.work, time.Duration(workloads.MaxTime+1)))
+		work = w.atFullSize(job, min(r.work, time.Duration(workloads.MaxTime+1)))
 	}
+	job.Guessed = past > 0
+	switch earlier, _ := w.earlierAttempt(); {
+	case past == 0:
+	case ran && w.resumed():
+		work += past
+		job.CheckpointInterval = int64(time.Second)
+		b.resumed = append(b.resumed, job.ID)
+	case r.open: // it needs more than an attempt that did not suffice
+		work = max(work, earlier)
+		b.evicted = append(b.evicted, job.ID)
+	default:
+		b.evicted = append(b.evicted, job.ID)
+	}
+	b.dump.lags.add(w, job, &r)
 	if r.open && work > 0 && !item.deleted.to.IsZero() {
 		finished, r.open, r.doubt = item.deleted.middle(), false, doubtDeleted
 	}

@@ -23,6 +23,7 @@ func workloadWith(name, status string, conditions ...string) string {
 func TestWorkOfEachHistory(t *testing.T) {
 	const admitted, finished = "Admitted True Admitted 02", "Finished True Succeeded 10"
 	const past = "accumulatedPastExecutionTimeSeconds: 7200"
+	evictions := func(n int) string { return fmt.Sprintf(", schedulingStats: {evictions: [{count: %d}]}", n) }
 	// Other Workloads ran for 1 and 6 hours, and the dump is from hour 20.
 	others := workloadWith("b", "", "Admitted True Admitted 19", "Finished True Succeeded 20") +
 		workloadWith("c", "", "Admitted True Admitted 04", finished)
@@ -36,8 +37,11 @@ func TestWorkOfEachHistory(t *testing.T) {
 		{"recovered", "", []string{admitted, "PodsReady True Recovered 09", finished}, 8, false},
 		{"failed", "", []string{admitted, "PodsReady False WaitForRecovery 05", "Finished True Failed 05"}, 3, false},
 		{"partially admitted", "admission: {podSetAssignments: [{name: main, count: 1}]}", []string{admitted, finished}, 2, false},
-		{"evicted", past, []string{admitted, finished}, 10, true},
-		{"evicted in v1beta1", "accumulatedPastExexcutionTimeSeconds: 7200", []string{admitted, finished}, 10, true},
+		{"evicted", past, []string{admitted, finished}, 8, true},
+		{"evicted in v1beta1", "accumulatedPastExexcutionTimeSeconds: 7200", []string{admitted, finished}, 8, true},
+		{"resumed", past + evictions(1), []string{"Admitted True Admitted 09", finished}, 3, true},
+		{"evicted twice", past + evictions(2), []string{"Admitted True Admitted 09", finished}, 1, true},
+		{"evicted and failed early", past + evictions(1), []string{"Admitted True Admitted 09", "Finished True Failed 10"}, 1, true},
 		{"evicted before it started", past + ", schedulingStats: {evictions: [{underlyingCause: WaitForStart}]}", []string{admitted, finished}, 8, false},
 		{"evicted and pending", past, []string{"Admitted False NoReservation 04", "PodsReady True Started 02"}, 6, true},
 		{"running longer than any other", "", []string{admitted}, 18, true},

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -49,6 +50,8 @@ type importer struct {
 	inactive     map[string]bool           // flavors that make a ClusterQueue inactive
 	version      kueueversion.Version
 	versionKnown bool
+	lags         kube.Lags
+	covers       coverage.Coverage
 	featureGates map[string]bool
 }
 
@@ -80,6 +83,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 		return nil, err
 	}
 	im.readConfiguration()
+	im.readTiming()
 	im.readResources()
 	im.readPolicies()
 	if im.readBatchSchedulers(); len(im.errs) > 0 {
@@ -121,6 +125,7 @@ func (im *importer) report(e *kube.Error) { im.errs = append(im.errs, e) }
 // finish resolves the generated scenario to validate it.
 func (im *importer) finish() (*Import, error) {
 	im.file.NotModelled = slices.Concat(im.dump.NotModelled(), im.file.NotModelled)
+	im.keepHoles()
 	if err := im.writeTrace(); err != nil {
 		return nil, err
 	}
@@ -214,7 +219,7 @@ var irrelevantKinds = strings.Fields(`ConfigMap Secret Service Endpoints Endpoin
 func (im *importer) noteObjects() {
 	for _, k := range im.dump.Ignored {
 		if resource, ok := strings.CutPrefix(k.Name, forbiddenKind); ok {
-			im.notModelled("%s, which the dump was not allowed to list", resource)
+			im.noteForbidden(resource)
 		} else if slices.Contains(irrelevantKinds, k.Name) {
 			im.noteName("kind of object is irrelevant to scheduling: %s", "kinds of object are irrelevant to scheduling: %s", fmt.Sprintf("%d %s", k.Count, k.Name))
 		} else {

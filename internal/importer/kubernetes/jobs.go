@@ -31,6 +31,7 @@ func (im *importer) readJobs() {
 			im.assume("%s", n.Text)
 		}
 	}
+	im.lags, im.covers = demand.Lags, demand.Covers
 	im.convertVGPURequests(demand.Jobs, demand.Foreign)
 	im.subtractForeign(demand.Foreign)
 	im.Jobs = im.inQueues(demand.Jobs)
@@ -42,6 +43,7 @@ func (im *importer) readJobs() {
 		workload.NameNVIDIA(im.Jobs)
 	}
 	im.file.Workload.Trace = &file.Trace{File: TraceFile}
+	im.file.Workload.CompleteFrom = file.Duration(demand.CompleteFrom)
 	nodes := map[string]bool{"": true}
 	for i := range im.dump.Nodes {
 		nodes[im.dump.Nodes[i].Name] = im.schedulable(&im.dump.Nodes[i])

@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -21,7 +22,7 @@ import (
 
 // dumped lists the resources of a dump. Names include their group, because Kubernetes has a
 // resource called workloads too. Those of the core group always take precedence.
-var dumped = append(strings.Fields(`nodes namespaces pods limitranges configmaps deployments.apps jobs.batch
+var dumped = append(strings.Fields(`nodes namespaces pods limitranges resourcequotas configmaps deployments.apps jobs.batch
 	poddisruptionbudgets.policy priorityclasses.scheduling.k8s.io runtimeclasses.node.k8s.io
 	deviceclasses.resource.k8s.io resourceslices.resource.k8s.io resourceclaims.resource.k8s.io
 	resourceclaimtemplates.resource.k8s.io clusterqueues.kueue.x-k8s.io cohorts.kueue.x-k8s.io
@@ -59,11 +60,22 @@ func (k Kubectl) Dump(ctx context.Context, dir string) (rows [][]string, err err
 		default:
 			return nil, fmt.Errorf("%s get %s: %w", k.Program, resource, err)
 		}
+		path := filepath.Join(dir, resource+".json")
+		if err != nil && holdsObjects(path) {
+			return nil, fmt.Errorf("%s get %s: %w\n%s has objects that this dump would lose, so nothing was written: dump into a new folder",
+				k.Program, resource, err, path)
+		}
 		data := fmt.Appendf(nil, `{"apiVersion":"v1","kind":"List","items":[`+"\n%s\n]}\n", bytes.Join(items, []byte(",\n")))
-		files = append(files, staging.File{Name: resource + ".json", Data: data})
+		files = append(files, staging.File{Name: filepath.Base(path), Data: data})
 		rows = append(rows, []string{resource, outcome})
 	}
 	return rows, staging.WriteListed(dir, files)
+}
+
+// holdsObjects reports whether a file of an earlier dump lists objects of the cluster.
+func holdsObjects(path string) bool {
+	data, _ := os.ReadFile(path) // an absent file has none
+	return bytes.Contains(data, []byte(`"metadata"`))
 }
 
 // ofKueueNamespace reports whether a dump lists a resource only to find Kueue's manager.

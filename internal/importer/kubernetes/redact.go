@@ -130,7 +130,8 @@ var (
 		networkTopology topologyPolicy coreRequest memory memoryOverhead memoryOverheadFactor
 		lastTransitionTime startTime endTime completionTime terminationTime lastSubmissionAttemptTime
 		resourceVersion deletionTimestamp phase event events action timeout cleanPodPolicy runningEstimate
-		coreLimit disruptionMode schedulingConstraints schedulingGroup minTaskMember`)
+		coreLimit disruptionMode schedulingConstraints schedulingGroup minTaskMember onJobFailureReasons
+		targetReplicatedJobs`)
 	privateFields = strings.Fields(`env envVars envFrom envSecretKeyRefs secrets data stringData binaryData
 		hadoopConf rayStartParams gcsFaultToleranceOptions initializer lifecycle plugins`)
 	sparkSchedulingKey = regexp.MustCompile(`^spark\.(kubernetes\.)?(driver\.|executor\.)?(cores|request\.cores|` +

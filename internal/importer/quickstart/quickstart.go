@@ -48,6 +48,7 @@ func (c *Changes) SetTrace(path, dir string) {
 	c.Set("--trace", "workload.synthetic", "null")
 	c.Set("--trace", "workload.jobs", "null")
 	c.Set("--trace", "workload.holes", "null")
+	c.Set("--trace", "workload.completeFrom", "null")
 	c.Set("--trace", "workload.trace.sha256", "null")
 	c.Set("--trace", "workload.trace.file", quotePath(path, dir))
 }

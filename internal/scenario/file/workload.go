@@ -29,6 +29,8 @@ type Workload struct {
 	Rules    []Rule `yaml:"rules" json:",omitzero"`
 	// written by `cluster import`, and dropped by `--trace`
 	Holes []Hole `yaml:"holes" json:",omitzero"`
+	// the time from which a trace without dates is [complete](traces.md#what-a-log-covers); written and dropped as holes is
+	CompleteFrom Duration `yaml:"completeFrom" json:",omitzero"`
 }
 
 // Hole is something that the source of the jobs [is known to lack](traces.md#what-a-log-covers). It stands above

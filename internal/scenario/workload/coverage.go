@@ -24,19 +24,19 @@ func noteHoles(holes []file.Hole, r *stage.Report) {
 
 // keepToCoverage makes a log begin when it becomes complete, and reports whether that changed it. The jobs
 // submitted before then met others that the log lacks, so only what was left of them is kept, as in a warm
-// start. Time 0 stays, because the other times of a scenario count from it.
-func keepToCoverage(t *loadedTrace, r *stage.Report) (changed bool) {
-	date := t.Coverage().From
-	if date.IsZero() {
-		return false
+// start. Time 0 stays, because the other times of a scenario count from it. A time that the scenario states
+// takes the place of the log's own.
+func keepToCoverage(t *loadedTrace, stated file.Duration, r *stage.Report) (changed bool) {
+	from, when := int64(stated), stated.String()
+	if date := t.Coverage().From; stated == 0 && !date.IsZero() {
+		from, when = date.UnixNano()-t.Origin, date.UTC().Format(time.RFC3339)
 	}
-	from := date.UnixNano() - t.Origin
 	first, last := t.jobs.Job(0).Submit, t.jobs.Job(t.jobs.Len()-1).Submit
 	if from <= first {
 		return false
 	}
 	if from > last {
-		r.Warnings.Add(coverage.Hole{Lacks: coverage.Load, Detail: "the jobs that ended before " + file.FormatWallClock(date.UTC()) +
+		r.Warnings.Add(coverage.Hole{Lacks: coverage.Load, Detail: "the jobs that ended before " + when +
 			", when the log begins; none of its jobs was submitted after that: take a longer log"}.Note())
 		return false
 	}
@@ -55,7 +55,6 @@ func keepToCoverage(t *loadedTrace, r *stage.Report) (changed bool) {
 	}
 	kept.Sort()
 	t.jobs = kept
-	r.Assume("log-complete-from", "the log is complete from %s, so measurement begins then, with the earlier jobs running or waiting as recorded",
-		date.UTC().Format(time.RFC3339))
+	r.Assume("log-complete-from", "the log is complete from %s, so measurement begins then, with the earlier jobs running or waiting as recorded", when)
 	return true
 }

@@ -4,8 +4,11 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -25,6 +28,10 @@ func (c *jobChecker) localQueueOf(j *workloads.Job) string {
 	case j.Namespace == "" || !c.tree.Listed:
 	case c.queues[j.Namespace+"/"+j.Queue]:
 		return j.Namespace + "/" + j.Queue
+	case j.Queue == j.Namespace && !c.queues[j.Queue] && len(c.localQueuesIn(j.Namespace)) == 1:
+		c.report.Assumptions.Add(notice.KindGuessed.Note("only-local-queue",
+			"jobs that have their namespace as their queue go to its only LocalQueue"))
+		return c.localQueuesIn(j.Namespace)[0]
 	case j.Queue != "" || !c.spec.Cluster.Imported:
 	case c.queues[j.Namespace+"/default"]:
 		return j.Namespace + "/default"
@@ -37,6 +44,27 @@ func (c *jobChecker) localQueueOf(j *workloads.Job) string {
 		return OutsideKueue
 	}
 	return j.Queue
+}
+
+func (c *jobChecker) localQueuesIn(namespace string) (names []string) {
+	for _, l := range c.tree.Locals {
+		if strings.HasPrefix(l.Name, namespace+"/") {
+			names = append(names, l.Name)
+		}
+	}
+	return names
+}
+
+// namespaceAsQueue explains why a job cannot run that has its namespace as its queue, as trace fetch
+// writes it where the series have no queue.
+func (c *jobChecker) namespaceAsQueue(namespace string) string {
+	problem := "the log has the namespace " + decode.Quote(namespace) + " in place of a queue, and that has "
+	if names := c.localQueuesIn(namespace); names != nil {
+		return problem + "several LocalQueues (" + text.Few(names, stage.MaxListed) + "): write one into the column queue, " +
+			"or let kube-state-metrics export the label kueue.x-k8s.io/queue-name and fetch a new log"
+	}
+	return problem + "no LocalQueue: write another queue into the column queue, empty it to run the jobs outside Kueue, " +
+		"or fetch the log with --filter 'namespace!=" + decode.Quote(namespace) + "'"
 }
 
 // NameNVIDIA makes explicit that the unnamed GPUs of Kubernetes objects are nvidia.com/gpu. That

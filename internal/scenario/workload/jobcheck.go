@@ -240,6 +240,8 @@ func (c *jobChecker) assignQueue(j *workloads.Job) (field, problem string) {
 		if hasOwnQueue && !slices.Contains(c.unusedQueues, j.Tenant) {
 			c.unusedQueues = append(c.unusedQueues, j.Tenant)
 		}
+	case !c.queues[j.Queue] && j.Queue == j.Namespace && len(c.tree.Locals) > 0:
+		return "queue", c.namespaceAsQueue(j.Namespace)
 	case !c.queues[j.Queue]:
 		known := c.tree.Names()
 		for _, q := range c.tree.Locals {

@@ -87,7 +87,7 @@ func traceJobs(spec Spec, warm bool, cache *Traces, cluster *clusters.Cluster, f
 	options.Objects, options.NodeGPUs = log.Objects, cluster.NodeGPUs
 	if t := loadTrace(p, given, format, options, cache, files, r); t != nil {
 		log.Format, log.SHA256, log.Budgets, log.firstRuns = t.Format, t.input.SHA256, t.Budgets, t.FirstRuns
-		log.Covers, log.BeginsLate = t.Coverage(), keepToCoverage(t, r)
+		log.Covers, log.BeginsLate = t.Coverage(), keepToCoverage(t, spec.Workload.CompleteFrom, r)
 		log.Start = alignClocks(t, spec, options.Location, r)
 		r.Assumptions = append(r.Assumptions, t.assumptions...)
 		jobs, log.earlierPart = cutWindow(p.To("window"), given.Window, t.jobs, warm, r)
