@@ -124,12 +124,16 @@ func (f *convertFlags) check(cmd *cobra.Command, args []string) (write func(io.W
 
 // traceWriter returns the writer of a format, which by default follows from the name of the file.
 func traceWriter(format, file string) (func(io.Writer, []workloads.Job) error, error) {
-	format = cmp.Or(format, strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")), "csv")
+	format = traceFormat(format, file)
 	write := traceWriters[format]
 	if write == nil {
 		return nil, unknownValue("output format", format, slices.Sorted(maps.Keys(traceWriters)))
 	}
 	return write, nil
+}
+
+func traceFormat(given, file string) string {
+	return cmp.Or(given, strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")), "csv")
 }
 
 func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace, error) {

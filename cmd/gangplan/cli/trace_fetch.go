@@ -9,10 +9,12 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/duration"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/prometheus"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/spf13/cobra"
@@ -49,6 +51,8 @@ A time is a date in UTC such as 2026-03-01, RFC 3339, Unix seconds, now, or now-
 	flags.StringVar(&f.out, "out", "", "the file to write")
 	flags.StringVarP(&f.format, "output", "o", "", "one of csv, jsonl, parquet; default by the name of --out, or csv")
 	flags.StringVar(&f.request.Filter, "filter", "", `label matchers for every series, such as 'cluster="a"'`)
+	flags.StringArrayVar(&f.request.GPUResources, "gpu-resource", nil, "further resource that is a whole GPU, such as nvidia.com/a100; may be repeated")
+	flags.BoolVar(&f.request.AcceptGaps, "accept-gaps", false, "keep a reply that stays partial, and mark the gap in the log")
 	flags.StringVar(&f.request.TokenFile, "token-file", "", "file with a bearer token")
 	flags.StringVar(&f.request.CAFile, "ca-file", "", "PEM file with the certificates to trust")
 	flags.StringArrayVar(&f.request.Headers, "header", nil, "further request header, as 'Name: value'; may be repeated")
@@ -77,7 +81,18 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := staging.WriteFile(f.out, staging.Trace, func(w io.Writer) error { return write(w, log.Jobs) }); err != nil {
+	holes := coverage.Coverage{Holes: log.Holes}.Lines()
+	if holes != "" && traceFormat(f.format, f.out) != "csv" {
+		holes = ""
+		log.Warnings.Add(notice.Warning("holes-not-stored", "only a CSV file keeps what the log lacks, so no result will show it"))
+	}
+	err = staging.WriteFile(f.out, staging.Trace, func(w io.Writer) error {
+		if _, err := io.WriteString(w, holes); err != nil {
+			return err
+		}
+		return write(w, log.Jobs)
+	})
+	if err != nil {
 		return err
 	}
 	return f.describe(cmd.OutOrStdout(), log)

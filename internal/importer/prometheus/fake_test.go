@@ -161,6 +161,7 @@ func TestGapsAreReported(t *testing.T) {
 	}}), epoch-7200, epoch+7200)
 	expectNote(t, log, "gap: no samples from 2025-12-31T22:00:00Z to 2026-01-01T00:00:00Z (2h); the server may not keep data that old")
 	expectNote(t, log, "gap: no samples from 2026-01-01T00:49:00Z to 2026-01-01T01:20:00Z (31m)")
+	expectNote(t, log, "the jobs of 31m without samples")
 	if lost, through := outlineOf(&log.Jobs[1]), outlineOf(&log.Jobs[2]); !lost.guessed || through.guessed || through.duration != 5800 {
 		t.Errorf("%+v, %+v", lost, through)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/prometheus/common/model"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -20,6 +21,9 @@ type Request struct {
 	From, To time.Time
 	Filter   string              // label matchers for every series, such as cluster="a"; may be empty
 	Progress func(share float64) // may be nil
+
+	GPUResources []string // further resources that are whole GPUs, such as nvidia.com/a100
+	AcceptGaps   bool     // a reply that stays partial is a hole of the log, and no error
 }
 
 // Log is a rebuilt job log. Its times count from Request.From.
@@ -29,6 +33,7 @@ type Log struct {
 	Nodes    string  // the GPU nodes at the end, as "32x8"; "" if they are unknown or unequal
 	// Assumptions say how the series were read, and Warnings what is missing from the log.
 	Assumptions, Warnings notice.List
+	Holes                 []coverage.Hole // that must stay with the log; Warnings has them too
 }
 
 // The length of a piece follows the size of the replies, between these bounds.
@@ -50,11 +55,23 @@ func Fetch(ctx context.Context, r Request) (*Log, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &fetcher{server: s, filter: filter, history: newHistory()}
+	gpus, err := newGPUResources(r.GPUResources)
+	if err != nil {
+		return nil, err
+	}
+	f := &fetcher{server: s, filter: filter, acceptGaps: r.AcceptGaps, history: newHistory(gpus, nil)}
 	for at, length := r.From, firstPiece; at.Before(r.To); {
 		p := piece{length: min(length, r.To.Sub(at))}
 		p.end = at.Add(p.length)
 		err := f.read(ctx, &p)
+		if errors.Is(err, errMoreClusters) { // the objects so far have the wrong keys
+			at = r.From
+			continue
+		}
+		if errors.Is(err, errPartial) {
+			return nil, fmt.Errorf("%w\nthe log would lack jobs from %s to %s: fetch again later, or keep the log with its gap by --accept-gaps",
+				err, utc(seconds(at)), utc(seconds(p.end)))
+		}
 		if errors.Is(err, errTooLarge) && p.length/2 >= shortestPiece {
 			length = p.length / 2
 			f.ceiling = length
@@ -97,10 +114,11 @@ type piece struct {
 }
 
 type fetcher struct {
-	server  *server
-	filter  string
-	history *history
-	ceiling time.Duration // half of a length that the server has refused; 0 if it has refused none
+	server     *server
+	filter     string
+	history    *history
+	acceptGaps bool
+	ceiling    time.Duration // half of a length that the server has refused; 0 if it has refused none
 }
 
 func (f *fetcher) nextLength(last *piece) time.Duration {
@@ -126,17 +144,19 @@ type query struct {
 	fold   func(h *history, labels model.Metric, samples []model.SamplePair)
 	// onlyIfNone makes this the fallback for the previous query.
 	onlyIfNone bool
+	// showsClusters marks the query that has a series for every pod.
+	showsClusters bool
 }
 
-// gpuResources matches resources such as nvidia.com/gpu, as labels spell them.
-const gpuResources = `.+_gpu|habana_ai_gaudi`
+// gpuPattern stands in the matchers of a query for gpuResources.pattern.
+const gpuPattern = "GPUS"
 
 // queries are in the order in which folding needs them: only pods with GPUs are kept, and a Job's
 // details attach to what kube_job_created has shown.
 var queries = []query{
-	{metric: "kube_pod_container_resource_requests", matchers: `resource=~"` + gpuResources + `|nvidia_com_mig_.+"`, reduce: "max_over_time", fold: (*history).addGPURequest},
+	{metric: "kube_pod_container_resource_requests", matchers: `resource=~"` + gpuPattern + `"`, reduce: "max_over_time", fold: (*history).addGPURequest},
 	{metric: "kube_pod_container_resource_requests", matchers: `resource=~"cpu|memory"`, reduce: "max_over_time", fold: ofPod((*pod).addRequest)},
-	{metric: "kube_pod_status_phase", matchers: `phase="Running"`, fold: (*history).addRunning},
+	{metric: "kube_pod_status_phase", matchers: `phase="Running"`, fold: (*history).addRunning, showsClusters: true},
 	{metric: "kube_pod_status_phase", matchers: `phase=~"Succeeded|Failed"`, reduce: "max_over_time", fold: ofPod((*pod).addFinalPhase)},
 	{metric: "kube_pod_owner", reduce: "max_over_time", fold: ofPod((*pod).addOwner)},
 	{metric: "kube_pod_info", reduce: "max_over_time", fold: ofPod((*pod).addInfo)},
@@ -149,14 +169,15 @@ var queries = []query{
 	{metric: "kube_pod_deletion_timestamp", fold: ofPod((*pod).addDeletion)},
 	{metric: "kube_job_created", fold: (*history).addJobCreated},
 	{metric: "kube_job_info", fold: (*history).addJobSeen, onlyIfNone: true},
+	{metric: "kube_job_status_active", fold: (*history).addJobSeen, onlyIfNone: true},
 	{metric: "kube_job_labels", matchers: kueueQueueLabel + `!=""`, fold: (*history).addJobQueue},
-	{metric: "kube_job_owner", matchers: `owner_kind!=""`, reduce: "max_over_time", fold: (*history).addJobOwner},
+	{metric: "kube_job_owner", reduce: "max_over_time", fold: (*history).addJobOwner},
 	{metric: "kube_job_status_suspended", reduce: "min_over_time", fold: (*history).addJobSuspended},
-	{metric: "kube_node_status_allocatable", matchers: `resource=~"` + gpuResources + `"`, reduce: "max_over_time", fold: (*history).addNode},
+	{metric: "kube_node_status_allocatable", matchers: `resource=~"` + gpuPattern + `"`, reduce: "max_over_time", fold: (*history).addNode},
 }
 
-func (q *query) expression(filter string, length time.Duration) string {
-	selector := strings.Trim(q.matchers+","+filter, ",")
+func (q *query) expression(gpus gpuResources, filter string, length time.Duration) string {
+	selector := strings.Trim(strings.Replace(q.matchers, gpuPattern, gpus.pattern(), 1)+","+filter, ",")
 	expression := fmt.Sprintf("%s{%s}[%dms]", q.metric, selector, max(1, length.Milliseconds()))
 	if q.reduce != "" {
 		return q.reduce + "(" + expression + ")"
@@ -164,22 +185,33 @@ func (q *query) expression(filter string, length time.Duration) string {
 	return expression
 }
 
+// errMoreClusters says that the history has been emptied, because a further label tells clusters apart.
+var errMoreClusters = errors.New("the series are of several clusters")
+
 // read runs all queries for a piece.
 func (f *fetcher) read(ctx context.Context, p *piece) error {
-	previous := 0
+	h, previous := f.history, 0
 	for i := range queries {
 		q := &queries[i]
 		if q.onlyIfNone && previous > 0 {
 			continue
 		}
-		value, err := f.server.query(ctx, q.expression(f.filter, p.length), p.end)
-		if err != nil {
+		value, err := f.server.query(ctx, q.expression(h.gpus, f.filter, p.length), p.end)
+		if errors.Is(err, errPartial) && f.acceptGaps {
+			h.addPartial(span{seconds(p.end.Add(-p.length)), seconds(p.end)})
+		} else if err != nil {
 			return err
 		}
-		previous = q.foldReply(f.history, value)
+		if series, ok := value.(model.Matrix); ok && q.showsClusters {
+			if found := newClusterLabels(series, h.clusterLabels); found != nil {
+				f.history = newHistory(h.gpus, append(h.clusterLabels, found...))
+				return errMoreClusters
+			}
+		}
+		previous = q.foldReply(h, value)
 		p.samples = max(p.samples, previous)
 	}
-	f.history.coverage.merge()
+	h.sampling.merge()
 	return nil
 }
 
@@ -188,13 +220,13 @@ func (q *query) foldReply(h *history, value model.Value) (samples int) {
 	switch reply := value.(type) {
 	case model.Vector:
 		for _, s := range reply {
-			q.fold(h, s.Metric, []model.SamplePair{{Timestamp: s.Timestamp, Value: s.Value}})
+			q.fold(h, h.withCluster(s.Metric), []model.SamplePair{{Timestamp: s.Timestamp, Value: s.Value}})
 		}
 		return len(reply)
 	case model.Matrix:
 		for _, s := range reply {
 			if len(s.Values) > 0 {
-				q.fold(h, s.Metric, s.Values)
+				q.fold(h, h.withCluster(s.Metric), s.Values)
 			}
 			samples += len(s.Values)
 		}

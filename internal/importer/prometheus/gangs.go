@@ -11,6 +11,8 @@ type gang struct {
 	objectKey
 	pods []*podLife // by creation
 	jobs []*batchJob
+
+	addedTo *gang // for a pod by which another gang has grown
 }
 
 // owner identifies the object whose pods form a gang.
@@ -41,12 +43,18 @@ func (h *history) ownerOf(p *podLife) (owner, *batchJob) {
 	}
 	direct := named(p.ownerKind, p.ownerName)
 	name := h.jobs[direct.objectKey]
-	if p.ownerKind != "Job" || name == nil { // Volcano's Job has this kind too, and no series
+	if p.ownerKind != "Job" {
 		return direct, nil
 	}
-	job := name.existingAt(p)
-	if slices.Contains(gangsOfJobs, name.ownerKind) {
+	var job *batchJob
+	if name != nil { // Volcano's Job has this kind too, and no series
+		job = name.existingAt(p)
+	}
+	if name != nil && slices.Contains(gangsOfJobs, name.ownerKind) {
 		return named(name.ownerKind, name.ownerName), job
+	}
+	if p.jobSet != "" {
+		return named("JobSet", p.jobSet), job
 	}
 	direct.job = job
 	return direct, job
@@ -62,11 +70,13 @@ func (n *jobName) existingAt(p *podLife) *batchJob {
 	return nil
 }
 
-// gangs groups the pods, in the order of their creation.
+// gangs groups the pods with GPUs, in the order of their creation.
 func (h *history) gangs(interval float64) (all []*gang) {
 	lives := make([]podLife, 0, len(h.pods))
 	for p := range maps.Values(h.pods) {
-		lives = append(lives, p.life(&h.coverage, interval))
+		if l := p.life(h.gpus, &h.sampling, interval); l.shape.milliGPU > 0 && !p.isPlaceholder() {
+			lives = append(lives, l)
+		}
 	}
 	slices.SortFunc(lives, func(a, b podLife) int {
 		return cmp.Or(cmp.Compare(a.exists.from, b.exists.from), cmp.Compare(a.namespace, b.namespace),
@@ -95,6 +105,32 @@ func (h *history) gangs(interval float64) (all []*gang) {
 		open[o] = g
 	}
 	return all
+}
+
+// splitOffGrowth takes out the pods that were added to a running job, as by the autoscaler of Ray or
+// Spark, and returns a gang for each. The job did not wait for them. since is the time of the first
+// sample, before which a pod may have replaced one that no series shows.
+func (g *gang) splitOffGrowth(since instant, interval float64) (added []*gang) {
+	settled := max(60, 2*interval) // the seconds after which a late pod is none of the first ones
+	var kept, existing []*podLife
+	var size int
+	var firstStart, lastCreation instant
+	for _, p := range g.pods {
+		created := p.exists.from
+		if created > lastCreation { // the pods of one instant do not end each other
+			existing = slices.DeleteFunc(existing, func(e *podLife) bool { return e.exists.to <= created })
+		}
+		isLate := firstStart > 0 && created > max(firstStart, lastCreation)+settled && created > since
+		if isLate && len(existing) >= size {
+			added = append(added, &gang{objectKey: p.objectKey, pods: []*podLife{p}, addedTo: g})
+			continue
+		}
+		kept, existing = append(kept, p), append(existing, p)
+		size, lastCreation = max(size, len(existing)), created
+		firstStart = earliest(firstStart, p.ran.from)
+	}
+	g.pods = kept
+	return added
 }
 
 // longestPause is the time, in seconds, after which a pod that follows unsuccessful ones belongs to

@@ -21,7 +21,7 @@ func earliest(a, b instant) instant {
 	return min(a, b)
 }
 
-// objectKey names an object. The cluster is a label that Thanos and Mimir add.
+// objectKey names an object. The cluster is that of clusterOf.
 type objectKey struct{ cluster, namespace, name string }
 
 // label prefers the exporter's own value, which Prometheus renames unless honorLabels is set.
@@ -30,7 +30,7 @@ func label(labels model.Metric, name model.LabelName) string {
 }
 
 func keyOf(labels model.Metric, name model.LabelName) objectKey {
-	return objectKey{label(labels, "cluster"), label(labels, "namespace"), label(labels, name)}
+	return objectKey{string(labels[clusterKey]), label(labels, "namespace"), label(labels, name)}
 }
 
 type podKey struct {
@@ -40,20 +40,33 @@ type podKey struct {
 
 // history is all that is kept of the samples.
 type history struct {
-	pods     map[podKey]*pod // only those with whole GPUs
-	migPods  map[podKey]bool
-	jobs     map[objectKey]*jobName
-	nodes    map[objectKey]gpuNode
-	coverage coverage
+	gpus          gpuResources
+	clusterLabels []model.LabelName // beside the usual one
+
+	pods         map[podKey]*pod // only those with accelerators
+	jobs         map[objectKey]*jobName
+	hasJobOwners bool // the server keeps kube_job_owner
+	nodes        map[objectKey]gpuNode
+	sampling     sampling
+	partial      []span // the pieces with a partial reply, joined
 }
 
-func newHistory() *history {
+func newHistory(gpus gpuResources, clusterLabels []model.LabelName) *history {
 	return &history{
-		pods:    map[podKey]*pod{},
-		migPods: map[podKey]bool{},
-		jobs:    map[objectKey]*jobName{},
-		nodes:   map[objectKey]gpuNode{},
+		gpus:          gpus,
+		clusterLabels: clusterLabels,
+		pods:          map[podKey]*pod{},
+		jobs:          map[objectKey]*jobName{},
+		nodes:         map[objectKey]gpuNode{},
 	}
+}
+
+func (h *history) addPartial(piece span) {
+	if last := len(h.partial) - 1; last >= 0 && piece.from <= h.partial[last].to {
+		h.partial[last].to = max(h.partial[last].to, piece.to)
+		return
+	}
+	h.partial = append(h.partial, piece)
 }
 
 // pod is what the series say of one pod.
@@ -61,6 +74,8 @@ type pod struct {
 	podKey
 	requests             []request
 	ownerKind, ownerName string
+	notControlled        bool // its owner is not its controller
+	jobSet               string
 	group                string // the name of its pod group
 	queue, priorityClass string
 
@@ -68,6 +83,7 @@ type pod struct {
 	firstSeen, lastSeen                instant // samples in any phase
 	firstRunning, lastRunning          instant // samples in the phase Running
 	firstDeleting                      instant // sample with a deletion timestamp
+	deadline                           instant // the end of its grace period
 	final, succeeded                   bool
 }
 
@@ -98,17 +114,14 @@ func earliestOf(field func(*pod) *instant) func(*history, model.Metric, []model.
 }
 
 func (h *history) addGPURequest(labels model.Metric, samples []model.SamplePair) {
-	key := podKeyOf(labels)
-	switch {
-	case !(samples[0].Value > 0):
-	case strings.HasPrefix(label(labels, "resource"), "nvidia_com_mig_"):
-		h.migPods[key] = true
-	default:
-		if h.pods[key] == nil {
-			h.pods[key] = &pod{podKey: key}
-		}
-		h.pods[key].addRequest(labels, samples)
+	if !(samples[0].Value > 0) {
+		return
 	}
+	key := podKeyOf(labels)
+	if h.pods[key] == nil {
+		h.pods[key] = &pod{podKey: key}
+	}
+	h.pods[key].addRequest(labels, samples)
 }
 
 // addRequest keeps the maximum per container, since a changed label starts a second series.
@@ -125,7 +138,7 @@ func (p *pod) addRequest(labels model.Metric, samples []model.SamplePair) {
 }
 
 func (h *history) addRunning(labels model.Metric, samples []model.SamplePair) {
-	h.coverage.add(samples)
+	h.sampling.add(samples)
 	p := h.pods[podKeyOf(labels)]
 	if p == nil {
 		return
@@ -153,7 +166,13 @@ func (p *pod) addOwner(labels model.Metric, _ []model.SamplePair) {
 	kind := label(labels, "owner_kind")
 	if kind != "" && kind != none && (p.ownerKind == "" || label(labels, "owner_is_controller") == "true") {
 		p.ownerKind, p.ownerName = kind, label(labels, "owner_name")
+		p.notControlled = label(labels, "owner_is_controller") == "false"
 	}
+}
+
+// isPlaceholder reports whether YuniKorn made the pod to hold a place for one of a gang.
+func (p *pod) isPlaceholder() bool {
+	return strings.HasPrefix(p.name, "tg-") && (p.notControlled || p.ownerKind == "Pod")
 }
 
 func (p *pod) addInfo(labels model.Metric, _ []model.SamplePair) {
@@ -177,6 +196,7 @@ func (p *pod) addLabels(labels model.Metric, _ []model.SamplePair) {
 	for _, name := range queueLabels {
 		p.queue = cmp.Or(p.queue, label(labels, name))
 	}
+	p.jobSet = cmp.Or(p.jobSet, label(labels, "label_jobset_sigs_k8s_io_jobset_name"))
 	for _, name := range groupLabels {
 		p.group = cmp.Or(p.group, label(labels, name))
 	}
@@ -188,9 +208,11 @@ func (p *pod) addCompletion(_ model.Metric, samples []model.SamplePair) {
 	}
 }
 
-// addDeletion keeps the time of the sample. The value is the end of the grace period.
 func (p *pod) addDeletion(_ model.Metric, samples []model.SamplePair) {
 	p.firstDeleting = earliest(p.firstDeleting, sampledAt(samples[0]))
+	if value := float64(samples[0].Value); value > 0 {
+		p.deadline = earliest(p.deadline, value)
+	}
 }
 
 // jobName holds the batch Jobs that have had one name. Their series have no uid.
@@ -246,7 +268,7 @@ func (h *history) addJobCreated(labels model.Metric, samples []model.SamplePair)
 
 // addJobSeen stands in for kube_job_created. A name that reappears after a pause is another Job.
 func (h *history) addJobSeen(labels model.Metric, samples []model.SamplePair) {
-	name, pause := h.jobNameOf(labels), h.coverage.tolerance()
+	name, pause := h.jobNameOf(labels), h.sampling.tolerance()
 	for _, s := range samples {
 		now := sampledAt(s)
 		at := slices.IndexFunc(name.jobs, func(j *batchJob) bool { return j.firstSeen-pause <= now && now <= j.lastSeen+pause })
@@ -268,7 +290,8 @@ func (h *history) addJobQueue(labels model.Metric, samples []model.SamplePair) {
 }
 
 func (h *history) addJobOwner(labels model.Metric, _ []model.SamplePair) {
-	if kind := label(labels, "owner_kind"); kind != none {
+	h.hasJobOwners = true
+	if kind := label(labels, "owner_kind"); kind != none && kind != "" {
 		name := h.jobNameOf(labels)
 		name.ownerKind, name.ownerName = kind, label(labels, "owner_name")
 	}
@@ -286,7 +309,8 @@ type gpuNode struct {
 }
 
 func (h *history) addNode(labels model.Metric, samples []model.SamplePair) {
-	if samples[0].Value > 0 {
-		h.nodes[keyOf(labels, "node")] = gpuNode{float64(samples[0].Value), sampledAt(samples[0])}
+	gpus := float64(samples[0].Value) * h.gpus.gpusPerUnit(label(labels, "resource"))
+	if gpus > 0 {
+		h.nodes[keyOf(labels, "node")] = gpuNode{gpus, sampledAt(samples[0])}
 	}
 }

@@ -13,19 +13,35 @@ import (
 
 // log turns the history of a period into jobs.
 func (h *history) log(from, to instant, serverWarnings []string) (*Log, error) {
-	if len(h.coverage.spans) == 0 {
+	if len(h.sampling.spans) == 0 {
 		return nil, errors.New("the period has no series kube_pod_status_phase: check that the server scrapes " +
 			"kube-state-metrics and still keeps that period, and check --filter")
 	}
+	// Where the samples begin late, the series have only those earlier jobs that still ran then.
+	complete, firstSample := from, h.sampling.spans[0].from
+	if firstSample-from > h.sampling.tolerance() && !h.beginsWithItsPods() {
+		complete = firstSample
+	}
 	b := &builder{
-		period:   span{from, to},
-		coverage: &h.coverage,
-		interval: h.coverage.interval(),
+		zero:     from,
+		period:   span{complete, to},
+		sampling: &h.sampling,
+		interval: h.sampling.interval(),
 		names:    map[string]int{},
 		withPods: map[*batchJob]bool{},
 	}
 	for _, g := range h.gangs(b.interval) {
+		added := g.splitOffGrowth(firstSample, b.interval)
 		b.add(g)
+		for _, late := range added {
+			b.add(late)
+		}
+		if added != nil {
+			b.grown = append(b.grown, g.namespace+"/"+g.name)
+		}
+	}
+	if resources, pods := h.leftOut(); len(b.log.Jobs) == 0 && pods > 0 {
+		return nil, fmt.Errorf("no pod with a request of GPUs ran in the period, but some request %s: %s", resources, nameAsGPU)
 	}
 	if len(b.log.Jobs) == 0 {
 		return nil, errors.New("no pod with a request of GPUs ran in the period: check --filter, and that the server " +
@@ -40,10 +56,22 @@ func (h *history) log(from, to instant, serverWarnings []string) (*Log, error) {
 	return &b.log, nil
 }
 
+// beginsWithItsPods reports whether no pod with accelerators is older than the first sample, by more than a scrape.
+func (h *history) beginsWithItsPods() bool {
+	before := h.sampling.spans[0].from - h.sampling.tolerance()
+	for _, p := range h.pods {
+		if created := earliest(p.created, p.started); created > 0 && created < before {
+			return false
+		}
+	}
+	return true
+}
+
 // builder makes the jobs, and tallies what the notes report.
 type builder struct {
-	period   span
-	coverage *coverage
+	zero     instant // time 0 of the log
+	period   span    // in which the series are complete
+	sampling *sampling
 	interval float64
 	log      Log
 	names    map[string]int // how many jobs have had each
@@ -122,7 +150,7 @@ func startup(g *gang) int64 {
 }
 
 func (b *builder) setQueue(job *workloads.Job, g *gang) {
-	for _, j := range g.jobs {
+	for _, j := range cmp.Or(g.addedTo, g).jobs {
 		job.Queue = cmp.Or(job.Queue, j.queue)
 	}
 	for _, p := range g.pods {
@@ -142,7 +170,7 @@ func (b *builder) setTimes(job *workloads.Job, g *gang, size int) {
 		submit, exact = min(submit, j.created), exact || j.exact
 	}
 	switch {
-	case exact:
+	case exact, g.addedTo != nil:
 	case len(g.jobs) > 0:
 		b.submittedAtJobSample++
 	case first.created > 0:
@@ -150,11 +178,11 @@ func (b *builder) setTimes(job *workloads.Job, g *gang, size int) {
 	default:
 		b.submittedAtPodSample++
 	}
-	job.Submit = nanos(max(0, submit-b.period.from))
+	job.Submit = nanos(max(submit, b.period.from) - b.zero)
 	start := g.firstStart(size)
 	// What is first seen when the samples begin may be of any age.
 	sampled := !exact && submit != first.created
-	submitHidden := submit < b.period.from || sampled && b.coverage.beginsAt(submit, b.interval)
+	submitHidden := submit < b.period.from || sampled && b.sampling.beginsAt(submit, b.interval)
 	startHidden := slices.ContainsFunc(g.pods, func(p *podLife) bool { return p.didRun() && p.startHidden })
 	if start == 0 {
 		b.incomplete = append(b.incomplete, job.ID)
@@ -177,6 +205,11 @@ func (b *builder) setTimes(job *workloads.Job, g *gang, size int) {
 
 // nodeShape returns the GPU nodes of the last piece that has any, if they are equal.
 func (h *history) nodeShape() string {
+	for _, p := range h.pods {
+		if p.requested(hamiCores) || p.hasUnknownShare() {
+			return "" // HAMi announces each GPU several times
+		}
+	}
 	var last instant
 	for _, n := range h.nodes {
 		last = max(last, n.seenAt)

@@ -2,7 +2,10 @@ package prometheus
 
 import (
 	"fmt"
+	"slices"
 	"testing"
+
+	"github.com/prometheus/common/model"
 )
 
 func TestWhatAnEdgeHidesIsGuessed(t *testing.T) {
@@ -32,8 +35,8 @@ func TestWhatAnEdgeHidesIsGuessed(t *testing.T) {
 
 // historyOf is a day that is sampled each minute.
 func historyOf(pods ...*pod) *history {
-	h := newHistory()
-	h.coverage.spans = []span{{epoch, epoch + 86400}}
+	h := newHistory(nil, nil)
+	h.sampling.spans = []span{{epoch, epoch + 86400}}
 	for _, p := range pods {
 		h.pods[p.podKey] = p
 	}
@@ -86,4 +89,91 @@ func TestAnEarlyContainerDoesNotEndItsPod(t *testing.T) {
 	p := ranPod("a", "", "", 8, 100, 7300)
 	p.final, p.completed = true, epoch+160
 	expectJobs(t, logOf(t, historyOf(p)), outline{"ml/a", 1, 8, 100, 0, 7200, false})
+}
+
+func TestPodsThatAreAddedLaterAreJobsOfTheirOwn(t *testing.T) {
+	log := logOf(t, historyOf(
+		ranPod("w0", "RayCluster", "ray", 8, 100, 9100), ranPod("w1", "RayCluster", "ray", 8, 5000, 5600),
+		// Here the late pod replaces another.
+		ranPod("t0", "PyTorchJob", "t", 1, 10000, 14000), ranPod("t1", "PyTorchJob", "t", 1, 10000, 12000),
+		ranPod("t2", "PyTorchJob", "t", 1, 12000, 14000)))
+	expectJobs(t, log,
+		outline{"ml/ray", 1, 8, 100, 0, 9000, false},
+		outline{"ml/w1", 1, 8, 5000, 0, 600, false},
+		outline{"ml/t", 2, 1, 10000, 0, 4000, false})
+	expectNote(t, log, "1 job (ml/ray): pods were added")
+}
+
+func TestAPodOnADeadNodeEndsWithItsGracePeriod(t *testing.T) {
+	p := ranPod("a", "", "", 8, 100, 86400)
+	p.addDeletion(nil, []model.SamplePair{{Timestamp: (epoch + 4000) * 1000, Value: epoch + 4030}})
+	expectJobs(t, logOf(t, historyOf(p)), outline{"ml/a", 1, 8, 100, 0, 3930, false})
+}
+
+func TestAPodOfAShardThatIsScrapedEarlierStillRuns(t *testing.T) {
+	p := ranPod("a", "", "", 8, 100, 86400-20) // its last sample is 50 s before that of all
+	expectJobs(t, logOf(t, historyOf(p)), outline{"ml/a", 1, 8, 100, 0, 86250, true})
+}
+
+func TestTheLogBeginsWithTheSamples(t *testing.T) {
+	h := historyOf(ranPod("old", "", "", 8, 100, 50000))
+	h.sampling.spans[0].from = epoch + 40000
+	expectJobs(t, logOf(t, h), outline{"ml/old", 1, 8, 40000, -1, 10000, true})
+}
+
+func TestPlaceholdersAreLeftOut(t *testing.T) {
+	log := logOf(t, historyOf(ranPod("a-0", "Job", "a", 8, 100, 700), ranPod("tg-a-w-x", "Pod", "a-0", 8, 50, 110)))
+	expectJobs(t, log, outline{"ml/a", 1, 8, 100, 0, 600, false})
+	expectNote(t, log, "1 pod: placeholders")
+}
+
+func TestJobSetsWithoutOwners(t *testing.T) {
+	a, b := ranPod("a", "Job", "llm-workers-0", 8, 100, 700), ranPod("b", "Job", "llm-workers-1", 8, 100, 700)
+	expectNote(t, logOf(t, historyOf(a, b)), "as perhaps ml/llm: keep the series kube_job_owner")
+	a.jobSet, b.jobSet = "llm", "llm"
+	log := logOf(t, historyOf(a, b))
+	expectJobs(t, log, outline{"ml/llm", 2, 8, 100, 0, 600, false})
+	if log.Holes != nil {
+		t.Error(log.Holes)
+	}
+}
+
+func TestSharedAndRenamedGPUs(t *testing.T) {
+	named, err := newGPUResources([]string{"nvidia.com/a100"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, requests := range map[int64][]request{
+		250:  {{"c", "nvidia_com_gpu", 1}, {"c", hamiCores, 25}},
+		1000: {{"c", koordinatorGPU, 100}, {"c", koordinatorCore, 100}},
+		2000: {{"c", "nvidia_com_gpu", 3}, {"c", hamiCores, 50}},
+		4000: {{"c", "nvidia_com_a100", 4}},
+		0:    {{"c", "nvidia_com_gpu_shared", 1}, {"c", "cpu", 1}},
+	} {
+		if got := named.milliGPUs(requests); got != want {
+			t.Errorf("%v: %d thousandths of a GPU, want %d", requests, got, want)
+		}
+	}
+	sliced := ranPod("b", "", "", 1, 100, 700)
+	sliced.requests[0].resource = "gpu_intel_com_i915"
+	expectNote(t, logOf(t, historyOf(ranPod("a", "", "", 1, 100, 700), sliced)), "the pods that request gpu_intel_com_i915 (1 pod)")
+}
+
+func TestOnlyLabelsOfClustersDivideThePods(t *testing.T) {
+	var reply model.Matrix
+	for _, site := range []model.LabelValue{"east", "west"} {
+		for i, namespace := range []model.LabelValue{"ml", "ml", "web"} {
+			for _, replica := range []model.LabelValue{"a", "b"} {
+				index := model.LabelValue(fmt.Sprint(i))
+				reply = append(reply, &model.SampleStream{Metric: model.Metric{"namespace": namespace, "pod": index, "uid": site + index,
+					"site": site, "ha": replica, "team": namespace, "instance": index}})
+			}
+		}
+	}
+	if got := newClusterLabels(reply, nil); !slices.Equal(got, []model.LabelName{"site"}) {
+		t.Errorf("the labels of clusters are %v", got)
+	}
+	if got := newClusterLabels(reply, []model.LabelName{"site"}); got != nil {
+		t.Errorf("%v are found again", got)
+	}
 }

@@ -2,7 +2,6 @@ package prometheus
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -16,9 +15,10 @@ type tally struct {
 	submittedAtJobSample, submittedAtPodCreation, submittedAtPodSample int // jobs
 	withoutQueue                                                       int // jobs
 	sampledStarts, sampledEnds, withoutUID, withoutOwner, withoutCPU   int // pods
+	pods, unknownShares                                                int // pods
 
-	neverRan, incomplete, cutAtStart, startHidden, unfinished, restarted []string
-	priorityClasses, clusters                                            map[string]bool
+	neverRan, incomplete, cutAtStart, startHidden, unfinished, restarted, grown []string
+	priorityClasses, clusters                                                   map[string]bool
 }
 
 func (t *tally) countPods(name string, g *gang, size int) {
@@ -34,6 +34,8 @@ func (t *tally) countPods(name string, g *gang, size int) {
 		t.withoutUID += oneIf(p.uid == "")
 		t.withoutOwner += oneIf(p.ownerKind == "" && p.group == "")
 		t.withoutCPU += oneIf(p.shape.milliCPU == 0 || p.shape.memory == 0)
+		t.pods++
+		t.unknownShares += oneIf(p.hasUnknownShare())
 		ran += oneIf(p.didRun())
 	}
 	if ran > size {
@@ -77,33 +79,43 @@ func (b *builder) writeNotes(h *history, serverWarnings []string) {
 	count(assume, "pods-without-uid", b.withoutUID, "pod", "no label uid, so pods that reuse a name count as one")
 	list(assume, "restarted-pods", b.restarted, "more pods ran than the gang has, and all their time counts as work, also that of interrupted attempts")
 
+	list(assume, "grown-jobs", b.grown, "pods were added long after the start, as by an autoscaler; each is a job of its own")
+	count(assume, "placeholders", h.placeholders(), "pod", "placeholders of YuniKorn are left out")
+
+	b.findHoles(h)
+	for _, hole := range b.log.Holes {
+		b.log.Warnings.Add(hole.Note())
+	}
 	b.warnOfGaps(h)
-	list(warn, "guessed-run-times", b.cutAtStart, "running before --from; only the rest is in the log, marked as guessed")
+	list(warn, "guessed-run-times", b.cutAtStart, "running before --from or the first sample; only the rest is in the log, marked as guessed")
 	list(warn, "guessed-run-times", b.startHidden, "already running when the samples begin or resume; only the rest is in the log, marked as guessed")
 	list(warn, "guessed-run-times", b.unfinished, "still running at the last sample or before a gap; the duration so far is marked as guessed")
 	list(warn, "guessed-run-times", b.incomplete, "the pods never all ran at once; the duration is marked as guessed")
 	list(warn, notice.JobsLeftOut, slices.Concat(b.neverRan, b.neverAdmitted(h)), "never seen running, so left out for lack of a duration; the log understates demand")
-	count(warn, "mig-left-out", len(h.migPods), "pod", "requests of MIG slices are left out")
+	count(warn, "shares-count-whole", b.unknownShares, "pod", "HAMi's gpumem without gpucores, so each shared GPU counts whole")
 	if len(b.priorityClasses) > 1 {
 		warn("unknown-priorities", "pods have different priority classes, whose values the series lack; all jobs have priority 0")
-	}
-	if len(b.clusters) > 1 {
-		clusters := text.Few(slices.Sorted(maps.Keys(b.clusters)), 5)
-		warn("mixed-clusters", "the log mixes the clusters "+clusters+`; choose one, as with --filter 'cluster="NAME"'`)
 	}
 	for _, w := range serverWarnings {
 		warn("server-warning", "the server warns: "+w)
 	}
 }
 
+func (h *history) placeholders() (n int) {
+	for _, p := range h.pods {
+		n += oneIf(p.isPlaceholder())
+	}
+	return n
+}
+
 // listedGaps bounds the gaps that get a warning each.
 const listedGaps = 20
 
 func (b *builder) warnOfGaps(h *history) {
-	gaps := h.coverage.gaps(b.period)
+	gaps := h.sampling.gaps(span{b.zero, b.period.to})
 	for _, gap := range gaps[:min(len(gaps), listedGaps)] {
 		cause := "the server or the exporter was down, or no pod existed"
-		if gap.from == b.period.from {
+		if gap.from == b.zero {
 			cause = "the server may not keep data that old"
 		}
 		b.log.Warnings.Add(notice.Warning("sample-gap", "gap: no samples from %s to %s (%s); %s",

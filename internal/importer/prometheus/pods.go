@@ -22,15 +22,14 @@ type podLife struct {
 // podShape is a pod's request, in the units of topology.Resources.
 type podShape struct{ milliGPU, milliCPU, memory int64 }
 
-func (p *pod) shape() (s podShape) {
+func (p *pod) shape(gpus gpuResources) (s podShape) {
+	s.milliGPU = gpus.milliGPUs(p.requests)
 	for _, r := range p.requests {
 		switch r.resource {
 		case "cpu":
 			s.milliCPU += int64(math.Round(1000 * r.amount))
 		case "memory":
 			s.memory += int64(r.amount)
-		default:
-			s.milliGPU += int64(math.Round(1000 * r.amount))
 		}
 	}
 	return s
@@ -41,8 +40,8 @@ const statusLag = 60
 
 // life derives a pod's times. One that lies between two samples is put in the middle, so that the
 // errors of many pods cancel.
-func (p *pod) life(c *coverage, interval float64) podLife {
-	l := podLife{pod: p, shape: p.shape()}
+func (p *pod) life(gpus gpuResources, c *sampling, interval float64) podLife {
+	l := podLife{pod: p, shape: p.shape(gpus)}
 	// A completion time appears as soon as one container ends, so only a final phase confirms it. A pod
 	// that fails with its node keeps the time of a container that ended long before.
 	ranOn := p.lastRunning > p.completed+interval+statusLag
@@ -57,6 +56,10 @@ func (p *pod) life(c *coverage, interval float64) podLife {
 		if l.sampledEnd {
 			l.ran.to += interval / 2
 		}
+	}
+	// No kubelet confirms the deletion of a pod on a dead node, so its phase stays Running.
+	if p.deadline > 0 && p.deadline < l.ran.to {
+		l.ran.to, l.sampledEnd, l.unfinished = p.deadline, false, false
 	}
 	boundJustBefore := p.bound > 0 && p.bound >= p.firstRunning-interval
 	runningFromTheStart := p.firstRunning > 0 && c.beginsAt(p.firstRunning, interval)

@@ -1,16 +1,19 @@
 package prometheus
 
 import (
+	"bufio"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -32,10 +35,24 @@ const (
 	queryTimeout = 3 * time.Minute // Prometheus itself gives up after two
 	// maxReplyBytes keeps one reply from exhausting memory. A larger one is asked for in shorter pieces.
 	maxReplyBytes = 128 << 20
+
+	firstBackoff      = time.Second      // doubles with each attempt
+	longestPauseAsked = 15 * time.Minute // by Retry-After
+	shortestTimeout   = 10 * time.Second // of a gateway
 )
 
-// firstBackoff doubles with each attempt. Tests shorten it.
-var firstBackoff = time.Second
+// sleep waits unless ctx ends first. Tests replace it.
+var sleep = func(ctx context.Context, pause time.Duration) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(pause):
+		return nil
+	}
+}
+
+// errPartial marks a reply that may lack series.
+var errPartial = errors.New("the reply is partial")
 
 // errTooLarge marks a query that may succeed for a shorter period.
 var errTooLarge = errors.New("the query is too large")
@@ -48,6 +65,8 @@ type server struct {
 	shown    string   // the URL without credentials
 	secrets  []string // longest first
 	warnings []string // of the server, distinct
+
+	transport *headerTransport
 }
 
 func connect(c Connection) (*server, error) {
@@ -66,15 +85,16 @@ func connect(c Connection) (*server, error) {
 			return nil, err
 		}
 	}
+	outer := &headerTransport{next: transport, header: header}
 	client, err := api.NewClient(api.Config{
 		Address: c.URL,
-		Client:  &http.Client{Transport: &headerTransport{transport, header}, CheckRedirect: sameOrigin},
+		Client:  &http.Client{Transport: outer, CheckRedirect: sameOrigin},
 	})
 	if err != nil {
 		return nil, errors.New("--prometheus: the URL is not valid")
 	}
 	shown := url.URL{Scheme: address.Scheme, Host: address.Host, Path: address.Path}
-	return &server{api: v1.NewAPI(client), shown: shown.String(), secrets: secretsOf(address, header)}, nil
+	return &server{api: v1.NewAPI(client), shown: shown.String(), secrets: secretsOf(address, header), transport: outer}, nil
 }
 
 var headerPattern = regexp.MustCompile("^([A-Za-z0-9!#$%&'*+.^_`|~-]+):[ \t]*([^\x00-\x1f]*)$")
@@ -131,6 +151,10 @@ func sameOrigin(next *http.Request, earlier []*http.Request) error {
 type headerTransport struct {
 	next   http.RoundTripper
 	header http.Header
+
+	// Of the last reply, since the client does not pass them on. Queries run one at a time.
+	retryAfter time.Duration
+	isPartial  bool
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -142,11 +166,42 @@ func (t *headerTransport) RoundTrip(request *http.Request) (*http.Response, erro
 	if host := t.header.Get("Host"); host != "" {
 		request.Host = host
 	}
+	t.retryAfter, t.isPartial = 0, false
 	reply, err := t.next.RoundTrip(request)
-	if err == nil {
-		reply.Body = http.MaxBytesReader(nil, reply.Body, maxReplyBytes)
+	if err != nil {
+		return nil, err
 	}
-	return reply, err
+	t.retryAfter = retryAfter(reply.Header)
+	body := bufio.NewReader(reply.Body)
+	head, _ := body.Peek(64) // an error comes again when the body is read
+	t.isPartial = partialFlag.Match(head)
+	reply.Body = http.MaxBytesReader(nil, bufferedBody{body, reply.Body}, maxReplyBytes)
+	return reply, nil
+}
+
+// partialFlag is how a cluster of VictoriaMetrics begins a reply for which a storage node was missing.
+var partialFlag = regexp.MustCompile(`"isPartial":\s*true`)
+
+type bufferedBody struct {
+	io.Reader
+	io.Closer
+}
+
+// retryAfter returns the pause that a reply asks for, in seconds or until a date, or at most 0.
+func retryAfter(header http.Header) time.Duration {
+	value := header.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(value, 10, 31); err == nil {
+		return time.Duration(seconds) * time.Second
+	}
+	date, err := http.ParseTime(value)
+	if err != nil {
+		return 0
+	}
+	now, err := http.ParseTime(header.Get("Date")) // the clocks may differ
+	if err != nil {
+		now = time.Now()
+	}
+	return date.Sub(now)
 }
 
 // secretsOf lists the texts to hide, since a server or a proxy may echo a request.
@@ -178,18 +233,24 @@ func (s *server) printable(message string) string {
 		message = strings.ReplaceAll(message, secret, "[hidden]")
 	}
 	message = strings.Join(strings.FieldsFunc(message, func(r rune) bool { return r <= ' ' }), " ")
-	const most = 300
-	if letters := []rune(message); len(letters) > most {
-		return string(letters[:most]) + "…"
+	const head, tail = 100, 300 // a chain of errors has its cause at the end
+	if letters := []rune(message); len(letters) > head+tail {
+		return string(letters[:head]) + "…" + string(letters[len(letters)-tail:])
 	}
 	return message
 }
 
-// query evaluates an expression at a time, and retries failures that may pass.
+// query evaluates an expression at a time, and retries failures that may pass. If the last reply is
+// partial, it returns that reply with an error that wraps errPartial.
 func (s *server) query(ctx context.Context, expression string, at time.Time) (model.Value, error) {
 	backoff := firstBackoff
 	for attempt := 1; ; attempt++ {
+		began := time.Now()
 		value, err := s.try(ctx, expression, at)
+		isLast := attempt == attempts
+		// A gateway gives the same status if its server is down and if it has waited too long for it.
+		gaveUpWaiting := isGatewayTimeout(err) && (isLast || time.Since(began) >= shortestTimeout)
+		pause := max(backoff, s.transport.retryAfter)
 		switch {
 		case err == nil:
 			return value, nil
@@ -197,30 +258,48 @@ func (s *server) query(ctx context.Context, expression string, at time.Time) (mo
 			return nil, ctx.Err()
 		case isTooLarge(err):
 			return nil, fmt.Errorf("%s: %w: %s", s.shown, errTooLarge, s.describe(err))
+		case gaveUpWaiting:
+			return nil, fmt.Errorf("%s: the server is down, or %w: %s", s.shown, errTooLarge, s.describe(err))
 		case !mayPass(err):
 			return nil, fmt.Errorf("%s: %s", s.shown, s.describe(err))
-		case attempt == attempts:
+		case isLast && errors.Is(err, errPartial):
+			return value, fmt.Errorf("%s: after %d attempts %w", s.shown, attempts, err)
+		case isLast:
 			return nil, fmt.Errorf("%s: after %d attempts: %s", s.shown, attempts, s.describe(err))
+		case pause > longestPauseAsked:
+			return nil, fmt.Errorf("%s: %s; the server asks for a pause of %s, so fetch again later", s.shown, s.describe(err), pause)
 		}
-		select {
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		case <-time.After(backoff):
-			backoff *= 2
+		if err := sleep(ctx, pause); err != nil {
+			return nil, err
 		}
+		backoff *= 2
 	}
 }
+
+// harmlessWarning matches the remarks of the query engine, and Thanos's on a period that no store has, which
+// shows as a gap. Stores word their failures freely, so any other warning may mean that series are missing.
+var harmlessWarning = regexp.MustCompile(`^PromQL (info|warning)|No StoreAPIs matched`)
 
 func (s *server) try(ctx context.Context, expression string, at time.Time) (model.Value, error) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	value, warnings, err := s.api.Query(ctx, expression, at)
+	if err != nil {
+		return nil, err
+	}
+	if s.transport.isPartial {
+		return value, errPartial
+	}
 	for _, w := range warnings {
-		if w = s.printable(w); !slices.Contains(s.warnings, w) {
+		w = s.printable(w)
+		if !harmlessWarning.MatchString(w) {
+			return value, fmt.Errorf("%w: %s", errPartial, w)
+		}
+		if !slices.Contains(s.warnings, w) {
 			s.warnings = append(s.warnings, w)
 		}
 	}
-	return value, err
+	return value, nil
 }
 
 // The client reports a status that has no reply of Prometheus's own only in its message.
@@ -237,7 +316,13 @@ func isTooLarge(err error) bool {
 		return false
 	}
 	timedOut := e.Type == v1.ErrTimeout || strings.Contains(e.Detail, "query timed out")
-	return timedOut || e.Type == v1.ErrExec || hasStatus(e, "413", "504")
+	const ofVictoriaMetrics = "422" // its type of error is the status
+	return timedOut || e.Type == v1.ErrExec || e.Type == ofVictoriaMetrics || hasStatus(e, "413")
+}
+
+func isGatewayTimeout(err error) bool {
+	e, ok := errors.AsType[*v1.Error](err)
+	return ok && hasStatus(e, "504")
 }
 
 func mayPass(err error) bool {

@@ -1,6 +1,7 @@
 package prometheus
 
 import (
+	"context"
 	"encoding/pem"
 	"fmt"
 	"net/http"
@@ -14,8 +15,14 @@ import (
 	"time"
 )
 
+// slept adds up the pauses between attempts.
+var slept time.Duration
+
 func TestMain(m *testing.M) {
-	firstBackoff = time.Millisecond
+	sleep = func(_ context.Context, pause time.Duration) error {
+		slept += pause
+		return nil
+	}
 	os.Exit(m.Run())
 }
 
@@ -72,13 +79,75 @@ func TestRetriesAreBounded(t *testing.T) {
 	}
 }
 
+func TestAttemptsWait(t *testing.T) {
+	for _, c := range []struct {
+		status     int
+		retryAfter string
+		want       time.Duration
+	}{
+		{http.StatusGatewayTimeout, "", (1 + 2 + 4) * time.Second},
+		{http.StatusTooManyRequests, "10", 30 * time.Second},
+		{http.StatusServiceUnavailable, "Thu, 01 Jan 2026 00:01:00 GMT", 3 * time.Minute},
+	} {
+		var requests atomic.Int32
+		url := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if requests.Add(1) >= attempts {
+				onePod.ServeHTTP(w, r)
+				return
+			}
+			w.Header().Set("Date", "Thu, 01 Jan 2026 00:00:00 GMT")
+			w.Header().Set("Retry-After", c.retryAfter)
+			w.WriteHeader(c.status)
+		}))
+		slept = 0
+		if _, err := tryFetch(t, Connection{URL: url}, ""); err != nil || slept != c.want {
+			t.Errorf("status %d: %v after pauses of %v, want %v", c.status, err, slept, c.want)
+		}
+	}
+}
+
+func TestAPartialReplyIsNotTakenForTheWhole(t *testing.T) {
+	for _, mark := range []string{`"warnings":["a store is unavailable"]`, `"isPartial":true`} {
+		var partial atomic.Int32 // replies still to come
+		request := Request{From: time.Unix(epoch, 0), To: time.Unix(epoch+7200, 0)}
+		request.URL = serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if partial.Add(-1) < 0 {
+				onePod.ServeHTTP(w, r)
+				return
+			}
+			fmt.Fprintf(w, `{"status":"success",%s,"data":{"resultType":"vector","result":[]}}`, mark)
+		}))
+		fetchAfter := func(replies int32) (*Log, error) {
+			partial.Store(replies)
+			return Fetch(t.Context(), request)
+		}
+		if log, err := fetchAfter(attempts - 1); err != nil || log.Holes != nil {
+			t.Errorf("%s for a while: %v, %v", mark, err, log)
+		}
+		_, err := fetchAfter(attempts)
+		expectError(t, err, "--accept-gaps")
+		request.AcceptGaps = true
+		log, err := fetchAfter(attempts)
+		if err != nil || len(log.Holes) != 1 {
+			t.Fatalf("%s, accepted: %v, %v", mark, err, log)
+		}
+		expectNote(t, log, "jobs in 1h from 2026-01-01T00:00:00Z on")
+	}
+}
+
 func TestRefusedPiecesAreHalved(t *testing.T) {
+	for _, errorType := range []string{"execution", "422"} {
+		checkHalving(t, errorType)
+	}
+}
+
+func checkHalving(t *testing.T, errorType string) {
 	limited := func(most time.Duration) Connection {
 		return Connection{URL: serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			millis, _ := strconv.ParseInt(queryPattern.FindStringSubmatch(r.FormValue("query"))[4], 10, 64)
 			if millis > most.Milliseconds() {
 				w.WriteHeader(http.StatusUnprocessableEntity)
-				fmt.Fprint(w, `{"status":"error","errorType":"execution","error":"query processing would load too many samples"}`)
+				fmt.Fprintf(w, `{"status":"error","errorType":%q,"error":"%stoo many samples"}`, errorType, strings.Repeat("cannot evaluate: ", 40))
 				return
 			}
 			onePod.ServeHTTP(w, r)

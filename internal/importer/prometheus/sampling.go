@@ -12,8 +12,8 @@ import (
 // span is a closed period.
 type span struct{ from, to instant }
 
-// coverage finds the scrape interval, and the periods in which any pod has samples.
-type coverage struct {
+// sampling finds the scrape interval, and the periods in which any pod has samples.
+type sampling struct {
 	steps map[float64]int // series by the whole seconds between their last two samples
 	spans []span          // merged and sorted after each piece
 }
@@ -22,7 +22,7 @@ type coverage struct {
 const usualInterval = 60
 
 // interval returns the most common time between samples, in seconds.
-func (c *coverage) interval() float64 {
+func (c *sampling) interval() float64 {
 	best := float64(usualInterval)
 	for _, step := range slices.Sorted(maps.Keys(c.steps)) {
 		if c.steps[step] > c.steps[best] {
@@ -33,9 +33,9 @@ func (c *coverage) interval() float64 {
 }
 
 // tolerance is the longest time without a sample that is no gap: one scrape may fail.
-func (c *coverage) tolerance() float64 { return 2.5 * c.interval() }
+func (c *sampling) tolerance() float64 { return 2.5 * c.interval() }
 
-func (c *coverage) add(samples []model.SamplePair) {
+func (c *sampling) add(samples []model.SamplePair) {
 	step := math.Inf(1)
 	for i := 1; i < len(samples); i++ {
 		step = min(step, sampledAt(samples[i])-sampledAt(samples[i-1]))
@@ -57,7 +57,7 @@ func (c *coverage) add(samples []model.SamplePair) {
 	}
 }
 
-func (c *coverage) merge() {
+func (c *sampling) merge() {
 	slices.SortFunc(c.spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
 	var merged []span
 	tolerance := c.tolerance()
@@ -72,7 +72,7 @@ func (c *coverage) merge() {
 }
 
 // gaps returns the parts of a period without samples.
-func (c *coverage) gaps(period span) (gaps []span) {
+func (c *sampling) gaps(period span) (gaps []span) {
 	covered, tolerance := period.from, c.tolerance()
 	for _, s := range append(slices.Clone(c.spans), span{period.to, period.to}) {
 		if s.from-covered > tolerance {
@@ -83,15 +83,19 @@ func (c *coverage) gaps(period span) (gaps []span) {
 	return gaps
 }
 
+// scrapeJitter is by how many seconds two scrapes of a target may come closer than their interval. The
+// shards of an exporter are scraped at any time within it.
+const scrapeJitter = 0.25
+
 // endsAt reports whether a sample is among the last before a gap or the end of the period, so that
 // nothing shows what happened after it.
-func (c *coverage) endsAt(sample instant, interval float64) bool {
+func (c *sampling) endsAt(sample instant, interval float64) bool {
 	at, _ := slices.BinarySearchFunc(c.spans, sample, func(s span, t instant) int { return cmp.Compare(s.to, t) })
-	return at == len(c.spans) || c.spans[at].to-sample < interval/2
+	return at == len(c.spans) || c.spans[at].to-sample < interval-scrapeJitter
 }
 
 // beginsAt reports whether a sample is among the first after a gap or the start of the period.
-func (c *coverage) beginsAt(sample instant, interval float64) bool {
+func (c *sampling) beginsAt(sample instant, interval float64) bool {
 	at, _ := slices.BinarySearchFunc(c.spans, sample, func(s span, t instant) int { return cmp.Compare(s.to, t) })
-	return at < len(c.spans) && sample-c.spans[at].from < interval/2
+	return at < len(c.spans) && sample-c.spans[at].from < interval-scrapeJitter
 }
