@@ -110,8 +110,8 @@ func isTime(field string) bool { return slices.Contains(roleNames[:roleRequested
 
 // splitUnit splits a name such as duration_minutes.
 func splitUnit(name string) (field string, unit int64) {
-	if i := strings.LastIndexByte(name, '_'); i > 0 && isTime(name[:i]) && timeUnits[name[i+1:]] != 0 {
-		return name[:i], timeUnits[name[i+1:]]
+	if i := strings.LastIndexByte(name, '_'); i > 0 && isTime(name[:i]) && tableread.TimeUnit(name[i+1:]) != 0 {
+		return name[:i], tableread.TimeUnit(name[i+1:])
 	}
 	return name, 0
 }
@@ -137,8 +137,8 @@ func (r *reading) bind(header []string) error {
 	r.settlePods()
 	r.table.Notation.Columns = append(r.index(), r.pairDates()...)
 	for i, name := range header {
-		if r.uses(i) && daysInClock.MatchString(name) {
-			return r.table.HeaderError(i, name, "days before a colon would be read as hours: write 1-02:03, and rename the column")
+		if r.uses(i) && tableread.HasDaysInClock(name) {
+			return r.table.HeaderError(i, name, tableread.DaysInClock)
 		}
 		first := slices.IndexFunc(header, func(h string) bool { return strings.EqualFold(h, name) })
 		if first < i && r.uses(first) != r.uses(i) && !slices.Contains(slices.Collect(maps.Values(r.Columns)), name) {
@@ -165,7 +165,7 @@ func (r *reading) bindGiven() error {
 			if b.column < 0 {
 				return r.missingColumn(column, "")
 			}
-			b.unit = cmp.Or(unit, unitInName(column))
+			b.unit = cmp.Or(unit, tableread.UnitInName(column))
 		}
 		if !r.set(field, b) {
 			return r.table.HeaderError(-1, "columns", "%s is mapped twice", field)
@@ -174,23 +174,7 @@ func (r *reading) bindGiven() error {
 	return nil
 }
 
-var (
-	keyedColumn = regexp.MustCompile(`^(.+)\[(.+)\]$`) // as in tres_alloc[1002]
-	// remark is a layout or "local" after the name of a time.
-	remark      = regexp.MustCompile(`(?i)[(\[](hh?:mm?(:ss?)?|mm?:ss?|local( time)?)[)\]]$`)
-	daysInClock = regexp.MustCompile(`(?i)\bdd?:h`)
-	lastWord    = regexp.MustCompile(`(:?\p{Lu}?\p{Ll}+|:?\p{Lu}+)[.)\] ]*$`)
-	clockLayout = regexp.MustCompile(`(?i)[ (\[_](?:(h)h?:mm?|(m)m?:ss?)[)\]]?$`)
-)
-
-// unitInName returns the unit that ends a name such as "Laufzeit (min)" or "runMs", or 0.
-func unitInName(name string) int64 {
-	m := lastWord.FindStringSubmatch(name)
-	if m == nil {
-		return 0
-	}
-	return timeUnits[strings.ToLower(m[1])]
-}
+var keyedColumn = regexp.MustCompile(`^(.+)\[(.+)\]$`) // as in tres_alloc[1002]
 
 func (m *mapping) bindCommon() {
 	for _, name := range slotNames {
@@ -202,19 +186,16 @@ func (m *mapping) bindCommon() {
 	keys := make([]string, len(m.header))
 	for i, name := range m.header {
 		if !strings.Contains(name, "%") { // "GPU %" is no count
-			keys[i] = tableread.Key(remark.ReplaceAllString(name, ""))
+			keys[i] = tableread.TitleKey(name)
 		}
 	}
 	for _, c := range commonNames {
 		for name := range strings.FieldsSeq(c.names) {
 			for at, key := range keys {
-				rest, ok := strings.CutPrefix(key, name)
-				unit := timeUnits[strings.TrimPrefix(rest, "in")]
-				qualified := unit != 0 || slices.Contains([]string{"utc", "unix", "epoch", "hhmmss"}, rest)
-				if ok && len(rest) <= 1 { // the s of "Durations" is no unit
-					unit = unitInName(m.header[at])
+				unit, ok := int64(0), key == name
+				if isTime(c.field) && strings.HasPrefix(key, name) {
+					unit, ok = tableread.TimeTitle(m.header[at], name)
 				}
-				ok = ok && (rest == "" || isTime(c.field) && qualified)
 				if ok && !m.uses(at) && m.set(c.field, binding{column: at, unit: unit}) && name != tableread.Key(c.field) {
 					m.renamed = append(m.renamed, c.field+" from "+quoteName(m.header[at]))
 				}

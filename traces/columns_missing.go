@@ -36,7 +36,7 @@ func (r *reading) requireColumns() error {
 		return r.table.HeaderError(-1, "", "the format is not recognised: expected columns separated by "+
 			"commas, semicolons, tabs or pipes, or JSON, SWF, xlsx or Parquet")
 	}
-	if slices.ContainsFunc(r.header, isNumber) && len(missing) == 3 {
+	if slices.ContainsFunc(r.header, tableread.IsNumber) && len(missing) == 3 {
 		return r.table.HeaderError(-1, "", "the first row has numbers: expected a header that names the columns, "+
 			"such as id,submit_seconds,duration_seconds,gpus")
 	}
@@ -86,6 +86,9 @@ func (r *reading) proposal(missing []string) string {
 	for clue, cells := range [][]string{r.header, first} {
 		for _, field := range missing {
 			for i, cell := range cells {
+				if byValue := clue == 1; byValue && saysLittle(r.header, i, cell) {
+					continue
+				}
 				if columns[field] == "" && r.header[i] != "" && !r.uses(i) && mayHold(field, r.header[i], first[i]) &&
 					clues[field][clue].MatchString(cell) && !usage.MatchString(r.header[i]) {
 					columns[field], r.bound[field] = r.header[i], binding{column: i}
@@ -96,7 +99,7 @@ func (r *reading) proposal(missing []string) string {
 	for _, field := range missing {
 		columns[field] = cmp.Or(columns[field], "COLUMN")
 		name, better := columns[field], field
-		if unitInName(name) != 0 {
+		if tableread.UnitInName(name) != 0 {
 			better, _ = splitUnit(field)
 		} else if field == "gpus" && perNode.MatchString(name) {
 			better = "gpus_per_pod"
@@ -107,15 +110,23 @@ func (r *reading) proposal(missing []string) string {
 	return formatMapping(columns)
 }
 
+// saysLittle reports whether a plain number is no reason to propose its column: the title names another
+// quantity, or the table is so wide that many columns have such a number.
+func saysLittle(header []string, column int, first string) bool {
+	const narrow = 10
+	isUnixTime := len(first) >= 10 && first[0] == '1'
+	return tableread.IsNumber(first) && (otherQuantity.MatchString(header[column]) || len(header) > narrow && !isUnixTime)
+}
+
 // mayHold rules out a column by its first value, and as GPUs one that counts something else.
 func mayHold(field, name, first string) bool {
 	switch {
 	case field == "gpus" && otherCount.MatchString(name) && !clues["gpus"][0].MatchString(name):
 		return false
-	case isMissing(first):
+	case tableread.IsMissing(first):
 		return first == ""
 	case field == "gpus":
-		return isNumber(strings.Replace(first, ",", ".", 1))
+		return tableread.IsNumber(strings.Replace(first, ",", ".", 1))
 	case field == "duration_seconds":
 		_, err := parseDuration(strings.Replace(first, ",", ".", 1), minute)
 		return err == nil
@@ -127,6 +138,8 @@ var (
 	keyValueRecord = regexp.MustCompile(`(\w=\S* +\S*){3}`)
 	tresColumn     = regexp.MustCompile(`(?i)^tres_?alloc$`)
 	otherCount     = regexp.MustCompile(`(?i)node|host|cpu|core|proc|task|pod|prio|user|(^|_)id(_|$)`)
+
+	otherQuantity = regexp.MustCompile(`(?i)energy|power|watt|joule|mem|rss|byte|disk|page|freq|exit|cost|prio|cpu|core|node`)
 
 	perNode = regexp.MustCompile(`(?i)/|[ _](per|pro|par|each)([ _]|$)|pernode`)
 	usage   = regexp.MustCompile(`(?i)%|[gc]pu.?(h$|hour|hrs|min|sec|time|util|mem)`)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -115,6 +116,12 @@ func (r *reading) read(src *tableread.Source, name string) (err error) {
 		r.table = openSWF(r, src)
 	case paiHeaderOf(head) != nil:
 		r.table = src.Headerless(paiHeaderOf(head))
+	case pbsAccounting.Match(head):
+		return src.Errorf(1, 1, "", "the file is no table, but records of KEY=VALUE, as PBS and Torque log them: write a CSV row for each "+
+			"record of type E, with its id, qtime as submit, start, end, and Resource_List.ngpus as gpus")
+	case lsfAccounting.Match(head):
+		return src.Errorf(1, 1, "", "the file is no table, but LSF's lsb.acct or lsb.events: export one with bjobs -a -u all "+
+			`-o "jobid submit_time start_time finish_time gpu_num delimiter=','", with LSB_DISPLAY_YEAR=Y in lsf.conf`)
 	case sacctForScreen.Match(head):
 		return src.Errorf(1, 1, "", "sacct has cut its values to fit columns: use %s", sacctCommand)
 	default:
@@ -130,6 +137,12 @@ func (r *reading) read(src *tableread.Source, name string) (err error) {
 	}
 	return r.mapRows(nil, r.readJob)
 }
+
+// The records of the accounting logs of other schedulers, whose quotes a reader of CSV would complain of.
+var (
+	pbsAccounting = regexp.MustCompile(`^(?:[;#].*\n)*\d\d/\d\d/\d{4} \d\d:\d\d:\d\d;[A-Za-z];[^;\n]*;[^;\n]*(=|\n)`)
+	lsfAccounting = regexp.MustCompile(`^(?:#.*\n)*"[A-Z]+(_[A-Z0-9]+)+" "[\d.]+" \d+ `)
+)
 
 // pick selects the format by the header, among those of a name if there is one.
 func (r *reading) pick(name string) (err error) {

@@ -29,7 +29,7 @@ func readPhillyJSON(r *reading) error {
 		if json.Unmarshal([]byte(cmp.Or(r.cells[at], "[]")), &attempts) != nil {
 			return &fieldError{"attempts", "expected a list of objects with start_time, end_time and detail"}
 		}
-		attempts = slices.DeleteFunc(attempts, func(a phillyAttempt) bool { return isMissing(a.Start) })
+		attempts = slices.DeleteFunc(attempts, func(a phillyAttempt) bool { return tableread.IsMissing(a.Start) })
 		if len(attempts) == 0 {
 			return neverStarted
 		}

@@ -146,7 +146,7 @@ func (r *reading) hasDate() bool {
 	if r.bound == nil || r.roles[roleSubmit].column >= len(r.cells) || r.table.Kind == "xlsx" {
 		return false // a workbook formats the sum of dates as a date
 	}
-	_, _, err := r.date(r.cell(roleSubmit))
+	_, _, err := r.table.DateIn(r.cell(roleSubmit), r.Location)
 	return err == nil
 }
 

@@ -201,7 +201,7 @@ func (r *reading) readFields(e *entry) {
 // put sets a field from a cell in any of its usual spellings.
 func (r *reading) put(e *entry, slot int, s string) (err error) {
 	switch f := formAt(slot); {
-	case s == "", (f == number || f == memory || f == flag) && isMissing(s):
+	case s == "", (f == number || f == memory || f == flag) && tableread.IsMissing(s):
 		return nil
 	case f == number || f == memory:
 		if s, err = r.table.Number(s); err == nil && strings.HasSuffix(slotNames[slot], "_seconds") {
@@ -228,7 +228,7 @@ func (r *reading) put(e *entry, slot int, s string) (err error) {
 func (r *reading) amount(field, cell string, u unit) (n int64) {
 	if n, ok := u.smallCount(cell); ok {
 		return n
-	} else if isMissing(cell) {
+	} else if tableread.IsMissing(cell) {
 		return 0
 	}
 	s, err := r.table.Number(cell)
@@ -249,7 +249,7 @@ func (r *reading) readShape(e *entry) {
 		r.err = r.readPodSets(e, s)
 	}
 	cell := r.cell(roleGPUs)
-	if isMissing(cell) {
+	if tableread.IsMissing(cell) {
 		return
 	}
 	total := topology.Resources{topology.GPU: r.amount("gpus", cell, devices),

@@ -178,7 +178,7 @@ func (s *sacct) record(e *entry) error {
 // queue until then. The error is neverStarted if the row does not say enough, or the job was never eligible.
 func (s *sacct) readCancelled(e *entry) error {
 	j := &e.job
-	neverEligible := s.has(roleEligible) && isMissing(s.cell(roleEligible))
+	neverEligible := s.has(roleEligible) && tableread.IsMissing(s.cell(roleEligible))
 	if s.optional(s.requested) == "" || e.end == absent || neverEligible {
 		return neverStarted
 	}

@@ -5,17 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 	_ "time/tzdata" // the host may lack a time zone database
-	"unicode"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // Times are ns.
@@ -32,40 +29,6 @@ const (
 	firstUnixTime = 10 * 365 * day
 )
 
-var timeUnits = func() map[string]int64 {
-	units := map[string]int64{}
-	for size, names := range map[int64]string{
-		1: "ns nanoseconds", 1e3: "us µs microseconds", 1e6: "ms msec millis milliseconds",
-		second: "s sec secs second seconds", minute: "m min mins minute minutes",
-		hour: "h hr hrs hour hours", day: "d day days",
-	} {
-		for name := range strings.FieldsSeq(names) {
-			units[name] = size
-		}
-	}
-	return units
-}()
-
-// isMissing reports whether a cell is one of the ways in which exports leave out a number or a date.
-func isMissing(s string) bool {
-	if s == "" || s[0]-'0' <= 9 {
-		return s == ""
-	}
-	switch strings.ToLower(s) {
-	case "-", "none", "null", "nan", "nat", "na", "n/a", "unknown", "invalid", `\n`:
-		return true
-	}
-	return false
-}
-
-func isNumber(s string) bool {
-	s = strings.TrimPrefix(s, "-")
-	if point := strings.IndexByte(s, '.'); point >= 0 {
-		return tableread.Digits(s[:point]) && tableread.Digits(s[point+1:])
-	}
-	return tableread.Digits(s)
-}
-
 // scaled converts a decimal number of units to the nearest ns: floating point leaves excess digits.
 func scaled(s string, size int64) (int64, error) {
 	u := seconds
@@ -78,7 +41,7 @@ func scaled(s string, size int64) (int64, error) {
 // cellTime reads the cell of a role with parse, and returns absent if there is none.
 func (r *reading) cellTime(f role, parse func(s string, b binding) (int64, error)) int64 {
 	s := r.cell(f)
-	if isMissing(s) || s == "-1" && f != roleSubmit && (f != roleDuration || r.format.public) {
+	if tableread.IsMissing(s) || s == "-1" && f != roleSubmit && (f != roleDuration || r.format.public) {
 		return absent
 	}
 	t, err := parse(s, r.roles[f])
@@ -102,7 +65,7 @@ func (r *reading) length(f role) int64 {
 		if err != nil {
 			return 0, err
 		}
-		if b.unit == 0 && isNumber(s) {
+		if b.unit == 0 && tableread.IsNumber(s) {
 			if f == roleDuration && r.has(roleStart) && r.has(roleEnd) {
 				return absent, nil
 			}
@@ -113,62 +76,22 @@ func (r *reading) length(f role) int64 {
 		if r.format.name == "sacct" && strings.Contains(s, ":") {
 			b.unit = minute // Slurm omits the hours, not the seconds
 		} else if strings.Count(s, ":") == 1 {
-			if m := clockLayout.FindStringSubmatch(r.header[b.column]); m != nil {
-				b.unit = timeUnits[strings.ToLower(m[1]+m[2])]
-			}
+			b.unit = cmp.Or(tableread.UnitOfClock(r.header[b.column]), b.unit)
 		}
 		return parseDuration(s, cmp.Or(b.unit, second))
 	})
 }
 
-var (
-	durationTerm = regexp.MustCompile(`^(\d+(?:\.\d+)?) ?([a-zµ]+),? ?`)
-	isoDuration  = regexp.MustCompile(`^p(\d+d)?t?((?:[\d.]+[hms])*)$`)
-)
-
-// parseDuration reads a number of units, 1-02:03:04, 1h30m, PT1H30M or "1 days 02:03:04".
-func parseDuration(s string, unit int64) (total int64, err error) {
-	if isNumber(s) {
+// parseDuration reads a number of units, or what tableread.Duration reads.
+func parseDuration(s string, unit int64) (int64, error) {
+	if tableread.IsNumber(s) {
 		return scaled(s, unit)
 	}
-	add := func(number string, size int64) {
-		n, bad := scaled(number, max(size, 1))
-		if total += n; bad != nil || size == 0 || total > workloads.MaxTime {
-			total, err = 0, fmt.Errorf("%s is not a duration: expected a number, 1h30m or 1-02:03:04, "+
-				"of at most 100 years", decode.Quote(s))
-		}
+	ns, err := tableread.Duration(s, unit)
+	if errors.Is(err, tableread.ErrAmbiguousClock) {
+		err = fmt.Errorf("%w: name the first unit, as in columns: {duration_hours: COLUMN}", err)
 	}
-	rest := strings.ReplaceAll(strings.ToLower(s), "(s)", "s") // LSF writes "60 second(s)"
-	if strings.HasPrefix(rest, "p") && strings.Contains(rest, "t") {
-		rest = isoDuration.ReplaceAllString(rest, "$1$2")
-	}
-	for strings.ContainsFunc(rest, unicode.IsLetter) && durationTerm.MatchString(rest) {
-		m := durationTerm.FindStringSubmatch(rest)
-		if add(m[1], timeUnits[m[2]]); len(m[0]) == len(rest) {
-			return total, err
-		}
-		rest, unit = rest[len(m[0]):], 0
-	}
-	switch days, clock, hasDays := strings.Cut(rest, "-"); {
-	case hasDays && strings.Contains(clock, ":"):
-		add(days, day)
-		rest, unit = clock, hour
-	case strings.Count(rest, ":") == 2:
-		unit = hour
-	case strings.Count(rest, ":") != 1:
-		unit = 0
-	case unit != hour && unit != minute:
-		return 0, fmt.Errorf("%s is ambiguous: it may be hours:minutes or minutes:seconds: name the "+
-			"first unit, as in columns: {duration_hours: COLUMN}", decode.Quote(s))
-	}
-	for part := range strings.SplitSeq(rest, ":") {
-		if strings.Contains(part, ".") && unit != second || unit < second {
-			unit = 0
-		}
-		add(part, unit)
-		unit /= 60
-	}
-	return total, err
+	return ns, err
 }
 
 // instant reads the point in time of a role. Of the two meanings of a time in an hour that the
@@ -190,22 +113,24 @@ func (r *reading) parseInstant(f role, cell string, unit, earliest int64) (int64
 	if err != nil {
 		return 0, err
 	}
-	// A number of 12 or 14 digits is too large for seconds, and is no Unix time in a smaller unit.
-	compactDate := unit == 0 && (len(s) == 12 || len(s) == 14) && strings.HasPrefix(s, "20") && tableread.Digits(s)
-	if isNumber(s) && !compactDate {
-		if unit != day || !isSerial(s) {
+	compactDate := unit == 0 && tableread.IsCompactDate(s)
+	if tableread.IsNumber(s) && !compactDate {
+		if unit != day || !tableread.IsSerial(s) {
 			return r.numericInstant(f, s, unit, earliest)
 		}
 		days, _ := strconv.ParseFloat(s, 64)
 		s = tableread.SerialDate(math.Round(days*86400) / 86400)
 	}
-	wall, zoned, err := r.date(s)
+	wall, zoned, err := r.table.DateIn(s, r.Location)
 	if errors.Is(err, tableread.ErrNoDate) {
 		if t, err := parseDuration(s, unit); err == nil && !compactDate {
-			r.timesOfDay = r.timesOfDay || unit != second && asTimeOfDay(s) != ""
+			r.timesOfDay = r.timesOfDay || unit != second && tableread.AsTimeOfDay(s) != ""
 			return t, r.noteClock(relative, s)
 		}
 		err = fmt.Errorf("%s is not a time: expected seconds, or a date such as 2026-03-02 09:00:00", decode.Quote(s))
+	}
+	if unknown, ok := errors.AsType[*tableread.ZoneError](err); ok {
+		err = fmt.Errorf("%w: set timezone (--timezone) to one that uses %s, in the form America/Chicago", err, unknown.Zone)
 	}
 	if err != nil {
 		return 0, err
@@ -213,22 +138,13 @@ func (r *reading) parseInstant(f role, cell string, unit, earliest int64) (int64
 	return r.dateInstant(s, wall, zoned || r.roles[f].utc && r.Location != nil, earliest)
 }
 
-// isSerial reports whether a number is a spreadsheet's date from 2000 to 2049.
-func isSerial(s string) bool {
-	whole, _, _ := strings.Cut(s, ".")
-	return len(whole) == 5 && whole >= "36526" && whole < "54789"
-}
-
 func (r *reading) numericInstant(f role, s string, unit, earliest int64) (int64, error) {
 	whole, fraction, _ := decimal(s)
 	if f == roleSubmit {
-		r.notSerial = r.notSerial || !isSerial(s)
+		r.notSerial = r.notSerial || !tableread.IsSerial(s)
 		r.fractional = r.fractional || fraction != ""
 	}
-	size := cmp.Or(unit, second)
-	if n := len(whole); unit == 0 && (n == 13 || n == 16 || n == 19) {
-		size = int64(power10(19 - n)) // Unix times in different units do not overlap
-	}
+	size := cmp.Or(unit, tableread.UnitOfUnixTime(whole), second)
 	t, err := scaled(s, size)
 	switch {
 	case err != nil && len(whole) == 13 && r.has(f):

@@ -33,6 +33,11 @@ func TestOutageLogsInEveryNotation(t *testing.T) {
 		"hours":     "Outages\n\nHost;Start (h);Duration (h)\nhost-03;30;18\nhost-02;1;5\nhost-00;1,5;0\nTotal;;23\n",
 		"durations": "node,start,end\nhost-2,1h,6h\nhost-0,90m,1h30m\nhost-3,1d6h,2d\n",
 		"unix":      "node,start,end\nhost-2,1740790800,1740808800\nhost-0,1740792600,1740792600\nhost-3,1740895200,null\n",
+		"millis":    "node,start,end\nhost-2,1740790800000,1740808800000\nhost-0,1740792600000,1740792600000\nhost-3,1740895200000,\n",
+		"clocks":    "Node,Start,Duration\nhost-2,2025-03-01 01:00,05:00:00\nhost-0,2025-03-01 01:30,0\nhost-3,2025-03-02 06:00,0-18:00:00\n",
+		"layout":    "Node,Start,Downtime (hh:mm)\nhost-2,202503010100,5:00\nhost-0,202503010130,0:00\nhost-3,202503020600,18:00\n",
+		"halves": "Node,Start Date,Start Time,End Date,End Time,State\nhost-2,01.03.2025,01:00,01.03.2025,06:00,Power supply failed\n" +
+			"host-0,01.03.2025,01:30,01.03.2025,01:30,power\nhost-3,02.03.2025,06:00,,,GPU fault\n",
 		"sacctmgr": `Cluster|NodeName|TimeStart|TimeEnd|State|Reason|User
 site||2025-02-11T11:31:53|Unknown||Cluster Registered TRES|
 site|host-2|2025-03-01T01:00:00|2025-03-01T02:00:00|DRAIN|"xid 79 | ticket 4|root(0)
@@ -63,6 +68,35 @@ func TestDatedLogBeginsAtItsDate(t *testing.T) {
 	}
 }
 
+func TestAnOutageLogCoversItsOwnPeriod(t *testing.T) {
+	const header, old, late = "node,start,end\n", "host-0,2024-06-01,2025-03-01 12:00\n", "host-0,2025-03-30 10:00,2025-07-01\n"
+	var daily strings.Builder
+	for day := 1; day <= 30; day++ {
+		fmt.Fprintf(&daily, "host-1,2025-03-%02[1]d 09:00,2025-03-%02[1]d 20:00\n", day)
+	}
+	for _, c := range []struct {
+		fields, log, period string
+		outages             int
+	}{
+		{"", header + daily.String(), "30d", 30},
+		{"", header + old + daily.String(), "30d", 31},
+		{"", header + daily.String() + late, "30d", 31},
+		{"", header + "host-0,2024-06-01,2024-06-02\n" + daily.String(), "303d", 31}, // no export from March has that row
+		{"period: 400d", header + old + daily.String(), "400d", 31},
+		{"start: 2025-03-11, period: 10d", header + old + daily.String(), "10d", 10},
+		{"start: 2025-03-11, period: 30d", header + daily.String(), "30d", 30},
+		{"", "# gangplan covers: 2025-03-21T00:00:00Z to 2025-04-30T00:00:00Z\n" + header + daily.String(), "40d", 10},
+	} {
+		s, err := resolveWithLog("failures: {trace: log, repeat: true, "+c.fields+"}", c.log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := s.Config.Failures.Log; file.Duration(got.Period).String() != c.period || len(got.Outages) != c.outages {
+			t.Errorf("%s %.70q: %d outages in %s, want %d in %s", c.fields, c.log, len(got.Outages), file.Duration(got.Period), c.outages, c.period)
+		}
+	}
+}
+
 func TestBadFailuresAndEvents(t *testing.T) {
 	const log = "node,start,end\nhost-1,1h,2h\nhost-2,3h,4h\n"
 	for _, c := range []struct{ fields, log, want string }{
@@ -84,6 +118,10 @@ func TestBadFailuresAndEvents(t *testing.T) {
 		{"failures: {trace: log}", "node,start,end\nx,1,2025-01-01\n", "not both"},
 		{"failures: {trace: log}", "node,start,end\nx,soon,2\n", `"soon": expected a number`},
 		{"failures: {trace: log}", "node,start,end\nx,45718.17,45730.4\n", "seconds or a spreadsheet's dates"},
+		{"failures: {trace: log}", "node,start,downtime\nx,2025-01-01,48\n", "the unit of 48 is ambiguous"},
+		{"failures: {trace: log}", "node,start,downtime\nx,2025-01-01,12:30\n", "as in downtime_hours"},
+		{"failures: {trace: log}", "node,start,end\nx,01:00:00,02:00:00\n", "is a time of day"},
+		{"events: [{at: 03/04/2027, do: add, node: host-0}]", "", "such as 2027-03-01"},
 		{"spares: {count: 1, per: host}", "", "expected a level above the host"},
 		{"events: [{at: 2027-03-01, do: add, node: host-0}]", "", "time 0 has no date: set startDate"},
 		{"startDate: 2027-04-01\nevents: [{at: 2027-03-01, do: add, node: host-0}]", "", "from time 0 on, which is 2027-04-01"},
@@ -113,7 +151,7 @@ func TestWhatFailuresAndEventsSay(t *testing.T) {
 		"failures: {trace: log, resample: 1d}":                                       "a seed is one draw",
 		"scale: {cluster: 2}\nevents: [{at: 1d, do: add, domain: rack-1}]":           "not to the copies",
 		"failures: {trace: log}":                                                     "guessed: log covers 4 nodes",
-		"failures: {trace: log}\nuntil: 2d":                                          "no node fails after 1d",
+		"failures: {trace: log}\nuntil: 2d":                                          "not modelled: the outages of a part of the run: no node fails after 1d",
 		"events: [{at: 1h, do: down, node: host-0}, {at: 1h, do: up, node: host-0}]": "1 event is skipped",
 	} {
 		s, err := resolveWithLog(fields, log)
@@ -148,6 +186,8 @@ func TestEventsAtDates(t *testing.T) {
 	const log = "id,submit,duration_s,gpus\na,2027-03-13 12:00:00,60,8\n"
 	const events = "\nevents: [{at: 2027-03-15 06:30, do: cordon, node: host-0}]"
 	for fields, want := range map[string]string{
+		"startDate: 13.03.2027":                                          "2d6h30m",
+		"startDate: 14 Mar 2027":                                         "1d6h30m",
 		"startDate: 2027-03-01":                                          "14d6h30m",
 		"workload: {trace: {file: log}}":                                 "1d18h30m",
 		"workload: {trace: {file: log, timezone: America/New_York}}":     "1d17h30m", // the clocks change
@@ -159,6 +199,15 @@ func TestEventsAtDates(t *testing.T) {
 		}
 		if got := file.Duration(s.Config.Actions[0].Time).String(); got != want {
 			t.Errorf("with %s the event is at %s, want %s", fields, got, want)
+		}
+	}
+}
+
+func TestAnEventTakesAnyClearDate(t *testing.T) {
+	for _, at := range []string{"13.03.2027", "13 Mar 2027", "13/03/2027"} {
+		s, err := resolveWithLog("startDate: 2027-03-01\nevents: [{at: "+at+", do: cordon, node: host-0}]", "")
+		if err != nil || file.Duration(s.Config.Actions[0].Time).String() != "12d" {
+			t.Errorf("%s: not on day 12, or %v", at, err)
 		}
 	}
 }

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // ErrNoDate is the error of Date for a cell that is not a date.
@@ -67,6 +70,58 @@ func (r *Reader) Date(s string) (t time.Time, zoned bool, err error) {
 		}
 	}
 	return t, false, ErrNoDate
+}
+
+// ZoneError is the error of DateIn for the abbreviation of an unknown zone. The caller adds the remedy.
+type ZoneError struct{ Date, Zone string }
+
+func (e *ZoneError) Error() string {
+	return decode.Quote(e.Date) + ": an abbreviation does not identify a zone"
+}
+
+var zoneName = regexp.MustCompile(`^(.*:\d\d.*) (UTC|[A-Z]{2,4}T)( \d{4})?$`)
+
+// DateIn is Date for a date that may name its zone. Names such as CST and IST have several meanings, so
+// they are looked up in the user's zone, which may be nil.
+func (r *Reader) DateIn(s string, zone *time.Location) (t time.Time, zoned bool, err error) {
+	t, zoned, err = r.Date(s)
+	if err == nil {
+		return t, zoned, nil
+	}
+	m := zoneName.FindStringSubmatch(s)
+	if m == nil {
+		return t, false, err
+	}
+	t, zoned, err = r.Date(m[1] + m[3])
+	if err != nil || zoned || m[2] == "UTC" || m[2] == "GMT" {
+		return t, true, err
+	}
+	if zone != nil {
+		const layout = "2006-01-02 15:04:05.999999999 "
+		t, err = time.ParseInLocation(layout+"MST", t.Format(layout)+m[2], zone)
+		if err == nil && t.Location() == zone {
+			return t, true, nil
+		}
+	}
+	return t, false, &ZoneError{s, m[2]}
+}
+
+// LoneDate is Reader.Date for a date outside a table, which must itself show the order of day and month.
+func LoneDate(s string) (t time.Time, zoned bool, err error) {
+	r := Reader{err: io.EOF, Notation: Notation{DateOrder: orderOf(s)}}
+	return r.Date(s)
+}
+
+// IsCompactDate reports whether a number has the form of 202603020900. With 12 or 14 digits it is too
+// large for seconds, and is no Unix time in a smaller unit.
+func IsCompactDate(s string) bool {
+	return (len(s) == 12 || len(s) == 14) && strings.HasPrefix(s, "20") && Digits(s)
+}
+
+// IsSerial reports whether a number is a spreadsheet's date from 2000 to 2049.
+func IsSerial(s string) bool {
+	whole, _, _ := strings.Cut(s, ".")
+	return len(whole) == 5 && whole >= "36526" && whole < "54789"
 }
 
 // isoDate uses the fast path that package time has for RFC 3339.

@@ -3,5 +3,6 @@
 //
 // Open removes compression and encoding, and Source.Table finds the header. Every kind of file
 // then gives rows of text cells, and Reader.Number and Reader.Date settle how the file writes
-// numbers and dates. The package knows no column names. Errors of files are *decode.Error.
+// numbers and dates. Job logs and outage logs share its durations (duration.go), and what a title says
+// of a time (titles.go). The package knows no column names. Errors of files are *decode.Error.
 package tableread

@@ -118,3 +118,24 @@ func movePoint(whole, fraction string, by int) string {
 	s := cmp.Or(strings.TrimLeft(all[:at], "0"), "0") + "." + strings.TrimRight(all[at:], "0")
 	return strings.TrimSuffix(s, ".")
 }
+
+// IsMissing reports whether a cell is one of the ways in which exports leave out a number or a date.
+func IsMissing(s string) bool {
+	if s == "" || s[0]-'0' <= 9 {
+		return s == ""
+	}
+	switch strings.ToLower(s) {
+	case "-", "none", "null", "nan", "nat", "na", "n/a", "unknown", "invalid", `\n`:
+		return true
+	}
+	return false
+}
+
+// IsNumber reports whether a cell is a number as Reader.Number writes it.
+func IsNumber(s string) bool {
+	s = strings.TrimPrefix(s, "-")
+	if point := strings.IndexByte(s, '.'); point >= 0 {
+		return Digits(s[:point]) && Digits(s[point+1:])
+	}
+	return Digits(s)
+}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // nodeAliases lists what inventories and public traces call the columns of nodeColumns, with the
@@ -106,11 +107,23 @@ func (f *nodeFile) spelling(column int, s string) string {
 	if !slices.Contains([]string{"gpus", "count", "cpu", "memory", "pods"}, f.header[column]) {
 		return s
 	}
-	if plain, err := f.table.Number(s); err == nil {
+	unit := f.units[column]
+	var asGiven file.Bytes
+	m := memoryWithUnit.FindStringSubmatch(s)
+	if f.header[column] == "memory" && m != nil && asGiven.FromText(s) != nil {
+		s, unit = m[1], strings.ToUpper(m[2])+"i"
+	}
+	plain, err := f.table.Number(s)
+	switch {
+	case err == nil:
 		s = plain
+	case unit == "Mi" || unit == "Gi": // no node has 2.048 of these
+		s = tableread.Key(s)
 	}
 	if tableread.Digits(s[len(s)-1:]) {
-		s += f.units[column]
+		s += unit
 	}
 	return s
 }
+
+var memoryWithUnit = regexp.MustCompile(`(?i)^(\d[\d.,' ]*?) ?([MGT])i?B$`)

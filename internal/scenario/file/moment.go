@@ -2,10 +2,12 @@ package file
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // Moment is a Duration from time 0, or a date. A date is below zero: it is minus the ns from 1970
@@ -15,10 +17,11 @@ type Moment int64
 // Description implements Textual.
 func (*Moment) Description() string { return "a duration such as 7d, or a date such as 2027-03-01" }
 
+var looksLikeDate = regexp.MustCompile(`^[^-/].*[-/]|^\d+\.\d+\.\d|\b[A-Z][a-z]{2,}\b.*\d`)
+
 // FromText implements Textual.
 func (m *Moment) FromText(s string) error {
-	looksLikeDate := strings.IndexAny(s, "-/") > 0
-	if !looksLikeDate {
+	if !looksLikeDate.MatchString(s) {
 		d, err := ParseDuration(s)
 		*m = Moment(d)
 		return err
@@ -59,13 +62,12 @@ func FormatWallClock(t time.Time) string {
 	return strings.TrimSuffix(t.Format(wallClockLayout), "T00:00:00")
 }
 
-// ParseWallClock returns a date in UTC. It accepts no zone, since the scenario's applies.
+// ParseWallClock returns a date in UTC, in any form of a table's that cannot be misread. It accepts no
+// zone, since the scenario's applies.
 func ParseWallClock(s string) (time.Time, error) {
-	for _, layout := range []string{time.DateOnly, "2006-01-02T15:04", wallClockLayout} {
-		date, err := time.Parse(layout, strings.Replace(s, " ", "T", 1))
-		if err == nil && date.Year() >= 1980 && date.Year() <= 2069 && date.Nanosecond() == 0 {
-			return date, nil
-		}
+	date, zoned, err := tableread.LoneDate(s)
+	if err == nil && !zoned && date.Year() >= 1980 && date.Year() <= 2069 && date.Nanosecond() == 0 {
+		return date, nil
 	}
 	return time.Time{}, fmt.Errorf("%s: expected a date from 1980 to 2069 without a zone, such as 2027-03-01 or 2027-03-01T08:00", decode.Quote(s))
 }

@@ -2,6 +2,7 @@ package outages
 
 import (
 	"cmp"
+	"fmt"
 	"io"
 	"slices"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -36,6 +38,10 @@ func Read(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r
 	for _, warning := range log.warnings {
 		r.Warnings.Add(warning.About(given.Trace))
 	}
+	r.Warnings.Add(log.covers.Notes()...)
+	if log.plainSeconds {
+		r.Warnings.Add(notice.KindGuessed.Note("outage-unit", "the numbers in %s are seconds; a column's name can end in its unit, as in start_hours", given.Trace))
+	}
 	if len(log.rows) == 0 {
 		r.Warn("no-outages", "%s has no outage, so no node fails", given.Trace)
 		return nil, nil
@@ -48,7 +54,7 @@ func Read(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r
 	case given.Resample != 0 && (given.Resample < shortestBlock || out.Block > out.Period):
 		r.Fail(decode.At("failures", "resample"), "%s: expected from %s to the %s that the log covers", given.Resample, shortestBlock, file.Duration(out.Period))
 	}
-	log.merge(log.origin + out.Period)
+	log.merge(log.origin, log.origin+out.Period)
 	slotOf, slots := assignSlots(given, log, cluster, r)
 	if r.Errors.Len() > 0 {
 		return nil, nil
@@ -61,33 +67,6 @@ func Read(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r
 	log.period = out.Period
 	describeLog(given, log, out, r)
 	return out, log
-}
-
-// logPeriod sets the origin of the log, and returns the time that it covers.
-func logPeriod(given *file.Failures, log *Log, r *stage.Report) int64 {
-	first, last, open := log.rows[0].from, int64(0), 0
-	for _, row := range log.rows {
-		first, last = min(first, row.from), max(last, row.from+1, row.to)
-		if row.to == stillDown {
-			open++
-		}
-	}
-	if log.dated {
-		log.origin = first - first%demand.Day
-	}
-	period := cmp.Or(int64(given.Period), (last-log.origin+demand.Day-1)/demand.Day*demand.Day)
-	switch {
-	case given.Period != 0 && given.Period < file.ShortestCycle:
-		r.Fail(decode.At("failures", "period"), "%s: expected at least %s; a number without a unit is seconds", given.Period, file.ShortestCycle)
-	case first-log.origin >= period:
-		r.Fail(decode.At("failures", "period"), "%s: the first outage begins later, at %s", given.Period, file.Duration(first-log.origin))
-	case last-log.origin > period:
-		r.Warn("outages-cut-at-period", "%s goes on for longer than failures.period, %s: the rest is left out", given.Trace, given.Period)
-	}
-	if open > 0 {
-		r.Warn("open-outages", "%s has %s without an end, taken to last until the log ends after %s", given.Trace, text.Count(open, "outage"), file.Duration(period))
-	}
-	return period
 }
 
 // assignSlots gives each node of the log a position in Cluster.Names, and returns the number of
@@ -192,15 +171,19 @@ func Align(log *Log, start time.Time, last int64, r *stage.Report) (begin int64)
 	if given.Repeat || given.Resample > 0 {
 		return begin
 	}
+	lacks := func(format string, args ...any) {
+		r.Warnings.Add(coverage.Hole{Lacks: coverage.Period, Detail: "the outages of a part of the run: " + fmt.Sprintf(format, args...)}.Note())
+	}
 	end := begin + log.period
 	switch {
 	case end <= 0 || begin > last:
 		r.Fail(decode.At("failures", "trace"), "the log begins on %s and covers %s, which is outside the run from %s: set failures.start, repeat or resample",
 			time.Unix(0, log.origin).UTC().Format(time.DateOnly), file.Duration(log.period), start.Format(time.DateOnly))
 	case end < last:
-		r.Warn("outage-log-ends-early", "no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", file.Duration(end), given.Trace)
-	case begin >= demand.Day:
-		r.Warn("outage-log-begins-late", "no node fails before %s, where %s begins", file.Duration(begin), given.Trace)
+		lacks("no node fails after %s, where %s ends; failures.repeat or failures.resample continues it", file.Duration(end), given.Trace)
+	}
+	if begin >= demand.Day && begin <= last {
+		lacks("no node fails before %s, where %s begins; failures.repeat or failures.resample fills that time", file.Duration(begin), given.Trace)
 	}
 	return begin
 }

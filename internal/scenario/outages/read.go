@@ -5,18 +5,21 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -27,6 +30,7 @@ type Log struct {
 	zoned    bool // and they say their offset from UTC
 	hasState bool
 	warnings notice.List
+	covers   coverage.Coverage // as the file states it
 
 	given  *file.Failures
 	origin int64 // the time of the rows at which sim.OutageLog begins
@@ -36,6 +40,9 @@ type Log struct {
 	columns   [numOutageColumns]outageColumn
 	timed     bool // a time has been read, so dated is known
 	withUnits bool // some time is written as a duration
+
+	plainSeconds bool // some time is a number whose unit nothing states
+	powerSaving  int  // rows that were left out
 }
 
 type outageRow struct {
@@ -46,8 +53,9 @@ type outageRow struct {
 const stillDown = -1
 
 type outageColumn struct {
-	at   int    // -1 if the table lacks it
-	unit string // of plain numbers
+	at   int   // -1 if the table lacks it
+	half int   // the column that may have its date or its time of day, or -1
+	unit int64 // ns of a plain number; 0 if the title states none
 }
 
 const (
@@ -59,28 +67,28 @@ const (
 	numOutageColumns
 )
 
-// outageColumnNames are the keys of each column. That of a time may end in one of timeSuffixes.
+// outageColumnNames are the keys of each column. That of a time may end in a unit.
 var outageColumnNames = [numOutageColumns][]string{
-	nodeColumn:     {"node", "nodename", "nodeid", "nodes", "host", "hostname", "server"},
-	startColumn:    {"start", "timestart", "starttime", "startdate", "startedat", "begin", "from", "failedat"},
-	endColumn:      {"end", "timeend", "endtime", "enddate", "endedat", "to", "repairedat"},
-	durationColumn: {"duration", "downtime"},
+	nodeColumn: {"node", "nodename", "nodeid", "nodes", "host", "hostname", "server"},
+	startColumn: {"start", "timestart", "starttime", "startdate", "started", "startedat", "starttimestamp", "begin", "begintime",
+		"from", "failedat"},
+	endColumn:      {"end", "timeend", "endtime", "enddate", "ended", "endedat", "endtimestamp", "finish", "to", "repairedat"},
+	durationColumn: {"duration", "downtime", "elapsed"},
 	stateColumn:    {"state"},
 }
 
-var timeSuffixes = map[string]string{"": "", "utc": "", "ms": "ms", "s": "s", "sec": "s", "seconds": "s",
-	"min": "m", "minutes": "m", "h": "h", "hours": "h", "d": "d", "days": "d"}
-
 func findOutageColumns(header []string) (columns [numOutageColumns]outageColumn) {
 	for c, names := range outageColumnNames {
-		columns[c].at = -1
+		columns[c] = outageColumn{at: -1, half: -1}
 		isTime := c != nodeColumn && c != stateColumn
 		for _, name := range names {
-			for i, cell := range header {
-				suffix, begins := strings.CutPrefix(tableread.Key(cell), name)
-				unit, known := timeSuffixes[suffix]
-				if columns[c].at < 0 && begins && (suffix == "" || isTime && known) {
-					columns[c] = outageColumn{i, unit}
+			for i, title := range header {
+				unit, matches := int64(0), tableread.Key(title) == name
+				if isTime {
+					unit, matches = tableread.TimeTitle(title, name)
+				}
+				if matches && columns[c].at < 0 {
+					columns[c].at, columns[c].unit = i, unit
 				}
 			}
 		}
@@ -113,8 +121,7 @@ func readOutageLog(in io.Reader, name string) (*Log, error) {
 	for {
 		cells, err := l.table.Next()
 		if cells == nil {
-			l.warnings = l.table.Warnings
-			return l, cmp.Or(err, l.refuseSerialDates())
+			return l, cmp.Or(err, l.conclude())
 		}
 		if err := l.readRow(cells); err != nil {
 			return nil, err
@@ -130,9 +137,23 @@ func (l *Log) readHeader() error {
 		return t.HeaderError(-1, "", "expected the columns node, start and end (or duration), or the output of "+
 			"sacctmgr -P show event, but the header has %s", text.Few(t.Header, 8))
 	}
-	for _, column := range c[startColumn : durationColumn+1] {
-		if column.at >= 0 {
-			t.Notation.Columns = append(t.Notation.Columns, column.at)
+	used := func(at int) bool {
+		return slices.ContainsFunc(c[:], func(column outageColumn) bool { return column.at == at })
+	}
+	for i := startColumn; i <= durationColumn; i++ {
+		column := &c[i]
+		if column.at < 0 {
+			continue
+		}
+		if title := t.Header[column.at]; tableread.HasDaysInClock(title) {
+			return t.HeaderError(column.at, title, tableread.DaysInClock)
+		}
+		t.Notation.Columns = append(t.Notation.Columns, column.at)
+		if i != durationColumn {
+			column.half = tableread.OtherHalf(t.Header, column.at, i == startColumn, used)
+		}
+		if column.half >= 0 {
+			t.Notation.Columns = append(t.Notation.Columns, column.half)
 		}
 	}
 	l.hasState = c[stateColumn].at >= 0
@@ -144,13 +165,28 @@ func (l *Log) readHeader() error {
 	return nil
 }
 
+// conclude checks what only all rows together show.
+func (l *Log) conclude() (err error) {
+	t := l.table
+	l.covers, err = coverage.Parse(t.Annotations)
+	if err != nil {
+		return t.Errorf(1, 1, "", "%v", err)
+	}
+	l.warnings = t.Warnings
+	if l.powerSaving > 0 {
+		l.warnings.Add(notice.Warning("power-saving-events", "left out %s of Slurm's power saving or of future nodes",
+			text.Count(l.powerSaving, "event")).Weighing(notice.Background))
+	}
+	return l.refuseSerialDates()
+}
+
 // refuseSerialDates rejects a log whose times may be a spreadsheet's dates, which count days from
 // 1900. As seconds, all of them would lie between the 10th and the 17th hour.
 func (l *Log) refuseSerialDates() error {
 	const year2000, year2069 = 36_526e9, 62_000e9
 	start := l.columns[startColumn]
 	outside := func(row outageRow) bool { return row.from < year2000 || row.from > year2069 }
-	if start.unit != "" || l.withUnits || len(l.rows) == 0 || slices.ContainsFunc(l.rows, outside) {
+	if start.unit != 0 || l.withUnits || len(l.rows) == 0 || slices.ContainsFunc(l.rows, outside) {
 		return nil
 	}
 	name := l.table.Header[start.at]
@@ -159,18 +195,24 @@ func (l *Log) refuseSerialDates() error {
 }
 
 // notAnOutage matches the states of Slurm in which a node is switched off to save power, or does not
-// exist yet.
-var notAnOutage = regexp.MustCompile(`(?i)power|future|~`)
+// exist yet. It must not match an operator's own words, such as "Power supply failed".
+var notAnOutage = regexp.MustCompile(
+	`^([A-Z_*]+\+)*(POWER|(?i:power(ed|ing)?_(down|up|save)|future))[*~#%!]?(\+[A-Z_*]+)*$|^[A-Za-z_+*]+~$`)
 
-var noEnd = regexp.MustCompile(`(?i)^(|-|unknown|none|null|nan|nat|n/?a|\\N|ongoing|open)$`)
+func hasNoEnd(cell string) bool {
+	return tableread.IsMissing(cell) || strings.EqualFold(cell, "ongoing") || strings.EqualFold(cell, "open")
+}
 
 func (l *Log) readRow(cells []string) (err error) {
 	c := &l.columns
 	name := cells[c[nodeColumn].at]
 	if l.hasState {
 		state := cells[c[stateColumn].at]
-		isClusterEvent := name == "" && state == ""
-		if isClusterEvent || notAnOutage.MatchString(state) {
+		if isClusterEvent := name == "" && state == ""; isClusterEvent {
+			return nil
+		}
+		if notAnOutage.MatchString(state) {
+			l.powerSaving++
 			return nil
 		}
 	}
@@ -202,20 +244,19 @@ func (l *Log) readTimes(cells []string) (row outageRow, err error) {
 	if err != nil {
 		return row, l.cellError(startColumn, err)
 	}
+	given := func(column int) bool { return l.columns[column].at >= 0 && !hasNoEnd(cells[l.columns[column].at]) }
 	last := endColumn
-	if l.columns[endColumn].at < 0 {
+	switch {
+	case given(endColumn):
+		row.to, err = l.instant(cells, endColumn)
+	case given(durationColumn):
 		last = durationColumn
+		row.to, err = l.length(cells)
+		row.to += row.from
+	default:
+		return row, nil
 	}
 	cell := cells[l.columns[last].at]
-	switch {
-	case noEnd.MatchString(cell):
-		return row, nil
-	case last == endColumn:
-		row.to, err = l.instant(cells, endColumn)
-	default:
-		row.to, err = l.length(cell, l.columns[last].unit)
-		row.to += row.from
-	}
 	if err == nil && row.to < row.from {
 		err = fmt.Errorf("%s: expected a time that is not before the start, %s", decode.Quote(cell), cells[l.columns[startColumn].at])
 	}
@@ -232,16 +273,32 @@ func (l *Log) cellError(column int, err error) error {
 
 // instant parses a date, a Unix time or a time from the beginning of the log.
 func (l *Log) instant(cells []string, column int) (ns int64, err error) {
-	cell := cells[l.columns[column].at]
-	date, zoned, err := l.table.Date(cell)
+	c := l.columns[column]
+	cell := cells[c.at]
+	if c.half >= 0 {
+		cell, _ = tableread.JoinHalves(cell, cells[c.half])
+	}
+	number, err := l.table.Number(cell)
+	if err != nil {
+		return 0, err
+	}
+	if c.unit == demand.Day && tableread.IsNumber(number) && tableread.IsSerial(number) {
+		days, _ := strconv.ParseFloat(number, 64)
+		cell = tableread.SerialDate(math.Round(days*86400) / 86400)
+	}
+	date, zoned, err := l.table.DateIn(cell, nil)
 	isDate := err == nil
+	_, unknownZone := errors.AsType[*tableread.ZoneError](err)
 	switch {
 	case isDate && (date.Year() < 1980 || date.Year() > 2069):
 		return 0, fmt.Errorf("%s: expected a date from 1980 to 2069", decode.Quote(cell))
 	case isDate:
 		ns = date.UnixNano()
+		zoned = zoned || strings.HasSuffix(tableread.TitleKey(l.table.Header[c.at]), "utc")
+	case unknownZone:
+		return 0, fmt.Errorf("%w: write its offset, such as -06:00, or leave it out", err)
 	case errors.Is(err, tableread.ErrNoDate):
-		ns, err = l.length(cell, l.columns[column].unit)
+		ns, err = l.timeFromNumber(number, c)
 		isDate, zoned = ns >= int64(file.UnixTimes), true
 	}
 	if err != nil {
@@ -254,37 +311,61 @@ func (l *Log) instant(cells []string, column int) (ns int64, err error) {
 	return ns, nil
 }
 
-// length parses a duration, or a number in a unit that is seconds if it is "".
-func (l *Log) length(cell, unit string) (int64, error) {
-	number, err := l.table.Number(cell)
+// timeFromNumber parses a point in time that is no date.
+func (l *Log) timeFromNumber(number string, c outageColumn) (int64, error) {
+	if tableread.AsTimeOfDay(number) != "" && strings.Contains(number, ":") && c.unit == 0 {
+		return 0, fmt.Errorf("%s is a time of day: expected its date with it, or in a column such as Start Date", decode.Quote(number))
+	}
+	whole, _, _ := strings.Cut(number, ".")
+	ns, err := tableread.Duration(number, cmp.Or(c.unit, tableread.UnitOfUnixTime(whole), int64(time.Second)))
 	if err != nil {
-		return 0, err
-	}
-	if file.IsDecimal(number) {
-		number += unit
-	} else {
-		l.withUnits = true
-	}
-	ns, err := duration.Parse(strings.ReplaceAll(number, " ", ""))
-	if err != nil || ns < 0 {
 		return 0, fmt.Errorf("%s: expected a number, a duration such as 1h30m or a date such as %s, from 0 to 100 years",
-			decode.Quote(cell), time.DateTime)
+			decode.Quote(number), time.DateTime)
 	}
+	isNumber := tableread.IsNumber(number)
+	l.withUnits = l.withUnits || !isNumber
+	l.plainSeconds = l.plainSeconds || isNumber && c.unit == 0 && ns > 0 && ns < int64(file.UnixTimes)
 	return ns, nil
 }
 
-// merge closes the open outages at end, and joins those of a node that overlap. It sorts the rows by
-// node and start.
-func (l *Log) merge(end int64) {
+// length parses the duration of a row. A number without a unit is seconds only beside starts that are such
+// numbers too.
+func (l *Log) length(cells []string) (int64, error) {
+	c := l.columns[durationColumn]
+	title := l.table.Header[c.at]
+	number, err := l.table.Number(cells[c.at])
+	if err != nil {
+		return 0, err
+	}
+	const remedy = "end the column's name with the unit (ms, seconds, minutes, hours or days), as in %s_hours"
+	unit := cmp.Or(tableread.UnitOfClock(title), c.unit)
+	if unit == 0 && tableread.IsNumber(number) && strings.Trim(number, "0.") != "" {
+		if l.dated || l.withUnits || l.columns[startColumn].unit != 0 {
+			return 0, fmt.Errorf("the unit of %s is ambiguous: "+remedy, number, title)
+		}
+		l.plainSeconds = true
+	}
+	ns, err := tableread.Duration(number, cmp.Or(unit, int64(time.Second)))
+	if errors.Is(err, tableread.ErrAmbiguousClock) {
+		err = fmt.Errorf("%w: "+remedy, err, title)
+	}
+	return ns, err
+}
+
+// merge cuts the outages to the time from begin to end, and joins those of a node that overlap. It sorts
+// the rows by node and start.
+func (l *Log) merge(begin, end int64) {
 	slices.SortStableFunc(l.rows, func(a, b outageRow) int { return cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.from, b.from)) })
 	merged := l.rows[:0]
 	for _, row := range l.rows {
 		if row.to == stillDown || row.to > end {
 			row.to = end
 		}
+		endedBefore := row.from < begin && row.to <= begin
+		row.from = max(row.from, begin)
 		last := len(merged) - 1
 		switch {
-		case row.from >= end:
+		case endedBefore, row.from >= end:
 		case last >= 0 && merged[last].node == row.node && row.from <= merged[last].to:
 			merged[last].to = max(merged[last].to, row.to)
 		default:
