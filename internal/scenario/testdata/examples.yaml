@@ -162,6 +162,8 @@ workload:
   start: warm
   resample: days
   feedback: true
+  completeFrom: 1d
+  holes: [{lacks: jobs, detail: the jobs of March}]
   synthetic: {mix: llm, jobs: 10, load: 0.5, submit: 2d}
   rules:
   - when: {tenant: vision, minGPUs: 2, maxGPUs: 8}
