@@ -23,10 +23,8 @@ const usualClusterLabel = "cluster"
 var ofPodOrTarget = regexp.MustCompile(`^__|^(exported_)?(uid|phase|job|container|endpoint|service|cluster)$|` +
 	`(^|_)(namespace|pod|node|host|hostname|instance|shard|replica|hash|version|chart|ip)($|_)`)
 
-// newClusterLabels returns the labels, apart from the known ones, that divide the pods of a reply into
-// clusters. Such a label has one value for each pod, unlike that of replicas, and several for some
-// namespace, unlike that of a team.
-func newClusterLabels(reply model.Matrix, known []model.LabelName) (found []model.LabelName) {
+// newClusterLabels returns the further labels that divide the pods of a reply into clusters.
+func (h *history) newClusterLabels(reply model.Matrix) (found []model.LabelName) {
 	names := map[model.LabelName]bool{}
 	for _, series := range reply {
 		for name := range series.Metric {
@@ -34,24 +32,43 @@ func newClusterLabels(reply model.Matrix, known []model.LabelName) (found []mode
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(names)) {
-		if ofPodOrTarget.MatchString(string(name)) || slices.Contains(known, name) {
-			continue
-		}
-		ofPod, ofNamespace := map[podKey]model.LabelValue{}, map[objectKey]model.LabelValue{}
-		splitsPod, splitsNamespace := false, false
-		for _, series := range reply {
-			labels := series.Metric
-			namespace := objectKey{cluster: clusterOf(labels, known), namespace: label(labels, "namespace")}
-			pod := podKeyOf(labels)
-			pod.cluster = namespace.cluster
-			splitsPod = hasAnother(ofPod, pod, labels[name]) || splitsPod
-			splitsNamespace = hasAnother(ofNamespace, namespace, labels[name]) || splitsNamespace
-		}
-		if splitsNamespace && !splitsPod {
+		isNew := !ofPodOrTarget.MatchString(string(name)) && !slices.Contains(h.clusterLabels, name)
+		if isNew && h.dividesClusters(reply, name) {
 			found = append(found, name)
 		}
 	}
 	return found
+}
+
+// dividesClusters reports whether a label has several values in some namespace, unlike that of a team, and
+// one value for each pod, unlike that of replicas. Other pods may have the same UID in two clusters, as after
+// a restore from a backup, so it is enough if the pods with GPUs differ at one time.
+func (h *history) dividesClusters(reply model.Matrix, name model.LabelName) bool {
+	ofPod, ofNamespace := map[podKey]model.LabelValue{}, map[objectKey]model.LabelValue{}
+	withGPUs := map[model.LabelValue]span{} // the samples of such pods
+	splitsPod, splitsNamespace := false, false
+	for _, series := range reply {
+		value, pod := series.Metric[name], podKeyOf(h.withCluster(series.Metric))
+		namespace := objectKey{cluster: pod.cluster, namespace: pod.namespace}
+		splitsNamespace = hasAnother(ofNamespace, namespace, value) || splitsNamespace
+		isSplit := hasAnother(ofPod, pod, value)
+		splitsPod = splitsPod || isSplit
+		if h.pods[pod] == nil || len(series.Values) == 0 {
+			continue
+		}
+		if isSplit {
+			return false
+		}
+		from, to := sampledAt(series.Values[0]), sampledAt(series.Values[len(series.Values)-1])
+		withGPUs[value] = span{earliest(withGPUs[value].from, from), max(withGPUs[value].to, to)}
+	}
+	sideBySide := false
+	for value, seen := range withGPUs {
+		for other, alsoSeen := range withGPUs {
+			sideBySide = sideBySide || other != value && seen.within(alsoSeen) > 0
+		}
+	}
+	return splitsNamespace && (!splitsPod || sideBySide)
 }
 
 // hasAnother records the value of a key, and reports whether the key had another one.

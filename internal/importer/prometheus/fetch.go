@@ -203,7 +203,7 @@ func (f *fetcher) read(ctx context.Context, p *piece) error {
 			return err
 		}
 		if series, ok := value.(model.Matrix); ok && q.showsClusters {
-			if found := newClusterLabels(series, h.clusterLabels); found != nil {
+			if found := h.newClusterLabels(series); found != nil {
 				f.history = newHistory(h.gpus, append(h.clusterLabels, found...))
 				return errMoreClusters
 			}

@@ -170,10 +170,24 @@ func TestOnlyLabelsOfClustersDivideThePods(t *testing.T) {
 			}
 		}
 	}
-	if got := newClusterLabels(reply, nil); !slices.Equal(got, []model.LabelName{"site"}) {
+	if got := newHistory(nil, nil).newClusterLabels(reply); !slices.Equal(got, []model.LabelName{"site"}) {
 		t.Errorf("the labels of clusters are %v", got)
 	}
-	if got := newClusterLabels(reply, []model.LabelName{"site"}); got != nil {
+	if got := newHistory(nil, []model.LabelName{"site"}).newClusterLabels(reply); got != nil {
 		t.Errorf("%v are found again", got)
+	}
+}
+
+func TestPodsWithGPUsSideBySideShowClusters(t *testing.T) {
+	series := func(site, name model.LabelValue, from model.Time) *model.SampleStream {
+		return &model.SampleStream{Metric: model.Metric{"site": site, "namespace": "ml", "pod": name, "uid": "0"},
+			Values: []model.SamplePair{{Timestamp: from}, {Timestamp: from + 60_000}}}
+	}
+	h := historyOf(ranPod("a", "", "", 8, 0, 60), ranPod("b", "", "", 8, 0, 60))
+	for later, want := range map[model.Time]bool{1000: true, 90_000: false} { // one replica may have followed another
+		reply := model.Matrix{series("x", "dns", 1000), series("y", "dns", 1000), series("x", "a", 1000), series("y", "b", later)}
+		if got := h.dividesClusters(reply, "site"); got != want {
+			t.Errorf("with the second pod from %d ms on: %v", later, got)
+		}
 	}
 }
