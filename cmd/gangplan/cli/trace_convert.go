@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
 	"github.com/spf13/cobra"
@@ -87,7 +88,7 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 		notes = cmd.ErrOrStderr()
 		err = write(cmd.OutOrStdout(), jobs)
 	} else {
-		err = staging.WriteFile(f.out, staging.Trace, func(w io.Writer) error { return write(w, jobs) })
+		err = writeLog(f.out, f.format, jobs, f.holesOf(t), write)
 	}
 	if err != nil {
 		return err
@@ -130,6 +131,29 @@ func traceWriter(format, file string) (func(io.Writer, []workloads.Job) error, e
 		return nil, unknownValue("output format", format, slices.Sorted(maps.Keys(traceWriters)))
 	}
 	return write, nil
+}
+
+// holesOf returns the holes that a converted log keeps. Their details can hold names.
+func (f *convertFlags) holesOf(t *traces.Trace) (holes []coverage.Hole) {
+	for _, h := range t.Coverage().Holes {
+		if f.anonymize {
+			h.Detail = "what the original log lacks (" + string(h.Lacks) + ")"
+		}
+		holes = append(holes, h)
+	}
+	return holes
+}
+
+// writeLog writes jobs to a file, and in CSV their holes above them.
+func writeLog(path, format string, jobs []workloads.Job, holes []coverage.Hole, write func(io.Writer, []workloads.Job) error) error {
+	return staging.WriteFile(path, staging.Trace, func(w io.Writer) error {
+		if traceFormat(format, path) == "csv" {
+			if _, err := io.WriteString(w, coverage.Coverage{Holes: holes}.Lines()); err != nil {
+				return err
+			}
+		}
+		return write(w, jobs)
+	})
 }
 
 func traceFormat(given, file string) string {

@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/prometheus"
-	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/spf13/cobra"
@@ -81,18 +80,10 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	holes := coverage.Coverage{Holes: log.Holes}.Lines()
-	if holes != "" && traceFormat(f.format, f.out) != "csv" {
-		holes = ""
+	if log.Holes != nil && traceFormat(f.format, f.out) != "csv" {
 		log.Warnings.Add(notice.Warning("holes-not-stored", "only a CSV file keeps what the log lacks, so no result will show it"))
 	}
-	err = staging.WriteFile(f.out, staging.Trace, func(w io.Writer) error {
-		if _, err := io.WriteString(w, holes); err != nil {
-			return err
-		}
-		return write(w, log.Jobs)
-	})
-	if err != nil {
+	if err := writeLog(f.out, f.format, log.Jobs, log.Holes, write); err != nil {
 		return err
 	}
 	return f.describe(cmd.OutOrStdout(), log)

@@ -108,7 +108,10 @@ func (im *importer) fairSharing(c *kube.Item[kube.Configuration], params map[str
 // alwaysOn are the gates that the simulation behaves as if they were on.
 var alwaysOn = strings.Fields(`AdmissionFairSharing ConfigurableResourceTransformations DynamicResourceAllocation
 	FlavorFungibility HierarchicalCohorts KueueDRAIntegration KueueDRAIntegrationExtendedResource LendingLimit
-	LocalQueueDefaulting LocalQueueMetrics MultiplePreemptions ReclaimablePods VisibilityOnDemand`)
+	LocalQueueDefaulting MultiplePreemptions ReclaimablePods`)
+
+// reportingGates change only what Kueue shows.
+var reportingGates = []string{"LocalQueueMetrics", "VisibilityOnDemand"}
 
 // gates keeps the feature gates that gangplan knows.
 func (im *importer) gates(params map[string]string) {
@@ -116,7 +119,7 @@ func (im *importer) gates(params map[string]string) {
 	d, _ := policies.Lookup("gang")
 	for _, name := range sorted(im.featureGates) {
 		if slices.Contains([]string{quotaCheckGate, noPodsReadyGate, defaultClassGate, topologyGate}, name) ||
-			im.featureGates[name] && slices.Contains(alwaysOn, name) {
+			slices.Contains(reportingGates, name) || im.featureGates[name] && slices.Contains(alwaysOn, name) {
 			continue
 		}
 		text := name + "=" + strconv.FormatBool(im.featureGates[name])
