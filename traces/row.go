@@ -24,6 +24,7 @@ type entry struct {
 	lastAttempt int64  // its duration
 	preempted   bool   // that attempt was
 	options     slurm.SubmitLine
+	hold        hold
 }
 
 // Reasons for suspecting a row that are ordinary in a log, and need no warning.

@@ -47,12 +47,14 @@ type sacct struct {
 	arrayHolds map[uint64]int64  // the shortest hold of the tasks of a throttled array, in ns
 	unmodelled map[string]int    // records by option
 
+	arrays   openArrays
 	running  runningWork
 	start    logStart
 	gpusFrom gpuSources
 	clusters map[string]bool
 
 	heldAsRecorded      int // jobs
+	inferredThrottles   int // arrays
 	summed, preemptions int // attempts
 }
 
@@ -85,6 +87,7 @@ func readRecords(r *reading, header []string, prepare func() error) error {
 	for _, e := range byRow(s.components) {
 		r.emit(&e.job)
 	}
+	s.closeArrays()
 	r.unsorted = 0 // sacct promises no order
 	if s.summed > 0 {
 		r.assume("requeued-jobs-run-once", "a requeued job runs once, for the sum of its attempts")
@@ -290,7 +293,7 @@ func (s *sacct) join(before, next *entry) {
 			j.RequestedTime = min(j.RequestedTime+next.job.RequestedTime, workloads.MaxTime)
 		}
 	}
-	next.job = *j
+	next.job, next.hold = *j, before.hold
 }
 
 func milliGPUs(j *job) int64 { return max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) }
@@ -300,7 +303,7 @@ func (s *sacct) component(e *entry) error {
 	e.job.Guessed = e.job.Guessed || e.preempted // it would have run for longer
 	id, offset, heterogeneous := strings.Cut(e.job.ID, "+")
 	if !heterogeneous || id == "" {
-		s.emit(&e.job)
+		s.emitOrKeep(e)
 		return nil
 	}
 	key := strings.TrimSuffix(e.key, offset)

@@ -80,6 +80,7 @@ func (s *sacct) readHolds(e *entry) {
 	}
 	complete := s.readDependencies(j, line, task)
 	byUser := line.Has("begin") || line.Has("hold") || slices.Contains(userHolds, s.optional(s.reason))
+	e.hold = hold{byThrottle: s.optional(s.reason) == "JobArrayTaskLimit", byUser: byUser}
 	hold := c.RecordedHold
 	if c.ArrayLimit > 0 {
 		// The throttle explains the holds of the later tasks, but not that of the first.
@@ -153,6 +154,10 @@ func (s *sacct) noteOptions() {
 	if s.heldAsRecorded > 0 {
 		s.trace.warnings.Add(notice.KindGuessed.Note("guessed-holds", "the log does not show what held %s: under every policy a hold ends at its recorded "+
 			"Eligible time", text.Count(s.heldAsRecorded, "job")))
+	}
+	if s.inferredThrottles > 0 {
+		s.assume("inferred-throttles", "the throttle of %s is the most tasks that ran at once, since the log shows only that there was one",
+			text.Count(s.inferredThrottles, "array"))
 	}
 	var options []string
 	for _, name := range slices.Sorted(maps.Keys(s.unmodelled)) {

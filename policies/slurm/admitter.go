@@ -24,9 +24,12 @@ type admitter struct {
 	partitions   []*partition
 	accounts     accounts
 	counters     map[counterKey]*slurmsite.Amounts
+	tallies      map[tallyKey]*tally
 	reservations reservations
 	largest      largestFactors
 	calculated   int64 // the time of the last calculation of priorities
+
+	limitsRunMinutes bool
 
 	nodes       nodeTable
 	kinds       availabilities
@@ -71,6 +74,7 @@ func (a *admitter) Reset(v sim.View) {
 		partitions:   newPartitions(v, site),
 		accounts:     newAccounts(site),
 		counters:     map[counterKey]*slurmsite.Amounts{},
+		tallies:      map[tallyKey]*tally{},
 		reservations: newReservations(site, nodes),
 		calculated:   site.Priority.Offset - site.Priority.Period,
 		nodes:        newNodeTable(v),
@@ -85,6 +89,7 @@ func (a *admitter) Reset(v sim.View) {
 	if obeysQueues(site) {
 		a.quotas = slurmcore.NewQuotas(v)
 	}
+	a.limitsRunMinutes = site.LimitsRunMinutes()
 	a.largest = a.findLargestFactors()
 	a.placer = a.newPlacer()
 	a.work.open, a.work.allowed, a.work.usable = newNodeSet(nodes), newNodeSet(nodes), newNodeSet(nodes)
@@ -225,20 +230,20 @@ func (a *admitter) enter(job *pendingJob) {
 		if o.refuses(job.requested) != "" {
 			continue
 		}
-		e := &entry{job: job, option: o, length: a.lengthIn(o, job.requested), inReserved: o.reservation != ""}
+		e := &entry{job: job, option: o, length: a.lengthIn(o.partition, o.maxTime, job.requested), inReserved: o.reservation != ""}
 		e.limited = len(o.checks) > 0 || job.class.quotaBinds
 		e.priority = a.priorityOf(e)
 		a.queue.added = append(a.queue.added, e)
 	}
 }
 
-// lengthIn returns the time limit of a job in a partition.
-func (a *admitter) lengthIn(o *option, requested int64) int64 {
+// lengthIn returns the time limit of a job in a partition. maxTime is as in limits.
+func (a *admitter) lengthIn(p *partition, maxTime, requested int64) int64 {
 	if requested > 0 {
 		return requested
 	}
-	length := cmp.Or(o.partition.DefaultTime, a.defaultTime)
-	return min(length, cmp.Or(o.maxTime, length))
+	length := cmp.Or(p.DefaultTime, a.defaultTime)
+	return min(length, cmp.Or(maxTime, length))
 }
 
 func (a *admitter) leave(job *pendingJob) {
@@ -281,6 +286,7 @@ func (a *admitter) start(tx *sim.Tx, e *entry, parts []part) {
 	r := &run{job: j, option: o, parts: slices.Clone(parts), start: now, requested: e.length, end: slurmcore.After(now, e.length)}
 	slices.SortStableFunc(r.parts, func(x, y part) int { return cmp.Or(cmp.Compare(x.set, y.set), cmp.Compare(x.node, y.node)) })
 	r.nodes = r.nodes.appendNodes(r.parts)
+	r.secondsLeft = o.countedSeconds(e.length)
 	firstSet, _ := tx.SetsOf(j)
 	var pod int32
 	for i, pt := range r.parts {
@@ -319,8 +325,9 @@ func (a *admitter) release(r *run) {
 // count adds a job to the limits and the usage, or removes it if jobs is -1.
 func (a *admitter) count(r *run, jobs int) {
 	r.option.count(int64(jobs))
+	a.countInTallies(r, int64(jobs))
 	if a.site.Priority.FairShare > 0 {
-		a.accounts.bill(r.option.association, r.option.billing, jobs, a.view.Now())
+		a.accounts.bill(r.option.association, a.billing(r), jobs, a.view.Now())
 	}
 }
 
@@ -343,7 +350,8 @@ func (a *admitter) NextWake() int64 {
 		wake = min(wake, a.timers[0].at)
 	}
 	// In an idle cluster, a new order would only keep the run from ending.
-	if a.prioritiesChange() && a.queue.jobs > 1 && len(a.nodes.running) > 0 {
+	orderMayChange := a.prioritiesChange() && a.queue.jobs > 1 && len(a.nodes.running) > 0
+	if orderMayChange || a.runMinutesFall() {
 		wake = min(wake, a.calculated+a.site.Priority.Period)
 	}
 	return wake

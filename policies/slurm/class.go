@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
@@ -28,11 +29,11 @@ type option struct {
 	qos         *slurmsite.QOS // nil if the job has none
 	association *association
 	amounts     slurmsite.Amounts // without Wall
+	gpuType     string            // that its jobs name, or ""
 	limits
 
 	mode          slurmsite.PreemptMode // as a victim
 	grace, exempt int64
-	billing       float64 // with the usage factor
 	factors       float64 // the part of the priority that never changes
 }
 
@@ -165,7 +166,11 @@ func (a *admitter) classOf(j, switches int32) *class {
 	c.addNames(spec.Slurm.Reservation)
 	requestLength := len(c.key)
 	c.addNumbers(v.Queue(j), int32(spec.Slurm.Requeue))
-	c.addNames(spec.Partition, spec.QOS, spec.Account, userOf(spec))
+	c.addNames(spec.Partition, spec.QOS, spec.Account, userOf(spec), spec.Slurm.GPUType)
+	requested := slurmcore.Requested(spec)
+	if a.limitsRunMinutes { // whether a job is within them depends on its time
+		c.key = binary.AppendVarint(c.key, requested)
+	}
 	if known := c.byKey[string(c.key)]; known != nil {
 		return known
 	}
@@ -174,12 +179,11 @@ func (a *admitter) classOf(j, switches int32) *class {
 	added := &class{id: int32(len(c.byID)) + 1, quotaBinds: a.quotas != nil && a.quotas.Bind(v.Queue(j))}
 	for _, i := range partitionsOf(a.site, spec) {
 		p := a.partitions[i]
-		o := &option{association: a.accounts.find(spec.Account, userOf(spec), p.Name)}
+		o := &option{association: a.accounts.find(spec.Account, userOf(spec), p.Name), gpuType: spec.Slurm.GPUType}
 		o.qos = a.qosOf(spec, o.association)
 		o.demand = a.demandOf(j, switches, demandKey{key[:requestLength], p, a.preemptorFor(p, o.qos)})
 		o.amounts = amountsOf(o.demand)
-		o.limits = a.limitsOf(o)
-		o.billing = a.billing(o)
+		o.limits = a.limitsOf(o, requested)
 		o.factors = a.fixedFactors(o)
 		a.setVictimRules(o, spec.Slurm.Requeue)
 		added.options = append(added.options, o)

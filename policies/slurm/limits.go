@@ -10,7 +10,8 @@ import (
 // limits holds the limits of an option.
 type limits struct {
 	counters []*slurmsite.Amounts // against which a running job counts
-	checks   []check              // on what those counters hold
+	tallies  []*tally             // likewise
+	checks   []check              // on what those hold
 
 	refusal    string // the reason for which no job of the option ever starts, or ""
 	maxTime    int64  // the longest time that a job may request; 0 means any
@@ -69,7 +70,7 @@ func (a *admitter) counter(key counterKey) *slurmsite.Amounts {
 
 // limitsOf applies Slurm's hierarchy: for each limit the first definition holds, even if a later one
 // is stricter. The order is the partition's QOS, the job's QOS, the user, and then its accounts.
-func (a *admitter) limitsOf(o *option) limits {
+func (a *admitter) limitsOf(o *option, requested int64) limits {
 	b := limitBuilder{option: o}
 	for _, q := range a.qosOrder(o) {
 		owners := [...]string{slurmsite.Group: "", slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
@@ -94,6 +95,7 @@ func (a *admitter) limitsOf(o *option) limits {
 	b.add("Assoc", &o.association.Limits, slurmsite.PerJob, nil)
 	b.add("Assoc", &o.association.Limits, slurmsite.PerNode, nil)
 	b.addPartition()
+	a.addFurtherLimits(&b, requested)
 	return b.limits
 }
 

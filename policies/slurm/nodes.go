@@ -21,6 +21,7 @@ type run struct {
 
 	start, requested int64
 	end              int64 // as planned, always after the present
+	secondsLeft      int64 // that count against limits on run minutes
 
 	removed bool // while a preemptor tries what would fit without it
 	victim  bool // a preemptor has chosen it

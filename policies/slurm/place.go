@@ -12,7 +12,7 @@ import (
 // placer holds the buffers of place.
 type placer struct {
 	weightTiers []nodeSet // the nodes up to each weight, ascending; nil if weights are equal
-	blockSizes  []int     // by level: the nodes of its largest domain
+	blockSizes  []int     // by level: its size in BlockSizes, or else the nodes of its largest domain
 
 	parts      []part
 	candidates nodeSet // the nodes with room for the PodSet that is being placed
@@ -20,6 +20,7 @@ type placer struct {
 	set        int32   // its position
 	single     bool
 	groups     []group
+	withCPUs   []slurmsite.Candidate
 	taken      nodeSet // the nodes of parts
 	inTier     nodeSet
 	inDomain   nodeSet
@@ -34,6 +35,11 @@ func (a *admitter) newPlacer() placer {
 	p.blockSizes = make([]int, len(c.Levels))
 	for _, d := range c.Domains {
 		p.blockSizes[d.Level] = max(p.blockSizes[d.Level], int(d.Last-d.First))
+	}
+	for i, size := range a.site.Topology.BlockSizes {
+		if level := int(a.leafLevel()) - i; level >= 0 {
+			p.blockSizes[level] = size
+		}
 	}
 	for _, most := range slices.Compact(slices.Sorted(slices.Values(a.site.NodeWeights))) {
 		tier := newNodeSet(nodes)
@@ -100,7 +106,7 @@ func (a *admitter) placeSets(d *demand, allowed, usable nodeSet, m moment) []par
 			return nil
 		}
 	}
-	if d.shape.mostLeaves > 0 && a.leavesOf(p.parts) > d.shape.mostLeaves {
+	if d.shape.mostDomains > 0 && a.domainsOf(p.parts, a.leafLevel()-d.shape.countedAbove) > d.shape.mostDomains {
 		return nil
 	}
 	return p.parts
@@ -116,6 +122,9 @@ func (a *admitter) placeSet(d *demand, i int32, nodes nodeSet, m moment) bool {
 		return false
 	case a.site.Topology.Plugin != slurmsite.Flat || set.compact:
 		return a.takeDomains(d, set, all)
+	case a.site.Scheduler.TakesFullest && len(d.sets) == 1 && set.count == 1:
+		a.takeFullest(set, m)
+		return true
 	}
 	p.groups = p.groups[:0]
 	for first, end := range p.candidates.runs() {
@@ -130,6 +139,17 @@ func (a *admitter) placeSet(d *demand, i int32, nodes nodeSet, m moment) bool {
 	}
 	p.take(p.takeLargest(set.count))
 	return true
+}
+
+// takeFullest places a job of one pod, for which there are candidates.
+func (a *admitter) takeFullest(set *podSet, m moment) {
+	p := &a.placer
+	p.withCPUs = p.withCPUs[:0]
+	for node := range p.candidates.all() {
+		free := a.nodes.supplyAt(node, set, m).resources[topology.CPU]
+		p.withCPUs = append(p.withCPUs, slurmsite.Candidate{Node: node, FreeCPU: free})
+	}
+	p.parts = append(p.parts, part{slurmsite.FullestNode(p.withCPUs), 1, p.set})
 }
 
 // findCandidates sets the candidates for the i-th PodSet among some nodes. It looks at single nodes

@@ -68,6 +68,11 @@ func (a *admitter) setVictimRules(o *option, requeue workloads.RequeueChoice) {
 	if o.qos != nil {
 		o.exempt = o.qos.ExemptTime
 	}
+	// The partition's QOS comes first, as for limits.
+	overrides := o.qos != nil && o.qos.OverPartQOS && o.qos.ExemptTime != rules.ExemptTime
+	if o.partition.ExemptTime != nil && !overrides {
+		o.exempt = *o.partition.ExemptTime
+	}
 	switch {
 	case rules.Type == slurmsite.PreemptByPartition:
 		o.mode, o.grace = o.partition.PreemptMode, o.partition.GraceTime

@@ -2,6 +2,7 @@ package slurm
 
 import (
 	"math"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/topology"
@@ -56,22 +57,44 @@ func (a *admitter) fixedFactors(o *option) (sum float64) {
 	add(w.TRES.Memory, share(o.amounts[slurmsite.Memory], p.capacity[topology.Memory]))
 	add(w.TRES.GPU, share(o.amounts[slurmsite.GPU], p.capacity[topology.GPU]))
 	add(w.TRES.Node, share(o.amounts[slurmsite.Nodes], int64(len(p.Nodes))))
+	for _, typed := range w.GPUTypes {
+		if strings.EqualFold(typed.GPUType, o.gpuType) {
+			add(typed.Weight, share(o.amounts[slurmsite.GPU], a.capacityOfType(p, typed.GPUType)))
+		}
+	}
 	return sum
 }
 
+func (a *admitter) capacityOfType(p *partition, gpuType string) (gpus int64) {
+	for _, node := range p.Nodes {
+		if n := &a.view.Cluster().Nodes[node]; strings.EqualFold(n.GPUModel, gpuType) {
+			gpus += n.Allocatable[topology.GPU]
+		}
+	}
+	return gpus
+}
+
 // billing returns the usage that a running job adds in a second.
-func (a *admitter) billing(o *option) float64 {
+func (a *admitter) billing(r *run) float64 {
+	o := r.option
+	if o.partition.Unbilled {
+		return 0
+	}
 	w := o.partition.Billing
-	if w == (slurmsite.Weights{}) {
+	if w == (slurmsite.Weights{}) && len(o.partition.TypedBilling) == 0 {
 		w.CPU = 1
 	}
 	cpu := float64(w.CPU * share(o.amounts[slurmsite.CPU], topology.Milli))
 	memory := float64(w.Memory * share(o.amounts[slurmsite.Memory], topology.GiB))
 	gpu := float64(w.GPU * share(o.amounts[slurmsite.GPU], topology.Milli))
 	nodes := float64(w.Node * float64(o.amounts[slurmsite.Nodes]))
-	billing := cpu + memory + gpu + nodes
+	billing, largest := cpu+memory+gpu+nodes, max(cpu, memory, gpu, nodes)
+	for _, typed := range o.partition.TypedBilling {
+		ofType := float64(typed.Weight * share(a.gpusOfType(r, typed.GPUType), topology.Milli))
+		billing, largest = billing+ofType, max(largest, ofType)
+	}
 	if a.site.Priority.MaxTRES {
-		billing = max(cpu, memory, gpu, nodes)
+		billing = largest
 	}
 	if o.qos != nil {
 		billing *= o.qos.UsageFactor
@@ -94,10 +117,13 @@ func (a *admitter) prioritiesChange() bool { return a.site.Priority.Age+a.site.P
 // precede the starts and ends of an instant, so that usage is summed in the order of time.
 func (a *admitter) calculate(now int64) {
 	period := a.site.Priority.Period
-	if !a.prioritiesChange() || now < a.calculated+period {
+	if !a.prioritiesChange() && !a.limitsRunMinutes || now < a.calculated+period {
 		return
 	}
 	a.calculated += (now - a.calculated) / period * period
+	if a.limitsRunMinutes {
+		a.lowerRunMinutes()
+	}
 	if a.site.Priority.FairShare > 0 {
 		a.accounts.sumUsage(a.calculated)
 	}

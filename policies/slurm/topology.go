@@ -8,9 +8,11 @@ import (
 
 // topologyRules holds what the site's topology plugin requires of a job's nodes.
 type topologyRules struct {
-	within     int32 // the level of which one domain must hold the job, or slurmsite.None
-	mostLeaves int   // leaf switches or base blocks; 0 means any number
-	segment    int32 // each base block holds a multiple of this many nodes; 0 means any number
+	within      int32 // the level of which one domain must hold the job, or slurmsite.None
+	mostDomains int   // 0 means any number
+	segment     int32 // each domain holds a multiple of this many nodes; 0 means any number
+	// countedAbove says how many levels above the leaf switches or base blocks those domains are.
+	countedAbove int32
 }
 
 // leafLevel is that of leaf switches and base blocks, or that of hosts if there is no other.
@@ -18,25 +20,35 @@ func (a *admitter) leafLevel() int32 { return max(0, a.view.Cluster().HostLevel(
 
 func (a *admitter) topologyRulesFor(nodes int, switches, segment int32) topologyRules {
 	rules, leaf := topologyRules{within: a.site.Topology.Within}, a.leafLevel()
-	switch plugin, sizes := a.site.Topology.Plugin, a.placer.blockSizes; {
+	switch plugin := a.site.Topology.Plugin; {
 	case plugin == slurmsite.Tree:
-		rules.mostLeaves = int(switches)
+		rules.mostDomains = int(switches)
 	case plugin == slurmsite.Block && segment > 0 && int(segment) < nodes:
-		if nodes%int(segment) == 0 { // Slurm accepts no other segment
-			rules.segment = segment
+		level := a.smallestBlockFor(int(segment))
+		if nodes%int(segment) == 0 && level != slurmsite.None { // Slurm accepts no segment that does not divide the job
+			rules.segment, rules.countedAbove = segment, leaf-level
 		}
 	case plugin == slurmsite.Block:
-		rules.mostLeaves = (nodes + sizes[leaf] - 1) / sizes[leaf]
-		for level := range leaf + 1 {
-			if sizes[level] >= nodes {
-				rules.within = max(rules.within, level)
-			}
-		}
+		// The job lies in one block of the smallest size that holds it, and in the fewest of the next smaller size.
+		level := a.smallestBlockFor(nodes)
+		counted := min(level+1, leaf)
+		size := a.placer.blockSizes[counted]
+		rules.within = max(rules.within, level)
+		rules.mostDomains, rules.countedAbove = (nodes+size-1)/size, leaf-counted
 	}
-	if rules.mostLeaves == 1 {
+	if rules.mostDomains == 1 {
 		rules.within = leaf
 	}
 	return rules
+}
+
+// smallestBlockFor returns the lowest level whose blocks hold some nodes, or slurmsite.None.
+func (a *admitter) smallestBlockFor(nodes int) int32 {
+	level := a.leafLevel()
+	for level >= 0 && a.placer.blockSizes[level] < nodes {
+		level--
+	}
+	return level
 }
 
 // constrained reports whether enough free nodes may still not suit a job.
@@ -60,7 +72,7 @@ func (a *admitter) groupByDomain(within group, level int32) {
 // level is above the required one.
 func (a *admitter) takeDomains(d *demand, set *podSet, all group) bool {
 	inSegments := d.shape.segment > 0 && len(d.sets) == 1 && set.single
-	if inSegments && a.keepWholeSegments(all, d.shape.segment) < set.count {
+	if inSegments && a.keepWholeSegments(all, d.shape) < set.count {
 		return false
 	}
 	required := max(set.required, d.shape.within)
@@ -79,10 +91,10 @@ func (a *admitter) takeDomains(d *demand, set *podSet, all group) bool {
 }
 
 // fill takes the fewest domains of each level from one downwards: the largest ones, and then the
-// best fit for the rest. A job that may use only some number of leaves takes the largest anywhere.
+// best fit for the rest. A job that may use only some number of domains takes the largest anywhere.
 func (a *admitter) fill(d *demand, g group, level, pods int32) {
-	if d.shape.mostLeaves > 0 {
-		level = max(level, a.leafLevel())
+	if d.shape.mostDomains > 0 {
+		level = max(level, a.leafLevel()-d.shape.countedAbove)
 	}
 	for ; level <= a.leafLevel(); level++ {
 		a.groupByDomain(g, level)
@@ -91,11 +103,11 @@ func (a *admitter) fill(d *demand, g group, level, pods int32) {
 	a.placer.take(g, pods)
 }
 
-// keepWholeSegments drops the candidates of each base block that make no whole segment, and returns
+// keepWholeSegments drops the candidates of each block that make no whole segment, and returns
 // how many are left.
-func (a *admitter) keepWholeSegments(all group, segment int32) (left int32) {
-	p := &a.placer
-	a.groupByDomain(all, a.leafLevel())
+func (a *admitter) keepWholeSegments(all group, shape topologyRules) (left int32) {
+	p, segment := &a.placer, shape.segment
+	a.groupByDomain(all, a.leafLevel()-shape.countedAbove)
 	for _, g := range p.groups {
 		for node := g.end - 1; g.pods%segment != 0; node-- {
 			if p.candidates.has(node) {
@@ -124,11 +136,11 @@ func (a *admitter) nearParts(allowed nodeSet) nodeSet {
 	return p.near
 }
 
-func (a *admitter) leavesOf(parts []part) int {
-	leaves := make([]int32, len(parts))
+func (a *admitter) domainsOf(parts []part, level int32) int {
+	domains := make([]int32, len(parts))
 	for i, pt := range parts {
-		leaves[i] = a.view.Cluster().DomainOf(pt.node, a.leafLevel())
+		domains[i] = a.view.Cluster().DomainOf(pt.node, level)
 	}
-	slices.Sort(leaves)
-	return len(slices.Compact(leaves))
+	slices.Sort(domains)
+	return len(slices.Compact(domains))
 }

@@ -19,7 +19,8 @@ type Anonymizer struct {
 var nameKinds = func() map[string]string {
 	kinds := map[string]string{}
 	for kind, keys := range map[string]string{
-		"node":        "nodename nodelist nodes hostnames exclude",
+		"node":        "nodename nodelist nodes hostnames exclude nodeset",
+		"feature":     "feature features availablefeatures activefeatures",
 		"switch":      "switchname switches blockname aggregatedblock",
 		"user":        "user users uid",
 		"account":     "account accounts parentname parname allowaccounts denyaccounts",
@@ -42,7 +43,7 @@ var reservedNames = []string{"", "root", "normal", "ALL", "DEFAULT", "NONE", "N/
 var (
 	// plainKey matches the fields whose values are words of Slurm's own, or resources and GPU types.
 	plainKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology.|accountingstorageenforce|jobid|slurm_version|` +
-		`version$|gres$|share$|rawshares$|oversubscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
+		`version$|gres$|exclusive$|share$|rawshares$|oversubscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
 	// freeKey matches the fields that hold a user's text even if it looks like a number.
 	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|wckey|prioritysitefactor.*)$`)
 	// plainValue matches amounts, times and Slurm's words for no value.

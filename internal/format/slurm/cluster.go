@@ -30,7 +30,7 @@ type Node struct {
 
 	source *record
 	state  string
-	mixed  bool // has several types of GPU
+	types  []string // of its whole GPUs
 }
 
 // Line returns the line that first names the node.
@@ -41,6 +41,11 @@ type Cluster struct {
 	Nodes  []Node
 	Levels []string // above the host, highest first
 	Notes  notice.List
+
+	Future     []string // the nodes that Finish has left out
+	BlockSizes []int    // under topology/block, from the base block up
+	// JoinsTypes makes Finish give a node with several types of GPU a model such as a100+t4, and not the first.
+	JoinsTypes bool
 
 	index map[string]int // of Nodes
 	topologyRecords
@@ -64,9 +69,7 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 	if topologyYAML.Match(data) {
 		return c.addTopologyYAML(src.Name, data)
 	}
-	if include.Match(data) {
-		c.note(notice.SlurmInclude, "%s: Include is not followed", src.Name)
-	}
+	c.NoteIncludes(src.Name, data)
 	records, err := parseFile(src.Name, data)
 	defaults := map[string]string{}
 	for i := 0; i < len(records) && err == nil; i++ {
@@ -94,7 +97,12 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 	return err
 }
 
-var include = regexp.MustCompile(`(?im)^include `)
+// NoteIncludes says so if the text of a file has Include lines.
+func (c *Cluster) NoteIncludes(name string, data []byte) {
+	if include.Match(data) {
+		c.note(notice.SlurmInclude, "%s: Include is not followed", name)
+	}
+}
 
 func (c *Cluster) note(code notice.Code, format string, args ...any) {
 	c.Notes.Add(notice.Warning(code, format, args...))
@@ -134,6 +142,9 @@ func (c *Cluster) add(n Node, names []string) *decode.Error {
 		old.GPUs, old.GPUModel = max(old.GPUs, n.GPUs), cmp.Or(old.GPUModel, n.GPUModel)
 		old.CPUs, old.Memory, old.state = leastKnown(old.CPUs, n.CPUs), leastKnown(old.Memory, n.Memory), old.state+n.state
 		old.Shards = max(old.Shards, n.Shards)
+		if len(n.types) > len(old.types) {
+			old.types = n.types
+		}
 		if old.Slices == nil {
 			old.Slices, old.SlicedGPUs = n.Slices, n.SlicedGPUs
 		}
@@ -180,7 +191,8 @@ func (c *Cluster) Finish(gpus int) *decode.Error {
 	if err := c.place(); err != nil {
 		return err
 	}
-	var down, mixed []string
+	c.dropFutureNodes()
+	var down, mixed, joined []string
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		if n.GPUs < 0 {
@@ -192,13 +204,31 @@ func (c *Cluster) Finish(gpus int) *decode.Error {
 		if unavailable.MatchString(n.state) {
 			down = append(down, n.Name)
 		}
-		if n.mixed {
+		if len(n.types) > 1 && c.JoinsTypes {
+			n.GPUModel, joined = strings.Join(slices.Sorted(slices.Values(n.types)), "+"), append(joined, n.Name)
+		} else if len(n.types) > 1 {
 			mixed = append(mixed, n.Name)
 		}
 	}
 	c.noteNames("down-nodes-available", "nodes that are down or drained count as available", down)
 	c.noteNames("mixed-gpu-types", "nodes with several GPU types have all their GPUs under the first", mixed)
+	c.noteNames("mixed-gpu-types", "on nodes with several GPU types, a job of any of them may take all GPUs", joined)
 	return nil
+}
+
+// dropFutureNodes leaves out the nodes that are only defined for later use, unless there are no others.
+func (c *Cluster) dropFutureNodes() {
+	isFuture := func(n Node) bool { return strings.HasPrefix(strings.ToLower(n.state), "fut") }
+	if !slices.ContainsFunc(c.Nodes, func(n Node) bool { return !isFuture(n) }) {
+		return
+	}
+	for _, n := range c.Nodes {
+		if isFuture(n) {
+			c.Future = append(c.Future, n.Name)
+		}
+	}
+	c.Nodes, c.index = slices.DeleteFunc(c.Nodes, isFuture), nil
+	c.noteNames("future-nodes", "nodes in State=FUTURE do not exist yet, and were left out", slices.Clone(c.Future))
 }
 
 func (c *Cluster) noteNames(code notice.Code, what string, names []string) {

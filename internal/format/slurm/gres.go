@@ -3,6 +3,7 @@ package slurm
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -46,7 +47,9 @@ func (n *Node) setGres(r *record) *decode.Error {
 			slicedGPUs = max(slicedGPUs, divideUp(count, mig.whole/mig.parts))
 			slicedModel = cmp.Or(slicedModel, mig.Model)
 		default:
-			n.mixed = n.mixed || n.GPUs > 0 && m[2] != n.GPUModel
+			if m[2] != "" && !slices.Contains(n.types, m[2]) {
+				n.types = append(n.types, m[2])
+			}
 			n.GPUs, n.GPUModel = n.GPUs+int(count), cmp.Or(n.GPUModel, m[2])
 		}
 	}

@@ -61,12 +61,11 @@ func parseRecords(file, text string) (records []record, err *decode.Error) {
 	var header []string
 	var separator string
 	var open, continued bool
-	for i, line := range strings.Split(text, "\n") {
+	for r, line := range linesOf(file, text) {
 		if header == nil || strings.HasPrefix(strings.TrimSpace(line), "#") || recordStart.MatchString(line) {
 			line, _, _ = strings.Cut(line, "#") // in sinfo's rows it marks a node that is powering up
 		}
 		line = strings.TrimRight(line, " \t\r")
-		r := record{file, i + 1, map[string]string{}}
 		switch {
 		case line == "":
 			open = false

@@ -16,7 +16,7 @@ type Rules struct {
 	Config   map[string]Entry // by key in lower case; each entry has that one setting
 	DumpedAt string           // the date in the heading of scontrol show config
 
-	Partitions, Reservations, Nodes []Entry
+	Partitions, Reservations, Nodes, NodeSets []Entry
 
 	QOS, Associations, Shares, Events, PastReservations []Entry
 }
@@ -49,7 +49,7 @@ func (r *Rules) Add(file, text string) (found bool, err *decode.Error) {
 	if table := r.tableFor(header); table != nil {
 		return true, readTable(file, header, lines, table)
 	}
-	return r.readSettings(file, lines), nil
+	return r.readSettings(file, text), nil
 }
 
 // HasRules reports whether a text begins like one that Rules.Add reads.
@@ -106,24 +106,26 @@ func readTable(file string, header, lines []string, table *[]Entry) *decode.Erro
 }
 
 var (
-	entryStart   = regexp.MustCompile(`(?i)^(PartitionName|ReservationName|NodeName)=`)
+	entryStart   = regexp.MustCompile(`(?i)^(PartitionName|ReservationName|NodeName|NodeSet)=`)
 	configLine   = regexp.MustCompile(`^(\w+)\s*=\s*(.*)$`)
 	configDate   = regexp.MustCompile(`^Configuration data as of (\S+)`)
 	schedulerKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology|accountingstorage)`)
 )
 
-// readSettings reads KEY=VALUE. Partitions, reservations and nodes continue on indented lines.
-func (r *Rules) readSettings(file string, lines []string) (found bool) {
+// readSettings reads KEY=VALUE. In the output of scontrol, entries continue on indented lines.
+func (r *Rules) readSettings(file, text string) (found bool) {
 	var entries []Entry
 	var open, continued, shown bool
-	for i, line := range lines {
+	for at, line := range linesOf(file, text) {
 		line, _, _ = strings.Cut(line, "#")
 		line = strings.TrimRight(line, " \t")
 		indented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
-		e := Entry{record{file: file, line: i + 1, fields: map[string]string{}}, shown}
+		e := Entry{at, shown}
+		starts := entryStart.MatchString(strings.TrimSpace(line))
+		namesCores := open && entries[len(entries)-1].get("reservationname") != "" // on indented lines with NodeName
 		switch {
-		case open && (continued || indented):
-		case entryStart.MatchString(strings.TrimSpace(line)):
+		case open && (continued || indented && (!starts || namesCores)):
+		case starts:
 			entries, open = append(entries, e), true
 		case configDate.MatchString(line):
 			r.DumpedAt = configDate.FindStringSubmatch(line)[1]
@@ -163,6 +165,10 @@ func (r *Rules) addSetting(e Entry, line string) bool {
 func (r *Rules) addEntries(entries []Entry) (found bool) {
 	defaults := map[string]map[string]string{"partitionname": {}, "nodename": {}, "reservationname": {}}
 	for _, e := range entries {
+		if e.get("nodeset") != "" {
+			r.NodeSets, found = append(r.NodeSets, e), true
+			continue
+		}
 		kind := "nodename"
 		if e.get("reservationname") != "" {
 			kind = "reservationname"

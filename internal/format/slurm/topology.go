@@ -88,7 +88,11 @@ func (c *Cluster) blockLeaves() (leaves []leaf, err *decode.Error) {
 		c.blockSizes = c.aggregatedSizes()
 	}
 	if c.blockSizes == nil {
-		return leaves, nil
+		first, err := c.blocks[0].hosts("nodes")
+		if size := cmp.Or(int(wholeNumber(c.blocks[0].get("blocksize"))), len(first)); size > 0 {
+			c.BlockSizes = []int{size}
+		}
+		return leaves, err
 	}
 	base, last := 0, 0
 	for s := range strings.SplitSeq(c.blockSizes.get("blocksizes"), ",") {
@@ -96,6 +100,7 @@ func (c *Cluster) blockLeaves() (leaves []leaf, err *decode.Error) {
 		if size <= last || size%max(1, last) != 0 {
 			return nil, c.blockSizes.errorf("BlockSizes", "%s: expected ascending sizes, each a multiple of the one before", decode.Quote(s))
 		}
+		c.BlockSizes = append(c.BlockSizes, size)
 		if base, last = cmp.Or(base, size), size; size == base {
 			continue
 		}

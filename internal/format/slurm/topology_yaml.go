@@ -11,15 +11,16 @@ import (
 )
 
 // topologyYAML matches topology.yaml, in which topology need not be the first key of an entry.
-var topologyYAML = regexp.MustCompile(`(?m)^(?:[ \t]*-[ \t]+\{?[ \t]*|  )topology:[ \t]+\S(?s:.*)\b(?:tree|block|flat|cluster_default):`)
+var topologyYAML = regexp.MustCompile(`(?m)^(?:[ \t]*-[ \t]+\{?[ \t]*|  )topology:[ \t]+\S(?s:.*)\b(?:tree|block|flat|ring|torus3d|cluster_default):`)
 
 // namedTopology is an entry of topology.yaml.
 type namedTopology struct {
-	Topology string
-	Default  bool `yaml:"cluster_default"`
-	Flat     yaml.Node
-	Tree     struct{ Switches []yaml.Node }
-	Block    struct {
+	Topology      string
+	Default       bool `yaml:"cluster_default"`
+	Flat          yaml.Node
+	Ring, Torus3D yaml.Node
+	Tree          struct{ Switches []yaml.Node }
+	Block         struct {
 		Sizes  []string `yaml:"block_sizes"`
 		Blocks []yaml.Node
 	}
@@ -51,7 +52,9 @@ func (c *Cluster) addTopologyYAML(file string, data []byte) *decode.Error {
 	if own.blocks, err = yamlRecords(file, t.Block.Blocks, "block"); err != nil {
 		return err
 	}
-	if own.switches == nil && own.blocks == nil && t.Flat.IsZero() {
+	if !t.Ring.IsZero() || !t.Torus3D.IsZero() {
+		c.note("flat-topology", "the topology %s is a ring or a torus, whose rules are unknown here, so the cluster is flat", decode.Printable(t.Topology))
+	} else if own.switches == nil && own.blocks == nil && t.Flat.IsZero() {
 		c.note("flat-topology", "the topology %s has neither switches nor blocks, so the cluster is flat", decode.Printable(t.Topology))
 	}
 	if own.blocks != nil && len(t.Block.Sizes) > 0 {

@@ -2,9 +2,11 @@ package slurm
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
@@ -35,10 +37,12 @@ func ParseTRESWeights(list string) (map[string]float64, error) {
 	weights := map[string]float64{}
 	for item := range strings.SplitSeq(list, ",") {
 		name, value, _ := strings.Cut(strings.TrimSpace(item), "=")
-		number := strings.TrimRight(value, "KMGTP")
+		// Slurm looks only at the first letter of a unit, in either case.
+		number := strings.TrimRightFunc(value, unicode.IsLetter)
+		unit := strings.ToUpper(value[len(number):])
 		weight, err := strconv.ParseFloat(number, 64)
-		perUnit, ok := amount("1"+value[len(number):], mebibyte, maxBytes)
-		if err != nil || !ok || !(weight >= 0 && weight <= 1<<32) {
+		perUnit, ok := amount("1"+unit[:min(1, len(unit))], mebibyte, maxBytes)
+		if err != nil || !ok || !(math.Abs(weight) <= 1<<32) {
 			return nil, fmt.Errorf("%s is not a weight: expected one such as GRES/gpu=2.0", decode.Quote(item))
 		}
 		weights[strings.ToLower(name)] = weight * mebibyte / float64(perUnit)

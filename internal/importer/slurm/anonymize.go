@@ -2,7 +2,6 @@ package slurm
 
 import (
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -22,24 +21,14 @@ func (s *Files) WriteAnonymous(dir string) (notes []string, err error) {
 	for i := range s.Nodes {
 		a.AddNode(s.Nodes[i].Name)
 	}
-	contents := make([][]byte, len(s.used))
-	for i, path := range s.used {
-		err := withSource(path, func(src *tableread.Source) (err error) {
-			contents[i], err = io.ReadAll(src)
-			return err
-		})
-		if err != nil {
-			return nil, err
-		}
-	}
 	var files []staging.File
-	hasYAML := slices.ContainsFunc(contents, slurm.IsTopologyYAML)
-	for i, path := range s.used {
-		data, err := a.File(path, contents[i], hasYAML)
+	hasYAML := slices.ContainsFunc(s.used, func(f textFile) bool { return slurm.IsTopologyYAML(f.data) })
+	for i, f := range s.used {
+		data, err := a.File(f.path, f.data, hasYAML)
 		if err != nil {
 			return nil, err
 		}
-		files = append(files, staging.File{Name: anonymousName(path, i), Data: data})
+		files = append(files, staging.File{Name: anonymousName(f.path, i), Data: data})
 	}
 	for _, path := range s.logs { // Start allows at most one
 		err := withSource(path, func(src *tableread.Source) error {

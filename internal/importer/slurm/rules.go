@@ -22,8 +22,9 @@ import (
 type ruleImport struct {
 	*slurm.Rules
 	cluster *slurm.Cluster
-	known   map[string]bool // the names of the nodes
-	origin  time.Time       // the date of time 0; zero if it is unknown
+	known   map[string]bool  // the names of the nodes
+	cpus    map[string]int64 // of each node
+	origin  time.Time        // the date of time 0; zero if it is unknown
 
 	out     file.Slurm
 	notices notice.List
@@ -33,9 +34,10 @@ type ruleImport struct {
 
 // importRules returns the rules, and the notices on what they leave out. log may be nil.
 func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log *importedLog) (*file.Slurm, notice.List, error) {
-	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, lacking: map[string][]string{}}
+	m := &ruleImport{Rules: rules, cluster: cluster, known: map[string]bool{}, cpus: map[string]int64{}, lacking: map[string][]string{}}
 	for i := range cluster.Nodes {
 		m.known[cluster.Nodes[i].Name] = true
+		m.cpus[cluster.Nodes[i].Name] = cluster.Nodes[i].CPUs
 	}
 	if log != nil {
 		m.origin = log.origin
@@ -56,7 +58,9 @@ func importRules(rules *slurm.Rules, cluster *slurm.Cluster, log *importedLog) (
 	}
 	if log != nil {
 		m.acceptJobsThatRan(log.jobs)
+		m.nodeChoice(log)
 	}
+	m.noteGraceTimes()
 	m.noteMissingFiles()
 	for _, setting := range slices.Sorted(maps.Keys(m.lacking)) {
 		if owners := m.lacking[setting]; owners != nil {
@@ -213,7 +217,15 @@ func (m *ruleImport) tres(e slurm.Entry, owner string, fields ...string) (t file
 		case "node":
 			t.Node = &count
 		default:
-			m.lacks(fields[0]+" on "+name, owner)
+			gpuType, ok := gpuTypeOf(name)
+			if !ok {
+				m.lacks(fields[0]+" on "+name, owner)
+				continue
+			}
+			if t.GPUTypes == nil {
+				t.GPUTypes = map[string]file.Milli{}
+			}
+			t.GPUTypes[gpuType] = file.Milli(count * topology.Milli)
 		}
 	}
 	return t
@@ -240,14 +252,34 @@ func (m *ruleImport) weights(e slurm.Entry, owner, field string) (w file.SlurmWe
 		case "node":
 			w.Node = weight
 		default:
-			m.lacks(field+" of "+name, owner)
+			gpuType, ok := gpuTypeOf(name)
+			if !ok || weight < 0 {
+				m.lacks(field+" of "+name, owner)
+				continue
+			}
+			if w.GPUTypes == nil {
+				w.GPUTypes = map[string]float64{}
+			}
+			w.GPUTypes[gpuType] = weight
 		}
 	}
 	return w
 }
 
+// gpuTypeOf returns the type in a name such as gres/gpu:h100. A MIG slice is no whole GPU, so it has none.
+func gpuTypeOf(tres string) (gpuType string, ok bool) {
+	gpuType, ok = strings.CutPrefix(tres, "gres/gpu:")
+	_, isSlice := slurm.ParseMIG(gpuType)
+	return gpuType, ok && gpuType != "" && !isSlice
+}
+
 // hosts returns the nodes of a hostlist that the cluster has.
-func (m *ruleImport) hosts(e slurm.Entry, field string) (hosts []string) {
+func (m *ruleImport) hosts(e slurm.Entry, field string) []string {
+	return slices.DeleteFunc(m.names(e, field), func(name string) bool { return !m.known[name] })
+}
+
+// names returns all names of a hostlist.
+func (m *ruleImport) names(e slurm.Entry, field string) (hosts []string) {
 	value := get(e, field)
 	if strings.EqualFold(value, "ALL") {
 		for i := range m.cluster.Nodes {
@@ -259,7 +291,7 @@ func (m *ruleImport) hosts(e slurm.Entry, field string) (hosts []string) {
 	if err != nil {
 		m.fail(e, field, err)
 	}
-	return slices.DeleteFunc(hosts, func(name string) bool { return !m.known[name] })
+	return hosts
 }
 
 // hostlist is empty for all nodes, so that it stays right when nodes are added to the scenario.

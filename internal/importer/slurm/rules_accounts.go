@@ -25,7 +25,7 @@ func (m *ruleImport) enforcesLimits() bool {
 }
 
 // timeLimits holds the limits that count time or pending jobs.
-var timeLimits = []string{"GrpTRESMins", "GrpTRESRunMins", "GrpSubmit", "GrpWall", "GrpJobsAccrue", "MaxTRESMins", "MinPrioThreshold"}
+var timeLimits = []string{"GrpTRESMins", "GrpSubmit", "GrpWall", "GrpJobsAccrue", "MaxTRESMins", "MinPrioThreshold"}
 
 func (m *ruleImport) limits(e slurm.Entry, owner string) file.SlurmLimits {
 	m.lacksIfSet(e, owner, timeLimits...)
@@ -35,7 +35,15 @@ func (m *ruleImport) limits(e slurm.Entry, owner string) file.SlurmLimits {
 		MaxTRES:        m.tres(e, owner, "MaxTRES", "MaxTRESPerJob"),
 		MaxTRESPerNode: m.tres(e, owner, "MaxTRESPerNode"),
 		MaxWall:        valueOf(m.span(e, "MaxWall")),
+		GrpTRESRunMins: m.runMinutes(e, owner, "GrpTRESRunMins"),
 	}
+}
+
+func (m *ruleImport) runMinutes(e slurm.Entry, owner string, fields ...string) file.SlurmTRES {
+	if get(e, fields...) != "" && m.setting("PriorityType") == "priority/basic" {
+		m.lacks(fields[0]+" under priority/basic, which lowers the minutes only when a job ends", owner)
+	}
+	return m.tres(e, owner, fields...)
 }
 
 func (m *ruleImport) qosList() {
@@ -45,7 +53,7 @@ func (m *ruleImport) qosList() {
 		for _, flag := range list(get(e, "Flags")) {
 			if slices.Contains(file.SlurmQOSFlags, flag) {
 				q.Flags = append(q.Flags, flag)
-			} else if flag != "DenyOnLimit" { // a job that it denied is not in the log
+			} else if flag != "DenyOnLimit" && flag != "Relative" { // a job that was denied is not in the log
 				m.lacks("Flags="+flag, owner)
 			}
 		}
@@ -63,14 +71,17 @@ func (m *ruleImport) qosList() {
 		q.PreemptMode = m.preemptMode(e, owner)
 		q.PreemptExemptTime = m.span(e, "PreemptExemptTime")
 		q.GraceTime = valueOf(m.span(e, "GraceTime"))
-		if m.enforcesLimits() {
+		if slices.Contains(list(get(e, "Flags")), "Relative") { // its limits on resources are percentages
+			m.lacks("limits of a QOS with Flags=Relative", owner)
+		} else if m.enforcesLimits() {
 			q.SlurmLimits = m.limits(e, owner)
 			q.MaxTRESPerUser = m.tres(e, owner, "MaxTRESPU", "MaxTRESPerUser")
 			q.MaxJobsPerUser = number[int64](m, e, "MaxJobsPU", "MaxJobsPerUser")
 			q.MaxTRESPerAccount = m.tres(e, owner, "MaxTRESPA", "MaxTRESPerAccount")
 			q.MaxJobsPerAccount = number[int64](m, e, "MaxJobsPA", "MaxJobsPerAccount")
-			m.lacksIfSet(e, owner, "UsageThres", "MinTRES", "MaxSubmitPU", "MaxSubmitPA", "MaxJobsAccruePU", "MaxJobsAccruePA",
-				"MaxTRESRunMinsPU", "MaxTRESRunMinsPA", "LimitFactor")
+			q.MaxTRESRunMinsPerUser = m.runMinutes(e, owner, "MaxTRESRunMinsPU", "MaxTRESRunMinsPerUser")
+			q.MaxTRESRunMinsPerAccount = m.runMinutes(e, owner, "MaxTRESRunMinsPA", "MaxTRESRunMinsPerAccount")
+			m.lacksIfSet(e, owner, "UsageThres", "MinTRES", "MaxSubmitPU", "MaxSubmitPA", "MaxJobsAccruePU", "MaxJobsAccruePA", "LimitFactor")
 		}
 		m.out.QOS = append(m.out.QOS, q)
 	}

@@ -193,6 +193,17 @@ func (m *ruleImport) preemption() {
 	}
 }
 
+// noteGraceTimes names what the policy does differently from Slurm during a grace time.
+func (m *ruleImport) noteGraceTimes() {
+	ofQOS := m.out.Preemption.Type == "qos" && slices.ContainsFunc(m.out.QOS, func(q file.SlurmQOS) bool { return q.GraceTime > 0 })
+	ofPartition := m.out.Preemption.Type == "partition_prio" &&
+		slices.ContainsFunc(m.out.Partitions, func(p file.SlurmPartition) bool { return p.GraceTime > 0 })
+	if ofQOS || ofPartition {
+		m.notices = append(m.notices, notice.KindGuessed.Note("grace-time", "a victim works through its GraceTime, and is spared if its preemptor "+
+			"gives up; in Slurm its tasks get SIGTERM at once, so it may end sooner, and it ends in any case"))
+	}
+}
+
 // preemptMode returns "" for the cluster's mode. A suspended job keeps its GPUs, so SUSPEND is
 // closest to off.
 func (m *ruleImport) preemptMode(e slurm.Entry, owner string) (mode string) {
@@ -227,7 +238,7 @@ func (m *ruleImport) topology() {
 		}
 		return
 	case levels[len(levels)-1] == "block":
-		m.out.Topology.Plugin = "block"
+		m.out.Topology.Plugin, m.out.Topology.BlockSizes = "block", m.cluster.BlockSizes
 	default:
 		m.out.Topology.Plugin = "tree"
 	}

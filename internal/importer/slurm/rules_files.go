@@ -1,42 +1,10 @@
 package slurm
 
 import (
-	"bytes"
-	"fmt"
-	"io"
-	"os"
-
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
-
-// readRules adds the rules in a file, and reports whether it has nothing else. A slurm.conf has
-// nodes too. The caller reports a file that cannot be opened.
-func (s *Files) readRules(path string) (onlyRules bool, err error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return false, nil
-	}
-	defer f.Close()
-	src, err := tableread.Open(f, path, limits.InputBytes)
-	if err != nil || !slurm.HasRules(src.Head()) {
-		return false, nil
-	}
-	// A reservation of cores names nodes as a listing of nodes does.
-	hasNodes := slurm.Describes(src.Head()) && !bytes.HasPrefix(src.Head(), []byte("ReservationName="))
-	data, err := io.ReadAll(src)
-	if err != nil {
-		return false, fmt.Errorf("%s cannot be read: %w", path, err)
-	}
-	if _, err := s.rules.Add(path, string(data)); err != nil {
-		return false, err
-	}
-	return !hasNodes, nil
-}
 
 // setRules adds the site's rules to the changes, and lists the policy that obeys them first. It
 // returns the rules and the notices about them.

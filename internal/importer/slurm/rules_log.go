@@ -1,6 +1,7 @@
 package slurm
 
 import (
+	"errors"
 	"strings"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	format "github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/scenario/slurm"
 	"github.com/gangplan/gangplan/sim"
@@ -63,4 +65,54 @@ func (l *importedLog) hiddenJobs(rules *format.Rules) []coverage.Hole {
 		return nil
 	}
 	return []coverage.Hole{privateJobs}
+}
+
+// eachRecord reads the output of sacct -P, and fails unless that has the needed columns. A cell of any other
+// column may be empty.
+func eachRecord(log string, needed []string, read func(cell func(column string) string)) error {
+	return withSource(log, func(src *tableread.Source) error {
+		table, err := format.OpenSacct(src)
+		if err != nil {
+			return err
+		}
+		for _, column := range needed {
+			if tableread.Column(table.Header, column) < 0 {
+				return errors.New("no column " + column)
+			}
+		}
+		var row []string
+		positions := map[string]int{}
+		cell := func(column string) string {
+			at, known := positions[column]
+			if !known {
+				at = tableread.Column(table.Header, column)
+				positions[column] = at
+			}
+			if at < 0 {
+				return ""
+			}
+			return row[at]
+		}
+		for {
+			row, err = table.Next()
+			if row == nil {
+				return err
+			}
+			read(cell)
+		}
+	})
+}
+
+// recordedPeriod returns when an attempt started and ended, or until when it has run so far.
+func recordedPeriod(cell func(column string) string) (start, end time.Time, started bool) {
+	start, err := parseDate(cell("Start"))
+	if err != nil {
+		return start, end, false
+	}
+	end, err = parseDate(cell("End"))
+	if err != nil {
+		elapsed, _ := format.ParseTimeSpan(cell("Elapsed")) // without it the attempt counts for nothing
+		end = start.Add(time.Duration(seconds(elapsed)))
+	}
+	return start, end, true
 }

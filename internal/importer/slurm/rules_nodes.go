@@ -9,15 +9,29 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func (m *ruleImport) partitions() {
+	sets := m.nodeSets()
+	var unknown []string
 	for _, e := range m.Partitions {
 		name := get(e, "PartitionName")
-		hosts := m.hosts(e, "Nodes")
+		var hosts []string
+		for _, member := range m.names(e, "Nodes") {
+			set, isSet := sets[member]
+			switch {
+			case m.known[member]:
+				hosts = append(hosts, member)
+			case isSet:
+				hosts = append(hosts, set...)
+			default:
+				unknown = append(unknown, decode.Printable(member))
+			}
+		}
 		if len(hosts) == 0 {
 			m.lacks("partitions without any known node", name)
 			continue
@@ -26,6 +40,35 @@ func (m *ruleImport) partitions() {
 		p.Name, p.Nodes = name, m.hostlist(hosts)
 		m.out.Partitions = append(m.out.Partitions, p)
 	}
+	if unknown != nil {
+		slices.Sort(unknown)
+		m.notices = append(m.notices, notice.KindNotImported.Note("unknown-partition-nodes", "names in partitions that are neither a node nor a NodeSet: %s; "+
+			"scontrol -a show nodes lists hidden nodes too", text.Few(slices.Compact(unknown), 5)))
+	}
+}
+
+// nodeSets returns the nodes of each NodeSet. A node that does not exist yet is an empty set.
+func (m *ruleImport) nodeSets() map[string][]string {
+	sets := map[string][]string{}
+	for _, name := range m.cluster.Future {
+		sets[name] = nil
+	}
+	for _, set := range m.NodeSets {
+		hosts := m.hosts(set, "Nodes")
+		for _, e := range m.Nodes {
+			if hasFeatures(list(get(e, "Feature", "Features", "AvailableFeatures")), get(set, "Feature")) {
+				hosts = append(hosts, m.hosts(e, "NodeName")...)
+			}
+		}
+		sets[get(set, "NodeSet")] = hosts
+	}
+	return sets
+}
+
+// hasFeatures evaluates features that are joined by & and |, without brackets.
+func hasFeatures(has []string, wanted string) bool {
+	lacks := func(feature string) bool { return !slices.Contains(has, feature) }
+	return slices.ContainsFunc(strings.Split(wanted, "|"), func(all string) bool { return !slices.ContainsFunc(strings.Split(all, "&"), lacks) })
 }
 
 func (m *ruleImport) partition(e slurm.Entry, owner string) file.SlurmPartition {
@@ -50,7 +93,7 @@ func (m *ruleImport) partition(e slurm.Entry, owner string) file.SlurmPartition 
 		GraceTime:         seconds(valueOf(number[int64](m, e, "GraceTime"))),
 		BillingWeights:    m.weights(e, owner, "TRESBillingWeights"),
 	}
-	p.BillingWeights.Memory *= 1024 // for each GiB
+	m.finishBilling(&p, e)
 	if mode := m.preemptMode(e, owner); mode != m.out.Preemption.Mode {
 		p.PreemptMode = mode
 	}
@@ -67,8 +110,19 @@ func (m *ruleImport) partition(e slurm.Entry, owner string) file.SlurmPartition 
 		m.lacks("OverSubscribe=FORCE", owner)
 	}
 	m.selectParameters(e, owner)
-	m.lacksIfSet(e, owner, "AllowGroups", "ExclusiveUser", "ExclusiveTopo", "LLN", "MaxCPUsPerNode", "MaxCPUsPerSocket", "ReqResv", "Topology")
+	m.lacksIfSet(e, owner, "AllowGroups", "Exclusive", "ExclusiveUser", "ExclusiveTopo", "LLN", "MaxCPUsPerNode", "MaxCPUsPerSocket", "ReqResv", "Topology")
 	return p
+}
+
+func (m *ruleImport) finishBilling(p *file.SlurmPartition, e slurm.Entry) {
+	const field = "TRESBillingWeights"
+	w := &p.BillingWeights
+	w.Memory *= 1024 // for each GiB
+	if min(w.CPU, w.Memory, w.Node, w.GPU) < 0 {
+		m.fail(e, field, fmt.Errorf("%s: expected no negative weight", decode.Quote(get(e, field))))
+	}
+	// Slurm bills by CPUs only in a partition without any weights.
+	p.Unbilled = get(e, field) != "" && max(w.CPU, w.Memory, w.Node, w.GPU) == 0 && w.GPUTypes == nil
 }
 
 func (m *ruleImport) nodeWeights() {
@@ -140,7 +194,7 @@ func (m *ruleImport) reservation(e slurm.Entry, name, nodesField, startField, en
 		return
 	}
 	owner := "reservation " + name
-	if get(e, "CoreIDs") != "" {
+	if get(e, "CoreIDs") != "" || m.hasPartOf(e, hosts) {
 		m.lacks("reservations of single cores", name)
 		return
 	}
@@ -160,6 +214,20 @@ func (m *ruleImport) reservation(e slurm.Entry, name, nodesField, startField, en
 	if !listed { // one that has begun is in both files, and the accounting knows its changes
 		m.out.Reservations = append(m.out.Reservations, r)
 	}
+}
+
+// hasPartOf reports whether a reservation has fewer CPUs than its nodes. The accounting shows nothing else of
+// one of single cores.
+func (m *ruleImport) hasPartOf(e slurm.Entry, hosts []string) bool {
+	reserved, err := slurm.ParseTRES(get(e, "TRES"))
+	if err != nil || reserved.CPUs == 0 {
+		return false
+	}
+	var all int64
+	for _, name := range hosts {
+		all += m.cpus[name]
+	}
+	return reserved.CPUs < all
 }
 
 // drainLead is how long before its event a drain is taken to be ordered. The event begins when the

@@ -2,7 +2,6 @@ package slurm
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"strconv"
@@ -11,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // member is a user in an account.
@@ -119,32 +117,9 @@ type billedRun struct {
 // readRuns reads the output of sacct -P itself, because a trace keeps neither billing nor the
 // attempts that were preempted.
 func (m *ruleImport) readRuns(log string) (runs []billedRun, err error) {
-	err = withSource(log, func(src *tableread.Source) error {
-		table, err := slurm.OpenSacct(src)
-		if err != nil {
-			return err
-		}
-		positions := map[string]int{"Elapsed": tableread.Column(table.Header, "Elapsed"), "QOS": tableread.Column(table.Header, "QOS")}
-		for _, column := range []string{"User", "Account", "Start", "End", "AllocTRES"} {
-			positions[column] = tableread.Column(table.Header, column)
-			if positions[column] < 0 {
-				return errors.New("no column " + column)
-			}
-		}
-		for {
-			row, err := table.Next()
-			if row == nil {
-				return err
-			}
-			cell := func(column string) string {
-				if positions[column] < 0 {
-					return ""
-				}
-				return row[positions[column]]
-			}
-			if r, ok := m.billedRun(cell); ok {
-				runs = append(runs, r)
-			}
+	err = eachRecord(log, []string{"User", "Account", "Start", "End", "AllocTRES"}, func(cell func(string) string) {
+		if r, ok := m.billedRun(cell); ok {
+			runs = append(runs, r)
 		}
 	})
 	return runs, err
@@ -152,19 +127,19 @@ func (m *ruleImport) readRuns(log string) (runs []billedRun, err error) {
 
 // billedRun reports false for a job that never started, and for a step, which has no user.
 func (m *ruleImport) billedRun(cell func(column string) string) (r billedRun, ok bool) {
-	start, err := parseDate(cell("Start"))
+	start, end, started := recordedPeriod(cell)
 	amounts, badTRES := slurm.ParseTRESLimits(cell("AllocTRES"))
-	if err != nil || badTRES != nil || cell("User") == "" {
+	if !started || badTRES != nil || cell("User") == "" {
 		return r, false
-	}
-	end, err := parseDate(cell("End"))
-	if err != nil { // it still runs
-		elapsed, _ := slurm.ParseTimeSpan(cell("Elapsed"))
-		end = start.Add(time.Duration(seconds(elapsed)))
 	}
 	r.member = member{cell("Account"), cell("User")}
 	r.start, r.end = start.Sub(m.origin).Seconds(), end.Sub(m.origin).Seconds()
 	r.billing = float64(cmp.Or(amounts["billing"], amounts["cpu"]))
+	for i := range m.out.Partitions {
+		if p := &m.out.Partitions[i]; p.Unbilled && p.Name == cell("Partition") {
+			r.billing = 0 // sacct omits a billing of 0
+		}
+	}
 	for i := range m.out.QOS {
 		if q := &m.out.QOS[i]; q.Name == cell("QOS") && q.UsageFactor != nil {
 			r.billing *= *q.UsageFactor

@@ -1,7 +1,10 @@
 package slurm
 
 import (
+	"bytes"
+	"cmp"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -10,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -23,8 +27,15 @@ type Files struct {
 	rules        slurm.Rules
 	path         string
 	logs, others []string
-	used         []string // the files with nodes, topology or rules
-	kubernetes   bool     // some file has Kubernetes objects
+	used         []textFile // the files with nodes, topology or rules
+	kubernetes   bool       // some file has Kubernetes objects
+	unreadable   error      // of the first file that is needed and cannot be read
+}
+
+// textFile is a file with the files that it includes.
+type textFile struct {
+	path string
+	data []byte
 }
 
 var kubernetesHead = regexp.MustCompile(`apiVersion"?: ?"?v1`)
@@ -34,71 +45,129 @@ var noLog = coverage.Hole{Lacks: coverage.Log, Detail: "the site's jobs: there i
 // Read reads a file, or the files of a folder. It returns nil if none describes Slurm's
 // nodes or topology, or if the folder is a dump of Kubernetes.
 func Read(path string) (*Files, error) {
-	files := []string{path}
+	paths := []string{path}
 	if entries, err := os.ReadDir(path); err == nil {
-		files = nil
+		paths = nil
 		for _, e := range entries {
-			files = append(files, filepath.Join(path, e.Name()))
+			paths = append(paths, filepath.Join(path, e.Name()))
 		}
 	}
-	s, found := &Files{path: path}, false
-	for _, file := range files {
+	s := &Files{path: path}
+	s.JoinsTypes = true
+	var included []string
+	for _, file := range paths {
 		info, err := os.Stat(file)
-		if err != nil || !info.Mode().IsRegular() || info.Size() == 0 || filepath.Base(file)[0] == '.' {
-			continue
+		if err == nil && info.Mode().IsRegular() && info.Size() > 0 && filepath.Base(file)[0] != '.' {
+			included = append(included, s.classify(file)...)
 		}
-		describes, err := s.read(file)
+	}
+	if s.kubernetes {
+		return nil, nil
+	}
+	if s.unreadable != nil {
+		return nil, s.unreadable
+	}
+	s.used = slices.DeleteFunc(s.used, func(f textFile) bool { return slices.Contains(included, f.path) })
+	s.others = slices.DeleteFunc(s.others, func(name string) bool { return slices.Contains(included, filepath.Join(path, name)) })
+
+	found := false
+	for _, f := range s.used {
+		describes, err := s.read(f)
 		if err != nil {
 			return nil, err
 		}
 		found = found || describes
 	}
-	if !found || s.kubernetes {
-		return nil, nil
+	if found {
+		return s, nil
 	}
-	return s, nil
-}
-
-func (s *Files) read(path string) (describes bool, err error) {
-	if isLog(path) {
-		s.logs = append(s.logs, path)
-		return false, nil
-	}
-	onlyRules, err := s.readRules(path)
-	if onlyRules || err != nil {
-		s.used = append(s.used, path)
-		return false, err
-	}
-	var src *tableread.Source
-	f, err := os.Open(path)
-	if err == nil {
-		defer f.Close()
-		src, err = tableread.Open(f, path, limits.InputBytes)
-	}
-	switch {
-	case err != nil:
-		s.others = append(s.others, "("+err.Error()+")")
-	case kubernetesHead.Match(src.Head()):
-		s.kubernetes = true
-	case !slurm.Describes(src.Head()):
-		s.others = append(s.others, filepath.Base(path))
-	default:
-		s.used = append(s.used, path)
-		if err := s.Add(src); err != nil {
-			return true, err
+	for _, f := range s.used {
+		if missing := slurm.Includes(f.data); missing != nil {
+			return nil, fmt.Errorf("%s has no nodes, and includes %s, which its folder lacks: copy that there, or add the output of scontrol -a show nodes",
+				f.path, decode.Printable(text.Few(missing, 3)))
 		}
-		return true, nil
 	}
-	return false, nil
+	return nil, nil
 }
 
-// isLog reports false for a file that cannot be opened, which read then lists as not used.
+// classify lists a file as a log, as used or as another. It returns the paths of the files that it includes.
+func (s *Files) classify(path string) (included []string) {
+	err := withSource(path, func(src *tableread.Source) error {
+		head := src.Head()
+		hasSettings := slurm.Describes(head) || slurm.HasRules(head) || filepath.Ext(path) == ".conf" && slurm.Includes(head) != nil
+		switch {
+		case kubernetesHead.Match(head):
+			s.kubernetes = true
+		case isLog(path):
+			s.logs = append(s.logs, path)
+		case !hasSettings:
+			s.others = append(s.others, filepath.Base(path))
+		default:
+			data, err := io.ReadAll(src)
+			if err != nil {
+				s.unreadable = cmp.Or(s.unreadable, fmt.Errorf("%s cannot be read: %w", path, err))
+			}
+			data, included = expandIncludes(path, data)
+			s.used = append(s.used, textFile{path, data})
+		}
+		return nil
+	})
+	if err != nil && looksLikeLog.MatchString(filepath.Base(path)) {
+		s.unreadable = cmp.Or(s.unreadable, err)
+	} else if err != nil {
+		s.others = append(s.others, "("+err.Error()+")")
+	}
+	return included
+}
+
+// looksLikeLog matches the names of files that synthetic jobs must not replace because they cannot be opened.
+var looksLikeLog = regexp.MustCompile(`(?i)sacct(\W|_|$)`)
+
 func isLog(path string) (is bool) {
 	err := withSource(path, func(src *tableread.Source) error {
-		is = !kubernetesHead.Match(src.Head()) && slurm.IsSacct(src)
+		is = slurm.IsSacct(src)
 		return nil
 	})
 	return err == nil && is
+}
+
+// expandIncludes follows the Include lines of a file, but never out of its folder.
+func expandIncludes(path string, data []byte) (expanded []byte, included []string) {
+	if slurm.Includes(data) == nil {
+		return data, nil
+	}
+	dir := filepath.Dir(path)
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return data, nil // the lines stay, and get their notice
+	}
+	defer root.Close()
+	shown := func(name string) string { return filepath.Join(dir, name) }
+	text, names := slurm.ExpandIncludes(root.FS(), filepath.Base(path), string(data), shown)
+	for _, name := range names {
+		included = append(included, shown(name))
+	}
+	return []byte(text), included
+}
+
+// read adds the rules, nodes and topology in a file, and reports whether it has either of the last two.
+func (s *Files) read(f textFile) (describes bool, err error) {
+	if _, err := s.rules.Add(f.path, string(f.data)); err != nil {
+		return false, err
+	}
+	// A reservation of cores names nodes as a listing of nodes does.
+	if !slurm.Describes(f.data) || bytes.HasPrefix(f.data, []byte("ReservationName=")) {
+		s.NoteIncludes(f.path, f.data)
+		return false, nil
+	}
+	src, err := tableread.Open(bytes.NewReader(f.data), f.path, limits.InputBytes)
+	if err != nil {
+		return false, err
+	}
+	if err := s.Add(src); err != nil {
+		return false, err
+	}
+	return true, nil
 }
 
 // Start makes the scenario for the folder dir, and adds to Notes. gpus is as in Cluster.Finish.

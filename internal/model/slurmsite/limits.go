@@ -1,5 +1,10 @@
 package slurmsite
 
+import (
+	"slices"
+	"strings"
+)
+
 // Resource is something that a limit counts.
 type Resource uint8
 
@@ -56,4 +61,28 @@ func (l *Limits) Inherit(parent *Limits) {
 			}
 		}
 	}
+}
+
+// Limit is a limit for which Limits has no place: one on the GPUs of a type, or on run minutes.
+type Limit struct {
+	Scope    Scope
+	Resource Resource
+	GPUType  string // "" counts all GPUs
+	// RunMinutes makes each running job count its amount times the minutes that are left of its time limit.
+	RunMinutes bool
+	Most       int64
+}
+
+// SameKind reports whether two limits count the same, so that only one of them holds.
+func (l *Limit) SameKind(other Limit) bool {
+	return l.Scope == other.Scope && l.Resource == other.Resource && l.RunMinutes == other.RunMinutes && strings.EqualFold(l.GPUType, other.GPUType)
+}
+
+// LimitsRunMinutes reports whether any QOS or association has a limit on run minutes.
+func (s *Site) LimitsRunMinutes() bool {
+	has := func(limits []Limit) bool {
+		return slices.ContainsFunc(limits, func(l Limit) bool { return l.RunMinutes })
+	}
+	return slices.ContainsFunc(s.QOS, func(q QOS) bool { return has(q.Further) }) ||
+		slices.ContainsFunc(s.Associations, func(a Association) bool { return has(a.Further) })
 }

@@ -41,7 +41,11 @@ type Partition struct {
 
 	PreemptMode PreemptMode
 	GraceTime   int64
-	Billing     Weights // all zero: a CPU counts 1
+	ExemptTime  *int64 // of its QOS; nil unless that sets one
+
+	Billing      Weights // all zero, without TypedBilling: a CPU counts 1
+	TypedBilling []TypeWeight
+	Unbilled     bool // its jobs add no usage
 }
 
 // QOS is a quality of service.
@@ -49,6 +53,7 @@ type QOS struct {
 	Name        string
 	Priority    int64
 	Limits      Limits
+	Further     []Limit
 	UsageFactor float64
 
 	Preempts    []int // indexes of other QOS
@@ -75,7 +80,8 @@ type Association struct {
 	DefaultQOS   int     // index, or None
 
 	// The scope PerUser has only Jobs, which is MaxJobs. Inherited limits are filled in.
-	Limits Limits
+	Limits  Limits
+	Further []Limit // only its own
 }
 
 // RootAccount is the name of the account above all others.
@@ -92,6 +98,7 @@ type Reservation struct {
 type Priority struct {
 	Age, Assoc, FairShare, JobSize, Partition, QOS int64 // weights
 	TRES                                           Weights
+	GPUTypes                                       []TypeWeight
 
 	FavorSmall bool
 	MaxTRES    bool // billing is the largest weighted resource, not their sum
@@ -103,6 +110,12 @@ type Priority struct {
 
 // Weights has a factor for each CPU, GiB of memory, node and GPU.
 type Weights struct{ CPU, Memory, Node, GPU float64 }
+
+// TypeWeight is a factor for each GPU of one type.
+type TypeWeight struct {
+	GPUType string
+	Weight  float64
+}
 
 // Scheduler holds SchedulerType and SchedulerParameters.
 type Scheduler struct {
@@ -121,6 +134,7 @@ type Scheduler struct {
 	MaxJobUser, MaxJobPartition, MaxJobStart int
 
 	MaxSwitchWait int64
+	TakesFullest  bool // a job on one node gets the FullestNode
 }
 
 // PreemptType says which jobs may preempt which.
@@ -167,6 +181,8 @@ const (
 type Topology struct {
 	Plugin Plugin
 	Within int32 // the level whose domains no job spans, or None
+
+	BlockSizes []int // in nodes, from the base block up; nil: the largest domain of each level
 }
 
 const (

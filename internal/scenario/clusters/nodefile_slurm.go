@@ -3,6 +3,7 @@ package clusters
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -52,4 +53,10 @@ func (f *nodeFile) readSlurm(src *tableread.Source) error {
 		f.lines = append(f.lines, c.Nodes[i].Line())
 	}
 	return nil
+}
+
+// HasGPUType reports whether a gpuModel is a type of GPU, or joins it with others as in a100+t4.
+func HasGPUType(model, gpuType string) bool {
+	is := func(name string) bool { return strings.EqualFold(name, gpuType) }
+	return is(model) || slices.ContainsFunc(strings.Split(model, "+"), is)
 }

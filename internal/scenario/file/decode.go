@@ -150,7 +150,7 @@ func (d *Decoder) field(f *Field, n *yaml.Node, v reflect.Value) {
 		d.Fail(n, "expected a non-empty string")
 	case v.CanInt() && f.Positive && v.Int() < 1, v.Kind() == reflect.Float64 && f.Positive && v.Float() <= 0:
 		d.Fail(n, "%s: expected more than 0", decode.Quote(n.Value))
-	case v.CanInt() && !f.Signed && v.Int() < 0 && !isTextual(v), v.Kind() == reflect.Float64 && v.Float() < 0:
+	case v.CanInt() && !f.Signed && v.Int() < 0 && !isTextual(v), v.Kind() == reflect.Float64 && !f.Signed && v.Float() < 0:
 		d.Fail(n, "%s: expected 0 or more", decode.Quote(n.Value))
 	}
 }

@@ -55,6 +55,10 @@ type SlurmScheduler struct {
 	BfMaxJobStart int      `yaml:"bfMaxJobStart,positive"` // jobs that a cycle starts; default: unlimited
 
 	MaxSwitchWait *Duration `yaml:"maxSwitchWait"` // longest wait for `--switches`; default: 5m
+
+	// of a job on one node, without a topology plugin: jobs that give a number of tasks get the first, others the
+	// fullest; one of first, fullest
+	NodeChoice string `yaml:"nodeChoice" json:",omitzero"`
 }
 
 // SlurmPriority configures priority/multifactor. Without weights, jobs go in order of submission.
@@ -75,12 +79,14 @@ type SlurmPriority struct {
 	CalcOffset    Duration  `yaml:"calcOffset"`          // time of one calculation; default: 0
 }
 
-// SlurmWeights has a factor for each trackable resource. In billing, that of memory is per GiB.
+// SlurmWeights has a factor for each trackable resource. In billing, that of memory is per GiB, and none is negative.
 type SlurmWeights struct {
-	CPU    float64 `yaml:"cpu"`
-	Memory float64 `yaml:"memory"`
-	Node   float64 `yaml:"node"`
-	GPU    float64 `yaml:"gpu"`
+	CPU    float64 `yaml:"cpu,signed"`
+	Memory float64 `yaml:"memory,signed"`
+	Node   float64 `yaml:"node,signed"`
+	GPU    float64 `yaml:"gpu,signed"`
+
+	GPUTypes map[string]float64 `yaml:"gpuTypes" json:",omitzero"` // GPU model: its factor, which adds to gpu
 }
 
 // SlurmPreemption holds the settings of the whole cluster.
@@ -100,6 +106,8 @@ type SlurmPreemption struct {
 type SlurmTopology struct {
 	Plugin string `yaml:"plugin,short"` // one of none, tree, block
 	Within string `yaml:"within"`       // level whose domains no switch joins, so that no job spans them
+	// nodes of a base block and of each larger one, under block; default: the largest domain of each level
+	BlockSizes []int `yaml:"blockSizes" json:",omitzero"`
 }
 
 // SlurmPartition is a set of nodes with the rules for its jobs.
@@ -124,9 +132,10 @@ type SlurmPartition struct {
 	AllowQOS      []string `yaml:"allowQOS"` // default: all
 	DenyQOS       []string `yaml:"denyQOS"`
 
-	PreemptMode    string       `yaml:"preemptMode"`    // under partition_prio; one of cluster, requeue, cancel, off
-	GraceTime      Duration     `yaml:"graceTime"`      // for which a victim runs on, under partition_prio
-	BillingWeights SlurmWeights `yaml:"billingWeights"` // for fair share; default: 1 for each CPU
+	PreemptMode    string       `yaml:"preemptMode"`               // under partition_prio; one of cluster, requeue, cancel, off
+	GraceTime      Duration     `yaml:"graceTime"`                 // for which a victim runs on, under partition_prio
+	BillingWeights SlurmWeights `yaml:"billingWeights"`            // for fair share; default: 1 for each CPU
+	Unbilled       bool         `yaml:"unbilled" json:",omitzero"` // its jobs add no usage, as if all weights were 0
 }
 
 // SlurmQOS is a quality of service. Limits that are not given do not apply. A job that names no QOS
@@ -148,6 +157,9 @@ type SlurmQOS struct {
 	MaxJobsPerUser    *int64    `yaml:"maxJobsPerUser"`
 	MaxTRESPerAccount SlurmTRES `yaml:"maxTRESPerAccount"`
 	MaxJobsPerAccount *int64    `yaml:"maxJobsPerAccount"`
+
+	MaxTRESRunMinsPerUser    SlurmTRES `yaml:"maxTRESRunMinsPerUser" json:",omitzero"`
+	MaxTRESRunMinsPerAccount SlurmTRES `yaml:"maxTRESRunMinsPerAccount" json:",omitzero"`
 }
 
 // SlurmLimits holds the limits that both a QOS and an association can have.
@@ -157,6 +169,8 @@ type SlurmLimits struct {
 	MaxTRES        SlurmTRES `yaml:"maxTRES"` // of one job
 	MaxTRESPerNode SlurmTRES `yaml:"maxTRESPerNode"`
 	MaxWall        Duration  `yaml:"maxWall,positive"` // longest requested time
+	// of its running jobs together, each resource times the minutes that are left of the job's time limit
+	GrpTRESRunMins SlurmTRES `yaml:"grpTRESRunMins" json:",omitzero"`
 }
 
 // SlurmTRES limits only the listed resources.
@@ -165,6 +179,9 @@ type SlurmTRES struct {
 	Memory *Bytes `yaml:"memory"`
 	Node   *int64 `yaml:"node"`
 	GPU    *Milli `yaml:"gpu"`
+
+	// GPU model: its limit, which holds back only the jobs that name the type
+	GPUTypes map[string]Milli `yaml:"gpuTypes" json:",omitzero"`
 }
 
 // SlurmAccount is an account with its users.

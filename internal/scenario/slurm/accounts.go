@@ -3,6 +3,7 @@ package slurm
 import (
 	"cmp"
 	"maps"
+	"reflect"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -30,6 +31,9 @@ func (s *siteResolver) qosList() {
 		}
 		q.Limits[slurmsite.PerUser] = tresAmounts(&given.MaxTRESPerUser, given.MaxJobsPerUser)
 		q.Limits[slurmsite.PerAccount] = tresAmounts(&given.MaxTRESPerAccount, given.MaxJobsPerAccount)
+		q.Further = slices.Concat(s.furtherLimits(&given.SlurmLimits),
+			typedLimits(slurmsite.PerUser, &given.MaxTRESPerUser), runMinutes(slurmsite.PerUser, &given.MaxTRESRunMinsPerUser),
+			typedLimits(slurmsite.PerAccount, &given.MaxTRESPerAccount), runMinutes(slurmsite.PerAccount, &given.MaxTRESRunMinsPerAccount))
 		for k, name := range given.Preempt {
 			if name == given.Name {
 				s.report.Fail(p.To("preempt", k), "%s: expected another QOS than itself", decode.Quote(name))
@@ -96,6 +100,36 @@ func tresAmounts(t *file.SlurmTRES, jobs *int64) slurmsite.Amounts {
 		slurmsite.GPU:    int64(file.Or(t.GPU, slurmsite.Unlimited)),
 		slurmsite.Wall:   slurmsite.Unlimited,
 	}
+}
+
+// furtherLimits returns the limits on GPU types and run minutes. Those of GrpTRES are quotas, like its others.
+func (s *siteResolver) furtherLimits(given *file.SlurmLimits) []slurmsite.Limit {
+	group := typedLimits(slurmsite.Group, &given.GrpTRES)
+	for i := 0; s.quotaFactor != 1 && i < len(group); i++ {
+		quotas.ScaleAmount(&group[i].Most, int(topology.GPU), s.quotaFactor)
+	}
+	return slices.Concat(group, runMinutes(slurmsite.Group, &given.GrpTRESRunMins),
+		typedLimits(slurmsite.PerJob, &given.MaxTRES), typedLimits(slurmsite.PerNode, &given.MaxTRESPerNode))
+}
+
+func typedLimits(scope slurmsite.Scope, t *file.SlurmTRES) (limits []slurmsite.Limit) {
+	for _, name := range slices.Sorted(maps.Keys(t.GPUTypes)) {
+		limits = append(limits, slurmsite.Limit{Scope: scope, Resource: slurmsite.GPU, GPUType: name, Most: int64(t.GPUTypes[name])})
+	}
+	return limits
+}
+
+func runMinutes(scope slurmsite.Scope, t *file.SlurmTRES) []slurmsite.Limit {
+	limits := typedLimits(scope, t)
+	for r, most := range tresAmounts(t, nil) {
+		if most != slurmsite.Unlimited {
+			limits = append(limits, slurmsite.Limit{Scope: scope, Resource: slurmsite.Resource(r), Most: most})
+		}
+	}
+	for i := range limits {
+		limits[i].RunMinutes = true
+	}
+	return limits
 }
 
 // associations lists the accounts from the root down, each followed by its users.
@@ -166,6 +200,7 @@ func (s *siteResolver) association(p decode.Path, given *file.SlurmAssociation, 
 		Usage:        given.Usage,
 		DefaultQOS:   s.qosIndex(p.To("defaultQOS"), given.DefaultQOS),
 		Limits:       scaledLimits(limits, s.quotaFactor, s.report),
+		Further:      s.furtherLimits(limits),
 	}
 	a.Limits[slurmsite.PerUser][slurmsite.Jobs] = file.Or(given.MaxJobs, slurmsite.Unlimited)
 	if parent == slurmsite.None {
@@ -185,7 +220,7 @@ func (s *siteResolver) association(p decode.Path, given *file.SlurmAssociation, 
 // scaledLimits returns the limits of a Slurm account, user or QOS, in which GrpTRES is the quota.
 func scaledLimits(given *file.SlurmLimits, factor float64, r *stage.Report) slurmsite.Limits {
 	limits := limitsOf(given)
-	if factor == 1 || given.GrpTRES == (file.SlurmTRES{}) {
+	if factor == 1 || reflect.ValueOf(given.GrpTRES).IsZero() {
 		return limits
 	}
 	quotas.AssumeScaled(r)

@@ -64,6 +64,7 @@ func (m *Mapping) sharedLimits() (all []*sharedLimit) {
 			add(joinName("qos", q.Name, "account", c.account), &q.Limits, slurmsite.PerAccount)
 			add(joinName("qos", q.Name, "user", c.user), &q.Limits, slurmsite.PerUser)
 			m.lackOfSizes(&q.Limits)
+			m.lackOfFurther(q.Further)
 			for scope := range defined {
 				for r, most := range q.Limits[scope] {
 					defined[scope][r] = max(defined[scope][r], most)
@@ -76,6 +77,7 @@ func (m *Mapping) sharedLimits() (all []*sharedLimit) {
 		for i := c.association; i != slurmsite.None; i = m.site.Associations[i].Parent {
 			a := &m.site.Associations[i]
 			add(joinName("account", a.Account, a.User, a.Partition), &a.Limits, slurmsite.Group)
+			m.lackOfFurther(a.Further)
 		}
 	}
 	return all
@@ -87,6 +89,16 @@ func (m *Mapping) lackOfCounts(most *slurmsite.Amounts) {
 	}
 	if most[slurmsite.Nodes] != slurmsite.Unlimited {
 		m.lack("limits on the number of nodes")
+	}
+}
+
+func (m *Mapping) lackOfFurther(limits []slurmsite.Limit) {
+	for _, l := range limits {
+		if l.RunMinutes {
+			m.lack("limits on run minutes")
+		} else {
+			m.lack("limits on GPU types")
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package slurm
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -48,6 +49,7 @@ func Resolve(given *file.Slurm, shift int64, quotaFactor float64, jobs *joblist.
 	drains := s.drains()
 	s.nodeWeights()
 	s.noteSharedNodes(jobs)
+	s.noteUnknownTypes()
 	return s.site, drains
 }
 
@@ -66,6 +68,7 @@ func (s *siteResolver) scheduler() {
 	to.MaxJobPartition = given.BfMaxJobPart
 	to.MaxJobStart = given.BfMaxJobStart
 	to.MaxSwitchWait = int64(file.Or(given.MaxSwitchWait, file.Duration(to.MaxSwitchWait)))
+	to.TakesFullest = stage.Enum(s.report, decode.At("slurm", "scheduler", "nodeChoice"), given.NodeChoice, []string{"first", "fullest"}, false, true)
 }
 
 func (s *siteResolver) priority() {
@@ -76,7 +79,7 @@ func (s *siteResolver) priority() {
 	to.JobSize = int64(given.WeightJobSize)
 	to.Partition = int64(given.WeightPartition)
 	to.QOS = int64(given.WeightQOS)
-	to.TRES = slurmsite.Weights(given.WeightTRES)
+	to.TRES, to.GPUTypes = weightsOf(&given.WeightTRES)
 	to.FavorSmall = given.FavorSmall
 	to.MaxTRES = given.MaxTRES
 	to.MaxAge = cmp.Or(int64(given.MaxAge), to.MaxAge)
@@ -112,6 +115,14 @@ func (s *siteResolver) topology() {
 		slurmsite.Flat, slurmsite.Tree, slurmsite.Block)
 	if to.Plugin != slurmsite.Flat && s.cluster.HostLevel() == 0 {
 		s.report.Fail(p.To("plugin"), "%s: the cluster has no level above the host: add switches or blocks to it, or use none", given.Plugin)
+	}
+	for i, size := range given.BlockSizes {
+		if size < 1 || i > 0 && size <= given.BlockSizes[i-1] {
+			s.report.Fail(p.To("blockSizes", i), "%d: expected ascending numbers of nodes", size)
+		}
+	}
+	if to.Plugin == slurmsite.Block {
+		to.BlockSizes = given.BlockSizes
 	}
 	if given.Within == "" {
 		return
@@ -160,7 +171,7 @@ func (s *siteResolver) partition(p decode.Path, given *file.SlurmPartition) slur
 	if strings.Contains(given.Name, ",") {
 		s.report.Fail(p.To("name"), "%s: expected a name without a comma", decode.Quote(given.Name))
 	}
-	return slurmsite.Partition{
+	partition := slurmsite.Partition{
 		Name:    given.Name,
 		Nodes:   s.nodes(p, given.Nodes, withCopies),
 		Default: given.Default,
@@ -182,8 +193,24 @@ func (s *siteResolver) partition(p decode.Path, given *file.SlurmPartition) slur
 
 		PreemptMode: s.preemptMode(p, given.PreemptMode),
 		GraceTime:   int64(given.GraceTime),
-		Billing:     slurmsite.Weights(given.BillingWeights),
+		Unbilled:    given.Unbilled,
 	}
+	if partition.QOS != slurmsite.None {
+		partition.ExemptTime = (*int64)(s.given.QOS[partition.QOS].PreemptExemptTime)
+	}
+	partition.Billing, partition.TypedBilling = weightsOf(&given.BillingWeights)
+	w := partition.Billing
+	if min(w.CPU, w.Memory, w.Node, w.GPU) < 0 || slices.ContainsFunc(partition.TypedBilling, func(t slurmsite.TypeWeight) bool { return t.Weight < 0 }) {
+		s.report.Fail(p.To("billingWeights"), "expected no negative weight")
+	}
+	return partition
+}
+
+func weightsOf(given *file.SlurmWeights) (w slurmsite.Weights, byType []slurmsite.TypeWeight) {
+	for _, name := range slices.Sorted(maps.Keys(given.GPUTypes)) {
+		byType = append(byType, slurmsite.TypeWeight{GPUType: name, Weight: given.GPUTypes[name]})
+	}
+	return slurmsite.Weights{CPU: given.CPU, Memory: given.Memory, Node: given.Node, GPU: given.GPU}, byType
 }
 
 func (s *siteResolver) reservations() {
@@ -239,5 +266,26 @@ func (s *siteResolver) noteSharedNodes(jobs *joblist.List) {
 				"the policy slurm counts it for each job, so small jobs wait too long"))
 			return
 		}
+	}
+}
+
+// noteUnknownTypes warns of limits that never bind, as after a mistake in the name of a type.
+func (s *siteResolver) noteUnknownTypes() {
+	var limits []slurmsite.Limit
+	for i := range s.site.QOS {
+		limits = append(limits, s.site.QOS[i].Further...)
+	}
+	for i := range s.site.Associations {
+		limits = append(limits, s.site.Associations[i].Further...)
+	}
+	unknown := map[string]bool{}
+	for _, l := range limits {
+		if l.GPUType != "" && !slices.ContainsFunc(s.cluster.Models, func(model string) bool { return clusters.HasGPUType(model, l.GPUType) }) {
+			unknown[decode.Printable(l.GPUType)] = true
+		}
+	}
+	if len(unknown) > 0 {
+		s.report.Warn("limit-on-unknown-type", "Slurm's limits name GPU types that no node has as its gpuModel: %s",
+			text.Few(slices.Sorted(maps.Keys(unknown)), stage.MaxListed))
 	}
 }

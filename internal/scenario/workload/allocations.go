@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -100,18 +99,23 @@ func (a *allocator) resolve(j *workloads.Job) {
 	}
 }
 
-// modelsOf returns the cluster's model for a type of GPU, or nil, which accepts all.
+// modelsOf returns the cluster's models for a type of GPU, or nil, which accepts all.
 func (a *allocator) modelsOf(gpuType string) []string {
 	a.types[gpuType] = true
 	models := a.cluster.Declared.Models
-	i := slices.IndexFunc(models, func(m string) bool { return strings.EqualFold(m, gpuType) })
-	if i < 0 {
+	var suitable []string
+	for _, model := range models {
+		if clusters.HasGPUType(model, gpuType) {
+			suitable = append(suitable, model)
+		}
+	}
+	if suitable == nil {
 		a.unknownTypes[decode.Printable(gpuType)] = true
 	}
-	if i < 0 || len(a.cluster.Models) == 1 && len(models) == 1 {
+	if len(a.cluster.Models) == 1 && len(models) == 1 {
 		return nil
 	}
-	return models[i : i+1 : i+1]
+	return slices.Clip(suitable)
 }
 
 // takeSlices makes the GPUs of a pod MIG slices. On a cluster without such slices they are parts of GPUs.

@@ -30,8 +30,8 @@ func SlurmRules(cfg *sim.Config, ignored []string) (rules []notice.Setting) {
 		}
 		none := slurmsite.NoLimits()
 		add("partitions", some(site.Partitions, restricts))
-		add("QOS limits", some(site.QOS, func(q *slurmsite.QOS) bool { return q.Limits != none }))
-		add("association limits", some(site.Associations, func(a *slurmsite.Association) bool { return a.Limits != none }))
+		add("QOS limits", some(site.QOS, func(q *slurmsite.QOS) bool { return q.Limits != none || len(q.Further) > 0 }))
+		add("association limits", some(site.Associations, func(a *slurmsite.Association) bool { return a.Limits != none || len(a.Further) > 0 }))
 		add("QOS priorities", w.QOS > 0)
 		add("preemption", site.Preemption.Type != slurmsite.PreemptNone)
 	} else {
@@ -44,7 +44,7 @@ func SlurmRules(cfg *sim.Config, ignored []string) (rules []notice.Setting) {
 	add("fair share", w.FairShare > 0)
 	// By itself the age gives the order of submission, which every policy has.
 	ageCompetes := w.Age > 0 && w.QOS > 0
-	add("priority weights", ageCompetes || w.Assoc+w.JobSize+w.Partition > 0 || w.TRES != slurmsite.Weights{})
+	add("priority weights", ageCompetes || w.Assoc+w.JobSize+w.Partition > 0 || w.TRES != slurmsite.Weights{} || len(w.GPUTypes) > 0)
 	add("reservations", some(site.Reservations, func(r *slurmsite.Reservation) bool { return r.End > 0 }))
 	add("node weights", site.NodeWeights != nil)
 	if site.Topology.Plugin == slurmsite.Tree {

@@ -1,0 +1,117 @@
+package traces
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/rng"
+)
+
+// The throttle of an array is not in the SubmitLine if it stands in an #SBATCH line. The log still shows it:
+// some tasks have the Reason JobArrayTaskLimit, and no more than that many tasks ever ran at once.
+
+// arrayTask is a task that waits for the rest of its array to be read.
+type arrayTask struct {
+	job job
+	hold
+}
+
+// hold is what the Reason and the SubmitLine say of the first hold of a job.
+type hold struct{ byThrottle, byUser bool }
+
+// openArrays keeps the tasks of arrays whose throttle is not known.
+type openArrays struct {
+	tasks map[uint64][]arrayTask // by arrayKey
+	count int
+}
+
+// mostOpenTasks bounds the memory for tasks. sacct prints those of an array together.
+const mostOpenTasks = 20_000
+
+// emitOrKeep emits a job unless it is a task of such an array.
+func (s *sacct) emitOrKeep(e *entry) {
+	c := e.job.Conditions
+	if c == nil || c.Array == "" || c.ArrayLimit > 0 || s.reason < 0 {
+		s.emit(&e.job)
+		return
+	}
+	key := arrayKey(e)
+	if s.arrays.count >= mostOpenTasks && s.arrays.tasks[key] == nil {
+		s.closeArrays()
+	}
+	if s.arrays.tasks == nil {
+		s.arrays.tasks = map[uint64][]arrayTask{}
+	}
+	s.arrays.tasks[key] = append(s.arrays.tasks[key], arrayTask{e.job, e.hold})
+	s.arrays.count++
+}
+
+func arrayKey(e *entry) uint64 {
+	cluster := strings.TrimSuffix(e.key, e.job.ID)
+	return rng.StableID(cluster+e.job.Conditions.Array, e.job.Submit)
+}
+
+func (s *sacct) closeArrays() {
+	byFirstRow := func(a, b []arrayTask) int { return cmp.Compare(a[0].job.Row, b[0].job.Row) }
+	for _, tasks := range slices.SortedFunc(maps.Values(s.arrays.tasks), byFirstRow) {
+		s.inferThrottle(tasks)
+		for i := range tasks {
+			s.emit(&tasks[i].job)
+		}
+	}
+	s.arrays = openArrays{}
+}
+
+// inferThrottle replaces the recorded holds of an array by its throttle, so that the tasks move with the array.
+// The throttle does not explain the shortest hold, which all tasks keep.
+func (s *sacct) inferThrottle(tasks []arrayTask) {
+	if !slices.ContainsFunc(tasks, func(t arrayTask) bool { return t.byThrottle }) {
+		return
+	}
+	limit := s.mostAtOnce(tasks)
+	if limit == 0 {
+		return
+	}
+	shortest := int64(math.MaxInt64)
+	for i := range tasks {
+		shortest = min(shortest, tasks[i].job.Conditions.Begin)
+	}
+	for i := range tasks {
+		c := tasks[i].job.Conditions
+		c.ArrayLimit = limit
+		if tasks[i].byUser {
+			continue
+		}
+		if c.Begin > minute && shortest <= minute {
+			s.heldAsRecorded--
+		}
+		c.Begin = shortest
+	}
+	s.inferredThrottles++
+}
+
+// mostAtOnce returns the largest number of tasks that ran together in their first attempts.
+func (s *sacct) mostAtOnce(tasks []arrayTask) (most int32) {
+	var starts, ends []int64
+	for i := range tasks {
+		j := &tasks[i].job
+		if j.RecordedWait == 0 { // it was cancelled while it waited
+			continue
+		}
+		start := j.Submit + j.RecordedWait.Or(0)
+		starts, ends = append(starts, start), append(ends, start+cmp.Or(s.trace.FirstRuns[j.Row], j.Duration))
+	}
+	slices.Sort(starts)
+	slices.Sort(ends)
+	ended := 0
+	for started, start := range starts {
+		for ended < started && ends[ended] <= start {
+			ended++
+		}
+		most = max(most, int32(started+1-ended))
+	}
+	return most
+}
