@@ -31,14 +31,15 @@ type admitter struct {
 
 	limitsRunMinutes bool
 
-	nodes       nodeTable
-	kinds       availabilities
-	classes     classes
-	queue       queue
-	jobs        slots.Table[jobState]
-	preemptors  map[preemptorKey]*preemptor
-	preemptions []*preemption
-	arrays      map[string]*array
+	nodes          nodeTable
+	kinds          availabilities
+	classes        classes
+	queue          queue
+	jobs           slots.Table[jobState]
+	preemptors     map[preemptorKey]*preemptor
+	preemptions    []*preemption
+	arrays         map[string]*array
+	throttledSince map[string]int64 // by array: when its first task became eligible
 
 	signals []sim.Signal
 	timers  []timer // by time
@@ -71,20 +72,21 @@ func (a *admitter) Reset(v sim.View) {
 	}
 	*a = admitter{
 		defaultTime: a.defaultTime, plansAll: a.plansAll, view: v, site: site, epoch: 1,
-		partitions:   newPartitions(v, site),
-		accounts:     newAccounts(site),
-		counters:     map[counterKey]*slurmsite.Amounts{},
-		tallies:      map[tallyKey]*tally{},
-		reservations: newReservations(site, nodes),
-		calculated:   site.Priority.Offset - site.Priority.Period,
-		nodes:        newNodeTable(v),
-		kinds:        availabilities{byKey: map[availabilityKey]*availability{}},
-		classes:      classes{byKey: map[string]*class{}, demands: map[demandKey]*demand{}},
-		jobs:         slots.New[jobState](v.Jobs()),
-		preemptors:   map[preemptorKey]*preemptor{},
-		arrays:       map[string]*array{},
-		clock:        newClock(&site.Scheduler),
-		planner:      newPlanner(nodes),
+		partitions:     newPartitions(v, site),
+		accounts:       newAccounts(site),
+		counters:       map[counterKey]*slurmsite.Amounts{},
+		tallies:        map[tallyKey]*tally{},
+		reservations:   newReservations(site, nodes),
+		calculated:     site.Priority.Offset - site.Priority.Period,
+		nodes:          newNodeTable(v),
+		kinds:          availabilities{byKey: map[availabilityKey]*availability{}},
+		classes:        classes{byKey: map[string]*class{}, demands: map[demandKey]*demand{}},
+		jobs:           slots.New[jobState](v.Jobs()),
+		preemptors:     map[preemptorKey]*preemptor{},
+		arrays:         map[string]*array{},
+		throttledSince: map[string]int64{},
+		clock:          newClock(&site.Scheduler),
+		planner:        newPlanner(nodes),
 	}
 	if obeysQueues(site) {
 		a.quotas = slurmcore.NewQuotas(v)
@@ -205,7 +207,7 @@ func (a *admitter) reconsider() {
 
 func (a *admitter) submit(j int32) {
 	v, spec := a.view, a.view.Template(j)
-	job := &pendingJob{id: j, submitted: max(v.Created(j), a.jobs.At(j).requeuedAt), eligible: v.Now(),
+	job := &pendingJob{id: j, submitted: max(v.Created(j), a.jobs.At(j).requeuedAt), eligible: a.agesFrom(j),
 		requested: slurmcore.Requested(spec), nice: spec.Slurm.Nice}
 	if obeysQueues(a.site) {
 		job.ownPriority = spec.Priority

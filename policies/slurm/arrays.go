@@ -1,5 +1,7 @@
 package slurm
 
+import "time"
+
 // array stands for the pending tasks of a job array. Slurm keeps them in one record, so they count
 // as one job against the depths of its schedulers.
 type array struct {
@@ -26,6 +28,24 @@ func (a *admitter) arrayOf(j int32) *array {
 	a.arrays[name].pending++
 	return a.arrays[name]
 }
+
+// agesFrom returns the time from which a job that enters the queue gains age. The tasks that a throttle holds
+// back gain it all the while, since they share their record with the first.
+func (a *admitter) agesFrom(j int32) int64 {
+	now, conditions := a.view.Now(), a.view.Job(j).Conditions
+	if conditions == nil || conditions.ArrayLimit == 0 || a.jobs.At(j).requeuedAt > 0 {
+		return now
+	}
+	first, known := a.throttledSince[conditions.Array]
+	if !known || first < a.view.Job(j).Submit-maxTaskDelay { // the id of an earlier array may have been reused
+		first = now
+		a.throttledSince[conditions.Array] = now
+	}
+	return first
+}
+
+// maxTaskDelay is by how much a replay may postpone the submission of one task against another.
+const maxTaskDelay = int64(time.Minute)
 
 func (a *admitter) leaveArray(x *array) {
 	if x == nil {
