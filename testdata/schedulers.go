@@ -28,3 +28,9 @@ var KueueRuns []byte
 //
 //go:embed conformance/slurm_runs.jsonl.gz
 var Slurm []byte
+
+// SlurmSites are runs of Slurm 22.05.8 with the rules of GPU sites, one per line, gzipped: the output of its
+// commands after the run, and the waits of the same jobs in two or three recordings.
+//
+//go:embed conformance/slurm_sites.jsonl.gz
+var SlurmSites []byte

@@ -10,8 +10,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 )
 
-// The throttle of an array is not in the SubmitLine if it stands in an #SBATCH line. The log still shows it:
-// some tasks have the Reason JobArrayTaskLimit, and no more than that many tasks ever ran at once.
+// The SubmitLine lacks the options in #SBATCH lines, but the tasks of an array together show two of them. With a
+// throttle, some have the Reason JobArrayTaskLimit, and no more than that many ever ran at once. With a list of
+// partitions, they ran in several.
 
 // arrayTask is a task that waits for the rest of its array to be read.
 type arrayTask struct {
@@ -22,7 +23,7 @@ type arrayTask struct {
 // hold is what the Reason and the SubmitLine say of the first hold of a job.
 type hold struct{ byThrottle, byUser bool }
 
-// openArrays keeps the tasks of arrays whose throttle is not known.
+// openArrays keeps the tasks of arrays that may have further ones.
 type openArrays struct {
 	tasks map[uint64][]arrayTask // by arrayKey
 	count int
@@ -31,10 +32,10 @@ type openArrays struct {
 // mostOpenTasks bounds the memory for tasks. sacct prints those of an array together.
 const mostOpenTasks = 20_000
 
-// emitOrKeep emits a job unless it is a task of such an array.
+// emitOrKeep emits a job unless it is a task of an array.
 func (s *sacct) emitOrKeep(e *entry) {
 	c := e.job.Conditions
-	if c == nil || c.Array == "" || c.ArrayLimit > 0 || s.reason < 0 {
+	if c == nil || c.Array == "" {
 		s.emit(&e.job)
 		return
 	}
@@ -58,6 +59,7 @@ func (s *sacct) closeArrays() {
 	byFirstRow := func(a, b []arrayTask) int { return cmp.Compare(a[0].job.Row, b[0].job.Row) }
 	for _, tasks := range slices.SortedFunc(maps.Values(s.arrays.tasks), byFirstRow) {
 		s.inferThrottle(tasks)
+		s.inferPartitions(tasks)
 		for i := range tasks {
 			s.emit(&tasks[i].job)
 		}
@@ -68,7 +70,8 @@ func (s *sacct) closeArrays() {
 // inferThrottle replaces the recorded holds of an array by its throttle, so that the tasks move with the array.
 // The throttle does not explain the shortest hold, which all tasks keep.
 func (s *sacct) inferThrottle(tasks []arrayTask) {
-	if !slices.ContainsFunc(tasks, func(t arrayTask) bool { return t.byThrottle }) {
+	isKnown := tasks[0].job.Conditions.ArrayLimit > 0
+	if isKnown || !slices.ContainsFunc(tasks, func(t arrayTask) bool { return t.byThrottle }) {
 		return
 	}
 	limit := s.mostAtOnce(tasks)
@@ -91,6 +94,25 @@ func (s *sacct) inferThrottle(tasks []arrayTask) {
 		c.Begin = shortest
 	}
 	s.inferredThrottles++
+}
+
+// inferPartitions lets every task of an array use each partition in which one of them ran.
+func (s *sacct) inferPartitions(tasks []arrayTask) {
+	var names []string
+	for i := range tasks {
+		for _, name := range tasks[i].job.Partitions() {
+			if !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	list := strings.Join(names, ",")
+	for i := range tasks {
+		if j := &tasks[i].job; len(names) > 1 && j.Partition != list {
+			j.Partition = list
+			s.assume("inferred-partitions", "the tasks of an array may use each partition in which one of them ran")
+		}
+	}
 }
 
 // mostAtOnce returns the largest number of tasks that ran together in their first attempts.

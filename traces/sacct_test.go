@@ -1,12 +1,14 @@
 package traces
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 )
 
 // TestSiteFields shows the fields of each job that say who submitted it and what held it. A time of day
@@ -60,6 +62,46 @@ func TestRunningJobsAreWeighed(t *testing.T) {
 		}
 		if got := notice.Parse(tr.Warnings...).OfScenario().Strings(); !slices.Equal(got, want) {
 			t.Errorf("%s gives the notices %q, want %q", rows, got, want)
+		}
+	}
+}
+
+func TestArraysShowTheirOptions(t *testing.T) {
+	const log = `JobID|Partition|State|Reason|Submit|Eligible|Start|End|AllocTRES|SubmitLine
+1|a|COMPLETED|None|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T08:05:00|gres/gpu=1|
+2_0|a|COMPLETED|Dependency|2026-03-02T08:00:00|2026-03-02T08:05:00|2026-03-02T08:05:00|2026-03-02T09:00:00|gres/gpu=1|sbatch -d afterok:1
+2_1|b|COMPLETED|Dependency|2026-03-02T08:00:00|2026-03-02T08:05:00|2026-03-02T08:05:00|2026-03-02T09:30:00|gres/gpu=1|sbatch -d afterok:1
+2_2|a|COMPLETED|JobArrayTaskLimit|2026-03-02T08:00:00|2026-03-02T09:00:00|2026-03-02T09:00:00|2026-03-02T10:00:00|gres/gpu=1|sbatch -d afterok:1
+3_0|a|COMPLETED|None|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T09:00:00|gres/gpu=1|
+3_1|a|COMPLETED|JobArrayTaskLimit|2026-03-02T08:00:00|2026-03-02T09:00:00|2026-03-02T09:00:00|2026-03-02T10:00:00|gres/gpu=1|
+4_0|a|COMPLETED|None|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T09:00:00|gres/gpu=1|
+4_1|a|COMPLETED|None|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T09:00:00|2026-03-02T10:00:00|gres/gpu=1|
+`
+	tr, err := Read(strings.NewReader(log), "t", "", Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, j := range tr.Jobs[1:] {
+		got = append(got, fmt.Sprintf("%s %%%d %s %d", j.ID, j.Conditions.ArrayLimit, j.Partition, j.Conditions.Begin))
+	}
+	want := []string{"2_0 %2 a,b 0", "2_1 %2 a,b 0", "2_2 %2 a,b 0", "3_0 %1 a 0", "3_1 %1 a 0", "4_0 %0 a 0", "4_1 %0 a 0"}
+	if !slices.Equal(got, want) || tr.Warnings != nil {
+		t.Errorf("got %q with the warnings %q, want %q", got, tr.Warnings, want)
+	}
+}
+
+func TestGPUsThatOnlyTheCommandShows(t *testing.T) {
+	const row = "JobID|State|Submit|Start|End|AllocTRES|SubmitLine\n1|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T09:00:00|cpu=8,node=2|sbatch "
+	for options, want := range map[string]int64{"--gres=gpu:4": 8, "--gres=gpu": 2, "--gres=tmp:9,gpu:h100:3": 6, "--gres=gpu:h100": 2, "-G 6": 6,
+		"--gpus-per-node=a100:2": 4, "--gpus-per-task=2 -n 5": 10, "--gpus-per-task 1 --ntasks-per-node=4": 8, "--stepmgr --gpus=4": 4, "job.sh": 0} {
+		tr, err := Read(strings.NewReader(row+options+"\n"), "t", "", Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, hasHole := tr.Jobs[0].TotalGPUs()/1000, tr.Coverage().Lacks(coverage.GPUs)
+		if got != want || hasHole != (want == 0) {
+			t.Errorf("%s: %d GPUs, want %d; a hole: %v", options, got, want, hasHole)
 		}
 	}
 }

@@ -12,7 +12,7 @@ var shippedCases = map[string][]byte{"scenarios": testdata.Scenarios, "kube-scor
 	"kueue-quota": testdata.KueueQuota, "kueue-cycle": testdata.KueueCycle, "kueue-tas": testdata.KueueTAS,
 	"kueue-tas-sequences": testdata.KueueTASSequences, "timelines": testdata.Timelines, "maxmin": testdata.SimGrid,
 	"fluid": testdata.SimGridJobs, "volcano": testdata.Volcano, "yunikorn": testdata.YuniKorn, "live": testdata.Live,
-	"slurm": testdata.Slurm, "kueue-live": testdata.KueueRuns,
+	"slurm": testdata.Slurm, "slurm-sites": testdata.SlurmSites, "kueue-live": testdata.KueueRuns,
 	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": mustRead("effects/effects.jsonl")}
 
 func TestUnreadableCaseFailsAlone(t *testing.T) {

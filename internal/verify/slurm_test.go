@@ -104,3 +104,28 @@ func TestSlurmRecordingsNeedTheRules(t *testing.T) {
 		}
 	}
 }
+
+func TestSlurmSites(t *testing.T) {
+	if r := checkShipped(t, "slurm-sites", 1); r.Cases != 7 || r.Within != 7 {
+		t.Errorf("want 7 cases within their bounds, got %+v", r.Results)
+	}
+}
+
+func TestSlurmSitesNeedTheRules(t *testing.T) {
+	err := eachLine("", testdata.SlurmSites, func(line []byte) error {
+		var c slurmSiteCase
+		if err := json.Unmarshal(line, &c); err != nil || c.ID != "typed-1" {
+			return err
+		}
+		c.Dump["qos.txt"] = strings.ReplaceAll(c.Dump["qos.txt"], "gres/gpu:h100=16", "")
+		c.Dump["assoc.txt"] = strings.ReplaceAll(c.Dump["assoc.txt"], "gres/gpu=4800", "")
+		outcome, err := c.check()
+		if outcome.Verdict != Outside {
+			t.Errorf("%s agrees even without its limits", c.ID)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}

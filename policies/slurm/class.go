@@ -166,7 +166,7 @@ func (a *admitter) classOf(j, switches int32) *class {
 	c.addNames(spec.Slurm.Reservation)
 	requestLength := len(c.key)
 	c.addNumbers(v.Queue(j), int32(spec.Slurm.Requeue))
-	c.addNames(spec.Partition, spec.QOS, spec.Account, userOf(spec), spec.Slurm.GPUType)
+	c.addNames(spec.Partition, spec.QOS, spec.Account, userOf(spec), gpuTypeOf(spec))
 	requested := slurmcore.Requested(spec)
 	if a.limitsRunMinutes { // whether a job is within them depends on its time
 		c.key = binary.AppendVarint(c.key, requested)
@@ -179,7 +179,7 @@ func (a *admitter) classOf(j, switches int32) *class {
 	added := &class{id: int32(len(c.byID)) + 1, quotaBinds: a.quotas != nil && a.quotas.Bind(v.Queue(j))}
 	for _, i := range partitionsOf(a.site, spec) {
 		p := a.partitions[i]
-		o := &option{association: a.accounts.find(spec.Account, userOf(spec), p.Name), gpuType: spec.Slurm.GPUType}
+		o := &option{association: a.accounts.find(spec.Account, userOf(spec), p.Name), gpuType: gpuTypeOf(spec)}
 		o.qos = a.qosOf(spec, o.association)
 		o.demand = a.demandOf(j, switches, demandKey{key[:requestLength], p, a.preemptorFor(p, o.qos)})
 		o.amounts = amountsOf(o.demand)
@@ -194,6 +194,25 @@ func (a *admitter) classOf(j, switches int32) *class {
 
 // userOf lets the tenant stand for the user in a workload that does not come from Slurm.
 func userOf(j *workloads.Job) string { return cmp.Or(j.User, j.Tenant) }
+
+// gpuTypeOf lets a job's only GPU model stand for the type in a workload that does not come from Slurm.
+func gpuTypeOf(j *workloads.Job) string {
+	if j.Slurm.GPUType != "" {
+		return j.Slurm.GPUType
+	}
+	var only string
+	for i := range j.PodSets {
+		set := &j.PodSets[i]
+		if set.Request[topology.GPU] == 0 {
+			continue
+		}
+		if len(set.Models) != 1 || only != "" && only != set.Models[0] {
+			return ""
+		}
+		only = set.Models[0]
+	}
+	return only
+}
 
 func (a *admitter) qosOf(j *workloads.Job, own *association) *slurmsite.QOS {
 	if j.QOS == "" && own.DefaultQOS != slurmsite.None {

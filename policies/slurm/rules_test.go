@@ -73,6 +73,9 @@ const racks = `cluster:
   - {name: d, count: 4, gpus: 8, path: [y, d]}
 `
 
+// twoTypes has the nodes a-0, h-0 and h-1.
+const twoTypes = "cluster: {nodes: [{name: a-0, gpus: 8, gpuModel: a100}, {name: h, count: 2, gpus: 8, gpuModel: h100}]}\n"
+
 // Each case covers a rule that no recording shows. want has one line for each job that matters:
 // its id, and then its starts, some reason after "for" or its nodes after "on".
 var ruleCases = []struct {
@@ -161,6 +164,43 @@ var ruleCases = []struct {
 		[]string{"a, gpus: 72", "b, gpus: 64"}, []string{"a", "a for PartitionConfig", "b 0s"}},
 	{"the wait for switches ends", racks, "{topology: tree}",
 		[]string{"a, gpus: 24, count: 4", "b, gpus: 16, slurm: {switches: 1, switchesWait: 1h}"}, []string{"b 5m", "b on a-3 b-3"}},
+	// The partition has two nodes in each of two racks.
+	{"spare nodes do not enlarge a block", racks, "{topology: {plugin: block, blockSizes: [3, 6]}, partitions: [{name: p, nodes: 'a-[0-1],b-[0-1]'}]}",
+		[]string{"a, gpus: 32"}, []string{"a 0s"}},
+	// Ten nodes need three base blocks, but may use two rows, and so all four.
+	{"a job counts blocks of the next smaller size", racks, "{topology: block, partitions: [{name: p, nodes: 'a-[0-2],b-[0-2],c-[0-2],d-[0-2]'}]}",
+		[]string{"a, gpus: 80"}, []string{"a 0s"}},
+	{"a segment may exceed a base block", racks, "{topology: block}",
+		[]string{"a, gpus: 96, slurm: {segment: 6}"}, []string{"a on a-0 a-1 a-2 a-3 b-0 b-1 c-0 c-1 c-2 c-3 d-0 d-1"}},
+
+	{"a job takes the first node", hosts(2), "{}", []string{"a, gpus: 4", "b, gpus: 6", "c, gpus: 2"}, []string{"c on n-0"}},
+	{"or the fullest", hosts(2), "{scheduler: {nodeChoice: fullest}}", []string{"a, gpus: 4", "b, gpus: 6", "c, gpus: 2"}, []string{"c on n-1"}},
+
+	{"a limit on a type holds back the jobs that name it", twoTypes, "{qos: [{name: normal, maxTRESPerUser: {gpuTypes: {h100: 8}}}]}",
+		[]string{"a, gpus: 8, gpuModels: [h100]", "b, gpus: 8, gpuModels: [h100]", "c, gpus: 8, gpuModels: [a100]", "d, gpus: 8"},
+		[]string{"b 1h", "b for QOSMaxGRESPerUser", "c 0s", "d 0s"}},
+	{"and counts the jobs that got it", twoTypes, "{accounts: [{name: root, grpTRES: {gpuTypes: {h100: 8}}}]}",
+		[]string{"a, gpus: 8, count: 2", "b, gpus: 8, gpuModels: [h100]"}, []string{"b 1h", "b for AssocGrpGRES"}},
+	{"a QOS overrides a limit on a type", twoTypes,
+		"{qos: [{name: big, maxTRES: {gpuTypes: {h100: 8}}}], accounts: [{name: root, maxTRES: {gpuTypes: {h100: 4}}}]}",
+		[]string{"a, gpus: 8, qos: big, gpuModels: [h100]", "b, gpus: 8, gpuModels: [h100]"}, []string{"a 0s", "b", "b for AssocMaxGRESPerJob"}},
+	// a and b count 480 minutes each. After 20 minutes a has 320 left. d alone needs 960.
+	{"run minutes fall at each calculation", hosts(3), "{accounts: [{name: root, grpTRESRunMins: {gpu: 830}}]}",
+		[]string{"a, gpus: 8", "b, gpus: 8", "c, gpus: 8, requestedTime: 5m, duration: 5m", "d, gpus: 8, requestedTime: 2h"},
+		[]string{"b 20m", "b for AssocGrpGRESRunMinutes", "c 0s", "d"}},
+	{"run minutes count with the usage factor", hosts(2), "{qos: [{name: normal, usageFactor: 0.5, maxTRESRunMinsPerUser: {gpu: 480}}]}",
+		[]string{"a, gpus: 8", "b, gpus: 8"}, []string{"b 0s"}},
+
+	// Both users then wait for all nodes, and the one who was billed less goes first.
+	{"billing counts the type that a job got", twoTypes, "{priority: {weightFairShare: 1000}, partitions: [{name: p, billingWeights: {gpuTypes: {a100: 8, h100: 1}}}]}",
+		[]string{"a, user: u, gpus: 8", "b, user: v, gpus: 16", "c, user: u, gpus: 24", "d, user: v, gpus: 24"}, []string{"d 1h", "c 2h"}},
+	{"an unbilled partition adds no usage", hosts(3), "{priority: {weightFairShare: 1000}, partitions: [{name: p}, {name: free, unbilled: true}]}",
+		[]string{"a, user: u, gpus: 8", "b, user: v, gpus: 16, partition: free", "c, user: u, gpus: 24", "d, user: v, gpus: 24"}, []string{"d 1h", "c 2h"}},
+	{"a negative weight favours small jobs", hosts(1), "{priority: {weightQOS: 2000, weightTRES: {gpu: -1000}}, qos: [{name: normal, priority: 1}]}",
+		[]string{"a, gpus: 8", "b, gpus: 8, submit: 1m", "c, gpus: 1, submit: 2m"}, []string{"c 1h", "b 2h"}},
+	{"the exempt time of a partition's QOS comes first", hosts(1), "{preemption: {type: qos}, partitions: [{name: p, qos: own}], " +
+		"qos: [{name: own, preemptExemptTime: 20m}, {name: normal, preemptExemptTime: 40m}, {name: high, preempt: [normal]}]}",
+		[]string{"a, gpus: 8", "b, gpus: 8, qos: high, submit: 1m"}, []string{"b 20m"}},
 }
 
 func TestRules(t *testing.T) {

@@ -19,6 +19,7 @@ var slurmAdviceCases = []struct {
 	sets            []string
 }{
 	{candidate: "borrowing", jobs: `{id: a, count: 2, account: falcon, pods: 1, gpusPerPod: 4, duration: 1h}`},
+	{candidate: "user-limits", jobs: `{id: a, count: 2, user: alice, qos: tern, pods: 1, gpusPerPod: 4, duration: 1h}`},
 	{candidate: "strategy", jobs: `{id: a, pods: 1, gpusPerPod: 4, duration: 10h, requestedTime: 10h},
 		{id: b, submit: 1m, pods: 2, gpusPerPod: 4, duration: 1h, requestedTime: 1h},
 		{id: c, submit: 2m, pods: 1, gpusPerPod: 4, duration: 5h, requestedTime: 5h}`},
@@ -54,7 +55,8 @@ sacctmgr -i add cluster other
 sacctmgr -i add account falcon cluster=gangplan,other GrpTRES=cpu=100,gres/gpu=4
 sacctmgr -i add user "$(id -un)" account=falcon cluster=gangplan
 sacctmgr -i add user alice account=falcon cluster=gangplan GrpTRES=gres/gpu=3
-sacctmgr -i add qos osprey GrpTRES=node=2,gres/gpu=6`)
+sacctmgr -i add qos osprey GrpTRES=node=2,gres/gpu=6,gres/gpu:h100=5
+sacctmgr -i add qos tern MaxJobsPerUser=1 MaxTRESPerUser=cpu=100,mem=1G,gres/gpu=4`)
 	held := c.run("sbatch", "--parsable", "-A", "falcon", "-p", "gpu", "-N2", "--gres=gpu:4", "--wrap", "true")
 	c.until("the limit holds a job back", func() bool { return c.run("squeue", "-h", "-o", "%r", "-j", held) == "AssocGrpGRES" })
 

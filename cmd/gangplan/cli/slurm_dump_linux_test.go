@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"testing"
 )
 
 // checkDump gives a site with accounting some rules and jobs that depend on them, and takes it through
@@ -75,4 +76,64 @@ func (c *slurmCluster) wantNotIn(text string, parts ...string) {
 			c.t.Errorf("%s is given away in: %s", part, text[max(0, at-60):min(len(text), at+60)])
 		}
 	}
+}
+
+// TestSlurmOrdinaryUser takes a dump as the user nobody, from whom the site hides a partition and the jobs of
+// others, and whose queries it limits to a week.
+func TestSlurmOrdinaryUser(t *testing.T) {
+	if os.Getenv("GANGPLAN_E2E") == "" {
+		t.Skip("it starts a Slurm cluster: `make e2e` runs it")
+	}
+	c := startSlurm(t, withDatabase("PrivateData=jobs\nMaxQueryTimeRange=7-0\n"), withGPUNodes, func(*slurmCluster) string {
+		return "PartitionName=open Nodes=gpu01\n"
+	})
+	for _, node := range []string{"gpu01", "gpu02"} {
+		c.daemon(c.path(node+".out"), "slurmd", "-D", "-N", node)
+	}
+	c.until("the GPU nodes are idle", func() bool { return c.run("sinfo", "-h", "-p", "gpu", "-o", "%T") == "idle" })
+	c.shell(`set -e
+scontrol update PartitionName=gpu Hidden=YES
+sacctmgr -i add account lab
+sacctmgr -i add user nobody account=lab
+cp "$(command -v gangplan)" .
+chmod a+rx .. ../.. gangplan
+chmod a+rwx .
+sbatch -p gpu --gres=gpu:4 -t 5 -J foreign --wrap 'sleep 1'`)
+	asNobody := func(words ...string) string {
+		command := append([]string{"setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "env", "SLURM_CONF=" + c.conf(), "USER=nobody"}, words...)
+		if os.Getuid() != 0 {
+			command = append([]string{"sudo", "-n"}, command...)
+		}
+		return c.run(command[0], command[1:]...)
+	}
+	// Only a slurmd of root could run the job of another user, so this one waits until it is cancelled.
+	own := asNobody("sbatch", "--parsable", "-p", "open", "--gres=gpu:1", "-t", "5", "-J", "mine", "--begin=now+1hour", "--wrap", "true")
+	c.run("scontrol", "update", "PartitionName=open", "State=DOWN")
+	c.run("scontrol", "update", "JobId="+own, "StartTime=now")
+	c.until("the job has been eligible for a while", func() bool {
+		return strings.Count(c.run("sacct", "-a", "-X", "-S", "now-1hour", "-o", "State"), "COMPLETED") == 1 &&
+			!strings.Contains(c.run("sacct", "-X", "-n", "-j", own, "-o", "Elapsed,Eligible"), "Unknown")
+	})
+	c.shell("sleep 2; scancel " + own)
+	c.until("the job is accounted for", func() bool {
+		return strings.Contains(c.run("sacct", "-a", "-X", "-S", "now-1hour", "-o", "State"), "CANCELLED")
+	})
+	c.wantNotIn(asNobody("scontrol", "show", "nodes"), "gpu02")
+
+	t.Cleanup(func() { asNobody("rm", "-rf", "dump") })
+	c.wantIn(asNobody("./gangplan", "cluster", "dump", "--slurm", "--since", "30d", "--out", "dump"), "PrivateData=jobs")
+	asNobody("chmod", "-R", "a+rX", "dump")
+	log := c.read(filepath.Join(c.dir, "dump", "sacct.txt"))
+	if strings.Count(log, "|mine|") != 1 || strings.Contains(log, "foreign") {
+		t.Errorf("want the user's own job once, got:\n%s", log)
+	}
+	c.wantIn(c.run("gangplan", "cluster", "import", "dump", "--out", "site"), "3 nodes, 8 GPUs")
+	out, err := c.command("gangplan", "run", "-f", "site/scenario.yaml", "--policy", "slurm", "--strict", "--set", "assumed=[]").CombinedOutput()
+	if err == nil || !strings.Contains(string(out), "the jobs of other users") {
+		t.Errorf("--strict gave %v:\n%s", err, out)
+	}
+
+	c.run("sacctmgr", "-i", "modify", "user", "nobody", "set", "AdminLevel=Operator")
+	c.wantNotIn(asNobody("./gangplan", "cluster", "dump", "--slurm", "--out", "dump"), "PrivateData")
+	c.wantIn(asNobody("cat", "dump/sacct.txt"), "foreign")
 }

@@ -98,7 +98,14 @@ func checkLoggedJobs(c *slurmCluster, file string) {
 func (c *slurmCluster) path(name string) string { return filepath.Join(filepath.Dir(c.dir), name) }
 
 // withAccounting starts MariaDB and slurmdbd.
-func withAccounting(c *slurmCluster) string {
+func withAccounting(c *slurmCluster) string { return startDatabase(c, "") }
+
+// withDatabase is withAccounting with further lines for slurmdbd.conf.
+func withDatabase(settings string) func(*slurmCluster) string {
+	return func(c *slurmCluster) string { return startDatabase(c, settings) }
+}
+
+func startDatabase(c *slurmCluster, settings string) string {
 	for _, program := range []string{"slurmdbd", "mariadbd"} {
 		if _, err := exec.LookPath(program); err != nil {
 			c.t.Fatalf("there is no %s: Debian has it in slurmdbd and mariadb-server", program)
@@ -126,7 +133,7 @@ StorageType=accounting_storage/mysql
 StorageHost=127.0.0.1
 StoragePort=PORT0
 StorageUser=root
-`)), 0o600)
+`)+settings), 0o600)
 	c.daemon(c.path("slurmdbd.out"), "slurmdbd", "-D")
 	c.untilListening(ports[1])
 	return fill(`

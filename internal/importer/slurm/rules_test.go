@@ -77,6 +77,7 @@ nodeWeights:
   - {nodes: 'g[3-4]', weight: 1}
   - {nodes: 'g[1-2]', weight: 10}
 `, []string{
+			"not imported: names in partitions that are neither a node nor a NodeSet: gone; scontrol -a show nodes lists hidden nodes too",
 			"not modelled: Slurm's LLN (partition long)",
 			"not modelled: Slurm's PriorityFlags=SMALL_RELATIVE_TO_TIME",
 			"not modelled: Slurm's SchedulerParameters=pack_serial_at_end",
@@ -90,14 +91,12 @@ nodeWeights:
 			"Cluster|Account|Par Name|User|Partition|Share|MaxJobs|MaxSubmit\n" +
 				"site|root||||1||\nsite|lab|root|||5||100\nsite|lab||u|short|parent|2|\nelsewhere|other|root|||1||\n",
 		}, `qos:
-  - {name: normal, grpTRES: {memory: 1Ti, gpu: 8}, maxWall: 2d, maxJobsPerUser: 0}
+  - {name: normal, grpTRES: {memory: 1Ti, gpu: 8, gpuTypes: {h100: 4}}, maxWall: 2d, grpTRESRunMins: {cpu: 1000}, maxJobsPerUser: 0}
 accounts:
   - {name: root}
   - {name: lab, shares: 5, users: [{name: u, partition: short, parentShares: true, maxJobs: 2}]}
 `, []string{
 			"not modelled: Slurm's Flags=NoDecay (QOS normal)",
-			"not modelled: Slurm's GrpTRES on gres/gpu:h100 (QOS normal)",
-			"not modelled: Slurm's GrpTRESRunMins (QOS normal)",
 			"not modelled: Slurm's MaxSubmit (account lab)",
 		}},
 		{"memory that is not allocated", []string{"SelectTypeParameters=CR_Core,CR_Pack_Nodes\n"}, "{}\n",

@@ -328,19 +328,21 @@ workload:
 cluster: {nodes: [{name: a, count: 4, gpus: 8, rack: r1}, {name: b, count: 4, gpus: 8, rack: r2}]}
 slurm:
   scheduler: {type: backfill, schedInterval: 30s, batchSchedDelay: 0, defaultQueueDepth: 200, defer: true, bfInterval: 1m,
-    bfWindow: 7d, bfResolution: 5m, bfMaxJobTest: 1000, bfMaxJobUser: 20, bfMaxJobPart: 300, bfMaxJobStart: 50, maxSwitchWait: 1h}
+    bfWindow: 7d, bfResolution: 5m, bfMaxJobTest: 1000, bfMaxJobUser: 20, bfMaxJobPart: 300, bfMaxJobStart: 50, maxSwitchWait: 1h,
+    nodeChoice: fullest}
   priority: {weightAge: 1000, weightAssoc: 10, weightFairShare: 10000, weightJobSize: 500, weightPartition: 100, weightQOS: 5000,
     weightTRES: {gpu: 2000}, favorSmall: true, maxTRES: true, maxAge: 14d, decayHalfLife: 3d, calcPeriod: 1m, calcOffset: 20s}
   preemption: {type: qos, mode: requeue, exemptTime: 5m, requeueDelay: 12s, jobRequeue: true, youngestFirst: true}
-  topology: {plugin: tree, within: rack}
+  topology: {plugin: tree, within: rack, blockSizes: [4]}
   partitions:
   - {name: main, default: true, priorityTier: 1, priorityJobFactor: 2, qos: normal, defaultTime: 1h, maxTime: 2d,
     minNodes: 1, maxNodes: 4, denyAccounts: [guests], denyQOS: [high], billingWeights: {cpu: 1, memory: 0.25, node: 0, gpu: 16}}
-  - {name: lab, nodes: b, down: false, allowAccounts: [research], allowQOS: [high], preemptMode: off, graceTime: 1m}
+  - {name: lab, nodes: b, down: false, allowAccounts: [research], allowQOS: [high], preemptMode: off, graceTime: 1m, unbilled: true}
   qos:
   - {name: normal, preemptMode: cancel, preemptExemptTime: 10m, maxTRESPerUser: {gpu: 32}, maxJobsPerUser: 8, maxWall: 1d}
   - {name: high, priority: 100, preempt: [normal], flags: [OverPartQOS], usageFactor: 2, grpJobs: 4,
-    maxTRESPerAccount: {node: 2}, maxJobsPerAccount: 2, maxTRES: {cpu: 256}, maxTRESPerNode: {memory: 1Ti}}
+    maxTRESPerAccount: {node: 2}, maxJobsPerAccount: 2, maxTRES: {cpu: 256}, maxTRESPerNode: {memory: 1Ti},
+    grpTRESRunMins: {gpu: 5000}, maxTRESRunMinsPerUser: {gpuTypes: {gpu: 2000}}, maxTRESRunMinsPerAccount: {cpu: 90000}}
   accounts:
   - {name: research, shares: 3, grpTRES: {gpu: 48}, defaultQOS: normal}
   - {name: vision, parent: research, users: [user1, {name: user2, partition: lab, parentShares: true, usage: 86400, maxJobs: 2}]}

@@ -61,6 +61,8 @@ var candidates = []candidate{
 	{"borrowing", backfill, nil, shareQueueLimits},
 	{"borrowing", slurm, nil, removeGroupLimits},
 
+	{"user-limits", slurm, nil, doubleUserLimits},
+
 	{"reclaim", mayGetKueue, []string{"gang-admission", "borrowing"}, reclaimWithKueue},
 	{"reclaim", volcano, []string{"borrowing"}, reclaimWithVolcano},
 	{"reclaim", yunikorn, []string{"borrowing"}, reclaimWithYuniKorn},

@@ -199,6 +199,33 @@ func TestSlurmKeepsItsOtherSettings(t *testing.T) {
 	wantRefusal(t, importSite(t, withoutAccounts), "fair-share", "slurmdbd")
 }
 
+func TestSlurmUserLimits(t *testing.T) {
+	// The user a asks for 8 H100 in two jobs at once, and once for a minute of the QOS debug.
+	dump := slurmDump("PreemptType = preempt/qos\n")
+	dump["nodes.txt"] = "NodeName=g1 CPUTot=64 RealMemory=512000 Gres=gpu:h100:8 State=IDLE\n"
+	dump["qos.txt"] = "Name|Priority|MaxTRESPU|MaxJobsPU|GrpTRES\nnormal|0|cpu=16,gres/gpu=4,gres/gpu:h100=5,mem=1G|1|gres/gpu:h100=7\ndebug|0|gres/gpu=1||\n"
+	dump["sacct.txt"] = `JobID|User|Account|QOS|State|Submit|Start|End|AllocTRES
+1|a|vision|normal|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T09:00:00|cpu=8,gres/gpu:h100=4,mem=1G,node=1
+2|a|vision|normal|COMPLETED|2026-03-02T08:00:00|2026-03-02T09:00:00|2026-03-02T10:00:00|cpu=8,gres/gpu:h100=4,mem=1G,node=1
+3|a|vision|debug|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T08:01:00|cpu=1,gres/gpu=2,node=1
+`
+	checkChanges(t, dump, slurmFile, []siteChange{
+		{name: "user-limits", replace: []string{"gres/gpu=4,gres/gpu:h100=5,mem=1G|1", "gres/gpu=8,gres/gpu:h100=10,mem=2G|2"}, omits: []string{"debug", "cpu="},
+			says: []string{"\nsacctmgr -i modify qos name=normal set MaxJobsPerUser=2 MaxTRESPerUser=mem=2048,gres/gpu=8,gres/gpu:h100=10\n",
+				"#   sacctmgr -i modify qos name=normal set MaxJobsPerUser=1 MaxTRESPerUser=mem=1024,gres/gpu=4,gres/gpu:h100=5\n"}},
+		{name: "borrowing", replace: []string{"cpu=32,gres/gpu=4", "cpu=32", "|gres/gpu:h100=7", "|"},
+			says: []string{"\nsacctmgr -i modify qos name=normal set GrpTRES=gres/gpu:h100=-1\n"}},
+	})
+	site := importSite(t, dump)
+	if risks := doubleUserLimits(site.today).risks; len(risks) != 1 || risks[0].Kind != Evicts {
+		t.Errorf("under preemption the risks are %v", risks)
+	}
+	dump["qos.txt"] = "Name|Priority|MaxTRESPU|MaxJobsPU\nnormal|0|gres/gpu=8|2\n"
+	if e := doubleUserLimits(importSite(t, dump).today); e != nil {
+		t.Errorf("limits that no user reaches change: %v", e.sets)
+	}
+}
+
 // wantOnlyWords requires that every candidate has an undo, and no line that a shell or a scheduler would take.
 func wantOnlyWords(t *testing.T, s trialSite, lines string) {
 	t.Helper()

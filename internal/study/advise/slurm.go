@@ -3,6 +3,7 @@ package advise
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -62,7 +63,7 @@ func (e *edit) changeSlurmConf(seen *file.SlurmSeen, changes ...confChange) {
 		do.say("No import has seen slurm.conf. Write down its values of these settings, replace them, and restart Slurm's daemons:")
 		undo.say("Set the values that you wrote down, and restart Slurm's daemons.")
 	} else {
-		do.say("In slurm.conf, on every node, replace only these settings. Then restart Slurm's daemons.")
+		do.say("In slurm.conf or a file that it includes, on every node, replace only these settings. Then restart Slurm's daemons.")
 		undo.say("Restore these settings, and restart Slurm's daemons.")
 	}
 	for _, c := range changes {
@@ -220,44 +221,68 @@ var plainName = regexp.MustCompile(`^[\w.@-]+$`)
 
 func isSiteName(name string) bool { return plainName.MatchString(name) && !slurmformat.IsAlias(name) }
 
+// plainType matches the GPU types that both sacctmgr and an override take as they are.
+var plainType = regexp.MustCompile(`^[\w-]+$`)
+
+// modifySlurm writes the command that gives an account or a QOS some settings.
+func (s *setup) modifySlurm(in instructions, entity, name string, settings ...string) {
+	// Without the cluster's name, an account would change in every cluster of the database.
+	cluster := file.Or(s.site().Seen, file.SlurmSeen{}).ClusterName
+	if !isSiteName(name) || !isSiteName(cluster) {
+		in.say("With sacctmgr, set %s for the %s that %q stands for, and for no other cluster's.", strings.Join(settings, " "), entity, name)
+		return
+	}
+	words := []string{"sacctmgr", "-i", "modify", entity, "name=" + name}
+	if entity == "account" {
+		words = append(words, "cluster="+cluster)
+	}
+	in.run(slices.Concat(words, []string{"set"}, settings)...)
+}
+
+// riskSlurmPreemption is for a change that lets more jobs start.
+func (e *edit) riskSlurmPreemption(site *file.Slurm) {
+	if kind := site.Preemption.Type; kind != "" && kind != "none" {
+		e.risk(Evicts, "Preemption is on, so a job that a limit held back can preempt running jobs at once.")
+	}
+}
+
 func removeGroupLimits(s *setup) *edit {
 	e := &edit{text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
 	site := s.site()
-	cluster := file.Or(site.Seen, file.SlurmSeen{}).ClusterName
 	do, undo := e.instructions(slurmFile, site.Seen != nil)
 	// sacctmgr changes only the resources that it is given, and -1 removes a limit.
-	remove := func(limits file.SlurmLimits, list string, i int, entity, name string, where ...string) {
-		gpus := int64(file.Or(limits.GrpTRES.GPU, 0)) / topology.Milli
-		if gpus == 0 { // a limit of 0 is a ban, and no share
-			return
-		}
-		e.set("null", "slurm.%s[%d].grpTRES.gpu", list, i)
-		modify := func(in instructions, limit int64) {
-			setting := fmt.Sprint("GrpTRES=gres/gpu=", limit)
-			// Without the cluster's name, an account would change in every cluster of the database.
-			if !isSiteName(name) || !isSiteName(cluster) {
-				in.say("With sacctmgr, set %s for the %s that %q stands for, and for no other cluster's.", setting, entity, name)
+	remove := func(limits file.SlurmTRES, list string, i int, entity, name string) {
+		var removed, present []string
+		add := func(field, tres string, limit file.Milli) {
+			if limit < topology.Milli { // a limit of 0 is a ban, and no share
 				return
 			}
-			in.run(slices.Concat([]string{"sacctmgr", "-i", "modify", entity, "name=" + name}, where, []string{"set", setting})...)
+			e.set("null", "slurm.%s[%d].grpTRES.%s", list, i, field)
+			removed, present = append(removed, tres+"=-1"), append(present, fmt.Sprintf("%s=%d", tres, limit/topology.Milli))
 		}
-		modify(do, -1)
-		modify(undo, gpus)
+		add("gpu", "gres/gpu", file.Or(limits.GPU, 0))
+		for _, gpuType := range slices.Sorted(maps.Keys(limits.GPUTypes)) {
+			if plainType.MatchString(gpuType) {
+				add("gpuTypes."+gpuType, "gres/gpu:"+gpuType, limits.GPUTypes[gpuType])
+			}
+		}
+		if removed != nil {
+			s.modifySlurm(do, entity, name, "GrpTRES="+strings.Join(removed, ","))
+			s.modifySlurm(undo, entity, name, "GrpTRES="+strings.Join(present, ","))
+		}
 	}
 	for i, a := range site.Accounts {
 		if a.Name != slurmsite.RootAccount { // its limit is that of the whole site
-			remove(a.SlurmLimits, "accounts", i, "account", a.Name, "cluster="+cluster)
+			remove(a.GrpTRES, "accounts", i, "account", a.Name)
 		}
 	}
 	ofAccounts := len(e.sets)
 	for i, q := range site.QOS {
-		remove(q.SlurmLimits, "qos", i, "qos", q.Name)
+		remove(q.GrpTRES, "qos", i, "qos", q.Name)
 	}
 	if len(e.sets) > ofAccounts {
 		e.caveat = "A QOS belongs to every cluster of the accounting database, so their limits change too."
 	}
-	if kind := site.Preemption.Type; kind != "" && kind != "none" {
-		e.risk(Evicts, "Preemption is on, so a job that a limit held back can preempt running jobs at once.")
-	}
+	e.riskSlurmPreemption(site)
 	return e.orNil()
 }

@@ -178,6 +178,9 @@ func borrowWithVolcano(s *setup) *edit {
 			}
 			continue
 		}
+		if len(e.lines) == 0 {
+			do.say("These commands act on kubectl's current context. Check that it is the cluster of the dump.")
+		}
 		// Only the simulated resources lose their limits.
 		present, removed := s.quantities(c.Limits("capability"), "cpu"), object{}
 		for resource := range present {

@@ -151,6 +151,9 @@ func shortenPlaceholderTimeout(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: "End the placeholders of a gang that is not complete after 2m.", caveat: annotationCaveat}
+	if s.param("style") == "Hard" {
+		e.caveat += " With the style Hard, YuniKorn fails every job whose gang takes longer, as while nodes start or the queue is full."
+	}
 	e.setParam("timeout", "2m")
 	do, undo := e.forYuniKorn(s)
 	do.say("For each new job without a timeout of its own, add placeholderTimeoutInSeconds=%.0f to the annotation\n"+
