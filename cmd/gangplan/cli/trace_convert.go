@@ -141,6 +141,11 @@ func (f *convertFlags) holesOf(t *traces.Trace) (holes []coverage.Hole) {
 		}
 		holes = append(holes, h)
 	}
+	// The copy has no dates, so it cannot state the period.
+	if from := t.Coverage().From; !from.IsZero() && from.UnixNano()-t.Origin > f.filter.From {
+		holes = append(holes, coverage.Hole{Lacks: coverage.Period,
+			Detail: "the early jobs, since this copy begins before its log is complete: run the original, or convert it with a later --from"})
+	}
 	return holes
 }
 

@@ -261,10 +261,14 @@ func removeGroupLimits(s *setup) *edit {
 			removed, present = append(removed, tres+"=-1"), append(present, fmt.Sprintf("%s=%d", tres, limit/topology.Milli))
 		}
 		add("gpu", "gres/gpu", file.Or(limits.GPU, 0))
+		untyped := len(removed)
 		for _, gpuType := range slices.Sorted(maps.Keys(limits.GPUTypes)) {
 			if plainType.MatchString(gpuType) {
 				add("gpuTypes."+gpuType, "gres/gpu:"+gpuType, limits.GPUTypes[gpuType])
 			}
+		}
+		if typed := len(removed) - untyped; typed > 0 && typed == len(limits.GPUTypes) {
+			e.set("null", "slurm.%s[%d].grpTRES.gpuTypes", list, i)
 		}
 		if removed != nil {
 			s.modifySlurm(do, entity, name, "GrpTRES="+strings.Join(removed, ","))
