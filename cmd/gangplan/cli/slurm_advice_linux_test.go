@@ -19,7 +19,7 @@ var slurmAdviceCases = []struct {
 	sets            []string
 }{
 	{candidate: "borrowing", jobs: `{id: a, count: 2, account: falcon, pods: 1, gpusPerPod: 4, duration: 1h}`},
-	{candidate: "user-limits", jobs: `{id: a, count: 2, user: alice, qos: tern, pods: 1, gpusPerPod: 4, duration: 1h}`},
+	{candidate: "user-limits", jobs: `{id: a, count: 2, user: bob, qos: tern, pods: 1, gpusPerPod: 4, duration: 1h}`},
 	{candidate: "strategy", jobs: `{id: a, pods: 1, gpusPerPod: 4, duration: 10h, requestedTime: 10h},
 		{id: b, submit: 1m, pods: 2, gpusPerPod: 4, duration: 1h, requestedTime: 1h},
 		{id: c, submit: 2m, pods: 1, gpusPerPod: 4, duration: 5h, requestedTime: 5h}`},

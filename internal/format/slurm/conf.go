@@ -31,6 +31,7 @@ const originMark = "#\x01"
 // linesOf yields the lines of a text, each with an empty record at its position.
 func linesOf(file, text string) iter.Seq2[record, string] {
 	return func(yield func(record, string) bool) {
+		text := strings.ReplaceAll(text, "\u00a0", " ") // a copy from a web page has no-break spaces
 		unindent, number := isConf(text), 0
 		for line := range strings.SplitSeq(text, "\n") {
 			number++

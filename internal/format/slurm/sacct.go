@@ -53,7 +53,7 @@ func OpenSacct(src *tableread.Source) (*tableread.Reader, error) {
 	return table, nil
 }
 
-var sacctStart = regexp.MustCompile(`^.*\bJobID|"submission": ?[\d{]`)
+var sacctStart = regexp.MustCompile(`^.*\bJobID|(?i:\bJobID(Raw)?\b.*\b(Alloc|Req)TRES\b)|"submission": ?[\d{]`)
 
 // IsSacct reports whether a source looks like the output of sacct, also one that cannot be simulated. That of
 // squeue has JOBID too, but none of the other columns. IsSacct consumes the start of the source.

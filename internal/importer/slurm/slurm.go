@@ -24,12 +24,13 @@ import (
 // Files are the files of a Slurm cluster.
 type Files struct {
 	slurm.Cluster
-	rules        slurm.Rules
-	path         string
-	logs, others []string
-	used         []textFile // the files with nodes, topology or rules
-	kubernetes   bool       // some file has Kubernetes objects
-	unreadable   error      // of the first file that is needed and cannot be read
+	rules         slurm.Rules
+	path          string
+	logs, others  []string
+	used          []textFile // the files with nodes, topology or rules
+	kubernetes    bool       // some file has Kubernetes objects
+	unreadable    error      // of the first file with settings that cannot be read
+	unreadableLog error      // of the first that is named like a log
 }
 
 // textFile is a file with the files that it includes.
@@ -63,6 +64,9 @@ func Read(path string) (*Files, error) {
 	}
 	if s.kubernetes {
 		return nil, nil
+	}
+	if s.logs == nil {
+		s.unreadable = cmp.Or(s.unreadable, s.unreadableLog)
 	}
 	if s.unreadable != nil {
 		return nil, s.unreadable
@@ -113,8 +117,9 @@ func (s *Files) classify(path string) (included []string) {
 		return nil
 	})
 	if err != nil && looksLikeLog.MatchString(filepath.Base(path)) {
-		s.unreadable = cmp.Or(s.unreadable, err)
-	} else if err != nil {
+		s.unreadableLog = cmp.Or(s.unreadableLog, err)
+	}
+	if err != nil {
 		s.others = append(s.others, "("+err.Error()+")")
 	}
 	return included
