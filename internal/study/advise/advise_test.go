@@ -184,7 +184,7 @@ waitForPodsReady: {timeout: 10m}
 		separate + `policies:
 - {name: volcano, tiers: "priority; proportion, predicates", queues: [{name: a, capability: {gpu: 8}}]}
 - {name: yunikorn, style: none, queues: [{name: root.a, resources: {max: {gpu: 8}}, properties: {preemption.policy: fence}}]}`,
-		"policies: [slurm]\nslurm: {scheduler: {type: builtin}, accounts: [{name: x, grpTRES: {gpu: 8}}], qos: [{name: normal, grpTRES: {gpu: 8}}]}",
+		"policies: [slurm]\nslurm: {scheduler: {type: builtin}, accounts: [{name: x, grpTRES: {gpu: 8}}], qos: [{name: normal, grpTRES: {gpu: 8}, maxTRESPerUser: {gpu: 1}}]}",
 		"policies: [slurm]",
 	} {
 		q := Of(&study.Evaluator{Base: parse(t, cluster+fields)})
