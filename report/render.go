@@ -12,7 +12,7 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "wide", "json", "yaml", "csv", "markdown"} }
+func Formats() []string { return []string{"table", "wide", "json", "yaml", "csv", "markdown", "brief"} }
 
 // Render writes a document. It writes nothing and returns an error if the format is unknown.
 func Render(w io.Writer, format string, d *Document) error {

@@ -78,7 +78,7 @@ func (s *Scenario) policyNotes() (notes notice.List) {
 }
 
 func resolvePolicy(p decode.Path, given *file.Policy, kueue string, r *stage.Report) (PolicyChoice, bool) {
-	d, ok := policies.Lookup(given.Name)
+	d, ok := policies.Lookup(file.PolicyName(given.Name))
 	if !ok {
 		names := policies.Names()
 		r.Fail(p.To("name"), "unknown policy %s: expected one of %s%s", decode.Quote(given.Name), strings.Join(names, ", "), text.Hint(given.Name, names))
@@ -210,4 +210,15 @@ func (c *PolicyChoice) Placement() string {
 		return "packs"
 	}
 	return "spreads"
+}
+
+// variantOf returns the policy that stands for a scheduler in this scenario. Kueue is gang, unless
+// the cluster runs it with topology.
+func (s *Scenario) variantOf(name string) string {
+	usual := s.UsualPolicy()
+	hasTopology := slices.ContainsFunc(s.Policies, func(c PolicyChoice) bool { return c.Label == usual && c.Name == "gang-topology" })
+	if name == "gang" && hasTopology {
+		return usual
+	}
+	return name
 }

@@ -107,6 +107,9 @@ func (s *Scenario) named(label string) ([]PolicyChoice, error) {
 	if label == "all" {
 		return s.everyPolicy(), nil
 	}
+	if name := file.PolicyName(label); name != label {
+		return s.named(s.variantOf(name))
+	}
 	d, ok := policies.Lookup(label)
 	if !ok {
 		known := s.policyNames()

@@ -32,6 +32,7 @@ func CheckMetric(name string) error {
 func ChooseMetrics(words []string) ([]string, error) {
 	var chosen []string
 	for _, word := range words {
+		word = MetricName(word)
 		names := MetricNames()
 		if metrics.OnDemand(word) {
 			names = []string{word}
@@ -49,4 +50,13 @@ func matchesMetric(word, name string) bool {
 	prefix, isPrefix := strings.CutSuffix(word, "*")
 	isPrefix = isPrefix || strings.HasSuffix(word, ".")
 	return word == name || word == "all" || isPrefix && strings.HasPrefix(name, prefix)
+}
+
+// MetricName returns the metric that a word means. A statistic alone, such as p95, is that of the wait.
+func MetricName(word string) string {
+	name := "wait." + word + "_seconds"
+	if _, isStatistic := metrics.Lookup(name); isStatistic && !strings.Contains(word, ".") {
+		return name
+	}
+	return word
 }

@@ -1,7 +1,6 @@
 package study
 
 import (
-	"io"
 	"slices"
 	"time"
 
@@ -35,14 +34,11 @@ func Compare(s *scenario.Scenario, outcomes []Outcome) *report.Document {
 	return &header
 }
 
-// Render is report.Render for the document of a scenario, whose notes it takes with their kinds.
-func Render(w io.Writer, format string, s *scenario.Scenario, d *report.Document) error {
-	if !answer.Writes(format) {
-		return report.Render(w, format, d)
-	}
-	a := report.AnswerOf(d, answer.MediumOf(format))
+// Answer presents the document of a scenario, whose notes it takes with their kinds and weights.
+func Answer(s *scenario.Scenario, d *report.Document, medium answer.Medium) *answer.Answer {
+	a := report.AnswerOf(d, medium)
 	a.Assumptions, a.Warnings = s.Assumptions, s.Warnings
-	return a.Write(w, format)
+	return a
 }
 
 // Trades compares each later outcome with the first, job by job.

@@ -3,13 +3,19 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/progress"
 )
 
 // commandName returns a command's path without the program name.
@@ -43,6 +49,37 @@ func noArguments(where string) cobra.PositionalArgs {
 		return fmt.Errorf("%s: unexpected %q: %s%s", commandName(cmd), args[0], expected, text.Hint(args[0], subcommands(cmd)))
 	}
 }
+
+// inputArgument takes one argument in place of -f or --trace, by what the file holds. scenarioFile is
+// nil for a command that takes only a log.
+func inputArgument(scenarioFile *string, start *startFlags) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		if len(args) == 0 {
+			return nil
+		}
+		if err := exactly(1, "one job log or scenario")(cmd, args); err != nil {
+			return err
+		}
+		path := args[0]
+		if _, err := os.Stat(path); err != nil && path != "-" {
+			return fmt.Errorf("%s: unexpected %q: expected a job log or a scenario, and there is no such file", commandName(cmd), path)
+		}
+		_, notStored := rundir.Find(path)
+		// A scenario with a mistake must get the errors of a scenario. Manifests need a cluster.
+		aloneInYAML := isYAML(path) && start.nodes == "" && !cmd.Flags().Changed("file")
+		to, flag := &start.trace, "--trace"
+		if scenarioFile != nil && (file.IsScenario(path) || notStored == nil || aloneInYAML) {
+			to, flag = scenarioFile, "-f"
+		}
+		if *to != "" {
+			return fmt.Errorf("%s: unexpected %q: %s gives %s already", commandName(cmd), path, flag, *to)
+		}
+		*to = path
+		return nil
+	}
+}
+
+func isYAML(path string) bool { return slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(path)) }
 
 func subcommands(cmd *cobra.Command) (names []string) {
 	for _, c := range cmd.Commands() {
@@ -126,11 +163,19 @@ func expectedValue(f *pflag.Flag, err error) string {
 	return err.Error()
 }
 
-// formatVar adds --output with its completion and validation. The first format is the default.
+// formatVar adds --output with its completion and validation. The first format is the default, except
+// that a terminal gets brief if that is among them.
 func formatVar(cmd *cobra.Command, to *string, formats ...string) {
-	cmd.Flags().StringVarP(to, "output", "o", formats[0], "one of "+strings.Join(formats, ", "))
+	usage, hasBrief := "one of "+strings.Join(formats, ", "), slices.Contains(formats, briefFormat)
+	if hasBrief {
+		usage += "; a terminal gets brief"
+	}
+	cmd.Flags().StringVarP(to, "output", "o", formats[0], usage)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(formats)))
 	cmd.PreRunE = func(*cobra.Command, []string) error {
+		if hasBrief && !cmd.Flags().Changed("output") && progress.IsTerminal(cmd.OutOrStdout()) {
+			*to = briefFormat
+		}
 		if slices.Contains(formats, *to) {
 			return nil
 		}
@@ -174,3 +219,10 @@ func (c *count) Set(text string) error {
 
 // Type implements pflag.Value.
 func (c *count) Type() string { return "int" }
+
+// isTableOfJobs reports whether a path is a file that cannot be a scenario or a study, by its name.
+func isTableOfJobs(path string) bool {
+	info, err := os.Stat(path)
+	ofLogs := []string{".csv", ".tsv", ".txt", ".swf", ".xlsx", ".parquet", ".jsonl", ".gz", ".zst"}
+	return err == nil && !info.IsDir() && slices.Contains(ofLogs, filepath.Ext(path)) && !file.IsScenario(path)
+}

@@ -2,14 +2,11 @@ package cli
 
 import (
 	"fmt"
-	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -23,7 +20,7 @@ func newCluster() *cobra.Command {
 }
 
 func newClusterImport() *cobra.Command {
-	var out, levels, kueue string
+	var out, levels, kueue, format string
 	var gpus int
 	var anonymize bool
 	cmd := &cobra.Command{
@@ -73,7 +70,11 @@ Features that gangplan does not model are listed here and above the result of ev
 						return err
 					}
 				}
-				return writeStart(cmd.OutOrStdout(), s, files, append(ownNotes, notes...))
+				a, err := slurmAnswer(cmd, s, files, append(ownNotes, notes...))
+				if err != nil {
+					return err
+				}
+				return a.Write(cmd.OutOrStdout(), format)
 			}
 			im, err := importCluster(args, levels, kueue)
 			if err != nil {
@@ -84,7 +85,7 @@ Features that gangplan does not model are listed here and above the result of ev
 					return err
 				}
 			}
-			return writeImport(cmd.OutOrStdout(), im, files)
+			return kubernetesAnswer(cmd, im, files).Write(cmd.OutOrStdout(), format)
 		},
 	}
 	addLevels(cmd, &levels)
@@ -92,6 +93,7 @@ Features that gangplan does not model are listed here and above the result of ev
 	countVar(cmd.Flags(), &gpus, "gpus", 0, 1, "Slurm: GPUs of each node, if no file gives them")
 	cmd.Flags().BoolVar(&anonymize, "anonymize", false, "Slurm: import copies of the files whose names of users, accounts, nodes and the like are numbers")
 	cmd.Flags().StringVar(&out, "out", "", "folder for the scenario and its trace; omit for a dry run")
+	formatVar(cmd, &format, "table", briefFormat)
 	return cmd
 }
 
@@ -116,28 +118,6 @@ func importCluster(paths []string, levels, kueue string) (*kubernetes.Import, er
 		}
 	}
 	return kubernetes.New(dump, "imported", given...)
-}
-
-func writeImport(w io.Writer, im *kubernetes.Import, files []string) error {
-	out := &tableprint.Printer{W: w}
-	if len(files) > 0 {
-		out.Printf("wrote %s\n", strings.Join(files, ", "))
-	}
-	for _, line := range im.Summary() {
-		wrap(out, "", line)
-	}
-	writeList(out, "notes", im.Notes)
-	writeList(out, "not modelled", im.File.NotModelled)
-	return out.Err
-}
-
-func writeList(out *tableprint.Printer, title string, lines []string) {
-	if len(lines) > 0 {
-		out.Printf("\n%s\n", title)
-	}
-	for _, line := range lines {
-		wrap(out, "  ", line)
-	}
 }
 
 func newClusterInspect() *cobra.Command {

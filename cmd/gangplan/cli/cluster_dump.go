@@ -113,7 +113,7 @@ func (f *slurmDumpFlags) dump(cmd *cobra.Command, out string) error {
 		return err
 	}
 	p := &tableprint.Printer{W: cmd.OutOrStdout()}
-	writeList(p, "notes", notes)
+	p.Section("notes", notes)
 	return p.Err
 }
 

@@ -6,12 +6,14 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
-	"github.com/spf13/cobra"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 type compareFlags struct {
@@ -87,7 +89,7 @@ func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 		return err
 	}
 	c.Version = version()
-	if err := c.Render(cmd.OutOrStdout(), f.format); err != nil {
+	if err := c.Render(cmd.OutOrStdout(), f.format, afterCompare(a, b)...); err != nil {
 		return err
 	}
 	return failedIf(c.Worsened() && !f.exitZero)
@@ -112,4 +114,14 @@ func (f *compareFlags) setThreshold(timeGiven bool) error {
 		f.options.Threshold.Seconds = time.Duration(minTime).Seconds()
 	}
 	return nil
+}
+
+// afterCompare returns the command that makes a page of both sides, or else shows all rows.
+func afterCompare(a, b string) []string {
+	for _, path := range []string{a, b} {
+		if _, err := rundir.Find(path); err != nil || sweep.Is(path) {
+			return nextCommand("compare", a, b, "-o", "markdown")
+		}
+	}
+	return nextCommand("report", a, b, "-o", "report.html")
 }

@@ -38,8 +38,8 @@ func writeProfile(out *tableprint.Printer, name string) {
 	p, _ := fabric.Lookup(name)
 	out.Printf("  NVLink domain of %s on %s, bus bandwidth %v GB/s; %s of %v GB/s a host, of which %v is reached\n",
 		text.Count(int(p.DomainGPUs), "GPU"), text.Count(max(1, int(p.DomainHosts)), "host"), p.DomainBusBW, text.Count(int(p.NICs), "NIC"), p.NICGBps, p.NetEfficiency)
-	wrap(out, "  ", p.Source)
-	wrap(out, "  ", "estimates: "+p.Estimates)
+	out.Words("  ", p.Source)
+	out.Words("  ", "estimates: "+p.Estimates)
 }
 
 func writeModel(out *tableprint.Printer, name string) {
@@ -57,5 +57,5 @@ func writeModel(out *tableprint.Printer, name string) {
 		out.Printf(", %.4g ms on %s", float64(o.Compute)/1e6, o.GPU)
 	}
 	out.Printf("\n")
-	wrap(out, "  ", m.Source)
+	out.Words("  ", m.Source)
 }

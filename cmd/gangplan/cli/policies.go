@@ -28,10 +28,10 @@ func writePolicies(w io.Writer) error {
 			out.Printf("\n")
 		}
 		out.Printf("%s\n", d.Name)
-		wrap(out, "  ", d.Doc)
+		out.Words("  ", d.Doc)
 		for _, p := range d.Params {
-			wrap(out, fmt.Sprintf("    %-13s ", p.Name), p.Doc)
-			wrap(out, strings.Repeat(" ", 18), "("+choices(&p)+")")
+			out.Words(fmt.Sprintf("    %-13s ", p.Name), p.Doc)
+			out.Words(strings.Repeat(" ", 18), "("+choices(&p)+")")
 		}
 	}
 	return out.Err
@@ -50,17 +50,4 @@ func choices(p *policies.Param) string {
 		values += "; default " + p.Default
 	}
 	return values
-}
-
-// wrap writes text after head with a hanging indent.
-func wrap(out *tableprint.Printer, head, text string) {
-	line := head
-	for _, word := range strings.Fields(text) {
-		if len(line)+len(word) > tableprint.TerminalWidth && strings.TrimSpace(line) != "" {
-			out.Printf("%s\n", strings.TrimRight(line, " "))
-			line = strings.Repeat(" ", len(head))
-		}
-		line += word + " "
-	}
-	out.Printf("%s\n", strings.TrimRight(line, " "))
 }

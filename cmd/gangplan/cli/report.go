@@ -6,6 +6,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -17,7 +20,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/spf13/cobra"
 )
 
 func newReport() *cobra.Command {
@@ -36,7 +38,7 @@ replayed for the timeline.`,
 				return errors.New("report: expected a folder of results and -o FILE, or -o - for standard output")
 			}
 			if out != "-" {
-				if err := staging.CheckFile(out, staging.HTML); err != nil {
+				if err := checkPage(out); err != nil {
 					return err
 				}
 			}
@@ -124,10 +126,28 @@ func checkReport(page, out string) error {
 		return errors.New("--report -: expected a file, because the table goes to standard output")
 	case out != "" && filepath.Dir(page) == filepath.Clean(out): // the command makes that folder
 		if _, err := os.Stat(out); err != nil {
-			return nil
+			return checkPageName(page)
 		}
 	}
-	return staging.CheckFile(page, staging.HTML)
+	return checkPage(page)
+}
+
+func checkPage(path string) error {
+	if err := staging.CheckFile(path, staging.HTML); err != nil {
+		return err
+	}
+	return checkPageName(path)
+}
+
+// checkPageName refuses a name that promises another format than HTML.
+func checkPageName(path string) error {
+	others := []string{".pdf", ".png", ".svg", ".jpg", ".md", ".docx", ".pptx", ".xlsx", ".csv", ".json"}
+	ext := filepath.Ext(path)
+	if !slices.Contains(others, strings.ToLower(ext)) {
+		return nil
+	}
+	return fmt.Errorf("%s: a report is an HTML page: expected a name such as %s.html. A browser prints it as PDF, and `gangplan plot` writes single charts",
+		path, strings.TrimSuffix(path, ext))
 }
 
 // writeReport writes the page of --report. Figures are drawn from run directories, so without --out

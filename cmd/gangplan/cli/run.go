@@ -9,10 +9,14 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -21,7 +25,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report"
-	"github.com/spf13/cobra"
 )
 
 // runFlags are the flags of run and demo.
@@ -45,7 +48,7 @@ func newRun() *cobra.Command {
 	var f runFlags
 	var start startFlags
 	cmd := &cobra.Command{
-		Use:   "run -f scenario.yaml",
+		Use:   "run (-f scenario.yaml | LOG --nodes 32x8)",
 		Short: "Run a scenario under its policies and compare them",
 		Long: `Run a scenario under its policies and compare them in a table. Without -f, --trace and --nodes
 make the scenario; with it, they replace its workload and cluster.
@@ -56,7 +59,7 @@ they make the command exit with 1.`,
   gangplan run -f scenario.yaml --set scale.load=1.5
   gangplan run -f scenario.yaml --policy gang,gang-topology --seed 7 -o json
   gangplan run -f scenario.yaml --out results`,
-		Args: noArguments("the scenario is given as -f"),
+		Args: inputArgument(&f.file, &start),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if f.file == "" && start.trace == "" {
 				return fmt.Errorf("run: expected -f scenario.yaml, or --trace FILE --nodes 32x8")
@@ -152,12 +155,44 @@ func (f *runFlags) run(cmd *cobra.Command, s *scenario.Scenario) error {
 		return err
 	}
 	f.meter.Stop()
-	if err := study.Render(cmd.OutOrStdout(), f.format, &shown, document); err != nil {
+	if err := f.show(cmd, &shown, document); err != nil {
 		return err
 	}
 	notModelled := slices.ContainsFunc(slices.Concat(s.Assumptions, s.Warnings), notice.Note.FailsStrict)
 	hasVerdicts := slices.ContainsFunc(document.Runs, func(r report.Run) bool { return len(r.Verdicts) > 0 })
 	return failedIf(f.strict && (notModelled || hasVerdicts))
+}
+
+func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Document) error {
+	if !answer.Writes(f.format) {
+		return report.Render(cmd.OutOrStdout(), f.format, d)
+	}
+	a := study.Answer(s, d, answer.MediumOf(f.format))
+	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
+	a.Brief.Wrote = strings.Join(slices.DeleteFunc([]string{f.out, f.report}, func(path string) bool { return path == "" }), ", ")
+	a.Brief.Next = f.next(cmd, s)
+	return a.Write(cmd.OutOrStdout(), f.format)
+}
+
+// next returns the command that a planner needs after this one.
+func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
+	_, notStored := rundir.Find(f.file)
+	switch {
+	case f.out != "" && f.report == "":
+		return nextCommand("report", f.out, "-o", "report.html")
+	case cmd.Name() == "demo":
+		return nextCommand("run", "YOUR-LOG.csv", "--nodes", "32x8")
+	case f.file != "" && notStored == nil:
+		return nextCommand("report", f.file, "-o", "report.html")
+	}
+	var policy []string
+	if len(s.Policies) == 1 && cmd.Flags().Changed("policy") {
+		policy = []string{"--policy", s.Policies[0].Label}
+	}
+	if hasRecordedWaits(s) {
+		return nextOnSameInput(cmd, "backtest", policy...)
+	}
+	return nextOnSameInput(cmd, "advise", policy...)
 }
 
 // adjust applies the flags that change the scenario.

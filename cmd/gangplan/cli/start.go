@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -16,13 +15,13 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
 // readFlags say how a trace is read. Each is a field of workload.trace.
@@ -157,6 +156,9 @@ func (f *startFlags) file(cmd *cobra.Command, name string, cache *workload.Trace
 		start.Keep(start.Simplifications().Strings()...)
 		return start.File()
 	}
+	if err := checkNotALog(cmd, name); err != nil {
+		return nil, err
+	}
 	changes, err := f.changes(filepath.Dir(name))
 	if err != nil {
 		return nil, err
@@ -181,6 +183,19 @@ func (f *startFlags) checkLasting(cmd *cobra.Command) error {
 	return nil
 }
 
+// checkNotALog explains a job log that was given as -f.
+func checkNotALog(cmd *cobra.Command, name string) error {
+	if !isTableOfJobs(name) {
+		return nil
+	}
+	command := commandName(cmd)
+	if cmd.Flags().Lookup("trace") == nil {
+		command = "init"
+	}
+	return fmt.Errorf("%s: -f %s: expected a scenario; for a job log, run `gangplan %s --trace %s --nodes 32x8` with your nodes",
+		commandName(cmd), name, command, launch.ShellLine([]string{name}))
+}
+
 // generate makes a scenario of the flags alone.
 func (f *startFlags) generate(cmd *cobra.Command, dir string, cache *workload.Traces) (*quickstart.Start, error) {
 	if f.nodes == "" {
@@ -202,6 +217,9 @@ func (f *startFlags) scenario(cmd *cobra.Command, name string) (*scenario.Scenar
 			return nil, err
 		}
 		return s.Scenario, nil
+	}
+	if err := checkNotALog(cmd, name); err != nil {
+		return nil, err
 	}
 	dir := filepath.Dir(name)
 	c, err := f.changes(dir)
@@ -232,7 +250,7 @@ func newInit() *cobra.Command {
 		Long: `Write scenario.yaml, which is what run simulates with the same flags but has a warm start for a
 log, and study.yaml, which varies its demand. Without --trace the workload is synthetic.`,
 		Example: "  gangplan init --trace jobs.csv --nodes 32x8\n  gangplan sweep -f study.yaml --out results",
-		Args:    noArguments("the folder is given as --out"),
+		Args:    inputArgument(nil, &f),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if f.trace == "-" {
 				return errors.New("init: --trace -: expected a file, which the scenario can name")
@@ -251,26 +269,13 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 			if err != nil {
 				return err
 			}
-			return writeStart(cmd.OutOrStdout(), s, files, nil)
+			return startAnswer(s, files, nil).Write(cmd.OutOrStdout(), "table")
 		},
 	}
 	f.add(cmd.Flags())
 	cmd.Flags().Lookup("trace").Usage = "the job log"
 	cmd.Flags().StringVar(&out, "out", ".", "folder to write into")
 	return cmd
-}
-
-// writeStart describes a generated scenario, and names the files that it was saved in.
-func writeStart(w io.Writer, s *quickstart.Start, files, notes []string) error {
-	out := &tableprint.Printer{W: w}
-	if len(files) > 0 {
-		out.Printf("wrote %s\n", strings.Join(files, ", "))
-	}
-	wrap(out, "", s.Summary())
-	writeList(out, "notes", notes)
-	writeList(out, "assumed", s.Assumptions.Strings())
-	writeList(out, "warnings", s.Warnings.Strings())
-	return out.Err
 }
 
 // importSlurm returns nil if path has no files of Slurm.

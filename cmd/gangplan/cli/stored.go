@@ -108,19 +108,6 @@ func (o *origin) source(s *scenario.Scenario) (*rundir.Source, error) {
 
 // commandLine returns the present command without the flags that only direct its output.
 func commandLine(cmd *cobra.Command) string {
-	words := append([]string{commandName(cmd)}, cmd.Flags().Args()...)
-	cmd.Flags().Visit(func(f *pflag.Flag) {
-		switch list, isList := f.Value.(pflag.SliceValue); {
-		case slices.Contains([]string{"out", "output", "report", "parallel"}, f.Name):
-		case isList:
-			for _, value := range list.GetSlice() {
-				words = append(words, "--"+f.Name, value)
-			}
-		case f.NoOptDefVal != "":
-			words = append(words, "--"+f.Name+"="+f.Value.String())
-		default:
-			words = append(words, "--"+f.Name, f.Value.String())
-		}
-	})
-	return "gangplan " + launch.ShellLine(words)
+	words := givenWords(cmd, func(flag string) bool { return !slices.Contains([]string{"out", "output", "report", "parallel"}, flag) })
+	return "gangplan " + launch.ShellLine(append([]string{commandName(cmd)}, words...))
 }

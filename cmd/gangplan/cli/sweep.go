@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -49,7 +50,7 @@ launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
   gangplan sweep -f scenario.yaml --vary scale.demand=1,1.5 --vary seed=1..5 --out results
   gangplan sweep -f study.yaml --out results --shard 2/6
   gangplan sweep merge -f study.yaml --out results`,
-		Args: noArguments("the study is given as -f"),
+		Args: sweepArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	f.add(cmd)
@@ -60,6 +61,14 @@ launchers for Kubernetes, Slurm and others. See docs/guides/sweep.md.`,
 	cmd.Flags().Lookup("file").Usage = "the study or, with --vary, the scenario; - reads standard input"
 	cmd.AddCommand(newSweepMerge(), newSweepPlan(), newSweepShow())
 	return cmd
+}
+
+// sweepArguments refuses arguments. A job log cannot be given as -f either, so it gets another hint.
+func sweepArguments(cmd *cobra.Command, args []string) error {
+	if len(args) > 0 && isTableOfJobs(args[0]) {
+		return fmt.Errorf("sweep: unexpected %q: expected a study, which `gangplan init %s --nodes 32x8` writes", args[0], launch.ShellLine(args[:1]))
+	}
+	return noArguments("the study is given as -f")(cmd, args)
 }
 
 func (f *sweepFlags) add(cmd *cobra.Command) {
@@ -112,7 +121,7 @@ func newSweepShow() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return f.show(cmd, s)
+			return f.show(cmd, s, args[0])
 		},
 	}
 	f.addShow(cmd)
@@ -214,7 +223,7 @@ func (f *sweepFlags) finish(cmd *cobra.Command, p *sweep.Plan, s *sweep.Sweep) e
 			return err
 		}
 	}
-	return f.show(cmd, s)
+	return f.show(cmd, s, f.out)
 }
 
 // check expands --metric before any input is read.
@@ -223,11 +232,11 @@ func (f *sweepFlags) check() (err error) {
 	return err
 }
 
-func (f *sweepFlags) show(cmd *cobra.Command, s *sweep.Sweep) error {
+func (f *sweepFlags) show(cmd *cobra.Command, s *sweep.Sweep, dir string) error {
 	if len(f.metrics) > 0 {
 		s.Shown = f.metrics
 	}
-	return s.Write(cmd.OutOrStdout(), f.format)
+	return s.Write(cmd.OutOrStdout(), f.format, nextCommand("report", dir, "-o", "report.html")...)
 }
 
 func requireFlags(cmd *cobra.Command, names ...string) error {

@@ -98,8 +98,8 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	out := &tableprint.Printer{W: notes}
 	out.Printf("wrote %s of %s\n", text.Number(float64(len(jobs)), 0), text.Count(len(t.Jobs), "job"))
-	writeList(out, "assumed", t.Assumptions)
-	writeList(out, "warnings", t.Warnings)
+	out.Section("assumed", t.Assumptions)
+	out.Section("warnings", t.Warnings)
 	return out.Err
 }
 

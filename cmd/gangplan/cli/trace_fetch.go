@@ -99,13 +99,13 @@ func (f *fetchFlags) checkOut() error {
 
 func (f *fetchFlags) describe(w io.Writer, log *prometheus.Log) error {
 	out := &tableprint.Printer{W: w}
-	wrap(out, "", fmt.Sprintf("wrote %s with %s GPU-hours to %s; time 0 is %s",
+	out.Words("", fmt.Sprintf("wrote %s with %s GPU-hours to %s; time 0 is %s",
 		text.Count(len(log.Jobs), "job"), text.Number(log.GPUHours, 2), f.out, f.request.From.UTC().Format(time.RFC3339)))
 	if log.Nodes != "" {
 		out.Printf("on the GPU nodes at its end: gangplan run %s\n", launch.ShellLine([]string{"--trace", f.out, "--nodes", log.Nodes}))
 	}
-	writeList(out, "assumed", log.Assumptions.Strings())
-	writeList(out, "warnings", log.Warnings.Strings())
+	out.Section("assumed", log.Assumptions.Strings())
+	out.Section("warnings", log.Warnings.Strings())
 	return out.Err
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 )
 
@@ -45,6 +46,23 @@ func durationFlag(name, value string) (int64, error) {
 	return int64(d), nil
 }
 
+// inspectorFor takes the value of --nodes, which may be empty.
+func inspectorFor(nodes string) (*tracetool.Inspector, error) {
+	shape, err := quickstart.ParseShape(nodes)
+	if err == nil || nodes == "" {
+		return &tracetool.Inspector{NodeGPUs: shape.GPUs, ClusterGPUs: shape.Total()}, nil
+	}
+	cluster, err := quickstart.ReadNodes(nodes)
+	if err != nil {
+		return nil, err
+	}
+	inspector := &tracetool.Inspector{ClusterGPUs: cluster.Capacity()[topology.GPU] / topology.Milli}
+	for i := range cluster.Nodes {
+		inspector.NodeGPUs = max(inspector.NodeGPUs, cluster.Nodes[i].Allocatable[topology.GPU]/topology.Milli)
+	}
+	return inspector, nil
+}
+
 func newTraceInspect() *cobra.Command {
 	var f readFlags
 	var nodes, format string
@@ -56,8 +74,8 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json",
 		Args:    exactly(1, "a job log"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			shape, err := quickstart.ParseShape(nodes)
-			if err != nil && nodes != "" {
+			inspector, err := inspectorFor(nodes)
+			if err != nil {
 				return err
 			}
 			in, options, err := f.open(cmd, args[0])
@@ -67,7 +85,6 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 			defer in.Close()
 			// What is kept has no pointers, so collecting often costs little and bounds the peak.
 			defer debug.SetGCPercent(debug.SetGCPercent(50))
-			inspector := tracetool.Inspector{NodeGPUs: shape.GPUs, ClusterGPUs: shape.Total()}
 			t, err := traces.Scan(in, args[0], f.trace.Format, options, inspector.Add)
 			if err != nil {
 				return err
@@ -79,7 +96,7 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 		},
 	}
 	f.add(cmd.Flags())
-	cmd.Flags().StringVar(&nodes, "nodes", "", "a cluster such as 32x8, for the offered load and the size of pods")
+	cmd.Flags().StringVar(&nodes, "nodes", "", "a cluster such as 32x8, or a file of nodes, for the offered load and the size of pods")
 	formatVar(cmd, &format, "table", "json")
 	return cmd
 }

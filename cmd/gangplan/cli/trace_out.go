@@ -25,7 +25,7 @@ const manyJobs = 10
 // writeText writes the comparison for a terminal.
 func (v *validation) writeText(w io.Writer, all bool) error {
 	out := &tableprint.Printer{W: w}
-	wrap(out, "", fmt.Sprintf("%s · %s · %s: %s over %.1fs · tolerance %s", v.Scenario, v.Policy, v.Record, text.Count(len(v.Jobs), "job"), v.Seconds, v.Tolerance))
+	out.Words("", fmt.Sprintf("%s · %s · %s: %s over %.1fs · tolerance %s", v.Scenario, v.Policy, v.Record, text.Count(len(v.Jobs), "job"), v.Seconds, v.Tolerance))
 	out.Printf("\n%*s%*s%*s\n", whatColumn+sideColumn, "cluster", sideColumn, "gangplan", byColumn, "difference")
 	out.Printf("%s\n", strings.Repeat("─", whatColumn+2*sideColumn+byColumn+verdictColumn))
 	if v.Order != nil {
@@ -42,9 +42,9 @@ func (v *validation) writeText(w io.Writer, all bool) error {
 	if hidden > 0 {
 		out.Printf("%s within tolerance: --all prints them\n", text.Count(hidden, "job"))
 	}
-	writeList(out, "only in the record", firstOf(v.OnlyCluster))
-	writeList(out, "only in the scenario", firstOf(v.OnlyModel))
-	writeList(out, "notes", v.Notes)
+	out.Section("only in the record", firstOf(v.OnlyCluster))
+	out.Section("only in the scenario", firstOf(v.OnlyModel))
+	out.Section("notes", v.Notes)
 	out.Printf("\n%d equal, %d within, %d outside\n", v.Equal, v.Within, v.Outside)
 	return out.Err
 }
@@ -71,7 +71,7 @@ func writeLine(out *tableprint.Printer, indent string, l *watch.Line) {
 		sideColumn, short(l.Model), byColumn, difference, l.Verdict)
 	out.Printf("%s\n", strings.TrimRight(row, " "))
 	if l.Detail != "" {
-		wrap(out, indent+"  ", l.Detail)
+		out.Words(indent+"  ", l.Detail)
 	}
 }
 

@@ -3,6 +3,9 @@ package notice
 import (
 	"fmt"
 	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // Note is one thing that a result assumes or warns of.
@@ -37,6 +40,7 @@ type Weight int
 const (
 	Background  Weight = iota // says how the result was made
 	MayChange                 // the answer could be another one
+	MayReverse                // it is likely to be, so the note stands in the headline
 	StopsAnswer               // there is no answer until the user deals with it
 )
 
@@ -72,6 +76,17 @@ func (n Note) About(file string) Note {
 
 // String returns the sentence.
 func (n Note) String() string { return n.Text }
+
+// Sentence returns the text with a capital letter and a full stop.
+func (n Note) Sentence() string {
+	if n.Kind == KindIgnored || n.Code == PolicyAssumes { // these begin with the label of a policy
+		return n.Text + "."
+	}
+	return text.Sentence(n.Text)
+}
+
+// Subject returns the sentence without the name of its kind.
+func (n Note) Subject() string { return strings.TrimPrefix(n.Text, n.Kind.prefix()) }
 
 // IsNotice reports whether the note must stand above the numbers.
 func (n Note) IsNotice() bool { return n.Kind != "" }

@@ -63,3 +63,14 @@ func Unpadded(name string) string {
 	}
 	return string(out)
 }
+
+// Sentence gives a clause a capital letter and a full stop. A first word that is not plain lower-case
+// letters, such as the name of a file or a field, stays as it is.
+func Sentence(clause string) string {
+	word, _, _ := strings.Cut(clause, " ")
+	word = strings.TrimRight(word, ":,")
+	if word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == "" {
+		clause = strings.ToUpper(clause[:1]) + clause[1:]
+	}
+	return strings.TrimSuffix(clause, ".") + "."
+}

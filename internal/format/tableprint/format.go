@@ -60,8 +60,8 @@ func Decimal(v float64) string {
 	return strings.TrimSuffix(strings.TrimRight(s, "0"), ".")
 }
 
-// wrap breaks text at spaces into lines of at most width runes. A longer word gets its own line.
-func wrap(text string, width int) []string {
+// Wrap breaks text at spaces into lines of at most width runes. A longer word gets its own line.
+func Wrap(text string, width int) []string {
 	var lines []string
 	line := ""
 	for word := range strings.FieldsSeq(text) {

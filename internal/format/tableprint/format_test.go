@@ -43,11 +43,11 @@ func TestPercent(t *testing.T) {
 }
 
 func TestWrap(t *testing.T) {
-	got := wrap("  gangs – or pods – hold a-very-long-name ", 10)
+	got := Wrap("  gangs – or pods – hold a-very-long-name ", 10)
 	if want := []string{"gangs – or", "pods –", "hold", "a-very-long-name"}; !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
-	if got := wrap("", 10); got != nil {
+	if got := Wrap("", 10); got != nil {
 		t.Errorf("nothing wraps to %q", got)
 	}
 }

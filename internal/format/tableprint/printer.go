@@ -73,7 +73,7 @@ func (p *Printer) Heading(title string) {
 }
 
 func (p *Printer) wrapped(text string) {
-	for _, line := range wrap(text, TerminalWidth) {
+	for _, line := range Wrap(text, TerminalWidth) {
 		p.Printf("%s\n", line)
 	}
 }
@@ -106,7 +106,7 @@ func (p *Printer) Hanging(label, text string) {
 		p.Printf("%s\n", strings.ReplaceAll(WrapCell(label, TerminalWidth), "\n", "\n    "))
 		label = strings.Repeat(" ", indent-1)
 	}
-	for i, l := range wrap(text, TerminalWidth-indent) {
+	for i, l := range Wrap(text, TerminalWidth-indent) {
 		if i == 0 {
 			p.Printf("%s %s\n", label, l)
 		} else {
@@ -251,5 +251,28 @@ func (p *Printer) MarkdownNotices(sentences []string) {
 	if len(sentences) > 0 {
 		p.MarkdownList("Notices", sentences)
 		p.Printf("\n")
+	}
+}
+
+// Words writes text after head with a hanging indent, however long head is.
+func (p *Printer) Words(head, text string) {
+	line := head
+	for _, word := range strings.Fields(text) {
+		if len(line)+len(word) > TerminalWidth && strings.TrimSpace(line) != "" {
+			p.Printf("%s\n", strings.TrimRight(line, " "))
+			line = strings.Repeat(" ", len(head))
+		}
+		line += word + " "
+	}
+	p.Printf("%s\n", strings.TrimRight(line, " "))
+}
+
+// Section writes a title after a blank line and indented items under it, or nothing without items.
+func (p *Printer) Section(title string, items []string) {
+	if len(items) > 0 {
+		p.Printf("\n%s\n", title)
+	}
+	for _, item := range items {
+		p.Words("  ", item)
 	}
 }

@@ -77,6 +77,18 @@ func (c *Changes) SetNodes(nodes, dir string) {
 	}
 }
 
+// ReadNodes returns the cluster that SetNodes gives a scenario in the working directory.
+func ReadNodes(nodes string) (*topology.Cluster, error) {
+	var c Changes
+	c.SetNodes(nodes, ".")
+	c.Set("--nodes", "workload", "{jobs: [{id: any, gpus: 1, duration: 1h}]}") // a scenario needs a job
+	s, err := New(&c, ".", nil)
+	if err != nil {
+		return nil, err
+	}
+	return s.Config.Cluster, nil
+}
+
 // quotePath returns the YAML by which a scenario in dir names a file.
 func quotePath(path, dir string) string {
 	return strconv.Quote(file.RelativePath(path, dir))

@@ -15,6 +15,7 @@ import (
 type Answer struct {
 	Parts  []Part // one, or one for each policy or group that gets its own conclusion
 	Layout Layout
+	Brief  *Brief // the whole answer on one screen; the format table begins with its headline
 
 	Assumptions, Warnings notice.List // of all parts
 }
@@ -35,6 +36,13 @@ type Part struct {
 
 	Verdicts []Verdict
 	Limits   []string // what the tables cannot show
+	Lists    []List   // of an Inventory
+}
+
+// List is some items under a title.
+type List struct {
+	Title string
+	Items []string
 }
 
 // Verdict is a deadlock or a similar finding of the engine.
@@ -108,6 +116,7 @@ const (
 	Paragraphs Layout = iota // the conclusion follows the table as paragraphs
 	Listed                   // the conclusion is the last list, so that it does not scroll away
 	Compact                  // as Listed, for many tables: no blank line parts the lists
+	Inventory                // the details, and then the part's own lists in place of the notes
 )
 
 // Medium tells a command which tables and words its answer needs.
@@ -129,7 +138,8 @@ func MediumOf(format string) Medium {
 }
 
 var writers = map[string]func(*tableprint.Printer, *Answer){
-	"table":    writeText,
+	"brief":    writeBrief,
+	"table":    writeLeadAndText,
 	"wide":     writeText,
 	"markdown": writeMarkdown,
 }
@@ -137,7 +147,7 @@ var writers = map[string]func(*tableprint.Printer, *Answer){
 // Writes reports whether a format is one of Write.
 func Writes(format string) bool { return writers[format] != nil }
 
-// Write writes the answer as table, wide or markdown.
+// Write writes the answer as brief, table, wide or markdown. The format brief needs a.Brief.
 func (a *Answer) Write(w io.Writer, format string) error {
 	write, known := writers[format]
 	if !known {

@@ -7,7 +7,27 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
+func writeLeadAndText(out *tableprint.Printer, a *Answer) {
+	if a.Brief != nil {
+		writeLead(out, a)
+	}
+	writeText(out, a)
+}
+
+func writeInventory(out *tableprint.Printer, p *Part) {
+	for _, line := range p.Details {
+		out.Words("", line)
+	}
+	for _, l := range p.Lists {
+		out.Section(l.Title, l.Items)
+	}
+}
+
 func writeText(out *tableprint.Printer, a *Answer) {
+	if a.Layout == Inventory {
+		writeInventory(out, &a.Parts[0])
+		return
+	}
 	// A compact layout has a blank line after each table, and the others before each later block.
 	separate := func(block []string) {
 		if len(block) > 0 && a.Layout != Compact {

@@ -27,8 +27,8 @@ var badputCauses = map[ledger.Account]string{
 	ledger.Terminating:     "terminating pods",
 }
 
-// mainCause returns the largest part of the candidate's badput.
-func (c *Candidate) mainCause() (cause string) {
+// mainCause returns the largest part of the candidate's badput, and its GPU-hours.
+func (c *Candidate) mainCause() (cause string, amount float64) {
 	sums := map[string]float64{}
 	for _, a := range ledger.Accounts() {
 		if !metrics.IsBadput(a) {
@@ -40,7 +40,7 @@ func (c *Candidate) mainCause() (cause string) {
 			cause = name
 		}
 	}
-	return cause
+	return cause, sums[cause]
 }
 
 // stopsEarly reports whether a window ends with a run that leaves work undone, so that it omits
@@ -68,7 +68,7 @@ func (f *Finding) badput() string {
 		parts = append(parts, c.describeBadput())
 	}
 	s := "Badput in the window is " + text.List(parts) + "."
-	if most.mainCause() == blockedCause {
+	if cause, _ := most.mainCause(); cause == blockedCause {
 		return s + " Free GPUs count in full however little work waits for them, so badput is not a saving."
 	}
 	if len(f.all) > 1 {
@@ -82,7 +82,7 @@ func (c *Candidate) describeBadput() string {
 	if cost, ok := c.mean("cost.badput"); ok && cost > 0 {
 		details = append(details, money(c, cost))
 	}
-	if cause := c.mainCause(); cause != "" {
+	if cause, _ := c.mainCause(); cause != "" {
 		details = append(details, "above all "+cause)
 	}
 	s := fmt.Sprintf("%s GPU-hours under %s", hours(c.amount(badputMetric)), c.Name)

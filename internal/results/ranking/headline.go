@@ -86,13 +86,18 @@ func (f *Finding) singleSentence() string {
 		c.Name, delay(c, metrics.JobDelay), delay(c, metrics.WorkDelay), delay(c, metrics.LongestDelay))
 }
 
-func (f *Finding) winnerSentence() string {
-	winner := f.best[0]
-	// Another candidate may have beaten one with which the winner ties.
-	defeated := slices.DeleteFunc(slices.Clone(f.beaten), func(c *Candidate) bool { return !beats(winner, c) })
+// defeated returns the losers that the winner beats itself, or all if there are none. Another
+// candidate may have beaten one with which the winner ties.
+func (f *Finding) defeated() []*Candidate {
+	defeated := filter(f.beaten, func(c *Candidate) bool { return beats(f.best[0], c) })
 	if len(defeated) == 0 {
-		defeated = f.beaten
+		return f.beaten
 	}
+	return defeated
+}
+
+func (f *Finding) winnerSentence() string {
+	winner, defeated := f.best[0], f.defeated()
 	s := fmt.Sprintf("%s wins over %s: %s", winner.Name, few(names(defeated)), advantage(winner, defeated[0]))
 	if losers := f.losers(winner); losers != "" {
 		s += ", but " + losers
@@ -124,14 +129,11 @@ func delaysAgainst(c, other *Candidate) string {
 }
 
 func (f *Finding) tieSentence() string {
-	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { _, ok := c.mean(metrics.JobDelay); return ok }) {
+	if !slices.ContainsFunc(f.best, (*Candidate).finishesAJob) {
 		return fmt.Sprintf("There is no winner: under %s no job of the window finishes.", f.listBest("all"))
 	}
 	s := fmt.Sprintf("%s tie, with %s", f.listBest("All"), bothDelays(f.best...))
-	overlaps := func(a *Candidate) bool {
-		return slices.ContainsFunc(f.best, func(b *Candidate) bool { return compared(a, b).Overlap })
-	}
-	if slices.ContainsFunc(f.best, overlaps) {
+	if f.bestOverlap() {
 		s += "; they differ no more than replays or seeds do"
 	}
 	if cheapest := f.cheapest(); cheapest != nil {
@@ -141,6 +143,13 @@ func (f *Finding) tieSentence() string {
 		return s + ". The scenario rules out " + effects + ", which could separate them."
 	}
 	return s + "."
+}
+
+// bestOverlap reports whether only the spread of replays or seeds keeps two of the best from differing.
+func (f *Finding) bestOverlap() bool {
+	return slices.ContainsFunc(f.best, func(a *Candidate) bool {
+		return slices.ContainsFunc(f.best, func(b *Candidate) bool { return compared(a, b).Overlap })
+	})
 }
 
 // listBest names the best. If they are many and none is beaten, it counts them after the word all,
@@ -205,21 +214,23 @@ func (f *Finding) beatenSentence() string {
 	return s + ", with " + bothDelays(loser) + "."
 }
 
-// indirectLoss names the first loser that the winner does not beat itself. Wins are not transitive,
-// so that loser may tie with the winner or be better in one measure.
+// undefeatedLoser returns the first loser that the winner does not beat itself, or nil. Wins are not
+// transitive, so that loser may tie with the winner or be better in one measure.
+func (f *Finding) undefeatedLoser() *Candidate {
+	at := slices.IndexFunc(f.beaten, func(loser *Candidate) bool { return !beats(f.best[0], loser) })
+	if f.Outcome != Winner || at < 0 {
+		return nil
+	}
+	return f.beaten[at]
+}
+
 func (f *Finding) indirectLoss() string {
-	if f.Outcome != Winner {
+	loser := f.undefeatedLoser()
+	if loser == nil {
 		return ""
 	}
-	winner := f.best[0]
-	for _, loser := range f.beaten {
-		if beats(winner, loser) {
-			continue
-		}
-		by := filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
-		return fmt.Sprintf("%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), winner.Name, bothDelays(loser))
-	}
-	return ""
+	by := filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
+	return fmt.Sprintf("%s loses to %s but not to %s, with %s.", loser.Name, few(names(by)), f.best[0].Name, bothDelays(loser))
 }
 
 // A window with fewer jobs or seconds than these shows a burst, and no rate of demand.
@@ -227,14 +238,9 @@ const steadyJobs, steadySeconds = 20, 3600
 
 // overload warns of a cluster that no policy can make keep up.
 func (f *Finding) overload() string {
-	least := f.best[0].amount("window.offered_load")
+	least := f.best[0].steadyLoad()
 	for _, c := range f.all {
-		// A window that ends with its run measures a batch, or is cut short by a deadlock.
-		burst := c.amount("work.jobs") < steadyJobs || c.amount("window.seconds") < steadySeconds
-		if c.Runs[0].Window == "own" || burst {
-			return ""
-		}
-		least = min(least, c.amount("window.offered_load"))
+		least = min(least, c.steadyLoad())
 	}
 	if least <= 1 {
 		return ""

@@ -91,16 +91,25 @@ func hasGroups(r *metrics.Run) bool { return r.Groups != nil }
 
 // longestDelay names a loss that no group shows: that of the job which is delayed most.
 func (f *Finding) longestDelay(c *Candidate) string {
+	other := f.withShorterLongestDelay(c)
+	if other == nil {
+		return ""
+	}
+	return fmt.Sprintf("Single jobs lose under %s: its longest delay is %s against %s under %s.",
+		c.Name, delay(c, metrics.LongestDelay), delay(other, metrics.LongestDelay), other.Name)
+}
+
+// withShorterLongestDelay returns a candidate that finishes as much and delays no job as long, or nil.
+func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
 	own := c.amount(metrics.LongestDelay)
 	for _, other := range f.all {
 		others, ok := other.mean(metrics.LongestDelay)
 		finishesAsMuch := compared(c, other).Undone != A
 		if ok && finishesAsMuch && own > others && FarApart(own, others) {
-			return fmt.Sprintf("Single jobs lose under %s: its longest delay is %s against %s under %s.",
-				c.Name, tableprint.Duration(own), tableprint.Duration(others), other.Name)
+			return other
 		}
 	}
-	return ""
+	return nil
 }
 
 func (f *Finding) undoneSentences(candidates []*Candidate) (sentences []string) {
@@ -213,9 +222,12 @@ func bothDelays(candidates ...*Candidate) string {
 }
 
 // span gives a delay of several candidates as one value or as a range.
-func span(candidates []*Candidate, metric string) string {
+func span(candidates []*Candidate, metric string) string { return spanOf(candidates, metric, delay) }
+
+// spanOf is span for any metric and its format.
+func spanOf(candidates []*Candidate, metric string, format func(*Candidate, string) string) string {
 	byDelay := func(a, b *Candidate) int { return cmp.Compare(a.amount(metric), b.amount(metric)) }
-	least, most := delay(slices.MinFunc(candidates, byDelay), metric), delay(slices.MaxFunc(candidates, byDelay), metric)
+	least, most := format(slices.MinFunc(candidates, byDelay), metric), format(slices.MaxFunc(candidates, byDelay), metric)
 	if least == most {
 		return least
 	}

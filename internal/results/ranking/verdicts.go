@@ -11,8 +11,9 @@ import (
 
 // The kinds of verdict that a finding states.
 const (
-	deadlock = "deadlock"
-	livelock = "livelock"
+	deadlock  = "deadlock"
+	livelock  = "livelock"
+	neverFits = "never_fits"
 )
 
 // verdict returns the first verdict of a kind in the first run that has one, or nil.

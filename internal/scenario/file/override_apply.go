@@ -1,16 +1,18 @@
 package file
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/policies"
-	"gopkg.in/yaml.v3"
 )
 
 // Override paths with special handling.
@@ -57,7 +59,7 @@ func (l *overrider) listPolicy(steps []step) {
 	if !setsParameter {
 		return
 	}
-	name := steps[1].Name
+	name := PolicyName(steps[1].Name)
 	_, registered := policies.Lookup(name)
 	if !registered {
 		return
@@ -74,9 +76,18 @@ func (l *overrider) listPolicy(steps []step) {
 	default:
 		return
 	}
+	// The path and the list may call one policy by different names, as kueue and gang.
+	entry := slices.IndexFunc(listed, func(n *yaml.Node) bool { return EntryName(n) == steps[1].Name })
+	if entry < 0 {
+		entry = slices.IndexFunc(listed, func(n *yaml.Node) bool { return PolicyName(EntryName(n)) == name })
+	}
+	steps[1].Name = name
+	if entry >= 0 {
+		steps[1].Name = EntryName(listed[entry])
+	}
 	hasName := func(entry *yaml.Node) bool {
 		own := decode.Child(entry, "name")
-		return EntryName(entry) == name || own != nil && own.Value == name
+		return EntryName(entry) == steps[1].Name || own != nil && own.Value == name
 	}
 	switch {
 	case !slices.ContainsFunc(listed, hasName):
@@ -341,13 +352,14 @@ func (l *overrider) namedPolicy(v *yaml.Node) *yaml.Node {
 			if EntryName(p) == v.Value {
 				return p
 			}
-			if name := decode.Child(p, "name"); name != nil && name.Value == v.Value {
+			name := cmp.Or(decode.Child(p, "name"), decode.Resolve(p))
+			if PolicyName(name.Value) == PolicyName(v.Value) {
 				called = append(called, p)
 			}
 		}
 	}
 	known := append(labels, slices.DeleteFunc(policies.Names(), func(s string) bool { return slices.Contains(labels, s) })...)
-	_, registered := policies.Lookup(v.Value)
+	_, registered := policies.Lookup(PolicyName(v.Value))
 	switch {
 	case len(called) > 1:
 		l.failPath("%s matches %d policies of the scenario: expected one of %s", decode.Quote(v.Value), len(called), strings.Join(labels, ", "))

@@ -30,7 +30,7 @@ type setting struct {
 
 // packedParam returns the declaration of a policy's parameter if it is packed, or else nil.
 func packedParam(policy, name string) *policies.Param {
-	d, ok := policies.Lookup(policy)
+	d, ok := policies.Lookup(PolicyName(policy))
 	if !ok {
 		return nil
 	}

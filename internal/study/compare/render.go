@@ -13,10 +13,10 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "json", "csv", "markdown", "benchfmt"} }
+func Formats() []string { return []string{"table", "json", "csv", "markdown", "benchfmt", "brief"} }
 
-// Render writes the comparison in a format.
-func (c *Comparison) Render(w io.Writer, format string) error {
+// Render writes the comparison in a format. next is as in answer.Brief.
+func (c *Comparison) Render(w io.Writer, format string, next ...string) error {
 	switch format {
 	case "json":
 		return tableprint.WriteJSON(w, c)
@@ -25,12 +25,14 @@ func (c *Comparison) Render(w io.Writer, format string) error {
 	case "benchfmt":
 		return c.writeBenchmarks(w)
 	}
-	return c.Answer().Write(w, format)
+	a := c.Answer()
+	a.Brief.Next = next
+	return a.Write(w, format)
 }
 
 // Answer has a part for each group.
 func (c *Comparison) Answer() *answer.Answer {
-	a := &answer.Answer{Layout: answer.Listed, Warnings: c.notes}
+	a := &answer.Answer{Layout: answer.Listed, Brief: c.brief(), Warnings: c.notes}
 	for i := range c.Groups {
 		g := &c.Groups[i]
 		const relative = 5 // the column of the relative differences, which the sentences repeat

@@ -20,9 +20,22 @@ type Warning struct {
 	Text string `json:"text"`
 }
 
+// weights has the warnings that weigh more or less than notice.MayChange. The light ones concern single
+// rows and their tests, or repeat the headline.
+var weights = map[notice.Code]notice.Weight{
+	"same-path": notice.MayReverse,
+
+	"one-seed": notice.Background, "dependent-jobs": notice.Background, "cut-off": notice.Background,
+	"metric-undefined": notice.Background, "metrics-missing": notice.Background, "no-jobs": notice.Background,
+}
+
 // note adds a warning, once.
 func (c *Comparison) note(code notice.Code, format string, args ...any) {
-	c.notes.Add(notice.Warning(code, format, args...))
+	n := notice.Warning(code, format, args...)
+	if weight, listed := weights[code]; listed {
+		n.Weight = weight
+	}
+	c.notes.Add(n)
 }
 
 func (c *Comparison) warn() {

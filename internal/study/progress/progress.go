@@ -23,15 +23,20 @@ type Bar struct {
 
 // New returns a bar that counts a unit such as "runs", or nil unless out is a terminal.
 func New(out io.Writer, unit string) *Bar {
-	f, ok := out.(*os.File)
-	if !ok {
-		return nil
-	}
-	info, err := f.Stat()
-	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
+	if !IsTerminal(out) {
 		return nil
 	}
 	return newBar(out, unit, time.Now)
+}
+
+// IsTerminal reports whether out is a device, and no pipe or file.
+func IsTerminal(out io.Writer) bool {
+	f, ok := out.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
 func newBar(out io.Writer, unit string, now func() time.Time) *Bar {

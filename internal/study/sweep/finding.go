@@ -28,6 +28,7 @@ type Ranking struct {
 	*ranking.Finding
 
 	points []*point
+	short  bool // values are rounded for a brief
 }
 
 // Bounds on the length of a finding, and on the time of a ranking, which compares all pairs.
@@ -73,7 +74,7 @@ func (s *Sweep) Finding(cells []*Cell) (*Finding, error) {
 	for _, points := range groups {
 		if len(points) > 1 || len(groups) == 1 {
 			setting, named := g.nameWithin(points)
-			f.Rankings = append(f.Rankings, Ranking{setting, rank(named), named})
+			f.Rankings = append(f.Rankings, Ranking{Setting: setting, Finding: g.rank(named), points: named})
 		}
 	}
 	axis := g.mainAxis()
@@ -86,6 +87,8 @@ func (s *Sweep) Finding(cells []*Cell) (*Finding, error) {
 		best = bestSentences(m, f.Rankings)
 	}
 	switch {
+	case g.nothingMatters():
+		f.Sentences = append([]string{g.inertSentence()}, g.lineSentences(m, axis)...)
 	case !settingsVary:
 		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), best)
 	case len(f.Rankings) == 0:
@@ -98,12 +101,18 @@ func (s *Sweep) Finding(cells []*Cell) (*Finding, error) {
 	if len(groups) > 1 {
 		f.Sentences = append(f.Sentences, g.otherJobs(groups))
 	}
+	if len(g.inert) > 0 && !g.nothingMatters() {
+		f.Sentences = append(f.Sentences, g.inertSentence())
+	}
 	f.addUndone(g)
 	f.addSeeds(g)
 	return f, nil
 }
 
-func rank(points []*point) *ranking.Finding {
+func (g *pointGrid) rank(points []*point) *ranking.Finding {
+	if g.nothingMatters() {
+		return ranking.Unrankable(candidates(points), g.inertSentence())
+	}
 	if len(points) > mostRanked {
 		return ranking.Unrankable(candidates(points),
 			fmt.Sprintf("There is no ranking of more than %d settings; report --where axis=value ranks some of them.", mostRanked))
@@ -144,8 +153,8 @@ func (g *pointGrid) policySentences() (sentences []string) {
 	lines := slices.DeleteFunc(g.along(axis), func(line []*point) bool { return len(line) < 2 })
 	for _, line := range lines {
 		setting, policies := g.nameWithin(line)
-		f := rank(policies)
-		outcome := outcomeOf(f)
+		f := g.rank(policies)
+		outcome := ranking.Summary(f)
 		if settings[outcome] == nil {
 			outcomes = append(outcomes, outcome)
 			if len(sentences) < shownGroups {
@@ -154,7 +163,7 @@ func (g *pointGrid) policySentences() (sentences []string) {
 		}
 		settings[outcome] = append(settings[outcome], setting)
 	}
-	if outcomes == nil || slices.Equal(outcomes, []string{noRanking}) {
+	if outcomes == nil || slices.Equal(outcomes, []string{ranking.NoRanking}) {
 		return sentences
 	}
 	slices.SortStableFunc(outcomes, func(a, b string) int { return cmp.Compare(len(settings[b]), len(settings[a])) })
@@ -168,21 +177,6 @@ func (g *pointGrid) policySentences() (sentences []string) {
 	}
 	tally := "The policies are ranked by delay in " + text.Count(len(lines), "setting") + ": " + strings.Join(parts, "; ") + "."
 	return append([]string{tally}, sentences...)
-}
-
-const noRanking = "there is no ranking"
-
-func outcomeOf(f *ranking.Finding) string {
-	best := text.List(slices.Sorted(slices.Values(f.Best)))
-	switch f.Outcome {
-	case ranking.Winner:
-		return best + " wins"
-	case ranking.Tie:
-		return best + " tie"
-	case ranking.TradeOff:
-		return best + " are a trade-off"
-	}
-	return noRanking
 }
 
 // otherJobs says which settings cannot be compared.

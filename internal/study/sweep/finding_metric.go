@@ -64,13 +64,13 @@ func (g *pointGrid) values(m *report.Metric, axis int, line []*point) string {
 	return list
 }
 
-// evenlySpaced returns at most n points, with the first and the last.
-func evenlySpaced(points []*point, n int) (some []*point) {
-	if len(points) <= n {
-		return points
+// evenlySpaced returns at most n items, with the first and the last.
+func evenlySpaced[T any](items []T, n int) (some []T) {
+	if len(items) <= n {
+		return items
 	}
 	for i := range n {
-		some = append(some, points[i*(len(points)-1)/(n-1)])
+		some = append(some, items[i*(len(items)-1)/(n-1)])
 	}
 	return some
 }
@@ -94,38 +94,62 @@ func bestSentences(m *report.Metric, rankings []Ranking) (sentences []string) {
 	return sentences
 }
 
+// spread summarises a metric of a point as the ranking's sentences write it.
+func (r *Ranking) spread(m *report.Metric, p *point) Spread {
+	if r.short {
+		return shortSpread(m, p.cells)
+	}
+	return SpreadOf(m, p.cells)
+}
+
+// extremes returns the points with the best and the worst value of a metric, or nils if none has one.
+// Of equal values the exact one leads, and then the cheapest cluster.
+func (r *Ranking) extremes(m *report.Metric) (first, last *point) {
+	sign := 1.0
+	if m.Better == report.Higher {
+		sign = -1
+	}
+	var leading, trailing Spread
+	for _, p := range r.points {
+		own := SpreadOf(m, p.cells)
+		if math.IsNaN(own.Median) {
+			continue
+		}
+		if first == nil {
+			first, last, leading, trailing = p, p, own, own
+		}
+		equal := own.Median == leading.Median
+		exacter := leading.AtLeast && !own.AtLeast
+		cheaper := own.AtLeast == leading.AtLeast && first.CostsMoreThan(&p.Candidate)
+		if sign*own.Median < sign*leading.Median || equal && (exacter || cheaper) {
+			first, leading = p, own
+		}
+		if sign*own.Median > sign*trailing.Median {
+			last, trailing = p, own
+		}
+	}
+	return first, last
+}
+
 // bestSentence returns "" for a metric that has no best value.
 func (r *Ranking) bestSentence(m *report.Metric) string {
 	if m.Better == report.Neutral || len(r.points) < 2 {
 		return ""
 	}
-	sign, best, worst := 1.0, "lowest", "highest"
+	best := "lowest"
 	if m.Better == report.Higher {
-		sign, best, worst = -1, worst, best
+		best = "highest"
+	}
+	first, last := r.extremes(m)
+	if first == nil {
+		return "No setting has a value for the " + metrics.Title(m.Name) + "."
 	}
 	spreads := map[*point]Spread{}
 	var defined []*point
 	for _, p := range r.points {
-		spreads[p] = SpreadOf(m, p.cells)
+		spreads[p] = r.spread(m, p)
 		if !math.IsNaN(spreads[p].Median) {
 			defined = append(defined, p)
-		}
-	}
-	if defined == nil {
-		return "No setting has a value for the " + metrics.Title(m.Name) + "."
-	}
-	// Of equal values the exact one leads, and then the cheapest cluster.
-	first, last := defined[0], defined[0]
-	for _, p := range defined {
-		own, leading := spreads[p], spreads[first]
-		equal := own.Median == leading.Median
-		exacter := leading.AtLeast && !own.AtLeast
-		cheaper := own.AtLeast == leading.AtLeast && first.CostsMoreThan(&p.Candidate)
-		if sign*own.Median < sign*leading.Median || equal && (exacter || cheaper) {
-			first = p
-		}
-		if sign*own.Median > sign*spreads[last].Median {
-			last = p
 		}
 	}
 	var equals []string
@@ -161,6 +185,9 @@ func (r *Ranking) bestSentence(m *report.Metric) string {
 // objection returns the sentence by which the ranking contradicts a metric's best setting, or "".
 func (r *Ranking) objection(m *report.Metric, leader *point) string {
 	if r.Outcome == ranking.Unranked {
+		if countsGPUTime(m) && r.short {
+			return " That does not make it the best."
+		}
 		if countsGPUTime(m) {
 			return " That does not make it the best. " + r.Sentences[0]
 		}
@@ -171,6 +198,9 @@ func (r *Ranking) objection(m *report.Metric, leader *point) string {
 		other := r.points[slices.IndexFunc(r.points, func(p *point) bool { return p.Name == name })]
 		if c, _ := ranking.Compare(&other.Candidate, &leader.Candidate); c.Winner != ranking.A {
 			continue
+		}
+		if r.short { // the ranking's own conclusion follows
+			return " That does not make it the best."
 		}
 		place := "behind " + name
 		if order[len(order)-1] == leader.Name {

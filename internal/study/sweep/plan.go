@@ -77,6 +77,9 @@ func NewPlan(ctx context.Context, s *matrix.Study, version string, parallel int)
 	if err := p.CheckMetrics(s.Metrics); err != nil {
 		return nil, err
 	}
+	if err := p.checkAxesAreUsed(); err != nil {
+		return nil, err
+	}
 	p.assumptions, p.warnings = notice.List{}, notice.List{}
 	for _, v := range p.variants {
 		p.assumptions.Add(v.assumptions...)

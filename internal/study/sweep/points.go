@@ -27,6 +27,7 @@ type pointGrid struct {
 	*Sweep
 	points  []*point
 	varying []int          // the axes with several values among the points, except the seed
+	inert   []int          // of these, the settings on which no run depends
 	stated  ranking.Stated // by the rankings that the finding quotes
 }
 
@@ -49,6 +50,7 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 		}
 		g.points = append(g.points, p)
 	}
+	g.inert = g.inertAxes()
 	return g
 }
 

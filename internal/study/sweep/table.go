@@ -19,11 +19,11 @@ import (
 )
 
 // Formats returns the formats of Write, the default first.
-func Formats() []string { return []string{"table", "wide", "json", "csv", "markdown"} }
+func Formats() []string { return []string{"table", "wide", "json", "csv", "markdown", "brief"} }
 
 // Write renders the results. Table and Markdown aggregate seeds; wide and CSV have a row per cell.
-// All formats but CSV end with the finding.
-func (s *Sweep) Write(w io.Writer, format string) error {
+// All formats but CSV end with the finding. next is as in answer.Brief.
+func (s *Sweep) Write(w io.Writer, format string, next ...string) error {
 	shown, err := study.ChooseMetrics(s.Shown)
 	if err != nil {
 		return err
@@ -41,7 +41,9 @@ func (s *Sweep) Write(w io.Writer, format string) error {
 	if format == "json" {
 		return s.writeJSON(w, f)
 	}
-	return s.Answer(f, shown, answer.MediumOf(format)).Write(w, format)
+	a := s.Answer(f, shown, answer.MediumOf(format))
+	a.Brief.Next = next
+	return a.Write(w, format)
 }
 
 // shownSettings bounds the rows of the ranking on a page, whose selectors show any number.
@@ -58,6 +60,7 @@ func (s *Sweep) Answer(f *Finding, shown []string, medium answer.Medium) *answer
 		}
 		return a
 	}
+	a.Brief = s.brief(f)
 	over := s.seedAxis()
 	if medium == answer.Wide {
 		over = -1

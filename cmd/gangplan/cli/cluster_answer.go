@@ -1,0 +1,96 @@
+package cli
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// startAnswer describes a generated scenario, and names the files that it was saved in.
+func startAnswer(s *quickstart.Start, files, notes []string) *answer.Answer {
+	return &answer.Answer{Layout: answer.Inventory, Parts: []answer.Part{{
+		Details: append(wroteLine(files), s.Summary()),
+		Lists: []answer.List{
+			{Title: "notes", Items: notes},
+			{Title: "assumed", Items: s.Assumptions.Strings()},
+			{Title: "warnings", Items: s.Warnings.Strings()},
+		},
+	}}}
+}
+
+func wroteLine(files []string) []string {
+	if len(files) == 0 {
+		return nil
+	}
+	return []string{"wrote " + strings.Join(files, ", ")}
+}
+
+// slurmAnswer describes an imported Slurm site.
+func slurmAnswer(cmd *cobra.Command, s *quickstart.Start, files, notes []string) (*answer.Answer, error) {
+	saved, err := s.File()
+	if err != nil {
+		return nil, err
+	}
+	a := startAnswer(s, files, notes)
+	addImportBrief(cmd, a, "a Slurm site", s.Scenario, files, notice.Parse(saved.Assumed...).OfScenario())
+	return a, nil
+}
+
+// kubernetesAnswer describes an imported Kubernetes cluster.
+func kubernetesAnswer(cmd *cobra.Command, im *kubernetes.Import, files []string) *answer.Answer {
+	a := &answer.Answer{Layout: answer.Inventory, Parts: []answer.Part{{
+		Details: append(wroteLine(files), im.Summary()...),
+		Lists:   []answer.List{{Title: "notes", Items: im.Notes}, {Title: "not modelled", Items: im.File.NotModelled}},
+	}}}
+	addImportBrief(cmd, a, "a Kubernetes cluster", im.Scenario, files, nil)
+	return a
+}
+
+// addImportBrief says whether results of the scenario can stand for the real cluster. kept are the
+// notices that only the saved scenario has.
+func addImportBrief(cmd *cobra.Command, a *answer.Answer, what string, s *scenario.Scenario, files []string, kept notice.List) {
+	// What another scheduler would ignore is no flaw of the import.
+	ofImport := func(n notice.Note) bool { return n.Kind != notice.KindIgnored }
+	a.Assumptions, a.Warnings = notice.Join(s.Assumptions, kept).Where(ofImport), s.Warnings.Where(ofImport)
+
+	conclusion := "The scenario is ready, and nothing that gangplan found is left out."
+	notices := a.Notes().OfScenario()
+	switch {
+	case slices.ContainsFunc(a.Notes(), func(n notice.Note) bool { return n.Weight == notice.StopsAnswer }):
+		conclusion = "The scenario runs, but its results say nothing about this cluster."
+	case len(notices) > 0:
+		conclusion = "The scenario is ready, but " + text.CountOf(len(notices), "input is", "inputs are") + " guessed or left out."
+	}
+	c := s.Config
+	count := func(n int) string { return text.Number(float64(n), 0) }
+	gpus := int(c.Cluster.Capacity()[topology.GPU] / topology.Milli)
+	b := &answer.Brief{Subject: "Imported " + what + ".", Headline: []string{conclusion}, Table: tableprint.Grid{
+		Header: []string{"scheduler", "nodes", "GPUs", "queues", "jobs"},
+		Rows:   [][]string{{s.UsualPolicy(), count(len(c.Cluster.Nodes)), count(gpus), count(len(c.Queues)), count(c.NumJobs())}},
+		Words:  1,
+	}}
+	a.Brief = b
+
+	if len(files) == 0 {
+		words := givenWords(cmd, func(flag string) bool { return flag != "output" })
+		b.Next = nextCommand(slices.Concat([]string{"cluster", "import"}, words, []string{"--out", "today"})...)
+		return
+	}
+	b.Wrote = strings.Join(files, ", ")
+	next := "run"
+	if hasRecordedWaits(s) {
+		next = "backtest"
+	}
+	b.Next = nextCommand(next, "-f", filepath.Join(cmd.Flag("out").Value.String(), "scenario.yaml"))
+}

@@ -1,0 +1,104 @@
+package tableprint
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// headingWidth is where the heading of a column of short numbers is wrapped.
+const headingWidth = 8
+
+// Compact returns the lines of a table without a rule, in as few lines as fit a width. To fit, it
+// wraps the headings, and then the widest text column. It cuts nothing, so a table of very many
+// columns stays too wide.
+func Compact(g *Grid, width int) []string {
+	table := append([][]string{slices.Clone(g.Header)}, g.folded()...)
+	textColumns := min(g.textColumns(), len(g.Header))
+	if excess(table, width) > 0 {
+		for k := textColumns; k < len(g.Header); k++ {
+			table[0][k] = strings.Join(Wrap(g.Header[k], max(headingWidth, columnWidth(table[1:], k))), "\n")
+		}
+	}
+	byWidth := make([]int, textColumns)
+	for k := range byWidth {
+		byWidth[k] = k
+	}
+	slices.SortStableFunc(byWidth, func(a, b int) int { return columnWidth(table, b) - columnWidth(table, a) })
+	for _, k := range byWidth {
+		over := excess(table, width)
+		if over <= 0 {
+			break
+		}
+		room := max(MinTextWidth, columnWidth(table, k)-over)
+		for _, row := range table {
+			row[k] = WrapCell(row[k], room)
+		}
+	}
+	return aligned(table, textColumns)
+}
+
+func excess(table [][]string, width int) int { return Width(table[0], table[1:]) - width }
+
+func columnWidth(rows [][]string, column int) (width int) {
+	for _, row := range rows {
+		width = max(width, CellWidth(row[column]))
+	}
+	return width
+}
+
+// aligned puts text to the left of its column, and numbers to the right.
+func aligned(table [][]string, textColumns int) (lines []string) {
+	for _, row := range table {
+		for _, cells := range linesOf(row) {
+			for k, cell := range cells {
+				padding := strings.Repeat(" ", columnWidth(table, k)-CellWidth(cell))
+				if k < textColumns {
+					cells[k] = cell + padding
+				} else {
+					cells[k] = padding + cell
+				}
+			}
+			lines = append(lines, strings.TrimRight(strings.Join(cells, strings.Repeat(" ", gap)), " "))
+		}
+	}
+	return lines
+}
+
+// Lines writes lines as they are, but for control characters, by which user text could redraw a terminal.
+func (p *Printer) Lines(lines []string) {
+	printable := func(r rune) rune {
+		if unicode.IsControl(r) {
+			return ' '
+		}
+		return r
+	}
+	for _, line := range lines {
+		p.Printf("%s\n", strings.Map(printable, line))
+	}
+}
+
+// Rounded formats seconds with two significant digits: 24s, 4.5m, 48m, 4.0h, 31h, 5.8d, 208d.
+func Rounded(seconds float64) string {
+	if seconds < 0 {
+		return "-" + Rounded(-seconds)
+	}
+	const minute, hour, day = 60, 3600, 86400
+	amount, unit := seconds/day, "d"
+	switch {
+	case seconds < 0.05:
+		return "0s"
+	case seconds < 59.5:
+		amount, unit = seconds, "s"
+	case seconds < 60.5*minute:
+		amount, unit = seconds/minute, "m"
+	case seconds < 47.5*hour:
+		amount, unit = seconds/hour, "h"
+	}
+	if amount < 9.95 {
+		return text.Number(amount, 1) + unit
+	}
+	return text.Number(amount, 0) + unit
+}

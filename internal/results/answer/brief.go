@@ -1,0 +1,203 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// Brief is an answer on one screen. It calls metrics by their titles, and writes times with
+// tableprint.Rounded.
+type Brief struct {
+	Subject string // what was simulated, in one sentence that begins with a verb
+
+	// Headline is the conclusion, and then each fact that could reverse it. None is ever left out.
+	Headline []string
+
+	Table tableprint.Grid
+	// TableLeads puts the table at the start of the format table too, whose own tables lack its columns.
+	TableLeads bool
+
+	Legend  []string // defines the terms of the table
+	Remarks []string // explain the result, and are the first to make room
+	Caveats []string // could change the answer; the heaviest first
+
+	Wrote string   // the files that the command wrote
+	Next  []string // the words of a command, quoted for a shell
+}
+
+// The size of a screen, and the most caveats on it.
+const (
+	ScreenWidth = 80
+	ScreenLines = 24
+	mostCaveats = 3
+)
+
+// leadMark begins each line of the headline. Scripts select the rows of the format table by their
+// first word, which is often the name of a policy, and must not get a sentence among them.
+const leadMark = "> "
+
+// lead returns the lines with which both brief and table begin.
+func (a *Answer) lead() []string {
+	lines := append(hanging("", "  ", a.Brief.Subject), "")
+	for _, sentence := range a.headline() {
+		lines = append(lines, hanging(leadMark, leadMark, sentence)...)
+	}
+	return lines
+}
+
+// headline surrounds the command's own headline with the notes that are too heavy for a caveat.
+func (a *Answer) headline() (sentences []string) {
+	notes := notice.Join(a.Notes())
+	weighing := func(w notice.Weight) notice.List {
+		return notes.Where(func(n notice.Note) bool { return n.Weight == w })
+	}
+	for i, n := range weighing(notice.StopsAnswer) {
+		if i == 0 {
+			sentences = append(sentences, "Do not act on this result.")
+		}
+		sentences = append(sentences, n.Sentence())
+	}
+	sentences = append(sentences, a.Brief.Headline...)
+	for _, n := range weighing(notice.MayReverse) {
+		sentences = append(sentences, n.Sentence())
+	}
+	return sentences
+}
+
+// caveats returns what the headline leaves: the caveats that fail --strict, and the others with the
+// heaviest first. It also counts the notes that only say how the result was made.
+func (a *Answer) caveats() (strict, others []string, background int) {
+	isCaveat := func(n notice.Note) bool { return n.Weight == notice.MayChange }
+
+	// Notices of one kind share a caveat, since an imported cluster can have many.
+	var notModelled, ignored, notices []string
+	for _, n := range a.Notes().Notices().Where(isCaveat) {
+		switch {
+		case n.Kind == notice.KindNotModelled:
+			notModelled = append(notModelled, n.Subject())
+		case n.FailsStrict():
+			ignored = append(ignored, n.Text)
+		default:
+			notices = append(notices, n.Sentence())
+		}
+	}
+	if notModelled != nil {
+		strict = append(strict, "Not modelled: "+strings.Join(notModelled, "; ")+".")
+	}
+	if ignored != nil {
+		strict = append(strict, strings.Join(ignored, "; ")+".")
+	}
+
+	sentences := func(notes notice.List) (list []string) {
+		for _, n := range notes.Ordinary().Where(isCaveat) {
+			list = append(list, n.Sentence())
+		}
+		return list
+	}
+	others = group.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, sentences(a.Assumptions)))
+	isBackground := func(n notice.Note) bool { return n.Weight == notice.Background }
+	return strict, others, len(notice.Join(a.Notes()).Where(isBackground))
+}
+
+// writeBrief fills a screen. If there is too much, it drops the remarks, then all caveats but the
+// heaviest, then the legend, and then that caveat. The headline, the table and whatever fails --strict
+// stay even if they need more lines.
+func writeBrief(out *tableprint.Printer, a *Answer) {
+	strict, others, background := a.caveats()
+	remarks, legend := a.Brief.Remarks, a.Brief.Legend
+	shown := min(len(others), mostCaveats-len(strict))
+	for {
+		lines := a.screen(slices.Concat(legend, remarks), slices.Concat(strict, others[:shown]))
+		lines = append(lines, moreLine(len(others)-shown, background))
+		tooLong := len(lines) > ScreenLines
+		switch {
+		case tooLong && len(remarks) > 0:
+			remarks = remarks[:len(remarks)-1]
+		case tooLong && shown > 1:
+			shown--
+		case tooLong && len(legend) > 0:
+			legend = legend[:len(legend)-1]
+		case tooLong && shown > 0:
+			shown--
+		default:
+			out.Lines(lines)
+			return
+		}
+	}
+}
+
+// screen returns all lines of a brief but the last.
+func (a *Answer) screen(underTable, caveats []string) []string {
+	b := a.Brief
+	lines := append(a.lead(), "")
+	if len(b.Table.Rows) > 0 {
+		lines = append(lines, tableprint.Compact(&b.Table, ScreenWidth)...)
+		for _, sentence := range underTable {
+			lines = append(lines, hanging("", "", sentence)...)
+		}
+		lines = append(lines, "")
+	}
+	for _, caveat := range caveats {
+		lines = append(lines, hanging("! ", "  ", caveat)...)
+	}
+	if len(caveats) > 0 {
+		lines = append(lines, "")
+	}
+	lines = append(lines, hanging("Wrote: ", "       ", b.Wrote)...)
+	return append(lines, commandLines("Next:  ", b.Next)...)
+}
+
+// moreLine counts what the brief leaves out.
+func moreLine(caveats, assumptions int) string {
+	parts := []string{"all figures"}
+	if caveats > 0 {
+		parts = append(parts, text.Count(caveats, "more caveat"))
+	}
+	if assumptions > 0 {
+		parts = append(parts, text.Count(assumptions, "assumption"))
+	}
+	return "More:  -o table (" + strings.Join(parts, ", ") + ")"
+}
+
+// writeLead begins the format table.
+func writeLead(out *tableprint.Printer, a *Answer) {
+	lines := a.lead()
+	if a.Brief.TableLeads && len(a.Brief.Table.Rows) > 0 {
+		lines = append(lines, strings.TrimSpace(leadMark))
+		for _, line := range tableprint.Compact(&a.Brief.Table, ScreenWidth) {
+			lines = append(lines, leadMark+line)
+		}
+	}
+	out.Lines(append(lines, ""))
+}
+
+// hanging wraps a sentence after two prefixes of equal length, or with a shorter first one.
+func hanging(first, later, sentence string) []string {
+	lines := tableprint.Wrap(sentence, ScreenWidth-len(later))
+	for i := range lines {
+		lines[i], first = first+lines[i], later
+	}
+	return lines
+}
+
+// commandLines breaks a command between its words, so that a shell still takes it as one.
+func commandLines(label string, words []string) (lines []string) {
+	if len(words) == 0 {
+		return nil
+	}
+	const continued = ` \`
+	line := label + words[0]
+	for _, word := range words[1:] {
+		if tableprint.CellWidth(line+" "+word+continued) > ScreenWidth {
+			lines = append(lines, line+continued)
+			line = strings.Repeat(" ", len(label)+1)
+		}
+		line += " " + word
+	}
+	return append(lines, line)
+}

@@ -1,0 +1,247 @@
+package ranking
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Brief returns a finding for one screen, with a row for each candidate, the best first.
+func Brief(f *Finding, more ...Measure) *answer.Brief {
+	ordered := slices.Concat(f.best, f.beaten)
+	if f.Outcome == Unranked {
+		ordered = f.all
+	}
+	var rows []Row
+	for _, c := range ordered {
+		rows = append(rows, Row{Labels: []string{c.Name}, Candidate: c})
+	}
+	b := &answer.Brief{Subject: Subject(f.all), Headline: ShortHeadline(f), Caveats: Caveats(f), Remarks: f.remarks()}
+	b.Table, b.Legend = BriefTable([]string{""}, rows, more...)
+	return b
+}
+
+// Candidates returns those of a finding, as they were given.
+func Candidates(f *Finding) []*Candidate { return f.all }
+
+// Subject says what some candidates simulated.
+func Subject(candidates []*Candidate) string {
+	if len(candidates) == 0 {
+		return "Simulated nothing."
+	}
+	amounts := func(metric string, format func(float64) string) string {
+		var values []float64
+		for _, c := range candidates {
+			values = append(values, valuesOf(metric, c.Runs)...)
+		}
+		if values == nil {
+			return ""
+		}
+		return strings.Join(slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))}), " to ")
+	}
+	count := cmp.Or(amounts("work.jobs", whole), amounts("jobs.submitted", whole))
+	s := "Simulated " + count + " jobs"
+	if count == "1" {
+		s = "Simulated 1 job"
+	}
+	if period := amounts("window.seconds", tableprint.Rounded); period != "" && candidates[0].Runs[0].Window != "own" {
+		s += " over " + period
+	}
+	if gpus := amounts("gpus.capacity", tableprint.Decimal); gpus != "" {
+		s += " on " + gpus + " GPUs"
+	}
+	if len(candidates) == 1 {
+		s += ", under " + candidates[0].Name
+	}
+	return s + "."
+}
+
+// ShortHeadline returns the conclusion of a finding, and then all that could reverse it.
+func ShortHeadline(f *Finding) []string {
+	sentences := slices.Concat([]string{f.conclusion()}, Hazards(f.all), []string{f.worstLoss()}, Doubts(f))
+	return slices.DeleteFunc(sentences, isEmpty)
+}
+
+func (f *Finding) conclusion() string {
+	switch {
+	case f.Outcome == Unranked:
+		return f.Sentences[0]
+	case !slices.ContainsFunc(f.best, (*Candidate).finishesAJob):
+		return "No job finishes under " + f.listBest("all") + "."
+	case f.Outcome == Single:
+		return text.Sentence(lateness(f.best))
+	case f.Outcome == Winner:
+		return f.shortWin()
+	}
+	losers := ""
+	if f.beaten != nil {
+		losers = " " + few(names(f.beaten)) + text.Plural(len(f.beaten), " loses.", " lose.")
+	}
+	if f.Outcome == Tie {
+		return f.shortTie() + losers
+	}
+	return f.shortTradeOff() + losers
+}
+
+func (c *Candidate) finishesAJob() bool {
+	_, ok := c.mean(metrics.JobDelay)
+	return ok
+}
+
+// What each delay measures, as the subject of "finishes late".
+var lateSubjects = map[string]string{metrics.JobDelay: "the average job", metrics.WorkDelay: "work"}
+
+// lateness gives both delays of some candidates, as ranges if they differ.
+func lateness(candidates []*Candidate) string {
+	job := spanOf(candidates, metrics.JobDelay, rounded)
+	if !slices.ContainsFunc(candidates, (*Candidate).hasWorkDelay) {
+		return "the average job finishes " + job + " late"
+	}
+	return fmt.Sprintf("work finishes %s late, and the average job %s late", spanOf(candidates, metrics.WorkDelay, rounded), job)
+}
+
+func rounded(c *Candidate, metric string) string {
+	if v, ok := c.mean(metric); ok {
+		return tableprint.Rounded(v)
+	}
+	return tableprint.None
+}
+
+func (f *Finding) shortWin() string {
+	winner, defeated := f.best[0], f.defeated()
+	return winner.Name + " wins: " + shortAdvantage(winner, defeated[0]) + "."
+}
+
+// shortAdvantage gives the one measure by which a candidate wins against another.
+func shortAdvantage(winner, other *Candidate) string {
+	c := compared(winner, other)
+	if c.Outright {
+		return fmt.Sprintf("it leaves %s GPU-hours undone, against %s under %s",
+			hours(winner.amount(metrics.UndoneWork)), hours(other.amount(metrics.UndoneWork)), other.Name)
+	}
+	metric := metrics.WorkDelay
+	if c.WorkDelay != A {
+		metric = metrics.JobDelay
+	}
+	return fmt.Sprintf("%s finishes %s late, against %s under %s", lateSubjects[metric], rounded(winner, metric), rounded(other, metric), other.Name)
+}
+
+func (f *Finding) shortTie() string {
+	s := fmt.Sprintf("%s tie: %s.", f.listBest("All"), lateness(f.best))
+	if f.bestOverlap() {
+		s += " They differ no more than replays or seeds do."
+	}
+	if cheapest := f.cheapest(); cheapest != nil {
+		s += " " + cheapest.Name + " has the cheapest cluster."
+	}
+	return s
+}
+
+func (f *Finding) shortTradeOff() string {
+	const start = "There is no winner: "
+	a, b := f.opposed()
+	c := compared(a, b)
+	switch {
+	case c.Winner != Neither:
+		if c.Winner == B {
+			a, b = b, a
+		}
+		if !a.CostsMoreThan(b) {
+			return start + "each is beaten by another."
+		}
+		return start + fmt.Sprintf("%s needs %s against %s, but %s.", a.Name, cluster(a), cluster(b), shortAdvantage(a, b))
+	case c.JobDelay == -c.WorkDelay:
+		if c.WorkDelay == B {
+			a, b = b, a
+		}
+		return start + fmt.Sprintf("work finishes sooner under %s (%s late against %s), and the average job under %s (%s against %s).",
+			a.Name, rounded(a, metrics.WorkDelay), rounded(b, metrics.WorkDelay),
+			b.Name, rounded(b, metrics.JobDelay), rounded(a, metrics.JobDelay))
+	}
+	if c.Undone == A {
+		a, b = b, a
+	}
+	return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, shortAdvantage(a, b))
+}
+
+// worstLoss names the group of jobs that loses most under a winner, or returns "".
+func (f *Finding) worstLoss() string {
+	if f.Outcome != Winner || len(f.Losses) == 0 {
+		return ""
+	}
+	s := "But " + shortLoss(f.Losses[0])
+	if more := len(f.Losses) - 1; more > 0 {
+		s += "; " + text.CountOf(more, "more group loses", "more groups lose")
+	}
+	return s + "."
+}
+
+func shortLoss(l Loss) string {
+	if l.Metric == metrics.UndoneWork {
+		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.Against)
+	}
+	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.Against)
+}
+
+// Doubts returns the reasons for which a comparison may be unfair or chance.
+func Doubts(f *Finding) (sentences []string) {
+	if f.Outcome == Unranked || f.Outcome == Single {
+		return nil
+	}
+	if loser := f.undefeatedLoser(); loser != nil {
+		sentences = append(sentences, fmt.Sprintf("%s loses to another, but not to %s.", loser.Name, f.best[0].Name))
+	}
+	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
+		sentences = append(sentences, "The scenario rules out "+effects+", which could separate them.")
+	}
+	if f.packingMayDecide() {
+		sentences = append(sentences, "Packing pods onto few nodes may be the cause; --packing does so under all.")
+	}
+	sentences = append(sentences, f.otherRules(), f.unspentWork(), f.chance())
+	return slices.DeleteFunc(sentences, isEmpty)
+}
+
+// Caveats returns what could change a finding without reversing it, the heaviest first.
+func Caveats(f *Finding) (sentences []string) {
+	if f.Outcome == Unranked {
+		return nil
+	}
+	if f.Outcome != Winner && len(f.Losses) > 0 {
+		sentences = append(sentences, fmt.Sprintf("Under %s, %s.", f.Losses[0].Under, shortLoss(f.Losses[0])))
+	}
+	if other := f.withShorterLongestDelay(f.best[0]); other != nil && len(f.Losses) == 0 {
+		sentences = append(sentences, fmt.Sprintf("Under %s the latest job is %s late, against %s under %s.",
+			f.best[0].Name, rounded(f.best[0], metrics.LongestDelay), rounded(other, metrics.LongestDelay), other.Name))
+	}
+	if !f.packingMayDecide() {
+		sentences = append(sentences, f.packing())
+	}
+	if f.unequalWork() != "" {
+		sentences = append(sentences, "The jobs' ideal work differs, which delays leave out: compare the completion times too.")
+	}
+	if f.Outcome == Single && f.basis.RandomFailures && f.basis.Replays == 1 {
+		sentences = append(sentences, f.basisSentence())
+	}
+	return slices.DeleteFunc(sentences, isEmpty)
+}
+
+// remarks say why jobs wait under a single candidate, and where the losers of a comparison lose GPU time.
+func (f *Finding) remarks() (sentences []string) {
+	if f.Outcome == Single {
+		return slices.DeleteFunc([]string{f.mainWait()}, isEmpty)
+	}
+	for _, c := range f.beaten[:min(2, len(f.beaten))] {
+		cause, amount := c.mainCause()
+		matters := amount > outrightShare*c.amount("window.gpu_hours.capacity")
+		if matters && cause != blockedCause && !c.stopsEarly() {
+			sentences = append(sentences, fmt.Sprintf("%s loses %s GPU-hours to %s.", c.Name, hours(amount), cause))
+		}
+	}
+	return sentences
+}

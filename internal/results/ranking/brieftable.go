@@ -1,0 +1,124 @@
+package ranking
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Row is a candidate in the table of a brief, with a cell for each heading of the labels.
+type Row struct {
+	Labels []string
+	*Candidate
+}
+
+// Measure is a column in the table of a brief.
+type Measure struct {
+	Heading string
+	Cell    func(*Candidate) string
+}
+
+// BriefTable returns the one table of a comparison, and the definitions that it needs. The further
+// measures follow the delays.
+func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Grid, legend []string) {
+	some := func(is func(*Candidate) bool) bool {
+		return slices.ContainsFunc(rows, func(r Row) bool { return is(r.Candidate) })
+	}
+	var columns []Measure
+	if some((*Candidate).measured) {
+		columns = []Measure{delayColumn(metrics.WorkDelay), delayColumn(metrics.JobDelay)}
+		legend = []string{DelayLegend}
+	}
+	for _, m := range more {
+		if !slices.ContainsFunc(columns, func(have Measure) bool { return have.Heading == m.Heading }) {
+			columns = append(columns, m)
+		}
+	}
+	if some(func(c *Candidate) bool { return c.mostUndoneJobs() > 0 }) {
+		columns = append(columns, Measure{"undone GPU-h", func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
+	}
+	columns = append(columns,
+		Measure{"idle GPU-h", (*Candidate).idleCell},
+		meanColumn("all-reduce slowdown", "allreduce_slowdown.mean", func(v float64) string { return text.Number(v, 2) + "×" }),
+		meanColumn("requeues", "requeues", whole))
+
+	g = tableprint.Grid{Header: slices.Clone(headings), Words: len(headings)}
+	for _, m := range columns {
+		g.Header = append(g.Header, m.Heading)
+	}
+	for _, r := range rows {
+		cells := slices.Clone(r.Labels)
+		for _, m := range columns {
+			cells = append(cells, m.Cell(r.Candidate))
+		}
+		g.Rows = append(g.Rows, cells)
+	}
+	if len(rows) > 1 {
+		legend = append(legend, "Idle hours do not rank: a GPU that waits for the network counts as busy.")
+	}
+	return g, legend
+}
+
+// DelayLegend defines both delays in one line.
+const DelayLegend = "Delay: finish minus ideal finish, averaged by GPU-hours (work) or by job."
+
+// delayColumn hides the delay of a candidate that deadlocks, whose few finished jobs may look perfect.
+func delayColumn(metric string) Measure {
+	return Measure{delayNames[metric], func(c *Candidate) string {
+		if c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0 {
+			return deadlock
+		}
+		return rounded(c, metric)
+	}}
+}
+
+func meanColumn(heading, metric string, format func(float64) string) Measure {
+	return Measure{heading, func(c *Candidate) string {
+		if v, ok := c.mean(metric); ok {
+			return format(v)
+		}
+		return tableprint.None
+	}}
+}
+
+func (c *Candidate) idleCell() string {
+	var values []float64
+	for _, r := range c.Runs {
+		if v, ok := r.WindowMetrics().Get("window.idle_gpu_hours"); ok {
+			values = append(values, v)
+		}
+	}
+	if values == nil || c.stopsEarly() {
+		return tableprint.None
+	}
+	return hours(stats.Mean(values))
+}
+
+func whole(v float64) string { return text.Number(v, 0) }
+
+// ShortValue writes a value of a metric for a brief.
+func ShortValue(m *metrics.Metric, v float64) string {
+	switch {
+	case math.IsNaN(v):
+		return tableprint.None
+	case math.IsInf(v, 1):
+		return "never"
+	case m.Unit == "s":
+		return tableprint.Rounded(v)
+	case m.Unit == "GPU-hours":
+		return hours(v)
+	case strings.HasSuffix(m.Name, "utilisation"):
+		return tableprint.Percent(v, 1)
+	}
+	return m.Text(v, true)
+}
+
+// ShownInBrief reports whether BriefTable has a column for a metric without being asked.
+func ShownInBrief(metric string) bool {
+	return slices.Contains([]string{metrics.WorkDelay, metrics.JobDelay, "window.idle_gpu_hours", "allreduce_slowdown.mean", "requeues"}, metric)
+}

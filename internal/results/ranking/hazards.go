@@ -1,0 +1,106 @@
+package ranking
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Hazards says under which candidates the delays hide something worse: jobs that never finish, a
+// verdict of the engine, or more work than the cluster can do.
+func Hazards(candidates []*Candidate) []string {
+	sentences := []string{neverFinish(candidates)}
+	var kinds []string
+	for _, c := range candidates {
+		for _, r := range c.Runs {
+			for _, v := range r.Verdicts {
+				kinds = append(kinds, v.Kind)
+			}
+		}
+	}
+	for _, kind := range group.Distinct(kinds) {
+		sentences = append(sentences, verdictHazard(candidates, kind))
+	}
+	return slices.DeleteFunc(append(sentences, overloadHazard(candidates)), isEmpty)
+}
+
+// under begins a clause on some of the candidates.
+func under(some, all []*Candidate) string {
+	switch {
+	case len(all) == 1:
+		return ""
+	case len(some) == len(all):
+		return "in every case, "
+	}
+	return "under " + few(names(some)) + ", "
+}
+
+func (c *Candidate) mostUndoneJobs() float64 {
+	return slices.Max(append(observations(metrics.UndoneJobs, c.Runs...), 0))
+}
+
+func neverFinish(all []*Candidate) string {
+	affected := filter(all, func(c *Candidate) bool { return c.mostUndoneJobs() > 0 })
+	if len(affected) == 0 {
+		return ""
+	}
+	worst := slices.MaxFunc(affected, func(a, b *Candidate) int {
+		return cmp.Compare(a.amount(metrics.UndoneWork), b.amount(metrics.UndoneWork))
+	})
+	amount := jobs(worst.mostUndoneJobs())
+	if submitted := worst.amount("work.submitted_gpu_hours"); submitted > 0 {
+		amount += " (" + share(worst.amount(metrics.UndoneWork), submitted) + " of the work)"
+	}
+	differs := func(c *Candidate) bool { return c.amount(metrics.UndoneJobs) != worst.mostUndoneJobs() }
+	if slices.ContainsFunc(affected, differs) {
+		amount = "up to " + amount
+	}
+	return text.Sentence(under(affected, all) + amount + " can never finish, which the delays leave out")
+}
+
+func verdictHazard(all []*Candidate, kind string) string {
+	affected := filter(all, func(c *Candidate) bool { return c.verdict(kind) != nil })
+	v := affected[0].verdict(kind)
+	at := tableprint.Rounded(float64(v.TimeNanos) / 1e9)
+	what := fmt.Sprintf("there is a verdict of %s at %s", strings.ReplaceAll(kind, "_", " "), at)
+	switch kind {
+	case deadlock:
+		what = "there is a deadlock at " + at
+	case livelock:
+		what = "there is a livelock at " + at + ": evictions repeat to no effect"
+	case neverFits:
+		what = "some jobs never fit the nodes or their quota, such as " + text.Few(v.Jobs, 1)
+	}
+	return text.Sentence(under(affected, all) + what)
+}
+
+func overloadHazard(all []*Candidate) string {
+	affected := filter(all, func(c *Candidate) bool { return c.steadyLoad() > 1 })
+	if len(affected) == 0 {
+		return ""
+	}
+	percent := func(c *Candidate, _ string) string { return whole(math.Ceil(100*c.steadyLoad())) + "%" }
+	where := ""
+	if len(affected) < len(all) {
+		where = " under " + few(names(affected))
+	}
+	return fmt.Sprintf("The cluster is overloaded%s: jobs ask for %s of it. If that lasts, delays grow without bound under every policy.",
+		where, spanOf(affected, "window.offered_load", percent))
+}
+
+// steadyLoad returns the offered load, or 0 if the window shows no rate of demand.
+func (c *Candidate) steadyLoad() float64 {
+	// A window that ends with its run measures a batch, or is cut short by a deadlock.
+	burst := c.amount("work.jobs") < steadyJobs || c.amount("window.seconds") < steadySeconds
+	if c.Runs[0].Window == "own" || burst {
+		return 0
+	}
+	return c.amount("window.offered_load")
+}

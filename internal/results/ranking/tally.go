@@ -1,0 +1,60 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// Case is the finding for one of several settings, whose jobs may differ.
+type Case struct {
+	Setting string
+	*Finding
+}
+
+// Tally is the short headline of several findings: who is best with which settings, who loses by it,
+// and the doubts. Hazards are left to the caller, whose names tell all candidates apart.
+func Tally(cases []Case) (conclusions, doubts []string) {
+	byOutcome := group.By(cases, func(c Case) string { return Summary(c.Finding) })
+	for i, same := range byOutcome {
+		if i == shownNames {
+			conclusions = append(conclusions, "The other settings have "+text.Count(len(byOutcome)-i, "more outcome")+".")
+			break
+		}
+		var settings []string
+		for _, c := range same {
+			settings = append(settings, c.Setting)
+		}
+		where := "With " + few(settings)
+		if len(same) == len(cases) && len(cases) > 1 {
+			where = fmt.Sprintf("In all %d settings", len(cases))
+		}
+		conclusions = append(conclusions, where+", "+Summary(same[0].Finding)+".")
+	}
+	if at := slices.IndexFunc(cases, func(c Case) bool { return c.worstLoss() != "" }); at >= 0 {
+		conclusions = append(conclusions, fmt.Sprintf("But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))
+	}
+	for _, c := range cases {
+		doubts = append(doubts, Doubts(c.Finding)...)
+	}
+	return conclusions, group.Distinct(doubts)
+}
+
+// NoRanking is the Summary of a finding that prefers no candidate.
+const NoRanking = "there is no ranking"
+
+// Summary gives the outcome of a comparison in a few words.
+func Summary(f *Finding) string {
+	best := text.List(slices.Sorted(slices.Values(f.Best)))
+	switch f.Outcome {
+	case Winner:
+		return best + " wins"
+	case Tie:
+		return best + " tie"
+	case TradeOff:
+		return best + " are a trade-off"
+	}
+	return NoRanking
+}

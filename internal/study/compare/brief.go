@@ -1,0 +1,113 @@
+package compare
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// briefGroups bounds the table of a brief, which has two rows for each group.
+const briefGroups = 4
+
+// brief presents the comparison on one screen.
+func (c *Comparison) brief() *answer.Brief {
+	b := &answer.Brief{Subject: fmt.Sprintf("Compared %s (A) with %s (B).", c.A.displayName(), c.B.displayName()), TableLeads: true}
+	var cases []ranking.Case
+	var sides []*ranking.Candidate // by side and group
+	var rows []ranking.Row
+	for i := range c.Groups {
+		g := &c.Groups[i]
+		cases = append(cases, ranking.Case{Setting: formatDimensions(g.Of), Finding: g.Finding})
+		for _, side := range ranking.Candidates(g.Finding) {
+			own := *side
+			own.Name += g.where()
+			sides = append(sides, &own)
+			if i < briefGroups {
+				rows = append(rows, ranking.Row{Labels: []string{own.Name}, Candidate: side})
+			}
+		}
+	}
+
+	if len(cases) == 1 {
+		b.Headline, b.Caveats = ranking.ShortHeadline(cases[0].Finding), ranking.Caveats(cases[0].Finding)
+	} else {
+		conclusions, doubts := ranking.Tally(cases)
+		b.Headline = slices.Concat(conclusions, ranking.Hazards(sides), doubts)
+	}
+	b.Headline = slices.Insert(b.Headline, min(1, len(b.Headline)), c.gateSentences()...)
+	for i := range c.Groups {
+		if changed := c.Groups[i].changedJobs(); changed != "" && !ranking.HasDifferentJobs(c.Groups[i].Finding) {
+			b.Headline = append(b.Headline, changed)
+			break
+		}
+	}
+
+	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows, c.decidingColumn()...)
+	if len(c.Groups) > briefGroups {
+		b.Legend = slices.Insert(b.Legend, 0, fmt.Sprintf("These are %d of %d settings.", briefGroups, len(c.Groups)))
+	}
+	return b
+}
+
+// deciding returns the metrics that fail the comparison or, if none does, those that the user chose.
+func (c *Comparison) deciding() (names []string) {
+	for i := range c.Groups {
+		if g := &c.Groups[i]; g.worsened() {
+			for _, name := range named(g.Rows, Worse) {
+				names = union(names, name)
+			}
+		}
+	}
+	if names == nil && c.Groups[0].explicit {
+		for _, m := range c.metrics {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
+// gateSentences explains the exit code, where the ranking alone does not.
+func (c *Comparison) gateSentences() []string {
+	var titles []string
+	for _, name := range c.deciding() {
+		titles = append(titles, titleOf(name))
+	}
+	switch {
+	case c.Worsened():
+		return []string{"The comparison fails: B is worse in " + text.Few(titles, 2) + "."}
+	case titles != nil:
+		return []string{"The comparison passes: B is not shown to be worse in " + text.Few(titles, 2) + "."}
+	}
+	return nil
+}
+
+func titleOf(metric string) string {
+	byJob := map[string]string{"wait.by_job_seconds": "waits job by job", "jct.by_job_seconds": "completion times job by job"}
+	return cmp.Or(byJob[metric], metrics.Title(metric))
+}
+
+// decidingColumn shows the first deciding metric, unless every brief has it.
+func (c *Comparison) decidingColumn() []ranking.Measure {
+	names := c.deciding()
+	if len(names) == 0 || ranking.ShownInBrief(names[0]) || names[0] == metrics.UndoneWork {
+		return nil
+	}
+	cells := map[*ranking.Candidate]string{}
+	for i := range c.Groups {
+		g := &c.Groups[i]
+		at := slices.IndexFunc(g.Rows, func(r Row) bool { return r.Metric == names[0] })
+		if at >= 0 {
+			r, sides := &g.Rows[at], ranking.Candidates(g.Finding)
+			cells[sides[0]], cells[sides[1]] = ranking.ShortValue(r.metric, r.a), ranking.ShortValue(r.metric, r.b)
+		}
+	}
+	return []ranking.Measure{{Heading: titleOf(names[0]), Cell: func(side *ranking.Candidate) string {
+		return cmp.Or(cells[side], tableprint.None)
+	}}}
+}

@@ -1,0 +1,238 @@
+package sweep
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report"
+)
+
+// briefRows bounds the table of a brief.
+const briefRows = 8
+
+// brief presents the finding of all cells on one screen.
+func (s *Sweep) brief(f *Finding) *answer.Brief {
+	g := s.newPointGrid(s.cells())
+	m, _ := report.LookupMetric(f.Metric)
+	var all []*ranking.Candidate
+	for _, p := range g.points {
+		all = append(all, &p.Candidate)
+	}
+	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all), TableLeads: true}
+	if policy := s.Cells[0].Policy; len(all) > 1 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy }) {
+		b.Subject = strings.TrimSuffix(b.Subject, ".") + ", under " + policy + "."
+	}
+	if f.ranksAll() {
+		b.Caveats = ranking.Caveats(f.Rankings[0].Finding)
+	}
+
+	shown := g.shownPoints(f, m)
+	headings, rows := g.briefRows(shown)
+	b.Table, b.Legend = ranking.BriefTable(headings, rows, slices.Concat(g.metricColumn(m), g.groupColumn())...)
+	var covers []string
+	if len(shown) < len(g.points) {
+		covers = append(covers, fmt.Sprintf("These are %d of %d settings.", len(shown), len(g.points)))
+	}
+	if n := len(g.points[0].cells); n > 1 {
+		covers = append(covers, fmt.Sprintf("Each row sums up %d seeds.", n))
+	}
+	if covers != nil {
+		b.Legend = slices.Insert(b.Legend, 0, strings.Join(covers, " "))
+	}
+	return b
+}
+
+// ranksAll reports whether one ranking covers the whole sweep.
+func (f *Finding) ranksAll() bool { return len(f.Rankings) == 1 && f.Rankings[0].Setting == "" }
+
+func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.Candidate) []string {
+	inert := g.inertSentence()
+	if g.nothingMatters() {
+		return append([]string{inert}, ranking.Hazards(all)...)
+	}
+
+	// The metric that the study names comes first, with the ranking's objection to its best setting.
+	var sentences []string
+	if g.MetricIsNamed() && f.ranksAll() {
+		r := f.Rankings[0]
+		r.short = true
+		sentences = append(sentences, r.bestSentence(m))
+	}
+	sentences = append(sentences, inert)
+	switch {
+	case f.ranksAll() && inert != "":
+		sentences = append(ranking.ShortHeadline(f.Rankings[0].Finding), sentences...)
+	case f.ranksAll():
+		sentences = append(sentences, ranking.ShortHeadline(f.Rankings[0].Finding)...)
+	case len(f.Rankings) == 0:
+		sentences = slices.Concat([]string{g.trend(m), g.otherJobs(g.byJobs())}, sentences, ranking.Hazards(all))
+		if ranking.BasisOf(candidates(g.points)).Replays == 1 {
+			sentences = append(sentences, ranking.OneReplay)
+		}
+	default:
+		var cases []ranking.Case
+		for _, r := range f.Rankings {
+			cases = append(cases, ranking.Case{Setting: r.Setting, Finding: r.Finding})
+		}
+		conclusions, doubts := ranking.Tally(cases)
+		sentences = slices.Concat(conclusions, sentences, ranking.Hazards(all), doubts)
+	}
+	return slices.DeleteFunc(sentences, func(s string) bool { return s == "" })
+}
+
+// trend follows a metric from the first setting to the last.
+func (g *pointGrid) trend(m *report.Metric) string {
+	first, last := g.points[0], g.points[len(g.points)-1]
+	return fmt.Sprintf("%s goes from %s with %s to %s with %s.", heading(m),
+		shortSpread(m, first.cells).Text, first.Name, shortSpread(m, last.cells).Text, last.Name)
+}
+
+// shortSpread is SpreadOf with the rounding of a brief.
+func shortSpread(m *report.Metric, cells []*Cell) Spread {
+	s := SpreadOf(m, cells)
+	s.Text = ranking.ShortValue(m, s.Median)
+	if s.AtLeast {
+		s.Text = "at least " + s.Text
+	}
+	return s
+}
+
+// shownPoints returns the points of the table in the order of the study. Of too many, it keeps the
+// best of the rankings and of the metric, and fills up with evenly spaced ones.
+func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) []*point {
+	var chosen []*Cell // the first cell of each point, which its renamed copies share
+	if f.ranksAll() && g.MetricIsNamed() && m.Better != report.Neutral {
+		if leader, _ := f.Rankings[0].extremes(m); leader != nil {
+			chosen = append(chosen, leader.cells[0])
+		}
+	}
+	for _, r := range evenlySpaced(f.Rankings, briefRows/2) {
+		for _, name := range slices.Concat(r.Best[:min(2, len(r.Best))], r.Beaten[:min(1, len(r.Beaten))]) {
+			at := slices.IndexFunc(r.points, func(p *point) bool { return p.Name == name })
+			chosen = append(chosen, r.points[at].cells[0])
+		}
+	}
+	for _, p := range evenlySpaced(g.points, briefRows) {
+		chosen = append(chosen, p.cells[0])
+	}
+	chosen = group.Distinct(chosen)
+	chosen = chosen[:min(len(chosen), briefRows)]
+	return slices.DeleteFunc(slices.Clone(g.points), func(p *point) bool { return !slices.Contains(chosen, p.cells[0]) })
+}
+
+// briefRows labels points by their values on the axes that vary.
+func (g *pointGrid) briefRows(points []*point) (headings []string, rows []ranking.Row) {
+	for _, a := range g.varying {
+		headings = append(headings, g.Axes[a].Name)
+	}
+	for _, p := range points {
+		row := ranking.Row{Candidate: &p.Candidate}
+		for _, a := range g.varying {
+			row.Labels = append(row.Labels, p.cells[0].Values[a])
+		}
+		if headings == nil {
+			row.Labels = []string{p.Name}
+		}
+		rows = append(rows, row)
+	}
+	if headings == nil {
+		headings = []string{""}
+	}
+	return headings, rows
+}
+
+// metricColumn shows the metric that the study names first, unless every brief has it.
+func (g *pointGrid) metricColumn(m *report.Metric) []ranking.Measure {
+	if ranking.ShownInBrief(m.Name) {
+		return nil
+	}
+	return []ranking.Measure{{Heading: metrics.Title(m.Name), Cell: func(c *ranking.Candidate) string {
+		at := slices.IndexFunc(g.points, func(p *point) bool { return &p.Candidate == c })
+		return shortSpread(m, g.points[at].cells).Text
+	}}}
+}
+
+// groupFields tells, by the start of a path, which kind of group an axis concerns.
+var groupFields = []struct {
+	prefix string
+	kind   metrics.GroupKind
+}{{"queues[", metrics.ByQueue}, {"scale.tenantDemand", metrics.ByTenant}, {"workload.rules", metrics.BySize}}
+
+// groupColumn shows the job delay of the queue, tenant or size class that an axis varies.
+func (g *pointGrid) groupColumn() []ranking.Measure {
+	for _, a := range g.varying {
+		for _, path := range g.Axes[a].Paths {
+			for _, field := range groupFields {
+				if !strings.HasPrefix(path, field.prefix) {
+					continue
+				}
+				if varied := g.variedGroup(field.kind, path); varied != nil {
+					return []ranking.Measure{delayColumnOf(varied)}
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// variedGroup returns the group that a path names. A path can also give a position or a rule, and then
+// the group is that whose delay changes most. It returns nil if the runs have no group of the kind.
+func (g *pointGrid) variedGroup(kind metrics.GroupKind, path string) (varied *metrics.Group) {
+	widest := -1.0
+	groups := g.points[0].Runs[0].Groups
+	for i := range groups {
+		own := &groups[i]
+		if own.Kind != kind {
+			continue
+		}
+		if strings.Contains(path, "["+own.Name+"]") || strings.HasSuffix(path, "."+own.Name) {
+			return own
+		}
+		least, most := math.Inf(1), math.Inf(-1)
+		for _, p := range g.points {
+			if v, ok := groupDelay(&p.Candidate, own); ok {
+				least, most = min(least, v), max(most, v)
+			}
+		}
+		if most-least > widest {
+			varied, widest = own, most-least
+		}
+	}
+	return varied
+}
+
+func delayColumnOf(varied *metrics.Group) ranking.Measure {
+	heading := varied.Name + "'s job delay"
+	if varied.Kind == metrics.BySize {
+		heading = "delay of " + varied.Label()
+	}
+	return ranking.Measure{Heading: heading, Cell: func(c *ranking.Candidate) string {
+		if v, ok := groupDelay(c, varied); ok {
+			return tableprint.Rounded(v)
+		}
+		return tableprint.None
+	}}
+}
+
+// groupDelay returns the job delay of a group in seconds, as a mean over the seeds.
+func groupDelay(c *ranking.Candidate, of *metrics.Group) (float64, bool) {
+	var delays []float64
+	for _, r := range c.Runs {
+		own := r.Group(of.Kind, of.Name)
+		if own == nil {
+			continue
+		}
+		if v, ok := own.Metrics.Get(metrics.JobDelay); ok {
+			delays = append(delays, v)
+		}
+	}
+	return stats.Mean(delays), delays != nil
+}

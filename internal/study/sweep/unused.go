@@ -1,0 +1,100 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// This file keeps a setting that no run uses from passing for a tie.
+
+// checkAxesAreUsed refuses an axis that sets only parameters of policies which no cell runs.
+func (p *Plan) checkAxesAreUsed() error {
+	// Without an axis of policies, each cell runs the first policy of its scenario.
+	perCell := 1
+	policyAxis := slices.IndexFunc(p.Axes, func(a Axis) bool { return a.Sets(policyPath) })
+	if policyAxis >= 0 {
+		perCell = len(p.Axes[policyAxis].Values)
+	}
+	var labels, running []string
+	for _, v := range p.variants {
+		for i, c := range v.policies[:min(perCell, len(v.policies))] {
+			labels = append(labels, c.Label)
+			running = append(running, c.Label, c.Name, strconv.Itoa(i))
+		}
+	}
+
+	isUsed := func(path string) bool {
+		name := policyOf(path)
+		_, notIndex := strconv.Atoi(name)
+		mayMove := policyAxis >= 0 && notIndex == nil // that axis replaces the list
+		return name == "" || mayMove || slices.Contains(running, name) || slices.Contains(running, file.PolicyName(name))
+	}
+	for _, a := range p.Axes {
+		if len(a.Values) < 2 || len(a.Paths) == 0 || slices.ContainsFunc(a.Paths, isUsed) {
+			continue
+		}
+		name := policyOf(a.Paths[0])
+		if i, err := strconv.Atoi(name); err == nil && i < len(p.variants[0].policies) {
+			name = p.variants[0].policies[i].Label
+		}
+		return fmt.Errorf("no run would use %s, because the sweep runs %s: add --vary policy=%s or, in a study, that value to the axis policy",
+			a.Paths[0], text.List(group.Distinct(labels)), name)
+	}
+	return nil
+}
+
+// policyOf returns the name or position of the policy whose parameter a path sets, or "".
+func policyOf(path string) string {
+	rest, isPolicy := strings.CutPrefix(path, "policies[")
+	if !isPolicy {
+		return ""
+	}
+	name, _, _ := strings.Cut(rest, "]")
+	return name
+}
+
+// inertAxes returns the settings whose values all give the same runs, with the same metrics.
+func (g *pointGrid) inertAxes() (axes []int) {
+	differs := func(line []*point) bool {
+		for seed := range line[0].cells {
+			var cells []*Cell
+			for _, p := range line {
+				cells = append(cells, p.cells[min(seed, len(p.cells)-1)])
+			}
+			if !SeedsChangeNothing(cells) {
+				return true
+			}
+		}
+		return false
+	}
+	for _, a := range g.except(g.policyAxis()) {
+		if !slices.ContainsFunc(g.along(a), differs) {
+			axes = append(axes, a)
+		}
+	}
+	return axes
+}
+
+// nothingMatters reports whether settings vary, and all are inert.
+func (g *pointGrid) nothingMatters() bool {
+	return len(g.varying) > 0 && len(g.inert) == len(g.varying)
+}
+
+// inertSentence names the inert settings, or returns "".
+func (g *pointGrid) inertSentence() string {
+	var names []string
+	for _, a := range g.inert {
+		names = append(names, g.Axes[a].Name)
+	}
+	if names == nil {
+		return ""
+	}
+	return "No run depends on " + text.List(names) + ", so the sweep cannot tell which value is better. " +
+		"Either the policy does not use it, or it never comes into play with these jobs."
+}

@@ -1,0 +1,86 @@
+package report
+
+import (
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// brief adds the waits to the short form of a finding, with those of the log beside them.
+func (d *Document) brief(f *ranking.Finding) *answer.Brief {
+	const tail = "wait.p95_seconds"
+	logged := d.loggedWaits()
+	waits := ranking.Measure{Heading: "p95 wait", Cell: func(c *ranking.Candidate) string {
+		if logged != nil { // only the jobs with a recorded start, so that the rows can be compared
+			at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
+			return roundedWait(logged.Runs[at].P95)
+		}
+		values := c.Runs[0].Metrics
+		if bound, cutOff := values.AtLeast(tail); cutOff {
+			return "≥" + tableprint.Rounded(bound)
+		}
+		if v, ok := values.Get(tail); ok {
+			return tableprint.Rounded(v)
+		}
+		return writeWait(nil, 0, false, values)
+	}}
+	b := ranking.Brief(f, waits)
+	if logged == nil {
+		return b
+	}
+	row := make([]string, len(b.Table.Header))
+	row[0], row[slices.Index(b.Table.Header, waits.Heading)] = "recorded", roundedWait(logged.Recorded.P95)
+	b.Table.Rows = append(b.Table.Rows, row)
+	if mismatch := mismatchOf(logged); mismatch != "" {
+		b.Headline = append(b.Headline, mismatch)
+	}
+	return b
+}
+
+// loggedWaits returns the group of all jobs with a recorded wait, or nil.
+func (d *Document) loggedWaits() *Group {
+	if len(d.Backtest) == 0 {
+		return nil
+	}
+	all := &d.Backtest[len(d.Backtest)-1]
+	if all.Recorded == nil || len(all.Runs) != len(d.Runs) {
+		return nil
+	}
+	return all
+}
+
+func roundedWait(seconds *float64) string {
+	if seconds == nil {
+		return "never"
+	}
+	return tableprint.Rounded(*seconds)
+}
+
+// mismatchOf warns if no run comes within a factor of two of the recorded mean wait.
+func mismatchOf(g *Group) string {
+	if g.Recorded.Mean == nil {
+		return ""
+	}
+	recorded, nearest := *g.Recorded.Mean, math.Inf(1)
+	for _, r := range g.Runs {
+		if r.Mean == nil {
+			continue
+		}
+		isClose := max(recorded, *r.Mean) < 2*min(recorded, *r.Mean) || !ranking.FarApart(recorded, *r.Mean)
+		if isClose {
+			return ""
+		}
+		if math.Abs(*r.Mean-recorded) < math.Abs(nearest-recorded) {
+			nearest = *r.Mean
+		}
+	}
+	if math.IsInf(nearest, 1) {
+		return ""
+	}
+	return fmt.Sprintf("This is not the log's cluster: its mean wait was %s, and here it is %s.",
+		tableprint.Rounded(recorded), tableprint.Rounded(nearest))
+}
