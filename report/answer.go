@@ -40,7 +40,7 @@ func AnswerOf(d *Document, medium answer.Medium) *answer.Answer {
 		part.Tables = append(part.Tables, d.detailTables(shownTenants)...)
 	}
 	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Compact, Brief: d.brief(f),
-		Assumptions: notice.Parse(d.Assumptions...), Warnings: notice.Parse(d.Warnings...)}
+		Assumptions: notice.Parse(d.Assumptions...), Warnings: notice.Parse(d.Warnings...).AsWarnings()}
 }
 
 func (d *Document) title() string {

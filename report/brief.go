@@ -81,6 +81,6 @@ func mismatchOf(g *Group) string {
 	if math.IsInf(nearest, 1) {
 		return ""
 	}
-	return fmt.Sprintf("This is not the log's cluster: its mean wait was %s, and here it is %s.",
+	return fmt.Sprintf("Poor match with the log: its mean wait was %s, and here it is %s.",
 		tableprint.Rounded(recorded), tableprint.Rounded(nearest))
 }

@@ -53,7 +53,7 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 		r.Caveat("no-nvlink-domains", "fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts)
 	}
 	if profile.Estimates != "" {
-		r.Caveat("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
+		r.Assume("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
 	}
 	return network{compiled, sharing, hasLimitedUplink(given, &profile)}
 }

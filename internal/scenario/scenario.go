@@ -193,3 +193,6 @@ func (s *Scenario) SetReplays(n int) {
 
 // LogCovers returns what the trace says or shows that it covers.
 func (s *Scenario) LogCovers() coverage.Coverage { return s.log.Covers }
+
+// Parsed returns the file that the scenario was resolved from. Callers must not change it.
+func (s *Scenario) Parsed() *file.File { return s.file }

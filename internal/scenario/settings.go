@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
@@ -159,7 +160,7 @@ func checkCorrection(c *file.Correction, r *stage.Report) {
 		return
 	}
 
-	r.Caveat("uncorrected-waits", "waits are as simulated; in a backtest under %s, the recorded mean wait was %.2f times the simulated one", c.Policy, all.Mean)
+	r.Caveat(notice.UncorrectedWaits, "waits are as simulated; in a backtest under %s, the recorded mean wait was %.2f times the simulated one", c.Policy, all.Mean)
 }
 
 const (

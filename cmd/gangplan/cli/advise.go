@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -29,7 +30,7 @@ type adviseFlags struct {
 func newAdvise() *cobra.Command {
 	var f adviseFlags
 	cmd := &cobra.Command{
-		Use:   "advise (-f scenario.yaml | --trace FILE --nodes 32x8)",
+		Use:   "advise (-f scenario.yaml | LOG --nodes 32x8)",
 		Short: "Find the scheduler settings that lower the delays",
 		Long: `Try the changes that an administrator can make to the cluster's scheduler. The search chooses on the
 first 60 % of the log, and confirms each change on the rest. The answer gives the hours that a change
@@ -38,7 +39,7 @@ saves, who loses, and the work that it discards. gangplan applies nothing. See d
 The candidates are ` + strings.Join(advise.Names(), ", ") + `.`,
 		Example: `  gangplan advise --trace jobs.csv --nodes 32x8 --policy gang
   gangplan advise -f scenario.yaml --forbid reclaim --out advice`,
-		Args: noArguments("the scenario is given as -f"),
+		Args: inputArgument(&f.file, &f.start.startFlags),
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	flags := cmd.Flags()
@@ -80,23 +81,38 @@ func (f *adviseFlags) run(cmd *cobra.Command) error {
 	q.Progress = func(done float64) {
 		meter.Set(done/float64(f.runs), fmt.Sprintf("%.2f of at most %d runs", done, f.runs))
 	}
-	answer, err := advise.Find(cmd.Context(), q)
+	advice, err := advise.Find(cmd.Context(), q)
 	meter.Stop()
 	if err != nil {
 		return err
 	}
-	answer.Version = version()
-	names, err := f.write(cmd, answer)
+	advice.Version = version()
+	names, err := f.write(cmd, advice)
 	if err != nil {
 		return err
 	}
-	if err := answer.Render(cmd.OutOrStdout(), f.format); err != nil {
-		return err
+	if !answer.Writes(f.format) {
+		return advice.Render(cmd.OutOrStdout(), f.format)
 	}
-	if names != nil && f.format != "json" {
-		_, err = fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s in %s\n", strings.Join(names, ", "), f.out)
+	wrote := ""
+	if names != nil {
+		wrote = strings.Join(names, ", ") + " in " + f.out
 	}
-	return err
+	return writeAnswer(cmd, f.format, advice.Answer(answer.Text), wrote, f.next(cmd, advice))
+}
+
+// next returns the command that a planner needs after an advice.
+func (f *adviseFlags) next(cmd *cobra.Command, advice *advise.Answer) []string {
+	const target = "p95<=30m"
+	switch {
+	case advice.Verdict == advise.Doubtful || advice.Verdict == advise.Unranked || advice.After.Deadlock:
+		return nextOnSameInput(cmd, "run", "--policy", "all")
+	case f.out != "":
+		return nextCommand("size", "-f", filepath.Join(f.out, advise.ScenarioFile), "--target", target)
+	case advice.Verdict == advise.Change:
+		return again(cmd, "--out", "advice")
+	}
+	return nextOnSameInput(cmd, "size", "--policy", advice.Policy, "--target", target)
 }
 
 // isBatchLog reports whether a format of traces comes only from batch systems.
@@ -144,14 +160,14 @@ func checkNotInput(output, input string) error {
 }
 
 // write returns the names of the files in the folder of --out.
-func (f *adviseFlags) write(cmd *cobra.Command, answer *advise.Answer) (names []string, err error) {
+func (f *adviseFlags) write(cmd *cobra.Command, advice *advise.Answer) (names []string, err error) {
 	if f.out != "" {
-		names, err = answer.Save(f.out, commandLine(cmd))
+		names, err = advice.Save(f.out, commandLine(cmd))
 	}
 	if err != nil || f.report == "" {
 		return names, err
 	}
-	shown := *answer
+	shown := *advice
 	shown.Command = commandLine(cmd)
 	page, err := htmlreport.Advice(&shown)
 	if err != nil {

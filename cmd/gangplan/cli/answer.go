@@ -1,27 +1,21 @@
 package cli
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // briefFormat is the default on a terminal, for the commands that have it.
 const briefFormat = "brief"
-
-// inputWords returns the arguments and flags of a command that say which scenario it read, so that
-// another command can read the same. It returns false if that came from standard input.
-func inputWords(cmd *cobra.Command) (words []string, repeatable bool) {
-	inputs := pflag.NewFlagSet("", pflag.ContinueOnError)
-	new(startFlags).add(inputs)
-	words = givenWords(cmd, func(name string) bool { return name == "file" || inputs.Lookup(name) != nil })
-	return words, !slices.Contains(words, "-")
-}
 
 // givenWords returns the arguments of a command, and the flags that keep accepts.
 func givenWords(cmd *cobra.Command, keep func(flag string) bool) []string {
@@ -54,13 +48,41 @@ func nextCommand(words ...string) []string {
 	return quoted
 }
 
-// nextOnSameInput returns a command that reads the scenario of cmd, or nil if none can.
+// nextOnSameInput returns a command that reads the scenario of cmd, or nil if that came from standard input.
 func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []string {
-	words, repeatable := inputWords(cmd)
-	if !repeatable {
+	inputs := pflag.NewFlagSet("", pflag.ContinueOnError)
+	if command == "run" {
+		new(startFlags).add(inputs)
+	} else {
+		new(siteFlags).add(inputs)
+	}
+	takesLoad := command == "advise" || command == "size"
+	words := givenWords(cmd, func(name string) bool {
+		return name == "file" || inputs.Lookup(name) != nil || name == "accept-load" && takesLoad
+	})
+	if slices.Contains(words, "-") {
 		return nil
 	}
 	return nextCommand(slices.Concat([]string{command}, words, more)...)
+}
+
+// again returns the command of cmd with more flags, or nil if it read standard input.
+func again(cmd *cobra.Command, more ...string) []string {
+	words := givenWords(cmd, func(flag string) bool { return flag != "output" })
+	if slices.Contains(words, "-") {
+		return nil
+	}
+	return nextCommand(slices.Concat(strings.Fields(commandName(cmd)), words, more)...)
+}
+
+// writeAnswer writes an answer. wrote names the files of the command, and next is as in answer.Brief.
+func writeAnswer(cmd *cobra.Command, format string, a *answer.Answer, wrote string, next []string) error {
+	a.Brief.Wrote, a.Brief.Next = wrote, next
+	if err := a.Write(cmd.OutOrStdout(), format); err != nil || wrote == "" || format == briefFormat {
+		return err
+	}
+	_, err := fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s\n", wrote)
+	return err
 }
 
 // schedulerNames says which schedulers the built-in policies model.
@@ -80,12 +102,7 @@ func policyLegend(choices []scenario.PolicyChoice) []string {
 	return []string{strings.Join(parts, ", ") + "."}
 }
 
-// hasRecordedWaits reports whether backtest has something to compare with.
-func hasRecordedWaits(s *scenario.Scenario) bool {
-	for i := range s.Config.NumJobs() {
-		if s.Config.Job(i).RecordedWait != 0 {
-			return true
-		}
-	}
-	return false
+// canBacktest reports whether a scenario has recorded waits, and its jobs and settings are those of its log.
+func canBacktest(s *scenario.Scenario) bool {
+	return record.Exists(s) && s.Record.Changes == nil && record.ChangedDemand(s.Parsed()) == nil
 }

@@ -1,14 +1,15 @@
 package cli
 
 import (
-	"fmt"
 	"path/filepath"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/spf13/cobra"
 )
 
 type backtestFlags struct {
@@ -19,14 +20,14 @@ type backtestFlags struct {
 func newBacktest() *cobra.Command {
 	var f backtestFlags
 	cmd := &cobra.Command{
-		Use:   "backtest (-f scenario.yaml | --trace FILE --nodes 32x8)",
+		Use:   "backtest (-f scenario.yaml | LOG --nodes 32x8)",
 		Short: "Measure how well simulated waits predict those of a job log",
 		Long: `Replay a log that has recorded waits on the cluster that it came from. The first 60 % of the log
 choose the start and suggest quotas. The rest gives the verdict: a good, fair or poor match.
 --out writes the scenario that was scored, for advise and size.
 See docs/guides/backtest.md.`,
 		Example: "  gangplan backtest --trace jobs.csv --nodes 32x8 --out checked",
-		Args:    noArguments("the scenario is given as -f"),
+		Args:    inputArgument(&f.file, &f.start.startFlags),
 		RunE:    func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	flags := cmd.Flags()
@@ -77,7 +78,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 		return err
 	}
 	if f.out == "" {
-		return report.Render(cmd.OutOrStdout(), f.format)
+		return f.show(cmd, report, "", again(cmd, "--out", "today"))
 	}
 	source, err := report.Scenario(dir)
 	if err != nil {
@@ -86,9 +87,13 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if err := staging.WriteFiles(dir, []staging.File{{Name: name, Data: source, Command: staging.Backtest}}); err != nil {
 		return err
 	}
-	if err := report.Render(cmd.OutOrStdout(), f.format); err != nil || f.format == "json" {
-		return err
+	path := filepath.Join(dir, name)
+	return f.show(cmd, report, path, nextCommand("advise", "-f", path, "--out", "advice"))
+}
+
+func (f *backtestFlags) show(cmd *cobra.Command, report *backtest.Report, wrote string, next []string) error {
+	if !answer.Writes(f.format) {
+		return report.Render(cmd.OutOrStdout(), f.format)
 	}
-	_, err = fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s\n", filepath.Join(dir, name))
-	return err
+	return writeAnswer(cmd, f.format, report.Answer(), wrote, next)
 }

@@ -83,13 +83,12 @@ func addImportBrief(cmd *cobra.Command, a *answer.Answer, what string, s *scenar
 	a.Brief = b
 
 	if len(files) == 0 {
-		words := givenWords(cmd, func(flag string) bool { return flag != "output" })
-		b.Next = nextCommand(slices.Concat([]string{"cluster", "import"}, words, []string{"--out", "today"})...)
+		b.Next = again(cmd, "--out", "today")
 		return
 	}
 	b.Wrote = strings.Join(files, ", ")
 	next := "run"
-	if hasRecordedWaits(s) {
+	if canBacktest(s) {
 		next = "backtest"
 	}
 	b.Next = nextCommand(next, "-f", filepath.Join(cmd.Flag("out").Value.String(), "scenario.yaml"))

@@ -189,7 +189,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 	if len(s.Policies) == 1 && cmd.Flags().Changed("policy") {
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
-	if hasRecordedWaits(s) {
+	if canBacktest(s) {
 		return nextOnSameInput(cmd, "backtest", policy...)
 	}
 	return nextOnSameInput(cmd, "advise", policy...)

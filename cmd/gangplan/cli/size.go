@@ -3,10 +3,12 @@ package cli
 import (
 	"fmt"
 	"io"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -32,7 +34,7 @@ type sizeFlags struct {
 func newSize() *cobra.Command {
 	var f sizeFlags
 	cmd := &cobra.Command{
-		Use:   "size (-f scenario.yaml | --trace FILE --nodes 32x8) --target 'METRIC<=VALUE'",
+		Use:   "size (-f scenario.yaml | LOG --nodes 32x8) --target 'METRIC<=VALUE'",
 		Short: "Find the smallest value of a field that meets the targets",
 		Long: `Find the first value of a scenario field, in the given order, that meets all targets: for
 example the fewest nodes for a wait time, or the highest load that a cluster sustains.
@@ -47,13 +49,13 @@ Exits with 1 if a policy has no such value.`,
 		Example: `  gangplan size --trace jobs.csv --nodes 32x8 --target 'wait.p95_seconds<=30m' --growth 5%
   gangplan size -f scenario.yaml --vary scale.demand=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
   gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,
-		Args: noArguments("the scenario is given as -f"),
+		Args: inputArgument(&f.file, &f.start.startFlags),
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
 	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C; default nodes, in a range that suits the jobs")
-	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==")
+	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==; p95<=30m bounds the wait")
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
 	flags.StringVar(&f.seeds, "seeds", "", "random seeds, as 1..10 or 3,5,8; default from the scenario")
 	flags.Float64Var(&f.confidence, "confidence", 0.95, "confidence level for the pass rate over seeds")
@@ -88,21 +90,39 @@ func (f *sizeFlags) run(cmd *cobra.Command) error {
 	q.Progress = func(done float64, begun int) {
 		meter.Set(done/float64(begun), fmt.Sprintf("%.2f of %d runs planned so far", done, begun))
 	}
-	answer, err := size.Find(cmd.Context(), q)
+	sizing, err := size.Find(cmd.Context(), q)
 	meter.Stop()
 	if err != nil {
 		return err
 	}
-	answer.Version = version()
+	sizing.Version = version()
 	if f.out != "" {
-		if err := answer.Save(f.out, commandLine(cmd)); err != nil {
+		if err := sizing.Save(f.out, commandLine(cmd)); err != nil {
 			return err
 		}
 	}
-	if err := answer.Render(cmd.OutOrStdout(), f.format); err != nil {
+	if err := f.show(cmd, sizing); err != nil {
 		return err
 	}
-	return failedIf(!answer.AllMet())
+	return failedIf(!sizing.AllMet())
+}
+
+func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
+	if !answer.Writes(f.format) {
+		return sizing.Render(cmd.OutOrStdout(), f.format)
+	}
+	a := sizing.Answer(answer.Text)
+	switch {
+	case sizing.Doubts != nil:
+		a.Brief.Next = nextOnSameInput(cmd, "run")
+	case f.out != "":
+		a.Brief.Wrote, a.Brief.Next = filepath.Join(f.out, size.File), nextCommand("report", f.out, "-o", "sizing.html")
+	case len(sizing.Changes) == 0 && len(sizing.Policies) == 1:
+		a.Brief.Next = nextOnSameInput(cmd, "advise", "--policy", sizing.Policies[0].Policy)
+	default:
+		a.Brief.Next = again(cmd, "--out", "sizing")
+	}
+	return a.Write(cmd.OutOrStdout(), f.format)
 }
 
 func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {

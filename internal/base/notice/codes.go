@@ -14,6 +14,8 @@ const (
 	SyntheticArrivals     Code = "synthetic-arrivals"  // the submissions of a log were replaced
 	SyntheticWorkload     Code = "synthetic-workload"  // an import had no jobs, and made some up
 	GuessedQuotas         Code = "peak-quotas"         // a backtest has guessed the quotas from a log
+	QueuesPooled          Code = "queues-pooled"       // a log names queues, and the scenario has none
+	UncorrectedWaits      Code = "uncorrected-waits"   // a backtest has found the waits to be off
 
 	// SlurmInclude says that slurm.conf includes files that were not read.
 	SlurmInclude Code = "slurm-include"

@@ -18,8 +18,8 @@ func (n *Note) UnmarshalText(sentence []byte) error {
 }
 
 // Parse reads stored sentences. A sentence tells its kind and the settings that a policy ignores.
-// Other codes and weights are not stored: a notice weighs MayChange unless it is one of WrongLoad, and any
-// other note Background.
+// Other codes and weights are not stored: a notice weighs MayChange and any other note Background,
+// unless its words show it to be heavier.
 func Parse(sentences ...string) (notes List) {
 	for _, s := range sentences {
 		notes = append(notes, parse(s))
@@ -60,7 +60,7 @@ func parse(sentence string) Note {
 	}
 	label, list, found := strings.Cut(sentence, ignores)
 	if !found || strings.HasPrefix(sentence, stated) {
-		return Note{Text: sentence}
+		return Note{Weight: weightOf(sentence, Background), Text: sentence}
 	}
 	var settings []Setting
 	for _, name := range splitSettings(list) {
@@ -83,7 +83,39 @@ func weightOfNotice(sentence string) Weight {
 	if strings.HasSuffix(sentence, wrongLoad) || storedByRelease {
 		return StopsAnswer
 	}
-	return MayChange
+	return weightOf(sentence, MayChange)
+}
+
+// heavy has a phrase of each note that belongs in the headline, so that a stored result keeps it there.
+var heavy = []Note{
+	{Weight: StopsAnswer, Text: "of the GPU-hours: the jobs are synthetic"},
+	{Weight: StopsAnswer, Text: "no job has a GPU, since PAI's instance table"},
+	{Weight: StopsAnswer, Text: "some times look like Unix times and others count from 0"},
+	{Weight: StopsAnswer, Text: " is in no GPU-hours: to count it"},
+	{Weight: StopsAnswer, Text: "the cluster is idle for years before the first job"},
+	{Weight: MayReverse, Text: "the warm start has only the "},
+	{Weight: MayReverse, Text: "of the log's work lies after its last submission"},
+	{Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},
+}
+
+func weightOf(sentence string, otherwise Weight) Weight {
+	for _, n := range heavy {
+		if strings.Contains(sentence, n.Text) {
+			return n.Weight
+		}
+	}
+	return otherwise
+}
+
+// AsWarnings returns stored notes that were warnings. One whose weight is lost could change an answer.
+func (l List) AsWarnings() (warnings List) {
+	for _, n := range l {
+		if isStored := n.Code == ""; isStored {
+			n.Weight = max(n.Weight, MayChange)
+		}
+		warnings = append(warnings, n)
+	}
+	return warnings
 }
 
 // splitSettings splits at the separators outside parentheses and quotes, where names of queues and

@@ -9,7 +9,7 @@ import (
 )
 
 // headingWidth is where the heading of a column of short numbers is wrapped.
-const headingWidth = 8
+const headingWidth = 10
 
 // Compact returns the lines of a table without a rule, in as few lines as fit a width. To fit, it
 // wraps the headings, and then the widest text column. It cuts nothing, so a table of very many
@@ -19,7 +19,9 @@ func Compact(g *Grid, width int) []string {
 	textColumns := min(g.textColumns(), len(g.Header))
 	if excess(table, width) > 0 {
 		for k := textColumns; k < len(g.Header); k++ {
-			table[0][k] = strings.Join(Wrap(g.Header[k], max(headingWidth, columnWidth(table[1:], k))), "\n")
+			// Two lines of about equal length, or more for a long heading.
+			room := min(headingWidth, CellWidth(g.Header[k])-1)
+			table[0][k] = strings.Join(Wrap(g.Header[k], max(room, columnWidth(table[1:], k))), "\n")
 		}
 	}
 	byWidth := make([]int, textColumns)

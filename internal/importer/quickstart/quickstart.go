@@ -233,7 +233,7 @@ func (s *Start) assumptions() (list notice.List) {
 		if s.file.Workload.Start != "warm" {
 			cluster += ", empty at the start"
 		}
-		list = append(list, simplified("generated-cluster", "%s", cluster))
+		list = append(list, notice.Assumption("generated-cluster", "%s", cluster))
 	}
 	return append(list, s.Simplifications()...)
 }
@@ -241,7 +241,7 @@ func (s *Start) assumptions() (list notice.List) {
 // Simplifications returns what the scenario leaves out of a real cluster of any size.
 func (s *Start) Simplifications() (list notice.List) {
 	if s.file.Queues == nil {
-		list = append(list, simplified("one-queue", scenario.OneQueue))
+		list = append(list, notice.Assumption("one-queue", scenario.OneQueue))
 	}
 	if s.Config.Timing.Name == sim.Instant.Name {
 		list = append(list, notice.Assumption("instant-timing", "timing instant: pods start and stop without delay"))

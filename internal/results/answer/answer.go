@@ -82,6 +82,10 @@ type Curve struct {
 	Points        []Point
 	Targets       []float64 // in the metric's unit
 	Caption       string
+
+	Corrected []Point // the same values, corrected by a record; nil without one
+	Today     int     // the nodes of today's cluster if Field counts nodes, or else 0
+	Recorded  *Point  // the real value, or nil
 }
 
 // Point is one value of a Curve.

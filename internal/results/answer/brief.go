@@ -24,7 +24,12 @@ type Brief struct {
 
 	Legend  []string // defines the terms of the table
 	Remarks []string // explain the result, and are the first to make room
-	Caveats []string // could change the answer; the heaviest first
+
+	// Both could change the answer, and have the heaviest first. The warnings of the scenario rank
+	// between them.
+	Caveats, LightCaveats []string
+	// Covers, which may be nil, selects the notes whose facts the brief has weighed itself.
+	Covers func(notice.Note) bool
 
 	Wrote string   // the files that the command wrote
 	Next  []string // the words of a command, quoted for a shell
@@ -50,9 +55,14 @@ func (a *Answer) lead() []string {
 	return lines
 }
 
+// uncovered returns the distinct notes that the brief has yet to weigh.
+func (a *Answer) uncovered(notes notice.List) notice.List {
+	return notice.Join(notes).Where(func(n notice.Note) bool { return a.Brief.Covers == nil || !a.Brief.Covers(n) })
+}
+
 // headline surrounds the command's own headline with the notes that are too heavy for a caveat.
 func (a *Answer) headline() (sentences []string) {
-	notes := notice.Join(a.Notes())
+	notes := a.uncovered(a.Notes())
 	weighing := func(w notice.Weight) notice.List {
 		return notes.Where(func(n notice.Note) bool { return n.Weight == w })
 	}
@@ -76,7 +86,7 @@ func (a *Answer) caveats() (strict, others []string, background int) {
 
 	// Notices of one kind share a caveat, since an imported cluster can have many.
 	var notModelled, ignored, notices []string
-	for _, n := range a.Notes().Notices().Where(isCaveat) {
+	for _, n := range a.uncovered(a.Notes()).Notices().Where(isCaveat) {
 		switch {
 		case n.Kind == notice.KindNotModelled:
 			notModelled = append(notModelled, n.Subject())
@@ -94,12 +104,12 @@ func (a *Answer) caveats() (strict, others []string, background int) {
 	}
 
 	sentences := func(notes notice.List) (list []string) {
-		for _, n := range notes.Ordinary().Where(isCaveat) {
+		for _, n := range a.uncovered(notes).Ordinary().Where(isCaveat) {
 			list = append(list, n.Sentence())
 		}
 		return list
 	}
-	others = group.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, sentences(a.Assumptions)))
+	others = group.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
 	isBackground := func(n notice.Note) bool { return n.Weight == notice.Background }
 	return strict, others, len(notice.Join(a.Notes()).Where(isBackground))
 }

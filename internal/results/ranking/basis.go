@@ -124,11 +124,11 @@ func (f *Finding) chance() string {
 	case f.basis.Replays > 1 || f.Outcome == Single || f.Outcome == Unranked:
 		return ""
 	case f.basis.RandomFailures:
-		return "This rests on one draw of the failures and may be chance; confirm it with --replays 5."
+		return f.remedied("This rests on one draw of the failures and may be chance", "confirm it with --replays 5")
 	case f.Outcome == Tie && f.beaten == nil:
-		return "This rests on one replay; --replays 5 tests it."
+		return f.remedied("This rests on one replay", "--replays 5 tests it")
 	}
-	return "This rests on one replay and may be chance; confirm it with --replays 5."
+	return f.remedied("This rests on one replay and may be chance", "confirm it with --replays 5")
 }
 
 // basisSentence says how many replays and seeds the finding rests on, unless the headline has.
@@ -138,9 +138,9 @@ func (f *Finding) basisSentence() string {
 	case b.Replays == 1 && b.Seeds > 1:
 		return OneObservation(fmt.Sprintf("%d seeds", b.Seeds))
 	case b.Replays == 1 && f.Outcome == Single && b.RandomFailures:
-		return "These figures come from one draw of the failures; --replays 5 shows how they vary."
+		return f.remedied("These figures come from one draw of the failures", "--replays 5 shows how they vary")
 	case b.Replays == 1 && f.Outcome == Single:
-		return "These figures come from one replay; --replays 5 shows how they vary."
+		return f.remedied("These figures come from one replay", "--replays 5 shows how they vary")
 	case b.Replays == 1:
 		return ""
 	case b.Seeds == 1 && b.RandomFailures:

@@ -23,6 +23,9 @@ func Brief(f *Finding, more ...Measure) *answer.Brief {
 		rows = append(rows, Row{Labels: []string{c.Name}, Candidate: c})
 	}
 	b := &answer.Brief{Subject: Subject(f.all), Headline: ShortHeadline(f), Caveats: Caveats(f), Remarks: f.remarks()}
+	if len(f.all) > 1 && f.Outcome != Unranked {
+		b.LightCaveats = f.exclusions()
+	}
 	b.Table, b.Legend = BriefTable([]string{""}, rows, more...)
 	return b
 }

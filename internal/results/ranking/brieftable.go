@@ -42,10 +42,7 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 	if some(func(c *Candidate) bool { return c.mostUndoneJobs() > 0 }) {
 		columns = append(columns, Measure{"undone GPU-h", func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
 	}
-	columns = append(columns,
-		Measure{"idle GPU-h", (*Candidate).idleCell},
-		meanColumn("all-reduce slowdown", "allreduce_slowdown.mean", func(v float64) string { return text.Number(v, 2) + "×" }),
-		meanColumn("requeues", "requeues", whole))
+	columns = append(columns, SideEffects()...)
 
 	g = tableprint.Grid{Header: slices.Clone(headings), Words: len(headings)}
 	for _, m := range columns {
@@ -62,6 +59,25 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 		legend = append(legend, "Idle hours do not rank: a GPU that waits for the network counts as busy.")
 	}
 	return g, legend
+}
+
+// SideEffects returns the columns that every comparison of policies has, although they do not rank.
+func SideEffects() []Measure {
+	return []Measure{
+		{"idle GPU-h", (*Candidate).idleCell},
+		meanColumn("all-reduce slowdown", "allreduce_slowdown.mean", func(v float64) string { return text.Number(v, 2) + "×" }),
+		meanColumn("requeues", "requeues", whole),
+	}
+}
+
+// Outline returns as much of a run as SideEffects read, for a caller with many runs.
+func Outline(r *metrics.Run) *metrics.Run {
+	isUnread := func(v metrics.Value) bool { return !ShownInBrief(v.Name) && v.Name != "window.seconds" }
+	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
+	if v := (&Candidate{Runs: []*metrics.Run{r}}).verdict(deadlock); v != nil {
+		outline.Verdicts = []metrics.Verdict{{Kind: v.Kind}}
+	}
+	return outline
 }
 
 // DelayLegend defines both delays in one line.

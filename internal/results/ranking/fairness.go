@@ -41,11 +41,11 @@ func (f *Finding) packing() string {
 	}
 	if len(packing) > 0 {
 		pack := few(names(packing)) + text.Plural(len(packing), " packs", " pack")
-		return fmt.Sprintf("%s pods onto few nodes and %s them, which can matter more than the scheduler; --packing packs with all.",
-			pack, spread(spreading))
+		return f.remedied(pack+" pods onto few nodes and "+spread(spreading)+" them, which can matter more than the scheduler",
+			"--packing packs with all")
 	}
 	if fragmented := filter(spreading, (*Candidate).isFragmented); len(fragmented) > 0 {
-		return spread(fragmented) + " pods, which leaves free GPUs on nodes where the waiting pods do not fit; try --packing."
+		return f.remedied(spread(fragmented)+" pods, which leaves free GPUs on nodes where the waiting pods do not fit", "try --packing")
 	}
 	return ""
 }
@@ -102,13 +102,13 @@ func (c *Candidate) unspentHours() (float64, bool) {
 	return max(0, finished-useful), measured && !cutOff
 }
 
-var exclusionSentences = map[metrics.Exclusion]string{
-	metrics.NoFabric: "Without a fabric, placement cannot slow a job; try --set fabric=h100-ndr --set workload.models=llm.",
-	metrics.OneRack: "With one rack, no uplink can slow a job; give racks, as with --nodes 4x8x8, and " +
-		"--set fabric.levels.rack.oversubscription=4.",
-	metrics.FullUplinks: "No uplink is oversubscribed, so crossing racks costs next to nothing; if yours are, " +
-		"give the ratio, as with --set fabric.levels.rack.oversubscription=4.",
-	metrics.InstantTiming: "Instant timing hides races between gangs, which can end in a deadlock; try --set timing=kubernetes.",
+var exclusionSentences = map[metrics.Exclusion]struct{ clause, remedy string }{
+	metrics.NoFabric: {"Without a fabric, placement cannot slow a job", "try --set fabric=h100-ndr --set workload.models=llm"},
+	metrics.OneRack: {"With one rack, no uplink can slow a job",
+		"give racks, as with --nodes 4x8x8, and --set fabric.levels.rack.oversubscription=4"},
+	metrics.FullUplinks: {"No uplink is oversubscribed, so crossing racks costs next to nothing",
+		"if yours are, give the ratio, as with --set fabric.levels.rack.oversubscription=4"},
+	metrics.InstantTiming: {"Instant timing hides races between gangs, which can end in a deadlock", "try --set timing=kubernetes"},
 }
 
 var exclusionEffects = map[metrics.Exclusion]string{
@@ -131,7 +131,7 @@ func (f *Finding) excluded() (common []metrics.Exclusion) {
 // exclusions has a sentence for each effect that cannot occur, with the flag that allows it.
 func (f *Finding) exclusions() (sentences []string) {
 	for _, e := range f.excluded() {
-		sentences = append(sentences, exclusionSentences[e])
+		sentences = append(sentences, f.remedied(exclusionSentences[e].clause, exclusionSentences[e].remedy))
 	}
 	return sentences
 }

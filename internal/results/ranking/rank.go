@@ -35,6 +35,8 @@ type Finding struct {
 	best, beaten  []*Candidate
 	basis         Basis
 	differentJobs bool
+	leftOutSeeds  bool
+	withoutFlags  bool // the sentences are for a page, whose reader has no command line
 }
 
 // Unrankable returns the finding on candidates that must not be ranked, for a reason that the caller
@@ -62,11 +64,27 @@ func Rank(candidates []Candidate) *Finding {
 	}
 	f.Best = append(f.Best, names(f.best)...)
 	f.Beaten = append(f.Beaten, names(f.beaten)...)
+	f.leftOutSeeds = leftOut
 	f.Sentences = f.sentences()
-	if leftOut {
-		f.Sentences = append(f.Sentences, onlyCommonSeeds)
-	}
 	return f
+}
+
+// WithoutFlags returns a finding whose sentences propose no flags.
+func WithoutFlags(f *Finding) *Finding {
+	plain := *f
+	plain.withoutFlags = true
+	if f.Outcome != Unranked { // its only sentence may be the caller's
+		plain.Sentences = plain.sentences()
+	}
+	return &plain
+}
+
+// remedied ends a clause with what to do about it, where the reader can.
+func (f *Finding) remedied(clause, remedy string) string {
+	if f.withoutFlags {
+		return clause + "."
+	}
+	return clause + "; " + remedy + "."
 }
 
 // windowIsEmpty reports whether no candidate has a job to rank by.

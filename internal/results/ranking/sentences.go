@@ -27,6 +27,9 @@ func (f *Finding) sentences() []string {
 		all = append(all, f.exclusions()...)
 		all = append(all, f.clusters(), f.unequalWork(), f.badput(), f.mainWait(), f.basisSentence())
 	}
+	if f.leftOutSeeds {
+		all = append(all, onlyCommonSeeds)
+	}
 	return slices.DeleteFunc(all, isEmpty)
 }
 

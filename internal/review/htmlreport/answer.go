@@ -6,13 +6,10 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // addAnswer is the writer of an answer for a page.
@@ -48,7 +45,7 @@ func (p *Page) addPart(part answer.Part) *section {
 func (p *Page) addFinding(f *ranking.Finding, style ranking.Style) {
 	style.Medium = answer.Page
 	part := answer.Part{Tables: ranking.Tables(f, style)}
-	part.Conclude(f.Sentences, 1)
+	part.Conclude(ranking.WithoutFlags(f).Sentences, 1)
 	p.addPart(part)
 }
 
@@ -69,26 +66,6 @@ func (p *Page) addTables(tables []answer.Table) {
 		s := p.section(t.Topic)
 		s.Tables = append(s.Tables, t)
 	}
-}
-
-func chartOf(c answer.Curve) *figure.Chart {
-	panel := figure.Panel{X: figure.Axis{Label: c.Field}, Y: figure.Axis{Label: metrics.Title(c.Metric)}}
-	if m, known := metrics.Lookup(c.Metric); known && m.Unit == "s" {
-		panel.Y.Scale, panel.Y.Format = figure.LogSeconds, tableprint.Duration
-	}
-	line := figure.Line{Name: c.Name}
-	for i, p := range c.Points {
-		at := figure.Point{X: float64(i), Y: p.Value}
-		panel.X.Names, line.Points = append(panel.X.Names, p.Label), append(line.Points, at)
-		if p.Marked {
-			line.Marks = append(line.Marks, at)
-		}
-	}
-	for _, target := range c.Targets {
-		panel.Guides = append(panel.Guides, figure.Guide{Y: target, Text: "target"})
-	}
-	panel.Lines = []figure.Line{line}
-	return &figure.Chart{Title: "The " + metrics.Title(c.Metric) + " by " + c.Field, Height: 3.2, Panels: []figure.Panel{panel}, Caption: c.Caption}
 }
 
 // Advice makes the page of an advice.

@@ -185,7 +185,7 @@ func (p *Page) compare(sides []*side, options []option) {
 	}
 	for _, same := range group.By(options, func(o option) string { return o.policy }) {
 		if len(same) > 1 {
-			p.section(answer.Finding).say("With " + same[0].policy + " alone: " + ranking.Rank(candidatesOf(same)).Sentences[0])
+			p.section(answer.Finding).say("With " + same[0].policy + " alone: " + ranking.WithoutFlags(ranking.Rank(candidatesOf(same))).Sentences[0])
 		}
 	}
 }

@@ -10,11 +10,15 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
+// mostOfCapacity is the multiple of the capacity at which the axis of demand ends.
+const mostOfCapacity = 3
+
 // demand stacks the GPUs that jobs have and those that they wait for, against the capacity.
 func demand(in *Input, _ *Options) (*figure.Chart, error) {
 	c := &figure.Chart{Title: "Demand against capacity", Columns: grid(len(in.Runs))}
 	var timelines []*timeline[amounts]
-	highest := 0.0
+	var peaks []float64
+	highest, capacity := 0.0, 0.0
 	for i := range in.Runs {
 		accounts, err := readLedger(&in.Runs[i])
 		if err != nil {
@@ -27,10 +31,26 @@ func demand(in *Input, _ *Options) (*figure.Chart, error) {
 		holdDeadlock(&in.Runs[i], latest(in.Runs), accounts, queues)
 		p, peak := demandPanel(accounts, queues)
 		p.Title, p.X = in.Runs[i].titleLabel(), dateAxis(in.Runs)
-		c.Panels, timelines, highest = append(c.Panels, p), append(timelines, accounts), max(highest, peak)
+		c.Panels, timelines, peaks = append(c.Panels, p), append(timelines, accounts), append(peaks, peak)
+		highest = max(highest, peak)
+		for _, line := range p.Lines { // the capacity
+			for _, at := range line.Points {
+				capacity = max(capacity, at.Y)
+			}
+		}
+	}
+
+	// One burst of submissions must not press the cluster into the bottom of the axis.
+	top := highest
+	if capacity > 0 {
+		top = min(highest, mostOfCapacity*capacity)
 	}
 	for i := range c.Panels {
-		c.Panels[i].Y = figure.Axis{Label: "GPUs", Format: number, Max: float64(1.05 * highest)}
+		p := &c.Panels[i]
+		p.Y = figure.Axis{Label: "GPUs", Format: number, Max: float64(1.05 * top)}
+		if peaks[i] > p.Y.Max {
+			p.Title += ": cut off at the top, with a peak of " + number(math.Round(peaks[i])) + " GPUs"
+		}
 	}
 	c.Caption = averaged(timelines) + " Capacity leaves out nodes that are down. Waiting jobs include those that never fit. " +
 		"A panel ends with its run, unless a deadlock lasts."

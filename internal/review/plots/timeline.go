@@ -2,6 +2,7 @@ package plots
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -214,6 +215,26 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 			panels[k].Lines = append(panels[k].Lines, lines[k])
 		}
 	}
+	for k := range panels[1:] {
+		if p := &panels[1+k]; hasBurst(p.Lines) {
+			p.Y.Scale, p.Y.Label = figure.Log, p.Y.Label+", log scale"
+		}
+	}
 	c := &figure.Chart{Panels: panels, Caption: timeCaption(in.Runs, timelines), Title: utilisationTitle(in.Runs)}
 	return labelBelow(c), nil
+}
+
+// hasBurst reports whether a linear axis would press nine tenths of the positive values into its lowest
+// twentieth.
+func hasBurst(lines []figure.Line) bool {
+	var values []float64
+	for _, line := range lines {
+		for _, at := range line.Points {
+			if at.Y > 0 {
+				values = append(values, at.Y)
+			}
+		}
+	}
+	slices.Sort(values)
+	return len(values) > 0 && values[len(values)-1] > 20*values[(len(values)-1)*9/10]
 }

@@ -60,6 +60,11 @@ func (r *Report) Warn(code notice.Code, format string, args ...any) {
 	r.Warnings.Add(notice.Warning(code, format, args...))
 }
 
+// Doubt records, once, a warning that is likely to reverse an answer.
+func (r *Report) Doubt(code notice.Code, format string, args ...any) {
+	r.Warnings.Add(notice.Warning(code, format, args...).Weighing(notice.MayReverse))
+}
+
 // Remark records, once, a warning that changes no answer, such as one of an unused field.
 func (r *Report) Remark(code notice.Code, format string, args ...any) {
 	r.Warnings.Add(notice.Warning(code, format, args...).Weighing(notice.Background))

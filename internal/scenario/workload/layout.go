@@ -112,7 +112,7 @@ func scaleCompute(m *file.Model, own, base *workloads.ModelProfile, r *stage.Rep
 	case own.Compute == 0:
 		own.Compute, own.GPU = scale(6*float64(own.Parameters)/estimateFLOPs, tokensPerGPU(own)), estimateGPU
 		if m.Communication == 0 {
-			r.Caveat("estimated-compute", "models without compute reach 40%% of the GPU's peak FLOP/s")
+			r.Assume("estimated-compute", "models without compute reach 40%% of the GPU's peak FLOP/s")
 		}
 	case base.Layout == nil || base.Layout.Tokens == 0:
 	case m.Tokens == 0 && m.MicroBatches == 0 && m.Parameters == 0:

@@ -37,7 +37,7 @@ func assignModels(jobs *joblist.List, m *file.Models, seed uint64, fitter *model
 		return true
 	})
 	if n > 0 {
-		r.Caveat("drawn-models", "models of %d jobs are drawn at random by job size", n)
+		r.Assume("drawn-models", "models of %d jobs are drawn at random by job size", n)
 	}
 }
 
@@ -167,7 +167,7 @@ func noteDegrees(j *workloads.Job, r *stage.Report) {
 			r.Assume("lowered-degrees", "degrees of parallelism are lowered where they do not divide a job's GPUs")
 		}
 	case m.Parts() > 1:
-		r.Caveat("no-traffic-within-replica", "models without layers and hidden send no tensor or pipeline traffic")
+		r.Assume("no-traffic-within-replica", "models without layers and hidden send no tensor or pipeline traffic")
 	}
 }
 
@@ -215,6 +215,6 @@ func noteOwnReference(jobs *joblist.List, f *file.Fabric, listed []file.Job, r *
 	}
 	modelled := someTemplate(jobs, func(j *workloads.Job) bool { return j.Model != nil })
 	if modelled && (listed == nil || slices.ContainsFunc(listed, func(j file.Job) bool { return j.Steps == 0 })) {
-		r.Caveat("own-fabric-is-reference", "durations hold on this fabric, whatever its speed; reference.fabric names another")
+		r.Assume("own-fabric-is-reference", "durations hold on this fabric, whatever its speed; reference.fabric names another")
 	}
 }

@@ -56,6 +56,7 @@ type Answer struct {
 	Warnings    notice.List `json:"warnings"`
 
 	first          Measures // today's on the first part
+	steps          []*trial // today's, and that after each of Changes
 	whyUnranked    string
 	limitsSentence string
 	advised        *setup
@@ -198,7 +199,9 @@ func (a *Answer) addUntried(name, reason string) {
 // record makes some choices the advice.
 func (a *Answer) record(today *trial, choices []choice, confirmed bool) {
 	a.Before, a.After = measuresOf(today), measuresOf(today)
+	a.steps = []*trial{today}
 	for _, c := range choices {
+		a.steps = append(a.steps, c.after)
 		a.Changes = append(a.Changes, adviceOf(c, confirmed))
 		a.After, a.Losers = measuresOf(c.after), losersOf(c.after.losers(today))
 		a.advised, a.edits = c.to, append(a.edits, c.edits...)

@@ -12,7 +12,7 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "json", "markdown"} }
+func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
 
 // Render writes the answer in a format.
 func (a *Answer) Render(w io.Writer, format string) error {
@@ -28,6 +28,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 	part.Conclude(a.Sentences, a.Headline)
 	changes := answer.Table{Grid: *a.changesGrid(), Topic: answer.Finding}
 	tried := answer.Table{Grid: *a.triedGrid(), Topic: part.Topic}
+	var brief *answer.Brief
 	if medium == answer.Page {
 		if a.Verdict == Change {
 			part.Tables = append(part.Tables, changes)
@@ -39,6 +40,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 			part.Tables = append(part.Tables, tried)
 		}
 	} else {
+		brief = a.brief()
 		shown := changes
 		if a.Verdict != Change && len(a.Tried) > 0 {
 			shown = tried
@@ -47,7 +49,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		shown.Title = ""
 		part.Tables = []answer.Table{shown}
 	}
-	return &answer.Answer{Parts: []answer.Part{part}, Assumptions: a.Assumptions, Warnings: a.Warnings}
+	return &answer.Answer{Parts: []answer.Part{part}, Brief: brief, Assumptions: a.Assumptions, Warnings: a.Warnings}
 }
 
 func losersGrid(losers []Loser) tableprint.Grid {

@@ -262,15 +262,23 @@ func (a *Answer) untriedSentences() (sentences []string) {
 	return sentences
 }
 
-func (a *Answer) tradeOffSentences() (sentences []string) {
+// tradeOffs returns the last trials of the candidates that are better in one delay and worse in the other.
+func (a *Answer) tradeOffs() (trials []Tried) {
 	heldOut := slices.DeleteFunc(slices.Clone(a.Tried), func(t Tried) bool { return t.Stage != Confirming })
 	for _, t := range append(a.lastRound(), heldOut...) {
 		isAdvised := slices.ContainsFunc(a.Changes, func(c Advice) bool { return c.Name == t.Name || slices.Contains(c.Includes, t.Name) })
 		if t.Result == TradeOff && !isAdvised {
-			sentences = append(sentences, fmt.Sprintf("Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
-				"and the job delay %s.", label(t.Name, t.Includes), movement(t.Before.WorkDelay, t.After.WorkDelay),
-				movement(t.Before.JobDelay, t.After.JobDelay)))
+			trials = append(trials, t)
 		}
+	}
+	return trials
+}
+
+func (a *Answer) tradeOffSentences() (sentences []string) {
+	for _, t := range a.tradeOffs() {
+		sentences = append(sentences, fmt.Sprintf("Adding %s is a trade-off, which is yours to decide: where it was tried, the work delay %s, "+
+			"and the job delay %s.", label(t.Name, t.Includes), movement(t.Before.WorkDelay, t.After.WorkDelay),
+			movement(t.Before.JobDelay, t.After.JobDelay)))
 	}
 	return sentences
 }

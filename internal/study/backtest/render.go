@@ -13,7 +13,7 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "json", "markdown"} }
+func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
 
 // Render writes the report in a format.
 func (r *Report) Render(w io.Writer, format string) error {
@@ -44,7 +44,7 @@ func (r *Report) Answer() *answer.Answer {
 		g.Header, g.Rows = tableprint.Columns(&g, measured, measured, measured)
 	}
 	part.Tables = []answer.Table{{Grid: g}}
-	return &answer.Answer{Parts: []answer.Part{part}, Assumptions: r.Assumptions, Warnings: r.Warnings}
+	return &answer.Answer{Parts: []answer.Part{part}, Brief: r.brief(), Assumptions: r.Assumptions, Warnings: r.Warnings}
 }
 
 // matchAdvice says what a scenario with a match is good for.
@@ -121,14 +121,23 @@ func (r *Report) conclude() {
 	r.Sentences = slices.Concat(list, []string{r.startSentence()}, useSentences(&r.Use))
 }
 
-// tailSentences name a p95 that is further off than the match suggests, since most targets are on the p95.
-func (r *Report) tailSentences() []string {
+// poorTail returns the row of a p95 that is further off than the match suggests, or nil. Most targets are
+// on the p95.
+func (r *Report) poorTail() *Row {
 	at := slices.IndexFunc(r.Rows, func(row Row) bool { return row.Size == file.AllSizes && row.Statistic == "p95" })
 	if at < 0 || r.Match == record.Poor {
 		return nil
 	}
 	row := &r.Rows[at]
 	if record.MatchOf(record.Error([]record.Pair{{Recorded: row.Recorded, Predicted: row.Raw}})) != record.Poor {
+		return nil
+	}
+	return row
+}
+
+func (r *Report) tailSentences() []string {
+	row := r.poorTail()
+	if row == nil {
 		return nil
 	}
 	return []string{fmt.Sprintf("The p95 wait matches poorly all the same: it was %s, and is %s in the simulation.",

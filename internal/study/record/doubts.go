@@ -20,6 +20,21 @@ func Doubts(s *scenario.Scenario) (doubts []string) {
 	if s.TraceFormat == "" && !s.Assumptions.Has(notice.SyntheticWorkload) {
 		return nil
 	}
+	doubts = LoadDoubts(s)
+	for _, n := range slices.Concat(s.Assumptions, s.Warnings) {
+		isReplaced := n.Code == notice.SyntheticWorkload && s.TraceFormat != "" // by a log that was given later
+		if n.Weight == notice.StopsAnswer && !isReplaced {
+			doubts = append(doubts, n.Text)
+		}
+	}
+	return doubts
+}
+
+// LoadDoubts returns those Doubts that no note of the scenario states.
+func LoadDoubts(s *scenario.Scenario) (doubts []string) {
+	if s.TraceFormat == "" {
+		return nil
+	}
 	c := s.Config
 	var offered demand.Offered
 	users := map[string]bool{}
@@ -32,7 +47,6 @@ func Doubts(s *scenario.Scenario) (doubts []string) {
 	}
 	load, hasLoad := offered.Load(float64(c.Cluster.Capacity()[topology.GPU]), 0)
 	switch {
-	case s.TraceFormat == "":
 	case offered.Work.IsZero():
 		doubts = append(doubts, "no job of the log uses a GPU")
 	case hasLoad && load < leastLoad:
@@ -40,12 +54,6 @@ func Doubts(s *scenario.Scenario) (doubts []string) {
 	}
 	if len(users) == 1 && !users[""] && offered.Jobs > 1 {
 		doubts = append(doubts, fmt.Sprintf("all %s are one user's, as they are if the export could not see the others", text.Count(offered.Jobs, "job")))
-	}
-	for _, n := range slices.Concat(s.Assumptions, s.Warnings) {
-		isReplaced := n.Code == notice.SyntheticWorkload && s.TraceFormat != "" // by a log that was given later
-		if n.Weight == notice.StopsAnswer && !isReplaced {
-			doubts = append(doubts, n.Text)
-		}
 	}
 	return doubts
 }
@@ -82,3 +90,27 @@ func LimitsOf(s *scenario.Scenario) (Limits, string) {
 	return LimitsUnknown, fmt.Sprintf("The log names %s (%s), and nobody has given their limits, so they share one pool here. Limits can change this "+
 		"answer entirely: state them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.", text.Count(len(names), g.kind), text.Few(names, 3))
 }
+
+// Short returns the sentence of LimitsOf for a brief, or none if the limits are known.
+func (l Limits) Short() []string {
+	switch l {
+	case LimitsGuessed:
+		return []string{"This rests on quotas that were guessed from the log. State the real ones with --quotas NAME=GPUS, or say --quotas none."}
+	case LimitsUnknown:
+		return []string{"The limits of the log's queues are unknown, and can change this entirely. State them with --quotas NAME=GPUS, or say --quotas none."}
+	}
+	return nil
+}
+
+// Covers selects the notes that a brief with the match and the Limits need not repeat. judgedStart says
+// that a record, or the command itself, has judged an empty start.
+func Covers(judgedStart bool) func(notice.Note) bool {
+	codes := []notice.Code{notice.GuessedQuotas, notice.QueuesPooled, notice.UncorrectedWaits}
+	if judgedStart {
+		codes = append(codes, notice.LateWork)
+	}
+	return func(n notice.Note) bool { return slices.Contains(codes, n.Code) }
+}
+
+// CoversDoubts selects the notes that DoubtSentences state.
+func CoversDoubts(n notice.Note) bool { return n.Weight == notice.StopsAnswer }

@@ -29,7 +29,7 @@ type Record struct {
 	Feedback bool `json:"feedback"`
 
 	baseline map[string]float64 // as a replay for a correction gives them on the recorded cluster
-	causes   []string           // of waits that the simulation lacks, as far as the log shows them
+	causes   causes             // of waits that the simulation lacks, as far as the log shows them
 }
 
 // ChangedDemand returns the paths of the fields that make a what-if of the log.

@@ -37,22 +37,47 @@ func (r *Record) Sentence() string {
 		r.Match.Opening(), r.Error, text.Count(r.Nodes, "node"), statistic, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted))
 }
 
-// Cause says why real waits may have been longer than the simulated ones.
-func (r *Record) Cause() string {
-	if len(r.causes) == 0 {
-		return "The log does not show the cause: it may be holds, dependencies, limits or outages."
-	}
-	return "A likely cause is " + strings.Join(r.causes, "; another is ") + "."
+// Short is Sentence for a brief.
+func (r *Record) Short() string {
+	statistic := r.worst()
+	p := r.Pair(statistic)
+	return fmt.Sprintf("%s: the real %s wait was %s, and the simulated one %s.",
+		r.Match.Opening(), statistic, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
 }
 
-// causesOf names what a log shows to have held jobs back, unless the scenario has it.
-func causesOf(s *scenario.Scenario) (causes []string) {
-	if use := UseOf(s); len(use.Outages) > 0 && s.Config.Failures == nil {
-		causes = append(causes, fmt.Sprintf("%s of %s in all, in which jobs waited on a nearly idle cluster",
-			text.Count(len(use.Outages), "outage"), tableprint.Duration(use.OutageSeconds())))
+// Cause says why real waits may have been longer than the simulated ones.
+func (r *Record) Cause() string { return r.causes.sentence(tableprint.Duration) }
+
+// ShortCause is Cause for a brief.
+func (r *Record) ShortCause() string { return r.causes.sentence(tableprint.Rounded) }
+
+// causes is what a log shows to have held jobs back, and the scenario lacks.
+type causes struct {
+	outages       int
+	outageSeconds float64
+	userLimit     float64 // GPUs, or 0
+}
+
+func causesOf(s *scenario.Scenario) causes {
+	c := causes{userLimit: UserLimit(s)}
+	if s.Config.Failures == nil {
+		use := UseOf(s)
+		c.outages, c.outageSeconds = len(use.Outages), use.OutageSeconds()
 	}
-	if gpus := UserLimit(s); gpus > 0 {
-		causes = append(causes, fmt.Sprintf("a limit of %g GPUs for each user", gpus))
+	return c
+}
+
+func (c causes) sentence(duration func(seconds float64) string) string {
+	var list []string
+	if c.outages > 0 {
+		list = append(list, fmt.Sprintf("%s of %s in all, in which jobs waited on a nearly idle cluster",
+			text.Count(c.outages, "outage"), duration(c.outageSeconds)))
 	}
-	return causes
+	if c.userLimit > 0 {
+		list = append(list, fmt.Sprintf("a limit of %g GPUs for each user", c.userLimit))
+	}
+	if list == nil {
+		return "The log does not show the cause: it may be holds, dependencies, limits or outages."
+	}
+	return "A likely cause is " + strings.Join(list, "; another is ") + "."
 }

@@ -37,6 +37,7 @@ type Seed struct {
 	hidesUndone bool // a delay target was met only by leaving work undone
 	followed    bool // following jobs past `until` changed a value of Metrics
 	basis       ranking.Basis
+	outline     *metrics.Run // for a comparison of policies
 
 	steady      steadyState
 	partial     partialGangs
@@ -142,7 +143,7 @@ func (q *Question) measure(outcome *study.Outcome, logEnd int64) (Seed, report.V
 	d, values := demandOf(r, math.MaxInt64), followed(run.Metrics)
 	out := Seed{Seed: run.Seed, Digest: run.Digest, Met: true,
 		Split: splitOf(run.Metrics, ""), WindowSplit: splitOf(run.Metrics, "window."),
-		Metrics: pick(values, q.metrics()), demand: d, end: r.End}
+		Metrics: pick(values, q.metrics()), demand: d, end: r.End, outline: ranking.Outline(&run)}
 	if load, ok := d.Load(usableGPUs(r), r.Config.Until); ok {
 		out.OfferedLoad = &load
 	}

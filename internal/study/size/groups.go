@@ -21,7 +21,7 @@ type Miss struct {
 	Metric string            `json:"metric"`
 	Share  float64           `json:"share_of_work"` // of the GPU-hours of all submitted jobs
 
-	value string // of the metric, for display
+	value, short string // of the metric, for display and for a brief
 }
 
 type groupKey struct {
@@ -41,7 +41,8 @@ func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
 		})
 		if missed >= 0 {
 			metric := q.Targets[missed].Metric
-			misses = append(misses, Miss{Kind: g.Kind, Name: g.Name, Metric: metric, value: metricText(g.Metrics, metric)})
+			misses = append(misses, Miss{Kind: g.Kind, Name: g.Name, Metric: metric, value: metricText(g.Metrics, metric),
+				short: shortValue(g.Metrics, metric)})
 		}
 	}
 	if misses == nil {

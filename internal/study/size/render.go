@@ -18,7 +18,7 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "json", "csv", "markdown"} }
+func Formats() []string { return []string{"table", "json", "csv", "markdown", "brief"} }
 
 // Render writes the answer in a format.
 func (a *Answer) Render(w io.Writer, format string) error {
@@ -49,6 +49,9 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 		}
 		out.Parts = append(out.Parts, part)
 	}
+	if isStored := a.question.Values == nil; !isStored {
+		out.Brief = a.brief()
+	}
 	return out
 }
 
@@ -62,14 +65,29 @@ func inWords(texts []string) (worded []string) {
 
 func (a *Answer) curve(f *PolicyResult, metric string) answer.Curve {
 	c := answer.Curve{Name: f.Policy, Metric: metric, Field: a.Field,
-		Caption: "Evaluated values, evenly spaced. Rings meet " + strings.Join(inWords(a.Targets), " and ") + "."}
+		Caption: "Evaluated values. Rings meet " + strings.Join(inWords(a.Targets), " and ") + "."}
+	value := func(vs report.Values) float64 {
+		if v, defined := vs.Get(metric); defined {
+			return v
+		}
+		return math.NaN()
+	}
 	for i := range f.Curve {
 		p := &f.Curve[i]
-		v, defined := p.Metrics.Get(metric)
-		if !defined {
-			v = math.NaN()
+		v := value(p.Metrics)
+		c.Points = append(c.Points, answer.Point{Label: label(p.Values), Value: v, Marked: !math.IsNaN(v) && p.Met})
+		if p.Corrected.Has(metric) {
+			c.Corrected = append(c.Corrected, answer.Point{Label: label(p.Values), Value: value(p.Corrected)})
 		}
-		c.Points = append(c.Points, answer.Point{Label: label(p.Values), Value: v, Marked: defined && p.Met})
+	}
+	switch {
+	case f.Today != nil:
+		c.Today = f.Today.Nodes
+	case f.Purchase != nil: // as earlier releases stored it
+		c.Today = f.Purchase.Today
+	}
+	if f.Today != nil && f.Record != nil && f.Today.Recorded.Has(metric) {
+		c.Recorded = &answer.Point{Label: strconv.Itoa(f.Record.Nodes), Value: value(f.Today.Recorded)}
 	}
 	for _, written := range a.Targets {
 		// A share of another metric differs from run to run, so it has no line.

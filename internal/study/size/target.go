@@ -64,7 +64,7 @@ func parseTarget(s string) (Target, error) {
 		if !ok {
 			continue
 		}
-		t := Target{Metric: strings.TrimSpace(name), Op: op.sign, text: strings.TrimSpace(value)}
+		t := Target{Metric: study.MetricName(strings.TrimSpace(name)), Op: op.sign, text: strings.TrimSpace(value)}
 		if err := study.CheckMetric(t.Metric); err != nil {
 			return t, err
 		}

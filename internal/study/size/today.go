@@ -122,8 +122,7 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 		figures = append(figures, v.Name+" was "+metricText(t.Recorded, v.Name))
 	}
 	nodes, outcome := text.Count(f.Record.Nodes, "node"), map[bool]string{true: "met", false: "missed"}[*t.RecordedMet]
-	isWhatIf := len(q.changes) > 0 || q.demandChanged || f.Record.Nodes != t.Nodes
-	if isWhatIf {
+	if f.isWhatIf(q) {
 		return []string{simulated, fmt.Sprintf("As recorded, without what this scenario changes, %s %s it: %s.", nodes, outcome, strings.Join(figures, "; "))}
 	}
 	recorded := fmt.Sprintf("Today's %s %s the target as recorded: %s.", nodes, outcome, strings.Join(figures, "; "))

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -60,7 +61,12 @@ func (s *Sweep) leadingMetric() (*report.Metric, error) {
 }
 
 // Finding concludes from some cells of the sweep, at least one. It fails for an unknown metric.
-func (s *Sweep) Finding(cells []*Cell) (*Finding, error) {
+func (s *Sweep) Finding(cells []*Cell) (*Finding, error) { return s.finding(cells, answer.Text) }
+
+// PageFinding is Finding with sentences that propose no flags.
+func (s *Sweep) PageFinding(cells []*Cell) (*Finding, error) { return s.finding(cells, answer.Page) }
+
+func (s *Sweep) finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	m, err := s.leadingMetric()
 	if err != nil {
 		return nil, err
@@ -69,6 +75,7 @@ func (s *Sweep) Finding(cells []*Cell) (*Finding, error) {
 		return nil, err
 	}
 	g := s.newPointGrid(cells)
+	g.medium = medium
 	f := &Finding{Metric: m.Name, Rankings: []Ranking{}}
 	groups := g.byJobs()
 	for _, points := range groups {
@@ -117,7 +124,11 @@ func (g *pointGrid) rank(points []*point) *ranking.Finding {
 		return ranking.Unrankable(candidates(points),
 			fmt.Sprintf("There is no ranking of more than %d settings; report --where axis=value ranks some of them.", mostRanked))
 	}
-	return ranking.Rank(candidates(points))
+	f := ranking.Rank(candidates(points))
+	if g.medium == answer.Page {
+		return ranking.WithoutFlags(f)
+	}
+	return f
 }
 
 // rankingSentences gives a single ranking in full, and the headlines of several.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -26,8 +27,9 @@ func (p *point) at(axis int) int { return p.cells[0].At[axis] }
 type pointGrid struct {
 	*Sweep
 	points  []*point
-	varying []int          // the axes with several values among the points, except the seed
-	inert   []int          // of these, the settings on which no run depends
+	varying []int // the axes with several values among the points, except the seed
+	inert   []int // of these, the settings on which no run depends
+	medium  answer.Medium
 	stated  ranking.Stated // by the rankings that the finding quotes
 }
 

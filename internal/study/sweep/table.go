@@ -66,7 +66,7 @@ func (s *Sweep) Answer(f *Finding, shown []string, medium answer.Medium) *answer
 		over = -1
 	}
 	shown, periods := s.leadWithWindow(shown)
-	a.Warnings = append(periods, s.Warnings...)
+	a.Warnings = append(periods, s.Warnings.AsWarnings()...)
 	part.Title, part.Tables = s.title(over), []answer.Table{{Grid: s.grid(over, shown)}}
 	for _, line := range s.Verdicts() {
 		part.Verdicts = append(part.Verdicts, answer.Verdict{Text: line})

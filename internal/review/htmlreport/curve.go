@@ -1,0 +1,80 @@
+package htmlreport
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// chartOf draws a curve with its targets, today's nodes and the recorded value.
+func chartOf(c answer.Curve) *figure.Chart {
+	panel := figure.Panel{X: figure.Axis{Label: c.Field, Whole: true}, Y: figure.Axis{Label: metrics.Title(c.Metric)}}
+	if m, known := metrics.Lookup(c.Metric); known && m.Unit == "s" {
+		panel.Y.Scale, panel.Y.Format = figure.LogSeconds, tableprint.Duration
+	}
+
+	// Numbers lie at their true distances. Other values, such as names, are evenly spaced.
+	position := map[string]float64{}
+	for _, p := range c.Points {
+		x, err := strconv.ParseFloat(p.Label, 64)
+		position[p.Label] = x
+		panel.X.Whole = panel.X.Whole && x == math.Trunc(x)
+		if err != nil {
+			panel.X.Names = []string{}
+		}
+	}
+	isNumeric := panel.X.Names == nil
+	if !isNumeric {
+		for i, p := range c.Points {
+			position[p.Label], panel.X.Names = float64(i), append(panel.X.Names, p.Label)
+		}
+	}
+	lineOf := func(name string, points []answer.Point) figure.Line {
+		line := figure.Line{Name: name}
+		for _, p := range points {
+			at := figure.Point{X: position[p.Label], Y: p.Value}
+			line.Points = append(line.Points, at)
+			if p.Marked {
+				line.Marks = append(line.Marks, at)
+			}
+		}
+		return line
+	}
+	panel.Lines = []figure.Line{lineOf(c.Name, c.Points)}
+	if c.Corrected != nil {
+		panel.Lines = append(panel.Lines, lineOf("corrected by the record", c.Corrected))
+	}
+	for _, target := range c.Targets {
+		panel.Guides = append(panel.Guides, figure.Guide{Y: target, Text: "target"})
+	}
+	if isNumeric {
+		panel.Lines = append(panel.Lines, todaysMarks(c)...)
+	}
+	return &figure.Chart{Title: "The " + metrics.Title(c.Metric) + " by " + c.Field, Height: 3.2, Panels: []figure.Panel{panel}, Caption: c.Caption}
+}
+
+// todaysMarks returns an upright line at today's nodes, and a ring at the recorded value.
+func todaysMarks(c answer.Curve) (lines []figure.Line) {
+	values := slices.Clone(c.Targets)
+	for _, p := range slices.Concat(c.Points, c.Corrected) {
+		values = append(values, p.Value)
+	}
+	if r := c.Recorded; r != nil {
+		nodes, _ := strconv.ParseFloat(r.Label, 64) // it is a count
+		values = append(values, r.Value)
+		lines = append(lines, figure.Line{Name: "recorded", Marks: []figure.Point{{X: nodes, Y: r.Value}}, Texts: []string{"recorded"}})
+	}
+	values = slices.DeleteFunc(values, math.IsNaN)
+	if c.Today == 0 || len(values) == 0 {
+		return lines
+	}
+	x := float64(c.Today)
+	upright := []figure.Point{{X: x, Y: slices.Min(values)}, {X: x, Y: slices.Max(values)}}
+	return append(lines, figure.Line{Name: "today: " + text.Count(c.Today, "node"), Points: upright})
+}

@@ -1,0 +1,233 @@
+package size
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
+)
+
+// brief presents the answer on one screen. It needs the question, which a stored answer lacks.
+func (a *Answer) brief() *answer.Brief {
+	q, first := a.question, &a.Policies[0]
+	b := &answer.Brief{Subject: a.subject(), Covers: record.Covers(true)} // doubtsOf tells of an empty start
+	if q.doubts != nil {
+		b.Headline, b.Covers = record.DoubtSentences("No answer is given", q.doubts), record.CoversDoubts
+		return b
+	}
+	if len(a.Policies) > 1 {
+		b.Headline, b.Table = slices.Concat(a.comparedAnswers(), a.Limits.Short(), a.comparedDoubts()), a.policyTable()
+		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + "."}
+		return b
+	}
+	b.Headline = slices.Concat(first.shortToday(q), first.shortAnswer(q), a.Limits.Short())
+	for _, d := range first.doubtsOf(q) {
+		b.Headline = append(b.Headline, d.sentence)
+	}
+	b.Table, b.Caveats = a.valueTable(first), first.shortCaveats(q)
+	if first.Curve[0].Corrected != nil {
+		b.Legend = []string{"Corrected: the simulated figure, adjusted by how far it missed the real one."}
+	}
+	if first.Match == record.Fair {
+		b.LightCaveats = append(b.LightCaveats, first.Record.Short())
+	}
+	if p := first.decisive(); !p.differs() && p.Seeds[0].basis.Replays <= 1 {
+		b.LightCaveats = append(b.LightCaveats, "This rests on one replay; other arrival times can shift it a little.")
+	}
+	return b
+}
+
+var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at least", ">": "over", "==": "exactly"}
+
+func (a *Answer) subject() string {
+	var targets []string
+	for _, t := range a.question.Targets {
+		targets = append(targets, metrics.Title(t.Metric)+" "+boundWords[t.Op]+" "+t.text)
+	}
+	s := "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
+	if len(a.Policies) == 1 {
+		s += " under " + a.Policies[0].Policy
+	}
+	return s + ". Target: " + text.List(targets) + "."
+}
+
+// shortValue writes a metric of a point or of the record.
+func shortValue(vs report.Values, metric string) string {
+	m, _ := report.LookupMetric(metric)
+	if v, ok := vs.Get(metric); ok {
+		return ranking.ShortValue(m, v)
+	}
+	return m.TextIn(vs)
+}
+
+// todaysSubject begins a sentence on today's nodes.
+func (q *Question) todaysSubject(nodes int) string {
+	if len(q.changes) > 0 {
+		return fmt.Sprintf("With the advice (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
+	}
+	return "Today's " + text.Count(nodes, "node")
+}
+
+func meetOrMiss(nodes int, met bool) string {
+	if met {
+		return text.Plural(nodes, "meets", "meet")
+	}
+	return text.Plural(nodes, "misses", "miss")
+}
+
+// isWhatIf reports whether the record is that of another setup than today's row.
+func (f *PolicyResult) isWhatIf(q *Question) bool {
+	return len(q.changes) > 0 || q.demandChanged || f.Record.Nodes != f.Today.Nodes
+}
+
+// recordedFigure gives the recorded value of the first target that the record misses, or else of the first.
+func (t *Today) recordedFigure(q *Question) string {
+	name := t.Recorded[0].Name
+	missed := slices.IndexFunc(q.Targets, func(target Target) bool { return t.Recorded.Has(target.Metric) && !target.Meets(t.Recorded) })
+	if missed >= 0 {
+		name = q.Targets[missed].Metric
+	}
+	return "the " + metrics.Title(name) + " was " + shortValue(t.Recorded, name)
+}
+
+// shortToday judges today's nodes by the record where that is theirs, and else by the simulation.
+func (f *PolicyResult) shortToday(q *Question) []string {
+	t := f.Today
+	if t == nil {
+		return nil
+	}
+	subject := q.todaysSubject(t.Nodes)
+	if t.RecordedMet != nil && !f.isWhatIf(q) {
+		s := fmt.Sprintf("%s %s the target: %s.", subject, meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q))
+		switch {
+		case t.Met && !*t.RecordedMet:
+			s += " The simulation meets it, so its sizes are too small."
+		case !t.Met && *t.RecordedMet:
+			s += " The simulation misses it, so its sizes are too large."
+		}
+		return []string{s}
+	}
+	s := fmt.Sprintf("%s %s the target", subject, meetOrMiss(t.Nodes, t.Met))
+	switch {
+	case t.Met && !t.suffices():
+		s += " in the simulation, but not with corrected waits"
+	case !t.Met && t.suffices():
+		s += " in the simulation, though not with corrected waits"
+	case t.point.onlyOverloaded:
+		s += ", because more work arrives than they can do"
+	}
+	if t.missedInRecord() {
+		return []string{s + ". As recorded, without this scenario's changes, " + t.recordedFigure(q) + "."}
+	}
+	return []string{s + "."}
+}
+
+// shortAnswer gives the first value that meets the targets, and then what to have.
+func (f *PolicyResult) shortAnswer(q *Question) []string {
+	c := f.Corrected
+	if c != nil && c.Answer == nil && f.Purchase == nil {
+		if t := c.unreachable(q); t != nil {
+			return []string{fmt.Sprintf("No %s is shown to meet the target: %s of the recorded %s is not explained by the simulation.",
+				q.valueNoun(), shortValue(c.Unexplained, t.Metric), metrics.Title(t.Metric)), f.Record.ShortCause()}
+		}
+	}
+	sentences := []string{f.firstValueSentence(q)}
+	switch {
+	case f.Purchase != nil:
+		sentences = append(sentences, f.Purchase.shortSentence())
+	case f.answer >= 0 && q.buysNodes() && (c == nil || c.Answer != nil):
+		sentences = append(sentences, "No size is recommended, because larger clusters miss a target.")
+	case f.answer >= 0 && q.buysNodes():
+		sentences = append(sentences, "No size is recommended.")
+	}
+	if f.Purchase != nil {
+		for _, l := range f.Purchase.Lifetimes {
+			sentences = append(sentences, l.sentence(q.Growth))
+		}
+	}
+	return sentences
+}
+
+func (q *Question) valueNoun() string {
+	if q.buysNodes() {
+		return "number of nodes"
+	}
+	return "value of " + q.Field
+}
+
+func (f *PolicyResult) firstValueSentence(q *Question) string {
+	c := f.Corrected
+	if f.answer < 0 {
+		s := fmt.Sprintf("No %s from %s to %s meets the target", q.valueNoun(), label(q.Values[0]), label(q.Values[len(q.Values)-1]))
+		if c != nil && c.Answer != nil {
+			s += " as simulated; with corrected waits, " + label(c.Answer) + " does"
+		}
+		return s + "."
+	}
+	s := fmt.Sprintf("The %s %s that meets the target is %s", q.Extreme, q.valueNoun(), label(f.Answer))
+	if q.buysNodes() {
+		s = "The fewest nodes that meet it are " + label(f.Answer)
+	}
+	switch p := f.decisive(); {
+	case c != nil && c.Answer == nil:
+		s += " as simulated, but none does with corrected waits"
+	case c != nil && !slices.Equal(c.Answer, f.Answer):
+		s += " as simulated, and " + label(c.Answer) + " with corrected waits"
+	case p.differs():
+		s += fmt.Sprintf(", in %d of %d seeds", p.SeedsMet, len(p.Seeds))
+	}
+	return s + "."
+}
+
+// shortSentence keeps headroom, which is the planner's choice, apart from what the targets need.
+func (p *Purchase) shortSentence() string {
+	change := "as today"
+	switch {
+	case p.Difference > 0:
+		change = fmt.Sprintf("%d more than today", p.Difference)
+	case p.Difference < 0:
+		change = fmt.Sprintf("%d fewer than today", -p.Difference)
+	}
+	if p.Cost != nil && p.Difference != 0 {
+		change += fmt.Sprintf(", %s in 30 days", strings.TrimSpace(text.Number(math.Abs(*p.Cost), 0)+" "+p.Currency))
+	}
+	if !p.simulated {
+		change += "; not simulated"
+	}
+	nodes := fmt.Sprintf("%s (%s)", text.Count(p.Today+p.Difference, "node"), change)
+	switch p.Basis {
+	case ByCorrected:
+		return "Plan for " + nodes + ", and add headroom if you want any."
+	case ByRecord:
+		return "Plan for " + nodes + ": the record supports no larger change."
+	case Unconfirmed:
+		return fmt.Sprintf("With %s headroom that is %s, which the record does not confirm.", percentOf(p.Headroom), nodes)
+	}
+	if p.Headroom == 0 {
+		return "Without headroom, plan for " + nodes + "."
+	}
+	return fmt.Sprintf("Headroom is your choice: %s makes it %s.", percentOf(p.Headroom), nodes)
+}
+
+// shortCaveats names the groups that miss the target at the answer, and a pool that may hide limits.
+func (f *PolicyResult) shortCaveats(q *Question) (sentences []string) {
+	if p := f.decisive(); f.answer >= 0 && len(p.Misses) > 0 {
+		m := p.Misses[0]
+		group := metrics.Group{Kind: m.Kind, Name: m.Name}
+		s := fmt.Sprintf("At %s, %s (%.0f%% of the work) have a %s of %s.", label(p.Values), group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
+		if f.AllGroups == nil {
+			s += " No value serves all groups."
+		} else {
+			s += " All groups meet the target at " + label(f.AllGroups) + "."
+		}
+		sentences = append(sentences, s)
+	}
+	return append(sentences, q.mixedSentences()...)
+}

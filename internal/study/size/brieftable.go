@@ -1,0 +1,151 @@
+package size
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// A markedPoint is a row of a brief: a value, and why it is shown.
+type markedPoint struct {
+	*Point
+	roles []string
+}
+
+// markedPoints returns today's value, the answers, the recommendation, and the value that just misses.
+func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
+	roles := map[string][]string{}
+	mark := func(values []string, role ...string) { roles[label(values)] = append(roles[label(values)], role...) }
+	points := slices.Clone(f.Curve)
+	if t := f.Today; t != nil {
+		mark(t.point.Values, "today")
+		points = append(points, *t.point)
+		nodes := func(p Point) int { n, _ := strconv.Atoi(p.Values[0]); return n } // Build has checked it
+		slices.SortStableFunc(points, func(a, b Point) int { return nodes(a) - nodes(b) })
+	}
+	switch {
+	case f.answer < 0:
+		mark(f.Curve[0].Values)
+		mark(f.decisive().Values)
+	case q.buysNodes():
+		mark(f.Answer, "fewest")
+	default:
+		mark(f.Answer, "answer")
+		mark(f.Curve[min(f.answer+1, len(f.Curve)-1)].Values)
+	}
+	if f.answer > 0 {
+		mark(f.Curve[f.answer-1].Values)
+	}
+	if c := f.Corrected; c != nil && !slices.Equal(c.Answer, f.Answer) && c.Answer != nil {
+		mark(c.Answer, "corrected")
+	}
+	if p := f.Purchase; p != nil && p.Basis == ByRecord {
+		mark(f.Recommended, "planned")
+	} else if p != nil && p.Basis != ByCorrected && p.Headroom > 0 {
+		mark(f.Recommended, "+ "+percentOf(p.Headroom))
+	}
+	for i := range points {
+		name := label(points[i].Values)
+		if own, isMarked := roles[name]; isMarked {
+			rows = append(rows, markedPoint{&points[i], own})
+			delete(roles, name)
+		}
+	}
+	return rows
+}
+
+// valueTable shows the targets at the values that matter, with the record beside today's.
+func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
+	q := a.question
+	hasRecord := f.Today != nil && len(f.Today.Recorded) > 0
+	g := tableprint.Grid{Header: []string{a.short(), ""}, Words: 2}
+	var cells []func(markedPoint) string
+	column := func(heading string, cell func(markedPoint) string) {
+		g.Header, cells = append(g.Header, heading), append(cells, cell)
+	}
+	for _, name := range q.targetMetrics() {
+		column(metrics.Title(name), func(p markedPoint) string { return shortValue(p.Metrics, name) })
+		if f.Curve[0].Corrected.Has(name) {
+			column("corrected", func(p markedPoint) string { return shortValue(p.Corrected, name) })
+		}
+		if !hasRecord || !f.Today.Recorded.Has(name) {
+			continue
+		}
+		heading := "recorded"
+		if f.isWhatIf(q) {
+			heading = "recorded before"
+		}
+		column(heading, func(p markedPoint) string {
+			if !slices.Contains(p.roles, "today") {
+				return ""
+			}
+			return shortValue(f.Today.Recorded, name)
+		})
+	}
+	column("busy", func(p markedPoint) string { return text.Number(100*p.WindowSplit.Useful, 0) + "%" })
+	column("meets it", func(p markedPoint) string {
+		if p.Met && p.Corrected != nil && !p.meetsCorrected() {
+			return "as simulated"
+		}
+		if !p.Met && p.meetsCorrected() {
+			return "if corrected"
+		}
+		return a.metText(p.Point)
+	})
+	for _, p := range f.markedPoints(q) {
+		row := []string{label(p.Values), strings.Join(p.roles, ", ")}
+		for _, cell := range cells {
+			row = append(row, cell(p))
+		}
+		g.Rows = append(g.Rows, row)
+	}
+	return g
+}
+
+// comparedAt names the value at which policyTable measures the policies.
+func (a *Answer) comparedAt() string {
+	if t := a.Policies[0].Today; t != nil {
+		return "today's " + text.Count(t.Nodes, "node")
+	}
+	return "each policy's answer, or last value"
+}
+
+// policyTable has a row for each policy.
+func (a *Answer) policyTable() tableprint.Grid {
+	q := a.question
+	target := q.Targets[0].Metric
+	g := tableprint.Grid{Header: []string{"", "answer"}, Words: 1}
+	if q.buysNodes() {
+		g.Header = []string{"", "nodes needed", "with headroom"}
+	}
+	g.Header = append(g.Header, metrics.Title(target))
+	for _, m := range ranking.SideEffects() {
+		g.Header = append(g.Header, m.Heading)
+	}
+	for i := range a.Policies {
+		f := &a.Policies[i]
+		row, p := []string{f.Policy, f.needed()}, f.decisive()
+		if f.answer < 0 && f.Corrected == nil {
+			row[1] = "none"
+		}
+		if q.buysNodes() {
+			row, p = append(row, cmp.Or(label(f.Recommended), tableprint.None)), f.Today.point
+		}
+		row = append(row, shortValue(p.Metrics, target))
+		var c ranking.Candidate
+		for k := range p.Seeds {
+			c.Runs = append(c.Runs, p.Seeds[k].outline)
+		}
+		for _, m := range ranking.SideEffects() {
+			row = append(row, m.Cell(&c))
+		}
+		g.Rows = append(g.Rows, row)
+	}
+	return g
+}
