@@ -110,7 +110,7 @@ func (f *adviseFlags) next(cmd *cobra.Command, advice *advise.Answer) []string {
 	case f.out != "":
 		return nextCommand("size", "-f", filepath.Join(f.out, advise.ScenarioFile), "--target", target)
 	case advice.Verdict == advise.Change:
-		return again(cmd, "--out", "advice")
+		return again(cmd, "--out", unusedName("advice"))
 	}
 	return nextOnSameInput(cmd, "size", "--policy", advice.Policy, "--target", target)
 }

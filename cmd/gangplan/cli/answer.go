@@ -2,7 +2,9 @@ package cli
 
 import (
 	"fmt"
+	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -73,6 +75,17 @@ func again(cmd *cobra.Command, more ...string) []string {
 		return nil
 	}
 	return nextCommand(slices.Concat(strings.Fields(commandName(cmd)), words, more)...)
+}
+
+// unusedName returns a name for the folder of a proposed command, which must replace nothing.
+func unusedName(base string) string {
+	name := base
+	for n := 2; ; n++ {
+		if _, err := os.Lstat(name); err != nil {
+			return name
+		}
+		name = base + "-" + strconv.Itoa(n)
+	}
 }
 
 // writeAnswer writes an answer. wrote names the files of the command, and next is as in answer.Brief.

@@ -61,14 +61,16 @@ func inputArgument(scenarioFile *string, start *startFlags) cobra.PositionalArgs
 			return err
 		}
 		path := args[0]
-		if _, err := os.Stat(path); err != nil && path != "-" {
+		info, err := os.Stat(path)
+		if err != nil && path != "-" {
 			return fmt.Errorf("%s: unexpected %q: expected a job log or a scenario, and there is no such file", commandName(cmd), path)
 		}
 		_, notStored := rundir.Find(path)
+		isScenario := err == nil && info.Mode().IsRegular() && file.IsScenario(path) // a pipe can be read only once
 		// A scenario with a mistake must get the errors of a scenario. Manifests need a cluster.
 		aloneInYAML := isYAML(path) && start.nodes == "" && !cmd.Flags().Changed("file")
 		to, flag := &start.trace, "--trace"
-		if scenarioFile != nil && (file.IsScenario(path) || notStored == nil || aloneInYAML) {
+		if scenarioFile != nil && (isScenario || notStored == nil || aloneInYAML) {
 			to, flag = scenarioFile, "-f"
 		}
 		if *to != "" {
@@ -224,5 +226,5 @@ func (c *count) Type() string { return "int" }
 func isTableOfJobs(path string) bool {
 	info, err := os.Stat(path)
 	ofLogs := []string{".csv", ".tsv", ".txt", ".swf", ".xlsx", ".parquet", ".jsonl", ".gz", ".zst"}
-	return err == nil && !info.IsDir() && slices.Contains(ofLogs, filepath.Ext(path)) && !file.IsScenario(path)
+	return err == nil && info.Mode().IsRegular() && slices.Contains(ofLogs, filepath.Ext(path)) && !file.IsScenario(path)
 }

@@ -78,7 +78,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 		return err
 	}
 	if f.out == "" {
-		return f.show(cmd, report, "", again(cmd, "--out", "today"))
+		return f.show(cmd, report, "", again(cmd, "--out", unusedName("today")))
 	}
 	source, err := report.Scenario(dir)
 	if err != nil {
@@ -88,7 +88,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 		return err
 	}
 	path := filepath.Join(dir, name)
-	return f.show(cmd, report, path, nextCommand("advise", "-f", path, "--out", "advice"))
+	return f.show(cmd, report, path, nextCommand("advise", "-f", path, "--out", unusedName("advice")))
 }
 
 func (f *backtestFlags) show(cmd *cobra.Command, report *backtest.Report, wrote string, next []string) error {

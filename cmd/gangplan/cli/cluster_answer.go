@@ -83,7 +83,7 @@ func addImportBrief(cmd *cobra.Command, a *answer.Answer, what string, s *scenar
 	a.Brief = b
 
 	if len(files) == 0 {
-		b.Next = again(cmd, "--out", "today")
+		b.Next = again(cmd, "--out", unusedName("today"))
 		return
 	}
 	b.Wrote = strings.Join(files, ", ")

@@ -109,7 +109,8 @@ func parses(ts *testscript.TestScript, _ bool, args []string) {
 	case "markdown":
 		got = policiesOfMarkdown(ts, text)
 	case "table":
-		for _, row := range strings.Split(strings.Split(text, "\n\n")[1], "\n")[2:] {
+		const ranking = 3 // after the subject, the headline and the title
+		for _, row := range strings.Split(strings.Split(text, "\n\n")[ranking], "\n")[2:] {
 			got = append(got, strings.Fields(row)[0])
 		}
 	case "wide":

@@ -120,7 +120,7 @@ func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
 	case len(sizing.Changes) == 0 && len(sizing.Policies) == 1:
 		a.Brief.Next = nextOnSameInput(cmd, "advise", "--policy", sizing.Policies[0].Policy)
 	default:
-		a.Brief.Next = again(cmd, "--out", "sizing")
+		a.Brief.Next = again(cmd, "--out", unusedName("sizing"))
 	}
 	return a.Write(cmd.OutOrStdout(), f.format)
 }

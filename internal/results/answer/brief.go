@@ -46,6 +46,8 @@ const (
 // first word, which is often the name of a policy, and must not get a sentence among them.
 const leadMark = "> "
 
+const tableWidth = ScreenWidth - len(leadMark)
+
 // lead returns the lines with which both brief and table begin.
 func (a *Answer) lead() []string {
 	lines := append(hanging("", "  ", a.Brief.Subject), "")
@@ -115,21 +117,27 @@ func (a *Answer) caveats() (strict, others []string, background int) {
 }
 
 // writeBrief fills a screen. If there is too much, it drops the remarks, then all caveats but the
-// heaviest, then the legend, and then that caveat. The headline, the table and whatever fails --strict
+// heaviest, then the blank lines, the legend, and that caveat. The headline, the table and whatever fails --strict
 // stay even if they need more lines.
 func writeBrief(out *tableprint.Printer, a *Answer) {
 	strict, others, background := a.caveats()
 	remarks, legend := a.Brief.Remarks, a.Brief.Legend
 	shown := min(len(others), mostCaveats-len(strict))
+	dense := false
 	for {
 		lines := a.screen(slices.Concat(legend, remarks), slices.Concat(strict, others[:shown]))
 		lines = append(lines, moreLine(len(others)-shown, background))
+		if dense {
+			lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
+		}
 		tooLong := len(lines) > ScreenLines
 		switch {
 		case tooLong && len(remarks) > 0:
 			remarks = remarks[:len(remarks)-1]
 		case tooLong && shown > 1:
 			shown--
+		case tooLong && !dense:
+			dense = true
 		case tooLong && len(legend) > 0:
 			legend = legend[:len(legend)-1]
 		case tooLong && shown > 0:
@@ -146,7 +154,7 @@ func (a *Answer) screen(underTable, caveats []string) []string {
 	b := a.Brief
 	lines := append(a.lead(), "")
 	if len(b.Table.Rows) > 0 {
-		lines = append(lines, tableprint.Compact(&b.Table, ScreenWidth)...)
+		lines = append(lines, tableprint.Compact(&b.Table, tableWidth)...)
 		for _, sentence := range underTable {
 			lines = append(lines, hanging("", "", sentence)...)
 		}
@@ -179,7 +187,7 @@ func writeLead(out *tableprint.Printer, a *Answer) {
 	lines := a.lead()
 	if a.Brief.TableLeads && len(a.Brief.Table.Rows) > 0 {
 		lines = append(lines, strings.TrimSpace(leadMark))
-		for _, line := range tableprint.Compact(&a.Brief.Table, ScreenWidth) {
+		for _, line := range tableprint.Compact(&a.Brief.Table, tableWidth) {
 			lines = append(lines, leadMark+line)
 		}
 	}

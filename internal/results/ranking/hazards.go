@@ -25,8 +25,16 @@ func Hazards(candidates []*Candidate) []string {
 			}
 		}
 	}
-	for _, kind := range group.Distinct(kinds) {
-		sentences = append(sentences, verdictHazard(candidates, kind))
+	affectedBy := func(kind string) []*Candidate {
+		return filter(candidates, func(c *Candidate) bool { return c.verdict(kind) != nil })
+	}
+	where := func(kind string) string { return under(affectedBy(kind), candidates) }
+	for _, same := range group.By(group.Distinct(kinds), where) {
+		var events []string
+		for _, kind := range same {
+			events = append(events, shortVerdict(affectedBy(kind)[0].verdict(kind)))
+		}
+		sentences = append(sentences, text.Sentence(where(same[0])+"there is "+text.List(events)))
 	}
 	return slices.DeleteFunc(append(sentences, overloadHazard(candidates)), isEmpty)
 }
@@ -65,20 +73,18 @@ func neverFinish(all []*Candidate) string {
 	return text.Sentence(under(affected, all) + amount + " can never finish, which the delays leave out")
 }
 
-func verdictHazard(all []*Candidate, kind string) string {
-	affected := filter(all, func(c *Candidate) bool { return c.verdict(kind) != nil })
-	v := affected[0].verdict(kind)
-	at := tableprint.Rounded(float64(v.TimeNanos) / 1e9)
-	what := fmt.Sprintf("there is a verdict of %s at %s", strings.ReplaceAll(kind, "_", " "), at)
-	switch kind {
-	case deadlock:
-		what = "there is a deadlock at " + at
-	case livelock:
-		what = "there is a livelock at " + at + ": evictions repeat to no effect"
+// shortVerdict completes "there is".
+func shortVerdict(v *metrics.Verdict) string {
+	at := " at " + tableprint.Rounded(float64(v.TimeNanos)/1e9)
+	switch v.Kind {
+	case deadlock, livelock:
+		return "a " + v.Kind + at
 	case neverFits:
-		what = "some jobs never fit the nodes or their quota, such as " + text.Few(v.Jobs, 1)
+		return "a job that never fits its nodes or quota (" + text.Few(v.Jobs, 1) + ")"
+	case starvation:
+		return v.Kind + at
 	}
-	return text.Sentence(under(affected, all) + what)
+	return "a verdict of " + strings.ReplaceAll(v.Kind, "_", " ") + at
 }
 
 func overloadHazard(all []*Candidate) string {

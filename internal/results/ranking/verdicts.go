@@ -11,9 +11,10 @@ import (
 
 // The kinds of verdict that a finding states.
 const (
-	deadlock  = "deadlock"
-	livelock  = "livelock"
-	neverFits = "never_fits"
+	deadlock   = "deadlock"
+	livelock   = "livelock"
+	neverFits  = "never_fits"
+	starvation = "starvation"
 )
 
 // verdict returns the first verdict of a kind in the first run that has one, or nil.

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/gangplan/gangplan/report/figure"
 )
 
 func TestDemandStacksWaitingGPUsOnAllocatedOnes(t *testing.T) {
@@ -40,5 +42,16 @@ func TestDemandOfADeadlockLasts(t *testing.T) {
 		if l := stack.Layers[i]; len(l.Values) != 4 || l.Values[3] != want {
 			t.Errorf("%s: %v GPUs, want %v after the end", l.Name, l.Values, want)
 		}
+	}
+}
+
+func TestABurstGetsALogScale(t *testing.T) {
+	line := figure.Line{Points: slices.Repeat([]figure.Point{{Y: 4}, {Y: 0}}, 20)}
+	if hasBurst([]figure.Line{line}) {
+		t.Error("an even queue is taken for a burst")
+	}
+	line.Points = append(line.Points, figure.Point{Y: 100})
+	if !hasBurst([]figure.Line{line}) {
+		t.Error("a burst of 25 times the usual queue is not found")
 	}
 }

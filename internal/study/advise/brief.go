@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // brief presents the advice on one screen. It needs the trials, which a stored answer lacks.
@@ -33,7 +34,7 @@ func (a *Answer) brief() *answer.Brief {
 		if i > 0 {
 			name = "+ " + label(a.Changes[i-1].Name, a.Changes[i-1].Includes)
 		}
-		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: &ranking.Candidate{Name: name, Runs: []*metrics.Run{&t.run}}})
+		rows = append(rows, ranking.Row{Labels: []string{name}, Candidate: t.shown(t.deadlocks)})
 	}
 	b.Table, _ = ranking.BriefTable([]string{""}, rows)
 	b.Legend = []string{ranking.DelayLegend}
@@ -44,7 +45,7 @@ func (a *Answer) brief() *answer.Brief {
 	// What stays wrong in the last setup matters more than its delays.
 	var hazards []string
 	if len(rows) > 0 {
-		hazards = ranking.Hazards([]*ranking.Candidate{rows[len(rows)-1].Candidate})
+		hazards = ranking.Hazards([]*ranking.Candidate{a.steps[len(rows)-1].shown(false)})
 	}
 	b.Headline = slices.Concat(a.remainingDeadlockSentences(), []string{a.shortVerdict()}, a.shortRisks(), a.shortCosts(), hazards, a.Limits.Short())
 	if a.Match == record.Poor {
@@ -70,6 +71,16 @@ func (a *Answer) brief() *answer.Brief {
 		b.LightCaveats = append(b.LightCaveats, a.Record.Short())
 	}
 	return b
+}
+
+// shown returns a trial for a brief. The engine also reports a deadlock where a pod is never ready, which no
+// setting cures, and a true one has a sentence of its own.
+func (t *trial) shown(withDeadlock bool) *ranking.Candidate {
+	run := t.run
+	run.Verdicts = slices.DeleteFunc(slices.Clone(run.Verdicts), func(v metrics.Verdict) bool {
+		return v.Kind == sim.Deadlock.String() && !withDeadlock
+	})
+	return &ranking.Candidate{Runs: []*metrics.Run{&run}}
 }
 
 func rounded(h float64) string { return tableprint.Rounded(h * secondsPerHour) }

@@ -94,6 +94,10 @@ func (a *Answer) comparedAnswers() (sentences []string) {
 	} else if t != nil {
 		sentences = append(sentences, a.comparedToday())
 	}
+	hasAnswer := func(f PolicyResult) bool { return f.needed() != unknown && f.needed() != noneInRange }
+	if !slices.ContainsFunc(a.Policies, hasAnswer) {
+		return append(sentences, "No "+q.valueNoun()+" is shown to meet the target under any policy.")
+	}
 	var parts []string
 	for _, same := range group.By(a.Policies, func(f PolicyResult) string { return f.needed() }) {
 		parts = append(parts, same[0].needed()+" under "+text.List(policiesOf(same)))
@@ -118,6 +122,9 @@ func (a *Answer) comparedToday() string {
 	return s + "."
 }
 
+// What needed returns for a policy without an answer.
+const unknown, noneInRange = "unknown", "none"
+
 // needed is the one value that stands for a policy: the corrected answer if there is a correction, and
 // never fewer nodes than the record allows.
 func (f *PolicyResult) needed() string {
@@ -125,11 +132,11 @@ func (f *PolicyResult) needed() string {
 	case f.Purchase != nil && f.Purchase.Basis == ByRecord:
 		return label(f.Recommended)
 	case f.Corrected != nil && f.Corrected.Answer == nil:
-		return "unknown"
+		return unknown
 	case f.Corrected != nil:
 		return label(f.Corrected.Answer)
 	case f.answer < 0:
-		return "none in the range"
+		return noneInRange
 	}
 	return label(f.Answer)
 }
@@ -165,5 +172,5 @@ func (a *Answer) comparedDoubts() []string {
 	if parts == nil {
 		return nil
 	}
-	return []string{"But " + strings.Join(parts, "; ") + ". --policy NAME says more."}
+	return []string{"Beware: " + strings.Join(parts, "; ") + ". --policy NAME says more."}
 }

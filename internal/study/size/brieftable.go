@@ -131,9 +131,6 @@ func (a *Answer) policyTable() tableprint.Grid {
 	for i := range a.Policies {
 		f := &a.Policies[i]
 		row, p := []string{f.Policy, f.needed()}, f.decisive()
-		if f.answer < 0 && f.Corrected == nil {
-			row[1] = "none"
-		}
 		if q.buysNodes() {
 			row, p = append(row, cmp.Or(label(f.Recommended), tableprint.None)), f.Today.point
 		}

@@ -1,0 +1,238 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// either runs a command line that ends with 0 or 1.
+func either(t *testing.T, args ...string) string {
+	t.Helper()
+	var out, errs strings.Builder
+	if code := execute(t.Context(), args, strings.NewReader(""), &out, &errs); code > exitFailed {
+		t.Fatalf("gangplan %s: exit code %d: %s", strings.Join(args, " "), code, &errs)
+	}
+	return out.String()
+}
+
+var (
+	headlineLines = regexp.MustCompile(`(?m)^> .*\n`)
+	jargon        = regexp.MustCompile(`(?i)held-out|naive|\braw\b|badput|digest|bisection|_seconds`)
+	nextLines     = regexp.MustCompile(`(?s)\nNext:  gangplan (.*)\nMore:`)
+)
+
+// briefOf runs a command line with -o brief, and requires what holds for every ordinary result. It
+// returns the output, and its headline as one line.
+func briefOf(t *testing.T, line string) (brief, headline string) {
+	t.Helper()
+	brief = either(t, words(line+" -o brief")...)
+	lines := strings.Split(strings.TrimSuffix(brief, "\n"), "\n")
+	tooWide := slices.ContainsFunc(lines, func(l string) bool { return utf8.RuneCountInString(l) > answer.ScreenWidth })
+	first := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "> ") })
+	switch {
+	case len(lines) > answer.ScreenLines || tooWide:
+		t.Errorf("%s does not fit a screen:\n%s", line, brief)
+	case first < 0 || first > 3:
+		t.Errorf("%s does not begin with its answer:\n%s", line, brief)
+	case strings.Count(brief, "\n! ") > 3 || jargon.MatchString(brief):
+		t.Errorf("%s has too many caveats, or jargon:\n%s", line, brief)
+	}
+	for _, l := range headlineLines.FindAllString(brief, -1) {
+		headline += strings.TrimSpace(l[1:]) + " "
+	}
+	return brief, headline
+}
+
+// inBothFormats is briefOf, and requires that the format table begins with the same answer.
+func inBothFormats(t *testing.T, line string) (brief, headline string) {
+	t.Helper()
+	brief, headline = briefOf(t, line)
+	subject, _, _ := strings.Cut(brief, "\n")
+	lead := strings.Join(headlineLines.FindAllString(brief, -1), "")
+	table := either(t, words(line)...)
+	if at := strings.Index(table, lead); !strings.HasPrefix(table, subject) || at < 0 || strings.Count(table[:at], "\n") > 3 {
+		t.Errorf("%s: the table does not begin with\n%s\n%s", line, lead, table)
+	}
+	return brief, headline
+}
+
+// inFolderWithLogs enters a folder with the recorded logs, the repository's testdata and some scenarios.
+func inFolderWithLogs(t *testing.T) {
+	t.Helper()
+	dir := scratchCheckout(t)
+	if err := os.CopyFS(dir, os.DirFS("testdata/record")); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+	const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n"
+	write(t, "busy.yaml", head+"policies: [gang]\nworkload: {jobs: [{id: j, count: 60, gpus: 8, duration: 1h, submitEvery: 20m}]}\n")
+	write(t, "calm.yaml", head+"workload: {jobs: [{id: j, count: 30, gpus: 8, duration: 10m, submitEvery: 1h}]}\n")
+	write(t, "huge.yaml", head+"workload: {jobs: [{id: j, count: 3, gpus: 64, duration: 1h}]}\n")
+	write(t, "teams.yaml", head+`policies: [gang]
+queues: [{name: red, quota: {gpu: 8}}, {name: blue, quota: {gpu: 8}}]
+workload:
+  jobs:
+  - {id: r, queue: red, count: 4, gpus: 8, duration: 1h}
+  - {id: b, queue: blue, gpus: 1, duration: 1m}
+`)
+}
+
+func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
+	inFolderWithLogs(t)
+	const (
+		gridlock = "testdata/corpus/gridlock.yaml"
+		month    = "docs/guides/month.csv --nodes 3x4x8 --policy kueue"
+		target   = " --target p95<=30m"
+	)
+	for _, c := range []struct {
+		line string
+		want []string
+	}{
+		{"run busy.yaml", []string{"overloaded", "grow without bound"}},
+		{"run huge.yaml", []string{"No job finishes", "can never finish", "never fits"}},
+		{"run " + gridlock + " --out locked", []string{"per-pod loses", "Under per-pod, there is a deadlock"}},
+		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
+		{"run " + month, []string{"Poor match with the log"}},
+		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},
+		{"compare locked/gang locked/per-pod", []string{"gang wins", "The comparison fails", "deadlock"}},
+		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
+		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"goes from", "overloaded under load=1"}},
+		{"sweep -f calm.yaml --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No run depends on timeout"}},
+		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "Do not buy or give up nodes"}},
+		{"advise busy.yaml", []string{"overloaded"}},
+		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
+		{"advise " + month + " --runs 20", []string{"limits of the log's queues are unknown", "Poor match"}},
+		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
+		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"No answer is given"}},
+		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "No number of nodes is shown", "unknown"}},
+		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "Headroom is your choice"}},
+		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
+		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"Today's 1 node misses"}},
+	} {
+		t.Run(c.line, func(t *testing.T) {
+			_, headline := inBothFormats(t, c.line)
+			wantHeadline(t, []string{headline}, c.want...)
+		})
+	}
+}
+
+func TestEachNextCommandWorks(t *testing.T) {
+	inFolderWithLogs(t)
+	for _, line := range []string{
+		"run calm.yaml", "run calm.yaml --out runs", "run runs", "compare runs/gang runs/per-pod",
+		"run docs/guides/month.csv --nodes 3x4x8 --policy backfill",
+		"run docs/guides/month.csv --nodes 3x4x8 --policy backfill --set scale.load=0.1",
+		"backtest docs/guides/month.csv --nodes 3x4x8 --quotas none",
+		"advise teams.yaml", "advise calm.yaml", "advise teams.yaml --out advised",
+		"size calm.yaml --target p95<=30m", "size teams.yaml --target p95<=30m", "size calm.yaml --target p95<=30m --out sized",
+		"sweep -f teams.yaml --vary queues[red].quota.gpu=8,16 --out swept --plots=false", "compare swept/gpu=8 swept/gpu=16",
+		"cluster import testdata/cluster", "cluster import testdata/compat/19b04c40/dump --out site",
+	} {
+		t.Run(line, func(t *testing.T) {
+			brief, _ := briefOf(t, line)
+			next := nextLines.FindStringSubmatch(brief)
+			if next == nil {
+				t.Fatalf("no next command:\n%s", brief)
+			}
+			either(t, words(next[1])...)
+			if err := os.RemoveAll("report.html"); err != nil {
+				t.Fatal(err)
+			}
+		})
+	}
+}
+
+func TestEveryComparisonOfPoliciesHasItsSideEffects(t *testing.T) {
+	inFolderWithLogs(t)
+	columns := regexp.MustCompile(`(?s)idle.*all-reduce.*requeues`)
+	for _, line := range []string{
+		"run calm.yaml --out runs", "compare runs/gang runs/per-pod", "advise teams.yaml", "size calm.yaml --target p95<=30m",
+		"sweep -f calm.yaml --vary policy=kueue,kube-scheduler --out swept --plots=false",
+	} {
+		if brief, _ := briefOf(t, line); !columns.MatchString(brief) {
+			t.Errorf("%s:\n%s", line, brief)
+		}
+	}
+}
+
+func TestASweepShowsTheQueueThatItVaries(t *testing.T) {
+	inFolderWithLogs(t)
+	brief, _ := briefOf(t, "sweep -f teams.yaml --vary queues[red].quota.gpu=8,16 --out swept --plots=false")
+	// Four jobs of an hour, one at a time, are 0, 1, 2 and 3 hours late.
+	if !strings.Contains(brief, "red's") || !regexp.MustCompile(`(?m)^8 +\S+ +\S+ +1\.5h `).MatchString(brief) {
+		t.Error(brief)
+	}
+}
+
+func TestWhatPeopleType(t *testing.T) {
+	inFolderWithLogs(t)
+	write(t, "nodes.csv", "name,gpus\nn0,8\nn1,8\n")
+	write(t, "jobs.csv", "id,submit_seconds,duration_seconds,gpus\na,0,60,16\nb,60,60,16\n")
+	const strategies = " --vary policies[gang].strategy=BestEffortFIFO,StrictFIFO --out order --plots=false"
+	for _, c := range []struct {
+		line string
+		code int
+		want string
+	}{
+		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "gang and per-pod tie"},
+		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under gang."},
+		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under gang."},
+		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
+		{"advise jobs.csv", exitUsage, "expected --nodes"},
+		{"advise -f jobs.csv", exitUsage, "gangplan advise --trace jobs.csv --nodes"},
+		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitUsage, "--trace gives jobs.csv already"},
+		{"sweep jobs.csv", exitUsage, "gangplan init jobs.csv --nodes"},
+		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
+		{"report r -o page.pdf", exitUsage, "page.html"},
+		{"sweep -f calm.yaml" + strategies, exitUsage, "because the sweep runs per-pod: add --vary policy=gang"},
+		{"sweep -f calm.yaml --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
+	} {
+		out, errOut := gangplan(t, c.code, strings.Fields(c.line)...)
+		if !strings.Contains(out+errOut, c.want) {
+			t.Errorf("%s: expected %q:\n%s%s", c.line, c.want, out, errOut)
+		}
+	}
+}
+
+func TestBriefsOfRealLogsFitAScreen(t *testing.T) {
+	shared := os.Getenv("GANGPLAN_SHARED")
+	if shared == "" || testing.Short() {
+		t.Skip("needs GANGPLAN_SHARED, and takes a minute")
+	}
+	inFolderWithLogs(t)
+	inBothFormats(t, "demo")
+	for name, input := range map[string]string{
+		"venus": filepath.Join(shared, "traces/helios-venus/scenario.yaml"),
+		"theta": filepath.Join(shared, "traces/thetagpu/jobs.csv.gz") + " --nodes 24x1 --policy backfill",
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBothFormats(t, "run "+input)
+			inBothFormats(t, "backtest "+input+" --out "+name)
+			briefOf(t, "advise "+name+"/scenario.yaml --out "+name+"-advice")
+			briefOf(t, "size "+name+"-advice/scenario.yaml --target p95<=30m")
+		})
+	}
+}
+
+func TestABurstDoesNotFlattenTheDemandAndAPageProposesNoFlags(t *testing.T) {
+	inFolderWithLogs(t)
+	either(t, "run", "calm.yaml", "--set", "workload.jobs=[{id: j, count: 100, gpus: 16, duration: 5m}]", "--out", "burst", "--report", "page.html")
+	data, err := os.ReadFile("page.html")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := string(data)
+	if !strings.Contains(page, "cut off at the top, with a peak of 1,") {
+		t.Error("the axis of demand is not cut off")
+	}
+	if !strings.Contains(page, "rests on one replay") || strings.Contains(page, "--replays") || strings.Contains(page, "--packing") {
+		t.Error("the finding lacks its basis, or proposes a flag")
+	}
+}

@@ -1,0 +1,61 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"syscall"
+	"testing"
+	"unsafe"
+)
+
+// onTerminal runs a command whose standard output is a pseudo-terminal, and returns what that shows.
+func onTerminal(t *testing.T, args ...string) string {
+	t.Helper()
+	master, err := os.OpenFile("/dev/ptmx", os.O_RDWR|syscall.O_NOCTTY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer master.Close()
+	var locked, number uint32
+	for request, value := range map[uintptr]*uint32{syscall.TIOCSPTLCK: &locked, syscall.TIOCGPTN: &number} {
+		if _, _, errno := syscall.Syscall(syscall.SYS_IOCTL, master.Fd(), request, uintptr(unsafe.Pointer(value))); errno != 0 {
+			t.Fatal(errno)
+		}
+	}
+	terminal, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_WRONLY|syscall.O_NOCTTY, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	shown := make(chan []byte)
+	go func() {
+		data, _ := io.ReadAll(master) // Linux ends it with EIO once the terminal is closed
+		shown <- data
+	}()
+	var errs strings.Builder
+	code := execute(t.Context(), args, strings.NewReader(""), terminal, &errs)
+	if err := terminal.Close(); err != nil || code > exitFailed {
+		t.Fatalf("exit code %d: %s (%v)", code, &errs, err)
+	}
+	return strings.ReplaceAll(string(<-shown), "\r\n", "\n")
+}
+
+func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
+	inFolderWithLogs(t)
+	for _, line := range []string{
+		"run calm.yaml --out runs", "compare runs/gang runs/per-pod", "demo mpi --seed 1",
+		"sweep -f teams.yaml --vary queues[red].quota.gpu=8,16 --out swept --plots=false", "sweep show swept",
+		"backtest docs/guides/month.csv --nodes 3x4x8", "advise teams.yaml", "size calm.yaml --target p95<=30m",
+		"cluster import testdata/cluster",
+	} {
+		shown := onTerminal(t, words(line)...)
+		if brief := either(t, words(line+" -o brief")...); shown != brief {
+			t.Errorf("%s shows\n%s\nin place of\n%s", line, shown, brief)
+		}
+		piped := either(t, words(line)...)
+		if table := onTerminal(t, words(line+" -o table")...); piped != table || piped == shown {
+			t.Errorf("%s gives a pipe\n%s\nin place of\n%s", line, piped, table)
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+func written(t *testing.T, a *Answer, format string) string {
+	t.Helper()
+	var b strings.Builder
+	if err := a.Write(&b, format); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func withBrief(warnings ...notice.Note) *Answer {
+	a := example(Listed)
+	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Headline: []string{"first wins."}, Table: a.Parts[0].Tables[0].Grid}, warnings
+	return a
+}
+
+func TestNotesStandWhereTheirWeightPutsThem(t *testing.T) {
+	a := withBrief(notice.Warning("a", "one"), notice.Warning("b", "two"), notice.Warning("c", "three"),
+		notice.KindNotModelled.Note("d", "volumes"), notice.KindNotModelled.Note("e", "hooks"),
+		notice.Warning("f", "the start is empty").Weighing(notice.MayReverse), notice.WrongLoad("g", "jobs are hidden"))
+	const lead = `Simulated two.
+
+> Do not act on this result.
+> Not modelled: jobs are hidden; the simulated load is therefore wrong.
+> first wins.
+> The start is empty.
+
+`
+	const rest = `nodes  wait
+4        1m
+
+! Not modelled: volumes; hooks.
+! One.
+! Two.
+
+More:  -o table (all figures, 1 more caveat, 1 assumption)
+`
+	if got := written(t, a, "brief"); got != lead+rest {
+		t.Errorf("the brief is\n%s", got)
+	}
+	if got := written(t, a, "table"); got != lead+written(t, a, "wide") {
+		t.Errorf("the table is\n%s", got)
+	}
+}
+
+func TestAFullScreenKeepsTheHeadlineAndWhatFailsStrict(t *testing.T) {
+	for facts := range 2 * ScreenLines {
+		a := withBrief(notice.KindNotModelled.Note("a", "volumes"), notice.Warning("b", "one"), notice.Warning("c", "two"))
+		a.Brief.Legend, a.Brief.Remarks = []string{"A legend."}, []string{"A remark."}
+		a.Brief.Headline = slices.Repeat([]string{"A fact."}, facts)
+		got := written(t, a, "brief")
+		const alwaysShown = 5 // the subject, the table, the strict caveat and the last line
+		fits := strings.Count(got, "\n") <= max(ScreenLines, facts+alwaysShown)
+		isCounted := strings.Contains(got, "! Two.") != strings.Contains(got, "more caveat")
+		if !fits || !isCounted || strings.Count(got, "> A fact.") != facts || !strings.Contains(got, "volumes") {
+			t.Fatalf("with %d facts:\n%s", facts, got)
+		}
+	}
+}
+
+func TestStoredNotesKeepTheirPlaceInTheHeadline(t *testing.T) {
+	a := withBrief(notice.Parse("the cluster is idle for years before the first job: set the window", "a column is odd").AsWarnings()...)
+	if got := written(t, a, "brief"); !strings.Contains(got, "> Do not act") || !strings.Contains(got, "! A column is odd.") {
+		t.Error(got)
+	}
+}
+
+func TestUserTextCannotRedrawTheTerminal(t *testing.T) {
+	a := withBrief()
+	a.Brief.Headline = []string{"\x1b[2Jgone"}
+	if got := written(t, a, "brief"); strings.Contains(got, "\x1b") {
+		t.Errorf("%q", got)
+	}
+}
