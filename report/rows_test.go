@@ -158,6 +158,7 @@ func TestOneWidePolicy(t *testing.T) {
 	r := NewRun(strings.Repeat("long", 40), reporttest.Result(1, 1), nil)
 	d := &Document{Scenario: strings.Repeat("what it is about ", 7), Version: "v1.0.0", Runs: []Run{r, r}}
 	table, _, _ := strings.Cut(render(t, "table", d), "\nfinding") // sentences keep a name whole
+	_, table, _ = strings.Cut(table, "\n\nwhat it is about")
 	if shown := strings.Join(strings.Fields(table), ""); strings.Count(shown, r.Policy) != 2 {
 		t.Errorf("not both runs are shown:\n%s", table)
 	}

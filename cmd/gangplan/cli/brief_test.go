@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -72,7 +73,12 @@ func inFolderWithLogs(t *testing.T) {
 	}
 	t.Chdir(dir)
 	const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n"
-	write(t, "busy.yaml", head+"policies: [gang]\nworkload: {jobs: [{id: j, count: 60, gpus: 8, duration: 1h, submitEvery: 20m}]}\n")
+	log := "id,submit_seconds,duration_seconds,gpus\n"
+	for i := range 120 { // three nodes' worth of work for two
+		log += fmt.Sprintf("j%d,%d,3600,8\n", i, 1200*i)
+	}
+	write(t, "busy.csv", log)
+	write(t, "busy.yaml", head+"policies: [gang]\nworkload: {trace: {file: busy.csv}}\n")
 	write(t, "calm.yaml", head+"workload: {jobs: [{id: j, count: 30, gpus: 8, duration: 10m, submitEvery: 1h}]}\n")
 	write(t, "huge.yaml", head+"workload: {jobs: [{id: j, count: 3, gpus: 64, duration: 1h}]}\n")
 	write(t, "teams.yaml", head+`policies: [gang]
@@ -104,7 +110,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"compare locked/gang locked/per-pod", []string{"gang wins", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"goes from", "overloaded under load=1"}},
-		{"sweep -f calm.yaml --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No run depends on timeout"}},
+		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No run depends on timeout"}},
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "Do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
@@ -191,8 +197,8 @@ func TestWhatPeopleType(t *testing.T) {
 		{"sweep jobs.csv", exitUsage, "gangplan init jobs.csv --nodes"},
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
-		{"sweep -f calm.yaml" + strategies, exitUsage, "because the sweep runs per-pod: add --vary policy=gang"},
-		{"sweep -f calm.yaml --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
+		{"sweep -f calm.yaml --set policies=[backfill]" + strategies, exitUsage, "because the sweep runs backfill: add --vary policy=gang"},
+		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
 	} {
 		out, errOut := gangplan(t, c.code, strings.Fields(c.line)...)
 		if !strings.Contains(out+errOut, c.want) {

@@ -101,6 +101,13 @@ func (f *runFlags) add(cmd *cobra.Command) {
 	flags.BoolVar(&f.trade, "trade", false, "compare each job's wait and runtime with the first policy")
 	flags.BoolVar(&f.strict, "strict", false, "exit with 1 if there is a verdict, or input that is not modelled")
 	formatVar(cmd, &f.format, report.Formats()...)
+	chooseFormat := cmd.PreRunE
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		if f.trade && !flags.Changed("output") { // a brief has no room for the table that was asked for
+			return nil
+		}
+		return chooseFormat(cmd, args)
+	}
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("policy", complete(policies.Names())))
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("decisions", complete(study.RecordModes())))
 }

@@ -43,6 +43,9 @@ func onTerminal(t *testing.T, args ...string) string {
 
 func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
 	inFolderWithLogs(t)
+	if shown := onTerminal(t, "run", "calm.yaml", "--trade"); !strings.Contains(shown, "break-even wait") {
+		t.Errorf("--trade does not show its table:\n%s", shown)
+	}
 	for _, line := range []string{
 		"run calm.yaml --out runs", "compare runs/gang runs/per-pod", "demo mpi --seed 1",
 		"sweep -f teams.yaml --vary queues[red].quota.gpu=8,16 --out swept --plots=false", "sweep show swept",

@@ -48,7 +48,7 @@ func Subject(candidates []*Candidate) string {
 		}
 		return strings.Join(slices.Compact([]string{format(slices.Min(values)), format(slices.Max(values))}), " to ")
 	}
-	count := cmp.Or(amounts("work.jobs", whole), amounts("jobs.submitted", whole))
+	count := cmp.Or(amounts("work.jobs", whole), amounts("jobs.submitted", whole), "the")
 	s := "Simulated " + count + " jobs"
 	if count == "1" {
 		s = "Simulated 1 job"

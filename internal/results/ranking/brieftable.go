@@ -70,9 +70,9 @@ func SideEffects() []Measure {
 	}
 }
 
-// Outline returns as much of a run as SideEffects read, for a caller with many runs.
+// Outline returns as much of a run as SideEffects read, and its undone jobs, for a caller with many runs.
 func Outline(r *metrics.Run) *metrics.Run {
-	isUnread := func(v metrics.Value) bool { return !ShownInBrief(v.Name) && v.Name != "window.seconds" }
+	isUnread := func(v metrics.Value) bool { return !ShownInBrief(v.Name) && v.Name != metrics.UndoneJobs }
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
 	if v := (&Candidate{Runs: []*metrics.Run{r}}).verdict(deadlock); v != nil {
 		outline.Verdicts = []metrics.Verdict{{Kind: v.Kind}}
@@ -105,7 +105,8 @@ func meanColumn(heading, metric string, format func(float64) string) Measure {
 func (c *Candidate) idleCell() string {
 	var values []float64
 	for _, r := range c.Runs {
-		if v, ok := r.WindowMetrics().Get("window.idle_gpu_hours"); ok {
+		isStored := r.Metrics.Has("window.idle_gpu_hours") || r.Metrics.Has("gpu_hours.idle")
+		if v, ok := r.WindowMetrics().Get("window.idle_gpu_hours"); ok && isStored {
 			values = append(values, v)
 		}
 	}

@@ -173,7 +173,7 @@ func (f *PolicyResult) firstValueSentence(q *Question) string {
 	}
 	s := fmt.Sprintf("The %s %s that meets the target is %s", q.Extreme, q.valueNoun(), label(f.Answer))
 	if q.buysNodes() {
-		s = "The fewest nodes that meet it are " + label(f.Answer)
+		s = "The fewest nodes that meet it: " + label(f.Answer)
 	}
 	switch p := f.decisive(); {
 	case c != nil && c.Answer == nil:

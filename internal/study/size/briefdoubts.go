@@ -2,11 +2,13 @@ package size
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -25,9 +27,13 @@ func (f *PolicyResult) doubtsOf(q *Question) (doubts []doubt) {
 	}
 	p := f.decisive()
 	add("gangs can deadlock", f.deadlockSentences(q)...)
-	if undone := p.Undone.Unfinished; undone.Jobs > 0 {
-		add("some jobs never finish", fmt.Sprintf("At %s, %s (%s of the work) never %s.",
-			label(p.Values), text.Count(undone.Jobs, "job"), percent(undone.Share), text.Plural(undone.Jobs, "finishes", "finish")))
+	// Point.Undone also counts the jobs that until merely cuts off.
+	_, undone := p.extremes(func(s *Seed) float64 {
+		jobs, _ := s.outline.Metrics.Get(metrics.UndoneJobs)
+		return jobs
+	})
+	if undone > 0 {
+		add("some jobs never finish", fmt.Sprintf("At %s, %s can never finish; run says why.", label(p.Values), text.Count(int(math.Ceil(undone)), "job")))
 	}
 	if f.answer >= 0 && p.isOverloaded() {
 		add("the answer is overloaded", fmt.Sprintf("At %s jobs ask for %.0f%% of the cluster, so this holds only for a burst.", label(p.Values), 100*p.steadyLoad()))

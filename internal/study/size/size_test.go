@@ -97,7 +97,11 @@ func TestBurstsCurve(t *testing.T) {
 	if err := a.Render(&b, "table"); err != nil {
 		t.Fatal(err)
 	}
-	const want = `bursts · gang · seed 1 · 240 jobs in 1d
+	const want = `Simulated 240 jobs under gang. Target: p95 wait at most 30m.
+
+> The smallest value of cluster.nodes[0].count that meets the target is 5.
+
+bursts · gang · seed 1 · 240 jobs in 1d
 
 count  met  p50 wait    p90  p95    max  load  useful  allocated,  blocked  free
                                                              idle

@@ -27,7 +27,9 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 		all = append(all, &p.Candidate)
 	}
 	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all), TableLeads: true}
-	if policy := s.Cells[0].Policy; len(all) > 1 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy }) {
+	policy := s.Cells[0].Policy
+	hasOnePolicy := g.policyAxis() < 0 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy })
+	if hasOnePolicy && len(all) > 1 {
 		b.Subject = strings.TrimSuffix(b.Subject, ".") + ", under " + policy + "."
 	}
 	if f.ranksAll() {

@@ -147,6 +147,9 @@ Assumed:
 		if !strings.Contains(finding, "gang has the lowest p95 wait: 2m, against never") {
 			t.Errorf("%s: the finding is %q", format, finding)
 		}
+		if format == "table" {
+			table = table[strings.Index(table, "fixture"):] // after the answer
+		}
 		if diff := cmp.Diff(want, table); diff != "" {
 			t.Errorf("%s:\n%s", format, diff)
 		}

@@ -15,7 +15,7 @@ import (
 
 // checkAxesAreUsed refuses an axis that sets only parameters of policies which no cell runs.
 func (p *Plan) checkAxesAreUsed() error {
-	// Without an axis of policies, each cell runs the first policy of its scenario.
+	// An axis that sets a parameter appends its policy to the list, after those that cells choose from.
 	perCell := 1
 	policyAxis := slices.IndexFunc(p.Axes, func(a Axis) bool { return a.Sets(policyPath) })
 	if policyAxis >= 0 {
