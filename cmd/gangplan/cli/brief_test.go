@@ -118,6 +118,10 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"No answer is given"}},
 		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "No number of nodes is shown", "unknown"}},
+		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
+		{"advise today/scenario.yaml --out advice", []string{"Advised: borrowing", "cannot be fully undone"}},
+		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "the record does not confirm"}},
+		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "Headroom is your choice"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
 		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"Today's 1 node misses"}},
@@ -197,6 +201,8 @@ func TestWhatPeopleType(t *testing.T) {
 		{"sweep jobs.csv", exitUsage, "gangplan init jobs.csv --nodes"},
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
+		{"sweep -f calm.yaml --vary policy=backfill,per-pod --vary waitForPodsReady.timeout=5m,9m --out two --plots=false",
+			exitOK, "backfill and per-pod tie"},
 		{"sweep -f calm.yaml --set policies=[backfill]" + strategies, exitUsage, "because the sweep runs backfill: add --vary policy=gang"},
 		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
 	} {
@@ -214,13 +220,14 @@ func TestBriefsOfRealLogsFitAScreen(t *testing.T) {
 	}
 	inFolderWithLogs(t)
 	inBothFormats(t, "demo")
+	stated := map[string]string{"venus": " --recorded mean=31m"} // its log has no waits
 	for name, input := range map[string]string{
 		"venus": filepath.Join(shared, "traces/helios-venus/scenario.yaml"),
 		"theta": filepath.Join(shared, "traces/thetagpu/jobs.csv.gz") + " --nodes 24x1 --policy backfill",
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothFormats(t, "run "+input)
-			inBothFormats(t, "backtest "+input+" --out "+name)
+			inBothFormats(t, "backtest "+input+stated[name]+" --out "+name)
 			briefOf(t, "advise "+name+"/scenario.yaml --out "+name+"-advice")
 			briefOf(t, "size "+name+"-advice/scenario.yaml --target p95<=30m")
 		})

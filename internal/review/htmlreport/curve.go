@@ -48,7 +48,7 @@ func chartOf(c answer.Curve) *figure.Chart {
 	}
 	panel.Lines = []figure.Line{lineOf(c.Name, c.Points)}
 	if c.Corrected != nil {
-		panel.Lines = append(panel.Lines, lineOf("corrected by the record", c.Corrected))
+		panel.Lines = append(panel.Lines, lineOf("corrected", c.Corrected))
 	}
 	for _, target := range c.Targets {
 		panel.Guides = append(panel.Guides, figure.Guide{Y: target, Text: "target"})

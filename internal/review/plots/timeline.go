@@ -224,7 +224,7 @@ func utilisation(in *Input, _ *Options) (*figure.Chart, error) {
 	return labelBelow(c), nil
 }
 
-// hasBurst reports whether a linear axis would press nine tenths of the positive values into its lowest
+// hasBurst reports whether a linear axis would press half of the positive values into its lowest
 // twentieth.
 func hasBurst(lines []figure.Line) bool {
 	var values []float64
@@ -236,5 +236,5 @@ func hasBurst(lines []figure.Line) bool {
 		}
 	}
 	slices.Sort(values)
-	return len(values) > 0 && values[len(values)-1] > 20*values[(len(values)-1)*9/10]
+	return len(values) > 0 && values[len(values)-1] > 20*values[(len(values)-1)/2]
 }

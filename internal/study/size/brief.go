@@ -218,14 +218,15 @@ func (p *Purchase) shortSentence() string {
 
 // shortCaveats names the groups that miss the target at the answer, and a pool that may hide limits.
 func (f *PolicyResult) shortCaveats(q *Question) (sentences []string) {
-	if p := f.decisive(); f.answer >= 0 && len(p.Misses) > 0 {
+	hasAnswer := f.answer >= 0 && !f.saysUnexplained(q)
+	if p := f.decisive(); hasAnswer && len(p.Misses) > 0 {
 		m := p.Misses[0]
 		group := metrics.Group{Kind: m.Kind, Name: m.Name}
 		s := fmt.Sprintf("At %s, %s (%.0f%% of the work) have a %s of %s.", label(p.Values), group.Label(), 100*m.Share, metrics.Title(m.Metric), m.short)
 		if f.AllGroups == nil {
 			s += " No value serves all groups."
 		} else {
-			s += " All groups meet the target at " + label(f.AllGroups) + "."
+			s += " As simulated, all groups meet the target at " + label(f.AllGroups) + "."
 		}
 		sentences = append(sentences, s)
 	}

@@ -131,15 +131,15 @@ func (a *Answer) comparedToday() string {
 // What needed returns for a policy without an answer.
 const unknown, noneInRange = "unknown", "none"
 
-// needed is the one value that stands for a policy: the corrected answer if there is a correction, and
-// never fewer nodes than the record allows.
+// needed is the one value that stands for a policy: the later of the simulated and the corrected answer,
+// unless the record has decided.
 func (f *PolicyResult) needed() string {
 	switch {
 	case f.Purchase != nil && f.Purchase.Basis == ByRecord:
 		return label(f.Recommended)
 	case f.Corrected != nil && f.Corrected.Answer == nil:
 		return unknown
-	case f.Corrected != nil:
+	case f.Corrected != nil && (f.answer < 0 || f.Corrected.last > f.answer):
 		return label(f.Corrected.Answer)
 	case f.answer < 0:
 		return noneInRange

@@ -33,6 +33,8 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	case f.answer < 0:
 		mark(f.Curve[0].Values)
 		mark(f.decisive().Values)
+	case f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer):
+		mark(f.Answer, "simulated")
 	case q.buysNodes():
 		mark(f.Answer, "fewest")
 	default:
@@ -132,7 +134,11 @@ func (a *Answer) policyTable() tableprint.Grid {
 		f := &a.Policies[i]
 		row, p := []string{f.Policy, f.needed()}, f.decisive()
 		if q.buysNodes() {
-			row, p = append(row, cmp.Or(label(f.Recommended), tableprint.None)), f.Today.point
+			recommended := cmp.Or(label(f.Recommended), tableprint.None)
+			if f.Purchase != nil && f.Purchase.Basis == Unconfirmed {
+				recommended += ", unconfirmed"
+			}
+			row, p = append(row, recommended), f.Today.point
 		}
 		row = append(row, shortValue(p.Metrics, target))
 		var c ranking.Candidate

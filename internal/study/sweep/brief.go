@@ -26,7 +26,7 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 	for _, p := range g.points {
 		all = append(all, &p.Candidate)
 	}
-	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all), TableLeads: true}
+	b := &answer.Brief{Subject: ranking.Subject(all), Headline: g.shortHeadline(f, m, all)}
 	policy := s.Cells[0].Policy
 	hasOnePolicy := g.policyAxis() < 0 && !slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != policy })
 	if hasOnePolicy && len(all) > 1 {
@@ -38,7 +38,9 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 
 	shown := g.shownPoints(f, m)
 	headings, rows := g.briefRows(shown)
-	b.Table, b.Legend = ranking.BriefTable(headings, rows, slices.Concat(g.metricColumn(m), g.groupColumn())...)
+	ofGroup := g.groupColumn()
+	b.Table, b.Legend = ranking.BriefTable(headings, rows, slices.Concat(g.metricColumn(m), ofGroup)...)
+	b.TableLeads = g.policyAxis() >= 0 || ofGroup != nil // scripts should meet no more new rows than necessary
 	var covers []string
 	if len(shown) < len(g.points) {
 		covers = append(covers, fmt.Sprintf("These are %d of %d settings.", len(shown), len(g.points)))
@@ -62,16 +64,13 @@ func (g *pointGrid) shortHeadline(f *Finding, m *report.Metric, all []*ranking.C
 	}
 
 	// The metric that the study names comes first, with the ranking's objection to its best setting.
-	var sentences []string
+	sentences := []string{inert}
 	if g.MetricIsNamed() && f.ranksAll() {
 		r := f.Rankings[0]
 		r.short = true
 		sentences = append(sentences, r.bestSentence(m))
 	}
-	sentences = append(sentences, inert)
 	switch {
-	case f.ranksAll() && inert != "":
-		sentences = append(ranking.ShortHeadline(f.Rankings[0].Finding), sentences...)
 	case f.ranksAll():
 		sentences = append(sentences, ranking.ShortHeadline(f.Rankings[0].Finding)...)
 	case len(f.Rankings) == 0:

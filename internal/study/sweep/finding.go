@@ -81,6 +81,7 @@ func (s *Sweep) finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	for _, points := range groups {
 		if len(points) > 1 || len(groups) == 1 {
 			setting, named := g.nameWithin(points)
+			named = g.withoutCopies(named)
 			f.Rankings = append(f.Rankings, Ranking{Setting: setting, Finding: g.rank(named), points: named})
 		}
 	}
@@ -109,7 +110,7 @@ func (s *Sweep) finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 		f.Sentences = append(f.Sentences, g.otherJobs(groups))
 	}
 	if len(g.inert) > 0 && !g.nothingMatters() {
-		f.Sentences = append(f.Sentences, g.inertSentence())
+		f.Sentences = slices.Insert(f.Sentences, 0, g.inertSentence())
 	}
 	f.addUndone(g)
 	f.addSeeds(g)

@@ -59,26 +59,49 @@ func policyOf(path string) string {
 	return name
 }
 
-// inertAxes returns the settings whose values all give the same runs, with the same metrics.
-func (g *pointGrid) inertAxes() (axes []int) {
-	differs := func(line []*point) bool {
-		for seed := range line[0].cells {
-			var cells []*Cell
-			for _, p := range line {
-				cells = append(cells, p.cells[min(seed, len(p.cells)-1)])
-			}
-			if !SeedsChangeNothing(cells) {
-				return true
-			}
+// differ reports whether some points have other runs, or other metrics, under any seed.
+func differ(points []*point) bool {
+	for seed := range points[0].cells {
+		var cells []*Cell
+		for _, p := range points {
+			cells = append(cells, p.cells[min(seed, len(p.cells)-1)])
 		}
-		return false
+		if !SeedsChangeNothing(cells) {
+			return true
+		}
 	}
+	return false
+}
+
+// inertAxes returns the settings whose values all give the same runs.
+func (g *pointGrid) inertAxes() (axes []int) {
 	for _, a := range g.except(g.policyAxis()) {
-		if !slices.ContainsFunc(g.along(a), differs) {
+		if !slices.ContainsFunc(g.along(a), differ) {
 			axes = append(axes, a)
 		}
 	}
 	return axes
+}
+
+// withoutCopies keeps one point of each policy that gives the same run with every setting, so that it
+// does not tie with itself. That point is named by its policy alone.
+func (g *pointGrid) withoutCopies(points []*point) []*point {
+	axis := g.policyAxis()
+	if axis < 0 {
+		return points
+	}
+	points = slices.Clone(points)
+	policies := group.By(points, func(p *point) int { return p.at(axis) })
+	for _, own := range policies {
+		if len(own) < 2 || len(policies) < 2 || differ(own) {
+			continue
+		}
+		renamed := *own[0]
+		renamed.Name = own[0].cells[0].Values[axis]
+		points[slices.Index(points, own[0])] = &renamed
+		points = slices.DeleteFunc(points, func(p *point) bool { return slices.Contains(own, p) })
+	}
+	return points
 }
 
 // nothingMatters reports whether settings vary, and all are inert.
