@@ -45,7 +45,14 @@ func nextCommand(words ...string) []string {
 		if word == "--file" {
 			word = "-f"
 		}
-		quoted = append(quoted, launch.ShellLine([]string{word}))
+		word = launch.ShellLine([]string{word})
+		last := &quoted[len(quoted)-1]
+		takesValue := strings.HasPrefix(*last, "-") && !strings.ContainsAny(*last, "= ")
+		if takesValue { // a line is not broken between the two
+			*last += " " + word
+		} else {
+			quoted = append(quoted, word)
+		}
 	}
 	return quoted
 }

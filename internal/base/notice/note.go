@@ -79,7 +79,9 @@ func (n Note) String() string { return n.Text }
 
 // Sentence returns the text with a capital letter and a full stop.
 func (n Note) Sentence() string {
-	if n.Kind == KindIgnored || n.Code == PolicyAssumes { // these begin with the label of a policy
+	first, _, _ := strings.Cut(n.Text, " ")
+	beginsWithName := n.Kind == KindIgnored || n.Kind == "" && strings.HasSuffix(first, ":") // of a policy or a file
+	if beginsWithName {
 		return n.Text + "."
 	}
 	return text.Sentence(n.Text)

@@ -57,7 +57,10 @@ func Subject(candidates []*Candidate) string {
 		s += " over " + period
 	}
 	if gpus := amounts("gpus.capacity", tableprint.Decimal); gpus != "" {
-		s += " on " + gpus + " GPUs"
+		s += " on " + gpus + " GPU"
+		if gpus != "1" {
+			s += "s"
+		}
 	}
 	if len(candidates) == 1 {
 		s += ", under " + candidates[0].Name

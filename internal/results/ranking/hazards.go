@@ -80,7 +80,7 @@ func shortVerdict(v *metrics.Verdict) string {
 	case deadlock, livelock:
 		return "a " + v.Kind + at
 	case neverFits:
-		return "a job that never fits its nodes or quota (" + text.Few(v.Jobs, 1) + ")"
+		return "a job that never fits its nodes or quota (ID " + text.Few(v.Jobs, 1) + ")"
 	case starvation:
 		return v.Kind + at
 	}

@@ -29,7 +29,7 @@ func Tally(cases []Case) (conclusions, doubts []string) {
 		}
 		where := "With " + few(settings)
 		if len(same) == len(cases) && len(cases) > 1 {
-			where = fmt.Sprintf("In all %d settings", len(cases))
+			where = fmt.Sprintf("In each of the %d settings", len(cases))
 		}
 		conclusions = append(conclusions, where+", "+Summary(same[0].Finding)+".")
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -23,10 +24,14 @@ func (c *Comparison) brief() *answer.Brief {
 	var rows []ranking.Row
 	for i := range c.Groups {
 		g := &c.Groups[i]
-		cases = append(cases, ranking.Case{Setting: formatDimensions(g.Of), Finding: g.Finding})
+		var setting []string // without commas, because sentences list such names
+		for _, d := range g.Of {
+			setting = append(setting, d.Name+"="+d.Value)
+		}
+		cases = append(cases, ranking.Case{Setting: strings.Join(setting, "/"), Finding: g.Finding})
 		for _, side := range ranking.Candidates(g.Finding) {
 			own := *side
-			own.Name += g.where()
+			own.Name = strings.Join(append([]string{side.Name}, setting...), "/")
 			sides = append(sides, &own)
 			if i < briefGroups {
 				rows = append(rows, ranking.Row{Labels: []string{own.Name}, Candidate: side})
@@ -50,7 +55,9 @@ func (c *Comparison) brief() *answer.Brief {
 
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows, c.decidingColumn()...)
 	if len(c.Groups) > briefGroups {
-		b.Legend = slices.Insert(b.Legend, 0, fmt.Sprintf("These are %d of %d settings.", briefGroups, len(c.Groups)))
+		rest := make([]string, len(b.Table.Header))
+		rest[0] = "and " + text.Count(len(c.Groups)-briefGroups, "more setting")
+		b.Table.Rows = append(b.Table.Rows, rest)
 	}
 	return b
 }
