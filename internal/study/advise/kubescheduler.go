@@ -10,14 +10,6 @@ import (
 
 const packingText = "Pack pods onto the fullest nodes, so that whole nodes stay free for large pods."
 
-// packed returns an edit with the parameters by which a policy packs, or nil if it packs already.
-func packed(s *setup) *edit {
-	e := &edit{text: packingText}
-	params, _ := s.policy().Declaration.Packed(s.policy().Params)
-	e.setParams(s.policy().Params, params)
-	return e.orNil()
-}
-
 func (s *setup) gpuResource() string { return cmp.Or(s.GPUResource, topology.GPU.String()) }
 
 // packingProfile has the name of a scheduler and of the GPU resource as its arguments.
