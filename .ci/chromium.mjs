@@ -121,6 +121,14 @@ const checks = {
     assert.match(await page.textContent('.headline'), /trade-off.* has 16 GPUs/);
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
+  plan: async page => {
+    const {decision, today, nodes} = json('plan'), figures = await page.locator('.figures dt + dd').allTextContents();
+    assert.equal(await page.textContent('h1'), decision);
+    shows(figures[0], today.recorded_seconds);
+    shows(figures[2], nodes.to_buy);
+    assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');
+    assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 2, 'more than two sheets');
+  },
   old: async page => assert.match(await page.textContent('main'), /stored without its scenario/),
 };
 
@@ -133,7 +141,8 @@ try {
     page.on('pageerror', error => problems.push(error.message));
     page.on('request', request => request.url() !== url && problems.push('request: ' + request.url()));
     await page.goto(url);
-    await page.waitForSelector('[data-ready]').finally(() => assert.deepEqual(problems, []));
+    const ready = name === 'plan' ? 'h1' : '[data-ready]'; // a plan has no script
+    await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
     for (const width of [400, 1280]) {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);

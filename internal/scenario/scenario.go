@@ -67,6 +67,15 @@ type PolicyChoice struct {
 	Declaration *policies.Declaration
 }
 
+// Entry returns the choice as a scenario lists it.
+func (c *PolicyChoice) Entry() file.Policy {
+	entry := file.Policy{Name: c.Name, Params: c.Params}
+	if c.Label != c.Name {
+		entry.As = c.Label
+	}
+	return entry
+}
+
 // Select keeps the named policies, in the order given. A name matches a label first, then every
 // choice of that policy, and finally the registered policy with its defaults. The name "all"
 // stands for the scenario's choices and every other registered policy.

@@ -131,7 +131,7 @@ func selectToday(cmd *cobra.Command, s *scenario.Scenario, given, usual string) 
 		return fmt.Errorf("%s: --policy %s selects %d policies: expected the one that the cluster runs", commandName(cmd), label, len(s.Policies))
 	}
 	if guessed {
-		s.Warnings.Add(notice.Warning("usual-policy", "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", label))
+		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", label))
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -47,6 +48,16 @@ func (f *backtestFlags) outFile() (dir, name string) {
 	return f.out, "scenario.yaml"
 }
 
+// files returns what --out gets. A folder also gets the result, for report.
+func (f *backtestFlags) files(source, result []byte) []staging.File {
+	dir, name := f.outFile()
+	files := []staging.File{{Name: name, Data: source, Command: staging.Backtest}}
+	if dir == f.out {
+		files = append(files, staging.File{Name: backtest.File, Data: result})
+	}
+	return files
+}
+
 func (f *backtestFlags) run(cmd *cobra.Command) error {
 	dir, name := f.outFile()
 	if f.out != "" {
@@ -56,7 +67,7 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 		if err := checkNotInput(filepath.Join(dir, name), f.file); err != nil {
 			return err
 		}
-		if err := staging.CheckWrite(dir, staging.File{Name: name, Command: staging.Backtest}); err != nil {
+		if err := staging.CheckWrite(dir, f.files(nil, nil)...); err != nil {
 			return err
 		}
 	}
@@ -84,7 +95,13 @@ func (f *backtestFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := staging.WriteFiles(dir, []staging.File{{Name: name, Data: source, Command: staging.Backtest}}); err != nil {
+	stored := *report
+	stored.Command, stored.Version = commandLine(cmd), version()
+	var result bytes.Buffer
+	if err := stored.Render(&result, "json"); err != nil {
+		return err
+	}
+	if err := staging.WriteFiles(dir, f.files(source, result.Bytes())); err != nil {
 		return err
 	}
 	path := filepath.Join(dir, name)

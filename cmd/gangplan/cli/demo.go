@@ -49,5 +49,6 @@ the full result.`,
 	}
 	cmd.Flags().BoolVar(&show, "show", false, "print the scenario instead of running it")
 	f.add(cmd)
+	cmd.AddCommand(newDemoPlan())
 	return cmd
 }

@@ -15,9 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 )
@@ -27,9 +25,10 @@ func newReport() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "report DIR... -o report.html",
-		Short: "Write runs, a sweep, an advice or a sizing result as one HTML page",
-		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep, advise or size wrote with
---out, or the JSON of advise or size. Folders of different scenarios, such as today's cluster and a
+		Short: "Write runs, a sweep, a plan or its steps as one HTML page",
+		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep, plan, backtest, advise or
+size wrote with --out, or the JSON of one of the last four. Folders of backtest, advise and size can be
+given together. Folders of different scenarios, such as today's cluster and a
 proposal, are compared with their costs. Folders of one scenario are its seeds, and the first is
 replayed for the timeline.`,
 		Example: "  gangplan report results -o report.html\n  gangplan report today proposal -o report.html\n  gangplan report sweep --where timeout=5m -o report.html",
@@ -81,28 +80,11 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Pa
 	if err == nil {
 		return htmlreport.Runs(cmd.Context(), folders, o)
 	}
-	for _, path := range []string{paths[0], filepath.Join(paths[0], size.File), filepath.Join(paths[0], advise.File)} {
-		if info, absent := os.Stat(path); absent == nil && !info.IsDir() && len(paths) == 1 && f.where == nil {
-			return answerPage(path)
-		}
-	}
-	return nil, err
-}
-
-// answerPage makes the page of the JSON of advise or size.
-func answerPage(path string) (*htmlreport.Page, error) {
-	advice, err := advise.Read(path)
-	if err != nil {
+	files := answerFiles(paths)
+	if files == nil || f.where != nil {
 		return nil, err
 	}
-	if advice != nil {
-		return htmlreport.Advice(advice)
-	}
-	sizing, err := size.Read(path)
-	if err != nil {
-		return nil, err
-	}
-	return htmlreport.Size(sizing)
+	return answersPage(paths, files)
 }
 
 // openFolders opens the runs at each path.

@@ -112,7 +112,7 @@ evictions and requeues, all-reduce slowdowns.`,
 	listLimitsOnce(root)
 	addGroup(root, "Simulate", newDemo(), newInit(), newRun(), newPolicies())
 	addGroup(root, "Import a cluster or a job log", newCluster(), newTrace())
-	addGroup(root, "Plan capacity", newBacktest(), newAdvise(), newSize(), newSweep(), newCompare())
+	addGroup(root, "Plan capacity", newPlan(), newBacktest(), newAdvise(), newSize(), newSweep(), newCompare())
 	addGroup(root, "Read results", newReport(), newExplain(), newPlot(), newDiff())
 	addGroup(root, "Study the network and node scoring", newFabric(), newFragmentation())
 	addGroup(root, "Check", newCheck(), newVerify())

@@ -7,6 +7,7 @@ import (
 	"io"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/replay"
@@ -109,5 +110,5 @@ func (o *origin) source(s *scenario.Scenario) (*rundir.Source, error) {
 // commandLine returns the present command without the flags that only direct its output.
 func commandLine(cmd *cobra.Command) string {
 	words := givenWords(cmd, func(flag string) bool { return !slices.Contains([]string{"out", "output", "report", "parallel"}, flag) })
-	return "gangplan " + launch.ShellLine(append([]string{commandName(cmd)}, words...))
+	return "gangplan " + launch.ShellLine(append(strings.Fields(commandName(cmd)), words...))
 }

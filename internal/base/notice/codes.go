@@ -2,20 +2,22 @@ package notice
 
 // The codes that a package other than their producer asks for.
 const (
-	PolicyIgnoresSettings Code = "policy-ignores"      // see Ignores
-	PolicyAssumes         Code = "policy-assumes"      // a value that a policy has to assume
-	Stated                Code = "stated"              // a sentence under a scenario's "assumed"
-	SplitByNodeSize       Code = "split-by-node"       // a log's jobs were divided into pods of one node
-	UnixTimes             Code = "unix-times"          // a log's times were read as Unix times
-	LateWork              Code = "late-work"           // the cluster starts empty, and much work lies after the last submission
-	DefaultRequests       Code = "default-requests"    // pods got the default requests of CPU and memory
-	WholeClusterQuota     Code = "whole-cluster-quota" // a queue without a quota has all of the cluster
-	JobsLeftOut           Code = "jobs-left-out"       // some rows or objects of a log did not become jobs
-	SyntheticArrivals     Code = "synthetic-arrivals"  // the submissions of a log were replaced
-	SyntheticWorkload     Code = "synthetic-workload"  // an import had no jobs, and made some up
-	GuessedQuotas         Code = "peak-quotas"         // a backtest has guessed the quotas from a log
-	QueuesPooled          Code = "queues-pooled"       // a log names queues, and the scenario has none
-	UncorrectedWaits      Code = "uncorrected-waits"   // a backtest has found the waits to be off
+	PolicyIgnoresSettings Code = "policy-ignores"        // see Ignores
+	PolicyAssumes         Code = "policy-assumes"        // a value that a policy has to assume
+	Stated                Code = "stated"                // a sentence under a scenario's "assumed"
+	SplitByNodeSize       Code = "split-by-node"         // a log's jobs were divided into pods of one node
+	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
+	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
+	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
+	WholeClusterQuota     Code = "whole-cluster-quota"   // a queue without a quota has all of the cluster
+	JobsLeftOut           Code = "jobs-left-out"         // some rows or objects of a log did not become jobs
+	SyntheticArrivals     Code = "synthetic-arrivals"    // the submissions of a log were replaced
+	SyntheticWorkload     Code = "synthetic-workload"    // an import had no jobs, and made some up
+	GuessedQuotas         Code = "peak-quotas"           // a backtest has guessed the quotas from a log
+	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
+	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
+	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
+	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 
 	// SlurmInclude says that slurm.conf includes files that were not read.
 	SlurmInclude Code = "slurm-include"

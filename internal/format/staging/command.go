@@ -17,6 +17,7 @@ const (
 	Import   Command = "cluster import"
 	Backtest Command = "backtest"
 	Advise   Command = "advise"
+	Plan     Command = "plan"
 )
 
 // checkCommand returns a *Conflict if another command wrote a stamped YAML file.

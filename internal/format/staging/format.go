@@ -35,12 +35,14 @@ const (
 	sizing      Format = "size.json"
 	inputs      Format = ".inputs.json"
 	advice      Format = "advice.json"
+	backtest    Format = "backtest.json"
+	plan        Format = "plan.json"
 	patches     Format = "-patches.sh"
 	changes     Format = "-changes.txt"
 )
 
 func formatOf(path string) Format {
-	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs, advice, patches, changes} {
+	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs, advice, backtest, plan, patches, changes} {
 		if strings.HasSuffix(path, string(f)) {
 			return f
 		}
@@ -59,6 +61,8 @@ var heads = map[Format]*regexp.Regexp{
 	replay:     regexp.MustCompile(`^\{\s*"apiVersion": "gangplan/\w+",\s*"kind": "Replay"`),
 	sizing:     regexp.MustCompile(`^\{\s*"command": "gangplan size `),
 	advice:     regexp.MustCompile(`^\{\s*"command": "gangplan advise `),
+	backtest:   regexp.MustCompile(`^\{\s*"command": "gangplan backtest `),
+	plan:       regexp.MustCompile(`^\{\s*"command": "gangplan (demo )?plan\b`),
 	inputs:     regexp.MustCompile(`^\{\s*"gangplan_inputs": ?"`),
 	baseline:   regexp.MustCompile(`(?ms)^apiVersion: "?gangplan/.*^kind: "?Baseline\b`),
 	JUnit:      regexp.MustCompile(`^<\?xml .*\s*<testsuites name="gangplan check `),

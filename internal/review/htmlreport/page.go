@@ -24,6 +24,10 @@ var (
 	pageHTML string
 	//go:embed page.css
 	pageCSS template.CSS
+	//go:embed plan.html
+	planHTML string
+	//go:embed plan.css
+	planCSS template.CSS
 	//go:embed page.js
 	pageJS template.JS
 	//go:embed timeline.js
@@ -38,6 +42,8 @@ type Page struct {
 
 	timeline *timeline
 	host     *section // of the timeline
+
+	plan *planView // replaces the sections
 }
 
 type section struct {
@@ -94,10 +100,11 @@ func (p *Page) Notices() []string { return p.notes.Notices().Strings() }
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {
 	t, err := template.New("").Funcs(template.FuncMap{
-		"style":  func() template.CSS { return pageCSS },
+		"style":  p.style,
+		"plan":   func() *planView { return p.plan },
 		"script": func() template.JS { return timelineJS + pageJS },
 		"cells":  cells,
-	}).Parse(pageHTML)
+	}).Parse(pageHTML + planHTML)
 	if err != nil {
 		return err
 	}
@@ -115,6 +122,13 @@ func (p *Page) Write(w io.Writer) error {
 		p.timeline = nil
 	}
 	return t.Execute(w, p)
+}
+
+func (p *Page) style() template.CSS {
+	if p.plan != nil {
+		return pageCSS + planCSS
+	}
+	return pageCSS
 }
 
 // newTable returns a table without rows, whose first columns hold words.

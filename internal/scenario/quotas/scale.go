@@ -3,6 +3,7 @@ package quotas
 import (
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -33,7 +34,7 @@ func quotaFactor(scale *file.Scale, cluster *clusters.Cluster) float64 {
 
 // AssumeScaled states that scale.quotas has changed a quota.
 func AssumeScaled(r *stage.Report) {
-	r.Assume("quotas-follow-cluster", "quotas change in proportion to the cluster's GPUs")
+	r.Assume(notice.QuotasFollowCluster, "quotas change in proportion to the cluster's GPUs")
 }
 
 // scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one, if

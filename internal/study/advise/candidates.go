@@ -81,7 +81,8 @@ func Names() (names []string) {
 	return slices.Compact(names)
 }
 
-func checkNames(given []string) error {
+// CheckNames fails on a value of Question.Forbid that names no candidate.
+func CheckNames(given []string) error {
 	for _, name := range given {
 		if names := Names(); !slices.Contains(names, name) {
 			return fmt.Errorf("--forbid %q: expected some of %s%s", name, strings.Join(names, ", "), text.Hint(name, names))

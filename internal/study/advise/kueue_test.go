@@ -247,7 +247,7 @@ func TestTheAdvisedScenarioNeedsANewDump(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if advised, err := a.advisedFile(); err != nil || advised.Seen != nil {
+	if advised, err := a.AdvisedFile(); err != nil || advised.Seen != nil {
 		t.Errorf("the advised scenario keeps the record of the import: %v", err)
 	}
 }

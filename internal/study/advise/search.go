@@ -60,7 +60,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	if q.Runs < fewestRuns {
 		return nil, fmt.Errorf("--runs %d: expected at least %d, which try and confirm one change", q.Runs, fewestRuns)
 	}
-	if err := checkNames(q.Forbid); err != nil {
+	if err := CheckNames(q.Forbid); err != nil {
 		return nil, err
 	}
 	given, _, err := q.evaluator.Resolve(nil)

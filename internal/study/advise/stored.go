@@ -58,7 +58,7 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	if err := tableprint.WriteJSON(&answer, &stored); err != nil {
 		return nil, err
 	}
-	advised, err := a.advisedFile()
+	advised, err := a.AdvisedFile()
 	if err != nil {
 		return nil, err
 	}
@@ -88,10 +88,10 @@ func (a *Answer) Save(dir, command string) (names []string, err error) {
 	return names, staging.Remove(dir, outdated...)
 }
 
-// advisedFile returns the scenario after the changes. It keeps the match from before them, by which size
+// AdvisedFile returns the scenario after the changes. It keeps the match from before them, by which size
 // corrects its waits. It drops what the import saw, which the changes outdate, so that a further script
 // needs a new dump.
-func (a *Answer) advisedFile() (*file.File, error) {
+func (a *Answer) AdvisedFile() (*file.File, error) {
 	f := a.advised.file
 	if len(a.edits) == 0 {
 		return f, nil

@@ -1,6 +1,7 @@
 package backtest
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -17,6 +18,9 @@ const fewestInClass = 100
 
 // Report is the result of a backtest. Times are in seconds.
 type Report struct {
+	Command string `json:"command,omitempty"` // only in a stored report
+	Version string `json:"version,omitempty"`
+
 	Policy  string  `json:"policy"`
 	Cut     float64 `json:"cut_seconds"`
 	Learned int     `json:"learned_jobs"` // that started before the cut
@@ -42,14 +46,14 @@ type Report struct {
 	UserLimit float64 `json:"user_limit_gpus"`
 
 	Sentences   []string    `json:"sentences"`
+	Headline    int         `json:"headline_sentences"` // counts the first Sentences, which state the answer
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
 
-	headline int // counts the first Sentences
-	variant  *variant
-	record   *record.Record // of the whole log
-	limits   string         // the sentence on limits that nobody has given, or ""
-	dir      string         // at which the relative paths of its file start
+	variant *variant
+	record  *record.Record // of the whole log
+	limits  string         // the sentence on limits that nobody has given, or ""
+	dir     string         // at which the relative paths of its file start
 }
 
 // Errors holds the geometric means of the factors by which the means and p90s miss the recorded waits. 1 is perfect.
@@ -70,8 +74,16 @@ type Row struct {
 	Corrected float64 `json:"corrected_seconds"` // Raw, corrected by Factor
 	Naive     float64 `json:"naive_seconds"`     // the recorded value of the first part
 	Factor    float64 `json:"factor"`            // recorded over simulated in the first part
+}
 
-	label string
+// label names the size class of a row.
+func (r *Row) label() string {
+	for class := range metrics.NumSizes {
+		if metrics.SizeName(class) == r.Size {
+			return metrics.SizeLabel(class)
+		}
+	}
+	return "all"
 }
 
 // waits holds the waits of the same jobs in seconds.
@@ -89,6 +101,9 @@ func (p *part) add(gpus, recorded, simulated int64) {
 		w.simulated = append(w.simulated, float64(simulated)/1e9)
 	}
 }
+
+// ErrTooShort ends the error of a log that lacks recorded waits in one of its two parts.
+var ErrTooShort = errors.New("expected a longer log, on the cluster that it came from")
 
 // score fails if one of the two parts of a run has no job with a recorded wait.
 func score(policy string, r *sim.Result, cut int64) (*Report, error) {
@@ -113,8 +128,7 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	report.Learned, report.Scored = len(learned[all].recorded), len(scored[all].recorded)
 	if report.Learned == 0 || report.Scored == 0 {
 		return nil, fmt.Errorf("%d jobs with a recorded wait start in the first 60 %% of the log, and %d are submitted after it; "+
-			"%d never start in the simulation: expected a longer log, on the cluster that it came from",
-			report.Learned, report.Scored, report.Unstarted)
+			"%d never start in the simulation: %w", report.Learned, report.Scored, report.Unstarted, ErrTooShort)
 	}
 	report.addAllRows(&learned, &scored)
 	report.Error = Errors{
@@ -135,9 +149,9 @@ func (r *Report) addAllRows(learned, scored *part) {
 }
 
 func (r *Report) addRows(class int, learned, scored *part) {
-	name, label := file.AllSizes, "all"
+	name := file.AllSizes
 	if class != all {
-		name, label = metrics.SizeName(class), metrics.SizeLabel(class)
+		name = metrics.SizeName(class)
 	}
 	before, after := &learned[class], &scored[class]
 	if len(before.recorded) == 0 {
@@ -145,7 +159,7 @@ func (r *Report) addRows(class int, learned, scored *part) {
 	}
 	for _, statistic := range record.Statistics {
 		of := func(waits []float64) float64 { return record.Statistic(statistic, waits) }
-		row := Row{Size: name, label: label, Statistic: statistic, Jobs: len(after.recorded),
+		row := Row{Size: name, Statistic: statistic, Jobs: len(after.recorded),
 			Recorded: of(after.recorded), Raw: of(after.simulated), Naive: of(before.recorded)}
 		row.Factor = (row.Naive + record.Slack) / (of(before.simulated) + record.Slack)
 		row.Corrected = corrected(row.Factor, row.Raw)

@@ -23,16 +23,23 @@ func (r *Report) Render(w io.Writer, format string) error {
 	return r.Answer().Write(w, format)
 }
 
-// Answer presents the report.
+// Answer presents a report that Run has returned.
 func (r *Report) Answer() *answer.Answer {
+	a := r.Findings()
+	a.Brief = r.brief()
+	return a
+}
+
+// Findings presents any report, without a brief.
+func (r *Report) Findings() *answer.Answer {
 	part := answer.Part{
 		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
 			text.Count(r.Learned, "job"), tableprint.Duration(r.Cut), text.Count(r.Scored, "job")),
 	}
-	part.Conclude(r.Sentences, r.headline)
+	part.Conclude(r.Sentences, r.Headline)
 	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"}}
 	for _, row := range r.Rows {
-		cells := []string{row.label, row.Statistic, text.Number(float64(row.Jobs), 0)}
+		cells := []string{row.label(), row.Statistic, text.Number(float64(row.Jobs), 0)}
 		for _, seconds := range []float64{row.Recorded, row.Raw, row.Corrected, row.Naive} {
 			cells = append(cells, tableprint.Duration(seconds))
 		}
@@ -44,7 +51,7 @@ func (r *Report) Answer() *answer.Answer {
 		g.Header, g.Rows = tableprint.Columns(&g, measured, measured, measured)
 	}
 	part.Tables = []answer.Table{{Grid: g}}
-	return &answer.Answer{Parts: []answer.Part{part}, Brief: r.brief(), Assumptions: r.Assumptions, Warnings: r.Warnings}
+	return &answer.Answer{Parts: []answer.Part{part}, Assumptions: r.Assumptions, Warnings: r.Warnings}
 }
 
 // matchAdvice says what a scenario with a match is good for.
@@ -89,7 +96,7 @@ func (r *Report) conclude() {
 	}
 	if r.Stated {
 		list = append(list, "This compares the whole log with the figures that you stated, and no jobs were held out.")
-		r.headline, r.Sentences = len(list), append(list, r.startSentence())
+		r.Headline, r.Sentences = len(list), append(list, r.startSentence())
 		return
 	}
 	if mean.Recorded < record.Slack && mean.Raw < record.Slack {
@@ -104,7 +111,7 @@ func (r *Report) conclude() {
 	if r.Unstarted > 0 {
 		list = append(list, "The figures leave out "+text.Count(r.Unstarted, "job")+" that really ran but never start in the simulation: check the nodes.")
 	}
-	r.headline = len(list)
+	r.Headline = len(list)
 
 	list = append(list, fmt.Sprintf("Simulated waits miss the recorded ones by a factor of %.2f, and by %.2f once they are corrected "+
 		"from the first part. Repeating the first part's waits (naive) misses by %.2f.", e.Raw, e.Corrected, e.Naive))

@@ -24,7 +24,7 @@ func TestTheFirstPartCorrectsTheSecond(t *testing.T) {
 	var r Report
 	r.addAllRows(jobs(1, 1800, 600), jobs(1, 3000, 1200))
 	// With the slack, the first part waited 2,400 s for 1,200 simulated.
-	want := Row{Size: file.AllSizes, label: "all", Statistic: "mean", Jobs: 1, Recorded: 3000, Raw: 1200, Naive: 1800, Factor: 2, Corrected: 3000}
+	want := Row{Size: file.AllSizes, Statistic: "mean", Jobs: 1, Recorded: 3000, Raw: 1200, Naive: 1800, Factor: 2, Corrected: 3000}
 	if r.Rows[0] != want {
 		t.Errorf("%+v, want %+v", r.Rows[0], want)
 	}
@@ -105,7 +105,7 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 			Rows: []Row{{Size: file.AllSizes, Recorded: 1800, Raw: 1800}}, Use: record.Use{MonthlyPeaks: []float64{8}}}
 		c.change(r)
 		r.conclude()
-		doubts := strings.Join(r.Sentences[1:r.headline], " ")
+		doubts := strings.Join(r.Sentences[1:r.Headline], " ")
 		if !strings.Contains(doubts, c.says) || (doubts == "") != (c.says == "") {
 			t.Errorf("want %q, got %q", c.says, doubts)
 		}

@@ -171,7 +171,7 @@ func (v *variant) compareWithStated(ctx context.Context) error {
 	v.firstError = stated.Error
 	for _, statistic := range stated.Compared() {
 		p := stated.Pair(statistic)
-		v.report.Rows = append(v.report.Rows, Row{Size: file.AllSizes, label: "all", Statistic: statistic, Jobs: jobs, Recorded: p.Recorded, Raw: p.Predicted})
+		v.report.Rows = append(v.report.Rows, Row{Size: file.AllSizes, Statistic: statistic, Jobs: jobs, Recorded: p.Recorded, Raw: p.Predicted})
 	}
 	return nil
 }
@@ -198,13 +198,9 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 	return report.errorOf(func(row *Row) float64 { return row.Raw })
 }
 
-// Scenario returns the scenario that was scored, with its policy, its match and the factors, for a folder.
-func (r *Report) Scenario(dir string) ([]byte, error) {
-	s := r.variant.scenario
-	policy := file.Policy{Name: s.Policies[0].Name, Params: s.Policies[0].Params}
-	if r.Policy != policy.Name {
-		policy.As = r.Policy
-	}
+// ScoredFile returns the scenario that was scored, with its policy, its match and the factors.
+func (r *Report) ScoredFile() (*file.File, error) {
+	policy := r.variant.scenario.Policies[0].Entry()
 	pairs := []string{"policies", file.Block([]file.Policy{policy}), "record.match", file.Block(r.record.Stored())}
 	if !r.Stated {
 		pairs = append(pairs, "correction", file.Block(r.correction()))
@@ -213,11 +209,16 @@ func (r *Report) Scenario(dir string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	f, err := r.variant.file.With(overrides...)
+	return r.variant.file.With(overrides...)
+}
+
+// Scenario returns the text of ScoredFile for a folder.
+func (r *Report) Scenario(dir string) ([]byte, error) {
+	f, err := r.ScoredFile()
 	if err != nil {
 		return nil, err
 	}
-	f, err = f.Relocated(s.Inputs, r.dir, dir)
+	f, err = f.Relocated(r.variant.scenario.Inputs, r.dir, dir)
 	if err != nil {
 		return nil, err
 	}

@@ -10,12 +10,12 @@ const fewValues = 12
 
 // bisects reports whether the search only bisects. That needs targets which more nodes help to meet.
 func (q *Question) bisects() bool {
-	onlyTimes := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.boundsTime() })
+	onlyTimes := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.BoundsTime() })
 	return q.Bisect && !q.All && q.buysNodes() && onlyTimes && len(q.Values) > fewValues
 }
 
-// boundsTime reports whether the target is an upper bound on a wait or a delay.
-func (t Target) boundsTime() bool {
+// BoundsTime reports whether the target is an upper bound on a wait or a delay.
+func (t Target) BoundsTime() bool {
 	ofTime := strings.Contains("."+t.Metric, ".wait.") || isDelay(t.Metric)
 	return ofTime && strings.HasPrefix(t.Op, "<")
 }

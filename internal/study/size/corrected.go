@@ -34,7 +34,7 @@ type Corrected struct {
 
 // isRecorded reports whether the record corrects a target.
 func (s *search) isRecorded(t Target) bool {
-	if s.record == nil || !t.boundsTime() {
+	if s.record == nil || !t.BoundsTime() {
 		return false
 	}
 	_, ok := s.record.Unexplained(t.Metric)
@@ -58,7 +58,7 @@ func (s *search) correct(ctx context.Context, seed *Seed, own *scenario.Scenario
 		switch {
 		case s.isRecorded(t):
 			seconds, _ = s.record.Correct(t.Metric, number(reacting, t.Metric))
-		case byFactors && t.boundsTime():
+		case byFactors && t.BoundsTime():
 			seconds = backtest.Correct(s.q.correction, t.Metric, number(values, t.Metric))
 		default:
 			seed.metCorrected = seed.metCorrected && seed.each[i]
@@ -148,7 +148,7 @@ func (s *search) correctedAnswer(curve []Point) *Corrected {
 // unreachable returns a target that the unexplained wait alone misses, or nil.
 func (c *Corrected) unreachable(q *Question) *Target {
 	for i, t := range q.Targets {
-		if seconds, ok := c.Unexplained.Get(t.Metric); ok && seconds > 0 && t.boundsTime() && !t.Meets(c.Unexplained) {
+		if seconds, ok := c.Unexplained.Get(t.Metric); ok && seconds > 0 && t.BoundsTime() && !t.Meets(c.Unexplained) {
 			return &q.Targets[i]
 		}
 	}

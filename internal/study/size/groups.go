@@ -37,7 +37,7 @@ func (q *Question) missesOf(run *report.Run, r *sim.Result) (misses []Miss) {
 			continue
 		}
 		missed := slices.IndexFunc(q.Targets, func(t Target) bool {
-			return t.boundsTime() && g.Metrics.Has(t.Metric) && !t.Meets(g.Metrics)
+			return t.BoundsTime() && g.Metrics.Has(t.Metric) && !t.Meets(g.Metrics)
 		})
 		if missed >= 0 {
 			metric := q.Targets[missed].Metric

@@ -1,0 +1,284 @@
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/review/htmlreport"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/testdata"
+)
+
+type decisionFlags struct {
+	start                     siteFlags
+	file, dump                string
+	policy, out, format       string
+	headroom, growth, perHour string
+	targets, forbid           []string
+	parallel                  int
+}
+
+func newPlan() *cobra.Command {
+	var f decisionFlags
+	cmd := &cobra.Command{
+		Use:   "plan (LOG --nodes 32x8 | -f scenario.yaml | DUMP) [--out DIR]",
+		Short: "Decide what to change and what to buy, on one screen and one page",
+		Long: `Compare the simulation with the log's own waits, look for changes of the scheduler, and find the
+fewest nodes without and with them. The answer is one decision, which may be that the log cannot tell.
+DUMP is a folder of cluster dump. --out gets plan.html, the patches, and the results of the steps.
+gangplan applies nothing. See docs/guides/plan.md.`,
+		Example: `  gangplan plan jobs.csv --nodes 32x8 --policy kueue --quotas llm=160,vision=96 --out plan
+  gangplan plan dump --target 'p95<=2h' --price '2.50 USD' --growth 5% --out plan`,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 1 && isFolder(args[0]) {
+				f.dump = args[0]
+				return nil
+			}
+			return inputArgument(&f.file, &f.start.startFlags)(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+	}
+	flags := cmd.Flags()
+	flags.StringVarP(&f.file, "file", "f", "", "the scenario; - reads standard input")
+	flags.StringVar(&f.policy, "policy", "", todaysPolicyUsage+", or backfill for a log alone")
+	f.start.add(flags)
+	f.start.addAcceptLoad(flags)
+	f.add(cmd)
+	return cmd
+}
+
+// add adds the flags that do not describe the site.
+func (f *decisionFlags) add(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.StringArrayVar(&f.targets, "target", nil, "upper bound on a wait or a delay; default 'p95<=30m'")
+	flags.StringSliceVar(&f.forbid, "forbid", nil, "changes to leave out, as in advise")
+	flags.StringVar(&f.headroom, "headroom", "20%", "the room for growth that the answer offers beside the fewest nodes")
+	flags.StringVar(&f.growth, "growth", "0%", "monthly growth of demand; gives the month in which the target breaks")
+	flags.StringVar(&f.perHour, "price", "", "price of one GPU for one hour, such as 2.50 or '2.50 USD'")
+	flags.StringVar(&f.out, "out", "", "folder for plan.html, the patches and the results of the steps")
+	countVar(flags, &f.parallel, "parallel", 0, 0, "concurrent runs; 0 is one per processor")
+	formatVar(cmd, &f.format, plan.Formats()...)
+}
+
+// The made-up month of `demo plan`, and a target that its record can confirm.
+const (
+	demoLog    = "month.csv"
+	demoTarget = "p95<=4h"
+)
+
+func newDemoPlan() *cobra.Command {
+	f := decisionFlags{policy: "gang"}
+	f.start.nodes, f.start.quotas = "3x4x8", "llm=48,speech=16,vision=32"
+	cmd := &cobra.Command{
+		Use:     "plan [--out DIR]",
+		Short:   "Plan a made-up month of three teams under Kueue",
+		Example: "  gangplan demo plan --price '2.50 USD' --out plan",
+		Args:    noArguments("a log of your own is for gangplan plan"),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if f.targets == nil {
+				f.targets = []string{demoTarget}
+			}
+			log, err := testdata.Demos.ReadFile("demos/" + demoLog)
+			if err != nil {
+				return err
+			}
+			return f.withInputFolder(func(dir string) error {
+				if err := staging.WriteFiles(dir, []staging.File{{Name: demoLog, Data: log}}); err != nil {
+					return err
+				}
+				f.start.trace = filepath.Join(dir, demoLog)
+				return f.find(cmd)
+			})
+		},
+	}
+	f.add(cmd)
+	cmd.Flags().Lookup("target").Usage = "upper bound on a wait or a delay; default '" + demoTarget + "'"
+	return cmd
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// withInputFolder calls use with a folder for inputs that the plan makes itself. The written scenarios name
+// them, so it lies in that of --out. Without --out it is temporary.
+func (f *decisionFlags) withInputFolder(use func(dir string) error) error {
+	if f.out != "" {
+		return use(filepath.Join(f.out, "input"))
+	}
+	dir, err := os.MkdirTemp("", "gangplan-plan-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	return use(dir)
+}
+
+func (f *decisionFlags) run(cmd *cobra.Command) error {
+	if f.dump == "" {
+		return f.find(cmd)
+	}
+	if f.file != "" {
+		return fmt.Errorf("plan: unexpected %q: -f gives %s already", f.dump, f.file)
+	}
+	if written := filepath.Join(f.dump, advise.ScenarioFile); !isAbsent(written) { // the folder of an import or a step
+		f.file = written
+		return f.find(cmd)
+	}
+	return f.withInputFolder(func(dir string) error {
+		if err := importDump(f.dump, dir); err != nil {
+			return err
+		}
+		f.file = filepath.Join(dir, advise.ScenarioFile)
+		return f.find(cmd)
+	})
+}
+
+func isAbsent(path string) bool {
+	_, err := os.Stat(path)
+	return errors.Is(err, os.ErrNotExist)
+}
+
+// importDump does what cluster import does without further flags.
+func importDump(dump, dir string) error {
+	site, _, err := importSlurm(dump, dir, "", 0)
+	if err != nil {
+		return err
+	}
+	if site != nil {
+		_, err = site.Save(staging.Import)
+		return err
+	}
+	cluster, err := importCluster([]string{dump}, "", "")
+	if err != nil {
+		return err
+	}
+	_, err = cluster.Save(dir)
+	return err
+}
+
+var pricePattern = regexp.MustCompile(`^(\d+(?:\.\d+)?) *([A-Za-z]{3})?$`)
+
+func (f *decisionFlags) question(cmd *cobra.Command) (q *plan.Question, err error) {
+	q = &plan.Question{LogAlone: f.file == "", Targets: f.targets, Forbid: f.forbid, AcceptLoad: f.start.acceptLoad, Parallel: f.parallel}
+	q.Headroom, err = size.ParsePercent("--headroom", f.headroom)
+	if err != nil {
+		return nil, err
+	}
+	q.Growth, err = size.ParsePercent("--growth", f.growth)
+	if err != nil {
+		return nil, err
+	}
+	if f.perHour != "" {
+		price := pricePattern.FindStringSubmatch(f.perHour)
+		if price == nil {
+			return nil, fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", f.perHour)
+		}
+		f.start.set = append(f.start.set, fmt.Sprintf("prices={currency: %q, gpuHour: {default: %s}}", price[2], price[1]))
+	}
+	q.Policy = func(s *scenario.Scenario) error {
+		usual := "backfill"
+		if f.file != "" {
+			usual = s.UsualPolicy()
+		}
+		if err := selectToday(cmd, s, f.policy, usual); err != nil || f.out == "" {
+			return err
+		}
+		return plan.CheckOut(f.out, s.Policies[0].Name)
+	}
+	q.Evaluator, err = f.start.evaluator(cmd, f.file)
+	return q, err
+}
+
+// find plans the log or the scenario of the flags.
+func (f *decisionFlags) find(cmd *cobra.Command) error {
+	if f.out != "" {
+		if err := f.start.checkLasting(cmd); err != nil {
+			return err
+		}
+		for _, path := range plan.Scenarios(f.out) {
+			if err := checkNotInput(path, f.file); err != nil {
+				return err
+			}
+		}
+	}
+	meter := progress.Start(cmd.ErrOrStderr(), "loading")
+	defer meter.Stop()
+	q, err := f.question(cmd)
+	if err != nil {
+		return err
+	}
+	q.Progress = meter.Set
+	found, err := plan.Find(cmd.Context(), q)
+	meter.Stop()
+	if err != nil {
+		return err
+	}
+	found.Version = version()
+	wrote, err := f.write(cmd, found)
+	if err != nil {
+		return err
+	}
+	if f.format == "json" {
+		return tableprint.WriteJSON(cmd.OutOrStdout(), found)
+	}
+	a := found.Answer()
+	remedy, next := f.next(cmd, found)
+	if remedy != "" {
+		a.Brief.Headline = slices.Insert(a.Brief.Headline, 1, remedy)
+	}
+	return writeAnswer(cmd, f.format, a, wrote, next)
+}
+
+// write returns the words for the files in the folder of --out.
+func (f *decisionFlags) write(cmd *cobra.Command, found *plan.Plan) (string, error) {
+	if f.out == "" {
+		return "", nil
+	}
+	stored := *found
+	stored.Command = commandLine(cmd)
+	page, err := htmlreport.Plan(&stored)
+	if err != nil {
+		return "", err
+	}
+	var html bytes.Buffer
+	if err := page.Write(&html); err != nil {
+		return "", err
+	}
+	if err := stored.Save(f.out, html.Bytes()); err != nil {
+		return "", err
+	}
+	wrote := filepath.Join(f.out, plan.Page)
+	if len(found.Changes) > 0 && found.Kind != plan.CannotTell {
+		wrote += ", and the changes in " + filepath.Join(f.out, plan.AdviceFolder)
+	}
+	return wrote, nil
+}
+
+// next returns the sentence with the flag that a plan which cannot tell asks for, and the next command.
+func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) (remedy string, next []string) {
+	switch found.Obstacle {
+	case plan.UnknownLimits:
+		return "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none.", nil
+	case plan.DoubtfulLoad:
+		return "If the log and the nodes are right, --accept-load gives the answer.", nil
+	}
+	if f.out == "" {
+		return "", again(cmd, "--out", unusedName("plan"))
+	}
+	return "", nil
+}

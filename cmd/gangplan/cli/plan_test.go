@@ -1,0 +1,145 @@
+package cli
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/testdata"
+)
+
+func pageOf(t *testing.T, folders ...string) string {
+	t.Helper()
+	var out, errs strings.Builder
+	if code := execute(t.Context(), append([]string{"report", "-o", "-"}, folders...), nil, &out, &errs); code != 0 {
+		t.Fatalf("report %v: exit code %d: %s", folders, code, &errs)
+	}
+	return out.String()
+}
+
+func TestPlanEqualsItsSteps(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const target = " --target p95<=3h"
+	p := answerOf[plan.Plan](t, "demo plan --price 2 --forbid topology --out p"+target)
+	if p.Kind != plan.ChangeAndBuy || !p.QuotasGrow || *p.Today.Met {
+		t.Fatalf("%s: %s", p.Kind, p.Decision)
+	}
+	if want := float64(*p.Nodes.ToBuy * 8 * 2 * 30 * 24); p.Cost.Amount != want {
+		t.Errorf("%d nodes cost %v, want %v", *p.Nodes.ToBuy, p.Cost.Amount, want)
+	}
+
+	if r := answerOf[backtest.Report](t, "backtest -f p/today/scenario.yaml"); r.Match != *p.Match {
+		t.Errorf("backtest gives a %s match, and the plan a %s one", r.Match, *p.Match)
+	}
+	if a := answerOf[advise.Answer](t, "advise -f p/today/scenario.yaml --forbid topology"); !reflect.DeepEqual(a.Changes, p.Changes) {
+		t.Errorf("advise gives %+v, and the plan %+v", a.Changes, p.Changes)
+	}
+	for _, step := range []struct {
+		folder string
+		fewest int
+		sizing *plan.Sizing
+	}{{"today", *p.Nodes.AsIs, p.AsIs}, {"advice", *p.Nodes.WithChanges, p.WithChanges}} {
+		f := sizeOf(t, "-f p/"+step.folder+"/scenario.yaml"+target)
+		raw, _ := strconv.Atoi(f.Answer[0])
+		corrected, _ := strconv.Atoi(f.Corrected.Answer[0])
+		if step.fewest != max(raw, corrected) {
+			t.Errorf("%s: size gives %d and corrected %d, and the plan %d", step.folder, raw, corrected, step.fewest)
+		}
+		for _, point := range f.Curve {
+			if want, _ := point.Expected(p.Metric); *step.sizing.At(point.Nodes()).Wait != want {
+				t.Errorf("%s: the wait on %d nodes is not that of size, %v", step.folder, point.Nodes(), want)
+			}
+		}
+	}
+
+	written, err := os.ReadFile("p/plan.html")
+	if err != nil || !strings.HasPrefix(string(written), pageOf(t, "p")) {
+		t.Errorf("report does not repeat plan.html: %v", err)
+	}
+	wantHeadline(t, []string{pageOf(t, "p/today", "p/advice", "p/size-as-is", "p/size-with-changes")},
+		"Good match", "Advised: borrowing", "Size: p/size-as-is", "With the advised changes (borrowing")
+
+	// A later plan without changes leaves nothing of the earlier one's.
+	p = answerOf[plan.Plan](t, "demo plan --forbid topology,borrowing,packing,strategy,timeout,longer-timeout --out p --target p95<=1d")
+	if p.Kind != plan.Keep || p.Decision != "Change nothing and buy nothing." || !isAbsent(filepath.Join("p/size-with-changes", size.File)) {
+		t.Errorf("%s: %s", p.Kind, p.Decision)
+	}
+}
+
+func TestPlanCannotTell(t *testing.T) {
+	inRecordedLogs(t)
+	for flags, want := range map[string]plan.Cause{
+		"late-jobs.csv.gz --nodes 4x8 --target p95<=1h":                                plan.UnknownLimits,
+		"late-jobs.csv.gz --nodes 400x8":                                               plan.DoubtfulLoad,
+		"late-jobs.csv.gz --nodes 4x8 --set workload.trace.window.to=6h --accept-load": plan.TooShort,
+	} {
+		p := answerOf[plan.Plan](t, "plan "+flags)
+		if p.Obstacle != want || p.Nodes.ToBuy != nil || !strings.HasPrefix(p.Decision, "This log cannot tell") {
+			t.Errorf("%s: %s, want %s: %s", flags, p.Obstacle, want, p.Decision)
+		}
+	}
+}
+
+func TestDemoPlansTheMonthOfTheManual(t *testing.T) {
+	embedded, _ := testdata.Demos.ReadFile("demos/" + demoLog)
+	manual, err := os.ReadFile("../../../docs/guides/" + demoLog)
+	if err != nil || string(embedded) != string(manual) {
+		t.Errorf("the two copies of %s differ: %v", demoLog, err)
+	}
+}
+
+func publicTraces(tb testing.TB) string {
+	shared := os.Getenv("GANGPLAN_SHARED")
+	if shared == "" || testing.Short() {
+		tb.Skip("the public logs need GANGPLAN_SHARED, and a run without -short")
+	}
+	return filepath.Join(shared, "traces")
+}
+
+func TestPlansOfPublicLogs(t *testing.T) {
+	t.Chdir(publicTraces(t))
+	venus := answerOf[plan.Plan](t, "plan -f helios-venus/scenario.yaml")
+	if venus.Kind != plan.Change || venus.ChangeName() != "borrowing" || *venus.Nodes.AsIs <= venus.Nodes.Today {
+		t.Errorf("Venus: %s %v", venus.Decision, venus.Reasons)
+	}
+	theta := answerOf[plan.Plan](t, "plan thetagpu/jobs.csv.gz --nodes 24x1")
+	wantHeadline(t, theta.Reasons, "Poor match", "outages")
+	openb := answerOf[plan.Plan](t, "plan openb-v2023/openb_pod_list_default.csv --nodes openb-v2023/openb_node_list_gpu_node.csv")
+	for _, p := range []plan.Plan{theta, openb} {
+		if p.Kind != plan.CannotTell || p.Nodes.AsIs != nil || p.Nodes.WithChanges != nil {
+			t.Errorf("%s: %s", p.Input.Name, p.Decision)
+		}
+	}
+}
+
+// BenchmarkPlanVenus runs Helios Venus and plans it, on one processor. It fails if the plan takes more than 80 runs.
+func BenchmarkPlanVenus(b *testing.B) {
+	path := filepath.Join(publicTraces(b), "helios-venus/scenario.yaml")
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	best := map[string]time.Duration{"run": time.Hour, "plan": time.Hour}
+	for b.Loop() {
+		for _, command := range []string{"run", "run", "plan", "run"} {
+			start := time.Now()
+			var stderr strings.Builder
+			if code := execute(b.Context(), []string{command, "-f", path}, nil, io.Discard, &stderr); code != 0 {
+				b.Fatalf("%s exits with %d: %s", command, code, &stderr)
+			}
+			best[command] = min(best[command], time.Since(start))
+		}
+	}
+	ratio := float64(best["plan"]) / float64(best["run"])
+	b.ReportMetric(ratio, "ratio")
+	if ratio > 80 {
+		b.Errorf("the plan takes %v, and a run %v", best["plan"], best["run"])
+	}
+}

@@ -1,0 +1,45 @@
+package htmlreport
+
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// A Step is the stored answer of backtest, advise or size.
+type Step struct {
+	Title   string // tells it from the other steps
+	Command string
+	Answer  *answer.Answer
+}
+
+// Steps makes one page of some steps, each in a section of its own. It draws no conclusion across them,
+// because their folders need not come from one scenario.
+func Steps(steps []Step) (*Page, error) {
+	p := &Page{Title: "Steps of a plan", About: "Each section is the answer of one command."}
+	for _, step := range steps {
+		s := p.section(answer.Topic(step.Title))
+		s.Command = step.Command
+		for _, part := range step.Answer.Parts {
+			s.Headline = cmp.Or(s.Headline, part.Headline[0])
+			if len(step.Answer.Parts) > 1 {
+				s.Headline = ""
+				s.say(part.Name + ": " + part.Headline[0])
+			}
+			s.say(part.Headline[1:]...)
+			for _, t := range part.Tables[:min(1, len(part.Tables))] {
+				t.Words = cmp.Or(t.Words, 2)
+				s.Tables = append(s.Tables, t)
+			}
+			for _, c := range part.Figures {
+				if err := s.draw(chartOf(c)); err != nil {
+					return nil, err
+				}
+			}
+		}
+	}
+	for _, step := range steps {
+		p.assume(step.Answer.Notes())
+	}
+	return p, nil
+}

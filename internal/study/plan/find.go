@@ -1,0 +1,296 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/backtest"
+	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// DefaultTarget applies if a question has none.
+const DefaultTarget = "wait.p95_seconds<=30m"
+
+// Question asks what to change and what to buy.
+type Question struct {
+	// Evaluator has today's scenario. Find replaces its base, so that all steps share the log that it has read.
+	Evaluator *study.Evaluator
+	// LogAlone says that the scenario was made from a log, so that nobody has chosen its start.
+	LogAlone bool
+	// Policy leaves a scenario the one policy that the cluster runs today.
+	Policy func(s *scenario.Scenario) error
+
+	Targets          []string // upper bounds on waits or delays
+	Forbid           []string
+	Headroom, Growth float64 // as in size.Question
+	AcceptLoad       bool
+	Parallel         int
+
+	// Progress, if not nil, receives the share of the whole plan that is done, and the name of the step.
+	Progress func(share float64, step string)
+}
+
+// The folders of the steps.
+const (
+	todayFolder       = "today"
+	AdviceFolder      = "advice"
+	asIsFolder        = "size-as-is"
+	withChangesFolder = "size-with-changes"
+)
+
+// steps holds the results that a plan rests on.
+type steps struct {
+	*Question
+	targets []size.Target
+
+	today    *scenario.Scenario // with one policy
+	file     *file.File         // of today
+	notes    notice.List        // on the choice of the policy
+	backtest *backtest.Report   // nil without a record, or if the scenario has the match of an earlier one
+	tooShort bool               // the log has a record, but is too short to backtest
+	advice   *advise.Answer
+
+	asIs, withChanges *sizing // withChanges is nil if the advice has none
+}
+
+// sizing is one search for the fewest nodes.
+type sizing struct {
+	size.Outlook
+	answer     *size.Answer
+	result     *size.PolicyResult
+	quotasGrow bool // its quotas follow the cluster
+}
+
+// Find makes a plan. It fails on an invalid question, scenario or run.
+func Find(ctx context.Context, q *Question) (*Plan, error) {
+	s := &steps{Question: q}
+	if err := s.check(); err != nil {
+		return nil, err
+	}
+	e := q.Evaluator
+
+	// 1. Settle today's scenario: one policy, the start that fits the record, and quotas that follow the cluster.
+	s.progress(0, "comparing with the record")
+	if err := s.settleToday(ctx); err != nil {
+		return nil, err
+	}
+
+	// 2. Look for changes. The advice also finds a load that is in doubt, for which no size is worth a search.
+	const adviceBegins, sizingBegins, secondSizingBegins = 0.1, 0.4, 0.7
+	question := advise.Of(e)
+	question.Policy = func(*scenario.Scenario) error { return nil }
+	question.Forbid, question.Parallel, question.AcceptLoad = q.Forbid, q.Parallel, q.AcceptLoad
+	question.Progress = func(done float64) {
+		s.progress(adviceBegins+float64((sizingBegins-adviceBegins)*done/advise.DefaultRuns), "looking for changes")
+	}
+	var err error
+	s.advice, err = advise.Find(ctx, question)
+	if err != nil {
+		return nil, err
+	}
+	if s.advice.Verdict == advise.Doubtful {
+		return s.plan(), nil
+	}
+
+	// 3. Size the cluster as it is, and then with the changes.
+	if len(s.advice.Changes) == 0 {
+		s.asIs, err = s.size(ctx, "sizing the cluster", sizingBegins, 1)
+		if err != nil {
+			return nil, err
+		}
+		return s.plan(), nil
+	}
+	s.asIs, err = s.size(ctx, "sizing the cluster as it is", sizingBegins, secondSizingBegins)
+	if err != nil {
+		return nil, err
+	}
+	e.Base, err = s.advice.AdvisedFile()
+	if err != nil {
+		return nil, err
+	}
+	s.withChanges, err = s.size(ctx, "sizing the cluster with the changes", secondSizingBegins, 1)
+	if err != nil {
+		return nil, err
+	}
+	return s.plan(), nil
+}
+
+// check parses the targets, and fails on a question that a later step would refuse.
+func (s *steps) check() (err error) {
+	s.targets, err = size.ParseTargets(s.givenTargets())
+	if err != nil {
+		return err
+	}
+	for _, t := range s.targets {
+		if !t.BoundsTime() {
+			return fmt.Errorf("--target %s: expected an upper bound on a wait or a delay, such as 'p95<=30m'; gangplan size takes any other target", t)
+		}
+	}
+	return advise.CheckNames(s.Forbid)
+}
+
+func (q *Question) givenTargets() []string {
+	if q.Targets == nil {
+		return []string{DefaultTarget}
+	}
+	return q.Targets
+}
+
+func (q *Question) progress(share float64, step string) {
+	if q.Progress != nil {
+		q.Progress(share, step)
+	}
+}
+
+// settleToday makes the scenario that the plan writes the base of the evaluator.
+func (s *steps) settleToday(ctx context.Context) error {
+	e := s.Evaluator
+	given, _, err := e.Resolve(nil)
+	if err != nil {
+		return err
+	}
+	if err := s.Policy(given); err != nil {
+		return err
+	}
+	s.notes = given.Warnings.Where(func(n notice.Note) bool { return n.Code == notice.UsualPolicy })
+
+	// A scenario that an earlier step has written, or a what-if, is not the recorded cluster any more.
+	isAsRecorded := given.Record.Match == nil && given.Record.Changes == nil && record.ChangedDemand(e.Base) == nil
+	isInDoubt := record.Doubts(given) != nil && !s.AcceptLoad
+	if record.Exists(given) && isAsRecorded && !isInDoubt {
+		s.backtest, err = backtest.Run(ctx, e, s.Policy)
+		s.tooShort = errors.Is(err, backtest.ErrTooShort)
+		if err != nil && !s.tooShort {
+			return err
+		}
+	}
+	pairs := []string{"policies", file.Block([]file.Policy{given.Policies[0].Entry()})}
+	if s.backtest != nil {
+		e.Base, err = s.backtest.ScoredFile()
+		if err != nil {
+			return err
+		}
+	} else if s.LogAlone && e.Base.Workload.Start == "" {
+		pairs = append(pairs, "workload.start", "warm")
+	}
+
+	// Nobody buys nodes that no quota can use. A scenario that scales its cluster keeps its own choice,
+	// because the field would change today's quotas too.
+	scale := e.Base.Scale
+	if given.StatesLimits() && scale.Quotas == "" && cmp.Or(scale.Cluster, 1) == 1 {
+		pairs = append(pairs, "scale.quotas", "proportional")
+	}
+	overrides, err := record.Sets(pairs...)
+	if err != nil {
+		return err
+	}
+	e.Base, err = e.Base.With(overrides...)
+	if err != nil {
+		return err
+	}
+	s.today, s.file, err = e.Resolve(nil)
+	return err
+}
+
+// size searches the evaluator's scenario for the fewest nodes. It reports progress between two shares.
+func (s *steps) size(ctx context.Context, step string, from, to float64) (*sizing, error) {
+	e := s.Evaluator
+	given, _, err := e.Resolve(nil)
+	if err != nil {
+		return nil, err
+	}
+	spec, err := size.DefaultVary(given)
+	if err != nil {
+		return nil, err
+	}
+	vary, err := size.ParseVary([]string{spec}, e.Base)
+	if err != nil {
+		return nil, err
+	}
+	q, err := size.Of(vary, e, s.targets)
+	if err != nil {
+		return nil, err
+	}
+	q.Bisect, q.Parallel, q.AcceptLoad = true, s.Parallel, s.AcceptLoad
+	q.Headroom, q.Growth = s.Headroom, s.Growth
+
+	// A search does not know its length, so the bar approaches the end of the step and never goes back.
+	const usualRuns = 8
+	q.Progress = func(done float64, _ int) { s.progress(from+float64((to-from)*done/(done+usualRuns)), step) }
+	answer, err := size.Find(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	found := &sizing{answer: answer, result: &answer.Policies[0]}
+	found.quotasGrow, err = hasGrowingQuotas(e)
+	if err != nil {
+		return nil, err
+	}
+	found.Outlook, err = answer.Outlook(ctx)
+	return found, err
+}
+
+// hasGrowingQuotas reports whether a larger cluster is simulated with larger quotas.
+func hasGrowingQuotas(e *study.Evaluator) (bool, error) {
+	if !e.Base.Scale.GrowsQuotas() {
+		return false, nil
+	}
+	hasQuota := func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil }
+	if e.Base.Slurm == nil {
+		return slices.ContainsFunc(e.Base.Queues, hasQuota), nil
+	}
+	doubled, err := record.Sets("scale.cluster", "2")
+	if err != nil {
+		return false, err
+	}
+	larger, _, err := e.Resolve(doubled)
+	return err == nil && larger.Assumptions.Has(notice.QuotasFollowCluster), err
+}
+
+// listed returns the steps with the commands that repeat them.
+func (s *steps) listed() (list []Step) {
+	add := func(folder string, sentences []string, words ...string) {
+		if s.AcceptLoad && folder != todayFolder {
+			words = append(words, "--accept-load")
+		}
+		list = append(list, Step{Folder: folder, Command: "gangplan " + launch.ShellLine(words), Sentences: sentences})
+	}
+	today, advised := todayFolder+"/"+advise.ScenarioFile, AdviceFolder+"/"+advise.ScenarioFile
+	if s.backtest != nil {
+		add(todayFolder, s.backtest.Sentences, "backtest", "-f", today)
+	}
+	words := []string{"advise", "-f", today}
+	if s.Forbid != nil {
+		words = append(words, "--forbid", strings.Join(s.Forbid, ","))
+	}
+	add(AdviceFolder, s.advice.Sentences, words...)
+
+	flags := []string{"--headroom", percent(s.Headroom)}
+	if s.Growth != 0 {
+		flags = append(flags, "--growth", percent(s.Growth))
+	}
+	for _, t := range s.givenTargets() {
+		flags = append(flags, "--target", t)
+	}
+	if s.asIs != nil {
+		add(asIsFolder, s.asIs.result.Sentences, append([]string{"size", "-f", today}, flags...)...)
+	}
+	if s.withChanges != nil {
+		add(withChangesFolder, s.withChanges.result.Sentences, append([]string{"size", "-f", advised}, flags...)...)
+	}
+	return list
+}
+
+func percent(share float64) string { return strconv.FormatFloat(100*share, 'g', 6, 64) + "%" }

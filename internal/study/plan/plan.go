@@ -1,0 +1,157 @@
+package plan
+
+import (
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// Plan is the result of Find. It has all that its page shows. Times are in seconds.
+type Plan struct {
+	Command string `json:"command,omitempty"` // only in a stored plan
+	Version string `json:"version,omitempty"`
+
+	Decision string `json:"decision"` // one sentence
+	Kind     Kind   `json:"kind"`
+	Obstacle Cause  `json:"cannot_tell_because,omitempty"`
+
+	Input         Input    `json:"input"`
+	Targets       []string `json:"targets"`
+	DefaultTarget bool     `json:"default_target"`
+	Metric        string   `json:"metric"`        // of the first target; all waits of the plan are its values
+	Bound         float64  `json:"bound_seconds"` // of the first target
+
+	Match  *record.Match  `json:"match"` // null without recorded waits
+	Record *record.Record `json:"record,omitempty"`
+	Limits record.Limits  `json:"limits,omitempty"`
+	Today  Today          `json:"today"`
+
+	// Changes are those of the advice. If they make the targets harder to meet, they are in SetAside instead.
+	Changes  []advise.Advice `json:"changes"`
+	SetAside []advise.Advice `json:"set_aside,omitempty"`
+	Losers   []advise.Loser  `json:"losers"`
+
+	Nodes      Nodes   `json:"nodes"`
+	Cost       *Cost   `json:"cost"`             // of the nodes to buy; null without prices
+	QuotasGrow bool    `json:"quotas_must_grow"` // with the nodes to buy
+	Growth     float64 `json:"monthly_growth,omitempty"`
+
+	AsIs        *Sizing `json:"as_is"`        // null if the load is in doubt
+	WithChanges *Sizing `json:"with_changes"` // null if the advice has none
+
+	// Reasons follow the decision, and Hazards could reverse it. Caveats could change its figures.
+	Reasons []string `json:"reasons"`
+	Hazards []string `json:"hazards"`
+	Caveats []string `json:"caveats"`
+
+	Steps       []Step      `json:"steps"`
+	Assumptions notice.List `json:"assumptions"`
+	Warnings    notice.List `json:"warnings"`
+
+	steps *steps // nil in a plan that was read
+}
+
+// Kind is the kind of a decision.
+type Kind string
+
+// The kinds of decision.
+const (
+	Keep         Kind = "keep" // today's cluster meets the targets; any changes are optional
+	Change       Kind = "change"
+	Buy          Kind = "buy"
+	ChangeAndBuy Kind = "change-and-buy"
+	CannotTell   Kind = "cannot-tell"
+)
+
+// Cause says why a plan cannot tell.
+type Cause string
+
+// The causes.
+const (
+	DoubtfulLoad     Cause = "doubtful-load"
+	UnexplainedWaits Cause = "unexplained-waits" // the simulation does not reproduce the record
+	UnknownLimits    Cause = "unknown-limits"
+	TooShort         Cause = "too-short"
+	UnknownOutcomes  Cause = "unknown-outcomes" // the run ends before its jobs do
+	NoSize           Cause = "no-size"          // not even the simulation meets the targets with more nodes
+)
+
+// Input describes what was simulated.
+type Input struct {
+	Name    string  `json:"name"` // of the log, or else of the scenario
+	Jobs    int     `json:"jobs"`
+	Seconds float64 `json:"seconds"`        // from the first submission to the last
+	From    string  `json:"from,omitempty"` // the date of the first, if the log has dates
+	GPUs    float64 `json:"gpus"`
+	Policy  string  `json:"policy"`
+
+	PolicyAssumed bool `json:"policy_assumed"` // nobody has named today's scheduler
+}
+
+// Today says whether the scenario meets the targets as it is.
+type Today struct {
+	// Met is decided by the record if that covers a target of this cluster. It is null if the load is in doubt.
+	Met       *bool    `json:"met"`
+	Recorded  *float64 `json:"recorded_seconds"`
+	Simulated *float64 `json:"simulated_seconds"`
+}
+
+// Nodes are counts of nodes. A null means that the log supports no number.
+type Nodes struct {
+	Today       int  `json:"today"`
+	AsIs        *int `json:"as_is"`        // the fewest that meet the targets
+	WithChanges *int `json:"with_changes"` // equal to AsIs if the advice has no changes
+	ToBuy       *int `json:"to_buy"`
+	// WithHeadroom is the recommendation of size for the decided setup.
+	WithHeadroom *int `json:"with_headroom"`
+}
+
+// Cost is an amount for 30 days.
+type Cost struct {
+	Amount   float64 `json:"of_30_days"`
+	Currency string  `json:"currency,omitempty"`
+}
+
+// Sizing is the wait against the nodes, for one setup of the scheduler.
+type Sizing struct {
+	Corrected bool    `json:"corrected"` // by the record
+	Curve     []Point `json:"curve"`
+}
+
+// Point is one simulated number of nodes. A null wait means that some jobs never start.
+type Point struct {
+	Nodes     int        `json:"nodes"`
+	Wait      *float64   `json:"seconds"` // corrected if the sizing is
+	Simulated *float64   `json:"simulated_seconds"`
+	Idle      *float64   `json:"idle_gpu_hours"`
+	Shares    size.Split `json:"share_of_capacity"`
+}
+
+// At returns the point of a number of nodes, or nil.
+func (s *Sizing) At(nodes int) *Point {
+	for i := 0; s != nil && i < len(s.Curve); i++ {
+		if s.Curve[i].Nodes == nodes {
+			return &s.Curve[i]
+		}
+	}
+	return nil
+}
+
+// Step is one of the commands that the plan composes, with its finding.
+type Step struct {
+	Folder    string   `json:"folder"`
+	Command   string   `json:"command"` // to be run in the folder of the plan
+	Sentences []string `json:"sentences"`
+}
+
+// Decided returns the sizing of the setup that the decision leaves the cluster with.
+func (p *Plan) Decided() *Sizing {
+	if p.MakesChanges() {
+		return p.WithChanges
+	}
+	return p.AsIs
+}
+
+// MakesChanges reports whether the decision needs the changes.
+func (p *Plan) MakesChanges() bool { return p.Kind == Change || p.Kind == ChangeAndBuy }

@@ -1,0 +1,70 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// Formats returns the formats of a plan, the default of a pipe first.
+func Formats() []string { return []string{"table", "brief", "json"} }
+
+// Answer presents the plan. Its table has the findings of the steps.
+func (p *Plan) Answer() *answer.Answer {
+	brief := &answer.Brief{Subject: p.Subject(), Headline: slices.Concat([]string{p.Decision}, p.Reasons, p.Hazards),
+		Table: p.Table(), TableLeads: true, Caveats: p.Caveats}
+	if len(brief.Table.Rows) > 0 && p.AsIs.Corrected {
+		brief.Legend = []string{"Expected: the recorded wait plus the change that the simulation predicts."}
+	}
+	part := answer.Part{}
+	if len(p.Caveats) > 0 {
+		part.Lists = append(part.Lists, answer.List{Title: "caveats", Items: p.Caveats})
+	}
+	for _, step := range p.Steps {
+		part.Lists = append(part.Lists, answer.List{Title: step.Command, Items: step.Sentences})
+	}
+	part.Lists = append(part.Lists, answer.List{Title: "assumed", Items: p.Assumptions.Strings()}, answer.List{Title: "warnings", Items: p.Warnings.Strings()})
+	return &answer.Answer{Parts: []answer.Part{part}, Layout: answer.Inventory, Brief: brief, Assumptions: p.Assumptions, Warnings: p.Warnings}
+}
+
+// Table has today's cluster and the fewest nodes, without and with the changes. It has no rows if nothing
+// was simulated.
+func (p *Plan) Table() tableprint.Grid {
+	if p.AsIs == nil {
+		return tableprint.Grid{}
+	}
+	title := metrics.Title(p.Metric)
+	g := tableprint.Grid{Header: []string{"", "nodes", title, "busy"}, Words: 1}
+	if p.AsIs.Corrected {
+		g.Header = []string{"", "nodes", "expected " + title, "simulated", "busy"}
+	}
+	add := func(label string, s *Sizing, nodes *int) {
+		if nodes == nil || s.At(*nodes) == nil {
+			return
+		}
+		point := s.At(*nodes)
+		row := []string{label, strconv.Itoa(*nodes), Time(point.Wait)}
+		if p.AsIs.Corrected {
+			row = append(row, Time(point.Simulated))
+		}
+		g.Rows = append(g.Rows, append(row, fmt.Sprintf("%.0f%%", 100*point.Shares.Useful)))
+	}
+	today := "today"
+	if p.Today.Recorded != nil {
+		today = "today, as recorded"
+	}
+	add(today, p.AsIs, &p.Nodes.Today)
+	if p.Kind == CannotTell {
+		return g
+	}
+	add("fewest", p.AsIs, p.Nodes.AsIs)
+	if len(p.Changes) > 0 {
+		add("today, with "+p.ChangeName(), p.WithChanges, &p.Nodes.Today)
+		add("fewest, with "+p.ChangeName(), p.WithChanges, p.Nodes.WithChanges)
+	}
+	return g
+}

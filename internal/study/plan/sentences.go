@@ -1,0 +1,363 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// The sentences of a plan go onto its page, so they name no flag and no key of a metric.
+
+// actions words each candidate of advise as a part of a decision.
+var actions = map[string]string{
+	"packing":         "pack jobs onto fewer nodes",
+	"gang-admission":  "admit each job whole",
+	"topology":        "schedule by network topology",
+	"locality":        "keep the pods of a job close together",
+	"strategy":        "change the queueing strategy",
+	"backfill-window": "widen the backfill window",
+	"fair-share":      "change the fair-share setting",
+	"borrowing":       "allow borrowing between the queues",
+	"user-limits":     "raise the limits per user",
+	"reclaim":         "let queues reclaim what they lend",
+	"timeout":         "shorten the timeout for incomplete jobs",
+	"longer-timeout":  "lengthen the timeout for incomplete jobs",
+}
+
+// namesOf lists the candidates of some changes, with those that they include.
+func namesOf(changes []advise.Advice) (names []string) {
+	for _, c := range changes {
+		names = append(append(names, c.Includes...), c.Name)
+	}
+	return names
+}
+
+func actionOf(changes []advise.Advice) string {
+	var parts []string
+	for _, name := range namesOf(changes) {
+		parts = append(parts, actions[name])
+	}
+	return text.List(parts)
+}
+
+// ChangeName is what tables and charts call the changes of a plan.
+func (p *Plan) ChangeName() string {
+	if names := namesOf(slices.Concat(p.Changes, p.SetAside)); len(names) == 1 {
+		return names[0]
+	}
+	return "the changes"
+}
+
+// Time formats a wait of a plan.
+func Time(seconds *float64) string {
+	if seconds == nil {
+		return "never"
+	}
+	return tableprint.Rounded(*seconds)
+}
+
+// String formats the amount with its currency.
+func (c *Cost) String() string { return strings.TrimSpace(text.Number(c.Amount, 0) + " " + c.Currency) }
+
+// Subject says what was simulated.
+func (p *Plan) Subject() string {
+	in := p.Input
+	period := "in " + tableprint.Rounded(in.Seconds)
+	if in.From != "" {
+		period += " from " + in.From
+	}
+	return fmt.Sprintf("%s: %s %s on %s GPUs, under %s.", in.Name, text.Count(in.Jobs, "job"), period, text.Number(in.GPUs, 0), in.Policy)
+}
+
+// conclude words the decision, and all that qualifies it.
+func (s *steps) conclude(p *Plan) {
+	p.Reasons, p.Hazards, p.Caveats = []string{}, []string{}, []string{}
+	if p.Kind == CannotTell {
+		because, more := s.obstacle(p)
+		p.Decision = "This log cannot tell what to change or buy, because " + because + "."
+		p.Reasons = append(p.Reasons, more...)
+	} else {
+		p.Decision = s.decision(p)
+	}
+	if s.asIs == nil {
+		return
+	}
+	p.Reasons = append(p.Reasons, s.todaySentence(p))
+	if p.Kind == CannotTell {
+		p.Caveats = append(p.Caveats, s.undecidedSentences(p)...)
+		return
+	}
+	p.Reasons = append(p.Reasons, s.alternativeSentences(p)...)
+	p.Hazards = append(p.Hazards, s.hazards(p)...)
+	p.Caveats = append(p.Caveats, s.caveats(p)...)
+}
+
+func (s *steps) decision(p *Plan) string {
+	purchase := "buy no nodes"
+	if n := *p.Nodes.ToBuy; n > 0 {
+		purchase = "buy " + text.Count(n, "node")
+		if p.Cost != nil {
+			purchase += " for " + p.Cost.String() + " a month"
+		}
+		if p.QuotasGrow {
+			purchase += ", raising the quotas in proportion"
+		}
+	}
+	var sentence string
+	switch {
+	case p.MakesChanges():
+		sentence = actionOf(p.Changes) + ", and " + purchase
+	case p.Kind == Buy:
+		sentence = purchase + ", and change no other setting"
+	case len(p.Changes) > 0:
+		sentence = "buy nothing: no change is needed either"
+	default:
+		sentence = "change nothing and buy nothing"
+	}
+	restsOnSimulation := p.Kind != Keep || p.Today.Recorded == nil
+	switch {
+	case slices.Contains(s.decided(p).Hazards, size.Unconfirming):
+		sentence += "; but only the simulation meets the target then, and the record does not confirm it"
+	case restsOnSimulation && p.Match != nil && *p.Match == record.Poor:
+		sentence += "; but this is uncertain, as the simulation matches the record poorly"
+	}
+	return text.Sentence(sentence)
+}
+
+// obstacle returns the clause that says why a plan cannot tell, and further sentences.
+func (s *steps) obstacle(p *Plan) (because string, more []string) {
+	switch p.Obstacle {
+	case DoubtfulLoad:
+		for _, doubt := range s.advice.Doubts[1:] {
+			more = append(more, "Also, "+doubt+".")
+		}
+		return s.advice.Doubts[0], more
+	case TooShort:
+		return "it is too short to confirm a change on jobs that did not choose it", []string{"Use a log with several busy periods."}
+	case UnknownOutcomes:
+		return "the simulation ends before some of its jobs do", []string{"Let the scenario run for longer."}
+	case UnknownLimits:
+		if p.Limits == record.LimitsGuessed {
+			return "its jobs seem to wait at limits of their queues, which nobody has stated", nil
+		}
+		return "it names several queues, and nobody has stated their limits", nil
+	case UnexplainedWaits:
+		if p.Record.Match == record.Poor && !p.Record.UnderstatesWaits() {
+			return "simulated waits are much longer than the real ones", []string{"Check the nodes and the scheduler."}
+		}
+		return "the simulation does not explain the real waits", []string{"More nodes are not shown to shorten them. " + p.Record.Cause()}
+	}
+	last := cmp.Or(s.withChanges, s.asIs).result.Curve
+	return "no change and no size up to " + text.Count(last[len(last)-1].Nodes(), "node") + " meets the target",
+		[]string{"Jobs may wait at a limit that does not grow with the cluster, or for a kind of node that it lacks."}
+}
+
+// target words the targets, and says if nobody chose them.
+func (s *steps) target(p *Plan) string {
+	var parts []string
+	for _, t := range s.targets {
+		parts = append(parts, fmt.Sprintf("a %s of %s", metrics.Title(t.Metric), tableprint.Rounded(t.Value)))
+	}
+	if p.DefaultTarget {
+		return "the default target, " + parts[0]
+	}
+	return "the target, " + text.List(parts)
+}
+
+// todaySentence says whether today meets the targets, and how well the simulation reproduces it.
+func (s *steps) todaySentence(p *Plan) string {
+	verbs := map[bool]string{true: "meets", false: "misses"}
+	sentence := fmt.Sprintf("Today %s %s", verbs[*p.Today.Met], s.target(p))
+	point := s.asIs.at(p.Nodes.Today)
+	switch {
+	case point == nil || s.asIs.Suffices:
+	case point.Excluded:
+		sentence += ": " + text.Count(point.Undone.NeverFits.Jobs, "job") + " can never fit"
+	case point.Overloaded && *p.Today.Met:
+		sentence += ", but more work arrives than it can do"
+	case point.Overloaded:
+		sentence += ": more work arrives than it can do"
+	}
+	if p.Match == nil {
+		return sentence + ". No recorded waits check the simulation."
+	}
+	return fmt.Sprintf("%s. %s: simulated waits are off by a factor of %.1f.", sentence, p.Match.Opening(), p.Record.Error)
+}
+
+// alternativeSentences say what the other setup would need.
+func (s *steps) alternativeSentences(p *Plan) []string {
+	switch {
+	case p.MakesChanges() && s.asIs.Needed == 0:
+		return []string{"Without " + p.ChangeName() + ", no size is shown to meet it."}
+	case p.MakesChanges() && s.asIs.Needed == s.withChanges.Needed:
+		return []string{text.Sentence(p.ChangeName() + " would lower the delays, and leave the number of nodes as it is")}
+	case p.MakesChanges():
+		sentence := fmt.Sprintf("Without %s it takes %s, %d more than today", p.ChangeName(), text.Count(s.asIs.Needed, "node"), s.asIs.Needed-p.Nodes.Today)
+		if s.asIs.quotasGrow {
+			sentence += ", with quotas that grow in proportion"
+		}
+		return []string{sentence + "."}
+	case len(p.Changes) > 0:
+		return []string{"You may " + actionOf(p.Changes) + ": " + s.gain() + "."}
+	}
+	return nil
+}
+
+// gain says what the advice saves, in the delay that it lowers most.
+func (s *steps) gain() string {
+	const hour = 3600
+	before, after := s.advice.Before, s.advice.After
+	name, from, to := "job", before.JobDelay, after.JobDelay
+	switch {
+	case after.Undone < before.Undone:
+		return "more jobs then finish"
+	case before.WorkDelay-after.WorkDelay > from-to:
+		name, from, to = "GPU-hour of work", before.WorkDelay, after.WorkDelay
+	}
+	return fmt.Sprintf("the mean %s then ends %s late, in place of %s", name, tableprint.Rounded(to*hour), tableprint.Rounded(from*hour))
+}
+
+// undecidedSentences give what the simulation alone says, for a plan that cannot tell.
+func (s *steps) undecidedSentences(p *Plan) (list []string) {
+	if p.Obstacle == UnknownLimits && s.asIs.Needed > 0 {
+		condition := "If the queues share one pool"
+		if p.Limits == record.LimitsGuessed {
+			condition = "If the guessed limits are right, stay, and grow with the cluster"
+		}
+		list = append(list, fmt.Sprintf("%s, the target takes %s.", condition, text.Count(s.asIs.Fewest, "node")))
+	}
+	if p.Obstacle == UnknownLimits && p.Record != nil && p.Record.UnderstatesWaits() {
+		list = append(list, "Real waits were longer than the simulated ones. "+p.Record.Cause())
+	}
+	if p.Obstacle != UnknownLimits && p.Limits != "" {
+		list = append(list, "Nobody has stated the limits of the log's queues, which may explain its waits.")
+	}
+	if len(p.Changes) > 0 {
+		list = append(list, "In the simulation alone, it helps to "+actionOf(p.Changes)+": "+s.gain()+".")
+	}
+	return list
+}
+
+var hazardSentences = map[size.Hazard]string{
+	size.Deadlocks:       "This scheduler can deadlock, which more nodes make rarer and do not rule out.",
+	size.RisingLoad:      "The load rises: if that of the log's last quarter lasts, this is too few nodes.",
+	size.ShortLog:        "The log is short against its jobs. If such jobs ran before it, this is too few nodes.",
+	size.IgnoredSettings: "The simulated scheduler ignores some of the site's rules.",
+	size.MixedNodes:      "The nodes are of several kinds, and each size repeats today's mix.",
+	size.RandomFailures:  "The sizes rest on one draw of random failures.",
+}
+
+// hazards returns what could reverse the decision, or harm the cluster.
+func (s *steps) hazards(p *Plan) (list []string) {
+	decided := s.decided(p)
+	for _, h := range decided.Hazards {
+		isIrrelevant := h == size.MixedNodes && *p.Nodes.ToBuy == 0
+		if sentence := hazardSentences[h]; sentence != "" && !isIrrelevant {
+			list = append(list, sentence)
+		}
+	}
+	if other := decided.result.OtherStart; other != nil {
+		premise := map[string]string{"warm": "was busy", "empty": "was empty"}[other.Start]
+		switch {
+		case other.Nodes == nil:
+			list = append(list, "If the cluster "+premise+" when the log began, no size meets the target.")
+		case max(*other.Nodes, p.Nodes.Today) != decided.Needed:
+			list = append(list, fmt.Sprintf("If the cluster %s when the log began, the target takes %s.", premise, text.Count(*other.Nodes, "node")))
+		}
+	}
+	if p.Kind != Keep && decided.result.Today.Met && !decided.Suffices {
+		list = append(list, "The simulation alone needs no more nodes; the purchase is for waits that it does not explain.")
+	}
+	if p.Kind == Buy || p.Kind == ChangeAndBuy {
+		list = append(list, s.untriedSentences()...)
+	}
+	if p.MakesChanges() {
+		for _, c := range p.Changes {
+			for _, r := range c.Risks {
+				list = append(list, r.Text)
+			}
+		}
+	}
+	return append(list, s.growthSentences(p)...)
+}
+
+// untriedSentences name the changes that could have spared a purchase.
+func (s *steps) untriedSentences() []string {
+	var names []string
+	for _, u := range s.advice.Untried {
+		if !slices.Contains(names, u.Name) && !slices.Contains(namesOf(s.advice.Changes), u.Name) {
+			names = append(names, u.Name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []string{"A change that was left out might need fewer nodes: " + strings.Join(names, ", ") + "."}
+}
+
+func (s *steps) growthSentences(p *Plan) []string {
+	purchase := s.decided(p).result.Purchase
+	if purchase == nil {
+		return nil
+	}
+	var parts []string
+	for _, l := range purchase.Lifetimes {
+		switch {
+		case l.Nodes < s.decided(p).Needed:
+		case l.Breaks:
+			parts = append(parts, fmt.Sprintf("%s miss the target from month %d", text.Count(l.Nodes, "node"), l.Month))
+		default:
+			parts = append(parts, fmt.Sprintf("%s still meet the target in month %d", text.Count(l.Nodes, "node"), l.Month))
+		}
+	}
+	if parts == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("With %s more demand each month, %s.", percent(p.Growth), text.List(parts))}
+}
+
+// caveats returns what could change the figures of a decision, the heaviest first.
+func (s *steps) caveats(p *Plan) (list []string) {
+	decided := s.decided(p)
+	if n := p.Nodes.WithHeadroom; n != nil && *n > decided.Needed {
+		list = append(list, fmt.Sprintf("There is little room for growth: %s of headroom takes %s in all.", percent(s.Headroom), text.Count(*n, "node")))
+	}
+	if len(p.Changes) > 0 && len(p.Losers) > 0 {
+		l := p.Losers[0]
+		const hour = 3600
+		sentence := fmt.Sprintf("With %s, %s end %s late in place of %s", p.ChangeName(), LoserName(l), tableprint.Rounded(l.After*hour), tableprint.Rounded(l.Before*hour))
+		if others := len(p.Losers) - 1; others > 0 {
+			sentence += fmt.Sprintf("; %s too", text.CountOf(others, "more group loses", "more groups lose"))
+		}
+		list = append(list, sentence+".")
+	}
+	if point := decided.at(decided.Needed); point != nil && len(point.Misses) > 0 {
+		m := point.Misses[0]
+		group := metrics.Group{Kind: m.Kind, Name: m.Name}
+		list = append(list, fmt.Sprintf("On %s, %s (%.0f%% of the work) still miss the target.", text.Count(decided.Needed, "node"), group.Label(), 100*m.Share))
+	}
+	if point := decided.at(decided.Needed); point != nil && point.Undone.Unfinished.Jobs > 0 {
+		list = append(list, text.Count(point.Undone.Unfinished.Jobs, "job")+" cannot finish on this cluster, and more nodes do not change that.")
+	}
+	if p.Limits != "" {
+		list = append(list, "Nobody has stated the limits of the log's queues.")
+	}
+	if p.SetAside != nil {
+		list = append(list, "It would lower the mean delays to "+actionOf(p.SetAside)+", but the target would then take more nodes.")
+	}
+	for _, c := range p.Changes {
+		list = append(list, c.Caveats...)
+	}
+	return list
+}
+
+// LoserName names the jobs of a group that loses.
+func LoserName(l advise.Loser) string { return (&metrics.Group{Kind: l.Kind, Name: l.Name}).Label() }

@@ -1,0 +1,113 @@
+package size
+
+import (
+	"context"
+	"slices"
+	"strconv"
+)
+
+// An Outlook is what a search for the fewest nodes means for a purchase without headroom.
+type Outlook struct {
+	// Suffices says that today's nodes meet the targets: with corrected waits if there are any.
+	Suffices bool
+	// Fewest is the fewest nodes that the simulation and the record both support, or 0.
+	Fewest int
+	// Needed is today's nodes if they suffice, and otherwise the fewest above them that meet the targets, or 0.
+	Needed int
+	// Cost is the price, for 30 days, of the nodes that Needed adds. It is nil without prices.
+	Cost *float64
+
+	Hazards []Hazard
+}
+
+// A Hazard is a finding of a search that can make its answer too small.
+type Hazard string
+
+// The hazards, the heaviest first.
+const (
+	Unconfirming    Hazard = "unconfirmed"      // only the simulation meets the targets; see Unconfirmed
+	Deadlocks       Hazard = "deadlock"         // at some size
+	RisingLoad      Hazard = "rising-load"      // the last quarter of the log overloads the recommended nodes
+	ShortLog        Hazard = "short-log"        // the cluster starts empty, and the jobs are long against the log
+	IgnoredSettings Hazard = "ignored-settings" // the policy has no equivalent of some rules of the site
+	MixedNodes      Hazard = "mixed-nodes"      // sizes repeat a list of unlike nodes
+	RandomFailures  Hazard = "random-failures"  // one draw of failures decides
+)
+
+// Nodes returns the value of a point in a search for the fewest nodes.
+func (p *Point) Nodes() int {
+	n, _ := strconv.Atoi(p.Values[0]) // Build has checked it
+	return n
+}
+
+// Expected returns a metric of the targets: corrected if the point has that, and otherwise as simulated.
+// ok is false if the metric is null.
+func (p *Point) Expected(metric string) (value float64, ok bool) {
+	if p.Corrected.Has(metric) {
+		return p.Corrected.Get(metric)
+	}
+	return p.Metrics.Get(metric)
+}
+
+// Outlook interprets the first policy's result of a search for the fewest nodes that Find has returned.
+// It fails if the scenario cannot be priced.
+func (a *Answer) Outlook(ctx context.Context) (o Outlook, err error) {
+	q, f := a.question, &a.Policies[0]
+	today := f.Today.Nodes
+	o.Suffices, o.Hazards = f.Today.suffices(), f.hazards(q)
+
+	// 1. A size counts if it meets the targets as simulated and as corrected. A record that leaves the
+	// simulation alone, in either direction, decides alone.
+	isUnconfirmed := slices.Contains(o.Hazards, Unconfirming)
+	meets := func(p Point) bool {
+		switch {
+		case f.Corrected == nil || isUnconfirmed:
+			return p.Met
+		case f.Corrected.Answer == nil || p.Nodes() < f.Curve[f.Corrected.last].Nodes():
+			return false
+		}
+		return p.Met || !f.Met || o.Suffices && p.Nodes() >= today
+	}
+	if at := slices.IndexFunc(f.Curve, meets); at >= 0 {
+		o.Fewest = f.Curve[at].Nodes()
+	}
+
+	// 2. A smaller cluster can meet the targets by chance where today's misses them, so a purchase looks
+	// only at larger ones.
+	if o.Suffices && o.Fewest > 0 {
+		o.Needed = today
+	} else if at := slices.IndexFunc(f.Curve, func(p Point) bool { return p.Nodes() > today && meets(p) }); at >= 0 {
+		o.Needed = f.Curve[at].Nodes()
+	}
+	if o.Needed == 0 {
+		return o, nil
+	}
+
+	given, _, err := q.evaluator.Resolve(nil)
+	if err != nil {
+		return o, err
+	}
+	purchase := &Purchase{Today: today, Difference: o.Needed - today}
+	err = (&search{ctx: ctx, q: q, label: f.Policy}).price(purchase, given)
+	o.Cost = purchase.Cost
+	return o, err
+}
+
+func (f *PolicyResult) hazards(q *Question) (found []Hazard) {
+	add := func(h Hazard, applies bool) {
+		if applies {
+			found = append(found, h)
+		}
+	}
+	deadlocks := func(p Point) bool {
+		return p.partialGangsWhere(func(g *partialGangs) bool { return g.Mutual && !g.placesWhole }) != nil
+	}
+	add(Unconfirming, f.Purchase != nil && f.Purchase.Basis == Unconfirmed)
+	add(Deadlocks, slices.ContainsFunc(f.Curve, deadlocks))
+	add(RisingLoad, f.lateLoadSentences(q) != nil)
+	add(ShortLog, f.emptyStartSentences() != nil)
+	add(IgnoredSettings, f.ignoredSentences() != nil)
+	add(MixedNodes, q.mixedNodes)
+	add(RandomFailures, f.decisive().Seeds[0].basis.RandomFailures)
+	return found
+}
