@@ -16,12 +16,13 @@ import (
 
 // evidence is all that decides the kind of a plan.
 type evidence struct {
-	verdict  advise.Verdict
-	tooShort bool // for a backtest, or to hold any jobs out
-	limits   record.Limits
-	match    record.Match // "" without a record
-	covered  bool         // the record has the figure of a target
-	metInLog bool         // and that figure meets it, on this very cluster
+	verdict    advise.Verdict
+	tooShort   bool // for a backtest, or to hold any jobs out
+	limits     record.Limits
+	match      record.Match // "" without a record
+	overstates bool         // the match is poor because real waits were shorter, as on another cluster
+	covered    bool         // the record has the figure of a target
+	metInLog   bool         // and that figure meets it, on this very cluster
 
 	today             int
 	asIs, withChanges int  // the nodes that each setup needs, or 0; at least today's
@@ -48,7 +49,7 @@ func decide(e evidence) (Kind, Cause) {
 		return CannotTell, TooShort
 	case e.verdict == advise.Unranked:
 		return CannotTell, UnknownOutcomes
-	case e.match == record.Poor && !e.covered, e.match != "" && !hasSize && e.simulationMeets:
+	case e.overstates, e.match == record.Poor && !e.covered, e.match != "" && !hasSize && e.simulationMeets:
 		return CannotTell, UnexplainedWaits
 	case e.limits == record.LimitsGuessed, e.limits == record.LimitsUnknown && e.match != record.Good:
 		return CannotTell, UnknownLimits
@@ -192,6 +193,7 @@ func (s *steps) evidence(p *Plan) evidence {
 	}
 	result := s.asIs.result
 	e.match, e.covered = result.Match, result.Today.RecordedMet != nil
+	e.overstates = e.match == record.Poor && !result.Record.UnderstatesWaits()
 	e.metInLog = s.isRecordedCluster() && e.covered && *p.Today.Met
 	e.asIs, e.simulationMeets = s.asIs.Needed, result.Met
 	if s.withChanges != nil {

@@ -27,6 +27,7 @@ func TestDecide(t *testing.T) {
 		{"jobs without an end", evidence{verdict: advise.Unranked, asIs: 10}, CannotTell, UnknownOutcomes},
 		{"a poor match without the target's figure", evidence{match: record.Poor, asIs: 10}, CannotTell, UnexplainedWaits},
 		{"a poor match that is corrected", evidence{match: record.Poor, covered: true, asIs: 14}, Buy, ""},
+		{"a simulation with far longer waits", evidence{match: record.Poor, covered: true, overstates: true, asIs: 14}, CannotTell, UnexplainedWaits},
 		{"a record that no size meets", evidence{match: record.Fair, covered: true, simulationMeets: true}, CannotTell, UnexplainedWaits},
 		{"unknown limits", evidence{limits: record.LimitsUnknown, asIs: 10}, CannotTell, UnknownLimits},
 		{"unknown limits and a good match", evidence{limits: record.LimitsUnknown, match: record.Good, asIs: 14}, Buy, ""},
