@@ -37,7 +37,11 @@ function showsMetric(text, metrics, name) {
 
 async function checkNumbers(page, {runs, tenants, finding}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
-  assert.equal(await page.textContent('.headline'), finding.sentences[0]);
+  // A page leaves out the remedies, which name flags.
+  const headline = await page.textContent('.headline'), sentences = headline.replace(/\.$/, '').split('. ');
+  assert.ok(finding.sentences[0].startsWith(sentences[0]), headline);
+  sentences.forEach(sentence => assert.ok(finding.sentences[0].includes(sentence), sentence));
+  assert.doesNotMatch(headline, /--\w/);
   const ranking = await table('ranking');
   assert.deepEqual(ranking.map(row => row[0]), [...finding.best, ...finding.beaten]);
   ranking.forEach(([policy, jobDelay]) => shows(jobDelay, runs.find(run => run.policy === policy).metrics['delay.job_seconds']));
