@@ -44,12 +44,19 @@ lint: ## golangci-lint if installed, else go vet and staticcheck; then the rules
 check: gofmt build lint apidiff corpus test long cross rerun ## what CI runs first: gofmt, build, lint, apidiff, the corpus, test, long, vet for 386, determinism on one processor
 
 e2e: ## slow checks that need more than Go: the same bytes on 386 and arm64, one processor, with -race; run directories read by DuckDB; reports in Chromium; a sweep on Slurm; a dump of a kube-apiserver; the scripts of advise on Kueue; a fetch from Prometheus; the release archive
+	$(MAKE) -j2 e2e-kueue e2e-others
+
+# Kueue's cases mostly wait for its controllers, so they run beside the other checks.
+.PHONY: e2e-kueue e2e-others
+e2e-kueue:
+	.ci/kueue
+
+e2e-others:
 	.ci/cross
 	.ci/duckdb
 	.ci/chromium
 	.ci/slurm
 	.ci/kube
-	.ci/kueue
 	.ci/prometheus
 	.ci/archive
 	$(GO) test -vet=off -short -race ./internal/study/...
