@@ -33,7 +33,7 @@ test: ## run the tests on small samples (PKGS=./sim/... for some)
 	GOGC=400 $(GO) test -vet=off -short $(PKGS)
 
 long: ## run the tests on full samples and on the public traces
-	DATADRIVEN_QUIET_LOG=true $(GO) test -vet=off -v $(PKGS) | awk -f .ci/summary.awk
+	DATADRIVEN_QUIET_LOG=true $(GO) test -vet=off -v -timeout 20m $(PKGS) | awk -f .ci/summary.awk
 
 race: ## run all tests under the race detector (PKGS=./internal/study for some)
 	$(GO) test -race $(PKGS)
