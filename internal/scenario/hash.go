@@ -180,7 +180,8 @@ func (id *identity) addWorkload(w *file.Workload, scale *file.Scale, traceSHA256
 			if window.Carry == "none" {
 				window.Carry = ""
 			}
-			if t.Window = &window; window == (file.Window{}) {
+			t.Window = &window
+			if window == (file.Window{}) {
 				t.Window = nil
 			}
 		}

@@ -96,7 +96,8 @@ func Size(a *size.Answer) (*Page, error) {
 		p.section(answer.Finding).say(ranking.OneObservation(text.Count(len(a.Seeds), "seed")))
 	}
 	s := p.section(reproduction)
-	if s.Command = a.Command; s.Command == "" {
+	s.Command = a.Command
+	if s.Command == "" {
 		s.say("Only size --out records the whole command: fill in SCENARIO, and any step or further flag.")
 		args := []string{"size", "-f", "SCENARIO", "--vary", a.Field + "=" + a.From + ".." + a.To,
 			"--seeds", strings.ReplaceAll(strings.Trim(fmt.Sprint(a.Seeds), "[]"), " ", ",")}

@@ -67,7 +67,8 @@ func nameGPUs(nodes []topology.Node, gpuResource string) {
 	for i := range nodes {
 		n, own := &nodes[i], map[string]int64{}
 		maps.Copy(own, n.Extended)
-		if n.Extended = own; len(n.GPUShares) > 0 {
+		n.Extended = own
+		if len(n.GPUShares) > 0 {
 			own[name] *= topology.Milli
 		} else {
 			own[name], n.GPUShares = n.Allocatable[topology.GPU], map[string]int64{name: topology.Milli}
