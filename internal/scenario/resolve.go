@@ -189,7 +189,7 @@ func noteStated(notModelled, assumed []string, r *stage.Report) {
 }
 
 func growthOf(f *file.File) clusters.Growth {
-	return clusters.Growth{Scale: f.Scale.Cluster, Spares: f.Spares, Flavors: f.Flavors, Slurm: f.Slurm}
+	return clusters.Growth{Scale: f.Scale.Cluster, Offers: f.Offers, Spares: f.Spares, Flavors: f.Flavors, Slurm: f.Slurm}
 }
 
 // logShift returns the time in a log, in ns, that is time 0 of the scenario.

@@ -51,18 +51,21 @@ type Cluster struct {
 	Names, DeclaredNames []string
 
 	entries []file.Node // of cluster.nodes, whose names stand for all their copies in a hostlist
+
+	likes map[string]string // for each node of an addition, the declared node that it is like
 }
 
 // Growth says which nodes are added to the declared ones, or left out.
 type Growth struct {
 	Scale  float64 // scale.cluster; 0 means 1
+	Offers []file.Offer
 	Spares *file.Spares
 	// A spare replaces only nodes of its own flavors and partitions.
 	Flavors []file.Flavor
 	Slurm   *file.Slurm
 }
 
-// Resolve builds the declared cluster, scales it and adds its spares. It returns nil if an error
+// Resolve builds the declared cluster, scales it, and adds what is bought and the spares. It returns nil if an error
 // leaves no cluster.
 func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *stage.Files, r *stage.Report) *Cluster {
 	list, ok := listNodes(described, files, r)
@@ -75,9 +78,14 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		return nil
 	}
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(list.nodes), Scale: growth.Scale,
-		NodeGPUs: cmp.Or(declared.DominantNodeGPUs(), workloads.DefaultNodeGPUs), entries: described.Nodes}
+		NodeGPUs: cmp.Or(declared.DominantNodeGPUs(), workloads.DefaultNodeGPUs), entries: described.Nodes, likes: map[string]string{}}
 	if growth.Scale != 0 && growth.Scale != 1 {
 		list = scaleCluster(list, growth.Scale, r)
+		cluster.Cluster = buildTree(list, described, r)
+	}
+	scaled := len(list.nodes)
+	cluster.addBought(&list, growth.Offers, r)
+	if cluster.Cluster != nil && len(list.nodes) > scaled {
 		cluster.Cluster = buildTree(list, described, r)
 	}
 	if cluster.Cluster != nil && growth.Spares != nil {

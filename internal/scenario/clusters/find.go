@@ -104,11 +104,16 @@ func IndexesOf(names []string, index map[string]int32) (nodes []int32) {
 type HostIndex struct {
 	// own has every name from before scale.cluster. The list is empty if scaling removed the node.
 	Own    map[string][]int32
-	Copies map[string][]int32 // those that scale.cluster added
+	Copies map[string][]int32 // those that scale.cluster or an addition added
 }
 
 // copySuffix is what topology.Multiply appends to the name of a copy.
 var copySuffix = regexp.MustCompile(`-x\d+$`)
+
+// originalOf returns the name of the declared node that another one copies, or is like.
+func (cluster *Cluster) originalOf(name string) string {
+	return cmp.Or(cluster.likes[name], copySuffix.ReplaceAllString(name, ""))
+}
 
 // Hosts indexes the nodes by the names that a hostlist of Slurm may have.
 func (cluster *Cluster) Hosts() HostIndex {
@@ -122,11 +127,11 @@ func (cluster *Cluster) Hosts() HostIndex {
 			x.Own[name] = []int32{int32(i)}
 			continue
 		}
-		name = copySuffix.ReplaceAllString(name, "")
+		name = cluster.originalOf(name)
 		x.Copies[name] = append(x.Copies[name], int32(i))
 	}
 	for _, pool := range cluster.Spares { // they join the partitions of the node that they copy
-		name := copySuffix.ReplaceAllString(cluster.Nodes[pool.Nodes[len(pool.Nodes)-1]].Name, "")
+		name := cluster.originalOf(cluster.Nodes[pool.Nodes[len(pool.Nodes)-1]].Name)
 		x.Copies[name] = append(x.Copies[name], pool.Spares...)
 	}
 	for _, entry := range cluster.entries {

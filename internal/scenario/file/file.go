@@ -56,6 +56,8 @@ type File struct {
 	NotModelled []string `yaml:"notModelled"`
 	Assumed     []string `yaml:"assumed"`                  // listed among the assumptions
 	Prices      *Prices  `yaml:"prices" json:",omitempty"` // default: no costs are shown
+	// kinds of node that `size` and `plan` may buy; default: more of today's nodes
+	Offers []Offer `yaml:"offers" json:",omitzero"`
 	// factors from simulated to recorded waits
 	Correction *Correction `yaml:"correction" json:",omitempty"`
 	Record     *Record     `yaml:"record" json:",omitempty"` // the real waits

@@ -1,0 +1,59 @@
+package clusters
+
+import (
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// addBought checks the offers, and appends the nodes that are bought of them to the list.
+func (cluster *Cluster) addBought(list *nodeList, offers []file.Offer, r *stage.Report) {
+	seen := map[string]bool{}
+	for i := range offers {
+		offer, p := &offers[i], decode.At("offers", i)
+		before := r.Errors.Len()
+		checkOffer(offer, p, seen, r)
+		if offer.Buy == 0 || r.Errors.Len() > before {
+			continue
+		}
+		bought := addition{at: p, name: offer.Name + "-bought", model: offer.GPUModel, gpus: offer.GPUs, count: offer.Buy * offer.Unit()}
+		if offer.Unit() > 1 {
+			bought.perRack = offer.Unit()
+		}
+		cluster.addNodes(list, bought, r)
+		r.Assume("bought-nodes", "the cluster has %s of the offer %s, in new racks, which accept the same jobs as the node %s",
+			text.Count(bought.count, "node"), offer.Name, likeNode(cluster.Declared, offer.GPUModel).Name)
+	}
+}
+
+func checkOffer(offer *file.Offer, p decode.Path, seen map[string]bool, r *stage.Report) {
+	const highestPrice = 1e12
+	most := limits.Nodes.Int()
+	r.CheckUnique(p.To("name"), "offer", offer.Name, seen)
+	if offer.GPUs < 1 || offer.GPUs > topology.MaxGPUsPerHost {
+		r.Fail(p.To("gpus"), "%d: expected 1 to %d GPUs for each node", offer.GPUs, topology.MaxGPUsPerHost)
+	}
+	if !(offer.NodeHour > 0 && offer.NodeHour <= highestPrice) {
+		r.Fail(p.To("nodeHour"), "%g: expected the cost of one node for one hour, above 0", offer.NodeHour)
+	}
+	if offer.Unit() > most {
+		r.Fail(p.To("nodes"), "%d: expected at most %d", offer.Nodes, most)
+	} else if offer.Buy > most/offer.Unit() {
+		r.Fail(p.To("buy"), "the cluster would have %v", limits.Nodes.Exceeded())
+	}
+}
+
+// ModelOf returns the GPU model of an offer's nodes, as in the Models of a cluster.
+func ModelOf(offer *file.Offer, c *topology.Cluster) string {
+	like := likeNode(c, offer.GPUModel)
+	switch {
+	case offer.GPUModel != "":
+		return offer.GPUModel
+	case like.Model < 0:
+		return topology.UnnamedModel
+	}
+	return c.Models[like.Model]
+}
