@@ -16,7 +16,7 @@ type capacitySource interface {
 
 // startSources keeps its order, because events of one rank happen in the order of their scheduling.
 func (e *Engine) startSources() {
-	e.sources = []capacitySource{&e.actions, &calendar{}, &outageFeeds{}}
+	e.sources = []capacitySource{&e.actions, &calendar{}, &outageFeeds{}, &e.rented}
 	for i, source := range e.sources {
 		source.start(e, uint32(i))
 	}

@@ -58,6 +58,8 @@ type Config struct {
 	// Feedback submits a job as long after the end of its user's previous job as it was in the log. The
 	// rows of the Result have the times at which jobs were submitted, and are not sorted by them.
 	Feedback bool
+
+	rentalInput // the pools of rented nodes, which only a scenario can set
 }
 
 // DefaultStarvationAfter is the wait, in ns, after which an overtaken job is starved: 7 days.

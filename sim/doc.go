@@ -47,7 +47,8 @@
 //     failures*.go files draw, and of the changes that calendar.go plans.
 //     nodestatus.go combines them for each node, spares.go replaces nodes, owners.go reserves them
 //     and quotachange.go sets quota. endless.go keeps these from prolonging a run, and
-//     availability.go measures them.
+//     availability.go measures them. rented.go launches and removes rented nodes, rentedplan.go
+//     decides which of them the waiting jobs need, and rentedfit.go finds room for their pods.
 //   - The network: traffic.go, contention.go and bottleneck.go.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by

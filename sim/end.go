@@ -47,6 +47,13 @@ func (e *Engine) endsBefore(next int64) bool {
 		return false
 	}
 
+	// A rented node that boots or stands idle is paid for until it is removed. Only reasons 4 to 6,
+	// under which that may never happen, do not wait for it.
+	futile, limit := e.livelock.futile, e.futileLimit()
+	if e.rented.nodesDue && futile < 2*limit && !w.hopeless && !e.waitedInVain() {
+		return false
+	}
+
 	// 2. Only the Admitter wakes up, as it does for ever to sample usage, and nothing else can change.
 	if a.idleWakes >= wakeLimit {
 		a.idleWakes = 0
@@ -62,7 +69,6 @@ func (e *Engine) endsBefore(next int64) bool {
 	}
 
 	// 4. A livelock: jobs have been evicted for long, and none has made progress.
-	futile, limit := e.livelock.futile, e.futileLimit()
 	livelocked := futile >= limit && a.running == 0 || futile >= 2*limit
 	if livelocked && !e.capacityMayCome() {
 		return true
@@ -79,8 +85,7 @@ func (e *Engine) endsBefore(next int64) bool {
 	}
 
 	// 6. So many outages have passed that the waiting jobs will hardly find their nodes up together.
-	waitedInVain := w.idle > minIdleOutages+idleOutagesPerNode*len(e.nodes.down) && e.now >= w.awaitUntil
-	if waitedInVain && !e.capacityMayCome() {
+	if e.waitedInVain() && !e.capacityMayCome() {
 		return true
 	}
 
@@ -91,6 +96,10 @@ func (e *Engine) endsBefore(next int64) bool {
 		}
 	}
 	return !e.waiterAwaitsCapacity()
+}
+
+func (e *Engine) waitedInVain() bool {
+	return e.endless.idle > minIdleOutages+idleOutagesPerNode*len(e.nodes.down) && e.now >= e.endless.awaitUntil
 }
 
 // reservedAfterEnd is the quota, in milli-GPU, that admitted jobs hold for unbound pods. It leaves

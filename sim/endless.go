@@ -12,7 +12,7 @@ import (
 
 // endlessWatch follows the failures and the calendar of a run.
 type endlessWatch struct {
-	on      bool  // the run has either
+	on      bool  // the run has either, or a rented pool
 	lastEnd int64 // of all outages so far
 
 	ran        bool  // a job ran after the last instant
@@ -161,6 +161,9 @@ func (e *Engine) mayUse(j int32, more int64) bool {
 func (e *Engine) timedOutForOutage(j int32) bool {
 	if !e.endless.on {
 		return false
+	}
+	if e.rented.awaitedBy(e, j) {
+		return true
 	}
 	_, want := e.lacks(j)
 	free := e.freeGPUs(0) - e.reservedForOthers(j, 0)

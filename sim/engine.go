@@ -156,7 +156,11 @@ func (e *Engine) Step() bool {
 	if t == e.restoration.at {
 		e.restore()
 	}
-	e.runControllers()
+	if e.rented.nodes != nil {
+		e.runWithRentedNodes()
+	} else {
+		e.runControllers()
+	}
 	e.shareLinks()
 	e.claim()
 	e.watchEndless()
@@ -286,6 +290,7 @@ func (d *driver) woken(now int64) {
 // signal tells both controllers of a change. The arguments are the fields of a Signal.
 func (e *Engine) signal(k SignalKind, job, pod, set, place int32) {
 	e.claimChanged(job)
+	e.rented.stale = true
 	for _, d := range [...]*driver{&e.admit, &e.bind} {
 		// Filling a Signal in place is several times faster than copying one that was just filled.
 		d.signals = append(d.signals, Signal{})

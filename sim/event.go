@@ -36,6 +36,7 @@ const (
 	evOutageStart                      // 3
 	evDrain                            // 3
 	evEntryTakes                       // 3: the start of any other entry
+	evRented                           // 3: a rented node has booted or is taken away, or a pool is due for a review
 	evBackoffLimit                     // 3: before a lost pod is replaced
 	evTakeDown                         // 3: an action that removes capacity or pods
 	evPodRestart                       // 3: containers of a job fail and start again
@@ -69,7 +70,7 @@ var rankOf = [numEventKinds]uint8{
 	evPodReady: 1, evJobFinish: 1, evPodComplete: 1, evRoles: 1,
 	evCheckpointEnd: 1, evPodGone: 1, evQuotaRelease: 1, evReclaim: 1, evPodsReadySeen: 1,
 	evFreeCheckpoint: 2, evOutageEnd: 2, evEntryEnd: 2, evEntryGives: 2, evSpareReleased: 2,
-	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
+	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evRented: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
 	evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
@@ -80,10 +81,10 @@ func (k eventKind) passive() bool {
 	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival || k == evEligible || k.endless()
 }
 
-// endless reports whether the kind comes from failures or the calendar; see endless.go.
+// endless reports whether the kind comes from failures, the calendar or a rented pool; see endless.go.
 func (k eventKind) endless() bool {
 	switch k {
-	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed:
+	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evRented:
 		return true
 	}
 	return false

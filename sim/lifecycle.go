@@ -239,6 +239,7 @@ func (e *Engine) barrier(j int32) {
 		e.events.push(jb.limitAt, evTimeLimit, j, jb.gen)
 	}
 	jb.started = true
+	jb.renter.start()
 	e.run(j)
 	e.noteHolding(j)
 }

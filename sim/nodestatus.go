@@ -14,10 +14,11 @@ type nodeStatus struct {
 	idleIn    ledger.Account // of its other GPUs; NoDemand stands for all unallocated accounts
 	bookedFor uint64         // the owners for which its idle GPUs are booked as reserved
 
-	absent   bool // not delivered yet, or retired
+	absent   bool // not delivered yet, retired, or not rented at present
 	failed   bool
 	cordoned bool
 	standby  bool // it is up, and its pool does not need it
+	closed   bool // it is rented, and the waiting jobs have room without it
 	outages  int32
 	cordons  int32
 
@@ -28,7 +29,15 @@ type nodeStatus struct {
 
 func (s *nodeStatus) isDown() bool { return s.absent || s.failed || s.outages > 0 }
 
+// isWithheld reports whether a failure or an operator keeps pods off the node.
+func (s *nodeStatus) isWithheld() bool {
+	return s.failed || s.outages > 0 || s.cordoned || s.cordons > 0
+}
+
 func (e *Engine) changeNode(do ActionKind, node int32) {
+	if (do == DoAdd || do == DoRetire) && e.rented.isRented(node) {
+		return // only its pool launches and removes it
+	}
 	s := &e.nodes.status[node]
 	switch do {
 	case DoUp, DoAdd:
@@ -130,7 +139,8 @@ func (e *Engine) nodeChanged(node int32) {
 // applyStatus brings the planes, the ledger and the tallies up to date with a node's status.
 func (e *Engine) applyStatus(node int32) {
 	s := &e.nodes.status[node]
-	e.nodes.cordoned[node] = s.cordoned || s.cordons > 0 || s.standby
+	e.nodes.cordoned[node] = s.cordoned || s.cordons > 0 || s.standby || s.closed
+	e.rented.stale = true
 	e.refreshAll(node)
 	e.updateTally(node)
 
@@ -178,7 +188,7 @@ func (e *Engine) idleAccount(node int32) ledger.Account {
 		return ledger.Down
 	case s.standby:
 		return ledger.Spare
-	case e.nodes.cordoned[node]:
+	case s.cordoned || s.cordons > 0:
 		return ledger.Cordoned
 	case e.reservedFor(node) != 0:
 		return ledger.Reserved

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
@@ -66,6 +67,7 @@ type Result struct {
 	Unavailable  []ledger.Sums
 	Availability Availability
 
+	rentalOutput
 	quotas   [][]quotaStep // nil unless the calendar changes quota
 	rows     *rowLog       // nil once they are in Jobs
 	followed *followed     // nil unless Engine.Follow found jobs to follow
@@ -104,6 +106,7 @@ func (e *Engine) Finish() *Result {
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Window = e.network.stalls, e.closeWindow()
 	r.Unavailable, r.Availability = e.window.unavailable(), e.closeAvailability()
+	rental.SetTimes(r, e.rented.closeBill(e))
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
 	r.Usage = e.closeUsage()

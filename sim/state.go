@@ -139,6 +139,8 @@ type jobState struct {
 
 	conditions *jobConditions // nil unless it has Conditions or dependents
 
+	renter renter
+
 	evictionHistory
 	usage jobUsage
 	progress
@@ -255,6 +257,7 @@ type clusterState struct {
 	oneTASFlavor        bool             // Policy.OneTASFlavor
 	extended            extendedState
 	owners              owners
+	rented              rentedPools
 }
 
 type shapeKey struct {

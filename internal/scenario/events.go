@@ -266,20 +266,28 @@ func resolveStartDate(given string, ofLog time.Time, r *stage.Report) time.Time 
 func eventsFromTimeZero(listed []file.Event, start time.Time, r *stage.Report) (events []file.Event, ok bool) {
 	events = slices.Clone(listed)
 	for i := range events {
-		given, p := events[i].At, decode.At("events", i, "at")
-		if !given.IsDate() {
-			continue
-		}
-		date := given.DateIn(start.Location())
-		switch {
-		case start.IsZero():
-			r.Fail(p, "%s: time 0 has no date: set startDate, or replay a log with dates at its own pace", given)
-			return nil, false
-		case date.Before(start):
-			r.Fail(p, "%s: expected a date from time 0 on, which is %s", given, file.FormatWallClock(start))
+		at, ok := fromTimeZero(decode.At("events", i, "at"), events[i].At, start, r)
+		if !ok {
 			return nil, false
 		}
-		events[i].At = file.Moment(date.Sub(start))
+		events[i].At = file.Moment(at)
 	}
 	return events, true
+}
+
+// fromTimeZero returns a moment in ns from time 0. ok is false after an error.
+func fromTimeZero(p decode.Path, given file.Moment, start time.Time, r *stage.Report) (at int64, ok bool) {
+	if !given.IsDate() {
+		return int64(given), true
+	}
+	date := given.DateIn(start.Location())
+	switch {
+	case start.IsZero():
+		r.Fail(p, "%s: time 0 has no date: set startDate, or replay a log with dates at its own pace", given)
+		return 0, false
+	case date.Before(start):
+		r.Fail(p, "%s: expected a date from time 0 on, which is %s", given, file.FormatWallClock(start))
+		return 0, false
+	}
+	return int64(date.Sub(start)), true
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -48,6 +49,7 @@ type identity struct {
 	Actions             []sim.Action
 	Failures            *sim.Failures
 	Spares              []sim.SparePool
+	Rented              []rental.Pool
 	Calendar            []sim.CalendarEntry
 	Timing              sim.Timing
 	Budgets             []workloads.Budget `json:",omitzero"`
@@ -111,7 +113,7 @@ func hashes(base *identity, listed *joblist.List) (hash, demand func() string) {
 // sim.Config is here or is listed as exempt.
 func identityOf(c *sim.Config) *identity {
 	id := &identity{
-		Levels: c.Cluster.Levels, Nodes: c.Cluster.Nodes, Spares: c.Spares,
+		Levels: c.Cluster.Levels, Nodes: c.Cluster.Nodes, Spares: c.Spares, Rented: rental.PoolsOf(c),
 		Queues: c.Queues, Cohorts: c.Cohorts, Flavors: c.Flavors, Locals: c.Locals,
 		Usage: c.Usage, Check: c.Check, ExtendedWeights: c.ExtendedWeights, Slurm: c.Slurm,
 		Actions: c.Actions, Failures: c.Failures, Calendar: c.Calendar,

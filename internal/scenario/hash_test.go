@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -31,6 +32,8 @@ func TestEveryFieldOfConfigIsHashedOrExempt(t *testing.T) {
 			changed.Fabric = other.Fabric
 		case "Source":
 			changed.Source = nil
+		case "rentalInput":
+			rental.SetPools(&changed, []rental.Pool{{Name: "cloud"}})
 		default:
 			change(t, reflect.ValueOf(&changed).Elem().FieldByIndex(field.Index))
 		}

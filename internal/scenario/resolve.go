@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -134,6 +135,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	dropSecondInitialisation(f, c, r)
 	c.Budgets = append(c.Budgets, work.Log.Budgets...)
 	start := resolveStartDate(f.StartDate, work.Log.Start, r)
+	rental.SetPools(c, resolveRented(f.Rented, start, cluster, r))
 	finishFailures(c, outageLog, start, f.Workload.Trace != nil, r)
 
 	// Events and the rules of a Slurm site refer to nodes, queues and jobs. Mapping the rules for the other
@@ -150,7 +152,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	c.Window = resolveWindow(f.Window, f.Events, work.Log.BeginsLate, c, r)
 	checkFrozenCapacity(c, r)
 	noteUnreadLimits(c, r)
-	c.Prices = resolvePrices(f.Prices, cluster.Models, r)
+	c.Prices = resolvePrices(f.Prices, c.Cluster, rental.PoolsOf(c), r)
 	if err := r.Err(); err != nil {
 		return nil, err
 	}
@@ -189,7 +191,7 @@ func noteStated(notModelled, assumed []string, r *stage.Report) {
 }
 
 func growthOf(f *file.File) clusters.Growth {
-	return clusters.Growth{Scale: f.Scale.Cluster, Offers: f.Offers, Spares: f.Spares, Flavors: f.Flavors, Slurm: f.Slurm}
+	return clusters.Growth{Scale: f.Scale.Cluster, Offers: f.Offers, Spares: f.Spares, Rented: f.Rented, Flavors: f.Flavors, Slurm: f.Slurm}
 }
 
 // logShift returns the time in a log, in ns, that is time 0 of the scenario.

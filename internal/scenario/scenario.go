@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
@@ -155,9 +156,9 @@ func (s *Scenario) WithSeed(seed uint64) (*Scenario, error) {
 // RecordedRun returns the ns for which a job with a recorded start held its GPUs from then on.
 func (s *Scenario) RecordedRun(j *workloads.Job) int64 { return s.log.RecordedRun(j) }
 
-// Nodes counts the nodes of the cluster without its spares.
+// Nodes counts the owned nodes of the cluster without its spares.
 func (s *Scenario) Nodes() int {
-	n := len(s.Config.Cluster.Nodes)
+	n := rental.OwnedNodes(s.Config.Cluster, rental.PoolsOf(s.Config))
 	for _, pool := range s.Config.Spares {
 		n -= len(pool.Spares)
 	}

@@ -138,6 +138,7 @@ var registry = slices.Concat(
 		func(f *aggregates) int { return f.cancelled })},
 	capacityMetrics(),
 	failureMetrics(),
+	billMetrics(),
 )
 
 var position = func() map[string]int {

@@ -37,7 +37,7 @@ type nodeList struct {
 
 // Cluster is the nodes of a run, with what later stages need to know of their origin.
 type Cluster struct {
-	*topology.Cluster // after scale.cluster, with the spares
+	*topology.Cluster // after scale.cluster, with the spares and the rented nodes
 
 	// Declared is the cluster before scale.cluster. Load and job shapes derive from it, so that jobs do not
 	// change when the cluster grows.
@@ -45,8 +45,9 @@ type Cluster struct {
 	NodeGPUs int64   // the size of node by which jobs without a shape are divided
 	Scale    float64 // as in Growth
 	Spares   []sim.SparePool
+	Rented   [][]int32 // the nodes of each rented pool
 
-	// Names lists the nodes in an order that growth keeps: as given, then copies and spares.
+	// Names lists the owned nodes in an order that growth keeps: as given, then copies and spares.
 	// DeclaredNames has those of Declared.
 	Names, DeclaredNames []string
 
@@ -60,6 +61,7 @@ type Growth struct {
 	Scale  float64 // scale.cluster; 0 means 1
 	Offers []file.Offer
 	Spares *file.Spares
+	Rented []file.RentedPool
 	// A spare replaces only nodes of its own flavors and partitions.
 	Flavors []file.Flavor
 	Slurm   *file.Slurm
@@ -69,17 +71,23 @@ type Growth struct {
 // leaves no cluster.
 func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *stage.Files, r *stage.Report) *Cluster {
 	list, ok := listNodes(described, files, r)
-	if !ok {
+	if !checkPools(growth.Rented, r) || !ok {
 		return nil
 	}
 	nameGPUs(list.nodes, gpuResource)
-	declared := buildTree(list, described, r)
+	ownsNone := len(list.nodes) == 0 && len(growth.Rented) > 0
+	declaredList := list
+	if ownsNone {
+		declaredList = declareRented(growth.Rented, list.levels, r)
+		nameGPUs(declaredList.nodes, gpuResource)
+	}
+	declared := buildTree(declaredList, described, r)
 	if declared == nil {
 		return nil
 	}
-	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(list.nodes), Scale: growth.Scale,
+	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes), Scale: growth.Scale,
 		NodeGPUs: cmp.Or(declared.DominantNodeGPUs(), workloads.DefaultNodeGPUs), entries: described.Nodes, likes: map[string]string{}}
-	if growth.Scale != 0 && growth.Scale != 1 {
+	if growth.Scale != 0 && growth.Scale != 1 && !ownsNone {
 		list = scaleCluster(list, growth.Scale, r)
 		cluster.Cluster = buildTree(list, described, r)
 	}
@@ -90,6 +98,9 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 	}
 	if cluster.Cluster != nil && growth.Spares != nil {
 		list, cluster.Cluster, cluster.Spares = addSpares(list, growth, described, cluster, r)
+	}
+	if cluster.Cluster != nil && len(growth.Rented) > 0 {
+		cluster.addRented(list, growth.Rented, described, r)
 	}
 	if cluster.Cluster == nil {
 		return nil

@@ -40,7 +40,9 @@ type File struct {
 	Events               []Event               `yaml:"events"`
 	Failures             *Failures             `yaml:"failures" json:",omitzero"` // default: only events take nodes down
 	Spares               *Spares               `yaml:"spares" json:",omitzero"`   // default: none
-	Timing               Timing                `yaml:"timing"`                    // default: instant
+	// pools of nodes that are rented while jobs need them, in the order of preference; default: none
+	Rented []RentedPool `yaml:"rented" json:",omitzero"`
+	Timing Timing       `yaml:"timing"` // default: instant
 	// pod order across jobs: job by job, waves of 1, 2, 4..., or round-robin; one of burst,
 	// slow-start, interleaved; default: burst (kubernetes timing: slow-start)
 	PodCreation string      `yaml:"podCreation"`
@@ -77,7 +79,7 @@ type File struct {
 }
 
 // Cluster takes exactly one of synthetic, nodes and from, with at most 1,000,000 nodes and 63 GPU
-// models.
+// models. With a rented pool, nodes may be empty.
 type Cluster struct {
 	// highest first, host last, at most 16; default: [zone, rack, host] if synthetic, else inferred
 	Levels    []string   `yaml:"levels"`
@@ -386,11 +388,13 @@ type WaitFactors struct {
 // AllSizes is the key of Correction.Factors that covers every job.
 const AllSizes = "all"
 
-// Prices turn the idle GPU-hours of the measurement window into money.
+// Prices turn the GPU-hours of the measurement window into money. Each model of owned GPUs needs one.
 type Prices struct {
 	Currency string `yaml:"currency"` // shown with costs, such as USD
 	// GPU model: price of one GPU for one hour. The key `default` covers the models not listed
-	GPUHour map[string]float64 `yaml:"gpuHour,required"`
+	GPUHour map[string]float64 `yaml:"gpuHour"`
+	// the same for one owned node, in place of a model's gpuHour
+	NodeHour map[string]float64 `yaml:"nodeHour" json:",omitzero"`
 }
 
 // Or returns what p points to, or the default.

@@ -1,0 +1,91 @@
+package clusters
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// checkPools reports whether the sizes of the rented pools are valid. The rest is checked with their times.
+func checkPools(pools []file.RentedPool, r *stage.Report) bool {
+	before, seen, room := r.Errors.Len(), map[string]bool{}, limits.Nodes.Int()
+	for i := range pools {
+		pool, p := &pools[i], decode.At("rented", i)
+		r.CheckUnique(p, "pool", pool.Name, seen)
+		if pool.GPUs < 1 || pool.GPUs > topology.MaxGPUsPerHost {
+			r.Fail(p.To("gpus"), "%d: expected 1 to %d GPUs for each node", pool.GPUs, topology.MaxGPUsPerHost)
+		}
+		if pool.Max < 0 || pool.Max > room {
+			r.Fail(p.To("max"), "%d: expected 0 to %d nodes", pool.Max, room)
+			continue
+		}
+		room -= pool.Max
+	}
+	return r.Errors.Len() == before
+}
+
+// largestSize returns the most nodes that a pool can ever have. A job that needs more never fits.
+func largestSize(pool *file.RentedPool) int {
+	if len(pool.Stock) == 0 || pool.Stock[0].At != 0 {
+		return pool.Max
+	}
+	largest := slices.MaxFunc(pool.Stock, func(a, b file.Stock) int { return cmp.Compare(a.Nodes, b.Nodes) })
+	return max(0, min(pool.Max, largest.Nodes))
+}
+
+// poolPath puts the nodes of a pool into one domain of each level, apart from all other nodes.
+func poolPath(pool *file.RentedPool, levels []string) []string {
+	return slices.Repeat([]string{"rented-" + pool.Name}, max(0, len(levels)-1))
+}
+
+// declareRented returns the nodes that stand for the declared cluster if none is owned: the pools at
+// their max, with the default CPU and memory. The load and the shapes of jobs derive from them.
+func declareRented(pools []file.RentedPool, levels []string, r *stage.Report) nodeList {
+	assumeNodes(r)
+	list := nodeList{levels: levels, report: func(_ int, _, msg string) { r.Fail(decode.At("rented"), "its nodes cannot be added: %s", msg) }}
+	for i := range pools {
+		pool := &pools[i]
+		node := topology.Node{GPUModel: pool.GPUModel, Path: poolPath(pool, levels), Allocatable: topology.DefaultAllocatable(int64(pool.GPUs))}
+		for k := range max(1, pool.Max) {
+			node.Name = fmt.Sprintf("%s-%d", pool.Name, k)
+			list.nodes = append(list.nodes, node)
+		}
+	}
+	return list
+}
+
+// addRented appends the nodes of the pools to the list, and builds the cluster again.
+func (cluster *Cluster) addRented(list nodeList, pools []file.RentedPool, described *file.Cluster, r *stage.Report) {
+	owned := len(list.nodes)
+	names := make([][]string, len(pools))
+	for i := range pools {
+		pool, first := &pools[i], len(list.nodes)
+		nodes := addition{at: decode.At("rented", i), name: pool.Name, model: pool.GPUModel, gpus: pool.GPUs, count: largestSize(pool)}
+		names[i] = cluster.addNodes(&list, nodes, r)
+		path := poolPath(pool, list.levels)
+		for k := first; k < len(list.nodes); k++ {
+			list.nodes[k].Path = path
+			delete(list.nodes[k].Labels, topology.NVLinkDomainLabel) // nodes that come one by one share no NVLink domain
+		}
+	}
+	switch {
+	case len(list.nodes) == 0:
+		r.Fail(decode.At("rented"), "no node is owned and none can be rented: expected nodes in the cluster, or a pool whose max and stock are above 0")
+		cluster.Cluster = nil
+	case len(list.nodes) > owned:
+		cluster.Cluster = buildTree(list, described, r) // the owned nodes keep their indexes, because the new domains come last
+	}
+	if cluster.Cluster == nil {
+		return
+	}
+	index := NodeIndex(cluster.Cluster)
+	for i := range pools {
+		cluster.Rented = append(cluster.Rented, IndexesOf(names[i], index))
+	}
+}

@@ -1,0 +1,26 @@
+package file
+
+// RentedPool is a kind of node that is [rented](../concepts/rented.md) while jobs need it, and billed from
+// launch to removal. Its nodes take labels, taints, partitions, and CPU and memory per GPU from an
+// owned node, if possible of the same GPU model.
+type RentedPool struct {
+	Name     string  `yaml:"name,required"`
+	Max      int     `yaml:"max,required"`      // the most nodes at once
+	GPUs     int     `yaml:"gpus,required"`     // of one node
+	GPUModel string  `yaml:"gpuModel"`          // default: that of the owned nodes
+	NodeHour float64 `yaml:"nodeHour,required"` // the price of one node for one hour
+
+	After  Duration  `yaml:"after"`  // the wait of a job before nodes are launched for it; default: 0s
+	Boot   *Duration `yaml:"boot"`   // from launch until a node takes pods; default: 5m
+	Idle   *Duration `yaml:"idle"`   // for which an empty node stays; default: 10m
+	Atomic bool      `yaml:"atomic"` // launch all the nodes that a job lacks, or none; default: node by node
+
+	Stock  []Stock   `yaml:"stock"`  // in the order of time; default: max at all times
+	Notice *Duration `yaml:"notice"` // from a fall of the stock until nodes are taken away; default: 2m
+}
+
+// Stock is how many nodes of a pool can exist at once, until the next entry. Before the first it is max.
+type Stock struct {
+	At    Moment `yaml:"at,required"` // from time 0, or a date (see startDate)
+	Nodes int    `yaml:"nodes,required"`
+}

@@ -1,0 +1,345 @@
+package sim
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// The pools of a Config and their times in a Result, which only package rental can reach.
+type (
+	rentalInput  = rental.Input
+	rentalOutput = rental.Output
+)
+
+// rentedPools is the capacitySource of the rented nodes, which are absent unless they have booted.
+//
+// No policy knows that a node is rented. Jobs prefer owned nodes because a rented node is closed, as
+// if it were cordoned, while the waiting jobs have room without it. rentedplan.go decides that.
+type rentedPools struct {
+	self    uint32
+	pools   []rentedPool
+	nodes   []rentedNode // by node of the cluster; nil if no pool has a node
+	holders []int32      // waiting jobs that may have pods on rented nodes, or assigned to them
+	plan    rentalPlan
+
+	stale     bool  // a job or a node has changed since the last review
+	wakeAt    int64 // of the event that is scheduled, or Never
+	nodesDue  bool  // a node is about to boot or to be removed
+	nodesCome bool  // a waiting job can expect nodes
+}
+
+type rentedPool struct {
+	*rental.Pool
+	absent []int32 // nodes that can be launched, the next one last
+	// watched has the launched nodes but those that are full of working pods, which need no review.
+	watched  []int32
+	counted  int // launched nodes that have no notice
+	stock    int
+	nextStep int // in Stock
+	time     rental.Time
+}
+
+// rentedNode is the state of a node of a pool. Times that do not apply are Never.
+type rentedNode struct {
+	pool              *rentedPool // nil for an owned node
+	launched, watched bool
+	use               rental.Use
+	since             int64 // of that use
+	launchedAt        int64
+	removeAt          int64 // if it stays empty
+	takenAt           int64 // after a notice
+}
+
+func (r *rentedPools) isRented(node int32) bool { return r.nodes != nil && r.nodes[node].pool != nil }
+
+func (r *rentedPools) start(e *Engine, self uint32) {
+	r.self, r.wakeAt = self, Never
+	given := rental.PoolsOf(e.cfg)
+	r.pools = make([]rentedPool, len(given))
+	for i := range given {
+		p := &r.pools[i]
+		*p = rentedPool{Pool: &given[i], absent: slices.Clone(given[i].Nodes), stock: len(given[i].Nodes)}
+		slices.Reverse(p.absent)
+		if r.nodes == nil && len(p.Nodes) > 0 {
+			r.nodes = make([]rentedNode, len(e.cfg.Cluster.Nodes))
+			r.plan = newRentalPlan(e.cfg)
+			e.endless.on = true
+		}
+		for _, node := range p.Nodes {
+			r.nodes[node].pool = p
+			e.nodes.status[node].absent = true
+			e.takeDown(node, DoMaintain)
+		}
+		r.followStock(e, p)
+	}
+	r.schedule(e)
+}
+
+func (r *rentedPools) mayAdd(*Engine) bool { return r.nodesCome }
+
+// awaitedBy reports whether a job lacks nodes that a pool will deliver.
+func (r *rentedPools) awaitedBy(e *Engine, j int32) bool {
+	return r.nodesCome && e.jobs[j].renter.mayRent
+}
+
+// apply makes the changes that depend on time alone. The review that follows makes the others.
+func (r *rentedPools) apply(e *Engine, _ event) {
+	if r.wakeAt > e.now {
+		return
+	}
+	r.wakeAt, r.stale = Never, true
+	for i := range r.pools {
+		p := &r.pools[i]
+		r.followStock(e, p)
+		for _, node := range p.watched {
+			switch n := &r.nodes[node]; {
+			case !n.launched:
+			case n.takenAt <= e.now:
+				r.remove(e, node)
+			case n.use == rental.Booting && n.launchedAt+p.Boot <= e.now:
+				r.finishBoot(e, node)
+			}
+		}
+	}
+}
+
+// followStock gives notice for the nodes beyond the stock: first for those that do no work, then for
+// the newest.
+func (r *rentedPools) followStock(e *Engine, p *rentedPool) {
+	for p.nextStep < len(p.Stock) && p.Stock[p.nextStep].At <= e.now {
+		p.stock = p.Stock[p.nextStep].Nodes
+		p.nextStep++
+	}
+	if p.counted <= p.stock {
+		return
+	}
+	var nodes []int32
+	for _, node := range slices.Backward(p.Nodes) {
+		if n := &r.nodes[node]; n.launched && n.takenAt == Never {
+			nodes = append(nodes, node)
+		}
+	}
+	slices.SortStableFunc(nodes, func(a, b int32) int {
+		m, n := &r.nodes[a], &r.nodes[b]
+		return cmp.Or(cmp.Compare(m.use, n.use), cmp.Compare(n.launchedAt, m.launchedAt))
+	})
+	for _, node := range nodes[:p.counted-p.stock] {
+		r.nodes[node].takenAt = e.now + p.Notice
+		r.watch(node)
+		r.setClosed(e, node, true)
+	}
+	p.counted = p.stock
+}
+
+// notePod is told of each pod that comes to a node or leaves it, in any plane.
+func (r *rentedPools) notePod(job, node int32) {
+	if !r.isRented(node) || !r.nodes[node].launched {
+		return
+	}
+	r.watch(node)
+	if !slices.Contains(r.holders, job) {
+		r.holders = append(r.holders, job)
+	}
+}
+
+func (r *rentedPools) watch(node int32) {
+	if n := &r.nodes[node]; !n.watched {
+		n.watched = true
+		n.pool.watched = append(n.pool.watched, node)
+	}
+}
+
+// runWithRentedNodes runs the controllers between reviews of the pools. The first review chooses the
+// nodes that they see. The later ones know why jobs still wait, and launch and remove nodes.
+func (e *Engine) runWithRentedNodes() {
+	r := &e.rented
+	e.drain()
+	anyWatched := slices.ContainsFunc(r.pools, func(p rentedPool) bool { return len(p.watched) > 0 })
+	if r.stale && anyWatched {
+		r.plan.make(e, beforeControllers)
+		r.openAndClose(e)
+	}
+	e.runControllers()
+	if !r.stale && !r.plan.undecided {
+		return
+	}
+	// These reviews close no node, and remove one only at the end, so the loop is finite.
+	for {
+		r.plan.make(e, afterControllers)
+		r.stale = false
+		r.launch(e)
+		r.openAndClose(e)
+		if !r.stale {
+			break
+		}
+		e.runControllers()
+	}
+	r.stale = false
+	r.settle(e)
+	if r.stale { // the controllers must hear of removed nodes
+		e.runControllers()
+	}
+	r.stale = false
+	r.schedule(e)
+}
+
+// launch starts the nodes that the plan has chosen.
+func (r *rentedPools) launch(e *Engine) {
+	for i := range r.pools {
+		p := &r.pools[i]
+		for range r.plan.launches[i] {
+			node := p.absent[len(p.absent)-1]
+			p.absent = p.absent[:len(p.absent)-1]
+			p.counted++
+			r.nodes[node] = rentedNode{pool: p, launched: true, watched: r.nodes[node].watched, use: rental.Booting,
+				since: e.now, launchedAt: e.now, removeAt: Never, takenAt: Never}
+			r.watch(node)
+			e.lastTransition = e.now
+			if p.Boot == 0 {
+				r.finishBoot(e, node)
+			}
+		}
+	}
+}
+
+func (r *rentedPools) finishBoot(e *Engine, node int32) {
+	r.setUse(e, node, rental.Idle)
+	e.nodes.status[node].absent = false
+	e.bringUp(node)
+}
+
+// remove gives a node back, and ends its pods. The controllers know at once, because they had notice.
+func (r *rentedPools) remove(e *Engine, node int32) {
+	n := &r.nodes[node]
+	r.bill(e, n, e.now)
+	e.lastTransition = e.now
+	if n.takenAt == Never {
+		n.pool.counted--
+	}
+	n.launched = false
+	n.pool.absent = append(n.pool.absent, node)
+	s := &e.nodes.status[node]
+	s.absent, s.closed = true, false
+	e.takeDown(node, DoMaintain)
+}
+
+// openAndClose shows the controllers the nodes that the plan needs. A node without a free GPU stays
+// open, so that its pods can be preempted.
+func (r *rentedPools) openAndClose(e *Engine) {
+	for i := range r.pools {
+		for _, node := range r.pools[i].watched {
+			if n := &r.nodes[node]; !n.launched || n.use == rental.Booting || n.takenAt != Never {
+				continue
+			}
+			open := r.plan.opensAll() || r.plan.claims[node].kept || e.idleGPUs(node) == 0
+			if open || r.plan.phase == beforeControllers {
+				r.setClosed(e, node, !open)
+			}
+		}
+	}
+}
+
+func (r *rentedPools) setClosed(e *Engine, node int32, closed bool) {
+	s := &e.nodes.status[node]
+	if s.closed == closed {
+		return
+	}
+	s.closed = closed
+	e.applyStatus(node)
+	if !closed {
+		e.signalUp(node)
+	}
+}
+
+// settle records what each node does from now on, and removes those that have been idle for long enough.
+func (r *rentedPools) settle(e *Engine) {
+	for i := range r.pools {
+		p := &r.pools[i]
+		for _, node := range p.watched {
+			n := &r.nodes[node]
+			if !n.launched || n.use == rental.Booting {
+				continue
+			}
+			r.setUse(e, node, r.plan.useOf(e, node))
+			if r.plan.claims[node].kept || !e.isEmpty(node) {
+				n.removeAt = Never
+				continue
+			}
+			n.removeAt = min(n.removeAt, e.now+p.Idle)
+			if n.removeAt <= e.now {
+				r.remove(e, node)
+			}
+		}
+		p.watched = slices.DeleteFunc(p.watched, func(node int32) bool {
+			n := &r.nodes[node]
+			isFull := e.nodes.status[node].allocated == e.cfg.Cluster.Nodes[node].Allocatable[topology.GPU]
+			works := isFull && n.use == rental.InUse && n.takenAt == Never
+			n.watched = n.launched && !works
+			return !n.watched
+		})
+	}
+}
+
+// setUse counts as a transition for the end of the run, so that a run lasts until its last node is
+// removed, and its bill is complete.
+func (r *rentedPools) setUse(e *Engine, node int32, use rental.Use) {
+	if n := &r.nodes[node]; n.use != use {
+		r.bill(e, n, e.now)
+		n.use, e.lastTransition = use, e.now
+	}
+}
+
+func (*rentedPools) bill(e *Engine, n *rentedNode, until int64) {
+	n.pool.time[n.use].AddProduct(1, uint64(e.window.overlap(n.since, until)))
+	n.since = until
+}
+
+// schedule plans the next event, and notes whether the run must wait for it.
+func (r *rentedPools) schedule(e *Engine) {
+	if r.nodes == nil {
+		return
+	}
+	nodeAt, stockAt := int64(Never), int64(Never)
+	r.nodesCome = r.plan.dueAt != Never
+	for i := range r.pools {
+		p := &r.pools[i]
+		for _, node := range p.watched {
+			n := &r.nodes[node]
+			nodeAt = min(nodeAt, n.removeAt, n.takenAt)
+			if n.use == rental.Booting {
+				nodeAt = min(nodeAt, n.launchedAt+p.Boot)
+				r.nodesCome = r.nodesCome || r.plan.claims[node].kept
+			}
+			// A node that has notice makes way for a new one, if the stock has risen again.
+			r.nodesCome = r.nodesCome || r.plan.short[i] && n.takenAt != Never && p.counted < p.stock
+		}
+		if steps := p.Stock[p.nextStep:]; len(steps) > 0 {
+			stockAt = min(stockAt, steps[0].At)
+			rises := func(s rental.Stock) bool { return s.Nodes > p.stock }
+			r.nodesCome = r.nodesCome || r.plan.short[i] && slices.ContainsFunc(steps, rises)
+		}
+	}
+	r.nodesDue = nodeAt != Never
+	if at := min(nodeAt, stockAt, r.plan.dueAt); at < r.wakeAt {
+		r.wakeAt = at
+		e.events.push(at, evRented, 0, r.self)
+	}
+}
+
+// closeBill returns the time of each pool once the window is closed. Like the ledger, it extends the
+// state at the run's own end to the end of the window.
+func (r *rentedPools) closeBill(e *Engine) (times []rental.Time) {
+	for i := range r.pools {
+		p := &r.pools[i]
+		for _, node := range p.Nodes {
+			if n := &r.nodes[node]; n.launched {
+				r.bill(e, n, e.window.To)
+			}
+		}
+		times = append(times, p.time)
+	}
+	return times
+}

@@ -1,0 +1,283 @@
+package sim
+
+import (
+	"iter"
+
+	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// booking is room on a node that a rentalPlan has given to pods of a job.
+type booking struct {
+	node     int32
+	request  topology.Resources // of all these pods
+	launches int                // the pool that must launch the node, or -1
+}
+
+// roomSearch looks for room for pods of one PodSet.
+type roomSearch struct {
+	e        *Engine
+	set      int32
+	whole    bool  // the job will take all its room or none
+	together int64 // the fewest pods that a node must take
+}
+
+// place books room for the pods that a job lacks, and reports whether the job can run with it. Unless
+// whole is set, it books what there is, but nothing in atomic pools.
+func (p *rentalPlan) place(e *Engine, j int32, whole bool) (complete bool) {
+	jb := &e.jobs[j]
+	complete = true
+	for set := jb.setBase; set < jb.setBase+jb.sets && (complete || !whole); set++ {
+		st := &e.sets[set]
+		if st.gated && jb.state == Admitted {
+			continue
+		}
+		search := roomSearch{e: e, set: set, whole: whole, together: 1}
+		optional := st.count - st.min
+		if partial := e.tx.MinCount(set); partial > 0 {
+			optional = max(optional, st.count-partial)
+		}
+		complete = search.placeSet() <= int64(optional) && complete
+	}
+	return complete
+}
+
+func (p *rentalPlan) unbook(keep int) {
+	for _, b := range p.bookings[keep:] {
+		c := &p.claims[b.node]
+		c.booked = c.booked.Minus(b.request)
+		if b.launches >= 0 {
+			p.launches[b.launches]--
+		}
+	}
+	p.bookings = p.bookings[:keep]
+}
+
+// placeSet returns the number of pods for which it finds no room, as do the other methods.
+func (s *roomSearch) placeSet() int64 {
+	e, st := s.e, &s.e.sets[s.set]
+	pods := int64(st.count)
+	if e.jobs[st.job].state == Admitted {
+		if e.pods.At(e.tx.FirstPod(s.set)).assigned {
+			return s.placeAssigned()
+		}
+		pods -= int64(st.bound + st.held + st.done)
+	}
+	if request := e.spec(s.set).Topology; request.Mode == workloads.TopologyRequired && pods == int64(st.count) {
+		if level := e.cfg.Cluster.Level(request.Level); level >= 0 {
+			return s.placeInOneDomain(level, pods)
+		}
+	}
+	return s.placeAnywhere(pods)
+}
+
+func (s *roomSearch) placeAnywhere(pods int64) int64 {
+	first, last := s.e.cfg.Cluster.DomainsAt(0)
+	for shape := range s.e.shapesOf(s.set) {
+		if pods > 0 && s.e.tx.Total(Physical, shape) > 0 {
+			pods = s.onOwned(shape, first, last, pods)
+		}
+	}
+	return s.onRented(0, len(s.e.rented.pools), pods)
+}
+
+// placeAssigned serves pods with a topology assignment. One that has a node needs another only if that is lost.
+func (s *roomSearch) placeAssigned() (left int64) {
+	e, st := s.e, &s.e.sets[s.set]
+	first := e.tx.FirstPod(s.set)
+	if e.pods.At(first).within < 0 && !e.jobs[st.job].disrupted {
+		return 0
+	}
+	var lost int64
+	for id := first; id < first+st.count; id++ {
+		switch pd := e.pods.At(id); {
+		case pd.node >= 0 || pd.done:
+		case pd.within >= 0:
+			left += s.inDomain(pd.within, 1)
+		case pd.pin < 0 || e.nodes.down[pd.pin]:
+			lost++
+		}
+	}
+	return left + s.placeAnywhere(lost)
+}
+
+// placeInOneDomain serves a required level. A pool is one domain of each level above the host.
+func (s *roomSearch) placeInOneDomain(level int32, pods int64) int64 {
+	e, p := s.e, &s.e.rented.plan
+	if level == e.cfg.Cluster.HostLevel() {
+		s.together = pods
+		return s.placeAnywhere(pods)
+	}
+	before := len(p.bookings)
+	first, last := e.cfg.Cluster.DomainsAt(level)
+	for shape := range e.shapesOf(s.set) {
+		counts := e.tx.Counts(Physical, shape)
+		for d := first; d < last; d++ {
+			if int64(counts[d]) >= pods && s.onOwned(shape, d, d+1, pods) == 0 {
+				return 0
+			}
+			p.unbook(before)
+		}
+	}
+	for i := range e.rented.pools {
+		pool := &e.rented.pools[i]
+		if len(pool.Nodes) == 0 || int64(len(pool.Nodes))*s.roomIfEmpty(pool.Nodes[0]) < pods {
+			continue
+		}
+		left := s.onRented(i, i+1, pods)
+		if left == 0 || left < pods && !s.whole {
+			return left
+		}
+		p.unbook(before)
+	}
+	return pods
+}
+
+func (s *roomSearch) inDomain(domain int32, pods int64) int64 {
+	r := &s.e.rented
+	node := s.e.cfg.Cluster.Domains[domain].First
+	for i := range r.pools {
+		if r.nodes[node].pool == &r.pools[i] {
+			return s.onRented(i, i+1, pods)
+		}
+	}
+	return 0 // rented nodes cannot help
+}
+
+// onOwned books room on the owned nodes of the domains [first, last).
+func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64) int64 {
+	e, c := s.e, s.e.cfg.Cluster
+	counts := e.tx.Counts(Physical, shape)
+	for d := first; d < last && pods > 0; d++ {
+		if counts[d] == 0 {
+			continue
+		}
+		switch domain := &c.Domains[d]; {
+		case e.rented.isRented(domain.First):
+		case domain.Level < c.HostLevel():
+			pods = s.onOwned(shape, domain.FirstChild, domain.LastChild, pods)
+		default:
+			pods = s.book(domain.First, min(pods, int64(counts[d])), pods, -1)
+		}
+	}
+	return pods
+}
+
+// onRented books room in the pools [first, last). It fills the nodes that are in use before the empty
+// ones, so that those can be removed, and launches nodes last.
+func (s *roomSearch) onRented(first, last int, pods int64) int64 {
+	e, r := s.e, &s.e.rented
+	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle, rental.Booting} {
+		for i := first; i < last && pods > 0; i++ {
+			pool := &r.pools[i]
+			if !s.whole && !s.mayLaunch(pool) {
+				continue
+			}
+			for _, node := range pool.watched {
+				n := &r.nodes[node]
+				if pods > 0 && n.launched && n.use == use && n.takenAt == Never && !e.nodes.status[node].isWithheld() {
+					pods = s.book(node, s.roomOnRented(node), pods, -1)
+				}
+			}
+		}
+	}
+	for i := first; i < last && pods > 0; i++ {
+		pool := &r.pools[i]
+		if !s.mayLaunch(pool) || len(pool.absent) == 0 || s.roomIfEmpty(pool.absent[0]) < s.together {
+			continue
+		}
+		// Earlier jobs may have left room on the nodes that are launched for them.
+		launchable := min(len(pool.absent), pool.stock-pool.counted)
+		for k := 0; k < launchable && pods > 0; k++ {
+			node, launches := pool.absent[len(pool.absent)-1-k], -1
+			if k >= r.plan.launches[i] {
+				launches = i
+			}
+			before := pods
+			pods = s.book(node, s.roomIfEmpty(node), pods, launches)
+			if launches >= 0 && pods == before {
+				break // nodes are launched in order
+			}
+		}
+	}
+	return pods
+}
+
+func (s *roomSearch) mayLaunch(pool *rentedPool) bool {
+	job := &s.e.jobs[s.e.sets[s.set].job].renter
+	return job.mayRent && job.since+pool.After <= s.e.now && (s.whole || !pool.Atomic)
+}
+
+// roomOnRented bounds the pods that fit on a launched node. The planes count none while it is closed.
+func (s *roomSearch) roomOnRented(node int32) (room int64) {
+	e := s.e
+	if e.nodes.unschedulable(node) {
+		return s.roomIfEmpty(node)
+	}
+	for shape := range e.shapesOf(s.set) {
+		room = max(room, int64(e.nodes.planes[Physical].index.On(shape, node)))
+	}
+	return room
+}
+
+func (s *roomSearch) roomIfEmpty(node int32) (room int64) {
+	if pin := s.e.sets[s.set].pinned; pin >= 0 && pin != node {
+		return 0
+	}
+	for shape := range s.e.shapesOf(s.set) {
+		room = max(room, int64(s.e.nodes.planes[Empty].index.On(shape, node)))
+	}
+	return room
+}
+
+// book gives a node at most room of the pods, as far as its pods, assignments and bookings allow.
+func (s *roomSearch) book(node int32, room, pods int64, launches int) int64 {
+	e, p, st := s.e, &s.e.rented.plan, &s.e.sets[s.set]
+	if room == 0 || st.pinned >= 0 && st.pinned != node {
+		return pods
+	}
+	free := e.cfg.Cluster.Nodes[node].Allocatable
+	for i := range free {
+		used := max(e.nodes.planes[Physical].used[node][i], e.nodes.planes[Assigned].used[node][i])
+		free[i] = max(0, free[i]-used-p.claims[node].booked[i])
+	}
+	n := min(room, pods, st.request.CountIn(&free))
+	if n < s.together {
+		return pods
+	}
+	b, c := booking{node, st.request.Times(n), launches}, p.claim(node)
+	c.booked = c.booked.Plus(b.request)
+	p.bookings = append(p.bookings, b)
+	if launches >= 0 {
+		p.launches[launches]++
+	}
+	return pods - n
+}
+
+// shapesOf yields the shapes that a PodSet can still get: one for each choice of flavors.
+func (e *Engine) shapesOf(set int32) iter.Seq[capacity.Shape] {
+	return func(yield func(capacity.Shape) bool) {
+		st := &e.sets[set]
+		if st.variants == nil || e.jobs[st.job].state == Admitted {
+			yield(st.shape)
+			return
+		}
+		for _, i := range st.suited {
+			if !yield(st.variants[i].shape) {
+				return
+			}
+		}
+	}
+}
+
+// suits reports whether some pod of a job fits on a node of a pool.
+func (e *Engine) suits(j int32, pool *rentedPool) bool {
+	for set, end := e.tx.SetsOf(j); set < end && len(pool.Nodes) > 0; set++ {
+		if search := (roomSearch{e: e, set: set}); search.roomIfEmpty(pool.Nodes[0]) > 0 {
+			return true
+		}
+	}
+	return false
+}
