@@ -139,6 +139,9 @@ func TestRentedShareIsErlangB(t *testing.T) {
 		if math.Abs(want-stated) > 0.05 {
 			t.Fatalf("the formula gives %v for %d nodes, want %v", want, owned, stated)
 		}
+		if testing.Short() && owned != 12 {
+			continue
+		}
 		var sum, squares float64
 		for seed := range uint64(samples) {
 			random, at := rand.New(rand.NewPCG(seed, 47)), 0.0
@@ -201,6 +204,21 @@ func TestRentedRunsAddUp(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// With nodes to spare, no job is left waiting that finishes without the pool, whatever its policy.
+func TestAmplePoolStrandsNoJob(t *testing.T) {
+	for seed := range uint64(seedsOfRentedTests()) {
+		pool := randomPools(seed)[0]
+		pool["max"], pool["gpus"] = 100, 8
+		delete(pool, "stock")
+		without := runsOf(t, randomScenario(seed))
+		for policy, run := range runsOf(t, with(randomScenario(seed), "rented", []object{pool})) {
+			if len(without[policy].Verdicts) == 0 && len(run.Verdicts) > 0 {
+				t.Errorf("seed %d: with the pool %v, %s has the verdicts %+v", seed, pool, policy, run.Verdicts)
+			}
+		}
 	}
 }
 

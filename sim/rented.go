@@ -135,13 +135,32 @@ func (r *rentedPools) followStock(e *Engine, p *rentedPool) {
 }
 
 // notePod is told of each pod that comes to a node or leaves it, in any plane.
-func (r *rentedPools) notePod(job, node int32) {
+func (r *rentedPools) notePod(w *clusterState, j, node int32) {
 	if !r.isRented(node) || !r.nodes[node].launched {
 		return
 	}
 	r.watch(node)
-	if !slices.Contains(r.holders, job) {
-		r.holders = append(r.holders, job)
+	if jb := &w.jobs[j]; jb.state == Queued || jb.state == Admitted {
+		jb.renter.rents = true
+		r.listHolder(j, &jb.renter)
+	}
+}
+
+// noteWait is told of each job that begins to wait for admission or for nodes.
+func (r *rentedPools) noteWait(e *Engine, j int32) {
+	job := &e.jobs[j].renter
+	if !job.waits {
+		job.waits, job.since = true, e.now
+	}
+	job.refused = false
+	if job.rents {
+		r.listHolder(j, job)
+	}
+}
+
+func (r *rentedPools) listHolder(j int32, job *renter) {
+	if !job.listed {
+		job.listed, r.holders = true, append(r.holders, j)
 	}
 }
 

@@ -50,18 +50,12 @@ type queuePlan struct {
 
 // renter is what the pools keep of a job.
 type renter struct {
+	rents   bool // it has had pods on rented nodes
+	listed  bool // in rentedPools.holders
 	waits   bool
 	since   int64 // of this wait, which a start ends
 	refused bool  // when the policy was last asked, it had tried the job
 	mayRent bool  // the last refusal was one that more nodes can end
-}
-
-// join notes that a job waits for admission or for nodes, and that the policy has yet to try it.
-func (r *renter) join(now int64) {
-	if !r.waits {
-		r.waits, r.since = true, now
-	}
-	r.refused = false
 }
 
 // start ends a wait. If the job is interrupted, it may keep its nodes before the policy has tried it again.
@@ -124,11 +118,15 @@ func (p *rentalPlan) keepHeldNodes(e *Engine) {
 	for _, j := range r.holders {
 		jb := &e.jobs[j]
 		if jb.state != Admitted || jb.lane == nil {
+			if e.live(j) {
+				jb.renter.listed = false
+			}
 			continue
 		}
 		holders = append(holders, j)
 		hold := func(node, set int32) {
 			if r.isRented(node) && !jb.running {
+				r.watch(node)
 				p.claim(node).held += e.sets[set].request[topology.GPU]
 			}
 		}
@@ -202,7 +200,7 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 			continue
 		}
 		suitsSome, p.short[i] = true, true
-		if at := jb.renter.since + pool.After; at > e.now && jb.renter.mayRent {
+		if at := jb.renter.since + pool.After; at > e.now && jb.renter.mayRent && pool.counted < pool.stock {
 			p.dueAt = min(p.dueAt, at)
 		}
 	}

@@ -108,7 +108,7 @@ func (e *Engine) joinWaiting(j int32, l *waitList) {
 	if e.claimChanged(j); jb.neverFits || jb.request[topology.GPU] <= 0 || jb.lane != nil {
 		return
 	}
-	jb.renter.join(e.now)
+	e.rented.noteWait(e, j)
 	some, all := e.acceptedModels(j)
 	w, lane := &jb.waiter, e.laneOf(l, some)
 	w.job, w.lane, w.mixed = j, lane, (some^all)&(1<<len(e.unalloc)-1) != 0
