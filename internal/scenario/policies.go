@@ -143,6 +143,16 @@ func (s *Scenario) UsualPolicy() string {
 	return s.Policies[max(0, at)].Label
 }
 
+// SitePolicy returns UsualPolicy if that is no guess, because the scenario is imported or names one policy.
+// Otherwise it returns "". It must be called before Select.
+func (s *Scenario) SitePolicy() string {
+	isKnown := s.file.Cluster.Imported || s.file.Slurm != nil || len(s.Policies) == 1
+	if !isKnown {
+		return ""
+	}
+	return s.UsualPolicy()
+}
+
 // checkPolicyQuotas warns of the quotas in the parameters of policies, which scale.quotas leaves as they are.
 func checkPolicyQuotas(choices []PolicyChoice, queues quotas.Queues, r *stage.Report) {
 	if !queues.Listed || queues.Factor == 1 {

@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 type adviseFlags struct {
@@ -107,6 +108,8 @@ func (f *adviseFlags) next(cmd *cobra.Command, advice *advise.Answer) []string {
 	switch {
 	case advice.Verdict == advise.Doubtful || advice.Verdict == advise.Unranked || advice.After.Deadlock:
 		return nextOnSameInput(cmd, "run", "--policy", "all")
+	case advice.Limits == record.LimitsUnknown && advice.Verdict != advise.Change:
+		return nil // the headline asks for the limits, and a size without them is no next step
 	case f.out != "":
 		return nextCommand("size", "-f", filepath.Join(f.out, advise.ScenarioFile), "--target", target)
 	case advice.Verdict == advise.Change:

@@ -45,10 +45,14 @@ func briefOf(t *testing.T, line string) (brief, headline string) {
 	case strings.Count(brief, "\n! ") > 3 || jargon.MatchString(brief):
 		t.Errorf("%s has too many caveats, or jargon:\n%s", line, brief)
 	}
+	return brief, headlineOf(brief)
+}
+
+func headlineOf(brief string) (headline string) {
 	for _, l := range headlineLines.FindAllString(brief, -1) {
 		headline += strings.TrimSpace(l[1:]) + " "
 	}
-	return brief, headline
+	return headline
 }
 
 // inBothFormats is briefOf, and requires that the format table begins with the same answer.

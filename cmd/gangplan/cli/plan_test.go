@@ -80,7 +80,7 @@ func TestPlanCannotTell(t *testing.T) {
 	inRecordedLogs(t)
 	for flags, want := range map[string]plan.Cause{
 		"late-jobs.csv.gz --nodes 4x8 --target p95<=1h":                                plan.UnknownLimits,
-		"reacting.csv.gz --nodes 6x8":                                                  plan.UnexplainedWaits, // the log is that of 8 nodes
+		"reacting.csv.gz --nodes 6x8 --accept-load":                                    plan.UnexplainedWaits, // the log is that of 8 nodes
 		"late-jobs.csv.gz --nodes 400x8":                                               plan.DoubtfulLoad,
 		"late-jobs.csv.gz --nodes 4x8 --set workload.trace.window.to=6h --accept-load": plan.TooShort,
 	} {

@@ -41,12 +41,22 @@ func (f *siteFlags) evaluator(cmd *cobra.Command, name string) (*study.Evaluator
 	return e, err
 }
 
+// changesSite reports whether the flags may change the cluster or its rules. The jobs are left out, because a
+// changed demand is known to be a what-if.
+func (f *siteFlags) changesSite() bool {
+	harmless := []string{"workload.", "scale.demand", "scale.tenantDemand", "scale.load", "scale.quotas", "prices", "offers", "seed", "replays"}
+	isOfSite := func(set string) bool {
+		return !slices.ContainsFunc(harmless, func(prefix string) bool { return strings.HasPrefix(set, prefix) })
+	}
+	return f.nodes != "" || slices.ContainsFunc(f.set, isOfSite)
+}
+
 // planningEvaluator is evaluator for the commands that plan ahead. They give a log alone the start that fits its
 // record under the policy that selectPolicy leaves first, and without a record a warm one.
 func (f *siteFlags) planningEvaluator(cmd *cobra.Command, name string, selectPolicy func(*scenario.Scenario) error) (*study.Evaluator, error) {
 	startIsOpen := name == "" && !slices.ContainsFunc(f.set, func(s string) bool { return strings.HasPrefix(s, "workload.start=") })
 	if name == "" {
-		f.startWarm()
+		f.warm = true
 	}
 	e, err := f.evaluator(cmd, name)
 	if err != nil || !startIsOpen {

@@ -185,6 +185,9 @@ func TestQuotasBesideALog(t *testing.T) {
 	} {
 		expectCommand(t, log+" --quotas "+quotas, exitUsage, message)
 	}
+	write(t, "marks.csv", "queue;gpus\nred;24,000\nblue;24\ngreen;24\n")
+	expectCommand(t, log+" --quotas marks.csv", exitUsage, "--decimal")
+	expectCommand(t, log+" --quotas marks.csv --decimal comma", exitOK, "Advised: borrowing")
 	expectCommand(t, "backtest --trace queues.csv.gz --nodes 9x8", exitUsage, "--quotas")
 	expectCommand(t, "backtest --trace queues.csv.gz --nodes 9x8 --recorded p42=1h", exitUsage, "as in mean=31m")
 	r := answerOf[backtest.Report](t, "backtest --trace queues.csv.gz --nodes 9x8 --quotas quotas.csv --recorded wait.mean_seconds=27m --out today")
@@ -249,4 +252,69 @@ func TestCorrectedWaitOfARealGrowth(t *testing.T) {
 	if err := record.Error([]record.Pair{{Recorded: 5.6 * 3600, Predicted: corrected}}); err > 1.6 {
 		t.Errorf("the corrected mean wait is %.1f hours, an error of %.2f", corrected/3600, err)
 	}
+}
+
+// The log's p95 wait was 3.4h on 8 nodes.
+func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
+	inRecordedLogs(t)
+	const sizes = " --vary nodes=8,9"
+	answerOf[backtest.Report](t, "backtest reacting.csv.gz --nodes 8x8 --out today")
+	write(t, "site.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\n"+
+		"policies: [backfill]\nworkload: {trace: {file: reacting.csv.gz}}\n")
+	const halved = " --set 'queues=[{name: default, quota: {gpu: 32}}]'"
+	for _, c := range []struct{ line, want, unwanted string }{
+		{"today/scenario.yaml", "meet the target: the p95 wait was 3.4h", "changes"},
+		{"today/scenario.yaml" + halved, "miss the target", "wait was"},
+		{"today/scenario.yaml --nodes 4x8", "Today's 4 nodes miss the target", "No answer"},
+		{"today/scenario.yaml --policy gang", "Today's 8 nodes", "wait was"},
+		{"site.yaml --policy gang", "Today's 8 nodes", "wait was"},
+		{"site.yaml" + halved, "the corrected waits show no effect of them", "No answer"},
+		{"reacting.csv.gz --nodes 4x8 --policy backfill", "No answer is given", "meet the target"},
+	} {
+		out := either(t, words("size "+c.line+sizes+" --target p95<=4h -o brief")...)
+		if headline := headlineOf(out); !strings.Contains(headline, c.want) || strings.Contains(headline, c.unwanted) {
+			t.Errorf("%s: expected %q and no %q:\n%s", c.line, c.want, c.unwanted, out)
+		}
+	}
+}
+
+func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
+	inRecordedLogs(t)
+	for _, c := range []struct {
+		stated, target string
+		missed         bool
+	}{{"p90=4h", "p95", true}, {"mean=4h", "max", true}, {"p90=5m", "p95", false}, {"p99=4h", "p95", false}, {"mean=4h", "p95", false}} {
+		f := sizeOf(t, "queues.csv.gz --nodes 30x8 --policy backfill --vary nodes=29,30 --recorded "+c.stated+" --target "+c.target+"<=30m")
+		if isJudged := f.Today.RecordedMet != nil; isJudged != c.missed || isJudged && *f.Today.RecordedMet {
+			t.Errorf("%+v: %+v", c, f.Today)
+		}
+	}
+}
+
+// One job in thirteen is held, and now and then three of them wait while little else runs.
+func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
+	inRecordedLogs(t)
+	_, headline := briefOf(t, "backtest long-holds.csv.gz --nodes 12x8")
+	wantHeadline(t, []string{headline}, "4 outages of 8.9h in all, with only 4% of the waiting")
+
+	log := "id,submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for hour := range 200 { // nothing starts from hour 150 to hour 170
+		wait := 0
+		if 150 <= hour && hour < 170 {
+			wait = 3600 * (170 - hour)
+		}
+		log += fmt.Sprintf("j%d,%d,1,4,%d\n", hour, hour, wait)
+	}
+	write(t, "outage.csv", log)
+	_, headline = briefOf(t, "backtest outage.csv --nodes 10x8")
+	wantHeadline(t, []string{headline}, "A likely cause is 1 outage")
+}
+
+func TestTheNextCommandHasOnlyTheGivenOverrides(t *testing.T) {
+	inRecordedLogs(t)
+	brief, headline := briefOf(t, "size queues.csv.gz --nodes 9x8 --policy backfill --set seed=2 --vary nodes=9,10 --target p95<=30m")
+	if !strings.Contains(brief, "--set seed=2") || strings.Contains(brief, "workload.start") {
+		t.Error(brief)
+	}
+	wantHeadline(t, []string{headline}, "meet the target if all queues share one pool")
 }

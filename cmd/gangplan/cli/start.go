@@ -82,6 +82,7 @@ type startFlags struct {
 	read         readFlags
 	trace, nodes string
 	set          []string
+	warm         bool // the command asks for a warm start, which a --set can still undo
 }
 
 func (f *startFlags) add(flags *pflag.FlagSet) {
@@ -119,6 +120,9 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 	for _, field := range slices.Sorted(maps.Keys(columns)) {
 		c.Set("--columns", trace+"columns."+field, strconv.Quote(columns[field]))
 	}
+	if f.warm {
+		c.Set("--set", "workload.start", "warm")
+	}
 	for _, s := range f.set {
 		path, value, ok := strings.Cut(s, "=")
 		if !ok {
@@ -128,9 +132,6 @@ func (f *startFlags) changes(dir string) (*quickstart.Changes, error) {
 	}
 	return c, err
 }
-
-// startWarm asks for a warm start, which a --set can still undo.
-func (f *startFlags) startWarm() { f.set = slices.Insert(f.set, 0, "workload.start=warm") }
 
 // evaluator serves the commands that run many variants. Its base is the scenario in a file with the
 // flags applied or, without a name, one for --trace.
@@ -259,7 +260,7 @@ log, and study.yaml, which varies its demand. Without --trace the workload is sy
 				return err
 			}
 			if f.trace != "" {
-				f.startWarm()
+				f.warm = true
 			}
 			s, err := f.generate(cmd, out, nil)
 			if err != nil {

@@ -16,6 +16,7 @@ const (
 	GuessedQuotas         Code = "peak-quotas"           // a backtest has guessed the quotas from a log
 	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
+	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 

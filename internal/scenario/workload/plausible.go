@@ -72,7 +72,7 @@ func checkRecordedUse(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r
 	})
 	share := float64(above) / float64(max(1, all))
 	if share > toleratedTime {
-		r.Doubt("log-exceeds-cluster", "the log's recorded starts need more than the cluster's %d GPUs for %.0f %% of the time, and up to %d: "+
+		r.Doubt(notice.LogExceedsCluster, "the log's recorded starts need more than the cluster's %d GPUs for %.0f %% of the time, and up to %d: "+
 			"its recorded waits come from a larger cluster, or are wrong", capacity/topology.Milli, 100*share, peak/topology.Milli)
 	}
 }

@@ -67,6 +67,9 @@ func (a *Answer) brief() *answer.Brief {
 	} else {
 		b.LightCaveats = a.untriedSentences()
 	}
+	if a.Match == record.Good {
+		b.Legend = append(b.Legend, a.Record.Short())
+	}
 	if a.Match == record.Fair {
 		b.LightCaveats = append(b.LightCaveats, a.Record.Short())
 	}

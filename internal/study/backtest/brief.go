@@ -47,7 +47,7 @@ func (r *Report) brief() *answer.Brief {
 
 func (r *Report) shortHeadline() []string {
 	s, overall := r.variant.scenario, r.overall()
-	verdict := fmt.Sprintf("%s: simulated waits are off by a factor of %.1f", r.Match.Opening(), r.Error.Raw)
+	verdict := fmt.Sprintf("%s: simulated waits are off by a factor of %.2f", r.Match.Opening(), r.Error.Raw)
 	var cause []string
 	switch {
 	case r.Match == record.Good:

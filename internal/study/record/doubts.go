@@ -23,7 +23,9 @@ func Doubts(s *scenario.Scenario) (doubts []string) {
 	doubts = LoadDoubts(s)
 	for _, n := range slices.Concat(s.Assumptions, s.Warnings) {
 		isReplaced := n.Code == notice.SyntheticWorkload && s.TraceFormat != "" // by a log that was given later
-		if n.Weight == notice.StopsAnswer && !isReplaced {
+		isShrunk := s.Record.Match != nil && s.Record.Match.Nodes > s.Nodes()   // after a backtest on the real nodes
+		isOtherCluster := n.Code == notice.LogExceedsCluster && !isShrunk
+		if n.Weight == notice.StopsAnswer && !isReplaced || isOtherCluster {
 			doubts = append(doubts, n.Text)
 		}
 	}
@@ -113,4 +115,6 @@ func Covers(judgedStart bool) func(notice.Note) bool {
 }
 
 // CoversDoubts selects the notes that DoubtSentences state.
-func CoversDoubts(n notice.Note) bool { return n.Weight == notice.StopsAnswer }
+func CoversDoubts(n notice.Note) bool {
+	return n.Weight == notice.StopsAnswer || n.Code == notice.LogExceedsCluster
+}

@@ -28,6 +28,10 @@ type Record struct {
 	// Feedback says that the replays for a correction have feedback. They need users and recorded waits.
 	Feedback bool `json:"feedback"`
 
+	// Backtested says that the match is that of a backtest, and Changed that the scenario has given other waits since.
+	Backtested bool `json:"backtested,omitempty"`
+	Changed    bool `json:"changed,omitempty"`
+
 	baseline map[string]float64 // as a replay for a correction gives them on the recorded cluster
 	causes   causes             // of waits that the simulation lacks, as far as the log shows them
 }
@@ -196,17 +200,40 @@ func (r *Record) adopt(m *file.Match) {
 	}
 	for _, statistic := range r.Compared() {
 		stored, ok := m.Recorded[statistic]
-		if !ok || math.Abs(float64(stored)/1e9-r.Pair(statistic).Recorded) > 0.01 {
+		if !ok || differs(stored, r.Pair(statistic).Recorded) {
 			return
 		}
 	}
+	r.Backtested = true
 	r.Policy, r.Nodes, r.Error, r.Match = m.Policy, m.Nodes, m.Error, MatchOf(m.Error)
 	for statistic, d := range m.Simulated {
+		r.Changed = r.Changed || differs(d, r.Pair(statistic).Predicted)
 		r.Simulated[MetricOf(statistic)] = float64(d) / 1e9
 	}
 	for statistic, d := range m.Baseline {
 		r.baseline[MetricOf(statistic)] = float64(d) / 1e9
 	}
+}
+
+// differs tolerates the rounding of a stored figure.
+func differs(stored file.Duration, seconds float64) bool {
+	return math.Abs(float64(stored)/1e9-seconds) > 0.01
+}
+
+// LowerBound returns the recorded statistic that a quantile or the maximum of all waits cannot be below, or "".
+// It serves a site that has stated another figure than the one of its target.
+func (r *Record) LowerBound(metric string) (bound string) {
+	for _, statistic := range file.WaitStatistics { // the mean, and then the quantiles in rising order
+		name := MetricOf(statistic)
+		if name == metric {
+			return bound
+		}
+		_, isRecorded := r.Recorded[name]
+		if isRecorded && (statistic != "mean" || metric == MetricOf("max")) {
+			bound = name
+		}
+	}
+	return ""
 }
 
 // Stored returns the match as a scenario keeps it.

@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"math"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -55,6 +56,7 @@ func (r *Record) ShortCause() string { return r.causes.sentence(tableprint.Round
 type causes struct {
 	outages       int
 	outageSeconds float64
+	outageShare   float64 // of the recorded waiting
 	userLimit     float64 // GPUs, or 0
 }
 
@@ -62,22 +64,29 @@ func causesOf(s *scenario.Scenario) causes {
 	c := causes{userLimit: UserLimit(s)}
 	if s.Config.Failures == nil {
 		use := UseOf(s)
-		c.outages, c.outageSeconds = len(use.Outages), use.OutageSeconds()
+		c.outages, c.outageSeconds, c.outageShare = len(use.Outages), use.OutageSeconds(), use.waitingInOutages/max(1, use.waiting)
 	}
 	return c
 }
 
+// leastOutageShare is the share of the recorded waiting that outages must hold to be called its likely cause.
+// A few held jobs on a quiet cluster look like an outage too.
+const leastOutageShare = 0.1
+
 func (c causes) sentence(duration func(seconds float64) string) string {
+	outages := fmt.Sprintf("%s of %s in all", text.Count(c.outages, "outage"), duration(c.outageSeconds))
 	var list []string
-	if c.outages > 0 {
-		list = append(list, fmt.Sprintf("%s of %s in all, in which jobs waited on a nearly idle cluster",
-			text.Count(c.outages, "outage"), duration(c.outageSeconds)))
+	if c.outageShare >= leastOutageShare {
+		list = append(list, outages+", in which jobs waited on a nearly idle cluster")
 	}
 	if c.userLimit > 0 {
 		list = append(list, fmt.Sprintf("a limit of %g GPUs for each user", c.userLimit))
 	}
-	if list == nil {
-		return "The log does not show the cause: it may be holds, dependencies, limits or outages."
+	switch {
+	case list != nil:
+		return "A likely cause is " + strings.Join(list, "; another is ") + "."
+	case c.outages > 0:
+		return fmt.Sprintf("The log shows %s, with only %.0f%% of the waiting. Holds, dependencies or limits may cause the rest.", outages, math.Ceil(100*c.outageShare))
 	}
-	return "A likely cause is " + strings.Join(list, "; another is ") + "."
+	return "The log does not show the cause: it may be holds, dependencies, limits or outages."
 }

@@ -62,7 +62,7 @@ func StateQuotas(e *study.Evaluator, given string) error {
 	case strings.Contains(given, "="):
 		p.Quotas, err = parseQuotas(given)
 	default:
-		p.Quotas, err = readQuotas(given)
+		p.Quotas, err = readQuotas(given, e.Base.Workload.Trace)
 	}
 	if err != nil {
 		return err
@@ -153,7 +153,8 @@ func columnOf(header, names []string) int {
 	return -1
 }
 
-func readQuotas(path string) (quotas []Quota, err error) {
+// readQuotas reads numbers with the decimal mark that is stated for the log, since an ambiguous one asks for that.
+func readQuotas(path string, log *file.Trace) (quotas []Quota, err error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, fmt.Errorf("--quotas: %w: expected a table, a list such as vision=24,speech=16, or none", err)
@@ -172,6 +173,10 @@ func readQuotas(path string) (quotas []Quota, err error) {
 	name, gpus := columnOf(table.Header, nameColumns), columnOf(table.Header, quotaColumns)
 	if name < 0 || gpus < 0 {
 		return nil, table.HeaderError(-1, "", "expected the columns queue and gpus")
+	}
+	table.Notation.Columns = []int{gpus}
+	if log != nil {
+		table.Notation.Decimal = map[string]byte{"point": '.', "comma": ','}[log.Decimal]
 	}
 	for {
 		cells, err := table.Next()

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -34,6 +35,9 @@ func (a *Answer) brief() *answer.Brief {
 	b.Table, b.Caveats = a.valueTable(first), first.shortCaveats(q)
 	if first.Curve[0].Corrected != nil {
 		b.Legend = []string{"Corrected: the simulated figure, adjusted by how far it missed the real one."}
+	}
+	if first.Match == record.Good {
+		b.Legend = append(b.Legend, first.Record.Short())
 	}
 	if first.Match == record.Fair {
 		b.LightCaveats = append(b.LightCaveats, first.Record.Short())
@@ -84,7 +88,8 @@ func meetOrMiss(nodes int, met bool) string {
 
 // isWhatIf reports whether the record is that of another setup than today's row.
 func (f *PolicyResult) isWhatIf(q *Question) bool {
-	return len(q.changes) > 0 || q.demandChanged || f.Record.Nodes != f.Today.Nodes
+	r := f.Record
+	return len(q.changes) > 0 || q.demandChanged || r.Changed || r.Nodes != f.Today.Nodes || r.Policy != f.Policy
 }
 
 // recordedFigure gives the recorded value of the first target that the record misses, or else of the first.
@@ -122,6 +127,10 @@ func (f *PolicyResult) shortToday(q *Question) []string {
 		s += " in the simulation, though not with corrected waits"
 	case t.point.onlyOverloaded:
 		s += ", because more work arrives than they can do"
+	case t.Met && f.Match == record.Poor:
+		s += " in the simulation"
+	case t.Met && q.limits == record.LimitsUnknown:
+		s += " if all queues share one pool"
 	}
 	if t.missedInRecord() {
 		return []string{s + ". As recorded, without this scenario's changes, " + t.recordedFigure(q) + "."}
@@ -141,7 +150,7 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 	sentences := []string{f.firstValueSentence(q)}
 	switch {
 	case f.Purchase != nil:
-		sentences = append(sentences, f.Purchase.shortSentence())
+		sentences = append(sentences, f.Purchase.shortSentence(f.headroomBase(q)))
 	case f.answer >= 0 && q.buysNodes() && (c == nil || c.Answer != nil):
 		sentences = append(sentences, "No size is recommended, because larger clusters miss a target.")
 	case f.answer >= 0 && q.buysNodes():
@@ -186,8 +195,22 @@ func (f *PolicyResult) firstValueSentence(q *Question) string {
 	return s + "."
 }
 
+// headroomBase names the number to which headroom is added, where that is not the only one of the headline or
+// where the result is raised to a size that meets the targets.
+func (f *PolicyResult) headroomBase(q *Question) string {
+	fewest, _ := strconv.Atoi(label(f.Answer)) // Build has checked it
+	base := ""
+	if f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) {
+		base = " on the simulated " + label(f.Answer)
+	}
+	if f.Purchase.Today+f.Purchase.Difference > q.withHeadroom(fewest) {
+		base += ", raised to a size that meets the target,"
+	}
+	return base
+}
+
 // shortSentence keeps headroom, which is the planner's choice, apart from what the targets need.
-func (p *Purchase) shortSentence() string {
+func (p *Purchase) shortSentence(base string) string {
 	change := "as today"
 	switch {
 	case p.Difference > 0:
@@ -213,7 +236,7 @@ func (p *Purchase) shortSentence() string {
 	if p.Headroom == 0 {
 		return "Without headroom, plan for " + nodes + "."
 	}
-	return fmt.Sprintf("Headroom is your choice: %s makes it %s.", percentOf(p.Headroom), nodes)
+	return fmt.Sprintf("Headroom is your choice: %s%s makes it %s.", percentOf(p.Headroom), base, nodes)
 }
 
 // shortCaveats names the groups that miss the target at the answer, and a pool that may hide limits.

@@ -26,6 +26,7 @@ func (f *PolicyResult) doubtsOf(q *Question) (doubts []doubt) {
 		}
 	}
 	p := f.decisive()
+	add("the record is taken to include your changes", f.overrideSentences(q)...)
 	add("gangs can deadlock", f.deadlockSentences(q)...)
 	// Point.Undone also counts the jobs that until merely cuts off.
 	_, undone := p.extremes(func(s *Seed) float64 {
@@ -94,10 +95,12 @@ func (f *PolicyResult) saysUnexplained(q *Question) bool {
 
 // comparedAnswers is the conclusion for several policies.
 func (a *Answer) comparedAnswers() (sentences []string) {
-	q, first := a.question, &a.Policies[0]
-	if t := first.Today; t != nil && t.RecordedMet != nil && !first.isWhatIf(q) {
+	q := a.question
+	hasOwnRecord := func(f PolicyResult) bool { return f.Today != nil && f.Today.RecordedMet != nil && !f.isWhatIf(q) }
+	if at := slices.IndexFunc(a.Policies, hasOwnRecord); at >= 0 {
+		t := a.Policies[at].Today
 		sentences = append(sentences, fmt.Sprintf("%s %s the target: %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), t.recordedFigure(q)))
-	} else if t != nil {
+	} else if a.Policies[0].Today != nil {
 		sentences = append(sentences, a.comparedToday())
 	}
 	hasAnswer := func(f PolicyResult) bool { return f.needed() != unknown && f.needed() != noneInRange }

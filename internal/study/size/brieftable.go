@@ -124,7 +124,7 @@ func (a *Answer) policyTable() tableprint.Grid {
 	target := q.Targets[0].Metric
 	g := tableprint.Grid{Header: []string{"", "answer"}, Words: 1}
 	if q.buysNodes() {
-		g.Header = []string{"", "nodes needed", "with headroom"}
+		g.Header = []string{"", "nodes needed", "plan for"}
 	}
 	g.Header = append(g.Header, metrics.Title(target))
 	for _, m := range ranking.SideEffects() {

@@ -46,6 +46,8 @@ type Question struct {
 
 	// AcceptLoad recommends a size also if the load can hardly be the cluster's.
 	AcceptLoad bool
+	// Overridden says that flags change the cluster or the rules of a scenario's file, which may be a what-if.
+	Overridden bool
 
 	// For a search for the fewest nodes: the share that is added to the answer, and the monthly growth
 	// of demand, or 0.

@@ -71,7 +71,7 @@ func (f *PolicyResult) headline(q *Question) []string {
 	}
 	purchase := f.purchaseSentences(q)
 	purchase = slices.Insert(purchase, min(1, len(purchase)), f.lateLoadSentences(q)...) // right after the recommendation
-	return slices.Concat(f.todaySentences(q), basis, []string{f.answerText(q)}, f.correctedSentences(q), f.otherStartSentences(),
+	return slices.Concat(f.todaySentences(q), basis, []string{f.answerText(q)}, f.correctedSentences(q), f.overrideSentences(q), f.otherStartSentences(),
 		f.deadlockSentences(q), f.missSentences(), f.overloadSentences(), f.emptyStartSentences(), f.quotaSentences(q),
 		purchase, f.ignoredSentences(), q.mixedSentences(), f.failureSentences())
 }

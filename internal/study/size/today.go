@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -56,7 +57,8 @@ func (s *search) readRecord() error {
 	if err != nil {
 		return err
 	}
-	if err := logged.Select([]string{s.label}); err != nil {
+	// The record is that of the site's own scheduler, whose waits are no credit to another one.
+	if err := logged.Select([]string{cmp.Or(logged.SitePolicy(), s.label)}); err != nil {
 		return err
 	}
 	s.record, err = record.Of(s.ctx, logged, s.q.targetMetrics())
@@ -96,6 +98,12 @@ func (s *search) today() (t *Today, err error) {
 			t.Recorded = t.Recorded.With(report.Values{valueOf(target.Metric, seconds)})
 			met = met && target.Meets(t.Recorded)
 			t.RecordedMet = &met
+		} else if bound := s.record.LowerBound(target.Metric); bound != "" && target.BoundsTime() {
+			seconds := s.record.Recorded[bound]
+			if !target.Meets(report.Values{valueOf(target.Metric, seconds)}) {
+				t.Recorded = t.Recorded.With(report.Values{valueOf(bound, seconds)})
+				met, t.RecordedMet = false, &met
+			}
 		}
 	}
 	return t, nil
@@ -133,6 +141,15 @@ func (f *PolicyResult) todaySentences(q *Question) []string {
 		return []string{recorded + " The simulation says that they meet it (" + q.at(t.point) + "), so its sizes are too small."}
 	}
 	return []string{recorded + " The simulation says that they miss it (" + q.at(t.point) + "), so its sizes are too large."}
+}
+
+// overrideSentences warn that a correction cancels the effect of a change which no backtest came before.
+func (f *PolicyResult) overrideSentences(q *Question) []string {
+	if !q.Overridden || f.Corrected == nil || f.Record == nil || f.Record.Backtested {
+		return nil
+	}
+	return []string{"The record is taken to be that of the scenario with your changes, so the corrected waits show no effect of them. " +
+		"For a what-if, first write the unchanged scenario with backtest --out."}
 }
 
 // OtherStart is the answer with the other start of a log that has no record to choose one by.
