@@ -80,7 +80,7 @@ func (c *calendar) apply(e *Engine, ev event) {
 		return
 	}
 	if entry.Do == DoSetQuota {
-		e.setQuota(entry)
+		e.stateQuota(entry)
 	}
 	for _, node := range entry.Nodes {
 		e.startOn(entry, node)

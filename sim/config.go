@@ -59,7 +59,8 @@ type Config struct {
 	// rows of the Result have the times at which jobs were submitted, and are not sorted by them.
 	Feedback bool
 
-	rentalInput // the pools of rented nodes, which only a scenario can set
+	rentalInput    // the pools of rented nodes, which only a scenario can set
+	configHardware // only a scenario can set it
 }
 
 // DefaultStarvationAfter is the wait, in ns, after which an overtaken job is starved: 7 days.

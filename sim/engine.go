@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -30,6 +31,7 @@ type Engine struct {
 
 	sources      []capacitySource
 	actions      actionList // one of the sources
+	service      *hardware.Service
 	pools        []pool
 	quotas       quotaHistory
 	endless      endlessWatch
@@ -106,7 +108,8 @@ func New(cfg *Config, policy Policy, recorder Recorder) (*Engine, error) {
 	e.control.limits = newLimiters(&cfg.Timing.Clients)
 	e.tx.e, e.tx.View.e = e, e
 	e.admit = driver{controller: policy.Admitter, cost: cfg.Timing.AdmitterCycle, wakeKind: evAdmitterWake, wakeAt: Never}
-	looks := len(cfg.Cluster.Nodes)
+	e.startService()
+	looks := e.nodesAtStart()
 	if policy.Looks != nil {
 		looks = policy.Looks(looks)
 	}

@@ -46,8 +46,12 @@ func (e *Engine) capacityFor(j int32) topology.Resources {
 	return sum
 }
 
+// eligible reports whether a node counts towards the room that a PodSet can ever have. A spare adds none.
 func (e *Engine) eligible(s, node int32) bool {
 	st := &e.sets[s]
+	if e.nodes.status[node].spare && st.pinned != node {
+		return false
+	}
 	m := e.cfg.Cluster.Nodes[node].Model
 	return e.offered(st, node) && (st.pinned < 0 || st.pinned == node) && (st.models == 0 || m >= 0 && st.models>>m&1 == 1)
 }

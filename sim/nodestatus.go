@@ -143,6 +143,7 @@ func (e *Engine) applyStatus(node int32) {
 	e.rented.stale = true
 	e.refreshAll(node)
 	e.updateTally(node)
+	e.updateService(node)
 
 	account, owners := e.idleAccount(node), e.reservedFor(node)
 	if m := e.nodes.model[node]; m >= 0 {
@@ -211,4 +212,7 @@ func (e *Engine) refreshAll(node int32) {
 	e.refresh(Physical, node)
 	e.refresh(Assigned, node)
 	e.refresh(Vacant, node)
+	if e.nodes.status[node].spare {
+		e.refresh(Empty, node)
+	}
 }

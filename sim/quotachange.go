@@ -7,10 +7,11 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// quotaHistory exists for a calendar that changes quota.
+// quotaHistory exists if the calendar changes quota, or a default quota follows the nodes in service.
 type quotaHistory struct {
-	largest *quota.Tree   // unused, with the largest quotas that ever exist
-	steps   [][]quotaStep // by queue, from time 0
+	defaults []defaultQuota
+	largest  *quota.Tree   // unused, with the largest quotas that ever exist
+	steps    [][]quotaStep // by queue, from time 0
 }
 
 type quotaStep struct{ since, gpus int64 }
@@ -31,7 +32,8 @@ func (e *Engine) raiseQuotas(t *quota.Tree) (changes bool) {
 // resetControllers shows the controllers the largest quotas, from which they learn what can never
 // be admitted, and then sets those of time 0.
 func (e *Engine) resetControllers() {
-	changes := e.raiseQuotas(e.quota)
+	e.service.QuotaEvents = e.raiseQuotas(e.quota)
+	changes := e.service.QuotaEvents || len(e.quotas.defaults) > 0
 	if changes {
 		e.quotas.largest = e.quota.Unused()
 	}
@@ -51,21 +53,41 @@ func (e *Engine) resetControllers() {
 		for k, item := range entry.Quota {
 			entry.Quota[k].Amount = initial.Nominal(entry.Queue, item.FR)
 		}
-		e.setQuota(&entry)
+		e.setQuota(entry.Queue, entry.Quota)
+	}
+	for _, q := range e.quotas.defaults {
+		e.logQuota(q.owner)
 	}
 }
 
 // setQuota evicts nothing: a queue above its new quota borrows, or admits nothing until it is below.
-func (e *Engine) setQuota(entry *CalendarEntry) {
-	q := entry.Queue
-	e.quota.SetNominal(q, entry.Quota...)
+func (e *Engine) setQuota(owner int32, items []quota.Item) {
+	e.quota.SetNominal(owner, items...)
+	e.logQuota(owner)
+	if int(owner) >= e.quota.Len() { // a cohort, whose change all its queues see
+		for q := range int32(e.quota.Len()) {
+			e.signalPlace(QuotaChanged, q)
+		}
+		return
+	}
+	e.countInQueue(owner, BorrowedGPUs, 0)
+	e.signalPlace(QuotaChanged, owner)
+}
+
+// logQuota records the present quota of a queue for MeanQuota. That of a cohort is not recorded.
+func (e *Engine) logQuota(owner int32) {
+	if int(owner) >= e.quota.Len() {
+		return
+	}
 	var gpus int64
 	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < e.quota.Flavors(); fr += quota.Resources {
-		gpus += e.quota.Nominal(q, fr)
+		gpus += e.quota.Nominal(owner, fr)
 	}
-	e.quotas.steps[q] = append(e.quotas.steps[q], quotaStep{e.now, gpus})
-	e.countInQueue(q, BorrowedGPUs, 0)
-	e.signalPlace(QuotaChanged, q)
+	steps := e.quotas.steps[owner]
+	if last := len(steps) - 1; last >= 0 && steps[last].since == e.now {
+		steps = steps[:last]
+	}
+	e.quotas.steps[owner] = append(steps, quotaStep{e.now, gpus})
 }
 
 // QuotaChanges reports whether a QuotaChanged signal can occur in the run.

@@ -305,6 +305,3 @@ func (p *rentalPlan) useOf(e *Engine, node int32) rental.Use {
 	}
 	return rental.Idle
 }
-
-// hasDefaultQuota reports whether the quota of a queue follows the nodes in service.
-func (e *Engine) hasDefaultQuota(int32) bool { return false }

@@ -17,7 +17,7 @@ type Plane uint8
 
 // Physical counts pods, terminating ones included. Assigned counts topology assignments, as Kueue's
 // cache does; they are released with the quota. Vacant has the schedulable nodes with no pods, and
-// Empty has all nodes with no pods.
+// Empty has all nodes with no pods, but a spare only while it replaces a node.
 const (
 	Physical Plane = iota
 	Assigned
@@ -276,7 +276,7 @@ func (w *clusterState) take(p Plane, node int32, r *topology.Resources, by int64
 		used[i] += by * r[i]
 		free[i] -= by * r[i]
 	}
-	if w.nodes.unschedulable(node) && p != Empty {
+	if w.nodes.isMissingFrom(p, node) {
 		*free = topology.Resources{}
 	}
 	if p == Physical {
@@ -298,9 +298,18 @@ func (w *clusterState) countWithoutRequests(node int32, r *topology.Resources, p
 // unschedulable reports whether a node takes no pods: it is down or cordoned.
 func (n *nodes) unschedulable(node int32) bool { return n.down[node] || n.cordoned[node] }
 
+// isMissingFrom reports whether a node has nothing free in a plane, whatever it holds.
+func (n *nodes) isMissingFrom(p Plane, node int32) bool {
+	if p != Empty {
+		return n.unschedulable(node)
+	}
+	s := &n.status[node]
+	return s.spare && (s.standby || n.down[node])
+}
+
 func (w *clusterState) refresh(p Plane, node int32) {
 	pl := &w.nodes.planes[p]
-	if w.nodes.unschedulable(node) && p != Empty {
+	if w.nodes.isMissingFrom(p, node) {
 		pl.free[node] = topology.Resources{}
 	} else {
 		pl.free[node] = w.cfg.Cluster.Nodes[node].Allocatable.Minus(pl.used[node])

@@ -12,7 +12,10 @@ import (
 // View is read-only access to the cluster: every method leaves the state as it was. Jobs, PodSets,
 // pods, nodes and queues are dense indexes, and times are ns. Returned slices and pointers belong
 // to the engine and must not be modified.
-type View struct{ e *Engine }
+type View struct {
+	e *Engine
+	viewHardware
+}
 
 // Now is the time of the present instant.
 func (v View) Now() int64 { return v.e.now }

@@ -110,18 +110,11 @@ func newQuota(p decode.Path, e *file.Event, q *quota.Queue, queues quotas.Queues
 
 // assumeOfEvents says what the events do not change although a planner may expect it.
 func assumeOfEvents(events []file.Event, cluster *clusters.Cluster, r *stage.Report) {
-	has := func(names ...string) bool {
-		return slices.ContainsFunc(events, func(e file.Event) bool { return slices.Contains(names, e.Do) })
-	}
 	namesNodes := func(e file.Event) bool {
 		return e.Domain != "" || e.Nodes != "" && !strings.HasSuffix(e.Nodes, "*") || e.Node != "" && e.Every != 0
 	}
 	if cluster.Scale > 1 && slices.ContainsFunc(events, namesNodes) {
 		r.Warn("events-skip-copies", "events that name nodes or domains apply to those alone, and not to the copies that scale.cluster adds; "+
 			"a selector or nodes with * includes them")
-	}
-	if has("add", "retire") && !has("setQuota") {
-		r.Caveat("quota-ignores-deliveries", "quota does not follow deliveries and retirements, so a policy that admits by quota alone may admit "+
-			"more than the nodes hold; setQuota events change it")
 	}
 }

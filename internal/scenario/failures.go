@@ -108,7 +108,6 @@ func finishFailures(c *sim.Config, log *outages.Log, start time.Time, hasTrace b
 		r.Caveat("failures-counted-twice", "the log's run times count as work, so failures that they already contain are counted twice")
 	}
 	if len(c.Failures.Rates) > 0 {
-		limitOutages(c, r)
 		r.Caveat("independent-failures", "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
 			"and more spares are needed; failures.trace replays a log")
 	}
@@ -150,16 +149,44 @@ func noteUnreadLimits(c *sim.Config, r *stage.Report) {
 // mostOutages bounds the time and memory of a run: it is 100 years of 100,000 nodes at published rates.
 const mostOutages = 20_000_000
 
+// limitOutages refuses a run whose rates, repeated log and repeated events together change nodes too often.
+// The error points at the one that does so most often.
 func limitOutages(c *sim.Config, r *stage.Report) {
-	var outages float64
-	length := lastWork(c)
-	for _, rate := range c.Failures.Rates {
-		outages += float64(len(c.Cluster.Nodes)) * float64(length) / (float64(rate.Uptime.Mean) + float64(rate.Repair.Mean))
+	if c.Failures == nil && len(c.Calendar) == 0 || r.Errors.Len() > 0 {
+		return
 	}
-	if outages > mostOutages {
-		r.Fail(decode.At("failures"), "about %s outages of nodes in %s: expected at most %s; check the unit of meanUptime, or set until",
-			text.Number(outages, 0), file.Duration(length), text.Number(mostOutages, 0))
+	length, failures := lastWork(c), file.Or(c.Failures, sim.Failures{})
+	var ofRates, ofLog, ofEvents float64
+	for _, rate := range failures.Rates {
+		ofRates += float64(len(c.Cluster.Nodes)) * float64(length) / (float64(rate.Uptime.Mean) + float64(rate.Repair.Mean))
 	}
+	if log := failures.Log; log != nil && (log.Repeat || log.Block > 0) {
+		ofLog = float64(len(log.Outages)) * float64(len(log.Copies)) * float64(length) / float64(log.Period)
+	}
+	for _, entry := range c.Calendar {
+		if entry.Every == 0 || entry.At > length {
+			continue
+		}
+		times := (length-entry.At)/entry.Every + 1
+		if entry.Times > 0 {
+			times = min(times, entry.Times)
+		}
+		ofEvents += float64(float64(times) * float64(max(1, len(entry.Nodes))))
+	}
+	all := ofRates + ofLog + ofEvents
+	if all <= mostOutages {
+		return
+	}
+
+	at, what, field := decode.At("failures"), "outages of nodes", "meanUptime"
+	switch max(ofRates, ofLog, ofEvents) {
+	case ofLog:
+		field = "period"
+	case ofEvents:
+		at, what, field = decode.At("events"), "outages of nodes and other repeated changes", "every"
+	}
+	r.Fail(at, "about %s %s in %s: expected at most %s; check the unit of %s, or set until",
+		text.Number(all, 0), what, file.Duration(length), text.Number(mostOutages, 0), field)
 }
 
 // checkFrozenCapacity warns if the window outlasts the jobs, after which nothing is simulated.

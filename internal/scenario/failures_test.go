@@ -101,6 +101,8 @@ func TestBadFailuresAndEvents(t *testing.T) {
 	const log = "node,start,end\nhost-1,1h,2h\nhost-2,3h,4h\n"
 	for _, c := range []struct{ fields, log, want string }{
 		{"failures: {meanUptime: 1m, meanRepair: 0}\nuntil: 9000d", "", "check the unit of meanUptime"},
+		{"events: [{at: 0, do: maintenance, nodes: 'host*', for: 1m, every: 2m}]\nuntil: 30000d", "", "expected at most 20,000,000; check the unit of every"},
+		{"failures: {trace: log, period: 1m, repeat: true}\nuntil: 9000d", "node,start,end\nhost-1,1s,2s\nhost-2,3s,4s\n", "expected at most 20,000,000; check the unit of period"},
 		{"failures: {}", "", "expected meanUptime and meanRepair, or trace"},
 		{"failures: {meanUptime: 240d}", "", "failures.meanRepair: missing"},
 		{"failures: {meanUptime: 30, meanRepair: 1}", "", "a number without a unit is seconds"},

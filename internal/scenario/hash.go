@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
@@ -66,7 +67,8 @@ type identity struct {
 	Objects         string
 	Imported        bool
 
-	Slurm *slurmsite.Site
+	Slurm    *slurmsite.Site
+	Hardware hardware.Spec
 }
 
 // demand returns only the nodes and jobs, without the queues of listed jobs.
@@ -115,7 +117,7 @@ func identityOf(c *sim.Config) *identity {
 	id := &identity{
 		Levels: c.Cluster.Levels, Nodes: c.Cluster.Nodes, Spares: c.Spares, Rented: rental.PoolsOf(c),
 		Queues: c.Queues, Cohorts: c.Cohorts, Flavors: c.Flavors, Locals: c.Locals,
-		Usage: c.Usage, Check: c.Check, ExtendedWeights: c.ExtendedWeights, Slurm: c.Slurm,
+		Usage: c.Usage, Check: c.Check, ExtendedWeights: c.ExtendedWeights, Slurm: c.Slurm, Hardware: *hardware.Of(c),
 		Actions: c.Actions, Failures: c.Failures, Calendar: c.Calendar,
 		Timing: c.Timing, Budgets: c.Budgets, PodsReady: c.PodsReady, Notice: c.Notice, Creation: c.Creation,
 		Starvation: c.StarvationAfter, Horizon: c.Until, Window: c.Window, Prices: c.Prices, Warm: c.Warm, Feedback: c.Feedback,
@@ -130,6 +132,9 @@ func identityOf(c *sim.Config) *identity {
 func identify(f *file.File, c *sim.Config, cluster *clusters.Cluster, reference *identity, log workload.Log) *identity {
 	id := identityOf(c)
 	id.JobGPUs, id.NodeGPUs = cluster.Declared.Capacity()[topology.GPU], cluster.NodeGPUs
+	if f.Workload.Synthetic != nil { // only its load leaves out the nodes that are delivered later
+		id.JobGPUs = cluster.JobGPUs
+	}
 	id.LevelLabels, id.Objects, id.Imported = f.Cluster.LevelLabels, log.Objects, f.Cluster.Imported
 	id.Resources = file.Or(f.Resources, file.Resources{})
 	id.Resources.QuotaCheckStrategy = ""

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -30,6 +31,8 @@ func TestEveryFieldOfConfigIsHashedOrExempt(t *testing.T) {
 			changed.Cluster = other.Cluster
 		case "Fabric":
 			changed.Fabric = other.Fabric
+		case "configHardware":
+			hardware.Of(&changed).Quotas = []hardware.DefaultQuota{{Name: "q"}}
 		case "Source":
 			changed.Source = nil
 		case "rentalInput":

@@ -108,6 +108,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 		return nil, r.Err()
 	}
 	c.Cluster, c.Spares = cluster.Cluster, cluster.Spares
+	cluster.SizeJobsWithout(deliveredLater(f.Events, f.StartDate, cluster.Declared))
 	if len(c.Spares) > 0 && f.Failures == nil && len(f.Events) == 0 {
 		r.Remark("unused-spares", "the spares are never used: the scenario has neither failures nor events")
 	}
@@ -146,10 +147,12 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	mapping, mapped := slurm.Map(f.Slurm, site, work.Sources, work.Jobs, cluster, queues, r)
 	c.Queues, c.Cohorts, c.Flavors, c.Locals = mapped.Queues, mapped.Cohorts, mapped.Flavors, mapped.Locals
 	c.Usage, c.ExtendedWeights = mapped.Usage, mapped.ExtendedWeights
+	followNodes(c, mapped, r)
 
 	// The rest reads the Config that is now nearly complete.
 	noteUnusableSpares(c, r)
 	c.Window = resolveWindow(f.Window, f.Events, work.Log.BeginsLate, c, r)
+	limitOutages(c, r)
 	checkFrozenCapacity(c, r)
 	noteUnreadLimits(c, r)
 	c.Prices = resolvePrices(f.Prices, c.Cluster, rental.PoolsOf(c), r)

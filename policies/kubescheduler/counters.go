@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -26,10 +27,11 @@ const (
 // counters holds all topology pair counts of a run.
 type counters struct {
 	*termIndex
-	all   []pairCounts
-	own   slots.Table[[]int32] // per job: its own counters, while it has pods
-	pools []levelPool
-	in    map[scopeLevel][]int32
+	all       []pairCounts
+	own       slots.Table[[]int32] // per job: its own counters, while it has pods
+	pools     []levelPool
+	in        map[scopeLevel][]int32
+	inVersion int64 // of the missing nodes, for which in holds
 }
 
 type scopeLevel struct{ scope, level int32 }
@@ -111,10 +113,17 @@ func (t *counters) domain(y *pairCounts, node int32) int32 {
 // on returns the count of a node's domain.
 func (t *counters) on(y *pairCounts, node int32) int32 { return y.count(t.domain(y, node)) }
 
-// domainsIn returns the indexes of a level's domains with a node in scope, or all = true.
+// domainsIn returns the indexes of a level's domains with a node in scope, or all = true. A missing node
+// is in no scope, since its empty domain would hold the global minimum at 0.
 func (t *counters) domainsIn(scope, level int32) (list []int32, all bool) {
-	if t.scopes[scope] == nil {
+	service := hardware.InService(t.v)
+	someMissing, version := service.AnyMissing()
+	if t.scopes[scope] == nil && !someMissing {
 		return nil, true
+	}
+	if version != t.inVersion {
+		clear(t.in)
+		t.inVersion = version
 	}
 	key := scopeLevel{scope, level}
 	list, ok := t.in[key]
@@ -122,8 +131,12 @@ func (t *counters) domainsIn(scope, level int32) (list []int32, all bool) {
 		c := t.v.Cluster()
 		first, last := c.DomainsAt(level)
 		for d := first; d < last; d++ {
-			if slices.Contains(t.scopes[scope][c.Domains[d].First:c.Domains[d].Last], true) {
-				list = append(list, d-first)
+			for node := c.Domains[d].First; node < c.Domains[d].Last; node++ {
+				inScope := t.scopes[scope] == nil || t.scopes[scope][node]
+				if inScope && !service.IsMissing(node) {
+					list = append(list, d-first)
+					break
+				}
 			}
 		}
 		t.in[key] = list

@@ -1,6 +1,7 @@
 package kubescheduler
 
 import (
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -43,7 +44,7 @@ func (k *binder) addImages(v sim.View, pod int32, nodesWithImage []int32) {
 		return
 	}
 	_, bytes := v.Image(v.JobOf(pod))
-	share := float64(len(nodesWithImage)) / float64(len(k.order))
+	share := float64(len(nodesWithImage)) / float64(max(len(nodesWithImage), hardware.InService(k.view).Count()))
 	score := k.profile.Weights[plugins.ImageLocality] * plugins.ImageScore(int64(float64(bytes)*share), 1)
 	if score == 0 {
 		return

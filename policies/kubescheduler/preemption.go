@@ -4,6 +4,7 @@ import (
 	"math/bits"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/order"
@@ -170,8 +171,9 @@ func (k *binder) markResolvable(v sim.View, pod int32, a *podTerms, r *dryRuns) 
 			setBit(k.marks, n, hasBit(r.resolvable, n) && (a == nil || k.satisfiesAffinity(j, n, a)))
 		}
 	}
-	for _, word := range k.marks {
-		nodes += bits.OnesCount64(word)
+	for i, missing := range hardware.InService(v).Missing() {
+		k.marks[i] &^= missing
+		nodes += bits.OnesCount64(k.marks[i])
 	}
 	return nodes
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/capacity"
@@ -170,8 +171,8 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 		return -1
 	}
 	enough := len(k.order)
-	if k.sampling {
-		enough = plugins.SampleSize(len(k.order))
+	if inService := hardware.InService(v).Count(); k.sampling && plugins.SampleSize(inService) < inService {
+		enough = plugins.SampleSize(inService)
 	}
 	domain := v.Within(pod)
 	if a != nil && k.fleet.First(k.request(v, pod)) < 0 { // the usual case in a backlog

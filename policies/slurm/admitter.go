@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
@@ -15,6 +16,8 @@ import (
 
 // admitter stands for slurmctld.
 type admitter struct {
+	serviceVersion int64 // of the nodes in service, when followService last ran
+
 	defaultTime int64
 	plansAll    bool // backfill takes every earlier job for a rival; tests compare with this
 	view        sim.View
@@ -87,6 +90,7 @@ func (a *admitter) Reset(v sim.View) {
 		throttledSince: map[string]int64{},
 		clock:          newClock(&site.Scheduler),
 		planner:        newPlanner(nodes),
+		serviceVersion: hardware.InService(v).Version(),
 	}
 	if obeysQueues(site) {
 		a.quotas = slurmcore.NewQuotas(v)
@@ -119,6 +123,7 @@ func (a *admitter) Cycle(tx *sim.Tx) (progress bool) {
 	now := tx.Now()
 	a.trimAvailabilities()
 	a.calculate(now)
+	a.followService()
 	if a.nodes.followEngine() {
 		a.noteRelease()
 	}

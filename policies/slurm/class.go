@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
@@ -34,17 +35,18 @@ type option struct {
 
 	mode          slurmsite.PreemptMode // as a victim
 	grace, exempt int64
-	factors       float64 // the part of the priority that never changes
+	factors       float64 // the part of the priority that changes only with the nodes in service
 }
 
 // demand is what decides which nodes a job can get.
 type demand struct {
-	sets        []podSet // in the order of placement
-	onePerNode  bool
-	partition   *partition
-	reservation string
-	preemptor   *preemptor // nil if it can preempt no job
-	shape       topologyRules
+	sets              []podSet // in the order of placement
+	onePerNode        bool
+	partition         *partition
+	reservation       string
+	preemptor         *preemptor // nil if it can preempt no job
+	shape             topologyRules
+	switches, segment int32 // as its jobs ask; shape follows from them
 
 	need      int  // the fewest nodes that hold the first PodSet
 	nodeCount int  // the same for all PodSets
@@ -74,10 +76,11 @@ func (s *podSet) sharesGPU() bool { return s.request[topology.GPU]%topology.Mill
 // partition adds what a run needs to the site's description.
 type partition struct {
 	*slurmsite.Partition
-	nodes    nodeSet
-	capacity topology.Resources
-	failedIn int64 // the last pass of the main scheduler in which a job blocked it
-	tested   cycleCount
+	nodes     nodeSet
+	inService int64              // nodes
+	capacity  topology.Resources // of those nodes
+	failedIn  int64              // the last pass of the main scheduler in which a job blocked it
+	tested    cycleCount
 }
 
 func newPartitions(v sim.View, site *slurmsite.Site) (partitions []*partition) {
@@ -92,9 +95,7 @@ func newPartitions(v sim.View, site *slurmsite.Site) (partitions []*partition) {
 	}
 	for i := range described {
 		p := &partition{Partition: &described[i], nodes: nodeSetOf(len(nodes), described[i].Nodes)}
-		for _, node := range p.Nodes {
-			p.capacity = p.capacity.Plus(nodes[node].Allocatable)
-		}
+		p.measure(v.Cluster(), hardware.InService(v))
 		partitions = append(partitions, p)
 	}
 	return partitions
@@ -153,6 +154,7 @@ func (c *classes) addFlags(flags ...bool) {
 
 // classOf returns the class of a live job that accepts some number of leaf switches, or any with 0.
 func (a *admitter) classOf(j, switches int32) *class {
+	a.followService()
 	v, c, spec := a.view, &a.classes, a.view.Template(j)
 	c.key = c.key[:0]
 	first, end := v.SetsOf(j)
@@ -231,19 +233,24 @@ func (a *admitter) demandOf(j, switches int32, key demandKey) *demand {
 	}
 	spec := a.view.Template(j)
 	d := &demand{sets: a.podSets(j), onePerNode: spec.OnePodPerNode, partition: key.partition,
-		reservation: spec.Slurm.Reservation, preemptor: key.preemptor}
+		reservation: spec.Slurm.Reservation, preemptor: key.preemptor, switches: switches, segment: spec.Slurm.Segment}
 	a.countNodes(d)
-	d.shape = a.topologyRulesFor(d.nodeCount, switches, spec.Slurm.Segment)
 	for i := range d.sets {
 		set := &d.sets[i]
 		set.free, set.future = a.availabilityOf(set, nil), a.availabilityOf(set, d.preemptor)
 	}
 	d.free, d.future = d.sets[0].free, d.sets[0].future
+	a.setTopologyRules(d)
+	a.classes.demands[key] = d
+	return d
+}
+
+// setTopologyRules also finds whether the empty cluster can obey them.
+func (a *admitter) setTopologyRules(d *demand) {
+	d.shape = a.topologyRulesFor(d.nodeCount, d.switches, d.segment)
 	a.nodes.followFilters()
 	a.work.usable.setToBoth(d.partition.nodes, a.current(d.free).suitable)
 	d.fitsEmpty = a.place(d, d.partition.nodes, a.work.usable, moment{time: sim.Never}) != nil
-	a.classes.demands[key] = d
-	return d
 }
 
 // podSets returns a job's PodSets in the order of placement: pinned ones, then the largest pods.

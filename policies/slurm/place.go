@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -12,7 +13,7 @@ import (
 // placer holds the buffers of place.
 type placer struct {
 	weightTiers []nodeSet // the nodes up to each weight, ascending; nil if weights are equal
-	blockSizes  []int     // by level: its size in BlockSizes, or else the nodes of its largest domain
+	blockSizes  []int     // by level: its size in BlockSizes, or else the most nodes in service in one domain
 
 	parts      []part
 	candidates nodeSet // the nodes with room for the PodSet that is being placed
@@ -32,15 +33,7 @@ func (a *admitter) newPlacer() placer {
 	nodes := len(c.Nodes)
 	p := placer{taken: newNodeSet(nodes), inTier: newNodeSet(nodes), inDomain: newNodeSet(nodes), near: newNodeSet(nodes)}
 	p.candidates, p.rooms = newNodeSet(nodes), make([]int32, nodes)
-	p.blockSizes = make([]int, len(c.Levels))
-	for _, d := range c.Domains {
-		p.blockSizes[d.Level] = max(p.blockSizes[d.Level], int(d.Last-d.First))
-	}
-	for i, size := range a.site.Topology.BlockSizes {
-		if level := int(a.leafLevel()) - i; level >= 0 {
-			p.blockSizes[level] = size
-		}
-	}
+	p.blockSizes = a.findBlockSizes()
 	for _, most := range slices.Compact(slices.Sorted(slices.Values(a.site.NodeWeights))) {
 		tier := newNodeSet(nodes)
 		for node, weight := range a.site.NodeWeights {
@@ -127,9 +120,9 @@ func (a *admitter) placeSet(d *demand, i int32, nodes nodeSet, m moment) bool {
 		return true
 	}
 	p.groups = p.groups[:0]
-	for first, end := range p.candidates.runs() {
+	for first, end := range a.consecutive(p.candidates) {
 		g := group{first, end, end - first}
-		if !p.single {
+		if !p.single || hardware.InService(a.view).Count() < len(p.rooms) {
 			g = p.groupOf(first, end)
 		}
 		p.groups = append(p.groups, g)

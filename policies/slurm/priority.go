@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -36,7 +37,7 @@ func share(part, whole int64) float64 {
 
 // fixedFactors returns the weighted factors of a priority but for age and fair share.
 func (a *admitter) fixedFactors(o *option) (sum float64) {
-	w, cluster := &a.site.Priority, a.view.Cluster()
+	w, service := &a.site.Priority, hardware.InService(a.view)
 	add := func(weight, factor float64) { sum += float64(weight * factor) }
 
 	add(float64(w.Assoc), share(o.association.Priority, a.largest.association))
@@ -45,8 +46,8 @@ func (a *admitter) fixedFactors(o *option) (sum float64) {
 		add(float64(w.QOS), share(o.qos.Priority, a.largest.qos))
 	}
 	if w.JobSize > 0 {
-		nodes := share(o.amounts[slurmsite.Nodes], int64(len(cluster.Nodes)))
-		size := min(1, (nodes+share(o.amounts[slurmsite.CPU], cluster.Capacity()[topology.CPU]))/2)
+		nodes := share(o.amounts[slurmsite.Nodes], int64(service.Count()))
+		size := min(1, (nodes+share(o.amounts[slurmsite.CPU], service.Total()[topology.CPU]))/2)
 		if w.FavorSmall {
 			size = 1 - float64(size)
 		}
@@ -56,7 +57,7 @@ func (a *admitter) fixedFactors(o *option) (sum float64) {
 	add(w.TRES.CPU, share(o.amounts[slurmsite.CPU], p.capacity[topology.CPU]))
 	add(w.TRES.Memory, share(o.amounts[slurmsite.Memory], p.capacity[topology.Memory]))
 	add(w.TRES.GPU, share(o.amounts[slurmsite.GPU], p.capacity[topology.GPU]))
-	add(w.TRES.Node, share(o.amounts[slurmsite.Nodes], int64(len(p.Nodes))))
+	add(w.TRES.Node, share(o.amounts[slurmsite.Nodes], p.inService))
 	for _, typed := range w.GPUTypes {
 		if strings.EqualFold(typed.GPUType, o.gpuType) {
 			add(typed.Weight, share(o.amounts[slurmsite.GPU], a.capacityOfType(p, typed.GPUType)))
@@ -67,7 +68,8 @@ func (a *admitter) fixedFactors(o *option) (sum float64) {
 
 func (a *admitter) capacityOfType(p *partition, gpuType string) (gpus int64) {
 	for _, node := range p.Nodes {
-		if n := &a.view.Cluster().Nodes[node]; strings.EqualFold(n.GPUModel, gpuType) {
+		n := &a.view.Cluster().Nodes[node]
+		if hardware.InService(a.view).Has(node) && strings.EqualFold(n.GPUModel, gpuType) {
 			gpus += n.Allocatable[topology.GPU]
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/param"
@@ -74,7 +75,7 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 	if unmapped.Preemption.Used(cfg) {
 		names = append(names, "queue preemption (its parameter actions decides)")
 	}
-	tree, capacity := quota.NewTree(cfg.Queues, cfg.Cohorts), cfg.Cluster.Capacity()
+	tree, capacity := quota.NewTree(cfg.Queues, cfg.Cohorts), hardware.NewService(cfg.Cluster, cfg.Spares).Total()
 	queues := c.buildQueues(tree)
 	isUsed := func(name string) bool {
 		return slices.ContainsFunc(queues[tree.Len():], func(q *queue) bool { return q.name == name && q.children != nil })

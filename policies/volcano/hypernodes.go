@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -15,7 +16,7 @@ type hyperNode struct {
 	first, last  int32 // nodes
 	placed       int32 // see countPlaced
 
-	capacity, allocatable topology.Resources // of all nodes, and of those that are up
+	capacity, allocatable topology.Resources // of all nodes but spares, and of those that are up
 	used                  topology.Resources // with pipelined pods
 	idleAtOpen            topology.Resources // future idle when the session began
 }
@@ -35,6 +36,9 @@ func (s *scheduler) buildHyperNodes() {
 	s.hyperNodes = append(s.hyperNodes,
 		hyperNode{tier: c.HostLevel() + 1, parent: -1, last: int32(len(c.Nodes))})
 	for n := range c.Nodes {
+		if !hardware.InService(s.v).Has(int32(n)) { // a spare, since a run begins with all other nodes
+			continue
+		}
 		for h := range s.ancestors(int32(n)) {
 			h.capacity = h.capacity.Plus(c.Nodes[n].Allocatable)
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
@@ -73,7 +74,8 @@ func (s *scheduler) readChanges() {
 			s.addUsed(id, used.Minus(n.used))
 			n.used = used
 		}
-		if n.up == s.v.Down(id) {
+		up := !s.v.Down(id) && !hardware.InService(s.v).IsMissing(id)
+		if n.up != up {
 			s.totals++
 			more := s.v.Cluster().Nodes[id].Allocatable
 			if n.up = !n.up; !n.up {
@@ -173,11 +175,20 @@ func (s *scheduler) drawNode(pod int32, list []candidate) (node int32) {
 	seed := rng.Hash(s.v.Seed(), rng.Tie, rng.ID2(uint64(job), uint64(pod-first)), uint64(s.v.Attempt(pod)))
 	var highest uint64
 	for _, c := range list {
-		if draw := rng.ID2(seed, uint64(c.node)); draw >= highest {
+		if draw := rng.ID2(seed, s.numberOf(c.node)); draw >= highest {
 			node, highest = c.node, draw
 		}
 	}
 	return node
+}
+
+// numberOf counts only the nodes in service, so that others change no draw. A spare gets a number after all.
+func (s *scheduler) numberOf(node int32) uint64 {
+	service := hardware.InService(s.v)
+	if !service.Has(node) {
+		return uint64(len(s.nodes)) + uint64(node)
+	}
+	return uint64(service.CountIn(0, node))
 }
 
 // findFeasible fills idle and later from a rotating sample of the nodes [first, last).
@@ -187,7 +198,7 @@ func (s *scheduler) findFeasible(set, first, last int32) bool {
 	}
 	from, to := s.terms.Span(set, first, last)
 	idle, later, terms := s.idle[:0], s.later[:0], s.terms.CurrentFilter(set)
-	room, enough := batch.Room(s.v, sim.Physical, set), plugins.SampleSize(int(last-first))
+	room, enough := batch.Room(s.v, sim.Physical, set), sampleSize(s.v, first, last)
 	n, left := first+s.cursor%(last-first), last-first
 	visit := func(n int32) {
 		switch {
@@ -253,4 +264,13 @@ func (s *scheduler) eachWithRoom(set int32, visit func(node int32)) {
 	for _, n := range s.unsettled {
 		visit(n)
 	}
+}
+
+// sampleSize returns how many suitable nodes among [first, last) end a search. It follows from those in service.
+func sampleSize(v sim.View, first, last int32) int {
+	inService := hardware.InService(v).CountIn(first, last)
+	if size := plugins.SampleSize(inService); size < inService {
+		return size
+	}
+	return int(last - first)
 }

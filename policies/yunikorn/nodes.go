@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
@@ -61,7 +62,7 @@ func (b *binder) syncNodes() {
 	batch.EachChanged(b.v, &b.position, func(n int32) {
 		b.settled = false
 		var capacity topology.Resources
-		if !b.v.Down(n) {
+		if !b.v.Down(n) && !hardware.InService(b.v).IsMissing(n) {
 			capacity = b.v.Cluster().Nodes[n].Allocatable
 		}
 		free := capacity.Minus(b.v.Used(sim.Physical)[n])

@@ -2,10 +2,10 @@ package quota
 
 import "slices"
 
-// SetNominal replaces nominal quotas of a queue and keeps the usage of every queue, which may then
+// SetNominal replaces nominal quotas of a queue or cohort and keeps the usage of every queue, which may then
 // exceed its quota. The queue's limits stay. It must not be called between Mark and Undo.
 func (t *Tree) SetNominal(queue int32, items ...Item) {
-	if t.queues[queue].Stopped {
+	if int(queue) < len(t.queues) && t.queues[queue].Stopped {
 		return
 	}
 	for _, it := range items {

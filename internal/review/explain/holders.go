@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -21,8 +22,7 @@ type cluster struct {
 	allocations []sim.Allocation
 	listed      bool // allocations is up to date
 	suitable    []bool
-	gpus        int64 // milli-GPU of all nodes
-	visits      int   // counts the calls of observe
+	visits      int // counts the calls of observe
 
 	arrived []int32            // jobs that entered a queue in this instant
 	queues  map[int32][]queued // in order; an entry is dropped when it is first and out of date
@@ -34,8 +34,7 @@ type queued struct {
 }
 
 func newCluster(cfg *sim.Config) cluster {
-	return cluster{cfg: cfg, gpus: cfg.Cluster.Capacity()[topology.GPU],
-		suitable: make([]bool, len(cfg.Cluster.Nodes)), queues: map[int32][]queued{}}
+	return cluster{cfg: cfg, suitable: make([]bool, len(cfg.Cluster.Nodes)), queues: map[int32][]queued{}}
 }
 
 func (c *cluster) update(v sim.View) {
@@ -193,7 +192,7 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
 		limit += min(tree.Potential(queue, fr), 1<<50)
 	}
-	s.QuotaIsCluster = limit == c.gpus && s.SchedulerReason == "" // a named limit is no queue's quota
+	s.QuotaIsCluster = limit == hardware.InService(c.View).Total()[topology.GPU] && s.SchedulerReason == "" // a named limit is no queue's quota
 	atLimit := tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
 	shares := func(other int32) bool {
 		return other >= 0 && (c.Queue(other) == queue || !atLimit && tree.Root(c.Queue(other)) == tree.Root(queue))

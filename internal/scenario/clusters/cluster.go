@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
@@ -42,6 +43,7 @@ type Cluster struct {
 	// Declared is the cluster before scale.cluster. Load and job shapes derive from it, so that jobs do not
 	// change when the cluster grows.
 	Declared *topology.Cluster
+	JobGPUs  int64   // the milli-GPU to which a load refers
 	NodeGPUs int64   // the size of node by which jobs without a shape are divided
 	Scale    float64 // as in Growth
 	Spares   []sim.SparePool
@@ -86,7 +88,8 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		return nil
 	}
 	cluster := &Cluster{Cluster: declared, Declared: declared, DeclaredNames: NamesOf(declaredList.nodes), Scale: growth.Scale,
-		NodeGPUs: cmp.Or(declared.DominantNodeGPUs(), workloads.DefaultNodeGPUs), entries: described.Nodes, likes: map[string]string{}}
+		entries: described.Nodes, likes: map[string]string{}}
+	cluster.SizeJobsWithout(nil)
 	if growth.Scale != 0 && growth.Scale != 1 && !ownsNone {
 		list = scaleCluster(list, growth.Scale, r)
 		cluster.Cluster = buildTree(list, described, r)
@@ -111,6 +114,27 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 		r.Fail(decode.At("cluster"), "%d GPU models: expected at most %d", n, maxModels)
 	}
 	return cluster
+}
+
+// Largest returns all the nodes that are ever in service.
+func (c *Cluster) Largest() *hardware.Service { return hardware.NewService(c.Cluster, c.Spares) }
+
+// SizeJobsWithout sets JobGPUs and NodeGPUs from the Declared nodes but those that are delivered later, so that a
+// purchase does not change the jobs. A cluster that has no GPUs without them counts as a whole.
+func (c *Cluster) SizeJobsWithout(later map[int32]bool) {
+	first := c.Declared
+	if len(later) > 0 {
+		first = &topology.Cluster{}
+		for node := range c.Declared.Nodes {
+			if !later[int32(node)] {
+				first.Nodes = append(first.Nodes, c.Declared.Nodes[node])
+			}
+		}
+	}
+	if first.Capacity()[topology.GPU] == 0 {
+		first = c.Declared
+	}
+	c.JobGPUs, c.NodeGPUs = first.Capacity()[topology.GPU], cmp.Or(first.DominantNodeGPUs(), workloads.DefaultNodeGPUs)
 }
 
 func scaleCluster(list nodeList, y float64, r *stage.Report) nodeList {

@@ -3,6 +3,7 @@ package quotas
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -32,6 +33,8 @@ type Queues struct {
 	Usage           sim.AdmissionFairSharing
 	ExtendedWeights map[string]float64
 
+	Defaults []hardware.DefaultQuota // the quotas that the file does not state
+
 	Listed bool    // false for the one queue of a scenario that lists none
 	Factor float64 // by which scale.quotas changes every quota
 }
@@ -45,6 +48,7 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 	}
 	if !out.Listed {
 		out.Queues = []quota.Queue{wholeCluster(file.DefaultQueue, spec.GPUResource, cluster, r)}
+		out.Defaults = []hardware.DefaultQuota{{Name: file.DefaultQueue, Slices: spec.GPUResource}}
 		checkScale(spec.Scale, r) // this quota always follows the cluster
 		return out
 	}
@@ -56,6 +60,9 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 		p, given := decode.At("queues", i), &spec.Queues[i]
 		r.CheckUnique(p, "queue", given.Name, seen)
 		out.Queues = append(out.Queues, resolveQueue(p, given, spec, cluster, r))
+		if given.Quota == nil && given.ResourceGroups == nil {
+			out.Defaults = []hardware.DefaultQuota{{Name: given.Name, Slices: spec.GPUResource}}
+		}
 	}
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)
 	checkScale(spec.Scale, r)
@@ -126,20 +133,13 @@ func ResolveQuota(p decode.Path, given *file.Quota, r *stage.Report) (nominal qu
 	return nominal, covers
 }
 
-// wholeCluster returns a queue whose quota is the cluster's capacity.
+// wholeCluster returns a queue whose quota is all the nodes that are ever in service. The engine lowers it
+// while some are not.
 func wholeCluster(name string, gpuResource string, cluster *clusters.Cluster, r *stage.Report) quota.Queue {
 	r.Assume(notice.WholeClusterQuota, "queue %s: the quota is all GPUs, CPU and memory of the cluster", name)
-	q := quota.Queue{Name: name, Nominal: quota.Amounts(cluster.Capacity())}
-	var units int64 // slices of a GPU each take one unit of quota
-	for i := range cluster.Nodes {
-		units += cluster.Nodes[i].Extended[gpuResource]
-	}
-	for _, pool := range cluster.Spares { // they add nothing to what can run at once
-		for _, spare := range pool.Spares {
-			q.Nominal = topology.Resources(q.Nominal).Minus(cluster.Nodes[spare].Allocatable)
-			units -= cluster.Nodes[spare].Extended[gpuResource]
-		}
-	}
+	service := cluster.Largest()
+	q := quota.Queue{Name: name, Nominal: quota.Amounts(service.Total())}
+	units := service.Extended(gpuResource) // slices of a GPU each take one unit of quota
 	q.Nominal[topology.Pods] = 0
 	q.Nominal[topology.GPU] = max(q.Nominal[topology.GPU], units)
 	q.Covers = [4]bool{topology.GPU: true, topology.CPU: true, topology.Memory: true}

@@ -20,12 +20,7 @@ func checkScale(scale *file.Scale, r *stage.Report) {
 // quotaFactor returns the factor by which scale.quotas changes every quota. Spares bring no quota, as they
 // only replace other nodes.
 func quotaFactor(scale *file.Scale, cluster *clusters.Cluster) float64 {
-	before, after := cluster.Declared.Capacity()[topology.GPU], cluster.Capacity()[topology.GPU]
-	for _, pool := range cluster.Spares {
-		for _, spare := range pool.Spares {
-			after -= cluster.Nodes[spare].Allocatable[topology.GPU]
-		}
-	}
+	before, after := cluster.Declared.Capacity()[topology.GPU], cluster.Largest().Total()[topology.GPU]
 	if !scale.GrowsQuotas() || before == 0 {
 		return 1
 	}

@@ -6,12 +6,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -193,7 +193,7 @@ func mapQuotas(m *Mapping, cluster *clusters.Cluster, queues quotas.Queues, r *s
 		return queues
 	}
 
-	capacity := quota.Group{}
+	capacity, service := quota.Group{}, cluster.Largest()
 	for _, res := range quotaResources {
 		capacity.Covers[res.kueue] = true
 	}
@@ -203,8 +203,8 @@ func mapQuotas(m *Mapping, cluster *clusters.Cluster, queues quotas.Queues, r *s
 		}
 		f := quota.FlavorQuota{Flavor: int32(i)}
 		for _, node := range p.nodes {
-			if slices.ContainsFunc(cluster.Spares, func(pool sim.SparePool) bool { return slices.Contains(pool.Spares, node) }) {
-				continue // it adds nothing to what can run at once
+			if !service.Has(node) {
+				continue
 			}
 			for _, res := range quotaResources {
 				f.Quota[res.kueue].Nominal += cluster.Nodes[node].Allocatable[res.kueue]
@@ -217,13 +217,14 @@ func mapQuotas(m *Mapping, cluster *clusters.Cluster, queues quotas.Queues, r *s
 	if nested == nil {
 		if queues.Flavors != nil {
 			queues.Queues = []quota.Queue{{Name: file.DefaultQueue, Groups: []quota.Group{capacity}}}
+			queues.Defaults = m.poolQuotas(file.DefaultQueue, false)
 		}
 		queues.Queues = slices.Clone(queues.Queues)
 		queues.Queues[0].Preemption.Within = preemption.Within
 		return queues
 	}
 	queues.Cohorts = []quota.Cohort{{Name: rootCohort, Groups: []quota.Group{capacity}}}
-	queues.Queues = nil
+	queues.Queues, queues.Defaults = nil, m.poolQuotas(rootCohort, true)
 	addQueue := func(name, cohort string, l *sharedLimit) {
 		if !slices.ContainsFunc(queues.Queues, func(q quota.Queue) bool { return q.Name == name }) {
 			queues.Queues = append(queues.Queues, quota.Queue{Name: name, Cohort: cohort, Groups: borrowing(capacity, l), Preemption: preemption})
@@ -254,6 +255,16 @@ func mapQuotas(m *Mapping, cluster *clusters.Cluster, queues quotas.Queues, r *s
 	}
 	r.Assume("slurm-limits-as-queues", "Slurm's limits are the borrowing limits of queues and cohorts: %s", text.Few(names, stage.MaxListed))
 	return queues
+}
+
+// poolQuotas makes the quota of a queue or cohort in each pool's flavor follow the nodes of the pool.
+func (m *Mapping) poolQuotas(name string, isCohort bool) (quotas []hardware.DefaultQuota) {
+	for i, p := range m.pools {
+		if len(p.nodes) > 0 {
+			quotas = append(quotas, hardware.DefaultQuota{Name: name, Cohort: isCohort, Flavor: int32(i), Nodes: slices.Sorted(slices.Values(p.nodes))})
+		}
+	}
+	return quotas
 }
 
 func cohortName(l *sharedLimit) string {

@@ -115,7 +115,7 @@ func loadGPUs(shares []file.LoadShare, cluster *clusters.Cluster) int64 {
 	for i := range shares {
 		sum += int64(shares[i].GPUs)
 	}
-	all := cluster.Declared.Capacity()[topology.GPU] / topology.Milli
+	all := cluster.JobGPUs / topology.Milli
 	return min(all, cmp.Or(sum, all))
 }
 

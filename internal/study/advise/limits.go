@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -47,7 +48,7 @@ func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
 	if len(s.file.Queues) < 2 || s.param("quotaLimits") == "off" {
 		return nil
 	}
-	tree, capacity, binds := quota.NewTree(s.Config.Queues, s.Config.Cohorts), s.Config.Cluster.Capacity(), false
+	tree, capacity, binds := quota.NewTree(s.Config.Queues, s.Config.Cohorts), scenario.InService(s.Config).Total(), false
 	for q := range int32(tree.Len()) {
 		if !s.derivesQueue(tree.Name(q)) {
 			continue

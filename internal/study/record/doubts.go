@@ -47,7 +47,7 @@ func LoadDoubts(s *scenario.Scenario) (doubts []string) {
 			users[job.User] = true
 		}
 	}
-	load, hasLoad := offered.Load(float64(c.Cluster.Capacity()[topology.GPU]), 0)
+	load, hasLoad := offered.Load(float64(scenario.InService(c).Total()[topology.GPU]), 0)
 	switch {
 	case offered.Work.IsZero():
 		doubts = append(doubts, "no job of the log uses a GPU")

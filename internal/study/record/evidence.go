@@ -56,7 +56,7 @@ func (e *groupEvidence) quota(c *sim.Config, cut int64) (milli int64, ok bool) {
 	demand.EachStretch(e.later, func(from, to, gpus int64, _ int) {
 		work += float64(float64(gpus) * float64(min(to, end)-min(from, end)))
 	})
-	limits := 0 < milli && milli < c.Cluster.Capacity()[topology.GPU]
+	limits := 0 < milli && milli < scenario.InService(c).Total()[topology.GPU]
 	return milli, limits && work <= float64(milli)*float64(end-cut)
 }
 

@@ -126,7 +126,7 @@ func UserLimit(s *scenario.Scenario) float64 {
 	for _, name := range users {
 		all.add(evidence[name].waitingUnder(limit, workloads.MaxTime))
 	}
-	if reached < 2 || limit >= s.Config.Cluster.Capacity()[topology.GPU] || !all.isAtLimit() {
+	if reached < 2 || limit >= scenario.InService(s.Config).Total()[topology.GPU] || !all.isAtLimit() {
 		return 0
 	}
 	return float64(limit) / topology.Milli
@@ -155,7 +155,7 @@ func (p *Proposal) overrides(f *file.File, s *scenario.Scenario, assume ...strin
 	}
 	var queues []file.Queue
 	if p.hasOthers { // the first queue takes the jobs that name none
-		queues = append(queues, queue(others, float64(s.Config.Cluster.Capacity()[topology.GPU])))
+		queues = append(queues, queue(others, float64(scenario.InService(s.Config).Total()[topology.GPU])))
 	}
 	if len(p.Quotas) == 0 { // a single queue without a quota has the whole cluster, at every size
 		queues[0].Quota = nil

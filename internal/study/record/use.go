@@ -60,7 +60,7 @@ func UseOf(s *scenario.Scenario) Use {
 			changes = append(changes, changesOf(s, &job)...)
 		}
 	}
-	capacity := c.Cluster.Capacity()[topology.GPU]
+	capacity := scenario.InService(c).Total()[topology.GPU]
 	first, last := c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
 	// The rest of a month is too short to show a peak, and joins the month before it.
 	months := max(1, (last-first+month/2)/month)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
@@ -20,12 +21,7 @@ func quotaCapOf(s *scenario.Scenario) *quotaCap {
 		return nil
 	}
 	total, isLimit := totalGPUQuota(s.Config)
-	capacity := s.Config.Cluster.Capacity()[topology.GPU]
-	for _, pool := range s.Config.Spares {
-		for _, n := range pool.Spares {
-			capacity -= s.Config.Cluster.Nodes[n].Allocatable[topology.GPU]
-		}
-	}
+	capacity := hardware.NewService(s.Config.Cluster, s.Config.Spares).Total()[topology.GPU]
 	if !isLimit || total >= capacity {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
@@ -261,6 +262,9 @@ func allocated(v sim.View, domain int32) (score int64) {
 	var used, offered topology.Resources
 	c := v.Cluster()
 	for n := c.Domains[domain].First; n < c.Domains[domain].Last; n++ {
+		if hardware.InService(v).IsMissing(n) {
+			continue
+		}
 		used, offered = used.Plus(v.Used(sim.Physical)[n]), offered.Plus(c.Nodes[n].Allocatable)
 	}
 	for _, r := range []topology.Resource{topology.CPU, topology.Memory} {

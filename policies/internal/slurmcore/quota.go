@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -15,7 +16,19 @@ type limit struct {
 	resource int
 	flavors  []quota.FR
 	most     int64
-	binds    bool // it is less than the cluster
+	mayBind  bool // it binds at some time
+}
+
+// binds reports whether the limit is less than the nodes in service have. One that is not keeps no job from
+// starting, so a job that lacks nodes can reserve them. An event may lower a quota at any time.
+func (l *limit) binds(v sim.View, service *hardware.Service) bool {
+	var total int64
+	if l.resource < quota.Resources {
+		total = service.Total()[l.resource]
+	} else {
+		total = service.Extended(v.Quota().Extended()[l.resource-quota.Resources])
+	}
+	return l.most < total || total == 0 || service.QuotaEvents
 }
 
 // Quotas holds the limits by queue.
@@ -23,19 +36,11 @@ type Quotas [][]limit
 
 // NewQuotas returns the limits of the scenario's queues.
 func NewQuotas(v sim.View) Quotas {
-	tree, capacity := v.Quota(), v.Cluster().Capacity()
-	totals := capacity[:]
-	for _, name := range tree.Extended() {
-		var sum int64
-		for n := range v.Cluster().Nodes {
-			sum += v.Cluster().Nodes[n].Extended[name]
-		}
-		totals = append(totals, sum)
-	}
+	tree, service := v.Quota(), hardware.InService(v)
 	limits := make([][]limit, tree.Len())
 	for q := range int32(tree.Len()) {
 		for _, g := range tree.Groups(q) {
-			for r, total := range totals {
+			for r := range quota.Resources + len(tree.Extended()) {
 				if !covers(v, &g, r) {
 					continue
 				}
@@ -44,7 +49,7 @@ func NewQuotas(v sim.View) Quotas {
 					l.flavors = append(l.flavors, tree.Of(f.Flavor, r))
 					l.most += tree.Potential(q, tree.Of(f.Flavor, r))
 				}
-				l.binds = l.most < total || total == 0 || v.QuotaChanges()
+				l.mayBind = l.binds(v, service) // a run begins with all the nodes that it ever has
 				limits[q] = append(limits[q], l)
 			}
 		}
@@ -56,7 +61,7 @@ func NewQuotas(v sim.View) Quotas {
 func (limits Quotas) Lift() {
 	for _, ofQueue := range limits {
 		for i := range ofQueue {
-			ofQueue[i].most, ofQueue[i].binds = math.MaxInt64, false
+			ofQueue[i].most, ofQueue[i].mayBind = math.MaxInt64, false
 		}
 	}
 }
@@ -85,7 +90,7 @@ func (l *limit) charge(v sim.View, j int32) (sum int64) {
 func (limits Quotas) Allow(v sim.View, j int32) bool {
 	q := v.Queue(j)
 	for i := range limits[q] {
-		if l := &limits[q][i]; l.binds {
+		if l := &limits[q][i]; l.mayBind && l.binds(v, hardware.InService(v)) {
 			left := l.charge(v, j)
 			for _, fr := range l.flavors {
 				left -= v.Quota().Available(q, fr)
@@ -116,9 +121,9 @@ func (limits Quotas) Usage(v sim.View, j int32) []quota.Item {
 	return items
 }
 
-// Bind reports whether a queue has less than the cluster.
+// Bind reports whether a queue ever has less than the nodes in service.
 func (limits Quotas) Bind(queue int32) bool {
-	return slices.ContainsFunc(limits[queue], func(l limit) bool { return l.binds })
+	return slices.ContainsFunc(limits[queue], func(l limit) bool { return l.mayBind })
 }
 
 // Obstacle says why a job's queue can never admit it, or returns "".

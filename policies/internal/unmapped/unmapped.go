@@ -3,6 +3,7 @@ package unmapped
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -119,7 +120,7 @@ func some[T any](list []T, f func(*T) bool) bool {
 
 // quotaBinds reports whether a queue has less than the cluster. The default queue has all of it.
 func quotaBinds(c *sim.Config) bool {
-	capacity := c.Cluster.Capacity()
+	capacity := hardware.NewService(c.Cluster, c.Spares).Total()
 	return some(c.Queues, func(q *quota.Queue) bool {
 		return slices.ContainsFunc(q.Resolved(), func(g quota.Group) bool {
 			for r, covered := range g.Covers {

@@ -1,0 +1,178 @@
+package gangplan
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"regexp"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// scenarioOf completes a scenario that is written as JSON.
+func scenarioOf(t *testing.T, text string) object {
+	t.Helper()
+	s := object{"apiVersion": "gangplan/v1alpha1", "kind": "Scenario"}
+	if err := json.Unmarshal([]byte(text), &s); err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// expectMetric requires one value under every policy of a scenario.
+func expectMetric(t *testing.T, s object, metric string, want float64) {
+	t.Helper()
+	for policy, r := range runsOf(t, s) {
+		got, ok := numbersOf(r)[metric]
+		if !ok || !near(got, want) {
+			t.Errorf("%s: %s is %v, want %v", policy, metric, got, want)
+		}
+	}
+}
+
+// underEveryPolicy returns a random scenario that also runs under Slurm, with blocks and size factors for some seeds.
+func underEveryPolicy(seed uint64) object {
+	s := randomScenario(seed)
+	s["policies"] = append(s["policies"].([]object), object{"name": "slurm"})
+	if seed%2 == 1 && s["queues"] == nil {
+		s["slurm"] = object{"topology": "block", "priority": object{"weightJobSize": 1000, "weightAge": 20_000}}
+	}
+	return s
+}
+
+var waitMetric = regexp.MustCompile(`^(jobs\.|wait\.|jct\.|requeues|evictions\.)`)
+
+func checkSameWaits(t *testing.T, change string, before, after map[string]metrics.Run) {
+	t.Helper()
+	for policy := range before {
+		was, is := numbersOf(before[policy]), numbersOf(after[policy])
+		for name := range was {
+			if waitMetric.MatchString(name) && !near(was[name], is[name]) {
+				t.Errorf("%s: %s changes %s from %v to %v", policy, change, name, was[name], is[name])
+				break
+			}
+		}
+	}
+}
+
+func propertySeeds() uint64 {
+	if testing.Short() {
+		return 12
+	}
+	return 150
+}
+
+func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
+	changes := []change{
+		{"an idle spare", func(s object) { s["spares"] = 1 }},
+		{"idle spares in each rack", func(s object) { s["spares"] = object{"count": 2, "per": "rack"} }},
+		{"a delivery after the end", func(s object) {
+			nodes := nodesOf(s)
+			for i, rack := range []string{"rack0", "rack9", "rack9", "rack9"} {
+				late := maps.Clone(nodes[0])
+				late["name"], late["rack"] = fmt.Sprint("purchase", i), rack
+				nodes = append(nodes, late)
+			}
+			s["cluster"] = object{"nodes": nodes}
+			s["events"] = []object{{"at": "90d", "do": "add", "nodes": "purchase*"}}
+		}},
+	}
+	for seed := range propertySeeds() {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			base := func() object {
+				s := underEveryPolicy(seed)
+				delete(s, "events") // a spare would replace a node that fails
+				delete(s, "fabric") // the network is built for all nodes
+				return s
+			}
+			before := runsOf(t, base())
+			for _, c := range changes {
+				s := base()
+				c.apply(s)
+				after, compared := runsOf(t, s), maps.Clone(before)
+				if s["events"] != nil { // a job that is left waiting would see the delivery
+					maps.DeleteFunc(compared, func(_ string, r metrics.Run) bool {
+						return numbersOf(r)["jobs.finished"]+numbersOf(r)["jobs.failed"] < float64(len(jobsOf(s)))
+					})
+				}
+				checkSameWaits(t, c.name, compared, after)
+			}
+		})
+	}
+}
+
+// The job wide arrives after 10m, and reserves both nodes for the end of first at 2h.
+func TestWideJobReservesUnlessItsQuotaIsBelowTheNodesInService(t *testing.T) {
+	for name, more := range map[string]string{
+		"spare":                     `"spares": 1`,
+		"spare and stated quota":    `"spares": 1, "queues": [{"name": "q", "quota": {"gpu": 16}}]`,
+		"delivery":                  `"cluster": {"synthetic": {"hosts": 3, "gpus": 8}}, "events": [{"at": "90d", "do": "add", "node": "host-2"}]`,
+		"delivery and stated quota": `"cluster": {"synthetic": {"hosts": 3, "gpus": 8}}, "events": [{"at": "90d", "do": "add", "node": "host-2"}], "queues": [{"name": "q", "quota": {"gpu": 16}}]`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			expectMetric(t, scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 2, "gpus": 8}}, "policies": ["slurm", "backfill"],
+				"workload": {"jobs": [
+					{"id": "first", "gpus": 8, "duration": "2h", "requestedTime": "2h"},
+					{"id": "wide", "submit": "10m", "gpus": 16, "duration": "1h", "requestedTime": "1h"},
+					{"id": "small", "submit": "1h", "count": 24, "submitEvery": "1h", "gpus": 8, "duration": "2h", "requestedTime": "2h"}]},
+				`+more+`}`), "wait.gpus_9_32.max_seconds", 6600)
+		})
+	}
+}
+
+// A job of 19 nodes takes two blocks of 18, also if the blocks have further nodes that are not in service.
+func TestSlurmBlockCountsTheNodesInService(t *testing.T) {
+	for _, more := range []string{
+		`"spares": {"count": 1, "per": "rack"}`,
+		`"cluster": {"nodes": [{"name": "a", "count": 18, "rack": "a", "gpus": 4}, {"name": "b", "count": 18, "rack": "b", "gpus": 4},
+			{"name": "new", "rack": "b", "gpus": 4}]}, "events": [{"at": "90d", "do": "add", "node": "new"}]`,
+	} {
+		s := scenarioOf(t, `{"cluster": {"synthetic": {"racks": 4, "hosts": 18, "gpus": 4}}, "slurm": {"topology": "block"}, "policies": ["slurm"],
+			"workload": {"jobs": [{"id": "wide", "pods": 19, "gpusPerPod": 4, "duration": "1h"}]}, `+more+`}`)
+		expectMetric(t, s, "jct.mean_seconds", 3600)
+	}
+}
+
+// Kueue admits two gangs of two nodes on three nodes only if the quota counts a fourth. The second then holds
+// one node, 8 GPU-hours, until the first ends.
+func TestDefaultQuotaFollowsTheNodesInService(t *testing.T) {
+	const add, retire = `{"at": "90d", "do": "add", "node": "host-3"}`, `{"at": "1h", "do": "retire", "node": "host-3"}`
+	const limit = `"slurm": {"qos": [{"name": "normal", "grpTRES": {"gpu": 64}}]}`
+	for name, c := range map[string]struct {
+		more       string
+		held, wait float64 // GPU-hours; the longest, in seconds
+	}{
+		"before a delivery":     {`"events": [` + add + `]`, 0, 3600},
+		"after a delivery":      {`"events": [{"at": "150m", "do": "add", "node": "host-3"}]`, 0, 1800},
+		"after a retirement":    {`"events": [` + retire + `]`, 0, 3600},
+		"between two loans":     {`"events": [{"at": 0, "do": "add", "node": "host-3", "for": "1h", "every": "1d"}]`, 0, 3600},
+		"queue without a quota": {`"events": [` + add + `], "queues": [{"name": "q"}]`, 0, 3600},
+		"Slurm's limits":        {`"events": [` + add + `], ` + limit, 0, 3600},
+		"stated":                {`"events": [` + add + `], "queues": [{"name": "q", "quota": {"gpu": 32}}]`, 8, 3600},
+		"stated by an event": {`"events": [` + retire + `, {"at": "1m", "do": "setQuota", "queue": "default",
+			"quota": {"gpu": 32, "cpu": 9999, "memory": "99Ti"}}]`, 8, 3600},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 4, "gpus": 8}}, "policies": ["gang"],
+				"workload": {"jobs": [{"id": "j", "count": 2, "submit": "2h", "gpus": 16, "duration": "1h"}]}, `+c.more+`}`)
+			expectMetric(t, s, "gpu_hours.held", c.held)
+			expectMetric(t, s, "wait.max_seconds", c.wait)
+		})
+	}
+}
+
+func TestDeliveryChangesNoSyntheticJob(t *testing.T) {
+	const rest = `"workload": {"synthetic": {"jobs": 60, "load": 0.9}}, "policies": ["gang"]}`
+	today := scenarioOf(t, `{"cluster": {"nodes": [{"name": "old", "count": 32, "gpus": 8}]}, `+rest)
+	plan := scenarioOf(t, `{"cluster": {"nodes": [{"name": "old", "count": 32, "gpus": 8}, {"name": "new", "count": 90, "gpus": 4}]},
+		"events": [{"at": "900d", "do": "add", "nodes": "new*"}], `+rest)
+	checkSameWaits(t, "a delivery after the end", runsOf(t, today), runsOf(t, plan))
+}
+
+// Four pods are spread evenly over two hosts. A third without pods would allow only one on each.
+func TestSpreadCountsNoSpare(t *testing.T) {
+	s := scenarioOf(t, `{"cluster": {"synthetic": {"hosts": 2, "gpus": 8}}, "spares": 1, "policies": ["per-pod", "volcano", "yunikorn"],
+		"workload": {"jobs": [{"id": "j", "pods": 4, "gpusPerPod": 1, "duration": "1h", "topologySpreadConstraints": [{"level": "host"}]}]}}`)
+	expectMetric(t, s, "jobs.finished", 1)
+}

@@ -1,0 +1,122 @@
+package sim
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// The aliases keep the embedded fields of Config and View unexported.
+type (
+	configHardware = hardware.InConfig
+	viewHardware   = hardware.InView
+)
+
+// defaultQuota is a hardware.DefaultQuota during a run.
+type defaultQuota struct {
+	*hardware.DefaultQuota
+	owner  int32               // the queue or cohort in the quota tree
+	total  topology.Resources  // of its nodes in service
+	slices int64               // likewise
+	stated [topology.Pods]bool // by resource: an event has set the quota, which then stays fixed
+}
+
+// startService begins with every node but the spares. The nodes that are delivered later leave at time 0.
+func (e *Engine) startService() {
+	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
+	e.tx.viewHardware = hardware.Viewing(e.service)
+	given := hardware.Of(e.cfg).Quotas
+	for i := range given {
+		q := defaultQuota{DefaultQuota: &given[i]}
+		if q.Cohort {
+			q.owner = int32(e.quota.Len())
+		}
+		for e.quota.Name(q.owner) != q.Name {
+			q.owner++
+		}
+		for node := range int32(len(e.cfg.Cluster.Nodes)) {
+			if e.service.Has(node) && q.covers(node) {
+				q.add(&e.cfg.Cluster.Nodes[node], 1)
+			}
+		}
+		e.quotas.defaults = append(e.quotas.defaults, q)
+	}
+}
+
+// nodesAtStart counts the nodes in service after the retirements of time 0, when none is rented yet.
+func (e *Engine) nodesAtStart() int {
+	nodes := e.service.CountIn(0, int32(rental.OwnedNodes(e.cfg.Cluster, rental.PoolsOf(e.cfg))))
+	for _, a := range e.cfg.Actions {
+		if a.Time == 0 && a.Do == DoRetire && a.Node >= 0 && e.service.Has(a.Node) {
+			nodes--
+		}
+	}
+	return max(1, nodes)
+}
+
+func (q *defaultQuota) covers(node int32) bool {
+	_, listed := slices.BinarySearch(q.Nodes, node)
+	return listed || q.Nodes == nil
+}
+
+func (q *defaultQuota) add(n *topology.Node, by int64) {
+	q.total = q.total.Plus(n.Allocatable.Times(by))
+	q.slices += by * n.Extended[q.Slices]
+}
+
+// updateService follows a change of a node's status. If the node has come or gone, so does its share of
+// the default quotas.
+func (e *Engine) updateService(node int32) {
+	s := &e.nodes.status[node]
+	e.service.SetMissing(node, s.absent || s.standby)
+	inService := !s.spare && !s.absent
+	if !e.service.Set(node, inService) {
+		return
+	}
+	by := int64(-1)
+	if inService {
+		by = 1
+	}
+	for i := range e.quotas.defaults {
+		q := &e.quotas.defaults[i]
+		if !q.covers(node) {
+			continue
+		}
+		q.add(&e.cfg.Cluster.Nodes[node], by)
+		amounts := q.total
+		amounts[topology.GPU] = max(amounts[topology.GPU], q.slices)
+		items := make([]quota.Item, 0, len(q.stated))
+		for resource, stated := range q.stated {
+			if !stated {
+				items = append(items, quota.Item{FR: quota.Of(q.Flavor, resource), Amount: amounts[resource]})
+			}
+		}
+		if len(items) > 0 {
+			e.setQuota(q.owner, items)
+		}
+	}
+}
+
+// stateQuota applies a DoSetQuota. What it sets no longer follows the nodes.
+func (e *Engine) stateQuota(entry *CalendarEntry) {
+	for i := range e.quotas.defaults {
+		q := &e.quotas.defaults[i]
+		for resource := range q.stated {
+			sets := func(item quota.Item) bool { return item.FR == quota.Of(q.Flavor, resource) }
+			if q.owner == entry.Queue && slices.ContainsFunc(entry.Quota, sets) {
+				q.stated[resource] = true
+			}
+		}
+	}
+	e.setQuota(entry.Queue, entry.Quota)
+}
+
+// hasDefaultQuota reports whether the quota of a queue, or of a cohort above it, follows the nodes in service.
+func (e *Engine) hasDefaultQuota(queue int32) bool {
+	return slices.ContainsFunc(e.quotas.defaults, func(q defaultQuota) bool {
+		return q.Cohort || q.owner == queue && !q.stated[topology.GPU]
+	})
+}
