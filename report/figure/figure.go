@@ -23,13 +23,14 @@ type Chart struct {
 // Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should
 // have the same colour in all panels.
 type Panel struct {
-	Title  string
-	X, Y   Axis
-	Guides []Guide
-	Stack  *Stack
-	Bars   *Bars
-	Heat   *Heat
-	Lines  []Line
+	Title    string
+	X, Y     Axis
+	Guides   []Guide
+	Uprights []Upright
+	Stack    *Stack
+	Bars     *Bars
+	Heat     *Heat
+	Lines    []Line
 
 	// Ordered colours the lines from light to dark, for steps of one quantity such as size.
 	Ordered bool
@@ -82,6 +83,12 @@ type Range struct{ Low, High float64 }
 // Guide is a thin line across the panel at a value of Y, with a text above its left end.
 type Guide struct {
 	Y    float64
+	Text string
+}
+
+// Upright is a thin line across the panel at a value of X, with a text beside its top.
+type Upright struct {
+	X    float64
 	Text string
 }
 

@@ -126,6 +126,9 @@ func (p *Panel) plot(size vg.Point, shade *shade) *plot.Plot {
 	for _, g := range p.Guides {
 		out.Add(guideMark{g})
 	}
+	for _, u := range p.Uprights {
+		out.Add(uprightMark{u})
+	}
 	if p.Stack != nil {
 		out.Add(stackMark{p.Stack})
 	}
@@ -196,6 +199,9 @@ func (p *Panel) bound(out *plot.Plot) {
 	}
 	for _, g := range p.Guides {
 		y.add(g.Y)
+	}
+	for _, u := range p.Uprights {
+		x.add(u.X)
 	}
 	bound(&out.X, p.X, x)
 	bound(&out.Y, p.Y, y)
@@ -288,6 +294,24 @@ func blank(lines []string) string {
 		return ""
 	}
 	return strings.Repeat(" \n", len(lines)-1) + " "
+}
+
+type uprightMark struct{ Upright }
+
+// Plot draws the line with its text on the side that has more room.
+func (m uprightMark) Plot(c draw.Canvas, p *plot.Plot) {
+	x, _ := p.Transforms(&c)
+	at := x(m.X)
+	if !c.ContainsX(at) {
+		return
+	}
+	c.StrokeLine2(draw.LineStyle{Color: soft, Width: vg.Points(0.8), Dashes: []vg.Length{3, 3}}, at, c.Min.Y, at, c.Max.Y)
+	style, gap := textStyle(8, false, soft), vg.Points(3)
+	left := at + gap
+	if at > c.Center().X {
+		left = at - gap - style.Width(m.Text)
+	}
+	write(c, style, vg.Point{X: left, Y: c.Max.Y - style.Font.Size}, m.Text)
 }
 
 type guideMark struct{ Guide }

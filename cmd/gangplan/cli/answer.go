@@ -122,6 +122,16 @@ func policyLegend(choices []scenario.PolicyChoice) []string {
 	return []string{strings.Join(parts, ", ") + "."}
 }
 
+// markToday marks the row of a policy in a comparison, and keeps it on the screen.
+func markToday(b *answer.Brief, policy string) {
+	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == policy })
+	if at < 0 || policy == "" {
+		return
+	}
+	b.Table.Rows[at][0] += answer.TodayMark
+	b.SpareRows = slices.DeleteFunc(b.SpareRows, func(row int) bool { return row == at })
+}
+
 // canBacktest reports whether a scenario has recorded waits, and its jobs and settings are those of its log.
 func canBacktest(s *scenario.Scenario) bool {
 	return record.Exists(s) && s.Record.Changes == nil && record.ChangedDemand(s.Parsed()) == nil

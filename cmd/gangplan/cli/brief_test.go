@@ -106,6 +106,8 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		want []string
 	}{
 		{"run busy.yaml", []string{"overloaded", "grow without bound"}},
+		{"run calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded: jobs ask for 150%"}},
+		{"advise calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded"}},
 		{"run huge.yaml", []string{"No job finishes", "can never finish", "never fits"}},
 		{"run " + gridlock + " --out locked", []string{"per-pod loses", "Under per-pod, there is a deadlock"}},
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
@@ -180,7 +182,7 @@ func TestASweepShowsTheQueueThatItVaries(t *testing.T) {
 	inFolderWithLogs(t)
 	brief, _ := briefOf(t, "sweep -f teams.yaml --vary queues[red].quota.gpu=8,16 --out swept --plots=false")
 	// Four jobs of an hour, one at a time, are 0, 1, 2 and 3 hours late.
-	if !strings.Contains(brief, "red's") || !regexp.MustCompile(`(?m)^8 +\S+ +\S+ +1\.5h `).MatchString(brief) {
+	if !strings.Contains(brief, "red's") || !regexp.MustCompile(`(?m)^8 \(today\) +\S+ +\S+ +1\.5h `).MatchString(brief) {
 		t.Error(brief)
 	}
 }
@@ -251,5 +253,54 @@ func TestABurstDoesNotFlattenTheDemandAndAPageProposesNoFlags(t *testing.T) {
 	}
 	if !strings.Contains(page, "rests on one replay") || strings.Contains(page, "--replays") || strings.Contains(page, "--packing") {
 		t.Error("the finding lacks its basis, or proposes a flag")
+	}
+}
+
+func TestABurstOrAFullClusterIsNoOverload(t *testing.T) {
+	inFolderWithLogs(t)
+	for _, sets := range []string{
+		"--set workload.jobs[0].duration=2h", // two nodes' worth of work for two
+		"--set workload.jobs[0].duration=100h --set cluster.synthetic.hosts=30",
+	} {
+		if _, headline := briefOf(t, "run calm.yaml "+sets); strings.Contains(headline, "overloaded") {
+			t.Errorf("%s: %s", sets, headline)
+		}
+	}
+}
+
+func TestManyPoliciesOfASiteFitAScreenWithTodays(t *testing.T) {
+	inFolderWithLogs(t)
+	either(t, "cluster", "import", "testdata/compat/19b04c40/dump", "--out", "site")
+	for _, line := range []string{
+		"run site/scenario.yaml --policy all",
+		"sweep -f site/study.yaml --out swept --plots=false",
+	} {
+		if brief, _ := briefOf(t, line); !strings.Contains(brief, answer.TodayMark) {
+			t.Errorf("%s:\n%s", line, brief)
+		}
+	}
+}
+
+func TestPlotsOfASweepMarkTodayAndTheTarget(t *testing.T) {
+	inFolderWithLogs(t)
+	either(t, words("sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2,4 --out sizes --plots=false")...)
+	for kind, today := range map[string]string{"sweep-curve": ">today<", "frontier": ">today: 16 GPUs<"} {
+		svg := either(t, words("plot sizes --target p95<=30m --format svg -o - --kind "+kind)...)
+		if !strings.Contains(svg, today) || !strings.Contains(svg, ">target: 30m<") {
+			t.Errorf("%s lacks today or the target", kind)
+		}
+	}
+	expectCommand(t, "plot sizes --kind frontier --metric requeues --target p95<=30m -o a.svg", exitUsage, "a target on requeues")
+}
+
+func TestThePagesOfStepsProposeNoFlags(t *testing.T) {
+	inFolderWithLogs(t)
+	const log = " queues.csv.gz --nodes 9x8 --policy backfill"
+	either(t, words("advise"+log+" --out advice")...)
+	either(t, words("size"+log+" --target p95<=30m --vary nodes=8..11 --out sizing")...)
+	for _, page := range []string{pageOf(t, "advice"), pageOf(t, "sizing"), pageOf(t, "advice", "sizing")} {
+		if !strings.Contains(page, "nobody has given their limits") || strings.Contains(page, "--quotas") {
+			t.Error("a finding lacks the limits, or proposes a flag")
+		}
 	}
 }

@@ -13,12 +13,14 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/spf13/cobra"
 )
 
 type plotFlags struct {
 	kind, out, format, title, size string
+	target                         string
 	list                           bool
 	options                        plots.Options
 }
@@ -54,6 +56,7 @@ func (f *plotFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.options.By, "by", "", "draw one line per policy, gang (size), queue or tenant")
 	flags.StringVar(&f.options.Level, "level", "", "level of the topology")
 	flags.StringVar(&f.options.Metric, "metric", "", "metric of a sweep; default the first that the study shows")
+	flags.StringVar(&f.target, "target", "", "draw the metric of a target such as 'p95<=30m', with a line at its value")
 	flags.StringVar(&f.options.X, "x", "", "axis of a sweep; default the first that varies")
 	flags.StringVar(&f.options.Y, "y", "", "second axis of a sweep")
 	flags.StringArrayVar(&f.options.Where, "where", nil, "axis=value: only these cells of a sweep; may be repeated")
@@ -80,6 +83,9 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	if err := f.setTarget(); err != nil {
+		return err
+	}
 	in, err := plots.Open(args)
 	if err != nil {
 		return err
@@ -97,6 +103,26 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 		}
 	}
 	return f.write(cmd.OutOrStdout(), chart, format)
+}
+
+// setTarget turns --target into the metric of the plot and a value of it.
+func (f *plotFlags) setTarget() error {
+	if f.target == "" {
+		return nil
+	}
+	targets, err := size.ParseTargets([]string{f.target})
+	if err != nil {
+		return err
+	}
+	t := targets[0]
+	if len(targets) > 1 || t.Of != "" {
+		return fmt.Errorf("--target %s: expected one metric and a fixed value, such as p95<=30m", f.target)
+	}
+	if f.options.Metric != "" && f.options.Metric != t.Metric {
+		return fmt.Errorf("--target %s: expected a target on %s, the metric of the plot", f.target, f.options.Metric)
+	}
+	f.options.Metric, f.options.Target = t.Metric, &t.Value
+	return nil
 }
 
 // write gives standard output the same bytes as a file.
@@ -122,7 +148,7 @@ func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, strin
 	if err != nil {
 		return nil, "", err
 	}
-	for _, flag := range []string{"by", "level", "metric", "x", "y", "where", "cost-per-gpu-hour"} {
+	for _, flag := range []string{"by", "level", "metric", "target", "x", "y", "where", "cost-per-gpu-hour"} {
 		if cmd.Flags().Changed(flag) && !slices.Contains(kind.Takes, flag) {
 			return nil, "", fmt.Errorf("plot: %s takes no --%s; it takes --%s", kind.Name, flag, strings.Join(kind.Takes, ", --"))
 		}

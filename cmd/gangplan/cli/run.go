@@ -29,6 +29,8 @@ import (
 
 // runFlags are the flags of run and demo.
 type runFlags struct {
+	sitePolicy string // of the scenario, before --policy selects others
+
 	file      string
 	policies  []string
 	seed      uint64
@@ -176,6 +178,9 @@ func (f *runFlags) show(cmd *cobra.Command, s *scenario.Scenario, d *report.Docu
 	}
 	a := study.Answer(s, d, answer.MediumOf(f.format))
 	a.Brief.Legend = append(a.Brief.Legend, policyLegend(s.Policies)...)
+	if len(s.Policies) > 1 {
+		markToday(a.Brief, f.sitePolicy)
+	}
 	a.Brief.Wrote = strings.Join(slices.DeleteFunc([]string{f.out, f.report}, func(path string) bool { return path == "" }), ", ")
 	a.Brief.Next = f.next(cmd, s)
 	return a.Write(cmd.OutOrStdout(), f.format)
@@ -204,6 +209,7 @@ func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario) []string {
 
 // adjust applies the flags that change the scenario.
 func (f *runFlags) adjust(cmd *cobra.Command, s *scenario.Scenario) (*scenario.Scenario, error) {
+	f.sitePolicy = s.SitePolicy()
 	if cmd.Flags().Changed("policy") {
 		if err := s.Select(f.policies); err != nil {
 			return nil, err

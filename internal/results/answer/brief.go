@@ -21,6 +21,9 @@ type Brief struct {
 	Table tableprint.Grid
 	// TableLeads puts the table at the start of the format table too, whose own tables lack its columns.
 	TableLeads bool
+	// SpareRows are the positions of the rows that a full screen may leave out, the least important first.
+	SpareRows   []int
+	OmittedRows int // that the table lacks already
 
 	Legend  []string // defines the terms of the table
 	Remarks []string // explain the result, and are the first to make room
@@ -34,6 +37,9 @@ type Brief struct {
 	Wrote string   // the files that the command wrote
 	Next  []string // the words of a command, quoted for a shell
 }
+
+// TodayMark ends the label of today's row in a comparison.
+const TodayMark = " (today)"
 
 // The size of a screen, and the most caveats on it.
 const (
@@ -81,28 +87,37 @@ func (a *Answer) headline() (sentences []string) {
 	return sentences
 }
 
-// caveats returns what the headline leaves: the caveats that fail --strict, and the others with the
-// heaviest first. It also counts the notes that only say how the result was made.
-func (a *Answer) caveats() (strict, others []string, background int) {
+// caveats is what the headline leaves of the notes.
+type caveats struct {
+	strict      []string // fail --strict
+	shortStrict []string // the same in fewer lines
+	others      []string // the heaviest first
+	background  int      // notes that only say how the result was made
+}
+
+func (a *Answer) caveats() (c caveats) {
 	isCaveat := func(n notice.Note) bool { return n.Weight == notice.MayChange }
 
 	// Notices of one kind share a caveat, since an imported cluster can have many.
-	var notModelled, ignored, notices []string
+	var notModelled, notices []string
+	var ignored notice.List
 	for _, n := range a.uncovered(a.Notes()).Notices().Where(isCaveat) {
 		switch {
 		case n.Kind == notice.KindNotModelled:
 			notModelled = append(notModelled, n.Subject())
 		case n.FailsStrict():
-			ignored = append(ignored, n.Text)
+			ignored = append(ignored, n)
 		default:
 			notices = append(notices, n.Sentence())
 		}
 	}
 	if notModelled != nil {
-		strict = append(strict, "Not modelled: "+strings.Join(notModelled, "; ")+".")
+		c.strict = append(c.strict, "Not modelled: "+strings.Join(notModelled, "; ")+".")
+		c.shortStrict = slices.Clone(c.strict)
 	}
 	if ignored != nil {
-		strict = append(strict, strings.Join(ignored, "; ")+".")
+		c.strict = append(c.strict, strings.Join(ignored.Strings(), "; ")+".")
+		c.shortStrict = append(c.shortStrict, countIgnored(ignored))
 	}
 
 	sentences := func(notes notice.List) (list []string) {
@@ -111,37 +126,52 @@ func (a *Answer) caveats() (strict, others []string, background int) {
 		}
 		return list
 	}
-	others = group.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
+	c.others = group.Distinct(slices.Concat(a.Brief.Caveats, sentences(a.Warnings), notices, a.Brief.LightCaveats, sentences(a.Assumptions)))
 	isBackground := func(n notice.Note) bool { return n.Weight == notice.Background }
-	return strict, others, len(notice.Join(a.Notes()).Where(isBackground))
+	c.background = len(notice.Join(a.Notes()).Where(isBackground))
+	return c
 }
 
-// writeBrief fills a screen. If there is too much, it drops the remarks, then all caveats but the
-// heaviest, then the blank lines, the legend, and that caveat. The headline, the table and whatever fails --strict
-// stay even if they need more lines.
+// countIgnored says in one line that policies ignore rules of the site.
+func countIgnored(ignored notice.List) string {
+	var policies []string
+	for _, n := range ignored {
+		policies = append(policies, n.Policies...)
+	}
+	return text.CountOf(len(group.Distinct(policies)), "policy ignores", "policies ignore") + " rules of the site, which -o table lists."
+}
+
+// writeBrief fills a screen. The headline and whatever fails --strict stay even if they need more lines.
 func writeBrief(out *tableprint.Printer, a *Answer) {
-	strict, others, background := a.caveats()
-	remarks, legend := a.Brief.Remarks, a.Brief.Legend
-	shown := min(len(others), mostCaveats-len(strict))
-	dense := false
+	c := a.caveats()
+	strict, remarks, legend := c.strict, a.Brief.Remarks, a.Brief.Legend
+	shown := min(len(c.others), mostCaveats-len(strict))
+	dense, cutRows := false, 0
 	for {
-		lines := a.screen(slices.Concat(legend, remarks), slices.Concat(strict, others[:shown]))
-		lines = append(lines, moreLine(len(others)-shown, background))
+		table := withoutRows(a.Brief.Table, a.Brief.SpareRows[:cutRows])
+		lines := a.screen(&table, slices.Concat(legend, remarks), slices.Concat(strict, c.others[:shown]))
+		lines = append(lines, moreLine(a.Brief.OmittedRows+cutRows, len(c.others)-shown, c.background))
 		if dense {
 			lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 		}
+
+		// Each turn gives up the least important thing that is left.
 		tooLong := len(lines) > ScreenLines
 		switch {
 		case tooLong && len(remarks) > 0:
 			remarks = remarks[:len(remarks)-1]
 		case tooLong && shown > 1:
 			shown--
+		case tooLong && !slices.Equal(strict, c.shortStrict):
+			strict = c.shortStrict
 		case tooLong && !dense:
 			dense = true
 		case tooLong && len(legend) > 0:
 			legend = legend[:len(legend)-1]
 		case tooLong && shown > 0:
 			shown--
+		case tooLong && cutRows < len(a.Brief.SpareRows):
+			cutRows++
 		default:
 			out.Lines(lines)
 			return
@@ -149,12 +179,23 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 	}
 }
 
+func withoutRows(g tableprint.Grid, positions []int) tableprint.Grid {
+	all := g.Rows
+	g.Rows = nil
+	for i, row := range all {
+		if !slices.Contains(positions, i) {
+			g.Rows = append(g.Rows, row)
+		}
+	}
+	return g
+}
+
 // screen returns all lines of a brief but the last.
-func (a *Answer) screen(underTable, caveats []string) []string {
+func (a *Answer) screen(table *tableprint.Grid, underTable, caveats []string) []string {
 	b := a.Brief
 	lines := append(a.lead(), "")
-	if len(b.Table.Rows) > 0 {
-		lines = append(lines, tableprint.Compact(&b.Table, tableWidth)...)
+	if len(table.Rows) > 0 {
+		lines = append(lines, tableprint.Compact(table, tableWidth)...)
 		for _, sentence := range underTable {
 			lines = append(lines, hanging("", "", sentence)...)
 		}
@@ -171,8 +212,11 @@ func (a *Answer) screen(underTable, caveats []string) []string {
 }
 
 // moreLine counts what the brief leaves out.
-func moreLine(caveats, assumptions int) string {
+func moreLine(rows, caveats, assumptions int) string {
 	parts := []string{"all figures"}
+	if rows > 0 {
+		parts = append(parts, text.Count(rows, "more row"))
+	}
 	if caveats > 0 {
 		parts = append(parts, text.Count(caveats, "more caveat"))
 	}

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -79,5 +80,23 @@ func TestUserTextCannotRedrawTheTerminal(t *testing.T) {
 	a.Brief.Headline = []string{"\x1b[2Jgone"}
 	if got := written(t, a, "brief"); strings.Contains(got, "\x1b") {
 		t.Errorf("%q", got)
+	}
+}
+
+func TestAFullScreenCountsIgnoredRulesAndSpareRows(t *testing.T) {
+	rules := []notice.Setting{notice.SiteRule(strings.Repeat("long rule ", 30))}
+	a := withBrief(notice.Ignores([]string{"gang", "volcano"}, rules))
+	a.Brief.Table.Rows = nil
+	for i := range 30 {
+		a.Brief.Table.Rows = append(a.Brief.Table.Rows, []string{fmt.Sprint("row", i), "1m"})
+		if 0 < i && i < 29 {
+			a.Brief.SpareRows = slices.Insert(a.Brief.SpareRows, 0, i)
+		}
+	}
+	got := written(t, a, "brief")
+	for _, want := range []string{"row17 ", "row29 ", "! 2 policies ignore rules of the site", "11 more rows"} {
+		if strings.Count(got, "\n") != ScreenLines || !strings.Contains(got, want) {
+			t.Fatalf("expected a full screen with %q:\n%s", want, got)
+		}
 	}
 }

@@ -22,6 +22,10 @@ type Run struct {
 	Verdicts   []Verdict `json:"verdicts"`
 	Cost       *Cost     `json:"cost,omitempty"` // nil without prices
 
+	// Overload is the work that arrives over what the cluster can do meanwhile, where that exceeds 1 and the
+	// window ends with the run. Other windows have the metric window.offered_load.
+	Overload float64 `json:"overload,omitempty"`
+
 	Setup   *Setup   `json:"setup,omitempty"`               // nil unless the run comes from a scenario
 	Undone  []string `json:"largest_undone_jobs,omitempty"` // ids of a few jobs that can never finish
 	Groups  []Group  `json:"groups,omitempty"`
@@ -47,7 +51,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	}
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
-		Undone: undone, Groups: groups, WaitingTime: newWaitingTime(r)}
+		Undone: undone, Groups: groups, Overload: overloadOf(r, values), WaitingTime: newWaitingTime(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

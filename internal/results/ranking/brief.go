@@ -19,10 +19,14 @@ func Brief(f *Finding, more ...Measure) *answer.Brief {
 		ordered = f.all
 	}
 	var rows []Row
-	for _, c := range ordered {
+	var spare []int
+	for i, c := range ordered {
 		rows = append(rows, Row{Labels: []string{c.Name}, Candidate: c})
+		if i >= 2 && c != f.all[0] { // the first that was given is what the others are set against
+			spare = slices.Insert(spare, 0, i)
+		}
 	}
-	b := &answer.Brief{Subject: Subject(f.all), Headline: ShortHeadline(f), Caveats: Caveats(f), Remarks: f.remarks()}
+	b := &answer.Brief{Subject: Subject(f.all), Headline: ShortHeadline(f), Caveats: Caveats(f), Remarks: f.remarks(), SpareRows: spare}
 	if len(f.all) > 1 && f.Outcome != Unranked {
 		b.LightCaveats = f.exclusions()
 	}
@@ -70,7 +74,7 @@ func Subject(candidates []*Candidate) string {
 
 // ShortHeadline returns the conclusion of a finding, and then all that could reverse it.
 func ShortHeadline(f *Finding) []string {
-	sentences := slices.Concat([]string{f.conclusion()}, Hazards(f.all), []string{f.worstLoss()}, Doubts(f))
+	sentences := slices.Concat([]string{f.conclusion()}, Hazards(f.all), []string{f.worstLoss()}, f.doubts().sentences())
 	return slices.DeleteFunc(sentences, isEmpty)
 }
 
@@ -151,29 +155,18 @@ func (f *Finding) shortTie() string {
 
 func (f *Finding) shortTradeOff() string {
 	const start = "There is no winner: "
-	a, b := f.opposed()
-	c := compared(a, b)
-	switch {
-	case c.Winner != Neither:
-		if c.Winner == B {
-			a, b = b, a
-		}
-		if !a.CostsMoreThan(b) {
-			return start + "each is beaten by another."
-		}
+	kind, a, b := f.tradeOff()
+	switch kind {
+	case dearerWins:
 		return start + fmt.Sprintf("%s needs %s against %s, but %s.", a.Name, cluster(a), cluster(b), shortAdvantage(a, b))
-	case c.JobDelay == -c.WorkDelay:
-		if c.WorkDelay == B {
-			a, b = b, a
-		}
+	case delaysDisagree:
 		return start + fmt.Sprintf("work finishes sooner under %s (%s late against %s), and the average job under %s (%s against %s).",
 			a.Name, rounded(a, metrics.WorkDelay), rounded(b, metrics.WorkDelay),
 			b.Name, rounded(b, metrics.JobDelay), rounded(a, metrics.JobDelay))
+	case fasterLeavesMore:
+		return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, shortAdvantage(a, b))
 	}
-	if c.Undone == A {
-		a, b = b, a
-	}
-	return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, shortAdvantage(a, b))
+	return start + "each is beaten by another."
 }
 
 // worstLoss names the group of jobs that loses most under a winner, or returns "".
@@ -195,22 +188,34 @@ func shortLoss(l Loss) string {
 	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.Against)
 }
 
-// Doubts returns the reasons for which a comparison may be unfair or chance.
-func Doubts(f *Finding) (sentences []string) {
+// doubts are the reasons for which a comparison may be unfair or chance. Each is a sentence, or "".
+type doubts struct{ indirectLoss, excludedEffects, packing, otherRules, unspentWork, chance string }
+
+func (f *Finding) doubts() (d doubts) {
 	if f.Outcome == Unranked || f.Outcome == Single {
-		return nil
+		return d
 	}
 	if loser := f.undefeatedLoser(); loser != nil {
-		sentences = append(sentences, fmt.Sprintf("%s loses to another, but not to %s.", loser.Name, f.best[0].Name))
+		d.indirectLoss = fmt.Sprintf("%s loses to another, but not to %s.", loser.Name, f.best[0].Name)
 	}
 	if effects := f.excludedEffects(); effects != "" && f.Outcome == Tie {
-		sentences = append(sentences, "The scenario rules out "+effects+", which could separate them.")
+		d.excludedEffects = "The scenario rules out " + effects + ", which could separate them."
 	}
 	if f.packingMayDecide() {
-		sentences = append(sentences, "Packing pods onto few nodes may be the cause; --packing does so under all.")
+		d.packing = "Packing pods onto few nodes may be the cause; --packing does so under all."
 	}
-	sentences = append(sentences, f.otherRules(), f.unspentWork(), f.chance())
-	return slices.DeleteFunc(sentences, isEmpty)
+	d.otherRules, d.unspentWork, d.chance = f.otherRules(), f.unspentWork(), f.chance()
+	return d
+}
+
+// or fills the kinds of doubt that d lacks from other.
+func (d doubts) or(other doubts) doubts {
+	return doubts{cmp.Or(d.indirectLoss, other.indirectLoss), cmp.Or(d.excludedEffects, other.excludedEffects), cmp.Or(d.packing, other.packing),
+		cmp.Or(d.otherRules, other.otherRules), cmp.Or(d.unspentWork, other.unspentWork), cmp.Or(d.chance, other.chance)}
+}
+
+func (d doubts) sentences() []string {
+	return slices.DeleteFunc([]string{d.indirectLoss, d.excludedEffects, d.packing, d.otherRules, d.unspentWork, d.chance}, isEmpty)
 }
 
 // Caveats returns what could change a finding without reversing it, the heaviest first.

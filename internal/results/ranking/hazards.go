@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/group"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -103,10 +104,16 @@ func overloadHazard(all []*Candidate) string {
 
 // steadyLoad returns the offered load, or 0 if the window shows no rate of demand.
 func (c *Candidate) steadyLoad() float64 {
-	// A window that ends with its run measures a batch, or is cut short by a deadlock.
-	burst := c.amount("work.jobs") < steadyJobs || c.amount("window.seconds") < steadySeconds
-	if c.Runs[0].Window == "own" || burst {
+	if c.amount("work.jobs") < steadyJobs || c.amount("window.seconds") < steadySeconds {
 		return 0
 	}
-	return c.amount("window.offered_load")
+	if c.Runs[0].Window != "own" {
+		return c.amount("window.offered_load")
+	}
+	// A window that ends with its run grows with the queue, so its load stays below 1.
+	var overloads []float64
+	for _, r := range c.Runs {
+		overloads = append(overloads, r.Overload)
+	}
+	return stats.Mean(overloads)
 }

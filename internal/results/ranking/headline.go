@@ -176,30 +176,19 @@ func (f *Finding) cheapest() *Candidate {
 }
 
 func (f *Finding) tradeOffSentence() string {
-	a, b := f.opposed()
-	c := compared(a, b)
 	start := fmt.Sprintf("There is no winner, but a trade-off between %s: ", f.listBest("all"))
-	switch {
-	case c.Winner != Neither:
-		if c.Winner == B {
-			a, b = b, a
-		}
-		if !a.CostsMoreThan(b) {
-			return start + "each is beaten by another."
-		}
+	kind, a, b := f.tradeOff()
+	switch kind {
+	case dearerWins:
 		return start + fmt.Sprintf("%s has %s against %s, and %s.", a.Name, cluster(a), cluster(b), advantage(a, b))
-	case c.JobDelay == -c.WorkDelay:
-		if c.WorkDelay == B {
-			a, b = b, a
-		}
+	case delaysDisagree:
 		return start + fmt.Sprintf("%s has the lower work delay (%s against %s), and %s the lower job delay (%s against %s).",
 			a.Name, delay(a, metrics.WorkDelay), delay(b, metrics.WorkDelay),
 			b.Name, delay(b, metrics.JobDelay), delay(a, metrics.JobDelay))
+	case fasterLeavesMore:
+		return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, delaysAgainst(a, b))
 	}
-	if c.Undone == A {
-		a, b = b, a
-	}
-	return start + fmt.Sprintf("%s leaves more undone, but %s.", a.Name, delaysAgainst(a, b))
+	return start + "each is beaten by another."
 }
 
 func (f *Finding) beatenSentence() string {

@@ -145,6 +145,37 @@ func (f *Finding) opposed() (a, b *Candidate) {
 	return nil, nil
 }
 
+// A tradeOffKind is the reason why neither of two candidates, a and b, is better.
+type tradeOffKind int
+
+const (
+	winsInCycle      tradeOffKind = iota // a wins against b, and loses to another
+	dearerWins                           // a wins against b, with a dearer cluster
+	delaysDisagree                       // a has the lower work delay, and b the lower job delay
+	fasterLeavesMore                     // a has the lower delays, and leaves more undone
+)
+
+// tradeOff says how the first two opposed candidates of a TradeOff differ.
+func (f *Finding) tradeOff() (kind tradeOffKind, a, b *Candidate) {
+	a, b = f.opposed()
+	var swap bool
+	switch c := compared(a, b); {
+	case c.Winner != Neither:
+		kind, swap = dearerWins, c.Winner == B
+	case c.JobDelay == -c.WorkDelay:
+		kind, swap = delaysDisagree, c.WorkDelay == B
+	default:
+		kind, swap = fasterLeavesMore, c.Undone == A
+	}
+	if swap {
+		a, b = b, a
+	}
+	if kind == dearerWins && !a.CostsMoreThan(b) {
+		kind = winsInCycle
+	}
+	return kind, a, b
+}
+
 func names(candidates []*Candidate) (list []string) {
 	for _, c := range candidates {
 		list = append(list, c.Name)

@@ -15,8 +15,8 @@ type Case struct {
 }
 
 // Tally is the short headline of several findings: who is best with which settings, who loses by it,
-// and the doubts. Hazards are left to the caller, whose names tell all candidates apart.
-func Tally(cases []Case) (conclusions, doubts []string) {
+// and one doubt of each kind. Hazards are left to the caller, whose names tell all candidates apart.
+func Tally(cases []Case) (conclusions, doubted []string) {
 	byOutcome := group.By(cases, func(c Case) string { return Summary(c.Finding) })
 	for i, same := range byOutcome {
 		if i == shownNames {
@@ -36,10 +36,11 @@ func Tally(cases []Case) (conclusions, doubts []string) {
 	if at := slices.IndexFunc(cases, func(c Case) bool { return c.worstLoss() != "" }); at >= 0 {
 		conclusions = append(conclusions, fmt.Sprintf("But with %s, %s.", cases[at].Setting, shortLoss(cases[at].Losses[0])))
 	}
+	var all doubts
 	for _, c := range cases {
-		doubts = append(doubts, Doubts(c.Finding)...)
+		all = all.or(c.doubts())
 	}
-	return conclusions, group.Distinct(doubts)
+	return conclusions, all.sentences()
 }
 
 // NoRanking is the Summary of a finding that prefers no candidate.

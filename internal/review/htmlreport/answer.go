@@ -15,7 +15,7 @@ import (
 // addAnswer is the writer of an answer for a page.
 func (p *Page) addAnswer(a *answer.Answer) error {
 	for _, part := range a.Parts {
-		s := p.addPart(part)
+		s := p.addPart(withoutFlags(part))
 		for _, c := range part.Figures {
 			if err := s.draw(chartOf(c)); err != nil {
 				return err

@@ -2,7 +2,6 @@ package htmlreport
 
 import (
 	"math"
-	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -53,28 +52,12 @@ func chartOf(c answer.Curve) *figure.Chart {
 	for _, target := range c.Targets {
 		panel.Guides = append(panel.Guides, figure.Guide{Y: target, Text: "target"})
 	}
-	if isNumeric {
-		panel.Lines = append(panel.Lines, todaysMarks(c)...)
+	if isNumeric && c.Today > 0 {
+		panel.Uprights = []figure.Upright{{X: float64(c.Today), Text: "today: " + text.Count(c.Today, "node")}}
+	}
+	if r := c.Recorded; isNumeric && r != nil {
+		nodes, _ := strconv.ParseFloat(r.Label, 64) // it is a count
+		panel.Lines = append(panel.Lines, figure.Line{Name: "recorded", Marks: []figure.Point{{X: nodes, Y: r.Value}}, Texts: []string{"recorded"}})
 	}
 	return &figure.Chart{Title: "The " + metrics.Title(c.Metric) + " by " + c.Field, Height: 3.2, Panels: []figure.Panel{panel}, Caption: c.Caption}
-}
-
-// todaysMarks returns an upright line at today's nodes, and a ring at the recorded value.
-func todaysMarks(c answer.Curve) (lines []figure.Line) {
-	values := slices.Clone(c.Targets)
-	for _, p := range slices.Concat(c.Points, c.Corrected) {
-		values = append(values, p.Value)
-	}
-	if r := c.Recorded; r != nil {
-		nodes, _ := strconv.ParseFloat(r.Label, 64) // it is a count
-		values = append(values, r.Value)
-		lines = append(lines, figure.Line{Name: "recorded", Marks: []figure.Point{{X: nodes, Y: r.Value}}, Texts: []string{"recorded"}})
-	}
-	values = slices.DeleteFunc(values, math.IsNaN)
-	if c.Today == 0 || len(values) == 0 {
-		return lines
-	}
-	x := float64(c.Today)
-	upright := []figure.Point{{X: x, Y: slices.Min(values)}, {X: x, Y: slices.Max(values)}}
-	return append(lines, figure.Line{Name: "today: " + text.Count(c.Today, "node"), Points: upright})
 }

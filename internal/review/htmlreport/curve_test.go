@@ -1,7 +1,6 @@
 package htmlreport
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -13,12 +12,12 @@ func TestACurveOfNodesHasATrueAxisAndMarksToday(t *testing.T) {
 		Points:   []answer.Point{{Label: "10", Value: 7200}, {Label: "11", Value: 3600}, {Label: "40", Value: 60}},
 		Recorded: &answer.Point{Label: "12", Value: 9000}}
 	panel := chartOf(c).Panels[0]
-	curve, recorded, today := panel.Lines[0], panel.Lines[1], panel.Lines[2]
+	curve, recorded, today := panel.Lines[0], panel.Lines[1], panel.Uprights[0]
 	if panel.X.Names != nil || curve.Points[2].X != 40 || panel.Guides[0].Y != 1800 {
 		t.Errorf("the axis, the curve or the target: %+v", panel)
 	}
-	if recorded.Marks[0] != (figure.Point{X: 12, Y: 9000}) || !slices.Equal(today.Points, []figure.Point{{X: 12, Y: 60}, {X: 12, Y: 9000}}) {
-		t.Errorf("recorded %v, today %v", recorded.Marks, today.Points)
+	if recorded.Marks[0] != (figure.Point{X: 12, Y: 9000}) || today.X != 12 {
+		t.Errorf("recorded %v, today %v", recorded.Marks, today)
 	}
 	c.Points[1].Label = "StrictFIFO"
 	if named := chartOf(c).Panels[0]; len(named.X.Names) != 3 || named.Lines[0].Points[2].X != 2 {

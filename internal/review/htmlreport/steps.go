@@ -21,6 +21,7 @@ func Steps(steps []Step) (*Page, error) {
 		s := p.section(answer.Topic(step.Title))
 		s.Command = step.Command
 		for _, part := range step.Answer.Parts {
+			part = withoutFlags(part)
 			s.Headline = cmp.Or(s.Headline, part.Headline[0])
 			if len(step.Answer.Parts) > 1 {
 				s.Headline = ""

@@ -203,7 +203,17 @@ func sweepCurve(in *Input, o *Options) (*figure.Chart, error) {
 			p.Lines[i].Band = nil
 		}
 	}
+	t.markTarget(&p, o.Target)
+	if today := t.Today; today != nil && today.At != nil && today.At[x] >= 0 {
+		p.Uprights = []figure.Upright{{X: t.position(x, today.At[x]), Text: "today"}}
+	}
 	return &figure.Chart{Title: top.title(t.Axes[x].Name), Panels: []figure.Panel{p}, Caption: t.caption() + over.caption(true) + t.notDrawn(never)}, nil
+}
+
+func (t *table) markTarget(p *figure.Panel, target *float64) {
+	if target != nil {
+		p.Guides = []figure.Guide{{Y: *target, Text: "target: " + formatValue(t.metric, *target)}}
+	}
 }
 
 // curve builds the line of some cells. missing lists the X values at which it is infinite.

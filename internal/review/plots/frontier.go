@@ -52,6 +52,14 @@ func frontier(in *Input, o *Options) (*figure.Chart, error) {
 		values = append(values, of.y)
 	}
 	p.Y = metricAxis(t.metric, values)
+	t.markTarget(&p, o.Target)
+	if t.Today != nil {
+		today := figure.Upright{X: t.Today.GPUs, Text: "today: " + gpus(t.Today.GPUs)}
+		if o.Cost > 0 {
+			today.X = metrics.MonthlyCost(t.Today.GPUs, o.Cost)
+		}
+		p.Uprights = []figure.Upright{today}
+	}
 	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption() + over.caption(false) + t.notDrawn(never)
 	if slices.ContainsFunc(candidates, func(c candidate) bool { return c.excluded }) {
 		caption += " A size has no ring if jobs never fit there that fit another size."

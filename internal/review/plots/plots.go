@@ -50,6 +50,7 @@ type Options struct {
 	X, Y   string   // axes of a sweep
 	Where  []string // axis=value: only these cells of a sweep; nil: all
 	Cost   float64  // of a GPU-hour, in any currency
+	Target *float64 // a value of the metric to mark, in its unit
 }
 
 // Kind is a kind of plot.
@@ -76,9 +77,9 @@ var kinds = []Kind{
 	{"tenants", "GPU-hours and p95 wait of the largest tenants, by policy", false, []string{"where"}, tenants},
 	{"backtest", "recorded waits of a log beside the simulated ones, by gang size", false, []string{"where"}, backtest},
 	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy", false, []string{"where"}, demand},
-	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "x", "where"}, sweepCurve},
+	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "target", "x", "where"}, sweepCurve},
 	{"sweep-heat", "a metric over two axes, a panel per policy", true, []string{"metric", "x", "y", "where"}, sweepHeat},
-	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against p95 wait", true, []string{"metric", "where", "cost-per-gpu-hour"}, frontier},
+	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against p95 wait", true, []string{"metric", "target", "where", "cost-per-gpu-hour"}, frontier},
 }
 
 // Names returns the names of all kinds.

@@ -44,7 +44,7 @@ func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
 		case config == nil:
 			return refuse("the import did not see Kueue's configuration, so today's timeout is unknown: add the ConfigMap kueue-manager-config to the dump")
 		case config.DisabledIn == file.DisabledInFlag:
-			return refuse("the flag --feature-gates of Kueue's manager has DisableWaitForPodsReady, which turns the timeout off")
+			return refuse("a flag of Kueue's manager (--feature-gates) has DisableWaitForPodsReady, which turns the timeout off")
 		}
 	}
 

@@ -253,7 +253,7 @@ func (a *Answer) untriedSentences() (sentences []string) {
 		}
 	}
 	if ruledOut != nil {
-		sentences = append(sentences, "--forbid rules out "+strings.Join(ruledOut, ", ")+".")
+		sentences = append(sentences, "The search was told to leave out "+strings.Join(ruledOut, ", ")+" (--forbid).")
 	}
 	if skipped != nil {
 		sentences = append(sentences, fmt.Sprintf("The budget of %d runs ended the search before its last round had tried %s; "+

@@ -25,7 +25,13 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	if len(a.Policies) > 1 {
 		b.Headline, b.Table = slices.Concat(a.comparedAnswers(), a.Limits.Short(), a.comparedDoubts()), a.policyTable()
+		for i := len(a.Policies) - 1; i > 0; i-- { // the headline has the answer of each
+			b.SpareRows = append(b.SpareRows, i)
+		}
 		b.Legend = []string{"The figures on the right are those of " + a.comparedAt() + "."}
+		if q.buysNodes() {
+			b.Legend = append(b.Legend, "Plan for: the simulated answer with "+percentOf(q.Headroom)+" headroom, unless the record differs.")
+		}
 		return b
 	}
 	b.Headline = slices.Concat(first.shortToday(q), first.shortAnswer(q), a.Limits.Short())

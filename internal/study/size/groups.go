@@ -153,7 +153,7 @@ func (f *PolicyResult) quotaSentences(q *Question) []string {
 	switch base := q.evaluator.Base; {
 	case base.Scale.GrowsQuotas():
 		return []string{fmt.Sprintf("At %s most waiting is for quota, although quotas follow the cluster's size. A small quota may "+
-			"need a larger range in --vary, and a limit per user or job does not grow: run advise before you buy.", label(last.Values))}
+			"need a larger range (--vary), and a limit per user or job does not grow: run advise before you buy.", label(last.Values))}
 	case base.Slurm != nil && base.Queues == nil:
 		return []string{fmt.Sprintf("At %s most waiting is for Slurm's limits, and more nodes raise none. --set scale.quotas=proportional "+
 			"lets GrpTRES grow with the cluster; a limit per user or job needs a --set of its own.", label(last.Values))}

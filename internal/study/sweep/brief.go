@@ -36,7 +36,8 @@ func (s *Sweep) brief(f *Finding) *answer.Brief {
 		b.Caveats = ranking.Caveats(f.Rankings[0].Finding)
 	}
 
-	shown := g.shownPoints(f, m)
+	shown, spare := g.shownPoints(f, m)
+	b.SpareRows, b.OmittedRows = spare, len(g.points)-len(shown)
 	headings, rows := g.briefRows(shown)
 	ofGroup := g.groupColumn()
 	b.Table, b.Legend = ranking.BriefTable(headings, rows, slices.Concat(g.metricColumn(m), ofGroup)...)
@@ -106,27 +107,54 @@ func shortSpread(m *report.Metric, cells []*Cell) Spread {
 	return s
 }
 
-// shownPoints returns the points of the table in the order of the study. Of too many, it keeps the
-// best of the rankings and of the metric, and fills up with evenly spaced ones.
-func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) []*point {
-	var chosen []*Cell // the first cell of each point, which its renamed copies share
+// shownPoints returns the points of the table in the order of the study, and those that it can spare. Of too
+// many, it keeps today's, the best of the metric and of the rankings, and fills up with evenly spaced ones.
+func (g *pointGrid) shownPoints(f *Finding, m *report.Metric) (shown []*point, spare []int) {
+	var chosen []*Cell // the first cell of each point, which its renamed copies share; the most important first
+	if at := slices.IndexFunc(g.points, g.isTodaysPoint); at >= 0 {
+		chosen = append(chosen, g.points[at].cells[0])
+	}
 	if f.ranksAll() && g.MetricIsNamed() && m.Better != report.Neutral {
 		if leader, _ := f.Rankings[0].extremes(m); leader != nil {
 			chosen = append(chosen, leader.cells[0])
 		}
 	}
+	var todays, nextBest []*Cell
 	for _, r := range evenlySpaced(f.Rankings, briefRows/2) {
-		for _, name := range slices.Concat(r.Best[:min(2, len(r.Best))], r.Beaten[:min(1, len(r.Beaten))]) {
+		for i, name := range slices.Concat(r.Best[:min(2, len(r.Best))], r.Beaten[:min(1, len(r.Beaten))]) {
 			at := slices.IndexFunc(r.points, func(p *point) bool { return p.Name == name })
-			chosen = append(chosen, r.points[at].cells[0])
+			if i == 0 {
+				chosen = append(chosen, r.points[at].cells[0])
+			} else {
+				nextBest = append(nextBest, r.points[at].cells[0])
+			}
+		}
+		if at := slices.IndexFunc(r.points, g.hasTodaysPolicy); at >= 0 && !f.ranksAll() {
+			todays = append(todays, r.points[at].cells[0])
 		}
 	}
+	chosen = slices.Concat(chosen, todays, nextBest)
 	for _, p := range evenlySpaced(g.points, briefRows) {
 		chosen = append(chosen, p.cells[0])
 	}
 	chosen = group.Distinct(chosen)
 	chosen = chosen[:min(len(chosen), briefRows)]
-	return slices.DeleteFunc(slices.Clone(g.points), func(p *point) bool { return !slices.Contains(chosen, p.cells[0]) })
+
+	shown = slices.DeleteFunc(slices.Clone(g.points), func(p *point) bool { return !slices.Contains(chosen, p.cells[0]) })
+	const fewestRows = 3
+	for _, c := range slices.Backward(chosen[min(fewestRows, len(chosen)):]) {
+		spare = append(spare, slices.IndexFunc(shown, func(p *point) bool { return p.cells[0] == c }))
+	}
+	return shown, spare
+}
+
+func (g *pointGrid) hasTodaysPolicy(p *point) bool {
+	return g.Today != nil && p.cells[0].Policy == g.Today.Policy
+}
+
+// isTodaysPoint also accepts the one policy of a sweep whose scenario does not say which it runs.
+func (g *pointGrid) isTodaysPoint(p *point) bool {
+	return g.isToday(p.cells[0]) && (g.hasTodaysPolicy(p) || g.Today.Policy == "" && g.policyAxis() < 0)
 }
 
 // briefRows labels points by their values on the axes that vary.
@@ -141,6 +169,9 @@ func (g *pointGrid) briefRows(points []*point) (headings []string, rows []rankin
 		}
 		if headings == nil {
 			row.Labels = []string{p.Name}
+		}
+		if g.isTodaysPoint(p) && len(g.points) > 1 {
+			row.Labels[len(row.Labels)-1] += answer.TodayMark
 		}
 		rows = append(rows, row)
 	}

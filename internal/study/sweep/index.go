@@ -31,11 +31,30 @@ type Sweep struct {
 	Name       string   `json:"name,omitempty"`
 	Version    string   `json:"version"` // of gangplan
 	Axes       []Axis   `json:"axes"`
-	Shown      []string `json:"shown"` // the study's metrics, or the defaults
-	Cells      []Cell   `json:"cells"` // in the order of the study: the last axis changes fastest
+	Shown      []string `json:"shown"`           // the study's metrics, or the defaults
+	Today      *Today   `json:"today,omitempty"` // nil if the scenario is incomplete without the axes, or the sweep is a release's
+	Cells      []Cell   `json:"cells"`           // in the order of the study: the last axis changes fastest
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
+}
+
+// Today describes the scenario as it is, without the values of the axes.
+type Today struct {
+	GPUs   float64 `json:"gpus"`
+	Policy string  `json:"policy,omitempty"` // the label, unless it would be a guess
+
+	// At has the position of the scenario's own value on each axis, and -1 for the policy and the seed. It is nil
+	// if no cell has the scenario as it is.
+	At []int `json:"at,omitempty"`
+}
+
+// isToday reports whether a cell has the scenario as it is, under any policy and seed.
+func (s *Sweep) isToday(c *Cell) bool {
+	if s.Today == nil || s.Today.At == nil {
+		return false
+	}
+	return slices.EqualFunc(s.Today.At, c.At, func(today, k int) bool { return today < 0 || today == k })
 }
 
 // Axis is one dimension of a sweep. A policy axis is implied unless another axis sets policies.
@@ -113,6 +132,12 @@ func (s *Sweep) check() error {
 	for i := range s.Axes {
 		if a := &s.Axes[i]; a.Numbers != nil && len(a.Numbers) != len(a.Values) {
 			return fmt.Errorf("axis %s: %s, and %s", a.Name, text.Count(len(a.Values), "value"), text.Count(len(a.Numbers), "number"))
+		}
+	}
+	if s.Today != nil && s.Today.At != nil {
+		isOnAxis := func(k int, a Axis) bool { return k < len(a.Values) }
+		if !slices.EqualFunc(s.Today.At, s.Axes, isOnAxis) {
+			return errors.New("today.at: expected a position on each axis")
 		}
 	}
 	for i := range s.Cells {

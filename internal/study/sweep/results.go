@@ -97,7 +97,7 @@ func (p *Plan) produces(s *Sweep) bool {
 
 // index returns the parts of the index that are known before any run.
 func (p *Plan) index() *Sweep {
-	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(),
+	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(), Today: p.today,
 		Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
 }
 
