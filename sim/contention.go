@@ -86,9 +86,11 @@ func (e *Engine) shareLinks() {
 	}
 }
 
-// resizes notes that a running job's gang is about to change, which changes its ring.
+// resizes notes that a running job's gang is about to change, which changes its ring, and may change
+// its slowest GPU model.
 func (e *Engine) resizes(j int32) {
-	if e.cfg.Fabric != nil && e.template(j).Model != nil && !slices.Contains(e.network.sharing.resized, j) {
+	communicates := e.cfg.Fabric != nil && e.template(j).Model != nil
+	if (communicates || e.pace != nil) && !slices.Contains(e.network.sharing.resized, j) {
 		e.network.sharing.resized = append(e.network.sharing.resized, j)
 	}
 }

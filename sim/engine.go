@@ -32,6 +32,7 @@ type Engine struct {
 	sources      []capacitySource
 	actions      actionList // one of the sources
 	service      *hardware.Service
+	pace         *hardware.Pace // nil unless the GPU models differ in speed
 	pools        []pool
 	quotas       quotaHistory
 	endless      endlessWatch

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -107,9 +108,7 @@ func (e *Engine) admitted(j int32) {
 	if jb.roles != nil {
 		e.beginRoles(j)
 	}
-	if limit := e.jobs[j].template.AdmittedLimit; limit > 0 && jb.charged {
-		e.events.push(e.now+limit-jb.spent, evBudget, j, jb.gen)
-	}
+	e.scheduleBudget(j, hardware.NoModel)
 	if e.policy.Readiness && e.cfg.PodsReady.Enabled {
 		e.startDeadline(j, e.cfg.Timing.clock(e.now)+e.cfg.PodsReady.Timeout)
 	}
@@ -234,8 +233,12 @@ func (e *Engine) barrier(j int32) {
 		e.countStart(j)
 		e.livelock.futile = 0
 	}
+	e.followPace(j)
+	if jb.paceModel() != hardware.NoModel && !jb.started {
+		e.scheduleBudget(j, jb.paceModel())
+	}
 	if limit := e.jobs[j].template.TimeLimit; limit > 0 && !jb.started {
-		jb.limitAt = e.now + limit
+		jb.limitAt = e.now + e.pace.On(jb.template, jb.paceModel(), limit)
 		e.events.push(jb.limitAt, evTimeLimit, j, jb.gen)
 	}
 	jb.started = true

@@ -19,7 +19,7 @@ type JobRow struct {
 	FirstAdmit int64
 	FirstStart int64
 	Finish     int64 // end of a finished job; -1 for every other
-	Work       int64 // ns at ideal speed
+	Work       int64 // ns at the ideal speed of the GPU models that it had
 	Evictions  [NumCauses]int32
 	Requeues   int32
 	RunNanos   int64
@@ -148,7 +148,7 @@ func (e *Engine) writeRow(j int32) {
 		}
 	}
 	r := JobRow{State: jb.state, Queue: jb.queue, Pods: jb.slots, Admitted: jb.granted, GPUs: spec.TotalGPUs(), Submit: submit,
-		FirstAdmit: jb.firstAdmit, FirstStart: jb.firstStart, Finish: -1, Work: work(spec, duration),
+		FirstAdmit: jb.firstAdmit, FirstStart: jb.firstStart, Finish: -1, Work: e.workOf(j, duration),
 		Evictions: jb.evictions, Requeues: jb.requeues, RunNanos: jb.runNanos, Spent: jb.settled, Refusal: jb.refusal, NeverFits: jb.neverFits, Carried: spec.Carried}
 	if jb.state == Finished {
 		r.Finish = jb.finishedAt

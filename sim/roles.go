@@ -180,7 +180,11 @@ func (e *Engine) startSolo(p int32) {
 	e.account(p, ledger.Held, ledger.Running)
 	at := e.now
 	if r := e.spec(pd.set).Role; r != nil {
-		at += r.Duration.Or(0) + r.Stagger*int64(p-e.tx.FirstPod(pd.set))
+		ns := r.Duration.Or(0) + r.Stagger*int64(p-e.tx.FirstPod(pd.set))
+		if e.sets[pd.set].request[topology.GPU] > 0 {
+			ns = e.pace.On(jb.template, e.nodes.model[pd.node], ns)
+		}
+		at += ns
 	}
 	e.events.push(at, evPodComplete, p, pd.gen)
 	e.noteHolding(pd.job)

@@ -27,7 +27,8 @@ type defaultQuota struct {
 // startService begins with every node but the spares. The nodes that are delivered later leave at time 0.
 func (e *Engine) startService() {
 	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
-	e.tx.viewHardware = hardware.Viewing(e.service)
+	e.pace = hardware.NewPace(hardware.Of(e.cfg).Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
+	e.tx.viewHardware = hardware.Viewing(e.service, e.pace)
 	given := hardware.Of(e.cfg).Quotas
 	for i := range given {
 		q := defaultQuota{DefaultQuota: &given[i]}

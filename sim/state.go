@@ -93,6 +93,7 @@ type jobState struct {
 	template         *workloads.Job
 	whole            *workloads.Job // from a JobSource, once View.Job has asked for it
 	submit, duration int64
+	pace             paceState
 	stableID         uint64
 	bounds           *Bounds      // nil without a fabric
 	visible          bool         // its Workload reached the Admitter

@@ -29,6 +29,7 @@ type stallWeights struct{ locality, contention kindWeights }
 // nanoseconds, so that speeds are computed in integers.
 func (e *Engine) setRates(j int32) {
 	jb, n := &e.jobs[j], &e.network
+	e.followPace(j)
 	jb.rate, jb.unshared = fullSpeed, fullSpeed
 	if e.cfg.Fabric == nil {
 		return
@@ -70,7 +71,8 @@ func (e *Engine) planOf(j int32, gang []fabric.Pod) *training.Plan {
 	for i := range gang {
 		e.buf.gpus = append(e.buf.gpus, gang[i].GPUs)
 	}
-	return e.network.planner.Plan(e.jobs[j].template.Model, e.buf.gpus)
+	jb := &e.jobs[j]
+	return e.network.planner.Plan(e.pace.Profile(jb.template, jb.paceModel()), e.buf.gpus)
 }
 
 // setRate derives a job's speed from the costs of its exchanges and their times.

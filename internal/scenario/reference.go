@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -14,13 +15,18 @@ func resolveReference(f *file.File, cluster *clusters.Cluster, files *stage.File
 	base, ownCluster := f.Base()
 	var source *file.File
 	var nodes *file.Cluster // nil: those of the scenario
+	given := file.Or(f.Reference, file.Reference{})
+	namesOnlyModel := given.GPUModel != "" && given.Cluster == nil
 	switch {
-	case f.Fabric == nil && f.Reference != nil:
+	case f.Reference != nil && given.Fabric == nil && !namesOnlyModel:
+		r.Fail(decode.At("reference", "fabric"), "missing: expected the network on which the durations were measured, or only gpuModel")
+		return nil, nil
+	case f.Fabric == nil && given.Fabric != nil:
 		r.Remark("unused-reference", "reference has no effect without fabric")
 		return nil, nil
-	case f.Fabric == nil, f.Reference == nil && base == nil:
+	case f.Fabric == nil, given.Fabric == nil && base == nil:
 		return nil, nil
-	case f.Reference != nil:
+	case given.Fabric != nil:
 		source, nodes = f.OfReference(), f.Reference.Cluster
 		r.Assume("reference-fabric", "durations hold on the reference fabric, %s", source.Fabric.Profile)
 	case base.Fabric == nil:
@@ -54,7 +60,7 @@ func resolveReference(f *file.File, cluster *clusters.Cluster, files *stage.File
 	otherDomains := profile.Name != file.CustomProfile && compiled.fabric.Joined() != (profile.DomainHosts > 1)
 	if nodes != nil {
 		id.Levels, id.Nodes = cluster.Levels, cluster.Nodes
-	} else if f.Reference != nil && otherDomains {
+	} else if given.Fabric != nil && otherDomains {
 		r.Warn("reference-nvlink-domains", "the reference fabric %s has other NVLink domains than the cluster: set reference.cluster", profile.Name)
 	}
 	return compiled.fabric, id

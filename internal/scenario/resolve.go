@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -115,6 +116,8 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	network := resolveFabric(f.Fabric, cluster, r)
 	reference, referenceID := resolveReference(f, cluster, files, r)
 	c.Fabric, c.Sharing, c.Reference = network.fabric, network.sharing, reference
+	speeds := resolveSpeeds(f, cluster.Models, r)
+	hardware.Of(c).Speeds = speeds
 	queues := quotas.Resolve(quotas.Spec{
 		Queues: f.Queues, Cohorts: f.Cohorts, Flavors: f.Flavors, LocalQueues: f.LocalQueues,
 		FairSharing: f.AdmissionFairSharing, Scale: &f.Scale, GPUResource: f.Resources.GPUResource(), Imported: f.Cluster.Imported,
@@ -128,7 +131,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 		Workload: &f.Workload, Scale: &f.Scale, Cluster: &f.Cluster, Fabric: f.Fabric,
 		Resources: f.Resources, Events: f.Events, Until: f.Until, Sample: f.Sample,
 	}, workload.Platform{
-		Cluster: cluster, Queues: queues, Fabric: c.Fabric, Reference: c.Reference, Failures: failures,
+		Cluster: cluster, Queues: queues, Fabric: c.Fabric, Reference: c.Reference, Failures: failures, Speeds: speeds,
 	}, c.Seed, traces, files, r)
 	queues.Queues = work.Queues
 	c.Failures, c.Source, c.Warm = failures, work.Jobs, work.Warm || work.Log.BeginsLate
@@ -151,6 +154,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 
 	// The rest reads the Config that is now nearly complete.
 	noteUnusableSpares(c, r)
+	noteSpeeds(f, c, r)
 	c.Window = resolveWindow(f.Window, f.Events, work.Log.BeginsLate, c, r)
 	limitOutages(c, r)
 	checkFrozenCapacity(c, r)

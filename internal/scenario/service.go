@@ -15,9 +15,9 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// deliveredLater returns the nodes that are absent at time 0. The jobs depend on them, so it reads the events
+// deliveredLater returns the names of the nodes that are absent at time 0. The jobs depend on them, so it reads the events
 // before resolveEvents can, and leaves their errors to that.
-func deliveredLater(given []file.Event, startDate string, c *topology.Cluster) map[int32]bool {
+func deliveredLater(given []file.Event, startDate string, c *topology.Cluster) map[string]bool {
 	if !slices.ContainsFunc(given, func(e file.Event) bool { return e.Do == "add" }) {
 		return nil
 	}
@@ -36,9 +36,9 @@ func deliveredLater(given []file.Event, startDate string, c *topology.Cluster) m
 			found.note(e, spec.kind, nodes)
 		}
 	}
-	later := map[int32]bool{}
+	later := map[string]bool{}
 	for _, a := range found.absent {
-		later[a.Node] = true
+		later[c.Nodes[a.Node].Name] = true
 	}
 	return later
 }

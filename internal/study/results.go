@@ -105,7 +105,7 @@ func Labels(choices []Choice) []string {
 // Choices returns the policies that a scenario names, ready to be run.
 func Choices(s *scenario.Scenario) []Choice {
 	choices := make([]Choice, len(s.Policies))
-	excluded := metrics.Exclusions(s.Config, s.LimitedUplinks)
+	excluded, gpus := metrics.Exclusions(s.Config, s.LimitedUplinks), metrics.GPUsOf(s.Config)
 	for i, p := range s.Policies {
 		notices := p.Declaration.TypedNotes(p.Label, p.Params, s.Config).IgnoredBy(p.Label)
 		choices[i] = Choice{
@@ -114,7 +114,7 @@ func Choices(s *scenario.Scenario) []Choice {
 			Params:  p.Declaration.Complete(p.Params),
 			Notices: notices,
 			Setup: &metrics.Setup{Placement: p.Placement(), Ignores: notices.IgnoredSettings(), Excluded: excluded,
-				RandomFailures: s.Config.Failures.IsRandom()},
+				RandomFailures: s.Config.Failures.IsRandom(), GPUs: gpus},
 			New: func() sim.Policy { return p.Declaration.New(p.Params) },
 		}
 	}

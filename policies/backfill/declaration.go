@@ -3,6 +3,7 @@ package backfill
 import (
 	"cmp"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
@@ -67,12 +68,13 @@ func build(s policies.Settings) sim.Policy {
 	return sim.Policy{Admitter: &admitter{options: o}, Binder: slurmcore.NewBinder()}
 }
 
-// length returns how long the plan expects a job to keep its nodes.
+// length returns how long the plan expects a job to keep its nodes, on the slowest GPUs that it may get.
 func (o *options) length(v sim.View, j int32) int64 {
+	pace, gpus, spec := hardware.PaceOf(v), hardware.InService(v).GPUs(), v.Template(j)
 	if o.actual {
-		return max(1, v.Job(j).Work())
+		return max(1, pace.Longest(spec, gpus, v.Job(j).Work()))
 	}
-	return cmp.Or(slurmcore.Requested(v.Template(j)), o.defaultTime)
+	return cmp.Or(pace.Longest(spec, gpus, slurmcore.Requested(spec)), o.defaultTime)
 }
 
 func assumptions(s policies.Settings, cfg *sim.Config) []string {

@@ -237,7 +237,8 @@ func (a *admitter) enter(job *pendingJob) {
 		if o.refuses(job.requested) != "" {
 			continue
 		}
-		e := &entry{job: job, option: o, length: a.lengthIn(o.partition, o.maxTime, job.requested), inReserved: o.reservation != ""}
+		requested := a.requestedIn(o.partition, job)
+		e := &entry{job: job, option: o, length: a.lengthIn(o.partition, o.maxTime, requested), inReserved: o.reservation != ""}
 		e.limited = len(o.checks) > 0 || job.class.quotaBinds
 		e.priority = a.priorityOf(e)
 		a.queue.added = append(a.queue.added, e)
@@ -290,10 +291,11 @@ func (a *admitter) fireTimers(tx *sim.Tx) {
 // start admits a job, with the ranks of each PodSet in node order.
 func (a *admitter) start(tx *sim.Tx, e *entry, parts []part) {
 	j, o, now := e.job.id, e.option, tx.Now()
-	r := &run{job: j, option: o, parts: slices.Clone(parts), start: now, requested: e.length, end: slurmcore.After(now, e.length)}
+	length := a.lengthOn(e, parts)
+	r := &run{job: j, option: o, parts: slices.Clone(parts), start: now, requested: length, end: slurmcore.After(now, length)}
 	slices.SortStableFunc(r.parts, func(x, y part) int { return cmp.Or(cmp.Compare(x.set, y.set), cmp.Compare(x.node, y.node)) })
 	r.nodes = r.nodes.appendNodes(r.parts)
-	r.secondsLeft = o.countedSeconds(e.length)
+	r.secondsLeft = o.countedSeconds(length)
 	firstSet, _ := tx.SetsOf(j)
 	var pod int32
 	for i, pt := range r.parts {

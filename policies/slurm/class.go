@@ -79,6 +79,7 @@ type partition struct {
 	nodes     nodeSet
 	inService int64              // nodes
 	capacity  topology.Resources // of those nodes
+	gpus      []int64            // likewise, milli-GPU by model
 	failedIn  int64              // the last pass of the main scheduler in which a job blocked it
 	tested    cycleCount
 }

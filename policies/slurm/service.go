@@ -10,7 +10,8 @@ import (
 )
 
 // followService derives again what depends on the nodes in service, as Slurm does when an administrator
-// adds nodes to slurm.conf or removes them: the sizes of blocks, and the size factors of priorities.
+// adds nodes to slurm.conf or removes them: the sizes of blocks, the GPU models of partitions, and the size
+// factors of priorities.
 func (a *admitter) followService() {
 	version := hardware.InService(a.view).Version()
 	if version == a.serviceVersion {
@@ -23,11 +24,14 @@ func (a *admitter) followService() {
 	}
 	w := &a.site.Priority
 	weighsSize := w.JobSize > 0 || w.TRES.CPU != 0 || w.TRES.Memory != 0 || w.TRES.GPU != 0 || w.TRES.Node != 0 || len(w.GPUTypes) > 0
-	if !weighsSize {
+	if !weighsSize && hardware.PaceOf(a.view) == nil {
 		return
 	}
 	for _, p := range a.partitions {
 		p.measure(a.view.Cluster(), hardware.InService(a.view))
+	}
+	if !weighsSize {
+		return
 	}
 	for _, c := range a.classes.byID {
 		for _, o := range c.options {
@@ -67,11 +71,16 @@ func (a *admitter) findBlockSizes() []int {
 
 // measure sums the partition's nodes in service.
 func (p *partition) measure(c *topology.Cluster, service *hardware.Service) {
-	p.inService, p.capacity = 0, topology.Resources{}
+	p.inService, p.capacity, p.gpus = 0, topology.Resources{}, make([]int64, len(c.Models))
 	for _, node := range p.Nodes {
-		if service.Has(node) {
-			p.inService++
-			p.capacity = p.capacity.Plus(c.Nodes[node].Allocatable)
+		if !service.Has(node) {
+			continue
+		}
+		n := &c.Nodes[node]
+		p.inService++
+		p.capacity = p.capacity.Plus(n.Allocatable)
+		if n.Model >= 0 {
+			p.gpus[n.Model] += n.Allocatable[topology.GPU]
 		}
 	}
 }

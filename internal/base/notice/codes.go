@@ -19,6 +19,7 @@ const (
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
+	EquallyFast           Code = "equally-fast"          // the scenario has no speeds for GPU models that may differ
 
 	// SlurmInclude says that slurm.conf includes files that were not read.
 	SlurmInclude Code = "slurm-include"

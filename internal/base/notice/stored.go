@@ -93,6 +93,7 @@ var heavy = []Note{
 	{Weight: StopsAnswer, Text: "some times look like Unix times and others count from 0"},
 	{Weight: StopsAnswer, Text: " is in no GPU-hours: to count it"},
 	{Weight: StopsAnswer, Text: "the cluster is idle for years before the first job"},
+	{Weight: MayReverse, Text: "jobs are assumed to run as fast on "},
 	{Weight: MayReverse, Text: "the warm start has only the "},
 	{Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

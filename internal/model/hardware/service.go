@@ -11,6 +11,7 @@ type Service struct {
 	has      []bool
 	count    int
 	total    topology.Resources
+	gpus     []int64
 	extended map[string]int64
 	version  int64
 
@@ -29,7 +30,8 @@ type SparePool interface {
 
 // NewService returns the largest set that a cluster can have: all its nodes but the spares.
 func NewService[P SparePool](c *topology.Cluster, pools []P) *Service {
-	s := &Service{cluster: c, has: make([]bool, len(c.Nodes)), missing: make([]uint64, (len(c.Nodes)+63)/64), extended: map[string]int64{}}
+	s := &Service{cluster: c, has: make([]bool, len(c.Nodes)), missing: make([]uint64, (len(c.Nodes)+63)/64),
+		gpus: make([]int64, len(c.Models)), extended: map[string]int64{}}
 	for node := range int32(len(c.Nodes)) {
 		s.Set(node, true)
 	}
@@ -54,6 +56,9 @@ func (s *Service) Set(node int32, inService bool) (changed bool) {
 	s.has[node] = inService
 	s.count += int(by)
 	s.total = s.total.Plus(n.Allocatable.Times(by))
+	if n.Model >= 0 {
+		s.gpus[n.Model] += by * n.Allocatable[topology.GPU]
+	}
 	for name, amount := range n.Extended {
 		s.extended[name] += by * amount
 	}
@@ -115,6 +120,9 @@ func (s *Service) CountIn(first, last int32) int {
 
 // Total returns the allocatable resources of the nodes in service.
 func (s *Service) Total() topology.Resources { return s.total }
+
+// GPUs returns their milli-GPU by model, which the caller must not change.
+func (s *Service) GPUs() []int64 { return s.gpus }
 
 // Extended returns their amount of an extended resource.
 func (s *Service) Extended(name string) int64 { return s.extended[name] }

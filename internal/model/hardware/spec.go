@@ -4,6 +4,7 @@ package hardware
 type Spec struct {
 	// Quotas is empty if no node comes or goes.
 	Quotas []DefaultQuota
+	Speeds *Speeds // nil: every model is as fast as any other
 }
 
 // DefaultQuota is a nominal quota of GPUs, CPU and memory that nobody has stated. The Config gives it the value
@@ -25,13 +26,25 @@ func (c *InConfig) hardwareSpec() *Spec { return &c.hardware }
 // Of returns the Spec of a *sim.Config, which its owner may change before a run.
 func Of(config interface{ hardwareSpec() *Spec }) *Spec { return config.hardwareSpec() }
 
-// InView is the part of a sim.View that leads to the Service of its run.
-type InView struct{ service *Service }
+// InView is the part of a sim.View that leads to the hardware of its run. It is one word, because a View is
+// passed by value.
+type InView struct{ run *run }
+
+type run struct {
+	service *Service
+	pace    *Pace
+}
 
 // Viewing returns the InView of a run.
-func Viewing(s *Service) InView { return InView{s} }
+func Viewing(s *Service, p *Pace) InView { return InView{&run{s, p}} }
 
-func (v InView) nodesInService() *Service { return v.service }
+func (v InView) hardwareOfRun() *run { return v.run }
 
-// InService returns the nodes that are in service at the present instant of a sim.View.
-func InService(view interface{ nodesInService() *Service }) *Service { return view.nodesInService() }
+// View is a sim.View.
+type View interface{ hardwareOfRun() *run }
+
+// InService returns the nodes that are in service at the present instant of a run.
+func InService[V View](v V) *Service { return v.hardwareOfRun().service }
+
+// PaceOf returns the Pace of a run, which may be nil.
+func PaceOf[V View](v V) *Pace { return v.hardwareOfRun().pace }

@@ -3,6 +3,8 @@ package metrics
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/uint128"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -15,7 +17,44 @@ type Setup struct {
 	// Excluded lists the effects that the scenario makes impossible.
 	Excluded []Exclusion `json:"excluded_effects,omitempty"`
 	// RandomFailures says that the outages of a run are one draw, which the seed or a replay changes.
-	RandomFailures bool `json:"random_failures,omitempty"`
+	RandomFailures bool  `json:"random_failures,omitempty"`
+	GPUs           *GPUs `json:"gpus,omitempty"` // nil if no GPU model has a name
+}
+
+// GPUs says on which GPU models a run's jobs ran, and whether it knew their speeds.
+type GPUs struct {
+	ByModel map[string]float64 `json:"by_model"` // of all nodes, also spares and those that can be rented
+	Speeds  bool               `json:"speeds"`
+	// MeasuredOn is the model on which the durations hold: the reference, or without speeds the cluster's only one.
+	MeasuredOn    string  `json:"measured_on,omitempty"`
+	MeasuredHours float64 `json:"measured_gpu_hours"` // of all jobs that end, by those durations
+}
+
+// GPUsOf returns nil if the cluster has no GPU model with a name, and there are no speeds.
+func GPUsOf(c *sim.Config) *GPUs {
+	models, speeds := c.Cluster.Models, hardware.Of(c).Speeds
+	isNamed := slices.ContainsFunc(models, func(model string) bool { return model != topology.UnnamedModel })
+	if !isNamed && speeds == nil {
+		return nil
+	}
+	g := &GPUs{ByModel: map[string]float64{}, Speeds: speeds != nil}
+	for model, milli := range c.Cluster.GPUsByModel() {
+		g.ByModel[models[model]] = float64(milli) / topology.Milli
+	}
+	switch {
+	case speeds != nil:
+		g.MeasuredOn = speeds.Reference
+	case len(models) == 1:
+		g.MeasuredOn = models[0]
+	}
+	var work uint128.Uint128
+	for j := range c.NumJobs() {
+		if job := c.Job(j); job.Work() < workloads.MaxTime && !job.Carried {
+			work.AddProduct(uint64(job.TotalGPUs()), uint64(job.Work()))
+		}
+	}
+	g.MeasuredHours = Hours(work)
+	return g
 }
 
 // Exclusion is a setting, usually a default, under which some effect cannot occur.

@@ -74,7 +74,7 @@ func Subject(candidates []*Candidate) string {
 
 // ShortHeadline returns the conclusion of a finding, and then all that could reverse it.
 func ShortHeadline(f *Finding) []string {
-	sentences := slices.Concat([]string{f.conclusion()}, Hazards(f.all), []string{f.worstLoss()}, f.doubts().sentences())
+	sentences := slices.Concat([]string{f.conclusion(), f.cheapestModel(), f.runTimes()}, Hazards(f.all), []string{f.worstLoss()}, f.doubts().sentences())
 	return slices.DeleteFunc(sentences, isEmpty)
 }
 

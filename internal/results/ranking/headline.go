@@ -58,6 +58,8 @@ func (f *Finding) whyUnranked() string {
 		endless = max(endless, c.amount("work.endless_jobs"))
 	}
 	switch {
+	case f.unknownSpeeds != "":
+		return f.unknownSpeeds
 	case f.differentJobs:
 		return differentJobs
 	case old != nil:

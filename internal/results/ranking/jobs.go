@@ -125,6 +125,9 @@ func sameJobs(a, b *Candidate) bool {
 	if spansArrivals && !within(0, "window.seconds") {
 		return false
 	}
+	if a.hasSpeeds() || b.hasSpeeds() {
+		return within(0, "work.jobs") && sameMeasuredWork(xs[0], ys[0])
+	}
 	return within(0, "work.jobs") && within(outrightShare, "work.submitted_gpu_hours")
 }
 

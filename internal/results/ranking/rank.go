@@ -35,6 +35,7 @@ type Finding struct {
 	best, beaten  []*Candidate
 	basis         Basis
 	differentJobs bool
+	unknownSpeeds string // the reason, if the candidates differ in GPU models of unknown speed
 	leftOutSeeds  bool
 	withoutFlags  bool // the sentences are for a page, whose reader has no command line
 }
@@ -52,7 +53,10 @@ func Rank(candidates []Candidate) *Finding {
 	candidates, leftOut := OnCommonSeeds(candidates)
 	f := newFinding(candidates)
 	f.differentJobs = len(ByJobs(candidates)) > 1
+	f.unknownSpeeds = lackOfSpeeds(candidates)
 	switch {
+	case f.unknownSpeeds != "":
+		f.Outcome = Unranked
 	case f.differentJobs || f.windowIsEmpty() || slices.ContainsFunc(f.all, func(c *Candidate) bool { return !c.rankable() }):
 		f.Outcome = Unranked
 	case len(f.all) == 1:

@@ -18,6 +18,7 @@ import (
 func (f *Finding) sentences() []string {
 	all := []string{f.headline()}
 	if f.Outcome != Unranked {
+		all = append(all, f.cheapestModel())
 		all = append(all, f.whoLoses()...)
 		all = append(all, f.undoneSentences(f.beaten)...)
 		all = append(all, lockSentences(f.beaten)...)
@@ -175,6 +176,9 @@ func (f *Finding) clusters() string {
 
 // unequalWork warns where the candidates did not get the same jobs.
 func (f *Finding) unequalWork() string {
+	if slices.ContainsFunc(f.all, (*Candidate).hasSpeeds) {
+		return f.runTimes()
+	}
 	byWork := func(a, b *Candidate) int {
 		return cmp.Compare(a.amount("work.submitted_gpu_hours"), b.amount("work.submitted_gpu_hours"))
 	}

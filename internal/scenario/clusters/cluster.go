@@ -53,7 +53,8 @@ type Cluster struct {
 	// DeclaredNames has those of Declared.
 	Names, DeclaredNames []string
 
-	entries []file.Node // of cluster.nodes, whose names stand for all their copies in a hostlist
+	later   map[string]bool // the Declared nodes that are delivered after time 0
+	entries []file.Node     // of cluster.nodes, whose names stand for all their copies in a hostlist
 
 	likes map[string]string // for each node of an addition, the declared node that it is like
 }
@@ -119,14 +120,29 @@ func Resolve(described *file.Cluster, growth Growth, gpuResource string, files *
 // Largest returns all the nodes that are ever in service.
 func (c *Cluster) Largest() *hardware.Service { return hardware.NewService(c.Cluster, c.Spares) }
 
+// FirstGPUs returns the milli-GPU by model of the owned nodes, without spares and those that are delivered later.
+func (c *Cluster) FirstGPUs() []int64 {
+	service := c.Largest()
+	for _, node := range slices.Concat(c.Rented...) {
+		service.Set(node, false)
+	}
+	for node := range c.Nodes {
+		if c.later[c.Nodes[node].Name] {
+			service.Set(int32(node), false)
+		}
+	}
+	return service.GPUs()
+}
+
 // SizeJobsWithout sets JobGPUs and NodeGPUs from the Declared nodes but those that are delivered later, so that a
 // purchase does not change the jobs. A cluster that has no GPUs without them counts as a whole.
-func (c *Cluster) SizeJobsWithout(later map[int32]bool) {
+func (c *Cluster) SizeJobsWithout(later map[string]bool) {
+	c.later = later
 	first := c.Declared
 	if len(later) > 0 {
 		first = &topology.Cluster{}
 		for node := range c.Declared.Nodes {
-			if !later[int32(node)] {
+			if !later[c.Declared.Nodes[node].Name] {
 				first.Nodes = append(first.Nodes, c.Declared.Nodes[node])
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // OfSlurm lists the nodes of a finished slurm.Cluster.
@@ -53,6 +54,14 @@ func (f *nodeFile) readSlurm(src *tableread.Source) error {
 		f.lines = append(f.lines, c.Nodes[i].Line())
 	}
 	return nil
+}
+
+// WholeGPUType returns the type of GPU that Slurm's log gives a job, or "" if that is none or a MIG slice.
+func WholeGPUType(j *workloads.Job) string {
+	if _, isSlice := slurm.ParseMIG(j.Slurm.GPUType); isSlice {
+		return ""
+	}
+	return j.Slurm.GPUType
 }
 
 // HasGPUType reports whether a gpuModel is a type of GPU, or joins it with others as in a100+t4.

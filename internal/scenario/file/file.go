@@ -16,10 +16,13 @@ type File struct {
 
 	Cluster Cluster `yaml:"cluster,required"`
 	Fabric  *Fabric `yaml:"fabric"` // the network; default: free communication
-	// where the durations were measured; default: this fabric, in a sweep the base scenario's
+	// where the durations were measured
 	Reference *Reference `yaml:"reference" json:",omitzero"`
-	Workload  Workload   `yaml:"workload,required"`
-	Scale     Scale      `yaml:"scale"`
+	// GPU model: how fast jobs run on it relative to the others, from 0.001 to 1000; needed for every model
+	// of the cluster and for reference.gpuModel; default: all are equally fast
+	Speeds   map[string]float64 `yaml:"speeds" json:",omitzero"`
+	Workload Workload           `yaml:"workload,required"`
+	Scale    Scale              `yaml:"scale"`
 	// ClusterQueues; default: one queue, `default`, with the whole cluster and every job
 	Queues      []Queue      `yaml:"queues"`
 	Cohorts     []Cohort     `yaml:"cohorts"` // needed only for a parent or own quota
@@ -76,6 +79,8 @@ type File struct {
 
 	base       *File // the scenario whose network this one varies; see Vary
 	ownCluster bool  // the cluster differs from that of base too
+
+	originalModels []string // see OriginalGPUModels
 }
 
 // Cluster takes exactly one of synthetic, nodes and from, with at most 1,000,000 nodes and 63 GPU
@@ -185,11 +190,14 @@ type Fabric struct {
 	Contention string `yaml:"contention"`
 }
 
-// Reference is the network on which well-placed jobs take their durations.
+// Reference is the network and the GPUs on which well-placed jobs take their durations.
 type Reference struct {
-	Fabric Fabric `yaml:"fabric,required"`
+	// default: the scenario's, in a sweep the base scenario's
+	Fabric *Fabric `yaml:"fabric"`
 	// needed if hosts, levels or NVLink domains differ; default: the scenario's
 	Cluster *Cluster `yaml:"cluster"`
+	// needed with speeds, unless the log names the model of every job
+	GPUModel string `yaml:"gpuModel" json:",omitzero"`
 }
 
 // Latency is the cost model of collectives.

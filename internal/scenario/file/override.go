@@ -136,7 +136,7 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 // With returns a copy of a parsed file with the overrides applied in order, `policy` last. The
 // error is a decode.Errors.
 func (f *File) With(overrides ...Override) (*File, error) {
-	out := &File{name: f.name, foreign: map[*yaml.Node]string{}}
+	out := &File{name: f.name, foreign: map[*yaml.Node]string{}, originalModels: f.OriginalGPUModels()}
 	maps.Copy(out.foreign, f.foreign)
 	whole := copier{onCopy: func(from, to *yaml.Node) {
 		if name, ok := f.foreign[from]; ok {
@@ -246,10 +246,30 @@ func (c *Cluster) nvlinkHosts() int {
 	return max(1, int(c.Synthetic.NVLinkHosts))
 }
 
+// OriginalGPUModels returns the GPU models that the cluster named before an override changed them. It does not
+// read a file of nodes.
+func (f *File) OriginalGPUModels() (models []string) {
+	if f.originalModels != nil {
+		return f.originalModels
+	}
+	add := func(model string) {
+		if model != "" && !slices.Contains(models, model) {
+			models = append(models, model)
+		}
+	}
+	if f.Cluster.Synthetic != nil {
+		add(f.Cluster.Synthetic.GPUModel)
+	}
+	for i := range f.Cluster.Nodes {
+		add(f.Cluster.Nodes[i].GPUModel)
+	}
+	return models
+}
+
 // Base returns the scenario whose network f varies, or nil, and whether the cluster differs from it too.
 func (f *File) Base() (base *File, ownCluster bool) { return f.base, f.ownCluster }
 
 // OfReference returns a File with only the reference fabric, whose errors point into that field of f.
 func (f *File) OfReference() *File {
-	return &File{Fabric: &f.Reference.Fabric, name: f.name, foreign: f.foreign, root: f.Node(decode.At("reference"))}
+	return &File{Fabric: f.Reference.Fabric, name: f.name, foreign: f.foreign, root: f.Node(decode.At("reference"))}
 }

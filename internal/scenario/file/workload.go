@@ -511,6 +511,8 @@ type JobChanges struct {
 	Topology      *Topology   `yaml:"topology"` // of the pods that have GPUs
 	Model         *Model      `yaml:"model"`
 	RequestedTime Duration    `yaml:"requestedTime,positive"`
+	// GPU model: the speed of these jobs on it; other models keep the scenario's speeds
+	Speeds map[string]float64 `yaml:"speeds" json:",omitzero"`
 }
 
 // Options returns the options for reading the trace. The error is one of the time zone, where

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -82,7 +83,8 @@ func (fitter *modelFitter) onGPUs(jobs *joblist.List, r *stage.Report) {
 // result.
 type modelFitter struct {
 	declared          *topology.Cluster
-	fabric, reference *fabric.Fabric // as in sim.Config
+	fabric, reference *fabric.Fabric   // as in sim.Config
+	speeds            *hardware.Speeds // nil unless they matter
 
 	gpus        []int64           // milli-GPU by model; nil until needed
 	plans       *training.Planner // nil until needed
@@ -91,8 +93,12 @@ type modelFitter struct {
 }
 
 func newModelFitter(on Platform) *modelFitter {
-	return &modelFitter{declared: on.Cluster.Declared, fabric: on.Fabric, reference: on.Reference,
+	fitter := &modelFitter{declared: on.Cluster.Declared, fabric: on.Fabric, reference: on.Reference,
 		models: map[modelOn]*workloads.ModelProfile{}, shareModels: map[*workloads.ModelProfile]shareModel{}}
+	if on.Speeds.Matter() {
+		fitter.speeds = on.Speeds
+	}
+	return fitter
 }
 
 type modelOn struct {
@@ -117,8 +123,12 @@ func (fitter *modelFitter) onGPU(j *workloads.Job, r *stage.Report) {
 	j.Model = fitter.models[key]
 }
 
-// gpuOf returns the cluster's most common GPU model among those that a job accepts.
+// gpuOf returns the cluster's most common GPU model among those that a job accepts. With speeds it returns the
+// model on which the job was measured, from which the engine scales the step.
 func (fitter *modelFitter) gpuOf(j *workloads.Job) string {
+	if fitter.speeds != nil {
+		return fitter.speeds.MeasuredOn(j)
+	}
 	if fitter.gpus == nil {
 		fitter.gpus = fitter.declared.GPUsByModel()
 	}

@@ -2,9 +2,12 @@ package workload
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -31,10 +34,13 @@ func selects(s *file.JobSelector, j *workloads.Job) bool {
 
 // applyRules adds the number of jobs that each rule selects to selected.
 func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *clusters.Cluster, failures *sim.Failures, fitter *modelFitter, r *stage.Report) {
+	table := 0 // of hardware.Speeds
 	for i := range rules {
 		rule, p := &rules[i], decode.At("workload", "rules", i, "set")
 		set := &rule.Set
-		if *set == (file.JobChanges{}) {
+		if len(set.Speeds) > 0 {
+			table++
+		} else if reflect.DeepEqual(*set, file.JobChanges{Speeds: set.Speeds}) {
 			r.Fail(p, "expected a field to change, such as priority")
 		}
 		request, model := topologyRequest(p.To("topology"), set.Topology, r), fitter.resolveModel(p.To("model"), set.Model, r)
@@ -61,6 +67,9 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 			}
 			if set.RequestedTime != 0 {
 				j.RequestedTime = int64(set.RequestedTime)
+			}
+			if len(set.Speeds) > 0 {
+				setLabel(j, hardware.TableLabel, strconv.Itoa(table))
 			}
 		}
 	}

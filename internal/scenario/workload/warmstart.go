@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -81,7 +82,7 @@ func stillHeld(j *workloads.Job, at int64) *workloads.Conditions {
 
 // carryEarlierCycles adds the jobs that would still run at the first submission if the workload had
 // repeated before it, and none of them had waited. The jobs must be sorted, and stay so.
-func carryEarlierCycles(jobs *joblist.List, r *stage.Report) {
+func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 	if someTemplate(jobs, isCarried) {
 		return // the workload says itself what is running
 	}
@@ -97,11 +98,17 @@ func carryEarlierCycles(jobs *joblist.List, r *stage.Report) {
 		return
 	}
 	var ownWork, addedWork float64
+	pace, gpus := hardware.NewPace(on.Speeds, on.Cluster.Cluster, on.Fabric, on.Reference), on.Cluster.FirstGPUs()
 	for i := range own {
 		j := jobs.Job(i)
 		ownWork += demand.ArrivingWork(&j)
+		typical := pace.Typical(&j, gpus, j.Duration)
 		for cycle := int64(1); demand.Arrives(&j); cycle++ {
-			left, ok := leftAt(j, submitted.First+cycle*period)
+			at := submitted.First + cycle*period
+			if typical != j.Duration { // on faster GPUs, more of its measured duration has passed
+				at = j.Submit + int64(min(float64(at-j.Submit)*float64(j.Duration)/float64(typical), float64(workloads.MaxTime)))
+			}
+			left, ok := leftAt(j, at)
 			if !ok {
 				break
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -39,6 +40,7 @@ type Platform struct {
 	Queues            quotas.Queues
 	Fabric, Reference *fabric.Fabric // as in sim.Config
 	Failures          *sim.Failures
+	Speeds            *hardware.Speeds // nil without any
 }
 
 // Workload is the jobs of a run, with the sources from which another seed draws others.
@@ -167,6 +169,7 @@ func complete(list jobList, isBase bool, selected []int, spec Spec, on Platform,
 		return queues.Queues
 	}
 	separatePods(jobs, on.Cluster)
+	markMeasured(jobs, isBase && spec.Workload.Trace != nil, on.Speeds, r)
 	applyRules(jobs, spec.Workload.Rules, selected, on.Cluster, on.Failures, fitter, r)
 	assignModels(jobs, spec.Workload.Models, seed, fitter, r)
 	fitter.onGPUs(jobs, r)
@@ -199,7 +202,7 @@ func (w *Workload) assemble(sources []*joblist.List, seed uint64, r *stage.Repor
 		jobs = jobs.Clone()
 	}
 	if cycles {
-		carryEarlierCycles(jobs, r)
+		carryEarlierCycles(jobs, w.on, r)
 	}
 
 	// The additions keep the size and the time that the user has given them.

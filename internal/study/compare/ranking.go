@@ -40,7 +40,7 @@ func (c *Comparison) applyRanking(g *Group) {
 	sides := c.candidates(g.runs)
 	g.Finding = ranking.Rank(sides)
 	ranked, ok := ranking.Compare(&sides[0], &sides[1])
-	if !ok {
+	if !ok || ranking.HasUnknownSpeeds(g.Finding) {
 		return
 	}
 	if !ranking.HasDifferentJobs(g.Finding) {

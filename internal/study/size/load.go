@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -22,13 +23,13 @@ type steadyState struct {
 // steadyStateOf measures those of the offered jobs that can run, up to their time limits.
 func steadyStateOf(r *sim.Result, offered *demand.Offered) steadyState {
 	var jobs []demand.Job
-	warm := false
+	warm, typical := false, scenario.TypicalTimes(r.Config)
 	for j, row := range r.Rows() {
 		warm = warm || row.Carried
 		if row.Carried || row.State == sim.Future || row.Submit > offered.Last || row.NeverFits || row.Abandoned {
 			continue
 		}
-		limit := cmp.Or(r.Config.Template(j).TimeLimit, row.Work)
+		limit := cmp.Or(typical(r.Config.Template(j), r.Config.Template(j).TimeLimit), row.Work)
 		jobs = append(jobs, demand.Job{Submit: row.Submit, Duration: min(row.Work, limit), GPUs: row.GPUs})
 	}
 	work := demand.WorkOf(slices.Values(jobs), offered.Arrivals, offered.Window(r.Config.Until))

@@ -23,8 +23,10 @@ func DefaultVary(s *scenario.Scenario) (string, error) {
 	var steps []demand.Step
 	var work float64
 	var end int64
+	typical := scenario.TypicalTimes(c)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
+		j.Duration = typical(&j, j.Duration)
 		steps = demand.Hold(steps, j.Submit, max(1, j.Work()), j.TotalGPUs())
 		if j.Work() < workloads.MaxTime && !j.Carried {
 			work += float64(float64(j.TotalGPUs()) * float64(j.Work()))

@@ -101,7 +101,7 @@ func (s *Sweep) finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), best)
 	case len(f.Rankings) == 0:
 		f.Sentences = g.lineSentences(m, axis)
-	case s.MetricIsNamed():
+	case s.MetricIsNamed() && !ranking.LacksSpeeds(candidates(g.points)):
 		f.Sentences = slices.Concat(best, g.lineSentences(m, axis), g.policySentences())
 	default:
 		f.Sentences = slices.Concat(g.rankingSentences(f.Rankings), g.lineSentences(m, axis), g.policySentences())

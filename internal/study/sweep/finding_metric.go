@@ -133,7 +133,7 @@ func (r *Ranking) extremes(m *report.Metric) (first, last *point) {
 
 // bestSentence returns "" for a metric that has no best value.
 func (r *Ranking) bestSentence(m *report.Metric) string {
-	if m.Better == report.Neutral || len(r.points) < 2 {
+	if m.Better == report.Neutral || len(r.points) < 2 || ranking.HasUnknownSpeeds(r.Finding) {
 		return ""
 	}
 	best := "lowest"

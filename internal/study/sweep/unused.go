@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -61,6 +62,9 @@ func policyOf(path string) string {
 
 // differ reports whether some points have other runs, or other metrics, under any seed.
 func differ(points []*point) bool {
+	if ranking.LacksSpeeds(candidates(points)) { // their runs are equal only by assumption
+		return true
+	}
 	for seed := range points[0].cells {
 		var cells []*Cell
 		for _, p := range points {

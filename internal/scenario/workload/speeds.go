@@ -1,0 +1,76 @@
+package workload
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// markMeasured labels the jobs of a log that names their GPU model, and requires a reference for all others.
+// speeds may be nil.
+func markMeasured(jobs *joblist.List, isLog bool, speeds *hardware.Speeds, r *stage.Report) {
+	if speeds == nil {
+		return
+	}
+	known := slices.Sorted(maps.Keys(speeds.Tables[0]))
+	for _, j := range jobs.Edit() {
+		var named string
+		if isLog {
+			named = loggedModel(j)
+		}
+		if j.TotalGPUs() == 0 || named == "" && speeds.Reference != "" {
+			continue
+		}
+		if named == "" {
+			r.Fail(decode.At("speeds"), "missing: expected reference.gpuModel, the model on which the duration of job %s was measured", decode.Quote(j.ID))
+			return
+		}
+		at := slices.Index(known, named)
+		if at < 0 {
+			at = slices.IndexFunc(known, func(model string) bool { return clusters.HasGPUType(model, named) })
+		}
+		if at < 0 {
+			r.Fail(decode.At("speeds"), "job %s of the log ran on %s, which has no speed: expected one for it%s",
+				decode.Quote(j.ID), decode.Quote(named), text.Hint(named, known))
+			return
+		}
+		if known[at] != speeds.Reference {
+			setLabel(j, hardware.MeasuredLabel, known[at])
+		}
+	}
+}
+
+// loggedModel returns the GPU model that a log names for a job, or "": its type in Slurm, or the only one that
+// its pods accept.
+func loggedModel(j *workloads.Job) (only string) {
+	if model := clusters.WholeGPUType(j); model != "" {
+		return model
+	}
+	for i := range j.PodSets {
+		s := &j.PodSets[i]
+		if s.Request[topology.GPU] == 0 {
+			continue
+		}
+		if len(s.Models) != 1 || only != "" && only != s.Models[0] {
+			return ""
+		}
+		only = s.Models[0]
+	}
+	return only
+}
+
+// setLabel copies the labels, because jobs share them.
+func setLabel(j *workloads.Job, key, value string) {
+	labels := map[string]string{}
+	maps.Copy(labels, j.Labels)
+	labels[key] = value
+	j.Labels = labels
+}
