@@ -82,6 +82,7 @@ func inFolderWithLogs(t *testing.T) {
 		log += fmt.Sprintf("j%d,%d,3600,8\n", i, 1200*i)
 	}
 	write(t, "busy.csv", log)
+	write(t, "few.csv", "id,submit_seconds,duration_seconds,gpus\na,0,3600,8\nb,3600,3600,8\n")
 	write(t, "busy.yaml", head+"policies: [gang]\nworkload: {trace: {file: busy.csv}}\n")
 	write(t, "calm.yaml", head+"workload: {jobs: [{id: j, count: 30, gpus: 8, duration: 10m, submitEvery: 1h}]}\n")
 	write(t, "huge.yaml", head+"workload: {jobs: [{id: j, count: 3, gpus: 64, duration: 1h}]}\n")
@@ -128,6 +129,8 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"advise today/scenario.yaml --out advice", []string{"Advised: borrowing", "cannot be fully undone"}},
 		{"size advice/scenario.yaml" + target, []string{"With the advice", "the p95 wait was 18h", "the record does not confirm"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
+		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"A log of 2 jobs hardly shows the demand"}},
+		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Change nothing", "16 GPUs for each user"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "Headroom is your choice"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"under per-pod gangs can deadlock"}},
 		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"Today's 1 node misses"}},
@@ -201,6 +204,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under gang."},
 		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under gang."},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
+		{"size calm.yaml --policy gang --target p95<30", exitOK, "p95 wait under 30s"},
 		{"advise jobs.csv", exitUsage, "expected --nodes"},
 		{"advise -f jobs.csv", exitUsage, "gangplan advise --trace jobs.csv --nodes"},
 		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitUsage, "--trace gives jobs.csv already"},

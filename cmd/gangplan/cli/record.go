@@ -27,7 +27,7 @@ func (f *siteFlags) add(flags *pflag.FlagSet) {
 }
 
 func (f *siteFlags) addAcceptLoad(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.acceptLoad, "accept-load", false, "answer also for a log without GPUs, with a tiny load, or of one user")
+	flags.BoolVar(&f.acceptLoad, "accept-load", false, "answer also for a log without GPUs, with a tiny load, of one user, or of a larger cluster")
 }
 
 func (f *siteFlags) evaluator(cmd *cobra.Command, name string) (*study.Evaluator, error) {

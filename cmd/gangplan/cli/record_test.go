@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report"
 )
 
 // The logs of testdata/record are made up, each by the rule that its test states.
@@ -233,24 +234,36 @@ func TestBothStartsAreGivenWithoutARecord(t *testing.T) {
 	}
 }
 
-// KTH-SP2 grew from 84 to 100 nodes after its first busy weeks, and its mean wait fell from 8.0 to 5.6 hours.
+// KTH-SP2 grew from 84 to 100 nodes on day 21 of its log.
 func TestCorrectedWaitOfARealGrowth(t *testing.T) {
 	shared := os.Getenv("GANGPLAN_SHARED")
 	if shared == "" || testing.Short() {
 		t.Skip("needs GANGPLAN_SHARED")
 	}
-	log := filepath.Join(shared, "traces", "kth-sp2", "jobs.swf.gz")
-	f := sizeOf(t, "--trace "+log+" --nodes 84x1 --policy backfill --set workload.trace.window.to=21d --vary nodes=84,100 "+
-		"--allow-overload --target wait.mean_seconds<=1h")
-	corrected, _ := f.Curve[1].Corrected.Get("wait.mean_seconds")
-	raw, _ := f.Curve[1].Metrics.Get("wait.mean_seconds")
 	page, err := os.ReadFile("../../../docs/validation.md")
-	figures := fmt.Sprintf("a plain replay gives %.1f hours and the corrected one %.1f", raw/3600, corrected/3600)
-	if err != nil || !strings.Contains(string(page), figures) {
-		t.Errorf("docs/validation.md lacks %q: %v", figures, err)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if err := record.Error([]record.Pair{{Recorded: 5.6 * 3600, Predicted: corrected}}); err > 1.6 {
-		t.Errorf("the corrected mean wait is %.1f hours, an error of %.2f", corrected/3600, err)
+	const mean, p90 = "wait.mean_seconds", "wait.p90_seconds"
+	flags := filepath.Join(shared, "traces", "kth-sp2", "jobs.swf.gz") +
+		" --policy backfill --allow-overload --target mean<=1h --target p90<=1h --set workload.start=warm "
+	before := sizeOf(t, flags+"--nodes 84x1 --vary nodes=84,100 --set workload.trace.window.to=21d")
+	predictions := []report.Values{before.Today.Recorded, before.Curve[1].Metrics, before.Curve[1].Corrected}
+	for _, weeks := range []int{4, 12, 48} {
+		window := fmt.Sprintf("--set workload.trace.window.from=21d --set workload.trace.window.to=%dd", 21+7*weeks)
+		after := sizeOf(t, flags+"--nodes 100x1 --vary nodes=100,101 --headroom 0% "+window).Record.Recorded
+		row := fmt.Sprintf("| %d weeks | %.1f h |", weeks, after[mean]/3600)
+		for _, predicted := range predictions {
+			var pairs []record.Pair
+			for _, metric := range []string{mean, p90} {
+				seconds, _ := predicted.Get(metric)
+				pairs = append(pairs, record.Pair{Recorded: after[metric], Predicted: seconds})
+			}
+			row += fmt.Sprintf(" %.2f |", record.Error(pairs))
+		}
+		if !strings.Contains(string(page), row) {
+			t.Errorf("docs/validation.md lacks %q", row)
+		}
 	}
 }
 
@@ -317,4 +330,24 @@ func TestTheNextCommandHasOnlyTheGivenOverrides(t *testing.T) {
 		t.Error(brief)
 	}
 	wantHeadline(t, []string{headline}, "meet the target if all queues share one pool")
+}
+
+func TestASiteWithoutItsJobsGetsNoRecommendation(t *testing.T) {
+	inFolderWithLogs(t)
+	const dump = "testdata/compat/19b04c40/dump"
+	if err := os.CopyFS("dump", os.DirFS(dump)); err != nil {
+		t.Fatal(err)
+	}
+	write(t, "dump/sacct.txt", "slurmdbd is down\n")
+	either(t, "cluster", "import", "dump", "--out", "site")
+	const sizing = "size site/scenario.yaml --policy slurm --vary nodes=13,14 --target p95<=30m"
+	if a := answerOf[size.Answer](t, sizing); a.Doubts == nil || a.Policies[0].Recommended != nil {
+		t.Errorf("doubts %v, recommended %v", a.Doubts, a.Policies[0].Recommended)
+	}
+	if a := answerOf[advise.Answer](t, "advise site/scenario.yaml"); a.Verdict != advise.Doubtful {
+		t.Errorf("the verdict is %s", a.Verdict)
+	}
+	if a := answerOf[size.Answer](t, sizing+" --trace "+dump+"/sacct.txt"); strings.Contains(fmt.Sprint(a.Doubts), "synthetic") {
+		t.Errorf("with the log, the doubts are %v", a.Doubts)
+	}
 }

@@ -51,6 +51,9 @@ func (a *Answer) brief() *answer.Brief {
 	if a.Match == record.Poor {
 		b.Headline = append(b.Headline, a.Record.Short()+" This may not hold for the cluster.")
 	}
+	if a.Verdict == Nothing && a.Record != nil && a.Record.UnderstatesWaits() { // the cause may be the setting to change
+		b.Headline = append(b.Headline, a.Record.ShortCause())
+	}
 	if a.Verdict != TooShort && a.HeldOutJobs < fewHeldOut {
 		b.Headline = append(b.Headline, "So few jobs can agree by chance: check this on a longer log.")
 	}

@@ -15,18 +15,15 @@ import (
 const leastLoad = 0.05
 
 // Doubts returns the reasons why the load of a scenario cannot be that of the site, each as a clause. Jobs
-// that a user has listed or drawn are meant as they are, so only a log or an import raises any.
+// that a user has listed or drawn are meant as they are, and raise one only by a note that stops an answer.
 func Doubts(s *scenario.Scenario) (doubts []string) {
-	if s.TraceFormat == "" && !s.Assumptions.Has(notice.SyntheticWorkload) {
-		return nil
-	}
 	doubts = LoadDoubts(s)
 	for _, n := range slices.Concat(s.Assumptions, s.Warnings) {
 		isReplaced := n.Code == notice.SyntheticWorkload && s.TraceFormat != "" // by a log that was given later
 		isShrunk := s.Record.Match != nil && s.Record.Match.Nodes > s.Nodes()   // after a backtest on the real nodes
 		isOtherCluster := n.Code == notice.LogExceedsCluster && !isShrunk
 		if n.Weight == notice.StopsAnswer && !isReplaced || isOtherCluster {
-			doubts = append(doubts, n.Text)
+			doubts = append(doubts, n.Subject())
 		}
 	}
 	return doubts

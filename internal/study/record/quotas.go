@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -106,7 +107,7 @@ func Propose(s *scenario.Scenario, cut int64) (p Proposal) {
 // UserLimit returns the GPUs to which a log's users seem to be limited, or 0. That is the most that any user
 // held, if several reached it and jobs waited while their user was at it.
 func UserLimit(s *scenario.Scenario) float64 {
-	if s.StatesLimits() && !s.Assumptions.Has(notice.GuessedQuotas) {
+	if f := s.Parsed(); f.Slurm != nil || f.Cluster.Imported { // an import has the site's own limits
 		return 0
 	}
 	evidence := evidenceBy(func(j *workloads.Job) string { return cmp.Or(j.User, j.Tenant) }, s, workloads.MaxTime)
@@ -126,7 +127,9 @@ func UserLimit(s *scenario.Scenario) float64 {
 	for _, name := range users {
 		all.add(evidence[name].waitingUnder(limit, workloads.MaxTime))
 	}
-	if reached < 2 || limit >= scenario.InService(s.Config).Total()[topology.GPU] || !all.isAtLimit() {
+	isQuota := func(q quota.Queue) bool { return q.Nominal[topology.GPU] == limit }
+	isStated := !s.Assumptions.Has(notice.GuessedQuotas) && slices.ContainsFunc(s.Config.Queues, isQuota)
+	if reached < 2 || isStated || limit >= scenario.InService(s.Config).Total()[topology.GPU] || !all.isAtLimit() {
 		return 0
 	}
 	return float64(limit) / topology.Milli

@@ -59,7 +59,12 @@ var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at leas
 func (a *Answer) subject() string {
 	var targets []string
 	for _, t := range a.question.Targets {
-		targets = append(targets, metrics.Title(t.Metric)+" "+boundWords[t.Op]+" "+t.text)
+		value := t.text
+		_, notANumber := strconv.ParseFloat(value, 64)
+		if notANumber == nil && strings.HasSuffix(t.Metric, "_seconds") { // its author may have meant minutes
+			value += "s"
+		}
+		targets = append(targets, metrics.Title(t.Metric)+" "+boundWords[t.Op]+" "+value)
 	}
 	s := "Simulated " + text.Count(a.Policies[0].Curve[0].Seeds[0].demand.Jobs, "job")
 	if len(a.Policies) == 1 {

@@ -18,6 +18,9 @@ type doubt struct {
 	sentence string
 }
 
+// fewestLoggedJobs is the number of jobs below which a p95 is the maximum.
+const fewestLoggedJobs = 20
+
 // doubtsOf returns all that a brief must say beside an answer.
 func (f *PolicyResult) doubtsOf(q *Question) (doubts []doubt) {
 	add := func(clause string, sentences ...string) {
@@ -78,6 +81,9 @@ func (f *PolicyResult) doubtsOf(q *Question) (doubts []doubt) {
 			steady = "but all from " + label(f.Steady) + " on meet it"
 		}
 		add("some later values miss the target", "Some values after "+label(f.Answer)+" miss the target, "+steady+".")
+	}
+	if jobs := p.Seeds[0].demand.Jobs; f.Purchase != nil && q.hasLog && jobs < fewestLoggedJobs {
+		add("the log is too short", "A log of "+text.Count(jobs, "job")+" hardly shows the demand: size a longer one.")
 	}
 	if f.Purchase != nil && f.Purchase.pooledLog {
 		add("all jobs share one pool", "All jobs share one pool here. Limits and outages make real waits longer.")

@@ -72,6 +72,7 @@ type Question struct {
 	limits                       record.Limits
 	limitsSentence               string
 	mayHaveRecord, demandChanged bool
+	hasLog                       bool
 	startIsOpen                  bool // its jobs come from a log that does not say what ran before
 }
 
@@ -88,6 +89,7 @@ func (q *Question) readGiven() error {
 	q.limits, q.limitsSentence = record.LimitsOf(s)
 	q.demandChanged = record.ChangedDemand(f) != nil
 	q.mayHaveRecord = record.Exists(s) || q.demandChanged && f.Workload.Trace != nil
+	q.hasLog = s.TraceFormat != ""
 	q.startIsOpen = f.Workload.Trace != nil && f.Workload.Trace.Window == nil && !f.Cluster.Imported
 	if !q.AcceptLoad {
 		q.doubts = record.Doubts(s)
