@@ -48,6 +48,7 @@ var comparison = []rowGroup{
 	{"outcome", answer.Requeues, outcomeRows()},
 	{"waits", answer.Waits, waitRows()},
 	{"GPU-hours in the window", answer.Badput, gpuHourRows()},
+	{"rented nodes in the window", answer.Cost, rentedRows()},
 	{"failures in the window", answer.Badput, failureRows()},
 	{"speed of running jobs", answer.Slowdowns, slices.Concat([]row{
 		times("all-reduce slowdown, mean", "allreduce_slowdown.mean"),

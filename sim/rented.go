@@ -312,7 +312,8 @@ func (r *rentedPools) setUse(e *Engine, node int32, use rental.Use) {
 }
 
 func (*rentedPools) bill(e *Engine, n *rentedNode, until int64) {
-	n.pool.time[n.use].AddProduct(1, uint64(e.window.overlap(n.since, until)))
+	milli := e.cfg.Cluster.Nodes[n.pool.Nodes[0]].Allocatable[topology.GPU]
+	n.pool.time[n.use].AddProduct(uint64(milli), uint64(e.window.overlap(n.since, until)))
 	n.since = until
 }
 

@@ -2,7 +2,9 @@ package sim
 
 import (
 	"iter"
+	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
@@ -21,6 +23,7 @@ type roomSearch struct {
 	e        *Engine
 	set      int32
 	whole    bool  // the job will take all its room or none
+	apart    bool  // each pod needs a node that has no other pod of its job
 	together int64 // the fewest pods that a node must take
 }
 
@@ -35,6 +38,8 @@ func (p *rentalPlan) place(e *Engine, j int32, whole bool) (complete bool) {
 			continue
 		}
 		search := roomSearch{e: e, set: set, whole: whole, together: 1}
+		levels := e.cfg.Cluster.Levels
+		search.apart = st.onePerNode || podsets.KeepsApart(jb.template, int(set-jb.setBase), levels[len(levels)-1])
 		optional := st.count - st.min
 		if partial := e.tx.MinCount(set); partial > 0 {
 			optional = max(optional, st.count-partial)
@@ -237,6 +242,13 @@ func (s *roomSearch) book(node int32, room, pods int64, launches int) int64 {
 	e, p, st := s.e, &s.e.rented.plan, &s.e.sets[s.set]
 	if room == 0 || st.pinned >= 0 && st.pinned != node {
 		return pods
+	}
+	if s.apart {
+		isBooked := slices.ContainsFunc(p.bookings, func(b booking) bool { return b.node == node })
+		if isBooked || len(e.podsOn(st.job, node)) > 0 {
+			return pods
+		}
+		room = 1
 	}
 	free := e.cfg.Cluster.Nodes[node].Allocatable
 	for i := range free {

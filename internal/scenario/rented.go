@@ -3,11 +3,17 @@ package scenario
 import (
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // The defaults of a rented pool. docs/concepts/rented.md gives their sources.
@@ -52,4 +58,42 @@ func resolveStock(p decode.Path, given []file.Stock, start time.Time, r *stage.R
 		stock = append(stock, rental.Stock{At: at, Nodes: entry.Nodes})
 	}
 	return stock
+}
+
+// notePoolLimits warns where the pools do less than a user may expect.
+func notePoolLimits(c *sim.Config, r *stage.Report) {
+	pools := rental.PoolsOf(c)
+	if r.Errors.Len() > 0 || rental.OwnedNodes(c.Cluster, pools) == len(c.Cluster.Nodes) {
+		return
+	}
+	var owned int64
+	for _, milli := range rental.OwnedGPUs(c.Cluster, pools) {
+		owned += milli
+	}
+	hasDefaultQuota := r.Assumptions.Has(notice.WholeClusterQuota)
+	if limit, limited := totalGPUQuota(c); limited && limit <= owned && !hasDefaultQuota {
+		r.Warn("quotas-exclude-pool", "the quotas add up to %s GPUs and %s are owned, so policies that obey them rent little: raise the quotas",
+			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0))
+	}
+	for job := range c.DistinctTemplates() {
+		if podsets.HasTermsBeyondOwnHosts(job, c.Cluster.Levels[c.Cluster.HostLevel()]) {
+			r.Doubt("pool-ignores-terms", "some jobs require pod affinity, anti-affinity or a spread; the pool does not see these constraints, "+
+				"and may launch too few nodes for them")
+			return
+		}
+	}
+}
+
+// totalGPUQuota sums the milli-GPU of all queues and cohorts. limited is false if a queue has no quota for GPUs.
+func totalGPUQuota(c *sim.Config) (milli int64, limited bool) {
+	tree := quota.NewTree(c.Queues, c.Cohorts)
+	for node := range int32(tree.Nodes()) {
+		if int(node) < tree.Len() && !tree.Lists(node, int(topology.GPU)) {
+			return 0, false
+		}
+		for flavor := range int32(tree.Flavors()) {
+			milli += tree.Nominal(node, tree.Of(flavor, int(topology.GPU)))
+		}
+	}
+	return milli, true
 }

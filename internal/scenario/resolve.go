@@ -84,6 +84,9 @@ func Load(name string) (*Scenario, error) {
 func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenario, error) {
 	r, files := stage.NewReport(f), &stage.Files{Open: open}
 	noteStated(f.NotModelled, f.Assumed, r)
+	if len(f.Rented) > 0 { // the user has done what the import's note asks for
+		r.Assumptions = r.Assumptions.Where(func(n notice.Note) bool { return n.Code != notice.NodesOfOneMoment })
+	}
 
 	// The settings need no cluster.
 	c := &sim.Config{Seed: file.Or(f.Seed, 1), Until: int64(f.Until), SampleEvery: int64(f.Sample)}
@@ -155,6 +158,7 @@ func resolve(f *file.File, open stage.Opener, traces *workload.Traces) (*Scenari
 	// The rest reads the Config that is now nearly complete.
 	noteUnusableSpares(c, r)
 	noteSpeeds(f, c, r)
+	notePoolLimits(c, r)
 	c.Window = resolveWindow(f.Window, f.Events, work.Log.BeginsLate, c, r)
 	limitOutages(c, r)
 	checkFrozenCapacity(c, r)

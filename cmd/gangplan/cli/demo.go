@@ -15,12 +15,12 @@ func newDemo() *cobra.Command {
 	var f runFlags
 	var show bool
 	cmd := &cobra.Command{
-		Use:   "demo [flags] [seven-of-eight|mpi|spark|failures]",
+		Use:   "demo [flags] [seven-of-eight|mpi|spark|failures|cloud]",
 		Short: "Run the embedded scenario: the same day under three schedulers",
-		Long: `Run the embedded scenario, one of three small ones about partial gangs, or one about failures,
-spares and checkpoints. A named demo prints a short table; with any flag, such as -o table, it gives
-the full result.`,
-		ValidArgs: append([]string{failuresDemo}, slices.Sorted(maps.Keys(smallDemos))...),
+		Long: `Run the embedded scenario, one of three small ones about partial gangs, one about failures,
+spares and checkpoints, or one about rented nodes. A named demo prints a short table; with any flag,
+such as -o table, it gives the full result.`,
+		ValidArgs: append([]string{cloudDemo, failuresDemo}, slices.Sorted(maps.Keys(smallDemos))...),
 		Args:      cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			source := testdata.Demo
@@ -40,6 +40,9 @@ the full result.`,
 			}
 			if s.Name == failuresDemo && cmd.Flags().NFlag() == 0 {
 				return runFailuresDemo(cmd, source)
+			}
+			if s.Name == cloudDemo && cmd.Flags().NFlag() == 0 {
+				return runCloudDemo(cmd, source)
 			}
 			if len(args) > 0 && cmd.Flags().NFlag() == 0 {
 				return runSmallDemo(cmd, s, source)

@@ -14,6 +14,7 @@ const (
 	SyntheticArrivals     Code = "synthetic-arrivals"    // the submissions of a log were replaced
 	SyntheticWorkload     Code = "synthetic-workload"    // an import had no jobs, and made some up
 	GuessedQuotas         Code = "peak-quotas"           // a backtest has guessed the quotas from a log
+	NodesOfOneMoment      Code = "nodes-of-one-moment"   // an import has found marks of an autoscaler
 	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has

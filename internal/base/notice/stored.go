@@ -46,9 +46,13 @@ func ParseStated(sentence string) Note {
 	return n
 }
 
+// NodesOfOneMomentText begins the sentence of NodesOfOneMoment.
+const NodesOfOneMomentText = "the nodes are those of one moment"
+
 // known has the beginnings of the sentences that commands store in a scenario, and that later commands act on.
 var known = []Note{
 	{Code: GuessedQuotas, Weight: MayChange, Text: "guessed: the quotas are peaks of recorded use"},
+	{Code: NodesOfOneMoment, Weight: MayReverse, Text: NodesOfOneMomentText},
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 }
 
@@ -94,6 +98,8 @@ var heavy = []Note{
 	{Weight: StopsAnswer, Text: " is in no GPU-hours: to count it"},
 	{Weight: StopsAnswer, Text: "the cluster is idle for years before the first job"},
 	{Weight: MayReverse, Text: "jobs are assumed to run as fast on "},
+	{Weight: MayReverse, Text: NodesOfOneMomentText},
+	{Weight: MayReverse, Text: "the pool does not see these constraints"},
 	{Weight: MayReverse, Text: "the warm start has only the "},
 	{Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

@@ -82,6 +82,7 @@ func New(d *kube.Dump, name string, levels ...LevelLabel) (*Import, error) {
 	if err := im.readNodes(); err != nil {
 		return nil, err
 	}
+	im.noteAutoscaler()
 	im.readConfiguration()
 	im.readTiming()
 	im.readResources()

@@ -57,10 +57,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	labels := n.T.Metadata.Labels
 	out := file.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
 	im.supply[n.Name].fill(&out, im.gpu)
-	for _, key := range gpuLabels {
-		out.GPUModel = cmp.Or(out.GPUModel, labels[key])
-	}
-	out.GPUModel = cmp.Or(out.GPUModel, im.supply[n.Name].model)
+	out.GPUModel = cmp.Or(out.GPUModel, im.modelOf(n))
 	if len(im.labels) > 0 {
 		out.Path = im.pathOf(n)
 	}
@@ -70,6 +67,14 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 		}
 	}
 	return out
+}
+
+// modelOf returns the model of a node's GPUs, or "".
+func (im *importer) modelOf(n *kube.Item[kube.Node]) (model string) {
+	for _, key := range gpuLabels {
+		model = cmp.Or(model, n.T.Metadata.Labels[key])
+	}
+	return cmp.Or(model, im.supply[n.Name].model)
 }
 
 // pathOf returns a node's domains. A node without a level's label gets its own domain.

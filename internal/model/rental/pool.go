@@ -38,7 +38,7 @@ const (
 	NumUses
 )
 
-// Time is the time of a pool's nodes in the measurement window by their use, in node x ns.
+// Time is the time of a pool's nodes in the measurement window by their use, in milli-GPU x ns.
 type Time [NumUses]uint128.Uint128
 
 // OwnedNodes counts the nodes that are in no pool. They are the first of the cluster.

@@ -155,15 +155,15 @@ func delayMetrics() []Metric {
 			func(f *aggregates) int { return f.delays.endless }),
 		count("work.unknown_jobs", "jobs", Neutral, "jobs"+of+" that could not be followed to their end; they make the delays null",
 			func(f *aggregates) int { return f.delays.unknown }),
-		{"window.offered_load", "ratio", Neutral, true, "work.submitted_gpu_hours over the capacity in the window",
+		{"window.offered_load", "ratio", Neutral, true, "work.submitted_gpu_hours over the capacity in the window, with rented pools at their largest",
 			func(f *aggregates) (float64, bool) {
-				capacity := Hours(f.window.capacity())
+				capacity := Hours(f.window.capacity()) + f.unrentedHours()
 				return Hours(f.delays.submittedWork) / capacity, capacity > 0
 			}},
 		hoursMetric("window.badput_gpu_hours", Lower, "GPU-hours in the window that were neither useful, without demand, down, cordoned nor spare; they explain losses and never rank",
 			func(f *aggregates) ledger.Uint128 { return f.window.sum(IsBadput) }),
 		pricedMetric("cost.badput", "window.badput_gpu_hours", Lower, func(c *Cost) float64 { return c.Badput }),
-		{"gpus.capacity", "GPUs", Neutral, true, "GPUs of the cluster; their mean in the window if nodes are delivered or retired", (*aggregates).clusterGPUs},
+		{"gpus.capacity", "GPUs", Neutral, true, "owned GPUs of the cluster; their mean in the window if nodes are delivered or retired", (*aggregates).clusterGPUs},
 	}
 }
 
@@ -176,8 +176,10 @@ func (f *aggregates) clusterGPUs() (float64, bool) {
 	if f.run.Config == nil || f.run.Config.Cluster == nil {
 		return 0, false
 	}
-	milli := float64(f.run.Config.Cluster.Capacity()[topology.GPU])
-	if absent := f.window.accounts[ledger.Absent]; !absent.IsZero() {
+	milli := float64(f.run.Config.Cluster.Capacity()[topology.GPU] - rentedGPUs(f.run))
+	absent := f.window.accounts[ledger.Absent]
+	absent.Sub(unrentedTime(f.run, allModels))
+	if !absent.IsZero() {
 		milli -= absent.Float64() / float64(f.span.To-f.span.From)
 	}
 	return milli / topology.Milli, true

@@ -41,14 +41,13 @@ func rentedBill(r *sim.Result, uses ...rental.Use) (gpuHours, cost float64, ok b
 		if len(pool.Nodes) == 0 {
 			continue
 		}
-		var nodeNanos ledger.Uint128
+		var sum ledger.Uint128
 		for _, use := range uses {
-			nodeNanos.Add(times[i][use])
+			sum.Add(times[i][use])
 		}
-		const nanosPerHour = 3600e9
 		gpus := r.Config.Cluster.Nodes[pool.Nodes[0]].Allocatable[topology.GPU] / topology.Milli
-		gpuHours += float64(nodeNanos.Float64()*float64(gpus)) / nanosPerHour // never fused
-		cost += float64(nodeNanos.Float64()*pool.NodeHour) / nanosPerHour
+		gpuHours += Hours(sum)
+		cost += float64(Hours(sum)*pool.NodeHour) / float64(gpus) // never fused
 	}
 	return gpuHours, cost, times != nil
 }
@@ -60,37 +59,54 @@ func ownedCost(r *sim.Result) (cost float64, ok bool) {
 		return 0, false
 	}
 	cluster, pools := r.Config.Cluster, rental.PoolsOf(r.Config)
-	all, owned := cluster.GPUsByModel(), rental.OwnedGPUs(cluster, pools)
-	for m := range owned {
-		if owned[m] == 0 {
+	for m, milli := range rental.OwnedGPUs(cluster, pools) {
+		if milli == 0 {
 			continue
 		}
 		if r.Config.Prices == nil {
 			return 0, false
 		}
-		// The ledger knows when GPUs were present, and the pools know which of these were rented.
-		present := uint128.Product(uint64(all[m]), uint64(r.Window.To-r.Window.From))
+		present := uint128.Product(uint64(milli), uint64(r.Window.To-r.Window.From))
 		if r.Unavailable != nil {
+			present.Add(unrentedTime(r, int32(m)))
 			present.Sub(r.Unavailable[m][ledger.Absent])
 		}
-		hours := Hours(present)
-		for i, time := range rental.TimesOf(r) {
-			if nodes := pools[i].Nodes; len(nodes) > 0 && int(cluster.Nodes[nodes[0]].Model) == m {
-				hours -= presentHours(time, cluster.Nodes[nodes[0]].Allocatable[topology.GPU])
-			}
-		}
-		cost += float64(max(0, hours) * r.Config.Prices.GPUHour[m]) // never fused
+		cost += float64(Hours(present) * r.Config.Prices.GPUHour[m]) // never fused
 	}
 	return cost, r.Config.Prices != nil || pools != nil
 }
 
-// presentHours returns the GPU-hours of a pool's nodes after their boot.
-func presentHours(time rental.Time, milliGPUs int64) float64 {
-	var nodeNanos ledger.Uint128
-	for _, sum := range time[rental.Booting+1:] {
-		nodeNanos.Add(sum)
+const allModels = -1
+
+// unrentedTime returns the part of the window's account Absent that is due to pools of a model: the
+// milli-GPU x ns in which their nodes were not launched, or booted.
+func unrentedTime(r *sim.Result, model int32) (sum ledger.Uint128) {
+	for i, time := range rental.TimesOf(r) {
+		nodes := rental.PoolsOf(r.Config)[i].Nodes
+		if len(nodes) == 0 {
+			continue
+		}
+		node := &r.Config.Cluster.Nodes[nodes[0]]
+		if model != allModels && model != node.Model {
+			continue
+		}
+		sum.AddProduct(uint64(node.Allocatable[topology.GPU])*uint64(len(nodes)), uint64(r.Window.To-r.Window.From))
+		for _, present := range time[rental.Booting+1:] {
+			sum.Sub(present)
+		}
 	}
-	return float64(nodeNanos.Float64()*float64(milliGPUs)) / float64(milliNanosPerHour)
+	return sum
+}
+
+func (f *aggregates) unrentedHours() float64 { return Hours(unrentedTime(f.run, allModels)) }
+
+// rentedGPUs returns the milli-GPU of all pools at their largest.
+func rentedGPUs(r *sim.Result) (milli int64) {
+	cluster := r.Config.Cluster
+	for _, node := range cluster.Nodes[rental.OwnedNodes(cluster, rental.PoolsOf(r.Config)):] {
+		milli += node.Allocatable[topology.GPU]
+	}
+	return milli
 }
 
 func (f *aggregates) totalCost() (float64, bool) {

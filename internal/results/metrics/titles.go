@@ -45,6 +45,19 @@ var titles = map[string]string{
 	"cost.wasted":   "cost of wasted GPU-hours",
 	"cost.badput":   "cost of badput",
 
+	RentedHours: "rented GPU-hours",
+	RentedCost:  "rented bill",
+	OwnedCost:   "cost of owned nodes",
+	TotalCost:   "total cost",
+	CostPerHour: "total cost per hour",
+
+	"rented.booting_gpu_hours":      "GPU-hours of booting rented nodes",
+	"rented.idle_gpu_hours":         "GPU-hours of idle rented nodes",
+	"rented.partial_gang_gpu_hours": "rented GPU-hours of partial gangs",
+	"cost.rented.booting":           "bill for booting nodes",
+	"cost.rented.idle":              "bill for idle nodes",
+	"cost.rented.partial_gang":      "bill for partial gangs",
+
 	JobDelay:                   "job delay",
 	WorkDelay:                  "work delay",
 	LongestDelay:               "longest delay",

@@ -60,11 +60,18 @@ func Subject(candidates []*Candidate) string {
 	if period := amounts("window.seconds", tableprint.Rounded); period != "" && candidates[0].Runs[0].Window != "own" {
 		s += " over " + period
 	}
-	if gpus := amounts("gpus.capacity", tableprint.Decimal); gpus != "" {
-		s += " on " + gpus + " GPU"
-		if gpus != "1" {
-			s += "s"
-		}
+	gpus := amounts("gpus.capacity", tableprint.Decimal)
+	unit := " GPUs"
+	if gpus == "1" {
+		unit = " GPU"
+	}
+	switch rents := slices.ContainsFunc(candidates, (*Candidate).rents); {
+	case rents && gpus == "0":
+		s += " on rented nodes"
+	case rents:
+		s += " on " + gpus + " owned" + unit + " and rented nodes"
+	case gpus != "":
+		s += " on " + gpus + unit
 	}
 	if len(candidates) == 1 {
 		s += ", under " + candidates[0].Name
@@ -74,7 +81,7 @@ func Subject(candidates []*Candidate) string {
 
 // ShortHeadline returns the conclusion of a finding, and then all that could reverse it.
 func ShortHeadline(f *Finding) []string {
-	sentences := slices.Concat([]string{f.conclusion(), f.cheapestModel(), f.runTimes()}, Hazards(f.all), []string{f.worstLoss()}, f.doubts().sentences())
+	sentences := slices.Concat([]string{f.conclusion(), f.cheapestModel(), f.runTimes()}, Hazards(f.all), []string{Bill(f.all), f.worstLoss()}, f.doubts().sentences())
 	return slices.DeleteFunc(sentences, isEmpty)
 }
 
@@ -148,7 +155,7 @@ func (f *Finding) shortTie() string {
 		s += " They differ no more than replays or seeds do."
 	}
 	if cheapest := f.cheapest(); cheapest != nil {
-		s += " " + cheapest.Name + " has the cheapest cluster."
+		s += " " + cheapest.isCheapest() + "."
 	}
 	return s
 }

@@ -34,7 +34,7 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 		columns = []Measure{delayColumn(metrics.WorkDelay), delayColumn(metrics.JobDelay)}
 		legend = []string{DelayLegend}
 	}
-	for _, m := range more {
+	for _, m := range slices.Concat(more, billColumns(rows)) {
 		if !slices.ContainsFunc(columns, func(have Measure) bool { return have.Heading == m.Heading }) {
 			columns = append(columns, m)
 		}

@@ -94,6 +94,9 @@ func (c *Candidate) hourlyCost() (float64, bool) {
 
 // CostsMoreThan compares clusters by their prices or, without prices, by their GPUs.
 func (c *Candidate) CostsMoreThan(other *Candidate) bool {
+	if c.rents() || other.rents() {
+		return c.paysMoreThan(other)
+	}
 	const rounding = 1.000001
 	own, ownPriced := c.hourlyCost()
 	others, otherPriced := other.hourlyCost()

@@ -36,7 +36,7 @@ func (f *Finding) headline() string {
 	if f.packingMayDecide() {
 		parts = append(parts, f.packing())
 	}
-	parts = append(parts, f.otherRules(), f.unspentWork(), f.overload(), f.chance())
+	parts = append(parts, Bill(f.all), f.otherRules(), f.unspentWork(), f.overload(), f.chance())
 	return strings.Join(slices.DeleteFunc(parts, isEmpty), " ")
 }
 
@@ -139,7 +139,7 @@ func (f *Finding) tieSentence() string {
 		s += "; they differ no more than replays or seeds do"
 	}
 	if cheapest := f.cheapest(); cheapest != nil {
-		s += "; " + cheapest.Name + " has the cheapest cluster"
+		s += "; " + cheapest.isCheapest()
 	}
 	if effects := f.excludedEffects(); effects != "" {
 		return s + ". The scenario rules out " + effects + ", which could separate them."
@@ -163,7 +163,8 @@ func (f *Finding) listBest(all string) string {
 	return text.List(names(f.best))
 }
 
-// cheapest returns the first of the best that none undercuts, or nil if all cost the same.
+// cheapest returns the first of the best that none undercuts, or nil if all cost the same or
+// their costs have no order.
 func (f *Finding) cheapest() *Candidate {
 	cheapest := f.best[0]
 	for _, c := range f.best {
@@ -171,10 +172,18 @@ func (f *Finding) cheapest() *Candidate {
 			cheapest = c
 		}
 	}
-	if !slices.ContainsFunc(f.best, func(c *Candidate) bool { return c.CostsMoreThan(cheapest) }) {
+	undercuts := slices.ContainsFunc(f.best, func(c *Candidate) bool { return c.CostsMoreThan(cheapest) })
+	if !undercuts || slices.ContainsFunc(f.best, cheapest.CostsMoreThan) {
 		return nil
 	}
 	return cheapest
+}
+
+func (c *Candidate) isCheapest() string {
+	if c.rents() {
+		return c.Name + " costs least"
+	}
+	return c.Name + " has the cheapest cluster"
 }
 
 func (f *Finding) tradeOffSentence() string {

@@ -155,6 +155,9 @@ func undone(c *Candidate) string {
 
 // cluster gives the size of a candidate's cluster, and its price if it has one.
 func cluster(c *Candidate) string {
+	if c.rents() {
+		return clusterWithPool(c)
+	}
 	s := tableprint.Decimal(c.amount("gpus.capacity")) + " GPUs"
 	if cost, ok := c.hourlyCost(); ok {
 		s += " at " + money(c, cost) + " an hour"
@@ -162,9 +165,19 @@ func cluster(c *Candidate) string {
 	return s
 }
 
+// differInCluster ignores the bills for rented nodes, which are results and have their own place.
+func differInCluster(candidates []*Candidate) bool {
+	return len(group.By(candidates, func(c *Candidate) string {
+		if c.rents() {
+			return tableprint.Decimal(c.amount("gpus.capacity"))
+		}
+		return cluster(c)
+	})) > 1
+}
+
 func (f *Finding) clusters() string {
 	parts := group.By(f.all, cluster)
-	if len(parts) < 2 {
+	if !differInCluster(f.all) {
 		return ""
 	}
 	var list []string

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/group"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -77,8 +76,10 @@ func (f *Finding) grid(style Style) *tableprint.Grid {
 	column("undone "+unit, func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) })
 	column("badput "+unit, func(c *Candidate) string { return c.hoursCell(badputMetric) })
 	column("badput cost", (*Candidate).costCell)
-	if !style.NoCluster && len(group.By(ordered, cluster)) > 1 {
+	if !style.NoCluster && differInCluster(ordered) {
 		column("cluster", cluster)
+	} else if slices.ContainsFunc(ordered, (*Candidate).rents) {
+		column(metrics.Title(metrics.RentedCost), func(c *Candidate) string { return money(c, c.amount(metrics.RentedCost)) })
 	}
 	column("placement", (*Candidate).placement)
 	column("result", f.result)

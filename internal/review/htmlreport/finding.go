@@ -110,6 +110,9 @@ func (s *subject) cluster() string {
 	if models != nil {
 		description += " (" + text.Few(models, 4) + ")"
 	}
+	if s.span(metric(metrics.RentedHours), amount) != "" {
+		description += " and rented nodes"
+	}
 	if price := s.price(1); price != "" {
 		description += " at " + price + " an hour"
 	}
@@ -118,7 +121,11 @@ func (s *subject) cluster() string {
 
 // price is the cost of the cluster for some hours, or "" without prices.
 func (s *subject) price(hours float64) string {
-	price := s.span(perHour("cost.capacity"), func(v float64) string { return text.Number(v*hours, 2) })
+	name := "cost.capacity"
+	if s.span(metric(metrics.RentedHours), amount) != "" {
+		name = metrics.TotalCost
+	}
+	price := s.span(perHour(name), func(v float64) string { return text.Number(v*hours, 2) })
 	if price == "" {
 		return ""
 	}

@@ -1,0 +1,85 @@
+package kubernetes
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// A nodeManager creates and removes nodes, and leaves marks on them.
+type nodeManager struct {
+	name   string
+	marks  []string // beginnings of the keys of labels, annotations and taints
+	scales bool     // otherwise its pools may have a fixed size, which nodes do not show
+}
+
+// nodeManagers lists the autoscalers before the clouds on which they run.
+var nodeManagers = []nodeManager{
+	{"Karpenter", []string{"karpenter.sh/"}, true},
+	{"Cluster Autoscaler", []string{"cluster-autoscaler.kubernetes.io/", "ToBeDeletedByClusterAutoscaler", "DeletionCandidateOfClusterAutoscaler"}, true},
+	{"GKE", []string{"cloud.google.com/gke-nodepool"}, false},
+	{"EKS", []string{"eks.amazonaws.com/nodegroup", "alpha.eksctl.io/nodegroup-name"}, false},
+	{"AKS", []string{"kubernetes.azure.com/agentpool"}, false},
+}
+
+func (m *nodeManager) hasMarked(n *kube.Node) bool {
+	keys := slices.Concat(slices.Collect(maps.Keys(n.Metadata.Labels)), slices.Collect(maps.Keys(n.Metadata.Annotations)))
+	for _, t := range n.Spec.Taints {
+		keys = append(keys, t.Key)
+	}
+	return slices.ContainsFunc(keys, func(key string) bool {
+		return slices.ContainsFunc(m.marks, func(mark string) bool { return strings.HasPrefix(key, mark) })
+	})
+}
+
+// noteAutoscaler says that the nodes of an autoscaled cluster are those of one moment. Only the nodes
+// with GPUs matter, unless there is none: their pool may have shrunk to nothing.
+func (im *importer) noteAutoscaler() {
+	var all, withGPUs []*kube.Item[kube.Node]
+	for i := range im.dump.Nodes {
+		n := &im.dump.Nodes[i]
+		all = append(all, n)
+		if im.supply[n.Name].base[topology.GPU] > 0 {
+			withGPUs = append(withGPUs, n)
+		}
+	}
+	nodes, noun := withGPUs, "GPU node"
+	if nodes == nil {
+		nodes, noun = all, "node"
+	}
+	for i := range nodeManagers {
+		m := &nodeManagers[i]
+		marked := slices.DeleteFunc(slices.Clone(nodes), func(n *kube.Item[kube.Node]) bool { return !m.hasMarked(&n.T) })
+		if len(marked) == 0 {
+			continue
+		}
+		how := m.name + " manages " + text.Count(len(marked), noun)
+		if !m.scales {
+			how += ", perhaps with an autoscaler"
+		}
+		sentence := fmt.Sprintf("%s: %s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s",
+			notice.NodesOfOneMomentText, how, im.examplePool(marked))
+		im.note("%s", sentence)
+		im.file.Assumed = appendOnce(im.file.Assumed, sentence)
+		return
+	}
+}
+
+// examplePool writes the field rented for nodes like the first. The price is left to the user.
+func (im *importer) examplePool(nodes []*kube.Item[kube.Node]) string {
+	gpus := im.supply[nodes[0].Name].base[topology.GPU] / topology.Milli
+	if gpus == 0 {
+		return "rented: [{name: cloud, max: NODES, gpus: GPUS, nodeHour: PRICE}]"
+	}
+	model := ""
+	if name := im.modelOf(nodes[0]); name != "" {
+		model = ", gpuModel: " + name
+	}
+	return fmt.Sprintf("rented: [{name: cloud, max: %d, gpus: %d%s, nodeHour: PRICE}]", len(nodes), gpus, model)
+}
