@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -87,6 +88,9 @@ func TestRentedArithmetic(t *testing.T) {
 		// Eight jobs of one GPU share one node.
 		{"small jobs share a node", rentedScenario(0, object{"boot": "6m"}, object{"id": "a", "count": 8, "gpus": 1, "duration": "54m"}),
 			figures{end: 3600, hours: 8}},
+		// Each pod needs a host of its own.
+		{"anti-affinity", with(rentedScenario(0, nil, object{"id": "a", "pods": 3, "gpusPerPod": 1, "duration": "1h",
+			"podAntiAffinity": []object{{"level": "host"}}}), "policies", []string{"per-pod", "gang"}), figures{end: 3600, hours: 24}},
 		// The window has half of the job.
 		{"window", with(rentedScenario(0, nil, gang()), "window", object{"from": "30m", "to": "2h"}), figures{hours: 16, metrics.CostPerHour: 64 / 1.5}},
 		// The quota lets one job run at a time, so one node serves all three.
@@ -209,12 +213,16 @@ func TestRentedRunsAddUp(t *testing.T) {
 
 // With nodes to spare, no job is left waiting that finishes without the pool, whatever its policy.
 func TestAmplePoolStrandsNoJob(t *testing.T) {
+	hasAntiAffinity := func(job object) bool { return job["podAntiAffinity"] != nil }
 	for seed := range uint64(seedsOfRentedTests()) {
 		pool := randomPools(seed)[0]
 		pool["max"], pool["gpus"] = 100, 8
 		delete(pool, "stock")
 		without := runsOf(t, randomScenario(seed))
 		for policy, run := range runsOf(t, with(randomScenario(seed), "rented", []object{pool})) {
+			if policy == "gang-topology" && slices.ContainsFunc(jobsOf(randomScenario(seed)), hasAntiAffinity) {
+				continue // Kueue assigns nodes without regard to it, so these jobs start only by luck
+			}
 			if len(without[policy].Verdicts) == 0 && len(run.Verdicts) > 0 {
 				t.Errorf("seed %d: with the pool %v, %s has the verdicts %+v", seed, pool, policy, run.Verdicts)
 			}

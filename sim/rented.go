@@ -26,6 +26,8 @@ type rentedPools struct {
 	plan    rentalPlan
 
 	stale     bool  // a job or a node has changed since the last review
+	paidUntil int64 // see pace
+	reviewAt  int64 // no review takes place before
 	wakeAt    int64 // of the event that is scheduled, or Never
 	nodesDue  bool  // a node is about to boot or to be removed
 	nodesCome bool  // a waiting job can expect nodes
@@ -56,7 +58,7 @@ type rentedNode struct {
 func (r *rentedPools) isRented(node int32) bool { return r.nodes != nil && r.nodes[node].pool != nil }
 
 func (r *rentedPools) start(e *Engine, self uint32) {
-	r.self, r.wakeAt = self, Never
+	r.self, r.wakeAt, r.paidUntil = self, Never, -burstOfSteps*nanosPerStep
 	given := rental.PoolsOf(e.cfg)
 	r.pools = make([]rentedPool, len(given))
 	for i := range given {
@@ -176,6 +178,11 @@ func (r *rentedPools) watch(node int32) {
 func (e *Engine) runWithRentedNodes() {
 	r := &e.rented
 	e.drain()
+	if e.now < r.reviewAt {
+		e.runControllers()
+		r.postpone(e)
+		return
+	}
 	anyWatched := slices.ContainsFunc(r.pools, func(p rentedPool) bool { return len(p.watched) > 0 })
 	if r.stale && anyWatched {
 		r.plan.make(e, beforeControllers)
@@ -203,6 +210,36 @@ func (e *Engine) runWithRentedNodes() {
 	}
 	r.stale = false
 	r.schedule(e)
+	r.pace(e)
+}
+
+// Reviews take place at every change, unless hundreds of jobs and nodes change every second. A token
+// bucket of their steps then spaces them, by at most the scan interval of Cluster Autoscaler.
+const (
+	nanosPerStep    = 20 * ms
+	burstOfSteps    = 200_000
+	longestInterval = 10_000 * ms
+)
+
+func (r *rentedPools) pace(e *Engine) {
+	r.paidUntil = max(r.paidUntil, e.now-burstOfSteps*nanosPerStep) + r.plan.steps*nanosPerStep
+	r.paidUntil = min(r.paidUntil, e.now+longestInterval)
+	r.reviewAt, r.plan.steps = r.paidUntil, 0
+}
+
+// postpone makes the run wait for a review that is due.
+func (r *rentedPools) postpone(e *Engine) {
+	if r.stale || r.plan.undecided {
+		r.stale, r.nodesDue, r.nodesCome = true, true, true
+		r.wake(e, r.reviewAt)
+	}
+}
+
+func (r *rentedPools) wake(e *Engine, at int64) {
+	if at < r.wakeAt {
+		r.wakeAt = at
+		e.events.push(at, evRented, 0, r.self)
+	}
 }
 
 // launch starts the nodes that the plan has chosen.
@@ -343,10 +380,7 @@ func (r *rentedPools) schedule(e *Engine) {
 		}
 	}
 	r.nodesDue = nodeAt != Never
-	if at := min(nodeAt, stockAt, r.plan.dueAt); at < r.wakeAt {
-		r.wakeAt = at
-		e.events.push(at, evRented, 0, r.self)
-	}
+	r.wake(e, min(nodeAt, stockAt, r.plan.dueAt))
 }
 
 // closeBill returns the time of each pool once the window is closed. Like the ledger, it extends the

@@ -18,6 +18,67 @@ type booking struct {
 	launches int                // the pool that must launch the node, or -1
 }
 
+// nodeOffers lists the launched nodes that may take pods. Those in use come before the empty ones, so
+// that these can be removed, and the booting ones come last.
+type nodeOffers struct {
+	list   []nodeOffer
+	at     []int32      // by node: its position in list, where it has one
+	starts []offerStart // spare each job a walk over the nodes that earlier jobs have filled
+}
+
+type nodeOffer struct {
+	node int32
+	pool int
+	free int64 // milli-GPU that are neither in use nor booked
+}
+
+// offerStart is the first position that may have some milli-GPU free.
+type offerStart struct {
+	milli int64
+	at    int
+}
+
+func (o *nodeOffers) collect(e *Engine) {
+	r := &e.rented
+	o.list, o.starts = o.list[:0], o.starts[:0]
+	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle, rental.Booting} {
+		for i := range r.pools {
+			for _, node := range r.pools[i].watched {
+				n, s := &r.nodes[node], &e.nodes.status[node]
+				if n.use == use && n.launched && n.takenAt == Never && !s.isWithheld() {
+					o.at[node] = int32(len(o.list))
+					o.list = append(o.list, nodeOffer{node, i, e.idleGPUs(node)})
+				}
+			}
+		}
+	}
+}
+
+// from returns the offers, beginning with the first that has some milli-GPU free.
+func (o *nodeOffers) from(milli int64) []nodeOffer {
+	i := slices.IndexFunc(o.starts, func(s offerStart) bool { return s.milli == milli })
+	if i < 0 {
+		i, o.starts = len(o.starts), append(o.starts, offerStart{milli: milli})
+	}
+	start := &o.starts[i]
+	for start.at < len(o.list) && o.list[start.at].free < milli {
+		start.at++
+	}
+	return o.list[start.at:]
+}
+
+// take books milli-GPU of a node, or gives them back if the amount is negative.
+func (o *nodeOffers) take(node int32, milli int64) {
+	at := int(o.at[node])
+	if at >= len(o.list) || o.list[at].node != node {
+		return
+	}
+	o.list[at].free -= milli
+	for i := 0; milli < 0 && i < len(o.starts); i++ {
+		o.starts[i].at = min(o.starts[i].at, at)
+	}
+}
+
 // roomSearch looks for room for pods of one PodSet.
 type roomSearch struct {
 	e        *Engine
@@ -53,6 +114,7 @@ func (p *rentalPlan) unbook(keep int) {
 	for _, b := range p.bookings[keep:] {
 		c := &p.claims[b.node]
 		c.booked = c.booked.Minus(b.request)
+		p.offers.take(b.node, -b.request[topology.GPU])
 		if b.launches >= 0 {
 			p.launches[b.launches]--
 		}
@@ -170,22 +232,17 @@ func (s *roomSearch) onOwned(shape capacity.Shape, first, last int32, pods int64
 	return pods
 }
 
-// onRented books room in the pools [first, last). It fills the nodes that are in use before the empty
-// ones, so that those can be removed, and launches nodes last.
+// onRented books room in the pools [first, last), and launches nodes last.
 func (s *roomSearch) onRented(first, last int, pods int64) int64 {
-	e, r := s.e, &s.e.rented
-	for _, use := range [...]rental.Use{rental.InUse, rental.PartialGang, rental.Idle, rental.Booting} {
-		for i := first; i < last && pods > 0; i++ {
-			pool := &r.pools[i]
-			if !s.whole && !s.mayLaunch(pool) {
-				continue
-			}
-			for _, node := range pool.watched {
-				n := &r.nodes[node]
-				if pods > 0 && n.launched && n.use == use && n.takenAt == Never && !e.nodes.status[node].isWithheld() {
-					pods = s.book(node, s.roomOnRented(node), pods, -1)
-				}
-			}
+	r, milli := &s.e.rented, s.e.sets[s.set].request[topology.GPU]
+	if pods == 0 {
+		return 0
+	}
+	offers := r.plan.offers.from(milli)
+	for i := 0; i < len(offers) && pods > 0; i++ {
+		o := &offers[i]
+		if o.free >= milli && first <= o.pool && o.pool < last && (s.whole || s.mayLaunch(&r.pools[o.pool])) {
+			pods = s.book(o.node, s.roomOnRented(o.node), pods, -1)
 		}
 	}
 	for i := first; i < last && pods > 0; i++ {
@@ -240,6 +297,7 @@ func (s *roomSearch) roomIfEmpty(node int32) (room int64) {
 // book gives a node at most room of the pods, as far as its pods, assignments and bookings allow.
 func (s *roomSearch) book(node int32, room, pods int64, launches int) int64 {
 	e, p, st := s.e, &s.e.rented.plan, &s.e.sets[s.set]
+	p.steps++
 	if room == 0 || st.pinned >= 0 && st.pinned != node {
 		return pods
 	}
@@ -261,6 +319,7 @@ func (s *roomSearch) book(node int32, room, pods int64, launches int) int64 {
 	}
 	b, c := booking{node, st.request.Times(n), launches}, p.claim(node)
 	c.booked = c.booked.Plus(b.request)
+	p.offers.take(node, b.request[topology.GPU])
 	p.bookings = append(p.bookings, b)
 	if launches >= 0 {
 		p.launches[launches]++

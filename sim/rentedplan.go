@@ -20,8 +20,10 @@ type rentalPlan struct {
 	phase    reviewPhase
 	claims   []nodeClaims // by node
 	claimed  []int32      // the nodes whose claims are not zero
-	bookings []booking    // of the job that is being placed
-	launches []int        // by pool: how many nodes to launch
+	offers   nodeOffers
+	steps    int64     // the nodes and jobs that it has looked at
+	bookings []booking // of the job that is being placed
+	launches []int     // by pool: how many nodes to launch
 	queues   []queuePlan
 	touched  []int32 // the queues whose plans are not zero
 
@@ -68,7 +70,7 @@ const maxShortJobs = 32
 func newRentalPlan(cfg *Config) rentalPlan {
 	pools := len(rental.PoolsOf(cfg))
 	return rentalPlan{claims: make([]nodeClaims, len(cfg.Cluster.Nodes)), queues: make([]queuePlan, len(cfg.Queues)),
-		launches: make([]int, pools), short: make([]bool, pools), dueAt: Never}
+		launches: make([]int, pools), short: make([]bool, pools), offers: nodeOffers{at: make([]int32, len(cfg.Cluster.Nodes))}, dueAt: Never}
 }
 
 // opensAll reports whether the policy should see all rented nodes. A job that cannot start may
@@ -78,10 +80,13 @@ func (p *rentalPlan) opensAll() bool { return p.preempts || p.blocked && !p.owne
 func (p *rentalPlan) make(e *Engine, phase reviewPhase) {
 	p.reset(phase)
 	p.keepHeldNodes(e)
+	p.offers.collect(e)
+	p.steps += int64(len(p.offers.list))
 	short := 0
 	for _, list := range [...]*waitList{&e.unbound, &e.queued} {
 		list.rewind()
 		for w := list.next(allModels); w != nil && short < maxShortJobs; w = list.next(allModels) {
+			p.steps++
 			if p.addJob(e, w.job) {
 				short++
 			}
@@ -124,6 +129,7 @@ func (p *rentalPlan) keepHeldNodes(e *Engine) {
 			continue
 		}
 		holders = append(holders, j)
+		p.steps += int64(jb.slots)
 		hold := func(node, set int32) {
 			if r.isRented(node) && !jb.running {
 				r.watch(node)

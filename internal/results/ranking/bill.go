@@ -39,7 +39,7 @@ func (c *Candidate) paysMoreThan(other *Candidate) bool {
 
 // sumOfMoney rounds an amount for a sentence or a short table.
 func sumOfMoney(v float64) string {
-	if v >= 1000 || v == float64(int64(v)) {
+	if v >= 100 || v == float64(int64(v)) {
 		return text.Number(v, 0)
 	}
 	return text.Number(v, 2)
@@ -99,6 +99,9 @@ func billColumns(rows []Row) (columns []Measure) {
 // clusterWithPool is cluster for a candidate that rents.
 func clusterWithPool(c *Candidate) string {
 	s := tableprint.Decimal(c.amount("gpus.capacity")) + " owned GPUs and a "
+	if c.amount("gpus.capacity") == 0 {
+		s = "a "
+	}
 	if c.amount(metrics.OwnedCost) > 0 {
 		return s + "total cost of " + moneySpan([]*Candidate{c}, metrics.TotalCost)
 	}
