@@ -55,13 +55,22 @@ func benchmarkLog(b *testing.B, name string, hosts, gpus int) {
 // BenchmarkFailures runs scale-100k without failures and with them at the published rate, in turn.
 // It fails if the best time with them exceeds 1.5 times the best without.
 func BenchmarkFailures(b *testing.B) {
+	benchmarkAddition(b, "failures: {meanUptime: 240d, meanRepair: 2d}\n")
+}
+
+// BenchmarkRented does the same with a pool of rented nodes.
+func BenchmarkRented(b *testing.B) {
+	benchmarkAddition(b, "rented: [{name: cloud, max: 1250, gpus: 8, nodeHour: 48}]\n")
+}
+
+func benchmarkAddition(b *testing.B, addition string) {
 	text, err := os.ReadFile("testdata/works/scale-100k.yaml")
 	if err != nil {
 		b.Fatal(err)
 	}
 	file := filepath.Join(b.TempDir(), "scenario.yaml")
 	var scenarios [2]*gangplan.Scenario
-	for i, more := range []string{"", "failures: {meanUptime: 240d, meanRepair: 2d}\n"} {
+	for i, more := range []string{"", addition} {
 		if err := os.WriteFile(file, fmt.Append(text, more), 0o666); err != nil {
 			b.Fatal(err)
 		}
@@ -83,6 +92,6 @@ func BenchmarkFailures(b *testing.B) {
 	ratio := float64(best[1]) / float64(best[0])
 	b.ReportMetric(ratio, "ratio")
 	if ratio > 1.5 {
-		b.Errorf("%v with failures, %v without", best[1], best[0])
+		b.Errorf("%v with %s, %v without", best[1], addition, best[0])
 	}
 }

@@ -279,7 +279,13 @@ func (r *rentedPools) remove(e *Engine, node int32) {
 	n.pool.absent = append(n.pool.absent, node)
 	s := &e.nodes.status[node]
 	s.absent, s.closed = true, false
-	e.takeDown(node, DoMaintain)
+	if !e.isEmpty(node) {
+		e.takeDown(node, DoMaintain)
+		return
+	}
+	// Like a cordon, this needs no signal, on which Kueue would search all its Workloads for the node.
+	e.nodes.down[node] = true
+	e.nodeChanged(node)
 }
 
 // openAndClose shows the controllers the nodes that the plan needs. A node without a free GPU stays

@@ -70,6 +70,7 @@ type Stretch struct {
 	Bound       int32   `json:"bound_pods"`
 	Held        float64 `json:"held_gpus"`                  // by the job's own pods and placeholders, idle
 	Unavailable float64 `json:"unavailable_gpus,omitempty"` // on suitable nodes that are down or cordoned
+	Unrented    float64 `json:"unrented_gpus,omitempty"`    // on suitable nodes of rented pools that are not launched, or boot
 
 	// How long Held and Unavailable were not zero, and their sums over that time.
 	HeldFor             int64   `json:"held_ns,omitempty"`

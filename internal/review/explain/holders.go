@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -159,7 +160,8 @@ func running(a sim.Allocation) bool {
 // nodeHolders reports the allocations on the nodes that a pending pod of the job could use.
 func (c *cluster) nodeHolders(s *Stretch, j int32, from int64, add addHolder) {
 	clear(c.suitable)
-	var unavailable int64
+	var unavailable, unrented int64
+	owned := int32(rental.OwnedNodes(c.cfg.Cluster, rental.PoolsOf(c.cfg)))
 	for set, end := c.SetsOf(j); set < end; set++ {
 		if c.State(j) == sim.Admitted && c.Unbound(set) == 0 ||
 			s.Reason == "insufficient" && c.PodRequest(set)[topology.GPU] == 0 {
@@ -169,12 +171,17 @@ func (c *cluster) nodeHolders(s *Stretch, j int32, from int64, add addHolder) {
 			if pin := c.PinnedNode(set); c.suitable[n] || pin >= 0 && pin != n || c.Fitting(sim.Empty, set, n) == 0 {
 				continue
 			}
-			if c.suitable[n] = true; c.Unschedulable(n) {
-				unavailable += c.cfg.Cluster.Nodes[n].Allocatable[topology.GPU]
+			c.suitable[n] = true
+			switch milli := c.cfg.Cluster.Nodes[n].Allocatable[topology.GPU]; {
+			case n < owned && c.Unschedulable(n):
+				unavailable += milli
+			case c.Down(n):
+				unrented += milli
 			}
 		}
 	}
 	s.meters.unavailable.set(from, gpus(unavailable))
+	s.Unrented = max(s.Unrented, gpus(unrented))
 	for _, a := range c.allocations {
 		switch {
 		case !c.suitable[a.Node], s.Reason == "insufficient" && a.GPUs == 0:

@@ -304,5 +304,8 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 		down := gpuText(s.Unavailable) + " down or cordoned"
 		parts = append(parts, s.qualify(down, s.Unavailable, s.UnavailableFor, s.UnavailableGPUHours))
 	}
+	if s.Unrented > 0 {
+		parts = append(parts, "up to "+gpuText(s.Unrented)+" of rented pools not launched or still booting")
+	}
 	return strings.Join(parts, "; ")
 }
